@@ -42,6 +42,11 @@ def test_after_all_faults_services_come_back_without_an_operator():
     shown = subprocess.run([BUILD / "bin" / "zcsim", "--lonely", "--seeds", "1..100", "--mode",
                             "two_node"], capture_output=True, text=True, timeout=120, check=False)
     assert shown.returncode == 0, shown.stdout
+    dead = int(re.search(r"(\d+) end with a dead node", shown.stdout)[1])
+    counts = {why: int(count) for count, why in re.findall(r"(\d+) +[\d.]+ %  (.*)", shown.stdout)}
+    assert 0 < dead < 100 and sum(counts.values()) == dead
+    # Four clusters of ten have no fence agents.
+    assert counts["all is served"] > counts["down: neither fence agents nor leases prove that it is off"]
 
 
 def start(build, folder, *options):

@@ -33,7 +33,8 @@ static const char usage[] =
 	"  --mode MODE     two_node, wait_for_all, majority, qdevice, split_brain; default: all\n"
 	"  --lonely        at the end the operator only takes back orders and helps no further, "
 	"and\n"
-	"                  a node may be lost for good\n"
+	"                  a node may be lost for good; prints how often a service stays down "
+	"then\n"
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
@@ -166,6 +167,8 @@ static int run_seeds(const struct options *options)
 			report_sum(&sum, &reports[i]);
 		report_end(&sum);
 		report_print(&sum, mode_names[mode], options->jobs);
+		if (options->lonely)
+			report_excuses(&sum);
 		report_sum(&all, &sum);
 		if (sum.failed) {
 			explain(options, (enum mode)mode, sum.failed_seed);

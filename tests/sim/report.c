@@ -38,6 +38,8 @@ void report_add(struct report *report, const struct sim_numbers *numbers)
 	report->numbers.moves += numbers->moves;
 	report->numbers.written += numbers->written;
 	report->numbers.acknowledged += numbers->acknowledged;
+	for (int i = 0; i < EXCUSES; i++)
+		report->numbers.one_dead[i] += numbers->one_dead[i];
 }
 
 static void sum_counts(uint32_t *sum, const uint32_t *counts, size_t count)
@@ -73,6 +75,28 @@ void report_print(const struct report *report, const char *name, long jobs)
 	       (unsigned long long)report->numbers.acknowledged, hours, report->seconds,
 	       hours / report->seconds / (double)jobs, report->failed ? "VIOLATION" : "kept");
 	fflush(stdout);
+}
+
+void report_excuses(const struct report *report)
+{
+	static const char *const words[EXCUSES] = {
+		[EXCUSE_NONE] = "all is served",
+		[EXCUSE_NO_PROOF] = "down: neither fence agents nor leases prove that it is off",
+		[EXCUSE_NO_WHOLE_COPY] = "down: no copy that is left has all acknowledged writes",
+		[EXCUSE_CANNOT_KNOW] = "down: nobody has seen whether it went on alone",
+		[EXCUSE_PARTED] = "down: the copies have parted",
+		[EXCUSE_WAITS_FOR_ALL] = "down: corosync waits for all nodes",
+	};
+	const uint64_t *counts = report->numbers.one_dead;
+	uint64_t all = 0;
+
+	for (int i = 0; i < EXCUSES; i++)
+		all += counts[i];
+	printf("%22llu end with a dead node\n", (unsigned long long)all);
+	for (int i = 0; i < EXCUSES; i++)
+		if (counts[i] > 0)
+			printf("%22llu %6.2f %%  %s\n", (unsigned long long)counts[i],
+			       100.0 * (double)counts[i] / (double)all, words[i]);
 }
 
 /* ---- coverage -------------------------------------------------------------------------------- */

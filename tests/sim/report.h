@@ -19,6 +19,8 @@ void report_end(struct report *report);
 void report_add(struct report *report, const struct sim_numbers *numbers);
 void report_sum(struct report *sum, const struct report *report);
 void report_print(const struct report *report, const char *name, long jobs);
+/* Prints how often a service stayed down while a node was dead, and why it was allowed to. */
+void report_excuses(const struct report *report);
 /* Prints how often everything was exercised. False: something never was. */
 bool report_coverage(const struct sim_coverage *coverage);
 

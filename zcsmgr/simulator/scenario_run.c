@@ -59,7 +59,7 @@ static bool is_so(struct sim *sim, const struct scenario *scenario,
 		return is_active(sim, scenario, condition->service, condition->node);
 	case WHAT_BACK:
 		return is_active(sim, scenario, condition->service, CORE_NONE) ||
-		       sim_excuse(sim, condition->service);
+		       sim_excuse(sim, condition->service) != EXCUSE_NONE;
 	case WHAT_STOPPED:
 		return is_stopped(sim, scenario, condition->service);
 	case WHAT_UP:
@@ -177,6 +177,22 @@ static uint64_t allowed_moves(const struct config *config)
 	return moves;
 }
 
+static void count_if_one_is_dead(struct sim *sim, const struct scenario *scenario,
+				 struct sim_numbers *numbers)
+{
+	enum sim_excuse excuse = EXCUSE_NONE;
+	bool all_on = true;
+
+	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
+		all_on = all_on && sim_is_on(sim, i);
+	if (all_on)
+		return;
+	for (int i = 0; i < (int)scenario->config->service_count && excuse == EXCUSE_NONE; i++)
+		if (!is_active(sim, scenario, i, CORE_NONE))
+			excuse = sim_excuse(sim, i);
+	numbers->one_dead[excuse]++;
+}
+
 bool scenario_run(const struct scenario *scenario, void *story, bool all,
 		  struct sim_coverage *coverage, struct sim_numbers *result,
 		  struct scenario_error *error)
@@ -197,6 +213,8 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 	for (unsigned i = 0; good && !violation->found && i < scenario->count; i++)
 		good = obey(sim, scenario, &scenario->statements[i], error);
 	sim_numbers(sim, &numbers);
+	if (good && !violation->found)
+		count_if_one_is_dead(sim, scenario, &numbers);
 	if (result)
 		*result = numbers;
 	if (good && !violation->found &&

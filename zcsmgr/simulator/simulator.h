@@ -92,12 +92,25 @@ struct sim_coverage {
 	uint32_t verbs[SIM_VERBS];
 };
 
+/* Why only an operator can bring a service back. */
+enum sim_excuse {
+	EXCUSE_NONE,
+	EXCUSE_NO_PROOF,      /* that the dead node is off */
+	EXCUSE_NO_WHOLE_COPY, /* acknowledged writes are on the dead node alone */
+	EXCUSE_CANNOT_KNOW,   /* whether that is so */
+	EXCUSE_PARTED,
+	EXCUSE_WAITS_FOR_ALL,
+	EXCUSES,
+};
+
 struct sim_numbers {
 	uint64_t steps; /* of cores */
 	uint64_t faults, commands;
 	uint64_t passed_ms; /* of the world's time */
 	uint64_t moves;	    /* changes of holder */
 	uint64_t written, acknowledged;
+	/* Runs at whose end a node is dead, by the reason for which a service is down then. */
+	uint64_t one_dead[EXCUSES];
 };
 
 /* Every node has this configuration, which must outlive the simulation. NULL: no memory. */
@@ -146,7 +159,7 @@ bool sim_answer(const struct sim *sim, struct core_reply *reply);
 /* The number of acknowledged writes that would be missing if the node served now. */
 unsigned sim_lacks(const struct sim *sim, int node, int service);
 bool sim_is_split(const struct sim *sim, int service);
-/* Why only an operator can bring the service back after sim_mend(), or NULL. */
-const char *sim_excuse(const struct sim *sim, int service);
+/* It counts after sim_mend() only. */
+enum sim_excuse sim_excuse(const struct sim *sim, int service);
 
 #endif

@@ -125,27 +125,27 @@ static bool waits_for_all(const struct sim *sim)
 	return sim->cluster.wait_for_all;
 }
 
-const char *sim_excuse(const struct sim *sim, int service)
+enum sim_excuse sim_excuse(const struct sim *sim, int service)
 {
 	const struct volume *volume = &sim->volumes[service];
 	bool whole = volume->nodes[0] == CORE_NONE;
 
 	if (sim_is_split(sim, service) || link_has_parted(sim, service))
-		return "its copies have parted";
+		return EXCUSE_PARTED;
 	if (waits_for_all(sim))
-		return "corosync waits for a node that is dead";
+		return EXCUSE_WAITS_FOR_ALL;
 	for (int i = 0; i < 2 && volume->nodes[0] != CORE_NONE; i++) {
 		const struct side *side = &volume->sides[i];
 
 		if (!sim->machines[volume->nodes[i]].power) {
 			if (!can_be_proved_off(sim))
-				return "nothing proves that the other node is off";
+				return EXCUSE_NO_PROOF;
 			continue;
 		}
 		if (cannot_know(sim, volume->nodes[i], volume->nodes[1 - i], service, side))
-			return "nothing shows whether the dead node has gone on alone";
+			return EXCUSE_CANNOT_KNOW;
 		whole = whole || (!side->failed && !side->fresh && side->consistent &&
 				  writer_lacks(sim, service, side) == 0);
 	}
-	return whole ? NULL : "no copy that is here has all acknowledged writes";
+	return whole ? EXCUSE_NONE : EXCUSE_NO_WHOLE_COPY;
 }
