@@ -144,6 +144,7 @@
 	REASON(WHY_CLEARANCE_MANUAL, WARNING, "no fence agent is configured for {node}; if you see that it is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{node} has not been seen since this daemon started; if you see that it is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{node} is reset by its lease or its watchdog within {s} s") \
+	REASON(WHY_CLEARANCE_ALONE, WARNING, "{node} may have the only current copy of {service}; then it goes on without the majority, and nothing resets it") \
 	REASON(WHY_CLEARANCE_UNARMED, WARNING, "the watchdog of {node} was not known to be armed; if you see that it is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_RUNS, INFO, "{node} says that it still holds something of {service}") \
 	REASON(WHY_FOREIGN, ERROR, "another machine answers for {resource} of {service}: find that machine and stop it") \

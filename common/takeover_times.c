@@ -55,7 +55,7 @@ uint32_t takeover_lease_ms(const struct config *config, const struct corosync_ti
 }
 
 /* Corosync sees the loss after the token, and has a new ring after the consensus. From then on the
-   core waits: see last_renewal_ms() in core/lease.c. */
+   core waits: see last_renewal_ms() in core/lost_lease.c. */
 uint64_t takeover_without_agents_ms(const struct config *config, const struct corosync_times *times)
 {
 	return (uint64_t)times->token_ms + times->consensus_ms +

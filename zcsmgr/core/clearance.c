@@ -55,7 +55,7 @@ static bool cannot_tell(const struct core *core, const struct service *service, 
 
 /* A holder with the only usable copy goes on without a lease (sole.c). It has that only if no copy
    that is here could serve. */
-static bool expiry_is_proof(const struct core *core, const struct service *service)
+bool clearance_by_expiry(const struct core *core, const struct service *service)
 {
 	if (!disk_is_replicated(service))
 		return true;
@@ -82,7 +82,7 @@ static enum clearance proof_against(const struct core *core, const struct servic
 		break;
 	case STANDING_LOST:
 	case STANDING_DESERTED:
-		if (lease_has_expired(core, service, node) && expiry_is_proof(core, service))
+		if (lease_has_expired(core, service, node) && clearance_by_expiry(core, service))
 			return CLEARANCE_EXPIRED;
 		if (witness_names_us(core, service))
 			return CLEARANCE_WITNESSED;

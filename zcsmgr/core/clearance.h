@@ -10,6 +10,8 @@ enum { UNSURE_MS = 30000 }; /* for a node to find out what is up there */
 enum clearance clearance_against(const struct core *core, const struct service *service, int node);
 /* The proofs against all: fills cleared[CORE_NODES]. True: no node is left without one. */
 bool clearance_all(const struct core *core, const struct service *service, uint8_t *cleared);
+/* The end of a lost node's lease proves that it does not run the service. */
+bool clearance_by_expiry(const struct core *core, const struct service *service);
 /* An acquire that was just delivered stands against the claim that it has met. */
 bool clearance_supersedes(const struct core *core, const struct claim *claim,
 			  enum clearance carried);

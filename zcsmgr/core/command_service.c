@@ -46,7 +46,7 @@ static bool may_be_out_of_contact(struct core *core, const struct service *servi
 	if (holder != CORE_NONE && view_counts(core, holder))
 		return false;
 	node_each(core, i)
-		if (clearance_may_act(core, service, i) && !command_is_proving(core, i))
+		if (clearance_may_act(core, service, i) && !command_is_proving(core, service, i))
 			return true;
 	return false;
 }

@@ -178,7 +178,16 @@ int command_unheard_by(const struct core *core, const struct service *service, u
 	return CORE_NONE;
 }
 
-bool command_is_proving(struct core *core, int index)
+static bool expiry_will_clear(const struct core *core, const struct service *service, int node)
+{
+	service_each(core, other)
+		if ((!service || service == other) && clearance_may_act(core, other, node) &&
+		    !clearance_by_expiry(core, other))
+			return false;
+	return lease_expires_ms(core, NULL, node) != UINT64_MAX;
+}
+
+bool command_is_proving(struct core *core, const struct service *service, int index)
 {
 	const struct node *node = &core->nodes[index];
 
@@ -186,7 +195,7 @@ bool command_is_proving(struct core *core, int index)
 	if (fence_agent_cuts(core, index))
 		return true;
 	return (node->told_fencing_ms != 0 && node->fence_failures == 0) ||
-	       lease_expires_ms(core, NULL, index) != UINT64_MAX;
+	       expiry_will_clear(core, service, index);
 }
 
 bool command_has_arrived(struct core *core, struct command *waiting)
@@ -223,7 +232,8 @@ void command_finish_if_heard(struct core *core, struct command *waiting, enum re
 		waiting->service = service;
 		command_finish(core, waiting, CORE_DONE, done,
 			       model_node(core, waiting->command.nodeid));
-	} else if (command_is_in_vain(core, waiting, command_is_proving(core, node))) {
+	} else if (command_is_in_vain(core, waiting,
+				      command_is_proving(core, waiting->service, node))) {
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_UNHEARD, node);
 	}
 }

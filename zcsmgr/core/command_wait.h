@@ -30,8 +30,8 @@ void command_finish_if_heard(struct core *core, struct command *waiting, enum re
 /* A node out of contact that may act on the service without knowing it; CORE_NONE: there is none.
    service NULL: on any service; nodeid 0: any node. */
 int command_unheard_by(const struct core *core, const struct service *service, uint32_t nodeid);
-/* That node will soon be proved to be off. */
-bool command_is_proving(struct core *core, int node);
+/* That node will soon be proved not to run the service; NULL: any. */
+bool command_is_proving(struct core *core, const struct service *service, int node);
 /* The command's message was delivered. False: it waits for that, or has failed. */
 bool command_is_delivered(struct core *core, struct command *waiting);
 

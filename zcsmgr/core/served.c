@@ -50,7 +50,7 @@ bool served_is_coming(struct core *core, struct service *service)
 	if (election_winner(core, service, &why) == CORE_NONE)
 		return false;
 	node_each(core, i)
-		if (clearance_may_act(core, service, i) && !command_is_proving(core, i))
+		if (clearance_may_act(core, service, i) && !command_is_proving(core, service, i))
 			return false;
 	return true;
 }

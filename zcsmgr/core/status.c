@@ -47,6 +47,17 @@ static uint64_t until(uint64_t at_ms, uint64_t now_ms)
 	return at_ms > now_ms ? at_ms - now_ms : 0;
 }
 
+/* Once the lease has ended, only a machine that answers for the address is in the way. */
+static void why_leased(const struct core *core, struct core_service_status *status,
+		       const struct service *service, int node)
+{
+	if (!clearance_by_expiry(core, service))
+		because(core, status, service, REASON_WHY_CLEARANCE_ALONE, node);
+	else if (!lease_has_expired(core, service, node))
+		because_of(core, status, service, REASON_WHY_CLEARANCE_EXPIRES, CORE_NONE, node,
+			   until(lease_expires_ms(core, service, node), core->now_ms));
+}
+
 static void why_not_cleared(const struct core *core, struct core_service_status *status,
 			    const struct service *service, int node)
 {
@@ -81,8 +92,7 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 		because_of(core, status, service, REASON_WHY_CLEARANCE_DELAY, CORE_NONE, node,
 			   until(other->told_fencing_ms, core->now_ms));
 	else if (lease_expires_ms(core, service, node) != UINT64_MAX)
-		because_of(core, status, service, REASON_WHY_CLEARANCE_EXPIRES, CORE_NONE, node,
-			   until(lease_expires_ms(core, service, node), core->now_ms));
+		why_leased(core, status, service, node);
 	else if (model_mode(core) == MODE_THIRD_VOTE && !other->in_ring)
 		because(core, status, service, REASON_WHY_CLEARANCE_UNARMED, node);
 	else if (model_mode(core) == MODE_MANUAL)
