@@ -1033,6 +1033,16 @@ def test_completion_of_names_asks_the_daemon(server, words, offered):
     assert complete(server, "zcsmgr", "--socket", server.path, *words) == offered
 
 
+def test_completion_offers_the_resources_of_the_service(server):
+    status = situations.healthy()
+    stack = [{"name": name, "type": kind, "state": "up", "detail": ""}
+             for name, kind in (("lvm", "lvm"), ("postgresql", "systemd"), ("web", "ocf"))]
+    status["services"].append(status["services"][0] | {"name": "db", "resources": stack})
+    server.answers(answer_with(status))
+    assert complete(server, "zcsmgr", "--socket", server.path, "start", "db", "--until", "") == \
+        ["lvm", "postgresql", "web"]
+
+
 def test_completion_is_silent_without_a_daemon(server):
     assert complete(server, "zcsmgr", "--socket", "/nonexistent", "move", "") == []
 
