@@ -10,11 +10,12 @@ set(busy RESOURCE_LOCK processors COST 200)
 set(long COST 100)
 set(give_way nice -n 15)
 # Machines need quiet. So they come after all clusters, beside one test at most: of as many as
-# tests/run begins at once, they count for all but one.
+# tests/run begins at once, they count for all but one. That one is not busy: nice gives way only
+# within a session, and the machines have sessions of their own.
 include(ProcessorCount)
 ProcessorCount(processors)
 math(EXPR all_but_one "${processors} + 2")
-set(quiet RESOURCE_LOCK machines PROCESSORS ${all_but_one} COST 1000)
+set(quiet RESOURCE_LOCK processors PROCESSORS ${all_but_one} COST 1000)
 
 # Unit tests: one program a file, cmocka, everything but main() linked in. What is labelled "sanitized"
 # is also run with the sanitizers, see tests/run.
