@@ -154,6 +154,7 @@ void presence_connected(struct core *core, uint64_t incarnation)
 	core->member_count = 0;
 	core->view = 0;
 	core->state_sent_ms = 0;
+	standing_forget_absent(core); /* an agent may have ended while nothing was seen */
 	silence_missed(core);
 	lease_connected(core);
 	update_record_node(core, REASON_CONNECTED, CORE_NONE);
