@@ -110,9 +110,10 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr confirm-down astapor\n",
 	 confirm_verb},
 	{"fence", "NODE", 1, 1, "cut the power of a node, and switch it on again",
-	 "Has the fence agent of NODE switch it off at once, and then on again. Services\n"
-	 "that run there are interrupted until another node has taken over. You are shown\n"
-	 "which these are, and asked. Give this command on another node than NODE.\n\n"
+	 "Has the fence agent of NODE switch it off, and then on again. Services that run\n"
+	 "there are interrupted until another node has taken over. You are shown which\n"
+	 "these are, and asked. Give this command on another node than NODE. If two nodes\n"
+	 "have lost each other, it waits while NODE may be cutting the power here.\n\n"
 	 "Options\n"
 	 "  --force            with --yes: even if no other node can take over\n"
 	 "  --yes              do not ask\n\n"

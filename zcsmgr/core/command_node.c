@@ -173,7 +173,7 @@ void fence_advance(struct core *core, struct command *waiting)
 	int index = model_node(core, waiting->command.nodeid);
 	const struct node *node = index == CORE_NONE ? NULL : &core->nodes[index];
 	bool works = node && (node->fence_ordered || fence_agent_cuts(core, index));
-	bool off = node && (node->fenced || core->now_ms < node->stays_off_ms);
+	bool off = node && node->off_ms >= node->order_ms;
 
 	if (works && core->now_ms < waiting->deadline_ms)
 		return;

@@ -109,41 +109,43 @@ static void approach(struct core *core, int index, uint64_t due)
 		fence_agent_call(core, index, FENCE_ASK);
 }
 
-/* Two nodes are left, and have lost each other. In maintenance neither fences the other one. After
-   a whole round the other one would have done so, and the operator need not wait any more. */
+/* Two nodes are left, and have lost each other. In maintenance neither fences the other one. */
 static bool takes_turns(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
 	return !node->in_ring && !node->fenced && view_size(core) == 1 &&
-	       turn_has_met(core, index) && turn_concerns(core, index) &&
-	       turn_is_in_first_round(core, index);
+	       turn_has_met(core, index) && turn_concerns(core, index);
 }
 
 /* Two nodes may have lost each other just now. Corosync tells that soon, and first that the daemon
-   is gone. */
+   is gone. Once the other one has heard of the order, it does not cut our power any more. */
 static uint64_t surely_here_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
 	if (!node->present)
 		return node->in_ring ? node->since_ms + ASK_AGAIN_MS : 0;
-	if (view_size(core) != 2 || node->heard_ms > node->order_ms)
+	if (view_size(core) != 2 || model_reached(node->acknowledged, node->order_sequence))
 		return 0;
 	return node->order_ms + core->config->state_interval_ms + core->settings.token_ms +
 	       core->settings.consensus_ms;
 }
 
 /* When an operator's order can be carried out. The other node may be cutting our power just now, or
-   be well while corosync hangs here. */
+   be well while corosync hangs here. After a hang, corosync tells late what it has missed. */
 static uint64_t order_due_ms(const struct core *core, int index)
 {
 	uint64_t due_ms = core->now_ms;
+	uint64_t noticed_ms =
+		core->held_up_ms + core->settings.token_ms + core->settings.consensus_ms;
 
 	if (takes_turns(core, index))
 		return turn_next_ms(core, index, due_ms);
-	if (silence_is_ours(core))
+	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
 		due_ms += ASK_AGAIN_MS;
+	if (core->held_up_ms != 0 && due_ms < noticed_ms)
+		due_ms = noticed_ms;
 	if (due_ms < turn_doomed_until_ms(core))
 		due_ms = turn_doomed_until_ms(core);
 	return due_ms < surely_here_ms(core, index) ? surely_here_ms(core, index) : due_ms;
@@ -223,6 +225,8 @@ uint64_t fencing_order(struct core *core, int index, bool crash_test)
 {
 	core->nodes[index].fence_ordered = true;
 	core->nodes[index].order_ms = core->now_ms;
+	core->nodes[index].order_sequence = core->state_sequence + 1;
+	core->state_due = true;
 	core->nodes[index].crash_test = crash_test;
 	core->nodes[index].fence_failures = 0;
 	core->nodes[index].fence_next_ms = 0;
@@ -268,6 +272,7 @@ static void note_off(struct core *core, int index)
 	node->power_on_due = fence_agent_switches_on(core, index) &&
 			     (node->cut_ordered_ms != 0 || node->seen || node->left_off);
 	node->left_off = node->fence_ordered = false;
+	node->off_ms = core->now_ms;
 	node->cut_ordered_ms = 0;
 	node->fence_failures = 0;
 	node->fence_next_ms = 0;

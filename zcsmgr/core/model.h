@@ -84,8 +84,8 @@ struct node_state {
 	uint64_t stage_id; /* the order that `stage` answers */
 	bool ending;	   /* its daemon is about to end: no service may move there */
 	bool store_failed;
-	bool fence_failed; /* a fence agent failed there, and none has succeeded since */
-	uint32_t cuts; /* the node whose power it is cutting, though that may be back; 0: none */
+	bool fence_failed;    /* a fence agent failed there, and none has succeeded since */
+	uint32_t cuts;	      /* the node whose power it is cutting or about to cut; 0: none */
 	uint32_t watchdog_ms; /* timeout of its watchdog; 0: not armed, or soon not */
 	uint32_t lease_ms;    /* 0: it runs on without the majority */
 	uint8_t mode;	      /* by its configuration: enum core_mode */
@@ -139,6 +139,7 @@ struct node {
 	uint64_t fence_id;     /* of the agent that is running; 0: none */
 	enum fencing_phase fencing;
 	uint64_t fence_began_ms;    /* the agent was called then */
+	uint64_t no_turn_ms;	    /* our turns before then pass */
 	uint64_t ignored_ms;	    /* until then all its services were in maintenance */
 	uint64_t cut_ordered_ms;    /* its board was told then to cut its power; 0: not by us */
 	bool had_power;		    /* at that time, as far as is known */
@@ -149,7 +150,9 @@ struct node {
 	bool lets_pass;		    /* and after that it has a turn to fence us first */
 	uint64_t fence_incarnation; /* of the daemon that was there when the agent began; 0: none */
 	bool fence_ordered;	    /* by the operator, whatever became of the node since */
-	uint64_t order_ms;	    /* at that time */
+	uint64_t order_ms;	    /* at that time, */
+	uint32_t order_sequence;    /* and this state was the first one to tell of it */
+	uint64_t off_ms;	    /* when an agent of ours has last found it off */
 	bool crash_test;	    /* that counts as no proof: it is taken over as after a crash */
 	bool fenced_untold;	    /* the others believe it only once they miss the node */
 	unsigned fence_failures;

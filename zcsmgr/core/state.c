@@ -61,7 +61,7 @@ static void fill_node(const struct core *core, struct node_state *state)
 	state->store_failed = core->store_failed;
 	node_each(core, i) {
 		state->fence_failed = state->fence_failed || core->nodes[i].fence_failures != 0;
-		if (turn_awaits_cut(core, i))
+		if (turn_awaits_cut(core, i) || (core->nodes[i].fence_ordered && state->cuts == 0))
 			state->cuts = core->nodes[i].nodeid;
 	}
 	state->mode = (uint8_t)model_mode(core);

@@ -18,7 +18,8 @@
  * The first turn is for the node that holds the services, the second one for the node that knows
  * the other one to hold them. Just after a service was released or acquired, only one of them may
  * know that. So a node that is sure of neither has the third turn or the fourth one. Then they
- * begin anew.
+ * begin anew. Later turns last for minutes. So from the second round on, an operator's order may
+ * use every turn that cannot be the other node's.
  *
  * A node that was about to end its daemon or to be reset fences nobody, so it need not have a turn.
  *
@@ -202,22 +203,49 @@ uint64_t turn_doomed_until_ms(const struct core *core)
 	return core->doomed_ms == 0 ? 0 : core->doomed_ms + cut_takes_ms(core, core->self);
 }
 
+/* The turn of a node that is not sure who holds the services. */
+static unsigned unsure_turn(uint32_t nodeid, uint32_t other)
+{
+	return nodeid < other ? 2 : 3;
+}
+
+/* If we are sure to hold the services, the other node knows that. Otherwise it may be unsure. */
+static bool may_be_theirs(const struct core *core, int lost, unsigned turn)
+{
+	unsigned ours = first_turn(core, lost) % ROUND;
+
+	return turn % ROUND == (ours == 1 ? 0 : 1) ||
+	       (ours != 0 &&
+		turn % ROUND == unsure_turn(core->nodes[lost].nodeid, core->settings.nodeid));
+}
+
+static bool may_use(const struct core *core, int lost, unsigned turn)
+{
+	unsigned first = first_turn(core, lost);
+
+	if (turn < first)
+		return false;
+	return (turn - first) % ROUND == 0 || (core->nodes[lost].fence_ordered && turn >= ROUND &&
+					       !may_be_theirs(core, lost, turn));
+}
+
 uint64_t turn_next_ms(const struct core *core, int lost, uint64_t from_ms)
 {
 	const struct node *node = &core->nodes[lost];
 	uint64_t begins_ms = node->out_ms;
-	unsigned first = first_turn(core, lost);
 	bool yields = node->lets_pass;
 
 	if (from_ms < turn_doomed_until_ms(core))
 		from_ms = turn_doomed_until_ms(core);
+	if (from_ms < node->no_turn_ms)
+		from_ms = node->no_turn_ms;
 	for (unsigned turn = 0;; turn++) {
-		bool is_ours = turn >= first && (turn - first) % ROUND == 0;
 		uint64_t at_ms = from_ms > begins_ms ? from_ms : begins_ms;
 
 		yields = yields && (turn % ROUND != 0 || begins_ms < node->spared_ms);
 		begins_ms = end_ms(core, lost, begins_ms);
-		if (is_ours && !yields && at_ms + needed_ms(core, lost) <= begins_ms)
+		if (may_use(core, lost, turn) && !yields &&
+		    at_ms + needed_ms(core, lost) <= begins_ms)
 			return at_ms;
 	}
 }
@@ -248,15 +276,6 @@ bool turn_awaits_cut(const struct core *core, int index)
 	return fence_agent_cuts(core, index) ||
 	       (node->cut_ordered_ms != 0 &&
 		core->now_ms < node->cut_ordered_ms + 2 * cut_takes_ms(core, index));
-}
-
-bool turn_is_in_first_round(const struct core *core, int lost)
-{
-	uint64_t at_ms = core->nodes[lost].out_ms;
-
-	for (unsigned i = 0; i < ROUND; i++)
-		at_ms = end_ms(core, lost, at_ms);
-	return core->now_ms < at_ms;
 }
 
 uint64_t turn_ends_ms(const struct core *core, int lost, uint64_t begun_ms)
@@ -291,7 +310,7 @@ static unsigned turn_of(const struct core *core, int other)
 		return 0;
 	if (theirs > services)
 		return 1;
-	return core->settings.nodeid < core->nodes[other].nodeid ? 2 : 3;
+	return unsure_turn(core->settings.nodeid, core->nodes[other].nodeid);
 }
 
 /* A service that we hold has failed here, or its clients cannot reach it. */
@@ -354,15 +373,26 @@ void turn_remember(struct core *core, int index)
 }
 
 /* An earlier daemon here has met the node, and lost it. In another ring than then, the node may
-   have been back in between, and counts from another loss. */
+   have been back in between, and counts from another loss. So a whole round passes first. But if it
+   was not, only the old timetable is safe. */
 bool turn_missing(struct core *core, int index)
 {
 	const struct core_durable_node *durable = model_remembered(core, index);
-	bool known = durable && durable->lost_ms != 0 && durable->lost_ring == core->ring.seq;
+	struct node *node = &core->nodes[index];
+	uint64_t round_ms = core->now_ms;
 
-	core->nodes[index].out_ms = known ? durable->lost_ms : core->now_ms;
-	core->nodes[index].fencing_turn = known ? durable->turn : NOT_KNOWN;
-	return known;
+	node->out_ms = core->now_ms;
+	node->fencing_turn = NOT_KNOWN;
+	if (!durable || durable->lost_ms == 0)
+		return false;
+	for (unsigned i = 0; i < ROUND; i++)
+		round_ms = end_ms(core, index, round_ms);
+	node->out_ms = durable->lost_ms;
+	node->fencing_turn = durable->turn;
+	if (durable->lost_ring == core->ring.seq)
+		return true;
+	node->no_turn_ms = round_ms;
+	return false;
 }
 
 void turn_lost(struct core *core, int index)
@@ -373,6 +403,7 @@ void turn_lost(struct core *core, int index)
 		return;
 	if (!node->goodbye)
 		suspect_left_off(core);
+	node->no_turn_ms = 0;
 	node->fencing_turn = turn_of(core, index);
 	if (node->fencing_turn == 0 && is_in_trouble(core))
 		node->fencing_turn += ROUND;

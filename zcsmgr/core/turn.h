@@ -19,8 +19,6 @@ uint64_t turn_doomed_until_ms(const struct core *core);
 uint64_t turn_before_theirs_ms(const struct core *core, int lost, uint64_t from_ms);
 /* The board of the node has our order, or may have it, and has not acted yet. */
 bool turn_awaits_cut(const struct core *core, int node);
-/* Since the node was lost, not every turn has passed once. */
-bool turn_is_in_first_round(const struct core *core, int lost);
 /* When an order that was given in our turn must have reached the board. */
 uint64_t turn_ends_ms(const struct core *core, int lost, uint64_t begun_ms);
 /* A node is lost: of two, who fences first? */

@@ -234,8 +234,15 @@ void daemon_thaw(struct sim *sim, int node)
 
 /* ---- obeying --------------------------------------------------------------------------------- */
 
-static void keep_answer(struct sim *sim, const struct core_reply *reply)
+static uint64_t request_bit(uint64_t request)
 {
+	return 1ull << request % 64;
+}
+
+static void keep_answer(struct sim *sim, int node, const struct core_reply *reply)
+{
+	for (unsigned i = 0; i < sim->cluster.node_count; i++)
+		sim->machines[node].fence_requests[i] &= ~request_bit(reply->request);
 	if (reply->request != sim->request)
 		return;
 	sim->answered = true;
@@ -312,7 +319,7 @@ static void obey_update(struct sim *sim, int node)
 	for (unsigned i = 0; sim->coverage && i < update->cell_count; i++)
 		sim->coverage->cells[update->cells[i].phase][update->cells[i].event]++;
 	for (unsigned i = 0; i < update->reply_count; i++)
-		keep_answer(sim, &update->replies[i]);
+		keep_answer(sim, node, &update->replies[i]);
 	if (update->reset && !machine->reset_fails) {
 		verify_reset(sim, node);
 		machine_reset(sim, node, "resets itself");
@@ -479,6 +486,7 @@ void daemon_end(struct sim *sim, int node)
 	machine->core = NULL;
 	machine->connected = false;
 	machine->daemon_frozen = false;
+	memset(machine->fence_requests, 0, sizeof(machine->fence_requests));
 	machine->life++;
 	if (!machine_is_guarded(sim, node))
 		machine->watchdog_ms = 0;
@@ -500,5 +508,8 @@ void daemon_obey(struct sim *sim, const struct core_command *command, int node)
 	sim->ordered_ms = sim->now_ms;
 	if (command->nodeid != 0)
 		sim->ordered_boots = sim->machines[command->nodeid - 1].boots;
+	if (command->verb == CORE_VERB_FENCE || command->verb == CORE_VERB_CRASH_TEST)
+		sim->machines[node].fence_requests[command->nodeid - 1] |=
+			request_bit(sim->request);
 	daemon_tell(sim, node, &notice);
 }

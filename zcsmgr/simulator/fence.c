@@ -7,6 +7,7 @@
 #include "internal.h"
 
 enum {
+	HELD_UP_MS = 5000, /* on its way to the board; the nodes may have lost each other since */
 	REACH_MIN_MS = 300,
 	REACH_MAX_MS = 1200,
 	AGAIN_MS = 1000,    /* between two tries to reach a board, and between two looks */
@@ -33,10 +34,17 @@ static uint64_t reach_ms(struct sim *sim, int target)
 	return slow_ms ? slow_ms : random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
 }
 
-static bool is_ordered(const struct sim *sim, int target)
+static enum shot cause_of(const struct sim *sim, int node, int target)
 {
-	return sim->asked.nodeid == (uint32_t)target + 1 &&
-	       (sim->asked.verb == CORE_VERB_FENCE || sim->asked.verb == CORE_VERB_CRASH_TEST);
+	const struct machine *machine = &sim->machines[node];
+
+	if (machine->fence_requests[target] == 0)
+		return SHOT_BY_A_NODE;
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		if (core_durable(machine->core)->nodes[i].nodeid == (uint32_t)target + 1 &&
+		    core_durable(machine->core)->nodes[i].met)
+			return SHOT_BY_ORDER;
+	return SHOT_BY_BLIND_ORDER;
 }
 
 void fence_call(struct sim *sim, int node, const struct core_fence *fence)
@@ -54,7 +62,8 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 					.action = fence->action,
 					.by = node,
 					.target = target,
-					.ordered = is_ordered(sim, target),
+					.cause = cause_of(sim, node, target),
+					.in_contact = corosync_reaches(sim, node, target),
 					.id = fence->id,
 					.life = sim->machines[node].life,
 					.boots = sim->machines[node].boots,
@@ -98,12 +107,15 @@ static void order(struct sim *sim, struct agent *agent)
 	struct machine *machine = &sim->machines[agent->target];
 	uint64_t at_ms = sim->now_ms + acts_ms(sim, agent->target);
 
+	if (agent->cause == SHOT_BY_ORDER && agent->in_contact &&
+	    sim->now_ms > agent->since_ms + HELD_UP_MS)
+		agent->cause = SHOT_BY_BLIND_ORDER;
 	agent->taken = true;
 	agent->since_ms = sim->now_ms;
 	if (at_ms < machine->board_at_ms) /* one order after the other */
 		at_ms = machine->board_at_ms;
 	machine->board_at_ms = at_ms;
-	machine->ordered = agent->ordered;
+	machine->cause = agent->cause;
 	queue_add(sim, at_ms - sim->now_ms, EVENT_BOARD, agent->target)->number =
 		agent->action == FENCE_ON;
 }
@@ -153,6 +165,6 @@ void fence_board_acts(struct sim *sim, int node, bool on)
 	if (!machine->power)
 		return;
 	machine_crash(sim, node, "is switched off by its board");
-	machine->shot = !machine->ordered;
+	machine->shot = machine->cause;
 	verify_shot(sim);
 }

@@ -51,8 +51,10 @@ struct order {
 struct agent {
 	bool used;
 	enum core_fence_action action;
-	bool taken;		 /* the board has its order */
-	bool cancelled, ordered; /* ordered: by the operator */
+	bool taken; /* the board has its order */
+	bool cancelled;
+	bool in_contact; /* the nodes were, when it was called */
+	enum shot cause;
 	int by, target;
 	uint64_t id, since_ms; /* it tries to reach the board since then, or waits for it to act */
 	uint64_t life, boots;  /* of the node that runs the agent */

@@ -35,7 +35,7 @@ void machine_boot(struct sim *sim, int node)
 		return;
 	}
 	machine->power = true;
-	machine->shot = false;
+	machine->shot = SHOT_NOT;
 	memset(machine->knows, 0, sizeof(machine->knows));
 	machine->boots++;
 	/* As the real daemon does: some things are valid only for the boot in which they were so.

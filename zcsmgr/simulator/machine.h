@@ -29,6 +29,15 @@ struct child {
 /* Of a resource; RES_HALF: a part of it is up. */
 enum condition { RES_DOWN, RES_HALF, RES_UP };
 
+/* Who wants a board to cut the power. */
+enum shot {
+	SHOT_NOT,
+	SHOT_BY_A_NODE,
+	SHOT_BY_ORDER,	     /* of the operator */
+	SHOT_BY_BLIND_ORDER, /* that no timetable holds for: its node has not met the other one, or
+				its agent was held up */
+};
+
 struct machine {
 	bool power;
 	bool dead;	   /* it has lost its power for good: nothing switches it on */
@@ -122,8 +131,10 @@ struct machine {
 	uint64_t fence_slow_ms;
 	uint64_t board_ms;    /* how long it needs to act; 0: by luck */
 	uint64_t board_at_ms; /* when it will have carried out all orders */
-	bool ordered;	      /* the last one was the operator's */
-	bool shot;	      /* the node is off by an order that no operator gave */
+	enum shot cause;      /* of the last one */
+	enum shot shot;	      /* the node is off by its board */
+	/* For each node, a bit for each order here to switch it off that is not answered yet. */
+	uint64_t fence_requests[CORE_NODES];
 
 	unsigned saw[REASON_COUNT]; /* how often each reason was journaled */
 };

@@ -443,11 +443,8 @@ void verify_reset(struct sim *sim, int node)
    serves. The operator may. */
 void verify_fence(struct sim *sim, int node, int target)
 {
-	const struct core_command *asked = &sim->asked;
-	bool ordered = asked->nodeid == (uint32_t)target + 1 &&
-		       (asked->verb == CORE_VERB_FENCE || asked->verb == CORE_VERB_CRASH_TEST);
-
-	if (ordered || machine_stands_still(&sim->machines[target]) ||
+	if (sim->machines[node].fence_requests[target] != 0 ||
+	    machine_stands_still(&sim->machines[target]) ||
 	    sim->now_ms < sim->machines[node].last_delivery_ms + DEAF_MS)
 		return;
 	for (int i = 0; i < (int)sim->config->service_count; i++)
@@ -457,13 +454,21 @@ void verify_fence(struct sim *sim, int node, int target)
 			       sim->config->services[i].name);
 }
 
-/* L1: nodes that have switched each other off are off for good. They take turns, and a guest that
-   was paused meanwhile does not know how late it is. */
+/* L1: nodes that have switched each other off are off for good, which only the operator may order.
+   They take turns. But a guest that was paused meanwhile does not know how late it is, and some
+   orders know of no timetable. */
 void verify_shot(struct sim *sim)
 {
-	for (unsigned i = 0; i < sim->cluster.node_count; i++)
-		if (!sim->machines[i].shot || (sim->machines[i].woken_ms != 0 &&
-					       sim->now_ms < sim->machines[i].woken_ms + WOKEN_MS))
+	bool all_ordered = true;
+
+	for (unsigned i = 0; i < sim->cluster.node_count; i++) {
+		const struct machine *machine = &sim->machines[i];
+
+		if (machine->shot == SHOT_NOT || machine->shot == SHOT_BY_BLIND_ORDER ||
+		    (machine->woken_ms != 0 && sim->now_ms < machine->woken_ms + WOKEN_MS))
 			return;
-	broken(sim, "L1", "the nodes have switched each other off");
+		all_ordered = all_ordered && machine->shot == SHOT_BY_ORDER;
+	}
+	if (!all_ordered)
+		broken(sim, "L1", "the nodes have switched each other off");
 }
