@@ -20,9 +20,10 @@ COUNTED = {"sent": 0, "acknowledged": 0, "lost": 0, "outages": {}}
 
 @pytest.fixture(scope="module")
 def built(request, kind):
-    """A cluster for the tests of a file, as its LAB says; or one that somebody keeps for tests."""
+    """A cluster for the tests of a file, as its LAB says; or one that somebody keeps for tests, unless
+    the file has a kind of its own."""
     lab = kind()
-    if lab.is_kept():
+    if lab.is_kept() and not hasattr(request.module, "kind"):
         yield lab
         return
     lab = kind(f"{lab.base}-{os.getpid()}")  # others may run beside it
