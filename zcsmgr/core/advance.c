@@ -44,12 +44,14 @@ static bool is_cleared(struct core *core, struct service *service)
  * Whether the first resource may be started. If this daemon stood still, others may have taken it
  * for silent and gone on without it; view_settled() wants a state of ours to have come back since.
  * The right to start ends with the view in which it was given. Only a first start needs clearance,
- * not a restart.
+ * not a restart. A daemon that is about to end leaves no empty claim: the next one would have to
+ * take it for a service that runs.
  */
 static bool may_begin(struct core *core, struct service *service)
 {
-	return view_settled(core) && view_quorate(core) && service->start_view == core->view &&
-	       lease_allows_start(core) && (service->wait_stored == 0 || is_cleared(core, service));
+	return !core->detaching && view_settled(core) && view_quorate(core) &&
+	       service->start_view == core->view && lease_allows_start(core) &&
+	       (service->wait_stored == 0 || is_cleared(core, service));
 }
 
 /* If corosync stood still, it may have delivered our acquire with the token of a ring that the

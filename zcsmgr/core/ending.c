@@ -45,9 +45,12 @@ void ending_detach(struct core *core)
 	update_record_node(core, REASON_DETACH, core->self);
 }
 
+/* The next daemon goes by the state file, where a claim that has just ended may still stand. */
 static void advance_detach(struct core *core)
 {
-	if (lease_may_disarm(core) || update_is_due(core, core->ending_ms + DETACH_MS))
+	bool stored = core->store_failed || (!core->store_due && core->store_running == 0);
+
+	if ((stored && lease_may_disarm(core)) || update_is_due(core, core->ending_ms + DETACH_MS))
 		leave(core);
 }
 
