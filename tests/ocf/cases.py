@@ -47,7 +47,7 @@ CASES = {
     "SendArp": Case(options={"ip": "10.9.9.8", "nic": "eth0"},
                     prepare="ip address add 10.9.9.8/24 dev eth0"),
     "MailTo": Case("bsd-mailx postfix", {"email": "root", "subject": "it moves"}),
-    "rsyncd": Case("rsync", {"conffile": "/etc/rsyncd.conf"},
+    "rsyncd": Case("rsync", {"conffile": "/etc/rsyncd.conf", "binpath": "/usr/bin/rsync"},
                    "printf 'pid file=/run/rsyncd.pid\\n[srv]\\npath=/srv\\n' >/etc/rsyncd.conf",
                    KILL.format("/run/rsyncd.pid"), mend="rm /run/rsyncd.pid"),
     "nginx": Case("nginx-light", {"configfile": "/etc/nginx/nginx.conf",
