@@ -128,8 +128,7 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 		return node->in_ring ? node->since_ms + ASK_AGAIN_MS : 0;
 	if (view_size(core) != 2 || model_reached(node->acknowledged, node->order_sequence))
 		return 0;
-	return node->order_ms + core->config->state_interval_ms + core->settings.token_ms +
-	       core->settings.consensus_ms;
+	return node->order_ms + core->config->state_interval_ms + model_new_ring_ms(core);
 }
 
 /* When an operator's order can be carried out. The other node may be cutting our power just now, or
@@ -137,8 +136,7 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 static uint64_t order_due_ms(const struct core *core, int index)
 {
 	uint64_t due_ms = core->now_ms;
-	uint64_t noticed_ms =
-		core->held_up_ms + core->settings.token_ms + core->settings.consensus_ms;
+	uint64_t noticed_ms = core->held_up_ms + model_new_ring_ms(core);
 
 	if (takes_turns(core, index))
 		return turn_next_ms(core, index, due_ms);
@@ -217,7 +215,7 @@ void fencing_forget(struct core *core, int index)
 	node->power_on_due = false;
 	node->fence_ordered = node->crash_test = false;
 	node->fence_failures = 0;
-	node->fence_next_ms = node->stays_off_ms = 0;
+	node->fence_next_ms = 0;
 	fence_agent_cancel(core, index);
 }
 
@@ -310,10 +308,9 @@ static void note_answer(struct core *core, int index)
 	}
 	node->fencing = FENCING_SPARED;
 	node->lets_pass = was_out && node->fencing_turn > 0;
-	node->spared_ms =
-		node->in_ring ? 0
-		: was_out     ? core->now_ms + core->settings.token_ms + core->settings.consensus_ms
-			      : node->out_ms + PAUSED_MS;
+	node->spared_ms = node->in_ring ? 0
+			  : was_out	? core->now_ms + model_new_ring_ms(core)
+					: node->out_ms + PAUSED_MS;
 	if (node->spared_ms < has_booted_ms(core, index))
 		node->spared_ms = has_booted_ms(core, index);
 }

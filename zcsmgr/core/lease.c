@@ -182,7 +182,7 @@ void lease_check(struct core *core)
    tells that late, so one that was armed a moment ago proves this only if the memory is younger. */
 static bool was_guarded(const struct core *core)
 {
-	uint64_t notice_ms = 2 * (uint64_t)core->settings.token_ms + core->settings.consensus_ms;
+	uint64_t notice_ms = core->settings.token_ms + model_new_ring_ms(core);
 
 	return core->watchdog_ms != 0 && (core->proved_since_ms >= core->armed_ms ||
 					  core->now_ms >= core->armed_ms + notice_ms);

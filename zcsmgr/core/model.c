@@ -106,6 +106,11 @@ uint64_t model_renewal_ms(const struct core *core)
 				   core->config->state_interval_ms);
 }
 
+uint64_t model_new_ring_ms(const struct core *core)
+{
+	return (uint64_t)core->settings.token_ms + core->settings.consensus_ms;
+}
+
 uint64_t model_digest(const struct config *config)
 {
 	uint64_t digest = 0;

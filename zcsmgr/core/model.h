@@ -467,6 +467,8 @@ enum core_mode model_mode(const struct core *core);
 bool model_has_leases(const struct core *core);
 /* See takeover_renewal_ms(). */
 uint64_t model_renewal_ms(const struct core *core);
+/* How long corosync takes to form a new ring when a node is lost, or is back. */
+uint64_t model_new_ring_ms(const struct core *core);
 /* The pause after that number of failures in a row: twice as long each time, up to `most_ms`. */
 uint64_t model_pause_ms(unsigned before, uint64_t first_ms, uint64_t most_ms);
 bool model_same_ring(struct core_ring a, struct core_ring b);

@@ -24,8 +24,8 @@ void silence_heard(struct core *core, int index)
 uint64_t silence_ms(const struct core *core)
 {
 	uint64_t late_ms = 3ULL * core->config->state_interval_ms;
-	uint64_t lost_ms = (uint64_t)core->config->state_interval_ms + core->settings.token_ms +
-			   core->settings.consensus_ms + CONFIG_PROMPT_MS / 2;
+	uint64_t lost_ms =
+		core->config->state_interval_ms + model_new_ring_ms(core) + CONFIG_PROMPT_MS / 2;
 
 	if (late_ms < lost_ms)
 		late_ms = lost_ms;

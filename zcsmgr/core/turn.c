@@ -328,17 +328,15 @@ static bool is_in_trouble(const struct core *core)
 /* What was on its way when a node was lost may be delivered only together with the new ring. */
 static bool came_with_the_ring(const struct core *core)
 {
-	uint64_t ring_ms = (uint64_t)core->settings.token_ms + core->settings.consensus_ms;
-
 	return core->now_ms < core->held_up_ms + core->settings.token_ms / 4 &&
-	       core->held_up_for_ms < ring_ms + core->settings.token_ms / 4;
+	       core->held_up_for_ms < model_new_ring_ms(core) + core->settings.token_ms / 4;
 }
 
 /* Corosync or this daemon stood still: the other node has noticed the loss much earlier. */
 static bool is_late(const struct core *core)
 {
-	uint64_t notice_ms = core->config->state_interval_ms + core->settings.token_ms +
-			     core->settings.consensus_ms + CONFIG_PROMPT_MS;
+	uint64_t notice_ms =
+		core->config->state_interval_ms + model_new_ring_ms(core) + CONFIG_PROMPT_MS;
 
 	return core->now_ms > core->echo_ms + notice_ms ||
 	       (core->held_up_ms != 0 && core->now_ms < core->held_up_ms + notice_ms &&

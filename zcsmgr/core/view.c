@@ -63,8 +63,7 @@ bool view_settled(const struct core *core)
 
 uint64_t view_merged_ms(const struct core *core)
 {
-	return core->nodes[core->self].since_ms + core->settings.token_ms +
-	       core->settings.consensus_ms;
+	return core->nodes[core->self].since_ms + model_new_ring_ms(core);
 }
 
 bool view_quorate(const struct core *core)
