@@ -72,7 +72,9 @@ foreach(mode two_node wait_for_all majority qdevice split_brain)
 endforeach()
 add_test(NAME sim.lonely
 	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..2500 --lonely)
-set_tests_properties(sim.lonely PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+add_test(NAME sim.focused
+	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --focused)
+set_tests_properties(sim.lonely sim.focused PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 add_test(NAME sim.mutants COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 add_test(NAME sim.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zcsim --lucks, --lonely, and the campaigns of tests/sim/campaign."""
+"""zcsim --lucks, --lonely, --focused, and the campaigns of tests/sim/campaign."""
 import os
 import pathlib
 import re
@@ -47,6 +47,18 @@ def test_after_all_faults_services_come_back_without_an_operator():
     assert 0 < dead < 100 and sum(counts.values()) == dead
     # Four clusters of ten have no fence agents.
     assert counts["all is served"] > counts["down: neither fence agents nor leases prove that it is off"]
+
+
+def test_focused_schedules_repeat_their_faults():
+    def most_of_a_kind(seed, *options):
+        shown = subprocess.run([BUILD / "bin" / "zcsim", "--seed", str(seed), "--print", *options],
+                               capture_output=True, text=True, timeout=DEADLINE_S, check=True)
+        faults = shown.stdout.split("mend")[0]
+        verbs = re.findall(r"^at \S+ (?:when .* after \S+ )?(?:on \d )?(?!boot)(\S+)", faults, re.M)
+        return max(map(verbs.count, verbs))
+
+    usual = sum(most_of_a_kind(seed) for seed in range(1, 101))
+    assert sum(most_of_a_kind(seed, "--focused") for seed in range(1, 101)) > 1.5 * usual
 
 
 def start(build, folder, *options):

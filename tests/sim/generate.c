@@ -240,10 +240,10 @@ static void add_lonely_end(struct generator *generator, int dead)
 	}
 }
 
-/* Every fourth schedule does. */
+/* Five schedules of sixteen do, and twice as many of the focused ones. */
 static void begin_with_incident(struct generator *generator)
 {
-	switch (generator_below(generator, 16)) {
+	switch (generator_below(generator, generator->focused ? 8 : 16)) {
 	case 0:
 	case 1:
 		incident_separation(generator);
@@ -281,7 +281,7 @@ static void add_troubles(struct generator *generator, enum mode mode, bool lonel
 		incident_widow(generator, dead);
 	else
 		begin_with_incident(generator);
-	faults = 2 + generator_below(generator, 7);
+	faults = (generator->focused ? 5 : 2) + generator_below(generator, 7);
 	for (unsigned i = 0; i < faults; i++)
 		generator_fault(generator);
 	if (mode == MODE_OF_SPLIT_BRAIN)
@@ -295,10 +295,12 @@ static void add_troubles(struct generator *generator, enum mode mode, bool lonel
 		add_end(generator, mode, patience_ms);
 }
 
-struct scenario *generate(enum mode mode, uint64_t seed, bool lonely)
+struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 {
-	struct generator generator = {.scenario = scenario_new(), .random = seed * 64 + mode};
-	bool bystander = seed % BYSTANDERS == 0 && mode != MODE_OF_SPLIT_BRAIN && !lonely;
+	struct generator generator = {
+		.scenario = scenario_new(), .random = seed * 64 + mode, .focused = variety.focused};
+	bool bystander = seed % BYSTANDERS == 0 && mode != MODE_OF_SPLIT_BRAIN && !variety.lonely &&
+			 !variety.focused;
 
 	if (!generator.scenario)
 		return NULL;
@@ -307,13 +309,13 @@ struct scenario *generate(enum mode mode, uint64_t seed, bool lonely)
 	if (bystander)
 		bystander_suffers(&generator);
 	else
-		add_troubles(&generator, mode, lonely);
+		add_troubles(&generator, mode, variety.lonely);
 	if (generator_below(&generator, 2))
 		generator.scenario->cluster.drbd = SIM_DRBD_9;
 	if (generator.scenario->cluster.drbd == SIM_DRBD_9 &&
 	    generator.scenario->cluster.node_count > 2)
 		generator.scenario->cluster.tie_breaker = generator_below(&generator, 2);
-	if (generator_below(&generator, 8) == 0 && !lonely && !bystander)
+	if (generator_below(&generator, 8) == 0 && !variety.lonely && !bystander)
 		incident_installation(&generator);
 	return generator.scenario;
 }

@@ -16,7 +16,12 @@ enum mode {
 
 extern const char *const mode_names[MODES];
 
-/* lonely: no operator helps at the end. The result is for scenario_free(); NULL: no memory. */
-struct scenario *generate(enum mode mode, uint64_t seed, bool lonely);
+struct variety {
+	bool lonely;  /* no operator helps at the end */
+	bool focused; /* a few kinds of faults come again and again, so that rare ones meet */
+};
+
+/* The result is for scenario_free(); NULL: no memory. */
+struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety);
 
 #endif

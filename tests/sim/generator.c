@@ -6,13 +6,22 @@
 
 #include "message.h"
 
-static uint64_t generator_next(struct generator *generator)
-{
-	uint64_t value = generator->random += 0x9e3779b97f4a7c15;
+enum {
+	FAVOURITES = 3, /* so many faults, and moments for them, does a focused schedule prefer */
+};
 
+/* SplitMix64. */
+static uint64_t mix(uint64_t value)
+{
 	value = (value ^ value >> 30) * 0xbf58476d1ce4e5b9;
 	value = (value ^ value >> 27) * 0x94d049bb133111eb;
 	return value ^ value >> 31;
+}
+
+static uint64_t generator_next(struct generator *generator)
+{
+	generator->random += 0x9e3779b97f4a7c15;
+	return mix(generator->random);
 }
 
 unsigned generator_below(struct generator *generator, unsigned limit)
@@ -23,6 +32,20 @@ unsigned generator_below(struct generator *generator, unsigned limit)
 uint64_t generator_between(struct generator *generator, uint64_t low, uint64_t high)
 {
 	return low + generator_next(generator) % (high - low + 1);
+}
+
+/* Two times out of three, a focused schedule takes one of its favourites. */
+static bool takes_favourite(struct generator *generator)
+{
+	return generator->focused && generator_below(generator, 3) != 0;
+}
+
+/* One of the same few numbers below the limit. The seed says which they are. */
+static unsigned favourite_below(struct generator *generator, unsigned limit)
+{
+	uint64_t which = generator_below(generator, FAVOURITES);
+
+	return (unsigned)(mix(mix(generator->scenario->seed + limit) + which) % limit);
 }
 
 /* ---- faults and commands --------------------------------------------------------------------- */
@@ -125,6 +148,8 @@ static const struct choice *choose(struct generator *generator)
 {
 	unsigned sum = 0, luck;
 
+	if (takes_favourite(generator))
+		return &choices[favourite_below(generator, sizeof(choices) / sizeof(choices[0]))];
 	for (unsigned i = 0; i < sizeof(choices) / sizeof(choices[0]); i++)
 		sum += choices[i].weight;
 	luck = generator_below(generator, sum);
@@ -230,10 +255,12 @@ static void let_wait(struct generator *generator, struct scenario_statement *sta
 		REASON_OUTDATING,     REASON_DISK_CONNECTED,
 	};
 	static const uint64_t delays_ms[] = {0, 1, 3, 10, 100, 1000, 5000};
+	const unsigned count = sizeof(moments) / sizeof(moments[0]);
 	struct scenario_condition *condition = &statement->condition;
 
 	statement->kind = STATEMENT_WHEN;
-	condition->code = moments[generator_below(generator, sizeof(moments) / sizeof(moments[0]))];
+	condition->code = moments[takes_favourite(generator) ? favourite_below(generator, count)
+							     : generator_below(generator, count)];
 	condition->node = CORE_NONE;
 	if (generator_below(generator, 2))
 		condition->node =

@@ -9,6 +9,7 @@ struct generator {
 	struct scenario *scenario;
 	uint64_t random;
 	uint64_t now_ms;
+	bool focused;
 };
 
 /* 0 to limit - 1. */

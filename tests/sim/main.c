@@ -15,8 +15,9 @@
 #include <unistd.h>
 
 static const char usage[] =
-	"Usage: zcsim --seeds A..B [--mode MODE] [--lonely] [--jobs N] [--coverage] [--save FILE]\n"
-	"       zcsim --seed S [--mode MODE] [--lonely] [--all] [--print]\n"
+	"Usage: zcsim --seeds A..B [--mode MODE] [--lonely] [--focused] [--jobs N] [--coverage]\n"
+	"                          [--save FILE]\n"
+	"       zcsim --seed S [--mode MODE] [--lonely] [--focused] [--all] [--print]\n"
 	"       zcsim --scenario FILE... [--all] [--story] [--lucks N]\n"
 	"\n"
 	"Plays random schedules of faults and commands in a simulated cluster with the real core,\n"
@@ -35,6 +36,7 @@ static const char usage[] =
 	"and\n"
 	"                  a node may be lost for good; prints how often a service stays down "
 	"then\n"
+	"  --focused       each schedule repeats a few kinds of faults, so that rare ones meet\n"
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
@@ -49,7 +51,7 @@ static const char usage[] =
 struct options {
 	uint64_t first, last;
 	bool seeds, seed, scenarios, coverage, all, print, story;
-	bool lonely;
+	struct variety variety;
 	int mode; /* MODES: all */
 	long jobs;
 	uint64_t lucks; /* 0: each scenario with its own seed */
@@ -59,7 +61,7 @@ struct options {
 static bool run_one(const struct options *options, enum mode mode, uint64_t seed, FILE *story,
 		    struct report *report, struct scenario_error *error)
 {
-	struct scenario *scenario = generate(mode, seed, options->lonely);
+	struct scenario *scenario = generate(mode, seed, options->variety);
 	struct sim_numbers numbers;
 	bool good;
 
@@ -119,7 +121,7 @@ static void run_jobs(const struct options *options, int mode, struct report *rep
 
 static void explain(const struct options *options, enum mode mode, uint64_t seed)
 {
-	struct scenario *scenario = generate(mode, seed, options->lonely);
+	struct scenario *scenario = generate(mode, seed, options->variety);
 	struct scenario_error error;
 	FILE *file = stdout;
 
@@ -167,7 +169,7 @@ static int run_seeds(const struct options *options)
 			report_sum(&sum, &reports[i]);
 		report_end(&sum);
 		report_print(&sum, mode_names[mode], options->jobs);
-		if (options->lonely)
+		if (options->variety.lonely)
 			report_excuses(&sum);
 		report_sum(&all, &sum);
 		if (sum.failed) {
@@ -190,7 +192,7 @@ static int run_seed(const struct options *options)
 	struct scenario_error error;
 
 	if (options->print) {
-		struct scenario *scenario = generate(mode, options->first, options->lonely);
+		struct scenario *scenario = generate(mode, options->first, options->variety);
 
 		if (!scenario)
 			return 2;
@@ -336,13 +338,21 @@ static int find_mode(const char *text)
 static void parse(struct options *options, int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{"seeds", required_argument, NULL, 'S'}, {"seed", required_argument, NULL, 's'},
-		{"scenario", no_argument, NULL, 'f'},	 {"mode", required_argument, NULL, 'm'},
-		{"jobs", required_argument, NULL, 'j'},	 {"coverage", no_argument, NULL, 'c'},
-		{"all", no_argument, NULL, 'a'},	 {"print", no_argument, NULL, 'p'},
-		{"story", no_argument, NULL, 't'},	 {"save", required_argument, NULL, 'o'},
-		{"lucks", required_argument, NULL, 'l'}, {"help", no_argument, NULL, 'h'},
-		{"lonely", no_argument, NULL, 'L'},	 {0},
+		{"seeds", required_argument, NULL, 'S'},
+		{"seed", required_argument, NULL, 's'},
+		{"scenario", no_argument, NULL, 'f'},
+		{"mode", required_argument, NULL, 'm'},
+		{"jobs", required_argument, NULL, 'j'},
+		{"coverage", no_argument, NULL, 'c'},
+		{"all", no_argument, NULL, 'a'},
+		{"print", no_argument, NULL, 'p'},
+		{"story", no_argument, NULL, 't'},
+		{"save", required_argument, NULL, 'o'},
+		{"lucks", required_argument, NULL, 'l'},
+		{"help", no_argument, NULL, 'h'},
+		{"lonely", no_argument, NULL, 'L'},
+		{"focused", no_argument, NULL, 'F'},
+		{0},
 	};
 	int letter;
 	char *end;
@@ -381,7 +391,10 @@ static void parse(struct options *options, int argc, char **argv)
 			options->story = true;
 			break;
 		case 'L':
-			options->lonely = true;
+			options->variety.lonely = true;
+			break;
+		case 'F':
+			options->variety.focused = true;
 			break;
 		case 'l':
 			options->lucks = parse_number(optarg, &end);
