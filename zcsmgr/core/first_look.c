@@ -32,6 +32,7 @@ void first_look_begin(struct core *core, struct service *service)
 	service->since_ms = core->now_ms;
 	service->step = CORE_NONE;
 	service->lost = CORE_NONE;
+	service->disk_unused = false;
 	service->retry_ms = core->now_ms;
 }
 
@@ -102,6 +103,25 @@ static bool has_seen_enough(const struct core *core, const struct service *servi
 
 	return asked == service->config->resource_count ||
 	       (asked == intent_height(core, service) && are_up(service));
+}
+
+static bool has_seen_all_disks(const struct service *service)
+{
+	for (unsigned i = service->probe; i < service->config->resource_count; i++)
+		if (is_disk(service, i))
+			return false;
+	return true;
+}
+
+/* A claim is stored before the start, and is taken back after the stop. So it may stand for
+   nothing. The disk tells that long before a slow probe of what is above it. */
+bool first_look_may_hold(const struct service *service)
+{
+	if (service->phase != PHASE_UNKNOWN || service->durable->held_epoch == 0)
+		return false;
+	if (disk_is_replicated(service) && service->storage.known)
+		return service->storage.role == STORAGE_PRIMARY;
+	return !service->disk_unused;
 }
 
 static void note(struct core *core, struct service *service, int resource, enum outcome outcome)
@@ -176,6 +196,8 @@ void first_look_ended(struct core *core, struct service *service, int resource,
 		return;
 	}
 	note(core, service, resource, outcome);
+	if (has_seen_all_disks(service))
+		service->disk_unused = are_leftovers(service);
 	if (!has_seen_enough(core, service))
 		steps_probe(core, service);
 	else if (are_up(service))

@@ -39,6 +39,7 @@
  */
 #include "lease.h"
 
+#include "first_look.h"
 #include "maintenance.h"
 #include "phase.h"
 #include "reset.h"
@@ -60,9 +61,7 @@ static bool holds(const struct core *core)
 		   asks for the address. */
 		if (service->phase == PHASE_STARTING && !phase_is_at_work(service))
 			continue;
-		if (phase_claims(service->phase))
-			return true;
-		if (service->phase == PHASE_UNKNOWN && service->durable->held_epoch != 0)
+		if (phase_claims(service->phase) || first_look_may_hold(service))
 			return true;
 	}
 	return false;
@@ -81,7 +80,7 @@ static bool goes_on_alone(const struct core *core)
 {
 	service_each(core, service) {
 		if ((phase_claims(service->phase) && !sole_goes_on(service)) ||
-		    (service->phase == PHASE_UNKNOWN && service->durable->held_epoch != 0))
+		    first_look_may_hold(service))
 			return false;
 	}
 	return true;

@@ -225,6 +225,7 @@ struct service {
 	uint32_t found;		 /* bits of the resources that are not down */
 	uint32_t leftovers; /* of these, the ones still to be stopped though nobody holds them */
 	bool tidied;	    /* leftovers were stopped once */
+	bool disk_unused;   /* the disk was not in use when it was last asked */
 
 	/* acquire.c, advance.c: the start */
 	uint64_t acquire_sent_ms;  /* 0: the next one need not wait */

@@ -138,7 +138,6 @@ bool action_kill_daemon(struct sim *sim, const struct sim_action *action)
 
 	if (!daemon_runs(sim, action->node))
 		return false;
-	verify_killed(sim, action->node);
 	daemon_end(sim, action->node);
 	if (joined)
 		group_leave(sim, action->node, CORE_PROCDOWN);

@@ -164,7 +164,6 @@ void verify_promoted(struct sim *sim, int node, int service); /* S2 */
 void verify_serving(struct sim *sim, int node, int service);  /* S3 */
 void verify_done(struct sim *sim, const struct core_command *command);
 void verify_discarded(struct sim *sim, int service, int side); /* S2: as the operator ordered */
-void verify_killed(struct sim *sim, int node);		       /* S5: before a daemon is killed */
 void verify_reset(struct sim *sim, int node);		       /* S5: of a node by itself */
 void verify_fence(struct sim *sim, int node, int target);      /* S5: of another node */
 void verify_shot(struct sim *sim);			       /* L1: after a board has acted */

@@ -122,8 +122,7 @@ struct machine {
 	enum verdict sick[CONFIG_SERVICES][CONFIG_RESOURCES]; /* what the monitor reports */
 	/* Up without the service: a stray address, or a process of the suite's user. */
 	bool leftover[CONFIG_SERVICES][CONFIG_RESOURCES];
-	bool began;	 /* a start of any resource since the node booted */
-	bool left_claim; /* the last daemon that was killed had stored a claim */
+	bool began; /* a start of any resource since the node booted */
 	unsigned starts[CONFIG_SERVICES][CONFIG_RESOURCES];
 	struct child children[SIM_CHILDREN];
 

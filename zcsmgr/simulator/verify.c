@@ -428,30 +428,6 @@ void verify_start(struct sim *sim, int node, int service)
 		       name_of(sim, node), sim->config->services[service].name);
 }
 
-void verify_killed(struct sim *sim, int node)
-{
-	struct machine *machine = &sim->machines[node];
-
-	machine->left_claim = false;
-	for (unsigned i = 0; i < sim->config->service_count; i++)
-		machine->left_claim |= machine->durable.services[i].held_epoch != 0;
-}
-
-/* A claim is stored before the start. If the daemon is killed in between, the next one cannot know
-   that nothing was begun until it has looked. */
-static bool looks_for_claimed(struct sim *sim, int node)
-{
-	const struct machine *machine = &sim->machines[node];
-
-	if (!machine->core || !machine->left_claim)
-		return false;
-	for (unsigned i = 0; i < sim->config->service_count; i++)
-		if (machine->durable.services[i].held_epoch != 0 &&
-		    sim_status(sim, node)->services[i].phase == PHASE_UNKNOWN)
-			return true;
-	return false;
-}
-
 /* S5: a node resets itself only if it runs a service, or if a killed start may have left one. */
 void verify_reset(struct sim *sim, int node)
 {
@@ -459,7 +435,7 @@ void verify_reset(struct sim *sim, int node)
 
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		runs = runs || runs_any(sim, node, i);
-	if (!runs && !looks_for_claimed(sim, node))
+	if (!runs)
 		broken(sim, "S5", "%s resets itself, and runs nothing", name_of(sim, node));
 }
 
