@@ -165,7 +165,7 @@ static void fill_number(struct generator *generator, struct sim_action *action, 
 	if (action->verb == SIM_DRIFT)
 		action->number = generator_between(generator, 990000, 1010000);
 	else if (action->verb == SIM_CONFIG)
-		action->number = generator_below(generator, 3);
+		action->number = generator_below(generator, 4);
 	else if (action->verb == SIM_FENCE_SLOW)
 		action->number = generator_between(generator, 3000, 50000);
 	else if (action->verb == SIM_THROTTLE)
@@ -252,7 +252,7 @@ static void let_wait(struct generator *generator, struct scenario_statement *sta
 		REASON_QUORATE,	      REASON_INQUORATE,	     REASON_FENCING,
 		REASON_FENCED,	      REASON_POWERED_ON,     REASON_DISK_SUSPENDED,
 		REASON_DISK_RESUMED,  REASON_SHUTDOWN,	     REASON_DISK_DISCONNECTED,
-		REASON_OUTDATING,     REASON_DISK_CONNECTED,
+		REASON_OUTDATING,     REASON_DISK_CONNECTED, REASON_RESET_STOP,
 	};
 	static const uint64_t delays_ms[] = {0, 1, 3, 10, 100, 1000, 5000};
 	const unsigned count = sizeof(moments) / sizeof(moments[0]);

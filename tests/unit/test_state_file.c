@@ -40,7 +40,7 @@ static int remove_folder(void **state)
 
 static struct core_durable sample(uint64_t epoch)
 {
-	struct core_durable state_slot = {.service_count = 2};
+	struct core_durable state_slot = {.service_count = 2, .lease_ms = 14000};
 
 	strcpy(state_slot.services[0].name, "zimbra");
 	state_slot.services[0].epoch = epoch;

@@ -249,6 +249,8 @@ struct core_durable {
 		uint32_t turn;	 /* our first turn to fence it; see turn.c */
 		uint64_t lost_ring; /* seq of corosync's first ring without it */
 	} nodes[CORE_NODES];
+	/* The shortest lease that another node may count on for the claims above; 0: none. */
+	uint32_t lease_ms;
 };
 
 enum {

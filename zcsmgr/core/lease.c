@@ -44,6 +44,7 @@
 #include "phase.h"
 #include "reset.h"
 #include "sole.h"
+#include "storing.h"
 #include "update.h"
 #include "view.h"
 
@@ -86,6 +87,15 @@ static bool goes_on_alone(const struct core *core)
 	return true;
 }
 
+/* The node may still go by the length that was told before, by this daemon or by the last one. */
+static bool counts_on_old_length(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return !node->seen || (node->incarnation != 0 &&
+			       !model_reached(node->acknowledged, core->index.lease_sequence));
+}
+
 /* By a new configuration the lease may be longer. A node that could take over waits only for the
    end of the old one until it has heard that. */
 static uint32_t length_ms(const struct core *core)
@@ -95,10 +105,24 @@ static uint32_t length_ms(const struct core *core)
 	if (shortest_ms == 0 || shortest_ms >= core->index.lease_ms)
 		return core->index.lease_ms;
 	node_each(core, i)
-		if (i != core->self && core->nodes[i].incarnation != 0 && is_concerned(core, i) &&
-		    !model_reached(core->nodes[i].acknowledged, core->index.lease_sequence))
+		if (i != core->self && is_concerned(core, i) && counts_on_old_length(core, i))
 			return shortest_ms;
 	return core->index.lease_ms;
+}
+
+/* What the others count on binds the next daemon, too, whatever configuration it finds. */
+static void remember_length(struct core *core)
+{
+	uint32_t counted_ms = length_ms(core);
+
+	core->index.shortest_lease_ms = counted_ms;
+	if (!model_has_leases(core))
+		counted_ms = 0;
+	else if (core->reset_ms != 0)
+		counted_ms = LEASE_GIVEN_UP_MS;
+	if (counted_ms != core->durable.lease_ms && holds(core))
+		storing_begin(core);
+	core->durable.lease_ms = counted_ms;
 }
 
 /* Or it may be shorter, and still run for as long as the old one. */
@@ -124,8 +148,11 @@ static bool is_granted(const struct core *core)
  */
 void lease_begin(struct core *core)
 {
-	if (holds(core))
+	if (holds(core)) {
 		core->watchdog_ms = core->config->watchdog_timeout_ms;
+		core->index.shortest_lease_ms = core->durable.lease_ms;
+		core->index.lease_sequence = core->state_sequence + 1;
+	}
 	core->lease_proved = false;
 	core->lease_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
 }
@@ -430,6 +457,8 @@ void lease_advance(struct core *core)
 	bool disarm = wants_disarmed(core);
 
 	core->update->watchdog.order = CORE_WATCHDOG_LEAVE;
+	if (!core->reset_urgent) /* such a reset is not told, and no write may hold it up */
+		remember_length(core);
 	if (!core->config->watchdog_set || core->reset_told)
 		return;
 	if (core->last_words_ms != 0) {

@@ -4,6 +4,8 @@
 
 #include "model.h"
 
+enum { LEASE_GIVEN_UP_MS = 1 }; /* the lease of a node that is about to reset itself */
+
 /* The first step. */
 void lease_begin(struct core *core);
 /* Corosync is connected anew. */

@@ -138,8 +138,6 @@ static void change_lease(struct core *core)
 
 	if (!runs || core->index.longest_lease_ms < before_ms)
 		core->index.longest_lease_ms = before_ms;
-	if (!runs || core->index.shortest_lease_ms > before_ms)
-		core->index.shortest_lease_ms = before_ms;
 	core->index.lease_changed_ms = core->now_ms;
 	core->index.lease_sequence = core->state_sequence + 1;
 }

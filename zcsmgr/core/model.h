@@ -333,7 +333,7 @@ struct core {
 	struct { /* of config and settings; see model_index() */
 		enum core_mode mode;
 		uint32_t lease_ms;
-		/* After a change, also those of the configurations before. */
+		/* After a change, also those before it that others may still count on. */
 		uint32_t longest_lease_ms, shortest_lease_ms;
 		uint64_t lease_changed_ms;
 		uint32_t lease_sequence; /* the first state that has told the new one */

@@ -73,9 +73,14 @@ static bool is_arriving(const struct core *core, const struct service *service)
 	       election_other(core, service, core->self) != CORE_NONE;
 }
 
+static bool is_storing(const struct core *core)
+{
+	return core->store_due || core->store_running != 0;
+}
+
 static bool is_waiting(const struct core *core)
 {
-	if (core->store_due || core->store_running != 0)
+	if (is_storing(core))
 		return true;
 	service_each(core, service)
 		if (is_moving_away(core, service) || is_arriving(core, service))
@@ -84,12 +89,14 @@ static bool is_waiting(const struct core *core)
 }
 
 /* The others need not wait for a whole lease if they know that this node feeds its watchdog no
- * more. */
-static bool has_said_so(struct core *core)
+   more. This daemon may be killed before the reset, so it says that only once it is stored. */
+static bool has_no_more_to_say(struct core *core)
 {
 	bool all_know = true;
 
 	if (core->last_words_ms == 0) {
+		if (is_storing(core))
+			return true;
 		core->last_words_ms = core->now_ms;
 		core->last_words = core->state_sequence + 1;
 		core->state_due = true;
@@ -108,7 +115,7 @@ void reset_advance(struct core *core)
 		return;
 	if (is_waiting(core) && !update_is_due(core, core->reset_ms))
 		return;
-	if (!core->reset_told && !core->reset_urgent && !has_said_so(core))
+	if (!core->reset_told && !core->reset_urgent && !has_no_more_to_say(core))
 		return;
 	core->update->reset = true;
 	if (!core->reset_told)

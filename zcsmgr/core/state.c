@@ -67,7 +67,7 @@ static void fill_node(const struct core *core, struct node_state *state)
 	state->mode = (uint8_t)model_mode(core);
 	state->watchdog_ms = lease_told_watchdog(core);
 	state->lease_ms = !model_has_leases(core)    ? 0
-			  : core->last_words_ms != 0 ? 1
+			  : core->last_words_ms != 0 ? LEASE_GIVEN_UP_MS
 						     : lease_told_ms(core);
 }
 

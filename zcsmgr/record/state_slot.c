@@ -175,6 +175,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 	for (unsigned i = 0; i < core->service_count; i++)
 		core->services[i].paired_epoch =
 			pass_number(pass, core->services[i].paired_epoch, 8);
+	core->lease_ms = (uint32_t)pass_number(pass, core->lease_ms, 4);
 }
 
 /* ---- a slot --------------------------------------------------------------------------------- */
@@ -182,7 +183,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
 			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 33 +
-			       CORE_NODES * 33 <=
+			       CORE_NODES * 33 + 4 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");
 
