@@ -32,9 +32,11 @@
 
 #include "failures.h"
 #include "fence_agent.h"
+#include "first_look.h"
 #include "intent.h"
 #include "maintenance.h"
 #include "phase.h"
+#include "sole.h"
 #include "storing.h"
 #include "takeover_times.h"
 #include "view.h"
@@ -173,28 +175,64 @@ static uint64_t end_ms(const struct core *core, int lost, uint64_t begins_ms)
 					 ours_ms > theirs_ms ? ours_ms : theirs_ms);
 }
 
-/* Whoever had the service last is its holder to both nodes, also after a restart of their daemons.
- */
-static bool was_last(const struct service *service)
+/* The turn of a node that is not sure who holds the services. */
+static unsigned unsure_turn(uint32_t nodeid, uint32_t other)
 {
-	return phase_claims(service->phase) ||
-	       (service->durable->epoch != 0 &&
-		service->durable->last_epoch == service->durable->epoch);
+	return nodeid < other ? 2 : 3;
+}
+
+/* Who holds a service, as far as this node is sure: this one, the other one, or CORE_NONE. */
+typedef int holder_fn(const struct core *core, const struct service *service, int other);
+
+/* The first turn, or the second one, and so on; see above. */
+static unsigned turn_by(const struct core *core, int other, holder_fn *holder_of)
+{
+	/* If they hold equally many, the lower nodeid goes first. */
+	unsigned ours = core->settings.nodeid < core->nodes[other].nodeid;
+	unsigned theirs = !ours, services = 0;
+
+	service_each(core, service) {
+		int holder;
+
+		if (!model_lists(service, other))
+			continue;
+		holder = holder_of(core, service, other);
+		services++;
+		ours += holder == core->self ? 2 : 0;
+		theirs += holder == other ? 2 : 0;
+	}
+	if (ours > services)
+		return 0;
+	if (theirs > services)
+		return 1;
+	return unsure_turn(core->settings.nodeid, core->nodes[other].nodeid);
+}
+
+/* A service counts for its holder once the other node knows of that. */
+static int known_holder(const struct core *core, const struct service *service, int other)
+{
+	if (service->claim.node == core->self &&
+	    !model_reached(core->nodes[other].acknowledged, service->start_sequence))
+		return CORE_NONE;
+	return service->claim.node;
+}
+
+/* No daemon was here at the loss. What the last one has released, the other node may have acquired
+   since. */
+static int remembered_holder(const struct core *core, const struct service *service, int other)
+{
+	if (phase_claims(service->phase) || first_look_may_hold(service) ||
+	    sole_is_left(core, service))
+		return core->self;
+	return service->durable->last_epoch == service->durable->epoch ? CORE_NONE : other;
 }
 
 /* If it is not known when the node was lost, the first round passes. */
 static unsigned first_turn(const struct core *core, int lost)
 {
-	unsigned ours = core->settings.nodeid < core->nodes[lost].nodeid, services = 0;
-
 	if (core->nodes[lost].fencing_turn != NOT_KNOWN)
 		return core->nodes[lost].fencing_turn;
-	service_each(core, service)
-		if (model_lists(service, lost)) {
-			services++;
-			ours += was_last(service) ? 2 : 0;
-		}
-	return ROUND + (ours > services ? 0 : 1);
+	return ROUND + turn_by(core, lost, remembered_holder);
 }
 
 /* The other one was already cutting our power when we came back. */
@@ -203,17 +241,14 @@ uint64_t turn_doomed_until_ms(const struct core *core)
 	return core->doomed_ms == 0 ? 0 : core->doomed_ms + cut_takes_ms(core, core->self);
 }
 
-/* The turn of a node that is not sure who holds the services. */
-static unsigned unsure_turn(uint32_t nodeid, uint32_t other)
-{
-	return nodeid < other ? 2 : 3;
-}
-
-/* If we are sure to hold the services, the other node knows that. Otherwise it may be unsure. */
+/* If we are sure to hold the services, the other node knows that. Otherwise it may be unsure.
+   If no daemon was here at the loss, we cannot tell what it knows. */
 static bool may_be_theirs(const struct core *core, int lost, unsigned turn)
 {
 	unsigned ours = first_turn(core, lost) % ROUND;
 
+	if (core->nodes[lost].fencing_turn == NOT_KNOWN)
+		return turn % ROUND != unsure_turn(core->settings.nodeid, core->nodes[lost].nodeid);
 	return turn % ROUND == (ours == 1 ? 0 : 1) ||
 	       (ours != 0 &&
 		turn % ROUND == unsure_turn(core->nodes[lost].nodeid, core->settings.nodeid));
@@ -286,31 +321,6 @@ uint64_t turn_ends_ms(const struct core *core, int lost, uint64_t begun_ms)
 		at_ms = end_ms(core, lost, at_ms);
 	while (at_ms <= begun_ms);
 	return at_ms - cut_takes_ms(core, lost) - core->settings.token_ms;
-}
-
-/* The first turn, or the second one, and so on; see above. A service counts for its holder once the
-   other node knows of that. */
-static unsigned turn_of(const struct core *core, int other)
-{
-	unsigned ours =
-		core->settings.nodeid < core->nodes[other].nodeid; /* if they hold equally */
-	unsigned theirs = !ours, services = 0;
-
-	service_each(core, service) {
-		if (!model_lists(service, other))
-			continue;
-		services++;
-		if (service->claim.node == other)
-			theirs += 2;
-		else if (service->claim.node == core->self &&
-			 model_reached(core->nodes[other].acknowledged, service->start_sequence))
-			ours += 2;
-	}
-	if (ours > services || core->nodes[other].state.ending)
-		return 0;
-	if (theirs > services)
-		return 1;
-	return unsure_turn(core->settings.nodeid, core->nodes[other].nodeid);
 }
 
 /* A service that we hold has failed here, or its clients cannot reach it. */
@@ -402,7 +412,7 @@ void turn_lost(struct core *core, int index)
 	if (!node->goodbye)
 		suspect_left_off(core);
 	node->no_turn_ms = 0;
-	node->fencing_turn = turn_of(core, index);
+	node->fencing_turn = node->state.ending ? 0 : turn_by(core, index, known_holder);
 	if (node->fencing_turn == 0 && is_in_trouble(core))
 		node->fencing_turn += ROUND;
 	if (is_late(core))
