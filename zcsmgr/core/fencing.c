@@ -131,6 +131,18 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 	return node->order_ms + core->config->state_interval_ms + model_new_ring_ms(core);
 }
 
+/* This node has lost that one together with the majority, which takes no turns and may be cutting
+   our power. It goes first. 0: it is not so. */
+static uint64_t majority_has_fenced_ms(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	if (core->quorate || core->settings.node_count <= 2 || node->in_ring || node->fenced ||
+	    !turn_has_met(core, index) || !turn_concerns(core, core->self))
+		return 0;
+	return node->out_ms + fence_agent_ms(core, core->self);
+}
+
 /* When an operator's order can be carried out. The other node may be cutting our power just now, or
    be well while corosync hangs here. After a hang, corosync tells late what it has missed. */
 static uint64_t order_due_ms(const struct core *core, int index)
@@ -146,6 +158,8 @@ static uint64_t order_due_ms(const struct core *core, int index)
 		due_ms = noticed_ms;
 	if (due_ms < turn_doomed_until_ms(core))
 		due_ms = turn_doomed_until_ms(core);
+	if (due_ms < majority_has_fenced_ms(core, index))
+		due_ms = majority_has_fenced_ms(core, index);
 	return due_ms < surely_here_ms(core, index) ? surely_here_ms(core, index) : due_ms;
 }
 
@@ -339,15 +353,18 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 	struct node *node = &core->nodes[index];
 
 	/* It is back, and its daemon is another one than when the agent began. If its board has the
-	   order, it will be lost in a moment, and be found off. */
+	   order, it will be lost in a moment. */
 	if (node->present && !node->silent &&
 	    (node->fence_incarnation == 0 || node->fence_incarnation != node->incarnation)) {
+		power_may_be_cut(core, index);
 		update_record_node(core, REASON_FENCED_LATE, index);
 		return;
 	}
 	if (ok)
 		note_off(core, index);
-	else if (!called_off)
+	else if (called_off)
+		power_may_be_cut(core, index);
+	else
 		failed(core, index);
 }
 

@@ -158,7 +158,8 @@ struct node {
 	unsigned fence_failures;
 	uint64_t fence_next_ms;	  /* no agent before that */
 	bool power_on_due;	  /* we have switched it off, and must switch it on again */
-	bool left_off;		  /* perhaps switched off by a node that has been lost since */
+	bool left_off;		  /* perhaps switched off by a node that has been lost since, */
+	uint64_t called_off_ms;	  /* or by an order of ours that was called off then */
 	uint64_t stays_off_ms;	  /* after a crash test it is not switched on before that */
 	uint64_t told_fencing_ms; /* for `why`: it will be fenced then; 0: it will not */
 };

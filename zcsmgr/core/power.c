@@ -36,6 +36,12 @@ void core_left_off(struct core *core, uint32_t nodeid)
 		core->nodes[index].left_off = true;
 }
 
+void power_may_be_cut(struct core *core, int index)
+{
+	core->nodes[index].left_off = true;
+	core->nodes[index].called_off_ms = core->now_ms;
+}
+
 /* Whoever fences the node switches it on again. At first its board may still have the order of the
    lost fencer. */
 static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
@@ -64,7 +70,10 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 	if (!node->left_off)
 		return;
 	if (node->in_ring) { /* perhaps not for long: its board may have the order */
-		node->left_off = !update_is_due(core, core->ring_ms + fence_agent_ms(core, index));
+		uint64_t since_ms =
+			core->ring_ms > node->called_off_ms ? core->ring_ms : node->called_off_ms;
+
+		node->left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
 		return;
 	}
 	if (!view_settled(core) || others_see_to_it(core, index, to_be_fenced))
