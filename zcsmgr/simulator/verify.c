@@ -260,10 +260,12 @@ static bool has_not_heard(struct sim *sim, int node, int service,
 	return false;
 }
 
-/* The node that has the command may not have heard yet what became of the other one. */
+/* The node that has the command may not have heard yet what became of the other one. That is so,
+   too, if its corosync is back, and has not formed a ring with this one yet. */
 static bool hears_late(const struct sim *sim, int node, int other)
 {
-	return !corosync_reaches(sim, node, other) || sim->machines[other].throttle_ms > 0;
+	return !corosync_reaches(sim, node, other) || sim->machines[other].throttle_ms > 0 ||
+	       (other != node && !(sim->machines[other].ring_nodes & node_bit(node)));
 }
 
 /* Since the last command was given. */
