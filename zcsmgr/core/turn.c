@@ -21,7 +21,8 @@
  * begin anew. Later turns last for minutes. So from the second round on, an operator's order may
  * use every turn that cannot be the other node's.
  *
- * A node that was about to end its daemon or to be reset fences nobody, so it need not have a turn.
+ * A node that was about to end its daemon or to be reset fences nobody, so the other one takes the
+ * first turn if it has heard that. The next daemon there is not sure whether it has.
  *
  * Some nodes wait for longer, so that the other one can go first:
  *   the holder, if one of its services has just failed: its own cables may be out;
@@ -242,13 +243,14 @@ uint64_t turn_doomed_until_ms(const struct core *core)
 }
 
 /* If we are sure to hold the services, the other node knows that. Otherwise it may be unsure.
-   If no daemon was here at the loss, we cannot tell what it knows. */
+   If we are unsure, or no daemon was here at the loss, we cannot tell what it knows. */
 static bool may_be_theirs(const struct core *core, int lost, unsigned turn)
 {
 	unsigned ours = first_turn(core, lost) % ROUND;
+	unsigned unsure = unsure_turn(core->settings.nodeid, core->nodes[lost].nodeid);
 
-	if (core->nodes[lost].fencing_turn == NOT_KNOWN)
-		return turn % ROUND != unsure_turn(core->settings.nodeid, core->nodes[lost].nodeid);
+	if (ours == unsure || core->nodes[lost].fencing_turn == NOT_KNOWN)
+		return turn % ROUND != unsure;
 	return turn % ROUND == (ours == 1 ? 0 : 1) ||
 	       (ours != 0 &&
 		turn % ROUND == unsure_turn(core->nodes[lost].nodeid, core->settings.nodeid));
@@ -412,7 +414,10 @@ void turn_lost(struct core *core, int index)
 	if (!node->goodbye)
 		suspect_left_off(core);
 	node->no_turn_ms = 0;
-	node->fencing_turn = node->state.ending ? 0 : turn_by(core, index, known_holder);
+	if (core->ending || core->reset_ms != 0)
+		node->fencing_turn = unsure_turn(core->settings.nodeid, node->nodeid);
+	else
+		node->fencing_turn = node->state.ending ? 0 : turn_by(core, index, known_holder);
 	if (node->fencing_turn == 0 && is_in_trouble(core))
 		node->fencing_turn += ROUND;
 	if (is_late(core))
