@@ -172,7 +172,7 @@ static void end_in_time(struct core *core, int index)
 
 	if (node->fence_incarnation != 0 || node->in_ring || view_size(core) > 1 ||
 	    (node->fence_ordered && !takes_turns(core, index)) ||
-	    !fence_agent_is_plain(core, index) || core->ending || core->detaching)
+	    !fence_agent_is_plain(core, index))
 		return;
 	end_ms = turn_ends_ms(core, index, node->fence_began_ms);
 	if (update_is_due(core, end_ms))
@@ -190,7 +190,7 @@ static void go_on(struct core *core, int index)
 		return;
 	}
 	due = fencing_due_ms(core, index);
-	power_take_over(core, index, due != 0);
+	power_take_over(core, index, due != 0 && !core->ending);
 	if (due != 0) {
 		approach(core, index, due);
 		return;
@@ -250,10 +250,11 @@ void fencing_withdraw(struct core *core, int index)
 	core->nodes[index].fence_ordered = false;
 }
 
-bool fencing_is_busy(const struct core *core)
+bool fencing_is_busy(struct core *core)
 {
 	node_each(core, i)
-		if (core->nodes[i].fence_id != 0 || core->nodes[i].power_on_due)
+		if (core->nodes[i].fence_id != 0 || core->nodes[i].power_on_due ||
+		    power_cut_is_open(core, i))
 			return true;
 	return false;
 }

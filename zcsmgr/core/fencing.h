@@ -15,6 +15,6 @@ void fencing_withdraw(struct core *core, int node);
 /* The node is back: what was to be done about it is void. */
 void fencing_forget(struct core *core, int node);
 /* An agent works, or a node is still to be switched on again. */
-bool fencing_is_busy(const struct core *core);
+bool fencing_is_busy(struct core *core);
 
 #endif

@@ -42,6 +42,14 @@ void power_may_be_cut(struct core *core, int index)
 	core->nodes[index].called_off_ms = core->now_ms;
 }
 
+bool power_cut_is_open(struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return node->left_off && node->called_off_ms != 0 && !node->in_ring &&
+	       !update_is_due(core, node->called_off_ms + CONFIG_CUT_MS);
+}
+
 /* Whoever fences the node switches it on again. At first its board may still have the order of the
    lost fencer. */
 static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
@@ -76,7 +84,8 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 		node->left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
 		return;
 	}
-	if (!view_settled(core) || others_see_to_it(core, index, to_be_fenced))
+	if (power_cut_is_open(core, index) || !view_settled(core) ||
+	    others_see_to_it(core, index, to_be_fenced))
 		return;
 	node->left_off = false;
 	node->power_on_due = model_mode(core) == MODE_FENCING &&
