@@ -33,3 +33,14 @@ bool disk_is_frozen(const struct service *service)
 {
 	return disk_is_replicated(service) && service->storage.known && service->storage.suspended;
 }
+
+/* A claim is stored before the start, and is taken back after the stop. So it may stand for
+   nothing. The disk tells that long before a slow probe of what is above it. */
+bool disk_may_be_held(const struct service *service)
+{
+	if (service->phase != PHASE_UNKNOWN || service->durable->held_epoch == 0)
+		return false;
+	if (disk_is_replicated(service) && service->storage.known)
+		return service->storage.role == STORAGE_PRIMARY;
+	return !service->disk_unused;
+}

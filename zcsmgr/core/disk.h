@@ -12,5 +12,8 @@ int disk_other_node(const struct core *core, const struct service *service, int 
 bool disk_is_in_sync(const struct service *service);
 /* All I/O waits until it is known what became of the other copy. */
 bool disk_is_frozen(const struct service *service);
+/* The first look has not ended, and the claim that an earlier daemon has stored may stand for a
+   service that runs. */
+bool disk_may_be_held(const struct service *service);
 
 #endif

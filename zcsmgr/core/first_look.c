@@ -113,17 +113,6 @@ static bool has_seen_all_disks(const struct service *service)
 	return true;
 }
 
-/* A claim is stored before the start, and is taken back after the stop. So it may stand for
-   nothing. The disk tells that long before a slow probe of what is above it. */
-bool first_look_may_hold(const struct service *service)
-{
-	if (service->phase != PHASE_UNKNOWN || service->durable->held_epoch == 0)
-		return false;
-	if (disk_is_replicated(service) && service->storage.known)
-		return service->storage.role == STORAGE_PRIMARY;
-	return !service->disk_unused;
-}
-
 static void note(struct core *core, struct service *service, int resource, enum outcome outcome)
 {
 	service->probe++;

@@ -11,8 +11,5 @@ void first_look_advance(struct core *core, struct service *service);
 /* That has ended. */
 void first_look_ended(struct core *core, struct service *service, int resource,
 		      enum outcome outcome);
-/* The look has not ended, and the claim that an earlier daemon has stored may stand for a service
-   that runs. */
-bool first_look_may_hold(const struct service *service);
 
 #endif

@@ -39,7 +39,7 @@
  */
 #include "lease.h"
 
-#include "first_look.h"
+#include "disk.h"
 #include "maintenance.h"
 #include "phase.h"
 #include "reset.h"
@@ -62,7 +62,7 @@ static bool holds(const struct core *core)
 		   asks for the address. */
 		if (service->phase == PHASE_STARTING && !phase_is_at_work(service))
 			continue;
-		if (phase_claims(service->phase) || first_look_may_hold(service))
+		if (phase_claims(service->phase) || disk_may_be_held(service))
 			return true;
 	}
 	return false;
@@ -81,7 +81,7 @@ static bool goes_on_alone(const struct core *core)
 {
 	service_each(core, service) {
 		if ((phase_claims(service->phase) && !sole_goes_on(service)) ||
-		    first_look_may_hold(service))
+		    disk_may_be_held(service))
 			return false;
 	}
 	return true;

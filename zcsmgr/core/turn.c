@@ -31,9 +31,9 @@
  */
 #include "turn.h"
 
+#include "disk.h"
 #include "failures.h"
 #include "fence_agent.h"
-#include "first_look.h"
 #include "intent.h"
 #include "maintenance.h"
 #include "phase.h"
@@ -222,7 +222,7 @@ static int known_holder(const struct core *core, const struct service *service, 
    since. */
 static int remembered_holder(const struct core *core, const struct service *service, int other)
 {
-	if (phase_claims(service->phase) || first_look_may_hold(service) ||
+	if (phase_claims(service->phase) || disk_may_be_held(service) ||
 	    sole_is_left(core, service))
 		return core->self;
 	return service->durable->last_epoch == service->durable->epoch ? CORE_NONE : other;
