@@ -9,6 +9,7 @@
 #include "lease.h"
 #include "maintenance.h"
 #include "phase.h"
+#include "storing.h"
 #include "update.h"
 
 enum {
@@ -48,7 +49,7 @@ void ending_detach(struct core *core)
 /* The next daemon goes by the state file, where a claim that has just ended may still stand. */
 static void advance_detach(struct core *core)
 {
-	bool stored = core->store_failed || (!core->store_due && core->store_running == 0);
+	bool stored = core->store_failed || !storing_is_busy(core);
 
 	if ((stored && lease_may_disarm(core)) || update_is_due(core, core->ending_ms + DETACH_MS))
 		leave(core);

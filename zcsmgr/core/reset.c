@@ -73,14 +73,9 @@ static bool is_arriving(const struct core *core, const struct service *service)
 	       election_other(core, service, core->self) != CORE_NONE;
 }
 
-static bool is_storing(const struct core *core)
-{
-	return core->store_due || core->store_running != 0;
-}
-
 static bool is_waiting(const struct core *core)
 {
-	if (is_storing(core))
+	if (storing_is_busy(core))
 		return true;
 	service_each(core, service)
 		if (is_moving_away(core, service) || is_arriving(core, service))
@@ -95,7 +90,7 @@ static bool has_no_more_to_say(struct core *core)
 	bool all_know = true;
 
 	if (core->last_words_ms == 0) {
-		if (is_storing(core))
+		if (storing_is_busy(core))
 			return true;
 		core->last_words_ms = core->now_ms;
 		core->last_words = core->state_sequence + 1;

@@ -11,6 +11,11 @@ void storing_begin(struct core *core)
 	core->store_due = true;
 }
 
+bool storing_is_busy(const struct core *core)
+{
+	return core->store_due || core->store_running != 0;
+}
+
 void storing_advance(struct core *core)
 {
 	if (!core->store_due || core->store_running != 0)

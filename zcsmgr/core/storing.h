@@ -6,6 +6,8 @@
 
 /* Something has changed that must be on disk. */
 void storing_begin(struct core *core);
+/* A write is due, or under way. */
+bool storing_is_busy(const struct core *core);
 void storing_advance(struct core *core);
 void storing_ended(struct core *core, uint64_t sequence, bool ok);
 

@@ -251,9 +251,10 @@ static bool may_be_theirs(const struct core *core, int lost, unsigned turn)
 
 	if (ours == unsure || core->nodes[lost].fencing_turn == NOT_KNOWN)
 		return turn % ROUND != unsure;
-	return turn % ROUND == (ours == 1 ? 0 : 1) ||
-	       (ours != 0 &&
-		turn % ROUND == unsure_turn(core->nodes[lost].nodeid, core->settings.nodeid));
+	if (ours == 0)
+		return turn % ROUND == 1;
+	return turn % ROUND == 0 ||
+	       turn % ROUND == unsure_turn(core->nodes[lost].nodeid, core->settings.nodeid);
 }
 
 static bool may_use(const struct core *core, int lost, unsigned turn)
