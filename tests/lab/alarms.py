@@ -7,13 +7,14 @@ import os
 import re
 import subprocess
 
-from cluster import PACKAGES, SOURCE, require_programs
+from cluster import BUILD, PACKAGES, SOURCE, require_programs
 from watched import NAMES, LabError
 
 PROMTOOL = os.path.join(PACKAGES, "prometheus", "usr", "bin", "promtool")
 RULES = os.path.join(SOURCE, "monitoring", "prometheus-rules.yml")
 PLUGIN = os.path.join(SOURCE, "monitoring", "check_zcsmgr")
 VIEWER = ["setpriv", "--reuid=65534", "--regid=65534", "--groups=6996"]  # of the group zcsview
+PUBLIC = "/run/viewer"  # on a node: that user may not be allowed into the folder of the sources
 MINUTES = 90  # that each look counts for: more than the patience of any rule
 SAMPLE = re.compile(r"^(\w+)(?:\{(.*)\})? (\S+)$", re.M)
 
@@ -25,7 +26,9 @@ def look(lab):
         said[NAMES[node - 1]] = None, None
         if lab.is_on(node):
             metrics = lab.exec(node, *VIEWER, "zcsmgr", "metrics", check=False).stdout
-            plugin = lab.exec(node, *VIEWER, PLUGIN, check=False)
+            lab.exec(node, "install", "-C", "-D", "-t", PUBLIC, PLUGIN, f"{BUILD}/bin/zcsmgr")
+            plugin = lab.exec(node, *VIEWER, "env", f"PATH={PUBLIC}:/usr/bin:/bin", "check_zcsmgr",
+                              check=False)
             assert plugin.stdout.count("\n") == 1 and not plugin.stderr
             said[NAMES[node - 1]] = metrics, plugin.returncode
     return said
