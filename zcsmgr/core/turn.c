@@ -36,6 +36,7 @@
 #include "fence_agent.h"
 #include "intent.h"
 #include "maintenance.h"
+#include "message.h"
 #include "phase.h"
 #include "sole.h"
 #include "storing.h"
@@ -234,6 +235,20 @@ static unsigned first_turn(const struct core *core, int lost)
 	if (core->nodes[lost].fencing_turn != NOT_KNOWN)
 		return core->nodes[lost].fencing_turn;
 	return ROUND + turn_by(core, lost, remembered_holder);
+}
+
+/* An older protocol does not tell whose power is cut. It may be ours, if that node has just missed
+   us, or if we stood still. */
+void turn_hear_cut(struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	uint64_t back_ms = node->since_ms > core->held_up_ms ? node->since_ms : core->held_up_ms;
+	bool is_told = node->speaks >= CUT_PROTOCOL && core->settings.protocol >= CUT_PROTOCOL;
+
+	if (node->state.cuts == core->settings.nodeid)
+		core->doomed_ms = core->now_ms;
+	else if (!is_told && index != core->self && core->doomed_ms < back_ms)
+		core->doomed_ms = back_ms;
 }
 
 /* The other one was already cutting our power when we came back. */

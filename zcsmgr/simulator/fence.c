@@ -5,6 +5,7 @@
  * reach its board goes on trying for some time, so its order may arrive late.
  */
 #include "internal.h"
+#include "message.h"
 
 enum {
 	HELD_UP_MS = 5000, /* on its way to the board; the nodes may have lost each other since */
@@ -34,12 +35,24 @@ static uint64_t reach_ms(struct sim *sim, int target)
 	return slow_ms ? slow_ms : random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
 }
 
+/* The target may still begin to fence, since the protocol cannot tell it of an order. */
+static bool is_untold(const struct sim *sim, int node, int target)
+{
+	unsigned ours = sim->machines[node].protocol, theirs = sim->machines[target].protocol;
+
+	return corosync_reaches(sim, node, target) &&
+	       sim->machines[node].board_at_ms <= sim->now_ms &&
+	       ((ours != 0 && ours < CUT_PROTOCOL) || (theirs != 0 && theirs < CUT_PROTOCOL));
+}
+
 static enum shot cause_of(const struct sim *sim, int node, int target)
 {
 	const struct machine *machine = &sim->machines[node];
 
 	if (machine->fence_requests[target] == 0)
 		return SHOT_BY_A_NODE;
+	if (is_untold(sim, node, target))
+		return SHOT_BY_BLIND_ORDER;
 	for (unsigned i = 0; i < CORE_NODES; i++)
 		if (core_durable(machine->core)->nodes[i].nodeid == (uint32_t)target + 1 &&
 		    core_durable(machine->core)->nodes[i].met)

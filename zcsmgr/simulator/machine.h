@@ -34,8 +34,8 @@ enum shot {
 	SHOT_NOT,
 	SHOT_BY_A_NODE,
 	SHOT_BY_ORDER,	     /* of the operator */
-	SHOT_BY_BLIND_ORDER, /* that no timetable holds for: its node has not met the other one, or
-				its agent was held up */
+	SHOT_BY_BLIND_ORDER, /* that no timetable holds for: its node has not met the other one,
+				its agent was held up, or an older protocol cannot tell of it */
 };
 
 struct machine {
