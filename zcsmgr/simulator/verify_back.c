@@ -2,6 +2,7 @@
 /* L1, always back: whether a service that stays down may do so, as nobody who is left can know that
    no write is lost. */
 #include "internal.h"
+#include "message.h"
 
 #include <string.h>
 
@@ -97,10 +98,25 @@ static bool is_noted(const struct sim *sim, int node, int service)
 	return false;
 }
 
-/* A node was lost before it heard its own acquire, and then the daemons that had heard it. */
+/* Messages of protocol 3 do not say who held a service last. */
+static bool witnesses_can_tell(const struct sim *sim)
+{
+	for (unsigned i = 0; i < sim->cluster.node_count; i++)
+		if (sim->machines[i].power && sim->machines[i].protocol == OLDEST_PROTOCOL)
+			return false;
+	return true;
+}
+
+/* A node was lost before it heard its own acquire, and no daemon that heard it can tell. */
 static bool claim_is_unknown(const struct sim *sim, int service)
 {
-	return sim->claims[service].epoch != 0 && sim->claims[service].known_to == 0;
+	uint32_t known_to = sim->claims[service].known_to;
+
+	if (sim->claims[service].epoch == 0)
+		return false;
+	if (!witnesses_can_tell(sim))
+		known_to &= node_bit((int)sim->claims[service].nodeid - 1);
+	return known_to == 0;
 }
 
 /* Nobody has seen whether the dead node had gone on alone. Only writes that its copy lacks, or a
