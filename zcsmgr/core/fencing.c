@@ -159,6 +159,8 @@ static uint64_t order_due_ms(const struct core *core, int index)
 	uint64_t due_ms = core->now_ms;
 	uint64_t noticed_ms = core->held_up_ms + model_new_ring_ms(core);
 
+	if (due_ms < turn_untold_until_ms(core, index))
+		due_ms = turn_untold_until_ms(core, index);
 	if (takes_turns(core, index))
 		return turn_next_ms(core, index, due_ms);
 	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))

@@ -424,7 +424,7 @@ struct core {
 	bool ended;
 
 	/* turn.c */
-	uint64_t doomed_ms; /* another node may have been cutting our power then; 0: none was */
+	uint64_t doomed_ms; /* another node was cutting our power then, as it told; 0: none was */
 
 	/* reset.c */
 	uint64_t

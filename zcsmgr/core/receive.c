@@ -148,7 +148,8 @@ static void receive_state(struct core *core, int index, const struct message *me
 	node->seen = true;
 	node->unheard = false;
 	node->state = message->state;
-	turn_hear_cut(core, index);
+	if (message->state.cuts == core->settings.nodeid)
+		core->doomed_ms = core->now_ms;
 	merge_intents(core, message);
 	receive_services(core, index, message);
 	pledge_heard(core);

@@ -237,24 +237,22 @@ static unsigned first_turn(const struct core *core, int lost)
 	return ROUND + turn_by(core, lost, remembered_holder);
 }
 
-/* An older protocol does not tell whose power is cut. It may be ours, if that node has just missed
-   us, or if we stood still. */
-void turn_hear_cut(struct core *core, int index)
-{
-	const struct node *node = &core->nodes[index];
-	uint64_t back_ms = node->since_ms > core->held_up_ms ? node->since_ms : core->held_up_ms;
-	bool is_told = node->speaks >= CUT_PROTOCOL && core->settings.protocol >= CUT_PROTOCOL;
-
-	if (node->state.cuts == core->settings.nodeid)
-		core->doomed_ms = core->now_ms;
-	else if (!is_told && index != core->self && core->doomed_ms < back_ms)
-		core->doomed_ms = back_ms;
-}
-
 /* The other one was already cutting our power when we came back. */
 uint64_t turn_doomed_until_ms(const struct core *core)
 {
 	return core->doomed_ms == 0 ? 0 : core->doomed_ms + cut_takes_ms(core, core->self);
+}
+
+/* It may have missed us until it came, or while we stood still. */
+uint64_t turn_untold_until_ms(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	uint64_t back_ms = node->since_ms > core->held_up_ms ? node->since_ms : core->held_up_ms;
+
+	if (node->speaks == 0 ||
+	    (node->speaks >= CUT_PROTOCOL && core->settings.protocol >= CUT_PROTOCOL))
+		return 0;
+	return back_ms + cut_takes_ms(core, core->self);
 }
 
 /* If we are sure to hold the services, the other node knows that. Otherwise it may be unsure.

@@ -12,10 +12,11 @@ uint64_t turn_wait_ms(const struct core *core, int lost);
 void turn_measured(struct core *core, int node, uint64_t cut_ms);
 /* When, from then on, this node may begin to cut the power of the other one of two. */
 uint64_t turn_next_ms(const struct core *core, int lost, uint64_t from_ms);
-/* A state of that node has come, which may say that it is cutting our power. */
-void turn_hear_cut(struct core *core, int node);
-/* Another node was cutting our power, or may have been: it may be gone until then. */
+/* Another node has told that it is cutting our power: it may be gone until then. */
 uint64_t turn_doomed_until_ms(const struct core *core);
+/* Likewise, if an older protocol keeps that node from telling it. This is only a guess, so an
+   operator's order waits for it, but the holder does not give up its turn. */
+uint64_t turn_untold_until_ms(const struct core *core, int node);
 /* Both nodes spare each other until then. If our turn is the first one, we begin earlier, or the
    other one would cut our power first. */
 uint64_t turn_before_theirs_ms(const struct core *core, int lost, uint64_t from_ms);
