@@ -24,6 +24,9 @@ void sole_begin(struct core *core, struct service *service)
 {
 	struct core_durable_service *durable = service->durable;
 
+	/* The disk becomes Primary now, even if its start is broken off and never ends well. */
+	if (phase_claims(service->phase))
+		sole_used(core, service);
 	if (durable->alone_epoch == durable->epoch)
 		return;
 	durable->alone_epoch = durable->epoch;
