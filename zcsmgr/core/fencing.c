@@ -109,22 +109,14 @@ static void approach(struct core *core, int index, uint64_t due)
 		fence_agent_call(core, index, FENCE_ASK);
 }
 
-/* Maintenance does not count here: nodes that have lost each other may not agree on it. */
-static bool may_serve(const struct core *core, int index)
-{
-	service_each(core, service)
-		if (model_lists(service, index))
-			return true;
-	return false;
-}
-
-/* Two nodes are left, and have lost each other. */
+/* Two nodes are left, and have lost each other. Maintenance does not count here: they may not agree
+   on it. */
 static bool takes_turns(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
 	return !node->in_ring && !node->fenced && view_size(core) == 1 &&
-	       turn_has_met(core, index) && may_serve(core, index);
+	       turn_has_met(core, index) && model_may_serve(core, index);
 }
 
 /* Two nodes may have lost each other just now. Corosync tells that soon, and first that the daemon
@@ -147,7 +139,7 @@ static uint64_t majority_has_fenced_ms(const struct core *core, int index)
 	const struct node *node = &core->nodes[index];
 
 	if (core->quorate || core->settings.node_count <= 2 || node->in_ring || node->fenced ||
-	    !turn_has_met(core, index) || !may_serve(core, core->self))
+	    !turn_has_met(core, index) || !model_may_serve(core, core->self))
 		return 0;
 	return node->out_ms + fence_agent_ms(core, core->self);
 }

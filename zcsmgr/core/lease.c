@@ -68,14 +68,6 @@ static bool holds(const struct core *core)
 	return false;
 }
 
-static bool is_concerned(const struct core *core, int node)
-{
-	service_each(core, service)
-		if (model_lists(service, node))
-			return true;
-	return false;
-}
-
 /* Nobody else could take over what is here, so nobody waits for the end of our lease. */
 static bool goes_on_alone(const struct core *core)
 {
@@ -105,7 +97,7 @@ static uint32_t length_ms(const struct core *core)
 	if (shortest_ms == 0 || shortest_ms >= core->index.lease_ms)
 		return core->index.lease_ms;
 	node_each(core, i)
-		if (i != core->self && is_concerned(core, i) && counts_on_old_length(core, i))
+		if (i != core->self && model_may_serve(core, i) && counts_on_old_length(core, i))
 			return shortest_ms;
 	return core->index.lease_ms;
 }
@@ -266,7 +258,7 @@ static uint64_t end_of_lease(const struct core *core, const struct heartbeat *he
 static bool all_are_here(const struct core *core)
 {
 	node_each(core, i)
-		if (is_concerned(core, i) && (!view_heard(core, i)))
+		if (model_may_serve(core, i) && (!view_heard(core, i)))
 			return false;
 	return core->ring_known;
 }
@@ -400,7 +392,7 @@ static bool everybody_knows(const struct core *core)
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
-		if (i == core->self || !is_concerned(core, i))
+		if (i == core->self || !model_may_serve(core, i))
 			continue;
 		if (!view_counts(core, i) || !node->heard ||
 		    !model_reached(node->acknowledged, core->disarm_sequence))

@@ -30,6 +30,14 @@ bool model_lists(const struct service *service, int node)
 	return service->places[node] != CORE_NONE;
 }
 
+bool model_may_serve(const struct core *core, int node)
+{
+	service_each(core, service)
+		if (model_lists(service, node))
+			return true;
+	return false;
+}
+
 bool model_is_other(const struct core *core, const struct service *service, int node)
 {
 	return node != core->self && model_lists(service, node);

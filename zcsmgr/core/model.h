@@ -455,6 +455,8 @@ struct service *model_service(struct core *core, uint64_t name);
 /* What the node has told is void, but for its watchdog: that outlives the daemon that has armed it
    for a service. So it counts until the next daemon tells of it. */
 void model_forget_state(struct core *core, int node);
+/* The node is one of some service's. */
+bool model_may_serve(const struct core *core, int node);
 /* The node is one of the service's. */
 bool model_lists(const struct service *service, int node);
 /* It is, and not this one. */
