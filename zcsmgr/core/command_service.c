@@ -30,9 +30,7 @@ static bool may_go_to(struct core *core, struct command *waiting, int target,
 		return true;
 	}
 	if (!may_pass || !served_soon(core, waiting, waiting->service, target))
-		command_finish(core, waiting,
-			       refusal == REASON_REFUSED_ALREADY_THERE ? CORE_DONE : CORE_REFUSED,
-			       refusal, target);
+		command_finish(core, waiting, CORE_REFUSED, refusal, target);
 	return false;
 }
 
@@ -200,12 +198,29 @@ static enum reason_code refusal_of_move(struct core *core, const struct command 
 	return REASON_NONE;
 }
 
+/* The service was there when that node was last heard. That may be seconds ago: corosync delivers
+   nothing from the death of any node until it has a new ring. So the node is asked. */
+static void confirm_is_there(struct core *core, struct command *waiting, int target)
+{
+	if (!waiting->already)
+		command_ask(core, waiting);
+	waiting->already = true;
+	if (command_is_answered_by(core, waiting, target))
+		command_finish(core, waiting, CORE_DONE, REASON_REFUSED_ALREADY_THERE, target);
+	else if (command_is_in_vain(core, waiting, false))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DELIVERY, CORE_NONE);
+}
+
 bool move_begin(struct core *core, struct command *waiting)
 {
 	struct service *service = waiting->service;
 	int target;
 	enum reason_code refusal = refusal_of_move(core, waiting, &target);
 
+	if (refusal == REASON_REFUSED_ALREADY_THERE) {
+		confirm_is_there(core, waiting, target);
+		return false;
+	}
 	if (!may_go_to(core, waiting, target, refusal))
 		return false;
 	update_record(core, REASON_OPERATOR_MOVE, service, CORE_NONE, target, 0);
@@ -223,10 +238,14 @@ void move_advance(struct core *core, struct command *waiting)
 	bool at_work = served_is_coming(core, service) && target != CORE_NONE &&
 		       (holder == target || election_eligible(core, service, target));
 
-	if (served_is_active(core, service, target))
+	if (served_is_active(core, service, target) &&
+	    command_is_answered_by(core, waiting, target))
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, target);
+	else if (intent_is_stopped(service))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_OVERRULED,
+			       CORE_NONE);
 	else if (command_is_in_vain(core, waiting, at_work) ||
-		 (ended && served_is_active(core, service, holder)))
+		 (ended && holder != target && served_is_active(core, service, holder)))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE, target);
 	/* A move that has failed leaves nothing behind: the service does not move later by
 	   surprise. A part of the stack is wanted where it was. */

@@ -136,12 +136,23 @@ uint32_t command_remember(struct core *core, const struct command *waiting)
 
 /* ---- who has heard -------------------------------------------------------------------------- */
 
-void command_tell(struct core *core, struct command *command)
+void command_ask(struct core *core, struct command *command)
 {
 	command->sequence = core->state_sequence + 1;
-	command->stored = core->store_sequence + 1;
 	core->state_due = true;
+}
+
+void command_tell(struct core *core, struct command *command)
+{
+	command_ask(core, command);
+	command->stored = core->store_sequence + 1;
 	storing_begin(core);
+}
+
+bool command_is_answered_by(const struct core *core, const struct command *command, int node)
+{
+	return node == core->self ||
+	       model_reached(core->nodes[node].acknowledged, command->sequence);
 }
 
 static bool heard_here(const struct core *core, const struct command *command)
@@ -150,8 +161,7 @@ static bool heard_here(const struct core *core, const struct command *command)
 	    !model_reached(core->nodes[core->self].state.sequence, command->sequence))
 		return false;
 	node_each(core, i)
-		if (i != core->self && view_counts(core, i) &&
-		    !model_reached(core->nodes[i].acknowledged, command->sequence))
+		if (view_counts(core, i) && !command_is_answered_by(core, command, i))
 			return false;
 	return true;
 }

@@ -20,8 +20,12 @@ uint32_t command_remember(struct core *core, const struct command *waiting);
 /* Earlier orders to the contrary are not repeated. */
 void command_overrule_earlier(struct core *core, const struct command *later);
 
-/* The command's order is told from our next state on. */
+/* Sends our state, which the other nodes answer with theirs. */
+void command_ask(struct core *core, struct command *waiting);
+/* The same, for a command with an order: that is stored, and told from this state on. */
 void command_tell(struct core *core, struct command *waiting);
+/* What we know of that node is newer than the command. */
+bool command_is_answered_by(const struct core *core, const struct command *waiting, int node);
 /* All nodes in contact know the order. False: it waits for that, or has failed. */
 bool command_has_arrived(struct core *core, struct command *waiting);
 /* Done, unless a node out of contact may go on as if nothing had been ordered. */

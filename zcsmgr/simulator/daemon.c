@@ -504,7 +504,6 @@ void daemon_obey(struct sim *sim, const struct core_command *command, int node)
 	sim->answered = false;
 	notice.event.command.request = ++sim->request;
 	sim->asked = *command;
-	sim->ordered_at = node;
 	sim->ordered_ms = sim->now_ms;
 	if (command->nodeid != 0)
 		sim->ordered_boots = sim->machines[command->nodeid - 1].boots;

@@ -118,8 +118,7 @@ struct sim {
 	struct core_reply answer;
 	uint64_t request;
 	struct core_command asked; /* the last command, */
-	int ordered_at;		   /* given to this node, */
-	uint64_t ordered_ms;	   /* then, */
+	uint64_t ordered_ms;	   /* given then, */
 	uint64_t ordered_boots;	   /* when its node had booted so often */
 	bool meddled;		   /* somebody has started a service by hand */
 	struct core_update update;

@@ -8,7 +8,6 @@ enum {
 	FLOOD = 200,	   /* records of one node within that time, for every two services */
 	WOKEN_MS = 600000, /* for this time at most, a guest that was paused has its turns wrong */
 	DEAF_MS = 5000,	   /* after this time without a message a node knows that corosync hangs */
-	LATE_MS = 10000,   /* after this time a node knows that it has lost another one */
 	THAW_MS = 25000,   /* for two nodes that hear each other to agree on a frozen disk */
 };
 
@@ -260,21 +259,11 @@ static bool has_not_heard(struct sim *sim, int node, int service,
 	return false;
 }
 
-/* The node that has the command may not have heard yet what became of the other one. That is so,
-   too, if its corosync is back, and has not formed a ring with this one yet. */
-static bool hears_late(const struct sim *sim, int node, int other)
-{
-	return !corosync_reaches(sim, node, other) || sim->machines[other].throttle_ms > 0 ||
-	       (other != node && !(sim->machines[other].ring_nodes & node_bit(node)));
-}
-
 /* Since the last command was given. */
 static bool has_run(const struct sim *sim, int node, int service)
 {
-	uint64_t late_ms = hears_late(sim, sim->ordered_at, node) ? LATE_MS : 0;
-
 	return runs_any(sim, node, service) || (sim->run_by[service] & node_bit(node)) ||
-	       sim->run_ms[service][node] + late_ms >= sim->ordered_ms;
+	       sim->run_ms[service][node] >= sim->ordered_ms;
 }
 
 static bool has_run_anywhere(const struct sim *sim, int service)
