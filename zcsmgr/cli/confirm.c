@@ -90,8 +90,9 @@ enum cli_exit confirm_verb(const struct cli_options *options, char **arguments)
 		/* Nothing keeps that node from serving its own copy, if it starts alone. */
 		output_say(stderr, OUTPUT_BOLD, 0,
 			   "What was written only on %s is given up for good. Start it again only "
-			   "while this node is up and connected to it. Otherwise it may serve its "
-			   "old copy, and nothing can join the two.",
+			   "while this node is up and connected to it, or remove its state file "
+			   "before zcsmgr starts there. Otherwise it may serve its old copy, and "
+			   "nothing can join the two.",
 			   name);
 		fputc('\n', stderr);
 	}

@@ -11,7 +11,7 @@
  * an operator has given this copy up.
  *
  * Only one node can have this right, unless an operator has given its copy up. Then that node must
- * not be started alone, which `confirm-down --accept-loss` says.
+ * not be started alone with its state file, which `confirm-down --accept-loss` says.
  */
 #include "sole.h"
 

@@ -277,12 +277,14 @@ bool action_change_store(struct sim *sim, const struct sim_action *action)
 	if (machine->core || machine->power)
 		return false;
 	memset(machine->forgot, true, sizeof(machine->forgot));
-	if (action->verb == SIM_STORE_STALE)
+	if (action->verb == SIM_STORE_STALE) {
 		machine->durable = machine->old_durable;
-	else if (action->verb == SIM_STORE_WILD)
+	} else if (action->verb == SIM_STORE_WILD) {
 		wild_store(&machine->durable);
-	else
+	} else {
 		memset(&machine->durable, 0, sizeof(machine->durable));
+		machine->given_up = false; /* the manual allows it to be started alone now */
+	}
 	return true;
 }
 

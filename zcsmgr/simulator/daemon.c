@@ -307,6 +307,8 @@ static void obey_update(struct sim *sim, int node)
 		story_reason(sim, node, &update->records[i]);
 		trigger_journaled(sim, node, update->records[i].code);
 		remember_fencing(machine, &update->records[i]);
+		if (update->records[i].code == REASON_NODE_JOINED)
+			machine->has_met = true;
 		if (update->records[i].code == REASON_ACQUIRED) {
 			verify_claimed(sim, node, &update->records[i]);
 			if (update->records[i].node == (uint32_t)node + 1)

@@ -36,6 +36,7 @@ void machine_boot(struct sim *sim, int node)
 	}
 	machine->power = true;
 	machine->shot = SHOT_NOT;
+	machine->has_met = false;
 	memset(machine->knows, 0, sizeof(machine->knows));
 	machine->boots++;
 	/* As the real daemon does: some things are valid only for the boot in which they were so.
@@ -66,6 +67,21 @@ void machine_powered(struct sim *sim, int node, uint64_t boots)
 		corosync_start(sim, node);
 	if (!machine->core)
 		queue_add(sim, 500, EVENT_DAEMON, node)->number = boots;
+}
+
+/* Of two nodes, one whose copy was given up learns that only from the other one. Until they have
+   met, it is the operator who must see to it that it is not alone. */
+void machine_keep_given_up_off(struct sim *sim)
+{
+	if (sim->cluster.node_count != 2)
+		return;
+	for (int i = 0; i < 2; i++) {
+		const struct machine *machine = &sim->machines[i];
+
+		if (machine->given_up && machine->corosync && !machine->has_met &&
+		    !corosync_reaches(sim, i, 1 - i))
+			machine_crash(sim, i, "is switched off: it has not met the other node");
+	}
 }
 
 static void lose_power(struct sim *sim, int node)

@@ -103,6 +103,7 @@ struct machine {
 	/* Its copy was given up, and not renewed since: the operator was told not to start it
 	 * alone. */
 	bool given_up;
+	bool has_met; /* since its boot, its daemon has seen another one */
 
 	bool unplugged; /* the interface to the clients has no carrier */
 
@@ -143,6 +144,7 @@ struct machine {
 
 void machine_boot(struct sim *sim, int node);
 void machine_powered(struct sim *sim, int node, uint64_t boots);
+void machine_keep_given_up_off(struct sim *sim);
 void machine_crash(struct sim *sim, int node, const char *why);
 void machine_die(struct sim *sim, int node);
 void machine_reset(struct sim *sim, int node, const char *why); /* a crash, and a boot */

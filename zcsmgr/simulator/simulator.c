@@ -226,10 +226,13 @@ void sim_run(struct sim *sim, uint64_t until_ms)
 	uint64_t busy_ms = sim->now_ms;
 
 	while (!sim->violation.found) {
-		struct event *event = queue_first(sim);
+		struct event *event;
+		uint64_t next_ms;
 		int node;
-		uint64_t next_ms = next_tick(sim, event ? event->at_ms : UINT64_MAX, &node);
 
+		machine_keep_given_up_off(sim);
+		event = queue_first(sim);
+		next_ms = next_tick(sim, event ? event->at_ms : UINT64_MAX, &node);
 		if (next_ms > until_ms || (node == CORE_NONE && !event))
 			break;
 		sim->now_ms = next_ms;
