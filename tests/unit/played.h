@@ -344,10 +344,11 @@ void executor_configuration_ends(struct executor *executor)
 }
 
 int executor_fence(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		   const struct config *config, const char *node, bool on)
+		   const struct config *config, const char *node, bool on, uint64_t until_ms)
 {
 	(void)id;
 	(void)config;
+	(void)until_ms;
 	executor->caller = caller;
 	if (on)
 		snprintf(executor->switched_on, sizeof(executor->switched_on), "%s", node);

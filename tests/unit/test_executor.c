@@ -1252,7 +1252,7 @@ static void a_fence_agent_runs_in_a_child(void **state)
 
 	(void)state;
 	strcpy(config.fencing[0].agent, "true"); /* says on to every question */
-	assert_int_equal(executor_fence(executor, &caller, 7, &config, "braavos", true), 0);
+	assert_int_equal(executor_fence(executor, &caller, 7, &config, "braavos", true, 0), 0);
 	assert_false(is_busy(0));
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_OK);
@@ -1260,10 +1260,17 @@ static void a_fence_agent_runs_in_a_child(void **state)
 
 	heard.done_count = 0;
 	strcpy(config.fencing[0].agent, "/no/such/agent");
-	assert_int_equal(executor_fence(executor, &caller, 8, &config, "braavos", false), 0);
+	assert_int_equal(executor_fence(executor, &caller, 8, &config, "braavos", false, 0), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
 	assert_non_null(strstr(heard.text, "/no/such/agent"));
+
+	/* The child itself knows that it is too late. */
+	heard.done_count = 0;
+	assert_int_equal(executor_fence(executor, &caller, 9, &config, "braavos", false, 1), 0);
+	assert_true(comes(one_done, PATIENCE_MS));
+	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
+	assert_non_null(strstr(heard.text, "was given up"));
 }
 
 static void a_node_is_proved_off_in_a_child(void **state)
@@ -1284,7 +1291,7 @@ static void a_node_is_proved_off_in_a_child(void **state)
 	strcpy(config.fencing[0].agent, "/no/such/agent");
 	strcpy(config.fencing[1].agent, path);
 	strcpy(name, "braavos");
-	assert_int_equal(executor_fence(executor, &caller, 7, &config, name, false), 0);
+	assert_int_equal(executor_fence(executor, &caller, 7, &config, name, false, 0), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	unshared_free(name, CONFIG_NAME_SIZE);
 	unlink(path);
@@ -1332,7 +1339,7 @@ static void a_node_is_switched_on_again_though_the_daemon_dies(void **state)
 	earlier = fork();
 	if (earlier == 0) {
 		executor = executor_open(loop, "astapor", &callbacks, &heard);
-		executor_fence(executor, &caller, 1, &config, "braavos", true);
+		executor_fence(executor, &caller, 1, &config, "braavos", true, 0);
 		_exit(0);
 	}
 	waitpid(earlier, NULL, 0);

@@ -95,12 +95,12 @@ static void add_bmc_before_supplies(void)
 
 static bool switch_off(void)
 {
-	return levels_fence(&config, "braavos", false, text, sizeof(text));
+	return levels_fence(&config, "braavos", false, 0, text, sizeof(text));
 }
 
 static bool switch_on(void)
 {
-	return levels_fence(&config, "braavos", true, text, sizeof(text));
+	return levels_fence(&config, "braavos", true, 0, text, sizeof(text));
 }
 
 static void assert_told(const char *what)
@@ -321,7 +321,7 @@ static void passwords_are_told_to_the_agents_and_to_nobody_else(void **state)
 	write_file("right", ".fails", "off on\n");
 	write_file("bmc", ".fails", "off on\n");
 	for (int on = 0; on <= 1; on++) {
-		assert_false(levels_fence(&config, "braavos", on, text, sizeof(text)));
+		assert_false(levels_fence(&config, "braavos", on, 0, text, sizeof(text)));
 		assert_told("*"); /* the agents have repeated their input */
 		for (unsigned i = 0; i < 3; i++) {
 			assert_null(strstr(text, secrets[i]));

@@ -184,6 +184,8 @@ struct core_fence {
 		FENCE_OFF, /* cut its power, then see that it has none */
 		FENCE_ON,
 	} action;
+	/* FENCE_OFF: the agent is ended then, even if the daemon hangs or is gone; 0: no limit. */
+	uint64_t until_ms;
 };
 
 /* An answer to an operator's command; a command gets exactly one. */

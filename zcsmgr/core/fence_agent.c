@@ -68,6 +68,7 @@ bool fence_agent_call(struct core *core, int index, enum core_fence_action actio
 	fence->id = ++core->next_id;
 	fence->nodeid = node->nodeid;
 	fence->action = action;
+	fence->until_ms = action == FENCE_OFF ? node->cut_until_ms : 0;
 	node->fence_id = fence->id;
 	node->fence_incarnation = node->present ? node->incarnation : 0;
 	node->fence_began_ms = core->now_ms;

@@ -50,8 +50,34 @@ static void tell_fenced(struct core *core, int index)
 		node->fenced_untold = !send_evidence(core, index, false, false, ++core->next_id);
 }
 
+/* Two nodes are left, and have lost each other. Maintenance does not count here: they may not agree
+   on it. */
+static bool takes_turns(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return !node->in_ring && !node->fenced && view_size(core) == 1 &&
+	       turn_has_met(core, index) && model_may_serve(core, index);
+}
+
+/* An order that was given then, and has not reached its board by this time, would be carried out in
+   the turn of the other node. 0: there is no such limit. */
+static uint64_t too_late_ms(const struct core *core, int index, uint64_t given_ms)
+{
+	const struct node *node = &core->nodes[index];
+
+	if (node->in_ring || view_size(core) > 1 ||
+	    (node->fence_ordered && !takes_turns(core, index)) ||
+	    !fence_agent_is_plain(core, index))
+		return 0;
+	return turn_ends_ms(core, index, given_ms);
+}
+
 static void cut(struct core *core, int index)
 {
+	struct node *node = &core->nodes[index];
+
+	node->cut_until_ms = node->present ? 0 : too_late_ms(core, index, core->now_ms);
 	if (!fence_agent_call(core, index, FENCE_OFF))
 		return;
 	core->state_due = true; /* it must not cut our power meanwhile */
@@ -109,16 +135,6 @@ static void approach(struct core *core, int index, uint64_t due)
 		fence_agent_call(core, index, FENCE_ASK);
 }
 
-/* Two nodes are left, and have lost each other. Maintenance does not count here: they may not agree
-   on it. */
-static bool takes_turns(const struct core *core, int index)
-{
-	const struct node *node = &core->nodes[index];
-
-	return !node->in_ring && !node->fenced && view_size(core) == 1 &&
-	       turn_has_met(core, index) && model_may_serve(core, index);
-}
-
 /* Two nodes may have lost each other just now. Corosync tells that soon, and first that the daemon
    is gone. Once the other one has heard of the order, it does not cut our power any more. */
 static uint64_t surely_here_ms(const struct core *core, int index)
@@ -166,19 +182,14 @@ static uint64_t order_due_ms(const struct core *core, int index)
 	return due_ms < surely_here_ms(core, index) ? surely_here_ms(core, index) : due_ms;
 }
 
-/* An order that has not reached its board in time would be carried out in the turn of the other
-   node. If the board has it, it will act, and the agent is asked until then. */
+/* The agent knows its limit only if the node was lost before it began. If the board has the order,
+   it will act, and the agent is asked until then. */
 static void end_in_time(struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t end_ms;
+	uint64_t end_ms = too_late_ms(core, index, node->fence_began_ms);
 
-	if (node->fence_incarnation != 0 || node->in_ring || view_size(core) > 1 ||
-	    (node->fence_ordered && !takes_turns(core, index)) ||
-	    !fence_agent_is_plain(core, index))
-		return;
-	end_ms = turn_ends_ms(core, index, node->fence_began_ms);
-	if (update_is_due(core, end_ms))
+	if (node->fence_incarnation == 0 && end_ms != 0 && update_is_due(core, end_ms))
 		fence_agent_cancel(core, index);
 }
 
@@ -385,6 +396,8 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	phase = node->fencing;
 	node->fence_id = 0;
 	node->fencing = FENCING_IDLE;
+	if (phase == FENCING_CUTS && node->cut_until_ms != 0 && core->now_ms >= node->cut_until_ms)
+		phase = FENCING_CALLED_OFF; /* it has given up by itself */
 	if (phase == FENCING_CUTS)
 		node->fence_ordered = false; /* it is carried out now */
 	switch (phase) {

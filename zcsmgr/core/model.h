@@ -139,6 +139,7 @@ struct node {
 	uint64_t fence_id;     /* of the agent that is running; 0: none */
 	enum fencing_phase fencing;
 	uint64_t fence_began_ms;    /* the agent was called then */
+	uint64_t cut_until_ms;	    /* an agent that cuts the power gives up then; 0: it does not */
 	uint64_t no_turn_ms;	    /* our turns before then pass */
 	uint64_t ignored_ms;	    /* until then all its services were in maintenance */
 	uint64_t cut_ordered_ms;    /* its board was told then to cut its power; 0: not by us */

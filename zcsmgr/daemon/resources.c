@@ -130,6 +130,14 @@ bool resources_are_fencing(const struct resources *resources)
 	return false;
 }
 
+static int start_fence(struct daemon *daemon, const struct core_fence *fence, const char *name)
+{
+	if (fence->action == FENCE_ASK)
+		return ask_power(daemon, fence->id, name);
+	return executor_fence(daemon->executor, &fence_caller, fence->id, daemon->config, name,
+			      fence->action == FENCE_ON, fence->until_ms);
+}
+
 void resources_fence(struct daemon *daemon, const struct core_fence *fence)
 {
 	const char *name = situation_node_name(&daemon->settings, fence->nodeid);
@@ -138,10 +146,7 @@ void resources_fence(struct daemon *daemon, const struct core_fence *fence)
 
 	if (name && config_find_fencing(daemon->config, name) && flight) {
 		*flight = (struct flight){.id = fence->id, .fence = true, .nodeid = fence->nodeid};
-		if ((fence->action == FENCE_ASK ? ask_power(daemon, fence->id, name)
-						: executor_fence(daemon->executor, &fence_caller,
-								 fence->id, daemon->config, name,
-								 fence->action == FENCE_ON)) == 0)
+		if (start_fence(daemon, fence, name) == 0)
 			return;
 		snprintf(text, sizeof(text), "no process can be started: %s", strerror(errno));
 		flight->id = 0;

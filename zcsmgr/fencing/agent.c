@@ -116,13 +116,30 @@ static bool wait_for_off(const struct fencing_config *fencing, char *text, size_
 	return false;
 }
 
-bool agent_fence(const struct fencing_config *fencing, enum agent_action action, char *text,
-		 size_t text_size)
+/* Gives the order, unless it is too late for that. */
+static bool order(const struct fencing_config *fencing, const char *action, uint64_t until_ms,
+		  char *text, size_t text_size)
+{
+	uint64_t now_ms = monotonic_ms();
+	int result = PROGRAM_TIMEOUT;
+
+	if (until_ms == 0 || until_ms >= now_ms + fencing->timeout_ms)
+		return call(fencing, action, fencing->timeout_ms, text, text_size) == 0;
+	if (now_ms < until_ms)
+		result = call(fencing, action, until_ms - now_ms, text, text_size);
+	if (result == PROGRAM_TIMEOUT)
+		snprintf(text, text_size, "%s %s for %s was given up, since this node's turn ends",
+			 fencing->agent, action, fencing->node);
+	return result == 0;
+}
+
+bool agent_fence(const struct fencing_config *fencing, enum agent_action action, uint64_t until_ms,
+		 char *text, size_t text_size)
 {
 	static const char *const names[] = {"on", "off", "reboot"};
 	static const char *const done[] = {"switched on", "off", "rebooted"};
 
-	if (call(fencing, names[action], fencing->timeout_ms, text, text_size) != 0)
+	if (!order(fencing, names[action], until_ms, text, text_size))
 		return false;
 	if (action == AGENT_OFF && !wait_for_off(fencing, text, text_size))
 		return false;

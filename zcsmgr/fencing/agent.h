@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "config.h"
 
@@ -15,9 +16,11 @@ enum agent_action { AGENT_ON, AGENT_OFF, AGENT_REBOOT };
  * Switches the node on, or off and then waits until the agent's `status` says off, or reboots it
  * and asks for no status. Blocks for up to the configured timeout per call, so run it in a child
  * process. Returns whether it is certain; if not, text says what the agent said.
+ * An agent that is still giving the order at until_ms of monotonic_ms() is killed; 0: no such
+ * limit.
  */
-bool agent_fence(const struct fencing_config *fencing, enum agent_action action, char *text,
-		 size_t text_size);
+bool agent_fence(const struct fencing_config *fencing, enum agent_action action, uint64_t until_ms,
+		 char *text, size_t text_size);
 
 /* Runs the agent's `status`. Returns 1 for on, 0 for off, or -1 if there is no answer; text says
    it, or why there is none. */

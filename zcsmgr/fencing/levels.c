@@ -16,7 +16,8 @@ enum {
 struct switching {
 	const struct config *config;
 	const char *node;
-	bool on; /* false also if they are only asked */
+	bool on;	   /* false also if they are only asked */
+	uint64_t until_ms; /* no order is given later; 0: no limit */
 	char *text;
 	size_t text_size;
 	size_t share; /* of the text, for each agent */
@@ -49,7 +50,8 @@ static bool call_agent(const struct switching *switching, unsigned index)
 				   : switching->reboots[index] ? AGENT_REBOOT
 							       : AGENT_OFF;
 	char said[TEXT_SIZE];
-	bool done = agent_fence(&switching->config->fencing[index], action, said, switching->share);
+	bool done = agent_fence(&switching->config->fencing[index], action, switching->until_ms,
+				said, switching->share);
 
 	text_join(switching->text, switching->text_size, "; ", "%s", said);
 	return done;
@@ -165,12 +167,14 @@ static struct switching begin(const struct config *config, const char *node, boo
 	return switching;
 }
 
-bool levels_fence(const struct config *config, const char *node, bool on, char *text,
-		  size_t text_size)
+bool levels_fence(const struct config *config, const char *node, bool on, uint64_t until_ms,
+		  char *text, size_t text_size)
 {
 	struct switching switching = begin(config, node, on, text, text_size);
-	bool done = on ? switch_on(&switching) : switch_off(&switching);
+	bool done;
 
+	switching.until_ms = until_ms;
+	done = on ? switch_on(&switching) : switch_off(&switching);
 	if (text[0] == '\0') /* no agent was called */
 		snprintf(text, text_size, "%s",
 			 done ? "it switches itself on again"

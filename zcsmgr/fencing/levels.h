@@ -14,10 +14,10 @@
  * of the next level, and so on. On: calls all agents from the last level to the first, and succeeds
  * if all of a level do that had switched the node off. Agents that prove nothing are never called,
  * and one with action = "reboot" is told `off` all the same if it surely knows `off` and `status`.
- * Blocks for up to levels_ms(). text tells what each agent has said.
+ * Blocks for up to levels_ms(). text tells what each agent has said. until_ms: see agent_fence().
  */
-bool levels_fence(const struct config *config, const char *node, bool on, char *text,
-		  size_t text_size);
+bool levels_fence(const struct config *config, const char *node, bool on, uint64_t until_ms,
+		  char *text, size_t text_size);
 
 enum levels_state { LEVELS_UNKNOWN, LEVELS_ON, LEVELS_OFF };
 

@@ -61,7 +61,7 @@ void executor_cancel(struct executor *executor, const struct executor_caller *ca
 }
 
 int executor_fence(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		   const struct config *config, const char *node, bool on)
+		   const struct config *config, const char *node, bool on, uint64_t until_ms)
 {
 	struct child child = {
 		.kind = CHILD_FENCE,
@@ -70,7 +70,7 @@ int executor_fence(struct executor *executor, const struct executor_caller *call
 		.service_index = -1,
 		.deadline_ms = monotonic_ms() + levels_ms(config, node),
 	};
-	struct executor_work work = {.config = config, .on = on};
+	struct executor_work work = {.config = config, .on = on, .until_ms = until_ms};
 
 	snprintf(work.lost, sizeof(work.lost), "%s", node);
 	snprintf(child.name, sizeof(child.name), "switching %s %s", node, on ? "on" : "off");

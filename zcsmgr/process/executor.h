@@ -78,9 +78,9 @@ int executor_watch(struct executor *executor, const struct service_config *servi
 void executor_unwatch(struct executor *executor, int service_index, int resource_index);
 
 /* Runs the node's fence agents, to switch it on, or to switch it off and prove that it is off.
-   OUTCOME_OK: that has succeeded. */
+   OUTCOME_OK: that has succeeded. The child itself gives the order up at until_ms; 0: never. */
 int executor_fence(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		   const struct config *config, const char *node, bool on);
+		   const struct config *config, const char *node, bool on, uint64_t until_ms);
 
 /*
  * Kills what an earlier daemon's children left running in the service's cgroup, but not the

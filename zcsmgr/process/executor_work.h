@@ -19,6 +19,7 @@ struct executor_work {
 	const struct config *config;
 	char lost[CONFIG_NAME_SIZE]; /* a copy: the child may not have the memory of the name */
 	bool on;
+	uint64_t until_ms;
 	/* For executor_call(); all others are empty then. */
 	void (*call)(int fd, void *data);
 	void *data;

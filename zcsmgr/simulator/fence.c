@@ -78,6 +78,7 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 					.cause = cause_of(sim, node, target),
 					.in_contact = corosync_reaches(sim, node, target),
 					.id = fence->id,
+					.until_ms = fence->until_ms,
 					.life = sim->machines[node].life,
 					.boots = sim->machines[node].boots,
 					.since_ms = sim->now_ms};
@@ -148,7 +149,8 @@ void fence_go_on(struct sim *sim, unsigned index)
 		agent->used = false;
 		return;
 	}
-	if (agent->cancelled) {
+	if (agent->cancelled ||
+	    (agent->until_ms != 0 && clock_of(sim, agent->by) >= agent->until_ms)) {
 		end(sim, agent, false);
 		return;
 	}

@@ -58,6 +58,7 @@ struct agent {
 	int by, target;
 	uint64_t id, since_ms; /* it tries to reach the board since then, or waits for it to act */
 	uint64_t life, boots;  /* of the node that runs the agent */
+	uint64_t until_ms;     /* it gives up then, by that node's clock; 0: it does not */
 };
 
 /* An action that waits for a record of the journal, and then for its delay. */
