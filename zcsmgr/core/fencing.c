@@ -169,12 +169,12 @@ static uint64_t order_due_ms(const struct core *core, int index)
 
 	if (due_ms < turn_untold_until_ms(core, index))
 		due_ms = turn_untold_until_ms(core, index);
-	if (takes_turns(core, index))
-		return turn_next_ms(core, index, due_ms);
 	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
 		due_ms += ASK_AGAIN_MS;
 	if (core->held_up_ms != 0 && due_ms < noticed_ms)
 		due_ms = noticed_ms;
+	if (takes_turns(core, index))
+		return turn_next_ms(core, index, due_ms);
 	if (due_ms < turn_doomed_until_ms(core))
 		due_ms = turn_doomed_until_ms(core);
 	if (due_ms < majority_has_fenced_ms(core, index))
