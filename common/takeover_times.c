@@ -2,7 +2,8 @@
 #include "takeover_times.h"
 
 enum {
-	BEGIN_MS = 7000, /* to ask the agent, and for DRBD to notice that its peer is gone */
+	/* For DRBD to notice that its peer is gone, to ask the agent, and to give the order. */
+	BEGIN_MS = 10000,
 	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
 	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
 };

@@ -509,7 +509,7 @@ static void a_delay_that_is_too_short_is_not_used(void **state)
 	write_agents("exit 0");
 	append_to_config("fencing_delay = 2;\n");
 	check_as("astapor", false);
-	assert_says("OK       fencing_delay: 17.0 s, since the configured time would be too short");
+	assert_says("OK       fencing_delay: 20.0 s, since the configured time would be too short");
 }
 
 static void an_agent_that_hangs_is_an_error(void **state)

@@ -347,13 +347,17 @@ static void note_answer(struct core *core, int index)
 static void looked(struct core *core, int index, bool again, bool ok, bool off)
 {
 	struct node *node = &core->nodes[index];
+	bool seems_alive = node->in_ring || fencing_disk_lives(core, index);
 
 	node->answered_ms = core->now_ms;
 	node->answer_ms = (uint32_t)(core->now_ms - node->fence_began_ms);
 	if (node->present && !node->silent)
 		return; /* it is back */
-	/* An agent that calls a living node off asks about another machine. */
-	if (!ok || (off && (node->in_ring || fencing_disk_lives(core, index))))
+	/* An agent that calls a living node off asks about another machine. But just after our cut,
+	   DRBD and corosync may not have missed the node yet. */
+	if (ok && off && seems_alive && turn_awaits_cut(core, index))
+		node->fence_next_ms = core->now_ms + ASK_AGAIN_MS;
+	else if (!ok || (off && seems_alive))
 		failed(core, index);
 	else if (off)
 		note_off(core, index);

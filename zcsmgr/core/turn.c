@@ -48,7 +48,6 @@
 enum {
 	TURN_MAX_MS = 5 * 60 * 1000, /* so much longer than the first turn the later ones are */
 	SLOW_MS = 2000,		     /* an agent that answers before is as it always is */
-	ASK_MS = 2500,		     /* for an agent to say that the node has power */
 	ROUND = 4,		     /* turns */
 	NOT_KNOWN = 1 << 20,
 };
@@ -301,23 +300,22 @@ uint64_t turn_next_ms(const struct core *core, int lost, uint64_t from_ms)
 	}
 }
 
+/* Half of our turn is left to the agent, which talks to the board three times: it is asked for the
+   power, looks once more by itself, and gives the order. */
 uint64_t turn_before_theirs_ms(const struct core *core, int lost, uint64_t from_ms)
 {
-	uint64_t begins_ms = core->nodes[lost].out_ms;
-	uint64_t before_ms = needed_ms(core, lost) + ASK_MS;
+	uint64_t ours_ms = core->nodes[lost].out_ms, theirs_ms = end_ms(core, lost, ours_ms);
 
 	if (core->nodes[lost].fencing_turn != 0 || view_size(core) > 1)
 		return from_ms;
-	for (unsigned turn = 0;; turn++) {
-		uint64_t ends_ms = end_ms(core, lost, begins_ms);
-
-		if (turn % ROUND == 1 && ends_ms + core->settings.token_ms > from_ms)
-			break;
-		begins_ms = ends_ms;
-	}
-	if (begins_ms < core->nodes[lost].out_ms + before_ms)
-		return core->nodes[lost].out_ms;
-	return from_ms < begins_ms - before_ms ? from_ms : begins_ms - before_ms;
+	while (end_ms(core, lost, theirs_ms) + core->settings.token_ms <= from_ms)
+		for (unsigned turn = 0; turn < ROUND; turn++) {
+			ours_ms = theirs_ms;
+			theirs_ms = end_ms(core, lost, ours_ms);
+		}
+	if (ours_ms + needed_ms(core, lost) < theirs_ms)
+		ours_ms += (theirs_ms - needed_ms(core, lost) - ours_ms) / 2;
+	return from_ms < ours_ms ? from_ms : ours_ms;
 }
 
 bool turn_awaits_cut(const struct core *core, int index)

@@ -28,11 +28,13 @@ static uint64_t acts_ms(const struct sim *sim, int node)
 		       : ACTS_MIN_MS + (luck >> 32) % (ACTS_MAX_MS - ACTS_MIN_MS + 1);
 }
 
-static uint64_t reach_ms(struct sim *sim, int target)
+/* Before an agent gives an order, it asks whether that would change anything. */
+static uint64_t reach_ms(struct sim *sim, int target, enum core_fence_action action)
 {
 	uint64_t slow_ms = sim->machines[target].fence_slow_ms;
+	uint64_t sessions = action == FENCE_ASK ? 1 : 2;
 
-	return slow_ms ? slow_ms : random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
+	return slow_ms ? slow_ms : sessions * random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
 }
 
 /* The target may still begin to fence, since the protocol cannot tell it of an order. */
@@ -82,7 +84,7 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 					.life = sim->machines[node].life,
 					.boots = sim->machines[node].boots,
 					.since_ms = sim->now_ms};
-		queue_add(sim, reach_ms(sim, target), EVENT_AGENT, node)->number = i;
+		queue_add(sim, reach_ms(sim, target, fence->action), EVENT_AGENT, node)->number = i;
 		return;
 	}
 }
