@@ -6,6 +6,7 @@
 #include "command_wait.h"
 
 #include "clearance.h"
+#include "disk.h"
 #include "fence_agent.h"
 #include "intent.h"
 #include "lost_lease.h"
@@ -167,11 +168,14 @@ static bool heard_here(const struct core *core, const struct command *command)
 }
 
 /* A node whose daemon was killed or hangs. Its Secondary disk lets another node take the service,
-   but proves nothing of what was left above it. */
+   but proves nothing of what was left above it. A start that it had begun may even make the disk
+   Primary, and that still shows when its corosync is gone, too. */
 static bool may_have_leftovers(const struct core *core, const struct service *service, int node)
 {
 	enum standing standing = standing_of(core, node);
 
+	if (standing == STANDING_LOST)
+		return disk_shows_primary(core, service, node);
 	return model_lists(service, node) &&
 	       (standing == STANDING_SILENT || standing == STANDING_DESERTED);
 }

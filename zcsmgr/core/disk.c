@@ -2,6 +2,8 @@
 /* The replicated disk of a service, if it has one. */
 #include "disk.h"
 
+#include "view.h"
+
 bool disk_is_replicated(const struct service *service)
 {
 	return service->config->resource_count > 0 &&
@@ -18,6 +20,38 @@ int disk_other_node(const struct core *core, const struct service *service, int 
 		if (i != node && model_lists(service, i))
 			other = i;
 	return other;
+}
+
+int disk_partner(const struct core *core, const struct service *service, int node)
+{
+	int other = model_lists(service, node) ? disk_other_node(core, service, node) : CORE_NONE;
+
+	return other != CORE_NONE && view_counts(core, other) ? other : CORE_NONE;
+}
+
+/* The disk of that node's partner; NULL: it is not known to be connected. */
+static const struct storage *connected_to(const struct core *core, const struct service *service,
+					  int node)
+{
+	int partner = disk_partner(core, service, node);
+	const struct storage *storage;
+
+	if (partner == CORE_NONE)
+		return NULL;
+	storage = partner == core->self ? &service->storage : &service->told[partner].storage;
+	return storage->known && storage->link == STORAGE_CONNECTED ? storage : NULL;
+}
+
+bool disk_reaches(const struct core *core, const struct service *service, int node)
+{
+	return connected_to(core, service, node) != NULL;
+}
+
+bool disk_shows_primary(const struct core *core, const struct service *service, int node)
+{
+	const struct storage *storage = connected_to(core, service, node);
+
+	return storage && storage->peer_role == STORAGE_PRIMARY;
 }
 
 bool disk_is_in_sync(const struct service *service)

@@ -8,6 +8,11 @@
 bool disk_is_replicated(const struct service *service);
 /* The other one of the two nodes that have a copy; CORE_NONE: they are not two. */
 int disk_other_node(const struct core *core, const struct service *service, int node);
+/* The node that has the other copy: its disk tells of that node. CORE_NONE: it is not here. */
+int disk_partner(const struct core *core, const struct service *service, int node);
+/* The disk of its partner is connected to that node; and shows it as Primary. */
+bool disk_reaches(const struct core *core, const struct service *service, int node);
+bool disk_shows_primary(const struct core *core, const struct service *service, int node);
 /* It is connected to the other copy, and both are up to date, as the other node does not deny. */
 bool disk_is_in_sync(const struct service *service);
 /* All I/O waits until it is known what became of the other copy. */

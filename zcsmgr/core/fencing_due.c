@@ -39,45 +39,26 @@ static bool could_serve(const struct core *core, int index)
 	return false;
 }
 
-/* The node that has the other copy of the service: its disk tells of the lost node. CORE_NONE:
-   it is not here. */
-static int partner_of(const struct core *core, const struct service *service, int index)
+bool fencing_disk_lives(const struct core *core, int index)
 {
-	int other =
-		!model_lists(service, index) ? CORE_NONE : disk_other_node(core, service, index);
-
-	return other != CORE_NONE && view_counts(core, other) ? other : CORE_NONE;
-}
-
-/* With `primary` only a disk that is Primary there, of a service that the node claims. */
-static bool disk_connected(const struct core *core, int index, bool primary)
-{
-	service_each(core, service) {
-		int partner = partner_of(core, service, index);
-		const struct storage *storage;
-
-		if (partner == CORE_NONE)
-			continue;
-		storage =
-			partner == core->self ? &service->storage : &service->told[partner].storage;
-		if (!storage->known || storage->link != STORAGE_CONNECTED)
-			continue;
-		if (!primary ||
-		    (service->claim.node == index && storage->peer_role == STORAGE_PRIMARY))
+	service_each(core, service)
+		if (disk_reaches(core, service, index))
 			return true;
-	}
 	return false;
 }
 
-bool fencing_disk_lives(const struct core *core, int index)
+static bool claims_as_primary(const struct core *core, int index)
 {
-	return disk_connected(core, index, false);
+	service_each(core, service)
+		if (service->claim.node == index && disk_shows_primary(core, service, index))
+			return true;
+	return false;
 }
 
 static bool is_frozen_for(const struct core *core, int index)
 {
 	service_each(core, service) {
-		int partner = partner_of(core, service, index);
+		int partner = disk_partner(core, service, index);
 
 		if (partner != CORE_NONE && (partner == core->self ? fence_peer_asks(core, service)
 								   : service->told[partner].asks))
@@ -171,7 +152,7 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 	case STANDING_SILENT:
 	case STANDING_DESERTED:
 		return met && could_serve(core, index) &&
-				       (disk_connected(core, index, true) ||
+				       (claims_as_primary(core, index) ||
 					is_frozen_for(core, index))
 			       ? silent_for_long_ms(core, index)
 			       : 0;
