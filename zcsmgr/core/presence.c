@@ -292,24 +292,15 @@ void presence_listed(struct core *core)
 	update_view(core);
 }
 
-static bool is_held_elsewhere(const struct core *core)
-{
-	service_each(core, service)
-		if (service->claim.node != CORE_NONE && service->claim.node != core->self &&
-		    view_heard(core, service->claim.node))
-			return true;
-	return false;
-}
-
 void presence_quorum(struct core *core, bool quorate, struct core_ring ring)
 {
 	if (!core->quorum_known || !core->quorate || !model_same_ring(core->quorum_ring, ring))
 		core->quorate_ms = core->now_ms;
 	if (quorate != core->quorate)
 		update_record_node(core, quorate ? REASON_QUORATE : REASON_INQUORATE, CORE_NONE);
-	/* A quorum device may vote so late that a holder is at work already. If that dies before we
+	/* A quorum device may vote here later than on the other node. If that one dies before we
 	   have a lease, our copy does not count as equal. So the heartbeat does not wait. */
-	if (quorate && model_has_leases(core) && !core->lease_proved && is_held_elsewhere(core))
+	if (quorate && model_has_leases(core) && !core->lease_proved)
 		core->state_due = true;
 	core->quorum_known = true;
 	core->quorate = quorate;
