@@ -69,8 +69,9 @@ struct machine {
 	unsigned held_count;
 	struct parcel *missed[64]; /* messages of nodes that are out of reach, and all later ones */
 	unsigned missed_count;
-	bool vote;    /* the quorum device votes for this node's partition */
-	bool quorate; /* as the daemon heard last */
+	bool vote;     /* the quorum device votes for this node's partition */
+	bool outvoted; /* it has voted for another one since it did */
+	bool quorate;  /* as the daemon heard last */
 	struct core_ring quorate_ring;
 	uint64_t form_id, votes_id, quorum_told_ms;
 	unsigned lose, wild;  /* how many of the next messages are lost, or have wild numbers */

@@ -131,6 +131,15 @@ static int choose_side(const struct sim *sim)
 	return best;
 }
 
+/* It has lost the vote in this ring, and does not know that yet. */
+static bool keeps_old_quorum(struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	return machine->quorate && machine->quorate_ring.seq == machine->ring.seq &&
+	       !count(sim, node);
+}
+
 void votes_qdevice(struct sim *sim)
 {
 	int side, before = sim->vote_side;
@@ -146,8 +155,15 @@ void votes_qdevice(struct sim *sim)
 			    machine->ring_nodes == sim->machines[side].ring_nodes;
 		bool had = machine->vote;
 
+		if (side != CORE_NONE && !(sim->machines[side].ring_nodes & node_bit(i)))
+			machine->outvoted = true;
 		if (vote == had || !machine->corosync)
 			continue;
+		/* The device has taken the vote back or has hung up, and then its client tells
+		   corosync at once. So a node learns of that before it gets the vote again. */
+		if (vote && machine->outvoted && keeps_old_quorum(sim, i))
+			votes_count(sim, i, machine->votes_id);
+		machine->outvoted = machine->outvoted && !vote;
 		machine->vote = vote;
 		/* A partition that loses the vote knows that before another one gets it. But a node
 		   that has lost the device itself learns it up to the device's timeout later. */
