@@ -2,15 +2,31 @@
 #include "takeover_times.h"
 
 enum {
-	/* For DRBD to notice that its peer is gone, to ask the agent, and to give the order. */
-	BEGIN_MS = 10000,
+	BEGIN_MIN_MS = 10000,
+	BEGIN_MAX_MS = 30000,
 	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
 	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
 };
 
+/* For DRBD to notice that its peer is gone, to ask the agent, and to give the order. A slow cut may
+   be due to a slow agent, which then needs about as long for that. */
+static uint64_t begin_ms(uint64_t cut_ms)
+{
+	if (cut_ms < BEGIN_MIN_MS)
+		return BEGIN_MIN_MS;
+	return cut_ms < BEGIN_MAX_MS ? cut_ms : BEGIN_MAX_MS;
+}
+
+/* The agent talks to the board three times: it is asked for the power, looks once more by itself,
+   and gives the order. A fourth time is to spare. */
+uint64_t takeover_order_ms(uint64_t answer_ms)
+{
+	return 4 * answer_ms;
+}
+
 uint64_t takeover_fencing_delay_ms(const struct config *config, uint32_t token_ms, uint64_t cut_ms)
 {
-	uint64_t needed_ms = token_ms + BEGIN_MS + cut_ms;
+	uint64_t needed_ms = token_ms + begin_ms(cut_ms) + cut_ms;
 
 	return config->fencing_delay_ms > needed_ms ? config->fencing_delay_ms : needed_ms;
 }

@@ -125,6 +125,7 @@ static const struct choice {
 	{SIM_LEFTOVER, 3, SIM_VERBS},
 	{SIM_FENCE_FAILS, 2, SIM_VERBS},
 	{SIM_FENCE_SLOW, 2, SIM_VERBS},
+	{SIM_AGENT_SLOW, 1, SIM_VERBS},
 	{SIM_RESET_FAILS, 1, SIM_VERBS},
 	{SIM_STORE_FAILS, 2, SIM_VERBS},
 	{SIM_STORE_LOST, 1, SIM_VERBS},
@@ -168,6 +169,8 @@ static void fill_number(struct generator *generator, struct sim_action *action, 
 		action->number = generator_below(generator, 4);
 	else if (action->verb == SIM_FENCE_SLOW)
 		action->number = generator_between(generator, 3000, 50000);
+	else if (action->verb == SIM_AGENT_SLOW)
+		action->number = generator_between(generator, 1200, 5000);
 	else if (action->verb == SIM_THROTTLE)
 		action->number = generator_between(generator, 0, 3) * 700;
 	else if (kind == 'V')

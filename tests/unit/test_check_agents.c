@@ -23,6 +23,8 @@ static void write_agent(const char *name, const char *script)
 		     script);
 }
 
+static uint32_t fencing_delay_ms;
+
 /* entry: of fencing for braavos, after its node and agent. */
 static enum check_agent check_entry(const char *agent, const char *entry)
 {
@@ -42,6 +44,7 @@ static enum check_agent check_entry(const char *agent, const char *entry)
 	if (!config)
 		fail_msg("%s", error.text);
 	free(said);
+	config->fencing_delay_ms = fencing_delay_ms;
 	check.config = config;
 	check.out = open_memstream(&said, &size);
 	found = check_agent(&check, &config->fencing[0]);
@@ -132,9 +135,26 @@ static void a_failure_comes_with_the_command_to_try(void **state)
 	assert_null(strstr(said, "by hand"));
 }
 
+static void a_slow_agent_is_told_the_delay_that_it_needs(void **state)
+{
+	(void)state;
+	write_agent("fence_ilo", "[ $action = status ] && exec sleep 2.6\n"
+				 "echo '<actions><action name=\"off\" /><action name=\"status\" "
+				 "/></actions>'");
+	assert_int_equal(check_entry("fence_ilo", ""), AGENT_ANSWERS);
+	assert_says("WARNING  fencing braavos: ");
+	assert_says("set fencing_delay = ");
+	fencing_delay_ms = 1000 * (uint32_t)strtoul(strrchr(said, '=') + 1, NULL, 10);
+	assert_true(fencing_delay_ms >= 5 * 2600 + CONFIG_CUT_MS);
+	fencing_delay_ms += 20000; /* a busy machine may be slower the second time */
+	check_entry("fence_ilo", "");
+	assert_says("OK       fencing braavos: ");
+}
+
 static int set_up(void **state)
 {
 	(void)state;
+	fencing_delay_ms = 0;
 	folder_make(folder);
 	return 0;
 }
@@ -157,6 +177,7 @@ int main(void)
 		STORY(an_agent_that_proves_nothing_is_named_with_what_it_does),
 		STORY(options_that_would_mislead_are_errors),
 		STORY(a_failure_comes_with_the_command_to_try),
+		STORY(a_slow_agent_is_told_the_delay_that_it_needs),
 	};
 
 	return cmocka_run_group_tests_name("check_agents", tests, NULL, NULL);

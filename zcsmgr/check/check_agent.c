@@ -10,6 +10,7 @@
 #include "check_subjects.h"
 #include "clocks.h"
 #include "config_guard.h"
+#include "takeover_times.h"
 #include "text.h"
 
 #define PROVES_NOTHING                                                                             \
@@ -46,6 +47,8 @@ enum {
 struct question {
 	const char *node; /* this one */
 	const struct fencing_config *fencing;
+	uint64_t turn_ms;  /* of a node that fences the other one, before any cut was measured */
+	uint64_t after_ms; /* of that, what must be left when the board has the order */
 };
 
 __attribute__((format(printf, 3, 4))) static void say(int fd, enum finding finding,
@@ -60,6 +63,27 @@ __attribute__((format(printf, 3, 4))) static void say(int fd, enum finding findi
 	process_send(fd, &record);
 }
 
+/* The delay that is advised leaves room for an agent that is a little slower the next time. */
+static void say_on(int fd, const struct question *question, uint64_t answer_ms)
+{
+	const struct fencing_config *fencing = question->fencing;
+	uint64_t order_ms = takeover_order_ms(answer_ms);
+	double seconds = (double)answer_ms / 1000;
+
+	if (order_ms + question->after_ms <= question->turn_ms ||
+	    strcmp(fencing->node, question->node) == 0)
+		say(fd, FINDING_OK, "%s answers that the node is on, within %.1f s", fencing->agent,
+		    seconds);
+	else
+		say(fd, FINDING_WARNING,
+		    "%s answers that the node is on, but needs %.1f s for that; when two nodes "
+		    "lose "
+		    "each other, the one with the service may be too late and lose its power: set "
+		    "fencing_delay = %u on all nodes",
+		    fencing->agent, seconds,
+		    (unsigned)((order_ms + answer_ms + question->after_ms) / 1000 + 1));
+}
+
 static void ask_status(int fd, void *data)
 {
 	const struct question *question = data;
@@ -68,7 +92,7 @@ static void ask_status(int fd, void *data)
 	uint64_t before_ms = monotonic_ms();
 	char text[SAID_SIZE], command[SAID_SIZE];
 	int status = agent_status(fencing, text, sizeof(text));
-	double seconds = (double)(monotonic_ms() - before_ms) / 1000;
+	uint64_t answer_ms = monotonic_ms() - before_ms;
 
 	if (status < 0) {
 		agent_input_command(fencing, "status", command, sizeof(command));
@@ -76,8 +100,7 @@ static void ask_status(int fd, void *data)
 		    command, *command ? "`" : "");
 		answer.value = AGENT_FAILS;
 	} else if (status == 1) {
-		say(fd, FINDING_OK, "%s answers that the node is on, within %.1f s", fencing->agent,
-		    seconds);
+		say_on(fd, question, answer_ms);
 	} else if (strcmp(fencing->node, question->node) == 0) {
 		say(fd, FINDING_ERROR,
 		    "%s answers that this node is off, so it asks about another machine; correct "
@@ -87,7 +110,7 @@ static void ask_status(int fd, void *data)
 		say(fd, FINDING_WARNING,
 		    "%s answers that the node is off, within %.1f s; if %s is running, the agent "
 		    "asks about another machine: correct the address, plug or port in its options",
-		    fencing->agent, seconds, fencing->node);
+		    fencing->agent, (double)answer_ms / 1000, fencing->node);
 	}
 	process_send(fd, &answer);
 }
@@ -140,7 +163,13 @@ static void name_object(const struct config *config, const struct fencing_config
 
 enum check_agent check_agent(struct check *check, const struct fencing_config *fencing)
 {
-	struct question question = {.node = check->node, .fencing = fencing};
+	const uint32_t token_ms = check->corosync.token_ms;
+	struct question question = {
+		.node = check->node,
+		.fencing = fencing,
+		.turn_ms = takeover_fencing_delay_ms(check->config, token_ms, CONFIG_CUT_MS),
+		.after_ms = token_ms + CONFIG_CUT_MS,
+	};
 	const uint64_t limit_ms = fencing->timeout_ms + AGENT_STATUS_SLACK_MS;
 	const char *flaw = agent_kind_flaw(fencing->agent);
 	char object[CONFIG_NAME_SIZE + 32], place[CONFIG_PATH_SIZE];

@@ -347,6 +347,9 @@ void core_left_off(struct core *core, uint32_t nodeid);
 /* Whether that is so after this record about that node, if it was so before it. */
 bool core_leaves_off(enum reason_code code, bool before);
 
+/* The fence agents of that node were tried, and have said after that time that it has power. */
+void core_agent_answered(struct core *core, uint32_t nodeid, uint32_t time_ms);
+
 /* Whether the copy on that node may be discarded now. If so, seen is what the operator's order must
    name; if not, *why tells the reason. */
 bool core_may_discard(const struct core *core, int service, uint32_t nodeid,

@@ -54,6 +54,25 @@ uint64_t fence_agent_ms(const struct core *core, int lost)
 	return time_ms;
 }
 
+void core_agent_answered(struct core *core, uint32_t nodeid, uint32_t time_ms)
+{
+	int index = model_node(core, nodeid);
+	struct node *node;
+
+	if (index == CORE_NONE)
+		return;
+	node = &core->nodes[index];
+	node->trials_ms[1] = node->trials_ms[0] != 0 ? node->trials_ms[0] : time_ms;
+	node->trials_ms[0] = time_ms;
+}
+
+uint64_t fence_agent_usual_ms(const struct core *core, int index)
+{
+	const uint32_t *trials_ms = core->nodes[index].trials_ms;
+
+	return trials_ms[0] < trials_ms[1] ? trials_ms[0] : trials_ms[1];
+}
+
 bool fence_agent_call(struct core *core, int index, enum core_fence_action action)
 {
 	struct node *node = &core->nodes[index];

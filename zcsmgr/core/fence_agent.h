@@ -13,6 +13,9 @@ bool fence_agent_switches_on(const struct core *core, int node);
 bool fence_agent_is_plain(const struct core *core, int node);
 /* An agent that was called for the node has surely ended after that time. */
 uint64_t fence_agent_ms(const struct core *core, int node);
+/* How long its agents need for a status while all is well; 0: not known. Of their last two trials
+   the quicker one counts. */
+uint64_t fence_agent_usual_ms(const struct core *core, int node);
 /* False: there is no room in this update; another step follows at once. */
 bool fence_agent_call(struct core *core, int node, enum core_fence_action action);
 /* The node is back, or the agent stood still together with this daemon: it is not to cut the node's

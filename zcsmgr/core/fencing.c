@@ -35,7 +35,7 @@ enum {
 	CRASH_TEST_MS = 120000,
 	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
 	PAUSED_MS = 2000,      /* a machine that was paused is back so soon after it was lost */
-	PROMPT_MS = 3000,      /* an agent that took longer has perhaps waited for its board */
+	PROMPT_MS = 3000,      /* an agent that answers so soon has not waited for its board */
 	FRESH_MS = 1000,       /* how long an answer counts */
 	ASK_AGAIN_MS = 1000,   /* while a board may be about to act, */
 	LOOK_AGAIN_MS = 10000, /* and while a turn is awaited */
@@ -321,12 +321,20 @@ static uint64_t has_booted_ms(const struct core *core, int index)
 	return turn_has_met(core, index) ? 0 : core->nodes[core->self].since_ms + BOOT_MS;
 }
 
+/* The agent took much longer than it usually does. */
+static bool has_waited_for_board(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return fence_agent_is_plain(core, index) && node->answer_ms > PROMPT_MS &&
+	       node->answer_ms > 2 * fence_agent_usual_ms(core, index);
+}
+
 /* An agent that did not answer before may be back together with the node's own links. */
 static void note_answer(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
-	bool was_out = node->fence_failures != 0 ||
-		       (node->answer_ms > PROMPT_MS && fence_agent_is_plain(core, index));
+	bool was_out = node->fence_failures != 0 || has_waited_for_board(core, index);
 
 	node->fence_failures = 0;
 	/* An order from before this loss has had no effect yet. Our turn does not wait for it. */

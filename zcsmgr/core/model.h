@@ -147,6 +147,7 @@ struct node {
 	uint32_t short_cut_ms;	    /* the last cut took so much less time than known; 0: not */
 	uint64_t answered_ms;	    /* its agent has said then whether it has power, */
 	uint32_t answer_ms;	    /* after that time */
+	uint32_t trials_ms[2];	    /* so long it took when it was last tried without need */
 	uint64_t spared_ms;	    /* until then it may come back by itself, */
 	bool lets_pass;		    /* and after that it has a turn to fence us first */
 	uint64_t fence_incarnation; /* of the daemon that was there when the agent began; 0: none */

@@ -300,8 +300,16 @@ uint64_t turn_next_ms(const struct core *core, int lost, uint64_t from_ms)
 	}
 }
 
-/* Half of our turn is left to the agent, which talks to the board three times: it is asked for the
-   power, looks once more by itself, and gives the order. */
+/* Of the time in which we may begin, half is left to the agent, or more if it is a slow one. */
+static uint64_t sparing_ms(const struct core *core, int lost, uint64_t time_ms)
+{
+	uint64_t order_ms = takeover_order_ms(fence_agent_usual_ms(core, lost));
+
+	if (order_ms < time_ms / 2)
+		return time_ms / 2;
+	return order_ms < time_ms ? time_ms - order_ms : 0;
+}
+
 uint64_t turn_before_theirs_ms(const struct core *core, int lost, uint64_t from_ms)
 {
 	uint64_t ours_ms = core->nodes[lost].out_ms, theirs_ms = end_ms(core, lost, ours_ms);
@@ -314,7 +322,7 @@ uint64_t turn_before_theirs_ms(const struct core *core, int lost, uint64_t from_
 			theirs_ms = end_ms(core, lost, ours_ms);
 		}
 	if (ours_ms + needed_ms(core, lost) < theirs_ms)
-		ours_ms += (theirs_ms - needed_ms(core, lost) - ours_ms) / 2;
+		ours_ms += sparing_ms(core, lost, theirs_ms - needed_ms(core, lost) - ours_ms);
 	return from_ms < ours_ms ? from_ms : ours_ms;
 }
 

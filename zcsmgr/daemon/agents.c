@@ -100,6 +100,9 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 
 	if (id != agents->id)
 		return; /* it was given up */
+	if (outcome == OUTCOME_UP)
+		core_agent_answered(daemon->core, agents->nodeids[index],
+				    (uint32_t)(monotonic_ms() - agents->began_ms));
 	trouble = judge(daemon, agents->nodeids[index], outcome);
 	/* The node may have gone off just now: they are asked again when corosync must know. */
 	agents->doubted = trouble == REASON_AGENT_MISTAKEN && !agents->doubted;
@@ -169,6 +172,7 @@ static bool ask(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
 			  timeout_ms) != 0)
 		return false;
 	agents->id = id;
+	agents->began_ms = monotonic_ms();
 	agents->index = index;
 	return true;
 }

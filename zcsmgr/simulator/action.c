@@ -52,6 +52,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_LEFTOVER] = action_leftover,
 	[SIM_FENCE_FAILS] = action_fence_fails,
 	[SIM_FENCE_SLOW] = action_fence_slow,
+	[SIM_AGENT_SLOW] = action_agent_slow,
 	[SIM_BOARD] = action_board,
 	[SIM_RESET_FAILS] = action_reset_fails,
 	[SIM_STORE_FAILS] = action_store_fails,

@@ -245,6 +245,12 @@ bool action_fence_fails(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_agent_slow(struct sim *sim, const struct sim_action *action)
+{
+	machine_of(sim, action)->session_ms = action->number;
+	return true;
+}
+
 bool action_fence_slow(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->fence_slow_ms = action->number;

@@ -460,6 +460,7 @@ void daemon_start(struct sim *sim, int node)
 	forget_pledges(&machine->durable, settings.protocol);
 	machine->core = core_init(memory, machine->config, &settings, &machine->durable);
 	fence_sweep(sim, node);
+	fence_try_agents(sim, node);
 	for (uint32_t i = 0; i < sim->cluster.node_count; i++)
 		if (machine->left_off >> i & 1)
 			core_left_off(machine->core, i + 1);

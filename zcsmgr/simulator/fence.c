@@ -11,6 +11,7 @@ enum {
 	HELD_UP_MS = 5000, /* on its way to the board; the nodes may have lost each other since */
 	REACH_MIN_MS = 300,
 	REACH_MAX_MS = 1200,
+	JITTER_MS = 200,    /* of a slow agent */
 	AGAIN_MS = 1000,    /* between two tries to reach a board, and between two looks */
 	GIVE_UP_MS = 20000, /* it was not reached */
 	TIMEOUT_MS = 60000, /* the order had no effect */
@@ -31,10 +32,27 @@ static uint64_t acts_ms(const struct sim *sim, int node)
 /* Before an agent gives an order, it asks whether that would change anything. */
 static uint64_t reach_ms(struct sim *sim, int target, enum core_fence_action action)
 {
-	uint64_t slow_ms = sim->machines[target].fence_slow_ms;
+	const struct machine *machine = &sim->machines[target];
 	uint64_t sessions = action == FENCE_ASK ? 1 : 2;
 
-	return slow_ms ? slow_ms : sessions * random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
+	if (machine->fence_slow_ms != 0)
+		return machine->fence_slow_ms;
+	if (machine->session_ms != 0)
+		return sessions * (machine->session_ms + random_between(sim, 0, JITTER_MS));
+	return sessions * random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
+}
+
+void fence_try_agents(struct sim *sim, int node)
+{
+	for (uint32_t i = 0; i < sim->cluster.node_count; i++) {
+		const struct machine *target = &sim->machines[i];
+		uint64_t time_ms = target->session_ms != 0 ? target->session_ms : REACH_MAX_MS;
+
+		if (target->fence_slow_ms != 0)
+			time_ms = target->fence_slow_ms;
+		if (!target->fence_fails)
+			core_agent_answered(sim->machines[node].core, i + 1, (uint32_t)time_ms);
+	}
 }
 
 /* The target may still begin to fence, since the protocol cannot tell it of an order. */
@@ -168,7 +186,8 @@ void fence_go_on(struct sim *sim, unsigned index)
 	if (passed_ms >= (agent->taken ? TIMEOUT_MS : GIVE_UP_MS))
 		end(sim, agent, false);
 	else
-		queue_add(sim, AGAIN_MS, EVENT_AGENT, agent->by)->number = index;
+		queue_add(sim, AGAIN_MS + target->session_ms, EVENT_AGENT, agent->by)->number =
+			index;
 }
 
 void fence_board_acts(struct sim *sim, int node, bool on)

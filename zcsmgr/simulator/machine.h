@@ -131,6 +131,7 @@ struct machine {
 	/* its management board, see fence.c */
 	bool fence_fails; /* no agent reaches it */
 	uint64_t fence_slow_ms;
+	uint64_t session_ms;  /* of its agent with its board; 0: as quick as most are */
 	uint64_t board_ms;    /* how long it needs to act; 0: by luck */
 	uint64_t board_at_ms; /* when it will have carried out all orders */
 	enum shot cause;      /* of the last one */
@@ -165,6 +166,8 @@ static inline bool machine_stands_still(const struct machine *machine)
 /* ---- fence.c --------------------------------------------------------------------------------- */
 
 void fence_sweep(struct sim *sim, int node);
+/* A new daemon tries all agents, and learns how long they take. */
+void fence_try_agents(struct sim *sim, int node);
 void fence_call(struct sim *sim, int node, const struct core_fence *fence);
 void fence_cancel(struct sim *sim, int node, uint64_t id);
 void fence_go_on(struct sim *sim, unsigned agent);

@@ -68,6 +68,8 @@ SIM_VERB(LEFTOVER, "leftover", "n s r",
 SIM_VERB(FENCE_FAILS, "fence-fails", "n b", "the agent for that node fails, and changes nothing")
 SIM_VERB(FENCE_SLOW, "fence-slow", "n t",
 	 "an agent needs that time to reach the board of that node")
+SIM_VERB(AGENT_SLOW, "agent-slow", "n t",
+	 "the agent for that node always needs that time for each word with its board")
 SIM_VERB(BOARD, "board", "n t", "the node's board carries out an order only after that time")
 SIM_VERB(RESET_FAILS, "reset-fails", "n b", "the node cannot reset itself; only its watchdog can")
 SIM_VERB(STORE_FAILS, "store-fails", "n b", "its state file cannot be written")
