@@ -1273,6 +1273,30 @@ static void a_fence_agent_runs_in_a_child(void **state)
 	assert_non_null(strstr(heard.text, "was given up"));
 }
 
+static void a_fence_agent_goes_before_the_services(void **state)
+{
+	static struct config config = {
+		.fencing_count = 1,
+		.fencing = {{.node = "braavos", .level = 1, .timeout_ms = PATIENCE_MS}},
+	};
+	char path[] = "/tmp/test_executor.agent.XXXXXX";
+	int fd, before = getpriority(PRIO_PROCESS, 0);
+
+	(void)state;
+	if (setpriority(PRIO_PROCESS, 0, -10) != 0)
+		skip();
+	setpriority(PRIO_PROCESS, 0, before);
+	fd = mkstemp(path);
+	assert_true(dprintf(fd, "#!/bin/sh\necho \"nice $(nice)\"; exit 1\n") > 0);
+	fchmod(fd, 0700);
+	close(fd);
+	strcpy(config.fencing[0].agent, path);
+	assert_int_equal(executor_fence(executor, &caller, 7, &config, "braavos", false, 0), 0);
+	assert_true(comes(one_done, PATIENCE_MS));
+	unlink(path);
+	assert_non_null(strstr(heard.text, "nice -10"));
+}
+
 static void a_node_is_proved_off_in_a_child(void **state)
 {
 	static struct config config = {
@@ -1559,6 +1583,7 @@ static int run_with_cgroups(void)
 		STORY(a_changed_configuration_makes_a_new_watch),
 		STORY(a_noisy_watch_waits_for_the_reader),
 		STORY(a_fence_agent_runs_in_a_child),
+		STORY(a_fence_agent_goes_before_the_services),
 		STORY(a_node_is_proved_off_in_a_child),
 		STORY(a_node_is_switched_on_again_though_the_daemon_dies),
 		STORY(an_earlier_daemons_children_are_swept_and_its_payload_is_not),

@@ -36,6 +36,7 @@ enum {
 	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
 	PAUSED_MS = 2000,      /* a machine that was paused is back so soon after it was lost */
 	PROMPT_MS = 3000,      /* an agent that answers so soon has not waited for its board */
+	BUSY_MS = 5000,	       /* the same on the holder, whose services may keep it busy */
 	FRESH_MS = 1000,       /* how long an answer counts */
 	ASK_AGAIN_MS = 1000,   /* while a board may be about to act, */
 	LOOK_AGAIN_MS = 10000, /* and while a turn is awaited */
@@ -325,8 +326,9 @@ static uint64_t has_booted_ms(const struct core *core, int index)
 static bool has_waited_for_board(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
+	uint32_t prompt_ms = node->fencing_turn == 0 ? BUSY_MS : PROMPT_MS;
 
-	return fence_agent_is_plain(core, index) && node->answer_ms > PROMPT_MS &&
+	return fence_agent_is_plain(core, index) && node->answer_ms > prompt_ms &&
 	       node->answer_ms > 2 * fence_agent_usual_ms(core, index);
 }
 

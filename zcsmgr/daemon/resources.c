@@ -102,9 +102,10 @@ static void ask_agents(int fd, void *data)
 {
 	const struct question *question = data;
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
-	enum levels_state state =
-		levels_ask(question->config, question->node, record.text, sizeof(record.text));
+	enum levels_state state;
 
+	process_hurry();
+	state = levels_ask(question->config, question->node, record.text, sizeof(record.text));
 	for (unsigned i = 0; i < question->config->fencing_count; i++)
 		if (only_reboots(&question->config->fencing[i], question->node))
 			record.value = OUTCOME_UP;

@@ -126,6 +126,8 @@ void executor_work_fence(int fd, void *data)
 
 	if (child->on)
 		nanosleep(&(struct timespec){.tv_sec = POWER_ON_DELAY_S}, NULL);
+	else
+		process_hurry();
 	record.value = levels_fence(child->config, child->lost, child->on, child->until_ms,
 				    record.text, sizeof(record.text))
 			       ? OUTCOME_OK

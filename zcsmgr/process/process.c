@@ -69,6 +69,12 @@ static void reset_privileges(void)
 	}
 }
 
+void process_hurry(void)
+{
+	setpriority(PRIO_PROCESS, 0,
+		    -10); /* if that is not allowed, the work is done all the same */
+}
+
 /* Standard error is kept, for what the libraries of a driver print there. */
 static int reset_descriptors(int fd)
 {

@@ -69,6 +69,9 @@ int process_order(struct process *process, const void *order, size_t size);
 /* Called in the child. 0, or -1: the daemon no longer listens. */
 int process_send(int fd, const struct process_record *record);
 
+/* Called in the child: it and its programs go before the services, however busy those are. */
+void process_hurry(void);
+
 /* 1: a record, 0: none yet, -1: there will be no more. Does not wait. */
 int process_receive(struct process *process, struct process_record *record);
 
