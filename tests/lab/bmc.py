@@ -8,8 +8,9 @@ of the machine, not of the order. "NAME/left" and "NAME/right" are the switched 
 node's two power supplies, which act at once: the node is off when both are.
 
 Files beside the socket make them misbehave: bmc-fail (they say no, only to the names that are in it
-if there are any), bmc-hang (they say nothing while it is there). While the switch that they hang on
-is off, see Cluster.network_off(), they say nothing either."""
+if there are any), bmc-slow (a session takes the seconds that are in it), bmc-hang (they say nothing
+while it is there). While the switch that they hang on is off, see Cluster.network_off(), they say
+nothing either."""
 
 import collections
 import os
@@ -69,7 +70,8 @@ def answer(lab, verb, name):
 def converse(lab, connection, verb, name):
     """The answer. Who ends before his session has begun has given no order."""
     with SESSIONS[name]:
-        end = time.monotonic() + random.uniform(*SESSION_S)
+        slow = cluster.read(lab.path("bmc-slow"))
+        end = time.monotonic() + (float(slow) if slow else random.uniform(*SESSION_S))
         while says_nothing(lab) or time.monotonic() < end:
             if select.select([connection], [], [], 0.05)[0]:  # the agent has ended, or its node
                 return "error nobody waits for an answer"

@@ -393,7 +393,7 @@ class Cluster(Watched):
         write(self.path("bmc-fail"), "")
 
     def bmc_plug(self, node):  # noqa: ARG002
-        self._end("bmc-fail", "bmc-hang", "network-off")
+        self._end("bmc-fail", "bmc-slow", "bmc-hang", "network-off")
 
     def _end(self, *faults):
         for name in faults:

@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from cluster import read, until
+from cluster import NAMES, read, until, write
 
 LAB = {"mode": "fencing", "token": 1000}  # the shorter, the sooner the second node gives its order
 
@@ -66,3 +66,19 @@ def test_the_switch_behind_all_links_and_boards_restarts(lab, mail, active, pass
     lab.wait_back(passive)
     mail.flows()
     assert lab.suite(active) == before
+
+
+def test_a_board_that_always_answers_slowly_costs_no_turn(lab, mail, active, passive):
+    """If its agent were taken to have waited for the board, the takeover would come after minutes."""
+    def answers():
+        return read(lab.path("bmc.log")).count(f"status {NAMES[active - 1]} -> on")
+
+    lab.set_boards(1)
+    write(lab.path("bmc-slow"), "3.2")
+    before = answers()
+    lab.kill(passive, "zcsmgrd")
+    lab.until("the next daemon has tried the agent", lambda: answers() > before)
+    lab.until("no agent is at work", lambda: not any(agents(lab)))
+    lab.freeze(active)
+    lab.wait_active(passive, seconds=80)
+    mail.flows()

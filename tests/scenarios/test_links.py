@@ -10,6 +10,9 @@ LAB = {"mode": "fencing"}
 def test_a_silent_partition_costs_the_passive_its_power(lab, mail, active, passive):
     before = lab.suite(active)
     lab.cut()
+    # Seen from outside: in emulation, a look at the journal takes half the time from the agent.
+    lab.until("one of them is off", lambda: not all(lab.is_on(node) for node in lab.nodes))
+    assert lab.is_on(active), "the node that has the service was switched off"
     lab.until("it is fenced", lambda: lab.news(active, "FENCED"))
     lab.heal()
     mail.flows()
