@@ -29,7 +29,8 @@ enum {
 	CONFIG_DIGEST_SIZE = 8,		/* bytes */
 	CONFIG_FILE_SIZE = 256 * 1024,
 	CONFIG_CARRIER_GRACE_MS = 10000, /* default */
-	CONFIG_PROMPT_MS = 2000, /* a heartbeat that takes longer to come back was held up */
+	CONFIG_PROMPT_MS = 2000,  /* a heartbeat that takes longer to come back was held up */
+	CONFIG_DELAY_MAX_S = 120, /* fencing_delay */
 	CONFIG_CUT_MS = 10000, /* to cut a node's power; boards were seen to need up to 8 s of it */
 };
 

@@ -89,7 +89,7 @@ const struct settings config_root_settings = {"the file", {
 	OWN("services", .needed = "services = ( { name = \"zimbra\"; ... } );"),
 	OWN("fencing"),
 	OWN("watchdog"),
-	NUMBER(SECONDS, "fencing_delay", config, fencing_delay_ms, 1, 120, 0),
+	NUMBER(SECONDS, "fencing_delay", config, fencing_delay_ms, 1, CONFIG_DELAY_MAX_S, 0),
 	NUMBER(SECONDS, "corosync_grace", config, corosync_grace_ms, 0, 600, 20),
 	NUMBER(SECONDS, "silence", config, silence_ms, 10, 600, 30),
 	NUMBER(SECONDS, "state_interval", config, state_interval_ms, 0.2, 5, 1),

@@ -68,20 +68,24 @@ static void say_on(int fd, const struct question *question, uint64_t answer_ms)
 {
 	const struct fencing_config *fencing = question->fencing;
 	uint64_t order_ms = takeover_order_ms(answer_ms);
+	uint64_t delay_s = (order_ms + answer_ms + question->after_ms) / 1000 + 1;
 	double seconds = (double)answer_ms / 1000;
 
 	if (order_ms + question->after_ms <= question->turn_ms ||
 	    strcmp(fencing->node, question->node) == 0)
 		say(fd, FINDING_OK, "%s answers that the node is on, within %.1f s", fencing->agent,
 		    seconds);
+	else if (delay_s > CONFIG_DELAY_MAX_S)
+		say(fd, FINDING_WARNING,
+		    "%s answers that the node is on, but needs %.1f s for that, which is too slow "
+		    "for any fencing_delay; look at the board, and at the way to it",
+		    fencing->agent, seconds);
 	else
 		say(fd, FINDING_WARNING,
 		    "%s answers that the node is on, but needs %.1f s for that; when two nodes "
-		    "lose "
-		    "each other, the one with the service may be too late and lose its power: set "
-		    "fencing_delay = %u on all nodes",
-		    fencing->agent, seconds,
-		    (unsigned)((order_ms + answer_ms + question->after_ms) / 1000 + 1));
+		    "lose each other, the one with the service may be too late and lose its "
+		    "power: set fencing_delay = %u on all nodes",
+		    fencing->agent, seconds, (unsigned)delay_s);
 }
 
 static void ask_status(int fd, void *data)
