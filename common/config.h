@@ -172,10 +172,12 @@ struct config {
 	struct service_config services[CONFIG_SERVICES];
 	unsigned fencing_count;
 	struct fencing_config fencing[CONFIG_FENCING];
-	uint32_t fencing_delay_ms;  /* at least; see takeover_fencing_delay_ms() */
-	uint32_t corosync_grace_ms; /* default 20 s */
-	uint32_t silence_ms;	    /* default 30 s */
-	uint32_t state_interval_ms; /* between two messages of a node; default 1 s */
+	uint32_t fencing_delay_ms;	/* at least; see takeover_fencing_delay_ms() */
+	uint32_t corosync_grace_ms;	/* default 20 s */
+	uint32_t silence_ms;		/* default 30 s */
+	uint32_t state_interval_ms;	/* between two messages of a node; default 1 s */
+	uint32_t continue_alone_ms;	/* 0: off; see takeover_continue_alone_ms() */
+	char gateway[CONFIG_NAME_SIZE]; /* IP address on the clients' network; empty: none */
 	bool watchdog_set;
 	char watchdog_device[CONFIG_PATH_SIZE];
 	uint32_t watchdog_timeout_ms;

@@ -4,6 +4,7 @@
 enum {
 	BEGIN_MIN_MS = 10000,
 	BEGIN_MAX_MS = 30000,
+	STATUS_MS = 5000,	 /* from the loss until the power-off begins */
 	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
 	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
 };
@@ -29,6 +30,27 @@ uint64_t takeover_fencing_delay_ms(const struct config *config, uint32_t token_m
 	uint64_t needed_ms = token_ms + begin_ms(cut_ms) + cut_ms;
 
 	return config->fencing_delay_ms > needed_ms ? config->fencing_delay_ms : needed_ms;
+}
+
+uint64_t takeover_delay_ms(const struct config *config, uint32_t token_ms)
+{
+	return takeover_fencing_delay_ms(config, token_ms, CONFIG_CUT_MS);
+}
+
+/* The node that goes first may notice the loss later by the token, and asks for the power status
+   before it sends the power-off. */
+uint64_t takeover_delay_needed_ms(uint32_t token_ms, uint64_t power_off_ms)
+{
+	return (uint64_t)token_ms + STATUS_MS + power_off_ms;
+}
+
+uint64_t takeover_continue_alone_ms(const struct config *config, uint32_t token_ms)
+{
+	uint64_t least_ms = 2 * takeover_delay_ms(config, token_ms);
+
+	if (config->continue_alone_ms == 0)
+		return 0;
+	return config->continue_alone_ms > least_ms ? config->continue_alone_ms : least_ms;
 }
 
 uint64_t takeover_expiry_ms(uint32_t lease_ms, uint32_t watchdog_ms)

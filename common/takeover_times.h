@@ -16,6 +16,16 @@ uint64_t takeover_order_ms(uint64_t answer_ms);
    power. */
 uint64_t takeover_fencing_delay_ms(const struct config *config, uint32_t token_ms, uint64_t cut_ms);
 
+/* The fencing delay D: `fencing_delay`, but at least Corosync's token and 20 s. */
+uint64_t takeover_delay_ms(const struct config *config, uint32_t token_ms);
+
+/* The fencing delay that a fence device needs which takes power_off_ms from the start of its agent
+   until the node is proved off. */
+uint64_t takeover_delay_needed_ms(uint32_t token_ms, uint64_t power_off_ms);
+
+/* `continue_alone_after`, but at least twice the fencing delay; 0: it is not set. */
+uint64_t takeover_continue_alone_ms(const struct config *config, uint32_t token_ms);
+
 /* A node that the majority has lost has surely been reset after so long: its lease and its watchdog
    have run out, also by a clock that is a little slow. */
 uint64_t takeover_expiry_ms(uint32_t lease_ms, uint32_t watchdog_ms);

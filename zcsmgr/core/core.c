@@ -63,6 +63,8 @@ static void take_in(struct core *core, const struct core_event *event)
 	case CORE_CARRIER:
 		carrier_take(core, &core->services[event->carrier.service], event->carrier.ok);
 		break;
+	case CORE_GATEWAY:
+		break;
 	case CORE_FENCE:
 		fencing_ended(core, event);
 		break;

@@ -47,6 +47,7 @@ enum core_event_type {
 	CORE_WATCH,	 /* a watch tells a verdict */
 	CORE_STORAGE,	 /* a watch tells storage facts */
 	CORE_CARRIER,	 /* the interface of a service's address has a carrier, or none */
+	CORE_GATEWAY,	 /* the gateway has begun or ceased to answer */
 	CORE_FENCE,	 /* a fence agent has ended */
 	CORE_STORED,	 /* a durable record has been written, or could not be */
 	CORE_COMMAND,	 /* an operator's */
@@ -91,6 +92,14 @@ struct core_command {
 	struct core_generations seen; /* by the operator when he decided */
 };
 
+/* Who answers on the clients' network: the lost peer, the gateway, or neither. */
+enum core_probe {
+	PROBE_UNKNOWN,	    /* there is no `gateway`, or the peer could not be probed */
+	PROBE_PEER,	    /* the peer answers, whatever the gateway does */
+	PROBE_GATEWAY_ONLY, /* the gateway answers, the peer does not */
+	PROBE_NOBODY,
+};
+
 struct core_event {
 	enum core_event_type type;
 	uint64_t now_ms; /* CLOCK_MONOTONIC */
@@ -133,12 +142,16 @@ struct core_event {
 			bool ok;
 		} carrier;
 		struct {
+			bool reached;
+		} gateway;
+		struct {
 			uint32_t nodeid;
 			uint64_t id;
 			/* ASK: the agent knows whether the node has power; OFF: it has none, as the
 			   agent has seen; ON: it was switched on. */
 			bool ok;
-			bool off; /* ASK: the node has none */
+			bool off;	       /* ASK: the node has none */
+			enum core_probe probe; /* ASK: as of the moment when the agent ended */
 		} fence;
 		struct {
 			uint64_t sequence;
