@@ -54,13 +54,13 @@ static uint64_t next_in_minutes(void)
 	return (daemon_->agents.next_ms - loop_now_ms() + 30000) / 60000;
 }
 
-static void all_are_asked_once_a_day(void **state)
+static void all_are_asked_hourly(void **state)
 {
 	(void)state;
 	begin_at_rest();
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_DOWN, "");
-	assert_int_equal(next_in_minutes(), 24 * 60);
+	assert_int_equal(next_in_minutes(), 60);
 	assert_false(attention_has("fence agent"));
 	assert_null(detail_of("AGENT_WORKS"));
 }
@@ -71,7 +71,7 @@ static void one_that_fails_is_told_until_it_works(void **state)
 	begin_at_rest();
 	answer(ASTAPOR, OUTCOME_FAILED, "unreachable from here");
 	answer(BRAAVOS, OUTCOME_UP, "");
-	assert_int_equal(next_in_minutes(), 24 * 60); /* its own host need not reach it */
+	assert_int_equal(next_in_minutes(), 60); /* its own host need not reach it */
 
 	daemon_->agents.next_ms = 0;
 	answer(ASTAPOR, OUTCOME_UP, "");
@@ -108,7 +108,7 @@ static void a_node_that_has_just_gone_off_is_no_mistake(void **state)
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_DOWN, "");
 	assert_null(detail_of("AGENT_MISTAKEN"));
-	assert_int_equal(next_in_minutes(), 24 * 60);
+	assert_int_equal(next_in_minutes(), 60);
 }
 
 static void one_that_cannot_be_killed_is_told_and_blocks_nothing(void **state)
@@ -160,7 +160,7 @@ static void all_are_asked_again_after_a_fencing(void **state)
 	begin_at_rest();
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_UP, "");
-	assert_int_equal(next_in_minutes(), 24 * 60);
+	assert_int_equal(next_in_minutes(), 60);
 	send_request(json_pack("{s:s, s:s}", "verb", "fence", "node", "braavos"));
 	assert_true(loop_until(daemon_->loop, is_fencing, &id, WAIT_MS));
 	pass(50);
@@ -204,7 +204,7 @@ static void a_power_supply_that_is_off_is_found_though_another_agent_fails(void 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(all_are_asked_once_a_day),
+		TEST(all_are_asked_hourly),
 		TEST(one_that_fails_is_told_until_it_works),
 		TEST(one_that_asks_about_another_machine_is_told),
 		TEST(a_node_that_has_just_gone_off_is_no_mistake),

@@ -14,7 +14,7 @@
 enum {
 	BUSY_MS = 1000, /* something else is under way: look again then */
 	FAILED_MS = 5 * 60 * 1000,
-	DAY_MS = 24 * 60 * 60 * 1000,
+	HOUR_MS = 60 * 60 * 1000,
 };
 
 /* ---- the child ------------------------------------------------------------------------------- */
@@ -100,9 +100,6 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 
 	if (id != agents->id)
 		return; /* it was given up */
-	if (outcome == OUTCOME_UP)
-		core_agent_answered(daemon->core, agents->nodeids[index],
-				    (uint32_t)(monotonic_ms() - agents->began_ms));
 	trouble = judge(daemon, agents->nodeids[index], outcome);
 	/* The node may have gone off just now: they are asked again when corosync must know. */
 	agents->doubted = trouble == REASON_AGENT_MISTAKEN && !agents->doubted;
@@ -172,7 +169,6 @@ static bool ask(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
 			  timeout_ms) != 0)
 		return false;
 	agents->id = id;
-	agents->began_ms = monotonic_ms();
 	agents->index = index;
 	return true;
 }
@@ -183,7 +179,7 @@ static uint64_t pause_ms(const struct daemon *daemon)
 	for (unsigned i = 0; i < daemon->settings.node_count; i++)
 		if (daemon->agents.troubles[i] != REASON_NONE)
 			return FAILED_MS;
-	return DAY_MS;
+	return HOUR_MS;
 }
 
 /* Index in the node list. Each daemon begins with its own node: when all of them ask at the same

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Asks the fence agents for the status of their nodes, soon after the start, after a reload, after
- * a node was to be switched off or on, and then once a day. So the administrator learns of an agent
- * that does not work before it is needed, and of a power supply that was left off. And the core
- * learns how long the agents usually take.
+ * a node was to be switched off or on, and then hourly. So the administrator learns of an agent
+ * that does not work before it is needed, and of a power supply that was left off.
  *
  * This gives way to everything else: it waits while a service is being started, stopped or taken
  * over, or a node is being switched off or on.
@@ -19,12 +18,11 @@
 struct daemon;
 
 struct agents {
-	uint64_t next_ms;  /* nothing is asked before */
-	unsigned asked;	   /* how many agents have answered in this round */
-	uint64_t id;	   /* of the child that asks them; 0: there is none */
-	uint64_t began_ms; /* of that child */
-	unsigned index;	   /* in the node list: whose agents it asks */
-	bool doubted;	   /* they said off, though corosync has the node: they are asked again */
+	uint64_t next_ms; /* nothing is asked before */
+	unsigned asked;	  /* how many agents have answered in this round */
+	uint64_t id;	  /* of the child that asks them; 0: there is none */
+	unsigned index;	  /* in the node list: whose agents it asks */
+	bool doubted;	  /* they said off, though corosync has the node: they are asked again */
 	uint64_t last_id;
 	/* By index in the node list. */
 	uint32_t nodeids[CORE_NODES];
