@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The nodes' management boards: bmc.py DIRECTORY. One session a connection: a line "off NAME",
-"on NAME" or "status NAME", answered by "accepted", "on", "off" or "error TEXT".
+"on NAME" or "status NAME", answered by "accepted", "on", "off", "unknown" or "error TEXT".
 
 They are as slow as real ones. A board has one session at a time. It accepts an order at once and
 obeys some seconds later (`lab up --board-s`), even if the sender is dead by then; `status` tells
 of the machine, not of the order. "NAME/left" and "NAME/right" are the switched sockets of the
-node's two power supplies, which act at once: the node is off when both are.
+node's two power supplies, which act at once: the node and its BMC have no power when both are off.
 
 Files beside the socket make them misbehave: bmc-fail (they say no, only to the names that are in it
 if there are any), bmc-slow (a session takes the seconds that are in it), bmc-hang (they say nothing
 while it is there). While the switch that they hang on is off, see Cluster.network_off(), they say
-nothing either."""
+nothing either. faults.py has the failures of a single BMC."""
 
 import collections
 import os
@@ -27,7 +27,6 @@ import cluster  # noqa: E402
 SESSION_S = (0.3, 1.2)  # that ipmitool takes for one command
 SESSIONS = collections.defaultdict(threading.Lock)  # by what is switched
 POWER = collections.defaultdict(threading.Lock)  # by node
-SOCKETS_OFF = set()
 
 
 def is_refused(lab, name):
@@ -35,34 +34,40 @@ def is_refused(lab, name):
     return names is not None and (not names or name in names.split())
 
 
-def says_nothing(lab):
-    return any(os.path.exists(lab.path(name)) for name in ("bmc-hang", "network-off"))
+def says_nothing(lab, name):
+    if "/" not in name and lab.bmc_is_silent(lab.number(name)):
+        return True
+    return any(os.path.exists(lab.path(fault)) for fault in ("bmc-hang", "network-off"))
 
 
 def carry_out(lab, verb, name):
     """What was accepted, whoever still wants it."""
-    machine = name.partition("/")[0]
-    sockets = {machine + "/left", machine + "/right"}
+    machine, _, outlet = name.partition("/")
+    node = lab.number(machine)
     with POWER[machine]:
-        dead = sockets <= SOCKETS_OFF
-        if name in sockets:
-            (SOCKETS_OFF.add if verb == "off" else SOCKETS_OFF.discard)(name)
-        if verb == "off" and (name == machine or sockets <= SOCKETS_OFF):
-            lab.crash(lab.number(machine))
-        elif verb == "on" and (name == machine or dead):
-            lab.switch_on(lab.number(machine))
+        was_supplied = lab.is_supplied(node)
+        if outlet:
+            lab.set_fault(node, outlet, verb == "off")
+        if verb == "off" and not (outlet and lab.is_supplied(node)):
+            lab.crash(node)
+        elif verb == "on" and lab.is_supplied(node) and not (outlet and was_supplied):
+            lab.switch_on(node)
     print(f"{name} is {verb}", flush=True)
 
 
 def answer(lab, verb, name):
     if is_refused(lab, name):
         return "error no contact with the power switch"
+    machine, _, outlet = name.partition("/")
+    node = lab.number(machine)
+    if not outlet and lab.has_fault(node, "bmc-forgot"):
+        return "unknown"
     if verb == "status":
-        off = name in SOCKETS_OFF if "/" in name else not lab.has_power(lab.number(name))
+        off = lab.has_fault(node, outlet) if outlet else not lab.has_power(node)
         return "off" if off else "on"
     if verb not in ("off", "on"):
         return f"error {verb}?"
-    after_s = 0 if "/" in name else lab.options["board_s"]
+    after_s = 0 if outlet else lab.options["board_s"]
     threading.Timer(after_s, carry_out, (lab, verb, name)).start()
     return "accepted"
 
@@ -72,7 +77,7 @@ def converse(lab, connection, verb, name):
     with SESSIONS[name]:
         slow = cluster.read(lab.path("bmc-slow"))
         end = time.monotonic() + (float(slow) if slow else random.uniform(*SESSION_S))
-        while says_nothing(lab) or time.monotonic() < end:
+        while says_nothing(lab, name) or time.monotonic() < end:
             if select.select([connection], [], [], 0.05)[0]:  # the agent has ended, or its node
                 return "error nobody waits for an answer"
         return answer(lab, verb, name)

@@ -9,6 +9,7 @@ found and removed.
 
 import fcntl
 import json
+import math
 import os
 import shutil
 import signal
@@ -18,6 +19,7 @@ import cgroups
 import loops
 import qnetd
 from cgroups import cgroup_root, pids_in, read, write_now
+from faults import GATEWAY, OUTLETS, Faults, lan_mac
 from watched import NAMES, VIP, LabError, Watched, until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -26,6 +28,7 @@ BUILD = os.environ.get("ZCSMGR_BUILD", os.path.join(SOURCE, "build"))
 PACKAGES = os.path.join(SOURCE, "build-packages")  # unpacked by tests/install
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr-lab")
 VIP_FILES = "172.17.18.195"
+VIP_PINNED = "172.17.18.196"
 RESOURCES = {  # DRBD resource: minor, mount point
     "optzimbra": (0, "/opt/zimbra"),
     "files": (1, "/srv/files"),
@@ -59,7 +62,7 @@ def require_programs(*packages):
             raise LabError(f"{package} is missing; run tests/install")
 
 
-class Cluster(Watched):
+class Cluster(Watched, Faults):
     """The nodes and what connects them. Node numbers start at 1."""
 
     # By `vote` the nodes reach the quorum device, if there is one.
@@ -110,7 +113,7 @@ class Cluster(Watched):
 
     def has_power(self, node):
         """Also while it boots, and is not on yet."""
-        return self._living(node, "unshare.pid") is not None
+        return self._living(node, "unshare.pid") is not None or self.has_fault(node, "hung")
 
     def cgroup(self, name=""):
         """Of a node by its number, of "outside" the nodes, or of the whole lab."""
@@ -212,17 +215,36 @@ class Cluster(Watched):
     { type = "address"; ip = "172.17.18.195/24"; interface = "eth0";
       start_timeout = 10; stop_timeout = 10; } );
 }"""
+        if self.options.get("pinned"):
+            text += (f',\n{{ name = "pinned"; nodes = [ "{NAMES[self.options["pinned"] - 1]}" ];\n'
+                     f'  stack = ( {{ type = "address"; ip = "{VIP_PINNED}/24"; '
+                     'interface = "eth0"; } );\n}')
         text += " );\n"
         if self.options["mode"] == "fencing":
-            entries = [f'  {{ node = "{NAMES[node - 1]}"; agent = "fence_lab"; '
-                       f'timeout = {10 + self.options["board_s"]};\n'
-                       f'    options = {{ ip = "{self.path("bmc.sock")}"; plug = '
-                       f'"{NAMES[node - 1]}"; }} }}' for node in self.nodes if node <= 2]
+            entries = [entry for node in (1, 2) for entry in self.fence_devices(node)]
             text += "fencing = (\n" + ",\n".join(entries) + " );\n"
-        if self.options["mode"] == "third-vote":
-            text += ('watchdog = { device = "/dev/watchdog"; timeout = 3; '
+        if self.options.get("gateway"):
+            text += f'gateway = "{GATEWAY}";\n'
+        if self.options.get("continue_alone_after"):
+            text += f'continue_alone_after = {self.options["continue_alone_after"]};\n'
+        if self.options.get("watchdog"):
+            text += (f'watchdog = {{ device = "/dev/watchdog"; timeout = {self.options["watchdog"]}; '
                      f'lease = {self.options["lease"]}; }};\n')
         return text
+
+    def fence_devices(self, node):
+        """The node's entries in the list `fencing`."""
+        name = NAMES[node - 1]
+        timeout = self.options.get("agent_timeout") or 10 + math.ceil(self.options["board_s"])
+        silent_s = self.options.get("silent_s")
+        device = f'ip = "{self.path("bmc.sock")}"; '
+        patience = "" if silent_s is None else f'answer_timeout = "{silent_s}"; '
+        head = f'  {{ node = "{name}"; agent = "fence_lab"; timeout = {timeout};'
+        entries = [f'{head}\n    options = {{ {device}plug = "{name}"; {patience}}} }}']
+        if self.options.get("pdus"):  # fence_apc does not pause after a command
+            entries += [f'{head} level = 2;\n    options = {{ ip = "{self.path(outlet + ".sock")}"; '
+                        f'plug = "{name}/{outlet}"; power_wait = 0; }} }}' for outlet in OUTLETS]
+        return entries
 
     def drbd_res(self, resource):
         minor = RESOURCES[resource][0]
@@ -318,10 +340,15 @@ class Cluster(Watched):
         until(f"the network of the {name}",
               lambda: os.readlink(f"/proc/{process.pid}/ns/net") != ours)
 
-    def _plug_in(self, bridge, port, pid, interface, address):
+    def add_machine(self, name, bridge, address):
+        """One that is no node: a network namespace, at the switch's port BRIDGE-NAME."""
+        self._hold_network(name)
+        self._plug_in(bridge, f"{bridge}-{name}", self.holder(name), "eth0", address)
+
+    def _plug_in(self, bridge, port, pid, interface, address, mac=None):
         self._switch("ip", "link", "del", port, check=False)
         self._switch("ip", "link", "add", port, "type", "veth", "peer", "name", interface,
-                     "netns", str(pid))
+                     *(["address", mac] if mac else []), "netns", str(pid))
         self._switch("ip", "link", "set", port, "master", bridge, "up")
         run(["nsenter", f"--net=/proc/{pid}/ns/net", "sh", "-ec",
              f"ip addr add {address} dev {interface}; ip link set {interface} up; "
@@ -334,11 +361,10 @@ class Cluster(Watched):
                          "forward_delay", "0", "mcast_snooping", "0")
             self._switch("ip", "link", "set", bridge, "up")
         if self.options.get("qdevice"):
-            self._hold_network("arbiter")
-            self._plug_in("vote", "vote-arbiter", self.holder("arbiter"), "eth0",
-                          qnetd.ADDRESS + "/24")
-        self._hold_network("client")
-        self._plug_in("lan", "lan-client", self.holder("client"), "eth0", "172.17.18.10/24")
+            self.add_machine("arbiter", "vote", qnetd.ADDRESS + "/24")
+        self.add_machine("client", "lan", "172.17.18.10/24")
+        if self.options.get("gateway"):
+            self.gateway_on()
 
     def _isolate(self, bridges):
         for node in self.nodes:
@@ -392,7 +418,9 @@ class Cluster(Watched):
         """The node's management board can no longer be reached."""
         write(self.path("bmc-fail"), "")
 
-    def bmc_plug(self, node):  # noqa: ARG002
+    def bmc_plug(self, node):
+        self.set_fault(node, "bmc-silent", False)
+        self.set_fault(node, "bmc-forgot", False)
         self._end("bmc-fail", "bmc-slow", "bmc-hang", "network-off")
 
     def _end(self, *faults):
@@ -447,14 +475,15 @@ class Cluster(Watched):
         child = read(f"/proc/{process.pid}/task/{process.pid}/children").split()[0]
         for index, (bridge, interface) in enumerate(self.BRIDGES.items()):
             address = f"172.17.18.19{node}/24" if bridge == "lan" else f"10.77.{index}.{node}/24"
-            self._plug_in(bridge, f"{bridge}{node}", child, interface, address)
+            self._plug_in(bridge, f"{bridge}{node}", child, interface, address,
+                          lan_mac(node) if bridge == "lan" else None)
         self._isolate((read(self.path("isolated"), "") or "").split())
         if os.path.exists(self.path("network-off")):
             self.unplug(node)
         write(self.node_path(node, "go"), "")
         wait_for("up")
         write(self.node_path(node, "init.pid"), child + "\n")  # from now on it counts as on
-        if self.options["mode"] == "third-vote":
+        if self.options.get("watchdog"):
             self._start_outside("watchdog", self.command(node, ["watchdog_lab", "/dev/watchdog"],
                                                          "outside"))
 
@@ -483,6 +512,7 @@ class Cluster(Watched):
         for name in ("init.pid", "unshare.pid"):
             if os.path.exists(self.node_path(node, name)):
                 os.unlink(self.node_path(node, name))
+        self.set_fault(node, "hung", False)
 
     def _kill_cgroup(self, name):
         path = self.cgroup(name)
@@ -504,10 +534,14 @@ class Cluster(Watched):
     # ---- the whole ------------------------------------------------------------------------
 
     def up(self, nodes=2, mode="manual", services=1, token=TOKEN_MS, boot=True, drbd="8.4.11",
-           old=(), lease=None, qdevice=None, board_s=BOARD_S):
+           old=(), lease=None, qdevice=None, board_s=BOARD_S, silent_s=None, agent_timeout=None,
+           pdus=False, watchdog=None, gateway=False, continue_alone_after=None, pinned=None):
         """mode: manual, fencing or third-vote; drbd: the version that the stand-in plays; old: the
         nodes that have the system calls of Linux 4.18 alone; lease: None is one that suits the
-        token; qdevice: see qnetd.device(); board_s: see bmc.py."""
+        token; qdevice: see qnetd.device(); board_s: see bmc.py; silent_s: see answer_timeout in
+        fence_lab; agent_timeout: `timeout` of the fence agents; pdus: two outlets are each node's
+        level 2; watchdog: its timeout, in any mode; gateway: there is one, and zcsmgr.conf names it
+        (then cut() powers both nodes off); pinned: the only node of a further service, a VIP."""
         if os.path.exists(self.base):
             raise LabError(f"a lab is up in {self.base}, or was left there; `lab down` first")
         require_programs("corosync", "postfix")
@@ -515,7 +549,11 @@ class Cluster(Watched):
         os.chmod(self.base, 0o755)
         self.options = {"nodes": nodes, "mode": mode, "services": services, "token": token,
                         "drbd": drbd, "old": old, "lease": lease or 5 + 2 * token // 1000,
-                        "qdevice": qdevice, "board_s": board_s, "loops": loops.take()}
+                        "qdevice": qdevice, "board_s": board_s, "silent_s": silent_s,
+                        "agent_timeout": agent_timeout, "pdus": pdus, "gateway": gateway,
+                        "watchdog": watchdog or (3 if mode == "third-vote" else None),
+                        "continue_alone_after": continue_alone_after, "pinned": pinned,
+                        "loops": loops.take()}
         write(self.path("lab.json"), json.dumps(self.options))
         try:
             self._build(boot)
@@ -529,6 +567,8 @@ class Cluster(Watched):
         self._build_network()
         for node in self.nodes:
             self._write_node(node)
+        for outlet in OUTLETS:  # each PDU has its own address
+            os.symlink("bmc.sock", self.path(outlet + ".sock"))
         self._start_outside("bmc", ["/usr/bin/python3", os.path.join(HERE, "bmc.py"), self.base])
         if self.options.get("qdevice"):
             self.start_qnetd()
@@ -570,8 +610,11 @@ class Cluster(Watched):
     def restore(self):
         """Undoes what a test did to nodes and links."""
         self.heal()
+        self.end_faults()
         for node in self.nodes:
             self.bmc_plug(node)
+            if self.has_fault(node, "hung"):
+                self.crash(node)
             if self.switch_on(node):
                 continue
             self.plug(node)
