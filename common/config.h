@@ -31,6 +31,7 @@ enum {
 	CONFIG_CARRIER_GRACE_MS = 10000, /* default */
 	CONFIG_PROMPT_MS = 2000,  /* a heartbeat that takes longer to come back was held up */
 	CONFIG_DELAY_MAX_S = 120, /* fencing_delay */
+	CONFIG_DELAY_MIN_S = 20,  /* in effect; Corosync's token is added */
 	CONFIG_CUT_MS = 10000, /* to cut a node's power; boards were seen to need up to 8 s of it */
 };
 
@@ -172,7 +173,7 @@ struct config {
 	struct service_config services[CONFIG_SERVICES];
 	unsigned fencing_count;
 	struct fencing_config fencing[CONFIG_FENCING];
-	uint32_t fencing_delay_ms;	/* at least; see takeover_fencing_delay_ms() */
+	uint32_t fencing_delay_ms;	/* at least; see takeover_delay_ms() */
 	uint32_t corosync_grace_ms;	/* default 20 s */
 	uint32_t silence_ms;		/* default 30 s */
 	uint32_t state_interval_ms;	/* between two messages of a node; default 1 s */

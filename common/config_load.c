@@ -70,6 +70,35 @@ static void read_alert(struct reader *reader, const config_setting_t *group, str
 				    alert->command);
 }
 
+/* A VIP would answer from the active node, so the standby would take that for the router. */
+static void check_gateway(struct reader *reader, const config_setting_t *root,
+			  const struct config *config)
+{
+	for (unsigned i = 0; config->gateway[0] && i < config->service_count; i++)
+		for (unsigned j = 0; j < config->services[i].resource_count; j++) {
+			const struct resource_config *resource = &config->services[i].resources[j];
+
+			if (resource->type == RESOURCE_ADDRESS &&
+			    strcmp(resource->address.ip, config->gateway) == 0)
+				reader_fail(reader, config_setting_get_member(root, "gateway"),
+					    "'gateway' is '%s', a virtual IP of service '%s'; give "
+					    "the address of the router on the clients' network",
+					    config->gateway, config->services[i].name);
+		}
+}
+
+/* The exact minimum depends on Corosync's token: see takeover_continue_alone_ms(). */
+static void check_continue_alone(struct reader *reader, const config_setting_t *root,
+				 const struct config *config)
+{
+	if (config->continue_alone_ms != 0 &&
+	    config->continue_alone_ms < 2 * config->fencing_delay_ms)
+		reader_fail(reader, config_setting_get_member(root, "continue_alone_after"),
+			    "'continue_alone_after' is %g, less than twice 'fencing_delay', so a "
+			    "standby would have no time to fence; set it to %g or more",
+			    config->continue_alone_ms / 1000.0, config->fencing_delay_ms / 500.0);
+}
+
 static void read_root(struct reader *reader, const config_setting_t *root, struct config *config)
 {
 	config_values_expect(reader, root, &config_root_settings);
@@ -82,6 +111,8 @@ static void read_root(struct reader *reader, const config_setting_t *root, struc
 	read_groups(reader, root, "alerts", "{ command = \"/etc/zcsmgr/alert-mail\"; }",
 		    CONFIG_ALERTS, config, read_alert);
 	config_values_read(reader, root, config_root_settings.rows, config);
+	check_gateway(reader, root, config);
+	check_continue_alone(reader, root, config);
 }
 
 /*

@@ -94,6 +94,8 @@ const struct settings config_root_settings = {"the file", {
 	NUMBER(SECONDS, "silence", config, silence_ms, 10, 600, 30),
 	NUMBER(SECONDS, "state_interval", config, state_interval_ms, 0.2, 5, 1),
 	OWN("alerts"),
+	SETTING(HOST, "gateway", config, gateway, .later = true),
+	NUMBER(SECONDS, "continue_alone_after", config, continue_alone_ms, 2 * CONFIG_DELAY_MIN_S, 3600, 0, .later = true),
 }};
 
 const struct settings config_alert_settings = {"an alert", {

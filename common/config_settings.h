@@ -25,6 +25,7 @@ enum setting_type {
 	SETTING_PATH,
 	SETTING_UNIT,	/* of systemd */
 	SETTING_IP,	/* a struct address_config, without its interface */
+	SETTING_HOST,	/* an IP address without prefix length, as a text */
 	SETTING_CHECKS, /* of struct zimbra_config */
 	SETTING_AGENT,	/* of struct ocf_config */
 	SETTING_OPTIONS,

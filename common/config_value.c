@@ -121,6 +121,29 @@ static int read_ip(struct reader *reader, const config_setting_t *setting,
 	return 0;
 }
 
+/* Stores the canonical form, so that the digest does not depend on the notation. */
+static int read_host(struct reader *reader, const config_setting_t *setting,
+		     const struct setting *row, char *host)
+{
+	struct address_config address = {.prefix_length = 32};
+	char text[64];
+
+	if (reader_text(reader, setting, text, sizeof(text)) != 0)
+		return -1;
+	address.family = strchr(text, ':') ? AF_INET6 : AF_INET;
+	if (inet_pton(address.family, text, address.bytes) != 1)
+		return reader_fail(reader, setting,
+				   "'%s' is '%s'; give an IPv4 or IPv6 address without prefix "
+				   "length or interface, as \"172.17.18.1\" or \"fd00::1\"",
+				   row->key, text);
+	if (!can_be_served(&address))
+		return reader_fail(reader, setting,
+				   "'%s' is '%s', which no router can have; give a unicast address "
+				   "on the clients' network",
+				   row->key, text);
+	return inet_ntop(address.family, address.bytes, host, (socklen_t)row->size) ? 0 : -1;
+}
+
 /* ---- checks of the suite -------------------------------------------------------------------- */
 
 static int find_check(const char *name)
@@ -228,6 +251,8 @@ static int read_value(struct reader *reader, const config_setting_t *setting,
 		return config_unit_read(reader, setting, value, row->size);
 	case SETTING_IP:
 		return read_ip(reader, setting, value);
+	case SETTING_HOST:
+		return read_host(reader, setting, row, value);
 	case SETTING_CHECKS:
 		return read_checks(reader, setting, value);
 	case SETTING_AGENT:

@@ -133,6 +133,15 @@ static void every_option_of_the_whole_is_read(void **state)
 	assert_int_equal(config->corosync_grace_ms, 21000);
 	assert_int_equal(config->silence_ms, 31000);
 	assert_int_equal(config->state_interval_ms, 500);
+	assert_string_equal(config->gateway, "");
+	assert_int_equal(config->continue_alone_ms, 0);
+	accept_with(ROOT, "gateway = \"172.17.18.1\"; continue_alone_after = 40;", NULL);
+	assert_string_equal(config->gateway, "172.17.18.1");
+	assert_int_equal(config->continue_alone_ms, 40000);
+	accept_with(ROOT,
+		    "gateway = \"FE80:0::01\"; fencing_delay = 45; continue_alone_after = 90;",
+		    NULL);
+	assert_string_equal(config->gateway, "fe80::1");
 	accept_with(RESTART, "restart = { limit = 3; window = 900; };", NULL);
 	assert_int_equal(config->services[0].restart_limit, 3);
 	assert_int_equal(config->services[0].restart_window_ms, 900000);
@@ -368,6 +377,9 @@ static void the_digest_tells_every_other_file(void **state)
 		{ROOT, "watchdog = { device = \"/dev/watchdog1\"; };"},
 		{ROOT, "fencing_delay = 30;"},
 		{ROOT, "state_interval = 2;"},
+		{ROOT, "gateway = \"172.17.18.1\";"},
+		{ROOT, "gateway = \"172.17.18.2\";"},
+		{ROOT, "continue_alone_after = 60;"},
 		{ROOT, "alerts = ( { command = \"/bin/true\"; } );"},
 		{ROOT, "alerts = ( { command = \"/bin/true\"; level = \"error\"; } );"},
 		{ADDRESS,

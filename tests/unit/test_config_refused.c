@@ -452,6 +452,35 @@ static void alerts_have_a_level_and_a_command_of_their_own(void **state)
 	ALL_ARE_REFUSED(list);
 }
 
+static void the_gateway_is_the_address_of_a_router(void **state)
+{
+	static const struct refusal list[] = {
+		{ROOT, "gateway = \"router\";", "'gateway' is 'router'", "an IPv4 or IPv6", 0},
+		{ROOT, "gateway = \"10.0.0.1/24\";", "'10.0.0.1/24'", "without prefix length", 0},
+		{ROOT, "gateway = \"fe80::1%eth0\";", "'fe80::1%eth0'", "or interface", 0},
+		{ROOT, "gateway = \"127.0.0.1\";", "no router can have", "a unicast address", 0},
+		{ROOT, "gateway = \"0.0.0.0\";", "no router can have", "a unicast address", 0},
+		{ROOT, "gateway = \"ff02::2\";", "no router can have", "a unicast address", 0},
+		{ROOT, "gateway = \"172.17.18.190\";", "a virtual IP of service 'zimbra'",
+		 "the address of the router", 0},
+	};
+
+	(void)state;
+	ALL_ARE_REFUSED(list);
+}
+
+static void continue_alone_after_leaves_a_standby_time_to_fence(void **state)
+{
+	static const struct refusal list[] = {
+		{ROOT, "continue_alone_after = 39;", "'continue_alone_after' is 39", "from 40", 0},
+		{ROOT, "fencing_delay = 45; continue_alone_after = 89;",
+		 "less than twice 'fencing_delay'", "set it to 90 or more", 0},
+	};
+
+	(void)state;
+	ALL_ARE_REFUSED(list);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -465,6 +494,8 @@ int main(void)
 		cmocka_unit_test(a_resource_is_of_a_known_type),
 		cmocka_unit_test(a_file_system_has_a_source_that_fits_its_type),
 		cmocka_unit_test(alerts_have_a_level_and_a_command_of_their_own),
+		cmocka_unit_test(the_gateway_is_the_address_of_a_router),
+		cmocka_unit_test(continue_alone_after_leaves_a_standby_time_to_fence),
 	};
 	int failed = cmocka_run_group_tests(tests, NULL, forget_config);
 

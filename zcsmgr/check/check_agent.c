@@ -41,14 +41,15 @@ static const char *judge_kind(const struct fencing_config *fencing, const struct
 
 enum {
 	SAID_SIZE = 240,		/* which leaves room for the command in a record */
+	USUAL_POWER_OFF_MS = 5000,	/* from the command until the power is off */
 	HAS_STATUS = AGENT_ANSWERS + 1, /* the agent can be asked for that of its node */
 };
 
 struct question {
 	const char *node; /* this one */
 	const struct fencing_config *fencing;
-	uint64_t turn_ms;  /* of a node that fences the other one, before any cut was measured */
-	uint64_t after_ms; /* of that, what must be left when the board has the order */
+	uint32_t token_ms;
+	uint64_t delay_ms; /* the fencing delay in effect */
 };
 
 __attribute__((format(printf, 3, 4))) static void say(int fd, enum finding finding,
@@ -63,16 +64,22 @@ __attribute__((format(printf, 3, 4))) static void say(int fd, enum finding findi
 	process_send(fd, &record);
 }
 
+/* Estimates a power-off from one status request. The BMC is contacted four times: for the status,
+   by the agent's own check before it acts, for the command, and for the proof. */
+static uint64_t delay_needed_ms(const struct question *question, uint64_t answer_ms)
+{
+	return takeover_delay_needed_ms(question->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
+}
+
 /* The delay that is advised leaves room for an agent that is a little slower the next time. */
 static void say_on(int fd, const struct question *question, uint64_t answer_ms)
 {
 	const struct fencing_config *fencing = question->fencing;
-	uint64_t order_ms = takeover_order_ms(answer_ms);
-	uint64_t delay_s = (order_ms + answer_ms + question->after_ms) / 1000 + 1;
+	uint64_t needed_ms = delay_needed_ms(question, answer_ms);
+	uint64_t delay_s = (needed_ms + answer_ms) / 1000 + 1;
 	double seconds = (double)answer_ms / 1000;
 
-	if (order_ms + question->after_ms <= question->turn_ms ||
-	    strcmp(fencing->node, question->node) == 0)
+	if (needed_ms <= question->delay_ms || strcmp(fencing->node, question->node) == 0)
 		say(fd, FINDING_OK, "%s answers that the node is on, within %.1f s", fencing->agent,
 		    seconds);
 	else if (delay_s > CONFIG_DELAY_MAX_S)
@@ -167,12 +174,11 @@ static void name_object(const struct config *config, const struct fencing_config
 
 enum check_agent check_agent(struct check *check, const struct fencing_config *fencing)
 {
-	const uint32_t token_ms = check->corosync.token_ms;
 	struct question question = {
 		.node = check->node,
 		.fencing = fencing,
-		.turn_ms = takeover_fencing_delay_ms(check->config, token_ms, CONFIG_CUT_MS),
-		.after_ms = token_ms + CONFIG_CUT_MS,
+		.token_ms = check->corosync.token_ms,
+		.delay_ms = takeover_delay_ms(check->config, check->corosync.token_ms),
 	};
 	const uint64_t limit_ms = fencing->timeout_ms + AGENT_STATUS_SLACK_MS;
 	const char *flaw = agent_kind_flaw(fencing->agent);

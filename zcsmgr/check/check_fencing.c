@@ -63,17 +63,12 @@ static bool check_agents(struct check *check, bool *any)
 static void tell_delay(struct check *check)
 {
 	const struct config *config = check->config;
-	uint64_t delay_ms =
-		takeover_fencing_delay_ms(config, check->corosync.token_ms, CONFIG_CUT_MS);
+	uint64_t delay_ms = takeover_delay_ms(config, check->corosync.token_ms);
 
-	check_report_add(
-		check, FINDING_OK, "fencing_delay",
-		"%.1f s%s, until nodes here were switched off and it is known how long that "
-		"takes",
-		(double)delay_ms / 1000,
-		config->fencing_delay_ms != 0 && config->fencing_delay_ms < delay_ms
-			? ", since the configured time would be too short"
-			: "");
+	check_report_add(check, FINDING_OK, "fencing_delay", "%.1f s%s", (double)delay_ms / 1000,
+			 config->fencing_delay_ms != 0 && config->fencing_delay_ms < delay_ms
+				 ? ", since the configured time would be too short"
+				 : "");
 }
 
 void check_fencing(struct check *check)
