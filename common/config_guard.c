@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "redact.h"
+
 bool config_guard_is_secret(const char *option)
 {
 	/* "kg" is the key of a BMC, as in hexadecimal_kg; a "community" is a password of SNMP. */
@@ -22,15 +24,25 @@ bool config_guard_is_secret(const char *option)
 	return false;
 }
 
+/* Not `credentials=FILE`, which is the way to keep the password out of this file. */
+static bool has_mount_password(const char *options)
+{
+	return strcasestr(options, "pass") || strcasestr(options, "secret=") ||
+	       strcasestr(options, "token=");
+}
+
 static bool has_secret_options(const struct resource_config *resource)
 {
 	char name[CONFIG_NAME_SIZE];
 
+	if (resource->type == RESOURCE_FILESYSTEM)
+		return has_mount_password(resource->filesystem.options) ||
+		       redact_finds_password(resource->filesystem.device);
 	if (resource->type != RESOURCE_OCF)
 		return false;
 	config_each(option, resource->ocf.options) {
 		snprintf(name, sizeof(name), "%.*s", (int)strcspn(option, "="), option);
-		if (config_guard_is_secret(name))
+		if (config_guard_is_secret(name) || redact_finds_password(option))
 			return true;
 	}
 	return false;
@@ -44,7 +56,8 @@ static bool has_secrets(const struct config *config)
 				return true;
 	for (unsigned i = 0; i < config->fencing_count; i++)
 		for (unsigned j = 0; j < config->fencing[i].option_count; j++)
-			if (config_guard_is_secret(config->fencing[i].options[j].name))
+			if (config_guard_is_secret(config->fencing[i].options[j].name) ||
+			    redact_finds_password(config->fencing[i].options[j].value))
 				return true;
 	return false;
 }

@@ -23,7 +23,10 @@ bool config_guard_path(const char *path, char *place, size_t size);
 /* The same for a program that is found as execvp() finds it; true if there is none. */
 bool config_guard_program(const char *name, char *place, size_t size);
 
-/* Whether the value of this option of a fence agent is a password or a key, judged by its name. */
+/*
+ * Whether an option is a password or a key, judged by its name. The shown digest depends on the
+ * answer, so the list of names must not change. To decide what may be shown, use harmless.h.
+ */
 bool config_guard_is_secret(const char *option);
 
 #endif

@@ -70,7 +70,11 @@ static void show_contents(const struct report *report)
 	fputs(":\n", stderr);
 	for (const struct report_part *part = report_parts; part->name; part++)
 		fprintf(stderr, "  %-14s  %s\n", part->name, part->about);
-	fputs("It has names and addresses of your machines, no mails and no passwords.\n", stderr);
+	fputs("It has names and addresses of your machines, and no mails. Configured values are "
+	      "hidden "
+	      "unless\nthey are known to be harmless; in logs, so is whatever looks like a "
+	      "secret.\n",
+	      stderr);
 }
 
 /* ---- gathering ------------------------------------------------------------------------------- */
@@ -100,8 +104,10 @@ static json_t *ask_for(struct ssh *ssh, const struct corosync_node *node, const 
 	json_t *answer = node->self ? report_part_make(part)
 				    : ssh_ask(ssh, json_pack("{s:s}", "report", part), &failure);
 
-	if (!answer || json_object_get(answer, "content"))
-		return answer;
+	if (!answer)
+		return NULL;
+	if (json_object_get(answer, "content"))
+		return report_part_redacted(part, answer);
 	output_error("%s has an older zcsmgr, which makes no reports", node->name);
 	json_decref(answer);
 	return NULL;

@@ -9,6 +9,7 @@
 #include "config_list.h"
 #include "config_shown.h"
 #include "program.h"
+#include "report_redact.h"
 #include "text.h"
 
 enum {
@@ -20,48 +21,30 @@ enum {
 /* In a script, $0 is zcsmgr. */
 const struct report_part report_parts[] = {
 	{"status.txt", "the status, and why each service is where it is",
-	 "\"$0\" status; echo; \"$0\" why", false},
-	{"status.json", "the same for programs", "\"$0\" status --json", false},
-	{"history.txt", "the journal of zcsmgr", "\"$0\" history --all", false},
-	{"check.txt", "what `zcsmgr check` finds", "\"$0\" check", false},
-	{"zcsmgr.conf", "without its comments and passwords", NULL, false},
-	{"corosync.conf", "without secrets", "cat " CONFIG_LIST_COROSYNC, true},
-	{"drbd.conf", "DRBD's configuration without secrets", "drbdadm dump", true},
+	 "\"$0\" status; echo; \"$0\" why", REPORT_TEXT},
+	{"status.json", "the same for programs", "\"$0\" status --json", REPORT_JSON},
+	{"history.txt", "the event log of zcsmgr", "\"$0\" history --all", REPORT_TEXT},
+	{"check.txt", "what `zcsmgr check` finds", "\"$0\" check", REPORT_TEXT},
+	{"zcsmgr.conf", "without comments, and only values known to be harmless", NULL,
+	 REPORT_CONFIGURATION},
+	{"corosync.conf", "likewise", "cat " CONFIG_LIST_COROSYNC, REPORT_CONFIGURATION},
+	{"drbd.conf", "DRBD's configuration, likewise", "drbdadm dump", REPORT_CONFIGURATION},
 	{"drbd.txt", "DRBD's own status", "cat /proc/drbd; drbdsetup status --verbose --statistics",
-	 false},
+	 REPORT_TEXT},
 	{"corosync.txt", "quorum and links, as corosync sees them",
-	 "corosync-quorumtool -s; corosync-cfgtool -s", false},
+	 "corosync-quorumtool -s; corosync-cfgtool -s", REPORT_TEXT},
 	{"system.txt", "versions, memory, disks, mounts, addresses",
 	 "\"$0\" version; corosync -v; drbdadm --version; uname -a; cat /etc/os-release; uptime; "
 	 "free -m; df -h; cat /proc/mounts; ip -brief address",
-	 false},
+	 REPORT_MOUNTS},
 	{"log.txt", "the last 5000 lines of zcsmgr, corosync and the kernel in the system's log",
 	 "journalctl --no-pager -o short-iso -n 5000 _TRANSPORT=kernel + "
 	 "_SYSTEMD_UNIT=zcsmgr.service + _SYSTEMD_UNIT=corosync.service || "
 	 "grep -hE ' (kernel|zcsmgrd?|corosync)[[::]' /var/log/messages /var/log/syslog | "
 	 "tail -n 5000",
-	 false},
-	{NULL, NULL, NULL, false},
+	 REPORT_TEXT},
+	{NULL, NULL, NULL, REPORT_TEXT},
 };
-
-/* Leaves of each line what comes before a secret. */
-static void hide_secrets(char *text)
-{
-	char *to = text, *line;
-
-	while ((line = strsep(&text, "\n")) != NULL) {
-		size_t length = strlen(line), shown = config_shown_length(line);
-
-		memmove(to, line, shown);
-		to += shown;
-		/* There is room for this: what it stands for is left out. */
-		for (size_t i = shown; i < length && i < shown + 3; i++)
-			*to++ = '.';
-		if (text)
-			*to++ = '\n';
-	}
-	*to = '\0';
-}
 
 static void run_script(const struct report_part *part, char *text)
 {
@@ -77,25 +60,70 @@ static void run_script(const struct report_part *part, char *text)
 	/* Whatever fails says so itself, and that is a part of the report. */
 	if (program_run(&program) == PROGRAM_TIMEOUT)
 		text_append(text, PART_SIZE + NOTE_SIZE, "\n(it hung, and was ended)\n");
-	if (part->configuration)
-		hide_secrets(text);
+}
+
+/* Uses the text up. The result is to be freed; NULL: no memory. */
+static char *redact(const struct report_part *part, char *text)
+{
+	json_auto_t *secrets = json_object();
+
+	if (!part->script)
+		return config_shown_text(CONFIG_LIST_ZCSMGR, text, strlen(text), secrets);
+	free(config_shown(CONFIG_LIST_ZCSMGR, secrets));
+	return report_redact(part->kind, secrets, text);
+}
+
+static const struct report_part *find_part(const char *name)
+{
+	const struct report_part *part = report_parts;
+
+	while (part->name && strcmp(part->name, name) != 0)
+		part++;
+	return part->name ? part : NULL;
+}
+
+/* Frees the text. */
+static json_t *answer_with(char *text)
+{
+	json_t *answer = json_pack("{s:b, s:o}", "redacted", true, "content",
+				   config_files_hex(text ? text : "", text ? strlen(text) : 0));
+
+	free(text);
+	return answer;
 }
 
 json_t *report_part_make(const char *name)
 {
-	const struct report_part *part = report_parts;
-	json_t *answer;
-	char *text;
+	const struct report_part *part = find_part(name);
+	char *text, *shown = NULL;
 
-	while (part->name && strcmp(part->name, name) != 0)
-		part++;
-	if (!part->name)
+	if (!part)
 		return json_object();
-	text = part->script ? calloc(1, PART_SIZE + NOTE_SIZE) : config_shown(CONFIG_LIST_ZCSMGR);
-	if (text && part->script)
+	if (!part->script) {
+		json_auto_t *secrets = json_object();
+
+		return answer_with(config_shown(CONFIG_LIST_ZCSMGR, secrets));
+	}
+	text = calloc(1, PART_SIZE + NOTE_SIZE);
+	if (text) {
 		run_script(part, text);
-	answer = json_pack("{s:o}", "content",
-			   config_files_hex(text ? text : "", text ? strlen(text) : 0));
+		shown = redact(part, text);
+	}
 	free(text);
-	return answer;
+	return answer_with(shown);
+}
+
+json_t *report_part_redacted(const char *name, json_t *answer)
+{
+	const struct report_part *part = find_part(name);
+	char *text, *shown;
+	size_t size;
+
+	if (json_is_true(json_object_get(answer, "redacted")))
+		return answer;
+	text = config_files_content(answer, &size);
+	shown = text && part ? redact(part, text) : NULL;
+	free(text);
+	json_decref(answer);
+	return answer_with(shown);
 }

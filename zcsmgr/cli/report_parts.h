@@ -4,19 +4,24 @@
 #define ZCSMGR_CLI_REPORT_PARTS_H
 
 #include <jansson.h>
-#include <stdbool.h>
+
+#include "report_redact.h"
 
 struct report_part {
 	const char *name;   /* of the file */
 	const char *about;  /* for the list that is shown first */
 	const char *script; /* prints it, by sh; NULL: zcsmgr.conf without passwords */
-	bool configuration; /* what follows a word such as "secret" in a line is left out */
+	enum report_kind kind;
 };
 
 /* The last one has the name NULL. */
 extern const struct report_part report_parts[];
 
-/* Returns {"content": in hexadecimal}. It takes 25 s at most. */
+/* Returns {"redacted": true, "content": in hexadecimal}. It takes 25 s at most. */
 json_t *report_part_make(const char *name);
+
+/* An older zcsmgr leaves secrets in its answer: returns that answer without them, and takes over
+   the reference. */
+json_t *report_part_redacted(const char *name, json_t *answer);
 
 #endif

@@ -241,18 +241,27 @@ void drbd_tool_explain_module(char *text, size_t size)
 		 kernel.release);
 }
 
-/* Finds the first line that is not empty. Returns its length. */
-static size_t first_line(const char *output, const char **line)
+size_t drbd_tool_first_line(const char *output, const char **line)
 {
+	/* After these words drbdadm quotes its configuration, which has secrets in it. */
+	static const char *const quoting[] = {"but got", " >>>"};
+	size_t length;
+
 	*line = output + strspn(output, " \t\r\n");
-	return strcspn(*line, "\r\n");
+	length = strcspn(*line, "\r\n");
+	for (size_t i = 0; i < sizeof(quoting) / sizeof(*quoting); i++) {
+		const char *at = memmem(*line, length, quoting[i], strlen(quoting[i]));
+
+		length = at ? (size_t)(at - *line) : length;
+	}
+	return length;
 }
 
 static void explain_failure(const struct drbd_result *result, const char *resource, char *text,
 			    size_t size)
 {
 	const char *line;
-	size_t length = first_line(result->output, &line);
+	size_t length = drbd_tool_first_line(result->output, &line);
 
 	if (drbd_tool_no_module(result))
 		drbd_tool_explain_module(text, size);

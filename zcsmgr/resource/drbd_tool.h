@@ -76,6 +76,10 @@ bool drbd_tool_cannot_load(uint32_t timeout_ms, struct drbd_result *result);
 /* Writes what to do when the kernel has no module. */
 void drbd_tool_explain_module(char *text, size_t size);
 
+/* Finds the first line of a tool's output that is not empty. Returns how much of it may be shown.
+ */
+size_t drbd_tool_first_line(const char *output, const char **line);
+
 /* Writes why the call failed, and what helps. */
 void drbd_tool_explain(const struct drbd_result *result, const char *resource, char *text,
 		       size_t size);

@@ -78,15 +78,14 @@ static bool check_module(struct check *check)
 
 static bool check_defined(struct check *check)
 {
-	const char *line = check->result.output;
+	const char *line;
 	size_t length;
 
 	if (drbd_tool_dump(check->name, DRBD_LOOK_MS, &check->result) == 0)
 		return true;
 	if (check->result.code < 0)
 		return tell_failure(check);
-	line += strspn(line, " \t\r\n");
-	length = strcspn(line, "\r\n");
+	length = drbd_tool_first_line(check->result.output, &line);
 	add(check, FINDING_ERROR,
 	    "drbdadm does not accept it: '%.*s'; define it in /etc/drbd.d for this host, in the "
 	    "syntax of DRBD %s (`fencing` is in %s {})",

@@ -88,6 +88,14 @@ static bool has_helper(char helper[HANDLER_SIZE])
 	       access(helper, X_OK) == 0;
 }
 
+/* Its arguments may be secrets. So may an assignment before it, of which only the name counts. */
+static int program_length(const char *handler)
+{
+	size_t length = strcspn(handler, " \t=;");
+
+	return (int)(length < 128 ? length : 128);
+}
+
 void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 {
 	char handler[HANDLER_SIZE], program[HANDLER_SIZE], why[HANDLER_SIZE];
@@ -101,9 +109,9 @@ void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 			 program);
 	else if (!is_ours(handler))
 		snprintf(problem, DRBD_PROBLEM_SIZE,
-			 "the fence-peer handler is %.128s, which knows nothing of this cluster; "
+			 "the fence-peer handler is %.*s, which knows nothing of this cluster; "
 			 "put \"%s drbd-fence-peer\" in its place",
-			 handler, program);
+			 program_length(handler), handler, program);
 	else if (!runs(handler, why, sizeof(why)))
 		snprintf(problem, DRBD_PROBLEM_SIZE,
 			 "the fence-peer handler %.128s does not work (%s), and without it no "
