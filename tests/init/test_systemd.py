@@ -18,9 +18,9 @@ SLEEPER = "[Service]\nExecStart=sleep 1000\n"
 class Watch:
     """What the watch tells, and when."""
 
-    def __init__(self, box):
+    def __init__(self, box, function):
         self.told = []
-        self.process = subprocess.Popen(box.driver_command("watch"), stdout=subprocess.PIPE, text=True)
+        self.process = subprocess.Popen(box.driver_command(function), stdout=subprocess.PIPE, text=True)
         self.reader = threading.Thread(target=self.read, daemon=True)
         self.reader.start()
         self.until("ok", "")
@@ -57,8 +57,8 @@ def box(tmp_path_factory):
 def watch():
     watches = []
 
-    def begin(box):
-        watches.append(Watch(box))
+    def begin(box, function="watch"):
+        watches.append(Watch(box, function))
         return watches[-1]
     yield begin
     for each in watches:

@@ -5,8 +5,11 @@
  *
  *     driver_run [--node NAME] [--timeout MS] [--peer-fenced] [--cgroup DIR]
  *                [--number HEX] CONFIG SERVICE RESOURCE
- *                probe|start|stop|detect|outdate|discard|reconnect|monitor|validate|watch
+ *                probe|start|stop|detect|outdate|discard|reconnect|monitor|validate|watch|
+ *                start-in-stack|watch-leftover
  *
+ * start-in-stack: a start as the daemon runs it, which stops leftovers first
+ * watch-leftover: {"verdict": "ok", "text": LINE} for each line, until killed
  * probe, start, stop, detect, outdate, discard, reconnect: {"outcome": "up", "text": "..."}
  * monitor: {"verdict": "ok", "text": "..."}
  * validate: {"finding": "error", "text": "..."} for each
@@ -28,6 +31,7 @@
 #include "clocks.h"
 #include "config_load.h"
 #include "driver.h"
+#include "leftovers.h"
 #include "names.h"
 
 enum { DEFAULT_TIMEOUT_MS = 60 * 1000 };
@@ -44,7 +48,8 @@ static void usage(void)
 {
 	fprintf(stderr, "usage: driver_run [--node NAME] [--timeout MS] [--peer-fenced] "
 			"[--cgroup DIR] [--number HEX] CONFIG SERVICE RESOURCE "
-			"probe|start|stop|detect|discard|reconnect|monitor|validate|watch\n");
+			"probe|start|stop|detect|discard|reconnect|monitor|validate|watch|"
+			"start-in-stack|watch-leftover\n");
 	exit(2);
 }
 
@@ -61,6 +66,12 @@ static int tell_verdict(struct driver_context *context, enum verdict verdict)
 {
 	return print(
 		json_pack("{s:s, s:s}", "verdict", names_verdict(verdict), "text", context->text));
+}
+
+static int tell_line(struct driver_context *context, const char *line)
+{
+	driver_say(context, "%s", line);
+	return tell_verdict(context, VERDICT_OK);
 }
 
 static json_t *hexadecimal(uint64_t value)
@@ -141,6 +152,8 @@ static enum outcome (*operation_of(const struct resource_driver *driver,
 		return driver->probe;
 	if (strcmp(function, "start") == 0)
 		return driver->start;
+	if (strcmp(function, "start-in-stack") == 0)
+		return leftovers_stop_and_start;
 	if (strcmp(function, "stop") == 0)
 		return driver->stop;
 	if (strcmp(function, "detect") == 0)
@@ -171,6 +184,8 @@ static void call(const struct resource_driver *driver, struct driver_context *co
 		driver->validate(context, &report);
 	} else if (strcmp(function, "watch") == 0) {
 		driver->watch(context);
+	} else if (strcmp(function, "watch-leftover") == 0 && driver->watch_leftover) {
+		driver->watch_leftover(context);
 	} else {
 		usage();
 	}
@@ -241,10 +256,11 @@ int main(int argc, char **argv)
 	context.number = options.number;
 	context.tell_verdict = tell_verdict;
 	context.tell_storage = tell_storage;
+	context.tell_line = tell_line;
 	if (options.timeout_ms == 0)
 		options.timeout_ms = timeout_of(context.resource, function);
 	context.deadline_ms = monotonic_ms() + options.timeout_ms;
-	if (strcmp(function, "watch") != 0)
+	if (strncmp(function, "watch", strlen("watch")) != 0)
 		set_alarm(options.timeout_ms);
 	call(driver_find(context.resource->type), &context, function);
 	return 0;

@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "driver.h"
+#include "leftovers.h"
+#include "watches_leftovers.h"
 
 static bool is_always_watched(const struct daemon *daemon, int service, int resource)
 {
@@ -34,6 +36,7 @@ static void unwatch(struct daemon *daemon, int service, int resource)
 {
 	struct fact *fact = &daemon->facts.of[service][resource];
 
+	watches_leftovers_end(daemon, service, resource);
 	if (fact->watched)
 		executor_unwatch(daemon->executor, service, resource);
 	fact->watched = false;
@@ -41,9 +44,12 @@ static void unwatch(struct daemon *daemon, int service, int resource)
 
 void watches_begin(struct daemon *daemon, int service)
 {
-	for (unsigned i = 0; i < daemon->config->services[service].resource_count; i++)
+	leftovers_end_new_stack(&daemon->config->services[service]);
+	for (unsigned i = 0; i < daemon->config->services[service].resource_count; i++) {
+		watches_leftovers_renew(daemon, service, (int)i);
 		if (daemon->facts.of[service][i].up || is_always_watched(daemon, service, (int)i))
 			watch(daemon, service, (int)i);
+	}
 }
 
 void watches_before_stop(struct daemon *daemon, int service, int resource)

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 #include <time.h>
 
+#include "leftovers.h"
 #include "levels.h"
 #include "process.h"
 
@@ -73,7 +74,7 @@ static enum outcome run(const struct resource_driver *driver, enum operation ope
 	case OPERATION_PROBE:
 		return driver->probe(context);
 	case OPERATION_START:
-		return driver->start(context);
+		return leftovers_stop_and_start(context);
 	case OPERATION_STOP:
 		return driver->stop(context);
 	case OPERATION_DETECT:

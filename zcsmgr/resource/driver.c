@@ -4,8 +4,6 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-const char *driver_run_directory = "/run/zcsmgr";
-
 const struct resource_driver *driver_find(enum resource_type type)
 {
 	switch (type) {

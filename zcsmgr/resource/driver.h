@@ -48,7 +48,7 @@ struct driver_context {
 	int (*tell_verdict)(struct driver_context *context, enum verdict verdict);
 	int (*tell_storage)(struct driver_context *context, const struct storage *storage,
 			    int minor);
-	/* For examine(): reports one line, which must be shorter than DRIVER_LINE. */
+	/* For examine() and watch_leftover(): reports one line, shorter than DRIVER_LINE. */
 	int (*tell_line)(struct driver_context *context, const char *line);
 	int fd; /* used by tell_*() */
 };
@@ -83,6 +83,16 @@ struct resource_driver {
 	/* Runs until it is killed. Reports a verdict at once when something happens, and otherwise
 	   VERDICT_OK at least every driver_sign_of_life_ms() + monitor_timeout_ms. */
 	void (*watch)(struct driver_context *context);
+	/*
+	 * Before a start (leftovers.h): does any of it run already? OUTCOME_UP or OUTCOME_DOWN;
+	 * OUTCOME_FAILED if that is not known. OUTCOME_PARTIAL: unclear, but that is normal for a
+	 * resource that is down, so the start goes on even if the stop fails. NULL: a running one
+	 * is as good as a new one.
+	 */
+	enum outcome (*find_leftover)(struct driver_context *context);
+	/* On a standby; runs until the daemon is gone, without forks or periodic wake-ups. Reports
+	   a line at first and after changes: what runs and how to stop it, or "". May be NULL. */
+	void (*watch_leftover)(struct driver_context *context);
 	/* Looks for another machine that uses the resource. NULL if none can. */
 	enum outcome (*detect)(struct driver_context *context);
 	/* The orders of operation.h, which may run beside any other operation on the resource. NULL

@@ -74,6 +74,16 @@ static enum outcome filesystem_probe(struct driver_context *context)
 	return OUTCOME_PARTIAL;
 }
 
+/* An earlier mount may have cached what another node has changed since. */
+static enum outcome filesystem_find_leftover(struct driver_context *context)
+{
+	struct filesystem_state state;
+
+	if (filesystem_find(context, &state) != 0)
+		return OUTCOME_FAILED;
+	return state.mounted ? OUTCOME_UP : OUTCOME_DOWN;
+}
+
 /* ---- start ---------------------------------------------------------------------------------- */
 
 /* No helper program runs, which could hang. */
@@ -147,4 +157,5 @@ const struct resource_driver filesystem_driver = {
 	.stop = filesystem_stop,
 	.monitor = filesystem_monitor,
 	.watch = filesystem_watch,
+	.find_leftover = filesystem_find_leftover,
 };

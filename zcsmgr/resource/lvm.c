@@ -183,4 +183,5 @@ const struct resource_driver lvm_driver = {
 	.stop = lvm_stop,
 	.monitor = lvm_monitor,
 	.watch = lvm_watch,
+	.find_leftover = lvm_probe,
 };

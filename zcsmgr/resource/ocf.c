@@ -107,6 +107,14 @@ static enum outcome probe(struct driver_context *context)
 	return OUTCOME_PARTIAL;
 }
 
+/* Many agents fail or hang in `monitor` while their files are not mounted. */
+static enum outcome find_leftover(struct driver_context *context)
+{
+	enum outcome found = probe(context);
+
+	return found == OUTCOME_TIMEOUT ? OUTCOME_PARTIAL : found;
+}
+
 static enum verdict monitor(struct driver_context *context)
 {
 	const struct resource_config *resource = context->resource;
@@ -239,4 +247,5 @@ const struct resource_driver ocf_driver = {
 	.stop = stop,
 	.monitor = monitor,
 	.watch = watch,
+	.find_leftover = find_leftover,
 };

@@ -127,6 +127,18 @@ static enum outcome systemd_probe(struct driver_context *context)
 	return carry_out(context, probe);
 }
 
+static enum outcome find_leftover(struct work *work)
+{
+	if (look(work) != 0)
+		return OUTCOME_FAILED;
+	return is_any_up(&work->units) ? OUTCOME_UP : OUTCOME_DOWN;
+}
+
+static enum outcome systemd_find_leftover(struct driver_context *context)
+{
+	return carry_out(context, find_leftover);
+}
+
 /* ---- stop ----------------------------------------------------------------------------------- */
 
 static void kill_all(struct work *work)
@@ -254,4 +266,6 @@ const struct resource_driver systemd_driver = {
 	.stop = systemd_stop,
 	.monitor = systemd_monitor,
 	.watch = systemd_watch,
+	.find_leftover = systemd_find_leftover,
+	.watch_leftover = systemd_watch_leftover,
 };

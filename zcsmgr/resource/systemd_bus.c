@@ -231,6 +231,10 @@ static bool take_signal(struct systemd_bus *bus, sd_bus_message *message, bool *
 						    NULL) > 0;
 		return *changed;
 	}
+	if (bus->every_job) {
+		*changed = true;
+		return true;
+	}
 	if (sd_bus_message_read(message, "uoss", &id, &job, &of, &result) < 0 ||
 	    strcmp(job, bus->job) != 0)
 		return false;

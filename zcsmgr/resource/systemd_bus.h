@@ -21,6 +21,7 @@ struct systemd_bus {
 	uint64_t deadline_ms; /* of calls */
 	unsigned connections; /* made so far; a unit is followed on one of them only */
 	bool unreachable;     /* the last call got no answer from systemd */
+	bool every_job;	      /* the end of any job counts as a change */
 	char error[160];      /* why the last call has failed */
 	char job[64];	      /* the job that is awaited, and how it has ended: */
 	char result[16];      /* "done", "failed", ...; "": it has not, or nobody heard it */

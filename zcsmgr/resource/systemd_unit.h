@@ -62,5 +62,6 @@ void systemd_unit_say_why(struct systemd_bus *bus, const struct systemd_unit *un
 void systemd_validate(struct driver_context *context, struct driver_report *report);
 enum verdict systemd_monitor(struct driver_context *context);
 void systemd_watch(struct driver_context *context);
+void systemd_watch_leftover(struct driver_context *context);
 
 #endif

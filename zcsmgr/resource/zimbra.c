@@ -106,6 +106,15 @@ static enum outcome probe_patiently(struct driver_context *context)
 	return outcome;
 }
 
+/* Not by the cgroup, which also has the processes of OCF resources that were just started. */
+static enum outcome find_leftover(struct driver_context *context)
+{
+	struct driver_context anywhere = *context;
+
+	anywhere.payload_cgroup = NULL;
+	return zimbra_process_find(&anywhere)->count > 0 ? OUTCOME_UP : OUTCOME_DOWN;
+}
+
 static enum verdict monitor(struct driver_context *context)
 {
 	return zimbra_watch_look(context, NULL);
@@ -382,4 +391,5 @@ const struct resource_driver zimbra_driver = {
 	.stop = stop,
 	.monitor = monitor,
 	.watch = zimbra_watch,
+	.find_leftover = find_leftover,
 };

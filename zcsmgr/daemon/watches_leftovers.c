@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "watches_leftovers.h"
+
+#include <errno.h>
+#include <qb/qblog.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "clocks.h"
+#include "daemon.h"
+#include "driver.h"
+#include "process.h"
+
+enum {
+	RESTART_PAUSE_MS = 5000,
+	/* The child ends before the longest deadline of the executor, 49 days, and is restarted.
+	   So OUTCOME_TIMEOUT always means that it was cancelled. */
+	LIFE_S = 40 * 24 * 60 * 60,
+};
+
+struct task {
+	const struct service_config *service;
+	int resource;
+	uint32_t pause_ms;
+};
+
+static void on_line(void *data, uint64_t id, const char *line);
+static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text);
+
+static const struct executor_caller caller = {.done = on_done, .line = on_line};
+
+static uint64_t id_of(int service, int resource)
+{
+	return (uint64_t)service * CONFIG_RESOURCES + (uint64_t)resource;
+}
+
+static bool has_watch(const struct daemon *daemon, int service, int resource)
+{
+	const struct service_config *config = &daemon->config->services[service];
+	const struct resource_driver *driver;
+
+	if ((unsigned)service >= daemon->config->service_count ||
+	    (unsigned)resource >= config->resource_count)
+		return false;
+	driver = driver_find(config->resources[resource].type);
+	return driver && driver->watch_leftover;
+}
+
+static bool should_be_down(const struct daemon *daemon, int service, int resource)
+{
+	struct core_status status;
+	int self;
+
+	if (!daemon->core || daemon->facts.of[service][resource].up)
+		return false;
+	core_status(daemon->core, monotonic_ms(), &status);
+	self = situation_seen(&status, daemon->settings.nodeid);
+	return self != CORE_NONE && status.services[service].phase_of[self] == PHASE_STOPPED;
+}
+
+static int send_line(struct driver_context *context, const char *line)
+{
+	struct process_record record = {.kind = PROCESS_LINE};
+
+	snprintf(record.text, sizeof(record.text), "%s", line);
+	return process_send(context->fd, &record);
+}
+
+/* In the child. */
+static void watch(int fd, void *data)
+{
+	const struct task *task = data;
+	struct driver_context context = {
+		.service = task->service,
+		.resource = &task->service->resources[task->resource],
+		.tell_line = send_line,
+		.fd = fd,
+	};
+
+	alarm(LIFE_S);
+	driver_sleep_ms(task->pause_ms);
+	driver_find(context.resource->type)->watch_leftover(&context);
+}
+
+static void begin(struct daemon *daemon, int service, int resource, uint32_t pause_ms)
+{
+	const struct service_config *config = &daemon->config->services[service];
+	struct task task = {.service = config, .resource = resource, .pause_ms = pause_ms};
+	char name[2 * CONFIG_NAME_SIZE + 32];
+
+	if (!has_watch(daemon, service, resource) || !should_be_down(daemon, service, resource))
+		return;
+	snprintf(name, sizeof(name), "leftover watch of %s/%s", config->name,
+		 config->resources[resource].name);
+	if (executor_call(daemon->executor, &caller, id_of(service, resource), name, watch, &task,
+			  UINT32_MAX) != 0)
+		qb_log(LOG_ERR, "%s cannot be started: %s", name, strerror(errno));
+}
+
+static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
+{
+	if (outcome == OUTCOME_TIMEOUT || outcome == OUTCOME_STUCK)
+		return;
+	qb_log(LOG_WARNING, "a leftover watch has ended, and is restarted: %s", text);
+	begin(data, (int)(id / CONFIG_RESOURCES), (int)(id % CONFIG_RESOURCES), RESTART_PAUSE_MS);
+}
+
+static void log_change(struct daemon *daemon, const struct service_config *config, int resource,
+		       const char *line)
+{
+	char text[3 * CONFIG_NAME_SIZE + 64];
+
+	snprintf(text, sizeof(text), "%s: %s is %s on the standby %s", config->name,
+		 config->resources[resource].name, *line ? "running" : "no longer running",
+		 daemon->node);
+	if (*line)
+		records_note(daemon, REASON_WARNING, "LEFTOVER_RUNNING", config->name, text, line);
+	else
+		records_note(daemon, REASON_NOTICE, "LEFTOVER_GONE", config->name, text, NULL);
+}
+
+static void on_line(void *data, uint64_t id, const char *line)
+{
+	int service = (int)(id / CONFIG_RESOURCES), resource = (int)(id % CONFIG_RESOURCES);
+	struct daemon *daemon = data;
+	struct fact *fact = &daemon->facts.of[service][resource];
+	bool runs = *line != '\0';
+
+	if (!has_watch(daemon, service, resource) || fact->up)
+		return;
+	if (runs ? !should_be_down(daemon, service, resource) : !fact->complaint)
+		return;
+	if (runs != fact->complaint)
+		log_change(daemon, &daemon->config->services[service], resource, line);
+	fact->complaint = runs;
+	snprintf(fact->text, sizeof(fact->text), "%s", line);
+	/* After a step, status is updated and complaints are sent to the other nodes. */
+	daemon_step(daemon, &(struct core_event){.type = CORE_TICK}, NULL);
+}
+
+void watches_leftovers_end(struct daemon *daemon, int service, int resource)
+{
+	if (has_watch(daemon, service, resource))
+		executor_cancel(daemon->executor, &caller, id_of(service, resource));
+}
+
+void watches_leftovers_renew(struct daemon *daemon, int service, int resource)
+{
+	watches_leftovers_end(daemon, service, resource);
+	begin(daemon, service, resource, 0);
+}
