@@ -255,7 +255,7 @@ static void a_password_is_not_repeated(void **state)
 	SET_OPTIONS("passwd=sesame\0user=joe");
 	write_agent("agent", "echo mysql -u joe -psesame failed; exit 1\n");
 	ocf_driver.monitor(&context);
-	assert_says(": mysql -u joe -p****** failed");
+	assert_says(": mysql -u joe -p*** failed");
 }
 
 /* ---- processes ------------------------------------------------------------------------------ */

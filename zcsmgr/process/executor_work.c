@@ -9,6 +9,7 @@
 #include "leftovers.h"
 #include "levels.h"
 #include "process.h"
+#include "redact.h"
 
 /*
  * Before a node is switched on again: the service starts here as soon as that node is off, and
@@ -27,6 +28,7 @@ static int tell_verdict(struct driver_context *context, enum verdict verdict)
 	struct process_record record = {.kind = PROCESS_VERDICT, .value = (int)verdict};
 
 	set_text(&record, context->text, sizeof(context->text));
+	redact_resource(context->resource, record.text);
 	return process_send(context->fd, &record);
 }
 
@@ -101,6 +103,7 @@ static void carry_out(const struct executor_work *child, int fd)
 	record.value =
 		(int)run(driver_find(context.resource->type), child->order.operation, &context);
 	set_text(&record, context.text, sizeof(context.text));
+	redact_resource(context.resource, record.text);
 	process_send(fd, &record);
 }
 
@@ -140,21 +143,25 @@ void executor_work_fence(int fd, void *data)
 
 struct telling_report {
 	struct driver_report report; /* first: add() gets its address */
+	const struct resource_config *resource;
 	int fd;
 };
 
 static void add(struct driver_report *report, enum finding finding, const char *text)
 {
 	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
+	const struct telling_report *telling = (struct telling_report *)report;
 
 	set_text(&record, text, strlen(text));
-	process_send(((struct telling_report *)report)->fd, &record);
+	redact_resource(telling->resource, record.text);
+	process_send(telling->fd, &record);
 }
 
 void executor_work_validate(int fd, void *data)
 {
 	struct driver_context context = make_context(data, fd);
-	struct telling_report telling = {.report = {.add = add}, .fd = fd};
+	struct telling_report telling = {
+		.report = {.add = add}, .resource = context.resource, .fd = fd};
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
 
 	driver_find(context.resource->type)->validate(&context, &telling.report);

@@ -14,9 +14,9 @@
 
 #include "cgroup.h"
 #include "clocks.h"
-#include "config_guard.h"
 #include "proc.h"
 #include "program.h"
+#include "redact.h"
 #include "text.h"
 
 enum {
@@ -25,7 +25,6 @@ enum {
 	METADATA_MS = 8000,
 	KILL_MS = 1000, /* for what an agent has started to end after SIGKILL */
 	LOOK_MS = 10,
-	SECRET_SIZE = 4, /* what is shorter is a part of many words */
 };
 
 #define RUN_DIRECTORY "/run/resource-agents" /* where agents keep files until the next boot */
@@ -184,22 +183,6 @@ static const char *meaning_of(int code)
 	}
 }
 
-static void hide_secrets(const struct ocf_config *ocf, char *output)
-{
-	char name[CONFIG_NAME_SIZE];
-
-	config_each(option, ocf->options) {
-		size_t length = strcspn(option, "=");
-		const char *value = option + length + 1;
-
-		snprintf(name, sizeof(name), "%.*s", (int)length, option);
-		if (strlen(value) < SECRET_SIZE || !config_guard_is_secret(name))
-			continue;
-		for (char *at = output; (at = strstr(at, value)) != NULL; at += strlen(value))
-			memset(at, '*', strlen(value));
-	}
-}
-
 /* Adds the lines that have the mark, without it and what stands before it. Returns whether there
    are any. */
 static bool add_marked(const char *output, const char *mark, char *words)
@@ -320,7 +303,7 @@ int ocf_agent_run(const struct driver_context *context, const struct ocf_call *c
 		snprintf(words, OCF_WORDS_SIZE, "%s", why);
 		return code;
 	}
-	hide_secrets(&context->resource->ocf, output);
+	redact_resource(context->resource, output);
 	put_in_words(call, code, output, words);
 	if (code != OCF_SUCCESS || call->interval_ms == 0)
 		log_output(context, call, output);
