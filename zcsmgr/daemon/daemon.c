@@ -28,6 +28,7 @@ static void on_alarm(void *data)
 	struct core_event event = {.type = CORE_TICK};
 
 	carriers_look(daemon);
+	gateway_tick(daemon);
 	daemon_step(daemon, &event, NULL);
 }
 
@@ -101,6 +102,7 @@ static void switch_config(struct daemon *daemon)
 	users_carry(daemon->users, old, daemon->config);
 	carriers_begin_again(daemon);
 	reach_begin_again(daemon, old);
+	gateway_begin_again(daemon, old);
 	resources_carry(daemon, old);
 	agents_ask_again(daemon);
 	alerts_begin(daemon);
@@ -208,6 +210,7 @@ static void follow(struct daemon *daemon)
 	complaints_tell(&daemon->complaints, daemon->cluster, &situation, &status);
 	agents_follow(daemon, &status);
 	reach_follow(daemon, &status);
+	gateway_follow(daemon, &status);
 }
 
 void daemon_step(struct daemon *daemon, const struct core_event *event,
@@ -376,6 +379,7 @@ void daemon_close(struct daemon *daemon)
 	complaints_close(&daemon->complaints);
 	comparison_close(daemon);
 	reach_close(daemon);
+	gateway_close(daemon);
 	timer_disarm(daemon->loop, &daemon->alerts.timer);
 	timer_disarm(daemon->loop, &daemon->alarm);
 	if (!worker_close(daemon->worker, 1000))

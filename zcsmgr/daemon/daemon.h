@@ -20,6 +20,7 @@
 #include "core.h"
 #include "executor.h"
 #include "facts.h"
+#include "gateway.h"
 #include "journal.h"
 #include "lifecycle.h"
 #include "losses.h"
@@ -89,6 +90,7 @@ struct daemon {
 	struct resources resources;
 	enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK } carriers[CONFIG_SERVICES];
 	struct reach reach;
+	struct gateway gateway;
 	struct self_fencing self_fencing;
 	struct lifecycle lifecycle;
 	struct comparison comparison;

@@ -85,6 +85,8 @@ void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
 	int index = service ? config_find_service(daemon->config, service) : CORE_NONE;
 	bool unreached = json_is_true(json_object_get(message, "unreached"));
 
+	if (json_object_get(message, "gateway"))
+		gateway_take(daemon, sender, message);
 	for (unsigned i = 0; name && index >= 0; i++) {
 		const struct service_config *config = &daemon->config->services[index];
 		struct reach_address *address = &daemon->reach.of[index][i];

@@ -12,6 +12,8 @@
  * The messages are among those of comparison.h:
  *
  *   {"unreached": true | false, "service": NAME, "resource": NAME}
+ *
+ * Those with "gateway" are passed on to gateway.c.
  */
 #ifndef ZCSMGR_REACH_H
 #define ZCSMGR_REACH_H

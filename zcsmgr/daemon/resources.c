@@ -7,12 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "clocks.h"
 #include "daemon.h"
 #include "driver.h"
 #include "levels.h"
 #include "process.h"
 
-enum { SWEEP_MS = 1000 };
+enum {
+	SWEEP_MS = 1000,
+	PROBE_MS = 3000, /* how long an agent's outcome waits for a clear result of the probe */
+};
 
 /* ---- under way ------------------------------------------------------------------------------ */
 
@@ -56,7 +60,7 @@ static void find_place(const struct daemon *daemon, const struct flight *flight,
 /* ---- fencing -------------------------------------------------------------------------------- */
 
 static void give_fence(struct daemon *daemon, uint64_t id, uint32_t nodeid, bool ok, bool off,
-		       const char *text)
+		       enum core_probe probe, const char *text)
 {
 	struct core_event event = {.type = CORE_FENCE};
 	struct occasion occasion;
@@ -68,21 +72,56 @@ static void give_fence(struct daemon *daemon, uint64_t id, uint32_t nodeid, bool
 	event.fence.nodeid = nodeid;
 	event.fence.ok = ok;
 	event.fence.off = off;
+	event.fence.probe = probe;
 	daemon_step(daemon, &event, &occasion);
+}
+
+static void end_fence(struct daemon *daemon, uint64_t id, enum outcome outcome,
+		      enum core_probe probe, const char *text)
+{
+	struct flight *flight = find_flight(daemon, id, true);
+
+	if (!flight)
+		return;
+	flight->id = 0;
+	give_fence(daemon, id, flight->nodeid,
+		   outcome == OUTCOME_OK || outcome == OUTCOME_UP || outcome == OUTCOME_DOWN,
+		   outcome == OUTCOME_DOWN, probe, text);
+}
+
+/* A node that is off needs no probe, so its failover does not wait for one. */
+static void end_probed(struct daemon *daemon)
+{
+	const struct probed probed = daemon->resources.probed; /* the core may begin the next one */
+	enum core_probe result;
+
+	if (!probed.ended)
+		return;
+	if (!gateway_result(daemon, &result) && probed.outcome != OUTCOME_DOWN &&
+	    monotonic_ms() < probed.deadline_ms)
+		return;
+	gateway_end_round(daemon);
+	daemon->resources.probed = (struct probed){0};
+	end_fence(daemon, probed.id, probed.outcome, result, probed.text);
 }
 
 /* A fence agent has switched the node on or off, or has told whether it has power. */
 static void on_fenced(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct daemon *daemon = data;
-	struct flight *flight = find_flight(daemon, id, true);
+	struct probed *probed = &daemon->resources.probed;
 
-	if (!flight || outcome == OUTCOME_STUCK)
+	if (outcome == OUTCOME_STUCK)
 		return; /* called once more when the child has died */
-	flight->id = 0;
-	give_fence(daemon, id, flight->nodeid,
-		   outcome == OUTCOME_OK || outcome == OUTCOME_UP || outcome == OUTCOME_DOWN,
-		   outcome == OUTCOME_DOWN, text);
+	if (id != probed->id) {
+		end_fence(daemon, id, outcome, PROBE_UNKNOWN, text);
+		return;
+	}
+	probed->ended = true;
+	probed->deadline_ms = monotonic_ms() + PROBE_MS;
+	probed->outcome = outcome;
+	snprintf(probed->text, sizeof(probed->text), "%s", text);
+	end_probed(daemon);
 }
 
 static const struct executor_caller fence_caller = {.done = on_fenced};
@@ -119,8 +158,12 @@ static int ask_power(struct daemon *daemon, uint64_t id, const char *name)
 	struct question question = {.config = daemon->config};
 
 	snprintf(question.node, sizeof(question.node), "%s", name);
-	return executor_call(daemon->executor, &fence_caller, id, "fence status", ask_agents,
-			     &question, (uint32_t)levels_ms(daemon->config, name));
+	if (executor_call(daemon->executor, &fence_caller, id, "fence status", ask_agents,
+			  &question, (uint32_t)levels_ms(daemon->config, name)) != 0)
+		return -1;
+	if (daemon->resources.probed.id == 0 && gateway_begin_round(daemon, end_probed))
+		daemon->resources.probed.id = id;
+	return 0;
 }
 
 bool resources_are_fencing(const struct resources *resources)
@@ -152,7 +195,7 @@ void resources_fence(struct daemon *daemon, const struct core_fence *fence)
 		snprintf(text, sizeof(text), "no process can be started: %s", strerror(errno));
 		flight->id = 0;
 	}
-	give_fence(daemon, fence->id, fence->nodeid, false, false, text);
+	give_fence(daemon, fence->id, fence->nodeid, false, false, PROBE_UNKNOWN, text);
 }
 
 /* ---- operations ----------------------------------------------------------------------------- */

@@ -8,6 +8,8 @@
 
 #include "config.h"
 #include "core.h"
+#include "facts.h"
+#include "operation.h"
 #include "timer.h"
 
 /* Operations and fence agents that can run at the same time. */
@@ -25,6 +27,15 @@ struct resources {
 		struct core_operation operation;
 		char service[CONFIG_NAME_SIZE], resource[CONFIG_NAME_SIZE];
 	} flights[RESOURCES_FLIGHTS];
+	/* The status request beside which the clients' network is probed. That is done only with
+	   two nodes, so there is one at most. */
+	struct probed {
+		uint64_t id; /* 0: none */
+		bool ended;  /* the agent has; its outcome waits for the probe's result */
+		uint64_t deadline_ms;
+		enum outcome outcome;
+		char text[FACTS_TEXT_SIZE];
+	} probed;
 	bool swept[CONFIG_SERVICES];
 	struct timer sweep;
 };

@@ -48,13 +48,18 @@ void address_arp_reply(uint8_t frame[ADDRESS_ARP_SIZE], const uint8_t mac[6], co
 	memcpy(frame + TARGET_MAC, mac, 6);
 }
 
+static void mark_arp(struct address_mark marks[2])
+{
+	marks[0] = (struct address_mark){ETHERNET_TYPE, 4, 0x08060001}; /* as in fixed */
+	marks[1] = (struct address_mark){ETHERNET_TYPE + 4, 4, 0x08000604};
+}
+
 unsigned address_arp_marks(struct address_mark marks[ADDRESS_MARKS], const uint8_t ip[4])
 {
 	uint32_t address;
 
 	memcpy(&address, ip, sizeof(address));
-	marks[0] = (struct address_mark){ETHERNET_TYPE, 4, 0x08060001}; /* as in fixed */
-	marks[1] = (struct address_mark){ETHERNET_TYPE + 4, 4, 0x08000604};
+	mark_arp(marks);
 	marks[2] = (struct address_mark){SENDER_IP, 4, ntohl(address)};
 	return 3;
 }
@@ -64,4 +69,19 @@ bool address_arp_claims(const uint8_t *frame, uint8_t mac[6])
 	memcpy(mac, frame + SENDER_MAC, 6);
 	return frame[OPERATION] == 0 &&
 	       (frame[OPERATION + 1] == REQUEST || frame[OPERATION + 1] == REPLY);
+}
+
+unsigned address_arp_answer_marks(struct address_mark marks[ADDRESS_MARKS])
+{
+	mark_arp(marks);
+	marks[2] = (struct address_mark){OPERATION, 2, REPLY};
+	return 3;
+}
+
+bool address_arp_answer(const uint8_t *frame, size_t size, uint8_t ip[4], uint8_t mac[6])
+{
+	if (size < ADDRESS_ARP_SIZE)
+		return false;
+	memcpy(ip, frame + SENDER_IP, 4);
+	return address_arp_claims(frame, mac);
 }

@@ -20,12 +20,8 @@ enum {
 	FRAME_SIZE = 1514,
 };
 
-/* Lets only frames through that have all marks of a claim. A shorter frame is dropped, too. */
-static int attach_filter(int fd, const struct address_config *config)
+int address_claim_filter(int fd, const struct address_mark *marks, unsigned count)
 {
-	struct address_mark marks[ADDRESS_MARKS];
-	unsigned count = config->family == AF_INET ? address_arp_marks(marks, config->bytes)
-						   : address_ndisc_marks(marks, config->bytes);
 	struct sock_filter filter[2 * ADDRESS_MARKS + 2];
 	const struct sock_fprog program = {.len = (uint16_t)(2 * count + 2), .filter = filter};
 
@@ -39,6 +35,15 @@ static int attach_filter(int fd, const struct address_config *config)
 	filter[2 * count] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, UINT32_MAX);
 	filter[2 * count + 1] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0);
 	return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof(program));
+}
+
+static int attach_filter(int fd, const struct address_config *config)
+{
+	struct address_mark marks[ADDRESS_MARKS];
+	unsigned count = config->family == AF_INET ? address_arp_marks(marks, config->bytes)
+						   : address_ndisc_marks(marks, config->bytes);
+
+	return address_claim_filter(fd, marks, count);
 }
 
 int address_claim_open(struct address_claim *claim, const struct address_config *config,

@@ -6,6 +6,7 @@
 
 #include <stdint.h>
 
+#include "address_frames.h"
 #include "address_netlink.h"
 #include "config.h"
 
@@ -43,5 +44,9 @@ int address_claim_announce(struct address_claim *claim);
 /* Reads one claim without waiting. Returns 1 and the other machine's mac, 0 if there is none
    (left), or -1 with errno. */
 int address_claim_receive(struct address_claim *claim, uint8_t mac[ADDRESS_MAC_SIZE]);
+
+/* Lets a packet socket receive only frames that have all these marks. A shorter frame is dropped,
+   too. Returns 0, or -1 with errno. */
+int address_claim_filter(int fd, const struct address_mark *marks, unsigned count);
 
 #endif

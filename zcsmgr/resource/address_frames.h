@@ -41,6 +41,12 @@ unsigned address_arp_marks(struct address_mark marks[ADDRESS_MARKS], const uint8
 /* Whether a frame with these marks is a claim; mac is then the sender's. */
 bool address_arp_claims(const uint8_t *frame, uint8_t mac[6]);
 
+/* The marks of any reply. Returns their number. */
+unsigned address_arp_answer_marks(struct address_mark marks[ADDRESS_MARKS]);
+
+/* Reads who has sent a frame with these marks. False: the frame is too short. */
+bool address_arp_answer(const uint8_t *frame, size_t size, uint8_t ip[4], uint8_t mac[6]);
+
 /* ---- neighbour discovery -------------------------------------------------------------------- */
 
 /*
@@ -61,5 +67,7 @@ size_t address_ndisc_announce(uint8_t frame[ADDRESS_NDISC_SIZE], const uint8_t m
 /* As for ARP. */
 unsigned address_ndisc_marks(struct address_mark marks[ADDRESS_MARKS], const uint8_t ip[16]);
 bool address_ndisc_claims(const uint8_t *frame, size_t size, uint8_t mac[6]);
+unsigned address_ndisc_answer_marks(struct address_mark marks[ADDRESS_MARKS]);
+bool address_ndisc_answer(const uint8_t *frame, size_t size, uint8_t ip[16], uint8_t mac[6]);
 
 #endif

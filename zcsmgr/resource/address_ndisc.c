@@ -122,11 +122,17 @@ static const uint8_t *find_option(const uint8_t *frame, size_t size)
 
 /* A hop limit of 255 proves that the frame was sent on this link. The checksum is not verified: the
    network card may not have computed it yet. */
-unsigned address_ndisc_marks(struct address_mark marks[ADDRESS_MARKS], const uint8_t ip[16])
+unsigned address_ndisc_answer_marks(struct address_mark marks[ADDRESS_MARKS])
 {
 	marks[0] = (struct address_mark){ETHERNET_TYPE, 2, 0x86dd};
 	marks[1] = (struct address_mark){NEXT_HEADER, 2, ICMPV6 << 8 | 255}; /* and hop limit */
 	marks[2] = (struct address_mark){ICMP, 2, ADVERTISEMENT << 8 | 0};   /* and code */
+	return 3;
+}
+
+unsigned address_ndisc_marks(struct address_mark marks[ADDRESS_MARKS], const uint8_t ip[16])
+{
+	address_ndisc_answer_marks(marks);
 	for (unsigned i = 0; i < 4; i++)
 		marks[3 + i] = (struct address_mark){(uint8_t)(TARGET + 4 * i), 4,
 						     (uint32_t)get16(ip + 4 * i) << 16 |
@@ -140,4 +146,12 @@ bool address_ndisc_claims(const uint8_t *frame, size_t size, uint8_t mac[6])
 
 	memcpy(mac, option ? option : frame + 6, 6);
 	return frame[IP] >> 4 == 6;
+}
+
+bool address_ndisc_answer(const uint8_t *frame, size_t size, uint8_t ip[16], uint8_t mac[6])
+{
+	if (size < OPTIONS)
+		return false;
+	memcpy(ip, frame + TARGET, 16);
+	return address_ndisc_claims(frame, size, mac);
 }
