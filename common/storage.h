@@ -41,8 +41,9 @@ struct storage {
 	enum storage_disk peer_disk;
 	enum storage_link link;
 	uint8_t percent; /* of a running resync */
-	/* Peers that have no disk on purpose, as the tie-breakers of DRBD 9; bits by DRBD's node
-	   id. No other field is about them. Not sent to other nodes. */
+	/* Peers that no service is ever started from: tie-breakers, which have no disk, and third
+	   replicas. Bits by DRBD's node id. No other field is about them. Not sent to other nodes.
+	 */
 	uint32_t diskless;
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */

@@ -354,18 +354,6 @@ static void the_worst_of_several_volumes_counts(void **state)
 	assert_int_equal(drbd_events_only_minor(&events), DRBD_EVENTS_NO_MINOR);
 }
 
-static void with_several_peers_all_with_disks_must_be_connected(void **state)
-{
-	const char *third = "create connection name:optzimbra peer-node-id:2 conn-name:meereen "
-			    "connection:Connecting role:Unknown\n"
-			    "create peer-device name:optzimbra peer-node-id:2 conn-name:meereen "
-			    "volume:0 replication:Off peer-disk:DUnknown peer-client:no\n";
-
-	(void)state;
-	assert_int_equal(after(dump_9, third).link, STORAGE_CONNECTING);
-	assert_int_equal(facts().peer_role, STORAGE_PRIMARY);
-}
-
 static void a_peer_without_disk_on_purpose_does_not_count(void **state)
 {
 	const char *client = "create connection name:optzimbra peer-node-id:2 conn-name:tie "
@@ -397,7 +385,7 @@ static void the_tie_breaker_is_not_the_other_copy(void **state)
 	assert_int_equal(storage.peer_role, STORAGE_ROLE_UNKNOWN);
 	assert_int_equal(storage.peer_disk, STORAGE_DISK_UNKNOWN);
 	assert_int_equal(storage.diskless, 1 << 0);
-	assert_int_equal(drbd_events_other_copy(&events), 1);
+	assert_int_equal(drbd_events_near_peer(&events), 1);
 }
 
 static void skipped_events_end_what_is_known(void **state)
@@ -539,7 +527,6 @@ int main(void)
 		cmocka_unit_test(a_resource_taken_down_is_not_configured),
 		cmocka_unit_test(transitional_disk_states_count_as_diskless),
 		cmocka_unit_test(the_worst_of_several_volumes_counts),
-		cmocka_unit_test(with_several_peers_all_with_disks_must_be_connected),
 		cmocka_unit_test(a_peer_without_disk_on_purpose_does_not_count),
 		cmocka_unit_test(the_tie_breaker_is_not_the_other_copy),
 		cmocka_unit_test(skipped_events_end_what_is_known),

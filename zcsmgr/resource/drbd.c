@@ -14,6 +14,7 @@
 
 #include "clocks.h"
 #include "drbd_disk.h"
+#include "drbd_near.h"
 #include "program.h"
 
 enum {
@@ -28,7 +29,7 @@ static enum outcome probe(struct driver_context *context)
 	drbd_begin(context);
 	if (!drbd_look(context, &events))
 		return OUTCOME_FAILED;
-	if (!context->text[0])
+	if (drbd_near_is_identified(context, &events) && !context->text[0])
 		driver_say(context, "%s is %s", drbd_name(context),
 			   !events.configured		    ? "not configured"
 			   : events.role == STORAGE_PRIMARY ? "Primary"
@@ -91,8 +92,11 @@ static enum outcome promote(struct driver_context *context, const struct drbd_ev
 {
 	struct drbd_result result;
 	uint64_t started_ms = monotonic_ms();
-	unsigned refused = set_role(context, events, "primary", AGAIN_MS, &result);
+	unsigned refused;
 
+	if (!drbd_near_is_identified(context, events))
+		return OUTCOME_FAILED;
+	refused = set_role(context, events, "primary", AGAIN_MS, &result);
 	if (result.code == 0) {
 		driver_say(context, "%s is Primary after %llu ms and %u refusals",
 			   drbd_name(context), (unsigned long long)(monotonic_ms() - started_ms),
@@ -125,7 +129,9 @@ static enum outcome bring_up(struct driver_context *context)
 	struct drbd_events events;
 
 	drbd_begin(context);
-	return look_or_bring_up(context, &events) ? OUTCOME_OK : OUTCOME_FAILED;
+	return look_or_bring_up(context, &events) && drbd_near_is_identified(context, &events)
+		       ? OUTCOME_OK
+		       : OUTCOME_FAILED;
 }
 
 /* The operator accepted the loss for the copy as it was then, so nothing may have changed since. */

@@ -4,6 +4,7 @@
 
 #include "clocks.h"
 #include "drbd.h"
+#include "drbd_near.h"
 
 enum { MARGIN_MS = 1000 /* time kept to report why an operation failed */ };
 
@@ -42,8 +43,10 @@ bool drbd_look_at(struct driver_context *context, const char *resource, struct d
 
 	context->text[0] = '\0';
 	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_LOOK_MS), events, &result) ==
-	    0)
+	    0) {
+		drbd_near_expect(context, events);
 		return true;
+	}
 	drbd_tool_explain(&result, resource, context->text, sizeof(context->text));
 	return drbd_tool_no_module(&result);
 }

@@ -7,6 +7,7 @@
 
 #include "clocks.h"
 #include "drbd.h"
+#include "drbd_near.h"
 #include "text.h"
 
 enum outcome drbd_disk_each(struct driver_context *context,
@@ -44,8 +45,10 @@ enum outcome drbd_disk_each(struct driver_context *context,
 void drbd_disk_init(struct drbd_disk *disk, const struct driver_context *context)
 {
 	disk->count = 0;
-	config_each(name, context->resource->drbd.resources)
-		drbd_events_init(&disk->resources[disk->count++], name);
+	config_each(name, context->resource->drbd.resources) {
+		drbd_events_init(&disk->resources[disk->count], name);
+		drbd_near_expect(context, &disk->resources[disk->count++]);
+	}
 }
 
 bool drbd_disk_look(struct driver_context *context, struct drbd_disk *disk)
@@ -73,8 +76,21 @@ static void add(struct storage *sum, const struct storage *one)
 	sum->disk = MIN(sum->disk, one->disk);
 	sum->peer_disk = MIN(sum->peer_disk, one->peer_disk);
 	sum->link = MIN(sum->link, one->link);
-	/* The same id may be that of a tie-breaker of one, and of a copy of another. */
-	sum->diskless &= one->diskless;
+	sum->diskless |= one->diskless;
+}
+
+/* The peers that are, or may be, the near one; bits by node id. */
+static uint32_t near_peers(const struct drbd_events *events)
+{
+	uint32_t peers = 0;
+
+	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
+		const struct drbd_events_peer *peer = &events->peers[i];
+
+		if (peer->used && peer->id < 32 && !drbd_events_is_outside(events, peer))
+			peers |= 1U << peer->id;
+	}
+	return peers;
 }
 
 void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage)
@@ -85,6 +101,13 @@ void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage)
 
 		drbd_events_storage(&disk->resources[i], &one);
 		add(storage, &one);
+	}
+	/* The same id may be that of a tie-breaker of one resource, and the near peer of another.
+	   Of a resource whose near peer is not in the kernel, any id may be. */
+	for (unsigned i = 0; disk->count > 1 && i < disk->count; i++) {
+		uint32_t near = near_peers(&disk->resources[i]);
+
+		storage->diskless = near ? storage->diskless & ~near : 0;
 	}
 }
 

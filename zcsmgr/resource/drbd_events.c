@@ -194,6 +194,8 @@ static void on_device(struct drbd_events *events, const struct line *line)
    StandAlone afterwards, no policy has solved it. */
 static void settle_split_brain(struct drbd_events *events, const struct drbd_events_peer *peer)
 {
+	if (drbd_events_is_outside(events, peer))
+		return;
 	if (peer->stand_alone && events->split_brain_suspected)
 		events->split_brain = 1;
 	if (!peer->connected)
@@ -230,6 +232,10 @@ static void on_connection(struct drbd_events *events, const struct line *line)
 	peer = find_peer(events, line->peer, 1);
 	if (!peer)
 		return;
+	if (find_key(line->keys, "conn-name", &value) && value.length < sizeof(peer->name)) {
+		memcpy(peer->name, value.text, value.length);
+		peer->name[value.length] = '\0';
+	}
 	if (find_key(line->keys, "connection", &value)) {
 		peer->connected = is(value, "Connected");
 		peer->stand_alone = is(value, "StandAlone");
@@ -294,8 +300,12 @@ static void on_peer_device(struct drbd_events *events, const struct line *line)
 
 static void on_helper(struct drbd_events *events, const struct line *line)
 {
+	const struct drbd_events_peer *peer = find_peer(events, line->peer, 0);
 	struct word value;
 
+	if (peer && find_key(line->keys, "peer-node-id", &value) &&
+	    drbd_events_is_outside(events, peer))
+		return;
 	if (!find_key(line->keys, "helper", &value))
 		return;
 	if (is(value, "initial-split-brain")) {

@@ -20,6 +20,7 @@ enum {
 	DRBD_EVENTS_LINE = 1024, /* a longer line counts as a lost event */
 	DRBD_EVENTS_NO_MINOR = -1,
 	DRBD_EVENTS_NO_PEER = -1,
+	DRBD_EVENTS_UNIDENTIFIED = -2,
 };
 
 /* A volume as this node or a peer has it. */
@@ -37,7 +38,8 @@ struct drbd_events_device {
 
 struct drbd_events_peer {
 	int used;
-	int id; /* peer-node-id; always 0 with DRBD 8.4 */
+	int id;			     /* peer-node-id; always 0 with DRBD 8.4 */
+	char name[CONFIG_NAME_SIZE]; /* of the connection; empty if it is too long */
 	int connected, stand_alone;
 	enum storage_role role;
 	struct drbd_events_device devices[DRBD_EVENTS_VOLUMES];
@@ -45,8 +47,11 @@ struct drbd_events_peer {
 
 struct drbd_events {
 	char resource[CONFIG_NAME_SIZE];
-	int complete;	/* the end of the initial dump, "exists -", was seen */
-	int configured; /* the resource is in the kernel */
+	/* Set after drbd_events_init(), for drbd_events_near_peer(): */
+	const char *near_node; /* the service's other node; NULL: there is not exactly one */
+	bool by_name_only;     /* a single peer with a disk may be a third replica, too */
+	int complete;	       /* the end of the initial dump, "exists -", was seen */
+	int configured;	       /* the resource is in the kernel */
 	int suspended;
 	int overflow; /* there are more peers or volumes than fit, so nothing is known */
 	/* suspected: a handshake found one, and DRBD's policies may still solve it */
@@ -73,9 +78,8 @@ void drbd_events_correct(struct drbd_events *events, const struct drbd_events *l
 
 /*
  * Sums up the present facts, without the generation identifiers. With several volumes the worst
- * disk counts. With several peers the link is connected only if all are that have a disk, and the
- * peer's role is Primary if one of them is. Peers that are diskless on purpose are only listed in
- * storage->diskless.
+ * disk counts. The link and the peer's state are those of the near peer, and unknown if that is
+ * unidentified. Other peers are only listed in storage->diskless.
  */
 void drbd_events_storage(const struct drbd_events *events, struct storage *storage);
 
@@ -86,6 +90,13 @@ bool drbd_events_reach_data(const struct drbd_events *events);
    without the bit that says whether the node is Primary. Returns 0, or -1 and leaves storage as it
    was. */
 int drbd_events_generations(const char *text, struct storage *storage);
+
+/*
+ * For a resource with a third replica. The near peer may have resynced from that one, and then has
+ * this node's generation, but not the writes that the third replica had not received. So a
+ * generation that began without the near peer gets an identifier that the near peer cannot have.
+ */
+void drbd_events_distinguish(struct storage *storage, int near);
 
 /* Copies them, and whether they are known. */
 void drbd_events_copy_generations(struct storage *storage, const struct storage *from);
@@ -105,8 +116,22 @@ void drbd_events_join_generations(struct storage *storage, const struct storage 
 const struct drbd_events_device *drbd_events_next_volume(const struct drbd_events *events,
 							 const struct drbd_events_device *last);
 
-/* The node id of the peer that has the other copy, or DRBD_EVENTS_NO_PEER. */
-int drbd_events_other_copy(const struct drbd_events *events);
+/*
+ * The node id of the near peer, which is the service's other node. That is the only peer with a
+ * disk; of several, the one whose connection has that node's name. DRBD_EVENTS_NO_PEER: the kernel
+ * has no connection to it. DRBD_EVENTS_UNIDENTIFIED: the names do not say which peer it is.
+ */
+int drbd_events_near_peer(const struct drbd_events *events);
+
+/* Whether a peer other than the near one has a disk. */
+bool drbd_events_has_third(const struct drbd_events *events);
+
+/* Whether the peer is a tie-breaker, or surely a third replica. */
+bool drbd_events_is_outside(const struct drbd_events *events, const struct drbd_events_peer *peer);
+
+/* How well the name of a connection fits a node: 2 equal, 1 but for the domain that only one of
+   them has, 0 not at all. */
+int drbd_events_name_fit(const char *connection, const char *node);
 
 /* The minor of a resource that has only one volume, else DRBD_EVENTS_NO_MINOR. */
 int drbd_events_only_minor(const struct drbd_events *events);

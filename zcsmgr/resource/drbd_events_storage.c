@@ -25,42 +25,9 @@ static enum storage_disk worst_disk(const struct drbd_events *events)
 	return worst;
 }
 
-/* Whether the peer has no disk on purpose, as a tie-breaker of DRBD 9 has none. */
-static int is_diskless(const struct drbd_events_peer *peer)
+static void take_near_peer(const struct drbd_events_peer *peer, struct storage *storage)
 {
-	int devices = 0, clients = 0;
-
-	for (int i = 0; i < DRBD_EVENTS_VOLUMES; i++) {
-		devices += peer->devices[i].used;
-		clients += peer->devices[i].used && peer->devices[i].client;
-	}
-	return clients > 0 && clients == devices;
-}
-
-int drbd_events_other_copy(const struct drbd_events *events)
-{
-	int lowest = DRBD_EVENTS_NO_PEER;
-
-	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
-		const struct drbd_events_peer *peer = &events->peers[i];
-
-		if (peer->used && !is_diskless(peer) &&
-		    (lowest == DRBD_EVENTS_NO_PEER || peer->id < lowest))
-			lowest = peer->id;
-	}
-	return lowest;
-}
-
-/* Totals over all peers that have a disk. */
-struct sum {
-	int peers, connected, stand_alone, disks;
-	enum storage_disk disk;
-};
-
-static void add_devices(const struct drbd_events_peer *peer, struct sum *sum,
-			struct storage *storage)
-{
-	int established = 0, devices = 0;
+	int established = 0, devices = 0, disks = 0;
 
 	for (int i = 0; i < DRBD_EVENTS_VOLUMES; i++) {
 		const struct drbd_events_device *device = &peer->devices[i];
@@ -72,26 +39,19 @@ static void add_devices(const struct drbd_events_peer *peer, struct sum *sum,
 		if (device->syncing && (!storage->syncing || device->percent < storage->percent))
 			storage->percent = (uint8_t)device->percent;
 		storage->syncing = storage->syncing || device->syncing;
-		if (device->client)
-			continue;
-		if (sum->disks == 0 || device->disk < sum->disk)
-			sum->disk = device->disk;
-		sum->disks++;
+		if (!device->client && (disks++ == 0 || device->disk < storage->peer_disk))
+			storage->peer_disk = device->disk;
 	}
-	sum->peers++;
-	sum->stand_alone += peer->stand_alone;
-	sum->connected += peer->connected && devices > 0 && established == devices;
-}
-
-static void add_role(const struct drbd_events_peer *peer, struct storage *storage)
-{
-	if (peer->role == STORAGE_PRIMARY || storage->peer_role == STORAGE_ROLE_UNKNOWN)
-		storage->peer_role = peer->role;
+	storage->peer_role = peer->role;
+	if (peer->connected && devices > 0 && established == devices)
+		storage->link = STORAGE_CONNECTED;
+	else if (!peer->stand_alone)
+		storage->link = STORAGE_CONNECTING;
 }
 
 void drbd_events_storage(const struct drbd_events *events, struct storage *storage)
 {
-	struct sum sum = {.disk = STORAGE_DISK_UNKNOWN};
+	int near = drbd_events_near_peer(events);
 
 	*storage = (struct storage){0};
 	if (!events->complete || events->overflow)
@@ -103,25 +63,17 @@ void drbd_events_storage(const struct drbd_events *events, struct storage *stora
 	storage->suspended = events->suspended;
 	storage->role = events->role;
 	storage->disk = worst_disk(events);
+	/* DRBD 8.4 shows no connection at all when it is StandAlone. */
+	storage->link =
+		near == DRBD_EVENTS_UNIDENTIFIED ? STORAGE_LINK_UNKNOWN : STORAGE_STANDALONE;
 	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
 		const struct drbd_events_peer *peer = &events->peers[i];
 
-		if (!peer->used)
-			continue;
-		if (is_diskless(peer)) {
-			storage->diskless |= peer->id < 32 ? 1U << peer->id : 0;
-			continue;
-		}
-		add_devices(peer, &sum, storage);
-		add_role(peer, storage);
+		if (peer->used && peer->id == near)
+			take_near_peer(peer, storage);
+		else if (peer->used && peer->id < 32 && drbd_events_is_outside(events, peer))
+			storage->diskless |= 1U << peer->id;
 	}
-	storage->peer_disk = sum.disk;
-	storage->link = STORAGE_CONNECTING;
-	if (sum.peers ==
-	    sum.stand_alone) /* DRBD 8.4 shows no connection at all when it is StandAlone */
-		storage->link = STORAGE_STANDALONE;
-	else if (sum.peers == sum.connected)
-		storage->link = STORAGE_CONNECTED;
 	/* A split brain that was found while attaching a disk says nothing about the connection. */
 	storage->split_brain = events->split_brain && storage->link != STORAGE_CONNECTED;
 }
@@ -163,6 +115,12 @@ static uint64_t parted(const struct storage *storage)
 static uint64_t join(uint64_t before, uint64_t volume)
 {
 	return digest_add_number(digest_add_number(DIGEST_OF_NOTHING, before), volume) & ~1ULL;
+}
+
+void drbd_events_distinguish(struct storage *storage, int near)
+{
+	if (storage->bitmap)
+		storage->current = join(storage->current, (uint64_t)near);
 }
 
 void drbd_events_join_generations(struct storage *storage, const struct storage *volume)

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "drbd_events.h"
+
 /* One line of a dump: a statement, or the beginning or end of a section. */
 struct line {
 	const char *text;
@@ -115,4 +117,39 @@ bool drbd_option(const char *dump, const char *section, const char *key, unsigne
 		return true;
 	}
 	return false;
+}
+
+/* Finds the next connection: where it begins, and how well its name fits. lines->at is its end. */
+static const char *next_connection(struct lines *lines, const char *node, int *fit)
+{
+	char name[CONFIG_NAME_SIZE + 2] = "";
+	struct line line;
+
+	while (next_line(lines, &line)) {
+		if (!is_kind(&line, "connection", strlen("connection")))
+			continue;
+		read_scope(lines, line.depth, "net", "_name", name, sizeof(name));
+		name[1 + strcspn(name + 1, "\"")] = '\0';
+		*fit = drbd_events_name_fit(name + (name[0] == '"'), node);
+		return line.text;
+	}
+	return NULL;
+}
+
+bool drbd_options_keep_connection(char *dump, const char *node)
+{
+	struct lines lines = {.at = dump};
+	const char *at, *kept = NULL;
+	int fit, best = 0;
+
+	while ((at = next_connection(&lines, node, &fit)) != NULL) {
+		if (fit >= best)
+			kept = fit > best ? at : NULL;
+		best = fit > best ? fit : best;
+	}
+	lines = (struct lines){.at = dump};
+	while (kept && (at = next_connection(&lines, node, &fit)) != NULL)
+		if (at != kept)
+			memset(dump + (at - dump), ' ', (size_t)(lines.at - at));
+	return kept != NULL;
 }

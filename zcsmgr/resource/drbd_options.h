@@ -18,4 +18,11 @@
 bool drbd_option(const char *dump, const char *section, const char *key, unsigned place,
 		 char *value, size_t size);
 
+/*
+ * Blanks all connections but the one whose name fits that node, so that only its options are found.
+ * Also for the output of `drbdsetup show`. Returns false, and changes nothing, if no single
+ * connection fits best.
+ */
+bool drbd_options_keep_connection(char *dump, const char *node);
+
 #endif

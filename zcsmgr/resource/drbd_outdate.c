@@ -4,6 +4,7 @@
 
 #include "drbd.h"
 #include "drbd_disk.h"
+#include "drbd_near.h"
 
 /*
  * Calls drbdsetup for each volume. `drbdadm outdate` does not work with DRBD 9: it passes the
@@ -26,11 +27,23 @@ static bool outdate_volumes(struct driver_context *context, const struct drbd_ev
 	return true;
 }
 
-/* While both ends are connected, this copy misses no writes. */
+static bool sees_primary(const struct drbd_events *events)
+{
+	for (int i = 0; i < DRBD_EVENTS_PEERS; i++)
+		if (events->peers[i].used && events->peers[i].connected &&
+		    events->peers[i].role == STORAGE_PRIMARY)
+			return true;
+	return false;
+}
+
+/* While both ends are connected, this copy misses no writes. If the near peer is unidentified, the
+   node that waits for this operation is the Primary. */
 static bool is_connected(const struct drbd_events *events)
 {
 	struct storage storage;
 
+	if (drbd_events_near_peer(events) == DRBD_EVENTS_UNIDENTIFIED)
+		return sees_primary(events);
 	drbd_events_storage(events, &storage);
 	return storage.link == STORAGE_CONNECTED;
 }
@@ -64,7 +77,7 @@ static enum outcome outdate(struct driver_context *context)
 	/* The connection was established while the copy was being outdated. A new handshake
 	   corrects that. */
 	if (drbd_look(context, &events) && is_connected(&events) && has_outdated(&events) &&
-	    !(drbd_call(context, "disconnect") && drbd_call(context, "connect")))
+	    !(drbd_near_disconnect(context, &events) && drbd_near_connect(context, &events, false)))
 		return OUTCOME_FAILED;
 	return OUTCOME_OK;
 }

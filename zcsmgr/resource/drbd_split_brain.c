@@ -19,6 +19,7 @@
 #include "clocks.h"
 #include "drbd.h"
 #include "drbd_disk.h"
+#include "drbd_near.h"
 
 enum { LOOK_EVERY_MS = 500 };
 
@@ -34,19 +35,7 @@ static bool look(struct driver_context *context, struct drbd_events *events,
 		driver_say(context,
 			   "%s is not in the kernel; `drbdadm up %s`, and find out why it was down",
 			   drbd_name(context), drbd_name(context));
-	return events->configured;
-}
-
-static bool connect_copy(struct driver_context *context, bool discard_my_data)
-{
-	const char *const argv[] = {"drbdadm", "connect", "--discard-my-data", drbd_name(context),
-				    NULL};
-	struct drbd_result result;
-
-	if (!discard_my_data)
-		return drbd_call(context, "connect");
-	return drbd_tool_run(argv, drbd_left_ms(context), &result) == 0 ||
-	       drbd_explain(context, &result);
+	return events->configured && drbd_near_is_identified(context, events);
 }
 
 /* Connects again and again until the copies are connected. */
@@ -60,7 +49,8 @@ static enum outcome connect_again(struct driver_context *context, bool discard_m
 			return OUTCOME_FAILED;
 		if (storage.link == STORAGE_CONNECTED)
 			return OUTCOME_OK;
-		if (storage.link == STORAGE_STANDALONE && !connect_copy(context, discard_my_data))
+		if (storage.link == STORAGE_STANDALONE &&
+		    !drbd_near_connect(context, &events, discard_my_data))
 			return OUTCOME_FAILED;
 	} while (drbd_pause(context, LOOK_EVERY_MS));
 	driver_say(
@@ -112,17 +102,20 @@ static void remove_mark(const struct driver_context *context)
 	unlink(path);
 }
 
-/* Not if the copies are connected, for then it has been discarded already, and not if the resource
-   is no longer in the kernel. */
-static bool may_still_discard(struct driver_context *context)
+/* Returns whether the kernel has forgotten --discard-my-data. It has if the replicas are connected,
+   or if the resource is no longer in the kernel. */
+static bool end_discarding(struct driver_context *context)
 {
 	struct drbd_events events;
 	struct storage storage;
 
-	if (!drbd_look(context, &events))
-		return true;
+	/* In doubt all connections are reset: that does less harm than a forgotten discard. */
+	if (!drbd_look(context, &events) || !drbd_near_is_identified(context, &events))
+		return drbd_call(context, "disconnect") && drbd_call(context, "connect");
 	drbd_events_storage(&events, &storage);
-	return events.configured && storage.link != STORAGE_CONNECTED;
+	return !events.configured || storage.link == STORAGE_CONNECTED ||
+	       (drbd_near_disconnect(context, &events) &&
+		drbd_near_connect(context, &events, false));
 }
 
 /* Connects as usual from now on. If that fails, the mark stays, and the watch tries again. */
@@ -132,8 +125,7 @@ static void withdraw_discard(struct driver_context *context)
 
 	context->deadline_ms = monotonic_ms() + DRBD_LOOK_MS;
 	snprintf(said, sizeof(said), "%s", context->text);
-	if (!may_still_discard(context) ||
-	    (drbd_call(context, "disconnect") && drbd_call(context, "connect")))
+	if (end_discarding(context))
 		remove_mark(context);
 	driver_say(context, "%s", said);
 }
@@ -168,7 +160,7 @@ static enum outcome cut_off(struct driver_context *context)
 	if (!look(context, &events, &storage))
 		return OUTCOME_FAILED;
 	return storage.link == STORAGE_CONNECTED || storage.link == STORAGE_STANDALONE ||
-			       drbd_call(context, "disconnect")
+			       drbd_near_disconnect(context, &events)
 		       ? OUTCOME_OK
 		       : OUTCOME_FAILED;
 }

@@ -160,12 +160,15 @@ int drbd_tool_generations(const struct drbd_events *events, const struct drbd_ev
 {
 	struct drbd_result result;
 	int version = drbd_tool_version(timeout_ms, &result);
-	int other = drbd_events_other_copy(events);
+	int other = drbd_events_near_peer(events);
+	bool third = drbd_events_has_third(events);
 	char object[2 * CONFIG_NAME_SIZE], number[16];
 	const char *const of_other[] = {"drbdsetup", "get-gi", events->resource,
 					object,	     number,   NULL};
 	int code;
 
+	if (third && other < 0)
+		return -1;
 	if (version == 8 && volume->minor >= 0) {
 		snprintf(object, sizeof(object), "%d", volume->minor);
 		code = drbd_tool_call("drbdsetup", "get-gi", object, timeout_ms, &result);
@@ -178,18 +181,45 @@ int drbd_tool_generations(const struct drbd_events *events, const struct drbd_ev
 		snprintf(object, sizeof(object), "%s/%u", events->resource, volume->volume);
 		code = drbd_tool_call("drbdadm", "get-gi", object, timeout_ms, &result);
 	}
-	return code == 0 ? drbd_events_generations(result.output, storage) : -1;
+	if (code != 0 || drbd_events_generations(result.output, storage) != 0)
+		return -1;
+	if (third)
+		drbd_events_distinguish(storage, other);
+	return 0;
 }
 
-int drbd_tool_progress(const char *resource, uint32_t timeout_ms)
+/* In `drbdsetup status`, the lines of a peer begin with its name, indented by two. */
+static void blank_other_peers(const struct drbd_events *events, char *status)
+{
+	int near = drbd_events_near_peer(events);
+	char heading[CONFIG_NAME_SIZE + 4] = "\n";
+	bool keep = false;
+
+	for (int i = 0; i < DRBD_EVENTS_PEERS; i++)
+		if (events->peers[i].used && events->peers[i].id == near)
+			snprintf(heading, sizeof(heading), "  %s ", events->peers[i].name);
+	for (char *line = status; *line; line += *line == '\n') {
+		size_t length = strcspn(line, "\n");
+
+		if (strspn(line, " ") <= 2)
+			keep = strncmp(line, heading, strlen(heading)) == 0;
+		if (!keep)
+			memset(line, ' ', length);
+		line += length;
+	}
+}
+
+int drbd_tool_progress(const struct drbd_events *events, uint32_t timeout_ms)
 {
 	static const char key[] = " done:";
 	struct drbd_result result;
 	const char *at;
 	int least = -1;
 
-	if (drbd_tool_call("drbdsetup", "status", resource, timeout_ms, &result) != 0)
+	if (drbd_tool_call("drbdsetup", "status", events->resource, timeout_ms, &result) != 0)
 		return -1;
+	if (drbd_events_has_third(events))
+		blank_other_peers(events, result.output);
 	for (at = strstr(result.output, key); at; at = strstr(at, key)) {
 		double percent;
 

@@ -63,9 +63,9 @@ int drbd_tool_set_role(const char *resource, int minor, const char *verb, uint32
 int drbd_tool_generations(const struct drbd_events *events, const struct drbd_events_device *volume,
 			  uint32_t timeout_ms, struct storage *storage);
 
-/* Returns how much of a resync is done, in per cent, of the volume that has the most left; or -1 if
-   it is not known. */
-int drbd_tool_progress(const char *resource, uint32_t timeout_ms);
+/* Returns how much of a resync with the near peer is done, in per cent, of the volume that has the
+   most left; or -1 if it is not known. */
+int drbd_tool_progress(const struct drbd_events *events, uint32_t timeout_ms);
 
 /* Whether the call failed because the kernel module is not loaded. Then no resource can be up. */
 int drbd_tool_no_module(const struct drbd_result *result);

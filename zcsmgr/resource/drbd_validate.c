@@ -13,6 +13,7 @@
 
 #include "boot_unit.h"
 #include "drbd.h"
+#include "drbd_near.h"
 #include "drbd_options.h"
 #include "drbd_validate.h"
 #include "drbd_volumes.h"
@@ -25,6 +26,7 @@ enum {
 
 struct check {
 	const char *name;
+	const char *near_node; /* the service's other node, or NULL */
 	struct driver_report *report;
 	int version;
 	bool is_up;
@@ -131,13 +133,64 @@ static bool check_option(struct check *check, enum finding finding, const char *
 	return false;
 }
 
+static void read_options_in_force(struct check *check)
+{
+	check->is_up = drbd_tool_call("drbdsetup", "show", check->name, DRBD_LOOK_MS,
+				      &check->in_force) == 0 &&
+		       strstr(check->in_force.output, "resource ");
+}
+
+static bool kernel_has_third(const struct check *check)
+{
+	struct drbd_events events;
+	struct drbd_result result;
+
+	return check->is_up && drbd_tool_look(check->name, DRBD_LOOK_MS, &events, &result) == 0 &&
+	       drbd_events_has_third(&events);
+}
+
+/*
+ * The options that the pair needs are wrong for a third replica: every write would wait for it, and
+ * its loss would freeze the disk. So only the connection to the near peer is checked further.
+ * Returns false if it is not clear which connection that is.
+ */
+static bool check_third(struct check *check)
+{
+	bool in_file = drbd_validate_replicas(check->result.output) > 2;
+
+	if (check->version == 8 || (!in_file && !kernel_has_third(check)))
+		return true;
+	if (!in_file) {
+		add(check, FINDING_ERROR,
+		    "a third replica is not supported, and the kernel still has one; `drbdadm "
+		    "adjust %s` removes it",
+		    check->name);
+		check->is_up = false; /* nothing more is to be said of the kernel's options */
+		return true;
+	}
+	if (!drbd_options_keep_connection(check->result.output, check->near_node)) {
+		add(check, FINDING_ERROR,
+		    "a third replica is not supported, and since it is not clear which peer is %s, "
+		    "the resource is not promoted here; remove the third node from the resource "
+		    "file, or give it `disk none`, and run `drbdadm adjust %s` on both nodes",
+		    check->near_node ? check->near_node : "the service's other node", check->name);
+		return false;
+	}
+	check->is_up = check->is_up &&
+		       drbd_options_keep_connection(check->in_force.output, check->near_node);
+	add(check, FINDING_ERROR,
+	    "a third replica is not supported: zcsmgr neither monitors nor fences it, and nothing "
+	    "keeps it from being promoted by hand; remove the third node from the resource file, "
+	    "or "
+	    "give it `disk none`, and run `drbdadm adjust %s` on both nodes",
+	    check->name);
+	return true;
+}
+
 static void check_options(struct check *check)
 {
 	static const char *const policies[] = {"after-sb-0pri", "after-sb-1pri", "after-sb-2pri"};
 
-	check->is_up = drbd_tool_call("drbdsetup", "show", check->name, DRBD_LOOK_MS,
-				      &check->in_force) == 0 &&
-		       strstr(check->in_force.output, "resource ");
 	if (check_option(check, FINDING_ERROR, "net", "protocol", "C,default",
 			 "acknowledges writes that the peer does not have yet, and a takeover "
 			 "loses them"))
@@ -298,11 +351,14 @@ static void check_next_kernel(struct check *check)
 	    next, check->version == 8 ? "8.4" : "9");
 }
 
-static void check_resource(const char *name, struct driver_report *report)
+static void check_resource(const char *name, const char *near_node, struct driver_report *report)
 {
-	struct check check = {.name = name, .report = report};
+	struct check check = {.name = name, .near_node = near_node, .report = report};
 
 	if (!check_tools(&check) || !check_module(&check) || !check_defined(&check))
+		return;
+	read_options_in_force(&check);
+	if (!check_third(&check))
 		return;
 	check_options(&check);
 	check_part(&check, NULL, drbd_validate_quorum);
@@ -360,6 +416,6 @@ static void check_filesystems(const struct driver_context *context, struct drive
 void drbd_validate(struct driver_context *context, struct driver_report *report)
 {
 	config_each(name, context->resource->drbd.resources)
-		check_resource(name, report);
+		check_resource(name, drbd_near_node(context), report);
 	check_filesystems(context, report);
 }

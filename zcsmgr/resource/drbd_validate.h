@@ -14,6 +14,9 @@ void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
 /* Whether DRBD's own quorum outlasts the loss of a copy. */
 void drbd_validate_quorum(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
 
+/* How many nodes have a disk; 0 with DRBD 8.4. */
+unsigned drbd_validate_replicas(const char *dump);
+
 /* Whether packets of full size reach the other copy. */
 void drbd_validate_packets(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
 

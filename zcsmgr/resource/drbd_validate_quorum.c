@@ -28,6 +28,14 @@ static void count_copies(const char *dump, unsigned *copies, unsigned *tie_break
 	*copies = nodes - *tie_breakers;
 }
 
+unsigned drbd_validate_replicas(const char *dump)
+{
+	unsigned copies, tie_breakers;
+
+	count_copies(dump, &copies, &tie_breakers);
+	return copies;
+}
+
 /* Whether the others have quorum when one copy is lost, as the module counts: if one vote is
    missing to half of them, a tie-breaker gives it. */
 static bool survives(const char *quorum, unsigned copies, unsigned tie_breakers)

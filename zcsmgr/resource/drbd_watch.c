@@ -19,6 +19,7 @@
 #include "clocks.h"
 #include "drbd.h"
 #include "drbd_disk.h"
+#include "drbd_near.h"
 #include "text.h"
 
 enum {
@@ -47,7 +48,8 @@ static enum verdict judge_one(struct driver_context *context, const struct drbd_
 	drbd_events_storage(events, &storage);
 	context->text[0] = '\0';
 	if (!storage.configured || storage.role != STORAGE_PRIMARY) {
-		driver_say(context, "%s is not Primary here any more", name);
+		if (drbd_near_is_identified(context, events))
+			driver_say(context, "%s is not Primary here any more", name);
 		return VERDICT_GONE;
 	}
 	if (storage.suspended) {
@@ -56,8 +58,10 @@ static enum verdict judge_one(struct driver_context *context, const struct drbd_
 			   name);
 		return VERDICT_OK;
 	}
-	if (storage.disk == STORAGE_UPTODATE)
+	if (storage.disk == STORAGE_UPTODATE) {
+		drbd_near_is_identified(context, events); /* if not, the text is a complaint */
 		return VERDICT_OK;
+	}
 	if (drbd_events_reach_data(events)) {
 		driver_say(context,
 			   "%s has no good disk here and uses the peer's; see dmesg, then `drbdadm "
@@ -208,11 +212,19 @@ static int tell_storage(struct watch *watch)
 
 enum generations { GENERATIONS_READ, GENERATIONS_KEPT, GENERATIONS_LATER };
 
+/* With a minor, a start promotes without a look. So there is none if a start must be refused. */
+static int only_minor(const struct drbd_disk *disk)
+{
+	if (disk->count > 1 ||
+	    drbd_events_near_peer(&disk->resources[0]) == DRBD_EVENTS_UNIDENTIFIED)
+		return DRBD_EVENTS_NO_MINOR;
+	return drbd_events_only_minor(&disk->resources[0]);
+}
+
 /* Reports the present facts if they have changed. */
 static int tell_facts(struct watch *watch, enum generations generations)
 {
-	int minor = watch->disk.count == 1 ? drbd_events_only_minor(&watch->disk.resources[0])
-					   : DRBD_EVENTS_NO_MINOR;
+	int minor = only_minor(&watch->disk);
 	struct storage storage;
 
 	drbd_disk_storage(&watch->disk, &storage);
@@ -324,9 +336,11 @@ static int take_events(struct watch *watch)
 		return 0;
 	if (got <= 0)
 		return -1;
-	for (unsigned i = 0; i < watch->disk.count; i++)
+	for (unsigned i = 0; i < watch->disk.count; i++) {
 		if (!drbd_events_feed(&watch->disk.resources[i], data, (size_t)got))
 			return -1;
+		drbd_near_remember(&watch->disk.resources[i]);
+	}
 	return tell_facts(watch, plan_generations(watch));
 }
 
@@ -343,6 +357,16 @@ static void look_again(struct watch *watch)
 	}
 }
 
+/* They are read for the near peer. Without that peer there is no point in trying again. */
+static bool has_generations(const struct drbd_disk *disk)
+{
+	for (unsigned i = 0; i < disk->count; i++)
+		if (drbd_events_has_third(&disk->resources[i]) &&
+		    drbd_events_near_peer(&disk->resources[i]) < 0)
+			return false;
+	return true;
+}
+
 static int read_generations_again(struct watch *watch, uint64_t now)
 {
 	for (int i = 0; i < 2; i++) {
@@ -356,7 +380,7 @@ static int read_generations_again(struct watch *watch, uint64_t now)
 	}
 	/* A busy host may have been too slow to tell them. No event will cause another attempt. */
 	if (watch->generations_ms[1] == 0 && watch->storage.disk > STORAGE_DISKLESS &&
-	    !watch->storage.generations_known)
+	    !watch->storage.generations_known && has_generations(&watch->disk))
 		watch->generations_ms[1] = now + SETTLE_MS;
 	return 0;
 }
@@ -370,7 +394,7 @@ static int follow_progress(struct watch *watch, uint64_t now)
 		return 0;
 	watch->progress_ms = now + PROGRESS_EVERY_MS;
 	for (unsigned i = 0; i < watch->disk.count; i++) {
-		int one = drbd_tool_progress(watch->disk.resources[i].resource, DRBD_LOOK_MS);
+		int one = drbd_tool_progress(&watch->disk.resources[i], DRBD_LOOK_MS);
 
 		if (one >= 0 && (percent < 0 || one < percent))
 			percent = one;

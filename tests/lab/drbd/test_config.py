@@ -232,11 +232,11 @@ def test_one_of_two_copies_has_no_quorum_and_check_said_so(pair: Pair) -> None:
 
 @pytest.mark.parametrize("quorum, nodes, found", [
     ("off", 2, 0), ("1", 2, 0), ("2", 2, 1), ("all", 2, 1), ("majority", 2, 1),
-    ("majority", 3, 0), ("all", 3, 1), ("majority", "tie-breaker", 0), ("3", "tie-breaker", 1),
+    ("majority", "tie-breaker", 0), ("3", "tie-breaker", 1),
 ])
 def test_a_quorum_that_outlasts_a_node_is_fine(
         pair: Pair, quorum: str, nodes: int | str, found: int) -> None:
-    disks = ["/dev/a", "/dev/b"] + (["none"] if nodes == "tie-breaker" else ["/dev/c"][:nodes - 2])
+    disks = ["/dev/a", "/dev/b"] + (["none"] if nodes == "tie-breaker" else [])
     hosts = " ".join(f"on n{number} {{ node-id {number}; disk {disk}; }}"
                      for number, disk in enumerate(disks))
     path = dump_of(pair.a, f"{hosts} options {{ auto-promote no; quorum {quorum}; }} {FENCED_9}", 9)

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "drbd_near.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "drbd.h"
+
+const char *drbd_near_node(const struct driver_context *context)
+{
+	const struct service_config *service = context->service;
+
+	if (!service || service->node_count != 2 || !config_has_node(service, context->node))
+		return NULL;
+	return service->nodes[strcmp(service->nodes[0], context->node) == 0];
+}
+
+/* With the node's name, so that the mark does not outlive a change of the service's nodes. */
+static void path_of_mark(const struct drbd_events *events, char *path, size_t size)
+{
+	snprintf(path, size, "%s/%.63s.near-%.63s", driver_run_directory, events->resource,
+		 events->near_node);
+}
+
+void drbd_near_expect(const struct driver_context *context, struct drbd_events *events)
+{
+	char path[DRBD_PATH_SIZE + CONFIG_NAME_SIZE];
+
+	events->near_node = drbd_near_node(context);
+	if (!events->near_node)
+		return;
+	path_of_mark(events, path, sizeof(path));
+	events->by_name_only = access(path, F_OK) == 0;
+}
+
+void drbd_near_remember(struct drbd_events *events)
+{
+	char path[DRBD_PATH_SIZE + CONFIG_NAME_SIZE];
+	int fd;
+
+	if (events->by_name_only || !drbd_events_has_third(events) ||
+	    drbd_events_near_peer(events) < 0)
+		return;
+	events->by_name_only = true;
+	path_of_mark(events, path, sizeof(path));
+	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (fd >= 0)
+		close(fd);
+}
+
+bool drbd_near_is_identified(struct driver_context *context, const struct drbd_events *events)
+{
+	if (drbd_events_near_peer(events) != DRBD_EVENTS_UNIDENTIFIED)
+		return true;
+	driver_say(context,
+		   "%s cannot be promoted: a third replica is not supported, and it is not clear "
+		   "which DRBD peer is %s; remove the third replica (see `zcsmgr check`)",
+		   events->resource,
+		   events->near_node ? events->near_node : "the service's other node");
+	return false;
+}
+
+static unsigned count_peers(const struct drbd_events *events)
+{
+	unsigned count = 0;
+
+	for (int i = 0; i < DRBD_EVENTS_PEERS; i++)
+		count += events->peers[i].used != 0;
+	return count;
+}
+
+/* drbdadm acts on all connections of a resource, but only drbdadm can connect DRBD 8.4. */
+static bool call(struct driver_context *context, const struct drbd_events *events, const char *verb,
+		 const char *option)
+{
+	int near = drbd_events_near_peer(events);
+	const char *name = events->resource;
+	char id[16];
+	const char *const of_all[] = {"drbdadm", verb, option ? option : name, option ? name : NULL,
+				      NULL};
+	const char *const of_near[] = {"drbdsetup", verb, name, id, option, NULL};
+	struct drbd_result result;
+
+	if (!drbd_near_is_identified(context, events))
+		return false;
+	if (near < 0 && drbd_events_has_third(events)) {
+		driver_say(context, "%s has no connection to %s; `drbdadm adjust %s` creates it",
+			   name, events->near_node, name);
+		return false;
+	}
+	snprintf(id, sizeof(id), "%d", near);
+	return drbd_tool_run(near >= 0 && count_peers(events) > 1 ? of_near : of_all,
+			     drbd_left_ms(context), &result) == 0 ||
+	       drbd_explain(context, &result);
+}
+
+bool drbd_near_connect(struct driver_context *context, const struct drbd_events *events,
+		       bool discard_my_data)
+{
+	return call(context, events, "connect", discard_my_data ? "--discard-my-data" : NULL);
+}
+
+bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events)
+{
+	return call(context, events, "disconnect", NULL);
+}
