@@ -9,7 +9,8 @@ from box import Box, until
 from test_systemd import SLEEPER, watch  # noqa: F401
 
 WRITER = "[Service]\nExecStart=sh -c 'exec sleep 1000 >>/srv/mail/app.db'\n"
-MOUNT = '{ type = "filesystem"; name = "mount"; device = "tmpfs"; directory = "/srv/mail"; fstype = "tmpfs"; }'
+MOUNT = """{ type = "filesystem"; name = "mount"; device = "tmpfs"; directory = "/srv/mail";
+    fstype = "tmpfs"; }"""
 
 
 @pytest.fixture(scope="module")
@@ -95,6 +96,25 @@ def test_nothing_is_mounted_over_a_leftover_that_cannot_be_stopped(stack):
     assert call(stack, "mount", "probe")[0] == "down"
 
 
+def test_a_writer_with_private_tmp_does_not_outlast_a_bind_mount(box):
+    box.exec("mkdir", "-p", "/srv/queue")
+    box.unit("private.service", WRITER + "PrivateTmp=yes\n")
+    box.unit("bystander.service", WRITER.replace("/srv/mail", "/srv/queue") + "PrivateTmp=yes\n")
+    box.write("/root/zcsmgr.conf", """services = ( { name = "mail"; nodes = [ "astapor" ]; stack = (
+        { type = "filesystem"; name = "bind"; device = "/srv/queue"; directory = "/srv/mail"; fstype = "none";
+          options = "bind"; } ); } );""")
+    assert call(box, "bind", "start") == ("ok", "")
+    box.exec("systemctl", "start", "private", "bystander")
+    for unit in ("private", "bystander"):
+        until("its file is open", lambda unit=unit: "app.db" in box.exec(
+            "readlink", f"/proc/{pid_of(box, unit)}/fd/1", check=False).stdout)
+    outcome, text = call(box, "bind", "stop")
+    assert outcome == "ok" and "private.service" in text
+    until("it has ended", lambda: box.active("private") == "inactive")
+    assert box.active("bystander") == "active"
+    box.exec("systemctl", "stop", "bystander")
+
+
 def test_a_standby_sees_a_unit_start_and_stop(box, watch):  # noqa: F811
     box.unit("hooked.service", SLEEPER)
     box.configure("hooked")
@@ -102,7 +122,8 @@ def test_a_standby_sees_a_unit_start_and_stop(box, watch):  # noqa: F811
     for before in ("daemon-reload", "daemon-reexec", "restart dbus.service"):
         box.exec("systemctl", *before.split())
         box.exec("systemctl", "restart", "hooked")
-        seen.until("ok", "hooked.service was started outside of zcsmgr: `systemctl stop 'hooked.service'`", 40)
+        seen.until("ok", "hooked.service was started outside of zcsmgr: `systemctl stop 'hooked.service'`",
+                   40)
         box.exec("systemctl", "stop", "hooked")
         until("the stop is seen", lambda: seen.told and seen.told[-1][1] == "")
         seen.told.clear()

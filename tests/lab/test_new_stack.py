@@ -27,8 +27,8 @@ WRITER = """{ type = "ocf"; name = "writer"; agent = "lab:writer"; start_timeout
 def writer(lab, file):  # noqa: F811
     lab.zcsmgr(1, "stop", "zimbra")
     for node in lab.nodes:
-        lab.exec(node, "sh", "-ec", 'mkdir -p /usr/lib/ocf; mount -t tmpfs none /usr/lib/ocf; mkdir -p "${0%/*}"; '
-                 'printf %s "$1" >"$0"; chmod 755 "$0"', PATH, AGENT)
+        lab.exec(node, "sh", "-ec", 'mkdir -p /usr/lib/ocf; mount -t tmpfs none /usr/lib/ocf; '
+                 'mkdir -p "${0%/*}"; printf %s "$1" >"$0"; chmod 755 "$0"', PATH, AGENT)
         lab.put(node, "/etc/zcsmgr/zcsmgr.conf", file.replace('{ type = "zimbra";', WRITER))
     lab.zcsmgr(1, "reload")
     yield
@@ -63,8 +63,8 @@ def test_an_agent_that_says_already_running_is_restarted_on_a_new_stack_only(lab
 
 
 def test_a_zimbra_process_on_the_standby_does_not_survive_a_move(lab):
-    lab.exec(2, "sh", "-ec", "cd /opt/zimbra; setpriv --reuid zimbra --clear-groups setsid -f tail -f /dev/null "
-             ">/dev/null 2>&1 </dev/null")
+    lab.exec(2, "sh", "-ec", "cd /opt/zimbra; setpriv --reuid zimbra --clear-groups setsid -f "
+             "tail -f /dev/null >/dev/null 2>&1 </dev/null")
     lab.until("it runs", lambda: lab.pids(2, "tail"))
     lab.zcsmgr(1, "move", "zimbra", "braavos")
     lab.wait_active(2)

@@ -67,6 +67,8 @@ static enum outcome filesystem_probe(struct driver_context *context)
 			   state.elsewhere, config->directory);
 	else if (state.other[0])
 		driver_say(context, "%s is mounted on %s", state.other, config->directory);
+	else if (filesystem_is_shared(context))
+		return filesystem_shared_probe_aliases(context, state.directory);
 	else if (state.device != 0 && filesystem_in_use(state.device, config->fstype))
 		tell_users(context, state.device);
 	else

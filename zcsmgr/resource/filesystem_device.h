@@ -8,6 +8,7 @@
 #include <sys/types.h>
 
 #include "config.h"
+#include "filesystem_alias.h"
 
 /* In place of a device: it could not be mounted, and the service does without it. No device has
    this number. */
@@ -15,6 +16,14 @@
 
 dev_t filesystem_device_remembered(const struct filesystem_config *config); /* 0: none */
 void filesystem_device_remember(const struct filesystem_config *config, dev_t device);
+
+/* The same for the files that a shared mount shows. False, and all zero: nothing is remembered. */
+bool filesystem_identity_remembered(const struct filesystem_config *config,
+				    struct filesystem_identity *identity);
+void filesystem_identity_remember(const struct filesystem_config *config,
+				  const struct filesystem_identity *identity);
+
+/* Forgets both. */
 void filesystem_device_forget(const struct filesystem_config *config);
 
 #endif

@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 
 #include "clocks.h"
+#include "filesystem_aliases.h"
 #include "filesystem_aside.h"
 #include "filesystem_device.h"
 #include "filesystem_mount.h"
@@ -61,17 +62,16 @@ static bool is_same(const char *one, const char *other)
 	       a.stx_dev_major == b.stx_dev_major && a.stx_dev_minor == b.stx_dev_minor;
 }
 
-static bool is_ours(const struct filesystem_config *config, struct libmnt_fs *fs)
+bool filesystem_shared_has_source(const struct filesystem_config *config, struct libmnt_fs *fs)
 {
 	struct stat device;
 
-	if (mnt_fs_get_devno(fs) == filesystem_device_remembered(config))
-		return true;
 	switch (config_filesystem_source(config)) {
 	case FILESYSTEM_DIRECTORY:
 		return is_same(config->device, mnt_fs_get_target(fs));
 	case FILESYSTEM_NAMED:
-		return mnt_fs_streq_srcpath(fs, config->device);
+		return mnt_fs_streq_srcpath(fs, config->device) ||
+		       filesystem_is_same_export(mnt_fs_get_source(fs), config->device);
 	case FILESYSTEM_DISK:
 		return stat(config->device, &device) == 0 && filesystem_lies_on(fs, device.st_rdev);
 	}
@@ -84,7 +84,8 @@ static void take(const struct filesystem_config *config, struct filesystem_state
 {
 	const char *source = mnt_fs_get_source(fs);
 
-	found->mounted = is_ours(config, fs);
+	found->mounted = mnt_fs_get_devno(fs) == filesystem_device_remembered(config) ||
+			 filesystem_shared_has_source(config, fs);
 	if (!found->mounted) {
 		snprintf(found->other, sizeof(found->other), "%s",
 			 source && source[0] ? source : "another filesystem");
@@ -113,6 +114,24 @@ int filesystem_shared_find(struct driver_context *context, struct filesystem_sta
 	mnt_free_iter(iterator);
 	mnt_unref_table(table);
 	return table ? 0 : -1;
+}
+
+enum outcome filesystem_shared_probe_aliases(struct driver_context *context, const char *directory)
+{
+	struct filesystem_identity identity;
+	struct filesystem_aliases *aliases;
+	enum outcome outcome = OUTCOME_FAILED;
+
+	if (!filesystem_identity_remembered(&context->resource->filesystem, &identity))
+		return OUTCOME_DOWN;
+	aliases = filesystem_aliases_new();
+	if (aliases && filesystem_aliases_find(context, directory, aliases) == 0)
+		outcome = aliases->count > 0 ? OUTCOME_PARTIAL : OUTCOME_DOWN;
+	if (outcome == OUTCOME_PARTIAL)
+		driver_say(context, "%s is still mounted in the mount namespace %s", directory,
+			   aliases->list[0].namespace);
+	filesystem_aliases_free(aliases);
+	return outcome;
 }
 
 /* ---- start ---------------------------------------------------------------------------------- */
@@ -167,6 +186,7 @@ int filesystem_shared_mount(const struct driver_context *context, uint32_t limit
 		return -1;
 	}
 	filesystem_device_remember(&context->resource->filesystem, found.at.device);
+	filesystem_aliases_remember(&context->resource->filesystem, found.directory);
 	return 0;
 }
 

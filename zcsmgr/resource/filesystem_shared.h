@@ -2,7 +2,8 @@
 /*
  * File systems that others may use as well: those of a server, directories that are mounted a
  * second time, and further subvolumes of a btrfs. They have no device that could be asked, or share
- * it. So they are known by their place in the mount table, and only that one mount is touched.
+ * it. So they are known by their place in the mount table, and only that mount and its aliases
+ * (filesystem_alias.h) are touched.
  *
  * Their server may be dead. Nothing here waits for it: what asks it does so aside.
  *
@@ -20,6 +21,12 @@ bool filesystem_is_shared(const struct driver_context *context);
 /* As filesystem_mounts_look(). state->at has the device and the id of its mount, also if that is
    hidden. */
 int filesystem_shared_find(struct driver_context *context, struct filesystem_state *state);
+
+/* Whether a mount on the resource's directory is of its 'device'. */
+bool filesystem_shared_has_source(const struct filesystem_config *config, struct libmnt_fs *fs);
+
+/* The probe's result if nothing is mounted on the directory in this mount namespace. */
+enum outcome filesystem_shared_probe_aliases(struct driver_context *context, const char *directory);
 
 /* Mounts it within that time, and remembers that. Returns 0, or -1 with the reason as text. */
 int filesystem_shared_mount(const struct driver_context *context, uint32_t limit_ms, char *text,

@@ -2,10 +2,14 @@
 #include "holders_place.h"
 
 #include <fcntl.h>
+#include <stdio.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
 
-/* Since Linux 5.8, and in headers as new. Before, nobody is found by the mount. */
+#include "proc.h"
+
+/* Since Linux 5.8, and in headers as new. Before, only holders_place_mount_at() knows it. */
 #ifdef STATX_MNT_ID
 enum { MOUNT = STATX_MNT_ID };
 #define MOUNT_OF(file) ((file)->stx_mask & STATX_MNT_ID ? (file)->stx_mnt_id : 0)
@@ -39,5 +43,32 @@ bool holders_place_has(const struct holders_place *place, const struct statx *fi
 	dev_t device = makedev(file->stx_dev_major, file->stx_dev_minor);
 
 	return (place->device != 0 && (device == place->device || device == place->files)) ||
-	       (place->mount != 0 && MOUNT_OF(file) == place->mount);
+	       (place->mount != 0 && MOUNT_OF(file) == place->mount) ||
+	       (MOUNT_OF(file) != 0 && holders_place_has_mount(place, (int)MOUNT_OF(file)));
+}
+
+static bool parse_mount(const char *line, void *mount)
+{
+	return sscanf(line, "mnt_id: %d", (int *)mount) == 1;
+}
+
+int holders_place_mount_at(int self, int folder, const char *path)
+{
+	int fd = openat(folder, path, O_PATH | O_CLOEXEC), mount = -1;
+	char name[48];
+
+	if (fd < 0)
+		return -1;
+	snprintf(name, sizeof(name), "%sfdinfo/%d", self == AT_FDCWD ? "/proc/self/" : "", fd);
+	proc_has_line_at(self, name, parse_mount, &mount);
+	close(fd);
+	return mount;
+}
+
+bool holders_place_has_mount(const struct holders_place *place, int mount)
+{
+	for (unsigned i = 0; i < place->mount_count; i++)
+		if (place->mounts[i] == mount)
+			return true;
+	return false;
 }

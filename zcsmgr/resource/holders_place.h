@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The file system, or the one mount of it, whose users are looked for. */
+/* The file system, or the mounts of it, whose users are looked for. */
 #ifndef ZCSMGR_HOLDERS_PLACE_H
 #define ZCSMGR_HOLDERS_PLACE_H
 
@@ -13,6 +13,10 @@ struct holders_place {
 	dev_t device;	/* as mount tables have it; 0: only what uses the mount counts */
 	dev_t files;	/* as its files have it: with btrfs, each subvolume has another number */
 	uint64_t mount; /* the mount's id; 0: however they came there */
+	/* Instead of the above: several mounts, by their ids, and their device in mount tables. */
+	const int *mounts;
+	unsigned mount_count;
+	dev_t mapped;
 };
 
 /* A whole file system whose files have the same number, as most have. */
@@ -26,5 +30,12 @@ extern const unsigned holders_place_mask; /* for statx() */
 
 /* Whether a file lies there. */
 bool holders_place_has(const struct holders_place *place, const struct statx *file);
+
+/* The id of the mount to which path, below folder, leads; -1: not known. Unlike statx(), this works
+   before Linux 5.8. self is a descriptor of /proc/self, or AT_FDCWD to find it by that name. */
+int holders_place_mount_at(int self, int folder, const char *path);
+
+/* Whether that mount is one of place->mounts. */
+bool holders_place_has_mount(const struct holders_place *place, int mount);
 
 #endif

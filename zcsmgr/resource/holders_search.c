@@ -33,7 +33,34 @@ static bool leads_to(int folder, const char *path, const struct holders_place *p
 {
 	struct statx file;
 
+	if (place->mount_count > 0)
+		return holders_place_has_mount(place,
+					       holders_place_mount_at(AT_FDCWD, folder, path));
 	return look(folder, path, &file) && holders_place_has(place, &file);
+}
+
+struct mappings {
+	const struct holders_place *place;
+	int process;
+	unsigned long inode; /* of the last mapping that was looked at: a library has several */
+};
+
+/* Whether a line of /proc/PID/maps maps a file through one of the mounts. */
+static bool maps_through_mount(const char *line, void *data)
+{
+	struct mappings *mappings = data;
+	unsigned major_number, minor_number;
+	unsigned long begin, end, inode;
+	char name[64];
+
+	if (sscanf(line, "%lx-%lx %*4s %*x %x:%x %lu", &begin, &end, &major_number, &minor_number,
+		   &inode) != 5 ||
+	    makedev(major_number, minor_number) != mappings->place->mapped ||
+	    inode == mappings->inode)
+		return false;
+	mappings->inode = inode;
+	snprintf(name, sizeof(name), "map_files/%lx-%lx", begin, end);
+	return leads_to(mappings->process, name, mappings->place);
 }
 
 static bool is_link_to(int folder, const char *name, const char *path)
@@ -63,6 +90,8 @@ static unsigned look_at_file(struct holders_search *search, int files, int fd, p
 	snprintf(name, sizeof(name), "%d", fd);
 	if (search->path)
 		return is_link_to(files, name, search->path) ? HOLDERS_FILE : 0;
+	if (search->at.mount_count > 0 && leads_to(files, name, &search->at))
+		return HOLDERS_FILE;
 	if (!look(files, name, &file))
 		return 0;
 	if (holders_place_has(&search->at, &file))
@@ -158,5 +187,9 @@ unsigned holders_search(struct holders_search *search, int folder, pid_t pid)
 		}
 		close(thread);
 	}
+	if (search->at.mapped != 0 &&
+	    proc_has_line_at(folder, "maps", maps_through_mount,
+			     &(struct mappings){.place = &search->at, .process = folder}))
+		found |= HOLDERS_MEMORY;
 	return found;
 }

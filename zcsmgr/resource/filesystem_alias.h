@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Decides from mount tables which mounts are aliases of a shared mount of ours: further ways to the
+ * same files that were made from it. Those are a second mount on its directory, bind mounts of it
+ * or of a part of it, and what other mount namespaces have inherited.
+ *
+ * The kernel does not record what a mount was made from, and unrelated mounts show the same files:
+ * the source of a bind mount, or another mount of the same export. So a mount that shows our files
+ * is an alias unless it is known to be unrelated, by its age, its place or its peer group.
+ */
+#ifndef ZCSMGR_FILESYSTEM_ALIAS_H
+#define ZCSMGR_FILESYSTEM_ALIAS_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "config.h"
+
+struct libmnt_fs;
+struct libmnt_table;
+
+/* Which files a mount shows, as its line in mountinfo says. */
+struct filesystem_identity {
+	dev_t device;
+	char root[2 * CONFIG_PATH_SIZE];
+	char source[2 * CONFIG_PATH_SIZE];
+	unsigned long long since; /* when it was mounted, in clock ticks since boot; 0: not known */
+};
+
+struct filesystem_reference {
+	const struct filesystem_config *config;
+	const char *directory; /* as the mount table has it */
+	struct filesystem_identity identity;
+	struct libmnt_table *table; /* of the daemon's mount namespace */
+	struct libmnt_fs *ours;	    /* in that table; NULL: it is no longer mounted there */
+};
+
+/* fs is a mount in table. older: that is the table of a namespace that existed before our mount. */
+bool filesystem_is_alias(const struct filesystem_reference *reference, struct libmnt_table *table,
+			 struct libmnt_fs *fs, bool older);
+
+/* Whether both name the same directory of a server: "nas:/backup/" and "192.0.2.7:/backup". The
+   server is not compared, since it has several names. */
+bool filesystem_is_same_export(const char *one, const char *other);
+
+#endif
