@@ -35,6 +35,22 @@ def test_nobody_waits_for_a_node_whose_agent_says_that_it_is_off(lab, mail):
     assert "FENCING" not in times
 
 
+def test_a_device_that_does_not_find_the_machine_proves_nothing(lab, mail):
+    """Both VMs were migrated. If `status` counted as proof, both nodes would serve."""
+    before = lab.suite(1)
+    for node in lab.nodes:
+        lab.bmc_forget(node)
+    lab.cut()
+    for node in lab.nodes:
+        record, *_ = until("fencing ends", lambda: lab.news(node, "FENCE_FAILED") + lab.news(node, "FENCED"))
+        assert "the device may not find" in record["detail"]
+    assert not lab.facts(2)["primary"]
+    lab.heal()
+    lab.wait_back(2)
+    mail.flows()
+    assert lab.suite(1) == before
+
+
 def test_an_agent_that_does_not_answer_is_told_until_it_does(lab):
     fault = lab.path("bmc-fail")
     open(fault, "w", encoding="ascii").close()

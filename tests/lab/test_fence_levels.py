@@ -3,28 +3,10 @@
 
 import os
 
-import pytest
-
 from cluster import until, write
-from test_configuration import file  # noqa: F401
 
-LAB = {"mode": "fencing"}
-
-
-@pytest.fixture
-def supplies(lab, file):
-    """astapor's power supplies are the second level, after its BMC."""
-    entries = "".join(
-        f'  {{ node = "astapor"; agent = "fence_lab"; timeout = 10; level = 2;\n'
-        f'    options = {{ ip = "{lab.path("bmc.sock")}"; plug = "astapor/{end}"; }} }},\n'
-        for end in ("left", "right"))
-    for node in lab.nodes:
-        lab.put(node, "/etc/zcsmgr/zcsmgr.conf",
-                file.replace("fencing = (\n", "fencing = (\n" + entries))
-    lab.zcsmgr(1, "reload")
-    yield
-    if os.path.exists(lab.path("bmc-fail")):
-        os.unlink(lab.path("bmc-fail"))
+# A silent BMC holds its agent for longer than any test waits.
+LAB = {"mode": "fencing", "token": 1000, "pdus": True, "silent_s": 0, "agent_timeout": 600}
 
 
 def wait_switched_on(lab):
@@ -32,7 +14,7 @@ def wait_switched_on(lab):
     lab.wait_back(1)
 
 
-def test_without_its_bmc_a_node_loses_both_power_supplies(lab, mail, supplies):
+def test_without_its_bmc_a_node_loses_both_power_supplies(lab, mail):
     write(lab.path("bmc-fail"), "astapor")
     lab.kill(1, "corosync")
     lab.wait_active(2, seconds=90)
@@ -40,10 +22,19 @@ def test_without_its_bmc_a_node_loses_both_power_supplies(lab, mail, supplies):
     wait_switched_on(lab)
 
 
-def test_one_power_supply_that_stays_on_proves_nothing(lab, supplies):
+def test_pdus_do_not_wait_for_a_bmc_that_has_died_with_its_node(lab, mail):
+    lab.lose_power(1)
+    lab.wait_active(2, seconds=90)
+    mail.flows()
+    assert "fence_lab for astapor: no answer" in lab.news(2, "FENCED")[0]["detail"]
+    lab.restore_power(1)
+    wait_switched_on(lab)
+
+
+def test_one_power_supply_that_stays_on_proves_nothing(lab):
     write(lab.path("bmc-fail"), "astapor astapor/right")
     lab.crash(1)
-    lab.wait_why(2, "WHY_CLEARANCE_FENCE_FAILED", seconds=90)  # after braavos has had its turn
+    lab.wait_why(2, "WHY_CLEARANCE_FENCE_FAILED", seconds=90)
     assert not lab.facts(2)["primary"]
     os.unlink(lab.path("bmc-fail"))
     lab.wait_active(2, seconds=90)

@@ -103,7 +103,7 @@ static void assert_log(const char *expected)
 
 static bool switch_off(void)
 {
-	return agent_fence(&fencing, AGENT_OFF, 0, text, sizeof(text));
+	return agent_fence(&fencing, AGENT_OFF, 0, NULL, text, sizeof(text));
 }
 
 static int set_up(void **state)
@@ -140,16 +140,16 @@ static void an_order_is_given_up_at_its_limit(void **state)
 {
 	(void)state;
 	write_agent("echo 1000 > clock; exec sleep 600");
-	assert_false(agent_fence(&fencing, AGENT_OFF, 500, text, sizeof(text)));
+	assert_false(agent_fence(&fencing, AGENT_OFF, 500, NULL, text, sizeof(text)));
 	assert_log("off\n");
 	assert_non_null(strstr(text, "off for braavos was given up"));
 
 	/* Now it is too late even to begin. */
-	assert_false(agent_fence(&fencing, AGENT_OFF, 500, text, sizeof(text)));
+	assert_false(agent_fence(&fencing, AGENT_OFF, 500, NULL, text, sizeof(text)));
 	assert_log("off\n");
 
 	write_agent("");
-	assert_true(agent_fence(&fencing, AGENT_OFF, 1500, text, sizeof(text)));
+	assert_true(agent_fence(&fencing, AGENT_OFF, 1500, NULL, text, sizeof(text)));
 }
 
 static void on_is_switched_on(void **state)
@@ -158,7 +158,7 @@ static void on_is_switched_on(void **state)
 
 	(void)state;
 	write_file("power", "off\n");
-	assert_true(agent_fence(&fencing, AGENT_ON, 0, text, sizeof(text)));
+	assert_true(agent_fence(&fencing, AGENT_ON, 0, NULL, text, sizeof(text)));
 	assert_log("on\n");
 	read_file("power", power, sizeof(power));
 	assert_string_equal(power, "on\n");
@@ -455,7 +455,7 @@ static void a_small_text_is_enough(void **state)
 
 	(void)state;
 	write_agent("exit 1");
-	assert_false(agent_fence(&fencing, AGENT_OFF, 0, small, sizeof(small)));
+	assert_false(agent_fence(&fencing, AGENT_OFF, 0, NULL, small, sizeof(small)));
 	assert_true(strlen(small) < sizeof(small));
 }
 

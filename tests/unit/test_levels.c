@@ -1,24 +1,32 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Several fence agents switch one node: a BMC "bmc", two power supplies "left" and "right". */
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
+#include "clocks.h"
 #include "folder.h"
 #include "levels.h"
+#include "text.h"
+
+enum { TIMEOUT_MS = 60000 }; /* a busy machine may need some seconds for a script */
 
 static char directory[64];
 static struct config config;
 static char text[512];
+static uint64_t began_ms;
 
 /* Each agent is this script by another name. It does what its files tell: NAME.power is its state,
-   NAME.fails lists actions that fail, and NAME.metadata is what it tells of itself. */
+   NAME.fails lists actions that fail, NAME.metadata is what it tells of itself, and NAME.ACTION has
+   commands to run before that action. */
 static const char script[] = "#!/bin/sh\n"
 			     "name=${0##*/}\n"
 			     "cd ${0%/*} || exit 9\n"
@@ -28,6 +36,7 @@ static const char script[] = "#!/bin/sh\n"
 			     "action=$(sed -n 's/^action=//p' $name.input)\n"
 			     "echo $name $action >> log\n"
 			     "cat /proc/$$/cmdline /proc/$$/environ /proc/$PPID/cmdline >> seen\n"
+			     "[ ! -e $name.$action ] || . ./$name.$action\n"
 			     "if grep -qw $action $name.fails; then\n"
 			     "  echo $name is tired of:; cat $name.input; exit 1\n"
 			     "fi 2>/dev/null\n"
@@ -72,7 +81,7 @@ static struct fencing_config *add_agent(const char *name, uint32_t level)
 	strcpy(fencing->node, "braavos");
 	snprintf(fencing->agent, sizeof(fencing->agent), "%s/%s", directory, name);
 	fencing->level = level;
-	fencing->timeout_ms = 60000; /* a busy machine may need some seconds for a script */
+	fencing->timeout_ms = TIMEOUT_MS;
 	fencing->power_on = true;
 	write_file(name, "", script);
 	write_file(name, ".power", "on\n");
@@ -109,6 +118,43 @@ static void assert_told(const char *what)
 		fail_msg("\"%s\" lacks \"%s\"", text, what);
 }
 
+/* The actions of one agent so far: those of different agents have no fixed order. */
+static const char *calls_of(const char *name)
+{
+	static char calls[256];
+	char agent[32], action[32];
+	int length;
+
+	calls[0] = '\0';
+	for (const char *log = read_file("log");
+	     sscanf(log, "%31s %31s%n", agent, action, &length) == 2; log += length)
+		if (strcmp(agent, name) == 0)
+			text_join(calls, sizeof(calls), " ", "%s", action);
+	return calls;
+}
+
+/* The device never answers that action. The agent's timeout is then the only limit. */
+static void silence(const char *name, const char *end)
+{
+	write_file(name, end, "echo $$ >> silent; exec sleep 600\n");
+}
+
+static void assert_silent_agents_are_gone(void)
+{
+	const char *pids = read_file("silent");
+	char *rest;
+
+	assert_string_not_equal(pids, "");
+	for (long pid; (pid = strtol(pids, &rest, 10)) > 0; pids = rest)
+		assert_int_equal(kill((pid_t)pid, 0), -1);
+}
+
+static void assert_no_timeout_was_awaited(void)
+{
+	assert_true(monotonic_ms() - began_ms < TIMEOUT_MS);
+	assert_silent_agents_are_gone();
+}
+
 /* ---- off ------------------------------------------------------------------------------------ */
 
 static void all_agents_of_a_level_must_prove_it(void **state)
@@ -117,7 +163,8 @@ static void all_agents_of_a_level_must_prove_it(void **state)
 	add_agent("left", 1);
 	add_agent("right", 1);
 	assert_true(switch_off());
-	assert_string_equal(read_file("log"), "left off\nleft status\nright off\nright status\n");
+	assert_string_equal(calls_of("left"), "off status");
+	assert_string_equal(calls_of("right"), "off status");
 	assert_told("left: braavos is off; ");
 	assert_told("right: braavos is off");
 }
@@ -129,7 +176,8 @@ static void one_that_fails_does_not_keep_the_others_from_being_called(void **sta
 	add_agent("right", 1);
 	write_file("left", ".fails", "off\n");
 	assert_false(switch_off());
-	assert_string_equal(read_file("log"), "left off\nright off\nright status\n");
+	assert_string_equal(calls_of("left"), "off");
+	assert_string_equal(calls_of("right"), "off status");
 }
 
 static void the_next_level_is_tried_after_a_failure(void **state)
@@ -137,14 +185,119 @@ static void the_next_level_is_tried_after_a_failure(void **state)
 	(void)state;
 	add_bmc_before_supplies();
 	assert_true(switch_off());
-	assert_string_equal(read_file("log"), "bmc off\nbmc status\n");
+	assert_string_equal(calls_of("bmc"), "status off status");
+	assert_null(strstr(calls_of("left"), "off"));
+	assert_null(strstr(calls_of("right"), "off"));
+	assert_null(strstr(text, "left"));
 
 	write_file("log", "", "");
 	write_file("bmc", ".fails", "off\n");
 	assert_true(switch_off());
-	assert_string_equal(read_file("log"),
-			    "bmc off\nleft off\nleft status\nright off\nright status\n");
+	assert_string_equal(calls_of("bmc"), "status off");
+	assert_string_equal(calls_of("left"), "status off status");
+	assert_string_equal(calls_of("right"), "status off status");
 	assert_told("bmc off for braavos failed: bmc is tired");
+}
+
+static void supplies_do_not_wait_for_a_silent_bmc(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	silence("bmc", ".status");
+	assert_true(switch_off());
+	assert_no_timeout_was_awaited();
+	assert_string_equal(calls_of("bmc"), "status");
+	assert_told("bmc for braavos: no answer within");
+	assert_told("right: braavos is off");
+}
+
+static void a_bmc_that_answers_after_the_supplies_is_still_preferred(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	write_file("bmc", ".status",
+		   "until [ -e left.asked -a -e right.asked ]; do sleep 0.05; done; sleep 0.2\n");
+	write_file("left", ".status", "touch left.asked\n");
+	write_file("right", ".status", "touch right.asked\n");
+	assert_true(switch_off());
+	assert_string_equal(calls_of("bmc"), "status off status");
+	assert_string_equal(calls_of("left"), "status");
+}
+
+static void a_bmc_does_not_wait_for_silent_supplies(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	silence("left", ".status");
+	write_file("bmc", ".status", "until [ -s silent ]; do sleep 0.05; done\n");
+	assert_true(switch_off());
+	assert_true(switch_on());
+	assert_no_timeout_was_awaited();
+	assert_string_equal(calls_of("bmc"), "status off status status on");
+}
+
+static void a_level_with_a_failing_device_is_not_half_switched_off(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	write_file("bmc", ".fails", "status\n");
+	write_file("left", ".fails", "status\n");
+	assert_false(switch_off());
+	assert_null(strstr(read_file("log"), "off"));
+	assert_told("bmc status for braavos failed");
+	assert_told("left status for braavos failed");
+}
+
+/* Each `off` ends only when the other one has begun. */
+static void agents_of_a_level_run_side_by_side(void **state)
+{
+	(void)state;
+	add_option(add_agent("left", 1), "ip", "pdu");
+	add_option(add_agent("right", 1), "ip", "pdu");
+	write_file("left", ".off", "until grep -q 'right off' log; do sleep 0.05; done\n");
+	write_file("right", ".off", "until grep -q 'left off' log; do sleep 0.05; done\n");
+	assert_true(switch_off());
+}
+
+static void one_device_gets_one_login_at_a_time(void **state)
+{
+	static const char login[] = "mkdir session || exit 1; sleep 0.3; rmdir session\n";
+
+	(void)state;
+	add_option(add_agent("pdu", 1), "ip", "pdu");
+	add_option(add_agent("pdu", 1), "ip", "pdu");
+	write_file("pdu", ".off", login);
+	assert_true(switch_off());
+	assert_string_equal(calls_of("pdu"), "off status off status");
+}
+
+static void the_deadline_holds_for_every_agent_and_level(void **state)
+{
+	(void)state;
+	add_agent("left", 1);
+	add_agent("right", 1);
+	add_agent("bmc", 2);
+	silence("left", ".off");
+	silence("right", ".off");
+	assert_false(
+		levels_fence(&config, "braavos", false, monotonic_ms() + 4000, text, sizeof(text)));
+	assert_no_timeout_was_awaited();
+	assert_string_equal(calls_of("bmc"), "status");
+	assert_told("left off for braavos was given up");
+}
+
+static void the_deadline_holds_while_no_level_answers(void **state)
+{
+	(void)state;
+	add_agent("bmc", 1);
+	add_agent("left", 2);
+	silence("bmc", ".status");
+	silence("left", ".status");
+	assert_false(
+		levels_fence(&config, "braavos", false, monotonic_ms() + 2000, text, sizeof(text)));
+	assert_no_timeout_was_awaited();
+	assert_null(strstr(read_file("log"), "off"));
+	assert_told("left for braavos: no answer");
 }
 
 static void a_failure_names_every_agent(void **state)
@@ -182,8 +335,21 @@ static void all_agents_switch_on_from_the_last_level(void **state)
 	write_file("bmc", ".power", "off\n");
 	write_file("left", ".fails", "on\n");
 	assert_true(switch_on());
-	assert_string_equal(read_file("log"),
-			    "left status\nleft on\nright on\nbmc status\nbmc on\n");
+	assert_string_equal(calls_of("left"), "status on");
+	assert_string_equal(calls_of("right"), "status on");
+	assert_string_equal(strstr(read_file("log"), "bmc on"), "bmc on\n");
+}
+
+static void a_silent_bmc_is_switched_on_after_its_supplies(void **state)
+{
+	(void)state;
+	add_agent("bmc", 2);
+	add_agent("left", 3);
+	write_file("left", ".power", "off\n");
+	silence("bmc", ".status");
+	assert_true(switch_on());
+	assert_no_timeout_was_awaited();
+	assert_non_null(strstr(read_file("log"), "left on\nbmc on\n"));
 }
 
 static void supplies_that_were_on_do_not_hide_that_the_bmc_fails(void **state)
@@ -232,7 +398,7 @@ static void an_agent_that_can_prove_off_is_not_told_to_reboot(void **state)
 	assert_told("braavos is off");
 	assert_int_equal(levels_ask(&config, "braavos", text, sizeof(text)), LEVELS_OFF);
 	assert_true(switch_on());
-	assert_string_equal(read_file("log"), "bmc off\nbmc status\nbmc status\n"
+	assert_string_equal(read_file("log"), "bmc off\nbmc status\nbmc status\nbmc off\n"
 					      "bmc status\nbmc on\n");
 }
 
@@ -265,14 +431,54 @@ static void off_is_what_all_agents_of_one_level_say(void **state)
 	add_bmc_before_supplies();
 	assert_int_equal(ask(), LEVELS_ON);
 	assert_told("bmc: braavos is on; ");
-	assert_string_equal(read_file("log"), "bmc status\nleft status\nright status\n");
+	assert_string_equal(calls_of("right"), "status");
 	write_file("left", ".power", "off\n");
 	assert_int_equal(ask(), LEVELS_ON);
+	assert_null(strstr(read_file("log"), "off"));
 	write_file("right", ".power", "off\n");
 	assert_int_equal(ask(), LEVELS_OFF); /* whatever the BMC says: it may be fed by others */
 	write_file("left", ".power", "on\n");
 	write_file("bmc", ".power", "off\n");
 	assert_int_equal(ask(), LEVELS_OFF);
+}
+
+static void off_needs_a_successful_off(void **state)
+{
+	(void)state;
+	add_agent("xvm", 1);
+	write_file("xvm", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_string_equal(calls_of("xvm"), "status off");
+	write_file("xvm", ".fails", "off\n");
+	assert_int_equal(ask(), LEVELS_UNKNOWN);
+	assert_told("the device may not find braavos: status says off, but ");
+	assert_told("xvm off for braavos failed: xvm is tired");
+	add_agent("left", 2);
+	assert_int_equal(ask(), LEVELS_ON);
+	assert_string_equal(calls_of("left"), "status");
+}
+
+static void the_answer_does_not_wait_for_a_silent_bmc(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	silence("bmc", ".status");
+	assert_int_equal(ask(), LEVELS_ON);
+	assert_told("bmc for braavos: no answer");
+	write_file("left", ".power", "off\n");
+	write_file("right", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_no_timeout_was_awaited();
+}
+
+static void an_off_that_hangs_does_not_hold_up_the_next_level(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	write_file("bmc", ".power", "off\n");
+	silence("bmc", ".off");
+	assert_int_equal(ask(), LEVELS_ON);
+	assert_no_timeout_was_awaited();
 }
 
 static void an_agent_without_an_answer_leaves_its_level_unknown(void **state)
@@ -338,6 +544,7 @@ static int set_up(void **state)
 {
 	(void)state;
 	folder_make(directory);
+	began_ms = monotonic_ms();
 	memset(&config, 0, sizeof(config));
 	return 0;
 }
@@ -357,15 +564,27 @@ int main(void)
 		STORY(all_agents_of_a_level_must_prove_it),
 		STORY(one_that_fails_does_not_keep_the_others_from_being_called),
 		STORY(the_next_level_is_tried_after_a_failure),
+		STORY(supplies_do_not_wait_for_a_silent_bmc),
+		STORY(a_bmc_that_answers_after_the_supplies_is_still_preferred),
+		STORY(a_bmc_does_not_wait_for_silent_supplies),
+		STORY(a_level_with_a_failing_device_is_not_half_switched_off),
+		STORY(agents_of_a_level_run_side_by_side),
+		STORY(one_device_gets_one_login_at_a_time),
+		STORY(the_deadline_holds_for_every_agent_and_level),
+		STORY(the_deadline_holds_while_no_level_answers),
 		STORY(a_failure_names_every_agent),
 		STORY(agents_of_other_nodes_are_left_alone),
 		STORY(all_agents_switch_on_from_the_last_level),
+		STORY(a_silent_bmc_is_switched_on_after_its_supplies),
 		STORY(supplies_that_were_on_do_not_hide_that_the_bmc_fails),
 		STORY(a_dead_bmc_does_not_matter_if_the_supplies_are_switched_on),
 		STORY(a_reboot_needs_neither_status_nor_on),
 		STORY(an_agent_that_can_prove_off_is_not_told_to_reboot),
 		STORY(a_known_fabric_agent_is_not_even_called),
 		STORY(off_is_what_all_agents_of_one_level_say),
+		STORY(off_needs_a_successful_off),
+		STORY(the_answer_does_not_wait_for_a_silent_bmc),
+		STORY(an_off_that_hangs_does_not_hold_up_the_next_level),
 		STORY(an_agent_without_an_answer_leaves_its_level_unknown),
 		STORY(who_proves_nothing_is_not_asked),
 		STORY(passwords_are_told_to_the_agents_and_to_nobody_else),

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent.h"
 
+#include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "agent_input.h"
 #include "agent_kind.h"
@@ -65,9 +67,29 @@ static void describe(const struct fencing_config *fencing, const char *action, i
 	add_end(output, text, text_size);
 }
 
+/* Runs in the agent's process before exec. It writes and then reads, agent_stop() does the reverse:
+   so either the agent is killed, or it does not start. */
+static int announce(void *data)
+{
+	struct agent_stop *stop = data;
+
+	stop->group = getpid();
+	return stop->requested ? -1 : 0;
+}
+
+void agent_stop(struct agent_stop *stop)
+{
+	pid_t group;
+
+	stop->requested = true;
+	group = stop->group;
+	if (group > 0)
+		kill(-group, SIGKILL);
+}
+
 /* Runs the agent. Returns its exit code or a code of program.h; text tells how it failed. */
 static int call(const struct fencing_config *fencing, const char *action, uint64_t timeout_ms,
-		char *text, size_t text_size)
+		struct agent_stop *stop, char *text, size_t text_size)
 {
 	char input[AGENT_INPUT_SIZE], output[AGENT_OUTPUT_SIZE];
 	const char *argv[] = {fencing->agent, NULL};
@@ -75,6 +97,8 @@ static int call(const struct fencing_config *fencing, const char *action, uint64
 		.argv = argv,
 		.input = input,
 		.timeout_ms = (uint32_t)timeout_ms,
+		.prepare = stop ? announce : NULL,
+		.data = stop,
 		.output = output,
 		.output_size = sizeof(output),
 	};
@@ -83,6 +107,8 @@ static int call(const struct fencing_config *fencing, const char *action, uint64
 	if (agent_input_write(fencing, action, input, text, text_size) != 0)
 		return PROGRAM_ERROR;
 	result = program_run(&program);
+	if (stop)
+		stop->group = 0;
 	explicit_bzero(input, sizeof(input));
 	agent_output_tidy(fencing, output);
 	describe(fencing, action, result, output, text, text_size);
@@ -93,7 +119,8 @@ static int call(const struct fencing_config *fencing, const char *action, uint64
 
 /* The power goes off some time after the agent's `off`, and some controllers do not answer
    meanwhile. */
-static bool wait_for_off(const struct fencing_config *fencing, char *text, size_t text_size)
+static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop *stop, char *text,
+			 size_t text_size)
 {
 	uint64_t deadline_ms = monotonic_ms() + fencing->timeout_ms;
 
@@ -101,11 +128,12 @@ static bool wait_for_off(const struct fencing_config *fencing, char *text, size_
 		uint64_t now_ms = monotonic_ms(); /* may be late, if this process was held up */
 		uint64_t left_ms =
 			deadline_ms > now_ms + RETRY_MS ? deadline_ms - now_ms : RETRY_MS;
-		int result = call(fencing, "status", left_ms, text, text_size);
+		int result = call(fencing, "status", left_ms, stop, text, text_size);
 
 		if (result == STATUS_OFF)
 			return true;
-		if (result == PROGRAM_NOT_FOUND || result == PROGRAM_TIMEOUT)
+		if (result == PROGRAM_NOT_FOUND || result == PROGRAM_TIMEOUT ||
+		    (stop && stop->requested))
 			return false;
 		if (result == STATUS_ON)
 			snprintf(text, text_size,
@@ -118,30 +146,44 @@ static bool wait_for_off(const struct fencing_config *fencing, char *text, size_
 
 /* Gives the order, unless it is too late for that. */
 static bool order(const struct fencing_config *fencing, const char *action, uint64_t until_ms,
-		  char *text, size_t text_size)
+		  struct agent_stop *stop, char *text, size_t text_size)
 {
 	uint64_t now_ms = monotonic_ms();
 	int result = PROGRAM_TIMEOUT;
 
 	if (until_ms == 0 || until_ms >= now_ms + fencing->timeout_ms)
-		return call(fencing, action, fencing->timeout_ms, text, text_size) == 0;
+		return call(fencing, action, fencing->timeout_ms, stop, text, text_size) == 0;
 	if (now_ms < until_ms)
-		result = call(fencing, action, until_ms - now_ms, text, text_size);
+		result = call(fencing, action, until_ms - now_ms, stop, text, text_size);
 	if (result == PROGRAM_TIMEOUT)
-		snprintf(text, text_size, "%s %s for %s was given up, since this node's turn ends",
+		snprintf(text, text_size,
+			 "%s %s for %s was given up at the deadline that fencing_delay sets",
 			 fencing->agent, action, fencing->node);
 	return result == 0;
 }
 
+static bool confirm_off(const struct fencing_config *fencing, uint64_t until_ms,
+			struct agent_stop *stop, char *text, size_t text_size)
+{
+	size_t used;
+
+	snprintf(text, text_size, "the device may not find %s: status says off, but ",
+		 fencing->node);
+	used = strlen(text);
+	return order(fencing, "off", until_ms, stop, text + used, text_size - used);
+}
+
 bool agent_fence(const struct fencing_config *fencing, enum agent_action action, uint64_t until_ms,
-		 char *text, size_t text_size)
+		 struct agent_stop *stop, char *text, size_t text_size)
 {
 	static const char *const names[] = {"on", "off", "reboot"};
-	static const char *const done[] = {"switched on", "off", "rebooted"};
+	static const char *const done[] = {"switched on", "off", "rebooted", "off"};
 
-	if (!order(fencing, names[action], until_ms, text, text_size))
+	if (action == AGENT_CONFIRM_OFF
+		    ? !confirm_off(fencing, until_ms, stop, text, text_size)
+		    : !order(fencing, names[action], until_ms, stop, text, text_size))
 		return false;
-	if (action == AGENT_OFF && !wait_for_off(fencing, text, text_size))
+	if (action == AGENT_OFF && !wait_for_off(fencing, stop, text, text_size))
 		return false;
 	snprintf(text, text_size, "%s: %s is %s", fencing->agent, fencing->node, done[action]);
 	return true;
@@ -149,7 +191,13 @@ bool agent_fence(const struct fencing_config *fencing, enum agent_action action,
 
 int agent_status(const struct fencing_config *fencing, char *text, size_t text_size)
 {
-	int result = call(fencing, "status", fencing->timeout_ms, text, text_size);
+	return agent_stoppable_status(fencing, NULL, text, text_size);
+}
+
+int agent_stoppable_status(const struct fencing_config *fencing, struct agent_stop *stop,
+			   char *text, size_t text_size)
+{
+	int result = call(fencing, "status", fencing->timeout_ms, stop, text, text_size);
 
 	if (result != STATUS_ON && result != STATUS_OFF)
 		return -1;

@@ -1,180 +1,292 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A BMC that has lost its power is silent for 20 to 60 s. So every call begins by asking all agents
+ * of the node for their status side by side, and goes on with the devices that answer.
+ *
+ * A set of agents is a bit mask of their indexes in config->fencing.
+ */
 #include "levels.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "agent.h"
+#include "agent_jobs.h"
 #include "agent_kind.h"
+#include "clocks.h"
 #include "text.h"
 
 enum {
 	AGENT_SLACK_MS = 5000, /* beyond the timeouts of an agent's calls */
-	TEXT_SIZE = 256,       /* the journal keeps no more */
+	GRACE_MS = 2000,       /* for the other devices, once one has answered */
+	CONFIRM_MS = 5000,     /* for the `off` of a level that says off while another says on */
 };
+
+_Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
+
+#define NEVER UINT64_MAX
 
 struct switching {
 	const struct config *config;
-	const char *node;
-	bool on;	   /* false also if they are only asked */
-	uint64_t until_ms; /* no order is given later; 0: no limit */
-	char *text;
-	size_t text_size;
-	size_t share; /* of the text, for each agent */
-	/* By index in config: it knows nothing better than `reboot`. */
-	bool reboots[CONFIG_FENCING];
+	struct agent_jobs *jobs;
+	uint64_t all;			   /* the node's agents that may be called */
+	uint64_t level[CONFIG_LEVELS + 1]; /* the same by level */
+	uint64_t reboots;		   /* they know nothing better than `reboot` */
+	uint64_t reported;		   /* their results go into the text */
 };
 
-static unsigned count_agents(const struct config *config, const char *node)
-{
-	unsigned count = 0;
+/* ---- sets of agents ------------------------------------------------------------------------- */
 
-	for (unsigned i = 0; i < config->fencing_count; i++)
-		count += strcmp(config->fencing[i].node, node) == 0;
-	return count;
+static bool has(uint64_t agents, unsigned index)
+{
+	return (agents >> index & 1) != 0;
 }
 
-static bool is_called(const struct switching *switching, unsigned index, uint32_t level)
+static uint64_t in_state(const struct switching *switching, uint64_t agents,
+			 enum agent_job_state state)
 {
-	const struct fencing_config *fencing = &switching->config->fencing[index];
+	uint64_t found = 0;
 
-	return strcmp(fencing->node, switching->node) == 0 && fencing->level == level &&
-	       !agent_kind_flaw(fencing->agent) && !(switching->on && switching->reboots[index]);
+	for (unsigned i = 0; i < switching->config->fencing_count; i++)
+		if (has(agents, i) && agent_jobs_state(switching->jobs, i) == state)
+			found |= UINT64_C(1) << i;
+	return found;
 }
 
-/* ---- one agent ------------------------------------------------------------------------------ */
-
-static bool call_agent(const struct switching *switching, unsigned index)
+static bool all_are(const struct switching *switching, uint64_t agents, enum agent_job_state state)
 {
-	enum agent_action action = switching->on	       ? AGENT_ON
-				   : switching->reboots[index] ? AGENT_REBOOT
-							       : AGENT_OFF;
-	char said[TEXT_SIZE];
-	bool done = agent_fence(&switching->config->fencing[index], action, switching->until_ms,
-				said, switching->share);
+	return agents != 0 && in_state(switching, agents, state) == agents;
+}
 
-	text_join(switching->text, switching->text_size, "; ", "%s", said);
+static void ask(struct switching *switching, uint64_t agents)
+{
+	for (unsigned i = 0; i < switching->config->fencing_count; i++)
+		if (has(agents, i))
+			agent_jobs_ask(switching->jobs, i);
+}
+
+static void start(struct switching *switching, uint64_t agents, enum agent_action action,
+		  uint64_t until_ms)
+{
+	for (unsigned i = 0; i < switching->config->fencing_count; i++)
+		if (has(agents, i))
+			agent_jobs_fence(switching->jobs, i,
+					 has(switching->reboots, i) ? AGENT_REBOOT : action,
+					 until_ms);
+	switching->reported |= agents;
+}
+
+static void stop(struct switching *switching, uint64_t agents)
+{
+	for (unsigned i = 0; i < switching->config->fencing_count; i++)
+		if (has(agents, i))
+			agent_jobs_stop(switching->jobs, i);
+}
+
+/* Waits for all of them, also after one has failed. Returns whether all have succeeded. */
+static bool run(struct switching *switching, uint64_t agents, enum agent_action action,
+		uint64_t until_ms)
+{
+	start(switching, agents, action, until_ms);
+	while (in_state(switching, agents, JOB_PENDING))
+		agent_jobs_wait(switching->jobs, NEVER);
+	return all_are(switching, agents, JOB_DONE);
+}
+
+/* ---- off ------------------------------------------------------------------------------------ */
+
+/* Returns the agents of the lowest level that has not failed, or 0. A level that is still silent
+   is passed over, and sets *passed_over. */
+static uint64_t lowest_answering(const struct switching *switching, bool *passed_over)
+{
+	*passed_over = false;
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
+		uint64_t agents = switching->level[level];
+
+		if (agents == 0 || in_state(switching, agents, JOB_FAILED))
+			continue;
+		if (!in_state(switching, agents, JOB_PENDING))
+			return agents;
+		*passed_over = true;
+	}
+	return 0;
+}
+
+/* Returns the agents of the level to try next, or 0 if none answers by until_ms. */
+static uint64_t choose_level(struct switching *switching, uint64_t until_ms)
+{
+	uint64_t end_ms = until_ms != 0 ? until_ms : NEVER, agents;
+	bool passed_over;
+
+	do {
+		agents = lowest_answering(switching, &passed_over);
+		if (agents != 0 && end_ms > monotonic_ms() + GRACE_MS)
+			end_ms = monotonic_ms() + GRACE_MS;
+	} while (passed_over && agent_jobs_wait(switching->jobs, end_ms));
+	return agents;
+}
+
+static bool has_one_level(const struct switching *switching)
+{
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
+		if (switching->level[level] == switching->all)
+			return true;
+	return false;
+}
+
+static bool switch_off(struct switching *switching, uint64_t until_ms)
+{
+	uint64_t agents;
+	bool done = false;
+
+	if (!has_one_level(switching))
+		ask(switching, switching->all & ~switching->reboots);
+	while (!done && (agents = choose_level(switching, until_ms)) != 0)
+		done = run(switching, agents, AGENT_OFF, until_ms);
+	/* The failures say why a higher level was used. */
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
+		if (switching->level[level] == agents && done)
+			break;
+		stop(switching, switching->level[level]);
+		switching->reported |= in_state(switching, switching->level[level], JOB_FAILED);
+	}
 	return done;
 }
 
-static enum levels_state ask_agent(const struct switching *switching, unsigned index)
+/* ---- on ------------------------------------------------------------------------------------- */
+
+static bool has_switched_on(const struct switching *switching, unsigned level, uint64_t were_off)
 {
-	char said[TEXT_SIZE];
-	int status = agent_status(&switching->config->fencing[index], said, switching->share);
+	uint64_t agents = switching->level[level] & ~switching->reboots;
 
-	text_join(switching->text, switching->text_size, "; ", "%s", said);
-	return status < 0 ? LEVELS_UNKNOWN : status == 0 ? LEVELS_OFF : LEVELS_ON;
-}
-
-/* ---- one level ------------------------------------------------------------------------------ */
-
-/* Calls all agents of the level, also after one has failed. Returns how many there are. */
-static unsigned call_level(const struct switching *switching, uint32_t level, unsigned *failed)
-{
-	unsigned called = 0;
-
-	*failed = 0;
-	for (unsigned i = 0; i < switching->config->fencing_count; i++) {
-		if (!is_called(switching, i, level))
-			continue;
-		called++;
-		*failed += !call_agent(switching, i);
-	}
-	return called;
-}
-
-/* Whether an agent of the level says that the node is off. */
-static bool says_off(const struct switching *switching, uint32_t level)
-{
-	const struct config *config = switching->config;
-	char said[TEXT_SIZE];
-
-	for (unsigned i = 0; i < config->fencing_count; i++)
-		if (is_called(switching, i, level) &&
-		    agent_status(&config->fencing[i], said, sizeof(said)) == 0)
-			return true;
-	return false;
-}
-
-/* What its agents say together: off only if all of them do. */
-static enum levels_state ask_level(const struct switching *switching, uint32_t level)
-{
-	unsigned answers[LEVELS_OFF + 1] = {0};
-
-	for (unsigned i = 0; i < switching->config->fencing_count; i++)
-		if (is_called(switching, i, level) && !switching->reboots[i])
-			answers[ask_agent(switching, i)]++;
-	if (answers[LEVELS_ON] > 0)
-		return LEVELS_ON;
-	return answers[LEVELS_OFF] > 0 && answers[LEVELS_UNKNOWN] == 0 ? LEVELS_OFF
-								       : LEVELS_UNKNOWN;
-}
-
-/* ---- all levels ----------------------------------------------------------------------------- */
-
-static bool switch_off(const struct switching *switching)
-{
-	uint32_t level = 0;
-	unsigned failed;
-
-	while ((level = config_next_level(switching->config, switching->node, level)) != 0)
-		if (call_level(switching, level, &failed) > 0 && failed == 0)
-			return true;
-	return false;
+	return (agents & were_off) != 0 && all_are(switching, agents, JOB_DONE);
 }
 
 /*
  * It is not known any more which level has switched the node off. If that was the BMC, the PDUs
  * succeed without any effect. So only levels that say off before count, if there are any.
  */
-static bool switch_on(const struct switching *switching)
+static bool switch_on(struct switching *switching)
 {
-	bool any_off = false, any_on = false, all_on = true;
-	unsigned failed;
+	uint64_t agents = switching->all & ~switching->reboots, end_ms = NEVER, off, silent;
 
-	for (uint32_t level = CONFIG_LEVELS; level > 0; level--) {
-		bool off = says_off(switching, level);
-
-		call_level(switching, level, &failed);
-		any_off = any_off || off;
-		any_on = any_on || (off && failed == 0);
-		all_on = all_on && failed == 0;
+	ask(switching, agents);
+	while (agent_jobs_wait(switching->jobs, end_ms))
+		if (end_ms == NEVER && in_state(switching, agents, JOB_IS_OFF))
+			end_ms = monotonic_ms() + GRACE_MS;
+	stop(switching, agents);
+	off = in_state(switching, agents, JOB_IS_OFF);
+	silent = in_state(switching, agents, JOB_FAILED);
+	for (unsigned level = CONFIG_LEVELS; level > 0; level--)
+		run(switching, switching->level[level] & agents & ~silent, AGENT_ON, 0);
+	/* A silent BMC may have got its power just now, and its server may stay off without it.
+	   Silent devices above a level that has switched the node on are not needed. */
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
+		if (has_switched_on(switching, level, off))
+			break;
+		start(switching, switching->level[level] & silent, AGENT_ON, 0);
 	}
-	return any_off ? any_on : all_on;
+	while (agent_jobs_wait(switching->jobs, NEVER))
+		;
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
+		if (has_switched_on(switching, level, off))
+			return true;
+	return off == 0 && in_state(switching, agents, JOB_DONE) == agents;
 }
 
-static struct switching begin(const struct config *config, const char *node, bool on, char *text,
-			      size_t text_size)
+/* ---- status --------------------------------------------------------------------------------- */
+
+static enum levels_state find_state(struct switching *switching)
 {
-	unsigned count = count_agents(config, node);
-	size_t size = text_size < TEXT_SIZE ? text_size : TEXT_SIZE;
-	struct switching switching = {
-		.config = config,
-		.node = node,
-		.on = on,
-		.text = text,
-		.text_size = size,
-		.share = size / (count ? count : 1),
-	};
+	uint64_t agents = switching->all & ~switching->reboots;
+	uint64_t on_ms = NEVER, confirming = 0, confirm_ms = 0, end_ms = NEVER;
 
-	text[0] = '\0';
-	for (unsigned i = 0; i < config->fencing_count; i++)
-		if (config->fencing[i].reboot && strcmp(config->fencing[i].node, node) == 0) {
-			struct agent_kind kind = agent_kind_ask(&config->fencing[i]);
+	ask(switching, agents);
+	switching->reported = agents;
+	while (agent_jobs_wait(switching->jobs, end_ms)) {
+		for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
+			uint64_t these = switching->level[level] & agents;
 
-			switching.reboots[i] = agent_kind_only_reboots(&kind);
+			if (all_are(switching, these, JOB_DONE))
+				return LEVELS_OFF;
+			if (!all_are(switching, these, JOB_IS_OFF))
+				continue;
+			start(switching, these, AGENT_CONFIRM_OFF, 0);
+			confirming |= these;
+			confirm_ms = monotonic_ms();
 		}
-	return switching;
+		if (on_ms == NEVER && in_state(switching, agents, JOB_IS_ON))
+			on_ms = monotonic_ms();
+		if (on_ms == NEVER)
+			continue;
+		end_ms = on_ms + GRACE_MS;
+		if (in_state(switching, confirming, JOB_PENDING) &&
+		    end_ms < confirm_ms + CONFIRM_MS)
+			end_ms = confirm_ms + CONFIRM_MS;
+	}
+	return on_ms != NEVER ? LEVELS_ON : LEVELS_UNKNOWN;
+}
+
+/* ---- all levels ----------------------------------------------------------------------------- */
+
+static bool only_reboots(const struct fencing_config *fencing)
+{
+	struct agent_kind kind;
+
+	if (!fencing->reboot)
+		return false;
+	kind = agent_kind_ask(fencing);
+	return agent_kind_only_reboots(&kind);
+}
+
+static bool begin(struct switching *switching, const struct config *config, const char *node,
+		  char *text, size_t text_size)
+{
+	size_t size = text_size < AGENT_JOBS_TEXT_SIZE ? text_size : AGENT_JOBS_TEXT_SIZE;
+	unsigned count = 0;
+
+	*switching = (struct switching){.config = config};
+	for (unsigned i = 0; i < config->fencing_count; i++) {
+		const struct fencing_config *fencing = &config->fencing[i];
+
+		if (strcmp(fencing->node, node) != 0 || agent_kind_flaw(fencing->agent))
+			continue;
+		count++;
+		switching->all |= UINT64_C(1) << i;
+		switching->level[fencing->level] |= UINT64_C(1) << i;
+		if (only_reboots(fencing))
+			switching->reboots |= UINT64_C(1) << i;
+	}
+	switching->jobs = agent_jobs_open(config, size / (count ? count : 1));
+	snprintf(text, text_size, "%s",
+		 switching->jobs ? "" : "out of memory: no fence agent can be started");
+	return switching->jobs != NULL;
+}
+
+/* Kills the agents that still run, and writes the results, the lowest level first. */
+static void end(struct switching *switching, char *text, size_t text_size)
+{
+	size_t size = text_size < AGENT_JOBS_TEXT_SIZE ? text_size : AGENT_JOBS_TEXT_SIZE;
+
+	stop(switching, switching->all);
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
+		for (unsigned i = 0; i < switching->config->fencing_count; i++)
+			if (has(switching->level[level] & switching->reported, i))
+				text_join(text, size, "; ", "%s",
+					  agent_jobs_text(switching->jobs, i));
+	agent_jobs_close(switching->jobs);
 }
 
 bool levels_fence(const struct config *config, const char *node, bool on, uint64_t until_ms,
 		  char *text, size_t text_size)
 {
-	struct switching switching = begin(config, node, on, text, text_size);
+	struct switching switching;
 	bool done;
 
-	switching.until_ms = until_ms;
-	done = on ? switch_on(&switching) : switch_off(&switching);
+	if (!begin(&switching, config, node, text, text_size))
+		return false;
+	done = on ? switch_on(&switching) : switch_off(&switching, until_ms);
+	end(&switching, text, text_size);
 	if (text[0] == '\0') /* no agent was called */
 		snprintf(text, text_size, "%s",
 			 done ? "it switches itself on again"
@@ -185,16 +297,13 @@ bool levels_fence(const struct config *config, const char *node, bool on, uint64
 enum levels_state levels_ask(const struct config *config, const char *node, char *text,
 			     size_t text_size)
 {
-	struct switching asking = begin(config, node, false, text, text_size);
-	enum levels_state state = LEVELS_UNKNOWN;
-	uint32_t level = 0;
+	struct switching switching;
+	enum levels_state state;
 
-	while (state != LEVELS_OFF && (level = config_next_level(config, node, level)) != 0) {
-		enum levels_state said = ask_level(&asking, level);
-
-		if (said != LEVELS_UNKNOWN)
-			state = said;
-	}
+	if (!begin(&switching, config, node, text, text_size))
+		return LEVELS_UNKNOWN;
+	state = find_state(&switching);
+	end(&switching, text, text_size);
 	if (text[0] == '\0') /* no agent was asked */
 		snprintf(text, text_size,
 			 "it has no fence agent that can be asked; see 'zcsmgr check'");
