@@ -294,3 +294,20 @@ def test_a_board_fences_the_node_that_it_must_not_run_on(tmp_path):
         '<nvpair id="a" name="stonith-action" value="off"/>'))
     entry = result.stdout.partition("fencing = (")[2]
     assert 'node = "myr"' in entry and "power_on = false" in entry and 'node = "lys"' not in entry
+
+
+@pytest.mark.parametrize("version, agent, own, expected", [
+    ("2.1.5-a3f44794f94", "fence_vmware_rest", {}, ["true"]),
+    ("3.0.0", "fence_vmware_rest", {}, ["true"]),
+    ("", "fence_vmware_rest", {}, ["true"]),
+    ("2.1.5", "fence_vmware_rest", {"disable_timeout": "false"}, ['"false"']),
+    ("2.1.5", "fence_vmware_rest", {"disable-timeout": "0"}, ['"0"']),
+    ("1.1.23-1.el7", "fence_vmware_rest", {}, []),
+    ("2.1.5", "fence_xvm", {}, []),
+    ("2.1.5", "external/ipmi", {}, [])])
+def test_agents_keep_the_time_limits_that_they_had(tmp_path, version, agent, own, expected):
+    result = import_text(tmp_path, cib(
+        UNIT + primitive("device", f"stonith:{agent}", pcmk_host_list="lys", **own),
+        properties=f'<nvpair id="v" name="dc-version" value="{version}"/>' if version else ""))
+    assert "agent = " in result.stdout.partition("fencing = (")[2]
+    assert re.findall(r"disable.timeout = (.*?);", result.stdout) == expected

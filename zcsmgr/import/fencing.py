@@ -14,6 +14,8 @@ IPMI_OPTIONS = {"hostname": "", "ipaddr": "ip", "userid": "username", "passwd": 
 # Boards in a machine, which know no plugs.
 BOARD = re.compile("fence_(ipmilan|ilo(?!_moonshot)|idrac|imm|drac|rsa|rsb|amt|redfish)")
 HOST_LISTS = ("pcmk_host_map", "pcmk_host_list", "hostlist", "hostname")
+# They are not built on fencing.py of the package fence-agents, and do not know disable_timeout.
+OWN_TIMEOUTS = {"fence_virt", "fence_xvm"}
 OFF = {"off", "poweroff"}
 FLAWS = {  # of those that do not cut the power
     **dict.fromkeys(("external/sbd", "fence_sbd"), "only leaves a message for the node on a shared disk"),
@@ -103,10 +105,19 @@ def options_of(device: Device, node: int, node_name: str) -> Group:
     return options
 
 
+def had_no_timeouts(pacemaker: Pacemaker, device: Device) -> bool:
+    """Agents turn off their power_timeout, shell_timeout and login_timeout when Pacemaker 2 or later calls
+    them, unless their option disable_timeout says otherwise."""
+    return not ((pacemaker.properties.take("dc-version") or "").startswith("1.") or
+                device.resource.agent.type == IPMI_PLUGIN or device.agent in OWN_TIMEOUTS)
+
+
 def write_device(pacemaker: Pacemaker, device: Device, node: int, level: int) -> Group:
     name = pacemaker.nodes[node].name
-    entry: Group = {"node": name, "level": level, "agent": device.agent,
-                    "options": options_of(device, node, name)}
+    options = options_of(device, node, name)
+    if had_no_timeouts(pacemaker, device) and not {"disable_timeout", "disable-timeout"} & set(options):
+        options["disable_timeout"] = True
+    entry: Group = {"node": name, "level": level, "agent": device.agent, "options": options}
     if level == 1:
         del entry["level"]
     seconds = seconds_of(device.take("pcmk_reboot_timeout") or device.take("pcmk_off_timeout") or
