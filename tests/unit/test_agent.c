@@ -398,7 +398,7 @@ static void a_secret_that_begins_with_another_is_hidden_whole(void **state)
 	add_option("snmp_password", "ra7fish");
 	write_agent("echo \"tried zebra7, zebra7fish and zeb.\"; exit 1");
 	assert_false(switch_off());
-	assert_non_null(strstr(text, "tried ******, ********** and ***."));
+	assert_non_null(strstr(text, "tried ***, *** and ***."));
 }
 
 static void a_secret_of_one_letter_leaves_the_words_readable(void **state)

@@ -127,7 +127,7 @@ static void a_failure_comes_with_the_command_to_try(void **state)
 			 AGENT_FAILS);
 	snprintf(command, sizeof(command),
 		 "failed: Unable to connect; try it by hand: `printf '%%s\\n' action=status "
-		 "ip=10.0.0.1 'password=***' 'plug=rack 1, Bob'\\''s' verbose=1 | %s/fence_apc`\n",
+		 "ip=10.0.0.1 'password=***' 'plug=***' verbose=1 | %s/fence_apc`\n",
 		 folder);
 	assert_says(command);
 	check_entry("fence_that_nobody_has", "");

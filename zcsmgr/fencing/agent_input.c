@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "config_guard.h"
+#include "harmless.h"
 #include "text.h"
 
 /* ---- options that are withheld -------------------------------------------------------------- */
@@ -88,16 +88,14 @@ int agent_input_write(const struct fencing_config *fencing, const char *action,
 
 /* ---- the command ---------------------------------------------------------------------------- */
 
-/* One word for a shell: in quotes if it has other characters than these. */
+/* One word for a shell: in quotes if it has other characters than these. A harmless value has no
+   quote. */
 static void add_word(char *text, size_t size, const char *name, const char *value)
 {
 	bool plain = value[strspn(value, "0123456789abcdefghijklmnopqrstuvwxyz"
 					 "ABCDEFGHIJKLMNOPQRSTUVWXYZ_-.,:/@%+")] == '\0';
 
-	text_append(text, size, plain ? " %s=" : " '%s=", name);
-	for (; *value; value++)
-		text_append(text, size, "%s%c", *value == '\'' ? "'\\'" : "", *value);
-	text_append(text, size, "%s", plain ? "" : "'");
+	text_append(text, size, plain ? " %s=%s" : " '%s=%s'", name, value);
 }
 
 void agent_input_command(const struct fencing_config *fencing, const char *action, char *text,
@@ -105,11 +103,11 @@ void agent_input_command(const struct fencing_config *fencing, const char *actio
 {
 	snprintf(text, text_size, "printf '%%s\\n' action=%s", action);
 	for (unsigned i = 0; i < fencing->option_count; i++) {
-		const char *name = fencing->options[i].name;
+		const char *name = fencing->options[i].name, *value = fencing->options[i].value;
 
 		if (!agent_input_withheld(name))
 			add_word(text, text_size, name,
-				 config_guard_is_secret(name) ? "***" : fencing->options[i].value);
+				 harmless_option(name, value) ? value : "***");
 	}
 	text_append(text, text_size, " verbose=1 | %s", fencing->agent);
 	if (strlen(text) + 1 >= text_size)

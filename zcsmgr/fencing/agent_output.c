@@ -5,43 +5,20 @@
 #include <string.h>
 #include <strings.h>
 
-#include "config_guard.h"
+#include "redact.h"
 #include "text.h"
 
-enum { WORD_SIZE = 4 }; /* a shorter secret is part of many words, and hidden only by itself */
-
 /* ---- secrets -------------------------------------------------------------------------------- */
-
-static bool stands_alone(const char *output, const char *at, size_t length)
-{
-	return !isalnum((unsigned char)at[length]) &&
-	       (at == output || !isalnum((unsigned char)at[-1]));
-}
-
-/* Only marks the places: if the first secret were overwritten at once, another that overlaps with
-   it would not be found. */
-static void mark(const char *output, const char *secret, bool *hidden)
-{
-	size_t length = strlen(secret);
-
-	for (const char *at = output; length > 0 && (at = strstr(at, secret)) != NULL; at++)
-		if (length >= WORD_SIZE || stands_alone(output, at, length))
-			memset(hidden + (at - output), true, length);
-}
 
 static void hide_secrets(const struct fencing_config *fencing, char *output)
 {
 	bool cut = strlen(output) == AGENT_OUTPUT_SIZE - 1;
-	bool hidden[AGENT_OUTPUT_SIZE] = {false};
+	size_t length;
 
-	for (unsigned i = 0; i < fencing->option_count; i++)
-		if (config_guard_is_secret(fencing->options[i].name))
-			mark(output, fencing->options[i].value, hidden);
-	for (size_t i = 0; output[i]; i++)
-		if (hidden[i])
-			output[i] = '*';
+	redact_fencing(fencing, output);
+	length = strlen(output);
 	if (cut) /* a secret at the end may be incomplete, and was not found then */
-		output[AGENT_OUTPUT_SIZE - 1 - CONFIG_PATH_SIZE] = '\0';
+		output[length > CONFIG_PATH_SIZE ? length - CONFIG_PATH_SIZE : 0] = '\0';
 }
 
 /* ---- messages ------------------------------------------------------------------------------- */
