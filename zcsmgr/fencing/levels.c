@@ -18,8 +18,9 @@
 
 enum {
 	AGENT_SLACK_MS = 5000, /* beyond the timeouts of an agent's calls */
-	GRACE_MS = 2000,       /* for the other devices, once one has answered */
-	CONFIRM_MS = 5000,     /* for the `off` of a level that says off while another says on */
+	ANSWER_MS = 2000,      /* every device has so long to answer, */
+	GRACE_MS = 1000,   /* and so long after the first answer, which is late on a busy node */
+	CONFIRM_MS = 5000, /* for the `off` of a level that says off while another says on */
 };
 
 _Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
@@ -29,6 +30,7 @@ _Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
 struct switching {
 	const struct config *config;
 	struct agent_jobs *jobs;
+	uint64_t asked_ms;		   /* when they were asked for the status */
 	uint64_t all;			   /* the node's agents that may be called */
 	uint64_t level[CONFIG_LEVELS + 1]; /* the same by level */
 	uint64_t reboots;		   /* they know nothing better than `reboot` */
@@ -63,6 +65,15 @@ static void ask(struct switching *switching, uint64_t agents)
 	for (unsigned i = 0; i < switching->config->fencing_count; i++)
 		if (has(agents, i))
 			agent_jobs_ask(switching->jobs, i);
+	switching->asked_ms = monotonic_ms();
+}
+
+/* Until when silent devices are waited for, if another one has answered just now. */
+static uint64_t grace_end_ms(const struct switching *switching)
+{
+	uint64_t end_ms = monotonic_ms() + GRACE_MS, least_ms = switching->asked_ms + ANSWER_MS;
+
+	return end_ms > least_ms ? end_ms : least_ms;
 }
 
 static void start(struct switching *switching, uint64_t agents, enum agent_action action,
@@ -120,8 +131,8 @@ static uint64_t choose_level(struct switching *switching, uint64_t until_ms)
 
 	do {
 		agents = lowest_answering(switching, &passed_over);
-		if (agents != 0 && end_ms > monotonic_ms() + GRACE_MS)
-			end_ms = monotonic_ms() + GRACE_MS;
+		if (agents != 0 && end_ms > grace_end_ms(switching))
+			end_ms = grace_end_ms(switching);
 	} while (passed_over && agent_jobs_wait(switching->jobs, end_ms));
 	return agents;
 }
@@ -173,7 +184,7 @@ static bool switch_on(struct switching *switching)
 	ask(switching, agents);
 	while (agent_jobs_wait(switching->jobs, end_ms))
 		if (end_ms == NEVER && in_state(switching, agents, JOB_IS_OFF))
-			end_ms = monotonic_ms() + GRACE_MS;
+			end_ms = grace_end_ms(switching);
 	stop(switching, agents);
 	off = in_state(switching, agents, JOB_IS_OFF);
 	silent = in_state(switching, agents, JOB_FAILED);
@@ -199,7 +210,7 @@ static bool switch_on(struct switching *switching)
 static enum levels_state find_state(struct switching *switching)
 {
 	uint64_t agents = switching->all & ~switching->reboots;
-	uint64_t on_ms = NEVER, confirming = 0, confirm_ms = 0, end_ms = NEVER;
+	uint64_t grace_ms = NEVER, confirming = 0, confirm_ms = 0, end_ms = NEVER;
 
 	ask(switching, agents);
 	switching->reported = agents;
@@ -215,16 +226,14 @@ static enum levels_state find_state(struct switching *switching)
 			confirming |= these;
 			confirm_ms = monotonic_ms();
 		}
-		if (on_ms == NEVER && in_state(switching, agents, JOB_IS_ON))
-			on_ms = monotonic_ms();
-		if (on_ms == NEVER)
-			continue;
-		end_ms = on_ms + GRACE_MS;
+		if (grace_ms == NEVER && in_state(switching, agents, JOB_IS_ON))
+			grace_ms = grace_end_ms(switching);
+		end_ms = grace_ms;
 		if (in_state(switching, confirming, JOB_PENDING) &&
 		    end_ms < confirm_ms + CONFIRM_MS)
 			end_ms = confirm_ms + CONFIRM_MS;
 	}
-	return on_ms != NEVER ? LEVELS_ON : LEVELS_UNKNOWN;
+	return in_state(switching, agents, JOB_IS_ON) ? LEVELS_ON : LEVELS_UNKNOWN;
 }
 
 /* ---- all levels ----------------------------------------------------------------------------- */
