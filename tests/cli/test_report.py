@@ -155,6 +155,8 @@ def test_what_an_older_zcsmgr_sends_is_redacted_here(nodes):
     plant(nodes)
     parts = {"zcsmgr.conf": PLANTED, "drbd.conf": DUMP, "log.txt": LOG, "status.json": json.dumps(
         {"config": {"digest": "MARKdigest"}, "port": 48151, "text": "MARKbraavos is wrong"}),
+        "history.txt": "braavos  the alert command /x fails; what it was to tell is kept for\n"
+                       "    a day (exit code 1: Traceback\n    MARKwrapped)\nbraavos  next\n",
         "system.txt": "dav /srv/b fuse rw,jwt=MARKmounted,relatime 0 0\n"}
     nodes.script("ssh", f"""#!{sys.executable}
 import json, sys
@@ -165,5 +167,6 @@ for line in sys.stdin:
     files = read_archive(json.loads(report(nodes, "--yes", "--json").stdout)["file"])
     assert markers(files) == {}
     assert json.loads(files["braavos/status.json"])["text"] == "*** is wrong"
+    assert "a day (exit code 1\nbraavos  next" in files["braavos/history.txt"]
     assert "rw,jwt=...,relatime 0 0" in files["braavos/system.txt"]
     assert '"//nas/mail"' in files["braavos/zcsmgr.conf"]

@@ -23,7 +23,7 @@ const struct report_part report_parts[] = {
 	{"status.txt", "the status, and why each service is where it is",
 	 "\"$0\" status; echo; \"$0\" why", REPORT_TEXT},
 	{"status.json", "the same for programs", "\"$0\" status --json", REPORT_JSON},
-	{"history.txt", "the event log of zcsmgr", "\"$0\" history --all", REPORT_TEXT},
+	{"history.txt", "the event log of zcsmgr", "\"$0\" history --all", REPORT_EVENTS},
 	{"check.txt", "what `zcsmgr check` finds", "\"$0\" check", REPORT_TEXT},
 	{"zcsmgr.conf", "without comments, and only values known to be harmless", NULL,
 	 REPORT_CONFIGURATION},

@@ -59,6 +59,19 @@ static void drop_hook_output(char *line)
 		*rest = '\0';
 }
 
+/* A secret, or the words that announce it, may have been wrapped onto the next line. */
+static void unwrap(char *text)
+{
+	char *to = text;
+
+	for (const char *from = text; *from; from++) {
+		if (from[0] == '\n' && from[1] == ' ')
+			from += strspn(from + 1, " ");
+		*to++ = *from;
+	}
+	*to = '\0';
+}
+
 static char *redact_lines(enum report_kind kind, char *text)
 {
 	char *shown = NULL, *line;
@@ -149,6 +162,8 @@ char *report_redact(enum report_kind kind, json_t *secrets, char *text)
 	add_drbd_secrets(secrets);
 	if (status)
 		return redact_status(secrets, status);
+	if (kind == REPORT_EVENTS)
+		unwrap(text);
 	shown = redact_lines(kind, text);
 	if (shown)
 		redact_secrets(secrets, shown);

@@ -8,6 +8,7 @@
 enum report_kind {
 	REPORT_TEXT,
 	REPORT_JSON,
+	REPORT_EVENTS,	      /* of `zcsmgr history`, which wraps long lines */
 	REPORT_MOUNTS,	      /* text with the lines of /proc/mounts in it */
 	REPORT_CONFIGURATION, /* of DRBD or Corosync */
 };
