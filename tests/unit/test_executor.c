@@ -295,7 +295,7 @@ static void watch_late(struct driver_context *context)
 /* Tells more than the socket holds, as fast as it can. */
 static void watch_noisily(struct driver_context *context)
 {
-	for (shared->number = 0; context->tell_verdict(context, VERDICT_OK) == 0;)
+	for (shared->number = 0; context->tell_verdict(context, VERDICT_FAILED) == 0;)
 		shared->number++;
 	shared->number = -1;
 }
@@ -1185,6 +1185,108 @@ static void what_a_watch_tells_late_may_end_it(void **state)
 	assert_int_equal(heard.timeout_count, 0);
 }
 
+/* Reports OK until the test has raised shared->starts, then a failure, once. */
+static void watch_until_failure(struct driver_context *context)
+{
+	shared->child = getpid();
+	say(context, "fine");
+	for (; shared->starts == 0; shared->number++) {
+		if (context->tell_verdict(context, VERDICT_OK) != 0)
+			return;
+		usleep(1000);
+	}
+	context->tell_verdict(context, VERDICT_FAILED);
+	sleep_for_ever();
+}
+
+static long repeats_awaited;
+
+static bool has_repeated(void)
+{
+	return shared->number >= repeats_awaited;
+}
+
+static bool failure_heard(void)
+{
+	return heard.verdict == VERDICT_FAILED;
+}
+
+static void begin_repeating_watch(void)
+{
+	driver.watch = watch_until_failure;
+	service.resources[0].monitor_timeout_ms = PATIENCE_MS; /* its own timer stays out of it */
+	executor_watch(executor, &service, 0, 0);
+	repeats_awaited = 20;
+	assert_true(comes(has_repeated, PATIENCE_MS));
+	assert_true(comes(verdict_heard, PATIENCE_MS));
+}
+
+static struct timer heartbeat;
+
+static void beat(void *data)
+{
+	timer_arm(loop, QB_LOOP_MED, &heartbeat, 100, beat, data);
+}
+
+static bool second_verdict(void)
+{
+	return heard.verdict_count >= 2;
+}
+
+static void a_repeated_ok_waits_for_another_timer(void **state)
+{
+	(void)state;
+	begin_repeating_watch();
+	assert_int_equal(heard.verdict_count, 1);
+
+	beat(NULL);
+	assert_true(comes(second_verdict, PATIENCE_MS / 2));
+	timer_disarm(loop, &heartbeat);
+	assert_int_equal(heard.verdict, VERDICT_OK);
+	assert_string_equal(heard.verdict_text, "fine");
+}
+
+static void a_failure_comes_at_once_and_no_earlier_ok_follows_it(void **state)
+{
+	(void)state;
+	begin_repeating_watch();
+	shared->starts = 1;
+	assert_true(comes(failure_heard, PATIENCE_MS / 2));
+
+	beat(NULL);
+	assert_false(comes(never, 1000));
+	timer_disarm(loop, &heartbeat);
+	assert_int_equal(heard.verdict_count, 2);
+}
+
+static void repeat_until_refused(int fd, void *data)
+{
+	const struct process_record record = {.kind = PROCESS_VERDICT, .value = VERDICT_OK};
+
+	(void)data;
+	for (; process_send(fd, &record) == 0; shared->number++)
+		usleep(1000);
+	shared->starts = 2;
+}
+
+/* Or the watches of a daemon that has crashed would run for ever. */
+static void a_child_that_only_repeats_notices_that_the_daemon_is_gone(void **state)
+{
+	const struct process_task task = {"test", "", repeat_until_refused, NULL};
+	struct process process;
+
+	(void)state;
+	assert_int_equal(process_start_quiet(&process, &task), 0);
+	process_go(&process);
+	repeats_awaited = 2;
+	assert_true(comes_without_loop(has_repeated, PATIENCE_MS));
+	close(process.fd);
+	process.fd = -1;
+	assert_true(comes_without_loop(second_start, PATIENCE_MS));
+	process_close(&process);
+	assert_int_equal(waitpid(process.pid, NULL, 0), process.pid);
+}
+
 static void a_changed_configuration_makes_a_new_watch(void **state)
 {
 	static struct service_config changed;
@@ -1580,6 +1682,9 @@ static int run_with_cgroups(void)
 		STORY(a_watch_that_was_started_again_has_time_to_speak),
 		STORY(a_watch_is_not_silent_because_the_loop_is_late),
 		STORY(what_a_watch_tells_late_may_end_it),
+		STORY(a_repeated_ok_waits_for_another_timer),
+		STORY(a_failure_comes_at_once_and_no_earlier_ok_follows_it),
+		STORY(a_child_that_only_repeats_notices_that_the_daemon_is_gone),
 		STORY(a_changed_configuration_makes_a_new_watch),
 		STORY(a_noisy_watch_waits_for_the_reader),
 		STORY(a_fence_agent_runs_in_a_child),

@@ -10,11 +10,20 @@ struct timer {
 	qb_loop_timer_handle handle; /* 0: it does not run */
 	void (*expired)(void *data);
 	void *data;
+	/* Valid while it is lazy. */
+	qb_loop_t *loop; /* NULL: it is not lazy */
+	uint64_t due_ms; /* from then on it expires with any other timer */
+	struct timer *next_lazy;
 };
 
 /* *timer must stay where it is while it runs. */
 void timer_arm(qb_loop_t *loop, enum qb_loop_priority priority, struct timer *timer,
 	       uint64_t after_ms, void (*expired)(void *data), void *data);
+/* For work that is not worth a wake-up of its own: the timer expires together with the first other
+   timer that expires after earliest_ms, and after latest_ms if there is none. */
+void timer_arm_lazy(qb_loop_t *loop, enum qb_loop_priority priority, struct timer *timer,
+		    uint64_t earliest_ms, uint64_t latest_ms, void (*expired)(void *data),
+		    void *data);
 void timer_disarm(qb_loop_t *loop, struct timer *timer);
 
 /* How long it is until that time of monotonic_ms(); 0 if it has passed. */

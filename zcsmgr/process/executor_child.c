@@ -331,7 +331,9 @@ static int start(struct child *child, struct executor_work *work)
 	work->payload_cgroup = payload[0] ? payload : NULL;
 	work->node = child->executor->node;
 	work->order.deadline_ms = child->deadline_ms;
-	started = process_start(&child->process, &task) == 0 && supervise(child) == 0;
+	started = (child->kind == CHILD_WATCH ? process_start_quiet(&child->process, &task)
+					      : process_start(&child->process, &task)) == 0 &&
+		  supervise(child) == 0;
 	error = errno;
 	work->payload_cgroup = NULL; /* the child has its own copy */
 	if (started)

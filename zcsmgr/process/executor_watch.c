@@ -3,11 +3,15 @@
  * Watches: children that run until they are killed. The time of silence is measured from the last
  * sign of life of any child of the watch, so that a watch whose children end again and again counts
  * as silent, too.
+ *
+ * Nearly all that a watch reports is "still OK". Such a repeat does not wake the daemon: it is
+ * picked up when the main loop is awake for another timer. Everything else arrives at once.
  */
 #include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 #include <syslog.h>
 
 #include "clocks.h"
@@ -16,6 +20,7 @@
 enum {
 	BACKOFF_MIN_MS = 1000,
 	BACKOFF_MAX_MS = 30000,
+	REPEATS_MS = 500,      /* at least between two looks for repeats */
 	SIGN_SLACK_MS = 2000,  /* added to all times, for a busy machine */
 	STEADY_MS = 60 * 1000, /* after a child that lived for this time, the next one starts
 				  without much delay */
@@ -29,8 +34,10 @@ struct watch {
 	struct child *child; /* NULL while none runs */
 	uint64_t started_ms, restart_ms, heard_ms;
 	uint64_t backoff_ms;
-	bool storage_known; /* its last storage record had facts */
-	int minor;	    /* of its last storage record */
+	bool storage_known;	    /* its last storage record had facts */
+	int minor;		    /* of its last storage record */
+	struct process_record last; /* what a repeat repeats */
+	uint64_t record_count;
 	struct timer timer;
 };
 
@@ -76,15 +83,16 @@ static void arm(struct watch *watch)
 
 	if (!watch->child && watch->restart_ms < at_ms)
 		at_ms = watch->restart_ms;
-	timer_arm(watch->executor->loop, QB_LOOP_MED, &watch->timer, timer_until(at_ms), look,
-		  watch);
+	timer_arm_lazy(watch->executor->loop, QB_LOOP_MED, &watch->timer, REPEATS_MS,
+		       timer_until(at_ms), look, watch);
 }
 
-static void on_told(struct watch *watch, const struct process_record *record)
+/* The watch may be gone when this returns. */
+static void pass_on(struct watch *watch, const struct process_record *record, uint64_t at_ms)
 {
 	const struct executor *executor = watch->executor;
 
-	watch->heard_ms = monotonic_ms();
+	watch->heard_ms = MAX(watch->heard_ms, at_ms);
 	arm(watch);
 	if (record->kind == PROCESS_STORAGE) {
 		watch->storage_known = record->storage.known;
@@ -97,6 +105,34 @@ static void on_told(struct watch *watch, const struct process_record *record)
 					     watch->resource_index, (enum verdict)record->value,
 					     record->text);
 	}
+}
+
+static void on_told(struct watch *watch, const struct process_record *record)
+{
+	watch->last = *record;
+	watch->record_count++;
+	pass_on(watch, record, monotonic_ms());
+}
+
+/* Takes what the child has reported so far. False: that has ended the watch. */
+static bool hear(struct watch *watch)
+{
+	const struct executor *executor = watch->executor;
+	int service = watch->service_index, resource = watch->resource_index;
+	uint64_t record_count = watch->record_count, at_ms;
+	/* Asked first: a record that is received afterwards may be newer, and then replaces it. */
+	bool repeated = process_repeated(&watch->child->process, &at_ms);
+	struct process_record last;
+
+	executor_child_hear(watch->child);
+	if (find(executor, service, resource) != watch)
+		return false;
+	if (!repeated || watch->record_count != record_count ||
+	    watch->last.kind != PROCESS_VERDICT || watch->last.value != VERDICT_OK)
+		return true;
+	last = watch->last;
+	pass_on(watch, &last, at_ms);
+	return find(executor, service, resource) == watch;
 }
 
 static void on_ended(struct watch *watch, const char *how)
@@ -148,11 +184,8 @@ static void look(void *data)
 	char text[128];
 	bool silent;
 
-	/* What the child has already sent counts, even if this loop is late to read it. It may also
-	   end the watch. */
-	if (watch->child)
-		executor_child_hear(watch->child);
-	if (find(executor, service, resource) != watch)
+	/* What the child has already sent counts, even if this loop is late to read it. */
+	if (watch->child && !hear(watch))
 		return;
 	now_ms = monotonic_ms();
 	silent = now_ms >= watch->heard_ms + silence_ms(watch);

@@ -10,8 +10,10 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <malloc.h>
+#include <poll.h>
 #include <sched.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,6 +26,8 @@
 #include <unistd.h>
 
 #include "cgroup_tree.h"
+#include "clocks.h"
+#include "operation.h"
 #include "proc.h"
 #include "text.h"
 
@@ -36,7 +40,15 @@ enum {
 	STACK_UNUSED = 1024 * 1024,
 };
 
+/* Written by the child, read by the daemon. 32 bits are lock-free on every platform. */
+struct process_repeats {
+	_Atomic uint32_t count;
+	_Atomic uint32_t at_ms; /* the low bits of monotonic_ms() */
+};
+
 /* ---- in the child --------------------------------------------------------------------------- */
+
+static struct process_repeats *own_repeats; /* NULL: this process sends every record */
 
 static void reset_signals(void)
 {
@@ -100,10 +112,11 @@ static void drop_unused_memory(void)
 	malloc_trim(0);
 }
 
-static void become(const struct process_task *task, int fd)
+static void become(const struct process_task *task, int fd, struct process_repeats *repeats)
 {
 	char go;
 
+	own_repeats = repeats;
 	setsid();
 	reset_signals();
 	prctl(PR_SET_NAME, task->name);
@@ -119,15 +132,38 @@ static void become(const struct process_task *task, int fd)
 	_exit(EXIT_SUCCESS);
 }
 
+static bool is_good_verdict(const struct process_record *record)
+{
+	return record->kind == PROCESS_VERDICT && record->value == VERDICT_OK;
+}
+
+/* Fails as send() would if the daemon is gone: that is how a watch learns to end. */
+static int note_repeat(int fd)
+{
+	struct pollfd daemon = {.fd = fd};
+
+	if (poll(&daemon, 1, 0) > 0) {
+		errno = EPIPE;
+		return -1;
+	}
+	own_repeats->at_ms = (uint32_t)monotonic_ms();
+	own_repeats->count++;
+	return 0;
+}
+
 int process_send(int fd, const struct process_record *record)
 {
+	static struct process_record last;
 	size_t length = strnlen(record->text, sizeof(record->text) - 1);
-	struct process_record copy = *record;
 	ssize_t sent;
 
-	copy.text[length] = '\0';
+	if (own_repeats && is_good_verdict(record) && is_good_verdict(&last) &&
+	    strncmp(record->text, last.text, sizeof(last.text) - 1) == 0)
+		return note_repeat(fd);
+	last = *record;
+	last.text[length] = '\0';
 	do
-		sent = send(fd, &copy, offsetof(struct process_record, text) + length + 1,
+		sent = send(fd, &last, offsetof(struct process_record, text) + length + 1,
 			    MSG_NOSIGNAL);
 	while (sent < 0 && errno == EINTR);
 	return sent < 0 ? -1 : 0;
@@ -137,7 +173,7 @@ int process_send(int fd, const struct process_record *record)
 
 /* Signals are blocked meanwhile: their handlers write to a pipe of the daemon's loop, and would
    do so in the child, too. */
-static pid_t fork_quietly(const struct process_task *task, int fd)
+static pid_t fork_quietly(const struct process_task *task, int fd, struct process_repeats *repeats)
 {
 	sigset_t all, before;
 	pid_t pid;
@@ -146,12 +182,21 @@ static pid_t fork_quietly(const struct process_task *task, int fd)
 	pthread_sigmask(SIG_SETMASK, &all, &before);
 	pid = fork();
 	if (pid == 0)
-		become(task, fd);
+		become(task, fd, repeats);
 	pthread_sigmask(SIG_SETMASK, &before, NULL);
 	return pid;
 }
 
-int process_start(struct process *process, const struct process_task *task)
+/* NULL if there is no memory: then the child sends every record. */
+static struct process_repeats *share_repeats(void)
+{
+	void *memory = mmap(NULL, sizeof(struct process_repeats), PROT_READ | PROT_WRITE,
+			    MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+	return memory == MAP_FAILED ? NULL : memory;
+}
+
+static int start(struct process *process, const struct process_task *task, bool quiet)
 {
 	int ends[2], error;
 
@@ -161,14 +206,27 @@ int process_start(struct process *process, const struct process_task *task)
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0)
 		return -1;
 	process->fd = ends[0];
-	process->pid = fork_quietly(task, ends[1]);
+	process->repeats = quiet ? share_repeats() : NULL;
+	process->pid = fork_quietly(task, ends[1], process->repeats);
 	error = errno;
+	if (process->repeats)
+		madvise(process->repeats, sizeof(*process->repeats), MADV_DONTFORK);
 	close(ends[1]);
 	if (process->pid >= 0)
 		return 0;
 	process_close(process);
 	errno = error;
 	return -1;
+}
+
+int process_start(struct process *process, const struct process_task *task)
+{
+	return start(process, task, false);
+}
+
+int process_start_quiet(struct process *process, const struct process_task *task)
+{
+	return start(process, task, true);
 }
 
 void process_go(struct process *process)
@@ -199,6 +257,23 @@ int process_receive(struct process *process, struct process_record *record)
 	   it. */
 	text_clean(record->text, sizeof(record->text), record->text, strlen(record->text));
 	return 1;
+}
+
+bool process_repeated(struct process *process, uint64_t *at_ms)
+{
+	uint32_t count, low_ms;
+	uint64_t now_ms;
+
+	if (!process->repeats)
+		return false;
+	count = process->repeats->count;
+	if (count == process->repeats_seen)
+		return false;
+	process->repeats_seen = count;
+	low_ms = process->repeats->at_ms;
+	now_ms = monotonic_ms();
+	*at_ms = now_ms - (uint32_t)((uint32_t)now_ms - low_ms);
+	return true;
 }
 
 /*
@@ -339,4 +414,7 @@ void process_close(struct process *process)
 	if (process->fd >= 0)
 		close(process->fd);
 	process->fd = -1;
+	if (process->repeats)
+		munmap(process->repeats, sizeof(*process->repeats));
+	process->repeats = NULL;
 }

@@ -32,6 +32,8 @@ struct process_record {
 	char text[512];
 };
 
+struct process_repeats;
+
 struct process {
 	pid_t pid;
 	int fd; /* the socket of the records; readable when there is one */
@@ -42,6 +44,8 @@ struct process {
 	bool gone;   /* reaped */
 	int status;  /* of waitid(): si_code and si_status */
 	int code;
+	struct process_repeats *repeats; /* shared with the child; NULL: it sends every record */
+	uint32_t repeats_seen;
 };
 
 enum { PROCESS_NAME_SIZE = 16 }; /* the kernel cuts longer names */
@@ -61,6 +65,9 @@ struct process_task {
  * can run anything, process_describe() tells why.
  */
 int process_start(struct process *process, const struct process_task *task);
+/* The same for a quiet child: a VERDICT_OK that only repeats its previous record is not sent, and
+   so does not wake the daemon. The daemon asks for it with process_repeated(). */
+int process_start_quiet(struct process *process, const struct process_task *task);
 void process_go(struct process *process);
 
 /* Sends data to run(), which receives it from its fd. Does not wait. 0, or -1 with errno. */
@@ -74,6 +81,10 @@ void process_hurry(void);
 
 /* 1: a record, 0: none yet, -1: there will be no more. Does not wait. */
 int process_receive(struct process *process, struct process_record *record);
+
+/* Whether a quiet child has repeated a record since the last call, and when it last did. Records
+   that were sent before that moment can be received afterwards. */
+bool process_repeated(struct process *process, uint64_t *at_ms);
 
 /* Sends SIGKILL to the process and to all that it has started. Does not wait for their ends. */
 void process_kill(struct process *process);
