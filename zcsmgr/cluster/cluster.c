@@ -43,16 +43,16 @@ struct cluster {
 	const struct cluster_callbacks *callbacks;
 	void *data;
 	struct worker *worker;
-	struct task connect, read, close;
+	struct task connect, read, device, close;
 	struct connection_events events;
 	struct connection connection;
-	bool connected, reading;
+	bool connected, reading, asking_device;
 	bool ending;	  /* a connection that is still being made is not wanted any more */
 	bool read_again;  /* the configuration was reloaded once more while it was being read */
 	bool device_lost; /* as it was told last */
 	char told[sizeof(((struct connection *)0)->error)]; /* the error that was logged last: the
 							       same one is not logged again */
-	struct timer reconnect_timer, resend_timer, read_timer;
+	struct timer reconnect_timer, resend_timer, read_timer, device_timer;
 	struct queued *first, **end;
 	unsigned queued;
 };
@@ -108,9 +108,18 @@ static void run_read(struct job *job)
 	struct connection *connection = &task->connection;
 
 	memset(connection, 0, sizeof(*connection));
-	task->ok = cmap_adapter_open(connection, NULL) == 0 &&
-		   (!connection->info.qdevice || votes_adapter_read(&connection->info) == 0);
+	task->ok = cmap_adapter_open(connection, NULL) == 0;
 	connection_close(connection, false);
+}
+
+/* This repeats on an idle node, and every request to corosync is a wake-up. So it asks for the
+   device alone, with an empty node list. */
+static void run_device(struct job *job)
+{
+	struct task *task = (struct task *)job;
+
+	task->connection.info = (struct cluster_info){.qdevice = true};
+	task->ok = votes_adapter_read(&task->connection.info) == 0;
 }
 
 static void run_close(struct job *job)
@@ -145,6 +154,7 @@ static void close_connection(struct cluster *cluster, bool leave)
 	qb_loop_poll_del(cluster->loop, cluster->connection.cmap_fd);
 	timer_disarm(cluster->loop, &cluster->resend_timer);
 	timer_disarm(cluster->loop, &cluster->read_timer);
+	timer_disarm(cluster->loop, &cluster->device_timer);
 	while (cluster->first)
 		drop_first(cluster);
 	cluster->close.connection = cluster->connection;
@@ -212,6 +222,43 @@ int cluster_send(struct cluster *cluster, const void *bytes, size_t size)
 	return 0;
 }
 
+/* ---- the quorum device ---------------------------------------------------------------------- */
+
+static void set_device_lost(struct cluster *cluster, bool lost)
+{
+	if (lost == cluster->device_lost)
+		return;
+	cluster->device_lost = lost;
+	cluster->callbacks->device(cluster->data);
+}
+
+/* Corosync does not report by itself that the device's vote is missing, so it is asked. */
+static void ask_device(void *data)
+{
+	struct cluster *cluster = data;
+
+	if (!cluster->connection.info.qdevice) {
+		set_device_lost(cluster, false);
+	} else if (!cluster->asking_device) {
+		cluster->asking_device = true;
+		submit(&cluster->device);
+	}
+}
+
+static void device_done(struct job *job)
+{
+	struct task *task = (struct task *)job;
+	struct cluster *cluster = task->cluster;
+
+	cluster->asking_device = false;
+	if (!cluster->connected || !cluster->connection.info.qdevice)
+		return;
+	start_timer(cluster, &cluster->device_timer, task->ok ? DEVICE_MS : RECONNECT_MS,
+		    ask_device);
+	if (task->ok)
+		set_device_lost(cluster, task->connection.info.device != CLUSTER_DEVICE_VOTES);
+}
+
 /* ---- reading the configuration again -------------------------------------------------------- */
 
 static void read_now(void *data)
@@ -242,19 +289,6 @@ static bool same_info(const struct cluster_info *a, const struct cluster_info *b
 	return true;
 }
 
-/* Corosync does not tell by itself that the device's vote is missing, so it is asked. */
-static void follow_device(struct cluster *cluster, const struct cluster_info *info)
-{
-	bool lost = info->qdevice && info->device != CLUSTER_DEVICE_VOTES;
-
-	if (info->qdevice && !cluster->read_timer.handle)
-		start_timer(cluster, &cluster->read_timer, DEVICE_MS, read_now);
-	if (lost == cluster->device_lost)
-		return;
-	cluster->device_lost = lost;
-	cluster->callbacks->device(cluster->data);
-}
-
 static void read_done(struct job *job)
 {
 	struct task *task = (struct task *)job;
@@ -274,7 +308,7 @@ static void read_done(struct job *job)
 		*info = *new;
 		cluster->callbacks->reloaded(cluster->data, info);
 	}
-	follow_device(cluster, new);
+	ask_device(cluster);
 }
 
 /* ---- what corosync tells -------------------------------------------------------------------- */
@@ -365,7 +399,7 @@ static void connected(struct cluster *cluster)
 	cluster->read_again = false;
 	cluster->callbacks->connected(cluster->data, &connection->info);
 	if (connection->info.qdevice) /* it needs some time after a boot */
-		start_timer(cluster, &cluster->read_timer, DEVICE_MS, read_now);
+		start_timer(cluster, &cluster->device_timer, DEVICE_MS, ask_device);
 	/* If one descriptor is not polled, its events are never seen. */
 	if (qb_loop_poll_add(cluster->loop, QB_LOOP_HIGH, connection->cpg_fd, POLLIN, cluster,
 			     dispatch_cpg) != 0 ||
@@ -420,6 +454,7 @@ struct cluster *cluster_open(qb_loop_t *loop, const struct cluster_callbacks *ca
 		.worker = worker_open(loop),
 		.connect = {.job = {.run = run_connect, .done = connect_done}, .cluster = cluster},
 		.read = {.job = {.run = run_read, .done = read_done}, .cluster = cluster},
+		.device = {.job = {.run = run_device, .done = device_done}, .cluster = cluster},
 		.close = {.job = {.run = run_close, .done = close_done}, .cluster = cluster},
 		.events = {.members = on_members,
 			   .ring = on_ring,

@@ -56,8 +56,8 @@ enum cluster_device {
 	CLUSTER_DEVICE_STOPPED, /* corosync-qdevice does not run here */
 };
 
-/* Read while connecting, after a reload of corosync's configuration, and every 30 s if there is a
-   quorum device. Who is absent, and what the device does, is read by votes_adapter.c alone. */
+/* Read while connecting, and after a reload of corosync's configuration. Who is absent, and what
+   the quorum device does, is read by votes_adapter.c alone. */
 struct cluster_info {
 	char cluster_name[CLUSTER_NAME_SIZE];
 	uint32_t local_nodeid;

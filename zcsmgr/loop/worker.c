@@ -102,7 +102,8 @@ static void tell_ends(struct worker *worker)
 		job->done(job);
 		pthread_mutex_lock(&worker->mutex);
 		worker->untold--;
-		pthread_cond_broadcast(&worker->changed);
+		if (worker->closing) /* otherwise the thread does not wait for this */
+			pthread_cond_broadcast(&worker->changed);
 		pthread_mutex_unlock(&worker->mutex);
 	}
 }
@@ -167,8 +168,9 @@ int worker_submit(struct worker *worker, struct job *job)
 		worker->count++;
 		result = 0;
 	}
-	pthread_cond_broadcast(&worker->changed);
 	pthread_mutex_unlock(&worker->mutex);
+	/* After the unlock, or the thread would wake up only to sleep again on the mutex. */
+	pthread_cond_broadcast(&worker->changed);
 	if (result != 0)
 		errno = ENOBUFS;
 	return result;
