@@ -27,6 +27,7 @@
 #include "lock.h"
 #include "log.h"
 #include "notify.h"
+#include "resident.h"
 
 struct arguments {
 	struct daemon_options options;
@@ -261,11 +262,12 @@ static int take_lock(const char *run_directory, int *code)
 /*
  * Most of the daemon's structures are made for the largest cluster, and so are mostly empty.
  * malloc() gives large ones pages of their own, which the kernel zeroes and which take no memory
- * until they are written to.
+ * until they are written to. The threads allocate too little to need an arena each.
  */
 static void spare_memory(void)
 {
 	mallopt(M_MMAP_THRESHOLD, 16 * 1024);
+	mallopt(M_ARENA_MAX, 1);
 }
 
 static int run(const struct daemon_options *options)
@@ -278,6 +280,7 @@ static int run(const struct daemon_options *options)
 	log_open();
 	daemon = daemon_open(options, text, sizeof(text));
 	if (daemon) {
+		resident_shrink();
 		daemon_run(daemon);
 		daemon_close(daemon);
 	} else {
