@@ -5,6 +5,7 @@ import os
 import subprocess
 import sys
 import time
+from typing import Optional
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab"))
@@ -16,17 +17,21 @@ STEADY = 2  # seconds after which it is over
 
 class Greetings:
     """When a client was greeted by the mail server, or by another one. All its times are divided by the
-    speed: 1 in emulation."""
+    speed: 1 in emulation. With mails: when the server acknowledged a mail."""
 
-    def __init__(self, lab, speed=1, address=VIP, port=25):
+    def __init__(self, lab, speed=1, address=VIP, port=25, mails=False):
         self.path = lab.path(f"greetings-{port}")
         self.gap, self.steady = GAP / speed, STEADY / speed
         with open(self.path, "w", encoding="ascii") as log:
             self.process = subprocess.Popen(
                 lab.client_command("/usr/bin/python3", os.path.join(HERE, "greetings"), address,
-                                   str(port), str(speed)),
+                                   str(port), str(speed), *(["mail"] if mails else [])),
                 stdin=subprocess.DEVNULL, stdout=log, preexec_fn=lab.enter_cgroup("outside"))
-        until("the client is greeted", lambda: len(self.times()) > 2, 60)
+        try:
+            until("the client is served", lambda: len(self.times()) > 2, 60)
+        except BaseException:
+            self.stop()
+            raise
 
     def times(self):
         with open(self.path, encoding="ascii") as log:
@@ -41,6 +46,9 @@ class Greetings:
         now = time.monotonic()
         is_over = length > self.gap and now > end + self.steady and now < times[-1] + self.gap
         return (begin, end) if is_over else None
+
+    def first_after(self, moment: float) -> Optional[float]:
+        return next((one for one in self.times() if one > moment), None)
 
     def stop(self):
         self.process.kill()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Who keeps the mail service running in the benchmark: zcsmgr, Pacemaker, or nobody, with somebody
-who types the commands. Each on the same machines, disks and cluster."""
+"""Who keeps the mail service running in the benchmark: zcsmgr, or nobody, with somebody who types the
+commands. Each on the same machines, disks and cluster. Pacemaker is in installations.py."""
 
 import os
 import re
@@ -11,12 +11,10 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), "vm"))
 import guest_agent  # noqa: E402
 import machines  # noqa: E402
-import pacemaker_cluster  # noqa: E402
 from cluster import read, run, write  # noqa: E402
 from machines import LabError, NAMES, until  # noqa: E402
 
 BY_HAND = "/usr/local/sbin/by-hand"
-ZIMBRA_MONITOR = 120  # seconds, in pacemaker.crm
 
 
 class Stage(machines.Machines):
@@ -33,7 +31,10 @@ class Stage(machines.Machines):
     def _make_disks(self):
         super()._make_disks()
         write(self.path("services"), "zmconfigd\nmta\n")
-        for command in ("rm /conf/services", f"write {self.path('services')} /conf/services"):
+        self._replace_on_opt("/conf/services", self.path("services"))
+
+    def _replace_on_opt(self, path: str, source: str) -> None:
+        for command in (f"rm {path}", f"write {source} {path}"):
             run(["debugfs", "-w", "-R", command, self.path("opt.img")])
 
     def save(self, name):
@@ -47,9 +48,13 @@ class Stage(machines.Machines):
         for node in self.nodes:
             self._monitor(node, "cont")
 
-    def restore(self, name):
-        for node in self.nodes:  # both: one that is left would talk to the other's past
+    def switch_off(self) -> None:
+        for node in self.nodes:
             self.crash(node)
+
+    def restore(self, name):
+        self.switch_off()  # both: one that is left would talk to the other's past
+        self._start_devices()
         for node in self.nodes:
             self.boot(node, "-S", "-loadvm", name)
         for node in self.nodes:  # it answers when all is loaded
@@ -57,6 +62,9 @@ class Stage(machines.Machines):
         self.client("ip", "neighbour", "flush", "all")
         for node in self.nodes:
             self._monitor(node, "cont")
+
+    def _start_devices(self) -> None:
+        """Starts what switch_off() has ended besides the machines."""
 
     def clock(self, node):
         """What to add to the machine's time to get the host's monotonic one."""
@@ -81,7 +89,6 @@ class Stage(machines.Machines):
 class Zcsmgr:
     name = "zcsmgr"
     processes = "zcsmgr|drbdsetup"
-    fences = True
 
     @staticmethod
     def prepare(lab):
@@ -108,7 +115,6 @@ def by_hand(lab, node, verb, service, target=""):
 class ByHand:
     name = "by hand"
     processes = "-"  # none
-    fences = False
 
     @staticmethod
     def prepare(lab, *services):
@@ -142,32 +148,3 @@ class ByHand:
     @staticmethod
     def may_start(lab, service="zimbra"):
         return float(lab.exec(2, "cat", f"/run/by-hand-{service}").stdout.split()[0])
-
-
-class Pacemaker:
-    name = "Pacemaker"
-    processes = "pacemaker"
-    fences = True
-
-    @staticmethod
-    def prepare(lab):
-        lab.exec(1, BY_HAND, "stop", timeout=180)
-        lab.both("drbdadm", "down", "optzimbra")
-        pacemaker_cluster.begin(lab)
-        # Faults come in the middle between two looks: the median of all moments.
-        time.sleep(ZIMBRA_MONITOR / 2)
-
-    @staticmethod
-    def move(lab, target):
-        lab.exec(target, "crm_standby", "--update", "off")  # since the move before
-        lab.exec(target, "crm_resource", "--wait", timeout=300)
-        lab.start(target, "crm_standby", "--node", NAMES[2 - target], "--update", "on")
-
-    @staticmethod
-    def may_start(lab):
-        log = lab.exec(2, "journalctl", "-b", "-o", "short-unix", "-t", "pacemaker-controld").stdout
-        return [float(line.split()[0]) for line in log.splitlines()
-                if f"{NAMES[0]} was terminated" in line][-1]
-
-
-MANAGERS = (Zcsmgr, ByHand, Pacemaker)  # in the order in which the machines are prepared

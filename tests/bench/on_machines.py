@@ -16,7 +16,7 @@ import table  # noqa: E402
 from machines import LabError, until  # noqa: E402
 from managers import Stage  # noqa: E402
 
-IDLE = 120  # seconds; each of Pacemaker's monitors comes in them
+IDLE = 120  # seconds; one `zmcontrol status` comes in them
 SETTLE = 5
 WEIGH = "/usr/local/sbin/weigh"
 
@@ -26,10 +26,12 @@ def say(text):
 
 
 def keep(results, manager, found):
-    """One more figure of each name."""
-    for name, value in found.items():
+    """One more figure of each name: a number, table.OPERATOR or table.FAILED."""
+    load = os.getloadavg()[0]
+    for name, value in {**found, table.LOAD: load}.items():
         results.setdefault(name, {}).setdefault(manager.name, []).append(value)
-    say(f"  {manager.name}: " + ", ".join(f"{name} {value:.2f}" for name, value in found.items()))
+    figures = ", ".join(f"{name} {table.cell(value)}" for name, value in found.items())
+    say(f"  {manager.name}: {figures} (load average {load:.1f})")
 
 
 def weigh(lab, manager, seconds):
@@ -53,7 +55,7 @@ def arguments(description, rounds):
     parser.add_argument("--idle", type=int, default=IDLE, help="seconds to look at idle managers")
     parser.add_argument("--json", action="store_true", help="all figures, not only medians")
     parser.add_argument("--keep", action="store_true",
-                        help="leave the machines, and go on with those that were left; "
+                        help="leave the saved machines, and go on with those that were left; "
                         "with ZCSMGR_LAB, which says where; tests/vm/vm down removes them")
     return parser
 
@@ -62,33 +64,39 @@ def _end(number, _):
     sys.exit(128 + number)
 
 
-def _play(options, prepare, run):
-    lab = Stage() if "ZCSMGR_LAB" in os.environ else Stage(tempfile.mktemp(prefix="zcsmgr-bench-"))
+def _play(options, prepare, run, results, stage):
+    lab = stage() if "ZCSMGR_LAB" in os.environ else stage(tempfile.mktemp(prefix="zcsmgr-bench-"))
     try:
         if not (options.keep and lab.is_kept()):
             lab.down()
             prepare(lab)
         if options.keep:
             lab.keep()
-        return run(lab, options)
+        run(lab, options, results)
     finally:
-        if not lab.is_kept():
+        if lab.is_kept():
+            lab.switch_off()
+        else:
             lab.down()
 
 
-def main(options, prepare, run, *rows_and_notes):
-    """prepare() boots the machines once and saves them with each manager at work; run() returns the
-    figures by what is measured and by manager."""
+def main(options, prepare, run, rows, notes, stage=Stage):
+    """prepare() boots the machines once and saves them with a manager at work; run() adds its figures to
+    the results, by what is measured and by manager. These are shown also if it is interrupted."""
     program = os.path.basename(sys.argv[0])
     if os.geteuid() != 0:
         sys.exit(f"{program}: run it as root")
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, _end)
+    results = {}
     try:
-        results = _play(options, prepare, run)
+        _play(options, prepare, run, results, stage)
     except LabError as error:
         sys.exit(f"{program}: {error}")
-    if options.json:
-        print(json.dumps(results, indent=1))
-    else:
-        table.show(results, *rows_and_notes)
+    finally:
+        if options.json:
+            print(json.dumps(results, indent=1))
+        elif results:
+            table.show(results, rows, notes)
+    if table.has_failures(results):
+        sys.exit(f"{program}: some cases could not be measured, see above")

@@ -1,51 +1,70 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The benchmark's figures as a table: medians, ratios, and what is aimed at."""
+"""The benchmark's figures as a Markdown table: medians, ratios, and what is aimed at."""
 
+import math
 import statistics
+from typing import Optional, Sequence, Union
 
 MANAGERS = ("zcsmgr", "Pacemaker", "by hand")
-# What is measured; its title; by what it is divided; the target.
-SECONDS = (
-    ("move", "planned move, seconds without mail", "<= 0.1 of Pacemaker, <= by hand + 0.05 s"),
-    ("power", "power cut, seconds without mail", ""),
-    ("takeover", "  of that, after the fencing", "<= 0.2 of Pacemaker, <= 1.1 of by hand"),
-    ("death", "Postfix killed, seconds without mail", ""),
-    ("mount", "file system lost, seconds until it is back", ""),
-)
+OPERATOR = "operator"  # the service did not come back by itself
+FAILED = "failed"  # the case could not be measured
+LOAD = "load average"  # of the host, after each measurement
 IDLE = (
     ("pss_kb", "memory (PSS), KiB", "<= 4096"),
+    ("dirty_kb", "of that not backed by files, KiB", ""),
     ("cpu_s", "CPU, seconds a minute", ""),
     ("switches", "wake-ups a minute", "<= 300"),
-    ("forks", "forks a minute, whole machine", "as many as by hand"),
+    ("forks", "forks a minute, whole machine", ""),
 )
-NOTES = """\
-Medians. Everything is emulated and slow, for all alike: the ratios count. "By hand" are the bare
-commands in one script, begun at once: it holds no detection and no fencing. After a power cut it
-begins when DRBD has noticed; the two managers' time after the fencing begins when the survivor has
-logged that the other machine is off. Postfix is killed and the file system taken away in the middle
-between two looks of Pacemaker's at the mail service, 60 s before the next one."""
+
+Figure = Union[float, str, None]
+Results = dict[str, dict[str, list[Figure]]]  # by what is measured, and by manager
+Row = tuple[str, str, str]  # what is measured, its title, the target
 
 
-def ratio(ours, theirs):
-    return f"{ours / theirs:10.2f}" if ours is not None and theirs else f"{'-':>10}"
+def idle_rows(key_suffix: str = "", title_suffix: str = "") -> list[Row]:
+    return [(f"{key} {side}{key_suffix}", f"idle {node}{title_suffix}: {title}", target)
+            for side, node in (("active", "active node"), ("passive", "standby"))
+            for key, title, target in IDLE]
 
 
-def row(title, figures, target):
-    cells = "".join(f"{'-' if figure is None else format(figure, '.2f'):>11}"
-                    for figure in figures)
-    ours, pacemaker, by_hand = figures
-    return f"{title:45}{cells}{ratio(ours, pacemaker)}{ratio(ours, by_hand)}  {target}".rstrip()
+def median(figures: Sequence[Figure]) -> Figure:
+    """Of the rounds that could be measured. One that needed an operator counts as the longest."""
+    numbers = [math.inf if one == OPERATOR else one for one in figures if one != FAILED]
+    if not numbers:
+        return FAILED if figures else None
+    middle = statistics.median(numbers)
+    return OPERATOR if middle == math.inf else middle
 
 
-def show(results, seconds=SECONDS, notes=NOTES):
-    head = "".join(f"{name:>11}" for name in MANAGERS)
-    print(f"{'':45}{head}{': Pacem.':>10}{': by hand':>10}  target")
-    rows = [*seconds]
-    rows += [(f"{key} {side}", f"{title}, {side}", target)
-             for side in ("active", "passive") for key, title, target in IDLE]
+def cell(figure: Figure) -> str:
+    if figure is None or isinstance(figure, str):
+        return figure or ""
+    return f"{figure:.0f}" if figure >= 100 else f"{figure:.1f}" if figure >= 10 else f"{figure:.2f}"
+
+
+def ratio(ours: Figure, theirs: Figure) -> Optional[float]:
+    are_numbers = all(isinstance(one, (int, float)) for one in (ours, theirs))
+    return ours / theirs if are_numbers and theirs else None
+
+
+def has_failures(results: Results) -> bool:
+    return any(FAILED in figures for row in results.values() for figures in row.values())
+
+
+def line(cells: Sequence[str]) -> str:
+    return "|" + "|".join(f" {one} " if one else " " for one in cells) + "|"
+
+
+def show(results: Results, rows: Sequence[Row], notes: str) -> None:
+    ours, *others = [name for name in MANAGERS if name == MANAGERS[0] or name in results[LOAD]]
+    head = ["", ours, *others, *(f"ratio to {name}" for name in others), "target"]
+    print(line(head))
+    print("|" + "---|" * len(head))
     for key, title, target in rows:
         if key in results:
-            figures = [statistics.median(results[key][name]) if name in results[key] else None
-                       for name in MANAGERS]
-            print(row(title, figures, target))
-    print(notes)
+            figures = [median(results[key].get(name, [])) for name in (ours, *others)]
+            ratios = [ratio(figures[0], theirs) for theirs in figures[1:]]
+            print(line([title, *map(cell, figures + ratios), target]))
+    loads = [load for figures in results[LOAD].values() for load in figures]
+    print(f"\n{notes}\n\nThe host's load average was between {min(loads):.1f} and {max(loads):.1f}.")

@@ -347,7 +347,6 @@ class Machines(cluster.Cluster):
 
     def _start_bmc(self, node):
         directory = self.node_path(node, "bmc")
-        os.makedirs(directory)
         write(os.path.join(directory, "lan.conf"), f"""name "{NAMES[node - 1]}"
 set_working_mc 0x20
   startlan 1
@@ -372,10 +371,11 @@ set_working_mc 0x20
                  "-c", os.path.join(directory, "lan.conf"),
                  "-f", os.path.join(directory, "start.emu"), "-s", directory, "-n"],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
-                preexec_fn=self.enter_cgroup("outside"))
+                preexec_fn=self.enter_cgroup("bmcs"))
         write(os.path.join(directory, "pid"), f"{process.pid}\n")
 
     def down(self):
+        self._kill_cgroup("bmcs")
         self._kill_cgroup("outside")
         for node in self.nodes:
             if os.path.isdir(self.node_path(node)):

@@ -11,10 +11,10 @@ GUEST = os.path.join(SOURCE, "tests", "bench", "guest")
 AGENTS = "/usr/lib/ocf/resource.d/btactic"
 
 
-def begin(lab, patience_s=None):
+def begin(lab, patience_s=None, text=None):
     """Nobody else manages the service, and its disk is down. It is served when this returns. patience_s: for
-    each operation, instead of the usual time limits."""
-    text = read(os.path.join(GUEST, "pacemaker.crm"))
+    each operation, instead of the usual time limits; text: another configuration, for the crm shell."""
+    text = text or read(os.path.join(GUEST, "pacemaker.crm"))
     if patience_s:
         text = re.sub(r"timeout=\d+", f"timeout={patience_s}", text) + f"op_defaults timeout={patience_s}s\n"
     for node in lab.nodes:
@@ -34,5 +34,6 @@ def begin(lab, patience_s=None):
 
 def wait_watching(lab):
     """Until it asks the mail service from time to time whether it runs."""
-    until("Pacemaker looks after the mail service", lambda: "zcs_service_monitor_120000" in
-          lab.exec(1, "cibadmin", "--query", "--scope", "status", check=False).stdout, 900, 2)
+    until("Pacemaker looks after the mail service", lambda: re.search(
+        "zcs_service_monitor_[1-9]",
+        lab.exec(1, "cibadmin", "--query", "--scope", "status", check=False).stdout), 900, 2)
