@@ -81,9 +81,10 @@ def test_users_do_not_notice_that_the_device_is_away_and_the_operator_does(lab, 
     lab.stop_qnetd()
     wait_votes(lab, 2)
     time.sleep(LAB["lease"])  # longer than all its times
+    # Before `check`, which would bring the warning about by itself.
+    until("status warns of it on every node", lambda: doubts(lab) == [True, True], 120, 1)
     assert any("this node has no contact with it" in text for text in check(lab))
     assert all(lab.status(node)["quorate"] for node in lab.nodes)
-    until("status warns of it on every node", lambda: doubts(lab) == [True, True], 120, 1)
     lab.start_qnetd()
     wait_votes(lab, 3)
     until("status is content again", lambda: doubts(lab) == [False, False], 120, 1)
