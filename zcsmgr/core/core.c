@@ -165,6 +165,16 @@ static void carry_service(struct service *service, const int *new_index, unsigne
 	}
 }
 
+struct core_settings core_settings_of(uint32_t nodeid, bool two_node, struct corosync_times times)
+{
+	return (struct core_settings){.nodeid = nodeid,
+				      .two_node = two_node,
+				      .token_ms = times.token_ms,
+				      .consensus_ms = times.consensus_ms,
+				      .device_ms = times.device_ms,
+				      .sync_ms = times.sync_ms};
+}
+
 /* What is known of a node, and what it tells, goes with its nodeid. */
 void core_settings(struct core *core, const struct core_settings *settings)
 {

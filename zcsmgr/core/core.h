@@ -15,6 +15,7 @@
 #include "operation.h"
 #include "reasons.h"
 #include "storage.h"
+#include "takeover_times.h"
 
 enum {
 	CORE_NODES = 16, /* of the corosync cluster */
@@ -340,6 +341,9 @@ struct core_settings {
 	/* The highest protocol version to speak; 0: the highest that this program knows. */
 	unsigned protocol;
 };
+
+/* The settings of that node, without the node list. The daemon and the simulator both use this. */
+struct core_settings core_settings_of(uint32_t nodeid, bool two_node, struct corosync_times times);
 
 struct core;
 

@@ -36,20 +36,16 @@ static void take_settings(struct daemon *daemon)
 {
 	const struct cluster_info *info = &daemon->membership.info;
 	struct core_settings *settings = &daemon->settings;
+	struct corosync_times times = {info->token_ms, info->consensus_ms, info->qdevice_ms,
+				       info->qdevice_sync_ms};
 
-	memset(settings, 0, sizeof(*settings));
-	settings->nodeid = info->local_nodeid;
+	*settings = core_settings_of(info->local_nodeid, info->two_node, times);
 	settings->node_count = info->node_count < CORE_NODES ? info->node_count : CORE_NODES;
 	for (unsigned i = 0; i < settings->node_count; i++) {
 		settings->nodes[i].nodeid = info->nodes[i].nodeid;
 		snprintf(settings->nodes[i].name, sizeof(settings->nodes[i].name), "%s",
 			 info->nodes[i].name);
 	}
-	settings->two_node = info->two_node;
-	settings->token_ms = info->token_ms;
-	settings->consensus_ms = info->consensus_ms;
-	settings->device_ms = info->qdevice_ms;
-	settings->sync_ms = info->qdevice_sync_ms;
 }
 
 static void give_connection(struct daemon *daemon)

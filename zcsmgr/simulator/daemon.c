@@ -381,19 +381,18 @@ void daemon_staged(struct sim *sim, int node, const struct event *event)
 
 static void fill_settings(const struct sim *sim, int node, struct core_settings *settings)
 {
-	memset(settings, 0, sizeof(*settings));
-	settings->nodeid = (uint32_t)node + 1;
-	settings->node_count = sim->cluster.node_count;
+	const struct sim_cluster *cluster = &sim->cluster;
+	bool device = cluster->quorum == SIM_QDEVICE;
+	struct corosync_times times = {cluster->token_ms, cluster->consensus_ms,
+				       device ? cluster->device_timeout_ms : 0,
+				       device ? cluster->sync_timeout_ms : 0};
+
+	*settings = core_settings_of((uint32_t)node + 1, cluster->quorum == SIM_TWO_NODE, times);
+	settings->node_count = cluster->node_count;
 	for (unsigned i = 0; i < settings->node_count; i++) {
 		settings->nodes[i].nodeid = i + 1;
-		memcpy(settings->nodes[i].name, sim->cluster.names[i],
-		       sizeof(settings->nodes[i].name));
+		memcpy(settings->nodes[i].name, cluster->names[i], sizeof(settings->nodes[i].name));
 	}
-	settings->two_node = sim->cluster.quorum == SIM_TWO_NODE;
-	settings->token_ms = sim->cluster.token_ms;
-	settings->consensus_ms = sim->cluster.consensus_ms;
-	if (sim->cluster.quorum == SIM_QDEVICE)
-		settings->device_ms = sim->cluster.device_timeout_ms;
 	settings->protocol = sim->machines[node].protocol;
 }
 
