@@ -219,6 +219,7 @@
 	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration: the old one stays in force everywhere") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "the new configuration is refused on {node}: the old one stays in force everywhere") \
 	REASON(REFUSED_RELOAD_RUNNING, ERROR, "the new configuration changes or removes {service}, which runs on {node}: stop it first; the old one stays in force everywhere") \
+	REASON(REFUSED_RELOAD_NODE, ERROR, "the new configuration takes {node} out of the `nodes` of {service}, and {node} may be running {service}: move {service} away first, or if {node} is off: `zcsmgr confirm-down {node}`") \
 	REASON(REFUSED_SHUTDOWN, ERROR, "this daemon is shutting down") \
 	REASON(REFUSED_NOT_SPLIT, ERROR, "the disks of {service} are not in split brain: there is nothing to discard; `zcsmgr status` shows them") \
 	REASON(REFUSED_NO_PAIR, ERROR, "{service} does not have two copies on a DRBD resource, so there is no copy to discard") \

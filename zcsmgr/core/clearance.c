@@ -165,13 +165,19 @@ static bool all_listed(const struct core *core, const struct service *service)
 	return true;
 }
 
+/* A node with another configuration may hold the service though it is not listed here. */
+bool clearance_is_needed(const struct core *core, const struct service *service, int node)
+{
+	return node != core->self && (model_lists(service, node) || service->claim.node == node);
+}
+
 bool clearance_all(const struct core *core, const struct service *service, uint8_t *cleared)
 {
 	bool all = all_listed(core, service);
 
 	node_each(core, i) {
 		cleared[i] = CLEARANCE_NONE;
-		if (!model_is_other(core, service, i))
+		if (!clearance_is_needed(core, service, i))
 			continue;
 		cleared[i] = (uint8_t)clearance_against(core, service, i);
 		all = all && cleared[i] != CLEARANCE_NONE;

@@ -19,5 +19,7 @@ bool clearance_supersedes(const struct core *core, const struct claim *claim,
 int clearance_suspect(const struct core *core, const struct service *service);
 /* A node out of contact may run the service, or take it, without an operator. */
 bool clearance_may_act(const struct core *core, const struct service *service, int node);
+/* No start of the service here without clearance against that node. */
+bool clearance_is_needed(const struct core *core, const struct service *service, int node);
 
 #endif

@@ -87,6 +87,20 @@ static void finish_reload(struct core *core, struct command *waiting)
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RELOAD, missing);
 }
 
+static void refuse(struct core *core, struct command *waiting, enum reason_code why, int node)
+{
+	int dropped = CORE_NONE;
+
+	if (why == REASON_REFUSED_RELOAD_RUNNING)
+		waiting->service = &core->services[core->nodes[node].state.stage_service];
+	if (waiting->service && core->staged)
+		dropped = reload_dropped_node(core, waiting->service, core->staged);
+	if (dropped != CORE_NONE)
+		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_RELOAD_NODE, dropped);
+	else
+		command_finish(core, waiting, CORE_REFUSED, why, node);
+}
+
 /* All nodes must have read the same file. Then one message puts it in force. */
 void reload_advance(struct core *core, struct command *waiting)
 {
@@ -100,9 +114,7 @@ void reload_advance(struct core *core, struct command *waiting)
 	if (!stage_verdict(core, waiting, &node, &why))
 		return;
 	if (node != CORE_NONE) {
-		if (why == REASON_REFUSED_RELOAD_RUNNING)
-			waiting->service = &core->services[core->nodes[node].state.stage_service];
-		command_finish(core, waiting, CORE_REFUSED, why, node);
+		refuse(core, waiting, why, node);
 		return;
 	}
 	if (waiting->id == 0) {

@@ -61,7 +61,7 @@ void model_forget_state(struct core *core, int index)
 		service->told[index] = (struct service_state){0};
 }
 
-static int place_of(const struct service_config *config, const char *node)
+int model_place(const struct service_config *config, const char *node)
 {
 	for (unsigned i = 0; i < config->node_count; i++)
 		if (strcmp(config->nodes[i], node) == 0)
@@ -166,7 +166,7 @@ void model_index(struct core *core)
 						  strlen(service->config->name));
 		node_each(core, j)
 			service->places[j] =
-				place_of(service->config, core->settings.nodes[j].name);
+				model_place(service->config, core->settings.nodes[j].name);
 	}
 	core->index.mode = mode_of(core->config, core->settings.two_node);
 	if (core->index.lease_ms != 0 && core->index.lease_ms != lease_ms)

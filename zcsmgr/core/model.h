@@ -452,6 +452,7 @@ struct core {
 
 int model_node(const struct core *core, uint32_t nodeid);
 int model_node_named(const struct core *core, const char *name);
+int model_place(const struct service_config *config, const char *node); /* in its `nodes` */
 /* By the digest of its name; NULL: the configuration here does not have it. */
 struct service *model_service(struct core *core, uint64_t name);
 /* What the node has told is void, but for its watchdog: that outlives the daemon that has armed it

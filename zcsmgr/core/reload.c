@@ -4,6 +4,7 @@
    nodes, when it is delivered. */
 #include "reload.h"
 
+#include "clearance.h"
 #include "copy.h"
 #include "fence_peer.h"
 #include "first_look.h"
@@ -33,12 +34,31 @@ static bool same_stack(const struct service_config *a, const struct service_conf
 	return true;
 }
 
-/* A service that is not stopped here and would change, or be missing; CORE_NONE: none. */
+int reload_dropped_node(const struct core *core, const struct service *service,
+			const struct config *config)
+{
+	int other = config_find_service(config, service->config->name);
+
+	node_each(core, i) {
+		if (other == CORE_NONE || !model_lists(service, i) ||
+		    model_place(&config->services[other], core->settings.nodes[i].name) !=
+			    CORE_NONE)
+			continue;
+		if (i == core->self ? !phase_is_idle(service)
+				    : clearance_against(core, service, i) == CLEARANCE_NONE)
+			return i;
+	}
+	return CORE_NONE;
+}
+
+/* A service that may be running and would change, be missing, or lose its node; CORE_NONE: none. */
 static int in_the_way(const struct core *core, const struct config *config)
 {
 	service_each(core, service) {
 		int other = config_find_service(config, service->config->name);
 
+		if (reload_dropped_node(core, service, config) != CORE_NONE)
+			return service->index;
 		if (phase_is_idle(service))
 			continue;
 		if (other == CORE_NONE || !same_stack(service->config, &config->services[other]))

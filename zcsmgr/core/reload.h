@@ -14,5 +14,9 @@ void reload_commit(struct core *core, uint64_t digest);
 int reload_absent(const struct core *core, const struct config *config);
 /* Gives each service of the configuration its place in what is stored. */
 void reload_durable(struct core *core);
+/* A node that may be running the service, and that this configuration takes out of the service's
+   `nodes`, so that no start would need clearance against it any more. CORE_NONE: there is none. */
+int reload_dropped_node(const struct core *core, const struct service *service,
+			const struct config *config);
 
 #endif

@@ -243,7 +243,7 @@ static void why_waiting(const struct core *core, struct core_service_status *sta
 	if (winner == CORE_NONE)
 		because(core, status, service, REASON_WHY_NOT_ELIGIBLE, CORE_NONE);
 	node_each(core, i)
-		if (model_is_other(core, service, i) &&
+		if (clearance_is_needed(core, service, i) &&
 		    clearance_against(core, service, i) == CLEARANCE_NONE)
 			why_not_cleared(core, status, service, i);
 	if (winner != CORE_NONE && election_awaited(core, service, winner) != CORE_NONE)

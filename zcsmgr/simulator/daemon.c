@@ -49,6 +49,13 @@ void daemon_tick(struct sim *sim, int node)
 	daemon_core_step(sim, node, &event);
 }
 
+static void drop_first_node(struct service_config *service)
+{
+	service->node_count--;
+	memmove(service->nodes[0], service->nodes[1],
+		service->node_count * sizeof(service->nodes[0]));
+}
+
 static const struct config *file_of(struct sim *sim, unsigned number)
 {
 	struct config *config;
@@ -73,6 +80,8 @@ static const struct config *file_of(struct sim *sim, unsigned number)
 			config->watchdog_set = false;
 		if (number == 6)
 			config->fencing_count = 0;
+		if (number == 7)
+			drop_first_node(&config->services[0]);
 		sim->files[number] = config;
 	}
 	return sim->files[number];

@@ -81,7 +81,7 @@ SIM_VERB(STORE_WILD, "store-wild", "n",
 SIM_VERB(CONFIG, "config", "n N",
 	 "the file that a reload finds there, by number; 0: a bad one, "
 	 "3: one with another lease, 4: one with a shorter stack, 5: one without watchdog, "
-	 "6: one without fence agents")
+	 "6: one without fence agents, 7: one without the first node of the first service")
 /* the operator */
 SIM_VERB(START, "start", "s", "zcsmgr start")
 SIM_VERB(START_UNTIL, "start-until", "s r [m]", "zcsmgr start --until that resource, on that node")
