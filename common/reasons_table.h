@@ -60,6 +60,8 @@
 	REASON(MEND_ENDLESS, ERROR, "{resource} of {service} is lost again and again: something removes it, and that now counts as a failure") \
 	REASON(CARRIER_LOST, WARNING, "{node} has no carrier on the interface of {service}: look at the cable and the switch") \
 	REASON(CARRIER_OK, NOTICE, "{node} has a carrier again on the interface of {service}") \
+	REASON(GATEWAY_LOST, WARNING, "{node} does not reach the gateway: check its uplink, and `gateway` in zcsmgr.conf") \
+	REASON(GATEWAY_OK, NOTICE, "{node} reaches the gateway again") \
 	REASON(CARRIER_MOVE, WARNING, "clients of {service} cannot reach {node}, but they can reach another node: {service} moves there") \
 	REASON(RESTART, NOTICE, "{resource} of {service} is restarted here; this is restart {n} within the restart window") \
 	REASON(MOVE_FAILED_HERE, NOTICE, "{service} has used up its restarts on {node} and moves away") \
@@ -69,6 +71,9 @@
 	REASON(SUPERSEDED, ERROR, "{service} was acquired by {node} with a higher epoch: it is stopped here") \
 	REASON(LEASE_ENDED, ERROR, "this node has been out of the majority for longer than its lease and still holds something: it is reset") \
 	REASON(LEASE_LAPSED, WARNING, "this node may have been out of the majority for longer than its lease: whether its copies are current must be proved again") \
+	REASON(REPLICA_EXPIRED, ERROR, "the replica of {service} on {node} no longer counts as current: continue_alone_after has passed, so the peer may be writing alone") \
+	REASON(CONTINUING_ALONE, WARNING, "{node} could not be fenced within continue_alone_after: {service} resumes writing without its replica") \
+	REASON(CLOCK_JUMPED, NOTICE, "the clock of {node} has jumped, as after a pause of a virtual machine: its replicas count as current only while DRBD is connected or once the peer has answered") \
 	REASON(RESET_STOP, ERROR, "{resource} of {service} cannot be stopped: this node is going to be reset") \
 	REASON(RESET_SUPERSEDED, ERROR, "{service} runs here, but {node} has acquired it: this node is reset") \
 	REASON(RESET, ERROR, "this node is reset") \
@@ -140,6 +145,7 @@
 	REASON(WHY_CLEARANCE, NOTICE, "{node} may still be running {service}: nothing proves that it is not") \
 	REASON(WHY_CLEARANCE_FENCING, WARNING, "{node} is being fenced, or its fence agent is asked for it; {service} waits for the end of that") \
 	REASON(WHY_CLEARANCE_DELAY, WARNING, "{node} will be fenced in {s} s") \
+	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{node} is not fenced, because this node is cut off from the clients' network: check its cable and the gateway; if you see that {node} is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{node} could not be fenced; this is tried again in {s} s; if you see that it is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_MANUAL, WARNING, "no fence agent is configured for {node}; if you see that it is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{node} has not been seen since this daemon started; if you see that it is off: `zcsmgr confirm-down {node}`") \
@@ -154,6 +160,7 @@
 	REASON(WHY_ABSENT, INFO, "{node} is out of contact, or zcsmgr does not run there") \
 	REASON(WHY_BARRED, WARNING, "{node} failed with {service} too often; `zcsmgr cleanup {service}` lets it try again") \
 	REASON(WHY_CARRIER, WARNING, "{node} has no carrier on the interface of {service}: no client can reach it there; look at the cable and the switch") \
+	REASON(WHY_GATEWAY, WARNING, "{node} does not reach the gateway: clients behind it cannot reach {service} there; check the uplink of {node}, and `gateway` in zcsmgr.conf") \
 	REASON(WHY_CONFIG, WARNING, "{node} has another zcsmgr.conf; make the files equal and run `zcsmgr reload`") \
 	REASON(WHY_OUTGROWN, WARNING, "the zcsmgr of {node} is too old for more than 8 services; upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "the copy of {service} on {node} may lack writes; bring the other node up so that the copies are compared, or accept the loss with `zcsmgr confirm-down NODE --accept-loss`") \
@@ -161,6 +168,7 @@
 	REASON(WHY_DISK_UNKNOWN, INFO, "the disk of {service} on {node} is not known yet") \
 	REASON(WHY_SPLIT_BRAIN, ERROR, "the disks of {service} are in split brain: each side has writes that the other lacks; decide which to lose: `zcsmgr recover-split-brain {service} --discard NODE` shows them first") \
 	REASON(WHY_SUSPENDED, WARNING, "the kernel has frozen the disk of {service} on {node} until it knows what has become of its peer") \
+	REASON(WHY_CONTINUE_ALONE, WARNING, "{service} resumes writing without {node} in {s} s at the latest (continue_alone_after)") \
 	REASON(WHY_PLEDGE, WARNING, "{service} waits until {node} has noted on disk that it goes on without the other copy; see to it that zcsmgr runs there") \
 	REASON(WHY_SUSPENDED_ABSENT, WARNING, "the disk of {service} is frozen until it is known what has become of {node}; if you see that it is off: `zcsmgr confirm-down {node}`") \
 	REASON(WHY_RESET, ERROR, "{node} is about to be reset") \

@@ -2,39 +2,17 @@
 #include "takeover_times.h"
 
 enum {
-	BEGIN_MIN_MS = 10000,
-	BEGIN_MAX_MS = 30000,
+	REQUEST_MS = 10000, /* from the loss until the power-off has reached the fence device */
 	STATUS_MS = 5000,	 /* from the loss until the power-off begins */
 	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
 	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
 };
 
-/* For DRBD to notice that its peer is gone, to ask the agent, and to give the order. A slow cut may
-   be due to a slow agent, which then needs about as long for that. */
-static uint64_t begin_ms(uint64_t cut_ms)
-{
-	if (cut_ms < BEGIN_MIN_MS)
-		return BEGIN_MIN_MS;
-	return cut_ms < BEGIN_MAX_MS ? cut_ms : BEGIN_MAX_MS;
-}
-
-/* The agent talks to the board three times: it is asked for the power, looks once more by itself,
-   and gives the order. A fourth time is to spare. */
-uint64_t takeover_order_ms(uint64_t answer_ms)
-{
-	return 4 * answer_ms;
-}
-
-uint64_t takeover_fencing_delay_ms(const struct config *config, uint32_t token_ms, uint64_t cut_ms)
-{
-	uint64_t needed_ms = token_ms + begin_ms(cut_ms) + cut_ms;
-
-	return config->fencing_delay_ms > needed_ms ? config->fencing_delay_ms : needed_ms;
-}
-
 uint64_t takeover_delay_ms(const struct config *config, uint32_t token_ms)
 {
-	return takeover_fencing_delay_ms(config, token_ms, CONFIG_CUT_MS);
+	uint64_t least_ms = (uint64_t)token_ms + REQUEST_MS + CONFIG_CUT_MS;
+
+	return config->fencing_delay_ms > least_ms ? config->fencing_delay_ms : least_ms;
 }
 
 /* The node that goes first may notice the loss later by the token, and asks for the power status

@@ -8,14 +8,6 @@
 
 #include "config.h"
 
-/* How long it takes until a board has the order, if its agent needs answer_ms for a status. */
-uint64_t takeover_order_ms(uint64_t answer_ms);
-
-/* When two nodes lose each other, one of them waits for so long, so that the other one can switch
-   it off first. That one may notice the loss later by corosync's token, and takes cut_ms to cut the
-   power. */
-uint64_t takeover_fencing_delay_ms(const struct config *config, uint32_t token_ms, uint64_t cut_ms);
-
 /* The fencing delay D: `fencing_delay`, but at least Corosync's token and 20 s. */
 uint64_t takeover_delay_ms(const struct config *config, uint32_t token_ms);
 

@@ -1,69 +1,97 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Two nodes lose each other, and each may switch the other one off. Are both off in the end?
+ * Two nodes lose each other, and each may power the other off. Are both off in the end?
  *
- * Time passes in whole steps. Each node notices the loss up to TOKEN steps later than the other one.
- * Its fence agent may reach the board of the other node at any time, and no earlier. The board cuts the
- * power 1 to CUT steps after that, even if the sender is off by then. A node begins a cut only in its
- * own turn, and early enough for the power to be gone before the next turn begins.
+ * Time passes in ticks. Each node notices the loss up to TOKEN ticks late. A BMC acts 1 to CUT ticks
+ * after it has a request, even if the sender is off by then. The two nodes have any two different
+ * ranks. Rule 1 or 2 may let one node fence at once; the other node then fences nobody until it is no
+ * longer cut off. Either node may be cut off for any time, or both, as behind one switch that reboots.
+ * An agent may take any time on its first attempt, and PROMPT ticks on a later one.
  *
- * ANY_TIME: it waits for a turn only once, and then cuts the power as soon as the board is reached.
- * SHORT_TURN: a turn does not allow for the loss being noticed late.
+ * Not in the model, since both nodes can end up off: the two are cut off until different times.
  *
- * Core: turn_next_ms
+ * NO_DEADLINE: a slow agent is not stopped in time.
+ * NO_LONGER_WAIT: a node that was cut off counts from the end of that, but waits no longer.
+ * SAME_RANK: the nodes derive their ranks from different facts.
+ *
+ * Core: fence_race_start_ms, fence_race_deadline_ms, fence_race_advance
  */
-#define TOKEN 2
-#define CUT 3
-
-#ifdef SHORT_TURN
-#define NEEDED CUT
-#else
-#define NEEDED (TOKEN + CUT) /* needed_ms() */
-#endif
-#define TURN (NEEDED + 1)
-
-#define END (4 * TURN + TOKEN + CUT)
+#define TOKEN 1
+#define PROMPT 1
+#define CUT 2
+#define DELAY (TOKEN + PROMPT + CUT + 1)
+#define RANKS 4
+#define END (3 * RANKS * DELAY)
 
 byte now;
-byte notices[2]; /* when it counts from */
-byte cuts_at[2]; /* when the board that it has told acts; 0: it has told none */
+byte rank[2];
+bool wins[2];	 /* by quorum, or by the gateway */
+byte notices[2]; /* when the node notices the loss */
+byte back[2];	 /* the node is cut off until then; 0: it is not */
+byte acts[2];	 /* when the BMC of its peer acts; 0: that has no request */
 bool off[2];
 
-#define passed(node) (now - notices[node])
-
-#ifdef ANY_TIME
-#define may_cut(node) (passed(node) >= node * TURN)
+#ifdef NO_LONGER_WAIT
+#define LONGER 0
 #else
-#define may_cut(node) \
-	((passed(node) / TURN) % 2 == node && passed(node) % TURN + NEEDED <= TURN)
+#define LONGER DELAY
 #endif
+
+#define start(n) \
+	(back[n] == 0 -> notices[n] + (wins[n] -> 0 : rank[n] * DELAY) \
+		      : back[n] + (wins[n] -> LONGER : RANKS * LONGER + rank[n] * DELAY))
+
+inline choose_trouble()
+{
+	select (any : 1 .. 2 * DELAY);
+	if
+	:: skip
+	:: back[0] = any
+	:: back[0] = any; wins[1] = true
+	:: wins[1] = true; back[0] = any; wins[0] = true /* the quorum or the gateway changes sides */
+	:: back[0] = any; select (takes : 0 .. TOKEN); back[1] = any + takes
+	fi
+}
+
+inline send_request(n)
+{
+	select (any : 1 .. CUT);
+	if
+	:: select (takes : 0 .. PROMPT); acts[n] = now + takes + any
+	:: back[0] == 0 && back[1] == 0 -> /* the agent is slower */
+#ifdef NO_DEADLINE
+		select (takes : PROMPT .. 2 * DELAY); acts[n] = now + takes + any
+#else
+		back[n] = now + PROMPT
+#endif
+	fi;
+	any = 0; takes = 0
+}
 
 active proctype world()
 {
-	byte node, takes;
+	byte n, any, takes;
 
-	for (node : 0 .. 1) {
-		select (takes : 0 .. TOKEN);
-		notices[node] = takes;
+	for (n : 0 .. 1) {
+		select (any : 0 .. TOKEN);
+		notices[n] = any + 1;
+		select (any : 0 .. RANKS - 1);
+		rank[n] = any
 	}
-	for (now : 1 .. END) {
-		for (node : 0 .. 1) {
-			if
-			:: cuts_at[node] == now -> off[1 - node] = true
-			:: else
-			fi
-		}
+#ifndef SAME_RANK
+	rank[0] != rank[1];
+#endif
+	choose_trouble();
+	any = 0; takes = 0;
+	for (now : 1 .. END) { atomic {
+		off[1] = off[1] || acts[0] == now;
+		off[0] = off[0] || acts[1] == now;
 		assert(!off[0] || !off[1]);
-		for (node : 0 .. 1) {
+		for (n : 0 .. 1) {
 			if
-			:: !off[node] && cuts_at[node] == 0 && now >= notices[node] && may_cut(node) ->
-				if
-				:: select (takes : 1 .. CUT);
-				   cuts_at[node] = now + takes
-				:: skip /* the board is not reached now */
-				fi
+			:: !off[n] && acts[n] == 0 && now == start(n) -> send_request(n)
 			:: else
 			fi
 		}
-	}
+	} }
 }

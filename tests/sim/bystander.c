@@ -11,6 +11,7 @@ enum {
 /* A trouble, and what ends it; SIM_VERBS: it ends by itself. */
 static const enum sim_verb troubles[][2] = {
 	{SIM_CRASH, SIM_BOOT},
+	{SIM_OUTAGE, SIM_BOOT},
 	{SIM_REBOOT, SIM_VERBS},
 	{SIM_FREEZE, SIM_THAW},
 	{SIM_PAUSE, SIM_THAW},
@@ -27,6 +28,7 @@ static const enum sim_verb troubles[][2] = {
 	{SIM_RING_CUT, SIM_RING_HEAL},
 	{SIM_REPL_CUT, SIM_REPL_HEAL},
 	{SIM_UNPLUG, SIM_PLUG},
+	{SIM_UPLINK_CUT, SIM_UPLINK_HEAL},
 	{SIM_QDEVICE_CUT, SIM_QDEVICE_HEAL},
 	{SIM_DISK_FAIL, SIM_DISK_REPLACE},
 	{SIM_FAIL, SIM_VERBS},

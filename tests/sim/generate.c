@@ -22,17 +22,21 @@ static void add_agents(struct generator *generator)
 {
 	struct scenario *scenario = generator->scenario;
 
-	for (unsigned i = 0; i < scenario->cluster.node_count; i++) {
-		struct fencing_config *fencing = &scenario->config->fencing[i];
+	scenario_add_agents(scenario->config, &scenario->cluster, 1);
+	if (generator_below(generator, 4) == 0)
+		scenario_add_agents(scenario->config, &scenario->cluster, 2);
+	if (scenario->cluster.quorum == SIM_TWO_NODE && generator_below(generator, 2))
+		scenario->config->continue_alone_ms = 60000;
+}
 
-		memcpy(fencing->node, scenario->cluster.names[i], CONFIG_NAME_SIZE);
-		snprintf(fencing->agent, sizeof(fencing->agent), "fence_simulated");
-		fencing->power_on = true;
-		fencing->timeout_ms = 60000;
-	}
-	scenario->config->fencing_count = scenario->cluster.node_count;
-	if (generator_below(generator, 2))
-		scenario->config->fencing_delay_ms = 5000;
+/* A service without a replicated disk, which only one of the two nodes may run. */
+static void pin(struct service_config *service, const char *node)
+{
+	service->node_count = 1;
+	memcpy(service->nodes[0], node, CONFIG_NAME_SIZE);
+	service->resource_count--;
+	memmove(&service->resources[0], &service->resources[1],
+		service->resource_count * sizeof(service->resources[0]));
 }
 
 static void add_watchdog(struct generator *generator)
@@ -105,7 +109,12 @@ static void make_cluster(struct generator *generator, enum mode mode)
 	if (generator_below(generator, 4) == 0) {
 		scenario_fill_service(scenario->config, cluster, 1, "news");
 		scenario->config->service_count = 2;
+		if (generator_below(generator, 3) == 0)
+			pin(&scenario->config->services[1],
+			    cluster->names[generator_below(generator, 2)]);
 	}
+	if (generator_below(generator, 2))
+		scenario_add_gateway(scenario->config);
 	if (generator_below(generator, 8) == 0)
 		scenario->config->services[0].failback = true;
 }
@@ -240,7 +249,7 @@ static void add_lonely_end(struct generator *generator, int dead)
 	}
 }
 
-/* Five schedules of sixteen do, and twice as many of the focused ones. */
+/* Six schedules of sixteen do, and twice as many of the focused ones. */
 static void begin_with_incident(struct generator *generator)
 {
 	switch (generator_below(generator, generator->focused ? 8 : 16)) {
@@ -256,6 +265,9 @@ static void begin_with_incident(struct generator *generator)
 		break;
 	case 4:
 		incident_switch(generator);
+		break;
+	case 5:
+		incident_race(generator);
 		break;
 	default:
 		break;

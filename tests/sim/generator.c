@@ -91,6 +91,7 @@ static const struct choice {
 	enum sim_verb undo; /* SIM_VERBS: nothing */
 } choices[] = {
 	{SIM_CRASH, 10, SIM_BOOT},
+	{SIM_OUTAGE, 5, SIM_BOOT},
 	{SIM_REBOOT, 4, SIM_VERBS},
 	{SIM_FREEZE, 7, SIM_THAW},
 	{SIM_PAUSE, 4, SIM_THAW},
@@ -113,6 +114,8 @@ static const struct choice {
 	{SIM_ONE_WAY, 3, SIM_HEAL},
 	{SIM_REPL_CUT, 7, SIM_REPL_HEAL},
 	{SIM_UNPLUG, 4, SIM_PLUG},
+	{SIM_UPLINK_CUT, 3, SIM_UPLINK_HEAL},
+	{SIM_LAN_SPLIT, 1, SIM_LAN_SPLIT},
 	{SIM_QDEVICE_CUT, 3, SIM_QDEVICE_HEAL},
 	{SIM_DISK_FAIL, 2, SIM_DISK_REPLACE},
 	{SIM_FAIL, 12, SIM_VERBS},
@@ -124,6 +127,7 @@ static const struct choice {
 	{SIM_BY_HAND, 1, SIM_VERBS},
 	{SIM_LEFTOVER, 3, SIM_VERBS},
 	{SIM_FENCE_FAILS, 2, SIM_VERBS},
+	{SIM_FENCE_BLIND, 1, SIM_FENCE_BLIND},
 	{SIM_FENCE_SLOW, 2, SIM_VERBS},
 	{SIM_AGENT_SLOW, 1, SIM_VERBS},
 	{SIM_RESET_FAILS, 1, SIM_VERBS},
@@ -299,7 +303,8 @@ void generator_fault(struct generator *generator)
 	action = fault->action;
 	if (generator_below(generator, 3) == 0)
 		let_wait(generator, fault);
-	if (action.verb == SIM_CRASH && generator_below(generator, 3) == 0)
+	if ((action.verb == SIM_CRASH || action.verb == SIM_OUTAGE) &&
+	    generator_below(generator, 3) == 0)
 		add_confirmation(generator, action.node);
 	if (choice->undo == SIM_VERBS || generator_below(generator, 4) == 0)
 		return;

@@ -39,6 +39,7 @@ void incident_outage(struct generator *generator);
 /* That node is dead for long, and those that live on have troubles of their own. */
 void incident_widow(struct generator *generator, int dead);
 void incident_switch(struct generator *generator);
+void incident_race(struct generator *generator);
 void incident_flapping(struct generator *generator);
 void incident_installation(struct generator *generator);
 

@@ -145,6 +145,8 @@ void incident_widow(struct generator *generator, int dead)
 		generator_add_to(generator, SIM_STOP_DAEMON, at_ms, dead);
 		at_ms += 5000;
 	}
+	if (generator_below(generator, 4) == 0)
+		generator_add_to(generator, SIM_OUTAGE, at_ms, dead);
 	generator_add_to(generator, SIM_DIE, at_ms, dead);
 	at_ms += 60000;
 	for (unsigned i = 0; i < count; i++) {
@@ -184,6 +186,58 @@ void incident_switch(struct generator *generator)
 	generator->now_ms = again_ms + generator_below(generator, 3000);
 	if (generator_below(generator, 3))
 		generator_add(generator, SIM_HEAL, generator->now_ms);
+}
+
+/* Adds a fault of that node, and what ends it. */
+static void add_span(struct generator *generator, const enum sim_verb verbs[2], int node,
+		     uint64_t at_ms, uint64_t end_ms)
+{
+	struct scenario_statement *statement = generator_add(generator, verbs[0], at_ms);
+
+	if (!statement)
+		return;
+	statement->action.node = node;
+	statement->action.flag = true;
+	statement->action.number = generator_between(generator, 1500, 5000); /* of a slow agent */
+	if (verbs[1] != SIM_VERBS)
+		generator_add_to(generator, verbs[1], end_ms, node);
+}
+
+/* Aims at two nodes that fence each other: they lose contact, and within the next 45 s have up to
+   two more faults that change when they fence. */
+void incident_race(struct generator *generator)
+{
+	static const enum sim_verb faults[][2] = {
+		{SIM_CUT, SIM_HEAL},
+		{SIM_RING_CUT, SIM_RING_HEAL},
+		{SIM_FREEZE, SIM_THAW},
+		{SIM_PAUSE, SIM_THAW}, /* up to here they part the nodes */
+		{SIM_UNPLUG, SIM_PLUG},
+		{SIM_UPLINK_CUT, SIM_UPLINK_HEAL},
+		{SIM_FENCE_FAILS, SIM_FENCE_FAILS},
+		{SIM_KILL_DAEMON, SIM_VERBS},
+		{SIM_FREEZE_DAEMON, SIM_THAW_DAEMON},
+		{SIM_KILL_COROSYNC, SIM_START_COROSYNC},
+		{SIM_AGENT_SLOW, SIM_VERBS},
+		{SIM_QDEVICE_CUT, SIM_QDEVICE_HEAL},
+	};
+	uint64_t at_ms = 60000;
+	int first = (int)generator_below(generator, 2);
+
+	generator->now_ms =
+		at_ms + (generator_below(generator, 2) ? generator_between(generator, 1000, 60000)
+						       : 240000);
+	add_span(generator, faults[generator_below(generator, 4)], first, at_ms, generator->now_ms);
+	for (unsigned i = generator_below(generator, 3); i > 0; i--) {
+		uint64_t begins_ms = at_ms + generator_below(generator, 2) *
+						     generator_between(generator, 0, 45000);
+		const enum sim_verb *fault =
+			faults[generator_below(generator, sizeof(faults) / sizeof(faults[0]))];
+		int node = (int)generator_below(generator, 2);
+
+		add_span(generator, fault, node, begins_ms,
+			 begins_ms + generator_between(generator, 1000, 40000));
+	}
 }
 
 /* A bad cable or port: the same link is lost again and again. */

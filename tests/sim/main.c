@@ -30,7 +30,8 @@ static const char usage[] =
 	"  --scenario      plays scenario files; --story prints what happens in them\n"
 	"  --lucks N       plays each scenario with the seeds 1 to N instead of its own, and "
 	"prints\n"
-	"                  the seeds with which something is not as expected\n"
+	"                  the seeds with which something is not as expected, and how long its\n"
+	"                  last `until` took\n"
 	"  --mode MODE     two_node, wait_for_all, majority, qdevice, split_brain; default: all\n"
 	"  --lonely        at the end the operator only takes back orders and helps no further, "
 	"and\n"
@@ -169,6 +170,7 @@ static int run_seeds(const struct options *options)
 			report_sum(&sum, &reports[i]);
 		report_end(&sum);
 		report_print(&sum, mode_names[mode], options->jobs);
+		report_both_off(&sum);
 		if (options->variety.lonely)
 			report_excuses(&sum);
 		report_sum(&all, &sum);
@@ -225,10 +227,19 @@ static char *read_file(const char *path, size_t *size)
 static bool play(const struct options *options, const struct scenario *scenario,
 		 struct report *report, struct scenario_error *error)
 {
-	struct sim_numbers numbers;
+	struct sim_numbers numbers = {0};
+	bool good = scenario_run(scenario, options->story ? stdout : NULL, options->all,
+				 &report->coverage, &numbers, error);
 
-	return scenario_run(scenario, options->story ? stdout : NULL, options->all,
-			    &report->coverage, &numbers, error);
+	report_add(report, &numbers);
+	report->numbers.waited_ms = numbers.waited_ms;
+	return good;
+}
+
+static int compare_seconds(const void *a, const void *b)
+{
+	return (*(const double *)a > *(const double *)b) -
+	       (*(const double *)a < *(const double *)b);
 }
 
 /* Plays a scenario with many seeds: a mistake may show with only some of them. */
@@ -237,13 +248,23 @@ static bool play_lucks(const struct options *options, const char *path, struct s
 {
 	struct scenario_error error;
 	uint64_t failed = 0;
+	double *waited = calloc(options->lucks, sizeof(*waited));
 
+	if (!waited)
+		exit(2);
 	for (scenario->seed = 1; scenario->seed <= options->lucks; scenario->seed++) {
-		if (play(options, scenario, report, &error))
+		bool good = play(options, scenario, report, &error);
+
+		waited[scenario->seed - 1] = (double)report->numbers.waited_ms / 1000;
+		if (good)
 			continue;
 		printf("%s: seed %llu: %s\n", path, (unsigned long long)scenario->seed, error.text);
 		failed++;
 	}
+	qsort(waited, options->lucks, sizeof(*waited), compare_seconds);
+	printf("%s: the last `until` took %.1f s (median), %.1f s at most\n", path,
+	       waited[options->lucks / 2], waited[options->lucks - 1]);
+	free(waited);
 	printf("%s: not as expected with %llu of %llu seeds\n", path, (unsigned long long)failed,
 	       (unsigned long long)options->lucks);
 	return failed == 0;

@@ -40,6 +40,8 @@ void report_add(struct report *report, const struct sim_numbers *numbers)
 	report->numbers.acknowledged += numbers->acknowledged;
 	for (int i = 0; i < EXCUSES; i++)
 		report->numbers.one_dead[i] += numbers->one_dead[i];
+	for (int i = 0; i < BOTH_OFF_CLASSES; i++)
+		report->numbers.both_off[i] += numbers->both_off[i];
 }
 
 static void sum_counts(uint32_t *sum, const uint32_t *counts, size_t count)
@@ -77,6 +79,24 @@ void report_print(const struct report *report, const char *name, long jobs)
 	fflush(stdout);
 }
 
+void report_both_off(const struct report *report)
+{
+	static const char *const words[BOTH_OFF_CLASSES] = {
+		[BOTH_OFF_OPERATOR] = "an operator's fence or crash-test",
+		[BOTH_OFF_UPGRADE] = "a node with an older protocol",
+		[BOTH_OFF_PAUSED] = "a paused guest",
+		[BOTH_OFF_SLOW_DEVICE] = "a fence device that is too slow for fencing_delay",
+		[BOTH_OFF_SPLIT_LAN] = "a split network with a gateway on each side",
+		[BOTH_OFF_CUT_OFF] = "both nodes were cut off, until different times",
+	};
+
+	for (int i = 0; i < BOTH_OFF_CLASSES; i++)
+		if (report->numbers.both_off[i] > 0)
+			printf("%22llu both off: %s\n",
+			       (unsigned long long)report->numbers.both_off[i], words[i]);
+	fflush(stdout);
+}
+
 void report_excuses(const struct report *report)
 {
 	static const char *const words[EXCUSES] = {
@@ -84,6 +104,7 @@ void report_excuses(const struct report *report)
 		[EXCUSE_NO_PROOF] = "down: neither fence agents nor leases prove that it is off",
 		[EXCUSE_NO_WHOLE_COPY] = "down: no copy that is left has all acknowledged writes",
 		[EXCUSE_CANNOT_KNOW] = "down: nobody has seen whether it went on alone",
+		[EXCUSE_NO_NODE] = "down: only the dead node may run it",
 		[EXCUSE_PARTED] = "down: the copies have parted",
 		[EXCUSE_WAITS_FOR_ALL] = "down: corosync waits for all nodes",
 	};

@@ -23,5 +23,7 @@ void report_print(const struct report *report, const char *name, long jobs);
 void report_excuses(const struct report *report);
 /* Prints how often everything was exercised. False: something never was. */
 bool report_coverage(const struct sim_coverage *coverage);
+/* How often two nodes have powered each other off, by class. */
+void report_both_off(const struct report *report);
 
 #endif

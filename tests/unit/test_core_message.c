@@ -59,6 +59,8 @@ static void fill_state(struct message *message)
 	}
 	message->state.watchdog_ms = 10000;
 	message->state.lease_ms = 12000;
+	message->state.gateway = CARRIER_LOST;
+	message->state.alone_after_ms = 60000;
 	message->heard_count = CORE_NODES;
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		message->heard[i].nodeid = i + 1;
@@ -108,6 +110,27 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 	assert_int_equal(received.state.watchdog_ms, 10000);
 	assert_int_equal(received.state.lease_ms, 12000);
 	assert_int_equal(received.heard[15].sequence, 115);
+	assert_int_equal(received.state.gateway, CARRIER_LOST);
+	assert_int_equal(received.state.alone_after_ms, 60000);
+}
+
+/* Version 5 has a power-off time for each node, and lacks the gateway and continue_alone_after. */
+static void version_5_keeps_its_layout(void **state)
+{
+	struct message sent, received;
+	uint8_t bytes[CORE_MESSAGE_SIZE];
+	size_t newest, size;
+
+	(void)state;
+	fill_state(&sent);
+	newest = message_encode(&sent, bytes);
+	sent.version = 5;
+	size = message_encode(&sent, bytes);
+	assert_int_equal(size, newest + CORE_NODES * (size_t)12 - 5);
+	assert_true(message_decode(&received, bytes, size, 5));
+	assert_int_equal(received.service_count, CONFIG_SERVICES);
+	assert_int_equal(received.state.gateway, CARRIER_UNKNOWN);
+	assert_int_equal(received.state.alone_after_ms, 0);
 }
 
 /* They refuse a header with more, and take what follows the end of a state for nothing. */
@@ -277,6 +300,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_largest_state_fits_and_comes_back_the_same),
+		cmocka_unit_test(version_5_keeps_its_layout),
 		cmocka_unit_test(older_versions_are_told_of_the_first_services),
 		cmocka_unit_test(a_state_of_version_1_is_understood),
 		cmocka_unit_test(version_3_tells_nothing_of_carriers_and_agents),

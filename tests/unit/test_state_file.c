@@ -59,11 +59,9 @@ static struct core_durable sample(uint64_t epoch)
 	state_slot.services[1].noted_watchdog_ms = 5000;
 	state_slot.nodes[3].nodeid = 7;
 	state_slot.nodes[3].standby = (struct core_intent){.sequence = 9, .value = 1};
-	state_slot.nodes[3].cut = (struct core_intent){.sequence = 2, .value = 4700};
 	state_slot.nodes[3].met = true;
 	state_slot.nodes[3].lost_ms = 123456;
 	state_slot.nodes[3].lost_ring = 88;
-	state_slot.nodes[3].turn = 5;
 	return state_slot;
 }
 
@@ -255,7 +253,6 @@ static void without_what_stands_behind_the_body_the_rest_is_read(void **state)
 		assert_int_equal(state_slot_decode(slot, &after), STATE_SLOT_VALID);
 		assert_int_equal(after.core.services[0].epoch, 9);
 		assert_int_equal(after.core.services[0].last_epoch, 0);
-		assert_int_equal(after.core.nodes[0].cut.value, 0);
 		assert_false(after.core.nodes[0].met);
 		assert_int_equal(after.core.nodes[0].lost_ms, 0);
 	}

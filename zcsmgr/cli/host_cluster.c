@@ -66,14 +66,15 @@ static void write_lines(struct host_cluster *cluster, const char *answer)
 {
 	bool device = strstr(answer, "\nquorum.device.model (") != NULL;
 	bool two_node = number_of(answer, "runtime.votequorum.two_node", 0) == 1;
-	int length =
-		snprintf(cluster->lines, sizeof(cluster->lines),
-			 "nodes %u\nquorum %s%s\ntoken %lums\n", count_nodes(answer),
-			 device	    ? "qdevice"
-			 : two_node ? "two_node"
-				    : "majority",
-			 number_of(answer, "quorum.wait_for_all", 0) == 1 ? " wait_for_all" : "",
-			 number_of(answer, "runtime.config.totem.token", 1000));
+	unsigned long token_ms = number_of(answer, "runtime.config.totem.token", 1000);
+	int length = snprintf(
+		cluster->lines, sizeof(cluster->lines),
+		"nodes %u\nquorum %s%s\ntoken %lums consensus %lums\n", count_nodes(answer),
+		device	   ? "qdevice"
+		: two_node ? "two_node"
+			   : "majority",
+		number_of(answer, "quorum.wait_for_all", 0) == 1 ? " wait_for_all" : "", token_ms,
+		number_of(answer, "runtime.config.totem.consensus", token_ms * 6 / 5));
 
 	cluster->line_count = 3;
 	if (!device)
@@ -92,6 +93,7 @@ void host_cluster_read(struct host_cluster *cluster, const struct config *config
 					   "quorum.",
 					   "totem.token",
 					   "runtime.config.totem.token",
+					   "runtime.config.totem.consensus",
 					   "runtime.votequorum.two_node",
 					   NULL};
 	static char answer[ANSWER_SIZE] = "\n"; /* every key follows a newline */

@@ -3,7 +3,8 @@
  * A lost carrier is no failure, since the kernel keeps the address. But another node that has a
  * carrier could serve the clients. So the nodes tell each other theirs, and a service moves when
  * another node has been better off for `carrier_grace`. If no node has a carrier, because a switch
- * restarts, nothing is done.
+ * restarts, nothing is done. A node that does not reach `gateway` while another one does is treated
+ * like a node without a carrier.
  */
 #include "carrier.h"
 
@@ -24,12 +25,34 @@ void carrier_take(struct core *core, struct service *service, bool ok)
 	core->state_due = true;
 }
 
+void carrier_gateway(struct core *core, bool reached)
+{
+	if (reached == (core->gateway == CARRIER_LOST))
+		update_record_node(core, reached ? REASON_GATEWAY_OK : REASON_GATEWAY_LOST,
+				   core->self);
+	core->gateway = reached ? CARRIER_OK : CARRIER_LOST;
+	core->state_due = true;
+}
+
+bool carrier_is_lost(const struct core *core)
+{
+	bool lost = false;
+
+	service_each(core, service) {
+		if (service->carrier == CARRIER_OK)
+			return false;
+		lost = lost || service->carrier == CARRIER_LOST;
+	}
+	return lost;
+}
+
 static bool is_better_elsewhere(const struct core *core, const struct service *service)
 {
 	int other;
 
-	if (service->phase != PHASE_ACTIVE || service->carrier != CARRIER_LOST ||
-	    !view_settled(core))
+	if (service->phase != PHASE_ACTIVE || !view_settled(core) ||
+	    (service->carrier != CARRIER_LOST &&
+	     !election_lacks_gateway(core, service, core->self)))
 		return false;
 	other = election_other(core, service, core->self);
 	return other != CORE_NONE && service->told[other].carrier == CARRIER_OK;

@@ -6,6 +6,10 @@
 
 /* The interface of the service's address has a carrier now, or none. */
 void carrier_take(struct core *core, struct service *service, bool ok);
+/* The gateway has begun or ceased to answer here. */
+void carrier_gateway(struct core *core, bool reached);
+/* There are VIPs, and none of their interfaces has a carrier here. */
+bool carrier_is_lost(const struct core *core);
 /* Another node has had a carrier, and this one none, for long enough. */
 bool carrier_must_move(struct core *core, struct service *service);
 

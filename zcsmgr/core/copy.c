@@ -23,16 +23,18 @@
  *
  * A Primary without its peer is frozen until the kernel's question is answered (fence_peer.c). It
  * is answered only when "paired" has ended here, too: because this node was switched off, has
- * outdated its copy, or, in third-vote mode, has been out of the majority for a lease. In manual
- * mode a holder that has lost us goes on alone. There the memory counts only if we held the
- * service last, or if the other node left in order.
+ * outdated its copy, has been out of the majority for a lease, or has let continue_alone_after pass
+ * (continue_alone.c). In manual mode a holder that has lost us goes on alone. There the memory
+ * counts only if we held the service last, or if the other node left in order.
  */
 #include "copy.h"
 
 #include "disk.h"
+#include "intent.h"
 #include "phase.h"
 #include "pledge.h"
 #include "sole.h"
+#include "storing.h"
 #include "update.h"
 #include "view.h"
 #include "witness.h"
@@ -83,7 +85,8 @@ static void pair(struct core *core, struct service *service)
 {
 	if (service->paired && service->paired_epoch == service->durable->epoch)
 		return;
-	if (!holds(core, service) && (!are_equal(core, service) || may_be_left(core, service)))
+	if (!holds(core, service) && (!are_equal(core, service) || may_be_left(core, service) ||
+				      core->now_ms >= core->expires_ms))
 		return;
 	if (model_has_leases(core) && !core->lease_proved)
 		return;
@@ -107,10 +110,27 @@ void copy_lost(struct core *core, int node)
 								 : 0;
 }
 
-/* An earlier daemon here has lost that node, which has not been back since. */
+/* A replica that expires is current only by this daemon's clock, so no ring is named for it. */
+void copy_remember(struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	struct core_durable_node *durable = intent_node(core, node->nodeid);
+	uint64_t lost_ms = node->in_ring ? 0 : node->out_ms;
+
+	if (!durable || index == core->self || durable->lost_ms == lost_ms)
+		return;
+	durable->lost_ms = lost_ms;
+	durable->lost_ring = core->expires_ms == UINT64_MAX ? core->ring.seq : 0;
+	storing_begin(core);
+}
+
+/* If the ring is still the one in which an earlier daemon lost the node, it has not been back. */
 void copy_recall(struct core *core, int node)
 {
-	if (!outlives_daemon(core))
+	const struct core_durable_node *durable = model_remembered(core, node);
+
+	if (!outlives_daemon(core) || !durable || durable->lost_ms == 0 ||
+	    durable->lost_ring != core->ring.seq)
 		return;
 	service_each(core, service) {
 		if (!model_is_other(core, service, node) || service->durable->paired_epoch == 0)

@@ -19,6 +19,8 @@ void copy_peer_state(struct core *core, struct service *service, int node);
 /* Contact with that node is lost, or was lost already when this daemon began. */
 void copy_lost(struct core *core, int node);
 void copy_recall(struct core *core, int node);
+/* Stores for the next daemon whether the node is lost. */
+void copy_remember(struct core *core, int node);
 /* The mode has changed. */
 void copy_forget(struct core *core);
 /* This node has acquired the service. */

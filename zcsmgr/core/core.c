@@ -3,6 +3,7 @@
 #include "advance.h"
 #include "carrier.h"
 #include "command.h"
+#include "continue_alone.h"
 #include "copy.h"
 #include "ending.h"
 #include "fence_peer.h"
@@ -64,6 +65,10 @@ static void take_in(struct core *core, const struct core_event *event)
 		carrier_take(core, &core->services[event->carrier.service], event->carrier.ok);
 		break;
 	case CORE_GATEWAY:
+		carrier_gateway(core, event->gateway.reached);
+		break;
+	case CORE_CLOCK_JUMP:
+		continue_alone_clock_jumped(core);
 		break;
 	case CORE_FENCE:
 		fencing_ended(core, event);
@@ -126,10 +131,12 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 		begin(core);
 	silence_check_self(core);
 	lease_check(core);
+	continue_alone_check(core);
 	take_in(core, event);
 	if (!core->ended) {
 		presence_listed(core);
 		silence_check(core);
+		continue_alone_advance(core);
 		service_each(core, service)
 			advance_service(core, service);
 		fence_peer_advance(core);
@@ -215,6 +222,7 @@ struct core *core_init(void *memory, const struct config *config,
 	core->durable = *durable;
 	reload_durable(core);
 	core->stage_service = CORE_NONE;
+	core->expires_ms = UINT64_MAX;
 	core->services_used = config->service_count;
 	service_each(core, service)
 		service->step = CORE_NONE;

@@ -20,7 +20,8 @@
 enum {
 	CORE_NODES = 16, /* of the corosync cluster */
 	CORE_MESSAGE_SIZE = 8192,
-	CORE_NONE = -1, /* no node, no service, no resource */
+	CORE_JUMP_MS = 3000, /* a shorter pause of this machine's clock may go unnoticed */
+	CORE_NONE = -1,	     /* no node, no service, no resource */
 };
 
 struct core_ring {
@@ -49,6 +50,7 @@ enum core_event_type {
 	CORE_STORAGE,	 /* a watch tells storage facts */
 	CORE_CARRIER,	 /* the interface of a service's address has a carrier, or none */
 	CORE_GATEWAY,	 /* the gateway has begun or ceased to answer */
+	CORE_CLOCK_JUMP, /* CLOCK_MONOTONIC has lost over CORE_JUMP_MS; comes before other events */
 	CORE_FENCE,	 /* a fence agent has ended */
 	CORE_STORED,	 /* a durable record has been written, or could not be */
 	CORE_COMMAND,	 /* an operator's */
@@ -256,14 +258,11 @@ struct core_durable {
 	struct core_durable_node {
 		uint32_t nodeid; /* 0: unused */
 		struct core_intent standby;
-		struct core_intent
-			cut; /* how many ms it took last to cut its power; 0: not known */
 		/* Of this boot only: */
 		bool met; /* a daemon here has been in contact with it, */
 		uint64_t
 			lost_ms; /* and has lost it then; 0: it is not lost, or that is not known */
-		uint32_t turn;	 /* our first turn to fence it; see turn.c */
-		uint64_t lost_ring; /* seq of corosync's first ring without it */
+		uint64_t lost_ring; /* seq of corosync's first ring without it; see copy_lost() */
 	} nodes[CORE_NODES];
 	/* The shortest lease that another node may count on for the claims above; 0: none. */
 	uint32_t lease_ms;
@@ -363,9 +362,6 @@ const struct core_durable *core_durable(const struct core *core);
 void core_left_off(struct core *core, uint32_t nodeid);
 /* Whether that is so after this record about that node, if it was so before it. */
 bool core_leaves_off(enum reason_code code, bool before);
-
-/* The fence agents of that node were tried, and have said after that time that it has power. */
-void core_agent_answered(struct core *core, uint32_t nodeid, uint32_t time_ms);
 
 /* Whether the copy on that node may be discarded now. If so, seen is what the operator's order must
    name; if not, *why tells the reason. */

@@ -88,6 +88,19 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 	return disk_obstacle(service, told);
 }
 
+bool election_lacks_gateway(const struct core *core, const struct service *service, int node)
+{
+	if (core->nodes[node].state.gateway != CARRIER_LOST ||
+	    service->told[node].carrier != CARRIER_OK)
+		return false;
+	node_each(core, i)
+		if (core->nodes[i].state.gateway == CARRIER_OK &&
+		    service->told[i].carrier == CARRIER_OK && !service->told[i].barred &&
+		    hard_obstacle(core, service, i) == REASON_NONE)
+			return true;
+	return false;
+}
+
 enum reason_code election_obstacle(const struct core *core, const struct service *service, int node)
 {
 	const struct service_state *told = &service->told[node];
@@ -99,6 +112,8 @@ enum reason_code election_obstacle(const struct core *core, const struct service
 		return REASON_WHY_STORE;
 	if (told->barred)
 		return REASON_WHY_BARRED;
+	if (election_lacks_gateway(core, service, node))
+		return REASON_WHY_GATEWAY;
 	return told->carrier == CARRIER_LOST ? REASON_WHY_CARRIER : REASON_NONE;
 }
 

@@ -19,5 +19,7 @@ enum reason_code election_obstacle(const struct core *core, const struct service
 				   int node);
 /* The node whose configuration counts; CORE_NONE: none was heard. */
 int election_reference(const struct core *core, const struct service *service);
+/* The service has a VIP, and the node does not reach the gateway while another candidate does. */
+bool election_lacks_gateway(const struct core *core, const struct service *service, int node);
 
 #endif

@@ -4,13 +4,8 @@
 
 #include <assert.h>
 
-enum {
-	AGENT_SLACK_MS = 10000,	    /* beyond the timeouts of its `off` and `status` */
-	FENCE_RETRY_MS = 5000,	    /* doubled for each failure in a row, */
-	FENCE_RETRY_MAX_MS = 60000, /* up to this */
-};
+enum { AGENT_SLACK_MS = 10000 }; /* beyond the timeouts of its `off` and `status` */
 
-/* Several agents of a node are called one after the other. */
 static bool is_agent_of(const struct core *core, unsigned agent, int node)
 {
 	return model_node_named(core, core->config->fencing[agent].node) == node;
@@ -21,18 +16,12 @@ bool fence_agent_exists(const struct core *core, int index)
 	return fence_agent_ms(core, index) != 0;
 }
 
-bool fence_agent_is_plain(const struct core *core, int index)
+bool fence_agent_reboots(const struct core *core, int index)
 {
-	unsigned agents = 0;
-
-	for (unsigned i = 0; i < core->config->fencing_count; i++) {
-		if (!is_agent_of(core, i, index))
-			continue;
-		if (core->config->fencing[i].reboot)
-			return false;
-		agents++;
-	}
-	return agents == 1;
+	for (unsigned i = 0; i < core->config->fencing_count; i++)
+		if (is_agent_of(core, i, index) && core->config->fencing[i].reboot)
+			return true;
+	return false;
 }
 
 bool fence_agent_switches_on(const struct core *core, int index)
@@ -54,25 +43,6 @@ uint64_t fence_agent_ms(const struct core *core, int lost)
 	return time_ms;
 }
 
-void core_agent_answered(struct core *core, uint32_t nodeid, uint32_t time_ms)
-{
-	int index = model_node(core, nodeid);
-	struct node *node;
-
-	if (index == CORE_NONE)
-		return;
-	node = &core->nodes[index];
-	node->trials_ms[1] = node->trials_ms[0] != 0 ? node->trials_ms[0] : time_ms;
-	node->trials_ms[0] = time_ms;
-}
-
-uint64_t fence_agent_usual_ms(const struct core *core, int index)
-{
-	const uint32_t *trials_ms = core->nodes[index].trials_ms;
-
-	return trials_ms[0] < trials_ms[1] ? trials_ms[0] : trials_ms[1];
-}
-
 bool fence_agent_call(struct core *core, int index, enum core_fence_action action)
 {
 	struct node *node = &core->nodes[index];
@@ -91,14 +61,11 @@ bool fence_agent_call(struct core *core, int index, enum core_fence_action actio
 	node->fence_id = fence->id;
 	node->fence_incarnation = node->present ? node->incarnation : 0;
 	node->fence_began_ms = core->now_ms;
-	if (action == FENCE_OFF) {
+	if (action == FENCE_OFF)
 		node->cut_ordered_ms = core->now_ms;
-		node->had_power = node->fencing == FENCING_SPARED || node->present;
-	}
-	node->fencing = action == FENCE_OFF		  ? FENCING_CUTS
-			: action == FENCE_ON		  ? FENCING_SWITCHES_ON
-			: node->fencing == FENCING_SPARED ? FENCING_LOOKS_AGAIN
-							  : FENCING_LOOKS;
+	node->fencing = action == FENCE_OFF  ? FENCING_CUTS
+			: action == FENCE_ON ? FENCING_SWITCHES_ON
+					     : FENCING_LOOKS;
 	return true;
 }
 
@@ -119,15 +86,10 @@ bool fence_agent_cuts(const struct core *core, int index)
 	       core->nodes[index].fencing == FENCING_CALLED_OFF;
 }
 
-bool fence_agent_looks(const struct core *core, int index)
+bool fence_agent_awaits_cut(const struct core *core, int index)
 {
-	return core->nodes[index].fencing == FENCING_LOOKS ||
-	       core->nodes[index].fencing == FENCING_LOOKS_AGAIN;
-}
+	uint64_t ordered_ms = core->nodes[index].cut_ordered_ms;
 
-/* When the agent may be called again, after a failure. */
-void fence_agent_back_off(struct core *core, struct node *node)
-{
-	node->fence_next_ms = core->now_ms + model_pause_ms(node->fence_failures++, FENCE_RETRY_MS,
-							    FENCE_RETRY_MAX_MS);
+	return fence_agent_cuts(core, index) ||
+	       (ordered_ms != 0 && core->now_ms < ordered_ms + model_delay_ms(core));
 }

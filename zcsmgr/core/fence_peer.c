@@ -11,6 +11,7 @@
  *   the other node was fenced, left in order, or is off by the operator's word;
  *   if there are leases: it has been out of the majority for one, so its copy does not count as
  *   current any more, and the majority is still here after the disks have lost each other;
+ *   with continue_alone_after: its replica has expired (continue_alone.c);
  *   in manual mode, for a Primary: its daemon is gone. Its copy is not used without the operator's
  *   word (copy.c).
  *
@@ -22,6 +23,7 @@
  */
 #include "fence_peer.h"
 
+#include "continue_alone.h"
 #include "copy.h"
 #include "disk.h"
 #include "lost_lease.h"
@@ -63,6 +65,15 @@ static uint64_t parted_ms(const struct core *core, const struct service *service
 		    core->asks[i].asked_ms > at_ms)
 			at_ms = core->asks[i].asked_ms;
 	return at_ms;
+}
+
+uint64_t fence_peer_alone_ms(const struct core *core, const struct service *service)
+{
+	int other = fence_peer_other(core, service);
+
+	return other == CORE_NONE || core->nodes[other].present || !is_primary(service)
+		       ? UINT64_MAX
+		       : continue_alone_ms(core, other, parted_ms(core, service));
 }
 
 /* What the other node told last was sent after the disks had lost each other. Before that its copy
@@ -107,7 +118,8 @@ static bool is_out_of_use(const struct core *core, const struct service *service
 {
 	if (is_primary(service))
 		return waits_for_operator(core, service, other) ||
-		       lease_has_lapsed(core, other, parted_ms(core, service));
+		       lease_has_lapsed(core, other, parted_ms(core, service)) ||
+		       core->now_ms >= fence_peer_alone_ms(core, service);
 	return lease_has_expired(core, service, other) || witness_names_us(core, service);
 }
 
@@ -245,17 +257,27 @@ void fence_peer_ask(struct core *core, const struct core_event *event)
 	answer(core, ask.id, FENCE_PEER_UNKNOWN);
 }
 
-/* Time alone may change the answer, once a lease has run out. */
+/* Time alone may change the answer, once a lease or continue_alone_after has run out. */
 static void await_lease(struct core *core, struct service *service)
 {
 	int other = fence_peer_other(core, service);
 
+	if (core->now_ms < fence_peer_alone_ms(core, service))
+		update_wake(core, fence_peer_alone_ms(core, service));
 	if (other == CORE_NONE || !model_has_leases(core))
 		return;
 	if (is_primary(service))
 		lease_await_lapse(core, other, parted_ms(core, service));
 	else
 		lease_await_expiry(core, service, other);
+}
+
+static void go_on_alone(struct core *core, struct service *service)
+{
+	if (!sole_goes_on(service) && core->now_ms >= fence_peer_alone_ms(core, service))
+		update_record(core, REASON_CONTINUING_ALONE, service, CORE_NONE,
+			      fence_peer_other(core, service), 0);
+	sole_begin(core, service);
 }
 
 static void end_ask(struct core *core, struct ask *ask, enum core_fence_peer code)
@@ -267,7 +289,7 @@ static void end_ask(struct core *core, struct ask *ask, enum core_fence_peer cod
 		core->asks_used--;
 	if (code != FENCE_PEER_UNKNOWN && code != FENCE_PEER_PRIMARY && !is_of_diskless(ask) &&
 	    ask->service->storage.link != STORAGE_CONNECTED)
-		sole_begin(core, ask->service);
+		go_on_alone(core, ask->service);
 	ask->service->order_next_ms = core->now_ms + ORDER_RETRY_MS;
 	core->state_due = true;
 	record(core, ask, REASON_FENCE_PEER_ANSWERED, code);
@@ -333,7 +355,7 @@ static void advance_disk(struct core *core, struct service *service)
 	if (answer_now(core, service) == FENCE_PEER_UNKNOWN)
 		return;
 	if (service->storage.link != STORAGE_CONNECTED)
-		sole_begin(core, service);
+		go_on_alone(core, service);
 	order_begin(core, service, OPERATION_RESUME, REASON_RESUMING, CORE_NONE);
 }
 

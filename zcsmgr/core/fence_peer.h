@@ -11,5 +11,7 @@ void fence_peer_advance(struct core *core);
 bool fence_peer_asks(const struct core *core, const struct service *service);
 /* Services are about to get other numbers: questions that wait are answered as unknown. */
 void fence_peer_switch(struct core *core);
+/* When the frozen disk resumes by continue_alone_after; UINT64_MAX: it does not. */
+uint64_t fence_peer_alone_ms(const struct core *core, const struct service *service);
 
 #endif

@@ -1,27 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How a lost node is switched off. fencing_due.c says whether it must be; power.c switches it on
- * again. If several nodes are left, they take turns (turn.c), and so do two that have lost each
- * other.
+ * How a lost node is powered off. fencing_due.c says whether it must be, turn.c and fence_race.c
+ * say when, and power.c powers it on again.
  *
  *     IDLE          It is not to be fenced, or nothing is known of its power yet.
  *     LOOKS         Its agent is asked whether it has power. If it has none, that is proof enough.
- *     SPARED        It has power. We wait before the cut, since it may come back by itself: a
- *                   virtual machine may have been paused, or the switch of the cluster's links was
- *                   restarted, to which the management boards (BMC) are often connected, too. And
- *                   perhaps our turn has not come.
- *     LOOKS_AGAIN   The last answer is old. An order to a board that does not answer could be under
- *                   way for long, and hit a node that is back.
- *     CUTS          Its agent cuts the power.
- *     CALLED_OFF    That agent is being ended. The board may have the order.
- *     SWITCHES_ON   Its agent switches it on.
+ *     SPARED        It has power, and we wait. The power-off needs a fresh answer: a request to a
+ *                   BMC that does not answer could be under way for long, and hit a node that is
+ * back. CUTS          Its agent powers it off. CALLED_OFF    That agent is being ended. The BMC may
+ * have the request. SWITCHES_ON   Its agent powers it on.
  *
  * Whatever goes wrong leads back to IDLE, and from there to another look after a pause.
  */
 #include "fencing.h"
 
+#include "disk.h"
 #include "fence_agent.h"
+#include "fence_race.h"
 #include "fencing_due.h"
+#include "intent.h"
+#include "message.h"
 #include "power.h"
 #include "send.h"
 #include "silence.h"
@@ -35,11 +33,11 @@ enum {
 	CRASH_TEST_MS = 120000,
 	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
 	PAUSED_MS = 2000,      /* a machine that was paused is back so soon after it was lost */
-	PROMPT_MS = 3000,      /* an agent that answers so soon has not waited for its board */
-	BUSY_MS = 5000,	       /* the same on the holder, whose services may keep it busy */
 	FRESH_MS = 1000,       /* how long an answer counts */
 	ASK_AGAIN_MS = 1000,   /* while a board may be about to act, */
-	LOOK_AGAIN_MS = 10000, /* and while a turn is awaited */
+	LOOK_AGAIN_MS = 10000, /* and during a delay */
+	RETRY_MS = 2000,       /* after a failure, while users wait for the fencing, */
+	IDLE_RETRY_MS = 60000, /* and while they do not */
 };
 
 /* While the others have the node in their view, they take no proof against it. */
@@ -51,88 +49,72 @@ static void tell_fenced(struct core *core, int index)
 		node->fenced_untold = !send_evidence(core, index, false, false, ++core->next_id);
 }
 
-/* Two nodes are left, and have lost each other. Maintenance does not count here: they may not agree
-   on it. */
-static bool takes_turns(const struct core *core, int index)
+static void cut(struct core *core, int index, uint64_t deadline_ms)
 {
-	const struct node *node = &core->nodes[index];
-
-	return !node->in_ring && !node->fenced && view_size(core) == 1 &&
-	       turn_has_met(core, index) && model_may_serve(core, index);
-}
-
-/* An order that was given then, and has not reached its board by this time, would be carried out in
-   the turn of the other node. 0: there is no such limit. */
-static uint64_t too_late_ms(const struct core *core, int index, uint64_t given_ms)
-{
-	const struct node *node = &core->nodes[index];
-
-	if (node->in_ring || view_size(core) > 1 ||
-	    (node->fence_ordered && !takes_turns(core, index)) ||
-	    !fence_agent_is_plain(core, index))
-		return 0;
-	return turn_ends_ms(core, index, given_ms);
-}
-
-static void cut(struct core *core, int index)
-{
-	struct node *node = &core->nodes[index];
-
-	node->cut_until_ms = node->present ? 0 : too_late_ms(core, index, core->now_ms);
+	core->nodes[index].cut_until_ms = deadline_ms;
 	if (!fence_agent_call(core, index, FENCE_OFF))
 		return;
 	core->state_due = true; /* it must not cut our power meanwhile */
 	update_record_node(core, REASON_FENCING, index);
 }
 
-/* If it was lost in maintenance, its service may be well. Once that ends, its corosync or daemon
-   gets as long to return as if it had been lost now. */
-static uint64_t after_maintenance_ms(const struct core *core, int index)
+static uint64_t later(uint64_t a_ms, uint64_t b_ms)
 {
-	const struct node *node = &core->nodes[index];
-
-	return node->ignored_ms > node->since_ms
-		       ? node->ignored_ms + core->config->corosync_grace_ms
-		       : 0;
+	return a_ms > b_ms ? a_ms : b_ms;
 }
 
-/* When the node's power may be cut, if its agent still answers then. */
+/* Another node has reported that it is powering this one off, which may take until then. */
+static uint64_t doomed_until_ms(const struct core *core)
+{
+	return core->doomed_ms == 0 ? 0 : core->doomed_ms + CONFIG_CUT_MS;
+}
+
+/* When the node's power may be cut, if its agent still answers then. If only a restart of the node
+   can help, or we have not met it, it may be booting since the end of our own outage. */
 static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
 {
 	const struct node *node = &core->nodes[index];
+	uint64_t at_ms = later(fence_race_start_ms(core, index, due), doomed_until_ms(core));
 
 	if (fencing_may_hit_server(core, index))
 		return UINT64_MAX;
-	if (due < node->spared_ms)
-		due = node->spared_ms;
-	if (due < after_maintenance_ms(core, index))
-		due = after_maintenance_ms(core, index);
-	if (due < core->now_ms)
-		due = core->now_ms;
-	return node->in_ring || view_size(core) > 1 ? due : turn_next_ms(core, index, due);
+	if (node->in_ring)
+		return due;
+	if (node->cut_off_ms != 0 &&
+	    (!turn_has_met(core, index) || !fencing_could_serve(core, index)))
+		at_ms = later(at_ms, node->cut_off_ms + BOOT_MS);
+	return later(at_ms, node->out_ms + PAUSED_MS);
 }
 
-/* The node is to be fenced from then on. */
+/* The node is to be fenced from then on. The first look does not wait for DRBD to notice the loss,
+   so that both peers probe the clients' network before either fences. If it was lost in
+   maintenance, its service may be well: once that ends, its corosync or daemon gets as long to
+   return as if it had been lost now. */
 static void approach(struct core *core, int index, uint64_t due)
 {
 	struct node *node = &core->nodes[index];
+	bool spared = node->fencing == FENCING_SPARED;
 	uint64_t wait_ms = turn_wait_ms(core, index);
+	bool first = !node->in_ring && node->answered_ms < node->out_ms;
+	uint64_t at_ms = later((first ? node->out_ms : due) + wait_ms, node->fence_next_ms),
+		 deadline_ms;
 
-	due += wait_ms;
-	if (due < node->fence_next_ms)
-		due = node->fence_next_ms;
-	if (node->fencing == FENCING_SPARED)
-		due = may_cut_at_ms(core, index, due);
-	if (due != UINT64_MAX && (wait_ms == 0 || node->fence_failures != 0))
-		node->told_fencing_ms = due;
-	if (node->fencing == FENCING_SPARED && due > node->answered_ms + LOOK_AGAIN_MS)
-		due = node->answered_ms + LOOK_AGAIN_MS; /* perhaps it has lost its power since */
-	if (core->now_ms < due)
-		update_wake(core, due);
-	else if (node->fencing == FENCING_SPARED && core->now_ms < node->answered_ms + FRESH_MS &&
-		 !core->ending)
-		cut(core, index);
-	else
+	if (node->ignored_ms > node->since_ms)
+		due = later(due, node->ignored_ms + core->config->corosync_grace_ms);
+	deadline_ms = fence_race_deadline_ms(core, index, due);
+	if (deadline_ms != 0 && core->now_ms >= deadline_ms) {
+		node->cut_off_ms = core->now_ms;
+		deadline_ms = 0;
+	}
+	if (spared)
+		at_ms = later(at_ms, may_cut_at_ms(core, index, due));
+	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->fence_failures != 0))
+		node->told_fencing_ms = at_ms;
+	if (core->now_ms >= at_ms && spared && core->now_ms < node->answered_ms + FRESH_MS &&
+	    !core->ending)
+		cut(core, index, deadline_ms);
+	else if (update_is_due(core, at_ms) ||
+		 (spared && update_is_due(core, node->answered_ms + LOOK_AGAIN_MS)))
 		fence_agent_call(core, index, FENCE_ASK);
 }
 
@@ -149,49 +131,27 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 	return node->order_ms + core->config->state_interval_ms + model_new_ring_ms(core);
 }
 
-/* This node has lost that one together with the majority, which takes no turns and may be cutting
-   our power. It goes first. 0: it is not so. */
-static uint64_t majority_has_fenced_ms(const struct core *core, int index)
-{
-	const struct node *node = &core->nodes[index];
-
-	if (core->quorate || core->settings.node_count <= 2 || node->in_ring || node->fenced ||
-	    !turn_has_met(core, index) || !model_may_serve(core, core->self))
-		return 0;
-	return node->out_ms + fence_agent_ms(core, core->self);
-}
-
 /* When an operator's order can be carried out. The other node may be cutting our power just now, or
-   be well while corosync hangs here. After a hang, corosync tells late what it has missed. */
+   be well while corosync hangs here. After a hang, corosync tells late what it has missed. A peer
+   whose protocol cannot report a power-off may have ordered one just before it came back. */
 static uint64_t order_due_ms(const struct core *core, int index)
 {
-	uint64_t due_ms = core->now_ms;
-	uint64_t noticed_ms = core->held_up_ms + model_new_ring_ms(core);
+	const struct node *node = &core->nodes[index];
+	uint64_t due_ms = later(core->now_ms, doomed_until_ms(core));
+	uint64_t start_ms = fence_race_start_ms(core, index, fencing_lost_ms(core, index));
+	uint64_t latest_ms = node->order_ms + fence_race_longest_ms(core);
 
-	if (due_ms < turn_untold_until_ms(core, index))
-		due_ms = turn_untold_until_ms(core, index);
+	if (node->speaks != 0 &&
+	    (node->speaks < CUT_PROTOCOL || core->settings.protocol < CUT_PROTOCOL))
+		due_ms = later(due_ms, later(node->since_ms, core->held_up_ms) + CONFIG_CUT_MS);
 	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
 		due_ms += ASK_AGAIN_MS;
-	if (core->held_up_ms != 0 && due_ms < noticed_ms)
-		due_ms = noticed_ms;
-	if (takes_turns(core, index))
-		return turn_next_ms(core, index, due_ms);
-	if (due_ms < turn_doomed_until_ms(core))
-		due_ms = turn_doomed_until_ms(core);
-	if (due_ms < majority_has_fenced_ms(core, index))
-		due_ms = majority_has_fenced_ms(core, index);
-	return due_ms < surely_here_ms(core, index) ? surely_here_ms(core, index) : due_ms;
-}
-
-/* The agent knows its limit only if the node was lost before it began. If the board has the order,
-   it will act, and the agent is asked until then. */
-static void end_in_time(struct core *core, int index)
-{
-	const struct node *node = &core->nodes[index];
-	uint64_t end_ms = too_late_ms(core, index, node->fence_began_ms);
-
-	if (node->fence_incarnation == 0 && end_ms != 0 && update_is_due(core, end_ms))
-		fence_agent_cancel(core, index);
+	if (core->held_up_ms != 0)
+		due_ms = later(due_ms, core->held_up_ms + model_new_ring_ms(core));
+	if (!node->in_ring && !node->fenced && turn_has_met(core, index) &&
+	    (view_size(core) == 1 || !core->quorate))
+		due_ms = later(due_ms, start_ms < latest_ms ? start_ms : latest_ms);
+	return later(due_ms, surely_here_ms(core, index));
 }
 
 static void go_on(struct core *core, int index)
@@ -201,7 +161,7 @@ static void go_on(struct core *core, int index)
 
 	node->told_fencing_ms = 0;
 	if (node->fence_ordered && update_is_due(core, order_due_ms(core, index))) {
-		cut(core, index);
+		cut(core, index, 0);
 		return;
 	}
 	due = fencing_due_ms(core, index);
@@ -220,11 +180,11 @@ static void advance_node(struct core *core, int index)
 
 	if (!turn_concerns(core, index))
 		node->ignored_ms = core->now_ms;
+	if (!node->in_ring)
+		fence_race_advance(core, index);
 	tell_fenced(core, index);
 	if (node->fence_id == 0)
 		go_on(core, index);
-	else if (node->fencing == FENCING_CUTS)
-		end_in_time(core, index);
 }
 
 void fencing_advance(struct core *core)
@@ -239,8 +199,6 @@ void fencing_forget(struct core *core, int index)
 
 	if (node->fencing == FENCING_SPARED)
 		node->fencing = FENCING_IDLE;
-	else if (node->fencing == FENCING_LOOKS_AGAIN)
-		node->fencing = FENCING_LOOKS;
 	node->power_on_due = false;
 	node->fence_ordered = node->crash_test = false;
 	node->fence_failures = 0;
@@ -274,27 +232,34 @@ bool fencing_is_busy(struct core *core)
 	return false;
 }
 
+static bool users_wait(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (model_lists(service, index) && intent_wants_up(service) &&
+		    (service->phase != PHASE_ACTIVE || disk_is_frozen(service)))
+			return true;
+	return false;
+}
+
+/* The event log gets the first failure in a row, the second, the fourth, and so on. */
 static void failed(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
+	uint64_t pause_ms = users_wait(core, index) ? RETRY_MS : IDLE_RETRY_MS;
+	unsigned before = node->fence_failures++;
 
-	fence_agent_back_off(core, node);
+	node->fence_next_ms = core->now_ms + pause_ms;
 	node->crash_test = false;
 	core->state_due = core->state_due || view_size(core) > 1; /* it is their turn */
-	update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
-		      node->present ? 0 : node->fence_next_ms - core->now_ms);
+	if ((before & node->fence_failures) == 0)
+		update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
+			      node->present ? 0 : pause_ms);
 }
 
-/* It has no power, and nothing of the daemon that was there when the agent began is left. If that
-   was our doing, the time that it took decides how long turns are. */
+/* It has no power, and nothing of the daemon that was there when the agent began is left. */
 static void note_off(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
-
-	/* An order that failed long ago has not cut it. */
-	if (node->had_power && node->cut_ordered_ms != 0 &&
-	    core->now_ms < node->cut_ordered_ms + fence_agent_ms(core, index))
-		turn_measured(core, index, core->now_ms - node->cut_ordered_ms);
 
 	/* One that was off before this daemon began is left to whoever has switched it off. */
 	node->power_on_due = fence_agent_switches_on(core, index) &&
@@ -316,65 +281,29 @@ static void note_off(struct core *core, int index)
 	tell_fenced(core, index);
 }
 
-/* After a power failure of everything the other machine may boot more slowly than this one. */
-static uint64_t has_booted_ms(const struct core *core, int index)
-{
-	return turn_has_met(core, index) ? 0 : core->nodes[core->self].since_ms + BOOT_MS;
-}
-
-/* The agent took much longer than it usually does. */
-static bool has_waited_for_board(const struct core *core, int index)
-{
-	const struct node *node = &core->nodes[index];
-	uint32_t prompt_ms = node->fencing_turn == 0 ? BUSY_MS : PROMPT_MS;
-
-	return fence_agent_is_plain(core, index) && node->answer_ms > prompt_ms &&
-	       node->answer_ms > 2 * fence_agent_usual_ms(core, index);
-}
-
-/* An agent that did not answer before may be back together with the node's own links. */
-static void note_answer(struct core *core, int index)
-{
-	struct node *node = &core->nodes[index];
-	bool was_out = node->fence_failures != 0 || has_waited_for_board(core, index);
-
-	node->fence_failures = 0;
-	/* An order from before this loss has had no effect yet. Our turn does not wait for it. */
-	if (turn_awaits_cut(core, index) &&
-	    (node->in_ring || node->cut_ordered_ms >= node->out_ms)) {
-		node->fence_next_ms = core->now_ms + ASK_AGAIN_MS;
-		return;
-	}
-	node->fencing = FENCING_SPARED;
-	node->lets_pass = was_out && node->fencing_turn > 0;
-	node->spared_ms = node->in_ring ? 0
-			  : was_out	? core->now_ms + model_new_ring_ms(core)
-					: node->out_ms + PAUSED_MS;
-	if (node->spared_ms < has_booted_ms(core, index))
-		node->spared_ms = has_booted_ms(core, index);
-}
-
-static void looked(struct core *core, int index, bool again, bool ok, bool off)
+static void looked(struct core *core, int index, bool ok, bool off)
 {
 	struct node *node = &core->nodes[index];
 	bool seems_alive = node->in_ring || fencing_disk_lives(core, index);
+	bool awaited = fence_agent_awaits_cut(core, index);
 
 	node->answered_ms = core->now_ms;
-	node->answer_ms = (uint32_t)(core->now_ms - node->fence_began_ms);
 	if (node->present && !node->silent)
 		return; /* it is back */
-	/* An agent that calls a living node off asks about another machine. But just after our cut,
-	   DRBD and corosync may not have missed the node yet. */
-	if (ok && off && seems_alive && turn_awaits_cut(core, index))
-		node->fence_next_ms = core->now_ms + ASK_AGAIN_MS;
-	else if (!ok || (off && seems_alive))
+	/* An agent that calls a living node off asks about another machine. But just after the loss
+	 * or our cut, DRBD and corosync may not have missed the node yet. */
+	if (!ok || (off && seems_alive && !awaited &&
+		    (node->in_ring || node->fence_began_ms >= fencing_lost_ms(core, index)))) {
 		failed(core, index);
-	else if (off)
+		return;
+	}
+	node->fence_failures = 0;
+	if (off && !seems_alive)
 		note_off(core, index);
-	else if (again)
-		node->fencing = FENCING_SPARED;
+	else if (off || (awaited && (node->in_ring || node->cut_ordered_ms >= node->out_ms)))
+		node->fence_next_ms = core->now_ms + (awaited ? ASK_AGAIN_MS : 0);
 	else
-		note_answer(core, index);
+		node->fencing = FENCING_SPARED;
 }
 
 static void cut_ended(struct core *core, int index, bool called_off, bool ok)
@@ -389,6 +318,8 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 		update_record_node(core, REASON_FENCED_LATE, index);
 		return;
 	}
+	if (!ok)
+		node->cut_off_ms = core->now_ms;
 	if (ok)
 		note_off(core, index);
 	else if (called_off)
@@ -419,9 +350,8 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	case FENCING_SPARED:
 		break; /* no agent was at work */
 	case FENCING_LOOKS:
-	case FENCING_LOOKS_AGAIN:
-		looked(core, index, phase == FENCING_LOOKS_AGAIN, event->fence.ok,
-		       event->fence.off);
+		fence_race_asked(core, index, event->fence.ok, event->fence.probe);
+		looked(core, index, event->fence.ok, event->fence.off);
 		break;
 	case FENCING_CUTS:
 	case FENCING_CALLED_OFF:

@@ -18,6 +18,7 @@
 #include "disk.h"
 #include "fence_agent.h"
 #include "fence_peer.h"
+#include "fence_race.h"
 #include "intent.h"
 #include "maintenance.h"
 #include "pledge.h"
@@ -28,8 +29,7 @@
 #include "turn.h"
 #include "view.h"
 
-/* A node that is here could serve one of the services of the lost node. */
-static bool could_serve(const struct core *core, int index)
+bool fencing_could_serve(const struct core *core, int index)
 {
 	service_each(core, service)
 		node_each(core, j)
@@ -67,14 +67,12 @@ static bool is_frozen_for(const struct core *core, int index)
 	return false;
 }
 
-/* When contact was lost altogether: both sides see that at about the same time. */
-static uint64_t contact_lost_ms(const struct core *core, int index)
+uint64_t fencing_lost_ms(const struct core *core, int index)
 {
 	uint64_t lost_ms = core->nodes[index].out_ms;
 
 	if (fencing_disk_lives(core, index))
-		return turn_before_theirs_ms(core, index,
-					     lost_ms + core->config->corosync_grace_ms);
+		return lost_ms + fence_race_grace_ms(core, index);
 	service_each(core, service)
 		if (model_lists(service, index) && service->disk_lost_ms > lost_ms)
 			lost_ms = service->disk_lost_ms;
@@ -117,7 +115,7 @@ static bool may_fence(const struct core *core, int index)
 {
 	return model_mode(core) == MODE_FENCING && view_settled(core) &&
 	       (core->quorate || needs_no_quorum(core, index)) &&
-	       (!core->ending || turn_awaits_cut(core, index)) && !core->detaching &&
+	       (!core->ending || fence_agent_awaits_cut(core, index)) && !core->detaching &&
 	       core->reset_ms == 0 && !silence_is_ours(core);
 }
 
@@ -136,7 +134,7 @@ static uint64_t silent_for_long_ms(const struct core *core, int index)
 static uint64_t restart_ms(const struct core *core, int index)
 {
 	return may_be_restarted(core, index)
-		       ? contact_lost_ms(core, index) + core->config->corosync_grace_ms
+		       ? fencing_lost_ms(core, index) + core->config->corosync_grace_ms
 		       : 0;
 }
 
@@ -151,7 +149,7 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 	switch (standing_of(core, index)) {
 	case STANDING_SILENT:
 	case STANDING_DESERTED:
-		return met && could_serve(core, index) &&
+		return met && fencing_could_serve(core, index) &&
 				       (claims_as_primary(core, index) ||
 					is_frozen_for(core, index))
 			       ? silent_for_long_ms(core, index)
@@ -159,8 +157,8 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 	case STANDING_LOST:
 		if (!met && !may_serve_alone(core, index))
 			return 0;
-		return could_serve(core, index) || power_cycle_is_due(core, index)
-			       ? contact_lost_ms(core, index)
+		return fencing_could_serve(core, index) || power_cycle_is_due(core, index)
+			       ? fencing_lost_ms(core, index)
 			       : restart_ms(core, index);
 	default:
 		return 0;

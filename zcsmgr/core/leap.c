@@ -34,13 +34,12 @@ static bool service_leaps(const struct core *core, const struct message_service 
 	return false;
 }
 
-static bool node_leaps(const struct core *core, uint32_t nodeid, uint64_t standby, uint64_t cut)
+static bool node_leaps(const struct core *core, uint32_t nodeid, uint64_t standby)
 {
 	for (unsigned i = 0; i < CORE_NODES; i++)
 		if (core->durable.nodes[i].nodeid == nodeid)
-			return leaps(core->durable.nodes[i].standby.sequence, standby) ||
-			       leaps(core->durable.nodes[i].cut.sequence, cut);
-	return leaps(0, standby) || leaps(0, cut);
+			return leaps(core->durable.nodes[i].standby.sequence, standby);
+	return leaps(0, standby);
 }
 
 bool leap_is_in(const struct core *core, const struct message *message)
@@ -50,8 +49,7 @@ bool leap_is_in(const struct core *core, const struct message *message)
 			return true;
 	for (unsigned i = 0; i < message->standby_count; i++)
 		if (node_leaps(core, message->standby[i].nodeid,
-			       message->standby[i].intent.sequence,
-			       message->standby[i].cut.sequence))
+			       message->standby[i].intent.sequence))
 			return true;
 	return message->type == MESSAGE_ACQUIRE &&
 	       leaps(message->services[0].epoch, message->epoch);
@@ -88,10 +86,8 @@ void leap_forget(struct core *core)
 		any |= forget_sequence(&service->stopped);
 		any |= forget_sequence(&service->maintenance);
 	}
-	for (unsigned i = 0; i < CORE_NODES; i++) {
+	for (unsigned i = 0; i < CORE_NODES; i++)
 		any |= forget_sequence(&core->durable.nodes[i].standby);
-		any |= forget_sequence(&core->durable.nodes[i].cut);
-	}
 	if (any)
 		update_record_node(core, REASON_STORE_LEAPS, core->self);
 }

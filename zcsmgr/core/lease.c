@@ -220,14 +220,6 @@ void lease_sent(struct core *core, uint32_t sequence)
 				   .lease_ms = core->now_ms + length_ms(core)};
 }
 
-/* NULL: it is too old. */
-static const struct heartbeat *find_heartbeat(const struct core *core, uint32_t sequence)
-{
-	const struct heartbeat *heartbeat = &core->heartbeats[sequence % LEASE_HEARTBEATS];
-
-	return heartbeat->sequence == sequence ? heartbeat : NULL;
-}
-
 /* Corosync went on then, after it may have stood still. It must have noticed what it has missed
    when the heartbeat was sent. */
 static bool has_noticed(const struct core *core, uint64_t since_ms, uint64_t sent_ms)
@@ -282,7 +274,7 @@ static bool renew(struct core *core, const struct heartbeat *heartbeat)
 
 void lease_delivered(struct core *core, uint32_t sequence)
 {
-	const struct heartbeat *heartbeat = find_heartbeat(core, sequence);
+	const struct heartbeat *heartbeat = model_heartbeat(core, sequence);
 
 	if (!heartbeat)
 		return;
@@ -315,7 +307,7 @@ void lease_acknowledged(struct core *core)
 		if (i != core->self && view_counts(core, i) &&
 		    !model_reached(core->nodes[i].acknowledged, sequence))
 			sequence = core->nodes[i].acknowledged;
-	heartbeat = find_heartbeat(core, sequence);
+	heartbeat = model_heartbeat(core, sequence);
 	if (heartbeat)
 		renew(core, heartbeat);
 }

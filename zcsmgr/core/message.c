@@ -195,10 +195,14 @@ static void carry_state(struct cursor *cursor, struct message *message)
 		return;
 	CARRY(cursor, state->cuts, 4);
 	state->mode = (uint8_t)carry_below(cursor, state->mode, MODE_THIRD_VOTE + 1);
-	for (unsigned i = 0; i < message->standby_count; i++)
-		carry_intent(cursor, &message->standby[i].cut);
+	for (unsigned i = 0; i < message->standby_count && message->version < RACE_PROTOCOL; i++)
+		carry_intent(cursor, &(struct core_intent){0});
 	for (unsigned i = 0; i < few(message); i++)
 		carry_pledge(cursor, &message->services[i].state.pledge);
+	if (message->version < RACE_PROTOCOL)
+		return;
+	state->gateway = carry_below(cursor, state->gateway, CARRIER_OK + 1);
+	CARRY(cursor, state->alone_after_ms, 4);
 }
 
 /* What older versions take for the end of a state comes before this. */

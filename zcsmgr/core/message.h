@@ -11,7 +11,8 @@
  * What follows belongs to the version. A message is written in the highest version that all
  * members of the view speak, and in 3 at least. Version 4 adds to the end of a state the carriers,
  * how much of a stack is up, and who held it last. Who speaks it knows the messages of the daemon's
- * comparison.h, too. Version 5 adds whose power is being cut, how long that takes, and pledges.
+ * comparison.h, too. Version 5 adds whose power is being cut, and pledges. Version 6 adds the
+ * gateway and continue_alone_after, and drops the measured power-off times of version 5.
  *
  * Versions 3 and 4 refuse a message about more than 8 services, and ignore what follows its end.
  * So there a state tells of the others, in any version: all that version 5 tells of a service.
@@ -22,14 +23,15 @@
 #include "model.h"
 
 enum {
-	MESSAGE_VERSION = 5,
+	MESSAGE_VERSION = 6,
 	OLDEST_PROTOCOL = 3,  /* of a node that one may be upgraded from */
 	CARRIER_PROTOCOL = 4, /* the first version that speaks of it */
 	UNTIL_PROTOCOL = 4,   /* likewise */
 	FENCE_PROTOCOL = 4,   /* of fence agents that failed */
-	CUT_PROTOCOL = 5,     /* of whose power is cut, and how long that takes */
+	CUT_PROTOCOL = 5,     /* of whose power is cut */
 	PLEDGE_PROTOCOL = 5,  /* likewise */
 	MANY_PROTOCOL = 5,    /* of more than FEW_SERVICES */
+	RACE_PROTOCOL = 6,    /* follows fence_race.c and continue_alone.c */
 	FEW_SERVICES = 8,
 };
 
@@ -66,7 +68,6 @@ struct message {
 	struct {
 		uint32_t nodeid;
 		struct core_intent intent;
-		struct core_intent cut;
 	} standby[CORE_NODES];
 	/* The last state of each member that was delivered here in this view. */
 	unsigned heard_count;

@@ -114,6 +114,11 @@ uint64_t model_renewal_ms(const struct core *core)
 				   core->config->state_interval_ms);
 }
 
+uint64_t model_delay_ms(const struct core *core)
+{
+	return takeover_delay_ms(core->config, core->settings.token_ms);
+}
+
 uint64_t model_new_ring_ms(const struct core *core)
 {
 	return (uint64_t)core->settings.token_ms + core->settings.consensus_ms;
@@ -150,10 +155,21 @@ static void change_lease(struct core *core)
 	core->index.lease_sequence = core->state_sequence + 1;
 }
 
+void model_changed(struct core *core)
+{
+	core->changed_sequence = core->state_sequence + 1;
+}
+
+bool model_is_acknowledged(const struct core *core, int index)
+{
+	return model_reached(core->nodes[index].acknowledged, core->changed_sequence);
+}
+
 void model_index(struct core *core)
 {
 	uint32_t lease_ms = model_lease_ms(core, core->config);
 
+	model_changed(core);
 	if (core->services_used < core->config->service_count)
 		core->services_used = core->config->service_count;
 	for (unsigned i = 0; i < core->services_used; i++) {
@@ -191,4 +207,11 @@ bool model_same_ring(struct core_ring a, struct core_ring b)
 bool model_reached(uint32_t sequence, uint32_t wanted)
 {
 	return (int32_t)(sequence - wanted) >= 0;
+}
+
+const struct heartbeat *model_heartbeat(const struct core *core, uint32_t sequence)
+{
+	const struct heartbeat *heartbeat = &core->heartbeats[sequence % LEASE_HEARTBEATS];
+
+	return heartbeat->sequence == sequence ? heartbeat : NULL;
 }

@@ -84,11 +84,13 @@ struct node_state {
 	uint64_t stage_id; /* the order that `stage` answers */
 	bool ending;	   /* its daemon is about to end: no service may move there */
 	bool store_failed;
-	bool fence_failed;    /* a fence agent failed there, and none has succeeded since */
-	uint32_t cuts;	      /* the node whose power it is cutting or about to cut; 0: none */
-	uint32_t watchdog_ms; /* timeout of its watchdog; 0: not armed, or soon not */
-	uint32_t lease_ms;    /* 0: it runs on without the majority */
-	uint8_t mode;	      /* by its configuration: enum core_mode */
+	bool fence_failed;	 /* a fence agent failed there, and none has succeeded since */
+	uint32_t cuts;		 /* the node whose power it is cutting or about to cut; 0: none */
+	uint32_t watchdog_ms;	 /* timeout of its watchdog; 0: not armed, or soon not */
+	uint32_t lease_ms;	 /* 0: it runs on without the majority */
+	uint8_t mode;		 /* by its configuration: enum core_mode */
+	enum carrier gateway;	 /* whether the gateway answers there */
+	uint32_t alone_after_ms; /* its replicas expire after that time; 0: they do not */
 };
 
 /* What is being done about the power of a lost node: see fencing.c. */
@@ -96,7 +98,6 @@ enum fencing_phase {
 	FENCING_IDLE,
 	FENCING_LOOKS,
 	FENCING_SPARED,
-	FENCING_LOOKS_AGAIN,
 	FENCING_CUTS,
 	FENCING_CALLED_OFF,
 	FENCING_SWITCHES_ON,
@@ -134,22 +135,18 @@ struct node {
 	bool confirmed;	    /* by the operator, */
 	bool loss_accepted; /* who also accepted that writes are lost */
 
+	/* fence_race.c: since it was lost */
+	uint64_t cut_off_ms; /* this node was last cut off then; 0: it has not been */
+	enum core_probe probe;
+
 	/* fencing.c, fence_agent.c, power.c */
-	unsigned fencing_turn; /* our first turn to fence it; see turn.c */
-	uint64_t fence_id;     /* of the agent that is running; 0: none */
+	uint64_t fence_id; /* of the agent that is running; 0: none */
 	enum fencing_phase fencing;
 	uint64_t fence_began_ms;    /* the agent was called then */
 	uint64_t cut_until_ms;	    /* an agent that cuts the power gives up then; 0: it does not */
-	uint64_t no_turn_ms;	    /* our turns before then pass */
 	uint64_t ignored_ms;	    /* until then all its services were in maintenance */
 	uint64_t cut_ordered_ms;    /* its board was told then to cut its power; 0: not by us */
-	bool had_power;		    /* at that time, as far as is known */
-	uint32_t short_cut_ms;	    /* the last cut took so much less time than known; 0: not */
-	uint64_t answered_ms;	    /* its agent has said then whether it has power, */
-	uint32_t answer_ms;	    /* after that time */
-	uint32_t trials_ms[2];	    /* so long it took when it was last tried without need */
-	uint64_t spared_ms;	    /* until then it may come back by itself, */
-	bool lets_pass;		    /* and after that it has a turn to fence us first */
+	uint64_t answered_ms;	    /* its agent has said then whether it has power */
 	uint64_t fence_incarnation; /* of the daemon that was there when the agent began; 0: none */
 	bool fence_ordered;	    /* by the operator, whatever became of the node since */
 	uint64_t order_ms;	    /* at that time, */
@@ -382,6 +379,7 @@ struct core {
 	bool state_due;		/* something changed that the others must know */
 	uint64_t state_sent_ms; /* 0: never */
 	uint32_t state_sequence;
+	uint32_t changed_sequence; /* our first state since our claims, settings or peers changed */
 
 	/* storing.c: writes of the state file are numbered */
 	bool store_due;
@@ -425,7 +423,13 @@ struct core {
 	bool detaching;	     /* leave the services running */
 	bool ended;
 
-	/* turn.c */
+	/* carrier.c */
+	enum carrier gateway;
+
+	/* continue_alone.c */
+	uint64_t expires_ms; /* the peer may write alone from then on; UINT64_MAX: it may not */
+
+	/* fence_race.c */
 	uint64_t doomed_ms; /* another node was cutting our power then, as it told; 0: none was */
 
 	/* reset.c */
@@ -474,6 +478,8 @@ enum core_mode model_mode(const struct core *core);
 bool model_has_leases(const struct core *core);
 /* See takeover_renewal_ms(). */
 uint64_t model_renewal_ms(const struct core *core);
+/* The fencing delay D; see fence_race.c. */
+uint64_t model_delay_ms(const struct core *core);
 /* How long corosync takes to form a new ring when a node is lost, or is back. */
 uint64_t model_new_ring_ms(const struct core *core);
 /* The pause after that number of failures in a row: twice as long each time, up to `most_ms`. */
@@ -481,9 +487,15 @@ uint64_t model_pause_ms(unsigned before, uint64_t first_ms, uint64_t most_ms);
 bool model_same_ring(struct core_ring a, struct core_ring b);
 /* The number of a state is that one, or a later one; they begin again after the highest. */
 bool model_reached(uint32_t sequence, uint32_t wanted);
+/* One of our last states, by its number; NULL: it is too old. */
+const struct heartbeat *model_heartbeat(const struct core *core, uint32_t sequence);
 /* How long this node may hold a service without the majority, with that configuration. */
 uint32_t model_lease_ms(const struct core *core, const struct config *config);
 uint64_t model_digest(const struct config *config);
+/* What the peer has acknowledged so far is out of date; see changed_sequence. */
+void model_changed(struct core *core);
+/* The node has acknowledged a state that we sent after the last model_changed(). */
+bool model_is_acknowledged(const struct core *core, int node);
 /* After any change of configuration or settings: prepares what is looked up all the time. */
 void model_index(struct core *core);
 

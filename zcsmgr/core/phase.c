@@ -35,6 +35,8 @@ bool phase_is_acquiring(const struct core *core, const struct service *service)
 
 void phase_set(struct core *core, struct service *service, enum core_phase phase)
 {
+	if (phase_claims(phase) != phase_claims(service->phase))
+		model_changed(core);
 	service->phase = phase;
 	service->since_ms = core->now_ms;
 	core->state_due = true;

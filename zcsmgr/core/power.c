@@ -7,7 +7,11 @@
 #include "update.h"
 #include "view.h"
 
-enum { POWER_ON_RETRIES = 8 }; /* that is some minutes */
+enum {
+	POWER_ON_RETRIES = 8, /* that is some minutes */
+	RETRY_MS = 5000,      /* doubled for each failure in a row, */
+	RETRY_MAX_MS = 60000, /* up to this */
+};
 
 /* Only the node that fences writes FENCING into its journal. After a failure people have been
    told, and may be at work on the node, so it is left off. */
@@ -34,6 +38,18 @@ void core_left_off(struct core *core, uint32_t nodeid)
 
 	if (index != CORE_NONE)
 		core->nodes[index].left_off = true;
+}
+
+void power_fencer_lost(struct core *core)
+{
+	node_each(core, i) {
+		struct node *node = &core->nodes[i];
+
+		if (!node->present && !node->goodbye && node->seen && turn_concerns(core, i) &&
+		    node->since_ms < core->now_ms &&
+		    core->now_ms < node->since_ms + fence_agent_ms(core, i))
+			node->left_off = true;
+	}
 }
 
 void power_may_be_cut(struct core *core, int index)
@@ -122,7 +138,8 @@ void power_ended(struct core *core, int index, bool ok)
 	else if (node->fence_failures == 0) /* people are told once, not for each attempt */
 		update_record_node(core, REASON_POWER_ON_FAILED, index);
 	if (!ok && node->fence_failures < POWER_ON_RETRIES && !core->ending && !core->detaching) {
-		fence_agent_back_off(core, node);
+		node->fence_next_ms = core->now_ms + model_pause_ms(node->fence_failures++,
+								    RETRY_MS, RETRY_MAX_MS);
 		node->power_on_due = true;
 		return;
 	}

@@ -18,5 +18,7 @@ void power_ended(struct core *core, int node, bool ok);
 
 /* A fence agent here is switching the node on again, or is about to. */
 bool power_is_coming(const struct core *core, int node);
+/* The node that is lost now may have been fencing those that were lost a moment ago. */
+void power_fencer_lost(struct core *core);
 
 #endif

@@ -9,10 +9,12 @@
 
 #include "copy.h"
 #include "digest.h"
+#include "fence_race.h"
 #include "fencing.h"
 #include "intent.h"
 #include "lease.h"
 #include "phase.h"
+#include "power.h"
 #include "silence.h"
 #include "standing.h"
 #include "turn.h"
@@ -94,6 +96,7 @@ static void appeared(struct core *core, int index, uint32_t pid)
 	node->speaks = 0;
 	node->acknowledged = 0;
 	turn_forget(node);
+	model_changed(core);
 	if (node->away) /* meanwhile it may have been set up anew */
 		node->state.watchdog_ms = node->state.lease_ms = 0;
 	node->away = false;
@@ -121,7 +124,8 @@ static void vanished(struct core *core, int index, enum core_leave reason)
 
 	if (!node->present)
 		return;
-	turn_lost(core, index);
+	if (core->self != CORE_NONE && index != core->self && !node->goodbye)
+		power_fencer_lost(core);
 	node->unheard = !node->seen;
 	node->away = node->away || reason == CORE_NODEDOWN;
 	node->present = false;
@@ -180,8 +184,9 @@ void presence_disconnected(struct core *core)
 		node->away = true;
 		if (node->in_ring) {
 			node->in_ring = false;
-			turn_missing(core, i);
-			turn_remember(core, i);
+			node->out_ms = core->now_ms;
+			fence_race_begin(core, i, false);
+			copy_remember(core, i);
 		}
 		node->heard = false;
 		node->silent = false;
@@ -259,18 +264,20 @@ void presence_ring(struct core *core, const struct core_event *event)
 		struct node *node = &core->nodes[i];
 		bool in_ring = is_in_ring(core, node->nodeid), lost = node->in_ring && !in_ring;
 
-		if (lost) {
-			node->out_ms = core->now_ms;
+		if (lost)
 			copy_lost(core, i);
-		} else if (!in_ring && node->out_ms == 0 && turn_missing(core, i)) {
+		else if (!in_ring && node->out_ms == 0)
 			copy_recall(core, i);
+		if (lost || (!in_ring && node->out_ms == 0)) {
+			node->out_ms = core->now_ms;
+			fence_race_begin(core, i, lost);
 		}
 		node->in_ring = in_ring;
 		node->away = node->away || !in_ring;
 		if (!in_ring)
 			vanished(core, i, CORE_NODEDOWN); /* even if the group still has it */
 		if (lost || in_ring)
-			turn_remember(core, i);
+			copy_remember(core, i);
 	}
 	update_view(core);
 }

@@ -62,10 +62,8 @@ static void merge_intents(struct core *core, const struct message *message)
 		struct core_durable_node *ours =
 			model_node(core, nodeid) != CORE_NONE ? intent_node(core, nodeid) : NULL;
 
-		if (!ours)
-			continue;
-		changed |= intent_merge(&ours->standby, &message->standby[i].intent);
-		changed |= intent_merge(&ours->cut, &message->standby[i].cut);
+		if (ours)
+			changed |= intent_merge(&ours->standby, &message->standby[i].intent);
 	}
 	if (!changed)
 		return;

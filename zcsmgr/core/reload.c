@@ -159,6 +159,8 @@ void reload_commit(struct core *core, uint64_t digest)
 	    in_the_way(core, core->staged) != CORE_NONE)
 		return;
 	before = model_mode(core);
+	if (strcmp(core->config->gateway, core->staged->gateway) != 0)
+		core->gateway = CARRIER_UNKNOWN;
 	fence_peer_switch(core);
 	carry_services(core, core->staged);
 	core->staged = NULL;

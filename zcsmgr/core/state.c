@@ -2,8 +2,10 @@
 /* What this node tells the others of itself. */
 #include "state.h"
 
+#include "continue_alone.h"
 #include "copy.h"
 #include "failures.h"
+#include "fence_agent.h"
 #include "fence_peer.h"
 #include "lease.h"
 #include "message.h"
@@ -11,7 +13,6 @@
 #include "pledge.h"
 #include "send.h"
 #include "split.h"
-#include "turn.h"
 #include "update.h"
 #include "witness.h"
 
@@ -61,9 +62,12 @@ static void fill_node(const struct core *core, struct node_state *state)
 	state->store_failed = core->store_failed;
 	node_each(core, i) {
 		state->fence_failed = state->fence_failed || core->nodes[i].fence_failures != 0;
-		if (turn_awaits_cut(core, i) || (core->nodes[i].fence_ordered && state->cuts == 0))
+		if (fence_agent_awaits_cut(core, i) ||
+		    (core->nodes[i].fence_ordered && state->cuts == 0))
 			state->cuts = core->nodes[i].nodeid;
 	}
+	state->gateway = core->gateway;
+	state->alone_after_ms = continue_alone_after_ms(core);
 	state->mode = (uint8_t)model_mode(core);
 	state->watchdog_ms = lease_told_watchdog(core);
 	state->lease_ms = !model_has_leases(core)    ? 0
@@ -92,7 +96,6 @@ static void fill_state(const struct core *core, struct message *message)
 		if (core->durable.nodes[i].nodeid == 0)
 			continue;
 		message->standby[message->standby_count].nodeid = core->durable.nodes[i].nodeid;
-		message->standby[message->standby_count].cut = core->durable.nodes[i].cut;
 		message->standby[message->standby_count++].intent = core->durable.nodes[i].standby;
 	}
 	node_each(core, i) {

@@ -5,6 +5,8 @@
 #include "election.h"
 #include "failures.h"
 #include "fence_agent.h"
+#include "fence_peer.h"
+#include "fence_race.h"
 #include "intent.h"
 #include "lost_lease.h"
 #include "maintenance.h"
@@ -82,8 +84,10 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 		return;
 	}
 	because(core, status, service, REASON_WHY_CLEARANCE, node);
-	if ((fence_agent_cuts(core, node) || fence_agent_looks(core, node)) &&
-	    other->fence_failures == 0)
+	if (other->told_fencing_ms != 0 && !other->in_ring && fence_race_is_cut_off(core, node))
+		because(core, status, service, REASON_WHY_CLEARANCE_CUT_OFF, node);
+	else if ((fence_agent_cuts(core, node) || other->fencing == FENCING_LOOKS) &&
+		 other->fence_failures == 0)
 		because(core, status, service, REASON_WHY_CLEARANCE_FENCING, node);
 	else if (other->told_fencing_ms != 0 && other->fence_failures != 0)
 		because_of(core, status, service, REASON_WHY_CLEARANCE_FENCE_FAILED, CORE_NONE,
@@ -129,6 +133,8 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 			because(core, status, service, REASON_WHY_BARRED, i);
 		if (!model_lists(service, i) || !view_counts(core, i))
 			continue;
+		if (core->nodes[i].state.gateway == CARRIER_LOST && obstacle != REASON_WHY_GATEWAY)
+			because(core, status, service, REASON_WHY_GATEWAY, i);
 		/* These are told already, a lost carrier of the holder, too. */
 		if (obstacle == REASON_NONE || obstacle == REASON_WHY_STATE ||
 		    obstacle == REASON_WHY_BARRED || obstacle == REASON_WHY_SPLIT_BRAIN ||
@@ -259,6 +265,9 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 	int other = disk_other_node(core, service, node);
 
 	because(core, status, service, REASON_WHY_SUSPENDED, node);
+	if (node == core->self && fence_peer_alone_ms(core, service) != UINT64_MAX)
+		because_of(core, status, service, REASON_WHY_CONTINUE_ALONE, CORE_NONE, other,
+			   until(fence_peer_alone_ms(core, service), core->now_ms));
 	/* A node that is here cannot be confirmed as down. */
 	if (other != CORE_NONE && other != core->self && !core->nodes[other].present)
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);

@@ -137,7 +137,7 @@ static void carry_out(struct daemon *daemon)
 
 /* ---- events --------------------------------------------------------------------------------- */
 
-static void step(struct daemon *daemon, const struct core_event *event)
+static void step_core(struct daemon *daemon, const struct core_event *event)
 {
 	struct core_event tick = {.type = CORE_TICK};
 	struct core_event now = *event;
@@ -150,6 +150,15 @@ static void step(struct daemon *daemon, const struct core_event *event)
 		core_step(daemon->core, &tick, &daemon->update);
 		carry_out(daemon);
 	}
+}
+
+/* With continue_alone_after the core must know of a pause before it judges anything else. */
+static void step(struct daemon *daemon, const struct core_event *event)
+{
+	if (daemon->config->continue_alone_ms != 0 && clock_jump_noticed(&daemon->clock_jump))
+		step_core(daemon, &(struct core_event){.type = CORE_CLOCK_JUMP});
+	if (!daemon->left)
+		step_core(daemon, event);
 }
 
 static void post(struct daemon *daemon, const struct core_event *event,

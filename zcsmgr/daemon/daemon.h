@@ -13,6 +13,7 @@
 
 #include "agents.h"
 #include "alerts.h"
+#include "clock_jump.h"
 #include "cluster.h"
 #include "comparison.h"
 #include "config.h"
@@ -89,6 +90,7 @@ struct daemon {
 	struct membership membership;
 	struct resources resources;
 	enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK } carriers[CONFIG_SERVICES];
+	struct clock_jump clock_jump;
 	struct reach reach;
 	struct gateway gateway;
 	struct self_fencing self_fencing;

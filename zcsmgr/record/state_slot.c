@@ -13,7 +13,8 @@ enum {
 	SEQUENCE_AT = 16,
 	CHECKSUM_AT = 24,
 	BODY_AT = 28,
-	REST_AT = 6, /* behind the body */
+	REST_AT = 6,		/* behind the body */
+	TURN_UNKNOWN = 1 << 20, /* for a downgrade: protocol 5 reads its turn to fence here */
 };
 
 static const uint8_t magic[8] = {'Z', 'C', 'S', 'M', 'S', 'T', 'A', 'T'};
@@ -152,7 +153,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 		service->alone_epoch = pass_number(pass, service->alone_epoch, 8);
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
-		pass_intent(pass, &core->nodes[i].cut);
+		pass_intent(pass, &(struct core_intent){0}); /* protocol 5: a power-off time */
 		core->nodes[i].met = pass_number(pass, core->nodes[i].met, 1) != 0;
 	}
 	for (unsigned i = 0; i < core->service_count; i++) {
@@ -168,7 +169,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		core->nodes[i].lost_ms = pass_number(pass, core->nodes[i].lost_ms, 8);
-		core->nodes[i].turn = (uint32_t)pass_number(pass, core->nodes[i].turn, 4);
+		pass_number(pass, TURN_UNKNOWN, 4);
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++)
 		core->nodes[i].lost_ring = pass_number(pass, core->nodes[i].lost_ring, 8);

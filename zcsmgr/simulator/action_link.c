@@ -51,6 +51,20 @@ bool action_unplug(struct sim *sim, const struct sim_action *action)
 {
 	sim->machines[action->node].unplugged = action->verb == SIM_UNPLUG;
 	daemon_tell_carrier(sim, action->node, CARRIER_MS);
+	lan_changed(sim, action->node);
+	return true;
+}
+
+bool action_cut_uplink(struct sim *sim, const struct sim_action *action)
+{
+	sim->machines[action->node].uplink_cut = action->verb == SIM_UPLINK_CUT;
+	lan_changed(sim, action->node);
+	return true;
+}
+
+bool action_split_lan(struct sim *sim, const struct sim_action *action)
+{
+	sim->lan_split = action->flag;
 	return true;
 }
 

@@ -17,6 +17,7 @@ bool action_boot(struct sim *sim, const struct sim_action *action)
 {
 	if (machine_of(sim, action)->power)
 		return false;
+	machine_of(sim, action)->bmc_dead = machine_of(sim, action)->outlet_off = false;
 	machine_boot(sim, action->node);
 	return true;
 }
@@ -34,6 +35,15 @@ bool action_die(struct sim *sim, const struct sim_action *action)
 	if (machine_of(sim, action)->dead)
 		return false;
 	machine_die(sim, action->node);
+	return true;
+}
+
+bool action_outage(struct sim *sim, const struct sim_action *action)
+{
+	if (machine_of(sim, action)->bmc_dead)
+		return false;
+	machine_crash(sim, action->node, "loses all power, and its BMC with it");
+	machine_of(sim, action)->bmc_dead = true;
 	return true;
 }
 
@@ -242,6 +252,12 @@ bool action_ghost(struct sim *sim, const struct sim_action *action)
 bool action_fence_fails(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->fence_fails = action->flag;
+	return true;
+}
+
+bool action_fence_blind(struct sim *sim, const struct sim_action *action)
+{
+	machine_of(sim, action)->fence_blind = action->flag;
 	return true;
 }
 

@@ -38,7 +38,8 @@ static void set(struct sim *sim, int node)
 
 void clock_set_drift(struct sim *sim, int node, int64_t drift)
 {
-	set(sim, node);
+	if (!sim->machines[node].paused)
+		set(sim, node);
 	sim->machines[node].drift = drift;
 }
 
@@ -50,6 +51,7 @@ void clock_stop(struct sim *sim, int node)
 
 void clock_go(struct sim *sim, int node)
 {
+	sim->machines[node].unnoticed_ms += sim->now_ms - sim->machines[node].clock_at_ms;
 	sim->machines[node].clock_at_ms = sim->now_ms;
 	sim->machines[node].paused = false;
 	sim->machines[node].woken_ms = sim->now_ms;

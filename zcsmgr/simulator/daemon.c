@@ -26,7 +26,7 @@ static bool stands_still(const struct machine *machine)
 
 /* ---- stepping -------------------------------------------------------------------------------- */
 
-void daemon_core_step(struct sim *sim, int node, struct core_event *event)
+static void step(struct sim *sim, int node, struct core_event *event)
 {
 	struct machine *machine = &sim->machines[node];
 	uint64_t life = machine->life;
@@ -40,6 +40,21 @@ void daemon_core_step(struct sim *sim, int node, struct core_event *event)
 		obey_update(sim, node);
 		event = &tick;
 	} while (machine->core && machine->life == life && sim->update.again);
+}
+
+/* Before each event the daemon compares its clock with the RTC. */
+void daemon_core_step(struct sim *sim, int node, struct core_event *event)
+{
+	struct machine *machine = &sim->machines[node];
+	struct core_event jump = {.type = CORE_CLOCK_JUMP};
+	uint64_t life = machine->life;
+
+	if (machine->unnoticed_ms > CORE_JUMP_MS && machine->config->continue_alone_ms != 0) {
+		machine->unnoticed_ms = machine->renewed_ms = 0;
+		step(sim, node, &jump);
+	}
+	if (machine->core && machine->life == life)
+		step(sim, node, event);
 }
 
 void daemon_tick(struct sim *sim, int node)
@@ -468,7 +483,7 @@ void daemon_start(struct sim *sim, int node)
 	forget_pledges(&machine->durable, settings.protocol);
 	machine->core = core_init(memory, machine->config, &settings, &machine->durable);
 	fence_sweep(sim, node);
-	fence_try_agents(sim, node);
+	machine->unnoticed_ms = machine->renewed_ms = 0;
 	for (uint32_t i = 0; i < sim->cluster.node_count; i++)
 		if (machine->left_off >> i & 1)
 			core_left_off(machine->core, i + 1);
@@ -483,6 +498,7 @@ void daemon_start(struct sim *sim, int node)
 	daemon_connect(sim, node);
 	volume_tell(sim, node);
 	daemon_tell_carrier(sim, node, 0);
+	lan_changed(sim, node);
 }
 
 void daemon_end(struct sim *sim, int node)

@@ -2,20 +2,23 @@
 /*
  * Fence agents, and the management boards that they talk to. A board takes an order at once and
  * carries it out some seconds later, whatever has become of the agent by then. An agent that cannot
- * reach its board goes on trying for some time, so its order may arrive late.
+ * reach its board goes on trying for some time, so its order may arrive late. A BMC without power
+ * is silent for 20 to 60 s; if there is a second level, its PDU answers meanwhile.
  */
 #include "internal.h"
-#include "message.h"
+
+#include <string.h>
 
 enum {
-	HELD_UP_MS = 5000, /* on its way to the board; the nodes may have lost each other since */
+	LEVEL_MS = 1500, /* the first level gets this head start */
 	REACH_MIN_MS = 300,
 	REACH_MAX_MS = 1200,
-	JITTER_MS = 200,    /* of a slow agent */
-	AGAIN_MS = 1000,    /* between two tries to reach a board, and between two looks */
-	GIVE_UP_MS = 20000, /* it was not reached */
-	TIMEOUT_MS = 60000, /* the order had no effect */
-	ACTS_MIN_MS = 500,  /* a board, after it has taken an order */
+	JITTER_MS = 200,       /* of a slow agent */
+	AGAIN_MS = 1000,       /* between two tries to reach a board, and between two looks */
+	GIVE_UP_MS = 20000,    /* it was not reached */
+	SILENT_MAX_MS = 60000, /* the same for a BMC without power, with some agents */
+	TIMEOUT_MS = 60000,    /* the order had no effect */
+	ACTS_MIN_MS = 500,     /* a board, after it has taken an order */
 	ACTS_MAX_MS = 8000,
 };
 
@@ -29,55 +32,49 @@ static uint64_t acts_ms(const struct sim *sim, int node)
 		       : ACTS_MIN_MS + (luck >> 32) % (ACTS_MAX_MS - ACTS_MIN_MS + 1);
 }
 
-/* Before an agent gives an order, it asks whether that would change anything. */
+static bool uses_pdu(const struct sim *sim, int node)
+{
+	for (unsigned i = 0; i < sim->config->fencing_count && sim->machines[node].bmc_dead; i++)
+		if (sim->config->fencing[i].level > 1 &&
+		    strcmp(sim->config->fencing[i].node, sim->cluster.names[node]) == 0)
+			return true;
+	return false;
+}
+
+bool fence_is_reachable(const struct sim *sim, int node)
+{
+	return !sim->machines[node].fence_fails &&
+	       (!sim->machines[node].bmc_dead || uses_pdu(sim, node));
+}
+
+static bool says_off(const struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	return uses_pdu(sim, node) ? machine->outlet_off : !machine->power || machine->fence_blind;
+}
+
+static uint64_t give_up_ms(const struct sim *sim, const struct agent *agent)
+{
+	if (agent->taken)
+		return TIMEOUT_MS;
+	return GIVE_UP_MS + (sim->machines[agent->target].bmc_dead
+				     ? sim->seed * 1000 % (SILENT_MAX_MS - GIVE_UP_MS)
+				     : 0);
+}
+
+/* A status that says off is confirmed by a power-off. Before an agent gives an order, it asks
+ * whether that would change anything. */
 static uint64_t reach_ms(struct sim *sim, int target, enum core_fence_action action)
 {
 	const struct machine *machine = &sim->machines[target];
-	uint64_t sessions = action == FENCE_ASK ? 1 : 2;
+	uint64_t sessions = action == FENCE_ASK && !says_off(sim, target) ? 1 : 2;
 
 	if (machine->fence_slow_ms != 0)
 		return machine->fence_slow_ms;
 	if (machine->session_ms != 0)
 		return sessions * (machine->session_ms + random_between(sim, 0, JITTER_MS));
 	return sessions * random_between(sim, REACH_MIN_MS, REACH_MAX_MS);
-}
-
-void fence_try_agents(struct sim *sim, int node)
-{
-	for (uint32_t i = 0; i < sim->cluster.node_count; i++) {
-		const struct machine *target = &sim->machines[i];
-		uint64_t time_ms = target->session_ms != 0 ? target->session_ms : REACH_MAX_MS;
-
-		if (target->fence_slow_ms != 0)
-			time_ms = target->fence_slow_ms;
-		if (!target->fence_fails)
-			core_agent_answered(sim->machines[node].core, i + 1, (uint32_t)time_ms);
-	}
-}
-
-/* The target may still begin to fence, since the protocol cannot tell it of an order. */
-static bool is_untold(const struct sim *sim, int node, int target)
-{
-	unsigned ours = sim->machines[node].protocol, theirs = sim->machines[target].protocol;
-
-	return corosync_reaches(sim, node, target) &&
-	       sim->machines[node].board_at_ms <= sim->now_ms &&
-	       ((ours != 0 && ours < CUT_PROTOCOL) || (theirs != 0 && theirs < CUT_PROTOCOL));
-}
-
-static enum shot cause_of(const struct sim *sim, int node, int target)
-{
-	const struct machine *machine = &sim->machines[node];
-
-	if (machine->fence_requests[target] == 0)
-		return SHOT_BY_A_NODE;
-	if (is_untold(sim, node, target))
-		return SHOT_BY_BLIND_ORDER;
-	for (unsigned i = 0; i < CORE_NODES; i++)
-		if (core_durable(machine->core)->nodes[i].nodeid == (uint32_t)target + 1 &&
-		    core_durable(machine->core)->nodes[i].met)
-			return SHOT_BY_ORDER;
-	return SHOT_BY_BLIND_ORDER;
 }
 
 void fence_call(struct sim *sim, int node, const struct core_fence *fence)
@@ -95,14 +92,19 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 					.action = fence->action,
 					.by = node,
 					.target = target,
-					.cause = cause_of(sim, node, target),
-					.in_contact = corosync_reaches(sim, node, target),
+					.cause = sim->machines[node].fence_requests[target]
+							 ? SHOT_BY_ORDER
+							 : SHOT_BY_A_NODE,
 					.id = fence->id,
 					.until_ms = fence->until_ms,
 					.life = sim->machines[node].life,
 					.boots = sim->machines[node].boots,
 					.since_ms = sim->now_ms};
-		queue_add(sim, reach_ms(sim, target, fence->action), EVENT_AGENT, node)->number = i;
+		queue_add(sim,
+			  reach_ms(sim, target, fence->action) +
+				  (uses_pdu(sim, target) ? LEVEL_MS : 0),
+			  EVENT_AGENT, node)
+			->number = i;
 		return;
 	}
 }
@@ -125,7 +127,10 @@ static void end(struct sim *sim, struct agent *agent, bool ok)
 	notice.event.fence.nodeid = (uint32_t)agent->target + 1;
 	notice.event.fence.id = agent->id;
 	notice.event.fence.ok = ok;
-	notice.event.fence.off = ok && !sim->machines[agent->target].power;
+	notice.event.fence.off = ok && says_off(sim, agent->target);
+	notice.event.fence.probe = lan_probe(sim, agent->by, agent->target);
+	if (notice.event.fence.off)
+		verify_proved_off(sim, agent->by, agent->target);
 	daemon_tell(sim, agent->by, &notice);
 }
 
@@ -141,9 +146,7 @@ static void order(struct sim *sim, struct agent *agent)
 	struct machine *machine = &sim->machines[agent->target];
 	uint64_t at_ms = sim->now_ms + acts_ms(sim, agent->target);
 
-	if (agent->cause == SHOT_BY_ORDER && agent->in_contact &&
-	    sim->now_ms > agent->since_ms + HELD_UP_MS)
-		agent->cause = SHOT_BY_BLIND_ORDER;
+	machine->power_off_ms = at_ms - agent->since_ms;
 	agent->taken = true;
 	agent->since_ms = sim->now_ms;
 	if (at_ms < machine->board_at_ms) /* one order after the other */
@@ -169,21 +172,21 @@ void fence_go_on(struct sim *sim, unsigned index)
 		agent->used = false;
 		return;
 	}
-	if (agent->cancelled ||
+	if (agent->cancelled || target->fence_blind ||
 	    (agent->until_ms != 0 && clock_of(sim, agent->by) >= agent->until_ms)) {
 		end(sim, agent, false);
 		return;
 	}
-	if (!target->fence_fails) {
+	if (fence_is_reachable(sim, agent->target)) {
 		if (agent->action == FENCE_ASK ||
-		    (agent->taken && target->power == (agent->action == FENCE_ON))) {
+		    (agent->taken && says_off(sim, agent->target) != (agent->action == FENCE_ON))) {
 			end(sim, agent, true);
 			return;
 		}
 		if (!agent->taken)
 			order(sim, agent);
 	}
-	if (passed_ms >= (agent->taken ? TIMEOUT_MS : GIVE_UP_MS))
+	if (passed_ms >= give_up_ms(sim, agent))
 		end(sim, agent, false);
 	else
 		queue_add(sim, AGAIN_MS + target->session_ms, EVENT_AGENT, agent->by)->number =
@@ -194,6 +197,7 @@ void fence_board_acts(struct sim *sim, int node, bool on)
 {
 	struct machine *machine = &sim->machines[node];
 
+	machine->outlet_off = uses_pdu(sim, node) && !on;
 	if (on) {
 		machine_boot(sim, node);
 		return;

@@ -3,11 +3,12 @@
  * The whole state of a simulated cluster. Its files:
  *
  *   simulator, queue, random                        time passes, and events happen
- *   machine, clock, fence, daemon, child, resource  a node (machine.h)
+ *   machine, clock, fence, lan, daemon, child,      a node (machine.h)
+ *   resource
  *   corosync, corosync_group, votes                 the cluster between the nodes (corosync.h)
  *   volume*                                         replicated disks (volume.h)
  *   action*, operator, trigger, wild, mend          faults, and the end of them; commands
- *   writer, verify, story                           users, promises, and a report for people
+ *   writer, verify*, story                          users, promises, and a report for people
  *   scenario*                                       scenario files
  */
 #ifndef ZCSMGR_SIMULATOR_INTERNAL_H
@@ -53,7 +54,6 @@ struct agent {
 	enum core_fence_action action;
 	bool taken; /* the board has its order */
 	bool cancelled;
-	bool in_contact; /* the nodes were, when it was called */
 	enum shot cause;
 	int by, target;
 	uint64_t id, since_ms; /* it tries to reach the board since then, or waits for it to act */
@@ -82,6 +82,7 @@ struct sim {
 	bool ring_cut[SIM_NODES][SIM_NODES]; /* [from][to] */
 	bool repl_cut[SIM_NODES][SIM_NODES];
 	bool qdevice_cut[SIM_NODES];
+	bool lan_split;
 	int vote_side; /* a node of the partition that has the quorum device's vote, or CORE_NONE */
 
 	struct volume volumes[CONFIG_SERVICES];
@@ -166,15 +167,20 @@ void verify_done(struct sim *sim, const struct core_command *command);
 void verify_discarded(struct sim *sim, int service, int side); /* S2: as the operator ordered */
 void verify_reset(struct sim *sim, int node);		       /* S5: of a node by itself */
 void verify_fence(struct sim *sim, int node, int target);      /* S5: of another node */
-void verify_shot(struct sim *sim);			       /* L1: after a board has acted */
 void verify_acquired(struct sim *sim, int service);	       /* L2 */
 void verify_explained(struct sim *sim, int node, const struct core_update *update); /* S6 */
+
+/* ---- verify_race.c: two nodes that fence each other ------------------------------------------ */
+
+void verify_cut_off(struct sim *sim); /* after each event */
+void verify_shot(struct sim *sim);    /* L1: after a BMC has acted */
 
 /* ---- verify_back.c: who can know what became of a lost node ---------------------------------- */
 
 bool has_leases(const struct sim *sim);
 void verify_claimed(struct sim *sim, int node, const struct reason *acquired);
 void verify_heard(struct sim *sim, int node, int other);
+void verify_proved_off(struct sim *sim, int node, int other);
 void verify_ended(struct sim *sim, int node);
 
 #endif

@@ -27,7 +27,7 @@ void machine_boot(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
-	if (machine->power || machine->dead)
+	if (machine->power || machine->dead || machine->bmc_dead)
 		return;
 	if (machine->given_up && would_be_alone(sim, node)) {
 		story(sim, node,
@@ -63,6 +63,7 @@ void machine_powered(struct sim *sim, int node, uint64_t boots)
 		machine_crash(sim, node, "is switched off: the other copy is out of reach again");
 		return;
 	}
+	machine->booted = true;
 	if (!machine->corosync)
 		corosync_start(sim, node);
 	if (!machine->core)
@@ -91,7 +92,7 @@ static void lose_power(struct sim *sim, int node)
 	daemon_end(sim, node);
 	if (machine->corosync)
 		corosync_kill(sim, node);
-	machine->power = machine->frozen = machine->corosync_frozen = false;
+	machine->power = machine->booted = machine->frozen = machine->corosync_frozen = false;
 	if (machine->paused)
 		clock_go(sim, node);
 	machine->boots++;

@@ -29,21 +29,21 @@ struct child {
 /* Of a resource; RES_HALF: a part of it is up. */
 enum condition { RES_DOWN, RES_HALF, RES_UP };
 
-/* Who wants a board to cut the power. */
+/* Who wants a BMC to power its node off. */
 enum shot {
 	SHOT_NOT,
 	SHOT_BY_A_NODE,
-	SHOT_BY_ORDER,	     /* of the operator */
-	SHOT_BY_BLIND_ORDER, /* that no timetable holds for: its node has not met the other one,
-				its agent was held up, or an older protocol cannot tell of it */
+	SHOT_BY_ORDER, /* of the operator */
 };
 
 struct machine {
 	bool power;
-	bool dead;	   /* it has lost its power for good: nothing switches it on */
-	bool frozen;	   /* the whole node stands still, but its clock runs */
-	bool paused;	   /* the clock stands still, too */
-	uint64_t woken_ms; /* when it last went on */
+	bool dead;	       /* it has lost its power for good: nothing switches it on */
+	bool booted;	       /* its kernel is up, and answers on the network */
+	bool frozen;	       /* the whole node stands still, but its clock runs */
+	bool paused;	       /* the clock stands still, too */
+	uint64_t woken_ms;     /* when it last went on */
+	uint64_t unnoticed_ms; /* its clock has lost so much, and its daemon does not know */
 	bool daemon_frozen;
 	bool main_loop_only; /* of a frozen daemon: the thread that feeds the watchdog goes on */
 	bool corosync, corosync_frozen, corosync_stops; /* it runs; stands still; is just ending */
@@ -94,8 +94,9 @@ struct machine {
 	/* See verify_back.c. */
 	uint32_t knows[CONFIG_SERVICES]; /* nodes of whose copies it can judge, as bits */
 	bool forgot[CONFIG_SERVICES];	 /* its state file may lack something since then */
-	uint64_t sure_ms;		 /* it was quorate then, and heard a member */
-	uint32_t left_off; /* nodes whose fencing the journal shows as unfinished, as bits */
+	uint64_t renewed_ms; /* it last heard another daemon then, and was heard itself */
+	uint64_t sure_ms;    /* it was quorate then, and heard a member */
+	uint32_t left_off;   /* nodes whose fencing the journal shows as unfinished, as bits */
 
 	/* the state file, and its content before the last write */
 	struct core_durable durable, old_durable;
@@ -107,6 +108,7 @@ struct machine {
 	bool has_met; /* since its boot, its daemon has seen another one */
 
 	bool unplugged; /* the interface to the clients has no carrier */
+	bool uplink_cut;
 
 	/* the watchdog */
 	uint32_t watchdog_ms;	 /* 0: not armed */
@@ -130,12 +132,17 @@ struct machine {
 
 	/* its management board, see fence.c */
 	bool fence_fails; /* no agent reaches it */
+	bool fence_blind; /* the agent does not find the node */
+	bool bmc_dead;	  /* it has no power either */
+	bool outlet_off;  /* of the PDU, which is used only then */
 	uint64_t fence_slow_ms;
-	uint64_t session_ms;  /* of its agent with its board; 0: as quick as most are */
-	uint64_t board_ms;    /* how long it needs to act; 0: by luck */
-	uint64_t board_at_ms; /* when it will have carried out all orders */
-	enum shot cause;      /* of the last one */
-	enum shot shot;	      /* the node is off by its board */
+	uint64_t session_ms;   /* of its agent with its board; 0: as quick as most are */
+	uint64_t board_ms;     /* how long it needs to act; 0: by luck */
+	uint64_t board_at_ms;  /* when it will have carried out all orders */
+	enum shot cause;       /* of the last one */
+	enum shot shot;	       /* the node is off by its board */
+	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
+	uint64_t cut_off_ms;   /* see verify_race.c */
 	/* For each node, a bit for each order here to switch it off that is not answered yet. */
 	uint64_t fence_requests[CORE_NODES];
 
@@ -166,12 +173,21 @@ static inline bool machine_stands_still(const struct machine *machine)
 /* ---- fence.c --------------------------------------------------------------------------------- */
 
 void fence_sweep(struct sim *sim, int node);
-/* A new daemon tries all agents, and learns how long they take. */
-void fence_try_agents(struct sim *sim, int node);
+/* The node has a fence device that answers: its BMC, or a PDU as a second level. */
+bool fence_is_reachable(const struct sim *sim, int node);
 void fence_call(struct sim *sim, int node, const struct core_fence *fence);
 void fence_cancel(struct sim *sim, int node, uint64_t id);
 void fence_go_on(struct sim *sim, unsigned agent);
 void fence_board_acts(struct sim *sim, int node, bool on);
+
+/* ---- lan.c ----------------------------------------------------------------------------------- */
+
+bool lan_reaches_gateway(const struct sim *sim, int node);
+/* The node's daemon has started, or its way to the gateway has changed. */
+void lan_changed(struct sim *sim, int node);
+/* Its daemon learns that, unless it has changed again. */
+void lan_report(struct sim *sim, int node, bool reached);
+enum core_probe lan_probe(const struct sim *sim, int node, int peer);
 
 /* ---- clock.c --------------------------------------------------------------------------------- */
 

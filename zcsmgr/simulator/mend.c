@@ -15,17 +15,22 @@ void sim_mend(struct sim *sim, int dead)
 	memset(sim->qdevice_cut, 0, sizeof(sim->qdevice_cut));
 	memset(sim->foreign, 0, sizeof(sim->foreign));
 	sim->fail_count = 0;
+	sim->lan_split = false;
 	trigger_forget(sim);
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
 		struct machine *machine = &sim->machines[i];
 
-		machine->fence_fails = machine->reset_fails = machine->store_fails = false;
+		machine->fence_fails = machine->fence_blind = machine->reset_fails =
+			machine->store_fails = false;
 		machine->fence_slow_ms = machine->throttle_ms = 0;
 		machine->lose = machine->wild = 0;
 		machine->ghosts = 0;
 		machine->file = 1;
-		machine->unplugged = false;
+		machine->unplugged = machine->uplink_cut = false;
 		daemon_tell_carrier(sim, i, CARRIER_MS);
+		lan_changed(sim, i);
+		if (i != dead)
+			machine->bmc_dead = machine->outlet_off = false;
 		if (machine->corosync_frozen) {
 			machine->corosync_frozen = false;
 			corosync_links_changed(sim);

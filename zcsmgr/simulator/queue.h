@@ -44,6 +44,7 @@ enum event_kind {
 	EVENT_STORED,	/* the state file is written */
 	EVENT_STAGED,	/* a new configuration is read */
 	EVENT_AGENT,	/* a fence agent goes on */
+	EVENT_GATEWAY,	/* the daemon's probes show whether the gateway answers */
 	EVENT_BOARD,	/* a management board carries out an order */
 	EVENT_POWERED,	/* the kernel has booted */
 	EVENT_REBOOT,	/* everything is stopped for a reboot */

@@ -12,17 +12,18 @@ enum { SCENARIO_STATEMENTS = 256, SCENARIO_TEXT = 160 };
 
 struct scenario_condition {
 	enum scenario_what {
-		WHAT_ACTIVE,  /* SERVICE [NODE]: the core says so, and the whole stack is up */
-		WHAT_STOPPED, /* SERVICE: nothing of it is up anywhere */
-		WHAT_UP,      /* SERVICE RESOURCE NODE */
-		WHAT_POWER,   /* NODE */
-		WHAT_SAW,     /* CODE [NODE] [times N] */
-		WHAT_WHY,     /* CODE SERVICE NODE */
-		WHAT_ANSWER,  /* done | refused | failed [CODE] */
-		WHAT_STARTS,  /* SERVICE RESOURCE NODE times N */
-		WHAT_SPLIT,   /* SERVICE */
-		WHAT_CURRENT, /* SERVICE NODE: the copy there counts as current */
-		WHAT_BACK,    /* SERVICE: active, or only an operator could help */
+		WHAT_ACTIVE,   /* SERVICE [NODE]: the core says so, and the whole stack is up */
+		WHAT_WRITABLE, /* SERVICE: it would acknowledge a write */
+		WHAT_STOPPED,  /* SERVICE: nothing of it is up anywhere */
+		WHAT_UP,       /* SERVICE RESOURCE NODE */
+		WHAT_POWER,    /* NODE */
+		WHAT_SAW,      /* CODE [NODE] [times N] */
+		WHAT_WHY,      /* CODE SERVICE NODE */
+		WHAT_ANSWER,   /* done | refused | failed [CODE] */
+		WHAT_STARTS,   /* SERVICE RESOURCE NODE times N */
+		WHAT_SPLIT,    /* SERVICE */
+		WHAT_CURRENT,  /* SERVICE NODE: the copy there counts as current */
+		WHAT_BACK,     /* SERVICE: active, or only an operator could help */
 	} what;
 	bool negated;
 	int node, service, resource;
@@ -80,6 +81,10 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 /* Makes the usual service: drbd, filesystem, address, zimbra. */
 void scenario_fill_service(struct config *config, const struct sim_cluster *cluster, unsigned index,
 			   const char *name);
+
+/* Gives every node a fence agent at that level: 1 is its BMC, 2 a PDU. */
+void scenario_add_agents(struct config *config, const struct sim_cluster *cluster, uint32_t level);
+void scenario_add_gateway(struct config *config);
 
 const char *scenario_verb(enum sim_verb verb);
 const char *scenario_arguments(enum sim_verb verb);

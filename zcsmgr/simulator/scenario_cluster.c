@@ -112,16 +112,28 @@ static void read_fencing(struct reader *reader)
 	}
 	off = reader_take(reader, "off");
 	reboot = !off && reader_take(reader, "reboot");
-	for (unsigned i = 0; i < cluster->node_count && i < CONFIG_NODES; i++) {
-		struct fencing_config *fencing = &config->fencing[config->fencing_count++];
-
-		memset(fencing, 0, sizeof(*fencing));
-		memcpy(fencing->node, cluster->names[i], CONFIG_NAME_SIZE);
-		snprintf(fencing->agent, sizeof(fencing->agent), "fence_simulated");
-		fencing->timeout_ms = 60000;
-		fencing->power_on = !off;
-		fencing->reboot = reboot;
+	scenario_add_agents(config, cluster, 1);
+	if (reader_take(reader, "pdu"))
+		scenario_add_agents(config, cluster, 2);
+	for (unsigned i = 0; i < config->fencing_count; i++) {
+		config->fencing[i].power_on = !off;
+		config->fencing[i].reboot = reboot;
 	}
+}
+
+static void read_gateway(struct reader *reader)
+{
+	scenario_add_gateway(reader->scenario->config);
+}
+
+static void read_continue_alone(struct reader *reader)
+{
+	reader->scenario->config->continue_alone_ms = (uint32_t)reader_time(reader);
+}
+
+static void read_corosync_grace(struct reader *reader)
+{
+	reader->scenario->config->corosync_grace_ms = (uint32_t)reader_time(reader);
 }
 
 static void read_watchdog(struct reader *reader)
@@ -155,10 +167,19 @@ static void read_drbd(struct reader *reader)
 			"the tie-breaker is the third node: `nodes 3` must come before this line");
 }
 
+static void read_drbd_timeout(struct reader *reader)
+{
+	reader->scenario->cluster.drbd_timeout_ms = (uint32_t)reader_time(reader);
+	if (reader->scenario->cluster.drbd_timeout_ms < 500)
+		reader_refuse(reader, "the time must be 500ms at least");
+}
+
 static void read_token(struct reader *reader)
 {
 	reader->scenario->cluster.token_ms = (uint32_t)reader_time(reader);
 	reader->scenario->cluster.consensus_ms = reader->scenario->cluster.token_ms * 6 / 5;
+	if (reader_take(reader, "consensus"))
+		reader->scenario->cluster.consensus_ms = (uint32_t)reader_time(reader);
 }
 
 static void read_sync_timeout(struct reader *reader)
@@ -208,6 +229,7 @@ bool scenario_read_cluster(struct reader *reader)
 		{"nodes", read_nodes, false},
 		{"quorum", read_quorum, false},
 		{"drbd", read_drbd, false},
+		{"drbd-timeout", read_drbd_timeout, false},
 		{"token", read_token, false},
 		{"device-timeout", read_device_timeout, false},
 		{"sync-timeout", read_sync_timeout, false},
@@ -215,6 +237,9 @@ bool scenario_read_cluster(struct reader *reader)
 		{"service", read_service_line, true},
 		{"fencing", read_fencing, true},
 		{"fencing-delay", read_fencing_delay, true},
+		{"gateway", read_gateway, true},
+		{"continue-alone-after", read_continue_alone, true},
+		{"corosync-grace", read_corosync_grace, true},
 		{"watchdog", read_watchdog, true},
 	};
 

@@ -42,6 +42,26 @@ void scenario_fill_service(struct config *config, const struct sim_cluster *clus
 	service->carrier_grace_ms = CONFIG_CARRIER_GRACE_MS;
 }
 
+void scenario_add_agents(struct config *config, const struct sim_cluster *cluster, uint32_t level)
+{
+	for (unsigned i = 0; i < cluster->node_count && config->fencing_count < CONFIG_FENCING;
+	     i++) {
+		struct fencing_config *fencing = &config->fencing[config->fencing_count++];
+
+		memset(fencing, 0, sizeof(*fencing));
+		memcpy(fencing->node, cluster->names[i], CONFIG_NAME_SIZE);
+		snprintf(fencing->agent, sizeof(fencing->agent), "fence_simulated");
+		fencing->timeout_ms = 60000;
+		fencing->power_on = true;
+		fencing->level = level;
+	}
+}
+
+void scenario_add_gateway(struct config *config)
+{
+	snprintf(config->gateway, sizeof(config->gateway), "192.0.2.1");
+}
+
 struct scenario *scenario_new(void)
 {
 	struct scenario *scenario = calloc(1, sizeof(*scenario));
@@ -61,6 +81,7 @@ struct scenario *scenario_new(void)
 	scenario->cluster.consensus_ms = 1200;
 	scenario->cluster.device_timeout_ms = 3000;
 	scenario->cluster.sync_timeout_ms = 5000;
+	scenario->cluster.drbd_timeout_ms = 6500;
 	config->corosync_grace_ms = 20000;
 	config->silence_ms = 30000;
 	config->state_interval_ms = 1000;
@@ -117,9 +138,14 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 	if (cluster->quorum == SIM_QDEVICE)
 		fprintf(file, "device-timeout %ums\nsync-timeout %ums\n",
 			cluster->device_timeout_ms, cluster->sync_timeout_ms);
-	fprintf(file, "fencing %s%s%s\n", config->fencing_count ? "all" : "none",
+	fprintf(file, "fencing %s%s%s%s\n", config->fencing_count ? "all" : "none",
 		config->fencing_count && !config->fencing[0].power_on ? " off" : "",
-		config->fencing_count && config->fencing[0].reboot ? " reboot" : "");
+		config->fencing_count && config->fencing[0].reboot ? " reboot" : "",
+		config->fencing_count > cluster->node_count ? " pdu" : "");
+	if (config->gateway[0])
+		fprintf(file, "gateway\n");
+	if (config->continue_alone_ms != 0)
+		fprintf(file, "continue-alone-after %ums\n", config->continue_alone_ms);
 	if (config->fencing_count != 0 && config->fencing_delay_ms == 0)
 		fprintf(file, "fencing-delay auto\n");
 	if (config->watchdog_set)

@@ -146,6 +146,9 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 	} else if (reader_take(reader, "back")) {
 		condition->what = WHAT_BACK;
 		condition->service = reader_service(reader);
+	} else if (reader_take(reader, "writable")) {
+		condition->what = WHAT_WRITABLE;
+		condition->service = reader_service(reader);
 	} else if (reader_take(reader, "stopped")) {
 		condition->what = WHAT_STOPPED;
 		condition->service = reader_service(reader);
@@ -185,11 +188,11 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 		condition->service = reader_service(reader);
 		condition->node = reader_node(reader);
 	} else {
-		reader_refuse(
-			reader,
-			"'%s' is no condition; allowed: active, stopped, up, power, saw, why, "
-			"answer, starts, split, current",
-			reader_peek(reader) ? reader_peek(reader) : "");
+		reader_refuse(reader,
+			      "'%s' is no condition; allowed: active, back, writable, stopped, up, "
+			      "power, saw, why, "
+			      "answer, starts, split, current",
+			      reader_peek(reader) ? reader_peek(reader) : "");
 	}
 }
 

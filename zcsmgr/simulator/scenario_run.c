@@ -60,6 +60,8 @@ static bool is_so(struct sim *sim, const struct scenario *scenario,
 	case WHAT_BACK:
 		return is_active(sim, scenario, condition->service, CORE_NONE) ||
 		       sim_excuse(sim, condition->service) != EXCUSE_NONE;
+	case WHAT_WRITABLE:
+		return sim_is_writable(sim, condition->service);
 	case WHAT_STOPPED:
 		return is_stopped(sim, scenario, condition->service);
 	case WHAT_UP:
@@ -200,6 +202,7 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 	struct sim *sim = sim_new(&scenario->cluster, scenario->config, scenario->seed);
 	const struct sim_violation *violation;
 	struct sim_numbers numbers;
+	uint64_t waited_ms = 0;
 	bool good = true;
 
 	error->text[0] = '\0';
@@ -210,9 +213,15 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 	violation = sim_violation(sim);
 	sim_tell(sim, story, all);
 	sim_cover(sim, coverage);
-	for (unsigned i = 0; good && !violation->found && i < scenario->count; i++)
+	for (unsigned i = 0; good && !violation->found && i < scenario->count; i++) {
+		uint64_t began_ms = sim_now(sim);
+
 		good = obey(sim, scenario, &scenario->statements[i], error);
+		if (scenario->statements[i].kind == STATEMENT_UNTIL)
+			waited_ms = sim_now(sim) - began_ms;
+	}
 	sim_numbers(sim, &numbers);
+	numbers.waited_ms = waited_ms;
 	if (good && !violation->found)
 		count_if_one_is_dead(sim, scenario, &numbers);
 	if (result)

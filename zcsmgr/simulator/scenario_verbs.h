@@ -8,6 +8,7 @@
 SIM_VERB(BOOT, "boot", "n", "power on: the machine boots, then corosync, then the daemon")
 SIM_VERB(CRASH, "crash", "n", "power cut, without warning")
 SIM_VERB(DIE, "die", "n", "it loses its power for good: nothing switches it on before `mend`")
+SIM_VERB(OUTAGE, "outage", "n", "the node and its BMC lose all power, until `boot` or `mend`")
 SIM_VERB(REBOOT, "reboot", "n", "an orderly reboot: hands over first")
 SIM_VERB(FREEZE, "freeze", "n", "the whole node stands still, its clock goes on")
 SIM_VERB(PAUSE, "pause", "n", "the whole node stands still, and its clock with it (a paused guest)")
@@ -48,6 +49,10 @@ SIM_VERB(REPL_CUT, "repl-cut", "", "the replication link alone is cut")
 SIM_VERB(REPL_HEAL, "repl-heal", "", "the replication link works again")
 SIM_VERB(UNPLUG, "unplug", "n", "its interface to the clients has no carrier")
 SIM_VERB(PLUG, "plug", "n", "it has one again")
+SIM_VERB(UPLINK_CUT, "uplink-cut", "n",
+	 "the node keeps its carrier, but does not reach the gateway")
+SIM_VERB(UPLINK_HEAL, "uplink-heal", "n", "it reaches the gateway again")
+SIM_VERB(LAN_SPLIT, "lan-split", "b", "the clients' network is split, with a gateway on each side")
 SIM_VERB(QDEVICE_CUT, "qdevice-cut", "n", "the node loses contact with the quorum device")
 SIM_VERB(QDEVICE_HEAL, "qdevice-heal", "", "every node has contact with the quorum device again")
 /* disks and resources */
@@ -66,6 +71,8 @@ SIM_VERB(LEFTOVER, "leftover", "n s r",
 	 "its address or processes are found there, though the service is not")
 /* fence agents, watchdogs, state files */
 SIM_VERB(FENCE_FAILS, "fence-fails", "n b", "the agent for that node fails, and changes nothing")
+SIM_VERB(FENCE_BLIND, "fence-blind", "n b",
+	 "the agent does not find that node: its status says off, and its power-off fails")
 SIM_VERB(FENCE_SLOW, "fence-slow", "n t",
 	 "an agent needs that time to reach the board of that node")
 SIM_VERB(AGENT_SLOW, "agent-slow", "n t",

@@ -137,6 +137,9 @@ static void happen(struct sim *sim, struct event *event)
 	case EVENT_AGENT:
 		fence_go_on(sim, (unsigned)event->number);
 		break;
+	case EVENT_GATEWAY:
+		lan_report(sim, event->node, event->number);
+		break;
 	case EVENT_BOARD:
 		fence_board_acts(sim, event->node, event->number);
 		break;

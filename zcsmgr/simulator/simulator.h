@@ -35,6 +35,7 @@ struct sim_cluster {
 		SIM_DRBD_DONT_CARE, /* DRBD's default: no handler, I/O is never frozen */
 	} drbd_fencing;
 	enum sim_drbd { SIM_DRBD_8, SIM_DRBD_9 } drbd; /* the kernel module: 8.4 or 9 */
+	uint32_t drbd_timeout_ms; /* DRBD notices a dead connection within this time */
 	bool tie_breaker; /* DRBD 9: the third node is a peer of every disk without having one */
 };
 
@@ -100,7 +101,19 @@ enum sim_excuse {
 	EXCUSE_CANNOT_KNOW,   /* whether that is so */
 	EXCUSE_PARTED,
 	EXCUSE_WAITS_FOR_ALL,
+	EXCUSE_NO_NODE, /* of its `nodes` has power */
 	EXCUSES,
+};
+
+/* Why two nodes may power each other off; see docs/promises.md. */
+enum sim_both_off {
+	BOTH_OFF_OPERATOR,
+	BOTH_OFF_UPGRADE,
+	BOTH_OFF_PAUSED,
+	BOTH_OFF_SLOW_DEVICE,
+	BOTH_OFF_SPLIT_LAN,
+	BOTH_OFF_CUT_OFF,
+	BOTH_OFF_CLASSES,
 };
 
 struct sim_numbers {
@@ -111,6 +124,8 @@ struct sim_numbers {
 	uint64_t written, acknowledged;
 	/* Runs at whose end a node is dead, by the reason for which a service is down then. */
 	uint64_t one_dead[EXCUSES];
+	uint64_t both_off[BOTH_OFF_CLASSES];
+	uint64_t waited_ms; /* in the last `until` of a scenario */
 };
 
 /* Every node has this configuration, which must outlive the simulation. NULL: no memory. */
@@ -147,6 +162,8 @@ int sim_holder(const struct sim *sim, int service);
 /* The core of the node says that the service is active there, and this is true. */
 bool sim_is_active(struct sim *sim, int service, int node);
 bool sim_is_up(const struct sim *sim, int node, int service, int resource);
+/* The service would acknowledge a write now. */
+bool sim_is_writable(const struct sim *sim, int service);
 bool sim_is_on(const struct sim *sim, int node);
 /* Valid until the next call. NULL: no daemon runs there. */
 const struct core_status *sim_status(struct sim *sim, int node);

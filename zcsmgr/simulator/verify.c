@@ -3,12 +3,11 @@
 #include "internal.h"
 
 enum {
-	ASK_MS = 3000,	   /* how often a node is asked `why` */
-	CALM_MS = 10000,   /* within it a service is not acquired as often as SIM_ACQUIRED */
-	FLOOD = 200,	   /* records of one node within that time, for every two services */
-	WOKEN_MS = 600000, /* for this time at most, a guest that was paused has its turns wrong */
-	DEAF_MS = 5000,	   /* after this time without a message a node knows that corosync hangs */
-	THAW_MS = 25000,   /* for two nodes that hear each other to agree on a frozen disk */
+	ASK_MS = 3000,	 /* how often a node is asked `why` */
+	CALM_MS = 10000, /* within it a service is not acquired as often as SIM_ACQUIRED */
+	FLOOD = 200,	 /* records of one node within that time, for every two services */
+	DEAF_MS = 5000,	 /* after this time without a message a node knows that corosync hangs */
+	THAW_MS = 25000, /* for two nodes that hear each other to agree on a frozen disk */
 };
 
 /* One of the service's resources from this one on is in use on the node, whatever its daemon
@@ -220,6 +219,7 @@ static void verify_frozen(struct sim *sim, int service)
 void verify(struct sim *sim)
 {
 	verify_why(sim);
+	verify_cut_off(sim);
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		verify_frozen(sim, i);
 	if (!sim->changed)
@@ -443,23 +443,4 @@ void verify_fence(struct sim *sim, int node, int target)
 			broken(sim, "S5", "%s hears nothing, and switches off %s, which serves %s",
 			       name_of(sim, node), name_of(sim, target),
 			       sim->config->services[i].name);
-}
-
-/* L1: nodes that have switched each other off are off for good, which only the operator may order.
-   They take turns. But a guest that was paused meanwhile does not know how late it is, and some
-   orders know of no timetable. */
-void verify_shot(struct sim *sim)
-{
-	bool all_ordered = true;
-
-	for (unsigned i = 0; i < sim->cluster.node_count; i++) {
-		const struct machine *machine = &sim->machines[i];
-
-		if (machine->shot == SHOT_NOT || machine->shot == SHOT_BY_BLIND_ORDER ||
-		    (machine->woken_ms != 0 && sim->now_ms < machine->woken_ms + WOKEN_MS))
-			return;
-		all_ordered = all_ordered && machine->shot == SHOT_BY_ORDER;
-	}
-	if (!all_ordered)
-		broken(sim, "L1", "the nodes have switched each other off");
 }

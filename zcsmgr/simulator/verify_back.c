@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+enum { HEARTBEATS_MS = 5000 }; /* from a heartbeat to the last message after its acknowledgement */
+
 /* Without the majority for a lease, a node may have been outvoted by another one, which then goes
    on alone. */
 bool has_leases(const struct sim *sim)
@@ -14,9 +16,9 @@ bool has_leases(const struct sim *sim)
 }
 
 /* By a fence agent, or by the watchdog of a node that is out of the majority. */
-static bool can_be_proved_off(const struct sim *sim)
+static bool can_be_proved_off(const struct sim *sim, int node)
 {
-	return sim->config->fencing_count > 0 || has_leases(sim);
+	return (sim->config->fencing_count > 0 && fence_is_reachable(sim, node)) || has_leases(sim);
 }
 
 static bool are_connected(const struct sim *sim, int node, int other, int service)
@@ -47,6 +49,8 @@ void verify_heard(struct sim *sim, int node, int other)
 	if (!machine->quorate || machine->quorate_ring.seq != machine->ring.seq ||
 	    machine->throttle_ms > 0)
 		return;
+	if (other != node && machine->lose == 0 && machine->wild == 0)
+		machine->renewed_ms = sim->now_ms;
 	/* Its lease is a little shorter, as it is renewed only after some time. */
 	if (has_leases(sim) && sim->now_ms >= machine->sure_ms + sim->config->watchdog_lease_ms / 2)
 		memset(machine->knows, 0, sizeof(machine->knows));
@@ -57,6 +61,21 @@ void verify_heard(struct sim *sim, int node, int other)
 		machine->knows[i] |= node_bit(other);
 		machine->forgot[i] = false;
 	}
+}
+
+/* With continue_alone_after the proof must come in time, and to the daemon that has heard the other
+   node. That daemon counts from an earlier heartbeat of its own. */
+void verify_proved_off(struct sim *sim, int node, int other)
+{
+	struct machine *machine = &sim->machines[node];
+	uint64_t after_ms = takeover_continue_alone_ms(sim->config, sim->cluster.token_ms);
+
+	if (after_ms == 0 || sim->cluster.quorum != SIM_TWO_NODE ||
+	    (machine->renewed_ms != 0 &&
+	     sim->now_ms + HEARTBEATS_MS < machine->renewed_ms + after_ms))
+		return;
+	for (unsigned i = 0; i < sim->config->service_count; i++)
+		machine->knows[i] &= ~node_bit(other);
 }
 
 /* What it has not written yet is lost with it. */
@@ -141,6 +160,15 @@ static bool waits_for_all(const struct sim *sim)
 	return sim->cluster.wait_for_all;
 }
 
+static bool has_a_node(const struct sim *sim, const struct service_config *service)
+{
+	for (unsigned i = 0; i < sim->cluster.node_count; i++)
+		for (unsigned j = 0; j < service->node_count; j++)
+			if (sim->machines[i].power && strcmp(sim->cluster.names[i], service->nodes[j]) == 0)
+				return true;
+	return false;
+}
+
 enum sim_excuse sim_excuse(const struct sim *sim, int service)
 {
 	const struct volume *volume = &sim->volumes[service];
@@ -148,13 +176,15 @@ enum sim_excuse sim_excuse(const struct sim *sim, int service)
 
 	if (sim_is_split(sim, service) || link_has_parted(sim, service))
 		return EXCUSE_PARTED;
+	if (volume->nodes[0] == CORE_NONE && !has_a_node(sim, &sim->config->services[service]))
+		return EXCUSE_NO_NODE;
 	if (waits_for_all(sim))
 		return EXCUSE_WAITS_FOR_ALL;
 	for (int i = 0; i < 2 && volume->nodes[0] != CORE_NONE; i++) {
 		const struct side *side = &volume->sides[i];
 
 		if (!sim->machines[volume->nodes[i]].power) {
-			if (!can_be_proved_off(sim))
+			if (!can_be_proved_off(sim, volume->nodes[i]))
 				return EXCUSE_NO_PROOF;
 			continue;
 		}

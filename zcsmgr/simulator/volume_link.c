@@ -46,7 +46,7 @@ void link_changed(struct sim *sim)
 		connected = volume->sides[0].link == STORAGE_CONNECTED ||
 			    volume->sides[1].link == STORAGE_CONNECTED;
 		look_later(sim, i,
-			   connected ? random_between(sim, 500, 6500)
+			   connected ? random_between(sim, 500, sim->cluster.drbd_timeout_ms)
 				     : random_between(sim, 200, 1500));
 	}
 }

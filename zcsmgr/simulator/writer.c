@@ -90,6 +90,18 @@ static int find_server(const struct sim *sim, int service)
 	return CORE_NONE;
 }
 
+bool sim_is_writable(const struct sim *sim, int service)
+{
+	int node = find_server(sim, service);
+	int index = node == CORE_NONE ? CORE_NONE : volume_side(sim, node, service);
+	const struct side *side;
+
+	if (index == CORE_NONE)
+		return node != CORE_NONE;
+	side = &sim->volumes[service].sides[index];
+	return !side->suspended && (side->link != STORAGE_CONNECTED || link_works(sim, service));
+}
+
 void writer_write(struct sim *sim, int service)
 {
 	struct writer *writer = &sim->writers[service];

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A pause of CLOCK_MONOTONIC is noticed, and the RTC's whole seconds raise no false alarm. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "clock_jump.h"
+#include "core.h"
+
+/* The RTC when the monotonic clock shows now_ms and has lost lost_ms. */
+static bool jumped(struct clock_lead *lead, uint64_t now_ms, int64_t lost_ms)
+{
+	return clock_lead_jumped(lead, (1700000000123 + (int64_t)now_ms + lost_ms) / 1000 * 1000, now_ms);
+}
+
+static void whole_seconds_are_no_jump(void **state)
+{
+	struct clock_lead lead = {0};
+
+	(void)state;
+	for (uint64_t now_ms = 0; now_ms < 100000; now_ms += 137)
+		assert_false(jumped(&lead, now_ms, 0));
+}
+
+static void a_pause_is_noticed_at_once_and_only_once(void **state)
+{
+	(void)state;
+	for (uint64_t began_ms = 0; began_ms < 1000; began_ms += 50) {
+		for (uint64_t now_ms = 1000; now_ms < 2000; now_ms += 50) {
+			struct clock_lead lead = {0};
+
+			assert_false(jumped(&lead, began_ms, 0));
+			assert_true(jumped(&lead, now_ms, CORE_JUMP_MS + 1));
+			assert_false(jumped(&lead, now_ms + 700, CORE_JUMP_MS + 1));
+		}
+	}
+}
+
+static void short_pauses_add_up(void **state)
+{
+	struct clock_lead lead = {0};
+
+	(void)state;
+	assert_false(jumped(&lead, 0, 0));
+	assert_false(jumped(&lead, 5000, 1000));
+	assert_false(jumped(&lead, 10000, 2000));
+	assert_true(jumped(&lead, 15000, 3000));
+}
+
+static void a_clock_that_was_set_back_hides_no_pause(void **state)
+{
+	struct clock_lead lead = {0};
+
+	(void)state;
+	assert_false(jumped(&lead, 0, 0));
+	assert_false(jumped(&lead, 1000, -60000));
+	assert_true(jumped(&lead, 2000, -50000));
+}
+
+static void the_clocks_of_this_machine_are_read(void **state)
+{
+	struct clock_jump jump = {0};
+
+	(void)state;
+	assert_false(clock_jump_noticed(&jump));
+	assert_true(jump.wall.known);
+	jump.wall.least_ms -= 60000;
+	assert_true(clock_jump_noticed(&jump));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(whole_seconds_are_no_jump),
+		cmocka_unit_test(a_pause_is_noticed_at_once_and_only_once),
+		cmocka_unit_test(short_pauses_add_up),
+		cmocka_unit_test(a_clock_that_was_set_back_hides_no_pause),
+		cmocka_unit_test(the_clocks_of_this_machine_are_read),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

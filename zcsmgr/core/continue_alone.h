@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef ZCSMGR_CORE_CONTINUE_ALONE_H
+#define ZCSMGR_CORE_CONTINUE_ALONE_H
+
+#include "model.h"
+
+/* `continue_alone_after` as it applies to this cluster; 0: it does not. */
+uint32_t continue_alone_after_ms(const struct core *core);
+/* When the replica of the lost peer has surely expired; UINT64_MAX: it does not expire. */
+uint64_t continue_alone_ms(const struct core *core, int peer, uint64_t disconnected_ms);
+/* Before the event of a step, since time has passed: the local replicas may expire. */
+void continue_alone_check(struct core *core);
+/* After the event: the peer may have acknowledged a heartbeat, or be proved off. */
+void continue_alone_advance(struct core *core);
+void continue_alone_clock_jumped(struct core *core);
+
+#endif

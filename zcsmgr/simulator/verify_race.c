@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * L1: two nodes that power each other off stay off until an operator comes. That breaks the
+ * promise, except in the classes that docs/promises.md lists. Those are counted.
+ */
+#include "internal.h"
+#include "message.h"
+
+enum {
+	PAUSED_MS = 600000, /* for so long a paused guest may misjudge when it lost its peer */
+	TOGETHER_MS = 5000, /* two outages that end within this time count as one */
+};
+
+static bool is_cut_off(const struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	return !machine->connected || machine_stands_still(machine) || machine->daemon_frozen ||
+	       machine->corosync_frozen || machine->throttle_ms != 0 || machine->lose != 0 ||
+	       machine->wild != 0 || !lan_reaches_gateway(sim, node) ||
+	       !fence_is_reachable(sim, 1 - node) || sim->machines[1 - node].fence_blind ||
+	       (sim->cluster.quorum != SIM_TWO_NODE && !machine->quorate);
+}
+
+/* Notes when each of two nodes last had a fault of its own since it lost its peer. */
+void verify_cut_off(struct sim *sim)
+{
+	if (sim->cluster.node_count != 2 || sim->config->fencing_count == 0)
+		return;
+	for (int i = 0; i < 2; i++) {
+		struct machine *machine = &sim->machines[i];
+
+		if (machine->power && is_cut_off(sim, i))
+			machine->cut_off_ms = sim->now_ms;
+		else if (machine->power && machine->renewed_ms == sim->now_ms)
+			machine->cut_off_ms = 0;
+	}
+}
+
+/* The class that one node alone brings about; BOTH_OFF_CLASSES: none. */
+static enum sim_both_off class_of_node(const struct sim *sim, const struct machine *machine)
+{
+	uint32_t token_ms = sim->cluster.token_ms;
+
+	if (machine->shot == SHOT_BY_ORDER)
+		return BOTH_OFF_OPERATOR;
+	if (machine->protocol != 0 && machine->protocol < RACE_PROTOCOL)
+		return BOTH_OFF_UPGRADE;
+	if (machine->woken_ms != 0 && sim->now_ms < machine->woken_ms + PAUSED_MS)
+		return BOTH_OFF_PAUSED;
+	if (takeover_delay_needed_ms(token_ms, machine->power_off_ms) >
+	    takeover_delay_ms(sim->config, token_ms))
+		return BOTH_OFF_SLOW_DEVICE;
+	return BOTH_OFF_CLASSES;
+}
+
+static enum sim_both_off class_of(const struct sim *sim)
+{
+	uint64_t a_ms = sim->machines[0].cut_off_ms, b_ms = sim->machines[1].cut_off_ms;
+
+	for (unsigned i = 0; i < sim->cluster.node_count; i++)
+		if (class_of_node(sim, &sim->machines[i]) != BOTH_OFF_CLASSES)
+			return class_of_node(sim, &sim->machines[i]);
+	if (sim->lan_split && sim->config->gateway[0] && sim->cluster.quorum == SIM_TWO_NODE)
+		return BOTH_OFF_SPLIT_LAN;
+	if (a_ms != 0 && b_ms != 0 && (a_ms > b_ms + TOGETHER_MS || b_ms > a_ms + TOGETHER_MS))
+		return BOTH_OFF_CUT_OFF;
+	return BOTH_OFF_CLASSES;
+}
+
+void verify_shot(struct sim *sim)
+{
+	for (unsigned i = 0; i < sim->cluster.node_count; i++)
+		if (sim->machines[i].shot == SHOT_NOT)
+			return;
+	if (class_of(sim) == BOTH_OFF_CLASSES)
+		broken(sim, "L1", "the nodes have switched each other off");
+	else
+		sim->numbers.both_off[class_of(sim)]++;
+}
