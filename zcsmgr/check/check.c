@@ -69,6 +69,8 @@ static void check_all(struct check *check)
 	check_address(check);
 	check_watchdog(check);
 	check_fencing(check);
+	check_power_loss(check);
+	check_gateway(check);
 	check_alerts(check);
 	check_cgroups(check);
 }

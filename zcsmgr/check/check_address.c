@@ -34,19 +34,31 @@ static bool are_useless(const struct links *links)
 }
 
 /* Corosync tells what it uses: "r(0) ip(127.0.1.1) r(1) ip(192.168.10.1)". */
-static void look_at_running(cmap_handle_t cmap, struct links *links)
+static void read_links(cmap_handle_t cmap, uint32_t nodeid, struct check_links *links)
 {
-	char key[CMAP_KEYNAME_MAXLEN + 1], address[CONFIG_NAME_SIZE], *text = NULL;
-	uint32_t nodeid = 0;
+	char key[CMAP_KEYNAME_MAXLEN + 1], *text = NULL;
 
-	cmap_get_uint32(cmap, "runtime.votequorum.this_node_id", &nodeid);
 	snprintf(key, sizeof(key), "runtime.members.%u.ip", nodeid);
 	if (cmap_get_string(cmap, key, &text) != CS_OK)
 		return;
-	for (const char *at = text; (at = strstr(at, "ip(")) != NULL; at++)
-		if (sscanf(at, "ip(%63[^)]", address) == 1)
-			add(links, address);
+	for (const char *at = text; links->count < COROSYNC_LINKS && (at = strstr(at, "ip(")); at++)
+		if (sscanf(at, "ip(%63[^)]", links->addresses[links->count]) == 1)
+			links->count++;
 	free(text);
+}
+
+static void look_at_running(cmap_handle_t cmap, struct check *check, struct links *links)
+{
+	const struct cluster_info *info = &check->corosync;
+	uint32_t nodeid = 0;
+
+	cmap_get_uint32(cmap, "runtime.votequorum.this_node_id", &nodeid);
+	read_links(cmap, nodeid, &check->own_links);
+	for (unsigned i = 0; i < check->own_links.count; i++)
+		add(links, check->own_links.addresses[i]);
+	for (unsigned i = 0; info->node_count == 2 && i < 2; i++)
+		if (info->nodes[i].nodeid != nodeid && !info->nodes[i].absent)
+			read_links(cmap, info->nodes[i].nodeid, &check->peer_links);
 }
 
 /* What it would use, of the node whose links lead back: that is this one. */
@@ -78,7 +90,7 @@ static void look(int fd, void *data)
 	cmap_handle_t cmap;
 
 	if (cmap_initialize(&cmap) == CS_OK) {
-		look_at_running(cmap, &links);
+		look_at_running(cmap, check, &links);
 		cmap_finalize(cmap);
 	} else {
 		look_at_file(&links);

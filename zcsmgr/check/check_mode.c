@@ -91,7 +91,8 @@ static void tell_manual(struct check *check, const char *unfenced, const char *b
 	check_report_add(check, check->config->fencing_count ? FINDING_ERROR : FINDING_WARNING,
 			 "mode",
 			 "manual: when contact with a node is lost, its services wait until an "
-			 "operator says 'zcsmgr confirm-down'%s. For takeover without an operator, "
+			 "operator says 'zcsmgr confirm-down'%s. An active node that loses its "
+			 "standby continues alone. For failover without an operator, "
 			 "add fencing for: %s%s",
 			 but, unfenced, majority ? "; or a watchdog" : "");
 }

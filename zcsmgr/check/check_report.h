@@ -10,6 +10,7 @@
 
 #include "cluster.h"
 #include "config.h"
+#include "corosync_nodes.h"
 #include "driver.h"
 
 /* Exit codes. */
@@ -18,8 +19,14 @@ enum { CHECK_OK = 0, CHECK_WARNINGS = 1, CHECK_ERRORS = 2 };
 /* Whoever waits for longer is told what for. */
 enum { CHECK_PATIENCE_MS = 2000 };
 
+/* The addresses that Corosync uses for a node, one for each link. */
+struct check_links {
+	unsigned count;
+	char addresses[COROSYNC_LINKS][CONFIG_NAME_SIZE];
+};
+
 /* In memory that is shared with the children that check_child_run() makes: they write what they
-   find out to corosync, node and address. */
+   find out to corosync, node, address and the links. */
 struct check {
 	struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* this one */
@@ -30,6 +37,8 @@ struct check {
 	struct cluster_info corosync;	/* node_count 0: it has not told */
 	char address[CONFIG_NAME_SIZE]; /* corosync's, if no other node can reach it */
 	bool watchdog_works;		/* the daemon can arm it */
+	struct check_links own_links;
+	struct check_links peer_links; /* of the other one of two nodes, if it is in contact */
 };
 
 void check_report_add(struct check *check, enum finding finding, const char *object,

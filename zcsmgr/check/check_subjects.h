@@ -16,7 +16,7 @@ void check_corosync(struct check *check);
 /* Whether another cluster manager would start the same resources. */
 void check_managers(struct check *check);
 
-/* Whether other nodes can reach corosync. */
+/* Whether other nodes can reach corosync. Sets the links, which check_gateway() needs. */
 void check_address(struct check *check);
 
 /* Sets watchdog_works, which check_mode() needs. */
@@ -34,6 +34,10 @@ void check_agent_options(struct check *check, const char *object,
 			 const struct fencing_config *fencing);
 /* What happens when contact with a node is lost. */
 void check_mode(struct check *check, bool all_agents_answer);
+/* What happens when a node loses all power, and whether continue_alone_after has an effect. */
+void check_power_loss(struct check *check);
+/* Whether the gateway and the peer can be probed. */
+void check_gateway(struct check *check);
 /* Whether the alert commands can be run. */
 void check_alerts(struct check *check);
 /* What a daemon would do with the services that run here. */

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `zcsmgr check` says what an installation survives, and whether its gateway is of use. */
+#include <string.h>
+
+#include "check_subjects.h"
+#include "clients_network.h"
+#include "config_load.h"
+
+#define DRBD "{ type = \"drbd\"; resource = \"r0\"; }"
+#define VIP  "{ type = \"address\"; ip = \"10.77.0.100/24\"; interface = \"eth0\"; }"
+#define DEVICE(node, agent, level)                                                                 \
+	"{ node = \"" node "\"; agent = \"" agent "\"; level = " #level "; }"
+#define BMC_LIST DEVICE("a", "fence_ipmilan", 1) "," DEVICE("b", "/usr/sbin/fence_ilo4", 1)
+#define BMCS	 "fencing = (" BMC_LIST ");"
+#define GATEWAY	 "gateway = \"10.77.0.9\";"
+
+enum quorum { TWO_NODE, QUORUM_DEVICE };
+
+static struct check check;
+static char *said;
+
+static void given(enum quorum quorum, const char *stack, const char *settings)
+{
+	struct config_error error;
+	char text[1024];
+
+	free(check.config);
+	snprintf(
+		text, sizeof(text),
+		"services = ( { name = \"mail\"; nodes = [ \"a\", \"b\" ]; stack = ( %s ); } ); %s",
+		stack, settings);
+	check = (struct check){
+		.config = config_parse("test.conf", text, strlen(text), "a", &error),
+		.node = "a",
+		.watchdog_works = true,
+		.corosync = {.node_count = 2,
+			     .nodes = {{.nodeid = 1, .name = "a", .votes = 1},
+				       {.nodeid = 2, .name = "b", .votes = 1}},
+			     .token_ms = 1000,
+			     .consensus_ms = 1200,
+			     .two_node = quorum == TWO_NODE,
+			     .qdevice = quorum == QUORUM_DEVICE,
+			     .qdevice_ms = quorum == QUORUM_DEVICE ? 3000 : 0,
+			     .qdevice_sync_ms = quorum == QUORUM_DEVICE ? 6000 : 0},
+		.own_links = {2, {"10.77.0.1", "127.0.0.1"}},
+		.peer_links = {2, {"127.0.0.2", "10.77.0.2"}},
+	};
+	if (!check.config)
+		fail_msg("%s", error.text);
+}
+
+/* Returns the exit code. */
+static int run(void (*subject)(struct check *check))
+{
+	size_t size;
+	int code;
+
+	free(said);
+	check.out = open_memstream(&said, &size);
+	check.findings = json_array();
+	subject(&check);
+	code = check_report_end(&check);
+	fclose(check.out);
+	json_decref(check.findings);
+	return code;
+}
+
+static void expect(void (*subject)(struct check *check), int code, const char *text)
+{
+	if (run(subject) != code || !strstr(said, text))
+		fail_msg("not exit code %d and '%s':\n%s", code, text, said);
+}
+
+/* ---- power loss ----------------------------------------------------------------------------- */
+
+static void two_nodes_with_only_bmcs_get_a_warning_with_the_fixes(void **state)
+{
+	(void)state;
+	given(TWO_NODE, DRBD, BMCS);
+	expect(check_power_loss, CHECK_WARNINGS,
+	       "power loss: only the BMC can fence a, b, and a server that loses all power takes "
+	       "its BMC along. Then, if that is the active node, failover waits for `zcsmgr "
+	       "confirm-down`; if it is the standby, writes freeze until that command. To survive "
+	       "it, add a quorum device and a watchdog, or PDUs as fencing level 2; to end the "
+	       "freeze, set continue_alone_after\n");
+	given(TWO_NODE, DRBD, BMCS "watchdog = { };"); /* there is no lease without a majority */
+	expect(check_power_loss, CHECK_WARNINGS, "writes freeze until that command");
+	given(TWO_NODE, VIP, BMCS);
+	expect(check_power_loss, CHECK_OK, "failover waits for `zcsmgr confirm-down`. To survive");
+}
+
+static void continue_alone_after_ends_the_warning_and_has_a_price(void **state)
+{
+	(void)state;
+	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 60;");
+	expect(check_power_loss, CHECK_OK, "confirm-down` (with --accept-loss after 60 s)");
+	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 42;");
+	expect(check_power_loss, CHECK_OK, "continue_alone_after: 42 s\n");
+	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 41;");
+	expect(check_power_loss, CHECK_WARNINGS, "so 42 s is used; set continue_alone_after = 42");
+}
+
+static void continue_alone_after_needs_two_node_agents_and_drbd(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD, BMCS "watchdog = { }; continue_alone_after = 60;");
+	expect(check_power_loss, CHECK_WARNINGS, "continue_alone_after: has no effect");
+	given(TWO_NODE, DRBD, "continue_alone_after = 60;");
+	expect(check_power_loss, CHECK_WARNINGS, "continue_alone_after: has no effect");
+	given(TWO_NODE, VIP, BMCS "continue_alone_after = 60;");
+	expect(check_power_loss, CHECK_WARNINGS, "no service has a DRBD resource");
+}
+
+static void pdus_count_only_as_a_level_of_their_own(void **state)
+{
+	(void)state;
+	given(TWO_NODE, DRBD,
+	      "fencing = (" BMC_LIST
+	      "," DEVICE("a", "fence_apc", 2) "," DEVICE("b", "fence_apc", 2) ");");
+	expect(check_power_loss, CHECK_OK, "as long as the node's fence devices keep their power");
+	given(TWO_NODE, DRBD,
+	      "fencing = (" BMC_LIST
+	      "," DEVICE("a", "fence_apc", 2) "," DEVICE("b", "fence_apc", 1) ");");
+	expect(check_power_loss, CHECK_WARNINGS, "only the BMC can fence b, and");
+}
+
+static void a_quorum_device_helps_only_with_a_watchdog(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD, BMCS);
+	expect(check_power_loss, CHECK_WARNINGS, "add a watchdog, or PDUs as fencing level 2\n");
+	given(QUORUM_DEVICE, DRBD, BMCS "watchdog = { timeout = 5; };");
+	expect(check_power_loss, CHECK_OK, "together with its fence device, is replaced after ");
+	check.watchdog_works = false;
+	expect(check_power_loss, CHECK_WARNINGS, "but not this node while its watchdog fails");
+	check.corosync.device = CLUSTER_DEVICE_LOST;
+	run(check_power_loss);
+	assert_null(strstr(said, "is replaced"));
+}
+
+/* ---- the gateway ---------------------------------------------------------------------------- */
+
+static void the_gateway_must_be_attached_and_answer(void **state)
+{
+	(void)state;
+	given(TWO_NODE, VIP, BMCS GATEWAY);
+	expect(check_gateway, CHECK_OK,
+	       "gateway: 10.77.0.9 answers on eth0\n"
+	       "OK       gateway: the peer probes this node at 10.77.0.1\n"
+	       "OK       gateway: the peer answers at 10.77.0.2\n");
+	given(TWO_NODE, VIP, BMCS "gateway = \"10.77.0.8\";");
+	expect(check_gateway, CHECK_ERRORS,
+	       "does not answer on eth0, so this node would not fence");
+	given(TWO_NODE, VIP, BMCS "gateway = \"10.78.0.9\";");
+	expect(check_gateway, CHECK_ERRORS, "is on no directly attached network");
+	given(TWO_NODE, VIP, BMCS "gateway = \"10.77.0.1\";");
+	expect(check_gateway, CHECK_ERRORS, "is an address of this node");
+}
+
+static void fencing_by_the_gateway_needs_two_links_and_both_addresses(void **state)
+{
+	(void)state;
+	given(TWO_NODE, VIP, BMCS GATEWAY);
+	strcpy(check.own_links.addresses[1], "10.77.0.11");
+	expect(check_gateway, CHECK_WARNINGS, "does not have two links on different networks");
+	given(TWO_NODE, VIP, BMCS GATEWAY);
+	on(peer, "ip addr flush dev eth0");
+	expect(check_gateway, CHECK_WARNINGS, "the peer itself does not answer at 10.77.0.2");
+	on(router, "ip addr add 10.77.0.2/32 dev lan");
+	expect(check_gateway, CHECK_WARNINGS, "the peer itself does not answer at 10.77.0.2");
+	on(0, "ip addr flush dev eth0");
+	expect(check_gateway, CHECK_WARNINGS, "this node has no address of its own on eth0");
+}
+
+static void without_two_node_the_gateway_only_moves_services(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, VIP, BMCS GATEWAY);
+	check.own_links.count = 1;
+	expect(check_gateway, CHECK_OK, "it only moves a service");
+	given(QUORUM_DEVICE, DRBD, BMCS GATEWAY);
+	expect(check_gateway, CHECK_WARNINGS, "gateway: has no effect");
+}
+
+#define ON_NETWORK(name) cmocka_unit_test_setup_teardown(name, network_set_up, network_tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(two_nodes_with_only_bmcs_get_a_warning_with_the_fixes),
+		cmocka_unit_test(continue_alone_after_ends_the_warning_and_has_a_price),
+		cmocka_unit_test(continue_alone_after_needs_two_node_agents_and_drbd),
+		cmocka_unit_test(pdus_count_only_as_a_level_of_their_own),
+		cmocka_unit_test(a_quorum_device_helps_only_with_a_watchdog),
+		ON_NETWORK(the_gateway_must_be_attached_and_answer),
+		ON_NETWORK(fencing_by_the_gateway_needs_two_links_and_both_addresses),
+		ON_NETWORK(without_two_node_the_gateway_only_moves_services),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
