@@ -146,7 +146,7 @@ struct service_config {
 struct fencing_config {
 	char node[CONFIG_NAME_SIZE];
 	char agent[CONFIG_PATH_SIZE]; /* a program in PATH or an absolute path */
-	uint32_t level; /* 1 to CONFIG_LEVELS: a level is tried if the one below has failed */
+	uint32_t level; /* 1 to CONFIG_LEVELS: the lowest level that answers is used */
 	bool reboot;	/* the agent is told `reboot`, not `off` */
 	unsigned option_count;
 	struct {

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "redact.h"
 #include "text.h"
 
 enum {
@@ -40,6 +41,7 @@ int reader_fail(struct reader *reader, const config_setting_t *setting, const ch
 	va_start(arguments, format);
 	vsnprintf(text, sizeof(text), format, arguments);
 	va_end(arguments);
+	redact_text(text); /* a refused reload is an event, which others than root may read */
 	/* libconfig has no line for the outermost group. */
 	add_line(reader, setting && line == 0 ? 1 : line, text);
 	return -1;

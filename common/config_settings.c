@@ -52,9 +52,8 @@ static void check_options(struct reader *reader, const config_setting_t *setting
 {
 	if (strchr(resource->filesystem.options, ' '))
 		reader_fail(reader, setting,
-			    "'options' is '%s', with a space; write mount options with commas "
-			    "only, as \"noatime,nodev\"",
-			    resource->filesystem.options);
+			    "'options' has a space; write mount options with commas only, as "
+			    "\"noatime,nodev\"");
 }
 
 static void check_source(struct reader *reader, const config_setting_t *setting,

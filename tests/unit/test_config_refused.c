@@ -397,7 +397,9 @@ static void a_file_system_has_a_source_that_fits_its_type(void **state)
 		{FILESYSTEM, MOUNT("/srv/mail", "fstype = \"none\"; options = \"ro\";"),
 		 "'/srv' has the 'fstype' \"none\"", "add options = \"bind\"", 0},
 		{FILESYSTEM, MOUNT("/dev/drbd0", "fstype = \"xfs\"; options = \"noatime, nodev\";"),
-		 "'options' is 'noatime, nodev'", "write mount options with commas only", 0},
+		 "'options' has a space", "write mount options with commas only", 0},
+		{FILESYSTEM, MOUNT("bob:zebra@nas/mail", "fstype = \"xfs\";"), "***@nas/mail",
+		 "absolute", 0},
 	};
 
 	(void)state;
