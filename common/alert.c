@@ -2,9 +2,14 @@
 #include "alert.h"
 
 #include <ctype.h>
+#include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "field.h"
 #include "names.h"
@@ -61,7 +66,8 @@ static void explain(int code, char *text, size_t size)
 {
 	static const char *const endings[] = {
 		[-PROGRAM_NOT_FOUND] = "it cannot be run, or a program that it needs is missing",
-		[-PROGRAM_TIMEOUT] = "it did not end in time and was killed",
+		[-PROGRAM_TIMEOUT] =
+			"it, or a process that it has started, did not end in time and was killed",
 		[-PROGRAM_KILLED] = "it was killed by a signal",
 		[-PROGRAM_ERROR] = "there is no process or no memory for it",
 	};
@@ -70,6 +76,30 @@ static void explain(int code, char *text, size_t size)
 		snprintf(text, size, "%s", endings[-code]);
 	else if (code > 0)
 		snprintf(text, size, "exit code %d", code);
+}
+
+/* A command may deliver in the background, and the daemon kills whatever a child leaves behind. So
+   this process stays in between until all processes of the command have ended, and fails if one of
+   them has. Returns only in the process that becomes the command. */
+static int adopt_background(void *unused)
+{
+	int status, code = 0;
+	pid_t command, ended;
+
+	(void)unused;
+	if (prctl(PR_SET_CHILD_SUBREAPER, 1) != 0)
+		return -1;
+	command = fork();
+	if (command <= 0)
+		return command;
+	close(STDIN_FILENO);
+	while ((ended = wait(&status)) > 0 || errno == EINTR) {
+		if (ended == command && WIFSIGNALED(status))
+			raise(SIGKILL);
+		if (ended > 0 && code == 0 && WIFEXITED(status))
+			code = WEXITSTATUS(status);
+	}
+	_exit(code);
 }
 
 bool alert_run(const char *command, const char *records, uint32_t timeout_ms, char *text,
@@ -84,6 +114,7 @@ bool alert_run(const char *command, const char *records, uint32_t timeout_ms, ch
 		.output = said,
 		.output_size = sizeof(said),
 		.keep_end = true,
+		.prepare = adopt_background,
 	};
 	size_t length;
 	int code;

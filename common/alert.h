@@ -10,7 +10,7 @@
 enum { ALERT_TIMEOUT_MS = 60 * 1000 };
 
 /* records: lines of the journal. False: the command has failed. text is what it has said, and how
-   it has failed. Changes the environment, and waits for the command. */
+   it has failed. Changes the environment, and waits for the command and for all that it starts. */
 bool alert_run(const char *command, const char *records, uint32_t timeout_ms, char *text,
 	       size_t size);
 

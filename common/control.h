@@ -10,6 +10,7 @@
  *          resource,
  *          standby, fence and maintenance with "force": true also if a service would end for
  *          everybody, which is refused (REFUSED_LAST) otherwise,
+ *          move with "force": true also to a node on which `check` has found an error,
  *          compare (all nodes check their hosts, which may take two minutes; act),
  *          recover-split-brain ("node": whose copy is discarded, "seen": as below; act),
  *          drbd-fence-peer ("resource": DRBD's name, "peer": DRBD's node id of the lost peer, if
@@ -29,7 +30,8 @@
  * RECORD:   {"time": 1764000000.123, "boot_ms": 123456, "node": "astapor", "level": "notice",
  *            "code": "ACQUIRED", "service": "zimbra", "resource": "drbd", "about": "braavos",
  *            "number": 7, "text": "sentence", "detail": "what the driver said"}
- *           (service, resource, about, detail only where they apply)
+ *           (service, resource, about, detail only where they apply; the codes PROBLEM and
+ *           PROBLEM_ENDED add "problem", the code of a warning or error of the status)
  *
  * LOSSES:   {"seen": "8cd0c5ee6036105e:a1e6778831bd008a", "problem": why this is unknown,
  *            "since": SECONDS | null, "mails": 12, "others": 3, "all": true, "remark": TEXT | null,
@@ -39,6 +41,7 @@
  *            "connected": true, "quorate": true, "settled": true, "ring": "1.2a",
  *            "mode": "manual" | "fencing" | "third-vote", "protocol": 2 | null,
  *            "lease_left_s": 9.2 | null, "config": {"path", "digest"},
+ *            "fencing": {"two_node", "token_ms", "delay_ms"} | null,
  *            "nodes": [{"name", "id", "self", "member", "present", "heard", "silent", "standby",
  *                       "fencing", "fenced", "confirmed", "same_config", "protocol": 2 | null,
  *                       "watchdog": SECONDS | null, "since_s"}],
@@ -47,14 +50,19 @@
  *                "until": "address" | null, "maintenance", "failures",
  *                "users": {"state": "served" | "not served" | "in doubt" | "unknown", "since_s",
  *                          "at_least": true if it began before this daemon started},
+ *                "failover": ANSWER, "switchover": ANSWER,
  *                "resources": [{"name", "type", "state": "up" | "down" | "unknown" | "failed",
  *                               "detail"}],                        (of this node)
  *                "nodes": [{"name", "phase", "step", "barred", "current",
+ *                           "failover": ANSWER, "switchover": ANSWER,       (of standbys only)
  *                           "storage": {"role", "disk", "link", "peer_role", "peer_disk",
  *                                       "syncing", "percent", "suspended", "split_brain"}}],
  *                "why": [{"code", "level", "text", "detail"}]}],
  *            "attention": [{"level", "text", "service": only if it is about a single one}]}
  *                                                   (all problems, the worst first)
+ *
+ * ANSWER:   {"ready": false, "reasons": [{"code", "text"}]}: whether a standby would start the
+ *           service if the active node were lost (failover), or stopped it in order (switchover).
  */
 #ifndef ZCSMGR_CONTROL_H
 #define ZCSMGR_CONTROL_H

@@ -13,7 +13,7 @@
 	REASON(NODE_JOINED, NOTICE, "{node} has joined") \
 	REASON(NODE_LEFT, NOTICE, "{node} has left in order and holds nothing") \
 	REASON(NODE_PROCDOWN, WARNING, "the daemon of {node} is gone") \
-	REASON(NODE_LOST, WARNING, "contact with {node} is lost") \
+	REASON(NODE_LOST, WARNING, "contact with {node} is lost[; it was last heard {s} s ago]") \
 	REASON(NODE_SILENT, WARNING, "the daemon of {node} has been silent for {s} s") \
 	REASON(NODE_HEARD, INFO, "{node} is heard again") \
 	REASON(NODE_LEAPS, ERROR, "a message of {node} has impossibly high numbers and is refused; if this happens again, run `systemctl restart zcsmgr` there, and please report it with the journal") \
@@ -102,6 +102,7 @@
 	REASON(POWER_ON_FAILED, WARNING, "{node} could not be switched on again") \
 	REASON(AGENT_FAILS, WARNING, "the fence agent of {node} does not answer, so {node} could not be fenced if it were lost; `zcsmgr check` tries the agents and tells more") \
 	REASON(AGENT_MISTAKEN, WARNING, "a fence agent of {node} says that {node} is off, although it is in contact: switch on the power supply that was left off, or correct the address, plug or port in the agent's options if it asks about another machine; `zcsmgr check` tries the agents") \
+	REASON(AGENT_DEGRADED, WARNING, "a fence agent of {node} does not answer; another fencing level can still fence {node}; run `zcsmgr check`") \
 	REASON(AGENT_WORKS, NOTICE, "the fence agent of {node} works again") \
 	REASON(CONFIRMED_DOWN, WARNING, "the operator confirms that {node} is down") \
 	REASON(STANDBY, NOTICE, "{node} is in standby") \
@@ -189,6 +190,7 @@
 	REASON(WHY_NOT_STARTED, WARNING, "{resource} of {service} could not be started on {node}") \
 	REASON(WHY_COMPLAINT, WARNING, "{resource} of {service} on {node}") \
 	REASON(WHY_NO_ANSWER, WARNING, "{resource} of {service} on {node} does not answer") \
+	REASON(WHY_LEFTOVER, WARNING, "{resource} of {service} is running on {node}, where {service} is not active") \
 	REASON(WHY_FAILURES, NOTICE, "failures of {service} on {node} within its window: {n}; `zcsmgr cleanup {service}` forgets them") \
 	REASON(WHY_UNLINKED, WARNING, "the disk of {service} on {node} is not connected") \
 	/* status: the cluster and its nodes */ \
@@ -204,6 +206,16 @@
 	REASON(WHY_SILENT, WARNING, "the daemon of {node} is in the cluster, but sends nothing; restart it there (systemctl restart zcsmgr: its services keep running)") \
 	REASON(WHY_QUIET, WARNING, "nothing has come from {node} for some seconds: contact with it is being lost") \
 	REASON(WHY_OLDER, NOTICE, "zcsmgr on {node} is older than on other nodes, which work by its protocol") \
+	/* status: whether failover would work */ \
+	REASON(WHY_CANNOT_FENCE, WARNING, "{other} cannot fence {node}: the fence agent fails or gives a wrong answer there; run `zcsmgr check` on {other}") \
+	REASON(WHY_STATE_DIRECTORY, WARNING, "{node} cannot start services until the file system of its state directory is repaired") \
+	REASON(WHY_NOT_ACTIVE, INFO, "{service} is not active; `zcsmgr why {service}` shows the reason") \
+	REASON(WHY_ONLY_NODE, INFO, "{service} has no other node; add one to its `nodes` in zcsmgr.conf") \
+	REASON(WHY_MISSING, INFO, "{node} is missing; start it, and zcsmgr on it") \
+	REASON(WHY_VOTE_MISSING, INFO, "{node} is missing, and its vote may be needed for quorum; start it") \
+	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent; add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
+	REASON(WHY_NOT_CURRENT, INFO, "the replica of {service} on {node} may lack writes; `zcsmgr status {service}` shows its state") \
+	REASON(WHY_RESYNC, INFO, "the replica of {service} on {node} is being resynced[ ({n} % done)]; wait until it is up to date") \
 	/* why a node was elected */ \
 	REASON(ELECT_TARGET, INFO, "{node}: the operator's choice") \
 	REASON(ELECT_HOLDER, INFO, "{node}: it holds {service}") \
@@ -262,12 +274,13 @@
 
 /*
  * Most records are written by the one node that acts. These are written by every node, about the
- * same event. TAKEOVER_IN_DOUBT is a record of the daemon itself.
+ * same event. The last three are records of the daemon itself.
  */
 #define REASONS_OF_ALL_NODES                                                                       \
 	"VIEW", "QUORATE", "INQUORATE", "ELECTED", "ACQUIRED", "ACTIVE_UNTIL", "ACTIVE",           \
 		"RELEASED", "CLEANED_UP", "CONFIG_STAGED", "CONFIG_SWITCHED", "DISK_CONNECTED",    \
-		"DISK_DISCONNECTED", "DISK_SPLIT_BRAIN", "TAKEOVER_IN_DOUBT"
+		"DISK_DISCONNECTED", "DISK_SPLIT_BRAIN", "TAKEOVER_IN_DOUBT", "PROBLEM",           \
+		"PROBLEM_ENDED"
 /* By every node but the one that the record is about. */
 #define REASONS_OF_OTHER_NODES                                                                     \
 	"NODE_JOINED", "NODE_LEFT", "NODE_PROCDOWN", "NODE_LOST", "NODE_SILENT", "NODE_HEARD",     \

@@ -40,7 +40,7 @@ groups:
           description: "`zcsmgr status` tells what is wrong."
       - alert: ZcsmgrNobodyWouldTakeOver
         expr: >
-          max by (cluster, service) (zcsmgr_service_takeover_ready) == 0
+          min by (cluster, service) (zcsmgr_service_takeover_ready) == 0
           and on (cluster, service) zcsmgr_service_served + zcsmgr_service_in_doubt == 1
           unless on (cluster) zcsmgr_manual == 1
         for: 15m

@@ -18,16 +18,29 @@ def node(name, nodeid, **more):
             "confirmed": False, "same_config": True, "since_s": 8000.0} | more
 
 
+def answer(text: str = "", code: str = "WHY_MISSING") -> dict:
+    """The daemon's answer to "would it work?": no with that reason, or yes."""
+    return {"ready": not text, "reasons": [{"code": code, "text": text}] if text else []}
+
+
+def answers(text: str = "", code: str = "WHY_MISSING") -> dict:
+    return {"failover": answer(text, code), "switchover": answer(text, code)}
+
+
+NOT_ACTIVE = answers("zimbra is not active; `zcsmgr why zimbra` shows the reason", "WHY_NOT_ACTIVE")
+
+
 def healthy():
     return {
         "version": "0.1.0", "node": "astapor", "cluster": "zcs", "time": 1764126555.1,
         "connected": True, "quorate": True, "settled": True, "ring": "1.2a", "mode": "fencing",
         "config": {"path": "/etc/zcsmgr/zcsmgr.conf", "digest": "0011223344556677"},
+        "fencing": {"two_node": True, "token_ms": 1000, "delay_ms": 21000},
         "nodes": [node("astapor", 1, self=True), node("braavos", 2, since_s=7990.0)],
         "services": [{
             "name": "zimbra", "phase": "active", "holder": "astapor", "epoch": 7, "step": None,
             "since_s": 7983.0, "target": None, "stopped": False, "until": None,
-            "maintenance": False, "failures": 0,
+            "maintenance": False, "failures": 0, **answers(),
             "users": {"state": "served", "since_s": 7983.0, "at_least": False},
             "resources": [{"name": n, "type": t, "state": "up", "detail": ""}
                           for n, t in RESOURCES],
@@ -35,7 +48,7 @@ def healthy():
                 {"name": "astapor", "phase": "active", "step": None, "barred": False,
                  "current": True, "storage": storage("Primary", "UpToDate", "Connected",
                                                      "Secondary", "UpToDate")},
-                {"name": "braavos", "phase": "stopped", "step": None, "barred": False,
+                {"name": "braavos", "phase": "stopped", "step": None, "barred": False, **answers(),
                  "current": True, "storage": storage("Secondary", "UpToDate", "Connected",
                                                      "Primary", "UpToDate")}],
             "why": [{"code": "WHY_ACTIVE", "level": "info",
@@ -50,7 +63,7 @@ def holder_lost():
     status["nodes"] = [node("astapor", 1, member=False, present=False, heard=False, since_s=754.0),
                        node("braavos", 2, self=True)]
     service = status["services"][0]
-    service |= {"phase": "stopped", "holder": "astapor", "since_s": 754.0}
+    service |= {"phase": "stopped", "holder": "astapor", "since_s": 754.0} | NOT_ACTIVE
     service["users"] = {"state": "unknown", "since_s": 754.0, "at_least": False}
     for resource in service["resources"]:
         resource["state"] = "down"
@@ -81,6 +94,7 @@ def starting():
     service |= {"phase": "starting", "holder": "braavos", "step": "zimbra", "since_s": 42.0,
                 "failures": 1, "users": {"state": "not served", "since_s": 56.0,
                                          "at_least": False}}
+    service |= NOT_ACTIVE
     service["resources"][3] |= {"state": "unknown"}
     service["nodes"][0] |= {"phase": "unknown", "current": False, "storage": None}
     service["nodes"][1] |= {"phase": "starting", "step": "zimbra",
@@ -103,6 +117,8 @@ def split():
     service = status["services"][0]
     service |= {"maintenance": True, "target": "braavos", "failures": 2,
                 "users": {"state": "in doubt", "since_s": 12.0, "at_least": True}}
+    service |= answers("zimbra is in maintenance; `zcsmgr maintenance off zimbra` ends that",
+                       "WHY_MAINTENANCE")
     service["resources"][1] |= {
         "state": "failed",
         "detail": "/opt/zimbra: the kernel has remounted it read-only after an I/O error on "
@@ -145,6 +161,7 @@ def many_nodes():
     status["nodes"][3] |= {"silent": True}
     status["nodes"][4] |= {"present": False, "heard": False}
     service = status["services"][0]
+    service["failover"] = answer("dorne is missing; start it, and zcsmgr on it")
     side = service["nodes"][1]
     service["nodes"] = [service["nodes"][0]] + [copy.deepcopy(side) | {"name": n}
                                                 for n in names[1:]]

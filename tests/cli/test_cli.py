@@ -653,6 +653,14 @@ def test_history_tells_the_last_takeover_as_a_timeline(server):
     assert result.stdout == (HERE / "golden" / "timeline.txt").read_text()
 
 
+def test_the_timeline_begins_when_the_lost_node_was_last_heard(server):
+    records = takeover()
+    records[4]["number"] = 6300
+    shown = " ".join(history(server, records=records).stdout.split())
+    assert "0.0 s astapor is heard for the last time 6.3 s contact with astapor is lost" in shown
+    assert "40 s from the first sign until active: 9.5 s to acquire" in shown
+
+
 def test_the_timeline_goes_by_the_clock_that_nobody_sets(server):
     records = takeover()
     for one in records[-3:]:
@@ -819,7 +827,7 @@ def test_fence_shows_what_stops_and_asks(server, terminal):
 
 def test_fence_says_if_nobody_takes_over_and_then_a_yes_insists(server, terminal):
     status = situations.healthy() | {"node": "braavos"}
-    status["nodes"][1]["standby"] = True
+    status["services"][0] |= situations.answers("braavos is in standby")
     server.answers(answer_with(status))
     server.answers(OK)
     screen = terminal("--socket", server.path, "fence", "astapor")

@@ -25,6 +25,7 @@ def before(**more):
 def lost():
     status = before()
     status["nodes"][0] |= {"member": False, "present": False, "heard": False}
+    status["services"][0]["nodes"][0] |= situations.answers("astapor is missing; start it")
     status["services"][0] |= {
         "phase": "stopped",
         "why": [{"code": "WHY_CLEARANCE_DELAY", "level": "info",
@@ -41,6 +42,7 @@ def taken_over():
 def back():
     status = taken_over()
     status["nodes"][0] |= {"member": True, "present": True, "heard": True}
+    status["services"][0]["nodes"][0] |= situations.answers()
     return status
 
 
@@ -128,6 +130,26 @@ def test_a_token_that_is_short_or_not_told_needs_no_advice(server, tmp_path, cor
     assert "token: " not in result.stdout
 
 
+@pytest.mark.parametrize("two_node, took_s, code, text", [
+    (True, 25, FAILED, "Set `fencing_delay = 31`"),
+    (True, 5, DONE, "the test is passed"),
+    (False, 25, DONE, "the test is passed"),
+    (True, 700, FAILED, "No fencing_delay is long enough"),
+])
+def test_a_fence_device_that_is_too_slow_for_the_delay_fails_it(server, two_node, took_s, code, text):
+    status, records = before(), crash()
+    status["fencing"]["two_node"] = two_node
+    records[3] = record("FENCING", "astapor is being fenced", -took_s, about="astapor")
+    server.answers(answer_with(status))
+    server.answers(OK)
+    looks(server, taken_over())
+    server.answers(OK | {"records": records})
+    looks(server, back())
+    result = order(server, "--json")
+    assert result.returncode == code
+    assert text in json.loads(result.stdout)["text"]
+
+
 def test_what_the_journal_records_is_shown_while_it_waits(server):
     server.answers(answer_with(before()))
     server.answers(OK)
@@ -163,7 +185,7 @@ def test_it_looks_again_after_the_answer(server, terminal):
     screen = terminal("--socket", server.path, "crash-test")
     screen.expect("[y/N]")
     status = before()
-    status["nodes"][1]["standby"] = True
+    status["services"][0] |= situations.answers("braavos is in standby")
     server.answers(answer_with(status))
     screen.type("y\n")
     assert screen.end() == REFUSED
@@ -193,50 +215,20 @@ def service(**more):
     return change
 
 
-def node(index, **more):
-    def change(status):
-        status["nodes"][index] |= more
-    return change
-
-
-def side(**more):
-    def change(status):
-        status["services"][0]["nodes"][1] |= more
-    return change
-
-
 def cluster(**more):
     def change(status):
         status |= more
     return change
 
 
-def third_node(status):
-    status["nodes"].append(situations.node("volantis", 3, present=False, member=False))
-
-
-def test_a_witness_needs_no_zcsmgr(server):
-    """No service names it, and corosync has its vote."""
-    witness = situations.node("volantis", 3, present=False, heard=False)
-    server.answers(answer_with(before(nodes=[*before()["nodes"], witness])))
-    server.answers({"result": "failed", "code": "FAILED_FENCE", "text": "astapor is still on"})
-    order(server)
-    assert [request["verb"] for request in server.requests] == ["status", "crash-test"]
+def old_daemon(status):
+    del status["services"][0]["failover"], status["services"][0]["switchover"]
 
 
 @pytest.mark.parametrize("change, cure", [
-    (service(phase="starting"), "`zcsmgr why zimbra`"),
-    (service(phase="stopped", holder=None, stopped=True), "`zcsmgr why zimbra`"),
-    (service(maintenance=True), "`zcsmgr maintenance off zimbra`"),
-    (service(until="address"), "`zcsmgr start zimbra`"),
-    (side(current=False), "may lack writes"),
-    (side(barred=True), "`zcsmgr cleanup zimbra`"),
-    (side(phase="unknown"), "wait a moment"),
-    (node(1, standby=True), "`zcsmgr online braavos`"),
-    (node(1, same_config=False), "`zcsmgr reload`"),
-    (third_node, "volantis is missing"),
-    (cluster(mode="manual"), "`fencing` in zcsmgr.conf"),
-    (cluster(quorate=False), "`zcsmgr status`"),
+    (service(**situations.NOT_ACTIVE), "`zcsmgr why zimbra`"),
+    (service(failover=situations.answer("braavos cannot fence astapor")), "cannot fence"),
+    (old_daemon, "`systemctl restart zcsmgr`"),
     (cluster(node="astapor"), "on another node"),
 ])
 def test_what_would_be_an_outage_is_refused_with_its_cure(server, change, cure):

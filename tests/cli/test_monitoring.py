@@ -40,6 +40,13 @@ def test_prometheus_reads_the_rules_and_what_the_dashboard_asks(tmp_path):
         assert result.returncode == 0, result.stdout + result.stderr
 
 
+def test_promtool_finds_no_fault_in_the_metrics(daemon):  # noqa: F811
+    metrics = run("--socket", daemon.path, "metrics").stdout
+    result = subprocess.run([PROMTOOL, "check", "metrics"], input=metrics,
+                            capture_output=True, text=True, timeout=DEADLINE_S, check=False)
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
 # ---- the plugin for Nagios -----------------------------------------------------------------------
 
 @pytest.fixture
@@ -70,6 +77,11 @@ def test_the_plugin_says_it_in_one_line(daemon, plugin, name, code, text):  # no
     assert plugin() == (code, f"ZCSMGR {text}\n")
 
 
+def test_any_warning_of_the_status_is_a_warning(daemon, plugin):  # noqa: F811
+    daemon.status = situations.healthy() | {"attention": [{"level": "warning", "text": "a hook fails"}]}
+    assert plugin()[0] == 1
+
+
 def test_names_do_not_break_the_line(daemon, plugin):  # noqa: F811
     daemon.status = spoil(situations.split())
     daemon.status["services"][0]["name"] += "|x'=9"
@@ -88,7 +100,7 @@ def test_no_answer_is_critical_and_says_why(daemon, plugin):  # noqa: F811
 
 
 def test_what_the_plugin_cannot_know_is_unknown(daemon, plugin):  # noqa: F811
-    daemon.refusal = "no permission"
+    daemon.refusal = "only root and members of the groups zcsadm and zcsview may talk to zcsmgr"
     for arguments in [], ["--timeout"], ["--timeout", "soon"], ["--socket"]:
         code, line = plugin(*arguments)
         assert code == 3 and line.startswith("ZCSMGR UNKNOWN: ")

@@ -25,7 +25,7 @@ def test_a_service_that_another_node_can_take_is_no_obstacle(server):
 
 def test_the_only_node_that_can_serve_keeps_it(server):
     status = situations.healthy()
-    status["nodes"][1] |= {"member": False, "present": False, "heard": False}
+    status["services"][0] |= situations.answers("braavos is missing; start it, and zcsmgr on it")
     result = answer(server, status)
     assert result.returncode == 1
     assert "would leave zimbra to nobody" in result.stderr
@@ -40,12 +40,10 @@ def test_a_node_without_services_is_not_needed(server):
     assert answer(server, status).returncode == 0
 
 
-def test_a_service_in_maintenance_would_run_on_with_nobody_to_look_after_it(server):
+def test_a_planned_stop_needs_no_fence_device(server):
     status = situations.healthy()
-    status["services"][0]["maintenance"] = True
-    result = answer(server, status)
-    assert result.returncode == 1
-    assert "zcsmgr maintenance off zimbra" in result.stderr
+    status["services"][0]["failover"] = situations.answer("braavos cannot fence astapor")
+    assert answer(server, status).returncode == 0
 
 
 def test_a_daemon_that_has_ended_is_not_needed(tmp_path):

@@ -7,7 +7,7 @@ import pytest
 
 import situations
 from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
-from test_cli import OK, REFUSED, answer_with
+from test_cli import OK, answer_with
 from test_crash_test import before
 
 DRBD_8 = """version: 8.4.11 (api:1/proto:86-101)
@@ -74,14 +74,6 @@ def test_drbd_8_tells_it_in_proc(server, tmp_path):
          "--socket", server.path, "status"],
         capture_output=True, text=True, timeout=DEADLINE_S, env=ENVIRONMENT, check=False)
     assert "41 % renewed, 2 h 13 min left" in shown.stdout, shown.stderr
-
-
-def test_a_crash_test_is_refused_until_the_other_copy_is_renewed(server, drbd_9):
-    server.answers(answer_with(renewed(status=before())))
-    result = run("--socket", server.path, "crash-test", "--yes", environment=drbd_9(7985))
-    assert result.returncode == REFUSED
-    assert "on braavos is not current yet, 41 % renewed, 2 h 13 min left" in result.stderr
-    assert server.requests == [{"verb": "status"}]
 
 
 def test_a_crash_test_warns_that_it_interrupts_a_renewal(server, drbd_9):

@@ -75,6 +75,12 @@ class Web:
         assert answer.status == 200, body
         return body
 
+    def families(self) -> list:
+        """The metrics as Prometheus asks for them."""
+        answer, body = self.ask("/metrics", headers={"Accept": "application/openmetrics-text;version=1.0.0"})
+        assert answer.getheader("Content-Type").startswith("application/openmetrics-text")
+        return list(text_string_to_metric_families(body))
+
     def memory_kib(self):
         """Its own, without what it shares with others."""
         rollup = pathlib.Path(f"/proc/{self.process.pid}/smaps_rollup").read_text()
@@ -141,15 +147,23 @@ def test_metrics_are_what_the_command_prints_and_prometheus_reads(daemon, web, n
     daemon.status = situations.ALL[name]()
     text = web.get("/metrics")
     assert text == run("--socket", daemon.path, "metrics").stdout
-    assert {family.name for family in text_string_to_metric_families(text)} >= {
+    assert {family.name for family in web.families()} >= {
         "zcsmgr_up", "zcsmgr_service_served", "zcsmgr_service_acquisitions"}
 
 
 def test_the_manual_lists_each_metric(daemon, web):
     manual = (SOURCE / "docs" / "monitoring.md").read_text()
-    families = text_string_to_metric_families(web.get("/metrics"))
+    families = web.families()
     assert re.findall(r"^\| `(zcsmgr_\w+)", manual, re.M) == [
         family.name + ("_total" if family.type == "counter" else "") for family in families]
+
+
+def test_the_page_promises_no_failover_that_the_daemon_denies(daemon, web):
+    daemon.status["services"][0]["failover"] = situations.answer("braavos cannot fence astapor")
+    page = Page(web.get())
+    assert "failover would not work: braavos cannot fence astapor" in page.text
+    assert "another node takes over" not in page.text
+    assert 'zcsmgr_service_takeover_ready{service="zimbra"} 0' in web.get("/metrics")
 
 
 def test_the_page_says_first_whether_users_are_served(daemon, web):
@@ -193,7 +207,7 @@ def test_what_others_write_stays_text(daemon, web):
     assert page.tags - usual <= {"progress", "code"}
     assert "<script>alert('1')</script> \"&amp;\\" in page.text
     assert not re.search("[\u202e\x07]", page.text)
-    served, = (family for family in text_string_to_metric_families(web.get("/metrics"))
+    served, = (family for family in web.families()
                if family.name == "zcsmgr_service_served")
     assert served.samples[0].labels["service"].startswith("zimbra<script>alert('1')</script> \"&amp;\\ ")
 

@@ -201,10 +201,44 @@ static void a_power_supply_that_is_off_is_found_though_another_agent_fails(void 
 	close(ends[1]);
 }
 
+static enum outcome outcome_with_levels(unsigned level_of_the_good_one)
+{
+	struct process_record record;
+	char text[1024];
+	int ends[2];
+
+	memset(&played, 0, sizeof(played));
+	write_agent("bmc", 1);
+	write_agent("pdu", 0);
+	snprintf(text, sizeof(text),
+		 "%sfencing = ( { node = \"astapor\"; agent = \"%s/bmc\"; },\n"
+		 "            { node = \"astapor\"; agent = \"%s/pdu\"; level = %u; } );\n",
+		 one_service, folder, folder, level_of_the_good_one);
+	write_config(text);
+	assert_int_equal(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends), 0);
+	played.call_fd = ends[0];
+	begin();
+	corosync_connect();
+	answer(ASTAPOR, OUTCOME_UP, "");
+	assert_true(recv(ends[1], &record, sizeof(record), MSG_DONTWAIT) > 0);
+	end();
+	close(ends[0]);
+	close(ends[1]);
+	return (enum outcome)record.value;
+}
+
+static void a_node_can_be_fenced_while_one_level_works(void **state)
+{
+	(void)state;
+	assert_int_equal(outcome_with_levels(1), OUTCOME_FAILED);
+	assert_int_equal(outcome_with_levels(2), OUTCOME_PARTIAL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(all_are_asked_hourly),
+		TEST(a_node_can_be_fenced_while_one_level_works),
 		TEST(one_that_fails_is_told_until_it_works),
 		TEST(one_that_asks_about_another_machine_is_told),
 		TEST(a_node_that_has_just_gone_off_is_no_mistake),

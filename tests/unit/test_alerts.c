@@ -116,7 +116,7 @@ static bool let_it_tell(void)
 	timer_arm(daemon_->loop, QB_LOOP_LOW, timer, 1, timer->expired, timer->data);
 	handle = timer->handle;
 	assert_true(loop_until(daemon_->loop, has_expired, &handle, WAIT_MS));
-	return daemon_->alerts.under_way;
+	return daemon_->alerts.of[0].call != 0;
 }
 
 /* Passes on how the command has ended, which has run already. */
@@ -227,7 +227,9 @@ static void a_failure_is_repeated_and_told_once(void **state)
 		assert_false(let_it_tell()); /* not before its time */
 		progress->again_ms = 1;
 	}
-	assert_string_equal(detail_of("ALERT_FAILED"), "exit code 3: no route");
+	assert_string_equal(detail_of("ALERT_FAILED"), "exit code 3");
+	assert_true(attention_has("alert command"));
+	alerts_begin(daemon_); /* as after a reload */
 	assert_true(attention_has("alert command"));
 	got();
 	write_fails(0);
@@ -238,6 +240,8 @@ static void a_failure_is_repeated_and_told_once(void **state)
 
 static void a_command_that_cannot_be_killed_is_told_at_once(void **state)
 {
+	unsigned calls;
+
 	(void)state;
 	let_it_finish();
 	note(REASON_ERROR, "TROUBLE");
@@ -245,23 +249,108 @@ static void a_command_that_cannot_be_killed_is_told_at_once(void **state)
 	played.caller->done(daemon_, played.call, OUTCOME_STUCK, "SIGKILL does not end it");
 	assert_true(attention_has("alert command"));
 	assert_string_equal(detail_of("ALERT_FAILED"), "SIGKILL does not end it");
-	assert_int_equal(daemon_->alerts.timer.handle, 0); /* there is no second child */
+	calls = played.call_count;
+	let_it_tell();
+	assert_int_equal(played.call_count, calls); /* there is no second child */
 	played.caller->done(daemon_, played.call, OUTCOME_TIMEOUT, "it has ended after all");
-	assert_false(daemon_->alerts.under_way);
+	assert_int_equal(daemon_->alerts.of[0].call, 0);
 	assert_int_not_equal(daemon_->alerts.timer.handle, 0);
 }
 
-static void one_node_tells_what_all_have_seen(void **state)
+/* This is braavos. Both nodes have logged INQUORATE, which astapor should deliver. */
+static void wait_for_astapor(void)
 {
-	(void)state;
 	end();
 	begin_as(2);
 	let_it_finish();
 	got();
 	note(REASON_ERROR, "INQUORATE");
 	note(REASON_ERROR, "OF_THIS_NODE");
-	let_it_finish();
+	assert_true(let_it_tell());
+	let_it_end();
 	assert_int_equal(strncmp(got(), "OF_THIS_NODE of 1\n", 18), 0);
+}
+
+static void astapor_says(json_t *message)
+{
+	comparison_take(daemon_, 1, message);
+	json_decref(message);
+}
+
+static void astapor_claims(void)
+{
+	json_auto_t *event = json_pack("{s:s, s:s}", "code", "INQUORATE", "level", "error");
+	json_t *keys = json_array();
+
+	alert_claims_add_keys(keys, command, event);
+	astapor_says(json_pack("{s:i, s:o}", "alert", 7, "keys", keys));
+	assert_false(let_it_tell());
+}
+
+static void one_node_tells_what_all_have_seen(void **state)
+{
+	(void)state;
+	wait_for_astapor();
+	astapor_claims();
+	astapor_says(json_pack("{s:i, s:b}", "alert", 7, "delivered", true));
+	let_it_finish();
+	assert_string_equal(got(), "");
+}
+
+static bool is_calling(void *data)
+{
+	(void)data;
+	return daemon_->alerts.of[0].call != 0;
+}
+
+static void expect_delivery_here(void)
+{
+	assert_true(loop_until(daemon_->loop, is_calling, NULL, WAIT_MS));
+	assert_non_null(strstr(got(), "\"code\":\"INQUORATE\""));
+}
+
+static void the_next_node_delivers_if_the_first_one_fails(void **state)
+{
+	(void)state;
+	wait_for_astapor();
+	astapor_claims();
+	astapor_says(json_pack("{s:i, s:b}", "alert", 7, "delivered", false));
+	expect_delivery_here();
+}
+
+static void the_next_node_delivers_if_the_first_one_dies(void **state)
+{
+	const struct cluster_member astapor = {.nodeid = 1, .pid = 1},
+				    self = {.nodeid = 2, .pid = 2};
+
+	(void)state;
+	wait_for_astapor();
+	astapor_claims();
+	corosync.callbacks->members(corosync.data, &self, 1, &astapor, 1, NULL, 0);
+	expect_delivery_here();
+}
+
+static void the_next_node_delivers_if_no_claim_comes(void **state)
+{
+	(void)state;
+	wait_for_astapor();
+	expect_delivery_here();
+}
+
+static void a_hook_that_hangs_does_not_delay_another(void **state)
+{
+	char text[1024];
+
+	(void)state;
+	end();
+	snprintf(text, sizeof(text),
+		 "%salerts = ( { command = \"%s\"; }, { command = \"/bin/true\"; } );\n",
+		 one_service, command);
+	write_config(text);
+	begin_as(1);
+	note(REASON_ERROR, "TROUBLE");
+	assert_true(let_it_tell()); /* and the first one never ends */
+	assert_int_not_equal(daemon_->alerts.of[1].call, 0);
 }
 
 /* astapor has the lower id, but cannot have a record of its own loss, though it may be back. */
@@ -315,11 +404,21 @@ static void the_worst_of_several_is_in_the_environment(void **state)
 static void whatever_is_wrong_with_it_is_told(void **state)
 {
 	(void)state;
-	expect_run("sleep 60", 500, false, "it did not end in time and was killed");
+	expect_run("sleep 60", 500, false,
+		   "it, or a process that it has started, did not end in time and was killed");
 	expect_run("kill -9 $$", ALERT_TIMEOUT_MS, false, "it was killed by a signal");
 	expect_run("exit 4", ALERT_TIMEOUT_MS, false, "exit code 4");
 	remove(command);
 	assert_false(alert_run(command, record, 500, (char[512]){0}, 512));
+}
+
+static void what_it_does_in_the_background_is_waited_for(void **state)
+{
+	(void)state;
+	expect_run("(sleep 0.2; echo sent) &", ALERT_TIMEOUT_MS, true, "sent");
+	expect_run("(sleep 0.2; exit 7) &", ALERT_TIMEOUT_MS, false, "exit code 7");
+	expect_run("sleep 60 &", 500, false,
+		   "it, or a process that it has started, did not end in time and was killed");
 }
 
 /* Most reasons are of the table; a misspelt one would be told by every node. */
@@ -334,7 +433,8 @@ static void the_reasons_of_several_nodes_exist(void **state)
 		while (code < REASON_COUNT && strcmp(names_reason_code(code), codes[i]) != 0)
 			code++;
 		if (code == REASON_COUNT)
-			assert_string_equal(codes[i], "TAKEOVER_IN_DOUBT");
+			assert_non_null(
+				strstr("TAKEOVER_IN_DOUBT PROBLEM PROBLEM_ENDED", codes[i]));
 	}
 }
 
@@ -350,9 +450,14 @@ int main(void)
 		ALERTS(a_failure_is_repeated_and_told_once),
 		ALERTS(a_command_that_cannot_be_killed_is_told_at_once),
 		ALERTS(one_node_tells_what_all_have_seen),
+		ALERTS(the_next_node_delivers_if_the_first_one_fails),
+		ALERTS(the_next_node_delivers_if_the_first_one_dies),
+		ALERTS(the_next_node_delivers_if_no_claim_comes),
+		ALERTS(a_hook_that_hangs_does_not_delay_another),
 		ALERTS(a_node_does_not_tell_its_own_loss),
 		TEST(the_environment_has_the_record),
 		TEST(the_worst_of_several_is_in_the_environment),
+		TEST(what_it_does_in_the_background_is_waited_for),
 		TEST(whatever_is_wrong_with_it_is_told),
 		cmocka_unit_test(the_reasons_of_several_nodes_exist),
 	};

@@ -36,7 +36,7 @@ static void a_complaint_is_sent_once_and_its_end_too(void **state)
 	complain(full);
 	assert_int_equal(sent_with(full), 0);
 	complain("");
-	assert_int_equal(sent_with("[]"), 1);
+	assert_int_equal(sent_with("[{\"report\":"), 1);
 	assert_false(attention_has(full));
 }
 
@@ -71,10 +71,24 @@ static void what_is_no_tiding_is_passed_over(void **state)
 	assert_int_equal(told(), 0);
 }
 
+static void a_report_is_kept_until_its_node_sends_none(void **state)
+{
+	(void)state;
+	begin();
+	corosync_connect();
+	wait_for_phase(PHASE_ACTIVE);
+	take("ZCST[{\"report\":{\"cannot_fence\":[1]}}]");
+	assert_int_equal(told(), 0);
+	assert_non_null(json_object_get(daemon_->complaints.reports, "2"));
+	take("ZCST[]"); /* an older daemon has taken its place */
+	assert_null(json_object_get(daemon_->complaints.reports, "2"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_complaint_is_sent_once_and_its_end_too),
+		TEST(a_report_is_kept_until_its_node_sends_none),
 		TEST(what_is_no_tiding_is_passed_over),
 	};
 

@@ -9,7 +9,10 @@
 
 enum cli_exit act_verb(const struct cli_options *options, char **arguments)
 {
-	return client_act(options, client_request(arguments[0], arguments[1], arguments[2]));
+	json_t *message = client_request(arguments[0], arguments[1], arguments[2]);
+
+	client_insist(message, options->force);
+	return client_act(options, message);
 }
 
 enum cli_exit start_verb(const struct cli_options *options, char **arguments)

@@ -13,11 +13,19 @@
 
 enum { LINES = 20, LINE_SIZE = 256, OUTPUT_SIZE = 64 * 1024, DIFF_MS = 5000 };
 
+/* Any other word may be a password, in a value or in a comment. */
+static size_t key_length(const char *text)
+{
+	size_t length = strspn(text, "abcdefghijklmnopqrstuvwxyz_ \t{}(),;");
+
+	return text[length] == '=' || text[length] == ':' ? length : strspn(text, " \t{}(),;");
+}
+
 /* A line of `diff -U0`, which begins with its sign. */
 static json_t *describe(const char *line, bool only_keys)
 {
 	const char *text = line + 1 + strspn(line + 1, " \t");
-	size_t length = only_keys ? strcspn(text, "=\"") : config_shown_length(text);
+	size_t length = only_keys ? key_length(text) : config_shown_length(text);
 	char shown[LINE_SIZE];
 
 	text_clean(shown, sizeof(shown), text, length);

@@ -13,11 +13,12 @@
 #include "client.h"
 #include "clocks.h"
 #include "config.h"
+#include "failover_view.h"
 #include "field.h"
 #include "outage.h"
 #include "output.h"
+#include "power_off_time.h"
 #include "progress.h"
-#include "readiness.h"
 #include "renewal.h"
 
 enum {
@@ -33,7 +34,10 @@ struct test {
 	json_t *outages;
 	struct faster faster;
 	struct await await;
-	uint64_t off_ms; /* then the node had been proved off */
+	const json_t *fencing;		    /* of the status */
+	char too_slow[POWER_OFF_TIME_SIZE]; /* what is wrong with the fence device; empty: nothing
+					     */
+	uint64_t off_ms;		    /* then the node had been proved off */
 };
 
 /* ---- what is waited for --------------------------------------------------------------------- */
@@ -105,7 +109,9 @@ static enum await_look look_for_return(const void *data, const json_t *status,
 	size_t i;
 
 	json_array_foreach(test->services, i, service) {
-		if (!readiness_of_node(status, now_of(status, service), test->node, text))
+		const json_t *nodes = json_object_get(now_of(status, service), "nodes");
+
+		if (!failover_view_ready(field_find_name(nodes, test->node), "switchover", text))
 			return AWAIT_NOT_YET;
 	}
 	return AWAIT_SO;
@@ -128,6 +134,8 @@ static enum cli_exit add_outage(struct test *test, const char *service,
 				   "how; `zcsmgr history` on the node that has it now may",
 				   service);
 	json_array_append_new(test->outages, outage);
+	if (!test->options->move)
+		power_off_time_judge(records, test->node, test->fencing, test->too_slow);
 	if (!test->options->json)
 		outage_print(outage);
 	fflush(stdout);
@@ -177,6 +185,8 @@ static enum cli_exit wait_for_return(struct test *test)
 	char reason[AWAIT_SIZE], text[AWAIT_SIZE + 128], elapsed[OUTPUT_DURATION_SIZE];
 	enum cli_exit result;
 
+	if (stays_off(test) && *test->too_slow)
+		return conclude(test, CLI_FAILED, test->too_slow);
 	if (stays_off(test)) {
 		snprintf(text, sizeof(text),
 			 "the test is passed; %s stays off, since zcsmgr.conf has `power_on = "
@@ -189,6 +199,8 @@ static enum cli_exit wait_for_return(struct test *test)
 	result = await_until(&test->await, look_for_return, test, BACK_MS, reason);
 	if (result != CLI_DONE && !*reason)
 		return result;
+	if (result == CLI_DONE && *test->too_slow)
+		return conclude(test, CLI_FAILED, test->too_slow);
 	output_duration(elapsed, (double)(monotonic_ms() - test->await.progress.begin_ms) / 1000);
 	if (result == CLI_DONE)
 		snprintf(text, sizeof(text),
@@ -235,7 +247,7 @@ static void show_crash(const struct test *test, const json_t *status)
 		   test->node,
 		   stays_off(test) ? ""
 				   : " It is switched on again once its services are taken over.");
-	readiness_show_waiting(status, test->node);
+	failover_view_show_waiting(status, test->node);
 	json_array_foreach(json_object_get(status, "attention"), i, problem) {
 		output_say(stderr, output_level(field_text(problem, "level")), 2, "%s",
 			   field_text(problem, "text"));
@@ -245,13 +257,18 @@ static void show_crash(const struct test *test, const json_t *status)
 /* CLI_DONE: there will be a takeover. */
 static enum cli_exit check_crash(const struct test *test, const json_t *status)
 {
-	char text[READINESS_SIZE];
+	char text[FAILOVER_REASON_SIZE];
+	const json_t *service;
+	size_t i;
 
 	if (field_is(status, "node", test->node))
 		return client_refuse(test->options, REASON_REFUSED_FENCE_SELF, test->node);
-	if (!readiness_for_crash(status, test->node, text))
-		return client_fail(test->options, CLI_REFUSED, "NO_TAKEOVER",
-				   "this would be no test but an outage: %s", text);
+	json_array_foreach(json_object_get(status, "services"), i, service) {
+		if (field_is(service, "holder", test->node) &&
+		    !failover_view_ready(service, "failover", text))
+			return client_fail(test->options, CLI_REFUSED, "NO_TAKEOVER",
+					   "this would be no test but an outage: %s", text);
+	}
 	if (test->faster.config && !agent_of(test))
 		return client_refuse(test->options, REASON_REFUSED_NO_AGENT, test->node);
 	return CLI_DONE;
@@ -359,13 +376,14 @@ static enum cli_exit run(const struct cli_options *options, const json_t *status
 			 const json_t *service)
 {
 	struct test test = {.options = options, .node = field_text(service, "holder")};
-	char text[READINESS_SIZE];
+	char text[FAILOVER_REASON_SIZE];
 	enum cli_exit result;
 
-	if (!readiness_of_service(status, service, text))
+	if (!failover_view_ready(service, "switchover", text))
 		return client_fail(options, CLI_REFUSED, "NO_TAKEOVER", "%s", text);
 	test.services = services_of(status, test.node);
 	test.outages = json_array();
+	test.fencing = json_object_get(status, "fencing");
 	faster_open(&test.faster, status);
 	result = options->move ? begin_move(&test, field_text(service, "name"))
 			       : begin_crash(&test, status);

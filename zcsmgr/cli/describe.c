@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "failover_view.h"
 #include "field.h"
 #include "output.h"
 #include "table.h"
@@ -191,6 +192,7 @@ static void print_verdict(FILE *out, const json_t *status)
 {
 	const json_t *list = json_object_get(status, "attention");
 	struct table table = {0};
+	unsigned unprotected;
 
 	for (size_t i = json_array_size(list); i-- > 0;) {
 		const json_t *attention = json_array_get(list, i);
@@ -202,9 +204,10 @@ static void print_verdict(FILE *out, const json_t *status)
 		table_cell(&table, 1, style, "%s", field_text(attention, "text"));
 	}
 	table_print(&table, out, 0);
+	unprotected = failover_view_print(out, status);
 	print_all_users(out, status, true);
 	print_all_users(out, status, false);
-	if (json_array_size(list) > 0 || describe_needs_attention(status))
+	if (json_array_size(list) > 0 || unprotected > 0 || describe_needs_attention(status))
 		return;
 	output_text(out, OUTPUT_GOOD, "All is as it should be.");
 	fputc('\n', out);

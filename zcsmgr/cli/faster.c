@@ -54,13 +54,13 @@ static void delay(const struct config *config, char text[FASTER_SIZE])
 {
 	if (config && config->fencing_delay_ms != 0)
 		snprintf(text, FASTER_SIZE,
-			 "zcsmgr.conf has `fencing_delay = %g`. Without that line the delay is as "
-			 "long as the fence agents need; `zcsmgr check` tells how long that is.",
+			 "zcsmgr.conf has `fencing_delay = %g`. A standby need not wait for it if "
+			 "it has a quorum device's vote, or a `gateway` to ask.",
 			 (double)config->fencing_delay_ms / 1000);
 	else if (config)
 		snprintf(text, FASTER_SIZE,
-			 "It follows from corosync's `token` and from the slowest fence agent; "
-			 "`zcsmgr check` tells how fast each one answers.");
+			 "A standby need not wait for it if it has a quorum device's vote, or a "
+			 "`gateway` in zcsmgr.conf to ask.");
 }
 
 /* Fence agents have an option `delay`, for clusters without a fencing_delay. */

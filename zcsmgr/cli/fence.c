@@ -7,9 +7,9 @@
 #include "cli.h"
 #include "client.h"
 #include "config_load.h"
+#include "failover_view.h"
 #include "field.h"
 #include "output.h"
-#include "readiness.h"
 
 /* Whether this user may not read the configuration, or it has an agent for the node. */
 static bool may_have_agent(const json_t *status, const char *name)
@@ -50,7 +50,7 @@ enum cli_exit fence_verb(const struct cli_options *options, char **arguments)
 			return client_refuse(options, REASON_REFUSED_NO_AGENT, name);
 		output_say(stderr, OUTPUT_BOLD, 0, "The power of %s will be cut at once.", name);
 		/* Who agrees was told that users will be without a service. */
-		force = !readiness_show_waiting(status, name) || force;
+		force = !failover_view_show_waiting(status, name) || force;
 		fputs("Cut its power?", stderr);
 		if (!output_agrees())
 			return client_fail(options, CLI_REFUSED, "NOT_CONFIRMED",

@@ -6,8 +6,8 @@
 
 #include "cli.h"
 #include "client.h"
+#include "failover_view.h"
 #include "field.h"
-#include "readiness.h"
 #include "text.h"
 
 /* What a sample is about. A service on a node has both, and what that node knows of it. */
@@ -26,10 +26,10 @@ static double online(const struct subject *of, const char *unused)
 
 static double takeover_ready(const struct subject *of, const char *unused)
 {
-	char reason[READINESS_SIZE];
+	char reason[FAILOVER_REASON_SIZE];
 
 	(void)unused;
-	return readiness_by_itself(of->status, of->service, reason);
+	return failover_view_ready(of->service, "failover", reason);
 }
 
 static double renewed(const struct subject *of, const char *unused)
@@ -80,11 +80,11 @@ static const struct metric {
 	 .is = "served"},
 	{"service_in_doubt", "The service runs, but not all is right with it", SERVICE,
 	 .key = "state", .within = "users", .is = "in doubt"},
-	{"service_takeover_ready", "Another node takes over if the active one is lost", SERVICE,
-	 .value = takeover_ready},
+	{"service_takeover_ready", "The service would fail over now if the active node were lost",
+	 SERVICE, .value = takeover_ready},
 	{"service_acquisitions", "Grows whenever a node acquires the service", SERVICE,
 	 .key = "epoch", .counts = true},
-	{"service_failures", "Failures on this node since the last cleanup", SERVICE,
+	{"service_failures", "Failures on this node within the restart window", SERVICE,
 	 .key = "failures"},
 	{"service_stopped", "The operator has stopped the service", SERVICE, .key = "stopped"},
 	{"service_maintenance", "The service is in maintenance", SERVICE, .key = "maintenance"},
@@ -179,13 +179,15 @@ static void write_services(FILE *out, const struct metric *metric, struct subjec
 	}
 }
 
-static void write_metric(FILE *out, const struct metric *metric, const json_t *status)
+static void write_metric(FILE *out, const struct metric *metric, const json_t *status,
+			 enum metrics_format format)
 {
+	const char *suffix = metric->counts && format == METRICS_PROMETHEUS ? "_total" : "";
 	struct subject of = {.status = status};
 	size_t i;
 
-	fprintf(out, "# TYPE zcsmgr_%s %s\n# HELP zcsmgr_%s %s.\n", metric->name,
-		metric->counts ? "counter" : "gauge", metric->name, metric->help);
+	fprintf(out, "# TYPE zcsmgr_%s%s %s\n# HELP zcsmgr_%s%s %s.\n", metric->name, suffix,
+		metric->counts ? "counter" : "gauge", metric->name, suffix, metric->help);
 	if (metric->each == CLUSTER) {
 		write_sample(out, metric, &of);
 	} else if (metric->each == NODE) {
@@ -196,14 +198,14 @@ static void write_metric(FILE *out, const struct metric *metric, const json_t *s
 	}
 }
 
-void metrics_write(FILE *out, const json_t *status)
+void metrics_write(FILE *out, const json_t *status, enum metrics_format format)
 {
 	fprintf(out,
 		"# TYPE zcsmgr_up gauge\n# HELP zcsmgr_up The daemon of this node answers.\n"
 		"zcsmgr_up %d\n",
 		status != NULL);
 	for (unsigned i = 0; status && i < sizeof(metrics) / sizeof(metrics[0]); i++)
-		write_metric(out, &metrics[i], status);
+		write_metric(out, &metrics[i], status, format);
 	fputs("# EOF\n", out);
 }
 
@@ -213,6 +215,6 @@ enum cli_exit metrics_verb(const struct cli_options *options, char **arguments)
 	json_auto_t *status = client_status(options, &failure);
 
 	(void)arguments;
-	metrics_write(stdout, status);
+	metrics_write(stdout, status, METRICS_PROMETHEUS);
 	return failure;
 }

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Writes the status (STATUS in control.h) as metrics for Prometheus; docs/monitoring.md lists them.
- */
+/* The status as metrics. */
 #ifndef ZCSMGR_CLI_METRICS_H
 #define ZCSMGR_CLI_METRICS_H
 
 #include <jansson.h>
 #include <stdio.h>
 
-/* In the format of OpenMetrics 1.0. status NULL: the daemon does not answer. */
-void metrics_write(FILE *out, const json_t *status);
+/* The text format of Prometheus declares a counter with its "_total", OpenMetrics without. */
+enum metrics_format { METRICS_PROMETHEUS, METRICS_OPENMETRICS };
+
+/* status NULL: the daemon does not answer. */
+void metrics_write(FILE *out, const json_t *status, enum metrics_format format);
 
 #endif

@@ -125,6 +125,7 @@ json_t *outage_build(const json_t *records, const char *service, const struct ou
 	for (size_t i = timeline.acquired; i-- > 0;)
 		if (field_is(json_array_get(records, i), "code", cause->code)) {
 			timeline.first = i;
+			timeline.silence_s = 0;
 			return build(&timeline, cause, faster);
 		}
 	return NULL;

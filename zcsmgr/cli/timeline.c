@@ -103,6 +103,14 @@ static void find_first(struct timeline *timeline)
 	}
 }
 
+/* Corosync needs seconds to give a node up. Users have been waiting since it fell silent. */
+static double silence_before(const json_t *record)
+{
+	return field_is(record, "code", "NODE_LOST") || field_is(record, "code", "NODE_SILENT")
+		       ? field_number(record, "number") / 1000
+		       : 0;
+}
+
 bool timeline_find(const json_t *records, const char *service, struct timeline *timeline)
 {
 	*timeline = (struct timeline){.records = records};
@@ -110,6 +118,7 @@ bool timeline_find(const json_t *records, const char *service, struct timeline *
 		return false;
 	find_last(timeline);
 	find_first(timeline);
+	timeline->silence_s = silence_before(json_array_get(records, timeline->first));
 	return true;
 }
 
@@ -136,7 +145,8 @@ bool timeline_has(const struct timeline *timeline, const json_t *record)
 
 double timeline_seconds(const struct timeline *timeline, size_t record)
 {
-	return seconds_between(json_array_get(timeline->records, timeline->first),
+	return timeline->silence_s +
+	       seconds_between(json_array_get(timeline->records, timeline->first),
 			       json_array_get(timeline->records, record));
 }
 
@@ -177,7 +187,7 @@ static void print_record(FILE *out, const struct timeline *timeline, size_t at)
 const char *timeline_heading(const struct timeline *timeline, char text[TIMELINE_SIZE])
 {
 	const json_t *first = json_array_get(timeline->records, timeline->first);
-	time_t when = (time_t)field_number(first, "time");
+	time_t when = (time_t)(field_number(first, "time") - timeline->silence_s);
 	char date[64] = "";
 	struct tm local;
 
@@ -187,6 +197,13 @@ const char *timeline_heading(const struct timeline *timeline, char text[TIMELINE
 		 timeline->node, date,
 		 *field_text(first, "node") ? field_text(first, "node") : "this node");
 	return text;
+}
+
+const char *timeline_opening(const struct timeline *timeline, char text[TIMELINE_SIZE])
+{
+	snprintf(text, TIMELINE_SIZE, "%s is heard for the last time",
+		 field_known(json_array_get(timeline->records, timeline->first), "about"));
+	return timeline->silence_s > 0 ? text : NULL;
 }
 
 enum output_style timeline_sum(const struct timeline *timeline, char text[TIMELINE_SIZE])
@@ -216,6 +233,10 @@ void timeline_print(FILE *out, const struct timeline *timeline)
 
 	output_text(out, OUTPUT_BOLD, timeline_heading(timeline, text));
 	fputs("\n\n", out);
+	if (timeline_opening(timeline, text)) {
+		fprintf(out, "%9.1f s  ", 0.0);
+		output_wrap(out, OUTPUT_PLAIN, text, 13, 15);
+	}
 	for (size_t i = timeline->first; i <= timeline->last; i++)
 		if (timeline_tells(timeline, i))
 			print_record(out, timeline, i);

@@ -40,8 +40,8 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr history --since 2h\n",
 	 history_verb},
 	{"metrics", "", 0, 0, "print the status as metrics for Prometheus",
-	 "Prints the status in the format of OpenMetrics, for the textfile collector of\n"
-	 "Prometheus' node exporter. zcsmgr-web(8) serves the same by HTTP.\n\n"
+	 "Prints the status in the text format of Prometheus, for the textfile collector\n"
+	 "of its node exporter. zcsmgr-web(8) serves the same by HTTP.\n\n"
 	 "Example\n"
 	 "  zcsmgr metrics | sponge /var/lib/prometheus/node-exporter/zcsmgr.prom\n",
 	 metrics_verb},
@@ -65,7 +65,10 @@ const struct cli_verb cli_verbs[] = {
 	 act_verb},
 	{"move", "SERVICE [NODE]", 1, 2, "move a service to another node",
 	 "Moves a service to NODE, or to the best other node. The cluster does not\n"
-	 "remember NODE as a preference afterwards.\n\n"
+	 "remember NODE as a preference afterwards. The move is refused, and the service\n"
+	 "keeps running, if the service is known not to start there.\n\n"
+	 "Options\n"
+	 "  --force            even if `zcsmgr check` has found an error on that node\n\n"
 	 "Example\n"
 	 "  zcsmgr move zimbra braavos\n",
 	 act_verb},

@@ -7,10 +7,14 @@
 #include "facts.h"
 #include "field.h"
 #include "names.h"
+#include "node_report.h"
 #include "resource_complaints.h"
 #include "users.h"
 
-enum { LINES = 100 }; /* with more there is no room for complaints in an answer */
+enum {
+	LINES = 100,  /* with more there is no room for complaints in an answer */
+	FINDINGS = 8, /* of a comparison; `zcsmgr check` shows all */
+};
 
 struct list {
 	const struct situation *situation;
@@ -23,10 +27,10 @@ static void add_line(struct list *list, json_t *line)
 	json_array_append_new(list->lines, line);
 }
 
-/* Without a code the line is for attention only. */
+/* The line is for attention only, not for `why`. */
 static void add_summary(struct list *list, json_t *line)
 {
-	json_object_del(line, "code");
+	json_object_set_new(line, "summary", json_true());
 	add_line(list, line);
 }
 
@@ -38,12 +42,14 @@ static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 	add_line(list, situation_line(list->situation, &reason, "%s", ""));
 }
 
-/* The words of a tool, or of the daemon itself; NULL: it has said nothing. */
-static void add_words(struct list *list, enum reason_level level, const char *words)
+/* What is wrong with this daemon, in its own words; NULL: nothing. */
+static void add_words(struct list *list, enum reason_level level, const char *code,
+		      const char *words)
 {
 	if (words)
-		add_line(list, json_pack("{s:s, s:o}", "level", names_level(level), "text",
-					 situation_text(words)));
+		add_line(list, json_pack("{s:s, s:s, s:o, s:s*}", "code", code, "level",
+					 names_level(level), "text", situation_text(words), "about",
+					 list->situation->node));
 }
 
 /* ---- the cluster and its nodes -------------------------------------------------------------- */
@@ -52,7 +58,7 @@ static void about_cluster(struct list *list)
 {
 	const struct core_status *status = list->status;
 
-	add_words(list, REASON_ERROR, list->situation->problem);
+	add_words(list, REASON_ERROR, "NOT_READY", list->situation->problem);
 	if (!status->connected && !list->situation->problem)
 		add_code(list, REASON_WHY_NO_COROSYNC, 0);
 	if (!status->connected)
@@ -131,17 +137,49 @@ static void about_nodes(struct list *list)
 	}
 }
 
+/* This node's own view of the fence agents is in about_daemons(). */
+static void about_reports(struct list *list)
+{
+	const struct core_status *status = list->status;
+
+	for (unsigned i = 0; i < status->node_count; i++) {
+		add_line(list, node_report_state_line(list->situation, status, i));
+		for (unsigned j = 0; !status->nodes[i].self && j < status->node_count; j++) {
+			const struct reason reason = {.code = REASON_WHY_CANNOT_FENCE,
+						      .service = CORE_NONE,
+						      .node = status->nodes[j].nodeid,
+						      .other = status->nodes[i].nodeid};
+
+			if (j != i && node_report_cannot_fence(list->situation, status, i, j))
+				add_line(list, situation_line(list->situation, &reason, "%s", ""));
+		}
+	}
+}
+
+json_t *explain_finding(const json_t *finding)
+{
+	const char *node = field_text(finding, "node");
+
+	return json_pack("{s:s, s:s, s:s, s:s, s:s*}", "code", "TAKEOVER_IN_DOUBT", "level",
+			 names_level(REASON_WARNING), "text", field_text(finding, "text"), "object",
+			 field_text(finding, "object"), "about", *node ? node : NULL);
+}
+
 /* What this daemon knows of itself and of the others. */
 static void about_daemons(struct list *list)
 {
+	static const char *const codes[SITUATION_TROUBLES] = {
+		[TROUBLE_JOURNAL] = "JOURNAL_FAILED",
+		[TROUBLE_RESET] = "RESET_FAILED",
+		[TROUBLE_EXPOSED] = "CONFIG_EXPOSED",
+		[TROUBLE_ALERT] = "ALERT_FAILED",
+	};
 	const struct situation *situation = list->situation;
-	const json_t *text;
-	size_t index;
 
 	for (unsigned i = 0; i < SITUATION_TROUBLES; i++)
-		add_words(list, REASON_WARNING, situation->troubles[i]);
-	json_array_foreach(situation->differences, index, text)
-		add_words(list, REASON_WARNING, json_string_value(text));
+		add_words(list, REASON_WARNING, codes[i], situation->troubles[i]);
+	for (size_t i = 0; i < json_array_size(situation->differences) && i < FINDINGS; i++)
+		add_line(list, explain_finding(json_array_get(situation->differences, i)));
 	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++)
 		if (situation->agents[i] != REASON_NONE)
 			add_code(list, situation->agents[i], situation->settings->nodes[i].nodeid);
@@ -267,6 +305,7 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 	for (unsigned i = 0; i < status->service_count; i++)
 		about_service(&list, i);
 	about_resources(&list);
+	about_reports(&list);
 	about_daemons(&list);
 	return list.lines;
 }
@@ -288,36 +327,52 @@ static bool is_told(const json_t *lines, const json_t *line)
 	return false;
 }
 
+/* The level and the text of a line, and those two keys; the second may be NULL. */
+static json_t *excerpt(const json_t *line, const char *first, const char *second)
+{
+	const char *const keys[] = {"level", "text", first, second};
+	json_t *part = json_object();
+
+	for (unsigned i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
+		if (keys[i] && json_object_get(line, keys[i]))
+			json_object_set(part, keys[i], json_object_get(line, keys[i]));
+	return part;
+}
+
 json_t *explain_why(const json_t *lines, const char *service)
 {
 	json_t *why = json_array(), *line;
 	size_t i;
 
 	json_array_foreach(lines, i, line) {
-		if (!field_is(line, "service", service) || !*field_text(line, "code") ||
+		if (!field_is(line, "service", service) || field_true(line, "summary") ||
 		    is_told(why, line))
 			continue;
-		line = json_copy(line);
-		json_object_del(line, "service");
-		json_array_append_new(why, line);
+		json_array_append_new(why, excerpt(line, "code", "detail"));
 	}
 	return why;
 }
 
-json_t *explain_attention(const json_t *lines)
+json_t *explain_problems(const json_t *lines)
 {
-	json_t *attention = json_array(), *line;
+	json_t *problems = json_array(), *line;
 	size_t i;
 
 	for (enum reason_level level = REASON_ERROR; level >= REASON_NOTICE; level--)
 		json_array_foreach(lines, i, line) {
-			if (!field_is(line, "level", names_level(level)) ||
-			    is_told(attention, line))
-				continue;
-			line = json_copy(line);
-			json_object_del(line, "code");
-			json_object_del(line, "detail");
-			json_array_append_new(attention, line);
+			if (field_is(line, "level", names_level(level)) && !is_told(problems, line))
+				json_array_append(problems, line);
 		}
+	return problems;
+}
+
+json_t *explain_attention(const json_t *lines)
+{
+	json_auto_t *problems = explain_problems(lines);
+	json_t *attention = json_array(), *line;
+	size_t i;
+
+	json_array_foreach(problems, i, line)
+		json_array_append_new(attention, excerpt(line, "service", NULL));
 	return attention;
 }

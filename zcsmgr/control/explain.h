@@ -11,14 +11,20 @@
 
 #include "situation.h"
 
-/* A new array of {"level", "text", "code", "service", "detail"}, the last three only where they
-   apply. status is all zero if there is no core. */
+/* A new array of lines as of situation_line(), some with a "detail". status is all zero if there is
+   no core. */
 json_t *explain(const struct situation *situation, const struct core_status *status);
 
 /* A new array of {"code", "level", "text", "detail"}. */
 json_t *explain_why(const json_t *lines, const char *service);
 
-/* A new array of {"level", "text", "service"}: what needs somebody's attention, the worst first. */
+/* A new line for one of the situation's differences. It also has the finding's "object". */
+json_t *explain_finding(const json_t *finding);
+
+/* A new array of those lines that need somebody's attention, the worst first. */
+json_t *explain_problems(const json_t *lines);
+
+/* The same for the status: {"level", "text", "service"}. */
 json_t *explain_attention(const json_t *lines);
 
 #endif

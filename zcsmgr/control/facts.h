@@ -21,7 +21,8 @@ struct fact {
 	bool up; /* the last operation left it up; state tells what its watch has found since */
 	enum fact_state state;
 	bool watched;
-	bool complaint; /* it is up, but the text tells what its watch has found wrong */
+	bool complaint; /* the text says what its watch found wrong; if not up: it runs all the same
+			 */
 	bool foreign;	/* the text tells which other machine answers for it, if that matters */
 	char text[FACTS_TEXT_SIZE];
 	char failure[FACTS_TEXT_SIZE]; /* why its last start failed; empty: it did not */
@@ -32,7 +33,8 @@ struct facts {
 	struct {
 		uint32_t nodeid;
 		char text[FACTS_TEXT_SIZE];
-	} fences[CORE_NODES]; /* the last text of each node's fence agent */
+	} fences[CORE_NODES];		       /* the last text of each node's fence agent */
+	char state_directory[FACTS_TEXT_SIZE]; /* why it is not writable; empty: it is */
 };
 
 const char *facts_state_name(enum fact_state state);

@@ -6,6 +6,7 @@
 #include "facts.h"
 #include "field.h"
 #include "json_message.h"
+#include "node_report.h"
 #include "situation.h"
 
 enum {
@@ -39,8 +40,10 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 				.node = situation->settings->nodeid};
 	const char *words = fact->text;
 
-	if (fact->state != FACT_FAILED && fact->failure[0] &&
-	    status->services[index].failures > 0) {
+	if (!fact->up && fact->complaint) {
+		reason.code = REASON_WHY_LEFTOVER;
+	} else if (fact->state != FACT_FAILED && fact->failure[0] &&
+		   status->services[index].failures > 0) {
 		reason.code = REASON_WHY_NOT_STARTED;
 		words = fact->failure;
 	} else if (fact->state == FACT_FAILED) {
@@ -80,6 +83,17 @@ json_t *complaints_of(const struct situation *situation, const struct core_statu
 	return json_incref(json_object_get(situation->complaints->others, key));
 }
 
+json_t *complaints_report(const struct situation *situation, const struct core_status *status,
+			  unsigned node)
+{
+	char key[KEY_SIZE];
+
+	if (!situation->complaints || !status->nodes[node].present || status->protocol < PROTOCOL)
+		return NULL;
+	snprintf(key, sizeof(key), "%u", status->nodes[node].nodeid);
+	return json_object_get(situation->complaints->reports, key);
+}
+
 /* A number that changes when a node joins, so that it is told the complaints, too. */
 static uint64_t view_of(const struct core_status *status)
 {
@@ -96,6 +110,7 @@ void complaints_tell(struct complaints *complaints, struct cluster *cluster,
 	json_auto_t *list = complaints_here(situation, status);
 	uint64_t view = view_of(status);
 
+	json_array_append_new(list, json_pack("{s:o}", "report", node_report_build(situation)));
 	if (!status->settled || status->protocol < PROTOCOL ||
 	    (view == complaints->view && json_equal(list, complaints->sent)))
 		return;
@@ -112,25 +127,37 @@ static bool is_line(const json_t *line)
 	       *field_text(line, "text");
 }
 
+/* value NULL: the key is removed. False: nothing has changed. */
+static bool replace(json_t **object, const char *key, json_t *value)
+{
+	if (!value)
+		return json_object_del(*object, key) == 0;
+	if (json_equal(json_object_get(*object, key), value))
+		return false;
+	if (!*object)
+		*object = json_object();
+	json_object_set(*object, key, value);
+	return true;
+}
+
 bool complaints_take(struct complaints *complaints, uint32_t sender, const json_t *message)
 {
+	const json_t *last = json_array_get(message, json_array_size(message) - 1);
 	json_auto_t *list = json_array();
 	char key[KEY_SIZE];
+	bool changed;
 
 	for (size_t i = 0; i < json_array_size(message) && i < LINES; i++)
 		if (is_line(json_array_get(message, i)))
 			json_array_append(list, json_array_get(message, i));
 	snprintf(key, sizeof(key), "%u", sender);
-	if (json_equal(json_object_get(complaints->others, key), list))
-		return false;
-	if (!complaints->others)
-		complaints->others = json_object();
-	json_object_set(complaints->others, key, list);
-	return true;
+	changed = replace(&complaints->reports, key, json_object_get(last, "report"));
+	return replace(&complaints->others, key, list) || changed;
 }
 
 void complaints_close(struct complaints *complaints)
 {
 	json_decref(complaints->sent);
 	json_decref(complaints->others);
+	json_decref(complaints->reports);
 }

@@ -4,8 +4,10 @@
  * an administrator is at work, a disk fills up. The daemons tell each other, so that the status of
  * every node shows it, in messages that the core never sees. Each is "ZCST" and an array:
  *
- *   [{"service": NAME, "level": "warning" | "error", "text": SENTENCE, "code": REASON}]
+ *   [{"service": NAME, "level": "warning" | "error", "text": SENTENCE, "code": REASON},
+ *    ..., {"report": REPORT}]
  *
+ * The last element is that of node_report.h; older daemons skip it, since it has no "service".
  * It is sent when it has changed, and when a node has joined.
  */
 #ifndef ZCSMGR_RESOURCE_COMPLAINTS_H
@@ -25,14 +27,19 @@ struct situation;
 
 struct complaints {
 	json_t *sent;
-	uint64_t view;	/* the view in which it was sent */
-	json_t *others; /* {NODEID: what that node has sent} */
+	uint64_t view;	 /* the view in which it was sent */
+	json_t *others;	 /* {NODEID: what that node has sent} */
+	json_t *reports; /* {NODEID: its REPORT} */
 };
 
 /* Returns a new reference to the complaints of a node, by its index in the status. NULL: it has
    sent none, or is not here. */
 json_t *complaints_of(const struct situation *situation, const struct core_status *status,
 		      unsigned node);
+
+/* The REPORT of another node, which belongs to the situation. NULL: as above. */
+json_t *complaints_report(const struct situation *situation, const struct core_status *status,
+			  unsigned node);
 
 /* Sends this node's complaints if they have changed, or if a node has joined; not while a node is
    too old to know such messages. */

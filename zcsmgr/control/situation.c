@@ -59,6 +59,8 @@ json_t *situation_text(const char *text)
 json_t *situation_line(const struct situation *situation, const struct reason *reason,
 		       const char *more, ...)
 {
+	const struct service_config *service =
+		reason->service == CORE_NONE ? NULL : &situation->config->services[reason->service];
 	char text[1024];
 	enum reason_level level = names_reason_level(reason->code);
 	va_list arguments;
@@ -71,9 +73,10 @@ json_t *situation_line(const struct situation *situation, const struct reason *r
 	va_start(arguments, more);
 	vsnprintf(text + used, sizeof(text) - used, more, arguments);
 	va_end(arguments);
-	return json_pack("{s:s, s:s, s:o, s:s*}", "code", names_reason_code(reason->code), "level",
-			 names_level(level), "text", situation_text(text), "service",
-			 reason->service == CORE_NONE
-				 ? NULL
-				 : situation->config->services[reason->service].name);
+	return json_pack(
+		"{s:s, s:s, s:o, s:s*, s:s*, s:s*}", "code", names_reason_code(reason->code),
+		"level", names_level(level), "text", situation_text(text), "service",
+		service ? service->name : NULL, "resource",
+		service && reason->resource >= 0 ? service->resources[reason->resource].name : NULL,
+		"about", situation_node_name(situation->settings, reason->node));
 }

@@ -15,7 +15,14 @@ struct facts;
 struct complaints;
 struct users;
 
-enum { SITUATION_TROUBLES = 5 };
+/* What can be wrong with the daemon itself. */
+enum situation_trouble {
+	TROUBLE_JOURNAL,
+	TROUBLE_RESET,
+	TROUBLE_EXPOSED,
+	TROUBLE_ALERT,
+	SITUATION_TROUBLES,
+};
 
 struct situation {
 	struct core *core; /* NULL: this node's name in the cluster is not known yet */
@@ -30,8 +37,9 @@ struct situation {
 	const char *problem;
 	/* What is wrong with the daemon itself; unused ones are NULL. */
 	const char *troubles[SITUATION_TROUBLES];
-	const json_t *differences; /* an array of texts: what differs between the nodes and may
-				      break a takeover */
+	/* Findings of the last comparison that may break a failover: [{"text", "object", "node"}],
+	   the last only if the finding is about one node. */
+	const json_t *differences;
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */
 	const enum reason_code *agents;
@@ -54,8 +62,8 @@ json_t *situation_text(const char *text);
 void situation_sentence(const struct situation *situation, const struct reason *reason, char *text,
 			size_t size);
 
-/* A new {"code", "level", "text", "service"}, the last only if the reason is about one. The rest is
-   what follows the sentence, as for printf(). */
+/* A new {"code", "level", "text", "service", "resource", "about": NODE}, the last three only where
+   they apply. The rest is what follows the sentence, as for printf(). */
 json_t *situation_line(const struct situation *situation, const struct reason *reason,
 		       const char *more, ...) __attribute__((format(printf, 3, 4)));
 

@@ -10,6 +10,8 @@
 #include "explain.h"
 #include "facts.h"
 #include "names.h"
+#include "readiness.h"
+#include "takeover_times.h"
 #include "users.h"
 
 static void set(json_t *object, const char *key, json_t *value)
@@ -155,6 +157,12 @@ static json_t *build_service_nodes(const struct situation *situation,
 		set(object, "current", json_boolean(service->current[i]));
 		if (service->storage_known[i])
 			set(object, "storage", build_storage(&service->storage[i]));
+		if (status->nodes[i].nodeid != service->holder) {
+			set(object, "failover",
+			    readiness_of_node(situation, status, index, i, READINESS_FAILOVER));
+			set(object, "switchover",
+			    readiness_of_node(situation, status, index, i, READINESS_SWITCHOVER));
+		}
 		json_array_append_new(array, object);
 	}
 	return array;
@@ -206,6 +214,9 @@ static json_t *build_service(const struct situation *situation, const struct cor
 	set(object, "maintenance", json_boolean(service->maintenance));
 	set(object, "failures", json_integer(service->failures));
 	set(object, "users", build_users(situation, status, index));
+	set(object, "failover", readiness_of_service(situation, status, index, READINESS_FAILOVER));
+	set(object, "switchover",
+	    readiness_of_service(situation, status, index, READINESS_SWITCHOVER));
 	set(object, "resources", build_resources(situation, service, index));
 	set(object, "nodes", build_service_nodes(situation, status, index));
 	set(object, "why", explain_why(reasons, config->name));
@@ -233,6 +244,17 @@ static json_t *build_config(const struct config *config)
 	return json_pack("{s:s, s:s}", "path", config->path, "digest", digest);
 }
 
+static json_t *build_fencing(const struct situation *situation)
+{
+	const struct core_settings *settings = situation->settings;
+
+	if (!situation->core)
+		return json_null();
+	return json_pack("{s:b, s:I, s:I}", "two_node", settings->two_node, "token_ms",
+			 (json_int_t)settings->token_ms, "delay_ms",
+			 (json_int_t)takeover_delay_ms(situation->config, settings->token_ms));
+}
+
 static json_t *build(const struct situation *situation, const struct core_status *status)
 {
 	json_auto_t *reasons = explain(situation, status);
@@ -255,6 +277,7 @@ static json_t *build(const struct situation *situation, const struct core_status
 	if (!situation->steady)
 		set(object, "lease_left_s",
 		    status->leased ? seconds(status->lease_left_ms) : json_null());
+	set(object, "fencing", build_fencing(situation));
 	set(object, "config", build_config(situation->config));
 	set(object, "nodes", build_nodes(situation, status));
 	set(object, "services", build_services(situation, status, reasons));

@@ -32,32 +32,41 @@ static bool is_asked(const struct fencing_config *fencing, const char *node)
 }
 
 /* Asks all agents of the node one after the other, as they are called to switch it off, and tells
-   the worst answer. If the node is in contact, that is "off": one of its power supplies may be. */
+   the worst answer. If the node is in contact, that is "off": one of its power supplies may be.
+   OUTCOME_PARTIAL: an agent fails, but there is a fencing level in which none does. */
 static void ask_agents(int fd, void *data)
 {
 	const struct question *question = data;
 	const struct config *config = question->config;
 	const int worst = question->in_contact ? OUTCOME_DOWN : OUTCOME_FAILED;
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_UP};
+	unsigned levels = 0, failing = 0; /* a bit for each level */
 	char text[sizeof(record.text)];
 
-	for (unsigned i = 0; i < config->fencing_count && record.value != worst; i++) {
+	for (unsigned i = 0; i < config->fencing_count; i++) {
 		const struct fencing_config *fencing = &config->fencing[i];
 		const char *flaw = agent_kind_flaw(fencing->agent);
 		int status = -1, outcome;
 
+		if (strcmp(fencing->node, question->node) == 0)
+			levels |= 1U << fencing->level;
 		if (!is_asked(fencing, question->node))
 			continue;
 		if (flaw)
 			snprintf(text, sizeof(text), "%s %s", fencing->agent, flaw);
 		else
 			status = agent_status(fencing, text, sizeof(text));
+		if (status < 0)
+			failing |= 1U << fencing->level;
 		outcome = status == 0 ? OUTCOME_DOWN : OUTCOME_FAILED;
-		if (status == 1 || (record.value != OUTCOME_UP && outcome != worst))
+		if (status == 1 || record.value == worst ||
+		    (record.value != OUTCOME_UP && outcome != worst))
 			continue;
 		record.value = outcome;
 		memcpy(record.text, text, sizeof(text));
 	}
+	if (record.value == OUTCOME_FAILED && failing != levels)
+		record.value = OUTCOME_PARTIAL;
 	process_send(fd, &record);
 }
 
@@ -71,7 +80,9 @@ static enum reason_code judge(const struct daemon *daemon, uint32_t nodeid, enum
 		return membership_has(&daemon->membership, nodeid) ? REASON_AGENT_MISTAKEN
 								   : REASON_NONE;
 	/* Some controllers cannot be reached from their own host, which need not reach them. */
-	return nodeid == daemon->settings.nodeid ? REASON_NONE : REASON_AGENT_FAILS;
+	if (nodeid == daemon->settings.nodeid)
+		return REASON_NONE;
+	return outcome == OUTCOME_PARTIAL ? REASON_AGENT_DEGRADED : REASON_AGENT_FAILS;
 }
 
 static void note(struct daemon *daemon, unsigned index, enum reason_code trouble, const char *text)
@@ -229,6 +240,13 @@ void agents_follow(struct daemon *daemon, const struct core_status *status)
 		ask_next(daemon);
 	else
 		agents->next_ms = now_ms + BUSY_MS;
+}
+
+void agents_verify(struct daemon *daemon, bool suspected)
+{
+	if (daemon->agents.id == 0 && !daemon->agents.doubted &&
+	    (suspected || pause_ms(daemon) == FAILED_MS))
+		agents_ask_again(daemon);
 }
 
 void agents_ask_again(struct daemon *daemon)

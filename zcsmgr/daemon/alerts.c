@@ -18,56 +18,12 @@
 #include "stamp.h"
 
 enum {
-	GATHER_MS = 5000,     /* after a record: what follows from it is told in the same call */
+	WAIT_MS = 1000,	      /* between two looks at events that another node may deliver */
 	AGAIN_MS = 10 * 1000, /* after the first failure; then twice as long each time */
 	LONGEST_MS = 10 * 60 * 1000,
 	FAILURES = 5, /* then a record tells it, and `zcsmgr status` */
 	DAY_S = 24 * 60 * 60,
 };
-
-/* ---- who tells it ---------------------------------------------------------------------------- */
-
-static bool has_code(const json_t *record, const char *const *codes)
-{
-	while (*codes && !field_is(record, "code", *codes))
-		codes++;
-	return *codes;
-}
-
-/* Whether that node has the record of a service, too. DRBD may notice a split brain on one node
- * only.
- */
-static bool has_seen(const struct core_status *status, unsigned node, int service,
-		     const json_t *record)
-{
-	return !field_is(record, "code", "DISK_SPLIT_BRAIN") || service < 0 ||
-	       status->services[service].storage[node].split_brain;
-}
-
-/* What several nodes have in their journals is told by the one with the lowest id, of those that
-   are in contact now. */
-static bool is_told_here(const struct daemon *daemon, const struct core_status *status,
-			 const json_t *record)
-{
-	static const char *const of_all[] = {REASONS_OF_ALL_NODES, NULL};
-	static const char *const of_others[] = {REASONS_OF_OTHER_NODES, NULL};
-	int service = config_find_service(daemon->config, field_text(record, "service"));
-	bool others = has_code(record, of_others);
-
-	if (!others && !has_code(record, of_all))
-		return true;
-	for (unsigned i = 0; i < status->node_count; i++) {
-		const struct core_node_status *node = &status->nodes[i];
-		const char *name = situation_node_name(&daemon->settings, node->nodeid);
-
-		if (node->nodeid < daemon->settings.nodeid && node->present && !node->silent &&
-		    !(others && field_is(record, "about", name)) &&
-		    has_seen(status, i, service, record) &&
-		    (service < 0 || config_has_node(&daemon->config->services[service], name)))
-			return false;
-	}
-	return true;
-}
 
 /* ---- the journal as a queue ------------------------------------------------------------------ */
 
@@ -104,25 +60,60 @@ static uint64_t find_next(struct daemon *daemon, const char *command)
 	return next;
 }
 
-/* The lines that a command is to be told now, to be freed; "": none. Notes how far that is. */
-static char *gather(struct daemon *daemon, const char *level)
+/* The state of one pass over the event log. */
+struct gathering {
+	const struct daemon *daemon;
+	const struct core_status *status;
+	struct alerts_progress *progress;
+	bool waits; /* a shared event waits for another node, and so do those after it */
+};
+
+/* Whether the event, which has the level for it, goes into this call. A command that has failed
+   gets its events in any case: only a call can show that it works again. */
+static bool is_due(struct gathering *gathering, const json_t *event, uint64_t number)
 {
-	struct alerts *alerts = &daemon->alerts;
+	const struct alerts_progress *progress = gathering->progress;
+	enum alert_duty duty;
+
+	if (!alert_claims_is_shared(event))
+		return number >= progress->next.own;
+	if (progress->failures > 0)
+		return true;
+	duty = gathering->waits ? ALERT_WAIT
+				: alert_claims_duty(gathering->daemon, gathering->status,
+						    progress->command, event);
+	gathering->waits = duty == ALERT_WAIT;
+	return duty == ALERT_DELIVER;
+}
+
+/* The lines that a command is to get now, to be freed; "": none. Sets after_call, and adds their
+   keys. */
+static char *gather(struct daemon *daemon, struct alerts_progress *progress, const char *level,
+		    json_t *keys)
+{
+	struct alerts_cursor *after = &progress->after_call;
 	double since = wall_time() - DAY_S;
 	struct core_status status;
+	struct gathering gathering = {.daemon = daemon, .status = &status, .progress = progress};
 	char *text = NULL;
 	size_t size;
 	FILE *lines = open_memstream(&text, &size);
 	const char *line;
 
 	core_status(daemon->core, monotonic_ms(), &status);
-	while (lines && (line = journal_next(daemon->journal, &alerts->told.next)) != NULL) {
-		json_auto_t *record = json_loads(line, 0, NULL);
+	*after = progress->next;
+	after->own = after->shared;
+	while (lines && (line = journal_next(daemon->journal, &after->own)) != NULL) {
+		json_auto_t *event = json_loads(line, 0, NULL);
 
-		alerts->time = field_number(record, "time");
-		if (names_find_level(field_text(record, "level")) >= names_find_level(level) &&
-		    alerts->time >= since && is_told_here(daemon, &status, record))
+		after->time = field_number(event, "time");
+		if (names_find_level(field_text(event, "level")) >= names_find_level(level) &&
+		    after->time >= since && is_due(&gathering, event, after->own - 1)) {
 			fputs(line, lines);
+			alert_claims_add_keys(keys, progress->command, event);
+		}
+		if (!gathering.waits)
+			after->shared = after->own;
 	}
 	if (lines)
 		fclose(lines);
@@ -144,6 +135,8 @@ static void run_command(int fd, void *data)
 	if (alert_run(telling->command, telling->lines, ALERT_TIMEOUT_MS, record.text,
 		      sizeof(record.text)))
 		record.value = OUTCOME_OK;
+	/* What a hook prints may have its secrets in it. Only `zcsmgr alert-test` shows that. */
+	record.text[record.value == OUTCOME_OK ? 0 : strcspn(record.text, ":")] = '\0';
 	process_send(fd, &record);
 }
 
@@ -159,7 +152,8 @@ static void failed(struct daemon *daemon, struct alerts_progress *progress, cons
 	if (++progress->failures != FAILURES)
 		return;
 	snprintf(text, sizeof(text),
-		 "the alert command %s fails; what it was to tell is kept for a day",
+		 "the alert command %s fails; its events are kept for a day; run `zcsmgr "
+		 "alert-test`",
 		 progress->command);
 	records_note(daemon, REASON_WARNING, "ALERT_FAILED", NULL, text, said);
 }
@@ -168,35 +162,38 @@ static void succeeded(struct daemon *daemon, struct alerts_progress *progress)
 {
 	char path[STAMP_PATH_SIZE];
 
-	if (progress->next != daemon->alerts.told.next) {
+	if (progress->next.own != progress->after_call.own) {
 		get_path(daemon, progress->command, path, sizeof(path));
-		stamp_write(daemon->worker, path, daemon->alerts.time);
+		stamp_write(daemon->worker, path, progress->after_call.time);
 	}
-	*progress = daemon->alerts.told;
+	progress->next = progress->after_call;
+	progress->failures = 0;
+	progress->again_ms = 0;
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct daemon *daemon = data;
-	struct alerts *alerts = &daemon->alerts;
 
-	(void)id;
-	/* Then this is called once more, when the child has died. */
-	alerts->under_way = outcome == OUTCOME_STUCK;
+	alert_claims_end(daemon, id, outcome == OUTCOME_OK);
 	/* There may be another configuration since it began. */
 	for (unsigned i = 0; i < daemon->config->alert_count; i++) {
-		struct alerts_progress *progress = &alerts->of[i];
+		struct alerts_progress *progress = &daemon->alerts.of[i];
 
-		if (strcmp(progress->command, alerts->told.command) != 0)
+		if (progress->call != id)
 			continue;
-		if (outcome == OUTCOME_STUCK) /* no other command is called now: tell it at once */
+		/* A stuck child is reported once more when it has died. Until then the command is
+		   not called, so this is logged at once. */
+		if (outcome == OUTCOME_STUCK)
 			progress->failures = MAX(progress->failures, FAILURES - 1U);
+		else
+			progress->call = 0;
 		if (outcome == OUTCOME_OK)
 			succeeded(daemon, progress);
 		else
 			failed(daemon, progress, text);
 	}
-	look_in(daemon, GATHER_MS);
+	look_in(daemon, ALERT_GATHER_MS);
 }
 
 static void tell(struct daemon *daemon, struct alerts_progress *progress,
@@ -204,20 +201,19 @@ static void tell(struct daemon *daemon, struct alerts_progress *progress,
 {
 	static const struct executor_caller caller = {.done = on_done};
 	struct alerts *alerts = &daemon->alerts;
+	json_auto_t *keys = json_array();
+	char *lines = gather(daemon, progress, alert->level, keys);
 	/* The child does not have the memory of *progress. */
-	struct telling telling = {.command = alert->command};
-	char *lines;
+	struct telling telling = {.command = alert->command, .lines = lines};
 
-	alerts->told = *progress;
-	alerts->told.again_ms = 0;
-	lines = gather(daemon, alert->level);
-	telling.lines = lines;
 	if (lines && *lines) {
-		alerts->told.failures = 0;
-		alerts->under_way = true;
-		if (executor_call(daemon->executor, &caller, 0, "alert", run_command, &telling,
-				  ALERT_TIMEOUT_MS + 2000) != 0)
-			on_done(daemon, 0, OUTCOME_FAILED, strerror(errno));
+		/* Other nodes must not take it for a call of an earlier daemon. */
+		alerts->last_call = MAX(alerts->last_call + 1, monotonic_ms());
+		progress->call = alerts->last_call;
+		alert_claims_begin(daemon, progress->call, keys, progress->failures > 0);
+		if (executor_call(daemon->executor, &caller, progress->call, "alert", run_command,
+				  &telling, ALERT_TIMEOUT_MS + 2000) != 0)
+			on_done(daemon, progress->call, OUTCOME_FAILED, strerror(errno));
 	} else if (lines) {
 		succeeded(daemon, progress);
 	}
@@ -229,23 +225,27 @@ static void tell(struct daemon *daemon, struct alerts_progress *progress,
 static void on_timer(void *data)
 {
 	struct daemon *daemon = data;
-	struct alerts *alerts = &daemon->alerts;
 
-	for (unsigned i = 0; i < daemon->config->alert_count && !alerts->under_way; i++)
-		if (monotonic_ms() >= alerts->of[i].again_ms)
-			tell(daemon, &alerts->of[i], &daemon->config->alerts[i]);
-	for (unsigned i = 0; i < daemon->config->alert_count; i++)
-		if (alerts->of[i].again_ms != 0)
-			look_in(daemon, timer_until(alerts->of[i].again_ms));
+	for (unsigned i = 0; i < daemon->config->alert_count; i++) {
+		struct alerts_progress *progress = &daemon->alerts.of[i];
+
+		if (progress->call == 0 && monotonic_ms() >= progress->again_ms)
+			tell(daemon, progress, &daemon->config->alerts[i]);
+		if (progress->call != 0)
+			continue; /* its end sets the timer */
+		if (progress->again_ms != 0)
+			look_in(daemon, timer_until(progress->again_ms));
+		else if (progress->next.shared != progress->next.own)
+			look_in(daemon, WAIT_MS);
+	}
 }
 
-/* While a command runs, its end is waited for. */
 static void look_in(struct daemon *daemon, uint64_t after_ms)
 {
 	struct alerts *alerts = &daemon->alerts;
 	uint64_t at_ms = monotonic_ms() + after_ms;
 
-	if (alerts->under_way || (alerts->timer.handle && alerts->timer_ms <= at_ms))
+	if (alerts->timer.handle && alerts->timer_ms <= at_ms)
 		return;
 	alerts->timer_ms = at_ms;
 	timer_arm(daemon->loop, QB_LOOP_LOW, &alerts->timer, after_ms, on_timer, daemon);
@@ -257,7 +257,7 @@ void alerts_note(struct daemon *daemon, enum reason_level level)
 
 	for (unsigned i = 0; daemon->alerts.begun && i < config->alert_count; i++)
 		if ((int)level >= names_find_level(config->alerts[i].level))
-			look_in(daemon, GATHER_MS);
+			look_in(daemon, ALERT_GATHER_MS);
 }
 
 void alerts_begin(struct daemon *daemon)
@@ -269,15 +269,20 @@ void alerts_begin(struct daemon *daemon)
 	memcpy(before, alerts->of, sizeof(before));
 	memset(alerts->of, 0, sizeof(before));
 	for (unsigned i = 0; i < config->alert_count; i++) {
+		struct alerts_progress *progress = &alerts->of[i];
 		const char *command = config->alerts[i].command;
 		unsigned same = 0;
 
 		while (same < CONFIG_ALERTS && strcmp(before[same].command, command) != 0)
 			same++;
-		strcpy(alerts->of[i].command, command);
-		alerts->of[i].next =
-			same < CONFIG_ALERTS ? before[same].next : find_next(daemon, command);
-		look_in(daemon, GATHER_MS);
+		if (same < CONFIG_ALERTS) {
+			*progress = before[same];
+			progress->again_ms = 0; /* the operator may have repaired it */
+		} else {
+			strcpy(progress->command, command);
+			progress->next.own = progress->next.shared = find_next(daemon, command);
+		}
+		look_in(daemon, ALERT_GATHER_MS);
 	}
 	alerts->begun = true;
 }

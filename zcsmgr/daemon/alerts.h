@@ -4,8 +4,8 @@
  * the queue: for each command, the time of a file says up to where it was told. So nothing is lost
  * when the daemon or the node ends, and nothing runs while there is nothing to tell.
  *
- * One child at a time runs a command, at low priority. What comes meanwhile, or within some
- * seconds, is told in one call. A command that fails is called again, after longer and longer
+ * Each command has at most one child at a time, at low priority. What comes meanwhile, or within
+ * some seconds, is told in one call. A command that fails is called again, after longer and longer
  * pauses, until its records are a day old.
  */
 #ifndef ZCSMGR_ALERTS_H
@@ -15,7 +15,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "alert_claims.h"
 #include "config.h"
+#include "problems.h"
 #include "reasons.h"
 #include "timer.h"
 
@@ -25,14 +27,19 @@ struct alerts {
 	bool begun;
 	struct alerts_progress {
 		char command[CONFIG_PATH_SIZE];
-		uint64_t next;	   /* the number of the first record that it was not told */
-		unsigned failures; /* in a row */
-		uint64_t again_ms; /* it has failed, and is not called before; 0: nothing waits */
-	} of[CONFIG_ALERTS];	   /* in the order of the configuration */
-	/* What is being told. */
-	bool under_way;
-	struct alerts_progress told; /* as it will be if the command succeeds */
-	double time;		     /* of the last record */
+		/* Numbers of the first records that are still to be delivered. Shared events may
+		   wait for another node (alert_claims.h), and must not hold up the others. */
+		struct alerts_cursor {
+			uint64_t own, shared;
+			double time; /* of the record before `own` */
+		} next, after_call;  /* after_call: what `next` will be if the call succeeds */
+		uint64_t call;	     /* id of the child that runs the command; 0: there is none */
+		unsigned failures;   /* in a row */
+		uint64_t again_ms;   /* it is not called before; 0: nothing waits */
+	} of[CONFIG_ALERTS];	     /* in the order of the configuration */
+	uint64_t last_call;
+	struct alert_claims claims;
+	struct problems problems;
 	struct timer timer;
 	uint64_t timer_ms; /* when it expires */
 };

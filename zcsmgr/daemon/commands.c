@@ -7,56 +7,24 @@
 #include <string.h>
 
 #include "clocks.h"
-#include "config_guard.h"
 #include "config_load.h"
 #include "control.h"
+#include "names.h"
+#include "readiness.h"
 #include "status_json.h"
 #include "text.h"
-
-enum {
-	HANGING_MS = 10000,
-	EXPOSED_SIZE = 3 * CONFIG_PATH_SIZE,
-};
+#include "troubles.h"
 
 #define OWN_REQUEST UINT64_MAX /* not the number of any client */
 
 /* ---- status --------------------------------------------------------------------------------- */
 
-static void add_troubles(struct daemon *daemon, struct situation *situation)
-{
-	uint64_t since_ms = state_file_busy_since_ms(daemon->state_file);
-
-	situation->troubles[0] = journal_trouble(daemon->journal);
-	if (since_ms != 0 && situation->now_ms > since_ms + HANGING_MS)
-		situation->troubles[1] =
-			"the disk of the state file hangs: this node acquires nothing "
-			"until it answers";
-	if (daemon->self_fencing.failure[0])
-		situation->troubles[2] = daemon->self_fencing.failure;
-}
-
-/* Others than root could write to the configuration when it was read. It is used all the same,
-   since an upgrade must not leave running services without a daemon. */
-static const char *tell_exposure(const struct daemon *daemon, char *text, size_t size)
-{
-	char exposed[EXPOSED_SIZE];
-
-	if (config_guard_file(daemon->config, exposed, sizeof(exposed)) != CONFIG_WRITABLE)
-		return NULL;
-	snprintf(text, size, "%s: %s, then `zcsmgr reload`", daemon->config->path, exposed);
-	return text;
-}
-
 static json_t *get_status(void *data, bool steady)
 {
-	struct daemon *daemon = data;
 	struct situation situation;
-	char exposed[EXPOSED_SIZE + CONFIG_PATH_SIZE + 32], untold[CONFIG_PATH_SIZE + 128];
+	struct troubles troubles;
 
-	daemon_situation(daemon, &situation);
-	add_troubles(daemon, &situation);
-	situation.troubles[3] = tell_exposure(daemon, exposed, sizeof(exposed));
-	situation.troubles[4] = alerts_trouble(daemon, untold, sizeof(untold));
+	troubles_situation(data, &situation, &troubles);
 	situation.steady = steady;
 	return status_json_build(&situation);
 }
@@ -168,6 +136,26 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	return 0;
 }
 
+/* False: the command was refused, because it would stop a service that cannot start elsewhere. */
+static bool admit(struct daemon *daemon, struct core_command *command)
+{
+	char sentence[1024], text[sizeof(sentence) + 32];
+	struct core_status status;
+	struct situation situation;
+	enum reason_code code;
+
+	daemon_situation(daemon, &situation);
+	core_status(daemon->core, situation.now_ms, &status);
+	code = readiness_refusal(&situation, &status, command, sentence, sizeof(sentence));
+	if (code == REASON_NONE)
+		return true;
+	console_reply(daemon->console, command->request, CORE_REFUSED, names_reason_code(code),
+		      sentence);
+	snprintf(text, sizeof(text), "the command is refused: %s", sentence);
+	records_note(daemon, REASON_INFO, "ANSWERED", NULL, text, NULL);
+	return false;
+}
+
 static void run_command(struct daemon *daemon, const struct core_command *command, const char *who,
 			const char *what)
 {
@@ -180,7 +168,8 @@ static void run_command(struct daemon *daemon, const struct core_command *comman
 			     ? NULL
 			     : daemon->config->services[command->service].name,
 		     text, NULL);
-	daemon_step(daemon, &event, NULL);
+	if (admit(daemon, &event.command))
+		daemon_step(daemon, &event, NULL);
 }
 
 static void examine(struct daemon *daemon, const struct core_command *command)

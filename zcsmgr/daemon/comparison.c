@@ -9,6 +9,7 @@
 #include "comparison_findings.h"
 #include "daemon.h"
 #include "driver.h"
+#include "field.h"
 #include "json_message.h"
 #include "text.h"
 
@@ -80,7 +81,19 @@ static bool is_known(const json_t *troubles, const char *text)
 	size_t index;
 
 	json_array_foreach(troubles, index, one) {
-		if (strcmp(json_string_value(one), text) == 0)
+		if (field_is(one, "text", text))
+			return true;
+	}
+	return false;
+}
+
+static bool is_about_fencing(const json_t *troubles)
+{
+	const json_t *one;
+	size_t index;
+
+	json_array_foreach(troubles, index, one) {
+		if (strncmp(field_text(one, "object"), "fencing ", strlen("fencing ")) == 0)
 			return true;
 	}
 	return false;
@@ -94,19 +107,23 @@ static void keep_troubles(struct daemon *daemon, const json_t *findings)
 	size_t index;
 
 	json_array_foreach(findings, index, one) {
+		const char *node = field_text(one, "node");
 		char text[256];
 
 		if (json_array_size(troubles) >= COMPARISON_TROUBLES ||
 		    !comparison_breaks_takeover(one, text, sizeof(text)) ||
 		    is_known(troubles, text))
 			continue;
-		json_array_append_new(troubles, json_string(text));
+		json_array_append_new(troubles, json_pack("{s:s, s:s, s:s*}", "text", text,
+							  "object", field_text(one, "object"),
+							  "node", *node ? node : NULL));
 		if (!is_known(daemon->comparison.troubles, text))
 			records_note(daemon, REASON_WARNING, "TAKEOVER_IN_DOUBT", NULL, text,
 				     json_string_value(json_object_get(one, "text")));
 	}
 	json_decref(daemon->comparison.troubles);
 	daemon->comparison.troubles = troubles;
+	agents_verify(daemon, is_about_fencing(troubles));
 	console_changed(daemon->console);
 }
 
@@ -218,8 +235,11 @@ void comparison_joined(struct daemon *daemon)
 {
 	struct comparison *comparison = &daemon->comparison;
 
-	if (daemon->core && (!comparison->next.handle ||
-			     comparison->next_ms > monotonic_ms() + SOON_MS + STAGGER_MS))
+	/* A daemon that has just started must learn what is known to be wrong. */
+	if (daemon->core && json_array_size(comparison->troubles) > 0)
+		look_in(daemon, LATE_MS);
+	else if (daemon->core && (!comparison->next.handle ||
+				  comparison->next_ms > monotonic_ms() + SOON_MS + STAGGER_MS))
 		look_in(daemon, SOON_MS);
 }
 
@@ -328,6 +348,10 @@ void comparison_take(struct daemon *daemon, uint32_t sender, json_t *message)
 	if (json_object_get(message, "ask")) {
 		begin(daemon);
 		start_look(daemon);
+	} else if (json_object_get(message, "restart")) {
+		lifecycle_take_restart(daemon, sender);
+	} else if (json_object_get(message, "alert")) {
+		alert_claims_take(daemon, sender, message);
 	} else if (json_object_get(message, "unreached")) {
 		reach_take(daemon, sender, message);
 	} else {

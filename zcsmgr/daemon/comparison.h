@@ -12,7 +12,8 @@
  *   {"tell": HOST} or {"tell": {"problem": why nothing can be told}}
  *
  * HOST is that of comparison_findings.h, but its clock tells the seconds since 1970.
- * Others with "unreached" are those of reach.h.
+ * Others with "unreached" are those of reach.h, with "alert" of alert_claims.h, and with "restart"
+ * of lifecycle.h.
  *
  * Nothing is sent while a member of the group speaks a protocol without these messages.
  */
@@ -28,7 +29,7 @@
 
 enum {
 	COMPARISON_CLIENTS = 4,
-	COMPARISON_TROUBLES = 8, /* shown by `zcsmgr status`; `zcsmgr check` shows all */
+	COMPARISON_TROUBLES = 64, /* findings that are kept */
 };
 
 #define COMPARISON_MARK "ZCSH"
@@ -46,7 +47,7 @@ struct comparison {
 		char *text;	/* what it has sent so far */
 		size_t size;
 	} look;
-	json_t *troubles;    /* texts: what may break a takeover, by the last comparison */
+	json_t *troubles;    /* the "differences" of situation.h */
 	struct timer ending; /* ends the comparison that is running */
 	struct timer next;
 	uint64_t next_ms;

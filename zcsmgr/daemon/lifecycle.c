@@ -13,6 +13,7 @@ enum {
 	READY_MS = 10000,
 	BUSY_PULSE_MS = 1000, /* between two messages to the service manager, until ready and while
 				 ending */
+	ANNOUNCE_MS = 200,    /* at most, for the announcement of a restart to come back */
 	PATIENCE_MS = 60000,  /* added to the stop timeouts of all resources */
 };
 
@@ -80,6 +81,7 @@ void lifecycle_tell(struct daemon *daemon)
 	char line[256];
 
 	consider_ready(daemon);
+	problems_follow(daemon);
 	if (daemon->core && daemon->update.record_count == 0)
 		return; /* nothing has happened that changes the line */
 	write_line(daemon, line, sizeof(line));
@@ -127,6 +129,32 @@ static uint64_t patience_ms(const struct config *config)
 	return sum_ms;
 }
 
+static void detach(void *data)
+{
+	const struct core_event event = {.type = CORE_DETACH};
+	struct daemon *daemon = data;
+
+	timer_disarm(daemon->loop, &daemon->lifecycle.announcing);
+	daemon_step(daemon, &event, NULL);
+}
+
+/* To the other nodes a restart looks like a crash, and would raise an alert. The core may end this
+   daemon at once, so the announcement has to be delivered first. */
+static void announce_restart(struct daemon *daemon)
+{
+	comparison_send(daemon, json_pack("{s:b}", "restart", true));
+	timer_arm(daemon->loop, QB_LOOP_HIGH, &daemon->lifecycle.announcing, ANNOUNCE_MS, detach,
+		  daemon);
+}
+
+void lifecycle_take_restart(struct daemon *daemon, uint32_t sender)
+{
+	if (sender != daemon->settings.nodeid)
+		problems_expect_restart(daemon);
+	else if (daemon->lifecycle.announcing.handle)
+		detach(daemon);
+}
+
 static void end(struct daemon *daemon, enum core_event_type type)
 {
 	struct core_event event = {.type = type};
@@ -138,7 +166,10 @@ static void end(struct daemon *daemon, enum core_event_type type)
 		daemon_stop(daemon);
 		return;
 	}
-	daemon_step(daemon, &event, NULL);
+	if (type == CORE_DETACH && cluster_connected(daemon->cluster))
+		announce_restart(daemon);
+	else
+		daemon_step(daemon, &event, NULL);
 	timer_disarm(daemon->loop, &daemon->lifecycle.pulse);
 	set_pulse(daemon);
 }
@@ -184,4 +215,6 @@ int lifecycle_open(struct daemon *daemon)
 void lifecycle_close(struct daemon *daemon)
 {
 	timer_disarm(daemon->loop, &daemon->lifecycle.pulse);
+	timer_disarm(daemon->loop, &daemon->lifecycle.announcing);
+	problems_close(daemon);
 }

@@ -26,12 +26,16 @@ struct lifecycle {
 	uint64_t started_ms;
 	/* Until then the service manager is asked to be patient; 0: the daemon is not ending. */
 	uint64_t ending_until_ms;
+	struct timer announcing; /* runs while a restart waits for its announcement */
 	struct timer pulse;
 };
 
 int lifecycle_open(struct daemon *daemon);
 /* To be called when something has happened: tells the service manager. */
 void lifecycle_tell(struct daemon *daemon);
+/* The message {"restart": true} of comparison.h has come: that daemon is about to end, and leaves
+ * its services running. */
+void lifecycle_take_restart(struct daemon *daemon, uint32_t sender);
 void lifecycle_close(struct daemon *daemon);
 
 #endif

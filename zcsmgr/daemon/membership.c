@@ -9,6 +9,7 @@
 #include <sys/param.h>
 #include <sys/random.h>
 
+#include "clocks.h"
 #include "config_guard.h"
 #include "config_load.h"
 #include "daemon.h"
@@ -300,10 +301,27 @@ static bool take_json_message(struct daemon *daemon, uint32_t sender, const void
 	return false;
 }
 
+uint64_t membership_silence_ms(const struct daemon *daemon, uint32_t nodeid)
+{
+	for (unsigned i = 0; i < daemon->settings.node_count; i++)
+		if (daemon->settings.nodes[i].nodeid == nodeid &&
+		    daemon->membership.heard_ms[i] != 0)
+			return monotonic_ms() - daemon->membership.heard_ms[i];
+	return 0;
+}
+
+static void note_heard(struct daemon *daemon, uint32_t nodeid)
+{
+	for (unsigned i = 0; i < daemon->settings.node_count; i++)
+		if (daemon->settings.nodes[i].nodeid == nodeid)
+			daemon->membership.heard_ms[i] = monotonic_ms();
+}
+
 static void on_message(void *data, uint32_t nodeid, uint32_t pid, const void *bytes, size_t size)
 {
 	struct core_event event = {.type = CORE_MESSAGE};
 
+	note_heard(data, nodeid);
 	if (take_json_message(data, nodeid, bytes, size))
 		return;
 	event.message.nodeid = nodeid;

@@ -28,6 +28,7 @@ struct membership {
 	struct core_member in_group[MEMBERSHIP_GROUP];
 	uint32_t in_ring[MEMBERSHIP_GROUP];
 	char problem[1024]; /* why there is no core, or what is wrong with the node list */
+	uint64_t heard_ms[CORE_NODES]; /* the last message of each node of the list; 0: none yet */
 	struct timer retry;
 };
 
@@ -35,6 +36,8 @@ extern const struct cluster_callbacks membership_callbacks;
 
 /* Whether corosync has contact with that node. */
 bool membership_has(const struct membership *membership, uint32_t nodeid);
+/* How long ago the last message of that node came; 0: none has. */
+uint64_t membership_silence_ms(const struct daemon *daemon, uint32_t nodeid);
 void membership_close(struct daemon *daemon);
 
 #endif

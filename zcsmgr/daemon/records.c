@@ -1,18 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Puts into words what the core has decided, for the journal and for operators who wait. */
+#include "records.h"
+
 #include <stdio.h>
 
 #include "daemon.h"
 #include "names.h"
 #include "unfinished_fencing.h"
 
-static void add(struct daemon *daemon, const struct journal_entry *entry)
+void records_note_entry(struct daemon *daemon, const struct journal_entry *entry)
 {
-	const json_t *record = journal_add(daemon->journal, entry);
+	struct journal_entry weighed = *entry;
+	const json_t *record;
 
+	weighed.level = problems_weigh(daemon, entry->code, entry->level);
+	record = journal_add(daemon->journal, &weighed);
 	if (record && daemon->console)
 		console_record(daemon->console, entry->service, record);
-	alerts_note(daemon, entry->level);
+	alerts_note(daemon, weighed.level);
 }
 
 void records_note(struct daemon *daemon, enum reason_level level, const char *code,
@@ -21,7 +26,7 @@ void records_note(struct daemon *daemon, enum reason_level level, const char *co
 	struct journal_entry entry = {
 		.level = level, .code = code, .service = service, .text = text, .detail = detail};
 
-	add(daemon, &entry);
+	records_note_entry(daemon, &entry);
 }
 
 static bool is_about_fencing(enum reason_code code)
@@ -77,12 +82,17 @@ void records_note_reason(struct daemon *daemon, const struct reason *reason, con
 	daemon_situation(daemon, &situation);
 	situation_sentence(&situation, reason, text, sizeof(text));
 	name_objects(daemon, reason, &entry);
-	add(daemon, &entry);
+	records_note_entry(daemon, &entry);
 }
 
 void records_add(struct daemon *daemon, const struct reason *reason)
 {
-	records_note_reason(daemon, reason, detail_of(daemon, reason));
+	struct reason logged = *reason;
+
+	/* The outage began when the node fell silent, not when Corosync gave it up. */
+	if (reason->code == REASON_NODE_LOST)
+		logged.number = membership_silence_ms(daemon, reason->node);
+	records_note_reason(daemon, &logged, detail_of(daemon, reason));
 	unfinished_fencing_note(daemon, reason);
 }
 
@@ -103,5 +113,5 @@ void records_reply(struct daemon *daemon, const struct core_reply *reply)
 			 reply->result == CORE_REFUSED ? "refused" : "failed", sentence);
 	entry.text = text;
 	name_objects(daemon, &reply->reason, &entry);
-	add(daemon, &entry);
+	records_note_entry(daemon, &entry);
 }

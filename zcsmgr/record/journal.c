@@ -234,8 +234,7 @@ static void write_next(struct journal *journal)
 static void log_entry(const struct journal_entry *entry)
 {
 	static const uint8_t priorities[] = {LOG_INFO, LOG_NOTICE, LOG_WARNING, LOG_ERR};
-	char *text = journal_record_clean(entry->text),
-	     *detail = journal_record_clean(entry->detail);
+	char *text = journal_record_clean(entry->text), *detail = journal_record_detail(entry);
 
 	/* qb_log() of libqb 1 takes only constants as a priority. */
 	if (text && detail)

@@ -26,6 +26,7 @@ enum {
 struct journal_entry {
 	enum reason_level level;
 	const char *code;
+	const char *problem; /* its code, if the event is the beginning or end of one */
 	const char *service, *resource, *about;
 	uint64_t number;
 	const char *text;

@@ -7,6 +7,7 @@
 #include "clocks.h"
 #include "digest.h"
 #include "names.h"
+#include "redact.h"
 #include "text.h"
 
 char *journal_record_clean(const char *text)
@@ -17,6 +18,15 @@ char *journal_record_clean(const char *text)
 	if (copy)
 		text_clean(copy, size, text, size - 1);
 	return copy;
+}
+
+char *journal_record_detail(const struct journal_entry *entry)
+{
+	char *detail = journal_record_clean(entry->detail);
+
+	if (detail)
+		redact_text(detail);
+	return detail;
 }
 
 /* The text may quote a tool or the name of a process, and so have any bytes in it. */
@@ -37,6 +47,7 @@ static void set_text(json_t *record, const char *key, const char *text)
 
 json_t *journal_record_make(const struct journal_entry *entry, const char *node)
 {
+	char *detail = journal_record_detail(entry);
 	json_t *record = json_object();
 
 	json_object_set_new(record, "time", json_real(wall_time()));
@@ -44,12 +55,14 @@ json_t *journal_record_make(const struct journal_entry *entry, const char *node)
 	set_text(record, "node", node);
 	json_object_set_new(record, "level", json_string(names_level(entry->level)));
 	set_text(record, "code", entry->code);
+	set_text(record, "problem", entry->problem);
 	set_text(record, "service", entry->service);
 	set_text(record, "resource", entry->resource);
 	set_text(record, "about", entry->about);
 	json_object_set_new(record, "number", json_integer((json_int_t)entry->number));
 	json_object_set_new(record, "text", text_value(entry->text));
-	set_text(record, "detail", entry->detail);
+	set_text(record, "detail", detail);
+	free(detail);
 	return record;
 }
 

@@ -22,5 +22,7 @@ uint64_t journal_record_kind(const json_t *record);
 /* A copy without control characters and bytes that are no UTF-8, to be freed. text may be NULL.
    NULL: no memory. */
 char *journal_record_clean(const char *text);
+/* The same for the detail, which is the output of a tool, and without secrets. */
+char *journal_record_detail(const struct journal_entry *entry);
 
 #endif

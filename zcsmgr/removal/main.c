@@ -8,9 +8,9 @@
 
 #include "client.h"
 #include "control.h"
+#include "failover_view.h"
 #include "field.h"
 #include "output.h"
-#include "readiness.h"
 
 static void refuse(const char *service, const char *reason)
 {
@@ -21,14 +21,14 @@ static void refuse(const char *service, const char *reason)
 
 static bool is_needed(const json_t *status)
 {
-	char reason[READINESS_SIZE];
+	char reason[FAILOVER_REASON_SIZE];
 	const json_t *service;
 	bool needed = false;
 	size_t i;
 
 	json_array_foreach(json_object_get(status, "services"), i, service) {
 		if (!field_is(service, "holder", field_text(status, "node")) ||
-		    readiness_of_service(status, service, reason))
+		    failover_view_ready(service, "switchover", reason))
 			continue;
 		refuse(field_text(service, "name"), reason);
 		needed = true;

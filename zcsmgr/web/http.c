@@ -51,7 +51,14 @@ static void write_history(FILE *out, const struct snapshot *snapshot)
 
 static void write_metrics(FILE *out, const struct snapshot *snapshot)
 {
-	metrics_write(out, snapshot->silent_since > 0 ? NULL : snapshot->status);
+	metrics_write(out, snapshot->silent_since > 0 ? NULL : snapshot->status,
+		      METRICS_PROMETHEUS);
+}
+
+static void write_openmetrics(FILE *out, const struct snapshot *snapshot)
+{
+	metrics_write(out, snapshot->silent_since > 0 ? NULL : snapshot->status,
+		      METRICS_OPENMETRICS);
 }
 
 static void write_style(FILE *out, const struct snapshot *snapshot)
@@ -74,14 +81,21 @@ static const struct place {
 	{"/", "text/html; charset=utf-8", page_write, false},
 	{"/status.json", "application/json", write_status, true},
 	{"/history.json", "application/json", write_history, true},
-	{"/metrics", "application/openmetrics-text; version=1.0.0; charset=utf-8", write_metrics,
-	 false},
+	{"/metrics", "text/plain; version=0.0.4; charset=utf-8", write_metrics, false},
 	{"/style.css", "text/css", write_style, false},
 	{"/renew.js", "text/javascript", write_script, false},
 };
 
-static const struct place *find_place(const char *url)
+/* accept: that header of the request, or NULL. */
+static const struct place *find_place(const char *url, const char *accept)
 {
+	static const struct place openmetrics = {
+		"/metrics", "application/openmetrics-text; version=1.0.0; charset=utf-8",
+		write_openmetrics, false};
+
+	if (strcmp(url, openmetrics.url) == 0 && accept &&
+	    strstr(accept, "application/openmetrics-text"))
+		return &openmetrics;
 	for (unsigned i = 0; i < sizeof(places) / sizeof(places[0]); i++)
 		if (strcmp(url, places[i].url) == 0)
 			return &places[i];
@@ -162,7 +176,8 @@ static answer_result on_request(void *data, struct MHD_Connection *connection, c
 				size_t *upload_size, void **request)
 {
 	const struct http_options *options = data;
-	const struct place *place = find_place(url);
+	const struct place *place =
+		find_place(url, MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Accept"));
 
 	(void)version;
 	(void)upload;

@@ -7,10 +7,10 @@
 
 #include "clocks.h"
 #include "describe.h"
+#include "failover_view.h"
 #include "field.h"
 #include "html.h"
 #include "output.h"
-#include "readiness.h"
 #include "timeline.h"
 
 /* style.css has a colour and a shape for each. */
@@ -86,18 +86,18 @@ static void write_stack(FILE *out, const json_t *status, const json_t *service)
 
 static void write_service(FILE *out, const json_t *status, const json_t *service)
 {
-	char text[DESCRIBE_SIZE], remarks[DESCRIBE_SIZE], reason[READINESS_SIZE];
+	char text[DESCRIBE_SIZE], remarks[DESCRIBE_SIZE], reason[FAILOVER_REASON_SIZE];
 	enum output_style style = describe_service(service, text);
 
 	describe_remarks(service, remarks);
 	html_write(out, "<section><h2>%s</h2>\n<p class=\"%s\">%s%s</p>\n",
 		   field_text(service, "name"), classes[style], text, remarks);
-	if (readiness_by_itself(status, service, reason))
+	if (failover_view_ready(service, "failover", reason))
 		html_write(out, "<p class=\"good\">If %s is lost, another node takes over.</p>\n",
 			   field_text(service, "holder"));
 	else if (field_is(service, "phase", "active"))
 		html_write(out,
-			   "<p class=\"warning\">If %s is lost, nobody takes over by itself: "
+			   "<p class=\"warning\">If %s is lost, failover would not work: "
 			   "%s</p>\n",
 			   field_text(service, "holder"), reason);
 	write_stack(out, status, service);
@@ -201,6 +201,8 @@ static void write_timeline(FILE *out, const json_t *records)
 		return;
 	html_write(out, "<section><h2>The last takeover</h2>\n<p>%s</p>\n<ol class=\"timeline\">\n",
 		   timeline_heading(&timeline, text));
+	if (timeline_opening(&timeline, text))
+		html_write(out, "<li><time>0.0 s</time> <span>%s</span></li>\n", text);
 	for (size_t i = timeline.first; i <= timeline.last; i++) {
 		if (!timeline_tells(&timeline, i))
 			continue;

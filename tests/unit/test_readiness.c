@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Would failover work now? astapor is active, and asks about its standbys. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+#include <string.h>
+
+#include "explain.h"
+#include "facts.h"
+#include "field.h"
+#include "readiness.h"
+#include "resource_complaints.h"
+
+enum { ASTAPOR = 1, BRAAVOS, VOLANTIS };
+
+static struct config config;
+static struct core_settings settings;
+static struct facts facts;
+static struct core_status status;
+static struct complaints complaints;
+static enum reason_code agents[CORE_NODES];
+static json_t *findings;
+static struct situation situation;
+static struct core_service_status *const zimbra = &status.services[0];
+
+static void add_node(const char *name)
+{
+	unsigned i = settings.node_count++;
+
+	settings.nodes[i].nodeid = i + 1;
+	strcpy(settings.nodes[i].name, name);
+	strcpy(config.services[0].nodes[config.services[0].node_count++], name);
+	strcpy(config.fencing[config.fencing_count++].node, name);
+	status.nodes[status.node_count++] = (struct core_node_status){.nodeid = i + 1,
+								      .self = i == 0,
+								      .member = true,
+								      .present = true,
+								      .heard = true,
+								      .same_config = true};
+	zimbra->current[i] = zimbra->storage_known[i] = true;
+	zimbra->storage[i] = (struct storage){
+		.known = true, .link = STORAGE_CONNECTED, .disk = STORAGE_UPTODATE};
+}
+
+static void because(enum reason_code code, uint32_t node)
+{
+	zimbra->why[zimbra->why_count++] =
+		(struct reason){.code = code, .service = 0, .resource = CORE_NONE, .node = node};
+}
+
+static int set_up(void **state)
+{
+	(void)state;
+	memset(&config, 0, sizeof(config));
+	memset(&facts, 0, sizeof(facts));
+	memset(&status, 0, sizeof(status));
+	memset(agents, 0, sizeof(agents));
+	complaints = (struct complaints){0};
+	settings = (struct core_settings){.nodeid = ASTAPOR, .two_node = true};
+	config.service_count = status.service_count = 1;
+	strcpy(config.services[0].name, "zimbra");
+	config.services[0].resource_count = 1;
+	strcpy(config.services[0].resources[0].name, "drbd");
+	add_node("astapor");
+	add_node("braavos");
+	status.connected = status.quorate = status.settled = true;
+	status.mode = MODE_FENCING;
+	status.protocol = 5;
+	zimbra->phase = PHASE_ACTIVE;
+	zimbra->holder = ASTAPOR;
+	because(REASON_WHY_ACTIVE, ASTAPOR);
+	findings = json_array();
+	situation = (struct situation){.config = &config,
+				       .settings = &settings,
+				       .facts = &facts,
+				       .complaints = &complaints,
+				       .agents = agents,
+				       .differences = findings};
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	(void)state;
+	complaints_close(&complaints);
+	json_decref(findings);
+	return 0;
+}
+
+static void hear(uint32_t nodeid, const char *text)
+{
+	json_auto_t *message = json_loads(text, 0, NULL);
+
+	assert_non_null(message);
+	complaints_take(&complaints, nodeid, message);
+}
+
+static void check_finds(const char *node, const char *object)
+{
+	json_array_append_new(findings, json_pack("{s:s, s:s, s:s*}", "text", object, "object",
+						  object, "node", node));
+}
+
+/* The code of the first reason, or "ready". */
+static void expect_answer(enum readiness_kind kind, const char *code)
+{
+	json_auto_t *answer = readiness_of_service(&situation, &status, 0, kind);
+	const json_t *first = json_array_get(json_object_get(answer, "reasons"), 0);
+
+	assert_int_equal(field_true(answer, "ready"), first == NULL);
+	assert_string_equal(first ? field_text(first, "code") : "ready", code);
+}
+
+static void expect(const char *failover, const char *switchover)
+{
+	expect_answer(READINESS_FAILOVER, failover);
+	expect_answer(READINESS_SWITCHOVER, switchover);
+}
+
+static void expect_attention(const char *part)
+{
+	json_auto_t *lines = explain(&situation, &status), *attention = explain_attention(lines);
+
+	assert_non_null(strstr(field_text(json_array_get(attention, 0), "text"), part));
+}
+
+static void a_peer_that_reports_nothing_is_ready(void **state)
+{
+	(void)state;
+	expect("ready", "ready");
+	hear(BRAAVOS, "[]");
+	expect("ready", "ready");
+}
+
+static void what_counts_is_whether_the_standby_can_fence_the_active_node(void **state)
+{
+	(void)state;
+	agents[1] = REASON_AGENT_FAILS; /* astapor cannot fence braavos */
+	expect("ready", "ready");
+	agents[1] = REASON_NONE;
+	hear(BRAAVOS, "[{\"report\":{\"cannot_fence\":[1]}}]");
+	expect("WHY_CANNOT_FENCE", "ready");
+	expect_attention("braavos cannot fence astapor");
+}
+
+static void the_standby_judges_itself_by_the_same_rule(void **state)
+{
+	(void)state;
+	zimbra->holder = zimbra->why[0].node = BRAAVOS;
+	agents[1] = REASON_AGENT_DEGRADED;
+	expect("ready", "ready");
+	agents[1] = REASON_AGENT_MISTAKEN;
+	expect("WHY_CANNOT_FENCE", "ready");
+	strcpy(facts.state_directory, "Read-only file system");
+	expect("WHY_STATE_DIRECTORY", "WHY_STATE_DIRECTORY");
+}
+
+static void a_watchdog_replaces_the_fence_device_only_with_a_third_vote(void **state)
+{
+	(void)state;
+	hear(BRAAVOS, "[{\"report\":{\"cannot_fence\":[1]}}]");
+	status.nodes[0].watchdog_ms = 5000;
+	expect("WHY_CANNOT_FENCE", "ready");
+	settings.two_node = false;
+	expect("ready", "ready");
+	check_finds("braavos", "quorum device");
+	expect("TAKEOVER_IN_DOUBT", "ready");
+	status.mode = MODE_THIRD_VOTE;
+	config.fencing_count = 0;
+	status.nodes[0].watchdog_ms = 0;
+	expect("WHY_UNARMED", "ready");
+	status.mode = MODE_MANUAL;
+	expect("WHY_NO_FENCING", "ready");
+}
+
+static void what_the_core_holds_against_the_standby_counts(void **state)
+{
+	static const struct {
+		enum reason_code code;
+		const char *name;
+	} obstacles[] = {
+		{REASON_WHY_CARRIER, "WHY_CARRIER"}, {REASON_WHY_STORE, "WHY_STORE"},
+		{REASON_WHY_BARRED, "WHY_BARRED"},   {REASON_WHY_STANDBY, "WHY_STANDBY"},
+		{REASON_WHY_CONFIG, "WHY_CONFIG"},   {REASON_WHY_PROBING, "WHY_PROBING"},
+		{REASON_WHY_FAILURES, "ready"},
+	};
+
+	(void)state;
+	because(REASON_NONE, BRAAVOS);
+	for (unsigned i = 0; i < sizeof(obstacles) / sizeof(obstacles[0]); i++) {
+		zimbra->why[1].code = obstacles[i].code;
+		expect(obstacles[i].name, obstacles[i].name);
+	}
+}
+
+static void the_replica_must_be_connected_and_current(void **state)
+{
+	(void)state;
+	zimbra->storage[0].link = STORAGE_CONNECTING;
+	expect("WHY_UNLINKED", "WHY_UNLINKED");
+	zimbra->current[1] = false;
+	expect("WHY_NOT_CURRENT", "WHY_NOT_CURRENT");
+	zimbra->storage[1].disk = STORAGE_INCONSISTENT;
+	zimbra->storage[1].syncing = true;
+	expect("WHY_RESYNC", "WHY_RESYNC");
+	status.nodes[1].present = false;
+	expect("WHY_MISSING", "WHY_MISSING");
+}
+
+static void the_service_must_be_active_and_managed(void **state)
+{
+	(void)state;
+	config.services[0].node_count = 1;
+	expect("WHY_ONLY_NODE", "WHY_ONLY_NODE");
+	zimbra->until = 1;
+	expect("WHY_UNTIL", "WHY_UNTIL");
+	zimbra->phase = PHASE_STARTING;
+	expect("WHY_NOT_ACTIVE", "WHY_NOT_ACTIVE");
+	zimbra->maintenance = true;
+	expect("WHY_MAINTENANCE", "WHY_MAINTENANCE");
+}
+
+static void a_witness_needs_only_its_vote(void **state)
+{
+	(void)state;
+	add_node("volantis");
+	config.services[0].node_count = 2;
+	status.nodes[2].present = status.nodes[2].heard = false;
+	expect("ready", "ready");
+	status.nodes[2].member = false;
+	expect("WHY_VOTE_MISSING", "ready");
+	status.quorate = false;
+	expect("WHY_NO_QUORUM", "WHY_NO_QUORUM");
+}
+
+static void findings_count_only_where_they_apply(void **state)
+{
+	(void)state;
+	check_finds("astapor", "zimbra/filesystem");
+	check_finds("braavos", "zimbra2/filesystem");
+	check_finds("braavos", "fencing braavos");
+	check_finds("braavos", "fencing astapor, agent 1 of 2");
+	expect("ready", "ready");
+	check_finds("braavos", "fencing astapor");
+	expect("TAKEOVER_IN_DOUBT", "ready");
+	check_finds(NULL, "ids of user zimbra");
+	expect("TAKEOVER_IN_DOUBT", "TAKEOVER_IN_DOUBT");
+}
+
+static void leftovers_and_the_state_directory_of_the_standby_count(void **state)
+{
+	(void)state;
+	hear(BRAAVOS, "[{\"service\":\"zimbra\",\"level\":\"warning\",\"text\":\"x\",\"code\":"
+		      "\"WHY_LEFTOVER\"}]");
+	expect("WHY_LEFTOVER", "WHY_LEFTOVER");
+	hear(BRAAVOS, "[{\"report\":{\"state_directory\":\"Read-only file system\"}}]");
+	expect("WHY_STATE_DIRECTORY", "WHY_STATE_DIRECTORY");
+	expect_attention("braavos cannot start services");
+}
+
+/* ---- commands -------------------------------------------------------------------------------- */
+
+static char refusal[1024];
+static uint32_t chosen;
+
+static enum reason_code order(enum core_verb verb, uint32_t nodeid, bool force)
+{
+	struct core_command command = {.verb = verb, .nodeid = nodeid, .force = force};
+	enum reason_code code =
+		readiness_refusal(&situation, &status, &command, refusal, sizeof(refusal));
+
+	chosen = command.nodeid;
+	return code;
+}
+
+static void a_service_is_not_stopped_for_a_node_that_cannot_start_it(void **state)
+{
+	(void)state;
+	assert_int_equal(order(CORE_VERB_MOVE, BRAAVOS, false), REASON_NONE);
+	check_finds("braavos", "zimbra/filesystem");
+	assert_int_equal(order(CORE_VERB_MOVE, BRAAVOS, false), REASON_REFUSED_NOT_ELIGIBLE);
+	assert_non_null(strstr(refusal, "run `zcsmgr check` again, or add --force"));
+	assert_int_equal(order(CORE_VERB_MOVE, 0, false), REASON_REFUSED_NO_OTHER);
+	assert_int_equal(order(CORE_VERB_STANDBY, ASTAPOR, false), REASON_REFUSED_LAST);
+	assert_int_equal(order(CORE_VERB_STANDBY, BRAAVOS, false), REASON_NONE);
+	assert_int_equal(order(CORE_VERB_MOVE, BRAAVOS, true), REASON_NONE);
+	assert_int_equal(order(CORE_VERB_STANDBY, ASTAPOR, true), REASON_NONE);
+}
+
+static void a_move_goes_to_the_standby_that_is_ready(void **state)
+{
+	(void)state;
+	add_node("volantis");
+	check_finds("braavos", "zimbra/filesystem");
+	expect("ready", "ready");
+	assert_int_equal(order(CORE_VERB_MOVE, 0, false), REASON_NONE);
+	assert_int_equal(chosen, VOLANTIS);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_peer_that_reports_nothing_is_ready),
+		TEST(what_counts_is_whether_the_standby_can_fence_the_active_node),
+		TEST(the_standby_judges_itself_by_the_same_rule),
+		TEST(a_watchdog_replaces_the_fence_device_only_with_a_third_vote),
+		TEST(what_the_core_holds_against_the_standby_counts),
+		TEST(the_replica_must_be_connected_and_current),
+		TEST(the_service_must_be_active_and_managed),
+		TEST(a_witness_needs_only_its_vote),
+		TEST(findings_count_only_where_they_apply),
+		TEST(leftovers_and_the_state_directory_of_the_standby_count),
+		TEST(a_service_is_not_stopped_for_a_node_that_cannot_start_it),
+		TEST(a_move_goes_to_the_standby_that_is_ready),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

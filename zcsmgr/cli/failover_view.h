@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Reads and shows the daemon's answer to "would failover work now?" (ANSWER in control.h). */
+#ifndef ZCSMGR_CLI_FAILOVER_VIEW_H
+#define ZCSMGR_CLI_FAILOVER_VIEW_H
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdio.h>
+
+enum { FAILOVER_REASON_SIZE = 512 };
+
+/* object: a service of the status, or one of its nodes. question: "failover" or "switchover". If
+   the answer is no, text is the first reason. */
+bool failover_view_ready(const json_t *object, const char *question,
+			 char text[FAILOVER_REASON_SIZE]);
+
+/* Prints a line for each active service that would not fail over. Returns their number. */
+unsigned failover_view_print(FILE *out, const json_t *status);
+
+/* Shows on standard error whose users will wait if that node is powered off by command. False: one
+   of its services would not start elsewhere. */
+bool failover_view_show_waiting(const json_t *status, const char *node);
+
+#endif

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "node_report.h"
+
+#include "facts.h"
+#include "field.h"
+#include "resource_complaints.h"
+
+json_t *node_report_build(const struct situation *situation)
+{
+	json_t *nodeids = json_array();
+
+	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++)
+		if (situation->agents[i] == REASON_AGENT_FAILS ||
+		    situation->agents[i] == REASON_AGENT_MISTAKEN)
+			json_array_append_new(nodeids,
+					      json_integer(situation->settings->nodes[i].nodeid));
+	return json_pack("{s:o, s:o}", "cannot_fence", nodeids, "state_directory",
+			 situation_text(situation->facts->state_directory));
+}
+
+static json_t *report_of(const struct situation *situation, const struct core_status *status,
+			 unsigned node)
+{
+	return status->nodes[node].self ? node_report_build(situation)
+					: json_incref(complaints_report(situation, status, node));
+}
+
+bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
+			      unsigned node, unsigned target)
+{
+	json_auto_t *report = report_of(situation, status, node);
+	const json_t *nodeid;
+	size_t i;
+
+	json_array_foreach(json_object_get(report, "cannot_fence"), i, nodeid) {
+		if (json_integer_value(nodeid) == status->nodes[target].nodeid)
+			return true;
+	}
+	return false;
+}
+
+json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
+			       unsigned node)
+{
+	json_auto_t *report = report_of(situation, status, node);
+	const char *trouble = field_text(report, "state_directory");
+	const struct reason reason = {.code = REASON_WHY_STATE_DIRECTORY,
+				      .service = CORE_NONE,
+				      .node = status->nodes[node].nodeid};
+
+	return *trouble ? situation_line(situation, &reason, ": %s", trouble) : NULL;
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Facts that decide a failover and that only one node can observe: whether that node can fence the
+ * others, and whether it can write its state. The core does not use them.
+ *
+ *   REPORT: {"cannot_fence": [NODEID, ...], "state_directory": why it is not writable, or ""}
+ *
+ * A report travels with the complaints of its node (resource_complaints.h). Older daemons send
+ * none, which counts as "nothing is wrong".
+ */
+#ifndef ZCSMGR_NODE_REPORT_H
+#define ZCSMGR_NODE_REPORT_H
+
+#include <jansson.h>
+
+#include "situation.h"
+
+/* Returns the REPORT of this node, as a new reference. */
+json_t *node_report_build(const struct situation *situation);
+
+/* The following take nodes by their index in the status. */
+bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
+			      unsigned node, unsigned target);
+/* A new line as of situation_line(); NULL: the state directory of that node is writable. */
+json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
+			       unsigned node);
+
+#endif

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "alert_claims.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "alert.h"
+#include "clocks.h"
+#include "daemon.h"
+#include "digest.h"
+#include "field.h"
+#include "topics.h"
+
+enum {
+	RANK_S = 5,  /* a node waits so long for the claim of each node before it */
+	SKEW_S = 10, /* a node may log an event so much later than another node has claimed it */
+	RUNNING_S = ALERT_TIMEOUT_MS / 1000 + 5,
+};
+
+static const char *const of_all[] = {REASONS_OF_ALL_NODES, NULL};
+static const char *const of_others[] = {REASONS_OF_OTHER_NODES, NULL};
+
+static bool has_code(const json_t *event, const char *const *codes)
+{
+	while (*codes && !field_is(event, "code", *codes))
+		codes++;
+	return *codes;
+}
+
+bool alert_claims_is_shared(const json_t *event)
+{
+	return has_code(event, of_all) || has_code(event, of_others);
+}
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
+static json_int_t make_key(const char *command, const json_t *event, const char *code,
+			   const char *topic)
+{
+	const char *about = field_text(event, "about");
+	const char *const parts[] = {
+		command,
+		code,
+		topic,
+		field_text(event, "level"),
+		field_text(event, "service"),
+		*about || alert_claims_is_shared(event) ? about : field_text(event, "node"),
+	};
+	uint64_t key = DIGEST_OF_NOTHING;
+
+	for (unsigned i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+		key = digest_add(key, parts[i], strlen(parts[i]) + 1);
+	return (json_int_t)(key >> 1);
+}
+
+static json_int_t key_of(const char *command, const json_t *event)
+{
+	return make_key(command, event, field_text(event, "code"),
+			topics_find(field_text(event, "problem")).name);
+}
+
+static void add_key(json_t *keys, json_int_t key)
+{
+	const json_t *known;
+	size_t i;
+
+	json_array_foreach(keys, i, known) {
+		if (json_integer_value(known) == key)
+			return;
+	}
+	if (json_array_size(keys) < ALERT_CLAIMS)
+		json_array_append_new(keys, json_integer(key));
+}
+
+/* What a node logs as CARRIER_LOST, its peers log as a PROBLEM of the same topic. */
+void alert_claims_add_keys(json_t *keys, const char *command, const json_t *event)
+{
+	if (alert_claims_is_shared(event))
+		add_key(keys, key_of(command, event));
+	if (field_is(event, "level", "warning") || field_is(event, "level", "error"))
+		add_key(keys, make_key(command, event, "PROBLEM",
+				       topics_find(field_text(event, "code")).name));
+}
+
+/* ---- whose duty it is ------------------------------------------------------------------------ */
+
+/* How many nodes with a lower id are in contact, and probably have the event, too. */
+static unsigned rank_of(const struct daemon *daemon, const struct core_status *status,
+			const json_t *event)
+{
+	unsigned rank = 0;
+
+	for (unsigned i = 0; i < status->node_count; i++) {
+		const struct core_node_status *node = &status->nodes[i];
+		const char *name = situation_node_name(&daemon->settings, node->nodeid);
+
+		rank += node->nodeid < daemon->settings.nodeid && node->present && !node->silent &&
+			!(has_code(event, of_others) && field_is(event, "about", name));
+	}
+	return rank;
+}
+
+enum alert_duty alert_claims_duty(const struct daemon *daemon, const struct core_status *status,
+				  const char *command, const json_t *event)
+{
+	const struct alert_claims *claims = &daemon->alerts.claims;
+	const json_int_t key = key_of(command, event);
+	const double now = wall_time(), time = field_number(event, "time");
+	const unsigned rank = rank_of(daemon, status, event);
+	bool waits = rank > 0 && now >= time - 1 &&
+		     now < time + ALERT_GATHER_MS / 1000.0 + rank * RANK_S;
+
+	for (unsigned i = 0; i < MIN(claims->count, ALERT_CLAIMS); i++) {
+		const struct alert_claim *claim = &claims->ring[i];
+
+		if (claim->key != key || time > claim->time + SKEW_S)
+			continue;
+		if (claim->state == CLAIM_DELIVERED)
+			return ALERT_DONE_ELSEWHERE;
+		waits = waits || (claim->state == CLAIM_RUNNING && now >= claim->time &&
+				  now < claim->time + RUNNING_S &&
+				  situation_seen(status, claim->nodeid) != CORE_NONE);
+	}
+	return waits ? ALERT_WAIT : ALERT_DELIVER;
+}
+
+/* ---- messages -------------------------------------------------------------------------------- */
+
+void alert_claims_begin(struct daemon *daemon, uint64_t call, json_t *keys, bool retry)
+{
+	comparison_send(daemon, json_pack("{s:I, s:O, s:b}", "alert", (json_int_t)call, "keys",
+					  keys, "retry", retry));
+}
+
+void alert_claims_end(struct daemon *daemon, uint64_t call, bool delivered)
+{
+	comparison_send(daemon,
+			json_pack("{s:I, s:b}", "alert", (json_int_t)call, "delivered", delivered));
+}
+
+void alert_claims_take(struct daemon *daemon, uint32_t sender, const json_t *message)
+{
+	struct alert_claims *claims = &daemon->alerts.claims;
+	const json_int_t call = json_integer_value(json_object_get(message, "alert"));
+	const json_t *delivered = json_object_get(message, "delivered"), *key;
+	size_t i;
+
+	if (sender == daemon->settings.nodeid)
+		return;
+	json_array_foreach(json_object_get(message, "keys"), i, key) {
+		claims->ring[claims->count++ % ALERT_CLAIMS] = (struct alert_claim){
+			.key = json_integer_value(key),
+			.call = call,
+			.time = wall_time(),
+			.nodeid = sender,
+			.state = field_true(message, "retry") ? CLAIM_VOID : CLAIM_RUNNING,
+		};
+	}
+	for (i = 0; delivered && i < MIN(claims->count, ALERT_CLAIMS); i++)
+		if (claims->ring[i].nodeid == sender && claims->ring[i].call == call)
+			claims->ring[i].state =
+				json_is_true(delivered) ? CLAIM_DELIVERED : CLAIM_VOID;
+}

@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "problems.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "clocks.h"
+#include "daemon.h"
+#include "digest.h"
+#include "explain.h"
+#include "field.h"
+#include "names.h"
+#include "records.h"
+#include "topics.h"
+#include "troubles.h"
+
+enum {
+	LOOK_MS = 900,		     /* a little less than the core's usual tick */
+	STARTING_MS = 60 * 1000,     /* Corosync and DRBD connect */
+	ABSENCE_MS = 10 * 60 * 1000, /* a server reboots, and its replica is resynced */
+	CALM_MS = 3000,		     /* without a problem: a grace period is over */
+	ANNOUNCED_MS =
+		10 * 1000, /* from the announcement of a restart until the daemon has ended */
+	EARLIER_S = 10,	   /* an event may precede its problem by so much */
+	EVENTS = 200,	   /* are searched for it */
+};
+
+struct problem {
+	struct problem *next;
+	uint64_t key;
+	json_t *line; /* as it was reported; before that, as it was last seen */
+	uint64_t since_ms, seen_ms;
+	enum reason_level reported; /* REASON_INFO: not yet */
+};
+
+static enum reason_level level_of(const json_t *object)
+{
+	int level = names_find_level(field_text(object, "level"));
+
+	return level < 0 ? REASON_INFO : (enum reason_level)level;
+}
+
+static struct topic topic_of(const json_t *object)
+{
+	return topics_find(field_text(object, "code"));
+}
+
+/* ---- grace periods -------------------------------------------------------------------------- */
+
+static void grace_begin(struct grace *grace, uint64_t now_ms, uint64_t limit_ms)
+{
+	*grace = (struct grace){.limit_ms = now_ms + limit_ms, .needed_ms = now_ms};
+}
+
+static void grace_expire(struct grace *grace, uint64_t now_ms)
+{
+	if (now_ms >= grace->limit_ms || now_ms >= grace->needed_ms + CALM_MS)
+		grace->limit_ms = 0;
+}
+
+static bool grace_covers(struct grace *grace, uint64_t now_ms)
+{
+	if (now_ms >= grace->limit_ms)
+		return false;
+	grace->needed_ms = now_ms;
+	return true;
+}
+
+static bool is_planned(struct problems *problems, enum topic_kind kind, uint64_t now_ms)
+{
+	bool absent = (kind == TOPIC_PEER || kind == TOPIC_REBOOT) &&
+		      grace_covers(&problems->absence, now_ms);
+
+	return grace_covers(&problems->starting, now_ms) || absent;
+}
+
+void problems_expect_restart(struct daemon *daemon)
+{
+	daemon->alerts.problems.restart_ms = monotonic_ms();
+}
+
+enum reason_level problems_weigh(struct daemon *daemon, const char *code, enum reason_level level)
+{
+	struct problems *problems = &daemon->alerts.problems;
+	enum topic_kind kind = topics_find(code).kind;
+	uint64_t now_ms = monotonic_ms();
+
+	if (strcmp(code, names_reason_code(REASON_NODE_LEFT)) == 0)
+		grace_begin(&problems->absence, now_ms, ABSENCE_MS);
+	if (strcmp(code, names_reason_code(REASON_NODE_PROCDOWN)) == 0 &&
+	    problems->restart_ms != 0 && now_ms < problems->restart_ms + ANNOUNCED_MS) {
+		problems->restart_ms = 0;
+		grace_begin(&problems->absence, now_ms, STARTING_MS);
+		return REASON_NOTICE;
+	}
+	if (kind == TOPIC_PEER)
+		problems->starting.limit_ms = problems->absence.limit_ms = 0;
+	if (kind != TOPIC_REBOOT || level != REASON_WARNING)
+		return level;
+	return problems->looked_ms == 0 || daemon->lifecycle.ending_until_ms != 0 ||
+			       is_planned(problems, kind, now_ms)
+		       ? REASON_NOTICE
+		       : level;
+}
+
+/* ---- events --------------------------------------------------------------------------------- */
+
+static bool may_match(const json_t *event, const json_t *line, const char *key)
+{
+	return !*field_text(event, key) || !*field_text(line, key) ||
+	       field_is(event, key, field_text(line, key));
+}
+
+/* Whether another event has reported the beginning of the problem, at that level or a higher one.
+ */
+static bool is_logged(const struct daemon *daemon, const struct problem *problem,
+		      enum reason_level level, uint64_t now_ms)
+{
+	json_auto_t *events = journal_history(daemon->journal, NULL, EVENTS, SIZE_MAX, NULL);
+	double from = wall_time() - (double)(now_ms - problem->since_ms) / 1000 - EARLIER_S;
+	const json_t *event;
+	size_t i;
+
+	json_array_foreach(events, i, event) {
+		if (field_number(event, "time") >= from && level_of(event) >= level &&
+		    strcmp(topic_of(event).name, topic_of(problem->line).name) == 0 &&
+		    may_match(event, problem->line, "service") &&
+		    may_match(event, problem->line, "resource") &&
+		    may_match(event, problem->line, "about"))
+			return true;
+	}
+	return false;
+}
+
+static void log_event(struct daemon *daemon, const struct problem *problem, bool ended)
+{
+	const json_t *line = problem->line;
+	const char *service = field_text(line, "service");
+	char text[1100];
+	const struct journal_entry entry = {
+		.level = problem->reported,
+		.code = ended ? "PROBLEM_ENDED" : "PROBLEM",
+		.problem = field_text(line, "code"),
+		.service = *service ? service : NULL,
+		.resource = field_text(line, "resource"),
+		.about = field_text(line, "about"),
+		.text = text,
+	};
+
+	snprintf(text, sizeof(text), "%s%s", ended ? "resolved: " : "", field_text(line, "text"));
+	records_note_entry(daemon, &entry);
+}
+
+/* ---- the list ------------------------------------------------------------------------------- */
+
+/* The text is no part of it: times and percentages change while the problem is the same. */
+static uint64_t key_of(const json_t *line)
+{
+	const char *const parts[] = {topic_of(line).name, field_text(line, "service"),
+				     field_text(line, "resource"), field_text(line, "about"),
+				     field_text(line, "object")};
+	uint64_t key = DIGEST_OF_NOTHING;
+
+	for (unsigned i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+		key = digest_add(key, parts[i], strlen(parts[i]) + 1);
+	return key;
+}
+
+/* NULL: no memory. */
+static struct problem *find_or_add(struct problems *problems, uint64_t key, uint64_t now_ms)
+{
+	struct problem **at = &problems->open;
+
+	while (*at && (*at)->key != key)
+		at = &(*at)->next;
+	if (!*at && (*at = malloc(sizeof(**at))) != NULL)
+		**at = (struct problem){.key = key, .since_ms = now_ms};
+	return *at;
+}
+
+static void see(struct daemon *daemon, json_t *line, uint64_t now_ms)
+{
+	struct problems *problems = &daemon->alerts.problems;
+	struct problem *problem = find_or_add(problems, key_of(line), now_ms);
+	enum reason_level level =
+		is_planned(problems, topic_of(line).kind, now_ms) ? REASON_NOTICE : level_of(line);
+
+	if (!problem)
+		return;
+	problem->seen_ms = now_ms;
+	if (level <= problem->reported)
+		return;
+	json_decref(problem->line);
+	problem->line = json_incref(line);
+	if (now_ms < problem->since_ms + PROBLEMS_HOLD_MS)
+		return;
+	problem->reported = level;
+	if (!is_logged(daemon, problem, level, now_ms))
+		log_event(daemon, problem, false);
+}
+
+/* A disk does not get well because its node has gone out of sight. */
+static bool is_out_of_sight(const struct daemon *daemon, const struct core_status *status,
+			    const struct problem *problem)
+{
+	for (unsigned i = 0; i < status->node_count; i++) {
+		const struct core_node_status *node = &status->nodes[i];
+		const char *name = situation_node_name(&daemon->settings, node->nodeid);
+
+		if (name && field_is(problem->line, "about", name) && !node->self)
+			return !status->connected || (config_serves(daemon->config, name) &&
+						      !(node->present && node->heard));
+	}
+	return false;
+}
+
+static void forget(struct problem **at)
+{
+	struct problem *problem = *at;
+
+	*at = problem->next;
+	json_decref(problem->line);
+	free(problem);
+}
+
+static void end_those_gone(struct daemon *daemon, const struct core_status *status, uint64_t now_ms)
+{
+	for (struct problem **at = &daemon->alerts.problems.open; *at;) {
+		struct problem *problem = *at;
+		bool reported = problem->reported != REASON_INFO;
+
+		if (reported && is_out_of_sight(daemon, status, problem))
+			problem->seen_ms = now_ms;
+		if (now_ms < problem->seen_ms + (reported ? PROBLEMS_HOLD_MS : 1)) {
+			at = &problem->next;
+			continue;
+		}
+		if (reported)
+			log_event(daemon, problem, true);
+		forget(at);
+	}
+}
+
+static void look(struct daemon *daemon, uint64_t now_ms)
+{
+	struct problems *problems = &daemon->alerts.problems;
+	json_auto_t *lines = NULL, *shown = NULL;
+	struct situation situation;
+	struct core_status status;
+	struct troubles troubles;
+	json_t *line;
+	size_t i;
+
+	if (problems->looked_ms == 0)
+		grace_begin(&problems->starting, now_ms, STARTING_MS);
+	problems->looked_ms = now_ms;
+	troubles_situation(daemon, &situation, &troubles);
+	core_status(daemon->core, situation.now_ms, &status);
+	lines = explain(&situation, &status);
+	shown = explain_problems(lines);
+	json_array_foreach(shown, i, line) {
+		if (level_of(line) >= REASON_WARNING && topic_of(line).kind != TOPIC_PROGRESS)
+			see(daemon, line, now_ms);
+	}
+	end_those_gone(daemon, &status, now_ms);
+	grace_expire(&problems->starting, now_ms);
+	grace_expire(&problems->absence, now_ms);
+}
+
+/* ---- when ----------------------------------------------------------------------------------- */
+
+static void on_timer(void *data)
+{
+	problems_follow(data);
+}
+
+void problems_follow(struct daemon *daemon)
+{
+	struct problems *problems = &daemon->alerts.problems;
+	uint64_t now_ms = monotonic_ms();
+	bool due = now_ms >= problems->looked_ms + LOOK_MS;
+
+	if (!daemon->core || daemon->left || daemon->lifecycle.ending_until_ms != 0)
+		return;
+	if (due)
+		look(daemon, now_ms);
+	/* Without Corosync, the core may not ask for another step. */
+	if (daemon->update.deadline_ms > now_ms + daemon->config->state_interval_ms + LOOK_MS &&
+	    (!due || problems->open) && !problems->timer.handle)
+		timer_arm(daemon->loop, QB_LOOP_LOW, &problems->timer, LOOK_MS, on_timer, daemon);
+}
+
+void problems_close(struct daemon *daemon)
+{
+	timer_disarm(daemon->loop, &daemon->alerts.problems.timer);
+	while (daemon->alerts.problems.open)
+		forget(&daemon->alerts.problems.open);
+}
