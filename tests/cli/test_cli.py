@@ -1080,7 +1080,7 @@ def test_simulate_plays_a_story_with_the_own_configuration(tmp_path):
 def test_simulate_takes_over_by_the_third_vote(tmp_path):
     config, scenario = tmp_path / "zcsmgr.conf", tmp_path / "x.scn"
     text = pathlib.Path(EXAMPLE).read_text()
-    config.write_text(re.sub(r"(?ms)^fencing = \(.*?^\);", "", text) +
+    config.write_text(re.sub(r"(?ms)^fencing = \(.*?^\);|^watchdog = .*?$", "", text) +
                       '\nwatchdog = { device = "/dev/watchdog"; timeout = 10; lease = 10; };\n')
     scenario.write_text("nodes 3\nquorum majority\nboot all\nuntil 40s active mail 1\ncrash 1\n"
                         "until 40s active mail 2\nexpect saw CLEARED_EXPIRED 2\n")
