@@ -30,8 +30,10 @@ SBD_WATCHDOG_S = 6
 PRIORITY_DELAY_S = 15
 HANDLERS = """fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
 \t\tafter-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";"""
-TWO_NODES_CRM = f"property priority-fencing-delay={PRIORITY_DELAY_S}s\n"
-QDEVICE_CRM = f"""property stonith-watchdog-timeout={2 * SBD_WATCHDOG_S}s
+# A fenced node stays off, since a reboot would make the failover wait for the power-on, too.
+PROPERTIES = "property stonith-enabled=true stonith-action=off"
+TWO_NODES_CRM = f"{PROPERTIES} priority-fencing-delay={PRIORITY_DELAY_S}s\n"
+QDEVICE_CRM = f"""{PROPERTIES} stonith-watchdog-timeout={2 * SBD_WATCHDOG_S}s
 primitive watchdog stonith:fence_watchdog
 fencing_topology astapor: fence_astapor watchdog braavos: fence_braavos watchdog
 """
@@ -145,11 +147,12 @@ def pacemaker(lab: Servers, qdevice: bool) -> None:
         lab.exec(node, "drbdadm", "down", "optzimbra")
         lab.put(node, "/etc/drbd.d/optzimbra.res", re.sub("fence-peer .*", HANDLERS, lab.drbd_res()))
     if qdevice:
-        lab.both("sh", "-ec", "systemctl enable sbd; "
+        # `systemctl enable` would reload systemd three times, which takes long in emulation.
+        lab.both("sh", "-ec", "systemctl add-requires corosync.service sbd.service; "
                  f"sed -i '/^SBD_WATCHDOG_TIMEOUT=/s/=.*/={SBD_WATCHDOG_S}/' /etc/default/sbd")
         lab.add_qdevice()
     text = read(os.path.join(HERE, "guest", "pacemaker-tuned.crm"))
-    pacemaker_cluster.begin(lab, text=text + (QDEVICE_CRM if qdevice else TWO_NODES_CRM))
+    pacemaker_cluster.begin(lab, text=text + (QDEVICE_CRM if qdevice else TWO_NODES_CRM), at_boot=False)
     lab.exec(1, "crm_resource", "--wait", timeout=300)
 
 

@@ -120,7 +120,9 @@ class ByHand:
     def prepare(lab, *services):
         lab.install("by-hand", BY_HAND)
         for node in reversed(lab.nodes):
-            lab.exec(node, "systemctl", "disable", "--now", "zcsmgr", timeout=900)
+            # `systemctl disable` would reload systemd, which takes long in emulation.
+            lab.exec(node, "sh", "-ec", "systemctl stop zcsmgr; "
+                     "rm /etc/systemd/system/multi-user.target.wants/zcsmgr.service", timeout=900)
         # Who types the commands has seen to it that a lost peer is off, and says so at once.
         lab.both("sh", "-c", """sed -i 's/fence-peer .*/fence-peer "exit 7";/' /etc/drbd.d/*.res""")
         until("the disks are connected",

@@ -11,9 +11,10 @@ GUEST = os.path.join(SOURCE, "tests", "bench", "guest")
 AGENTS = "/usr/lib/ocf/resource.d/btactic"
 
 
-def begin(lab, patience_s=None, text=None):
+def begin(lab, patience_s=None, text=None, at_boot=True):
     """Nobody else manages the service, and its disk is down. It is served when this returns. patience_s: for
-    each operation, instead of the usual time limits; text: another configuration, for the crm shell."""
+    each operation, instead of the usual time limits; text: another configuration, for the crm shell;
+    at_boot: Pacemaker is enabled, and not only started."""
     text = text or read(os.path.join(GUEST, "pacemaker.crm"))
     if patience_s:
         text = re.sub(r"timeout=\d+", f"timeout={patience_s}", text) + f"op_defaults timeout={patience_s}s\n"
@@ -21,7 +22,8 @@ def begin(lab, patience_s=None, text=None):
         lab.exec(node, "mkdir", "-p", AGENTS)
         lab.put(node, f"{AGENTS}/zimbra", read(os.path.join(GUEST, "zimbra")))
         lab.exec(node, "chmod", "755", f"{AGENTS}/zimbra")
-        lab.exec(node, "systemctl", "enable", "--now", "pacemaker", timeout=180)
+        lab.exec(node, "systemctl", *(["enable", "--now"] if at_boot else ["start"]), "pacemaker",
+                 timeout=180)
     until("Pacemaker has both nodes",
           lambda: lab.exec(1, "crm_node", "-p", check=False).stdout.split() == NAMES[:2], 120, 1)
     # It writes options of its own at first, and would refuse a configuration made before.
