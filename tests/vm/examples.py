@@ -55,7 +55,7 @@ def configuration(lab, chosen):
     """Their services in one file, with the power switches of these machines."""
     fencing = lab.zcsmgr_conf().partition("fencing = (")
     return ("services = (\n" + ",\n".join(one.service() for one in chosen) + ");\n" +
-            "".join(fencing[1:]))
+            "".join(fencing[1:]) + "continue_alone_after = 60;\n")
 
 
 def prepare(lab):

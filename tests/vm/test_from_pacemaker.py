@@ -121,13 +121,15 @@ def findings(answers, node):
 def test_over_to_zcsmgr(built, active):
     passive = 3 - active
     answers = follow(built, active, "2. ", "3. ")
-    handler, manager, *more = findings(answers, active)
+    handler, manager, power, *more = findings(answers, active)
+    assert "set continue_alone_after" in power
     assert "the fence-peer handler is /usr/lib/drbd/crm-fence-peer.sh" in handler
     assert "Pacemaker runs here" in manager
-    assert findings(answers, passive) == [handler, manager]
+    assert findings(answers, passive) == [handler, manager, power]
     # The page tells what to do about this one: the tests' suite has no web server.
     assert len(more) == 1 and "only a part of it is up" in more[0] and "https (refused)" in more[0]
     for node in built.nodes:
+        built.exec(node, "sh", "-c", "echo 'continue_alone_after = 60;' >>/etc/zcsmgr/zcsmgr.conf")
         built.exec(node, "sed", "-i", f's/user = "zimbra";/& {CHECKS}/', "/etc/zcsmgr/zcsmgr.conf")
     answers = follow(built, active, "3. ", "Back")
     assert not any(answer.returncode for answer in answers.values())
