@@ -28,7 +28,8 @@ add_custom_target(packaging_files ALL DEPENDS ${compressed})
 
 install(FILES ${output} packaging/copyright docs/scenarios.md docs/from-pacemaker.md
 	DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(FILES conf/corosync.conf conf/zcsmgr.conf conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
+install(FILES conf/corosync.conf conf/zcsmgr.conf conf/corosync-two-node.conf conf/zcsmgr-two-node.conf
+	conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
 	conf/zcsmgr-postgresql.conf conf/optzimbra.res conf/optzimbra-drbd9.res
 	DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 install(PROGRAMS conf/alerts/alert-mail conf/alerts/alert-webhook conf/alerts/alert-zabbix

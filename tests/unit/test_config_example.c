@@ -123,12 +123,26 @@ static void all_of_them_together_are_the_default(void **state)
 	}
 }
 
+static void the_example_without_a_third_vote_differs_only_in_that(void **state)
+{
+	(void)state;
+	free(config);
+	config = config_load(SOURCE_DIRECTORY "/conf/zcsmgr-two-node.conf", "astapor", &error);
+	assert_non_null(config);
+	assert_memory_equal(config->services, as_it_is.services, sizeof(config->services));
+	assert_memory_equal(config->fencing, as_it_is.fencing, sizeof(config->fencing));
+	assert_true(as_it_is.watchdog_set && !config->watchdog_set);
+	assert_string_equal(config->gateway, "172.17.18.1");
+	assert_int_equal(config->continue_alone_ms, 60000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_is_right),
 		cmocka_unit_test(each_value_that_is_commented_out_is_the_default),
 		cmocka_unit_test(all_of_them_together_are_the_default),
+		cmocka_unit_test(the_example_without_a_third_vote_differs_only_in_that),
 	};
 
 	return cmocka_run_group_tests(tests, read_example, forget_config);
