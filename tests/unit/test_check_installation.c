@@ -33,6 +33,7 @@ static void given(enum quorum quorum, const char *stack, const char *settings)
 		.config = config_parse("test.conf", text, strlen(text), "a", &error),
 		.node = "a",
 		.watchdog_works = true,
+		.has_rtc = true,
 		.corosync = {.node_count = 2,
 			     .nodes = {{.nodeid = 1, .name = "a", .votes = 1},
 				       {.nodeid = 2, .name = "b", .votes = 1}},
@@ -96,6 +97,8 @@ static void continue_alone_after_ends_the_warning_and_has_a_price(void **state)
 	expect(check_power_loss, CHECK_OK, "confirm-down` (with --accept-loss after 60 s)");
 	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 42;");
 	expect(check_power_loss, CHECK_OK, "continue_alone_after: 42 s\n");
+	check.has_rtc = false;
+	expect(check_power_loss, CHECK_WARNINGS, "give the machine an RTC");
 	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 41;");
 	expect(check_power_loss, CHECK_WARNINGS, "so 42 s is used; set continue_alone_after = 42");
 }

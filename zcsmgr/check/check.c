@@ -12,6 +12,7 @@
 #include "config_guard.h"
 #include "config_load.h"
 #include "host.h"
+#include "proc.h"
 
 /* The largest size of what this host tells; a message between nodes is a little larger. */
 enum { TELL_SIZE = 56 * 1024 };
@@ -94,6 +95,14 @@ static void take_host_name(struct check *check, const char *config_path)
 		check->node[strcspn(check->node, ".")] = '\0';
 }
 
+static bool can_read_rtc(void)
+{
+	char seconds[32] = "";
+
+	proc_kernel_line(seconds, sizeof(seconds), "/sys/class/rtc/rtc0/since_epoch");
+	return seconds[0] != '\0';
+}
+
 /* Reads the file for the given node; node NULL: for this one. There is no config then if the file
    is refused. */
 static struct check *open_check(const char *config_path, const char *node, bool json, FILE *out,
@@ -105,6 +114,7 @@ static struct check *open_check(const char *config_path, const char *node, bool 
 	if (check == MAP_FAILED)
 		err(CHECK_ERRORS, "zcsmgr check");
 	*check = (struct check){.out = out, .json = json, .findings = json_array()};
+	check->has_rtc = can_read_rtc();
 	if (node)
 		snprintf(check->node, sizeof(check->node), "%s", node);
 	check_corosync_ask(check);

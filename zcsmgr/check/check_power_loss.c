@@ -152,6 +152,12 @@ static void report_continue_alone(struct check *check, bool fencing)
 				 seconds(alone_ms));
 	else
 		check_report_add(check, FINDING_OK, object, "%g s", (double)alone_ms / 1000);
+	if (fencing && check->corosync.two_node && !check->has_rtc)
+		check_report_add(check, FINDING_WARNING, object,
+				 "the hardware clock (/sys/class/rtc/rtc0) cannot be read, so a "
+				 "standby that is a paused virtual machine may miss that this time "
+				 "is over, and take over with a stale replica; give the machine an "
+				 "RTC, or remove the setting");
 }
 
 void check_power_loss(struct check *check)

@@ -37,6 +37,7 @@ struct check {
 	struct cluster_info corosync;	/* node_count 0: it has not told */
 	char address[CONFIG_NAME_SIZE]; /* corosync's, if no other node can reach it */
 	bool watchdog_works;		/* the daemon can arm it */
+	bool has_rtc;			/* the daemon can read the hardware clock */
 	struct check_links own_links;
 	struct check_links peer_links; /* of the other one of two nodes, if it is in contact */
 };
