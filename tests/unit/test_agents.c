@@ -87,6 +87,18 @@ static void one_that_fails_is_told_until_it_works(void **state)
 	assert_non_null(detail_of("AGENT_WORKS"));
 }
 
+static void one_that_failed_is_asked_again_when_a_node_joins(void **state)
+{
+	(void)state;
+	begin_at_rest();
+	answer(ASTAPOR, OUTCOME_UP, "");
+	answer(BRAAVOS, OUTCOME_FAILED, "fence_b: no route to host");
+	comparison_joined(daemon_);
+	answer(ASTAPOR, OUTCOME_UP, "");
+	answer(BRAAVOS, OUTCOME_UP, "");
+	assert_false(attention_has("fence agent"));
+}
+
 static void one_that_asks_about_another_machine_is_told(void **state)
 {
 	(void)state;
@@ -240,6 +252,7 @@ int main(void)
 		TEST(all_are_asked_hourly),
 		TEST(a_node_can_be_fenced_while_one_level_works),
 		TEST(one_that_fails_is_told_until_it_works),
+		TEST(one_that_failed_is_asked_again_when_a_node_joins),
 		TEST(one_that_asks_about_another_machine_is_told),
 		TEST(a_node_that_has_just_gone_off_is_no_mistake),
 		TEST(one_that_cannot_be_killed_is_told_and_blocks_nothing),

@@ -34,8 +34,9 @@ void agents_follow(struct daemon *daemon, const struct core_status *status);
 /* Stops asking; it begins anew as soon as nothing else is under way. To be called before a node is
    switched off or on, and when the configuration or the node list has changed. */
 void agents_ask_again(struct daemon *daemon);
-/* To be called after a comparison, so that `zcsmgr check` and the status agree: asks again if an
-   agent has failed here, or is suspected because it has failed in the comparison. */
+/* To be called when a node has joined, and after a comparison, so that `zcsmgr check` and the
+   status agree: asks again if an agent has failed here, or is suspected because it has failed in
+   the comparison. */
 void agents_verify(struct daemon *daemon, bool suspected);
 
 #endif

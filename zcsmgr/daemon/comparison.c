@@ -235,6 +235,7 @@ void comparison_joined(struct daemon *daemon)
 {
 	struct comparison *comparison = &daemon->comparison;
 
+	agents_verify(daemon, false); /* its BMC may have come back with it */
 	/* A daemon that has just started must learn what is known to be wrong. */
 	if (daemon->core && json_array_size(comparison->troubles) > 0)
 		look_in(daemon, LATE_MS);
