@@ -307,6 +307,8 @@ static int run_scenarios(const struct options *options, char **paths, int count)
 	}
 	if (options->coverage && !report_coverage(&report.coverage) && worst == 0)
 		worst = 1;
+	if (!options->story && options->lucks == 0 && !options->coverage)
+		report_both_off(&report);
 	if (!options->story)
 		printf("%d scenarios, %s\n", count,
 		       worst == 0 ? "all as expected" : "not all as expected");

@@ -60,7 +60,6 @@ static bool is_better_elsewhere(const struct core *core, const struct service *s
 
 bool carrier_must_move(struct core *core, struct service *service)
 {
-
 	if (!is_better_elsewhere(core, service)) {
 		service->worse_ms = 0;
 		return false;

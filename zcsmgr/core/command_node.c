@@ -151,7 +151,7 @@ enum reason_code fence_refusal(struct core *core, struct command *about)
 	/* It is perhaps about to cut our power. Then both would be off. */
 	if (about->command.verb == CORE_VERB_CRASH_TEST && !view_counts(core, node))
 		return REASON_REFUSED_TEST_ABSENT;
-	return fence_agent_exists(core, node) ? REASON_NONE : REASON_REFUSED_NO_AGENT;
+	return fence_agent_ms(core, node) != 0 ? REASON_NONE : REASON_REFUSED_NO_AGENT;
 }
 
 bool fence_begin(struct core *core, struct command *waiting)

@@ -87,18 +87,16 @@ static void finish_reload(struct core *core, struct command *waiting)
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RELOAD, missing);
 }
 
-static void refuse(struct core *core, struct command *waiting, enum reason_code why, int node)
+/* *node has found a service in the way. If the new file drops a node of it, that one is named. */
+static enum reason_code running_refusal(struct core *core, struct command *waiting, int *node)
 {
-	int dropped = CORE_NONE;
+	int dropped;
 
-	if (why == REASON_REFUSED_RELOAD_RUNNING)
-		waiting->service = &core->services[core->nodes[node].state.stage_service];
-	if (waiting->service && core->staged)
-		dropped = reload_dropped_node(core, waiting->service, core->staged);
-	if (dropped != CORE_NONE)
-		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_RELOAD_NODE, dropped);
-	else
-		command_finish(core, waiting, CORE_REFUSED, why, node);
+	waiting->service = &core->services[core->nodes[*node].state.stage_service];
+	dropped = core->staged ? reload_dropped_node(core, waiting->service, core->staged)
+			       : CORE_NONE;
+	*node = dropped == CORE_NONE ? *node : dropped;
+	return dropped == CORE_NONE ? REASON_REFUSED_RELOAD_RUNNING : REASON_REFUSED_RELOAD_NODE;
 }
 
 /* All nodes must have read the same file. Then one message puts it in force. */
@@ -114,7 +112,9 @@ void reload_advance(struct core *core, struct command *waiting)
 	if (!stage_verdict(core, waiting, &node, &why))
 		return;
 	if (node != CORE_NONE) {
-		refuse(core, waiting, why, node);
+		if (why == REASON_REFUSED_RELOAD_RUNNING)
+			why = running_refusal(core, waiting, &node);
+		command_finish(core, waiting, CORE_REFUSED, why, node);
 		return;
 	}
 	if (waiting->id == 0) {

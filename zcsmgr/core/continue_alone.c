@@ -32,7 +32,7 @@ uint64_t continue_alone_ms(const struct core *core, int peer, uint64_t disconnec
 
 	if (after_ms == 0 || continue_alone_after_ms(core) == 0)
 		return UINT64_MAX;
-	return at_ms > disconnected_ms + after_ms ? at_ms : disconnected_ms + after_ms;
+	return model_later(at_ms, disconnected_ms + after_ms);
 }
 
 void continue_alone_check(struct core *core)

@@ -11,11 +11,6 @@ static bool is_agent_of(const struct core *core, unsigned agent, int node)
 	return model_node_named(core, core->config->fencing[agent].node) == node;
 }
 
-bool fence_agent_exists(const struct core *core, int index)
-{
-	return fence_agent_ms(core, index) != 0;
-}
-
 bool fence_agent_reboots(const struct core *core, int index)
 {
 	for (unsigned i = 0; i < core->config->fencing_count; i++)
@@ -29,7 +24,7 @@ bool fence_agent_switches_on(const struct core *core, int index)
 	for (unsigned i = 0; i < core->config->fencing_count; i++)
 		if (is_agent_of(core, i, index) && !core->config->fencing[i].power_on)
 			return false;
-	return fence_agent_exists(core, index);
+	return fence_agent_ms(core, index) != 0;
 }
 
 uint64_t fence_agent_ms(const struct core *core, int lost)

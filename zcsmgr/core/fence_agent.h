@@ -4,12 +4,11 @@
 
 #include "model.h"
 
-bool fence_agent_exists(const struct core *core, int node);
 /* The node has an agent, which also switches it on again. */
 bool fence_agent_switches_on(const struct core *core, int node);
 /* One of its agents can only reboot it. */
 bool fence_agent_reboots(const struct core *core, int node);
-/* An agent that was called for the node has surely ended after that time. */
+/* An agent that was called for the node has surely ended after that time; 0: it has none. */
 uint64_t fence_agent_ms(const struct core *core, int node);
 /* False: there is no room in this update; another step follows at once. */
 bool fence_agent_call(struct core *core, int node, enum core_fence_action action);

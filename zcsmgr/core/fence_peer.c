@@ -15,8 +15,8 @@
  *   in manual mode, for a Primary: its daemon is gone. Its copy is not used without the operator's
  *   word (copy.c).
  *
- * DRBD 9 asks about each peer that it has lost. A peer that has no disk on purpose (a tie-breaker)
- * has no copy that could be used.
+ * DRBD 9 asks about each peer that it has lost. No service is ever started from a tie-breaker or a
+ * third replica (storage.diskless).
  *
  * If it is not certain in time, the answer is "unknown", and the disk stays frozen. An order of
  * ours resumes it once it is certain.
@@ -36,11 +36,6 @@
 #include "update.h"
 #include "view.h"
 #include "witness.h"
-
-static int fence_peer_other(const struct core *core, const struct service *service)
-{
-	return disk_other_node(core, service, core->self);
-}
 
 /* Our own promotion is under way. */
 static bool is_promoting(const struct service *service)
@@ -69,7 +64,7 @@ static uint64_t parted_ms(const struct core *core, const struct service *service
 
 uint64_t fence_peer_alone_ms(const struct core *core, const struct service *service)
 {
-	int other = fence_peer_other(core, service);
+	int other = disk_other_node(core, service, core->self);
 
 	return other == CORE_NONE || core->nodes[other].present || !is_primary(service)
 		       ? UINT64_MAX
@@ -155,7 +150,7 @@ static enum core_fence_peer answer_about(const struct core *core, const struct s
 
 static enum core_fence_peer answer_for(const struct core *core, const struct service *service)
 {
-	int other = fence_peer_other(core, service);
+	int other = disk_other_node(core, service, core->self);
 	bool promoting = is_promoting(service);
 
 	if (other == CORE_NONE || (!promoting && !is_primary(service)))
@@ -260,7 +255,7 @@ void fence_peer_ask(struct core *core, const struct core_event *event)
 /* Time alone may change the answer, once a lease or continue_alone_after has run out. */
 static void await_lease(struct core *core, struct service *service)
 {
-	int other = fence_peer_other(core, service);
+	int other = disk_other_node(core, service, core->self);
 
 	if (core->now_ms < fence_peer_alone_ms(core, service))
 		update_wake(core, fence_peer_alone_ms(core, service));
@@ -276,7 +271,7 @@ static void go_on_alone(struct core *core, struct service *service)
 {
 	if (!sole_goes_on(service) && core->now_ms >= fence_peer_alone_ms(core, service))
 		update_record(core, REASON_CONTINUING_ALONE, service, CORE_NONE,
-			      fence_peer_other(core, service), 0);
+			      disk_other_node(core, service, core->self), 0);
 	sole_begin(core, service);
 }
 
@@ -336,7 +331,7 @@ static bool is_to_outdate(const struct core *core, const struct service *service
 	     service->storage.disk != STORAGE_CONSISTENT) ||
 	    !is_unused(core, service))
 		return false;
-	other = fence_peer_other(core, service);
+	other = disk_other_node(core, service, core->self);
 	return other != CORE_NONE && view_heard(core, other) && service->told[other].asks;
 }
 
@@ -346,7 +341,7 @@ static void advance_disk(struct core *core, struct service *service)
 		return;
 	if (is_to_outdate(core, service)) {
 		order_begin(core, service, OPERATION_OUTDATE, REASON_OUTDATING,
-			    fence_peer_other(core, service));
+			    disk_other_node(core, service, core->self));
 		return;
 	}
 	if (!disk_is_frozen(service) || is_asked(core, service) || !is_primary(service))

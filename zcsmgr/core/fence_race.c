@@ -67,6 +67,7 @@ static bool is_late(const struct core *core)
 
 void fence_race_begin(struct core *core, int peer, bool seen)
 {
+	core->nodes[peer].out_ms = core->now_ms;
 	core->nodes[peer].probe = PROBE_UNKNOWN;
 	core->nodes[peer].cut_off_ms =
 		!seen || (core->settings.two_node && is_late(core)) ? core->now_ms : 0;
@@ -80,15 +81,18 @@ bool fence_race_is_cut_off(const struct core *core, int peer)
 	       (core->gateway == CARRIER_LOST && core->nodes[peer].probe != PROBE_PEER);
 }
 
-/* Heartbeats are held up by the loss itself, and while Corosync waits for a quorum device. */
+/* An operator's fence does not wait for the end of an outage here. Heartbeats are held up by the
+ * loss itself, and while Corosync waits for a quorum device. */
 void fence_race_advance(struct core *core, int peer)
 {
 	struct node *node = &core->nodes[peer];
-	uint64_t settled_ms = core->settings.two_node || core->quorate_ms < node->out_ms
-				      ? node->out_ms
-				      : core->quorate_ms;
+	uint64_t settled_ms =
+		model_later(node->out_ms, core->settings.two_node ? 0 : core->quorate_ms);
+	bool cut_off = fence_race_is_cut_off(core, peer) && !node->fence_ordered;
 
-	if (core->view == 0 || fence_race_is_cut_off(core, peer) ||
+	if (cut_off)
+		fence_agent_cancel(core, peer);
+	if (core->view == 0 || cut_off ||
 	    (core->held_up_ms == core->now_ms && view_matched(core) &&
 	     core->now_ms > settled_ms + CONFIG_PROMPT_MS))
 		node->cut_off_ms = core->now_ms;
@@ -102,7 +106,7 @@ void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe prob
 	bool late = core->now_ms > node->fence_began_ms + model_delay_ms(core) / 4;
 
 	if (!ok || node->fence_failures != 0 || (late && node->cut_off_ms == 0) ||
-	    (core->settings.two_node && probe == PROBE_NOBODY))
+	    (core->settings.two_node && probe == PROBE_NOBODY && !node->fence_ordered))
 		node->cut_off_ms = core->now_ms;
 	if (node->probe != PROBE_PEER)
 		node->probe = probe;
@@ -116,9 +120,9 @@ uint64_t fence_race_start_ms(const struct core *core, int peer, uint64_t due_ms)
 	if (node->in_ring)
 		return due_ms;
 	if (has_won(core, node))
-		return back_ms != 0 && back_ms + delay_ms > due_ms ? back_ms + delay_ms : due_ms;
+		return back_ms != 0 ? model_later(back_ms + delay_ms, due_ms) : due_ms;
 	if (back_ms != 0)
-		due_ms = (back_ms > due_ms ? back_ms : due_ms) + RANKS * delay_ms;
+		due_ms = model_later(back_ms, due_ms) + RANKS * delay_ms;
 	return due_ms + rank(core, peer) * delay_ms;
 }
 
@@ -140,9 +144,4 @@ uint64_t fence_race_grace_ms(const struct core *core, int peer)
 	bool hurries = core->nodes[peer].speaks < RACE_PROTOCOL && rank(core, peer) == 0;
 
 	return hurries && grace_ms > OLD_GRACE_MS ? OLD_GRACE_MS : grace_ms;
-}
-
-uint64_t fence_race_longest_ms(const struct core *core)
-{
-	return RANKS * model_delay_ms(core);
 }

@@ -18,7 +18,5 @@ uint64_t fence_race_start_ms(const struct core *core, int peer, uint64_t due_ms)
 uint64_t fence_race_deadline_ms(const struct core *core, int peer, uint64_t due_ms);
 /* `corosync_grace`, as it applies to that peer. */
 uint64_t fence_race_grace_ms(const struct core *core, int peer);
-/* An operator's request waits for so long at most. */
-uint64_t fence_race_longest_ms(const struct core *core);
 
 #endif

@@ -36,8 +36,8 @@ enum {
 	FRESH_MS = 1000,       /* how long an answer counts */
 	ASK_AGAIN_MS = 1000,   /* while a board may be about to act, */
 	LOOK_AGAIN_MS = 10000, /* and during a delay */
-	RETRY_MS = 2000,       /* after a failure, while users wait for the fencing, */
-	IDLE_RETRY_MS = 60000, /* and while they do not */
+	RETRY_MS = 2000,       /* after a failure */
+	IDLE_RETRY_MS = 60000,
 };
 
 /* While the others have the node in their view, they take no proof against it. */
@@ -58,23 +58,12 @@ static void cut(struct core *core, int index, uint64_t deadline_ms)
 	update_record_node(core, REASON_FENCING, index);
 }
 
-static uint64_t later(uint64_t a_ms, uint64_t b_ms)
-{
-	return a_ms > b_ms ? a_ms : b_ms;
-}
-
-/* Another node has reported that it is powering this one off, which may take until then. */
-static uint64_t doomed_until_ms(const struct core *core)
-{
-	return core->doomed_ms == 0 ? 0 : core->doomed_ms + CONFIG_CUT_MS;
-}
-
 /* When the node's power may be cut, if its agent still answers then. If only a restart of the node
    can help, or we have not met it, it may be booting since the end of our own outage. */
 static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t at_ms = later(fence_race_start_ms(core, index, due), doomed_until_ms(core));
+	uint64_t at_ms = model_later(fence_race_start_ms(core, index, due), core->doomed_ms);
 
 	if (fencing_may_hit_server(core, index))
 		return UINT64_MAX;
@@ -82,8 +71,18 @@ static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
 		return due;
 	if (node->cut_off_ms != 0 &&
 	    (!turn_has_met(core, index) || !fencing_could_serve(core, index)))
-		at_ms = later(at_ms, node->cut_off_ms + BOOT_MS);
-	return later(at_ms, node->out_ms + PAUSED_MS);
+		at_ms = model_later(at_ms, node->cut_off_ms + BOOT_MS);
+	return model_later(at_ms, node->out_ms + PAUSED_MS);
+}
+
+/* The pause after a failure is short while users wait for the fencing. */
+static uint64_t retry_ms(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (model_lists(service, index) && intent_wants_up(service) &&
+		    (service->phase != PHASE_ACTIVE || disk_is_frozen(service)))
+			return RETRY_MS;
+	return IDLE_RETRY_MS;
 }
 
 /* The node is to be fenced from then on. The first look does not wait for DRBD to notice the loss,
@@ -96,18 +95,19 @@ static void approach(struct core *core, int index, uint64_t due)
 	bool spared = node->fencing == FENCING_SPARED;
 	uint64_t wait_ms = turn_wait_ms(core, index);
 	bool first = !node->in_ring && node->answered_ms < node->out_ms;
-	uint64_t at_ms = later((first ? node->out_ms : due) + wait_ms, node->fence_next_ms),
-		 deadline_ms;
+	uint64_t next_ms =
+		node->fence_next_ms + (node->fence_failures != 0 ? retry_ms(core, index) : 0);
+	uint64_t at_ms = model_later((first ? node->out_ms : due) + wait_ms, next_ms), deadline_ms;
 
 	if (node->ignored_ms > node->since_ms)
-		due = later(due, node->ignored_ms + core->config->corosync_grace_ms);
+		due = model_later(due, node->ignored_ms + core->config->corosync_grace_ms);
 	deadline_ms = fence_race_deadline_ms(core, index, due);
 	if (deadline_ms != 0 && core->now_ms >= deadline_ms) {
 		node->cut_off_ms = core->now_ms;
 		deadline_ms = 0;
 	}
 	if (spared)
-		at_ms = later(at_ms, may_cut_at_ms(core, index, due));
+		at_ms = model_later(at_ms, may_cut_at_ms(core, index, due));
 	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->fence_failures != 0))
 		node->told_fencing_ms = at_ms;
 	if (core->now_ms >= at_ms && spared && core->now_ms < node->answered_ms + FRESH_MS &&
@@ -137,21 +137,21 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 static uint64_t order_due_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t due_ms = later(core->now_ms, doomed_until_ms(core));
-	uint64_t start_ms = fence_race_start_ms(core, index, fencing_lost_ms(core, index));
-	uint64_t latest_ms = node->order_ms + fence_race_longest_ms(core);
+	uint64_t due_ms = model_later(core->now_ms, core->doomed_ms);
 
 	if (node->speaks != 0 &&
 	    (node->speaks < CUT_PROTOCOL || core->settings.protocol < CUT_PROTOCOL))
-		due_ms = later(due_ms, later(node->since_ms, core->held_up_ms) + CONFIG_CUT_MS);
+		due_ms = model_later(due_ms,
+				     model_later(node->since_ms, core->held_up_ms) + CONFIG_CUT_MS);
 	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
 		due_ms += ASK_AGAIN_MS;
 	if (core->held_up_ms != 0)
-		due_ms = later(due_ms, core->held_up_ms + model_new_ring_ms(core));
+		due_ms = model_later(due_ms, core->held_up_ms + model_new_ring_ms(core));
 	if (!node->in_ring && !node->fenced && turn_has_met(core, index) &&
 	    (view_size(core) == 1 || !core->quorate))
-		due_ms = later(due_ms, start_ms < latest_ms ? start_ms : latest_ms);
-	return later(due_ms, surely_here_ms(core, index));
+		due_ms = model_later(
+			due_ms, fence_race_start_ms(core, index, fencing_lost_ms(core, index)));
+	return model_later(due_ms, surely_here_ms(core, index));
 }
 
 static void go_on(struct core *core, int index)
@@ -174,23 +174,17 @@ static void go_on(struct core *core, int index)
 	power_advance(core, index);
 }
 
-static void advance_node(struct core *core, int index)
-{
-	struct node *node = &core->nodes[index];
-
-	if (!turn_concerns(core, index))
-		node->ignored_ms = core->now_ms;
-	if (!node->in_ring)
-		fence_race_advance(core, index);
-	tell_fenced(core, index);
-	if (node->fence_id == 0)
-		go_on(core, index);
-}
-
 void fencing_advance(struct core *core)
 {
-	node_each(core, i)
-		advance_node(core, i);
+	node_each(core, i) {
+		if (!turn_concerns(core, i))
+			core->nodes[i].ignored_ms = core->now_ms;
+		if (!core->nodes[i].in_ring)
+			fence_race_advance(core, i);
+		tell_fenced(core, i);
+		if (core->nodes[i].fence_id == 0)
+			go_on(core, i);
+	}
 }
 
 void fencing_forget(struct core *core, int index)
@@ -213,8 +207,7 @@ uint64_t fencing_order(struct core *core, int index, bool crash_test)
 	core->nodes[index].order_sequence = core->state_sequence + 1;
 	core->state_due = true;
 	core->nodes[index].crash_test = crash_test;
-	core->nodes[index].fence_failures = 0;
-	core->nodes[index].fence_next_ms = 0;
+	core->nodes[index].fence_failures = core->nodes[index].fence_failures != 0;
 	return order_due_ms(core, index);
 }
 
@@ -232,28 +225,18 @@ bool fencing_is_busy(struct core *core)
 	return false;
 }
 
-static bool users_wait(const struct core *core, int index)
-{
-	service_each(core, service)
-		if (model_lists(service, index) && intent_wants_up(service) &&
-		    (service->phase != PHASE_ACTIVE || disk_is_frozen(service)))
-			return true;
-	return false;
-}
-
 /* The event log gets the first failure in a row, the second, the fourth, and so on. */
 static void failed(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
-	uint64_t pause_ms = users_wait(core, index) ? RETRY_MS : IDLE_RETRY_MS;
 	unsigned before = node->fence_failures++;
 
-	node->fence_next_ms = core->now_ms + pause_ms;
+	node->fence_next_ms = core->now_ms;
 	node->crash_test = false;
 	core->state_due = core->state_due || view_size(core) > 1; /* it is their turn */
 	if ((before & node->fence_failures) == 0)
 		update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
-			      node->present ? 0 : pause_ms);
+			      node->present ? 0 : retry_ms(core, index));
 }
 
 /* It has no power, and nothing of the daemon that was there when the agent began is left. */

@@ -82,10 +82,12 @@ uint64_t fencing_lost_ms(const struct core *core, int index)
 /* No node here could serve. But the lost node may hang, and then only a restart of it brings the
    service back. With two nodes and no third vote nobody knows which one is cut off, so the
    address of the service is asked first (power_cycle.c). */
-static bool may_be_restarted(const struct core *core, int index)
+static uint64_t restart_ms(const struct core *core, int index)
 {
-	return !core->settings.two_node && fence_agent_switches_on(core, index) &&
-	       !fencing_disk_lives(core, index);
+	if (core->settings.two_node || !fence_agent_switches_on(core, index) ||
+	    fencing_disk_lives(core, index))
+		return 0;
+	return fencing_lost_ms(core, index) + core->config->corosync_grace_ms;
 }
 
 /* This node has booted without the lost one, and knows that its copy is the newest: with two_node
@@ -126,16 +128,7 @@ static uint64_t silent_for_long_ms(const struct core *core, int index)
 	const struct node *node = &core->nodes[index];
 	uint64_t since_ms = node->present ? node->heard_ms : node->since_ms;
 
-	return (since_ms < core->held_up_ms ? core->held_up_ms : since_ms) +
-	       core->config->silence_ms;
-}
-
-/* No node here could serve, and the lost one may be helped by a restart. */
-static uint64_t restart_ms(const struct core *core, int index)
-{
-	return may_be_restarted(core, index)
-		       ? fencing_lost_ms(core, index) + core->config->corosync_grace_ms
-		       : 0;
+	return model_later(since_ms, core->held_up_ms) + core->config->silence_ms;
 }
 
 uint64_t fencing_due_ms(const struct core *core, int index)

@@ -12,13 +12,10 @@
    lost node, which uses the other copy. */
 static bool is_joined_elsewhere(const struct core *core, const struct service *service, int index)
 {
-	int other = model_lists(service, index) ? disk_other_node(core, service, index) : CORE_NONE;
-	const struct storage *told;
+	int other = disk_partner(core, service, index);
 
-	if (other == CORE_NONE || other == core->self || !view_heard(core, other))
-		return false;
-	told = &service->told[other].storage;
-	return told->link == STORAGE_CONNECTED && told->peer_role == STORAGE_PRIMARY;
+	return other != CORE_NONE && other != core->self && view_heard(core, other) &&
+	       disk_shows_primary(core, service, index);
 }
 
 void lease_disk_told(struct core *core, struct service *service, int node, bool was)
@@ -66,17 +63,12 @@ static uint64_t last_joined_ms(const struct core *core, int index)
  */
 static uint64_t last_renewal_ms(const struct core *core, int index)
 {
-	uint64_t at_ms = core->nodes[index].out_ms;
+	uint64_t at_ms = model_later(core->nodes[index].out_ms, core->ring_ms);
 
-	if (at_ms < core->ring_ms)
-		at_ms = core->ring_ms;
-	if (at_ms < core->quorate_ms)
-		at_ms = core->quorate_ms;
-	if (core->settings.device_ms != 0 && at_ms < core->held_up_ms)
-		at_ms = core->held_up_ms;
-	if (at_ms < last_joined_ms(core, index))
-		at_ms = last_joined_ms(core, index);
-	return at_ms + model_renewal_ms(core);
+	at_ms = model_later(at_ms, core->quorate_ms);
+	if (core->settings.device_ms != 0)
+		at_ms = model_later(at_ms, core->held_up_ms);
+	return model_later(at_ms, last_joined_ms(core, index)) + model_renewal_ms(core);
 }
 
 static bool may_conclude(const struct core *core, int index)

@@ -429,8 +429,9 @@ struct core {
 	/* continue_alone.c */
 	uint64_t expires_ms; /* the peer may write alone from then on; UINT64_MAX: it may not */
 
-	/* fence_race.c */
-	uint64_t doomed_ms; /* another node was cutting our power then, as it told; 0: none was */
+	/* fencing.c */
+	uint64_t doomed_ms; /* another node has reported a power-off of ours that may act until then
+			     */
 
 	/* reset.c */
 	uint64_t
@@ -498,5 +499,10 @@ void model_changed(struct core *core);
 bool model_is_acknowledged(const struct core *core, int node);
 /* After any change of configuration or settings: prepares what is looked up all the time. */
 void model_index(struct core *core);
+
+static inline uint64_t model_later(uint64_t a_ms, uint64_t b_ms)
+{
+	return a_ms > b_ms ? a_ms : b_ms;
+}
 
 #endif

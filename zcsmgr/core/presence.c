@@ -184,7 +184,6 @@ void presence_disconnected(struct core *core)
 		node->away = true;
 		if (node->in_ring) {
 			node->in_ring = false;
-			node->out_ms = core->now_ms;
 			fence_race_begin(core, i, false);
 			copy_remember(core, i);
 		}
@@ -264,13 +263,12 @@ void presence_ring(struct core *core, const struct core_event *event)
 		struct node *node = &core->nodes[i];
 		bool in_ring = is_in_ring(core, node->nodeid), lost = node->in_ring && !in_ring;
 
-		if (lost)
+		if (lost) {
 			copy_lost(core, i);
-		else if (!in_ring && node->out_ms == 0)
+			fence_race_begin(core, i, true);
+		} else if (!in_ring && node->out_ms == 0) {
 			copy_recall(core, i);
-		if (lost || (!in_ring && node->out_ms == 0)) {
-			node->out_ms = core->now_ms;
-			fence_race_begin(core, i, lost);
+			fence_race_begin(core, i, false);
 		}
 		node->in_ring = in_ring;
 		node->away = node->away || !in_ring;

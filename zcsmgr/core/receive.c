@@ -147,7 +147,7 @@ static void receive_state(struct core *core, int index, const struct message *me
 	node->unheard = false;
 	node->state = message->state;
 	if (message->state.cuts == core->settings.nodeid)
-		core->doomed_ms = core->now_ms;
+		core->doomed_ms = core->now_ms + CONFIG_CUT_MS;
 	merge_intents(core, message);
 	receive_services(core, index, message);
 	pledge_heard(core);

@@ -14,6 +14,7 @@
 #include "phase.h"
 #include "pledge.h"
 #include "silence.h"
+#include "sole.h"
 #include "state.h"
 #include "update.h"
 #include "view.h"
@@ -383,7 +384,7 @@ static void service_status(const struct core *core, const struct service *servic
 		status->phase_of[i] = told->phase;
 		status->step_of[i] = told->told ? told->step : CORE_NONE;
 		status->barred[i] = told->barred;
-		status->current[i] = told->current;
+		status->current[i] = told->current && (i == core->self || !sole_goes_on(service));
 		status->storage_known[i] = told->told && told->storage.known &&
 					   (i == core->self || core->nodes[i].present);
 		status->storage[i] = told->storage;

@@ -151,20 +151,22 @@ static bool cannot_know(const struct sim *sim, int node, int dead, int service,
 }
 
 /* With wait_for_all, corosync gives no quorum before all votes were there at once. `zcsmgr check`
-   warns of that setting. */
-static bool waits_for_all(const struct sim *sim)
+   warns of that setting. two_node implies it, but there the only usable replica is reason enough to
+   prove the peer off. */
+static bool waits_for_all(const struct sim *sim, bool replicated)
 {
 	for (unsigned i = 0; i < sim->cluster.node_count; i++)
 		if (sim->machines[i].power && sim->machines[i].seen_all)
 			return false;
-	return sim->cluster.wait_for_all;
+	return sim->cluster.wait_for_all || (sim->cluster.quorum == SIM_TWO_NODE && !replicated);
 }
 
 static bool has_a_node(const struct sim *sim, const struct service_config *service)
 {
 	for (unsigned i = 0; i < sim->cluster.node_count; i++)
 		for (unsigned j = 0; j < service->node_count; j++)
-			if (sim->machines[i].power && strcmp(sim->cluster.names[i], service->nodes[j]) == 0)
+			if (sim->machines[i].power &&
+			    strcmp(sim->cluster.names[i], service->nodes[j]) == 0)
 				return true;
 	return false;
 }
@@ -178,7 +180,7 @@ enum sim_excuse sim_excuse(const struct sim *sim, int service)
 		return EXCUSE_PARTED;
 	if (volume->nodes[0] == CORE_NONE && !has_a_node(sim, &sim->config->services[service]))
 		return EXCUSE_NO_NODE;
-	if (waits_for_all(sim))
+	if (waits_for_all(sim, volume->nodes[0] != CORE_NONE))
 		return EXCUSE_WAITS_FOR_ALL;
 	for (int i = 0; i < 2 && volume->nodes[0] != CORE_NONE; i++) {
 		const struct side *side = &volume->sides[i];

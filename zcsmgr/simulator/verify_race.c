@@ -19,7 +19,7 @@ static bool is_cut_off(const struct sim *sim, int node)
 	       machine->corosync_frozen || machine->throttle_ms != 0 || machine->lose != 0 ||
 	       machine->wild != 0 || !lan_reaches_gateway(sim, node) ||
 	       !fence_is_reachable(sim, 1 - node) || sim->machines[1 - node].fence_blind ||
-	       (sim->cluster.quorum != SIM_TWO_NODE && !machine->quorate);
+	       (sim->cluster.quorum == SIM_QDEVICE && !machine->vote);
 }
 
 /* Notes when each of two nodes last had a fault of its own since it lost its peer. */
@@ -63,6 +63,8 @@ static enum sim_both_off class_of(const struct sim *sim)
 			return class_of_node(sim, &sim->machines[i]);
 	if (sim->lan_split && sim->config->gateway[0] && sim->cluster.quorum == SIM_TWO_NODE)
 		return BOTH_OFF_SPLIT_LAN;
+	if (a_ms != 0 && b_ms != 0 && sim->cluster.quorum == SIM_QDEVICE)
+		return BOTH_OFF_VOTE_MOVED;
 	if (a_ms != 0 && b_ms != 0 && (a_ms > b_ms + TOGETHER_MS || b_ms > a_ms + TOGETHER_MS))
 		return BOTH_OFF_CUT_OFF;
 	return BOTH_OFF_CLASSES;
