@@ -6,9 +6,10 @@
  *     IDLE          It is not to be fenced, or nothing is known of its power yet.
  *     LOOKS         Its agent is asked whether it has power. If it has none, that is proof enough.
  *     SPARED        It has power, and we wait. The power-off needs a fresh answer: a request to a
- *                   BMC that does not answer could be under way for long, and hit a node that is
- * back. CUTS          Its agent powers it off. CALLED_OFF    That agent is being ended. The BMC may
- * have the request. SWITCHES_ON   Its agent powers it on.
+ *                   silent BMC could be under way for long, and hit a node that is back.
+ *     CUTS          Its agent powers it off.
+ *     CALLED_OFF    That agent is being ended. The BMC may have the request.
+ *     SWITCHES_ON   Its agent powers it on.
  *
  * Whatever goes wrong leads back to IDLE, and from there to another look after a pause.
  */
@@ -85,6 +86,16 @@ static uint64_t retry_ms(const struct core *core, int index)
 	return IDLE_RETRY_MS;
 }
 
+/* The last look begins so early that its answer is fresh when the wait ends. */
+static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
+{
+	uint64_t again_ms = node->answered_ms + LOOK_AGAIN_MS;
+
+	if (at_ms >= node->answered_ms + FRESH_MS)
+		at_ms -= node->answered_ms - node->fence_began_ms;
+	return at_ms < again_ms ? at_ms : again_ms;
+}
+
 /* The node is to be fenced from then on. The first look does not wait for DRBD to notice the loss,
    so that both peers probe the clients' network before either fences. If it was lost in
    maintenance, its service may be well: once that ends, its corosync or daemon gets as long to
@@ -110,11 +121,12 @@ static void approach(struct core *core, int index, uint64_t due)
 		at_ms = model_later(at_ms, may_cut_at_ms(core, index, due));
 	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->fence_failures != 0))
 		node->told_fencing_ms = at_ms;
-	if (core->now_ms >= at_ms && spared && core->now_ms < node->answered_ms + FRESH_MS &&
+	if (!update_is_due(core, spared ? next_look_ms(node, at_ms) : at_ms))
+		return;
+	if (spared && core->now_ms < node->answered_ms + FRESH_MS && core->now_ms >= at_ms &&
 	    !core->ending)
 		cut(core, index, deadline_ms);
-	else if (update_is_due(core, at_ms) ||
-		 (spared && update_is_due(core, node->answered_ms + LOOK_AGAIN_MS)))
+	else
 		fence_agent_call(core, index, FENCE_ASK);
 }
 
