@@ -52,7 +52,7 @@ static void a_problem_is_logged_once_and_its_end_too(void **state)
 {
 	(void)state;
 	begin_active();
-	daemon_->alerts.problems.starting.limit_ms = 0;
+	daemon_->problems.starting.limit_ms = 0;
 	complain(0, "95 % full");
 	complain(1, "a passing remark");
 	pass(1500);
@@ -84,11 +84,11 @@ static void a_planned_absence_is_a_notice_until_it_lasts_too_long(void **state)
 {
 	(void)state;
 	begin_active();
-	daemon_->alerts.problems.starting.limit_ms = 0;
+	daemon_->problems.starting.limit_ms = 0;
 	records_note(daemon_, REASON_NOTICE, "NODE_LEFT", NULL, "braavos has left", NULL);
 	records_note(daemon_, REASON_WARNING, "DISK_DISCONNECTED", "zimbra", "planned", NULL);
 	wait_until_logged("notice WHY_OUT_WITNESS: braavos");
-	daemon_->alerts.problems.absence.limit_ms = loop_now_ms();
+	daemon_->problems.absence.limit_ms = loop_now_ms();
 	wait_until_logged("warning WHY_OUT_WITNESS: braavos");
 	records_note(daemon_, REASON_WARNING, "DISK_DISCONNECTED", "zimbra", "a fault", NULL);
 	assert_string_equal(logged("DISK_DISCONNECTED"), "notice : planned\nwarning : a fault\n");

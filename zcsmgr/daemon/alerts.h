@@ -17,7 +17,6 @@
 
 #include "alert_claims.h"
 #include "config.h"
-#include "problems.h"
 #include "reasons.h"
 #include "timer.h"
 
@@ -39,7 +38,6 @@ struct alerts {
 	} of[CONFIG_ALERTS];	     /* in the order of the configuration */
 	uint64_t last_call;
 	struct alert_claims claims;
-	struct problems problems;
 	struct timer timer;
 	uint64_t timer_ms; /* when it expires */
 };

@@ -381,6 +381,7 @@ void daemon_close(struct daemon *daemon)
 	daemon->left = true;
 	membership_close(daemon);
 	lifecycle_close(daemon);
+	problems_close(daemon);
 	self_fencing_close(daemon);
 	console_close(daemon->console);
 	resources_close(daemon);

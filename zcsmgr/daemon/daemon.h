@@ -26,6 +26,7 @@
 #include "lifecycle.h"
 #include "losses.h"
 #include "membership.h"
+#include "problems.h"
 #include "reach.h"
 #include "resource_complaints.h"
 #include "resources.h"
@@ -98,6 +99,7 @@ struct daemon {
 	struct comparison comparison;
 	struct agents agents;
 	struct alerts alerts;
+	struct problems problems;
 	struct losses losses;
 };
 

@@ -216,5 +216,4 @@ void lifecycle_close(struct daemon *daemon)
 {
 	timer_disarm(daemon->loop, &daemon->lifecycle.pulse);
 	timer_disarm(daemon->loop, &daemon->lifecycle.announcing);
-	problems_close(daemon);
 }

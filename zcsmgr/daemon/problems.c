@@ -77,12 +77,12 @@ static bool is_planned(struct problems *problems, enum topic_kind kind, uint64_t
 
 void problems_expect_restart(struct daemon *daemon)
 {
-	daemon->alerts.problems.restart_ms = monotonic_ms();
+	daemon->problems.restart_ms = monotonic_ms();
 }
 
 enum reason_level problems_weigh(struct daemon *daemon, const char *code, enum reason_level level)
 {
-	struct problems *problems = &daemon->alerts.problems;
+	struct problems *problems = &daemon->problems;
 	enum topic_kind kind = topics_find(code).kind;
 	uint64_t now_ms = monotonic_ms();
 
@@ -181,7 +181,7 @@ static struct problem *find_or_add(struct problems *problems, uint64_t key, uint
 
 static void see(struct daemon *daemon, json_t *line, uint64_t now_ms)
 {
-	struct problems *problems = &daemon->alerts.problems;
+	struct problems *problems = &daemon->problems;
 	struct problem *problem = find_or_add(problems, key_of(line), now_ms);
 	enum reason_level level =
 		is_planned(problems, topic_of(line).kind, now_ms) ? REASON_NOTICE : level_of(line);
@@ -226,7 +226,7 @@ static void forget(struct problem **at)
 
 static void end_those_gone(struct daemon *daemon, const struct core_status *status, uint64_t now_ms)
 {
-	for (struct problem **at = &daemon->alerts.problems.open; *at;) {
+	for (struct problem **at = &daemon->problems.open; *at;) {
 		struct problem *problem = *at;
 		bool reported = problem->reported != REASON_INFO;
 
@@ -244,7 +244,7 @@ static void end_those_gone(struct daemon *daemon, const struct core_status *stat
 
 static void look(struct daemon *daemon, uint64_t now_ms)
 {
-	struct problems *problems = &daemon->alerts.problems;
+	struct problems *problems = &daemon->problems;
 	json_auto_t *lines = NULL, *shown = NULL;
 	struct situation situation;
 	struct core_status status;
@@ -277,7 +277,7 @@ static void on_timer(void *data)
 
 void problems_follow(struct daemon *daemon)
 {
-	struct problems *problems = &daemon->alerts.problems;
+	struct problems *problems = &daemon->problems;
 	uint64_t now_ms = monotonic_ms();
 	bool due = now_ms >= problems->looked_ms + LOOK_MS;
 
@@ -293,7 +293,7 @@ void problems_follow(struct daemon *daemon)
 
 void problems_close(struct daemon *daemon)
 {
-	timer_disarm(daemon->loop, &daemon->alerts.problems.timer);
-	while (daemon->alerts.problems.open)
-		forget(&daemon->alerts.problems.open);
+	timer_disarm(daemon->loop, &daemon->problems.timer);
+	while (daemon->problems.open)
+		forget(&daemon->problems.open);
 }
