@@ -20,6 +20,7 @@
 #include "carrier.h"
 #include "fence_agent.h"
 #include "message.h"
+#include "turn.h"
 #include "view.h"
 
 enum {
@@ -81,14 +82,15 @@ bool fence_race_is_cut_off(const struct core *core, int peer)
 	       (core->gateway == CARRIER_LOST && core->nodes[peer].probe != PROBE_PEER);
 }
 
-/* An operator's fence does not wait for the end of an outage here. Heartbeats are held up by the
- * loss itself, and while Corosync waits for a quorum device. */
+/* Maintenance counts as an outage here; an operator's fence waits for the end of neither.
+ * Heartbeats are held up by the loss itself, and while Corosync waits for a quorum device. */
 void fence_race_advance(struct core *core, int peer)
 {
 	struct node *node = &core->nodes[peer];
 	uint64_t settled_ms =
 		model_later(node->out_ms, core->settings.two_node ? 0 : core->quorate_ms);
-	bool cut_off = fence_race_is_cut_off(core, peer) && !node->fence_ordered;
+	bool cut_off = (fence_race_is_cut_off(core, peer) || !turn_concerns(core, peer)) &&
+		       !node->fence_ordered;
 
 	if (cut_off)
 		fence_agent_cancel(core, peer);

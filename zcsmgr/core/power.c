@@ -94,8 +94,7 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 	if (!node->left_off)
 		return;
 	if (node->in_ring) { /* perhaps not for long: its board may have the order */
-		uint64_t since_ms =
-			core->ring_ms > node->called_off_ms ? core->ring_ms : node->called_off_ms;
+		uint64_t since_ms = model_later(core->ring_ms, node->called_off_ms);
 
 		node->left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
 		return;
@@ -111,8 +110,7 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 void power_advance(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
-	uint64_t at_ms =
-		node->fence_next_ms < node->stays_off_ms ? node->stays_off_ms : node->fence_next_ms;
+	uint64_t at_ms = model_later(node->fence_next_ms, node->stays_off_ms);
 
 	if (!node->power_on_due)
 		return;

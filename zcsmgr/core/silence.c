@@ -27,9 +27,7 @@ uint64_t silence_ms(const struct core *core)
 	uint64_t lost_ms =
 		core->config->state_interval_ms + model_new_ring_ms(core) + CONFIG_PROMPT_MS / 2;
 
-	if (late_ms < lost_ms)
-		late_ms = lost_ms;
-	return late_ms < SILENT_MS ? SILENT_MS : late_ms;
+	return model_later(SILENT_MS, model_later(late_ms, lost_ms));
 }
 
 /* Its disk may have been Secondary meanwhile. To a node that misses this daemon that is proof

@@ -89,7 +89,8 @@ static bool is_written(const struct machine *machine, int service)
 	       its->paired_epoch == written->paired_epoch && its->noted == written->noted;
 }
 
-/* Without leases the next daemon goes by what this one has stored when it lost the other node. */
+/* Without leases the next daemon goes by what this one has stored when it lost the other node, if
+   Corosync still has the ring that is named there. */
 void verify_ended(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
@@ -101,7 +102,9 @@ void verify_ended(struct sim *sim, int node)
 		for (unsigned j = 0; j < CORE_NODES; j++) {
 			const struct core_durable_node *other = &machine->durable.nodes[j];
 
-			if (other->nodeid != 0 && (has_leases(sim) || other->lost_ms == 0))
+			if (other->nodeid != 0 &&
+			    (has_leases(sim) || other->lost_ms == 0 || !machine->corosync ||
+			     other->lost_ring != machine->ring.seq))
 				machine->knows[i] &= ~node_bit((int)other->nodeid - 1);
 		}
 	}
@@ -171,6 +174,18 @@ static bool has_a_node(const struct sim *sim, const struct service_config *servi
 	return false;
 }
 
+/* A daemon that shuts down waits for its frozen disks, and so starts no other service either. */
+static bool ends_in_vain(const struct sim *sim)
+{
+	bool ending = false, unproved = false;
+
+	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
+		ending = ending || (sim->machines[i].core && !sim->machines[i].wanted);
+		unproved = unproved || (!sim->machines[i].power && !can_be_proved_off(sim, i));
+	}
+	return ending && unproved;
+}
+
 enum sim_excuse sim_excuse(const struct sim *sim, int service)
 {
 	const struct volume *volume = &sim->volumes[service];
@@ -180,6 +195,8 @@ enum sim_excuse sim_excuse(const struct sim *sim, int service)
 		return EXCUSE_PARTED;
 	if (volume->nodes[0] == CORE_NONE && !has_a_node(sim, &sim->config->services[service]))
 		return EXCUSE_NO_NODE;
+	if (ends_in_vain(sim))
+		return EXCUSE_NO_PROOF;
 	if (waits_for_all(sim, volume->nodes[0] != CORE_NONE))
 		return EXCUSE_WAITS_FOR_ALL;
 	for (int i = 0; i < 2 && volume->nodes[0] != CORE_NONE; i++) {
