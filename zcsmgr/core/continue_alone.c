@@ -49,13 +49,14 @@ void continue_alone_check(struct core *core)
 	}
 }
 
+/* A daemon that we have not heard yet may hear our promise all the same. */
 static void follow_peer(struct core *core, int peer)
 {
 	const struct node *node = &core->nodes[peer];
 	const struct heartbeat *heartbeat = model_heartbeat(core, node->acknowledged);
-	uint32_t after_ms = node->speaks < RACE_PROTOCOL || core->settings.protocol < RACE_PROTOCOL
-				    ? 0
-				    : continue_alone_after_ms(core);
+	bool older = (node->speaks != 0 && node->speaks < RACE_PROTOCOL) ||
+		     core->settings.protocol < RACE_PROTOCOL;
+	uint32_t after_ms = older ? 0 : continue_alone_after_ms(core);
 
 	if (!node->present) {
 		if ((node->fenced || node->confirmed || node->goodbye) &&
