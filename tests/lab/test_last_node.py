@@ -3,6 +3,7 @@
 import json
 
 from cluster import NAMES
+from reloading import distribute, reloaded
 
 LAB = {"mode": "fencing"}
 
@@ -31,3 +32,29 @@ def test_the_other_node_was_forgotten_in_standby(lab, mail, active, passive):
     for arguments in (["standby", NAMES[active - 1]], ["fence", NAMES[active - 1], "--yes"]):
         assert f"zcsmgr online {NAMES[passive - 1]}" in refusal(lab, passive, *arguments)
     mail.flows()
+
+
+def test_a_reload_does_not_take_the_active_node_out_of_its_service(lab, mail, active, passive):
+    name, other = NAMES[active - 1], NAMES[passive - 1]
+    text = lab.zcsmgr_conf().replace('nodes = [ "astapor", "braavos" ]', f'nodes = [ "{other}" ]')
+    text = text.replace(",\n".join(lab.fence_devices(1) + lab.fence_devices(2)),
+                        *lab.fence_devices(passive))  # a node without a service has no entry
+    before, digest = lab.suite(active), lab.status(active)["config"]["digest"]
+    distribute(lab, text)
+    try:
+        for node in lab.nodes:
+            result = lab.zcsmgr(node, "--json", "reload", check=False)
+            answer = json.loads(result.stdout)
+            assert (result.returncode, answer["code"]) == (1, "REFUSED_RELOAD_NODE")
+            assert f"takes {name} out of" in answer["text"]
+            assert "move zimbra away first" in answer["text"]
+            assert lab.status(node)["config"]["digest"] == digest
+    finally:
+        distribute(lab, lab.zcsmgr_conf())
+    mail.flows()
+    assert lab.suite(active) == before
+
+    lab.zcsmgr(active, "move", "zimbra", other)  # the fix that the refusal names
+    with reloaded(lab, text):
+        assert [node["name"] for node in lab.service(passive)["nodes"]] == [other]
+        mail.flows()
