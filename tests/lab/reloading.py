@@ -4,7 +4,7 @@
 import contextlib
 from typing import Iterator
 
-from cluster import Cluster
+from cluster import NAMES, Cluster
 
 
 def distribute(lab: Cluster, text: str) -> None:
@@ -13,12 +13,21 @@ def distribute(lab: Cluster, text: str) -> None:
         lab.put(node, "/etc/zcsmgr/zcsmgr.conf", text)
 
 
+def exchange_heartbeats(lab: Cluster) -> None:
+    """After a reload, a move or a join, a node is unsure of its rank in a fence race, and waits two
+    or three fencing delays, until the peer's next heartbeat. A command returns only after that
+    heartbeat, and `online` changes nothing."""
+    for node in lab.nodes:
+        lab.zcsmgr(node, "online", NAMES[node - 1])
+
+
 @contextlib.contextmanager
 def reloaded(lab: Cluster, text: str) -> Iterator[None]:
     """`text` is in force during the block. Afterwards all nodes are up, with the lab's own file."""
     distribute(lab, text)
     try:
         lab.zcsmgr(1, "reload")
+        exchange_heartbeats(lab)
         yield
     finally:
         lab.restore()

@@ -3,14 +3,27 @@
 
 import os
 import re
+import signal
 import subprocess
 import time
 
 from cluster import NAMES, until
+from reloading import reloaded
 from test_failures import shadow
 
 LAB = {"mode": "fencing"}
 KNOWN_S = 4  # from then on a dead node is not taken for alive; corosync itself needs 6.6 s
+DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
+GRACE_S = 6  # a corosync_grace that keeps the tests short; the default is 20 s
+
+
+def short_grace(lab):
+    return reloaded(lab, lab.zcsmgr_conf() + f"corosync_grace = {GRACE_S};\n")
+
+
+def waited_s(lab, node):
+    """From the loss of the peer until this node began to power the peer off."""
+    return lab.news(node, "FENCING")[0]["time"] - lab.news(node, "NODE_LOST")[0]["time"]
 
 
 def test_while_fencing_fails_it_waits_and_says_why(lab, mail):
@@ -37,10 +50,29 @@ def test_while_the_agent_hangs_it_waits(lab):
 
 
 def test_a_holder_that_lost_corosync_for_long_is_fenced_after_the_grace(lab, mail):
-    lab.kill(1, "corosync")
-    lab.wait_active(2, seconds=90)
+    """The standby waits for the fencing delay on top of corosync_grace."""
+    with short_grace(lab):
+        lab.kill(1, "corosync")
+        lab.wait_active(2, seconds=90)
+        mail.flows()
+        assert lab.news(2, "FENCED")
+        assert GRACE_S + DELAY_S - 1 < waited_s(lab, 2) < GRACE_S + 2 * DELAY_S
+        until("astapor is powered on again", lambda: lab.is_on(1))
+
+
+def test_corosync_stopped_on_the_standby_for_12_s_gets_nobody_fenced(lab, mail):
+    before, failures = lab.suite(1), mail.failures()
+    lab.kill(2, "corosync", signal.SIGTERM)
+    until("Corosync has ended", lambda: not lab.pids(2, "corosync"))
+    time.sleep(12)  # the length of the outage, within the default corosync_grace
+    assert not lab.status(1)["nodes"][1]["member"]
+    assert not lab.news(1, "FENCING")
+    lab.exec(2, "corosync")
+    lab.wait_settled()
     mail.flows()
-    assert any(record["code"] == "FENCED" for record in lab.history(2))
+    assert [lab.news(node, "FENCING") for node in lab.nodes] == [[], []]
+    assert lab.suite(1) == before
+    assert mail.failures() == failures
 
 
 def test_a_holder_that_cannot_stop_is_reset_and_succeeded_without_an_operator(lab, mail):
@@ -96,16 +128,18 @@ def give_corosync(lab, conf):
 
 
 def test_without_the_cluster_link_the_holder_goes_on(lab, mail, active, passive):
-    """DRBD stays connected, so both nodes wait a moment before they fence."""
+    """DRBD stays connected, so the active node fences only after corosync_grace."""
     before = lab.pids(active, "master")
     conf = lab.corosync_conf()
     give_corosync(lab, re.sub(r"\t\tring1_addr: .*\n", "", conf))
     try:
-        lab.unplug(passive, "ring")
-        lab.until("the other node is fenced", lambda: lab.news(active, "FENCED"), 60)
-        mail.flows()
-        assert lab.pids(active, "master") == before
-        lab.until("it is switched on again", lambda: lab.is_on(passive))
-        lab.wait_back(passive)
+        with short_grace(lab):
+            lab.unplug(passive, "ring")
+            lab.until("the other node is fenced", lambda: lab.news(active, "FENCED"), 60)
+            assert GRACE_S - 1 < waited_s(lab, active) < GRACE_S + DELAY_S
+            mail.flows()
+            assert lab.pids(active, "master") == before
+            lab.until("it is switched on again", lambda: lab.is_on(passive))
+            lab.wait_back(passive)
     finally:
         give_corosync(lab, conf)

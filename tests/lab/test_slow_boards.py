@@ -8,7 +8,8 @@ import time
 
 import pytest
 
-from cluster import NAMES, read, until, write
+from cluster import NAMES, VIP_PINNED, read, until, write
+from reloading import exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing", "token": 1000}  # the shorter, the sooner the second node gives its order
 
@@ -68,17 +69,40 @@ def test_the_switch_behind_all_links_and_boards_restarts(lab, mail, active, pass
     assert lab.suite(active) == before
 
 
-def test_a_board_that_always_answers_slowly_costs_no_turn(lab, mail, active, passive):
-    """If its agent were taken to have waited for the board, the takeover would come after minutes."""
-    def answers():
-        return read(lab.path("bmc.log")).count(f"status {NAMES[active - 1]} -> on")
-
+def test_a_bmc_that_always_answers_slowly_does_not_prevent_failover(lab, mail, active, passive):
+    """If a slow agent counted as an outage of the BMC, the standby would wait for four more fencing
+    delays."""
     lab.set_boards(1)
     write(lab.path("bmc-slow"), "3.2")
-    before = answers()
-    lab.kill(passive, "zcsmgrd")
-    lab.until("the next daemon has tried the agent", lambda: answers() > before)
-    lab.until("no agent is at work", lambda: not any(agents(lab)))
     lab.freeze(active)
     lab.wait_active(passive, seconds=80)
     mail.flows()
+
+
+def power_offs(lab):
+    """How many requests to power off each node's BMC has accepted."""
+    log = read(lab.path("bmc.log"))
+    return [log.count(f"off {NAMES[node - 1]} -> accepted") for node in lab.nodes]
+
+
+def test_with_a_pinned_service_exactly_one_node_survives_a_partition(lab, mail):
+    """Each node runs one service, and only astapor may run its own. Both must count that service,
+    or each would rank itself first."""
+    pinned = f"""{{ name = "pinned"; nodes = [ "astapor" ];
+  stack = ( {{ type = "address"; ip = "{VIP_PINNED}/24"; interface = "eth0"; }} ); }},"""
+    lab.set_boards(4)
+    with reloaded(lab, lab.zcsmgr_conf().replace("services = (", "services = (" + pinned)):
+        lab.wait_active(1, "pinned", seen_from=2)
+        lab.zcsmgr(1, "move", "zimbra", "braavos")
+        mail.flows()
+        exchange_heartbeats(lab)
+        before, survivor = power_offs(lab), lab.init_pid(1)
+        lab.cut()
+        wait_off_and_on(lab, 2, 1)  # in a tie the lower nodeid fences first
+        lab.wait_active(1)
+        mail.flows()
+        lab.heal()
+        lab.wait_back(2)
+        assert power_offs(lab) == [before[0], before[1] + 1]
+        assert lab.init_pid(1) == survivor
+        lab.zcsmgr(1, "stop", "pinned")
