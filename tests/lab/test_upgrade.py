@@ -8,9 +8,14 @@ import os
 import pytest
 
 from cluster import BUILD, SOURCE, run, until
+from faults import GATEWAY
+from reloading import distribute, exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing"}
-RELEASED = ("b76d892", "e8e4092")  # commits; their source comes from the project's history
+# Commits and their wire protocols. The source comes from the project's history.
+RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5}
+NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
+DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
 DAEMON = os.path.join(BUILD, "bin", "zcsmgrd")
 MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "address"; ip = "172.17.18.{100 + number}/24"; interface = "eth0"; }} ); }},
@@ -18,20 +23,26 @@ MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];
 
 
 @pytest.fixture(scope="module", params=RELEASED)
-def released(request):
+def commit(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def released(commit):
     """Its programs."""
-    folder = os.path.join(BUILD, f"released-{request.param}")
-    if not os.path.exists(os.path.join(folder, "bin", "zcsmgrd")):
+    folder = os.path.join(BUILD, f"released-{commit}")
+    programs = ["zcsmgrd", "zcsmgr"]
+    if not all(os.path.exists(os.path.join(folder, "bin", name)) for name in programs):
         source = os.path.join(folder, "source")
         # The folder may belong to somebody else than root, who runs this.
         archive = run(["git", "-c", "safe.directory=*", "-C", SOURCE, "archive", "--output",
-                       folder + ".tar", request.param], check=False, timeout=60)
+                       folder + ".tar", commit], check=False, timeout=60)
         if archive.returncode != 0:
-            pytest.skip(f"the history here does not reach back to {request.param}: {archive.stderr}")
+            pytest.skip(f"the history here does not reach back to {commit}: {archive.stderr}")
         os.makedirs(source, exist_ok=True)
         run(["tar", "-x", "-C", source, "-f", folder + ".tar"], timeout=60)
         run(["cmake", "-G", "Ninja", "-S", source, "-B", folder, "-DZCSMGR_TESTS=OFF"], timeout=60)
-        run(["cmake", "--build", folder], timeout=600)
+        run(["cmake", "--build", folder, "--target", *programs], timeout=600)
     return os.path.join(folder, "bin")
 
 
@@ -59,9 +70,7 @@ def upgrade(lab, node):
 
 
 def configure(lab, more=""):
-    for node in lab.nodes:
-        lab.put(node, "/etc/zcsmgr/zcsmgr.conf",
-                lab.zcsmgr_conf().replace("services = (", "services = (" + more))
+    distribute(lab, lab.zcsmgr_conf().replace("services = (", "services = (" + more))
 
 
 def ninth_is_refused(lab):
@@ -84,8 +93,52 @@ def ninth_is_served(lab):
     lab.zcsmgr(1, "reload")
 
 
-def test_node_by_node_from_the_released_version(cluster, mail, released):
-    lab = cluster
+def new_settings_are_refused(lab):
+    """astapor runs the released version, which does not know these settings."""
+    digest = lab.status(2)["config"]["digest"]
+    distribute(lab, lab.zcsmgr_conf() + NEW_SETTINGS)
+    refused = lab.zcsmgr(2, "--json", "reload", check=False)
+    answer = json.loads(refused.stdout)
+    assert (refused.returncode, answer["code"]) == (1, "REFUSED_RELOAD_BAD")
+    assert "astapor" in answer["text"]
+    assert lab.status(2)["config"]["digest"] == digest
+    configure(lab)
+
+
+def released_active_node_survives_a_partition(lab, mail):
+    """The two versions time their fencing by different rules."""
+    suite, standby = lab.suite(1), lab.init_pid(2)
+    exchange_heartbeats(lab)
+    lab.cut()
+    until("braavos has rebooted, or astapor is off",
+          lambda: lab.init_pid(2) not in (None, standby) or not lab.is_on(1), 90)
+    assert lab.is_on(1), "the active node was powered off"
+    lab.heal()
+    lab.wait_back(2)
+    lab.wait_sync()
+    mail.flows()
+    assert lab.suite(1) == suite
+
+
+def failover_with_new_settings(lab, mail):
+    """A reload is enough: the standby reaches the gateway, and fences without the delay."""
+    suite = lab.suite(1)
+    lab.gateway_on()
+    lab.mark()
+    with reloaded(lab, lab.zcsmgr_conf() + NEW_SETTINGS):
+        until("each node has probed its peer",
+              lambda: all(lab.news(node, "PEER_PROBE_OK") for node in lab.nodes))
+        mail.flows()
+        assert lab.suite(1) == suite
+        lab.hang(1)
+        lab.wait_active(2)
+        mail.flows()
+        assert lab.news(2, "FENCING")[0]["time"] - lab.news(2, "NODE_LOST")[0]["time"] < DELAY_S - 1
+        until("astapor is powered on again", lambda: lab.is_on(1))
+
+
+def test_node_by_node_from_the_released_version(cluster, mail, commit, released):
+    lab, protocol = cluster, RELEASED[commit]
     lab.zcsmgr(1, "standby", "braavos")
     suite = lab.suite(1)
 
@@ -94,24 +147,29 @@ def test_node_by_node_from_the_released_version(cluster, mail, released):
     assert nodes["braavos"]["standby"] and not nodes["astapor"]["standby"]
     assert lab.suite(1) == suite
     checked = lab.zcsmgr(2, "check", check=False).stdout
-    if not released.endswith("e8e4092/bin"):  # that one can be asked
+    if protocol < 4:
         assert "astapor cannot be asked: its zcsmgr is older" in checked
-    ninth_is_refused(lab)
+    newest = lab.status(2)["nodes"][1]["protocol"]
+    assert lab.status(2)["protocol"] == protocol < newest
+    if protocol < 5:
+        ninth_is_refused(lab)
+    new_settings_are_refused(lab)
     mail.flows()
     lab.zcsmgr(2, "online", "braavos")
     lab.zcsmgr(2, "move", "zimbra", "braavos")  # the old one gives, the new one takes
     mail.flows()
     lab.zcsmgr(1, "move", "zimbra", "astapor")
     mail.flows()
+    if protocol == 5:
+        released_active_node_survives_a_partition(lab, mail)
 
     suite = lab.suite(1)
     upgrade(lab, 1)
     lab.wait_active(1)
     assert lab.suite(1) == suite
+    assert [lab.status(node)["protocol"] for node in lab.nodes] == [newest, newest]
     old_command = lab.exec(1, os.path.join(released, "zcsmgr"), "status", "--json")
     assert json.loads(old_command.stdout)["services"][0]["holder"] == "astapor"
     assert "`zcsmgr standby braavos`" in lab.zcsmgr(1, "history", "--all").stdout
     ninth_is_served(lab)
-    lab.crash(1)
-    lab.wait_active(2)
-    mail.flows()
+    failover_with_new_settings(lab, mail)
