@@ -19,6 +19,7 @@ def test_the_active_node_resumes_writing_without_its_standby(lab: Cluster, mail:
     assert alone["time"] - lab.news(1, "FENCE_PEER_ASKED")[0]["time"] >= EFFECTIVE_S - 0.1
     mail.flows()
     assert lab.news(1, "FENCE_FAILED") and not lab.news(1, "FENCED")
+    assert not lab.service(1)["nodes"][1]["current"]
 
     lab.restore_power(2)
     lab.wait_back(2)
