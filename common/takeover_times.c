@@ -3,7 +3,7 @@
 
 enum {
 	REQUEST_MS = 10000, /* from the loss until the power-off has reached the fence device */
-	STATUS_MS = 5000,	 /* from the loss until the power-off begins */
+	STATUS_MS = 5000,   /* from the loss until the power-off begins */
 	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
 	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Notices that CLOCK_MONOTONIC has lost time, as in a virtual machine that was paused or a host that
- * was suspended. The RTC goes on meanwhile, and the wall clock is often stepped afterwards.
+ * Notices that CLOCK_MONOTONIC has lost time, as in a virtual machine that was paused or a host
+ * that was suspended. The RTC goes on meanwhile, and the wall clock is often stepped afterwards.
  */
 #ifndef ZCSMGR_CLOCK_JUMP_H
 #define ZCSMGR_CLOCK_JUMP_H
