@@ -30,8 +30,9 @@ SBD_WATCHDOG_S = 6
 PRIORITY_DELAY_S = 15
 HANDLERS = """fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
 \t\tafter-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";"""
-# A fenced node stays off, since a reboot would make the failover wait for the power-on, too.
-PROPERTIES = "property stonith-enabled=true stonith-action=off"
+# A fenced node stays off, since a reboot would make the failover wait for the power-on, too. An emulated
+# machine looks overloaded, and Pacemaker would run only one action at a time.
+PROPERTIES = "property stonith-enabled=true stonith-action=off load-threshold=1000%"
 TWO_NODES_CRM = f"{PROPERTIES} priority-fencing-delay={PRIORITY_DELAY_S}s\n"
 QDEVICE_CRM = f"""{PROPERTIES} stonith-watchdog-timeout={2 * SBD_WATCHDOG_S}s
 primitive watchdog stonith:fence_watchdog
@@ -67,11 +68,16 @@ class Servers(Stage):
         self._replace_on_opt("/conf/main.cf", self.path("main.cf"))
 
     def begin(self) -> None:
-        self.up(token=1000)
+        # With programs at fixed addresses the emulator starts them a third faster. Pacemaker's agents
+        # start hundreds.
+        self.up(token=1000, kernel=("norandmaps", "norandmaps"))
         self.options.update(bmc_s=BMC_S, slow_boot=True)
         write(self.path("lab.json"), json.dumps(self.options))
         for node in self.nodes:
             self.wait_up(node, 600)
+        # zmcontrol believes the pid files that the other node has left, and two machines that have just
+        # booted use the same pids. That would make a start fail by chance.
+        self.put(2, "/proc/sys/kernel/ns_last_pid", "1000000")
 
     def boot(self, node: int, *more: str) -> None:
         # Otherwise the hardware clock of a restored machine would have run on without it.

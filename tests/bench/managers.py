@@ -103,8 +103,12 @@ class Zcsmgr:
 
     @staticmethod
     def may_start(lab, service="zimbra"):  # noqa: ARG004, it is the same moment for all
-        """When the survivor knew that the other one is off, by its own clock."""
-        return [record["time"] for record in lab.history(2) if record["code"] == "FENCED"][-1]
+        """When the survivor knew that its peer is off, by its own clock. If the peer's lease ran out
+        instead, that is when the survivor acquired the service."""
+        history = lab.history(2)
+        fenced, acquired = ([record["time"] for record in history if record["code"] == code]
+                            for code in ("FENCED", "ACQUIRED"))
+        return (fenced or acquired)[-1]
 
 
 def by_hand(lab, node, verb, service, target=""):
