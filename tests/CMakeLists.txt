@@ -143,8 +143,8 @@ foreach(source ${lab_tests})
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(lab.${theme} lab lab ${source})
 endforeach()
-set_tests_properties(lab.driver lab.failures lab.fencing lab.lease lab.standin lab.zimbra
-	PROPERTIES ${long})
+set_tests_properties(lab.driver lab.failures lab.fencing lab.lease lab.readiness lab.standin
+	lab.upgrade lab.zimbra PROPERTIES ${long})
 
 # The same stories in the lab and on real kernels, where one of them is in every run. The machines
 # are booted once for all; what they boot from is made before that, beside other tests.

@@ -12,7 +12,8 @@
 /* The RTC when the monotonic clock shows now_ms and has lost lost_ms. */
 static bool jumped(struct clock_lead *lead, uint64_t now_ms, int64_t lost_ms)
 {
-	return clock_lead_jumped(lead, (1700000000123 + (int64_t)now_ms + lost_ms) / 1000 * 1000, now_ms);
+	return clock_lead_jumped(lead, (1700000000123 + (int64_t)now_ms + lost_ms) / 1000 * 1000,
+				 now_ms);
 }
 
 static void whole_seconds_are_no_jump(void **state)
