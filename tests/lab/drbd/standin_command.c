@@ -653,14 +653,17 @@ void command_end(void)
 	unlink(address.sun_path);
 }
 
+/* Tests wait for the socket's name, so it gets that name only once it listens. */
 int command_listen(void)
 {
-	struct sockaddr_un address = socket_address();
+	struct sockaddr_un address = socket_address(), early = address;
 	int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 	command_end();
-	if (listener < 0 || bind(listener, (struct sockaddr *)&address, sizeof(address)) ||
-	    listen(listener, 16))
+	early.sun_path[strlen(early.sun_path) - 1] = '~';
+	unlink(early.sun_path);
+	if (listener < 0 || bind(listener, (struct sockaddr *)&early, sizeof(early)) ||
+	    listen(listener, 16) || rename(early.sun_path, address.sun_path))
 		return -1;
 	return listener;
 }
