@@ -39,7 +39,10 @@ def test_the_passive_loses_its_power(lab, mail, active, passive):
     lab.until("it goes on", lambda: not lab.storage(active)["suspended"])
     mail.flows()
     assert answers(lab, active) == [7]
-    assert mail.failures() - failures <= 3 * lab.PATIENCE
+    # The BMC's "off" was the proof, so no delay was waited for; and mail failed only until then.
+    assert not lab.news(active, "FENCING")
+    frozen_s = first(lab, active, "DISK_RESUMED") - first(lab, active, "DISK_SUSPENDED")
+    assert mail.failures() - failures <= frozen_s / lab.MAIL_TIMEOUT + 2
     failures = mail.failures()
     lab.until("the power switch has switched it on again", lambda: lab.is_on(passive))
     lab.wait_back(passive)
