@@ -130,7 +130,7 @@ static void end(struct sim *sim, struct agent *agent, bool ok)
 	notice.event.fence.off = ok && says_off(sim, agent->target);
 	notice.event.fence.probe = lan_probe(sim, agent->by, agent->target);
 	if (notice.event.fence.off)
-		verify_proved_off(sim, agent->by, agent->target);
+		verify_proved_off(sim, agent->by);
 	daemon_tell(sim, agent->by, &notice);
 }
 

@@ -180,7 +180,7 @@ void verify_shot(struct sim *sim);    /* L1: after a BMC has acted */
 bool has_leases(const struct sim *sim);
 void verify_claimed(struct sim *sim, int node, const struct reason *acquired);
 void verify_heard(struct sim *sim, int node, int other);
-void verify_proved_off(struct sim *sim, int node, int other);
+void verify_proved_off(struct sim *sim, int node); /* its agent has proved its peer off */
 void verify_ended(struct sim *sim, int node);
 
 #endif

@@ -95,6 +95,7 @@ struct machine {
 	uint32_t knows[CONFIG_SERVICES]; /* nodes of whose copies it can judge, as bits */
 	bool forgot[CONFIG_SERVICES];	 /* its state file may lack something since then */
 	uint64_t renewed_ms; /* it last heard another daemon then, and was heard itself */
+	uint64_t proved_ms;  /* its agent first proved the other node off then, after that */
 	uint64_t sure_ms;    /* it was quorate then, and heard a member */
 	uint32_t left_off;   /* nodes whose fencing the journal shows as unfinished, as bits */
 

@@ -65,17 +65,23 @@ void verify_heard(struct sim *sim, int node, int other)
 
 /* With continue_alone_after the proof must come in time, and to the daemon that has heard the other
    node. That daemon counts from an earlier heartbeat of its own. */
-void verify_proved_off(struct sim *sim, int node, int other)
+static bool has_expired(const struct sim *sim, const struct machine *machine)
+{
+	uint64_t after_ms = takeover_continue_alone_ms(sim->config, sim->cluster.token_ms);
+	uint64_t until_ms =
+		machine->proved_ms > machine->renewed_ms ? machine->proved_ms : sim->now_ms;
+
+	return after_ms != 0 && sim->cluster.quorum == SIM_TWO_NODE &&
+	       (machine->renewed_ms == 0 ||
+		until_ms + HEARTBEATS_MS >= machine->renewed_ms + after_ms);
+}
+
+void verify_proved_off(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
-	uint64_t after_ms = takeover_continue_alone_ms(sim->config, sim->cluster.token_ms);
 
-	if (after_ms == 0 || sim->cluster.quorum != SIM_TWO_NODE ||
-	    (machine->renewed_ms != 0 &&
-	     sim->now_ms + HEARTBEATS_MS < machine->renewed_ms + after_ms))
-		return;
-	for (unsigned i = 0; i < sim->config->service_count; i++)
-		machine->knows[i] &= ~node_bit(other);
+	if (machine->proved_ms <= machine->renewed_ms)
+		machine->proved_ms = sim->now_ms;
 }
 
 /* What it has not written yet is lost with it. */
@@ -148,7 +154,8 @@ static bool cannot_know(const struct sim *sim, int node, int dead, int service,
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return !sim->machines[dead].power && !(machine->knows[service] & node_bit(dead)) &&
+	return !sim->machines[dead].power &&
+	       (!(machine->knows[service] & node_bit(dead)) || has_expired(sim, machine)) &&
 	       !is_noted(sim, node, service) &&
 	       (machine->forgot[service] || claim_is_unknown(sim, service) || side->bitmap == 0);
 }
