@@ -36,7 +36,8 @@ def held_off(lab, *nodes):
 
 def test_a_node_is_lost(lab, watch):
     with held_off(lab, 2):
-        watch.sees("NodeLost", "DaemonDown", "NobodyWouldTakeOver", astapor=1, braavos=None)
+        watch.sees("NodeLost", "DaemonDown", "NobodyWouldTakeOver", "CopyNotCurrent", astapor=1,
+                   braavos=None)
 
 
 def test_all_nodes_are_lost(lab, watch):
