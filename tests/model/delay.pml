@@ -8,7 +8,7 @@
  * longer cut off. Either node may be cut off for any time, or both, as behind one switch that reboots.
  * An agent may take any time on its first attempt, and PROMPT ticks on a later one.
  *
- * Not in the model, since both nodes can end up off: the two are cut off until different times.
+ * Not in the model, since both nodes can end up off: each is cut off by a fault of its own.
  *
  * NO_DEADLINE: a slow agent is not stopped in time.
  * NO_LONGER_WAIT: a node that was cut off counts from the end of that, but waits no longer.

@@ -88,7 +88,7 @@ void report_both_off(const struct report *report)
 		[BOTH_OFF_SLOW_DEVICE] = "a fence device that is too slow for fencing_delay",
 		[BOTH_OFF_SPLIT_LAN] = "a split network with a gateway on each side",
 		[BOTH_OFF_VOTE_MOVED] = "the vote of the quorum device changed sides",
-		[BOTH_OFF_CUT_OFF] = "both nodes were cut off, until different times",
+		[BOTH_OFF_CUT_OFF] = "each node was cut off by a fault of its own",
 	};
 
 	for (int i = 0; i < BOTH_OFF_CLASSES; i++)

@@ -43,7 +43,6 @@ static void try_to_acquire(struct core *core, struct service *service, const uin
 	if (!send_acquire(core, service, service->durable->epoch + 1, cleared))
 		return;
 	record_clearance(core, service, cleared);
-	model_changed(core);
 	service->acquire_sent_ms = core->now_ms;
 	service->acquire_sequence = core->state_sequence + 1;
 	update_wake(core, core->now_ms + RESEND_MS);

@@ -20,6 +20,7 @@
 #include "carrier.h"
 #include "fence_agent.h"
 #include "message.h"
+#include "phase.h"
 #include "turn.h"
 #include "view.h"
 
@@ -28,7 +29,7 @@ enum {
 	OLD_GRACE_MS = 5000, /* a standby of protocol 5 fences after D, whatever the grace is */
 };
 
-/* The node that holds more services comes first; among equals, the lower nodeid. */
+/* Who holds more services comes first, by the states that both have; then the lower nodeid. */
 static unsigned rank(const struct core *core, int peer)
 {
 	bool lower = core->settings.nodeid < core->nodes[peer].nodeid;
@@ -41,7 +42,7 @@ static unsigned rank(const struct core *core, int peer)
 	if (!model_is_acknowledged(core, peer))
 		return lower ? 2 : 3;
 	service_each(core, service)
-		lead += (service->claim.node == core->self) - (service->claim.node == peer);
+		lead += phase_claims(service->phase) - phase_claims(service->told[peer].phase);
 	return lead > 0 || (lead == 0 && lower) ? 0 : 1;
 }
 

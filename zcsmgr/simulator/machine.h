@@ -143,7 +143,7 @@ struct machine {
 	enum shot cause;       /* of the last one */
 	enum shot shot;	       /* the node is off by its board */
 	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
-	uint64_t cut_off_ms;   /* see verify_race.c */
+	uint64_t cut_off_since_ms, cut_off_ms; /* see verify_race.c */
 	/* For each node, a bit for each order here to switch it off that is not answered yet. */
 	uint64_t fence_requests[CORE_NODES];
 

@@ -95,6 +95,15 @@ static bool is_written(const struct machine *machine, int service)
 	       its->paired_epoch == written->paired_epoch && its->noted == written->noted;
 }
 
+/* The right to serve alone ends when the disks connect, even if the resync does not end. */
+static bool has_met_again(const struct sim *sim, int node, int service)
+{
+	int index = volume_side(sim, node, service);
+	const struct side *side = &sim->volumes[service].sides[index == CORE_NONE ? 0 : index];
+
+	return index != CORE_NONE && side->link == STORAGE_CONNECTED && side->bitmap != 0;
+}
+
 /* Without leases the next daemon goes by what this one has stored when it lost the other node, if
    Corosync still has the ring that is named there. */
 void verify_ended(struct sim *sim, int node)
@@ -102,7 +111,8 @@ void verify_ended(struct sim *sim, int node)
 	struct machine *machine = &sim->machines[node];
 
 	for (int i = 0; i < (int)sim->config->service_count; i++) {
-		machine->forgot[i] = machine->forgot[i] || !is_written(machine, i);
+		machine->forgot[i] = machine->forgot[i] || !is_written(machine, i) ||
+				     has_met_again(sim, node, i);
 		if (sim->claims[i].nodeid != (uint32_t)node + 1)
 			sim->claims[i].known_to &= ~node_bit(node);
 		for (unsigned j = 0; j < CORE_NODES; j++) {

@@ -8,7 +8,7 @@
 
 enum {
 	PAUSED_MS = 600000, /* for so long a paused guest may misjudge when it lost its peer */
-	TOGETHER_MS = 5000, /* two outages that end within this time count as one */
+	TOGETHER_MS = 5000, /* two outages that begin and end within this time count as one */
 };
 
 static bool is_cut_off(const struct sim *sim, int node)
@@ -30,10 +30,13 @@ void verify_cut_off(struct sim *sim)
 	for (int i = 0; i < 2; i++) {
 		struct machine *machine = &sim->machines[i];
 
-		if (machine->power && is_cut_off(sim, i))
+		if (machine->power && is_cut_off(sim, i)) {
+			if (machine->cut_off_ms == 0)
+				machine->cut_off_since_ms = sim->now_ms;
 			machine->cut_off_ms = sim->now_ms;
-		else if (machine->power && machine->renewed_ms == sim->now_ms)
+		} else if (machine->power && machine->renewed_ms == sim->now_ms) {
 			machine->cut_off_ms = 0;
+		}
 	}
 }
 
@@ -54,6 +57,11 @@ static enum sim_both_off class_of_node(const struct sim *sim, const struct machi
 	return BOTH_OFF_CLASSES;
 }
 
+static bool are_apart(uint64_t a_ms, uint64_t b_ms)
+{
+	return a_ms > b_ms + TOGETHER_MS || b_ms > a_ms + TOGETHER_MS;
+}
+
 static enum sim_both_off class_of(const struct sim *sim)
 {
 	uint64_t a_ms = sim->machines[0].cut_off_ms, b_ms = sim->machines[1].cut_off_ms;
@@ -65,7 +73,9 @@ static enum sim_both_off class_of(const struct sim *sim)
 		return BOTH_OFF_SPLIT_LAN;
 	if (a_ms != 0 && b_ms != 0 && sim->cluster.quorum == SIM_QDEVICE)
 		return BOTH_OFF_VOTE_MOVED;
-	if (a_ms != 0 && b_ms != 0 && (a_ms > b_ms + TOGETHER_MS || b_ms > a_ms + TOGETHER_MS))
+	if (a_ms != 0 && b_ms != 0 &&
+	    (are_apart(a_ms, b_ms) ||
+	     are_apart(sim->machines[0].cut_off_since_ms, sim->machines[1].cut_off_since_ms)))
 		return BOTH_OFF_CUT_OFF;
 	return BOTH_OFF_CLASSES;
 }
