@@ -39,7 +39,7 @@ struct check {
 	bool watchdog_works;		/* the daemon can arm it */
 	bool has_rtc;			/* the daemon can read the hardware clock */
 	struct check_links own_links;
-	struct check_links peer_links; /* of the other one of two nodes, if it is in contact */
+	struct check_links peer_links; /* of the peer in a two-node cluster, if in contact */
 };
 
 void check_report_add(struct check *check, enum finding finding, const char *object,

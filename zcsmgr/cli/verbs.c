@@ -28,7 +28,7 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr monitor\n",
 	 monitor_verb},
 	{"history", "[SERVICE]", 0, 1, "show the last takeover or move, or the journal",
-	 "Shows the last takeover, move or start as a timeline: its cause, the proof that\n"
+	 "Shows the last failover, move or start as a timeline: its cause, the proof that\n"
 	 "no other node ran the service, and how long each step took; all from the\n"
 	 "journal of this node. With SERVICE it leaves out what is about others.\n\n"
 	 "Options\n"

@@ -5,7 +5,7 @@
  * when the daemon or the node ends, and nothing runs while there is nothing to tell.
  *
  * Each command has at most one child at a time, at low priority. What comes meanwhile, or within
- * some seconds, is told in one call. A command that fails is called again, after longer and longer
+ * some seconds, is sent in one call. A command that fails is called again, after longer and longer
  * pauses, until its records are a day old.
  */
 #ifndef ZCSMGR_ALERTS_H
