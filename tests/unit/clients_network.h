@@ -17,6 +17,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "network_namespace.h"
+
 #define PEER_MAC	"02:00:00:00:00:02"
 #define PEER_LINK_LOCAL "fe80::ff:fe00:2"
 
@@ -35,21 +37,8 @@ static void on(pid_t machine, const char *script)
 
 static pid_t new_machine(void)
 {
-	int ready[2];
-	pid_t pid;
-	char byte;
+	pid_t pid = new_network_namespace();
 
-	assert_int_equal(pipe(ready), 0);
-	pid = fork();
-	if (pid == 0) {
-		if (unshare(CLONE_NEWNET) != 0 || write(ready[1], "", 1) != 1)
-			_exit(1);
-		for (;;)
-			pause();
-	}
-	close(ready[1]);
-	assert_int_equal(read(ready[0], &byte, 1), 1);
-	close(ready[0]);
 	on(pid, "sysctl -qw net.ipv6.conf.default.accept_dad=0");
 	return pid;
 }

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "address_reach.h"
+#include "network_namespace.h"
 
 static pid_t peer; /* has the other end of the link */
 
@@ -41,22 +42,9 @@ static void there(const char *command)
 
 static int set_up(void **state)
 {
-	int ready[2];
-	char byte;
-
 	(void)state;
-	assert_int_equal(pipe(ready), 0);
 	assert_int_equal(unshare(CLONE_NEWNET), 0);
-	peer = fork();
-	if (peer == 0) {
-		if (unshare(CLONE_NEWNET) != 0 || write(ready[1], "", 1) != 1)
-			_exit(1);
-		for (;;)
-			pause();
-	}
-	assert_int_equal(read(ready[0], &byte, 1), 1);
-	close(ready[0]);
-	close(ready[1]);
+	peer = new_network_namespace();
 	run("ip link add eth0 type veth peer name eth0 netns %d", (int)peer);
 	there("sysctl -qw net.ipv6.conf.eth0.accept_dad=0; ip link set eth0 up; "
 	      "ip addr add 10.77.0.9/24 dev eth0; ip addr add fd77::9/64 dev eth0 nodad");
