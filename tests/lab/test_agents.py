@@ -31,7 +31,7 @@ def test_nobody_waits_for_a_node_whose_agent_says_that_it_is_off(lab, mail):
     lab.wait_active(2)
     mail.flows()
     times = {record["code"]: record["time"] for record in lab.news(2)}
-    assert times["FENCED"] - times["NODE_LOST"] < 4  # 9 s if it had to wait for its turn
+    assert times["FENCED"] - times["NODE_LOST"] < 4  # no fencing delay was waited for
     assert "FENCING" not in times
 
 
@@ -67,6 +67,8 @@ def test_an_agent_that_does_not_answer_is_told_until_it_does(lab):
     lab.zcsmgr(1, "reload")
     for node in lab.nodes:
         until("it works again", lambda: lab.news(node, "AGENT_WORKS"))
+    for node in lab.nodes:  # each status also has the peer's result, once that has arrived
+        until("the status is OK", lambda: lab.zcsmgr(node, "status", check=False).returncode == 0)
         assert "fence agent" not in lab.zcsmgr(node, "status").stdout
 
 
