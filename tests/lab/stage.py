@@ -11,6 +11,7 @@ import subprocess
 
 import pytest
 
+from cgroups import read
 from watched import NAMES, Auditor, LabError
 from witness import Witness
 
@@ -97,6 +98,7 @@ def counted(lab, name, rate):
     COUNTED["lost"] += len(found["lost"])
     COUNTED["outages"][name] = (found["outages"] or [0.0])[0]
     assert found["acknowledged"] > 0
+    assert not found["unreadable"], "the mailbox cannot be read, so no mail was counted"
     assert found["lost"] == [], "acknowledged, and lost"
 
 
@@ -116,7 +118,8 @@ def burst(lab, request):
 def told_by(lab, node):
     """What an administrator would look at first."""
     if not lab.is_on(node):
-        return "it has no power"
+        logs = (lab.path("bmc.log"), lab.node_path(node, "console.log"))
+        return "it has no power\n" + "\n".join(f"{log}:\n{read(log, '')[-2000:]}" for log in logs)
     try:
         said = [lab.zcsmgr(node, *command, check=False, timeout=20)
                 for command in (("status",), ("history", "--last", "60"))]

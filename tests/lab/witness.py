@@ -18,7 +18,8 @@ class Witness:
         self.log = tempfile.mktemp(prefix="witness-", dir=lab.base)
         self.process = subprocess.Popen(
             lab.client_command("/usr/bin/python3", WITNESS, "send", "--log", self.log,
-                               "--rate", str(rate), "--timeout", str(lab.MAIL_TIMEOUT)),
+                               "--rate", str(rate), "--timeout", str(lab.MAIL_TIMEOUT),
+                               "--retry", str(lab.MAIL_RETRY)),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             start_new_session=True, preexec_fn=lab.enter_cgroup("outside"))
 

@@ -57,7 +57,8 @@ def test_a_zmcontrol_that_hangs_keeps_it_from_nowhere(lab, mail, active, passive
     mail.flows()
     assert lab.pids(active, "zmconfigd") == []
     lab.exec(active, "mv", "/run/lab/zmcontrol-stop-hang", "/run/lab/zmcontrol-start-hang")
-    moved = lab.zcsmgr(passive, "move", "zimbra", NAMES[active - 1], check=False, timeout=400)
+    moved = lab.zcsmgr(passive, "move", "zimbra", NAMES[active - 1], check=False,
+                       timeout=200 * lab.PATIENCE)  # for two starts that time out
     assert moved.returncode == 2
     lab.wait_active(passive)
     mail.flows()

@@ -3,12 +3,14 @@
 BMC each (ipmi_sim, which cuts and restores their power) and zcsmgr from its package. The same
 verbs as the lab (tests/lab/cluster.py), and some that only real kernels allow."""
 
+import contextlib
 import json
 import os
 import pathlib
 import shutil
 import subprocess
 import sys
+import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab"))
@@ -22,10 +24,19 @@ from cluster import NAMES, SMTP_PORT, SOURCE, VIP, LabError, read, run, until, w
 IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too
 MEMORY_MB = 1024
+NICE = -10
 BMC_PASSWORD = "zcsmgr"
 DRBD_MAJOR = 147
 DRBD_9 = bool(os.environ.get("ZCSMGR_VM_DRBD9"))  # see tests/vm/image
 DISKS = ("root", "opt")  # the second one is below DRBD
+
+
+def prefer(pid):
+    """A guest's timers cost the same however little time it gets, so on a busy host nothing would
+    be left for its programs. Where the kernel groups sessions, only the group's value counts."""
+    os.setpriority(os.PRIO_PGRP, pid, NICE)
+    with contextlib.suppress(OSError), open(f"/proc/{pid}/autogroup", "w", encoding="ascii") as file:
+        file.write(str(NICE))
 
 
 class Machines(cluster.Cluster):
@@ -35,8 +46,10 @@ class Machines(cluster.Cluster):
     ALL_BRIDGES = {**BRIDGES, "power": "eth2"}
     PATIENCE = 4
     PAUSE = 10  # looking costs the machine, too
+    LONGEST_PAUSE_S = 5
     MAILS_A_SECOND = 2  # emulation is slow, and a queue that grows would take all of it
     MAIL_TIMEOUT = 6  # some take 2 s while nothing is wrong
+    MAIL_RETRY = 0.5  # refusing a burst would take the processor from the servers that start
     SUITE = ("master", "slapd", "mariadbd", "dovecot")
     # For a machine that can have one processor only, QEMU before 9.0 leaves out memory barriers: a
     # notice to a device was lost, and its network stood still.
@@ -48,6 +61,17 @@ class Machines(cluster.Cluster):
     @property
     def nodes(self):
         return range(1, 3)
+
+    def until(self, what, condition, seconds=30.0, pause=0.05):
+        """On a slow host one `zcsmgr status` takes a second of the machine's only processor. The
+        pause grows with that, so that polling leaves two thirds of it to what is waited for."""
+        def politely():
+            began = time.monotonic()
+            value = condition()
+            if not value:
+                time.sleep(min(2 * (time.monotonic() - began), self.LONGEST_PAUSE_S))
+            return value
+        return super().until(what, politely, seconds, pause)
 
     # ---- files of a machine ---------------------------------------------------------------
 
@@ -77,7 +101,7 @@ class Machines(cluster.Cluster):
       stop_timeout = 20; },
     { type = "address"; ip = "172.17.18.190/24"; interface = "eth0"; },
     { type = "zimbra"; directory = "/opt/zimbra"; user = "zimbra";
-      checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ]; start_timeout = 60;
+      checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ]; start_timeout = 200;
       stop_timeout = 40; } );
   restart = { limit = 1; window = 600; };
 } );
@@ -227,6 +251,7 @@ class Machines(cluster.Cluster):
             process = subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stdout=log,
                                        stderr=log, start_new_session=True,
                                        preexec_fn=self.enter_cgroup(node))
+        prefer(process.pid)
 
         def started():
             if process.poll() is not None:
