@@ -37,14 +37,17 @@ endif()
 add_compile_definitions(_GNU_SOURCE ZCSMGR_VERSION="${PROJECT_VERSION}")
 
 # One target a folder, each with its own include path: what a folder may know is what it links.
+# Its subfolders belong to it, and headers are found by their names alone.
 function(zcsmgr_folder name folder)
-	file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.c)
+	file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.c)
 	list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 	if(NOT has_systemd)
 		list(FILTER sources EXCLUDE REGEX "/systemd[^/]*\\.c$")
 	endif()
 	add_library(${name} STATIC ${sources})
-	target_include_directories(${name} PUBLIC ${folder})
+	list(TRANSFORM sources REPLACE "/[^/]*$" "" OUTPUT_VARIABLE folders)
+	list(REMOVE_DUPLICATES folders)
+	target_include_directories(${name} PUBLIC ${folders})
 	target_link_libraries(${name} PUBLIC ${ARGN})
 endfunction()
 
@@ -52,7 +55,7 @@ zcsmgr_folder(common common PkgConfig::LIBCONFIG PkgConfig::JANSSON pthread)
 target_compile_definitions(common PUBLIC ZCSMGR_SYSTEMD=$<BOOL:${has_systemd}>)
 # The core includes nothing but itself and the plain declarations of common/.
 zcsmgr_folder(core zcsmgr/core)
-target_include_directories(core PRIVATE common)
+target_include_directories(core PRIVATE common common/config)
 # A cluster in virtual time around the very core of the daemon.
 zcsmgr_folder(simulator zcsmgr/simulator core common)
 # Timers of the main loop, and a thread for what would block it.

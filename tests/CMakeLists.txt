@@ -48,9 +48,9 @@ add_executable(zcsim ${zcsim})
 if(CMAKE_BUILD_TYPE MATCHES "Rel" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
 	# The core and the simulator once more, optimised as a whole and harder: it is played for hours.
 	# And with their assertions.
-	file(GLOB played CONFIGURE_DEPENDS ../zcsmgr/core/*.c ../zcsmgr/simulator/*.c)
+	file(GLOB_RECURSE played CONFIGURE_DEPENDS ../zcsmgr/core/*.c ../zcsmgr/simulator/*.c)
 	target_sources(zcsim PRIVATE ${played})
-	target_include_directories(zcsim PRIVATE ../zcsmgr/core ../zcsmgr/simulator)
+	target_include_directories(zcsim PRIVATE $<TARGET_PROPERTY:simulator,INCLUDE_DIRECTORIES>)
 	target_compile_options(zcsim PRIVATE -UNDEBUG -O3 -mtune=native -flto
 		-fno-stack-protector)
 	target_link_options(zcsim PRIVATE -flto=auto)
@@ -91,7 +91,7 @@ add_executable(old_kernel lab/old_kernel.c)
 add_executable(enter lab/enter.c)
 set_target_properties(zmmtactl old_kernel enter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${LAB_BIN})
 # What makes and ends processes, once more with the system calls of Linux 4.18.
-foreach(name test_cgroup_tree test_holders test_program test_zimbra_process)
+foreach(name test_cgroup_tree test_mount_users test_program test_zimbra_process)
 	add_test(NAME unit.old_kernel.${name} COMMAND old_kernel $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.old_kernel.${name} PROPERTIES TIMEOUT 120
 		LABELS "unit;sanitized")

@@ -257,7 +257,7 @@ inline release(n) {
 	fi
 }
 
-/* Core: service_superseded, reset_at_once */
+/* Core: service_superseded, self_fence_at_once */
 inline superseded(n) {
 	if
 	:: serving[n] || primary[n] || promoting[n] || promoted[n] -> crash(n)
@@ -403,7 +403,7 @@ active [2] proctype node()
 			serving[n] = true; phase[n] = ACTIVE
 		fi
 	}
-	/* Core: leave_consider, advance_stopping */
+	/* Core: evacuation_consider, advance_stopping */
 	:: atomic { AWAKE(n) && phase[n] == ACTIVE ->
 		serving[n] = false; primary[n] = false; release(n)
 	}

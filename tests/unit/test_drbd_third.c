@@ -11,11 +11,11 @@
 #include <unistd.h>
 
 #include "clocks.h"
-#include "copy.h"
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
 #include "folder.h"
+#include "replica.h"
 #include "text.h"
 
 #define PEER(id, name, link, replication, disk)                                                    \
@@ -199,8 +199,8 @@ static void test_a_resync_from_the_third_replica_does_not_make_a_replica_current
 	astapor = generations(GENERATIONS("A2", "A0"));
 	before = generations(GENERATIONS("A0", "00"));
 	resynced = generations(GENERATIONS("A2", "00"));
-	assert_true(copy_as_new_as(&astapor, &before));
-	assert_false(copy_as_new_as(&resynced, &astapor));
+	assert_true(replica_as_new_as(&astapor, &before));
+	assert_false(replica_as_new_as(&resynced, &astapor));
 }
 
 static void test_the_progress_is_that_of_the_near_peer(void **state)

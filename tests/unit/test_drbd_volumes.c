@@ -11,11 +11,11 @@
 #include <unistd.h>
 
 #include "clocks.h"
-#include "copy.h"
 #include "drbd_disk.h"
 #include "drbd_volumes.h"
 #include "driver.h"
 #include "folder.h"
+#include "replica.h"
 
 #define PEER "peer-node-id:1 conn-name:braavos"
 
@@ -99,8 +99,8 @@ static void the_copy_that_was_written_to_is_newer(void **state)
 	for (size_t i = 0; i < sizeof(newer) / sizeof(*newer); i++) {
 		struct storage storage = read_copy(newer[i].data, newer[i].log);
 
-		assert_true(copy_as_new_as(&storage, &old));
-		assert_false(copy_as_new_as(&old, &storage));
+		assert_true(replica_as_new_as(&storage, &old));
+		assert_false(replica_as_new_as(&old, &storage));
 		assert_true(storage.bitmap != 0); /* it has writes that the other one lacks */
 	}
 }
@@ -110,7 +110,7 @@ static void equal_copies_are_equal(void **state)
 	struct storage here = read_copy(NEW_DATA, OLD_LOG), there = read_copy(NEW_DATA, OLD_LOG);
 
 	(void)state;
-	assert_true(copy_as_new_as(&here, &there) && copy_as_new_as(&there, &here));
+	assert_true(replica_as_new_as(&here, &there) && replica_as_new_as(&there, &here));
 }
 
 static void what_was_renewed_since_is_found_in_the_history(void **state)
@@ -118,8 +118,8 @@ static void what_was_renewed_since_is_found_in_the_history(void **state)
 	struct storage here = read_copy(OLD_DATA, NEWER_LOG), there = read_copy(OLD_DATA, OLD_LOG);
 
 	(void)state;
-	assert_true(copy_as_new_as(&here, &there));
-	assert_false(copy_as_new_as(&there, &here));
+	assert_true(replica_as_new_as(&here, &there));
+	assert_false(replica_as_new_as(&there, &here));
 }
 
 /* Each node has written to another volume. */
@@ -128,7 +128,7 @@ static void a_split_across_volumes_leaves_no_newer_copy(void **state)
 	struct storage here = read_copy(NEW_DATA, OLD_LOG), there = read_copy(OLD_DATA, NEW_LOG);
 
 	(void)state;
-	assert_false(copy_as_new_as(&here, &there) || copy_as_new_as(&there, &here));
+	assert_false(replica_as_new_as(&here, &there) || replica_as_new_as(&there, &here));
 }
 
 static void a_volume_that_does_not_answer_leaves_all_unknown(void **state)

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "holders_process.h"
+#include "mount_users_process.h"
 #include "program.h"
 #include "zimbra_control.h"
 #include "zimbra_host.h"
@@ -453,7 +453,7 @@ static void a_foreign_servers_unit_is_read_from_its_cgroup(void **state)
 		"0::/system.slice/zcsmgr.service/zimbra\n",
 		"0::/user.slice/user-7.slice/user@7.service/app.slice/exim4.service\n",
 	};
-	char unit[HOLDERS_SERVICE_SIZE];
+	char unit[MOUNT_USERS_SERVICE_SIZE];
 
 	(void)state;
 	for (unsigned i = 0; i < sizeof(good) / sizeof(good[0]); i++) {

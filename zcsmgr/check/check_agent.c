@@ -10,7 +10,7 @@
 #include "check_subjects.h"
 #include "clocks.h"
 #include "config_guard.h"
-#include "takeover_times.h"
+#include "failover_times.h"
 #include "text.h"
 
 #define PROVES_NOTHING                                                                             \
@@ -68,7 +68,7 @@ __attribute__((format(printf, 3, 4))) static void say(int fd, enum finding findi
    by the agent's own check before it acts, for the command, and for the proof. */
 static uint64_t delay_needed_ms(const struct question *question, uint64_t answer_ms)
 {
-	return takeover_delay_needed_ms(question->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
+	return failover_delay_needed_ms(question->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
 }
 
 /* The delay that is advised leaves room for an agent that is a little slower the next time. */
@@ -178,7 +178,7 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 		.node = check->node,
 		.fencing = fencing,
 		.token_ms = check->corosync.token_ms,
-		.delay_ms = takeover_delay_ms(check->config, check->corosync.token_ms),
+		.delay_ms = failover_delay_ms(check->config, check->corosync.token_ms),
 	};
 	const uint64_t limit_ms = fencing->timeout_ms + AGENT_STATUS_SLACK_MS;
 	const char *flaw = agent_kind_flaw(fencing->agent);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "check_subjects.h"
-#include "takeover_times.h"
+#include "failover_times.h"
 
 /* ---- the agents ----------------------------------------------------------------------------- */
 
@@ -63,7 +63,7 @@ static bool check_agents(struct check *check, bool *any)
 static void tell_delay(struct check *check)
 {
 	const struct config *config = check->config;
-	uint64_t delay_ms = takeover_delay_ms(config, check->corosync.token_ms);
+	uint64_t delay_ms = failover_delay_ms(config, check->corosync.token_ms);
 
 	check_report_add(check, FINDING_OK, "fencing_delay", "%.1f s%s", (double)delay_ms / 1000,
 			 config->fencing_delay_ms != 0 && config->fencing_delay_ms < delay_ms

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "check_subjects.h"
-#include "takeover_times.h"
+#include "failover_times.h"
 
 static struct corosync_times times_of(const struct cluster_info *info)
 {
@@ -17,8 +17,8 @@ static struct corosync_times times_of(const struct cluster_info *info)
 static void explain(const struct config *config, const struct corosync_times *times, char *text,
 		    size_t size)
 {
-	uint64_t cut_ms = takeover_lease_after_cut_ms(config, times);
-	uint64_t hang_ms = takeover_lease_after_hang_ms(config, times);
+	uint64_t cut_ms = failover_lease_after_cut_ms(config, times);
+	uint64_t hang_ms = failover_lease_after_hang_ms(config, times);
 	bool cut = cut_ms >= hang_ms;
 	char qdevice[64] = "";
 
@@ -43,7 +43,7 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 		 size_t size)
 {
 	struct corosync_times times = times_of(info);
-	uint32_t lease_ms = takeover_lease_ms(config, &times);
+	uint32_t lease_ms = failover_lease_ms(config, &times);
 	char why[256];
 
 	explain(config, &times, why, sizeof(why));
@@ -58,5 +58,5 @@ uint64_t check_lease_takeover_ms(const struct config *config, const struct clust
 {
 	struct corosync_times times = times_of(info);
 
-	return takeover_without_agents_ms(config, &times);
+	return failover_without_agents_ms(config, &times);
 }

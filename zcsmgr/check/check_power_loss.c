@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "check_subjects.h"
-#include "takeover_times.h"
+#include "failover_times.h"
 #include "text.h"
 
 #define OBJECT "power loss"
@@ -76,7 +76,7 @@ static void report_agents(struct check *check, const char *bmcs)
 {
 	const bool two_node = check->corosync.two_node, drbd = has_drbd(check->config);
 	const uint64_t alone_ms =
-		two_node ? takeover_continue_alone_ms(check->config, check->corosync.token_ms) : 0;
+		two_node ? failover_continue_alone_ms(check->config, check->corosync.token_ms) : 0;
 	const bool freezes = drbd && alone_ms == 0;
 	char text[1536] = "";
 
@@ -135,7 +135,7 @@ static void report_continue_alone(struct check *check, bool fencing)
 {
 	static const char object[] = "continue_alone_after";
 	const struct config *config = check->config;
-	uint64_t alone_ms = takeover_continue_alone_ms(config, check->corosync.token_ms);
+	uint64_t alone_ms = failover_continue_alone_ms(config, check->corosync.token_ms);
 
 	if (!fencing || !check->corosync.two_node)
 		check_report_add(check, FINDING_WARNING, object,

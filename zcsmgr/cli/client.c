@@ -13,7 +13,7 @@
 #include "names.h"
 #include "output.h"
 #include "progress.h"
-#include "renewal.h"
+#include "resync.h"
 
 enum { SLICE_MS = 500 /* how often the elapsed time is updated */ };
 
@@ -302,7 +302,7 @@ json_t *client_look(const struct cli_options *options, const char *verb, const c
 
 	if (json_is_object(status)) {
 		client_keep(status, service);
-		renewal_add(status);
+		resync_add(status);
 		return json_incref(status);
 	}
 	if (answer && client_result(answer) == CLI_DONE)

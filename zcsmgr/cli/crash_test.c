@@ -19,7 +19,7 @@
 #include "output.h"
 #include "power_off_time.h"
 #include "progress.h"
-#include "renewal.h"
+#include "resync.h"
 
 enum {
 	LOST_MS = 60 * 1000,	      /* corosync misses a node without power much sooner */
@@ -32,7 +32,7 @@ struct test {
 	const char *node; /* that had the services */
 	json_t *services; /* as they were */
 	json_t *outages;
-	struct faster faster;
+	struct tuning tuning;
 	struct await await;
 	const json_t *fencing;		    /* of the status */
 	char too_slow[POWER_OFF_TIME_SIZE]; /* what is wrong with the fence device; empty: nothing
@@ -124,7 +124,7 @@ static enum cli_exit add_outage(struct test *test, const char *service,
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *records = await_journal(test->options, 0, &failure);
-	json_t *outage = outage_build(records, service, cause, &test->faster);
+	json_t *outage = outage_build(records, service, cause, &test->tuning);
 
 	if (!records)
 		return failure;
@@ -172,7 +172,7 @@ static enum cli_exit order(const struct test *test, json_t *message)
 
 static const struct fencing_config *agent_of(const struct test *test)
 {
-	return test->faster.config ? config_find_fencing(test->faster.config, test->node) : NULL;
+	return test->tuning.config ? config_find_fencing(test->tuning.config, test->node) : NULL;
 }
 
 static bool stays_off(const struct test *test)
@@ -269,7 +269,7 @@ static enum cli_exit check_crash(const struct test *test, const json_t *status)
 			return client_fail(test->options, CLI_REFUSED, "NO_TAKEOVER",
 					   "this would be no test but an outage: %s", text);
 	}
-	if (test->faster.config && !agent_of(test))
+	if (test->tuning.config && !agent_of(test))
 		return client_refuse(test->options, REASON_REFUSED_NO_AGENT, test->node);
 	return CLI_DONE;
 }
@@ -292,9 +292,9 @@ static void warn_of_renewals(const struct test *test, const json_t *status)
 	json_array_foreach(json_object_get(status, "services"), i, service) {
 		const json_t *side = field_find_name(json_object_get(service, "nodes"), test->node);
 		const json_t *storage = json_object_get(side, "storage");
-		char renewal[RENEWAL_SIZE];
+		char renewal[RESYNC_SIZE];
 
-		renewal_describe(storage, renewal);
+		resync_describe(storage, renewal);
 		if (!*renewal || field_is(storage, "disk", "UpToDate"))
 			continue;
 		output_say(stderr, OUTPUT_WARNING, 0,
@@ -384,10 +384,10 @@ static enum cli_exit run(const struct cli_options *options, const json_t *status
 	test.services = services_of(status, test.node);
 	test.outages = json_array();
 	test.fencing = json_object_get(status, "fencing");
-	faster_open(&test.faster, status);
+	tuning_open(&test.tuning, status);
 	result = options->move ? begin_move(&test, field_text(service, "name"))
 			       : begin_crash(&test, status);
-	faster_close(&test.faster);
+	tuning_close(&test.tuning);
 	json_decref(test.outages);
 	json_decref(test.services);
 	return result;

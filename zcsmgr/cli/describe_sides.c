@@ -6,7 +6,7 @@
 
 #include "field.h"
 #include "output.h"
-#include "renewal.h"
+#include "resync.h"
 #include "table.h"
 #include "text.h"
 
@@ -26,10 +26,10 @@ enum output_style describe_copy(const json_t *side, char text[DESCRIBE_SIZE])
 	bool known = json_is_object(storage), current = field_true(side, "current");
 	bool frozen = field_true(storage, "suspended"), split = field_true(storage, "split_brain");
 	bool barred = field_true(side, "barred");
-	char renewal[RENEWAL_SIZE];
+	char renewal[RESYNC_SIZE];
 
 	snprintf(text, DESCRIBE_SIZE, "%s", !known ? "-" : current ? "current" : "may lack writes");
-	renewal_describe(storage, renewal);
+	resync_describe(storage, renewal);
 	text_append(text, DESCRIBE_SIZE, "%s%s%s%s", renewal, frozen ? ", frozen" : "",
 		    split ? ", split brain" : "", barred ? ", failed too often" : "");
 	if (frozen || split)

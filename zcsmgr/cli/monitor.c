@@ -11,7 +11,7 @@
 #include "describe.h"
 #include "field.h"
 #include "output.h"
-#include "renewal.h"
+#include "resync.h"
 #include "screen.h"
 #include "step_time.h"
 #include "text.h"
@@ -263,7 +263,7 @@ static enum cli_exit follow(const struct cli_options *options, struct client *cl
 		if (!status)
 			return line ? client_conclude(options, line) : result;
 		client_keep(status, service);
-		renewal_add(status);
+		resync_add(status);
 		show_update(options, status, service);
 		if (!output_written())
 			return CLI_FAILED;

@@ -26,7 +26,7 @@ enum { MARKS = sizeof(marks) / sizeof(marks[0]), NOTICE = 0, ACQUIRE = MARKS - 1
 
 struct parts {
 	const struct outage_cause *cause;
-	const struct faster *faster;
+	const struct tuning *tuning;
 	json_t *list;
 	double told_s; /* the parts until now end there */
 	int reached;   /* of marks; -1: none yet */
@@ -37,12 +37,12 @@ static void add(struct parts *parts, const char *part, const char *resource, con
 		double until_s)
 {
 	double seconds = until_s - parts->told_s;
-	char advice[FASTER_SIZE];
+	char advice[TUNING_SIZE];
 
 	if (seconds < shortest_s)
 		return;
 	parts->told_s = until_s;
-	faster_advice(parts->faster, part, parts->cause->from, seconds, advice);
+	tuning_advice(parts->tuning, part, parts->cause->from, seconds, advice);
 	json_array_append_new(parts->list,
 			      json_pack("{s:s, s:s*, s:f, s:s, s:s*}", "part", part, "resource",
 					resource, "seconds", seconds, "text", text, "advice",
@@ -97,11 +97,11 @@ static void add_record(struct parts *parts, const json_t *record, double until_s
 }
 
 static json_t *build(const struct timeline *timeline, const struct outage_cause *cause,
-		     const struct faster *faster)
+		     const struct tuning *tuning)
 {
 	const json_t *first = json_array_get(timeline->records, timeline->first);
 	struct parts parts = {
-		.cause = cause, .faster = faster, .list = json_array(), .reached = -1};
+		.cause = cause, .tuning = tuning, .list = json_array(), .reached = -1};
 
 	for (size_t i = timeline->first + 1; i <= timeline->last; i++) {
 		const json_t *record = json_array_get(timeline->records, i);
@@ -116,7 +116,7 @@ static json_t *build(const struct timeline *timeline, const struct outage_cause 
 }
 
 json_t *outage_build(const json_t *records, const char *service, const struct outage_cause *cause,
-		     const struct faster *faster)
+		     const struct tuning *tuning)
 {
 	struct timeline timeline;
 
@@ -126,7 +126,7 @@ json_t *outage_build(const json_t *records, const char *service, const struct ou
 		if (field_is(json_array_get(records, i), "code", cause->code)) {
 			timeline.first = i;
 			timeline.silence_s = 0;
-			return build(&timeline, cause, faster);
+			return build(&timeline, cause, tuning);
 		}
 	return NULL;
 }

@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "faster.h"
+#include "tuning.h"
 
 struct outage_cause {
 	const char *code; /* of the order's record */
@@ -19,7 +19,7 @@ struct outage_cause {
  * Parts too short to matter are left out. NULL: the journal does not have all of it.
  */
 json_t *outage_build(const json_t *records, const char *service, const struct outage_cause *cause,
-		     const struct faster *faster);
+		     const struct tuning *tuning);
 
 void outage_print(const json_t *outage);
 

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
+#include "failover_times.h"
 #include "field.h"
-#include "takeover_times.h"
 #include "text.h"
 
 /* From the start of the fence agent until the node was proved off; 0: the records do not say. */
@@ -31,7 +31,7 @@ void power_off_time_judge(const json_t *records, const char *node, const json_t 
 {
 	uint64_t took_ms = measure_ms(records, node);
 	uint64_t needed_ms =
-		takeover_delay_needed_ms((uint32_t)field_number(fencing, "token_ms"), took_ms);
+		failover_delay_needed_ms((uint32_t)field_number(fencing, "token_ms"), took_ms);
 	uint64_t needed_s = (needed_ms + 999) / 1000;
 	double delay_ms = field_number(fencing, "delay_ms");
 

@@ -9,9 +9,9 @@
 #include "clocks.h"
 #include "explain.h"
 #include "facts.h"
+#include "failover_times.h"
 #include "names.h"
 #include "readiness.h"
-#include "takeover_times.h"
 #include "users.h"
 
 static void set(json_t *object, const char *key, json_t *value)
@@ -252,7 +252,7 @@ static json_t *build_fencing(const struct situation *situation)
 		return json_null();
 	return json_pack("{s:b, s:I, s:I}", "two_node", settings->two_node, "token_ms",
 			 (json_int_t)settings->token_ms, "delay_ms",
-			 (json_int_t)takeover_delay_ms(situation->config, settings->token_ms));
+			 (json_int_t)failover_delay_ms(situation->config, settings->token_ms));
 }
 
 static json_t *build(const struct situation *situation, const struct core_status *status)

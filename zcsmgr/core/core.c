@@ -1,28 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* core_step() takes in one event, then lets everything go on that can. */
+#include "adoption.h"
 #include "advance.h"
 #include "carrier.h"
 #include "command.h"
 #include "continue_alone.h"
-#include "copy.h"
+#include "counter_check.h"
 #include "ending.h"
 #include "fence_peer.h"
 #include "fencing.h"
-#include "first_look.h"
-#include "leap.h"
 #include "lease.h"
 #include "message.h"
 #include "model.h"
+#include "monitoring.h"
 #include "outcome.h"
 #include "presence.h"
 #include "receive.h"
 #include "reload.h"
-#include "reset.h"
+#include "replica.h"
+#include "self_fence.h"
 #include "silence.h"
-#include "split.h"
+#include "split_brain.h"
 #include "state.h"
 #include "storing.h"
-#include "verdict.h"
 
 #include <string.h>
 
@@ -54,12 +54,12 @@ static void take_in(struct core *core, const struct core_event *event)
 		outcome_take(core, event->operation.id, event->operation.outcome);
 		break;
 	case CORE_WATCH:
-		verdict_take(core, &core->services[event->watch.service], event->watch.resource,
-			     event->watch.verdict);
+		monitoring_take(core, &core->services[event->watch.service], event->watch.resource,
+				event->watch.verdict);
 		break;
 	case CORE_STORAGE:
-		copy_storage(core, &core->services[event->storage.service],
-			     &event->storage.storage);
+		replica_storage(core, &core->services[event->storage.service],
+				&event->storage.storage);
 		break;
 	case CORE_CARRIER:
 		carrier_take(core, &core->services[event->carrier.service], event->carrier.ok);
@@ -100,10 +100,10 @@ static void take_in(struct core *core, const struct core_event *event)
 static void begin(struct core *core)
 {
 	core->started = true;
-	leap_forget(core);
+	counter_check_forget(core);
 	lease_begin(core);
 	service_each(core, service)
-		first_look_begin(core, service);
+		adoption_begin(core, service);
 }
 
 /*
@@ -140,12 +140,12 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 		service_each(core, service)
 			advance_service(core, service);
 		fence_peer_advance(core);
-		split_advance(core);
+		split_brain_advance(core);
 		fencing_advance(core);
 		command_advance(core);
 		lease_advance(core);
 		ending_advance(core);
-		reset_advance(core);
+		self_fence_advance(core);
 	}
 	storing_advance(core); /* also what has changed last before the end */
 	state_send(core);

@@ -12,10 +12,10 @@
 #include <stdint.h>
 
 #include "config.h"
+#include "failover_times.h"
 #include "operation.h"
 #include "reasons.h"
 #include "storage.h"
-#include "takeover_times.h"
 
 enum {
 	CORE_NODES = 16, /* of the corosync cluster */
@@ -262,7 +262,8 @@ struct core_durable {
 		bool met; /* a daemon here has been in contact with it, */
 		uint64_t
 			lost_ms; /* and has lost it then; 0: it is not lost, or that is not known */
-		uint64_t lost_ring; /* seq of corosync's first ring without it; see copy_lost() */
+		uint64_t
+			lost_ring; /* seq of corosync's first ring without it; see replica_lost() */
 	} nodes[CORE_NODES];
 	/* The shortest lease that another node may count on for the claims above; 0: none. */
 	uint32_t lease_ms;

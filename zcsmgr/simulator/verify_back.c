@@ -67,7 +67,7 @@ void verify_heard(struct sim *sim, int node, int other)
    node. That daemon counts from an earlier heartbeat of its own. */
 static bool has_expired(const struct sim *sim, const struct machine *machine)
 {
-	uint64_t after_ms = takeover_continue_alone_ms(sim->config, sim->cluster.token_ms);
+	uint64_t after_ms = failover_continue_alone_ms(sim->config, sim->cluster.token_ms);
 	uint64_t until_ms =
 		machine->proved_ms > machine->renewed_ms ? machine->proved_ms : sim->now_ms;
 

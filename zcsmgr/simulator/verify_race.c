@@ -51,8 +51,8 @@ static enum sim_both_off class_of_node(const struct sim *sim, const struct machi
 		return BOTH_OFF_UPGRADE;
 	if (machine->woken_ms != 0 && sim->now_ms < machine->woken_ms + PAUSED_MS)
 		return BOTH_OFF_PAUSED;
-	if (takeover_delay_needed_ms(token_ms, machine->power_off_ms) >
-	    takeover_delay_ms(sim->config, token_ms))
+	if (failover_delay_needed_ms(token_ms, machine->power_off_ms) >
+	    failover_delay_ms(sim->config, token_ms))
 		return BOTH_OFF_SLOW_DEVICE;
 	return BOTH_OFF_CLASSES;
 }

@@ -9,7 +9,7 @@
 #include "clocks.h"
 #include "control.h"
 #include "field.h"
-#include "renewal.h"
+#include "resync.h"
 #include "timeline.h"
 
 enum { FRESH_MS = 1000, PATIENCE_MS = 2000 };
@@ -78,7 +78,7 @@ static void renew(const char *socket)
 	json_decref(snapshot.timeline);
 	snapshot.status = json_incref(status);
 	snapshot.timeline = timeline_records(records, NULL);
-	renewal_add(snapshot.status);
+	resync_add(snapshot.status);
 }
 
 const struct snapshot *snapshot_take(const char *socket)

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * zcsmgr.conf: what the administrator wrote, checked and resolved for one node.
+ *
+ * The same file lies on every node. Where nodes differ, a text may be a group of one value per
+ * node, as in interface = { astapor = "eth0"; braavos = "ens3"; }.
+ */
+#ifndef ZCSMGR_CONFIG_H
+#define ZCSMGR_CONFIG_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+enum {
+	CONFIG_NODES = 8,
+	CONFIG_SERVICES = 32,
+	CONFIG_RESOURCES = 8,
+	CONFIG_DISKS = 8, /* DRBD resources that one drbd resource of a stack has */
+	CONFIG_CHECKS = 8,
+	CONFIG_FENCING = 2 * CONFIG_NODES, /* fence agents, of all nodes together */
+	CONFIG_LEVELS = 9,
+	CONFIG_ALERTS = 4,
+	CONFIG_OPTIONS = 32,
+	CONFIG_OCF_OPTIONS_SIZE = 2048, /* all options of an OCF agent, see struct ocf_config */
+	CONFIG_NAME_SIZE = 64,		/* names of nodes, services, resources, users, interfaces */
+	CONFIG_PATH_SIZE = 256,		/* paths, values of fence agent options */
+	CONFIG_DIGEST_SIZE = 8,		/* bytes */
+	CONFIG_FILE_SIZE = 256 * 1024,
+	CONFIG_CARRIER_GRACE_MS = 10000, /* default */
+	CONFIG_PROMPT_MS = 2000,  /* a heartbeat that takes longer to come back was held up */
+	CONFIG_DELAY_MAX_S = 120, /* fencing_delay */
+	CONFIG_DELAY_MIN_S = 20,  /* in effect; Corosync's token is added */
+	CONFIG_CUT_MS = 10000, /* to cut a node's power; boards were seen to need up to 8 s of it */
+};
+
+enum resource_type {
+	RESOURCE_DRBD,
+	RESOURCE_FILESYSTEM,
+	RESOURCE_ADDRESS,
+	RESOURCE_ZIMBRA,
+	RESOURCE_SYSTEMD,
+	RESOURCE_OCF,
+	RESOURCE_LVM,
+	RESOURCE_TYPES,
+};
+
+/* Loops over texts, each of which is ended by a NUL; an empty one is the last. */
+#define config_each(text, texts)                                                                   \
+	for (const char *text = (texts); *(text); (text) += strlen(text) + 1)
+
+struct drbd_config {
+	char resources[CONFIG_DISKS * CONFIG_NAME_SIZE + 1]; /* for config_each(), mostly one */
+};
+
+struct filesystem_config {
+	char device[CONFIG_PATH_SIZE]; /* see enum filesystem_source */
+	char directory[CONFIG_PATH_SIZE];
+	char fstype[CONFIG_NAME_SIZE];
+	char options[CONFIG_PATH_SIZE]; /* mount options, may be empty */
+};
+
+/* What is mounted. */
+enum filesystem_source {
+	FILESYSTEM_DISK,      /* a block device */
+	FILESYSTEM_DIRECTORY, /* a directory of this host, by the option "bind" */
+	FILESYSTEM_NAMED,     /* what only the file system understands: "nas:/export", "tmpfs" */
+};
+
+struct lvm_config {
+	char group[CONFIG_NAME_SIZE]; /* the volume group */
+};
+
+struct address_config {
+	char ip[48];	   /* text of the address, without prefix length */
+	int family;	   /* AF_INET or AF_INET6 */
+	uint8_t bytes[16]; /* network order; the first 4 for IPv4 */
+	unsigned prefix_length;
+	char interface[CONFIG_NAME_SIZE]; /* on this node */
+	bool source;			  /* connections to the outside leave from this address */
+};
+
+/* The parts of the suite that the zimbra driver checks. */
+enum zimbra_check {
+	ZIMBRA_CHECK_SMTP,
+	ZIMBRA_CHECK_LMTP,
+	ZIMBRA_CHECK_IMAP,
+	ZIMBRA_CHECK_LDAP,
+	ZIMBRA_CHECK_MYSQL,
+	ZIMBRA_CHECK_HTTPS,
+	ZIMBRA_CHECKS,
+};
+
+struct zimbra_config {
+	char directory[CONFIG_PATH_SIZE]; /* /opt/zimbra */
+	char user[CONFIG_NAME_SIZE];	  /* zimbra */
+	bool checks[ZIMBRA_CHECKS];	  /* default: all */
+	uint32_t check_interval_ms;	  /* default 5 s */
+};
+
+struct systemd_config {
+	char unit[CONFIG_PATH_SIZE]; /* with its suffix: "dovecot.service" */
+};
+
+/* What an OCF resource agent manages. */
+struct ocf_config {
+	char agent[2 * CONFIG_NAME_SIZE]; /* "heartbeat:Dummy": its provider and its name */
+	/* For config_each(): "name=value", in the order of their names. */
+	char options[CONFIG_OCF_OPTIONS_SIZE];
+	uint32_t depth; /* how thorough `monitor` is */
+};
+
+struct resource_config {
+	enum resource_type type;
+	char name[CONFIG_NAME_SIZE]; /* unique in its service; default: the type */
+	uint32_t start_timeout_ms;
+	uint32_t stop_timeout_ms;
+	uint32_t monitor_timeout_ms;
+	uint32_t monitor_interval_ms; /* 0: never */
+	uint32_t fall;		      /* how many checks in a row must fail; >= 1 */
+	union {
+		struct drbd_config drbd;
+		struct filesystem_config filesystem;
+		struct address_config address;
+		struct zimbra_config zimbra;
+		struct systemd_config systemd;
+		struct ocf_config ocf;
+		struct lvm_config lvm;
+	};
+};
+
+struct service_config {
+	char name[CONFIG_NAME_SIZE];
+	unsigned node_count;
+	char nodes[CONFIG_NODES][CONFIG_NAME_SIZE]; /* in order of preference */
+	unsigned resource_count;
+	struct resource_config resources[CONFIG_RESOURCES]; /* the stack, in order of start */
+	uint32_t restart_limit; /* restarts within the window before the service moves */
+	uint32_t restart_window_ms;
+	bool failback;		   /* move back to the first of nodes when it can serve again */
+	uint32_t carrier_grace_ms; /* how long a node without a carrier keeps the service */
+};
+
+/* One fence agent of a node, which may have several. */
+struct fencing_config {
+	char node[CONFIG_NAME_SIZE];
+	char agent[CONFIG_PATH_SIZE]; /* a program in PATH or an absolute path */
+	uint32_t level; /* 1 to CONFIG_LEVELS: the lowest level that answers is used */
+	bool reboot;	/* the agent is told `reboot`, not `off` */
+	unsigned option_count;
+	struct {
+		char name[CONFIG_NAME_SIZE];
+		char value[CONFIG_PATH_SIZE];
+	} options[CONFIG_OPTIONS];
+	uint32_t timeout_ms; /* for each call of the agent; default 60 s */
+	bool power_on;	     /* switch it on again after off; default true */
+};
+
+/* A program that is told of records of the journal. */
+struct alert_config {
+	char command[CONFIG_PATH_SIZE];
+	char level[CONFIG_NAME_SIZE]; /* the lowest, as names_level() calls it */
+};
+
+struct config {
+	char path[CONFIG_PATH_SIZE];
+	uid_t owner; /* of the file, when it was read */
+	mode_t mode;
+	uint8_t digest[CONFIG_DIGEST_SIZE]; /* of what the file means; the same on every node */
+	uint8_t shown_digest[CONFIG_DIGEST_SIZE]; /* the same without passwords */
+	unsigned service_count;
+	struct service_config services[CONFIG_SERVICES];
+	unsigned fencing_count;
+	struct fencing_config fencing[CONFIG_FENCING];
+	uint32_t fencing_delay_ms;	/* at least; see failover_delay_ms() */
+	uint32_t corosync_grace_ms;	/* default 20 s */
+	uint32_t silence_ms;		/* default 30 s */
+	uint32_t state_interval_ms;	/* between two messages of a node; default 1 s */
+	uint32_t continue_alone_ms;	/* 0: off; see failover_continue_alone_ms() */
+	char gateway[CONFIG_NAME_SIZE]; /* IP address on the clients' network; empty: none */
+	bool watchdog_set;
+	char watchdog_device[CONFIG_PATH_SIZE];
+	uint32_t watchdog_timeout_ms;
+	uint32_t watchdog_lease_ms; /* at least, default 10 s; see failover_lease_ms() */
+	unsigned alert_count;
+	struct alert_config alerts[CONFIG_ALERTS];
+};
+
+struct config_error {
+	char text[1024]; /* "FILE:LINE: what is wrong; what is allowed", one or several lines */
+};
+
+/* Index of a service, or -1. */
+int config_find_service(const struct config *config, const char *name);
+
+/* Whether the service may run on that node. */
+bool config_has_node(const struct service_config *service, const char *node);
+
+/* Whether any service may run on that node. Also true while a file is read and the nodes of a
+   service could not be, as that error is enough. */
+bool config_serves(const struct config *config, const char *node);
+
+/* Whether a path is that of the directory, or lies below it. */
+bool config_lies_in(const char *path, const char *directory);
+
+enum filesystem_source config_filesystem_source(const struct filesystem_config *filesystem);
+
+/* Whether device-mapper's name for a volume is one of the group: "GROUP-VOLUME", with each '-' of a
+   name doubled. */
+bool config_is_volume(const char *name, const char *group);
+
+/* Whether mount options have one of that name, with or without a value. */
+bool config_has_option(const char *options, const char *name);
+
+/* The first fencing entry of a node, or NULL. */
+const struct fencing_config *config_find_fencing(const struct config *config, const char *node);
+
+/* The lowest level above that one at which the node has a fence agent, or 0. */
+uint32_t config_next_level(const struct config *config, const char *node, uint32_t above);
+
+/* Whether they are the same disk, address or suite. Timeouts and intervals may differ, since they
+   can change while the service runs. */
+bool config_same_resource(const struct resource_config *a, const struct resource_config *b);
+
+const char *config_resource_type_name(enum resource_type type);
+const char *config_zimbra_check_name(enum zimbra_check check);
+
+#endif

@@ -1,0 +1,272 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config_load.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "all_bytes.h"
+#include "config_digest.h"
+#include "config_fencing.h"
+#include "config_reader.h"
+#include "config_service.h"
+#include "config_syntax.h"
+#include "config_value.h"
+#include "names.h"
+
+/* ---- the whole ------------------------------------------------------------------------------ */
+
+/* Reads a list of groups, unless it is missing. example: one of them. */
+static void read_groups(struct reader *reader, const config_setting_t *root, const char *key,
+			const char *example, unsigned limit, struct config *config,
+			void (*read)(struct reader *reader, const config_setting_t *group,
+				     struct config *config))
+{
+	const config_setting_t *list;
+	char whole[128];
+
+	snprintf(whole, sizeof(whole), "%s = ( %s );", key, example);
+	list = reader_list(reader, config_setting_get_member(root, key), whole, limit);
+	for (int i = 0; list && i < config_setting_length(list); i++) {
+		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
+
+		if (reader_is_group(reader, element, key, example))
+			read(reader, element, config);
+	}
+}
+
+static void read_watchdog(struct reader *reader, const config_setting_t *root,
+			  struct config *config)
+{
+	const config_setting_t *group =
+		reader_group(reader, root, "watchdog",
+			     "a group, as { device = \"/dev/watchdog\"; timeout = 10; }");
+
+	if (!group)
+		return;
+	config->watchdog_set = true;
+	config_values_expect(reader, group, &config_watchdog_settings);
+	config_values_read(reader, group, config_watchdog_settings.rows, config);
+}
+
+static void read_alert(struct reader *reader, const config_setting_t *group, struct config *config)
+{
+	struct alert_config *alert = &config->alerts[config->alert_count++];
+
+	config_values_expect(reader, group, &config_alert_settings);
+	config_values_read(reader, group, config_alert_settings.rows, alert);
+	if (alert->level[0] && names_find_level(alert->level) < 0)
+		reader_fail(reader, config_setting_get_member(group, "level"),
+			    "'level' is '%s'; it must be \"info\", \"notice\", \"warning\" or "
+			    "\"error\"",
+			    alert->level);
+	for (const struct alert_config *other = config->alerts; other < alert; other++)
+		if (alert->command[0] && strcmp(other->command, alert->command) == 0)
+			reader_fail(reader, group, "'alerts' has '%s' twice; remove one",
+				    alert->command);
+}
+
+/* A VIP would answer from the active node, so the standby would take that for the router. */
+static void check_gateway(struct reader *reader, const config_setting_t *root,
+			  const struct config *config)
+{
+	for (unsigned i = 0; config->gateway[0] && i < config->service_count; i++)
+		for (unsigned j = 0; j < config->services[i].resource_count; j++) {
+			const struct resource_config *resource = &config->services[i].resources[j];
+
+			if (resource->type == RESOURCE_ADDRESS &&
+			    strcmp(resource->address.ip, config->gateway) == 0)
+				reader_fail(reader, config_setting_get_member(root, "gateway"),
+					    "'gateway' is '%s', a virtual IP of service '%s'; give "
+					    "the address of the router on the clients' network",
+					    config->gateway, config->services[i].name);
+		}
+}
+
+/* The exact minimum depends on Corosync's token: see failover_continue_alone_ms(). */
+static void check_continue_alone(struct reader *reader, const config_setting_t *root,
+				 const struct config *config)
+{
+	if (config->continue_alone_ms != 0 &&
+	    config->continue_alone_ms < 2 * config->fencing_delay_ms)
+		reader_fail(reader, config_setting_get_member(root, "continue_alone_after"),
+			    "'continue_alone_after' is %g, less than twice 'fencing_delay', so a "
+			    "standby would have no time to fence; set it to %g or more",
+			    config->continue_alone_ms / 1000.0, config->fencing_delay_ms / 500.0);
+}
+
+static void read_root(struct reader *reader, const config_setting_t *root, struct config *config)
+{
+	config_values_expect(reader, root, &config_root_settings);
+	read_groups(reader, root, "services", "{ name = \"zimbra\"; ... }", CONFIG_SERVICES, config,
+		    config_service_read);
+	read_groups(reader, root, "fencing",
+		    "{ node = \"astapor\"; agent = \"fence_ipmilan\"; ... }", CONFIG_FENCING,
+		    config, config_fencing_read);
+	read_watchdog(reader, root, config);
+	read_groups(reader, root, "alerts", "{ command = \"/etc/zcsmgr/alert-mail\"; }",
+		    CONFIG_ALERTS, config, read_alert);
+	config_values_read(reader, root, config_root_settings.rows, config);
+	check_gateway(reader, root, config);
+	check_continue_alone(reader, root, config);
+}
+
+/*
+ * Each node checks the values of all nodes: otherwise an error in those of another node would be
+ * found at a takeover. The digest is of the values of all nodes, too.
+ */
+static void read_for_all(struct reader *reader, const config_setting_t *root, struct config *config)
+{
+	struct config *other = malloc(sizeof(*other));
+	uint64_t digest = 0, shown_digest = 0;
+
+	if (!other) {
+		reader_fail(reader, NULL, "no memory; free some");
+		return;
+	}
+	for (unsigned i = 0; i < config->service_count; i++)
+		for (unsigned j = 0; j < config->services[i].node_count; j++) {
+			reader->node = config->services[i].nodes[j];
+			memset(other, 0, sizeof(*other));
+			read_root(reader, root, other);
+			if (reader->errors)
+				goto out;
+			/* The digest is that of versions that had a fixed default. */
+			if (other->fencing_delay_ms == 0)
+				other->fencing_delay_ms = 5000;
+			config_digest_add(&digest, other, CONFIG_DIGEST_ALL);
+			config_digest_add(&shown_digest, other, CONFIG_DIGEST_SHOWN);
+		}
+	config_digest_write(digest, config->digest);
+	config_digest_write(shown_digest, config->shown_digest);
+out:
+	free(other);
+}
+
+static int parse(struct reader *reader, const char *text, size_t size, struct config *config)
+{
+	config_t parsed;
+
+	if (strlen(reader->file) >= sizeof(config->path))
+		return reader_fail(reader, NULL, "the path is too long; at most %zu bytes",
+				   sizeof(config->path) - 1);
+	strcpy(config->path, reader->file);
+	if (config_syntax_parse(reader, text, size, &parsed) == 0) {
+		read_root(reader, config_root_setting(&parsed), config);
+		if (reader->errors == 0)
+			read_for_all(reader, config_root_setting(&parsed), config);
+	}
+	config_destroy(&parsed);
+	return reader->errors ? -1 : 0;
+}
+
+struct config *config_parse(const char *name, const char *text, size_t size, const char *node,
+			    struct config_error *error)
+{
+	struct reader reader = {.file = name, .node = node, .error = error};
+	/* calloc() takes no memory for the pages that stay zero, which are most of it. */
+	struct config *config = calloc(1, sizeof(*config));
+
+	error->text[0] = '\0';
+	if (!config)
+		reader_fail(&reader, NULL, "no memory; free some");
+	else if (parse(&reader, text, size, config) == 0)
+		return config;
+	free(config);
+	return NULL;
+}
+
+/* ---- the file ------------------------------------------------------------------------------- */
+
+static int refuse_file(struct config_error *error, const char *path, const char *what)
+{
+	snprintf(error->text, sizeof(error->text), "%.255s: %s", path, what);
+	return -1;
+}
+
+static const char *cure_of(int number)
+{
+	switch (number) {
+	case ENOENT:
+	case ENOTDIR:
+		return "correct the path, or begin with the example " ZCSMGR_DOC_DIR
+		       "/examples/zcsmgr.conf";
+	case EACCES:
+	case EPERM:
+		return "run as root, or correct its permissions and those of its directory";
+	case ELOOP:
+		return "its links lead in a circle: put the file itself there";
+	case ENAMETOOLONG:
+		return "give a shorter path";
+	case EIO:
+		return "its disk is failing: copy the file from another node";
+	case EMFILE:
+	case ENFILE:
+	case ENOMEM:
+		return "the system is short of it: free some and try again";
+	default:
+		return "put a readable file there";
+	}
+}
+
+static int refuse_errno(struct config_error *error, const char *path, int number)
+{
+	char text[256];
+
+	snprintf(text, sizeof(text), "the file cannot be read (%s); %s", strerror(number),
+		 cure_of(number));
+	return refuse_file(error, path, text);
+}
+
+/* -1 and an error. Only a regular file is opened: opening a device may have effects. */
+static int open_file(const char *path, struct config_error *error)
+{
+	struct stat facts;
+	int fd;
+
+	if (stat(path, &facts) != 0)
+		return refuse_errno(error, path, errno);
+	if (!S_ISREG(facts.st_mode))
+		return refuse_file(error, path,
+				   S_ISDIR(facts.st_mode)
+					   ? "it is a directory; name the configuration file in it"
+					   : "it is not a regular file; name the configuration "
+					     "file itself");
+	/* O_NONBLOCK: if a FIFO has replaced the file, open() must not wait for a writer. */
+	fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	return fd < 0 ? refuse_errno(error, path, errno) : fd;
+}
+
+struct config *config_load(const char *path, const char *node, struct config_error *error)
+{
+	int fd = open_file(path, error);
+	struct config *config = NULL;
+	struct stat facts;
+	ssize_t size = -1;
+	char *text;
+
+	if (fd < 0)
+		return NULL;
+	text = malloc(CONFIG_FILE_SIZE + 1);
+	if (text && fstat(fd, &facts) == 0)
+		size = read_all(fd, text, CONFIG_FILE_SIZE + 1);
+	if (size < 0)
+		refuse_errno(error, path, errno);
+	else if (size > CONFIG_FILE_SIZE)
+		refuse_file(error, path,
+			    "it is larger than 256 KiB, which no configuration needs; is it the "
+			    "right file?");
+	else
+		config = config_parse(path, text, (size_t)size, node, error);
+	if (config) {
+		config->owner = facts.st_uid;
+		config->mode = facts.st_mode;
+	}
+	close(fd);
+	free(text);
+	return config;
+}

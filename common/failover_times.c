@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "failover_times.h"
+
+enum {
+	REQUEST_MS = 10000, /* from the loss until the power-off has reached the fence device */
+	STATUS_MS = 5000,   /* from the loss until the power-off begins */
+	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
+	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
+};
+
+uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms)
+{
+	uint64_t least_ms = (uint64_t)token_ms + REQUEST_MS + CONFIG_CUT_MS;
+
+	return config->fencing_delay_ms > least_ms ? config->fencing_delay_ms : least_ms;
+}
+
+/* The node that goes first may notice the loss later by the token, and asks for the power status
+   before it sends the power-off. */
+uint64_t failover_delay_needed_ms(uint32_t token_ms, uint64_t power_off_ms)
+{
+	return (uint64_t)token_ms + STATUS_MS + power_off_ms;
+}
+
+uint64_t failover_continue_alone_ms(const struct config *config, uint32_t token_ms)
+{
+	uint64_t least_ms = 2 * failover_delay_ms(config, token_ms);
+
+	if (config->continue_alone_ms == 0)
+		return 0;
+	return config->continue_alone_ms > least_ms ? config->continue_alone_ms : least_ms;
+}
+
+uint64_t failover_expiry_ms(uint32_t lease_ms, uint32_t watchdog_ms)
+{
+	uint64_t wait_ms = (uint64_t)lease_ms + watchdog_ms;
+
+	return wait_ms + wait_ms * CLOCK_DRIFT_PERCENT / 100 + EXPIRY_MARGIN_MS;
+}
+
+uint64_t failover_renewal_ms(uint32_t token_ms, uint32_t device_ms, uint32_t state_interval_ms)
+{
+	return (uint64_t)token_ms + device_ms + CONFIG_PROMPT_MS + state_interval_ms;
+}
+
+/* It may take the token until the loss is seen; the consensus on a new ring; the time in which the
+   quorum device must vote; and two intervals of heartbeats, since the first one may have been sent
+   just before. */
+uint64_t failover_lease_after_cut_ms(const struct config *config,
+				     const struct corosync_times *times)
+{
+	return (uint64_t)times->token_ms + times->consensus_ms + times->sync_ms +
+	       2 * (uint64_t)config->state_interval_ms;
+}
+
+/* Heartbeats prove nothing for a while: see core/fencing/lease.c. */
+uint64_t failover_lease_after_hang_ms(const struct config *config,
+				      const struct corosync_times *times)
+{
+	return failover_renewal_ms(times->token_ms, times->device_ms, config->state_interval_ms) +
+	       2 * (uint64_t)config->state_interval_ms;
+}
+
+uint32_t failover_lease_ms(const struct config *config, const struct corosync_times *times)
+{
+	uint64_t cut_ms = failover_lease_after_cut_ms(config, times);
+	uint64_t hang_ms = failover_lease_after_hang_ms(config, times);
+	uint64_t whole_ms = ((cut_ms > hang_ms ? cut_ms : hang_ms) / 1000 + 1) * 1000;
+
+	return config->watchdog_lease_ms > whole_ms ? config->watchdog_lease_ms
+						    : (uint32_t)whole_ms;
+}
+
+/* Corosync sees the loss after the token, and has a new ring after the consensus. From then on the
+   core waits: see last_renewal_ms() in core/fencing/lost_lease.c. */
+uint64_t failover_without_agents_ms(const struct config *config, const struct corosync_times *times)
+{
+	return (uint64_t)times->token_ms + times->consensus_ms +
+	       failover_renewal_ms(times->token_ms, times->device_ms, config->state_interval_ms) +
+	       failover_expiry_ms(failover_lease_ms(config, times), config->watchdog_timeout_ms);
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "tuning.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "config_load.h"
+#include "field.h"
+
+enum { TOKEN_MS = 1000 /* in our example of corosync.conf */ };
+
+static const double worth_it_s = 0.5;
+/* With that token a loss is noticed sooner than this. */
+static const double slow_notice_s = 3;
+
+void tuning_open(struct tuning *tuning, const json_t *status)
+{
+	struct config_error unreadable;
+
+	*tuning = (struct tuning){
+		.config = config_load(field_text(json_object_get(status, "config"), "path"), NULL,
+				      &unreadable)};
+	if (tuning->config)
+		host_cluster_read(&tuning->cluster, tuning->config);
+}
+
+void tuning_close(struct tuning *tuning)
+{
+	free(tuning->config);
+}
+
+/* ---- the parts ------------------------------------------------------------------------------ */
+
+static void notice(const struct tuning *tuning, double seconds, char text[TUNING_SIZE])
+{
+	const struct host_cluster *cluster = &tuning->cluster;
+
+	if (cluster->token_ms > TOKEN_MS)
+		snprintf(
+			text, TUNING_SIZE,
+			"corosync.conf has `token: %u`. That time must pass, and then `consensus`, "
+			"which is 1.2 times as long unless it is set. The example of zcsmgr has "
+			"`token: %d`.",
+			cluster->token_ms, TOKEN_MS);
+	else if (cluster->line_count > 0 && cluster->token_ms == 0 && seconds > slow_notice_s)
+		snprintf(text, TUNING_SIZE,
+			 "corosync.conf sets no `token`. With `token: %d` in its section totem, on "
+			 "every node, a loss is noticed after some 2.2 s.",
+			 TOKEN_MS);
+}
+
+static void delay(const struct config *config, char text[TUNING_SIZE])
+{
+	if (config && config->fencing_delay_ms != 0)
+		snprintf(text, TUNING_SIZE,
+			 "zcsmgr.conf has `fencing_delay = %g`. A standby need not wait for it if "
+			 "it has a quorum device's vote, or a `gateway` to ask.",
+			 (double)config->fencing_delay_ms / 1000);
+	else if (config)
+		snprintf(text, TUNING_SIZE,
+			 "A standby need not wait for it if it has a quorum device's vote, or a "
+			 "`gateway` in zcsmgr.conf to ask.");
+}
+
+/* Fence agents have an option `delay`, for clusters without a fencing_delay. */
+static void fence(const struct config *config, const char *node, char text[TUNING_SIZE])
+{
+	const struct fencing_config *fencing = config ? config_find_fencing(config, node) : NULL;
+
+	for (unsigned i = 0; fencing && i < fencing->option_count; i++)
+		if (strcmp(fencing->options[i].name, "delay") == 0 &&
+		    strtod(fencing->options[i].value, NULL) > 0)
+			snprintf(text, TUNING_SIZE,
+				 "The agent's options have `delay = %.32s`, which fencing_delay "
+				 "makes needless: remove it.",
+				 fencing->options[i].value);
+}
+
+static void lease(const struct config *config, char text[TUNING_SIZE])
+{
+	if (config && config->watchdog_set)
+		snprintf(text, TUNING_SIZE,
+			 "The lost node's lease and its watchdog had to run out. With a fence "
+			 "agent for every node nobody waits for them.");
+}
+
+const char *tuning_advice(const struct tuning *tuning, const char *part, const char *node,
+			  double seconds, char text[TUNING_SIZE])
+{
+	text[0] = '\0';
+	if (seconds < worth_it_s)
+		return text;
+	if (strcmp(part, "notice") == 0)
+		notice(tuning, seconds, text);
+	else if (strcmp(part, "disk") == 0)
+		snprintf(text, TUNING_SIZE,
+			 "`ping-int`, `ping-timeout` and `timeout` of the DRBD resource decide "
+			 "that; the examples of zcsmgr have short ones.");
+	else if (strcmp(part, "delay") == 0)
+		delay(tuning->config, text);
+	else if (strcmp(part, "fence") == 0)
+		fence(tuning->config, node, text);
+	else if (strcmp(part, "lease") == 0)
+		lease(tuning->config, text);
+	return text;
+}

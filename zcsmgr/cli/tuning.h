@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the administrator can set so that a part of an outage gets shorter. */
+#ifndef ZCSMGR_CLI_TUNING_H
+#define ZCSMGR_CLI_TUNING_H
+
+#include <jansson.h>
+
+#include "host_cluster.h"
+
+struct tuning {
+	struct config *config; /* NULL: this user may not read it */
+	struct host_cluster cluster;
+};
+
+enum { TUNING_SIZE = 384 };
+
+/* Reads the configuration that the status names, and that of corosync. */
+void tuning_open(struct tuning *tuning, const json_t *status);
+void tuning_close(struct tuning *tuning);
+
+/* The advice for a part (see outage.c) that took so long after that node was lost. Returns text;
+   it is empty if there is nothing to gain. */
+const char *tuning_advice(const struct tuning *tuning, const char *part, const char *node,
+			  double seconds, char text[TUNING_SIZE]);
+
+#endif

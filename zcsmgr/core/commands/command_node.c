@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The operator's verbs for a node. */
+#include "verbs.h"
+
+#include "availability.h"
+#include "command_wait.h"
+#include "election.h"
+#include "fence_agent.h"
+#include "fencing.h"
+#include "intent.h"
+#include "maintenance.h"
+#include "power.h"
+#include "send.h"
+#include "update.h"
+#include "view.h"
+
+/* ---- standby, online ------------------------------------------------------------------------ */
+
+enum reason_code standby_refusal(struct core *core, struct command *about)
+{
+	return model_node(core, about->command.nodeid) == CORE_NONE ? REASON_REFUSED_NODE_UNKNOWN
+								    : REASON_NONE;
+}
+
+bool standby_begin(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+
+	if (!availability_elsewhere(core, waiting))
+		return false;
+	service_each(core, service)
+		if (service->claim.node == node)
+			waiting->deadline_ms += command_patience_ms(service);
+	if (command_remember(core, waiting))
+		update_record_node(core, REASON_STANDBY, node);
+	return true;
+}
+
+/* Whether the node holds a service that it must hand over. *kept is one that it keeps, because
+   that is in maintenance; NULL: none. */
+static bool hands_over(struct core *core, struct command *waiting, int node, struct service **kept)
+{
+	bool holds = false;
+
+	*kept = NULL;
+	service_each(core, service) {
+		bool claims = service->claim.node == node && view_counts(core, node);
+
+		if (maintenance_is_on(service)) {
+			holds = holds || availability_phase(core, service, node) == PHASE_UNKNOWN;
+			*kept = claims ? service : *kept;
+			continue;
+		}
+		waiting->held |= (unsigned)claims << service->index;
+		holds = holds || claims || availability_phase(core, service, node) != PHASE_STOPPED;
+	}
+	return holds;
+}
+
+/* A service that it has handed over and that is not up elsewhere yet; NULL: none. */
+static struct service *not_up_yet(struct core *core, const struct command *waiting)
+{
+	service_each(core, service)
+		if ((waiting->held & 1u << service->index) && intent_wants_up(service) &&
+		    !availability_is_active(core, service, service->claim.node))
+			return service;
+	return NULL;
+}
+
+/* It was tried on another node, which is barred now. */
+static bool has_failed_elsewhere(const struct core *core, const struct service *service, int node)
+{
+	node_each(core, i)
+		if (i != node && election_obstacle(core, service, i) == REASON_WHY_BARRED)
+			return true;
+	return false;
+}
+
+/* The service that the node has handed over is not up elsewhere yet. If nobody can take it, the
+   node gets it back, unless the operator insists: who ordered this may not look again for long. */
+static void await_successor(struct core *core, struct command *waiting, struct service *service,
+			    int node)
+{
+	bool coming = availability_is_coming(core, service) &&
+		      (availability_is_held(core, service) ||
+		       election_other(core, service, node) != CORE_NONE);
+	bool at_once = waiting->command.force || has_failed_elsewhere(core, service, node);
+
+	if ((coming || !at_once) && !command_is_in_vain(core, waiting, coming))
+		return;
+	if (waiting->command.force) {
+		command_finish_if_heard(core, waiting, REASON_DONE_UNSERVED, service);
+		return;
+	}
+	update_record_node(core, REASON_ONLINE, node);
+	intent_set(core, intent_standby(core, waiting->command.nodeid), 0);
+	waiting->service = service;
+	command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY_NOWHERE, node);
+}
+
+void standby_advance(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+	struct service *kept, *missing;
+	bool holds;
+
+	if (node == CORE_NONE) {
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_REFUSED_NODE_UNKNOWN,
+			       CORE_NONE);
+		return;
+	}
+	/* It may have handed a service over before all nodes know the order. */
+	holds = hands_over(core, waiting, node, &kept);
+	if (!command_has_arrived(core, waiting))
+		return;
+	missing = not_up_yet(core, waiting);
+	if (holds) {
+		if (command_is_in_vain(core, waiting, true))
+			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY,
+				       node);
+	} else if (missing) {
+		await_successor(core, waiting, missing, node);
+	} else if (kept) {
+		waiting->service = kept;
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY_KEPT, node);
+	} else {
+		command_finish_if_heard(core, waiting, REASON_DONE, NULL);
+	}
+}
+
+bool online_begin(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+
+	if (command_remember(core, waiting))
+		update_record_node(core, REASON_ONLINE, node);
+	return true;
+}
+
+/* ---- fence, crash-test ---------------------------------------------------------------------- */
+
+enum reason_code fence_refusal(struct core *core, struct command *about)
+{
+	int node = model_node(core, about->command.nodeid);
+
+	if (node == CORE_NONE)
+		return REASON_REFUSED_NODE_UNKNOWN;
+	/* It could not tell what became of that. */
+	if (node == core->self)
+		return REASON_REFUSED_FENCE_SELF;
+	/* It is perhaps about to cut our power. Then both would be off. */
+	if (about->command.verb == CORE_VERB_CRASH_TEST && !view_counts(core, node))
+		return REASON_REFUSED_TEST_ABSENT;
+	return fence_agent_ms(core, node) != 0 ? REASON_NONE : REASON_REFUSED_NO_AGENT;
+}
+
+bool fence_begin(struct core *core, struct command *waiting)
+{
+	bool crash_test = waiting->command.verb == CORE_VERB_CRASH_TEST;
+	int node = model_node(core, waiting->command.nodeid);
+
+	if (!availability_elsewhere(core, waiting))
+		return false;
+	update_record_node(core, crash_test ? REASON_OPERATOR_CRASH_TEST : REASON_OPERATOR_FENCE,
+			   node);
+	waiting->deadline_ms = fencing_order(core, node, crash_test) + fence_agent_ms(core, node);
+	return true;
+}
+
+/* It is answered when the node is off: switching it on again follows. */
+void fence_advance(struct core *core, struct command *waiting)
+{
+	int index = model_node(core, waiting->command.nodeid);
+	const struct node *node = index == CORE_NONE ? NULL : &core->nodes[index];
+	bool works = node && (node->fence_ordered || fence_agent_cuts(core, index));
+	bool off = node && node->off_ms >= node->order_ms;
+
+	if (works && core->now_ms < waiting->deadline_ms)
+		return;
+	if (off && !works && node->fence_failures == 0) {
+		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
+		return;
+	}
+	if (node)
+		fencing_withdraw(core, index);
+	command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_FENCE, index);
+}
+
+/* ---- confirm-down --------------------------------------------------------------------------- */
+
+/* A service of which acknowledged writes are lost if that node never comes back; NULL: none. */
+static struct service *would_lose(struct core *core, int node)
+{
+	service_each(core, service) {
+		int holder = service->claim.node;
+		bool current = holder != CORE_NONE && holder != node && view_counts(core, holder);
+
+		if (!model_lists(service, node))
+			continue;
+		node_each(core, j)
+			current = current || (view_counts(core, j) && service->told[j].current);
+		if (!current)
+			return service;
+	}
+	return NULL;
+}
+
+static struct service *connected_disk(struct core *core, int node)
+{
+	service_each(core, service)
+		node_each(core, j)
+			if (model_lists(service, node) && model_lists(service, j) &&
+			    view_counts(core, j) &&
+			    service->told[j].storage.link == STORAGE_CONNECTED)
+				return service;
+	return NULL;
+}
+
+enum reason_code confirm_down_refusal(struct core *core, struct command *about)
+{
+	int node = model_node(core, about->command.nodeid);
+
+	if (node == CORE_NONE)
+		return REASON_REFUSED_NODE_UNKNOWN;
+	if (node == core->self || core->nodes[node].present || core->nodes[node].in_ring)
+		return REASON_REFUSED_PRESENT;
+	about->service = connected_disk(core, node);
+	if (about->service)
+		return REASON_REFUSED_DISK_CONNECTED;
+	/* It would find itself with a copy that was given up, and nobody there to renew it. */
+	if (about->command.accept_loss)
+		return power_is_coming(core, node) ? REASON_REFUSED_POWER_ON : REASON_NONE;
+	about->service = would_lose(core, node);
+	return !about->service ? REASON_NONE : REASON_REFUSED_LOSS;
+}
+
+bool confirm_down_begin(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+
+	waiting->id = ++core->next_id;
+	waiting->deadline_ms = core->now_ms;
+	if (send_evidence(core, node, true, waiting->command.accept_loss, waiting->id))
+		waiting->deadline_ms += DELIVERY_MS;
+	return true;
+}
+
+/* The node may have come back while the message was under way. */
+void confirm_down_advance(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+
+	if (!command_is_delivered(core, waiting))
+		return;
+	if (node != CORE_NONE && core->nodes[node].confirmed)
+		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
+	else
+		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_PRESENT, node);
+}

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The operator's verbs for a service. `move` and `start --until` bring it to a certain node, and
+   are refused if it cannot run there. */
+#include "verbs.h"
+
+#include "availability.h"
+#include "clearance.h"
+#include "command_wait.h"
+#include "drbd_op.h"
+#include "election.h"
+#include "intent.h"
+#include "maintenance.h"
+#include "message.h"
+#include "send.h"
+#include "service.h"
+#include "split_brain.h"
+#include "update.h"
+#include "view.h"
+
+/* The command goes on with that node, unless there is a refusal. That may be over in a moment, then
+   the command waits. */
+static bool may_go_to(struct core *core, struct command *waiting, int target,
+		      enum reason_code refusal)
+{
+	bool may_pass =
+		refusal == REASON_REFUSED_NOT_ELIGIBLE || refusal == REASON_REFUSED_NO_OTHER;
+
+	if (refusal == REASON_NONE) {
+		waiting->command.nodeid = core->nodes[target].nodeid;
+		return true;
+	}
+	if (!may_pass || !availability_soon(core, waiting, waiting->service, target))
+		command_finish(core, waiting, CORE_REFUSED, refusal, target);
+	return false;
+}
+
+/* Nobody here has the service. A node that is out of contact may have it, and nothing goes on that
+   would prove the opposite. An order to bring the service here would be carried out by surprise,
+   when that node is back. */
+static bool may_be_out_of_contact(struct core *core, const struct service *service)
+{
+	int holder = service->claim.node;
+
+	if (holder != CORE_NONE && view_counts(core, holder))
+		return false;
+	node_each(core, i)
+		if (clearance_may_act(core, service, i) && !command_is_proving(core, service, i))
+			return true;
+	return false;
+}
+
+/* ---- start --until -------------------------------------------------------------------------- */
+
+/* A node whose version takes a part of the stack for "stopped"; CORE_NONE: none. */
+static int too_old(const struct core *core)
+{
+	node_each(core, i)
+		if (view_counts(core, i) && core->nodes[i].speaks != 0 &&
+		    core->nodes[i].speaks < UNTIL_PROTOCOL)
+			return i;
+	return CORE_NONE;
+}
+
+/* A bar is no obstacle: the command lifts it. */
+static bool may_come(const struct core *core, const struct service *service, int node)
+{
+	enum reason_code obstacle = election_obstacle(core, service, node);
+
+	return view_settled(core) && (obstacle == REASON_NONE || obstacle == REASON_WHY_BARRED);
+}
+
+/* Why the lower part of the stack cannot be started on *target; REASON_NONE: it can. If the
+   operator has named no node, it is wanted where the service is, or here if it is nowhere. */
+static enum reason_code refusal_of_part(struct core *core, const struct command *waiting,
+					int *target)
+{
+	const struct service *service = waiting->service;
+	int holder = service->claim.node;
+
+	if (holder != CORE_NONE && !core->nodes[holder].present)
+		holder = CORE_NONE;
+	*target = holder != CORE_NONE ? holder : core->self;
+	if (waiting->command.nodeid)
+		*target = model_node(core, waiting->command.nodeid);
+	if (maintenance_is_on(service))
+		return REASON_REFUSED_MAINTENANCE;
+	if (too_old(core) != CORE_NONE) {
+		*target = too_old(core);
+		return REASON_REFUSED_PROTOCOL;
+	}
+	if (*target == CORE_NONE)
+		return REASON_REFUSED_NODE_UNKNOWN;
+	if (!model_lists(service, *target))
+		return REASON_REFUSED_NODE_OF_SERVICE;
+	if ((holder != CORE_NONE && holder != *target && !may_come(core, service, *target)) ||
+	    may_be_out_of_contact(core, service))
+		return REASON_REFUSED_NOT_ELIGIBLE;
+	return REASON_NONE;
+}
+
+static bool begin_part(struct core *core, struct command *waiting)
+{
+	struct service *service = waiting->service;
+	int target;
+	unsigned until = waiting->command.until;
+	enum reason_code refusal = refusal_of_part(core, waiting, &target);
+
+	if (!may_go_to(core, waiting, target, refusal))
+		return false;
+	update_record(core, REASON_OPERATOR_UNTIL, service, (int)until - 1, target, 0);
+	intent_set(core, &service->durable->target, core->nodes[target].nodeid);
+	intent_set(core, &service->durable->stopped, until + 1);
+	send_cleanup(core, service, ++core->next_id);
+	return true;
+}
+
+/* ---- start, stop ---------------------------------------------------------------------------- */
+
+enum reason_code start_refusal(struct core *core, struct command *about)
+{
+	(void)core;
+	/* With --until there is more to be looked at, see above. */
+	return about->command.until == 0 && maintenance_is_on(about->service)
+		       ? REASON_REFUSED_MAINTENANCE
+		       : REASON_NONE;
+}
+
+bool start_begin(struct core *core, struct command *waiting)
+{
+	struct service *service = waiting->service;
+
+	if (waiting->command.until != 0)
+		return begin_part(core, waiting);
+	if (command_remember(core, waiting))
+		update_record(core, REASON_OPERATOR_START, service, CORE_NONE, CORE_NONE, 0);
+	return true;
+}
+
+void start_advance(struct core *core, struct command *waiting)
+{
+	struct service *service = waiting->service;
+	int holder = service->claim.node;
+	uint32_t nodeid = waiting->command.nodeid;
+
+	if (!command_has_arrived(core, waiting))
+		return;
+	if (availability_is_active(core, service, holder) &&
+	    service->told[holder].until == waiting->command.until &&
+	    (nodeid == 0 || core->nodes[holder].nodeid == nodeid))
+		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
+	else if (command_is_in_vain(core, waiting, availability_is_coming(core, service)))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_START, CORE_NONE);
+}
+
+bool stop_begin(struct core *core, struct command *waiting)
+{
+	if (command_remember(core, waiting))
+		update_record(core, REASON_OPERATOR_STOP, waiting->service, CORE_NONE, CORE_NONE,
+			      0);
+	return true;
+}
+
+void stop_advance(struct core *core, struct command *waiting)
+{
+	if (!command_has_arrived(core, waiting))
+		return;
+	if (!availability_is_held(core, waiting->service))
+		command_finish_if_heard(core, waiting, REASON_DONE, waiting->service);
+	else if (command_is_in_vain(core, waiting, true))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STOP, CORE_NONE);
+}
+
+/* ---- move ----------------------------------------------------------------------------------- */
+
+/* Why the service cannot be moved to *target; REASON_NONE: it can. If the operator has named no
+   node, *target is chosen here. */
+static enum reason_code refusal_of_move(struct core *core, const struct command *waiting,
+					int *target)
+{
+	const struct service *service = waiting->service;
+
+	*target = waiting->command.nodeid ? model_node(core, waiting->command.nodeid)
+					  : election_other(core, service, service->claim.node);
+	if (intent_is_stopped(service))
+		return REASON_REFUSED_STOPPED;
+	if (maintenance_is_on(service))
+		return REASON_REFUSED_MAINTENANCE;
+	if (*target == CORE_NONE)
+		return waiting->command.nodeid ? REASON_REFUSED_NODE_UNKNOWN
+					       : REASON_REFUSED_NO_OTHER;
+	if (!model_lists(service, *target))
+		return REASON_REFUSED_NODE_OF_SERVICE;
+	if (availability_is_active(core, service, *target))
+		return REASON_REFUSED_ALREADY_THERE;
+	if (!view_settled(core) || !election_eligible(core, service, *target) ||
+	    may_be_out_of_contact(core, service))
+		return REASON_REFUSED_NOT_ELIGIBLE;
+	return REASON_NONE;
+}
+
+/* The service was there when that node was last heard. That may be seconds ago: corosync delivers
+   nothing from the death of any node until it has a new ring. So the node is asked. */
+static void confirm_is_there(struct core *core, struct command *waiting, int target)
+{
+	if (!waiting->already)
+		command_ask(core, waiting);
+	waiting->already = true;
+	if (command_is_answered_by(core, waiting, target))
+		command_finish(core, waiting, CORE_DONE, REASON_REFUSED_ALREADY_THERE, target);
+	else if (command_is_in_vain(core, waiting, false))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DELIVERY, CORE_NONE);
+}
+
+bool move_begin(struct core *core, struct command *waiting)
+{
+	struct service *service = waiting->service;
+	int target;
+	enum reason_code refusal = refusal_of_move(core, waiting, &target);
+
+	if (refusal == REASON_REFUSED_ALREADY_THERE) {
+		confirm_is_there(core, waiting, target);
+		return false;
+	}
+	if (!may_go_to(core, waiting, target, refusal))
+		return false;
+	update_record(core, REASON_OPERATOR_MOVE, service, CORE_NONE, target, 0);
+	waiting->before = service->durable->target.value;
+	intent_set(core, &service->durable->target, core->nodes[target].nodeid);
+	return true;
+}
+
+void move_advance(struct core *core, struct command *waiting)
+{
+	struct service *service = waiting->service;
+	int holder = service->claim.node;
+	int target = model_node(core, waiting->command.nodeid);
+	bool ended = intent_target(core, service) != target;
+	bool at_work = availability_is_coming(core, service) && target != CORE_NONE &&
+		       (holder == target || election_eligible(core, service, target));
+
+	if (availability_is_active(core, service, target) &&
+	    command_is_answered_by(core, waiting, target))
+		command_finish(core, waiting, CORE_DONE, REASON_DONE, target);
+	else if (intent_is_stopped(service))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_OVERRULED,
+			       CORE_NONE);
+	else if (command_is_in_vain(core, waiting, at_work) ||
+		 (ended && holder != target && availability_is_active(core, service, holder)))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE, target);
+	/* A move that has failed leaves nothing behind: the service does not move later by
+	   surprise. A part of the stack is wanted where it was. */
+	if (!waiting->used && !ended && !intent_until(service))
+		intent_set(core, &service->durable->target, 0);
+	else if (!waiting->used && !ended && !availability_is_active(core, service, target))
+		intent_set(core, &service->durable->target, waiting->before);
+}
+
+/* ---- maintenance ---------------------------------------------------------------------------- */
+
+bool maintenance_begin(struct core *core, struct command *waiting)
+{
+	bool on = waiting->command.on;
+	uint32_t changed;
+
+	if (!availability_elsewhere(core, waiting))
+		return false;
+	changed = command_remember(core, waiting);
+	waiting->already = changed == 0;
+	service_each(core, service)
+		if (changed & 1u << service->index)
+			update_record(core, on ? REASON_MAINTENANCE_ON : REASON_MAINTENANCE_OFF,
+				      service, CORE_NONE, CORE_NONE, 0);
+	return true;
+}
+
+/* A service that was just being moved or restarted, or could not be started; NULL: none. */
+static struct service *not_up(struct core *core, const struct command *waiting)
+{
+	service_each(core, service)
+		if ((!waiting->service || waiting->service == service) &&
+		    !intent_is_stopped(service) &&
+		    !availability_is_active(core, service, service->claim.node))
+			return service;
+	return NULL;
+}
+
+void maintenance_advance(struct core *core, struct command *waiting)
+{
+	struct service *down = NULL;
+
+	if (waiting->command.on && !waiting->already)
+		down = not_up(core, waiting);
+	if (!down)
+		heard_advance(core, waiting);
+	else if (command_has_arrived(core, waiting))
+		command_finish_if_heard(core, waiting, REASON_DONE_NOT_UP, down);
+}
+
+/* ---- cleanup -------------------------------------------------------------------------------- */
+
+bool cleanup_begin(struct core *core, struct command *waiting)
+{
+	waiting->id = ++core->next_id;
+	waiting->deadline_ms = core->now_ms;
+	if (send_cleanup(core, waiting->service, waiting->id))
+		waiting->deadline_ms += DELIVERY_MS;
+	return true;
+}
+
+/* Each node keeps its own bars, and a node that is absent has not heard that they are lifted. */
+void cleanup_advance(struct core *core, struct command *waiting)
+{
+	if (!command_is_delivered(core, waiting))
+		return;
+	service_each(core, service)
+		node_each(core, j) {
+			if ((waiting->service && waiting->service != service) ||
+			    core->nodes[j].present || !service->told[j].barred)
+				continue;
+			waiting->service = service;
+			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_CLEANUP, j);
+			return;
+		}
+	command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
+}
+
+/* ---- recover-split-brain -------------------------------------------------------------------- */
+
+enum reason_code discard_refusal(struct core *core, struct command *about)
+{
+	int node = model_node(core, about->command.nodeid), other;
+	enum reason_code obstacle;
+
+	if (node == CORE_NONE)
+		return REASON_REFUSED_NODE_UNKNOWN;
+	obstacle = split_brain_obstacle(core, about->service, node, &about->command.seen, &other);
+	about->command.nodeid = core->nodes[other].nodeid;
+	if (obstacle == REASON_NONE && split_brain_is_under_way(core, about->service))
+		return REASON_REFUSED_BUSY;
+	return obstacle;
+}
+
+bool discard_begin(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+
+	waiting->id = ++core->next_id;
+	waiting->deadline_ms = core->now_ms;
+	if (send_discard(core, waiting->service, node, &waiting->command.seen, waiting->id))
+		waiting->deadline_ms += DELIVERY_MS + DISCARD_MS;
+	return true;
+}
+
+/* The node whose copy is discarded tells the end. */
+void discard_advance(struct core *core, struct command *waiting)
+{
+	struct service *service = waiting->service;
+	int node = model_node(core, waiting->command.nodeid);
+	uint64_t order = core->incarnation + waiting->id;
+	enum discard how =
+		node == CORE_NONE ? DISCARD_FAILED : split_brain_progress(service, node, order);
+
+	if (how == DISCARD_DONE)
+		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
+	else if (how == DISCARD_FAILED)
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DISCARD, node);
+	else if (core->now_ms >= waiting->deadline_ms ||
+		 (waiting->delivered && how == DISCARD_NONE))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DELIVERY, CORE_NONE);
+}

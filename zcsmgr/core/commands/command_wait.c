@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* How a command waits for its end, and which nodes know of its order. Every state message tells the
+   order, and also which states of the others its sender has had, so it is known who has heard it. A
+   node out of contact has not, and goes by what it knew. That matters only if it may run the
+   service, or take it. */
+#include "command_wait.h"
+
+#include "clearance.h"
+#include "disk.h"
+#include "fence_agent.h"
+#include "intent.h"
+#include "lost_lease.h"
+#include "peer_state.h"
+#include "service.h"
+#include "storing.h"
+#include "update.h"
+#include "verbs.h"
+#include "view.h"
+
+#include <assert.h>
+
+enum {
+	COMMAND_SLACK_MS = 30000, /* a command waits for the steps' timeouts and this */
+	IN_VAIN_MS = 10000,	  /* how long it waits for what nobody works on */
+};
+
+void command_finish(struct core *core, struct command *waiting, enum core_result result,
+		    enum reason_code code, int node)
+{
+	assert(waiting->used);
+	waiting->used = false;
+	update_answer(core, waiting->command.request, result,
+		      update_reason(core, code, waiting->service, CORE_NONE, node, 0));
+}
+
+uint64_t command_patience_ms(const struct service *service)
+{
+	const struct resource_config *resources;
+	uint64_t sum_ms = COMMAND_SLACK_MS;
+
+	if (!service)
+		return sum_ms;
+	resources = service->config->resources;
+	for (unsigned i = 0; i < service->config->resource_count; i++)
+		sum_ms += (uint64_t)resources[i].start_timeout_ms + resources[i].stop_timeout_ms;
+	return sum_ms;
+}
+
+/* What nobody works on does not fail at once, since a daemon may be restarting, or a link return.
+ */
+bool command_is_in_vain(struct core *core, struct command *waiting, bool at_work)
+{
+	if (at_work)
+		waiting->idle_ms = 0;
+	else if (waiting->idle_ms == 0)
+		waiting->idle_ms = core->now_ms;
+	if (core->now_ms >= waiting->deadline_ms)
+		return true;
+	if (at_work)
+		return false;
+	return update_is_due(core, waiting->idle_ms + IN_VAIN_MS);
+}
+
+/* ---- intents -------------------------------------------------------------------------------- */
+
+/* The order of the command that stands for a service, or for its node; NULL: there is none. */
+static struct core_intent *intent_of(struct core *core, const struct command *waiting,
+				     struct service *service)
+{
+	bool meant = !waiting->service || waiting->service == service;
+
+	switch (verbs[waiting->command.verb].intent) {
+	case INTENT_STOPPED:
+		return meant ? &service->durable->stopped : NULL;
+	case INTENT_MAINTENANCE:
+		return meant ? &service->durable->maintenance : NULL;
+	case INTENT_STANDBY:
+		return intent_standby(core, waiting->command.nodeid);
+	case INTENT_TARGET:
+	case INTENT_NONE:
+		break;
+	}
+	return NULL;
+}
+
+/* `start --until` and `maintenance` say it themselves. */
+static uint32_t wanted_value(const struct core_command *command)
+{
+	if (command->until != 0)
+		return command->until + 1;
+	return command->on || verbs[command->verb].value;
+}
+
+/* An order that others may not know yet is repeated once they are in contact; not if the operator
+   has ordered the contrary since. */
+void command_overrule_earlier(struct core *core, const struct command *later)
+{
+	for (unsigned i = 0; i < COMMANDS; i++) {
+		struct command *earlier = &core->commands[i];
+
+		if (!earlier->used || earlier == later ||
+		    wanted_value(&earlier->command) == wanted_value(&later->command))
+			continue;
+		service_each(core, service) {
+			const struct core_intent *intent = intent_of(core, earlier, service);
+
+			if (intent && intent == intent_of(core, later, service))
+				earlier->unsure = false;
+		}
+	}
+}
+
+/* The services whose intent is not as the command wants it, as bits. With `set` it is made so. */
+static uint32_t otherwise(struct core *core, const struct command *waiting, bool set)
+{
+	const struct core_command *command = &waiting->command;
+	uint32_t services = 0;
+
+	service_each(core, service) {
+		struct core_intent *intent = intent_of(core, waiting, service);
+
+		if (!intent || intent->value == wanted_value(command))
+			continue;
+		services |= 1u << service->index;
+		if (set)
+			intent_set(core, intent, wanted_value(command));
+		if (set && command->verb == CORE_VERB_MAINTENANCE && !command->on)
+			service_check(core, service);
+	}
+	return services;
+}
+
+uint32_t command_remember(struct core *core, const struct command *waiting)
+{
+	return otherwise(core, waiting, true);
+}
+
+/* ---- who has heard -------------------------------------------------------------------------- */
+
+void command_ask(struct core *core, struct command *command)
+{
+	command->sequence = core->state_sequence + 1;
+	core->state_due = true;
+}
+
+void command_tell(struct core *core, struct command *command)
+{
+	command_ask(core, command);
+	command->stored = core->store_sequence + 1;
+	storing_begin(core);
+}
+
+bool command_is_answered_by(const struct core *core, const struct command *command, int node)
+{
+	return node == core->self ||
+	       model_reached(core->nodes[node].acknowledged, command->sequence);
+}
+
+static bool heard_here(const struct core *core, const struct command *command)
+{
+	if (!view_settled(core) || core->stored < command->stored ||
+	    !model_reached(core->nodes[core->self].state.sequence, command->sequence))
+		return false;
+	node_each(core, i)
+		if (view_counts(core, i) && !command_is_answered_by(core, command, i))
+			return false;
+	return true;
+}
+
+/* A node whose daemon was killed or hangs. Its Secondary disk lets another node take the service,
+   but proves nothing of what was left above it. A start that it had begun may even make the disk
+   Primary, and that still shows when its corosync is gone, too. */
+static bool may_have_leftovers(const struct core *core, const struct service *service, int node)
+{
+	enum standing standing = peer_state_of(core, node);
+
+	if (standing == PEER_STATE_LOST)
+		return disk_shows_primary(core, service, node);
+	return model_lists(service, node) &&
+	       (standing == PEER_STATE_SILENT || standing == PEER_STATE_DESERTED);
+}
+
+int command_unheard_by(const struct core *core, const struct service *service, uint32_t nodeid)
+{
+	service_each(core, other)
+		node_each(core, i)
+			if ((!service || service == other) &&
+			    (nodeid == 0 || core->nodes[i].nodeid == nodeid) &&
+			    (clearance_may_act(core, other, i) ||
+			     may_have_leftovers(core, other, i)))
+				return i;
+	return CORE_NONE;
+}
+
+static bool expiry_will_clear(const struct core *core, const struct service *service, int node)
+{
+	service_each(core, other)
+		if ((!service || service == other) && clearance_may_act(core, other, node) &&
+		    !clearance_by_expiry(core, other))
+			return false;
+	return lease_expires_ms(core, NULL, node) != UINT64_MAX;
+}
+
+bool command_is_proving(struct core *core, const struct service *service, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	lease_await_expiry(core, NULL, index);
+	if (fence_agent_cuts(core, index))
+		return true;
+	return (node->told_fencing_ms != 0 && node->fence_failures == 0) ||
+	       expiry_will_clear(core, service, index);
+}
+
+bool command_has_arrived(struct core *core, struct command *waiting)
+{
+	/* An intent that the others remembered is older than this order, even if its sequence is
+	   higher. */
+	if (waiting->unsure && view_settled(core)) {
+		waiting->unsure = false;
+		if (command_remember(core, waiting)) {
+			waiting->already = false;
+			command_tell(core, waiting);
+		}
+	}
+	if (!waiting->unsure && otherwise(core, waiting, false)) {
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_OVERRULED,
+			       CORE_NONE);
+		return false;
+	}
+	if (heard_here(core, waiting))
+		return true;
+	if (command_is_in_vain(core, waiting, false))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL,
+			       core->store_failed ? REASON_FAILED_STORE : REASON_FAILED_DELIVERY,
+			       core->self);
+	return false;
+}
+
+void command_finish_if_heard(struct core *core, struct command *waiting, enum reason_code done,
+			     struct service *service)
+{
+	int node = command_unheard_by(core, waiting->service, waiting->command.nodeid);
+
+	if (node == CORE_NONE) {
+		waiting->service = service;
+		command_finish(core, waiting, CORE_DONE, done,
+			       model_node(core, waiting->command.nodeid));
+	} else if (command_is_in_vain(core, waiting,
+				      command_is_proving(core, waiting->service, node))) {
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_UNHEARD, node);
+	}
+}
+
+void heard_advance(struct core *core, struct command *waiting)
+{
+	if (command_has_arrived(core, waiting))
+		command_finish_if_heard(core, waiting,
+					waiting->already ? REASON_DONE_ALREADY : REASON_DONE,
+					waiting->service);
+}
+
+bool command_is_delivered(struct core *core, struct command *waiting)
+{
+	if (!waiting->delivered && core->now_ms >= waiting->deadline_ms)
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DELIVERY, CORE_NONE);
+	return waiting->delivered;
+}

@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A new configuration for a running cluster. Every node reads its file when it is told to, and
+   tells the digest of what it has read. Then one message puts the new file in force on all
+   nodes, when it is delivered. */
+#include "reload.h"
+
+#include "adoption.h"
+#include "clearance.h"
+#include "fence_peer.h"
+#include "phase.h"
+#include "replica.h"
+#include "storing.h"
+#include "update.h"
+#include "view.h"
+
+#include <string.h>
+
+void reload_ordered(struct core *core, uint64_t id)
+{
+	core->staged = NULL;
+	core->stage = STAGE_NONE;
+	core->stage_service = CORE_NONE;
+	core->stage_id = id;
+	core->update->stage = true;
+}
+
+static bool same_stack(const struct service_config *a, const struct service_config *b)
+{
+	if (a->resource_count != b->resource_count)
+		return false;
+	for (unsigned i = 0; i < a->resource_count; i++)
+		if (!config_same_resource(&a->resources[i], &b->resources[i]))
+			return false;
+	return true;
+}
+
+int reload_dropped_node(const struct core *core, const struct service *service,
+			const struct config *config)
+{
+	int other = config_find_service(config, service->config->name);
+
+	node_each(core, i) {
+		if (other == CORE_NONE || !model_lists(service, i) ||
+		    model_place(&config->services[other], core->settings.nodes[i].name) !=
+			    CORE_NONE)
+			continue;
+		if (i == core->self ? !phase_is_idle(service)
+				    : clearance_against(core, service, i) == CLEARANCE_NONE)
+			return i;
+	}
+	return CORE_NONE;
+}
+
+/* A service that may be running and would change, be missing, or lose its node; CORE_NONE: none. */
+static int in_the_way(const struct core *core, const struct config *config)
+{
+	service_each(core, service) {
+		int other = config_find_service(config, service->config->name);
+
+		if (reload_dropped_node(core, service, config) != CORE_NONE)
+			return service->index;
+		if (phase_is_idle(service))
+			continue;
+		if (other == CORE_NONE || !same_stack(service->config, &config->services[other]))
+			return service->index;
+	}
+	return CORE_NONE;
+}
+
+void reload_staged(struct core *core, bool ok, const struct config *config)
+{
+	core->state_due = true;
+	core->staged = ok ? config : NULL;
+	core->stage = STAGE_BAD;
+	if (!ok)
+		return;
+	core->stage_service = in_the_way(core, config);
+	core->stage = core->stage_service == CORE_NONE ? STAGE_READY : STAGE_RUNNING;
+	if (core->stage == STAGE_READY)
+		update_record_node(core, REASON_CONFIG_STAGED, core->self);
+}
+
+/* What is known of a service goes with its name. */
+static void carry_services(struct core *core, const struct config *config)
+{
+	static const struct service fresh = {.step = CORE_NONE,
+					     .lost = CORE_NONE,
+					     .claim = {.node = CORE_NONE},
+					     .told_elected = CORE_NONE};
+	unsigned count = config->service_count;
+	struct service old[CONFIG_SERVICES];
+	int origin[CONFIG_SERVICES];
+
+	memcpy(old, core->services, core->config->service_count * sizeof(old[0]));
+	for (unsigned i = 0; i < count; i++) {
+		origin[i] = config_find_service(core->config, config->services[i].name);
+		core->services[i] = origin[i] == CORE_NONE ? fresh : old[origin[i]];
+	}
+	core->config = config;
+	model_index(core);
+	service_each(core, service) {
+		/* The nodes have told their states by the old configuration. */
+		memset(service->told, 0, sizeof(service->told));
+		if (origin[service->index] == CORE_NONE)
+			adoption_begin(core, service);
+	}
+}
+
+void reload_durable(struct core *core)
+{
+	struct core_durable old = core->durable;
+
+	memset(core->durable.services, 0, sizeof(core->durable.services));
+	core->durable.service_count = core->config->service_count;
+	for (unsigned i = 0; i < core->config->service_count; i++) {
+		struct core_durable_service *durable = &core->durable.services[i];
+
+		for (unsigned j = 0; j < old.service_count; j++)
+			if (strcmp(old.services[j].name, core->config->services[i].name) == 0)
+				*durable = old.services[j];
+		memcpy(durable->name, core->config->services[i].name, sizeof(durable->name));
+	}
+}
+
+/* The others go by what a node has told of its lease and its watchdog, so nobody may be absent
+   when that changes. */
+static bool same_lease(const struct core *core, const struct config *config)
+{
+	return core->config->watchdog_set == config->watchdog_set &&
+	       core->config->watchdog_timeout_ms == config->watchdog_timeout_ms &&
+	       core->index.lease_ms == model_lease_ms(core, config);
+}
+
+int reload_absent(const struct core *core, const struct config *config)
+{
+	if (same_lease(core, config))
+		return CORE_NONE;
+	node_each(core, i)
+		if (!view_counts(core, i))
+			return i;
+	return CORE_NONE;
+}
+
+static bool everybody_has(const struct core *core, uint64_t digest)
+{
+	node_each(core, i)
+		if (view_counts(core, i) && (core->nodes[i].state.stage != STAGE_READY ||
+					     core->nodes[i].state.staged != digest))
+			return false;
+	return true;
+}
+
+void reload_commit(struct core *core, uint64_t digest)
+{
+	enum core_mode before;
+
+	if (!core->staged || core->stage != STAGE_READY || model_digest(core->staged) != digest ||
+	    !everybody_has(core, digest) || reload_absent(core, core->staged) != CORE_NONE ||
+	    in_the_way(core, core->staged) != CORE_NONE)
+		return;
+	before = model_mode(core);
+	if (strcmp(core->config->gateway, core->staged->gateway) != 0)
+		core->gateway = CARRIER_UNKNOWN;
+	fence_peer_switch(core);
+	carry_services(core, core->staged);
+	core->staged = NULL;
+	core->stage = STAGE_NONE;
+	reload_durable(core);
+	if (model_mode(core) != before)
+		replica_forget(core);
+	storing_begin(core);
+	node_each(core, i)
+		core->nodes[i].heard = false;
+	core->update->switched = true;
+	core->state_due = true;
+	update_record_node(core, REASON_CONFIG_SWITCHED, core->self);
+}

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What this node tells the others of itself. */
+#include "state.h"
+
+#include "continue_alone.h"
+#include "failures.h"
+#include "fence_agent.h"
+#include "fence_peer.h"
+#include "last_active.h"
+#include "lease.h"
+#include "message.h"
+#include "phase.h"
+#include "pledge.h"
+#include "replica.h"
+#include "send.h"
+#include "split_brain.h"
+#include "update.h"
+
+struct service_state state_of_service(const struct core *core, const struct service *service)
+{
+	struct service_state state = {.told = true};
+
+	state.phase = service->phase;
+	/* A child that does not die may still do anything: that is not "stopped". */
+	if (service->phase == PHASE_STOPPED && !phase_is_idle(service))
+		state.phase = PHASE_UNKNOWN;
+	state.step = service->step;
+	if (service->phase == PHASE_STOPPING && service->step == CORE_NONE && service->up > 0)
+		state.step = (int)service->up - 1;
+	state.epoch = phase_claims(service->phase) ? service->epoch : service->durable->epoch;
+	state.last_epoch = service->last_epoch;
+	state.failures = failures_count(core, service);
+	state.barred = service->durable->barred;
+	state.retrying = service->start_retry_ms > core->now_ms;
+	state.current = replica_current(core, service);
+	state.foreign = service->foreign;
+	state.stop_failed = service->phase == PHASE_STOPPING && service->failed_stop;
+	state.stuck = service->stuck;
+	state.asks = fence_peer_asks(core, service);
+	state.storage = service->storage;
+	state.storage.split_brain = split_brain_is_known(core, service);
+	state.discard = service->discard;
+	state.discard_order = service->discard_order;
+	state.carrier = service->carrier;
+	if (service->phase == PHASE_ACTIVE && service->left_above)
+		state.until = service->up;
+	state.last_holder = last_active_told(service);
+	state.pledge = pledge_told(core, service);
+	return state;
+}
+
+static void fill_node(const struct core *core, struct node_state *state)
+{
+	state->sequence = core->state_sequence;
+	state->digest = model_digest(core->config);
+	state->staged = core->staged ? model_digest(core->staged) : 0;
+	state->stage = core->stage;
+	state->stage_service = core->stage_service;
+	state->stage_id = core->stage_id;
+	/* No service may move to a node that is about to be reset, either. */
+	state->ending = core->ending || core->reset_ms != 0;
+	state->store_failed = core->store_failed;
+	node_each(core, i) {
+		state->fence_failed = state->fence_failed || core->nodes[i].fence_failures != 0;
+		if (fence_agent_awaits_cut(core, i) ||
+		    (core->nodes[i].fence_ordered && state->cuts == 0))
+			state->cuts = core->nodes[i].nodeid;
+	}
+	state->gateway = core->gateway;
+	state->alone_after_ms = continue_alone_after_ms(core);
+	state->mode = (uint8_t)model_mode(core);
+	state->watchdog_ms = lease_told_watchdog(core);
+	state->lease_ms = !model_has_leases(core)    ? 0
+			  : core->last_words_ms != 0 ? LEASE_GIVEN_UP_MS
+						     : lease_told_ms(core);
+}
+
+static void fill_state(const struct core *core, struct message *message)
+{
+	send_begin(core, message, MESSAGE_STATE);
+	fill_node(core, &message->state);
+	message->leaving = core->goodbye_ms != 0;
+	message->service_count = core->config->service_count;
+	service_each(core, service) {
+		struct message_service *told = &message->services[service->index];
+
+		told->name = service->name_digest;
+		told->state = state_of_service(core, service);
+		told->phase = told->state.phase;
+		told->epoch = told->state.epoch;
+		told->target = service->durable->target;
+		told->stopped = service->durable->stopped;
+		told->maintenance = service->durable->maintenance;
+	}
+	for (unsigned i = 0; i < CORE_NODES; i++) {
+		if (core->durable.nodes[i].nodeid == 0)
+			continue;
+		message->standby[message->standby_count].nodeid = core->durable.nodes[i].nodeid;
+		message->standby[message->standby_count++].intent = core->durable.nodes[i].standby;
+	}
+	node_each(core, i) {
+		if (i == core->self || !core->nodes[i].heard)
+			continue;
+		message->heard[message->heard_count].nodeid = core->nodes[i].nodeid;
+		message->heard[message->heard_count++].sequence = core->nodes[i].state.sequence;
+	}
+}
+
+void state_send(struct core *core)
+{
+	uint64_t interval_ms = core->config->state_interval_ms;
+	struct message message;
+
+	if (core->view == 0)
+		return;
+	if (!core->state_due && core->state_sent_ms != 0 &&
+	    !update_is_due(core, core->state_sent_ms + interval_ms))
+		return;
+	core->state_sequence++;
+	fill_state(core, &message);
+	if (!send_finish(core, &message))
+		return;
+	lease_sent(core, core->state_sequence);
+	if (core->disarming && core->disarm_sequence == 0)
+		core->disarm_sequence = core->state_sequence;
+	core->state_due = false;
+	core->state_sent_ms = core->now_ms;
+	update_wake(core, core->now_ms + interval_ms);
+}

@@ -1,0 +1,426 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the core knows, for people: status, and why each service is where it is. */
+#include "clearance.h"
+#include "disk.h"
+#include "election.h"
+#include "failures.h"
+#include "fence_agent.h"
+#include "fence_peer.h"
+#include "fence_race.h"
+#include "intent.h"
+#include "last_replica.h"
+#include "lost_lease.h"
+#include "maintenance.h"
+#include "model.h"
+#include "phase.h"
+#include "pledge.h"
+#include "silence.h"
+#include "state.h"
+#include "update.h"
+#include "view.h"
+
+#include <string.h>
+
+static void because_of(const struct core *core, struct core_service_status *status,
+		       const struct service *service, enum reason_code code, int resource, int node,
+		       uint64_t number)
+{
+	if (status->why_count < sizeof(status->why) / sizeof(status->why[0]))
+		status->why[status->why_count++] =
+			update_reason(core, code, service, resource, node, number);
+}
+
+static void because(const struct core *core, struct core_service_status *status,
+		    const struct service *service, enum reason_code code, int node)
+{
+	because_of(core, status, service, code, CORE_NONE, node, 0);
+}
+
+/* ---- why ------------------------------------------------------------------------------------ */
+
+/* What this node knows of itself is newer than what it told. */
+static const struct service_state *told_by(const struct core *core, const struct service *service,
+					   int node, const struct service_state *self)
+{
+	return node == core->self ? self : &service->told[node];
+}
+
+static uint64_t until(uint64_t at_ms, uint64_t now_ms)
+{
+	return at_ms > now_ms ? at_ms - now_ms : 0;
+}
+
+/* Once the lease has ended, only a machine that answers for the address is in the way. */
+static void why_leased(const struct core *core, struct core_service_status *status,
+		       const struct service *service, int node)
+{
+	if (!clearance_by_expiry(core, service))
+		because(core, status, service, REASON_WHY_CLEARANCE_ALONE, node);
+	else if (!lease_has_expired(core, service, node))
+		because_of(core, status, service, REASON_WHY_CLEARANCE_EXPIRES, CORE_NONE, node,
+			   until(lease_expires_ms(core, service, node), core->now_ms));
+}
+
+static void why_not_cleared(const struct core *core, struct core_service_status *status,
+			    const struct service *service, int node)
+{
+	const struct node *other = &core->nodes[node];
+
+	if (service->claim.node == node && !other->present)
+		because(core, status, service, REASON_WHY_HOLDER_ABSENT, node);
+	if (view_counts(core, node)) {
+		const struct service_state *told = &service->told[node];
+
+		if (!other->heard)
+			because(core, status, service, REASON_WHY_STATE, node);
+		else if (!told->told)
+			because(core, status, service,
+				view_is_outgrown(core, node, core->config) ? REASON_WHY_OUTGROWN
+									   : REASON_WHY_CONFIG,
+				node);
+		else if (told->phase == PHASE_UNKNOWN)
+			because(core, status, service, REASON_WHY_PROBING, node);
+		else
+			because(core, status, service, REASON_WHY_CLEARANCE_RUNS, node);
+		return;
+	}
+	because(core, status, service, REASON_WHY_CLEARANCE, node);
+	if (other->told_fencing_ms != 0 && !other->in_ring && fence_race_is_cut_off(core, node))
+		because(core, status, service, REASON_WHY_CLEARANCE_CUT_OFF, node);
+	else if ((fence_agent_cuts(core, node) || other->fencing == FENCING_LOOKS) &&
+		 other->fence_failures == 0)
+		because(core, status, service, REASON_WHY_CLEARANCE_FENCING, node);
+	else if (other->told_fencing_ms != 0 && other->fence_failures != 0)
+		because_of(core, status, service, REASON_WHY_CLEARANCE_FENCE_FAILED, CORE_NONE,
+			   node, until(other->told_fencing_ms, core->now_ms));
+	else if (other->told_fencing_ms != 0)
+		because_of(core, status, service, REASON_WHY_CLEARANCE_DELAY, CORE_NONE, node,
+			   until(other->told_fencing_ms, core->now_ms));
+	else if (lease_expires_ms(core, service, node) != UINT64_MAX)
+		why_leased(core, status, service, node);
+	else if (model_mode(core) == MODE_THIRD_VOTE && !other->in_ring)
+		because(core, status, service, REASON_WHY_CLEARANCE_UNARMED, node);
+	else if (model_mode(core) == MODE_MANUAL)
+		because(core, status, service, REASON_WHY_CLEARANCE_MANUAL, node);
+	else if (!other->seen)
+		because(core, status, service, REASON_WHY_CLEARANCE_BOOT, node);
+}
+
+static void why_cluster(const struct core *core, struct core_service_status *status,
+			const struct service *service)
+{
+	if (!core->connected) {
+		because(core, status, service, REASON_WHY_NO_COROSYNC, CORE_NONE);
+		return;
+	}
+	if (!view_matched(core)) {
+		because(core, status, service, REASON_WHY_RING, CORE_NONE);
+		return;
+	}
+	if (!view_quorate(core))
+		because(core, status, service, REASON_WHY_NO_QUORUM, CORE_NONE);
+	node_each(core, i)
+		if (view_counts(core, i) && !core->nodes[i].heard)
+			because(core, status, service, REASON_WHY_STATE, i);
+}
+
+static void why_nodes(const struct core *core, struct core_service_status *status,
+		      const struct service *service)
+{
+	node_each(core, i) {
+		enum reason_code obstacle = election_obstacle(core, service, i);
+
+		if (status->barred[i])
+			because(core, status, service, REASON_WHY_BARRED, i);
+		if (!model_lists(service, i) || !view_counts(core, i))
+			continue;
+		if (core->nodes[i].state.gateway == CARRIER_LOST && obstacle != REASON_WHY_GATEWAY)
+			because(core, status, service, REASON_WHY_GATEWAY, i);
+		/* These are told already, a lost carrier of the holder, too. */
+		if (obstacle == REASON_NONE || obstacle == REASON_WHY_STATE ||
+		    obstacle == REASON_WHY_BARRED || obstacle == REASON_WHY_SPLIT_BRAIN ||
+		    (obstacle == REASON_WHY_CARRIER && core->nodes[i].nodeid == status->holder))
+			continue;
+		/* A daemon says only of itself that it shuts down. */
+		because(core, status, service,
+			obstacle == REASON_SHUTDOWN ? REASON_WHY_ABSENT : obstacle, i);
+	}
+}
+
+static int address_of(const struct service *service)
+{
+	for (unsigned i = 0; i < service->config->resource_count; i++)
+		if (service->config->resources[i].type == RESOURCE_ADDRESS)
+			return (int)i;
+	return CORE_NONE;
+}
+
+static void why_failing(const struct core *core, struct core_service_status *status,
+			const struct service *service, const struct service_state *self)
+{
+	node_each(core, i) {
+		const struct service_state *told = told_by(core, service, i, self);
+
+		if (i != core->self && !core->nodes[i].present)
+			continue;
+		if (told->stuck)
+			because_of(core, status, service, REASON_WHY_STUCK, told->step, i, 0);
+		if (told->stop_failed)
+			because_of(core, status, service, REASON_WHY_STOP_FAILED, told->step, i, 0);
+	}
+}
+
+/* The operator will take the address away from the machine that is named here. So that must not
+   be the holder. */
+static void why_foreign(const struct core *core, struct core_service_status *status,
+			const struct service *service)
+{
+	int suspect = clearance_suspect(core, service), address = address_of(service);
+
+	/* If our corosync stood still, we may not know yet who has taken the service meanwhile.
+	   We do once a heartbeat that was sent after the answer has come back. */
+	if (suspect == CORE_NONE && core->echo_ms < service->answered_ms)
+		return;
+	if (suspect == CORE_NONE)
+		because_of(core, status, service, REASON_WHY_FOREIGN, address, core->self, 0);
+	else if (!view_counts(core, suspect))
+		because_of(core, status, service, REASON_WHY_ANSWERED, address, suspect, 0);
+}
+
+static void why_here(const struct core *core, struct core_service_status *status,
+		     const struct service *service)
+{
+	if (service->foreign)
+		why_foreign(core, status, service);
+	if (core->reset_ms != 0)
+		because(core, status, service, REASON_WHY_RESET, core->self);
+	if (pledge_awaits(core, service) != CORE_NONE)
+		because(core, status, service, REASON_WHY_PLEDGE, pledge_awaits(core, service));
+	if (core->store_failed)
+		because(core, status, service, REASON_WHY_STORE, core->self);
+	if (service->start_retry_ms > core->now_ms && service->phase == PHASE_STOPPED &&
+	    status->holder == 0)
+		because_of(core, status, service, REASON_WHY_RETRY, CORE_NONE, core->self,
+			   service->start_retry_ms - core->now_ms);
+}
+
+static void why_held(const struct core *core, struct core_service_status *status,
+		     const struct service *service, int holder)
+{
+	uint64_t for_ms = until(core->now_ms, service->step_since_ms);
+	int next = intent_target(core, service);
+	enum carrier carrier =
+		holder == core->self ? service->carrier : service->told[holder].carrier;
+
+	if (holder != core->self)
+		for_ms = 0;
+	if (status->phase == PHASE_ACTIVE && carrier == CARRIER_LOST)
+		because(core, status, service, REASON_WHY_CARRIER, holder);
+	else if (status->phase == PHASE_ACTIVE && status->until != 0)
+		return; /* told already */
+	else if (status->phase == PHASE_ACTIVE)
+		because(core, status, service, REASON_WHY_ACTIVE, holder);
+	else if (status->phase == PHASE_STARTING && status->step != CORE_NONE)
+		because_of(core, status, service, REASON_WHY_STARTING, status->step, holder,
+			   for_ms);
+	else if (status->phase == PHASE_STOPPING && status->step != CORE_NONE)
+		because_of(core, status, service, REASON_WHY_STOPPING, status->step, holder,
+			   for_ms);
+	else if (status->phase == PHASE_UNKNOWN)
+		because(core, status, service, REASON_WHY_PROBING, holder);
+	else /* it has begun, and not said yet with what */
+		because_of(core, status, service, REASON_ACQUIRED, CORE_NONE, holder,
+			   status->epoch);
+	if (status->phase == PHASE_UNKNOWN)
+		because(core, status, service, REASON_WHY_UNKNOWN, holder);
+	if (status->phase == PHASE_STOPPING && next != CORE_NONE && next != holder)
+		because(core, status, service, REASON_MOVING, next);
+}
+
+static void why_waiting(const struct core *core, struct core_service_status *status,
+			const struct service *service)
+{
+	enum reason_code why;
+	int winner = CORE_NONE;
+
+	if (!core->connected)
+		return;
+	if (view_settled(core))
+		winner = election_winner(core, service, &why);
+	if (winner == CORE_NONE)
+		because(core, status, service, REASON_WHY_NOT_ELIGIBLE, CORE_NONE);
+	node_each(core, i)
+		if (clearance_is_needed(core, service, i) &&
+		    clearance_against(core, service, i) == CLEARANCE_NONE)
+			why_not_cleared(core, status, service, i);
+	if (winner != CORE_NONE && election_awaited(core, service, winner) != CORE_NONE)
+		because(core, status, service, REASON_WHY_PREFERRED,
+			election_awaited(core, service, winner));
+	if (winner != CORE_NONE)
+		because(core, status, service, REASON_WHY_ELECTED, winner);
+}
+
+static void why_frozen(const struct core *core, struct core_service_status *status,
+		       const struct service *service, int node)
+{
+	int other = disk_other_node(core, service, node);
+
+	because(core, status, service, REASON_WHY_SUSPENDED, node);
+	if (node == core->self && fence_peer_alone_ms(core, service) != UINT64_MAX)
+		because_of(core, status, service, REASON_WHY_CONTINUE_ALONE, CORE_NONE, other,
+			   until(fence_peer_alone_ms(core, service), core->now_ms));
+	/* A node that is here cannot be confirmed as down. */
+	if (other != CORE_NONE && other != core->self && !core->nodes[other].present)
+		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
+}
+
+static uint32_t watchdog_ms(const struct core *core, int node)
+{
+	return node == core->self ? core->watchdog_ms : core->nodes[node].state.watchdog_ms;
+}
+
+static void why_of_service(const struct core *core, struct core_service_status *status,
+			   const struct service *service, int holder,
+			   const struct service_state *self)
+{
+	bool here = holder != CORE_NONE && (holder == core->self || core->nodes[holder].present);
+	bool split = false;
+
+	node_each(core, i) {
+		const struct service_state *told = told_by(core, service, i, self);
+
+		split = split || (told->told && told->storage.known && told->storage.split_brain);
+	}
+	if (split)
+		because(core, status, service, REASON_WHY_SPLIT_BRAIN, CORE_NONE);
+	node_each(core, i) {
+		const struct service_state *told = told_by(core, service, i, self);
+
+		if (told->told && told->storage.known && told->storage.suspended &&
+		    (i == core->self || view_counts(core, i)))
+			why_frozen(core, status, service, i);
+	}
+	if (status->maintenance)
+		because(core, status, service, REASON_WHY_MAINTENANCE, CORE_NONE);
+	why_failing(core, status, service, self);
+	why_here(core, status, service);
+	if (status->stopped_by_operator)
+		because(core, status, service, REASON_WHY_STOPPED, CORE_NONE);
+	if (status->until != 0)
+		because_of(core, status, service, REASON_WHY_UNTIL, (int)status->until - 1,
+			   intent_target(core, service), 0);
+	if (here) {
+		why_held(core, status, service, holder);
+	} else if (!status->stopped_by_operator && !status->maintenance) {
+		why_cluster(core, status, service);
+		why_waiting(core, status, service);
+	}
+	why_nodes(core, status, service);
+	/* The others can rely on the lease of a lost node only if its watchdog was armed. */
+	if (here && model_mode(core) == MODE_THIRD_VOTE && watchdog_ms(core, holder) == 0)
+		because(core, status, service, REASON_WHY_UNARMED, holder);
+	if (status->failures > 0)
+		because_of(core, status, service, REASON_WHY_FAILURES, CORE_NONE, core->self,
+			   status->failures);
+}
+
+/* ---- facts ---------------------------------------------------------------------------------- */
+
+/* After the ring has changed, a heartbeat needs some time to come back. If a node is lost, none
+   does until corosync has formed another ring; with a quorum device, that has to vote first. */
+static bool is_deaf(const struct core *core)
+{
+	uint64_t since_ms = core->echo_ms > core->ring_ms ? core->echo_ms : core->ring_ms;
+
+	return core->ring_known && silence_is_ours(core) &&
+	       core->now_ms > since_ms + silence_ms(core) + 3 * (uint64_t)core->settings.device_ms;
+}
+
+/* It is in contact as far as corosync knows, but was not heard for longer than usual. */
+static bool is_quiet(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return index != core->self && node->present && !node->silent &&
+	       core->now_ms > node->heard_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
+}
+
+static void node_status(const struct core *core, int index, struct core_node_status *status)
+{
+	const struct node *node = &core->nodes[index];
+	int reference = core->config->service_count ? election_reference(core, &core->services[0])
+						    : CORE_NONE;
+	uint64_t digest = index == core->self ? model_digest(core->config) : node->state.digest;
+
+	status->nodeid = node->nodeid;
+	status->self = index == core->self;
+	status->member = node->in_ring;
+	status->present = node->present;
+	status->heard = node->heard;
+	status->silent = index == core->self ? is_deaf(core) : node->silent;
+	status->quiet = is_quiet(core, index);
+	status->standby = intent_is_standby(core, index);
+	status->fencing_now = fence_agent_cuts(core, index);
+	status->fenced = node->fenced;
+	status->confirmed = node->confirmed;
+	status->same_config = !node->heard || reference == CORE_NONE ||
+			      digest == core->nodes[reference].state.digest;
+	status->outgrown = view_is_outgrown(core, index, core->config);
+	status->protocol = node->speaks;
+	status->watchdog_ms = watchdog_ms(core, index);
+	status->since_ms = node->since_ms;
+}
+
+static void service_status(const struct core *core, const struct service *service,
+			   struct core_service_status *status)
+{
+	const struct service_state self = state_of_service(core, service);
+	int holder = phase_claims(service->phase) ? core->self : service->claim.node;
+	int shown = holder == CORE_NONE ? core->self : holder;
+
+	node_each(core, i) {
+		const struct service_state *told = told_by(core, service, i, &self);
+
+		status->phase_of[i] = told->phase;
+		status->step_of[i] = told->told ? told->step : CORE_NONE;
+		status->barred[i] = told->barred;
+		status->current[i] =
+			told->current && (i == core->self || !last_replica_goes_on(service));
+		status->storage_known[i] = told->told && told->storage.known &&
+					   (i == core->self || core->nodes[i].present);
+		status->storage[i] = told->storage;
+	}
+	status->holder = holder == CORE_NONE ? 0 : core->nodes[holder].nodeid;
+	status->phase = shown == CORE_NONE ? service->phase : status->phase_of[shown];
+	if (holder != CORE_NONE && holder != core->self && !core->nodes[holder].present)
+		status->phase = PHASE_UNKNOWN;
+	status->step = shown == CORE_NONE ? service->step : status->step_of[shown];
+	status->epoch = service->durable->epoch;
+	status->since_ms = service->since_ms;
+	status->target = service->durable->target.value;
+	status->stopped_by_operator = intent_is_stopped(service);
+	status->until = intent_until(service);
+	status->maintenance = maintenance_is_on(service);
+	status->failures = failures_count(core, service);
+	why_of_service(core, status, service, holder, &self);
+}
+
+void core_status(struct core *core, uint64_t now_ms, struct core_status *status)
+{
+	core->now_ms = now_ms;
+	memset(status, 0, offsetof(struct core_status, services[core->config->service_count]));
+	status->connected = core->connected;
+	status->settled = view_settled(core);
+	status->quorate = core->quorum_known && core->quorate;
+	status->ring = core->ring;
+	status->mode = model_mode(core);
+	status->protocol = view_protocol(core);
+	status->leased = model_has_leases(core) && core->lease_proved;
+	status->lease_left_ms = status->leased ? until(core->lease_ms, now_ms) : 0;
+	status->node_count = core->settings.node_count;
+	node_each(core, i)
+		node_status(core, i, &status->nodes[i]);
+	status->service_count = core->config->service_count;
+	service_each(core, service)
+		service_status(core, service, &status->services[service->index]);
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* How a service on this node goes on in each phase when no operation is under way for it. */
+#include "advance.h"
+
+#include "acquire.h"
+#include "adoption.h"
+#include "clearance.h"
+#include "disk.h"
+#include "evacuation.h"
+#include "failures.h"
+#include "intent.h"
+#include "lease.h"
+#include "maintenance.h"
+#include "monitoring.h"
+#include "phase.h"
+#include "pledge.h"
+#include "power_cycle.h"
+#include "replica.h"
+#include "self_fence.h"
+#include "service.h"
+#include "steps.h"
+#include "update.h"
+#include "view.h"
+
+/* Looks at clearance once more, and keeps what it rests on: that is looked at again after
+   promotion. */
+static bool is_cleared(struct core *core, struct service *service)
+{
+	uint8_t cleared[CORE_NODES];
+	bool all = clearance_all(core, service, cleared);
+
+	service->peer_fenced = true;
+	service->by_interlock = false;
+	node_each(core, i) {
+		if (!model_is_other(core, service, i))
+			continue;
+		service->peer_fenced = service->peer_fenced && cleared[i] == CLEARANCE_FENCED;
+		service->by_interlock = service->by_interlock || cleared[i] == CLEARANCE_INTERLOCK;
+	}
+	return all;
+}
+
+/*
+ * Whether the first resource may be started. If this daemon stood still, others may have taken it
+ * for silent and gone on without it; view_settled() wants a state of ours to have come back since.
+ * The right to start ends with the view in which it was given. Only a first start needs clearance,
+ * not a restart. A daemon that is about to end leaves no empty claim: the next one would have to
+ * take it for a service that runs.
+ */
+static bool may_begin(struct core *core, struct service *service)
+{
+	return !core->detaching && view_settled(core) && view_quorate(core) &&
+	       service->start_view == core->view && lease_allows_start(core) &&
+	       (service->wait_stored == 0 || is_cleared(core, service));
+}
+
+/* If corosync stood still, it may have delivered our acquire with the token of a ring that the
+   others have left, but then it delivers nothing more there. */
+static bool is_confirmed(const struct core *core, const struct service *service)
+{
+	return model_reached(core->nodes[core->self].state.sequence, service->start_sequence);
+}
+
+/* When the service was acquired we were still asking who answers for its address. If that child
+   hangs, this node can start nothing. It has not touched anything either, so it releases the
+   service, and another node may take it. */
+static void end_look(struct core *core, struct service *service)
+{
+	if (service->operation_kind != OPERATION_DETECT)
+		return;
+	if (!service->stuck) {
+		steps_cancel(core, service);
+		return;
+	}
+	service->wait_stored = 0;
+	service_release(core, service);
+}
+
+/* The node with the other copy is not here, or that copy does not follow. */
+static bool is_alone(const struct core *core, const struct service *service)
+{
+	int other = disk_other_node(core, service, core->self);
+
+	return other != CORE_NONE &&
+	       (!view_counts(core, other) || service->storage.link != STORAGE_CONNECTED);
+}
+
+static void advance_starting(struct core *core, struct service *service)
+{
+	if (service->operation != 0) {
+		end_look(core, service);
+		return;
+	}
+	if (core->stored < service->wait_stored && !acquire_may_be_forgotten(core)) {
+		if (!core->store_failed)
+			return;
+		/* Nothing was touched yet, so the claim simply ends. */
+		service_release(core, service);
+		return;
+	}
+	/* A change of view revokes the right to start, but not what has been started. */
+	if (service->up == 0 && !may_begin(core, service)) {
+		service->wait_stored = 0;
+		service_release(core, service);
+		return;
+	}
+	if (service->up == 0 && !is_confirmed(core, service))
+		return;
+	if (service->up == 0 && is_alone(core, service) && !pledge_is_over(core, service))
+		return;
+	service->ready = true;
+	if (service->up == 0 && !lease_is_guarded(core))
+		return;
+	service->wait_stored = 0;
+	steps_start(core, service);
+}
+
+/* The operator has changed how much of the stack is wanted (`start --until`). */
+static void follow_height(struct core *core, struct service *service)
+{
+	unsigned height = intent_height(core, service);
+
+	if (service->operation != 0 || height == service->up ||
+	    !intent_allows(core, service, core->self))
+		return;
+	if (height > service->up) {
+		service_event(core, service, SERVICE_MORE_WANTED, CORE_NONE, OUTCOME_OK);
+		return;
+	}
+	service_set_height(core, service, height);
+	service->lost = CORE_NONE;
+	service_check(core, service);
+	update_record(core, REASON_ACTIVE_UNTIL, service, (int)height - 1, core->self, 0);
+}
+
+static void advance_active(struct core *core, struct service *service)
+{
+	follow_height(core, service);
+	if (service->phase == PHASE_ACTIVE)
+		monitoring_advance(core, service);
+}
+
+static void advance_stopping(struct core *core, struct service *service)
+{
+	if (service->operation != 0)
+		return;
+	if (service->after_stop == AFTER_RESTART && service->lost != CORE_NONE &&
+	    service->lost < (int)service->stop_goal)
+		service->stop_goal = (unsigned)service->lost; /* restarted with what is above */
+	if (service->up > service->stop_goal) {
+		service->lost = CORE_NONE;
+		if (service->retry_ms == 0 || steps_retry_due(core, service))
+			steps_stop(core, service);
+		return;
+	}
+	if (service->after_stop == AFTER_RELEASE || (service->perhaps_taken && service->up == 0)) {
+		service_release(core, service);
+		return;
+	}
+	service->wait_stored = 0;
+	service->start_view = core->view;
+	phase_set(core, service, PHASE_STARTING);
+	advance_starting(core, service);
+}
+
+/* A child that cannot be killed keeps its resource in use. It gets as long as a stop may take;
+   then this node counts as unable to stop the service. */
+static void consider_stuck(struct core *core, struct service *service)
+{
+	uint64_t patience_ms = 0;
+
+	if (!service->stuck || !phase_claims(service->phase) || core->reset_ms != 0 ||
+	    service->operation_kind == OPERATION_DETECT)
+		return;
+	if (service->operation_kind != OPERATION_STOP)
+		patience_ms = service->config->resources[service->step].stop_timeout_ms;
+	if (update_is_due(core, service->stuck_ms + patience_ms))
+		self_fence_for_stop(core, service, service->step);
+}
+
+void advance_service(struct core *core, struct service *service)
+{
+	replica_look(core, service);
+	pledge_advance(core, service);
+	consider_stuck(core, service);
+	evacuation_consider(core, service);
+	failures_lift_bar(core, service);
+	/* In maintenance an operation that is under way ends, and none begins but probes. */
+	if (maintenance_is_on(service) && service->phase != PHASE_UNKNOWN)
+		return;
+	switch (service->phase) {
+	case PHASE_UNKNOWN:
+		adoption_advance(core, service);
+		break;
+	case PHASE_STOPPED:
+		power_cycle_consider(core, service);
+		acquire_consider(core, service);
+		break;
+	case PHASE_STARTING:
+		advance_starting(core, service);
+		break;
+	case PHASE_ACTIVE:
+		advance_active(core, service);
+		break;
+	case PHASE_STOPPING:
+		advance_stopping(core, service);
+		break;
+	}
+}

@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A node may take a service over only with proof against every other node of that service: proof
+ * that it cannot be running it. Proof against the last known holder is not enough, since an absent
+ * node may have acquired the service a moment ago. Silence proves nothing.
+ *
+ *   released   it is in this view, and has told that the service is stopped and no child is left
+ *   left       it said goodbye: it holds nothing, and acquires nothing any more
+ *   interlock  its daemon is gone, silent, or cannot find out what is up, but DRBD is connected and
+ *              shows it as Secondary; looked at again after promotion, before anything is mounted
+ *   fenced     its fence agent has switched it off since contact was lost, or has found it off
+ *   confirmed  the operator says that it is off
+ *   expired    the majority lost it so long ago that its lease and its watchdog have run out,
+ *              and it did not have the only usable copy
+ *   witnessed  a node that stayed has seen that we held the service last (last_active.c)
+ */
+#include "clearance.h"
+
+#include "disk.h"
+#include "last_active.h"
+#include "lost_lease.h"
+#include "peer_state.h"
+#include "phase.h"
+#include "replica.h"
+#include "view.h"
+
+static bool interlock(const struct core *core, const struct service *service, int node)
+{
+	const struct storage *storage = &service->storage;
+
+	/* The disk tells of its peer, which is the other one of two nodes. */
+	return core->nodes[node].in_ring && disk_is_replicated(service) &&
+	       service->config->node_count == 2 && storage->known &&
+	       storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_SECONDARY;
+}
+
+static bool released(const struct core *core, const struct service *service, int node)
+{
+	const struct service_state *told = &service->told[node];
+
+	return core->nodes[node].heard && told->told && told->phase == PHASE_STOPPED &&
+	       service->claim.node != node;
+}
+
+/* The probes of that node have failed for long, perhaps because its tools are broken. Then its
+   disk must tell. */
+static bool cannot_tell(const struct core *core, const struct service *service, int node)
+{
+	const struct service_state *told = &service->told[node];
+	uint64_t since_ms = service->unsure_ms[node];
+
+	return core->nodes[node].heard && told->told && told->phase == PHASE_UNKNOWN &&
+	       !told->stuck && since_ms != 0 && core->now_ms >= since_ms + UNSURE_MS;
+}
+
+/* A holder with the only usable copy goes on without a lease (last_replica.c). It has that only if
+   no copy that is here could serve. */
+bool clearance_by_expiry(const struct core *core, const struct service *service)
+{
+	if (!disk_is_replicated(service))
+		return true;
+	node_each(core, i)
+		if (replica_current_at(core, service, i))
+			return true;
+	return false;
+}
+
+static enum clearance proof_against(const struct core *core, const struct service *service,
+				    int node)
+{
+	switch (peer_state_of(core, node)) {
+	case PEER_STATE_OFF:
+		return CLEARANCE_FENCED;
+	case PEER_STATE_LEFT:
+	case PEER_STATE_LEAVING:
+		return CLEARANCE_LEFT;
+	case PEER_STATE_CONFIRMED:
+		return CLEARANCE_CONFIRMED;
+	case PEER_STATE_HERE:
+		if (!cannot_tell(core, service, node))
+			return released(core, service, node) ? CLEARANCE_RELEASED : CLEARANCE_NONE;
+		break;
+	case PEER_STATE_LOST:
+	case PEER_STATE_DESERTED:
+		if (lease_has_expired(core, service, node) && clearance_by_expiry(core, service))
+			return CLEARANCE_EXPIRED;
+		if (last_active_names_us(core, service))
+			return CLEARANCE_WITNESSED;
+		break;
+	case PEER_STATE_SILENT:
+	case PEER_STATE_GHOST:
+		break;
+	}
+	return interlock(core, service, node) ? CLEARANCE_INTERLOCK : CLEARANCE_NONE;
+}
+
+/* If another machine answers for the address, only a node whose power was cut is certainly not
+   that machine. */
+enum clearance clearance_against(const struct core *core, const struct service *service, int node)
+{
+	enum clearance proof = proof_against(core, service, node);
+
+	return service->foreign && proof != CLEARANCE_FENCED ? CLEARANCE_NONE : proof;
+}
+
+/* A node that may be running the service may rightly answer for its address. Without the majority
+   we do not hear that a node which was off is back. */
+int clearance_suspect(const struct core *core, const struct service *service)
+{
+	node_each(core, i) {
+		bool unheard = !core->nodes[i].present && !view_quorate(core);
+
+		if (model_is_other(core, service, i) &&
+		    (unheard || proof_against(core, service, i) == CLEARANCE_NONE))
+			return i;
+	}
+	return CORE_NONE;
+}
+
+/* The last holder is here, and has been in contact ever since. So no other node can have taken the
+   service: that needs clearance against the holder. */
+static bool is_accounted_for(const struct core *core, const struct service *service)
+{
+	int holder = service->claim.node;
+
+	if (holder != CORE_NONE && view_counts(core, holder) && !phase_is_untouched(core, service))
+		return true;
+	if (service->perhaps_taken)
+		return false;
+	node_each(core, i) {
+		uint64_t last_epoch =
+			i == core->self ? service->last_epoch : service->told[i].last_epoch;
+
+		if (view_counts(core, i) && last_epoch != 0 &&
+		    last_epoch == service->durable->epoch)
+			return true;
+	}
+	return false;
+}
+
+/* A node out of contact may still run what it ran when it was lost. To start the service it needs
+   proof that we are off. It cannot get that in manual mode, or while the majority is here; else
+   even a node that was off a moment ago can. */
+bool clearance_may_act(const struct core *core, const struct service *service, int node)
+{
+	bool ours = core->quorate && view_matched(core) && !core->settings.two_node;
+	bool proves = model_mode(core) != MODE_MANUAL && !ours;
+
+	if (!model_is_other(core, service, node) || view_counts(core, node))
+		return false;
+	/* With two_node, a node that was off waits after its boot until it sees us. */
+	if (proof_against(core, service, node) != CLEARANCE_NONE &&
+	    (!proves || core->settings.two_node))
+		return false;
+	return proves || !is_accounted_for(core, service);
+}
+
+/* A node that is missing in corosync's list cannot be cleared, since nothing is ever known of
+   it. */
+static bool all_listed(const struct core *core, const struct service *service)
+{
+	for (unsigned i = 0; i < service->config->node_count; i++)
+		if (model_node_named(core, service->config->nodes[i]) == CORE_NONE)
+			return false;
+	return true;
+}
+
+/* A node with another configuration may hold the service though it is not listed here. */
+bool clearance_is_needed(const struct core *core, const struct service *service, int node)
+{
+	return node != core->self && (model_lists(service, node) || service->claim.node == node);
+}
+
+bool clearance_all(const struct core *core, const struct service *service, uint8_t *cleared)
+{
+	bool all = all_listed(core, service);
+
+	node_each(core, i) {
+		cleared[i] = CLEARANCE_NONE;
+		if (!clearance_is_needed(core, service, i))
+			continue;
+		cleared[i] = (uint8_t)clearance_against(core, service, i);
+		all = all && cleared[i] != CLEARANCE_NONE;
+	}
+	return all;
+}
+
+/* Proof that was gathered before an acquire was sent says nothing against a claim that was made
+   since, in the same view. `released`, `left` and `witnessed` prove nothing against a claimant: it
+   has claimed the service after that. */
+bool clearance_supersedes(const struct core *core, const struct claim *claim,
+			  enum clearance carried)
+{
+	if (claim->view == core->view && core->nodes[claim->node].present)
+		return false;
+	return carried == CLEARANCE_INTERLOCK || carried == CLEARANCE_FENCED ||
+	       carried == CLEARANCE_CONFIRMED || carried == CLEARANCE_EXPIRED;
+}

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the end of an operation means for its service. */
+#include "outcome.h"
+
+#include "adoption.h"
+#include "disk.h"
+#include "foreign_address.h"
+#include "monitoring.h"
+#include "power_cycle.h"
+#include "service.h"
+#include "split_brain.h"
+#include "update.h"
+
+/* A disk that is Primary by its watch is in use, also if the probe does not see it. */
+static bool is_in_use(const struct service *service, int resource)
+{
+	return resource == 0 && disk_is_replicated(service) &&
+	       service->storage.role == STORAGE_PRIMARY;
+}
+
+static void detect_ended(struct core *core, struct service *service, enum outcome outcome)
+{
+	if (outcome != OUTCOME_OK && outcome != OUTCOME_FOREIGN)
+		return;
+	foreign_address_looked(core, service, outcome == OUTCOME_FOREIGN);
+	power_cycle_looked(core, service, outcome == OUTCOME_FOREIGN);
+}
+
+static void ended(struct core *core, struct service *service, enum outcome outcome)
+{
+	enum operation operation = service->operation_kind;
+	int resource = service->step;
+
+	service->operation = 0;
+	service->step = CORE_NONE;
+	core->state_due = true;
+	if (operation != OPERATION_START || outcome == OUTCOME_OK)
+		service->cancelled = false;
+	if (service->stuck) {
+		service->stuck = false;
+		update_record(core, REASON_OPERATION_UNSTUCK, service, resource, core->self, 0);
+	}
+	if (outcome == OUTCOME_DOWN && is_in_use(service, resource))
+		outcome = OUTCOME_PARTIAL;
+	if (operation == OPERATION_DETECT)
+		detect_ended(core, service, outcome);
+	else if (service->phase == PHASE_UNKNOWN)
+		adoption_ended(core, service, resource, outcome);
+	else if (operation == OPERATION_PROBE)
+		monitoring_probed(core, service, resource, outcome);
+	else if (service->mending)
+		monitoring_mended(core, service, resource, outcome);
+	else
+		service_event(core, service,
+			      outcome == OUTCOME_OK ? SERVICE_STEP_DONE : SERVICE_STEP_FAILED,
+			      resource, outcome);
+}
+
+/* Its child does not die. */
+static void stuck(struct core *core, struct service *service)
+{
+	service->stuck = true;
+	service->stuck_ms = core->now_ms;
+	core->state_due = true;
+	update_record(core,
+		      service->operation_kind == OPERATION_DETECT ? REASON_LOOK_STUCK
+								  : REASON_OPERATION_STUCK,
+		      service, service->step, core->self, 0);
+}
+
+/* ---- orders to a disk ------------------------------------------------------------------------ */
+
+static enum reason_code failure_of(enum operation operation)
+{
+	switch (operation) {
+	case OPERATION_OUTDATE:
+		return REASON_OUTDATE_FAILED;
+	case OPERATION_DISCARD:
+		return REASON_DISCARD_FAILED;
+	case OPERATION_RECONNECT:
+		return REASON_RECONNECT_FAILED;
+	default:
+		return REASON_RESUME_FAILED;
+	}
+}
+
+static void order_ended(struct core *core, struct service *service, enum outcome outcome)
+{
+	service->order = 0;
+	if (outcome != OUTCOME_OK)
+		update_record(core, failure_of(service->order_kind), service, 0, core->self, 0);
+	if (service->order_kind == OPERATION_DISCARD)
+		split_brain_discard_ended(core, service, outcome == OUTCOME_OK);
+}
+
+void outcome_take(struct core *core, uint64_t id, enum outcome outcome)
+{
+	service_each(core, service) {
+		if (id != 0 && service->order == id && outcome != OUTCOME_STUCK)
+			order_ended(core, service, outcome);
+		else if (id != 0 && service->operation == id && outcome == OUTCOME_STUCK)
+			stuck(core, service);
+		else if (id != 0 && service->operation == id)
+			ended(core, service, outcome);
+	}
+}

@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What the kernel is told when a replicated disk has lost its peer.
+ *
+ * The kernel asks when the disk is Primary and the connection breaks, and before it becomes
+ * Primary without a peer. With `fencing resource-and-stonith` all I/O is frozen until it has an
+ * answer. So no write is acknowledged before it is certain that the other copy will not be used
+ * without being renewed. It is certain when
+ *
+ *   the other node is here and says that it has outdated its copy, as it is asked to;
+ *   the other node was fenced, left in order, or is off by the operator's word;
+ *   if there are leases: it has been out of the majority for one, so its copy does not count as
+ *   current any more, and the majority is still here after the disks have lost each other;
+ *   with continue_alone_after: its replica has expired (continue_alone.c);
+ *   in manual mode, for a Primary: its daemon is gone. Its copy is not used without the operator's
+ *   word (replica.c).
+ *
+ * DRBD 9 asks about each peer that it has lost. No service is ever started from a tie-breaker or a
+ * third replica (storage.diskless).
+ *
+ * If it is not certain in time, the answer is "unknown", and the disk stays frozen. An order of
+ * ours resumes it once it is certain.
+ */
+#include "fence_peer.h"
+
+#include "continue_alone.h"
+#include "disk.h"
+#include "drbd_op.h"
+#include "last_active.h"
+#include "last_replica.h"
+#include "lost_lease.h"
+#include "maintenance.h"
+#include "peer_state.h"
+#include "phase.h"
+#include "pledge.h"
+#include "replica.h"
+#include "update.h"
+#include "view.h"
+
+/* Our own promotion is under way. */
+static bool is_promoting(const struct service *service)
+{
+	return service->phase == PHASE_STARTING && service->operation != 0 &&
+	       service->operation_kind == OPERATION_START && service->step == 0;
+}
+
+static bool is_primary(const struct service *service)
+{
+	return phase_claims(service->phase) && !is_promoting(service) &&
+	       service->storage.role == STORAGE_PRIMARY;
+}
+
+/* When the disk here has lost the other copy, as far as is known. */
+static uint64_t parted_ms(const struct core *core, const struct service *service)
+{
+	uint64_t at_ms = service->disk_lost_ms;
+
+	for (unsigned i = 0; i < core->asks_used; i++)
+		if (core->asks[i].used && core->asks[i].service == service &&
+		    core->asks[i].asked_ms > at_ms)
+			at_ms = core->asks[i].asked_ms;
+	return at_ms;
+}
+
+uint64_t fence_peer_alone_ms(const struct core *core, const struct service *service)
+{
+	int other = disk_other_node(core, service, core->self);
+
+	return other == CORE_NONE || core->nodes[other].present || !is_primary(service)
+		       ? UINT64_MAX
+		       : continue_alone_ms(core, other, parted_ms(core, service));
+}
+
+/* What the other node told last was sent after the disks had lost each other. Before that its copy
+   may have been renewed. */
+static bool has_told_since(const struct core *core, const struct service *service, int other)
+{
+	return core->nodes[other].heard &&
+	       (service->disk_lost_ms == 0 ||
+		model_reached(core->nodes[other].acknowledged, service->disk_lost_sequence));
+}
+
+static enum core_fence_peer answer_of_present(const struct core *core,
+					      const struct service *service, int other)
+{
+	const struct storage *told = &service->told[other].storage;
+
+	if (!has_told_since(core, service, other) || !told->known ||
+	    told->link == STORAGE_CONNECTED)
+		return FENCE_PEER_UNKNOWN;
+	if (told->role == STORAGE_PRIMARY)
+		return is_promoting(service) ? FENCE_PEER_PRIMARY : FENCE_PEER_UNKNOWN;
+	if (told->disk == STORAGE_OUTDATED)
+		return FENCE_PEER_OUTDATED;
+	if (told->disk == STORAGE_INCONSISTENT || told->disk == STORAGE_DISKLESS)
+		return FENCE_PEER_INCONSISTENT;
+	return FENCE_PEER_UNKNOWN;
+}
+
+/* Without an operator, the lost node does not take over either. It may have another configuration,
+   or this one may be new since it was lost. */
+static bool waits_for_operator(const struct core *core, const struct service *service, int other)
+{
+	const struct node *node = &core->nodes[other];
+
+	return model_mode(core) == MODE_MANUAL &&
+	       (node->incarnation != 0 ? node->state.mode == MODE_MANUAL
+				       : service->durable->paired_epoch == 0);
+}
+
+/* The lost node runs nothing, and uses its copy only after that was renewed. */
+static bool is_out_of_use(const struct core *core, const struct service *service, int other)
+{
+	if (is_primary(service))
+		return waits_for_operator(core, service, other) ||
+		       lease_has_lapsed(core, other, parted_ms(core, service)) ||
+		       core->now_ms >= fence_peer_alone_ms(core, service);
+	return lease_has_expired(core, service, other) || last_active_names_us(core, service);
+}
+
+/* On a node that has booted alone the copy is only Consistent. DRBD promotes that on no weaker
+   answer than "fenced". */
+static enum core_fence_peer down(const struct service *service)
+{
+	return service->storage.disk == STORAGE_CONSISTENT ? FENCE_PEER_FENCED : FENCE_PEER_DOWN;
+}
+
+static enum core_fence_peer answer_about(const struct core *core, const struct service *service,
+					 int other)
+{
+	switch (peer_state_of(core, other)) {
+	case PEER_STATE_HERE:
+	case PEER_STATE_LEAVING:
+		return answer_of_present(core, service, other);
+	case PEER_STATE_OFF:
+	case PEER_STATE_CONFIRMED:
+		return FENCE_PEER_FENCED;
+	case PEER_STATE_LEFT:
+		return down(service);
+	case PEER_STATE_LOST:
+	case PEER_STATE_DESERTED:
+		return core->connected && is_out_of_use(core, service, other) ? down(service)
+									      : FENCE_PEER_UNKNOWN;
+	case PEER_STATE_SILENT:
+	case PEER_STATE_GHOST:
+		break;
+	}
+	return FENCE_PEER_UNKNOWN;
+}
+
+static enum core_fence_peer answer_for(const struct core *core, const struct service *service)
+{
+	int other = disk_other_node(core, service, core->self);
+	bool promoting = is_promoting(service);
+
+	if (other == CORE_NONE || (!promoting && !is_primary(service)))
+		return FENCE_PEER_UNKNOWN;
+	/* A daemon that stood still since it was asked does not know yet what the others did
+	   meanwhile. */
+	if (core->self == CORE_NONE || !core->nodes[core->self].heard)
+		return FENCE_PEER_UNKNOWN;
+	if (promoting && !replica_current(core, service))
+		return FENCE_PEER_UNKNOWN;
+	/* The disk here has failed: without the peer's it could not even read, so it waits for
+	   the peer. */
+	if (!promoting && service->storage.disk != STORAGE_UPTODATE)
+		return FENCE_PEER_UNKNOWN;
+	return answer_about(core, service, other);
+}
+
+/* Before this disk goes on alone, the nodes that rely on its pledge must hear that. */
+static enum core_fence_peer answer_now(struct core *core, struct service *service)
+{
+	enum core_fence_peer code = answer_for(core, service);
+
+	if (code == FENCE_PEER_UNKNOWN || code == FENCE_PEER_PRIMARY ||
+	    pledge_is_over(core, service))
+		return code;
+	return FENCE_PEER_UNKNOWN;
+}
+
+/* ---- being asked ----------------------------------------------------------------------------- */
+
+static bool is_of_diskless(const struct ask *ask)
+{
+	const struct storage *storage = &ask->service->storage;
+
+	return storage->known && ask->peer >= 0 && ask->peer < 32 &&
+	       (storage->diskless >> ask->peer & 1) != 0;
+}
+
+static bool is_asked(const struct core *core, const struct service *service)
+{
+	for (unsigned i = 0; i < core->asks_used; i++)
+		if (core->asks[i].used && core->asks[i].service == service &&
+		    !is_of_diskless(&core->asks[i]))
+			return true;
+	return false;
+}
+
+/* A disk that is connected to the other copy waits for a peer that has none. */
+static bool is_frozen(const struct service *service)
+{
+	return disk_is_frozen(service) && is_primary(service) &&
+	       (service->storage.link != STORAGE_CONNECTED || service->storage.diskless == 0);
+}
+
+bool fence_peer_asks(const struct core *core, const struct service *service)
+{
+	/* Without a current copy here, do not ask the peer to outdate its own. */
+	return (is_asked(core, service) || is_frozen(service)) && replica_current(core, service);
+}
+
+static bool answer(struct core *core, uint64_t id, enum core_fence_peer code)
+{
+	if (core->update->answer_count == CORE_ANSWERS) {
+		core->update->again = true;
+		return false;
+	}
+	core->update->answers[core->update->answer_count++] =
+		(struct core_fence_peer_answer){.id = id, .answer = code};
+	return true;
+}
+
+/* A peer without a copy is not worth a record. */
+static void record(struct core *core, const struct ask *ask, enum reason_code reason,
+		   uint64_t number)
+{
+	if (!is_of_diskless(ask))
+		update_record(core, reason, ask->service, 0, core->self, number);
+}
+
+void fence_peer_ask(struct core *core, const struct core_event *event)
+{
+	struct ask ask = {.used = true,
+			  .id = event->fence_peer.id,
+			  .service = &core->services[event->fence_peer.service],
+			  .peer = event->fence_peer.peer,
+			  .asked_ms = core->now_ms,
+			  .deadline_ms = event->fence_peer.deadline_ms};
+
+	record(core, &ask, REASON_FENCE_PEER_ASKED, 0);
+	for (unsigned i = 0; i < ASKS; i++) {
+		if (core->asks[i].used)
+			continue;
+		if (i == core->asks_used)
+			core->asks_used++;
+		core->asks[i] = ask;
+		core->state_due = true;
+		return;
+	}
+	answer(core, ask.id, FENCE_PEER_UNKNOWN);
+}
+
+/* Time alone may change the answer, once a lease or continue_alone_after has run out. */
+static void await_lease(struct core *core, struct service *service)
+{
+	int other = disk_other_node(core, service, core->self);
+
+	if (core->now_ms < fence_peer_alone_ms(core, service))
+		update_wake(core, fence_peer_alone_ms(core, service));
+	if (other == CORE_NONE || !model_has_leases(core))
+		return;
+	if (is_primary(service))
+		lease_await_lapse(core, other, parted_ms(core, service));
+	else
+		lease_await_expiry(core, service, other);
+}
+
+static void go_on_alone(struct core *core, struct service *service)
+{
+	if (!last_replica_goes_on(service) && core->now_ms >= fence_peer_alone_ms(core, service))
+		update_record(core, REASON_CONTINUING_ALONE, service, CORE_NONE,
+			      disk_other_node(core, service, core->self), 0);
+	last_replica_begin(core, service);
+}
+
+static void end_ask(struct core *core, struct ask *ask, enum core_fence_peer code)
+{
+	if (!answer(core, ask->id, code))
+		return;
+	ask->used = false;
+	while (core->asks_used > 0 && !core->asks[core->asks_used - 1].used)
+		core->asks_used--;
+	if (code != FENCE_PEER_UNKNOWN && code != FENCE_PEER_PRIMARY && !is_of_diskless(ask) &&
+	    ask->service->storage.link != STORAGE_CONNECTED)
+		go_on_alone(core, ask->service);
+	ask->service->order_next_ms = core->now_ms + DRBD_OP_RETRY_MS;
+	core->state_due = true;
+	record(core, ask, REASON_FENCE_PEER_ANSWERED, code);
+}
+
+static void advance_ask(struct core *core, struct ask *ask)
+{
+	enum core_fence_peer code =
+		is_of_diskless(ask) ? FENCE_PEER_OUTDATED : answer_now(core, ask->service);
+
+	if (code == FENCE_PEER_UNKNOWN && !update_is_due(core, ask->deadline_ms)) {
+		await_lease(core, ask->service);
+		return;
+	}
+	end_ask(core, ask, code);
+}
+
+void fence_peer_switch(struct core *core)
+{
+	for (unsigned i = 0; i < core->asks_used; i++)
+		if (core->asks[i].used)
+			end_ask(core, &core->asks[i], FENCE_PEER_UNKNOWN);
+}
+
+/* ---- orders to the disk ---------------------------------------------------------------------- */
+
+/* Nothing here needs the copy, or will soon. In maintenance this daemon may never find out what is
+   up, since an operator has left something half-way. But it starts nothing then. */
+static bool is_unused(const struct core *core, const struct service *service)
+{
+	return !phase_is_acquiring(core, service) &&
+	       (phase_is_idle(service) ||
+		(service->phase == PHASE_UNKNOWN && maintenance_is_on(service)));
+}
+
+/* The other end waits until this copy is outdated. */
+static bool is_to_outdate(const struct core *core, const struct service *service)
+{
+	int other;
+
+	if (!service->storage.known || service->storage.link == STORAGE_CONNECTED ||
+	    service->storage.role != STORAGE_SECONDARY ||
+	    (service->storage.disk != STORAGE_UPTODATE &&
+	     service->storage.disk != STORAGE_CONSISTENT) ||
+	    !is_unused(core, service))
+		return false;
+	other = disk_other_node(core, service, core->self);
+	return other != CORE_NONE && view_heard(core, other) && service->told[other].asks;
+}
+
+static void advance_disk(struct core *core, struct service *service)
+{
+	if (service->order != 0)
+		return;
+	if (is_to_outdate(core, service)) {
+		drbd_op_begin(core, service, OPERATION_OUTDATE, REASON_OUTDATING,
+			      disk_other_node(core, service, core->self));
+		return;
+	}
+	if (!disk_is_frozen(service) || is_asked(core, service) || !is_primary(service))
+		return;
+	await_lease(core, service);
+	if (answer_now(core, service) == FENCE_PEER_UNKNOWN)
+		return;
+	if (service->storage.link != STORAGE_CONNECTED)
+		go_on_alone(core, service);
+	drbd_op_begin(core, service, OPERATION_RESUME, REASON_RESUMING, CORE_NONE);
+}
+
+void fence_peer_advance(struct core *core)
+{
+	for (unsigned i = 0; i < core->asks_used; i++)
+		if (core->asks[i].used)
+			advance_ask(core, &core->asks[i]);
+	service_each(core, service)
+		advance_disk(core, service);
+}

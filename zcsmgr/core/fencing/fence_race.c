@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Two nodes that have lost each other must not power each other off. A BMC acts seconds after a
+ * request, even if the sender is off by then. D is the fencing delay: time enough for one node to
+ * notice the loss, send its request, and for the BMC to act.
+ *
+ *   1. A node that has quorum by a real majority fences at once.
+ *   2. With two_node and `gateway`: a node that reaches the gateway, and not its peer, fences at
+ *      once. A node that reaches neither fences nobody.
+ *   3. Otherwise a node waits D for each rank. The active node has rank 0, the standby rank 1. A
+ *      node that is not sure that its peer ranks by the same facts has rank 2 or 3, by nodeid.
+ *   4. A node that was itself cut off since the loss counts from the end of that, and waits longer:
+ *      D under rules 1 and 2, and until all ranks have passed under rule 3.
+ *
+ * The rules decide only when to fence. None of them proves that the peer is off.
+ * Model: tests/model/delay.pml.
+ */
+#include "fence_race.h"
+
+#include "carrier.h"
+#include "fence_agent.h"
+#include "fencer.h"
+#include "message.h"
+#include "phase.h"
+#include "view.h"
+
+enum {
+	RANKS = 4,
+	OLD_GRACE_MS = 5000, /* a standby of protocol 5 fences after D, whatever the grace is */
+};
+
+/* Who holds more services comes first, by the states that both have; then the lower nodeid. */
+static unsigned rank(const struct core *core, int peer)
+{
+	bool lower = core->settings.nodeid < core->nodes[peer].nodeid;
+	int lead = 0;
+
+	if (!core->settings.two_node)
+		return RANKS - 1; /* without quorum, for an operator's request */
+	if (core->nodes[peer].state.ending)
+		return 0; /* a node that shuts down or self-fences fences nobody */
+	if (!model_is_acknowledged(core, peer))
+		return lower ? 2 : 3;
+	service_each(core, service)
+		lead += phase_claims(service->phase) - phase_claims(service->told[peer].phase);
+	return lead > 0 || (lead == 0 && lower) ? 0 : 1;
+}
+
+/* An older peer fences without asking the gateway. */
+static bool has_won(const struct core *core, const struct node *node)
+{
+	if (!core->settings.two_node)
+		return core->quorate;
+	return node->probe == PROBE_GATEWAY_ONLY && node->speaks >= RACE_PROTOCOL;
+}
+
+/* Corosync or this daemon stalled, so the peer has noticed the loss much earlier. But a heartbeat
+   that was on its way at the loss may be delivered only together with the new ring. */
+static bool is_late(const struct core *core)
+{
+	uint64_t ring_ms = model_new_ring_ms(core), slack_ms = core->settings.token_ms / 4;
+	uint64_t notice_ms = core->config->state_interval_ms + ring_ms + CONFIG_PROMPT_MS;
+	bool with_ring = core->now_ms < core->held_up_ms + slack_ms &&
+			 core->held_up_for_ms < ring_ms + slack_ms;
+
+	return core->now_ms > core->echo_ms + notice_ms ||
+	       (core->held_up_ms != 0 && core->now_ms < core->held_up_ms + notice_ms && !with_ring);
+}
+
+void fence_race_begin(struct core *core, int peer, bool seen)
+{
+	core->nodes[peer].out_ms = core->now_ms;
+	core->nodes[peer].probe = PROBE_UNKNOWN;
+	core->nodes[peer].cut_off_ms =
+		!seen || (core->settings.two_node && is_late(core)) ? core->now_ms : 0;
+}
+
+bool fence_race_is_cut_off(const struct core *core, int peer)
+{
+	if (!core->settings.two_node)
+		return view_matched(core) && !core->quorate;
+	return carrier_is_lost(core) ||
+	       (core->gateway == CARRIER_LOST && core->nodes[peer].probe != PROBE_PEER);
+}
+
+/* Maintenance counts as an outage here; an operator's fence waits for the end of neither.
+ * Heartbeats are held up by the loss itself, and while Corosync waits for a quorum device. */
+void fence_race_advance(struct core *core, int peer)
+{
+	struct node *node = &core->nodes[peer];
+	uint64_t settled_ms =
+		model_later(node->out_ms, core->settings.two_node ? 0 : core->quorate_ms);
+	bool cut_off = (fence_race_is_cut_off(core, peer) || !fencer_concerns(core, peer)) &&
+		       !node->fence_ordered;
+
+	if (cut_off)
+		fence_agent_cancel(core, peer);
+	if (core->view == 0 || cut_off ||
+	    (core->held_up_ms == core->now_ms && view_matched(core) &&
+	     core->now_ms > settled_ms + CONFIG_PROMPT_MS))
+		node->cut_off_ms = core->now_ms;
+}
+
+/* A device that answers late was out of reach. That counts only once: an agent may always be slow.
+   A peer that has answered on the clients' network may have fenced by rule 3 already. */
+void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe probe)
+{
+	struct node *node = &core->nodes[peer];
+	bool late = core->now_ms > node->fence_began_ms + model_delay_ms(core) / 4;
+
+	if (!ok || node->fence_failures != 0 || (late && node->cut_off_ms == 0) ||
+	    (core->settings.two_node && probe == PROBE_NOBODY && !node->fence_ordered))
+		node->cut_off_ms = core->now_ms;
+	if (node->probe != PROBE_PEER)
+		node->probe = probe;
+}
+
+uint64_t fence_race_start_ms(const struct core *core, int peer, uint64_t due_ms)
+{
+	const struct node *node = &core->nodes[peer];
+	uint64_t delay_ms = model_delay_ms(core), back_ms = node->cut_off_ms;
+
+	if (node->in_ring)
+		return due_ms;
+	if (has_won(core, node))
+		return back_ms != 0 ? model_later(back_ms + delay_ms, due_ms) : due_ms;
+	if (back_ms != 0)
+		due_ms = model_later(back_ms, due_ms) + RANKS * delay_ms;
+	return due_ms + rank(core, peer) * delay_ms;
+}
+
+/* A later request could act when the peer's delay is over. A node that misses this deadline counts
+   as cut off, and has none the next time. An interrupted reboot could not be proved. */
+uint64_t fence_race_deadline_ms(const struct core *core, int peer, uint64_t due_ms)
+{
+	const struct node *node = &core->nodes[peer];
+
+	if (node->in_ring || node->cut_off_ms != 0 || has_won(core, node) ||
+	    fence_agent_reboots(core, peer))
+		return 0;
+	return fence_race_start_ms(core, peer, due_ms) + model_delay_ms(core) - CONFIG_CUT_MS;
+}
+
+uint64_t fence_race_grace_ms(const struct core *core, int peer)
+{
+	uint64_t grace_ms = core->config->corosync_grace_ms;
+	bool hurries = core->nodes[peer].speaks < RACE_PROTOCOL && rank(core, peer) == 0;
+
+	return hurries && grace_ms > OLD_GRACE_MS ? OLD_GRACE_MS : grace_ms;
+}

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Which of several remaining nodes fences a lost one first.
+ *
+ * All decide alike, by what each has told. First come those that can fence: they have met the lost
+ * node, are not about to end, and no fence agent has just failed there. Among equals the lower
+ * nodeid comes first. The first one fences at once. Each next one waits for as long as an agent may
+ * take, so that two do not work on one node without need. So there is always a node whose turn
+ * comes, whatever holds up the others.
+ */
+#include "fencer.h"
+
+#include "fence_agent.h"
+#include "intent.h"
+#include "maintenance.h"
+#include "storing.h"
+#include "view.h"
+
+#include <string.h>
+
+bool fencer_concerns(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (model_lists(service, index) && !maintenance_is_on(service))
+			return true;
+	return false;
+}
+
+void fencer_forget(struct node *node)
+{
+	memset(node->met, 0, sizeof(node->met));
+}
+
+void fencer_met(struct node *node, uint32_t nodeid)
+{
+	unsigned i = 0;
+
+	while (i < CORE_NODES && node->met[i] != 0 && node->met[i] != nodeid)
+		i++;
+	if (i < CORE_NODES)
+		node->met[i] = nodeid;
+}
+
+void fencer_note_met(struct core *core, int index)
+{
+	struct core_durable_node *node = intent_node(core, core->nodes[index].nodeid);
+
+	if (!node || node->met || index == core->self)
+		return;
+	node->met = true;
+	storing_begin(core);
+}
+
+bool fencer_has_met(const struct core *core, int index)
+{
+	const struct core_durable_node *node = model_remembered(core, index);
+
+	return core->nodes[index].seen || (node && node->met);
+}
+
+static bool has_met(const struct node *node, uint32_t nodeid)
+{
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		if (node->met[i] == nodeid)
+			return true;
+	return false;
+}
+
+static bool can_fence(const struct core *core, int member, int lost)
+{
+	const struct node *node = &core->nodes[member];
+
+	return has_met(node, core->nodes[lost].nodeid) && !node->state.ending &&
+	       !node->state.fence_failed;
+}
+
+uint64_t fencer_wait_ms(const struct core *core, int lost)
+{
+	bool ours = can_fence(core, core->self, lost);
+	uint64_t before = 0;
+
+	node_each(core, i) {
+		bool theirs = can_fence(core, i, lost);
+
+		if (i == core->self || !view_counts(core, i))
+			continue;
+		before += theirs != ours ? theirs : core->nodes[i].nodeid < core->settings.nodeid;
+	}
+	return before * fence_agent_ms(core, lost);
+}

@@ -1,0 +1,359 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How a lost node is powered off. fencing_due.c says whether it must be, fencer.c and fence_race.c
+ * say when, and power.c powers it on again.
+ *
+ *     IDLE          It is not to be fenced, or nothing is known of its power yet.
+ *     LOOKS         Its agent is asked whether it has power. If it has none, that is proof enough.
+ *     SPARED        It has power, and we wait. The power-off needs a fresh answer: a request to a
+ *                   silent BMC could be under way for long, and hit a node that is back.
+ *     CUTS          Its agent powers it off.
+ *     CALLED_OFF    That agent is being ended. The BMC may have the request.
+ *     SWITCHES_ON   Its agent powers it on.
+ *
+ * Whatever goes wrong leads back to IDLE, and from there to another look after a pause.
+ */
+#include "fencing.h"
+
+#include "disk.h"
+#include "fence_agent.h"
+#include "fence_race.h"
+#include "fencer.h"
+#include "fencing_due.h"
+#include "intent.h"
+#include "message.h"
+#include "power.h"
+#include "send.h"
+#include "silence.h"
+#include "update.h"
+#include "view.h"
+
+enum {
+	/* After a crash test the node stays off for that long, unless it is fenced before: that is
+	   the time for a takeover when its lease has run out. */
+	CRASH_TEST_MS = 120000,
+	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
+	PAUSED_MS = 2000,      /* a machine that was paused is back so soon after it was lost */
+	FRESH_MS = 1000,       /* how long an answer counts */
+	ASK_AGAIN_MS = 1000,   /* while a board may be about to act, */
+	LOOK_AGAIN_MS = 10000, /* and during a delay */
+	RETRY_MS = 2000,       /* after a failure */
+	IDLE_RETRY_MS = 60000,
+};
+
+/* While the others have the node in their view, they take no proof against it. */
+static void tell_fenced(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+
+	if (node->fenced_untold && !node->present)
+		node->fenced_untold = !send_evidence(core, index, false, false, ++core->next_id);
+}
+
+static void cut(struct core *core, int index, uint64_t deadline_ms)
+{
+	core->nodes[index].cut_until_ms = deadline_ms;
+	if (!fence_agent_call(core, index, FENCE_OFF))
+		return;
+	core->state_due = true; /* it must not cut our power meanwhile */
+	update_record_node(core, REASON_FENCING, index);
+}
+
+/* When the node's power may be cut, if its agent still answers then. If only a restart of the node
+   can help, or we have not met it, it may be booting since the end of our own outage. */
+static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
+{
+	const struct node *node = &core->nodes[index];
+	uint64_t at_ms = model_later(fence_race_start_ms(core, index, due), core->doomed_ms);
+
+	if (fencing_may_hit_server(core, index))
+		return UINT64_MAX;
+	if (node->in_ring)
+		return due;
+	if (node->cut_off_ms != 0 &&
+	    (!fencer_has_met(core, index) || !fencing_could_serve(core, index)))
+		at_ms = model_later(at_ms, node->cut_off_ms + BOOT_MS);
+	return model_later(at_ms, node->out_ms + PAUSED_MS);
+}
+
+/* The pause after a failure is short while users wait for the fencing. */
+static uint64_t retry_ms(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (model_lists(service, index) && intent_wants_up(service) &&
+		    (service->phase != PHASE_ACTIVE || disk_is_frozen(service)))
+			return RETRY_MS;
+	return IDLE_RETRY_MS;
+}
+
+/* The last look begins so early that its answer is fresh when the wait ends. */
+static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
+{
+	uint64_t again_ms = node->answered_ms + LOOK_AGAIN_MS;
+
+	if (at_ms >= node->answered_ms + FRESH_MS)
+		at_ms -= node->answered_ms - node->fence_began_ms;
+	return at_ms < again_ms ? at_ms : again_ms;
+}
+
+/* The node is to be fenced from then on. The first look does not wait for DRBD to notice the loss,
+   so that both peers probe the clients' network before either fences. If it was lost in
+   maintenance, its service may be well: once that ends, its corosync or daemon gets as long to
+   return as if it had been lost now. */
+static void approach(struct core *core, int index, uint64_t due)
+{
+	struct node *node = &core->nodes[index];
+	bool spared = node->fencing == FENCING_SPARED;
+	uint64_t wait_ms = fencer_wait_ms(core, index);
+	bool first = !node->in_ring && node->answered_ms < node->out_ms;
+	uint64_t next_ms =
+		node->fence_next_ms + (node->fence_failures != 0 ? retry_ms(core, index) : 0);
+	uint64_t at_ms = model_later((first ? node->out_ms : due) + wait_ms, next_ms), deadline_ms;
+
+	if (node->ignored_ms > node->since_ms)
+		due = model_later(due, node->ignored_ms + core->config->corosync_grace_ms);
+	deadline_ms = fence_race_deadline_ms(core, index, due);
+	if (deadline_ms != 0 && core->now_ms >= deadline_ms) {
+		node->cut_off_ms = core->now_ms;
+		deadline_ms = 0;
+	}
+	if (spared)
+		at_ms = model_later(at_ms, may_cut_at_ms(core, index, due));
+	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->fence_failures != 0))
+		node->told_fencing_ms = at_ms;
+	if (!update_is_due(core, spared ? next_look_ms(node, at_ms) : at_ms))
+		return;
+	if (spared && core->now_ms < node->answered_ms + FRESH_MS && core->now_ms >= at_ms &&
+	    !core->ending)
+		cut(core, index, deadline_ms);
+	else
+		fence_agent_call(core, index, FENCE_ASK);
+}
+
+/* Two nodes may have lost each other just now. Corosync tells that soon, and first that the daemon
+   is gone. Once the other one has heard of the order, it does not cut our power any more. */
+static uint64_t surely_here_ms(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	if (!node->present)
+		return node->in_ring ? node->since_ms + ASK_AGAIN_MS : 0;
+	if (view_size(core) != 2 || model_reached(node->acknowledged, node->order_sequence))
+		return 0;
+	return node->order_ms + core->config->state_interval_ms + model_new_ring_ms(core);
+}
+
+/* When an operator's order can be carried out. The other node may be cutting our power just now, or
+   be well while corosync hangs here. After a hang, corosync tells late what it has missed. A peer
+   whose protocol cannot report a power-off may have ordered one just before it came back. */
+static uint64_t order_due_ms(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	uint64_t due_ms = model_later(core->now_ms, core->doomed_ms);
+
+	if (node->speaks != 0 &&
+	    (node->speaks < CUT_PROTOCOL || core->settings.protocol < CUT_PROTOCOL))
+		due_ms = model_later(due_ms,
+				     model_later(node->since_ms, core->held_up_ms) + CONFIG_CUT_MS);
+	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
+		due_ms += ASK_AGAIN_MS;
+	if (core->held_up_ms != 0)
+		due_ms = model_later(due_ms, core->held_up_ms + model_new_ring_ms(core));
+	if (!node->in_ring && !node->fenced && fencer_has_met(core, index) &&
+	    (view_size(core) == 1 || !core->quorate))
+		due_ms = model_later(
+			due_ms, fence_race_start_ms(core, index, fencing_lost_ms(core, index)));
+	return model_later(due_ms, surely_here_ms(core, index));
+}
+
+static void go_on(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+	uint64_t due;
+
+	node->told_fencing_ms = 0;
+	if (node->fence_ordered && update_is_due(core, order_due_ms(core, index))) {
+		cut(core, index, 0);
+		return;
+	}
+	due = fencing_due_ms(core, index);
+	power_take_over(core, index, due != 0 && !core->ending);
+	if (due != 0) {
+		approach(core, index, due);
+		return;
+	}
+	node->fencing = FENCING_IDLE;
+	power_advance(core, index);
+}
+
+void fencing_advance(struct core *core)
+{
+	node_each(core, i) {
+		if (!fencer_concerns(core, i))
+			core->nodes[i].ignored_ms = core->now_ms;
+		if (!core->nodes[i].in_ring)
+			fence_race_advance(core, i);
+		tell_fenced(core, i);
+		if (core->nodes[i].fence_id == 0)
+			go_on(core, i);
+	}
+}
+
+void fencing_forget(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+
+	if (node->fencing == FENCING_SPARED)
+		node->fencing = FENCING_IDLE;
+	node->power_on_due = false;
+	node->fence_ordered = node->crash_test = false;
+	node->fence_failures = 0;
+	node->fence_next_ms = 0;
+	fence_agent_cancel(core, index);
+}
+
+uint64_t fencing_order(struct core *core, int index, bool crash_test)
+{
+	core->nodes[index].fence_ordered = true;
+	core->nodes[index].order_ms = core->now_ms;
+	core->nodes[index].order_sequence = core->state_sequence + 1;
+	core->state_due = true;
+	core->nodes[index].crash_test = crash_test;
+	core->nodes[index].fence_failures = core->nodes[index].fence_failures != 0;
+	return order_due_ms(core, index);
+}
+
+void fencing_withdraw(struct core *core, int index)
+{
+	core->nodes[index].fence_ordered = false;
+}
+
+bool fencing_is_busy(struct core *core)
+{
+	node_each(core, i)
+		if (core->nodes[i].fence_id != 0 || core->nodes[i].power_on_due ||
+		    power_cut_is_open(core, i))
+			return true;
+	return false;
+}
+
+/* The event log gets the first failure in a row, the second, the fourth, and so on. */
+static void failed(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+	unsigned before = node->fence_failures++;
+
+	node->fence_next_ms = core->now_ms;
+	node->crash_test = false;
+	core->state_due = core->state_due || view_size(core) > 1; /* it is their turn */
+	if ((before & node->fence_failures) == 0)
+		update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
+			      node->present ? 0 : retry_ms(core, index));
+}
+
+/* It has no power, and nothing of the daemon that was there when the agent began is left. */
+static void note_off(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+
+	/* One that was off before this daemon began is left to whoever has switched it off. */
+	node->power_on_due = fence_agent_switches_on(core, index) &&
+			     (node->cut_ordered_ms != 0 || node->seen || node->left_off);
+	node->left_off = node->fence_ordered = false;
+	node->off_ms = core->now_ms;
+	node->cut_ordered_ms = 0;
+	node->fence_failures = 0;
+	node->fence_next_ms = 0;
+	node->stays_off_ms = node->crash_test ? core->now_ms + CRASH_TEST_MS : 0;
+	if (node->crash_test) {
+		node->crash_test = false;
+		update_record_node(core, REASON_POWER_CUT, index);
+		return;
+	}
+	node->fenced = true;
+	update_record_node(core, REASON_FENCED, index);
+	node->fenced_untold = true;
+	tell_fenced(core, index);
+}
+
+static void looked(struct core *core, int index, bool ok, bool off)
+{
+	struct node *node = &core->nodes[index];
+	bool seems_alive = node->in_ring || fencing_disk_lives(core, index);
+	bool awaited = fence_agent_awaits_cut(core, index);
+
+	node->answered_ms = core->now_ms;
+	if (node->present && !node->silent)
+		return; /* it is back */
+	/* An agent that calls a living node off asks about another machine. But just after the loss
+	 * or our cut, DRBD and corosync may not have missed the node yet. */
+	if (!ok || (off && seems_alive && !awaited &&
+		    (node->in_ring || node->fence_began_ms >= fencing_lost_ms(core, index)))) {
+		failed(core, index);
+		return;
+	}
+	node->fence_failures = 0;
+	if (off && !seems_alive)
+		note_off(core, index);
+	else if (off || (awaited && (node->in_ring || node->cut_ordered_ms >= node->out_ms)))
+		node->fence_next_ms = core->now_ms + (awaited ? ASK_AGAIN_MS : 0);
+	else
+		node->fencing = FENCING_SPARED;
+}
+
+static void cut_ended(struct core *core, int index, bool called_off, bool ok)
+{
+	struct node *node = &core->nodes[index];
+
+	/* It is back, and its daemon is another one than when the agent began. If its board has the
+	   order, it will be lost in a moment. */
+	if (node->present && !node->silent &&
+	    (node->fence_incarnation == 0 || node->fence_incarnation != node->incarnation)) {
+		power_may_be_cut(core, index);
+		update_record_node(core, REASON_FENCED_LATE, index);
+		return;
+	}
+	if (!ok)
+		node->cut_off_ms = core->now_ms;
+	if (ok)
+		note_off(core, index);
+	else if (called_off)
+		power_may_be_cut(core, index);
+	else
+		failed(core, index);
+}
+
+void fencing_ended(struct core *core, const struct core_event *event)
+{
+	int index = model_node(core, event->fence.nodeid);
+	enum fencing_phase phase;
+	struct node *node;
+
+	if (index == CORE_NONE || core->nodes[index].fence_id != event->fence.id ||
+	    event->fence.id == 0)
+		return;
+	node = &core->nodes[index];
+	phase = node->fencing;
+	node->fence_id = 0;
+	node->fencing = FENCING_IDLE;
+	if (phase == FENCING_CUTS && node->cut_until_ms != 0 && core->now_ms >= node->cut_until_ms)
+		phase = FENCING_CALLED_OFF; /* it has given up by itself */
+	if (phase == FENCING_CUTS)
+		node->fence_ordered = false; /* it is carried out now */
+	switch (phase) {
+	case FENCING_IDLE:
+	case FENCING_SPARED:
+		break; /* no agent was at work */
+	case FENCING_LOOKS:
+		fence_race_asked(core, index, event->fence.ok, event->fence.probe);
+		looked(core, index, event->fence.ok, event->fence.off);
+		break;
+	case FENCING_CUTS:
+	case FENCING_CALLED_OFF:
+		cut_ended(core, index, phase == FENCING_CALLED_OFF, event->fence.ok);
+		break;
+	case FENCING_SWITCHES_ON:
+		power_ended(core, index, event->fence.ok);
+		break;
+	}
+}

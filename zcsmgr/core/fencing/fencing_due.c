@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Whether a lost node must be fenced, and since when.
+ *
+ * A node fences only those that it has met since its boot. So one that has just booted fences
+ * nobody, unless it knows that its own copy is the newest. It must be quorate; with two_node that
+ * is not always needed, since corosync waits for the other node after each start.
+ *
+ * While DRBD is still connected, the kernel of the lost node is alive, and its corosync may only
+ * be restarting: corosync_grace passes first. If corosync lives there and only the daemon is gone
+ * or silent, the node is fenced after `silence`, and only if it claims a service whose disk is
+ * Primary there, or if a disk is frozen until the fate of its copy is known. The node that has the
+ * other copy tells that.
+ */
+#include "fencing_due.h"
+
+#include "disk.h"
+#include "fence_agent.h"
+#include "fence_peer.h"
+#include "fence_race.h"
+#include "fencer.h"
+#include "intent.h"
+#include "last_replica.h"
+#include "maintenance.h"
+#include "peer_state.h"
+#include "pledge.h"
+#include "power_cycle.h"
+#include "replica.h"
+#include "silence.h"
+#include "view.h"
+
+bool fencing_could_serve(const struct core *core, int index)
+{
+	service_each(core, service)
+		node_each(core, j)
+			if (model_lists(service, index) && j != index &&
+			    replica_current_at(core, service, j))
+				return true;
+	return false;
+}
+
+bool fencing_disk_lives(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (disk_reaches(core, service, index))
+			return true;
+	return false;
+}
+
+static bool claims_as_primary(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (service->claim.node == index && disk_shows_primary(core, service, index))
+			return true;
+	return false;
+}
+
+static bool is_frozen_for(const struct core *core, int index)
+{
+	service_each(core, service) {
+		int partner = disk_partner(core, service, index);
+
+		if (partner != CORE_NONE && (partner == core->self ? fence_peer_asks(core, service)
+								   : service->told[partner].asks))
+			return true;
+	}
+	return false;
+}
+
+uint64_t fencing_lost_ms(const struct core *core, int index)
+{
+	uint64_t lost_ms = core->nodes[index].out_ms;
+
+	if (fencing_disk_lives(core, index))
+		return lost_ms + fence_race_grace_ms(core, index);
+	service_each(core, service)
+		if (model_lists(service, index) && service->disk_lost_ms > lost_ms)
+			lost_ms = service->disk_lost_ms;
+	return lost_ms;
+}
+
+/* No node here could serve. But the lost node may hang, and then only a restart of it brings the
+   service back. With two nodes and no third vote nobody knows which one is cut off, so the
+   address of the service is asked first (power_cycle.c). */
+static uint64_t restart_ms(const struct core *core, int index)
+{
+	if (core->settings.two_node || !fence_agent_switches_on(core, index) ||
+	    fencing_disk_lives(core, index))
+		return 0;
+	return fencing_lost_ms(core, index) + core->config->corosync_grace_ms;
+}
+
+/* This node has booted without the lost one, and knows that its copy is the newest: with two_node
+   as the only one of use, with three daemons also as an equal one. So the lost node is proved off
+   though nobody here has ever seen it. */
+static bool may_serve_alone(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (model_lists(service, index) && intent_wants_up(service) &&
+		    ((core->settings.two_node && last_replica_is_left(core, service)) ||
+		     pledge_is_kept(core, service)))
+			return true;
+	return false;
+}
+
+/* With two_node, corosync waits for the other node after each start, though this daemon may have
+   met it since its boot. */
+static bool needs_no_quorum(const struct core *core, int index)
+{
+	return core->settings.two_node &&
+	       (fencer_has_met(core, index) || may_serve_alone(core, index));
+}
+
+/* If corosync hangs here, this node knows nothing of the others. While this daemon ends, it only
+   looks whether a cut that it has ordered has come true. */
+static bool may_fence(const struct core *core, int index)
+{
+	return model_mode(core) == MODE_FENCING && view_settled(core) &&
+	       (core->quorate || needs_no_quorum(core, index)) &&
+	       (!core->ending || fence_agent_awaits_cut(core, index)) && !core->detaching &&
+	       core->reset_ms == 0 && !silence_is_ours(core);
+}
+
+/* When a node in corosync's ring has said nothing for too long. While corosync stood still here,
+   all others seemed to be silent. */
+static uint64_t silent_for_long_ms(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	uint64_t since_ms = node->present ? node->heard_ms : node->since_ms;
+
+	return model_later(since_ms, core->held_up_ms) + core->config->silence_ms;
+}
+
+uint64_t fencing_due_ms(const struct core *core, int index)
+{
+	bool met = fencer_has_met(core, index);
+
+	/* One that was just switched off may still be in the view. */
+	if (index == core->self || core->nodes[index].fenced || !may_fence(core, index) ||
+	    !fencer_concerns(core, index))
+		return 0;
+	switch (peer_state_of(core, index)) {
+	case PEER_STATE_SILENT:
+	case PEER_STATE_DESERTED:
+		return met && fencing_could_serve(core, index) &&
+				       (claims_as_primary(core, index) ||
+					is_frozen_for(core, index))
+			       ? silent_for_long_ms(core, index)
+			       : 0;
+	case PEER_STATE_LOST:
+		if (!met && !may_serve_alone(core, index))
+			return 0;
+		return fencing_could_serve(core, index) || power_cycle_is_due(core, index)
+			       ? fencing_lost_ms(core, index)
+			       : restart_ms(core, index);
+	default:
+		return 0;
+	}
+}
+
+/* We have booted alone, and have the only usable copy of one service. But our copy of another one
+   is outdated, so the lost node may be serving that. If we cut its power, it would cut ours after
+   its own boot. */
+bool fencing_may_hit_server(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (!fencer_has_met(core, index) && model_lists(service, index) &&
+		    !intent_is_stopped(service) && service->storage.disk == STORAGE_OUTDATED)
+			return true;
+	return false;
+}

@@ -1,0 +1,476 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The lease: how long a node may hold services without proof that it belongs to the majority.
+ *
+ * A heartbeat is a state message. It proves the majority when it comes back in the view that it
+ * was sent in, while quorum speaks of the same ring. The lease then runs from the time of its
+ * sending, and nothing else renews it. A holder whose lease ends is reset. The watchdog is never
+ * fed beyond the lease, so that happens even if this daemon hangs.
+ *
+ * The other nodes may count on that. After a holder has left their majority they wait for its
+ * lease, its watchdog's timeout and a margin, as the holder told them last. But a node that is cut
+ * off goes on believing that it has the majority. That the majority was here all the time is
+ * certain only once a heartbeat that was sent at its end has come back.
+ *
+ * While corosync stands still, the others may form a ring without it, and a quorum device may give
+ * its vote to them. Corosync does not know that as soon as it goes on: it may find the token of the
+ * old ring in its socket, and heartbeats that were held up come back as if nothing had happened. So
+ * after one that came late, none proves anything until corosync must have noticed; nor if this
+ * daemon stood still as well, and sent none. But a heartbeat that the others had when they told
+ * their own state proves that they had formed no other ring before it was sent.
+ *
+ * The same clock limits how long a copy counts as current by memory alone (replica.c): after a
+ * lease without the majority it does not. From then on a majority without that node may write alone
+ * (fence_peer.c).
+ *
+ * A node that holds nothing feeds its watchdog, too: while the whole machine stands still, its
+ * clock may stand still with it, and the copy here would count as current for too long. But if only
+ * the daemon ends, that memory ends with it, so the watchdog ends as well and nobody is reset.
+ * Before anything is started the watchdog is made to outlive the daemon.
+ *
+ * In maintenance there may be no watchdog. Then the memory ends as soon as the majority may have
+ * been elsewhere: others have formed a ring without this node, or it is alone with a quorum device.
+ *
+ * A holder with the only usable copy needs no lease (last_replica.c): no other node could serve,
+ * whatever it knows. Once the disks are connected again, it has a lease from then on.
+ *
+ * With two_node both halves are quorate, so quorum proves nothing, and there is no lease. The
+ * watchdog then only guards against a daemon that hangs.
+ */
+#include "lease.h"
+
+#include "disk.h"
+#include "last_replica.h"
+#include "maintenance.h"
+#include "phase.h"
+#include "self_fence.h"
+#include "storing.h"
+#include "update.h"
+#include "view.h"
+
+enum {
+	WATCHDOG_WAIT_MS = 3000, /* how long a start waits for it */
+	STORE_MS = 1000,	 /* for the state file */
+	FIRST_MS = 10000, /* a new configuration brings the lease: the majority is proved by then */
+};
+
+/* Something of a service may be up here. */
+static bool holds(const struct core *core)
+{
+	service_each(core, service) {
+		/* A start that has not begun holds nothing, and neither does a child that only
+		   asks for the address. */
+		if (service->phase == PHASE_STARTING && !phase_is_at_work(service))
+			continue;
+		if (phase_claims(service->phase) || disk_may_be_held(service))
+			return true;
+	}
+	return false;
+}
+
+/* Nobody else could take over what is here, so nobody waits for the end of our lease. */
+static bool goes_on_alone(const struct core *core)
+{
+	service_each(core, service) {
+		if ((phase_claims(service->phase) && !last_replica_goes_on(service)) ||
+		    disk_may_be_held(service))
+			return false;
+	}
+	return true;
+}
+
+/* The node may still go by the length that was told before, by this daemon or by the last one. */
+static bool counts_on_old_length(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return !node->seen || (node->incarnation != 0 &&
+			       !model_reached(node->acknowledged, core->index.lease_sequence));
+}
+
+/* By a new configuration the lease may be longer. A node that could take over waits only for the
+   end of the old one until it has heard that. */
+static uint32_t length_ms(const struct core *core)
+{
+	uint32_t shortest_ms = core->index.shortest_lease_ms;
+
+	if (shortest_ms == 0 || shortest_ms >= core->index.lease_ms)
+		return core->index.lease_ms;
+	node_each(core, i)
+		if (i != core->self && model_may_serve(core, i) && counts_on_old_length(core, i))
+			return shortest_ms;
+	return core->index.lease_ms;
+}
+
+/* What the others count on binds the next daemon, too, whatever configuration it finds. */
+static void remember_length(struct core *core)
+{
+	uint32_t counted_ms = length_ms(core);
+
+	core->index.shortest_lease_ms = counted_ms;
+	if (!model_has_leases(core))
+		counted_ms = 0;
+	else if (core->reset_ms != 0)
+		counted_ms = LEASE_GIVEN_UP_MS;
+	if (counted_ms != core->durable.lease_ms && holds(core))
+		storing_begin(core);
+	core->durable.lease_ms = counted_ms;
+}
+
+/* Or it may be shorter, and still run for as long as the old one. */
+uint32_t lease_told_ms(const struct core *core)
+{
+	uint32_t longest_ms = core->index.longest_lease_ms;
+	bool runs = core->now_ms < core->index.lease_changed_ms + longest_ms;
+
+	return runs && longest_ms > core->index.lease_ms ? longest_ms : core->index.lease_ms;
+}
+
+/* The disk of a service that had gone on alone is connected again, so others can use its copy soon.
+   From here on they wait for a whole lease, as if this one had been renewed just now. */
+static bool is_granted(const struct core *core)
+{
+	return core->now_ms < core->alone_ms + length_ms(core);
+}
+
+/*
+ * An earlier daemon may have left services running. This one has not proved the majority yet, so
+ * it does not feed the watchdog, and has until that bites. If no watchdog is armed after all, half
+ * its timeout counts. Until that is known, the others must not count on a watchdog.
+ */
+void lease_begin(struct core *core)
+{
+	if (holds(core)) {
+		core->watchdog_ms = core->config->watchdog_timeout_ms;
+		core->index.shortest_lease_ms = core->durable.lease_ms;
+		core->index.lease_sequence = core->state_sequence + 1;
+	}
+	core->lease_proved = false;
+	core->lease_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
+}
+
+/* What this node knows by memory alone does not count any more, but for a service that has gone on
+   here alone. */
+static void lapse(struct core *core)
+{
+	bool concerned = false;
+
+	core->lease_proved = false;
+	service_each(core, service) {
+		if (phase_claims(service->phase) && last_replica_goes_on(service))
+			continue;
+		service->paired = false;
+		service->equal_epoch = 0;
+		service->perhaps_taken = concerned = true;
+	}
+	node_each(core, i)
+		core->nodes[i].state.watchdog_ms = 0;
+	core->state_due = true;
+	if (concerned)
+		update_record_node(core, REASON_LEASE_LAPSED, core->self);
+}
+
+/* The watchdog is not armed, so the others do not wait for the end of the lease. The operator has
+   just ended the maintenance: that shall outlive the reset. */
+static bool must_store_first(struct core *core)
+{
+	return core->watchdog_ms == 0 && core->store_running != 0 &&
+	       !update_is_due(core, core->store_began_ms + STORE_MS);
+}
+
+void lease_check(struct core *core)
+{
+	if (!model_has_leases(core))
+		core->lease_ms = core->now_ms + FIRST_MS;
+	if (holds(core) && goes_on_alone(core))
+		core->alone_ms = core->now_ms;
+	if (core->now_ms < core->lease_ms)
+		return;
+	if ((core->alone_ms == 0 || !is_granted(core)) && core->reset_ms == 0 && !core->detaching &&
+	    holds(core) && !(core->disarming && (core->disarmed || core->watchdog_ms == 0)) &&
+	    !must_store_first(core)) {
+		self_fence_at_once(core, REASON_LEASE_ENDED, NULL, core->self);
+		return;
+	}
+	if (core->lease_proved)
+		lapse(core);
+}
+
+/* While the others formed a ring without this node, an armed watchdog would have reset it. Corosync
+   tells that late, so one that was armed a moment ago proves this only if the memory is younger. */
+static bool was_guarded(const struct core *core)
+{
+	uint64_t notice_ms = core->settings.token_ms + model_new_ring_ms(core);
+
+	return core->watchdog_ms != 0 && (core->proved_since_ms >= core->armed_ms ||
+					  core->now_ms >= core->armed_ms + notice_ms);
+}
+
+void lease_missed(struct core *core)
+{
+	if (model_has_leases(core) && core->lease_proved && !was_guarded(core))
+		lapse(core);
+}
+
+void lease_sent(struct core *core, uint32_t sequence)
+{
+	core->heartbeats[sequence % LEASE_HEARTBEATS] =
+		(struct heartbeat){.sequence = sequence,
+				   .sent_ms = core->now_ms,
+				   .lease_ms = core->now_ms + length_ms(core)};
+}
+
+/* Corosync went on then, after it may have stood still. It must have noticed what it has missed
+   when the heartbeat was sent. */
+static bool has_noticed(const struct core *core, uint64_t since_ms, uint64_t sent_ms)
+{
+	return since_ms == 0 ||
+	       sent_ms >= since_ms + core->settings.token_ms + core->settings.device_ms;
+}
+
+void lease_connected(struct core *core)
+{
+	core->adopted_ms = holds(core) ? core->now_ms : 0;
+}
+
+/* An earlier daemon, which has left services here, may have ended while corosync stood still. So at
+   first the lease is renewed only for as long as the others wait for a late renewal anyway. */
+static uint64_t end_of_lease(const struct core *core, const struct heartbeat *heartbeat)
+{
+	uint64_t first_ms = core->adopted_ms + model_renewal_ms(core);
+
+	if (has_noticed(core, core->adopted_ms, heartbeat->sent_ms) ||
+	    heartbeat->lease_ms < first_ms)
+		return heartbeat->lease_ms;
+	return first_ms;
+}
+
+/* Every node that could take over is in this view, so none of them has a majority without us, even
+   if corosync has not counted the votes yet. */
+static bool all_are_here(const struct core *core)
+{
+	node_each(core, i)
+		if (model_may_serve(core, i) && (!view_heard(core, i)))
+			return false;
+	return core->ring_known;
+}
+
+/* The heartbeat has come back, and the others had no majority of their own when it was sent. */
+static bool is_proof(const struct core *core)
+{
+	return view_quorate(core) ||
+	       (core->lease_proved && !view_matched(core) && all_are_here(core));
+}
+
+static bool renew(struct core *core, const struct heartbeat *heartbeat)
+{
+	uint64_t end_ms = end_of_lease(core, heartbeat);
+
+	if (end_ms <= core->now_ms || (core->lease_proved && end_ms <= core->lease_ms))
+		return false;
+	core->lease_ms = end_ms;
+	return true;
+}
+
+void lease_delivered(struct core *core, uint32_t sequence)
+{
+	const struct heartbeat *heartbeat = model_heartbeat(core, sequence);
+
+	if (!heartbeat)
+		return;
+	core->echo_ms = heartbeat->sent_ms;
+	if (core->now_ms > core->echo_ms + CONFIG_PROMPT_MS) {
+		core->held_up_ms = core->now_ms;
+		core->held_up_for_ms = core->now_ms - core->echo_ms;
+	}
+	if (!model_has_leases(core) || !is_proof(core) ||
+	    !has_noticed(core, core->held_up_ms, core->echo_ms) || !renew(core, heartbeat))
+		return;
+	if (view_quorate(core))
+		core->proof_ms = core->echo_ms;
+	if (core->lease_proved)
+		return;
+	core->lease_proved = true;
+	core->proved_since_ms = core->now_ms;
+}
+
+void lease_acknowledged(struct core *core)
+{
+	uint32_t sequence = core->state_sequence;
+	const struct heartbeat *heartbeat;
+
+	/* Without all of them the majority may be that of a quorum device, which tells nothing. */
+	if (!model_has_leases(core) || !core->lease_proved || view_size(core) < 2 ||
+	    !(all_are_here(core) || (core->settings.device_ms == 0 && view_quorate(core))))
+		return;
+	node_each(core, i)
+		if (i != core->self && view_counts(core, i) &&
+		    !model_reached(core->nodes[i].acknowledged, sequence))
+			sequence = core->nodes[i].acknowledged;
+	heartbeat = model_heartbeat(core, sequence);
+	if (heartbeat)
+		renew(core, heartbeat);
+}
+
+/* After a time without the majority an old lease may still run, and end before the next
+   heartbeat has come back. So that one is sent at once, and most of a lease must be left. */
+bool lease_allows_start(struct core *core)
+{
+	if (!model_has_leases(core) ||
+	    (core->lease_proved && core->now_ms + length_ms(core) / 2 <= core->lease_ms))
+		return true;
+	if (core->state_sent_ms < core->quorate_ms)
+		core->state_due = true;
+	return false;
+}
+
+void lease_watchdog(struct core *core, uint32_t timeout_ms, uint32_t guard)
+{
+	core->guard_obeyed = guard;
+	core->state_due = core->state_due || !core->watchdog_known;
+	core->watchdog_known = true;
+	if (timeout_ms == core->watchdog_ms)
+		return;
+	if (core->watchdog_ms == 0)
+		core->armed_ms = core->now_ms;
+	core->watchdog_ms = timeout_ms;
+	core->state_due = true;
+	update_record(core, timeout_ms ? REASON_WATCHDOG_ARMED : REASON_WATCHDOG_DISARMED, NULL,
+		      CORE_NONE, core->self, timeout_ms);
+}
+
+bool lease_is_guarded(struct core *core)
+{
+	if (!model_has_leases(core))
+		return true;
+	if (core->guard != 0 && core->guard_obeyed == core->guard) {
+		core->guard_since_ms = 0;
+		return core->nodes[core->self].state.watchdog_ms == lease_told_watchdog(core);
+	}
+	if (core->guard_since_ms == 0)
+		core->guard_since_ms = core->now_ms;
+	update_wake(core, core->guard_since_ms + WATCHDOG_WAIT_MS);
+	if (core->now_ms >= core->guard_since_ms + WATCHDOG_WAIT_MS)
+		lease_watchdog(core, 0, core->guard); /* its driver hangs: nobody may count on it */
+	return false;
+}
+
+/* ---- disarming: only after everybody who may take over knows it ------------------------------ */
+
+static bool wants_disarmed(const struct core *core)
+{
+	bool maintained = false;
+
+	if (core->detaching)
+		return true;
+	service_each(core, service) {
+		if (!phase_claims(service->phase))
+			continue;
+		if (!maintenance_is_on(service))
+			return false;
+		maintained = true;
+	}
+	return maintained;
+}
+
+static bool everybody_knows(const struct core *core)
+{
+	if (core->disarm_sequence == 0)
+		return false;
+	service_each(core, service)
+		/* Others may have noted that it is armed. */
+		if (phase_claims(service->phase) && service->durable->bound)
+			return false;
+	node_each(core, i) {
+		const struct node *node = &core->nodes[i];
+
+		if (i == core->self || !model_may_serve(core, i))
+			continue;
+		if (!view_counts(core, i) || !node->heard ||
+		    !model_reached(node->acknowledged, core->disarm_sequence))
+			return false;
+	}
+	return true;
+}
+
+uint32_t lease_told_watchdog(const struct core *core)
+{
+	/* What an earlier daemon left may be disarmed. */
+	return core->disarming || !core->watchdog_known ? 0 : core->watchdog_ms;
+}
+
+bool lease_may_disarm(const struct core *core)
+{
+	return core->watchdog_ms == 0 || !model_has_leases(core) || !holds(core) ||
+	       (core->disarming && everybody_knows(core));
+}
+
+void lease_end(struct core *core)
+{
+	if (!core->config->watchdog_set)
+		return;
+	core->update->watchdog.order = CORE_WATCHDOG_LEAVE;
+	if (lease_may_disarm(core))
+		core->update->watchdog.order = CORE_WATCHDOG_DISARM;
+	else
+		update_record_node(core, REASON_WATCHDOG_KEPT, core->self);
+}
+
+/* Something is up here, or will be as soon as the watchdog outlives this daemon. */
+static bool must_outlive(const struct core *core)
+{
+	service_each(core, service)
+		if (service->phase == PHASE_STARTING && service->ready)
+			return true;
+	return holds(core);
+}
+
+static void feed(struct core *core, uint64_t until_ms)
+{
+	if (!must_outlive(core))
+		core->guard_since_ms = core->guard = 0;
+	else if (core->guard == 0)
+		core->guard = ++core->guard_count;
+	core->update->watchdog.guard = core->guard;
+	core->update->watchdog.order = CORE_WATCHDOG_FEED;
+	core->update->watchdog.until_ms = until_ms;
+}
+
+void lease_advance(struct core *core)
+{
+	bool disarm = wants_disarmed(core);
+
+	core->update->watchdog.order = CORE_WATCHDOG_LEAVE;
+	if (!core->reset_urgent) /* such a reset is not told, and no write may hold it up */
+		remember_length(core);
+	if (!core->config->watchdog_set || core->reset_told)
+		return;
+	if (core->last_words_ms != 0) {
+		feed(core, core->last_words_ms);
+		return;
+	}
+	if (disarm != core->disarming) {
+		core->disarming = disarm;
+		core->disarmed = false;
+		core->disarm_sequence = 0; /* set when a state has told it */
+		core->state_due = true;
+	}
+	if (disarm && (core->disarmed || lease_may_disarm(core))) {
+		core->disarmed = true; /* and stays so, whoever leaves meanwhile */
+		core->guard_since_ms = core->guard = 0;
+		core->update->watchdog.order = CORE_WATCHDOG_DISARM;
+		return;
+	}
+	if (!model_has_leases(core) || !holds(core) || goes_on_alone(core)) {
+		feed(core, core->now_ms + core->index.lease_ms);
+		return;
+	}
+	if (core->now_ms < core->lease_ms)
+		update_wake(core, core->lease_ms);
+	if (core->alone_ms != 0 && is_granted(core)) {
+		update_wake(core, core->alone_ms + length_ms(core));
+		feed(core, core->alone_ms + length_ms(core));
+	} else if (core->lease_proved) {
+		feed(core, core->lease_ms);
+	}
+}

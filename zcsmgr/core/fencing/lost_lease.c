@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* When the lease of a node that is lost has run out, as the majority may conclude (lease.c). */
+#include "lost_lease.h"
+
+#include "disk.h"
+#include "failover_times.h"
+#include "pledge.h"
+#include "update.h"
+#include "view.h"
+
+/* This node has no copy of the service. The one that has it tells that its disk is connected to the
+   lost node, which uses the other copy. */
+static bool is_joined_elsewhere(const struct core *core, const struct service *service, int index)
+{
+	int other = disk_partner(core, service, index);
+
+	return other != CORE_NONE && other != core->self && view_heard(core, other) &&
+	       disk_shows_primary(core, service, index);
+}
+
+void lease_disk_told(struct core *core, struct service *service, int node, bool was)
+{
+	bool is = service->told[node].storage.link == STORAGE_CONNECTED;
+
+	if (node == core->self || was == is)
+		return;
+	if (is)
+		service->joined_elsewhere_ms = core->now_ms;
+	else
+		service->parted_elsewhere_ms = core->now_ms;
+}
+
+/* When a node that had gone on alone may have renewed its lease last: the disks were connected
+   after it was lost, and that gave it another one. 0: it was not so. */
+static uint64_t last_joined_ms(const struct core *core, int index)
+{
+	uint64_t last_ms = 0;
+
+	service_each(core, service) {
+		bool connected = service->storage.link == STORAGE_CONNECTED;
+		uint64_t at_ms = connected ? core->now_ms : service->disk_lost_ms;
+
+		if (is_joined_elsewhere(core, service, index))
+			return core->now_ms;
+		if (model_lists(service, index) &&
+		    service->joined_elsewhere_ms > core->nodes[index].out_ms &&
+		    service->parted_elsewhere_ms > last_ms)
+			last_ms = service->parted_elsewhere_ms;
+		if (!model_lists(service, index) ||
+		    service->disk_joined_ms <= core->nodes[index].out_ms ||
+		    (connected && service->storage.peer_role != STORAGE_PRIMARY))
+			continue;
+		if (at_ms > last_ms)
+			last_ms = at_ms;
+	}
+	return last_ms;
+}
+
+/*
+ * From this time on the node cannot have renewed its lease: the majority was here, without it, for
+ * longer than its corosync can have gone on by what it knew. And while our corosync stood still, a
+ * quorum device may have voted for that node.
+ */
+static uint64_t last_renewal_ms(const struct core *core, int index)
+{
+	uint64_t at_ms = model_later(core->nodes[index].out_ms, core->ring_ms);
+
+	at_ms = model_later(at_ms, core->quorate_ms);
+	if (core->settings.device_ms != 0)
+		at_ms = model_later(at_ms, core->held_up_ms);
+	return model_later(at_ms, last_joined_ms(core, index)) + model_renewal_ms(core);
+}
+
+static bool may_conclude(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+
+	return model_has_leases(core) && core->quorate && view_matched(core) && !node->in_ring &&
+	       !node->present;
+}
+
+uint64_t lease_expires_ms(const struct core *core, const struct service *service, int index)
+{
+	uint32_t lease_ms = core->nodes[index].state.lease_ms;
+	uint32_t watchdog_ms = core->nodes[index].state.watchdog_ms;
+
+	if (!may_conclude(core, index))
+		return UINT64_MAX;
+	if ((watchdog_ms == 0 || lease_ms == 0) &&
+	    (!service || !pledge_lease(core, service, &lease_ms, &watchdog_ms)))
+		return UINT64_MAX;
+	return last_renewal_ms(core, index) + failover_expiry_ms(lease_ms, watchdog_ms);
+}
+
+bool lease_has_expired(const struct core *core, const struct service *service, int index)
+{
+	return core->proof_ms >= lease_expires_ms(core, service, index);
+}
+
+/* Not before since_ms. */
+static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
+{
+	uint32_t lease_ms = core->nodes[index].state.lease_ms;
+	uint64_t at_ms;
+
+	if (!may_conclude(core, index))
+		return UINT64_MAX;
+	if (lease_ms < core->index.lease_ms)
+		lease_ms = core->index.lease_ms;
+	at_ms = last_renewal_ms(core, index) + failover_expiry_ms(lease_ms, 0);
+	return at_ms < since_ms ? since_ms : at_ms;
+}
+
+bool lease_has_lapsed(const struct core *core, int index, uint64_t since_ms)
+{
+	return core->proof_ms >= lapses_ms(core, index, since_ms);
+}
+
+static void await_proof(struct core *core, uint64_t at_ms)
+{
+	if (update_is_due(core, at_ms) && core->proof_ms < at_ms && core->state_sent_ms < at_ms)
+		core->state_due = true;
+}
+
+void lease_await_expiry(struct core *core, struct service *service, int index)
+{
+	await_proof(core, lease_expires_ms(core, service, index));
+}
+
+void lease_await_lapse(struct core *core, int index, uint64_t since_ms)
+{
+	await_proof(core, lapses_ms(core, index, since_ms));
+}

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The holder is lost, and the copy here is an old one: no other node can take over, but the holder
+ * can serve again after a power cycle. Perhaps only we have lost contact with it, and its clients
+ * have not: so it is left alone while somebody answers for the address of the service. A holder
+ * that is well has fenced us by then (fencing.c).
+ */
+#include "power_cycle.h"
+
+#include "fence_agent.h"
+#include "foreign_address.h"
+#include "intent.h"
+#include "peer_state.h"
+#include "replica.h"
+#include "update.h"
+#include "view.h"
+
+enum { LOOKS = 2 }; /* DETECT_INTERVAL_MS apart */
+
+/* Only the last holder can serve, and it is gone without a word. */
+static bool is_wanted(const struct core *core, const struct service *service)
+{
+	int holder = service->claim.node;
+
+	if (holder == CORE_NONE || holder == core->self ||
+	    peer_state_of(core, holder) != PEER_STATE_LOST)
+		return false;
+	return model_lists(service, core->self) && !replica_current(core, service) &&
+	       intent_wants_up(service) && model_mode(core) == MODE_FENCING &&
+	       fence_agent_switches_on(core, holder);
+}
+
+void power_cycle_consider(struct core *core, struct service *service)
+{
+	if (!is_wanted(core, service) || !view_settled(core) || !view_quorate(core)) {
+		service->unanswered = 0;
+		return;
+	}
+	if (service->operation == 0)
+		foreign_address_look(core, service);
+}
+
+void power_cycle_looked(struct core *core, struct service *service, bool answered)
+{
+	if (answered || !is_wanted(core, service))
+		service->unanswered = 0;
+	else if (service->unanswered < LOOKS && ++service->unanswered == LOOKS)
+		update_record(core, REASON_REVIVING, service, CORE_NONE, service->claim.node, 0);
+}
+
+bool power_cycle_is_due(const struct core *core, int node)
+{
+	service_each(core, service)
+		if (service->claim.node == node && service->unanswered == LOOKS)
+			return true;
+	return false;
+}

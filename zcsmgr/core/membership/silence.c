@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Daemons that hang: others, which say nothing any more, and our own, which stood still. */
+#include "silence.h"
+
+#include "fence_agent.h"
+#include "peer_state.h"
+#include "update.h"
+
+enum { SILENT_MS = 5000 }; /* at least; see silence_ms() */
+
+void silence_heard(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+
+	node->heard_ms = core->now_ms;
+	if (!node->silent)
+		return;
+	node->silent = false;
+	update_record_node(core, REASON_NODE_HEARD, index);
+}
+
+/* Each node tells its state once an interval. Some of these messages may be lost, or late. And if a
+   node is lost, nothing arrives from any node until corosync has noticed that. */
+uint64_t silence_ms(const struct core *core)
+{
+	uint64_t late_ms = 3ULL * core->config->state_interval_ms;
+	uint64_t lost_ms =
+		core->config->state_interval_ms + model_new_ring_ms(core) + CONFIG_PROMPT_MS / 2;
+
+	return model_later(SILENT_MS, model_later(late_ms, lost_ms));
+}
+
+/* Its disk may have been Secondary meanwhile. To a node that misses this daemon that is proof
+   enough to take the service (clearance.c). */
+static bool may_be_taken(const struct service *service)
+{
+	return (service->phase == PHASE_STARTING && service->up == 0) ||
+	       (service->phase == PHASE_STOPPING && service->up <= 1);
+}
+
+void silence_missed(struct core *core)
+{
+	service_each(core, service)
+		service->perhaps_taken |= may_be_taken(service);
+}
+
+/*
+ * Whether this daemon itself stood still. Then the others may have taken it for silent and gone on
+ * without it, and the messages that it gets now are old ones. So it is settled again only when a
+ * state that it sends now has come back. The others count from the last message that they heard,
+ * and that was sent before the pause: so half the time of silence is enough.
+ */
+void silence_check_self(struct core *core)
+{
+	uint64_t passed_ms = core->now_ms - core->stepped_ms;
+	bool slept = core->stepped_ms != 0 && passed_ms >= silence_ms(core) / 2;
+
+	core->stepped_ms = core->now_ms;
+	if (!slept || !core->connected || core->self == CORE_NONE)
+		return;
+	silence_missed(core);
+	peer_state_forget_absent(core);
+	node_each(core, i)
+		fence_agent_cancel(core, i);
+	core->held_up_ms = core->now_ms; /* corosync may have stood still, too: see lease.c */
+	core->held_up_for_ms = passed_ms;
+	core->slept_sequence = core->state_sequence;
+	core->nodes[core->self].heard = false;
+	core->state_due = true;
+	update_record_node(core, REASON_SLEPT, core->self);
+}
+
+/* Corosync hangs here: not even our own heartbeats come back. */
+bool silence_is_ours(const struct core *core)
+{
+	return core->now_ms > core->echo_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
+}
+
+/* A daemon that hangs stays a member of the process group for ever. Only its silence shows it. */
+void silence_check(struct core *core)
+{
+	uint64_t limit_ms = silence_ms(core);
+
+	node_each(core, i) {
+		struct node *node = &core->nodes[i];
+
+		if (!node->present || node->silent || i == core->self)
+			continue;
+		if (!update_is_due(core, node->heard_ms + limit_ms))
+			continue;
+		node->silent = true;
+		update_record(core, REASON_NODE_SILENT, NULL, CORE_NONE, i,
+			      core->now_ms - node->heard_ms);
+	}
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Epochs and the sequences of intents rise by one at a time, and the highest one counts. The whole
+ * life of a cluster takes them to some thousands. One message of a faulty member could take them
+ * to the end of their range, and no later acquire or command would count again. So a message whose
+ * numbers leap is refused as a whole. If an older version has stored such numbers, they are
+ * forgotten here, and learned again from the other nodes.
+ */
+#include "counter_check.h"
+
+#include "update.h"
+
+/* One step a second takes more than a century to get so far. */
+static const uint64_t farthest = 1ULL << 32;
+static const uint64_t end = 1ULL << 62; /* no cluster gets near it */
+
+static bool leaps(uint64_t ours, uint64_t theirs)
+{
+	return theirs > ours && theirs - ours > farthest;
+}
+
+static bool service_leaps(const struct core *core, const struct message_service *told)
+{
+	service_each(core, service) {
+		const struct core_durable_service *ours = service->durable;
+
+		if (service->name_digest == told->name)
+			return leaps(ours->epoch, told->epoch) ||
+			       leaps(ours->epoch, told->state.last_epoch) ||
+			       leaps(ours->target.sequence, told->target.sequence) ||
+			       leaps(ours->stopped.sequence, told->stopped.sequence) ||
+			       leaps(ours->maintenance.sequence, told->maintenance.sequence);
+	}
+	return false;
+}
+
+static bool node_leaps(const struct core *core, uint32_t nodeid, uint64_t standby)
+{
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		if (core->durable.nodes[i].nodeid == nodeid)
+			return leaps(core->durable.nodes[i].standby.sequence, standby);
+	return leaps(0, standby);
+}
+
+bool counter_check_is_in(const struct core *core, const struct message *message)
+{
+	for (unsigned i = 0; i < message->service_count; i++)
+		if (service_leaps(core, &message->services[i]))
+			return true;
+	for (unsigned i = 0; i < message->standby_count; i++)
+		if (node_leaps(core, message->standby[i].nodeid,
+			       message->standby[i].intent.sequence))
+			return true;
+	return message->type == MESSAGE_ACQUIRE &&
+	       leaps(message->services[0].epoch, message->epoch);
+}
+
+/* The value stays, since it was the operator's. A node that knows a later one has a higher
+   sequence. */
+static bool forget_sequence(struct core_intent *intent)
+{
+	if (intent->sequence < end)
+		return false;
+	intent->sequence = 1;
+	return true;
+}
+
+static bool forget_epoch(uint64_t *epoch, uint64_t instead)
+{
+	if (*epoch < end)
+		return false;
+	*epoch = instead;
+	return true;
+}
+
+void counter_check_forget(struct core *core)
+{
+	bool any = false;
+
+	for (unsigned i = 0; i < core->durable.service_count; i++) {
+		struct core_durable_service *service = &core->durable.services[i];
+
+		any |= forget_epoch(&service->epoch, 0);
+		any |= forget_epoch(&service->held_epoch, 1); /* it was held all the same */
+		any |= forget_sequence(&service->target);
+		any |= forget_sequence(&service->stopped);
+		any |= forget_sequence(&service->maintenance);
+	}
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		any |= forget_sequence(&core->durable.nodes[i].standby);
+	if (any)
+		update_record_node(core, REASON_STORE_LEAPS, core->self);
+}

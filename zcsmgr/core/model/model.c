@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What is looked up in the configuration and in the list of nodes. */
+#include "model.h"
+
+#include "digest.h"
+#include "failover_times.h"
+
+#include <assert.h>
+#include <string.h>
+
+int model_node(const struct core *core, uint32_t nodeid)
+{
+	node_each(core, i)
+		if (core->nodes[i].nodeid == nodeid && nodeid != 0)
+			return i;
+	return CORE_NONE;
+}
+
+int model_node_named(const struct core *core, const char *name)
+{
+	node_each(core, i)
+		if (strcmp(core->settings.nodes[i].name, name) == 0)
+			return i;
+	return CORE_NONE;
+}
+
+bool model_lists(const struct service *service, int node)
+{
+	assert(node >= 0 && node < CORE_NODES);
+	return service->places[node] != CORE_NONE;
+}
+
+bool model_may_serve(const struct core *core, int node)
+{
+	service_each(core, service)
+		if (model_lists(service, node))
+			return true;
+	return false;
+}
+
+bool model_is_other(const struct core *core, const struct service *service, int node)
+{
+	return node != core->self && model_lists(service, node);
+}
+
+struct service *model_service(struct core *core, uint64_t name)
+{
+	service_each(core, service)
+		if (service->name_digest == name)
+			return service;
+	return NULL;
+}
+
+void model_forget_state(struct core *core, int index)
+{
+	struct node_state *state = &core->nodes[index].state;
+
+	*state =
+		(struct node_state){.watchdog_ms = state->watchdog_ms, .lease_ms = state->lease_ms};
+	service_each(core, service)
+		service->told[index] = (struct service_state){0};
+}
+
+int model_place(const struct service_config *config, const char *node)
+{
+	for (unsigned i = 0; i < config->node_count; i++)
+		if (strcmp(config->nodes[i], node) == 0)
+			return (int)i;
+	return CORE_NONE;
+}
+
+static bool is_covered(const struct config *config, const char *node)
+{
+	for (unsigned i = 0; i < config->fencing_count; i++)
+		if (strcmp(config->fencing[i].node, node) == 0)
+			return true;
+	return false;
+}
+
+static enum core_mode mode_of(const struct config *config, bool two_node)
+{
+	enum core_mode other = config->watchdog_set && !two_node ? MODE_THIRD_VOTE : MODE_MANUAL;
+
+	if (config->fencing_count == 0)
+		return other;
+	for (unsigned i = 0; i < config->service_count; i++)
+		for (unsigned j = 0; j < config->services[i].node_count; j++)
+			if (!is_covered(config, config->services[i].nodes[j]))
+				return other;
+	return MODE_FENCING;
+}
+
+enum core_mode model_mode(const struct core *core)
+{
+	return core->index.mode;
+}
+
+bool model_has_leases(const struct core *core)
+{
+	return core->config->watchdog_set && !core->settings.two_node;
+}
+
+const struct core_durable_node *model_remembered(const struct core *core, int index)
+{
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		if (core->durable.nodes[i].nodeid == core->nodes[index].nodeid)
+			return &core->durable.nodes[i];
+	return NULL;
+}
+
+uint64_t model_renewal_ms(const struct core *core)
+{
+	return failover_renewal_ms(core->settings.token_ms, core->settings.device_ms,
+				   core->config->state_interval_ms);
+}
+
+uint64_t model_delay_ms(const struct core *core)
+{
+	return failover_delay_ms(core->config, core->settings.token_ms);
+}
+
+uint64_t model_new_ring_ms(const struct core *core)
+{
+	return (uint64_t)core->settings.token_ms + core->settings.consensus_ms;
+}
+
+uint64_t model_digest(const struct config *config)
+{
+	uint64_t digest = 0;
+
+	for (unsigned i = 0; i < CONFIG_DIGEST_SIZE; i++)
+		digest = digest << 8 | config->digest[i];
+	return digest;
+}
+
+uint32_t model_lease_ms(const struct core *core, const struct config *config)
+{
+	const struct corosync_times times = {.token_ms = core->settings.token_ms,
+					     .consensus_ms = core->settings.consensus_ms,
+					     .device_ms = core->settings.device_ms,
+					     .sync_ms = core->settings.sync_ms};
+
+	return failover_lease_ms(config, &times);
+}
+
+/* One change may follow another one while an older lease still runs. */
+static void change_lease(struct core *core)
+{
+	uint32_t before_ms = core->index.lease_ms;
+	bool runs = core->now_ms < core->index.lease_changed_ms + core->index.longest_lease_ms;
+
+	if (!runs || core->index.longest_lease_ms < before_ms)
+		core->index.longest_lease_ms = before_ms;
+	core->index.lease_changed_ms = core->now_ms;
+	core->index.lease_sequence = core->state_sequence + 1;
+}
+
+void model_changed(struct core *core)
+{
+	core->changed_sequence = core->state_sequence + 1;
+}
+
+bool model_is_acknowledged(const struct core *core, int index)
+{
+	return model_reached(core->nodes[index].acknowledged, core->changed_sequence);
+}
+
+void model_index(struct core *core)
+{
+	uint32_t lease_ms = model_lease_ms(core, core->config);
+
+	model_changed(core);
+	if (core->services_used < core->config->service_count)
+		core->services_used = core->config->service_count;
+	for (unsigned i = 0; i < core->services_used; i++) {
+		struct service *service = &core->services[i];
+
+		service->index = (int)i;
+		service->config = &core->config->services[i];
+		service->durable = &core->durable.services[i];
+		service->name_digest = digest_add(DIGEST_OF_NOTHING, service->config->name,
+						  strlen(service->config->name));
+		node_each(core, j)
+			service->places[j] =
+				model_place(service->config, core->settings.nodes[j].name);
+	}
+	core->index.mode = mode_of(core->config, core->settings.two_node);
+	if (core->index.lease_ms != 0 && core->index.lease_ms != lease_ms)
+		change_lease(core);
+	core->index.lease_ms = lease_ms;
+}
+
+uint64_t model_pause_ms(unsigned before, uint64_t first_ms, uint64_t most_ms)
+{
+	uint64_t pause_ms = first_ms;
+
+	for (unsigned i = 0; i < before && pause_ms < most_ms; i++)
+		pause_ms *= 2;
+	return pause_ms < most_ms ? pause_ms : most_ms;
+}
+
+bool model_same_ring(struct core_ring a, struct core_ring b)
+{
+	return a.nodeid == b.nodeid && a.seq == b.seq;
+}
+
+bool model_reached(uint32_t sequence, uint32_t wanted)
+{
+	return (int32_t)(sequence - wanted) >= 0;
+}
+
+const struct heartbeat *model_heartbeat(const struct core *core, uint32_t sequence)
+{
+	const struct heartbeat *heartbeat = &core->heartbeats[sequence % LEASE_HEARTBEATS];
+
+	return heartbeat->sequence == sequence ? heartbeat : NULL;
+}

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * `continue_alone_after`, for two nodes with fence agents and no third vote. A standby that loses
+ * all power takes its BMC along, so it cannot be fenced, and the active node's disk stays frozen.
+ *
+ * With this setting each node promises in its heartbeats that its replicas expire: they count as
+ * current only for that time after it sent the last heartbeat that the peer has acknowledged,
+ * unless the peer is proved off by then. The active node waits a little longer, from the last
+ * message that it received, and then writes alone. So it does not matter when either node notices
+ * the loss, only that the standby's clock runs. Model: tests/model/alone.pml.
+ */
+#include "continue_alone.h"
+
+#include "message.h"
+#include "phase.h"
+#include "update.h"
+
+uint32_t continue_alone_after_ms(const struct core *core)
+{
+	if (!core->settings.two_node || model_mode(core) != MODE_FENCING)
+		return 0;
+	return (uint32_t)failover_continue_alone_ms(core->config, core->settings.token_ms);
+}
+
+/* A replica also counts as current while DRBD is connected, and the peer may notice the end of that
+   late. So the whole time must have passed since then, too. */
+uint64_t continue_alone_ms(const struct core *core, int peer, uint64_t disconnected_ms)
+{
+	uint32_t after_ms = core->nodes[peer].state.alone_after_ms;
+	uint64_t at_ms =
+		core->nodes[peer].heard_ms + failover_expiry_ms(after_ms, 0) + CORE_JUMP_MS;
+
+	if (after_ms == 0 || continue_alone_after_ms(core) == 0)
+		return UINT64_MAX;
+	return model_later(at_ms, disconnected_ms + after_ms);
+}
+
+void continue_alone_check(struct core *core)
+{
+	if (core->now_ms < core->expires_ms)
+		return;
+	service_each(core, service) {
+		if (!service->paired || phase_claims(service->phase))
+			continue;
+		service->paired = false;
+		if (service->storage.link != STORAGE_CONNECTED)
+			update_record(core, REASON_REPLICA_EXPIRED, service, CORE_NONE, core->self,
+				      0);
+	}
+}
+
+/* A daemon that we have not heard yet may hear our promise all the same. */
+static void follow_peer(struct core *core, int peer)
+{
+	const struct node *node = &core->nodes[peer];
+	const struct heartbeat *heartbeat = model_heartbeat(core, node->acknowledged);
+	bool older = (node->speaks != 0 && node->speaks < RACE_PROTOCOL) ||
+		     core->settings.protocol < RACE_PROTOCOL;
+	uint32_t after_ms = older ? 0 : continue_alone_after_ms(core);
+
+	if (!node->present) {
+		if ((node->fenced || node->confirmed || node->goodbye) &&
+		    core->now_ms < core->expires_ms)
+			core->expires_ms = UINT64_MAX;
+		return;
+	}
+	if (heartbeat && model_is_acknowledged(core, peer))
+		core->expires_ms = after_ms != 0 ? heartbeat->sent_ms + after_ms : UINT64_MAX;
+	/* The peer may rely on our next heartbeat before we get its acknowledgement. */
+	if (after_ms != 0 && core->expires_ms > core->now_ms + after_ms)
+		core->expires_ms = core->now_ms + after_ms;
+}
+
+void continue_alone_advance(struct core *core)
+{
+	node_each(core, i)
+		if (i != core->self && model_may_serve(core, i))
+			follow_peer(core, i);
+	if (core->now_ms < core->expires_ms)
+		update_wake(core, core->expires_ms);
+}
+
+void continue_alone_clock_jumped(struct core *core)
+{
+	if (core->expires_ms == UINT64_MAX)
+		return;
+	core->expires_ms = core->now_ms;
+	model_changed(core); /* earlier heartbeats are older than they seem */
+	update_record_node(core, REASON_CLOCK_JUMPED, core->self);
+	continue_alone_check(core);
+}

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Orders to a replicated disk: one at a time, beside whatever else is under way for its service. */
+#include "drbd_op.h"
+
+#include "update.h"
+
+#include <assert.h>
+
+static uint32_t timeout_of(const struct service *service, enum operation operation)
+{
+	if (operation == OPERATION_DISCARD || operation == OPERATION_RECONNECT)
+		return DISCARD_MS;
+	return service->config->resources[0].monitor_timeout_ms;
+}
+
+bool drbd_op_begin(struct core *core, struct service *service, enum operation operation,
+		   enum reason_code why, int node)
+{
+	struct core_operation *wanted;
+
+	assert(service->order == 0);
+	if (!update_is_due(core, service->order_next_ms))
+		return false;
+	if (core->update->operation_count == CORE_OPERATIONS) {
+		core->update->again = true;
+		return false;
+	}
+	wanted = &core->update->operations[core->update->operation_count++];
+	*wanted = (struct core_operation){
+		.id = ++core->next_id,
+		.operation = operation,
+		.service = service->index,
+		.resource = 0,
+		.timeout_ms = timeout_of(service, operation),
+		.generation = operation == OPERATION_DISCARD ? service->split.seen.lost : 0,
+	};
+	service->order = wanted->id;
+	service->order_kind = operation;
+	service->order_next_ms = core->now_ms + DRBD_OP_RETRY_MS;
+	update_record(core, why, service, 0, node, 0);
+	return true;
+}

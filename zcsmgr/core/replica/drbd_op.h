@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef ZCSMGR_CORE_DRBD_OP_H
+#define ZCSMGR_CORE_DRBD_OP_H
+
+#include "model.h"
+
+enum {
+	DRBD_OP_RETRY_MS = 2000, /* between two orders to a disk */
+	DISCARD_MS = 30000,	 /* for both copies to connect again */
+};
+
+/* False: it cannot begin yet; try again. */
+bool drbd_op_begin(struct core *core, struct service *service, enum operation operation,
+		   enum reason_code why, int node);
+
+#endif

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A node that stayed remembers who held a service last, for a holder that was rebooted and has
+ * forgotten it.
+ *
+ * If the majority is here, knows no higher epoch, and one of it has seen that we were the last
+ * holder, then no node has taken the service since. But a node that is cut off may have its own
+ * acquire delivered to itself alone. So a witness forgets when a node vanishes that could have
+ * sent one.
+ *
+ * A node that remembers by itself that it has the only usable copy (last_replica.c) needs no such
+ * witness.
+ *
+ * The disk must prove the rest: it has known the other copy as Outdated since both were last
+ * connected. A copy that has only lost its Primary is UpToDate, too, but it does not know that of
+ * the other one.
+ */
+#include "last_active.h"
+
+#include "disk.h"
+#include "last_replica.h"
+#include "view.h"
+
+void last_active_claim(struct core *core, struct service *service, int node, uint64_t epoch)
+{
+	service->last_holder = core->nodes[node].nodeid;
+	service->last_holder_epoch = epoch;
+}
+
+void last_active_forget(struct core *core)
+{
+	service_each(core, service)
+		service->last_holder = 0;
+}
+
+/* The node is gone without a word, and may have acquired a service that nobody held. */
+void last_active_lost(struct core *core, int node)
+{
+	service_each(core, service) {
+		int holder = service->claim.node;
+
+		if (model_lists(service, node) &&
+		    service->last_holder != core->nodes[node].nodeid &&
+		    (holder == CORE_NONE || holder == node || !core->nodes[holder].present))
+			service->last_holder = 0;
+	}
+}
+
+uint32_t last_active_told(const struct service *service)
+{
+	return service->last_holder_epoch == service->durable->epoch ? service->last_holder : 0;
+}
+
+void last_active_heard(struct core *core, struct service *service, int node)
+{
+	const struct service_state *told = &service->told[node];
+
+	if (node == core->self || told->last_holder != core->settings.nodeid || told->epoch == 0 ||
+	    told->epoch != service->durable->epoch)
+		return;
+	service->witness_view = core->view;
+	service->witness_epoch = told->epoch;
+	last_replica_claimed(core, service);
+}
+
+bool last_active_names_us(const struct core *core, const struct service *service)
+{
+	if (!core->settings.two_node && core->quorate && view_settled(core) &&
+	    last_replica_is_left(core, service))
+		return true;
+	return disk_is_replicated(service) && service->storage.known &&
+	       service->storage.disk == STORAGE_UPTODATE &&
+	       service->storage.peer_disk == STORAGE_OUTDATED &&
+	       service->storage.link != STORAGE_CONNECTED && !core->settings.two_node &&
+	       core->quorate && view_matched(core) && service->witness_view == core->view &&
+	       service->witness_epoch == service->durable->epoch;
+}

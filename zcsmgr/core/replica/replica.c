@@ -1,0 +1,368 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Whether this node's copy of a service's data surely has every acknowledged write.
+ *
+ * It has if the disk is connected, if a comparison with the other copy says so, or by memory.
+ * "Paired" remembers that both copies were equal when they were last seen together. Both daemons
+ * must have heard each other then: one that does not know us goes on alone by what it knew of the
+ * daemon before us. The memory ends when the other side may have written alone since: when it says
+ * so while it holds the service, or when the service was acquired anew (its epoch rose) while the
+ * copies were apart. It does not survive a reboot. After that only a connected peer, a comparison,
+ * or the operator's word make a copy current; or that this node knows its copy to be the only one
+ * of use (last_replica.c), or both to be equal (pledge.c).
+ *
+ * A new daemon goes by what the last one stored when it lost the other node, if that has not been
+ * back since. But without leases only: a machine that stood still between the two daemons may have
+ * been out of the majority for longer than its clock tells, and no watchdog was there.
+ *
+ * A copy that is only Consistent has lost nothing. Its kernel does not know yet what became of the
+ * other one; DRBD 9 is in that state for a moment when a Primary vanishes. So the memory stays,
+ * but nothing is started from the copy before the kernel has made up its mind. If it cannot,
+ * because the disks do not connect though both nodes are here, the daemons compare the generations
+ * of the copies. Every worse state ends "paired".
+ *
+ * A Primary without its peer is frozen until the kernel's question is answered (fence_peer.c). It
+ * is answered only when "paired" has ended here, too: because this node was switched off, has
+ * outdated its copy, has been out of the majority for a lease, or has let continue_alone_after pass
+ * (continue_alone.c). In manual mode a holder that has lost us goes on alone. There the memory
+ * counts only if we held the service last, or if the other node left in order.
+ */
+#include "replica.h"
+
+#include "disk.h"
+#include "intent.h"
+#include "last_active.h"
+#include "last_replica.h"
+#include "phase.h"
+#include "pledge.h"
+#include "storing.h"
+#include "update.h"
+#include "view.h"
+
+enum {
+	CONNECT_MS = 20000, /* for both copies to find each other after a boot */
+	NOTICE_MS = 12000,  /* for DRBD to notice a dead connection: its ping-int and more */
+};
+
+/* The holder's own copy is current by definition, since all writes are made to it. */
+static bool holds(const struct core *core, const struct service *service)
+{
+	return service->claim.node == core->self && phase_claims(service->phase) &&
+	       service->storage.role == STORAGE_PRIMARY;
+}
+
+static bool knows_of_us(const struct core *core, const struct service *service)
+{
+	node_each(core, i)
+		if (model_is_other(core, service, i) && !core->nodes[i].seen)
+			return false;
+	return true;
+}
+
+static bool are_equal(const struct core *core, const struct service *service)
+{
+	return disk_is_in_sync(service) && knows_of_us(core, service);
+}
+
+static bool other_is_heard(const struct core *core, const struct service *service)
+{
+	int other =
+		core->self == CORE_NONE ? CORE_NONE : disk_other_node(core, service, core->self);
+
+	return other != CORE_NONE && view_heard(core, other);
+}
+
+/* Before we had the majority, the other node could go on alone when its disk lost ours. It may have
+   done so until the majority came to us, or a little longer, and our disk does not know it yet. */
+static bool may_be_left(const struct core *core, const struct service *service)
+{
+	return model_has_leases(core) && !other_is_heard(core, service) &&
+	       core->now_ms < core->proved_since_ms + NOTICE_MS + model_renewal_ms(core);
+}
+
+/* If both copies are seen to be equal, that is remembered. */
+static void pair(struct core *core, struct service *service)
+{
+	if (service->paired && service->paired_epoch == service->durable->epoch)
+		return;
+	if (!holds(core, service) && (!are_equal(core, service) || may_be_left(core, service) ||
+				      core->now_ms >= core->expires_ms))
+		return;
+	if (model_has_leases(core) && !core->lease_proved)
+		return;
+	service->paired = true;
+	service->paired_epoch = service->durable->epoch;
+}
+
+/* Otherwise the other node may go on without a proof that this one is off. */
+static bool outlives_daemon(const struct core *core)
+{
+	return model_mode(core) == MODE_FENCING && !model_has_leases(core);
+}
+
+/* The caller stores it, together with the loss. */
+void replica_lost(struct core *core, int node)
+{
+	service_each(core, service)
+		if (model_is_other(core, service, node))
+			service->durable->paired_epoch = service->paired && outlives_daemon(core)
+								 ? service->paired_epoch
+								 : 0;
+}
+
+/* A replica that expires is current only by this daemon's clock, so no ring is named for it. */
+void replica_remember(struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	struct core_durable_node *durable = intent_node(core, node->nodeid);
+	uint64_t lost_ms = node->in_ring ? 0 : node->out_ms;
+
+	if (!durable || index == core->self || durable->lost_ms == lost_ms)
+		return;
+	durable->lost_ms = lost_ms;
+	durable->lost_ring = core->expires_ms == UINT64_MAX ? core->ring.seq : 0;
+	storing_begin(core);
+}
+
+/* If the ring is still the one in which an earlier daemon lost the node, it has not been back. */
+void replica_recall(struct core *core, int node)
+{
+	const struct core_durable_node *durable = model_remembered(core, node);
+
+	if (!outlives_daemon(core) || !durable || durable->lost_ms == 0 ||
+	    durable->lost_ring != core->ring.seq)
+		return;
+	service_each(core, service) {
+		if (!model_is_other(core, service, node) || service->durable->paired_epoch == 0)
+			continue;
+		service->paired = true;
+		service->paired_epoch = service->durable->paired_epoch;
+	}
+}
+
+/* Under the configuration before, a node that is absent may have gone on alone. */
+void replica_forget(struct core *core)
+{
+	service_each(core, service) {
+		service->paired = false;
+		service->equal_epoch = service->durable->paired_epoch = 0;
+	}
+}
+
+/* Our own acquire raises the epoch, but makes our copy no older. */
+void replica_acquired(struct core *core, struct service *service, uint64_t epoch)
+{
+	if (service->durable->paired_epoch != 0 &&
+	    service->durable->paired_epoch == service->durable->epoch)
+		service->durable->paired_epoch = epoch;
+	if (service->paired_epoch == service->durable->epoch)
+		service->paired_epoch = epoch;
+	if (service->witness_epoch == service->durable->epoch)
+		service->witness_epoch = epoch;
+	last_replica_acquired(service, epoch);
+	pledge_acquired(core, service, epoch);
+}
+
+/* The other end says that the connection is gone. We may not have noticed that yet. */
+static bool denies(const struct core *core, const struct service *service, int node)
+{
+	const struct storage *told = &service->told[node].storage;
+
+	return model_is_other(core, service, node) && core->nodes[node].heard && told->known &&
+	       told->link != STORAGE_CONNECTED;
+}
+
+void replica_storage(struct core *core, struct service *service, const struct storage *storage)
+{
+	struct storage before = service->storage;
+
+	service->storage = *storage;
+	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
+		service->disk_joined_ms = core->now_ms;
+		last_replica_end(core, service);
+	}
+	if (before.link == STORAGE_CONNECTED && storage->link != STORAGE_CONNECTED) {
+		service->disk_lost_ms = core->now_ms;
+		service->disk_lost_sequence = core->state_sequence + 1;
+	}
+	if (storage->link != before.link || storage->disk != before.disk ||
+	    storage->role != before.role || storage->peer_role != before.peer_role ||
+	    storage->peer_disk != before.peer_disk || storage->suspended != before.suspended ||
+	    storage->split_brain != before.split_brain || storage->known != before.known ||
+	    storage->current != before.current)
+		core->state_due = true;
+	if (storage->split_brain && !before.split_brain)
+		update_record(core, REASON_DISK_SPLIT_BRAIN, service, CORE_NONE, CORE_NONE, 0);
+	if (storage->suspended != before.suspended)
+		update_record(core,
+			      storage->suspended ? REASON_DISK_SUSPENDED : REASON_DISK_RESUMED,
+			      service, CORE_NONE, CORE_NONE, 0);
+	if (before.known && storage->known &&
+	    (before.link == STORAGE_CONNECTED) != (storage->link == STORAGE_CONNECTED))
+		update_record(core,
+			      storage->link == STORAGE_CONNECTED ? REASON_DISK_CONNECTED
+								 : REASON_DISK_DISCONNECTED,
+			      service, CORE_NONE, CORE_NONE, 0);
+	if (!storage->known)
+		return;
+	node_each(core, i)
+		service->denied = service->denied || denies(core, service, i);
+	service->denied = service->denied && storage->link == STORAGE_CONNECTED;
+	if (storage->disk < STORAGE_CONSISTENT)
+		service->paired = false;
+}
+
+/* A state of another node was delivered. */
+void replica_peer_state(struct core *core, struct service *service, int node)
+{
+	const struct service_state *told = &service->told[node];
+
+	if (!model_lists(service, node))
+		return; /* it has no copy, and nothing to say of ours */
+	service->denied = service->storage.link == STORAGE_CONNECTED && denies(core, service, node);
+	if ((service->storage.link == STORAGE_CONNECTED && !service->denied) ||
+	    holds(core, service))
+		return;
+	/* A holder that thinks it is connected, or is frozen, writes nothing that we lack. */
+	if (phase_claims(told->phase) && told->storage.role == STORAGE_PRIMARY &&
+	    told->storage.link != STORAGE_CONNECTED && !told->storage.suspended)
+		service->paired = false;
+}
+
+/* Whether our copy has all that theirs has: it is of the same generation, or of a later one. */
+bool replica_as_new_as(const struct storage *ours, const struct storage *theirs)
+{
+	if (!ours->generations_known || !theirs->generations_known)
+		return false;
+	return ours->current == theirs->current || ours->bitmap == theirs->current ||
+	       ours->history[0] == theirs->current || ours->history[1] == theirs->current;
+}
+
+static bool loss_accepted(const struct core *core, const struct service *service)
+{
+	node_each(core, i)
+		if (model_lists(service, i) && core->nodes[i].confirmed &&
+		    core->nodes[i].loss_accepted)
+			return true;
+	return false;
+}
+
+/* Whether the memory "paired" counts; see above. */
+static bool is_paired(const struct core *core, const struct service *service)
+{
+	if (!service->paired || service->paired_epoch != service->durable->epoch)
+		return false;
+	if (model_has_leases(core))
+		return core->lease_proved;
+	if (model_mode(core) == MODE_FENCING || service->last_epoch == service->paired_epoch)
+		return true;
+	node_each(core, i)
+		if (model_is_other(core, service, i) && !core->nodes[i].goodbye)
+			return false;
+	return true;
+}
+
+static bool is_known(const struct core *core, int node)
+{
+	return core->nodes[node].goodbye || view_heard(core, node);
+}
+
+/* Compares our copy with those of nodes that are here, or that told what they had when they left
+   in order. 1: ours is as new; 0: it is older; -1: there is none to compare with. */
+static int compare(const struct core *core, const struct service *service)
+{
+	int result = -1;
+
+	node_each(core, i) {
+		const struct service_state *told = &service->told[i];
+
+		if (!model_is_other(core, service, i))
+			continue;
+		if (!told->storage.known || !is_known(core, i))
+			continue;
+		/* Its next write may begin a new generation, and the kernel does not tell that. */
+		if (told->storage.role == STORAGE_PRIMARY && !told->storage.suspended)
+			return 0;
+		if (!replica_as_new_as(&service->storage, &told->storage))
+			return 0;
+		result = 1;
+	}
+	return result;
+}
+
+/* No other copy can have writes that ours lacks, as far as the nodes that are here can tell. In
+   manual mode an operator decides in any case, and he may know more. */
+static bool is_sole(const struct core *core, const struct service *service)
+{
+	return model_mode(core) != MODE_MANUAL && last_replica_is_left(core, service) &&
+	       compare(core, service) != 0;
+}
+
+/* Both nodes have been here for long enough to connect their disks, and have not. So the daemons
+   must compare the copies. */
+static bool stays_apart(const struct core *core, const struct service *service)
+{
+	uint64_t apart_ms = service->apart_ms;
+
+	return apart_ms != 0 && core->now_ms >= apart_ms + CONNECT_MS;
+}
+
+void replica_look(struct core *core, struct service *service)
+{
+	pair(core, service);
+	if (!service->storage.known || service->storage.link == STORAGE_CONNECTED ||
+	    !other_is_heard(core, service))
+		service->apart_ms = 0;
+	else if (service->apart_ms == 0)
+		service->apart_ms = core->now_ms;
+	if (replica_current(core, service) != service->was_current) {
+		service->was_current = !service->was_current;
+		core->state_due = true; /* an order to move here may come right now */
+	}
+}
+
+/* The kernel calls this copy an old one. It is promoted by force, on the operator's word alone. */
+bool replica_forced(const struct core *core, const struct service *service)
+{
+	const struct storage *storage = &service->storage;
+
+	return disk_is_replicated(service) && storage->known && storage->disk == STORAGE_OUTDATED &&
+	       storage->link != STORAGE_CONNECTED && storage->generations_known &&
+	       loss_accepted(core, service);
+}
+
+bool replica_current(const struct core *core, const struct service *service)
+{
+	const struct storage *storage = &service->storage;
+	int compared;
+
+	if (!disk_is_replicated(service))
+		return true;
+	if (!storage->known || !storage->configured || service->discard == DISCARD_UNDER_WAY)
+		return false;
+	/* On a node that has booted alone the copy stays Consistent until it meets its peer. */
+	if (storage->disk == STORAGE_CONSISTENT)
+		return storage->link != STORAGE_CONNECTED &&
+		       ((stays_apart(core, service) && compare(core, service) == 1) ||
+			is_sole(core, service) || pledge_is_kept(core, service) ||
+			loss_accepted(core, service));
+	if (storage->disk != STORAGE_UPTODATE)
+		return replica_forced(core, service);
+	if (storage->split_brain) /* both have writes of their own: the operator decides */
+		return loss_accepted(core, service);
+	if (holds(core, service) || (storage->link == STORAGE_CONNECTED && !service->denied))
+		return true;
+	compared = compare(core, service);
+	if (compared >= 0)
+		return compared;
+	if (is_paired(core, service) || last_active_names_us(core, service) ||
+	    is_sole(core, service) || pledge_is_kept(core, service))
+		return true;
+	return loss_accepted(core, service);
+}
+
+bool replica_current_at(const struct core *core, const struct service *service, int node)
+{
+	return model_lists(service, node) && view_counts(core, node) &&
+	       (node == core->self ? replica_current(core, service) : service->told[node].current);
+}

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * After a split brain each copy has writes that the other one lacks, and the operator says whose
+ * are discarded. It must never happen that both are discarded, or that an old order discards newer
+ * writes.
+ *
+ * So the order names the generations of both copies as the operator saw them, and counts only in
+ * the view that it was sent in. The first order of a view stands, for all members alike, until the
+ * node that it names has told how it ended; another order is void. A node that is still discarding
+ * when the view changes says so in its state, and no order is sent before all states are heard.
+ * The kernel, too, refuses a connection on which both sides would discard.
+ */
+#include "split_brain.h"
+
+#include "disk.h"
+#include "drbd_op.h"
+#include "phase.h"
+#include "replica.h"
+#include "update.h"
+#include "view.h"
+
+/* The kernel finds a split brain when the disks connect. A daemon that started later knows it by
+   the generations. */
+static bool are_parted(const struct storage *a, const struct storage *b)
+{
+	if (a->link == STORAGE_CONNECTED || b->link == STORAGE_CONNECTED)
+		return false;
+	if (a->split_brain || b->split_brain)
+		return true;
+	return a->generations_known && b->generations_known && a->disk >= STORAGE_OUTDATED &&
+	       b->disk >= STORAGE_OUTDATED && !replica_as_new_as(a, b) && !replica_as_new_as(b, a);
+}
+
+bool split_brain_is_known(const struct core *core, const struct service *service)
+{
+	const struct storage *ours = &service->storage;
+	int other =
+		core->self == CORE_NONE ? CORE_NONE : disk_other_node(core, service, core->self);
+
+	if (other == CORE_NONE || !view_heard(core, other))
+		return ours->split_brain;
+	return are_parted(ours, &service->told[other].storage);
+}
+
+bool split_brain_is_under_way(const struct core *core, const struct service *service)
+{
+	if (service->split.view == core->view)
+		return true;
+	node_each(core, i)
+		if (view_counts(core, i) && service->told[i].discard == DISCARD_UNDER_WAY)
+			return true;
+	return false;
+}
+
+static bool knows_disk(const struct service *service, int node)
+{
+	const struct storage *storage = &service->told[node].storage;
+
+	/* A broken disk has no generations. */
+	return storage->known && (storage->generations_known || storage->disk <= STORAGE_DISKLESS);
+}
+
+static enum reason_code absence(const struct core *core, const struct service *service, int node,
+				int other, int *about)
+{
+	int sides[2] = {node, other};
+
+	for (int i = 0; i < 2; i++) {
+		*about = sides[i];
+		if (!view_counts(core, sides[i]))
+			return REASON_REFUSED_DISCARD_ABSENT;
+	}
+	*about = node;
+	if (!view_settled(core) || !knows_disk(service, node) || !knows_disk(service, other))
+		return REASON_REFUSED_UNSETTLED;
+	return REASON_NONE;
+}
+
+enum reason_code split_brain_obstacle(const struct core *core, const struct service *service,
+				      int node, const struct core_generations *seen, int *about)
+{
+	int other = disk_other_node(core, service, node);
+	const struct service_state *lost, *kept;
+	enum reason_code missing;
+
+	*about = node;
+	if (!model_lists(service, node))
+		return REASON_REFUSED_NODE_OF_SERVICE;
+	if (other == CORE_NONE)
+		return REASON_REFUSED_NO_PAIR;
+	missing = absence(core, service, node, other, about);
+	if (missing != REASON_NONE)
+		return missing;
+	lost = &service->told[node];
+	kept = &service->told[other];
+	if (!are_parted(&lost->storage, &kept->storage))
+		return REASON_REFUSED_NOT_SPLIT;
+	if (service->claim.node == node || lost->phase != PHASE_STOPPED ||
+	    lost->storage.role != STORAGE_SECONDARY)
+		return REASON_REFUSED_DISCARD_HOLDER;
+	if (seen && (lost->storage.current != seen->lost || kept->storage.current != seen->kept))
+		return REASON_REFUSED_DISCARD_CHANGED;
+	*about = other;
+	if (kept->storage.disk < STORAGE_OUTDATED)
+		return REASON_REFUSED_DISCARD_LAST;
+	return REASON_NONE;
+}
+
+bool core_may_discard(const struct core *core, int index, uint32_t nodeid,
+		      struct core_generations *seen, struct reason *why)
+{
+	const struct service *service = &core->services[index];
+	int node = model_node(core, nodeid), other, about = CORE_NONE;
+	enum reason_code obstacle = REASON_REFUSED_NODE_UNKNOWN;
+
+	if (node != CORE_NONE)
+		obstacle = split_brain_obstacle(core, service, node, NULL, &about);
+	if (obstacle == REASON_NONE && split_brain_is_under_way(core, service))
+		obstacle = REASON_REFUSED_BUSY;
+	*why = update_reason(core, obstacle, service, CORE_NONE, about, 0);
+	if (obstacle != REASON_NONE)
+		return false;
+	other = disk_other_node(core, service, node);
+	seen->lost = service->told[node].storage.current;
+	seen->kept = service->told[other].storage.current;
+	return true;
+}
+
+/* ---- an order ------------------------------------------------------------------------------- */
+
+static void end(struct core *core, struct service *service, enum discard how)
+{
+	service->discard = how;
+	core->state_due = true;
+}
+
+void split_brain_ordered(struct core *core, struct service *service, int node,
+			 const struct core_generations *seen, uint64_t order)
+{
+	if (split_brain_is_under_way(core, service))
+		return;
+	service->split.view = core->view;
+	service->split.order = order;
+	service->split.nodeid = core->nodes[node].nodeid;
+	service->split.seen = *seen;
+	service->split.due =
+		core->self == node ||
+		(disk_other_node(core, service, node) == core->self && core->self != CORE_NONE);
+	if (core->self != node)
+		return;
+	service->discard_order = order;
+	end(core, service, DISCARD_UNDER_WAY);
+}
+
+/* We know our own disk better than what was told of it. */
+static bool may_begin(const struct core *core, const struct service *service)
+{
+	int about;
+
+	return service->split.view == core->view && phase_is_idle(service) &&
+	       !phase_is_acquiring(core, service) && service->storage.role == STORAGE_SECONDARY &&
+	       service->storage.link != STORAGE_CONNECTED &&
+	       split_brain_obstacle(core, service, core->self, &service->split.seen, &about) ==
+		       REASON_NONE;
+}
+
+static void begin_to_discard(struct core *core, struct service *service)
+{
+	if (may_begin(core, service)) {
+		service->split.due = !drbd_op_begin(core, service, OPERATION_DISCARD,
+						    REASON_DISCARDING, core->self);
+		return;
+	}
+	service->split.due = false;
+	update_record(core, REASON_DISCARD_FAILED, service, CORE_NONE, core->self, 0);
+	end(core, service, DISCARD_FAILED);
+}
+
+static void begin(struct core *core, struct service *service)
+{
+	if (service->split.nodeid == core->settings.nodeid)
+		begin_to_discard(core, service);
+	else if (service->split.view == core->view)
+		service->split.due =
+			!drbd_op_begin(core, service, OPERATION_RECONNECT, REASON_DISCARDING,
+				       model_node(core, service->split.nodeid));
+	else
+		service->split.due = false;
+}
+
+void split_brain_discard_ended(struct core *core, struct service *service, bool ok)
+{
+	if (ok)
+		update_record(core, REASON_DISCARDED, service, 0, core->self, 0);
+	end(core, service, ok ? DISCARD_DONE : DISCARD_FAILED);
+}
+
+enum discard split_brain_progress(const struct service *service, int node, uint64_t order)
+{
+	const struct service_state *told = &service->told[node];
+
+	if (told->discard_order == order)
+		return told->discard;
+	return service->split.order == order ? DISCARD_UNDER_WAY : DISCARD_NONE;
+}
+
+/* The order has ended when the node that it names has told so. */
+static void look_for_end(struct core *core, struct service *service)
+{
+	int node = model_node(core, service->split.nodeid);
+	const struct service_state *told;
+
+	if (node == CORE_NONE)
+		return;
+	told = &service->told[node];
+	if (told->discard_order == service->split.order && told->discard > DISCARD_UNDER_WAY)
+		service->split.view = 0;
+}
+
+void split_brain_advance(struct core *core)
+{
+	service_each(core, service) {
+		if (service->split.order == 0)
+			continue;
+		if (service->split.due && service->order == 0)
+			begin(core, service);
+		look_for_end(core, service);
+	}
+}

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A new daemon does not know what runs here: the last one may have left the service running, or the
+ * node may have booted, or somebody has started something by hand. So it looks first: it asks every
+ * resource whether it is up, from the lowest one to the top.
+ *
+ *   All are up:  it adopts the service untouched, and the users notice nothing.
+ *   None is up:  the service is stopped here.
+ *   Some are:    it stops them all. But only a node that has the disk in use holds the service.
+ *                Otherwise they are leftovers: each is stopped once, without a claim, and no
+ *                node is reset for one that stays.
+ *
+ * What is half up in maintenance is the operator's work, and stays as it is. If the disk is in use
+ * here, this node holds the service all the same, and answers the kernel's questions about the
+ * disk. If not, the daemon looks again and again.
+ */
+#include "adoption.h"
+
+#include "disk.h"
+#include "failures.h"
+#include "intent.h"
+#include "maintenance.h"
+#include "phase.h"
+#include "service.h"
+#include "steps.h"
+#include "storing.h"
+#include "update.h"
+
+void adoption_begin(struct core *core, struct service *service)
+{
+	service->phase = PHASE_UNKNOWN;
+	service->since_ms = core->now_ms;
+	service->step = CORE_NONE;
+	service->lost = CORE_NONE;
+	service->disk_unused = false;
+	service->retry_ms = core->now_ms;
+}
+
+void adoption_advance(struct core *core, struct service *service)
+{
+	if (service->operation != 0)
+		return;
+	if (maintenance_is_on(service))
+		service->leftovers = 0; /* the operator's work by now */
+	if (service->leftovers != 0) {
+		steps_tidy(core, service);
+		return;
+	}
+	if (!steps_retry_due(core, service))
+		return;
+	service->probe = service->probe_up = service->probe_mendable = 0;
+	service->found = 0;
+	steps_probe(core, service);
+}
+
+/* ---- what was found -------------------------------------------------------------------------- */
+
+/* The node that has the disk in use holds the service. With DRBD that is the Primary: what is
+   mounted on another node is another file system. */
+static bool is_disk(const struct service *service, unsigned resource)
+{
+	enum resource_type type = service->config->resources[resource].type;
+
+	return type == RESOURCE_DRBD ||
+	       (type == RESOURCE_FILESYSTEM && !disk_is_replicated(service));
+}
+
+/* What was found does not hold the service. */
+static bool are_leftovers(const struct service *service)
+{
+	bool has_disk = false;
+
+	for (unsigned i = 0; i < service->config->resource_count; i++) {
+		if (!is_disk(service, i))
+			continue;
+		if (service->found & 1U << i)
+			return false;
+		has_disk = true;
+	}
+	return has_disk || service->durable->held_epoch == 0;
+}
+
+/* All that were asked are up. An address may have vanished while no daemon was there. If somebody
+   had stopped the service, the resources above would be down, too. */
+static bool are_up(const struct service *service)
+{
+	return service->probe_up == service->probe ||
+	       (service->probe_up > 0 &&
+		service->probe_up + service->probe_mendable == service->probe &&
+		service->durable->held_epoch != 0);
+}
+
+/* None is up, but for leftovers that could not be stopped. */
+static bool are_down(const struct service *service)
+{
+	return service->found == 0 || (service->tidied && are_leftovers(service));
+}
+
+/* If all that are wanted here are up, those above do not matter. */
+static bool has_seen_enough(const struct core *core, const struct service *service)
+{
+	unsigned asked = service->probe;
+
+	return asked == service->config->resource_count ||
+	       (asked == intent_height(core, service) && are_up(service));
+}
+
+static bool has_seen_all_disks(const struct service *service)
+{
+	for (unsigned i = service->probe; i < service->config->resource_count; i++)
+		if (is_disk(service, i))
+			return false;
+	return true;
+}
+
+static void note(struct core *core, struct service *service, int resource, enum outcome outcome)
+{
+	service->probe++;
+	service->probe_up += outcome == OUTCOME_UP;
+	service->probe_mendable += outcome != OUTCOME_UP && failures_mendable(service, resource);
+	if (outcome == OUTCOME_DOWN)
+		return;
+	service->found |= 1U << resource;
+	/* The first look tells that leftovers will be stopped, the next one what is still there. */
+	if (!maintenance_is_on(service) && are_leftovers(service))
+		update_record(core, service->tidied ? REASON_LEFTOVER_STAYS : REASON_LEFTOVER,
+			      service, resource, core->self, 0);
+}
+
+/* ---- what follows from it -------------------------------------------------------------------- */
+
+/* If this node has held the service since it booted, that claim goes on. If not, somebody has
+   started it by hand: that counts as epoch 0, which gives way to any true claim. */
+static void adopt(struct core *core, struct service *service, enum reason_code reason)
+{
+	update_record(core, reason, service, CORE_NONE, core->self, 0);
+	service_set_height(core, service, intent_height(core, service));
+	if (service->durable->held_epoch == 0)
+		service->durable->preferred_was_unfit = false;
+	service_hold(core, service, service->durable->held_epoch);
+	phase_set(core, service, PHASE_ACTIVE);
+	if (service->claim.node == CORE_NONE || !core->nodes[service->claim.node].present)
+		service->claim = (struct claim){.node = core->self, .epoch = service->epoch};
+	else if (service->claim.node != core->self)
+		service_superseded(core, service);
+	if (service->probe_mendable > 0)
+		service_check(core, service); /* which mends it */
+}
+
+static void rest(struct core *core, struct service *service)
+{
+	update_record(core, REASON_PROBED_DOWN, service, CORE_NONE, core->self, 0);
+	service->up = 0;
+	service->durable->held_epoch = 0;
+	storing_begin(core);
+	phase_set(core, service, PHASE_STOPPED);
+}
+
+/* The resource that is not up explains why the others are stopped. */
+static void clear(struct core *core, struct service *service, int resource)
+{
+	update_record(core, REASON_PROBED_PARTIAL, service, resource, core->self, 0);
+	if (are_leftovers(service)) {
+		service->leftovers = service->found;
+		service->tidied = true;
+		service->durable->held_epoch = 0;
+		storing_begin(core);
+		return;
+	}
+	service->up = service->config->resource_count;
+	service->epoch = service->durable->held_epoch;
+	service_stop(core, service, 0, AFTER_RELEASE);
+}
+
+void adoption_ended(struct core *core, struct service *service, int resource, enum outcome outcome)
+{
+	if (service->leftovers != 0) { /* the next look shows whether it is gone */
+		service->leftovers &= ~(1U << resource);
+		service->retry_ms = core->now_ms;
+		return;
+	}
+	if (outcome != OUTCOME_UP && outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
+		service->retry_ms = core->now_ms + PROBE_RETRY_MS;
+		return;
+	}
+	note(core, service, resource, outcome);
+	if (has_seen_all_disks(service))
+		service->disk_unused = are_leftovers(service);
+	if (!has_seen_enough(core, service))
+		steps_probe(core, service);
+	else if (are_up(service))
+		adopt(core, service, REASON_PROBED_UP);
+	else if (are_down(service))
+		rest(core, service);
+	else if (maintenance_is_on(service) && are_leftovers(service))
+		service->retry_ms = core->now_ms + PROBE_RETRY_MS;
+	else if (maintenance_is_on(service))
+		adopt(core, service, REASON_PROBED_HALF_UP);
+	else
+		clear(core, service, outcome == OUTCOME_UP ? CORE_NONE : resource);
+}

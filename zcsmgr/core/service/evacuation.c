@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Whether a service that is here must leave, or had better be elsewhere: all reasons, in order. */
+#include "evacuation.h"
+
+#include "carrier.h"
+#include "disk.h"
+#include "election.h"
+#include "intent.h"
+#include "maintenance.h"
+#include "phase.h"
+#include "service.h"
+#include "update.h"
+#include "view.h"
+
+/* The disk here has failed, and the service works on the one of the other node. */
+static bool is_on_the_other_disk(const struct core *core, const struct service *service)
+{
+	const struct storage *storage = &service->storage;
+
+	return service->phase == PHASE_ACTIVE && storage->known &&
+	       storage->disk != STORAGE_UPTODATE && storage->link == STORAGE_CONNECTED &&
+	       disk_is_replicated(service) && view_settled(core) &&
+	       election_other(core, service, core->self) != CORE_NONE;
+}
+
+static enum reason_code reason_to_leave(const struct core *core, const struct service *service,
+					bool lacks_carrier)
+{
+	int target = intent_target(core, service);
+
+	if (maintenance_is_on(service))
+		return REASON_NONE;
+	if (disk_is_frozen(service))
+		return REASON_NONE; /* frozen: it could not stop */
+	if (core->ending)
+		return REASON_SHUTDOWN;
+	if (core->reset_ms != 0)
+		return election_other(core, service, core->self) != CORE_NONE ? REASON_RESET_STOP
+									      : REASON_NONE;
+	if (intent_is_stopped(service))
+		return REASON_OPERATOR_STOP;
+	if (core->self != CORE_NONE && intent_is_standby(core, core->self))
+		return REASON_STANDBY;
+	if (is_on_the_other_disk(core, service))
+		return REASON_DISK_FAILED;
+	if (lacks_carrier)
+		return REASON_CARRIER_MOVE;
+	if (target != CORE_NONE && target != core->self && view_settled(core) &&
+	    election_eligible(core, service, target))
+		return REASON_MOVING;
+	if (election_failback(core, service) != CORE_NONE)
+		return REASON_MOVING;
+	return REASON_NONE;
+}
+
+void evacuation_consider(struct core *core, struct service *service)
+{
+	enum reason_code reason;
+	bool going = service->phase == PHASE_STOPPING && service->after_stop == AFTER_RELEASE;
+	bool lacks_carrier = carrier_must_move(core, service);
+
+	if (!phase_claims(service->phase) || going || service->cancelled)
+		return;
+	if (service->superseded) {
+		service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
+		return;
+	}
+	reason = reason_to_leave(core, service, lacks_carrier);
+	if (reason == REASON_NONE)
+		return;
+	if (reason == REASON_DISK_FAILED || reason == REASON_CARRIER_MOVE)
+		update_record(core, reason, service, CORE_NONE, core->self, 0);
+	if (reason == REASON_MOVING) {
+		int target = intent_target(core, service);
+
+		update_record(core, reason, service, CORE_NONE,
+			      target != CORE_NONE ? target : election_failback(core, service), 0);
+	}
+	service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
+}

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How much failure is tolerated, in the order in which it goes on:
+ *
+ * 1. What a watch tells is a failure once it was told `fall` times in a row, and silence after one
+ *    time more.
+ * 2. An address that has gone is put back in place, and what is above it keeps running. If that
+ *    happens again and again, it is a failure, too.
+ * 3. Anything else that fails is restarted here, together with what is above it: up to
+ *    `restart.limit` times within `restart.window`.
+ * 4. Then the service moves, and this node is barred for it, until it has run well for a while. A
+ *    node that cannot stop a service is barred as well (self_fence.c).
+ * 5. If all nodes are barred, it is tried on one after the other, after longer and longer pauses.
+ *
+ * Before that, two places outside of the core decide what a watch tells at all. They see why:
+ *
+ * - resource/zimbra/zimbra_watch.c sees the processes of the suite. It tells no failure while an
+ *   administrator's command is at work there, or has just been. It tells silence only when that has
+ *   lasted for `monitor_timeout`, but at once after a server has died.
+ * - process/executor_watch.c sees the watches. One that gives no sign of life cannot tell anything,
+ *   so silence is told for it.
+ */
+#include "failures.h"
+
+#include "election.h"
+#include "storing.h"
+#include "update.h"
+#include "view.h"
+
+#include <string.h>
+
+enum {
+	MEND_WINDOW_MS = 60000,	     /* more than MENDS_KEPT repairs within it are a failure */
+	START_RETRY_MS = 10000,	     /* a service that failed everywhere; doubled each time, */
+	START_RETRY_MAX_MS = 300000, /* up to this */
+	BAR_DOUBLINGS = 6,
+};
+
+/* Newest first. */
+static void note(uint64_t *times, unsigned kept, uint64_t now_ms)
+{
+	memmove(&times[1], &times[0], (kept - 1) * sizeof(times[0]));
+	times[0] = now_ms;
+}
+
+/* ---- counted --------------------------------------------------------------------------------- */
+
+/* Silence takes one more, since it may only be a busy host. That a resource has vanished is told
+   once. */
+bool failures_are_enough(struct core *core, struct service *service, int resource,
+			 enum verdict verdict)
+{
+	unsigned fall = service->config->resources[resource].fall;
+	bool enough = verdict == VERDICT_GONE;
+
+	if (verdict == VERDICT_FAILED)
+		enough = ++service->failed_in_row[resource] >= fall;
+	if (verdict == VERDICT_TIMEOUT) {
+		update_record(core, REASON_RESOURCE_NO_ANSWER, service, resource, core->self, 0);
+		enough = ++service->timeouts_in_row[resource] > fall;
+	}
+	if (enough || verdict == VERDICT_OK)
+		service->failed_in_row[resource] = service->timeouts_in_row[resource] = 0;
+	return enough;
+}
+
+/* ---- repaired in place ----------------------------------------------------------------------- */
+
+/* An address can be added again within milliseconds, and the resources above it are asked
+   afterwards. Not a mount or a disk: what is above them has lost its open files. */
+bool failures_mendable(const struct service *service, int resource)
+{
+	return service->config->resources[resource].type == RESOURCE_ADDRESS;
+}
+
+/* A repair costs the users nothing, so it is no failure, unless something takes the address away
+   again and again. */
+bool failures_may_mend(struct core *core, struct service *service, int resource)
+{
+	uint64_t oldest_ms = service->mends[MENDS_KEPT - 1];
+
+	if (oldest_ms == 0 || core->now_ms >= oldest_ms + MEND_WINDOW_MS)
+		return true;
+	update_record(core, REASON_MEND_ENDLESS, service, resource, core->self, 0);
+	return false;
+}
+
+void failures_mending(struct core *core, struct service *service)
+{
+	note(service->mends, MENDS_KEPT, core->now_ms);
+}
+
+/* ---- restarted, or moved --------------------------------------------------------------------- */
+
+unsigned failures_count(const struct core *core, const struct service *service)
+{
+	uint32_t window_ms = service->config->restart_window_ms;
+	unsigned count = 0;
+
+	while (count < FAILURES_KEPT && service->failures[count] != 0 &&
+	       core->now_ms < service->failures[count] + window_ms)
+		count++;
+	return count;
+}
+
+/* `restart.window`; twice as long each time that the service fails again soon after a bar was
+   lifted. Else `failback` would bring it back to a broken node for ever. */
+static uint64_t bar_ms(const struct service *service)
+{
+	return (uint64_t)service->config->restart_window_ms << service->bar_doublings;
+}
+
+static void bar(struct core *core, struct service *service)
+{
+	if (service->unbarred_ms == 0 || core->now_ms >= service->unbarred_ms + bar_ms(service))
+		service->bar_doublings = 0;
+	else if (service->bar_doublings < BAR_DOUBLINGS)
+		service->bar_doublings++;
+	service->durable->barred = true;
+	update_record(core, REASON_BARRED, service, CORE_NONE, core->self, 0);
+	storing_begin(core);
+}
+
+bool failures_restart_here(struct core *core, struct service *service, int resource)
+{
+	bool barred = service->durable->barred;
+	unsigned count;
+
+	note(service->failures, FAILURES_KEPT, core->now_ms);
+	count = failures_count(core, service);
+	if (!barred && count <= service->config->restart_limit) {
+		update_record(core, REASON_RESTART, service, resource, core->self, count);
+		return true;
+	}
+	update_record(core, REASON_MOVE_FAILED_HERE, service, CORE_NONE, core->self, 0);
+	if (!barred)
+		bar(core, service);
+	service->start_retry_ms = core->now_ms + model_pause_ms(service->start_retries++,
+								START_RETRY_MS, START_RETRY_MAX_MS);
+	if (election_other(core, service, core->self) == CORE_NONE)
+		update_record(core, REASON_RETRY_LATER, service, CORE_NONE, core->self,
+			      service->start_retry_ms - core->now_ms);
+	return false;
+}
+
+void failures_started(struct service *service)
+{
+	service->start_retry_ms = 0;
+	memset(service->failed_in_row, 0, sizeof(service->failed_in_row));
+	memset(service->timeouts_in_row, 0, sizeof(service->timeouts_in_row));
+}
+
+/* ---- the end of a bar ------------------------------------------------------------------------ */
+
+/* On another node, or here, if all were barred. */
+static bool is_active(const struct core *core, const struct service *service)
+{
+	int holder = service->claim.node;
+
+	if (holder == core->self)
+		return service->phase == PHASE_ACTIVE;
+	return holder != CORE_NONE && view_counts(core, holder) &&
+	       service->told[holder].phase == PHASE_ACTIVE;
+}
+
+static void unbar(struct core *core, struct service *service)
+{
+	service->start_retries = 0;
+	core->state_due = true;
+	if (service->durable->barred)
+		storing_begin(core);
+	service->durable->barred = false;
+}
+
+void failures_lift_bar(struct core *core, struct service *service)
+{
+	if (!service->durable->barred)
+		return;
+	if (!is_active(core, service)) {
+		service->well_ms = 0;
+		return;
+	}
+	if (service->well_ms == 0)
+		service->well_ms = core->now_ms;
+	if (!update_is_due(core, service->well_ms + bar_ms(service)))
+		return;
+	service->well_ms = 0;
+	service->unbarred_ms = core->now_ms;
+	unbar(core, service);
+	update_record(core, REASON_UNBARRED, service, CORE_NONE, core->self, 0);
+}
+
+void failures_forget(struct core *core, struct service *service)
+{
+	memset(service->failures, 0, sizeof(service->failures));
+	memset(service->mends, 0, sizeof(service->mends));
+	service->start_retry_ms = 0;
+	service->unbarred_ms = 0;
+	unbar(core, service);
+	update_record(core, REASON_CLEANED_UP, service, CORE_NONE, core->self, 0);
+}

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Whether a resource of a service has failed: by what its watch tells, what a probe has found, and
+   how its repair has ended. How much of that is tolerated stands in failures.c. */
+#include "monitoring.h"
+
+#include "disk.h"
+#include "failures.h"
+#include "maintenance.h"
+#include "phase.h"
+#include "service.h"
+#include "steps.h"
+
+/* Above a frozen disk nothing answers until the peer is back: that is no failure. */
+static bool is_judged(const struct service *service, int resource)
+{
+	return service->phase == PHASE_ACTIVE && !maintenance_is_on(service) &&
+	       !(resource > 0 && disk_is_frozen(service));
+}
+
+/* A watch tells only once that a resource has vanished. If that cannot be judged now, it is kept
+   until the service is active and its disk not frozen. */
+static void note_lost(struct service *service, int resource)
+{
+	/* It may have been found up a moment before, by the first look of this daemon. */
+	bool was_looked_at = service->phase == PHASE_UNKNOWN && resource <= (int)service->probe;
+
+	if (!phase_claims(service->phase) && !was_looked_at)
+		return;
+	if (service->phase == PHASE_STOPPING && resource >= (int)service->stop_goal)
+		return; /* it is being stopped anyway */
+	if (service->lost == CORE_NONE || resource < service->lost)
+		service->lost = resource;
+}
+
+bool core_is_left_alone(const struct core *core, int index, int resource)
+{
+	const struct service *service = &core->services[index];
+
+	return service->phase == PHASE_ACTIVE && service->left_above &&
+	       resource >= (int)service->up;
+}
+
+/* ---- what is told ---------------------------------------------------------------------------- */
+
+void monitoring_take(struct core *core, struct service *service, int resource, enum verdict verdict)
+{
+	bool mendable = failures_mendable(service, resource);
+
+	if (core_is_left_alone(core, service->index, resource))
+		return;
+	if (verdict == VERDICT_OK && service->lost == resource && mendable)
+		service->lost = CORE_NONE; /* it is back by itself */
+	if (verdict != VERDICT_GONE && !is_judged(service, resource))
+		verdict = VERDICT_OK; /* if it lasts, the watch says it again */
+	if (!failures_are_enough(core, service, resource, verdict))
+		return;
+	if (verdict == VERDICT_GONE || mendable)
+		note_lost(service, resource);
+	else
+		service_event(core, service, SERVICE_RESOURCE_FAILED, resource, OUTCOME_FAILED);
+}
+
+void monitoring_probed(struct core *core, struct service *service, int resource,
+		       enum outcome outcome)
+{
+	if (service->phase != PHASE_ACTIVE || !service->checking)
+		return; /* meanwhile something else became of the service */
+	if (outcome == OUTCOME_UP) {
+		service->checking = ++service->probe < service->up;
+		if (service->checking)
+			steps_probe(core, service);
+		return;
+	}
+	if (outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
+		service->retry_ms = core->now_ms + PROBE_RETRY_MS;
+		return;
+	}
+	service->checking = false;
+	if (failures_mendable(service, resource))
+		note_lost(service, resource);
+	else
+		service_event(core, service, SERVICE_RESOURCE_FAILED, resource, outcome);
+}
+
+/* If the service is being stopped, or is in maintenance, a failure is judged later. */
+void monitoring_mended(struct core *core, struct service *service, int resource,
+		       enum outcome outcome)
+{
+	bool ok = outcome == OUTCOME_OK;
+
+	service->mending = false;
+	if (service->phase == PHASE_ACTIVE && (ok || is_judged(service, resource))) {
+		service_event(core, service, ok ? SERVICE_STEP_DONE : SERVICE_MEND_FAILED, resource,
+			      outcome);
+		return;
+	}
+	service->cancelled = false;
+	if (!ok)
+		note_lost(service, resource);
+}
+
+/* ---- what was lost --------------------------------------------------------------------------- */
+
+static void judge_mendable(struct core *core, struct service *service, int resource)
+{
+	if (service->operation != 0) {
+		/* The users wait for the repair, so the probe ends here. All resources are asked
+		   afterwards. */
+		if (service->operation_kind == OPERATION_PROBE)
+			steps_cancel(core, service);
+		return;
+	}
+	service_event(core, service,
+		      failures_may_mend(core, service, resource) ? SERVICE_MENDABLE_LOST
+								 : SERVICE_RESOURCE_FAILED,
+		      resource, OUTCOME_FAILED);
+}
+
+/* The watch of a disk also runs while that is promoted or demoted. On a busy host its word may
+   still be about that time. So the resources are asked before anything is stopped. */
+static void judge_lost(struct core *core, struct service *service, int lost)
+{
+	if (failures_mendable(service, lost)) {
+		judge_mendable(core, service, lost);
+	} else if (service->config->resources[lost].type != RESOURCE_DRBD) {
+		service_event(core, service, SERVICE_RESOURCE_FAILED, lost, OUTCOME_FAILED);
+	} else if (service->operation == 0) {
+		service->lost = CORE_NONE;
+		service_check(core, service);
+	}
+}
+
+void monitoring_advance(struct core *core, struct service *service)
+{
+	if (service->lost != CORE_NONE && is_judged(service, service->lost))
+		judge_lost(core, service, service->lost);
+	if (service->checking && service->operation == 0 && steps_retry_due(core, service))
+		steps_probe(core, service);
+}

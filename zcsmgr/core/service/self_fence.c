@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A node resets itself when it cannot stop a service, when it holds one beyond its lease, or
+   when it runs one that another node has acquired. If a stop has failed, its other services
+   first get some time to move away. */
+#include "self_fence.h"
+
+#include "disk.h"
+#include "election.h"
+#include "intent.h"
+#include "maintenance.h"
+#include "phase.h"
+#include "storing.h"
+#include "update.h"
+#include "view.h"
+
+enum {
+	MOVE_AWAY_MS = 60000, /* for the other services, before a reset */
+	LAST_WORDS_MS = 1500, /* for the next state of each, which tells what it has heard */
+};
+
+void self_fence_at_once(struct core *core, enum reason_code why, struct service *service, int node)
+{
+	if (core->reset_ms == 0 || core->reset_ms > core->now_ms)
+		update_record(core, why, service, CORE_NONE, node, 0);
+	core->reset_urgent = true;
+	core->reset_ms = core->now_ms;
+	if (core->reset_ms == 0)
+		core->reset_ms = 1;
+}
+
+/* With a frozen disk nothing can be stopped. That is not the fault of this node, so it waits. */
+static bool is_excused(const struct service *service)
+{
+	return disk_is_frozen(service) || maintenance_is_on(service);
+}
+
+void self_fence_for_stop(struct core *core, struct service *service, int resource)
+{
+	if (core->reset_ms != 0 || is_excused(service))
+		return;
+	core->reset_ms = core->now_ms + MOVE_AWAY_MS;
+	core->state_due = true;
+	update_record(core, REASON_RESET_STOP, service, resource, core->self, 0);
+	/* The node comes back, but does not get this service again by itself. */
+	if (!service->durable->barred) {
+		service->durable->barred = true;
+		update_record(core, REASON_BARRED, service, CORE_NONE, core->self, 0);
+		storing_begin(core);
+	}
+}
+
+/* Another service is still on its way to another node. */
+static bool is_moving_away(const struct core *core, const struct service *service)
+{
+	if (!phase_claims(service->phase) || service->failed_stop || service->stuck ||
+	    maintenance_is_on(service))
+		return false;
+	return service->phase == PHASE_STOPPING ||
+	       election_other(core, service, core->self) != CORE_NONE;
+}
+
+/* The service has left this node and is being started on another one, which needs our copy of
+   the data. */
+static bool is_arriving(const struct core *core, const struct service *service)
+{
+	int holder = service->claim.node;
+
+	if (service->phase != PHASE_STOPPED || !intent_wants_up(service))
+		return false;
+	if (holder != CORE_NONE && holder != core->self)
+		return view_counts(core, holder) && service->told[holder].phase != PHASE_ACTIVE;
+	return service->last_epoch != 0 && service->last_epoch == service->durable->epoch &&
+	       election_other(core, service, core->self) != CORE_NONE;
+}
+
+static bool is_waiting(const struct core *core)
+{
+	if (storing_is_busy(core))
+		return true;
+	service_each(core, service)
+		if (is_moving_away(core, service) || is_arriving(core, service))
+			return true;
+	return false;
+}
+
+/* The others need not wait for a whole lease if they know that this node feeds its watchdog no
+   more. This daemon may be killed before the reset, so it says that only once it is stored. */
+static bool has_no_more_to_say(struct core *core)
+{
+	bool all_know = true;
+
+	if (core->last_words_ms == 0) {
+		if (storing_is_busy(core))
+			return true;
+		core->last_words_ms = core->now_ms;
+		core->last_words = core->state_sequence + 1;
+		core->state_due = true;
+	}
+	node_each(core, i)
+		all_know =
+			all_know && (i == core->self || !view_counts(core, i) ||
+				     model_reached(core->nodes[i].acknowledged, core->last_words));
+	update_wake(core, core->last_words_ms + LAST_WORDS_MS);
+	return all_know || core->now_ms >= core->last_words_ms + LAST_WORDS_MS;
+}
+
+void self_fence_advance(struct core *core)
+{
+	if (core->reset_ms == 0)
+		return;
+	if (is_waiting(core) && !update_is_due(core, core->reset_ms))
+		return;
+	if (!core->reset_told && !core->reset_urgent && !has_no_more_to_say(core))
+		return;
+	core->update->reset = true;
+	if (!core->reset_told)
+		update_record_node(core, REASON_RESET, core->self);
+	core->reset_told = true;
+}

@@ -1,0 +1,369 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state machine of a service on this node: service_table.h, and what its actions do. */
+#include "service.h"
+
+#include "disk.h"
+#include "election.h"
+#include "failures.h"
+#include "foreign_address.h"
+#include "intent.h"
+#include "last_replica.h"
+#include "maintenance.h"
+#include "phase.h"
+#include "self_fence.h"
+#include "steps.h"
+#include "storing.h"
+#include "update.h"
+#include "view.h"
+
+#include "service_table.h"
+
+enum { STOP_RETRY_MS = 5000 };
+
+struct occasion {
+	enum service_event event;
+	int resource;
+	enum outcome outcome;
+};
+
+typedef void action_fn(struct core *core, struct service *service, const struct occasion *occasion);
+
+void service_hold(struct core *core, struct service *service, uint64_t epoch)
+{
+	service->epoch = epoch;
+	service->last_epoch = epoch;
+	service->start_sequence = core->state_sequence + 1;
+	service->durable->held_epoch = epoch;
+	storing_begin(core);
+}
+
+void service_stop(struct core *core, struct service *service, unsigned goal, enum after_stop after)
+{
+	if (service->phase == PHASE_ACTIVE) /* if it is restarted, its users wait from now on */
+		service->started_ms = core->now_ms;
+	if (service->left_above) /* the operator may have started that, so it is stopped, too */
+		service->up = service->config->resource_count;
+	service->left_above = false;
+	/* A resource below that has vanished meanwhile is restarted, too. */
+	if (service->lost != CORE_NONE && (unsigned)service->lost < goal)
+		goal = (unsigned)service->lost;
+	service->stop_goal = goal;
+	service->after_stop = after;
+	service->failed_stop = service->held_up = false;
+	service->retry_ms = 0;
+	service->checking = service->checking && after == AFTER_RESTART;
+	service->lost = CORE_NONE;
+	phase_set(core, service, PHASE_STOPPING);
+}
+
+void service_release(struct core *core, struct service *service)
+{
+	service->superseded = false;
+	service->by_interlock = false;
+	service->durable->held_epoch = 0;
+	storing_begin(core);
+	phase_set(core, service, PHASE_STOPPED);
+	update_record(core, REASON_RELEASED, service, CORE_NONE, core->self, 0);
+}
+
+/* Active with so much of the stack. */
+void service_set_height(struct core *core, struct service *service, unsigned height)
+{
+	service->up = height;
+	service->left_above = height < service->config->resource_count;
+	core->state_due = true;
+}
+
+/* ---- actions --------------------------------------------------------------------------------- */
+
+static void begin(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	(void)occasion;
+	service->up = 0;
+	service->lost = CORE_NONE;
+	service->started_ms = core->now_ms;
+	service->start_view = core->view;
+	service->perhaps_taken = service->ready = false;
+	phase_set(core, service, PHASE_STARTING);
+	storing_begin(core); /* the epoch is on disk before anything is touched */
+	service->wait_stored = core->store_sequence + 1;
+}
+
+/* The start relies on the disk, which showed a silent node as Secondary (clearance.c). It does not
+   any more, so that node is alive, and may have the service. */
+static bool interlock_broken(const struct service *service)
+{
+	return service->by_interlock && (service->storage.link != STORAGE_CONNECTED ||
+					 service->storage.peer_role != STORAGE_SECONDARY);
+}
+
+/* The disk is Primary now, and nothing above it is in use yet. Promotion may have taken long, so
+   we look once more whether we may start. If that is not certain any more, the start ends here. */
+static bool may_go_on(const struct core *core, const struct service *service)
+{
+	if (service->up != 1 || !disk_is_replicated(service))
+		return true;
+	return view_settled(core) && view_quorate(core) && service->start_view == core->view &&
+	       !interlock_broken(service);
+}
+
+/* A move that has ended leaves no preference behind. But a part of the stack is wanted on its node
+   alone. */
+static void forget_target(struct core *core, struct service *service)
+{
+	struct core_intent *target = &service->durable->target;
+
+	if (target->value != 0 && !intent_until(service))
+		intent_set(core, target, 0);
+}
+
+/* If it is the address, it is this node that answers now. */
+static void note_up(struct service *service, int resource)
+{
+	if (service->config->resources[resource].type == RESOURCE_ADDRESS)
+		service->foreign = false;
+}
+
+static void next(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	if (service->up++ == 0)
+		last_replica_used(core, service);
+	note_up(service, occasion->resource);
+	update_record(core, REASON_STARTED, service, occasion->resource, core->self,
+		      core->now_ms - service->step_since_ms);
+	if (!may_go_on(core, service)) {
+		service_stop(core, service, 0, AFTER_RELEASE);
+		return;
+	}
+	if (service->up < intent_height(core, service))
+		return;
+	service_set_height(core, service, service->up);
+	phase_set(core, service, PHASE_ACTIVE);
+	if (service->checking)
+		service_check(core, service); /* the restart has ended it */
+	if (service->left_above)
+		update_record(core, REASON_ACTIVE_UNTIL, service, occasion->resource, core->self,
+			      0);
+	else
+		update_record(core, REASON_ACTIVE, service, CORE_NONE, core->self,
+			      core->now_ms - service->started_ms);
+	failures_started(service);
+	forget_target(core, service);
+}
+
+static void go_on(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	(void)occasion;
+	service->started_ms = core->now_ms;
+	phase_set(core, service, PHASE_STARTING);
+	steps_start(core, service);
+}
+
+/* The service stays active, and what is above the resource keeps running. */
+static void mend(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	steps_mend(core, service, occasion->resource);
+	if (service->operation == 0)
+		return; /* no room in this step: it stays lost until the next */
+	service->lost = CORE_NONE;
+	failures_mending(core, service);
+	update_record(core, REASON_MENDING, service, occasion->resource, core->self, 0);
+}
+
+static void mended(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	note_up(service, occasion->resource);
+	update_record(core, REASON_MENDED, service, occasion->resource, core->self,
+		      core->now_ms - service->step_since_ms);
+	service_check(core, service);
+}
+
+static enum reason_code failure_reason(const struct occasion *occasion)
+{
+	if (occasion->event == SERVICE_MEND_FAILED)
+		return REASON_MEND_FAILED;
+	if (occasion->event == SERVICE_RESOURCE_FAILED)
+		return occasion->outcome == OUTCOME_DOWN ? REASON_RESOURCE_GONE
+							 : REASON_RESOURCE_FAILED;
+	if (occasion->outcome == OUTCOME_TIMEOUT)
+		return REASON_START_TIMEOUT;
+	return occasion->outcome == OUTCOME_FOREIGN ? REASON_START_FOREIGN : REASON_START_FAILED;
+}
+
+static void recover(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	unsigned resource = (unsigned)occasion->resource;
+
+	if (service->phase == PHASE_STARTING) /* it may be half up */
+		service->up = resource + 1;
+	if (service->cancelled) { /* it was told to end, and is on its way down */
+		service->cancelled = false;
+		service_stop(core, service, 0, AFTER_RELEASE);
+		return;
+	}
+	update_record(core, failure_reason(occasion), service, occasion->resource, core->self, 0);
+	if (occasion->outcome == OUTCOME_FOREIGN) {
+		foreign_address_met(core, service);
+	} else if (failures_restart_here(core, service, occasion->resource)) {
+		service_stop(core, service, resource, AFTER_RESTART);
+		return;
+	} else if (service->durable->target.value == core->settings.nodeid) {
+		forget_target(core, service);
+	}
+	service_stop(core, service, 0, AFTER_RELEASE);
+}
+
+static void give_up(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	(void)occasion;
+	if (service->operation != 0) {
+		/* A start that is under way is ended first; its end comes as STEP_FAILED. */
+		steps_cancel(core, service);
+		return;
+	}
+	if (service->superseded)
+		update_record(core, REASON_SUPERSEDED, service, CORE_NONE, service->claim.node, 0);
+	service_stop(core, service, 0, AFTER_RELEASE);
+}
+
+static void lower(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	service->up--;
+	service->failed_stop = false;
+	update_record(core, REASON_STOPPED_STEP, service, occasion->resource, core->self,
+		      core->now_ms - service->step_since_ms);
+}
+
+static uint32_t stop_timeout_ms(const struct service *service)
+{
+	return service->config->resources[service->up - 1].stop_timeout_ms;
+}
+
+/* Nothing is wrong here: the service was to leave because somebody wants it elsewhere. */
+static bool leaves_by_order(const struct core *core, const struct service *service)
+{
+	return !core->ending && core->reset_ms == 0 && !service->superseded &&
+	       service->after_stop == AFTER_RELEASE && !intent_is_stopped(service) &&
+	       ((intent_target(core, service) != CORE_NONE &&
+		 intent_target(core, service) != core->self) ||
+		intent_is_standby(core, core->self) ||
+		election_failback(core, service) != CORE_NONE);
+}
+
+/* What was stopped is started again, and the order is over: nobody shall lose the service for it.
+ */
+static void call_off_leaving(struct core *core, struct service *service, int resource)
+{
+	update_record(core, REASON_STAYS, service, resource, core->self, 0);
+	service->durable->preferred_was_unfit = false;
+	if (intent_target(core, service) != CORE_NONE)
+		intent_set(core, &service->durable->target, 0);
+	if (intent_is_standby(core, core->self))
+		intent_set(core, intent_standby(core, core->settings.nodeid), 0);
+	service->failed_stop = false;
+	service->retry_ms = 0;
+	if (service->up < intent_height(core, service)) {
+		service->stop_goal = service->up;
+		service->after_stop = AFTER_RESTART;
+		service->checking = true; /* what is left may have vanished while it was to stop */
+		return;
+	}
+	phase_set(core, service, PHASE_ACTIVE);
+	service_check(core, service);
+}
+
+/* Somebody still uses the disk of a service that the operator has stopped. No other node waits for
+   that. */
+static bool is_held_up(const struct core *core, const struct service *service)
+{
+	return intent_is_stopped(service) && !core->ending && core->reset_ms == 0 &&
+	       !service->superseded;
+}
+
+static void insist(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	bool busy = occasion->outcome == OUTCOME_BUSY;
+
+	if (busy && (leaves_by_order(core, service) ||
+		     (service->held_up && intent_wants_up(service) && !core->ending))) {
+		call_off_leaving(core, service, occasion->resource);
+		return;
+	}
+	if (!service->failed_stop)
+		update_record(core,
+			      occasion->outcome == OUTCOME_TIMEOUT ? REASON_STOP_TIMEOUT
+								   : REASON_STOP_FAILED,
+			      service, occasion->resource, core->self, 0);
+	service->failed_stop = true;
+	service->held_up = busy && is_held_up(core, service);
+	service->retry_ms = core->now_ms + STOP_RETRY_MS;
+	if (service->held_up)
+		return;
+	if (occasion->outcome == OUTCOME_TIMEOUT ||
+	    service->retry_ms >= service->stop_since_ms + stop_timeout_ms(service))
+		self_fence_for_stop(core, service, occasion->resource);
+}
+
+static void deepen(struct core *core, struct service *service, const struct occasion *occasion)
+{
+	(void)core;
+	(void)occasion;
+	service->stop_goal = 0;
+	service->after_stop = AFTER_RELEASE;
+}
+
+/* ---- the table ------------------------------------------------------------------------------ */
+
+static action_fn *const table[PHASE_STOPPING + 1][SERVICE_EVENTS] = {
+#define CELL(phase, event, action) [PHASE_##phase][SERVICE_##event] = action,
+	SERVICE_TABLE
+#undef CELL
+};
+
+void service_event(struct core *core, struct service *service, enum service_event event,
+		   int resource, enum outcome outcome)
+{
+	enum core_phase phase = service->phase;
+	struct occasion occasion = {.event = event, .resource = resource, .outcome = outcome};
+
+	if (core->update->cell_count < CORE_CELLS) {
+		core->update->cells[core->update->cell_count].phase = (uint8_t)phase;
+		core->update->cells[core->update->cell_count++].event = (uint8_t)event;
+	}
+	if (table[phase][event])
+		table[phase][event](core, service, &occasion);
+	else /* cannot be: nothing is done */
+		update_record(core, REASON_INTERNAL, service, resource, core->self,
+			      (uint64_t)event);
+}
+
+void service_acquired(struct core *core, struct service *service, uint64_t epoch)
+{
+	if (service->phase != PHASE_STOPPED)
+		return;
+	service->durable->preferred_was_unfit = intent_target(core, service) != core->self;
+	service_hold(core, service, epoch);
+	service_event(core, service, SERVICE_ACQUIRED, CORE_NONE, OUTCOME_OK);
+}
+
+void service_superseded(struct core *core, struct service *service)
+{
+	if (service->superseded)
+		return;
+	service->superseded = true;
+	/* Both may be at work by now: there is no time to stop anything. */
+	if (phase_is_at_work(service) && !maintenance_is_on(service)) {
+		self_fence_at_once(core, REASON_RESET_SUPERSEDED, service, service->claim.node);
+		return;
+	}
+	service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
+}
+
+void service_check(struct core *core, struct service *service)
+{
+	if (service->phase != PHASE_ACTIVE || service->operation != 0)
+		return;
+	service->checking = true;
+	service->probe = 0;
+	service->retry_ms = core->now_ms;
+}

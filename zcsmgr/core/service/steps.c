@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Operations on the resources of a service, one at a time. */
+#include "steps.h"
+
+#include "replica.h"
+#include "update.h"
+
+#include <assert.h>
+
+enum { LEFTOVER_MS = 20000 }; /* for stopping what was left: it keeps no data */
+
+static uint32_t timeout_of(const struct resource_config *resource, enum operation operation)
+{
+	if (operation == OPERATION_START)
+		return resource->start_timeout_ms;
+	return operation == OPERATION_STOP ? resource->stop_timeout_ms
+					   : resource->monitor_timeout_ms;
+}
+
+/* NULL: no room; a step follows at once. */
+static struct core_operation *run(struct core *core, struct service *service,
+				  enum operation operation, unsigned resource)
+{
+	struct core_operation *wanted;
+
+	assert(service->operation == 0);
+	assert(resource < service->config->resource_count);
+	if (core->update->operation_count == CORE_OPERATIONS) {
+		core->update->again = true;
+		return NULL;
+	}
+	wanted = &core->update->operations[core->update->operation_count++];
+	wanted->id = ++core->next_id;
+	wanted->operation = operation;
+	wanted->service = service->index;
+	wanted->resource = (int)resource;
+	wanted->timeout_ms = timeout_of(&service->config->resources[resource], operation);
+	wanted->peer_fenced = service->peer_fenced;
+	wanted->generation = 0;
+	service->operation = wanted->id;
+	service->operation_kind = operation;
+	service->step = operation == OPERATION_DETECT ? CORE_NONE : (int)resource;
+	service->step_since_ms = core->now_ms;
+	service->cancelled = false;
+	service->mending = false;
+	service->retry_ms = 0;
+	return wanted;
+}
+
+void steps_probe(struct core *core, struct service *service)
+{
+	run(core, service, OPERATION_PROBE, service->probe);
+}
+
+void steps_start(struct core *core, struct service *service)
+{
+	struct core_operation *start = run(core, service, OPERATION_START, service->up);
+
+	if (!start)
+		return;
+	if (service->up == 0 && replica_forced(core, service))
+		start->generation = service->storage.current;
+	update_record(core, REASON_STARTING, service, (int)service->up, core->self, 0);
+}
+
+void steps_mend(struct core *core, struct service *service, int resource)
+{
+	struct core_operation *start = run(core, service, OPERATION_START, (unsigned)resource);
+
+	if (!start)
+		return;
+	service->mending = true;
+	/* The address was here a moment ago: there is no time to ask who else might have it. */
+	start->peer_fenced = true;
+}
+
+void steps_stop(struct core *core, struct service *service)
+{
+	if (!run(core, service, OPERATION_STOP, service->up - 1) || service->failed_stop)
+		return;
+	service->stop_since_ms = core->now_ms;
+	update_record(core, REASON_STOPPING, service, (int)service->up - 1, core->self, 0);
+}
+
+void steps_tidy(struct core *core, struct service *service)
+{
+	struct core_operation *stop;
+	unsigned top = CONFIG_RESOURCES - 1;
+
+	while (!(service->leftovers & 1U << top))
+		top--;
+	stop = run(core, service, OPERATION_STOP, top);
+	if (stop && stop->timeout_ms > LEFTOVER_MS)
+		stop->timeout_ms = LEFTOVER_MS;
+}
+
+void steps_detect(struct core *core, struct service *service)
+{
+	for (unsigned i = 0; i < service->config->resource_count; i++) {
+		if (service->config->resources[i].type != RESOURCE_ADDRESS)
+			continue;
+		service->detect_ms = core->now_ms;
+		run(core, service, OPERATION_DETECT, i);
+		return;
+	}
+}
+
+void steps_cancel(struct core *core, struct service *service)
+{
+	if (service->operation == 0 || service->cancelled)
+		return;
+	if (core->update->cancel_count == CORE_OPERATIONS) {
+		core->update->again = true;
+		return;
+	}
+	service->cancelled = true;
+	core->update->cancels[core->update->cancel_count++] = service->operation;
+}
+
+bool steps_retry_due(struct core *core, struct service *service)
+{
+	uint64_t retry_ms = service->retry_ms;
+
+	if (retry_ms == 0)
+		return false;
+	return update_is_due(core, retry_ms);
+}

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The driver for file systems. This file mounts those that have a disk to themselves,
+ * filesystem_stop.c unmounts them, and filesystem_watch.c checks them while they are mounted.
+ * filesystem_shared*.c do the same for all others.
+ */
+#include "filesystem.h"
+
+#include <sys/stat.h>
+
+#include "filesystem_device.h"
+#include "filesystem_mount.h"
+#include "filesystem_shared.h"
+#include "mount_users_kernel.h"
+
+/* The device is not mounted in this mount namespace. */
+static void tell_users(struct driver_context *context, dev_t device)
+{
+	const struct mount_users_place at = mount_users_place_of(device);
+	char others[FILESYSTEM_USERS_SIZE], users[FILESYSTEM_USERS_SIZE];
+	struct holders holders = {0};
+
+	mount_users_signal(&at, true, 0, &holders);
+	mount_users_kernel(&at, true, false, others, sizeof(others));
+	filesystem_name_users(&holders, others, users);
+	driver_say(context, "%s is in use, though not mounted here, by %s",
+		   context->resource->filesystem.device, users);
+}
+
+/* ---- probe ---------------------------------------------------------------------------------- */
+
+int filesystem_find(struct driver_context *context, struct filesystem_state *state)
+{
+	return filesystem_is_shared(context) ? filesystem_shared_find(context, state)
+					     : filesystem_mounts_look(context, state);
+}
+
+/* Whether the service was started without it. */
+static bool is_done_without(const struct driver_context *context)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+
+	return filesystem_is_shared(context) && config_has_option(config->options, "nofail") &&
+	       filesystem_device_remembered(config) != 0;
+}
+
+static enum outcome filesystem_probe(struct driver_context *context)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+	struct filesystem_state state;
+
+	if (filesystem_find(context, &state) != 0)
+		return OUTCOME_FAILED;
+	if (is_done_without(context))
+		return OUTCOME_UP;
+	if (state.mounted && (!state.read_only || config_has_option(config->options, "ro")))
+		return OUTCOME_UP;
+	if (state.mounted)
+		driver_say(context, "%s is mounted read-only on %s", config->device,
+			   config->directory);
+	else if (state.hidden)
+		driver_say(context, "%s is mounted on %s, but %s is mounted over it",
+			   config->device, config->directory,
+			   state.other[0] ? state.other : "another filesystem");
+	else if (state.elsewhere[0])
+		driver_say(context, "%s is mounted on %s, not on %s", config->device,
+			   state.elsewhere, config->directory);
+	else if (state.other[0])
+		driver_say(context, "%s is mounted on %s", state.other, config->directory);
+	else if (filesystem_is_shared(context))
+		return filesystem_shared_probe_aliases(context, state.directory);
+	else if (state.device != 0 && filesystem_in_use(state.device, config->fstype))
+		tell_users(context, state.device);
+	else
+		return OUTCOME_DOWN;
+	return OUTCOME_PARTIAL;
+}
+
+/* An earlier mount may have cached what another node has changed since. */
+static enum outcome filesystem_find_leftover(struct driver_context *context)
+{
+	struct filesystem_state state;
+
+	if (filesystem_find(context, &state) != 0)
+		return OUTCOME_FAILED;
+	return state.mounted ? OUTCOME_UP : OUTCOME_DOWN;
+}
+
+/* ---- start ---------------------------------------------------------------------------------- */
+
+/* No helper program runs, which could hang. */
+static enum outcome mount_it(struct driver_context *context)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+	char text[200];
+
+	if (filesystem_mount(config, false, text, sizeof(text)) == 0)
+		return OUTCOME_OK;
+	driver_say(context, "cannot mount %s on %s: %s", config->device, config->directory, text);
+	return OUTCOME_FAILED;
+}
+
+/* Whether nothing prevents mounting; if something does, context->text says what. */
+static bool can_mount(struct driver_context *context, const struct filesystem_state *state)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+	struct stat directory;
+
+	if (state->read_only)
+		driver_say(context,
+			   "%s is mounted read-only on %s: stop the service, and see dmesg",
+			   config->device, config->directory);
+	else if (state->hidden || state->other[0])
+		driver_say(context, "%s is mounted on %s: umount it, and see who mounts it",
+			   state->other[0] ? state->other : "another filesystem",
+			   config->directory);
+	else if (state->elsewhere[0])
+		driver_say(context, "%s is mounted on %s: umount %s", config->device,
+			   state->elsewhere, state->elsewhere);
+	else if (stat(config->directory, &directory) != 0 || !S_ISDIR(directory.st_mode))
+		driver_say(context, "there is no directory %s to mount on: mkdir -p %s",
+			   config->directory, config->directory);
+	else if (!state->device_exists)
+		driver_say(context, "there is no block device %s: see 'device'", config->device);
+	else
+		return true;
+	return false;
+}
+
+static enum outcome filesystem_start(struct driver_context *context)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+	struct filesystem_state state;
+	enum outcome outcome;
+
+	if (filesystem_is_shared(context))
+		return filesystem_shared_start(context);
+	if (filesystem_mounts_look(context, &state) != 0)
+		return OUTCOME_FAILED;
+	if (state.mounted && (!state.read_only || config_has_option(config->options, "ro")))
+		return OUTCOME_OK;
+	if (!can_mount(context, &state))
+		return OUTCOME_FAILED;
+	outcome = mount_it(context);
+	if (outcome != OUTCOME_OK)
+		return outcome;
+	/* The mount has just read from the device, so do not read again while no node serves the
+	   mail. */
+	if (filesystem_look(context, &state) != VERDICT_OK)
+		return OUTCOME_FAILED;
+	filesystem_tell_errors(context, state.device);
+	return OUTCOME_OK;
+}
+
+const struct resource_driver filesystem_driver = {
+	.validate = filesystem_validate,
+	.probe = filesystem_probe,
+	.start = filesystem_start,
+	.stop = filesystem_stop,
+	.monitor = filesystem_monitor,
+	.watch = filesystem_watch,
+	.find_leftover = filesystem_find_leftover,
+};

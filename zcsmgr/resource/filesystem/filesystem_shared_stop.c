@@ -1,0 +1,253 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Unmounts a file system that others may use as well, with its aliases in all mount namespaces
+ * (filesystem_alias.h). Processes that use one of these mounts are asked to end for half of the
+ * time, and then killed, as with a disk.
+ *
+ * There is no device whose exclusive open would prove the stop. The proof is that each mount was
+ * either unmounted while idle, or made read-only before it was detached. Only a dead server gets no
+ * proof, because it must not keep the service here: its users are killed, and the mounts detached.
+ */
+#include <errno.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "clocks.h"
+#include "filesystem_aliases.h"
+#include "filesystem_aside.h"
+#include "filesystem_device.h"
+#include "filesystem_shared.h"
+#include "filesystem_unmount.h"
+
+enum {
+	ANSWER_MS = 2000,  /* a server that takes longer to answer counts as dead */
+	UNMOUNT_MS = 5000, /* it may have to write what is left in memory */
+	TRY_GAP_MS = 50,
+	SCAN_GAP_MS = 500,  /* the gap grows to this: a scan looks at every open file */
+	PATIENCE_MS = 2000, /* with users that nobody can find */
+	MARGIN_MS = 8000,   /* kept to detach it; half of the time if that is less */
+	REPORT_MS = 1000,   /* kept to say who uses it */
+};
+
+struct stop {
+	struct driver_context *context;
+	const char *directory;
+	struct filesystem_aliases *aliases;
+	struct filesystem_unmount unmount;
+	int error; /* of the last unmount */
+	struct holders holders;
+	uint64_t kill_ms, end_ms, hope_ms;
+	bool dead;     /* the server */
+	bool detached; /* while it was in use */
+};
+
+/* ---- in the daemon's mount namespace -------------------------------------------------------- */
+
+struct unmounting {
+	struct filesystem_unmount work;
+	int error;
+};
+
+static void unmount(void *data)
+{
+	struct unmounting *unmounting = data;
+
+	unmounting->error = filesystem_unmount(&unmounting->work) == 0 ? 0 : errno;
+}
+
+/* If it hangs, the mount may be gone all the same: then the kernel waits for the server, and nobody
+   else does. The next search shows that. */
+static bool unmount_one(struct stop *stop, int id, bool detach)
+{
+	struct unmounting unmounting = {.work = stop->unmount, .error = ETIMEDOUT};
+
+	unmounting.work.mount = id;
+	unmounting.work.detach = detach;
+	unmounting.work.force = stop->dead;
+	filesystem_aside(&(struct filesystem_aside){.work = unmount,
+						    .data = &unmounting,
+						    .size = sizeof(unmounting),
+						    .limit_ms = UNMOUNT_MS});
+	stop->unmount = unmounting.work;
+	stop->error = unmounting.error;
+	return unmounting.error == 0;
+}
+
+/* Our own mount goes last: aliases on other directories are recognised only while it is there. */
+static bool unmount_here(struct stop *stop, bool detach)
+{
+	for (unsigned i = stop->aliases->count; i-- > 0;) {
+		const struct filesystem_alias *alias = &stop->aliases->list[i];
+
+		if (!alias->namespace[0] && !unmount_one(stop, alias->id, detach))
+			return false;
+	}
+	return true;
+}
+
+/* ---- in all of them ------------------------------------------------------------------------- */
+
+/* Returns whether some process may still end. */
+static bool end_users(struct stop *stop)
+{
+	int mounts[FILESYSTEM_ALIASES + 1];
+	struct mount_users_place at = {.mounts = mounts, .mapped = stop->aliases->device};
+	bool hurry = stop->dead || monotonic_ms() >= stop->kill_ms;
+
+	for (unsigned i = 0; i < stop->aliases->count; i++)
+		mounts[at.mount_count++] = stop->aliases->list[i].id;
+	if (stop->unmount.busy != 0) /* may be mounted below ours */
+		mounts[at.mount_count++] = stop->unmount.busy_mount;
+	mount_users_signal(&at, false, hurry ? SIGKILL : SIGTERM, &stop->holders);
+	if (!mount_users_can_end(&stop->holders))
+		return false;
+	stop->hope_ms = monotonic_ms();
+	return true;
+}
+
+static unsigned count_here(const struct filesystem_aliases *aliases)
+{
+	unsigned count = 0;
+
+	while (count < aliases->count && !aliases->list[count].namespace[0])
+		count++;
+	return count;
+}
+
+/* Returns whether none of the mounts that were found can be written to any more. */
+static bool remove_all(struct stop *stop, bool patient)
+{
+	unsigned first = patient ? count_here(stop->aliases) : 0;
+
+	if (!stop->dead && !filesystem_aliases_seal(stop->aliases, first)) {
+		stop->error = EBUSY;
+		return false;
+	}
+	stop->detached = stop->detached || (!patient && stop->aliases->mounted);
+	if (!unmount_here(stop, !patient)) {
+		filesystem_aliases_unseal(stop->aliases);
+		return false;
+	}
+	filesystem_aliases_detach(stop->aliases);
+	return true;
+}
+
+/* The disk's stop follows, and proves the same for all of its mounts. It also detaches loop devices
+   and finds files that wait in sockets. */
+static bool lies_on_disk_of_stack(const struct driver_context *context)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+
+	for (const struct resource_config *below = context->service->resources;
+	     below < context->resource; below++)
+		if (below->type == RESOURCE_FILESYSTEM &&
+		    config_filesystem_source(&below->filesystem) == FILESYSTEM_DISK &&
+		    filesystem_device_remembered(config) != 0 &&
+		    (strcmp(config->device, below->filesystem.device) == 0 ||
+		     (config_lies_in(config->device, below->filesystem.directory) &&
+		      filesystem_device_remembered(config) ==
+			      filesystem_device_remembered(&below->filesystem))))
+			return true;
+	return false;
+}
+
+static enum outcome give_up(struct stop *stop)
+{
+	char users[FILESYSTEM_USERS_SIZE];
+
+	if (stop->error != EBUSY) {
+		driver_say(stop->context, "cannot unmount %s: %s", stop->directory,
+			   strerror(stop->error));
+		return OUTCOME_FAILED;
+	}
+	filesystem_name_users(&stop->holders,
+			      stop->holders.count > 0
+				      ? ""
+				      : "something without a process, such as a loop device (see "
+					"`losetup`) or a file that waits in a socket",
+			      users);
+	driver_say(stop->context, "%s can still be written to by %s", stop->directory, users);
+	return stop->aliases->mounted ? OUTCOME_BUSY : OUTCOME_FAILED;
+}
+
+/* Each round searches anew: a mount may have been below another one, or a unit may have started
+   with a new namespace. */
+static enum outcome release(struct stop *stop)
+{
+	bool tried = false, last = false;
+	unsigned refusals = 0;
+
+	for (unsigned gap_ms = TRY_GAP_MS;;) {
+		bool patient = !stop->dead &&
+			       monotonic_ms() < MIN(stop->end_ms, stop->hope_ms + PATIENCE_MS);
+		bool removed;
+
+		if (filesystem_aliases_find(stop->context, stop->directory, stop->aliases) != 0)
+			return OUTCOME_FAILED;
+		if (stop->aliases->count == 0)
+			return OUTCOME_OK;
+		if (last)
+			return give_up(stop);
+		/* Usually nothing is in use, and propagation unmounts the inherited mounts. */
+		if (!tried && patient && stop->aliases->mounted && !stop->aliases->elsewhere) {
+			tried = true;
+			unmount_here(stop, false);
+			continue;
+		}
+		removed = (!end_users(stop) || !patient) && remove_all(stop, patient);
+		if (!removed && !patient && lies_on_disk_of_stack(stop->context))
+			removed = stop->detached = unmount_here(stop, true);
+		if (removed && !stop->aliases->mounted)
+			return OUTCOME_OK;
+		if (removed)
+			continue;
+		refusals += !patient;
+		last = (refusals > 1 && !mount_users_can_end(&stop->holders)) ||
+		       (!patient && monotonic_ms() + REPORT_MS >= stop->context->deadline_ms);
+		driver_sleep_ms(gap_ms);
+		gap_ms = MIN(gap_ms * 2, SCAN_GAP_MS);
+	}
+}
+
+static void begin(struct stop *stop, const struct filesystem_state *found)
+{
+	const struct filesystem_config *config = &stop->context->resource->filesystem;
+	uint64_t now_ms = monotonic_ms();
+	uint64_t left_ms = MAX(stop->context->deadline_ms, now_ms) - now_ms;
+
+	stop->directory = stop->unmount.directory = found->directory;
+	stop->kill_ms = now_ms + left_ms / 2;
+	stop->end_ms = now_ms + left_ms - MIN(left_ms / 2, MARGIN_MS);
+	stop->dead = (found->at.mount != 0 || found->other[0]) &&
+		     config_filesystem_source(config) == FILESYSTEM_NAMED &&
+		     !filesystem_shared_answers(found->directory, ANSWER_MS, NULL, NULL);
+	stop->hope_ms = monotonic_ms();
+}
+
+enum outcome filesystem_shared_stop(struct driver_context *context)
+{
+	const struct filesystem_config *config = &context->resource->filesystem;
+	struct stop stop = {.context = context};
+	struct filesystem_state found;
+	enum outcome outcome;
+
+	if (filesystem_shared_find(context, &found) != 0)
+		return OUTCOME_FAILED;
+	stop.aliases = filesystem_aliases_new();
+	if (!stop.aliases) {
+		driver_say(context, "no memory");
+		return OUTCOME_FAILED;
+	}
+	begin(&stop, &found);
+	outcome = release(&stop);
+	filesystem_aliases_free(stop.aliases);
+	if (outcome == OUTCOME_OK && stop.detached && stop.dead)
+		driver_say(context, "%s did not answer, and was cut off", config->device);
+	else if (outcome == OUTCOME_OK && stop.detached)
+		driver_say(context, "%s was still in use, and was detached", config->directory);
+	filesystem_tell_losses(context, stop.unmount.removed, &stop.holders);
+	if (outcome == OUTCOME_OK)
+		filesystem_device_forget(config);
+	return outcome;
+}

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Unmounts a file system that has a disk to itself. Processes that hold it are asked to end for
+ * half of the time, and then killed. What keeps it busy without a process is undone where nothing
+ * depends on it. If nothing is left that could end, the stop fails without waiting for its timeout,
+ * so that a service that was to be moved can soon go on here.
+ *
+ * It never uses a lazy or a forced unmount for the service's disk, because these report success
+ * while the disk may still be written to. The file system is unmounted when its device can be
+ * opened exclusively.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include "clocks.h"
+#include "filesystem_device.h"
+#include "filesystem_shared.h"
+#include "filesystem_unmount.h"
+#include "mount_users.h"
+#include "mount_users_kernel.h"
+#include "mount_users_loops.h"
+#include "proc.h"
+#include "text.h"
+
+enum {
+	TRY_GAP_MS = 50,
+	SCAN_GAP_MS = 500, /* a scan looks at every open file of every process */
+	/* The kernel may need a moment to close what an ended process had open. */
+	PATIENCE_MS = 5000,
+	/* Kept to report who holds it, before this process is killed itself: on an overloaded
+	   machine a scan takes long. If there is little time, a quarter of it is kept. */
+	LAST_WORDS_MS = 3000,
+};
+
+struct stop {
+	struct driver_context *context;
+	struct filesystem_state found; /* at first */
+	struct filesystem_unmount unmount;
+	int error;		    /* why it has failed */
+	uint64_t kill_ms;	    /* when to send SIGKILL instead of SIGTERM */
+	uint64_t scan_ms;	    /* when to scan for holders again */
+	uint64_t hope_ms;	    /* when something was last seen that could end */
+	unsigned long long written; /* sectors, until the last scan */
+	struct holders holders;
+	char others[FILESYSTEM_USERS_SIZE]; /* what uses it without a process */
+};
+
+static bool is_unmounted(const struct stop *stop)
+{
+	return !stop->unmount.path[0];
+}
+
+/*
+ * Opening exclusively fails with EBUSY as long as the file system is mounted in any mount
+ * namespace. Other errors mean that the device is gone, or is a DRBD Secondary, and so cannot be
+ * mounted.
+ */
+static bool is_released(const struct stop *stop)
+{
+	const struct filesystem_config *config = &stop->context->resource->filesystem;
+	int fd;
+
+	if (filesystem_in_use(stop->found.device, config->fstype))
+		return false;
+	if (!stop->found.device_exists)
+		return true;
+	fd = open(config->device, O_RDONLY | O_EXCL | O_CLOEXEC | O_NONBLOCK);
+	if (fd >= 0)
+		close(fd);
+	return fd >= 0 || (errno != EBUSY && errno != EMFILE && errno != ENFILE && errno != ENOMEM);
+}
+
+static bool try(struct stop *stop)
+{
+	if (filesystem_unmount(&stop->unmount) != 0) {
+		stop->error = errno;
+		return false;
+	}
+	/* Nothing is mounted here any more, so the remaining holders are in other mount
+	   namespaces. */
+	stop->unmount.busy = stop->unmount.device;
+	return is_released(stop);
+}
+
+static void detach_loops_of(struct stop *stop, dev_t device)
+{
+	struct filesystem_unmount *ours = &stop->unmount;
+	struct mount_users_loop loops[MOUNT_USERS_LOOPS];
+	unsigned count = mount_users_loops(device, loops);
+
+	for (unsigned i = 0; i < count; i++) {
+		struct filesystem_unmount loop = {.device = loops[i].device};
+
+		if (filesystem_unmount(&loop) != 0 || mount_users_loop_detach(&loops[i]) != 0)
+			continue;
+		text_join(loop.removed, sizeof(loop.removed), ", ", "loop device %s",
+			  loops[i].path);
+		text_join(ours->removed, sizeof(ours->removed), ", ", "%s", loop.removed);
+	}
+}
+
+/* Loop devices on the file system, and on its block device, are detached if nobody uses them. What
+   is mounted from them is unmounted before. */
+static void detach_loops(struct stop *stop)
+{
+	detach_loops_of(stop, stop->found.device);
+	if (stop->found.at.files != stop->found.device)
+		detach_loops_of(stop, stop->found.at.files);
+}
+
+/* When the last mount has gone, the kernel writes what is left in memory, which may take long. */
+static bool is_writing(struct stop *stop)
+{
+	unsigned long long before = stop->written;
+	char line[512];
+
+	proc_kernel_line(line, sizeof(line), "/sys/dev/block/%u:%u/stat", major(stop->found.device),
+			 minor(stop->found.device));
+	sscanf(line, "%*u %*u %*u %*u %*u %*u %llu", &stop->written);
+	return is_unmounted(stop) && stop->written != before;
+}
+
+static void end_users(struct stop *stop)
+{
+	uint64_t now_ms = monotonic_ms();
+	struct mount_users_place at = stop->found.at;
+
+	if (stop->unmount.busy == 0 || now_ms < stop->scan_ms)
+		return;
+	if (stop->unmount.busy != at.device)
+		at = mount_users_place_of(stop->unmount.busy);
+	mount_users_signal(&at, is_unmounted(stop), now_ms < stop->kill_ms ? SIGTERM : SIGKILL,
+			   &stop->holders);
+	detach_loops(stop);
+	mount_users_kernel(&at, is_unmounted(stop), true, stop->others, sizeof(stop->others));
+	if (is_writing(stop) || mount_users_can_end(&stop->holders))
+		stop->hope_ms = monotonic_ms();
+	stop->scan_ms = monotonic_ms() + SCAN_GAP_MS;
+}
+
+void filesystem_tell_losses(struct driver_context *context, const char *removed,
+			    const struct holders *holders)
+{
+	const struct mount_users_ended *ended = &holders->ended;
+
+	if (removed[0])
+		driver_say_more(context, "removed, and nothing brings it back: %s", removed);
+	if (holders->freed[0])
+		driver_say_more(context, "unmounted in the mount namespace of %s", holders->freed);
+	if (ended->services[0])
+		driver_say_more(context, "ended, start it again: %s", ended->services);
+	if (ended->others[0])
+		driver_say_more(context, "ended: %s", ended->others);
+	if (ended->more > 0)
+		driver_say_more(context, "%u more ended", ended->more);
+}
+
+void filesystem_name_users(const struct holders *holders, const char *others,
+			   char text[FILESYSTEM_USERS_SIZE])
+{
+	mount_users_describe(holders, text, FILESYSTEM_USERS_SIZE);
+	if (others[0])
+		text_join(text, FILESYSTEM_USERS_SIZE, "; ", "%s", others);
+	if (!text[0])
+		snprintf(text, FILESYSTEM_USERS_SIZE,
+			 "something without a process: perhaps a file that waits in a socket (see "
+			 "Recv-Q in `ss -xp`), or an overlay (see `findmnt -t overlay`)");
+}
+
+static enum outcome give_up(struct stop *stop)
+{
+	const struct filesystem_config *config = &stop->context->resource->filesystem;
+	char users[FILESYSTEM_USERS_SIZE];
+
+	filesystem_name_users(&stop->holders, stop->others, users);
+	if (stop->unmount.busy == 0)
+		driver_say(stop->context, "cannot read the mount table: %s", strerror(stop->error));
+	else if (is_unmounted(stop))
+		driver_say(stop->context, "%s is unmounted but still in use by %s", config->device,
+			   users);
+	else
+		driver_say(stop->context, "cannot unmount %s (%s), held by %s", stop->unmount.path,
+			   strerror(stop->error), users);
+	filesystem_tell_losses(stop->context, stop->unmount.removed, &stop->holders);
+	return stop->unmount.busy == 0 || is_unmounted(stop) ? OUTCOME_FAILED : OUTCOME_BUSY;
+}
+
+static enum outcome release(struct stop *stop)
+{
+	uint64_t begun_ms = monotonic_ms();
+	uint64_t left_ms = MAX(stop->context->deadline_ms, begun_ms) - begun_ms;
+	uint64_t end_ms = begun_ms + left_ms - MIN(left_ms / 4, LAST_WORDS_MS);
+
+	stop->kill_ms = begun_ms + left_ms / 2;
+	stop->hope_ms = begun_ms;
+	while (!try(stop)) {
+		if (monotonic_ms() >= MIN(end_ms, stop->hope_ms + PATIENCE_MS))
+			return give_up(stop);
+		end_users(stop);
+		driver_sleep_ms(TRY_GAP_MS);
+	}
+	detach_loops(stop);
+	filesystem_tell_losses(stop->context, stop->unmount.removed, &stop->holders);
+	filesystem_device_forget(&stop->context->resource->filesystem);
+	return OUTCOME_OK;
+}
+
+enum outcome filesystem_stop(struct driver_context *context)
+{
+	struct stop stop = {.context = context};
+
+	if (filesystem_is_shared(context))
+		return filesystem_shared_stop(context);
+	if (filesystem_mounts_look(context, &stop.found) != 0)
+		return OUTCOME_FAILED;
+	if (stop.found.device == 0)
+		return OUTCOME_OK; /* the device does not exist, and nothing is mounted from it */
+	stop.unmount.device = stop.found.at.device;
+	stop.unmount.directory = stop.found.directory;
+	return release(&stop);
+}

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The driver for a volume group that is active on one node only: on a DRBD device, or on storage
+ * that several nodes reach. Without lvmlockd, LVM knows by a group's system id which host may use
+ * it. When the service starts here, no other node can be running it. So the group is taken over.
+ */
+#include "lvm.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "clocks.h"
+#include "mount_users.h"
+#include "program.h"
+
+enum {
+	RETRY_MS = 200,
+	PATIENCE_MS = 5000, /* udev looks at a volume that was just in use */
+	MARGIN_MS = 2000,   /* kept to report who uses it */
+};
+
+static const char *group_of(const struct driver_context *context)
+{
+	return context->resource->lvm.group;
+}
+
+static enum outcome lvm_probe(struct driver_context *context)
+{
+	context->text[0] = '\0';
+	return lvm_volumes(group_of(context), NULL) > 0 ? OUTCOME_UP : OUTCOME_DOWN;
+}
+
+enum verdict lvm_monitor(struct driver_context *context)
+{
+	context->text[0] = '\0';
+	if (lvm_volumes(group_of(context), NULL) > 0)
+		return VERDICT_OK;
+	driver_say(context, "no volume of %s is active any more", group_of(context));
+	return VERDICT_GONE;
+}
+
+/* ---- start ---------------------------------------------------------------------------------- */
+
+/* Activates the volumes with "y", and deactivates them with "n". */
+static int activate(const struct driver_context *context, const char *answer,
+		    char output[LVM_OUTPUT])
+{
+	const char *const argv[] = {"vgchange", "--activate", answer, group_of(context), NULL};
+
+	return lvm_run(context, argv, output);
+}
+
+static enum outcome fail(struct driver_context *context, const char *what, int code,
+			 const char *output)
+{
+	char complaint[200];
+
+	lvm_complaint(code, output, complaint, sizeof(complaint));
+	driver_say(context, "cannot %s %s: %s", what, group_of(context), complaint);
+	return OUTCOME_FAILED;
+}
+
+/* Returns whether the group belongs to another host; ours is "" if this host has no system id. */
+static bool is_foreign(const struct driver_context *context, char *owner, char *ours, size_t size)
+{
+	ours[0] = '\0';
+	if (!lvm_field(context, "systemid", owner, size) || !owner[0])
+		return false;
+	lvm_system_id(context, ours, size);
+	return strcmp(owner, ours) != 0;
+}
+
+static enum outcome take_over(struct driver_context *context, const char *owner, const char *ours)
+{
+	char allowed[CONFIG_PATH_SIZE + 32], output[LVM_OUTPUT];
+	const char *const argv[] = {"vgchange",	  "--yes", "--config",	      allowed,
+				    "--systemid", ours,	   group_of(context), NULL};
+	int code;
+
+	if (!ours[0]) {
+		driver_say(context,
+			   "%s belongs to the host '%s', and LVM has no name for this one: set "
+			   "system_id_source = \"uname\" in /etc/lvm/lvm.conf",
+			   group_of(context), owner);
+		return OUTCOME_FAILED;
+	}
+	snprintf(allowed, sizeof(allowed), "local/extra_system_ids=[\"%s\"]", owner);
+	code = lvm_run(context, argv, output);
+	return code == 0 ? OUTCOME_OK : fail(context, "take over", code, output);
+}
+
+static enum outcome lvm_start(struct driver_context *context)
+{
+	char output[LVM_OUTPUT], owner[CONFIG_PATH_SIZE], ours[CONFIG_PATH_SIZE];
+	int code;
+
+	context->text[0] = '\0';
+	code = activate(context, "y", output);
+	if (code != 0 && code != PROGRAM_NOT_FOUND && code != PROGRAM_TIMEOUT &&
+	    is_foreign(context, owner, ours, sizeof(owner))) {
+		if (take_over(context, owner, ours) != OUTCOME_OK)
+			return OUTCOME_FAILED;
+		code = activate(context, "y", output);
+	}
+	if (code != 0)
+		return fail(context, "activate", code, output);
+	if (lvm_volumes(group_of(context), NULL) > 0)
+		return OUTCOME_OK;
+	driver_say(
+		context,
+		"no volume of %s became active: `lvs %s` lists them, and volume_list in lvm.conf "
+		"may leave them out",
+		group_of(context), group_of(context));
+	return OUTCOME_FAILED;
+}
+
+/* ---- stop ----------------------------------------------------------------------------------- */
+
+/* Without its disk LVM does not find the group any more, but the kernel still has its volumes. What
+   rests on others goes first. */
+static void remove_volumes(const struct driver_context *context)
+{
+	struct lvm_volumes volumes;
+	unsigned before = UINT32_MAX;
+
+	while (lvm_volumes(group_of(context), &volumes) > 0 && volumes.count < before) {
+		before = volumes.count;
+		for (unsigned i = 0; i < volumes.count && i < LVM_VOLUMES; i++) {
+			const char *const argv[] = {"dmsetup", "remove", volumes.list[i].name,
+						    NULL};
+			char output[LVM_OUTPUT];
+
+			if (!volumes.list[i].below)
+				lvm_run(context, argv, output);
+		}
+	}
+}
+
+static void name_users(struct driver_context *context)
+{
+	struct lvm_volumes volumes;
+
+	lvm_volumes(group_of(context), &volumes);
+	for (unsigned i = 0; i < volumes.count && i < LVM_VOLUMES; i++) {
+		struct holders holders = {0};
+
+		mount_users_open(volumes.list[i].device, &holders);
+		if (holders.count > 0)
+			driver_say_more(context, "%s is open in %s (%d)", volumes.list[i].name,
+					holders.list[0].process.facts.name,
+					holders.list[0].process.facts.pid);
+	}
+}
+
+static enum outcome lvm_stop(struct driver_context *context)
+{
+	uint64_t end_ms = MIN(monotonic_ms() + PATIENCE_MS, context->deadline_ms - MARGIN_MS);
+	char output[LVM_OUTPUT];
+	int code;
+
+	context->text[0] = '\0';
+	while (lvm_volumes(group_of(context), NULL) > 0) {
+		code = activate(context, "n", output);
+		if (code != 0)
+			remove_volumes(context);
+		if (lvm_volumes(group_of(context), NULL) == 0)
+			break;
+		if (monotonic_ms() >= end_ms) {
+			fail(context, "deactivate", code, output);
+			name_users(context);
+			return OUTCOME_BUSY;
+		}
+		driver_sleep_ms(RETRY_MS);
+	}
+	return OUTCOME_OK;
+}
+
+const struct resource_driver lvm_driver = {
+	.validate = lvm_validate,
+	.probe = lvm_probe,
+	.start = lvm_start,
+	.stop = lvm_stop,
+	.monitor = lvm_monitor,
+	.watch = lvm_watch,
+	.find_leftover = lvm_probe,
+};

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "mount_users.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "clocks.h"
+#include "mount_users_search.h"
+#include "text.h"
+
+enum {
+	STANDING_MS = 1000, /* for what only stands there */
+	NAMED = 3,	    /* holders named in a text */
+	ENTRY_SIZE = 128,
+};
+
+static const struct {
+	enum mount_users_way way;
+	const char *name;
+} ways[] = {
+	{MOUNT_USERS_DIRECTORY, "current directory"},
+	{MOUNT_USERS_ROOT, "root directory"},
+	{MOUNT_USERS_PROGRAM, "its program"},
+	{MOUNT_USERS_FILE, "open file"},
+	{MOUNT_USERS_MEMORY, "mapped file"},
+	{MOUNT_USERS_SOCKET, "socket"},
+	{MOUNT_USERS_MOUNT, "mount in its own mount namespace"},
+	{MOUNT_USERS_WAITING, "open file that waits in a socket"},
+};
+
+struct scan {
+	struct mount_users_search search;
+	struct mount_users_family family;
+	int signal;
+	const struct holders *before;
+	struct holders *found;
+	int folders[HOLDERS]; /* of the processes in found: descriptors of /proc/PID */
+};
+
+/* ---- ending a process ----------------------------------------------------------------------- */
+
+static uint64_t asked_ms(const struct holders *before, const struct mount_users_process *process)
+{
+	for (unsigned i = 0; i < before->count && i < HOLDERS; i++)
+		if (before->list[i].process.facts.pid == process->facts.pid &&
+		    before->list[i].process.facts.start == process->facts.start)
+			return before->list[i].asked_ms;
+	return 0;
+}
+
+/*
+ * Shells on a terminal ignore SIGTERM, but not SIGHUP, by which they are told that the terminal is
+ * gone. sudo passes on either of them to what it runs; that may be a `zcsmgr move`, which ignores
+ * SIGHUP and waits for its answer.
+ */
+static int choose_signal(const struct holder *holder, int signal, uint64_t now_ms)
+{
+	bool stands = !(holder->ways & ~(unsigned)(MOUNT_USERS_DIRECTORY | MOUNT_USERS_MOUNT));
+
+	if (signal != SIGTERM)
+		return signal;
+	if (holder->asked_ms == 0)
+		return stands && holder->process.facts.has_terminal ? SIGHUP : SIGTERM;
+	return stands && now_ms >= holder->asked_ms + STANDING_MS ? SIGKILL : 0;
+}
+
+/* Adds a process to a text of MOUNT_USERS_ENDED_SIZE. False: there is no room. */
+static bool add(char *text, const struct mount_users_process *process)
+{
+	char entry[ENTRY_SIZE];
+
+	mount_users_process_describe(process, entry, sizeof(entry));
+	if (strlen(text) + strlen(entry) + 3 > MOUNT_USERS_ENDED_SIZE)
+		return false;
+	text_join(text, MOUNT_USERS_ENDED_SIZE, ", ", "%s", entry);
+	return true;
+}
+
+static void remember_ended(struct mount_users_ended *ended,
+			   const struct mount_users_process *process)
+{
+	char part[MOUNT_USERS_SERVICE_SIZE + 4];
+
+	/* One process of a service is enough to name it. */
+	snprintf(part, sizeof(part), ", %s)", process->service);
+	if (process->service[0] && strstr(ended->services, part))
+		return;
+	if (!add(process->service[0] ? ended->services : ended->others, process))
+		ended->more++;
+}
+
+static void end(const struct scan *scan, int folder, struct holder *holder)
+{
+	uint64_t now_ms = monotonic_ms();
+	int signal;
+
+	holder->asked_ms = asked_ms(scan->before, &holder->process);
+	signal = choose_signal(holder, scan->signal, now_ms);
+	if (signal == 0)
+		return;
+	/* The signal goes through the descriptor, so it cannot hit another process that got the
+	   same pid meanwhile. */
+	proc_signal(folder, holder->process.facts.pid, signal);
+	if (holder->asked_ms != 0)
+		return;
+	holder->asked_ms = now_ms;
+	remember_ended(&scan->found->ended, &holder->process);
+}
+
+/* ---- all processes -------------------------------------------------------------------------- */
+
+/* folder is a descriptor of /proc/PID. Returns whether it must stay open. */
+static bool visit(struct scan *scan, pid_t pid, int folder)
+{
+	struct holder holder = {0};
+
+	/* Should the pid have passed to another process, nothing is found in the folder. */
+	if (!proc_facts(pid, &holder.process.facts))
+		return false;
+	holder.ways = mount_users_search(&scan->search, folder, pid);
+	if (holder.ways == 0)
+		return false;
+	mount_users_process_identify(folder, &holder.process);
+	if (holder.ways & MOUNT_USERS_FREED)
+		add(scan->found->freed, &holder.process);
+	holder.ways &= ~(unsigned)MOUNT_USERS_FREED;
+	if (holder.ways == 0)
+		return false;
+	holder.spared = mount_users_process_spared(&holder.process, &scan->family);
+	if (scan->found->count++ >= HOLDERS)
+		return false;
+	scan->found->list[scan->found->count - 1] = holder;
+	scan->folders[scan->found->count - 1] = folder;
+	return true;
+}
+
+/*
+ * Only when all are found, because the end of a shell takes the terminal from what runs in it. And
+ * while some use the file system, those that merely have it mounted in their mount namespace are
+ * left alone: once it is not in use, it can be unmounted there.
+ */
+static void end_all(const struct scan *scan)
+{
+	struct holder *list = scan->found->list;
+	unsigned count = MIN(scan->found->count, HOLDERS);
+	bool used = false;
+
+	for (unsigned i = 0; i < count; i++)
+		used = used || list[i].ways != MOUNT_USERS_MOUNT;
+	for (unsigned i = 0; i < count; i++) {
+		if (!list[i].spared && !(used && list[i].ways == MOUNT_USERS_MOUNT))
+			end(scan, scan->folders[i], &list[i]);
+		close(scan->folders[i]);
+	}
+}
+
+static int visit_all(struct scan *scan)
+{
+	DIR *proc = opendir("/proc");
+	int folder;
+	pid_t pid;
+
+	scan->found->count = 0;
+	if (!proc)
+		return -1;
+	mount_users_process_family(&scan->family);
+	proc_each_in(pid, proc) {
+		folder = proc_open(pid);
+		if (folder >= 0 && !visit(scan, pid, folder))
+			close(folder);
+	}
+	end_all(scan);
+	return 0;
+}
+
+int mount_users_signal(const struct mount_users_place *at, bool unmounted, int signal,
+		       struct holders *holders)
+{
+	struct holders before = *holders;
+	struct scan scan = {.search = {.at = *at, .unmounted = unmounted},
+			    .signal = signal,
+			    .before = &before,
+			    .found = holders};
+
+	mount_users_sockets(at, holders->hidden, &scan.search.sockets);
+	mount_users_namespaces_begin(&scan.search.namespaces, at->device, signal != 0);
+	if (visit_all(&scan) != 0)
+		return -1;
+	holders->hidden = holders->hidden || holders->count == 0;
+	return 0;
+}
+
+int mount_users_open(const char *path, struct holders *holders)
+{
+	const struct holders nobody = {0};
+	struct scan scan = {.search = {.path = path}, .before = &nobody, .found = holders};
+
+	return visit_all(&scan);
+}
+
+bool mount_users_can_end(const struct holders *holders)
+{
+	for (unsigned i = 0; i < holders->count && i < HOLDERS; i++)
+		if (!holders->list[i].spared)
+			return true;
+	return holders->count > HOLDERS;
+}
+
+/* ---- description ---------------------------------------------------------------------------- */
+
+static void describe_ways(unsigned found, char *text, size_t size)
+{
+	const char *separator = "";
+
+	for (size_t i = 0; i < sizeof(ways) / sizeof(ways[0]); i++) {
+		if (!(found & ways[i].way))
+			continue;
+		text_append(text, size, "%s%s", separator, ways[i].name);
+		separator = ", ";
+	}
+}
+
+void mount_users_describe(const struct holders *holders, char *text, size_t size)
+{
+	text[0] = '\0';
+	for (unsigned i = 0; i < holders->count && i < NAMED; i++) {
+		const struct holder *holder = &holders->list[i];
+
+		text_join(text, size, ", ", "%s (%d: ", holder->process.facts.name,
+			  holder->process.facts.pid);
+		describe_ways(holder->ways, text, size);
+		text_append(text, size, "%s)", holder->spared ? "; never killed" : "");
+	}
+	if (holders->count > NAMED)
+		text_append(text, size, " and %u more", holders->count - NAMED);
+}

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "mount_users_loops.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <linux/loop.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static bool is_attached(const char *name)
+{
+	char path[300];
+
+	snprintf(path, sizeof(path), "/sys/block/%s/loop", name);
+	return access(path, F_OK) == 0;
+}
+
+static bool look(const char *name, dev_t device, struct mount_users_loop *loop)
+{
+	struct loop_info64 info = {0};
+	struct stat file;
+	bool found;
+	int fd;
+
+	snprintf(loop->path, sizeof(loop->path), "/dev/%.20s", name);
+	fd = open(loop->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	if (fd < 0)
+		return false;
+	found = ioctl(fd, LOOP_GET_STATUS64, &info) == 0 && fstat(fd, &file) == 0 &&
+		((dev_t)info.lo_device == device || (dev_t)info.lo_rdevice == device);
+	close(fd);
+	if (found)
+		loop->device = file.st_rdev;
+	return found;
+}
+
+unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USERS_LOOPS])
+{
+	DIR *blocks = opendir("/sys/block");
+	struct dirent *entry;
+	unsigned count = 0;
+
+	while (blocks && count < MOUNT_USERS_LOOPS && (entry = readdir(blocks)))
+		if (strncmp(entry->d_name, "loop", 4) == 0 && is_attached(entry->d_name) &&
+		    look(entry->d_name, device, &loops[count]))
+			count++;
+	if (blocks)
+		closedir(blocks);
+	return count;
+}
+
+int mount_users_loop_detach(const struct mount_users_loop *loop)
+{
+	/* Fails if it is mounted, or below another device. */
+	int fd = open(loop->path, O_RDONLY | O_EXCL | O_CLOEXEC | O_NONBLOCK);
+	int result;
+
+	if (fd < 0)
+		return -1;
+	result = ioctl(fd, LOOP_CLR_FD);
+	close(fd);
+	return result;
+}

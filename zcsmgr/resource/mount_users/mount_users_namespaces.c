@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "mount_users_namespaces.h"
+
+#include <fcntl.h>
+#include <libmount.h>
+#include <linux/nsfs.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdio.h>
+#include <sys/ioctl.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "clocks.h"
+#include "driver.h"
+#include "proc.h"
+
+enum { VISIT_MS = 1000 }; /* a path in there may lead over a file system whose server is dead */
+
+/* ---- in a child, which enters the namespace ------------------------------------------------- */
+
+/* Finds the last mount of the device: those above others come later. Returns its path, or NULL.
+   self is a descriptor of /proc/self. The table is not freed, because this child ends soon. */
+static const char *find_mount(int self, dev_t device)
+{
+	struct libmnt_table *table = mnt_new_table();
+	FILE *file = proc_open_at(self, "mountinfo");
+	struct libmnt_fs *fs = NULL;
+
+	if (table && file && mnt_table_parse_stream(table, file, "mountinfo") == 0)
+		fs = mnt_table_find_devno(table, device, MNT_ITER_BACKWARD);
+	if (file)
+		fclose(file);
+	return fs ? mnt_fs_get_target(fs) : NULL;
+}
+
+static _Noreturn void visit(int namespace, dev_t device, bool unmount)
+{
+	/* There may be no /proc in there, or another one. */
+	int self = open("/proc/self", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	enum mount_users_namespace state = MOUNT_USERS_NAMESPACE_FREE;
+	const char *path;
+
+	while (setns(namespace, CLONE_NEWNS) == 0 && (path = find_mount(self, device))) {
+		if (!unmount || umount2(path, UMOUNT_NOFOLLOW) != 0)
+			_exit(MOUNT_USERS_NAMESPACE_HOLDS);
+		state = MOUNT_USERS_NAMESPACE_FREED;
+	}
+	_exit((int)state);
+}
+
+/* ---- in this process ------------------------------------------------------------------------ */
+
+/* Without an answer in time, it counts as mounted only if it is known to be: on an overloaded
+   machine nobody must be ended for that. */
+static enum mount_users_namespace ask(int namespace, dev_t device, bool unmount)
+{
+	uint64_t end_ms = monotonic_ms() + VISIT_MS;
+	pid_t child = fork();
+	int status = 0;
+
+	if (child == 0)
+		visit(namespace, device, unmount);
+	while (child > 0 && waitpid(child, &status, WNOHANG) == 0) {
+		if (monotonic_ms() >= end_ms) {
+			kill(child, SIGKILL);
+			return unmount ? MOUNT_USERS_NAMESPACE_HOLDS : MOUNT_USERS_NAMESPACE_FREE;
+		}
+		driver_sleep_ms(1);
+	}
+	return WIFEXITED(status) ? (enum mount_users_namespace)WEXITSTATUS(status)
+				 : MOUNT_USERS_NAMESPACE_FREE;
+}
+
+void mount_users_namespaces_begin(struct mount_users_namespaces *namespaces, dev_t device,
+				  bool unmount)
+{
+	struct stat ours;
+
+	namespaces->device = device;
+	namespaces->unmount = unmount;
+	namespaces->place = 0;
+	namespaces->count = 0;
+	if (stat("/proc/self/ns/mnt", &ours) != 0)
+		return;
+	/* Ours is not another one. */
+	namespaces->place = ours.st_dev;
+	namespaces->seen[0].number = ours.st_ino;
+	namespaces->seen[0].state = MOUNT_USERS_NAMESPACE_FREE;
+	namespaces->count = 1;
+}
+
+static enum mount_users_namespace look(struct mount_users_namespaces *namespaces, int namespace,
+				       ino_t number)
+{
+	enum mount_users_namespace state;
+
+	for (unsigned i = 0; i < namespaces->count; i++)
+		if (namespaces->seen[i].number == number)
+			return namespaces->seen[i].state;
+	state = ask(namespace, namespaces->device, false);
+	if (state == MOUNT_USERS_NAMESPACE_HOLDS && namespaces->unmount)
+		state = ask(namespace, namespaces->device, true);
+	if (namespaces->count < MOUNT_USERS_NAMESPACES) {
+		namespaces->seen[namespaces->count].number = number;
+		namespaces->seen[namespaces->count++].state =
+			state == MOUNT_USERS_NAMESPACE_HOLDS ? state : MOUNT_USERS_NAMESPACE_FREE;
+	}
+	return state;
+}
+
+enum mount_users_namespace mount_users_namespace(struct mount_users_namespaces *namespaces,
+						 int folder, const char *path)
+{
+	int namespace = openat(folder, path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	enum mount_users_namespace state = MOUNT_USERS_NAMESPACE_FREE;
+	struct stat file;
+
+	if (namespace < 0)
+		return state;
+	if (ioctl(namespace, NS_GET_NSTYPE) == CLONE_NEWNS && fstat(namespace, &file) == 0)
+		state = look(namespaces, namespace, file.st_ino);
+	close(namespace);
+	return state;
+}

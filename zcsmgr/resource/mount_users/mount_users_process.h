@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Who a process is: what people know it by, and whether it must live. */
+#ifndef ZCSMGR_MOUNT_USERS_PROCESS_H
+#define ZCSMGR_MOUNT_USERS_PROCESS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+#include "proc.h"
+
+enum {
+	MOUNT_USERS_SERVICE_SIZE = 64,
+	MOUNT_USERS_FAMILY = 32,
+};
+
+struct mount_users_process {
+	struct proc_facts facts;
+	bool root; /* root started it, and it runs as root: not a setuid program */
+	uid_t user;
+	char service[MOUNT_USERS_SERVICE_SIZE]; /* systemd's service to which it belongs, or "" */
+};
+
+/* A process and its ancestors. */
+struct mount_users_family {
+	unsigned count;
+	pid_t pids[MOUNT_USERS_FAMILY];
+};
+
+/* Reads the user and the service. folder is a descriptor of /proc/PID. */
+void mount_users_process_identify(int folder, struct mount_users_process *process);
+
+/* Finds this process and its ancestors. */
+void mount_users_process_family(struct mount_users_family *family);
+
+/* Whether the process must not be signalled. */
+bool mount_users_process_spared(const struct mount_users_process *process,
+				const struct mount_users_family *family);
+
+/* Writes "fail2ban-server (812, root, fail2ban.service)". */
+void mount_users_process_describe(const struct mount_users_process *process, char *text,
+				  size_t size);
+
+/* ---- for unit tests ---- */
+
+/* Whether a line of /proc/PID/status is "Uid:" and tells the user of a struct mount_users_process.
+ */
+bool mount_users_process_parse_user(const char *line, void *process);
+/* Whether a line of /proc/PID/cgroup tells the service, of MOUNT_USERS_SERVICE_SIZE. */
+bool mount_users_process_parse_service(const char *line, void *service);
+
+#endif
