@@ -83,7 +83,7 @@ zcsmgr_folder(daemon zcsmgr/daemon check control record process core cluster loo
 add_executable(zcsmgrd zcsmgr/daemon/main.c)
 target_link_libraries(zcsmgrd PRIVATE daemon)
 
-zcsmgr_folder(cli zcsmgr/cli simulator resource common)
+zcsmgr_folder(cli zcsmgr/cli resource common)
 target_compile_definitions(cli PRIVATE
 	ZCSMGR_PROGRAM_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/zcsmgr")
 add_executable(zcsmgr zcsmgr/cli/main.c)
@@ -94,6 +94,12 @@ target_link_options(zcsmgr PRIVATE LINKER:--as-needed)
 add_executable(zcsmgr-removable zcsmgr/removal/main.c)
 target_link_libraries(zcsmgr-removable PRIVATE cli)
 target_link_options(zcsmgr-removable PRIVATE LINKER:--as-needed)
+
+# What `zcsmgr simulate` runs.
+add_executable(zcsmgr-simulate zcsmgr/simulate/main.c)
+target_link_libraries(zcsmgr-simulate PRIVATE cli simulator)
+target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
+add_dependencies(zcsmgr zcsmgr-simulate)
 
 # What `zcsmgr import` runs.
 file(GLOB import CONFIGURE_DEPENDS zcsmgr/import/*.py)
@@ -117,7 +123,8 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME zcsmgr)
 include(cmake/prefix.cmake)
 install(TARGETS zcsmgrd RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(TARGETS zcsmgr-removable RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
+install(TARGETS zcsmgr-removable zcsmgr-simulate
+	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${import} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/import)
 
 # What service managers need. Generated, since it names where the programs are.

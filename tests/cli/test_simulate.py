@@ -2,10 +2,12 @@
 """`zcsmgr simulate` plays in the cluster that corosync has on this host, here one of paper."""
 import json
 import pathlib
+import shutil
+import subprocess
 
 import pytest
 
-from conftest import paper_corosync, run
+from conftest import BUILD, ZCSMGR, paper_corosync, run
 
 CONF = pathlib.Path(__file__).parents[2] / "conf"
 CONFIG = """services = ( { name = "wiki"; nodes = [ "lys", "myr" ];
@@ -129,3 +131,20 @@ def test_a_service_with_an_agent_of_pacemaker(tmp_path):
     result = run("simulate", tmp_path / "story", "--config", tmp_path / "zcsmgr.conf",
                  environment=paper_corosync(tmp_path, NODES + TIMERS))
     assert result.returncode == 0, result.stdout + result.stderr
+
+
+def test_a_missing_helper_program_is_named(tmp_path: pathlib.Path) -> None:
+    if list(pathlib.Path("/usr/local").glob("lib*/zcsmgr/zcsmgr-simulate")):
+        pytest.skip("the helper program is installed on this host")
+    result = subprocess.run([shutil.copy(ZCSMGR, tmp_path), "simulate", "story"],
+                            capture_output=True, text=True, timeout=60, check=False)
+    assert (result.returncode, result.stdout) == (2, "")
+    assert "/zcsmgr/zcsmgr-simulate: No such file or directory; reinstall the package zcsmgr" \
+        in " ".join(result.stderr.split())
+
+
+def test_the_helper_program_refers_to_the_verb() -> None:
+    result = subprocess.run([BUILD / "bin" / "zcsmgr-simulate", "story"],
+                            capture_output=True, text=True, timeout=60, check=False)
+    assert result.returncode == 3
+    assert "run `zcsmgr simulate FILE`" in " ".join(result.stderr.split())

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "program.h"
-#include "simulator.h"
 #include "text.h"
 
 enum { ASK_MS = 3000, ANSWER_SIZE = 32 * 1024 };
@@ -100,7 +99,7 @@ void host_cluster_read(struct host_cluster *cluster, const struct config *config
 
 	memset(cluster, 0, sizeof(*cluster));
 	if (program_read(argv, ASK_MS, answer + 1, sizeof(answer) - 1) != 0 ||
-	    !has_nodes_of(answer, config) || count_nodes(answer) > SIM_NODES)
+	    !has_nodes_of(answer, config) || count_nodes(answer) > HOST_CLUSTER_NODES)
 		return;
 	cluster->token_ms = (unsigned)number_of(answer, "totem.token", 0);
 	find_unlike(cluster, answer);

@@ -6,6 +6,8 @@
 
 #include "config.h"
 
+enum { HOST_CLUSTER_NODES = 8 }; /* the largest cluster that can be simulated */
+
 struct host_cluster {
 	unsigned line_count; /* 0: corosync does not run here, or its nodes are others */
 	char lines[256];     /* of a scenario file */

@@ -1,195 +1,36 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb simulate: plays a scenario file in virtual time, with the configuration of zcsmgr and of
-   corosync on this host. */
+/* The verb simulate: executes the helper program of zcsmgr/simulate/. DRBD runs zcsmgr as its
+   fence-peer handler, so the simulator is not linked in. */
 #include <errno.h>
-#include <stdlib.h>
+#include <limits.h>
+#include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cli.h"
-#include "config_load.h"
-#include "field.h"
-#include "host_cluster.h"
 #include "output.h"
-#include "plain_text.h"
-#include "scenario.h"
+#include "program.h"
 
-#define CONFIG "/etc/zcsmgr/zcsmgr.conf"
-
-enum { SCENARIO_FILE_SIZE = 64 * 1024 };
-
-/* Returns the text of the file, after the given lines. */
-static char *read_text(const char *path, const char *lines, size_t *size)
-{
-	size_t before = strlen(lines);
-	char *text = malloc(before + SCENARIO_FILE_SIZE);
-	FILE *file = text ? fopen(path, "r") : NULL;
-	const char *unreadable;
-
-	if (!file) {
-		output_error("%s: %s", path, strerror(errno));
-		free(text);
-		return NULL;
-	}
-	strcpy(text, lines);
-	*size = fread(text + before, 1, SCENARIO_FILE_SIZE, file);
-	unreadable = ferror(file)		   ? strerror(errno)
-		     : *size == SCENARIO_FILE_SIZE ? "too long for a scenario"
-						   : plain_text_make(text + before, size);
-	if (unreadable) {
-		output_error("%s: %s", path, unreadable);
-		free(text);
-		text = NULL;
-	}
-	*size += before;
-	fclose(file);
-	return text;
-}
-
-/* "FILE:LINE: ...", where so many lines were put before those of the file. */
-static void renumber_error(struct scenario_error *error, const char *path, unsigned before)
-{
-	char *number = strstr(error->text, path), rest[sizeof(error->text)], *end;
-	unsigned long line;
-
-	if (!number || number[strlen(path)] != ':')
-		return;
-	number += strlen(path) + 1;
-	line = strtoul(number, &end, 10);
-	if (line <= before)
-		return;
-	snprintf(rest, sizeof(rest), "%s", end);
-	snprintf(number, (size_t)(error->text + sizeof(error->text) - number), "%lu%s",
-		 line - before, rest);
-}
-
-static struct scenario *parse(const char *path, const struct config *config,
-			      const struct host_cluster *cluster, enum cli_exit *failure)
-{
-	struct scenario *scenario;
-	struct scenario_error wrong;
-	size_t size;
-	char *text = read_text(path, cluster->lines, &size);
-
-	*failure = CLI_FAILED;
-	if (!text)
-		return NULL;
-	scenario = scenario_parse(path, text, size, config, &wrong);
-	free(text);
-	if (!scenario) {
-		renumber_error(&wrong, path, cluster->line_count);
-		output_error("%s", wrong.text);
-		*failure = CLI_USAGE;
-		return NULL;
-	}
-	for (unsigned i = 0; i < scenario->count; i++)
-		scenario->statements[i].line -= cluster->line_count;
-	return scenario;
-}
-
-/* Returns NULL after an error, which it has printed, with the exit code in *failure. */
-static struct scenario *load(const struct cli_options *options, const char *path,
-			     struct host_cluster *cluster, enum cli_exit *failure)
-{
-	struct config_error refused;
-	struct config *config =
-		config_load(options->config ? options->config : CONFIG, NULL, &refused);
-	struct scenario *scenario;
-
-	*failure = CLI_FAILED;
-	if (!config) {
-		output_error("%s", refused.text);
-		return NULL;
-	}
-	host_cluster_read(cluster, config);
-	scenario = parse(path, config, cluster, failure);
-	free(config);
-	return scenario;
-}
-
-/* In which cluster it is played, and who says so. */
-static void describe(const struct scenario *scenario, const struct host_cluster *host, char *text,
-		     size_t size)
-{
-	static const char *const quorums[] = {"two_node", "majority", "qdevice"};
-	const struct sim_cluster *cluster = &scenario->cluster;
-
-	snprintf(text, size, "Played with %u nodes, quorum %s%s and token %u ms, %s%s%s.",
-		 cluster->node_count, quorums[cluster->quorum],
-		 cluster->wait_for_all ? " wait_for_all" : "", cluster->token_ms,
-		 host->line_count
-			 ? "as corosync has it here if the file does not say otherwise"
-			 : "which is assumed if the file does not say it, since corosync does not "
-			   "tell it here",
-		 host->unlike[0] ? "; without these settings of corosync, which are not simulated: "
-				 : "",
-		 host->unlike);
-}
-
-static json_t *lines_of(char *text)
-{
-	json_t *lines = json_array();
-	char *rest = NULL;
-
-	for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
-		json_array_append_new(lines, json_string(line));
-	return lines;
-}
-
-static bool print_json(const struct cli_options *options, const struct scenario *scenario,
-		       const char *cluster)
-{
-	struct scenario_error error = {{0}};
-	char *text = NULL;
-	size_t size;
-	FILE *story = open_memstream(&text, &size);
-	json_auto_t *answer = NULL;
-	bool good;
-
-	if (!story) {
-		output_error("no memory");
-		return false;
-	}
-	good = scenario_run(scenario, story, options->all, NULL, NULL, &error);
-	fclose(story);
-	answer = json_pack("{s:b, s:s, s:s, s:o}", "expected", good, "wrong", error.text, "cluster",
-			   cluster, "story", lines_of(text));
-	field_print(stdout, answer, false);
-	free(text);
-	return good;
-}
-
-static bool print_text(const struct cli_options *options, const struct scenario *scenario,
-		       const char *cluster)
-{
-	struct scenario_error error = {{0}};
-	bool good;
-
-	if (scenario->title[0])
-		printf("%s\n\n", scenario->title);
-	output_say(stdout, OUTPUT_PLAIN, 0, "%s", cluster);
-	putchar('\n');
-	good = scenario_run(scenario, stdout, options->all, NULL, NULL, &error);
-	output_text(stdout, good ? OUTPUT_GOOD : OUTPUT_ERROR,
-		    good ? "\nEverything happened as the file expects." : "\nNot as expected: ");
-	if (!good)
-		output_text(stdout, OUTPUT_PLAIN, error.text);
-	putchar('\n');
-	return good;
-}
+#define PROGRAM "zcsmgr-simulate"
+#define CONFIG	"/etc/zcsmgr/zcsmgr.conf"
 
 enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
 {
-	struct host_cluster host;
-	enum cli_exit failure;
-	struct scenario *scenario = load(options, arguments[1], &host, &failure);
-	char cluster[512];
-	bool good;
+	static const char *const colors[] = {"auto", "always", "never"}; /* by enum cli_color */
+	char path[PATH_MAX];
+	const char *argv[] = {path,
+			      colors[options->color],
+			      options->json ? "json" : "text",
+			      options->all ? "all" : "brief",
+			      options->config ? options->config : CONFIG,
+			      arguments[1],
+			      NULL};
 
-	if (!scenario)
-		return failure;
-	describe(scenario, &host, cluster, sizeof(cluster));
-	good = options->json ? print_json(options, scenario, cluster)
-			     : print_text(options, scenario, cluster);
-	scenario_free(scenario);
-	return good ? CLI_DONE : CLI_REFUSED;
+	program_beside(PROGRAM, path, sizeof(path)); /* of the same build */
+	if (access(path, F_OK) != 0)
+		snprintf(path, sizeof(path), ZCSMGR_PROGRAM_DIR "/" PROGRAM);
+	execv(path, (char *const *)argv);
+	output_error("cannot run the simulator %s: %s; reinstall the package zcsmgr", path,
+		     strerror(errno));
+	return CLI_FAILED;
 }
