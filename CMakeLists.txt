@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.18)
-project(zcsmgr VERSION 0.1.0 LANGUAGES C)
+project(zcsmgr VERSION 0.2.0 LANGUAGES C)
 
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
@@ -80,14 +80,23 @@ zcsmgr_folder(check zcsmgr/check process core cluster resource host fencing comm
 zcsmgr_folder(daemon zcsmgr/daemon check control record process core cluster loop resource host
 	fencing common PkgConfig::QB pthread)
 
+# Version, wire protocol and commit, for --version.
+set(version_source ${CMAKE_BINARY_DIR}/this_version.c)
+add_custom_target(find_commit BYPRODUCTS ${version_source} COMMENT "Looking up the commit"
+	COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUTPUT=${version_source}
+		-P ${PROJECT_SOURCE_DIR}/cmake/version.cmake VERBATIM)
+add_library(this_version OBJECT ${version_source})
+target_include_directories(this_version PRIVATE $<TARGET_PROPERTY:core,INCLUDE_DIRECTORIES>)
+add_dependencies(this_version find_commit)
+
 add_executable(zcsmgrd zcsmgr/daemon/main.c)
-target_link_libraries(zcsmgrd PRIVATE daemon)
+target_link_libraries(zcsmgrd PRIVATE daemon this_version)
 
 zcsmgr_folder(cli zcsmgr/cli resource common)
 target_compile_definitions(cli PRIVATE
 	ZCSMGR_PROGRAM_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/zcsmgr")
 add_executable(zcsmgr zcsmgr/cli/main.c)
-target_link_libraries(zcsmgr PRIVATE cli)
+target_link_libraries(zcsmgr PRIVATE cli this_version)
 # Of the resources it only asks DRBD, and needs none of their libraries.
 target_link_options(zcsmgr PRIVATE LINKER:--as-needed)
 # What a package asks before it is removed.
@@ -114,7 +123,7 @@ if(has_web)
 		${PROJECT_SOURCE_DIR}/zcsmgr/web/renew.js)
 	target_include_directories(web PRIVATE ${CMAKE_BINARY_DIR}/web)
 	add_executable(zcsmgr-web zcsmgr/web/main.c)
-	target_link_libraries(zcsmgr-web PRIVATE web)
+	target_link_libraries(zcsmgr-web PRIVATE web this_version)
 	target_link_options(zcsmgr-web PRIVATE LINKER:--as-needed)
 endif()
 

@@ -310,9 +310,38 @@ def test_each_verb_is_in_the_manual(verb):
 
 
 def test_version():
-    assert run("version").stdout.startswith("zcsmgr ")
-    assert run("--version").stdout == run("version").stdout
-    assert "version" in json.loads(run("version", "--json").stdout)
+    source = HERE.parents[1]
+    version = json.loads(run("version", "--json").stdout)
+    assert (source / "packaging" / "changelog").read_text().startswith(
+        f"zcsmgr ({version['version']}) ")
+    assert f"MESSAGE_VERSION = {version['protocol']}," in \
+        next(source.glob("zcsmgr/core/**/message.h")).read_text()
+    commit = f", commit {version['commit']}" if "commit" in version else ""
+    line = f" {version['version']} (protocol {version['protocol']}{commit})\n"
+    assert run("--version").stdout == run("version").stdout == "zcsmgr" + line
+    for program in (ZCSMGR.with_name("zcsmgrd"), *ZCSMGR.parent.glob("zcsmgr-web")):
+        assert subprocess.check_output([program, "--version"], text=True, timeout=60) == \
+            program.name + line
+
+
+def test_the_commit_is_that_of_the_checkout_and_a_tarball_has_none(tmp_path: pathlib.Path) -> None:
+    def git(*words: str) -> str:
+        return subprocess.check_output(["git", "-C", tmp_path, *words], text=True, timeout=60)
+
+    def generate(source: pathlib.Path) -> str:
+        subprocess.run(["cmake", f"-DSOURCE={source}", f"-DOUTPUT={output}", "-P",
+                        HERE.parents[1] / "cmake" / "version.cmake"], check=True, timeout=60)
+        return output.read_text()
+
+    output = tmp_path / "this_version.c"
+    git("init", "-q")
+    git("-c", "user.name=test", "-c", "user.email=", "commit", "-qm", "first", "--allow-empty")
+    assert f', "{git("rev-parse", "HEAD")[:8]}"}};' in generate(tmp_path)
+    os.utime(output, (1, 1))
+    generate(tmp_path)
+    assert output.stat().st_mtime == 1, "the same commit causes a rebuild"
+    (tmp_path / "tarball").mkdir()
+    assert ", NULL};" in generate(tmp_path / "tarball")
 
 
 # ---- status ------------------------------------------------------------------------------------

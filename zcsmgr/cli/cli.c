@@ -14,6 +14,7 @@
 #include "output.h"
 #include "proc.h"
 #include "text_nearest.h"
+#include "version.h"
 
 enum {
 	VERBS = 32,
@@ -201,8 +202,17 @@ static bool parse_options(int argc, char **argv, struct cli_options *options, un
 
 enum cli_exit version_verb(const struct cli_options *options, char **arguments)
 {
+	const struct version *build = options->build;
+
 	(void)arguments;
-	puts(options->json ? "{\"version\": \"" ZCSMGR_VERSION "\"}" : "zcsmgr " ZCSMGR_VERSION);
+	if (!options->json) {
+		version_print("zcsmgr", build);
+		return CLI_DONE;
+	}
+	printf("{\"version\": \"%s\", \"protocol\": %d", build->number, build->protocol);
+	if (build->commit)
+		printf(", \"commit\": \"%s\"", build->commit);
+	puts("}");
 	return CLI_DONE;
 }
 
@@ -303,9 +313,9 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 	return verb->run(options, arguments);
 }
 
-enum cli_exit cli_main(int argc, char **argv)
+enum cli_exit cli_main(int argc, char **argv, const struct version *build)
 {
-	struct cli_options options = {0};
+	struct cli_options options = {.build = build};
 	unsigned given = 0;
 	enum cli_exit result;
 

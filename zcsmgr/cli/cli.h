@@ -17,7 +17,10 @@ enum cli_exit {
 
 enum cli_color { CLI_COLOR_AUTO, CLI_COLOR_ALWAYS, CLI_COLOR_NEVER };
 
+struct version;
+
 struct cli_options {
+	const struct version *build; /* of this program */
 	bool json;
 	const char *socket; /* NULL: CONTROL_SOCKET */
 	long timeout_ms;    /* 0: the verb's default */
@@ -47,7 +50,7 @@ struct cli_verb {
 	enum cli_exit (*run)(const struct cli_options *options, char **arguments);
 };
 
-enum cli_exit cli_main(int argc, char **argv);
+enum cli_exit cli_main(int argc, char **argv, const struct version *build);
 
 /* ---- the verbs ------------------------------------------------------------------------------ */
 

@@ -4,6 +4,7 @@
 #include "cli.h"
 #include "config_files.h"
 #include "drbd_handler.h"
+#include "version.h"
 
 int main(int argc, char **argv)
 {
@@ -15,5 +16,5 @@ int main(int argc, char **argv)
 		return 0; /* after a resync the daemon judges the peer's copy anew by itself */
 	if (argc == 2 && strcmp(argv[1], "config-files") == 0)
 		return config_files_serve();
-	return (int)cli_main(argc, argv);
+	return (int)cli_main(argc, argv, &this_version);
 }

@@ -218,8 +218,8 @@ const struct cli_verb cli_verbs[] = {
 	 "  printf 'boot all\\nat 1m crash 1\\nrun 2m\\nwhy 1\\n' >x && zcsmgr simulate x\n",
 	 simulate_verb},
 	{"version", "", 0, 0, "show the version of this command",
-	 "Prints the version of this command; `zcsmgr status --json` has that of the\n"
-	 "daemon.\n\n"
+	 "Prints the version of this command, its wire protocol and its commit.\n"
+	 "`zcsmgr status --json` has the version of each node's daemon.\n\n"
 	 "Example\n"
 	 "  zcsmgr version\n",
 	 version_verb},

@@ -28,6 +28,7 @@
 #include "log.h"
 #include "notify.h"
 #include "resident.h"
+#include "version.h"
 
 struct arguments {
 	struct daemon_options options;
@@ -93,7 +94,7 @@ static void take_option(int option, const char *value, struct arguments *argumen
 	case 'f':
 		break;
 	case 'v':
-		puts("zcsmgrd " ZCSMGR_VERSION);
+		version_print("zcsmgrd", &this_version);
 		arguments->exit_code = EXIT_SUCCESS;
 		break;
 	case 'h':

@@ -13,6 +13,7 @@
 
 #include "all_bytes.h"
 #include "http.h"
+#include "version.h"
 
 enum { FILE_SIZE = 64 * 1024 };
 
@@ -88,7 +89,7 @@ static int read_options(int argc, char **argv, const char *values[VALUES])
 
 	while ((option = getopt_long(argc, argv, "", names, NULL)) != -1) {
 		if (option == VERSION)
-			puts("zcsmgr-web " ZCSMGR_VERSION);
+			version_print("zcsmgr-web", &this_version);
 		else if (option == HELP)
 			print_usage(stdout);
 		if (option == VERSION || option == HELP)
