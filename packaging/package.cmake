@@ -24,10 +24,21 @@ add_custom_command(OUTPUT ${output} DEPENDS ${PROJECT_SOURCE_DIR}/packaging/chan
 	COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/packaging
 	COMMAND ${GZIP} -9nc ${PROJECT_SOURCE_DIR}/packaging/changelog > ${output} VERBATIM)
 list(APPEND compressed ${output})
-add_custom_target(packaging_files ALL DEPENDS ${compressed})
+install(FILES ${output} packaging/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
-install(FILES ${output} packaging/copyright docs/scenarios.md docs/from-pacemaker.md
-	DESTINATION ${CMAKE_INSTALL_DOCDIR})
+# The manual is installed in one folder, where messages name its pages. The links are adapted.
+file(GLOB pages CONFIGURE_DEPENDS README.md SECURITY.md docs/*.md)
+set(manual)
+foreach(page ${pages})
+	get_filename_component(name ${page} NAME)
+	set(output ${CMAKE_BINARY_DIR}/packaging/${name})
+	add_custom_command(OUTPUT ${output} DEPENDS ${page} ${PROJECT_SOURCE_DIR}/packaging/links.sed
+		COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/packaging
+		COMMAND sed -E -f ${PROJECT_SOURCE_DIR}/packaging/links.sed ${page} > ${output} VERBATIM)
+	list(APPEND manual ${output})
+endforeach()
+add_custom_target(packaging_files ALL DEPENDS ${compressed} ${manual})
+install(FILES ${manual} DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES conf/corosync.conf conf/zcsmgr.conf conf/corosync-two-node.conf conf/zcsmgr-two-node.conf
 	conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
 	conf/zcsmgr-postgresql.conf conf/optzimbra.res conf/optzimbra-drbd9.res

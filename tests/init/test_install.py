@@ -101,6 +101,14 @@ def test_the_help_names_a_page_that_is_there(root):
     assert page and in_root(root, page[0]).is_file(), result
 
 
+def test_the_manual_is_installed_with_working_links(root: pathlib.Path) -> None:
+    folder = in_root(root, "/usr/local/share/doc/zcsmgr")
+    assert "](install.md" in (folder / "README.md").read_text()
+    for page in folder.glob("*.md"):
+        for target in re.findall(r"\]\((?:docs/|\.\./)?([a-z-]+\.md|README\.md)", page.read_text()):
+            assert (folder / target).is_file(), f"{page.name} links to {target}"
+
+
 def test_it_can_be_taken_away_and_leaves_the_configuration(root):
     in_root(root, "/etc/zcsmgr/zcsmgr.conf").write_text("mine")
     for line in (BUILD / "install_manifest.txt").read_text().splitlines():
