@@ -37,14 +37,14 @@
  *            "since": SECONDS | null, "mails": 12, "others": 3, "all": true, "remark": TEXT | null,
  *            "file": the whole list, on that node, "list": [{"date", "from", "subject", "path"}]}
  *
- * STATUS:   {"version": "0.1.0", "node": "astapor", "cluster": "zcs", "time": 1764000000.1,
+ * STATUS:   {"version": "0.2.0", "node": "astapor", "cluster": "zcs", "time": 1764000000.1,
  *            "connected": true, "quorate": true, "settled": true, "ring": "1.2a",
  *            "mode": "manual" | "fencing" | "third-vote", "protocol": 2 | null,
  *            "lease_left_s": 9.2 | null, "config": {"path", "digest"},
  *            "fencing": {"two_node", "token_ms", "delay_ms"} | null,
  *            "nodes": [{"name", "id", "self", "member", "present", "heard", "silent", "standby",
  *                       "fencing", "fenced", "confirmed", "same_config", "protocol": 2 | null,
- *                       "watchdog": SECONDS | null, "since_s"}],
+ *                       "version": "0.2.0" | null, "watchdog": SECONDS | null, "since_s"}],
  *            "services": [{"name", "phase": "active", "holder": "astapor" | null, "epoch",
  *                "step": "drbd" | null, "since_s", "target": NODE | null, "stopped",
  *                "until": "address" | null, "maintenance", "failures",

@@ -324,6 +324,7 @@ def test_version():
             program.name + line
 
 
+@pytest.mark.skipif(not shutil.which("git"), reason="needs git")
 def test_the_commit_is_that_of_the_checkout_and_a_tarball_has_none(tmp_path: pathlib.Path) -> None:
     def git(*words: str) -> str:
         return subprocess.check_output(["git", "-C", tmp_path, *words], text=True, timeout=60)
@@ -367,6 +368,17 @@ def test_the_verdict_is_on_the_smallest_screen(server, terminal, name):
     assert any(words in last for words in ("is served", "is not served", "not all is right"))
     if name == "healthy":
         assert len(lines) < 12
+
+
+@pytest.mark.parametrize("peer, shown", [("0.3.0", True), ("0.2.0", False), (None, False)])
+def test_status_shows_the_version_of_a_peer_if_it_differs(server, peer, shown):
+    status = situations.healthy() | {"version": "0.2.0"}
+    status["nodes"][0]["version"], status["nodes"][1]["version"] = "0.2.0", peer
+    server.answers(answer_with(status))
+    result = run("--socket", server.path, "status")
+    assert result.returncode == 0
+    assert re.findall(r"^(\w+) .*, runs zcsmgr (.*)", result.stdout, re.M) == \
+        ([("braavos", peer)] if shown else [])
 
 
 def two_services(state):

@@ -11,6 +11,7 @@
 #include "explain.h"
 #include "facts.h"
 #include "field.h"
+#include "node_report.h"
 #include "readiness.h"
 #include "resource_complaints.h"
 
@@ -133,6 +134,34 @@ static void a_peer_that_reports_nothing_is_ready(void **state)
 	expect("ready", "ready");
 	hear(BRAAVOS, "[]");
 	expect("ready", "ready");
+}
+
+static void expect_version(unsigned node, const char *expected)
+{
+	json_auto_t *version = node_report_version(&situation, &status, node);
+
+	assert_string_equal(json_is_null(version) ? "unknown" : json_string_value(version),
+			    expected);
+}
+
+static void a_peer_has_the_version_that_it_reports(void **state)
+{
+	json_auto_t *own = json_pack("[{s:o}]", "report", node_report_build(&situation));
+
+	(void)state;
+	status.nodes[1].protocol = 6;
+	expect_version(0, ZCSMGR_VERSION);
+	expect_version(1, "unknown");
+	complaints_take(&complaints, BRAAVOS, own);
+	expect_version(1, ZCSMGR_VERSION);
+	hear(BRAAVOS, "[{\"report\":{\"version\":7}}]");
+	expect_version(1, "unknown");
+	hear(BRAAVOS, "[{\"report\":{\"version\":\"0.3.0\"}}]");
+	expect_version(1, "0.3.0");
+	status.nodes[1].protocol = 5; /* it was downgraded */
+	expect_version(1, "0.1.0");
+	status.nodes[1].present = false;
+	expect_version(1, "unknown");
 }
 
 static void what_counts_is_whether_the_standby_can_fence_the_active_node(void **state)
@@ -306,6 +335,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_peer_that_reports_nothing_is_ready),
+		TEST(a_peer_has_the_version_that_it_reports),
 		TEST(what_counts_is_whether_the_standby_can_fence_the_active_node),
 		TEST(the_standby_judges_itself_by_the_same_rule),
 		TEST(a_watchdog_replaces_the_fence_device_only_with_a_third_vote),

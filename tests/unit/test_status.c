@@ -657,7 +657,7 @@ static void status_has_what_the_protocol_promises(void **state)
 	static const char *const node_keys[] = {"name",	   "id",       "self",	    "member",
 						"present", "heard",    "silent",    "standby",
 						"fencing", "fenced",   "confirmed", "same_config",
-						"since_s", "protocol", "watchdog"};
+						"since_s", "protocol", "watchdog",  "version"};
 	static const char *const service_keys[] = {"name",	  "phase",    "holder", "epoch",
 						   "step",	  "since_s",  "target", "stopped",
 						   "maintenance", "failures", "users",	"resources",

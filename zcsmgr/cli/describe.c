@@ -66,12 +66,16 @@ static void print_nodes(FILE *out, const json_t *status)
 	table_cell(&table, 1, OUTPUT_BOLD, "For");
 	table_cell(&table, 2, OUTPUT_BOLD, "State");
 	json_array_foreach(json_object_get(status, "nodes"), i, node) {
+		const char *version = field_text(node, "version");
 		char text[DESCRIBE_SIZE], since[OUTPUT_DURATION_SIZE];
 
+		describe_node(node, text);
+		if (*version && !field_is(status, "version", version))
+			text_append(text, DESCRIBE_SIZE, ", runs zcsmgr %s", version);
 		table_row(&table);
 		table_cell(&table, 0, OUTPUT_PLAIN, "%s%s", field_text(node, "name"),
 			   field_true(node, "self") ? " (here)" : "");
-		table_cell(&table, 2, describe_node_style(node), "%s", describe_node(node, text));
+		table_cell(&table, 2, describe_node_style(node), "%s", text);
 		table_cell(&table, 1, OUTPUT_PLAIN, "%s",
 			   json_is_null(json_object_get(node, "since_s"))
 				   ? "-" /* since before the daemon started */

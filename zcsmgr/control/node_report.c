@@ -5,6 +5,10 @@
 #include "field.h"
 #include "resource_complaints.h"
 
+/* The releases before this wire protocol report no version, and all had the same one. */
+enum { VERSION_PROTOCOL = 6 };
+#define VERSION_BEFORE "0.1.0"
+
 json_t *node_report_build(const struct situation *situation)
 {
 	json_t *nodeids = json_array();
@@ -14,8 +18,9 @@ json_t *node_report_build(const struct situation *situation)
 		    situation->agents[i] == REASON_AGENT_MISTAKEN)
 			json_array_append_new(nodeids,
 					      json_integer(situation->settings->nodes[i].nodeid));
-	return json_pack("{s:o, s:o}", "cannot_fence", nodeids, "state_directory",
-			 situation_text(situation->facts->state_directory));
+	return json_pack("{s:o, s:o, s:s}", "cannot_fence", nodeids, "state_directory",
+			 situation_text(situation->facts->state_directory), "version",
+			 ZCSMGR_VERSION);
 }
 
 static json_t *report_of(const struct situation *situation, const struct core_status *status,
@@ -49,4 +54,17 @@ json_t *node_report_state_line(const struct situation *situation, const struct c
 				      .node = status->nodes[node].nodeid};
 
 	return *trouble ? situation_line(situation, &reason, ": %s", trouble) : NULL;
+}
+
+json_t *node_report_version(const struct situation *situation, const struct core_status *status,
+			    unsigned node)
+{
+	const struct core_node_status *peer = &status->nodes[node];
+	const char *version = field_text(complaints_report(situation, status, node), "version");
+
+	if (peer->self)
+		return json_string(ZCSMGR_VERSION);
+	if (peer->present && peer->protocol != 0 && peer->protocol < VERSION_PROTOCOL)
+		return json_string(VERSION_BEFORE);
+	return *version ? situation_text(version) : json_null();
 }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Facts that decide a failover and that only one node can observe: whether that node can fence the
- * others, and whether it can write its state. The core does not use them.
+ * others, and whether it can write its state. With them goes its version. The core uses none.
  *
- *   REPORT: {"cannot_fence": [NODEID, ...], "state_directory": why it is not writable, or ""}
+ *   REPORT: {"cannot_fence": [NODEID, ...], "state_directory": why it is not writable, or "",
+ *            "version": "0.2.0"}
  *
  * A report travels with the complaints of its node (resource_complaints.h). Older daemons send
  * none, which counts as "nothing is wrong".
@@ -24,5 +25,8 @@ bool node_report_cannot_fence(const struct situation *situation, const struct co
 /* A new line as of situation_line(); NULL: the state directory of that node is writable. */
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node);
+/* A new string; JSON's null: its daemon does not run, or has not reported yet. */
+json_t *node_report_version(const struct situation *situation, const struct core_status *status,
+			    unsigned node);
 
 #endif

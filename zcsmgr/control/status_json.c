@@ -11,6 +11,7 @@
 #include "facts.h"
 #include "failover_times.h"
 #include "names.h"
+#include "node_report.h"
 #include "readiness.h"
 #include "users.h"
 
@@ -47,8 +48,10 @@ static void set_since(const struct situation *situation, json_t *object, uint64_
 
 /* ---- nodes ---------------------------------------------------------------------------------- */
 
-static json_t *build_node(const struct situation *situation, const struct core_node_status *node)
+static json_t *build_node(const struct situation *situation, const struct core_status *status,
+			  unsigned index)
 {
+	const struct core_node_status *node = &status->nodes[index];
 	json_t *object = json_object();
 
 	set(object, "name", node_name(situation, node->nodeid));
@@ -64,6 +67,7 @@ static json_t *build_node(const struct situation *situation, const struct core_n
 	set(object, "confirmed", json_boolean(node->confirmed));
 	set(object, "same_config", json_boolean(node->same_config));
 	set(object, "protocol", number_or_null(node->protocol));
+	set(object, "version", node_report_version(situation, status, index));
 	set(object, "watchdog", node->watchdog_ms ? seconds(node->watchdog_ms) : json_null());
 	if (node->since_ms != 0)
 		set_since(situation, object, node->since_ms);
@@ -77,7 +81,7 @@ static json_t *build_nodes(const struct situation *situation, const struct core_
 	json_t *array = json_array();
 
 	for (unsigned i = 0; i < status->node_count; i++)
-		json_array_append_new(array, build_node(situation, &status->nodes[i]));
+		json_array_append_new(array, build_node(situation, status, i));
 	return array;
 }
 
