@@ -99,7 +99,7 @@ static void take_in(struct core *core, const struct core_event *event)
 
 static void begin(struct core *core)
 {
-	core->started = true;
+	core->steps.started = true;
 	counter_check_forget(core);
 	lease_begin(core);
 	service_each(core, service)
@@ -127,13 +127,13 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 	update->deadline_ms = UINT64_MAX;
 	core->update = update;
 	core->now_ms = event->now_ms;
-	if (!core->started)
+	if (!core->steps.started)
 		begin(core);
 	silence_check_self(core);
 	lease_check(core);
 	continue_alone_check(core);
 	take_in(core, event);
-	if (!core->ended) {
+	if (!core->ending.done) {
 		presence_listed(core);
 		silence_check(core);
 		continue_alone_advance(core);
@@ -155,18 +155,18 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 /* ---- construction ---------------------------------------------------------------------------- */
 
 /* Nodes may have another index now. CORE_NONE: the node is not listed any more. */
-static void carry_service(struct service *service, const int *new_index, unsigned count)
+static void renumber_nodes(struct service *service, const int *new_index, unsigned count)
 {
 	struct service_state told[CORE_NODES];
 	int claimant = service->claim.node;
 
-	memcpy(told, service->told, sizeof(told));
-	memset(service->told, 0, sizeof(service->told));
-	service->claim.node = service->told_elected = CORE_NONE;
+	memcpy(told, service->reported.by, sizeof(told));
+	memset(service->reported.by, 0, sizeof(service->reported.by));
+	service->claim.node = service->acquire.logged_winner = CORE_NONE;
 	for (unsigned i = 0; i < count; i++) {
 		if (new_index[i] == CORE_NONE)
 			continue;
-		service->told[new_index[i]] = told[i];
+		service->reported.by[new_index[i]] = told[i];
 		if (claimant == (int)i)
 			service->claim.node = new_index[i];
 	}
@@ -202,9 +202,9 @@ void core_settings(struct core *core, const struct core_settings *settings)
 			core->nodes[new_index[i]] = nodes[i];
 	}
 	for (unsigned i = 0; i < core->services_used; i++)
-		carry_service(&core->services[i], new_index, count);
+		renumber_nodes(&core->services[i], new_index, count);
 	core->self = model_node(core, settings->nodeid);
-	core->relisted = true;
+	presence_relist(core);
 	model_index(core);
 }
 
@@ -221,11 +221,11 @@ struct core *core_init(void *memory, const struct config *config,
 	core->config = config;
 	core->durable = *durable;
 	reload_durable(core);
-	core->stage_service = CORE_NONE;
-	core->expires_ms = UINT64_MAX;
+	reload_init(core);
+	continue_alone_init(core);
 	core->services_used = config->service_count;
 	service_each(core, service)
-		service->step = CORE_NONE;
+		service->op.resource = CORE_NONE;
 	core_settings(core, settings);
 	return core;
 }

@@ -16,10 +16,10 @@
 
 enum core_phase availability_phase(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 
 	if (node == core->self)
-		return service->phase;
+		return service->local.phase;
 	return view_counts(core, node) && told->told ? told->phase : PHASE_STOPPED;
 }
 
@@ -45,7 +45,7 @@ bool availability_is_coming(struct core *core, struct service *service)
 	enum reason_code why;
 
 	if (!view_settled(core) || availability_is_held(core, service) ||
-	    service->start_retry_ms > core->now_ms)
+	    service->failures.start_retry_ms > core->now_ms)
 		return true;
 	if (election_winner(core, service, &why) == CORE_NONE)
 		return false;
@@ -96,8 +96,8 @@ static int giver_of(const struct core *core, const struct command *waiting,
 /* The other copy gets no writes any more. That shows before corosync misses a node. */
 static bool is_apart(const struct core *core, const struct service *service, int giver)
 {
-	const struct storage *storage =
-		giver == core->self ? &service->storage : &service->told[giver].storage;
+	const struct storage *storage = giver == core->self ? &service->replica.storage
+							    : &service->reported.by[giver].storage;
 
 	return disk_is_replicated(service) && storage->link != STORAGE_CONNECTED;
 }

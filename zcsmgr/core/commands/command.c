@@ -40,7 +40,7 @@ static bool has_begun(struct core *core, struct command *waiting)
 
 	if (waiting->asked_ms == 0)
 		return true;
-	if (!core->connected) { /* since it was asked */
+	if (!core->cluster.connected) { /* since it was asked */
 		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return false;
 	}
@@ -68,11 +68,11 @@ void command_obey(struct core *core, const struct core_command *command)
 	struct command about = waiting; /* what a refusal is about */
 	enum reason_code refusal;
 
-	if (core->ending || core->detaching) {
+	if (core->ending.shutdown || core->ending.detaching) {
 		refuse(core, &about, REASON_REFUSED_SHUTDOWN, core->self);
 		return;
 	}
-	if (core->view == 0 || core->self == CORE_NONE) {
+	if (core->cluster.view == 0 || core->self == CORE_NONE) {
 		refuse(core, &about, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return;
 	}
@@ -82,10 +82,10 @@ void command_obey(struct core *core, const struct core_command *command)
 		return;
 	}
 	for (unsigned i = 0; i < COMMANDS; i++)
-		if (!core->commands[i].used) {
-			core->commands[i] = waiting;
-			command_overrule_earlier(core, &core->commands[i]);
-			has_begun(core, &core->commands[i]);
+		if (!core->commands.slots[i].used) {
+			core->commands.slots[i] = waiting;
+			command_overrule_earlier(core, &core->commands.slots[i]);
+			has_begun(core, &core->commands.slots[i]);
 			return;
 		}
 	refuse(core, &waiting, REASON_REFUSED_BUSY, CORE_NONE);
@@ -94,7 +94,7 @@ void command_obey(struct core *core, const struct core_command *command)
 void command_advance(struct core *core)
 {
 	for (unsigned i = 0; i < COMMANDS; i++) {
-		struct command *waiting = &core->commands[i];
+		struct command *waiting = &core->commands.slots[i];
 
 		if (!waiting->used)
 			continue;
@@ -112,6 +112,6 @@ void command_advance(struct core *core)
 void command_delivered(struct core *core, uint64_t id)
 {
 	for (unsigned i = 0; i < COMMANDS; i++)
-		if (core->commands[i].used && core->commands[i].id == id && id != 0)
-			core->commands[i].delivered = true;
+		if (core->commands.slots[i].used && core->commands.slots[i].id == id && id != 0)
+			core->commands.slots[i].delivered = true;
 }

@@ -172,12 +172,12 @@ void fence_advance(struct core *core, struct command *waiting)
 {
 	int index = model_node(core, waiting->command.nodeid);
 	const struct node *node = index == CORE_NONE ? NULL : &core->nodes[index];
-	bool works = node && (node->fence_ordered || fence_agent_cuts(core, index));
-	bool off = node && node->off_ms >= node->order_ms;
+	bool works = node && (node->fencing.requested || fence_agent_cuts(core, index));
+	bool off = node && node->fencing.off_ms >= node->fencing.request_ms;
 
 	if (works && core->now_ms < waiting->deadline_ms)
 		return;
-	if (off && !works && node->fence_failures == 0) {
+	if (off && !works && node->retry.failures == 0) {
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
 		return;
 	}
@@ -198,7 +198,8 @@ static struct service *would_lose(struct core *core, int node)
 		if (!model_lists(service, node))
 			continue;
 		node_each(core, j)
-			current = current || (view_counts(core, j) && service->told[j].current);
+			current = current ||
+				  (view_counts(core, j) && service->reported.by[j].current);
 		if (!current)
 			return service;
 	}
@@ -211,7 +212,7 @@ static struct service *connected_disk(struct core *core, int node)
 		node_each(core, j)
 			if (model_lists(service, node) && model_lists(service, j) &&
 			    view_counts(core, j) &&
-			    service->told[j].storage.link == STORAGE_CONNECTED)
+			    service->reported.by[j].storage.link == STORAGE_CONNECTED)
 				return service;
 	return NULL;
 }
@@ -222,7 +223,8 @@ enum reason_code confirm_down_refusal(struct core *core, struct command *about)
 
 	if (node == CORE_NONE)
 		return REASON_REFUSED_NODE_UNKNOWN;
-	if (node == core->self || core->nodes[node].present || core->nodes[node].in_ring)
+	if (node == core->self || core->nodes[node].presence.present ||
+	    core->nodes[node].presence.in_ring)
 		return REASON_REFUSED_PRESENT;
 	about->service = connected_disk(core, node);
 	if (about->service)
@@ -238,7 +240,7 @@ bool confirm_down_begin(struct core *core, struct command *waiting)
 {
 	int node = model_node(core, waiting->command.nodeid);
 
-	waiting->id = ++core->next_id;
+	waiting->id = model_next_id(core);
 	waiting->deadline_ms = core->now_ms;
 	if (send_evidence(core, node, true, waiting->command.accept_loss, waiting->id))
 		waiting->deadline_ms += DELIVERY_MS;
@@ -252,7 +254,7 @@ void confirm_down_advance(struct core *core, struct command *waiting)
 
 	if (!command_is_delivered(core, waiting))
 		return;
-	if (node != CORE_NONE && core->nodes[node].confirmed)
+	if (node != CORE_NONE && core->nodes[node].proof.confirmed)
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
 	else
 		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_PRESENT, node);

@@ -12,7 +12,8 @@ enum { RELOAD_MS = 10000 }; /* for all nodes to read the new file */
 enum reason_code reload_refusal(struct core *core, struct command *about)
 {
 	for (unsigned i = 0; i < COMMANDS; i++)
-		if (core->commands[i].used && core->commands[i].command.verb == about->command.verb)
+		if (core->commands.slots[i].used &&
+		    core->commands.slots[i].command.verb == about->command.verb)
 			return REASON_REFUSED_BUSY;
 	return REASON_NONE;
 }
@@ -20,7 +21,7 @@ enum reason_code reload_refusal(struct core *core, struct command *about)
 bool reload_begin(struct core *core, struct command *waiting)
 {
 	/* Other nodes count their orders, too, and an answer to an older one may still stand. */
-	waiting->intent = core->incarnation + ++core->next_id;
+	waiting->intent = core->cluster.incarnation + model_next_id(core);
 	waiting->deadline_ms = core->now_ms;
 	if (send_stage(core, waiting->intent))
 		waiting->deadline_ms += RELOAD_MS;
@@ -31,7 +32,7 @@ bool reload_begin(struct core *core, struct command *waiting)
    not told yet. */
 static enum stage_result stage_of(const struct core *core, const struct command *waiting, int node)
 {
-	const struct node_state *state = &core->nodes[node].state;
+	const struct node_state *state = &core->nodes[node].daemon.state;
 
 	return state->stage_id == waiting->intent ? state->stage : STAGE_NONE;
 }
@@ -55,7 +56,7 @@ static bool stage_verdict(const struct core *core, const struct command *waiting
 			continue;
 		if (stage == STAGE_BAD || stage == STAGE_RUNNING) {
 			*why = stage == STAGE_RUNNING ? REASON_REFUSED_RELOAD_RUNNING
-			       : view_is_outgrown(core, *node, core->staged)
+			       : view_is_outgrown(core, *node, core->reload.staged)
 				       ? REASON_REFUSED_PROTOCOL
 				       : REASON_REFUSED_RELOAD_BAD;
 			return true;
@@ -65,10 +66,11 @@ static bool stage_verdict(const struct core *core, const struct command *waiting
 		all_told = all_told && stage != STAGE_NONE;
 	}
 	for (*node = 0; all_told && *node < (int)core->settings.node_count; ++*node)
-		if (view_counts(core, *node) &&
-		    core->nodes[*node].state.staged != core->nodes[core->self].state.staged)
+		if (view_counts(core, *node) && core->nodes[*node].daemon.state.staged !=
+							core->nodes[core->self].daemon.state.staged)
 			return true;
-	*node = all_told && core->staged ? reload_absent(core, core->staged) : CORE_NONE;
+	*node = all_told && core->reload.staged ? reload_absent(core, core->reload.staged)
+						: CORE_NONE;
 	return all_told;
 }
 
@@ -78,8 +80,8 @@ static void finish_reload(struct core *core, struct command *waiting)
 	int missing = command_unheard_by(core, NULL, 0);
 
 	node_each(core, i)
-		if (view_counts(core, i) &&
-		    (!core->nodes[i].heard || core->nodes[i].state.digest != waiting->digest))
+		if (view_counts(core, i) && (!core->nodes[i].daemon.heard ||
+					     core->nodes[i].daemon.state.digest != waiting->digest))
 			missing = i;
 	if (missing == CORE_NONE)
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
@@ -92,9 +94,10 @@ static enum reason_code running_refusal(struct core *core, struct command *waiti
 {
 	int dropped;
 
-	waiting->service = &core->services[core->nodes[*node].state.stage_service];
-	dropped = core->staged ? reload_dropped_node(core, waiting->service, core->staged)
-			       : CORE_NONE;
+	waiting->service = &core->services[core->nodes[*node].daemon.state.stage_service];
+	dropped = core->reload.staged
+			  ? reload_dropped_node(core, waiting->service, core->reload.staged)
+			  : CORE_NONE;
 	*node = dropped == CORE_NONE ? *node : dropped;
 	return dropped == CORE_NONE ? REASON_REFUSED_RELOAD_RUNNING : REASON_REFUSED_RELOAD_NODE;
 }
@@ -118,10 +121,10 @@ void reload_advance(struct core *core, struct command *waiting)
 		return;
 	}
 	if (waiting->id == 0) {
-		uint64_t id = ++core->next_id;
+		uint64_t id = model_next_id(core);
 
 		waiting->deadline_ms = core->now_ms + RELOAD_MS;
-		waiting->digest = core->staged ? model_digest(core->staged) : 0;
+		waiting->digest = core->reload.staged ? model_digest(core->reload.staged) : 0;
 		if (send_commit(core, waiting->digest, id))
 			waiting->id = id;
 	} else if (core->now_ms >= waiting->deadline_ms) {

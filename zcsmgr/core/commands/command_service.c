@@ -55,8 +55,8 @@ static bool may_be_out_of_contact(struct core *core, const struct service *servi
 static int too_old(const struct core *core)
 {
 	node_each(core, i)
-		if (view_counts(core, i) && core->nodes[i].speaks != 0 &&
-		    core->nodes[i].speaks < UNTIL_PROTOCOL)
+		if (view_counts(core, i) && core->nodes[i].daemon.speaks != 0 &&
+		    core->nodes[i].daemon.speaks < UNTIL_PROTOCOL)
 			return i;
 	return CORE_NONE;
 }
@@ -77,7 +77,7 @@ static enum reason_code refusal_of_part(struct core *core, const struct command 
 	const struct service *service = waiting->service;
 	int holder = service->claim.node;
 
-	if (holder != CORE_NONE && !core->nodes[holder].present)
+	if (holder != CORE_NONE && !core->nodes[holder].presence.present)
 		holder = CORE_NONE;
 	*target = holder != CORE_NONE ? holder : core->self;
 	if (waiting->command.nodeid)
@@ -110,7 +110,7 @@ static bool begin_part(struct core *core, struct command *waiting)
 	update_record(core, REASON_OPERATOR_UNTIL, service, (int)until - 1, target, 0);
 	intent_set(core, &service->durable->target, core->nodes[target].nodeid);
 	intent_set(core, &service->durable->stopped, until + 1);
-	send_cleanup(core, service, ++core->next_id);
+	send_cleanup(core, service, model_next_id(core));
 	return true;
 }
 
@@ -145,7 +145,7 @@ void start_advance(struct core *core, struct command *waiting)
 	if (!command_has_arrived(core, waiting))
 		return;
 	if (availability_is_active(core, service, holder) &&
-	    service->told[holder].until == waiting->command.until &&
+	    service->reported.by[holder].until == waiting->command.until &&
 	    (nodeid == 0 || core->nodes[holder].nodeid == nodeid))
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
 	else if (command_is_in_vain(core, waiting, availability_is_coming(core, service)))
@@ -300,7 +300,7 @@ void maintenance_advance(struct core *core, struct command *waiting)
 
 bool cleanup_begin(struct core *core, struct command *waiting)
 {
-	waiting->id = ++core->next_id;
+	waiting->id = model_next_id(core);
 	waiting->deadline_ms = core->now_ms;
 	if (send_cleanup(core, waiting->service, waiting->id))
 		waiting->deadline_ms += DELIVERY_MS;
@@ -315,7 +315,7 @@ void cleanup_advance(struct core *core, struct command *waiting)
 	service_each(core, service)
 		node_each(core, j) {
 			if ((waiting->service && waiting->service != service) ||
-			    core->nodes[j].present || !service->told[j].barred)
+			    core->nodes[j].presence.present || !service->reported.by[j].barred)
 				continue;
 			waiting->service = service;
 			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_CLEANUP, j);
@@ -344,7 +344,7 @@ bool discard_begin(struct core *core, struct command *waiting)
 {
 	int node = model_node(core, waiting->command.nodeid);
 
-	waiting->id = ++core->next_id;
+	waiting->id = model_next_id(core);
 	waiting->deadline_ms = core->now_ms;
 	if (send_discard(core, waiting->service, node, &waiting->command.seen, waiting->id))
 		waiting->deadline_ms += DELIVERY_MS + DISCARD_MS;
@@ -356,7 +356,7 @@ void discard_advance(struct core *core, struct command *waiting)
 {
 	struct service *service = waiting->service;
 	int node = model_node(core, waiting->command.nodeid);
-	uint64_t order = core->incarnation + waiting->id;
+	uint64_t order = core->cluster.incarnation + waiting->id;
 	enum discard how =
 		node == CORE_NONE ? DISCARD_FAILED : split_brain_progress(service, node, order);
 

@@ -96,7 +96,7 @@ static uint32_t wanted_value(const struct core_command *command)
 void command_overrule_earlier(struct core *core, const struct command *later)
 {
 	for (unsigned i = 0; i < COMMANDS; i++) {
-		struct command *earlier = &core->commands[i];
+		struct command *earlier = &core->commands.slots[i];
 
 		if (!earlier->used || earlier == later ||
 		    wanted_value(&earlier->command) == wanted_value(&later->command))
@@ -139,27 +139,27 @@ uint32_t command_remember(struct core *core, const struct command *waiting)
 
 void command_ask(struct core *core, struct command *command)
 {
-	command->sequence = core->state_sequence + 1;
-	core->state_due = true;
+	command->sequence = core->state.sequence + 1;
+	model_announce(core);
 }
 
 void command_tell(struct core *core, struct command *command)
 {
 	command_ask(core, command);
-	command->stored = core->store_sequence + 1;
+	command->stored = core->store.sequence + 1;
 	storing_begin(core);
 }
 
 bool command_is_answered_by(const struct core *core, const struct command *command, int node)
 {
 	return node == core->self ||
-	       model_reached(core->nodes[node].acknowledged, command->sequence);
+	       model_reached(core->nodes[node].daemon.acknowledged, command->sequence);
 }
 
 static bool heard_here(const struct core *core, const struct command *command)
 {
-	if (!view_settled(core) || core->stored < command->stored ||
-	    !model_reached(core->nodes[core->self].state.sequence, command->sequence))
+	if (!view_settled(core) || core->store.done < command->stored ||
+	    !model_reached(core->nodes[core->self].daemon.state.sequence, command->sequence))
 		return false;
 	node_each(core, i)
 		if (view_counts(core, i) && !command_is_answered_by(core, command, i))
@@ -172,12 +172,12 @@ static bool heard_here(const struct core *core, const struct command *command)
    Primary, and that still shows when its corosync is gone, too. */
 static bool may_have_leftovers(const struct core *core, const struct service *service, int node)
 {
-	enum standing standing = peer_state_of(core, node);
+	enum peer_state state = peer_state_of(core, node);
 
-	if (standing == PEER_STATE_LOST)
+	if (state == PEER_STATE_LOST)
 		return disk_shows_primary(core, service, node);
 	return model_lists(service, node) &&
-	       (standing == PEER_STATE_SILENT || standing == PEER_STATE_DESERTED);
+	       (state == PEER_STATE_SILENT || state == PEER_STATE_DESERTED);
 }
 
 int command_unheard_by(const struct core *core, const struct service *service, uint32_t nodeid)
@@ -208,7 +208,7 @@ bool command_is_proving(struct core *core, const struct service *service, int in
 	lease_await_expiry(core, NULL, index);
 	if (fence_agent_cuts(core, index))
 		return true;
-	return (node->told_fencing_ms != 0 && node->fence_failures == 0) ||
+	return (node->fencing.planned_ms != 0 && node->retry.failures == 0) ||
 	       expiry_will_clear(core, service, index);
 }
 
@@ -232,7 +232,7 @@ bool command_has_arrived(struct core *core, struct command *waiting)
 		return true;
 	if (command_is_in_vain(core, waiting, false))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL,
-			       core->store_failed ? REASON_FAILED_STORE : REASON_FAILED_DELIVERY,
+			       core->store.failed ? REASON_FAILED_STORE : REASON_FAILED_DELIVERY,
 			       core->self);
 	return false;
 }

@@ -5,6 +5,7 @@
 #include "reload.h"
 
 #include "adoption.h"
+#include "carrier.h"
 #include "clearance.h"
 #include "fence_peer.h"
 #include "phase.h"
@@ -17,10 +18,10 @@
 
 void reload_ordered(struct core *core, uint64_t id)
 {
-	core->staged = NULL;
-	core->stage = STAGE_NONE;
-	core->stage_service = CORE_NONE;
-	core->stage_id = id;
+	core->reload.staged = NULL;
+	core->reload.result = STAGE_NONE;
+	core->reload.service = CORE_NONE;
+	core->reload.request = id;
 	core->update->stage = true;
 }
 
@@ -69,24 +70,24 @@ static int in_the_way(const struct core *core, const struct config *config)
 
 void reload_staged(struct core *core, bool ok, const struct config *config)
 {
-	core->state_due = true;
-	core->staged = ok ? config : NULL;
-	core->stage = STAGE_BAD;
+	model_announce(core);
+	core->reload.staged = ok ? config : NULL;
+	core->reload.result = STAGE_BAD;
 	if (!ok)
 		return;
-	core->stage_service = in_the_way(core, config);
-	core->stage = core->stage_service == CORE_NONE ? STAGE_READY : STAGE_RUNNING;
-	if (core->stage == STAGE_READY)
+	core->reload.service = in_the_way(core, config);
+	core->reload.result = core->reload.service == CORE_NONE ? STAGE_READY : STAGE_RUNNING;
+	if (core->reload.result == STAGE_READY)
 		update_record_node(core, REASON_CONFIG_STAGED, core->self);
 }
 
 /* What is known of a service goes with its name. */
-static void carry_services(struct core *core, const struct config *config)
+static void remap_services(struct core *core, const struct config *config)
 {
-	static const struct service fresh = {.step = CORE_NONE,
-					     .lost = CORE_NONE,
+	static const struct service fresh = {.op.resource = CORE_NONE,
+					     .monitor.lost = CORE_NONE,
 					     .claim = {.node = CORE_NONE},
-					     .told_elected = CORE_NONE};
+					     .acquire.logged_winner = CORE_NONE};
 	unsigned count = config->service_count;
 	struct service old[CONFIG_SERVICES];
 	int origin[CONFIG_SERVICES];
@@ -100,7 +101,7 @@ static void carry_services(struct core *core, const struct config *config)
 	model_index(core);
 	service_each(core, service) {
 		/* The nodes have told their states by the old configuration. */
-		memset(service->told, 0, sizeof(service->told));
+		memset(service->reported.by, 0, sizeof(service->reported.by));
 		if (origin[service->index] == CORE_NONE)
 			adoption_begin(core, service);
 	}
@@ -144,8 +145,8 @@ int reload_absent(const struct core *core, const struct config *config)
 static bool everybody_has(const struct core *core, uint64_t digest)
 {
 	node_each(core, i)
-		if (view_counts(core, i) && (core->nodes[i].state.stage != STAGE_READY ||
-					     core->nodes[i].state.staged != digest))
+		if (view_counts(core, i) && (core->nodes[i].daemon.state.stage != STAGE_READY ||
+					     core->nodes[i].daemon.state.staged != digest))
 			return false;
 	return true;
 }
@@ -154,24 +155,30 @@ void reload_commit(struct core *core, uint64_t digest)
 {
 	enum core_mode before;
 
-	if (!core->staged || core->stage != STAGE_READY || model_digest(core->staged) != digest ||
-	    !everybody_has(core, digest) || reload_absent(core, core->staged) != CORE_NONE ||
-	    in_the_way(core, core->staged) != CORE_NONE)
+	if (!core->reload.staged || core->reload.result != STAGE_READY ||
+	    model_digest(core->reload.staged) != digest || !everybody_has(core, digest) ||
+	    reload_absent(core, core->reload.staged) != CORE_NONE ||
+	    in_the_way(core, core->reload.staged) != CORE_NONE)
 		return;
 	before = model_mode(core);
-	if (strcmp(core->config->gateway, core->staged->gateway) != 0)
-		core->gateway = CARRIER_UNKNOWN;
+	if (strcmp(core->config->gateway, core->reload.staged->gateway) != 0)
+		carrier_forget_gateway(core);
 	fence_peer_switch(core);
-	carry_services(core, core->staged);
-	core->staged = NULL;
-	core->stage = STAGE_NONE;
+	remap_services(core, core->reload.staged);
+	core->reload.staged = NULL;
+	core->reload.result = STAGE_NONE;
 	reload_durable(core);
 	if (model_mode(core) != before)
 		replica_forget(core);
 	storing_begin(core);
 	node_each(core, i)
-		core->nodes[i].heard = false;
+		core->nodes[i].daemon.heard = false;
 	core->update->switched = true;
-	core->state_due = true;
+	model_announce(core);
 	update_record_node(core, REASON_CONFIG_SWITCHED, core->self);
+}
+
+void reload_init(struct core *core)
+{
+	core->reload.service = CORE_NONE;
 }

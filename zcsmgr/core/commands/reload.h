@@ -18,5 +18,7 @@ void reload_durable(struct core *core);
    `nodes`, so that no start would need clearance against it any more. CORE_NONE: there is none. */
 int reload_dropped_node(const struct core *core, const struct service *service,
 			const struct config *config);
+/* Sets the initial values of a new core. */
+void reload_init(struct core *core);
 
 #endif

@@ -21,37 +21,38 @@ enum {
 
 static void leave(struct core *core)
 {
-	core->ended = true;
+	core->ending.done = true;
 	core->update->left = true;
 	lease_end(core);
 }
 
 void ending_begin(struct core *core)
 {
-	if (core->ending)
+	if (core->ending.shutdown)
 		return;
-	core->ending = true;
-	core->ending_ms = core->now_ms;
-	core->state_due = true;
+	core->ending.shutdown = true;
+	core->ending.since_ms = core->now_ms;
+	model_announce(core);
 	update_record_node(core, REASON_SHUTDOWN, core->self);
 }
 
 void ending_detach(struct core *core)
 {
-	if (core->detaching)
+	if (core->ending.detaching)
 		return;
-	core->detaching = true;
-	core->ending_ms = core->now_ms;
-	core->state_due = true;
+	core->ending.detaching = true;
+	core->ending.since_ms = core->now_ms;
+	model_announce(core);
 	update_record_node(core, REASON_DETACH, core->self);
 }
 
 /* The next daemon goes by the state file, where a claim that has just ended may still stand. */
 static void advance_detach(struct core *core)
 {
-	bool stored = core->store_failed || !storing_is_busy(core);
+	bool stored = core->store.failed || !storing_is_busy(core);
 
-	if ((stored && lease_may_disarm(core)) || update_is_due(core, core->ending_ms + DETACH_MS))
+	if ((stored && lease_may_disarm(core)) ||
+	    update_is_due(core, core->ending.since_ms + DETACH_MS))
 		leave(core);
 }
 
@@ -66,17 +67,17 @@ static bool holds_nothing(const struct core *core)
 
 static bool is_busy(const struct core *core, const struct service *service)
 {
-	if (service->phase == PHASE_UNKNOWN)
-		return core->now_ms < core->ending_ms + PROBE_AT_END_MS;
-	return phase_claims(service->phase) && !maintenance_is_on(service);
+	if (service->local.phase == PHASE_UNKNOWN)
+		return core->now_ms < core->ending.since_ms + PROBE_AT_END_MS;
+	return phase_claims(service->local.phase) && !maintenance_is_on(service);
 }
 
 /* The others compare their copy with what the goodbye tells of ours. */
 static bool is_demoting(struct core *core, struct service *service)
 {
-	return service->phase == PHASE_STOPPED && service->storage.known &&
-	       service->storage.role == STORAGE_PRIMARY &&
-	       !update_is_due(core, service->since_ms + DEMOTED_MS);
+	return service->local.phase == PHASE_STOPPED && service->replica.storage.known &&
+	       service->replica.storage.role == STORAGE_PRIMARY &&
+	       !update_is_due(core, service->local.since_ms + DEMOTED_MS);
 }
 
 static void hand_over(struct core *core)
@@ -85,30 +86,32 @@ static void hand_over(struct core *core)
 		if (is_demoting(core, service))
 			return;
 		if (is_busy(core, service)) {
-			if (core->now_ms < core->ending_ms + PROBE_AT_END_MS)
-				update_wake(core, core->ending_ms + PROBE_AT_END_MS);
+			if (core->now_ms < core->ending.since_ms + PROBE_AT_END_MS)
+				update_wake(core, core->ending.since_ms + PROBE_AT_END_MS);
 			return;
 		}
 	}
 	/* Left in maintenance, or unknown: nothing can be promised. */
-	if (!core->connected || core->self == CORE_NONE || !holds_nothing(core)) {
+	if (!core->cluster.connected || core->self == CORE_NONE || !holds_nothing(core)) {
 		leave(core);
 		return;
 	}
-	if (core->goodbye_ms == 0) {
-		core->goodbye_ms = core->now_ms;
-		core->state_due = true;
+	if (core->ending.goodbye_ms == 0) {
+		core->ending.goodbye_ms = core->now_ms;
+		model_announce(core);
 	}
-	if (core->nodes[core->self].goodbye || update_is_due(core, core->goodbye_ms + GOODBYE_MS))
+	if (core->nodes[core->self].daemon.goodbye ||
+	    update_is_due(core, core->ending.goodbye_ms + GOODBYE_MS))
 		leave(core);
 }
 
 void ending_advance(struct core *core)
 {
-	if (core->ended || (!core->ending && !core->detaching) || fencing_is_busy(core))
+	if (core->ending.done || (!core->ending.shutdown && !core->ending.detaching) ||
+	    fencing_is_busy(core))
 		return;
-	if (core->ending)
+	if (core->ending.shutdown)
 		hand_over(core);
-	if (core->detaching && !core->ended)
+	if (core->ending.detaching && !core->ending.done)
 		advance_detach(core);
 }

@@ -7,6 +7,7 @@
  */
 #include "presence.h"
 
+#include "claim.h"
 #include "digest.h"
 #include "fence_race.h"
 #include "fencer.h"
@@ -34,50 +35,50 @@ static bool is_ghost(const struct core *core, uint32_t nodeid)
 {
 	int index = model_node(core, nodeid);
 
-	return core->ring_known && index != CORE_NONE && !core->nodes[index].in_ring;
+	return core->cluster.ring_known && index != CORE_NONE &&
+	       !core->nodes[index].presence.in_ring;
 }
 
 static void update_view(struct core *core)
 {
 	uint64_t view = DIGEST_OF_NOTHING;
 
-	view = digest_add_number(view, core->ring.nodeid);
-	view = digest_add_number(view, core->ring.seq);
-	for (unsigned i = 0; i < core->member_count; i++) {
-		if (is_ghost(core, core->members[i].nodeid))
+	view = digest_add_number(view, core->cluster.ring.nodeid);
+	view = digest_add_number(view, core->cluster.ring.seq);
+	for (unsigned i = 0; i < core->cluster.member_count; i++) {
+		if (is_ghost(core, core->cluster.members[i].nodeid))
 			continue;
-		view = digest_add_number(view, core->members[i].nodeid);
-		view = digest_add_number(view, core->members[i].pid);
+		view = digest_add_number(view, core->cluster.members[i].nodeid);
+		view = digest_add_number(view, core->cluster.members[i].pid);
 	}
 	if (view == 0) /* 0 is "none" */
 		view = 1;
-	if (view == core->view)
+	if (view == core->cluster.view)
 		return;
-	core->view = view;
+	core->cluster.view = view;
 	node_each(core, i)
-		core->nodes[i].heard = false;
-	service_each(core, service)
-		service->view_epoch = 0;
-	core->state_due = true;
+		core->nodes[i].daemon.heard = false;
+	claim_new_view(core);
+	model_announce(core);
 }
 
 static void keep_members(struct core *core, const struct core_member *members, unsigned count)
 {
-	core->member_count = 0;
-	for (unsigned i = 0; i < count && core->member_count < CORE_NODES * 2; i++) {
-		unsigned at = core->member_count++;
+	core->cluster.member_count = 0;
+	for (unsigned i = 0; i < count && core->cluster.member_count < CORE_NODES * 2; i++) {
+		unsigned at = core->cluster.member_count++;
 
-		for (; at > 0 && member_before(members[i], core->members[at - 1]); at--)
-			core->members[at] = core->members[at - 1];
-		core->members[at] = members[i];
+		for (; at > 0 && member_before(members[i], core->cluster.members[at - 1]); at--)
+			core->cluster.members[at] = core->cluster.members[at - 1];
+		core->cluster.members[at] = members[i];
 	}
 }
 
 static const struct core_member *find_member(const struct core *core, uint32_t nodeid)
 {
-	for (unsigned i = 0; i < core->member_count; i++)
-		if (core->members[i].nodeid == nodeid)
-			return &core->members[i];
+	for (unsigned i = 0; i < core->cluster.member_count; i++)
+		if (core->cluster.members[i].nodeid == nodeid)
+			return &core->cluster.members[i];
 	return NULL;
 }
 
@@ -86,23 +87,23 @@ static void appeared(struct core *core, int index, uint32_t pid)
 {
 	struct node *node = &core->nodes[index];
 
-	node->present = true;
-	node->pid = pid;
-	node->incarnation = 0;
-	node->heard = false;
-	node->silent = false;
-	node->since_ms = core->now_ms;
-	node->heard_ms = core->now_ms;
-	node->speaks = 0;
-	node->acknowledged = 0;
+	node->presence.present = true;
+	node->presence.pid = pid;
+	node->daemon.incarnation = 0;
+	node->daemon.heard = false;
+	silence_forget(node);
+	node->presence.since_ms = core->now_ms;
+	silence_begin(core, node);
+	node->daemon.speaks = 0;
+	node->daemon.acknowledged = 0;
 	fencer_forget(node);
 	model_changed(core);
-	if (node->away) /* meanwhile it may have been set up anew */
-		node->state.watchdog_ms = node->state.lease_ms = 0;
-	node->away = false;
+	if (node->presence.away) /* meanwhile it may have been set up anew */
+		node->daemon.state.watchdog_ms = node->daemon.state.lease_ms = 0;
+	node->presence.away = false;
 	peer_state_forget(node);
 	model_forget_state(core, index);
-	node->leaps = false;
+	node->daemon.leaps = false;
 	fencing_forget(core, index);
 	if (index != core->self)
 		update_record_node(core, REASON_NODE_JOINED, index);
@@ -115,32 +116,32 @@ static void consider_acquired(struct core *core, int index)
 	service_each(core, service)
 		if ((service->claim.node == CORE_NONE || phase_is_untouched(core, service)) &&
 		    model_lists(service, index) && intent_wants_up(service))
-			service->perhaps_taken = true;
+			service->start.perhaps_taken = true;
 }
 
 static void vanished(struct core *core, int index, enum core_leave reason)
 {
 	struct node *node = &core->nodes[index];
 
-	if (!node->present)
+	if (!node->presence.present)
 		return;
-	if (core->self != CORE_NONE && index != core->self && !node->goodbye)
+	if (core->self != CORE_NONE && index != core->self && !node->daemon.goodbye)
 		power_fencer_lost(core);
-	node->unheard = !node->seen;
-	node->away = node->away || reason == CORE_NODEDOWN;
-	node->present = false;
-	node->heard = false;
-	node->silent = false;
-	node->since_ms = core->now_ms;
+	node->daemon.unheard = !node->daemon.seen;
+	node->presence.away = node->presence.away || reason == CORE_NODEDOWN;
+	node->presence.present = false;
+	node->daemon.heard = false;
+	silence_forget(node);
+	node->presence.since_ms = core->now_ms;
 	if (index == core->self)
 		return;
-	if (node->goodbye)
+	if (node->daemon.goodbye)
 		update_record_node(core, REASON_NODE_LEFT, index);
 	else if (reason == CORE_NODEDOWN)
 		update_record_node(core, REASON_NODE_LOST, index);
 	else
 		update_record_node(core, REASON_NODE_PROCDOWN, index);
-	if (!node->goodbye) {
+	if (!node->daemon.goodbye) {
 		consider_acquired(core, index);
 		last_active_lost(core, index);
 		return;
@@ -152,13 +153,13 @@ static void vanished(struct core *core, int index, enum core_leave reason)
 
 void presence_connected(struct core *core, uint64_t incarnation)
 {
-	core->connected = true;
-	core->incarnation = incarnation;
-	core->ring_known = false;
-	core->quorum_known = false;
-	core->member_count = 0;
-	core->view = 0;
-	core->state_sent_ms = 0;
+	core->cluster.connected = true;
+	core->cluster.incarnation = incarnation;
+	core->cluster.ring_known = false;
+	core->cluster.quorum_known = false;
+	core->cluster.member_count = 0;
+	core->cluster.view = 0;
+	model_forget_announced(core);
 	peer_state_forget_absent(core); /* an agent may have ended while nothing was seen */
 	silence_missed(core);
 	lease_connected(core);
@@ -169,30 +170,30 @@ void presence_connected(struct core *core, uint64_t incarnation)
    proved off may be switched on, join others and start a service meanwhile. */
 void presence_disconnected(struct core *core)
 {
-	core->connected = false;
-	core->ring_known = false;
-	core->quorum_known = false;
-	core->quorate = false;
-	core->member_count = 0;
-	core->view = 0;
+	core->cluster.connected = false;
+	core->cluster.ring_known = false;
+	core->cluster.quorum_known = false;
+	core->cluster.quorate = false;
+	core->cluster.member_count = 0;
+	core->cluster.view = 0;
 	node_each(core, i) {
 		struct node *node = &core->nodes[i];
 
-		if (node->present)
-			node->since_ms = core->now_ms;
-		node->present = false;
-		node->away = true;
-		if (node->in_ring) {
-			node->in_ring = false;
+		if (node->presence.present)
+			node->presence.since_ms = core->now_ms;
+		node->presence.present = false;
+		node->presence.away = true;
+		if (node->presence.in_ring) {
+			node->presence.in_ring = false;
 			fence_race_begin(core, i, false);
 			replica_remember(core, i);
 		}
-		node->heard = false;
-		node->silent = false;
+		node->daemon.heard = false;
+		silence_forget(node);
 		peer_state_forget(node);
 	}
 	service_each(core, service)
-		service->acquire_sent_ms = 0;
+		service->acquire.sent_ms = 0;
 	last_active_forget(core);
 	update_record_node(core, REASON_DISCONNECTED, CORE_NONE);
 }
@@ -215,29 +216,29 @@ void presence_members(struct core *core, const struct core_event *event)
 		/* Corosync tells the new ring next. Until then it is unknown to which ring this
 		   belongs. */
 		if (event->members.left[i].reason == CORE_NODEDOWN)
-			core->ring_known = false;
+			core->cluster.ring_known = false;
 	}
 	keep_members(core, event->members.members, event->members.member_count);
 	node_each(core, i) {
 		struct node *node = &core->nodes[i];
 		const struct core_member *member = find_member(core, node->nodeid);
 
-		if (member && node->present && member->pid != node->pid)
+		if (member && node->presence.present && member->pid != node->presence.pid)
 			vanished(core, i, CORE_PROCDOWN);
-		if (member && !node->present &&
+		if (member && !node->presence.present &&
 		    (!is_ghost(core, node->nodeid) || is_joining(event, node->nodeid)))
 			appeared(core, i, member->pid);
 		else if (!member)
 			vanished(core, i, CORE_NODEDOWN);
 	}
 	update_view(core);
-	update_record(core, REASON_VIEW, NULL, CORE_NONE, CORE_NONE, core->member_count);
+	update_record(core, REASON_VIEW, NULL, CORE_NONE, CORE_NONE, core->cluster.member_count);
 }
 
 static bool is_in_ring(const struct core *core, uint32_t nodeid)
 {
-	for (unsigned i = 0; i < core->ring_size; i++)
-		if (core->ring_nodeids[i] == nodeid)
+	for (unsigned i = 0; i < core->cluster.ring_size; i++)
+		if (core->cluster.ring_nodeids[i] == nodeid)
 			return true;
 	return false;
 }
@@ -245,7 +246,7 @@ static bool is_in_ring(const struct core *core, uint32_t nodeid)
 /* Others have formed a ring without this node. Alone with a quorum device it cannot tell. */
 static bool may_have_missed_rings(const struct core *core, const struct core_event *event)
 {
-	return event->ring.ring.seq > core->ring.seq + RING_STEP ||
+	return event->ring.ring.seq > core->cluster.ring.seq + RING_STEP ||
 	       (core->settings.device_ms != 0 && event->ring.nodeid_count == 1);
 }
 
@@ -253,25 +254,26 @@ void presence_ring(struct core *core, const struct core_event *event)
 {
 	if (may_have_missed_rings(core, event))
 		lease_missed(core);
-	core->ring_known = true;
-	core->ring = event->ring.ring;
-	core->ring_ms = core->now_ms;
-	core->ring_size = 0;
+	core->cluster.ring_known = true;
+	core->cluster.ring = event->ring.ring;
+	core->cluster.ring_ms = core->now_ms;
+	core->cluster.ring_size = 0;
 	for (unsigned i = 0; i < event->ring.nodeid_count && i < CORE_NODES * 2; i++)
-		core->ring_nodeids[core->ring_size++] = event->ring.nodeids[i];
+		core->cluster.ring_nodeids[core->cluster.ring_size++] = event->ring.nodeids[i];
 	node_each(core, i) {
 		struct node *node = &core->nodes[i];
-		bool in_ring = is_in_ring(core, node->nodeid), lost = node->in_ring && !in_ring;
+		bool in_ring = is_in_ring(core, node->nodeid),
+		     lost = node->presence.in_ring && !in_ring;
 
 		if (lost) {
 			replica_lost(core, i);
 			fence_race_begin(core, i, true);
-		} else if (!in_ring && node->out_ms == 0) {
+		} else if (!in_ring && node->race.out_ms == 0) {
 			replica_recall(core, i);
 			fence_race_begin(core, i, false);
 		}
-		node->in_ring = in_ring;
-		node->away = node->away || !in_ring;
+		node->presence.in_ring = in_ring;
+		node->presence.away = node->presence.away || !in_ring;
 		if (!in_ring)
 			vanished(core, i, CORE_NODEDOWN); /* even if the group still has it */
 		if (lost || in_ring)
@@ -283,15 +285,15 @@ void presence_ring(struct core *core, const struct core_event *event)
 /* The list of nodes was read anew, and may name a node that had joined before. */
 void presence_listed(struct core *core)
 {
-	if (!core->relisted || !core->ring_known)
+	if (!core->cluster.relisted || !core->cluster.ring_known)
 		return;
-	core->relisted = false;
+	core->cluster.relisted = false;
 	node_each(core, i) {
 		struct node *node = &core->nodes[i];
 		const struct core_member *member = find_member(core, node->nodeid);
 
-		node->in_ring = is_in_ring(core, node->nodeid);
-		if (member && node->in_ring && !node->present)
+		node->presence.in_ring = is_in_ring(core, node->nodeid);
+		if (member && node->presence.in_ring && !node->presence.present)
 			appeared(core, i, member->pid);
 	}
 	update_view(core);
@@ -299,15 +301,21 @@ void presence_listed(struct core *core)
 
 void presence_quorum(struct core *core, bool quorate, struct core_ring ring)
 {
-	if (!core->quorum_known || !core->quorate || !model_same_ring(core->quorum_ring, ring))
-		core->quorate_ms = core->now_ms;
-	if (quorate != core->quorate)
+	if (!core->cluster.quorum_known || !core->cluster.quorate ||
+	    !model_same_ring(core->cluster.quorum_ring, ring))
+		core->cluster.quorate_ms = core->now_ms;
+	if (quorate != core->cluster.quorate)
 		update_record_node(core, quorate ? REASON_QUORATE : REASON_INQUORATE, CORE_NONE);
 	/* A quorum device may vote here later than on the other node. If that one dies before we
 	   have a lease, our copy does not count as equal. So the heartbeat does not wait. */
-	if (quorate && model_has_leases(core) && !core->lease_proved)
-		core->state_due = true;
-	core->quorum_known = true;
-	core->quorate = quorate;
-	core->quorum_ring = ring;
+	if (quorate && model_has_leases(core) && !core->lease.proved)
+		model_announce(core);
+	core->cluster.quorum_known = true;
+	core->cluster.quorate = quorate;
+	core->cluster.quorum_ring = ring;
+}
+
+void presence_relist(struct core *core)
+{
+	core->cluster.relisted = true;
 }

@@ -13,5 +13,7 @@ void presence_ring(struct core *core, const struct core_event *event);
 void presence_quorum(struct core *core, bool quorate, struct core_ring ring);
 /* If corosync's list of nodes was read anew. */
 void presence_listed(struct core *core);
+/* Corosync's node list was read again; presence_listed() applies it. */
+void presence_relist(struct core *core);
 
 #endif

@@ -68,16 +68,16 @@ static void merge_intents(struct core *core, const struct message *message)
 	if (!changed)
 		return;
 	storing_begin(core);
-	core->state_due = true; /* the node that gave the order waits until all have heard it */
+	model_announce(core); /* the node that gave the order waits until all have heard it */
 }
 
 static void hear_unsure(struct core *core, struct service *service, int node)
 {
-	uint64_t *since_ms = &service->unsure_ms[node];
+	uint64_t *since_ms = &service->reported.unsure_ms[node];
 
-	if (service->told[node].phase != PHASE_UNKNOWN)
+	if (service->reported.by[node].phase != PHASE_UNKNOWN)
 		*since_ms = 0;
-	else if (*since_ms < core->nodes[node].since_ms || *since_ms == 0)
+	else if (*since_ms < core->nodes[node].presence.since_ms || *since_ms == 0)
 		*since_ms = core->now_ms;
 }
 
@@ -89,10 +89,10 @@ static void receive_services(struct core *core, int node, const struct message *
 	} before[CONFIG_SERVICES] = {0};
 
 	service_each(core, service) {
-		before[service->index].phase = service->told[node].phase;
+		before[service->index].phase = service->reported.by[node].phase;
 		before[service->index].connected =
-			service->told[node].storage.link == STORAGE_CONNECTED;
-		service->told[node] = (struct service_state){0};
+			service->reported.by[node].storage.link == STORAGE_CONNECTED;
+		service->reported.by[node] = (struct service_state){0};
 	}
 	for (unsigned i = 0; i < message->service_count; i++) {
 		const struct message_service *told = &message->services[i];
@@ -100,10 +100,10 @@ static void receive_services(struct core *core, int node, const struct message *
 
 		if (!service)
 			continue;
-		service->told[node] = told->state;
-		service->told[node].told = true;
-		service->told[node].phase = told->phase;
-		service->told[node].epoch = told->epoch;
+		service->reported.by[node] = told->state;
+		service->reported.by[node].told = true;
+		service->reported.by[node].phase = told->phase;
+		service->reported.by[node].epoch = told->epoch;
 		claim_learn(core, service, node, told->phase, told->epoch);
 		tell_progress(core, service, node, before[service->index].phase, told);
 		lease_disk_told(core, service, node, before[service->index].connected);
@@ -119,8 +119,8 @@ static void hear_acknowledgement(struct core *core, int index, const struct mess
 	for (unsigned i = 0; i < message->heard_count; i++) {
 		fencer_met(&core->nodes[index], message->heard[i].nodeid);
 		if (message->heard[i].nodeid == core->settings.nodeid &&
-		    model_reached(core->state_sequence, message->heard[i].sequence))
-			core->nodes[index].acknowledged = message->heard[i].sequence;
+		    model_reached(core->state.sequence, message->heard[i].sequence))
+			core->nodes[index].daemon.acknowledged = message->heard[i].sequence;
 	}
 }
 
@@ -128,9 +128,9 @@ static void receive_state(struct core *core, int index, const struct message *me
 {
 	struct node *node = &core->nodes[index];
 
-	if (message->view != core->view) {
+	if (message->view != core->cluster.view) {
 		if (index == core->self)
-			core->state_due = true;
+			model_announce(core);
 		return;
 	}
 	if (index == core->self)
@@ -139,20 +139,20 @@ static void receive_state(struct core *core, int index, const struct message *me
 		hear_acknowledgement(core, index, message);
 		lease_acknowledged(core);
 	}
-	node->heard = index != core->self ||
-		      (int32_t)(message->state.sequence - core->slept_sequence) > 0;
-	if (!node->seen)
+	node->daemon.heard = index != core->self ||
+			     (int32_t)(message->state.sequence - core->stall.sequence) > 0;
+	if (!node->daemon.seen)
 		fencer_note_met(core, index);
-	node->seen = true;
-	node->unheard = false;
-	node->state = message->state;
+	node->daemon.seen = true;
+	node->daemon.unheard = false;
+	node->daemon.state = message->state;
 	if (message->state.cuts == core->settings.nodeid)
-		core->doomed_ms = core->now_ms + CONFIG_CUT_MS;
+		core->peer_fencing.until_ms = core->now_ms + CONFIG_CUT_MS;
 	merge_intents(core, message);
 	receive_services(core, index, message);
 	pledge_heard(core);
 	if (message->leaving)
-		node->goodbye = true;
+		node->daemon.goodbye = true;
 }
 
 /* Proof that a node is off counts in every view, but only against the daemon that is gone. */
@@ -164,18 +164,18 @@ static void receive_evidence(struct core *core, const struct message *message)
 	if (index == CORE_NONE)
 		return;
 	node = &core->nodes[index];
-	if (node->present ||
-	    (node->incarnation && message->against && node->incarnation != message->against))
+	if (node->presence.present || (node->daemon.incarnation && message->against &&
+				       node->daemon.incarnation != message->against))
 		return;
-	if (message->confirmed && !node->confirmed)
+	if (message->confirmed && !node->proof.confirmed)
 		update_record_node(core, REASON_CONFIRMED_DOWN, index);
-	if (!message->confirmed && !node->fenced)
+	if (!message->confirmed && !node->proof.fenced)
 		update_record_node(core, REASON_FENCED, index);
 	if (message->confirmed) {
-		node->confirmed = true;
-		node->loss_accepted = node->loss_accepted || message->loss_accepted;
+		node->proof.confirmed = true;
+		node->proof.loss_accepted = node->proof.loss_accepted || message->loss_accepted;
 	} else {
-		node->fenced = true;
+		node->proof.fenced = true;
 	}
 }
 
@@ -191,7 +191,7 @@ static void receive_discard(struct core *core, const struct message *message)
 	struct service *service = model_service(core, message->services[0].name);
 	int node = model_node(core, message->nodeid);
 
-	if (message->view == core->view && service && node != CORE_NONE)
+	if (message->view == core->cluster.view && service && node != CORE_NONE)
 		split_brain_ordered(core, service, node, &message->seen,
 				    message->incarnation + message->id);
 }
@@ -200,13 +200,13 @@ static void receive_other_version(struct core *core, int index, const struct mes
 {
 	struct node *node = &core->nodes[index];
 
-	if (message->view != core->view)
+	if (message->view != core->cluster.view)
 		return;
-	if (!node->seen)
+	if (!node->daemon.seen)
 		fencer_note_met(core, index);
-	node->heard = node->seen = true;
-	node->goodbye = node->goodbye || message->leaving;
-	node->state = (struct node_state){0};
+	node->daemon.heard = node->daemon.seen = true;
+	node->daemon.goodbye = node->daemon.goodbye || message->leaving;
+	node->daemon.state = (struct node_state){0};
 	receive_services(core, index, message);
 }
 
@@ -229,7 +229,7 @@ static void receive(struct core *core, int index, const struct message *message)
 		reload_ordered(core, message->id);
 		break;
 	case MESSAGE_COMMIT:
-		if (message->view == core->view)
+		if (message->view == core->cluster.view)
 			reload_commit(core, message->digest);
 		break;
 	case MESSAGE_DISCARD:
@@ -247,32 +247,33 @@ void receive_message(struct core *core, uint32_t nodeid, uint32_t pid, const uin
 	struct message message;
 	struct node *node;
 
-	if (index == CORE_NONE || !core->nodes[index].present || core->nodes[index].pid != pid)
+	if (index == CORE_NONE || !core->nodes[index].presence.present ||
+	    core->nodes[index].presence.pid != pid)
 		return;
 	if (!message_decode(&message, bytes, size, core->settings.protocol))
 		return;
 	node = &core->nodes[index];
-	if (index == core->self && message.incarnation != core->incarnation)
+	if (index == core->self && message.incarnation != core->cluster.incarnation)
 		return;
 	if (counter_check_is_in(core, &message)) {
-		if (!node->leaps)
+		if (!node->daemon.leaps)
 			update_record_node(core, REASON_NODE_LEAPS, index);
-		node->leaps = true;
+		node->daemon.leaps = true;
 		return;
 	}
-	if (node->incarnation != message.incarnation) {
+	if (node->daemon.incarnation != message.incarnation) {
 		/* This is another daemon, though it may have the same pid. */
-		node->incarnation = message.incarnation;
-		node->heard = false;
-		node->goodbye = false;
-		node->acknowledged = 0;
+		node->daemon.incarnation = message.incarnation;
+		node->daemon.heard = false;
+		node->daemon.goodbye = false;
+		node->daemon.acknowledged = 0;
 		fencer_forget(node);
 		model_forget_state(core, index);
 	}
 	silence_heard(core, index);
-	if (node->speaks != message.speaks) {
-		node->speaks = message.speaks;
-		core->state_due = true; /* perhaps in another version */
+	if (node->daemon.speaks != message.speaks) {
+		node->daemon.speaks = message.speaks;
+		model_announce(core); /* perhaps in another version */
 	}
 	if (message.understood)
 		receive(core, index, &message);

@@ -20,30 +20,32 @@ struct service_state state_of_service(const struct core *core, const struct serv
 {
 	struct service_state state = {.told = true};
 
-	state.phase = service->phase;
+	state.phase = service->local.phase;
 	/* A child that does not die may still do anything: that is not "stopped". */
-	if (service->phase == PHASE_STOPPED && !phase_is_idle(service))
+	if (service->local.phase == PHASE_STOPPED && !phase_is_idle(service))
 		state.phase = PHASE_UNKNOWN;
-	state.step = service->step;
-	if (service->phase == PHASE_STOPPING && service->step == CORE_NONE && service->up > 0)
-		state.step = (int)service->up - 1;
-	state.epoch = phase_claims(service->phase) ? service->epoch : service->durable->epoch;
-	state.last_epoch = service->last_epoch;
+	state.step = service->op.resource;
+	if (service->local.phase == PHASE_STOPPING && service->op.resource == CORE_NONE &&
+	    service->stack.up > 0)
+		state.step = (int)service->stack.up - 1;
+	state.epoch =
+		phase_claims(service->local.phase) ? service->stack.epoch : service->durable->epoch;
+	state.last_epoch = service->stack.last_epoch;
 	state.failures = failures_count(core, service);
 	state.barred = service->durable->barred;
-	state.retrying = service->start_retry_ms > core->now_ms;
+	state.retrying = service->failures.start_retry_ms > core->now_ms;
 	state.current = replica_current(core, service);
-	state.foreign = service->foreign;
-	state.stop_failed = service->phase == PHASE_STOPPING && service->failed_stop;
-	state.stuck = service->stuck;
+	state.foreign = service->vip.foreign;
+	state.stop_failed = service->local.phase == PHASE_STOPPING && service->stop.failed;
+	state.stuck = service->child.stuck;
 	state.asks = fence_peer_asks(core, service);
-	state.storage = service->storage;
+	state.storage = service->replica.storage;
 	state.storage.split_brain = split_brain_is_known(core, service);
-	state.discard = service->discard;
-	state.discard_order = service->discard_order;
-	state.carrier = service->carrier;
-	if (service->phase == PHASE_ACTIVE && service->left_above)
-		state.until = service->up;
+	state.discard = service->discard.state;
+	state.discard_order = service->discard.request;
+	state.carrier = service->carrier.state;
+	if (service->local.phase == PHASE_ACTIVE && service->stack.left_above)
+		state.until = service->stack.up;
 	state.last_holder = last_active_told(service);
 	state.pledge = pledge_told(core, service);
 	return state;
@@ -51,35 +53,35 @@ struct service_state state_of_service(const struct core *core, const struct serv
 
 static void fill_node(const struct core *core, struct node_state *state)
 {
-	state->sequence = core->state_sequence;
+	state->sequence = core->state.sequence;
 	state->digest = model_digest(core->config);
-	state->staged = core->staged ? model_digest(core->staged) : 0;
-	state->stage = core->stage;
-	state->stage_service = core->stage_service;
-	state->stage_id = core->stage_id;
+	state->staged = core->reload.staged ? model_digest(core->reload.staged) : 0;
+	state->stage = core->reload.result;
+	state->stage_service = core->reload.service;
+	state->stage_id = core->reload.request;
 	/* No service may move to a node that is about to be reset, either. */
-	state->ending = core->ending || core->reset_ms != 0;
-	state->store_failed = core->store_failed;
+	state->ending = core->ending.shutdown || core->self_fence.at_ms != 0;
+	state->store_failed = core->store.failed;
 	node_each(core, i) {
-		state->fence_failed = state->fence_failed || core->nodes[i].fence_failures != 0;
+		state->fence_failed = state->fence_failed || core->nodes[i].retry.failures != 0;
 		if (fence_agent_awaits_cut(core, i) ||
-		    (core->nodes[i].fence_ordered && state->cuts == 0))
+		    (core->nodes[i].fencing.requested && state->cuts == 0))
 			state->cuts = core->nodes[i].nodeid;
 	}
-	state->gateway = core->gateway;
+	state->gateway = core->gateway.state;
 	state->alone_after_ms = continue_alone_after_ms(core);
 	state->mode = (uint8_t)model_mode(core);
 	state->watchdog_ms = lease_told_watchdog(core);
-	state->lease_ms = !model_has_leases(core)    ? 0
-			  : core->last_words_ms != 0 ? LEASE_GIVEN_UP_MS
-						     : lease_told_ms(core);
+	state->lease_ms = !model_has_leases(core)	    ? 0
+			  : core->self_fence.notice_ms != 0 ? LEASE_GIVEN_UP_MS
+							    : lease_told_ms(core);
 }
 
 static void fill_state(const struct core *core, struct message *message)
 {
 	send_begin(core, message, MESSAGE_STATE);
 	fill_node(core, &message->state);
-	message->leaving = core->goodbye_ms != 0;
+	message->leaving = core->ending.goodbye_ms != 0;
 	message->service_count = core->config->service_count;
 	service_each(core, service) {
 		struct message_service *told = &message->services[service->index];
@@ -99,10 +101,11 @@ static void fill_state(const struct core *core, struct message *message)
 		message->standby[message->standby_count++].intent = core->durable.nodes[i].standby;
 	}
 	node_each(core, i) {
-		if (i == core->self || !core->nodes[i].heard)
+		if (i == core->self || !core->nodes[i].daemon.heard)
 			continue;
 		message->heard[message->heard_count].nodeid = core->nodes[i].nodeid;
-		message->heard[message->heard_count++].sequence = core->nodes[i].state.sequence;
+		message->heard[message->heard_count++].sequence =
+			core->nodes[i].daemon.state.sequence;
 	}
 }
 
@@ -111,19 +114,17 @@ void state_send(struct core *core)
 	uint64_t interval_ms = core->config->state_interval_ms;
 	struct message message;
 
-	if (core->view == 0)
+	if (core->cluster.view == 0)
 		return;
-	if (!core->state_due && core->state_sent_ms != 0 &&
-	    !update_is_due(core, core->state_sent_ms + interval_ms))
+	if (!core->outbox.state_due && core->outbox.state_sent_ms != 0 &&
+	    !update_is_due(core, core->outbox.state_sent_ms + interval_ms))
 		return;
-	core->state_sequence++;
+	core->state.sequence++;
 	fill_state(core, &message);
 	if (!send_finish(core, &message))
 		return;
-	lease_sent(core, core->state_sequence);
-	if (core->disarming && core->disarm_sequence == 0)
-		core->disarm_sequence = core->state_sequence;
-	core->state_due = false;
-	core->state_sent_ms = core->now_ms;
+	lease_sent(core, core->state.sequence);
+	lease_watchdog_reported(core);
+	model_announced(core);
 	update_wake(core, core->now_ms + interval_ms);
 }

@@ -42,7 +42,7 @@ static void because(const struct core *core, struct core_service_status *status,
 static const struct service_state *told_by(const struct core *core, const struct service *service,
 					   int node, const struct service_state *self)
 {
-	return node == core->self ? self : &service->told[node];
+	return node == core->self ? self : &service->reported.by[node];
 }
 
 static uint64_t until(uint64_t at_ms, uint64_t now_ms)
@@ -66,12 +66,12 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 {
 	const struct node *other = &core->nodes[node];
 
-	if (service->claim.node == node && !other->present)
+	if (service->claim.node == node && !other->presence.present)
 		because(core, status, service, REASON_WHY_HOLDER_ABSENT, node);
 	if (view_counts(core, node)) {
-		const struct service_state *told = &service->told[node];
+		const struct service_state *told = &service->reported.by[node];
 
-		if (!other->heard)
+		if (!other->daemon.heard)
 			because(core, status, service, REASON_WHY_STATE, node);
 		else if (!told->told)
 			because(core, status, service,
@@ -85,31 +85,32 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 		return;
 	}
 	because(core, status, service, REASON_WHY_CLEARANCE, node);
-	if (other->told_fencing_ms != 0 && !other->in_ring && fence_race_is_cut_off(core, node))
+	if (other->fencing.planned_ms != 0 && !other->presence.in_ring &&
+	    fence_race_is_cut_off(core, node))
 		because(core, status, service, REASON_WHY_CLEARANCE_CUT_OFF, node);
-	else if ((fence_agent_cuts(core, node) || other->fencing == FENCING_LOOKS) &&
-		 other->fence_failures == 0)
+	else if ((fence_agent_cuts(core, node) || other->agent.phase == FENCING_LOOKS) &&
+		 other->retry.failures == 0)
 		because(core, status, service, REASON_WHY_CLEARANCE_FENCING, node);
-	else if (other->told_fencing_ms != 0 && other->fence_failures != 0)
+	else if (other->fencing.planned_ms != 0 && other->retry.failures != 0)
 		because_of(core, status, service, REASON_WHY_CLEARANCE_FENCE_FAILED, CORE_NONE,
-			   node, until(other->told_fencing_ms, core->now_ms));
-	else if (other->told_fencing_ms != 0)
+			   node, until(other->fencing.planned_ms, core->now_ms));
+	else if (other->fencing.planned_ms != 0)
 		because_of(core, status, service, REASON_WHY_CLEARANCE_DELAY, CORE_NONE, node,
-			   until(other->told_fencing_ms, core->now_ms));
+			   until(other->fencing.planned_ms, core->now_ms));
 	else if (lease_expires_ms(core, service, node) != UINT64_MAX)
 		why_leased(core, status, service, node);
-	else if (model_mode(core) == MODE_THIRD_VOTE && !other->in_ring)
+	else if (model_mode(core) == MODE_THIRD_VOTE && !other->presence.in_ring)
 		because(core, status, service, REASON_WHY_CLEARANCE_UNARMED, node);
 	else if (model_mode(core) == MODE_MANUAL)
 		because(core, status, service, REASON_WHY_CLEARANCE_MANUAL, node);
-	else if (!other->seen)
+	else if (!other->daemon.seen)
 		because(core, status, service, REASON_WHY_CLEARANCE_BOOT, node);
 }
 
 static void why_cluster(const struct core *core, struct core_service_status *status,
 			const struct service *service)
 {
-	if (!core->connected) {
+	if (!core->cluster.connected) {
 		because(core, status, service, REASON_WHY_NO_COROSYNC, CORE_NONE);
 		return;
 	}
@@ -120,7 +121,7 @@ static void why_cluster(const struct core *core, struct core_service_status *sta
 	if (!view_quorate(core))
 		because(core, status, service, REASON_WHY_NO_QUORUM, CORE_NONE);
 	node_each(core, i)
-		if (view_counts(core, i) && !core->nodes[i].heard)
+		if (view_counts(core, i) && !core->nodes[i].daemon.heard)
 			because(core, status, service, REASON_WHY_STATE, i);
 }
 
@@ -134,7 +135,8 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 			because(core, status, service, REASON_WHY_BARRED, i);
 		if (!model_lists(service, i) || !view_counts(core, i))
 			continue;
-		if (core->nodes[i].state.gateway == CARRIER_LOST && obstacle != REASON_WHY_GATEWAY)
+		if (core->nodes[i].daemon.state.gateway == CARRIER_LOST &&
+		    obstacle != REASON_WHY_GATEWAY)
 			because(core, status, service, REASON_WHY_GATEWAY, i);
 		/* These are told already, a lost carrier of the holder, too. */
 		if (obstacle == REASON_NONE || obstacle == REASON_WHY_STATE ||
@@ -161,7 +163,7 @@ static void why_failing(const struct core *core, struct core_service_status *sta
 	node_each(core, i) {
 		const struct service_state *told = told_by(core, service, i, self);
 
-		if (i != core->self && !core->nodes[i].present)
+		if (i != core->self && !core->nodes[i].presence.present)
 			continue;
 		if (told->stuck)
 			because_of(core, status, service, REASON_WHY_STUCK, told->step, i, 0);
@@ -179,7 +181,7 @@ static void why_foreign(const struct core *core, struct core_service_status *sta
 
 	/* If our corosync stood still, we may not know yet who has taken the service meanwhile.
 	   We do once a heartbeat that was sent after the answer has come back. */
-	if (suspect == CORE_NONE && core->echo_ms < service->answered_ms)
+	if (suspect == CORE_NONE && core->lease.echo_ms < service->vip.answered_ms)
 		return;
 	if (suspect == CORE_NONE)
 		because_of(core, status, service, REASON_WHY_FOREIGN, address, core->self, 0);
@@ -190,27 +192,27 @@ static void why_foreign(const struct core *core, struct core_service_status *sta
 static void why_here(const struct core *core, struct core_service_status *status,
 		     const struct service *service)
 {
-	if (service->foreign)
+	if (service->vip.foreign)
 		why_foreign(core, status, service);
-	if (core->reset_ms != 0)
+	if (core->self_fence.at_ms != 0)
 		because(core, status, service, REASON_WHY_RESET, core->self);
 	if (pledge_awaits(core, service) != CORE_NONE)
 		because(core, status, service, REASON_WHY_PLEDGE, pledge_awaits(core, service));
-	if (core->store_failed)
+	if (core->store.failed)
 		because(core, status, service, REASON_WHY_STORE, core->self);
-	if (service->start_retry_ms > core->now_ms && service->phase == PHASE_STOPPED &&
-	    status->holder == 0)
+	if (service->failures.start_retry_ms > core->now_ms &&
+	    service->local.phase == PHASE_STOPPED && status->holder == 0)
 		because_of(core, status, service, REASON_WHY_RETRY, CORE_NONE, core->self,
-			   service->start_retry_ms - core->now_ms);
+			   service->failures.start_retry_ms - core->now_ms);
 }
 
 static void why_held(const struct core *core, struct core_service_status *status,
 		     const struct service *service, int holder)
 {
-	uint64_t for_ms = until(core->now_ms, service->step_since_ms);
+	uint64_t for_ms = until(core->now_ms, service->op.since_ms);
 	int next = intent_target(core, service);
-	enum carrier carrier =
-		holder == core->self ? service->carrier : service->told[holder].carrier;
+	enum carrier carrier = holder == core->self ? service->carrier.state
+						    : service->reported.by[holder].carrier;
 
 	if (holder != core->self)
 		for_ms = 0;
@@ -243,7 +245,7 @@ static void why_waiting(const struct core *core, struct core_service_status *sta
 	enum reason_code why;
 	int winner = CORE_NONE;
 
-	if (!core->connected)
+	if (!core->cluster.connected)
 		return;
 	if (view_settled(core))
 		winner = election_winner(core, service, &why);
@@ -270,20 +272,22 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 		because_of(core, status, service, REASON_WHY_CONTINUE_ALONE, CORE_NONE, other,
 			   until(fence_peer_alone_ms(core, service), core->now_ms));
 	/* A node that is here cannot be confirmed as down. */
-	if (other != CORE_NONE && other != core->self && !core->nodes[other].present)
+	if (other != CORE_NONE && other != core->self && !core->nodes[other].presence.present)
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
 }
 
 static uint32_t watchdog_ms(const struct core *core, int node)
 {
-	return node == core->self ? core->watchdog_ms : core->nodes[node].state.watchdog_ms;
+	return node == core->self ? core->watchdog.timeout_ms
+				  : core->nodes[node].daemon.state.watchdog_ms;
 }
 
 static void why_of_service(const struct core *core, struct core_service_status *status,
 			   const struct service *service, int holder,
 			   const struct service_state *self)
 {
-	bool here = holder != CORE_NONE && (holder == core->self || core->nodes[holder].present);
+	bool here = holder != CORE_NONE &&
+		    (holder == core->self || core->nodes[holder].presence.present);
 	bool split = false;
 
 	node_each(core, i) {
@@ -330,9 +334,10 @@ static void why_of_service(const struct core *core, struct core_service_status *
    does until corosync has formed another ring; with a quorum device, that has to vote first. */
 static bool is_deaf(const struct core *core)
 {
-	uint64_t since_ms = core->echo_ms > core->ring_ms ? core->echo_ms : core->ring_ms;
+	uint64_t since_ms = core->lease.echo_ms > core->cluster.ring_ms ? core->lease.echo_ms
+									: core->cluster.ring_ms;
 
-	return core->ring_known && silence_is_ours(core) &&
+	return core->cluster.ring_known && silence_is_ours(core) &&
 	       core->now_ms > since_ms + silence_ms(core) + 3 * (uint64_t)core->settings.device_ms;
 }
 
@@ -341,8 +346,9 @@ static bool is_quiet(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return index != core->self && node->present && !node->silent &&
-	       core->now_ms > node->heard_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
+	return index != core->self && node->presence.present && !node->silence.silent &&
+	       core->now_ms >
+		       node->silence.heard_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
 }
 
 static void node_status(const struct core *core, int index, struct core_node_status *status)
@@ -350,32 +356,33 @@ static void node_status(const struct core *core, int index, struct core_node_sta
 	const struct node *node = &core->nodes[index];
 	int reference = core->config->service_count ? election_reference(core, &core->services[0])
 						    : CORE_NONE;
-	uint64_t digest = index == core->self ? model_digest(core->config) : node->state.digest;
+	uint64_t digest =
+		index == core->self ? model_digest(core->config) : node->daemon.state.digest;
 
 	status->nodeid = node->nodeid;
 	status->self = index == core->self;
-	status->member = node->in_ring;
-	status->present = node->present;
-	status->heard = node->heard;
-	status->silent = index == core->self ? is_deaf(core) : node->silent;
+	status->member = node->presence.in_ring;
+	status->present = node->presence.present;
+	status->heard = node->daemon.heard;
+	status->silent = index == core->self ? is_deaf(core) : node->silence.silent;
 	status->quiet = is_quiet(core, index);
 	status->standby = intent_is_standby(core, index);
 	status->fencing_now = fence_agent_cuts(core, index);
-	status->fenced = node->fenced;
-	status->confirmed = node->confirmed;
-	status->same_config = !node->heard || reference == CORE_NONE ||
-			      digest == core->nodes[reference].state.digest;
+	status->fenced = node->proof.fenced;
+	status->confirmed = node->proof.confirmed;
+	status->same_config = !node->daemon.heard || reference == CORE_NONE ||
+			      digest == core->nodes[reference].daemon.state.digest;
 	status->outgrown = view_is_outgrown(core, index, core->config);
-	status->protocol = node->speaks;
+	status->protocol = node->daemon.speaks;
 	status->watchdog_ms = watchdog_ms(core, index);
-	status->since_ms = node->since_ms;
+	status->since_ms = node->presence.since_ms;
 }
 
 static void service_status(const struct core *core, const struct service *service,
 			   struct core_service_status *status)
 {
 	const struct service_state self = state_of_service(core, service);
-	int holder = phase_claims(service->phase) ? core->self : service->claim.node;
+	int holder = phase_claims(service->local.phase) ? core->self : service->claim.node;
 	int shown = holder == CORE_NONE ? core->self : holder;
 
 	node_each(core, i) {
@@ -387,16 +394,16 @@ static void service_status(const struct core *core, const struct service *servic
 		status->current[i] =
 			told->current && (i == core->self || !last_replica_goes_on(service));
 		status->storage_known[i] = told->told && told->storage.known &&
-					   (i == core->self || core->nodes[i].present);
+					   (i == core->self || core->nodes[i].presence.present);
 		status->storage[i] = told->storage;
 	}
 	status->holder = holder == CORE_NONE ? 0 : core->nodes[holder].nodeid;
-	status->phase = shown == CORE_NONE ? service->phase : status->phase_of[shown];
-	if (holder != CORE_NONE && holder != core->self && !core->nodes[holder].present)
+	status->phase = shown == CORE_NONE ? service->local.phase : status->phase_of[shown];
+	if (holder != CORE_NONE && holder != core->self && !core->nodes[holder].presence.present)
 		status->phase = PHASE_UNKNOWN;
-	status->step = shown == CORE_NONE ? service->step : status->step_of[shown];
+	status->step = shown == CORE_NONE ? service->op.resource : status->step_of[shown];
 	status->epoch = service->durable->epoch;
-	status->since_ms = service->since_ms;
+	status->since_ms = service->local.since_ms;
 	status->target = service->durable->target.value;
 	status->stopped_by_operator = intent_is_stopped(service);
 	status->until = intent_until(service);
@@ -409,14 +416,14 @@ void core_status(struct core *core, uint64_t now_ms, struct core_status *status)
 {
 	core->now_ms = now_ms;
 	memset(status, 0, offsetof(struct core_status, services[core->config->service_count]));
-	status->connected = core->connected;
+	status->connected = core->cluster.connected;
 	status->settled = view_settled(core);
-	status->quorate = core->quorum_known && core->quorate;
-	status->ring = core->ring;
+	status->quorate = core->cluster.quorum_known && core->cluster.quorate;
+	status->ring = core->cluster.ring;
 	status->mode = model_mode(core);
 	status->protocol = view_protocol(core);
-	status->leased = model_has_leases(core) && core->lease_proved;
-	status->lease_left_ms = status->leased ? until(core->lease_ms, now_ms) : 0;
+	status->leased = model_has_leases(core) && core->lease.proved;
+	status->lease_left_ms = status->leased ? until(core->lease.until_ms, now_ms) : 0;
 	status->node_count = core->settings.node_count;
 	node_each(core, i)
 		node_status(core, i, &status->nodes[i]);

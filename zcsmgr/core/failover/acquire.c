@@ -37,14 +37,14 @@ static void record_clearance(struct core *core, struct service *service, const u
 
 static void try_to_acquire(struct core *core, struct service *service, const uint8_t *cleared)
 {
-	if (service->acquire_sent_ms != 0 &&
-	    !update_is_due(core, service->acquire_sent_ms + RESEND_MS))
+	if (service->acquire.sent_ms != 0 &&
+	    !update_is_due(core, service->acquire.sent_ms + RESEND_MS))
 		return;
 	if (!send_acquire(core, service, service->durable->epoch + 1, cleared))
 		return;
 	record_clearance(core, service, cleared);
-	service->acquire_sent_ms = core->now_ms;
-	service->acquire_sequence = core->state_sequence + 1;
+	service->acquire.sent_ms = core->now_ms;
+	service->acquire.sequence = core->state.sequence + 1;
 	update_wake(core, core->now_ms + RESEND_MS);
 }
 
@@ -64,9 +64,9 @@ static bool awaits_first(struct core *core, struct service *service, int winner)
 {
 	if (winner != core->self || election_awaited(core, service, winner) == CORE_NONE)
 		return false;
-	if (service->awaits_ms == 0)
-		service->awaits_ms = core->now_ms;
-	return !update_is_due(core, service->awaits_ms + AWAIT_FIRST_MS);
+	if (service->acquire.awaits_ms == 0)
+		service->acquire.awaits_ms = core->now_ms;
+	return !update_is_due(core, service->acquire.awaits_ms + AWAIT_FIRST_MS);
 }
 
 static bool is_wanted_here(struct core *core, struct service *service)
@@ -74,20 +74,20 @@ static bool is_wanted_here(struct core *core, struct service *service)
 	enum reason_code why;
 	int winner;
 
-	if (core->ending || core->detaching || core->reset_ms != 0 || !view_settled(core) ||
-	    intent_is_stopped(service))
+	if (core->ending.shutdown || core->ending.detaching || core->self_fence.at_ms != 0 ||
+	    !view_settled(core) || intent_is_stopped(service))
 		return false;
 	if (is_held(core, service)) {
-		service->told_elected = CORE_NONE; /* the next one is news again */
-		service->awaits_ms = 0;
+		service->acquire.logged_winner = CORE_NONE; /* the next one is news again */
+		service->acquire.awaits_ms = 0;
 		return false;
 	}
 	winner = election_winner(core, service, &why);
 	if (winner == CORE_NONE || awaits_first(core, service, winner))
 		return false;
-	if (winner != service->told_elected)
+	if (winner != service->acquire.logged_winner)
 		update_record(core, REASON_ELECTED, service, CORE_NONE, winner, 0);
-	service->told_elected = winner;
+	service->acquire.logged_winner = winner;
 	return winner == core->self;
 }
 
@@ -100,30 +100,30 @@ static void await_expiry(struct core *core, struct service *service)
 
 bool acquire_may_be_forgotten(const struct core *core)
 {
-	return core->store_failed && view_size(core) == 1;
+	return core->store.failed && view_size(core) == 1;
 }
 
 void acquire_consider(struct core *core, struct service *service)
 {
 	uint8_t cleared[CORE_NODES];
 
-	if (service->operation != 0)
+	if (service->op.id != 0)
 		return;
-	if (service->foreign && is_held(core, service) && service->claim.node != core->self)
+	if (service->vip.foreign && is_held(core, service) && service->claim.node != core->self)
 		foreign_address_forget(core, service);
-	if (service->foreign)
+	if (service->vip.foreign)
 		foreign_address_look(core, service);
 	if (!is_wanted_here(core, service))
 		return;
-	if (!update_is_due(core, service->start_retry_ms))
+	if (!update_is_due(core, service->failures.start_retry_ms))
 		return;
 	if (!clearance_all(core, service, cleared)) {
 		await_expiry(core, service);
-		if (service->operation == 0)
+		if (service->op.id == 0)
 			foreign_address_look(core, service);
 		return;
 	}
 	if (view_quorate(core) && lease_allows_start(core) &&
-	    (!core->store_failed || acquire_may_be_forgotten(core)) && service->operation == 0)
+	    (!core->store.failed || acquire_may_be_forgotten(core)) && service->op.id == 0)
 		try_to_acquire(core, service, cleared);
 }

@@ -29,13 +29,15 @@ static bool is_cleared(struct core *core, struct service *service)
 	uint8_t cleared[CORE_NODES];
 	bool all = clearance_all(core, service, cleared);
 
-	service->peer_fenced = true;
-	service->by_interlock = false;
+	service->start.peer_fenced = true;
+	service->start.by_interlock = false;
 	node_each(core, i) {
 		if (!model_is_other(core, service, i))
 			continue;
-		service->peer_fenced = service->peer_fenced && cleared[i] == CLEARANCE_FENCED;
-		service->by_interlock = service->by_interlock || cleared[i] == CLEARANCE_INTERLOCK;
+		service->start.peer_fenced =
+			service->start.peer_fenced && cleared[i] == CLEARANCE_FENCED;
+		service->start.by_interlock =
+			service->start.by_interlock || cleared[i] == CLEARANCE_INTERLOCK;
 	}
 	return all;
 }
@@ -49,16 +51,17 @@ static bool is_cleared(struct core *core, struct service *service)
  */
 static bool may_begin(struct core *core, struct service *service)
 {
-	return !core->detaching && view_settled(core) && view_quorate(core) &&
-	       service->start_view == core->view && lease_allows_start(core) &&
-	       (service->wait_stored == 0 || is_cleared(core, service));
+	return !core->ending.detaching && view_settled(core) && view_quorate(core) &&
+	       service->start.view == core->cluster.view && lease_allows_start(core) &&
+	       (service->start.wait_stored == 0 || is_cleared(core, service));
 }
 
 /* If corosync stood still, it may have delivered our acquire with the token of a ring that the
    others have left, but then it delivers nothing more there. */
 static bool is_confirmed(const struct core *core, const struct service *service)
 {
-	return model_reached(core->nodes[core->self].state.sequence, service->start_sequence);
+	return model_reached(core->nodes[core->self].daemon.state.sequence,
+			     service->stack.claim_sequence);
 }
 
 /* When the service was acquired we were still asking who answers for its address. If that child
@@ -66,13 +69,13 @@ static bool is_confirmed(const struct core *core, const struct service *service)
    service, and another node may take it. */
 static void end_look(struct core *core, struct service *service)
 {
-	if (service->operation_kind != OPERATION_DETECT)
+	if (service->op.kind != OPERATION_DETECT)
 		return;
-	if (!service->stuck) {
+	if (!service->child.stuck) {
 		steps_cancel(core, service);
 		return;
 	}
-	service->wait_stored = 0;
+	service->start.wait_stored = 0;
 	service_release(core, service);
 }
 
@@ -82,36 +85,36 @@ static bool is_alone(const struct core *core, const struct service *service)
 	int other = disk_other_node(core, service, core->self);
 
 	return other != CORE_NONE &&
-	       (!view_counts(core, other) || service->storage.link != STORAGE_CONNECTED);
+	       (!view_counts(core, other) || service->replica.storage.link != STORAGE_CONNECTED);
 }
 
 static void advance_starting(struct core *core, struct service *service)
 {
-	if (service->operation != 0) {
+	if (service->op.id != 0) {
 		end_look(core, service);
 		return;
 	}
-	if (core->stored < service->wait_stored && !acquire_may_be_forgotten(core)) {
-		if (!core->store_failed)
+	if (core->store.done < service->start.wait_stored && !acquire_may_be_forgotten(core)) {
+		if (!core->store.failed)
 			return;
 		/* Nothing was touched yet, so the claim simply ends. */
 		service_release(core, service);
 		return;
 	}
 	/* A change of view revokes the right to start, but not what has been started. */
-	if (service->up == 0 && !may_begin(core, service)) {
-		service->wait_stored = 0;
+	if (service->stack.up == 0 && !may_begin(core, service)) {
+		service->start.wait_stored = 0;
 		service_release(core, service);
 		return;
 	}
-	if (service->up == 0 && !is_confirmed(core, service))
+	if (service->stack.up == 0 && !is_confirmed(core, service))
 		return;
-	if (service->up == 0 && is_alone(core, service) && !pledge_is_over(core, service))
+	if (service->stack.up == 0 && is_alone(core, service) && !pledge_is_over(core, service))
 		return;
-	service->ready = true;
-	if (service->up == 0 && !lease_is_guarded(core))
+	service->start.ready = true;
+	if (service->stack.up == 0 && !lease_is_guarded(core))
 		return;
-	service->wait_stored = 0;
+	service->start.wait_stored = 0;
 	steps_start(core, service);
 }
 
@@ -120,15 +123,15 @@ static void follow_height(struct core *core, struct service *service)
 {
 	unsigned height = intent_height(core, service);
 
-	if (service->operation != 0 || height == service->up ||
+	if (service->op.id != 0 || height == service->stack.up ||
 	    !intent_allows(core, service, core->self))
 		return;
-	if (height > service->up) {
+	if (height > service->stack.up) {
 		service_event(core, service, SERVICE_MORE_WANTED, CORE_NONE, OUTCOME_OK);
 		return;
 	}
 	service_set_height(core, service, height);
-	service->lost = CORE_NONE;
+	service->monitor.lost = CORE_NONE;
 	service_check(core, service);
 	update_record(core, REASON_ACTIVE_UNTIL, service, (int)height - 1, core->self, 0);
 }
@@ -136,29 +139,28 @@ static void follow_height(struct core *core, struct service *service)
 static void advance_active(struct core *core, struct service *service)
 {
 	follow_height(core, service);
-	if (service->phase == PHASE_ACTIVE)
+	if (service->local.phase == PHASE_ACTIVE)
 		monitoring_advance(core, service);
 }
 
 static void advance_stopping(struct core *core, struct service *service)
 {
-	if (service->operation != 0)
+	if (service->op.id != 0)
 		return;
-	if (service->after_stop == AFTER_RESTART && service->lost != CORE_NONE &&
-	    service->lost < (int)service->stop_goal)
-		service->stop_goal = (unsigned)service->lost; /* restarted with what is above */
-	if (service->up > service->stop_goal) {
-		service->lost = CORE_NONE;
-		if (service->retry_ms == 0 || steps_retry_due(core, service))
+	service_restart_lost(service);
+	if (service->stack.up > service->stop.goal) {
+		service->monitor.lost = CORE_NONE;
+		if (service->op.retry_ms == 0 || steps_retry_due(core, service))
 			steps_stop(core, service);
 		return;
 	}
-	if (service->after_stop == AFTER_RELEASE || (service->perhaps_taken && service->up == 0)) {
+	if (service->stop.after == AFTER_RELEASE ||
+	    (service->start.perhaps_taken && service->stack.up == 0)) {
 		service_release(core, service);
 		return;
 	}
-	service->wait_stored = 0;
-	service->start_view = core->view;
+	service->start.wait_stored = 0;
+	service->start.view = core->cluster.view;
 	phase_set(core, service, PHASE_STARTING);
 	advance_starting(core, service);
 }
@@ -169,13 +171,13 @@ static void consider_stuck(struct core *core, struct service *service)
 {
 	uint64_t patience_ms = 0;
 
-	if (!service->stuck || !phase_claims(service->phase) || core->reset_ms != 0 ||
-	    service->operation_kind == OPERATION_DETECT)
+	if (!service->child.stuck || !phase_claims(service->local.phase) ||
+	    core->self_fence.at_ms != 0 || service->op.kind == OPERATION_DETECT)
 		return;
-	if (service->operation_kind != OPERATION_STOP)
-		patience_ms = service->config->resources[service->step].stop_timeout_ms;
-	if (update_is_due(core, service->stuck_ms + patience_ms))
-		self_fence_for_stop(core, service, service->step);
+	if (service->op.kind != OPERATION_STOP)
+		patience_ms = service->config->resources[service->op.resource].stop_timeout_ms;
+	if (update_is_due(core, service->child.stuck_ms + patience_ms))
+		self_fence_for_stop(core, service, service->op.resource);
 }
 
 void advance_service(struct core *core, struct service *service)
@@ -186,9 +188,9 @@ void advance_service(struct core *core, struct service *service)
 	evacuation_consider(core, service);
 	failures_lift_bar(core, service);
 	/* In maintenance an operation that is under way ends, and none begins but probes. */
-	if (maintenance_is_on(service) && service->phase != PHASE_UNKNOWN)
+	if (maintenance_is_on(service) && service->local.phase != PHASE_UNKNOWN)
 		return;
-	switch (service->phase) {
+	switch (service->local.phase) {
 	case PHASE_UNKNOWN:
 		adoption_advance(core, service);
 		break;

@@ -20,8 +20,8 @@ static void raise_epoch(struct core *core, struct service *service, uint64_t epo
 
 static void see_epoch(struct core *core, struct service *service, uint64_t epoch)
 {
-	if (epoch > service->view_epoch)
-		service->view_epoch = epoch;
+	if (epoch > service->view.epoch)
+		service->view.epoch = epoch;
 	if (epoch > service->durable->epoch)
 		raise_epoch(core, service, epoch);
 }
@@ -40,7 +40,8 @@ static void set_claim(struct core *core, struct service *service, int node, uint
 static bool outranks(const struct core *core, const struct claim *claim, int node, uint64_t epoch)
 {
 	/* Only a claimant that is present can object. */
-	if (claim->node == CORE_NONE || claim->node == node || !core->nodes[claim->node].present)
+	if (claim->node == CORE_NONE || claim->node == node ||
+	    !core->nodes[claim->node].presence.present)
 		return true;
 	if (epoch != claim->epoch)
 		return epoch > claim->epoch;
@@ -54,18 +55,18 @@ void claim_learn(struct core *core, struct service *service, int node, enum core
 	struct claim *claim = &service->claim;
 
 	/* While we were elsewhere, a node that is absent now has acquired the service. */
-	if (epoch > service->durable->epoch && service->told[node].last_epoch != epoch)
+	if (epoch > service->durable->epoch && service->reported.by[node].last_epoch != epoch)
 		peer_state_forget_absent(core);
 	see_epoch(core, service, epoch);
 	if (phase_claims(phase)) {
 		/* An operator has given our copy up, while we were off. */
-		if (node != core->self && !phase_claims(service->phase) &&
+		if (node != core->self && !phase_claims(service->local.phase) &&
 		    epoch == service->durable->epoch)
 			last_replica_end(core, service);
 		if (outranks(core, claim, node, epoch))
 			set_claim(core, service, node, epoch,
 				  claim->node == node ? claim->view : 0);
-		if (phase_claims(service->phase) && claim->node != core->self)
+		if (phase_claims(service->local.phase) && claim->node != core->self)
 			service_superseded(core, service);
 		return;
 	}
@@ -73,10 +74,10 @@ void claim_learn(struct core *core, struct service *service, int node, enum core
 		return;
 	/* A state that the node sent before its own acquire was delivered does not end that
 	   claim. */
-	if (claim->view == core->view && epoch < claim->epoch)
+	if (claim->view == core->cluster.view && epoch < claim->epoch)
 		return;
 	claim->node = CORE_NONE;
-	core->state_due = true;
+	model_announce(core);
 	if (node != core->self)
 		update_record(core, REASON_RELEASED, service, CORE_NONE, node, 0);
 }
@@ -98,9 +99,9 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 	claim = &service->claim;
 	/* Ours came too late for its view, and is sent again at once. One that is void in its
 	   own view would only be void again, and waits. */
-	if (node == core->self && message->view != core->view)
-		service->acquire_sent_ms = 0;
-	if (message->view != core->view || message->epoch <= service->view_epoch)
+	if (node == core->self && message->view != core->cluster.view)
+		service->acquire.sent_ms = 0;
+	if (message->view != core->cluster.view || message->epoch <= service->view.epoch)
 		return;
 	for (unsigned i = 0; i < message->cleared_count && claim->node != CORE_NONE; i++)
 		if (message->cleared[i].nodeid == core->nodes[claim->node].nodeid)
@@ -111,16 +112,22 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 	/* The epoch that is stored here rises in any case, even if it is the higher one: our
 	   copy may be an old one now. */
 	if (node == core->self)
-		service->acquire_sent_ms = 0;
+		service->acquire.sent_ms = 0;
 	if (node == core->self)
 		replica_acquired(core, service, message->epoch);
 	else if (message->epoch <= service->durable->epoch)
 		raise_epoch(core, service, service->durable->epoch + 1);
 	see_epoch(core, service, message->epoch);
-	set_claim(core, service, node, message->epoch, core->view);
+	set_claim(core, service, node, message->epoch, core->cluster.view);
 	update_record(core, REASON_ACQUIRED, service, CORE_NONE, node, message->epoch);
 	if (node == core->self)
 		service_acquired(core, service, message->epoch);
-	else if (phase_claims(service->phase))
+	else if (phase_claims(service->local.phase))
 		service_superseded(core, service);
+}
+
+void claim_new_view(struct core *core)
+{
+	service_each(core, service)
+		service->view.epoch = 0;
 }

@@ -9,5 +9,7 @@ void claim_learn(struct core *core, struct service *service, int node, enum core
 		 uint64_t epoch);
 /* An acquire of a node was delivered. */
 void claim_acquire(struct core *core, int node, const struct message *message);
+/* Forgets the epochs that were seen in the previous view. */
+void claim_new_view(struct core *core);
 
 #endif

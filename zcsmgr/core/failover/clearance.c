@@ -26,19 +26,19 @@
 
 static bool interlock(const struct core *core, const struct service *service, int node)
 {
-	const struct storage *storage = &service->storage;
+	const struct storage *storage = &service->replica.storage;
 
 	/* The disk tells of its peer, which is the other one of two nodes. */
-	return core->nodes[node].in_ring && disk_is_replicated(service) &&
+	return core->nodes[node].presence.in_ring && disk_is_replicated(service) &&
 	       service->config->node_count == 2 && storage->known &&
 	       storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_SECONDARY;
 }
 
 static bool released(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 
-	return core->nodes[node].heard && told->told && told->phase == PHASE_STOPPED &&
+	return core->nodes[node].daemon.heard && told->told && told->phase == PHASE_STOPPED &&
 	       service->claim.node != node;
 }
 
@@ -46,10 +46,10 @@ static bool released(const struct core *core, const struct service *service, int
    disk must tell. */
 static bool cannot_tell(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
-	uint64_t since_ms = service->unsure_ms[node];
+	const struct service_state *told = &service->reported.by[node];
+	uint64_t since_ms = service->reported.unsure_ms[node];
 
-	return core->nodes[node].heard && told->told && told->phase == PHASE_UNKNOWN &&
+	return core->nodes[node].daemon.heard && told->told && told->phase == PHASE_UNKNOWN &&
 	       !told->stuck && since_ms != 0 && core->now_ms >= since_ms + UNSURE_MS;
 }
 
@@ -100,7 +100,7 @@ enum clearance clearance_against(const struct core *core, const struct service *
 {
 	enum clearance proof = proof_against(core, service, node);
 
-	return service->foreign && proof != CLEARANCE_FENCED ? CLEARANCE_NONE : proof;
+	return service->vip.foreign && proof != CLEARANCE_FENCED ? CLEARANCE_NONE : proof;
 }
 
 /* A node that may be running the service may rightly answer for its address. Without the majority
@@ -108,7 +108,7 @@ enum clearance clearance_against(const struct core *core, const struct service *
 int clearance_suspect(const struct core *core, const struct service *service)
 {
 	node_each(core, i) {
-		bool unheard = !core->nodes[i].present && !view_quorate(core);
+		bool unheard = !core->nodes[i].presence.present && !view_quorate(core);
 
 		if (model_is_other(core, service, i) &&
 		    (unheard || proof_against(core, service, i) == CLEARANCE_NONE))
@@ -125,11 +125,11 @@ static bool is_accounted_for(const struct core *core, const struct service *serv
 
 	if (holder != CORE_NONE && view_counts(core, holder) && !phase_is_untouched(core, service))
 		return true;
-	if (service->perhaps_taken)
+	if (service->start.perhaps_taken)
 		return false;
 	node_each(core, i) {
-		uint64_t last_epoch =
-			i == core->self ? service->last_epoch : service->told[i].last_epoch;
+		uint64_t last_epoch = i == core->self ? service->stack.last_epoch
+						      : service->reported.by[i].last_epoch;
 
 		if (view_counts(core, i) && last_epoch != 0 &&
 		    last_epoch == service->durable->epoch)
@@ -143,7 +143,7 @@ static bool is_accounted_for(const struct core *core, const struct service *serv
    even a node that was off a moment ago can. */
 bool clearance_may_act(const struct core *core, const struct service *service, int node)
 {
-	bool ours = core->quorate && view_matched(core) && !core->settings.two_node;
+	bool ours = core->cluster.quorate && view_matched(core) && !core->settings.two_node;
 	bool proves = model_mode(core) != MODE_MANUAL && !ours;
 
 	if (!model_is_other(core, service, node) || view_counts(core, node))
@@ -191,7 +191,7 @@ bool clearance_all(const struct core *core, const struct service *service, uint8
 bool clearance_supersedes(const struct core *core, const struct claim *claim,
 			  enum clearance carried)
 {
-	if (claim->view == core->view && core->nodes[claim->node].present)
+	if (claim->view == core->cluster.view && core->nodes[claim->node].presence.present)
 		return false;
 	return carried == CLEARANCE_INTERLOCK || carried == CLEARANCE_FENCED ||
 	       carried == CLEARANCE_CONFIRMED || carried == CLEARANCE_EXPIRED;

@@ -4,6 +4,7 @@
 
 #include "adoption.h"
 #include "disk.h"
+#include "drbd_op.h"
 #include "foreign_address.h"
 #include "monitoring.h"
 #include "power_cycle.h"
@@ -15,7 +16,7 @@
 static bool is_in_use(const struct service *service, int resource)
 {
 	return resource == 0 && disk_is_replicated(service) &&
-	       service->storage.role == STORAGE_PRIMARY;
+	       service->replica.storage.role == STORAGE_PRIMARY;
 }
 
 static void detect_ended(struct core *core, struct service *service, enum outcome outcome)
@@ -28,27 +29,27 @@ static void detect_ended(struct core *core, struct service *service, enum outcom
 
 static void ended(struct core *core, struct service *service, enum outcome outcome)
 {
-	enum operation operation = service->operation_kind;
-	int resource = service->step;
+	enum operation operation = service->op.kind;
+	int resource = service->op.resource;
 
-	service->operation = 0;
-	service->step = CORE_NONE;
-	core->state_due = true;
+	service->op.id = 0;
+	service->op.resource = CORE_NONE;
+	model_announce(core);
 	if (operation != OPERATION_START || outcome == OUTCOME_OK)
-		service->cancelled = false;
-	if (service->stuck) {
-		service->stuck = false;
+		service->op.cancelled = false;
+	if (service->child.stuck) {
+		service->child.stuck = false;
 		update_record(core, REASON_OPERATION_UNSTUCK, service, resource, core->self, 0);
 	}
 	if (outcome == OUTCOME_DOWN && is_in_use(service, resource))
 		outcome = OUTCOME_PARTIAL;
 	if (operation == OPERATION_DETECT)
 		detect_ended(core, service, outcome);
-	else if (service->phase == PHASE_UNKNOWN)
+	else if (service->local.phase == PHASE_UNKNOWN)
 		adoption_ended(core, service, resource, outcome);
 	else if (operation == OPERATION_PROBE)
 		monitoring_probed(core, service, resource, outcome);
-	else if (service->mending)
+	else if (service->op.repairing)
 		monitoring_mended(core, service, resource, outcome);
 	else
 		service_event(core, service,
@@ -59,13 +60,13 @@ static void ended(struct core *core, struct service *service, enum outcome outco
 /* Its child does not die. */
 static void stuck(struct core *core, struct service *service)
 {
-	service->stuck = true;
-	service->stuck_ms = core->now_ms;
-	core->state_due = true;
+	service->child.stuck = true;
+	service->child.stuck_ms = core->now_ms;
+	model_announce(core);
 	update_record(core,
-		      service->operation_kind == OPERATION_DETECT ? REASON_LOOK_STUCK
-								  : REASON_OPERATION_STUCK,
-		      service, service->step, core->self, 0);
+		      service->op.kind == OPERATION_DETECT ? REASON_LOOK_STUCK
+							   : REASON_OPERATION_STUCK,
+		      service, service->op.resource, core->self, 0);
 }
 
 /* ---- orders to a disk ------------------------------------------------------------------------ */
@@ -86,21 +87,21 @@ static enum reason_code failure_of(enum operation operation)
 
 static void order_ended(struct core *core, struct service *service, enum outcome outcome)
 {
-	service->order = 0;
+	drbd_op_ended(service);
 	if (outcome != OUTCOME_OK)
-		update_record(core, failure_of(service->order_kind), service, 0, core->self, 0);
-	if (service->order_kind == OPERATION_DISCARD)
+		update_record(core, failure_of(service->drbd_op.kind), service, 0, core->self, 0);
+	if (service->drbd_op.kind == OPERATION_DISCARD)
 		split_brain_discard_ended(core, service, outcome == OUTCOME_OK);
 }
 
 void outcome_take(struct core *core, uint64_t id, enum outcome outcome)
 {
 	service_each(core, service) {
-		if (id != 0 && service->order == id && outcome != OUTCOME_STUCK)
+		if (id != 0 && service->drbd_op.id == id && outcome != OUTCOME_STUCK)
 			order_ended(core, service, outcome);
-		else if (id != 0 && service->operation == id && outcome == OUTCOME_STUCK)
+		else if (id != 0 && service->op.id == id && outcome == OUTCOME_STUCK)
 			stuck(core, service);
-		else if (id != 0 && service->operation == id)
+		else if (id != 0 && service->op.id == id)
 			ended(core, service, outcome);
 	}
 }

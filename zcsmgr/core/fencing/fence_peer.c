@@ -40,25 +40,25 @@
 /* Our own promotion is under way. */
 static bool is_promoting(const struct service *service)
 {
-	return service->phase == PHASE_STARTING && service->operation != 0 &&
-	       service->operation_kind == OPERATION_START && service->step == 0;
+	return service->local.phase == PHASE_STARTING && service->op.id != 0 &&
+	       service->op.kind == OPERATION_START && service->op.resource == 0;
 }
 
 static bool is_primary(const struct service *service)
 {
-	return phase_claims(service->phase) && !is_promoting(service) &&
-	       service->storage.role == STORAGE_PRIMARY;
+	return phase_claims(service->local.phase) && !is_promoting(service) &&
+	       service->replica.storage.role == STORAGE_PRIMARY;
 }
 
 /* When the disk here has lost the other copy, as far as is known. */
 static uint64_t parted_ms(const struct core *core, const struct service *service)
 {
-	uint64_t at_ms = service->disk_lost_ms;
+	uint64_t at_ms = service->replica.lost_ms;
 
-	for (unsigned i = 0; i < core->asks_used; i++)
-		if (core->asks[i].used && core->asks[i].service == service &&
-		    core->asks[i].asked_ms > at_ms)
-			at_ms = core->asks[i].asked_ms;
+	for (unsigned i = 0; i < core->asks.used; i++)
+		if (core->asks.slots[i].used && core->asks.slots[i].service == service &&
+		    core->asks.slots[i].asked_ms > at_ms)
+			at_ms = core->asks.slots[i].asked_ms;
 	return at_ms;
 }
 
@@ -66,7 +66,7 @@ uint64_t fence_peer_alone_ms(const struct core *core, const struct service *serv
 {
 	int other = disk_other_node(core, service, core->self);
 
-	return other == CORE_NONE || core->nodes[other].present || !is_primary(service)
+	return other == CORE_NONE || core->nodes[other].presence.present || !is_primary(service)
 		       ? UINT64_MAX
 		       : continue_alone_ms(core, other, parted_ms(core, service));
 }
@@ -75,15 +75,16 @@ uint64_t fence_peer_alone_ms(const struct core *core, const struct service *serv
    may have been renewed. */
 static bool has_told_since(const struct core *core, const struct service *service, int other)
 {
-	return core->nodes[other].heard &&
-	       (service->disk_lost_ms == 0 ||
-		model_reached(core->nodes[other].acknowledged, service->disk_lost_sequence));
+	return core->nodes[other].daemon.heard &&
+	       (service->replica.lost_ms == 0 ||
+		model_reached(core->nodes[other].daemon.acknowledged,
+			      service->replica.lost_sequence));
 }
 
 static enum core_fence_peer answer_of_present(const struct core *core,
 					      const struct service *service, int other)
 {
-	const struct storage *told = &service->told[other].storage;
+	const struct storage *told = &service->reported.by[other].storage;
 
 	if (!has_told_since(core, service, other) || !told->known ||
 	    told->link == STORAGE_CONNECTED)
@@ -104,8 +105,8 @@ static bool waits_for_operator(const struct core *core, const struct service *se
 	const struct node *node = &core->nodes[other];
 
 	return model_mode(core) == MODE_MANUAL &&
-	       (node->incarnation != 0 ? node->state.mode == MODE_MANUAL
-				       : service->durable->paired_epoch == 0);
+	       (node->daemon.incarnation != 0 ? node->daemon.state.mode == MODE_MANUAL
+					      : service->durable->paired_epoch == 0);
 }
 
 /* The lost node runs nothing, and uses its copy only after that was renewed. */
@@ -122,7 +123,8 @@ static bool is_out_of_use(const struct core *core, const struct service *service
    answer than "fenced". */
 static enum core_fence_peer down(const struct service *service)
 {
-	return service->storage.disk == STORAGE_CONSISTENT ? FENCE_PEER_FENCED : FENCE_PEER_DOWN;
+	return service->replica.storage.disk == STORAGE_CONSISTENT ? FENCE_PEER_FENCED
+								   : FENCE_PEER_DOWN;
 }
 
 static enum core_fence_peer answer_about(const struct core *core, const struct service *service,
@@ -139,8 +141,9 @@ static enum core_fence_peer answer_about(const struct core *core, const struct s
 		return down(service);
 	case PEER_STATE_LOST:
 	case PEER_STATE_DESERTED:
-		return core->connected && is_out_of_use(core, service, other) ? down(service)
-									      : FENCE_PEER_UNKNOWN;
+		return core->cluster.connected && is_out_of_use(core, service, other)
+			       ? down(service)
+			       : FENCE_PEER_UNKNOWN;
 	case PEER_STATE_SILENT:
 	case PEER_STATE_GHOST:
 		break;
@@ -157,13 +160,13 @@ static enum core_fence_peer answer_for(const struct core *core, const struct ser
 		return FENCE_PEER_UNKNOWN;
 	/* A daemon that stood still since it was asked does not know yet what the others did
 	   meanwhile. */
-	if (core->self == CORE_NONE || !core->nodes[core->self].heard)
+	if (core->self == CORE_NONE || !core->nodes[core->self].daemon.heard)
 		return FENCE_PEER_UNKNOWN;
 	if (promoting && !replica_current(core, service))
 		return FENCE_PEER_UNKNOWN;
 	/* The disk here has failed: without the peer's it could not even read, so it waits for
 	   the peer. */
-	if (!promoting && service->storage.disk != STORAGE_UPTODATE)
+	if (!promoting && service->replica.storage.disk != STORAGE_UPTODATE)
 		return FENCE_PEER_UNKNOWN;
 	return answer_about(core, service, other);
 }
@@ -183,7 +186,7 @@ static enum core_fence_peer answer_now(struct core *core, struct service *servic
 
 static bool is_of_diskless(const struct ask *ask)
 {
-	const struct storage *storage = &ask->service->storage;
+	const struct storage *storage = &ask->service->replica.storage;
 
 	return storage->known && ask->peer >= 0 && ask->peer < 32 &&
 	       (storage->diskless >> ask->peer & 1) != 0;
@@ -191,9 +194,9 @@ static bool is_of_diskless(const struct ask *ask)
 
 static bool is_asked(const struct core *core, const struct service *service)
 {
-	for (unsigned i = 0; i < core->asks_used; i++)
-		if (core->asks[i].used && core->asks[i].service == service &&
-		    !is_of_diskless(&core->asks[i]))
+	for (unsigned i = 0; i < core->asks.used; i++)
+		if (core->asks.slots[i].used && core->asks.slots[i].service == service &&
+		    !is_of_diskless(&core->asks.slots[i]))
 			return true;
 	return false;
 }
@@ -202,7 +205,8 @@ static bool is_asked(const struct core *core, const struct service *service)
 static bool is_frozen(const struct service *service)
 {
 	return disk_is_frozen(service) && is_primary(service) &&
-	       (service->storage.link != STORAGE_CONNECTED || service->storage.diskless == 0);
+	       (service->replica.storage.link != STORAGE_CONNECTED ||
+		service->replica.storage.diskless == 0);
 }
 
 bool fence_peer_asks(const struct core *core, const struct service *service)
@@ -241,12 +245,12 @@ void fence_peer_ask(struct core *core, const struct core_event *event)
 
 	record(core, &ask, REASON_FENCE_PEER_ASKED, 0);
 	for (unsigned i = 0; i < ASKS; i++) {
-		if (core->asks[i].used)
+		if (core->asks.slots[i].used)
 			continue;
-		if (i == core->asks_used)
-			core->asks_used++;
-		core->asks[i] = ask;
-		core->state_due = true;
+		if (i == core->asks.used)
+			core->asks.used++;
+		core->asks.slots[i] = ask;
+		model_announce(core);
 		return;
 	}
 	answer(core, ask.id, FENCE_PEER_UNKNOWN);
@@ -280,13 +284,13 @@ static void end_ask(struct core *core, struct ask *ask, enum core_fence_peer cod
 	if (!answer(core, ask->id, code))
 		return;
 	ask->used = false;
-	while (core->asks_used > 0 && !core->asks[core->asks_used - 1].used)
-		core->asks_used--;
+	while (core->asks.used > 0 && !core->asks.slots[core->asks.used - 1].used)
+		core->asks.used--;
 	if (code != FENCE_PEER_UNKNOWN && code != FENCE_PEER_PRIMARY && !is_of_diskless(ask) &&
-	    ask->service->storage.link != STORAGE_CONNECTED)
+	    ask->service->replica.storage.link != STORAGE_CONNECTED)
 		go_on_alone(core, ask->service);
-	ask->service->order_next_ms = core->now_ms + DRBD_OP_RETRY_MS;
-	core->state_due = true;
+	drbd_op_postpone(core, ask->service);
+	model_announce(core);
 	record(core, ask, REASON_FENCE_PEER_ANSWERED, code);
 }
 
@@ -304,9 +308,9 @@ static void advance_ask(struct core *core, struct ask *ask)
 
 void fence_peer_switch(struct core *core)
 {
-	for (unsigned i = 0; i < core->asks_used; i++)
-		if (core->asks[i].used)
-			end_ask(core, &core->asks[i], FENCE_PEER_UNKNOWN);
+	for (unsigned i = 0; i < core->asks.used; i++)
+		if (core->asks.slots[i].used)
+			end_ask(core, &core->asks.slots[i], FENCE_PEER_UNKNOWN);
 }
 
 /* ---- orders to the disk ---------------------------------------------------------------------- */
@@ -317,7 +321,7 @@ static bool is_unused(const struct core *core, const struct service *service)
 {
 	return !phase_is_acquiring(core, service) &&
 	       (phase_is_idle(service) ||
-		(service->phase == PHASE_UNKNOWN && maintenance_is_on(service)));
+		(service->local.phase == PHASE_UNKNOWN && maintenance_is_on(service)));
 }
 
 /* The other end waits until this copy is outdated. */
@@ -325,19 +329,19 @@ static bool is_to_outdate(const struct core *core, const struct service *service
 {
 	int other;
 
-	if (!service->storage.known || service->storage.link == STORAGE_CONNECTED ||
-	    service->storage.role != STORAGE_SECONDARY ||
-	    (service->storage.disk != STORAGE_UPTODATE &&
-	     service->storage.disk != STORAGE_CONSISTENT) ||
+	if (!service->replica.storage.known || service->replica.storage.link == STORAGE_CONNECTED ||
+	    service->replica.storage.role != STORAGE_SECONDARY ||
+	    (service->replica.storage.disk != STORAGE_UPTODATE &&
+	     service->replica.storage.disk != STORAGE_CONSISTENT) ||
 	    !is_unused(core, service))
 		return false;
 	other = disk_other_node(core, service, core->self);
-	return other != CORE_NONE && view_heard(core, other) && service->told[other].asks;
+	return other != CORE_NONE && view_heard(core, other) && service->reported.by[other].asks;
 }
 
 static void advance_disk(struct core *core, struct service *service)
 {
-	if (service->order != 0)
+	if (service->drbd_op.id != 0)
 		return;
 	if (is_to_outdate(core, service)) {
 		drbd_op_begin(core, service, OPERATION_OUTDATE, REASON_OUTDATING,
@@ -349,16 +353,16 @@ static void advance_disk(struct core *core, struct service *service)
 	await_lease(core, service);
 	if (answer_now(core, service) == FENCE_PEER_UNKNOWN)
 		return;
-	if (service->storage.link != STORAGE_CONNECTED)
+	if (service->replica.storage.link != STORAGE_CONNECTED)
 		go_on_alone(core, service);
 	drbd_op_begin(core, service, OPERATION_RESUME, REASON_RESUMING, CORE_NONE);
 }
 
 void fence_peer_advance(struct core *core)
 {
-	for (unsigned i = 0; i < core->asks_used; i++)
-		if (core->asks[i].used)
-			advance_ask(core, &core->asks[i]);
+	for (unsigned i = 0; i < core->asks.used; i++)
+		if (core->asks.slots[i].used)
+			advance_ask(core, &core->asks.slots[i]);
 	service_each(core, service)
 		advance_disk(core, service);
 }

@@ -37,12 +37,13 @@ static unsigned rank(const struct core *core, int peer)
 
 	if (!core->settings.two_node)
 		return RANKS - 1; /* without quorum, for an operator's request */
-	if (core->nodes[peer].state.ending)
+	if (core->nodes[peer].daemon.state.ending)
 		return 0; /* a node that shuts down or self-fences fences nobody */
 	if (!model_is_acknowledged(core, peer))
 		return lower ? 2 : 3;
 	service_each(core, service)
-		lead += phase_claims(service->phase) - phase_claims(service->told[peer].phase);
+		lead += phase_claims(service->local.phase) -
+			phase_claims(service->reported.by[peer].phase);
 	return lead > 0 || (lead == 0 && lower) ? 0 : 1;
 }
 
@@ -50,8 +51,8 @@ static unsigned rank(const struct core *core, int peer)
 static bool has_won(const struct core *core, const struct node *node)
 {
 	if (!core->settings.two_node)
-		return core->quorate;
-	return node->probe == PROBE_GATEWAY_ONLY && node->speaks >= RACE_PROTOCOL;
+		return core->cluster.quorate;
+	return node->race.probe == PROBE_GATEWAY_ONLY && node->daemon.speaks >= RACE_PROTOCOL;
 }
 
 /* Corosync or this daemon stalled, so the peer has noticed the loss much earlier. But a heartbeat
@@ -60,27 +61,28 @@ static bool is_late(const struct core *core)
 {
 	uint64_t ring_ms = model_new_ring_ms(core), slack_ms = core->settings.token_ms / 4;
 	uint64_t notice_ms = core->config->state_interval_ms + ring_ms + CONFIG_PROMPT_MS;
-	bool with_ring = core->now_ms < core->held_up_ms + slack_ms &&
-			 core->held_up_for_ms < ring_ms + slack_ms;
+	bool with_ring = core->now_ms < core->stall.ended_ms + slack_ms &&
+			 core->stall.length_ms < ring_ms + slack_ms;
 
-	return core->now_ms > core->echo_ms + notice_ms ||
-	       (core->held_up_ms != 0 && core->now_ms < core->held_up_ms + notice_ms && !with_ring);
+	return core->now_ms > core->lease.echo_ms + notice_ms ||
+	       (core->stall.ended_ms != 0 && core->now_ms < core->stall.ended_ms + notice_ms &&
+		!with_ring);
 }
 
 void fence_race_begin(struct core *core, int peer, bool seen)
 {
-	core->nodes[peer].out_ms = core->now_ms;
-	core->nodes[peer].probe = PROBE_UNKNOWN;
-	core->nodes[peer].cut_off_ms =
+	core->nodes[peer].race.out_ms = core->now_ms;
+	core->nodes[peer].race.probe = PROBE_UNKNOWN;
+	core->nodes[peer].race.cut_off_ms =
 		!seen || (core->settings.two_node && is_late(core)) ? core->now_ms : 0;
 }
 
 bool fence_race_is_cut_off(const struct core *core, int peer)
 {
 	if (!core->settings.two_node)
-		return view_matched(core) && !core->quorate;
+		return view_matched(core) && !core->cluster.quorate;
 	return carrier_is_lost(core) ||
-	       (core->gateway == CARRIER_LOST && core->nodes[peer].probe != PROBE_PEER);
+	       (core->gateway.state == CARRIER_LOST && core->nodes[peer].race.probe != PROBE_PEER);
 }
 
 /* Maintenance counts as an outage here; an operator's fence waits for the end of neither.
@@ -88,17 +90,17 @@ bool fence_race_is_cut_off(const struct core *core, int peer)
 void fence_race_advance(struct core *core, int peer)
 {
 	struct node *node = &core->nodes[peer];
-	uint64_t settled_ms =
-		model_later(node->out_ms, core->settings.two_node ? 0 : core->quorate_ms);
+	uint64_t settled_ms = model_later(node->race.out_ms,
+					  core->settings.two_node ? 0 : core->cluster.quorate_ms);
 	bool cut_off = (fence_race_is_cut_off(core, peer) || !fencer_concerns(core, peer)) &&
-		       !node->fence_ordered;
+		       !node->fencing.requested;
 
 	if (cut_off)
 		fence_agent_cancel(core, peer);
-	if (core->view == 0 || cut_off ||
-	    (core->held_up_ms == core->now_ms && view_matched(core) &&
+	if (core->cluster.view == 0 || cut_off ||
+	    (core->stall.ended_ms == core->now_ms && view_matched(core) &&
 	     core->now_ms > settled_ms + CONFIG_PROMPT_MS))
-		node->cut_off_ms = core->now_ms;
+		node->race.cut_off_ms = core->now_ms;
 }
 
 /* A device that answers late was out of reach. That counts only once: an agent may always be slow.
@@ -106,21 +108,21 @@ void fence_race_advance(struct core *core, int peer)
 void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe probe)
 {
 	struct node *node = &core->nodes[peer];
-	bool late = core->now_ms > node->fence_began_ms + model_delay_ms(core) / 4;
+	bool late = core->now_ms > node->agent.began_ms + model_delay_ms(core) / 4;
 
-	if (!ok || node->fence_failures != 0 || (late && node->cut_off_ms == 0) ||
-	    (core->settings.two_node && probe == PROBE_NOBODY && !node->fence_ordered))
-		node->cut_off_ms = core->now_ms;
-	if (node->probe != PROBE_PEER)
-		node->probe = probe;
+	if (!ok || node->retry.failures != 0 || (late && node->race.cut_off_ms == 0) ||
+	    (core->settings.two_node && probe == PROBE_NOBODY && !node->fencing.requested))
+		node->race.cut_off_ms = core->now_ms;
+	if (node->race.probe != PROBE_PEER)
+		node->race.probe = probe;
 }
 
 uint64_t fence_race_start_ms(const struct core *core, int peer, uint64_t due_ms)
 {
 	const struct node *node = &core->nodes[peer];
-	uint64_t delay_ms = model_delay_ms(core), back_ms = node->cut_off_ms;
+	uint64_t delay_ms = model_delay_ms(core), back_ms = node->race.cut_off_ms;
 
-	if (node->in_ring)
+	if (node->presence.in_ring)
 		return due_ms;
 	if (has_won(core, node))
 		return back_ms != 0 ? model_later(back_ms + delay_ms, due_ms) : due_ms;
@@ -135,7 +137,7 @@ uint64_t fence_race_deadline_ms(const struct core *core, int peer, uint64_t due_
 {
 	const struct node *node = &core->nodes[peer];
 
-	if (node->in_ring || node->cut_off_ms != 0 || has_won(core, node) ||
+	if (node->presence.in_ring || node->race.cut_off_ms != 0 || has_won(core, node) ||
 	    fence_agent_reboots(core, peer))
 		return 0;
 	return fence_race_start_ms(core, peer, due_ms) + model_delay_ms(core) - CONFIG_CUT_MS;
@@ -144,7 +146,12 @@ uint64_t fence_race_deadline_ms(const struct core *core, int peer, uint64_t due_
 uint64_t fence_race_grace_ms(const struct core *core, int peer)
 {
 	uint64_t grace_ms = core->config->corosync_grace_ms;
-	bool hurries = core->nodes[peer].speaks < RACE_PROTOCOL && rank(core, peer) == 0;
+	bool hurries = core->nodes[peer].daemon.speaks < RACE_PROTOCOL && rank(core, peer) == 0;
 
 	return hurries && grace_ms > OLD_GRACE_MS ? OLD_GRACE_MS : grace_ms;
+}
+
+void fence_race_restart(struct core *core, int peer)
+{
+	core->nodes[peer].race.cut_off_ms = core->now_ms;
 }

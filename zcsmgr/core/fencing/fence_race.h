@@ -18,5 +18,7 @@ uint64_t fence_race_start_ms(const struct core *core, int peer, uint64_t due_ms)
 uint64_t fence_race_deadline_ms(const struct core *core, int peer, uint64_t due_ms);
 /* `corosync_grace`, as it applies to that peer. */
 uint64_t fence_race_grace_ms(const struct core *core, int peer);
+/* This node counts as cut off until now, so its delay starts again (rule 4). */
+void fence_race_restart(struct core *core, int peer);
 
 #endif

@@ -28,17 +28,17 @@ bool fencer_concerns(const struct core *core, int index)
 
 void fencer_forget(struct node *node)
 {
-	memset(node->met, 0, sizeof(node->met));
+	memset(node->fencer.met, 0, sizeof(node->fencer.met));
 }
 
 void fencer_met(struct node *node, uint32_t nodeid)
 {
 	unsigned i = 0;
 
-	while (i < CORE_NODES && node->met[i] != 0 && node->met[i] != nodeid)
+	while (i < CORE_NODES && node->fencer.met[i] != 0 && node->fencer.met[i] != nodeid)
 		i++;
 	if (i < CORE_NODES)
-		node->met[i] = nodeid;
+		node->fencer.met[i] = nodeid;
 }
 
 void fencer_note_met(struct core *core, int index)
@@ -55,13 +55,13 @@ bool fencer_has_met(const struct core *core, int index)
 {
 	const struct core_durable_node *node = model_remembered(core, index);
 
-	return core->nodes[index].seen || (node && node->met);
+	return core->nodes[index].daemon.seen || (node && node->met);
 }
 
 static bool has_met(const struct node *node, uint32_t nodeid)
 {
 	for (unsigned i = 0; i < CORE_NODES; i++)
-		if (node->met[i] == nodeid)
+		if (node->fencer.met[i] == nodeid)
 			return true;
 	return false;
 }
@@ -70,8 +70,8 @@ static bool can_fence(const struct core *core, int member, int lost)
 {
 	const struct node *node = &core->nodes[member];
 
-	return has_met(node, core->nodes[lost].nodeid) && !node->state.ending &&
-	       !node->state.fence_failed;
+	return has_met(node, core->nodes[lost].nodeid) && !node->daemon.state.ending &&
+	       !node->daemon.state.fence_failed;
 }
 
 uint64_t fencer_wait_ms(const struct core *core, int lost)

@@ -46,16 +46,16 @@ static void tell_fenced(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
-	if (node->fenced_untold && !node->present)
-		node->fenced_untold = !send_evidence(core, index, false, false, ++core->next_id);
+	if (node->proof.unsent && !node->presence.present)
+		node->proof.unsent = !send_evidence(core, index, false, false, model_next_id(core));
 }
 
 static void cut(struct core *core, int index, uint64_t deadline_ms)
 {
-	core->nodes[index].cut_until_ms = deadline_ms;
+	core->nodes[index].fencing.deadline_ms = deadline_ms;
 	if (!fence_agent_call(core, index, FENCE_OFF))
 		return;
-	core->state_due = true; /* it must not cut our power meanwhile */
+	model_announce(core); /* it must not cut our power meanwhile */
 	update_record_node(core, REASON_FENCING, index);
 }
 
@@ -64,16 +64,17 @@ static void cut(struct core *core, int index, uint64_t deadline_ms)
 static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t at_ms = model_later(fence_race_start_ms(core, index, due), core->doomed_ms);
+	uint64_t at_ms =
+		model_later(fence_race_start_ms(core, index, due), core->peer_fencing.until_ms);
 
 	if (fencing_may_hit_server(core, index))
 		return UINT64_MAX;
-	if (node->in_ring)
+	if (node->presence.in_ring)
 		return due;
-	if (node->cut_off_ms != 0 &&
+	if (node->race.cut_off_ms != 0 &&
 	    (!fencer_has_met(core, index) || !fencing_could_serve(core, index)))
-		at_ms = model_later(at_ms, node->cut_off_ms + BOOT_MS);
-	return model_later(at_ms, node->out_ms + PAUSED_MS);
+		at_ms = model_later(at_ms, node->race.cut_off_ms + BOOT_MS);
+	return model_later(at_ms, node->race.out_ms + PAUSED_MS);
 }
 
 /* The pause after a failure is short while users wait for the fencing. */
@@ -81,7 +82,7 @@ static uint64_t retry_ms(const struct core *core, int index)
 {
 	service_each(core, service)
 		if (model_lists(service, index) && intent_wants_up(service) &&
-		    (service->phase != PHASE_ACTIVE || disk_is_frozen(service)))
+		    (service->local.phase != PHASE_ACTIVE || disk_is_frozen(service)))
 			return RETRY_MS;
 	return IDLE_RETRY_MS;
 }
@@ -89,10 +90,10 @@ static uint64_t retry_ms(const struct core *core, int index)
 /* The last look begins so early that its answer is fresh when the wait ends. */
 static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
 {
-	uint64_t again_ms = node->answered_ms + LOOK_AGAIN_MS;
+	uint64_t again_ms = node->fencing.answered_ms + LOOK_AGAIN_MS;
 
-	if (at_ms >= node->answered_ms + FRESH_MS)
-		at_ms -= node->answered_ms - node->fence_began_ms;
+	if (at_ms >= node->fencing.answered_ms + FRESH_MS)
+		at_ms -= node->fencing.answered_ms - node->agent.began_ms;
 	return at_ms < again_ms ? at_ms : again_ms;
 }
 
@@ -103,28 +104,29 @@ static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
 static void approach(struct core *core, int index, uint64_t due)
 {
 	struct node *node = &core->nodes[index];
-	bool spared = node->fencing == FENCING_SPARED;
+	bool spared = node->agent.phase == FENCING_SPARED;
 	uint64_t wait_ms = fencer_wait_ms(core, index);
-	bool first = !node->in_ring && node->answered_ms < node->out_ms;
+	bool first = !node->presence.in_ring && node->fencing.answered_ms < node->race.out_ms;
 	uint64_t next_ms =
-		node->fence_next_ms + (node->fence_failures != 0 ? retry_ms(core, index) : 0);
-	uint64_t at_ms = model_later((first ? node->out_ms : due) + wait_ms, next_ms), deadline_ms;
+		node->retry.next_ms + (node->retry.failures != 0 ? retry_ms(core, index) : 0);
+	uint64_t at_ms = model_later((first ? node->race.out_ms : due) + wait_ms, next_ms),
+		 deadline_ms;
 
-	if (node->ignored_ms > node->since_ms)
-		due = model_later(due, node->ignored_ms + core->config->corosync_grace_ms);
+	if (node->fencing.ignored_ms > node->presence.since_ms)
+		due = model_later(due, node->fencing.ignored_ms + core->config->corosync_grace_ms);
 	deadline_ms = fence_race_deadline_ms(core, index, due);
 	if (deadline_ms != 0 && core->now_ms >= deadline_ms) {
-		node->cut_off_ms = core->now_ms;
+		fence_race_restart(core, index);
 		deadline_ms = 0;
 	}
 	if (spared)
 		at_ms = model_later(at_ms, may_cut_at_ms(core, index, due));
-	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->fence_failures != 0))
-		node->told_fencing_ms = at_ms;
+	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->retry.failures != 0))
+		node->fencing.planned_ms = at_ms;
 	if (!update_is_due(core, spared ? next_look_ms(node, at_ms) : at_ms))
 		return;
-	if (spared && core->now_ms < node->answered_ms + FRESH_MS && core->now_ms >= at_ms &&
-	    !core->ending)
+	if (spared && core->now_ms < node->fencing.answered_ms + FRESH_MS &&
+	    core->now_ms >= at_ms && !core->ending.shutdown)
 		cut(core, index, deadline_ms);
 	else
 		fence_agent_call(core, index, FENCE_ASK);
@@ -136,11 +138,12 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	if (!node->present)
-		return node->in_ring ? node->since_ms + ASK_AGAIN_MS : 0;
-	if (view_size(core) != 2 || model_reached(node->acknowledged, node->order_sequence))
+	if (!node->presence.present)
+		return node->presence.in_ring ? node->presence.since_ms + ASK_AGAIN_MS : 0;
+	if (view_size(core) != 2 ||
+	    model_reached(node->daemon.acknowledged, node->fencing.request_sequence))
 		return 0;
-	return node->order_ms + core->config->state_interval_ms + model_new_ring_ms(core);
+	return node->fencing.request_ms + core->config->state_interval_ms + model_new_ring_ms(core);
 }
 
 /* When an operator's order can be carried out. The other node may be cutting our power just now, or
@@ -149,18 +152,19 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 static uint64_t order_due_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t due_ms = model_later(core->now_ms, core->doomed_ms);
+	uint64_t due_ms = model_later(core->now_ms, core->peer_fencing.until_ms);
 
-	if (node->speaks != 0 &&
-	    (node->speaks < CUT_PROTOCOL || core->settings.protocol < CUT_PROTOCOL))
+	if (node->daemon.speaks != 0 &&
+	    (node->daemon.speaks < CUT_PROTOCOL || core->settings.protocol < CUT_PROTOCOL))
 		due_ms = model_later(due_ms,
-				     model_later(node->since_ms, core->held_up_ms) + CONFIG_CUT_MS);
+				     model_later(node->presence.since_ms, core->stall.ended_ms) +
+					     CONFIG_CUT_MS);
 	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
 		due_ms += ASK_AGAIN_MS;
-	if (core->held_up_ms != 0)
-		due_ms = model_later(due_ms, core->held_up_ms + model_new_ring_ms(core));
-	if (!node->in_ring && !node->fenced && fencer_has_met(core, index) &&
-	    (view_size(core) == 1 || !core->quorate))
+	if (core->stall.ended_ms != 0)
+		due_ms = model_later(due_ms, core->stall.ended_ms + model_new_ring_ms(core));
+	if (!node->presence.in_ring && !node->proof.fenced && fencer_has_met(core, index) &&
+	    (view_size(core) == 1 || !core->cluster.quorate))
 		due_ms = model_later(
 			due_ms, fence_race_start_ms(core, index, fencing_lost_ms(core, index)));
 	return model_later(due_ms, surely_here_ms(core, index));
@@ -171,18 +175,18 @@ static void go_on(struct core *core, int index)
 	struct node *node = &core->nodes[index];
 	uint64_t due;
 
-	node->told_fencing_ms = 0;
-	if (node->fence_ordered && update_is_due(core, order_due_ms(core, index))) {
+	node->fencing.planned_ms = 0;
+	if (node->fencing.requested && update_is_due(core, order_due_ms(core, index))) {
 		cut(core, index, 0);
 		return;
 	}
 	due = fencing_due_ms(core, index);
-	power_take_over(core, index, due != 0 && !core->ending);
+	power_take_over(core, index, due != 0 && !core->ending.shutdown);
 	if (due != 0) {
 		approach(core, index, due);
 		return;
 	}
-	node->fencing = FENCING_IDLE;
+	node->agent.phase = FENCING_IDLE;
 	power_advance(core, index);
 }
 
@@ -190,11 +194,11 @@ void fencing_advance(struct core *core)
 {
 	node_each(core, i) {
 		if (!fencer_concerns(core, i))
-			core->nodes[i].ignored_ms = core->now_ms;
-		if (!core->nodes[i].in_ring)
+			core->nodes[i].fencing.ignored_ms = core->now_ms;
+		if (!core->nodes[i].presence.in_ring)
 			fence_race_advance(core, i);
 		tell_fenced(core, i);
-		if (core->nodes[i].fence_id == 0)
+		if (core->nodes[i].agent.id == 0)
 			go_on(core, i);
 	}
 }
@@ -203,35 +207,37 @@ void fencing_forget(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
-	if (node->fencing == FENCING_SPARED)
-		node->fencing = FENCING_IDLE;
-	node->power_on_due = false;
-	node->fence_ordered = node->crash_test = false;
-	node->fence_failures = 0;
-	node->fence_next_ms = 0;
+	if (node->agent.phase == FENCING_SPARED)
+		node->agent.phase = FENCING_IDLE;
+	power_forget(node);
+	node->fencing.requested = node->fencing.crash_test = false;
+	node->retry.failures = 0;
+	node->retry.next_ms = 0;
 	fence_agent_cancel(core, index);
 }
 
 uint64_t fencing_order(struct core *core, int index, bool crash_test)
 {
-	core->nodes[index].fence_ordered = true;
-	core->nodes[index].order_ms = core->now_ms;
-	core->nodes[index].order_sequence = core->state_sequence + 1;
-	core->state_due = true;
-	core->nodes[index].crash_test = crash_test;
-	core->nodes[index].fence_failures = core->nodes[index].fence_failures != 0;
+	core->nodes[index].fencing.requested = true;
+	core->nodes[index].fencing.request_ms = core->now_ms;
+	core->nodes[index].fencing.request_sequence = core->state.sequence + 1;
+	model_announce(core);
+	core->nodes[index].fencing.crash_test = crash_test;
+	/* Keeps the fact that the fence device has failed, which rule 4 in fence_race.c needs.
+	   Restarts the count, so that failed() logs the failure of the operator's attempt. */
+	core->nodes[index].retry.failures = core->nodes[index].retry.failures != 0;
 	return order_due_ms(core, index);
 }
 
 void fencing_withdraw(struct core *core, int index)
 {
-	core->nodes[index].fence_ordered = false;
+	core->nodes[index].fencing.requested = false;
 }
 
 bool fencing_is_busy(struct core *core)
 {
 	node_each(core, i)
-		if (core->nodes[i].fence_id != 0 || core->nodes[i].power_on_due ||
+		if (core->nodes[i].agent.id != 0 || core->nodes[i].power.on_due ||
 		    power_cut_is_open(core, i))
 			return true;
 	return false;
@@ -241,14 +247,15 @@ bool fencing_is_busy(struct core *core)
 static void failed(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
-	unsigned before = node->fence_failures++;
+	unsigned before = node->retry.failures++;
 
-	node->fence_next_ms = core->now_ms;
-	node->crash_test = false;
-	core->state_due = core->state_due || view_size(core) > 1; /* it is their turn */
-	if ((before & node->fence_failures) == 0)
+	node->retry.next_ms = core->now_ms;
+	node->fencing.crash_test = false;
+	if (view_size(core) > 1)
+		model_announce(core); /* it is their turn */
+	if ((before & node->retry.failures) == 0)
 		update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
-			      node->present ? 0 : retry_ms(core, index));
+			      node->presence.present ? 0 : retry_ms(core, index));
 }
 
 /* It has no power, and nothing of the daemon that was there when the agent began is left. */
@@ -256,49 +263,49 @@ static void note_off(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
-	/* One that was off before this daemon began is left to whoever has switched it off. */
-	node->power_on_due = fence_agent_switches_on(core, index) &&
-			     (node->cut_ordered_ms != 0 || node->seen || node->left_off);
-	node->left_off = node->fence_ordered = false;
-	node->off_ms = core->now_ms;
-	node->cut_ordered_ms = 0;
-	node->fence_failures = 0;
-	node->fence_next_ms = 0;
-	node->stays_off_ms = node->crash_test ? core->now_ms + CRASH_TEST_MS : 0;
-	if (node->crash_test) {
-		node->crash_test = false;
+	power_found_off(core, index);
+	node->fencing.requested = false;
+	node->fencing.off_ms = core->now_ms;
+	node->agent.off_sent_ms = 0;
+	node->retry.failures = 0;
+	node->retry.next_ms = 0;
+	node->fencing.stays_off_ms = node->fencing.crash_test ? core->now_ms + CRASH_TEST_MS : 0;
+	if (node->fencing.crash_test) {
+		node->fencing.crash_test = false;
 		update_record_node(core, REASON_POWER_CUT, index);
 		return;
 	}
-	node->fenced = true;
+	node->proof.fenced = true;
 	update_record_node(core, REASON_FENCED, index);
-	node->fenced_untold = true;
+	node->proof.unsent = true;
 	tell_fenced(core, index);
 }
 
 static void looked(struct core *core, int index, bool ok, bool off)
 {
 	struct node *node = &core->nodes[index];
-	bool seems_alive = node->in_ring || fencing_disk_lives(core, index);
+	bool seems_alive = node->presence.in_ring || fencing_disk_lives(core, index);
 	bool awaited = fence_agent_awaits_cut(core, index);
 
-	node->answered_ms = core->now_ms;
-	if (node->present && !node->silent)
+	node->fencing.answered_ms = core->now_ms;
+	if (node->presence.present && !node->silence.silent)
 		return; /* it is back */
 	/* An agent that calls a living node off asks about another machine. But just after the loss
 	 * or our cut, DRBD and corosync may not have missed the node yet. */
-	if (!ok || (off && seems_alive && !awaited &&
-		    (node->in_ring || node->fence_began_ms >= fencing_lost_ms(core, index)))) {
+	if (!ok ||
+	    (off && seems_alive && !awaited &&
+	     (node->presence.in_ring || node->agent.began_ms >= fencing_lost_ms(core, index)))) {
 		failed(core, index);
 		return;
 	}
-	node->fence_failures = 0;
+	node->retry.failures = 0;
 	if (off && !seems_alive)
 		note_off(core, index);
-	else if (off || (awaited && (node->in_ring || node->cut_ordered_ms >= node->out_ms)))
-		node->fence_next_ms = core->now_ms + (awaited ? ASK_AGAIN_MS : 0);
+	else if (off || (awaited &&
+			 (node->presence.in_ring || node->agent.off_sent_ms >= node->race.out_ms)))
+		node->retry.next_ms = core->now_ms + (awaited ? ASK_AGAIN_MS : 0);
 	else
-		node->fencing = FENCING_SPARED;
+		node->agent.phase = FENCING_SPARED;
 }
 
 static void cut_ended(struct core *core, int index, bool called_off, bool ok)
@@ -307,14 +314,14 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 
 	/* It is back, and its daemon is another one than when the agent began. If its board has the
 	   order, it will be lost in a moment. */
-	if (node->present && !node->silent &&
-	    (node->fence_incarnation == 0 || node->fence_incarnation != node->incarnation)) {
+	if (node->presence.present && !node->silence.silent &&
+	    (node->agent.incarnation == 0 || node->agent.incarnation != node->daemon.incarnation)) {
 		power_may_be_cut(core, index);
 		update_record_node(core, REASON_FENCED_LATE, index);
 		return;
 	}
 	if (!ok)
-		node->cut_off_ms = core->now_ms;
+		fence_race_restart(core, index);
 	if (ok)
 		note_off(core, index);
 	else if (called_off)
@@ -329,17 +336,18 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	enum fencing_phase phase;
 	struct node *node;
 
-	if (index == CORE_NONE || core->nodes[index].fence_id != event->fence.id ||
+	if (index == CORE_NONE || core->nodes[index].agent.id != event->fence.id ||
 	    event->fence.id == 0)
 		return;
 	node = &core->nodes[index];
-	phase = node->fencing;
-	node->fence_id = 0;
-	node->fencing = FENCING_IDLE;
-	if (phase == FENCING_CUTS && node->cut_until_ms != 0 && core->now_ms >= node->cut_until_ms)
+	phase = node->agent.phase;
+	node->agent.id = 0;
+	node->agent.phase = FENCING_IDLE;
+	if (phase == FENCING_CUTS && node->fencing.deadline_ms != 0 &&
+	    core->now_ms >= node->fencing.deadline_ms)
 		phase = FENCING_CALLED_OFF; /* it has given up by itself */
 	if (phase == FENCING_CUTS)
-		node->fence_ordered = false; /* it is carried out now */
+		node->fencing.requested = false; /* it is carried out now */
 	switch (phase) {
 	case FENCING_IDLE:
 	case FENCING_SPARED:

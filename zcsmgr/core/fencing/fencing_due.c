@@ -60,8 +60,9 @@ static bool is_frozen_for(const struct core *core, int index)
 	service_each(core, service) {
 		int partner = disk_partner(core, service, index);
 
-		if (partner != CORE_NONE && (partner == core->self ? fence_peer_asks(core, service)
-								   : service->told[partner].asks))
+		if (partner != CORE_NONE &&
+		    (partner == core->self ? fence_peer_asks(core, service)
+					   : service->reported.by[partner].asks))
 			return true;
 	}
 	return false;
@@ -69,13 +70,13 @@ static bool is_frozen_for(const struct core *core, int index)
 
 uint64_t fencing_lost_ms(const struct core *core, int index)
 {
-	uint64_t lost_ms = core->nodes[index].out_ms;
+	uint64_t lost_ms = core->nodes[index].race.out_ms;
 
 	if (fencing_disk_lives(core, index))
 		return lost_ms + fence_race_grace_ms(core, index);
 	service_each(core, service)
-		if (model_lists(service, index) && service->disk_lost_ms > lost_ms)
-			lost_ms = service->disk_lost_ms;
+		if (model_lists(service, index) && service->replica.lost_ms > lost_ms)
+			lost_ms = service->replica.lost_ms;
 	return lost_ms;
 }
 
@@ -116,9 +117,9 @@ static bool needs_no_quorum(const struct core *core, int index)
 static bool may_fence(const struct core *core, int index)
 {
 	return model_mode(core) == MODE_FENCING && view_settled(core) &&
-	       (core->quorate || needs_no_quorum(core, index)) &&
-	       (!core->ending || fence_agent_awaits_cut(core, index)) && !core->detaching &&
-	       core->reset_ms == 0 && !silence_is_ours(core);
+	       (core->cluster.quorate || needs_no_quorum(core, index)) &&
+	       (!core->ending.shutdown || fence_agent_awaits_cut(core, index)) &&
+	       !core->ending.detaching && core->self_fence.at_ms == 0 && !silence_is_ours(core);
 }
 
 /* When a node in corosync's ring has said nothing for too long. While corosync stood still here,
@@ -126,9 +127,10 @@ static bool may_fence(const struct core *core, int index)
 static uint64_t silent_for_long_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t since_ms = node->present ? node->heard_ms : node->since_ms;
+	uint64_t since_ms =
+		node->presence.present ? node->silence.heard_ms : node->presence.since_ms;
 
-	return model_later(since_ms, core->held_up_ms) + core->config->silence_ms;
+	return model_later(since_ms, core->stall.ended_ms) + core->config->silence_ms;
 }
 
 uint64_t fencing_due_ms(const struct core *core, int index)
@@ -136,7 +138,7 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 	bool met = fencer_has_met(core, index);
 
 	/* One that was just switched off may still be in the view. */
-	if (index == core->self || core->nodes[index].fenced || !may_fence(core, index) ||
+	if (index == core->self || core->nodes[index].proof.fenced || !may_fence(core, index) ||
 	    !fencer_concerns(core, index))
 		return 0;
 	switch (peer_state_of(core, index)) {
@@ -165,7 +167,8 @@ bool fencing_may_hit_server(const struct core *core, int index)
 {
 	service_each(core, service)
 		if (!fencer_has_met(core, index) && model_lists(service, index) &&
-		    !intent_is_stopped(service) && service->storage.disk == STORAGE_OUTDATED)
+		    !intent_is_stopped(service) &&
+		    service->replica.storage.disk == STORAGE_OUTDATED)
 			return true;
 	return false;
 }

@@ -44,6 +44,7 @@
 #include "maintenance.h"
 #include "phase.h"
 #include "self_fence.h"
+#include "silence.h"
 #include "storing.h"
 #include "update.h"
 #include "view.h"
@@ -60,9 +61,9 @@ static bool holds(const struct core *core)
 	service_each(core, service) {
 		/* A start that has not begun holds nothing, and neither does a child that only
 		   asks for the address. */
-		if (service->phase == PHASE_STARTING && !phase_is_at_work(service))
+		if (service->local.phase == PHASE_STARTING && !phase_is_at_work(service))
 			continue;
-		if (phase_claims(service->phase) || disk_may_be_held(service))
+		if (phase_claims(service->local.phase) || disk_may_be_held(service))
 			return true;
 	}
 	return false;
@@ -72,7 +73,7 @@ static bool holds(const struct core *core)
 static bool goes_on_alone(const struct core *core)
 {
 	service_each(core, service) {
-		if ((phase_claims(service->phase) && !last_replica_goes_on(service)) ||
+		if ((phase_claims(service->local.phase) && !last_replica_goes_on(service)) ||
 		    disk_may_be_held(service))
 			return false;
 	}
@@ -84,15 +85,16 @@ static bool counts_on_old_length(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return !node->seen || (node->incarnation != 0 &&
-			       !model_reached(node->acknowledged, core->index.lease_sequence));
+	return !node->daemon.seen ||
+	       (node->daemon.incarnation != 0 &&
+		!model_reached(node->daemon.acknowledged, core->index.lease_sequence));
 }
 
 /* By a new configuration the lease may be longer. A node that could take over waits only for the
    end of the old one until it has heard that. */
 static uint32_t length_ms(const struct core *core)
 {
-	uint32_t shortest_ms = core->index.shortest_lease_ms;
+	uint32_t shortest_ms = core->lease.shortest_ms;
 
 	if (shortest_ms == 0 || shortest_ms >= core->index.lease_ms)
 		return core->index.lease_ms;
@@ -107,10 +109,10 @@ static void remember_length(struct core *core)
 {
 	uint32_t counted_ms = length_ms(core);
 
-	core->index.shortest_lease_ms = counted_ms;
+	core->lease.shortest_ms = counted_ms;
 	if (!model_has_leases(core))
 		counted_ms = 0;
-	else if (core->reset_ms != 0)
+	else if (core->self_fence.at_ms != 0)
 		counted_ms = LEASE_GIVEN_UP_MS;
 	if (counted_ms != core->durable.lease_ms && holds(core))
 		storing_begin(core);
@@ -130,7 +132,7 @@ uint32_t lease_told_ms(const struct core *core)
    From here on they wait for a whole lease, as if this one had been renewed just now. */
 static bool is_granted(const struct core *core)
 {
-	return core->now_ms < core->alone_ms + length_ms(core);
+	return core->now_ms < core->lease.alone_ms + length_ms(core);
 }
 
 /*
@@ -141,12 +143,12 @@ static bool is_granted(const struct core *core)
 void lease_begin(struct core *core)
 {
 	if (holds(core)) {
-		core->watchdog_ms = core->config->watchdog_timeout_ms;
-		core->index.shortest_lease_ms = core->durable.lease_ms;
-		core->index.lease_sequence = core->state_sequence + 1;
+		core->watchdog.timeout_ms = core->config->watchdog_timeout_ms;
+		core->lease.shortest_ms = core->durable.lease_ms;
+		model_lease_is_new(core);
 	}
-	core->lease_proved = false;
-	core->lease_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
+	core->lease.proved = false;
+	core->lease.until_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
 }
 
 /* What this node knows by memory alone does not count any more, but for a service that has gone on
@@ -155,17 +157,17 @@ static void lapse(struct core *core)
 {
 	bool concerned = false;
 
-	core->lease_proved = false;
+	core->lease.proved = false;
 	service_each(core, service) {
-		if (phase_claims(service->phase) && last_replica_goes_on(service))
+		if (phase_claims(service->local.phase) && last_replica_goes_on(service))
 			continue;
-		service->paired = false;
-		service->equal_epoch = 0;
-		service->perhaps_taken = concerned = true;
+		service->replica.paired = false;
+		service->replica.equal_epoch = 0;
+		service->start.perhaps_taken = concerned = true;
 	}
 	node_each(core, i)
-		core->nodes[i].state.watchdog_ms = 0;
-	core->state_due = true;
+		core->nodes[i].daemon.state.watchdog_ms = 0;
+	model_announce(core);
 	if (concerned)
 		update_record_node(core, REASON_LEASE_LAPSED, core->self);
 }
@@ -174,25 +176,27 @@ static void lapse(struct core *core)
    just ended the maintenance: that shall outlive the reset. */
 static bool must_store_first(struct core *core)
 {
-	return core->watchdog_ms == 0 && core->store_running != 0 &&
-	       !update_is_due(core, core->store_began_ms + STORE_MS);
+	return core->watchdog.timeout_ms == 0 && core->store.running != 0 &&
+	       !update_is_due(core, core->store.began_ms + STORE_MS);
 }
 
 void lease_check(struct core *core)
 {
 	if (!model_has_leases(core))
-		core->lease_ms = core->now_ms + FIRST_MS;
+		core->lease.until_ms = core->now_ms + FIRST_MS;
 	if (holds(core) && goes_on_alone(core))
-		core->alone_ms = core->now_ms;
-	if (core->now_ms < core->lease_ms)
+		core->lease.alone_ms = core->now_ms;
+	if (core->now_ms < core->lease.until_ms)
 		return;
-	if ((core->alone_ms == 0 || !is_granted(core)) && core->reset_ms == 0 && !core->detaching &&
-	    holds(core) && !(core->disarming && (core->disarmed || core->watchdog_ms == 0)) &&
+	if ((core->lease.alone_ms == 0 || !is_granted(core)) && core->self_fence.at_ms == 0 &&
+	    !core->ending.detaching && holds(core) &&
+	    !(core->watchdog.disarming &&
+	      (core->watchdog.disarmed || core->watchdog.timeout_ms == 0)) &&
 	    !must_store_first(core)) {
 		self_fence_at_once(core, REASON_LEASE_ENDED, NULL, core->self);
 		return;
 	}
-	if (core->lease_proved)
+	if (core->lease.proved)
 		lapse(core);
 }
 
@@ -202,19 +206,20 @@ static bool was_guarded(const struct core *core)
 {
 	uint64_t notice_ms = core->settings.token_ms + model_new_ring_ms(core);
 
-	return core->watchdog_ms != 0 && (core->proved_since_ms >= core->armed_ms ||
-					  core->now_ms >= core->armed_ms + notice_ms);
+	return core->watchdog.timeout_ms != 0 &&
+	       (core->lease.proved_since_ms >= core->watchdog.armed_ms ||
+		core->now_ms >= core->watchdog.armed_ms + notice_ms);
 }
 
 void lease_missed(struct core *core)
 {
-	if (model_has_leases(core) && core->lease_proved && !was_guarded(core))
+	if (model_has_leases(core) && core->lease.proved && !was_guarded(core))
 		lapse(core);
 }
 
 void lease_sent(struct core *core, uint32_t sequence)
 {
-	core->heartbeats[sequence % LEASE_HEARTBEATS] =
+	core->lease.heartbeats[sequence % LEASE_HEARTBEATS] =
 		(struct heartbeat){.sequence = sequence,
 				   .sent_ms = core->now_ms,
 				   .lease_ms = core->now_ms + length_ms(core)};
@@ -230,16 +235,16 @@ static bool has_noticed(const struct core *core, uint64_t since_ms, uint64_t sen
 
 void lease_connected(struct core *core)
 {
-	core->adopted_ms = holds(core) ? core->now_ms : 0;
+	core->lease.adopted_ms = holds(core) ? core->now_ms : 0;
 }
 
 /* An earlier daemon, which has left services here, may have ended while corosync stood still. So at
    first the lease is renewed only for as long as the others wait for a late renewal anyway. */
 static uint64_t end_of_lease(const struct core *core, const struct heartbeat *heartbeat)
 {
-	uint64_t first_ms = core->adopted_ms + model_renewal_ms(core);
+	uint64_t first_ms = core->lease.adopted_ms + model_renewal_ms(core);
 
-	if (has_noticed(core, core->adopted_ms, heartbeat->sent_ms) ||
+	if (has_noticed(core, core->lease.adopted_ms, heartbeat->sent_ms) ||
 	    heartbeat->lease_ms < first_ms)
 		return heartbeat->lease_ms;
 	return first_ms;
@@ -252,23 +257,23 @@ static bool all_are_here(const struct core *core)
 	node_each(core, i)
 		if (model_may_serve(core, i) && (!view_heard(core, i)))
 			return false;
-	return core->ring_known;
+	return core->cluster.ring_known;
 }
 
 /* The heartbeat has come back, and the others had no majority of their own when it was sent. */
 static bool is_proof(const struct core *core)
 {
 	return view_quorate(core) ||
-	       (core->lease_proved && !view_matched(core) && all_are_here(core));
+	       (core->lease.proved && !view_matched(core) && all_are_here(core));
 }
 
 static bool renew(struct core *core, const struct heartbeat *heartbeat)
 {
 	uint64_t end_ms = end_of_lease(core, heartbeat);
 
-	if (end_ms <= core->now_ms || (core->lease_proved && end_ms <= core->lease_ms))
+	if (end_ms <= core->now_ms || (core->lease.proved && end_ms <= core->lease.until_ms))
 		return false;
-	core->lease_ms = end_ms;
+	core->lease.until_ms = end_ms;
 	return true;
 }
 
@@ -278,35 +283,34 @@ void lease_delivered(struct core *core, uint32_t sequence)
 
 	if (!heartbeat)
 		return;
-	core->echo_ms = heartbeat->sent_ms;
-	if (core->now_ms > core->echo_ms + CONFIG_PROMPT_MS) {
-		core->held_up_ms = core->now_ms;
-		core->held_up_for_ms = core->now_ms - core->echo_ms;
-	}
+	core->lease.echo_ms = heartbeat->sent_ms;
+	if (core->now_ms > core->lease.echo_ms + CONFIG_PROMPT_MS)
+		silence_stalled(core, core->now_ms - core->lease.echo_ms);
 	if (!model_has_leases(core) || !is_proof(core) ||
-	    !has_noticed(core, core->held_up_ms, core->echo_ms) || !renew(core, heartbeat))
+	    !has_noticed(core, core->stall.ended_ms, core->lease.echo_ms) ||
+	    !renew(core, heartbeat))
 		return;
 	if (view_quorate(core))
-		core->proof_ms = core->echo_ms;
-	if (core->lease_proved)
+		core->lease.proof_ms = core->lease.echo_ms;
+	if (core->lease.proved)
 		return;
-	core->lease_proved = true;
-	core->proved_since_ms = core->now_ms;
+	core->lease.proved = true;
+	core->lease.proved_since_ms = core->now_ms;
 }
 
 void lease_acknowledged(struct core *core)
 {
-	uint32_t sequence = core->state_sequence;
+	uint32_t sequence = core->state.sequence;
 	const struct heartbeat *heartbeat;
 
 	/* Without all of them the majority may be that of a quorum device, which tells nothing. */
-	if (!model_has_leases(core) || !core->lease_proved || view_size(core) < 2 ||
+	if (!model_has_leases(core) || !core->lease.proved || view_size(core) < 2 ||
 	    !(all_are_here(core) || (core->settings.device_ms == 0 && view_quorate(core))))
 		return;
 	node_each(core, i)
 		if (i != core->self && view_counts(core, i) &&
-		    !model_reached(core->nodes[i].acknowledged, sequence))
-			sequence = core->nodes[i].acknowledged;
+		    !model_reached(core->nodes[i].daemon.acknowledged, sequence))
+			sequence = core->nodes[i].daemon.acknowledged;
 	heartbeat = model_heartbeat(core, sequence);
 	if (heartbeat)
 		renew(core, heartbeat);
@@ -317,24 +321,25 @@ void lease_acknowledged(struct core *core)
 bool lease_allows_start(struct core *core)
 {
 	if (!model_has_leases(core) ||
-	    (core->lease_proved && core->now_ms + length_ms(core) / 2 <= core->lease_ms))
+	    (core->lease.proved && core->now_ms + length_ms(core) / 2 <= core->lease.until_ms))
 		return true;
-	if (core->state_sent_ms < core->quorate_ms)
-		core->state_due = true;
+	if (core->outbox.state_sent_ms < core->cluster.quorate_ms)
+		model_announce(core);
 	return false;
 }
 
 void lease_watchdog(struct core *core, uint32_t timeout_ms, uint32_t guard)
 {
-	core->guard_obeyed = guard;
-	core->state_due = core->state_due || !core->watchdog_known;
-	core->watchdog_known = true;
-	if (timeout_ms == core->watchdog_ms)
+	core->watchdog.guard_obeyed = guard;
+	if (!core->watchdog.known)
+		model_announce(core);
+	core->watchdog.known = true;
+	if (timeout_ms == core->watchdog.timeout_ms)
 		return;
-	if (core->watchdog_ms == 0)
-		core->armed_ms = core->now_ms;
-	core->watchdog_ms = timeout_ms;
-	core->state_due = true;
+	if (core->watchdog.timeout_ms == 0)
+		core->watchdog.armed_ms = core->now_ms;
+	core->watchdog.timeout_ms = timeout_ms;
+	model_announce(core);
 	update_record(core, timeout_ms ? REASON_WATCHDOG_ARMED : REASON_WATCHDOG_DISARMED, NULL,
 		      CORE_NONE, core->self, timeout_ms);
 }
@@ -343,15 +348,17 @@ bool lease_is_guarded(struct core *core)
 {
 	if (!model_has_leases(core))
 		return true;
-	if (core->guard != 0 && core->guard_obeyed == core->guard) {
-		core->guard_since_ms = 0;
-		return core->nodes[core->self].state.watchdog_ms == lease_told_watchdog(core);
+	if (core->watchdog.guard != 0 && core->watchdog.guard_obeyed == core->watchdog.guard) {
+		core->watchdog.guard_since_ms = 0;
+		return core->nodes[core->self].daemon.state.watchdog_ms ==
+		       lease_told_watchdog(core);
 	}
-	if (core->guard_since_ms == 0)
-		core->guard_since_ms = core->now_ms;
-	update_wake(core, core->guard_since_ms + WATCHDOG_WAIT_MS);
-	if (core->now_ms >= core->guard_since_ms + WATCHDOG_WAIT_MS)
-		lease_watchdog(core, 0, core->guard); /* its driver hangs: nobody may count on it */
+	if (core->watchdog.guard_since_ms == 0)
+		core->watchdog.guard_since_ms = core->now_ms;
+	update_wake(core, core->watchdog.guard_since_ms + WATCHDOG_WAIT_MS);
+	if (core->now_ms >= core->watchdog.guard_since_ms + WATCHDOG_WAIT_MS)
+		lease_watchdog(core, 0,
+			       core->watchdog.guard); /* its driver hangs: nobody may count on it */
 	return false;
 }
 
@@ -361,10 +368,10 @@ static bool wants_disarmed(const struct core *core)
 {
 	bool maintained = false;
 
-	if (core->detaching)
+	if (core->ending.detaching)
 		return true;
 	service_each(core, service) {
-		if (!phase_claims(service->phase))
+		if (!phase_claims(service->local.phase))
 			continue;
 		if (!maintenance_is_on(service))
 			return false;
@@ -375,19 +382,19 @@ static bool wants_disarmed(const struct core *core)
 
 static bool everybody_knows(const struct core *core)
 {
-	if (core->disarm_sequence == 0)
+	if (core->watchdog.disarm_sequence == 0)
 		return false;
 	service_each(core, service)
 		/* Others may have noted that it is armed. */
-		if (phase_claims(service->phase) && service->durable->bound)
+		if (phase_claims(service->local.phase) && service->durable->bound)
 			return false;
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
 		if (i == core->self || !model_may_serve(core, i))
 			continue;
-		if (!view_counts(core, i) || !node->heard ||
-		    !model_reached(node->acknowledged, core->disarm_sequence))
+		if (!view_counts(core, i) || !node->daemon.heard ||
+		    !model_reached(node->daemon.acknowledged, core->watchdog.disarm_sequence))
 			return false;
 	}
 	return true;
@@ -396,13 +403,13 @@ static bool everybody_knows(const struct core *core)
 uint32_t lease_told_watchdog(const struct core *core)
 {
 	/* What an earlier daemon left may be disarmed. */
-	return core->disarming || !core->watchdog_known ? 0 : core->watchdog_ms;
+	return core->watchdog.disarming || !core->watchdog.known ? 0 : core->watchdog.timeout_ms;
 }
 
 bool lease_may_disarm(const struct core *core)
 {
-	return core->watchdog_ms == 0 || !model_has_leases(core) || !holds(core) ||
-	       (core->disarming && everybody_knows(core));
+	return core->watchdog.timeout_ms == 0 || !model_has_leases(core) || !holds(core) ||
+	       (core->watchdog.disarming && everybody_knows(core));
 }
 
 void lease_end(struct core *core)
@@ -420,7 +427,7 @@ void lease_end(struct core *core)
 static bool must_outlive(const struct core *core)
 {
 	service_each(core, service)
-		if (service->phase == PHASE_STARTING && service->ready)
+		if (service->local.phase == PHASE_STARTING && service->start.ready)
 			return true;
 	return holds(core);
 }
@@ -428,10 +435,10 @@ static bool must_outlive(const struct core *core)
 static void feed(struct core *core, uint64_t until_ms)
 {
 	if (!must_outlive(core))
-		core->guard_since_ms = core->guard = 0;
-	else if (core->guard == 0)
-		core->guard = ++core->guard_count;
-	core->update->watchdog.guard = core->guard;
+		core->watchdog.guard_since_ms = core->watchdog.guard = 0;
+	else if (core->watchdog.guard == 0)
+		core->watchdog.guard = ++core->watchdog.guard_count;
+	core->update->watchdog.guard = core->watchdog.guard;
 	core->update->watchdog.order = CORE_WATCHDOG_FEED;
 	core->update->watchdog.until_ms = until_ms;
 }
@@ -441,23 +448,23 @@ void lease_advance(struct core *core)
 	bool disarm = wants_disarmed(core);
 
 	core->update->watchdog.order = CORE_WATCHDOG_LEAVE;
-	if (!core->reset_urgent) /* such a reset is not told, and no write may hold it up */
+	if (!core->self_fence.urgent) /* such a reset is not told, and no write may hold it up */
 		remember_length(core);
-	if (!core->config->watchdog_set || core->reset_told)
+	if (!core->config->watchdog_set || core->self_fence.logged)
 		return;
-	if (core->last_words_ms != 0) {
-		feed(core, core->last_words_ms);
+	if (core->self_fence.notice_ms != 0) {
+		feed(core, core->self_fence.notice_ms);
 		return;
 	}
-	if (disarm != core->disarming) {
-		core->disarming = disarm;
-		core->disarmed = false;
-		core->disarm_sequence = 0; /* set when a state has told it */
-		core->state_due = true;
+	if (disarm != core->watchdog.disarming) {
+		core->watchdog.disarming = disarm;
+		core->watchdog.disarmed = false;
+		core->watchdog.disarm_sequence = 0; /* set when a state has told it */
+		model_announce(core);
 	}
-	if (disarm && (core->disarmed || lease_may_disarm(core))) {
-		core->disarmed = true; /* and stays so, whoever leaves meanwhile */
-		core->guard_since_ms = core->guard = 0;
+	if (disarm && (core->watchdog.disarmed || lease_may_disarm(core))) {
+		core->watchdog.disarmed = true; /* and stays so, whoever leaves meanwhile */
+		core->watchdog.guard_since_ms = core->watchdog.guard = 0;
 		core->update->watchdog.order = CORE_WATCHDOG_DISARM;
 		return;
 	}
@@ -465,12 +472,18 @@ void lease_advance(struct core *core)
 		feed(core, core->now_ms + core->index.lease_ms);
 		return;
 	}
-	if (core->now_ms < core->lease_ms)
-		update_wake(core, core->lease_ms);
-	if (core->alone_ms != 0 && is_granted(core)) {
-		update_wake(core, core->alone_ms + length_ms(core));
-		feed(core, core->alone_ms + length_ms(core));
-	} else if (core->lease_proved) {
-		feed(core, core->lease_ms);
+	if (core->now_ms < core->lease.until_ms)
+		update_wake(core, core->lease.until_ms);
+	if (core->lease.alone_ms != 0 && is_granted(core)) {
+		update_wake(core, core->lease.alone_ms + length_ms(core));
+		feed(core, core->lease.alone_ms + length_ms(core));
+	} else if (core->lease.proved) {
+		feed(core, core->lease.until_ms);
 	}
+}
+
+void lease_watchdog_reported(struct core *core)
+{
+	if (core->watchdog.disarming && core->watchdog.disarm_sequence == 0)
+		core->watchdog.disarm_sequence = core->state.sequence;
 }

@@ -36,5 +36,7 @@ uint32_t lease_told_watchdog(const struct core *core);
 uint32_t lease_told_ms(const struct core *core);
 /* No other node counts on the watchdog any more. */
 bool lease_may_disarm(const struct core *core);
+/* A state was sent. Notes whether it is the first to report the watchdog as not armed. */
+void lease_watchdog_reported(struct core *core);
 
 #endif

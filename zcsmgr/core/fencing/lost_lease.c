@@ -20,14 +20,14 @@ static bool is_joined_elsewhere(const struct core *core, const struct service *s
 
 void lease_disk_told(struct core *core, struct service *service, int node, bool was)
 {
-	bool is = service->told[node].storage.link == STORAGE_CONNECTED;
+	bool is = service->reported.by[node].storage.link == STORAGE_CONNECTED;
 
 	if (node == core->self || was == is)
 		return;
 	if (is)
-		service->joined_elsewhere_ms = core->now_ms;
+		service->peer_disks.connected_ms = core->now_ms;
 	else
-		service->parted_elsewhere_ms = core->now_ms;
+		service->peer_disks.lost_ms = core->now_ms;
 }
 
 /* When a node that had gone on alone may have renewed its lease last: the disks were connected
@@ -37,18 +37,18 @@ static uint64_t last_joined_ms(const struct core *core, int index)
 	uint64_t last_ms = 0;
 
 	service_each(core, service) {
-		bool connected = service->storage.link == STORAGE_CONNECTED;
-		uint64_t at_ms = connected ? core->now_ms : service->disk_lost_ms;
+		bool connected = service->replica.storage.link == STORAGE_CONNECTED;
+		uint64_t at_ms = connected ? core->now_ms : service->replica.lost_ms;
 
 		if (is_joined_elsewhere(core, service, index))
 			return core->now_ms;
 		if (model_lists(service, index) &&
-		    service->joined_elsewhere_ms > core->nodes[index].out_ms &&
-		    service->parted_elsewhere_ms > last_ms)
-			last_ms = service->parted_elsewhere_ms;
+		    service->peer_disks.connected_ms > core->nodes[index].race.out_ms &&
+		    service->peer_disks.lost_ms > last_ms)
+			last_ms = service->peer_disks.lost_ms;
 		if (!model_lists(service, index) ||
-		    service->disk_joined_ms <= core->nodes[index].out_ms ||
-		    (connected && service->storage.peer_role != STORAGE_PRIMARY))
+		    service->replica.connected_ms <= core->nodes[index].race.out_ms ||
+		    (connected && service->replica.storage.peer_role != STORAGE_PRIMARY))
 			continue;
 		if (at_ms > last_ms)
 			last_ms = at_ms;
@@ -63,11 +63,11 @@ static uint64_t last_joined_ms(const struct core *core, int index)
  */
 static uint64_t last_renewal_ms(const struct core *core, int index)
 {
-	uint64_t at_ms = model_later(core->nodes[index].out_ms, core->ring_ms);
+	uint64_t at_ms = model_later(core->nodes[index].race.out_ms, core->cluster.ring_ms);
 
-	at_ms = model_later(at_ms, core->quorate_ms);
+	at_ms = model_later(at_ms, core->cluster.quorate_ms);
 	if (core->settings.device_ms != 0)
-		at_ms = model_later(at_ms, core->held_up_ms);
+		at_ms = model_later(at_ms, core->stall.ended_ms);
 	return model_later(at_ms, last_joined_ms(core, index)) + model_renewal_ms(core);
 }
 
@@ -75,14 +75,14 @@ static bool may_conclude(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return model_has_leases(core) && core->quorate && view_matched(core) && !node->in_ring &&
-	       !node->present;
+	return model_has_leases(core) && core->cluster.quorate && view_matched(core) &&
+	       !node->presence.in_ring && !node->presence.present;
 }
 
 uint64_t lease_expires_ms(const struct core *core, const struct service *service, int index)
 {
-	uint32_t lease_ms = core->nodes[index].state.lease_ms;
-	uint32_t watchdog_ms = core->nodes[index].state.watchdog_ms;
+	uint32_t lease_ms = core->nodes[index].daemon.state.lease_ms;
+	uint32_t watchdog_ms = core->nodes[index].daemon.state.watchdog_ms;
 
 	if (!may_conclude(core, index))
 		return UINT64_MAX;
@@ -94,13 +94,13 @@ uint64_t lease_expires_ms(const struct core *core, const struct service *service
 
 bool lease_has_expired(const struct core *core, const struct service *service, int index)
 {
-	return core->proof_ms >= lease_expires_ms(core, service, index);
+	return core->lease.proof_ms >= lease_expires_ms(core, service, index);
 }
 
 /* Not before since_ms. */
 static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 {
-	uint32_t lease_ms = core->nodes[index].state.lease_ms;
+	uint32_t lease_ms = core->nodes[index].daemon.state.lease_ms;
 	uint64_t at_ms;
 
 	if (!may_conclude(core, index))
@@ -113,13 +113,14 @@ static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 
 bool lease_has_lapsed(const struct core *core, int index, uint64_t since_ms)
 {
-	return core->proof_ms >= lapses_ms(core, index, since_ms);
+	return core->lease.proof_ms >= lapses_ms(core, index, since_ms);
 }
 
 static void await_proof(struct core *core, uint64_t at_ms)
 {
-	if (update_is_due(core, at_ms) && core->proof_ms < at_ms && core->state_sent_ms < at_ms)
-		core->state_due = true;
+	if (update_is_due(core, at_ms) && core->lease.proof_ms < at_ms &&
+	    core->outbox.state_sent_ms < at_ms)
+		model_announce(core);
 }
 
 void lease_await_expiry(struct core *core, struct service *service, int index)

@@ -37,7 +37,7 @@ void core_left_off(struct core *core, uint32_t nodeid)
 	int index = model_node(core, nodeid);
 
 	if (index != CORE_NONE)
-		core->nodes[index].left_off = true;
+		core->nodes[index].power.left_off = true;
 }
 
 void power_fencer_lost(struct core *core)
@@ -45,25 +45,25 @@ void power_fencer_lost(struct core *core)
 	node_each(core, i) {
 		struct node *node = &core->nodes[i];
 
-		if (!node->present && !node->goodbye && node->seen && fencer_concerns(core, i) &&
-		    node->since_ms < core->now_ms &&
-		    core->now_ms < node->since_ms + fence_agent_ms(core, i))
-			node->left_off = true;
+		if (!node->presence.present && !node->daemon.goodbye && node->daemon.seen &&
+		    fencer_concerns(core, i) && node->presence.since_ms < core->now_ms &&
+		    core->now_ms < node->presence.since_ms + fence_agent_ms(core, i))
+			node->power.left_off = true;
 	}
 }
 
 void power_may_be_cut(struct core *core, int index)
 {
-	core->nodes[index].left_off = true;
-	core->nodes[index].called_off_ms = core->now_ms;
+	core->nodes[index].power.left_off = true;
+	core->nodes[index].power.cancelled_ms = core->now_ms;
 }
 
 bool power_cut_is_open(struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return node->left_off && node->called_off_ms != 0 && !node->in_ring &&
-	       !update_is_due(core, node->called_off_ms + CONFIG_CUT_MS);
+	return node->power.left_off && node->power.cancelled_ms != 0 && !node->presence.in_ring &&
+	       !update_is_due(core, node->power.cancelled_ms + CONFIG_CUT_MS);
 }
 
 /* Whoever fences the node switches it on again. At first its board may still have the order of the
@@ -71,14 +71,14 @@ bool power_cut_is_open(struct core *core, int index)
 static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
 {
 	const struct node *node = &core->nodes[index];
-	uint64_t began_ms = core->nodes[core->self].since_ms;
+	uint64_t began_ms = core->nodes[core->self].presence.since_ms;
 	uint64_t until_ms = began_ms + fence_agent_ms(core, index);
 
 	if (!update_is_due(core, view_merged_ms(core)))
 		return true;
 	if (!update_is_due(core, began_ms + CONFIG_CUT_MS))
 		return true;
-	if (!core->quorate || node->fenced)
+	if (!core->cluster.quorate || node->proof.fenced)
 		return false;
 	if (fencer_has_met(core, index))
 		return to_be_fenced;
@@ -91,40 +91,40 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 {
 	struct node *node = &core->nodes[index];
 
-	if (!node->left_off)
+	if (!node->power.left_off)
 		return;
-	if (node->in_ring) { /* perhaps not for long: its board may have the order */
-		uint64_t since_ms = model_later(core->ring_ms, node->called_off_ms);
+	if (node->presence.in_ring) { /* perhaps not for long: its board may have the order */
+		uint64_t since_ms = model_later(core->cluster.ring_ms, node->power.cancelled_ms);
 
-		node->left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
+		node->power.left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
 		return;
 	}
 	if (power_cut_is_open(core, index) || !view_settled(core) ||
 	    others_see_to_it(core, index, to_be_fenced))
 		return;
-	node->left_off = false;
-	node->power_on_due = model_mode(core) == MODE_FENCING &&
-			     fence_agent_switches_on(core, index) && !node->confirmed;
+	node->power.left_off = false;
+	node->power.on_due = model_mode(core) == MODE_FENCING &&
+			     fence_agent_switches_on(core, index) && !node->proof.confirmed;
 }
 
 void power_advance(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
-	uint64_t at_ms = model_later(node->fence_next_ms, node->stays_off_ms);
+	uint64_t at_ms = model_later(node->retry.next_ms, node->fencing.stays_off_ms);
 
-	if (!node->power_on_due)
+	if (!node->power.on_due)
 		return;
-	if (core->now_ms < at_ms && !core->ending && !core->detaching)
+	if (core->now_ms < at_ms && !core->ending.shutdown && !core->ending.detaching)
 		update_wake(core, at_ms);
 	else if (fence_agent_call(core, index, FENCE_ON))
-		node->power_on_due = false;
+		node->power.on_due = false;
 }
 
 bool power_is_coming(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return node->power_on_due || node->fencing == FENCING_SWITCHES_ON;
+	return node->power.on_due || node->agent.phase == FENCING_SWITCHES_ON;
 }
 
 void power_ended(struct core *core, int index, bool ok)
@@ -133,14 +133,31 @@ void power_ended(struct core *core, int index, bool ok)
 
 	if (ok)
 		update_record_node(core, REASON_POWERED_ON, index);
-	else if (node->fence_failures == 0) /* people are told once, not for each attempt */
+	else if (node->retry.failures == 0) /* people are told once, not for each attempt */
 		update_record_node(core, REASON_POWER_ON_FAILED, index);
-	if (!ok && node->fence_failures < POWER_ON_RETRIES && !core->ending && !core->detaching) {
-		node->fence_next_ms = core->now_ms + model_pause_ms(node->fence_failures++,
+	if (!ok && node->retry.failures < POWER_ON_RETRIES && !core->ending.shutdown &&
+	    !core->ending.detaching) {
+		node->retry.next_ms = core->now_ms + model_pause_ms(node->retry.failures++,
 								    RETRY_MS, RETRY_MAX_MS);
-		node->power_on_due = true;
+		node->power.on_due = true;
 		return;
 	}
-	node->fence_failures = 0;
-	node->fence_next_ms = 0;
+	node->retry.failures = 0;
+	node->retry.next_ms = 0;
+}
+
+void power_found_off(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+
+	/* A node that was off before this daemon started is left to whoever powered it off. */
+	node->power.on_due =
+		fence_agent_switches_on(core, index) &&
+		(node->agent.off_sent_ms != 0 || node->daemon.seen || node->power.left_off);
+	node->power.left_off = false;
+}
+
+void power_forget(struct node *node)
+{
+	node->power.on_due = false;
 }

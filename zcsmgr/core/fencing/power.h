@@ -21,4 +21,10 @@ bool power_is_coming(const struct core *core, int node);
 /* The node that is lost now may have been fencing those that were lost a moment ago. */
 void power_fencer_lost(struct core *core);
 
+/* The node is proved off. Decides whether we must power it on again. */
+void power_found_off(struct core *core, int index);
+
+/* The node is back, and needs no power-on. */
+void power_forget(struct node *node);
+
 #endif

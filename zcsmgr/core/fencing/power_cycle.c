@@ -33,25 +33,26 @@ static bool is_wanted(const struct core *core, const struct service *service)
 void power_cycle_consider(struct core *core, struct service *service)
 {
 	if (!is_wanted(core, service) || !view_settled(core) || !view_quorate(core)) {
-		service->unanswered = 0;
+		service->power_cycle.unanswered = 0;
 		return;
 	}
-	if (service->operation == 0)
+	if (service->op.id == 0)
 		foreign_address_look(core, service);
 }
 
 void power_cycle_looked(struct core *core, struct service *service, bool answered)
 {
 	if (answered || !is_wanted(core, service))
-		service->unanswered = 0;
-	else if (service->unanswered < LOOKS && ++service->unanswered == LOOKS)
+		service->power_cycle.unanswered = 0;
+	else if (service->power_cycle.unanswered < LOOKS &&
+		 ++service->power_cycle.unanswered == LOOKS)
 		update_record(core, REASON_REVIVING, service, CORE_NONE, service->claim.node, 0);
 }
 
 bool power_cycle_is_due(const struct core *core, int node)
 {
 	service_each(core, service)
-		if (service->claim.node == node && service->unanswered == LOOKS)
+		if (service->claim.node == node && service->power_cycle.unanswered == LOOKS)
 			return true;
 	return false;
 }

@@ -3,37 +3,37 @@
 
 #include "view.h"
 
-static enum standing of_absent(const struct node *node)
+static enum peer_state of_absent(const struct node *node)
 {
-	if (node->fenced)
+	if (node->proof.fenced)
 		return PEER_STATE_OFF;
-	if (node->goodbye)
+	if (node->daemon.goodbye)
 		return PEER_STATE_LEFT;
-	if (node->confirmed)
+	if (node->proof.confirmed)
 		return PEER_STATE_CONFIRMED;
-	return node->in_ring ? PEER_STATE_DESERTED : PEER_STATE_LOST;
+	return node->presence.in_ring ? PEER_STATE_DESERTED : PEER_STATE_LOST;
 }
 
-enum standing peer_state_of(const struct core *core, int index)
+enum peer_state peer_state_of(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	if (!node->present)
+	if (!node->presence.present)
 		return of_absent(node);
 	if (view_counts(core, index))
-		return node->goodbye ? PEER_STATE_LEAVING : PEER_STATE_HERE;
-	return node->in_ring ? PEER_STATE_SILENT : PEER_STATE_GHOST;
+		return node->daemon.goodbye ? PEER_STATE_LEAVING : PEER_STATE_HERE;
+	return node->presence.in_ring ? PEER_STATE_SILENT : PEER_STATE_GHOST;
 }
 
 void peer_state_forget(struct node *node)
 {
-	node->goodbye = node->fenced = node->fenced_untold = false;
-	node->confirmed = node->loss_accepted = false;
+	node->daemon.goodbye = node->proof.fenced = node->proof.unsent = false;
+	node->proof.confirmed = node->proof.loss_accepted = false;
 }
 
 void peer_state_forget_absent(struct core *core)
 {
 	node_each(core, i)
-		if (!core->nodes[i].present)
+		if (!core->nodes[i].presence.present)
 			peer_state_forget(&core->nodes[i]);
 }

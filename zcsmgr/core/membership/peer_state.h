@@ -9,7 +9,7 @@
 
 #include "model.h"
 
-enum standing {
+enum peer_state {
 	/* Its daemon is a member of this view, and is heard. */
 	PEER_STATE_HERE,    /* it takes part in the decisions: what it tells is true */
 	PEER_STATE_LEAVING, /* it has said goodbye, and holds nothing any more */
@@ -25,7 +25,7 @@ enum standing {
 	PEER_STATE_CONFIRMED, /* the operator says so */
 };
 
-enum standing peer_state_of(const struct core *core, int node);
+enum peer_state peer_state_of(const struct core *core, int node);
 /* The node is back, or may have been: that it was proved off means nothing any more. */
 void peer_state_forget(struct node *node);
 void peer_state_forget_absent(struct core *core);

@@ -13,8 +13,8 @@ void send_begin(const struct core *core, struct message *message, enum message_t
 	message->type = type;
 	message->version = (uint8_t)view_protocol(core);
 	message->speaks = (uint8_t)core->settings.protocol;
-	message->incarnation = core->incarnation;
-	message->view = core->view;
+	message->incarnation = core->cluster.incarnation;
+	message->view = core->cluster.view;
 }
 
 bool send_finish(struct core *core, struct message *message)
@@ -33,7 +33,7 @@ bool send_acquire(struct core *core, struct service *service, uint64_t epoch,
 	struct message message;
 
 	send_begin(core, &message, MESSAGE_ACQUIRE);
-	message.id = ++core->next_id;
+	message.id = model_next_id(core);
 	message.service_count = 1;
 	message.services[0].name = service->name_digest;
 	message.services[0].phase = PHASE_STARTING;
@@ -55,7 +55,7 @@ bool send_evidence(struct core *core, int index, bool confirmed, bool loss, uint
 	send_begin(core, &message, MESSAGE_EVIDENCE);
 	message.id = id;
 	message.nodeid = core->nodes[index].nodeid;
-	message.against = core->nodes[index].incarnation;
+	message.against = core->nodes[index].daemon.incarnation;
 	message.confirmed = confirmed;
 	message.loss_accepted = loss;
 	return send_finish(core, &message);

@@ -12,10 +12,10 @@ void silence_heard(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
-	node->heard_ms = core->now_ms;
-	if (!node->silent)
+	node->silence.heard_ms = core->now_ms;
+	if (!node->silence.silent)
 		return;
-	node->silent = false;
+	node->silence.silent = false;
 	update_record_node(core, REASON_NODE_HEARD, index);
 }
 
@@ -34,14 +34,14 @@ uint64_t silence_ms(const struct core *core)
    enough to take the service (clearance.c). */
 static bool may_be_taken(const struct service *service)
 {
-	return (service->phase == PHASE_STARTING && service->up == 0) ||
-	       (service->phase == PHASE_STOPPING && service->up <= 1);
+	return (service->local.phase == PHASE_STARTING && service->stack.up == 0) ||
+	       (service->local.phase == PHASE_STOPPING && service->stack.up <= 1);
 }
 
 void silence_missed(struct core *core)
 {
 	service_each(core, service)
-		service->perhaps_taken |= may_be_taken(service);
+		service->start.perhaps_taken |= may_be_taken(service);
 }
 
 /*
@@ -52,28 +52,28 @@ void silence_missed(struct core *core)
  */
 void silence_check_self(struct core *core)
 {
-	uint64_t passed_ms = core->now_ms - core->stepped_ms;
-	bool slept = core->stepped_ms != 0 && passed_ms >= silence_ms(core) / 2;
+	uint64_t passed_ms = core->now_ms - core->stall.stepped_ms;
+	bool slept = core->stall.stepped_ms != 0 && passed_ms >= silence_ms(core) / 2;
 
-	core->stepped_ms = core->now_ms;
-	if (!slept || !core->connected || core->self == CORE_NONE)
+	core->stall.stepped_ms = core->now_ms;
+	if (!slept || !core->cluster.connected || core->self == CORE_NONE)
 		return;
 	silence_missed(core);
 	peer_state_forget_absent(core);
 	node_each(core, i)
 		fence_agent_cancel(core, i);
-	core->held_up_ms = core->now_ms; /* corosync may have stood still, too: see lease.c */
-	core->held_up_for_ms = passed_ms;
-	core->slept_sequence = core->state_sequence;
-	core->nodes[core->self].heard = false;
-	core->state_due = true;
+	silence_stalled(core, passed_ms); /* Corosync may have stalled, too: see lease.c */
+	core->stall.sequence = core->state.sequence;
+	core->nodes[core->self].daemon.heard = false;
+	model_announce(core);
 	update_record_node(core, REASON_SLEPT, core->self);
 }
 
 /* Corosync hangs here: not even our own heartbeats come back. */
 bool silence_is_ours(const struct core *core)
 {
-	return core->now_ms > core->echo_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
+	return core->now_ms >
+	       core->lease.echo_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
 }
 
 /* A daemon that hangs stays a member of the process group for ever. Only its silence shows it. */
@@ -84,12 +84,28 @@ void silence_check(struct core *core)
 	node_each(core, i) {
 		struct node *node = &core->nodes[i];
 
-		if (!node->present || node->silent || i == core->self)
+		if (!node->presence.present || node->silence.silent || i == core->self)
 			continue;
-		if (!update_is_due(core, node->heard_ms + limit_ms))
+		if (!update_is_due(core, node->silence.heard_ms + limit_ms))
 			continue;
-		node->silent = true;
+		node->silence.silent = true;
 		update_record(core, REASON_NODE_SILENT, NULL, CORE_NONE, i,
-			      core->now_ms - node->heard_ms);
+			      core->now_ms - node->silence.heard_ms);
 	}
+}
+
+void silence_stalled(struct core *core, uint64_t length_ms)
+{
+	core->stall.ended_ms = core->now_ms;
+	core->stall.length_ms = length_ms;
+}
+
+void silence_forget(struct node *node)
+{
+	node->silence.silent = false;
+}
+
+void silence_begin(const struct core *core, struct node *node)
+{
+	node->silence.heard_ms = core->now_ms;
 }

@@ -14,5 +14,11 @@ void silence_missed(struct core *core);
 void silence_check_self(struct core *core);
 /* Does corosync hang here? */
 bool silence_is_ours(const struct core *core);
+/* A stall of this daemon or of Corosync has just ended, after at most `length_ms`. */
+void silence_stalled(struct core *core, uint64_t length_ms);
+/* The node's daemon has joined or left, so it no longer counts as hung. */
+void silence_forget(struct node *node);
+/* The node's daemon has joined: its silence is measured from now. */
+void silence_begin(const struct core *core, struct node *node);
 
 #endif

@@ -9,12 +9,12 @@ bool view_counts(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return node->present && node->in_ring && !node->silent;
+	return node->presence.present && node->presence.in_ring && !node->silence.silent;
 }
 
 bool view_heard(const struct core *core, int index)
 {
-	return view_counts(core, index) && core->nodes[index].heard;
+	return view_counts(core, index) && core->nodes[index].daemon.heard;
 }
 
 unsigned view_size(const struct core *core)
@@ -28,8 +28,8 @@ unsigned view_size(const struct core *core)
 
 bool view_matched(const struct core *core)
 {
-	return core->ring_known && core->quorum_known &&
-	       model_same_ring(core->ring, core->quorum_ring);
+	return core->cluster.ring_known && core->cluster.quorum_known &&
+	       model_same_ring(core->cluster.ring, core->cluster.quorum_ring);
 }
 
 unsigned view_protocol(const struct core *core)
@@ -37,16 +37,18 @@ unsigned view_protocol(const struct core *core)
 	unsigned protocol = core->settings.protocol;
 
 	node_each(core, i) {
-		if (i != core->self && view_counts(core, i) && core->nodes[i].speaks < protocol)
-			protocol = core->nodes[i].speaks;
+		if (i != core->self && view_counts(core, i) &&
+		    core->nodes[i].daemon.speaks < protocol)
+			protocol = core->nodes[i].daemon.speaks;
 	}
 	return protocol > OLDEST_PROTOCOL ? protocol : OLDEST_PROTOCOL;
 }
 
 bool view_is_outgrown(const struct core *core, int node, const struct config *config)
 {
-	return config && config->service_count > FEW_SERVICES && core->nodes[node].speaks != 0 &&
-	       core->nodes[node].speaks < MANY_PROTOCOL;
+	return config && config->service_count > FEW_SERVICES &&
+	       core->nodes[node].daemon.speaks != 0 &&
+	       core->nodes[node].daemon.speaks < MANY_PROTOCOL;
 }
 
 bool view_settled(const struct core *core)
@@ -56,29 +58,29 @@ bool view_settled(const struct core *core)
 	if (core->self == CORE_NONE || !view_counts(core, core->self))
 		return false;
 	node_each(core, i)
-		if (view_counts(core, i) && !core->nodes[i].heard)
+		if (view_counts(core, i) && !core->nodes[i].daemon.heard)
 			return false;
 	return true;
 }
 
 uint64_t view_merged_ms(const struct core *core)
 {
-	return core->nodes[core->self].since_ms + model_new_ring_ms(core);
+	return core->nodes[core->self].presence.since_ms + model_new_ring_ms(core);
 }
 
 bool view_quorate(const struct core *core)
 {
 	if (!view_matched(core))
 		return false;
-	if (core->quorate)
+	if (core->cluster.quorate)
 		return true;
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
 		/* With two_node, corosync waits for the other node after a boot, even if that is
 		 * off. */
-		if (!node->in_ring && !node->confirmed &&
-		    !(core->settings.two_node && node->fenced))
+		if (!node->presence.in_ring && !node->proof.confirmed &&
+		    !(core->settings.two_node && node->proof.fenced))
 			return false;
 	}
 	return true;

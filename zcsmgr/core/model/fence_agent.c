@@ -43,47 +43,48 @@ bool fence_agent_call(struct core *core, int index, enum core_fence_action actio
 	struct node *node = &core->nodes[index];
 	struct core_fence *fence;
 
-	assert(node->fence_id == 0);
+	assert(node->agent.id == 0);
 	if (core->update->fence_count == CORE_FENCES) {
 		core->update->again = true;
 		return false;
 	}
 	fence = &core->update->fences[core->update->fence_count++];
-	fence->id = ++core->next_id;
+	fence->id = model_next_id(core);
 	fence->nodeid = node->nodeid;
 	fence->action = action;
-	fence->until_ms = action == FENCE_OFF ? node->cut_until_ms : 0;
-	node->fence_id = fence->id;
-	node->fence_incarnation = node->present ? node->incarnation : 0;
-	node->fence_began_ms = core->now_ms;
+	fence->until_ms = action == FENCE_OFF ? node->fencing.deadline_ms : 0;
+	node->agent.id = fence->id;
+	node->agent.incarnation = node->presence.present ? node->daemon.incarnation : 0;
+	node->agent.began_ms = core->now_ms;
 	if (action == FENCE_OFF)
-		node->cut_ordered_ms = core->now_ms;
-	node->fencing = action == FENCE_OFF  ? FENCING_CUTS
-			: action == FENCE_ON ? FENCING_SWITCHES_ON
-					     : FENCING_LOOKS;
+		node->agent.off_sent_ms = core->now_ms;
+	node->agent.phase = action == FENCE_OFF	 ? FENCING_CUTS
+			    : action == FENCE_ON ? FENCING_SWITCHES_ON
+						 : FENCING_LOOKS;
 	return true;
 }
 
 void fence_agent_cancel(struct core *core, int index)
 {
 	/* One that was to cut the power of a node in contact had an operator's order. */
-	if (core->nodes[index].fencing != FENCING_CUTS || core->nodes[index].fence_incarnation != 0)
+	if (core->nodes[index].agent.phase != FENCING_CUTS ||
+	    core->nodes[index].agent.incarnation != 0)
 		return;
 	if (core->update->cancel_count == CORE_OPERATIONS)
 		return;
-	core->nodes[index].fencing = FENCING_CALLED_OFF;
-	core->update->cancels[core->update->cancel_count++] = core->nodes[index].fence_id;
+	core->nodes[index].agent.phase = FENCING_CALLED_OFF;
+	core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
 }
 
 bool fence_agent_cuts(const struct core *core, int index)
 {
-	return core->nodes[index].fencing == FENCING_CUTS ||
-	       core->nodes[index].fencing == FENCING_CALLED_OFF;
+	return core->nodes[index].agent.phase == FENCING_CUTS ||
+	       core->nodes[index].agent.phase == FENCING_CALLED_OFF;
 }
 
 bool fence_agent_awaits_cut(const struct core *core, int index)
 {
-	uint64_t ordered_ms = core->nodes[index].cut_ordered_ms;
+	uint64_t ordered_ms = core->nodes[index].agent.off_sent_ms;
 
 	return fence_agent_cuts(core, index) ||
 	       (ordered_ms != 0 && core->now_ms < ordered_ms + model_delay_ms(core));

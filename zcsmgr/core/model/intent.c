@@ -21,7 +21,7 @@ void intent_set(struct core *core, struct core_intent *intent, uint32_t value)
 {
 	intent->sequence++;
 	intent->value = value;
-	core->state_due = true;
+	model_announce(core);
 	storing_begin(core);
 }
 

@@ -38,11 +38,11 @@ static inline uint64_t carry(struct cursor *cursor, uint64_t value, unsigned byt
 	return be64toh(big_endian) >> (64 - 8 * bytes);
 }
 
-#define CARRY(cursor, field, bytes)                                                                \
+#define CODEC(cursor, field, bytes)                                                                \
 	((field) = (__typeof__(field))carry(cursor, (uint64_t)(field), bytes))
 
 /* A byte below limit; any other that is read makes the message broken. */
-static unsigned carry_below(struct cursor *cursor, unsigned value, unsigned limit)
+static unsigned codec_below(struct cursor *cursor, unsigned value, unsigned limit)
 {
 	value = (unsigned)carry(cursor, value, 1);
 	if (value < limit || cursor->writes)
@@ -52,7 +52,7 @@ static unsigned carry_below(struct cursor *cursor, unsigned value, unsigned limi
 }
 
 /* Up to eight flags as bits of a byte. */
-static inline void carry_flags(struct cursor *cursor, bool *const *flags, unsigned count)
+static inline void codec_flags(struct cursor *cursor, bool *const *flags, unsigned count)
 {
 	uint64_t bits = 0;
 
@@ -63,45 +63,45 @@ static inline void carry_flags(struct cursor *cursor, bool *const *flags, unsign
 		*flags[i] = bits >> i & 1;
 }
 
-#define CARRY_FLAGS(cursor, ...)                                                                   \
-	carry_flags(cursor, (bool *[]){__VA_ARGS__},                                               \
+#define CODEC_FLAGS(cursor, ...)                                                                   \
+	codec_flags(cursor, (bool *[]){__VA_ARGS__},                                               \
 		    sizeof((bool *[]){__VA_ARGS__}) / sizeof(bool *))
 
 /* ---- parts ---------------------------------------------------------------------------------- */
 
-static void carry_intent(struct cursor *cursor, struct core_intent *intent)
+static void codec_intent(struct cursor *cursor, struct core_intent *intent)
 {
-	CARRY(cursor, intent->sequence, 8);
-	CARRY(cursor, intent->value, 4);
+	CODEC(cursor, intent->sequence, 8);
+	CODEC(cursor, intent->value, 4);
 }
 
-static void carry_storage(struct cursor *cursor, struct storage *storage)
+static void codec_storage(struct cursor *cursor, struct storage *storage)
 {
-	CARRY_FLAGS(cursor, &storage->known, &storage->configured, &storage->suspended,
+	CODEC_FLAGS(cursor, &storage->known, &storage->configured, &storage->suspended,
 		    &storage->syncing, &storage->split_brain, &storage->generations_known);
-	storage->role = carry_below(cursor, storage->role, STORAGE_PRIMARY + 1);
-	storage->peer_role = carry_below(cursor, storage->peer_role, STORAGE_PRIMARY + 1);
-	storage->disk = carry_below(cursor, storage->disk, STORAGE_UPTODATE + 1);
-	storage->peer_disk = carry_below(cursor, storage->peer_disk, STORAGE_UPTODATE + 1);
-	storage->link = carry_below(cursor, storage->link, STORAGE_CONNECTED + 1);
-	storage->percent = (uint8_t)carry_below(cursor, storage->percent, 101);
-	CARRY(cursor, storage->current, 8);
-	CARRY(cursor, storage->bitmap, 8);
-	CARRY(cursor, storage->history[0], 8);
-	CARRY(cursor, storage->history[1], 8);
+	storage->role = codec_below(cursor, storage->role, STORAGE_PRIMARY + 1);
+	storage->peer_role = codec_below(cursor, storage->peer_role, STORAGE_PRIMARY + 1);
+	storage->disk = codec_below(cursor, storage->disk, STORAGE_UPTODATE + 1);
+	storage->peer_disk = codec_below(cursor, storage->peer_disk, STORAGE_UPTODATE + 1);
+	storage->link = codec_below(cursor, storage->link, STORAGE_CONNECTED + 1);
+	storage->percent = (uint8_t)codec_below(cursor, storage->percent, 101);
+	CODEC(cursor, storage->current, 8);
+	CODEC(cursor, storage->bitmap, 8);
+	CODEC(cursor, storage->history[0], 8);
+	CODEC(cursor, storage->history[1], 8);
 }
 
 /* What a daemon of any version understands. */
-static void carry_claim(struct cursor *cursor, struct message_service *service)
+static void codec_claim(struct cursor *cursor, struct message_service *service)
 {
 	if (!cursor->writes)
 		memset(service, 0, sizeof(*service));
-	CARRY(cursor, service->name, 8);
-	service->phase = carry_below(cursor, service->phase, PHASE_STOPPING + 1);
-	CARRY(cursor, service->epoch, 8);
+	CODEC(cursor, service->name, 8);
+	service->phase = codec_below(cursor, service->phase, PHASE_STOPPING + 1);
+	CODEC(cursor, service->epoch, 8);
 }
 
-static void carry_service(struct cursor *cursor, struct message_service *service)
+static void codec_service(struct cursor *cursor, struct message_service *service)
 {
 	struct service_state *state = &service->state;
 
@@ -109,40 +109,40 @@ static void carry_service(struct cursor *cursor, struct message_service *service
 	state->phase = service->phase;
 	state->epoch = service->epoch;
 	state->step =
-		(int)carry_below(cursor, (unsigned)(state->step + 1), CONFIG_RESOURCES + 1) - 1;
-	CARRY(cursor, state->last_epoch, 8);
-	CARRY(cursor, state->failures, 1);
-	CARRY_FLAGS(cursor, &state->barred, &state->retrying, &state->current, &state->foreign,
+		(int)codec_below(cursor, (unsigned)(state->step + 1), CONFIG_RESOURCES + 1) - 1;
+	CODEC(cursor, state->last_epoch, 8);
+	CODEC(cursor, state->failures, 1);
+	CODEC_FLAGS(cursor, &state->barred, &state->retrying, &state->current, &state->foreign,
 		    &state->stop_failed, &state->stuck, &state->asks);
-	carry_storage(cursor, &state->storage);
-	carry_intent(cursor, &service->target);
-	carry_intent(cursor, &service->stopped);
-	carry_intent(cursor, &service->maintenance);
+	codec_storage(cursor, &state->storage);
+	codec_intent(cursor, &service->target);
+	codec_intent(cursor, &service->stopped);
+	codec_intent(cursor, &service->maintenance);
 }
 
-static void carry_discard(struct cursor *cursor, struct service_state *state)
+static void codec_discard(struct cursor *cursor, struct service_state *state)
 {
-	state->discard = carry_below(cursor, state->discard, DISCARD_FAILED + 1);
-	CARRY(cursor, state->discard_order, 8);
+	state->discard = codec_below(cursor, state->discard, DISCARD_FAILED + 1);
+	CODEC(cursor, state->discard_order, 8);
 }
 
-static void carry_carrier(struct cursor *cursor, struct service_state *state)
+static void codec_carrier(struct cursor *cursor, struct service_state *state)
 {
-	state->carrier = carry_below(cursor, state->carrier, CARRIER_OK + 1);
-	state->until = carry_below(cursor, state->until, CONFIG_RESOURCES);
-	CARRY(cursor, state->last_holder, 4);
+	state->carrier = codec_below(cursor, state->carrier, CARRIER_OK + 1);
+	state->until = codec_below(cursor, state->until, CONFIG_RESOURCES);
+	CODEC(cursor, state->last_holder, 4);
 }
 
-static void carry_pledge(struct cursor *cursor, struct pledge *pledge)
+static void codec_pledge(struct cursor *cursor, struct pledge *pledge)
 {
-	CARRY_FLAGS(cursor, &pledge->given, &pledge->bound, &pledge->noted, &pledge->forgotten);
+	CODEC_FLAGS(cursor, &pledge->given, &pledge->bound, &pledge->noted, &pledge->forgotten);
 }
 
 /* The index of a service, or CORE_NONE. One beyond the limit cannot be told: the first service
    stands for it. */
-static int carry_index(struct cursor *cursor, int index, int limit)
+static int codec_index(struct cursor *cursor, int index, int limit)
 {
-	unsigned place = carry_below(cursor, (unsigned)((index < limit ? index : 0) + 1),
+	unsigned place = codec_below(cursor, (unsigned)((index < limit ? index : 0) + 1),
 				     (unsigned)limit + 1);
 
 	return cursor->writes ? index : (int)place - 1;
@@ -155,58 +155,58 @@ static unsigned few(const struct message *message)
 
 /* ---- a state -------------------------------------------------------------------------------- */
 
-static void carry_state(struct cursor *cursor, struct message *message)
+static void codec_state(struct cursor *cursor, struct message *message)
 {
 	struct node_state *state = &message->state;
 	bool untold = false;
 
-	CARRY(cursor, state->sequence, 4);
-	CARRY(cursor, state->digest, 8);
-	CARRY(cursor, state->staged, 8);
-	state->stage = carry_below(cursor, state->stage, STAGE_RUNNING + 1);
-	state->stage_service = carry_index(cursor, state->stage_service, FEW_SERVICES);
-	CARRY(cursor, state->stage_id, 8);
-	CARRY_FLAGS(cursor, &state->store_failed, &state->ending,
+	CODEC(cursor, state->sequence, 4);
+	CODEC(cursor, state->digest, 8);
+	CODEC(cursor, state->staged, 8);
+	state->stage = codec_below(cursor, state->stage, STAGE_RUNNING + 1);
+	state->stage_service = codec_index(cursor, state->stage_service, FEW_SERVICES);
+	CODEC(cursor, state->stage_id, 8);
+	CODEC_FLAGS(cursor, &state->store_failed, &state->ending,
 		    message->version < FENCE_PROTOCOL ? &untold : &state->fence_failed);
 	for (unsigned i = 0; i < few(message); i++)
-		carry_service(cursor, &message->services[i]);
-	message->standby_count = carry_below(cursor, message->standby_count, CORE_NODES + 1);
+		codec_service(cursor, &message->services[i]);
+	message->standby_count = codec_below(cursor, message->standby_count, CORE_NODES + 1);
 	for (unsigned i = 0; i < message->standby_count; i++) {
-		CARRY(cursor, message->standby[i].nodeid, 4);
-		carry_intent(cursor, &message->standby[i].intent);
+		CODEC(cursor, message->standby[i].nodeid, 4);
+		codec_intent(cursor, &message->standby[i].intent);
 	}
 	/* Daemons of protocol 3 write version 1 until they have heard all the others. */
 	if (message->version < OLDEST_PROTOCOL)
 		return;
-	CARRY(cursor, state->watchdog_ms, 4);
-	CARRY(cursor, state->lease_ms, 4);
-	message->heard_count = carry_below(cursor, message->heard_count, CORE_NODES + 1);
+	CODEC(cursor, state->watchdog_ms, 4);
+	CODEC(cursor, state->lease_ms, 4);
+	message->heard_count = codec_below(cursor, message->heard_count, CORE_NODES + 1);
 	for (unsigned i = 0; i < message->heard_count; i++) {
-		CARRY(cursor, message->heard[i].nodeid, 4);
-		CARRY(cursor, message->heard[i].sequence, 4);
+		CODEC(cursor, message->heard[i].nodeid, 4);
+		CODEC(cursor, message->heard[i].sequence, 4);
 	}
 	for (unsigned i = 0; i < few(message); i++)
-		carry_discard(cursor, &message->services[i].state);
+		codec_discard(cursor, &message->services[i].state);
 	if (message->version < CARRIER_PROTOCOL)
 		return;
 	for (unsigned i = 0; i < few(message); i++)
-		carry_carrier(cursor, &message->services[i].state);
+		codec_carrier(cursor, &message->services[i].state);
 	if (message->version < CUT_PROTOCOL)
 		return;
-	CARRY(cursor, state->cuts, 4);
-	state->mode = (uint8_t)carry_below(cursor, state->mode, MODE_THIRD_VOTE + 1);
+	CODEC(cursor, state->cuts, 4);
+	state->mode = (uint8_t)codec_below(cursor, state->mode, MODE_THIRD_VOTE + 1);
 	for (unsigned i = 0; i < message->standby_count && message->version < RACE_PROTOCOL; i++)
-		carry_intent(cursor, &(struct core_intent){0});
+		codec_intent(cursor, &(struct core_intent){0});
 	for (unsigned i = 0; i < few(message); i++)
-		carry_pledge(cursor, &message->services[i].state.pledge);
+		codec_pledge(cursor, &message->services[i].state.pledge);
 	if (message->version < RACE_PROTOCOL)
 		return;
-	state->gateway = carry_below(cursor, state->gateway, CARRIER_OK + 1);
-	CARRY(cursor, state->alone_after_ms, 4);
+	state->gateway = codec_below(cursor, state->gateway, CARRIER_OK + 1);
+	CODEC(cursor, state->alone_after_ms, 4);
 }
 
 /* What older versions take for the end of a state comes before this. */
-static void carry_others(struct cursor *cursor, struct message *message)
+static void codec_others(struct cursor *cursor, struct message *message)
 {
 	unsigned first = few(message), count = message->service_count - first;
 	bool optional = message->version < MANY_PROTOCOL; /* and then there is at least one */
@@ -214,33 +214,33 @@ static void carry_others(struct cursor *cursor, struct message *message)
 	if (message->speaks < MANY_PROTOCOL ||
 	    (optional && (cursor->writes ? count == 0 : cursor->at == cursor->size)))
 		return;
-	count = carry_below(cursor, count, CONFIG_SERVICES - FEW_SERVICES + 1);
+	count = codec_below(cursor, count, CONFIG_SERVICES - FEW_SERVICES + 1);
 	if (count == 0 ? optional : first < FEW_SERVICES)
 		cursor->overrun = true; /* no daemon writes that */
 	message->service_count = first + count;
 	for (unsigned i = first; i < message->service_count; i++) {
 		struct message_service *service = &message->services[i];
 
-		carry_claim(cursor, service);
-		carry_service(cursor, service);
-		carry_discard(cursor, &service->state);
-		carry_carrier(cursor, &service->state);
-		carry_pledge(cursor, &service->state.pledge);
+		codec_claim(cursor, service);
+		codec_service(cursor, service);
+		codec_discard(cursor, &service->state);
+		codec_carrier(cursor, &service->state);
+		codec_pledge(cursor, &service->state.pledge);
 	}
 	message->state.stage_service =
-		carry_index(cursor, message->state.stage_service, CONFIG_SERVICES);
+		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);
 }
 
 /* ---- other bodies --------------------------------------------------------------------------- */
 
-static void carry_acquire(struct cursor *cursor, struct message *message)
+static void codec_acquire(struct cursor *cursor, struct message *message)
 {
-	CARRY(cursor, message->epoch, 8);
-	message->cleared_count = carry_below(cursor, message->cleared_count, CORE_NODES + 1);
+	CODEC(cursor, message->epoch, 8);
+	message->cleared_count = codec_below(cursor, message->cleared_count, CORE_NODES + 1);
 	for (unsigned i = 0; i < message->cleared_count; i++) {
-		CARRY(cursor, message->cleared[i].nodeid, 4);
+		CODEC(cursor, message->cleared[i].nodeid, 4);
 		message->cleared[i].clearance =
-			carry_below(cursor, message->cleared[i].clearance, CLEARANCES);
+			codec_below(cursor, message->cleared[i].clearance, CLEARANCES);
 	}
 }
 
@@ -251,39 +251,39 @@ static void need_service(struct cursor *cursor, const struct message *message)
 		cursor->overrun = true;
 }
 
-static void carry_body(struct cursor *cursor, struct message *message)
+static void codec_body(struct cursor *cursor, struct message *message)
 {
 	if (message->type == MESSAGE_STATE) {
-		carry_state(cursor, message);
+		codec_state(cursor, message);
 		return;
 	}
-	CARRY(cursor, message->id, 8);
+	CODEC(cursor, message->id, 8);
 	switch (message->type) {
 	case MESSAGE_STATE:
 	case MESSAGE_STAGE:
 		return;
 	case MESSAGE_ACQUIRE:
 		need_service(cursor, message);
-		carry_acquire(cursor, message);
+		codec_acquire(cursor, message);
 		return;
 	case MESSAGE_EVIDENCE:
-		CARRY(cursor, message->nodeid, 4);
-		CARRY(cursor, message->against, 8);
-		CARRY_FLAGS(cursor, &message->confirmed, &message->loss_accepted);
+		CODEC(cursor, message->nodeid, 4);
+		CODEC(cursor, message->against, 8);
+		CODEC_FLAGS(cursor, &message->confirmed, &message->loss_accepted);
 		return;
 	case MESSAGE_CLEANUP:
-		CARRY(cursor, message->all, 1);
+		CODEC(cursor, message->all, 1);
 		if (!message->all)
 			need_service(cursor, message);
 		return;
 	case MESSAGE_COMMIT:
-		CARRY(cursor, message->digest, 8);
+		CODEC(cursor, message->digest, 8);
 		return;
 	case MESSAGE_DISCARD:
 		need_service(cursor, message);
-		CARRY(cursor, message->nodeid, 4);
-		CARRY(cursor, message->seen.lost, 8);
-		CARRY(cursor, message->seen.kept, 8);
+		CODEC(cursor, message->nodeid, 4);
+		CODEC(cursor, message->seen.lost, 8);
+		CODEC(cursor, message->seen.kept, 8);
 		return;
 	}
 	cursor->overrun = true; /* there is no such message */
@@ -292,24 +292,24 @@ static void carry_body(struct cursor *cursor, struct message *message)
 /* ---- whole messages ------------------------------------------------------------------------- */
 
 /* Gives the type. What comes after this depends on it and on the version. */
-static enum message_type carry_header(struct cursor *cursor, struct message *message)
+static enum message_type codec_header(struct cursor *cursor, struct message *message)
 {
 	enum message_type type = message->type;
 	unsigned count;
 
 	if (carry(cursor, MAGIC, 4) != MAGIC)
 		cursor->overrun = true;
-	CARRY(cursor, message->version, 1);
-	CARRY(cursor, type, 1);
-	CARRY(cursor, message->speaks, 1);
-	CARRY_FLAGS(cursor, &message->leaving);
-	CARRY(cursor, message->incarnation, 8);
-	CARRY(cursor, message->view, 8);
-	count = carry_below(cursor, few(message), FEW_SERVICES + 1);
+	CODEC(cursor, message->version, 1);
+	CODEC(cursor, type, 1);
+	CODEC(cursor, message->speaks, 1);
+	CODEC_FLAGS(cursor, &message->leaving);
+	CODEC(cursor, message->incarnation, 8);
+	CODEC(cursor, message->view, 8);
+	count = codec_below(cursor, few(message), FEW_SERVICES + 1);
 	if (!cursor->writes)
 		message->service_count = count;
 	for (unsigned i = 0; i < count; i++)
-		carry_claim(cursor, &message->services[i]);
+		codec_claim(cursor, &message->services[i]);
 	return type;
 }
 
@@ -318,10 +318,10 @@ __attribute__((flatten)) size_t message_encode(struct message *message, uint8_t 
 {
 	struct cursor cursor = {.writes = true, .out = bytes, .size = CORE_MESSAGE_SIZE};
 
-	carry_header(&cursor, message);
-	carry_body(&cursor, message);
+	codec_header(&cursor, message);
+	codec_body(&cursor, message);
 	if (message->type == MESSAGE_STATE)
-		carry_others(&cursor, message);
+		codec_others(&cursor, message);
 	return cursor.at;
 }
 
@@ -332,15 +332,15 @@ __attribute__((flatten)) bool message_decode(struct message *message, const uint
 	enum message_type type;
 
 	memset(message, 0, offsetof(struct message, services));
-	type = carry_header(&cursor, message);
+	type = codec_header(&cursor, message);
 	if (cursor.overrun || message->version == 0 || message->incarnation == 0)
 		return false;
 	message->understood = message->version <= speaks;
 	if (!message->understood)
 		return true;
 	message->type = type;
-	carry_body(&cursor, message);
+	codec_body(&cursor, message);
 	if (type == MESSAGE_STATE && speaks >= MANY_PROTOCOL)
-		carry_others(&cursor, message);
+		codec_others(&cursor, message);
 	return !cursor.overrun;
 }

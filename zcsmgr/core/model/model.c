@@ -53,12 +53,12 @@ struct service *model_service(struct core *core, uint64_t name)
 
 void model_forget_state(struct core *core, int index)
 {
-	struct node_state *state = &core->nodes[index].state;
+	struct node_state *state = &core->nodes[index].daemon.state;
 
 	*state =
 		(struct node_state){.watchdog_ms = state->watchdog_ms, .lease_ms = state->lease_ms};
 	service_each(core, service)
-		service->told[index] = (struct service_state){0};
+		service->reported.by[index] = (struct service_state){0};
 }
 
 int model_place(const struct service_config *config, const char *node)
@@ -152,17 +152,17 @@ static void change_lease(struct core *core)
 	if (!runs || core->index.longest_lease_ms < before_ms)
 		core->index.longest_lease_ms = before_ms;
 	core->index.lease_changed_ms = core->now_ms;
-	core->index.lease_sequence = core->state_sequence + 1;
+	model_lease_is_new(core);
 }
 
 void model_changed(struct core *core)
 {
-	core->changed_sequence = core->state_sequence + 1;
+	core->outbox.changed_sequence = core->state.sequence + 1;
 }
 
 bool model_is_acknowledged(const struct core *core, int index)
 {
-	return model_reached(core->nodes[index].acknowledged, core->changed_sequence);
+	return model_reached(core->nodes[index].daemon.acknowledged, core->outbox.changed_sequence);
 }
 
 void model_index(struct core *core)
@@ -211,7 +211,33 @@ bool model_reached(uint32_t sequence, uint32_t wanted)
 
 const struct heartbeat *model_heartbeat(const struct core *core, uint32_t sequence)
 {
-	const struct heartbeat *heartbeat = &core->heartbeats[sequence % LEASE_HEARTBEATS];
+	const struct heartbeat *heartbeat = &core->lease.heartbeats[sequence % LEASE_HEARTBEATS];
 
 	return heartbeat->sequence == sequence ? heartbeat : NULL;
+}
+
+uint64_t model_next_id(struct core *core)
+{
+	return ++core->outbox.last_id;
+}
+
+void model_announce(struct core *core)
+{
+	core->outbox.state_due = true;
+}
+
+void model_announced(struct core *core)
+{
+	core->outbox.state_due = false;
+	core->outbox.state_sent_ms = core->now_ms;
+}
+
+void model_forget_announced(struct core *core)
+{
+	core->outbox.state_sent_ms = 0;
+}
+
+void model_lease_is_new(struct core *core)
+{
+	core->index.lease_sequence = core->state.sequence + 1;
 }

@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * All that one daemon knows, and how it is looked up.
+ * The state of one daemon, and functions that look it up.
  *
- * A node is an index of settings.nodes, a service its struct service. What all nodes must conclude
- * alike changes only with delivered messages and changes of membership, in their order. Times are
- * in ms of CLOCK_MONOTONIC.
+ * A node is identified by its index in settings.nodes, a service by its struct service. State on
+ * which all nodes must agree changes only with delivered messages and membership changes, in their
+ * order of delivery. Times are milliseconds of CLOCK_MONOTONIC. "A state" is a numbered state
+ * message; a view is one membership of the ring and the process group (presence.c).
+ *
+ * The members of struct node, struct service and struct core are structs that any file may read.
+ * Only the file after "Owner:" may write one. Each "Also:" line is an exception: another file, and
+ * the fields that it writes (* is the whole struct). tests/checks/ownership enforces these lines.
  */
 #ifndef ZCSMGR_CORE_MODEL_H
 #define ZCSMGR_CORE_MODEL_H
@@ -32,68 +37,67 @@ enum clearance {
 	CLEARANCES,
 };
 
-/* Whether the interface of a service's address has a carrier. Unknown: there is no address, or the
-   node has not told. */
+/* Whether the interface of a VIP has a carrier. Unknown: there is no VIP, or no report yet. */
 enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK };
 
-/* How far a copy is that the operator has ordered to be discarded. */
+/* The progress of discarding a replica at the operator's request. */
 enum discard { DISCARD_NONE, DISCARD_UNDER_WAY, DISCARD_DONE, DISCARD_FAILED };
 
-/* What became of a node's new configuration file. RUNNING: a service would have to stop first. */
+/* The result of reading a new configuration file. RUNNING: a service would have to stop first. */
 enum stage_result { STAGE_NONE, STAGE_READY, STAGE_BAD, STAGE_RUNNING };
 
-/* What a node tells of its part in a pledge; see pledge.c. */
+/* What a node reports about its part in a pledge; see pledge.c. */
 struct pledge {
-	bool given; /* it holds the service, and does not go on alone before others know */
-	bool bound;
-	bool noted;
+	bool given;	/* it is the active node, and will not write alone before others know */
+	bool bound;	/* it has stored that it must not write alone */
+	bool noted;	/* it has stored the note of the pledge */
 	bool forgotten; /* no slot of its state file has the note any more */
 };
 
-/* What a node tells of one service. */
+/* What a node reports about one service. */
 struct service_state {
 	bool told; /* false: the service is missing in that node's configuration */
 	enum core_phase phase;
 	int step;	     /* the resource being started or stopped, or to be stopped next */
-	uint64_t epoch;	     /* of its claim; if it has none, the highest epoch it has seen */
+	uint64_t epoch;	     /* of the node's claim; without a claim, the highest epoch seen */
 	uint64_t last_epoch; /* of its own last claim since its daemon started */
 	unsigned failures;
 	bool barred;
 	bool retrying; /* the service failed on all nodes; this one waits before it tries again */
-	bool current;  /* its copy of the data has every acknowledged write */
-	bool foreign;  /* another machine answers for the service's address */
-	bool stop_failed; /* the step could not be stopped, and is tried again */
-	bool stuck;	  /* the child that works on the step does not die */
-	bool asks;	  /* its disk is frozen until the other copy is outdated */
+	bool current;  /* the node's replica has every acknowledged write */
+	bool foreign;  /* another machine answers for the VIP */
+	bool stop_failed; /* resource `step` failed to stop, and the stop is retried */
+	bool stuck;	  /* the child process for resource `step` cannot be killed */
+	bool asks;	  /* the node's disk is frozen until the peer's replica is outdated */
 	struct storage storage;
 	enum discard discard;
-	uint64_t discard_order; /* the order that `discard` is about */
+	uint64_t discard_order; /* the request that `discard` is about */
 	enum carrier carrier;
-	unsigned until;	      /* with how many resources the service is active; 0: with all */
-	uint32_t last_holder; /* nodeid; 0: not known; see last_active.c */
+	unsigned until;	      /* number of resources that are up while active; 0: all */
+	uint32_t last_holder; /* nodeid of the last active node; 0: unknown */
 	struct pledge pledge;
 };
 
-/* What a node tells of itself; its services follow by their names. */
+/* What a node reports about itself. In a message, its services follow. */
 struct node_state {
 	uint32_t sequence;
 	uint64_t digest; /* of the configuration in force */
 	uint64_t staged; /* digest of the file that was read for a reload */
 	enum stage_result stage;
 	int stage_service; /* STAGE_RUNNING: the service that would have to stop */
-	uint64_t stage_id; /* the order that `stage` answers */
-	bool ending;	   /* its daemon is about to end: no service may move there */
+	uint64_t stage_id; /* the request that `stage` answers */
+	bool ending;	   /* the daemon is about to exit: no service may move there */
 	bool store_failed;
 	bool fence_failed;	 /* a fence agent failed there, and none has succeeded since */
-	uint32_t cuts;		 /* the node whose power it is cutting or about to cut; 0: none */
-	uint32_t watchdog_ms;	 /* timeout of its watchdog; 0: not armed, or soon not */
-	uint32_t lease_ms;	 /* 0: it runs on without the majority */
+	uint32_t cuts;		 /* nodeid that it is powering off, or about to; 0: none */
+	uint32_t watchdog_ms;	 /* its watchdog's timeout; 0: not armed, or being disarmed */
+	uint32_t lease_ms;	 /* length of its lease; 0: it needs no majority to go on */
 	uint8_t mode;		 /* by its configuration: enum core_mode */
 	enum carrier gateway;	 /* whether the gateway answers there */
-	uint32_t alone_after_ms; /* its replicas expire after that time; 0: they do not */
+	uint32_t alone_after_ms; /* its replicas expire after this time; 0: never */
 };
 
-/* What is being done about the power of a lost node: see fencing.c. */
+/* The phases of fencing a lost node; see fencing.c. */
 enum fencing_phase {
 	FENCING_IDLE,
 	FENCING_LOOKS,
@@ -103,64 +107,114 @@ enum fencing_phase {
 	FENCING_SWITCHES_ON,
 };
 
-/* One node of corosync's list. */
+/* One node of Corosync's node list. */
 struct node {
+	/* Identity. The node's id in Corosync. */
 	uint32_t nodeid;
 
-	/* presence.c, silence.c: its daemon */
-	bool in_ring;	   /* the node is a member of corosync's ring */
-	bool present;	   /* its daemon is a member of the process group */
-	bool away;	   /* contact with the node was lost since a daemon was here */
-	bool silent;	   /* the daemon is present, but says nothing any more */
-	uint64_t since_ms; /* it has been present or absent since then */
-	uint64_t heard_ms; /* the last message of it */
-	uint64_t out_ms;   /* when the node went missing from the ring; valid if !in_ring */
-	uint32_t pid;
+	/* Whether the node and its daemon are members of the cluster.
+	   Owner: presence.c */
+	struct {
+		bool in_ring; /* the node is a member of Corosync's ring */
+		bool present; /* its daemon is a member of the process group */
+		bool away; /* the node was unreachable at some time since its daemon last joined */
+		uint64_t since_ms; /* when `present` last changed */
+		uint32_t pid;	   /* of its daemon */
+	} presence;
 
-	/* receive.c: what it has said */
-	uint64_t incarnation;  /* of the present daemon, or the last one; 0: not heard yet */
-	uint8_t speaks;	       /* the highest protocol version that it knows; 0: not heard yet */
-	bool heard;	       /* it has told its state in this view */
-	bool seen;	       /* it was heard in a view of both, so it knows of this daemon */
-	bool unheard;	       /* it was here, and lost before it had said anything */
-	bool goodbye;	       /* it has left in order; valid until another daemon appears there */
-	bool leaps;	       /* one of its messages was refused for impossible numbers */
-	uint32_t acknowledged; /* the last of our states that it had when it told its own */
-	uint32_t met[CORE_NODES]; /* nodeids of the daemons that it has heard; 0: unused */
-	struct node_state state;  /* the last that counted; see also told[] of each service */
+	/* Whether its daemon hangs.
+	   Owner: silence.c */
+	struct {
+		bool silent;	   /* the daemon is in the process group, but sends no messages */
+		uint64_t heard_ms; /* when its last message arrived */
+	} silence;
 
-	/* Proof that it is down: about its last incarnation, and void when another daemon appears
-	 */
-	bool fenced;
-	bool confirmed;	    /* by the operator, */
-	bool loss_accepted; /* who also accepted that writes are lost */
+	/* What its daemon has reported.
+	   Owner: receive.c
+	   Also: lease.c (state)
+	   Also: model.c (state)
+	   Also: peer_state.c (goodbye)
+	   Also: presence.c (acknowledged, heard, incarnation, leaps, speaks, state, unheard)
+	   Also: reload.c (heard)
+	   Also: silence.c (heard) */
+	struct {
+		uint64_t incarnation; /* identifies the current or last daemon; 0: no message yet */
+		uint8_t speaks;	      /* its highest protocol version; 0: no message yet */
+		bool heard;	      /* it has sent its state in the current view */
+		bool seen;    /* it has sent a state in a shared view, so it knows of our daemon */
+		bool unheard; /* it joined, and was lost before it sent a state */
+		bool goodbye; /* it announced a clean exit; cleared when a new daemon joins */
+		bool leaps;   /* one of its messages was rejected for impossible counters */
+		uint32_t acknowledged;	 /* the latest of our states that it has acknowledged */
+		struct node_state state; /* its last valid state; services are in `reported` */
+	} daemon;
 
-	/* fence_race.c: since it was lost */
-	uint64_t cut_off_ms; /* this node was last cut off then; 0: it has not been */
-	enum core_probe probe;
+	/* What decides whether that node would fence a lost node.
+	   Owner: fencer.c */
+	struct {
+		uint32_t met[CORE_NODES]; /* nodeids of the daemons that it has heard; 0: unused */
+	} fencer;
 
-	/* fencing.c, fence_agent.c, power.c */
-	uint64_t fence_id; /* of the agent that is running; 0: none */
-	enum fencing_phase fencing;
-	uint64_t fence_began_ms;    /* the agent was called then */
-	uint64_t cut_until_ms;	    /* an agent that cuts the power gives up then; 0: it does not */
-	uint64_t ignored_ms;	    /* until then all its services were in maintenance */
-	uint64_t cut_ordered_ms;    /* its board was told then to cut its power; 0: not by us */
-	uint64_t answered_ms;	    /* its agent has said then whether it has power */
-	uint64_t fence_incarnation; /* of the daemon that was there when the agent began; 0: none */
-	bool fence_ordered;	    /* by the operator, whatever became of the node since */
-	uint64_t order_ms;	    /* at that time, */
-	uint32_t order_sequence;    /* and this state was the first one to tell of it */
-	uint64_t off_ms;	    /* when an agent of ours has last found it off */
-	bool crash_test;	    /* that counts as no proof: it is taken over as after a crash */
-	bool fenced_untold;	    /* the others believe it only once they miss the node */
-	unsigned fence_failures;
-	uint64_t fence_next_ms;	  /* no agent before that */
-	bool power_on_due;	  /* we have switched it off, and must switch it on again */
-	bool left_off;		  /* perhaps switched off by a node that has been lost since, */
-	uint64_t called_off_ms;	  /* or by an order of ours that was called off then */
-	uint64_t stays_off_ms;	  /* after a crash test it is not switched on before that */
-	uint64_t told_fencing_ms; /* for `why`: it will be fenced then; 0: it will not */
+	/* Proof that the node is down. A new daemon on the node voids the proof.
+	   Owner: peer_state.c
+	   Also: fencing.c (fenced, unsent)
+	   Also: receive.c (confirmed, fenced, loss_accepted) */
+	struct {
+		bool fenced;	    /* a fence agent has reported the node off */
+		bool unsent;	    /* we hold the proof back while the node is present */
+		bool confirmed;	    /* the operator has confirmed that the node is down */
+		bool loss_accepted; /* the operator has also accepted the loss of writes */
+	} proof;
+
+	/* What decides the fencing delay, since the node was lost.
+	   Owner: fence_race.c */
+	struct {
+		uint64_t out_ms;       /* when the node left the ring; valid while it is out */
+		uint64_t cut_off_ms;   /* when our own node was last isolated; 0: it was not */
+		enum core_probe probe; /* who answered on the clients' network */
+	} race;
+
+	/* The fence agent that we run against the node.
+	   Owner: fence_agent.c
+	   Also: fencing.c (id, off_sent_ms, phase) */
+	struct {
+		uint64_t id; /* of the running agent; 0: none runs */
+		enum fencing_phase phase;
+		uint64_t began_ms;    /* when the agent was called */
+		uint64_t incarnation; /* of the node's daemon at that time; 0: none ran */
+		uint64_t off_sent_ms; /* when we requested the power-off; 0: we have not */
+	} agent;
+
+	/* The progress of fencing the node.
+	   Owner: fencing.c */
+	struct {
+		uint64_t deadline_ms;  /* when a power-off agent gives up; 0: no deadline */
+		uint64_t ignored_ms;   /* when all services of the node were last in maintenance */
+		uint64_t answered_ms;  /* when the last query of the power status ended */
+		uint64_t off_ms;       /* when our agent last found the node off */
+		uint64_t stays_off_ms; /* after a crash test, no power-on before this time */
+		uint64_t planned_ms;   /* when it will be fenced, for `why`; 0: not planned */
+		bool requested; /* the operator has requested fencing, even of a healthy node */
+		uint64_t request_ms;	   /* when the operator did so */
+		uint32_t request_sequence; /* our first state that reports the request */
+		bool crash_test; /* the power-off is no proof: failover proceeds as after a crash */
+	} fencing;
+
+	/* Retries of the fence agent, for power-off and power-on alike.
+	   Owner: fencing.c
+	   Also: power.c (failures, next_ms) */
+	struct {
+		unsigned failures; /* consecutive failures */
+		uint64_t next_ms;  /* no agent is called before this time */
+	} retry;
+
+	/* Powering the node on again.
+	   Owner: power.c */
+	struct {
+		bool on_due;   /* we must power the node on */
+		bool left_off; /* a lost fencer, or a cancelled request, may have left it off */
+		uint64_t cancelled_ms; /* when our power-off request was cancelled */
+	} power;
 };
 
 /* Who holds a service, as all members of the view know it. */
@@ -174,149 +228,268 @@ enum after_stop { AFTER_RELEASE, AFTER_RESTART };
 
 /* A service, as this node sees it. */
 struct service {
-	/* By its place in the configuration; see model_index() */
-	int index; /* of config->services */
+	/* Identity. Which service this is. Set by model_index(). */
+	int index; /* in config->services */
 	const struct service_config *config;
-	struct core_durable_service *durable;
-	uint64_t name_digest;	/* which names it in messages */
-	int places[CORE_NODES]; /* of each node in its list; CORE_NONE: it is not there */
-	struct service_state told[CORE_NODES]; /* what each node tells of it, this one included */
+	struct core_durable_service *durable; /* its part of the state file */
+	uint64_t name_digest;		      /* identifies the service in messages */
+	int places[CORE_NODES]; /* each node's position in its node list, or CORE_NONE */
 
-	/* claim.c, last_active.c: who holds it */
-	struct claim claim;
-	uint64_t view_epoch;  /* the highest epoch that was told or acquired in this view */
-	uint32_t last_holder; /* nodeid, as this daemon has seen; 0: not known */
-	uint64_t last_holder_epoch;
-	/* In that view, another node told that we held the service last, with that epoch. */
-	uint64_t witness_view, witness_epoch;
-
-	/* service.c: what it does here */
-	enum core_phase phase;
-	uint64_t since_ms;   /* of the phase */
-	unsigned up;	     /* resources [0, up) are up, or may be */
-	bool left_above;     /* the resources above are left to the operator, and may be up, too */
-	uint64_t epoch;	     /* of our claim */
-	uint64_t last_epoch; /* of our last claim since this daemon started */
-	uint64_t started_ms; /* when the start began, or the outage that it ends */
-	bool superseded;     /* another node has claimed it since */
-	unsigned stop_goal;  /* the stop ends when only this number of resources is up */
-	enum after_stop after_stop;
-	bool perhaps_taken;	/* by a node that missed this one; see silence.c, lease.c */
-	uint64_t stop_since_ms; /* the first attempt to stop the present resource */
-	bool failed_stop;	/* the last attempt failed, */
-	bool held_up;		/* as somebody still uses what the operator has stopped */
-	uint64_t retry_ms;	/* of a failed probe or stop; 0: none */
-
-	/* steps.c: the operation under way */
-	uint64_t operation; /* id; 0: none */
-	enum operation operation_kind;
-	int step; /* its resource */
-	uint64_t step_since_ms;
-	bool cancelled;	   /* it was told to end */
-	bool mending;	   /* it repairs a resource in place */
-	bool stuck;	   /* its child does not die, */
-	uint64_t stuck_ms; /* since then */
-
-	/* adoption.c, monitoring.c: what the probes have found */
-	bool checking;	/* every resource is asked whether it is up, once the service is active */
-	unsigned probe; /* resources asked so far */
-	unsigned probe_up;
-	unsigned probe_mendable; /* not up, and can be repaired in place */
-	uint32_t found;		 /* bits of the resources that are not down */
-	uint32_t leftovers; /* of these, the ones still to be stopped though nobody holds them */
-	bool tidied;	    /* leftovers were stopped once */
-	bool disk_unused;   /* the disk was not in use when it was last asked */
-
-	/* acquire.c, advance.c: the start */
-	uint64_t acquire_sent_ms;  /* 0: the next one need not wait */
-	uint32_t acquire_sequence; /* the first state of ours that was sent after it */
-	uint64_t awaits_ms;	   /* we wait for a preferred node since then; 0: we do not */
-	uint64_t start_view;	   /* the view that allowed the start */
-	uint32_t start_sequence;   /* the start waits until this state of ours has come back, */
-	uint64_t wait_stored;	   /* and for this write of the state file; 0: done */
-	bool ready;		   /* it waits only until the watchdog outlives this daemon */
-	bool peer_fenced;
-	bool by_interlock;    /* clearance rests on the disk: look again after promotion */
-	int told_elected;     /* the node that the journal was told of last */
-	bool foreign;	      /* another machine answers for the address */
-	uint64_t detect_ms;   /* when we last asked who does, */
-	uint64_t answered_ms; /* and when we knew */
-	unsigned unanswered;  /* how often in a row nobody did; see power_cycle.c */
-	uint64_t unsure_ms[CORE_NODES]; /* that node cannot tell what is up since then; 0: it can */
-
-	/* monitoring.c, failures.c */
-	int lost; /* a resource that vanished when that could not be judged; CORE_NONE */
-	unsigned failed_in_row[CONFIG_RESOURCES];
-	unsigned timeouts_in_row[CONFIG_RESOURCES];
-	uint64_t mends[MENDS_KEPT];	  /* times of repairs in place, newest first; 0: none */
-	uint64_t failures[FAILURES_KEPT]; /* times, newest first; 0: none */
-	unsigned start_retries;
-	uint64_t
-		start_retry_ms; /* it failed on all nodes, and is not tried before; 0: it has not */
-	uint64_t well_ms;	/* it has been active since then, on any node; 0: it is not */
-	uint64_t unbarred_ms;	/* when the last bar was lifted; 0: none was */
-	unsigned bar_doublings; /* how much longer than usual the bar lasts */
-
-	/* carrier.c */
-	enum carrier carrier;
-	uint64_t worse_ms; /* another node has had a carrier since then, and we none; 0: no */
-
-	/* replica.c: our copy of the data */
-	struct storage storage;
-	bool paired;		 /* both copies were equal when last seen together, */
-	uint64_t paired_epoch;	 /* in this epoch */
-	bool denied;		 /* our disk says "connected", and the other end denies it */
-	uint64_t disk_joined_ms; /* when it was made; 0: it was not since we started */
-	uint64_t disk_lost_ms;	 /* when DRBD lost its connection; 0: it has not since we started */
-	uint32_t disk_lost_sequence; /* the first state of ours that was sent after that */
-	uint64_t joined_elsewhere_ms, parted_elsewhere_ms; /* the same times of others' disks */
-	uint64_t apart_ms; /* both nodes are here since then, and their disks unconnected; 0: no */
-	bool was_current;  /* replica_current() when it was looked at last */
-
-	/* pledge.c */
-	bool pledges;		  /* we hold the service, and the pledge stands */
-	uint32_t pledge_sequence; /* the first state of ours after it ended */
-	uint64_t noted_store;	  /* this write of the state file makes both slots have the note */
-	bool pledge_given;	  /* by the holder, as it told last */
-	struct pledge pledge_told;
-	uint64_t equal_epoch; /* we acquired the service then, since our copy is as new */
-
-	/* drbd_op.c, split_brain.c: orders to the disk */
-	uint64_t order; /* id of the one under way; 0: none */
-	enum operation order_kind;
-	uint64_t order_next_ms;
+	/* What each node, ours included, has reported about the service.
+	   Owner: receive.c
+	   Also: core.c (by)
+	   Also: model.c (by)
+	   Also: reload.c (by) */
 	struct {
-		uint64_t view; /* in which the order to discard a copy counts; 0: there is none */
-		uint64_t order;
-		uint32_t nodeid; /* whose copy is to be discarded */
-		struct core_generations seen;
-		bool due; /* this node has yet to do its part */
+		struct service_state by[CORE_NODES];
+		uint64_t unsure_ms[CORE_NODES]; /* since when its phase is unknown, or 0 */
+	} reported;
+
+	/* Which node holds the service.
+	   Owner: claim.c
+	   Also: adoption.c (*)
+	   Also: core.c (node)
+	   Also: presence.c (node) */
+	struct claim claim;
+
+	/* What is known in the current view only.
+	   Owner: claim.c */
+	struct {
+		uint64_t epoch; /* the highest epoch that was reported or acquired */
+	} view;
+
+	/* The node that was active last.
+	   Owner: last_active.c */
+	struct {
+		uint32_t nodeid;	/* as this daemon has observed; 0: unknown */
+		uint64_t epoch;		/* of that node's claim */
+		uint64_t witness_view;	/* the view in which a peer named us as last active */
+		uint64_t witness_epoch; /* the epoch that the peer named */
+	} last_active;
+
+	/* The phase of the service on this node.
+	   Owner: phase.c */
+	struct {
+		enum core_phase phase;
+		uint64_t since_ms; /* when the phase began */
+	} local;
+
+	/* The resources that run on this node, and our claim to them.
+	   Owner: service.c
+	   Also: adoption.c (epoch, up) */
+	struct {
+		unsigned up;	     /* resources [0, up) are up, or may be */
+		bool left_above;     /* higher resources are left to the operator, and may be up */
+		uint64_t epoch;	     /* of our claim */
+		uint64_t last_epoch; /* of our last claim since this daemon started */
+		uint32_t claim_sequence; /* a start waits until this state of ours is delivered */
+		uint64_t started_ms;	 /* when the start began, or the downtime that it ends */
+		bool superseded;	 /* another node has claimed the service after us */
+	} stack;
+
+	/* The conditions of the start in progress.
+	   Owner: advance.c
+	   Also: lease.c (perhaps_taken)
+	   Also: presence.c (perhaps_taken)
+	   Also: service.c (by_interlock, perhaps_taken, ready, view, wait_stored)
+	   Also: silence.c (perhaps_taken) */
+	struct {
+		uint64_t view;	      /* the view that allowed the start */
+		uint64_t wait_stored; /* the write of the state file that it waits for; 0: none */
+		bool ready;	    /* it waits only until the watchdog would outlive this daemon */
+		bool peer_fenced;   /* all other nodes of the service were fenced */
+		bool by_interlock;  /* clearance rests on DRBD's roles: recheck after promotion */
+		bool perhaps_taken; /* a peer that lost us may have taken the service */
+	} start;
+
+	/* The stop in progress.
+	   Owner: service.c */
+	struct {
+		unsigned goal; /* the stop ends when this many resources are left up */
+		enum after_stop after;
+		bool failed; /* the last attempt to stop a resource failed */
+		bool busy;   /* it failed because a service that the operator stopped is in use */
+	} stop;
+
+	/* The resource operation in progress.
+	   Owner: steps.c
+	   Also: adoption.c (resource, retry_ms)
+	   Also: core.c (resource)
+	   Also: monitoring.c (cancelled, repairing, retry_ms)
+	   Also: outcome.c (cancelled, id, resource)
+	   Also: service.c (cancelled, retry_ms) */
+	struct {
+		uint64_t id; /* 0: none is in progress */
+		enum operation kind;
+		int resource;		/* index of its resource, or CORE_NONE */
+		uint64_t since_ms;	/* when the operation began */
+		uint64_t stop_since_ms; /* when the first attempt to stop this resource began */
+		uint64_t retry_ms;	/* when the next probe or stop is due; 0: none is */
+		bool cancelled;		/* we have asked the operation to end */
+		bool repairing;		/* it repairs a resource in place */
+	} op;
+
+	/* The child process of that operation.
+	   Owner: outcome.c */
+	struct {
+		bool stuck;	   /* it cannot be killed */
+		uint64_t stuck_ms; /* since when it is stuck */
+	} child;
+
+	/* Probes and monitors of the resources.
+	   Owner: monitoring.c
+	   Also: adoption.c (lost, probed)
+	   Also: advance.c (lost)
+	   Also: service.c (checking, lost, probed) */
+	struct {
+		bool checking;	 /* all resources are to be probed once the service is active */
+		unsigned probed; /* number of resources probed so far */
+		int lost;	 /* a vanished resource that is not handled yet, or CORE_NONE */
+	} monitor;
+
+	/* What the probes of a new daemon have found.
+	   Owner: adoption.c */
+	struct {
+		unsigned up;	     /* number of resources that are up */
+		unsigned repairable; /* number that are not up, but can be repaired in place */
+		uint32_t found;	     /* bit mask of the resources that are not down */
+		uint32_t leftovers;  /* bit mask of those still to be stopped without a claim */
+		bool tidied;	     /* the leftovers were stopped once */
+		bool disk_unused;    /* the last probe found the disk not in use */
+	} adoption;
+
+	/* Our attempt to claim the service.
+	   Owner: acquire.c
+	   Also: claim.c (sent_ms)
+	   Also: core.c (logged_winner)
+	   Also: presence.c (sent_ms) */
+	struct {
+		uint64_t sent_ms;   /* when the last attempt was sent; 0: the next need not wait */
+		uint32_t sequence;  /* our first state after that attempt */
+		uint64_t awaits_ms; /* since when we wait for a preferred node; 0: we do not */
+		int logged_winner;  /* the elected node that was logged last, or CORE_NONE */
+	} acquire;
+
+	/* Whether another machine uses the VIP.
+	   Owner: foreign_address.c
+	   Also: service.c (foreign)
+	   Also: steps.c (detect_ms) */
+	struct {
+		bool foreign;	      /* another machine answers for the VIP */
+		uint64_t detect_ms;   /* when the last probe of the VIP began */
+		uint64_t answered_ms; /* when the last result arrived */
+	} vip;
+
+	/* Whether the lost active node still serves clients.
+	   Owner: power_cycle.c */
+	struct {
+		unsigned unanswered; /* consecutive probes of the VIP without an answer */
+	} power_cycle;
+
+	/* Failure counts and bans on this node.
+	   Owner: failures.c */
+	struct {
+		unsigned failed_in_row[CONFIG_RESOURCES];   /* consecutive failed monitors */
+		unsigned timeouts_in_row[CONFIG_RESOURCES]; /* consecutive monitor timeouts */
+		uint64_t repairs_ms[MENDS_KEPT];  /* repairs in place, newest first; 0: unused */
+		uint64_t times_ms[FAILURES_KEPT]; /* failures, newest first; 0: unused */
+		unsigned start_retries;	 /* retries since the service failed on all nodes */
+		uint64_t start_retry_ms; /* when the next such retry is due; 0: none is */
+		uint64_t well_ms;	 /* since when it is active on some node; 0: it is not */
+		uint64_t unbarred_ms;	 /* when the last ban was lifted; 0: never */
+		unsigned bar_doublings;	 /* how often the length of the ban has doubled */
+	} failures;
+
+	/* The link of the VIP's interface.
+	   Owner: carrier.c */
+	struct {
+		enum carrier state;
+		uint64_t worse_ms; /* since when a peer has a carrier and we have none; 0: not so */
+	} carrier;
+
+	/* The local replica.
+	   Owner: replica.c
+	   Also: continue_alone.c (paired)
+	   Also: lease.c (equal_epoch, paired)
+	   Also: pledge.c (equal_epoch) */
+	struct {
+		struct storage storage; /* as DRBD last reported it */
+		bool paired;		/* both replicas were equal when they were last connected */
+		uint64_t paired_epoch;	/* the epoch in which they were equal */
+		uint64_t equal_epoch;	/* acquired because a pledge proved the replicas equal */
+		bool denied;		/* DRBD reports a connection here, but not on the peer */
+		uint64_t connected_ms;	/* when DRBD connected; 0: not since this daemon started */
+		uint64_t lost_ms; /* when DRBD disconnected; 0: not since this daemon started */
+		uint32_t lost_sequence; /* our first state after DRBD disconnected */
+		uint64_t apart_ms;	/* since when DRBD is disconnected with both online, or 0 */
+		bool was_current;	/* the last result of replica_current() */
+	} replica;
+
+	/* The DRBD connections that other nodes report.
+	   Owner: lost_lease.c */
+	struct {
+		uint64_t connected_ms; /* when one last connected */
+		uint64_t lost_ms;      /* when one last disconnected */
+	} peer_disks;
+
+	/* The active node's pledge not to write alone before the other nodes know.
+	   Owner: pledge.c */
+	struct {
+		bool ours;		/* we are the active node, and our pledge stands */
+		uint32_t sequence;	/* our first state after our pledge ended */
+		uint64_t noted_store;	/* after this write, both slots of the state file have the
+					   note */
+		bool given;		/* the active node's last state contained its pledge */
+		struct pledge reported; /* our part, as we report it */
+	} pledge;
+
+	/* The DRBD operation in progress, which runs beside `op`.
+	   Owner: drbd_op.c */
+	struct {
+		uint64_t id; /* 0: none is in progress */
+		enum operation kind;
+		uint64_t next_ms; /* no operation begins before this time */
+	} drbd_op;
+
+	/* The operator's request to discard a replica after a split brain.
+	   Owner: split_brain.c */
+	struct {
+		uint64_t view;	 /* the view in which the request is valid; 0: no request */
+		uint64_t order;	 /* identifies the request */
+		uint32_t nodeid; /* the node whose replica is to be discarded */
+		struct core_generations seen; /* the data generations that the request is about */
+		bool due;		      /* this node has yet to do its part */
 	} split;
-	enum discard discard;	/* of the copy here */
-	uint64_t discard_order; /* the order that `discard` is about */
+
+	/* The progress of discarding the local replica.
+	   Owner: split_brain.c */
+	struct {
+		enum discard state;
+		uint64_t request; /* the request that `state` is about */
+	} discard;
 };
 
-/* An operator's command that waits for its end. */
+/* An operator's command in progress. */
 struct command {
 	bool used;
 	struct core_command command;
-	struct service *service; /* that it is about, and then its answer; NULL: none */
+	struct service *service; /* that the command, and then its answer, is about; NULL: none */
 	uint64_t deadline_ms;
-	uint64_t asked_ms; /* it may still be refused; 0: it has begun */
-	uint64_t idle_ms;  /* nothing has gone on since then that could bring its end; 0: it does */
-	bool already;	   /* it was so before */
-	bool unsure;	   /* given before the others had told what they remember */
-	uint32_t sequence; /* the first of our states that tells the order */
-	uint64_t stored;   /* the write of the state file that has it */
-	uint64_t id;	   /* of the message that must be delivered, */
-	bool delivered;	   /* which it was */
-	uint64_t intent;   /* reload: id of the order to read the file */
+	uint64_t asked_ms; /* when it arrived, while it may be refused; 0: it has begun */
+	uint64_t idle_ms;  /* since when it makes no progress; 0: it makes progress */
+	bool already;	   /* the requested state was already reached */
+	bool unsure;	   /* given before the peers had reported their stored intents */
+	uint32_t sequence; /* our first state that contains the request */
+	uint64_t stored;   /* the write of the state file that contains the request */
+	uint64_t id;	   /* of the message that must be delivered */
+	bool delivered;	   /* that message was delivered */
+	uint64_t intent;   /* reload: id of the request to read the file */
 	uint64_t digest;   /* reload: of the configuration to be put in force */
 	uint32_t held;	   /* standby: bits of the services that the node held */
-	uint32_t before;   /* move: the target before it */
+	uint32_t before;   /* move: the previous target */
 };
 
-/* The kernel waits to hear what became of the peer of a replicated disk. */
+/* A call of DRBD's fence-peer handler that waits for its answer. */
 struct ask {
 	bool used;
 	uint64_t id;
@@ -325,126 +498,190 @@ struct ask {
 	uint64_t asked_ms, deadline_ms;
 };
 
+/* A state message that this node has sent. */
+struct heartbeat {
+	uint32_t sequence;
+	uint64_t sent_ms;
+	uint64_t lease_ms; /* the expiry of the lease that the message reported */
+};
+
+/* Everything that one daemon knows. */
 struct core {
+	/* Identity. What the daemon is made of, and the context of the current step. */
 	const struct config *config;
-	const struct config *staged; /* read for a reload */
 	struct core_settings settings;
-	struct core_durable durable;
-	struct { /* of config and settings; see model_index() */
-		enum core_mode mode;
-		uint32_t lease_ms;
-		/* After a change, also those before it that others may still count on. */
-		uint32_t longest_lease_ms, shortest_lease_ms;
-		uint64_t lease_changed_ms;
-		uint32_t lease_sequence; /* the first state that has told the new one */
-	} index;
+	struct core_durable durable; /* the contents of the state file */
 	struct node nodes[CORE_NODES];
 	struct service services[CONFIG_SERVICES];
-	unsigned services_used; /* since the start: a command may still wait for one that is not
-				   configured any more */
-	struct command commands[COMMANDS];
-	struct ask asks[ASKS];
-	unsigned asks_used; /* those after them are not */
+	unsigned services_used;	    /* slots ever used: a command may outlive its service */
+	int self;		    /* index of this node; CORE_NONE: not in Corosync's node list */
+	uint64_t now_ms;	    /* the time of the current event */
+	struct core_update *update; /* collects the output of the current step */
 
-	/* This step */
-	uint64_t now_ms;
-	struct core_update *update;
-	uint64_t next_id; /* of operations, fence agents and messages */
-	bool started;	  /* the first step was taken */
+	/* The calls of core_step().
+	   Owner: core.c */
+	struct {
+		bool started; /* the first step was taken */
+	} steps;
 
-	/* presence.c: corosync */
-	bool connected;
-	uint64_t incarnation; /* of this daemon's connection */
-	int self;	      /* this node; CORE_NONE: corosync's list lacks it */
-	bool ring_known; /* false without a connection, and between the news of a lost node and the
-			    ring that goes with it */
-	struct core_ring ring;
-	uint64_t ring_ms; /* when it was told */
-	uint32_t ring_nodeids[CORE_NODES * 2];
-	unsigned ring_size;
-	bool relisted; /* corosync's list of nodes was read anew */
-	bool quorum_known;
-	bool quorate;
-	uint64_t quorate_ms; /* when it was told, for this ring */
-	struct core_ring quorum_ring;
-	uint64_t view; /* digest of ring and group, as in messages; 0: none */
-	struct core_member members[CORE_NODES * 2];
-	unsigned member_count;
+	/* Values derived from `config` and `settings`; see model_index().
+	   Owner: model.c */
+	struct {
+		enum core_mode mode;
+		uint32_t lease_ms;	   /* the configured length of the lease */
+		uint32_t longest_lease_ms; /* the longest earlier one that peers may count on */
+		uint64_t lease_changed_ms; /* when the length last changed */
+		uint32_t lease_sequence;   /* our first state that reports the new length */
+	} index;
 
-	/* silence.c: did this daemon itself stand still? */
-	uint64_t stepped_ms;	 /* the last step */
-	uint32_t slept_sequence; /* states up to this one were sent before it stood still */
+	/* What is to be sent.
+	   Owner: model.c */
+	struct {
+		uint64_t last_id; /* the last id of an operation, fence agent or message */
+		bool state_due;	  /* our state has changed, and is sent at the end of this step */
+		uint64_t state_sent_ms;	   /* when our state was last sent; 0: not yet */
+		uint32_t changed_sequence; /* our first state since claims, settings or peers
+					      changed */
+	} outbox;
 
-	/* state.c */
-	bool state_due;		/* something changed that the others must know */
-	uint64_t state_sent_ms; /* 0: never */
-	uint32_t state_sequence;
-	uint32_t changed_sequence; /* our first state since our claims, settings or peers changed */
+	/* The state messages of this node, which are also its heartbeats.
+	   Owner: state.c */
+	struct {
+		uint32_t sequence; /* number of the last one */
+	} state;
 
-	/* storing.c: writes of the state file are numbered */
-	bool store_due;
-	uint64_t store_running;	 /* 0: none */
-	uint64_t store_sequence; /* of the last one that began */
-	uint64_t store_began_ms;
-	uint64_t stored; /* of the last one that succeeded */
-	bool store_failed;
-	uint64_t store_retry_ms;
+	/* The operator's commands in progress.
+	   Owner: command.c
+	   Also: command_wait.c (slots) */
+	struct {
+		struct command slots[COMMANDS];
+	} commands;
 
-	/* lease.c */
-	bool lease_proved;	  /* lease_ms rests on a heartbeat that proved the majority, */
-	uint64_t proved_since_ms; /* and has done so since then */
-	uint64_t lease_ms;	  /* when the lease ends */
-	uint64_t alone_ms;	  /* no other node could take over then; 0: one always could */
-	uint64_t echo_ms;	  /* when the last heartbeat that has come back was sent */
-	uint64_t proof_ms;	  /* when the last one that proved the majority was sent */
-	uint64_t held_up_ms; /* corosync or this daemon stood still until then; 0: neither did */
-	uint64_t held_up_for_ms; /* for that long, at most */
-	uint64_t adopted_ms;	 /* connected then, with services of an earlier daemon; 0: not so */
-	struct heartbeat {
-		uint32_t sequence;
-		uint64_t sent_ms;
-		uint64_t lease_ms;	/* it renews the lease until then, as it told the others */
-	} heartbeats[LEASE_HEARTBEATS]; /* the last states that were sent */
-	uint32_t watchdog_ms;		/* timeout in force; 0: not armed */
-	uint64_t armed_ms;		/* it is armed since then; 0: an earlier daemon did that */
-	bool watchdog_known; /* this daemon was told so; else it is what an earlier one left */
-	uint32_t guard; /* number of the order that it fires even if this daemon dies; 0: none */
-	uint32_t guard_count; /* of the last such order */
-	uint32_t guard_obeyed;
-	uint64_t guard_since_ms;  /* a start waits for that since then; 0: none does */
-	bool disarming;		  /* we tell the others that it is not armed any more, */
-	uint32_t disarm_sequence; /* first in this state */
-	bool disarmed;		  /* all have heard it, and the order was given */
+	/* The calls of DRBD's fence-peer handler that wait for an answer.
+	   Owner: fence_peer.c */
+	struct {
+		struct ask slots[ASKS];
+		unsigned used; /* all slots from this index on are free */
+	} asks;
 
-	/* ending.c */
-	bool ending; /* hand the services over, then say goodbye */
-	uint64_t ending_ms;
-	uint64_t goodbye_ms; /* we say goodbye since then; 0: not yet */
-	bool detaching;	     /* leave the services running */
-	bool ended;
+	/* Membership and quorum, as Corosync reports them.
+	   Owner: presence.c */
+	struct {
+		bool connected;	      /* to Corosync */
+		uint64_t incarnation; /* identifies this daemon's connection */
+		bool ring_known;      /* false while disconnected, or while a new ring is awaited */
+		struct core_ring ring;
+		uint64_t ring_ms; /* when the ring was reported */
+		uint32_t ring_nodeids[CORE_NODES * 2];
+		unsigned ring_size;
+		bool relisted; /* Corosync's node list was read again, and is not applied yet */
+		bool quorum_known;
+		bool quorate;
+		uint64_t quorate_ms;	      /* when quorum was reported for this ring */
+		struct core_ring quorum_ring; /* the ring that `quorate` is about */
+		uint64_t view; /* digest of the ring and the process group; 0: none */
+		struct core_member members[CORE_NODES * 2]; /* of the process group, sorted */
+		unsigned member_count;
+	} cluster;
 
-	/* carrier.c */
-	enum carrier gateway;
+	/* Stalls of this daemon or of the local Corosync.
+	   Owner: silence.c */
+	struct {
+		uint64_t stepped_ms; /* the time of the last step */
+		uint32_t sequence;   /* our last state before this daemon stalled */
+		uint64_t ended_ms;   /* when the last stall ended; 0: there was none */
+		uint64_t length_ms;  /* an upper bound of its length */
+	} stall;
 
-	/* continue_alone.c */
-	uint64_t expires_ms; /* the peer may write alone from then on; UINT64_MAX: it may not */
+	/* Writes of the state file, which are numbered.
+	   Owner: storing.c */
+	struct {
+		bool due;	   /* another write is needed */
+		uint64_t running;  /* the write in progress; 0: none */
+		uint64_t sequence; /* the last write that began */
+		uint64_t began_ms; /* when that write began */
+		uint64_t done;	   /* the last write that succeeded */
+		bool failed;	   /* the last write failed */
+		uint64_t retry_ms; /* when a failed write is retried */
+	} store;
 
-	/* fencing.c */
-	uint64_t doomed_ms; /* another node has reported a power-off of ours that may act until then
-			     */
+	/* How long this node may run services without the majority.
+	   Owner: lease.c */
+	struct {
+		uint64_t until_ms; /* when the lease expires */
+		bool proved;	   /* `until_ms` rests on a heartbeat that proved the majority */
+		uint64_t proved_since_ms; /* since when `proved` is true */
+		uint32_t shortest_ms;	  /* the shortest length that peers may count on */
+		uint64_t alone_ms; /* when no peer was last able to take over; 0: one always was */
+		uint64_t echo_ms;  /* when the last delivered heartbeat was sent */
+		uint64_t proof_ms; /* when the last heartbeat that proved the majority was sent */
+		uint64_t adopted_ms; /* when we connected with an earlier daemon's services; 0: we
+					did not */
+		struct heartbeat heartbeats[LEASE_HEARTBEATS]; /* our most recent states */
+	} lease;
 
-	/* self_fence.c */
-	uint64_t
-		last_words_ms; /* we tell the others since then that we feed no watchdog any more */
-	uint32_t last_words;   /* the first state that tells it */
-	uint64_t reset_ms;     /* this machine is reset then, or once all else has moved; 0: no */
-	bool reset_told;
-	bool reset_urgent; /* there is no time to tell anybody */
+	/* The watchdog that enforces the lease.
+	   Owner: lease.c */
+	struct {
+		uint32_t timeout_ms;   /* 0: not armed */
+		uint64_t armed_ms;     /* when it was armed; 0: by an earlier daemon */
+		bool known;	       /* false: `timeout_ms` is assumed from an earlier daemon */
+		uint32_t guard;	       /* id of our request that it stay armed if we die; 0: none */
+		uint32_t guard_count;  /* the last such id that was issued */
+		uint32_t guard_obeyed; /* the last such id that was confirmed */
+		uint64_t guard_since_ms;  /* since when a start waits for that confirmation; 0: none
+					     does */
+		bool disarming;		  /* our states report the watchdog as not armed */
+		uint32_t disarm_sequence; /* the first state that did so; 0: not sent yet */
+		bool disarmed;		  /* all peers know, and we have requested the disarming */
+	} watchdog;
 
-	/* reload.c */
-	enum stage_result stage;
-	int stage_service;
-	uint64_t stage_id;
+	/* The exit of this daemon.
+	   Owner: ending.c */
+	struct {
+		bool shutdown;	     /* it hands its services over, then says goodbye */
+		bool detaching;	     /* it leaves its services running */
+		uint64_t since_ms;   /* when the exit began */
+		uint64_t goodbye_ms; /* since when our states say goodbye; 0: not yet */
+		bool done;
+	} ending;
+
+	/* Whether the gateway answers this node.
+	   Owner: carrier.c */
+	struct {
+		enum carrier state;
+	} gateway;
+
+	/* The expiry of the local replicas.
+	   Owner: continue_alone.c */
+	struct {
+		uint64_t at_ms; /* from when the peer may write alone; UINT64_MAX: never */
+	} expiry;
+
+	/* A power-off of this node that a peer has reported.
+	   Owner: receive.c */
+	struct {
+		uint64_t until_ms; /* the BMC may act on the request until this time */
+	} peer_fencing;
+
+	/* The reset of this machine.
+	   Owner: self_fence.c */
+	struct {
+		uint64_t at_ms; /* when it resets, or once other services have moved; 0: never */
+		bool logged;	/* the reset is in the event log */
+		bool urgent;	/* there is no time to notify the peers */
+		uint64_t notice_ms; /* since when our states report that the watchdog is not fed */
+		uint32_t notice_sequence; /* the first state that reports it */
+	} self_fence;
+
+	/* The configuration that was read for a reload.
+	   Owner: reload.c */
+	struct {
+		const struct config *staged; /* NULL: none */
+		enum stage_result result;
+		int service;	  /* with STAGE_RUNNING: the service that would have to stop */
+		uint64_t request; /* the request that `result` answers */
+	} reload;
 };
 
 /* Loops: over the numbers of all nodes, and over all configured services. */
@@ -460,45 +697,53 @@ int model_node_named(const struct core *core, const char *name);
 int model_place(const struct service_config *config, const char *node); /* in its `nodes` */
 /* By the digest of its name; NULL: the configuration here does not have it. */
 struct service *model_service(struct core *core, uint64_t name);
-/* What the node has told is void, but for its watchdog: that outlives the daemon that has armed it
-   for a service. So it counts until the next daemon tells of it. */
+/* Forgets what the node has reported, except its watchdog and lease. An armed watchdog outlives
+   its daemon, so that report counts until the next daemon sends its own. */
 void model_forget_state(struct core *core, int node);
-/* The node is one of some service's. */
+/* Whether any service lists the node. */
 bool model_may_serve(const struct core *core, int node);
-/* The node is one of the service's. */
+/* Whether the service lists the node. */
 bool model_lists(const struct service *service, int node);
-/* It is, and not this one. */
+/* Whether the service lists the node, and the node is not ours. */
 bool model_is_other(const struct core *core, const struct service *service, int node);
-/* What is stored about a node, since it was in contact once or an operator had orders for it; or
-   NULL. */
+/* The node's entry in the state file; NULL: it was never online, and no command has named it. */
 const struct core_durable_node *model_remembered(const struct core *core, int node);
 
 enum core_mode model_mode(const struct core *core);
-/* Without the majority a node may hold services only until its lease ends; also if there are fence
-   agents. */
+/* Whether leases limit how long services run without the majority, with or without fencing. */
 bool model_has_leases(const struct core *core);
 /* See failover_renewal_ms(). */
 uint64_t model_renewal_ms(const struct core *core);
 /* The fencing delay D; see fence_race.c. */
 uint64_t model_delay_ms(const struct core *core);
-/* How long corosync takes to form a new ring when a node is lost, or is back. */
+/* How long Corosync takes to form a new ring when a node leaves or joins. */
 uint64_t model_new_ring_ms(const struct core *core);
-/* The pause after that number of failures in a row: twice as long each time, up to `most_ms`. */
+/* The backoff after `before` consecutive failures: it doubles each time, up to `most_ms`. */
 uint64_t model_pause_ms(unsigned before, uint64_t first_ms, uint64_t most_ms);
 bool model_same_ring(struct core_ring a, struct core_ring b);
-/* The number of a state is that one, or a later one; they begin again after the highest. */
+/* Whether state number `sequence` is `wanted` or later. The numbers wrap around. */
 bool model_reached(uint32_t sequence, uint32_t wanted);
 /* One of our last states, by its number; NULL: it is too old. */
 const struct heartbeat *model_heartbeat(const struct core *core, uint32_t sequence);
-/* How long this node may hold a service without the majority, with that configuration. */
+/* The length of this node's lease under that configuration. */
 uint32_t model_lease_ms(const struct core *core, const struct config *config);
 uint64_t model_digest(const struct config *config);
 /* What the peer has acknowledged so far is out of date; see changed_sequence. */
 void model_changed(struct core *core);
 /* The node has acknowledged a state that we sent after the last model_changed(). */
 bool model_is_acknowledged(const struct core *core, int node);
-/* After any change of configuration or settings: prepares what is looked up all the time. */
+/* Recomputes the derived values. Call it after any change of configuration or settings. */
 void model_index(struct core *core);
+/* A new id for an operation, a fence agent or a message. */
+uint64_t model_next_id(struct core *core);
+/* Has our state sent to the peers at the end of this step. */
+void model_announce(struct core *core);
+/* Notes that our state was sent just now. */
+void model_announced(struct core *core);
+/* Notes that no state was sent yet on a new connection to Corosync. */
+void model_forget_announced(struct core *core);
+/* Notes that our next state is the first to report the current length of the lease. */
+void model_lease_is_new(struct core *core);
 
 static inline uint64_t model_later(uint64_t a_ms, uint64_t b_ms)
 {

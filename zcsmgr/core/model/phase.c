@@ -10,14 +10,14 @@ bool phase_claims(enum core_phase phase)
 bool phase_is_idle(const struct service *service)
 {
 	/* A child that only asks who has the address changes nothing, even if it hangs. */
-	return service->phase == PHASE_STOPPED &&
-	       (service->operation == 0 || service->operation_kind == OPERATION_DETECT);
+	return service->local.phase == PHASE_STOPPED &&
+	       (service->op.id == 0 || service->op.kind == OPERATION_DETECT);
 }
 
 bool phase_is_at_work(const struct service *service)
 {
-	return service->up > 0 ||
-	       (service->operation != 0 && service->operation_kind != OPERATION_DETECT);
+	return service->stack.up > 0 ||
+	       (service->op.id != 0 && service->op.kind != OPERATION_DETECT);
 }
 
 bool phase_is_untouched(const struct core *core, const struct service *service)
@@ -29,15 +29,22 @@ bool phase_is_untouched(const struct core *core, const struct service *service)
    back, proves that the acquire was delivered before it, or never will be. */
 bool phase_is_acquiring(const struct core *core, const struct service *service)
 {
-	return service->acquire_sent_ms != 0 && core->self != CORE_NONE &&
-	       !model_reached(core->nodes[core->self].state.sequence, service->acquire_sequence);
+	return service->acquire.sent_ms != 0 && core->self != CORE_NONE &&
+	       !model_reached(core->nodes[core->self].daemon.state.sequence,
+			      service->acquire.sequence);
 }
 
 void phase_set(struct core *core, struct service *service, enum core_phase phase)
 {
-	if (phase_claims(phase) != phase_claims(service->phase))
+	if (phase_claims(phase) != phase_claims(service->local.phase))
 		model_changed(core);
-	service->phase = phase;
-	service->since_ms = core->now_ms;
-	core->state_due = true;
+	service->local.phase = phase;
+	service->local.since_ms = core->now_ms;
+	model_announce(core);
+}
+
+void phase_init(const struct core *core, struct service *service)
+{
+	service->local.phase = PHASE_UNKNOWN;
+	service->local.since_ms = core->now_ms;
 }

@@ -15,5 +15,7 @@ bool phase_is_at_work(const struct service *service);
 /* This node has claimed the service, and not begun to start it. */
 bool phase_is_untouched(const struct core *core, const struct service *service);
 void phase_set(struct core *core, struct service *service, enum core_phase phase);
+/* The phase is unknown until the resources are probed. */
+void phase_init(const struct core *core, struct service *service);
 
 #endif

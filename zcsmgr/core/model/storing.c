@@ -8,42 +8,42 @@ enum { STORE_RETRY_MS = 5000 };
 
 void storing_begin(struct core *core)
 {
-	core->store_due = true;
+	core->store.due = true;
 }
 
 bool storing_is_busy(const struct core *core)
 {
-	return core->store_due || core->store_running != 0;
+	return core->store.due || core->store.running != 0;
 }
 
 void storing_advance(struct core *core)
 {
-	if (!core->store_due || core->store_running != 0)
+	if (!core->store.due || core->store.running != 0)
 		return;
-	if (!update_is_due(core, core->store_retry_ms))
+	if (!update_is_due(core, core->store.retry_ms))
 		return;
-	core->store_due = false;
-	core->store_running = ++core->store_sequence;
-	core->store_began_ms = core->now_ms;
-	core->update->store = core->store_running;
+	core->store.due = false;
+	core->store.running = ++core->store.sequence;
+	core->store.began_ms = core->now_ms;
+	core->update->store = core->store.running;
 }
 
 void storing_ended(struct core *core, uint64_t sequence, bool ok)
 {
-	if (sequence != core->store_running)
+	if (sequence != core->store.running)
 		return;
-	core->store_running = 0;
-	if (ok != !core->store_failed)
-		core->state_due = true;
+	core->store.running = 0;
+	if (ok != !core->store.failed)
+		model_announce(core);
 	if (ok) {
-		core->stored = sequence;
-		core->store_failed = false;
-		core->store_retry_ms = 0;
+		core->store.done = sequence;
+		core->store.failed = false;
+		core->store.retry_ms = 0;
 		return;
 	}
-	if (!core->store_failed)
+	if (!core->store.failed)
 		update_record_node(core, REASON_STORE_FAILED, core->self);
-	core->store_failed = true;
-	core->store_due = true;
-	core->store_retry_ms = core->now_ms + STORE_RETRY_MS;
+	core->store.failed = true;
+	core->store.due = true;
+	core->store.retry_ms = core->now_ms + STORE_RETRY_MS;
 }

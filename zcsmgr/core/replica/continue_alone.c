@@ -26,9 +26,9 @@ uint32_t continue_alone_after_ms(const struct core *core)
    late. So the whole time must have passed since then, too. */
 uint64_t continue_alone_ms(const struct core *core, int peer, uint64_t disconnected_ms)
 {
-	uint32_t after_ms = core->nodes[peer].state.alone_after_ms;
+	uint32_t after_ms = core->nodes[peer].daemon.state.alone_after_ms;
 	uint64_t at_ms =
-		core->nodes[peer].heard_ms + failover_expiry_ms(after_ms, 0) + CORE_JUMP_MS;
+		core->nodes[peer].silence.heard_ms + failover_expiry_ms(after_ms, 0) + CORE_JUMP_MS;
 
 	if (after_ms == 0 || continue_alone_after_ms(core) == 0)
 		return UINT64_MAX;
@@ -37,13 +37,13 @@ uint64_t continue_alone_ms(const struct core *core, int peer, uint64_t disconnec
 
 void continue_alone_check(struct core *core)
 {
-	if (core->now_ms < core->expires_ms)
+	if (core->now_ms < core->expiry.at_ms)
 		return;
 	service_each(core, service) {
-		if (!service->paired || phase_claims(service->phase))
+		if (!service->replica.paired || phase_claims(service->local.phase))
 			continue;
-		service->paired = false;
-		if (service->storage.link != STORAGE_CONNECTED)
+		service->replica.paired = false;
+		if (service->replica.storage.link != STORAGE_CONNECTED)
 			update_record(core, REASON_REPLICA_EXPIRED, service, CORE_NONE, core->self,
 				      0);
 	}
@@ -53,22 +53,22 @@ void continue_alone_check(struct core *core)
 static void follow_peer(struct core *core, int peer)
 {
 	const struct node *node = &core->nodes[peer];
-	const struct heartbeat *heartbeat = model_heartbeat(core, node->acknowledged);
-	bool older = (node->speaks != 0 && node->speaks < RACE_PROTOCOL) ||
+	const struct heartbeat *heartbeat = model_heartbeat(core, node->daemon.acknowledged);
+	bool older = (node->daemon.speaks != 0 && node->daemon.speaks < RACE_PROTOCOL) ||
 		     core->settings.protocol < RACE_PROTOCOL;
 	uint32_t after_ms = older ? 0 : continue_alone_after_ms(core);
 
-	if (!node->present) {
-		if ((node->fenced || node->confirmed || node->goodbye) &&
-		    core->now_ms < core->expires_ms)
-			core->expires_ms = UINT64_MAX;
+	if (!node->presence.present) {
+		if ((node->proof.fenced || node->proof.confirmed || node->daemon.goodbye) &&
+		    core->now_ms < core->expiry.at_ms)
+			core->expiry.at_ms = UINT64_MAX;
 		return;
 	}
 	if (heartbeat && model_is_acknowledged(core, peer))
-		core->expires_ms = after_ms != 0 ? heartbeat->sent_ms + after_ms : UINT64_MAX;
+		core->expiry.at_ms = after_ms != 0 ? heartbeat->sent_ms + after_ms : UINT64_MAX;
 	/* The peer may rely on our next heartbeat before we get its acknowledgement. */
-	if (after_ms != 0 && core->expires_ms > core->now_ms + after_ms)
-		core->expires_ms = core->now_ms + after_ms;
+	if (after_ms != 0 && core->expiry.at_ms > core->now_ms + after_ms)
+		core->expiry.at_ms = core->now_ms + after_ms;
 }
 
 void continue_alone_advance(struct core *core)
@@ -76,16 +76,21 @@ void continue_alone_advance(struct core *core)
 	node_each(core, i)
 		if (i != core->self && model_may_serve(core, i))
 			follow_peer(core, i);
-	if (core->now_ms < core->expires_ms)
-		update_wake(core, core->expires_ms);
+	if (core->now_ms < core->expiry.at_ms)
+		update_wake(core, core->expiry.at_ms);
 }
 
 void continue_alone_clock_jumped(struct core *core)
 {
-	if (core->expires_ms == UINT64_MAX)
+	if (core->expiry.at_ms == UINT64_MAX)
 		return;
-	core->expires_ms = core->now_ms;
+	core->expiry.at_ms = core->now_ms;
 	model_changed(core); /* earlier heartbeats are older than they seem */
 	update_record_node(core, REASON_CLOCK_JUMPED, core->self);
 	continue_alone_check(core);
+}
+
+void continue_alone_init(struct core *core)
+{
+	core->expiry.at_ms = UINT64_MAX;
 }

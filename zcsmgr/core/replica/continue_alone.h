@@ -13,5 +13,7 @@ void continue_alone_check(struct core *core);
 /* After the event: the peer may have acknowledged a heartbeat, or be proved off. */
 void continue_alone_advance(struct core *core);
 void continue_alone_clock_jumped(struct core *core);
+/* Sets the initial values of a new core. */
+void continue_alone_init(struct core *core);
 
 #endif

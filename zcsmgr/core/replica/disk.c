@@ -38,7 +38,8 @@ static const struct storage *connected_to(const struct core *core, const struct 
 
 	if (partner == CORE_NONE)
 		return NULL;
-	storage = partner == core->self ? &service->storage : &service->told[partner].storage;
+	storage = partner == core->self ? &service->replica.storage
+					: &service->reported.by[partner].storage;
 	return storage->known && storage->link == STORAGE_CONNECTED ? storage : NULL;
 }
 
@@ -56,25 +57,26 @@ bool disk_shows_primary(const struct core *core, const struct service *service, 
 
 bool disk_is_in_sync(const struct service *service)
 {
-	const struct storage *storage = &service->storage;
+	const struct storage *storage = &service->replica.storage;
 
 	return storage->known && storage->link == STORAGE_CONNECTED &&
 	       storage->disk == STORAGE_UPTODATE && storage->peer_disk == STORAGE_UPTODATE &&
-	       !service->denied;
+	       !service->replica.denied;
 }
 
 bool disk_is_frozen(const struct service *service)
 {
-	return disk_is_replicated(service) && service->storage.known && service->storage.suspended;
+	return disk_is_replicated(service) && service->replica.storage.known &&
+	       service->replica.storage.suspended;
 }
 
 /* A claim is stored before the start, and is taken back after the stop. So it may stand for
    nothing. The disk tells that long before a slow probe of what is above it. */
 bool disk_may_be_held(const struct service *service)
 {
-	if (service->phase != PHASE_UNKNOWN || service->durable->held_epoch == 0)
+	if (service->local.phase != PHASE_UNKNOWN || service->durable->held_epoch == 0)
 		return false;
-	if (disk_is_replicated(service) && service->storage.known)
-		return service->storage.role == STORAGE_PRIMARY;
-	return !service->disk_unused;
+	if (disk_is_replicated(service) && service->replica.storage.known)
+		return service->replica.storage.role == STORAGE_PRIMARY;
+	return !service->adoption.disk_unused;
 }

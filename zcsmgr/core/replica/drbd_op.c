@@ -18,8 +18,8 @@ bool drbd_op_begin(struct core *core, struct service *service, enum operation op
 {
 	struct core_operation *wanted;
 
-	assert(service->order == 0);
-	if (!update_is_due(core, service->order_next_ms))
+	assert(service->drbd_op.id == 0);
+	if (!update_is_due(core, service->drbd_op.next_ms))
 		return false;
 	if (core->update->operation_count == CORE_OPERATIONS) {
 		core->update->again = true;
@@ -27,16 +27,26 @@ bool drbd_op_begin(struct core *core, struct service *service, enum operation op
 	}
 	wanted = &core->update->operations[core->update->operation_count++];
 	*wanted = (struct core_operation){
-		.id = ++core->next_id,
+		.id = model_next_id(core),
 		.operation = operation,
 		.service = service->index,
 		.resource = 0,
 		.timeout_ms = timeout_of(service, operation),
 		.generation = operation == OPERATION_DISCARD ? service->split.seen.lost : 0,
 	};
-	service->order = wanted->id;
-	service->order_kind = operation;
-	service->order_next_ms = core->now_ms + DRBD_OP_RETRY_MS;
+	service->drbd_op.id = wanted->id;
+	service->drbd_op.kind = operation;
+	service->drbd_op.next_ms = core->now_ms + DRBD_OP_RETRY_MS;
 	update_record(core, why, service, 0, node, 0);
 	return true;
+}
+
+void drbd_op_ended(struct service *service)
+{
+	service->drbd_op.id = 0;
+}
+
+void drbd_op_postpone(const struct core *core, struct service *service)
+{
+	service->drbd_op.next_ms = core->now_ms + DRBD_OP_RETRY_MS;
 }

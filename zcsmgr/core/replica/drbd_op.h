@@ -12,5 +12,9 @@ enum {
 /* False: it cannot begin yet; try again. */
 bool drbd_op_begin(struct core *core, struct service *service, enum operation operation,
 		   enum reason_code why, int node);
+/* The operation in progress has ended. */
+void drbd_op_ended(struct service *service);
+/* No operation begins for the next DRBD_OP_RETRY_MS. */
+void drbd_op_postpone(const struct core *core, struct service *service);
 
 #endif

@@ -23,14 +23,14 @@
 
 void last_active_claim(struct core *core, struct service *service, int node, uint64_t epoch)
 {
-	service->last_holder = core->nodes[node].nodeid;
-	service->last_holder_epoch = epoch;
+	service->last_active.nodeid = core->nodes[node].nodeid;
+	service->last_active.epoch = epoch;
 }
 
 void last_active_forget(struct core *core)
 {
 	service_each(core, service)
-		service->last_holder = 0;
+		service->last_active.nodeid = 0;
 }
 
 /* The node is gone without a word, and may have acquired a service that nobody held. */
@@ -40,38 +40,47 @@ void last_active_lost(struct core *core, int node)
 		int holder = service->claim.node;
 
 		if (model_lists(service, node) &&
-		    service->last_holder != core->nodes[node].nodeid &&
-		    (holder == CORE_NONE || holder == node || !core->nodes[holder].present))
-			service->last_holder = 0;
+		    service->last_active.nodeid != core->nodes[node].nodeid &&
+		    (holder == CORE_NONE || holder == node ||
+		     !core->nodes[holder].presence.present))
+			service->last_active.nodeid = 0;
 	}
 }
 
 uint32_t last_active_told(const struct service *service)
 {
-	return service->last_holder_epoch == service->durable->epoch ? service->last_holder : 0;
+	return service->last_active.epoch == service->durable->epoch ? service->last_active.nodeid
+								     : 0;
 }
 
 void last_active_heard(struct core *core, struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 
 	if (node == core->self || told->last_holder != core->settings.nodeid || told->epoch == 0 ||
 	    told->epoch != service->durable->epoch)
 		return;
-	service->witness_view = core->view;
-	service->witness_epoch = told->epoch;
+	service->last_active.witness_view = core->cluster.view;
+	service->last_active.witness_epoch = told->epoch;
 	last_replica_claimed(core, service);
 }
 
 bool last_active_names_us(const struct core *core, const struct service *service)
 {
-	if (!core->settings.two_node && core->quorate && view_settled(core) &&
+	if (!core->settings.two_node && core->cluster.quorate && view_settled(core) &&
 	    last_replica_is_left(core, service))
 		return true;
-	return disk_is_replicated(service) && service->storage.known &&
-	       service->storage.disk == STORAGE_UPTODATE &&
-	       service->storage.peer_disk == STORAGE_OUTDATED &&
-	       service->storage.link != STORAGE_CONNECTED && !core->settings.two_node &&
-	       core->quorate && view_matched(core) && service->witness_view == core->view &&
-	       service->witness_epoch == service->durable->epoch;
+	return disk_is_replicated(service) && service->replica.storage.known &&
+	       service->replica.storage.disk == STORAGE_UPTODATE &&
+	       service->replica.storage.peer_disk == STORAGE_OUTDATED &&
+	       service->replica.storage.link != STORAGE_CONNECTED && !core->settings.two_node &&
+	       core->cluster.quorate && view_matched(core) &&
+	       service->last_active.witness_view == core->cluster.view &&
+	       service->last_active.witness_epoch == service->durable->epoch;
+}
+
+void last_active_acquired(struct service *service, uint64_t epoch)
+{
+	if (service->last_active.witness_epoch == service->durable->epoch)
+		service->last_active.witness_epoch = epoch;
 }

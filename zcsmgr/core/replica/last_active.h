@@ -17,5 +17,7 @@ void last_active_heard(struct core *core, struct service *service, int node);
 
 /* This node held the service last, and no other one has taken it or written to its copy since. */
 bool last_active_names_us(const struct core *core, const struct service *service);
+/* We acquire the service: a peer's report about our last epoch holds for the new one. */
+void last_active_acquired(struct service *service, uint64_t epoch);
 
 #endif

@@ -25,7 +25,7 @@ void last_replica_begin(struct core *core, struct service *service)
 	struct core_durable_service *durable = service->durable;
 
 	/* The disk becomes Primary now, even if its start is broken off and never ends well. */
-	if (phase_claims(service->phase))
+	if (phase_claims(service->local.phase))
 		last_replica_used(core, service);
 	if (durable->alone_epoch == durable->epoch)
 		return;
@@ -43,9 +43,9 @@ void last_replica_end(struct core *core, struct service *service)
 
 void last_replica_used(struct core *core, struct service *service)
 {
-	if (service->durable->last_epoch == service->epoch)
+	if (service->durable->last_epoch == service->stack.epoch)
 		return;
-	service->durable->last_epoch = service->epoch;
+	service->durable->last_epoch = service->stack.epoch;
 	storing_begin(core);
 }
 
@@ -74,13 +74,13 @@ void last_replica_claimed(struct core *core, struct service *service)
 static bool is_alone(const struct service *service)
 {
 	return disk_is_replicated(service) && service->durable->alone_epoch != 0 &&
-	       service->durable->alone_epoch == service->durable->epoch && service->storage.known &&
-	       service->storage.link != STORAGE_CONNECTED;
+	       service->durable->alone_epoch == service->durable->epoch &&
+	       service->replica.storage.known && service->replica.storage.link != STORAGE_CONNECTED;
 }
 
 bool last_replica_goes_on(const struct service *service)
 {
-	return is_alone(service) && phase_claims(service->phase);
+	return is_alone(service) && phase_claims(service->local.phase);
 }
 
 /* A node was here for a moment, and may have held the service since. Or the daemon of one that is
@@ -92,9 +92,10 @@ static bool may_be_outdated(const struct core *core, const struct service *servi
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
-		if (node->unheard && model_lists(service, i))
+		if (node->daemon.unheard && model_lists(service, i))
 			return true;
-		if (i != core->self && node->in_ring && !node->heard && model_remembered(core, i))
+		if (i != core->self && node->presence.in_ring && !node->daemon.heard &&
+		    model_remembered(core, i))
 			return true;
 	}
 	return false;
@@ -102,7 +103,7 @@ static bool may_be_outdated(const struct core *core, const struct service *servi
 
 bool last_replica_is_left(const struct core *core, const struct service *service)
 {
-	const struct storage *storage = &service->storage;
+	const struct storage *storage = &service->replica.storage;
 
 	if (may_be_outdated(core, service))
 		return false;

@@ -55,7 +55,7 @@ static int witness(const struct core *core, const struct service *service)
 /* What this node tells is in both slots. */
 static bool is_stored(const struct core *core, const struct service *service)
 {
-	return core->stored >= SLOTS && core->stored >= service->noted_store;
+	return core->store.done >= SLOTS && core->store.done >= service->pledge.noted_store;
 }
 
 static void note(struct core *core, struct service *service, bool *what, bool value)
@@ -63,14 +63,14 @@ static void note(struct core *core, struct service *service, bool *what, bool va
 	if (*what == value)
 		return;
 	*what = value;
-	service->noted_store = core->store_sequence + SLOTS;
+	service->pledge.noted_store = core->store.sequence + SLOTS;
 	storing_begin(core);
 }
 
 struct pledge pledge_told(const struct core *core, const struct service *service)
 {
 	return (struct pledge){
-		.given = service->pledges,
+		.given = service->pledge.ours,
 		.bound = service->durable->bound && is_stored(core, service),
 		.noted = service->durable->noted,
 		.forgotten = !service->durable->noted && is_stored(core, service),
@@ -81,16 +81,16 @@ struct pledge pledge_told(const struct core *core, const struct service *service
 
 static bool is_here(const struct core *core, int node)
 {
-	return view_heard(core, node) && core->nodes[node].speaks >= PLEDGE_PROTOCOL &&
-	       !core->nodes[node].state.store_failed;
+	return view_heard(core, node) && core->nodes[node].daemon.speaks >= PLEDGE_PROTOCOL &&
+	       !core->nodes[node].daemon.state.store_failed;
 }
 
 static void end(struct core *core, struct service *service)
 {
-	if (!service->pledges)
+	if (!service->pledge.ours)
 		return;
-	service->pledges = false;
-	service->pledge_sequence = core->state_sequence + 1;
+	service->pledge.ours = false;
+	service->pledge.sequence = core->state.sequence + 1;
 }
 
 /* It could not be kept, or proves nothing any more. If the other node is lost, it stands until we
@@ -98,12 +98,12 @@ static void end(struct core *core, struct service *service)
 static bool must_end(const struct core *core, const struct service *service, int other,
 		     bool witnessed)
 {
-	if (!phase_claims(service->phase) || model_mode(core) == MODE_MANUAL ||
-	    core->nodes[other].goodbye)
+	if (!phase_claims(service->local.phase) || model_mode(core) == MODE_MANUAL ||
+	    core->nodes[other].daemon.goodbye)
 		return true;
-	if (model_has_leases(core) && core->nodes[core->self].state.watchdog_ms == 0)
+	if (model_has_leases(core) && core->nodes[core->self].daemon.state.watchdog_ms == 0)
 		return true;
-	return service->storage.link == STORAGE_CONNECTED &&
+	return service->replica.storage.link == STORAGE_CONNECTED &&
 	       (!disk_is_in_sync(service) || (is_here(core, other) && !witnessed));
 }
 
@@ -115,36 +115,39 @@ static void consider(struct core *core, struct service *service)
 	if (must_end(core, service, other, witnessed))
 		end(core, service);
 	else if (is_here(core, other) && witnessed && disk_is_in_sync(service))
-		service->pledges = true;
+		service->pledge.ours = true;
 }
 
 /* A daemon of an older version is there. */
 static bool keeps_none(const struct core *core, int node)
 {
-	return view_heard(core, node) && core->nodes[node].speaks < PLEDGE_PROTOCOL;
+	return view_heard(core, node) && core->nodes[node].daemon.speaks < PLEDGE_PROTOCOL;
 }
 
 /* That node has taken back its note since the pledge ended, and stores no other one before the
    holder, which may be this node, pledges again. */
 static bool has_forgotten(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 
-	if (node == core->self || (core->nodes[node].present && !core->nodes[node].heard))
+	if (node == core->self ||
+	    (core->nodes[node].presence.present && !core->nodes[node].daemon.heard))
 		return false;
 	if (!told->pledge.forgotten && !keeps_none(core, node))
 		return false;
-	if (phase_claims(service->phase))
-		return !service->pledges &&
-		       model_reached(core->nodes[node].acknowledged, service->start_sequence) &&
-		       model_reached(core->nodes[node].acknowledged, service->pledge_sequence);
+	if (phase_claims(service->local.phase))
+		return !service->pledge.ours &&
+		       model_reached(core->nodes[node].daemon.acknowledged,
+				     service->stack.claim_sequence) &&
+		       model_reached(core->nodes[node].daemon.acknowledged,
+				     service->pledge.sequence);
 	return view_counts(core, node) && phase_claims(told->phase) && !told->pledge.given;
 }
 
 /* The operator has seen that the witness is off, so nobody can wait for it. */
 static bool nobody_relies_on_it(const struct core *core, const struct service *service)
 {
-	if (core->nodes[witness(core, service)].confirmed)
+	if (core->nodes[witness(core, service)].proof.confirmed)
 		return true;
 	for (int i = 0; i < NODES; i++)
 		if (has_forgotten(core, service, i))
@@ -156,7 +159,7 @@ static bool nobody_relies_on_it(const struct core *core, const struct service *s
    any more is to be found before that, and the pledge then ends. */
 static void try_to_store(struct core *core)
 {
-	if (update_is_due(core, core->store_began_ms + STORE_AGAIN_MS))
+	if (update_is_due(core, core->store.began_ms + STORE_AGAIN_MS))
 		storing_begin(core);
 }
 
@@ -178,14 +181,14 @@ void pledge_advance(struct core *core, struct service *service)
 		if (durable->bound && nobody_relies_on_it(core, service))
 			note(core, service, &durable->bound, false);
 	}
-	if (core->store_sequence < SLOTS || core->store_sequence < service->noted_store)
+	if (core->store.sequence < SLOTS || core->store.sequence < service->pledge.noted_store)
 		storing_begin(core);
 	if (durable->noted)
 		try_to_store(core);
 	told = pledge_told(core, service);
-	if (memcmp(&told, &service->pledge_told, sizeof(told)) != 0)
-		core->state_due = true;
-	service->pledge_told = told;
+	if (memcmp(&told, &service->pledge.reported, sizeof(told)) != 0)
+		model_announce(core);
+	service->pledge.reported = told;
 }
 
 bool pledge_is_over(struct core *core, struct service *service)
@@ -201,8 +204,8 @@ int pledge_awaits(const struct core *core, const struct service *service)
 	int node = witness(core, service);
 
 	return node != CORE_NONE && service->durable->bound &&
-			       service->storage.link != STORAGE_CONNECTED &&
-			       phase_claims(service->phase) && !service->pledges &&
+			       service->replica.storage.link != STORAGE_CONNECTED &&
+			       phase_claims(service->local.phase) && !service->pledge.ours &&
 			       !nobody_relies_on_it(core, service)
 		       ? node
 		       : CORE_NONE;
@@ -214,7 +217,7 @@ static bool are_bound(const struct core *core, const struct service *service)
 {
 	for (int i = 0; i < NODES; i++) {
 		bool bound = i == core->self ? pledge_told(core, service).bound
-					     : service->told[i].pledge.bound;
+					     : service->reported.by[i].pledge.bound;
 
 		if (model_lists(service, i) && !(is_here(core, i) && bound))
 			return false;
@@ -238,16 +241,16 @@ static void note_lease(struct core *core, struct service *service, const struct 
 
 static void follow(struct core *core, struct service *service, int holder)
 {
-	bool given = service->told[holder].pledge.given;
+	bool given = service->reported.by[holder].pledge.given;
 
-	if (given != service->pledge_given) {
-		service->pledge_given = given;
-		core->state_due = true; /* the holder may wait for it */
+	if (given != service->pledge.given) {
+		service->pledge.given = given;
+		model_announce(core); /* the holder may wait for it */
 	}
 	if (!given) {
 		note(core, service, &service->durable->noted, false);
 	} else if (are_bound(core, service)) {
-		note_lease(core, service, &core->nodes[holder].state);
+		note_lease(core, service, &core->nodes[holder].daemon.state);
 		note(core, service, &service->durable->noted, true);
 	} else if (model_lists(service, core->self)) {
 		note(core, service, &service->durable->bound, true);
@@ -258,7 +261,7 @@ void pledge_heard(struct core *core)
 {
 	service_each(core, service)
 		for (int j = 0; j < NODES && witness(core, service) != CORE_NONE; j++) {
-			const struct service_state *told = &service->told[j];
+			const struct service_state *told = &service->reported.by[j];
 
 			if (view_heard(core, j) && phase_claims(told->phase))
 				follow(core, service, j);
@@ -269,7 +272,7 @@ void pledge_heard(struct core *core)
 void pledge_acquired(struct core *core, struct service *service, uint64_t epoch)
 {
 	if (pledge_is_kept(core, service))
-		service->equal_epoch = epoch;
+		service->replica.equal_epoch = epoch;
 }
 
 bool pledge_is_kept(const struct core *core, const struct service *service)
@@ -278,13 +281,14 @@ bool pledge_is_kept(const struct core *core, const struct service *service)
 
 	if (node == CORE_NONE || node == core->self)
 		return false;
-	if (service->durable->epoch != 0 && service->equal_epoch == service->durable->epoch)
+	if (service->durable->epoch != 0 && service->replica.equal_epoch == service->durable->epoch)
 		return true;
 	if (!service->durable->noted)
 		return false;
 	other = disk_other_node(core, service, core->self);
-	return !core->nodes[other].present && !core->nodes[other].in_ring && core->quorate &&
-	       view_settled(core) && is_here(core, node) && service->told[node].pledge.noted;
+	return !core->nodes[other].presence.present && !core->nodes[other].presence.in_ring &&
+	       core->cluster.quorate && view_settled(core) && is_here(core, node) &&
+	       service->reported.by[node].pledge.noted;
 }
 
 /* If it was not the holder, it runs nothing, since it would have had to end the pledge. */

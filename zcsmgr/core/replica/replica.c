@@ -47,14 +47,14 @@ enum {
 /* The holder's own copy is current by definition, since all writes are made to it. */
 static bool holds(const struct core *core, const struct service *service)
 {
-	return service->claim.node == core->self && phase_claims(service->phase) &&
-	       service->storage.role == STORAGE_PRIMARY;
+	return service->claim.node == core->self && phase_claims(service->local.phase) &&
+	       service->replica.storage.role == STORAGE_PRIMARY;
 }
 
 static bool knows_of_us(const struct core *core, const struct service *service)
 {
 	node_each(core, i)
-		if (model_is_other(core, service, i) && !core->nodes[i].seen)
+		if (model_is_other(core, service, i) && !core->nodes[i].daemon.seen)
 			return false;
 	return true;
 }
@@ -77,21 +77,21 @@ static bool other_is_heard(const struct core *core, const struct service *servic
 static bool may_be_left(const struct core *core, const struct service *service)
 {
 	return model_has_leases(core) && !other_is_heard(core, service) &&
-	       core->now_ms < core->proved_since_ms + NOTICE_MS + model_renewal_ms(core);
+	       core->now_ms < core->lease.proved_since_ms + NOTICE_MS + model_renewal_ms(core);
 }
 
 /* If both copies are seen to be equal, that is remembered. */
 static void pair(struct core *core, struct service *service)
 {
-	if (service->paired && service->paired_epoch == service->durable->epoch)
+	if (service->replica.paired && service->replica.paired_epoch == service->durable->epoch)
 		return;
 	if (!holds(core, service) && (!are_equal(core, service) || may_be_left(core, service) ||
-				      core->now_ms >= core->expires_ms))
+				      core->now_ms >= core->expiry.at_ms))
 		return;
-	if (model_has_leases(core) && !core->lease_proved)
+	if (model_has_leases(core) && !core->lease.proved)
 		return;
-	service->paired = true;
-	service->paired_epoch = service->durable->epoch;
+	service->replica.paired = true;
+	service->replica.paired_epoch = service->durable->epoch;
 }
 
 /* Otherwise the other node may go on without a proof that this one is off. */
@@ -105,9 +105,10 @@ void replica_lost(struct core *core, int node)
 {
 	service_each(core, service)
 		if (model_is_other(core, service, node))
-			service->durable->paired_epoch = service->paired && outlives_daemon(core)
-								 ? service->paired_epoch
-								 : 0;
+			service->durable->paired_epoch =
+				service->replica.paired && outlives_daemon(core)
+					? service->replica.paired_epoch
+					: 0;
 }
 
 /* A replica that expires is current only by this daemon's clock, so no ring is named for it. */
@@ -115,12 +116,12 @@ void replica_remember(struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 	struct core_durable_node *durable = intent_node(core, node->nodeid);
-	uint64_t lost_ms = node->in_ring ? 0 : node->out_ms;
+	uint64_t lost_ms = node->presence.in_ring ? 0 : node->race.out_ms;
 
 	if (!durable || index == core->self || durable->lost_ms == lost_ms)
 		return;
 	durable->lost_ms = lost_ms;
-	durable->lost_ring = core->expires_ms == UINT64_MAX ? core->ring.seq : 0;
+	durable->lost_ring = core->expiry.at_ms == UINT64_MAX ? core->cluster.ring.seq : 0;
 	storing_begin(core);
 }
 
@@ -130,13 +131,13 @@ void replica_recall(struct core *core, int node)
 	const struct core_durable_node *durable = model_remembered(core, node);
 
 	if (!outlives_daemon(core) || !durable || durable->lost_ms == 0 ||
-	    durable->lost_ring != core->ring.seq)
+	    durable->lost_ring != core->cluster.ring.seq)
 		return;
 	service_each(core, service) {
 		if (!model_is_other(core, service, node) || service->durable->paired_epoch == 0)
 			continue;
-		service->paired = true;
-		service->paired_epoch = service->durable->paired_epoch;
+		service->replica.paired = true;
+		service->replica.paired_epoch = service->durable->paired_epoch;
 	}
 }
 
@@ -144,8 +145,8 @@ void replica_recall(struct core *core, int node)
 void replica_forget(struct core *core)
 {
 	service_each(core, service) {
-		service->paired = false;
-		service->equal_epoch = service->durable->paired_epoch = 0;
+		service->replica.paired = false;
+		service->replica.equal_epoch = service->durable->paired_epoch = 0;
 	}
 }
 
@@ -155,10 +156,9 @@ void replica_acquired(struct core *core, struct service *service, uint64_t epoch
 	if (service->durable->paired_epoch != 0 &&
 	    service->durable->paired_epoch == service->durable->epoch)
 		service->durable->paired_epoch = epoch;
-	if (service->paired_epoch == service->durable->epoch)
-		service->paired_epoch = epoch;
-	if (service->witness_epoch == service->durable->epoch)
-		service->witness_epoch = epoch;
+	if (service->replica.paired_epoch == service->durable->epoch)
+		service->replica.paired_epoch = epoch;
+	last_active_acquired(service, epoch);
 	last_replica_acquired(service, epoch);
 	pledge_acquired(core, service, epoch);
 }
@@ -166,31 +166,31 @@ void replica_acquired(struct core *core, struct service *service, uint64_t epoch
 /* The other end says that the connection is gone. We may not have noticed that yet. */
 static bool denies(const struct core *core, const struct service *service, int node)
 {
-	const struct storage *told = &service->told[node].storage;
+	const struct storage *told = &service->reported.by[node].storage;
 
-	return model_is_other(core, service, node) && core->nodes[node].heard && told->known &&
-	       told->link != STORAGE_CONNECTED;
+	return model_is_other(core, service, node) && core->nodes[node].daemon.heard &&
+	       told->known && told->link != STORAGE_CONNECTED;
 }
 
 void replica_storage(struct core *core, struct service *service, const struct storage *storage)
 {
-	struct storage before = service->storage;
+	struct storage before = service->replica.storage;
 
-	service->storage = *storage;
+	service->replica.storage = *storage;
 	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
-		service->disk_joined_ms = core->now_ms;
+		service->replica.connected_ms = core->now_ms;
 		last_replica_end(core, service);
 	}
 	if (before.link == STORAGE_CONNECTED && storage->link != STORAGE_CONNECTED) {
-		service->disk_lost_ms = core->now_ms;
-		service->disk_lost_sequence = core->state_sequence + 1;
+		service->replica.lost_ms = core->now_ms;
+		service->replica.lost_sequence = core->state.sequence + 1;
 	}
 	if (storage->link != before.link || storage->disk != before.disk ||
 	    storage->role != before.role || storage->peer_role != before.peer_role ||
 	    storage->peer_disk != before.peer_disk || storage->suspended != before.suspended ||
 	    storage->split_brain != before.split_brain || storage->known != before.known ||
 	    storage->current != before.current)
-		core->state_due = true;
+		model_announce(core);
 	if (storage->split_brain && !before.split_brain)
 		update_record(core, REASON_DISK_SPLIT_BRAIN, service, CORE_NONE, CORE_NONE, 0);
 	if (storage->suspended != before.suspended)
@@ -206,27 +206,28 @@ void replica_storage(struct core *core, struct service *service, const struct st
 	if (!storage->known)
 		return;
 	node_each(core, i)
-		service->denied = service->denied || denies(core, service, i);
-	service->denied = service->denied && storage->link == STORAGE_CONNECTED;
+		service->replica.denied = service->replica.denied || denies(core, service, i);
+	service->replica.denied = service->replica.denied && storage->link == STORAGE_CONNECTED;
 	if (storage->disk < STORAGE_CONSISTENT)
-		service->paired = false;
+		service->replica.paired = false;
 }
 
 /* A state of another node was delivered. */
 void replica_peer_state(struct core *core, struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 
 	if (!model_lists(service, node))
 		return; /* it has no copy, and nothing to say of ours */
-	service->denied = service->storage.link == STORAGE_CONNECTED && denies(core, service, node);
-	if ((service->storage.link == STORAGE_CONNECTED && !service->denied) ||
+	service->replica.denied =
+		service->replica.storage.link == STORAGE_CONNECTED && denies(core, service, node);
+	if ((service->replica.storage.link == STORAGE_CONNECTED && !service->replica.denied) ||
 	    holds(core, service))
 		return;
 	/* A holder that thinks it is connected, or is frozen, writes nothing that we lack. */
 	if (phase_claims(told->phase) && told->storage.role == STORAGE_PRIMARY &&
 	    told->storage.link != STORAGE_CONNECTED && !told->storage.suspended)
-		service->paired = false;
+		service->replica.paired = false;
 }
 
 /* Whether our copy has all that theirs has: it is of the same generation, or of a later one. */
@@ -241,8 +242,8 @@ bool replica_as_new_as(const struct storage *ours, const struct storage *theirs)
 static bool loss_accepted(const struct core *core, const struct service *service)
 {
 	node_each(core, i)
-		if (model_lists(service, i) && core->nodes[i].confirmed &&
-		    core->nodes[i].loss_accepted)
+		if (model_lists(service, i) && core->nodes[i].proof.confirmed &&
+		    core->nodes[i].proof.loss_accepted)
 			return true;
 	return false;
 }
@@ -250,21 +251,22 @@ static bool loss_accepted(const struct core *core, const struct service *service
 /* Whether the memory "paired" counts; see above. */
 static bool is_paired(const struct core *core, const struct service *service)
 {
-	if (!service->paired || service->paired_epoch != service->durable->epoch)
+	if (!service->replica.paired || service->replica.paired_epoch != service->durable->epoch)
 		return false;
 	if (model_has_leases(core))
-		return core->lease_proved;
-	if (model_mode(core) == MODE_FENCING || service->last_epoch == service->paired_epoch)
+		return core->lease.proved;
+	if (model_mode(core) == MODE_FENCING ||
+	    service->stack.last_epoch == service->replica.paired_epoch)
 		return true;
 	node_each(core, i)
-		if (model_is_other(core, service, i) && !core->nodes[i].goodbye)
+		if (model_is_other(core, service, i) && !core->nodes[i].daemon.goodbye)
 			return false;
 	return true;
 }
 
 static bool is_known(const struct core *core, int node)
 {
-	return core->nodes[node].goodbye || view_heard(core, node);
+	return core->nodes[node].daemon.goodbye || view_heard(core, node);
 }
 
 /* Compares our copy with those of nodes that are here, or that told what they had when they left
@@ -274,7 +276,7 @@ static int compare(const struct core *core, const struct service *service)
 	int result = -1;
 
 	node_each(core, i) {
-		const struct service_state *told = &service->told[i];
+		const struct service_state *told = &service->reported.by[i];
 
 		if (!model_is_other(core, service, i))
 			continue;
@@ -283,7 +285,7 @@ static int compare(const struct core *core, const struct service *service)
 		/* Its next write may begin a new generation, and the kernel does not tell that. */
 		if (told->storage.role == STORAGE_PRIMARY && !told->storage.suspended)
 			return 0;
-		if (!replica_as_new_as(&service->storage, &told->storage))
+		if (!replica_as_new_as(&service->replica.storage, &told->storage))
 			return 0;
 		result = 1;
 	}
@@ -302,7 +304,7 @@ static bool is_sole(const struct core *core, const struct service *service)
    must compare the copies. */
 static bool stays_apart(const struct core *core, const struct service *service)
 {
-	uint64_t apart_ms = service->apart_ms;
+	uint64_t apart_ms = service->replica.apart_ms;
 
 	return apart_ms != 0 && core->now_ms >= apart_ms + CONNECT_MS;
 }
@@ -310,21 +312,21 @@ static bool stays_apart(const struct core *core, const struct service *service)
 void replica_look(struct core *core, struct service *service)
 {
 	pair(core, service);
-	if (!service->storage.known || service->storage.link == STORAGE_CONNECTED ||
+	if (!service->replica.storage.known || service->replica.storage.link == STORAGE_CONNECTED ||
 	    !other_is_heard(core, service))
-		service->apart_ms = 0;
-	else if (service->apart_ms == 0)
-		service->apart_ms = core->now_ms;
-	if (replica_current(core, service) != service->was_current) {
-		service->was_current = !service->was_current;
-		core->state_due = true; /* an order to move here may come right now */
+		service->replica.apart_ms = 0;
+	else if (service->replica.apart_ms == 0)
+		service->replica.apart_ms = core->now_ms;
+	if (replica_current(core, service) != service->replica.was_current) {
+		service->replica.was_current = !service->replica.was_current;
+		model_announce(core); /* an order to move here may come right now */
 	}
 }
 
 /* The kernel calls this copy an old one. It is promoted by force, on the operator's word alone. */
 bool replica_forced(const struct core *core, const struct service *service)
 {
-	const struct storage *storage = &service->storage;
+	const struct storage *storage = &service->replica.storage;
 
 	return disk_is_replicated(service) && storage->known && storage->disk == STORAGE_OUTDATED &&
 	       storage->link != STORAGE_CONNECTED && storage->generations_known &&
@@ -333,12 +335,12 @@ bool replica_forced(const struct core *core, const struct service *service)
 
 bool replica_current(const struct core *core, const struct service *service)
 {
-	const struct storage *storage = &service->storage;
+	const struct storage *storage = &service->replica.storage;
 	int compared;
 
 	if (!disk_is_replicated(service))
 		return true;
-	if (!storage->known || !storage->configured || service->discard == DISCARD_UNDER_WAY)
+	if (!storage->known || !storage->configured || service->discard.state == DISCARD_UNDER_WAY)
 		return false;
 	/* On a node that has booted alone the copy stays Consistent until it meets its peer. */
 	if (storage->disk == STORAGE_CONSISTENT)
@@ -350,7 +352,8 @@ bool replica_current(const struct core *core, const struct service *service)
 		return replica_forced(core, service);
 	if (storage->split_brain) /* both have writes of their own: the operator decides */
 		return loss_accepted(core, service);
-	if (holds(core, service) || (storage->link == STORAGE_CONNECTED && !service->denied))
+	if (holds(core, service) ||
+	    (storage->link == STORAGE_CONNECTED && !service->replica.denied))
 		return true;
 	compared = compare(core, service);
 	if (compared >= 0)
@@ -364,5 +367,6 @@ bool replica_current(const struct core *core, const struct service *service)
 bool replica_current_at(const struct core *core, const struct service *service, int node)
 {
 	return model_lists(service, node) && view_counts(core, node) &&
-	       (node == core->self ? replica_current(core, service) : service->told[node].current);
+	       (node == core->self ? replica_current(core, service)
+				   : service->reported.by[node].current);
 }

@@ -33,28 +33,28 @@ static bool are_parted(const struct storage *a, const struct storage *b)
 
 bool split_brain_is_known(const struct core *core, const struct service *service)
 {
-	const struct storage *ours = &service->storage;
+	const struct storage *ours = &service->replica.storage;
 	int other =
 		core->self == CORE_NONE ? CORE_NONE : disk_other_node(core, service, core->self);
 
 	if (other == CORE_NONE || !view_heard(core, other))
 		return ours->split_brain;
-	return are_parted(ours, &service->told[other].storage);
+	return are_parted(ours, &service->reported.by[other].storage);
 }
 
 bool split_brain_is_under_way(const struct core *core, const struct service *service)
 {
-	if (service->split.view == core->view)
+	if (service->split.view == core->cluster.view)
 		return true;
 	node_each(core, i)
-		if (view_counts(core, i) && service->told[i].discard == DISCARD_UNDER_WAY)
+		if (view_counts(core, i) && service->reported.by[i].discard == DISCARD_UNDER_WAY)
 			return true;
 	return false;
 }
 
 static bool knows_disk(const struct service *service, int node)
 {
-	const struct storage *storage = &service->told[node].storage;
+	const struct storage *storage = &service->reported.by[node].storage;
 
 	/* A broken disk has no generations. */
 	return storage->known && (storage->generations_known || storage->disk <= STORAGE_DISKLESS);
@@ -91,8 +91,8 @@ enum reason_code split_brain_obstacle(const struct core *core, const struct serv
 	missing = absence(core, service, node, other, about);
 	if (missing != REASON_NONE)
 		return missing;
-	lost = &service->told[node];
-	kept = &service->told[other];
+	lost = &service->reported.by[node];
+	kept = &service->reported.by[other];
 	if (!are_parted(&lost->storage, &kept->storage))
 		return REASON_REFUSED_NOT_SPLIT;
 	if (service->claim.node == node || lost->phase != PHASE_STOPPED ||
@@ -121,8 +121,8 @@ bool core_may_discard(const struct core *core, int index, uint32_t nodeid,
 	if (obstacle != REASON_NONE)
 		return false;
 	other = disk_other_node(core, service, node);
-	seen->lost = service->told[node].storage.current;
-	seen->kept = service->told[other].storage.current;
+	seen->lost = service->reported.by[node].storage.current;
+	seen->kept = service->reported.by[other].storage.current;
 	return true;
 }
 
@@ -130,8 +130,8 @@ bool core_may_discard(const struct core *core, int index, uint32_t nodeid,
 
 static void end(struct core *core, struct service *service, enum discard how)
 {
-	service->discard = how;
-	core->state_due = true;
+	service->discard.state = how;
+	model_announce(core);
 }
 
 void split_brain_ordered(struct core *core, struct service *service, int node,
@@ -139,7 +139,7 @@ void split_brain_ordered(struct core *core, struct service *service, int node,
 {
 	if (split_brain_is_under_way(core, service))
 		return;
-	service->split.view = core->view;
+	service->split.view = core->cluster.view;
 	service->split.order = order;
 	service->split.nodeid = core->nodes[node].nodeid;
 	service->split.seen = *seen;
@@ -148,7 +148,7 @@ void split_brain_ordered(struct core *core, struct service *service, int node,
 		(disk_other_node(core, service, node) == core->self && core->self != CORE_NONE);
 	if (core->self != node)
 		return;
-	service->discard_order = order;
+	service->discard.request = order;
 	end(core, service, DISCARD_UNDER_WAY);
 }
 
@@ -157,9 +157,10 @@ static bool may_begin(const struct core *core, const struct service *service)
 {
 	int about;
 
-	return service->split.view == core->view && phase_is_idle(service) &&
-	       !phase_is_acquiring(core, service) && service->storage.role == STORAGE_SECONDARY &&
-	       service->storage.link != STORAGE_CONNECTED &&
+	return service->split.view == core->cluster.view && phase_is_idle(service) &&
+	       !phase_is_acquiring(core, service) &&
+	       service->replica.storage.role == STORAGE_SECONDARY &&
+	       service->replica.storage.link != STORAGE_CONNECTED &&
 	       split_brain_obstacle(core, service, core->self, &service->split.seen, &about) ==
 		       REASON_NONE;
 }
@@ -180,7 +181,7 @@ static void begin(struct core *core, struct service *service)
 {
 	if (service->split.nodeid == core->settings.nodeid)
 		begin_to_discard(core, service);
-	else if (service->split.view == core->view)
+	else if (service->split.view == core->cluster.view)
 		service->split.due =
 			!drbd_op_begin(core, service, OPERATION_RECONNECT, REASON_DISCARDING,
 				       model_node(core, service->split.nodeid));
@@ -197,7 +198,7 @@ void split_brain_discard_ended(struct core *core, struct service *service, bool 
 
 enum discard split_brain_progress(const struct service *service, int node, uint64_t order)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 
 	if (told->discard_order == order)
 		return told->discard;
@@ -212,7 +213,7 @@ static void look_for_end(struct core *core, struct service *service)
 
 	if (node == CORE_NONE)
 		return;
-	told = &service->told[node];
+	told = &service->reported.by[node];
 	if (told->discard_order == service->split.order && told->discard > DISCARD_UNDER_WAY)
 		service->split.view = 0;
 }
@@ -222,7 +223,7 @@ void split_brain_advance(struct core *core)
 	service_each(core, service) {
 		if (service->split.order == 0)
 			continue;
-		if (service->split.due && service->order == 0)
+		if (service->split.due && service->drbd_op.id == 0)
 			begin(core, service);
 		look_for_end(core, service);
 	}

@@ -28,28 +28,27 @@
 
 void adoption_begin(struct core *core, struct service *service)
 {
-	service->phase = PHASE_UNKNOWN;
-	service->since_ms = core->now_ms;
-	service->step = CORE_NONE;
-	service->lost = CORE_NONE;
-	service->disk_unused = false;
-	service->retry_ms = core->now_ms;
+	phase_init(core, service);
+	service->op.resource = CORE_NONE;
+	service->monitor.lost = CORE_NONE;
+	service->adoption.disk_unused = false;
+	service->op.retry_ms = core->now_ms;
 }
 
 void adoption_advance(struct core *core, struct service *service)
 {
-	if (service->operation != 0)
+	if (service->op.id != 0)
 		return;
 	if (maintenance_is_on(service))
-		service->leftovers = 0; /* the operator's work by now */
-	if (service->leftovers != 0) {
+		service->adoption.leftovers = 0; /* the operator's work by now */
+	if (service->adoption.leftovers != 0) {
 		steps_tidy(core, service);
 		return;
 	}
 	if (!steps_retry_due(core, service))
 		return;
-	service->probe = service->probe_up = service->probe_mendable = 0;
-	service->found = 0;
+	service->monitor.probed = service->adoption.up = service->adoption.repairable = 0;
+	service->adoption.found = 0;
 	steps_probe(core, service);
 }
 
@@ -73,7 +72,7 @@ static bool are_leftovers(const struct service *service)
 	for (unsigned i = 0; i < service->config->resource_count; i++) {
 		if (!is_disk(service, i))
 			continue;
-		if (service->found & 1U << i)
+		if (service->adoption.found & 1U << i)
 			return false;
 		has_disk = true;
 	}
@@ -84,22 +83,22 @@ static bool are_leftovers(const struct service *service)
    had stopped the service, the resources above would be down, too. */
 static bool are_up(const struct service *service)
 {
-	return service->probe_up == service->probe ||
-	       (service->probe_up > 0 &&
-		service->probe_up + service->probe_mendable == service->probe &&
+	return service->adoption.up == service->monitor.probed ||
+	       (service->adoption.up > 0 &&
+		service->adoption.up + service->adoption.repairable == service->monitor.probed &&
 		service->durable->held_epoch != 0);
 }
 
 /* None is up, but for leftovers that could not be stopped. */
 static bool are_down(const struct service *service)
 {
-	return service->found == 0 || (service->tidied && are_leftovers(service));
+	return service->adoption.found == 0 || (service->adoption.tidied && are_leftovers(service));
 }
 
 /* If all that are wanted here are up, those above do not matter. */
 static bool has_seen_enough(const struct core *core, const struct service *service)
 {
-	unsigned asked = service->probe;
+	unsigned asked = service->monitor.probed;
 
 	return asked == service->config->resource_count ||
 	       (asked == intent_height(core, service) && are_up(service));
@@ -107,7 +106,7 @@ static bool has_seen_enough(const struct core *core, const struct service *servi
 
 static bool has_seen_all_disks(const struct service *service)
 {
-	for (unsigned i = service->probe; i < service->config->resource_count; i++)
+	for (unsigned i = service->monitor.probed; i < service->config->resource_count; i++)
 		if (is_disk(service, i))
 			return false;
 	return true;
@@ -115,15 +114,17 @@ static bool has_seen_all_disks(const struct service *service)
 
 static void note(struct core *core, struct service *service, int resource, enum outcome outcome)
 {
-	service->probe++;
-	service->probe_up += outcome == OUTCOME_UP;
-	service->probe_mendable += outcome != OUTCOME_UP && failures_mendable(service, resource);
+	service->monitor.probed++;
+	service->adoption.up += outcome == OUTCOME_UP;
+	service->adoption.repairable +=
+		outcome != OUTCOME_UP && failures_mendable(service, resource);
 	if (outcome == OUTCOME_DOWN)
 		return;
-	service->found |= 1U << resource;
+	service->adoption.found |= 1U << resource;
 	/* The first look tells that leftovers will be stopped, the next one what is still there. */
 	if (!maintenance_is_on(service) && are_leftovers(service))
-		update_record(core, service->tidied ? REASON_LEFTOVER_STAYS : REASON_LEFTOVER,
+		update_record(core,
+			      service->adoption.tidied ? REASON_LEFTOVER_STAYS : REASON_LEFTOVER,
 			      service, resource, core->self, 0);
 }
 
@@ -139,18 +140,18 @@ static void adopt(struct core *core, struct service *service, enum reason_code r
 		service->durable->preferred_was_unfit = false;
 	service_hold(core, service, service->durable->held_epoch);
 	phase_set(core, service, PHASE_ACTIVE);
-	if (service->claim.node == CORE_NONE || !core->nodes[service->claim.node].present)
-		service->claim = (struct claim){.node = core->self, .epoch = service->epoch};
+	if (service->claim.node == CORE_NONE || !core->nodes[service->claim.node].presence.present)
+		service->claim = (struct claim){.node = core->self, .epoch = service->stack.epoch};
 	else if (service->claim.node != core->self)
 		service_superseded(core, service);
-	if (service->probe_mendable > 0)
+	if (service->adoption.repairable > 0)
 		service_check(core, service); /* which mends it */
 }
 
 static void rest(struct core *core, struct service *service)
 {
 	update_record(core, REASON_PROBED_DOWN, service, CORE_NONE, core->self, 0);
-	service->up = 0;
+	service->stack.up = 0;
 	service->durable->held_epoch = 0;
 	storing_begin(core);
 	phase_set(core, service, PHASE_STOPPED);
@@ -161,31 +162,31 @@ static void clear(struct core *core, struct service *service, int resource)
 {
 	update_record(core, REASON_PROBED_PARTIAL, service, resource, core->self, 0);
 	if (are_leftovers(service)) {
-		service->leftovers = service->found;
-		service->tidied = true;
+		service->adoption.leftovers = service->adoption.found;
+		service->adoption.tidied = true;
 		service->durable->held_epoch = 0;
 		storing_begin(core);
 		return;
 	}
-	service->up = service->config->resource_count;
-	service->epoch = service->durable->held_epoch;
+	service->stack.up = service->config->resource_count;
+	service->stack.epoch = service->durable->held_epoch;
 	service_stop(core, service, 0, AFTER_RELEASE);
 }
 
 void adoption_ended(struct core *core, struct service *service, int resource, enum outcome outcome)
 {
-	if (service->leftovers != 0) { /* the next look shows whether it is gone */
-		service->leftovers &= ~(1U << resource);
-		service->retry_ms = core->now_ms;
+	if (service->adoption.leftovers != 0) { /* the next look shows whether it is gone */
+		service->adoption.leftovers &= ~(1U << resource);
+		service->op.retry_ms = core->now_ms;
 		return;
 	}
 	if (outcome != OUTCOME_UP && outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
-		service->retry_ms = core->now_ms + PROBE_RETRY_MS;
+		service->op.retry_ms = core->now_ms + PROBE_RETRY_MS;
 		return;
 	}
 	note(core, service, resource, outcome);
 	if (has_seen_all_disks(service))
-		service->disk_unused = are_leftovers(service);
+		service->adoption.disk_unused = are_leftovers(service);
 	if (!has_seen_enough(core, service))
 		steps_probe(core, service);
 	else if (are_up(service))
@@ -193,7 +194,7 @@ void adoption_ended(struct core *core, struct service *service, int resource, en
 	else if (are_down(service))
 		rest(core, service);
 	else if (maintenance_is_on(service) && are_leftovers(service))
-		service->retry_ms = core->now_ms + PROBE_RETRY_MS;
+		service->op.retry_ms = core->now_ms + PROBE_RETRY_MS;
 	else if (maintenance_is_on(service))
 		adopt(core, service, REASON_PROBED_HALF_UP);
 	else

@@ -16,22 +16,22 @@ void carrier_take(struct core *core, struct service *service, bool ok)
 {
 	enum carrier carrier = ok ? CARRIER_OK : CARRIER_LOST;
 
-	if (service->carrier == carrier)
+	if (service->carrier.state == carrier)
 		return;
-	if (carrier == CARRIER_LOST || service->carrier == CARRIER_LOST)
+	if (carrier == CARRIER_LOST || service->carrier.state == CARRIER_LOST)
 		update_record(core, ok ? REASON_CARRIER_OK : REASON_CARRIER_LOST, service,
 			      CORE_NONE, core->self, 0);
-	service->carrier = carrier;
-	core->state_due = true;
+	service->carrier.state = carrier;
+	model_announce(core);
 }
 
 void carrier_gateway(struct core *core, bool reached)
 {
-	if (reached == (core->gateway == CARRIER_LOST))
+	if (reached == (core->gateway.state == CARRIER_LOST))
 		update_record_node(core, reached ? REASON_GATEWAY_OK : REASON_GATEWAY_LOST,
 				   core->self);
-	core->gateway = reached ? CARRIER_OK : CARRIER_LOST;
-	core->state_due = true;
+	core->gateway.state = reached ? CARRIER_OK : CARRIER_LOST;
+	model_announce(core);
 }
 
 bool carrier_is_lost(const struct core *core)
@@ -39,9 +39,9 @@ bool carrier_is_lost(const struct core *core)
 	bool lost = false;
 
 	service_each(core, service) {
-		if (service->carrier == CARRIER_OK)
+		if (service->carrier.state == CARRIER_OK)
 			return false;
-		lost = lost || service->carrier == CARRIER_LOST;
+		lost = lost || service->carrier.state == CARRIER_LOST;
 	}
 	return lost;
 }
@@ -50,21 +50,26 @@ static bool is_better_elsewhere(const struct core *core, const struct service *s
 {
 	int other;
 
-	if (service->phase != PHASE_ACTIVE || !view_settled(core) ||
-	    (service->carrier != CARRIER_LOST &&
+	if (service->local.phase != PHASE_ACTIVE || !view_settled(core) ||
+	    (service->carrier.state != CARRIER_LOST &&
 	     !election_lacks_gateway(core, service, core->self)))
 		return false;
 	other = election_other(core, service, core->self);
-	return other != CORE_NONE && service->told[other].carrier == CARRIER_OK;
+	return other != CORE_NONE && service->reported.by[other].carrier == CARRIER_OK;
 }
 
 bool carrier_must_move(struct core *core, struct service *service)
 {
 	if (!is_better_elsewhere(core, service)) {
-		service->worse_ms = 0;
+		service->carrier.worse_ms = 0;
 		return false;
 	}
-	if (service->worse_ms == 0)
-		service->worse_ms = core->now_ms;
-	return update_is_due(core, service->worse_ms + service->config->carrier_grace_ms);
+	if (service->carrier.worse_ms == 0)
+		service->carrier.worse_ms = core->now_ms;
+	return update_is_due(core, service->carrier.worse_ms + service->config->carrier_grace_ms);
+}
+
+void carrier_forget_gateway(struct core *core)
+{
+	core->gateway.state = CARRIER_UNKNOWN;
 }

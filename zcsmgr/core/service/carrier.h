@@ -12,5 +12,7 @@ void carrier_gateway(struct core *core, bool reached);
 bool carrier_is_lost(const struct core *core);
 /* Another node has had a carrier, and this one none, for long enough. */
 bool carrier_must_move(struct core *core, struct service *service);
+/* Another gateway is configured, and has not been probed yet. */
+void carrier_forget_gateway(struct core *core);
 
 #endif

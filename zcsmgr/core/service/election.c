@@ -32,8 +32,8 @@ static enum reason_code disk_obstacle(const struct service *service,
 static bool is_fit(const struct core *core, const struct service *service, int node)
 {
 	return model_lists(service, node) && !intent_is_standby(core, node) &&
-	       service->told[node].told &&
-	       disk_obstacle(service, &service->told[node]) == REASON_NONE;
+	       service->reported.by[node].told &&
+	       disk_obstacle(service, &service->reported.by[node]) == REASON_NONE;
 }
 
 int election_reference(const struct core *core, const struct service *service)
@@ -61,24 +61,24 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 				      int node)
 {
 	const struct node *candidate = &core->nodes[node];
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 	int reference = election_reference(core, service);
 
 	if (!model_lists(service, node))
 		return REASON_WHY_NOT_ELIGIBLE;
-	if (!candidate->present || !candidate->in_ring)
+	if (!candidate->presence.present || !candidate->presence.in_ring)
 		return REASON_NODE_LOST;
-	if (candidate->silent)
+	if (candidate->silence.silent)
 		return REASON_NODE_SILENT;
 	if (fence_agent_cuts(core, node))
 		return REASON_FENCING;
-	if (!candidate->heard)
+	if (!candidate->daemon.heard)
 		return REASON_WHY_STATE;
 	if (!told->told || reference == CORE_NONE ||
-	    candidate->state.digest != core->nodes[reference].state.digest)
+	    candidate->daemon.state.digest != core->nodes[reference].daemon.state.digest)
 		return view_is_outgrown(core, node, core->config) ? REASON_WHY_OUTGROWN
 								  : REASON_WHY_CONFIG;
-	if (candidate->goodbye || candidate->state.ending)
+	if (candidate->daemon.goodbye || candidate->daemon.state.ending)
 		return REASON_SHUTDOWN;
 	if (intent_is_standby(core, node))
 		return REASON_WHY_STANDBY;
@@ -90,12 +90,13 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 
 bool election_lacks_gateway(const struct core *core, const struct service *service, int node)
 {
-	if (core->nodes[node].state.gateway != CARRIER_LOST ||
-	    service->told[node].carrier != CARRIER_OK)
+	if (core->nodes[node].daemon.state.gateway != CARRIER_LOST ||
+	    service->reported.by[node].carrier != CARRIER_OK)
 		return false;
 	node_each(core, i)
-		if (core->nodes[i].state.gateway == CARRIER_OK &&
-		    service->told[i].carrier == CARRIER_OK && !service->told[i].barred &&
+		if (core->nodes[i].daemon.state.gateway == CARRIER_OK &&
+		    service->reported.by[i].carrier == CARRIER_OK &&
+		    !service->reported.by[i].barred &&
 		    hard_obstacle(core, service, i) == REASON_NONE)
 			return true;
 	return false;
@@ -103,12 +104,12 @@ bool election_lacks_gateway(const struct core *core, const struct service *servi
 
 enum reason_code election_obstacle(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 	enum reason_code obstacle = hard_obstacle(core, service, node);
 
 	if (obstacle != REASON_NONE)
 		return obstacle;
-	if (core->nodes[node].state.store_failed)
+	if (core->nodes[node].daemon.state.store_failed)
 		return REASON_WHY_STORE;
 	if (told->barred)
 		return REASON_WHY_BARRED;
@@ -126,8 +127,8 @@ bool election_eligible(const struct core *core, const struct service *service, i
 static bool better_to_start(const struct core *core, const struct service *service, int a, int b,
 			    enum reason_code *why)
 {
-	unsigned a_failures = service->told[a].failures;
-	unsigned b_failures = service->told[b].failures;
+	unsigned a_failures = service->reported.by[a].failures;
+	unsigned b_failures = service->reported.by[b].failures;
 	int target = intent_target(core, service);
 
 	if (target == a || target == b) {
@@ -173,16 +174,16 @@ static int best(const struct core *core, const struct service *service, int but,
 /* Whether a is to be tried before b: the one that has not had the service for longer. */
 static bool is_next(const struct core *core, const struct service *service, int a, int b)
 {
-	bool a_stores = !core->nodes[a].state.store_failed;
-	bool b_stores = !core->nodes[b].state.store_failed;
-	bool a_reachable = service->told[a].carrier != CARRIER_LOST;
-	bool b_reachable = service->told[b].carrier != CARRIER_LOST;
+	bool a_stores = !core->nodes[a].daemon.state.store_failed;
+	bool b_stores = !core->nodes[b].daemon.state.store_failed;
+	bool a_reachable = service->reported.by[a].carrier != CARRIER_LOST;
+	bool b_reachable = service->reported.by[b].carrier != CARRIER_LOST;
 
 	if (a_stores != b_stores)
 		return a_stores;
 	if (a_reachable != b_reachable)
 		return a_reachable;
-	return service->told[a].last_epoch < service->told[b].last_epoch;
+	return service->reported.by[a].last_epoch < service->reported.by[b].last_epoch;
 }
 
 /* All nodes that could run the service are barred, or lack a carrier. They are tried in turn. */
@@ -213,7 +214,7 @@ int election_winner(const struct core *core, const struct service *service, enum
 /* Only what passes within moments after a boot keeps the node from serving. */
 static bool is_getting_ready(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->told[node];
+	const struct service_state *told = &service->reported.by[node];
 	enum reason_code obstacle = election_obstacle(core, service, node);
 
 	return (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN ||
@@ -254,7 +255,7 @@ int election_failback(const struct core *core, const struct service *service)
 	    !view_settled(core) || !election_eligible(core, service, first) ||
 	    !better_to_start(core, service, first, core->self, &why))
 		return CORE_NONE;
-	if (disk_is_replicated(service) && service->storage.link != STORAGE_CONNECTED)
+	if (disk_is_replicated(service) && service->replica.storage.link != STORAGE_CONNECTED)
 		return CORE_NONE;
 	return first;
 }

@@ -15,9 +15,9 @@
 /* The disk here has failed, and the service works on the one of the other node. */
 static bool is_on_the_other_disk(const struct core *core, const struct service *service)
 {
-	const struct storage *storage = &service->storage;
+	const struct storage *storage = &service->replica.storage;
 
-	return service->phase == PHASE_ACTIVE && storage->known &&
+	return service->local.phase == PHASE_ACTIVE && storage->known &&
 	       storage->disk != STORAGE_UPTODATE && storage->link == STORAGE_CONNECTED &&
 	       disk_is_replicated(service) && view_settled(core) &&
 	       election_other(core, service, core->self) != CORE_NONE;
@@ -32,9 +32,9 @@ static enum reason_code reason_to_leave(const struct core *core, const struct se
 		return REASON_NONE;
 	if (disk_is_frozen(service))
 		return REASON_NONE; /* frozen: it could not stop */
-	if (core->ending)
+	if (core->ending.shutdown)
 		return REASON_SHUTDOWN;
-	if (core->reset_ms != 0)
+	if (core->self_fence.at_ms != 0)
 		return election_other(core, service, core->self) != CORE_NONE ? REASON_RESET_STOP
 									      : REASON_NONE;
 	if (intent_is_stopped(service))
@@ -56,12 +56,12 @@ static enum reason_code reason_to_leave(const struct core *core, const struct se
 void evacuation_consider(struct core *core, struct service *service)
 {
 	enum reason_code reason;
-	bool going = service->phase == PHASE_STOPPING && service->after_stop == AFTER_RELEASE;
+	bool going = service->local.phase == PHASE_STOPPING && service->stop.after == AFTER_RELEASE;
 	bool lacks_carrier = carrier_must_move(core, service);
 
-	if (!phase_claims(service->phase) || going || service->cancelled)
+	if (!phase_claims(service->local.phase) || going || service->op.cancelled)
 		return;
-	if (service->superseded) {
+	if (service->stack.superseded) {
 		service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
 		return;
 	}

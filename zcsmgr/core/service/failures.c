@@ -54,13 +54,14 @@ bool failures_are_enough(struct core *core, struct service *service, int resourc
 	bool enough = verdict == VERDICT_GONE;
 
 	if (verdict == VERDICT_FAILED)
-		enough = ++service->failed_in_row[resource] >= fall;
+		enough = ++service->failures.failed_in_row[resource] >= fall;
 	if (verdict == VERDICT_TIMEOUT) {
 		update_record(core, REASON_RESOURCE_NO_ANSWER, service, resource, core->self, 0);
-		enough = ++service->timeouts_in_row[resource] > fall;
+		enough = ++service->failures.timeouts_in_row[resource] > fall;
 	}
 	if (enough || verdict == VERDICT_OK)
-		service->failed_in_row[resource] = service->timeouts_in_row[resource] = 0;
+		service->failures.failed_in_row[resource] =
+			service->failures.timeouts_in_row[resource] = 0;
 	return enough;
 }
 
@@ -77,7 +78,7 @@ bool failures_mendable(const struct service *service, int resource)
    again and again. */
 bool failures_may_mend(struct core *core, struct service *service, int resource)
 {
-	uint64_t oldest_ms = service->mends[MENDS_KEPT - 1];
+	uint64_t oldest_ms = service->failures.repairs_ms[MENDS_KEPT - 1];
 
 	if (oldest_ms == 0 || core->now_ms >= oldest_ms + MEND_WINDOW_MS)
 		return true;
@@ -87,7 +88,7 @@ bool failures_may_mend(struct core *core, struct service *service, int resource)
 
 void failures_mending(struct core *core, struct service *service)
 {
-	note(service->mends, MENDS_KEPT, core->now_ms);
+	note(service->failures.repairs_ms, MENDS_KEPT, core->now_ms);
 }
 
 /* ---- restarted, or moved --------------------------------------------------------------------- */
@@ -97,8 +98,8 @@ unsigned failures_count(const struct core *core, const struct service *service)
 	uint32_t window_ms = service->config->restart_window_ms;
 	unsigned count = 0;
 
-	while (count < FAILURES_KEPT && service->failures[count] != 0 &&
-	       core->now_ms < service->failures[count] + window_ms)
+	while (count < FAILURES_KEPT && service->failures.times_ms[count] != 0 &&
+	       core->now_ms < service->failures.times_ms[count] + window_ms)
 		count++;
 	return count;
 }
@@ -107,15 +108,16 @@ unsigned failures_count(const struct core *core, const struct service *service)
    lifted. Else `failback` would bring it back to a broken node for ever. */
 static uint64_t bar_ms(const struct service *service)
 {
-	return (uint64_t)service->config->restart_window_ms << service->bar_doublings;
+	return (uint64_t)service->config->restart_window_ms << service->failures.bar_doublings;
 }
 
 static void bar(struct core *core, struct service *service)
 {
-	if (service->unbarred_ms == 0 || core->now_ms >= service->unbarred_ms + bar_ms(service))
-		service->bar_doublings = 0;
-	else if (service->bar_doublings < BAR_DOUBLINGS)
-		service->bar_doublings++;
+	if (service->failures.unbarred_ms == 0 ||
+	    core->now_ms >= service->failures.unbarred_ms + bar_ms(service))
+		service->failures.bar_doublings = 0;
+	else if (service->failures.bar_doublings < BAR_DOUBLINGS)
+		service->failures.bar_doublings++;
 	service->durable->barred = true;
 	update_record(core, REASON_BARRED, service, CORE_NONE, core->self, 0);
 	storing_begin(core);
@@ -126,7 +128,7 @@ bool failures_restart_here(struct core *core, struct service *service, int resou
 	bool barred = service->durable->barred;
 	unsigned count;
 
-	note(service->failures, FAILURES_KEPT, core->now_ms);
+	note(service->failures.times_ms, FAILURES_KEPT, core->now_ms);
 	count = failures_count(core, service);
 	if (!barred && count <= service->config->restart_limit) {
 		update_record(core, REASON_RESTART, service, resource, core->self, count);
@@ -135,19 +137,20 @@ bool failures_restart_here(struct core *core, struct service *service, int resou
 	update_record(core, REASON_MOVE_FAILED_HERE, service, CORE_NONE, core->self, 0);
 	if (!barred)
 		bar(core, service);
-	service->start_retry_ms = core->now_ms + model_pause_ms(service->start_retries++,
-								START_RETRY_MS, START_RETRY_MAX_MS);
+	service->failures.start_retry_ms =
+		core->now_ms + model_pause_ms(service->failures.start_retries++, START_RETRY_MS,
+					      START_RETRY_MAX_MS);
 	if (election_other(core, service, core->self) == CORE_NONE)
 		update_record(core, REASON_RETRY_LATER, service, CORE_NONE, core->self,
-			      service->start_retry_ms - core->now_ms);
+			      service->failures.start_retry_ms - core->now_ms);
 	return false;
 }
 
 void failures_started(struct service *service)
 {
-	service->start_retry_ms = 0;
-	memset(service->failed_in_row, 0, sizeof(service->failed_in_row));
-	memset(service->timeouts_in_row, 0, sizeof(service->timeouts_in_row));
+	service->failures.start_retry_ms = 0;
+	memset(service->failures.failed_in_row, 0, sizeof(service->failures.failed_in_row));
+	memset(service->failures.timeouts_in_row, 0, sizeof(service->failures.timeouts_in_row));
 }
 
 /* ---- the end of a bar ------------------------------------------------------------------------ */
@@ -158,15 +161,15 @@ static bool is_active(const struct core *core, const struct service *service)
 	int holder = service->claim.node;
 
 	if (holder == core->self)
-		return service->phase == PHASE_ACTIVE;
+		return service->local.phase == PHASE_ACTIVE;
 	return holder != CORE_NONE && view_counts(core, holder) &&
-	       service->told[holder].phase == PHASE_ACTIVE;
+	       service->reported.by[holder].phase == PHASE_ACTIVE;
 }
 
 static void unbar(struct core *core, struct service *service)
 {
-	service->start_retries = 0;
-	core->state_due = true;
+	service->failures.start_retries = 0;
+	model_announce(core);
 	if (service->durable->barred)
 		storing_begin(core);
 	service->durable->barred = false;
@@ -177,25 +180,25 @@ void failures_lift_bar(struct core *core, struct service *service)
 	if (!service->durable->barred)
 		return;
 	if (!is_active(core, service)) {
-		service->well_ms = 0;
+		service->failures.well_ms = 0;
 		return;
 	}
-	if (service->well_ms == 0)
-		service->well_ms = core->now_ms;
-	if (!update_is_due(core, service->well_ms + bar_ms(service)))
+	if (service->failures.well_ms == 0)
+		service->failures.well_ms = core->now_ms;
+	if (!update_is_due(core, service->failures.well_ms + bar_ms(service)))
 		return;
-	service->well_ms = 0;
-	service->unbarred_ms = core->now_ms;
+	service->failures.well_ms = 0;
+	service->failures.unbarred_ms = core->now_ms;
 	unbar(core, service);
 	update_record(core, REASON_UNBARRED, service, CORE_NONE, core->self, 0);
 }
 
 void failures_forget(struct core *core, struct service *service)
 {
-	memset(service->failures, 0, sizeof(service->failures));
-	memset(service->mends, 0, sizeof(service->mends));
-	service->start_retry_ms = 0;
-	service->unbarred_ms = 0;
+	memset(service->failures.times_ms, 0, sizeof(service->failures.times_ms));
+	memset(service->failures.repairs_ms, 0, sizeof(service->failures.repairs_ms));
+	service->failures.start_retry_ms = 0;
+	service->failures.unbarred_ms = 0;
 	unbar(core, service);
 	update_record(core, REASON_CLEANED_UP, service, CORE_NONE, core->self, 0);
 }

@@ -12,27 +12,28 @@
 
 void foreign_address_look(struct core *core, struct service *service)
 {
-	if (service->detect_ms == 0 || update_is_due(core, service->detect_ms + DETECT_INTERVAL_MS))
+	if (service->vip.detect_ms == 0 ||
+	    update_is_due(core, service->vip.detect_ms + DETECT_INTERVAL_MS))
 		steps_detect(core, service);
 }
 
 void foreign_address_looked(struct core *core, struct service *service, bool answered)
 {
-	if (answered != service->foreign)
-		core->state_due = true;
-	service->foreign = answered;
-	service->answered_ms = core->now_ms;
+	if (answered != service->vip.foreign)
+		model_announce(core);
+	service->vip.foreign = answered;
+	service->vip.answered_ms = core->now_ms;
 }
 
 void foreign_address_met(struct core *core, struct service *service)
 {
-	service->foreign = true;
-	service->detect_ms = service->answered_ms = core->now_ms;
+	service->vip.foreign = true;
+	service->vip.detect_ms = service->vip.answered_ms = core->now_ms;
 }
 
 void foreign_address_forget(struct core *core, struct service *service)
 {
-	service->foreign = false;
-	service->detect_ms = 0;
-	core->state_due = true;
+	service->vip.foreign = false;
+	service->vip.detect_ms = 0;
+	model_announce(core);
 }

@@ -13,7 +13,7 @@
 /* Above a frozen disk nothing answers until the peer is back: that is no failure. */
 static bool is_judged(const struct service *service, int resource)
 {
-	return service->phase == PHASE_ACTIVE && !maintenance_is_on(service) &&
+	return service->local.phase == PHASE_ACTIVE && !maintenance_is_on(service) &&
 	       !(resource > 0 && disk_is_frozen(service));
 }
 
@@ -22,22 +22,23 @@ static bool is_judged(const struct service *service, int resource)
 static void note_lost(struct service *service, int resource)
 {
 	/* It may have been found up a moment before, by the first look of this daemon. */
-	bool was_looked_at = service->phase == PHASE_UNKNOWN && resource <= (int)service->probe;
+	bool was_looked_at =
+		service->local.phase == PHASE_UNKNOWN && resource <= (int)service->monitor.probed;
 
-	if (!phase_claims(service->phase) && !was_looked_at)
+	if (!phase_claims(service->local.phase) && !was_looked_at)
 		return;
-	if (service->phase == PHASE_STOPPING && resource >= (int)service->stop_goal)
+	if (service->local.phase == PHASE_STOPPING && resource >= (int)service->stop.goal)
 		return; /* it is being stopped anyway */
-	if (service->lost == CORE_NONE || resource < service->lost)
-		service->lost = resource;
+	if (service->monitor.lost == CORE_NONE || resource < service->monitor.lost)
+		service->monitor.lost = resource;
 }
 
 bool core_is_left_alone(const struct core *core, int index, int resource)
 {
 	const struct service *service = &core->services[index];
 
-	return service->phase == PHASE_ACTIVE && service->left_above &&
-	       resource >= (int)service->up;
+	return service->local.phase == PHASE_ACTIVE && service->stack.left_above &&
+	       resource >= (int)service->stack.up;
 }
 
 /* ---- what is told ---------------------------------------------------------------------------- */
@@ -48,8 +49,8 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 
 	if (core_is_left_alone(core, service->index, resource))
 		return;
-	if (verdict == VERDICT_OK && service->lost == resource && mendable)
-		service->lost = CORE_NONE; /* it is back by itself */
+	if (verdict == VERDICT_OK && service->monitor.lost == resource && mendable)
+		service->monitor.lost = CORE_NONE; /* it is back by itself */
 	if (verdict != VERDICT_GONE && !is_judged(service, resource))
 		verdict = VERDICT_OK; /* if it lasts, the watch says it again */
 	if (!failures_are_enough(core, service, resource, verdict))
@@ -63,19 +64,19 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 void monitoring_probed(struct core *core, struct service *service, int resource,
 		       enum outcome outcome)
 {
-	if (service->phase != PHASE_ACTIVE || !service->checking)
+	if (service->local.phase != PHASE_ACTIVE || !service->monitor.checking)
 		return; /* meanwhile something else became of the service */
 	if (outcome == OUTCOME_UP) {
-		service->checking = ++service->probe < service->up;
-		if (service->checking)
+		service->monitor.checking = ++service->monitor.probed < service->stack.up;
+		if (service->monitor.checking)
 			steps_probe(core, service);
 		return;
 	}
 	if (outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
-		service->retry_ms = core->now_ms + PROBE_RETRY_MS;
+		service->op.retry_ms = core->now_ms + PROBE_RETRY_MS;
 		return;
 	}
-	service->checking = false;
+	service->monitor.checking = false;
 	if (failures_mendable(service, resource))
 		note_lost(service, resource);
 	else
@@ -88,13 +89,13 @@ void monitoring_mended(struct core *core, struct service *service, int resource,
 {
 	bool ok = outcome == OUTCOME_OK;
 
-	service->mending = false;
-	if (service->phase == PHASE_ACTIVE && (ok || is_judged(service, resource))) {
+	service->op.repairing = false;
+	if (service->local.phase == PHASE_ACTIVE && (ok || is_judged(service, resource))) {
 		service_event(core, service, ok ? SERVICE_STEP_DONE : SERVICE_MEND_FAILED, resource,
 			      outcome);
 		return;
 	}
-	service->cancelled = false;
+	service->op.cancelled = false;
 	if (!ok)
 		note_lost(service, resource);
 }
@@ -103,10 +104,10 @@ void monitoring_mended(struct core *core, struct service *service, int resource,
 
 static void judge_mendable(struct core *core, struct service *service, int resource)
 {
-	if (service->operation != 0) {
+	if (service->op.id != 0) {
 		/* The users wait for the repair, so the probe ends here. All resources are asked
 		   afterwards. */
-		if (service->operation_kind == OPERATION_PROBE)
+		if (service->op.kind == OPERATION_PROBE)
 			steps_cancel(core, service);
 		return;
 	}
@@ -124,16 +125,16 @@ static void judge_lost(struct core *core, struct service *service, int lost)
 		judge_mendable(core, service, lost);
 	} else if (service->config->resources[lost].type != RESOURCE_DRBD) {
 		service_event(core, service, SERVICE_RESOURCE_FAILED, lost, OUTCOME_FAILED);
-	} else if (service->operation == 0) {
-		service->lost = CORE_NONE;
+	} else if (service->op.id == 0) {
+		service->monitor.lost = CORE_NONE;
 		service_check(core, service);
 	}
 }
 
 void monitoring_advance(struct core *core, struct service *service)
 {
-	if (service->lost != CORE_NONE && is_judged(service, service->lost))
-		judge_lost(core, service, service->lost);
-	if (service->checking && service->operation == 0 && steps_retry_due(core, service))
+	if (service->monitor.lost != CORE_NONE && is_judged(service, service->monitor.lost))
+		judge_lost(core, service, service->monitor.lost);
+	if (service->monitor.checking && service->op.id == 0 && steps_retry_due(core, service))
 		steps_probe(core, service);
 }

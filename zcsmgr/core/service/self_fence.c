@@ -20,12 +20,12 @@ enum {
 
 void self_fence_at_once(struct core *core, enum reason_code why, struct service *service, int node)
 {
-	if (core->reset_ms == 0 || core->reset_ms > core->now_ms)
+	if (core->self_fence.at_ms == 0 || core->self_fence.at_ms > core->now_ms)
 		update_record(core, why, service, CORE_NONE, node, 0);
-	core->reset_urgent = true;
-	core->reset_ms = core->now_ms;
-	if (core->reset_ms == 0)
-		core->reset_ms = 1;
+	core->self_fence.urgent = true;
+	core->self_fence.at_ms = core->now_ms;
+	if (core->self_fence.at_ms == 0)
+		core->self_fence.at_ms = 1;
 }
 
 /* With a frozen disk nothing can be stopped. That is not the fault of this node, so it waits. */
@@ -36,10 +36,10 @@ static bool is_excused(const struct service *service)
 
 void self_fence_for_stop(struct core *core, struct service *service, int resource)
 {
-	if (core->reset_ms != 0 || is_excused(service))
+	if (core->self_fence.at_ms != 0 || is_excused(service))
 		return;
-	core->reset_ms = core->now_ms + MOVE_AWAY_MS;
-	core->state_due = true;
+	core->self_fence.at_ms = core->now_ms + MOVE_AWAY_MS;
+	model_announce(core);
 	update_record(core, REASON_RESET_STOP, service, resource, core->self, 0);
 	/* The node comes back, but does not get this service again by itself. */
 	if (!service->durable->barred) {
@@ -52,10 +52,10 @@ void self_fence_for_stop(struct core *core, struct service *service, int resourc
 /* Another service is still on its way to another node. */
 static bool is_moving_away(const struct core *core, const struct service *service)
 {
-	if (!phase_claims(service->phase) || service->failed_stop || service->stuck ||
+	if (!phase_claims(service->local.phase) || service->stop.failed || service->child.stuck ||
 	    maintenance_is_on(service))
 		return false;
-	return service->phase == PHASE_STOPPING ||
+	return service->local.phase == PHASE_STOPPING ||
 	       election_other(core, service, core->self) != CORE_NONE;
 }
 
@@ -65,11 +65,13 @@ static bool is_arriving(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;
 
-	if (service->phase != PHASE_STOPPED || !intent_wants_up(service))
+	if (service->local.phase != PHASE_STOPPED || !intent_wants_up(service))
 		return false;
 	if (holder != CORE_NONE && holder != core->self)
-		return view_counts(core, holder) && service->told[holder].phase != PHASE_ACTIVE;
-	return service->last_epoch != 0 && service->last_epoch == service->durable->epoch &&
+		return view_counts(core, holder) &&
+		       service->reported.by[holder].phase != PHASE_ACTIVE;
+	return service->stack.last_epoch != 0 &&
+	       service->stack.last_epoch == service->durable->epoch &&
 	       election_other(core, service, core->self) != CORE_NONE;
 }
 
@@ -89,31 +91,31 @@ static bool has_no_more_to_say(struct core *core)
 {
 	bool all_know = true;
 
-	if (core->last_words_ms == 0) {
+	if (core->self_fence.notice_ms == 0) {
 		if (storing_is_busy(core))
 			return true;
-		core->last_words_ms = core->now_ms;
-		core->last_words = core->state_sequence + 1;
-		core->state_due = true;
+		core->self_fence.notice_ms = core->now_ms;
+		core->self_fence.notice_sequence = core->state.sequence + 1;
+		model_announce(core);
 	}
 	node_each(core, i)
-		all_know =
-			all_know && (i == core->self || !view_counts(core, i) ||
-				     model_reached(core->nodes[i].acknowledged, core->last_words));
-	update_wake(core, core->last_words_ms + LAST_WORDS_MS);
-	return all_know || core->now_ms >= core->last_words_ms + LAST_WORDS_MS;
+		all_know = all_know && (i == core->self || !view_counts(core, i) ||
+					model_reached(core->nodes[i].daemon.acknowledged,
+						      core->self_fence.notice_sequence));
+	update_wake(core, core->self_fence.notice_ms + LAST_WORDS_MS);
+	return all_know || core->now_ms >= core->self_fence.notice_ms + LAST_WORDS_MS;
 }
 
 void self_fence_advance(struct core *core)
 {
-	if (core->reset_ms == 0)
+	if (core->self_fence.at_ms == 0)
 		return;
-	if (is_waiting(core) && !update_is_due(core, core->reset_ms))
+	if (is_waiting(core) && !update_is_due(core, core->self_fence.at_ms))
 		return;
-	if (!core->reset_told && !core->reset_urgent && !has_no_more_to_say(core))
+	if (!core->self_fence.logged && !core->self_fence.urgent && !has_no_more_to_say(core))
 		return;
 	core->update->reset = true;
-	if (!core->reset_told)
+	if (!core->self_fence.logged)
 		update_record_node(core, REASON_RESET, core->self);
-	core->reset_told = true;
+	core->self_fence.logged = true;
 }

@@ -30,36 +30,38 @@ typedef void action_fn(struct core *core, struct service *service, const struct 
 
 void service_hold(struct core *core, struct service *service, uint64_t epoch)
 {
-	service->epoch = epoch;
-	service->last_epoch = epoch;
-	service->start_sequence = core->state_sequence + 1;
+	service->stack.epoch = epoch;
+	service->stack.last_epoch = epoch;
+	service->stack.claim_sequence = core->state.sequence + 1;
 	service->durable->held_epoch = epoch;
 	storing_begin(core);
 }
 
 void service_stop(struct core *core, struct service *service, unsigned goal, enum after_stop after)
 {
-	if (service->phase == PHASE_ACTIVE) /* if it is restarted, its users wait from now on */
-		service->started_ms = core->now_ms;
-	if (service->left_above) /* the operator may have started that, so it is stopped, too */
-		service->up = service->config->resource_count;
-	service->left_above = false;
+	if (service->local.phase ==
+	    PHASE_ACTIVE) /* if it is restarted, its users wait from now on */
+		service->stack.started_ms = core->now_ms;
+	/* The operator may have started the higher resources, so they are stopped, too. */
+	if (service->stack.left_above)
+		service->stack.up = service->config->resource_count;
+	service->stack.left_above = false;
 	/* A resource below that has vanished meanwhile is restarted, too. */
-	if (service->lost != CORE_NONE && (unsigned)service->lost < goal)
-		goal = (unsigned)service->lost;
-	service->stop_goal = goal;
-	service->after_stop = after;
-	service->failed_stop = service->held_up = false;
-	service->retry_ms = 0;
-	service->checking = service->checking && after == AFTER_RESTART;
-	service->lost = CORE_NONE;
+	if (service->monitor.lost != CORE_NONE && (unsigned)service->monitor.lost < goal)
+		goal = (unsigned)service->monitor.lost;
+	service->stop.goal = goal;
+	service->stop.after = after;
+	service->stop.failed = service->stop.busy = false;
+	service->op.retry_ms = 0;
+	service->monitor.checking = service->monitor.checking && after == AFTER_RESTART;
+	service->monitor.lost = CORE_NONE;
 	phase_set(core, service, PHASE_STOPPING);
 }
 
 void service_release(struct core *core, struct service *service)
 {
-	service->superseded = false;
-	service->by_interlock = false;
+	service->stack.superseded = false;
+	service->start.by_interlock = false;
 	service->durable->held_epoch = 0;
 	storing_begin(core);
 	phase_set(core, service, PHASE_STOPPED);
@@ -69,9 +71,9 @@ void service_release(struct core *core, struct service *service)
 /* Active with so much of the stack. */
 void service_set_height(struct core *core, struct service *service, unsigned height)
 {
-	service->up = height;
-	service->left_above = height < service->config->resource_count;
-	core->state_due = true;
+	service->stack.up = height;
+	service->stack.left_above = height < service->config->resource_count;
+	model_announce(core);
 }
 
 /* ---- actions --------------------------------------------------------------------------------- */
@@ -79,32 +81,33 @@ void service_set_height(struct core *core, struct service *service, unsigned hei
 static void begin(struct core *core, struct service *service, const struct occasion *occasion)
 {
 	(void)occasion;
-	service->up = 0;
-	service->lost = CORE_NONE;
-	service->started_ms = core->now_ms;
-	service->start_view = core->view;
-	service->perhaps_taken = service->ready = false;
+	service->stack.up = 0;
+	service->monitor.lost = CORE_NONE;
+	service->stack.started_ms = core->now_ms;
+	service->start.view = core->cluster.view;
+	service->start.perhaps_taken = service->start.ready = false;
 	phase_set(core, service, PHASE_STARTING);
 	storing_begin(core); /* the epoch is on disk before anything is touched */
-	service->wait_stored = core->store_sequence + 1;
+	service->start.wait_stored = core->store.sequence + 1;
 }
 
 /* The start relies on the disk, which showed a silent node as Secondary (clearance.c). It does not
    any more, so that node is alive, and may have the service. */
 static bool interlock_broken(const struct service *service)
 {
-	return service->by_interlock && (service->storage.link != STORAGE_CONNECTED ||
-					 service->storage.peer_role != STORAGE_SECONDARY);
+	return service->start.by_interlock &&
+	       (service->replica.storage.link != STORAGE_CONNECTED ||
+		service->replica.storage.peer_role != STORAGE_SECONDARY);
 }
 
 /* The disk is Primary now, and nothing above it is in use yet. Promotion may have taken long, so
    we look once more whether we may start. If that is not certain any more, the start ends here. */
 static bool may_go_on(const struct core *core, const struct service *service)
 {
-	if (service->up != 1 || !disk_is_replicated(service))
+	if (service->stack.up != 1 || !disk_is_replicated(service))
 		return true;
-	return view_settled(core) && view_quorate(core) && service->start_view == core->view &&
-	       !interlock_broken(service);
+	return view_settled(core) && view_quorate(core) &&
+	       service->start.view == core->cluster.view && !interlock_broken(service);
 }
 
 /* A move that has ended leaves no preference behind. But a part of the stack is wanted on its node
@@ -121,32 +124,32 @@ static void forget_target(struct core *core, struct service *service)
 static void note_up(struct service *service, int resource)
 {
 	if (service->config->resources[resource].type == RESOURCE_ADDRESS)
-		service->foreign = false;
+		service->vip.foreign = false;
 }
 
 static void next(struct core *core, struct service *service, const struct occasion *occasion)
 {
-	if (service->up++ == 0)
+	if (service->stack.up++ == 0)
 		last_replica_used(core, service);
 	note_up(service, occasion->resource);
 	update_record(core, REASON_STARTED, service, occasion->resource, core->self,
-		      core->now_ms - service->step_since_ms);
+		      core->now_ms - service->op.since_ms);
 	if (!may_go_on(core, service)) {
 		service_stop(core, service, 0, AFTER_RELEASE);
 		return;
 	}
-	if (service->up < intent_height(core, service))
+	if (service->stack.up < intent_height(core, service))
 		return;
-	service_set_height(core, service, service->up);
+	service_set_height(core, service, service->stack.up);
 	phase_set(core, service, PHASE_ACTIVE);
-	if (service->checking)
+	if (service->monitor.checking)
 		service_check(core, service); /* the restart has ended it */
-	if (service->left_above)
+	if (service->stack.left_above)
 		update_record(core, REASON_ACTIVE_UNTIL, service, occasion->resource, core->self,
 			      0);
 	else
 		update_record(core, REASON_ACTIVE, service, CORE_NONE, core->self,
-			      core->now_ms - service->started_ms);
+			      core->now_ms - service->stack.started_ms);
 	failures_started(service);
 	forget_target(core, service);
 }
@@ -154,7 +157,7 @@ static void next(struct core *core, struct service *service, const struct occasi
 static void go_on(struct core *core, struct service *service, const struct occasion *occasion)
 {
 	(void)occasion;
-	service->started_ms = core->now_ms;
+	service->stack.started_ms = core->now_ms;
 	phase_set(core, service, PHASE_STARTING);
 	steps_start(core, service);
 }
@@ -163,9 +166,9 @@ static void go_on(struct core *core, struct service *service, const struct occas
 static void mend(struct core *core, struct service *service, const struct occasion *occasion)
 {
 	steps_mend(core, service, occasion->resource);
-	if (service->operation == 0)
+	if (service->op.id == 0)
 		return; /* no room in this step: it stays lost until the next */
-	service->lost = CORE_NONE;
+	service->monitor.lost = CORE_NONE;
 	failures_mending(core, service);
 	update_record(core, REASON_MENDING, service, occasion->resource, core->self, 0);
 }
@@ -174,7 +177,7 @@ static void mended(struct core *core, struct service *service, const struct occa
 {
 	note_up(service, occasion->resource);
 	update_record(core, REASON_MENDED, service, occasion->resource, core->self,
-		      core->now_ms - service->step_since_ms);
+		      core->now_ms - service->op.since_ms);
 	service_check(core, service);
 }
 
@@ -194,10 +197,10 @@ static void recover(struct core *core, struct service *service, const struct occ
 {
 	unsigned resource = (unsigned)occasion->resource;
 
-	if (service->phase == PHASE_STARTING) /* it may be half up */
-		service->up = resource + 1;
-	if (service->cancelled) { /* it was told to end, and is on its way down */
-		service->cancelled = false;
+	if (service->local.phase == PHASE_STARTING) /* it may be half up */
+		service->stack.up = resource + 1;
+	if (service->op.cancelled) { /* it was told to end, and is on its way down */
+		service->op.cancelled = false;
 		service_stop(core, service, 0, AFTER_RELEASE);
 		return;
 	}
@@ -216,34 +219,35 @@ static void recover(struct core *core, struct service *service, const struct occ
 static void give_up(struct core *core, struct service *service, const struct occasion *occasion)
 {
 	(void)occasion;
-	if (service->operation != 0) {
+	if (service->op.id != 0) {
 		/* A start that is under way is ended first; its end comes as STEP_FAILED. */
 		steps_cancel(core, service);
 		return;
 	}
-	if (service->superseded)
+	if (service->stack.superseded)
 		update_record(core, REASON_SUPERSEDED, service, CORE_NONE, service->claim.node, 0);
 	service_stop(core, service, 0, AFTER_RELEASE);
 }
 
 static void lower(struct core *core, struct service *service, const struct occasion *occasion)
 {
-	service->up--;
-	service->failed_stop = false;
+	service->stack.up--;
+	service->stop.failed = false;
 	update_record(core, REASON_STOPPED_STEP, service, occasion->resource, core->self,
-		      core->now_ms - service->step_since_ms);
+		      core->now_ms - service->op.since_ms);
 }
 
 static uint32_t stop_timeout_ms(const struct service *service)
 {
-	return service->config->resources[service->up - 1].stop_timeout_ms;
+	return service->config->resources[service->stack.up - 1].stop_timeout_ms;
 }
 
 /* Nothing is wrong here: the service was to leave because somebody wants it elsewhere. */
 static bool leaves_by_order(const struct core *core, const struct service *service)
 {
-	return !core->ending && core->reset_ms == 0 && !service->superseded &&
-	       service->after_stop == AFTER_RELEASE && !intent_is_stopped(service) &&
+	return !core->ending.shutdown && core->self_fence.at_ms == 0 &&
+	       !service->stack.superseded && service->stop.after == AFTER_RELEASE &&
+	       !intent_is_stopped(service) &&
 	       ((intent_target(core, service) != CORE_NONE &&
 		 intent_target(core, service) != core->self) ||
 		intent_is_standby(core, core->self) ||
@@ -260,12 +264,13 @@ static void call_off_leaving(struct core *core, struct service *service, int res
 		intent_set(core, &service->durable->target, 0);
 	if (intent_is_standby(core, core->self))
 		intent_set(core, intent_standby(core, core->settings.nodeid), 0);
-	service->failed_stop = false;
-	service->retry_ms = 0;
-	if (service->up < intent_height(core, service)) {
-		service->stop_goal = service->up;
-		service->after_stop = AFTER_RESTART;
-		service->checking = true; /* what is left may have vanished while it was to stop */
+	service->stop.failed = false;
+	service->op.retry_ms = 0;
+	if (service->stack.up < intent_height(core, service)) {
+		service->stop.goal = service->stack.up;
+		service->stop.after = AFTER_RESTART;
+		/* The remaining resources may have vanished during the stop. */
+		service->monitor.checking = true;
 		return;
 	}
 	phase_set(core, service, PHASE_ACTIVE);
@@ -276,8 +281,8 @@ static void call_off_leaving(struct core *core, struct service *service, int res
    that. */
 static bool is_held_up(const struct core *core, const struct service *service)
 {
-	return intent_is_stopped(service) && !core->ending && core->reset_ms == 0 &&
-	       !service->superseded;
+	return intent_is_stopped(service) && !core->ending.shutdown &&
+	       core->self_fence.at_ms == 0 && !service->stack.superseded;
 }
 
 static void insist(struct core *core, struct service *service, const struct occasion *occasion)
@@ -285,22 +290,22 @@ static void insist(struct core *core, struct service *service, const struct occa
 	bool busy = occasion->outcome == OUTCOME_BUSY;
 
 	if (busy && (leaves_by_order(core, service) ||
-		     (service->held_up && intent_wants_up(service) && !core->ending))) {
+		     (service->stop.busy && intent_wants_up(service) && !core->ending.shutdown))) {
 		call_off_leaving(core, service, occasion->resource);
 		return;
 	}
-	if (!service->failed_stop)
+	if (!service->stop.failed)
 		update_record(core,
 			      occasion->outcome == OUTCOME_TIMEOUT ? REASON_STOP_TIMEOUT
 								   : REASON_STOP_FAILED,
 			      service, occasion->resource, core->self, 0);
-	service->failed_stop = true;
-	service->held_up = busy && is_held_up(core, service);
-	service->retry_ms = core->now_ms + STOP_RETRY_MS;
-	if (service->held_up)
+	service->stop.failed = true;
+	service->stop.busy = busy && is_held_up(core, service);
+	service->op.retry_ms = core->now_ms + STOP_RETRY_MS;
+	if (service->stop.busy)
 		return;
 	if (occasion->outcome == OUTCOME_TIMEOUT ||
-	    service->retry_ms >= service->stop_since_ms + stop_timeout_ms(service))
+	    service->op.retry_ms >= service->op.stop_since_ms + stop_timeout_ms(service))
 		self_fence_for_stop(core, service, occasion->resource);
 }
 
@@ -308,8 +313,8 @@ static void deepen(struct core *core, struct service *service, const struct occa
 {
 	(void)core;
 	(void)occasion;
-	service->stop_goal = 0;
-	service->after_stop = AFTER_RELEASE;
+	service->stop.goal = 0;
+	service->stop.after = AFTER_RELEASE;
 }
 
 /* ---- the table ------------------------------------------------------------------------------ */
@@ -323,7 +328,7 @@ static action_fn *const table[PHASE_STOPPING + 1][SERVICE_EVENTS] = {
 void service_event(struct core *core, struct service *service, enum service_event event,
 		   int resource, enum outcome outcome)
 {
-	enum core_phase phase = service->phase;
+	enum core_phase phase = service->local.phase;
 	struct occasion occasion = {.event = event, .resource = resource, .outcome = outcome};
 
 	if (core->update->cell_count < CORE_CELLS) {
@@ -339,7 +344,7 @@ void service_event(struct core *core, struct service *service, enum service_even
 
 void service_acquired(struct core *core, struct service *service, uint64_t epoch)
 {
-	if (service->phase != PHASE_STOPPED)
+	if (service->local.phase != PHASE_STOPPED)
 		return;
 	service->durable->preferred_was_unfit = intent_target(core, service) != core->self;
 	service_hold(core, service, epoch);
@@ -348,9 +353,9 @@ void service_acquired(struct core *core, struct service *service, uint64_t epoch
 
 void service_superseded(struct core *core, struct service *service)
 {
-	if (service->superseded)
+	if (service->stack.superseded)
 		return;
-	service->superseded = true;
+	service->stack.superseded = true;
 	/* Both may be at work by now: there is no time to stop anything. */
 	if (phase_is_at_work(service) && !maintenance_is_on(service)) {
 		self_fence_at_once(core, REASON_RESET_SUPERSEDED, service, service->claim.node);
@@ -361,9 +366,16 @@ void service_superseded(struct core *core, struct service *service)
 
 void service_check(struct core *core, struct service *service)
 {
-	if (service->phase != PHASE_ACTIVE || service->operation != 0)
+	if (service->local.phase != PHASE_ACTIVE || service->op.id != 0)
 		return;
-	service->checking = true;
-	service->probe = 0;
-	service->retry_ms = core->now_ms;
+	service->monitor.checking = true;
+	service->monitor.probed = 0;
+	service->op.retry_ms = core->now_ms;
+}
+
+void service_restart_lost(struct service *service)
+{
+	if (service->stop.after == AFTER_RESTART && service->monitor.lost != CORE_NONE &&
+	    service->monitor.lost < (int)service->stop.goal)
+		service->stop.goal = (unsigned)service->monitor.lost;
 }

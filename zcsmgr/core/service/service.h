@@ -35,4 +35,7 @@ void service_stop(struct core *core, struct service *service, unsigned goal, enu
 /* It is stopped: this node holds it no longer. */
 void service_release(struct core *core, struct service *service);
 
+/* A restart in progress also covers a lower resource that has vanished meanwhile. */
+void service_restart_lost(struct service *service);
+
 #endif

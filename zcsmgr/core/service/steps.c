@@ -23,44 +23,44 @@ static struct core_operation *run(struct core *core, struct service *service,
 {
 	struct core_operation *wanted;
 
-	assert(service->operation == 0);
+	assert(service->op.id == 0);
 	assert(resource < service->config->resource_count);
 	if (core->update->operation_count == CORE_OPERATIONS) {
 		core->update->again = true;
 		return NULL;
 	}
 	wanted = &core->update->operations[core->update->operation_count++];
-	wanted->id = ++core->next_id;
+	wanted->id = model_next_id(core);
 	wanted->operation = operation;
 	wanted->service = service->index;
 	wanted->resource = (int)resource;
 	wanted->timeout_ms = timeout_of(&service->config->resources[resource], operation);
-	wanted->peer_fenced = service->peer_fenced;
+	wanted->peer_fenced = service->start.peer_fenced;
 	wanted->generation = 0;
-	service->operation = wanted->id;
-	service->operation_kind = operation;
-	service->step = operation == OPERATION_DETECT ? CORE_NONE : (int)resource;
-	service->step_since_ms = core->now_ms;
-	service->cancelled = false;
-	service->mending = false;
-	service->retry_ms = 0;
+	service->op.id = wanted->id;
+	service->op.kind = operation;
+	service->op.resource = operation == OPERATION_DETECT ? CORE_NONE : (int)resource;
+	service->op.since_ms = core->now_ms;
+	service->op.cancelled = false;
+	service->op.repairing = false;
+	service->op.retry_ms = 0;
 	return wanted;
 }
 
 void steps_probe(struct core *core, struct service *service)
 {
-	run(core, service, OPERATION_PROBE, service->probe);
+	run(core, service, OPERATION_PROBE, service->monitor.probed);
 }
 
 void steps_start(struct core *core, struct service *service)
 {
-	struct core_operation *start = run(core, service, OPERATION_START, service->up);
+	struct core_operation *start = run(core, service, OPERATION_START, service->stack.up);
 
 	if (!start)
 		return;
-	if (service->up == 0 && replica_forced(core, service))
-		start->generation = service->storage.current;
-	update_record(core, REASON_STARTING, service, (int)service->up, core->self, 0);
+	if (service->stack.up == 0 && replica_forced(core, service))
+		start->generation = service->replica.storage.current;
+	update_record(core, REASON_STARTING, service, (int)service->stack.up, core->self, 0);
 }
 
 void steps_mend(struct core *core, struct service *service, int resource)
@@ -69,17 +69,17 @@ void steps_mend(struct core *core, struct service *service, int resource)
 
 	if (!start)
 		return;
-	service->mending = true;
+	service->op.repairing = true;
 	/* The address was here a moment ago: there is no time to ask who else might have it. */
 	start->peer_fenced = true;
 }
 
 void steps_stop(struct core *core, struct service *service)
 {
-	if (!run(core, service, OPERATION_STOP, service->up - 1) || service->failed_stop)
+	if (!run(core, service, OPERATION_STOP, service->stack.up - 1) || service->stop.failed)
 		return;
-	service->stop_since_ms = core->now_ms;
-	update_record(core, REASON_STOPPING, service, (int)service->up - 1, core->self, 0);
+	service->op.stop_since_ms = core->now_ms;
+	update_record(core, REASON_STOPPING, service, (int)service->stack.up - 1, core->self, 0);
 }
 
 void steps_tidy(struct core *core, struct service *service)
@@ -87,7 +87,7 @@ void steps_tidy(struct core *core, struct service *service)
 	struct core_operation *stop;
 	unsigned top = CONFIG_RESOURCES - 1;
 
-	while (!(service->leftovers & 1U << top))
+	while (!(service->adoption.leftovers & 1U << top))
 		top--;
 	stop = run(core, service, OPERATION_STOP, top);
 	if (stop && stop->timeout_ms > LEFTOVER_MS)
@@ -99,7 +99,7 @@ void steps_detect(struct core *core, struct service *service)
 	for (unsigned i = 0; i < service->config->resource_count; i++) {
 		if (service->config->resources[i].type != RESOURCE_ADDRESS)
 			continue;
-		service->detect_ms = core->now_ms;
+		service->vip.detect_ms = core->now_ms;
 		run(core, service, OPERATION_DETECT, i);
 		return;
 	}
@@ -107,19 +107,19 @@ void steps_detect(struct core *core, struct service *service)
 
 void steps_cancel(struct core *core, struct service *service)
 {
-	if (service->operation == 0 || service->cancelled)
+	if (service->op.id == 0 || service->op.cancelled)
 		return;
 	if (core->update->cancel_count == CORE_OPERATIONS) {
 		core->update->again = true;
 		return;
 	}
-	service->cancelled = true;
-	core->update->cancels[core->update->cancel_count++] = service->operation;
+	service->op.cancelled = true;
+	core->update->cancels[core->update->cancel_count++] = service->op.id;
 }
 
 bool steps_retry_due(struct core *core, struct service *service)
 {
-	uint64_t retry_ms = service->retry_ms;
+	uint64_t retry_ms = service->op.retry_ms;
 
 	if (retry_ms == 0)
 		return false;
