@@ -269,8 +269,7 @@ static void call_off_leaving(struct core *core, struct service *service, int res
 	if (service->stack.up < intent_height(core, service)) {
 		service->stop.goal = service->stack.up;
 		service->stop.after = AFTER_RESTART;
-		/* The remaining resources may have vanished during the stop. */
-		service->monitor.checking = true;
+		service->monitor.checking = true; /* the rest may have vanished meanwhile */
 		return;
 	}
 	phase_set(core, service, PHASE_ACTIVE);
