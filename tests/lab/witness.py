@@ -53,6 +53,17 @@ class Witness:
         return max((after - before for before, after in zip(ends, ends[1:])
                     if after > begin and before < end), default=0.0)
 
+    def failing_time(self, begin, end):
+        """The part of longest_gap() in which mail surely failed: until the last failed try began.
+        The service may have returned at any moment of that try and the next."""
+        longest, acknowledged = 0.0, None
+        for one in self.tries():
+            if one["acknowledged"]:
+                acknowledged = one["end"]
+            elif acknowledged and begin < one["begin"] < end:
+                longest = max(longest, one["begin"] - acknowledged)
+        return longest
+
     def stop(self):
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)

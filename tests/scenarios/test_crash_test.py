@@ -25,8 +25,9 @@ def test_it_cuts_the_power_and_tells_how_long_users_waited(lab, mail, active, pa
     parts = sum(part["seconds"] for part in outage["parts"])
     assert parts == pytest.approx(outage["seconds"], abs=0.1)
     mail.flows()
-    measured = mail.longest_gap(begin, time.monotonic())
-    assert measured == pytest.approx(outage["seconds"], abs=3 * lab.PATIENCE)
+    end, slack_s = time.monotonic(), 3 * lab.PATIENCE
+    assert 0 < mail.failing_time(begin, end) < outage["seconds"] + slack_s
+    assert mail.longest_gap(begin, end) > outage["seconds"] - slack_s
     # It waits until the node could take over again.
     assert lab.is_on(active)
     side, = (one for one in lab.service(passive)["nodes"] if one["name"] == NAMES[active - 1])
