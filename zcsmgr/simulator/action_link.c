@@ -64,6 +64,8 @@ bool action_cut_uplink(struct sim *sim, const struct sim_action *action)
 
 bool action_split_lan(struct sim *sim, const struct sim_action *action)
 {
+	if (sim->lan_split && !action->flag)
+		sim->lan_joined_ms = sim->now_ms;
 	sim->lan_split = action->flag;
 	return true;
 }

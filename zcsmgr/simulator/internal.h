@@ -83,6 +83,7 @@ struct sim {
 	bool repl_cut[SIM_NODES][SIM_NODES];
 	bool qdevice_cut[SIM_NODES];
 	bool lan_split;
+	uint64_t lan_joined_ms; /* when the last split ended; 0: none has */
 	int vote_side; /* a node of the partition that has the quorum device's vote, or CORE_NONE */
 
 	struct volume volumes[CONFIG_SERVICES];

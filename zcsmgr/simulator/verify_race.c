@@ -62,6 +62,15 @@ static bool are_apart(uint64_t a_ms, uint64_t b_ms)
 	return a_ms > b_ms + TOGETHER_MS || b_ms > a_ms + TOGETHER_MS;
 }
 
+/* A BMC still acts on a request that was sent before the split ended. */
+static bool lan_was_split(const struct sim *sim)
+{
+	uint64_t delay_ms = failover_delay_ms(sim->config, sim->cluster.token_ms);
+
+	return sim->lan_split ||
+	       (sim->lan_joined_ms != 0 && sim->now_ms < sim->lan_joined_ms + delay_ms);
+}
+
 static enum sim_both_off class_of(const struct sim *sim)
 {
 	uint64_t a_ms = sim->machines[0].cut_off_ms, b_ms = sim->machines[1].cut_off_ms;
@@ -69,7 +78,7 @@ static enum sim_both_off class_of(const struct sim *sim)
 	for (unsigned i = 0; i < sim->cluster.node_count; i++)
 		if (class_of_node(sim, &sim->machines[i]) != BOTH_OFF_CLASSES)
 			return class_of_node(sim, &sim->machines[i]);
-	if (sim->lan_split && sim->config->gateway[0] && sim->cluster.quorum == SIM_TWO_NODE)
+	if (lan_was_split(sim) && sim->config->gateway[0] && sim->cluster.quorum == SIM_TWO_NODE)
 		return BOTH_OFF_SPLIT_LAN;
 	if (a_ms != 0 && b_ms != 0 && sim->cluster.quorum == SIM_QDEVICE)
 		return BOTH_OFF_VOTE_MOVED;
