@@ -34,7 +34,6 @@ class Watched:
     PAUSE = 1  # and between two looks
     MAILS_A_SECOND = 20
     MAIL_TIMEOUT = 2  # seconds for each of the mail server's answers
-    MAIL_RETRY = 0  # seconds from a failed mail to the next, at least
     SUITE = ("master", "zmconfigd")
 
     def until(self, what, condition, seconds=30.0, pause=0.05):

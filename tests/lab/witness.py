@@ -19,7 +19,7 @@ class Witness:
         self.process = subprocess.Popen(
             lab.client_command("/usr/bin/python3", WITNESS, "send", "--log", self.log,
                                "--rate", str(rate), "--timeout", str(lab.MAIL_TIMEOUT),
-                               "--retry", str(lab.MAIL_RETRY)),
+                               "--calm-rate", str(lab.MAILS_A_SECOND)),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             start_new_session=True, preexec_fn=lab.enter_cgroup("outside"))
 
@@ -63,6 +63,10 @@ class Witness:
             elif acknowledged and begin < one["begin"] < end:
                 longest = max(longest, one["begin"] - acknowledged)
         return longest
+
+    def calm(self):
+        """Ends a burst, which would leave a slow machine no time to start its servers."""
+        self.process.send_signal(signal.SIGUSR1)
 
     def stop(self):
         if self.process.poll() is None:

@@ -20,6 +20,7 @@ def first(lab, node, code):
 
 def test_the_active_loses_its_power_in_a_burst_of_mail(lab, burst, active, passive):
     lab.crash(active)
+    burst.calm()
     lab.wait_active(passive)
     burst.flows()
     assert first(lab, passive, "FENCED") < first(lab, passive, "ACQUIRED")

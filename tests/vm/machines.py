@@ -23,7 +23,7 @@ from cluster import NAMES, SMTP_PORT, SOURCE, VIP, LabError, read, run, until, w
 
 IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too
-MEMORY_MB = 1024
+MEMORY_MB = 1536
 NICE = -10
 BMC_PASSWORD = "zcsmgr"
 DRBD_MAJOR = 147
@@ -49,7 +49,6 @@ class Machines(cluster.Cluster):
     LONGEST_PAUSE_S = 5
     MAILS_A_SECOND = 2  # emulation is slow, and a queue that grows would take all of it
     MAIL_TIMEOUT = 6  # some take 2 s while nothing is wrong
-    MAIL_RETRY = 0.5  # refusing a burst would take the processor from the servers that start
     SUITE = ("master", "slapd", "mariadbd", "dovecot")
     # For a machine that can have one processor only, QEMU before 9.0 leaves out memory barriers: a
     # notice to a device was lost, and its network stood still.
