@@ -143,8 +143,8 @@ foreach(source ${lab_tests})
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(lab.${theme} lab lab ${source})
 endforeach()
-set_tests_properties(lab.driver lab.failures lab.fencing lab.lease lab.readiness lab.standin
-	lab.upgrade lab.zimbra PROPERTIES ${long})
+set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
+	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra PROPERTIES ${long})
 
 # The same stories in the lab and on real kernels, where one of them is in every run. The machines
 # are booted once for all; what they boot from is made before that, beside other tests.
@@ -216,3 +216,10 @@ endforeach()
 
 add_executable(cluster_probe lab/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
+
+# What tests/run does without an option: every layer once, within minutes. The rest is for --long.
+get_directory_property(short TESTS)
+list(FILTER short INCLUDE REGEX "^unit\\.")
+list(APPEND short sim.scenarios sim.lonely cli lab.cluster lab.move lab.scenarios.power
+	check.docs check.format check.layering check.ownership check.scripts)
+set_property(TEST ${short} APPEND PROPERTY LABELS short)
