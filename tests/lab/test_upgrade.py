@@ -151,6 +151,7 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
         assert "astapor cannot be asked: its zcsmgr is older" in checked
     newest = lab.status(2)["nodes"][1]["protocol"]
     assert lab.status(2)["protocol"] == protocol < newest
+    assert [node["version"] for node in lab.status(2)["nodes"]] == ["0.1.0", "0.2.0"]
     if protocol < 5:
         ninth_is_refused(lab)
     new_settings_are_refused(lab)
