@@ -20,7 +20,7 @@ struct cursor {
 };
 
 /* Writes the value and returns it, or returns the one that was read. */
-static inline uint64_t carry(struct cursor *cursor, uint64_t value, unsigned bytes)
+static inline uint64_t codec_number(struct cursor *cursor, uint64_t value, unsigned bytes)
 {
 	uint64_t big_endian = htobe64(value << (64 - 8 * bytes));
 
@@ -39,12 +39,12 @@ static inline uint64_t carry(struct cursor *cursor, uint64_t value, unsigned byt
 }
 
 #define CODEC(cursor, field, bytes)                                                                \
-	((field) = (__typeof__(field))carry(cursor, (uint64_t)(field), bytes))
+	((field) = (__typeof__(field))codec_number(cursor, (uint64_t)(field), bytes))
 
 /* A byte below limit; any other that is read makes the message broken. */
 static unsigned codec_below(struct cursor *cursor, unsigned value, unsigned limit)
 {
-	value = (unsigned)carry(cursor, value, 1);
+	value = (unsigned)codec_number(cursor, value, 1);
 	if (value < limit || cursor->writes)
 		return value;
 	cursor->overrun = true;
@@ -58,7 +58,7 @@ static inline void codec_flags(struct cursor *cursor, bool *const *flags, unsign
 
 	for (unsigned i = 0; i < count; i++)
 		bits |= (uint64_t)*flags[i] << i;
-	bits = carry(cursor, bits, 1);
+	bits = codec_number(cursor, bits, 1);
 	for (unsigned i = 0; i < count; i++)
 		*flags[i] = bits >> i & 1;
 }
@@ -297,7 +297,7 @@ static enum message_type codec_header(struct cursor *cursor, struct message *mes
 	enum message_type type = message->type;
 	unsigned count;
 
-	if (carry(cursor, MAGIC, 4) != MAGIC)
+	if (codec_number(cursor, MAGIC, 4) != MAGIC)
 		cursor->overrun = true;
 	CODEC(cursor, message->version, 1);
 	CODEC(cursor, type, 1);
