@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core_step() takes in one event, then lets everything go on that can. */
+/* The entry point: core_step() applies one event, then advances every state machine. */
 #include "adoption.h"
 #include "advance.h"
 #include "carrier.h"
@@ -107,12 +107,11 @@ static void begin(struct core *core)
 }
 
 /*
- * The order matters. Time has passed: this daemon may have stood still, and its lease may have
- * ended. So that is judged before the event is taken in. Then the services go on, and with them
- * what follows from them, in the same step: the kernel's questions, which nodes are to be fenced,
- * the answers to commands, whether the watchdog is fed. The end of this daemon and a reset look at
- * all that. What has changed for good is stored last, and the state tells the other nodes of all
- * of it in one message.
+ * The order matters. Since the last step this daemon may have stalled, and its lease may have
+ * expired, so both are checked before the event is applied. Then the services advance, and in the
+ * same step everything that depends on them: fence-peer answers, fencing, answers to commands and
+ * the watchdog. The daemon's exit and self-fencing depend on all of those. Durable changes are
+ * stored last, and one state message reports everything to the peers.
  */
 void core_step(struct core *core, const struct core_event *event, struct core_update *update)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The decisions. core_step() takes one event and says what is to be done; it does nothing itself:
- * no I/O, no clock (time arrives in the event), no allocation, no text. The same state and the same
- * event give the same update.
+ * The interface of the core, which makes all decisions. core_step() takes one event and returns the
+ * actions to perform. It does no I/O, reads no clock (the event carries the time), allocates
+ * nothing and formats no text. The same state and the same event always give the same update.
  */
 #ifndef ZCSMGR_CORE_H
 #define ZCSMGR_CORE_H

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether somebody serves a service, or will. `standby`, `fence` and the end of a maintenance may
-   take it from its node. They are refused if nobody else could serve it, unless the operator
-   insists. A daemon that was just started must first be heard, and find out what is up on its node.
-   Such obstacles pass within moments, so a command waits for them. */
+/*
+ * Whether a service is available, and would remain so after a command. `standby`, `fence` and the
+ * end of maintenance can take a service from its active node. They are refused if no other node
+ * could run it, unless the operator forces them. A daemon that has just started must first report
+ * its state and probe its resources. Such obstacles are brief, so the command waits for them.
+ */
 #include "availability.h"
 
 #include "clearance.h"

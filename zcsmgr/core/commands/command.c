@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* An operator's command is refused with a reason, or begins. It is answered `done` when what the
-   operator wanted is so. If nothing goes on that could bring it about, the command does not wait
-   long: it fails and says what is missing. What the operator wants remains stored. */
+/*
+ * The life cycle of an operator's command. A command is either refused with a reason, or begins. It
+ * is answered `done` when the requested state is reached. If nothing in progress can lead there,
+ * the command soon fails and reports what is missing. The operator's intent remains stored.
+ */
 #include "command.h"
 
 #include "command_wait.h"

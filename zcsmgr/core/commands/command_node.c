@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The operator's verbs for a node. */
+/* The commands for a node: standby, online, fence, crash-test and confirm-down. */
 #include "verbs.h"
 
 #include "availability.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `zcsmgr reload`: a new configuration is put in force on all nodes, or on none. */
+/* `zcsmgr reload`: activates a new configuration on all nodes, or on none. */
 #include "verbs.h"
 
 #include "command_wait.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The operator's verbs for a service. `move` and `start --until` bring it to a certain node, and
-   are refused if it cannot run there. */
+/*
+ * The commands for a service. `move` and `start --until` name a target node, and are refused if the
+ * service cannot run there.
+ */
 #include "verbs.h"
 
 #include "availability.h"

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How a command waits for its end, and which nodes know of its order. Every state message tells the
-   order, and also which states of the others its sender has had, so it is known who has heard it. A
-   node out of contact has not, and goes by what it knew. That matters only if it may run the
-   service, or take it. */
+/*
+ * How a command waits for completion, and which nodes know of the request. Every state message
+ * carries the request and acknowledges the states that its sender has received, so we know which
+ * nodes have it. An unreachable node does not, and acts on its old information. That matters only
+ * if the node may be running the service, or may take it over.
+ */
 #include "command_wait.h"
 
 #include "clearance.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A new configuration for a running cluster. Every node reads its file when it is told to, and
-   tells the digest of what it has read. Then one message puts the new file in force on all
-   nodes, when it is delivered. */
+/*
+ * The two-phase reload of the configuration. On request, every node reads its file and reports the
+ * digest. Then one message commits the new configuration on all nodes, at its delivery.
+ */
 #include "reload.h"
 
 #include "adoption.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the operator can order: the table in command.c has a row for each verb. */
+/* The operator's commands. The table in command.c has one row for each. */
 #ifndef ZCSMGR_CORE_VERBS_H
 #define ZCSMGR_CORE_VERBS_H
 

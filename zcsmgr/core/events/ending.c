@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How the daemon ends. Told to shut down, it hands its services over and says goodbye. Told to
- * detach (a restart, an upgrade), it leaves them running.
+ * The exit of the daemon. On shutdown it hands its services over and announces a clean exit
+ * ("goodbye"). On detach, for a restart or an upgrade, it leaves the services running.
  */
 #include "ending.h"
 

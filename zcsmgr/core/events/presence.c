@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Who is here: corosync's ring, the process group in it, and quorum.
+ * Membership: Corosync's ring, the process group of the daemons, and quorum.
  *
- * The view is the totem ring id and the sorted (nodeid, pid) list of the group. Group and quorum
- * come on two sockets in any order, so they count together only when both name the same ring.
+ * The view is the totem ring id plus the sorted (nodeid, pid) list of the group. Group and quorum
+ * events arrive on two sockets in any order, so they are combined only when both name the same
+ * ring.
  */
 #include "presence.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the messages of the nodes mean, our own included.
+ * Handles delivered messages, including our own.
  *
- * A message counts only in the view that it was sent in: corosync may accept it in one view and
- * deliver it in the next, where its sender is alone. A message of ours that was void or lost is
- * sent again: a state with the next heartbeat, any other by the code that waits for it.
+ * A message is valid only in the view in which it was sent: Corosync may accept it in one view and
+ * deliver it in the next, where its sender is alone. If a message of ours is void or lost, it is
+ * sent again: a state with the next heartbeat, any other message by the code that waits for it.
  */
 #include "receive.h"
 

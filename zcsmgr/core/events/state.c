@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What this node tells the others of itself. */
+/* Builds and sends this node's state message, which is also its heartbeat. */
 #include "state.h"
 
 #include "continue_alone.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the core knows, for people: status, and why each service is where it is. */
+/* The data for `zcsmgr status`, and the reasons that `zcsmgr why` gives for each service. */
 #include "clearance.h"
 #include "disk.h"
 #include "election.h"

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A stopped service is claimed: the elected node sends an acquire once it has quorum and
-   clearance against all other nodes. The claim counts when that message is delivered (claim.c). */
+/*
+ * Claims a stopped service. The elected node sends an acquire message once it has quorum and
+ * clearance against all other nodes. The claim takes effect when the message is delivered
+ * (claim.c).
+ */
 #include "acquire.h"
 
 #include "clearance.h"

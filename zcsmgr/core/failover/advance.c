@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How a service on this node goes on in each phase when no operation is under way for it. */
+/* Chooses the next action for a local service, in each phase, when no operation is in progress. */
 #include "advance.h"
 
 #include "acquire.h"

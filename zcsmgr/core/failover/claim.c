@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who holds a service, as every member of the view concludes alike. */
+/* Tracks which node holds a service. All members of a view reach the same result. */
 #include "claim.h"
 
 #include "clearance.h"

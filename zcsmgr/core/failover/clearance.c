@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A node may take a service over only with proof against every other node of that service: proof
- * that it cannot be running it. Proof against the last known holder is not enough, since an absent
- * node may have acquired the service a moment ago. Silence proves nothing.
+ * Clearance: the proof that another node cannot be running a service. A failover needs clearance
+ * against every other node of the service. Proof against the last known active node is not enough,
+ * because an unreachable node may have acquired the service a moment ago. Silence proves nothing.
  *
- *   released   it is in this view, and has told that the service is stopped and no child is left
- *   left       it said goodbye: it holds nothing, and acquires nothing any more
- *   interlock  its daemon is gone, silent, or cannot find out what is up, but DRBD is connected and
- *              shows it as Secondary; looked at again after promotion, before anything is mounted
- *   fenced     its fence agent has switched it off since contact was lost, or has found it off
- *   confirmed  the operator says that it is off
- *   expired    the majority lost it so long ago that its lease and its watchdog have run out,
- *              and it did not have the only usable copy
- *   witnessed  a node that stayed has seen that we held the service last (last_active.c)
+ *   released   the node is in this view, and reports the service stopped with no child left
+ *   left       its daemon exited cleanly: it holds nothing, and acquires nothing any more
+ *   interlock  its daemon is gone, hung or cannot probe its resources, but DRBD is connected and
+ *              shows it as Secondary; checked again after promotion, before anything is mounted
+ *   fenced     its fence agent has powered it off, or found it off, since contact was lost
+ *   confirmed  the operator has confirmed that it is off
+ *   expired    it left the majority so long ago that its lease and its watchdog have expired,
+ *              and it did not have the only usable replica
+ *   witnessed  a node that stayed up saw that we were the last active node (last_active.c)
  */
 #include "clearance.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the end of an operation means for its service. */
+/* Passes the result of an operation to the code that waits for it. */
 #include "outcome.h"
 
 #include "adoption.h"

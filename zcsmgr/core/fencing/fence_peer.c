@@ -1,25 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the kernel is told when a replicated disk has lost its peer.
+ * Answers DRBD's fence-peer handler.
  *
- * The kernel asks when the disk is Primary and the connection breaks, and before it becomes
- * Primary without a peer. With `fencing resource-and-stonith` all I/O is frozen until it has an
- * answer. So no write is acknowledged before it is certain that the other copy will not be used
- * without being renewed. It is certain when
+ * DRBD calls the handler when a Primary loses its connection, and before a promotion without a
+ * peer. With `fencing resource-and-stonith`, all I/O is frozen until the handler returns. So no
+ * write is acknowledged until it is certain that the peer's replica will not be used without a
+ * resync. That is certain in these cases:
  *
- *   the other node is here and says that it has outdated its copy, as it is asked to;
- *   the other node was fenced, left in order, or is off by the operator's word;
- *   if there are leases: it has been out of the majority for one, so its copy does not count as
- *   current any more, and the majority is still here after the disks have lost each other;
- *   with continue_alone_after: its replica has expired (continue_alone.c);
- *   in manual mode, for a Primary: its daemon is gone. Its copy is not used without the operator's
- *   word (replica.c).
+ *   - The peer is online, and reports that it has outdated its replica at our request.
+ *   - The peer was fenced, exited cleanly, or was confirmed down by the operator.
+ *   - With leases: the peer has been out of the majority for a whole lease, so it no longer
+ *     trusts its replica, and we still have the majority after DRBD disconnected.
+ *   - With continue_alone_after: the peer's replica has expired (continue_alone.c).
+ *   - In manual mode, for a Primary: the peer's daemon is gone. Its replica is then not used
+ *     without the operator's confirmation (replica.c).
  *
- * DRBD 9 asks about each peer that it has lost. No service is ever started from a tie-breaker or a
+ * DRBD 9 calls the handler for each lost peer. No service is ever started from a tie-breaker or a
  * third replica (storage.diskless).
  *
- * If it is not certain in time, the answer is "unknown", and the disk stays frozen. An order of
- * ours resumes it once it is certain.
+ * Without certainty in time, the answer is "unknown" and the disk stays frozen. We resume its I/O
+ * as soon as one of the cases holds.
  */
 #include "fence_peer.h"
 

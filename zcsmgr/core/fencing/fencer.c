@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which of several remaining nodes fences a lost one first.
+ * Which of several surviving nodes fences a lost node first.
  *
- * All decide alike, by what each has told. First come those that can fence: they have met the lost
- * node, are not about to end, and no fence agent has just failed there. Among equals the lower
- * nodeid comes first. The first one fences at once. Each next one waits for as long as an agent may
- * take, so that two do not work on one node without need. So there is always a node whose turn
- * comes, whatever holds up the others.
+ * All nodes compute the same order from the reported states. Nodes that can fence come first: they
+ * have met the lost node, are not about to exit, and have had no recent fence agent failure. The
+ * lower nodeid breaks a tie. The first node fences at once. Each further node waits one more agent
+ * timeout, so that two nodes do not fence the same target needlessly. Some node therefore always
+ * gets to fence, even if those before it are stuck.
  */
 #include "fencer.h"
 

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How a lost node is powered off. fencing_due.c says whether it must be, fencer.c and fence_race.c
- * say when, and power.c powers it on again.
+ * Powers off a lost node. fencing_due.c decides whether, fencer.c and fence_race.c decide when, and
+ * power.c powers the node on again. The phases are:
  *
- *     IDLE          It is not to be fenced, or nothing is known of its power yet.
- *     LOOKS         Its agent is asked whether it has power. If it has none, that is proof enough.
- *     SPARED        It has power, and we wait. The power-off needs a fresh answer: a request to a
- *                   silent BMC could be under way for long, and hit a node that is back.
- *     CUTS          Its agent powers it off.
- *     CALLED_OFF    That agent is being ended. The BMC may have the request.
- *     SWITCHES_ON   Its agent powers it on.
+ *     IDLE          The node is not to be fenced, or its power status is not known yet.
+ *     LOOKS         The agent queries the power status. "Off" is sufficient proof.
+ *     SPARED        The node is on, and we wait. A power-off needs a fresh status: a request to a
+ *                   silent BMC could be in flight for long, and hit a node that has rejoined.
+ *     CUTS          The agent powers the node off.
+ *     CALLED_OFF    That agent is being cancelled. The BMC may already have the request.
+ *     SWITCHES_ON   The agent powers the node on.
  *
- * Whatever goes wrong leads back to IDLE, and from there to another look after a pause.
+ * Any failure leads back to IDLE, and after a pause to another status query.
  */
 #include "fencing.h"
 

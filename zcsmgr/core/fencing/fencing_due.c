@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whether a lost node must be fenced, and since when.
+ * Whether a lost node must be fenced, and from when.
  *
- * A node fences only those that it has met since its boot. So one that has just booted fences
- * nobody, unless it knows that its own copy is the newest. It must be quorate; with two_node that
- * is not always needed, since corosync waits for the other node after each start.
+ * A node fences only peers that it has met since it booted. So a freshly booted node fences nobody,
+ * unless it knows that its own replica is the newest. The node must have quorum. With two_node that
+ * is not always required, because Corosync waits for the peer after each start.
  *
- * While DRBD is still connected, the kernel of the lost node is alive, and its corosync may only
- * be restarting: corosync_grace passes first. If corosync lives there and only the daemon is gone
- * or silent, the node is fenced after `silence`, and only if it claims a service whose disk is
- * Primary there, or if a disk is frozen until the fate of its copy is known. The node that has the
- * other copy tells that.
+ * While DRBD is still connected, the lost node's kernel is alive and its Corosync may only be
+ * restarting, so corosync_grace passes first. If its Corosync is alive and only the daemon is gone
+ * or hung, the node is fenced after `silence`, and only in two cases: it claims a service whose
+ * disk is Primary there, or a disk is frozen until the state of its replica is known. The node with
+ * the other replica reports these facts.
  */
 #include "fencing_due.h"
 

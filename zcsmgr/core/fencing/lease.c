@@ -1,41 +1,42 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The lease: how long a node may hold services without proof that it belongs to the majority.
+ * The lease and its watchdog. The lease is the time for which a node may run services without new
+ * proof that it belongs to the majority.
  *
- * A heartbeat is a state message. It proves the majority when it comes back in the view that it
- * was sent in, while quorum speaks of the same ring. The lease then runs from the time of its
- * sending, and nothing else renews it. A holder whose lease ends is reset. The watchdog is never
- * fed beyond the lease, so that happens even if this daemon hangs.
+ * A heartbeat is a state message. It proves the majority if it is delivered back to its sender in
+ * the view in which it was sent, while quorum refers to the same ring. The lease then runs from the
+ * time of sending; nothing else renews it. An active node whose lease expires self-fences. The
+ * watchdog is never fed beyond the lease, so this happens even if the daemon hangs.
  *
- * The other nodes may count on that. After a holder has left their majority they wait for its
- * lease, its watchdog's timeout and a margin, as the holder told them last. But a node that is cut
- * off goes on believing that it has the majority. That the majority was here all the time is
- * certain only once a heartbeat that was sent at its end has come back.
+ * The other nodes rely on that. After an active node has left their majority, they wait for its
+ * lease and its watchdog timeout, as it last reported them, plus a margin. But an isolated node
+ * does not notice at once that it has lost the majority. So a waiting node is certain that it had
+ * the majority throughout only when a heartbeat sent at the end of the wait is delivered.
  *
- * While corosync stands still, the others may form a ring without it, and a quorum device may give
- * its vote to them. Corosync does not know that as soon as it goes on: it may find the token of the
- * old ring in its socket, and heartbeats that were held up come back as if nothing had happened. So
- * after one that came late, none proves anything until corosync must have noticed; nor if this
- * daemon stood still as well, and sent none. But a heartbeat that the others had when they told
- * their own state proves that they had formed no other ring before it was sent.
+ * While Corosync is stalled, the other nodes may form a ring without it, and a quorum device may
+ * vote for them. Corosync does not notice that as soon as it resumes: it may find the old ring's
+ * token in its socket, and deliver the delayed heartbeats as if nothing had happened. So after a
+ * late heartbeat, none counts as proof until Corosync must have noticed. The same holds if this
+ * daemon was stalled as well, and sent none. But a heartbeat that the other nodes acknowledge
+ * proves that they had formed no other ring before it was sent.
  *
- * The same clock limits how long a copy counts as current by memory alone (replica.c): after a
- * lease without the majority it does not. From then on a majority without that node may write alone
- * (fence_peer.c).
+ * The lease also limits how long a disconnected replica is remembered as up to date (replica.c).
+ * After a whole lease without the majority it no longer is, and a majority without this node may
+ * write alone (fence_peer.c).
  *
- * A node that holds nothing feeds its watchdog, too: while the whole machine stands still, its
- * clock may stand still with it, and the copy here would count as current for too long. But if only
- * the daemon ends, that memory ends with it, so the watchdog ends as well and nobody is reset.
- * Before anything is started the watchdog is made to outlive the daemon.
+ * A standby feeds its watchdog, too. If the whole machine is paused, its clock may pause with it,
+ * and its replica would count as up to date for too long. If only the daemon exits, that memory is
+ * lost with it, so the watchdog is disarmed and the node is not reset. Before any resource is
+ * started, the watchdog is made to outlive the daemon.
  *
- * In maintenance there may be no watchdog. Then the memory ends as soon as the majority may have
- * been elsewhere: others have formed a ring without this node, or it is alone with a quorum device.
+ * In maintenance there may be no watchdog. The memory then ends as soon as the majority may have
+ * been elsewhere: other nodes formed a ring without this one, or it is alone with a quorum device.
  *
- * A holder with the only usable copy needs no lease (last_replica.c): no other node could serve,
- * whatever it knows. Once the disks are connected again, it has a lease from then on.
+ * An active node with the only usable replica needs no lease (last_replica.c), because no other
+ * node could run the service. Its lease applies again once DRBD reconnects.
  *
- * With two_node both halves are quorate, so quorum proves nothing, and there is no lease. The
- * watchdog then only guards against a daemon that hangs.
+ * With two_node, both sides of a partition have quorum, so quorum proves nothing and there is no
+ * lease. The watchdog then only guards against a hung daemon.
  */
 #include "lease.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When the lease of a node that is lost has run out, as the majority may conclude (lease.c). */
+/* When the majority may conclude that the lease of a lost node has expired; see lease.c. */
 #include "lost_lease.h"
 
 #include "disk.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A node that was switched off is switched on again, whatever has become of its fencer. */
+/* Powers a fenced node on again, even if the node that fenced it has been lost since. */
 #include "power.h"
 
 #include "fence_agent.h"

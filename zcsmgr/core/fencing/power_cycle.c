@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The holder is lost, and the copy here is an old one: no other node can take over, but the holder
- * can serve again after a power cycle. Perhaps only we have lost contact with it, and its clients
- * have not: so it is left alone while somebody answers for the address of the service. A holder
- * that is well has fenced us by then (fencing.c).
+ * Power-cycles a lost active node when the local replica is outdated. No failover is possible then,
+ * but the lost node can run the service again after a reboot. It may be unreachable only for us,
+ * and still serve its clients, so it is left alone while the VIP answers. A healthy active node
+ * will have fenced us by then (fencing.c).
  */
 #include "power_cycle.h"
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Derives the state of a peer, and forgets proof against it; see peer_state.h. */
 #include "peer_state.h"
 
 #include "view.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What can that node be doing? The flags of presence.c, silence.c and fencing.c together say one of
- * these. What follows from it for a service depends on more: see clearance.c (may the node be
- * running it?), fence_peer.c (may it use its copy?) and fencing_due.c (must its power be cut?).
+ * The state of a peer, derived from the flags of presence.c, silence.c and fencing.c. What follows
+ * for a service depends on more: see clearance.c (may the peer be running it?), fence_peer.c (may
+ * the peer use its replica?) and fencing_due.c (must the peer be fenced?).
  */
 #ifndef ZCSMGR_CORE_PEER_STATE_H
 #define ZCSMGR_CORE_PEER_STATE_H
@@ -10,19 +10,18 @@
 #include "model.h"
 
 enum peer_state {
-	/* Its daemon is a member of this view, and is heard. */
-	PEER_STATE_HERE,    /* it takes part in the decisions: what it tells is true */
-	PEER_STATE_LEAVING, /* it has said goodbye, and holds nothing any more */
-	/* Its daemon says nothing, or is gone, but its machine may be at work. */
-	PEER_STATE_SILENT, /* the daemon hangs */
-	PEER_STATE_GHOST,  /* the node is out of corosync's ring, and still in the process group */
-	PEER_STATE_DESERTED, /* corosync runs there, and no daemon: it was killed, or never started
-			      */
-	PEER_STATE_LOST,     /* out of contact */
-	/* It runs nothing. */
-	PEER_STATE_LEFT,      /* its daemon said goodbye before it ended */
-	PEER_STATE_OFF,	      /* its fence agent has proved that */
-	PEER_STATE_CONFIRMED, /* the operator says so */
+	/* The daemon is a member of this view, and sends messages. */
+	PEER_STATE_HERE,    /* it takes part in decisions, and its reports are valid */
+	PEER_STATE_LEAVING, /* it has announced a clean exit, and holds nothing */
+	/* The daemon is hung or gone, but the machine may be running services. */
+	PEER_STATE_SILENT,   /* the daemon hangs */
+	PEER_STATE_GHOST,    /* out of Corosync's ring, but still in the process group */
+	PEER_STATE_DESERTED, /* Corosync runs, but the daemon was killed or never started */
+	PEER_STATE_LOST,     /* unreachable */
+	/* The node runs no services. */
+	PEER_STATE_LEFT,      /* the daemon exited cleanly */
+	PEER_STATE_OFF,	      /* a fence agent has proved the node off */
+	PEER_STATE_CONFIRMED, /* the operator has confirmed the node down */
 };
 
 enum peer_state peer_state_of(const struct core *core, int node);

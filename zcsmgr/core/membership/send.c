@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Messages to the other nodes, but for the state of this one (state.c). */
+/* Builds and sends all messages except the state message (state.c). */
 #include "send.h"
 
 #include "update.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Daemons that hang: others, which say nothing any more, and our own, which stood still. */
+/* Detects hung daemons: a peer that sends no messages, and stalls of our own daemon. */
 #include "silence.h"
 
 #include "fence_agent.h"

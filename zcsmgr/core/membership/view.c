@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who takes part in the decisions of this view, and whether they may be made. */
+/* Which nodes take part in the decisions of this view, and whether decisions may be made yet. */
 #include "view.h"
 
 #include "message.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The fence agents: who has one, what it does, how long it may take. */
+/* Calls and cancels fence agents, and looks up their configured actions and timeouts. */
 #include "fence_agent.h"
 
 #include <assert.h>

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the operator wants is stored on every node and told in every state message. The highest
-   sequence wins, so a node that was down learns what it missed. If two nodes were told different
-   things at once, all agree on the higher value. */
+/*
+ * Intents: the operator's standing requests, such as stop, standby or maintenance. They are stored
+ * on every node and sent in every state message. The highest sequence number wins, so a node that
+ * was down learns what it missed. If two nodes got different requests at the same time, all nodes
+ * agree on the higher value.
+ */
 #include "intent.h"
 
 #include "maintenance.h"

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What maintenance suspends. An operator works on the service, so nobody else touches it:
+ * What maintenance suspends. The cluster leaves the service to the operator:
  *
- * - It is neither started, stopped nor moved (advance.c, evacuation.c). What is under way ends.
- * Commands for it are refused (command_service.c).
- * - What fails or is half up is no failure (monitoring.c, adoption.c). When the maintenance ends,
- *   every resource is asked whether it is up.
- * - No node is reset because it cannot stop the service, or because another one claims it
- *   (service.c). A node that holds nothing else has its watchdog disarmed (lease.c).
- * - If its node is lost, nobody takes it over. So that node is not fenced for it (fencing_due.c,
- *   power_cycle.c).
- * - Nobody waits until it has left a node that goes into standby, is reset or ends its daemon
- *   (command_node.c, self_fence.c, ending.c).
+ *   - The service is not started, stopped or moved (advance.c, evacuation.c). Work in progress
+ *     comes to its end. Commands for the service are refused (command_service.c).
+ *   - A failed or partly started resource is not a failure (monitoring.c, adoption.c). When
+ *     maintenance ends, every resource is probed.
+ *   - No node self-fences because it cannot stop the service, or because another node claims it
+ *     (service.c). A node that runs nothing else disarms its watchdog (lease.c).
+ *   - If the active node is lost, there is no failover, and the node is not fenced for this
+ *     service (fencing_due.c, power_cycle.c).
+ *   - Standby, self-fencing and shutdown do not wait for the service to leave the node
+ *     (command_node.c, self_fence.c, ending.c).
  *
- * Its node keeps the claim, watches the disk and answers the kernel's questions as ever.
+ * The active node still keeps its claim, monitors the disk and answers DRBD's fence-peer handler.
  */
 #include "maintenance.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Each field is named once, for writing and for reading. */
+/* The message codec. Each codec_*() function both encodes and decodes, so a field is named once. */
 #include "message.h"
 
 #include <endian.h>

@@ -1,21 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Messages as bytes: explicit, in network order, with a version. Every message begins with a
- * header that no protocol version ever changes, so that a daemon of another version is at least
- * known to be there, to hold a service or to hold none.
+ * The wire format: explicit bytes in network order, with a version. Every message begins with a
+ * header that is the same in all protocol versions. So a daemon of any version is at least known to
+ * be present, and to hold a service or not.
  *
  *   magic "ZCSM", version u8, type u8, highest version of the sender u8, flags u8,
  *   incarnation u64, view u64,
  *   service count u8, then for each: digest of its name u64, phase u8, epoch u64
  *
- * What follows belongs to the version. A message is written in the highest version that all
- * members of the view speak, and in 3 at least. Version 4 adds to the end of a state the carriers,
- * how much of a stack is up, and who held it last. Who speaks it knows the messages of the daemon's
- * comparison.h, too. Version 5 adds whose power is being cut, and pledges. Version 6 adds the
+ * The rest depends on the version. A message is written in the highest version that all members of
+ * the view support, and at least in version 3. Version 4 appends to a state the carriers, how much
+ * of a stack is up, and the last active node; it also implies the messages of the daemon's
+ * comparison.h. Version 5 adds the node that is being powered off, and pledges. Version 6 adds the
  * gateway and continue_alone_after, and drops the measured power-off times of version 5.
  *
- * Versions 3 and 4 refuse a message about more than 8 services, and ignore what follows its end.
- * So there a state tells of the others, in any version: all that version 5 tells of a service.
+ * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
+ * every version, further services are appended at the end of a state, each with all the fields of
+ * version 5.
  */
 #ifndef ZCSMGR_CORE_MESSAGE_H
 #define ZCSMGR_CORE_MESSAGE_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is looked up in the configuration and in the list of nodes. */
+/* Look-ups in the configuration and the node list, derived values, and the outbox. */
 #include "model.h"
 
 #include "digest.h"

@@ -109,7 +109,7 @@ enum fencing_phase {
 
 /* One node of Corosync's node list. */
 struct node {
-	/* Identity. The node's id in Corosync. */
+	/* Identity: the node's id in Corosync. */
 	uint32_t nodeid;
 
 	/* Whether the node and its daemon are members of the cluster.
@@ -228,7 +228,7 @@ enum after_stop { AFTER_RELEASE, AFTER_RESTART };
 
 /* A service, as this node sees it. */
 struct service {
-	/* Identity. Which service this is. Set by model_index(). */
+	/* Identity: which service this is. Set by model_index(). */
 	int index; /* in config->services */
 	const struct service_config *config;
 	struct core_durable_service *durable; /* its part of the state file */
@@ -389,7 +389,7 @@ struct service {
 	/* Failure counts and bans on this node.
 	   Owner: failures.c */
 	struct {
-		unsigned failed_in_row[CONFIG_RESOURCES];   /* consecutive failed monitors */
+		unsigned failed_in_row[CONFIG_RESOURCES];   /* consecutive monitor failures */
 		unsigned timeouts_in_row[CONFIG_RESOURCES]; /* consecutive monitor timeouts */
 		uint64_t repairs_ms[MENDS_KEPT];  /* repairs in place, newest first; 0: unused */
 		uint64_t times_ms[FAILURES_KEPT]; /* failures, newest first; 0: unused */
@@ -507,7 +507,7 @@ struct heartbeat {
 
 /* Everything that one daemon knows. */
 struct core {
-	/* Identity. What the daemon is made of, and the context of the current step. */
+	/* Identity and context: the configuration, the nodes and services, and the current step. */
 	const struct config *config;
 	struct core_settings settings;
 	struct core_durable durable; /* the contents of the state file */
@@ -612,9 +612,9 @@ struct core {
 		bool proved;	   /* `until_ms` rests on a heartbeat that proved the majority */
 		uint64_t proved_since_ms; /* since when `proved` is true */
 		uint32_t shortest_ms;	  /* the shortest length that peers may count on */
-		uint64_t alone_ms; /* when no peer was last able to take over; 0: one always was */
-		uint64_t echo_ms;  /* when the last delivered heartbeat was sent */
-		uint64_t proof_ms; /* when the last heartbeat that proved the majority was sent */
+		uint64_t alone_ms;	  /* when we last held the only usable replica; 0: never */
+		uint64_t echo_ms;	  /* when the last delivered heartbeat was sent */
+		uint64_t proof_ms;   /* when the last heartbeat that proved the majority was sent */
 		uint64_t adopted_ms; /* when we connected with an earlier daemon's services; 0: we
 					did not */
 		struct heartbeat heartbeats[LEASE_HEARTBEATS]; /* our most recent states */
@@ -728,7 +728,7 @@ const struct heartbeat *model_heartbeat(const struct core *core, uint32_t sequen
 /* The length of this node's lease under that configuration. */
 uint32_t model_lease_ms(const struct core *core, const struct config *config);
 uint64_t model_digest(const struct config *config);
-/* What the peer has acknowledged so far is out of date; see changed_sequence. */
+/* Invalidates what the peers have acknowledged so far; see outbox.changed_sequence. */
 void model_changed(struct core *core);
 /* The node has acknowledged a state that we sent after the last model_changed(). */
 bool model_is_acknowledged(const struct core *core, int node);
@@ -736,7 +736,7 @@ bool model_is_acknowledged(const struct core *core, int node);
 void model_index(struct core *core);
 /* A new id for an operation, a fence agent or a message. */
 uint64_t model_next_id(struct core *core);
-/* Has our state sent to the peers at the end of this step. */
+/* Schedules a state message for the end of this step. */
 void model_announce(struct core *core);
 /* Notes that our state was sent just now. */
 void model_announced(struct core *core);

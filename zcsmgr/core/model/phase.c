@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the phase of a service on this node means. */
+/* Sets the phase of a service on this node, and says what each phase implies. */
 #include "phase.h"
 
 bool phase_claims(enum core_phase phase)

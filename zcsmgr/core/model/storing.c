@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What must outlive a reboot is written to disk: one write at a time, again until it succeeds. */
+/*
+ * Writes the state file, which survives a reboot: one write at a time, retried until it succeeds.
+ */
 #include "storing.h"
 
 #include "update.h"

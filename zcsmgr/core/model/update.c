@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a step wants to be done is written into its update here. */
+/* Collects the output of a step: wake-up times, events, answers and messages. */
 #include "update.h"
 
 #include <assert.h>

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `continue_alone_after`, for two nodes with fence agents and no third vote. A standby that loses
- * all power takes its BMC along, so it cannot be fenced, and the active node's disk stays frozen.
+ * `continue_alone_after`, for two nodes with fence agents and no third vote. If the standby loses
+ * all power, so does its BMC. It cannot be fenced then, and the active node's disk stays frozen.
  *
- * With this setting each node promises in its heartbeats that its replicas expire: they count as
- * current only for that time after it sent the last heartbeat that the peer has acknowledged,
- * unless the peer is proved off by then. The active node waits a little longer, from the last
- * message that it received, and then writes alone. So it does not matter when either node notices
- * the loss, only that the standby's clock runs. Model: tests/model/alone.pml.
+ * With this setting, each node promises in its heartbeats that its replicas expire. They count as
+ * up to date only for that time after it sent the last heartbeat that the peer acknowledged, unless
+ * the peer is proved off by then. The active node waits a little longer, from the last message that
+ * it received, and then writes alone. So it does not matter when either node notices the loss, only
+ * that the standby's clock runs. Model: tests/model/alone.pml.
  */
 #include "continue_alone.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The replicated disk of a service, if it has one. */
+/* Queries about the replicated disk of a service, if it has one. */
 #include "disk.h"
 
 #include "view.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Orders to a replicated disk: one at a time, beside whatever else is under way for its service. */
+/* DRBD operations such as outdate and resume: one at a time, beside the resource operations. */
 #include "drbd_op.h"
 
 #include "update.h"

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A node that stayed remembers who held a service last, for a holder that was rebooted and has
- * forgotten it.
+ * A node that stayed up remembers the last active node of a service, as a witness for an active
+ * node that has rebooted and forgotten.
  *
- * If the majority is here, knows no higher epoch, and one of it has seen that we were the last
- * holder, then no node has taken the service since. But a node that is cut off may have its own
- * acquire delivered to itself alone. So a witness forgets when a node vanishes that could have
- * sent one.
+ * No other node has taken the service since we ran it if we have the majority, the majority knows
+ * no higher epoch, and one of its members saw us as the last active node. But an isolated node may
+ * have its own acquire delivered only to itself. So a witness forgets when it loses a node that
+ * could have sent an acquire.
  *
- * A node that remembers by itself that it has the only usable copy (last_replica.c) needs no such
+ * A node that has itself stored that it has the only usable replica (last_replica.c) needs no
  * witness.
  *
- * The disk must prove the rest: it has known the other copy as Outdated since both were last
- * connected. A copy that has only lost its Primary is UpToDate, too, but it does not know that of
- * the other one.
+ * DRBD must prove the rest: it has known the peer disk as Outdated since the two were last
+ * connected. A replica that has merely lost its Primary is UpToDate as well, but does not know the
+ * peer disk as Outdated.
  */
 #include "last_active.h"
 

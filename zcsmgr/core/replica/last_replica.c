@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The only copy that is of use.
+ * Whether this node has the only usable replica.
  *
- * When a holder has lost the other copy, its kernel goes on once that copy cannot be used any more
- * without being renewed (fence_peer.c). From then on no other node can serve. So this one needs no
- * majority to go on, and after a reboot it has the right to serve again: it remembers on disk that
- * it held the service last, and that the kernel went on alone; and DRBD's metadata tell that the
- * copy has writes which the other one lacks. Both end when the disks are connected again, and DRBD
- * ends its part only with the resync. The first one ends, too, when another node is seen to serve:
- * an operator has given this copy up.
+ * When the active node loses the peer's replica, DRBD resumes I/O once that replica cannot be used
+ * without a resync (fence_peer.c). From then on no other node can run the service. So this node
+ * needs no majority to continue, and may start the service again after a reboot. That right rests
+ * on two facts. The state file says that this node was active last and wrote alone. DRBD's metadata
+ * say that the replica has writes which the peer lacks. Both end when DRBD reconnects, the second
+ * only with the resync. The first also ends when another node is seen to run the service, which
+ * means that an operator has abandoned this replica.
  *
- * Only one node can have this right, unless an operator has given its copy up. Then that node must
- * not be started alone with its state file, which `confirm-down --accept-loss` says.
+ * Only one node can have this right, unless an operator has abandoned its replica. That node must
+ * then not be started alone with its old state file, as `confirm-down --accept-loss` warns.
  */
 #include "last_replica.h"
 

@@ -1,26 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How a node knows after a power failure that its copy is as new as one that is lost for good.
+ * The pledge: how a node knows, after a power failure, that its replica is as new as one that is
+ * permanently lost.
  *
- * Each copy alone cannot tell: the other node may have gone on without it. But with three daemons,
- * of which two have a copy, the holder pledges not to do that before another node knows of it. The
- * nodes keep a note of the pledge on disk. Two nodes that have booted and find it on both of their
- * disks know that the third one, wherever it is, has written nothing that they lack.
+ * A replica alone cannot show that, because the peer may have continued without it. But with three
+ * daemons, two of which have a replica, the active node pledges not to write alone before another
+ * node knows. All nodes store a note of the pledge. If two nodes boot and both find the note, the
+ * third has written nothing that they lack.
  *
- *   1. The holder sees that both copies are equal and that all three daemons are here. It pledges.
- *   2. The two nodes with a copy store that they are bound: they must not go on alone just so.
- *   3. Once both have told that, all three store the note.
+ *   1. The active node sees that both replicas are equal and all three daemons are online. It
+ *      pledges.
+ *   2. The two nodes with a replica store that they are bound: they must not simply write alone.
+ *   3. Once both have reported that, all three store the note.
  *
- * To go on alone, the holder ends its pledge, and waits until one of the other two has taken back
- * its note. After that no two nodes without the holder have it. Then the holder is not bound any
- * more. It waits only if a pledge was given. So a node without zcsmgr, which can keep no note,
- * holds up nobody. If a daemon leaves, the holder ends its pledge while it still can.
+ * To write alone, the active node ends its pledge and waits until one of the other two has removed
+ * its note. After that, the other two cannot both have the note, and the active node is no longer
+ * bound. It waits only if a pledge was given, so a node without zcsmgr, which cannot store a note,
+ * delays nobody. If a daemon leaves, the active node ends its pledge while it still can.
  *
- * The state file has two slots. If the newer one is damaged, the older one counts. So what others
- * rely on is told only when it is in both.
+ * The state file has two slots, and the older one is used if the newer one is damaged. So a fact
+ * that other nodes rely on is reported only when it is in both slots.
  *
- * Without fence agents the lost node must be known to have reset itself. So with the note goes how
- * long its lease and its watchdog run, and it does not disarm that before the pledge is over.
+ * Without fence agents, the lost node must be known to have self-fenced. So the note includes the
+ * length of its lease and its watchdog timeout, and the node keeps its watchdog armed until the
+ * pledge is over.
  */
 #include "pledge.h"
 

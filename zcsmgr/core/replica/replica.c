@@ -1,31 +1,31 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whether this node's copy of a service's data surely has every acknowledged write.
+ * Whether the local replica is current: whether it certainly has every acknowledged write.
  *
- * It has if the disk is connected, if a comparison with the other copy says so, or by memory.
- * "Paired" remembers that both copies were equal when they were last seen together. Both daemons
- * must have heard each other then: one that does not know us goes on alone by what it knew of the
- * daemon before us. The memory ends when the other side may have written alone since: when it says
- * so while it holds the service, or when the service was acquired anew (its epoch rose) while the
- * copies were apart. It does not survive a reboot. After that only a connected peer, a comparison,
- * or the operator's word make a copy current; or that this node knows its copy to be the only one
- * of use (last_replica.c), or both to be equal (pledge.c).
+ * A replica is current if DRBD is connected, if a comparison with the peer's replica shows it, or
+ * by memory. That memory, `paired`, says that both replicas were equal when they were last
+ * connected. Both daemons must have heard each other at that time, because a peer that does not
+ * know us decides by what it knew of our predecessor. The memory ends when the peer may have
+ * written alone: when it reports so as the active node, or when the service was acquired again (its
+ * epoch rose) while DRBD was disconnected. It does not survive a reboot. After a reboot, a replica
+ * is current only by a connected peer, a comparison or the operator's confirmation, or if it is
+ * known to be the only usable one (last_replica.c) or equal to the peer's (pledge.c).
  *
- * A new daemon goes by what the last one stored when it lost the other node, if that has not been
- * back since. But without leases only: a machine that stood still between the two daemons may have
- * been out of the majority for longer than its clock tells, and no watchdog was there.
+ * A new daemon uses what its predecessor stored when it lost the peer, unless the peer has been
+ * back since. It does so only without leases: a machine that was paused between the two daemons may
+ * have been out of the majority for longer than its clock shows, with no watchdog running.
  *
- * A copy that is only Consistent has lost nothing. Its kernel does not know yet what became of the
- * other one; DRBD 9 is in that state for a moment when a Primary vanishes. So the memory stays,
- * but nothing is started from the copy before the kernel has made up its mind. If it cannot,
- * because the disks do not connect though both nodes are here, the daemons compare the generations
- * of the copies. Every worse state ends "paired".
+ * A replica that is only Consistent has lost nothing. DRBD just does not know the peer's state yet;
+ * DRBD 9 passes through this state when a Primary vanishes. So the memory stays, but nothing is
+ * started from the replica until DRBD has decided. If it cannot, because it does not connect
+ * although both nodes are online, the daemons compare the data generations. Any worse disk state
+ * ends `paired`.
  *
- * A Primary without its peer is frozen until the kernel's question is answered (fence_peer.c). It
- * is answered only when "paired" has ended here, too: because this node was switched off, has
- * outdated its copy, has been out of the majority for a lease, or has let continue_alone_after pass
- * (continue_alone.c). In manual mode a holder that has lost us goes on alone. There the memory
- * counts only if we held the service last, or if the other node left in order.
+ * A Primary without its peer is frozen until the fence-peer handler is answered (fence_peer.c). The
+ * answer comes only when `paired` has ended on the standby, too: because the standby was powered
+ * off, has outdated its replica, has been out of the majority for a lease, or has let
+ * continue_alone_after pass (continue_alone.c). In manual mode, an active node that loses us writes
+ * alone. There the memory counts only if we were active last, or the peer exited cleanly.
  */
 #include "replica.h"
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * After a split brain each copy has writes that the other one lacks, and the operator says whose
- * are discarded. It must never happen that both are discarded, or that an old order discards newer
- * writes.
+ * Recovery from a split brain. Each replica has writes that the other lacks, and the operator
+ * chooses which to discard. Both must never be discarded, and an old request must never discard
+ * newer writes.
  *
- * So the order names the generations of both copies as the operator saw them, and counts only in
- * the view that it was sent in. The first order of a view stands, for all members alike, until the
- * node that it names has told how it ended; another order is void. A node that is still discarding
- * when the view changes says so in its state, and no order is sent before all states are heard.
- * The kernel, too, refuses a connection on which both sides would discard.
+ * So the request names the data generations of both replicas as the operator saw them, and is valid
+ * only in the view in which it was sent. The first request of a view stands, for all members alike,
+ * until the node that it names has reported the result; any other request is void. A node that is
+ * still discarding when the view changes reports that in its state, and no request is sent before
+ * all states are received. DRBD also refuses a connection on which both sides would discard.
  */
 #include "split_brain.h"
 

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A new daemon does not know what runs here: the last one may have left the service running, or the
- * node may have booted, or somebody has started something by hand. So it looks first: it asks every
- * resource whether it is up, from the lowest one to the top.
+ * Finds out what runs on this node when the daemon starts. The previous daemon may have left the
+ * service running, the node may have booted, or somebody may have started resources by hand. So the
+ * daemon probes every resource, from the bottom of the stack to the top.
  *
- *   All are up:  it adopts the service untouched, and the users notice nothing.
- *   None is up:  the service is stopped here.
- *   Some are:    it stops them all. But only a node that has the disk in use holds the service.
- *                Otherwise they are leftovers: each is stopped once, without a claim, and no
- *                node is reset for one that stays.
+ *   All are up:  it adopts the service untouched, and users notice nothing.
+ *   None is up:  the service is stopped on this node.
+ *   Some are:    it stops them all. Only a node that has the disk in use holds the service
+ *                meanwhile. Otherwise they are leftovers: each is stopped once, without a claim,
+ *                and the node does not self-fence if one remains.
  *
- * What is half up in maintenance is the operator's work, and stays as it is. If the disk is in use
- * here, this node holds the service all the same, and answers the kernel's questions about the
- * disk. If not, the daemon looks again and again.
+ * In maintenance, a partly started service is the operator's work and stays as it is. If the disk
+ * is in use here, this node still holds the service and answers DRBD's fence-peer handler. If not,
+ * the daemon keeps probing.
  */
 #include "adoption.h"
 

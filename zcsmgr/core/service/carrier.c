@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A lost carrier is no failure, since the kernel keeps the address. But another node that has a
- * carrier could serve the clients. So the nodes tell each other theirs, and a service moves when
- * another node has been better off for `carrier_grace`. If no node has a carrier, because a switch
- * restarts, nothing is done. A node that does not reach `gateway` while another one does is treated
- * like a node without a carrier.
+ * Moves a service away from a node without a network link. A lost carrier is not a resource
+ * failure, because the kernel keeps the VIP, but a node with a carrier could serve the clients. So
+ * the nodes report their carriers, and a service moves when another node has had one, and the
+ * active node none, for `carrier_grace`. If no node has a carrier, as when a switch restarts,
+ * nothing is done. A node that cannot reach `gateway` while another node can is treated as having
+ * no carrier.
  */
 #include "carrier.h"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which node should hold a service. The eligible nodes are ranked by delivered states alone, so
- * that every member of a view comes to the same result:
+ * Which node should run a service. Eligible nodes are ranked by delivered states only, so all
+ * members of a view reach the same result:
  *
- *   the holder stays > the operator's target > fewer recent failures > the order in `nodes`
+ *   the active node stays > the operator's target > fewer recent failures > the order in `nodes`
  *
- * If only the lower part of the stack is wanted, it is wanted on the operator's target alone.
+ * A partial stack (`start --until`) runs only on the operator's target.
  */
 #include "election.h"
 

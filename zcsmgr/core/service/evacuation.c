@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether a service that is here must leave, or had better be elsewhere: all reasons, in order. */
+/* All reasons why a service must or should leave this node, in order of priority. */
 #include "evacuation.h"
 
 #include "carrier.h"

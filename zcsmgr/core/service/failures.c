@@ -1,24 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How much failure is tolerated, in the order in which it goes on:
+ * The escalation of resource failures:
  *
- * 1. What a watch tells is a failure once it was told `fall` times in a row, and silence after one
- *    time more.
- * 2. An address that has gone is put back in place, and what is above it keeps running. If that
- *    happens again and again, it is a failure, too.
- * 3. Anything else that fails is restarted here, together with what is above it: up to
+ * 1. A monitor's result is a failure after `fall` consecutive reports; a monitor timeout needs one
+ *    report more.
+ * 2. A vanished VIP is restored in place, and the resources above it keep running. If that happens
+ *    repeatedly, it is a failure, too.
+ * 3. Any other failed resource is restarted on this node, with the resources above it: up to
  *    `restart.limit` times within `restart.window`.
- * 4. Then the service moves, and this node is barred for it, until it has run well for a while. A
- *    node that cannot stop a service is barred as well (self_fence.c).
- * 5. If all nodes are barred, it is tried on one after the other, after longer and longer pauses.
+ * 4. Then the service moves, and this node is banned until the service has run well for a while. A
+ *    node that cannot stop a service is banned as well (self_fence.c).
+ * 5. If all nodes are banned, the service is tried on each in turn, with growing pauses.
  *
- * Before that, two places outside of the core decide what a watch tells at all. They see why:
+ * Two places outside the core, which can see the cause, first decide what a monitor reports:
  *
- * - resource/zimbra/zimbra_watch.c sees the processes of the suite. It tells no failure while an
- *   administrator's command is at work there, or has just been. It tells silence only when that has
- *   lasted for `monitor_timeout`, but at once after a server has died.
- * - process/executor_watch.c sees the watches. One that gives no sign of life cannot tell anything,
- *   so silence is told for it.
+ * - resource/zimbra/zimbra_watch.c sees Zimbra's processes. It reports no failure during or just
+ *   after an administrator's command. It reports a timeout only after `monitor_timeout`, but at
+ *   once after a server has died.
+ * - process/executor_watch.c supervises the monitors, and reports a timeout for one that hangs.
  */
 #include "failures.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Another machine may have the address of a service that runs on no node: one that does not belong
- * to the cluster, or a node that is out of contact and runs it. So a node that waits to start the
- * service asks who answers: later there is no time. As long as somebody does, only a node whose
- * power was cut is certainly not that machine (clearance.c).
+ * Detects that another machine uses the VIP of a stopped service. It may be a machine outside the
+ * cluster, or an unreachable node that runs the service. A node that waits to start the service
+ * probes the VIP in advance, because there is no time during a failover. While the VIP answers,
+ * only a node that was powered off is certainly not that machine (clearance.c).
  */
 #include "foreign_address.h"
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether a resource of a service has failed: by what its watch tells, what a probe has found, and
-   how its repair has ended. How much of that is tolerated stands in failures.c. */
+/*
+ * Decides whether a resource has failed, from its monitor, its probes and the result of a repair.
+ * failures.c decides how many failures are tolerated.
+ */
 #include "monitoring.h"
 
 #include "disk.h"

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A node resets itself when it cannot stop a service, when it holds one beyond its lease, or
-   when it runs one that another node has acquired. If a stop has failed, its other services
-   first get some time to move away. */
+/*
+ * Self-fencing. A node resets itself when it cannot stop a service, runs one beyond its lease, or
+ * runs one that another node has acquired. After a failed stop, its other services first get some
+ * time to move away.
+ */
 #include "self_fence.h"
 
 #include "disk.h"

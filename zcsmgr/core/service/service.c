@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The state machine of a service on this node: service_table.h, and what its actions do. */
+/* The state machine of a service on this node: the actions of the table in service_table.h. */
 #include "service.h"
 
 #include "disk.h"

@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A service on one node: what happens in each phase on each event that can come in it.
- * A new daemon looks first what runs here (adoption.c), and begins with one of these phases.
+ * The state machine of a service on one node: the action for each phase and event.
+ * A new daemon first probes the resources (adoption.c), and then enters one of these phases.
  * docs/service.md is made from this file by docs/make-service.
  *
  * Events
- *   ACQUIRED         our acquire was delivered and stands
- *   STEP_DONE        the operation under way succeeded
- *   STEP_FAILED      it did not, or was killed at its deadline
+ *   ACQUIRED         our acquire message was delivered, and the claim is valid
+ *   STEP_DONE        the operation in progress succeeded
+ *   STEP_FAILED      the operation failed, or was killed at its deadline
  *   RESOURCE_FAILED  a resource that was up has failed
- *   MENDABLE_LOST    one has failed that can be brought back without touching what is above it
- *   MEND_FAILED      it could not be brought back
- *   MORE_WANTED      the operator, to whom the upper part of the stack was left, gives it back
- *   YIELD            the service must or had better leave this node, or another one has claimed it
+ *   MENDABLE_LOST    a resource has failed that can be repaired without stopping those above it
+ *   MEND_FAILED      the repair in place failed
+ *   MORE_WANTED      the operator hands the upper part of the stack back to the cluster
+ *   YIELD            the service must or should leave this node, or another node has claimed it
  *
  * Actions, and the phases that they can lead to
  *   begin       STARTING                 store the claim, then start the first resource
- *   next        ACTIVE, STOPPING         start the next resource; after the last one it is active
- *   go_on       STARTING                 start what is above; what runs there already is taken over
- *   mend        -                        start the resource again, what is above it stays up
- *   mended      -                        ask the others whether they are still up
- *   recover     STOPPING                 restart it here, or give it up, as the restart policy says
- *   give_up     STOPPING                 end the operation under way, stop everything, release
- *   lower       STARTING, STOPPED        stop the next one below; at the goal restart or release
- *   insist      ACTIVE                   stop it again; in the end reset the node, or stay here
- *   deepen      -                        this stop goes all the way down and releases
+ *   next        ACTIVE, STOPPING         start the next resource; after the last, become active
+ *   go_on       STARTING                 start the higher resources, adopting those that run
+ *   mend        -                        start the resource again; those above it stay up
+ *   mended      -                        probe the other resources
+ *   recover     STOPPING                 restart here or release the service, by the restart policy
+ *   give_up     STOPPING                 cancel the operation in progress, stop everything, release
+ *   lower       STARTING, STOPPED        stop the next resource; at the goal, restart or release
+ *   insist      ACTIVE                   retry the stop; finally self-fence, or stay on this node
+ *   deepen      -                        extend the stop to the whole stack, then release
  */
 #ifndef ZCSMGR_CORE_SERVICE_TABLE_H
 #define ZCSMGR_CORE_SERVICE_TABLE_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Operations on the resources of a service, one at a time. */
+/* Begins and cancels the resource operations of a service, one at a time. */
 #include "steps.h"
 
 #include "replica.h"
