@@ -158,6 +158,20 @@ static void a_line_tells_which_service_it_is_about(void **state)
 	json_decref(lines);
 }
 
+/* A fenced node has rebooted, and DRBD has not connected yet. */
+static void accept_loss_is_not_advised_while_a_node_has_the_service(void **state)
+{
+	(void)state;
+	status.services[0].current[1] = false;
+	because(REASON_WHY_NO_CURRENT_COPY, BRAAVOS, CORE_NONE);
+	expect("warning",
+	       "the replica of zimbra on braavos may lack writes; `zcsmgr status zimbra`");
+	assert_int_equal(count(), 1);
+	status.nodes[0].self = status.nodes[0].present = false;
+	status.nodes[1].self = true;
+	expect("error", "--accept-loss");
+}
+
 static void an_older_version_is_named_until_it_is_upgraded(void **state)
 {
 	(void)state;
@@ -722,6 +736,7 @@ int main(void)
 		TEST(what_is_out_of_sight_is_not_said_to_be_down),
 		TEST(a_service_whose_holder_is_lost_is_an_error),
 		TEST(what_the_operator_wants_is_a_notice_with_the_way_back),
+		TEST(accept_loss_is_not_advised_while_a_node_has_the_service),
 		TEST(a_lost_cluster_is_told),
 		TEST(the_state_of_each_node_is_told),
 		TEST(a_witness_needs_no_daemon),

@@ -219,6 +219,14 @@ static const char *detail_of(const struct situation *situation, const struct rea
 	return situation->facts->of[reason->service][reason->resource].text;
 }
 
+/* Whether a node in contact has the service and an up-to-date replica. */
+static bool has_current_holder(const struct core_status *status, int index)
+{
+	int holder = situation_seen(status, status->services[index].holder);
+
+	return holder != CORE_NONE && status->services[index].current[holder];
+}
+
 /* A reason of the core. It may see no problem while a watch does: then the sentence must not call
    the service fine. */
 static void about_why(struct list *list, const struct reason *reason, bool served)
@@ -230,6 +238,9 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 
 	if (reason->code == REASON_WHY_ACTIVE && !served)
 		said.code = REASON_WHY_IN_DOUBT;
+	if (reason->code == REASON_WHY_NO_CURRENT_COPY &&
+	    has_current_holder(list->status, reason->service))
+		said.code = REASON_WHY_NOT_CURRENT;	   /* no loss has to be accepted */
 	if (reason->code == REASON_WHY_FOREIGN && *detail) /* which tells where to look */
 		add_summary(list, situation_line(list->situation, reason, ": %s", detail));
 	if (reason->code == REASON_WHY_STARTING)
@@ -237,6 +248,9 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 			 list->situation->config->services[reason->service].resource_count);
 	line = situation_line(list->situation, &said, "%s", step);
 	json_object_set_new(line, "code", json_string(names_reason_code(reason->code)));
+	if (said.code == REASON_WHY_NOT_CURRENT)
+		json_object_set_new(line, "level",
+				    json_string(names_level(names_reason_level(reason->code))));
 	if (*detail)
 		json_object_set_new(line, "detail", situation_text(detail));
 	add_line(list, line);
