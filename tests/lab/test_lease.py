@@ -90,7 +90,7 @@ def test_a_holder_that_stands_still_is_reset_by_its_watchdog(lab, mail):
 def test_a_witness_needs_corosync_alone(lab, mail):
     lab.kill(3, "zcsmgrd", signal.SIGTERM)
     until("its daemon has ended", lambda: not lab.pids(3, "zcsmgrd"))
-    time.sleep(3)  # if both are lost in the same second, braavos must wait for volantis (core/replica/pledge.c)
+    time.sleep(3)  # if both are lost in the same second, braavos must wait for volantis (pledge.c)
     lab.crash(1)
     lab.wait_active(2)
     mail.flows()
