@@ -291,6 +291,18 @@ def test_help_names_every_exit_code():
     assert run("-h").stdout == result.stdout
 
 
+def test_every_verb_is_in_exactly_one_group() -> None:
+    table = (HERE.parents[1] / "zcsmgr" / "cli" / "verbs.c").read_text()
+    sections = re.findall(r"^Verbs for (.+)\n((?: .+\n)*)", run("--help").stdout, re.M)
+    groups = {title: re.findall(r"^  ([a-z-]+) ", rows, re.M) for title, rows in sections}
+    assert [title for title, _ in sections] == [
+        "inspection", "services", "nodes", "recovery", "configuration and testing"]
+    assert all(groups.values())
+    assert sorted(verb for verbs in groups.values() for verb in verbs) == sorted(VERBS) == \
+        sorted(set(re.findall(r'^\t\{"([a-z-]+)",', table, re.M)))
+    assert groups["nodes"] == ["standby", "online", "fence"]
+
+
 @pytest.mark.parametrize("verb", VERBS)
 def test_each_verb_has_help_with_an_example(verb):
     result = run(verb, "--help")
@@ -1090,6 +1102,10 @@ def test_completion_offers_the_resources_of_the_service(server):
     server.answers(answer_with(status))
     assert complete(server, "zcsmgr", "--socket", server.path, "start", "db", "--until", "") == \
         ["lvm", "postgresql", "web"]
+
+
+def test_completion_offers_the_verbs_of_all_groups(server) -> None:
+    assert sorted(complete(server, "zcsmgr", "")) == sorted(VERBS + ["help"])
 
 
 def test_completion_is_silent_without_a_daemon(server):

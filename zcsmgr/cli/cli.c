@@ -55,36 +55,54 @@ static const struct row {
 enum { ROWS = sizeof(rows) / sizeof(rows[0]) };
 
 static const char exit_codes[] = "Exit codes\n"
-				 "  0  done; status: all is as it should be\n"
+				 "  0  success; status: nothing needs attention\n"
 				 "  1  refused; status: something needs attention\n"
 				 "  2  failed\n"
-				 "  3  wrong usage\n"
-				 "  4  no daemon answers, or no permission\n"
-				 "  5  no answer in time\n";
+				 "  3  usage error\n"
+				 "  4  daemon not reachable, or permission denied\n"
+				 "  5  timed out\n";
 
 static const char global_options[] =
 	"Options of every verb\n"
 	"  --json             print JSON instead of text\n"
 	"  --socket PATH      the daemon's socket, instead of /run/zcsmgr/zcsmgr.sock\n"
-	"  --timeout SECONDS  wait no longer than this\n"
+	"  --timeout SECONDS  maximum time to wait\n"
 	"  --color WHEN       auto (on a terminal, unless NO_COLOR is set), always, never\n"
-	"  -h, --help         show help; after a verb: for that verb, with an example\n";
+	"  -h, --help         show this help, or a verb's help with an example\n";
 
 /* ---- help ----------------------------------------------------------------------------------- */
 
-static void print_help(FILE *out)
+/* Shell completion finds the verbs under the headings that begin with "Verbs". */
+static void print_group(FILE *out, enum cli_group group)
 {
-	fputs("Usage: zcsmgr VERB [ARGUMENTS] [OPTIONS]\n\n"
-	      "Shows and commands the services of this cluster, from any of its nodes.\n\n"
-	      "Verbs\n",
-	      out);
-	for (const struct cli_verb *verb = cli_verbs; verb->name; verb++) {
-		int width = fprintf(out, "  %s %s", verb->name, verb->arguments);
+	static const char *const titles[CLI_GROUPS] = {
+		[CLI_GROUP_INSPECT] = "inspection",
+		[CLI_GROUP_SERVICES] = "services",
+		[CLI_GROUP_NODES] = "nodes",
+		[CLI_GROUP_RECOVERY] = "recovery",
+		[CLI_GROUP_SETUP] = "configuration and testing",
+	};
 
+	fprintf(out, "\nVerbs for %s\n", titles[group]);
+	for (const struct cli_verb *verb = cli_verbs; verb->name; verb++) {
+		int width;
+
+		if (verb->group != group)
+			continue;
+		width = fprintf(out, "  %s %s", verb->name, verb->arguments);
 		if (width >= 30)
 			width = fprintf(out, "\n") - 1;
 		fprintf(out, "%*s%s\n", 30 - width, "", verb->summary);
 	}
+}
+
+static void print_help(FILE *out)
+{
+	fputs("Usage: zcsmgr VERB [ARGUMENTS] [OPTIONS]\n\n"
+	      "Shows and controls the services of this cluster, from any of its nodes.\n",
+	      out);
+	for (enum cli_group group = 0; group < CLI_GROUPS; group++)
+		print_group(out, group);
 	fprintf(out, "\n%s\n%s", global_options, exit_codes);
 }
 

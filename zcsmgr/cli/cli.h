@@ -39,11 +39,22 @@ struct cli_options {
 	const char *config; /* check */
 };
 
+/* The sections of `zcsmgr --help`, in this order. */
+enum cli_group {
+	CLI_GROUP_INSPECT,
+	CLI_GROUP_SERVICES,
+	CLI_GROUP_NODES,
+	CLI_GROUP_RECOVERY,
+	CLI_GROUP_SETUP,
+	CLI_GROUPS,
+};
+
 struct cli_verb {
 	const char *name;
 	const char *arguments; /* "SERVICE [NODE]" */
 	int least, most;       /* how many arguments */
-	const char *summary;   /* its line in the list of verbs */
+	enum cli_group group;
+	const char *summary; /* its line in the list of verbs */
 	const char *help; /* the text of `zcsmgr VERB --help`, with an example, and each option that
 			     not every verb takes */
 	/* arguments[0] is the name of the verb; arguments that were not given are NULL. */
