@@ -136,6 +136,15 @@ def test_it_serves_without_corosync_and_ends_when_told(host):
         assert not (host.run / "zcsmgr.pid").exists()
 
 
+def test_debug_starts_with_the_debug_log_on(host: Host) -> None:
+    daemon = host.start("--debug")
+    until("it serves", host.is_served)
+    host.ask(verb="status")
+    daemon.terminate()
+    assert "debug log is on" in daemon.communicate(timeout=20)[1]
+    assert daemon.returncode == 0
+
+
 def test_a_second_one_is_refused_with_the_pid_of_the_first(host):
     first = host.begin()
     code, text = host.refused()

@@ -223,3 +223,11 @@ void request_describe(const struct request *request, char *text, size_t size)
 		 request->node[0] ? before_node : "", request->node,
 		 request->accept_loss ? " --accept-loss" : "", request->force ? " --force" : "");
 }
+
+const char *request_verb_name(enum core_verb verb)
+{
+	for (unsigned i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
+		if (verbs[i].kind == REQUEST_ACT && verbs[i].core_verb == verb)
+			return verbs[i].name;
+	return "unknown";
+}

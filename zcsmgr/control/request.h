@@ -52,4 +52,7 @@ int request_parse(const char *line, size_t size, struct request *request,
 /* Writes the request as an operator would type it: "move zimbra braavos". */
 void request_describe(const struct request *request, char *text, size_t size);
 
+/* The verb of `zcsmgr` for a command of the core, such as "confirm-down". */
+const char *request_verb_name(enum core_verb verb);
+
 #endif

@@ -115,6 +115,7 @@ static void carry_out(struct daemon *daemon)
 
 	if (update->switched)
 		switch_config(daemon);
+	debug_log_update(daemon);
 	send_messages(daemon);
 	for (unsigned i = 0; i < update->cancel_count; i++)
 		resources_cancel(daemon, update->cancels[i]);
@@ -144,10 +145,12 @@ static void step_core(struct daemon *daemon, const struct core_event *event)
 
 	now.now_ms = monotonic_ms();
 	core_step(daemon->core, &now, &daemon->update);
+	debug_log_event(daemon, &now);
 	carry_out(daemon);
 	for (unsigned i = 0; daemon->update.again && i < ROUNDS && !daemon->left; i++) {
 		tick.now_ms = monotonic_ms();
 		core_step(daemon->core, &tick, &daemon->update);
+		debug_log_event(daemon, &tick);
 		carry_out(daemon);
 	}
 }
@@ -248,6 +251,7 @@ void daemon_step(struct daemon *daemon, const struct core_event *event,
 		return;
 	set_alarm(daemon);
 	follow(daemon);
+	debug_log_why(daemon);
 	lifecycle_tell(daemon);
 	console_changed(daemon->console);
 }
@@ -355,6 +359,8 @@ struct daemon *daemon_open(const struct daemon_options *options, char *text, siz
 		return NULL;
 	}
 	daemon->options = *options;
+	if (options->debug)
+		debug_log_switch(daemon, true);
 	if (read_files(daemon, text, text_size) && open_parts(daemon, text, text_size))
 		return daemon;
 	error = errno;

@@ -19,6 +19,7 @@
 #include "config.h"
 #include "console.h"
 #include "core.h"
+#include "debug_log.h"
 #include "executor.h"
 #include "facts.h"
 #include "gateway.h"
@@ -43,6 +44,7 @@ struct daemon_options {
 	const char *config_path;
 	const char *state_directory;
 	const char *run_directory;
+	bool debug; /* start with the debug log on */
 };
 
 /* Why a step was made. What a driver or fence agent has said goes into the records of that step. */
@@ -101,6 +103,7 @@ struct daemon {
 	struct alerts alerts;
 	struct problems problems;
 	struct losses losses;
+	struct debug_log debug_log;
 };
 
 /* ---- daemon.c ------------------------------------------------------------------------------- */

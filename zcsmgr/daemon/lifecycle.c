@@ -189,6 +189,9 @@ static int32_t on_signal(int32_t number, void *data)
 	case SIGUSR1:
 		end(daemon, CORE_DETACH);
 		break;
+	case SIGUSR2:
+		debug_log_switch(daemon, !daemon->debug_log.on);
+		break;
 	case SIGHUP:
 		if (daemon->core)
 			commands_reload(daemon);
@@ -201,7 +204,7 @@ static int32_t on_signal(int32_t number, void *data)
 
 int lifecycle_open(struct daemon *daemon)
 {
-	static const int numbers[] = {SIGTERM, SIGINT, SIGUSR1, SIGHUP};
+	static const int numbers[] = {SIGTERM, SIGINT, SIGUSR1, SIGUSR2, SIGHUP};
 
 	daemon->lifecycle.started_ms = monotonic_ms();
 	for (unsigned i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++)

@@ -6,6 +6,7 @@
  *			 changes nothing: impatience must not interrupt a hand-over
  *	SIGUSR1		 end at once and leave the services running (restart, upgrade), even in the
  *			 middle of a hand-over
+ *	SIGUSR2		 switch the debug log on or off
  *	SIGHUP		 `zcsmgr reload`
  *
  * The service manager is told READY when it is known what runs on this node, but after 10 s at the

@@ -47,6 +47,7 @@ static void print_usage(FILE *out)
 	      "  --state-dir DIR   what must outlive a reboot; default /var/lib/zcsmgr\n"
 	      "  --run-dir DIR     socket, pid file; default /run/zcsmgr\n"
 	      "  --foreground      the default, and the only mode\n"
+	      "  --debug           log each decision with its reason\n"
 	      "  --check           check the configuration against this host, and end\n"
 	      "  --node NAME       with --check: as the node of that name\n"
 	      "  --json            with --check: as JSON\n"
@@ -58,6 +59,7 @@ static void print_usage(FILE *out)
 	      "SIGTERM, SIGINT: hand the services over and end. SIGUSR1: end and leave them "
 	      "running.\n"
 	      "SIGHUP: reload the configuration on every node.\n"
+	      "SIGUSR2: switch the debug log on or off.\n"
 	      "\n"
 	      "Exit code: 0 ended as told; 1 an error that may pass; 75 another zcsmgrd runs;\n"
 	      "77 not root; 78 the configuration, the state file or the kernel is refused.\n",
@@ -75,6 +77,9 @@ static void take_option(int option, const char *value, struct arguments *argumen
 		break;
 	case 'r':
 		arguments->options.run_directory = value;
+		break;
+	case 'd':
+		arguments->options.debug = true;
 		break;
 	case 'k':
 		arguments->check = true;
@@ -132,6 +137,7 @@ static void parse_arguments(int argc, char **argv, struct arguments *arguments)
 		{"state-dir", required_argument, NULL, 's'},
 		{"run-dir", required_argument, NULL, 'r'},
 		{"foreground", no_argument, NULL, 'f'},
+		{"debug", no_argument, NULL, 'd'},
 		{"check", no_argument, NULL, 'k'},
 		{"json", no_argument, NULL, 'j'},
 		{"socket", required_argument, NULL, 'o'},

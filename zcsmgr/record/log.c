@@ -3,6 +3,7 @@
 
 #include <poll.h>
 #include <qb/qblog.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +13,8 @@
 #include <unistd.h>
 
 #include "text.h"
+
+#define DEBUG_FORMAT "debug: %s"
 
 static bool is_journal;
 
@@ -59,6 +62,12 @@ static void write_stderr(int32_t target, struct qb_log_callsite *callsite, log_t
 		return;
 }
 
+/* Selects the lines of log_debug() by their format, so that libqb's own debug lines stay out. */
+static void admit_debug(int32_t target)
+{
+	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FORMAT, DEBUG_FORMAT, LOG_DEBUG);
+}
+
 /* syslog() waits for a logger that hangs, so libqb calls it in a thread, with a bounded queue.
    The stream of the journal is written by write_stderr(), without a thread. */
 static void open_syslog(void)
@@ -66,6 +75,7 @@ static void open_syslog(void)
 	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_ENABLED, is_journal ? QB_FALSE : QB_TRUE);
 	if (is_journal)
 		return;
+	admit_debug(QB_LOG_SYSLOG);
 	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_TRUE);
 	qb_log_thread_start();
 }
@@ -81,8 +91,20 @@ void log_open(void)
 	if (target < 0)
 		return;
 	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*", LOG_INFO);
+	admit_debug(target);
 	qb_log_format_set(target, "%b");
 	qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
+}
+
+void log_debug(const char *format, ...)
+{
+	char line[QB_LOG_MAX_LEN - sizeof(DEBUG_FORMAT)];
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(line, sizeof(line), format, arguments);
+	va_end(arguments);
+	qb_log(LOG_DEBUG, DEBUG_FORMAT, line);
 }
 
 void log_close(void)

@@ -6,5 +6,7 @@
 
 void log_open(void);
 void log_close(void);
+/* Logs a line at debug priority. The caller decides whether debugging is on. */
+void log_debug(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 #endif

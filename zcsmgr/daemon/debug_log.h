@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The debug log: the core's input, its actions and its reasons, at debug priority in the daemon's
+ * log. Nothing goes into the event log. While it is off, each hook returns at once.
+ *
+ * Lines contain names, numbers and the texts of `zcsmgr why`. Options of resources and fence agents
+ * must stay out: see docs/secrets.md.
+ */
+#ifndef ZCSMGR_DEBUG_LOG_H
+#define ZCSMGR_DEBUG_LOG_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "config.h"
+#include "core.h"
+
+struct daemon;
+
+struct debug_log {
+	bool on;
+	/* Digests of what was last logged for each service, to log only changes. */
+	uint64_t why[CONFIG_SERVICES];
+	uint64_t replica[CONFIG_SERVICES];
+};
+
+/* Switching it on also logs the current reasons of every service. */
+void debug_log_switch(struct daemon *daemon, bool on);
+/* Call after core_step(): a routine event, such as a heartbeat, is logged only if it has led to an
+   action or a decision. */
+void debug_log_event(struct daemon *daemon, const struct core_event *event);
+/* Logs daemon->update. Call after a switch of the configuration, which its indices refer to. */
+void debug_log_update(const struct daemon *daemon);
+/* Logs the lines of `zcsmgr why` for each service whose reasons have changed. */
+void debug_log_why(struct daemon *daemon);
+
+#endif
