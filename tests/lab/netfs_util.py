@@ -290,6 +290,22 @@ def defend_late(interface, address, mac):
                      target + all_nodes + body)
 
 
+def snatch(times):
+    """Removes the next IPv4 addresses as they are added, like `ip addr flush`. On one processor it
+    does so before whoever has added them goes on."""
+    import socket
+    import struct
+    events = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE)
+    events.bind((0, 0x10))  # RTMGRP_IPV4_IFADDR
+    os.sched_setscheduler(0, os.SCHED_FIFO, os.sched_param(1))
+    print("ready", flush=True)
+    for _ in range(int(times)):
+        message = events.recv(4096)
+        while struct.unpack_from("H", message, 4) != (20,):  # RTM_NEWADDR
+            message = events.recv(4096)
+        events.send(message[:4] + struct.pack("HH", 21, 1) + message[8:])  # RTM_DELADDR, a request
+
+
 def hold(way, path):
     """Keeps a filesystem busy in one way, and says so."""
     import mmap
@@ -316,4 +332,4 @@ def hold(way, path):
 
 if __name__ == "__main__":
     {"knock": knock, "seek": seek, "sniff": sniff, "defend_late": defend_late,
-     "hold": hold}[sys.argv[1]](*sys.argv[2:])
+     "snatch": snatch, "hold": hold}[sys.argv[1]](*sys.argv[2:])

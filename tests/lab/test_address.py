@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The address driver on real interfaces: two nodes and a client at a switch."""
+import os
 import subprocess
 import sys
 import time
@@ -63,6 +64,19 @@ def test_it_comes_and_goes_and_leaves_nothing(lan, address):
     assert address.outcome("probe") == ("down", "")
     assert address.outcome("monitor")[0] == "gone"
     assert (addresses_of(node), node.run("ip", "route")) == before
+
+
+@pytest.mark.parametrize("times, outcome", ((2, "ok"), (3, "failed")))
+def test_a_vip_that_is_flushed_during_its_start_is_added_again(lan, address, times, outcome):
+    processors = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, {min(processors)})
+    try:
+        snatcher = helper(lan.hosts["a"], "snatch", str(times))
+        assert address.outcome("start")[0] == outcome
+    finally:
+        os.sched_setaffinity(0, processors)
+    assert snatcher.wait(10) == 0
+    assert (IP4 in addresses_of(lan.hosts["a"])) == (outcome == "ok")
 
 
 def test_starting_and_stopping_twice_is_no_error(address):

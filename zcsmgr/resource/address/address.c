@@ -25,6 +25,7 @@ enum {
 	ASK_AT_START_MS = 10,
 	CARRIER_WAIT_MS = 5000, /* an interface that has just been switched on has no carrier yet */
 	POLL_MS = 50,
+	ADDS = 3, /* how often a start adds an address that is removed at once */
 };
 
 static enum outcome fail(struct driver_context *context, const char *what, const char *why)
@@ -288,6 +289,26 @@ static enum outcome announce(struct driver_context *context, struct address_clai
 	return OUTCOME_OK;
 }
 
+/* `ip addr flush` goes on until no address is left, so it may remove ours before its routes exist.
+ */
+static enum outcome bring_up(struct driver_context *context, struct address_claim *claim, bool here)
+{
+	struct address_place places[ADDRESS_PLACES];
+
+	for (unsigned adds = 1;; adds++) {
+		enum outcome outcome = here ? OUTCOME_OK : add(context, claim);
+
+		if (outcome != OUTCOME_OK)
+			return outcome;
+		outcome = announce(context, claim);
+		if (outcome == OUTCOME_OK || adds == ADDS ||
+		    address_netlink_find(&context->resource->address, places) != 0)
+			return outcome;
+		context->text[0] = '\0';
+		here = false;
+	}
+}
+
 static enum outcome address_start(struct driver_context *context)
 {
 	const struct address_config *config = &context->resource->address;
@@ -308,13 +329,9 @@ static enum outcome address_start(struct driver_context *context)
 	if (claim.interface.ethernet && claim.interface.carrier &&
 	    address_claim_open(&claim, config, &claim.interface) != 0)
 		return fail(context, "cannot open a packet socket for", strerror(errno));
-	if (here != OUTCOME_UP)
-		outcome = add(context, &claim);
-	if (outcome == OUTCOME_OK)
-		outcome = announce(context, &claim);
 	/* The socket is closed when this process ends, since closing it here would take more than
 	   10 ms. */
-	return outcome;
+	return bring_up(context, &claim, here == OUTCOME_UP);
 }
 
 const struct resource_driver address_driver = {
