@@ -187,11 +187,27 @@ static void write_agent(const char *name, int status)
 	folder_write(folder, name, 0700, "#!/bin/sh\necho %s says off\nexit %d\n", name, status);
 }
 
+/* Starts a daemon, and returns what its check of astapor's agents really finds. */
+static struct process_record check_of_astapor(enum outcome played_outcome)
+{
+	struct process_record record;
+	int ends[2];
+
+	assert_int_equal(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends), 0);
+	played.call_fd = ends[0];
+	begin();
+	corosync_connect();
+	answer(ASTAPOR, played_outcome, "");
+	assert_true(recv(ends[1], &record, sizeof(record), MSG_DONTWAIT) > 0);
+	close(ends[0]);
+	close(ends[1]);
+	return record;
+}
+
 static void a_power_supply_that_is_off_is_found_though_another_agent_fails(void **state)
 {
 	struct process_record record;
 	char text[1024];
-	int ends[2];
 
 	(void)state;
 	write_agent("left", 1);
@@ -201,23 +217,15 @@ static void a_power_supply_that_is_off_is_found_though_another_agent_fails(void 
 		 "            { node = \"astapor\"; agent = \"%s/right\"; } );\n",
 		 one_service, folder, folder);
 	write_config(text);
-	assert_int_equal(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends), 0);
-	played.call_fd = ends[0];
-	begin();
-	corosync_connect();
-	answer(ASTAPOR, OUTCOME_DOWN, "");
-	assert_true(recv(ends[1], &record, sizeof(record), MSG_DONTWAIT) > 0);
+	record = check_of_astapor(OUTCOME_DOWN);
 	assert_int_equal(record.value, OUTCOME_DOWN);
 	assert_non_null(strstr(record.text, "right: astapor is off"));
-	close(ends[0]);
-	close(ends[1]);
 }
 
 static enum outcome outcome_with_levels(unsigned level_of_the_good_one)
 {
 	struct process_record record;
 	char text[1024];
-	int ends[2];
 
 	memset(&played, 0, sizeof(played));
 	write_agent("bmc", 1);
@@ -227,15 +235,8 @@ static enum outcome outcome_with_levels(unsigned level_of_the_good_one)
 		 "            { node = \"astapor\"; agent = \"%s/pdu\"; level = %u; } );\n",
 		 one_service, folder, folder, level_of_the_good_one);
 	write_config(text);
-	assert_int_equal(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends), 0);
-	played.call_fd = ends[0];
-	begin();
-	corosync_connect();
-	answer(ASTAPOR, OUTCOME_UP, "");
-	assert_true(recv(ends[1], &record, sizeof(record), MSG_DONTWAIT) > 0);
+	record = check_of_astapor(OUTCOME_UP);
 	end();
-	close(ends[0]);
-	close(ends[1]);
 	return (enum outcome)record.value;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds the last takeover, move or start in a journal, and prints it as a timeline. */
+/* Finds the last failover, move or start in a journal, and prints it as a timeline. */
 #ifndef ZCSMGR_CLI_TIMELINE_H
 #define ZCSMGR_CLI_TIMELINE_H
 
