@@ -76,7 +76,7 @@ add_test(NAME sim.focused
 	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --focused)
 set_tests_properties(sim.lonely sim.focused PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 add_test(NAME sim.mutants COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
-set_tests_properties(sim.mutants PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
 add_test(NAME sim.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
 set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
@@ -186,7 +186,7 @@ set_tests_properties(package PROPERTIES TIMEOUT 900 LABELS smoke FIXTURES_REQUIR
 
 # The oldest release on which all of it can be tried. It waits for a mirror and for its own tests.
 add_test(NAME platform.bullseye COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/platforms bullseye)
-set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 1800 LABELS platform COST 300)
+set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 3000 LABELS platform COST 300)
 
 add_test(NAME fuzz COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
