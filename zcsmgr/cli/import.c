@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "cli.h"
+#include "helper_program.h"
 #include "output.h"
-#include "program.h"
 
 #define PROGRAM "import/main.py"
 
@@ -14,17 +14,14 @@ enum { TIMEOUT_MS = 60000 };
 
 enum cli_exit import_verb(const struct cli_options *options, char **arguments)
 {
-	static const char *const colors[] = {"auto", "always", "never"}; /* by enum cli_color */
-	const char *color = colors[options->color], *form = options->json ? "json" : "text";
+	const char *color = helper_program_color(options), *form = options->json ? "json" : "text";
 	char path[PATH_MAX], timeout[32];
 	/* -B: it leaves no compiled files behind, which no package would remove. */
 	const char *argv[] = {"python3", "-EsB", path, color, timeout, form, arguments[1], NULL};
 
 	snprintf(timeout, sizeof(timeout), "%.3f",
 		 (double)(options->timeout_ms ? options->timeout_ms : TIMEOUT_MS) / 1000);
-	program_beside(PROGRAM, path, sizeof(path)); /* of the same build */
-	if (access(path, R_OK) != 0)
-		snprintf(path, sizeof(path), ZCSMGR_PROGRAM_DIR "/" PROGRAM);
+	helper_program_path(PROGRAM, R_OK, path);
 	if (access(path, R_OK) != 0) {
 		output_error("%s is missing; install the whole package", path);
 		return CLI_FAILED;
