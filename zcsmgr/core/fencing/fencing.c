@@ -35,7 +35,7 @@ enum {
 	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
 	PAUSED_MS = 2000,      /* a machine that was paused is back so soon after it was lost */
 	FRESH_MS = 1000,       /* how long an answer counts */
-	ASK_AGAIN_MS = 1000,   /* while a board may be about to act, */
+	ASK_AGAIN_MS = 1000,   /* while a BMC may be about to act, */
 	LOOK_AGAIN_MS = 10000, /* and during a delay */
 	RETRY_MS = 2000,       /* after a failure */
 	IDLE_RETRY_MS = 60000,
@@ -312,8 +312,8 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 {
 	struct node *node = &core->nodes[index];
 
-	/* It is back, and its daemon is another one than when the agent began. If its board has the
-	   order, it will be lost in a moment. */
+	/* It is back, and its daemon is another one than when the agent began. If its BMC has the
+	   request, it will be lost in a moment. */
 	if (node->presence.present && !node->silence.silent &&
 	    (node->agent.incarnation == 0 || node->agent.incarnation != node->daemon.incarnation)) {
 		power_may_be_cut(core, index);

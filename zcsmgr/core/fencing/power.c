@@ -19,7 +19,7 @@ bool core_leaves_off(enum reason_code code, bool before)
 {
 	switch (code) {
 	case REASON_FENCING:
-	case REASON_FENCED_LATE: /* its board may have the order */
+	case REASON_FENCED_LATE: /* its BMC may have the request */
 		return true;
 	case REASON_FENCE_FAILED:
 	case REASON_POWERED_ON:
@@ -66,7 +66,7 @@ bool power_cut_is_open(struct core *core, int index)
 	       !update_is_due(core, node->power.cancelled_ms + CONFIG_CUT_MS);
 }
 
-/* Whoever fences the node switches it on again. At first its board may still have the order of the
+/* Whoever fences the node switches it on again. At first its BMC may still have the request of the
    lost fencer. */
 static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
 {
@@ -93,7 +93,7 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 
 	if (!node->power.left_off)
 		return;
-	if (node->presence.in_ring) { /* perhaps not for long: its board may have the order */
+	if (node->presence.in_ring) { /* perhaps not for long: its BMC may have the request */
 		uint64_t since_ms = model_later(core->cluster.ring_ms, node->power.cancelled_ms);
 
 		node->power.left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));

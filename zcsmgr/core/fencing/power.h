@@ -4,10 +4,10 @@
 
 #include "model.h"
 
-/* A cut was called off, but the board may have the order. If the node is lost soon, it is switched
+/* A cut was called off, but the BMC may have the request. If the node is lost soon, it is switched
    on, even if nobody needs it fenced by then. */
 void power_may_be_cut(struct core *core, int index);
-/* That node is lost, and its board may still act: it is too early to switch it on. */
+/* That node is lost, and its BMC may still act: it is too early to switch it on. */
 bool power_cut_is_open(struct core *core, int index);
 /* If the fencer of the node was lost, perhaps we must switch the node on. */
 void power_take_over(struct core *core, int node, bool to_be_fenced);

@@ -13,7 +13,7 @@ uint64_t fence_agent_ms(const struct core *core, int node);
 /* False: there is no room in this update; another step follows at once. */
 bool fence_agent_call(struct core *core, int node, enum core_fence_action action);
 /* The node is back, or the agent stood still together with this daemon: it is not to cut the node's
-   power any more. Its board may have the order already. */
+   power any more. Its BMC may have the request already. */
 void fence_agent_cancel(struct core *core, int node);
 /* An agent is powering the node off. */
 bool fence_agent_cuts(const struct core *core, int node);
