@@ -53,6 +53,8 @@ endfunction()
 
 zcsmgr_folder(common common PkgConfig::LIBCONFIG PkgConfig::JANSSON pthread)
 target_compile_definitions(common PUBLIC ZCSMGR_SYSTEMD=$<BOOL:${has_systemd}>)
+set_source_files_properties(common/helper_program.c PROPERTIES
+	COMPILE_DEFINITIONS ZCSMGR_PROGRAM_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/zcsmgr")
 # The core includes nothing but itself and the plain declarations of common/.
 zcsmgr_folder(core zcsmgr/core)
 target_include_directories(core PRIVATE common common/config)
@@ -62,6 +64,8 @@ zcsmgr_folder(simulator zcsmgr/simulator core common)
 zcsmgr_folder(loop zcsmgr/loop common PkgConfig::QB pthread)
 zcsmgr_folder(cluster zcsmgr/cluster loop PkgConfig::COROSYNC PkgConfig::QB pthread)
 zcsmgr_folder(resource zcsmgr/resource common PkgConfig::MOUNT PkgConfig::MNL PkgConfig::EXPAT)
+set_source_files_properties(zcsmgr/resource/drbd/drbd_validate_handler.c PROPERTIES
+	COMPILE_DEFINITIONS ZCSMGR_SBIN_DIR="${CMAKE_INSTALL_FULL_SBINDIR}")
 if(has_systemd)
 	target_link_libraries(resource PUBLIC PkgConfig::SYSTEMD)
 endif()
@@ -77,7 +81,7 @@ zcsmgr_folder(control zcsmgr/control record core cluster loop common PkgConfig::
 # What `zcsmgr check` looks at.
 zcsmgr_folder(check zcsmgr/check process core cluster resource host fencing common)
 # The glue between the core, corosync and all of these.
-zcsmgr_folder(daemon zcsmgr/daemon check control record process core cluster loop resource host
+zcsmgr_folder(daemon zcsmgr/daemon control record process core cluster loop resource host
 	fencing common PkgConfig::QB pthread)
 
 # Version, wire protocol and commit, for --version.
@@ -91,10 +95,12 @@ add_dependencies(this_version find_commit)
 
 add_executable(zcsmgrd zcsmgr/daemon/main.c)
 target_link_libraries(zcsmgrd PRIVATE daemon this_version)
+# What `zcsmgrd --check` runs.
+add_executable(zcsmgr-check zcsmgr/check/main.c)
+target_link_libraries(zcsmgr-check PRIVATE check)
+add_dependencies(zcsmgrd zcsmgr-check)
 
 zcsmgr_folder(cli zcsmgr/cli resource common)
-target_compile_definitions(cli PRIVATE
-	ZCSMGR_PROGRAM_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/zcsmgr")
 add_executable(zcsmgr zcsmgr/cli/main.c)
 target_link_libraries(zcsmgr PRIVATE cli this_version)
 # Of the resources it only asks DRBD, and needs none of their libraries.
@@ -132,7 +138,7 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME zcsmgr)
 include(cmake/prefix.cmake)
 install(TARGETS zcsmgrd RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(TARGETS zcsmgr-removable zcsmgr-simulate
+install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${import} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/import)
 

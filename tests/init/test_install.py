@@ -86,8 +86,8 @@ def test_the_unit_leaves_the_suite_its_threads(root):
 
 
 def test_who_has_no_configuration_is_told_of_an_example_that_is_there(root):
-    daemon = in_root(root, "/usr/local/sbin/zcsmgrd")
-    result = subprocess.run([daemon, "--check", "--config", root / "none.conf"],
+    check = in_root(root, "/usr/local/libexec/zcsmgr/zcsmgr-check")
+    result = subprocess.run([check, "text", root / "none.conf", root / "none.sock"],
                             capture_output=True, text=True)
     example = re.search(r"example (\S+\.conf)", result.stdout + result.stderr)
     assert example, result

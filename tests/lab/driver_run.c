@@ -181,7 +181,7 @@ static void call(const struct resource_driver *driver, struct driver_context *co
 	} else if (strcmp(function, "monitor") == 0) {
 		tell_verdict(context, driver->monitor(context));
 	} else if (strcmp(function, "validate") == 0) {
-		driver->validate(context, &report);
+		driver_validate(context, &report);
 	} else if (strcmp(function, "watch") == 0) {
 		driver->watch(context);
 	} else if (strcmp(function, "watch-leftover") == 0 && driver->watch_leftover) {

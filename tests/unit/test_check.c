@@ -31,6 +31,13 @@ const struct resource_driver *driver_find(enum resource_type type)
 	return &driver;
 }
 
+static void (*validate)(struct driver_context *context, struct driver_report *report);
+
+void driver_validate(struct driver_context *context, struct driver_report *report)
+{
+	validate(context, report);
+}
+
 static void find_nothing(struct driver_context *context, struct driver_report *report)
 {
 	(void)context;
@@ -136,7 +143,7 @@ static int set_up(void **state)
 {
 	(void)state;
 	folder_make(folder);
-	driver.validate = find_nothing;
+	validate = find_nothing;
 	write_config("");
 	return 0;
 }
@@ -278,7 +285,7 @@ static void a_file_with_passwords_that_others_may_read_is_an_error(void **state)
 static void what_drivers_find_is_shown_for_their_resource(void **state)
 {
 	(void)state;
-	driver.validate = find_something;
+	validate = find_something;
 	check_as("braavos", false);
 	assert_int_equal(code, CHECK_ERRORS);
 	assert_says("OK       zimbra/drbd: drbd is there on braavos\n");
@@ -290,7 +297,7 @@ static void what_drivers_find_is_shown_for_their_resource(void **state)
 static void what_a_process_is_called_is_no_finding_and_steers_no_terminal(void **state)
 {
 	(void)state;
-	driver.validate = find_a_name;
+	validate = find_a_name;
 	check_as("braavos", false);
 	assert_says("ERROR    zimbra/drbd: x OK       all: well [1A 2J? is in the way\n");
 	check_as("braavos", true);
@@ -308,7 +315,7 @@ static void a_driver_without_findings_is_shown_too(void **state)
 static void a_driver_that_crashes_is_an_error(void **state)
 {
 	(void)state;
-	driver.validate = find_crash;
+	validate = find_crash;
 	check_as("astapor", false);
 	assert_int_equal(code, CHECK_ERRORS);
 	assert_says("OK       zimbra/drbd: so far so good\n");
@@ -343,7 +350,7 @@ static void what_hangs_is_an_error_and_does_not_hang_the_check(void **state)
 static void a_node_of_no_service_is_a_warning(void **state)
 {
 	(void)state;
-	driver.validate = find_crash; /* is not called */
+	validate = find_crash; /* is not called */
 	check_as("volantis", false);
 	assert_int_equal(code, CHECK_WARNINGS);
 	assert_says("WARNING  volantis: no service names this node");
@@ -545,7 +552,7 @@ static void json_has_every_finding_once(void **state)
 	size_t i;
 
 	(void)state;
-	driver.validate = find_something;
+	validate = find_something;
 	check_as("astapor", true);
 	findings = json_loads(said, 0, NULL);
 	assert_true(json_is_array(findings));
@@ -979,7 +986,7 @@ static void the_hosts_whole_name_is_taken_if_the_file_has_it(void **state)
 	assert_int_equal(unshare(CLONE_NEWUTS), 0);
 	assert_int_equal(gethostname(host, sizeof(host)), 0);
 	assert_int_equal(sethostname("astapor.example.org", 19), 0);
-	driver.validate = find_something;
+	validate = find_something;
 	check_as(NULL, false);
 	assert_says("drbd is there on astapor\n");
 	snprintf(text, sizeof(text),

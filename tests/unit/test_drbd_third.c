@@ -333,7 +333,7 @@ static unsigned count_findings(void)
 	unsigned count = 0;
 
 	findings[0] = '\0';
-	drbd_driver.validate(&context, &report);
+	driver_validate(&context, &report);
 	for (const char *at = findings; *at; at++)
 		count += *at == '\n';
 	assert_non_null(strstr(findings, "a third replica is not supported"));

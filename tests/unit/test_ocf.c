@@ -413,7 +413,7 @@ static void assert_finds(const char *agent, const char *findings)
 
 	found[0] = '\0';
 	write_agent("agent", agent);
-	ocf_driver.validate(&context, &report);
+	driver_validate(&context, &report);
 	assert_string_equal(found, findings);
 }
 
@@ -492,9 +492,9 @@ static void metadata_that_cannot_be_read_is_told(void **state)
 	(void)state;
 	found[0] = '\0';
 	write_agent("agent", "exit 0\n");
-	ocf_driver.validate(&context, &report);
+	driver_validate(&context, &report);
 	write_agent("agent", "echo '<resource-agent><parameters>'; echo '<bad&>' >&2\n");
-	ocf_driver.validate(&context, &report);
+	driver_validate(&context, &report);
 	assert_non_null(strstr(found, "(there is none), so the options are not checked"));
 	assert_non_null(strstr(found, "(line 2: no element found), so the options"));
 }

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "check_subjects.h"
-#include "comparison_findings.h"
 #include "corosync_nodes.h"
 #include "host.h"
 

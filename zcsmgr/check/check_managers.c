@@ -12,7 +12,7 @@
 
 #include "boot_unit.h"
 #include "check_subjects.h"
-#include "comparison_findings.h"
+#include "host.h"
 #include "proc.h"
 
 #define END "end it, and see that it does not come back"

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "check_subjects.h"
-#include "comparison_findings.h"
 #include "control.h"
 #include "field.h"
+#include "host.h"
 
 /* The daemon's own deadline comes first, and tells which node is silent. */
 enum { SLACK_MS = 5000 };

@@ -3,8 +3,39 @@
 #include "check_subjects.h"
 #include "clocks.h"
 #include "executor_work.h"
+#include "process.h"
+#include "redact.h"
 
 enum { VALIDATE_MS = 20 * 1000 };
+
+/* Sends each finding from the child to its parent. */
+struct child_report {
+	struct driver_report report; /* first: send_finding() gets its address */
+	const struct resource_config *resource;
+	int fd;
+};
+
+static void send_finding(struct driver_report *report, enum finding finding, const char *text)
+{
+	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
+	const struct child_report *child = (struct child_report *)report;
+
+	snprintf(record.text, sizeof(record.text), "%s", text);
+	redact_resource(child->resource, record.text);
+	process_send(child->fd, &record);
+}
+
+/* Runs in the child. data is a struct executor_work. */
+static void validate(int fd, void *data)
+{
+	struct driver_context context = executor_work_context(data, fd);
+	struct child_report child = {
+		.report = {.add = send_finding}, .resource = context.resource, .fd = fd};
+	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
+
+	driver_validate(&context, &child.report);
+	process_send(fd, &record);
+}
 
 static void check_resource(struct check *check, const struct service_config *service, int index)
 {
@@ -17,7 +48,7 @@ static void check_resource(struct check *check, const struct service_config *ser
 	size_t before = json_array_size(check->findings);
 
 	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
-	check_child_run(check, object, executor_work_validate, &work, VALIDATE_MS);
+	check_child_run(check, object, validate, &work, VALIDATE_MS);
 	if (json_array_size(check->findings) == before)
 		check_report_add(check, FINDING_OK, object, "nothing is wrong with it");
 }

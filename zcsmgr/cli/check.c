@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb check: it runs `zcsmgrd --check`, since the daemon knows the drivers. */
+/* The verb check: it runs `zcsmgrd --check`, which knows the daemon's default paths. */
 #include <errno.h>
 #include <limits.h>
 #include <string.h>

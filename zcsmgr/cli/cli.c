@@ -350,3 +350,10 @@ enum cli_exit cli_main(int argc, char **argv, const struct version *build)
 	result = run_verb(&options, given, argc - optind, argv + optind);
 	return result == CLI_DONE && !output_written() ? CLI_FAILED : result;
 }
+
+const char *cli_color_name(const struct cli_options *options)
+{
+	static const char *const names[] = {"auto", "always", "never"}; /* by enum cli_color */
+
+	return names[options->color];
+}

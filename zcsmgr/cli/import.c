@@ -14,7 +14,7 @@ enum { TIMEOUT_MS = 60000 };
 
 enum cli_exit import_verb(const struct cli_options *options, char **arguments)
 {
-	const char *color = helper_program_color(options), *form = options->json ? "json" : "text";
+	const char *color = cli_color_name(options), *form = options->json ? "json" : "text";
 	char path[PATH_MAX], timeout[32];
 	/* -B: it leaves no compiled files behind, which no package would remove. */
 	const char *argv[] = {"python3", "-EsB", path, color, timeout, form, arguments[1], NULL};

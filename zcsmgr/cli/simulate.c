@@ -17,7 +17,7 @@ enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
 {
 	char path[PATH_MAX];
 	const char *argv[] = {path,
-			      helper_program_color(options),
+			      cli_color_name(options),
 			      options->json ? "json" : "text",
 			      options->all ? "all" : "brief",
 			      options->config ? options->config : CONFIG,

@@ -22,13 +22,17 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-#include "check.h"
 #include "daemon.h"
+#include "helper_program.h"
 #include "lock.h"
 #include "log.h"
 #include "notify.h"
 #include "resident.h"
 #include "version.h"
+
+#define CHECK_PROGRAM "zcsmgr-check"
+
+enum { CHECK_CANNOT_RUN = 2 }; /* the exit code of a check that has found errors */
 
 struct arguments {
 	struct daemon_options options;
@@ -299,24 +303,20 @@ static int run(const struct daemon_options *options)
 	return code;
 }
 
+/* The checks are a helper program. Returns only if it cannot be run. */
 static int check(const struct arguments *arguments)
 {
 	const struct daemon_options *options = &arguments->options;
-	char socket[CONFIG_PATH_SIZE];
+	const char *form = !arguments->check ? "host" : arguments->json ? "json" : "text";
+	char socket[CONFIG_PATH_SIZE], path[PATH_MAX];
 
 	snprintf(socket, sizeof(socket), "%s/zcsmgr.sock", options->run_directory);
-	return check_run(options->config_path, arguments->node,
-			 arguments->socket ? arguments->socket : socket, arguments->json, stdout);
-}
-
-/* Messages of libraries and tools must not get into the answer. */
-static int tell_host(const struct arguments *arguments)
-{
-	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-
-	if (null >= 0)
-		dup2(null, STDERR_FILENO);
-	return check_tell_host(arguments->options.config_path, arguments->node, stdout);
+	helper_program_path(CHECK_PROGRAM, F_OK, path);
+	execl(path, CHECK_PROGRAM, form, options->config_path,
+	      arguments->socket ? arguments->socket : socket, arguments->node, NULL);
+	fprintf(stderr, "zcsmgrd: cannot run %s: %s; reinstall the package zcsmgr\n", path,
+		strerror(errno));
+	return CHECK_CANNOT_RUN;
 }
 
 int main(int argc, char **argv)
@@ -330,10 +330,8 @@ int main(int argc, char **argv)
 	if (!is_new_enough())
 		return EX_CONFIG;
 	limit_cores();
-	if (arguments.check)
+	if (arguments.check || arguments.tell_host)
 		return check(&arguments);
-	if (arguments.tell_host)
-		return tell_host(&arguments);
 	if (geteuid() != 0) {
 		fputs("zcsmgrd: must be run by root\n", stderr);
 		return EX_NOPERM;

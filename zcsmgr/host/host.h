@@ -15,6 +15,16 @@
 
 #include "config.h"
 
+enum {
+	CHECK_HOST_MS = 120 * 1000, /* to check one host, including its fence agents */
+	COMPARISON_MS = CHECK_HOST_MS + 10 * 1000, /* for the answers of all nodes */
+};
+
+/* How the objects of findings begin whose errors break a failover. Peers of other versions compare
+   these texts, so they must not change. */
+#define CHECK_ADDRESS "corosync's address"
+#define CHECK_MANAGER "another cluster manager"
+
 /* Returns all facts of this host in a new object. This may take long, or never end if the host's
    disks or name service hang. The facts reveal no file contents. */
 json_t *host_facts(const struct config *config, const char *node);

@@ -48,7 +48,7 @@ static int tell_line(struct driver_context *context, const char *line)
 	return process_send(context->fd, &record);
 }
 
-static struct driver_context make_context(const struct executor_work *child, int fd)
+struct driver_context executor_work_context(const struct executor_work *child, int fd)
 {
 	const struct executor_order *order = &child->order;
 
@@ -97,7 +97,7 @@ static enum outcome run(const struct resource_driver *driver, enum operation ope
 
 static void carry_out(const struct executor_work *child, int fd)
 {
-	struct driver_context context = make_context(child, fd);
+	struct driver_context context = executor_work_context(child, fd);
 	struct process_record record = {.kind = PROCESS_OUTCOME};
 
 	record.value =
@@ -118,7 +118,7 @@ void executor_work_operation(int fd, void *data)
 
 void executor_work_watch(int fd, void *data)
 {
-	struct driver_context context = make_context(data, fd);
+	struct driver_context context = executor_work_context(data, fd);
 
 	driver_find(context.resource->type)->watch(&context);
 }
@@ -136,34 +136,5 @@ void executor_work_fence(int fd, void *data)
 				    record.text, sizeof(record.text))
 			       ? OUTCOME_OK
 			       : OUTCOME_FAILED;
-	process_send(fd, &record);
-}
-
-/* ---- check ---------------------------------------------------------------------------------- */
-
-struct telling_report {
-	struct driver_report report; /* first: add() gets its address */
-	const struct resource_config *resource;
-	int fd;
-};
-
-static void add(struct driver_report *report, enum finding finding, const char *text)
-{
-	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
-	const struct telling_report *telling = (struct telling_report *)report;
-
-	set_text(&record, text, strlen(text));
-	redact_resource(telling->resource, record.text);
-	process_send(telling->fd, &record);
-}
-
-void executor_work_validate(int fd, void *data)
-{
-	struct driver_context context = make_context(data, fd);
-	struct telling_report telling = {
-		.report = {.add = add}, .resource = context.resource, .fd = fd};
-	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
-
-	driver_find(context.resource->type)->validate(&context, &telling.report);
 	process_send(fd, &record);
 }

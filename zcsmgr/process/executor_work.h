@@ -29,6 +29,8 @@ struct executor_work {
 void executor_work_operation(int fd, void *data); /* reports one outcome for each order */
 void executor_work_watch(int fd, void *data);	  /* reports verdicts and storage */
 void executor_work_fence(int fd, void *data);	  /* reports OUTCOME_OK or OUTCOME_FAILED */
-void executor_work_validate(int fd, void *data);  /* reports findings, then OUTCOME_OK */
+
+/* The context for a driver that runs in a child and reports on fd. */
+struct driver_context executor_work_context(const struct executor_work *child, int fd);
 
 #endif

@@ -53,7 +53,7 @@ struct driver_context {
 	int fd; /* used by tell_*() */
 };
 
-/* A finding of validate(). */
+/* A finding of driver_validate(). */
 enum finding { FINDING_OK, FINDING_WARNING, FINDING_ERROR };
 
 struct driver_report {
@@ -72,8 +72,6 @@ void driver_report(struct driver_report *report, enum finding finding, const cha
 	__attribute__((format(printf, 3, 4)));
 
 struct resource_driver {
-	/* Checks the configuration against this host, for `check`. Changes nothing. */
-	void (*validate)(struct driver_context *context, struct driver_report *report);
 	enum outcome (*probe)(struct driver_context *context);
 	/* Both succeed, too, if the resource is up or down already. */
 	enum outcome (*start)(struct driver_context *context);
@@ -107,6 +105,10 @@ struct resource_driver {
 };
 
 const struct resource_driver *driver_find(enum resource_type type);
+
+/* Checks the configuration of a resource against this host, for `check`. Changes nothing. It is
+   not part of the driver, so that the daemon does not link the checks. */
+void driver_validate(struct driver_context *context, struct driver_report *report);
 
 /* Where drivers keep files that must not outlive a boot. May be set before the first child is
    started. */

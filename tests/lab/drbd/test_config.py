@@ -57,7 +57,7 @@ exit 1""")
     found = findings(driver, "error", path=fake)
     assert len(found) == (said is not None)
     for one in found:
-        assert said in one and 'put "/usr/sbin/zcsmgr drbd-fence-peer" in its place' in one
+        assert said in one and 'put "/usr/local/sbin/zcsmgr drbd-fence-peer" in its place' in one
 
 
 def test_a_daemon_elsewhere_is_asked_at_its_socket(pair: Pair) -> None:

@@ -278,7 +278,7 @@ def test_dangerous_options_are_found(pair, a, line, level, text):
     (f"disk {{ fencing resource-only; }} handlers {{ fence-peer {HANDLER}; }}",
      "fencing resource-only lets"),
     ("disk { fencing resource-and-stonith; }",
-     'there is no fence-peer handler; add `handlers { fence-peer "/usr/sbin/zcsmgr '
+     'there is no fence-peer handler; add `handlers { fence-peer "/usr/local/sbin/zcsmgr '
      'drbd-fence-peer"; }`'),
     (FENCED.replace(HANDLER, '"/usr/lib/drbd/crm-fence-peer.sh"'),
      "knows nothing of this cluster"),

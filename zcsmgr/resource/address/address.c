@@ -335,7 +335,6 @@ static enum outcome address_start(struct driver_context *context)
 }
 
 const struct resource_driver address_driver = {
-	.validate = address_validate,
 	.probe = address_probe,
 	.start = address_start,
 	.stop = address_stop,

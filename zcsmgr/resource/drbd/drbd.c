@@ -242,7 +242,6 @@ static enum outcome drbd_resume(struct driver_context *context)
 }
 
 const struct resource_driver drbd_driver = {
-	.validate = drbd_validate,
 	.probe = drbd_probe,
 	.start = drbd_start,
 	.stop = drbd_stop,

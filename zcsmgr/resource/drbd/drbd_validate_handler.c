@@ -16,13 +16,12 @@ enum {
 	ANSWERS_NOTHING = 1, /* of `zcsmgr drbd-fence-peer`, when no resource is named */
 };
 
-/* What should stand in the file: the program beside the one that runs, since a package and a build
-   of one's own are in different folders. */
+/* The path that the DRBD configuration should name: in the build folder, or as installed. */
 static void find_program(char *path, size_t size)
 {
 	program_beside("zcsmgr", path, size);
 	if (access(path, X_OK) != 0)
-		snprintf(path, size, "/usr/sbin/zcsmgr");
+		snprintf(path, size, ZCSMGR_SBIN_DIR "/zcsmgr");
 }
 
 /* Whether a handler runs `zcsmgr drbd-fence-peer` and nothing else. The program may be in any

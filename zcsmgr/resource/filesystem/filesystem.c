@@ -153,7 +153,6 @@ static enum outcome filesystem_start(struct driver_context *context)
 }
 
 const struct resource_driver filesystem_driver = {
-	.validate = filesystem_validate,
 	.probe = filesystem_probe,
 	.start = filesystem_start,
 	.stop = filesystem_stop,

@@ -177,7 +177,6 @@ static enum outcome lvm_stop(struct driver_context *context)
 }
 
 const struct resource_driver lvm_driver = {
-	.validate = lvm_validate,
 	.probe = lvm_probe,
 	.start = lvm_start,
 	.stop = lvm_stop,

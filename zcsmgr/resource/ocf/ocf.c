@@ -241,7 +241,6 @@ static enum outcome stop(struct driver_context *context)
 }
 
 const struct resource_driver ocf_driver = {
-	.validate = ocf_validate,
 	.probe = probe,
 	.start = start,
 	.stop = stop,

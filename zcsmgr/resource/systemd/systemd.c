@@ -260,7 +260,6 @@ static enum outcome systemd_start(struct driver_context *context)
 }
 
 const struct resource_driver systemd_driver = {
-	.validate = systemd_validate,
 	.probe = systemd_probe,
 	.start = systemd_start,
 	.stop = systemd_stop,

@@ -14,7 +14,6 @@
 #include "zimbra_operator.h"
 #include "zimbra_pid_files.h"
 #include "zimbra_process.h"
-#include "zimbra_validate.h"
 #include "zimbra_watch.h"
 
 #include <errno.h>
@@ -385,7 +384,6 @@ static enum outcome stop(struct driver_context *context)
 }
 
 const struct resource_driver zimbra_driver = {
-	.validate = zimbra_validate,
 	.probe = probe_patiently,
 	.start = start,
 	.stop = stop,

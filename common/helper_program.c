@@ -12,10 +12,3 @@ void helper_program_path(const char *name, int mode, char path[PATH_MAX])
 	if (access(path, mode) != 0)
 		snprintf(path, PATH_MAX, ZCSMGR_PROGRAM_DIR "/%s", name);
 }
-
-const char *helper_program_color(const struct cli_options *options)
-{
-	static const char *const colors[] = {"auto", "always", "never"}; /* by enum cli_color */
-
-	return colors[options->color];
-}

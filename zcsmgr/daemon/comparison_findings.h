@@ -16,16 +16,9 @@
 
 #include "config.h"
 #include "core.h"
+#include "host.h"
 
-enum {
-	COMPARISON_PROTOCOL = 4,    /* the first version whose daemons can be asked */
-	CHECK_HOST_MS = 120 * 1000, /* for one host, including its fence agents */
-	COMPARISON_MS = CHECK_HOST_MS + 10 * 1000, /* within which every question is answered */
-};
-
-/* How the objects of findings begin whose errors break a takeover. */
-#define CHECK_ADDRESS "corosync's address"
-#define CHECK_MANAGER "another cluster manager"
+enum { COMPARISON_PROTOCOL = 4 }; /* the first version whose daemons can be asked */
 
 struct check_host {
 	const char *config_path;

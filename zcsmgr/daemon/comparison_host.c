@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What this host tells other nodes. */
+/* Runs the checks of this host for the comparison of the nodes. */
 #include <stdio.h>
 #include <string.h>
 
-#include "check_report.h"
 #include "cluster.h"
 #include "comparison_findings.h"
 #include "operation.h"
@@ -25,7 +24,7 @@ void check_host_run(int fd, void *data)
 	static char output[CLUSTER_MESSAGE_SIZE];
 	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
 
-	if (program_read(argv, CHECK_HOST_MS, output, sizeof(output)) == CHECK_OK)
+	if (program_read(argv, CHECK_HOST_MS, output, sizeof(output)) == 0)
 		outcome.value = OUTCOME_OK;
 	for (const char *at = output; *at && outcome.value == OUTCOME_OK;) {
 		struct process_record piece = {.kind = PROCESS_LINE};

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * zcsmgr-check text|json|host CONFIG SOCKET [NODE]
+ *
+ * The helper program behind `zcsmgrd --check` and `zcsmgrd --tell-host`. After a package upgrade
+ * the older daemon runs the newer helper until it is restarted, so these arguments must not change.
+ */
+#include <fcntl.h>
+#include <string.h>
+#include <sysexits.h>
+#include <unistd.h>
+
+#include "check.h"
+
+/* Messages of libraries and tools must not get into the answer. */
+static int print_host(const char *config_path, const char *node)
+{
+	int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+
+	if (null >= 0)
+		dup2(null, STDERR_FILENO);
+	return check_tell_host(config_path, node, stdout);
+}
+
+int main(int argc, char **argv)
+{
+	if (argc != 4 && argc != 5) {
+		fputs("zcsmgr-check is a helper program; run `zcsmgr check`\n", stderr);
+		return EX_USAGE;
+	}
+	if (strcmp(argv[1], "host") == 0)
+		return print_host(argv[2], argv[4]);
+	return check_run(argv[2], argv[4], argv[3], strcmp(argv[1], "json") == 0, stdout);
+}
