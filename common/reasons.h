@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The reasons for decisions. The core reports codes with arguments; names_reason() makes sentences
- * of them for the journal, status, why and refusals.
+ * of them for the event log, status, why and refusals.
  *
  * In a sentence, {service} {node} {other} {resource} stand for names, {n} for the number, and {s}
  * for the number as milliseconds, shown in seconds. [Text in brackets] is left out if the number is

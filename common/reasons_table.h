@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The table of reasons; see reasons.h. Codes are stable: scripts read them in the journal. */
+/* The table of reasons; see reasons.h. Codes are stable: scripts read them in the event log. */
 #ifndef ZCSMGR_REASONS_TABLE_H
 #define ZCSMGR_REASONS_TABLE_H
 
@@ -8,280 +8,280 @@
 	REASON(NONE, INFO, "") \
 	/* cluster */ \
 	REASON(CONNECTED, INFO, "connected to corosync") \
-	REASON(DISCONNECTED, WARNING, "contact with corosync is lost: services that run keep running, nothing is started or fenced") \
-	REASON(VIEW, INFO, "nodes present: {n}") \
-	REASON(NODE_JOINED, NOTICE, "{node} has joined") \
-	REASON(NODE_LEFT, NOTICE, "{node} has left in order and holds nothing") \
-	REASON(NODE_PROCDOWN, WARNING, "the daemon of {node} is gone") \
-	REASON(NODE_LOST, WARNING, "contact with {node} is lost[; it was last heard {s} s ago]") \
-	REASON(NODE_SILENT, WARNING, "the daemon of {node} has been silent for {s} s") \
-	REASON(NODE_HEARD, INFO, "{node} is heard again") \
-	REASON(NODE_LEAPS, ERROR, "a message of {node} has impossibly high numbers and is refused; if this happens again, run `systemctl restart zcsmgr` there, and please report it with the journal") \
-	REASON(QUORATE, NOTICE, "this partition is quorate") \
-	REASON(INQUORATE, WARNING, "this partition is not quorate") \
+	REASON(DISCONNECTED, WARNING, "lost the connection to corosync: running services keep running, but nothing is started or fenced") \
+	REASON(VIEW, INFO, "cluster membership: {n} online") \
+	REASON(NODE_JOINED, NOTICE, "{node} joined the cluster") \
+	REASON(NODE_LEFT, NOTICE, "{node} left the cluster cleanly and runs no service") \
+	REASON(NODE_PROCDOWN, WARNING, "zcsmgrd on {node} is no longer running") \
+	REASON(NODE_LOST, WARNING, "{node} is unreachable[; last heard from {s} s ago]") \
+	REASON(NODE_SILENT, WARNING, "zcsmgrd on {node} has sent no heartbeat for {s} s") \
+	REASON(NODE_HEARD, INFO, "zcsmgrd on {node} is responding again") \
+	REASON(NODE_LEAPS, ERROR, "rejected a message from {node}: its counters are impossibly high. If this recurs, run `systemctl restart zcsmgr` on {node}, and report a bug with the event log") \
+	REASON(QUORATE, NOTICE, "this partition has quorum") \
+	REASON(INQUORATE, WARNING, "this partition has no quorum") \
 	/* service */ \
-	REASON(PROBED_UP, NOTICE, "{service} runs here already; it is adopted without a restart") \
-	REASON(PROBED_DOWN, INFO, "{service} is not running here") \
-	REASON(PROBED_PARTIAL, WARNING, "only a part of {service} is up here; that part is stopped") \
-	REASON(PROBED_HALF_UP, NOTICE, "only a part of {service} is up here; it is in maintenance, so it is left as it is") \
-	REASON(LEFTOVER, WARNING, "{resource} of {service} was found on this node, which does not hold {service}: it is stopped") \
-	REASON(LEFTOVER_STAYS, ERROR, "{resource} of {service} is still on this node, or there again, although this node does not hold {service}: find out what starts it") \
-	REASON(ELECTED, NOTICE, "{node} is elected for {service}") \
-	REASON(CLEARED_RELEASED, INFO, "{service} does not run on {node}: its daemon says that it holds nothing") \
-	REASON(CLEARED_INTERLOCK, INFO, "{service} does not run on {node}: DRBD is connected and shows {node} as Secondary") \
-	REASON(CLEARED_FENCED, NOTICE, "{service} does not run on {node}: the node was fenced") \
-	REASON(CLEARED_CONFIRMED, NOTICE, "{service} does not run on {node}: the operator confirmed that the node is down") \
-	REASON(CLEARED_EXPIRED, NOTICE, "{service} does not run on {node}: the node's lease and its watchdog have run out") \
-	REASON(CLEARED_WITNESSED, NOTICE, "{service} does not run on {node}: another node has seen that this node held it last, and the disk here knows that the copy on {node} is outdated") \
-	REASON(CLEARED_LEFT, INFO, "{service} does not run on {node}: the node left in order") \
-	REASON(ACQUIRED, NOTICE, "{node} has acquired {service}, epoch {n}") \
-	REASON(STARTING, INFO, "{resource} of {service} is being started") \
-	REASON(STARTED, INFO, "{resource} of {service} is started, after {s} s") \
-	REASON(ACTIVE_UNTIL, NOTICE, "{service} is up to {resource} on {node}; the resources above are left to the operator") \
-	REASON(ACTIVE, NOTICE, "{service} is active on {node}[, after {s} s]") \
-	REASON(STOPPING, INFO, "{resource} of {service} is being stopped") \
-	REASON(STOPPED_STEP, INFO, "{resource} of {service} is stopped, after {s} s") \
-	REASON(RELEASED, NOTICE, "{node} has released {service}") \
-	REASON(START_FAILED, ERROR, "{resource} of {service} could not be started") \
-	REASON(START_TIMEOUT, ERROR, "{resource} of {service} was not up within its start timeout") \
-	REASON(START_FOREIGN, ERROR, "{resource} of {service} is used by another machine") \
-	REASON(STOP_FAILED, ERROR, "{resource} of {service} could not be stopped") \
-	REASON(STOP_TIMEOUT, ERROR, "{resource} of {service} was not down within its stop timeout") \
-	REASON(STAYS, ERROR, "{resource} of {service} is in use and cannot be stopped, so {service} stays on {node}, and what was stopped of it is started again") \
-	REASON(OPERATION_STUCK, ERROR, "a process that works on {resource} of {service} cannot be killed; the service is not released") \
-	REASON(OPERATION_UNSTUCK, NOTICE, "the process that worked on {resource} of {service} and could not be killed has ended") \
-	REASON(LOOK_STUCK, ERROR, "{node} cannot find out which machine answers for the address of {service}: the process that asks cannot be killed") \
-	REASON(RESOURCE_FAILED, ERROR, "{resource} of {service} has failed") \
-	REASON(RESOURCE_GONE, ERROR, "{resource} of {service} has vanished") \
-	REASON(RESOURCE_NO_ANSWER, WARNING, "{resource} of {service} does not answer in time") \
-	REASON(MENDING, WARNING, "{resource} of {service} was lost: it is restored, and the resources above it are left running") \
-	REASON(MENDED, NOTICE, "{resource} of {service} is restored, after {s} s") \
-	REASON(MEND_FAILED, ERROR, "{resource} of {service} could not be restored") \
-	REASON(MEND_ENDLESS, ERROR, "{resource} of {service} is lost again and again: something removes it, and that now counts as a failure") \
-	REASON(CARRIER_LOST, WARNING, "{node} has no carrier on the interface of {service}: look at the cable and the switch") \
-	REASON(CARRIER_OK, NOTICE, "{node} has a carrier again on the interface of {service}") \
-	REASON(GATEWAY_LOST, WARNING, "{node} does not reach the gateway: check its uplink, and `gateway` in zcsmgr.conf") \
-	REASON(GATEWAY_OK, NOTICE, "{node} reaches the gateway again") \
-	REASON(CARRIER_MOVE, WARNING, "clients of {service} cannot reach {node}, but they can reach another node: {service} moves there") \
-	REASON(RESTART, NOTICE, "{resource} of {service} is restarted here; this is restart {n} within the restart window") \
-	REASON(MOVE_FAILED_HERE, NOTICE, "{service} has used up its restarts on {node} and moves away") \
-	REASON(BARRED, WARNING, "{node} is barred for {service} until `zcsmgr cleanup {service}`, or until {service} has run well elsewhere for long") \
-	REASON(UNBARRED, NOTICE, "{node} is no longer barred for {service}") \
-	REASON(RETRY_LATER, WARNING, "{service} has failed on every node that could run it; it is tried again in {s} s") \
-	REASON(SUPERSEDED, ERROR, "{service} was acquired by {node} with a higher epoch: it is stopped here") \
-	REASON(LEASE_ENDED, ERROR, "this node has been out of the majority for longer than its lease and still holds something: it is reset") \
-	REASON(LEASE_LAPSED, WARNING, "this node may have been out of the majority for longer than its lease: whether its copies are current must be proved again") \
-	REASON(REPLICA_EXPIRED, ERROR, "the replica of {service} on {node} no longer counts as current: continue_alone_after has passed, so the peer may be writing alone") \
-	REASON(CONTINUING_ALONE, WARNING, "{node} could not be fenced within continue_alone_after: {service} resumes writing without its replica") \
-	REASON(CLOCK_JUMPED, NOTICE, "the clock of {node} has jumped, as after a pause of a virtual machine: its replicas count as current only while DRBD is connected or once the peer has answered") \
-	REASON(RESET_STOP, ERROR, "{resource} of {service} cannot be stopped: this node is going to be reset") \
-	REASON(RESET_SUPERSEDED, ERROR, "{service} runs here, but {node} has acquired it: this node is reset") \
-	REASON(RESET, ERROR, "this node is reset") \
-	REASON(WATCHDOG_ARMED, NOTICE, "the watchdog is armed, it fires after {s} s") \
-	REASON(WATCHDOG_DISARMED, NOTICE, "the watchdog is not armed") \
-	REASON(WATCHDOG_KEPT, WARNING, "the watchdog stays armed, since not every node knows that this daemon ends; it resets this node unless a daemon runs again within half its timeout") \
-	REASON(OUTDATING, NOTICE, "the copy of {service} here is marked outdated: {node} goes on without it") \
-	REASON(OUTDATE_FAILED, ERROR, "the copy of {service} here could not be marked outdated; it is tried again") \
-	REASON(FENCE_PEER_ASKED, WARNING, "the kernel asks what has become of the other copy of {service}") \
-	REASON(FENCE_PEER_ANSWERED, NOTICE, "the kernel is told what has become of the other copy of {service}: answer {n}") \
-	REASON(RESUMING, NOTICE, "the frozen disk of {service} is resumed without its peer") \
-	REASON(RESUME_FAILED, ERROR, "the frozen disk of {service} could not be resumed; it is tried again") \
-	REASON(DISCARDING, WARNING, "the operator discards the changes that only the copy of {service} on {node} has") \
-	REASON(DISCARDED, NOTICE, "the copy of {service} here has discarded its own changes and is renewed from the other one") \
-	REASON(DISCARD_FAILED, ERROR, "the changes of the copy of {service} here could not be discarded: the copy is as it was") \
-	REASON(RECONNECT_FAILED, ERROR, "the copy of {service} here is kept, but the other one has not connected to it") \
-	REASON(MOVING, NOTICE, "{service} moves to {node}") \
+	REASON(PROBED_UP, NOTICE, "{service}: already running on this node; adopted without a restart") \
+	REASON(PROBED_DOWN, INFO, "{service}: not running on this node") \
+	REASON(PROBED_PARTIAL, WARNING, "{service}: only partly running on this node; stopping its resources") \
+	REASON(PROBED_HALF_UP, NOTICE, "{service}: only partly running on this node; left as it is because of maintenance mode") \
+	REASON(LEFTOVER, WARNING, "{service}: resource {resource} is running on this node, which is not the active node; stopping it") \
+	REASON(LEFTOVER_STAYS, ERROR, "{service}: resource {resource} is still running, or running again, on this node, which is not the active node. Find out what starts it") \
+	REASON(ELECTED, NOTICE, "{service}: {node} was elected to run it") \
+	REASON(CLEARED_RELEASED, INFO, "{service}: not running on {node}, as reported by zcsmgrd there") \
+	REASON(CLEARED_INTERLOCK, INFO, "{service}: not running on {node}: DRBD is connected and shows {node} as Secondary") \
+	REASON(CLEARED_FENCED, NOTICE, "{service}: not running on {node}, which was fenced") \
+	REASON(CLEARED_CONFIRMED, NOTICE, "{service}: not running on {node}, which the operator confirmed down") \
+	REASON(CLEARED_EXPIRED, NOTICE, "{service}: not running on {node}, whose lease and watchdog have expired") \
+	REASON(CLEARED_WITNESSED, NOTICE, "{service}: not running on {node}: another node confirms that this node was active last, and the local disk marks the replica on {node} as outdated") \
+	REASON(CLEARED_LEFT, INFO, "{service}: not running on {node}, which left the cluster cleanly") \
+	REASON(ACQUIRED, NOTICE, "{service}: acquired by {node} (epoch {n})") \
+	REASON(STARTING, INFO, "{service}: starting resource {resource}") \
+	REASON(STARTED, INFO, "{service}: resource {resource} started in {s} s") \
+	REASON(ACTIVE_UNTIL, NOTICE, "{service}: started up to resource {resource} on {node}; the remaining resources are left to the operator") \
+	REASON(ACTIVE, NOTICE, "{service}: active on {node}[ after {s} s]") \
+	REASON(STOPPING, INFO, "{service}: stopping resource {resource}") \
+	REASON(STOPPED_STEP, INFO, "{service}: resource {resource} stopped in {s} s") \
+	REASON(RELEASED, NOTICE, "{service}: released by {node}") \
+	REASON(START_FAILED, ERROR, "{service}: resource {resource} failed to start") \
+	REASON(START_TIMEOUT, ERROR, "{service}: resource {resource} did not start within its start_timeout") \
+	REASON(START_FOREIGN, ERROR, "{service}: resource {resource} is in use by another machine") \
+	REASON(STOP_FAILED, ERROR, "{service}: resource {resource} failed to stop") \
+	REASON(STOP_TIMEOUT, ERROR, "{service}: resource {resource} did not stop within its stop_timeout") \
+	REASON(STAYS, ERROR, "{service}: resource {resource} is busy and cannot be stopped; the service stays on {node}, and its stopped resources are restarted") \
+	REASON(OPERATION_STUCK, ERROR, "{service}: an operation on resource {resource} is hung and cannot be killed; the service is not released") \
+	REASON(OPERATION_UNSTUCK, NOTICE, "{service}: the hung operation on resource {resource} has ended") \
+	REASON(LOOK_STUCK, ERROR, "{service}: {node} cannot check whether the VIP is in use: the probe is hung and cannot be killed") \
+	REASON(RESOURCE_FAILED, ERROR, "{service}: resource {resource} failed") \
+	REASON(RESOURCE_GONE, ERROR, "{service}: resource {resource} disappeared") \
+	REASON(RESOURCE_NO_ANSWER, WARNING, "{service}: the monitor of resource {resource} timed out") \
+	REASON(MENDING, WARNING, "{service}: resource {resource} disappeared; restoring it without restarting the resources above it") \
+	REASON(MENDED, NOTICE, "{service}: resource {resource} restored in {s} s") \
+	REASON(MEND_FAILED, ERROR, "{service}: resource {resource} could not be restored") \
+	REASON(MEND_ENDLESS, ERROR, "{service}: resource {resource} keeps disappearing: something removes it. This now counts as a failure") \
+	REASON(CARRIER_LOST, WARNING, "{service}: the VIP's interface on {node} has no carrier. Check the cable and the switch") \
+	REASON(CARRIER_OK, NOTICE, "{service}: the VIP's interface on {node} has a carrier again") \
+	REASON(GATEWAY_LOST, WARNING, "{node} cannot reach the gateway. Check its uplink, and `gateway` in zcsmgr.conf") \
+	REASON(GATEWAY_OK, NOTICE, "{node} can reach the gateway again") \
+	REASON(CARRIER_MOVE, WARNING, "{service}: failover begins: clients cannot reach {node}, but can reach another node") \
+	REASON(RESTART, NOTICE, "{service}: restarting resource {resource} on this node (restart {n} within restart.window)") \
+	REASON(MOVE_FAILED_HERE, NOTICE, "{service}: no restarts left on {node}; stopping it there for failover") \
+	REASON(BARRED, WARNING, "{service}: banned from {node} until you run `zcsmgr cleanup {service}`, or until it has run well for at least restart.window") \
+	REASON(UNBARRED, NOTICE, "{service}: no longer banned from {node}") \
+	REASON(RETRY_LATER, WARNING, "{service}: failed on every eligible node; retrying in {s} s") \
+	REASON(SUPERSEDED, ERROR, "{service}: {node} acquired it with a higher epoch; stopping it on this node") \
+	REASON(LEASE_ENDED, ERROR, "lease expired: this node has been without quorum for too long and still runs resources; self-fencing") \
+	REASON(LEASE_LAPSED, WARNING, "lease lapsed: this node may have been without quorum for too long, so its replicas must be proved up to date again") \
+	REASON(REPLICA_EXPIRED, ERROR, "{service}: the replica on {node} no longer counts as up to date: continue_alone_after has passed, so the peer may be writing alone") \
+	REASON(CONTINUING_ALONE, WARNING, "{service}: resuming writes without the peer's replica: {node} could not be fenced within continue_alone_after") \
+	REASON(CLOCK_JUMPED, NOTICE, "the clock of {node} jumped, as after a pause of a virtual machine: its replicas count as up to date only while DRBD is connected or once the peer has answered") \
+	REASON(RESET_STOP, ERROR, "{service}: resource {resource} cannot be stopped; this node will self-fence") \
+	REASON(RESET_SUPERSEDED, ERROR, "{service}: running on this node, but {node} has acquired it; self-fencing") \
+	REASON(RESET, ERROR, "self-fencing: this node reboots now") \
+	REASON(WATCHDOG_ARMED, NOTICE, "watchdog armed with a timeout of {s} s") \
+	REASON(WATCHDOG_DISARMED, NOTICE, "watchdog is not armed") \
+	REASON(WATCHDOG_KEPT, WARNING, "watchdog stays armed, because not every node knows that zcsmgrd is exiting. It reboots this node unless zcsmgrd runs again within half the watchdog timeout") \
+	REASON(OUTDATING, NOTICE, "{service}: marking the local replica outdated: {node} continues without it") \
+	REASON(OUTDATE_FAILED, ERROR, "{service}: failed to mark the local replica outdated; retrying") \
+	REASON(FENCE_PEER_ASKED, WARNING, "{service}: DRBD called the fence-peer handler") \
+	REASON(FENCE_PEER_ANSWERED, NOTICE, "{service}: DRBD fence-peer handler returned {n}") \
+	REASON(RESUMING, NOTICE, "{service}: resuming suspended DRBD I/O without the peer") \
+	REASON(RESUME_FAILED, ERROR, "{service}: failed to resume suspended DRBD I/O; retrying") \
+	REASON(DISCARDING, WARNING, "{service}: the operator requested to discard the changes that only the replica on {node} has") \
+	REASON(DISCARDED, NOTICE, "{service}: the local replica discarded its changes and resyncs from the peer") \
+	REASON(DISCARD_FAILED, ERROR, "{service}: failed to discard the changes of the local replica, which is unchanged") \
+	REASON(RECONNECT_FAILED, ERROR, "{service}: the local replica is kept, but the peer has not reconnected to it") \
+	REASON(MOVING, NOTICE, "{service}: moving to {node}") \
 	/* fencing and operator */ \
-	REASON(SLEPT, WARNING, "this daemon stood still for a while: what it knew of other nodes may be out of date") \
-	REASON(REVIVING, WARNING, "no machine answers for the address of {service}, and only {node} has a current copy: {node} will be switched off and on") \
-	REASON(FENCING, WARNING, "{node} is being fenced") \
-	REASON(FENCED, WARNING, "{node} is fenced: it is switched off") \
-	REASON(FENCED_LATE, NOTICE, "{node} is back before its power was cut: that is called off") \
-	REASON(FENCE_FAILED, ERROR, "fencing {node} has failed[; it is tried again in {s} s]") \
-	REASON(POWERED_ON, NOTICE, "{node} is switched on again") \
-	REASON(POWER_ON_FAILED, WARNING, "{node} could not be switched on again") \
-	REASON(AGENT_FAILS, WARNING, "the fence agent of {node} does not answer, so {node} could not be fenced if it were lost; `zcsmgr check` tries the agents and tells more") \
-	REASON(AGENT_MISTAKEN, WARNING, "a fence agent of {node} says that {node} is off, although it is in contact: switch on the power supply that was left off, or correct the address, plug or port in the agent's options if it asks about another machine; `zcsmgr check` tries the agents") \
-	REASON(AGENT_DEGRADED, WARNING, "a fence agent of {node} does not answer; another fencing level can still fence {node}; run `zcsmgr check`") \
-	REASON(AGENT_WORKS, NOTICE, "the fence agent of {node} works again") \
-	REASON(CONFIRMED_DOWN, WARNING, "the operator confirms that {node} is down") \
+	REASON(SLEPT, WARNING, "zcsmgrd was stalled or paused: its view of the other nodes may be out of date") \
+	REASON(REVIVING, WARNING, "{service}: the VIP does not answer, and only {node} has an up-to-date replica; {node} will be power-cycled") \
+	REASON(FENCING, WARNING, "fencing {node}") \
+	REASON(FENCED, WARNING, "{node} was fenced (powered off)") \
+	REASON(FENCED_LATE, NOTICE, "fencing of {node} cancelled: the node came back before it was powered off") \
+	REASON(FENCE_FAILED, ERROR, "fencing of {node} failed[; retrying in {s} s]") \
+	REASON(POWERED_ON, NOTICE, "{node} was powered on again") \
+	REASON(POWER_ON_FAILED, WARNING, "failed to power {node} on again") \
+	REASON(AGENT_FAILS, WARNING, "the fence agent for {node} does not respond, so {node} cannot be fenced if it fails. For details, run `zcsmgr check`") \
+	REASON(AGENT_MISTAKEN, WARNING, "a fence agent reports {node} as powered off, but {node} is online. Turn on the power supply that was left off, or correct the agent's address, plug or port if it points to another machine. Then run `zcsmgr check`") \
+	REASON(AGENT_DEGRADED, WARNING, "a fence agent for {node} does not respond; another fencing level can still fence {node}. For details, run `zcsmgr check`") \
+	REASON(AGENT_WORKS, NOTICE, "the fence agent for {node} works again") \
+	REASON(CONFIRMED_DOWN, WARNING, "the operator confirmed that {node} is down") \
 	REASON(STANDBY, NOTICE, "{node} is in standby") \
 	REASON(ONLINE, NOTICE, "{node} is online") \
-	REASON(MAINTENANCE_ON, NOTICE, "{service} is in maintenance: it is left alone") \
-	REASON(MAINTENANCE_OFF, NOTICE, "maintenance of {service} has ended") \
-	REASON(OPERATOR_STOP, NOTICE, "the operator stops {service}") \
-	REASON(OPERATOR_START, NOTICE, "the operator starts {service}") \
-	REASON(OPERATOR_UNTIL, NOTICE, "the operator wants {service} up to {resource} only, on {node}") \
-	REASON(OPERATOR_MOVE, NOTICE, "the operator moves {service} to {node}") \
-	REASON(OPERATOR_FENCE, WARNING, "the operator has {node} switched off and on") \
-	REASON(OPERATOR_CRASH_TEST, WARNING, "the operator has the power of {node} cut, to see that its services are taken over") \
-	REASON(POWER_CUT, WARNING, "the power of {node} is cut for the test") \
-	REASON(CLEANED_UP, NOTICE, "the failures of {service} are forgotten, and no node is barred for it any more") \
-	REASON(SHUTDOWN, NOTICE, "this daemon shuts down and hands its services over") \
-	REASON(DETACH, NOTICE, "this daemon ends and leaves its services running") \
-	REASON(STORE_FAILED, ERROR, "the state file cannot be written: this node takes over nothing") \
-	REASON(STORE_LEAPS, WARNING, "the state file had impossibly high numbers: they are ignored, and learned again from the other nodes") \
-	REASON(CONFIG_STAGED, INFO, "a new configuration is ready on this node") \
-	REASON(INTERNAL, ERROR, "an event ({n}) came that should be impossible; please report this with the journal") \
-	REASON(CONFIG_SWITCHED, NOTICE, "the new configuration is in force on every node") \
+	REASON(MAINTENANCE_ON, NOTICE, "{service}: maintenance mode is on; zcsmgr does not start, stop or move it") \
+	REASON(MAINTENANCE_OFF, NOTICE, "{service}: maintenance mode is off") \
+	REASON(OPERATOR_STOP, NOTICE, "{service}: the operator requested a stop") \
+	REASON(OPERATOR_START, NOTICE, "{service}: the operator requested a start") \
+	REASON(OPERATOR_UNTIL, NOTICE, "{service}: the operator requested a start up to resource {resource} on {node}") \
+	REASON(OPERATOR_MOVE, NOTICE, "{service}: the operator requested a move to {node}") \
+	REASON(OPERATOR_FENCE, WARNING, "the operator requested fencing of {node} (power off, then on)") \
+	REASON(OPERATOR_CRASH_TEST, WARNING, "the operator requested a crash test: {node} will be powered off to test failover") \
+	REASON(POWER_CUT, WARNING, "{node} was powered off for the crash test") \
+	REASON(CLEANED_UP, NOTICE, "{service}: failure counts and bans cleared") \
+	REASON(SHUTDOWN, NOTICE, "zcsmgrd is shutting down and handing over its services") \
+	REASON(DETACH, NOTICE, "zcsmgrd is exiting and leaves its services running") \
+	REASON(STORE_FAILED, ERROR, "cannot write the state file: this node will not take over any service") \
+	REASON(STORE_LEAPS, WARNING, "the state file had impossibly high counters: they are ignored, and learned again from the other nodes") \
+	REASON(CONFIG_STAGED, INFO, "a new configuration is staged on this node") \
+	REASON(INTERNAL, ERROR, "internal error: unexpected event {n}. Please report a bug with the event log") \
+	REASON(CONFIG_SWITCHED, NOTICE, "the new configuration is in effect on all nodes") \
 	/* storage */ \
-	REASON(DISK_CONNECTED, INFO, "the disks of {service} are connected") \
-	REASON(DISK_DISCONNECTED, WARNING, "the disks of {service} are no longer connected") \
-	REASON(DISK_SPLIT_BRAIN, ERROR, "the disks of {service} are in split brain: each side has writes that the other lacks") \
-	REASON(DISK_FAILED, WARNING, "the disk of {service} on {node} has failed: {service} moves to the node with the good disk") \
-	REASON(DISK_SUSPENDED, WARNING, "the kernel has frozen the disk of {service} until it knows what has become of its peer") \
-	REASON(DISK_RESUMED, NOTICE, "the disk of {service} is no longer frozen") \
+	REASON(DISK_CONNECTED, INFO, "{service}: DRBD is connected") \
+	REASON(DISK_DISCONNECTED, WARNING, "{service}: DRBD is disconnected") \
+	REASON(DISK_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks") \
+	REASON(DISK_FAILED, WARNING, "{service}: the disk on {node} failed; failover to the node with the good disk begins") \
+	REASON(DISK_SUSPENDED, WARNING, "{service}: DRBD suspended I/O until the peer's state is known") \
+	REASON(DISK_RESUMED, NOTICE, "{service}: DRBD resumed I/O") \
 	/* why: what a service waits for */ \
-	REASON(WHY_ACTIVE, INFO, "{service} is active on {node}, nothing is in its way") \
-	REASON(WHY_STARTING, WARNING, "{service} is not served yet: {resource} is being started on {node}[, for {s} s]") \
-	REASON(WHY_STOPPING, WARNING, "{service} is not served: {resource} is being stopped on {node}[, for {s} s]") \
-	REASON(WHY_PROBING, INFO, "{node} is still finding out what of {service} is up there") \
-	REASON(WHY_NO_COROSYNC, ERROR, "this node has no contact with corosync; start it (systemctl start corosync)") \
-	REASON(WHY_NO_QUORUM, WARNING, "this partition is not quorate; bring the other nodes up, or confirm each absent one with `zcsmgr confirm-down NODE`") \
-	REASON(WHY_RING, INFO, "corosync is still forming its ring: its quorum and its process group do not agree on it yet") \
+	REASON(WHY_ACTIVE, INFO, "{service}: active on {node}") \
+	REASON(WHY_STARTING, WARNING, "{service}: not up yet: starting resource {resource} on {node}[ for {s} s]") \
+	REASON(WHY_STOPPING, WARNING, "{service}: going down: stopping resource {resource} on {node}[ for {s} s]") \
+	REASON(WHY_PROBING, INFO, "{service}: {node} is still probing its resources") \
+	REASON(WHY_NO_COROSYNC, ERROR, "this node is not connected to corosync. Start it: `systemctl start corosync`") \
+	REASON(WHY_NO_QUORUM, WARNING, "this partition has no quorum. Start the other nodes, or for each one that is powered off, run `zcsmgr confirm-down NODE`") \
+	REASON(WHY_RING, INFO, "corosync is still forming the membership: its quorum and its process group do not agree yet") \
 	REASON(WHY_STATE, INFO, "{node} has not sent its state since the membership changed") \
-	REASON(WHY_STOPPED, NOTICE, "the operator has stopped {service}; `zcsmgr start {service}` starts it") \
-	REASON(WHY_UNTIL, NOTICE, "the operator has started {service} up to {resource} only, and on {node} alone; `zcsmgr start {service}` starts the rest") \
-	REASON(WHY_MAINTENANCE, NOTICE, "{service} is in maintenance; `zcsmgr maintenance off {service}` ends that") \
-	REASON(WHY_CLEARANCE, NOTICE, "{node} may still be running {service}: nothing proves that it is not") \
-	REASON(WHY_CLEARANCE_FENCING, WARNING, "{node} is being fenced, or its fence agent is asked for it; {service} waits for the end of that") \
-	REASON(WHY_CLEARANCE_DELAY, WARNING, "{node} will be fenced in {s} s") \
-	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{node} is not fenced, because this node is cut off from the clients' network: check its cable and the gateway; if you see that {node} is off: `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{node} could not be fenced; this is tried again in {s} s; if you see that it is off: `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_MANUAL, WARNING, "no fence agent is configured for {node}; if you see that it is off: `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_BOOT, WARNING, "{node} has not been seen since this daemon started; if you see that it is off: `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{node} is reset by its lease or its watchdog within {s} s") \
-	REASON(WHY_CLEARANCE_ALONE, WARNING, "{node} may have the only current copy of {service}; then it goes on without the majority, and nothing resets it") \
-	REASON(WHY_CLEARANCE_UNARMED, WARNING, "the watchdog of {node} was not known to be armed; if you see that it is off: `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_RUNS, INFO, "{node} says that it still holds something of {service}") \
-	REASON(WHY_FOREIGN, ERROR, "another machine answers for {resource} of {service}: find that machine and stop it") \
-	REASON(WHY_ANSWERED, WARNING, "a machine answers for {resource} of {service}, and it may be {node}, which is out of contact: if {node} is running, do not confirm that it is down") \
-	REASON(WHY_NOT_ELIGIBLE, INFO, "no present node can run {service}") \
-	REASON(WHY_STANDBY, INFO, "{node} is in standby; `zcsmgr online {node}` ends that") \
-	REASON(WHY_ABSENT, INFO, "{node} is out of contact, or zcsmgr does not run there") \
-	REASON(WHY_BARRED, WARNING, "{node} failed with {service} too often; `zcsmgr cleanup {service}` lets it try again") \
-	REASON(WHY_CARRIER, WARNING, "{node} has no carrier on the interface of {service}: no client can reach it there; look at the cable and the switch") \
-	REASON(WHY_GATEWAY, WARNING, "{node} does not reach the gateway: clients behind it cannot reach {service} there; check the uplink of {node}, and `gateway` in zcsmgr.conf") \
-	REASON(WHY_CONFIG, WARNING, "{node} has another zcsmgr.conf; make the files equal and run `zcsmgr reload`") \
-	REASON(WHY_OUTGROWN, WARNING, "the zcsmgr of {node} is too old for more than 8 services; upgrade it") \
-	REASON(WHY_NO_CURRENT_COPY, WARNING, "the copy of {service} on {node} may lack writes; bring the other node up so that the copies are compared, or accept the loss with `zcsmgr confirm-down NODE --accept-loss`") \
-	REASON(WHY_DISK, WARNING, "the disk of {service} on {node} is not up to date") \
-	REASON(WHY_DISK_UNKNOWN, INFO, "the disk of {service} on {node} is not known yet") \
-	REASON(WHY_SPLIT_BRAIN, ERROR, "the disks of {service} are in split brain: each side has writes that the other lacks; decide which to lose: `zcsmgr recover-split-brain {service} --discard NODE` shows them first") \
-	REASON(WHY_SUSPENDED, WARNING, "the kernel has frozen the disk of {service} on {node} until it knows what has become of its peer") \
-	REASON(WHY_CONTINUE_ALONE, WARNING, "{service} resumes writing without {node} in {s} s at the latest (continue_alone_after)") \
-	REASON(WHY_PLEDGE, WARNING, "{service} waits until {node} has noted on disk that it goes on without the other copy; see to it that zcsmgr runs there") \
-	REASON(WHY_SUSPENDED_ABSENT, WARNING, "the disk of {service} is frozen until it is known what has become of {node}; if you see that it is off: `zcsmgr confirm-down {node}`") \
-	REASON(WHY_RESET, ERROR, "{node} is about to be reset") \
-	REASON(WHY_STUCK, ERROR, "a process that works on {resource} of {service} cannot be killed on {node}; the node must be reset") \
-	REASON(WHY_STOP_FAILED, ERROR, "{resource} of {service} cannot be stopped on {node}; it is tried again") \
-	REASON(WHY_RETRY, WARNING, "{service} failed everywhere; it is tried again in {s} s") \
-	REASON(WHY_STORE, ERROR, "the state file of {node} cannot be written, so {node} takes over nothing") \
-	REASON(WHY_ELECTED, INFO, "{node} is elected for {service}: {service} waits for it") \
-	REASON(WHY_PREFERRED, INFO, "{node} is preferred for {service}, which waits a moment until that node is ready") \
-	REASON(WHY_HOLDER_ABSENT, NOTICE, "{node} held {service} when contact was lost") \
-	/* status: who is served */ \
-	REASON(WHY_UNKNOWN, WARNING, "it is not known yet whether {service} is served: {node} is still finding out what of it is up") \
-	REASON(WHY_NOWHERE, ERROR, "{service} runs nowhere") \
-	REASON(WHY_UNSEEN, ERROR, "{service} runs on no node that is seen from here") \
-	REASON(WHY_IN_DOUBT, INFO, "{service} is active on {node}, but not all is right with it") \
-	/* status: resources and disks; a tool's words may follow */ \
-	REASON(WHY_RESOURCE_FAILED, ERROR, "{resource} of {service} has failed on {node}") \
-	REASON(WHY_NOT_STARTED, WARNING, "{resource} of {service} could not be started on {node}") \
-	REASON(WHY_COMPLAINT, WARNING, "{resource} of {service} on {node}") \
-	REASON(WHY_NO_ANSWER, WARNING, "{resource} of {service} on {node} does not answer") \
-	REASON(WHY_LEFTOVER, WARNING, "{resource} of {service} is running on {node}, where {service} is not active") \
-	REASON(WHY_FAILURES, NOTICE, "failures of {service} on {node} within its window: {n}; `zcsmgr cleanup {service}` forgets them") \
-	REASON(WHY_UNLINKED, WARNING, "the disk of {service} on {node} is not connected") \
+	REASON(WHY_STOPPED, NOTICE, "{service}: stopped by the operator. To start it, run `zcsmgr start {service}`") \
+	REASON(WHY_UNTIL, NOTICE, "{service}: started by the operator only up to resource {resource}, and only on {node}. To start the rest, run `zcsmgr start {service}`") \
+	REASON(WHY_MAINTENANCE, NOTICE, "{service}: in maintenance mode. To end it, run `zcsmgr maintenance off {service}`") \
+	REASON(WHY_CLEARANCE, NOTICE, "{service}: may still be running on {node}; there is no proof yet that it has stopped") \
+	REASON(WHY_CLEARANCE_FENCING, WARNING, "{service}: failover waits for the fencing of {node} to finish") \
+	REASON(WHY_CLEARANCE_DELAY, WARNING, "{service}: failover waits: {node} will be fenced in {s} s") \
+	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{service}: failover is blocked: this node is cut off from the client network, so it does not fence {node}. Check its cable and the gateway. Only if {node} is powered off, run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: failover is blocked: fencing of {node} failed; retrying in {s} s. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_MANUAL, WARNING, "{service}: failover is blocked: {node} may still run it, and has no fence agent. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_BOOT, WARNING, "{service}: start is blocked: {node} has not been seen since zcsmgrd started. Start {node}, or make sure that it is powered off and run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{service}: failover waits for {node} to self-fence: its lease or watchdog expires within {s} s") \
+	REASON(WHY_CLEARANCE_ALONE, WARNING, "{service}: failover is blocked: {node} may have the only up-to-date replica, in which case it continues without quorum and does not self-fence") \
+	REASON(WHY_CLEARANCE_UNARMED, WARNING, "{service}: failover is blocked: the watchdog of {node} was not known to be armed. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_RUNS, INFO, "{service}: {node} reports that it still runs some of the resources") \
+	REASON(WHY_FOREIGN, ERROR, "{service}: another machine answers for the VIP (resource {resource}). Find that machine and stop it") \
+	REASON(WHY_ANSWERED, WARNING, "{service}: a machine answers for the VIP (resource {resource}), possibly the unreachable {node}. Do not confirm {node} down while it is running") \
+	REASON(WHY_NOT_ELIGIBLE, INFO, "{service}: no online node can run it") \
+	REASON(WHY_STANDBY, INFO, "{node} is in standby. To end that, run `zcsmgr online {node}`") \
+	REASON(WHY_ABSENT, INFO, "{node} is unreachable, or zcsmgrd is not running there") \
+	REASON(WHY_BARRED, WARNING, "{service}: banned from {node} after repeated failures. To lift the ban, run `zcsmgr cleanup {service}`") \
+	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier, so clients cannot reach it there. Check the cable and the switch") \
+	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there. Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
+	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf. Make the files identical, then run `zcsmgr reload`") \
+	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
+	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared, or accept the loss of writes with `zcsmgr confirm-down NODE --accept-loss`") \
+	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
+	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
+	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks. Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \
+	REASON(WHY_SUSPENDED, WARNING, "{service}: DRBD on {node} has suspended I/O until the peer's state is known") \
+	REASON(WHY_CONTINUE_ALONE, WARNING, "{service}: writes resume without {node} within {s} s (continue_alone_after)") \
+	REASON(WHY_PLEDGE, WARNING, "{service}: waiting for {node} to store on disk that this node continues without the peer's replica. Make sure that zcsmgrd is running on {node}") \
+	REASON(WHY_SUSPENDED_ABSENT, WARNING, "{service}: DRBD I/O is suspended until the state of {node} is known. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_RESET, ERROR, "{node} is about to self-fence") \
+	REASON(WHY_STUCK, ERROR, "{service}: an operation on resource {resource} is hung on {node} and cannot be killed; the node must be rebooted") \
+	REASON(WHY_STOP_FAILED, ERROR, "{service}: resource {resource} failed to stop on {node}; retrying") \
+	REASON(WHY_RETRY, WARNING, "{service}: failed on every eligible node; retrying in {s} s") \
+	REASON(WHY_STORE, ERROR, "{node} cannot write its state file, so it will not take over any service") \
+	REASON(WHY_ELECTED, INFO, "{service}: waiting for {node}, which was elected to run it") \
+	REASON(WHY_PREFERRED, INFO, "{service}: waiting briefly for its preferred node, {node}, to become ready") \
+	REASON(WHY_HOLDER_ABSENT, NOTICE, "{service}: was active on {node} when contact was lost") \
+	/* status: whether a service is up */ \
+	REASON(WHY_UNKNOWN, WARNING, "{service}: state not known yet: {node} is still probing its resources") \
+	REASON(WHY_NOWHERE, ERROR, "{service}: not running on any node") \
+	REASON(WHY_UNSEEN, ERROR, "{service}: not running on any reachable node") \
+	REASON(WHY_IN_DOUBT, INFO, "{service}: active on {node}, but degraded") \
+	/* status: resources and disks; a tool's output may follow */ \
+	REASON(WHY_RESOURCE_FAILED, ERROR, "{service}: resource {resource} failed on {node}") \
+	REASON(WHY_NOT_STARTED, WARNING, "{service}: resource {resource} failed to start on {node}") \
+	REASON(WHY_COMPLAINT, WARNING, "{service}: resource {resource} on {node}") \
+	REASON(WHY_NO_ANSWER, WARNING, "{service}: resource {resource} on {node} does not respond") \
+	REASON(WHY_LEFTOVER, WARNING, "{service}: resource {resource} is running on {node}, which is not the active node") \
+	REASON(WHY_FAILURES, NOTICE, "{service}: failure count on {node} is {n} within restart.window. To clear it, run `zcsmgr cleanup {service}`") \
+	REASON(WHY_UNLINKED, WARNING, "{service}: DRBD on {node} is not connected") \
 	/* status: the cluster and its nodes */ \
-	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still telling each other their states") \
-	REASON(WHY_MANUAL, NOTICE, "mode manual: not every node has a fence agent, so the services of a node that is lost wait for `zcsmgr confirm-down NODE`") \
-	REASON(WHY_UNARMED, NOTICE, "the watchdog of {node} is not armed (`zcsmgr history` there says why): if contact with that node is lost, {service} may have to wait for `zcsmgr confirm-down {node}`") \
-	REASON(WHY_DEAF, ERROR, "corosync hangs on this node: nothing arrives from any node; restart it (systemctl restart corosync: the services keep running)") \
-	REASON(WHY_OUT, WARNING, "{node} is not in the cluster") \
-	REASON(WHY_OUT_FENCED, WARNING, "{node} is out of the cluster: it was fenced") \
-	REASON(WHY_OUT_CONFIRMED, WARNING, "{node} is out of the cluster: the operator confirmed that it is down") \
-	REASON(WHY_OUT_WITNESS, WARNING, "{node} is not in the cluster: without its vote, the next loss may stop all services") \
-	REASON(WHY_NO_DAEMON, WARNING, "zcsmgr does not run on {node}; start it there (systemctl start zcsmgr)") \
-	REASON(WHY_SILENT, WARNING, "the daemon of {node} is in the cluster, but sends nothing; restart it there (systemctl restart zcsmgr: its services keep running)") \
-	REASON(WHY_QUIET, WARNING, "nothing has come from {node} for some seconds: contact with it is being lost") \
-	REASON(WHY_OLDER, NOTICE, "zcsmgr on {node} is older than on other nodes, which work by its protocol") \
+	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still exchanging their states") \
+	REASON(WHY_MANUAL, NOTICE, "manual mode: not every node has a fence agent, so failover from a lost node waits for `zcsmgr confirm-down NODE`") \
+	REASON(WHY_UNARMED, NOTICE, "{service}: the watchdog of {node} is not armed (see `zcsmgr history` there). If {node} becomes unreachable, failover may wait for `zcsmgr confirm-down {node}`") \
+	REASON(WHY_DEAF, ERROR, "corosync is hung on this node: no messages arrive from any node. Run `systemctl restart corosync`; the services keep running") \
+	REASON(WHY_OUT, WARNING, "{node} is offline") \
+	REASON(WHY_OUT_FENCED, WARNING, "{node} is offline: it was fenced") \
+	REASON(WHY_OUT_CONFIRMED, WARNING, "{node} is offline: the operator confirmed it down") \
+	REASON(WHY_OUT_WITNESS, WARNING, "{node} is offline: without its vote, the next failure may stop all services") \
+	REASON(WHY_NO_DAEMON, WARNING, "zcsmgrd is not running on {node}. Run `systemctl start zcsmgr` there") \
+	REASON(WHY_SILENT, WARNING, "zcsmgrd on {node} is a cluster member, but sends no heartbeats. Run `systemctl restart zcsmgr` there; its services keep running") \
+	REASON(WHY_QUIET, WARNING, "{node} has sent no heartbeat for several seconds and may be unreachable") \
+	REASON(WHY_OLDER, NOTICE, "zcsmgr on {node} is older than on the other nodes, which use its protocol") \
 	/* status: whether failover would work */ \
-	REASON(WHY_CANNOT_FENCE, WARNING, "{other} cannot fence {node}: the fence agent fails or gives a wrong answer there; run `zcsmgr check` on {other}") \
+	REASON(WHY_CANNOT_FENCE, WARNING, "{other} cannot fence {node}: the fence agent fails or gives a wrong answer there. Run `zcsmgr check` on {other}") \
 	REASON(WHY_STATE_DIRECTORY, WARNING, "{node} cannot start services until the file system of its state directory is repaired") \
-	REASON(WHY_NOT_ACTIVE, INFO, "{service} is not active; `zcsmgr why {service}` shows the reason") \
-	REASON(WHY_ONLY_NODE, INFO, "{service} has no other node; add one to its `nodes` in zcsmgr.conf") \
-	REASON(WHY_MISSING, INFO, "{node} is missing; start it, and zcsmgr on it") \
-	REASON(WHY_VOTE_MISSING, INFO, "{node} is missing, and its vote may be needed for quorum; start it") \
-	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent; add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
-	REASON(WHY_NOT_CURRENT, INFO, "the replica of {service} on {node} may lack writes; `zcsmgr status {service}` shows its state") \
-	REASON(WHY_RESYNC, INFO, "the replica of {service} on {node} is being resynced[ ({n} % done)]; wait until it is up to date") \
+	REASON(WHY_NOT_ACTIVE, INFO, "{service}: not active. For the reason, run `zcsmgr why {service}`") \
+	REASON(WHY_ONLY_NODE, INFO, "{service}: no standby is configured. Add a node to its `nodes` in zcsmgr.conf") \
+	REASON(WHY_MISSING, INFO, "{node} is offline. Start the node, and zcsmgr on it") \
+	REASON(WHY_VOTE_MISSING, INFO, "{node} is offline, and its vote may be needed for quorum. Start the node") \
+	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent. Add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
+	REASON(WHY_NOT_CURRENT, INFO, "{service}: the replica on {node} may be outdated. For its state, run `zcsmgr status {service}`") \
+	REASON(WHY_RESYNC, INFO, "{service}: the replica on {node} is resyncing[ ({n} % done)]. Wait until it is up to date") \
 	/* why a node was elected */ \
-	REASON(ELECT_TARGET, INFO, "{node}: the operator's choice") \
-	REASON(ELECT_HOLDER, INFO, "{node}: it holds {service}") \
-	REASON(ELECT_FAILURES, INFO, "{node}: {service} has failed least often there") \
-	REASON(ELECT_ORDER, INFO, "{node}: it comes first in the order of the nodes") \
+	REASON(ELECT_TARGET, INFO, "{service}: {node} was chosen by the operator") \
+	REASON(ELECT_HOLDER, INFO, "{service}: {node} is already the active node") \
+	REASON(ELECT_FAILURES, INFO, "{service}: {node} has the fewest failures") \
+	REASON(ELECT_ORDER, INFO, "{service}: {node} comes first in `nodes`") \
 	/* refusals of commands */ \
-	REASON(REFUSED_NODE_UNKNOWN, ERROR, "there is no such node in corosync's node list") \
-	REASON(REFUSED_NODE_OF_SERVICE, ERROR, "{node} is not among the nodes of {service}") \
-	REASON(REFUSED_PRESENT, ERROR, "{node} is present: a node that is up cannot be confirmed down; shut it down or pull its plug first") \
-	REASON(REFUSED_POWER_ON, ERROR, "{node} is being switched on again by its fence agent: wait until it is back, then the copies are compared") \
-	REASON(REFUSED_DISK_CONNECTED, ERROR, "the disks of {service} are connected to {node}: it is not down") \
-	REASON(REFUSED_LOSS, ERROR, "the copy of {service} here may lack writes that {node} has acknowledged; add --accept-loss to lose them, or bring {node} up") \
-	REASON(REFUSED_NOT_ELIGIBLE, ERROR, "{node} cannot run {service} now; `zcsmgr why {service}` tells the reason") \
-	REASON(REFUSED_ALREADY_THERE, INFO, "{service} is on {node} already") \
-	REASON(REFUSED_STOPPED, ERROR, "{service} is stopped; `zcsmgr start {service}` first") \
-	REASON(REFUSED_MAINTENANCE, ERROR, "{service} is in maintenance; `zcsmgr maintenance off {service}` first") \
-	REASON(REFUSED_DISCONNECTED, ERROR, "this node has no contact with the cluster, so the nodes cannot agree on anything") \
-	REASON(REFUSED_NO_OTHER, ERROR, "no other node can run {service} now; `zcsmgr why {service}` tells the reason") \
-	REASON(REFUSED_LAST, ERROR, "no other node can run {service} now, so its users would be without it; add --force if you want that") \
-	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running; wait until it has ended") \
-	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration: the old one stays in force everywhere") \
-	REASON(REFUSED_RELOAD_BAD, ERROR, "the new configuration is refused on {node}: the old one stays in force everywhere") \
-	REASON(REFUSED_RELOAD_RUNNING, ERROR, "the new configuration changes or removes {service}, which runs on {node}: stop it first; the old one stays in force everywhere") \
-	REASON(REFUSED_RELOAD_NODE, ERROR, "the new configuration takes {node} out of the `nodes` of {service}, and {node} may be running {service}: move {service} away first, or if {node} is off: `zcsmgr confirm-down {node}`") \
-	REASON(REFUSED_SHUTDOWN, ERROR, "this daemon is shutting down") \
-	REASON(REFUSED_NOT_SPLIT, ERROR, "the disks of {service} are not in split brain: there is nothing to discard; `zcsmgr status` shows them") \
-	REASON(REFUSED_NO_PAIR, ERROR, "{service} does not have two copies on a DRBD resource, so there is no copy to discard") \
-	REASON(REFUSED_DISCARD_ABSENT, ERROR, "{node} is absent: both nodes must be up to end a split brain; bring it up first") \
-	REASON(REFUSED_DISCARD_HOLDER, ERROR, "{node} holds {service}, or has its disk Primary: `zcsmgr stop {service}` first, or discard the other side") \
-	REASON(REFUSED_DISCARD_LAST, ERROR, "the disk of {service} on {node}, which would be kept, is not usable: repair it first") \
-	REASON(REFUSED_DISCARD_CHANGED, ERROR, "the disks of {service} have changed since you were shown them; repeat the command to see them as they are now") \
-	REASON(REFUSED_UNSETTLED, ERROR, "the nodes are still telling each other their states; try again in a moment") \
-	REASON(REFUSED_PROTOCOL, ERROR, "the zcsmgr of {node} is too old for that; upgrade it first") \
-	REASON(REFUSED_FENCE_SELF, ERROR, "{node} cannot cut its own power; give this command on another node") \
-	REASON(REFUSED_TEST_ABSENT, ERROR, "{node} is absent: bring it up before you test what happens without it") \
-	REASON(REFUSED_NO_AGENT, ERROR, "no fence agent is configured for {node}; add one to `fencing` in zcsmgr.conf, then `zcsmgr reload`") \
+	REASON(REFUSED_NODE_UNKNOWN, ERROR, "no such node in corosync's nodelist") \
+	REASON(REFUSED_NODE_OF_SERVICE, ERROR, "{service}: {node} is not in its `nodes` in zcsmgr.conf") \
+	REASON(REFUSED_PRESENT, ERROR, "{node} is online and cannot be confirmed down. Shut it down or power it off first") \
+	REASON(REFUSED_POWER_ON, ERROR, "{node} is being powered on by its fence agent. Wait until it is back; then the replicas are compared") \
+	REASON(REFUSED_DISK_CONNECTED, ERROR, "{service}: DRBD is connected to {node}, so {node} is not down") \
+	REASON(REFUSED_LOSS, ERROR, "{service}: the local replica may lack writes that {node} has acknowledged. Start {node}, or add --accept-loss to lose them") \
+	REASON(REFUSED_NOT_ELIGIBLE, ERROR, "{service}: {node} cannot run it now. For the reason, run `zcsmgr why {service}`") \
+	REASON(REFUSED_ALREADY_THERE, INFO, "{service}: already on {node}") \
+	REASON(REFUSED_STOPPED, ERROR, "{service}: stopped by the operator. Run `zcsmgr start {service}` first") \
+	REASON(REFUSED_MAINTENANCE, ERROR, "{service}: in maintenance mode. Run `zcsmgr maintenance off {service}` first") \
+	REASON(REFUSED_DISCONNECTED, ERROR, "this node is not connected to the cluster, so it cannot coordinate the command with the other nodes") \
+	REASON(REFUSED_NO_OTHER, ERROR, "{service}: no other node can run it now. For the reason, run `zcsmgr why {service}`") \
+	REASON(REFUSED_LAST, ERROR, "{service}: no other node can run it now, so it would be down. Add --force to accept the downtime") \
+	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running. Wait until it has finished") \
+	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one") \
+	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one") \
+	REASON(REFUSED_RELOAD_RUNNING, ERROR, "{service}: running on {node}, but the new configuration changes or removes it; all nodes keep the old one. Stop the service first") \
+	REASON(REFUSED_RELOAD_NODE, ERROR, "{service}: may be running on {node}, which the new configuration removes from its `nodes`. Move the service first, or if {node} is powered off, run `zcsmgr confirm-down {node}`") \
+	REASON(REFUSED_SHUTDOWN, ERROR, "zcsmgrd is shutting down") \
+	REASON(REFUSED_NOT_SPLIT, ERROR, "{service}: DRBD is not in split brain, so there is nothing to discard. See `zcsmgr status`") \
+	REASON(REFUSED_NO_PAIR, ERROR, "{service}: has no DRBD resource with two replicas, so there is nothing to discard") \
+	REASON(REFUSED_DISCARD_ABSENT, ERROR, "{node} is offline, and split-brain recovery needs both nodes. Start {node} first") \
+	REASON(REFUSED_DISCARD_HOLDER, ERROR, "{service}: {node} is the active node, or DRBD Primary. Run `zcsmgr stop {service}` first, or discard the peer's replica") \
+	REASON(REFUSED_DISCARD_LAST, ERROR, "{service}: the replica on {node}, which would be kept, is not usable. Repair it first") \
+	REASON(REFUSED_DISCARD_CHANGED, ERROR, "{service}: the replicas have changed since they were shown. Repeat the command to see their current state") \
+	REASON(REFUSED_UNSETTLED, ERROR, "the nodes are still exchanging their states. Try again in a moment") \
+	REASON(REFUSED_PROTOCOL, ERROR, "zcsmgr on {node} is too old for this command. Upgrade it first") \
+	REASON(REFUSED_FENCE_SELF, ERROR, "{node} cannot power itself off. Run this command on another node") \
+	REASON(REFUSED_TEST_ABSENT, ERROR, "{node} is offline. Start it before the crash test") \
+	REASON(REFUSED_NO_AGENT, ERROR, "{node} has no fence agent. Add one to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
 	REASON(DONE, INFO, "done") \
-	REASON(DONE_ALREADY, INFO, "nothing to do: this is so already") \
-	REASON(DONE_NOT_UP, WARNING, "{service} is in maintenance, but not up: nobody starts it before `zcsmgr maintenance off {service}`") \
-	REASON(DONE_UNSERVED, WARNING, "{node} is in standby, and nobody serves {service} until `zcsmgr online {node}`, or until another node can") \
-	REASON(FAILED_START, ERROR, "{service} could not be started; `zcsmgr why {service}` tells the reason") \
-	REASON(FAILED_STOP, ERROR, "{service} could not be stopped in time; `zcsmgr why {service}` tells the reason") \
-	REASON(FAILED_STANDBY, ERROR, "{node} is in standby but still holds something; `zcsmgr why` tells the reason") \
-	REASON(FAILED_DELIVERY, ERROR, "the command could not be sent to the cluster; try again when `zcsmgr status` shows this node connected and settled") \
-	REASON(FAILED_DISCARD, ERROR, "the disks of {service} are still split and nothing was discarded; `zcsmgr history --last 20` on {node} tells why, then try again") \
-	REASON(FAILED_UNHEARD, ERROR, "{node} is out of contact and has not received this command: whatever runs there goes on as before, and {node} obeys as soon as it is back") \
-	REASON(FAILED_OVERRULED, ERROR, "meanwhile another command has ordered the opposite; `zcsmgr history --last 20` shows it") \
-	REASON(FAILED_STORE, ERROR, "the state file of {node} cannot be written: the order is followed now, but may be forgotten when this daemon ends") \
-	REASON(FAILED_STANDBY_NOWHERE, ERROR, "no other node has {service} up, which {node} had handed over, so {node} is online again and may take it back; `zcsmgr why {service}` tells more") \
-	REASON(FAILED_STANDBY_KEPT, ERROR, "{node} is in standby but keeps {service}, which is in maintenance, and hands it over when that ends") \
-	REASON(FAILED_CLEANUP, ERROR, "{node} is out of contact and stays barred for {service}; repeat this when it is back") \
-	REASON(FAILED_RELOAD, ERROR, "{node} has not put the new configuration in force; look at `zcsmgr status`, then repeat this") \
-	REASON(FAILED_FENCE, ERROR, "{node} could not be switched off; `zcsmgr history --last 20` tells more, and `zcsmgr check` tries its agent") \
-	REASON(FAILED_MOVE, ERROR, "{service} could not be moved to {node}; `zcsmgr why {service}` tells the reason")
+	REASON(DONE_ALREADY, INFO, "nothing to do: already in the requested state") \
+	REASON(DONE_NOT_UP, WARNING, "{service}: in maintenance mode, but not up. It will not be started until you run `zcsmgr maintenance off {service}`") \
+	REASON(DONE_UNSERVED, WARNING, "{service}: down, because {node} is in standby. It stays down until another node can run it, or you run `zcsmgr online {node}`") \
+	REASON(FAILED_START, ERROR, "{service}: failed to start. For the reason, run `zcsmgr why {service}`") \
+	REASON(FAILED_STOP, ERROR, "{service}: did not stop in time. For the reason, run `zcsmgr why {service}`") \
+	REASON(FAILED_STANDBY, ERROR, "{node} is in standby, but still runs resources. For the reason, run `zcsmgr why`") \
+	REASON(FAILED_DELIVERY, ERROR, "the command could not be sent to the cluster. Try again when `zcsmgr status` shows this node online and the nodes have exchanged their states") \
+	REASON(FAILED_DISCARD, ERROR, "{service}: DRBD is still in split brain, and nothing was discarded. See `zcsmgr history --last 20` on {node}, then try again") \
+	REASON(FAILED_UNHEARD, ERROR, "{node} is unreachable and has not received this command. Whatever runs there keeps running; {node} applies the command when it is back") \
+	REASON(FAILED_OVERRULED, ERROR, "a later command requested the opposite. See `zcsmgr history --last 20`") \
+	REASON(FAILED_STORE, ERROR, "{node} cannot write its state file: the command is in effect now, but may be lost when zcsmgrd exits") \
+	REASON(FAILED_STANDBY_NOWHERE, ERROR, "{service}: did not come up on another node, so {node} has left standby and may take it back. For the reason, run `zcsmgr why {service}`") \
+	REASON(FAILED_STANDBY_KEPT, ERROR, "{service}: stays on {node} because of maintenance mode. {node} is in standby, and hands it over when maintenance ends") \
+	REASON(FAILED_CLEANUP, ERROR, "{service}: still banned from {node}, which is unreachable. Repeat the command when {node} is back") \
+	REASON(FAILED_RELOAD, ERROR, "{node} has not applied the new configuration. Check `zcsmgr status`, then repeat the command") \
+	REASON(FAILED_FENCE, ERROR, "failed to power off {node}. See `zcsmgr history --last 20`, and test the fence agent with `zcsmgr check`") \
+	REASON(FAILED_MOVE, ERROR, "{service}: failed to move to {node}. For the reason, run `zcsmgr why {service}`")
 /* clang-format on */
 
 /*
- * Most records are written by the one node that acts. These are written by every node, about the
- * same event. The last three are records of the daemon itself.
+ * Most events are logged only by the node that acts. These are logged by every node. The last
+ * three come from the daemon, not from the core.
  */
 #define REASONS_OF_ALL_NODES                                                                       \
 	"VIEW", "QUORATE", "INQUORATE", "ELECTED", "ACQUIRED", "ACTIVE_UNTIL", "ACTIVE",           \
 		"RELEASED", "CLEANED_UP", "CONFIG_STAGED", "CONFIG_SWITCHED", "DISK_CONNECTED",    \
 		"DISK_DISCONNECTED", "DISK_SPLIT_BRAIN", "TAKEOVER_IN_DOUBT", "PROBLEM",           \
 		"PROBLEM_ENDED"
-/* By every node but the one that the record is about. */
+/* Logged by every node except the one that the event is about. */
 #define REASONS_OF_OTHER_NODES                                                                     \
 	"NODE_JOINED", "NODE_LEFT", "NODE_PROCDOWN", "NODE_LOST", "NODE_SILENT", "NODE_HEARD",     \
 		"NODE_LEAPS", "FENCED", "CONFIRMED_DOWN"

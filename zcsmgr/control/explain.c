@@ -113,9 +113,9 @@ static void about_version(struct list *list, const struct core_node_status *node
 		.code = REASON_WHY_OLDER, .service = CORE_NONE, .node = node->nodeid};
 
 	if (node->present && node->protocol != 0 && node->protocol < highest)
-		add_line(list, situation_line(list->situation, &reason,
-					      " (%u, not %u) until it is upgraded", node->protocol,
-					      highest));
+		add_line(list,
+			 situation_line(list->situation, &reason, " (%u instead of %u). Upgrade it",
+					node->protocol, highest));
 }
 
 static void about_nodes(struct list *list)
@@ -196,6 +196,17 @@ static const struct reason *first_why(const struct core_service_status *service)
 	return &service->why[0];
 }
 
+/* The text without its leading "SERVICE: ", if it has that. */
+static const char *without_service(const char *text, const char *service)
+{
+	size_t length = strlen(service);
+
+	if (length == 0 || strncmp(text, service, length) != 0 ||
+	    strncmp(text + length, ": ", 2) != 0)
+		return text;
+	return text + length + 2;
+}
+
 static void about_nobody(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
@@ -203,10 +214,12 @@ static void about_nobody(struct list *list, unsigned index)
 	struct reason reason = {.code = unseen ? REASON_WHY_UNSEEN : REASON_WHY_NOWHERE,
 				.service = (int)index,
 				.resource = CORE_NONE};
+	const char *name = list->situation->config->services[index].name;
 	char why[512];
 
 	situation_sentence(list->situation, first_why(service), why, sizeof(why));
-	add_summary(list, situation_line(list->situation, &reason, ": %s", why));
+	add_summary(list,
+		    situation_line(list->situation, &reason, "; %s", without_service(why, name)));
 }
 
 /* What a driver or fence agent has said, if the reason is about its resource or node. */
@@ -242,7 +255,7 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	    has_current_holder(list->status, reason->service))
 		said.code = REASON_WHY_NOT_CURRENT;	   /* no loss has to be accepted */
 	if (reason->code == REASON_WHY_FOREIGN && *detail) /* which tells where to look */
-		add_summary(list, situation_line(list->situation, reason, ": %s", detail));
+		add_summary(list, situation_line(list->situation, reason, " (%s)", detail));
 	if (reason->code == REASON_WHY_STARTING)
 		snprintf(step, sizeof(step), ", step %d of %u", reason->resource + 1,
 			 list->situation->config->services[reason->service].resource_count);
@@ -269,7 +282,7 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 		add_line(list, situation_line(list->situation, &reason, ": %s",
 					      names_link(storage->link)));
 	if (storage->syncing)
-		snprintf(renewed, sizeof(renewed), ", %u %% are synchronised",
+		snprintf(renewed, sizeof(renewed), ", resync %u %% done",
 			 list->situation->steady ? 0 : storage->percent);
 	reason.code = REASON_WHY_DISK;
 	if (storage->disk != STORAGE_UPTODATE)
@@ -330,12 +343,17 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
    because it is the reason of one. */
 static bool is_told(const json_t *lines, const json_t *line)
 {
+	const char *service = field_text(line, "service"), *text = field_text(line, "text");
 	const json_t *other;
 	size_t i;
 
 	json_array_foreach(lines, i, other) {
-		if (strstr(field_text(other, "text"), field_text(line, "text")) &&
-		    (*field_text(line, "service") || !*field_text(other, "service")))
+		/* A summary repeats a reason of its service without the service's name. */
+		const char *part =
+			field_is(other, "service", service) ? without_service(text, service) : text;
+
+		if (strstr(field_text(other, "text"), part) &&
+		    (*service || !*field_text(other, "service")))
 			return true;
 	}
 	return false;
