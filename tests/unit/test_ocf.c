@@ -141,7 +141,7 @@ static void a_resource_is_started_watched_and_stopped(void **state)
 	for (int i = 0; i < 2; i++)
 		assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
 	assert_int_equal(ocf_driver.monitor(&context), VERDICT_FAILED);
-	assert_says("it is not running (7)");
+	assert_says("not running (7)");
 	assert_false(exists("ocf-mail-it"));
 }
 
@@ -198,16 +198,16 @@ static void each_exit_code_has_its_meaning(void **state)
 	} codes[] = {
 		{0, OUTCOME_UP, VERDICT_OK, ""},
 		{1, OUTCOME_PARTIAL, VERDICT_FAILED, "failed"},
-		{2, OUTCOME_DOWN, VERDICT_FAILED, "its options are wrong (2)"},
-		{3, OUTCOME_DOWN, VERDICT_FAILED, "does not know this action (3)"},
-		{4, OUTCOME_DOWN, VERDICT_FAILED, "lacks a permission (4)"},
-		{5, OUTCOME_DOWN, VERDICT_FAILED, "something is not installed here (5)"},
-		{6, OUTCOME_DOWN, VERDICT_FAILED, "it is not configured rightly (6)"},
-		{7, OUTCOME_DOWN, VERDICT_FAILED, "it is not running (7)"},
-		{8, OUTCOME_UP, VERDICT_OK, "it runs, and is promoted (8)"},
-		{9, OUTCOME_PARTIAL, VERDICT_FAILED, "it is promoted and has failed (9)"},
+		{2, OUTCOME_DOWN, VERDICT_FAILED, "invalid parameter (2)"},
+		{3, OUTCOME_DOWN, VERDICT_FAILED, "unimplemented action (3)"},
+		{4, OUTCOME_DOWN, VERDICT_FAILED, "insufficient privileges (4)"},
+		{5, OUTCOME_DOWN, VERDICT_FAILED, "not installed (5)"},
+		{6, OUTCOME_DOWN, VERDICT_FAILED, "not configured (6)"},
+		{7, OUTCOME_DOWN, VERDICT_FAILED, "not running (7)"},
+		{8, OUTCOME_UP, VERDICT_OK, "running, promoted (8)"},
+		{9, OUTCOME_PARTIAL, VERDICT_FAILED, "failed, promoted (9)"},
 		{42, OUTCOME_PARTIAL, VERDICT_FAILED, "failed with exit code 42"},
-		{190, OUTCOME_UP, VERDICT_OK, "it runs, but may fail soon"},
+		{190, OUTCOME_UP, VERDICT_OK, "running, but degraded"},
 	};
 	char script[32];
 
@@ -233,11 +233,10 @@ static void reasons_become_the_words_of_the_operator(void **state)
 	assert_string_equal(context.text, "monitor: failed: no disk; no \"luck\"");
 	write_agent("agent", "echo ' INFO: begins'\necho ' ERROR: it is bad'\necho bye\nexit 5");
 	ocf_driver.monitor(&context);
-	assert_string_equal(context.text,
-			    "monitor: something is not installed here (5): it is bad");
+	assert_string_equal(context.text, "monitor: not installed (5): it is bad");
 	write_agent("agent", "echo one\necho '  two'\necho\nexit 5");
 	ocf_driver.monitor(&context);
-	assert_says("here (5): two");
+	assert_says("not installed (5): two");
 }
 
 static void any_output_is_made_harmless_and_its_end_counts(void **state)
@@ -267,7 +266,7 @@ static void what_hangs_is_killed_with_all_that_it_has_started(void **state)
 	write_agent("agent", "trap '' TERM\nsetsid sh -c 'echo $$ >'$dir'/child; sleep 999' &\n"
 			     "sleep 999 & echo $! >$dir/sleep; echo $$ >$dir/agent\nwait; wait\n");
 	assert_int_equal(ocf_driver.monitor(&context), VERDICT_TIMEOUT);
-	assert_says("the agent hung and was killed");
+	assert_says("the agent timed out and was killed");
 	assert_false(runs("agent"));
 	assert_false(runs("sleep"));
 	assert_false(runs("child"));
@@ -312,7 +311,7 @@ static void an_agent_that_says_yes_to_everything_has_stopped_nothing(void **stat
 	write_agent("agent", "exit 0\n");
 	context.deadline_ms = monotonic_ms() + 2000;
 	assert_int_equal(ocf_driver.stop(&context), OUTCOME_FAILED);
-	assert_says("but also that it still runs");
+	assert_says("monitor reports that the resource is still running");
 }
 
 static void a_stop_lasts_until_the_resource_is_down(void **state)
@@ -374,10 +373,10 @@ static void what_is_missing_is_named_with_what_comes_near(void **state)
 	} names[] = {
 		{"test:agnt", "has no agent agnt; did you mean test:agent?"},
 		{"tset:agent", "has no provider tset; did you mean test?"},
-		{"linbit:drbd", "has no provider linbit; there are other, test"},
-		{"other:agent", "has no agent agent; there is test:agent"},
-		{"test:plain", "is not executable; `chmod 755 "},
-		{"test:quux", "install the package that has it"},
+		{"linbit:drbd", "has no provider linbit; available: other, test"},
+		{"other:agent", "has no agent agent; found test:agent"},
+		{"test:plain", "is not executable; run `chmod 755 "},
+		{"test:quux", "install its package on every node"},
 	};
 	char path[128];
 
@@ -432,12 +431,12 @@ static void wrong_options_are_found_by_the_metadata(void **state)
 	SET_OPTIONS("device=x\0force=no\0port=8080\0state=/x");
 	assert_finds(agent, "");
 	SET_OPTIONS("force=maybe\0port=http\0sate=/x\0trace_ra=1\0zz=1");
-	assert_finds(agent, "error: the option 'force' is 'maybe'; it must be true or false\n"
-			    "error: the option 'port' is 'http'; it must be a whole number\n"
+	assert_finds(agent, "error: option 'force' is 'maybe', but must be true or false\n"
+			    "error: option 'port' is 'http', but must be an integer\n"
 			    "error: test:agent has no option 'sate'; did you mean 'state'?\n"
-			    "error: test:agent has no option 'zz'; it has state, port, force, "
-			    "device, user\n"
-			    "error: test:agent needs the option 'device'; add it to 'options'\n");
+			    "error: test:agent has no option 'zz'; valid options: state, port, "
+			    "force, device, user\n"
+			    "error: test:agent requires option 'device'; add it to 'options'\n");
 }
 
 static void short_timeouts_are_noticed(void **state)
@@ -447,8 +446,8 @@ static void short_timeouts_are_noticed(void **state)
 				  "<action name=\"stop\" timeout=\"61\"/>"
 				  "<action name=\"monitor\" timeout=\"10000ms\"/>"
 				  "<action name=\"monitor\" timeout=\"1h\" depth=\"10\"/>"),
-		     "ok: start_timeout is 60 s; its agent advises at least 120 s\n"
-		     "ok: stop_timeout is 60 s; its agent advises at least 61 s\n");
+		     "ok: start_timeout is 60 s; the agent recommends at least 120 s\n"
+		     "ok: stop_timeout is 60 s; the agent recommends at least 61 s\n");
 }
 
 static void what_must_be_promoted_is_refused(void **state)
@@ -456,12 +455,12 @@ static void what_must_be_promoted_is_refused(void **state)
 	static const char agent[] = METADATA("", "<action name=\"promote\" timeout=\"9\"/>");
 
 	(void)state;
-	assert_finds(agent, "warning: test:agent can be promoted, which zcsmgr never does; use it "
-			    "only if it serves without that\n");
+	assert_finds(agent, "warning: test:agent is promotable, but zcsmgr never promotes it; use "
+			    "it only if it works unpromoted\n");
 	write_agent("drbd", agent);
 	strcpy(service.resources[0].ocf.agent, "test:drbd");
-	assert_finds(agent, "error: test:drbd must be promoted, which zcsmgr does only with a disk "
-			    "of its own kind; write type = \"drbd\"\n");
+	assert_finds(agent, "error: test:drbd needs promotion, and zcsmgr does not promote OCF "
+			    "resources; use type = \"drbd\" instead\n");
 	write_agent("pgsql", agent);
 	strcpy(service.resources[0].ocf.agent, "test:pgsql");
 	assert_finds(agent, "");
@@ -474,15 +473,14 @@ static void the_agent_judges_its_options_itself(void **state)
 		"}\n" METADATA("", "<action name=\"validate-all\" timeout=\"5\"/>");
 
 	(void)state;
-	assert_finds(agent,
-		     "error: validate-all: it is not configured rightly (6): no such disk\n");
+	assert_finds(agent, "error: validate-all: not configured (6): no such disk\n");
 	service.resources[1].type = RESOURCE_FILESYSTEM;
 	service.resource_count = 2;
 	snprintf(service.resources[1].filesystem.directory, CONFIG_PATH_SIZE, "/nowhere");
-	assert_finds(agent,
-		     "ok: validate-all: it is not configured rightly (6): no such disk; that "
-		     "may be on /nowhere, which is not mounted here: check it on the node "
-		     "where it is\n");
+	assert_finds(
+		agent,
+		"ok: validate-all: not configured (6): no such disk; the agent may need /nowhere, "
+		"which is not mounted here: run `zcsmgr check` on the active node\n");
 }
 
 static void metadata_that_cannot_be_read_is_told(void **state)
@@ -495,7 +493,7 @@ static void metadata_that_cannot_be_read_is_told(void **state)
 	driver_validate(&context, &report);
 	write_agent("agent", "echo '<resource-agent><parameters>'; echo '<bad&>' >&2\n");
 	driver_validate(&context, &report);
-	assert_non_null(strstr(found, "(there is none), so the options are not checked"));
+	assert_non_null(strstr(found, "(no XML in the output), so the options are not checked"));
 	assert_non_null(strstr(found, "(line 2: no element found), so the options"));
 }
 

@@ -317,9 +317,8 @@ static void a_failed_start_says_why(void **state)
 	(void)state;
 	atomic_store(&start_fails, true);
 	assert_int_equal(systemd_driver.start(&context), OUTCOME_FAILED);
-	assert_string_equal(context.text, "mail.service has failed: Result=exit-code, "
-					  "ExecMainStatus=89; `journalctl -u 'mail.service'` says "
-					  "more");
+	assert_string_equal(context.text, "mail.service failed: Result=exit-code, "
+					  "ExecMainStatus=89; see `journalctl -u 'mail.service'`");
 }
 
 static void a_call_that_is_lost_is_repeated(void **state)
@@ -341,7 +340,7 @@ static void who_hangs_or_is_away_is_not_awaited_beyond_the_deadline(void **state
 		assert_int_equal(systemd_driver.start(&context), OUTCOME_FAILED);
 		assert_in_range(monotonic_ms(), context.deadline_ms - 700,
 				context.deadline_ms + 1000); /* of a busy host */
-		assert_non_null(strstr(context.text, "systemd does not tell the state of mail"));
+		assert_non_null(strstr(context.text, "cannot get the state of mail"));
 		atomic_store(troubles[i], false);
 	}
 }
@@ -387,7 +386,7 @@ static int die_unseen(struct driver_context *watch, enum verdict verdict, atomic
 		return 0;
 	case 1:
 		assert_int_equal(verdict, VERDICT_OK);
-		assert_non_null(strstr(watch->text, "systemd does not tell the state of mail"));
+		assert_non_null(strstr(watch->text, "cannot get the state of mail"));
 		set_state("failed", "failed");
 		atomic_store(trouble, false);
 		return 0;

@@ -101,8 +101,8 @@ static void the_last_line_is_the_last_that_is_not_blank(void **state)
 
 	(void)state;
 	assert_string_equal(zimbra_control_last_line(said), "Failed.  ");
-	assert_string_equal(zimbra_control_last_line(blank), "nothing");
-	assert_string_equal(zimbra_control_last_line(none), "nothing");
+	assert_string_equal(zimbra_control_last_line(blank), "no output");
+	assert_string_equal(zimbra_control_last_line(none), "no output");
 }
 
 static void each_way_to_end_has_a_text(void **state)
@@ -111,9 +111,9 @@ static void each_way_to_end_has_a_text(void **state)
 		int code;
 		const char *words;
 	} ends[] = {
-		{0, "ended with 0"},
-		{1, "ended with 1"},
-		{PROGRAM_TIMEOUT, "hung and was killed"},
+		{0, "exited with 0"},
+		{1, "exited with 1"},
+		{PROGRAM_TIMEOUT, "timed out and was killed"},
 		{PROGRAM_KILLED, "was killed by a signal"},
 		{PROGRAM_NOT_FOUND, "could not be run"},
 		{PROGRAM_ERROR, "could not be run"},
@@ -374,10 +374,10 @@ static void a_good_host_has_no_errors(void **state)
 	(void)state;
 	validate();
 	assert_no_error();
-	assert_found("ok: user suite has id 61997 and group 61997");
-	assert_found("ok: the suite's own boot service is not enabled\n");
-	assert_found("bin/zmcontrol is there\n");
-	assert_found("ok: zimbra_server_hostname zcs-ha.got.com is the service's address\n");
+	assert_found("ok: user suite has uid 61997 and gid 61997");
+	assert_found("ok: Zimbra is not enabled at boot\n");
+	assert_found("bin/zmcontrol exists\n");
+	assert_found("ok: zimbra_server_hostname zcs-ha.got.com resolves to the VIP\n");
 }
 
 static void a_node_without_the_mounted_file_system_has_no_errors(void **state)
@@ -389,7 +389,7 @@ static void a_node_without_the_mounted_file_system_has_no_errors(void **state)
 	write_file(path_of("suite/bin/zmcontrol"), "");
 	validate();
 	assert_no_error();
-	assert_found("suite is not mounted; it is checked on the node where it is\n");
+	assert_found("suite is not mounted; zmcontrol is checked on the active node\n");
 	assert_null(strstr(findings, "hostname"));
 	assert_int_equal(mount("suite", path_of("suite"), "tmpfs", 0, NULL), 0);
 }
@@ -426,7 +426,7 @@ static void a_foreign_server_on_the_suites_ports_is_an_error(void **state)
 	assert_int_equal(umount(path_of("suite")), 0);
 	validate();
 	snprintf(words, sizeof(words),
-		 "error: test_zimbra (process %d) listens on ports 25, 993, which the suite needs",
+		 "error: test_zimbra (process %d) listens on ports 25, 993, which Zimbra needs",
 		 getpid());
 	assert_found(words);
 	for (unsigned i = 0; i < sizeof(fds) / sizeof(fds[0]); i++)
@@ -434,7 +434,7 @@ static void a_foreign_server_on_the_suites_ports_is_an_error(void **state)
 			close(fds[i]);
 	validate();
 	assert_no_error();
-	assert_found("ok: no other server listens on the suite's ports\n");
+	assert_found("ok: no other server listens on Zimbra's ports\n");
 	assert_int_equal(mount("suite", path_of("suite"), "tmpfs", 0, NULL), 0);
 }
 
@@ -469,7 +469,7 @@ static void a_missing_user_is_an_error(void **state)
 	(void)state;
 	strcpy(service.resources[0].zimbra.user, "zimbra");
 	validate();
-	assert_found("error: there is no user zimbra; install the suite's packages");
+	assert_found("error: user zimbra does not exist; install the Zimbra packages");
 }
 
 static void root_as_the_suites_user_is_an_error(void **state)
@@ -499,7 +499,7 @@ static void a_boot_service_that_is_enabled_is_an_error(void **state)
 		   the other node. */
 		assert_int_equal(symlink("/nonexistent/zimbra", services[i]), 0);
 		validate();
-		assert_found("error: the suite's own boot service would start it");
+		assert_found("error: Zimbra is enabled at boot and would start");
 		assert_found(cures[i]);
 		assert_int_equal(unlink(services[i]), 0);
 		validate();
@@ -513,8 +513,8 @@ static void a_stack_without_its_file_system_is_an_error(void **state)
 	add_filesystem("suit"); /* only the beginning of the directory's name */
 	service.resources[1] = service.resources[--service.resource_count];
 	validate();
-	assert_found("error: no filesystem of the stack is mounted at ");
-	assert_found("its mails would stay on this node");
+	assert_found("suite is not on a filesystem resource of this service");
+	assert_found("mail would stay on this node");
 }
 
 static void a_file_system_without_zmcontrol_is_an_error(void **state)
@@ -523,17 +523,17 @@ static void a_file_system_without_zmcontrol_is_an_error(void **state)
 	assert_int_equal(chmod(path_of("suite/bin/zmcontrol"), 0644), 0);
 	validate();
 	assert_found("error: ");
-	assert_found("zmcontrol is not a program: is the suite installed on this disk?");
+	assert_found("zmcontrol is missing or not executable: is Zimbra installed on this disk?");
 	assert_int_equal(unlink(path_of("suite/bin/zmcontrol")), 0);
 	validate();
-	assert_found("zmcontrol is not a program: is the suite installed on this disk?");
+	assert_found("zmcontrol is missing or not executable: is Zimbra installed on this disk?");
 }
 
 static void a_name_with_another_address_is_an_error(void **state)
 {
-	static const char error[] = "error: zimbra_server_hostname zcs-ha.got.com does not resolve "
-				    "to the service's address on this node; add it to DNS or "
-				    "/etc/hosts on every node\n";
+	static const char error[] =
+		"error: zimbra_server_hostname zcs-ha.got.com does not resolve to the VIP on this "
+		"node; add it to DNS or /etc/hosts on every node\n";
 
 	(void)state;
 	write_file("/etc/hosts", "10.9.8.8 zcs-ha.got.com\n");

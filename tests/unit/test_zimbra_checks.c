@@ -193,7 +193,7 @@ static void a_silent_server_is_given_up_before_the_deadline(void **state)
 	(void)state;
 	assert_int_equal(failing(smtp, LITTLE_MS), 1);
 	assert_true(monotonic_ms() < context.deadline_ms);
-	assert_string_equal(text, "smtp (silent)");
+	assert_string_equal(text, "smtp (timeout)");
 	assert_true(late);
 	assert_int_equal(visitors_of(server), 1);
 }
@@ -204,7 +204,7 @@ static void without_time_no_server_is_asked(void **state)
 
 	(void)state;
 	assert_int_equal(failing(smtp, 0), 1);
-	assert_string_equal(text, "smtp (no time to ask)");
+	assert_string_equal(text, "smtp (not checked)");
 	assert_int_equal(visitors_of(server), 0);
 }
 
@@ -215,7 +215,7 @@ static void a_wrong_greeting_is_not_silence(void **state)
 	(void)state;
 	open_at(&other, "127.0.0.1", 25);
 	assert_int_equal(failing(smtp, PLENTY_MS), 1);
-	assert_string_equal(text, "smtp (wrong answer)");
+	assert_string_equal(text, "smtp (bad response)");
 }
 
 static void a_greeting_may_come_byte_by_byte(void **state)
@@ -453,7 +453,7 @@ static void a_new_server_at_the_port_is_asked_again(void **state)
 	assert_string_equal(text, "imap (refused)");
 	open_at(&other, "127.0.0.1", 143);
 	assert_int_equal(failing(imap, PLENTY_MS), 1);
-	assert_string_equal(text, "imap (wrong answer)");
+	assert_string_equal(text, "imap (bad response)");
 }
 
 /* If a server hangs, the kernel keeps its clients waiting. */
@@ -472,7 +472,7 @@ static void a_server_that_keeps_clients_waiting_is_asked_again(void **state)
 	assert_int_equal(failing(https, LITTLE_MS), 0);
 	assert_int_equal(connect(client, (struct sockaddr *)&address, sizeof(address)), 0);
 	assert_int_equal(failing(https, LITTLE_MS), 1);
-	assert_string_equal(text, "https (silent)");
+	assert_string_equal(text, "https (timeout)");
 	close(client);
 	close(server);
 }
@@ -541,13 +541,13 @@ static void a_silent_server_that_goes_on_accepting_is_busy(void **state)
 	for (unsigned i = 0; i < 3; i++)
 		clients[i] = visit_25();
 	accepted[0] = accept(server, NULL, NULL);
-	assert_smtp_is(1, "smtp (silent)");
-	assert_smtp_is(1, "smtp (silent)");
+	assert_smtp_is(1, "smtp (timeout)");
+	assert_smtp_is(1, "smtp (timeout)");
 	accepted[1] = accept(server, NULL, NULL);
 	assert_smtp_is(0, "smtp (busy)");
-	assert_smtp_is(1, "smtp (silent)");
+	assert_smtp_is(1, "smtp (timeout)");
 	close(clients[0]); /* a client that leaves proves nothing */
-	assert_smtp_is(1, "smtp (silent)");
+	assert_smtp_is(1, "smtp (timeout)");
 	assert_true(late);
 	for (unsigned i = 0; i < 3; i++)
 		close(clients[i]);
@@ -563,10 +563,10 @@ static void a_silent_server_that_has_finished_with_another_is_busy(void **state)
 
 	(void)state;
 	remembered = &memory;
-	assert_smtp_is(1, "smtp (silent)");
+	assert_smtp_is(1, "smtp (timeout)");
 	close(accepted);
 	assert_smtp_is(0, "smtp (busy)");
-	assert_smtp_is(1, "smtp (silent)");
+	assert_smtp_is(1, "smtp (timeout)");
 	close(client);
 	close(server);
 }
@@ -580,7 +580,7 @@ static void a_server_that_accepts_and_then_hangs_is_not_busy(void **state)
 	open_at(&silent_server, "127.0.0.1", 25);
 	for (unsigned i = 0; i < 2; i++) {
 		clients[i] = visit_25();
-		assert_smtp_is(1, "smtp (silent)");
+		assert_smtp_is(1, "smtp (timeout)");
 	}
 	close(clients[0]);
 	close(clients[1]);

@@ -94,7 +94,7 @@ static bool stop_one(struct driver_context *context, const struct resource_confi
 	}
 	if (found == OUTCOME_PARTIAL)
 		return true;
-	driver_say(context, "%s %s running before this start, and cannot be stopped: %s",
+	driver_say(context, "%s %s running before this start, and failed to stop: %s",
 		   resource->name, found == OUTCOME_UP ? "was" : "may have been", other.text);
 	return false;
 }
@@ -174,7 +174,7 @@ enum outcome leftovers_stop_and_start(struct driver_context *context)
 	if (!stopped[0] || outcome != OUTCOME_OK)
 		return outcome;
 	memcpy(said, context->text, sizeof(said));
-	driver_say(context, "leftovers stopped first: %s", stopped);
+	driver_say(context, "stopped leftover resources first: %s", stopped);
 	if (said[0])
 		driver_say_more(context, "%s", said);
 	return outcome;

@@ -32,7 +32,7 @@ static enum outcome fail(struct driver_context *context, const char *what, const
 {
 	const struct address_config *config = &context->resource->address;
 
-	driver_say(context, "%s %s on %s: %s", what, config->ip, config->interface, why);
+	driver_say(context, "%s VIP %s on %s: %s", what, config->ip, config->interface, why);
 	return OUTCOME_FAILED;
 }
 
@@ -42,9 +42,10 @@ void address_explain(struct driver_context *context, const struct address_interf
 
 	context->text[0] = '\0';
 	if (!interface->up)
-		driver_say(context, "%s is switched off: ip link set %s up", name, name);
+		driver_say(context, "interface %s is down: run `ip link set %s up`", name, name);
 	else if (!interface->carrier)
-		driver_say(context, "%s has no carrier: look at the cable and the switch", name);
+		driver_say(context, "interface %s has no carrier: check the cable and the switch",
+			   name);
 }
 
 enum verdict address_look(struct driver_context *context, struct address_interface *interface)
@@ -60,31 +61,34 @@ enum verdict address_look(struct driver_context *context, struct address_interfa
 	if (renamed)
 		found = address_netlink_interface(places[0].interface, interface);
 	if (count < 0) {
-		driver_say(context, "cannot look at %s: %s", config->interface, strerror(-count));
+		driver_say(context, "cannot query interface %s: %s", config->interface,
+			   strerror(-count));
 		return VERDICT_TIMEOUT;
 	}
 	if (found == 0) {
-		driver_say(context, "interface %s is gone, and %s with it", config->interface,
-			   config->ip);
+		driver_say(context, "interface %s no longer exists, so VIP %s is gone",
+			   config->interface, config->ip);
 		return VERDICT_GONE;
 	}
 	for (int i = 0; i < count && i < ADDRESS_PLACES && !here; i++)
 		if (places[i].index == interface->index)
 			here = &places[i];
 	if (!here) {
-		driver_say(context, "%s was removed from %s", config->ip, config->interface);
+		driver_say(context, "VIP %s was removed from %s", config->ip, config->interface);
 		return VERDICT_GONE;
 	}
 	if (here->duplicate) {
-		driver_say(context, "another machine has %s too: the kernel does not use it",
-			   config->ip);
+		driver_say(
+			context,
+			"duplicate address: another host has VIP %s, so the kernel does not use it",
+			config->ip);
 		return VERDICT_FAILED;
 	}
 	address_explain(context, interface);
 	if (renamed && !context->text[0])
 		driver_say(context,
-			   "%s is on %s, since there is no %s any more: correct 'interface', or it "
-			   "cannot be added here again",
+			   "VIP %s is on %s, and interface %s no longer exists: correct "
+			   "'interface', or the VIP cannot start on this node again",
 			   config->ip, here->interface, config->interface);
 	return VERDICT_OK;
 }
@@ -106,7 +110,7 @@ static enum outcome address_probe(struct driver_context *context)
 	struct address_interface interface;
 
 	if (count < 0)
-		return fail(context, "cannot look for", strerror(-count));
+		return fail(context, "cannot query", strerror(-count));
 	if (count == 0)
 		return OUTCOME_DOWN;
 	if (count == 1 && !places[0].duplicate &&
@@ -114,13 +118,15 @@ static enum outcome address_probe(struct driver_context *context)
 		return OUTCOME_UP; /* the interface was renamed, and the address went with it */
 	for (int i = 0; i < count && i < ADDRESS_PLACES; i++) {
 		if (strcmp(places[i].interface, config->interface) != 0) {
-			driver_say(context, "%s is on %s, not only on %s", config->ip,
+			driver_say(context, "VIP %s is on %s, but belongs only on %s", config->ip,
 				   places[i].interface, config->interface);
 			return OUTCOME_PARTIAL;
 		}
 		if (places[i].duplicate) {
-			driver_say(context, "%s is on %s, but another machine has it too",
-				   config->ip, config->interface);
+			driver_say(
+				context,
+				"duplicate address: VIP %s is on %s, and another host has it too",
+				config->ip, config->interface);
 			return OUTCOME_PARTIAL;
 		}
 	}
@@ -137,10 +143,11 @@ static enum outcome ask_others(struct driver_context *context, struct address_cl
 	int rc = address_claim_probe(claim, time_ms, mac);
 
 	if (rc < 0)
-		return fail(context, "cannot ask for another owner of", strerror(errno));
+		return fail(context, "cannot run duplicate address detection for", strerror(errno));
 	if (rc == 0)
 		return OUTCOME_OK;
-	driver_say(context, "%02x:%02x:%02x:%02x:%02x:%02x on the network of %s answers for %s",
+	driver_say(context,
+		   "duplicate address: %02x:%02x:%02x:%02x:%02x:%02x on %s answers for VIP %s",
 		   mac[0], mac[1], mac[2], mac[3], mac[4], mac[5], config->interface, config->ip);
 	return OUTCOME_FOREIGN;
 }
@@ -157,9 +164,9 @@ static enum outcome wait_for_carrier(struct driver_context *context,
 		int rc = address_netlink_interface(name, interface);
 
 		if (rc < 0)
-			return fail(context, "cannot look for", strerror(-rc));
+			return fail(context, "cannot query", strerror(-rc));
 		if (rc == 0)
-			return fail(context, "cannot add", "there is no such interface here");
+			return fail(context, "cannot add", "no such interface on this node");
 		if (interface->carrier || monotonic_ms() >= until_ms ||
 		    monotonic_ms() + POLL_MS >= context->deadline_ms)
 			return OUTCOME_OK;
@@ -205,10 +212,10 @@ static enum outcome address_stop(struct driver_context *context)
 				return fail(context, "cannot remove", strerror(-rc));
 		}
 		if (monotonic_ms() >= context->deadline_ms)
-			return fail(context, "cannot remove", "something adds it again and again");
+			return fail(context, "cannot remove", "another program keeps adding it");
 	}
 	if (count < 0)
-		return fail(context, "cannot check the removal of", strerror(-count));
+		return fail(context, "cannot verify the removal of", strerror(-count));
 	return OUTCOME_OK;
 }
 
@@ -227,9 +234,10 @@ static enum outcome wait_for_duplicate_detection(struct driver_context *context,
 	for (;;) {
 		count = address_netlink_find(config, place);
 		if (count < 0)
-			return fail(context, "cannot look for", strerror(-count));
+			return fail(context, "cannot query", strerror(-count));
 		if (count == 0)
-			return fail(context, "cannot add", "something removed it at once");
+			return fail(context, "cannot add",
+				    "another program removed it immediately");
 		if (place[0].duplicate)
 			break;
 		if (!place[0].tentative)
@@ -237,7 +245,7 @@ static enum outcome wait_for_duplicate_detection(struct driver_context *context,
 		if (monotonic_ms() + POLL_MS >= context->deadline_ms) {
 			address_stop(context);
 			return fail(context, "cannot use",
-				    "the kernel's duplicate detection did not end in time");
+				    "the kernel's duplicate address detection timed out");
 		}
 		driver_sleep_ms(POLL_MS);
 	}
@@ -245,7 +253,7 @@ static enum outcome wait_for_duplicate_detection(struct driver_context *context,
 	address_stop(context);
 	outcome = claim->fd < 0 ? OUTCOME_OK : ask_others(context, claim, ASK_MS);
 	if (outcome != OUTCOME_FOREIGN)
-		driver_say(context, "another machine on the network of %s has or wants %s",
+		driver_say(context, "duplicate address: another host on %s has or is adding VIP %s",
 			   config->interface, config->ip);
 	return OUTCOME_FOREIGN;
 }
@@ -283,7 +291,7 @@ static enum outcome announce(struct driver_context *context, struct address_clai
 		return fail(context, "cannot add a route to the network of", strerror(-rc));
 	rc = address_source_follow(&context->resource->address, claim->interface.index);
 	if (rc < 0)
-		return fail(context, "cannot add routes for connections from", strerror(-rc));
+		return fail(context, "cannot add source routes for", strerror(-rc));
 	if (claim->fd >= 0 && address_claim_announce(claim) != 0)
 		return fail(context, "cannot announce", strerror(errno));
 	return OUTCOME_OK;

@@ -72,21 +72,20 @@ bool address_source_possible(int index, char *why, size_t size)
 	struct address_route route = {.count = 0};
 	int rc = address_route_find(&route);
 	const struct address_hop *other = find_hop(&route, index, false);
-	char name[IF_NAMESIZE] = "another one";
+	char name[IF_NAMESIZE] = "another device";
 
 	if (rc == 0 && is_possible(&route, index))
 		return true;
 	if (other)
 		if_indextoname((unsigned)other->index, name);
 	if (rc < 0)
-		snprintf(why, size, "the routes of this host cannot be read (%s)", strerror(-rc));
+		snprintf(why, size, "the routing table cannot be read (%s)", strerror(-rc));
 	else if (route.count == 0)
-		snprintf(why, size, "this host has no default route in its main table");
+		snprintf(why, size, "the main routing table has no default route");
 	else if (!other)
-		snprintf(why, size, "the default route of this host has more than %d gateways",
-			 ADDRESS_HOPS);
+		snprintf(why, size, "the default route has more than %d gateways", ADDRESS_HOPS);
 	else
-		snprintf(why, size, "the default route of this host leaves by %s%s", name,
+		snprintf(why, size, "the default route uses %s%s", name,
 			 find_hop(&route, index, true) ? ", too" : "");
 	return false;
 }

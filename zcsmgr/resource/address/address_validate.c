@@ -30,8 +30,8 @@ static bool check_interface(struct driver_context *context,
 	if (found == 0) {
 		list_interfaces(names, sizeof(names));
 		driver_report(report, FINDING_ERROR,
-			      "%s: there is no interface '%s' here; there are %s. Set 'interface' "
-			      "for this node",
+			      "VIP %s: interface '%s' does not exist on this node (found: %s). Set "
+			      "'interface' for this node",
 			      config->ip, config->interface, names);
 		return false;
 	}
@@ -40,8 +40,8 @@ static bool check_interface(struct driver_context *context,
 		driver_report(report, FINDING_WARNING, "%s", context->text);
 	if (!interface->ethernet)
 		driver_report(report, FINDING_WARNING,
-			      "%s is not an Ethernet interface: zcsmgr cannot find another owner "
-			      "of %s, nor tell the neighbours when it moves",
+			      "%s is not an Ethernet interface: zcsmgr cannot detect a duplicate "
+			      "address for VIP %s, or announce a move (gratuitous ARP)",
 			      config->interface, config->ip);
 	return true;
 }
@@ -55,9 +55,10 @@ static void check_family(const struct address_config *config, struct driver_repo
 	proc_kernel_line(off, sizeof(off), "/proc/sys/net/ipv6/conf/%s/disable_ipv6",
 			 config->interface);
 	if (strcmp(off, "0") != 0)
-		driver_report(report, FINDING_ERROR,
-			      "IPv6 is switched off on %s: sysctl net.ipv6.conf.%s.disable_ipv6=0",
-			      config->interface, config->interface);
+		driver_report(
+			report, FINDING_ERROR,
+			"IPv6 is disabled on %s: run `sysctl net.ipv6.conf.%s.disable_ipv6=0`",
+			config->interface, config->interface);
 }
 
 static void check_network(const struct address_config *config, int index,
@@ -67,16 +68,16 @@ static void check_network(const struct address_config *config, int index,
 	int length = address_netlink_network(config, index, own);
 
 	if (length < 0)
-		driver_report(report, FINDING_WARNING, "cannot see the networks of %s: %s",
+		driver_report(report, FINDING_WARNING, "cannot list the subnets of %s: %s",
 			      config->interface, strerror(-length));
 	else if (length == 0)
 		driver_report(report, FINDING_WARNING,
-			      "%s belongs to no network of %s: its clients must be in %s/%u, on "
-			      "the same network segment",
+			      "VIP %s is in no subnet of %s: its clients must be in %s/%u, on the "
+			      "same network segment",
 			      config->ip, config->interface, config->ip, config->prefix_length);
 	else if ((unsigned)length != config->prefix_length)
 		driver_report(report, FINDING_WARNING,
-			      "'ip' says %s/%u, but the network of %s has the prefix length %d",
+			      "'ip' is %s/%u, but the subnet of %s has prefix length %d",
 			      config->ip, config->prefix_length, config->interface, length);
 }
 
@@ -85,8 +86,8 @@ static void check_gateway(const struct address_config *config, struct driver_rep
 {
 	if (address_reach_gateway(config) == 0)
 		driver_report(report, FINDING_ERROR,
-			      "the gateway on %s does not answer, so %s would reach no client "
-			      "beyond it from here: look at the bridge, VLAN or uplink behind %s",
+			      "the gateway on %s does not respond, so clients behind it could not "
+			      "reach VIP %s on this node: check the bridge, VLAN or uplink of %s",
 			      config->interface, config->ip, config->interface);
 }
 
@@ -97,8 +98,8 @@ static void check_source(const struct address_config *config, int index,
 
 	if (config->source && !address_source_possible(index, why, sizeof(why)))
 		driver_report(report, FINDING_WARNING,
-			      "'source' changes nothing: %s, so connections to the outside do not "
-			      "come from %s",
+			      "'source' has no effect: %s, so outgoing connections do not come "
+			      "from VIP %s",
 			      why, config->ip);
 }
 
@@ -126,24 +127,25 @@ static void check_places(const struct driver_context *context, int index,
 		if (place->index != index &&
 		    place->ours) /* the service is up, and clients use this address */
 			driver_report(report, FINDING_WARNING,
-				      "the service has %s on %s now, and 'interface' names %s: "
-				      "stop it before `zcsmgr reload`",
+				      "VIP %s is up on %s, but 'interface' is %s: stop the service "
+				      "before `zcsmgr reload`",
 				      config->ip, place->interface, config->interface);
 		else if (place->index != index)
 			driver_report(report, FINDING_ERROR,
-				      "%s is an address of %s: ip addr del %s/%u dev %s",
+				      "VIP %s is on the wrong interface, %s: run `ip addr del "
+				      "%s/%u dev %s`",
 				      config->ip, place->interface, config->ip,
 				      place->prefix_length, place->interface);
 		else if (place->duplicate)
-			driver_report(
-				report, FINDING_ERROR,
-				"%s is on %s, but another machine has it too: find that machine",
-				config->ip, config->interface);
+			driver_report(report, FINDING_ERROR,
+				      "duplicate address: VIP %s is on %s, and another host has it "
+				      "too: remove it from that host",
+				      config->ip, config->interface);
 		else if (!place->ours && !is_served_here(context))
 			driver_report(report, FINDING_WARNING,
-				      "%s/%u is an address of %s, not added by zcsmgr: take it out "
-				      "of the host's network configuration, or the other nodes "
-				      "find it in use",
+				      "VIP %s/%u is on %s, but zcsmgr did not add it: remove it "
+				      "from this node's network configuration, or the other nodes "
+				      "will detect a duplicate address",
 				      config->ip, place->prefix_length, config->interface);
 	}
 }
@@ -156,15 +158,15 @@ void address_validate(struct driver_context *context, struct driver_report *repo
 
 	found = address_netlink_interface(config->interface, &interface);
 	if (found < 0) {
-		driver_report(report, FINDING_ERROR, "cannot look at %s: %s", config->interface,
-			      strerror(-found));
+		driver_report(report, FINDING_ERROR, "cannot query interface %s: %s",
+			      config->interface, strerror(-found));
 	} else if (check_interface(context, &interface, found, report)) {
 		check_family(config, report);
 		check_network(config, interface.index, report);
 		check_gateway(config, report);
 		check_source(config, interface.index, report);
 		check_places(context, interface.index, report);
-		driver_report(report, FINDING_OK, "%s on %s checked", config->ip,
+		driver_report(report, FINDING_OK, "VIP %s on %s checked", config->ip,
 			      config->interface);
 	} else {
 		check_places(context, 0, report);

@@ -102,13 +102,13 @@ static void say_claim(struct watch *watch)
 		 mac[3], mac[4], mac[5]);
 	if (watch->claimant_name)
 		driver_say(watch->context,
-			   "%s (%s) also claims %s: take it away there (`ip address`), and from "
-			   "what sets it at boot",
+			   "duplicate address: %s (%s) also claims VIP %s: remove it from that "
+			   "node (`ip address`) and from its network configuration",
 			   watch->claimant_name, card, config->ip);
 	else
 		driver_say(watch->context,
-			   "%s on the network of %s also claims %s: find that machine and take the "
-			   "address from it",
+			   "duplicate address: %s on %s also claims VIP %s: find that host and "
+			   "remove the address from it",
 			   card, config->interface, config->ip);
 }
 
@@ -244,7 +244,7 @@ void address_watch(struct driver_context *context)
 
 	watch.claim.fd = -1;
 	if (changes < 0) {
-		driver_say(context, "cannot watch %s: %s", context->resource->address.ip,
+		driver_say(context, "cannot monitor VIP %s: %s", context->resource->address.ip,
 			   strerror(errno));
 		context->tell_verdict(context, VERDICT_TIMEOUT);
 	} else {

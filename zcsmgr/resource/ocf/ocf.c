@@ -98,7 +98,7 @@ static enum outcome probe(struct driver_context *context)
 	if (code == PROGRAM_TIMEOUT)
 		return OUTCOME_TIMEOUT;
 	if (place.cgroup[0] && cgroup_first(place.cgroup) > 0) {
-		driver_say_more(context, "but processes are left that its start has begun");
+		driver_say_more(context, "but processes from its start are still running");
 		return OUTCOME_PARTIAL;
 	}
 	/* What cannot run here does not. */
@@ -188,11 +188,11 @@ static bool has_stopped(struct driver_context *context)
 			return true;
 		driver_sleep_ms(ASK_AGAIN_MS);
 	}
-	driver_say(
-		context,
-		code == PROGRAM_TIMEOUT
-			? "its agent says that it has stopped it, but does not confirm it in time"
-			: "its agent says that it has stopped it, but also that it still runs");
+	driver_say(context,
+		   code == PROGRAM_TIMEOUT
+			   ? "stop succeeded, but the agent's monitor did not confirm it in time"
+			   : "stop succeeded, but the agent's monitor reports that the resource is "
+			     "still running");
 	return false;
 }
 
@@ -208,10 +208,10 @@ static bool kill_rest(struct driver_context *context, const char *cgroup)
 		driver_sleep_ms(LOOK_MS);
 	} while (cgroup_first(cgroup) != 0 && monotonic_ms() < end_ms);
 	if (cgroup_first(cgroup) != 0) {
-		driver_say(context, "processes that its agent left cannot be killed");
+		driver_say(context, "cannot kill the processes that the agent left running");
 		return false;
 	}
-	driver_say(context, "its agent left processes, which were killed");
+	driver_say(context, "killed the processes that the agent left running");
 	return true;
 }
 
@@ -224,7 +224,7 @@ static enum outcome stop(struct driver_context *context)
 
 	driver_say(context, "%s", words);
 	if (has_refused(code) && access(place.started, F_OK) != 0) {
-		driver_say_more(context, "it has not been up since the boot");
+		driver_say_more(context, "ignored, because the resource is not started here");
 		return OUTCOME_OK;
 	}
 	if (code != OCF_SUCCESS)

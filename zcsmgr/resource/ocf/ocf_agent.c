@@ -150,9 +150,9 @@ static const char *meaning_of(int code)
 {
 	switch (code) {
 	case PROGRAM_NOT_FOUND:
-		return "the agent cannot be run; is its interpreter installed?";
+		return "cannot execute the agent; is its interpreter installed?";
 	case PROGRAM_TIMEOUT:
-		return "the agent hung and was killed";
+		return "the agent timed out and was killed";
 	case PROGRAM_KILLED:
 		return "the agent was killed by a signal";
 	case PROGRAM_ERROR:
@@ -160,24 +160,24 @@ static const char *meaning_of(int code)
 	case OCF_SUCCESS:
 		return "done";
 	case OCF_WRONG_OPTIONS:
-		return "its options are wrong (2)";
+		return "invalid parameter (2)";
 	case OCF_UNKNOWN_ACTION:
-		return "the agent does not know this action (3)";
+		return "unimplemented action (3)";
 	case OCF_NOT_ALLOWED:
-		return "the agent lacks a permission (4)";
+		return "insufficient privileges (4)";
 	case OCF_NOT_INSTALLED:
-		return "something is not installed here (5)";
+		return "not installed (5)";
 	case OCF_NOT_CONFIGURED:
-		return "it is not configured rightly (6)";
+		return "not configured (6)";
 	case OCF_NOT_RUNNING:
-		return "it is not running (7)";
+		return "not running (7)";
 	case OCF_PROMOTED:
-		return "it runs, and is promoted (8)";
+		return "running, promoted (8)";
 	case OCF_FAILED_PROMOTED:
-		return "it is promoted and has failed (9)";
+		return "failed, promoted (9)";
 	case OCF_DEGRADED:
 	case OCF_DEGRADED_PROMOTED:
-		return "it runs, but may fail soon";
+		return "running, but degraded";
 	default:
 		return "failed";
 	}

@@ -48,8 +48,7 @@ static void tell_providers(const char *root, const char *provider, char *why, si
 	snprintf(folder, sizeof(folder), "%s/resource.d", root);
 	if (list(folder, names) == 0) {
 		snprintf(why, size,
-			 "there are no OCF agents in %s; install the package resource-agents",
-			 folder);
+			 "no OCF agents found in %s; install the package resource-agents", folder);
 		return;
 	}
 	nearest = text_nearest(provider, names);
@@ -58,7 +57,7 @@ static void tell_providers(const char *root, const char *provider, char *why, si
 		text_append(why, size, "; did you mean %s?", nearest);
 		return;
 	}
-	text_append(why, size, "; there are ");
+	text_append(why, size, "; available: ");
 	for (unsigned i = 0; names[i]; i++)
 		text_append(why, size, "%s%s", i ? ", " : "", names[i]);
 }
@@ -74,7 +73,7 @@ static void tell_elsewhere(const char *root, const char *name, char *why, size_t
 	for (unsigned i = 0; providers[i]; i++) {
 		snprintf(path, sizeof(path), "%s/resource.d/%s/%s", root, providers[i], name);
 		if (access(path, X_OK) == 0)
-			text_append(why, size, "; there is %s:%s", providers[i], name);
+			text_append(why, size, "; found %s:%s", providers[i], name);
 	}
 }
 
@@ -92,7 +91,7 @@ static void tell_names(const char *root, const char *provider, const char *name,
 		text_append(why, size, "; did you mean %s:%s?", provider, nearest);
 	tell_elsewhere(root, name, why, size);
 	if (!strchr(why, ';'))
-		text_append(why, size, "; install the package that has it, on every node");
+		text_append(why, size, "; install its package on every node");
 }
 
 bool ocf_agent_find(const struct ocf_config *ocf, char path[OCF_PATH_SIZE], char *why, size_t size)
@@ -114,6 +113,6 @@ bool ocf_agent_find(const struct ocf_config *ocf, char path[OCF_PATH_SIZE], char
 	}
 	if (facts.st_mode & 0111)
 		return true;
-	snprintf(why, size, "%s is not executable; `chmod 755 %s`", path, path);
+	snprintf(why, size, "%s is not executable; run `chmod 755 %s`", path, path);
 	return false;
 }

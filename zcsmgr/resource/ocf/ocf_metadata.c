@@ -109,7 +109,7 @@ bool ocf_metadata_read(struct ocf_metadata *metadata, const char *xml, uint32_t 
 
 	memset(metadata, 0, sizeof(*metadata));
 	if (!text || !parser) {
-		snprintf(why, size, "there is none");
+		snprintf(why, size, "no XML in the output");
 		XML_ParserFree(parser);
 		return false;
 	}

@@ -45,8 +45,8 @@ static bool refuse_name(const struct ocf_config *ocf, const struct ocf_metadata 
 		driver_report(report, FINDING_ERROR, "%s has no option '%s'; did you mean '%s'?",
 			      ocf->agent, name, nearest);
 	else
-		driver_report(report, FINDING_ERROR, "%s has no option '%s'; it has %s", ocf->agent,
-			      name, all[0] ? all : "none");
+		driver_report(report, FINDING_ERROR, "%s has no option '%s'; valid options: %s",
+			      ocf->agent, name, all[0] ? all : "none");
 	return false;
 }
 
@@ -68,13 +68,13 @@ static bool has_type(const struct ocf_parameter *parameter, const char *value,
 
 	if (strcmp(parameter->type, "integer") == 0 &&
 	    (!*digits || digits[strspn(digits, "0123456789")]))
-		wanted = "a whole number";
+		wanted = "an integer";
 	if (strcmp(parameter->type, "boolean") == 0 && !is_boolean(value))
 		wanted = "true or false";
 	if (wanted && config_guard_is_secret(parameter->name))
 		value = "...";
 	if (wanted)
-		driver_report(report, FINDING_ERROR, "the option '%s' is '%s'; it must be %s",
+		driver_report(report, FINDING_ERROR, "option '%s' is '%s', but must be %s",
 			      parameter->name, value, wanted);
 	return !wanted;
 }
@@ -112,8 +112,8 @@ static bool check_options(const struct ocf_config *ocf, const struct ocf_metadat
 
 		if (!metadata->parameters[i].required || is_given(ocf, needed))
 			continue;
-		driver_report(report, FINDING_ERROR,
-			      "%s needs the option '%s'; add it to 'options'", ocf->agent, needed);
+		driver_report(report, FINDING_ERROR, "%s requires option '%s'; add it to 'options'",
+			      ocf->agent, needed);
 		good = false;
 	}
 	return good;
@@ -125,7 +125,7 @@ static void check_timeout(const char *name, uint32_t is_ms, uint32_t advised_ms,
 			  struct driver_report *report)
 {
 	if (is_ms < advised_ms)
-		driver_report(report, FINDING_OK, "%s is %g s; its agent advises at least %g s",
+		driver_report(report, FINDING_OK, "%s is %g s; the agent recommends at least %g s",
 			      name, is_ms / 1000.0, advised_ms / 1000.0);
 }
 
@@ -159,23 +159,22 @@ static bool can_serve(const char *agent, struct driver_report *report)
 			return true;
 	if (strcmp(name, "drbd") == 0) {
 		driver_report(report, FINDING_ERROR,
-			      "%s must be promoted, which zcsmgr does only with a disk of its own "
-			      "kind; write type = \"drbd\"",
+			      "%s needs promotion, and zcsmgr does not promote OCF resources; use "
+			      "type = \"drbd\" instead",
 			      agent);
 		return false;
 	}
 	for (size_t i = 0; i < sizeof(never) / sizeof(never[0]); i++)
 		if (strcmp(name, never[i]) == 0) {
 			driver_report(report, FINDING_ERROR,
-				      "%s is for several instances at once, one of which is "
-				      "promoted; zcsmgr runs one and never promotes it, so this "
-				      "agent cannot be used",
+				      "%s works only as a promotable clone and cannot be used: "
+				      "zcsmgr runs one instance and never promotes it",
 				      agent);
 			return false;
 		}
 	driver_report(report, FINDING_WARNING,
-		      "%s can be promoted, which zcsmgr never does; use it only if it serves "
-		      "without that",
+		      "%s is promotable, but zcsmgr never promotes it; use it only if it works "
+		      "unpromoted",
 		      agent);
 	return true;
 }
@@ -207,8 +206,8 @@ static void ask_agent(struct driver_context *context, struct driver_report *repo
 			      context->resource->ocf.agent);
 	else if (code != OCF_UNKNOWN_ACTION && unmounted)
 		driver_report(report, FINDING_OK,
-			      "%s; that may be on %s, which is not mounted here: check it on the "
-			      "node where it is",
+			      "%s; the agent may need %s, which is not mounted here: run `zcsmgr "
+			      "check` on the active node",
 			      words, unmounted);
 	else if (code != OCF_UNKNOWN_ACTION)
 		driver_report(report, FINDING_ERROR, "%s", words);
@@ -222,7 +221,7 @@ static void check_guard(const char *path, struct driver_report *report)
 
 	if (!config_guard_path(path, place, sizeof(place)))
 		driver_report(report, FINDING_ERROR,
-			      "others than root may write to %s, and root runs what is there; "
+			      "%s is writable by non-root users, and the agent runs as root; run "
 			      "`chown root:root %s && chmod go-w %s`",
 			      place, place, place);
 }
@@ -242,13 +241,12 @@ void ocf_validate(struct driver_context *context, struct driver_report *report)
 	check_guard(path, report);
 	code = ocf_agent_metadata(context, xml, sizeof(xml));
 	if (code == PROGRAM_TIMEOUT) {
-		driver_report(report, FINDING_ERROR, "`%s meta-data` hangs", path);
+		driver_report(report, FINDING_ERROR, "`%s meta-data` timed out", path);
 		return;
 	}
 	if (!ocf_metadata_read(&metadata, xml, ocf->depth, why, sizeof(why))) {
 		driver_report(report, FINDING_WARNING,
-			      "the metadata that %s tells of itself cannot be read (%s), so the "
-			      "options are not checked",
+			      "cannot read the metadata of %s (%s), so the options are not checked",
 			      path, why);
 		return;
 	}

@@ -39,7 +39,7 @@ static enum outcome carry_out(struct driver_context *context,
 static int told(struct work *work, int result)
 {
 	if (result != 0)
-		driver_say(work->context, "systemd does not tell the state of %s: %s",
+		driver_say(work->context, "cannot get the state of %s from systemd: %s",
 			   work->context->resource->systemd.unit, work->bus.error);
 	return result;
 }
@@ -117,7 +117,7 @@ static enum outcome probe(struct work *work)
 		return OUTCOME_UP;
 	if (!is_any_up(&work->units))
 		return OUTCOME_DOWN;
-	driver_say(work->context, "%s is %s (%s), but not all of it has ended", unit->name,
+	driver_say(work->context, "%s is %s (%s), but has not stopped completely", unit->name,
 		   unit->active, unit->sub);
 	return OUTCOME_PARTIAL;
 }
@@ -148,7 +148,7 @@ static void kill_all(struct work *work)
 			sd_bus_message_unref(systemd_bus_call(&work->bus, "KillUnit", "ssi",
 							      work->units.of[i].name, "all",
 							      SIGKILL));
-	driver_say(work->context, "it did not end in time and was killed");
+	driver_say(work->context, "the unit did not stop in time and was killed");
 }
 
 /* At a shutdown systemd may have a unit wait until zcsmgr has ended, which waits for the unit. */
@@ -186,7 +186,7 @@ static enum outcome stop(struct work *work)
 			killed = true;
 		}
 		if (!wait_for_change(work)) {
-			driver_say(work->context, "%s has not ended; `systemctl status '%s'`",
+			driver_say(work->context, "%s did not stop; see `systemctl status '%s'`",
 				   work->units.of[0].name, work->units.of[0].name);
 			break;
 		}
@@ -238,12 +238,13 @@ static enum outcome start(struct work *work)
 		return OUTCOME_FAILED;
 	forget_failures(work);
 	if (order(work, "StartUnit", unit->name, "replace") != 0) {
-		driver_say(context, "systemd does not start %s: %s", unit->name, work->bus.error);
+		driver_say(context, "the request to start %s failed: %s", unit->name,
+			   work->bus.error);
 		return OUTCOME_FAILED;
 	}
 	do
 		if (!wait_for_change(work)) {
-			driver_say(context, "%s is still %s (%s); `systemctl status '%s'`",
+			driver_say(context, "%s is still %s (%s); see `systemctl status '%s'`",
 				   unit->name, unit->active, unit->sub, unit->name);
 			return OUTCOME_FAILED;
 		} else if (look(work) != 0) {

@@ -167,14 +167,15 @@ bool systemd_unit_is_unusable(const struct systemd_unit *unit, char *text, size_
 		return false;
 	if (strcmp(unit->load, "not-found") == 0)
 		snprintf(text, size,
-			 "there is no unit %s here: install its package, or see `systemctl "
+			 "unit %s not found on this node: install its package, or see `systemctl "
 			 "list-unit-files`",
 			 unit->name);
 	else if (strcmp(unit->load, "masked") == 0)
-		snprintf(text, size, "%s is masked and cannot start: `systemctl unmask '%s'`",
+		snprintf(text, size, "%s is masked and cannot start: run `systemctl unmask '%s'`",
 			 unit->name, unit->name);
 	else
-		snprintf(text, size, "systemd cannot use %s (%s): `systemd-analyze verify '%s'`",
+		snprintf(text, size,
+			 "systemd cannot load %s (%s): run `systemd-analyze verify '%s'`",
 			 unit->name, unit->load, unit->name);
 	return true;
 }
@@ -196,8 +197,8 @@ void systemd_unit_say_why(struct systemd_bus *bus, const struct systemd_unit *un
 	sd_bus_message_unref(reply);
 	driver_say(context, "%s is %s (%s)", unit->name, unit->active, unit->sub);
 	if (result[0] && strcmp(result, "success") != 0)
-		driver_say(context, "%s has failed: Result=%s%s", unit->name, result, status);
+		driver_say(context, "%s failed: Result=%s%s", unit->name, result, status);
 	else if (bus->result[0] && strcmp(bus->result, "done") != 0)
-		driver_say_more(context, "its job ended with '%s'", bus->result);
-	driver_say_more(context, "`journalctl -u '%s'` says more", unit->name);
+		driver_say_more(context, "job result: '%s'", bus->result);
+	driver_say_more(context, "see `journalctl -u '%s'`", unit->name);
 }

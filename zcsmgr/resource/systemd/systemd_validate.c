@@ -39,11 +39,10 @@ static void check_boot(struct check *check, const struct systemd_unit *unit)
 	char cure[CONFIG_PATH_SIZE + 32];
 
 	if (is_enabled(unit->name, cure, sizeof(cure)))
-		driver_report(
-			check->report, FINDING_ERROR,
-			"%s is enabled: it would start at boot on every node, whoever has the "
-			"service; disable it: `%s`",
-			unit->name, cure);
+		driver_report(check->report, FINDING_ERROR,
+			      "%s is enabled and would start at boot, even on a standby; disable "
+			      "it: `%s`",
+			      unit->name, cure);
 }
 
 /* Sockets, timers and paths do; and services such as Debian's postgresql.service, which only start
@@ -53,9 +52,10 @@ static void tell_starter(struct check *check, const struct systemd_unit *unit, c
 	char cure[CONFIG_PATH_SIZE + 32];
 
 	if (is_enabled(starter, cure, sizeof(cure)))
-		driver_report(check->report, FINDING_ERROR,
-			      "%s is enabled and would start %s on any node; disable it: `%s`",
-			      starter, unit->name, cure);
+		driver_report(
+			check->report, FINDING_ERROR,
+			"%s is enabled and would start %s, even on a standby; disable it: `%s`",
+			starter, unit->name, cure);
 }
 
 /* ---- its own limits ------------------------------------------------------------------------- */
@@ -72,9 +72,9 @@ static void check_stop_timeout(struct check *check, const struct systemd_unit *u
 		if (us != UINT64_MAX)
 			snprintf(seconds, sizeof(seconds), "%" PRIu64 " s", us / 1000000);
 		driver_report(check->report, FINDING_WARNING,
-			      "%s may take longer to stop (TimeoutStopSec: %s) than stop_timeout, "
-			      "%u s, after which it is killed; raise stop_timeout, or lower "
-			      "TimeoutStopSec by `systemctl edit '%s'`",
+			      "%s may take longer to stop (TimeoutStopSec: %s) than stop_timeout "
+			      "(%u s), and would be killed; raise stop_timeout, or lower "
+			      "TimeoutStopSec with `systemctl edit '%s'`",
 			      unit->name, seconds, ours_ms / 1000, unit->name);
 	}
 	sd_bus_message_unref(reply);
@@ -88,12 +88,11 @@ static void tell_restart(struct check *check, const struct systemd_unit *unit)
 	systemd_bus_get_text(&check->bus, unit->name, SYSTEMD_SERVICE, "Restart", restart,
 			     sizeof(restart));
 	if (restart[0] && strcmp(restart, "no") != 0)
-		driver_report(
-			check->report, FINDING_OK,
-			"systemd restarts %s by itself (Restart=%s); more than %u times within "
-			"%u s count as a failure",
-			unit->name, restart, service->restart_limit,
-			service->restart_window_ms / 1000);
+		driver_report(check->report, FINDING_OK,
+			      "systemd restarts %s automatically (Restart=%s); more than %u "
+			      "restarts within %u s count as a failure",
+			      unit->name, restart, service->restart_limit,
+			      service->restart_window_ms / 1000);
 }
 
 /* ---- a target ------------------------------------------------------------------------------- */
@@ -102,8 +101,8 @@ static void tell_restart(struct check *check, const struct systemd_unit *unit)
 static void tell_member(struct check *check, const struct systemd_unit *target, const char *member)
 {
 	driver_report(check->report, FINDING_WARNING,
-		      "%s starts %s, which would run on after a stop, and whose death nobody would "
-		      "see; add PartOf=%s to its [Unit] by `systemctl edit '%s'`",
+		      "%s starts %s, which zcsmgr would neither stop nor monitor; add PartOf=%s to "
+		      "its [Unit] section with `systemctl edit '%s'`",
 		      target->name, member, target->name, member);
 }
 
@@ -150,7 +149,7 @@ static void check_unit(struct check *check)
 		check_related(check, unit, "Wants", tell_member);
 		check_related(check, unit, "Requires", tell_member);
 	}
-	driver_report(check->report, FINDING_OK, "%s with %u parts checked", unit->name,
+	driver_report(check->report, FINDING_OK, "%s and %u dependent units checked", unit->name,
 		      check->units.count - 1);
 }
 
@@ -166,8 +165,8 @@ void systemd_validate(struct driver_context *context, struct driver_report *repo
 		check_unit(&check);
 	else
 		driver_report(report, FINDING_ERROR,
-			      "systemd does not answer: %s; is dbus installed, does it run? "
-			      "`systemctl status dbus`",
+			      "systemd does not respond: %s; check that dbus is installed and "
+			      "running: `systemctl status dbus`",
 			      check.bus.error);
 	systemd_bus_close(&check.bus);
 }

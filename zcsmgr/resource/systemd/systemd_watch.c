@@ -72,7 +72,7 @@ static enum verdict judge_change(struct watch *watch)
 	driver_say(watch->context, "%s is %s (%s)", unit->name, unit->active, unit->sub);
 	if (now_ms < watch->changing_ms + patience_ms)
 		return VERDICT_OK;
-	driver_say_more(watch->context, "that lasts longer than %u s", patience_ms / 1000);
+	driver_say_more(watch->context, "timed out after %u s", patience_ms / 1000);
 	return VERDICT_FAILED;
 }
 
@@ -85,14 +85,14 @@ static enum verdict examine(struct watch *watch)
 	context->text[0] = '\0';
 	watch->bus.deadline_ms = monotonic_ms() + context->resource->monitor_timeout_ms;
 	if (systemd_unit_look(&watch->bus, name, &watch->units) != 0) {
-		driver_say(context, "systemd does not tell the state of %s: %s", name,
+		driver_say(context, "cannot get the state of %s from systemd: %s", name,
 			   watch->bus.error);
 		return VERDICT_OK;
 	}
 	part = systemd_unit_failed_part(&watch->units);
 	count_deaths(watch);
 	if (unit->state == SYSTEMD_DOWN && systemd_bus_is_shutdown(&watch->bus)) {
-		driver_say(context, "%s has ended, as this host is shut down", name);
+		driver_say(context, "%s stopped because this node is shutting down", name);
 		return VERDICT_OK;
 	}
 	if (unit->state == SYSTEMD_DOWN || part) {
@@ -101,8 +101,8 @@ static enum verdict examine(struct watch *watch)
 	}
 	if (dies_too_often(watch)) {
 		driver_say(context,
-			   "%s dies again and again, and systemd restarts it; "
-			   "`journalctl -u '%s'` says more",
+			   "%s keeps exiting, and systemd keeps restarting it; see `journalctl -u "
+			   "'%s'`",
 			   name, name);
 		return VERDICT_GONE;
 	}

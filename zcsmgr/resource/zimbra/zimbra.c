@@ -72,19 +72,19 @@ static enum outcome probe(struct driver_context *context)
 	bool late;
 
 	if (count == 0) {
-		driver_say(context, "none of its processes runs");
+		driver_say(context, "no Zimbra process is running");
 		return OUTCOME_DOWN;
 	}
 	if (zimbra_checks_failing(context, NULL, failing, &late) == 0) {
-		driver_say(context, "%u processes, all servers answer", count);
+		driver_say(context, "%u processes, health checks passed", count);
 		return OUTCOME_UP;
 	}
-	driver_say(context, "%u processes, no answer from %s", count, failing);
+	driver_say(context, "%u processes, health check failed: %s", count, failing);
 	/* A server that is only silent is there, and one that an administrator restarts comes back.
 	   The watch will judge them, with more patience. */
 	if (late || !zimbra_operator_at_work(context, command))
 		return late ? OUTCOME_UP : OUTCOME_PARTIAL;
-	driver_say_more(context, "somebody runs %s", command);
+	driver_say_more(context, "an administrator is running %s", command);
 	return OUTCOME_UP;
 }
 
@@ -148,7 +148,7 @@ static void chown_redo_log(const struct driver_context *context)
 static enum outcome start_failed(struct driver_context *context, const char *what, int code,
 				 char *output)
 {
-	driver_say(context, "%.110s; zmcontrol startup %s: %.*s", what, zimbra_control_ended(code),
+	driver_say(context, "%.118s; zmcontrol startup %s: %.*s", what, zimbra_control_ended(code),
 		   TOLD_SIZE, zimbra_control_last_line(output));
 	return OUTCOME_FAILED;
 }
@@ -212,9 +212,9 @@ static enum outcome wait_for_answers(struct driver_context *context, int code, c
 		bool is_over = left_ms(context) < pause_ms + ASK_TIME_MS;
 
 		if (is_over ? ends_in_time(context) : zimbra_process_find(context)->count == 0)
-			return start_failed(context, "none of its processes runs", code, output);
+			return start_failed(context, "no Zimbra process is running", code, output);
 		if (is_over || (code != 0 && rested_ms(&rest, context) >= idle_ms)) {
-			snprintf(what, sizeof(what), "no answer from %s", failing);
+			snprintf(what, sizeof(what), "health check failed: %s", failing);
 			return start_failed(context, what, code, output);
 		}
 		driver_sleep_ms(pause_ms);
@@ -245,7 +245,7 @@ static bool can_start(struct driver_context *context)
 {
 	if (getpwnam(context->resource->zimbra.user))
 		return zimbra_control_exists(context, context->text, sizeof(context->text));
-	driver_say(context, "there is no user %s on this node; install the suite here too",
+	driver_say(context, "user %s does not exist: install Zimbra on this node too",
 		   context->resource->zimbra.user);
 	return false;
 }
@@ -270,7 +270,8 @@ static enum outcome start(struct driver_context *context)
 	expect_proxy(context, output);
 	if (wait_for_answers(context, code, output) != OUTCOME_OK)
 		return OUTCOME_FAILED;
-	driver_say(context, "all servers answer; zmcontrol startup %s; %u stale pid files removed",
+	driver_say(context,
+		   "health checks passed; zmcontrol startup %s; %u stale pid files removed",
 		   zimbra_control_ended(code), stale);
 	return OUTCOME_OK;
 }
@@ -344,8 +345,8 @@ static enum outcome kill_rest(struct driver_context *context, const char *order,
 	left = zimbra_process_find(context);
 	zimbra_process_describe(left, names, sizeof(names));
 	driver_say(context,
-		   "%u processes cannot be killed: %s; they hang in the kernel, probably because "
-		   "of a frozen disk",
+		   "cannot kill %u processes: %s; they are hung in the kernel, probably on "
+		   "suspended disk I/O",
 		   left->count, names);
 	return OUTCOME_FAILED;
 }
@@ -358,7 +359,7 @@ static enum outcome end_all(struct driver_context *context)
 	char order[200], survivors[100];
 
 	if (zimbra_process_find(context)->count == 0) {
-		driver_say(context, "none of its processes runs");
+		driver_say(context, "no Zimbra process is running");
 		return OUTCOME_OK;
 	}
 	run_shutdown(context, time_ms - term_ms - kill_ms, order, sizeof(order));
@@ -367,7 +368,7 @@ static enum outcome end_all(struct driver_context *context)
 		return OUTCOME_OK;
 	}
 	if (terminate(context, term_ms)) {
-		driver_say(context, "%.200s; the rest ended after TERM", order);
+		driver_say(context, "%.200s; the remaining processes exited on SIGTERM", order);
 		return OUTCOME_OK;
 	}
 	zimbra_process_describe(zimbra_process_find(context), survivors, sizeof(survivors));

@@ -129,10 +129,10 @@ static const char *describe_failure(const struct zimbra_part *part)
 	if (part->busy)
 		return "busy";
 	if (part->begun == 0)
-		return "no time to ask";
+		return "not checked";
 	if (part->wrong)
-		return "wrong answer";
-	return zimbra_round_is_late(part) ? "silent" : "refused";
+		return "bad response";
+	return zimbra_round_is_late(part) ? "timeout" : "refused";
 }
 
 static void name_failure(const struct zimbra_part *part, char text[ZIMBRA_CHECKS_TEXT_SIZE])

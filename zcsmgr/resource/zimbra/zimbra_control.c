@@ -55,7 +55,8 @@ bool zimbra_control_exists(const struct driver_context *context, char *why, size
 	if (stat(path, &facts) == 0 && S_ISREG(facts.st_mode) && (facts.st_mode & 0111))
 		return true;
 	if (why)
-		snprintf(why, size, "%.160s is not a program: is the suite installed on this disk?",
+		snprintf(why, size,
+			 "%.160s is missing or not executable: is Zimbra installed on this disk?",
 			 path);
 	return false;
 }
@@ -153,14 +154,14 @@ const char *zimbra_control_ended(int code)
 
 	switch (code) {
 	case PROGRAM_TIMEOUT:
-		return "hung and was killed";
+		return "timed out and was killed";
 	case PROGRAM_KILLED:
 		return "was killed by a signal";
 	case PROGRAM_NOT_FOUND:
 	case PROGRAM_ERROR:
 		return "could not be run";
 	default:
-		snprintf(text, sizeof(text), "ended with %d", code);
+		snprintf(text, sizeof(text), "exited with %d", code);
 		return text;
 	}
 }
@@ -172,7 +173,7 @@ const char *zimbra_control_last_line(char *output)
 	while ((line = strsep(&rest, "\r\n")) != NULL)
 		if (line[strspn(line, " \t")] != '\0')
 			last = line;
-	return last ? last + strspn(last, " \t") : "nothing";
+	return last ? last + strspn(last, " \t") : "no output";
 }
 
 /* It prints "\tStarting NAME...Failed." */

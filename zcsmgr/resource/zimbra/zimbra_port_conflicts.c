@@ -141,13 +141,12 @@ static void report_owner(struct driver_report *report, const struct listeners *l
 	describe_ports(listeners, owner, ports);
 	if (read_unit(owner, unit))
 		snprintf(cure, sizeof(cure),
-			 "run \"systemctl disable --now %s\", or remove its package", unit);
+			 "run `systemctl disable --now %s`, or remove its package", unit);
 	else
 		snprintf(cure, sizeof(cure),
-			 "end it, and disable its start at boot or remove its package");
+			 "stop it, then disable it at boot or remove its package");
 	driver_report(report, FINDING_ERROR,
-		      "%s (process %d) listens on %s, which the suite needs when it starts on this "
-		      "node; %s",
+		      "%s (process %d) listens on %s, which Zimbra needs to start on this node; %s",
 		      name[0] ? name : "a program", owner, ports, cure);
 }
 
@@ -161,11 +160,11 @@ static void report_unknown(struct driver_report *report, const struct listeners 
 		if (listeners->list[i].owner != 0)
 			continue;
 		describe_ports(listeners, 0, ports);
-		driver_report(report, FINDING_ERROR,
-			      "something listens on %s, which the suite needs when it starts on "
-			      "this node; \"ss -ltnp\" and \"systemctl list-sockets\" may tell "
-			      "what it is: disable it",
-			      ports);
+		driver_report(
+			report, FINDING_ERROR,
+			"an unknown process listens on %s, which Zimbra needs to start on this "
+			"node; find it with `ss -ltnp` or `systemctl list-sockets`, and disable it",
+			ports);
 		return;
 	}
 }
@@ -186,7 +185,7 @@ void zimbra_port_conflicts_validate(struct driver_report *report)
 
 	zimbra_listeners_each(false, add_listener, &listeners);
 	if (listeners.count == 0) {
-		driver_report(report, FINDING_OK, "no other server listens on the suite's ports");
+		driver_report(report, FINDING_OK, "no other server listens on Zimbra's ports");
 		return;
 	}
 	report_owners(report, &listeners);

@@ -27,19 +27,18 @@ static void validate_user(const struct driver_context *context, struct driver_re
 
 	if (!user) {
 		driver_report(report, FINDING_ERROR,
-			      "there is no user %s; install the suite's packages on this node too, "
-			      "with the same user id as on the others",
+			      "user %s does not exist; install the Zimbra packages on this node "
+			      "too, with the same uid as on the other nodes",
 			      name);
 	} else if (user->pw_uid == 0) {
 		driver_report(report, FINDING_ERROR,
-			      "user %s is root, but the suite does not run as root; name the "
-			      "suite's own user",
+			      "user %s is root, but Zimbra does not run as root; set 'user' to the "
+			      "Zimbra user",
 			      name);
 	} else {
-		driver_report(
-			report, FINDING_OK,
-			"user %s has id %u and group %u, which must be the same on every node",
-			name, user->pw_uid, user->pw_gid);
+		driver_report(report, FINDING_OK,
+			      "user %s has uid %u and gid %u, which must be the same on every node",
+			      name, user->pw_uid, user->pw_gid);
 	}
 }
 
@@ -48,13 +47,12 @@ static void validate_boot_service(struct driver_report *report)
 	char cure[96];
 
 	if (boot_unit_find("zimbra.service", cure, sizeof(cure)))
-		driver_report(
-			report, FINDING_ERROR,
-			"the suite's own boot service would start it beside zcsmgr; disable it: "
-			"`%s`",
-			cure);
+		driver_report(report, FINDING_ERROR,
+			      "Zimbra is enabled at boot and would start outside of zcsmgr; "
+			      "disable it: `%s`",
+			      cure);
 	else
-		driver_report(report, FINDING_OK, "the suite's own boot service is not enabled");
+		driver_report(report, FINDING_OK, "Zimbra is not enabled at boot");
 }
 
 static void validate_directory(const struct driver_context *context, struct driver_report *report)
@@ -65,15 +63,18 @@ static void validate_directory(const struct driver_context *context, struct driv
 
 	if (!filesystem) {
 		driver_report(report, FINDING_ERROR,
-			      "no filesystem of the stack is mounted at %.100s: its mails would "
-			      "stay on this node; add a filesystem resource before it",
+			      "%.100s is not on a filesystem resource of this service, so mail "
+			      "would stay on this node after a failover; add a filesystem resource "
+			      "before Zimbra",
 			      directory);
 	} else if (zimbra_control_exists(context, why, sizeof(why))) {
-		driver_report(report, FINDING_OK, "%.100s/bin/zmcontrol is there", directory);
+		driver_report(report, FINDING_OK, "%.100s/bin/zmcontrol exists", directory);
+	} else if (strstr(why, "not mounted")) {
+		/* The file system is mounted only on the active node. */
+		driver_report(report, FINDING_OK, "%s; zmcontrol is checked on the active node",
+			      why);
 	} else {
-		/* The file system is mounted only on the node that has the service. */
-		driver_report(report, strstr(why, "not mounted") ? FINDING_OK : FINDING_ERROR,
-			      "%s; it is checked on the node where it is", why);
+		driver_report(report, FINDING_ERROR, "%s", why);
 	}
 }
 
@@ -156,12 +157,12 @@ static void validate_name(const struct driver_context *context, struct driver_re
 		return;
 	if (resolves_to_service(context, name)) {
 		driver_report(report, FINDING_OK,
-			      "zimbra_server_hostname %.150s is the service's address", name);
+			      "zimbra_server_hostname %.150s resolves to the VIP", name);
 		return;
 	}
 	driver_report(report, FINDING_ERROR,
-		      "zimbra_server_hostname %.100s does not resolve to the service's address on "
-		      "this node; add it to DNS or /etc/hosts on every node",
+		      "zimbra_server_hostname %.100s does not resolve to the VIP on this node; add "
+		      "it to DNS or /etc/hosts on every node",
 		      name);
 }
 

@@ -83,13 +83,13 @@ static enum verdict tolerate_operator(struct watching *watching, enum verdict ve
 	}
 	if (zimbra_operator_at_work(context, command)) {
 		watching->operator_ms = monotonic_ms();
-		driver_say_more(context, "somebody runs %s, which is left to end", command);
+		driver_say_more(context, "waiting for an administrator's %s", command);
 		return VERDICT_OK;
 	}
 	if (watching->operator_ms == 0 ||
 	    monotonic_ms() >= watching->operator_ms + context->resource->monitor_timeout_ms)
 		return verdict;
-	driver_say_more(context, "somebody has just stopped or restarted it by hand");
+	driver_say_more(context, "an administrator has just stopped or restarted Zimbra services");
 	return VERDICT_OK;
 }
 
@@ -143,10 +143,10 @@ enum verdict zimbra_watch_look(struct driver_context *context, struct zimbra_che
 		return VERDICT_OK;
 	}
 	if (zimbra_process_find(context)->count == 0) {
-		driver_say(context, "none of its processes runs");
+		driver_say(context, "no Zimbra process is running");
 		return VERDICT_GONE;
 	}
-	driver_say(context, "no answer from %s", text);
+	driver_say(context, "health check failed: %s", text);
 	return late ? VERDICT_TIMEOUT : VERDICT_FAILED;
 }
 
@@ -216,7 +216,7 @@ static void judge_status(int code, char *output, struct status_result *result)
 	if (code == 0)
 		return;
 	if (code == PROGRAM_TIMEOUT)
-		snprintf(result->text, sizeof(result->text), "zmcontrol status hangs");
+		snprintf(result->text, sizeof(result->text), "zmcontrol status timed out");
 	else if (zimbra_control_stopped(output, names, sizeof(names)) > 0)
 		snprintf(result->text, sizeof(result->text), "zmcontrol status: stopped: %s",
 			 names);
