@@ -140,7 +140,7 @@ static void test_the_last_refusal_is_told(void **state)
 		"exit 11\n",
 		folder, folder);
 	assert_int_equal(drbd_driver.start(&context), OUTCOME_FAILED);
-	assert_non_null(strstr(context.text, "the peer still is Primary"));
+	assert_non_null(strstr(context.text, "DRBD still sees the peer as Primary"));
 }
 
 int main(void)

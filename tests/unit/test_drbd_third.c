@@ -165,7 +165,7 @@ static void test_the_third_replica_does_not_replace_a_deleted_near_peer(void **s
 			 STORAGE_STANDALONE);
 	assert_int_equal(with_peers(IN_SYNC(0, "meereen")).link, STORAGE_STANDALONE);
 	assert_int_equal(drbd_driver.reconnect(&context), OUTCOME_FAILED);
-	assert_non_null(strstr(context.text, "no connection to braavos; `drbdadm adjust r0`"));
+	assert_non_null(strstr(context.text, "no connection to braavos; run `drbdadm adjust r0`"));
 	assert_calls("");
 }
 
@@ -309,7 +309,7 @@ static char findings[2048];
 static void add(struct driver_report *report, enum finding finding, const char *text)
 {
 	(void)report;
-	if (finding != FINDING_OK && !strstr(text, "next that boots"))
+	if (finding != FINDING_OK && !strstr(text, "may boot next"))
 		text_append(findings, sizeof(findings), "%s\n", text);
 }
 
@@ -355,7 +355,7 @@ static void test_check_has_one_error_for_a_third_replica(void **state)
 
 	write_resource("dump", "mail2", "C", true);
 	assert_int_equal(count_findings(), 1);
-	assert_non_null(strstr(findings, "not promoted here"));
+	assert_non_null(strstr(findings, "will not promote the resource on this node"));
 
 	write_resource("dump", "braavos", "C", false);
 	assert_int_equal(count_findings(), 1);

@@ -46,13 +46,13 @@ static void each_level_has_its_own_text(void **state)
 	look(100 * GIB, 9 * GIB);
 	assert_int_equal(space, SPACE_LOW);
 	assert_string_equal(text, "/opt/zimbra is filling up: less than 10.0 GiB is free; "
-				  "delete something, or enlarge it");
+				  "delete files, or grow the file system");
 	look(100 * GIB, 4 * GIB);
 	assert_int_equal(space, SPACE_VERY_LOW);
 	assert_non_null(strstr(text, "is nearly full: less than 5.0 GiB is free"));
 	look(100 * GIB, 0);
 	assert_int_equal(space, SPACE_NONE);
-	assert_non_null(strstr(text, "/opt/zimbra is full: nothing more can be written there"));
+	assert_non_null(strstr(text, "/opt/zimbra is full: no space is left"));
 }
 
 static void a_large_disk_is_not_full_by_its_percentage(void **state)
@@ -92,11 +92,10 @@ static void a_disk_may_be_full_of_small_files(void **state)
 	(void)state;
 	space = filesystem_space("/opt/zimbra", &now, space, text, sizeof(text));
 	assert_int_equal(space, SPACE_NONE);
-	assert_non_null(strstr(text, "is full: no more files can be created there"));
+	assert_non_null(strstr(text, "is full: no inodes are free"));
 	now.f_favail = 40000;
 	space = filesystem_space("/opt/zimbra", &now, space, text, sizeof(text));
-	assert_non_null(
-		strstr(text, "is nearly full: fewer than 50000 files can still be created"));
+	assert_non_null(strstr(text, "is nearly full: fewer than 50000 inodes are free"));
 	now.f_files = now.f_favail = 0; /* as btrfs does */
 	space = filesystem_space("/opt/zimbra", &now, space, text, sizeof(text));
 	assert_int_equal(space, SPACE_ENOUGH);

@@ -83,9 +83,9 @@ static void options_that_the_file_system_does_not_know_are_errors(void **state)
 	if (strverscmp(kernel.release, "5.17") < 0)
 		skip(); /* before, ext4 told it only when it was mounted */
 	check("noatme,errors=remount-ro", false);
-	assert_non_null(strstr(errors, "cannot be mounted with 'noatme' in 'options' ("));
+	assert_non_null(strstr(errors, "rejects the mount option 'noatme' ("));
 	check("noatime,data=disordered", false);
-	assert_non_null(strstr(errors, "cannot be mounted with 'data' in 'options' ("));
+	assert_non_null(strstr(errors, "rejects the mount option 'data' ("));
 	check("noatime,nodev,errors=remount-ro,x-own.option,_netdev", false);
 	assert_string_equal(errors, "");
 }
@@ -110,7 +110,8 @@ static void what_systemd_mounts_at_boot_is_an_error(void **state)
 	mkdir("/etc/systemd/system/local-fs.target.wants", 0755);
 	write_file("/etc/systemd/system/local-fs.target.wants/opt-zimbra.mount", "");
 	check("", false);
-	assert_non_null(strstr(errors, "on every node: `systemctl disable 'opt-zimbra.mount'`"));
+	assert_non_null(
+		strstr(errors, "even on a standby; run `systemctl disable 'opt-zimbra.mount'`"));
 	assert_int_equal(unlink("/etc/systemd/system/local-fs.target.wants/opt-zimbra.mount"), 0);
 
 	snprintf(line, sizeof(line), fstab, "");
@@ -120,7 +121,7 @@ static void what_systemd_mounts_at_boot_is_an_error(void **state)
 	snprintf(line, sizeof(line), fstab, ",x-systemd.automount");
 	write_file("/etc/fstab", line);
 	check("", false);
-	assert_non_null(strstr(errors, "take that line out"));
+	assert_non_null(strstr(errors, "remove that line"));
 }
 
 int main(void)

@@ -98,7 +98,7 @@ static enum outcome promote(struct driver_context *context, const struct drbd_ev
 		return OUTCOME_FAILED;
 	refused = set_role(context, events, "primary", AGAIN_MS, &result);
 	if (result.code == 0) {
-		driver_say(context, "%s is Primary after %llu ms and %u refusals",
+		driver_say(context, "%s promoted to Primary in %llu ms (failed attempts: %u)",
 			   drbd_name(context), (unsigned long long)(monotonic_ms() - started_ms),
 			   refused);
 		return OUTCOME_OK;
@@ -147,7 +147,9 @@ static bool may_force(struct driver_context *context)
 	    drbd_disk_generations(&disk, drbd_left_ms(context), &storage) == 0 &&
 	    storage.current == context->number)
 		return true;
-	driver_say(context, "%s has changed since its forced promotion was ordered",
+	driver_say(context,
+		   "forced promotion of %s cancelled: its disk state or generation has changed "
+		   "since the command, or cannot be read",
 		   drbd_name(context));
 	return false;
 }
@@ -166,7 +168,10 @@ static enum outcome promote_by_force(struct driver_context *context)
 	if (storage.disk != STORAGE_OUTDATED)
 		return promote(context, &events);
 	if (sees_another_copy(&events)) {
-		driver_say(context, "%s is connected to another copy again", drbd_name(context));
+		driver_say(
+			context,
+			"forced promotion of %s cancelled: a peer with a disk is connected again",
+			drbd_name(context));
 		return OUTCOME_FAILED;
 	}
 	if (drbd_tool_force_primary(drbd_name(context), drbd_left_ms(context), &result) != 0) {
@@ -174,7 +179,8 @@ static enum outcome promote_by_force(struct driver_context *context)
 		return OUTCOME_FAILED;
 	}
 	driver_say(context,
-		   "%s is Primary by force: its copy was Outdated, and what it lacks is lost",
+		   "%s forced to Primary: the local disk was Outdated, and the writes that it "
+		   "missed are lost",
 		   drbd_name(context));
 	return OUTCOME_OK;
 }
@@ -191,7 +197,7 @@ static enum outcome start(struct driver_context *context)
 	/* DRBD 8.4 promotes volume by volume, and may have been interrupted. */
 	if (events.role == STORAGE_PRIMARY &&
 	    drbd_events_only_minor(&events) != DRBD_EVENTS_NO_MINOR) {
-		driver_say(context, "%s was Primary already", drbd_name(context));
+		driver_say(context, "%s was already Primary", drbd_name(context));
 		return OUTCOME_OK;
 	}
 	return promote(context, &events);

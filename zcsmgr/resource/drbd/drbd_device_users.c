@@ -111,5 +111,5 @@ void drbd_holders(const struct drbd_events *events, char *text, size_t size)
 	while ((volume = drbd_events_next_volume(events, volume)) != NULL)
 		looked = add_volume(&list, volume) || looked;
 	if (looked && list.count == 0)
-		add(&list, "something outside of this mount namespace");
+		add(&list, "something outside this mount namespace");
 }

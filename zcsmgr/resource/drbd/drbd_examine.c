@@ -152,7 +152,7 @@ static bool make_snapshot(const char *name, const char *disk, int disk_fd, char 
 	loop = make_loop(memory, store, sizeof(store));
 	close(memory);
 	if (loop < 0) {
-		snprintf(said, size, "no loop device: %m");
+		snprintf(said, size, "cannot set up a loop device: %m");
 		return false;
 	}
 	snprintf(table, sizeof(table), "0 %llu snapshot %s %s N 16",
@@ -194,8 +194,8 @@ static const char *mount_disk(const struct driver_context *context, const char *
 	    mount_snapshot(context, fstype, disk, disk_fd, said, size))
 		return "";
 	snprintf(remark, sizeof(remark),
-		 "the file system was not unmounted, and its journal cannot be read here (%.200s): "
-		 "what was written in the last seconds may be missing in this list",
+		 "the last seconds of writes may be missing from this list: the file system was "
+		 "not unmounted cleanly, and its journal cannot be replayed (%.160s)",
 		 said);
 	return mount_as(fstype, disk, "ro,norecovery", said, size) ? remark : NULL;
 }
@@ -257,16 +257,16 @@ static const char *show(struct driver_context *context, const struct filesystem_
 	char device[32], said[256] = "";
 
 	if (backing < 0) {
-		driver_say(context, "%.128s: %m", disk);
+		driver_say(context, "cannot open the backing device %.128s: %m", disk);
 		return NULL;
 	}
 	loop = make_loop(backing, device, sizeof(device));
 	if (loop < 0 || !make_point(filesystem->directory)) {
-		driver_say(context, "no loop device or directory: %m");
+		driver_say(context, "cannot set up a loop device or mount point: %m");
 	} else {
 		remark = mount_disk(context, filesystem->fstype, device, loop, said, sizeof(said));
 		if (!remark)
-			driver_say(context, "the file system of %.64s cannot be read: %.160s",
+			driver_say(context, "cannot read the file system of %.64s: %.160s",
 				   filesystem->directory, said);
 	}
 	close(backing);
@@ -320,12 +320,12 @@ enum outcome drbd_examine(struct driver_context *context)
 
 	drbd_begin(context);
 	if (!make_room()) {
-		driver_say(context, "no directory to mount on: %m");
+		driver_say(context, "cannot create a private mount point: %m");
 		return OUTCOME_FAILED;
 	}
 	shown = show_all(context, &files.remark);
 	if (shown == 0)
-		driver_say(context, "the service mounts no volume of %s itself",
+		driver_say(context, "the service has no file system directly on a volume of %s",
 			   drbd_name(context));
 	if (shown <= 0)
 		return OUTCOME_FAILED;

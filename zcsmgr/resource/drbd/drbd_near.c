@@ -55,8 +55,8 @@ bool drbd_near_is_identified(struct driver_context *context, const struct drbd_e
 	if (drbd_events_near_peer(events) != DRBD_EVENTS_UNIDENTIFIED)
 		return true;
 	driver_say(context,
-		   "%s cannot be promoted: a third replica is not supported, and it is not clear "
-		   "which DRBD peer is %s; remove the third replica (see `zcsmgr check`)",
+		   "cannot promote %s: a third replica is not supported, and zcsmgr cannot "
+		   "identify which DRBD peer is %s; remove the third replica (see `zcsmgr check`)",
 		   events->resource,
 		   events->near_node ? events->near_node : "the service's other node");
 	return false;
@@ -86,8 +86,9 @@ static bool call(struct driver_context *context, const struct drbd_events *event
 	if (!drbd_near_is_identified(context, events))
 		return false;
 	if (near < 0 && drbd_events_has_third(events)) {
-		driver_say(context, "%s has no connection to %s; `drbdadm adjust %s` creates it",
-			   name, events->near_node, name);
+		driver_say(context,
+			   "%s has no connection to %s; run `drbdadm adjust %s` to create it", name,
+			   events->near_node, name);
 		return false;
 	}
 	snprintf(id, sizeof(id), "%d", near);

@@ -32,8 +32,7 @@ static bool look(struct driver_context *context, struct drbd_events *events,
 		return false;
 	drbd_events_storage(events, storage);
 	if (!events->configured)
-		driver_say(context,
-			   "%s is not in the kernel; `drbdadm up %s`, and find out why it was down",
+		driver_say(context, "%s is down; run `drbdadm up %s`, and find out why it was down",
 			   drbd_name(context), drbd_name(context));
 	return events->configured && drbd_near_is_identified(context, events);
 }
@@ -53,10 +52,9 @@ static enum outcome connect_again(struct driver_context *context, bool discard_m
 		    !drbd_near_connect(context, &events, discard_my_data))
 			return OUTCOME_FAILED;
 	} while (drbd_pause(context, LOOK_EVERY_MS));
-	driver_say(
-		context,
-		"%s waits for the other copy, which does not connect: check the replication link",
-		drbd_name(context));
+	driver_say(context,
+		   "%s timed out waiting for the peer to connect; check the replication link",
+		   drbd_name(context));
 	return OUTCOME_FAILED;
 }
 
@@ -88,7 +86,7 @@ static bool set_mark(struct driver_context *context)
 	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0)
 		return true;
-	driver_say(context, "%s: %m", path);
+	driver_say(context, "cannot lock %s: %m", path);
 	if (fd >= 0)
 		close(fd);
 	return false;
@@ -170,14 +168,18 @@ static bool may_discard(struct driver_context *context, const struct drbd_disk *
 			struct storage *storage)
 {
 	if (storage->role != STORAGE_SECONDARY) {
-		driver_say(context, "%s is Primary here; stop what uses it first",
+		driver_say(context,
+			   "cannot discard the changes of %s: it is Primary on this node; stop "
+			   "what uses it first",
 			   drbd_name(context));
 		return false;
 	}
 	if (drbd_disk_generations(disk, drbd_left_ms(context), storage) == 0 &&
 	    storage->current == context->number)
 		return true;
-	driver_say(context, "%s has changed since the operator looked at it; look again",
+	driver_say(context,
+		   "%s has changed since you examined it, or its generation cannot be read; run "
+		   "`zcsmgr recover-split-brain` again",
 		   drbd_name(context));
 	return false;
 }

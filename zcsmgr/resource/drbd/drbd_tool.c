@@ -245,19 +245,19 @@ static const struct {
 	int number;
 	const char *text;
 } refusals[] = {
-	{DRBD_TOOL_TWO_PRIMARIES, "the peer still is Primary as far as DRBD knows; demote it "
-				  "there, or wait until DRBD notices that it is dead"},
+	{DRBD_TOOL_TWO_PRIMARIES, "DRBD still sees the peer as Primary; demote the peer, or wait "
+				  "until DRBD detects that it is down"},
 	{DRBD_TOOL_NO_UPTODATE_DISK,
-	 "there is no up-to-date data in reach; connect it to the node that has them"},
-	{-7, "DRBD will not be Primary while the peer is not outdated, and the fence-peer handler "
-	     "gave no answer that allows it"},
-	{-10, "the peer refused; its kernel log says why"},
+	 "no access to UpToDate data; connect this node to the peer that has an UpToDate disk"},
+	{-7, "DRBD refuses to promote: the peer is not Outdated, and the fence-peer handler did "
+	     "not allow the promotion"},
+	{-10, "the peer refused the state change; see the peer's kernel log"},
 	{DRBD_TOOL_HELD_OPEN, "the device is held open"},
-	{-18, "its state is just changing; try again"},
-	{-19, "both nodes tried to change its state at once; try again"},
+	{-18, "another state change is in progress; try again"},
+	{-19, "both nodes requested a state change at the same time; try again"},
 	{-25,
-	 "no DRBD quorum: too few of its nodes are connected; with two copies, remove `quorum` "
-	 "from its options and from `common`, then `drbdadm adjust` it"},
+	 "no DRBD quorum: too few nodes are connected; with two replicas, remove `quorum` from the "
+	 "resource's options and from `common`, then run `drbdadm adjust` for the resource"},
 };
 
 void drbd_tool_explain_module(char *text, size_t size)
@@ -266,8 +266,8 @@ void drbd_tool_explain_module(char *text, size_t size)
 
 	uname(&kernel);
 	snprintf(text, size,
-		 "the kernel %.64s has no DRBD; install the module for it, and if it is installed, "
-		 "`modprobe drbd` says why it does not load",
+		 "kernel %.64s has no DRBD module; install the module for this kernel. If it is "
+		 "installed, run `modprobe drbd` to see why it does not load",
 		 kernel.release);
 }
 
@@ -317,7 +317,8 @@ void drbd_tool_explain(const struct drbd_result *result, const char *resource, c
 		return;
 	case PROGRAM_TIMEOUT:
 		snprintf(text, size,
-			 "DRBD gave no answer for %s: the kernel or its disk hangs; see dmesg",
+			 "DRBD command for %s timed out: the kernel or the backing device is hung; "
+			 "see dmesg",
 			 resource);
 		return;
 	case PROGRAM_KILLED:
@@ -325,8 +326,8 @@ void drbd_tool_explain(const struct drbd_result *result, const char *resource, c
 		return;
 	case DRBD_TOOL_TOO_LARGE:
 		snprintf(text, size,
-			 "%s has more than %d volumes or %d peers, which zcsmgr does not manage; "
-			 "make several resources of it",
+			 "%s exceeds zcsmgr's limit of %d volumes or %d peers; split it into "
+			 "several DRBD resources",
 			 resource, DRBD_EVENTS_VOLUMES, DRBD_EVENTS_PEERS);
 		return;
 	case PROGRAM_ERROR:

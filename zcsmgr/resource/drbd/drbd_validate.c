@@ -60,7 +60,7 @@ static bool check_tools(struct check *check)
 {
 	check->version = drbd_tool_version(DRBD_LOOK_MS, &check->result);
 	if (check->version >= 8) {
-		add(check, FINDING_OK, "tools of DRBD %s", check->version == 8 ? "8.4" : "9");
+		add(check, FINDING_OK, "tools for DRBD %s", check->version == 8 ? "8.4" : "9");
 		return true;
 	}
 	return tell_failure(check);
@@ -89,8 +89,8 @@ static bool check_defined(struct check *check)
 		return tell_failure(check);
 	length = drbd_tool_first_line(check->result.output, &line);
 	add(check, FINDING_ERROR,
-	    "drbdadm does not accept it: '%.*s'; define it in /etc/drbd.d for this host, in the "
-	    "syntax of DRBD %s (`fencing` is in %s {})",
+	    "drbdadm rejects the resource: '%.*s'; define it for this host in /etc/drbd.d, in DRBD "
+	    "%s syntax (`fencing` belongs in %s {})",
 	    (int)(length < 200 ? length : 200), line, check->version == 8 ? "8.4" : "9",
 	    check->version == 8 ? "disk" : "net");
 	return false;
@@ -121,8 +121,8 @@ static bool check_option(struct check *check, enum finding finding, const char *
 		if (finding == FINDING_ERROR && check->is_up &&
 		    deviates(check->in_force.output, section, key, good, value, sizeof(value)))
 			add(check, FINDING_ERROR,
-			    "its file is right about `%s`, but the kernel still has another value; "
-			    "`drbdadm adjust %s`",
+			    "`%s` is correct in the resource file, but the kernel still uses "
+			    "another value; run `drbdadm adjust %s`",
 			    key, check->name);
 		return true;
 	}
@@ -162,17 +162,18 @@ static bool check_third(struct check *check)
 		return true;
 	if (!in_file) {
 		add(check, FINDING_ERROR,
-		    "a third replica is not supported, and the kernel still has one; `drbdadm "
-		    "adjust %s` removes it",
+		    "a third replica is not supported, and the kernel still has one; run `drbdadm "
+		    "adjust %s` to remove it",
 		    check->name);
 		check->is_up = false; /* nothing more is to be said of the kernel's options */
 		return true;
 	}
 	if (!drbd_options_keep_connection(check->result.output, check->near_node)) {
 		add(check, FINDING_ERROR,
-		    "a third replica is not supported, and since it is not clear which peer is %s, "
-		    "the resource is not promoted here; remove the third node from the resource "
-		    "file, or give it `disk none`, and run `drbdadm adjust %s` on both nodes",
+		    "a third replica is not supported: zcsmgr cannot identify which peer is %s, "
+		    "and will not promote the resource on this node; remove the third node from "
+		    "the resource file, or give it `disk none`, and run `drbdadm adjust %s` on "
+		    "both nodes",
 		    check->near_node ? check->near_node : "the service's other node", check->name);
 		return false;
 	}
@@ -180,9 +181,8 @@ static bool check_third(struct check *check)
 		       drbd_options_keep_connection(check->in_force.output, check->near_node);
 	add(check, FINDING_ERROR,
 	    "a third replica is not supported: zcsmgr neither monitors nor fences it, and nothing "
-	    "keeps it from being promoted by hand; remove the third node from the resource file, "
-	    "or "
-	    "give it `disk none`, and run `drbdadm adjust %s` on both nodes",
+	    "prevents its manual promotion; remove the third node from the resource file, or give "
+	    "it `disk none`, and run `drbdadm adjust %s` on both nodes",
 	    check->name);
 	return true;
 }
@@ -192,8 +192,8 @@ static void check_options(struct check *check)
 	static const char *const policies[] = {"after-sb-0pri", "after-sb-1pri", "after-sb-2pri"};
 
 	if (check_option(check, FINDING_ERROR, "net", "protocol", "C,default",
-			 "acknowledges writes that the peer does not have yet, and a takeover "
-			 "loses them"))
+			 "acknowledges writes before they are on the peer's disk, so a failover "
+			 "can lose them"))
 		add(check, FINDING_OK, "protocol C");
 	check_option(check, FINDING_ERROR, "net", "allow-two-primaries", "no,off,default",
 		     "lets both nodes write at once");
@@ -201,15 +201,15 @@ static void check_options(struct check *check)
 	   certain that the other copy is out of use. */
 	check_option(check, FINDING_ERROR, check->version == 8 ? "disk" : "net", "fencing",
 		     "resource-and-stonith",
-		     "lets a disk be written while the other copy may be in use");
+		     "allows writes while the peer's replica may be in use");
 	for (size_t i = 0; i < sizeof(policies) / sizeof(*policies); i++)
 		check_option(check, FINDING_WARNING, "net", policies[i],
 			     "disconnect,default,discard-zero-changes,consensus",
-			     "discards one side's writes after a split brain without asking");
+			     "automatically discards one node's writes after a split brain");
 	if (check->version == 8)
 		return;
 	check_option(check, FINDING_ERROR, "options", "auto-promote", "no",
-		     "promotes a node when something opens the device there");
+		     "promotes any node on which a program opens the device");
 	check_option(check, FINDING_ERROR, "options", "quorum", "off,no,default", NULL);
 }
 
@@ -241,8 +241,8 @@ static void check_ping(struct check *check)
 	}
 	if (seconds > PING_MAX_S)
 		add(check, FINDING_WARNING,
-		    "ping-int is %lu s: so much longer a takeover may take, until DRBD has noticed "
-		    "that its peer is gone; set `net { ping-int 2; ping-timeout 5; timeout 15; }`",
+		    "ping-int is %lu s: a failover may wait that long for DRBD to detect a dead "
+		    "peer; set `net { ping-int 2; ping-timeout 5; timeout 15; }`",
 		    seconds);
 }
 
@@ -252,8 +252,8 @@ static void check_device(struct check *check, const char *device)
 
 	if (stat(device, &status) != 0)
 		add(check, FINDING_WARNING,
-		    "%s does not exist yet; it appears when the resource comes up: `drbdadm up %s`",
-		    device, check->name);
+		    "%s does not exist yet; bring the resource up with `drbdadm up %s`", device,
+		    check->name);
 	else if (!S_ISBLK(status.st_mode))
 		add(check, FINDING_ERROR,
 		    "%s is not a block device; remove it and run `drbdadm up %s`", device,
@@ -273,8 +273,8 @@ static void check_devices(struct check *check)
 		check_device(check, device);
 	if (count > DRBD_EVENTS_VOLUMES)
 		add(check, FINDING_ERROR,
-		    "it has %u volumes, and zcsmgr manages no more than %d; make several resources "
-		    "of it",
+		    "the resource has %u volumes, but zcsmgr supports at most %d; split it into "
+		    "several DRBD resources",
 		    count, DRBD_EVENTS_VOLUMES);
 }
 
@@ -305,8 +305,10 @@ static void check_boot_service(struct check *check)
 		if (!boot_unit_find(unit, cure, sizeof(cure)))
 			continue;
 		add(check, promotes ? FINDING_ERROR : FINDING_WARNING,
-		    "DRBD's own boot service is enabled and would %s; disable it: `%s`",
-		    promotes ? "promote it, whoever has the service" : "compete", cure);
+		    "DRBD's own boot service is enabled and would %s; disable it with `%s`",
+		    promotes ? "promote the resource regardless of which node is active"
+			     : "interfere with zcsmgr",
+		    cure);
 		return;
 	}
 }
@@ -346,8 +348,8 @@ static void check_next_kernel(struct check *check)
 	if (code < 0 || (code == 0 && atoi(check->result.output) == check->version))
 		return;
 	add(check, FINDING_WARNING,
-	    "the kernel %s, which may be the next that boots, has no DRBD %s: install or build its "
-	    "module before that",
+	    "kernel %s, which may boot next, has no DRBD %s module; install or build the module "
+	    "before you reboot",
 	    next, check->version == 8 ? "8.4" : "9");
 }
 
@@ -404,12 +406,11 @@ static void check_filesystems(const struct driver_context *context, struct drive
 
 		if (service->resources[i].type == RESOURCE_FILESYSTEM && is_known(device) &&
 		    !is_ours(context, device))
-			driver_report(
-				report, FINDING_ERROR,
-				"drbd %s: '%s' of the service is on %.128s, another resource; "
-				"name that one, too, as resource = [ \"r0\", \"r1\" ], or "
-				"correct 'device'",
-				drbd_name(context), service->resources[i].name, device);
+			driver_report(report, FINDING_ERROR,
+				      "drbd %s: file system '%s' is on %.128s, which belongs to "
+				      "another DRBD resource; list both, as in resource = [ "
+				      "\"r0\", \"r1\" ], or correct 'device'",
+				      drbd_name(context), service->resources[i].name, device);
 	}
 }
 

@@ -61,7 +61,8 @@ static bool runs(const char *handler, char *why, size_t size)
 	if (code >= 0)
 		snprintf(why, size, "exit code %d%s%.160s", code, output[0] ? ": " : "", output);
 	else
-		snprintf(why, size, "%.160s", output[0] ? output : "it does not end");
+		snprintf(why, size, "%.160s",
+			 output[0] ? output : "it hung, was killed, or did not start");
 	return code == ANSWERS_NOTHING;
 }
 
@@ -103,23 +104,23 @@ void drbd_validate_handler(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 	read_handler(dump, handler);
 	if (!*handler)
 		snprintf(problem, DRBD_PROBLEM_SIZE,
-			 "there is no fence-peer handler; add `handlers { fence-peer \"%s "
+			 "no fence-peer handler is configured; add `handlers { fence-peer \"%s "
 			 "drbd-fence-peer\"; }`",
 			 program);
 	else if (!is_ours(handler))
 		snprintf(problem, DRBD_PROBLEM_SIZE,
-			 "the fence-peer handler is %.*s, which knows nothing of this cluster; "
-			 "put \"%s drbd-fence-peer\" in its place",
+			 "the fence-peer handler is %.*s, not zcsmgr's; replace it with \"%s "
+			 "drbd-fence-peer\"",
 			 program_length(handler), handler, program);
 	else if (!runs(handler, why, sizeof(why)))
 		snprintf(problem, DRBD_PROBLEM_SIZE,
-			 "the fence-peer handler %.128s does not work (%s), and without it no "
-			 "takeover succeeds; put \"%s drbd-fence-peer\" in its place",
+			 "the fence-peer handler %.128s does not work (%s), so every failover will "
+			 "fail; replace it with \"%s drbd-fence-peer\"",
 			 handler, why, program);
 	else if (!has_helper(why))
 		snprintf(problem, DRBD_PROBLEM_SIZE,
-			 "DRBD's module calls no handlers, since its parameter usermode_helper is "
-			 "'%s'; remove it from /etc/modprobe.d, and `echo /sbin/drbdadm "
-			 ">/sys/module/drbd/parameters/usermode_helper`",
+			 "the DRBD module cannot call handlers: its parameter usermode_helper is "
+			 "'%s'; remove the parameter from /etc/modprobe.d, and run `echo "
+			 "/sbin/drbdadm >/sys/module/drbd/parameters/usermode_helper`",
 			 why);
 }

@@ -86,10 +86,9 @@ static void try_address(const char *address, const char *port, char problem[DRBD
 	if (mtu < LARGEST && is_answered(fd, SMALL) && is_lost(fd, mtu - headers) &&
 	    !is_lost(fd, SMALL))
 		snprintf(problem, DRBD_PROBLEM_SIZE,
-			 "packets of %d bytes, the MTU here, do not reach %s, though small ones "
-			 "do, so DRBD connects again and again; set the MTU of the switch's ports "
-			 "to at least that, or that of both nodes to 1500 (`ip link set DEVICE mtu "
-			 "1500`)",
+			 "packets of %d bytes (the local MTU) do not reach %s, but small packets "
+			 "do, so DRBD will keep reconnecting; raise the MTU of the switch ports to "
+			 "match, or set both nodes to 1500 (`ip link set DEVICE mtu 1500`)",
 			 mtu, address);
 	close(fd);
 }

@@ -60,8 +60,8 @@ void drbd_validate_quorum(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 	if (*policy)
 		snprintf(line, sizeof(line), " and `on-no-quorum %s;`", policy);
 	snprintf(problem, DRBD_PROBLEM_SIZE,
-		 "when one of its %u copies is lost, no other one is promoted, and writes fail or "
-		 "hang; remove `quorum %s;`%s from `options`, here and in the `common` section, "
-		 "then `drbdadm adjust` it",
+		 "DRBD quorum is lost if one of the %u replicas fails: promotion is then refused, "
+		 "and writes fail or hang; remove `quorum %s;`%s from `options`, in the resource "
+		 "and in the `common` section, then run `drbdadm adjust` for the resource",
 		 copies, quorum, line);
 }

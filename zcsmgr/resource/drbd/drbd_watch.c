@@ -49,12 +49,13 @@ static enum verdict judge_one(struct driver_context *context, const struct drbd_
 	context->text[0] = '\0';
 	if (!storage.configured || storage.role != STORAGE_PRIMARY) {
 		if (drbd_near_is_identified(context, events))
-			driver_say(context, "%s is not Primary here any more", name);
+			driver_say(context, "%s is no longer Primary on this node", name);
 		return VERDICT_GONE;
 	}
 	if (storage.suspended) {
 		driver_say(context,
-			   "the kernel has frozen %s: it waits for the peer or an answer about it",
+			   "DRBD has suspended I/O on %s: it is waiting for the peer or for the "
+			   "fence-peer handler",
 			   name);
 		return VERDICT_OK;
 	}
@@ -64,13 +65,12 @@ static enum verdict judge_one(struct driver_context *context, const struct drbd_
 	}
 	if (drbd_events_reach_data(events)) {
 		driver_say(context,
-			   "%s has no good disk here and uses the peer's; see dmesg, then `drbdadm "
-			   "attach %s`",
+			   "%s has no UpToDate local disk and uses the peer's disk; see dmesg, "
+			   "then run `drbdadm attach %s`",
 			   name, name);
 		return VERDICT_OK;
 	}
-	driver_say(context, "%s cannot reach an up-to-date disk: every access fails; see dmesg",
-		   name);
+	driver_say(context, "%s has no access to UpToDate data: all I/O fails; see dmesg", name);
 	return VERDICT_FAILED;
 }
 

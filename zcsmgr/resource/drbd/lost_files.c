@@ -63,8 +63,8 @@ static void keep_newest(struct search *search)
 static void lack_memory(struct search *search)
 {
 	search->cut_short = true;
-	search->remark =
-		"memory is short on that node, so this list lacks files; free some and look again";
+	search->remark = "this list is incomplete because that node ran out of memory; free some "
+			 "memory and try again";
 }
 
 static void add(struct search *search, const char *path, const struct stat *status)

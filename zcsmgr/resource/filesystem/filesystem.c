@@ -23,7 +23,7 @@ static void tell_users(struct driver_context *context, dev_t device)
 	mount_users_signal(&at, true, 0, &holders);
 	mount_users_kernel(&at, true, false, others, sizeof(others));
 	filesystem_name_users(&holders, others, users);
-	driver_say(context, "%s is in use, though not mounted here, by %s",
+	driver_say(context, "%s is not mounted here, but is in use by %s",
 		   context->resource->filesystem.device, users);
 }
 
@@ -61,7 +61,7 @@ static enum outcome filesystem_probe(struct driver_context *context)
 	else if (state.hidden)
 		driver_say(context, "%s is mounted on %s, but %s is mounted over it",
 			   config->device, config->directory,
-			   state.other[0] ? state.other : "another filesystem");
+			   state.other[0] ? state.other : "another file system");
 	else if (state.elsewhere[0])
 		driver_say(context, "%s is mounted on %s, not on %s", config->device,
 			   state.elsewhere, config->directory);
@@ -108,20 +108,22 @@ static bool can_mount(struct driver_context *context, const struct filesystem_st
 
 	if (state->read_only)
 		driver_say(context,
-			   "%s is mounted read-only on %s: stop the service, and see dmesg",
+			   "%s is mounted read-only on %s; stop the service, and see dmesg",
 			   config->device, config->directory);
 	else if (state->hidden || state->other[0])
-		driver_say(context, "%s is mounted on %s: umount it, and see who mounts it",
-			   state->other[0] ? state->other : "another filesystem",
+		driver_say(context,
+			   "%s is already mounted on %s; unmount it, and find out what mounted it",
+			   state->other[0] ? state->other : "another file system",
 			   config->directory);
 	else if (state->elsewhere[0])
-		driver_say(context, "%s is mounted on %s: umount %s", config->device,
+		driver_say(context, "%s is already mounted on %s; run `umount %s`", config->device,
 			   state->elsewhere, state->elsewhere);
 	else if (stat(config->directory, &directory) != 0 || !S_ISDIR(directory.st_mode))
-		driver_say(context, "there is no directory %s to mount on: mkdir -p %s",
+		driver_say(context, "mount point %s is missing; run `mkdir -p %s`",
 			   config->directory, config->directory);
 	else if (!state->device_exists)
-		driver_say(context, "there is no block device %s: see 'device'", config->device);
+		driver_say(context, "block device %s does not exist; check 'device'",
+			   config->device);
 	else
 		return true;
 	return false;

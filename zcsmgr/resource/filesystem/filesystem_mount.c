@@ -10,11 +10,11 @@
 static const char *cure_of(const struct filesystem_config *config, int error)
 {
 	if (error == EMEDIUMTYPE)
-		return "; a DRBD device must be Primary here first";
+		return "; a DRBD device must be Primary before it can be mounted";
 	if (error == EINVAL)
-		return "; is 'fstype' right? dmesg says more";
+		return "; check 'fstype', and see dmesg";
 	if (error == ENOENT && config_has_option(config->options, "subvol"))
-		return "; is there such a subvolume? `btrfs subvolume list` names them";
+		return "; check the subvolume with `btrfs subvolume list`";
 	return "";
 }
 
@@ -36,7 +36,7 @@ int filesystem_mount(const struct filesystem_config *config, bool helper, char *
 	int rc = -1;
 
 	if (!mount || !options) {
-		snprintf(text, size, "no memory");
+		snprintf(text, size, "out of memory");
 		mnt_free_context(mount);
 		free(options);
 		return -1;

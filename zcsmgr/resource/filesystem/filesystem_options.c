@@ -27,12 +27,12 @@ static void check_suite(const char *options, struct driver_report *report)
 		flags = MS_NOSUID;
 	mnt_optstr_get_flags(options, &flags, mnt_get_builtin_optmap(MNT_LINUX_MAP));
 	if (flags & (MS_RDONLY | MS_NOSUID | MS_NOEXEC))
-		driver_report(
-			report, FINDING_ERROR,
-			"by 'options' (%s) it is mounted with%s%s%s, and the mail suite cannot "
-			"run from there: take that out",
-			options, flags & MS_RDONLY ? " ro" : "", flags & MS_NOSUID ? " nosuid" : "",
-			flags & MS_NOEXEC ? " noexec" : "");
+		driver_report(report, FINDING_ERROR,
+			      "'options' (%s) mounts the file system with%s%s%s, so Zimbra cannot "
+			      "run from it; change 'options'",
+			      options, flags & MS_RDONLY ? " ro" : "",
+			      flags & MS_NOSUID ? " nosuid" : "",
+			      flags & MS_NOEXEC ? " noexec" : "");
 }
 
 /* Asks the file system's driver about one option. It does so when it is mounted, too, but then it
@@ -50,9 +50,10 @@ static void check_option(int fd, char *name, size_t length, char *value,
 	size = read(fd, text, sizeof(text) - 1);
 	text[size > 0 ? size : 0] = '\0';
 	text[strcspn(text, "\n")] = '\0';
-	driver_report(report, FINDING_ERROR,
-		      "it cannot be mounted with '%s' in 'options' (%s): correct or remove that",
-		      name, size > 2 ? text + strlen("e ") : strerror(EINVAL));
+	driver_report(
+		report, FINDING_ERROR,
+		"the kernel rejects the mount option '%s' (%s); correct or remove it in 'options'",
+		name, size > 2 ? text + strlen("e ") : strerror(EINVAL));
 }
 
 /* ---- programs that mount -------------------------------------------------------------------- */
@@ -115,12 +116,13 @@ void filesystem_validate_options(const struct filesystem_config *config, bool su
 		return;
 	if (package && !helper)
 		driver_report(report, FINDING_ERROR,
-			      "there is no program /sbin/mount.%s: install %s", config->fstype,
+			      "mount helper /sbin/mount.%s is missing; install %s", config->fstype,
 			      package);
 	fd = (int)syscall(CALL_FSOPEN, config->fstype, 1);
 	if (fd < 0 && errno == ENODEV && (package || !helper))
 		driver_report(report, FINDING_ERROR,
-			      "this host's kernel has no %s: install its module, or see 'fstype'",
+			      "the kernel does not support file system type %s; install its "
+			      "module, or check 'fstype'",
 			      config->fstype);
 	if (fd >= 0 && !helper && !package)
 		check_own_options(config, fd, report);

@@ -88,7 +88,7 @@ static void take(const struct filesystem_config *config, struct filesystem_state
 			 filesystem_shared_has_source(config, fs);
 	if (!found->mounted) {
 		snprintf(found->other, sizeof(found->other), "%s",
-			 source && source[0] ? source : "another filesystem");
+			 source && source[0] ? source : "another file system");
 		return;
 	}
 	found->other[0] = '\0';
@@ -174,7 +174,7 @@ int filesystem_shared_mount(const struct driver_context *context, uint32_t limit
 							 .limit_ms = limit_ms,
 							 .said = said,
 							 .said_size = sizeof(said)})) {
-		snprintf(text, size, "no answer within %u s", (limit_ms + 500) / 1000);
+		snprintf(text, size, "timed out after %u s", (limit_ms + 500) / 1000);
 		return -1;
 	}
 	if (mounting.result != 0) {
@@ -182,7 +182,8 @@ int filesystem_shared_mount(const struct driver_context *context, uint32_t limit
 		return -1;
 	}
 	if (filesystem_shared_find(&scratch, &found) != 0 || found.at.mount == 0) {
-		snprintf(text, size, "it is not there after all");
+		snprintf(text, size,
+			 "mount returned success, but the mount table does not list it");
 		return -1;
 	}
 	filesystem_device_remember(&context->resource->filesystem, found.at.device);
@@ -198,14 +199,17 @@ static bool can_mount(const struct driver_context *context, const struct filesys
 	struct stat directory;
 
 	if (found->other[0])
-		snprintf(text, size, "%s is mounted there: umount it, and see who mounts it",
+		snprintf(text, size,
+			 "%s is already mounted there; unmount it, and find out what mounted it",
 			 found->other);
 	else if (found->mounted)
-		snprintf(text, size, "it is mounted read-only: umount %s", config->directory);
+		snprintf(text, size, "already mounted read-only; run `umount %s`",
+			 config->directory);
 	else if (lstat(config->directory, &directory) != 0)
-		snprintf(text, size, "there is no such directory: mkdir -p %s", config->directory);
+		snprintf(text, size, "the mount point is missing; run `mkdir -p %s`",
+			 config->directory);
 	else if (!S_ISDIR(directory.st_mode))
-		snprintf(text, size, "that is no directory: see 'directory'");
+		snprintf(text, size, "the mount point is not a directory; check 'directory'");
 	else
 		return true;
 	return false;
@@ -235,8 +239,7 @@ enum outcome filesystem_shared_start(struct driver_context *context)
 		return OUTCOME_OK;
 	driver_say(context, "cannot mount %s: %s", config->device, text);
 	if (needed) {
-		driver_say_more(context, "if the service can do without it, add 'nofail' to "
-					 "'options'");
+		driver_say_more(context, "if the mount is optional, add 'nofail' to 'options'");
 		return OUTCOME_FAILED;
 	}
 	filesystem_device_remember(config, FILESYSTEM_NOWHERE);

@@ -164,10 +164,10 @@ static enum outcome give_up(struct stop *stop)
 	filesystem_name_users(&stop->holders,
 			      stop->holders.count > 0
 				      ? ""
-				      : "something without a process, such as a loop device (see "
-					"`losetup`) or a file that waits in a socket",
+				      : "something other than a process, such as a loop device "
+					"(see `losetup`) or a file descriptor queued in a socket",
 			      users);
-	driver_say(stop->context, "%s can still be written to by %s", stop->directory, users);
+	driver_say(stop->context, "%s is still writable and in use by %s", stop->directory, users);
 	return stop->aliases->mounted ? OUTCOME_BUSY : OUTCOME_FAILED;
 }
 
@@ -236,16 +236,18 @@ enum outcome filesystem_shared_stop(struct driver_context *context)
 		return OUTCOME_FAILED;
 	stop.aliases = filesystem_aliases_new();
 	if (!stop.aliases) {
-		driver_say(context, "no memory");
+		driver_say(context, "out of memory");
 		return OUTCOME_FAILED;
 	}
 	begin(&stop, &found);
 	outcome = release(&stop);
 	filesystem_aliases_free(stop.aliases);
 	if (outcome == OUTCOME_OK && stop.detached && stop.dead)
-		driver_say(context, "%s did not answer, and was cut off", config->device);
+		driver_say(context, "%s did not respond, and was unmounted by force",
+			   config->device);
 	else if (outcome == OUTCOME_OK && stop.detached)
-		driver_say(context, "%s was still in use, and was detached", config->directory);
+		driver_say(context, "%s was still in use, and was unmounted lazily",
+			   config->directory);
 	filesystem_tell_losses(context, stop.unmount.removed, &stop.holders);
 	if (outcome == OUTCOME_OK)
 		filesystem_device_forget(config);

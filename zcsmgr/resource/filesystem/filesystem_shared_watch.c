@@ -70,7 +70,9 @@ static enum verdict look(struct driver_context *context, struct filesystem_state
 	if (filesystem_shared_find(context, found) != 0)
 		return VERDICT_TIMEOUT;
 	if (found->other[0]) {
-		driver_say(context, "%s is hidden by %s, mounted over it: unmount that",
+		driver_say(context,
+			   "%s is hidden by %s, which is mounted over it; unmount the upper file "
+			   "system",
 			   config->directory, found->other);
 		return VERDICT_FAILED;
 	}
@@ -79,7 +81,8 @@ static enum verdict look(struct driver_context *context, struct filesystem_state
 		return VERDICT_GONE;
 	}
 	if (found->read_only && !config_has_option(config->options, "ro")) {
-		driver_say(context, "%s has become read-only: somebody remounted it, or see dmesg",
+		driver_say(context,
+			   "%s has become read-only: it was remounted, or had an error (see dmesg)",
 			   config->directory);
 		return VERDICT_FAILED;
 	}
@@ -148,12 +151,14 @@ enum verdict filesystem_shared_examine(struct driver_context *context,
 		return VERDICT_OK;
 	if (!filesystem_shared_answers(found.directory, context->resource->monitor_timeout_ms / 2,
 				       &now, &error)) {
-		driver_say(context, "%s on %s does not answer", config->device, config->directory);
+		driver_say(context, "%s on %s is not responding", config->device,
+			   config->directory);
 		return judge(context, VERDICT_TIMEOUT);
 	}
 	if (error != 0) {
 		driver_say(context, "cannot read %s: %s%s", config->directory, strerror(error),
-			   error == ESTALE ? "; the server has another one there now: umount -l it"
+			   error == ESTALE ? "; the export was replaced on the server; unmount it "
+					     "with `umount -l`"
 					   : " (see dmesg)");
 		return judge(context, VERDICT_FAILED);
 	}

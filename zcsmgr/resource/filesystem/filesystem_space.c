@@ -51,11 +51,9 @@ static void explain(const struct supply *supply, enum filesystem_space level, ch
 
 	if (level == SPACE_NONE)
 		snprintf(text, size, "%s",
-			 supply->files ? "no more files can be created there"
-				       : "nothing more can be written there");
+			 supply->files ? "no inodes are free" : "no space is left");
 	else if (supply->files)
-		snprintf(text, size, "fewer than %llu files can still be created",
-			 (unsigned long long)limit);
+		snprintf(text, size, "fewer than %llu inodes are free", (unsigned long long)limit);
 	else if (limit >= GIB)
 		snprintf(text, size, "less than %.1f GiB is free", (double)limit / (double)GIB);
 	else
@@ -73,8 +71,8 @@ static void say(const char *directory, const struct supply *supply, enum filesys
 	char reason[64];
 
 	explain(supply, level, reason, sizeof(reason));
-	snprintf(text, size, "%s %s: %s; delete something, or enlarge it", directory, states[level],
-		 reason);
+	snprintf(text, size, "%s %s: %s; delete files, or grow the file system", directory,
+		 states[level], reason);
 }
 
 enum filesystem_space filesystem_space(const char *directory, const struct statvfs *now,

@@ -150,15 +150,15 @@ void filesystem_tell_losses(struct driver_context *context, const char *removed,
 	const struct mount_users_ended *ended = &holders->ended;
 
 	if (removed[0])
-		driver_say_more(context, "removed, and nothing brings it back: %s", removed);
+		driver_say_more(context, "also removed (restore manually): %s", removed);
 	if (holders->freed[0])
 		driver_say_more(context, "unmounted in the mount namespace of %s", holders->freed);
 	if (ended->services[0])
-		driver_say_more(context, "ended, start it again: %s", ended->services);
+		driver_say_more(context, "killed (restart manually): %s", ended->services);
 	if (ended->others[0])
-		driver_say_more(context, "ended: %s", ended->others);
+		driver_say_more(context, "killed: %s", ended->others);
 	if (ended->more > 0)
-		driver_say_more(context, "%u more ended", ended->more);
+		driver_say_more(context, "%u more killed", ended->more);
 }
 
 void filesystem_name_users(const struct holders *holders, const char *others,
@@ -168,9 +168,10 @@ void filesystem_name_users(const struct holders *holders, const char *others,
 	if (others[0])
 		text_join(text, FILESYSTEM_USERS_SIZE, "; ", "%s", others);
 	if (!text[0])
-		snprintf(text, FILESYSTEM_USERS_SIZE,
-			 "something without a process: perhaps a file that waits in a socket (see "
-			 "Recv-Q in `ss -xp`), or an overlay (see `findmnt -t overlay`)");
+		snprintf(
+			text, FILESYSTEM_USERS_SIZE,
+			"something other than a process, perhaps a file descriptor queued in a "
+			"socket (see Recv-Q in `ss -xp`) or an overlay (see `findmnt -t overlay`)");
 }
 
 static enum outcome give_up(struct stop *stop)

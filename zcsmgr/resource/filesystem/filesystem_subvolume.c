@@ -66,7 +66,7 @@ void filesystem_validate_subvolume(const struct filesystem_config *config,
 	    }) &&
 	    attempt.error == ENOENT)
 		driver_report(report, FINDING_ERROR,
-			      "%s has no subvolume '%s': make it with `btrfs subvolume create`, or "
-			      "see 'options'",
+			      "%s has no subvolume '%s'; create it with `btrfs subvolume create`, "
+			      "or check 'options'",
 			      attempt.device, attempt.subvolume);
 }

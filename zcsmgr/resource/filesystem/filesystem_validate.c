@@ -67,17 +67,18 @@ static void check_disk(const struct filesystem_config *config, struct driver_rep
 
 	if (stat(config->device, &found) != 0)
 		driver_report(report, is_drbd ? FINDING_WARNING : FINDING_ERROR,
-			      "there is no device %s now%s", config->device,
-			      is_drbd ? ": it appears with its DRBD resource (drbdadm up)"
-				      : ": see 'device'");
+			      "device %s does not exist%s", config->device,
+			      is_drbd ? " yet; bring its DRBD resource up with `drbdadm up`"
+				      : "; check 'device'");
 	else if (!S_ISBLK(found.st_mode))
-		driver_report(report, FINDING_ERROR, "%s is no block device: see 'device'",
+		driver_report(report, FINDING_ERROR, "%s is not a block device; check 'device'",
 			      config->device);
 	else if (!is_drbd && !config_has_option(config->options, "ro") &&
 		 filesystem_refuses_writes(found.st_rdev))
-		driver_report(report, FINDING_ERROR,
-			      "%s refuses writes: `blockdev --setrw %s`, or add 'ro' to 'options'",
-			      config->device, config->device);
+		driver_report(
+			report, FINDING_ERROR,
+			"%s is read-only; run `blockdev --setrw %s`, or add 'ro' to 'options'",
+			config->device, config->device);
 }
 
 /* The device may be a volume, which appears when its group is activated. */
@@ -102,7 +103,7 @@ static void check_device(const struct driver_context *context, struct driver_rep
 	case FILESYSTEM_DIRECTORY:
 		if (!is_out_of_reach(context, config->device) && access(config->device, F_OK) != 0)
 			driver_report(report, FINDING_ERROR,
-				      "there is no directory %s to mount: mkdir -p %s",
+				      "source directory %s does not exist; run `mkdir -p %s`",
 				      config->device, config->device);
 		break;
 	case FILESYSTEM_NAMED:
@@ -117,28 +118,28 @@ static void check_directory(const struct filesystem_config *config,
 
 	/* The directory of a mount may be that of a dead server. */
 	if (state->hidden || state->other[0])
-		driver_report(report, FINDING_ERROR,
-			      "%s is mounted on %s: umount it, and see who mounts it",
-			      state->other[0] ? state->other : "another filesystem",
-			      config->directory);
+		driver_report(
+			report, FINDING_ERROR,
+			"%s is already mounted on %s; unmount it, and find out what mounted it",
+			state->other[0] ? state->other : "another file system", config->directory);
 	else if (state->mounted && state->read_only)
 		driver_report(report, FINDING_WARNING, "%s is mounted read-only on %s",
 			      config->device, config->directory);
 	else if (state->mounted)
 		return;
 	else if (stat(config->directory, &found) != 0)
-		driver_report(report, FINDING_ERROR,
-			      "there is no directory %s to mount on: mkdir -p %s",
+		driver_report(report, FINDING_ERROR, "mount point %s is missing; run `mkdir -p %s`",
 			      config->directory, config->directory);
 	else if (!S_ISDIR(found.st_mode))
-		driver_report(report, FINDING_ERROR, "%s is no directory: see 'directory'",
+		driver_report(report, FINDING_ERROR,
+			      "mount point %s is not a directory; check 'directory'",
 			      config->directory);
 	/* A bind mount mostly takes the place of a directory that a package has filled. */
 	else if (config_filesystem_source(config) != FILESYSTEM_DIRECTORY &&
 		 !is_empty(config->directory))
 		driver_report(report, FINDING_WARNING,
-			      "%s is not empty: what lies there is hidden while the filesystem is "
-			      "mounted, and used by mistake while it is not",
+			      "mount point %s is not empty: its files are hidden while the file "
+			      "system is mounted, and may be used by mistake while it is not",
 			      config->directory);
 }
 
@@ -149,17 +150,17 @@ static void check_mounted(const struct driver_context *context,
 	unsigned errors = state->device != 0 ? filesystem_errors(state->device) : 0;
 
 	if (state->fstype[0] && strcmp(state->fstype, config->fstype) != 0)
-		driver_report(report, FINDING_ERROR, "'fstype' says %s, but %s is mounted as %s",
+		driver_report(report, FINDING_ERROR, "'fstype' is %s, but %s is mounted as %s",
 			      config->fstype, config->device, state->fstype);
 	if (state->elsewhere[0] && !is_in_stack(context->service, state->elsewhere))
 		driver_report(report, FINDING_WARNING,
-			      "%s is mounted on %s as well: when the service stops, that goes too",
+			      "%s is also mounted on %s; stopping the service unmounts that too",
 			      config->device, state->elsewhere);
 	if (errors > 0)
-		driver_report(
-			report, FINDING_WARNING,
-			"ext4 has recorded %u errors on %s: stop the service and run e2fsck -f %s",
-			errors, config->device, config->device);
+		driver_report(report, FINDING_WARNING,
+			      "ext4 has recorded %u errors on %s; stop the service and run `e2fsck "
+			      "-f %s`",
+			      errors, config->device, config->device);
 }
 
 /* Whether the mail suite lies on this file system. */
@@ -194,14 +195,15 @@ static void check_line(const struct driver_context *context, struct libmnt_fs *f
 	    (!filesystem_is_shared(context) && mnt_fs_streq_srcpath(fs, config->device)))
 		driver_report(
 			report, FINDING_ERROR,
-			"/etc/fstab mounts %s on %s at boot, on every node: take that line out",
+			"/etc/fstab mounts %s on %s at boot, even on a standby; remove that line",
 			source, target);
 	else if (config_lies_in(target, config->directory) &&
 		 !is_in_stack(context->service, target))
-		driver_report(report, FINDING_WARNING,
-			      "/etc/fstab mounts %s on %s at boot, where this filesystem hides it: "
-			      "make it a filesystem of the stack, after this one",
-			      source, target);
+		driver_report(
+			report, FINDING_WARNING,
+			"/etc/fstab mounts %s on %s at boot, where this file system hides it; add "
+			"it to the stack instead, as a filesystem resource after this one",
+			source, target);
 }
 
 static void check_fstab(const struct driver_context *context, struct driver_report *report)
@@ -226,7 +228,7 @@ static void check_unit(const struct filesystem_config *config, struct driver_rep
 	snprintf(unit, sizeof(unit), "%s.*mount", name);
 	if (boot_unit_find(unit, cure, sizeof(cure)))
 		driver_report(report, FINDING_ERROR,
-			      "a unit of systemd mounts %s at boot, on every node: `%s`",
+			      "a systemd unit mounts %s at boot, even on a standby; run `%s`",
 			      config->directory, cure);
 }
 

@@ -31,8 +31,11 @@ enum verdict filesystem_look(struct driver_context *context, struct filesystem_s
 	if (filesystem_mounts_look(context, state) != 0)
 		return VERDICT_TIMEOUT;
 	if (state->hidden) {
-		driver_say(context, "%s is hidden by %s, mounted over it: unmount that",
-			   config->directory, state->other[0] ? state->other : "a filesystem");
+		driver_say(context,
+			   "%s is hidden by %s, which is mounted over it; unmount the upper file "
+			   "system",
+			   config->directory,
+			   state->other[0] ? state->other : "another file system");
 		return VERDICT_FAILED;
 	}
 	if (!state->mounted) {
@@ -43,8 +46,7 @@ enum verdict filesystem_look(struct driver_context *context, struct filesystem_s
 	filesystem_device_remember(config, state->device);
 	if (state->read_only && !config_has_option(config->options, "ro")) {
 		driver_say(context,
-			   "%s has become read-only: the kernel met an error (see dmesg), or "
-			   "somebody remounted it",
+			   "%s has become read-only: it was remounted, or had an error (see dmesg)",
 			   config->directory);
 		return VERDICT_FAILED;
 	}
@@ -88,8 +90,8 @@ void filesystem_tell_errors(struct driver_context *context, dev_t device)
 
 	if (errors > 0)
 		driver_say(context,
-			   "ext4 has recorded %u errors on %s: stop the service and run e2fsck -f "
-			   "%s when it suits",
+			   "ext4 has recorded %u errors on %s; plan to stop the service and run "
+			   "`e2fsck -f %s`",
 			   errors, name, name);
 }
 
@@ -201,7 +203,7 @@ void filesystem_watch(struct driver_context *context)
 	if (changes >= 0) {
 		loop(&watch, changes);
 	} else {
-		driver_say(context, "cannot watch the mount table: %s", strerror(errno));
+		driver_say(context, "cannot monitor the mount table: %s", strerror(errno));
 		context->tell_verdict(context, VERDICT_TIMEOUT);
 	}
 	mnt_unref_monitor(watch.monitor);

@@ -36,7 +36,8 @@ enum verdict lvm_monitor(struct driver_context *context)
 	context->text[0] = '\0';
 	if (lvm_volumes(group_of(context), NULL) > 0)
 		return VERDICT_OK;
-	driver_say(context, "no volume of %s is active any more", group_of(context));
+	driver_say(context, "volume group %s no longer has an active logical volume",
+		   group_of(context));
 	return VERDICT_GONE;
 }
 
@@ -57,7 +58,7 @@ static enum outcome fail(struct driver_context *context, const char *what, int c
 	char complaint[200];
 
 	lvm_complaint(code, output, complaint, sizeof(complaint));
-	driver_say(context, "cannot %s %s: %s", what, group_of(context), complaint);
+	driver_say(context, "cannot %s volume group %s: %s", what, group_of(context), complaint);
 	return OUTCOME_FAILED;
 }
 
@@ -80,14 +81,14 @@ static enum outcome take_over(struct driver_context *context, const char *owner,
 
 	if (!ours[0]) {
 		driver_say(context,
-			   "%s belongs to the host '%s', and LVM has no name for this one: set "
-			   "system_id_source = \"uname\" in /etc/lvm/lvm.conf",
+			   "volume group %s is owned by host '%s', and this host has no LVM system "
+			   "ID; set system_id_source = \"uname\" in /etc/lvm/lvm.conf",
 			   group_of(context), owner);
 		return OUTCOME_FAILED;
 	}
 	snprintf(allowed, sizeof(allowed), "local/extra_system_ids=[\"%s\"]", owner);
 	code = lvm_run(context, argv, output);
-	return code == 0 ? OUTCOME_OK : fail(context, "take over", code, output);
+	return code == 0 ? OUTCOME_OK : fail(context, "change the system ID of", code, output);
 }
 
 static enum outcome lvm_start(struct driver_context *context)
@@ -107,11 +108,10 @@ static enum outcome lvm_start(struct driver_context *context)
 		return fail(context, "activate", code, output);
 	if (lvm_volumes(group_of(context), NULL) > 0)
 		return OUTCOME_OK;
-	driver_say(
-		context,
-		"no volume of %s became active: `lvs %s` lists them, and volume_list in lvm.conf "
-		"may leave them out",
-		group_of(context), group_of(context));
+	driver_say(context,
+		   "no logical volume in %s was activated; list them with `lvs %s`, and check "
+		   "whether volume_list in lvm.conf excludes them",
+		   group_of(context), group_of(context));
 	return OUTCOME_FAILED;
 }
 
@@ -147,7 +147,7 @@ static void name_users(struct driver_context *context)
 
 		mount_users_open(volumes.list[i].device, &holders);
 		if (holders.count > 0)
-			driver_say_more(context, "%s is open in %s (%d)", volumes.list[i].name,
+			driver_say_more(context, "%s is held open by %s (%d)", volumes.list[i].name,
 					holders.list[0].process.facts.name,
 					holders.list[0].process.facts.pid);
 	}

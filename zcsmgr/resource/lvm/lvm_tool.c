@@ -24,11 +24,11 @@ void lvm_complaint(int code, const char *output, char *text, size_t size)
 	size_t length;
 
 	if (code == PROGRAM_NOT_FOUND) {
-		snprintf(text, size, "LVM's commands are missing: install lvm2");
+		snprintf(text, size, "the LVM tools are not installed; install lvm2");
 		return;
 	}
 	if (code == PROGRAM_TIMEOUT) {
-		snprintf(text, size, "LVM gave no answer: a disk hangs; see dmesg");
+		snprintf(text, size, "LVM command timed out: a disk may be hung; see dmesg");
 		return;
 	}
 	for (; *line; line += strcspn(line, "\n")) {

@@ -66,15 +66,15 @@ static void check_activation(const struct examined *group, bool exposed)
 	if (lvm_field(group->context, "autoactivation", flag, sizeof(flag))) {
 		if (strcmp(flag, "enabled") == 0)
 			driver_report(group->report, exposed ? FINDING_ERROR : FINDING_WARNING,
-				      "the system activates %s by itself when its disk appears%s: "
-				      "`vgchange --setautoactivation n %s`, once",
+				      "volume group %s is autoactivated when its physical volumes "
+				      "appear%s; run `vgchange --setautoactivation n %s` once",
 				      group->group, exposed ? ", on every node" : "", group->group);
 	} else if (lvm_field(group->context, "vg_name", flag, sizeof(flag))) {
 		/* Versions before 2.03.12 have no such flag. */
 		driver_report(group->report, exposed ? FINDING_ERROR : FINDING_WARNING,
-			      "the system activates %s by itself when its disk appears: set "
-			      "auto_activation_volume_list in /etc/lvm/lvm.conf to the groups of "
-			      "this host alone",
+			      "volume group %s is autoactivated when its physical volumes appear; "
+			      "list only this host's own volume groups in "
+			      "auto_activation_volume_list in /etc/lvm/lvm.conf",
 			      group->group);
 	}
 }
@@ -116,17 +116,16 @@ static void check_sight_of(const struct examined *group, const char *device)
 	if (get_setting(group, "devices/global_filter", value) &&
 	    !lvm_filter_accepts(value, device))
 		driver_report(group->report, FINDING_ERROR,
-			      "global_filter in /etc/lvm/lvm.conf hides %s, on which %s is: accept "
-			      "it there, as \"a|^%s$|\"",
+			      "global_filter in /etc/lvm/lvm.conf rejects %s, a physical volume of "
+			      "%s; accept it with \"a|^%s$|\"",
 			      device, group->group, device);
 	if (get_setting(group, "devices/use_devicesfile", value) && strcmp(value, "1") == 0 &&
 	    !is_in_devices_file(device))
-		driver_report(
-			group->report, FINDING_ERROR,
-			"LVM looks only at the devices in /etc/lvm/devices/system.devices, "
-			"and %s is missing there: `lvmdevices --adddev %s` where it is Primary, "
-			"and copy the line to the other node",
-			device, device);
+		driver_report(group->report, FINDING_ERROR,
+			      "%s is missing from the LVM devices file, "
+			      "/etc/lvm/devices/system.devices; run `lvmdevices --adddev %s` on "
+			      "the Primary, and copy the new line to the peer",
+			      device, device);
 }
 
 /* The volumes of a resource have these names while it is up. */
@@ -150,11 +149,11 @@ static void tell_disk_below(const struct examined *group, const char *line)
 {
 	int length = (int)strcspn(line, " ");
 
-	driver_report(
-		group->report, FINDING_ERROR,
-		"LVM also finds %s on %.*s, the disk below DRBD, and may write past DRBD: reject "
-		"that disk in global_filter in /etc/lvm/lvm.conf, as \"r|^%.*s$|\"",
-		group->group, length, line, length, line);
+	driver_report(group->report, FINDING_ERROR,
+		      "LVM also finds %s on %.*s, DRBD's backing device, and may bypass DRBD when "
+		      "it writes; reject that device in global_filter in /etc/lvm/lvm.conf with "
+		      "\"r|^%.*s$|\"",
+		      group->group, length, line, length, line);
 }
 
 /* The disk below DRBD has the same content. Where DRBD is Secondary, LVM sees only that disk. Where
@@ -189,8 +188,8 @@ static bool check_owner(const struct examined *group)
 
 	if (!lvm_field(group->context, "systemid", owner, sizeof(owner))) {
 		driver_report(group->report, FINDING_ERROR,
-			      "this host sees no volume group %s: `pvs` lists the disks that LVM "
-			      "sees; is the storage connected?",
+			      "volume group %s not found on this host; check that the storage is "
+			      "connected, and that `pvs` lists it",
 			      group->group);
 		return false;
 	}
@@ -198,12 +197,12 @@ static bool check_owner(const struct examined *group)
 	if (!ours[0])
 		driver_report(
 			group->report, FINDING_ERROR,
-			"LVM has no name for this host, by which it would keep others off: set "
-			"system_id_source = \"uname\" in /etc/lvm/lvm.conf");
+			"this host has no LVM system ID, so LVM cannot keep other hosts out of the "
+			"volume group; set system_id_source = \"uname\" in /etc/lvm/lvm.conf");
 	else if (!owner[0])
 		driver_report(group->report, FINDING_ERROR,
-			      "%s belongs to no host, so every node may change it: `vgchange "
-			      "--systemid %s %s` on the node that has the service",
+			      "volume group %s has no system ID, so any node may change it; run "
+			      "`vgchange --systemid %s %s` on the active node",
 			      group->group, ours, group->group);
 	return !owner[0];
 }
@@ -226,7 +225,8 @@ void lvm_validate(struct driver_context *context, struct driver_report *report)
 	char output[LVM_OUTPUT], lock[32];
 
 	if (lvm_run(context, version, output) == PROGRAM_NOT_FOUND) {
-		driver_report(report, FINDING_ERROR, "LVM's commands are missing: install lvm2");
+		driver_report(report, FINDING_ERROR,
+			      "the LVM tools are not installed; install lvm2");
 		return;
 	}
 	if (group.drbd) {
@@ -238,8 +238,8 @@ void lvm_validate(struct driver_context *context, struct driver_report *report)
 	if (lvm_field(context, "lock_type", lock, sizeof(lock)) && lock[0] &&
 	    strcmp(lock, "none") != 0)
 		driver_report(report, FINDING_ERROR,
-			      "%s is locked by %s, which zcsmgr does not use: `vgchange --locktype "
-			      "none %s`",
+			      "volume group %s has lock type %s, which zcsmgr does not support; "
+			      "run `vgchange --locktype none %s`",
 			      group.group, lock, group.group);
 	driver_report(report, FINDING_OK, "volume group %s checked", group.group);
 }

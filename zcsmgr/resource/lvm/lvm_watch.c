@@ -45,6 +45,6 @@ void lvm_watch(struct driver_context *context)
 		close(events);
 		return;
 	}
-	driver_say(context, "cannot watch block devices: %s", strerror(errno));
+	driver_say(context, "cannot monitor block devices: %s", strerror(errno));
 	context->tell_verdict(context, VERDICT_TIMEOUT);
 }

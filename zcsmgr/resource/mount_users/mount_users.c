@@ -23,12 +23,12 @@ static const struct {
 } ways[] = {
 	{MOUNT_USERS_DIRECTORY, "current directory"},
 	{MOUNT_USERS_ROOT, "root directory"},
-	{MOUNT_USERS_PROGRAM, "its program"},
+	{MOUNT_USERS_PROGRAM, "executable"},
 	{MOUNT_USERS_FILE, "open file"},
 	{MOUNT_USERS_MEMORY, "mapped file"},
 	{MOUNT_USERS_SOCKET, "socket"},
 	{MOUNT_USERS_MOUNT, "mount in its own mount namespace"},
-	{MOUNT_USERS_WAITING, "open file that waits in a socket"},
+	{MOUNT_USERS_WAITING, "file descriptor queued in a socket"},
 };
 
 struct scan {

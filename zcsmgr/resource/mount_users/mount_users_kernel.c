@@ -18,7 +18,8 @@ static void look_at_loops(dev_t device, char *text, size_t size)
 	unsigned count = mount_users_loops(device, loops);
 
 	for (unsigned i = 0; i < count; i++)
-		text_join(text, size, "; ", "loop device %s with a file there (losetup -d %s)",
+		text_join(text, size, "; ",
+			  "loop device %s with its backing file there (losetup -d %s)",
 			  loops[i].path, loops[i].path);
 }
 
