@@ -650,6 +650,25 @@ static void before_there_is_a_core_the_services_are_shown_and_what_is_missing(vo
 	json_decref(json);
 }
 
+static void only_a_vip_has_an_address(void **state)
+{
+	struct resource_config *vip = &config.services[0].resources[2];
+	json_t *json, *resources;
+
+	(void)state;
+	add_resource("vip", RESOURCE_ADDRESS);
+	strcpy(vip->address.ip, "192.0.2.10");
+	vip->address.prefix_length = 24;
+	json = status_json_build(&situation);
+	resources =
+		json_object_get(json_array_get(json_object_get(json, "services"), 0), "resources");
+	assert_null(json_object_get(json_array_get(resources, 1), "address"));
+	assert_string_equal(
+		json_string_value(json_object_get(json_array_get(resources, 2), "address")),
+		"192.0.2.10/24");
+	json_decref(json);
+}
+
 static struct core *new_core(struct core_update *update)
 {
 	static const struct core_durable durable = {
@@ -761,6 +780,7 @@ int main(void)
 		TEST(facts_follow_their_resource_by_name_into_a_new_configuration),
 		TEST(before_there_is_a_core_the_services_are_shown_and_what_is_missing),
 		TEST(status_has_what_the_protocol_promises),
+		TEST(only_a_vip_has_an_address),
 		TEST(two_steady_looks_are_the_same_though_time_has_passed),
 	};
 

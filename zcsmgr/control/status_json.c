@@ -116,6 +116,10 @@ static json_t *build_resources(const struct situation *situation,
 		set(object, "name", json_string(config->resources[i].name));
 		set(object, "type",
 		    json_string(config_resource_type_name(config->resources[i].type)));
+		if (config->resources[i].type == RESOURCE_ADDRESS)
+			set(object, "address",
+			    json_sprintf("%s/%u", config->resources[i].address.ip,
+					 config->resources[i].address.prefix_length));
 		set(object, "state", json_string(facts_state_name(fact->state)));
 		set(object, "detail", situation_text(is_outdated(fact, service) ? "" : fact->text));
 		json_array_append_new(array, object);
