@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""`zcsmgr simulate` plays in the cluster that corosync has on this host, here one of paper."""
+"""`zcsmgr simulate` uses the cluster of this host's Corosync, which these tests fake."""
 import json
 import pathlib
 import shutil
@@ -44,8 +44,8 @@ def simulate(tmp_path):
 
 
 @pytest.mark.parametrize("corosync, told", [
-    (NODES + WITNESS + TIMERS, "Played with 3 nodes, quorum majority and token 1650 ms"),
-    (NODES + DEVICE + TIMERS, "Played with 2 nodes, quorum qdevice and token 1650 ms"),
+    (NODES + WITNESS + TIMERS, "Simulating 3 nodes, quorum majority and token 1650 ms"),
+    (NODES + DEVICE + TIMERS, "Simulating 2 nodes, quorum qdevice and token 1650 ms"),
 ])
 def test_corosyncs_third_vote_takes_over(simulate, corosync, told):
     result = simulate(corosync)
@@ -88,7 +88,8 @@ def test_with_two_node_nobody_takes_over(simulate):
 def test_what_corosync_does_not_tell_of_these_nodes_is_assumed(simulate, corosync):
     result = simulate(corosync)
     assert result.returncode == 1
-    assert "2 nodes, quorum two_node and token 1000 ms, which is assumed" in result.stdout
+    assert ("2 nodes, quorum two_node and token 1000 ms. Values that the scenario does not set are assumed"
+            in " ".join(result.stdout.split()))
 
 
 def test_the_file_overrides_corosync(simulate):
@@ -98,13 +99,13 @@ def test_the_file_overrides_corosync(simulate):
 
 def test_what_is_not_simulated_is_told(simulate):
     result = simulate("quorum.auto_tie_breaker (u8) = 1\n" + NODES + TIMERS)
-    assert "which are not simulated: auto_tie_breaker" in " ".join(result.stdout.split())
+    assert "These Corosync settings are not simulated: auto_tie_breaker" in " ".join(result.stdout.split())
 
 
 def test_an_error_names_the_line_of_the_file(simulate):
     result = simulate(NODES + WITNESS + TIMERS, "boot all\nexplode 1\n")
     assert result.returncode == 3
-    assert "story:2: there is no statement or event 'explode'" in result.stderr
+    assert "story:2: unknown statement or event 'explode'" in result.stderr
 
 
 @pytest.mark.parametrize("encoding, line_end", [("utf-8-sig", "\r\n"), ("utf-8-sig", "\n"),

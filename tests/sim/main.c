@@ -20,20 +20,20 @@ static const char usage[] =
 	"       zcsim --seed S [--mode MODE] [--lonely] [--focused] [--all] [--print]\n"
 	"       zcsim --scenario FILE... [--all] [--story] [--lucks N]\n"
 	"\n"
-	"Plays random schedules of faults and commands in a simulated cluster with the real core,\n"
+	"Runs random schedules of faults and commands in a simulated cluster with the real core,\n"
 	"and checks the promises after every event. If one is broken, the schedule is shortened "
 	"to\n"
 	"a small scenario file that still breaks it, which is printed or saved.\n"
 	"\n"
-	"  --seeds A..B    plays the schedules of these seeds, and prints the sums\n"
-	"  --seed S        plays one schedule, and prints what happens\n"
-	"  --scenario      plays scenario files; --story prints what happens in them\n"
-	"  --lucks N       plays each scenario with the seeds 1 to N instead of its own, and "
+	"  --seeds A..B    runs the schedules of these seeds, and prints the totals\n"
+	"  --seed S        runs one schedule, and prints what happens\n"
+	"  --scenario      runs scenario files; --story prints what happens in them\n"
+	"  --lucks N       runs each scenario with the seeds 1 to N instead of its own, and "
 	"prints\n"
 	"                  the seeds with which something is not as expected, and how long its\n"
 	"                  last `until` took\n"
 	"  --mode MODE     two_node, wait_for_all, majority, qdevice, split_brain; default: all\n"
-	"  --lonely        at the end the operator only takes back orders and helps no further, "
+	"  --lonely        at the end the operator only undoes commands and helps no further, "
 	"and\n"
 	"                  a node may be lost for good; prints how often a service stays down "
 	"then\n"
@@ -41,7 +41,7 @@ static const char usage[] =
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
-	"  --all           prints all records, not only the important ones\n"
+	"  --all           prints all events, not only the important ones\n"
 	"  --print         prints the schedule of the seed as a scenario file, and does not play "
 	"it\n"
 	"  --save FILE     writes the shortened scenario to FILE\n"
@@ -67,7 +67,7 @@ static bool run_one(const struct options *options, enum mode mode, uint64_t seed
 	bool good;
 
 	if (!scenario) {
-		fprintf(stderr, "zcsim: no memory\n");
+		fprintf(stderr, "zcsim: out of memory\n");
 		exit(2);
 	}
 	good = scenario_run(scenario, story, options->all, &report->coverage, &numbers, error);
@@ -114,7 +114,7 @@ static void run_jobs(const struct options *options, int mode, struct report *rep
 		int status;
 
 		if (wait(&status) < 0 || !WIFEXITED(status) || WEXITSTATUS(status) != 0) {
-			fprintf(stderr, "zcsim: a process ended badly\n");
+			fprintf(stderr, "zcsim: a worker process failed\n");
 			exit(2);
 		}
 	}
@@ -342,10 +342,10 @@ static void parse_seeds(struct options *options, const char *text)
 
 		options->last = parse_number(last, &end);
 		if (end == last)
-			wrong("no seeds:", text);
+			wrong("invalid seeds:", text);
 	}
 	if (end == text || *end || options->last < options->first)
-		wrong("no seeds:", text);
+		wrong("invalid seeds:", text);
 }
 
 static int find_mode(const char *text)
@@ -354,7 +354,7 @@ static int find_mode(const char *text)
 		if (strcmp(mode_names[i], text) == 0)
 			return i;
 	if (strcmp(text, "all") != 0)
-		wrong("no mode:", text);
+		wrong("unknown mode:", text);
 	return MODES;
 }
 
@@ -399,7 +399,7 @@ static void parse(struct options *options, int argc, char **argv)
 		case 'j':
 			options->jobs = (long)parse_number(optarg, &end);
 			if (options->jobs < 1 || options->jobs > 256 || *end)
-				wrong("no number of processes:", optarg);
+				wrong("invalid number of processes:", optarg);
 			break;
 		case 'c':
 			options->coverage = true;
@@ -422,7 +422,7 @@ static void parse(struct options *options, int argc, char **argv)
 		case 'l':
 			options->lucks = parse_number(optarg, &end);
 			if (options->lucks < 1 || options->lucks > 1000000 || *end)
-				wrong("no number of seeds:", optarg);
+				wrong("invalid number of seeds:", optarg);
 			break;
 		case 'o':
 			options->save = optarg;
@@ -436,9 +436,9 @@ static void parse(struct options *options, int argc, char **argv)
 		}
 	}
 	if (options->seeds + options->seed + options->scenarios != 1)
-		wrong("what to run?", "one of --seeds, --seed, --scenario");
+		wrong("missing option:", "one of --seeds, --seed, --scenario");
 	if (options->lucks > 0 && !options->scenarios)
-		wrong("what is to be played?", "--lucks needs --scenario");
+		wrong("invalid options:", "--lucks needs --scenario");
 }
 
 int main(int argc, char **argv)

@@ -101,12 +101,12 @@ void report_both_off(const struct report *report)
 void report_excuses(const struct report *report)
 {
 	static const char *const words[EXCUSES] = {
-		[EXCUSE_NONE] = "all is served",
+		[EXCUSE_NONE] = "all services are up",
 		[EXCUSE_NO_PROOF] = "down: neither fence agents nor leases prove that it is off",
-		[EXCUSE_NO_WHOLE_COPY] = "down: no copy that is left has all acknowledged writes",
-		[EXCUSE_CANNOT_KNOW] = "down: nobody has seen whether it went on alone",
+		[EXCUSE_NO_WHOLE_COPY] = "down: no remaining replica has all acknowledged writes",
+		[EXCUSE_CANNOT_KNOW] = "down: unknown whether the dead node wrote alone",
 		[EXCUSE_NO_NODE] = "down: only the dead node may run it",
-		[EXCUSE_PARTED] = "down: the copies have parted",
+		[EXCUSE_PARTED] = "down: split brain",
 		[EXCUSE_WAITS_FOR_ALL] = "down: corosync waits for all nodes",
 	};
 	const uint64_t *counts = report->numbers.one_dead;

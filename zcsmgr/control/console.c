@@ -42,7 +42,7 @@ static void answer(struct console *console, uint64_t client, const char *result,
 
 	/* The text may quote a request that was no UTF-8. */
 	if (json_object_set_new(line, "text", json_string(text)) != 0)
-		json_object_set_new(line, "text", json_string("not readable"));
+		json_object_set_new(line, "text", json_string("(message is not valid UTF-8)"));
 	if (key)
 		json_object_set_new(line, key, value);
 	server_answer(console->server, client, line);
@@ -214,10 +214,13 @@ static void tell_history(struct console *console, uint64_t client, const char *s
 static const char *refusal_of(const struct request *request, const struct peer *peer)
 {
 	if (request->kind == REQUEST_FENCE_PEER)
-		return peer->uid == 0 ? NULL : "only the kernel, as root, asks that";
+		return peer->uid == 0 ? NULL
+				      : "permission denied: only DRBD's fence-peer handler, as "
+					"root, may send this request";
 	return peer->may_act || request->kind < REQUEST_ACT
 		       ? NULL
-		       : "only root and members of the group zcsadm may do that";
+		       : "permission denied: only root and members of the group zcsadm may run "
+			 "this command";
 }
 
 static void pass_on(struct console *console, const struct peer *peer, const struct request *request,

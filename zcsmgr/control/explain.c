@@ -196,17 +196,6 @@ static const struct reason *first_why(const struct core_service_status *service)
 	return &service->why[0];
 }
 
-/* The text without its leading "SERVICE: ", if it has that. */
-static const char *without_service(const char *text, const char *service)
-{
-	size_t length = strlen(service);
-
-	if (length == 0 || strncmp(text, service, length) != 0 ||
-	    strncmp(text + length, ": ", 2) != 0)
-		return text;
-	return text + length + 2;
-}
-
 static void about_nobody(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
@@ -218,8 +207,8 @@ static void about_nobody(struct list *list, unsigned index)
 	char why[512];
 
 	situation_sentence(list->situation, first_why(service), why, sizeof(why));
-	add_summary(list,
-		    situation_line(list->situation, &reason, "; %s", without_service(why, name)));
+	add_summary(list, situation_line(list->situation, &reason, "; %s",
+					 situation_without_service(why, name)));
 }
 
 /* What a driver or fence agent has said, if the reason is about its resource or node. */
@@ -349,8 +338,9 @@ static bool is_told(const json_t *lines, const json_t *line)
 
 	json_array_foreach(lines, i, other) {
 		/* A summary repeats a reason of its service without the service's name. */
-		const char *part =
-			field_is(other, "service", service) ? without_service(text, service) : text;
+		const char *part = field_is(other, "service", service)
+					   ? situation_without_service(text, service)
+					   : text;
 
 		if (strstr(field_text(other, "text"), part) &&
 		    (*service || !*field_text(other, "service")))

@@ -48,8 +48,7 @@ static void remember_failure(struct fact *fact, enum outcome outcome, const char
 	if (outcome == OUTCOME_OK)
 		fact->failure[0] = '\0';
 	else
-		snprintf(fact->failure, sizeof(fact->failure), "%s",
-			 *text ? text : "it did not end in time");
+		snprintf(fact->failure, sizeof(fact->failure), "%s", *text ? text : "timed out");
 }
 
 void facts_outcome(struct fact *fact, enum operation operation, enum outcome outcome,

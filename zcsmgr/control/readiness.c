@@ -374,8 +374,9 @@ static bool is_blocked(const struct situation *situation, const struct core_stat
 		if (*target != 0)
 			return false;
 	}
-	snprintf(text, size, "%s stays on %s: %s. Fix that%s, or add --force to try anyway",
-		 inquiry.config->name, name_of(&inquiry, inquiry.active), field_text(first, "text"),
+	snprintf(text, size, "%s: stays on %s: %s. Fix that%s, or add --force to try anyway",
+		 inquiry.config->name, name_of(&inquiry, inquiry.active),
+		 situation_without_service(field_text(first, "text"), inquiry.config->name),
 		 field_is(first, "code", "TAKEOVER_IN_DOUBT") ? " and run `zcsmgr check` again"
 							      : "");
 	return true;

@@ -105,14 +105,16 @@ static const char *take(const json_t *value, enum kind kind, void *place)
 	case LIMIT:
 		if (number > 0 && number < JOURNAL_RECORDS)
 			*(unsigned *)place = (unsigned)number;
-		return number > 0 ? NULL : "a number of records, 1 or more";
+		return number > 0 ? NULL : "a number of events, 1 or more";
 	case PEER:
 		*(int *)place = (int)number;
 		return json_is_integer(value) && number >= 0 && number < DRBD_NODES
 			       ? NULL
-			       : "a node id of DRBD, 0 to 31";
+			       : "a DRBD node id, 0 to 31";
 	case SEEN:
-		return take_seen(value, place) ? NULL : "what the same request without it answered";
+		return take_seen(value, place)
+			       ? NULL
+			       : "the value returned by the same request without it";
 	}
 	return NULL;
 }
@@ -150,7 +152,7 @@ static int refuse_others(json_t *json, struct request_error *error)
 		for (unsigned i = 0; i < MEMBERS; i++)
 			known = known || strcmp(key, members[i].key) == 0;
 		if (!known)
-			return bad(error, "\"%.64s\" is not known", key);
+			return bad(error, "unknown key \"%.64s\"", key);
 	}
 	return 0;
 }
@@ -162,13 +164,13 @@ static const struct verb *find_verb(const json_t *json, struct request_error *er
 	const char *name = json_string_value(json_object_get(json, "verb"));
 
 	if (!name) {
-		bad(error, "a request has a \"verb\"");
+		bad(error, "a request must have a \"verb\"");
 		return NULL;
 	}
 	for (unsigned i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
 		if (strcmp(name, verbs[i].name) == 0)
 			return &verbs[i];
-	bad(error, "there is no verb \"%.64s\"", name);
+	bad(error, "unknown verb \"%.64s\"", name);
 	error->code = "UNKNOWN_VERB";
 	return NULL;
 }
@@ -178,7 +180,7 @@ static int read_request(json_t *json, struct request *request, struct request_er
 	const struct verb *verb;
 
 	if (!json_is_object(json))
-		return bad(error, "a request is one JSON object");
+		return bad(error, "a request must be one JSON object");
 	verb = find_verb(json, error);
 	if (!verb || refuse_others(json, error) != 0)
 		return -1;

@@ -317,14 +317,14 @@ static void admit(struct server *server, int fd)
 
 	if (!peer_judge(fd, server->options.act_group, server->options.read_group, &peer)) {
 		turn_away(fd, "NOT_PERMITTED",
-			  "only root and members of the groups zcsadm (to act) and zcsview (to "
-			  "read) may talk to zcsmgr");
+			  "permission denied: only root and members of the groups zcsadm (all "
+			  "commands) and zcsview (read-only) may use zcsmgr");
 		return;
 	}
 	client = free_place(server, &peer);
 	if (!client) {
 		turn_away(fd, "TOO_MANY_CLIENTS",
-			  "too many clients are connected; try again when some have gone");
+			  "too many clients are connected to zcsmgrd. Try again later");
 		return;
 	}
 	memset(client, 0, sizeof(*client));

@@ -48,6 +48,16 @@ void situation_sentence(const struct situation *situation, const struct reason *
 		     (void *)(uintptr_t)situation->settings);
 }
 
+const char *situation_without_service(const char *text, const char *service)
+{
+	size_t length = strlen(service);
+
+	if (length == 0 || strncmp(text, service, length) != 0 ||
+	    strncmp(text + length, ": ", 2) != 0)
+		return text;
+	return text + length + 2;
+}
+
 json_t *situation_text(const char *text)
 {
 	char clean[1024];

@@ -62,6 +62,9 @@ json_t *situation_text(const char *text);
 void situation_sentence(const struct situation *situation, const struct reason *reason, char *text,
 			size_t size);
 
+/* The text without its leading "SERVICE: ", if it has one: for use inside another sentence. */
+const char *situation_without_service(const char *text, const char *service);
+
 /* A new {"code", "level", "text", "service", "resource", "about": NODE}, the last three only where
    they apply. The rest is what follows the sentence, as for printf(). */
 json_t *situation_line(const struct situation *situation, const struct reason *reason,

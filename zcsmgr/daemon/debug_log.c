@@ -122,7 +122,7 @@ static void log_fence_result(const struct daemon *daemon, const struct core_even
 {
 	static const char *const probes[] = {
 		[PROBE_UNKNOWN] = "",
-		[PROBE_PEER] = "; the peer answers on the clients' network",
+		[PROBE_PEER] = "; the peer answers on the client network",
 		[PROBE_GATEWAY_ONLY] = "; the gateway answers, the peer does not",
 		[PROBE_NOBODY] = "; neither the gateway nor the peer answers",
 	};

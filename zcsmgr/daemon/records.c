@@ -107,9 +107,9 @@ void records_reply(struct daemon *daemon, const struct core_reply *reply)
 	console_reply(daemon->console, reply->request, reply->result,
 		      names_reason_code(reply->reason.code), sentence);
 	if (reply->result == CORE_DONE)
-		snprintf(text, sizeof(text), "the command is done");
+		snprintf(text, sizeof(text), "command completed");
 	else
-		snprintf(text, sizeof(text), "the command is %s: %s",
+		snprintf(text, sizeof(text), "command %s: %s",
 			 reply->result == CORE_REFUSED ? "refused" : "failed", sentence);
 	entry.text = text;
 	name_objects(daemon, &reply->reason, &entry);

@@ -38,7 +38,7 @@ static char *read_text(const char *path, const char *lines, size_t *size)
 	strcpy(text, lines);
 	*size = fread(text + before, 1, SCENARIO_FILE_SIZE, file);
 	unreadable = ferror(file)		   ? strerror(errno)
-		     : *size == SCENARIO_FILE_SIZE ? "too long for a scenario"
+		     : *size == SCENARIO_FILE_SIZE ? "the scenario file is too large"
 						   : plain_text_make(text + before, size);
 	if (unreadable) {
 		output_error("%s: %s", path, unreadable);
@@ -117,15 +117,14 @@ static void describe(const struct scenario *scenario, const struct host_cluster 
 	static const char *const quorums[] = {"two_node", "majority", "qdevice"};
 	const struct sim_cluster *cluster = &scenario->cluster;
 
-	snprintf(text, size, "Played with %u nodes, quorum %s%s and token %u ms, %s%s%s.",
+	snprintf(text, size, "Simulating %u nodes, quorum %s%s and token %u ms. %s%s%s.",
 		 cluster->node_count, quorums[cluster->quorum],
 		 cluster->wait_for_all ? " wait_for_all" : "", cluster->token_ms,
 		 host->line_count
-			 ? "as corosync has it here if the file does not say otherwise"
-			 : "which is assumed if the file does not say it, since corosync does not "
-			   "tell it here",
-		 host->unlike[0] ? "; without these settings of corosync, which are not simulated: "
-				 : "",
+			 ? "Values that the scenario does not set come from this host's Corosync"
+			 : "Values that the scenario does not set are assumed, because Corosync is "
+			   "not running here with these nodes",
+		 host->unlike[0] ? ". These Corosync settings are not simulated: " : "",
 		 host->unlike);
 }
 
@@ -150,7 +149,7 @@ static bool print_json(const struct cli_options *options, const struct scenario 
 	bool good;
 
 	if (!story) {
-		output_error("no memory");
+		output_error("out of memory");
 		return false;
 	}
 	good = scenario_run(scenario, story, options->all, NULL, NULL, &error);

@@ -76,7 +76,7 @@ bool sim_act(struct sim *sim, const struct sim_action *action)
 	sim_action_text(sim, action, text, sizeof(text));
 	story(sim, CORE_NONE, "%s", text);
 	if (!acts[action->verb](sim, action)) {
-		story(sim, CORE_NONE, "(impossible now: nothing is done)");
+		story(sim, CORE_NONE, "(not possible in this state: skipped)");
 		return false;
 	}
 	if (acts[action->verb] == operator_command)

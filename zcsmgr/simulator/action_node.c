@@ -26,7 +26,7 @@ bool action_crash(struct sim *sim, const struct sim_action *action)
 {
 	if (!machine_of(sim, action)->power)
 		return false;
-	machine_crash(sim, action->node, "loses its power");
+	machine_crash(sim, action->node, "loses power");
 	return true;
 }
 
@@ -42,7 +42,7 @@ bool action_outage(struct sim *sim, const struct sim_action *action)
 {
 	if (machine_of(sim, action)->bmc_dead)
 		return false;
-	machine_crash(sim, action->node, "loses all power, and its BMC with it");
+	machine_crash(sim, action->node, "loses power together with its BMC");
 	machine_of(sim, action)->bmc_dead = true;
 	return true;
 }

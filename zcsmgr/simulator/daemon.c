@@ -275,10 +275,10 @@ static void keep_answer(struct sim *sim, int node, const struct core_reply *repl
 	sim->answer = *reply;
 	if (reply->result == CORE_DONE)
 		verify_done(sim, &sim->asked);
-	story(sim, CORE_NONE, "the command is answered: %s",
+	story(sim, CORE_NONE, "command result: %s",
 	      reply->result == CORE_DONE      ? "done"
 	      : reply->result == CORE_REFUSED ? "refused"
-					      : "not done");
+					      : "failed");
 }
 
 static void store(struct sim *sim, int node, uint64_t sequence)
@@ -339,7 +339,7 @@ static void obey_update(struct sim *sim, int node)
 				verify_acquired(sim, update->records[i].service);
 		}
 		if (update->records[i].code == REASON_INTERNAL)
-			broken(sim, "core", "%s: an event came that should be impossible",
+			broken(sim, "core", "%s: internal error: unexpected event",
 			       name_of(sim, node));
 	}
 	for (unsigned i = 0; sim->coverage && i < update->cell_count; i++)
@@ -348,7 +348,7 @@ static void obey_update(struct sim *sim, int node)
 		keep_answer(sim, node, &update->replies[i]);
 	if (update->reset && !machine->reset_fails) {
 		verify_reset(sim, node);
-		machine_reset(sim, node, "resets itself");
+		machine_reset(sim, node, "self-fences");
 		return;
 	}
 	for (unsigned i = 0; i < update->message_count; i++)
@@ -468,7 +468,7 @@ void daemon_start(struct sim *sim, int node)
 	if (!machine->power || machine->core)
 		return;
 	if (machine->file == 0) {
-		story(sim, node, "the daemon does not start: its zcsmgr.conf is wrong");
+		story(sim, node, "zcsmgrd fails to start: its zcsmgr.conf is invalid");
 		return;
 	}
 	machine->config = file_of(sim, machine->file);
@@ -493,7 +493,7 @@ void daemon_start(struct sim *sim, int node)
 	machine->wanted = true;
 	machine->deadline_ms = clock_of(sim, node);
 	memset(machine->told, 0, sizeof(machine->told));
-	story(sim, node, "the daemon starts");
+	story(sim, node, "zcsmgrd starts");
 	volume_up(sim, node);
 	daemon_connect(sim, node);
 	volume_tell(sim, node);

@@ -204,7 +204,7 @@ void fence_board_acts(struct sim *sim, int node, bool on)
 	}
 	if (!machine->power)
 		return;
-	machine_crash(sim, node, "is switched off by its board");
+	machine_crash(sim, node, "is powered off by its BMC");
 	machine->shot = machine->cause;
 	verify_shot(sim);
 }

@@ -31,7 +31,7 @@ void machine_boot(struct sim *sim, int node)
 		return;
 	if (machine->given_up && would_be_alone(sim, node)) {
 		story(sim, node,
-		      "is left off: its copy was given up, and nobody is there to renew it");
+		      "stays off: its replica was given up, and there is no peer to resync from");
 		return;
 	}
 	machine->power = true;
@@ -49,7 +49,7 @@ void machine_boot(struct sim *sim, int node)
 		machine->durable.nodes[i].met = false;
 		machine->durable.nodes[i].lost_ms = 0;
 	}
-	story(sim, node, "is switched on");
+	story(sim, node, "is powered on");
 	queue_add(sim, BOOT_MS, EVENT_POWERED, node)->number = machine->boots;
 }
 
@@ -60,7 +60,7 @@ void machine_powered(struct sim *sim, int node, uint64_t boots)
 	if (!machine->power || machine->boots != boots)
 		return;
 	if (machine->given_up && would_be_alone(sim, node)) {
-		machine_crash(sim, node, "is switched off: the other copy is out of reach again");
+		machine_crash(sim, node, "is powered off: the peer's replica is unreachable again");
 		return;
 	}
 	machine->booted = true;
@@ -81,7 +81,7 @@ void machine_keep_given_up_off(struct sim *sim)
 
 		if (machine->given_up && machine->corosync && !machine->has_met &&
 		    !corosync_reaches(sim, i, 1 - i))
-			machine_crash(sim, i, "is switched off: it has not met the other node");
+			machine_crash(sim, i, "is powered off: it has not contacted its peer");
 	}
 }
 
@@ -122,7 +122,7 @@ void machine_crash(struct sim *sim, int node, const char *why)
 
 void machine_die(struct sim *sim, int node)
 {
-	machine_crash(sim, node, "loses its power for good");
+	machine_crash(sim, node, "loses power permanently");
 	sim->machines[node].dead = true;
 }
 
@@ -211,7 +211,7 @@ void machine_watchdog(struct sim *sim, int node)
 	if (!machine->core && !machine_stands_still(machine) &&
 	    machine->fed_ms >= machine->guard_ms + 1000)
 		verify_reset(sim, node);
-	machine_reset(sim, node, "is reset by its watchdog");
+	machine_reset(sim, node, "is rebooted by its watchdog");
 }
 
 /* The thread that feeds the watchdog follows a new order with a short delay. */

@@ -7,9 +7,9 @@
 void sim_mend(struct sim *sim, int dead)
 {
 	if (dead == CORE_NONE)
-		story(sim, CORE_NONE, "everything works again");
+		story(sim, CORE_NONE, "all faults are repaired");
 	else
-		story(sim, CORE_NONE, "everything works again, but for %s", name_of(sim, dead));
+		story(sim, CORE_NONE, "all faults are repaired, except on %s", name_of(sim, dead));
 	memset(sim->ring_cut, 0, sizeof(sim->ring_cut));
 	memset(sim->repl_cut, 0, sizeof(sim->repl_cut));
 	memset(sim->qdevice_cut, 0, sizeof(sim->qdevice_cut));

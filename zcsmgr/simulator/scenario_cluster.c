@@ -14,7 +14,7 @@ static void read_nodes(struct reader *reader)
 				  : reader->count - 1;
 
 	if (count < 1 || count > SIM_NODES) {
-		reader_refuse(reader, "%u nodes are too few or too many; allowed: 1 to %d", count,
+		reader_refuse(reader, "invalid number of nodes: %u; allowed: 1 to %d", count,
 			      SIM_NODES);
 		return;
 	}
@@ -87,12 +87,12 @@ static void read_service_line(struct reader *reader)
 					 "%s",
 					 reader->scenario->cluster.names[reader_node(reader)]);
 			if (service->node_count == 0)
-				reader_refuse(reader, "no node of the service is named");
+				reader_refuse(reader, "the service needs at least one node");
 		} else {
-			reader_refuse(
-				reader,
-				"'%s'; allowed: nodes, without RESOURCE, restarts N, failback",
-				reader_peek(reader));
+			reader_refuse(reader,
+				      "unknown service option '%s'; allowed: nodes, without "
+				      "RESOURCE, restarts N, failback",
+				      reader_peek(reader));
 		}
 	}
 }
@@ -171,7 +171,7 @@ static void read_drbd_timeout(struct reader *reader)
 {
 	reader->scenario->cluster.drbd_timeout_ms = (uint32_t)reader_time(reader);
 	if (reader->scenario->cluster.drbd_timeout_ms < 500)
-		reader_refuse(reader, "the time must be 500ms at least");
+		reader_refuse(reader, "the time must be at least 500ms");
 }
 
 static void read_token(struct reader *reader)

@@ -37,23 +37,23 @@ static void read_argument(struct reader *reader, char kind, struct sim_action *a
 				return;
 			}
 		reader_refuse(reader,
-			      "'%s' is no operation; allowed: probe, start, stop, detect, "
+			      "unknown operation '%s'; allowed: probe, start, stop, detect, "
 			      "outdate, resume, discard, reconnect",
 			      word);
 		break;
 	}
 	case 'e': {
-		const char *word = reader_next(reader, "an end");
+		const char *word = reader_next(reader, "an outcome");
 
 		for (int i = 0; i < SIM_END_WELL; i++)
 			if (strcmp(scenario_end((enum sim_end)i), word) == 0) {
 				action->end = (enum sim_end)i;
 				return;
 			}
-		reader_refuse(
-			reader,
-			"'%s' is no end; allowed: fails, half, hangs, sticks, lies, slow, foreign",
-			word);
+		reader_refuse(reader,
+			      "unknown outcome '%s'; allowed: fails, half, hangs, sticks, lies, "
+			      "slow, foreign",
+			      word);
 		break;
 	}
 	case 'N':
@@ -100,8 +100,7 @@ static bool read_action(struct reader *reader, struct sim_action *action)
 		if (scenario_is_command(action->verb))
 			action->node = at;
 		else if (at != CORE_NONE)
-			reader_refuse(reader,
-				      "'on' is allowed only before a command of the operator");
+			reader_refuse(reader, "'on' is allowed only before an operator command");
 		read_arguments(reader, action);
 		return true;
 	}
@@ -128,7 +127,7 @@ static void read_answer(struct reader *reader, struct scenario_condition *condit
 		if (strcmp(word, results[i]) == 0)
 			condition->result = i;
 	if (condition->result < 0)
-		reader_refuse(reader, "'%s' is no answer; allowed: done, refused, failed", word);
+		reader_refuse(reader, "unknown answer '%s'; allowed: done, refused, failed", word);
 	if (reader_peek(reader))
 		condition->code = reader_code(reader);
 }
@@ -189,9 +188,8 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 		condition->node = reader_node(reader);
 	} else {
 		reader_refuse(reader,
-			      "'%s' is no condition; allowed: active, back, writable, stopped, up, "
-			      "power, saw, why, "
-			      "answer, starts, split, current",
+			      "unknown condition '%s'; allowed: active, back, writable, stopped, "
+			      "up, power, saw, why, answer, starts, split, current",
 			      reader_peek(reader) ? reader_peek(reader) : "");
 	}
 }
@@ -231,7 +229,7 @@ static bool read_boot_all(struct reader *reader, struct scenario_statement *stat
 static void read_what(struct reader *reader, struct scenario_statement *statement)
 {
 	if (!read_action(reader, &statement->action) && !reader->failed)
-		reader_refuse(reader, "there is no statement or event '%s'",
+		reader_refuse(reader, "unknown statement or event '%s'",
 			      reader_peek(reader) ? reader_peek(reader) : "");
 }
 
@@ -366,7 +364,7 @@ struct scenario *scenario_parse(const char *name, const char *text, size_t size,
 
 	error->text[0] = '\0';
 	if (!scenario) {
-		snprintf(error->text, sizeof(error->text), "%s: no memory", name);
+		snprintf(error->text, sizeof(error->text), "%s: out of memory", name);
 		return NULL;
 	}
 	if (config) {

@@ -42,8 +42,10 @@ void reader_split(struct reader *reader, const char *line)
 		while (line[length] && !isspace((unsigned char)line[length]))
 			length++;
 		if (reader->count == READER_WORDS || length >= READER_WORD_SIZE) {
-			reader_refuse(reader, "too long; at most %d words of less than %d letters",
-				      READER_WORDS, READER_WORD_SIZE);
+			reader_refuse(
+				reader,
+				"line too long; at most %d words, each shorter than %d characters",
+				READER_WORDS, READER_WORD_SIZE);
 			return;
 		}
 		memcpy(reader->words[reader->count], line, length);
@@ -83,7 +85,7 @@ uint64_t reader_number(struct reader *reader, const char *what, uint64_t limit)
 	if (reader->failed)
 		return 0;
 	if (!isdigit((unsigned char)word[0]) || *end || value > limit) {
-		reader_refuse(reader, "'%s' is no %s; allowed: 0 to %llu", word, what,
+		reader_refuse(reader, "'%s' is not a valid %s; allowed: 0 to %llu", word, what,
 			      (unsigned long long)limit);
 		return 0;
 	}
@@ -106,7 +108,7 @@ static uint64_t parse_time(struct reader *reader, const char *word)
 			if (strcmp(end, units[i].unit) == 0 && value * units[i].ms <= 1e10)
 				return (uint64_t)(value * units[i].ms + 0.5);
 	}
-	reader_refuse(reader, "'%s' is no time; allowed: a number and ms, s, m or h", word);
+	reader_refuse(reader, "invalid time '%s'; allowed: a number and ms, s, m or h", word);
 	return 0;
 }
 
@@ -142,8 +144,8 @@ int reader_node(struct reader *reader)
 	int node = reader_find_node(reader, word);
 
 	if (node == CORE_NONE && !reader->failed)
-		reader_refuse(reader, "there is no node '%s'; allowed: 1 to %u, or their names",
-			      word, reader->scenario->cluster.node_count);
+		reader_refuse(reader, "unknown node '%s'; allowed: 1 to %u, or their names", word,
+			      reader->scenario->cluster.node_count);
 	return node;
 }
 
@@ -163,7 +165,7 @@ int reader_service(struct reader *reader)
 	if (isdigit((unsigned char)word[0]) && !*end && number >= 1 &&
 	    number <= config->service_count)
 		return (int)number - 1;
-	reader_refuse(reader, "there is no service '%s'; allowed: 1 to %u, or their names", word,
+	reader_refuse(reader, "unknown service '%s'; allowed: 1 to %u, or their names", word,
 		      config->service_count);
 	return 0;
 }
@@ -197,6 +199,6 @@ enum reason_code reader_code(struct reader *reader)
 	for (int i = 1; i < REASON_COUNT; i++)
 		if (strcmp(names_reason_code((enum reason_code)i), word) == 0)
 			return (enum reason_code)i;
-	reader_refuse(reader, "there is no reason '%s'", word);
+	reader_refuse(reader, "unknown reason code '%s'", word);
 	return REASON_NONE;
 }

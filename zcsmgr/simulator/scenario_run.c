@@ -118,7 +118,7 @@ static bool wait_for(struct sim *sim, const struct scenario_statement *statement
 	if (sim_when(sim, &trigger))
 		return true;
 	snprintf(error->text, sizeof(error->text),
-		 "line %u: too many `when` statements are waiting already", statement->line);
+		 "line %u: too many `when` statements are pending", statement->line);
 	return false;
 }
 
@@ -154,16 +154,16 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 	sim_explain(sim, statement->condition.service);
 	if (statement->line == 0 && statement->condition.node != CORE_NONE)
 		snprintf(error->text, sizeof(error->text),
-			 "L3 is broken: troubles of another node have interrupted %s",
+			 "L3 is broken: a fault of another node interrupted %s",
 			 scenario->config->services[statement->condition.service].name);
 	else if (statement->line == 0)
 		snprintf(error->text, sizeof(error->text),
-			 "L1 is broken: %s is not active %llu s after everything works again",
+			 "L1 is broken: %s is not active %llu s after all faults were repaired",
 			 scenario->config->services[statement->condition.service].name,
 			 (unsigned long long)statement->within_ms / 1000);
 	else
 		snprintf(error->text, sizeof(error->text),
-			 "line %u: this is not so at %llu.%03llu s", statement->line,
+			 "line %u: expectation not met at %llu.%03llu s", statement->line,
 			 (unsigned long long)sim_now(sim) / 1000,
 			 (unsigned long long)sim_now(sim) % 1000);
 	return false;
@@ -207,7 +207,7 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 
 	error->text[0] = '\0';
 	if (!sim) {
-		snprintf(error->text, sizeof(error->text), "no memory");
+		snprintf(error->text, sizeof(error->text), "out of memory");
 		return false;
 	}
 	violation = sim_violation(sim);
@@ -229,7 +229,8 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 	if (good && !violation->found &&
 	    numbers.moves > allowed_moves(scenario->config) * (numbers.faults + numbers.commands)) {
 		snprintf(error->text, sizeof(error->text),
-			 "L2 is broken: %llu changes of holder after %llu faults and commands",
+			 "L2 is broken: %llu changes of the active node after %llu faults and "
+			 "commands",
 			 (unsigned long long)numbers.moves,
 			 (unsigned long long)(numbers.faults + numbers.commands));
 		good = false;

@@ -251,7 +251,7 @@ void sim_run(struct sim *sim, uint64_t until_ms)
 		busy_ms = sim->now_ms;
 		if (busy > BUSY)
 			broken(sim, "core",
-			       "time stands still: events follow each other without end, the last "
+			       "simulated time does not advance: endless loop of events, the last "
 			       "on %s",
 			       name_of(sim, node));
 		verify(sim);

@@ -60,10 +60,10 @@ static void explain_disk(struct sim *sim, int service, int node)
 		const struct side *side = &volume->sides[i];
 
 		if (volume->nodes[i] == node && sim->machines[node].power && side->configured)
-			story(sim, node, "its disk is %s, %s, %s%s%s", names_role(side->role),
+			story(sim, node, "DRBD is %s, %s, %s%s%s", names_role(side->role),
 			      names_disk(side->disk), names_link(side->link),
-			      volume->syncing ? ", being renewed" : "",
-			      side->suspended ? ", frozen" : "");
+			      volume->syncing ? ", resyncing" : "",
+			      side->suspended ? ", I/O suspended" : "");
 	}
 }
 

@@ -102,7 +102,7 @@ static void verify_journal(struct sim *sim, int node, unsigned records)
 	}
 	machine->records += records;
 	if (machine->records > FLOOD * ((sim->config->service_count + 1) / 2))
-		broken(sim, "S6", "%s floods its journal", name_of(sim, node));
+		broken(sim, "S6", "%s floods its event log", name_of(sim, node));
 }
 
 /* S6: every decision explains itself: a daemon that starts or fences something must journal why. */
@@ -115,7 +115,7 @@ void verify_explained(struct sim *sim, int node, const struct core_update *updat
 	for (unsigned i = 0; i < update->operation_count; i++)
 		acts += update->operations[i].operation == OPERATION_START;
 	if (acts > 0 && update->record_count == 0)
-		broken(sim, "S6", "%s acts, and does not say why", name_of(sim, node));
+		broken(sim, "S6", "%s acts without logging a reason", name_of(sim, node));
 }
 
 /* Something of the service, maybe its address, is on a node that does not have it. */
@@ -142,7 +142,8 @@ static void verify_alarm(struct sim *sim, int service, const struct core_service
 			continue;
 		for (int j = 0; j < (int)sim->cluster.node_count; j++)
 			if (resource_serves(sim, j, service))
-				broken(sim, "S6", "%s takes %s, which serves %s, for a stranger",
+				broken(sim, "S6",
+				       "%s reports %s, which serves %s, as a foreign machine",
 				       name_of(sim, sim->asked_node), name_of(sim, j),
 				       sim->config->services[service].name);
 	}
@@ -160,7 +161,7 @@ static void verify_why(struct sim *sim)
 	status = sim_status(sim, sim->asked_node);
 	for (int i = 0; status && i < (int)sim->config->service_count; i++) {
 		if (status->services[i].why_count == 0)
-			broken(sim, "S6", "%s does not know why %s is as it is",
+			broken(sim, "S6", "%s gives no reason for the state of %s",
 			       name_of(sim, sim->asked_node), sim->config->services[i].name);
 		verify_alarm(sim, i, &status->services[i]);
 	}
@@ -212,7 +213,7 @@ static void verify_frozen(struct sim *sim, int service)
 	if (sim->frozen_ms[service] == 0)
 		sim->frozen_ms[service] = sim->now_ms;
 	if (sim->now_ms >= sim->frozen_ms[service] + THAW_MS)
-		broken(sim, "L1", "the disk of %s stays frozen though both nodes are well",
+		broken(sim, "L1", "DRBD I/O of %s stays suspended although both nodes are healthy",
 		       sim->config->services[service].name);
 }
 
@@ -282,18 +283,18 @@ static void verify_came_true(struct sim *sim, const struct core_command *command
 	switch (command->verb) {
 	case CORE_VERB_START:
 		if (command->until == 0 && !has_run_anywhere(sim, command->service))
-			broken(sim, "S6", "a start is answered done, and %s was nowhere",
+			broken(sim, "S6", "start reported success, but %s did not run on any node",
 			       sim->config->services[command->service].name);
 		break;
 	case CORE_VERB_MOVE:
 		if (node >= 0 && !has_run(sim, node, command->service))
-			broken(sim, "S6", "a move is answered done, and %s was not on %s",
+			broken(sim, "S6", "move reported success, but %s did not run on %s",
 			       sim->config->services[command->service].name, name_of(sim, node));
 		break;
 	case CORE_VERB_FENCE:
 	case CORE_VERB_CRASH_TEST:
 		if (sim->machines[node].power && sim->machines[node].boots == sim->ordered_boots)
-			broken(sim, "S6", "a command is answered done, and %s was not off",
+			broken(sim, "S6", "a command reported success, but %s was not powered off",
 			       name_of(sim, node));
 		break;
 	default:
@@ -316,7 +317,7 @@ void verify_done(struct sim *sim, const struct core_command *command)
 			     command->nodeid == (uint32_t)j + 1 && runs_any(sim, j, i)) ||
 			    (command->verb == CORE_VERB_MAINTENANCE && meant &&
 			     has_not_heard(sim, j, i, command)))
-				broken(sim, "S6", "a command is answered done, and %s still has %s",
+				broken(sim, "S6", "a command reported success, but %s still has %s",
 				       name_of(sim, j), sim->config->services[i].name);
 		}
 }
@@ -355,7 +356,7 @@ void verify_discarded(struct sim *sim, int service, int side)
 	if (lost->disk == STORAGE_INCONSISTENT)
 		return; /* it was discarded already, and the resync was interrupted */
 	if (lost->ordered.lost != lost->current || lost->ordered.kept != kept->current)
-		broken(sim, "S2", "%s discards its copy of %s, which nobody has ordered",
+		broken(sim, "S2", "%s discards its replica of %s without a request",
 		       name_of(sim, volume->nodes[side]), sim->config->services[service].name);
 	writer_forgive(sim, service, volume->nodes[1 - side]);
 	lost->ordered = kept->ordered = (struct core_generations){0};
@@ -408,14 +409,15 @@ void verify_start(struct sim *sim, int node, int service)
 			continue;
 		if ((runs_any(sim, i, service) && !is_only_primary(sim, i, service)) ||
 		    (starts_any(sim, i, service) && sim->volumes[service].nodes[0] == CORE_NONE))
-			broken(sim, "S4", "%s starts %s while %s still has something of it",
+			broken(sim, "S4", "%s starts %s while %s still runs some of its resources",
 			       name_of(sim, node), sim->config->services[service].name,
 			       name_of(sim, i));
 	}
 	/* S1: other nodes rely on the watchdog of a node that starts something. */
 	if (has_leases(sim) && sim->machines[node].watchdog_ms != 0 &&
 	    !machine_is_guarded(sim, node))
-		broken(sim, "S1", "%s starts %s, and its watchdog would end with its daemon",
+		broken(sim, "S1",
+		       "%s starts %s, but its watchdog would be disarmed if its daemon died",
 		       name_of(sim, node), sim->config->services[service].name);
 }
 
@@ -427,7 +429,7 @@ void verify_reset(struct sim *sim, int node)
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		runs = runs || runs_any(sim, node, i);
 	if (!runs)
-		broken(sim, "S5", "%s resets itself, and runs nothing", name_of(sim, node));
+		broken(sim, "S5", "%s self-fences although it runs nothing", name_of(sim, node));
 }
 
 /* S5: a node whose own corosync hangs knows nothing of the others, so it switches off none that
@@ -440,7 +442,8 @@ void verify_fence(struct sim *sim, int node, int target)
 		return;
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		if (resource_serves(sim, target, i))
-			broken(sim, "S5", "%s hears nothing, and switches off %s, which serves %s",
+			broken(sim, "S5",
+			       "%s receives no messages, but powers off %s, which serves %s",
 			       name_of(sim, node), name_of(sim, target),
 			       sim->config->services[i].name);
 }

@@ -95,7 +95,7 @@ void verify_shot(struct sim *sim)
 		if (sim->machines[i].shot == SHOT_NOT)
 			return;
 	if (class_of(sim) == BOTH_OFF_CLASSES)
-		broken(sim, "L1", "the nodes have switched each other off");
+		broken(sim, "L1", "the nodes powered each other off");
 	else
 		sim->numbers.both_off[class_of(sim)]++;
 }

@@ -182,7 +182,7 @@ void volume_lost(struct sim *sim, int service, int index)
 	look_for_others(sim, node, service, side);
 	if (side->role == STORAGE_PRIMARY && volume_has_fencing(sim)) {
 		side->suspended |= FOR_COPY;
-		story(sim, node, "DRBD has lost its peer, and is frozen");
+		story(sim, node, "DRBD loses its peer and suspends I/O");
 		volume_call_handler(sim, node, service, side, false);
 	} else if (side->role == STORAGE_PRIMARY) {
 		side->rotate = true;

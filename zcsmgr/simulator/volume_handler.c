@@ -66,7 +66,7 @@ void volume_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer 
 		if (!side || id == 0 || side->handler != id)
 			continue;
 		side->handler = 0;
-		story(sim, node, "the fence-peer handler answers %d", (int)answer);
+		story(sim, node, "the fence-peer handler returns %d", (int)answer);
 		if (side->link == STORAGE_CONNECTED)
 			answer = FENCE_PEER_UNKNOWN; /* the peer is back */
 		if (answer == FENCE_PEER_PRIMARY) {

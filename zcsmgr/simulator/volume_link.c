@@ -94,7 +94,7 @@ static void stand_alone(struct sim *sim, int service)
 {
 	struct volume *volume = &sim->volumes[service];
 
-	story(sim, CORE_NONE, "DRBD finds a split brain, and stays disconnected");
+	story(sim, CORE_NONE, "DRBD detects a split brain and stays disconnected");
 	for (int i = 0; i < 2; i++) {
 		volume->sides[i].link = STORAGE_STANDALONE;
 		volume->sides[i].split = true;

@@ -42,7 +42,7 @@ static void lose(struct sim *sim, int service, int index)
 	if (side->role != STORAGE_PRIMARY || sim->cluster.drbd_fencing != SIM_DRBD_STONITH)
 		return;
 	side->suspended |= FOR_TIE;
-	story(sim, node, "DRBD has lost its tie-breaker, and is frozen");
+	story(sim, node, "DRBD loses its tie-breaker and suspends I/O");
 	side->tie_handler = volume_ask(sim, node, service, SIM_TIE_BREAKER);
 	volume_changed(sim, service);
 }
@@ -90,7 +90,7 @@ bool tie_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer ans
 		/* Without the daemon, the handler itself sees that this peer has no copy. */
 		if (answer == FENCE_PEER_UNKNOWN)
 			answer = FENCE_PEER_OUTDATED;
-		story(sim, node, "the fence-peer handler answers %d for the tie-breaker",
+		story(sim, node, "the fence-peer handler returns %d for the tie-breaker",
 		      (int)answer);
 		if (answer == FENCE_PEER_PRIMARY)
 			return true;
