@@ -5,39 +5,39 @@ resource optzimbra {
 	meta-disk internal;
 
 	net {
-		# A write is acknowledged once both nodes have it. zcsmgr refuses anything less.
+		# A write is acknowledged once both nodes have it. zcsmgr requires protocol C.
 		protocol C;
-		# How soon a dead peer is noticed: takeover waits for it. In seconds; the two
-		# timeouts are in tenths of a second.
+		# How fast a dead peer is detected; failover waits for that. The intervals are in
+		# seconds, the two timeouts in tenths of a second.
 		ping-int 2;
 		connect-int 2;
 		ping-timeout 5;
 		timeout 15;
-		# After a split brain somebody must decide, not the kernel.
+		# No automatic split-brain recovery: an operator decides which data to keep.
 		after-sb-0pri disconnect;
 		after-sb-1pri disconnect;
 		after-sb-2pri disconnect;
-		# A Primary that loses its peer freezes its writes and asks, until it is certain
-		# that the other copy is out of use. (DRBD 8.4 has this in disk.)
+		# A Primary that loses its peer suspends I/O and calls the fence-peer handler, until
+		# the peer's replica is certain to be out of use. (DRBD 8.4 has this in disk.)
 		fencing resource-and-stonith;
 	}
 
 	disk {
-		# How fast a copy is renewed. DRBD's defaults are 250 KiB/s while mail is being written,
-		# and a slow start. c-min-rate is what a renewal may take from the mail, c-max-rate what
-		# the link between the nodes can spare.
+		# Resync speed. DRBD's defaults allow 250 KiB/s under load, and ramp up slowly.
+		# c-min-rate is what a resync may use while the service is writing, c-max-rate what
+		# the replication link can spare.
 		c-min-rate 20M;
 		c-max-rate 100M;
 		c-fill-target 1M;
 	}
 
 	options {
-		# Else whoever opens the device makes it Primary.
+		# Otherwise any process that opens the device promotes it to Primary.
 		auto-promote no;
 	}
 
 	handlers {
-		# As `command -v zcsmgr` says: your own build may be in /usr/local/sbin.
+		# The path from `command -v zcsmgr`; a source build may be in /usr/local/sbin.
 		fence-peer "/usr/sbin/zcsmgr drbd-fence-peer";
 	}
 
