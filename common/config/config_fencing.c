@@ -34,7 +34,7 @@ static void read_options(struct reader *reader, const config_setting_t *group,
 {
 	const config_setting_t *options =
 		reader_group(reader, group, "options",
-			     "a group, as { ip = \"10.0.0.1\"; username = \"admin\"; }");
+			     "a group, such as { ip = \"10.0.0.1\"; username = \"admin\"; }");
 
 	if (!options)
 		return;
@@ -52,8 +52,8 @@ static void check_node(struct reader *reader, const config_setting_t *setting,
 {
 	if (!config_serves(config, fencing->node))
 		reader_fail(reader, setting,
-			    "fencing is given for '%s', which no service names in its 'nodes'; "
-			    "correct the name or remove the entry",
+			    "fencing is configured for '%s', but no service lists that node in "
+			    "'nodes'; correct the name or remove the entry",
 			    fencing->node);
 }
 
@@ -87,14 +87,14 @@ static void check_others(struct reader *reader, const config_setting_t *setting,
 			continue;
 		if (is_same_device(other, last))
 			reader_fail(reader, setting,
-				    "fencing for '%s' is there twice, with the same agent and "
+				    "duplicate fencing entry for '%s' with the same agent and "
 				    "options; remove one",
 				    last->node);
 		else if (other->level == last->level && (other->reboot || last->reboot))
 			reader_fail(reader, setting,
 				    "an agent with action = \"reboot\" must be alone in its level, "
-				    "as it does not keep '%s' off until the others are done; give "
-				    "it another 'level'",
+				    "because it does not keep '%s' powered off until the other "
+				    "agents finish; give it another 'level'",
 				    last->node);
 	}
 }
@@ -112,7 +112,7 @@ static void read_action(struct reader *reader, const config_setting_t *group,
 		reader_fail(reader, setting, "'action' must be \"off\" or \"reboot\"");
 	if (fencing->reboot && !fencing->power_on)
 		reader_fail(reader, setting,
-			    "'action' is \"reboot\", which switches the node on again, but "
+			    "'action' is \"reboot\", which powers the node on again, but "
 			    "'power_on' is false; remove one");
 }
 
@@ -125,7 +125,7 @@ static void read_agent(struct reader *reader, const config_setting_t *setting,
 		reader_path(reader, setting, fencing->agent, sizeof(fencing->agent));
 	else if (text && strchr(text, '/'))
 		reader_fail(reader, setting,
-			    "'agent' is '%s'; give the name of a program in PATH, as "
+			    "'agent' is '%s'; give the name of a program in PATH, such as "
 			    "\"fence_ipmilan\", or an absolute path",
 			    reader_shown(reader, text));
 	else

@@ -123,29 +123,29 @@ enum config_exposure config_guard_file(const struct config *config, char *text, 
 	text[0] = '\0';
 	if (config->owner != 0 && config->owner != geteuid()) {
 		snprintf(text, size,
-			 "it belongs to user %u, who can make root run any program; `chown "
-			 "root:root %s && chmod 600 %s`",
+			 "the file is owned by UID %u, who could run any program as root. Run "
+			 "`chown root:root %s && chmod 600 %s`",
 			 (unsigned)config->owner, path, path);
 		return CONFIG_WRITABLE;
 	}
 	if (config->mode & (S_IWGRP | S_IWOTH)) {
 		snprintf(text, size,
-			 "others than root may write it (mode %03o) and make root run any program; "
-			 "`chown root:root %s && chmod 600 %s`",
+			 "the file is writable by non-root users (mode %03o), who could run any "
+			 "program as root. Run `chown root:root %s && chmod 600 %s`",
 			 (unsigned)config->mode & 0777, path, path);
 		return CONFIG_WRITABLE;
 	}
 	if (!config_guard_path(path, place, sizeof(place))) {
 		snprintf(text, size,
-			 "others than root may write to %s, and put another file there; `chown "
+			 "%s is writable by non-root users, who could replace the file. Run `chown "
 			 "root:root %s && chmod go-w %s`",
 			 place, place, place);
 		return CONFIG_WRITABLE;
 	}
 	if ((config->mode & (S_IRGRP | S_IROTH)) && has_secrets(config)) {
 		snprintf(text, size,
-			 "others than root may read it (mode %03o), and it has passwords in it; "
-			 "`chmod 600 %s`",
+			 "the file contains passwords and is readable by non-root users (mode "
+			 "%03o). Run `chmod 600 %s`",
 			 (unsigned)config->mode & 0777, path);
 		return CONFIG_READABLE;
 	}

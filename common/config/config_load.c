@@ -44,7 +44,7 @@ static void read_watchdog(struct reader *reader, const config_setting_t *root,
 {
 	const config_setting_t *group =
 		reader_group(reader, root, "watchdog",
-			     "a group, as { device = \"/dev/watchdog\"; timeout = 10; }");
+			     "a group, such as { device = \"/dev/watchdog\"; timeout = 10; }");
 
 	if (!group)
 		return;
@@ -81,8 +81,8 @@ static void check_gateway(struct reader *reader, const config_setting_t *root,
 			if (resource->type == RESOURCE_ADDRESS &&
 			    strcmp(resource->address.ip, config->gateway) == 0)
 				reader_fail(reader, config_setting_get_member(root, "gateway"),
-					    "'gateway' is '%s', a virtual IP of service '%s'; give "
-					    "the address of the router on the clients' network",
+					    "'gateway' is '%s', a VIP of service '%s'; give the "
+					    "address of the router on the clients' network",
 					    config->gateway, config->services[i].name);
 		}
 }
@@ -125,7 +125,7 @@ static void read_for_all(struct reader *reader, const config_setting_t *root, st
 	uint64_t digest = 0, shown_digest = 0;
 
 	if (!other) {
-		reader_fail(reader, NULL, "no memory; free some");
+		reader_fail(reader, NULL, "out of memory");
 		return;
 	}
 	for (unsigned i = 0; i < config->service_count; i++)
@@ -173,7 +173,7 @@ struct config *config_parse(const char *name, const char *text, size_t size, con
 
 	error->text[0] = '\0';
 	if (!config)
-		reader_fail(&reader, NULL, "no memory; free some");
+		reader_fail(&reader, NULL, "out of memory");
 	else if (parse(&reader, text, size, config) == 0)
 		return config;
 	free(config);
@@ -193,21 +193,21 @@ static const char *cure_of(int number)
 	switch (number) {
 	case ENOENT:
 	case ENOTDIR:
-		return "correct the path, or begin with the example " ZCSMGR_DOC_DIR
+		return "correct the path, or start from the example " ZCSMGR_DOC_DIR
 		       "/examples/zcsmgr.conf";
 	case EACCES:
 	case EPERM:
 		return "run as root, or correct its permissions and those of its directory";
 	case ELOOP:
-		return "its links lead in a circle: put the file itself there";
+		return "replace the symbolic link with the file itself";
 	case ENAMETOOLONG:
 		return "give a shorter path";
 	case EIO:
-		return "its disk is failing: copy the file from another node";
+		return "the disk may be failing: copy the file from another node";
 	case EMFILE:
 	case ENFILE:
 	case ENOMEM:
-		return "the system is short of it: free some and try again";
+		return "free some memory or file descriptors, and try again";
 	default:
 		return "put a readable file there";
 	}
@@ -217,7 +217,7 @@ static int refuse_errno(struct config_error *error, const char *path, int number
 {
 	char text[256];
 
-	snprintf(text, sizeof(text), "the file cannot be read (%s); %s", strerror(number),
+	snprintf(text, sizeof(text), "cannot read the file (%s); %s", strerror(number),
 		 cure_of(number));
 	return refuse_file(error, path, text);
 }
@@ -231,11 +231,11 @@ static int open_file(const char *path, struct config_error *error)
 	if (stat(path, &facts) != 0)
 		return refuse_errno(error, path, errno);
 	if (!S_ISREG(facts.st_mode))
-		return refuse_file(error, path,
-				   S_ISDIR(facts.st_mode)
-					   ? "it is a directory; name the configuration file in it"
-					   : "it is not a regular file; name the configuration "
-					     "file itself");
+		return refuse_file(
+			error, path,
+			S_ISDIR(facts.st_mode)
+				? "is a directory; specify the configuration file in it"
+				: "not a regular file; specify the configuration file itself");
 	/* O_NONBLOCK: if a FIFO has replaced the file, open() must not wait for a writer. */
 	fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
 	return fd < 0 ? refuse_errno(error, path, errno) : fd;
@@ -258,8 +258,7 @@ struct config *config_load(const char *path, const char *node, struct config_err
 		refuse_errno(error, path, errno);
 	else if (size > CONFIG_FILE_SIZE)
 		refuse_file(error, path,
-			    "it is larger than 256 KiB, which no configuration needs; is it the "
-			    "right file?");
+			    "the file is larger than the limit of 256 KiB; is it the right file?");
 	else
 		config = config_parse(path, text, (size_t)size, node, error);
 	if (config) {

@@ -33,7 +33,7 @@ int config_ocf_read_agent(struct reader *reader, const config_setting_t *setting
 	    !is_name(colon + 1, strlen(colon + 1)))
 		return reader_fail(reader, setting,
 				   "'agent' is '%s'; give the provider and the name of an OCF "
-				   "resource agent, as \"heartbeat:nginx\"",
+				   "resource agent, such as \"heartbeat:nginx\"",
 				   text);
 	snprintf(agent, size, "%s", name);
 	return 0;
@@ -91,8 +91,8 @@ static int add_option(struct reader *reader, const config_setting_t *option, cha
 	if (*used + (size_t)length + 2 > size) {
 		options[*used] = '\0';
 		return reader_fail(reader, option,
-				   "'options' are too long; all names and values together may "
-				   "have some %zu characters",
+				   "'options' are too long; all names and values together are "
+				   "limited to about %zu characters",
 				   size);
 	}
 	*used += (size_t)length + 1;
@@ -107,8 +107,9 @@ int config_ocf_read_options(struct reader *reader, const config_setting_t *group
 	int result = 0;
 
 	if (!config_setting_is_group(group))
-		return reader_refuse_type(reader, group,
-					  "a group, as { ip = \"10.0.0.9\"; cidr_netmask = 24; }");
+		return reader_refuse_type(
+			reader, group,
+			"a group, such as { ip = \"10.0.0.9\"; cidr_netmask = 24; }");
 	/* Errors may be read by others than root, and a password may be in any value. */
 	reader->has_secrets = true;
 	while ((option = next_option(group, option ? config_setting_name(option) : "")) != NULL &&

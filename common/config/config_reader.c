@@ -60,7 +60,7 @@ config_setting_t *reader_need(struct reader *reader, const config_setting_t *gro
 	config_setting_t *member = config_setting_get_member(group, key);
 
 	if (!member)
-		reader_fail(reader, group, "%s lacks '%s'; add %s", what, key, example);
+		reader_fail(reader, group, "%s is missing '%s'; add %s", what, key, example);
 	return member;
 }
 
@@ -94,8 +94,8 @@ bool reader_is_group(struct reader *reader, const config_setting_t *element, con
 {
 	if (config_setting_is_group(element))
 		return true;
-	reader_fail(reader, element, "an element of '%s' must be a group in braces, as %s", key,
-		    example);
+	reader_fail(reader, element, "an element of '%s' must be a group in braces, such as %s",
+		    key, example);
 	return false;
 }
 
@@ -113,7 +113,7 @@ int reader_refuse_type(struct reader *reader, const config_setting_t *setting, c
 	const char *is = config_setting_get_bool(setting) ? "true" : "false";
 
 	if (config_setting_type(setting) == CONFIG_TYPE_STRING)
-		is = "a text";
+		is = "a string";
 	else if (config_setting_is_number(setting))
 		is = "a number";
 	else if (config_setting_is_group(setting))
@@ -166,8 +166,8 @@ int reader_text(struct reader *reader, const config_setting_t *setting, char *te
 	if (config_setting_type(setting) != CONFIG_TYPE_STRING || !value)
 		return reader_refuse_type(reader, setting,
 					  config_setting_is_group(setting)
-						  ? "one text in quotes, the same for every node"
-						  : "a text in quotes");
+						  ? "one string in quotes, the same for every node"
+						  : "a string in quotes");
 	if (value[0] == '\0')
 		return reader_fail(reader, setting,
 				   "'%s' is empty (\"\"); give it a value or leave it out",
@@ -205,8 +205,8 @@ static int check_nodes_named(struct reader *reader, const config_setting_t *grou
 
 		if (!config_has_node(service, name))
 			result = reader_fail(reader, member,
-					     "'%.*s' is not among the nodes of service '%s'; use "
-					     "the names in its 'nodes'",
+					     "'%.*s' is not a node of service '%s'; use the names "
+					     "in its 'nodes'",
 					     SHOWN, name, service->name);
 	}
 	for (unsigned i = 0; i < service->node_count; i++) {
@@ -216,15 +216,14 @@ static int check_nodes_named(struct reader *reader, const config_setting_t *grou
 
 		if (member_of(group, node))
 			continue;
-		result = reader_fail(reader, group,
-				     possible ? "'%s' has no value for node '%s'; add one for "
-						"every node of the service, or write one text for "
-						"all"
-					      : "'%s' has no value for node '%s', and such a name "
-						"cannot be a key; begin it with a letter and leave "
-						"out dots (in corosync.conf too), or write one "
-						"text for all",
-				     label(group), node);
+		result = reader_fail(
+			reader, group,
+			possible ? "'%s' has no value for node '%s'; add one for every node of the "
+				   "service, or use one string for all nodes"
+				 : "'%s' has no value for node '%s', and that name is not a valid "
+				   "key; rename the node (in corosync.conf too) to start with a "
+				   "letter and have no dots, or use one string for all nodes",
+			label(group), node);
 	}
 	return result;
 }
@@ -258,8 +257,8 @@ int reader_name_with(struct reader *reader, const config_setting_t *setting, cha
 			continue;
 		snprintf(wrong, sizeof(wrong), "%.*s", (int)text_character(at, strlen(at)), at);
 		return reader_fail(reader, setting,
-				   "'%s' has the character '%s' in '%s'; allowed are letters, "
-				   "digits and '_', and after the first also '%s'",
+				   "'%s' has the character '%s' in '%s'; use letters, digits and "
+				   "'_', and after the first character also '%s'",
 				   label(setting), reader_shown(reader, wrong),
 				   reader_shown(reader, name), also);
 	}
@@ -276,7 +275,7 @@ int reader_check_path(struct reader *reader, const config_setting_t *setting, co
 	size_t length = strlen(path);
 
 	if (length > 1 && path[length - 1] == '/')
-		return reader_fail(reader, setting, "'%s' is '%s'; leave out the '/' at its end",
+		return reader_fail(reader, setting, "'%s' is '%s'; remove the trailing '/'",
 				   label(setting), reader_shown(reader, path));
 	for (const char *at = path; at; at = strchr(at + 1, '/')) {
 		size_t part = strcspn(at + 1, "/");
@@ -313,6 +312,6 @@ int reader_option(struct reader *reader, const config_setting_t *setting, char *
 		return 0;
 	default:
 		return reader_refuse_type(reader, setting,
-					  "a text in quotes, a whole number, true or false");
+					  "a string in quotes, a whole number, true or false");
 	}
 }

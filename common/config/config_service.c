@@ -58,8 +58,8 @@ static void check_name(struct reader *reader, const config_setting_t *element,
 	for (unsigned i = 0; i < index; i++)
 		if (strcmp(service->resources[i].name, service->resources[index].name) == 0)
 			reader_fail(reader, element,
-				    "the name '%s' is used twice in the stack of '%s'; give one of "
-				    "them another with name = \"...\"",
+				    "the name '%s' is used twice in the stack of '%s'; rename one "
+				    "resource with name = \"...\"",
 				    service->resources[index].name, service->name);
 }
 
@@ -73,14 +73,14 @@ static void check_mounts(struct reader *reader, const config_setting_t *element,
 	if (strcmp(before->directory, filesystem->directory) != 0 &&
 	    config_lies_in(before->directory, filesystem->directory))
 		reader_fail(reader, element,
-			    "filesystem '%s' would hide '%s', which comes before it; mount "
-			    "the upper directory first",
+			    "filesystem '%s' would hide '%s', which comes before it; mount the "
+			    "parent directory first",
 			    filesystem->directory, before->directory);
 	if (config_filesystem_source(before) == FILESYSTEM_DIRECTORY &&
 	    config_lies_in(before->device, filesystem->directory))
 		reader_fail(reader, element,
 			    "filesystem '%s' comes after '%s', which is a directory on it; mount "
-			    "the upper directory first",
+			    "the parent directory first",
 			    filesystem->directory, before->device);
 }
 
@@ -108,8 +108,8 @@ static void check_filesystem(struct reader *reader, const config_setting_t *elem
 		if (before->type == RESOURCE_ZIMBRA && filesystem->directory[0] &&
 		    config_lies_in(before->zimbra.directory, filesystem->directory))
 			reader_fail(reader, element,
-				    "filesystem '%s' comes after '%s', which lives on it; put the "
-				    "filesystem before it in the stack",
+				    "filesystem '%s' comes after '%s', which is installed on it; "
+				    "put the filesystem first",
 				    filesystem->directory, before->name);
 		if (before->type == RESOURCE_FILESYSTEM)
 			check_mounts(reader, element, &before->filesystem, filesystem);
@@ -138,8 +138,8 @@ static void check_group(struct reader *reader, const config_setting_t *element,
 		if (before->type == RESOURCE_FILESYSTEM &&
 		    is_volume_of(before->filesystem.device, group))
 			reader_fail(reader, element,
-				    "the volume group '%s' comes after '%s', which is a volume of "
-				    "it; put it before that filesystem in the stack",
+				    "the volume group '%s' comes after '%s', which is one of its "
+				    "volumes; put the volume group first",
 				    group, before->filesystem.device);
 	}
 }
@@ -153,14 +153,15 @@ static void check_order(struct reader *reader, const config_setting_t *element,
 	if (resource->type == RESOURCE_DRBD && index == 1 &&
 	    service->resources[0].type == RESOURCE_LVM)
 		reader_fail(reader, element,
-			    "the volume group '%s' comes before drbd '%s'; below DRBD it must be "
-			    "active on every node: take it out, and let the system activate it",
+			    "the volume group '%s' comes before drbd '%s'; a volume group below "
+			    "DRBD must be active on every node: remove it from the stack, and let "
+			    "the system activate it",
 			    service->resources[0].lvm.group, resource->drbd.resources);
 	else if (resource->type == RESOURCE_DRBD && index != 0)
 		reader_fail(reader, element,
-			    "drbd '%s' must be the first of the stack of '%s', and the only one; "
-			    "start it before what rests on it, and name several DRBD resources as "
-			    "resource = [ \"r0\", \"r1\" ]",
+			    "drbd '%s' must be the first and only drbd resource in the stack of "
+			    "'%s'; move it to the top, and list several DRBD resources as resource "
+			    "= [ \"r0\", \"r1\" ]",
 			    resource->drbd.resources, service->name);
 	if (resource->type == RESOURCE_FILESYSTEM)
 		check_filesystem(reader, element, service, index);
@@ -233,7 +234,7 @@ static void check_shared(struct reader *reader, const config_setting_t *element,
 			if (shared)
 				reader_fail(reader, element,
 					    "'%s' of service '%s' and '%s' of service '%s' both "
-					    "use '%s'; each thing may be used once",
+					    "use '%s'; only one resource may use it",
 					    resource->name, service->name, other->resources[j].name,
 					    other->name, shared);
 		}
@@ -295,8 +296,8 @@ static void read_nodes(struct reader *reader, const config_setting_t *group,
 static void read_restart(struct reader *reader, const config_setting_t *group,
 			 struct service_config *service)
 {
-	const config_setting_t *restart =
-		reader_group(reader, group, "restart", "a group, as { limit = 1; window = 600; }");
+	const config_setting_t *restart = reader_group(
+		reader, group, "restart", "a group, such as { limit = 1; window = 600; }");
 
 	if (restart)
 		config_values_expect(reader, restart, &config_restart_settings);
@@ -312,7 +313,7 @@ void config_service_read(struct reader *reader, const config_setting_t *group,
 	config_values_expect(reader, group, &config_service_settings);
 	if (reader_name(reader, name, service->name, sizeof(service->name)) == 0 &&
 	    config_find_service(config, service->name) + 1 != (int)config->service_count)
-		reader_fail(reader, name, "the service '%s' is there twice; give one another name",
+		reader_fail(reader, name, "duplicate service name '%s'; rename one service",
 			    service->name);
 	read_nodes(reader, group, service);
 	if (service->node_count > 0)

@@ -41,7 +41,7 @@ static void check_fstype(struct reader *reader, const config_setting_t *setting,
 	if (is_path && strncmp(filesystem->fstype, "nfs", 3) == 0)
 		reader_fail(reader, setting,
 			    "'device' is '%s', and 'fstype' '%s'; write the server and its "
-			    "directory, as device = \"nas:/export/backup\"",
+			    "directory, such as device = \"nas:/export/backup\"",
 			    filesystem->device, filesystem->fstype);
 	if (filesystem->device[0] && (is_path || needs_path(filesystem->fstype)))
 		reader_check_path(reader, reader_of_node(reader, device), filesystem->device);
@@ -52,7 +52,7 @@ static void check_options(struct reader *reader, const config_setting_t *setting
 {
 	if (strchr(resource->filesystem.options, ' '))
 		reader_fail(reader, setting,
-			    "'options' has a space; write mount options with commas only, as "
+			    "'options' has a space; write mount options with commas only, such as "
 			    "\"noatime,nodev\"");
 }
 
@@ -70,7 +70,7 @@ static void check_systemd(struct reader *reader, const config_setting_t *setting
 	if (!ZCSMGR_SYSTEMD)
 		reader_fail(reader, setting,
 			    "this zcsmgr was built without libsystemd, and cannot start units; "
-			    "build it where `pkg-config libsystemd` finds that");
+			    "install libsystemd's development package and rebuild");
 }
 
 /* ---- the tables ----------------------------------------------------------------------------- */
@@ -146,21 +146,21 @@ const struct settings config_resource_settings[] = {
 [RESOURCE_DRBD] = {"a drbd resource", {
 	EVERY_RESOURCE(240, 100, 20, 0, 1),
 	SETTING(NAMES, "resource", resource_config, drbd.resources, .fixed = true, .unique = true,
-		.needed = "the name that it has in /etc/drbd.d, as resource = \"optzimbra\""),
+		.needed = "the DRBD resource's name from /etc/drbd.d, such as resource = \"optzimbra\""),
 }},
 [RESOURCE_FILESYSTEM] = {"a filesystem", {
 	EVERY_RESOURCE(60, 60, 20, 0, 1),
 	SETTING(TEXT, "device", resource_config, filesystem.device, .by_node = true, .fixed = true, .unique = true,
 		.needed = "device = \"/dev/drbd0\""),
 	SETTING(PATH, "directory", resource_config, filesystem.directory, .by_node = true, .fixed = true, .unique = true,
-		.needed = "the mount point, as directory = \"/opt/zimbra\"", .check = check_directory),
+		.needed = "the mount point, such as directory = \"/opt/zimbra\"", .check = check_directory),
 	SETTING(NAME, "fstype", resource_config, filesystem.fstype, .needed = "fstype = \"ext4\", \"xfs\", \"btrfs\", \"nfs\", ...", .check = check_fstype),
 	SETTING(TEXT, "options", resource_config, filesystem.options, .by_node = true, .check = check_options),
 }},
 [RESOURCE_ADDRESS] = {"an address", {
 	EVERY_RESOURCE(20, 20, 20, 0, 1),
 	SETTING(IP, "ip", resource_config, address, .fixed = true, .unique = true,
-		.needed = "address and prefix length, as ip = \"172.17.18.190/24\""),
+		.needed = "address and prefix length, such as ip = \"172.17.18.190/24\""),
 	{.key = "interface", .type = SETTING_NAME, .place = offsetof(struct resource_config, address.interface),
 	 .size = IF_NAMESIZE, .by_node = true, .fixed = true, .needed = "interface = \"eth0\""},
 	BOOL("source", resource_config, address.source, false, .later = true, .check = check_source),
@@ -181,14 +181,14 @@ const struct settings config_resource_settings[] = {
 [RESOURCE_OCF] = {"an ocf resource", {
 	EVERY_RESOURCE(60, 60, 20, 10, 1),
 	SETTING(AGENT, "agent", resource_config, ocf.agent, .fixed = true,
-		.needed = "the provider and the name of an agent, as agent = \"heartbeat:nginx\""),
+		.needed = "the provider and the name of an agent, such as agent = \"heartbeat:nginx\""),
 	SETTING(OPTIONS, "options", resource_config, ocf.options, .fixed = true),
 	NUMBER(COUNT, "depth", resource_config, ocf.depth, 0, 100, 0),
 }},
 [RESOURCE_LVM] = {"an lvm resource", {
 	EVERY_RESOURCE(60, 60, 20, 0, 1),
 	SETTING(NAME, "group", resource_config, lvm.group, .fixed = true, .unique = true,
-		.needed = "the volume group, as group = \"vgmail\""),
+		.needed = "the volume group, such as group = \"vgmail\""),
 }},
 };
 /* clang-format on */

@@ -24,17 +24,16 @@ static int check_text(struct reader *reader, const char *text, size_t size)
 	reader->line = 1;
 	if (size == 0)
 		return reader_fail(reader, NULL,
-				   "the file is empty; copy it from another node, or begin "
-				   "with the example " ZCSMGR_DOC_DIR "/examples/zcsmgr.conf");
+				   "the file is empty; copy it from another node, or start from "
+				   "the example " ZCSMGR_DOC_DIR "/examples/zcsmgr.conf");
 	for (size_t at = 0, length; at < size; at += length) {
 		length = text_character(text + at, size - at);
 		if (length == 0)
-			return reader_fail(reader, NULL,
-					   "a byte is not UTF-8; save the file as UTF-8");
+			return reader_fail(reader, NULL, "invalid UTF-8; save the file as UTF-8");
 		if (text[at] == '\0')
 			return reader_fail(reader, NULL,
-					   "a NUL byte (0x00) is in the file; it is damaged, "
-					   "or no text file: restore it");
+					   "the file contains a NUL byte (0x00), so it is damaged "
+					   "or not a text file; restore it");
 		/* Those in comments are counted, too, but a line of '=' only once. */
 		settings += (text[at] == '=' || text[at] == ':') && text[at + 1] != text[at];
 		if (settings > SETTINGS)
@@ -59,7 +58,7 @@ static char *plain_copy(struct reader *reader, const char *text, size_t size)
 	const char *unreadable;
 
 	if (!copy) {
-		reader_fail(reader, NULL, "no memory; free some");
+		reader_fail(reader, NULL, "out of memory");
 		return NULL;
 	}
 	memcpy(copy, text, size);
@@ -160,7 +159,8 @@ static int open_bracket(struct search *search, char bracket)
 {
 	if (search->depth == DEPTH)
 		return reader_fail(search->reader, NULL,
-				   "'%c' nests deeper than %d; close what is open", bracket, DEPTH);
+				   "'%c' nests deeper than %d; close the open brackets", bracket,
+				   DEPTH);
 	search->open[++search->depth].bracket = bracket;
 	search->open[search->depth].line = search->reader->line;
 	return 0;
@@ -173,7 +173,7 @@ static int close_bracket(struct search *search, char bracket)
 
 	if (search->depth == 0)
 		return reader_fail(search->reader, NULL,
-				   "'%c' closes nothing; remove it, or add the '%c' before it",
+				   "'%c' is unmatched; remove it, or add the '%c' before it",
 				   bracket, wanted);
 	if (open != wanted)
 		return reader_fail(search->reader, NULL,
@@ -209,24 +209,24 @@ static int check_separator(const struct search *search, char separator)
 static int check_character(struct search *search, const char *at)
 {
 	if (is_too_large(at))
-		return reader_fail(search->reader, NULL,
-				   "a number is too large; it must be %d or less, or a text in "
-				   "quotes",
-				   INT32_MAX);
+		return reader_fail(
+			search->reader, NULL,
+			"a number is too large; it must be %d or less, or a string in quotes",
+			INT32_MAX);
 	if (has_leading_zero(at))
 		return reader_fail(search->reader, NULL,
-				   "a number begins with 0, which some versions of libconfig take "
-				   "for octal; put it in quotes if it is a plug, a port or a "
+				   "a number begins with 0, which some versions of libconfig read "
+				   "as octal; put it in quotes if it is a plug, a port or a "
 				   "password, or leave out the 0");
 	if ((unsigned char)*at >= 0x80)
-		return reader_fail(search->reader, NULL,
-				   "a curly quote, a space that does not break or another special "
-				   "character is allowed only within texts and comments; use plain "
-				   "letters and straight quotes (\")");
+		return reader_fail(
+			search->reader, NULL,
+			"non-ASCII character (such as a curly quote or a non-breaking space) "
+			"outside a string or comment; use plain letters and straight quotes (\")");
 	if (*at == '@')
 		return reader_fail(search->reader, NULL,
-				   "'@' (@include) is not allowed; the file must be whole, and the "
-				   "same on every node: put everything into it");
+				   "'@' (@include) is not allowed; put everything into one file, "
+				   "the same on every node");
 	if (strchr("([{", *at))
 		return open_bracket(search, *at);
 	if (strchr(")]}", *at))
@@ -239,12 +239,11 @@ static const char *skip_text(struct reader *reader, const char *at)
 {
 	for (at++; *at != '"'; at++) {
 		if (*at == '\n') {
-			reader_fail(reader, NULL, "a text is not closed in its line; add '\"'");
+			reader_fail(reader, NULL, "unterminated string; add '\"'");
 			return NULL;
 		}
 		if (strncasecmp(at, "\\x00", 4) == 0) {
-			reader_fail(reader, NULL,
-				    "'\\x00' is in a text, which would end it there; remove it");
+			reader_fail(reader, NULL, "'\\x00' is not allowed in a string; remove it");
 			return NULL;
 		}
 		if (*at == '\\' && (at[1] == '"' || at[1] == '\\'))
@@ -289,8 +288,8 @@ static int find_error(struct search *search, const char *at)
 	reader->line = search->open[search->depth].line;
 	if (search->depth > 0)
 		return reader_fail(reader, NULL,
-				   "the '%c' that opens here is never closed; the file may be cut "
-				   "short: complete it",
+				   "the '%c' that opens here is never closed; close it, and check "
+				   "whether the file is truncated",
 				   search->open[search->depth].bracket);
 	return 0;
 }
@@ -304,10 +303,10 @@ static int tell_error(struct reader *reader, const char *text, const config_t *p
 		return -1;
 	reader->line = search.refused;
 	if (strstr(config_error_text(parsed), "uplicate"))
-		return reader_fail(reader, NULL, "a key is given twice in one group; remove one");
+		return reader_fail(reader, NULL, "duplicate key in a group; remove one");
 	return reader_fail(reader, NULL,
-			   "%s; look here and in the line before for a missing ';', ',' or quote, "
-			   "or a word that is no key",
+			   "%s; check this line and the previous one for a missing ';', ',' or "
+			   "quote, or a stray word",
 			   config_error_text(parsed));
 }
 
@@ -318,7 +317,7 @@ int config_syntax_parse(struct reader *reader, const char *bytes, size_t size, c
 
 	config_init(parsed);
 	if (text && !copy)
-		reader_fail(reader, NULL, "no memory; free some");
+		reader_fail(reader, NULL, "out of memory");
 	else if (copy)
 		result = config_read_string(parsed, copy) ? 0 : tell_error(reader, text, parsed);
 	free(copy);

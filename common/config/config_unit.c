@@ -9,13 +9,12 @@ static const struct {
 } kinds[] = {
 	{".service", NULL},
 	{".target", NULL},
-	{".socket", "it starts a service when somebody connects; name that service"},
-	{".timer", "it starts a service at its time, which would run on after a stop; name a "
-		   "service"},
-	{".path", "it starts a service when a file changes; name that service"},
+	{".socket", "a socket unit only activates a service; name that service"},
+	{".timer", "stopping a timer does not stop the service that it started; name a service"},
+	{".path", "a path unit only activates a service; name that service"},
 	{".mount", "use { type = \"filesystem\"; ... } for a mount"},
 	{".automount", "use { type = \"filesystem\"; ... } for a mount"},
-	{".swap", "swap space belongs to a machine; name a service or a target"},
+	{".swap", "swap space cannot fail over; name a service or a target"},
 	{".device", "a device cannot be started; name a service or a target"},
 	{".slice", "a slice only groups processes; name a service or a target"},
 	{".scope", "systemd cannot start a scope; name a service or a target"},
@@ -58,7 +57,7 @@ int config_unit_read(struct reader *reader, const config_setting_t *setting, cha
 	at = strchr(unit, '@');
 	if (at && strcmp(at + 1, suffix) == 0)
 		return reader_fail(reader, setting,
-				   "'unit' is the template '%s'; name an instance of it, as "
+				   "'unit' is the template '%s'; name an instance of it, such as "
 				   "\"%.*s@main%s\"",
 				   unit, (int)(at - unit), unit, suffix);
 	return 0;

@@ -33,7 +33,8 @@ static int read_number(struct reader *reader, const config_setting_t *setting,
 	if (!(number >= row->lowest && number <= row->highest) ||
 	    (whole && number != (uint32_t)number))
 		return reader_fail(reader, setting, "'%s' is %.10g; it %s from %g to %g", row->key,
-				   number, whole ? "must be a whole number" : "is in seconds,",
+				   number,
+				   whole ? "must be a whole number" : "must be a number of seconds",
 				   row->lowest, row->highest);
 	*value = whole ? (uint32_t)number : (uint32_t)(number * 1000 + 0.5);
 	return 0;
@@ -111,12 +112,12 @@ static int read_ip(struct reader *reader, const config_setting_t *setting,
 	if (parse_ip(address, text) != 0)
 		return reader_fail(reader, setting,
 				   "'ip' is '%s'; give an IPv4 or IPv6 address and its prefix "
-				   "length, as \"172.17.18.190/24\" or \"fd00::190/64\"",
+				   "length, such as \"172.17.18.190/24\" or \"fd00::190/64\"",
 				   text);
 	if (!can_be_served(address))
 		return reader_fail(reader, setting,
-				   "'ip' is '%s', which no service can have; give a unicast "
-				   "address of the clients' network",
+				   "'ip' is '%s', which cannot be a VIP; give a unicast host "
+				   "address on the clients' network",
 				   text);
 	return 0;
 }
@@ -134,12 +135,12 @@ static int read_host(struct reader *reader, const config_setting_t *setting,
 	if (inet_pton(address.family, text, address.bytes) != 1)
 		return reader_fail(reader, setting,
 				   "'%s' is '%s'; give an IPv4 or IPv6 address without prefix "
-				   "length or interface, as \"172.17.18.1\" or \"fd00::1\"",
+				   "length or interface, such as \"172.17.18.1\" or \"fd00::1\"",
 				   row->key, text);
 	if (!can_be_served(&address))
 		return reader_fail(reader, setting,
-				   "'%s' is '%s', which no router can have; give a unicast address "
-				   "on the clients' network",
+				   "'%s' is '%s', which cannot be a router's address; give a "
+				   "unicast address on the clients' network",
 				   row->key, text);
 	return inet_ntop(address.family, address.bytes, host, (socklen_t)row->size) ? 0 : -1;
 }
@@ -171,10 +172,10 @@ static int read_checks(struct reader *reader, const config_setting_t *setting, b
 			continue;
 		check = find_check(name);
 		if (check < 0)
-			reader_fail(reader, element,
-				    "'checks' has '%s'; allowed are smtp, lmtp, imap, ldap, mysql, "
-				    "https",
-				    name);
+			reader_fail(
+				reader, element,
+				"'checks' has '%s'; allowed: smtp, lmtp, imap, ldap, mysql, https",
+				name);
 		else if (checks[check])
 			reader_fail(reader, element, "'checks' has '%s' twice; remove one", name);
 		else

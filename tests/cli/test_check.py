@@ -48,11 +48,11 @@ def test_json_names_the_node_but_where_several_differ(server, check):
 
 @pytest.mark.parametrize("answer, told", [
     ({"result": "refused", "code": "UNKNOWN_VERB", "text": "there is no verb \"compare\""},
-     "the daemon that runs here is older than this program"),
+     "the running daemon is older than this program"),
     ({"result": "refused", "code": "NOT_READY", "text": "corosync is not there"},
      "WARNING  nodes: not compared: corosync is not there"),
-    (b"", "WARNING  nodes: not compared: the daemon does not answer"),
-    (b"nonsense\n", "WARNING  nodes: not compared: the daemon does not answer"),
+    (b"", "WARNING  nodes: not compared: the daemon did not answer"),
+    (b"nonsense\n", "WARNING  nodes: not compared: the daemon did not answer"),
 ])
 def test_a_daemon_that_cannot_ask_is_told_as_such(server, check, answer, told):
     server.answers(answer)
@@ -63,7 +63,7 @@ def test_a_daemon_that_cannot_ask_is_told_as_such(server, check, answer, told):
 
 def test_without_a_daemon_this_host_alone_is_checked(check, tmp_path):
     result = check(path=tmp_path / "nobody")
-    assert "OK       nodes: only this host was looked at" in result.stdout
+    assert "OK       nodes: only this node was checked" in result.stdout
 
 
 def test_whoever_waits_at_a_terminal_is_told_what_for(server, terminal, tmp_path):
@@ -76,5 +76,5 @@ def test_whoever_waits_at_a_terminal_is_told_what_for(server, terminal, tmp_path
     server.answers(2.5, ANSWER)
     screen = terminal("--socket", server.path, "check", "--config", file)
     screen.end()
-    assert "fencing lys: no answer yet; waiting for 6" in screen.seen
-    assert "nodes: no answer yet; waiting for " in screen.seen
+    assert "fencing lys: no answer yet; waiting up to 6" in screen.seen
+    assert "nodes: no answer yet; waiting up to " in screen.seen

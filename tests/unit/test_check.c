@@ -199,10 +199,10 @@ static void a_file_that_others_may_write_is_refused_with_its_cure(void **state)
 		uid_t owner;
 		const char *says;
 	} loose[] = {
-		{0666, 0, "others than root may write it (mode 666)"},
-		{0660, 0, "others than root may write it (mode 660)"},
-		{0602, 0, "others than root may write it (mode 602)"},
-		{0600, 65534, "it belongs to user 65534"},
+		{0666, 0, "is writable by non-root users (mode 666)"},
+		{0660, 0, "is writable by non-root users (mode 660)"},
+		{0602, 0, "is writable by non-root users (mode 602)"},
+		{0600, 65534, "the file is owned by UID 65534"},
 	};
 
 	(void)state;
@@ -233,7 +233,8 @@ static void an_agent_that_others_may_write_is_not_asked(void **state)
 	assert_int_equal(chmod(path, 0775), 0);
 	check_as("astapor", false);
 	assert_int_equal(code, CHECK_ERRORS);
-	assert_says("ERROR    fencing astapor: others than root may write to ");
+	assert_says("ERROR    fencing astapor: ");
+	assert_says("/agent is writable by non-root users");
 	snprintf(path, sizeof(path), "%s/asked", folder);
 	assert_int_equal(access(path, F_OK), -1);
 }
@@ -246,7 +247,7 @@ static void a_directory_that_others_may_write_makes_the_file_loose(void **state)
 	check_as("astapor", false);
 	assert_int_equal(chmod(folder, 0755), 0);
 	assert_int_equal(code, CHECK_ERRORS);
-	assert_says("and put another file there; `chown root:root ");
+	assert_says("who could replace the file. Run `chown root:root ");
 }
 
 static void a_file_with_passwords_that_others_may_read_is_an_error(void **state)
@@ -273,9 +274,9 @@ static void a_file_with_passwords_that_others_may_read_is_an_error(void **state)
 		write_config(text);
 		change_config(files[i].mode, 0);
 		check_as("astapor", false);
-		assert_int_equal(strstr(said, "others than root may read it") != NULL,
+		assert_int_equal(strstr(said, "is readable by non-root users") != NULL,
 				 files[i].told);
-		assert_int_equal(strstr(said, "; `chmod 600 ") != NULL, files[i].told);
+		assert_int_equal(strstr(said, ". Run `chmod 600 ") != NULL, files[i].told);
 		assert_says("zimbra/drbd"); /* the rest is looked at all the same */
 		if (files[i].told)
 			assert_int_equal(code, CHECK_ERRORS);
@@ -342,7 +343,7 @@ static void what_hangs_is_an_error_and_does_not_hang_the_check(void **state)
 	assert_int_equal(json_array_size(check.findings), 1);
 	json_unpack(json_array_get(check.findings, 0), "{s:s, s:s}", "text", &text, "finding",
 		    &finding);
-	assert_non_null(strstr(text, "no answer"));
+	assert_non_null(strstr(text, "the check timed out"));
 	assert_string_equal(finding, "error");
 	json_decref(check.findings);
 }
@@ -353,7 +354,7 @@ static void a_node_of_no_service_is_a_warning(void **state)
 	validate = find_crash; /* is not called */
 	check_as("volantis", false);
 	assert_int_equal(code, CHECK_WARNINGS);
-	assert_says("WARNING  volantis: no service names this node");
+	assert_says("WARNING  volantis: no service lists this node");
 }
 
 static void without_fencing_the_mode_is_manual_and_says_what_is_missing(void **state)
@@ -389,7 +390,7 @@ static void agents_that_answer_give_the_fencing_mode(void **state)
 	assert_says("OK       fencing_delay: ");
 	assert_says("OK       mode: fencing");
 	assert_int_equal(code, CHECK_WARNINGS); /* no corosync runs here */
-	assert_says("WARNING  corosync: it is not running");
+	assert_says("WARNING  corosync: not running");
 	assert_says("0 errors, 1 warning.\n");
 }
 
@@ -402,7 +403,8 @@ static void an_agent_that_fails_is_an_error(void **state)
 	assert_says("ERROR    fencing astapor: ");
 	assert_says("wrong password");
 	assert_null(strstr(said, "fencing_delay"));
-	assert_says("then its services are taken over, but not while its agent fails as above\n");
+	assert_says(
+		"and its services fail over; but not until its fence agent is fixed (see above)\n");
 }
 
 /* With an agent that knows these actions. braavos: further options of its entry; broken: it has a
@@ -443,8 +445,8 @@ static void an_agent_that_leaves_nodes_running_is_an_error(void **state)
 	assert_int_equal(code, CHECK_ERRORS);
 	assert_says("ERROR    fencing astapor: fence_scsi cuts a node off from its storage");
 	assert_says("ERROR    fencing braavos: /usr/sbin/fence_kdump only waits for");
-	assert_says("use an agent that switches the node's power");
-	assert_says("but not while its agent fails as above");
+	assert_says("Use an agent for the node's BMC, PDUs or hypervisor");
+	assert_says("but not until its fence agent is fixed");
 	check_actions("<action name=\"on\" automatic=\"1\"/><action name=\"off\" />"
 		      "<action name=\"status\" />",
 		      "", false);
@@ -456,14 +458,14 @@ static void an_agent_must_know_its_action(void **state)
 	(void)state;
 	check_actions("<action name=\"reboot\" />", "action = \"reboot\";", false);
 	assert_says("ERROR    fencing astapor: ");
-	assert_says("has no action `off`");
+	assert_says("does not support the action `off`");
 	assert_says("add action = \"reboot\"");
 	assert_says("OK       fencing braavos: ");
-	assert_says("try it with `zcsmgr fence braavos`");
+	assert_says("To test it, run `zcsmgr fence braavos`");
 	check_actions("<action name=\"off\" /><action name=\"status\" />", "action = \"reboot\";",
 		      false);
 	assert_says("OK       fencing astapor: ");
-	assert_says("has no action `reboot`; remove action = \"reboot\"");
+	assert_says("does not support the action `reboot`; remove action = \"reboot\"");
 }
 
 static void one_level_of_agents_that_answer_is_enough(void **state)
@@ -484,7 +486,7 @@ static void an_entry_that_was_only_copied_is_an_error(void **state)
 	assert_null(strstr(said, "the same machine"));
 	check_actions(power_actions, "options = { plug = 1; };", false);
 	assert_says("ERROR    fencing braavos: ");
-	assert_says("has the same options as for astapor, and would switch off the same machine");
+	assert_says("has the same options as for astapor, so it would power off the same machine");
 }
 
 static void an_agent_has_time_for_what_it_waits(void **state)
@@ -495,7 +497,7 @@ static void an_agent_has_time_for_what_it_waits(void **state)
 		      false);
 	assert_says("WARNING  fencing braavos: ");
 	assert_says("may wait 30 s");
-	assert_says("is killed after 30 s; set a longer 'timeout'");
+	assert_says("kills it after 30 s. Set a longer 'timeout'");
 	check_actions(power_actions, "timeout = 30; options = { power_timeout = 20; };", false);
 	assert_null(strstr(said, "may wait"));
 }
@@ -506,7 +508,7 @@ static void an_agent_that_says_off_for_this_node_asks_another_machine(void **sta
 	write_agents("exit 2");
 	check_as("astapor", false);
 	assert_says("ERROR    fencing astapor: ");
-	assert_says("asks about another machine");
+	assert_says("so it controls the wrong machine");
 	assert_says("WARNING  fencing braavos: ");
 }
 
@@ -516,7 +518,7 @@ static void a_delay_that_is_too_short_is_not_used(void **state)
 	write_agents("exit 0");
 	append_to_config("fencing_delay = 2;\n");
 	check_as("astapor", false);
-	assert_says("OK       fencing_delay: 20.0 s, since the configured time would be too short");
+	assert_says("OK       fencing_delay: 20.0 s (raised: the configured value is too short)");
 }
 
 static void an_agent_that_hangs_is_an_error(void **state)
@@ -541,7 +543,7 @@ static void who_is_not_root_is_told_so(void **state)
 	assert_int_equal(seteuid(65534), 0);
 	check_as("astapor", false);
 	assert_int_equal(seteuid(0), 0);
-	assert_says("WARNING  check: not run by root");
+	assert_says("WARNING  check: not running as root");
 }
 
 static void json_has_every_finding_once(void **state)
@@ -587,26 +589,24 @@ static void a_lease_outlasts_corosyncs_timers(void **state)
 {
 	(void)state;
 	assert_string_equal(told_of_lease(10000, 0, 0),
-			    "watchdog.lease: 10.0 s: the nodes may need 8600 ms to know who has "
-			    "the majority (token 3000 ms + consensus 3600 ms + twice "
-			    "state_interval 1000 ms)");
+			    "watchdog.lease: 10.0 s; Corosync may need 8600 ms to establish quorum "
+			    "(token 3000 ms + consensus 3600 ms + 2 x state_interval 1000 ms)");
 	assert_non_null(strstr(told_of_lease(8000, 0, 0),
-			       "watchdog.lease: 9.0 s, since the configured time would be too "
-			       "short: the nodes may need 8600 ms"));
+			       "watchdog.lease: 9.0 s (raised: the configured value is too short); "
+			       "Corosync may need 8600 ms"));
 	assert_non_null(strstr(told_of_lease(10000, 10000, 30000),
-			       "watchdog.lease: 39.0 s, since the configured time would be too "
-			       "short: the nodes may need 38600 ms"));
+			       "watchdog.lease: 39.0 s (raised: the configured value is too "
+			       "short); Corosync may need 38600 ms"));
 }
 
 static void a_lease_outlasts_a_hang_of_corosync(void **state)
 {
 	(void)state;
-	assert_non_null(
-		strstr(told_of_lease(10000, 10000, 5000),
-		       "watchdog.lease: 19.0 s, since the configured time would be too "
-		       "short: if corosync stands still for a moment, it is not renewed for "
-		       "up to 18000 ms (token 3000 ms + quorum.device.timeout 10000 ms + "
-		       "2000 ms + 3 times state_interval 1000 ms)"));
+	assert_non_null(strstr(
+		told_of_lease(10000, 10000, 5000),
+		"watchdog.lease: 19.0 s (raised: the configured value is too short); if Corosync "
+		"stalls, lease renewal may be delayed by up to 18000 ms (token 3000 ms + "
+		"quorum.device.timeout 10000 ms + 2000 ms + 3 x state_interval 1000 ms)"));
 }
 
 static bool judge_quorum(struct cluster_info *info, uint32_t first, uint32_t second, char text[512])
@@ -631,16 +631,17 @@ static void who_keeps_quorum_alone_is_told_as_corosync_counts(void **state)
 	info.two_node = false; /* corosync does so beside an auto_tie_breaker */
 	info.tie_breaker = 2;
 	assert_false(judge_quorum(&info, 1, 1, text));
-	assert_non_null(strstr(text, "only braavos keeps quorum without the other, by "
-				     "auto_tie_breaker: when braavos fails, nothing is taken over; "
-				     "two_node is set, but corosync ignores it"));
+	assert_non_null(strstr(text, "only braavos keeps quorum without its peer, because of "
+				     "auto_tie_breaker: if braavos fails, no failover is possible; "
+				     "two_node is set, but Corosync ignores it"));
 	info.two_node_set = false;
 	info.tie_breaker = 0;
 	assert_false(judge_quorum(&info, 2, 1, text));
-	assert_non_null(strstr(text, "only astapor keeps quorum without the other, by its votes: "
-				     "when astapor fails, nothing is taken over; set two_node"));
+	assert_non_null(
+		strstr(text, "only astapor keeps quorum without its peer, because of its votes: if "
+			     "astapor fails, no failover is possible. Set two_node"));
 	assert_false(judge_quorum(&info, 1, 1, text));
-	assert_non_null(strstr(text, "each loses quorum when the other fails"));
+	assert_non_null(strstr(text, "if either fails, the survivor loses quorum"));
 	info.qdevice = true;
 	assert_true(judge_quorum(&info, 1, 1, text));
 }
@@ -669,18 +670,19 @@ static void it_says_which_loss_the_cluster_survives(void **state)
 	strcpy(config.services[0].nodes[0], "astapor");
 	strcpy(config.services[0].nodes[1], "braavos");
 	assert_true(check_quorum(&config, &info, text, sizeof(text)));
-	assert_string_equal(text, "quorum is 2 of 3 votes: any one voter may be lost");
+	assert_string_equal(
+		text, "quorum is 2 of 3 votes: the cluster survives the loss of any one voter");
 	info.last_man_standing = true;
 	assert_true(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "and then the next (last_man_standing)"));
+	assert_non_null(strstr(text, "and then of the next (last_man_standing)"));
 
 	info = voters(3, (uint32_t[]){3, 1, 1});
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "when astapor is lost, the others have 2 votes, and quorum is "
-				     "3: nothing is taken over"));
+	assert_non_null(strstr(text, "if astapor fails, the remaining nodes have 2 votes and "
+				     "quorum needs 3, so no failover is possible"));
 	info = voters(3, (uint32_t[]){1, 1, 3}); /* it runs no service, but has the say */
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "when volantis is lost"));
+	assert_non_null(strstr(text, "if volantis fails"));
 	info = voters(3, (uint32_t[]){1, 1, 1});
 	info.expected_votes = 5;
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
@@ -696,15 +698,15 @@ static void it_counts_the_quorum_device(void **state)
 	(void)state;
 	info.qdevice = true;
 	assert_true(check_quorum(&config, &info, text, sizeof(text)));
-	assert_string_equal(text, "quorum is 2 of 3 votes, 1 of them the quorum device's: any one "
-				  "voter may be lost");
+	assert_string_equal(text, "quorum is 2 of 3 votes (1 from the quorum device): the cluster "
+				  "survives the loss of any one voter");
 	info.qdevice_votes = 2;
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "set quorum.device.votes: 1"));
+	assert_non_null(strstr(text, "Set quorum.device.votes: 1"));
 	info = voters(4, (uint32_t[]){1, 1, 1, 1}); /* lms: as many as the nodes have, less one */
 	info.qdevice = true;
 	assert_true(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "quorum is 4 of 7 votes, 3 of them"));
+	assert_non_null(strstr(text, "quorum is 4 of 7 votes (3 from the quorum device)"));
 }
 
 /* votequorum(5): it sets in again each time that quorum is lost. */
@@ -717,8 +719,8 @@ static void a_majority_is_not_enough_with_wait_for_all(void **state)
 	(void)state;
 	info.qdevice = info.wait_for_all = true;
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "back only when all votes are there at once"));
-	assert_non_null(strstr(text, "remove that line from corosync.conf on every node"));
+	assert_non_null(strstr(text, "returns only when all voters are online at once"));
+	assert_non_null(strstr(text, "Remove wait_for_all from corosync.conf on every node"));
 }
 
 static void a_lease_without_a_majority_is_told(void **state)
@@ -730,7 +732,7 @@ static void a_lease_without_a_majority_is_told(void **state)
 	(void)state;
 	info.two_node = true;
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
-	assert_non_null(strstr(text, "watchdog.lease needs a majority: add a qdevice"));
+	assert_non_null(strstr(text, "watchdog.lease needs a third vote: add a quorum device"));
 }
 
 /* ---- the mode -------------------------------------------------------------------------------- */
@@ -786,10 +788,10 @@ static void a_third_vote_tells_when_the_core_takes_over(void **state)
 	struct check check = given(3, false);
 
 	(void)state;
-	assert_mode(&check, "ok", "its services are taken over 22 s after it is lost");
+	assert_mode(&check, "ok", "its services fail over 22 s after contact is lost");
 	check = given(2, true);
 	assert_mode(&check, "ok",
-		    "its services are taken over 25 s after it is lost, or up to 6 s later if the "
+		    "its services fail over 25 s after contact is lost, or up to 6 s later if the "
 		    "quorum device votes late");
 }
 
@@ -798,7 +800,7 @@ static void without_corosync_the_third_vote_is_no_promise(void **state)
 	struct check check = given(0, false);
 
 	(void)state;
-	assert_mode(&check, "warning", "third vote, but manual if quorum.two_node is set");
+	assert_mode(&check, "warning", "third vote, or manual if quorum.two_node is set");
 }
 
 static void a_watchdog_that_cannot_be_armed_lets_nobody_take_over(void **state)
@@ -807,7 +809,7 @@ static void a_watchdog_that_cannot_be_armed_lets_nobody_take_over(void **state)
 
 	(void)state;
 	strcpy(third_vote.watchdog_device, "/dev/no-watchdog");
-	assert_mode(&check, "warning", "but not from this node while its watchdog fails as above");
+	assert_mode(&check, "warning", "but not from this node until its watchdog is fixed");
 }
 
 static void give_agents(unsigned count)
@@ -844,8 +846,8 @@ static void agents_for_some_nodes_leave_it_at_the_third_vote(void **state)
 /* Whatever the mode is, a node without quorum starts nothing. */
 static void no_takeover_is_promised_if_the_loss_costs_the_quorum(void **state)
 {
-	static const char both[] = "; but nothing is taken over from astapor, braavos, without "
-				   "which the others have no quorum";
+	static const char both[] = "; but no failover is possible from astapor, braavos: the "
+				   "remaining nodes would lose quorum";
 	struct check check = given(2, false);
 
 	(void)state;
@@ -864,16 +866,16 @@ static void no_takeover_is_promised_if_the_loss_costs_the_quorum(void **state)
 	assert_mode(&check, "warning", both);
 	check = given(3, false);
 	check.corosync.nodes[1].absent = true;
-	assert_mode(&check, "warning", "; but nothing is taken over from astapor, without which");
+	assert_mode(&check, "warning", "; but no failover is possible from astapor: the");
 
 	check = given(2, false);
 	check.corosync.tie_breaker = 1;
-	assert_mode(&check, "warning", "; but nothing is taken over from astapor, without which");
+	assert_mode(&check, "warning", "; but no failover is possible from astapor: the");
 
 	check = given(3, false);
 	check.corosync.nodes[1].votes = 3;
 	check.corosync.expected_votes = 5;
-	assert_mode(&check, "warning", "; but nothing is taken over from braavos, without which");
+	assert_mode(&check, "warning", "; but no failover is possible from braavos: the");
 }
 
 static void fencing_decides_only_with_an_agent_for_every_node(void **state)
@@ -916,8 +918,7 @@ static void a_name_that_leads_back_is_an_error_unless_another_link_is_good(void 
 	snprintf(text, sizeof(text), file, "");
 	write_to("/etc/corosync/corosync.conf", text);
 	check_as("astapor", false);
-	assert_says(
-		"ERROR    corosync's address 127.0.1.1: no other node can reach corosync there");
+	assert_says("ERROR    corosync's address 127.0.1.1: Corosync uses a loopback address");
 	snprintf(text, sizeof(text), file, "  ring1_addr: 192.168.10.1\n");
 	write_to("/etc/corosync/corosync.conf", text);
 	check_as("astapor", false);
@@ -949,13 +950,14 @@ static void another_manager_of_the_same_resources_is_an_error(void **state)
 	assert_int_equal(mount("tmpfs", "/etc", "tmpfs", 0, NULL), 0);
 	assert_int_equal(mount("tmpfs", "/var/lib", "tmpfs", 0, NULL), 0);
 	boots(unit, cib, "<nvpair id=\"a\" name=\"drbd_resource\" value=\"r0\"/>\n");
-	assert_says("ERROR    another cluster manager: Pacemaker starts at boot, and its "
-		    "configuration has the resource 'drbd' of zcsmgr.conf, too");
+	assert_says("ERROR    another cluster manager: Pacemaker starts at boot and also manages "
+		    "resource 'drbd' of zcsmgr.conf");
 	assert_says("`systemctl disable 'pacemaker.service'`");
 	boots(unit, cib, "<nvpair id=\"a\" name=\"drbd_resource\" value=\"r00\"/>\n");
 	assert_null(strstr(said, "cluster manager"));
 	boots(unit, cib, NULL);
-	assert_says("WARNING  another cluster manager: Pacemaker starts at boot; unless");
+	assert_says("WARNING  another cluster manager: Pacemaker starts at boot, and its "
+		    "configuration was not found");
 	boots("rc3.d/S20heartbeat", "/etc/ha.d/haresources", "astapor drbddisk::r0\n");
 	assert_says("Heartbeat starts at boot");
 	assert_says("`update-rc.d heartbeat disable`");
@@ -970,8 +972,8 @@ static void another_manager_of_the_same_resources_is_an_error(void **state)
 		   ");\n",
 		   0600);
 	boots("rc.d/rc3.d/S50keepalived", "/etc/keepalived/keepalived.conf", " 172.17.18.190/24\n");
-	assert_says("ERROR    another cluster manager: keepalived starts at boot, and its "
-		    "configuration has the resource 'address' of zcsmgr.conf, too");
+	assert_says("ERROR    another cluster manager: keepalived starts at boot and also manages "
+		    "resource 'address' of zcsmgr.conf");
 	assert_says("`chkconfig keepalived off`");
 	assert_int_equal(umount("/var/lib"), 0);
 	assert_int_equal(umount("/etc"), 0);
@@ -1034,9 +1036,9 @@ static void another_manager_that_runs_is_an_error_though_it_does_not_start_at_bo
 	assert_int_equal(system("mkdir -p /var/lib/pacemaker/cib"), 0);
 	write_to(cib, "<nvpair id=\"a\" name=\"drbd_resource\" value=\"r0\"/>\n");
 	check_as("astapor", false);
-	assert_says("ERROR    another cluster manager: Pacemaker runs here, and its configuration "
-		    "has the resource 'drbd' of zcsmgr.conf, too");
-	assert_says("/from-pacemaker.md shows");
+	assert_says("ERROR    another cluster manager: Pacemaker is running on this node and also "
+		    "manages resource 'drbd' of zcsmgr.conf");
+	assert_says("/from-pacemaker.md, which leaves its resources running");
 	kill(pid, SIGKILL);
 	waitpid(pid, NULL, 0);
 	check_as("astapor", false);
@@ -1082,13 +1084,14 @@ static void it_says_what_becomes_of_what_runs_already(void **state)
 		   "  { type = \"zimbra\"; } ); } );\n",
 		   0600);
 	check_before_the_start(OUTCOME_DOWN, OUTCOME_DOWN);
-	assert_null(strstr(said, "when it starts"));
+	assert_null(strstr(said, "already running"));
+	assert_null(strstr(said, "partly running"));
 	check_before_the_start(OUTCOME_UP, OUTCOME_UP);
-	assert_says("OK       zimbra: it runs here, and zcsmgr takes it over untouched when it "
-		    "starts\n");
+	assert_says("OK       zimbra: already running on this node; when zcsmgr starts, it adopts "
+		    "the service without a restart\n");
 	check_before_the_start(OUTCOME_UP, OUTCOME_PARTIAL);
-	assert_says("ERROR    zimbra: only a part of it is up here, and zcsmgr stops that when it "
-		    "starts: zimbra: no answer from https\n");
+	assert_says("ERROR    zimbra: only partly running on this node, so zcsmgr will stop the "
+		    "service when it starts: zimbra: no answer from https\n");
 	check_before_the_start(OUTCOME_DOWN, OUTCOME_UP);
 	assert_says("when it starts: drbd is down\n");
 }

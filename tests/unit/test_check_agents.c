@@ -69,8 +69,9 @@ static void a_reboot_that_may_end_too_early_is_an_error(void **state)
 	assert_int_equal(check_entry("fence_ipmilan", "action = \"reboot\"; options = { method = "
 						      "\"cycle\"; };"),
 			 AGENT_ANSWERS);
-	assert_says("ERROR    fencing braavos: `reboot` may succeed before the power is cut");
-	assert_says("remove action = \"reboot\", and 'method' from the options");
+	assert_says(
+		"ERROR    fencing braavos: `reboot` may report success before the power is off");
+	assert_says("Remove action = \"reboot\", and remove 'method' from the options");
 	check_entry("fence_ipmilan", "options = { method = \"cycle\"; };");
 	assert_null(strstr(said, "ERROR"));
 }
@@ -80,7 +81,7 @@ static void an_agent_that_proves_nothing_is_named_with_what_it_does(void **state
 	(void)state;
 	assert_int_equal(check_entry("fence_sbd", ""), AGENT_UNUSED);
 	assert_says("fence_sbd only leaves a message for the node on a shared disk");
-	assert_says("which does not prove it off");
+	assert_says("That does not prove that the node is powered off");
 	assert_int_equal(check_entry("fence_dummy", ""), AGENT_UNUSED);
 }
 
@@ -90,13 +91,14 @@ static void options_that_would_mislead_are_errors(void **state)
 		const char *option, *why;
 	} list[] = {
 		{"delay = 15;", "may switch off the healthy one"},
-		{"pcmk_delay_base = \"5s\";", "only Pacemaker knows it; remove it"},
-		{"pcmk_host_list = \"braavos\";", "only Pacemaker knows it; remove it"},
+		{"pcmk_delay_base = \"5s\";", "only Pacemaker knows it. Remove the option"},
+		{"pcmk_host_list = \"braavos\";", "only Pacemaker knows it. Remove the option"},
 		{"missing_as_off = true;", "renamed or moved"},
 		{"network-fencing = true;", "only cut off from its network"},
 		{"option = \"on\";", "old name of 'action'"},
-		{"password = \"zebra \";", "'password' has blanks or quotes around its value"},
-		{"password = \"\\\"zebra\\\"\";", "choose another value if they belong to it"},
+		{"password = \"zebra \";", "'password' has spaces or quotes around its value"},
+		{"password = \"\\\"zebra\\\"\";",
+		 "if they are part of the value, choose another value"},
 	};
 
 	(void)state;
@@ -126,13 +128,13 @@ static void a_failure_comes_with_the_command_to_try(void **state)
 				     "plug = \"rack 1, Bob's\"; delay = 15; };"),
 			 AGENT_FAILS);
 	snprintf(command, sizeof(command),
-		 "failed: Unable to connect; try it by hand: `printf '%%s\\n' action=status "
+		 "failed: Unable to connect; to debug, run `printf '%%s\\n' action=status "
 		 "ip=10.0.0.1 'password=***' 'plug=***' verbose=1 | %s/fence_apc`\n",
 		 folder);
 	assert_says(command);
 	check_entry("fence_that_nobody_has", "");
 	assert_says("is not installed");
-	assert_null(strstr(said, "by hand"));
+	assert_null(strstr(said, "to debug"));
 }
 
 static void a_slow_agent_is_told_the_delay_that_it_needs(void **state)
@@ -143,7 +145,7 @@ static void a_slow_agent_is_told_the_delay_that_it_needs(void **state)
 				 "/></actions>'");
 	assert_int_equal(check_entry("fence_ilo", ""), AGENT_ANSWERS);
 	assert_says("WARNING  fencing braavos: ");
-	assert_says("set fencing_delay = ");
+	assert_says("Set fencing_delay = ");
 	fencing_delay_ms = 1000 * (uint32_t)strtoul(strrchr(said, '=') + 1, NULL, 10);
 	assert_true(fencing_delay_ms >= 5 * 2600 + CONFIG_CUT_MS);
 	fencing_delay_ms += 20000; /* a busy machine may be slower the second time */

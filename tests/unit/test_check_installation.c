@@ -79,15 +79,15 @@ static void two_nodes_with_only_bmcs_get_a_warning_with_the_fixes(void **state)
 	(void)state;
 	given(TWO_NODE, DRBD, BMCS);
 	expect(check_power_loss, CHECK_WARNINGS,
-	       "power loss: only the BMC can fence a, b, and a server that loses all power takes "
-	       "its BMC along. Then, if that is the active node, failover waits for `zcsmgr "
-	       "confirm-down`; if it is the standby, writes freeze until that command. To survive "
-	       "it, add a quorum device and a watchdog, or PDUs as fencing level 2; to end the "
-	       "freeze, set continue_alone_after\n");
+	       "power loss: only the BMC can fence a, b, and a BMC loses power together with its "
+	       "server. In that case, if the active node lost power, failover waits for `zcsmgr "
+	       "confirm-down`; if the standby did, DRBD suspends writes until you run that "
+	       "command. To cover this, add a quorum device and a watchdog, or PDUs as fencing "
+	       "level 2; to resume writes automatically, set continue_alone_after\n");
 	given(TWO_NODE, DRBD, BMCS "watchdog = { };"); /* there is no lease without a majority */
-	expect(check_power_loss, CHECK_WARNINGS, "writes freeze until that command");
+	expect(check_power_loss, CHECK_WARNINGS, "suspends writes until you run that command");
 	given(TWO_NODE, VIP, BMCS);
-	expect(check_power_loss, CHECK_OK, "failover waits for `zcsmgr confirm-down`. To survive");
+	expect(check_power_loss, CHECK_OK, "failover waits for `zcsmgr confirm-down`. To cover");
 }
 
 static void continue_alone_after_ends_the_warning_and_has_a_price(void **state)
@@ -98,7 +98,7 @@ static void continue_alone_after_ends_the_warning_and_has_a_price(void **state)
 	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 42;");
 	expect(check_power_loss, CHECK_OK, "continue_alone_after: 42 s\n");
 	check.has_rtc = false;
-	expect(check_power_loss, CHECK_WARNINGS, "give the machine an RTC");
+	expect(check_power_loss, CHECK_WARNINGS, "Give the machine an RTC");
 	given(TWO_NODE, DRBD, BMCS "continue_alone_after = 41;");
 	expect(check_power_loss, CHECK_WARNINGS, "so 42 s is used; set continue_alone_after = 42");
 }
@@ -120,7 +120,7 @@ static void pdus_count_only_as_a_level_of_their_own(void **state)
 	given(TWO_NODE, DRBD,
 	      "fencing = (" BMC_LIST
 	      "," DEVICE("a", "fence_apc", 2) "," DEVICE("b", "fence_apc", 2) ");");
-	expect(check_power_loss, CHECK_OK, "as long as the node's fence devices keep their power");
+	expect(check_power_loss, CHECK_OK, "as long as the node's fence devices still have power");
 	given(TWO_NODE, DRBD,
 	      "fencing = (" BMC_LIST
 	      "," DEVICE("a", "fence_apc", 2) "," DEVICE("b", "fence_apc", 1) ");");
@@ -133,12 +133,14 @@ static void a_quorum_device_helps_only_with_a_watchdog(void **state)
 	given(QUORUM_DEVICE, DRBD, BMCS);
 	expect(check_power_loss, CHECK_WARNINGS, "add a watchdog, or PDUs as fencing level 2\n");
 	given(QUORUM_DEVICE, DRBD, BMCS "watchdog = { timeout = 5; };");
-	expect(check_power_loss, CHECK_OK, "together with its fence device, is replaced after ");
+	expect(check_power_loss, CHECK_OK,
+	       "its fence device lose all power, its services fail over after ");
 	check.watchdog_works = false;
-	expect(check_power_loss, CHECK_WARNINGS, "but not this node while its watchdog fails");
+	expect(check_power_loss, CHECK_WARNINGS,
+	       "but not from this node until its watchdog is fixed");
 	check.corosync.device = CLUSTER_DEVICE_LOST;
 	run(check_power_loss);
-	assert_null(strstr(said, "is replaced"));
+	assert_null(strstr(said, "fail over after"));
 }
 
 /* ---- the gateway ---------------------------------------------------------------------------- */
@@ -155,7 +157,7 @@ static void the_gateway_must_be_attached_and_answer(void **state)
 	expect(check_gateway, CHECK_ERRORS,
 	       "does not answer on eth0, so this node would not fence");
 	given(TWO_NODE, VIP, BMCS "gateway = \"10.78.0.9\";");
-	expect(check_gateway, CHECK_ERRORS, "is on no directly attached network");
+	expect(check_gateway, CHECK_ERRORS, "is not on a directly attached network");
 	given(TWO_NODE, VIP, BMCS "gateway = \"10.77.0.1\";");
 	expect(check_gateway, CHECK_ERRORS, "is an address of this node");
 }
@@ -180,7 +182,7 @@ static void without_two_node_the_gateway_only_moves_services(void **state)
 	(void)state;
 	given(QUORUM_DEVICE, VIP, BMCS GATEWAY);
 	check.own_links.count = 1;
-	expect(check_gateway, CHECK_OK, "it only moves a service");
+	expect(check_gateway, CHECK_OK, "used only to move a service");
 	given(QUORUM_DEVICE, DRBD, BMCS GATEWAY);
 	expect(check_gateway, CHECK_WARNINGS, "gateway: has no effect");
 }

@@ -82,30 +82,30 @@ static void what_is_not_utf8_is_refused(void **state)
 
 	(void)state;
 	for (unsigned i = 0; i < sizeof(damage) / sizeof(damage[0]); i++)
-		wrong += !is_refused(&(struct refusal){ROOT, damage[i], "a byte is not UTF-8",
+		wrong += !is_refused(&(struct refusal){ROOT, damage[i], "invalid UTF-8",
 						       "; save the file as UTF-8", 0});
 	assert_int_equal(wrong, 0);
 	accept_with(ROOT, "silence = 30; # sch\u00f6n \u2014 \U0001f600", "astapor");
 }
 
-#define LOOK "; look here and in the line before for a missing ';'"
+#define LOOK "; check this line and the previous one for a missing ';'"
 
 static void what_libconfig_would_take_and_we_do_not(void **state)
 {
 	static const struct refusal list[] = {
 		{ROOT, "@include \"other.conf\"", "'@' (@include) is not allowed",
-		 "put everything into it", 0},
+		 "put everything into one file", 0},
 		{ROOT, "silence = \u201c30\u201d;", "a curly quote", "straight quotes", 0},
 		{ROOT, "/* silence = 30;", "the comment that begins here with '/*' is never closed",
 		 "add '*/'", 0},
-		{ROOT, "watchdog = { device = \"/dev/watchdog; };",
-		 "a text is not closed in its line", "add '\"'", 0},
-		{ROOT, "watchdog = { device = \"/dev\\x00\"; };", "'\\x00' is in a text",
-		 "remove it", 0},
+		{ROOT, "watchdog = { device = \"/dev/watchdog; };", "unterminated string",
+		 "add '\"'", 0},
+		{ROOT, "watchdog = { device = \"/dev\\x00\"; };",
+		 "'\\x00' is not allowed in a string", "remove it", 0},
 		{ZIMBRA, "{ type = \"zimbra\"; checks = [ \"smtp\" ); }",
 		 "')' cannot close the '[' of line 8", "a bracket is missing or of the wrong kind",
 		 0},
-		{ROOT, "watchdog = { timeout = 10; }; }", "'}' closes nothing",
+		{ROOT, "watchdog = { timeout = 10; }; }", "'}' is unmatched",
 		 "remove it, or add the '{' before it", 0},
 		{ROOT, "silence = 30 ms;", "syntax error", LOOK, 0},
 		{ROOT, "silence 30;", "syntax error", LOOK, 0},
@@ -115,11 +115,11 @@ static void what_libconfig_would_take_and_we_do_not(void **state)
 		/* The next text begins where this one should have ended. */
 		{FILESYSTEM,
 		 "{ type = \"filesystem\"; device = \"/dev/drbd0; directory = \"/srv\"; },",
-		 "a text is not closed in its line", "add '\"'", 0},
-		{ROOT, "watchdog = { device = \"/dev/\nwatchdog\"; };",
-		 "a text is not closed in its line", "add '\"'", 0},
-		{ROOT, "watchdog = { device = \"/dev/watchdog\\\n\"; };",
-		 "a text is not closed in its line", "add '\"'", 0},
+		 "unterminated string", "add '\"'", 0},
+		{ROOT, "watchdog = { device = \"/dev/\nwatchdog\"; };", "unterminated string",
+		 "add '\"'", 0},
+		{ROOT, "watchdog = { device = \"/dev/watchdog\\\n\"; };", "unterminated string",
+		 "add '\"'", 0},
 	};
 
 	(void)state;
@@ -158,12 +158,13 @@ static void damage_to_the_whole_is_named(void **state)
 
 	(void)state;
 	assert_true(is_text_refused("", 0, 1, "the file is empty",
-				    "begin with the example " ZCSMGR_DOC_DIR
+				    "start from the example " ZCSMGR_DOC_DIR
 				    "/examples/zcsmgr.conf"));
-	assert_true(is_text_refused(nul, sizeof(nul) - 1, 2, "a NUL byte (0x00) is in the file",
+	assert_true(is_text_refused(nul, sizeof(nul) - 1, 2, "the file contains a NUL byte (0x00)",
 				    "restore it"));
 	assert_true(is_text_refused(cut, sizeof(cut) - 1, 2,
-				    "the '{' that opens here is never closed", "complete it"));
+				    "the '{' that opens here is never closed",
+				    "check whether the file is truncated"));
 	assert_true(is_text_refused(program, sizeof(program) - 1, 1, "syntax error", LOOK));
 }
 
@@ -242,7 +243,7 @@ static void nesting_and_length_are_bounded(void **state)
 	memset(text, '(', CONFIG_FILE_SIZE);
 	memcpy(text, "services = ", 11);
 	assert_true(is_text_refused(text, CONFIG_FILE_SIZE, 1, "'(' nests deeper than 16",
-				    "close what is open"));
+				    "close the open brackets"));
 	for (unsigned i = 0; size < CONFIG_FILE_SIZE - 32; i++)
 		size += (size_t)snprintf(text + size, CONFIG_FILE_SIZE - size, "k%u = 1;\n", i);
 	assert_true(is_text_refused(text, size, 8193, "there are more than 8192 settings",
@@ -334,18 +335,19 @@ static void what_is_no_readable_file_is_named_with_the_cure(void **state)
 
 	(void)state;
 	no_file("none.conf", "No such file", "correct the path");
-	no_file("", "it is a directory", "name the configuration file in it");
+	no_file("", "is a directory", "specify the configuration file in it");
 	write_there("good.conf", right_text(), strlen(right_text()), 0600);
 	no_file("good.conf/x", "Not a directory", "correct the path");
 	snprintf(path, sizeof(path), "%s/fifo", folder);
 	assert_int_equal(mkfifo(path, 0600), 0);
-	no_file("fifo", "it is not a regular file", "name the configuration file itself");
-	no_file("/dev/zero", "it is not a regular file", "name the configuration file itself");
+	no_file("fifo", "not a regular file", "specify the configuration file itself");
+	no_file("/dev/zero", "not a regular file", "specify the configuration file itself");
 	snprintf(path, sizeof(path), "%s/a", folder);
 	snprintf(other, sizeof(other), "%s/b", folder);
 	assert_int_equal(symlink(path, other), 0);
 	assert_int_equal(symlink(other, path), 0);
-	no_file("a", "Too many levels of symbolic links", "put the file itself there");
+	no_file("a", "Too many levels of symbolic links",
+		"replace the symbolic link with the file itself");
 	snprintf(path, sizeof(path), "%s/dangling", folder);
 	assert_int_equal(symlink("nowhere", path), 0);
 	no_file("dangling", "No such file", "correct the path");
@@ -386,9 +388,9 @@ static void a_huge_file_is_not_even_read(void **state)
 	fd = open(path, O_WRONLY | O_CREAT, 0600);
 	assert_int_equal(ftruncate(fd, 1LL << 40), 0);
 	close(fd);
-	no_file("huge.conf", "larger than 256 KiB", "is it the right file?");
+	no_file("huge.conf", "larger than the limit of 256 KiB", "is it the right file?");
 	write_there("empty.conf", "", 0, 0600);
-	no_file("empty.conf", "the file is empty", "begin with the example");
+	no_file("empty.conf", "the file is empty", "start from the example");
 }
 
 /* libconfig forgets the texts that it has read when it finds an error after them. */

@@ -81,9 +81,9 @@ static void no_other_file_is_opened(void **state)
 	static const struct refusal list[] = {
 		/* It can be opened, and nothing is in it. */
 		{ROOT, "@include \"/dev/null\"", "'@' (@include) is not allowed",
-		 "put everything into it", 0},
+		 "put everything into one file", 0},
 		{ROOT, "\t @include\t\"/dev/null\"", "'@' (@include) is not allowed",
-		 "put everything into it", 0},
+		 "put everything into one file", 0},
 	};
 
 	(void)state;

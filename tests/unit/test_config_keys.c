@@ -69,11 +69,11 @@ static void a_key_given_twice_is_refused(void **state)
 
 			snprintf(members, sizeof(members), "%s = 1; %s = 1;", key, key);
 			write_member(line, &groups[i], members);
-			wrong += !is_refused(
-				&(struct refusal){.line = groups[i].line,
-						  .text = line,
-						  .offends = "a key is given twice in one group",
-						  .cure = "; remove one"});
+			wrong +=
+				!is_refused(&(struct refusal){.line = groups[i].line,
+							      .text = line,
+							      .offends = "duplicate key in a group",
+							      .cure = "; remove one"});
 		}
 	assert_int_equal(wrong, 0);
 }
@@ -83,8 +83,8 @@ static void a_key_given_twice_is_refused(void **state)
 static const struct {
 	const char *value, *is;
 } kinds[] = {
-	{"\"x\"", "is a text"}, {"7", "is a number"},	{"true", "is true"},
-	{"( 1 )", "is a list"}, {"[ 1 ]", "is a list"},
+	{"\"x\"", "is a string"}, {"7", "is a number"},	  {"true", "is true"},
+	{"( 1 )", "is a list"},	  {"[ 1 ]", "is a list"},
 };
 
 enum { KINDS = sizeof(kinds) / sizeof(kinds[0]) };
@@ -95,15 +95,16 @@ static void what_is_a_group_is_nothing_else(void **state)
 		enum line line;
 		const char *key, *format, *cure;
 	} places[] = {
-		{RESTART, "restart", "restart = %s;", "a group, as { limit = 1; window = 600; }"},
+		{RESTART, "restart", "restart = %s;",
+		 "a group, such as { limit = 1; window = 600; }"},
 		{ROOT, "watchdog", "watchdog = %s;",
-		 "a group, as { device = \"/dev/watchdog\"; timeout = 10; }"},
+		 "a group, such as { device = \"/dev/watchdog\"; timeout = 10; }"},
 		{ZIMBRA, "options",
 		 "{ type = \"ocf\"; agent = \"heartbeat:nginx\"; options = %s; }",
-		 "a group, as { ip = \"10.0.0.9\"; cidr_netmask = 24; }"},
+		 "a group, such as { ip = \"10.0.0.9\"; cidr_netmask = 24; }"},
 		{FENCE_ASTAPOR, "options",
 		 "{ node = \"astapor\"; agent = \"fence_ipmilan\"; options = %s; },",
-		 "a group, as { ip = \"10.0.0.1\"; username = \"admin\"; }"},
+		 "a group, such as { ip = \"10.0.0.1\"; username = \"admin\"; }"},
 	};
 	unsigned wrong = 0;
 
@@ -166,10 +167,10 @@ static void the_outermost_parts_must_be_there(void **state)
 	static const struct {
 		const char *text, *offends, *cure;
 	} texts[] = {
-		{"silence = 30;", "the file lacks 'services'",
+		{"silence = 30;", "the file is missing 'services'",
 		 "add services = ( { name = \"zimbra\"; ... } );"},
 		{"services = ( { name = \"a\"; nodes = [ \"astapor\" ]; } );",
-		 "a service lacks 'stack'", "add stack = ( { type = \"drbd\"; ... }, ... )"},
+		 "a service is missing 'stack'", "add stack = ( { type = \"drbd\"; ... }, ... )"},
 		{"services = ( 1 );", "an element of 'services' must be a group in braces",
 		 "as { name = \"zimbra\"; ... }"},
 		{"services = [ \"a\" ];", "an element of 'services' must be a group in braces",

@@ -122,13 +122,14 @@ static void wrong_options_are_refused(void **state)
 	static char longest[CONFIG_OCF_OPTIONS_SIZE + 512];
 	static const struct refusal list[] = {
 		{ZIMBRA, OPTIONS("a = 1.5;"), "'a' is a number", "a whole number", 0},
-		{ZIMBRA, OPTIONS("a = ( 1 );"), "'a' is a list", "a text in quotes", 0},
+		{ZIMBRA, OPTIONS("a = ( 1 );"), "'a' is a list", "a string in quotes", 0},
 		{ZIMBRA, OPTIONS("a = \"x\\ny\";"), "'a' has a control character (0x0a)",
 		 "remove it", 0},
 		{ZIMBRA, OPTIONS("a = \"\";"), "'a' is empty", "leave it out", 0},
 		{ZIMBRA, OPTIONS("nic = { astapor = \"eth0\"; };"),
 		 "'nic' has no value for node 'braavos'", "add one for every node", 0},
-		{ZIMBRA, longest, "'options' are too long", "may have some 2048 characters", 0},
+		{ZIMBRA, longest, "'options' are too long", "are limited to about 2048 characters",
+		 0},
 	};
 	size_t length;
 

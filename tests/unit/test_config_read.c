@@ -444,9 +444,9 @@ static void a_unit_has_the_suffix_that_systemctl_gives_it(void **state)
 
 		snprintf(line, sizeof(line), "{ type = \"systemd\"; unit = \"%s\"; }", units[i][0]);
 		if (!ZCSMGR_SYSTEMD) {
-			assert_true(is_refused(&(struct refusal){ZIMBRA, line,
-								 "was built without libsystemd",
-								 "build it where", 0}));
+			assert_true(is_refused(
+				&(struct refusal){ZIMBRA, line, "was built without libsystemd",
+						  "install libsystemd's development package", 0}));
 			continue;
 		}
 		accept_with(ZIMBRA, line, "astapor");

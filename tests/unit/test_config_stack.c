@@ -32,27 +32,25 @@ static void a_stack_that_cannot_work_is_refused(void **state)
 		{DRBD, "", "'/dev/drbd0' is on a DRBD device",
 		 "add { type = \"drbd\"; resource = \"...\"; }", FILESYSTEM},
 		{ADDRESS, "{ type = \"drbd\"; name = \"late\"; resource = \"r1\"; },",
-		 "drbd 'r1' must be the first of the stack of 'zimbra'",
-		 "start it before what rests on it, and name several DRBD resources as resource = "
-		 "[",
-		 0},
+		 "drbd 'r1' must be the first and only drbd resource in the stack of 'zimbra'",
+		 "move it to the top, and list several DRBD resources as resource = [", 0},
 		{ADDRESS, MOUNT("upper", "\"/dev/sdx\"", "\"/opt\"") ",",
-		 "filesystem '/opt' would hide '/opt/zimbra'", "mount the upper directory first",
+		 "filesystem '/opt' would hide '/opt/zimbra'", "mount the parent directory first",
 		 0},
 		{ZIMBRA,
 		 "{ type = \"zimbra\"; directory = \"/srv/mail\"; }, " MOUNT("late", "\"/dev/sdx\"",
 									     "\"/srv\""),
-		 "filesystem '/srv' comes after 'zimbra', which lives on it",
-		 "put the filesystem before it in the stack", 0},
+		 "filesystem '/srv' comes after 'zimbra', which is installed on it",
+		 "put the filesystem first", 0},
 		{ZIMBRA,
 		 "{ type = \"zimbra\"; directory = \"/srv/mail\"; }, " MOUNT("late", "\"/dev/sdx\"",
 									     "\"/srv/mail\""),
-		 "filesystem '/srv/mail' comes after 'zimbra'", "put the filesystem before it", 0},
+		 "filesystem '/srv/mail' comes after 'zimbra'", "put the filesystem first", 0},
 		{ADDRESS, "{ type = \"zimbra\"; directory = \"/srv/mail\"; },",
 		 "the name 'zimbra' is used twice in the stack of 'zimbra'",
-		 "give one of them another with name = \"...\"", ZIMBRA},
+		 "rename one resource with name = \"...\"", ZIMBRA},
 		{ADDRESS, ADDRESS_OF("zimbra", "10.0.0.9/8") ",", "the name 'zimbra' is used twice",
-		 "another with name = \"...\"", ZIMBRA},
+		 "rename one resource with name = \"...\"", ZIMBRA},
 	};
 
 	(void)state;
@@ -64,16 +62,16 @@ static void nothing_is_used_twice_in_one_stack(void **state)
 	static const struct refusal list[] = {
 		{ADDRESS, ADDRESS_OF("a", "10.0.0.9/8") ", " ADDRESS_OF("b", "10.0.0.9/24") ",",
 		 "'b' of service 'zimbra' and 'a' of service 'zimbra' both use '10.0.0.9'",
-		 "each thing may be used once", 0},
+		 "only one resource may use it", 0},
 		{ADDRESS, ADDRESS_OF("a", "fd00::9/64") ", " ADDRESS_OF("b", "fd00:0::0:9/48") ",",
-		 "both use 'fd00::9'", "each thing may be used once", 0},
+		 "both use 'fd00::9'", "only one resource may use it", 0},
 		{ADDRESS, MOUNT("again", "\"/dev/drbd0\"", "\"/opt/zimbra/x\"") ",",
-		 "both use '/dev/drbd0'", "each thing may be used once", 0},
+		 "both use '/dev/drbd0'", "only one resource may use it", 0},
 		{ADDRESS, MOUNT("again", "\"/dev/sdx\"", "\"/opt/zimbra\"") ",",
-		 "both use '/opt/zimbra'", "each thing may be used once", 0},
+		 "both use '/opt/zimbra'", "only one resource may use it", 0},
 		{ADDRESS, "{ type = \"zimbra\"; name = \"z\"; },",
 		 "'zimbra' of service 'zimbra' and 'z' of service 'zimbra' both use '/opt/zimbra'",
-		 "each thing may be used once", ZIMBRA},
+		 "only one resource may use it", ZIMBRA},
 	};
 
 	(void)state;
@@ -98,19 +96,20 @@ static void a_stack_may_have_several_file_systems(void **state)
 		{ADDRESS,
 		 SUBVOLUME("a", "/dev/sdx", "/srv/a/b") ", " SUBVOLUME("b", "/dev/sdx",
 								       "/srv/a") ",",
-		 "filesystem '/srv/a' would hide '/srv/a/b'", "mount the upper directory first", 0},
+		 "filesystem '/srv/a' would hide '/srv/a/b'", "mount the parent directory first",
+		 0},
 		{ADDRESS,
 		 MOUNTED("a", "/data/mail", "/srv/a",
 			 "fstype = \"none\"; options = \"bind\"") ", " MOUNT("b", "\"/dev/sdx\"",
 									     "\"/data\"") ",",
 		 "filesystem '/data' comes after '/data/mail', which is a directory on it",
-		 "mount the upper directory first", 0},
+		 "mount the parent directory first", 0},
 		{SERVICES_END,
 		 "}, { name = \"a\"; nodes = [ \"astapor\" ]; stack = ( " SUBVOLUME(
 			 "a", "/dev/sdx",
 			 "/srv/a") " ); " ANOTHER("b", "\"astapor\"",
 						  SUBVOLUME("b", "/dev/sdx", "/srv/b")),
-		 "both use '/dev/sdx'", "each thing may be used once", 0},
+		 "both use '/dev/sdx'", "only one resource may use it", 0},
 	};
 
 	(void)state;
@@ -130,13 +129,14 @@ static void a_volume_group_comes_before_its_volumes(void **state)
 	static const struct refusal list[] = {
 		{ADDRESS, MOUNT("a", "\"/dev/vg-a/mail\"", "\"/srv\"") ", " GROUP("vg-a") ",",
 		 "the volume group 'vg-a' comes after '/dev/vg-a/mail'",
-		 "put it before that filesystem", 0},
+		 "put the volume group first", 0},
 		{ADDRESS,
 		 MOUNT("a", "\"/dev/mapper/vg--a-mail\"", "\"/srv\"") ", " GROUP("vg-a") ",",
 		 "the volume group 'vg-a' comes after '/dev/mapper/vg--a-mail'",
-		 "put it before that filesystem", 0},
+		 "put the volume group first", 0},
 		{STACK, "stack = ( " GROUP("vgdisks") ",",
-		 "below DRBD it must be active on every node", "take it out", DRBD},
+		 "a volume group below DRBD must be active on every node",
+		 "remove it from the stack", DRBD},
 	};
 
 	(void)state;
@@ -154,14 +154,14 @@ static void a_disk_may_be_several_resources(void **state)
 	static const struct refusal list[] = {
 		{DRBD, DISK("[ \"data\", \"log\", \"data\" ]") ",", "'resource' has 'data' twice",
 		 "remove one", 0},
-		{DRBD, DISK("( \"data\", 5 )") ",", "is a number", "must be a text in quotes", 0},
+		{DRBD, DISK("( \"data\", 5 )") ",", "is a number", "must be a string in quotes", 0},
 		{DRBD, DISK("[ ]") ",", "must be a list with at least one element",
 		 "write \"r0\" or [ \"r0\", \"r1\" ]", 0},
 		{DRBD,
 		 DISK("[ \"1\", \"2\", \"3\", \"4\", \"5\", \"6\", \"7\", \"8\", \"9\" ]") ",",
 		 "'resource' has 9 elements", "at most 8 are allowed", 0},
 		{SERVICES_END, ANOTHER("b", "\"braavos\"", DISK("[ \"log\", \"optzimbra\" ]")),
-		 "both use 'optzimbra'", "each thing may be used once", 0},
+		 "both use 'optzimbra'", "only one resource may use it", 0},
 	};
 	const char *log;
 
@@ -177,27 +177,27 @@ static void two_services_that_would_fight_are_refused(void **state)
 {
 	static const struct refusal list[] = {
 		{SERVICES_END, ANOTHER("zimbra", "\"astapor\"", ADDRESS_OF("a", "10.0.0.9/8")),
-		 "the service 'zimbra' is there twice", "give one another name", 0},
+		 "duplicate service name 'zimbra'", "rename one service", 0},
 		{SERVICES_END, ANOTHER("b", "\"astapor\"", ADDRESS_OF("a", "172.17.18.190/8")),
 		 "'a' of service 'b' and 'address' of service 'zimbra' both use '172.17.18.190'",
-		 "each thing may be used once", 0},
+		 "only one resource may use it", 0},
 		/* An address fights from any node. */
 		{SERVICES_END, ANOTHER("b", "\"volantis\"", ADDRESS_OF("a", "172.17.18.190/8")),
-		 "both use '172.17.18.190'", "each thing may be used once", 0},
+		 "both use '172.17.18.190'", "only one resource may use it", 0},
 		{SERVICES_END,
 		 ANOTHER("b", "\"braavos\"", "{ type = \"drbd\"; resource = \"optzimbra\"; }"),
-		 "both use 'optzimbra'", "each thing may be used once", 0},
+		 "both use 'optzimbra'", "only one resource may use it", 0},
 		{SERVICES_END, ANOTHER("b", "\"volantis\", \"braavos\"", "{ type = \"zimbra\"; }"),
-		 "both use '/opt/zimbra'", "each thing may be used once", 0},
+		 "both use '/opt/zimbra'", "only one resource may use it", 0},
 		{SERVICES_END,
 		 ANOTHER("b", "\"astapor\"", MOUNT("m", "\"/dev/sdx\"", "\"/opt/zimbra\"")),
-		 "both use '/opt/zimbra'", "each thing may be used once", 0},
+		 "both use '/opt/zimbra'", "only one resource may use it", 0},
 		/* Only on one of the nodes. */
 		{SERVICES_END,
 		 ANOTHER("b", "\"astapor\", \"braavos\"",
 			 MOUNT("m", "\"/dev/sdx\"",
 			       "{ astapor = \"/srv\"; braavos = \"/opt/zimbra\"; }")),
-		 "both use '/opt/zimbra'", "each thing may be used once", 0},
+		 "both use '/opt/zimbra'", "only one resource may use it", 0},
 	};
 
 	(void)state;
@@ -226,10 +226,10 @@ static void fencing_is_of_a_node_that_serves(void **state)
 {
 	static const struct refusal list[] = {
 		{FENCE_ASTAPOR, "{ node = \"nobody\"; agent = \"fence_ipmilan\"; },",
-		 "fencing is given for 'nobody', which no service names in its 'nodes'",
+		 "fencing is configured for 'nobody', but no service lists that node in 'nodes'",
 		 "correct the name or remove the entry", 0},
 		{FENCE_ASTAPOR, "{ node = \"Astapor\"; agent = \"fence_ipmilan\"; },",
-		 "fencing is given for 'Astapor'", "correct the name or remove the entry", 0},
+		 "fencing is configured for 'Astapor'", "correct the name or remove the entry", 0},
 	};
 
 	(void)state;
@@ -243,12 +243,13 @@ static void fencing_is_of_a_node_that_serves(void **state)
 static void a_node_has_several_agents_but_none_twice(void **state)
 {
 	static const struct refusal list[] = {
-		{FENCE_ASTAPOR, TWO_AGENTS("", ""), "fencing for 'astapor' is there twice",
+		{FENCE_ASTAPOR, TWO_AGENTS("", ""), "duplicate fencing entry for 'astapor'",
 		 "remove one", 0},
 		{FENCE_ASTAPOR,
 		 TWO_AGENTS("options = { ip = \"10.0.0.1\"; plug = 1; };",
 			    "level = 2; options = { plug = 1; ip = \"10.0.0.1\"; };"),
-		 "is there twice, with the same agent and options", "remove one", 0},
+		 "duplicate fencing entry for 'astapor' with the same agent and options",
+		 "remove one", 0},
 	};
 
 	(void)state;
@@ -312,19 +313,19 @@ static void an_option_of_an_agent_is_one_plain_value(void **state)
 		{FENCE_ASTAPOR, OPTIONS("action = \"on\";"), "'action' is set by zcsmgr itself",
 		 "remove it from 'options'", 0},
 		{FENCE_ASTAPOR, OPTIONS("plug = 2.5;"), "'plug' is a number",
-		 "it must be a text in quotes, a whole number, true or false", 0},
+		 "it must be a string in quotes, a whole number, true or false", 0},
 		{FENCE_ASTAPOR, OPTIONS("plug = { a = 1; };"), "'plug' is a group in braces",
-		 "it must be a text in quotes, a whole number, true or false", 0},
+		 "it must be a string in quotes, a whole number, true or false", 0},
 		{FENCE_ASTAPOR, OPTIONS("plug = ( 1 );"), "'plug' is a list",
-		 "it must be a text in quotes, a whole number, true or false", 0},
+		 "it must be a string in quotes, a whole number, true or false", 0},
 		{FENCE_ASTAPOR, OPTIONS("plug = [ 1 ];"), "'plug' is a list",
-		 "it must be a text in quotes, a whole number, true or false", 0},
+		 "it must be a string in quotes, a whole number, true or false", 0},
 		{FENCE_ASTAPOR, OPTIONS("username = \"\";"), "'username' is empty",
 		 "give it a value or leave it out", 0},
 		{FENCE_ASTAPOR, OPTIONS("username = \"a\\nb\";"),
 		 "'username' has a control character (0x0a)", "remove it", 0},
 		{FENCE_ASTAPOR, OPTIONS("username = \"a\"; username = \"a\";"),
-		 "a key is given twice in one group", "remove one", 0},
+		 "duplicate key in a group", "remove one", 0},
 		{FENCE_ASTAPOR, OPTIONS(LONG_NAME "4 = 1;"),
 		 "the option 'n1234567890123456789...' is too long",
 		 "at most 63 characters are allowed", 0},

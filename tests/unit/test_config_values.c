@@ -80,8 +80,8 @@ static void no_number_takes_a_value_of_another_type(void **state)
 	static const struct {
 		const char *value, *offends;
 	} others[] = {
-		{"\"60\"", "is a text"},
-		{"\"60 s\"", "is a text"},
+		{"\"60\"", "is a string"},
+		{"\"60 s\"", "is a string"},
 		{"true", "is true"},
 		{"False", "is false"},
 		{"{ seconds = 60; }", "is a group in braces"},
@@ -108,7 +108,7 @@ static bool number_is_refused(const struct number *number, const char *value)
 		snprintf(cure, sizeof(cure), "a whole number from %g to %g", number->lowest,
 			 number->highest);
 	else
-		snprintf(cure, sizeof(cure), "in seconds, from %g to %g", number->lowest,
+		snprintf(cure, sizeof(cure), "a number of seconds from %g to %g", number->lowest,
 			 number->highest);
 	return value_is_refused(&number->place, value, offends, cure);
 }
@@ -215,10 +215,10 @@ static void what_is_true_or_false_is_nothing_else(void **state)
 	static const struct {
 		const char *value, *offends;
 	} others[] = {
-		{"\"true\"", "is a text"}, {"\"no\"", "is a text"},
-		{"1", "is a number"},	   {"0", "is a number"},
-		{"0.5", "is a number"},	   {"{ }", "is a group in braces"},
-		{"( true )", "is a list"}, {"[ true ]", "is a list"},
+		{"\"true\"", "is a string"}, {"\"no\"", "is a string"},
+		{"1", "is a number"},	     {"0", "is a number"},
+		{"0.5", "is a number"},	     {"{ }", "is a group in braces"},
+		{"( true )", "is a list"},   {"[ true ]", "is a list"},
 	};
 	unsigned wrong = 0;
 
@@ -286,13 +286,12 @@ static void no_text_takes_a_value_of_another_type(void **state)
 			    !strstr(others[j].offends, "list")) /* of DRBD resources */
 				wrong += !value_is_refused(&texts[i].place, others[j].value,
 							   others[j].offends,
-							   "must be a text in quotes");
+							   "must be a string in quotes");
 		if (!texts[i].per_node)
-			wrong += !value_is_refused(&texts[i].place,
-						   "{ astapor = \"a\"; braavos = \"b\"; }",
-						   "is a group in braces",
-						   "must be one text in quotes, the same for every "
-						   "node");
+			wrong += !value_is_refused(
+				&texts[i].place, "{ astapor = \"a\"; braavos = \"b\"; }",
+				"is a group in braces",
+				"must be one string in quotes, the same for every node");
 	}
 	assert_int_equal(wrong, 0);
 }
@@ -332,15 +331,15 @@ static void a_text_per_node_is_right_for_every_node(void **state)
 		const char *value, *key, *offends, *cure;
 	} wrong_groups[] = {
 		{"{ braavos = \"/b\"; }", NULL, "has no value for node 'astapor'",
-		 "add one for every node of the service, or write one text for all"},
+		 "add one for every node of the service, or use one string for all nodes"},
 		{"{ astapor = \"/a\"; }", NULL, "has no value for node 'braavos'",
-		 "add one for every node of the service, or write one text for all"},
+		 "add one for every node of the service, or use one string for all nodes"},
 		{"{ astapor = \"/a\"; braavos = \"/b\"; volantis = \"/c\"; }", "volantis",
-		 "is not among the nodes of service 'zimbra'", "use the names in its 'nodes'"},
+		 "is not a node of service 'zimbra'", "use the names in its 'nodes'"},
 		{"{ astapor = 1; braavos = \"/b\"; }", "astapor", "is a number",
-		 "must be a text in quotes"},
+		 "must be a string in quotes"},
 		{"{ astapor = \"/a\"; braavos = { braavos = \"/b\"; }; }", "braavos", "is a group",
-		 "must be one text in quotes"},
+		 "must be one string in quotes"},
 		{"{ astapor = \"/a\"; braavos = \"\"; }", "braavos", "is empty", "give it a value"},
 	};
 	unsigned wrong = 0;
@@ -379,10 +378,11 @@ static void a_group_without_any_value_is_answered_by_what_it_needs(void **state)
 			 nodes[i]);
 		snprintf(offends, sizeof(offends), "'interface' has no value for node '%s'",
 			 nodes[i]);
-		wrong += !is_text_refused(text, strlen(text), 2, offends,
-					  i == 0 ? "; add one for every node of the service"
-						 : ", and such a name cannot be a key; begin it "
-						   "with a letter and leave out dots");
+		wrong += !is_text_refused(
+			text, strlen(text), 2, offends,
+			i == 0 ? "; add one for every node of the service"
+			       : ", and that name is not a valid key; rename the node (in "
+				 "corosync.conf too) to start with a letter and have no dots");
 	}
 	assert_int_equal(wrong, 0);
 }

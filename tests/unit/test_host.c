@@ -119,8 +119,8 @@ static void different_ids_break_a_takeover(void **state)
 		" 'braavos': {'facts': {'user.zimbra': '997:998', 'group.postdrop': ''}},"
 		" 'volantis': {'facts': {'user.zimbra': '998:998'}}}");
 	assert_int_equal(json_array_size(findings), 2);
-	expect(0, "error! ids of user zimbra: 998:998 on astapor, volantis, 997:998 on braavos: ");
-	expect(1, "error! id of group postdrop: 90 on astapor, none on braavos: ");
+	expect(0, "error! ids of user zimbra: 998:998 on astapor, volantis, 997:998 on braavos. ");
+	expect(1, "error! id of group postdrop: 90 on astapor, none on braavos. ");
 }
 
 static void a_user_who_is_missing_breaks_a_takeover(void **state)
@@ -129,7 +129,7 @@ static void a_user_who_is_missing_breaks_a_takeover(void **state)
 	compare("{'astapor': {'facts': {'user.postgres': '109:117', 'all.users': 'yes'}},"
 		" 'braavos': {'facts': {'all.users': 'yes'}}, 'volantis': {'facts': {}}}");
 	assert_int_equal(json_array_size(findings), 1);
-	expect(0, "error! ids of user postgres: 109:117 on astapor, none on braavos: the files");
+	expect(0, "error! ids of user postgres: 109:117 on astapor, none on braavos. Files");
 }
 
 static void a_finding_about_a_file_does_not_show_its_digest(void **state)
@@ -138,9 +138,12 @@ static void a_finding_about_a_file_does_not_show_its_digest(void **state)
 	compare("{'astapor': {'facts': {'file.sudoers': 'aa', 'file.crontab': 'bb'}},"
 		" 'braavos': {'facts': {'file.sudoers': '', 'file.crontab': 'cc'}}}");
 	assert_int_equal(json_array_size(findings), 2);
-	expect(0, "error! sudoers of the suite: missing on braavos: ");
-	expect(1, "warning crontab of the suite's user: that of astapor differs from that of "
-		  "braavos: ");
+	expect(0, "error! sudoers of the suite: missing on braavos. ");
+	expect(1, "warning crontab of the suite's user: differs between astapor and braavos. ");
+	compare("{'lys': {'facts': {'file.crontab': ''}}, 'astapor': {'facts': {'file.crontab': "
+		"'bb'}}, 'braavos': {'facts': {'file.crontab': 'cc'}}}");
+	expect(0, "warning crontab of the suite's user: differs between astapor and braavos; "
+		  "missing on lys. ");
 }
 
 /* With different keys, all digests differ. */
@@ -150,7 +153,7 @@ static void files_are_not_compared_without_a_common_key(void **state)
 	compare("{'astapor': {'facts': {'file.authkey': 'aa', 'file.crontab': 'bb'}},"
 		" 'braavos': {'facts': {'file.authkey': '', 'file.crontab': 'cc'}}}");
 	assert_int_equal(json_array_size(findings), 1);
-	expect(0, "warning /etc/corosync/authkey: missing on braavos: ");
+	expect(0, "warning /etc/corosync/authkey: missing on braavos. ");
 }
 
 static void a_finding_about_a_version_names_the_program(void **state)
@@ -159,8 +162,8 @@ static void a_finding_about_a_version_names_the_program(void **state)
 	compare("{'astapor': {'facts': {'version.corosync': '3.1.7', 'version.zcsmgr': '0.1'}},"
 		" 'braavos': {'facts': {'version.corosync': '3.1.8', 'version.zcsmgr': '0.2'}}}");
 	assert_int_equal(json_array_size(findings), 2);
-	expect(0, "warning version of corosync: 3.1.7 on astapor, 3.1.8 on braavos: ");
-	expect(1, "warning version of zcsmgr: 0.1 on astapor, 0.2 on braavos: ");
+	expect(0, "warning version of corosync: 3.1.7 on astapor, 3.1.8 on braavos. ");
+	expect(1, "warning version of zcsmgr: 0.1 on astapor, 0.2 on braavos. ");
 }
 
 static void all_packages_share_one_finding(void **state)
@@ -172,7 +175,7 @@ static void all_packages_share_one_finding(void **state)
 		"'10'}}}");
 	assert_int_equal(json_array_size(findings), 1);
 	expect(0, "warning packages of the suite: 2 differ: zimbra-core (10.1 on astapor, 10.0 on "
-		  "braavos); zimbra-spell (3 on astapor, none on braavos): install");
+		  "braavos); zimbra-spell (3 on astapor, none on braavos). Install");
 }
 
 static void a_clock_that_is_ahead_is_named(void **state)
@@ -180,7 +183,7 @@ static void a_clock_that_is_ahead_is_named(void **state)
 	(void)state;
 	compare("{'astapor': {'clock': 0.1}, 'braavos': {'clock': 61.2}}");
 	assert_int_equal(json_array_size(findings), 1);
-	expect(0, "warning clock: braavos is 61 s ahead of astapor: ");
+	expect(0, "warning clock: braavos is 61 s ahead of astapor. ");
 }
 
 /* From another version of zcsmgr, or from a compromised machine. */
@@ -192,7 +195,7 @@ static void a_volume_group_is_active_on_one_node_alone(void **state)
 	assert_int_equal(json_array_size(findings), 0);
 	compare("{'astapor': {'facts': {'volumes.vgmail': 'active'}},"
 		" 'braavos': {'facts': {'volumes.vgmail': 'active'}}}");
-	expect(0, "error volume group vgmail: active on astapor, braavos, but only one of them");
+	expect(0, "error volume group vgmail: active on astapor, braavos, but only one node");
 }
 
 static void unknown_facts_are_ignored(void **state)
@@ -210,7 +213,7 @@ static void control_characters_of_other_hosts_are_removed(void **state)
 	(void)state;
 	compare("{'astapor': {'facts': {'user.x\\nERROR': '\\u001b[2J'}},"
 		" 'braavos': {'facts': {'user.x\\nERROR': 'b'}}}");
-	expect(0, "error! ids of user x ERROR:  [2J on astapor, b on braavos: ");
+	expect(0, "error! ids of user x ERROR:  [2J on astapor, b on braavos. ");
 }
 
 int main(void)

@@ -97,7 +97,7 @@ static void what_resets_nothing_is_refused_in_words(void **state)
 	assert_non_null(strstr(text, "/dev/watchdog only raises an alarm"));
 	tell("options", "0x8080\n");
 	assert_false(resets());
-	assert_non_null(strstr(text, "stops when the program dies that feeds it"));
+	assert_non_null(strstr(text, "is disarmed when the process that feeds it dies"));
 	/* Then it stops for nobody. */
 	tell("nowayout", "1\n");
 	assert_true(watchdog_device_never_stops("/dev/watchdog"));

@@ -23,13 +23,13 @@ static void check_cgroups(struct check *check)
 
 	if (cgroup_tree_look(why, sizeof(why)) == 0)
 		check_report_add(check, FINDING_OK, "cgroups",
-				 "everything that a child starts can be found and killed");
+				 "available: zcsmgr can find and kill every process that an "
+				 "operation starts");
 	else
-		check_report_add(
-			check, FINDING_WARNING, "cgroups",
-			"%s: if a child hangs, what it has started is found only if it stayed in "
-			"the child's session; mount a cgroup hierarchy that can be written to",
-			why);
+		check_report_add(check, FINDING_WARNING, "cgroups",
+				 "%s. If an operation hangs, zcsmgr can kill only the processes "
+				 "that stayed in its session. Mount a writable cgroup hierarchy",
+				 why);
 }
 
 static int refuse(struct check *check, const char *path, const char *text)
@@ -57,13 +57,13 @@ static void check_all(struct check *check)
 {
 	if (!check_file(check))
 		return;
-	check_report_add(check, FINDING_OK, check->config->path, "%u service%s, read as node %s",
-			 check->config->service_count, check->config->service_count == 1 ? "" : "s",
-			 check->node);
+	check_report_add(check, FINDING_OK, check->config->path,
+			 "valid, %u service%s; checking as node %s", check->config->service_count,
+			 check->config->service_count == 1 ? "" : "s", check->node);
 	if (geteuid() != 0)
-		check_report_add(
-			check, FINDING_WARNING, "check",
-			"not run by root: what follows may be wrong where only root can look");
+		check_report_add(check, FINDING_WARNING, "check",
+				 "not running as root, so the results below may be wrong. Run "
+				 "`zcsmgr check` as root");
 	check_services(check);
 	check_managers(check);
 	check_corosync(check);

@@ -108,8 +108,8 @@ void check_address(struct check *check)
 		return;
 	snprintf(object, sizeof(object), CHECK_ADDRESS " %s", check->address);
 	check_report_add(check, FINDING_ERROR, object,
-			 "no other node can reach corosync there, so each stays alone; take the "
-			 "line with %s and this host's name out of /etc/hosts, or write addresses "
-			 "into corosync.conf in place of names, and restart corosync",
+			 "Corosync uses a loopback address, so no other node can reach this one. "
+			 "Remove the line with %s and this host's name from /etc/hosts, or use IP "
+			 "addresses instead of names in corosync.conf. Then restart Corosync",
 			 check->address);
 }

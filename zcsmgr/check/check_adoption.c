@@ -44,11 +44,13 @@ static void tell(int fd, const struct question *question, const struct found *fo
 
 	if (found->up == question->service->resource_count) {
 		snprintf(record.text, sizeof(record.text),
-			 "it runs here, and zcsmgr takes it over untouched when it starts");
+			 "already running on this node; when zcsmgr starts, it adopts the service "
+			 "without a restart");
 	} else {
 		record.value = FINDING_ERROR;
 		snprintf(record.text, sizeof(record.text),
-			 "only a part of it is up here, and zcsmgr stops that when it starts: %s",
+			 "only partly running on this node, so zcsmgr will stop the service when "
+			 "it starts: %s",
 			 found->missing);
 	}
 	process_send(fd, &record);

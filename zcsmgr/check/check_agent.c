@@ -14,9 +14,8 @@
 #include "text.h"
 
 #define PROVES_NOTHING                                                                             \
-	", which does not prove it off, so zcsmgr does not rely on it; use an agent that "         \
-	"switches "                                                                                \
-	"the node's power: of its BMC, its power supplies or its hypervisor"
+	". That does not prove that the node is powered off, so zcsmgr does not rely on this "     \
+	"agent. Use an agent for the node's BMC, PDUs or hypervisor"
 
 /* ---- what it is ----------------------------------------------------------------------------- */
 
@@ -28,13 +27,15 @@ static const char *judge_kind(const struct fencing_config *fencing, const struct
 	if (kind->fabric)
 		return agent_kind_fabric;
 	if (fencing->reboot)
-		return kind->reboot ? NULL : "has no action `reboot`; remove action = \"reboot\"";
+		return kind->reboot
+			       ? NULL
+			       : "does not support the action `reboot`; remove action = \"reboot\"";
 	if (!kind->off)
-		return "has no action `off`, by which it would prove the node off; add action = "
-		       "\"reboot\"";
+		return "does not support the action `off`, which is needed to confirm a power-off; "
+		       "add action = \"reboot\"";
 	return kind->status ? NULL
-			    : "has no action `status`, by which it would prove the node off; add "
-			      "action = \"reboot\"";
+			    : "does not support the action `status`, which is needed to confirm a "
+			      "power-off; add action = \"reboot\"";
 }
 
 /* ---- in a child, since it may hang ---------------------------------------------------------- */
@@ -80,18 +81,18 @@ static void say_on(int fd, const struct question *question, uint64_t answer_ms)
 	double seconds = (double)answer_ms / 1000;
 
 	if (needed_ms <= question->delay_ms || strcmp(fencing->node, question->node) == 0)
-		say(fd, FINDING_OK, "%s answers that the node is on, within %.1f s", fencing->agent,
+		say(fd, FINDING_OK, "%s reports power on (answered in %.1f s)", fencing->agent,
 		    seconds);
 	else if (delay_s > CONFIG_DELAY_MAX_S)
 		say(fd, FINDING_WARNING,
-		    "%s answers that the node is on, but needs %.1f s for that, which is too slow "
-		    "for any fencing_delay; look at the board, and at the way to it",
+		    "%s reports power on, but took %.1f s to answer, too slow for any "
+		    "fencing_delay. Check the fence device and the network path to it",
 		    fencing->agent, seconds);
 	else
 		say(fd, FINDING_WARNING,
-		    "%s answers that the node is on, but needs %.1f s for that; when two nodes "
-		    "lose each other, the one with the service may be too late and lose its "
-		    "power: set fencing_delay = %u on all nodes",
+		    "%s reports power on, but took %.1f s to answer. In a network partition the "
+		    "active node may lose the fence race and be powered off. Set fencing_delay = "
+		    "%u on all nodes",
 		    fencing->agent, seconds, (unsigned)delay_s);
 }
 
@@ -107,20 +108,20 @@ static void ask_status(int fd, void *data)
 
 	if (status < 0) {
 		agent_input_command(fencing, "status", command, sizeof(command));
-		say(fd, FINDING_ERROR, "%s%s%s%s", text, *command ? "; try it by hand: `" : "",
+		say(fd, FINDING_ERROR, "%s%s%s%s", text, *command ? "; to debug, run `" : "",
 		    command, *command ? "`" : "");
 		answer.value = AGENT_FAILS;
 	} else if (status == 1) {
 		say_on(fd, question, answer_ms);
 	} else if (strcmp(fencing->node, question->node) == 0) {
 		say(fd, FINDING_ERROR,
-		    "%s answers that this node is off, so it asks about another machine; correct "
-		    "the address, plug or port in its options",
+		    "%s reports that this node is powered off, so it controls the wrong machine. "
+		    "Correct the address, plug or port in its options",
 		    fencing->agent);
 	} else {
 		say(fd, FINDING_WARNING,
-		    "%s answers that the node is off, within %.1f s; if %s is running, the agent "
-		    "asks about another machine: correct the address, plug or port in its options",
+		    "%s reports power off (answered in %.1f s). If %s is running, the agent "
+		    "controls the wrong machine: correct the address, plug or port in its options",
 		    fencing->agent, (double)answer_ms / 1000, fencing->node);
 	}
 	process_send(fd, &answer);
@@ -138,9 +139,9 @@ static void ask_kind(int fd, void *data)
 		    kind.fabric ? PROVES_NOTHING : "");
 	else if (fencing->reboot && kind.answer == AGENT_TELLS && !agent_kind_only_reboots(&kind))
 		say(fd, FINDING_ERROR,
-		    "`reboot` may succeed before the power is cut; %s can prove the node off by "
-		    "`off` and `status`, which are called all the same: remove action = "
-		    "\"reboot\", and 'method' from the options",
+		    "`reboot` may report success before the power is off. %s supports `off` and "
+		    "`status`, so zcsmgr uses those instead. Remove action = \"reboot\", and "
+		    "remove 'method' from the options",
 		    fencing->agent);
 	if (wrong)
 		answer.value = AGENT_FAILS;
@@ -148,7 +149,8 @@ static void ask_kind(int fd, void *data)
 		answer.value = HAS_STATUS;
 	else
 		say(fd, FINDING_OK,
-		    "%s cannot be asked whether it works; try it with `zcsmgr fence %s`",
+		    "%s has no `status` action, so it was not tested. To test it, run `zcsmgr "
+		    "fence %s` (this reboots the node)",
 		    fencing->agent, fencing->node);
 	process_send(fd, &answer);
 }
@@ -188,8 +190,8 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 	name_object(check->config, fencing, object, sizeof(object));
 	if (!config_guard_program(fencing->agent, place, sizeof(place))) {
 		check_report_add(check, FINDING_ERROR, object,
-				 "others than root may write to %s, and can so make root run "
-				 "anything as %s; `chown root:root %s && chmod go-w %s`",
+				 "%s is writable by non-root users, who could replace %s and run "
+				 "any program as root. Run `chown root:root %s && chmod go-w %s`",
 				 place, fencing->agent, place, place);
 		return AGENT_FAILS;
 	}

@@ -14,11 +14,11 @@ static void check_copied(struct check *check, const char *object,
 		if (strcmp(other->node, fencing->node) != 0 &&
 		    strcmp(other->agent, fencing->agent) == 0 &&
 		    memcmp(other->options, fencing->options, sizeof(other->options)) == 0)
-			check_report_add(check, FINDING_ERROR, object,
-					 "%s has the same options as for %s, and would switch off "
-					 "the same machine; correct the address, plug or port in "
-					 "them",
-					 fencing->agent, other->node);
+			check_report_add(
+				check, FINDING_ERROR, object,
+				"%s has the same options as for %s, so it would power off the same "
+				"machine. Correct the address, plug or port in the options",
+				fencing->agent, other->node);
 }
 
 /* The agent waits for so long after it has switched, and for its device to react. */
@@ -33,8 +33,8 @@ static void check_waits(struct check *check, const char *object,
 			seconds += strtod(fencing->options[i].value, NULL);
 	if (seconds * 1000 >= fencing->timeout_ms)
 		check_report_add(check, FINDING_WARNING, object,
-				 "%s may wait %.0f s by its options power_wait and power_timeout, "
-				 "but is killed after %u s; set a longer 'timeout'",
+				 "%s may wait %.0f s (power_wait + power_timeout), but zcsmgr "
+				 "kills it after %u s. Set a longer 'timeout'",
 				 fencing->agent, seconds, fencing->timeout_ms / 1000);
 }
 
@@ -46,14 +46,15 @@ static void check_told(struct check *check, const char *object,
 		const char *why = agent_input_withheld(name);
 
 		if (why && why[0] && strcmp(value, "0") != 0)
-			check_report_add(check, FINDING_ERROR, object,
-					 "%s is not told its option '%s': %s; remove it",
-					 fencing->agent, name, why);
+			check_report_add(
+				check, FINDING_ERROR, object,
+				"%s does not receive the option '%s': %s. Remove the option",
+				fencing->agent, name, why);
 		else if (!why && !agent_input_arrives(value))
 			check_report_add(check, FINDING_ERROR, object,
-					 "the option '%s' has blanks or quotes around its value, "
-					 "which %s may drop; remove them, or choose another value "
-					 "if they belong to it",
+					 "option '%s' has spaces or quotes around its value, which "
+					 "%s may strip. Remove them; if they are part of the "
+					 "value, choose another value",
 					 name, fencing->agent);
 	}
 }

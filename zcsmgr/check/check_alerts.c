@@ -13,24 +13,22 @@ static void check_command(struct check *check, const struct alert_config *alert)
 
 	if (stat(command, &found) != 0)
 		check_report_add(check, FINDING_ERROR, command,
-				 "it is missing here, so this node cannot tell its alerts; put it "
-				 "on every node, or remove it from 'alerts'");
+				 "alert command not found, so this node cannot send its alerts. "
+				 "Install it on every node, or remove it from 'alerts'");
 	else if (!S_ISREG(found.st_mode) || !(found.st_mode & S_IXUSR))
 		check_report_add(check, FINDING_ERROR, command,
-				 "it is no program, so this node cannot tell its alerts; `chmod "
-				 "755 %s`",
+				 "alert command is not an executable file, so this node cannot "
+				 "send its alerts. Run `chmod 755 %s`",
 				 command);
 	else if (!config_guard_path(command, place, sizeof(place)))
 		check_report_add(check, FINDING_ERROR, command,
-				 "others than root may write to %s, and can so make root run "
-				 "anything; `chown root:root %s && chmod go-w %s`",
+				 "%s is writable by non-root users, who could run any program as "
+				 "root. Run `chown root:root %s && chmod go-w %s`",
 				 place, place, place);
 	else
 		check_report_add(check, FINDING_OK, command,
-				 "it is told of each %s in the journal%s; `zcsmgr alert-test` "
-				 "tries it",
-				 alert->level,
-				 alert->level[0] == 'e' ? "" : ", and of what is worse");
+				 "receives events of level %s%s; test it with `zcsmgr alert-test`",
+				 alert->level, alert->level[0] == 'e' ? "" : " and above");
 }
 
 void check_alerts(struct check *check)

@@ -64,12 +64,12 @@ static void tell_how_it_ended(struct process *process, struct asking *asking, bo
 	if (!gone) {
 		process_whereabouts(process, text, sizeof(text));
 		check_report_add(asking->check, FINDING_ERROR, asking->object,
-				 "no answer within %llu s, and SIGKILL does not end it: %s; what "
-				 "was checked hangs in the kernel",
+				 "the check timed out after %llu s and is hung in the kernel; "
+				 "SIGKILL did not end %s",
 				 (unsigned long long)timeout_ms / 1000, text);
 	} else if (process->killed) {
 		check_report_add(asking->check, FINDING_ERROR, asking->object,
-				 "no answer within %llu s: what was checked hangs",
+				 "the check timed out after %llu s and was killed",
 				 (unsigned long long)timeout_ms / 1000);
 	} else if (asking->outcome < 0) {
 		process_describe(process, text, sizeof(text));
@@ -87,8 +87,8 @@ int check_child_run(struct check *check, const char *object, void (*run)(int fd,
 	bool gone;
 
 	if (process_start(&process, &task) != 0) {
-		check_report_add(check, FINDING_ERROR, object, "no child process: %s",
-				 strerror(errno));
+		check_report_add(check, FINDING_ERROR, object,
+				 "not checked: cannot start a child process: %s", strerror(errno));
 		return -1;
 	}
 	process_go(&process);

@@ -24,17 +24,16 @@ static void compare_nodes(struct check *check, const struct cluster_info *info)
 
 		for (unsigned j = 0; j < service->node_count; j++)
 			if (!has_node(info, service->nodes[j]))
-				check_report_add(
-					check, FINDING_ERROR, "corosync",
-					"its node list has no '%s', which service '%s' names in "
-					"'nodes'; give the node that name in corosync.conf, or "
-					"correct 'nodes'",
-					service->nodes[j], service->name);
+				check_report_add(check, FINDING_ERROR, "corosync",
+						 "node '%s' of service '%s' is not in Corosync's "
+						 "nodelist. Give the node that name in "
+						 "corosync.conf, or correct 'nodes' in zcsmgr.conf",
+						 service->nodes[j], service->name);
 	}
 	if (!has_node(info, check->node))
 		check_report_add(
 			check, FINDING_WARNING, "corosync",
-			"its node list has no '%s', the name by which this node was checked",
+			"this node was checked as '%s', but Corosync's nodelist has no such name",
 			check->node);
 }
 
@@ -45,20 +44,20 @@ static void judge_votes(struct check *check, const struct cluster_info *info)
 		enum finding finding;
 		const char *text;
 	} of_device[] = {
-		[CLUSTER_DEVICE_VOTES] = {FINDING_OK, "it votes, as seen from here"},
-		[CLUSTER_DEVICE_LOST] = {FINDING_ERROR,
-					 "its vote is missing: this node has no contact with it, "
-					 "or it votes for others; check corosync-qnetd at "
-					 "quorum.device.net.host"},
+		[CLUSTER_DEVICE_VOTES] = {FINDING_OK, "connected, and votes for this node"},
+		[CLUSTER_DEVICE_LOST] =
+			{FINDING_ERROR,
+			 "no vote: unreachable from this node, or voting for another partition. "
+			 "Check corosync-qnetd on the host named in quorum.device.net.host"},
 		[CLUSTER_DEVICE_STOPPED] = {FINDING_ERROR,
-					    "its vote is missing: corosync-qdevice does not run "
-					    "here; `systemctl enable --now corosync-qdevice`"},
+					    "no vote: corosync-qdevice is not running on this "
+					    "node. Run `systemctl enable --now corosync-qdevice`"},
 	};
 
 	for (unsigned i = 0; i < info->node_count; i++)
 		if (info->nodes[i].absent)
 			check_report_add(check, FINDING_WARNING, "corosync",
-					 "%s is not in the cluster now, so its vote is missing",
+					 "%s is offline or unreachable, so its vote is missing",
 					 info->nodes[i].name);
 	if (info->qdevice)
 		check_report_add(check, of_device[info->device].finding, "quorum device", "%s",
@@ -117,11 +116,11 @@ void check_corosync(struct check *check)
 	if (check->corosync.node_count > 0)
 		judge(check, &check->corosync);
 	else if (check->without_nodes)
-		check_report_add(check, FINDING_ERROR, "corosync",
-				 "its configuration has no node list; add nodelist { node { name: "
-				 "... } }");
+		check_report_add(
+			check, FINDING_ERROR, "corosync",
+			"corosync.conf has no nodelist. Add nodelist { node { name: ... } }");
 	else
 		check_report_add(check, FINDING_WARNING, "corosync",
-				 "it is not running here, or not ready; node names and quorum were "
-				 "not checked");
+				 "not running on this node, or not ready; node names and quorum "
+				 "were not checked");
 }

@@ -67,7 +67,7 @@ static void tell_delay(struct check *check)
 
 	check_report_add(check, FINDING_OK, "fencing_delay", "%.1f s%s", (double)delay_ms / 1000,
 			 config->fencing_delay_ms != 0 && config->fencing_delay_ms < delay_ms
-				 ? ", since the configured time would be too short"
+				 ? " (raised: the configured value is too short)"
 				 : "");
 }
 

@@ -43,13 +43,16 @@ static bool is_attached(const struct look *look)
 	switch (look->network->attachment) {
 	case ATTACHMENT_NONE:
 		say(look, FINDING_ERROR,
-		    "%s is on no directly attached network, so the setting has no effect here; "
-		    "give the router on the clients' network (`ip route`)",
+		    "%s is not on a directly attached network, so the setting has no effect on "
+		    "this node. Set `gateway` to the router on the clients' network (see `ip "
+		    "route`)",
 		    ip);
 		break;
 	case ATTACHMENT_OWN_ADDRESS:
 		say(look, FINDING_ERROR,
-		    "%s is an address of this node; give the router on the clients' network", ip);
+		    "%s is an address of this node. Set `gateway` to the router on the clients' "
+		    "network",
+		    ip);
 		break;
 	case ATTACHMENT_NOT_ETHERNET:
 		say(look, FINDING_ERROR,
@@ -116,9 +119,9 @@ static void judge_links(const struct look *look)
 			   interface_of(links->addresses[i], other)) != 0)
 			return;
 	say(look, FINDING_WARNING,
-	    "Corosync does not have two links on different networks: if the nodes lose each other "
-	    "and both still reach the gateway, both fence at once and both are powered off; add a "
-	    "ring1_addr on a direct cable, or remove `gateway`");
+	    "Corosync does not have two links on different networks: if the link fails and both "
+	    "nodes still reach the gateway, they fence each other at once and both are powered "
+	    "off. Add a ring1_addr on a direct cable, or remove `gateway`");
 }
 
 static void judge_own_address(const struct look *look)
@@ -155,8 +158,8 @@ static void judge_peer(const struct look *look)
 		else
 			say(look, FINDING_WARNING,
 			    "the peer itself does not answer at %s, so a standby waits for the "
-			    "fencing delay; check its link, and the switch for port isolation or "
-			    "proxy ARP",
+			    "fencing delay. Check the peer's link, and the switch for port "
+			    "isolation or proxy ARP",
 			    links->addresses[i]);
 		return;
 	}
@@ -205,10 +208,12 @@ void check_gateway(struct check *check)
 	if (look.fences || check->corosync.node_count == 0)
 		return;
 	if (has_vip(check->config))
-		check_report_add(check, FINDING_OK, OBJECT,
-				 "it only moves a service off a node that does not reach it: %s",
-				 needs);
+		check_report_add(
+			check, FINDING_OK, OBJECT,
+			"used only to move a service off a node that cannot reach the gateway; %s",
+			needs);
 	else
 		check_report_add(check, FINDING_WARNING, OBJECT,
-				 "has no effect: no service has a VIP, and %s; remove it", needs);
+				 "has no effect: no service has a VIP, and %s. Remove the setting",
+				 needs);
 }

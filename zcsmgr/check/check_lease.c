@@ -27,14 +27,14 @@ static void explain(const struct config *config, const struct corosync_times *ti
 			 cut ? "sync_timeout" : "timeout", cut ? times->sync_ms : times->device_ms);
 	if (cut)
 		snprintf(text, size,
-			 "the nodes may need %llu ms to know who has the majority (token %u ms + "
-			 "consensus %u ms + twice state_interval %u ms%s)",
+			 "Corosync may need %llu ms to establish quorum (token %u ms + consensus "
+			 "%u ms + 2 x state_interval %u ms%s)",
 			 (unsigned long long)cut_ms, times->token_ms, times->consensus_ms,
 			 config->state_interval_ms, qdevice);
 	else
 		snprintf(text, size,
-			 "if corosync stands still for a moment, it is not renewed for up to %llu "
-			 "ms (token %u ms%s + %u ms + 3 times state_interval %u ms)",
+			 "if Corosync stalls, lease renewal may be delayed by up to %llu ms (token "
+			 "%u ms%s + %u ms + 3 x state_interval %u ms)",
 			 (unsigned long long)hang_ms, times->token_ms, qdevice, CONFIG_PROMPT_MS,
 			 config->state_interval_ms);
 }
@@ -47,9 +47,9 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 	char why[256];
 
 	explain(config, &times, why, sizeof(why));
-	snprintf(text, size, "watchdog.lease: %.1f s%s: %s", lease_ms / 1000.0,
+	snprintf(text, size, "watchdog.lease: %.1f s%s; %s", lease_ms / 1000.0,
 		 lease_ms != config->watchdog_lease_ms
-			 ? ", since the configured time would be too short"
+			 ? " (raised: the configured value is too short)"
 			 : "",
 		 why);
 }

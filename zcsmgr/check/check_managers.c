@@ -15,7 +15,7 @@
 #include "host.h"
 #include "proc.h"
 
-#define END "end it, and see that it does not come back"
+#define END "Stop it and disable it"
 
 static const struct manager {
 	const char *name, *unit, *process;
@@ -25,7 +25,8 @@ static const struct manager {
 } managers[] = {
 	{"Pacemaker", "pacemaker.service", "pacemakerd", "/var/lib/pacemaker/cib/cib.xml",
 	 "\"drbd_resource\" value=\"",
-	 "end it as " ZCSMGR_DOC_DIR "/from-pacemaker.md shows, and what it has started runs on"},
+	 "Stop it as described in " ZCSMGR_DOC_DIR
+	 "/from-pacemaker.md, which leaves its resources running"},
 	{"keepalived", "keepalived.service", "keepalived", "/etc/keepalived/{*.conf,*/*.conf}",
 	 NULL, END},
 	{"Heartbeat", "heartbeat.service", "heartbeat",
@@ -120,20 +121,22 @@ static void check_manager(struct check *check, const struct manager *manager, bo
 	bool known = glob(manager->files, GLOB_BRACE, NULL, &files) == 0;
 	char cure[PATH_MAX];
 
-	snprintf(cure, sizeof(cure), runs_now ? "%s" : "`%s`", runs_now ? manager->end : disable);
+	snprintf(cure, sizeof(cure), runs_now ? "%s" : "Run `%s`",
+		 runs_now ? manager->end : disable);
 	for (size_t i = 0; known && !found && i < files.gl_pathc; i++)
 		found = read_file(check, manager, files.gl_pathv[i]);
 	globfree(&files);
 	if (found)
 		check_report_add(check, FINDING_ERROR, CHECK_MANAGER,
-				 "%s %s, and its configuration has the resource '%s' of "
-				 "zcsmgr.conf, too: both would start it, each where it likes; %s",
-				 manager->name, runs_now ? "runs here" : "starts at boot",
+				 "%s %s and also manages resource '%s' of zcsmgr.conf, so the "
+				 "resource could be started on two nodes at once. %s",
+				 manager->name,
+				 runs_now ? "is running on this node" : "starts at boot",
 				 found->name, cure);
 	else if (!known && *disable)
 		check_report_add(check, FINDING_WARNING, CHECK_MANAGER,
-				 "%s starts at boot; unless it manages nothing that zcsmgr does, "
-				 "%s",
+				 "%s starts at boot, and its configuration was not found. %s, "
+				 "unless it shares no resource with zcsmgr",
 				 manager->name, cure);
 }
 

@@ -61,8 +61,8 @@ static void tell_third_vote(struct check *check, const char *unfenced, const cha
 
 	if (check->corosync.node_count == 0) {
 		check_report_add(check, FINDING_WARNING, "mode",
-				 "third vote, but manual if quorum.two_node is set, which corosync "
-				 "does not tell now: check again when it is running");
+				 "third vote, or manual if quorum.two_node is set. Corosync is not "
+				 "available to show which; check again when it is running");
 		return;
 	}
 	if (check->corosync.qdevice)
@@ -71,16 +71,17 @@ static void tell_third_vote(struct check *check, const char *unfenced, const cha
 			 (check->corosync.qdevice_sync_ms + 999) / 1000);
 	check_report_add(
 		check, works && !but[0] ? FINDING_OK : FINDING_WARNING, "mode",
-		"third vote: a node without the majority is reset when its lease ends; its "
-		"services are taken over %llu s after it is lost%s%s%s",
+		"third vote: a node without quorum self-fences when its lease expires; its "
+		"services fail over %llu s after contact is lost%s%s%s",
 		(unsigned long long)(check_lease_takeover_ms(config, &check->corosync) + 999) /
 			1000,
-		late, works ? "" : ", but not from this node while its watchdog fails as above",
+		late,
+		works ? "" : "; but not from this node until its watchdog is fixed (see above)",
 		but);
 	if (config->fencing_count > 0)
 		check_report_add(
 			check, FINDING_WARNING, "mode",
-			"fencing is not used until every node has an agent; add one for: %s",
+			"fencing is not used until every node has a fence agent. Add one for: %s",
 			unfenced);
 }
 
@@ -90,10 +91,9 @@ static void tell_manual(struct check *check, const char *unfenced, const char *b
 
 	check_report_add(check, check->config->fencing_count ? FINDING_ERROR : FINDING_WARNING,
 			 "mode",
-			 "manual: when contact with a node is lost, its services wait until an "
-			 "operator says 'zcsmgr confirm-down'%s. An active node that loses its "
-			 "standby continues alone. For failover without an operator, "
-			 "add fencing for: %s%s",
+			 "manual: when contact with a node is lost, failover waits for `zcsmgr "
+			 "confirm-down`%s. An active node that loses its standby continues alone. "
+			 "For automatic failover, add fencing for: %s%s",
 			 but, unfenced, majority ? "; or a watchdog" : "");
 }
 
@@ -107,16 +107,17 @@ void check_mode(struct check *check, bool all_answer)
 	list(&indispensable, nodes, sizeof(nodes));
 	if (indispensable.count > 0)
 		snprintf(but, sizeof(but),
-			 "; but nothing is taken over from %s, without which the others have no "
+			 "; but no failover is possible from %s: the remaining nodes would lose "
 			 "quorum",
 			 nodes);
 	switch (check_core_mode(check->config, check->corosync.two_node)) {
 	case MODE_FENCING:
-		check_report_add(check, all_answer && !but[0] ? FINDING_OK : FINDING_WARNING,
-				 "mode",
-				 "fencing: when contact with a node is lost, it is switched off, "
-				 "then its services are taken over%s%s",
-				 all_answer ? "" : ", but not while its agent fails as above", but);
+		check_report_add(
+			check, all_answer && !but[0] ? FINDING_OK : FINDING_WARNING, "mode",
+			"fencing: when contact with a node is lost, the node is powered off and "
+			"its services fail over%s%s",
+			all_answer ? "" : "; but not until its fence agent is fixed (see above)",
+			but);
 		break;
 	case MODE_THIRD_VOTE:
 		tell_third_vote(check, agents, but);

@@ -32,12 +32,11 @@ static void take(struct check *check, const json_t *answer)
 
 	if (!answer)
 		check_report_add(check, FINDING_WARNING, "nodes",
-				 "not compared: the daemon does not answer (%s)", strerror(errno));
+				 "not compared: the daemon did not answer (%s)", strerror(errno));
 	else if (strcmp(code, "UNKNOWN_VERB") == 0)
-		check_report_add(
-			check, FINDING_WARNING, "nodes",
-			"not compared: the daemon that runs here is older than this program; "
-			"restart it (systemctl restart zcsmgr: its services keep running)");
+		check_report_add(check, FINDING_WARNING, "nodes",
+				 "not compared: the running daemon is older than this program. Run "
+				 "`systemctl restart zcsmgr` (services keep running)");
 	else if (!findings)
 		check_report_add(check, FINDING_WARNING, "nodes", "not compared: %s",
 				 field_text(answer, "text"));
@@ -55,15 +54,16 @@ void check_nodes(struct check *check, const char *socket)
 	struct control *control = control_connect(socket, SLACK_MS);
 
 	if (!control && (errno == EACCES || errno == EPERM)) {
-		check_report_add(check, FINDING_OK, "nodes",
-				 "only this host was looked at: only root may ask the others");
+		check_report_add(
+			check, FINDING_OK, "nodes",
+			"only this node was checked: checking the other nodes requires root");
 		return;
 	}
 	if (!control) {
 		check_adoption(check);
 		check_report_add(check, FINDING_OK, "nodes",
-				 "only this host was looked at: the others are asked by zcsmgr's "
-				 "daemon, which does not run here");
+				 "only this node was checked: checking the other nodes requires "
+				 "the daemon, which is not running here");
 		return;
 	}
 	if (control_send(control, request) == 0)

@@ -62,11 +62,12 @@ static unsigned seconds(uint64_t ms)
 static void report_lease(struct check *check)
 {
 	check_report_add(check, check->watchdog_works ? FINDING_OK : FINDING_WARNING, OBJECT,
-			 "a node that loses all power, together with its fence device, is replaced "
-			 "after %u s, when its lease and watchdog have run out%s",
+			 "if a node and its fence device lose all power, its services fail over "
+			 "after %u s, when its lease and watchdog have expired%s",
 			 seconds(check_lease_takeover_ms(check->config, &check->corosync)),
-			 check->watchdog_works ? ""
-					       : "; but not this node while its watchdog fails");
+			 check->watchdog_works
+				 ? ""
+				 : "; but not from this node until its watchdog is fixed");
 }
 
 /* Only an agent can prove a node off. bmcs: the nodes that have nothing but their BMC. It is a
@@ -81,30 +82,31 @@ static void report_agents(struct check *check, const char *bmcs)
 	char text[1536] = "";
 
 	if (bmcs[0])
-		text_append(
-			text, sizeof(text),
-			"only the BMC can fence %s, and a server that loses all power takes its "
-			"BMC along. Then, ",
-			bmcs);
+		text_append(text, sizeof(text),
+			    "only the BMC can fence %s, and a BMC loses power together with its "
+			    "server. In that case, ",
+			    bmcs);
 	else
 		text_append(text, sizeof(text),
-			    "survived as long as the node's fence devices keep their power. "
+			    "covered as long as the node's fence devices still have power. "
 			    "Otherwise, ");
 	text_append(text, sizeof(text),
-		    "if that is the active node, failover waits for `zcsmgr confirm-down`");
+		    "if the active node lost power, failover waits for `zcsmgr confirm-down`");
 	if (freezes)
-		text_append(text, sizeof(text),
-			    "; if it is the standby, writes freeze until that command");
+		text_append(
+			text, sizeof(text),
+			"; if the standby did, DRBD suspends writes until you run that command");
 	else if (drbd)
 		text_append(text, sizeof(text),
-			    " (with --accept-loss after %u s); if it is the standby, writes freeze "
-			    "for a little longer than that",
+			    " (with --accept-loss after %u s); if the standby did, DRBD suspends "
+			    "writes for a little longer than that",
 			    seconds(alone_ms));
-	text_append(text, sizeof(text), ". To survive it, add %s%s",
+	text_append(text, sizeof(text), ". To cover this, add %s%s",
 		    two_node ? "a quorum device and a watchdog" : "a watchdog",
 		    bmcs[0] ? ", or PDUs as fencing level 2" : "");
 	if (freezes && two_node)
-		text_append(text, sizeof(text), "; to end the freeze, set continue_alone_after");
+		text_append(text, sizeof(text),
+			    "; to resume writes automatically, set continue_alone_after");
 	check_report_add(check, bmcs[0] && (freezes || !two_node) ? FINDING_WARNING : FINDING_OK,
 			 OBJECT, "%s", text);
 }
@@ -140,10 +142,11 @@ static void report_continue_alone(struct check *check, bool fencing)
 	if (!fencing || !check->corosync.two_node)
 		check_report_add(check, FINDING_WARNING, object,
 				 "has no effect: it applies only with quorum.two_node and a fence "
-				 "agent for both nodes; remove it");
+				 "agent for both nodes. Remove the setting");
 	else if (!has_drbd(config))
-		check_report_add(check, FINDING_WARNING, object,
-				 "has no effect: no service has a DRBD resource; remove it");
+		check_report_add(
+			check, FINDING_WARNING, object,
+			"has no effect: no service has a DRBD resource. Remove the setting");
 	else if (alone_ms > config->continue_alone_ms)
 		check_report_add(check, FINDING_WARNING, object,
 				 "%g s is less than twice the fencing delay, so %g s is used; set "
@@ -154,10 +157,10 @@ static void report_continue_alone(struct check *check, bool fencing)
 		check_report_add(check, FINDING_OK, object, "%g s", (double)alone_ms / 1000);
 	if (fencing && check->corosync.two_node && !check->has_rtc)
 		check_report_add(check, FINDING_WARNING, object,
-				 "the hardware clock (/sys/class/rtc/rtc0) cannot be read, so a "
-				 "standby that is a paused virtual machine may miss that this time "
-				 "is over, and take over with a stale replica; give the machine an "
-				 "RTC, or remove the setting");
+				 "cannot read the hardware clock (/sys/class/rtc/rtc0). If the "
+				 "standby is a virtual machine and is paused, it may not notice "
+				 "that this time has passed, and take over with an outdated "
+				 "replica. Give the machine an RTC, or remove the setting");
 }
 
 void check_power_loss(struct check *check)

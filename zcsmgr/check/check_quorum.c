@@ -63,25 +63,25 @@ static const struct cluster_node *keeps_quorum(const struct cluster_info *info)
 
 static void judge_pair(const struct cluster_info *info, char *text, size_t size)
 {
-	static const char cure[] = "set two_node: 1 with fencing, or add a qdevice";
+	static const char cure[] = "Set two_node: 1 and configure fencing, or add a quorum device";
 	const struct cluster_node *alone = keeps_quorum(info);
 
 	if (!alone) {
 		snprintf(text, size,
-			 "of two nodes, without quorum.two_node and without a qdevice, each loses "
-			 "quorum when the other fails, so nothing is taken over; %s",
+			 "two nodes without quorum.two_node or a quorum device: if either fails, "
+			 "the survivor loses quorum and no failover is possible. %s",
 			 cure);
 		return;
 	}
 	snprintf(text, size,
-		 "of two nodes only %s keeps quorum without the other, by %s: when %s fails, "
-		 "nothing is taken over%s; %s",
+		 "only %s keeps quorum without its peer, because of %s: if %s fails, no failover "
+		 "is possible%s. %s",
 		 alone->name,
 		 alone->votes > info->expected_votes / 2 ? "its votes" : "auto_tie_breaker",
 		 alone->name,
-		 info->two_node_set ? "; two_node is set, but corosync ignores it beside "
-				      "auto_tie_breaker"
-				    : "",
+		 info->two_node_set
+			 ? "; two_node is set, but Corosync ignores it when auto_tie_breaker is on"
+			 : "",
 		 cure);
 }
 
@@ -89,18 +89,18 @@ static bool judge_two_node(const struct config *config, char *text, size_t size)
 {
 	if (check_core_mode(config, true) == MODE_FENCING) {
 		snprintf(text, size,
-			 "two_node: each node keeps quorum without the other, and fencing decides "
-			 "which of them goes on");
+			 "two_node: each node keeps quorum without its peer; in a network "
+			 "partition, fencing decides which node survives");
 		return true;
 	}
 	snprintf(text, size,
-		 "quorum.two_node is set and %s: when the nodes lose each other, both keep quorum, "
-		 "the service stays where it runs, and the other node waits for 'zcsmgr "
-		 "confirm-down'%s",
+		 "quorum.two_node is set and %s: in a network partition both nodes keep quorum, "
+		 "the service stays on the active node, and the standby waits for `zcsmgr "
+		 "confirm-down`%s",
 		 config->fencing_count > 0 ? "not every node has a fence agent"
-					   : "there is no fencing",
-		 config->watchdog_set ? "; watchdog.lease needs a majority: add a qdevice or a "
-					"third node, and take two_node out"
+					   : "no fencing is configured",
+		 config->watchdog_set ? ". watchdog.lease needs a third vote: add a quorum device "
+					"or a witness node, and remove two_node"
 				      : "");
 	return false;
 }
@@ -111,15 +111,15 @@ static void tell_what_is_survived(const struct cluster_info *info, const struct 
 	char device[64] = "";
 
 	if (info->qdevice)
-		snprintf(device, sizeof(device), ", %u of them the quorum device's", votes->device);
-	snprintf(text, size, "quorum is %u of %u votes%s: any one voter may be lost%s%s",
+		snprintf(device, sizeof(device), " (%u from the quorum device)", votes->device);
+	snprintf(text, size,
+		 "quorum is %u of %u votes%s: the cluster survives the loss of any one voter%s%s",
 		 votes->quorum, votes->total, device,
-		 info->last_man_standing ? ", and then the next (last_man_standing)" : "",
+		 info->last_man_standing ? ", and then of the next (last_man_standing)" : "",
 		 info->wait_for_all
-			 ? "; but by wait_for_all quorum that was lost is back only when "
-			   "all votes are there at once, so one dead node can keep the "
-			   "services down: remove that line from corosync.conf on every "
-			   "node, and restart corosync"
+			 ? ". But with wait_for_all, lost quorum returns only when all voters are "
+			   "online at once, so one dead node can keep the services down. Remove "
+			   "wait_for_all from corosync.conf on every node, and restart Corosync"
 			 : "");
 }
 
@@ -135,20 +135,19 @@ bool check_quorum(const struct config *config, const struct cluster_info *info, 
 		return false;
 	}
 	if (info->qdevice && !survives(info, &votes, info->node_count)) {
-		snprintf(
-			text, size,
-			"the quorum device has %u of %u votes: when it is lost, all nodes together "
-			"have no quorum; set quorum.device.votes: 1",
-			votes.device, votes.total);
+		snprintf(text, size,
+			 "the quorum device has %u of %u votes: if it fails, the nodes lose quorum "
+			 "even when all are online. Set quorum.device.votes: 1",
+			 votes.device, votes.total);
 		return false;
 	}
 	for (unsigned i = 0; i < info->node_count; i++) {
 		if (survives(info, &votes, i))
 			continue;
 		snprintf(text, size,
-			 "when %s is lost, the others have %u votes, and quorum is %u: nothing is "
-			 "taken over; give each node one vote (quorum_votes), and correct "
-			 "quorum.expected_votes if it is set",
+			 "if %s fails, the remaining nodes have %u votes and quorum needs %u, so "
+			 "no failover is possible. Give each node one vote (quorum_votes), and "
+			 "correct quorum.expected_votes if it is set",
 			 info->nodes[i].name, votes.total - info->nodes[i].votes, votes.quorum);
 		return false;
 	}

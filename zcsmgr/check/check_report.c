@@ -41,7 +41,7 @@ void check_report_add(struct check *check, enum finding finding, const char *obj
 void check_report_waiting(const struct check *check, const char *object, uint64_t left_ms)
 {
 	if (!check->json && isatty(STDERR_FILENO))
-		fprintf(stderr, "...      %s: no answer yet; waiting for %u s at most\n", object,
+		fprintf(stderr, "...      %s: no answer yet; waiting up to %u s\n", object,
 			(unsigned)(left_ms / 1000));
 }
 
@@ -64,7 +64,7 @@ int check_report_end(struct check *check)
 		json_dumpf(check->findings, check->out, JSON_INDENT(2));
 		fputc('\n', check->out);
 	} else if (errors + warnings == 0) {
-		fprintf(check->out, "Everything that was looked at is as it should be.\n");
+		fprintf(check->out, "All checks passed.\n");
 	} else {
 		fprintf(check->out, "%u error%s, %u warning%s.\n", errors, errors == 1 ? "" : "s",
 			warnings, warnings == 1 ? "" : "s");

@@ -50,7 +50,7 @@ static void check_resource(struct check *check, const struct service_config *ser
 	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
 	check_child_run(check, object, validate, &work, VALIDATE_MS);
 	if (json_array_size(check->findings) == before)
-		check_report_add(check, FINDING_OK, object, "nothing is wrong with it");
+		check_report_add(check, FINDING_OK, object, "no problems found");
 }
 
 void check_services(struct check *check)
@@ -63,7 +63,7 @@ void check_services(struct check *check)
 		if (!config_has_node(service, check->node)) {
 			check_report_add(
 				check, FINDING_OK, service->name,
-				"%s is not among its nodes, so its resources are not checked here",
+				"resources not checked: %s is not in the service's 'nodes'",
 				check->node);
 			continue;
 		}
@@ -72,8 +72,7 @@ void check_services(struct check *check)
 			check_resource(check, service, (int)j);
 	}
 	if (!any)
-		check_report_add(
-			check, FINDING_WARNING, check->node,
-			"no service names this node in its 'nodes', so this node never holds one; "
-			"the names there must be those of corosync's node list");
+		check_report_add(check, FINDING_WARNING, check->node,
+				 "no service lists this node in 'nodes', so it will never run one. "
+				 "The names in 'nodes' must match Corosync's nodelist");
 }

@@ -16,16 +16,16 @@ static void find_problem(const char *device, char *problem, size_t size)
 	problem[0] = '\0';
 	if (access(device, W_OK) != 0) {
 		snprintf(problem, size,
-			 "%s: %s; load the module of the machine's watchdog, or softdog: "
-			 "`systemctl enable --now zcsmgr-watchdog@softdog`; without systemd: "
-			 "`echo modprobe softdog >>/etc/default/zcsmgr`, then `service zcsmgr "
-			 "restart`",
+			 "%s: %s. Load the driver of the hardware watchdog, or softdog: `systemctl "
+			 "enable --now zcsmgr-watchdog@softdog`; without systemd: `echo modprobe "
+			 "softdog >>/etc/default/zcsmgr`, then `service zcsmgr restart`",
 			 device, strerror(errno));
 		return;
 	}
 	watchdog_device_holder(device, holder, sizeof(holder));
 	if (holder[0] && strncmp(holder, "zcsmgrd ", 8) != 0)
-		snprintf(problem, size, "%s is in use by %s; end that, or name another watchdog",
+		snprintf(problem, size,
+			 "%s is in use by %s. Stop that program, or set another watchdog.device",
 			 device, holder);
 	else
 		watchdog_device_resets(device, watchdog_device_options(device), problem, size);
@@ -43,11 +43,10 @@ void check_watchdog(struct check *check)
 	if (!check->watchdog_works)
 		check_report_add(check, FINDING_ERROR, "watchdog", "%s", problem);
 	else if (watchdog_device_never_stops(device))
-		check_report_add(
-			check, FINDING_WARNING, "watchdog",
-			"%s cannot be stopped: when zcsmgr is stopped, this node is reset; load "
-			"its module with nowayout=0",
-			device);
+		check_report_add(check, FINDING_WARNING, "watchdog",
+				 "%s cannot be disarmed, so stopping zcsmgr reboots this node. "
+				 "Load the watchdog driver with nowayout=0",
+				 device);
 	else
-		check_report_add(check, FINDING_OK, "watchdog", "%s is there", device);
+		check_report_add(check, FINDING_OK, "watchdog", "%s is available", device);
 }

@@ -24,44 +24,45 @@ static const struct rule {
 	const char *cure;
 } rules[] = {
 	{"user.", "ids of user ", "error", ALWAYS, false,
-	 "the files on the shared disk belong to these numbers; give the user the same ones on "
-	 "every node with usermod and groupmod, where the service does not run"},
+	 "Files on the shared disk are owned by UID and GID. Make them the same on every node: run "
+	 "usermod and groupmod on the standby"},
 	{"group.", "id of group ", "error", ALWAYS, false,
-	 "the files on the shared disk belong to this number; give the group the same one on every "
-	 "node with groupmod, where the service does not run"},
+	 "Files on the shared disk are owned by GID. Make it the same on every node: run groupmod "
+	 "on the standby"},
 	{"groups.", "groups of user ", "warning", NEVER, false,
-	 "add what is missing with usermod -a -G"},
+	 "Add the missing groups with `usermod -a -G`"},
 	{"module.drbd", "DRBD's kernel module", "warning", IF_MISSING, false,
-	 "install the same on every node, for the kernel that runs there"},
-	{"version.", "version of ", "warning", NEVER, false, "install the same on every node"},
+	 "Install the same version on every node, built for the running kernel"},
+	{"version.", "version of ", "warning", NEVER, false,
+	 "Install the same version on every node"},
 	{"boot.", "start at boot of ", "warning", NEVER, false,
-	 "enable it with systemctl enable, or chkconfig"},
+	 "Enable it with `systemctl enable` or `chkconfig`"},
 	{"address.", "address of ", "warning", NEVER, false,
-	 "write all nodes into /etc/hosts on every node, or into DNS"},
+	 "Add all nodes to DNS, or to /etc/hosts on every node"},
 	{"name.", "name of ", "warning", NEVER, false,
-	 "the suite finds itself by that name; write it into /etc/hosts on every node, or into "
-	 "DNS"},
+	 "Zimbra reaches its own components by that name. Add it to DNS, or to /etc/hosts on every "
+	 "node"},
 	{"drbd.", "DRBD resource ", "error", NEVER, true,
-	 "copy its file in /etc/drbd.d, and global_common.conf, to every node; then `drbdadm "
-	 "adjust`"},
+	 "Copy the resource's file in /etc/drbd.d and global_common.conf to every node, then run "
+	 "`drbdadm adjust`"},
 	{"file.corosync.conf", "/etc/corosync/corosync.conf", "error", NEVER, true,
-	 "copy it to every node, then `corosync-cfgtool -R`"},
+	 "Copy the file to every node, then run `corosync-cfgtool -R`"},
 	{"file.zcsmgr.conf", "zcsmgr.conf", "error", NEVER, true,
-	 "copy it to every node, then `zcsmgr reload`"},
+	 "Copy the file to every node, then run `zcsmgr reload`"},
 	{"file.authkey", "/etc/corosync/authkey", "warning", NEVER, true,
-	 "copy that of one node to the others, and restart corosync there"},
+	 "Copy one node's key to the others, and restart Corosync on them"},
 	{"file.sudoers", "sudoers of the suite", "error", IF_MISSING, true,
-	 "without these lines its programs cannot become root; copy the files of the suite in "
-	 "/etc/sudoers.d, or its lines of /etc/sudoers, to every node"},
+	 "Zimbra needs these rules to run commands as root. Copy its files in /etc/sudoers.d, or "
+	 "its lines in /etc/sudoers, to every node"},
 	{"file.limits", "limits of the suite's user", "warning", NEVER, true,
-	 "copy its lines in /etc/security/limits.conf and limits.d to every node"},
+	 "Copy the Zimbra user's lines in /etc/security/limits.conf and limits.d to every node"},
 	{"file.crontab", "crontab of the suite's user", "warning", NEVER, true,
-	 "without it, the suite's logs are not rotated and its reports are not made; copy it with "
-	 "`crontab -u USER -l` and `crontab -u USER FILE`"},
+	 "Without the crontab, Zimbra's logs are not rotated and its reports are not generated. "
+	 "Copy it with `crontab -u USER -l` and `crontab -u USER FILE`"},
 	{"file.syslog", "the suite's lines in rsyslog.conf", "warning", NEVER, true,
-	 "copy them to every node, or run zmsyslogsetup there while it has the service"},
+	 "Copy the lines to every node, or run zmsyslogsetup on each node while it is active"},
 	{"file.logrotate", "/etc/logrotate.d/zimbra", "warning", NEVER, true,
-	 "copy it to every node, or its logs fill the disk"},
+	 "Copy the file to every node, or Zimbra's logs will fill the disk"},
 };
 
 /* ---- the values of one fact ----------------------------------------------------------------- */
@@ -102,12 +103,12 @@ static json_t *find_values(const json_t *hosts, const char *key)
 	return values;
 }
 
-/* Writes "998:998 on astapor, none on braavos", or for digests "that of astapor differs from that
-   of braavos". */
+/* Writes "998:998 on astapor, none on braavos". Digests are not shown: "differs between astapor and
+   braavos; missing on volantis". */
 static void describe(json_t *values, bool secret, char text[TEXT_SIZE])
 {
-	bool missing = json_object_get(values, "") != NULL;
-	const char *value, *before = "that of ";
+	const char *value, *missing = json_string_value(json_object_get(values, ""));
+	bool differs = json_object_size(values) > (missing ? 2 : 1);
 	json_t *nodes;
 
 	text[0] = '\0';
@@ -117,12 +118,12 @@ static void describe(json_t *values, bool secret, char text[TEXT_SIZE])
 		if (!secret)
 			text_join(text, TEXT_SIZE, ", ", "%s on %s", *value ? value : "none",
 				  names);
-		else if (!*value)
-			text_join(text, TEXT_SIZE, ", ", "missing on %s", names);
-		else if (!missing || json_object_size(values) > 2)
-			text_append(text, TEXT_SIZE, "%s%s", before, names);
-		before = strcmp(before, "that of ") == 0 ? " differs from that of " : " and ";
+		else if (*value && differs)
+			text_append(text, TEXT_SIZE, "%s %s", text[0] ? " and" : "differs between",
+				    names);
 	}
+	if (secret && missing)
+		text_join(text, TEXT_SIZE, "; ", "missing on %s", missing);
 }
 
 /* ---- findings ------------------------------------------------------------------------------- */
@@ -169,7 +170,7 @@ static void judge(json_t *findings, const json_t *hosts, const char *key, bool s
 	snprintf(object, sizeof(object), "%s%s", rule->object,
 		 is_family ? key + strlen(rule->key) : "");
 	describe(values, rule->secret, text);
-	finding = host_finding(NULL, rule->finding, object, "%s: %s", text, rule->cure);
+	finding = host_finding(NULL, rule->finding, object, "%s. %s", text, rule->cure);
 	if (rule->breaks == ALWAYS || (rule->breaks == IF_MISSING && json_object_get(values, "")))
 		json_object_set_new(finding, "breaks", json_true());
 	json_array_append_new(findings, finding);
@@ -196,8 +197,8 @@ static void judge_packages(json_t *findings, const json_t *hosts, const json_t *
 		json_array_append_new(
 			findings,
 			host_finding(NULL, "warning", "packages of the suite",
-				     "%u differ: %s%s: install the same on every node", count, list,
-				     count > PACKAGES_NAMED ? "; and others" : ""));
+				     "%u differ: %s%s. Install the same versions on every node",
+				     count, list, count > PACKAGES_NAMED ? "; and others" : ""));
 }
 
 /* A volume group that is active on several nodes at once. Nodes where it is not do not report it.
@@ -216,12 +217,11 @@ static void judge_groups(json_t *findings, const json_t *hosts, const json_t *ke
 		if (strncmp(key, kind, strlen(kind)) != 0 || !nodes || !strchr(nodes, ','))
 			continue;
 		snprintf(object, sizeof(object), "volume group %s", key + strlen(kind));
-		json_array_append_new(
-			findings,
-			host_finding(NULL, "error", object,
-				     "active on %s, but only one of them may write to it: "
-				     "`vgchange -an %s` where the service does not run",
-				     nodes, key + strlen(kind)));
+		json_array_append_new(findings,
+				      host_finding(NULL, "error", object,
+						   "active on %s, but only one node may write to "
+						   "it. Run `vgchange -an %s` on the standby",
+						   nodes, key + strlen(kind)));
 	}
 }
 
@@ -247,12 +247,12 @@ static void judge_clocks(json_t *findings, const json_t *hosts)
 		}
 	}
 	if (most - least > CLOCK_APART_S)
-		json_array_append_new(findings,
-				      host_finding(NULL, "warning", "clock",
-						   "%s is %.0f s ahead of %s: let both use the "
-						   "same time servers (chrony, ntpd or "
-						   "systemd-timesyncd)",
-						   first, most - least, last));
+		json_array_append_new(
+			findings,
+			host_finding(NULL, "warning", "clock",
+				     "%s is %.0f s ahead of %s. Configure the same time servers on "
+				     "both (chrony, ntpd or systemd-timesyncd)",
+				     first, most - least, last));
 }
 
 /* ---- all facts ------------------------------------------------------------------------------ */

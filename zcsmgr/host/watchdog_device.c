@@ -120,11 +120,12 @@ bool watchdog_device_resets(const char *device, uint32_t options, char *problem,
 	if (options & WDIOF_ALARMONLY)
 		why = "only raises an alarm";
 	else if (!(options & WDIOF_MAGICCLOSE) && !watchdog_device_never_stops(device))
-		why = "stops when the program dies that feeds it";
+		why = "is disarmed when the process that feeds it dies";
 	if (why)
-		snprintf(problem, size,
-			 "%s %s, so it does not reset this machine; name another one of "
-			 "/sys/class/watchdog in zcsmgr.conf, or load the module softdog",
-			 device, why);
+		snprintf(
+			problem, size,
+			"%s %s, so this node cannot self-fence. Set watchdog.device in zcsmgr.conf "
+			"to another device (see /sys/class/watchdog), or load the softdog module",
+			device, why);
 	return !why;
 }
