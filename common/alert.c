@@ -65,11 +65,10 @@ static void set_environment(const char *records)
 static void explain(int code, char *text, size_t size)
 {
 	static const char *const endings[] = {
-		[-PROGRAM_NOT_FOUND] = "it cannot be run, or a program that it needs is missing",
-		[-PROGRAM_TIMEOUT] =
-			"it, or a process that it has started, did not end in time and was killed",
-		[-PROGRAM_KILLED] = "it was killed by a signal",
-		[-PROGRAM_ERROR] = "there is no process or no memory for it",
+		[-PROGRAM_NOT_FOUND] = "cannot be executed, or needs a program that is missing",
+		[-PROGRAM_TIMEOUT] = "timed out and was killed (background processes count, too)",
+		[-PROGRAM_KILLED] = "killed by a signal",
+		[-PROGRAM_ERROR] = "cannot be started (out of processes or memory)",
 	};
 
 	if (code < 0)

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Included by the main CMakeLists.txt.
-# systemd looks below /usr and /usr/local. For any other prefix its files go where the administrator's
-# own are.
+# systemd looks below /usr and /usr/local. With any other prefix, the units go to /etc.
 if(prefix MATCHES "^/usr(/local)?$")
 	set(systemd lib)
 else()
@@ -17,7 +16,7 @@ install(FILES ${CMAKE_BINARY_DIR}/init/zcsmgr.service init/zcsmgr-watchdog@.serv
 install(PROGRAMS ${CMAKE_BINARY_DIR}/init/zcsmgr-stop
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 if(ZCSMGR_SYSV)
-	# Nobody looks for it below /usr/local.
+	# SysV init does not look below /usr/local.
 	install(PROGRAMS ${CMAKE_BINARY_DIR}/init/zcsmgr.init DESTINATION /etc/init.d RENAME zcsmgr)
 endif()
 install(FILES init/zcsmgr.tmpfiles DESTINATION ${systemd}/tmpfiles.d RENAME zcsmgr.conf)

@@ -166,7 +166,7 @@ static void disconnect(struct cluster *cluster, const char *why)
 {
 	if (!cluster->connected)
 		return;
-	qb_log(LOG_ERR, "corosync is gone: %s", why);
+	qb_log(LOG_ERR, "lost the connection to Corosync: %s", why);
 	close_connection(cluster, false);
 	cluster->callbacks->disconnected(cluster->data, why);
 	start_timer(cluster, &cluster->reconnect_timer, RECONNECT_MS, connect_now);
@@ -183,7 +183,7 @@ static void flush(void *data)
 					    cluster->first->size);
 
 		if (sent < 0) {
-			disconnect(cluster, "it refused a message");
+			disconnect(cluster, "Corosync refused a message");
 			return;
 		}
 		if (sent == 0) {
@@ -366,7 +366,7 @@ static int dispatch(struct cluster *cluster, int32_t events,
 
 	/* A dispatch may succeed although corosync is gone, so the poll events count, too. */
 	if (!alive || events & (POLLHUP | POLLERR | POLLNVAL))
-		disconnect(cluster, "it closed the connection");
+		disconnect(cluster, "connection closed by Corosync");
 	return 0;
 }
 
@@ -407,7 +407,7 @@ static void connected(struct cluster *cluster)
 			     dispatch_quorum) != 0 ||
 	    qb_loop_poll_add(cluster->loop, QB_LOOP_MED, connection->cmap_fd, POLLIN, cluster,
 			     dispatch_cmap) != 0)
-		disconnect(cluster, "the main loop cannot watch it");
+		disconnect(cluster, "cannot add the connection to the main loop");
 }
 
 static void not_connected(struct cluster *cluster)
@@ -415,7 +415,7 @@ static void not_connected(struct cluster *cluster)
 	const char *error = cluster->connection.error;
 
 	if (strcmp(cluster->told, error) != 0)
-		qb_log(LOG_WARNING, "no contact with corosync: %s", error);
+		qb_log(LOG_WARNING, "cannot connect to Corosync: %s", error);
 	memcpy(cluster->told, error, sizeof(cluster->told));
 	start_timer(cluster, &cluster->reconnect_timer, RECONNECT_MS, connect_now);
 }

@@ -165,11 +165,11 @@ int cmap_adapter_open(struct connection *connection, const struct connection_eve
 					CMAP_TRACK_ADD | CMAP_TRACK_MODIFY, changed,
 					(void *)(uintptr_t)events, &track);
 	if (result != CS_OK)
-		return connection_fail(connection, "its configuration cannot be read", result);
+		return connection_fail(connection, "cannot read the configuration (cmap)", result);
 	if (cmap_adapter_read(connection->cmap, &connection->info) == 0)
 		return 0;
 	snprintf(connection->error, sizeof(connection->error),
-		 "its configuration has no nodelist; name every node in corosync.conf");
+		 "corosync.conf has no nodelist. Add one that names every node");
 	return -1;
 }
 

@@ -10,13 +10,13 @@ int connection_fail(struct connection *connection, const char *what, cs_error_t 
 	switch (error) {
 	case CS_ERR_LIBRARY: /* there is no socket */
 		snprintf(text, sizeof(connection->error),
-			 "it does not run; start it: systemctl start corosync");
+			 "Corosync is not running. Run: systemctl start corosync");
 		break;
 	case CS_ERR_TRY_AGAIN: /* it refuses clients until it has synchronised */
-		snprintf(text, sizeof(connection->error), "it is not ready yet");
+		snprintf(text, sizeof(connection->error), "Corosync is not ready yet");
 		break;
 	case CS_ERR_ACCESS:
-		snprintf(text, sizeof(connection->error), "it refuses this user; be root");
+		snprintf(text, sizeof(connection->error), "permission denied. Run zcsmgrd as root");
 		break;
 	default:
 		snprintf(text, sizeof(connection->error), "%s: %s", what, cs_strerror(error));

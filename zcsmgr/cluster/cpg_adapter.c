@@ -125,7 +125,7 @@ int cpg_adapter_open(struct connection *connection, const struct connection_even
 	connection->joined = result == CS_OK;
 	if (result == CS_OK)
 		return 0;
-	return connection_fail(connection, "the process group cannot be joined", result);
+	return connection_fail(connection, "cannot join the process group (cpg)", result);
 }
 
 /* Takes a limited number of messages, so that a flood of them cannot keep the loop from its other

@@ -34,8 +34,8 @@ int quorum_adapter_open(struct connection *connection, const struct connection_e
 	/* Without a provider corosync calls every partition of the cluster quorate. */
 	if (result == CS_OK && type != QUORUM_SET) {
 		snprintf(connection->error, sizeof(connection->error),
-			 "it has no quorum provider; set quorum { provider: corosync_votequorum } "
-			 "in corosync.conf, on every node");
+			 "no quorum provider. Set quorum { provider: corosync_votequorum } in "
+			 "corosync.conf on every node");
 		return -1;
 	}
 	if (result == CS_OK)
@@ -44,7 +44,7 @@ int quorum_adapter_open(struct connection *connection, const struct connection_e
 		result = quorum_trackstart(connection->quorum, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
 	if (result == CS_OK)
 		return 0;
-	return connection_fail(connection, "quorum cannot be followed", result);
+	return connection_fail(connection, "cannot subscribe to quorum changes", result);
 }
 
 bool quorum_adapter_dispatch(struct connection *connection)

@@ -152,8 +152,8 @@ static void failed(struct daemon *daemon, struct alerts_progress *progress, cons
 	if (++progress->failures != FAILURES)
 		return;
 	snprintf(text, sizeof(text),
-		 "the alert command %s fails; its events are kept for a day; run `zcsmgr "
-		 "alert-test`",
+		 "alert command %s keeps failing. Undelivered events are kept for a day. Run "
+		 "`zcsmgr alert-test` to see why",
 		 progress->command);
 	records_note(daemon, REASON_WARNING, "ALERT_FAILED", NULL, text, said);
 }
@@ -292,8 +292,8 @@ const char *alerts_trouble(const struct daemon *daemon, char *text, size_t size)
 	for (unsigned i = 0; i < CONFIG_ALERTS; i++)
 		if (daemon->alerts.of[i].failures >= FAILURES) {
 			snprintf(text, size,
-				 "the alert command %s fails, so nobody is told by it; `zcsmgr "
-				 "alert-test` shows why",
+				 "alert command %s keeps failing, so its alerts are not delivered. "
+				 "Run `zcsmgr alert-test` to see why",
 				 daemon->alerts.of[i].command);
 			return text;
 		}

@@ -65,9 +65,10 @@ static unsigned find_until(const struct service_config *config, const char *name
 	}
 	if (names[0])
 		refuse(error, "UNKNOWN_RESOURCE",
-		       "--until takes %s; without it, all of %s is started", names, config->name);
+		       "--until must be one of: %s. Omit --until to start all of %s", names,
+		       config->name);
 	else
-		refuse(error, "UNKNOWN_RESOURCE", "%s has only one resource: leave out --until",
+		refuse(error, "UNKNOWN_RESOURCE", "%s has only one resource: omit --until",
 		       config->name);
 	return 0;
 }
@@ -103,16 +104,15 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	if (request->service[0])
 		command->service = config_find_service(daemon->config, request->service);
 	if (request->service[0] && command->service == CORE_NONE)
-		return refuse(
-			error, "UNKNOWN_SERVICE",
-			"there is no service %s in the configuration; `zcsmgr status` names them",
-			request->service);
+		return refuse(error, "UNKNOWN_SERVICE",
+			      "unknown service %s. `zcsmgr status` lists the services",
+			      request->service);
 	if (request->kind >= REQUEST_ACT && !daemon->core)
 		return refuse(error, "NOT_READY", "%s",
 			      daemon->membership.problem[0]
 				      ? daemon->membership.problem
-				      : "this node has had no contact with corosync yet; start it "
-					"(systemctl start corosync)");
+				      : "this node has not connected to Corosync yet. Run: "
+					"systemctl start corosync");
 	if (request->until[0]) {
 		command->until = find_until(&daemon->config->services[command->service],
 					    request->until, error);
@@ -123,16 +123,16 @@ static int resolve(void *data, const struct request *request, struct core_comman
 		command->service = find_disk(daemon->config, request->resource);
 	if (request->resource[0] && command->service == CORE_NONE)
 		return refuse(error, "UNKNOWN_RESOURCE",
-			      "no service has the DRBD resource %s at its bottom",
+			      "DRBD resource %s is not the first resource of any service",
 			      request->resource);
 	for (unsigned i = 0; request->node[0] && i < daemon->settings.node_count; i++)
 		if (strcmp(daemon->settings.nodes[i].name, request->node) == 0)
 			command->nodeid = daemon->settings.nodes[i].nodeid;
 	if (request->node[0] && command->nodeid == 0)
-		return refuse(
-			error, "UNKNOWN_NODE",
-			"there is no node %s in corosync's node list; `zcsmgr status` names them",
-			request->node);
+		return refuse(error, "UNKNOWN_NODE",
+			      "unknown node %s: not in Corosync's node list. `zcsmgr status` lists "
+			      "the nodes",
+			      request->node);
 	return 0;
 }
 
@@ -151,7 +151,7 @@ static bool admit(struct daemon *daemon, struct core_command *command)
 		return true;
 	console_reply(daemon->console, command->request, CORE_REFUSED, names_reason_code(code),
 		      sentence);
-	snprintf(text, sizeof(text), "the command is refused: %s", sentence);
+	snprintf(text, sizeof(text), "command refused: %s", sentence);
 	records_note(daemon, REASON_INFO, "ANSWERED", NULL, text, NULL);
 	return false;
 }
@@ -162,7 +162,7 @@ static void run_command(struct daemon *daemon, const struct core_command *comman
 	struct core_event event = {.type = CORE_COMMAND, .command = *command};
 	char text[512];
 
-	snprintf(text, sizeof(text), "`zcsmgr %s`, by %s", what, who);
+	snprintf(text, sizeof(text), "`zcsmgr %s` requested by %s", what, who);
 	records_note(daemon, REASON_NOTICE, "COMMAND",
 		     command->service == CORE_NONE
 			     ? NULL

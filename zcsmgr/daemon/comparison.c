@@ -205,9 +205,8 @@ void comparison_ask(struct daemon *daemon, uint64_t client)
 	while (place < COMPARISON_CLIENTS && comparison->clients[place] != 0)
 		place++;
 	if (place == COMPARISON_CLIENTS) {
-		console_reply(
-			daemon->console, client, CORE_REFUSED, "TOO_MANY_CLIENTS",
-			"too many requests for this are waiting already; try again in a moment");
+		console_reply(daemon->console, client, CORE_REFUSED, "TOO_MANY_CLIENTS",
+			      "too many checks are already waiting. Try again in a moment");
 		return;
 	}
 	comparison->clients[place] = client;
@@ -293,7 +292,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		char problem[320];
 
 		json_decref(host);
-		snprintf(problem, sizeof(problem), "it could not look at its host%s%s",
+		snprintf(problem, sizeof(problem), "the checks failed to run on this node%s%s",
 			 *text ? ": " : "", text);
 		text_clean(problem, sizeof(problem), problem, strlen(problem));
 		host = json_pack("{s:s}", "problem", problem);
@@ -318,10 +317,12 @@ static void start_look(struct daemon *daemon)
 	memcpy(work.node, daemon->node, sizeof(work.node));
 	comparison->look.size = 0;
 	comparison->look.under_way =
-		daemon->executor && executor_call(daemon->executor, &caller, 0, "look at this host",
+		daemon->executor && executor_call(daemon->executor, &caller, 0, "host check",
 						  check_host_run, &work, CHECK_HOST_MS) == 0;
 	if (!comparison->look.under_way)
-		tell(daemon, json_pack("{s:s}", "problem", "it could not start a process"));
+		tell(daemon,
+		     json_pack("{s:s}", "problem",
+			       "the checks did not run on this node: cannot start a process"));
 }
 
 /* ---- messages -------------------------------------------------------------------------------- */

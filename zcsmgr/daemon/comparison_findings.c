@@ -58,15 +58,17 @@ static void add_absent(struct found *found, const struct core_status *status,
 	char text[160];
 
 	if (node->present && node->protocol != 0 && node->protocol < COMPARISON_PROTOCOL)
-		snprintf(text, sizeof(text), "%s cannot be asked: its zcsmgr is older", name);
+		snprintf(text, sizeof(text), "%s was not checked: its zcsmgr is too old", name);
 	else if (!comparison_is_asked(node))
-		snprintf(text, sizeof(text),
-			 "%s cannot be asked: its zcsmgr does not run, or is out of contact", name);
+		snprintf(
+			text, sizeof(text),
+			"%s was not checked: the node is unreachable, or its zcsmgr is not running",
+			name);
 	else if (status->protocol < COMPARISON_PROTOCOL)
 		snprintf(text, sizeof(text),
-			 "%s is not asked before zcsmgr is upgraded on every node", name);
+			 "%s was not checked: upgrade zcsmgr on every node first", name);
 	else
-		snprintf(text, sizeof(text), "%s has not answered within %d s", name,
+		snprintf(text, sizeof(text), "%s was not checked: no answer within %d s", name,
 			 COMPARISON_MS / 1000);
 	append(found, host_finding(name, "warning", "check", "%s", text));
 }
@@ -93,9 +95,8 @@ static void add_differences(struct found *found, const json_t *told,
 		append(found, json_incref(one));
 	}
 	if (json_object_size(hosts) > 1 && json_array_size(differences) == 0)
-		append(found,
-		       host_finding(NULL, "ok", "nodes",
-				    "compared: they do not differ in anything that matters"));
+		append(found, host_finding(NULL, "ok", "nodes",
+					   "no relevant differences between the nodes"));
 }
 
 /* A witness, which no service names, has a vote in corosync and needs no daemon. */
@@ -154,17 +155,18 @@ bool comparison_breaks_takeover(const json_t *finding, char *text, size_t size)
 		return false;
 	if (begins(object, CHECK_ADDRESS))
 		snprintf(text, size,
-			 "%s is out of contact with every other node because of %s; `zcsmgr check` "
-			 "there says what helps",
+			 "%s cannot reach any other node: problem with %s. Run `zcsmgr check` on "
+			 "that node for the fix",
 			 node, object);
 	else if (*node)
 		snprintf(text, size,
-			 "a takeover may fail because of %s on %s; `zcsmgr check` says why", object,
-			 node);
+			 "failover may fail: problem with %s on %s. Run `zcsmgr check` for details",
+			 object, node);
 	else
-		snprintf(text, size,
-			 "a takeover may fail: the nodes differ in %s; `zcsmgr check` says how",
-			 object);
+		snprintf(
+			text, size,
+			"failover may fail: the nodes differ in %s. Run `zcsmgr check` for details",
+			object);
 	text_clean(text, size, text, strlen(text));
 	return true;
 }

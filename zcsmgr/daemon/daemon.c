@@ -55,7 +55,7 @@ static void send_messages(struct daemon *daemon)
 		if (cluster_send(daemon->cluster, update->messages[i].bytes,
 				 update->messages[i].size) != 0 &&
 		    errno != ENOTCONN)
-			qb_log(LOG_WARNING, "a message to the cluster could not be sent: %s",
+			qb_log(LOG_WARNING, "cannot send a message to the cluster: %s",
 			       strerror(errno));
 }
 
@@ -67,7 +67,7 @@ static void store(struct daemon *daemon)
 	    state_file_write(daemon->state_file, core_durable(daemon->core),
 			     daemon->update.store) == 0)
 		return;
-	qb_log(LOG_ERR, "the state file could not be written: %s", strerror(errno));
+	qb_log(LOG_ERR, "cannot write the state file: %s", strerror(errno));
 	event.stored.sequence = daemon->update.store;
 	daemon_step(daemon, &event, NULL);
 }
@@ -80,7 +80,7 @@ static void tell(struct daemon *daemon)
 	for (unsigned i = 0; i < update->record_count; i++)
 		records_add(daemon, &update->records[i]);
 	if (update->records_dropped > 0)
-		qb_log(LOG_WARNING, "%u records came at once and did not fit; they are lost",
+		qb_log(LOG_WARNING, "too many events at once: %u were not written to the event log",
 		       update->records_dropped);
 	for (unsigned i = 0; i < update->reply_count; i++)
 		records_reply(daemon, &update->replies[i]);
@@ -173,7 +173,7 @@ static void post(struct daemon *daemon, const struct core_event *event,
 	assert(event->type != CORE_MEMBERS && event->type != CORE_RING &&
 	       event->type != CORE_MESSAGE);
 	if (daemon->posted_count == DAEMON_POSTED) {
-		qb_log(LOG_CRIT, "too many events came at once, one of type %d is lost",
+		qb_log(LOG_CRIT, "internal event queue is full: dropped an event of type %d",
 		       event->type);
 		return;
 	}
@@ -330,23 +330,23 @@ static bool open_parts(struct daemon *daemon, char *text, size_t size)
 {
 	daemon->loop = qb_loop_create();
 	if (!daemon->loop)
-		return failed(text, size, "main loop");
+		return failed(text, size, "cannot create the main loop");
 	daemon->journal = journal_open(daemon->loop, daemon->options.state_directory);
 	if (!daemon->journal)
-		return failed(text, size, "journal");
+		return failed(text, size, "cannot open the event log");
 	if (state_file_start(daemon->state_file, daemon->loop, on_stored, daemon) != 0)
-		return failed(text, size, "thread that writes the state file");
+		return failed(text, size, "cannot start the state file thread");
 	daemon->worker = worker_open(daemon->loop);
 	if (!daemon->worker)
-		return failed(text, size, "thread that reads the configuration");
+		return failed(text, size, "cannot start the worker thread");
 	if (!open_console(daemon, text, size))
 		return false;
 	if (self_fencing_open(daemon) != 0)
-		return failed(text, size, "watchdog");
+		return failed(text, size, "cannot set up the watchdog");
 	if (lifecycle_open(daemon) != 0)
-		return failed(text, size, "signals");
+		return failed(text, size, "cannot install the signal handlers");
 	daemon->cluster = cluster_open(daemon->loop, &membership_callbacks, daemon);
-	return daemon->cluster || failed(text, size, "connection to corosync");
+	return daemon->cluster || failed(text, size, "cannot start the Corosync thread");
 }
 
 struct daemon *daemon_open(const struct daemon_options *options, char *text, size_t text_size)
@@ -355,7 +355,7 @@ struct daemon *daemon_open(const struct daemon_options *options, char *text, siz
 	int error;
 
 	if (!daemon) {
-		failed(text, text_size, "daemon");
+		failed(text, text_size, "cannot allocate memory");
 		return NULL;
 	}
 	daemon->options = *options;

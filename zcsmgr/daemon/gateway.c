@@ -190,13 +190,15 @@ static void log_peer(struct daemon *daemon)
 	gateway->peer_logged = probe->peer;
 	address_ip_text(&probe->peer_address, ip);
 	if (probe->peer == GATEWAY_ANSWERS) {
-		snprintf(text, sizeof(text), "%s answers at %s on the gateway's network", peer, ip);
+		snprintf(text, sizeof(text), "%s answers probes at %s on the gateway's network",
+			 peer, ip);
 		records_note(daemon, REASON_INFO, "PEER_PROBE_OK", NULL, text, NULL);
 		return;
 	}
 	snprintf(text, sizeof(text),
-		 "%s is in the cluster but does not answer at %s on %s, so `gateway` cannot speed "
-		 "up fencing; check its link, and the switch for port isolation or proxy ARP",
+		 "%s is in the cluster but does not answer probes at %s on %s, so `gateway` cannot "
+		 "speed up fencing. Check its link, and check the switch for port isolation or "
+		 "proxy ARP",
 		 peer, ip, probe->network->name);
 	records_note(daemon, REASON_WARNING, "PEER_PROBE_FAILED", NULL, text, NULL);
 }

@@ -65,7 +65,7 @@ static void write_line(struct daemon *daemon, char *text, size_t size)
 	text[0] = '\0';
 	if (!status.connected)
 		text_append(text, size, "%s",
-			    situation.problem ? situation.problem : "no contact with corosync");
+			    situation.problem ? situation.problem : "not connected to Corosync");
 	for (unsigned i = 0; i < status.service_count; i++) {
 		const char *holder =
 			situation_node_name(situation.settings, status.services[i].holder);

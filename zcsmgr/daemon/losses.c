@@ -46,7 +46,7 @@ static void tell(struct daemon *daemon, uint64_t client, json_t *losses,
 {
 	if (!losses) {
 		console_reply(daemon->console, client, CORE_UNSUCCESSFUL, "FAILED",
-			      "there was no memory for the answer; nothing was done");
+			      "out of memory; nothing was discarded");
 		return;
 	}
 	json_object_set_new(losses, "seen",
@@ -65,7 +65,7 @@ static void conclude(struct losses_ask *ask, json_t *losses)
 
 static void on_silence(void *data)
 {
-	conclude(data, json_pack("{s:s}", "problem", "its node does not answer"));
+	conclude(data, json_pack("{s:s}", "problem", "the node with that replica did not answer"));
 }
 
 static struct losses_ask *find_ask(struct daemon *daemon, uint64_t number)
@@ -84,7 +84,7 @@ void losses_ask(struct daemon *daemon, const struct core_command *command,
 	if (!ask) {
 		tell(daemon, command->request,
 		     json_pack("{s:s}", "problem",
-			       "too many requests for this are waiting already"),
+			       "too many requests are already waiting; try again in a moment"),
 		     seen);
 		return;
 	}
@@ -135,10 +135,10 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		return; /* called once more when the child has died */
 	daemon->losses.look = (struct losses_look){0};
 	if (!ended.whole)
-		ended.whole =
-			problem_of(outcome != OUTCOME_OK && *text
-					   ? text
-					   : "its node could not tell what it found; try again");
+		ended.whole = problem_of(
+			outcome != OUTCOME_OK && *text
+				? text
+				: "the node with that replica returned no result; try again");
 	json_object_set_new(ended.whole, "list", ended.list);
 	answer(daemon, ended.number, ended.asker, ended.whole);
 }
@@ -182,12 +182,13 @@ static void look(struct daemon *daemon, uint64_t number, uint32_t asker, const c
 {
 	struct losses_look *look = &daemon->losses.look;
 	int service = config_find_service(daemon->config, name);
-	const char *problem = "its node cannot start a process";
+	const char *problem = "the node with that replica cannot start a process";
 
 	if (look->under_way) {
-		problem = "its node is looking already; try again in a moment";
+		problem = "the node with that replica is busy with another examination; try again "
+			  "in a moment";
 	} else if (service < 0 || !daemon->executor || !daemon->resources.swept[service]) {
-		problem = "its node has no such service";
+		problem = "the node with that replica does not have this service, or is not ready";
 	} else if (start_look(daemon, service)) {
 		*look = (struct losses_look){
 			.under_way = true, .number = number, .asker = asker, .list = json_array()};

@@ -45,28 +45,36 @@ struct arguments {
 
 static void print_usage(FILE *out)
 {
-	fputs("zcsmgrd [OPTIONS]\n"
+	fputs("Usage: zcsmgrd [OPTIONS]\n"
 	      "\n"
-	      "  --config FILE     default /etc/zcsmgr/zcsmgr.conf\n"
-	      "  --state-dir DIR   what must outlive a reboot; default /var/lib/zcsmgr\n"
-	      "  --run-dir DIR     socket, pid file; default /run/zcsmgr\n"
-	      "  --foreground      the default, and the only mode\n"
+	      "The daemon of zcsmgr, a high-availability manager for Corosync clusters.\n"
+	      "\n"
+	      "  --config FILE     configuration file (default /etc/zcsmgr/zcsmgr.conf)\n"
+	      "  --state-dir DIR   state file and event log (default /var/lib/zcsmgr)\n"
+	      "  --run-dir DIR     control socket and pid file (default /run/zcsmgr)\n"
+	      "  --foreground      run in the foreground (the default and only mode)\n"
 	      "  --debug           log each decision with its reason\n"
-	      "  --check           check the configuration against this host, and end\n"
-	      "  --node NAME       with --check: as the node of that name\n"
-	      "  --json            with --check: as JSON\n"
-	      "  --socket PATH     with --check: of the daemon that asks the other nodes\n"
-	      "  --tell-host       what other nodes are told of this host, as JSON, and end\n"
-	      "  --version\n"
-	      "  --help\n"
+	      "  --check           check the configuration against this host, and exit\n"
+	      "  --node NAME       with --check: check as node NAME\n"
+	      "  --json            with --check: print JSON\n"
+	      "  --socket PATH     with --check: query the other nodes through this socket\n"
+	      "  --tell-host       print this host's report for the other nodes (JSON), and exit\n"
+	      "  --version         print the version, and exit\n"
+	      "  --help            print this help, and exit\n"
 	      "\n"
-	      "SIGTERM, SIGINT: hand the services over and end. SIGUSR1: end and leave them "
-	      "running.\n"
-	      "SIGHUP: reload the configuration on every node.\n"
-	      "SIGUSR2: switch the debug log on or off.\n"
+	      "Signals:\n"
+	      "  SIGTERM, SIGINT   stop the services here so that another node takes over, and "
+	      "exit\n"
+	      "  SIGUSR1           exit and leave the services running\n"
+	      "  SIGHUP            reload the configuration on every node\n"
+	      "  SIGUSR2           turn the debug log on or off\n"
 	      "\n"
-	      "Exit code: 0 ended as told; 1 an error that may pass; 75 another zcsmgrd runs;\n"
-	      "77 not root; 78 the configuration, the state file or the kernel is refused.\n",
+	      "Exit codes:\n"
+	      "  0    clean shutdown\n"
+	      "  1    error that may be temporary\n"
+	      "  75   another zcsmgrd is running\n"
+	      "  77   not run as root\n"
+	      "  78   invalid configuration, unusable state file, or kernel too old\n",
 	      out);
 }
 
@@ -122,8 +130,8 @@ static bool is_absolute(const char *option, const char *path)
 {
 	if (path[0] == '/' && strlen(path) < CONFIG_PATH_SIZE - 32)
 		return true;
-	fprintf(stderr, "zcsmgrd: %s %s: give an absolute path of less than %d bytes\n", option,
-		path, CONFIG_PATH_SIZE - 32);
+	fprintf(stderr, "zcsmgrd: %s %s: the path must be absolute and shorter than %d bytes\n",
+		option, path, CONFIG_PATH_SIZE - 32);
 	return false;
 }
 
@@ -170,7 +178,7 @@ static void parse_arguments(int argc, char **argv, struct arguments *arguments)
 			arguments->exit_code = EX_USAGE;
 		return;
 	}
-	fprintf(stderr, "zcsmgrd: %s is not an option; see --help\n", argv[optind]);
+	fprintf(stderr, "zcsmgrd: unexpected argument %s; see --help\n", argv[optind]);
 	arguments->exit_code = EX_USAGE;
 }
 
@@ -185,7 +193,8 @@ static bool is_new_enough(void)
 	if (uname(&system) != 0 || sscanf(system.release, "%u.%u", &major, &minor) != 2 ||
 	    major > 4 || (major == 4 && minor >= 18))
 		return true;
-	fprintf(stderr, "zcsmgrd: needs Linux 4.18 or newer, and this is %s\n", system.release);
+	fprintf(stderr, "zcsmgrd: Linux 4.18 or newer is required, but this kernel is %s\n",
+		system.release);
 	return false;
 }
 
@@ -198,7 +207,7 @@ static void write_file(const char *path, const char *text)
 	if (fd < 0)
 		return;
 	if (write(fd, text, strlen(text)) < 0)
-		fprintf(stderr, "zcsmgrd: %s: %s\n", path, strerror(errno));
+		fprintf(stderr, "zcsmgrd: cannot write %s: %s\n", path, strerror(errno));
 	close(fd);
 }
 
@@ -240,7 +249,7 @@ static void shed_inheritance(void)
 		close(null);
 	}
 	if (chdir("/") != 0)
-		fprintf(stderr, "zcsmgrd: /: %s\n", strerror(errno));
+		fprintf(stderr, "zcsmgrd: cannot change directory to /: %s\n", strerror(errno));
 	write_file("/proc/self/oom_score_adj", "-1000");
 }
 
@@ -248,7 +257,7 @@ static bool make_directory(const char *path, mode_t mode)
 {
 	if (mkdir(path, mode) == 0 || errno == EEXIST)
 		return true;
-	fprintf(stderr, "zcsmgrd: %s: %s\n", path, strerror(errno));
+	fprintf(stderr, "zcsmgrd: cannot create %s: %s\n", path, strerror(errno));
 	return false;
 }
 
@@ -262,9 +271,10 @@ static int take_lock(const char *run_directory, int *code)
 		return fd;
 	*code = errno == EWOULDBLOCK ? EX_TEMPFAIL : EXIT_FAILURE;
 	if (errno == EWOULDBLOCK)
-		fprintf(stderr, "zcsmgrd: already running, with pid %d\n", (int)other);
+		fprintf(stderr, "zcsmgrd: already running (pid %d)\n", (int)other);
 	else
-		fprintf(stderr, "zcsmgrd: %s/zcsmgr.pid: %s\n", run_directory, strerror(errno));
+		fprintf(stderr, "zcsmgrd: cannot lock %s/zcsmgr.pid: %s\n", run_directory,
+			strerror(errno));
 	return -1;
 }
 
@@ -333,7 +343,7 @@ int main(int argc, char **argv)
 	if (arguments.check || arguments.tell_host)
 		return check(&arguments);
 	if (geteuid() != 0) {
-		fputs("zcsmgrd: must be run by root\n", stderr);
+		fputs("zcsmgrd: must be run as root\n", stderr);
 		return EX_NOPERM;
 	}
 	spare_memory();

@@ -132,7 +132,7 @@ static bool make_core(struct daemon *daemon)
 	if (!memory || resources_open(daemon) != 0) {
 		unshared_free(memory, core_size());
 		daemon->core = NULL;
-		tell_problem(daemon, "no memory");
+		tell_problem(daemon, "out of memory");
 		return false;
 	}
 	tell_problem(daemon, "");
@@ -189,7 +189,7 @@ static void on_disconnected(void *data, const char *why)
 	struct daemon *daemon = data;
 	struct membership *membership = &daemon->membership;
 
-	qb_log(LOG_WARNING, "corosync: %s", why);
+	qb_log(LOG_WARNING, "disconnected from Corosync: %s", why);
 	membership->group = membership->ring = membership->quorum = (struct core_event){0};
 	daemon_step(daemon, &event, NULL);
 }

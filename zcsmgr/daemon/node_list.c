@@ -35,15 +35,16 @@ static void list_names(const struct cluster_info *info, char *text, size_t size)
 bool node_list_is_usable(const struct cluster_info *info, char *problem, size_t size)
 {
 	if (info->node_count > CORE_NODES) {
-		snprintf(problem, size, "corosync's node list has %u nodes, zcsmgr takes %d",
+		snprintf(problem, size,
+			 "Corosync's node list has %u nodes, but zcsmgr supports at most %d",
 			 info->node_count, CORE_NODES);
 		return false;
 	}
 	if (node_list_self(info))
 		return true;
 	snprintf(problem, size,
-		 "this node (id %u) is not in corosync's node list; add it to nodelist in "
-		 "/etc/corosync/corosync.conf on every node, then corosync-cfgtool -R",
+		 "this node (id %u) is not in Corosync's node list. Add it to nodelist in "
+		 "/etc/corosync/corosync.conf on every node, then run: corosync-cfgtool -R",
 		 info->local_nodeid);
 	return false;
 }
@@ -57,8 +58,8 @@ static bool node_fits(const struct cluster_info *info, const char *what, const c
 		return true;
 	list_names(info, known, sizeof(known));
 	snprintf(problem, size,
-		 "%s: %s names the node %s, which corosync's node list lacks; it has: %s. Use "
-		 "these names, or give the node that name in /etc/corosync/corosync.conf",
+		 "%s: %s refers to node %s, which is not in Corosync's node list (%s). Use one of "
+		 "these names, or rename the node in /etc/corosync/corosync.conf",
 		 path, what, name, known);
 	return false;
 }

@@ -106,7 +106,7 @@ void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
 
 bool reach_is_lost(const struct daemon *daemon, int service, int resource, char *text, size_t size)
 {
-	static const char cure[] = "look at the bridge, VLAN or uplink behind its";
+	static const char cure[] = "Check the bridge, VLAN or uplink behind";
 	const struct reach_address *address = &daemon->reach.of[service][resource];
 	const struct address_config *config =
 		&daemon->config->services[service].resources[resource].address;
@@ -117,14 +117,14 @@ bool reach_is_lost(const struct daemon *daemon, int service, int resource, char 
 		return false;
 	if (asker && now_ms < address->unreached_ms)
 		snprintf(text, size,
-			 "%s gets no answer from %s, and %s reaches nobody on that network: "
-			 "clients do not get through; %s %s",
+			 "clients cannot reach the VIP: %s gets no answer from %s, and %s reaches "
+			 "no host on that network. %s %s",
 			 asker, config->ip, daemon->node, cure, config->interface);
 	else if (address->met && address->neighbours.count == 0 &&
 		 now_ms >= address->alone_ms + LOST_MS)
 		snprintf(text, size,
-			 "the gateway does not answer %s any more: no client beyond it gets "
-			 "through; %s %s, and at the gateway",
+			 "the gateway no longer answers %s, so clients beyond it cannot reach the "
+			 "VIP. %s %s, and the gateway",
 			 daemon->node, cure, config->interface);
 	else
 		return false;

@@ -36,7 +36,7 @@ static struct flight *new_flight(struct daemon *daemon)
 	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
 		if (daemon->resources.flights[i].id == 0)
 			return &daemon->resources.flights[i];
-	qb_log(LOG_CRIT, "too many operations are under way");
+	qb_log(LOG_CRIT, "too many operations are in progress");
 	return NULL;
 }
 
@@ -186,13 +186,13 @@ void resources_fence(struct daemon *daemon, const struct core_fence *fence)
 {
 	const char *name = situation_node_name(&daemon->settings, fence->nodeid);
 	struct flight *flight = new_flight(daemon);
-	char text[128] = "no fence agent is configured for it";
+	char text[128] = "no fence agent is configured for this node";
 
 	if (name && config_find_fencing(daemon->config, name) && flight) {
 		*flight = (struct flight){.id = fence->id, .fence = true, .nodeid = fence->nodeid};
 		if (start_fence(daemon, fence, name) == 0)
 			return;
-		snprintf(text, sizeof(text), "no process can be started: %s", strerror(errno));
+		snprintf(text, sizeof(text), "cannot start a process: %s", strerror(errno));
 		flight->id = 0;
 	}
 	give_fence(daemon, fence->id, fence->nodeid, false, false, PROBE_UNKNOWN, text);
@@ -284,7 +284,7 @@ static void launch(struct daemon *daemon, struct flight *flight)
 	if (executor_run(daemon->executor, &operation_caller, operation->id, &order, config,
 			 service, operation->timeout_ms) == 0)
 		return;
-	snprintf(text, sizeof(text), "no process can be started: %s", strerror(errno));
+	snprintf(text, sizeof(text), "cannot start a process: %s", strerror(errno));
 	fail_at_once(daemon, flight, OUTCOME_FAILED, text);
 }
 

@@ -54,7 +54,7 @@ static void tell_failure(struct daemon *daemon, const char *why)
 	bool told = daemon->self_fencing.failure[0] != '\0';
 
 	snprintf(daemon->self_fencing.failure, sizeof(daemon->self_fencing.failure),
-		 "this node must be reset, but that fails (%s); switch it off", why);
+		 "this node must self-fence, but cannot reboot (%s). Power it off by hand", why);
 	if (!told)
 		records_note(daemon, REASON_ERROR, "RESET_FAILED", NULL,
 			     daemon->self_fencing.failure, NULL);

@@ -61,8 +61,7 @@ static void stage_done(struct job *job)
 	if (!daemon->left) {
 		if (!stage->config)
 			records_note(daemon, REASON_ERROR, "CONFIG_REFUSED", NULL,
-				     "the new configuration is refused on this node",
-				     stage->error.text);
+				     "this node rejected the new configuration", stage->error.text);
 		give_staged(daemon, stage->config);
 	}
 	free(stage);
@@ -73,7 +72,7 @@ static void refuse_stage(struct daemon *daemon, struct stage *stage)
 	struct core_event event = {.type = CORE_STAGED};
 
 	records_note(daemon, REASON_ERROR, "CONFIG_REFUSED", NULL,
-		     "the new configuration cannot be read: no memory", NULL);
+		     "cannot read the new configuration: out of memory", NULL);
 	free(stage);
 	daemon_step(daemon, &event, NULL);
 }

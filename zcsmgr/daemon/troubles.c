@@ -21,7 +21,7 @@ static void look_at_state(struct daemon *daemon, uint64_t now_ms)
 
 	snprintf(path, sizeof(path), "%s/state", daemon->options.state_directory);
 	if (since_ms != 0 && now_ms > since_ms + HANGING_MS)
-		snprintf(text, size, "the disk of the state file hangs");
+		snprintf(text, size, "a write to the state file is hung");
 	else if (access(path, W_OK) != 0 && errno != ENOENT)
 		snprintf(text, size, "%.150s: %s", path, strerror(errno));
 	else
@@ -36,7 +36,7 @@ static const char *describe_exposure(const struct daemon *daemon, char *text, si
 
 	if (config_guard_file(daemon->config, exposed, sizeof(exposed)) != CONFIG_WRITABLE)
 		return NULL;
-	snprintf(text, size, "%s: %s, then `zcsmgr reload`", daemon->config->path, exposed);
+	snprintf(text, size, "%s: %s, then run `zcsmgr reload`", daemon->config->path, exposed);
 	return text;
 }
 

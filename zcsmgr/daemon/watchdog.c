@@ -83,16 +83,18 @@ static void explain(const char *device, int error, char problem[PROBLEM_SIZE])
 		watchdog_device_holder(device, holder, sizeof(holder));
 	if (error == EBUSY)
 		snprintf(problem, PROBLEM_SIZE,
-			 "%s is in use by %s; end that, or name another watchdog in zcsmgr.conf",
+			 "watchdog %s is in use by %s. Stop that program, or set another watchdog "
+			 "device in zcsmgr.conf",
 			 device, holder[0] ? holder : "another program");
 	else if (error == ENOTTY)
 		snprintf(problem, PROBLEM_SIZE,
-			 "%s is no watchdog; name the machine's, or load the module softdog",
+			 "%s is not a watchdog device. Set this machine's watchdog in zcsmgr.conf, "
+			 "or load the softdog module",
 			 device);
 	else
 		snprintf(problem, PROBLEM_SIZE,
-			 "%s: %s; load the module of the machine's watchdog, or softdog "
-			 "(`zcsmgr check` tells how)",
+			 "cannot arm watchdog %s: %s. Load the module for this machine's watchdog, "
+			 "or softdog (`zcsmgr check` shows how)",
 			 device, strerror(error));
 }
 
@@ -242,7 +244,7 @@ static void start(struct watchdog *watchdog)
 {
 	watchdog->running = thread_start(&watchdog->thread, keep, watchdog) == 0;
 	if (!watchdog->running)
-		tell(watchdog, 0, 0, "no thread can be started for the watchdog");
+		tell(watchdog, 0, 0, "cannot start the watchdog thread");
 }
 
 /* ---- the main loop's side -------------------------------------------------------------------- */

@@ -28,8 +28,8 @@ static void watch(struct daemon *daemon, int service, int resource)
 		return;
 	fact->watched = executor_watch(daemon->executor, config, service, resource) == 0;
 	if (!fact->watched)
-		qb_log(LOG_ERR, "%s of %s cannot be watched: %s", config->resources[resource].name,
-		       config->name, strerror(errno));
+		qb_log(LOG_ERR, "%s: cannot monitor resource %s: %s", config->name,
+		       config->resources[resource].name, strerror(errno));
 }
 
 static void unwatch(struct daemon *daemon, int service, int resource)
@@ -81,8 +81,8 @@ static void journal_complaint(struct daemon *daemon, const struct service_config
 			     text, NULL);
 	if (*text || !fact->complaint)
 		return;
-	snprintf(over, sizeof(over), "%s of %s is as it should be again",
-		 config->resources[resource].name, config->name);
+	snprintf(over, sizeof(over), "%s: resource %s is healthy again", config->name,
+		 config->resources[resource].name);
 	records_note(daemon, REASON_NOTICE, is_filesystem ? "FILESYSTEM_FINE" : "ADDRESS_FINE",
 		     config->name, over, NULL);
 }

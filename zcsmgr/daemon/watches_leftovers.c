@@ -91,18 +91,18 @@ static void begin(struct daemon *daemon, int service, int resource, uint32_t pau
 
 	if (!has_watch(daemon, service, resource) || !should_be_down(daemon, service, resource))
 		return;
-	snprintf(name, sizeof(name), "leftover watch of %s/%s", config->name,
+	snprintf(name, sizeof(name), "leftover monitor of %s/%s", config->name,
 		 config->resources[resource].name);
 	if (executor_call(daemon->executor, &caller, id_of(service, resource), name, watch, &task,
 			  UINT32_MAX) != 0)
-		qb_log(LOG_ERR, "%s cannot be started: %s", name, strerror(errno));
+		qb_log(LOG_ERR, "cannot start the %s: %s", name, strerror(errno));
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	if (outcome == OUTCOME_TIMEOUT || outcome == OUTCOME_STUCK)
 		return;
-	qb_log(LOG_WARNING, "a leftover watch has ended, and is restarted: %s", text);
+	qb_log(LOG_WARNING, "restarting a leftover monitor that exited: %s", text);
 	begin(data, (int)(id / CONFIG_RESOURCES), (int)(id % CONFIG_RESOURCES), RESTART_PAUSE_MS);
 }
 

@@ -49,20 +49,19 @@ static void describe(const struct fencing_config *fencing, const char *action, i
 		return;
 	}
 	if (result == PROGRAM_TIMEOUT)
-		snprintf(how, sizeof(how), "was not done within %u s and was killed",
+		snprintf(how, sizeof(how), "timed out after %u s and was killed",
 			 fencing->timeout_ms / 1000);
 	else if (result == PROGRAM_KILLED)
 		snprintf(how, sizeof(how), "was killed by a signal");
 	else if (result < 0)
 		snprintf(how, sizeof(how), "could not be started");
 	else if (result == STATUS_OFF && output[0] && strcmp(action, "status") == 0)
-		snprintf(how, sizeof(how), "ended with exit code %d without the word 'off'",
+		snprintf(how, sizeof(how), "returned exit code %d but did not report 'off'",
 			 result);
 	else if (output[0])
 		snprintf(how, sizeof(how), "failed");
 	else
-		snprintf(how, sizeof(how), "failed with exit code %d, and does not say why",
-			 result);
+		snprintf(how, sizeof(how), "failed with exit code %d and no output", result);
 	snprintf(text, text_size, "%s %s for %s %s", fencing->agent, action, fencing->node, how);
 	add_end(output, text, text_size);
 }
@@ -137,7 +136,8 @@ static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop
 			return false;
 		if (result == STATUS_ON)
 			snprintf(text, text_size,
-				 "%s off for %s succeeded, but its status still said on %u s later",
+				 "%s off for %s succeeded, but the power status was still on after "
+				 "%u s",
 				 fencing->agent, fencing->node, fencing->timeout_ms / 1000);
 		nanosleep(&(struct timespec){.tv_sec = RETRY_MS / 1000}, NULL);
 	} while (monotonic_ms() + RETRY_MS < deadline_ms);
@@ -157,7 +157,7 @@ static bool order(const struct fencing_config *fencing, const char *action, uint
 		result = call(fencing, action, until_ms - now_ms, stop, text, text_size);
 	if (result == PROGRAM_TIMEOUT)
 		snprintf(text, text_size,
-			 "%s %s for %s was given up at the deadline that fencing_delay sets",
+			 "%s %s for %s was aborted at the deadline set by fencing_delay",
 			 fencing->agent, action, fencing->node);
 	return result == 0;
 }
@@ -167,7 +167,7 @@ static bool confirm_off(const struct fencing_config *fencing, uint64_t until_ms,
 {
 	size_t used;
 
-	snprintf(text, text_size, "the device may not find %s: status says off, but ",
+	snprintf(text, text_size, "the fence device may not know %s: status reports off, but ",
 		 fencing->node);
 	used = strlen(text);
 	return order(fencing, "off", until_ms, stop, text + used, text_size - used);
@@ -177,7 +177,7 @@ bool agent_fence(const struct fencing_config *fencing, enum agent_action action,
 		 struct agent_stop *stop, char *text, size_t text_size)
 {
 	static const char *const names[] = {"on", "off", "reboot"};
-	static const char *const done[] = {"switched on", "off", "rebooted", "off"};
+	static const char *const done[] = {"powered on", "off", "rebooted", "off"};
 
 	if (action == AGENT_CONFIRM_OFF
 		    ? !confirm_off(fencing, until_ms, stop, text, text_size)

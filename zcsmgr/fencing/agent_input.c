@@ -13,11 +13,12 @@
 static const struct {
 	const char *option, *why;
 } withheld[] = {
-	{"delay", "by it a cut between the nodes may switch off the healthy one, and zcsmgr "
-		  "itself lets the node with the service go first (see fencing_delay)"},
-	{"missing_as_off", "by it a machine that was renamed or moved counts as off"},
-	{"network_fencing", "by it a node that is only cut off from its network counts as off"},
-	{"option", "it is an old name of 'action', which zcsmgr sets itself"},
+	{"delay", "in a network partition it can get the healthy node powered off, and zcsmgr "
+		  "already lets the active node fence first (see fencing_delay)"},
+	{"missing_as_off", "it makes a renamed or migrated machine count as powered off"},
+	{"network_fencing",
+	 "it makes a node that is only disconnected from its network count as powered off"},
+	{"option", "it is an old name for 'action', which zcsmgr sets itself"},
 	/* The agent's answer must be there, and must not be lost in what else it says. */
 	{"quiet", ""},
 	{"verbose", ""},
@@ -37,7 +38,7 @@ static bool is_named(const char *option, const char *name)
 const char *agent_input_withheld(const char *option)
 {
 	if (strncmp(option, "pcmk_", 5) == 0)
-		return "only Pacemaker knows it";
+		return "it applies only to Pacemaker";
 	for (size_t i = 0; i < sizeof(withheld) / sizeof(withheld[0]); i++)
 		if (is_named(option, withheld[i].option))
 			return withheld[i].why;
@@ -74,9 +75,9 @@ int agent_input_write(const struct fencing_config *fencing, const char *action,
 			continue;
 		if (!can_be_told(name, value)) {
 			snprintf(text, text_size,
-				 "fencing of %s: option '%s' cannot be passed to %s, which reads "
-				 "one option a line: remove the line break, the '=' in its name, "
-				 "or the option",
+				 "fencing %s: cannot pass option '%s' to %s, which reads one "
+				 "option per line. Remove the line break, the '=' in the name, or "
+				 "the whole option",
 				 fencing->node, name[0] ? name : "(empty)", fencing->agent);
 			text_clean(text, text_size, text, strlen(text));
 			return -1;

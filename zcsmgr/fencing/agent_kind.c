@@ -9,13 +9,13 @@
 enum { METADATA_SIZE = 65536 }; /* the longest of the package fence-agents has 18 KB */
 
 const char agent_kind_fabric[] =
-	"cuts a node off from its storage or network, and leaves it running";
+	"disconnects a node from its storage or network, and leaves it running";
 
 const char agent_kind_missing[] =
-	"is not installed, or not in PATH; install it (package fence-agents)";
+	"is not installed or not in PATH; install it (package fence-agents)";
 
-static const char asks_only[] = "only tries whether machines answer";
-static const char tells_openstack[] = "only tells OpenStack that a node is down";
+static const char asks_only[] = "only tests whether machines answer";
+static const char tells_openstack[] = "only reports to OpenStack that a node is down";
 
 /* Of the packages fence-agents and pacemaker. Not all of them tell by `metadata` what they are. */
 static const struct {
@@ -26,17 +26,17 @@ static const struct {
 	{"fence_cisco_mds", agent_kind_fabric},
 	{"fence_compute", tells_openstack},
 	{"fence_crosslink", asks_only},
-	{"fence_dummy", "only pretends to switch a node off"},
+	{"fence_dummy", "only pretends to power a node off"},
 	{"fence_evacuate", tells_openstack},
 	{"fence_heuristics_ping", asks_only},
 	{"fence_ifmib", agent_kind_fabric},
-	{"fence_kdump", "only waits for a node to say that it writes a crash dump"},
+	{"fence_kdump", "only waits for a node to report that it is writing a crash dump"},
 	{"fence_mpath", agent_kind_fabric},
 	{"fence_sanbox2", agent_kind_fabric},
-	{"fence_sbd", "only leaves a message for the node on a shared disk, and reads that message "
-		      "back as its status"},
+	{"fence_sbd", "only writes a message for the node to a shared disk, and reads that message "
+		      "back as the status"},
 	{"fence_scsi", agent_kind_fabric},
-	{"fence_watchdog", "only stands for Pacemaker's own use of a watchdog"},
+	{"fence_watchdog", "is only a placeholder for Pacemaker's own watchdog fencing"},
 };
 
 const char *agent_kind_flaw(const char *agent)

@@ -268,7 +268,7 @@ static bool begin(struct switching *switching, const struct config *config, cons
 	}
 	switching->jobs = agent_jobs_open(config, size / (count ? count : 1));
 	snprintf(text, text_size, "%s",
-		 switching->jobs ? "" : "out of memory: no fence agent can be started");
+		 switching->jobs ? "" : "cannot start a fence agent: out of memory");
 	return switching->jobs != NULL;
 }
 
@@ -298,8 +298,9 @@ bool levels_fence(const struct config *config, const char *node, bool on, uint64
 	end(&switching, text, text_size);
 	if (text[0] == '\0') /* no agent was called */
 		snprintf(text, text_size, "%s",
-			 done ? "it switches itself on again"
-			      : "none of its fence agents can prove it off; see 'zcsmgr check'");
+			 done ? "no power-on is needed: the fence agent rebooted the node"
+			      : "none of the node's fence agents can prove a power-off; run "
+				"`zcsmgr check`");
 	return done;
 }
 
@@ -315,7 +316,8 @@ enum levels_state levels_ask(const struct config *config, const char *node, char
 	end(&switching, text, text_size);
 	if (text[0] == '\0') /* no agent was asked */
 		snprintf(text, text_size,
-			 "it has no fence agent that can be asked; see 'zcsmgr check'");
+			 "none of the node's fence agents can report the power status; run `zcsmgr "
+			 "check`");
 	return state;
 }
 

@@ -56,14 +56,14 @@ static void by_sysrq(char *text, size_t size)
 	int fd, error;
 
 	if (!is_whole_machine()) {
-		snprintf(text, size, "not the initial pid namespace");
+		snprintf(text, size, "not in the initial pid namespace");
 		return;
 	}
 	fd = open("/proc/sysrq-trigger", O_WRONLY | O_CLOEXEC);
 	error = fd < 0 || write(fd, "b", 1) != 1 ? errno : 0;
 	if (fd >= 0)
 		close(fd);
-	snprintf(text, size, "%s", error ? strerror(error) : "it had no effect");
+	snprintf(text, size, "%s", error ? strerror(error) : "no effect");
 }
 
 void self_reset(char *text, size_t size)

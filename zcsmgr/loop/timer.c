@@ -62,7 +62,7 @@ void timer_arm(qb_loop_t *loop, enum qb_loop_priority priority, struct timer *ti
 			      &timer->handle) == 0)
 		return;
 	timer->handle = 0;
-	qb_log(LOG_ERR, "no memory for a timer");
+	qb_log(LOG_ERR, "cannot set a timer: out of memory");
 }
 
 void timer_arm_lazy(qb_loop_t *loop, enum qb_loop_priority priority, struct timer *timer,

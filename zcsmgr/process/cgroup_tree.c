@@ -122,11 +122,11 @@ int cgroup_tree_find(enum cgroup_hierarchy number, const char *mountinfo, const 
 		return -1;
 	}
 	if (own_path(self, hierarchy->controller, own, sizeof(own)) != 0) {
-		snprintf(why, why_size, "%s names no cgroup in %s", self, hierarchy->name);
+		snprintf(why, why_size, "%s lists no cgroup in %s", self, hierarchy->name);
 		return -1;
 	}
 	if (strstr(own, "/..")) {
-		snprintf(why, why_size, "the daemon's cgroup %s is outside of its namespace", own);
+		snprintf(why, why_size, "the daemon's cgroup %s is outside its namespace", own);
 		return -1;
 	}
 	root_length = strlen(root);
@@ -170,19 +170,21 @@ static int try_base(const char *base, char *why, size_t why_size)
 	/* If the daemon stayed in a cgroup of one of its services, it would be killed together
 	   with that service's children. */
 	if (cgroup_enter(base) != 0) {
-		snprintf(why, why_size, "%s cannot be entered: %s", base, strerror(errno));
+		snprintf(why, why_size, "cannot enter %s: %s", base, strerror(errno));
 		return -1;
 	}
 	if (cgroup_tree_make(trial, sizeof(trial), base, "fencing", NULL) != 0 ||
 	    cgroup_tree_make_new(trial, sizeof(trial), trial) != 0) {
-		snprintf(why, why_size, "%s: %s; the unit needs Delegate=yes", base,
+		snprintf(why, why_size,
+			 "cannot create a cgroup in %s: %s; the unit needs Delegate=yes", base,
 			 strerror(errno));
 		return -1;
 	}
 	error = try_to_enter(trial) == 0 ? 0 : errno;
 	rmdir(trial);
 	if (error != 0)
-		snprintf(why, why_size, "no process can enter %s: %s", trial, strerror(error));
+		snprintf(why, why_size, "cannot move a process into %s: %s", trial,
+			 strerror(error));
 	return error == 0 ? 0 : -1;
 }
 

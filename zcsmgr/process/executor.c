@@ -73,7 +73,7 @@ int executor_fence(struct executor *executor, const struct executor_caller *call
 	struct executor_work work = {.config = config, .on = on, .until_ms = until_ms};
 
 	snprintf(work.lost, sizeof(work.lost), "%s", node);
-	snprintf(child.name, sizeof(child.name), "switching %s %s", node, on ? "on" : "off");
+	snprintf(child.name, sizeof(child.name), "powering %s %s", node, on ? "on" : "off");
 	return executor_child_start(executor, &child, &work) ? 0 : -1;
 }
 

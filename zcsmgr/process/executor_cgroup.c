@@ -37,8 +37,9 @@ void executor_cgroup_make(struct executor *executor, const struct executor_work 
 		return;
 	own[0] = payload[0] = '\0';
 	if (!executor->cgroup_failed)
-		qb_log(LOG_WARNING, "no cgroup below %s: %s; children run without", executor->base,
-		       strerror(errno));
+		qb_log(LOG_WARNING,
+		       "cannot create a cgroup in %s: %s; child processes run without one",
+		       executor->base, strerror(errno));
 	executor->cgroup_failed = true;
 }
 
@@ -89,7 +90,7 @@ void executor_cgroup_open(struct executor *executor)
 	}
 	executor->base[0] = '\0';
 	qb_log(LOG_WARNING,
-	       "no cgroups (%s): what an earlier daemon's children left running is not found, and "
-	       "what a child started is killed only if it stayed in its session",
+	       "cgroups are unavailable (%s): processes left by an earlier daemon cannot be found, "
+	       "and processes that leave a child's session cannot be killed",
 	       why);
 }

@@ -148,18 +148,16 @@ static enum outcome judge(struct child *child)
 
 	if (child->stuck)
 		snprintf(child->text, sizeof(child->text),
-			 "it was killed and has ended after all, %llu s after its start",
+			 "killed, and finally exited %llu s after it started",
 			 (unsigned long long)seconds);
 	else if (child->cancelled)
-		snprintf(child->text, sizeof(child->text), "it was called off");
+		snprintf(child->text, sizeof(child->text), "cancelled");
 	else if (child->told)
 		return child->outcome;
 	else if (child->overdue && child->kind == CHILD_WATCH)
-		snprintf(child->text, sizeof(child->text),
-			 "it gave no sign of life and was killed");
+		snprintf(child->text, sizeof(child->text), "stopped responding and was killed");
 	else if (child->overdue)
-		snprintf(child->text, sizeof(child->text),
-			 "it was not done within %llu s and was killed",
+		snprintf(child->text, sizeof(child->text), "timed out after %llu s and was killed",
 			 (unsigned long long)(child->deadline_ms - child->started_ms + 500) / 1000);
 	else
 		process_describe(&child->process, child->text, sizeof(child->text));
@@ -205,7 +203,7 @@ static void tell_stuck(struct child *child)
 
 	child->stuck = true;
 	process_whereabouts(&child->process, where, sizeof(where));
-	snprintf(text, sizeof(text), "SIGKILL does not end it: %s", where);
+	snprintf(text, sizeof(text), "still running after SIGKILL: %s", where);
 	qb_log(LOG_ERR, "%s: %s", child->name, text);
 	/* A fence agent that cannot be killed may still switch the node off, so it has not failed
 	   yet. */
@@ -351,8 +349,8 @@ struct child *executor_child_start(struct executor *executor, const struct child
 
 	assert(pattern->kind != CHILD_DONE);
 	if (executor->child_count >= EXECUTOR_CHILDREN) {
-		qb_log(LOG_ERR, "%s: not started, there are %d children already", pattern->name,
-		       EXECUTOR_CHILDREN);
+		qb_log(LOG_ERR, "%s: not started: the limit of %d child processes is reached",
+		       pattern->name, EXECUTOR_CHILDREN);
 		errno = EAGAIN;
 		return NULL;
 	}
@@ -363,7 +361,7 @@ struct child *executor_child_start(struct executor *executor, const struct child
 	child->executor = executor;
 	child->started_ms = monotonic_ms();
 	if (start(child, work) != 0) {
-		qb_log(LOG_ERR, "%s: no child process: %s", child->name, strerror(errno));
+		qb_log(LOG_ERR, "%s: cannot start a process: %s", child->name, strerror(errno));
 		free(child);
 		return NULL;
 	}

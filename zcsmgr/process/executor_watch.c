@@ -144,7 +144,7 @@ static void on_ended(struct watch *watch, const char *how)
 	watch->child = NULL;
 	watch->storage_known = false;
 	back_off(watch, monotonic_ms());
-	qb_log(LOG_WARNING, "watch of %s/%s: %s; started again in %llu s", watch->service->name,
+	qb_log(LOG_WARNING, "monitor of %s/%s: %s; restarting it in %llu s", watch->service->name,
 	       resource_of(watch)->name, how, (unsigned long long)watch->backoff_ms / 1000);
 	arm(watch);
 	/* Without a watch, what it said of the disk may be outdated. */
@@ -168,7 +168,7 @@ static int start_child(struct watch *watch, uint64_t now_ms)
 		.order.resource = watch->resource_index,
 	};
 
-	snprintf(child.name, sizeof(child.name), "watch of %s/%s", watch->service->name,
+	snprintf(child.name, sizeof(child.name), "monitor of %s/%s", watch->service->name,
 		 resource_of(watch)->name);
 	watch->started_ms = now_ms;
 	watch->child = executor_child_start(watch->executor, &child, &work);
@@ -206,7 +206,7 @@ static void look(void *data)
 	arm(watch);
 	if (!silent)
 		return;
-	snprintf(text, sizeof(text), "the watch gave no sign of life for %llu s",
+	snprintf(text, sizeof(text), "the monitor has not responded for %llu s",
 		 (unsigned long long)silence_ms(watch) / 1000);
 	executor->callbacks->verdict(executor->data, service, resource, VERDICT_TIMEOUT, text);
 }

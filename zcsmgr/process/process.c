@@ -377,16 +377,15 @@ bool process_is_alone(const struct process *process)
 void process_describe(const struct process *process, char *text, size_t size)
 {
 	if (process->code == CLD_KILLED || process->code == CLD_DUMPED)
-		snprintf(text, size, "it was killed by signal %d (%s)", process->status,
+		snprintf(text, size, "killed by signal %d (%s)", process->status,
 			 strsignal(process->status));
 	else if (process->status == EXIT_NO_CGROUP)
-		snprintf(text, size, "it could not enter its cgroup %s", process->cgroup);
+		snprintf(text, size, "cannot enter cgroup %s", process->cgroup);
 	else if (process->status == EXIT_UNCLEAN)
 		snprintf(text, size,
-			 "it could not close what the daemon has open: is /proc there?");
+			 "cannot close the daemon's file descriptors; check that /proc is mounted");
 	else
-		snprintf(text, size, "it ended with exit code %d and without a result",
-			 process->status);
+		snprintf(text, size, "exited with code %d and no result", process->status);
 }
 
 void process_whereabouts(const struct process *process, char *text, size_t size)

@@ -75,7 +75,7 @@ int boot_identify(const char *run_directory, uint8_t boot[BOOT_SIZE], char *text
 	memset(boot, 0, BOOT_SIZE);
 	snprintf(path, sizeof(path), "%s/boot", run_directory);
 	if (read_exactly(path, (char *)boot, TOKEN_SIZE) != 0 && create(path, boot) != 0) {
-		snprintf(text, text_size, "%s cannot be created: %s; make room in %s", path,
+		snprintf(text, text_size, "cannot create %s: %s. Free up space in %s", path,
 			 strerror(errno), run_directory);
 		return -1;
 	}

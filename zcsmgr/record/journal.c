@@ -172,10 +172,10 @@ static void run_write(struct job *job)
 static void write_failed(struct journal *journal)
 {
 	if (!journal->trouble[0])
-		qb_log(LOG_WARNING, "%s cannot be written: %s", journal->file.path,
+		qb_log(LOG_WARNING, "cannot write %s: %s", journal->file.path,
 		       strerror(journal->job_error));
 	snprintf(journal->trouble, sizeof(journal->trouble),
-		 "the journal %s cannot be written: %s; the newest records are kept in memory only",
+		 "cannot write the event log %s: %s; new events are kept in memory only",
 		 journal->file.path, strerror(journal->job_error));
 	if (!journal->closing && !journal->retry.handle)
 		timer_arm(journal->loop, QB_LOOP_LOW, &journal->retry, RETRY_MS, on_retry, journal);
@@ -191,7 +191,7 @@ static void write_done(struct job *job)
 		return;
 	}
 	if (journal->trouble[0])
-		qb_log(LOG_NOTICE, "%s is written again, %llu records are lost", journal->file.path,
+		qb_log(LOG_NOTICE, "%s is writable again; events lost: %llu", journal->file.path,
 		       (unsigned long long)journal->lost);
 	journal->trouble[0] = '\0';
 	if (journal->unwritten < journal->job_end)
@@ -334,7 +334,7 @@ const char *journal_trouble(struct journal *journal)
 {
 	if (journal->busy && monotonic_ms() > journal->busy_since_ms + HANGING_MS)
 		snprintf(journal->trouble, sizeof(journal->trouble),
-			 "the disk of %s hangs; the newest records are kept in memory only",
+			 "a write to the event log %s is hung; new events are kept in memory only",
 			 journal->file.path);
 	return journal->trouble[0] ? journal->trouble : NULL;
 }

@@ -37,8 +37,7 @@ static void write_done(struct job *job)
 	struct stamp *stamp = (struct stamp *)job;
 
 	if (stamp->error != 0)
-		qb_log(LOG_WARNING, "%s cannot be written: %s", stamp->path,
-		       strerror(stamp->error));
+		qb_log(LOG_WARNING, "cannot write %s: %s", stamp->path, strerror(stamp->error));
 	free(stamp);
 }
 

@@ -96,12 +96,11 @@ static bool read_more(const struct state_file *state_file, unsigned copy, struct
 static int refuse_broken(const struct state_file *state_file, char *text, size_t size)
 {
 	snprintf(text, size,
-		 "%s is damaged, neither of its two copies is whole. With it this node forgets "
-		 "which nodes are in standby, which services are stopped, in maintenance or barred "
-		 "here, and how often each service has changed hands; it learns all but the bars "
-		 "from the other nodes when they are up. To go on: make sure that no other node is "
-		 "cut off from the rest, start the daemon on the other nodes first, then here: "
-		 "mv %s %s.damaged && systemctl start zcsmgr",
+		 "state file %s is corrupt (both copies). Without it, this node forgets which "
+		 "nodes are in standby, which services are stopped, in maintenance or banned here, "
+		 "and each service's epoch. It recovers all but the bans from the other nodes. "
+		 "Make sure that there is no network partition, start the daemon on the other "
+		 "nodes first, then run here: mv %s %s.damaged && systemctl start zcsmgr",
 		 state_file->path, state_file->path, state_file->path);
 	errno = EBADMSG;
 	return -1;
@@ -110,9 +109,9 @@ static int refuse_broken(const struct state_file *state_file, char *text, size_t
 static int refuse_newer(const struct state_file *state_file, char *text, size_t size)
 {
 	snprintf(text, size,
-		 "%s was written by a newer zcsmgr than this one (" ZCSMGR_VERSION
-		 "); install that version again, or, if every other node is up and knows this "
-		 "cluster's state: mv %s %s.newer && systemctl start zcsmgr",
+		 "state file %s was written by a newer zcsmgr than this one (" ZCSMGR_VERSION
+		 "). Reinstall the newer version. Or, if every other node is up and has the "
+		 "cluster's state, run: mv %s %s.newer && systemctl start zcsmgr",
 		 state_file->path, state_file->path, state_file->path);
 	errno = EBADMSG;
 	return -1;
@@ -146,7 +145,8 @@ static int choose(struct state_file *state_file, const uint8_t *bytes, char *tex
 	if (newest != STATE_SLOT_VALID)
 		return refuse_broken(state_file, text, size);
 	if (broken)
-		qb_log(LOG_WARNING, "%s: one of its two copies is damaged, the other one is used",
+		qb_log(LOG_WARNING,
+		       "state file %s: one of the two copies is corrupt; using the intact copy",
 		       state_file->path);
 	return 0;
 }
@@ -157,7 +157,7 @@ static int load(struct state_file *state_file, char *text, size_t size)
 	ssize_t count = read_all(state_file->fd, bytes, sizeof(bytes));
 
 	if (count < 0) {
-		snprintf(text, size, "%s cannot be read: %s; repair its disk", state_file->path,
+		snprintf(text, size, "cannot read %s: %s. Repair the disk", state_file->path,
 			 strerror(errno));
 		return -1;
 	}
@@ -212,7 +212,7 @@ static int create(struct state_file *state_file, const char *directory, char *te
 	if (fill(path, &state_file->newest) == 0 && rename(path, state_file->path) == 0 &&
 	    sync_directory(directory) == 0)
 		return 0;
-	snprintf(text, size, "%s cannot be created: %s; make room or repair the file system",
+	snprintf(text, size, "cannot create %s: %s. Free up space or repair the file system",
 		 state_file->path, strerror(errno));
 	unlink(path);
 	return -1;
@@ -228,7 +228,7 @@ static int open_file(struct state_file *state_file, const char *directory, char 
 	}
 	if (state_file->fd >= 0)
 		return 0;
-	snprintf(text, size, "%s cannot be opened: %s", state_file->path, strerror(errno));
+	snprintf(text, size, "cannot open %s: %s", state_file->path, strerror(errno));
 	return -1;
 }
 
@@ -255,7 +255,7 @@ struct state_file *state_file_open(const char *directory, const uint8_t boot[BOO
 	int error;
 
 	if (!state_file) {
-		snprintf(text, text_size, "no memory");
+		snprintf(text, text_size, "out of memory");
 		return NULL;
 	}
 	snprintf(state_file->path, sizeof(state_file->path), "%s/state", directory);
@@ -315,7 +315,7 @@ static void write_done(struct job *job)
 		state_file->next_slot = (state_file->next_slot + 1) % SLOTS;
 		state_file->newest.sequence = state_file->job_durable.sequence;
 	} else {
-		qb_log(LOG_ERR, "%s cannot be written: %s", state_file->path,
+		qb_log(LOG_ERR, "cannot write %s: %s", state_file->path,
 		       strerror(state_file->job_error));
 	}
 	state_file->written(state_file->data, state_file->job_sequence, ok);
@@ -359,7 +359,8 @@ void state_file_close(struct state_file *state_file)
 	if (!state_file)
 		return;
 	if (!worker_close(state_file->worker, PATIENCE_MS)) {
-		qb_log(LOG_ERR, "%s: a write did not end, its disk hangs", state_file->path);
+		qb_log(LOG_ERR, "a write to %s is hung; exiting without waiting for it",
+		       state_file->path);
 		return; /* the thread hangs, and still uses all of this */
 	}
 	if (state_file->fd >= 0)

@@ -14,8 +14,8 @@
 
 static void refuse(const char *service, const char *reason)
 {
-	output_error("not removed, since that would leave %s to nobody: %s. To remove it all the "
-		     "same, end the daemon first: systemctl stop zcsmgr",
+	output_error("package not removed, because no other node could take over %s: %s. To remove "
+		     "it anyway, first run: systemctl stop zcsmgr",
 		     service, reason);
 }
 
