@@ -106,7 +106,7 @@ static void append_node(char *text, size_t size, uint32_t nodeid, names_node_fn 
 	else if (nodeid)
 		text_append(text, size, "node %u", nodeid);
 	else
-		text_append(text, size, "the other node");
+		text_append(text, size, "the peer");
 }
 
 static const struct service_config *service_of(const struct reason *reason,
@@ -123,22 +123,22 @@ static const char *resource_of(const struct reason *reason, const struct config 
 
 	if (!service || reason->resource < 0 ||
 	    (unsigned)reason->resource >= service->resource_count)
-		return "a resource";
+		return "(unknown)";
 	return service->resources[reason->resource].name;
 }
 
-/* If a resource is called like its service, "zimbra of zimbra" is too much: returns how long the
-   second half of that is in the sentence, else 0. */
-static size_t needless_length(const char *at, const struct reason *reason,
-			      const struct config *config)
+/* The meaning of an exit code of DRBD's fence-peer handler. */
+static const char *fence_peer_meaning(uint64_t code)
 {
-	static const char phrase[] = "{resource} of {service}";
-	const struct service_config *service = service_of(reason, config);
+	static const char *const meanings[] = {
+		[3] = "peer's disk is inconsistent",
+		[4] = "peer's disk is outdated",
+		[5] = "peer is down",
+		[6] = "peer is Primary",
+		[7] = "peer was fenced",
+	};
 
-	if (!service || strncmp(at, phrase, strlen(phrase)) != 0 ||
-	    strcmp(resource_of(reason, config), service->name) != 0)
-		return 0;
-	return strlen(" of {service}");
+	return code >= 3 && code <= 7 ? meanings[code] : "peer's state is unknown";
 }
 
 static void append_placeholder(char *text, size_t size, const char *name, size_t length,
@@ -155,6 +155,8 @@ static void append_placeholder(char *text, size_t size, const char *name, size_t
 		append_node(text, size, reason->other, node, data);
 	else if (length == 8 && memcmp(name, "resource", 8) == 0)
 		text_append(text, size, "%s", resource_of(reason, config));
+	else if (length == 7 && memcmp(name, "meaning", 7) == 0)
+		text_append(text, size, "%s", fence_peer_meaning(reason->number));
 	else if (length == 1 && name[0] == 'n')
 		text_append(text, size, "%llu", (unsigned long long)reason->number);
 	else if (length == 1 && name[0] == 's')
@@ -181,7 +183,7 @@ void names_reason(char *text, size_t size, const struct reason *reason, const st
 		} else if (end) {
 			append_placeholder(text, size, at + 1, (size_t)(end - at - 1), reason,
 					   config, node, data);
-			at = end + 1 + needless_length(at, reason, config);
+			at = end + 1;
 		} else {
 			text_append(text, size, "%.*s", plain, at);
 			at += plain;

@@ -172,7 +172,8 @@ static void every_reason_has_its_code_and_its_level(void **state)
 
 static bool is_placeholder(const char *at, size_t length)
 {
-	static const char *const known[] = {"service", "node", "other", "resource", "n", "s"};
+	static const char *const known[] = {"service",	"node", "other", "meaning",
+					    "resource", "n",	"s"};
 
 	for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++)
 		if (strlen(known[i]) == length && memcmp(known[i], at, length) == 0)
@@ -223,26 +224,12 @@ static void a_sentence_names_what_it_is_about(void **state)
 	struct reason reason = {.code = REASON_STARTED, .resource = 1, .number = 1500};
 
 	(void)state;
-	assert_string_equal(say(&reason, &config), "address of zimbra is started, after 1.5 s");
+	assert_string_equal(say(&reason, &config), "zimbra: resource address started in 1.5 s");
 	reason.number = 12345;
-	assert_string_equal(say(&reason, &config), "address of zimbra is started, after 12 s");
+	assert_string_equal(say(&reason, &config), "zimbra: resource address started in 12 s");
 	reason = (struct reason){.code = REASON_ACQUIRED, .node = 1, .number = UINT64_MAX};
 	assert_string_equal(say(&reason, &config),
-			    "astapor has acquired zimbra, epoch 18446744073709551615");
-}
-
-static void a_resource_called_like_its_service_is_named_once(void **state)
-{
-	struct config namesake = config;
-	struct reason reason = {.code = REASON_RESOURCE_FAILED, .resource = 1};
-
-	(void)state;
-	snprintf(namesake.services[0].resources[1].name, CONFIG_NAME_SIZE, "zimbra");
-	assert_string_equal(say(&reason, &namesake), "zimbra has failed");
-	reason.code = REASON_START_FOREIGN;
-	assert_string_equal(say(&reason, &namesake), "zimbra is used by another machine");
-	reason.resource = 0;
-	assert_string_equal(say(&reason, &namesake), "drbd of zimbra is used by another machine");
+			    "zimbra: acquired by astapor (epoch 18446744073709551615)");
 }
 
 static void what_is_not_known_is_said_in_general(void **state)
@@ -250,16 +237,16 @@ static void what_is_not_known_is_said_in_general(void **state)
 	struct reason reason = {.code = REASON_RESOURCE_FAILED, .service = -1, .resource = -1};
 
 	(void)state;
-	assert_string_equal(say(&reason, &config), "a resource of every service has failed");
+	assert_string_equal(say(&reason, &config), "every service: resource (unknown) failed");
 	reason.service = 1; /* beyond the last */
-	assert_string_equal(say(&reason, &config), "a resource of every service has failed");
+	assert_string_equal(say(&reason, &config), "every service: resource (unknown) failed");
 	reason.service = 0;
 	reason.resource = 2;
-	assert_string_equal(say(&reason, &config), "a resource of zimbra has failed");
+	assert_string_equal(say(&reason, &config), "zimbra: resource (unknown) failed");
 	reason = (struct reason){.code = REASON_NODE_JOINED};
-	assert_string_equal(say(&reason, &config), "the other node has joined");
+	assert_string_equal(say(&reason, &config), "the peer joined the cluster");
 	reason.node = 7;
-	assert_string_equal(say(&reason, &config), "node 7 has joined");
+	assert_string_equal(say(&reason, &config), "node 7 joined the cluster");
 	reason.code = REASON_COUNT;
 	assert_string_equal(say(&reason, &config), "?");
 }
@@ -270,18 +257,18 @@ static void a_number_that_is_not_known_is_not_told(void **state)
 	struct reason reason = {.code = REASON_ACTIVE, .node = 1, .number = 1500};
 
 	(void)state;
-	assert_string_equal(say(&reason, &config), "zimbra is active on astapor, after 1.5 s");
+	assert_string_equal(say(&reason, &config), "zimbra: active on astapor after 1.5 s");
 	reason.number = 0;
-	assert_string_equal(say(&reason, &config), "zimbra is active on astapor");
+	assert_string_equal(say(&reason, &config), "zimbra: active on astapor");
 	reason.code = REASON_WHY_STARTING;
 	assert_string_equal(say(&reason, &config),
-			    "zimbra is not served yet: drbd is being started on astapor");
+			    "zimbra: not up yet: starting resource drbd on astapor");
 }
 
 static void a_sentence_that_does_not_fit_is_cut(void **state)
 {
 	struct reason reason = {.code = REASON_NODE_JOINED, .node = 1};
-	static const char whole[] = "astapor has joined";
+	static const char whole[] = "astapor joined the cluster";
 
 	(void)state;
 	for (size_t size = 1; size <= sizeof(whole); size++) {
@@ -302,7 +289,6 @@ int main(void)
 		cmocka_unit_test(every_reason_has_its_code_and_its_level),
 		cmocka_unit_test(every_sentence_can_be_said_whole),
 		cmocka_unit_test(a_sentence_names_what_it_is_about),
-		cmocka_unit_test(a_resource_called_like_its_service_is_named_once),
 		cmocka_unit_test(what_is_not_known_is_said_in_general),
 		cmocka_unit_test(a_number_that_is_not_known_is_not_told),
 		cmocka_unit_test(a_sentence_that_does_not_fit_is_cut),
