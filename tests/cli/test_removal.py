@@ -25,11 +25,11 @@ def test_a_service_that_another_node_can_take_is_no_obstacle(server):
 
 def test_the_only_node_that_can_serve_keeps_it(server):
     status = situations.healthy()
-    status["services"][0] |= situations.answers("braavos is missing; start it, and zcsmgr on it")
+    status["services"][0] |= situations.answers("braavos is offline; start braavos")
     result = answer(server, status)
     assert result.returncode == 1
-    assert "would leave zimbra to nobody" in result.stderr
-    assert "braavos is missing; start it" in result.stderr  # what is in the way
+    assert "no other node could take over zimbra" in result.stderr
+    assert "braavos is offline; start braavos" in result.stderr  # what is in the way
     assert "systemctl stop zcsmgr" in result.stderr  # how to insist
 
 

@@ -80,7 +80,7 @@ static void who_reaches_nobody_either_is_cut_off(void **state)
 	assert_false(attention_has("no answer")); /* the other node reaches it */
 	hear_and_look("true");
 	assert_true(attention_has("braavos gets no answer from 192.0.2.25, and astapor reaches "
-				  "nobody on that network"));
+				  "no host on that network"));
 	hear_and_look("false");
 	assert_false(attention_has("no answer"));
 }
@@ -118,7 +118,7 @@ static void a_gateway_that_is_lost_needs_no_other_node(void **state)
 	assert_false(attention_has("gateway")); /* it may be restarting */
 	daemon_->reach.of[0][0].alone_ms -= 60000;
 	check_the_address();
-	assert_true(attention_has("the gateway does not answer astapor any more"));
+	assert_true(attention_has("the gateway no longer answers astapor"));
 }
 
 static void what_is_not_told_again_is_forgotten(void **state)

@@ -142,7 +142,7 @@ static void an_order_is_given_up_at_its_limit(void **state)
 	write_agent("echo 1000 > clock; exec sleep 600");
 	assert_false(agent_fence(&fencing, AGENT_OFF, 500, NULL, text, sizeof(text)));
 	assert_log("off\n");
-	assert_non_null(strstr(text, "off for braavos was given up"));
+	assert_non_null(strstr(text, "off for braavos was aborted"));
 
 	/* Now it is too late even to begin. */
 	assert_false(agent_fence(&fencing, AGENT_OFF, 500, NULL, text, sizeof(text)));
@@ -210,7 +210,7 @@ static void an_exit_code_alone_does_not_say_off(void **state)
 			 errors[i]);
 		write_agent(agent);
 		assert_int_equal(agent_status(&fencing, text, sizeof(text)), -1);
-		assert_non_null(strstr(text, "exit code 2 without the word 'off': "));
+		assert_non_null(strstr(text, "exit code 2 but did not report 'off': "));
 		fencing.timeout_ms = 1000;
 		assert_false(switch_off());
 	}
@@ -250,8 +250,7 @@ static void of_a_failure_the_error_alone_is_told(void **state)
 			    " failed: ModuleNotFoundError: No module named 'requests'");
 	write_agent("exit 3");
 	assert_int_equal(agent_status(&fencing, text, sizeof(text)), -1);
-	assert_string_equal(strstr(text, " failed"),
-			    " failed with exit code 3, and does not say why");
+	assert_string_equal(strstr(text, " failed"), " failed with exit code 3 and no output");
 }
 
 static void an_off_that_fails_proves_nothing(void **state)
@@ -284,7 +283,7 @@ static void a_status_that_says_on_for_ever_is_a_failure(void **state)
 	write_file("clock", "0");
 	assert_false(switch_off());
 	assert_in_range(monotonic_ms() - before_ms, 1500, 3500);
-	assert_non_null(strstr(text, "still said on"));
+	assert_non_null(strstr(text, "was still on"));
 }
 
 static void a_status_without_an_answer_is_asked_again(void **state)
@@ -307,7 +306,7 @@ static void a_hanging_agent_is_killed_with_what_it_started(void **state)
 	write_agent("sleep 1000 & echo 1000 > clock; sleep 1000");
 	assert_false(switch_off());
 	assert_in_range(monotonic_ms() - before_ms, 900, 2500);
-	assert_non_null(strstr(text, "not done within 1 s"));
+	assert_non_null(strstr(text, "timed out after 1 s"));
 	/* What it started is left to this process, which would wait for ever if it lived. */
 	for (; waitpid(-1, &status, 0) > 0; killed++)
 		assert_true(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);

@@ -77,7 +77,7 @@ static void one_that_fails_is_told_until_it_works(void **state)
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_FAILED, "fence_b: no route to host");
 	assert_int_equal(next_in_minutes(), 5);
-	assert_true(attention_has("the fence agent of braavos does not answer"));
+	assert_true(attention_has("the fence agent for braavos does not respond"));
 	assert_string_equal(detail_of("AGENT_FAILS"), "fence_b: no route to host");
 
 	daemon_->agents.next_ms = 0;
@@ -107,7 +107,7 @@ static void one_that_asks_about_another_machine_is_told(void **state)
 	assert_false(attention_has("fence agent")); /* corosync may not have noticed yet */
 	daemon_->agents.next_ms = 0;
 	answer(ASTAPOR, OUTCOME_DOWN, "");
-	assert_true(attention_has("says that astapor is off"));
+	assert_true(attention_has("reports astapor as powered off"));
 	assert_non_null(detail_of("AGENT_MISTAKEN"));
 }
 
@@ -131,7 +131,7 @@ static void one_that_cannot_be_killed_is_told_and_blocks_nothing(void **state)
 	begin_at_rest();
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_STUCK, "it cannot be killed");
-	assert_true(attention_has("the fence agent of braavos does not answer"));
+	assert_true(attention_has("the fence agent for braavos does not respond"));
 	id = daemon_->agents.id;
 	assert_true(id != 0);
 	played.caller->done(played.data, id, OUTCOME_TIMEOUT, "");

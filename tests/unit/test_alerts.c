@@ -246,13 +246,13 @@ static void a_command_that_cannot_be_killed_is_told_at_once(void **state)
 	let_it_finish();
 	note(REASON_ERROR, "TROUBLE");
 	assert_true(let_it_tell());
-	played.caller->done(daemon_, played.call, OUTCOME_STUCK, "SIGKILL does not end it");
+	played.caller->done(daemon_, played.call, OUTCOME_STUCK, "still running after SIGKILL");
 	assert_true(attention_has("alert command"));
-	assert_string_equal(detail_of("ALERT_FAILED"), "SIGKILL does not end it");
+	assert_string_equal(detail_of("ALERT_FAILED"), "still running after SIGKILL");
 	calls = played.call_count;
 	let_it_tell();
 	assert_int_equal(played.call_count, calls); /* there is no second child */
-	played.caller->done(daemon_, played.call, OUTCOME_TIMEOUT, "it has ended after all");
+	played.caller->done(daemon_, played.call, OUTCOME_TIMEOUT, "killed, and finally exited");
 	assert_int_equal(daemon_->alerts.of[0].call, 0);
 	assert_int_not_equal(daemon_->alerts.timer.handle, 0);
 }
@@ -405,8 +405,8 @@ static void whatever_is_wrong_with_it_is_told(void **state)
 {
 	(void)state;
 	expect_run("sleep 60", 500, false,
-		   "it, or a process that it has started, did not end in time and was killed");
-	expect_run("kill -9 $$", ALERT_TIMEOUT_MS, false, "it was killed by a signal");
+		   "timed out and was killed (background processes count, too)");
+	expect_run("kill -9 $$", ALERT_TIMEOUT_MS, false, "killed by a signal");
 	expect_run("exit 4", ALERT_TIMEOUT_MS, false, "exit code 4");
 	remove(command);
 	assert_false(alert_run(command, record, 500, (char[512]){0}, 512));
@@ -418,7 +418,7 @@ static void what_it_does_in_the_background_is_waited_for(void **state)
 	expect_run("(sleep 0.2; echo sent) &", ALERT_TIMEOUT_MS, true, "sent");
 	expect_run("(sleep 0.2; exit 7) &", ALERT_TIMEOUT_MS, false, "exit code 7");
 	expect_run("sleep 60 &", 500, false,
-		   "it, or a process that it has started, did not end in time and was killed");
+		   "timed out and was killed (background processes count, too)");
 }
 
 /* Most reasons are of the table; a misspelt one would be told by every node. */

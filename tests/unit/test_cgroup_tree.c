@@ -125,7 +125,7 @@ static void the_place_in_systemds_own_hierarchy_is_found(void **state)
 	assert_int_equal(find(ROOT LEGACY, "1:name=systemd:/a/service-zimbra/children/12\n"), 0);
 	assert_string_equal(base, "/sys/fs/cgroup/systemd/a");
 	assert_int_equal(find(ROOT LEGACY, "9:cpu:/x\n"), -1);
-	assert_non_null(strstr(why, "names no cgroup in cgroup name=systemd"));
+	assert_non_null(strstr(why, "lists no cgroup in cgroup name=systemd"));
 	assert_int_equal(find("33 31 0:30 / /sys/fs/cgroup/cpu rw - cgroup cgroup rw,cpu\n",
 			      "1:name=systemd:/\n9:cpu:/\n"),
 			 -1);

@@ -81,8 +81,8 @@ static void differences_are_told_and_stay_in_the_status(void **state)
 	find(answer, "cgroups", "fine");
 	assert_int_equal(json_array_size(json_object_get(answer, "findings")), 4);
 	json_decref(answer);
-	assert_true(attention_has("a takeover may fail: the nodes differ in ids of user zimbra"));
-	assert_true(attention_has("a takeover may fail because of zimbra/drbd on braavos"));
+	assert_true(attention_has("failover may fail: the nodes differ in ids of user zimbra"));
+	assert_true(attention_has("failover may fail: problem with zimbra/drbd on braavos"));
 	assert_false(attention_has("old"));
 
 	/* Until it is mended, and looked at again. */
@@ -91,9 +91,9 @@ static void differences_are_told_and_stay_in_the_status(void **state)
 	hear(2, "{\"tell\":{\"facts\":{\"user.zimbra\":\"998:998\"}}}");
 	end_look(own_host, OUTCOME_OK, "");
 	answer = next_line();
-	find(answer, "nodes", "compared: they do not differ");
+	find(answer, "nodes", "no relevant differences");
 	json_decref(answer);
-	assert_false(attention_has("a takeover may fail"));
+	assert_false(attention_has("failover may fail"));
 }
 
 /* A node that says too much keeps nobody from an answer. */
@@ -127,7 +127,7 @@ static void who_cannot_be_asked_is_named(void **state)
 	begin_to_compare();
 	end_look(own_host, OUTCOME_OK, "");
 	answer = next_line();
-	find(answer, "check", "braavos cannot be asked");
+	find(answer, "check", "braavos was not checked");
 	json_decref(answer);
 }
 
@@ -159,9 +159,9 @@ static void a_host_that_hangs_is_told_as_such(void **state)
 
 	(void)state;
 	begin_to_compare();
-	end_look("{\"fac", OUTCOME_TIMEOUT, "it was not done within 120 s and was killed");
+	end_look("{\"fac", OUTCOME_TIMEOUT, "timed out after 120 s and was killed");
 	answer = next_line();
-	find(answer, "check", "it could not look at its host: it was not done within 120 s");
+	find(answer, "check", "the checks failed to run on this node: timed out after 120 s");
 	json_decref(answer);
 }
 
@@ -173,7 +173,7 @@ static void what_was_told_in_part_is_no_answer(void **state)
 	begin_to_compare();
 	end_look("{\"facts\":{\"user.zimbra\":\"998", OUTCOME_OK, "");
 	answer = next_line();
-	find(answer, "check", "it could not look at its host");
+	find(answer, "check", "the checks failed to run on this node");
 	json_decref(answer);
 }
 
@@ -227,7 +227,7 @@ static void a_look_during_a_start_leaves_nothing_in_the_status(void **state)
 	end_look(own_host, OUTCOME_OK, "");
 	pass(100);
 	assert_false(daemon_->comparison.under_way);
-	assert_false(attention_has("a takeover may fail"));
+	assert_false(attention_has("failover may fail"));
 	assert_int_equal(next_in_minutes(), 5);
 }
 

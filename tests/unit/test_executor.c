@@ -611,7 +611,7 @@ static void an_exit_without_a_result_is_a_failure(void **state)
 	start(leave, PATIENCE_MS);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
-	assert_non_null(strstr(heard.text, "exit code 3"));
+	assert_non_null(strstr(heard.text, "exited with code 3"));
 }
 
 static void a_child_starts_with_nothing_of_the_daemons(void **state)
@@ -730,7 +730,7 @@ static void a_cancelled_operation_ends_as_a_timeout(void **state)
 	assert_int_equal(heard.done_count, 0); /* never from within */
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_TIMEOUT);
-	assert_string_equal(heard.text, "it was called off");
+	assert_string_equal(heard.text, "cancelled");
 	assert_false(is_busy(0));
 }
 
@@ -801,7 +801,7 @@ static void a_traced_child_ends_when_its_tracer_lets_go(void **state)
 	end_helper();
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
-	assert_non_null(strstr(heard.text, "exit code 3"));
+	assert_non_null(strstr(heard.text, "exited with code 3"));
 }
 
 static void start_with_followers(enum outcome (*with)(struct driver_context *), unsigned count,
@@ -863,7 +863,7 @@ static void each_operation_has_a_deadline_of_its_own(void **state)
 	start_with_followers(hang_the_second_time, 1, &service);
 	assert_true(comes(two_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[1], OUTCOME_TIMEOUT);
-	assert_non_null(strstr(heard.text, "not done within 1 s"));
+	assert_non_null(strstr(heard.text, "timed out after 1 s"));
 	assert_true(is_idle());
 }
 
@@ -964,7 +964,7 @@ static void a_child_that_cannot_be_set_up_says_why(void **state)
 	while (!process_gone(&process))
 		usleep(1000);
 	process_describe(&process, text, sizeof(text));
-	assert_string_equal(text, "it could not enter its cgroup /no/such/cgroup");
+	assert_string_equal(text, "cannot enter cgroup /no/such/cgroup");
 	process_close(&process);
 }
 
@@ -1372,7 +1372,7 @@ static void a_fence_agent_runs_in_a_child(void **state)
 	assert_int_equal(executor_fence(executor, &caller, 9, &config, "braavos", false, 1), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
-	assert_non_null(strstr(heard.text, "was given up"));
+	assert_non_null(strstr(heard.text, "was aborted"));
 }
 
 static void a_fence_agent_goes_before_the_services(void **state)

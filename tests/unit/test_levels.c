@@ -283,7 +283,7 @@ static void the_deadline_holds_for_every_agent_and_level(void **state)
 		levels_fence(&config, "braavos", false, monotonic_ms() + 4000, text, sizeof(text)));
 	assert_no_timeout_was_awaited();
 	assert_string_equal(calls_of("bmc"), "status");
-	assert_told("left off for braavos was given up");
+	assert_told("left off for braavos was aborted");
 }
 
 static void the_deadline_holds_while_no_level_answers(void **state)
@@ -451,7 +451,7 @@ static void off_needs_a_successful_off(void **state)
 	assert_string_equal(calls_of("xvm"), "status off");
 	write_file("xvm", ".fails", "off\n");
 	assert_int_equal(ask(), LEVELS_UNKNOWN);
-	assert_told("the device may not find braavos: status says off, but ");
+	assert_told("the fence device may not know braavos: status reports off, but ");
 	assert_told("xvm off for braavos failed: xvm is tired");
 	add_agent("left", 2);
 	assert_int_equal(ask(), LEVELS_ON);

@@ -68,7 +68,7 @@ static void a_look_without_a_result_is_no_answer(void **state)
 	begin_to_look();
 	played.caller->line(daemon_, 0, "{\"subject\":\"hello\"}");
 	played.caller->done(daemon_, 0, OUTCOME_OK, "");
-	expect_problem("its node could not tell what it found; try again");
+	expect_problem("the node with that replica returned no result; try again");
 }
 
 int main(void)

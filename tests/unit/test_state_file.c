@@ -631,7 +631,7 @@ static void start_when_full(void)
 
 	fill_up();
 	REQUIRE(!state_file_open(folder, this_boot, text, sizeof(text)));
-	REQUIRE(strstr(text, "make room"));
+	REQUIRE(strstr(text, "Free up space"));
 	REQUIRE(access(path, F_OK) != 0);
 }
 

@@ -169,7 +169,7 @@ static void what_is_no_watchdog_is_told_and_not_written_to(void **state)
 	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
 	wait_until_told(1);
 	assert_int_equal(told_ms, 0);
-	assert_non_null(strstr(told_problem, "is no watchdog; name the machine's"));
+	assert_non_null(strstr(told_problem, "is not a watchdog device. Set this machine's"));
 	assert_int_equal(written(&last), 0);
 }
 

@@ -77,9 +77,9 @@ static void a_watch_that_dies_is_restarted_but_not_one_that_was_cancelled(void *
 	(void)state;
 	begin_stopped();
 	watches = played.call_count;
-	played.caller->done(played.data, played.call, OUTCOME_TIMEOUT, "it was called off");
+	played.caller->done(played.data, played.call, OUTCOME_TIMEOUT, "cancelled");
 	assert_int_equal(played.call_count, watches);
-	played.caller->done(played.data, played.call, OUTCOME_FAILED, "it was killed by signal 9");
+	played.caller->done(played.data, played.call, OUTCOME_FAILED, "killed by signal 9");
 	assert_int_equal(played.call_count, watches + 1);
 }
 
