@@ -12,7 +12,7 @@ struct daemon;
 
 struct self_fencing {
 	struct watchdog *watchdog;
-	char failure[320]; /* empty: no reset has failed */
+	char failure[336]; /* empty: no reset has failed */
 	struct timer again;
 };
 
