@@ -42,7 +42,7 @@ static const char usage[] =
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
 	"  --all           prints all events, not only the important ones\n"
-	"  --print         prints the schedule of the seed as a scenario file, and does not play "
+	"  --print         prints the schedule of the seed as a scenario file, and does not run "
 	"it\n"
 	"  --save FILE     writes the shortened scenario to FILE\n"
 	"\n"

@@ -19,7 +19,7 @@ static void without_corosync_it_answers_and_says_what_is_missing(void **state)
 {
 	(void)state;
 	begin();
-	assert_true(attention_has("no contact with corosync"));
+	assert_true(attention_has("not connected to corosync"));
 	expect_code(ask(json_pack("{s:s, s:s}", "verb", "start", "service", "zimbra"), NULL, 0),
 		    "NOT_READY");
 }
@@ -162,7 +162,7 @@ static void a_lost_corosync_leaves_the_service_alone(void **state)
 	operations = played.log_count;
 	corosync_disconnect();
 	pass(50);
-	assert_true(attention_has("no contact with corosync"));
+	assert_true(attention_has("not connected to corosync"));
 	corosync_connect();
 	pass(1500);
 	assert_int_equal(played.log_count, operations);

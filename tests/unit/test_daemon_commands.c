@@ -15,15 +15,15 @@ static void stop_and_start_tell_their_progress_and_their_end(void **state)
 	expect_code(ask(json_pack("{s:s, s:s}", "verb", "stop", "service", "zimbra"), progress,
 			sizeof(progress)),
 		    "DONE");
-	assert_non_null(strstr(progress, "the operator stops zimbra"));
-	assert_non_null(strstr(progress, "astapor has released zimbra"));
+	assert_non_null(strstr(progress, "zimbra: the operator requested a stop"));
+	assert_non_null(strstr(progress, "zimbra: released by astapor"));
 	assert_false(played.is_up[0][0]);
 	assert_false(played.watched[0][0]);
 	assert_true(attention_has("zcsmgr start zimbra"));
 	expect_code(ask(json_pack("{s:s, s:s}", "verb", "start", "service", "zimbra"), progress,
 			sizeof(progress)),
 		    "DONE");
-	assert_non_null(strstr(progress, "zimbra is active on astapor"));
+	assert_non_null(strstr(progress, "zimbra: active on astapor"));
 	assert_non_null(detail_of("COMMAND"));
 }
 

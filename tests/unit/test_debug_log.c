@@ -124,7 +124,7 @@ static void a_decision_is_logged_with_its_cause_and_its_reason(void **state)
 		DEBUG "why: zimbra 1/1: WHY_STOPPED: ", "`zcsmgr start zimbra`", NULL});
 	history = ask(json_pack("{s:s}", "verb", "history"), NULL, 0);
 	text = json_dumps(history, 0);
-	assert_non_null(strstr(text, "the operator stops zimbra"));
+	assert_non_null(strstr(text, "zimbra: the operator requested a stop"));
 	assert_null(strstr(text, "debug"));
 	assert_null(strstr(text, "action: "));
 	free(text);
@@ -136,7 +136,7 @@ static void nothing_is_logged_while_it_is_off(void **state)
 	(void)state;
 	serve(false);
 	command("stop");
-	expect_in_order((const char *[]){"the operator stops zimbra", NULL});
+	expect_in_order((const char *[]){"zimbra: the operator requested a stop", NULL});
 	expect_none("<7>");
 	expect_none("debug");
 }

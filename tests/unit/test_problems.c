@@ -57,11 +57,13 @@ static void a_problem_is_logged_once_and_its_end_too(void **state)
 	complain(1, "a passing remark");
 	pass(1500);
 	complain(1, "");
-	wait_until_logged("warning WHY_COMPLAINT: filesystem of zimbra on astapor: 95 % full");
+	wait_until_logged(
+		"warning WHY_COMPLAINT: zimbra: resource filesystem on astapor: 95 % full");
 	complain(0, "96 % full");
 	pass(1500);
 	complain(0, "");
-	wait_until_logged("warning WHY_COMPLAINT: resolved: filesystem of zimbra on astapor");
+	wait_until_logged(
+		"warning WHY_COMPLAINT: resolved: zimbra: resource filesystem on astapor");
 	assert_false(has_logged("96 %"));
 	assert_false(has_logged("a passing remark"));
 }
@@ -76,7 +78,7 @@ static void what_another_event_has_reported_is_not_repeated(void **state)
 	pass(1000);
 	complain(0, "later");
 	wait_until_logged("later");
-	assert_true(attention_has("braavos is not in the cluster"));
+	assert_true(attention_has("braavos is offline"));
 	assert_false(has_logged("braavos"));
 }
 

@@ -31,7 +31,7 @@ static void a_complaint_is_sent_once_and_its_end_too(void **state)
 	pass(50);
 	complain(full);
 	assert_int_equal(sent_with(full), 1);
-	assert_true(attention_has("filesystem of zimbra on astapor: /opt/zimbra is full"));
+	assert_true(attention_has("zimbra: resource filesystem on astapor: /opt/zimbra is full"));
 	pass(50);
 	complain(full);
 	assert_int_equal(sent_with(full), 0);

@@ -164,8 +164,8 @@ static void accept_loss_is_not_advised_while_a_node_has_the_service(void **state
 	(void)state;
 	status.services[0].current[1] = false;
 	because(REASON_WHY_NO_CURRENT_COPY, BRAAVOS, CORE_NONE);
-	expect("warning",
-	       "the replica of zimbra on braavos may lack writes; `zcsmgr status zimbra`");
+	expect("warning", "zimbra: the replica on braavos may be outdated. For its state, run "
+			  "`zcsmgr status zimbra`");
 	assert_int_equal(count(), 1);
 	status.nodes[0].self = status.nodes[0].present = false;
 	status.nodes[1].self = true;
@@ -179,8 +179,8 @@ static void an_older_version_is_named_until_it_is_upgraded(void **state)
 	status.nodes[1].protocol = 0; /* not heard yet */
 	assert_int_equal(count(), 0);
 	status.nodes[1].protocol = 1;
-	expect("notice", "zcsmgr on braavos is older than on other nodes, which work by its "
-			 "protocol (1, not 2)");
+	expect("notice", "zcsmgr on braavos is older than on the other nodes, which use its "
+			 "protocol (1 instead of 2). Upgrade it");
 	status.nodes[1].present = false;
 	status.nodes[1].protocol = 2;
 	status.nodes[0].protocol = 1;
@@ -216,7 +216,7 @@ static void a_service_that_runs_nowhere_is_an_error_with_its_first_obstacle(void
 	status.services[0].phase = PHASE_STOPPED;
 	status.services[0].why_count = 0;
 	because(REASON_WHY_RETRY, ASTAPOR, -1);
-	expect("error", "zimbra runs nowhere: zimbra failed everywhere; it is tried again");
+	expect("error", "zimbra: not running on any node; failed on every eligible node; retrying");
 }
 
 /* Silence proves nothing: the other node may serve everybody but us. */
@@ -228,11 +228,11 @@ static void what_is_out_of_sight_is_not_said_to_be_down(void **state)
 	status.services[0].why_count = 0;
 	because(REASON_WHY_CLEARANCE, BRAAVOS, -1);
 	because(REASON_WHY_CLEARANCE_FENCE_FAILED, BRAAVOS, -1);
-	expect("error", "zimbra runs on no node that is seen from here: braavos could not be "
-			"fenced");
+	expect("error", "zimbra: not running on any reachable node; failover is blocked: fencing "
+			"of braavos failed");
 	assert_int_equal(users_look(&situation, &status, 0), USERS_UNKNOWN);
 	status.services[0].why[1].code = REASON_WHY_CLEARANCE_FENCING;
-	expect("error", "seen from here: braavos is being fenced");
+	expect("error", "any reachable node; failover waits for the fencing of braavos");
 }
 
 static void a_service_whose_holder_is_lost_is_an_error(void **state)
@@ -244,10 +244,10 @@ static void a_service_whose_holder_is_lost_is_an_error(void **state)
 	status.services[0].why_count = 0;
 	because(REASON_WHY_HOLDER_ABSENT, BRAAVOS, -1);
 	because(REASON_WHY_CLEARANCE_MANUAL, BRAAVOS, -1);
-	expect("error", "zimbra runs on no node that is seen from here: no fence agent is "
-			"configured for braavos");
-	expect("notice", "braavos held zimbra when contact was lost");
-	expect("warning", "braavos is not in the cluster");
+	expect("error", "zimbra: not running on any reachable node; failover is blocked: braavos "
+			"may still run it, and has no fence agent");
+	expect("notice", "zimbra: was active on braavos when contact was lost");
+	expect("warning", "braavos is offline");
 }
 
 static void what_the_operator_wants_is_a_notice_with_the_way_back(void **state)
@@ -257,11 +257,12 @@ static void what_the_operator_wants_is_a_notice_with_the_way_back(void **state)
 	because(REASON_WHY_UNTIL, ASTAPOR, 0);
 	because(REASON_WHY_MAINTENANCE, 0, CORE_NONE);
 	expect("notice", "zcsmgr start zimbra");
-	expect("notice", "up to drbd only, and on astapor alone; `zcsmgr start zimbra`");
+	expect("notice", "only up to resource drbd, and only on astapor. To start the rest, run "
+			 "`zcsmgr start zimbra`");
 	expect("notice", "zcsmgr maintenance off zimbra");
 	assert_int_equal(count(), 3);
 	status.services[0].holder = 0;
-	expect("error", "zimbra runs nowhere");
+	expect("error", "zimbra: not running on any node");
 	status.services[0].maintenance = true;
 	assert_int_equal(count(), 3);
 }
@@ -270,9 +271,9 @@ static void a_lost_cluster_is_told(void **state)
 {
 	(void)state;
 	status.quorate = false;
-	expect("warning", "not quorate");
+	expect("warning", "has no quorum");
 	status.connected = false;
-	expect("error", "no contact with corosync");
+	expect("error", "not connected to corosync");
 	situation.problem = "names differ";
 	expect("error", "names differ");
 }
@@ -281,19 +282,19 @@ static void the_state_of_each_node_is_told(void **state)
 {
 	(void)state;
 	status.nodes[1].same_config = false;
-	expect("warning", "braavos has another zcsmgr.conf");
+	expect("warning", "braavos has a different zcsmgr.conf");
 	status.nodes[1].present = false;
-	expect("warning", "zcsmgr does not run on braavos");
+	expect("warning", "zcsmgrd is not running on braavos");
 	status.nodes[1].member = false;
-	expect("warning", "braavos is not in the cluster");
+	expect("warning", "braavos is offline");
 	status.nodes[1].confirmed = true;
 	expect("warning", "confirmed");
 	status.nodes[1].fenced = true;
 	expect("warning", "it was fenced");
 	status.nodes[1].fencing_now = true;
-	expect("warning", "is being fenced");
+	expect("warning", "fencing braavos");
 	status.nodes[0].silent = true;
-	expect("error", "corosync hangs on this node");
+	expect("error", "corosync is hung on this node");
 	assert_int_equal(count(), 2); /* and that braavos has another zcsmgr.conf */
 }
 
@@ -302,15 +303,15 @@ static void failures_are_told_with_the_cure(void **state)
 	(void)state;
 	because(REASON_WHY_FAILURES, ASTAPOR, CORE_NONE);
 	status.services[0].why[1].number = 2;
-	expect("notice", "failures of zimbra on astapor within its window: 2; `zcsmgr cleanup "
-			 "zimbra`");
+	expect("notice", "zimbra: failure count on astapor is 2 within restart.window. To clear "
+			 "it, run `zcsmgr cleanup zimbra`");
 }
 
 static void a_failed_resource_is_told_in_the_words_of_its_driver(void **state)
 {
 	(void)state;
 	facts_outcome(&facts.of[0][1], OPERATION_START, OUTCOME_FAILED, "slapd says no");
-	expect("error", "mail of zimbra has failed on astapor: slapd says no");
+	expect("error", "zimbra: resource mail failed on astapor: slapd says no");
 }
 
 static void why_a_start_failed_is_told_though_all_was_stopped_after_it(void **state)
@@ -319,12 +320,12 @@ static void why_a_start_failed_is_told_though_all_was_stopped_after_it(void **st
 
 	(void)state;
 	status.services[0].failures = 2;
-	facts_outcome(mail, OPERATION_START, OUTCOME_FAILED, "the suite is missing");
+	facts_outcome(mail, OPERATION_START, OUTCOME_FAILED, "zmcontrol is missing");
 	facts_outcome(mail, OPERATION_STOP, OUTCOME_OK, "none of its processes runs");
-	expect("warning", "mail of zimbra could not be started on astapor: the suite is missing");
+	expect("warning", "zimbra: resource mail failed to start on astapor: zmcontrol is missing");
 	facts_outcome(mail, OPERATION_START, OUTCOME_TIMEOUT, "");
 	facts_outcome(mail, OPERATION_STOP, OUTCOME_OK, "");
-	expect("warning", "mail of zimbra could not be started on astapor: it did not end in time");
+	expect("warning", "zimbra: resource mail failed to start on astapor: timed out");
 	facts_outcome(mail, OPERATION_START, OUTCOME_OK, "");
 	assert_int_equal(count(), 0);
 }
@@ -338,7 +339,8 @@ static void a_cause_is_not_told_twice(void **state)
 	service->holder = 0;
 	service->why_count = 0;
 	because(REASON_WHY_CLEARANCE_MANUAL, BRAAVOS, CORE_NONE);
-	expect("error", "zimbra runs nowhere: no fence agent is configured for braavos");
+	expect("error", "zimbra: not running on any node; failover is blocked: braavos may still "
+			"run it, and has no fence agent");
 	assert_int_equal(count(), 1);
 }
 
@@ -356,9 +358,10 @@ static void why_has_all_that_is_told_of_a_service(void **state)
 	reasons = explain(&situation, &status);
 	why = explain_why(reasons, "zimbra");
 	assert_int_equal(json_array_size(why), 3); /* nothing of the nodes */
-	assert_true(contains(why, "info", "active on astapor, but not all is right with it"));
+	assert_true(contains(why, "info", "active on astapor, but degraded"));
 	assert_true(contains(why, "warning", "zcsmgr cleanup zimbra"));
-	assert_true(contains(why, "warning", "mail of zimbra on astapor: no answer from smtp"));
+	assert_true(
+		contains(why, "warning", "zimbra: resource mail on astapor: no answer from smtp"));
 	json_decref(why);
 	why = explain_why(reasons, "archive");
 	assert_int_equal(json_array_size(why), 0);
@@ -374,7 +377,7 @@ static void why_does_not_repeat_that_a_service_runs_nowhere(void **state)
 	(void)state;
 	status.services[0].holder = 0;
 	status.services[0].why[0].code = REASON_WHY_NOT_ELIGIBLE;
-	expect("error", "zimbra runs nowhere: no present node can run zimbra");
+	expect("error", "zimbra: not running on any node; no online node can run it");
 	reasons = explain(&situation, &status);
 	why = explain_why(reasons, "zimbra");
 	assert_int_equal(json_array_size(why), 1);
@@ -403,8 +406,8 @@ static void a_service_on_its_way_is_not_served(void **state)
 	service->phase = PHASE_STARTING;
 	service->why[0] = (struct reason){
 		.code = REASON_WHY_STARTING, .resource = 1, .node = ASTAPOR, .number = 42000};
-	expect("warning", "zimbra is not served yet: mail is being started on astapor, for 42 s, "
-			  "step 2 of 2");
+	expect("warning",
+	       "zimbra: not up yet: starting resource mail on astapor for 42 s, step 2 of 2");
 	assert_int_equal(users(), USERS_NOT_SERVED);
 	service->phase = PHASE_STOPPING;
 	assert_int_equal(users(), USERS_NOT_SERVED);
@@ -422,13 +425,13 @@ static void what_a_watch_says_of_what_is_up_is_told(void **state)
 	assert_int_equal(count(), 0); /* how a start went is no complaint */
 	assert_int_equal(users(), USERS_SERVED);
 	facts_verdict(mail, VERDICT_OK, "no answer from smtp (refused); somebody runs zmcontrol");
-	expect("warning", "mail of zimbra on astapor: no answer from smtp (refused); somebody "
-			  "runs zmcontrol");
+	expect("warning", "zimbra: resource mail on astapor: no answer from smtp (refused); "
+			  "somebody runs zmcontrol");
 	assert_int_equal(users(), USERS_IN_DOUBT);
 	facts_verdict(mail, VERDICT_TIMEOUT, "no answer from smtp (silent)");
-	expect("warning", "mail of zimbra on astapor: no answer from smtp (silent)");
+	expect("warning", "zimbra: resource mail on astapor: no answer from smtp (silent)");
 	facts_verdict(mail, VERDICT_GONE, "");
-	expect("warning", "mail of zimbra on astapor does not answer");
+	expect("warning", "zimbra: resource mail on astapor does not respond");
 	assert_int_equal(users(), USERS_IN_DOUBT);
 	facts_verdict(mail, VERDICT_OK, "");
 	assert_int_equal(count(), 0);
@@ -444,14 +447,15 @@ static void a_witness_needs_no_daemon(void **state)
 	status.nodes[1].present = false;
 	assert_int_equal(count(), 0);
 	status.nodes[1].member = false;
-	expect("warning", "braavos is not in the cluster");
+	expect("warning", "braavos is offline");
 }
 
 /* Each node's status knows what is wrong on the other. */
 static void what_the_holder_tells_is_known_here(void **state)
 {
-	json_t *told = json_pack("[{s:s, s:s, s:s}]", "service", "zimbra", "level", "warning",
-				 "text", "filesystem of zimbra on braavos: /opt/zimbra is full");
+	json_t *told =
+		json_pack("[{s:s, s:s, s:s}]", "service", "zimbra", "level", "warning", "text",
+			  "zimbra: resource filesystem on braavos: /opt/zimbra is full");
 	struct complaints complaints = {0};
 
 	(void)state;
@@ -461,10 +465,10 @@ static void what_the_holder_tells_is_known_here(void **state)
 	assert_true(complaints_take(&complaints, BRAAVOS, told));
 	assert_false(complaints_take(&complaints, BRAAVOS, told));
 	json_decref(told);
-	expect("warning", "filesystem of zimbra on braavos: /opt/zimbra is full");
+	expect("warning", "zimbra: resource filesystem on braavos: /opt/zimbra is full");
 	assert_int_equal(users(), USERS_IN_DOUBT);
 	status.nodes[1].present = false; /* it was so when it was last heard */
-	expect("warning", "zcsmgr does not run on braavos");
+	expect("warning", "zcsmgrd is not running on braavos");
 	assert_int_equal(users(), USERS_NOT_SERVED);
 	complaints_close(&complaints);
 }
@@ -476,7 +480,7 @@ static void nobody_is_served_from_a_frozen_disk(void **state)
 	status.services[0].storage[0].suspended = true;
 	facts_outcome(&facts.of[0][0], OPERATION_START, OUTCOME_OK, "");
 	facts_verdict(&facts.of[0][0], VERDICT_OK, "the kernel has frozen optzimbra");
-	expect("warning", "the kernel has frozen the disk of zimbra on astapor");
+	expect("warning", "zimbra: DRBD on astapor has suspended I/O");
 	assert_int_equal(count(), 1); /* once */
 	assert_int_equal(users(), USERS_NOT_SERVED);
 }
@@ -532,7 +536,7 @@ static void disks_that_are_not_right_are_told(void **state)
 
 	(void)state;
 	storage->disk = STORAGE_INCONSISTENT;
-	expect("warning", "the disk of zimbra on braavos is not up to date: Inconsistent");
+	expect("warning", "zimbra: the replica on braavos is not up to date: Inconsistent");
 	storage->syncing = true;
 	storage->percent = 40;
 	expect("warning", "40 %");
@@ -543,10 +547,10 @@ static void disks_that_are_not_right_are_told(void **state)
 static void the_daemons_own_troubles_and_a_manual_mode_are_told(void **state)
 {
 	(void)state;
-	situation.troubles[2] = "the journal cannot be written";
+	situation.troubles[2] = "the event log cannot be written";
 	status.mode = MODE_MANUAL;
-	expect("warning", "the journal cannot be written");
-	expect("notice", "mode manual");
+	expect("warning", "the event log cannot be written");
+	expect("notice", "manual mode");
 }
 
 static void the_same_is_said_once(void **state)
@@ -713,7 +717,7 @@ static void status_has_what_the_protocol_promises(void **state)
 	assert_int_equal(json_array_size(json_object_get(part, "nodes")), 2);
 	/* Also while the node has no contact and could not serve anyway. */
 	assert_true(
-		contains(json_object_get(part, "why"), "warning", "astapor failed with zimbra"));
+		contains(json_object_get(part, "why"), "warning", "zimbra: banned from astapor"));
 	json_decref(json);
 	free(core);
 	free(update);
