@@ -83,7 +83,7 @@
 	REASON(OUTDATING, NOTICE, "{service}: marking the local replica outdated: {node} continues without it") \
 	REASON(OUTDATE_FAILED, ERROR, "{service}: failed to mark the local replica outdated; retrying") \
 	REASON(FENCE_PEER_ASKED, WARNING, "{service}: DRBD called the fence-peer handler") \
-	REASON(FENCE_PEER_ANSWERED, NOTICE, "{service}: DRBD fence-peer handler returned {n}") \
+	REASON(FENCE_PEER_ANSWERED, NOTICE, "{service}: DRBD fence-peer handler returned {n} ({meaning})") \
 	REASON(RESUMING, NOTICE, "{service}: resuming suspended DRBD I/O without the peer") \
 	REASON(RESUME_FAILED, ERROR, "{service}: failed to resume suspended DRBD I/O; retrying") \
 	REASON(DISCARDING, WARNING, "{service}: the operator requested to discard the changes that only the replica on {node} has") \

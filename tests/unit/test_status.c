@@ -561,6 +561,29 @@ static void the_same_is_said_once(void **state)
 	assert_int_equal(count(), 1);
 }
 
+static void the_same_problem_of_two_services_is_shown_for_each(void **state)
+{
+	(void)state;
+	because(REASON_WHY_SUSPENDED, ASTAPOR, CORE_NONE);
+	config.services[1] = config.services[0];
+	strcpy(config.services[1].name, "wiki");
+	status.services[1] = status.services[0];
+	status.services[1].why[0].service = status.services[1].why[1].service = 1;
+	config.service_count = status.service_count = 2;
+	expect("warning", "zimbra: DRBD on astapor has suspended I/O");
+	expect("warning", "wiki: DRBD on astapor has suspended I/O");
+}
+
+static void the_exit_code_of_the_fence_peer_handler_is_explained(void **state)
+{
+	struct reason reason = {.code = REASON_FENCE_PEER_ANSWERED, .number = FENCE_PEER_FENCED};
+	char text[128];
+
+	(void)state;
+	situation_sentence(&situation, &reason, text, sizeof(text));
+	assert_string_equal(text, "zimbra: DRBD fence-peer handler returned 7 (peer was fenced)");
+}
+
 /* ---- facts ----------------------------------------------------------------------------------- */
 
 static enum fact_state after(enum operation operation, enum outcome outcome)
@@ -778,6 +801,8 @@ int main(void)
 		TEST(disks_that_are_not_right_are_told),
 		TEST(the_daemons_own_troubles_and_a_manual_mode_are_told),
 		TEST(the_same_is_said_once),
+		TEST(the_same_problem_of_two_services_is_shown_for_each),
+		TEST(the_exit_code_of_the_fence_peer_handler_is_explained),
 		TEST(how_an_operation_ended_says_how_the_resource_is),
 		TEST(who_else_answers_is_told_while_it_is_so),
 		TEST(a_watch_speaks_of_what_should_be_up_only),
