@@ -230,7 +230,10 @@ static void why_held(const struct core *core, struct core_service_status *status
 			   for_ms);
 	else if (status->phase == PHASE_UNKNOWN)
 		because(core, status, service, REASON_WHY_PROBING, holder);
-	else /* it has begun, and not said yet with what */
+	else if (status->phase == PHASE_STOPPED && holder == core->self)
+		/* Our claim ends only when the state that reports the release is delivered. */
+		because(core, status, service, REASON_RELEASED, holder);
+	else /* the node has the claim, but has not reported an operation yet */
 		because_of(core, status, service, REASON_ACQUIRED, CORE_NONE, holder,
 			   status->epoch);
 	if (status->phase == PHASE_UNKNOWN)
