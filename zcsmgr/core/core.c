@@ -146,14 +146,14 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 		ending_advance(core);
 		self_fence_advance(core);
 	}
-	storing_advance(core); /* also what has changed last before the end */
+	storing_advance(core); /* also stores the last changes before an exit */
 	state_send(core);
 	core->update = NULL;
 }
 
 /* ---- construction ---------------------------------------------------------------------------- */
 
-/* Nodes may have another index now. CORE_NONE: the node is not listed any more. */
+/* Applies the new indexes of the nodes. CORE_NONE: the node is no longer listed. */
 static void renumber_nodes(struct service *service, const int *new_index, unsigned count)
 {
 	struct service_state told[CORE_NODES];
@@ -181,7 +181,7 @@ struct core_settings core_settings_of(uint32_t nodeid, bool two_node, struct cor
 				      .sync_ms = times.sync_ms};
 }
 
-/* What is known of a node, and what it tells, goes with its nodeid. */
+/* Nodes are matched by nodeid, and keep their state and their reports. */
 void core_settings(struct core *core, const struct core_settings *settings)
 {
 	struct node nodes[CORE_NODES];

@@ -18,7 +18,7 @@
 #include "storage.h"
 
 enum {
-	CORE_NODES = 16, /* of the corosync cluster */
+	CORE_NODES = 16, /* in Corosync's node list */
 	CORE_MESSAGE_SIZE = 8192,
 	CORE_JUMP_MS = 3000, /* a shorter pause of this machine's clock may go unnoticed */
 	CORE_NONE = -1,	     /* no node, no service, no resource */
@@ -32,13 +32,13 @@ struct core_ring {
 struct core_member {
 	uint32_t nodeid;
 	uint32_t pid;
-	enum core_leave { CORE_LEAVE, CORE_PROCDOWN, CORE_NODEDOWN } reason; /* of those who left */
+	enum core_leave { CORE_LEAVE, CORE_PROCDOWN, CORE_NODEDOWN } reason; /* only in `left` */
 };
 
-/* ---- what is told to the core --------------------------------------------------------------- */
+/* ---- input: events --------------------------------------------------------------------------- */
 
 enum core_event_type {
-	CORE_TICK, /* the time has come that the last update named */
+	CORE_TICK, /* the deadline of the last update has come */
 	CORE_CONNECTED,
 	CORE_DISCONNECTED,
 	CORE_MEMBERS, /* cpg confchg */
@@ -46,19 +46,19 @@ enum core_event_type {
 	CORE_QUORUM,
 	CORE_MESSAGE,
 	CORE_OPERATION,	 /* an operation has ended */
-	CORE_WATCH,	 /* a watch tells a verdict */
-	CORE_STORAGE,	 /* a watch tells storage facts */
-	CORE_CARRIER,	 /* the interface of a service's address has a carrier, or none */
+	CORE_WATCH,	 /* a monitor reports the state of a resource */
+	CORE_STORAGE,	 /* the DRBD monitor reports the state of a disk */
+	CORE_CARRIER,	 /* the interface of a VIP has gained or lost its carrier */
 	CORE_GATEWAY,	 /* the gateway has begun or ceased to answer */
 	CORE_CLOCK_JUMP, /* CLOCK_MONOTONIC has lost over CORE_JUMP_MS; comes before other events */
 	CORE_FENCE,	 /* a fence agent has ended */
-	CORE_STORED,	 /* a durable record has been written, or could not be */
-	CORE_COMMAND,	 /* an operator's */
+	CORE_STORED,	 /* a write of the state file has succeeded or failed */
+	CORE_COMMAND,	 /* an operator's command */
 	CORE_WATCHDOG,	 /* the watchdog was armed or disarmed, or could not be */
-	CORE_FENCE_PEER, /* the kernel asks what became of the peer of a replicated disk */
+	CORE_FENCE_PEER, /* DRBD has called the fence-peer handler */
 	CORE_STAGED,	 /* a new configuration file was read (reload), or could not be */
-	CORE_SHUTDOWN,	 /* hand the services over and say goodbye */
-	CORE_DETACH,	 /* say goodbye, but leave the services running (restart, upgrade) */
+	CORE_SHUTDOWN,	 /* hand the services over, then exit */
+	CORE_DETACH,	 /* exit, but leave the services running (restart, upgrade) */
 };
 
 enum core_verb {
@@ -71,28 +71,28 @@ enum core_verb {
 	CORE_VERB_CLEANUP,	/* service (CORE_NONE: all) */
 	CORE_VERB_CONFIRM_DOWN, /* node, accept_loss */
 	CORE_VERB_FENCE,	/* node, force */
-	CORE_VERB_CRASH_TEST,	/* node: what follows is as after a power cut */
+	CORE_VERB_CRASH_TEST,	/* node: failover proceeds as after a power loss */
 	CORE_VERB_RELOAD,
-	CORE_VERB_DISCARD, /* service, node, seen: what only that copy has, after a split brain */
+	CORE_VERB_DISCARD, /* service, node, seen: that node's replica, after a split brain */
 	CORE_VERBS,
 };
 
-/* The generations of two copies that have parted. */
+/* The data generations of two replicas that have diverged. */
 struct core_generations {
-	uint64_t lost; /* of the one to be discarded */
+	uint64_t lost; /* of the replica to be discarded */
 	uint64_t kept;
 };
 
 struct core_command {
-	uint64_t request; /* chosen by the caller, comes back in the replies */
+	uint64_t request; /* chosen by the caller, and returned in the reply */
 	enum core_verb verb;
 	int service;	 /* index into config->services, or CORE_NONE */
 	uint32_t nodeid; /* 0: none */
 	unsigned until;	 /* how many resources of the stack; 0: all */
 	bool on;
 	bool accept_loss;
-	bool force;		      /* also if nobody would serve the service afterwards */
-	struct core_generations seen; /* by the operator when he decided */
+	bool force;		      /* even if no node would run the service afterwards */
+	struct core_generations seen; /* as the operator saw them when deciding */
 };
 
 /* Who answers on the clients' network: the lost peer, the gateway, or neither. */
@@ -150,11 +150,11 @@ struct core_event {
 		struct {
 			uint32_t nodeid;
 			uint64_t id;
-			/* ASK: the agent knows whether the node has power; OFF: it has none, as the
-			   agent has seen; ON: it was switched on. */
+			/* FENCE_ASK: the agent knows the power status. FENCE_OFF: it has seen the
+			   node off. FENCE_ON: it has powered the node on. */
 			bool ok;
-			bool off;	       /* ASK: the node has none */
-			enum core_probe probe; /* ASK: as of the moment when the agent ended */
+			bool off;	       /* FENCE_ASK: the node is off */
+			enum core_probe probe; /* FENCE_ASK: when the agent ended */
 		} fence;
 		struct {
 			uint64_t sequence;
@@ -162,24 +162,25 @@ struct core_event {
 		} stored;
 		struct {
 			uint32_t timeout_ms; /* in force; 0: not armed */
-			uint32_t guard;	     /* the last one of the updates that it obeys */
+			uint32_t guard;	     /* the last `guard` of an update that is in effect */
 		} watchdog;
 		struct {
 			uint64_t id;
 			int service;
-			int peer; /* of whom: DRBD's node id; CORE_NONE: there is one only */
-			uint64_t deadline_ms; /* answered by then, at the latest */
+			int peer; /* DRBD's node id; CORE_NONE: there is only one peer */
+			uint64_t deadline_ms; /* the latest time for the answer */
 		} fence_peer;
 		struct core_command command;
 		struct {
 			bool ok;
-			/* If ok: read only after `switched` too, until another takes its place. */
+			/* If ok: the core keeps reading it, also after `switched`, until another
+			   configuration replaces it. */
 			const struct config *config;
 		} staged;
 	};
 };
 
-/* ---- what the core wants done --------------------------------------------------------------- */
+/* ---- output: actions ------------------------------------------------------------------------- */
 
 struct core_operation {
 	uint64_t id;
@@ -187,8 +188,9 @@ struct core_operation {
 	int service, resource;
 	uint32_t timeout_ms;
 	bool peer_fenced;
-	/* OPERATION_DISCARD: only while the copy is of this one. OPERATION_START of a replicated
-	   disk, if not 0: by force, though it is Outdated; likewise. */
+	/* A data generation. OPERATION_DISCARD: discard only while the replica has it.
+	   OPERATION_START of a DRBD disk, if not 0: promote an Outdated replica by force, on the
+	   same condition. */
 	uint64_t generation;
 };
 
@@ -196,11 +198,11 @@ struct core_fence {
 	uint64_t id;
 	uint32_t nodeid;
 	enum core_fence_action {
-		FENCE_ASK, /* whether the node has power */
-		FENCE_OFF, /* cut its power, then see that it has none */
+		FENCE_ASK, /* query the power status */
+		FENCE_OFF, /* power off, then verify that the node is off */
 		FENCE_ON,
 	} action;
-	/* FENCE_OFF: the agent is ended then, even if the daemon hangs or is gone; 0: no limit. */
+	/* FENCE_OFF: the agent is killed then, even if the daemon hangs or is gone; 0: no limit. */
 	uint64_t until_ms;
 };
 
@@ -211,14 +213,14 @@ struct core_reply {
 	struct reason reason;
 };
 
-/* An answer to the kernel's fence-peer handler: its exit code; see drbd.conf(5). */
+/* An answer to DRBD's fence-peer handler: its exit code; see drbd.conf(5). */
 enum core_fence_peer {
 	FENCE_PEER_UNKNOWN = 1,	     /* nothing is known: stay frozen, do not promote */
 	FENCE_PEER_INCONSISTENT = 3, /* the peer's disk is worse than outdated */
 	FENCE_PEER_OUTDATED = 4,     /* the peer has outdated itself */
-	FENCE_PEER_DOWN = 5,	     /* the peer is not reachable and runs nothing */
-	FENCE_PEER_PRIMARY = 6,	     /* the peer is Primary: outdate this copy */
-	FENCE_PEER_FENCED = 7,	     /* the peer was switched off */
+	FENCE_PEER_DOWN = 5,	     /* the peer is unreachable and runs nothing */
+	FENCE_PEER_PRIMARY = 6,	     /* the peer is Primary: outdate the local replica */
+	FENCE_PEER_FENCED = 7,	     /* the peer was powered off */
 };
 
 struct core_fence_peer_answer {
@@ -226,7 +228,8 @@ struct core_fence_peer_answer {
 	enum core_fence_peer answer;
 };
 
-/* What must outlive a reboot. Small and of fixed size: it is written in place. */
+/* The state file: what must survive a reboot. Small and of fixed size, as it is written in
+   place. */
 struct core_durable_service {
 	char name[CONFIG_NAME_SIZE];
 	uint64_t epoch; /* the highest one seen */
@@ -235,20 +238,20 @@ struct core_durable_service {
 		uint64_t sequence;
 		uint32_t value;
 	} target, stopped, maintenance; /* target: a nodeid; stopped: see intent.c */
-	bool barred;			/* this node used up its restarts */
+	bool barred;			/* banned: this node has used up its restarts */
 	uint64_t last_epoch;  /* of the last claim with which this node has used its disk */
-	uint64_t alone_epoch; /* in it the kernel went on without the other copy; 0: it has not */
-	/* Of a pledge of the holder (pledge.c): this node must not go on alone just so, and it
-	   notes that both copies are equal, and how long the holder's lease and its watchdog run.
-	 */
+	uint64_t alone_epoch; /* in which DRBD wrote without the peer's replica; 0: none */
+	/* The active node's pledge (pledge.c). bound: this node must not simply write alone. noted:
+	   both replicas are equal, and the active node has that lease and watchdog timeout. */
 	bool bound, noted;
 	uint32_t noted_lease_ms, noted_watchdog_ms;
-	/* Of this boot only, cleared by the daemon after a reboot: the claim this node held. */
+	/* The epoch of this node's claim. Valid in this boot only: the daemon clears it after a
+	   reboot. */
 	uint64_t held_epoch;
-	/* Of that claim: the operator did not choose this node, so the service may go home. */
+	/* For that claim: the operator did not choose this node, so the service may fail back. */
 	bool preferred_was_unfit;
-	/* Of this boot only: in that epoch both copies were equal when the other node was lost; 0:
-	   they were not. */
+	/* Valid in this boot only: the epoch in which both replicas were equal when the peer was
+	   lost; 0: they were not equal. */
 	uint64_t paired_epoch;
 };
 
@@ -258,14 +261,12 @@ struct core_durable {
 	struct core_durable_node {
 		uint32_t nodeid; /* 0: unused */
 		struct core_intent standby;
-		/* Of this boot only: */
-		bool met; /* a daemon here has been in contact with it, */
-		uint64_t
-			lost_ms; /* and has lost it then; 0: it is not lost, or that is not known */
-		uint64_t
-			lost_ring; /* seq of corosync's first ring without it; see replica_lost() */
+		/* Valid in this boot only: */
+		bool met;	    /* a daemon on this node has met that node */
+		uint64_t lost_ms;   /* when it was lost; 0: not lost, or unknown */
+		uint64_t lost_ring; /* the first ring without it; see replica_lost() */
 	} nodes[CORE_NODES];
-	/* The shortest lease that another node may count on for the claims above; 0: none. */
+	/* The shortest lease that a peer may rely on for the claims above; 0: none. */
 	uint32_t lease_ms;
 };
 
@@ -275,7 +276,7 @@ enum {
 	CORE_FENCES = CORE_NODES,
 	CORE_REPLIES = 32,
 	CORE_RECORDS = 4 * CONFIG_SERVICES,
-	CORE_ANSWERS = 2 * CONFIG_SERVICES, /* the disks of all may lose their peer at once */
+	CORE_ANSWERS = 2 * CONFIG_SERVICES, /* all disks may lose their peer at once */
 	CORE_CELLS = 32,
 };
 
@@ -288,16 +289,16 @@ struct core_update {
 	unsigned operation_count;
 	struct core_operation operations[CORE_OPERATIONS];
 	unsigned cancel_count;
-	uint64_t cancels[CORE_OPERATIONS]; /* kill these operations, or fence agents; their outcome
-					      still comes */
+	/* Operations or fence agents to kill. Their results still arrive. */
+	uint64_t cancels[CORE_OPERATIONS];
 	unsigned fence_count;
 	struct core_fence fences[CORE_FENCES];
 	unsigned reply_count;
 	struct core_reply replies[CORE_REPLIES];
 	unsigned record_count;
-	struct reason records[CORE_RECORDS]; /* for the journal, in this order */
+	struct reason records[CORE_RECORDS]; /* for the event log, in this order */
 	unsigned records_dropped;
-	/* The cells of the service table (service_table.h) that were used; more are not told. */
+	/* The cells of the service table (service_table.h) that were used, up to CORE_CELLS. */
 	unsigned cell_count;
 	struct {
 		uint8_t phase, event;
@@ -308,19 +309,20 @@ struct core_update {
 		enum core_watchdog {
 			CORE_WATCHDOG_LEAVE,  /* neither open, feed nor close it */
 			CORE_WATCHDOG_FEED,   /* arm it, and feed it, but not after until_ms */
-			CORE_WATCHDOG_DISARM, /* close it in order */
+			CORE_WATCHDOG_DISARM, /* disarm and close it */
 		} order;
 		uint64_t until_ms;
-		/* FEED: if not 0, it must fire even if this daemon dies; else it ends with the
-		   daemon. The number comes back in CORE_WATCHDOG once that is so. */
+		/* FEED: if not 0, the id of a request that the watchdog fire even if this daemon
+		   dies; else it ends with the daemon. CORE_WATCHDOG returns the id once the request
+		   is in effect. */
 		uint32_t guard;
 	} watchdog;
-	bool reset;	/* reset this machine now, without stopping anything */
+	bool reset;	/* self-fence: reset this machine now, without stopping anything */
 	uint64_t store; /* not 0: write core_durable() and answer CORE_STORED with this sequence */
 	bool stage;	/* read the configuration file again and answer CORE_STAGED */
 	bool switched;	/* the staged configuration is in force now */
-	bool left;	/* goodbye has been said: the daemon may end */
-	bool again;	/* call again at once with CORE_TICK: there was more to say than room */
+	bool left;	/* the daemon may exit now */
+	bool again;	/* this update was full: call again at once with CORE_TICK */
 	uint64_t deadline_ms; /* call with CORE_TICK then at the latest */
 };
 
@@ -330,15 +332,15 @@ struct core_node {
 };
 
 struct core_settings {
-	uint32_t nodeid; /* this node's */
+	uint32_t nodeid; /* of this node */
 	unsigned node_count;
-	struct core_node nodes[CORE_NODES]; /* corosync's node list */
+	struct core_node nodes[CORE_NODES]; /* Corosync's node list */
 	bool two_node;
 	uint32_t token_ms;
 	uint32_t consensus_ms;
 	uint32_t device_ms; /* quorum.device.timeout; 0: there is no quorum device */
 	uint32_t sync_ms;   /* quorum.device.sync_timeout */
-	/* The highest protocol version to speak; 0: the highest that this program knows. */
+	/* The highest protocol version to use; 0: the highest that this program supports. */
 	unsigned protocol;
 };
 
@@ -349,8 +351,8 @@ struct core;
 
 size_t core_size(void);
 
-/* The core lives in the caller's memory: core_size() bytes, all zero. config must outlive it or the
-   next switch. */
+/* Builds the core in the caller's memory: core_size() bytes, all zero. `config` must stay valid for
+   the life of the core, or until an update reports `switched`. */
 struct core *core_init(void *memory, const struct config *config,
 		       const struct core_settings *settings, const struct core_durable *durable);
 
@@ -359,23 +361,24 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 
 const struct core_durable *core_durable(const struct core *core);
 
-/* Before the first step: an earlier daemon here has switched that node off, and not on again. */
+/* Call before the first step if an earlier daemon has powered that node off, and not on again. */
 void core_left_off(struct core *core, uint32_t nodeid);
-/* Whether that is so after this record about that node, if it was so before it. */
+/* For a replay of the event log: whether a node is left off after this event about it. `before` is
+   the result for the previous event. */
 bool core_leaves_off(enum reason_code code, bool before);
 
-/* Whether the copy on that node may be discarded now. If so, seen is what the operator's order must
-   name; if not, *why tells the reason. */
+/* Whether the node's replica may be discarded now. If so, *seen has the generations that the
+   operator's command must name. If not, *why has the reason. */
 bool core_may_discard(const struct core *core, int service, uint32_t nodeid,
 		      struct core_generations *seen, struct reason *why);
 
-/* New node list or timers after a reload of corosync's configuration. */
+/* Applies a new node list or new timers after a reload of Corosync's configuration. */
 void core_settings(struct core *core, const struct core_settings *settings);
 
 /* ---- what the core knows, for status and why ------------------------------------------------ */
 
 enum core_phase {
-	PHASE_UNKNOWN, /* being probed, or a child of it does not die */
+	PHASE_UNKNOWN, /* being probed, or one of its children cannot be killed */
 	PHASE_STOPPED,
 	PHASE_STARTING,
 	PHASE_ACTIVE,
@@ -387,63 +390,63 @@ enum core_mode { MODE_MANUAL, MODE_FENCING, MODE_THIRD_VOTE };
 struct core_node_status {
 	uint32_t nodeid;
 	bool self;
-	bool member;  /* of corosync's ring */
+	bool member;  /* of Corosync's ring */
 	bool present; /* its daemon is in the group */
 	bool heard;   /* it has sent its state in this view */
-	bool silent;  /* its daemon; if it is this node: corosync hangs here */
-	bool quiet;   /* nothing has come from it for a moment: contact may be being lost */
+	bool silent;  /* its daemon hangs; for this node: the local Corosync hangs */
+	bool quiet;   /* its heartbeat is overdue: it may be about to be lost */
 	bool standby;
 	bool fencing_now;
-	bool fenced;	/* evidence stands */
-	bool confirmed; /* by the operator */
+	bool fenced;	/* a fence agent has proved it off */
+	bool confirmed; /* confirmed down by the operator */
 	bool same_config;
 	bool outgrown;	      /* its zcsmgr is too old for so many services */
-	unsigned protocol;    /* the highest version that it speaks; 0: not heard yet */
-	uint32_t watchdog_ms; /* its watchdog's timeout, as it told; 0: not armed */
-	uint64_t since_ms;    /* of presence or absence */
+	unsigned protocol;    /* its highest version; 0: no message yet */
+	uint32_t watchdog_ms; /* the timeout that it reports; 0: not armed */
+	uint64_t since_ms;    /* when `present` last changed */
 };
 
 struct core_service_status {
-	enum core_phase phase; /* of the holder; here if there is none */
-	uint32_t holder;       /* nodeid; 0: none */
+	enum core_phase phase; /* on the active node; without one, on this node */
+	uint32_t holder;       /* nodeid of the active node; 0: none */
 	uint64_t epoch;
 	int step; /* resource being started or stopped; CORE_NONE */
 	uint64_t since_ms;
 	uint32_t target;
 	bool stopped_by_operator;
-	unsigned until; /* how many resources are wanted, on the target alone; 0: all */
+	unsigned until; /* number of resources wanted, on the target only; 0: all */
 	bool maintenance;
-	unsigned failures;		      /* here, within the window */
-	enum core_phase phase_of[CORE_NODES]; /* as each node tells, by index of nodes[] */
+	unsigned failures;		      /* on this node, within `restart.window` */
+	enum core_phase phase_of[CORE_NODES]; /* as each node reports, by index of nodes[] */
 	int step_of[CORE_NODES];
 	bool barred[CORE_NODES];
-	bool current[CORE_NODES]; /* has a current copy, as it tells itself */
+	bool current[CORE_NODES]; /* the node reports an up-to-date replica */
 	bool storage_known[CORE_NODES];
 	struct storage storage[CORE_NODES];
-	/* What it waits for, or why it is where it is; most important first. */
+	/* What the service waits for, or why it runs where it does; most important first. */
 	unsigned why_count;
 	struct reason why[16];
 };
 
 struct core_status {
 	bool connected;
-	bool settled; /* quorum and group speak of the same ring, all states were heard */
+	bool settled; /* quorum and group refer to the same ring, and all states have arrived */
 	bool quorate;
 	struct core_ring ring;
 	enum core_mode mode;
-	unsigned protocol;	/* spoken in this view */
-	bool leased;		/* without the majority this node is reset when its lease ends */
+	unsigned protocol;	/* used in this view */
+	bool leased;		/* this node self-fences if its lease expires */
 	uint64_t lease_left_ms; /* if leased */
 	unsigned node_count;
 	struct core_node_status nodes[CORE_NODES];
 	unsigned service_count;
-	struct core_service_status services[CONFIG_SERVICES]; /* only so many are initialised */
+	struct core_service_status services[CONFIG_SERVICES]; /* service_count are initialised */
 };
 
-/* Times that pass without an event show up too: it is now_ms there from now on. */
+/* Also sets the core's time to `now_ms`, so that what has expired without an event shows up. */
 void core_status(struct core *core, uint64_t now_ms, struct core_status *status);
 
-/* The resource is left to the operator: what becomes of it is not looked at. */
+/* Whether the resource is left to the operator (`start --until`), so its state is ignored. */
 bool core_is_left_alone(const struct core *core, int service, int resource);
 
 #endif

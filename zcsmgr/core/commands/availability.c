@@ -31,7 +31,7 @@ bool availability_is_active(const struct core *core, const struct service *servi
 	       availability_phase(core, service, node) == PHASE_ACTIVE;
 }
 
-/* A part that a killed daemon has left is being stopped, and nobody claims it. */
+/* Resources that a killed daemon has left may be stopping without any claim. */
 bool availability_is_held(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;
@@ -91,11 +91,11 @@ static int giver_of(const struct core *core, const struct command *waiting,
 			       : CORE_NONE;
 	if (waiting->command.verb != CORE_VERB_STANDBY || (held && !leaves))
 		return held && holder == node ? node : CORE_NONE;
-	/* Nobody has it for long, and this node would be the next one. */
+	/* No node will keep the service, and this node would be the next to get it. */
 	return election_eligible(core, service, node) ? node : CORE_NONE;
 }
 
-/* The other copy gets no writes any more. That shows before corosync misses a node. */
+/* Whether the peer's replica no longer gets writes. That shows before Corosync misses a node. */
 static bool is_apart(const struct core *core, const struct service *service, int giver)
 {
 	const struct storage *storage = giver == core->self ? &service->replica.storage
@@ -104,7 +104,7 @@ static bool is_apart(const struct core *core, const struct service *service, int
 	return disk_is_replicated(service) && storage->link != STORAGE_CONNECTED;
 }
 
-/* Nobody takes a service in maintenance over from a node that is switched off. */
+/* A service in maintenance does not fail over from a node that is powered off. */
 static bool is_left_there(const struct command *waiting, const struct service *service)
 {
 	return (waiting->command.verb == CORE_VERB_FENCE ||
@@ -112,7 +112,7 @@ static bool is_left_there(const struct command *waiting, const struct service *s
 	       maintenance_is_on(service);
 }
 
-/* A service that nobody would serve any more; NULL: there is none. */
+/* A service that no node would run after the command; NULL: there is none. */
 static struct service *would_end(struct core *core, const struct command *waiting)
 {
 	if (waiting->command.force)
@@ -128,7 +128,7 @@ static struct service *would_end(struct core *core, const struct command *waitin
 	return NULL;
 }
 
-/* What keeps the node from serving, in words about it; REASON_NONE: nothing does. */
+/* What keeps the node from running the service, as a reason about that node; or REASON_NONE. */
 static enum reason_code obstacle_of(const struct core *core, const struct service *service,
 				    int node, int giver)
 {
@@ -140,7 +140,7 @@ static enum reason_code obstacle_of(const struct core *core, const struct servic
 									 : obstacle;
 }
 
-/* Before the refusal it is told what is in the way. */
+/* Logs the obstacles, then refuses the command. */
 static void refuse(struct core *core, struct command *waiting, struct service *service)
 {
 	int giver = giver_of(core, waiting, service), until = (int)intent_until(service);
@@ -169,7 +169,7 @@ bool availability_elsewhere(struct core *core, struct command *waiting)
 	struct service *service = would_end(core, waiting);
 
 	if (!service) {
-		/* What it had to wait for that does not count. */
+		/* The wait so far does not count towards the deadline. */
 		waiting->deadline_ms += core->now_ms - waiting->asked_ms;
 		return true;
 	}

@@ -4,21 +4,21 @@
 
 #include "model.h"
 
-/* As that node tells; PHASE_STOPPED if it is not in contact. */
+/* The phase that the node reports; PHASE_STOPPED if it does not take part in this view. */
 enum core_phase availability_phase(const struct core *core, const struct service *service,
 				   int node);
-/* The service is active on that node, as that node tells itself. */
+/* Whether the service is active on the node, by that node's own report. */
 bool availability_is_active(const struct core *core, const struct service *service, int node);
-/* Some node in contact has something of the service up, or has not found out yet. */
+/* Whether a node of this view has a resource of the service up, or is still probing. */
 bool availability_is_held(const struct core *core, const struct service *service);
-/* The service will be active somewhere, or fail, without an operator. */
+/* Whether the service will become active on some node, or fail, without the operator. */
 bool availability_is_coming(struct core *core, struct service *service);
 
-/* The command waits, since that node may be able to serve in a moment; CORE_NONE: any node. */
+/* Whether the command should wait, because the node (CORE_NONE: any) may be ready in a moment. */
 bool availability_soon(struct core *core, const struct command *waiting, struct service *service,
 		       int node);
-/* Others can serve what the command takes from its node, or the operator insists. False: it waits
-   for that, or was refused. */
+/* Whether other nodes can run the services that the command takes from its node, or the operator
+   forces it. False: the command waits for that, or was refused. */
 bool availability_elsewhere(struct core *core, struct command *waiting);
 
 #endif

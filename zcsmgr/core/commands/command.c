@@ -13,7 +13,7 @@
 
 /* clang-format off */
 const struct verb verbs[] = {
-	/*                          refused at once       begins              all nodes remember     has ended */
+	/*                          refusal               begin               intent and its value   advance */
 	[CORE_VERB_START]        = {start_refusal,        start_begin,        INTENT_STOPPED, 0,     start_advance},
 	[CORE_VERB_STOP]         = {start_refusal,        stop_begin,         INTENT_STOPPED, 1,     stop_advance},
 	[CORE_VERB_MOVE]         = {NULL,                 move_begin,         INTENT_TARGET, 0,      move_advance},
@@ -42,7 +42,7 @@ static bool has_begun(struct core *core, struct command *waiting)
 
 	if (waiting->asked_ms == 0)
 		return true;
-	if (!core->cluster.connected) { /* since it was asked */
+	if (!core->cluster.connected) { /* since the command arrived */
 		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return false;
 	}

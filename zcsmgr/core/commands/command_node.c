@@ -36,8 +36,8 @@ bool standby_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* Whether the node holds a service that it must hand over. *kept is one that it keeps, because
-   that is in maintenance; NULL: none. */
+/* Whether the node holds a service that it must hand over. *kept is a service that it keeps because
+   of maintenance, or NULL. */
 static bool hands_over(struct core *core, struct command *waiting, int node, struct service **kept)
 {
 	bool holds = false;
@@ -57,7 +57,7 @@ static bool hands_over(struct core *core, struct command *waiting, int node, str
 	return holds;
 }
 
-/* A service that it has handed over and that is not up elsewhere yet; NULL: none. */
+/* A service that the node has handed over, and that is not active elsewhere yet; or NULL. */
 static struct service *not_up_yet(struct core *core, const struct command *waiting)
 {
 	service_each(core, service)
@@ -67,7 +67,7 @@ static struct service *not_up_yet(struct core *core, const struct command *waiti
 	return NULL;
 }
 
-/* It was tried on another node, which is barred now. */
+/* Whether the service was tried on another node, which is banned now. */
 static bool has_failed_elsewhere(const struct core *core, const struct service *service, int node)
 {
 	node_each(core, i)
@@ -76,8 +76,9 @@ static bool has_failed_elsewhere(const struct core *core, const struct service *
 	return false;
 }
 
-/* The service that the node has handed over is not up elsewhere yet. If nobody can take it, the
-   node gets it back, unless the operator insists: who ordered this may not look again for long. */
+/* The service that the node has handed over is not active elsewhere yet. If no node can take it,
+   the node gets it back, unless the command is forced: the operator may not check again for
+   long. */
 static void await_successor(struct core *core, struct command *waiting, struct service *service,
 			    int node)
 {
@@ -109,7 +110,7 @@ void standby_advance(struct core *core, struct command *waiting)
 			       CORE_NONE);
 		return;
 	}
-	/* It may have handed a service over before all nodes know the order. */
+	/* The node may hand a service over before all nodes know of the request. */
 	holds = hands_over(core, waiting, node, &kept);
 	if (!command_has_arrived(core, waiting))
 		return;
@@ -145,10 +146,10 @@ enum reason_code fence_refusal(struct core *core, struct command *about)
 
 	if (node == CORE_NONE)
 		return REASON_REFUSED_NODE_UNKNOWN;
-	/* It could not tell what became of that. */
+	/* A node that fences itself could not report the result. */
 	if (node == core->self)
 		return REASON_REFUSED_FENCE_SELF;
-	/* It is perhaps about to cut our power. Then both would be off. */
+	/* The node may be about to power us off. Then both would be off. */
 	if (about->command.verb == CORE_VERB_CRASH_TEST && !view_counts(core, node))
 		return REASON_REFUSED_TEST_ABSENT;
 	return fence_agent_ms(core, node) != 0 ? REASON_NONE : REASON_REFUSED_NO_AGENT;
@@ -167,7 +168,7 @@ bool fence_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* It is answered when the node is off: switching it on again follows. */
+/* The command is answered when the node is off. The power-on follows later. */
 void fence_advance(struct core *core, struct command *waiting)
 {
 	int index = model_node(core, waiting->command.nodeid);
@@ -188,7 +189,7 @@ void fence_advance(struct core *core, struct command *waiting)
 
 /* ---- confirm-down --------------------------------------------------------------------------- */
 
-/* A service of which acknowledged writes are lost if that node never comes back; NULL: none. */
+/* A service that loses acknowledged writes if the node never returns; NULL: there is none. */
 static struct service *would_lose(struct core *core, int node)
 {
 	service_each(core, service) {
@@ -229,7 +230,7 @@ enum reason_code confirm_down_refusal(struct core *core, struct command *about)
 	about->service = connected_disk(core, node);
 	if (about->service)
 		return REASON_REFUSED_DISK_CONNECTED;
-	/* It would find itself with a copy that was given up, and nobody there to renew it. */
+	/* The node would boot with an abandoned replica, and with no peer to resync it. */
 	if (about->command.accept_loss)
 		return power_is_coming(core, node) ? REASON_REFUSED_POWER_ON : REASON_NONE;
 	about->service = would_lose(core, node);
@@ -247,7 +248,7 @@ bool confirm_down_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* The node may have come back while the message was under way. */
+/* The node may have returned while the message was in flight. */
 void confirm_down_advance(struct core *core, struct command *waiting)
 {
 	int node = model_node(core, waiting->command.nodeid);

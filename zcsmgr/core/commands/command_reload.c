@@ -20,7 +20,8 @@ enum reason_code reload_refusal(struct core *core, struct command *about)
 
 bool reload_begin(struct core *core, struct command *waiting)
 {
-	/* Other nodes count their orders, too, and an answer to an older one may still stand. */
+	/* Other nodes number their requests, too, and may still report the answer to an older
+	   one. */
 	waiting->intent = core->cluster.incarnation + model_next_id(core);
 	waiting->deadline_ms = core->now_ms;
 	if (send_stage(core, waiting->intent))
@@ -28,8 +29,7 @@ bool reload_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* What became of the file that the node was told to read for this command; STAGE_NONE: it has
-   not told yet. */
+/* The node's result of reading the file for this command; STAGE_NONE: not reported yet. */
 static enum stage_result stage_of(const struct core *core, const struct command *waiting, int node)
 {
 	const struct node_state *state = &core->nodes[node].daemon.state;
@@ -37,15 +37,15 @@ static enum stage_result stage_of(const struct core *core, const struct command 
 	return state->stage_id == waiting->intent ? state->stage : STAGE_NONE;
 }
 
-/* *node is the first node that does not allow the reload, and *why tells the reason; CORE_NONE:
-   all allow it. False: some have not told yet. */
+/* Sets *node to the first node that blocks the reload (CORE_NONE: none does), and *why to the
+   reason. False: some nodes have not reported yet. */
 static bool stage_verdict(const struct core *core, const struct command *waiting, int *node,
 			  enum reason_code *why)
 {
 	bool all_told = true;
 
 	*why = REASON_REFUSED_RELOAD_MEMBERS;
-	/* Our own file tells why another node may refuse it. */
+	/* Our own file is needed to explain why another node may refuse it. */
 	if (stage_of(core, waiting, core->self) == STAGE_NONE &&
 	    core->now_ms < waiting->deadline_ms)
 		return false;
@@ -74,7 +74,7 @@ static bool stage_verdict(const struct core *core, const struct command *waiting
 	return all_told;
 }
 
-/* The new configuration is in force, if a node that tells so has it. */
+/* The reload is done when every node reports the digest of the new configuration. */
 static void finish_reload(struct core *core, struct command *waiting)
 {
 	int missing = command_unheard_by(core, NULL, 0);
@@ -89,7 +89,8 @@ static void finish_reload(struct core *core, struct command *waiting)
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RELOAD, missing);
 }
 
-/* *node has found a service in the way. If the new file drops a node of it, that one is named. */
+/* *node reports a service that blocks the reload. If the new file drops a node of that service, the
+   refusal names the dropped node. */
 static enum reason_code running_refusal(struct core *core, struct command *waiting, int *node)
 {
 	int dropped;
@@ -102,7 +103,7 @@ static enum reason_code running_refusal(struct core *core, struct command *waiti
 	return dropped == CORE_NONE ? REASON_REFUSED_RELOAD_RUNNING : REASON_REFUSED_RELOAD_NODE;
 }
 
-/* All nodes must have read the same file. Then one message puts it in force. */
+/* All nodes must have read the same file. Then one message activates it. */
 void reload_advance(struct core *core, struct command *waiting)
 {
 	enum reason_code why;

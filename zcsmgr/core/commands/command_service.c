@@ -19,8 +19,8 @@
 #include "update.h"
 #include "view.h"
 
-/* The command goes on with that node, unless there is a refusal. That may be over in a moment, then
-   the command waits. */
+/* Continues the command with that target, unless there is a refusal. If the obstacle may pass in a
+   moment, the command waits instead. */
 static bool may_go_to(struct core *core, struct command *waiting, int target,
 		      enum reason_code refusal)
 {
@@ -36,9 +36,9 @@ static bool may_go_to(struct core *core, struct command *waiting, int target,
 	return false;
 }
 
-/* Nobody here has the service. A node that is out of contact may have it, and nothing goes on that
-   would prove the opposite. An order to bring the service here would be carried out by surprise,
-   when that node is back. */
+/* Whether no node of this view holds the service, an unreachable node may, and nothing in progress
+   would prove otherwise. A request to bring the service here would take effect unexpectedly when
+   that node returns. */
 static bool may_be_out_of_contact(struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;
@@ -53,7 +53,7 @@ static bool may_be_out_of_contact(struct core *core, const struct service *servi
 
 /* ---- start --until -------------------------------------------------------------------------- */
 
-/* A node whose version takes a part of the stack for "stopped"; CORE_NONE: none. */
+/* A node whose version reads a partial stack as "stopped"; CORE_NONE: there is none. */
 static int too_old(const struct core *core)
 {
 	node_each(core, i)
@@ -63,7 +63,7 @@ static int too_old(const struct core *core)
 	return CORE_NONE;
 }
 
-/* A bar is no obstacle: the command lifts it. */
+/* A ban is no obstacle: the command lifts it. */
 static bool may_come(const struct core *core, const struct service *service, int node)
 {
 	enum reason_code obstacle = election_obstacle(core, service, node);
@@ -72,7 +72,7 @@ static bool may_come(const struct core *core, const struct service *service, int
 }
 
 /* Why the lower part of the stack cannot be started on *target; REASON_NONE: it can. If the
-   operator has named no node, it is wanted where the service is, or here if it is nowhere. */
+   operator has named no node, the target is the active node, or this node if there is none. */
 static enum reason_code refusal_of_part(struct core *core, const struct command *waiting,
 					int *target)
 {
@@ -121,7 +121,7 @@ static bool begin_part(struct core *core, struct command *waiting)
 enum reason_code start_refusal(struct core *core, struct command *about)
 {
 	(void)core;
-	/* With --until there is more to be looked at, see above. */
+	/* --until needs more checks; see refusal_of_part(). */
 	return about->command.until == 0 && maintenance_is_on(about->service)
 		       ? REASON_REFUSED_MAINTENANCE
 		       : REASON_NONE;
@@ -200,8 +200,8 @@ static enum reason_code refusal_of_move(struct core *core, const struct command 
 	return REASON_NONE;
 }
 
-/* The service was there when that node was last heard. That may be seconds ago: corosync delivers
-   nothing from the death of any node until it has a new ring. So the node is asked. */
+/* The service was active on the target at its last report. That may be seconds old: after the death
+   of any node, Corosync delivers nothing until it has a new ring. So we ask the target. */
 static void confirm_is_there(struct core *core, struct command *waiting, int target)
 {
 	if (!waiting->already)
@@ -249,8 +249,8 @@ void move_advance(struct core *core, struct command *waiting)
 	else if (command_is_in_vain(core, waiting, at_work) ||
 		 (ended && holder != target && availability_is_active(core, service, holder)))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE, target);
-	/* A move that has failed leaves nothing behind: the service does not move later by
-	   surprise. A part of the stack is wanted where it was. */
+	/* A failed move leaves nothing behind, so the service does not move unexpectedly later. A
+	   partial stack keeps its previous target. */
 	if (!waiting->used && !ended && !intent_until(service))
 		intent_set(core, &service->durable->target, 0);
 	else if (!waiting->used && !ended && !availability_is_active(core, service, target))
@@ -275,7 +275,7 @@ bool maintenance_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* A service that was just being moved or restarted, or could not be started; NULL: none. */
+/* A service that was being moved or restarted, or failed to start; NULL: there is none. */
 static struct service *not_up(struct core *core, const struct command *waiting)
 {
 	service_each(core, service)
@@ -309,7 +309,7 @@ bool cleanup_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* Each node keeps its own bars, and a node that is absent has not heard that they are lifted. */
+/* Each node keeps its own bans, and an unreachable node has not learned that they are lifted. */
 void cleanup_advance(struct core *core, struct command *waiting)
 {
 	if (!command_is_delivered(core, waiting))
@@ -353,7 +353,7 @@ bool discard_begin(struct core *core, struct command *waiting)
 	return true;
 }
 
-/* The node whose copy is discarded tells the end. */
+/* The node whose replica is discarded reports the result. */
 void discard_advance(struct core *core, struct command *waiting)
 {
 	struct service *service = waiting->service;

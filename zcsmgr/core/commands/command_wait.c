@@ -22,8 +22,8 @@
 #include <assert.h>
 
 enum {
-	COMMAND_SLACK_MS = 30000, /* a command waits for the steps' timeouts and this */
-	IN_VAIN_MS = 10000,	  /* how long it waits for what nobody works on */
+	COMMAND_SLACK_MS = 30000, /* added to the timeouts of the operations */
+	IN_VAIN_MS = 10000,	  /* how long a command waits without progress */
 };
 
 void command_finish(struct core *core, struct command *waiting, enum core_result result,
@@ -48,8 +48,7 @@ uint64_t command_patience_ms(const struct service *service)
 	return sum_ms;
 }
 
-/* What nobody works on does not fail at once, since a daemon may be restarting, or a link return.
- */
+/* A command without progress does not fail at once: a daemon may restart, or a link return. */
 bool command_is_in_vain(struct core *core, struct command *waiting, bool at_work)
 {
 	if (at_work)
@@ -65,7 +64,7 @@ bool command_is_in_vain(struct core *core, struct command *waiting, bool at_work
 
 /* ---- intents -------------------------------------------------------------------------------- */
 
-/* The order of the command that stands for a service, or for its node; NULL: there is none. */
+/* The intent that the command sets for the service, or for its node; NULL: there is none. */
 static struct core_intent *intent_of(struct core *core, const struct command *waiting,
 				     struct service *service)
 {
@@ -85,7 +84,7 @@ static struct core_intent *intent_of(struct core *core, const struct command *wa
 	return NULL;
 }
 
-/* `start --until` and `maintenance` say it themselves. */
+/* `start --until` and `maintenance` carry their own value. */
 static uint32_t wanted_value(const struct core_command *command)
 {
 	if (command->until != 0)
@@ -93,8 +92,8 @@ static uint32_t wanted_value(const struct core_command *command)
 	return command->on || verbs[command->verb].value;
 }
 
-/* An order that others may not know yet is repeated once they are in contact; not if the operator
-   has ordered the contrary since. */
+/* A request that the peers may not know yet is repeated once they are reachable, unless the
+   operator has requested the opposite since. */
 void command_overrule_earlier(struct core *core, const struct command *later)
 {
 	for (unsigned i = 0; i < COMMANDS; i++) {
@@ -112,7 +111,7 @@ void command_overrule_earlier(struct core *core, const struct command *later)
 	}
 }
 
-/* The services whose intent is not as the command wants it, as bits. With `set` it is made so. */
+/* A bit mask of the services whose intent differs from the command's. `set` changes them. */
 static uint32_t otherwise(struct core *core, const struct command *waiting, bool set)
 {
 	const struct core_command *command = &waiting->command;
@@ -137,7 +136,7 @@ uint32_t command_remember(struct core *core, const struct command *waiting)
 	return otherwise(core, waiting, true);
 }
 
-/* ---- who has heard -------------------------------------------------------------------------- */
+/* ---- which nodes know of the request --------------------------------------------------------- */
 
 void command_ask(struct core *core, struct command *command)
 {
@@ -169,9 +168,9 @@ static bool heard_here(const struct core *core, const struct command *command)
 	return true;
 }
 
-/* A node whose daemon was killed or hangs. Its Secondary disk lets another node take the service,
-   but proves nothing of what was left above it. A start that it had begun may even make the disk
-   Primary, and that still shows when its corosync is gone, too. */
+/* The node's daemon was killed or hangs. Its Secondary disk lets another node take the service, but
+   proves nothing about the resources above it. A start that it had begun may even promote the disk,
+   and DRBD still shows that when its Corosync is gone, too. */
 static bool may_have_leftovers(const struct core *core, const struct service *service, int node)
 {
 	enum peer_state state = peer_state_of(core, node);
@@ -216,8 +215,8 @@ bool command_is_proving(struct core *core, const struct service *service, int in
 
 bool command_has_arrived(struct core *core, struct command *waiting)
 {
-	/* An intent that the others remembered is older than this order, even if its sequence is
-	   higher. */
+	/* An intent that the peers had stored is older than this request, even if its sequence
+	   number is higher. */
 	if (waiting->unsure && view_settled(core)) {
 		waiting->unsure = false;
 		if (command_remember(core, waiting)) {

@@ -53,7 +53,7 @@ int reload_dropped_node(const struct core *core, const struct service *service,
 	return CORE_NONE;
 }
 
-/* A service that may be running and would change, be missing, or lose its node; CORE_NONE: none. */
+/* A service that may be running, and would change, disappear or lose its node; or CORE_NONE. */
 static int in_the_way(const struct core *core, const struct config *config)
 {
 	service_each(core, service) {
@@ -82,7 +82,7 @@ void reload_staged(struct core *core, bool ok, const struct config *config)
 		update_record_node(core, REASON_CONFIG_STAGED, core->self);
 }
 
-/* What is known of a service goes with its name. */
+/* Services are matched by name, and keep their state. */
 static void remap_services(struct core *core, const struct config *config)
 {
 	static const struct service fresh = {.op.resource = CORE_NONE,
@@ -101,7 +101,7 @@ static void remap_services(struct core *core, const struct config *config)
 	core->config = config;
 	model_index(core);
 	service_each(core, service) {
-		/* The nodes have told their states by the old configuration. */
+		/* The nodes have reported their states under the old configuration. */
 		memset(service->reported.by, 0, sizeof(service->reported.by));
 		if (origin[service->index] == CORE_NONE)
 			adoption_begin(core, service);
@@ -124,8 +124,8 @@ void reload_durable(struct core *core)
 	}
 }
 
-/* The others go by what a node has told of its lease and its watchdog, so nobody may be absent
-   when that changes. */
+/* The peers rely on the lease and the watchdog that a node has reported, so no node may be
+   unreachable when these change. */
 static bool same_lease(const struct core *core, const struct config *config)
 {
 	return core->config->watchdog_set == config->watchdog_set &&

@@ -5,29 +5,30 @@
 
 #include "model.h"
 
-/* Why the command is refused at once; REASON_NONE: it is not. If that is about another service or
-   node than the command names, these are written into it. */
+/* Why the command is refused at once; REASON_NONE: it is not. If the reason is about another
+   service or node than the command names, that one is written into *about. */
 typedef enum reason_code refusal_fn(struct core *core, struct command *about);
-/* The command begins. False: it waits until a node can serve, or was refused since none can. */
+/* Begins the command. False: it waits until a node can run the service, or was refused because none
+   can. */
 typedef bool begin_fn(struct core *core, struct command *waiting);
 /* Answers the command if it has ended. */
 typedef void advance_fn(struct core *core, struct command *waiting);
 
-/* The target is forgotten when the service is there. */
+/* The intent that a command sets. A target is cleared when the service has arrived there. */
 enum verb_intent { INTENT_NONE, INTENT_STOPPED, INTENT_MAINTENANCE, INTENT_STANDBY, INTENT_TARGET };
 
 struct verb {
 	refusal_fn *refusal; /* NULL: it is never refused at once */
 	begin_fn *begin;
-	enum verb_intent intent; /* what all nodes remember, */
-	uint32_t value;		 /* and its value, if the command does not say that itself */
+	enum verb_intent intent; /* what all nodes store */
+	uint32_t value;		 /* its value, unless the command carries one */
 	advance_fn *advance;
 };
 
 extern const struct verb verbs[];
 
 /* command_wait.c */
-advance_fn heard_advance; /* for orders that are done as soon as all nodes know them */
+advance_fn heard_advance; /* for commands that are done once all nodes know of them */
 
 /* command_service.c */
 refusal_fn start_refusal, discard_refusal;

@@ -15,8 +15,8 @@
 enum {
 	GOODBYE_MS = 2000,	 /* for the goodbye to be delivered */
 	DETACH_MS = 3000,	 /* for all to learn that the watchdog is disarmed */
-	PROBE_AT_END_MS = 10000, /* how long a daemon that was told to end waits for probes */
-	DEMOTED_MS = 2000,	 /* for the kernel to tell of a disk that it is Secondary now */
+	PROBE_AT_END_MS = 10000, /* how long an exiting daemon waits for probes */
+	DEMOTED_MS = 2000,	 /* for DRBD to report a demoted disk as Secondary */
 };
 
 static void leave(struct core *core)
@@ -46,7 +46,7 @@ void ending_detach(struct core *core)
 	update_record_node(core, REASON_DETACH, core->self);
 }
 
-/* The next daemon goes by the state file, where a claim that has just ended may still stand. */
+/* The next daemon relies on the state file, which may still have a claim that has just ended. */
 static void advance_detach(struct core *core)
 {
 	bool stored = core->store.failed || !storing_is_busy(core);
@@ -56,7 +56,7 @@ static void advance_detach(struct core *core)
 		leave(core);
 }
 
-/* The others may believe "I hold nothing" only if every service here is stopped for sure. */
+/* The peers may rely on our goodbye only if every service is certainly stopped on this node. */
 static bool holds_nothing(const struct core *core)
 {
 	service_each(core, service)
@@ -72,7 +72,7 @@ static bool is_busy(const struct core *core, const struct service *service)
 	return phase_claims(service->local.phase) && !maintenance_is_on(service);
 }
 
-/* The others compare their copy with what the goodbye tells of ours. */
+/* The peers compare their replicas with the disk state in our goodbye. */
 static bool is_demoting(struct core *core, struct service *service)
 {
 	return service->local.phase == PHASE_STOPPED && service->replica.storage.known &&
@@ -91,7 +91,7 @@ static void hand_over(struct core *core)
 			return;
 		}
 	}
-	/* Left in maintenance, or unknown: nothing can be promised. */
+	/* A service stays in maintenance, or its phase is unknown: no goodbye is possible. */
 	if (!core->cluster.connected || core->self == CORE_NONE || !holds_nothing(core)) {
 		leave(core);
 		return;

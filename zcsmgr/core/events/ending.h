@@ -4,9 +4,9 @@
 
 #include "model.h"
 
-/* The daemon is told to end, and its services shall move. */
+/* Begins the daemon's exit. Its services move to other nodes. */
 void ending_begin(struct core *core);
-/* The daemon is told to end, and its services shall run on. */
+/* Begins the daemon's exit. Its services keep running. */
 void ending_detach(struct core *core);
 void ending_advance(struct core *core);
 

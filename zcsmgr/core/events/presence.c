@@ -24,14 +24,14 @@
 #include "update.h"
 #include "view.h"
 
-enum { RING_STEP = 4 }; /* by which corosync raises a ring's number for the next one */
+enum { RING_STEP = 4 }; /* Corosync's increment between two ring numbers */
 
 static bool member_before(struct core_member a, struct core_member b)
 {
 	return a.nodeid != b.nodeid ? a.nodeid < b.nodeid : a.pid < b.pid;
 }
 
-/* A member of the group whose node is missing in the ring is a ghost. The others may not see it. */
+/* A ghost is a member of the process group whose node is not in the ring. Peers may not see it. */
 static bool is_ghost(const struct core *core, uint32_t nodeid)
 {
 	int index = model_node(core, nodeid);
@@ -83,7 +83,7 @@ static const struct core_member *find_member(const struct core *core, uint32_t n
 	return NULL;
 }
 
-/* This is another daemon than the one that we knew: what we knew of that one is void. */
+/* The node has a new daemon, so what we knew about the previous one is void. */
 static void appeared(struct core *core, int index, uint32_t pid)
 {
 	struct node *node = &core->nodes[index];
@@ -99,7 +99,7 @@ static void appeared(struct core *core, int index, uint32_t pid)
 	node->daemon.acknowledged = 0;
 	fencer_forget(node);
 	model_changed(core);
-	if (node->presence.away) /* meanwhile it may have been set up anew */
+	if (node->presence.away) /* it may have been reinstalled meanwhile */
 		node->daemon.state.watchdog_ms = node->daemon.state.lease_ms = 0;
 	node->presence.away = false;
 	peer_state_forget(node);
@@ -110,8 +110,8 @@ static void appeared(struct core *core, int index, uint32_t pid)
 		update_record_node(core, REASON_NODE_JOINED, index);
 }
 
-/* The node may have acquired a free service just now, and nobody else has heard it. The same may be
-   true of a claim of ours. */
+/* The node may just have acquired a free service, and no other node has received that. The same may
+   be true of a claim of ours. */
 static void consider_acquired(struct core *core, int index)
 {
 	service_each(core, service)
@@ -161,14 +161,14 @@ void presence_connected(struct core *core, uint64_t incarnation)
 	core->cluster.member_count = 0;
 	core->cluster.view = 0;
 	model_forget_announced(core);
-	peer_state_forget_absent(core); /* an agent may have ended while nothing was seen */
+	peer_state_forget_absent(core); /* an agent may have ended while we saw nothing */
 	silence_missed(core);
 	lease_connected(core);
 	update_record_node(core, REASON_CONNECTED, CORE_NONE);
 }
 
-/* What happens from here on is not seen, so no proof against any node survives: a node that was
-   proved off may be switched on, join others and start a service meanwhile. */
+/* We see nothing from now on, so no proof against any node survives. A node that was proved off may
+   meanwhile be powered on, join other nodes and start a service. */
 void presence_disconnected(struct core *core)
 {
 	core->cluster.connected = false;
@@ -214,8 +214,8 @@ void presence_members(struct core *core, const struct core_event *event)
 
 		if (index != CORE_NONE)
 			vanished(core, index, event->members.left[i].reason);
-		/* Corosync tells the new ring next. Until then it is unknown to which ring this
-		   belongs. */
+		/* Corosync reports the new ring next. Until then, the ring of this event is
+		   unknown. */
 		if (event->members.left[i].reason == CORE_NODEDOWN)
 			core->cluster.ring_known = false;
 	}
@@ -244,7 +244,8 @@ static bool is_in_ring(const struct core *core, uint32_t nodeid)
 	return false;
 }
 
-/* Others have formed a ring without this node. Alone with a quorum device it cannot tell. */
+/* Whether other nodes may have formed a ring without this one. A node that is alone with a quorum
+   device cannot know. */
 static bool may_have_missed_rings(const struct core *core, const struct core_event *event)
 {
 	return event->ring.ring.seq > core->cluster.ring.seq + RING_STEP ||
@@ -283,7 +284,7 @@ void presence_ring(struct core *core, const struct core_event *event)
 	update_view(core);
 }
 
-/* The list of nodes was read anew, and may name a node that had joined before. */
+/* The new list may name a node that has already joined. */
 void presence_listed(struct core *core)
 {
 	if (!core->cluster.relisted || !core->cluster.ring_known)
@@ -307,8 +308,8 @@ void presence_quorum(struct core *core, bool quorate, struct core_ring ring)
 		core->cluster.quorate_ms = core->now_ms;
 	if (quorate != core->cluster.quorate)
 		update_record_node(core, quorate ? REASON_QUORATE : REASON_INQUORATE, CORE_NONE);
-	/* A quorum device may vote here later than on the other node. If that one dies before we
-	   have a lease, our copy does not count as equal. So the heartbeat does not wait. */
+	/* A quorum device may vote here later than on the peer. If the peer dies before we have a
+	   lease, our replica does not count as equal. So the heartbeat is sent at once. */
 	if (quorate && model_has_leases(core) && !core->lease.proved)
 		model_announce(core);
 	core->cluster.quorum_known = true;

@@ -11,7 +11,7 @@ void presence_members(struct core *core, const struct core_event *event);
 /* The ring has changed. */
 void presence_ring(struct core *core, const struct core_event *event);
 void presence_quorum(struct core *core, bool quorate, struct core_ring ring);
-/* If corosync's list of nodes was read anew. */
+/* Applies Corosync's node list, if it was read again. */
 void presence_listed(struct core *core);
 /* Corosync's node list was read again; presence_listed() applies it. */
 void presence_relist(struct core *core);

@@ -68,7 +68,7 @@ static void merge_intents(struct core *core, const struct message *message)
 	if (!changed)
 		return;
 	storing_begin(core);
-	model_announce(core); /* the node that gave the order waits until all have heard it */
+	model_announce(core); /* the requesting node waits until all nodes have the intent */
 }
 
 static void hear_unsure(struct core *core, struct service *service, int node)
@@ -262,7 +262,7 @@ void receive_message(struct core *core, uint32_t nodeid, uint32_t pid, const uin
 		return;
 	}
 	if (node->daemon.incarnation != message.incarnation) {
-		/* This is another daemon, though it may have the same pid. */
+		/* This is a new daemon, although it may have the same pid. */
 		node->daemon.incarnation = message.incarnation;
 		node->daemon.heard = false;
 		node->daemon.goodbye = false;
@@ -273,7 +273,7 @@ void receive_message(struct core *core, uint32_t nodeid, uint32_t pid, const uin
 	silence_heard(core, index);
 	if (node->daemon.speaks != message.speaks) {
 		node->daemon.speaks = message.speaks;
-		model_announce(core); /* perhaps in another version */
+		model_announce(core); /* perhaps in another protocol version */
 	}
 	if (message.understood)
 		receive(core, index, &message);

@@ -21,7 +21,7 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	struct service_state state = {.told = true};
 
 	state.phase = service->local.phase;
-	/* A child that does not die may still do anything: that is not "stopped". */
+	/* A child that cannot be killed may still do anything, so this is not "stopped". */
 	if (service->local.phase == PHASE_STOPPED && !phase_is_idle(service))
 		state.phase = PHASE_UNKNOWN;
 	state.step = service->op.resource;
@@ -59,7 +59,7 @@ static void fill_node(const struct core *core, struct node_state *state)
 	state->stage = core->reload.result;
 	state->stage_service = core->reload.service;
 	state->stage_id = core->reload.request;
-	/* No service may move to a node that is about to be reset, either. */
+	/* No service may move to a node that is about to self-fence, either. */
 	state->ending = core->ending.shutdown || core->self_fence.at_ms != 0;
 	state->store_failed = core->store.failed;
 	node_each(core, i) {

@@ -4,9 +4,9 @@
 
 #include "model.h"
 
-/* What this node would tell of the service now. */
+/* What this node would report about the service now. */
 struct service_state state_of_service(const struct core *core, const struct service *service);
-/* Sends it, if it has changed or an interval has passed. */
+/* Sends our state if it has changed, or if an interval has passed. */
 void state_send(struct core *core);
 
 #endif

@@ -38,7 +38,7 @@ static void because(const struct core *core, struct core_service_status *status,
 
 /* ---- why ------------------------------------------------------------------------------------ */
 
-/* What this node knows of itself is newer than what it told. */
+/* For this node, the current state is newer than the last reported one. */
 static const struct service_state *told_by(const struct core *core, const struct service *service,
 					   int node, const struct service_state *self)
 {
@@ -50,7 +50,7 @@ static uint64_t until(uint64_t at_ms, uint64_t now_ms)
 	return at_ms > now_ms ? at_ms - now_ms : 0;
 }
 
-/* Once the lease has ended, only a machine that answers for the address is in the way. */
+/* Once the lease has expired, only a machine that answers for the VIP can block the start. */
 static void why_leased(const struct core *core, struct core_service_status *status,
 		       const struct service *service, int node)
 {
@@ -138,12 +138,12 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 		if (core->nodes[i].daemon.state.gateway == CARRIER_LOST &&
 		    obstacle != REASON_WHY_GATEWAY)
 			because(core, status, service, REASON_WHY_GATEWAY, i);
-		/* These are told already, a lost carrier of the holder, too. */
+		/* These reasons are already given, as is a lost carrier of the active node. */
 		if (obstacle == REASON_NONE || obstacle == REASON_WHY_STATE ||
 		    obstacle == REASON_WHY_BARRED || obstacle == REASON_WHY_SPLIT_BRAIN ||
 		    (obstacle == REASON_WHY_CARRIER && core->nodes[i].nodeid == status->holder))
 			continue;
-		/* A daemon says only of itself that it shuts down. */
+		/* The text of SHUTDOWN is about the local daemon only. */
 		because(core, status, service,
 			obstacle == REASON_SHUTDOWN ? REASON_WHY_ABSENT : obstacle, i);
 	}
@@ -172,15 +172,15 @@ static void why_failing(const struct core *core, struct core_service_status *sta
 	}
 }
 
-/* The operator will take the address away from the machine that is named here. So that must not
-   be the holder. */
+/* The operator will remove the VIP from the machine that is named here, so that must not be the
+   active node. */
 static void why_foreign(const struct core *core, struct core_service_status *status,
 			const struct service *service)
 {
 	int suspect = clearance_suspect(core, service), address = address_of(service);
 
-	/* If our corosync stood still, we may not know yet who has taken the service meanwhile.
-	   We do once a heartbeat that was sent after the answer has come back. */
+	/* If our Corosync has stalled, we may not know yet which node has taken the service. We do
+	   once a heartbeat that was sent after the VIP answered is delivered. */
 	if (suspect == CORE_NONE && core->lease.echo_ms < service->vip.answered_ms)
 		return;
 	if (suspect == CORE_NONE)
@@ -219,7 +219,7 @@ static void why_held(const struct core *core, struct core_service_status *status
 	if (status->phase == PHASE_ACTIVE && carrier == CARRIER_LOST)
 		because(core, status, service, REASON_WHY_CARRIER, holder);
 	else if (status->phase == PHASE_ACTIVE && status->until != 0)
-		return; /* told already */
+		return; /* WHY_UNTIL is already given */
 	else if (status->phase == PHASE_ACTIVE)
 		because(core, status, service, REASON_WHY_ACTIVE, holder);
 	else if (status->phase == PHASE_STARTING && status->step != CORE_NONE)
@@ -274,7 +274,7 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 	if (node == core->self && fence_peer_alone_ms(core, service) != UINT64_MAX)
 		because_of(core, status, service, REASON_WHY_CONTINUE_ALONE, CORE_NONE, other,
 			   until(fence_peer_alone_ms(core, service), core->now_ms));
-	/* A node that is here cannot be confirmed as down. */
+	/* A node that is online cannot be confirmed down. */
 	if (other != CORE_NONE && other != core->self && !core->nodes[other].presence.present)
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
 }
@@ -323,7 +323,7 @@ static void why_of_service(const struct core *core, struct core_service_status *
 		why_waiting(core, status, service);
 	}
 	why_nodes(core, status, service);
-	/* The others can rely on the lease of a lost node only if its watchdog was armed. */
+	/* The peers can rely on the lease of a lost node only if its watchdog was armed. */
 	if (here && model_mode(core) == MODE_THIRD_VOTE && watchdog_ms(core, holder) == 0)
 		because(core, status, service, REASON_WHY_UNARMED, holder);
 	if (status->failures > 0)
@@ -333,8 +333,9 @@ static void why_of_service(const struct core *core, struct core_service_status *
 
 /* ---- facts ---------------------------------------------------------------------------------- */
 
-/* After the ring has changed, a heartbeat needs some time to come back. If a node is lost, none
-   does until corosync has formed another ring; with a quorum device, that has to vote first. */
+/* Whether the local Corosync hangs. After a ring change, a heartbeat needs some time to return.
+   After the loss of a node, none returns until Corosync has formed a new ring, and a quorum device
+   has voted. */
 static bool is_deaf(const struct core *core)
 {
 	uint64_t since_ms = core->lease.echo_ms > core->cluster.ring_ms ? core->lease.echo_ms
@@ -344,7 +345,7 @@ static bool is_deaf(const struct core *core)
 	       core->now_ms > since_ms + silence_ms(core) + 3 * (uint64_t)core->settings.device_ms;
 }
 
-/* It is in contact as far as corosync knows, but was not heard for longer than usual. */
+/* Whether the node is a member for Corosync, but its heartbeat is overdue. */
 static bool is_quiet(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];

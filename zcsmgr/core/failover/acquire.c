@@ -18,7 +18,7 @@
 
 enum {
 	RESEND_MS = 2000,      /* an acquire that was not delivered by then is sent again */
-	AWAIT_FIRST_MS = 3000, /* for the first in order to be ready */
+	AWAIT_FIRST_MS = 3000, /* for a preferred node to get ready */
 };
 
 static void record_clearance(struct core *core, struct service *service, const uint8_t *cleared)
@@ -51,7 +51,7 @@ static void try_to_acquire(struct core *core, struct service *service, const uin
 	update_wake(core, core->now_ms + RESEND_MS);
 }
 
-/* The holder may be this node: its claim ends when its release is delivered, here as elsewhere. */
+/* The holder may be this node: as on its peers, its claim ends when its release is delivered. */
 static bool is_held(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;
@@ -61,8 +61,8 @@ static bool is_held(const struct core *core, const struct service *service)
 		clearance_against(core, service, holder) != CLEARANCE_INTERLOCK);
 }
 
-/* After a cold boot the nodes get ready within moments of each other. The order of `nodes` shall
-   decide then, not chance: a better node is waited for. */
+/* After a cold boot the nodes get ready within moments of each other. A better node is waited for,
+   so that the order in `nodes` decides, not chance. */
 static bool awaits_first(struct core *core, struct service *service, int winner)
 {
 	if (winner != core->self || election_awaited(core, service, winner) == CORE_NONE)
@@ -81,7 +81,7 @@ static bool is_wanted_here(struct core *core, struct service *service)
 	    !view_settled(core) || intent_is_stopped(service))
 		return false;
 	if (is_held(core, service)) {
-		service->acquire.logged_winner = CORE_NONE; /* the next one is news again */
+		service->acquire.logged_winner = CORE_NONE; /* log the next election again */
 		service->acquire.awaits_ms = 0;
 		return false;
 	}

@@ -4,10 +4,10 @@
 
 #include "model.h"
 
-/* If this node is elected for a stopped service and may have it, it claims the service. */
+/* Claims a stopped service, if this node is elected and has clearance. */
 void acquire_consider(struct core *core, struct service *service);
-/* A claim that cannot be written to disk is forgotten if this node is reset. That does not matter
-   if no other one has heard of it. */
+/* A claim that cannot be stored is forgotten if this node is reset. That is harmless if no other
+   node has learned of it. */
 bool acquire_may_be_forgotten(const struct core *core);
 
 #endif

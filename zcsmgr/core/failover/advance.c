@@ -22,8 +22,7 @@
 #include "update.h"
 #include "view.h"
 
-/* Looks at clearance once more, and keeps what it rests on: that is looked at again after
-   promotion. */
+/* Checks clearance again, and notes what it rests on, which is rechecked after the promotion. */
 static bool is_cleared(struct core *core, struct service *service)
 {
 	uint8_t cleared[CORE_NODES];
@@ -43,11 +42,11 @@ static bool is_cleared(struct core *core, struct service *service)
 }
 
 /*
- * Whether the first resource may be started. If this daemon stood still, others may have taken it
- * for silent and gone on without it; view_settled() wants a state of ours to have come back since.
- * The right to start ends with the view in which it was given. Only a first start needs clearance,
- * not a restart. A daemon that is about to end leaves no empty claim: the next one would have to
- * take it for a service that runs.
+ * Whether the first resource may be started. If this daemon has stalled, the peers may have
+ * declared it silent and continued without it, so view_settled() requires that a state of ours was
+ * delivered since. The right to start ends with the view in which it was given. Only a first start
+ * needs clearance, not a restart. An exiting daemon leaves no empty claim, because the next daemon
+ * would have to assume a running service.
  */
 static bool may_begin(struct core *core, struct service *service)
 {
@@ -56,17 +55,16 @@ static bool may_begin(struct core *core, struct service *service)
 	       (service->start.wait_stored == 0 || is_cleared(core, service));
 }
 
-/* If corosync stood still, it may have delivered our acquire with the token of a ring that the
-   others have left, but then it delivers nothing more there. */
+/* A stalled Corosync may have delivered our acquire with the token of a ring that the peers have
+   left. But it then delivers nothing more in that ring, so our next state confirms the claim. */
 static bool is_confirmed(const struct core *core, const struct service *service)
 {
 	return model_reached(core->nodes[core->self].daemon.state.sequence,
 			     service->stack.claim_sequence);
 }
 
-/* When the service was acquired we were still asking who answers for its address. If that child
-   hangs, this node can start nothing. It has not touched anything either, so it releases the
-   service, and another node may take it. */
+/* The VIP was still being probed when the service was acquired. If that child hangs, this node can
+   start nothing. It has not touched any resource, so it releases the service for another node. */
 static void end_look(struct core *core, struct service *service)
 {
 	if (service->op.kind != OPERATION_DETECT)
@@ -79,7 +77,7 @@ static void end_look(struct core *core, struct service *service)
 	service_release(core, service);
 }
 
-/* The node with the other copy is not here, or that copy does not follow. */
+/* Whether the DRBD peer is not in this view, or DRBD is disconnected. */
 static bool is_alone(const struct core *core, const struct service *service)
 {
 	int other = disk_other_node(core, service, core->self);
@@ -165,8 +163,8 @@ static void advance_stopping(struct core *core, struct service *service)
 	advance_starting(core, service);
 }
 
-/* A child that cannot be killed keeps its resource in use. It gets as long as a stop may take;
-   then this node counts as unable to stop the service. */
+/* A child that cannot be killed keeps its resource in use. After the stop timeout, this node counts
+   as unable to stop the service. */
 static void consider_stuck(struct core *core, struct service *service)
 {
 	uint64_t patience_ms = 0;
@@ -187,7 +185,7 @@ void advance_service(struct core *core, struct service *service)
 	consider_stuck(core, service);
 	evacuation_consider(core, service);
 	failures_lift_bar(core, service);
-	/* In maintenance an operation that is under way ends, and none begins but probes. */
+	/* In maintenance, an operation in progress finishes, and only probes begin. */
 	if (maintenance_is_on(service) && service->local.phase != PHASE_UNKNOWN)
 		return;
 	switch (service->local.phase) {

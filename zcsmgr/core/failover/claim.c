@@ -54,12 +54,12 @@ void claim_learn(struct core *core, struct service *service, int node, enum core
 {
 	struct claim *claim = &service->claim;
 
-	/* While we were elsewhere, a node that is absent now has acquired the service. */
+	/* While we were away, a node that is now unreachable has acquired the service. */
 	if (epoch > service->durable->epoch && service->reported.by[node].last_epoch != epoch)
 		peer_state_forget_absent(core);
 	see_epoch(core, service, epoch);
 	if (phase_claims(phase)) {
-		/* An operator has given our copy up, while we were off. */
+		/* The operator has abandoned our replica while we were off. */
 		if (node != core->self && !phase_claims(service->local.phase) &&
 		    epoch == service->durable->epoch)
 			last_replica_end(core, service);
@@ -83,10 +83,10 @@ void claim_learn(struct core *core, struct service *service, int node, enum core
 }
 
 /*
- * The order of delivery decides. The first acquire of a view stands. A later one is void, unless
- * it carries proof against the claimant that is not older than the claim. Only what was told in
- * this view may count, or members decide differently: a daemon that stood still may remember a
- * higher epoch than the sender, which took it for silent.
+ * The order of delivery decides. The first acquire of a view stands. A later one is void, unless it
+ * carries proof against the claimant that is not older than the claim. Only what was reported in
+ * this view may count, or the members would decide differently: a daemon that has stalled may
+ * remember a higher epoch than the sender, which declared it silent.
  */
 void claim_acquire(struct core *core, int node, const struct message *message)
 {
@@ -97,8 +97,8 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 	if (!service)
 		return;
 	claim = &service->claim;
-	/* Ours came too late for its view, and is sent again at once. One that is void in its
-	   own view would only be void again, and waits. */
+	/* Our acquire came too late for its view, and is sent again at once. One that is void in
+	   its own view would be void again, so it waits. */
 	if (node == core->self && message->view != core->cluster.view)
 		service->acquire.sent_ms = 0;
 	if (message->view != core->cluster.view || message->epoch <= service->view.epoch)
@@ -109,8 +109,8 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 	if (claim->node != CORE_NONE && claim->node != node &&
 	    !clearance_supersedes(core, claim, carried))
 		return;
-	/* The epoch that is stored here rises in any case, even if it is the higher one: our
-	   copy may be an old one now. */
+	/* Our stored epoch always rises, even if it is already the higher one: our replica may be
+	   outdated now. */
 	if (node == core->self)
 		service->acquire.sent_ms = 0;
 	if (node == core->self)

@@ -28,7 +28,7 @@ static bool interlock(const struct core *core, const struct service *service, in
 {
 	const struct storage *storage = &service->replica.storage;
 
-	/* The disk tells of its peer, which is the other one of two nodes. */
+	/* DRBD reports on its peer, which is the other one of two nodes. */
 	return core->nodes[node].presence.in_ring && disk_is_replicated(service) &&
 	       service->config->node_count == 2 && storage->known &&
 	       storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_SECONDARY;
@@ -42,8 +42,8 @@ static bool released(const struct core *core, const struct service *service, int
 	       service->claim.node != node;
 }
 
-/* The probes of that node have failed for long, perhaps because its tools are broken. Then its
-   disk must tell. */
+/* Whether the node's probes have been failing for long, perhaps because its tools are broken. Its
+   DRBD role must then give the proof. */
 static bool cannot_tell(const struct core *core, const struct service *service, int node)
 {
 	const struct service_state *told = &service->reported.by[node];
@@ -53,8 +53,8 @@ static bool cannot_tell(const struct core *core, const struct service *service, 
 	       !told->stuck && since_ms != 0 && core->now_ms >= since_ms + UNSURE_MS;
 }
 
-/* A holder with the only usable copy goes on without a lease (last_replica.c). It has that only if
-   no copy that is here could serve. */
+/* An active node with the only usable replica continues without a lease (last_replica.c). It can
+   have that only if no replica in this view is up to date. */
 bool clearance_by_expiry(const struct core *core, const struct service *service)
 {
 	if (!disk_is_replicated(service))
@@ -94,8 +94,8 @@ static enum clearance proof_against(const struct core *core, const struct servic
 	return interlock(core, service, node) ? CLEARANCE_INTERLOCK : CLEARANCE_NONE;
 }
 
-/* If another machine answers for the address, only a node whose power was cut is certainly not
-   that machine. */
+/* If another machine answers for the VIP, only a node that was powered off is certainly not that
+   machine. */
 enum clearance clearance_against(const struct core *core, const struct service *service, int node)
 {
 	enum clearance proof = proof_against(core, service, node);
@@ -103,8 +103,8 @@ enum clearance clearance_against(const struct core *core, const struct service *
 	return service->vip.foreign && proof != CLEARANCE_FENCED ? CLEARANCE_NONE : proof;
 }
 
-/* A node that may be running the service may rightly answer for its address. Without the majority
-   we do not hear that a node which was off is back. */
+/* A node that may be running the service may rightly answer for the VIP. Without the majority, we
+   would not learn that a node which was off is back. */
 int clearance_suspect(const struct core *core, const struct service *service)
 {
 	node_each(core, i) {
@@ -117,8 +117,8 @@ int clearance_suspect(const struct core *core, const struct service *service)
 	return CORE_NONE;
 }
 
-/* The last holder is here, and has been in contact ever since. So no other node can have taken the
-   service: that needs clearance against the holder. */
+/* Whether the last active node is in this view, and has been reachable ever since. Then no other
+   node can have taken the service, because that needs clearance against it. */
 static bool is_accounted_for(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;
@@ -138,9 +138,9 @@ static bool is_accounted_for(const struct core *core, const struct service *serv
 	return false;
 }
 
-/* A node out of contact may still run what it ran when it was lost. To start the service it needs
-   proof that we are off. It cannot get that in manual mode, or while the majority is here; else
-   even a node that was off a moment ago can. */
+/* An unreachable node may still run what it ran when it was lost. To start the service, it needs
+   proof that we are off. It cannot get that in manual mode, or while we have the majority.
+   Otherwise it can, even if it was off a moment ago. */
 bool clearance_may_act(const struct core *core, const struct service *service, int node)
 {
 	bool ours = core->cluster.quorate && view_matched(core) && !core->settings.two_node;
@@ -155,8 +155,8 @@ bool clearance_may_act(const struct core *core, const struct service *service, i
 	return proves || !is_accounted_for(core, service);
 }
 
-/* A node that is missing in corosync's list cannot be cleared, since nothing is ever known of
-   it. */
+/* There is never clearance against a node that is missing in Corosync's list: nothing is known
+   about it. */
 static bool all_listed(const struct core *core, const struct service *service)
 {
 	for (unsigned i = 0; i < service->config->node_count; i++)
@@ -165,7 +165,7 @@ static bool all_listed(const struct core *core, const struct service *service)
 	return true;
 }
 
-/* A node with another configuration may hold the service though it is not listed here. */
+/* A node with another configuration may hold the service although ours does not list it. */
 bool clearance_is_needed(const struct core *core, const struct service *service, int node)
 {
 	return node != core->self && (model_lists(service, node) || service->claim.node == node);
@@ -185,9 +185,9 @@ bool clearance_all(const struct core *core, const struct service *service, uint8
 	return all;
 }
 
-/* Proof that was gathered before an acquire was sent says nothing against a claim that was made
-   since, in the same view. `released`, `left` and `witnessed` prove nothing against a claimant: it
-   has claimed the service after that. */
+/* Proof that was gathered before an acquire was sent says nothing against a later claim in the same
+   view. `released`, `left` and `witnessed` prove nothing against a claimant, which has claimed the
+   service after that proof. */
 bool clearance_supersedes(const struct core *core, const struct claim *claim,
 			  enum clearance carried)
 {

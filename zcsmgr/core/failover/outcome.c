@@ -12,7 +12,7 @@
 #include "split_brain.h"
 #include "update.h"
 
-/* A disk that is Primary by its watch is in use, also if the probe does not see it. */
+/* A disk that its monitor reports as Primary is in use, even if the probe finds it down. */
 static bool is_in_use(const struct service *service, int resource)
 {
 	return resource == 0 && disk_is_replicated(service) &&
@@ -57,7 +57,7 @@ static void ended(struct core *core, struct service *service, enum outcome outco
 			      resource, outcome);
 }
 
-/* Its child does not die. */
+/* The operation's child cannot be killed. */
 static void stuck(struct core *core, struct service *service)
 {
 	service->child.stuck = true;
@@ -69,7 +69,7 @@ static void stuck(struct core *core, struct service *service)
 		      service, service->op.resource, core->self, 0);
 }
 
-/* ---- orders to a disk ------------------------------------------------------------------------ */
+/* ---- DRBD operations ------------------------------------------------------------------------- */
 
 static enum reason_code failure_of(enum operation operation)
 {

@@ -4,7 +4,7 @@
 
 #include "model.h"
 
-/* An operation on a resource or an order to a disk has ended, or its child does not die. */
+/* A resource operation or a DRBD operation has ended, or its child cannot be killed. */
 void outcome_take(struct core *core, uint64_t id, enum outcome outcome);
 
 #endif

@@ -37,7 +37,7 @@
 #include "update.h"
 #include "view.h"
 
-/* Our own promotion is under way. */
+/* Whether our own promotion is in progress. */
 static bool is_promoting(const struct service *service)
 {
 	return service->local.phase == PHASE_STARTING && service->op.id != 0 &&
@@ -50,7 +50,7 @@ static bool is_primary(const struct service *service)
 	       service->replica.storage.role == STORAGE_PRIMARY;
 }
 
-/* When the disk here has lost the other copy, as far as is known. */
+/* When the local DRBD lost its peer, as far as is known. */
 static uint64_t parted_ms(const struct core *core, const struct service *service)
 {
 	uint64_t at_ms = service->replica.lost_ms;
@@ -71,8 +71,8 @@ uint64_t fence_peer_alone_ms(const struct core *core, const struct service *serv
 		       : continue_alone_ms(core, other, parted_ms(core, service));
 }
 
-/* What the other node told last was sent after the disks had lost each other. Before that its copy
-   may have been renewed. */
+/* Whether the peer's last state was sent after DRBD disconnected. Before that, its replica may have
+   been resynced. */
 static bool has_told_since(const struct core *core, const struct service *service, int other)
 {
 	return core->nodes[other].daemon.heard &&
@@ -98,8 +98,8 @@ static enum core_fence_peer answer_of_present(const struct core *core,
 	return FENCE_PEER_UNKNOWN;
 }
 
-/* Without an operator, the lost node does not take over either. It may have another configuration,
-   or this one may be new since it was lost. */
+/* Whether the lost node also needs the operator for a failover. It may have another configuration,
+   or ours may have changed since the node was lost. */
 static bool waits_for_operator(const struct core *core, const struct service *service, int other)
 {
 	const struct node *node = &core->nodes[other];
@@ -109,7 +109,7 @@ static bool waits_for_operator(const struct core *core, const struct service *se
 					      : service->durable->paired_epoch == 0);
 }
 
-/* The lost node runs nothing, and uses its copy only after that was renewed. */
+/* Whether the lost node runs nothing, and uses its replica only after a resync. */
 static bool is_out_of_use(const struct core *core, const struct service *service, int other)
 {
 	if (is_primary(service))
@@ -119,8 +119,8 @@ static bool is_out_of_use(const struct core *core, const struct service *service
 	return lease_has_expired(core, service, other) || last_active_names_us(core, service);
 }
 
-/* On a node that has booted alone the copy is only Consistent. DRBD promotes that on no weaker
-   answer than "fenced". */
+/* After a boot without the peer, the replica is only Consistent. DRBD promotes such a replica on no
+   weaker answer than "fenced". */
 static enum core_fence_peer down(const struct service *service)
 {
 	return service->replica.storage.disk == STORAGE_CONSISTENT ? FENCE_PEER_FENCED
@@ -158,20 +158,19 @@ static enum core_fence_peer answer_for(const struct core *core, const struct ser
 
 	if (other == CORE_NONE || (!promoting && !is_primary(service)))
 		return FENCE_PEER_UNKNOWN;
-	/* A daemon that stood still since it was asked does not know yet what the others did
+	/* If this daemon has stalled since the call, it does not know yet what the peers have done
 	   meanwhile. */
 	if (core->self == CORE_NONE || !core->nodes[core->self].daemon.heard)
 		return FENCE_PEER_UNKNOWN;
 	if (promoting && !replica_current(core, service))
 		return FENCE_PEER_UNKNOWN;
-	/* The disk here has failed: without the peer's it could not even read, so it waits for
-	   the peer. */
+	/* The local disk has failed. Without the peer's it could not even read, so it waits. */
 	if (!promoting && service->replica.storage.disk != STORAGE_UPTODATE)
 		return FENCE_PEER_UNKNOWN;
 	return answer_about(core, service, other);
 }
 
-/* Before this disk goes on alone, the nodes that rely on its pledge must hear that. */
+/* Before this node writes alone, the nodes that rely on its pledge must know. */
 static enum core_fence_peer answer_now(struct core *core, struct service *service)
 {
 	enum core_fence_peer code = answer_for(core, service);
@@ -182,7 +181,7 @@ static enum core_fence_peer answer_now(struct core *core, struct service *servic
 	return FENCE_PEER_UNKNOWN;
 }
 
-/* ---- being asked ----------------------------------------------------------------------------- */
+/* ---- calls of the handler -------------------------------------------------------------------- */
 
 static bool is_of_diskless(const struct ask *ask)
 {
@@ -201,7 +200,7 @@ static bool is_asked(const struct core *core, const struct service *service)
 	return false;
 }
 
-/* A disk that is connected to the other copy waits for a peer that has none. */
+/* A frozen disk that is connected to the other replica waits for a diskless peer. */
 static bool is_frozen(const struct service *service)
 {
 	return disk_is_frozen(service) && is_primary(service) &&
@@ -211,7 +210,7 @@ static bool is_frozen(const struct service *service)
 
 bool fence_peer_asks(const struct core *core, const struct service *service)
 {
-	/* Without a current copy here, do not ask the peer to outdate its own. */
+	/* Without an up-to-date replica here, do not ask the peer to outdate its own. */
 	return (is_asked(core, service) || is_frozen(service)) && replica_current(core, service);
 }
 
@@ -226,7 +225,7 @@ static bool answer(struct core *core, uint64_t id, enum core_fence_peer code)
 	return true;
 }
 
-/* A peer without a copy is not worth a record. */
+/* Calls about a diskless peer are not logged. */
 static void record(struct core *core, const struct ask *ask, enum reason_code reason,
 		   uint64_t number)
 {
@@ -313,10 +312,11 @@ void fence_peer_switch(struct core *core)
 			end_ask(core, &core->asks.slots[i], FENCE_PEER_UNKNOWN);
 }
 
-/* ---- orders to the disk ---------------------------------------------------------------------- */
+/* ---- DRBD operations ------------------------------------------------------------------------- */
 
-/* Nothing here needs the copy, or will soon. In maintenance this daemon may never find out what is
-   up, since an operator has left something half-way. But it starts nothing then. */
+/* Whether nothing on this node needs the replica, or soon will. In maintenance the probes may never
+   come to a result, if the operator has left the service half started. But this daemon starts
+   nothing then. */
 static bool is_unused(const struct core *core, const struct service *service)
 {
 	return !phase_is_acquiring(core, service) &&
@@ -324,7 +324,7 @@ static bool is_unused(const struct core *core, const struct service *service)
 		(service->local.phase == PHASE_UNKNOWN && maintenance_is_on(service)));
 }
 
-/* The other end waits until this copy is outdated. */
+/* Whether the peer waits until the local replica is outdated. */
 static bool is_to_outdate(const struct core *core, const struct service *service)
 {
 	int other;

@@ -4,12 +4,12 @@
 
 #include "model.h"
 
-/* The kernel asks. */
+/* DRBD has called the fence-peer handler. */
 void fence_peer_ask(struct core *core, const struct core_event *event);
 void fence_peer_advance(struct core *core);
-/* The disk here waits until the other copy is outdated. */
+/* Whether the local disk waits until the peer's replica is outdated. */
 bool fence_peer_asks(const struct core *core, const struct service *service);
-/* Services are about to get other numbers: questions that wait are answered as unknown. */
+/* A reload is about to renumber the services: answers all waiting calls with "unknown". */
 void fence_peer_switch(struct core *core);
 /* When the frozen disk resumes by continue_alone_after; UINT64_MAX: it does not. */
 uint64_t fence_peer_alone_ms(const struct core *core, const struct service *service);

@@ -29,7 +29,8 @@ enum {
 	OLD_GRACE_MS = 5000, /* a standby of protocol 5 fences after D, whatever the grace is */
 };
 
-/* Who holds more services comes first, by the states that both have; then the lower nodeid. */
+/* The node that holds more services comes first, by the states that both have; then the lower
+   nodeid. */
 static unsigned rank(const struct core *core, int peer)
 {
 	bool lower = core->settings.nodeid < core->nodes[peer].nodeid;
@@ -47,7 +48,7 @@ static unsigned rank(const struct core *core, int peer)
 	return lead > 0 || (lead == 0 && lower) ? 0 : 1;
 }
 
-/* An older peer fences without asking the gateway. */
+/* An older peer fences without probing the gateway. */
 static bool has_won(const struct core *core, const struct node *node)
 {
 	if (!core->settings.two_node)
@@ -55,8 +56,8 @@ static bool has_won(const struct core *core, const struct node *node)
 	return node->race.probe == PROBE_GATEWAY_ONLY && node->daemon.speaks >= RACE_PROTOCOL;
 }
 
-/* Corosync or this daemon stalled, so the peer has noticed the loss much earlier. But a heartbeat
-   that was on its way at the loss may be delivered only together with the new ring. */
+/* Whether Corosync or this daemon has stalled, so that the peer noticed the loss much earlier. But
+   a heartbeat that was in flight at the loss may be delivered only with the new ring. */
 static bool is_late(const struct core *core)
 {
 	uint64_t ring_ms = model_new_ring_ms(core), slack_ms = core->settings.token_ms / 4;
@@ -85,8 +86,8 @@ bool fence_race_is_cut_off(const struct core *core, int peer)
 	       (core->gateway.state == CARRIER_LOST && core->nodes[peer].race.probe != PROBE_PEER);
 }
 
-/* Maintenance counts as an outage here; an operator's fence waits for the end of neither.
- * Heartbeats are held up by the loss itself, and while Corosync waits for a quorum device. */
+/* Maintenance counts as being cut off; an operator's `fence` waits for the end of neither.
+   Heartbeats are delayed by the loss itself, and while Corosync waits for a quorum device. */
 void fence_race_advance(struct core *core, int peer)
 {
 	struct node *node = &core->nodes[peer];
@@ -103,8 +104,9 @@ void fence_race_advance(struct core *core, int peer)
 		node->race.cut_off_ms = core->now_ms;
 }
 
-/* A device that answers late was out of reach. That counts only once: an agent may always be slow.
-   A peer that has answered on the clients' network may have fenced by rule 3 already. */
+/* A fence device that answers late was unreachable. That counts only once, because an agent may
+   always be slow. A peer that has answered on the clients' network may already have fenced by rule
+   3. */
 void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe probe)
 {
 	struct node *node = &core->nodes[peer];

@@ -6,13 +6,13 @@
 
 /* The peer is missing in Corosync's ring from now on. seen: this daemon saw it leave. */
 void fence_race_begin(struct core *core, int peer, bool seen);
-/* In each step while the peer is missing. */
+/* Runs in each step while the peer is missing. */
 void fence_race_advance(struct core *core, int peer);
 /* A status request to the peer's fence device has ended. */
 void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe probe);
-/* This node lacks its quorum, the gateway or its carrier, so it fences nobody now. */
+/* Whether this node lacks its quorum, the gateway or its carrier, and so fences nobody now. */
 bool fence_race_is_cut_off(const struct core *core, int peer);
-/* When this node may power the peer off, whose fencing is due since due_ms. */
+/* When this node may power off a peer whose fencing has been due since `due_ms`. */
 uint64_t fence_race_start_ms(const struct core *core, int peer, uint64_t due_ms);
 /* When that request must have reached the fence device; 0: there is no limit. */
 uint64_t fence_race_deadline_ms(const struct core *core, int peer, uint64_t due_ms);

@@ -4,18 +4,18 @@
 
 #include "model.h"
 
-/* A service that is not in maintenance may run there. */
+/* Whether a service that is not in maintenance may run on the node. */
 bool fencer_concerns(const struct core *core, int node);
-/* How much longer this node must wait before it fences that one than the first in turn. */
+/* How much longer than the first fencer this node must wait before it fences the lost node. */
 uint64_t fencer_wait_ms(const struct core *core, int lost);
 
-/* This node is in contact with that one, which may be remembered until it reboots. */
+/* Notes that this node has met the peer. The state file keeps that until our next reboot. */
 void fencer_note_met(struct core *core, int node);
-/* This daemon has been in contact with the node, or an earlier one in this boot. */
+/* Whether this daemon, or an earlier one since the boot, has met the node. */
 bool fencer_has_met(const struct core *core, int node);
-/* The daemon of `node` tells that it has heard the one with that nodeid. */
+/* The daemon of `node` reports that it has met the one with that nodeid. */
 void fencer_met(struct node *node, uint32_t nodeid);
-/* Another daemon is there now, which has heard nobody yet. */
+/* The node has a new daemon, which has met nobody yet. */
 void fencer_forget(struct node *node);
 
 #endif

@@ -29,19 +29,19 @@
 #include "view.h"
 
 enum {
-	/* After a crash test the node stays off for that long, unless it is fenced before: that is
-	   the time for a takeover when its lease has run out. */
+	/* After a crash test the node stays off this long, unless it is fenced earlier. That leaves
+	   time for a failover after its lease has expired. */
 	CRASH_TEST_MS = 120000,
 	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
-	PAUSED_MS = 2000,      /* a machine that was paused is back so soon after it was lost */
-	FRESH_MS = 1000,       /* how long an answer counts */
-	ASK_AGAIN_MS = 1000,   /* while a BMC may be about to act, */
-	LOOK_AGAIN_MS = 10000, /* and during a delay */
+	PAUSED_MS = 2000,      /* a briefly paused machine is back within this time */
+	FRESH_MS = 1000,       /* how long a power status is valid */
+	ASK_AGAIN_MS = 1000,   /* between queries while a BMC may be about to act */
+	LOOK_AGAIN_MS = 10000, /* between queries during a delay */
 	RETRY_MS = 2000,       /* after a failure */
 	IDLE_RETRY_MS = 60000,
 };
 
-/* While the others have the node in their view, they take no proof against it. */
+/* The peers accept no proof against a node while it is in their view. */
 static void tell_fenced(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
@@ -55,12 +55,12 @@ static void cut(struct core *core, int index, uint64_t deadline_ms)
 	core->nodes[index].fencing.deadline_ms = deadline_ms;
 	if (!fence_agent_call(core, index, FENCE_OFF))
 		return;
-	model_announce(core); /* it must not cut our power meanwhile */
+	model_announce(core); /* so that the peer does not power us off meanwhile */
 	update_record_node(core, REASON_FENCING, index);
 }
 
-/* When the node's power may be cut, if its agent still answers then. If only a restart of the node
-   can help, or we have not met it, it may be booting since the end of our own outage. */
+/* When the node may be powered off, if its agent still answers then. If only a reboot of the node
+   can help, or we have not met it, it may have been booting since the end of our own outage. */
 static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
 {
 	const struct node *node = &core->nodes[index];
@@ -77,7 +77,7 @@ static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
 	return model_later(at_ms, node->race.out_ms + PAUSED_MS);
 }
 
-/* The pause after a failure is short while users wait for the fencing. */
+/* The pause after a failure is short while clients wait for the fencing. */
 static uint64_t retry_ms(const struct core *core, int index)
 {
 	service_each(core, service)
@@ -87,7 +87,7 @@ static uint64_t retry_ms(const struct core *core, int index)
 	return IDLE_RETRY_MS;
 }
 
-/* The last look begins so early that its answer is fresh when the wait ends. */
+/* The last status query begins early enough for its answer to be fresh when the wait ends. */
 static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
 {
 	uint64_t again_ms = node->fencing.answered_ms + LOOK_AGAIN_MS;
@@ -97,10 +97,10 @@ static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
 	return at_ms < again_ms ? at_ms : again_ms;
 }
 
-/* The node is to be fenced from then on. The first look does not wait for DRBD to notice the loss,
-   so that both peers probe the clients' network before either fences. If it was lost in
-   maintenance, its service may be well: once that ends, its corosync or daemon gets as long to
-   return as if it had been lost now. */
+/* The node must be fenced from `due` on. The first status query does not wait for DRBD to notice
+   the loss, so that both peers probe the clients' network before either fences. A node that was
+   lost in maintenance may still run its service well. When maintenance ends, its Corosync or daemon
+   gets as long to return as if it had been lost then. */
 static void approach(struct core *core, int index, uint64_t due)
 {
 	struct node *node = &core->nodes[index];
@@ -132,8 +132,8 @@ static void approach(struct core *core, int index, uint64_t due)
 		fence_agent_call(core, index, FENCE_ASK);
 }
 
-/* Two nodes may have lost each other just now. Corosync tells that soon, and first that the daemon
-   is gone. Once the other one has heard of the order, it does not cut our power any more. */
+/* The two nodes may have lost each other just now. Corosync soon reports that, beginning with the
+   loss of the daemon. Once the peer has acknowledged the request, it no longer powers us off. */
 static uint64_t surely_here_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -146,9 +146,9 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 	return node->fencing.request_ms + core->config->state_interval_ms + model_new_ring_ms(core);
 }
 
-/* When an operator's order can be carried out. The other node may be cutting our power just now, or
-   be well while corosync hangs here. After a hang, corosync tells late what it has missed. A peer
-   whose protocol cannot report a power-off may have ordered one just before it came back. */
+/* When the operator's request can be carried out. The peer may be powering us off just now, or be
+   healthy while our Corosync hangs. After a hang, Corosync is late to report what it has missed. A
+   peer whose protocol cannot report a power-off may have requested one just before it rejoined. */
 static uint64_t order_due_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -243,7 +243,7 @@ bool fencing_is_busy(struct core *core)
 	return false;
 }
 
-/* The event log gets the first failure in a row, the second, the fourth, and so on. */
+/* Logs the first consecutive failure, the second, the fourth, and so on. */
 static void failed(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
@@ -252,13 +252,13 @@ static void failed(struct core *core, int index)
 	node->retry.next_ms = core->now_ms;
 	node->fencing.crash_test = false;
 	if (view_size(core) > 1)
-		model_announce(core); /* it is their turn */
+		model_announce(core); /* lets another node go first */
 	if ((before & node->retry.failures) == 0)
 		update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
 			      node->presence.present ? 0 : retry_ms(core, index));
 }
 
-/* It has no power, and nothing of the daemon that was there when the agent began is left. */
+/* The node is off, and the daemon that ran there when the agent began is gone. */
 static void note_off(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
@@ -290,8 +290,8 @@ static void looked(struct core *core, int index, bool ok, bool off)
 	node->fencing.answered_ms = core->now_ms;
 	if (node->presence.present && !node->silence.silent)
 		return; /* it is back */
-	/* An agent that calls a living node off asks about another machine. But just after the loss
-	 * or our cut, DRBD and corosync may not have missed the node yet. */
+	/* An agent that reports a live node as off is querying another machine. But just after the
+	   loss or our power-off, DRBD and Corosync may not have missed the node yet. */
 	if (!ok ||
 	    (off && seems_alive && !awaited &&
 	     (node->presence.in_ring || node->agent.began_ms >= fencing_lost_ms(core, index)))) {
@@ -312,8 +312,8 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 {
 	struct node *node = &core->nodes[index];
 
-	/* It is back, and its daemon is another one than when the agent began. If its BMC has the
-	   request, it will be lost in a moment. */
+	/* The node is back, with another daemon than when the agent began. If its BMC has the
+	   request, the node will be lost again in a moment. */
 	if (node->presence.present && !node->silence.silent &&
 	    (node->agent.incarnation == 0 || node->agent.incarnation != node->daemon.incarnation)) {
 		power_may_be_cut(core, index);
@@ -345,13 +345,13 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	node->agent.phase = FENCING_IDLE;
 	if (phase == FENCING_CUTS && node->fencing.deadline_ms != 0 &&
 	    core->now_ms >= node->fencing.deadline_ms)
-		phase = FENCING_CALLED_OFF; /* it has given up by itself */
+		phase = FENCING_CALLED_OFF; /* the agent has given up at its deadline */
 	if (phase == FENCING_CUTS)
-		node->fencing.requested = false; /* it is carried out now */
+		node->fencing.requested = false; /* the request is carried out */
 	switch (phase) {
 	case FENCING_IDLE:
 	case FENCING_SPARED:
-		break; /* no agent was at work */
+		break; /* no agent was running */
 	case FENCING_LOOKS:
 		fence_race_asked(core, index, event->fence.ok, event->fence.probe);
 		looked(core, index, event->fence.ok, event->fence.off);

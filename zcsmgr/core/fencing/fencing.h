@@ -7,14 +7,14 @@
 void fencing_advance(struct core *core);
 /* A fence agent has ended. */
 void fencing_ended(struct core *core, const struct core_event *event);
-/* The operator wants the node switched off and on. With crash_test it is taken over as if nobody
-   knew that. Returns when that can begin. */
+/* The operator requests a power cycle of the node. With `crash_test`, the failover proceeds as
+   after a real crash. Returns when the power-off can begin. */
 uint64_t fencing_order(struct core *core, int node, bool crash_test);
-/* The operator was told that it has failed. */
+/* Withdraws that request, after the command has reported its failure. */
 void fencing_withdraw(struct core *core, int node);
-/* The node is back: what was to be done about it is void. */
+/* The node is back: cancels its fencing. */
 void fencing_forget(struct core *core, int node);
-/* An agent works, or a node is still to be switched on again. */
+/* Whether a fence agent is running, or a node must still be powered on again. */
 bool fencing_is_busy(struct core *core);
 
 #endif

@@ -80,9 +80,9 @@ uint64_t fencing_lost_ms(const struct core *core, int index)
 	return lost_ms;
 }
 
-/* No node here could serve. But the lost node may hang, and then only a restart of it brings the
-   service back. With two nodes and no third vote nobody knows which one is cut off, so the
-   address of the service is asked first (power_cycle.c). */
+/* No node of this view could run the service. But the lost node may hang, and then only its reboot
+   restores the service. With two nodes and no third vote, nobody knows which node is cut off, so
+   the VIP is probed first (power_cycle.c). */
 static uint64_t restart_ms(const struct core *core, int index)
 {
 	if (core->settings.two_node || !fence_agent_switches_on(core, index) ||
@@ -91,9 +91,9 @@ static uint64_t restart_ms(const struct core *core, int index)
 	return fencing_lost_ms(core, index) + core->config->corosync_grace_ms;
 }
 
-/* This node has booted without the lost one, and knows that its copy is the newest: with two_node
-   as the only one of use, with three daemons also as an equal one. So the lost node is proved off
-   though nobody here has ever seen it. */
+/* Whether this node has booted without the lost one, and knows that its replica is the newest: with
+   two_node as the only usable one, with three daemons also as an equal one. The lost node is then
+   fenced although no daemon here has met it. */
 static bool may_serve_alone(const struct core *core, int index)
 {
 	service_each(core, service)
@@ -104,16 +104,16 @@ static bool may_serve_alone(const struct core *core, int index)
 	return false;
 }
 
-/* With two_node, corosync waits for the other node after each start, though this daemon may have
-   met it since its boot. */
+/* With two_node, Corosync waits for the peer after each start, although this daemon may have met
+   the peer since the boot. */
 static bool needs_no_quorum(const struct core *core, int index)
 {
 	return core->settings.two_node &&
 	       (fencer_has_met(core, index) || may_serve_alone(core, index));
 }
 
-/* If corosync hangs here, this node knows nothing of the others. While this daemon ends, it only
-   looks whether a cut that it has ordered has come true. */
+/* If the local Corosync hangs, this node knows nothing about its peers. An exiting daemon only
+   checks whether a power-off that it has requested has happened. */
 static bool may_fence(const struct core *core, int index)
 {
 	return model_mode(core) == MODE_FENCING && view_settled(core) &&
@@ -122,8 +122,8 @@ static bool may_fence(const struct core *core, int index)
 	       !core->ending.detaching && core->self_fence.at_ms == 0 && !silence_is_ours(core);
 }
 
-/* When a node in corosync's ring has said nothing for too long. While corosync stood still here,
-   all others seemed to be silent. */
+/* When a node in Corosync's ring has been silent for too long. While the local Corosync was
+   stalled, all peers seemed silent. */
 static uint64_t silent_for_long_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -137,7 +137,7 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 {
 	bool met = fencer_has_met(core, index);
 
-	/* One that was just switched off may still be in the view. */
+	/* A node that was just powered off may still be in the view. */
 	if (index == core->self || core->nodes[index].proof.fenced || !may_fence(core, index) ||
 	    !fencer_concerns(core, index))
 		return 0;
@@ -160,9 +160,9 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 	}
 }
 
-/* We have booted alone, and have the only usable copy of one service. But our copy of another one
-   is outdated, so the lost node may be serving that. If we cut its power, it would cut ours after
-   its own boot. */
+/* We have booted alone, and have the only usable replica of one service. But our replica of another
+   service is outdated, so the lost node may be running that one. If we powered it off, it would
+   power us off after its own boot. */
 bool fencing_may_hit_server(const struct core *core, int index)
 {
 	service_each(core, service)

@@ -4,19 +4,19 @@
 
 #include "model.h"
 
-/* When the lost node is to be fenced by the one whose turn is first; 0: not as things are. */
+/* When the first fencer must fence the lost node; 0: fencing is not due. */
 uint64_t fencing_due_ms(const struct core *core, int node);
 
-/* When contact with the node was lost altogether: both sides see that at about the same time. */
+/* When all contact with the node was lost. Both sides see that at about the same time. */
 uint64_t fencing_lost_ms(const struct core *core, int node);
 
-/* A node that is here could serve one of the services of the lost node. */
+/* Whether a node of this view could run one of the services of the lost node. */
 bool fencing_could_serve(const struct core *core, int node);
 
-/* It is due, but its power must not be cut as long as that is so. */
+/* Whether the node must not be powered off, even if that is due: it may be serving clients. */
 bool fencing_may_hit_server(const struct core *core, int node);
 
-/* A disk is connected to the node, so its kernel is alive. */
+/* Whether DRBD is still connected to the node, which means that its kernel is alive. */
 bool fencing_disk_lives(const struct core *core, int node);
 
 #endif

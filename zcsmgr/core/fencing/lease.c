@@ -51,17 +51,17 @@
 #include "view.h"
 
 enum {
-	WATCHDOG_WAIT_MS = 3000, /* how long a start waits for it */
-	STORE_MS = 1000,	 /* for the state file */
-	FIRST_MS = 10000, /* a new configuration brings the lease: the majority is proved by then */
+	WATCHDOG_WAIT_MS = 3000, /* how long a start waits for the watchdog */
+	STORE_MS = 1000,	 /* for a write of the state file */
+	FIRST_MS = 10000,	 /* to prove the majority after a reload has introduced leases */
 };
 
-/* Something of a service may be up here. */
+/* Whether a resource of any service may be up on this node. */
 static bool holds(const struct core *core)
 {
 	service_each(core, service) {
-		/* A start that has not begun holds nothing, and neither does a child that only
-		   asks for the address. */
+		/* A start that has not begun holds nothing, nor does a child that only probes the
+		   VIP. */
 		if (service->local.phase == PHASE_STARTING && !phase_is_at_work(service))
 			continue;
 		if (phase_claims(service->local.phase) || disk_may_be_held(service))
@@ -70,7 +70,7 @@ static bool holds(const struct core *core)
 	return false;
 }
 
-/* Nobody else could take over what is here, so nobody waits for the end of our lease. */
+/* Whether no other node could take over our services, so that none waits for our lease. */
 static bool goes_on_alone(const struct core *core)
 {
 	service_each(core, service) {
@@ -81,7 +81,7 @@ static bool goes_on_alone(const struct core *core)
 	return true;
 }
 
-/* The node may still go by the length that was told before, by this daemon or by the last one. */
+/* Whether the node may still rely on the length that this daemon or the previous one reported. */
 static bool counts_on_old_length(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -91,8 +91,8 @@ static bool counts_on_old_length(const struct core *core, int index)
 		!model_reached(node->daemon.acknowledged, core->index.lease_sequence));
 }
 
-/* By a new configuration the lease may be longer. A node that could take over waits only for the
-   end of the old one until it has heard that. */
+/* A new configuration may lengthen the lease. But until a node that could take over has learned of
+   that, it waits only for the old lease. */
 static uint32_t length_ms(const struct core *core)
 {
 	uint32_t shortest_ms = core->lease.shortest_ms;
@@ -105,7 +105,7 @@ static uint32_t length_ms(const struct core *core)
 	return core->index.lease_ms;
 }
 
-/* What the others count on binds the next daemon, too, whatever configuration it finds. */
+/* The length that the peers rely on also binds the next daemon, whatever its configuration. */
 static void remember_length(struct core *core)
 {
 	uint32_t counted_ms = length_ms(core);
@@ -120,7 +120,7 @@ static void remember_length(struct core *core)
 	core->durable.lease_ms = counted_ms;
 }
 
-/* Or it may be shorter, and still run for as long as the old one. */
+/* A new configuration may also shorten the lease while the old, longer one is still running. */
 uint32_t lease_told_ms(const struct core *core)
 {
 	uint32_t longest_ms = core->index.longest_lease_ms;
@@ -129,17 +129,17 @@ uint32_t lease_told_ms(const struct core *core)
 	return runs && longest_ms > core->index.lease_ms ? longest_ms : core->index.lease_ms;
 }
 
-/* The disk of a service that had gone on alone is connected again, so others can use its copy soon.
-   From here on they wait for a whole lease, as if this one had been renewed just now. */
+/* DRBD has reconnected for a service that wrote alone, so a peer can soon use its replica. From
+   then on the peers wait for a whole lease, as if ours had just been renewed. */
 static bool is_granted(const struct core *core)
 {
 	return core->now_ms < core->lease.alone_ms + length_ms(core);
 }
 
 /*
- * An earlier daemon may have left services running. This one has not proved the majority yet, so
- * it does not feed the watchdog, and has until that bites. If no watchdog is armed after all, half
- * its timeout counts. Until that is known, the others must not count on a watchdog.
+ * An earlier daemon may have left services running. This daemon has not proved the majority yet, so
+ * it does not feed the watchdog, and has time until that fires. In case no watchdog is armed, half
+ * of its timeout is the limit. Until its state is known, the peers must not rely on it.
  */
 void lease_begin(struct core *core)
 {
@@ -152,8 +152,8 @@ void lease_begin(struct core *core)
 	core->lease.until_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
 }
 
-/* What this node knows by memory alone does not count any more, but for a service that has gone on
-   here alone. */
+/* What this node knows only from memory no longer counts, except for a service that writes alone
+   here. */
 static void lapse(struct core *core)
 {
 	bool concerned = false;
@@ -173,8 +173,8 @@ static void lapse(struct core *core)
 		update_record_node(core, REASON_LEASE_LAPSED, core->self);
 }
 
-/* The watchdog is not armed, so the others do not wait for the end of the lease. The operator has
-   just ended the maintenance: that shall outlive the reset. */
+/* The watchdog is not armed, so the peers do not wait for the end of the lease. The operator has
+   just ended maintenance, and that must be stored before the node self-fences. */
 static bool must_store_first(struct core *core)
 {
 	return core->watchdog.timeout_ms == 0 && core->store.running != 0 &&
@@ -201,8 +201,9 @@ void lease_check(struct core *core)
 		lapse(core);
 }
 
-/* While the others formed a ring without this node, an armed watchdog would have reset it. Corosync
-   tells that late, so one that was armed a moment ago proves this only if the memory is younger. */
+/* Whether an armed watchdog would have reset this node while the others formed a ring without it.
+   Corosync reports such a ring late, so a watchdog that was armed a moment ago proves this only if
+   the memory is even younger. */
 static bool was_guarded(const struct core *core)
 {
 	uint64_t notice_ms = core->settings.token_ms + model_new_ring_ms(core);
@@ -226,8 +227,8 @@ void lease_sent(struct core *core, uint32_t sequence)
 				   .lease_ms = core->now_ms + length_ms(core)};
 }
 
-/* Corosync went on then, after it may have stood still. It must have noticed what it has missed
-   when the heartbeat was sent. */
+/* Corosync resumed at `since_ms`, after a possible stall. Whether it must have noticed what it had
+   missed by the time the heartbeat was sent. */
 static bool has_noticed(const struct core *core, uint64_t since_ms, uint64_t sent_ms)
 {
 	return since_ms == 0 ||
@@ -239,8 +240,8 @@ void lease_connected(struct core *core)
 	core->lease.adopted_ms = holds(core) ? core->now_ms : 0;
 }
 
-/* An earlier daemon, which has left services here, may have ended while corosync stood still. So at
-   first the lease is renewed only for as long as the others wait for a late renewal anyway. */
+/* An earlier daemon that left services running may have exited while Corosync was stalled. So at
+   first the lease is renewed only for as long as the peers wait for a late renewal anyway. */
 static uint64_t end_of_lease(const struct core *core, const struct heartbeat *heartbeat)
 {
 	uint64_t first_ms = core->lease.adopted_ms + model_renewal_ms(core);
@@ -251,8 +252,8 @@ static uint64_t end_of_lease(const struct core *core, const struct heartbeat *he
 	return first_ms;
 }
 
-/* Every node that could take over is in this view, so none of them has a majority without us, even
-   if corosync has not counted the votes yet. */
+/* Whether every node that could take over is in this view. Then none of them has a majority without
+   us, even if Corosync has not counted the votes yet. */
 static bool all_are_here(const struct core *core)
 {
 	node_each(core, i)
@@ -261,7 +262,8 @@ static bool all_are_here(const struct core *core)
 	return core->cluster.ring_known;
 }
 
-/* The heartbeat has come back, and the others had no majority of their own when it was sent. */
+/* Whether a delivered heartbeat proves that the peers had no majority of their own when it was
+   sent. */
 static bool is_proof(const struct core *core)
 {
 	return view_quorate(core) ||
@@ -304,7 +306,8 @@ void lease_acknowledged(struct core *core)
 	uint32_t sequence = core->state.sequence;
 	const struct heartbeat *heartbeat;
 
-	/* Without all of them the majority may be that of a quorum device, which tells nothing. */
+	/* If a node is missing, the majority may rest on a quorum device, which acknowledges
+	   nothing. */
 	if (!model_has_leases(core) || !core->lease.proved || view_size(core) < 2 ||
 	    !(all_are_here(core) || (core->settings.device_ms == 0 && view_quorate(core))))
 		return;
@@ -317,8 +320,8 @@ void lease_acknowledged(struct core *core)
 		renew(core, heartbeat);
 }
 
-/* After a time without the majority an old lease may still run, and end before the next
-   heartbeat has come back. So that one is sent at once, and most of a lease must be left. */
+/* After a time without the majority, an old lease may still run but expire before the next
+   heartbeat is delivered. So a heartbeat is sent at once, and half of a lease must be left. */
 bool lease_allows_start(struct core *core)
 {
 	if (!model_has_leases(core) ||
@@ -357,13 +360,13 @@ bool lease_is_guarded(struct core *core)
 	if (core->watchdog.guard_since_ms == 0)
 		core->watchdog.guard_since_ms = core->now_ms;
 	update_wake(core, core->watchdog.guard_since_ms + WATCHDOG_WAIT_MS);
+	/* The watchdog's driver hangs, so the peers must not rely on it. */
 	if (core->now_ms >= core->watchdog.guard_since_ms + WATCHDOG_WAIT_MS)
-		lease_watchdog(core, 0,
-			       core->watchdog.guard); /* its driver hangs: nobody may count on it */
+		lease_watchdog(core, 0, core->watchdog.guard);
 	return false;
 }
 
-/* ---- disarming: only after everybody who may take over knows it ------------------------------ */
+/* ---- disarming: only after every node that may take over knows ------------------------------- */
 
 static bool wants_disarmed(const struct core *core)
 {
@@ -386,7 +389,7 @@ static bool everybody_knows(const struct core *core)
 	if (core->watchdog.disarm_sequence == 0)
 		return false;
 	service_each(core, service)
-		/* Others may have noted that it is armed. */
+		/* Other nodes may have noted in a pledge that it is armed. */
 		if (phase_claims(service->local.phase) && service->durable->bound)
 			return false;
 	node_each(core, i) {
@@ -403,7 +406,7 @@ static bool everybody_knows(const struct core *core)
 
 uint32_t lease_told_watchdog(const struct core *core)
 {
-	/* What an earlier daemon left may be disarmed. */
+	/* The watchdog that an earlier daemon left may be disarmed. */
 	return core->watchdog.disarming || !core->watchdog.known ? 0 : core->watchdog.timeout_ms;
 }
 
@@ -424,7 +427,7 @@ void lease_end(struct core *core)
 		update_record_node(core, REASON_WATCHDOG_KEPT, core->self);
 }
 
-/* Something is up here, or will be as soon as the watchdog outlives this daemon. */
+/* Whether a resource is up on this node, or will be once the watchdog outlives this daemon. */
 static bool must_outlive(const struct core *core)
 {
 	service_each(core, service)
@@ -449,7 +452,8 @@ void lease_advance(struct core *core)
 	bool disarm = wants_disarmed(core);
 
 	core->update->watchdog.order = CORE_WATCHDOG_LEAVE;
-	if (!core->self_fence.urgent) /* such a reset is not told, and no write may hold it up */
+	/* An urgent self-fence is not reported, and no write may delay it. */
+	if (!core->self_fence.urgent)
 		remember_length(core);
 	if (!core->config->watchdog_set || core->self_fence.logged)
 		return;
@@ -460,11 +464,11 @@ void lease_advance(struct core *core)
 	if (disarm != core->watchdog.disarming) {
 		core->watchdog.disarming = disarm;
 		core->watchdog.disarmed = false;
-		core->watchdog.disarm_sequence = 0; /* set when a state has told it */
+		core->watchdog.disarm_sequence = 0; /* set when a state has reported it */
 		model_announce(core);
 	}
 	if (disarm && (core->watchdog.disarmed || lease_may_disarm(core))) {
-		core->watchdog.disarmed = true; /* and stays so, whoever leaves meanwhile */
+		core->watchdog.disarmed = true; /* stays so, even if a node leaves */
 		core->watchdog.guard_since_ms = core->watchdog.guard = 0;
 		core->update->watchdog.order = CORE_WATCHDOG_DISARM;
 		return;

@@ -4,37 +4,38 @@
 
 #include "model.h"
 
-enum { LEASE_GIVEN_UP_MS = 1 }; /* the lease of a node that is about to reset itself */
+enum { LEASE_GIVEN_UP_MS = 1 }; /* the lease of a node that is about to self-fence */
 
-/* The first step. */
+/* Runs in the first step. */
 void lease_begin(struct core *core);
-/* Corosync is connected anew. */
+/* A new connection to Corosync is established. */
 void lease_connected(struct core *core);
-/* The majority may have been elsewhere, for nobody knows how long. */
+/* Other nodes may have had the majority without us, for an unknown time. */
 void lease_missed(struct core *core);
-/* Before anything else of a step, since time has passed. */
+/* Checks whether the lease has expired. Runs before the event of a step. */
 void lease_check(struct core *core);
 void lease_advance(struct core *core);
-/* The daemon ends. */
+/* The daemon exits: disarms the watchdog, if that is allowed. */
 void lease_end(struct core *core);
 
-/* Heartbeats: a state of ours was sent, or has come back. */
+/* A heartbeat of ours was sent, or was delivered back to us. */
 void lease_sent(struct core *core, uint32_t sequence);
 void lease_delivered(struct core *core, uint32_t sequence);
-/* Another node has told which of our states it had. */
+/* A peer has acknowledged one of our states. */
 void lease_acknowledged(struct core *core);
-/* Most of the lease is left, or none is needed. */
+/* Whether at least half of the lease is left, or no lease is needed. */
 bool lease_allows_start(struct core *core);
 
-/* The watchdog has that timeout now, 0: it is not armed; and obeys that order to guard. */
+/* The watchdog now has that timeout (0: not armed), and has confirmed request `guard` to stay armed
+   if this daemon dies. */
 void lease_watchdog(struct core *core, uint32_t timeout_ms, uint32_t guard);
-/* Before anything is started: the watchdog will fire even if this daemon dies, or the others know
-   that they cannot count on it. */
+/* Required before any start: the watchdog fires even if this daemon dies, or the peers know that
+   they cannot rely on it. */
 bool lease_is_guarded(struct core *core);
-/* What the others are told of it; 0: they must not count on it. */
+/* The watchdog timeout and the lease that we report. Timeout 0: peers must not rely on it. */
 uint32_t lease_told_watchdog(const struct core *core);
 uint32_t lease_told_ms(const struct core *core);
-/* No other node counts on the watchdog any more. */
+/* Whether no peer relies on the watchdog any more. */
 bool lease_may_disarm(const struct core *core);
 /* A state was sent. Notes whether it is the first to report the watchdog as not armed. */
 void lease_watchdog_reported(struct core *core);

@@ -8,8 +8,8 @@
 #include "update.h"
 #include "view.h"
 
-/* This node has no copy of the service. The one that has it tells that its disk is connected to the
-   lost node, which uses the other copy. */
+/* This node has no replica of the service. Whether the node that has one reports that DRBD is
+   connected to the lost node, and that the lost node is Primary. */
 static bool is_joined_elsewhere(const struct core *core, const struct service *service, int index)
 {
 	int other = disk_partner(core, service, index);
@@ -30,8 +30,8 @@ void lease_disk_told(struct core *core, struct service *service, int node, bool 
 		service->peer_disks.lost_ms = core->now_ms;
 }
 
-/* When a node that had gone on alone may have renewed its lease last: the disks were connected
-   after it was lost, and that gave it another one. 0: it was not so. */
+/* The last time at which a node that wrote alone may have renewed its lease: DRBD reconnected after
+   the node was lost, which gave it a new lease. 0: that did not happen. */
 static uint64_t last_joined_ms(const struct core *core, int index)
 {
 	uint64_t last_ms = 0;
@@ -57,9 +57,9 @@ static uint64_t last_joined_ms(const struct core *core, int index)
 }
 
 /*
- * From this time on the node cannot have renewed its lease: the majority was here, without it, for
- * longer than its corosync can have gone on by what it knew. And while our corosync stood still, a
- * quorum device may have voted for that node.
+ * From this time on, the node cannot have renewed its lease: we have had the majority without it
+ * for longer than its Corosync can have continued on stale membership. While our Corosync was
+ * stalled, a quorum device may have voted for that node.
  */
 static uint64_t last_renewal_ms(const struct core *core, int index)
 {
@@ -97,7 +97,7 @@ bool lease_has_expired(const struct core *core, const struct service *service, i
 	return core->lease.proof_ms >= lease_expires_ms(core, service, index);
 }
 
-/* Not before since_ms. */
+/* Never earlier than `since_ms`. */
 static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 {
 	uint32_t lease_ms = core->nodes[index].daemon.state.lease_ms;

@@ -4,18 +4,19 @@
 
 #include "model.h"
 
-/* Whatever that node held: it must have reset itself by now. */
+/* Whether the lost node must have self-fenced by now, if it held any service. */
 bool lease_has_expired(const struct core *core, const struct service *service, int node);
-/* Its copy does not count as current any more while it is out of contact, and the majority was here
-   after since_ms. */
+/* Whether the unreachable node no longer counts its replica as up to date, and we have had the
+   majority after `since_ms`. */
 bool lease_has_lapsed(const struct core *core, int node, uint64_t since_ms);
-/* When its lease will have expired, if we are the majority until then; UINT64_MAX: never. */
+/* When the node's lease will have expired, if we keep the majority until then; UINT64_MAX:
+   never. */
 uint64_t lease_expires_ms(const struct core *core, const struct service *service, int node);
-/* Something waits for that: a heartbeat is sent at that time, which proves it. */
+/* For callers that wait for the expiry or the lapse: sends the heartbeat that proves it on time. */
 void lease_await_expiry(struct core *core, struct service *service, int node);
 void lease_await_lapse(struct core *core, int node, uint64_t since_ms);
 
-/* The state of that node was delivered. Before that, its disk was connected or not. */
+/* The node's state was delivered. `was`: whether its previous state reported DRBD as connected. */
 void lease_disk_told(struct core *core, struct service *service, int node, bool was);
 
 #endif

@@ -8,13 +8,13 @@
 #include "view.h"
 
 enum {
-	POWER_ON_RETRIES = 8, /* that is some minutes */
-	RETRY_MS = 5000,      /* doubled for each failure in a row, */
+	POWER_ON_RETRIES = 8, /* some minutes in total */
+	RETRY_MS = 5000,      /* doubled after each consecutive failure, */
 	RETRY_MAX_MS = 60000, /* up to this */
 };
 
-/* Only the node that fences writes FENCING into its journal. After a failure people have been
-   told, and may be at work on the node, so it is left off. */
+/* Only the node that fences logs FENCING. After a failure the administrators are alerted, and may
+   be working on the node, so it is left off. */
 bool core_leaves_off(enum reason_code code, bool before)
 {
 	switch (code) {
@@ -66,8 +66,8 @@ bool power_cut_is_open(struct core *core, int index)
 	       !update_is_due(core, node->power.cancelled_ms + CONFIG_CUT_MS);
 }
 
-/* Whoever fences the node switches it on again. At first its BMC may still have the request of the
-   lost fencer. */
+/* The node that fences a peer also powers it on again. At first the BMC may still have the request
+   of the lost fencer. */
 static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
 {
 	const struct node *node = &core->nodes[index];
@@ -82,18 +82,19 @@ static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
 		return false;
 	if (fencer_has_met(core, index))
 		return to_be_fenced;
-	/* Alone, or after that time, we do not know whether anybody has. */
+	/* If we are alone, or that time has passed, we do not know whether another node has done
+	   it. */
 	return view_size(core) > 1 && !update_is_due(core, until_ms);
 }
 
-/* The node is switched on in place of its lost fencer. More than one node may do so. */
+/* Powers the node on in place of its lost fencer. More than one node may do so. */
 void power_take_over(struct core *core, int index, bool to_be_fenced)
 {
 	struct node *node = &core->nodes[index];
 
 	if (!node->power.left_off)
 		return;
-	if (node->presence.in_ring) { /* perhaps not for long: its BMC may have the request */
+	if (node->presence.in_ring) { /* but its BMC may still have the request */
 		uint64_t since_ms = model_later(core->cluster.ring_ms, node->power.cancelled_ms);
 
 		node->power.left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
@@ -133,7 +134,7 @@ void power_ended(struct core *core, int index, bool ok)
 
 	if (ok)
 		update_record_node(core, REASON_POWERED_ON, index);
-	else if (node->retry.failures == 0) /* people are told once, not for each attempt */
+	else if (node->retry.failures == 0) /* logged once, not for each attempt */
 		update_record_node(core, REASON_POWER_ON_FAILED, index);
 	if (!ok && node->retry.failures < POWER_ON_RETRIES && !core->ending.shutdown &&
 	    !core->ending.detaching) {

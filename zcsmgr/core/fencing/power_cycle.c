@@ -15,9 +15,9 @@
 #include "update.h"
 #include "view.h"
 
-enum { LOOKS = 2 }; /* DETECT_INTERVAL_MS apart */
+enum { LOOKS = 2 }; /* unanswered probes, DETECT_INTERVAL_MS apart */
 
-/* Only the last holder can serve, and it is gone without a word. */
+/* Whether only the last active node can run the service, and was lost without a clean exit. */
 static bool is_wanted(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;

@@ -4,11 +4,11 @@
 
 #include "model.h"
 
-/* Asks for the service's address, if its lost holder alone could serve. */
+/* Probes the VIP, if only the lost active node could run the service. */
 void power_cycle_consider(struct core *core, struct service *service);
-/* The answer. */
+/* That probe has ended. */
 void power_cycle_looked(struct core *core, struct service *service, bool answered);
-/* The node serves nobody, and no other one could: it is to be switched off and on. */
+/* Whether the node must be power-cycled: it serves no clients, and no other node could. */
 bool power_cycle_is_due(const struct core *core, int node);
 
 #endif

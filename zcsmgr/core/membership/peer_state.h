@@ -25,7 +25,7 @@ enum peer_state {
 };
 
 enum peer_state peer_state_of(const struct core *core, int node);
-/* The node is back, or may have been: that it was proved off means nothing any more. */
+/* Voids the proof that the node is off, because it is back or may have been. */
 void peer_state_forget(struct node *node);
 void peer_state_forget_absent(struct core *core);
 

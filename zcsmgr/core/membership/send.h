@@ -4,8 +4,8 @@
 
 #include "message.h"
 
-/* Each gives false if there is no room in this update; another step follows at once. An id tells
-   when the message was delivered. */
+/* Each returns false if this update is full; another step follows at once. The id lets the caller
+   recognise the delivery of the message. */
 bool send_acquire(struct core *core, struct service *service, uint64_t epoch,
 		  const uint8_t *cleared);
 bool send_evidence(struct core *core, int node, bool confirmed, bool loss, uint64_t id);
@@ -15,7 +15,7 @@ bool send_commit(struct core *core, uint64_t digest, uint64_t id);
 bool send_discard(struct core *core, struct service *service, int node,
 		  const struct core_generations *seen, uint64_t id);
 
-/* For any message: its header, then the sending. */
+/* For any message: send_begin() fills the header, send_finish() encodes and sends it. */
 void send_begin(const struct core *core, struct message *message, enum message_type type);
 bool send_finish(struct core *core, struct message *message);
 

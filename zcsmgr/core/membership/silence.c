@@ -19,8 +19,8 @@ void silence_heard(struct core *core, int index)
 	update_record_node(core, REASON_NODE_HEARD, index);
 }
 
-/* Each node tells its state once an interval. Some of these messages may be lost, or late. And if a
-   node is lost, nothing arrives from any node until corosync has noticed that. */
+/* Each node sends its state once an interval, and some of these messages may be lost or late. After
+   the loss of a node, no message arrives from any node until Corosync has noticed the loss. */
 uint64_t silence_ms(const struct core *core)
 {
 	uint64_t late_ms = 3ULL * core->config->state_interval_ms;
@@ -30,8 +30,8 @@ uint64_t silence_ms(const struct core *core)
 	return model_later(SILENT_MS, model_later(late_ms, lost_ms));
 }
 
-/* Its disk may have been Secondary meanwhile. To a node that misses this daemon that is proof
-   enough to take the service (clearance.c). */
+/* Our disk may have been Secondary meanwhile. A peer that misses this daemon accepts that as
+   clearance to take the service (clearance.c). */
 static bool may_be_taken(const struct service *service)
 {
 	return (service->local.phase == PHASE_STARTING && service->stack.up == 0) ||
@@ -45,10 +45,10 @@ void silence_missed(struct core *core)
 }
 
 /*
- * Whether this daemon itself stood still. Then the others may have taken it for silent and gone on
- * without it, and the messages that it gets now are old ones. So it is settled again only when a
- * state that it sends now has come back. The others count from the last message that they heard,
- * and that was sent before the pause: so half the time of silence is enough.
+ * If this daemon has stalled, the peers may have declared it silent and continued without it, and
+ * the messages that arrive now are stale. So the view is settled again only when a state sent from
+ * now on is delivered. The peers count from our last message, which was sent before the stall, so
+ * half of silence_ms() is enough.
  */
 void silence_check_self(struct core *core)
 {
@@ -69,14 +69,14 @@ void silence_check_self(struct core *core)
 	update_record_node(core, REASON_SLEPT, core->self);
 }
 
-/* Corosync hangs here: not even our own heartbeats come back. */
+/* Not even our own heartbeats are delivered. */
 bool silence_is_ours(const struct core *core)
 {
 	return core->now_ms >
 	       core->lease.echo_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
 }
 
-/* A daemon that hangs stays a member of the process group for ever. Only its silence shows it. */
+/* A hung daemon remains a member of the process group. Only its silence reveals it. */
 void silence_check(struct core *core)
 {
 	uint64_t limit_ms = silence_ms(core);

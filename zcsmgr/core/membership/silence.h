@@ -4,15 +4,16 @@
 
 #include "model.h"
 
-/* After this time without a word a present node is silent. */
+/* The time without a message after which a member counts as silent. */
 uint64_t silence_ms(const struct core *core);
 void silence_heard(struct core *core, int node);
 void silence_check(struct core *core);
-/* The others have missed this daemon for a while, and may have taken what it was starting. */
+/* The peers have missed this daemon for a while, and may have taken services that it was
+   starting. */
 void silence_missed(struct core *core);
-/* Did this daemon itself stand still? */
+/* Detects that this daemon itself has stalled. */
 void silence_check_self(struct core *core);
-/* Does corosync hang here? */
+/* Whether the local Corosync hangs. */
 bool silence_is_ours(const struct core *core);
 /* A stall of this daemon or of Corosync has just ended, after at most `length_ms`. */
 void silence_stalled(struct core *core, uint64_t length_ms);

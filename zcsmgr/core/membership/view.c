@@ -4,7 +4,7 @@
 
 #include "message.h"
 
-/* A member of the group that corosync's ring lacks is a ghost: it blocks nobody. */
+/* A ghost (a member of the process group that is not in Corosync's ring) blocks nobody. */
 bool view_counts(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -77,8 +77,7 @@ bool view_quorate(const struct core *core)
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
-		/* With two_node, corosync waits for the other node after a boot, even if that is
-		 * off. */
+		/* With two_node, Corosync waits for the peer after a boot, even if it is off. */
 		if (!node->presence.in_ring && !node->proof.confirmed &&
 		    !(core->settings.two_node && node->proof.fenced))
 			return false;

@@ -4,22 +4,23 @@
 
 #include "model.h"
 
-/* The node takes part in the decisions: its daemon is present, no ghost, and not silent. */
+/* Whether the node takes part in decisions: its daemon is a member, not a ghost, and not silent. */
 bool view_counts(const struct core *core, int node);
-/* It does, and has told its state in this view. */
+/* Whether it takes part, and has sent its state in this view. */
 bool view_heard(const struct core *core, int node);
-unsigned view_size(const struct core *core); /* how many do */
-/* The ring is known, and quorum speaks of the same one. */
+unsigned view_size(const struct core *core); /* the number of nodes that take part */
+/* Whether the ring is known, and the last quorum event refers to the same ring. */
 bool view_matched(const struct core *core);
-/* It is matched, and every node that counts has told its state in this view. */
+/* Whether the view is matched, and every node that takes part has sent its state in it. */
 bool view_settled(const struct core *core);
-/* After its boot a node is alone for a moment, whoever is there. By then the rings have merged. */
+/* When the rings have merged after a boot. Until then a node may be alone, even if peers are up. */
 uint64_t view_merged_ms(const struct core *core);
-/* This node may start services and fence: it has quorum, or the operator stands in for it. */
+/* Whether this node may start services and fence: it has quorum, or all missing nodes are
+   confirmed down or, with two_node, fenced. */
 bool view_quorate(const struct core *core);
-/* The highest protocol version that all nodes speak. */
+/* The highest protocol version that all nodes support. */
 unsigned view_protocol(const struct core *core);
-/* The node's zcsmgr is so old that it has no room for all services of that configuration. */
+/* Whether the node's zcsmgr is too old for the number of services in that configuration. */
 bool view_is_outgrown(const struct core *core, int node, const struct config *config);
 
 #endif

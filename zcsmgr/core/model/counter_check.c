@@ -10,7 +10,7 @@
 
 #include "update.h"
 
-/* One step a second takes more than a century to get so far. */
+/* At one increment a second, a counter needs more than a century for this distance. */
 static const uint64_t farthest = 1ULL << 32;
 static const uint64_t end = 1ULL << 62; /* no cluster gets near it */
 
@@ -55,8 +55,8 @@ bool counter_check_is_in(const struct core *core, const struct message *message)
 	       leaps(message->services[0].epoch, message->epoch);
 }
 
-/* The value stays, since it was the operator's. A node that knows a later one has a higher
-   sequence. */
+/* Keeps the value, which the operator has set. A node that knows a later value has a higher
+   sequence number. */
 static bool forget_sequence(struct core_intent *intent)
 {
 	if (intent->sequence < end)
@@ -81,7 +81,7 @@ void counter_check_forget(struct core *core)
 		struct core_durable_service *service = &core->durable.services[i];
 
 		any |= forget_epoch(&service->epoch, 0);
-		any |= forget_epoch(&service->held_epoch, 1); /* it was held all the same */
+		any |= forget_epoch(&service->held_epoch, 1); /* the claim itself is real */
 		any |= forget_sequence(&service->target);
 		any |= forget_sequence(&service->stopped);
 		any |= forget_sequence(&service->maintenance);

@@ -4,9 +4,9 @@
 
 #include "message.h"
 
-/* The message has numbers that no cluster can have reached from where this one is. */
+/* Whether the message has counters that the cluster cannot have reached from our values. */
 bool counter_check_is_in(const struct core *core, const struct message *message);
-/* Before the first step: such numbers in the state file are forgotten. */
+/* Drops such counters from the state file. Call it before the first step. */
 void counter_check_forget(struct core *core);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-enum { AGENT_SLACK_MS = 10000 }; /* beyond the timeouts of its `off` and `status` */
+enum { AGENT_SLACK_MS = 10000 }; /* added to the timeouts of `off` and `status` */
 
 static bool is_agent_of(const struct core *core, unsigned agent, int node)
 {
@@ -66,7 +66,7 @@ bool fence_agent_call(struct core *core, int index, enum core_fence_action actio
 
 void fence_agent_cancel(struct core *core, int index)
 {
-	/* One that was to cut the power of a node in contact had an operator's order. */
+	/* Only the operator can request the power-off of an online node. That request stands. */
 	if (core->nodes[index].agent.phase != FENCING_CUTS ||
 	    core->nodes[index].agent.incarnation != 0)
 		return;

@@ -4,20 +4,20 @@
 
 #include "model.h"
 
-/* The node has an agent, which also switches it on again. */
+/* Whether the node has a fence agent that also powers it on again. */
 bool fence_agent_switches_on(const struct core *core, int node);
-/* One of its agents can only reboot it. */
+/* Whether one of the node's fence agents can only reboot it. */
 bool fence_agent_reboots(const struct core *core, int node);
-/* An agent that was called for the node has surely ended after that time; 0: it has none. */
+/* The longest time that a call of the node's fence agents can take; 0: it has no agent. */
 uint64_t fence_agent_ms(const struct core *core, int node);
-/* False: there is no room in this update; another step follows at once. */
+/* Starts the agent. False: this update is full, and another step follows at once. */
 bool fence_agent_call(struct core *core, int node, enum core_fence_action action);
-/* The node is back, or the agent stood still together with this daemon: it is not to cut the node's
-   power any more. Its BMC may have the request already. */
+/* Cancels a power-off, because the node is back or the agent stalled together with this daemon. The
+   BMC may already have the request. */
 void fence_agent_cancel(struct core *core, int node);
-/* An agent is powering the node off. */
+/* Whether our agent is powering the node off. */
 bool fence_agent_cuts(const struct core *core, int node);
-/* The node's fence device may have our power-off request, and has not acted yet. */
+/* Whether the node's fence device may have our power-off request, and has not acted yet. */
 bool fence_agent_awaits_cut(const struct core *core, int node);
 
 #endif

@@ -28,7 +28,7 @@ void intent_set(struct core *core, struct core_intent *intent, uint32_t value)
 	storing_begin(core);
 }
 
-/* Places of nodes that corosync's list no longer has are used again. */
+/* Reuses the entries of nodes that are no longer in Corosync's node list. */
 struct core_durable_node *intent_node(struct core *core, uint32_t nodeid)
 {
 	struct core_durable_node *unused = NULL;
@@ -66,9 +66,9 @@ bool intent_is_standby(const struct core *core, int index)
 }
 
 /*
- * One intent says how much of the stack is wanted: 0 all of it, 1 nothing, N + 1 its first N
- * resources, on the target alone; what is above them is left to the operator. Older daemons take
- * all but 0 for "stopped", and so start nothing either.
+ * The intent `stopped` says how much of the stack is wanted. 0: all. 1: nothing. N + 1: the first N
+ * resources, on the target node only; higher resources are left to the operator. Older daemons read
+ * any value but 0 as "stopped", so they start nothing.
  */
 unsigned intent_until(const struct service *service)
 {

@@ -4,25 +4,25 @@
 
 #include "model.h"
 
-/* True: theirs is newer, and was taken over. */
+/* Adopts their intent if it is newer, and returns whether it was. */
 bool intent_merge(struct core_intent *ours, const struct core_intent *theirs);
 void intent_set(struct core *core, struct core_intent *intent, uint32_t value);
 
-/* What is remembered of a node. NULL: there is no room for another one. */
+/* The node's entry in the state file, which is created if needed. NULL: there is no room. */
 struct core_durable_node *intent_node(struct core *core, uint32_t nodeid);
 struct core_intent *intent_standby(struct core *core, uint32_t nodeid);
 bool intent_is_standby(const struct core *core, int node);
 
 bool intent_is_stopped(const struct service *service);
-/* We are to keep the service up somewhere: it is neither stopped nor in maintenance. */
+/* Whether the cluster must keep the service up: it is neither stopped nor in maintenance. */
 bool intent_wants_up(const struct service *service);
-/* Where the operator wants the service; CORE_NONE: anywhere. */
+/* The node on which the operator wants the service; CORE_NONE: any node. */
 int intent_target(const struct core *core, const struct service *service);
-/* How many resources of the stack are wanted, on the target alone; 0: all, or none. */
+/* The number of resources that `start --until` wants on the target node; 0: all, or none. */
 unsigned intent_until(const struct service *service);
-/* The service may run on that node, in part or as a whole. */
+/* Whether the intents allow the service, or a part of it, on the node. */
 bool intent_allows(const struct core *core, const struct service *service, int node);
-/* How many resources this node keeps up while it holds the service. */
+/* The number of resources that this node keeps up while it is the active node. */
 unsigned intent_height(const struct core *core, const struct service *service);
 
 #endif

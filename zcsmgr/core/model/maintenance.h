@@ -4,7 +4,7 @@
 
 #include "model.h"
 
-/* An operator works on the service: what that suspends stands in maintenance.c. */
+/* Whether the service is in maintenance. maintenance.c lists what that suspends. */
 bool maintenance_is_on(const struct service *service);
 
 #endif

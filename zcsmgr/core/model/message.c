@@ -9,7 +9,7 @@ enum {
 	MAGIC = 0x5a43534d, /* "ZCSM" */
 };
 
-/* ---- bytes: past the end a writer drops and a reader gives zeros; both remember that --------- */
+/* ---- bytes: past the end, writes are dropped, reads give 0, and `overrun` is set ------------- */
 
 struct cursor {
 	bool writes;
@@ -19,7 +19,7 @@ struct cursor {
 	bool overrun;
 };
 
-/* Writes the value and returns it, or returns the one that was read. */
+/* Encodes and returns `value`, or returns the decoded value. */
 static inline uint64_t codec_number(struct cursor *cursor, uint64_t value, unsigned bytes)
 {
 	uint64_t big_endian = htobe64(value << (64 - 8 * bytes));
@@ -41,7 +41,7 @@ static inline uint64_t codec_number(struct cursor *cursor, uint64_t value, unsig
 #define CODEC(cursor, field, bytes)                                                                \
 	((field) = (__typeof__(field))codec_number(cursor, (uint64_t)(field), bytes))
 
-/* A byte below limit; any other that is read makes the message broken. */
+/* A byte below `limit`. Decoding a higher value makes the message invalid. */
 static unsigned codec_below(struct cursor *cursor, unsigned value, unsigned limit)
 {
 	value = (unsigned)codec_number(cursor, value, 1);
@@ -91,7 +91,7 @@ static void codec_storage(struct cursor *cursor, struct storage *storage)
 	CODEC(cursor, storage->history[1], 8);
 }
 
-/* What a daemon of any version understands. */
+/* The part that daemons of all versions understand. */
 static void codec_claim(struct cursor *cursor, struct message_service *service)
 {
 	if (!cursor->writes)
@@ -138,8 +138,8 @@ static void codec_pledge(struct cursor *cursor, struct pledge *pledge)
 	CODEC_FLAGS(cursor, &pledge->given, &pledge->bound, &pledge->noted, &pledge->forgotten);
 }
 
-/* The index of a service, or CORE_NONE. One beyond the limit cannot be told: the first service
-   stands for it. */
+/* The index of a service, or CORE_NONE. An index beyond the limit cannot be encoded, and is sent as
+   that of the first service. */
 static int codec_index(struct cursor *cursor, int index, int limit)
 {
 	unsigned place = codec_below(cursor, (unsigned)((index < limit ? index : 0) + 1),
@@ -205,18 +205,18 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	CODEC(cursor, state->alone_after_ms, 4);
 }
 
-/* What older versions take for the end of a state comes before this. */
+/* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
 static void codec_others(struct cursor *cursor, struct message *message)
 {
 	unsigned first = few(message), count = message->service_count - first;
-	bool optional = message->version < MANY_PROTOCOL; /* and then there is at least one */
+	bool optional = message->version < MANY_PROTOCOL; /* then never empty if present */
 
 	if (message->speaks < MANY_PROTOCOL ||
 	    (optional && (cursor->writes ? count == 0 : cursor->at == cursor->size)))
 		return;
 	count = codec_below(cursor, count, CONFIG_SERVICES - FEW_SERVICES + 1);
 	if (count == 0 ? optional : first < FEW_SERVICES)
-		cursor->overrun = true; /* no daemon writes that */
+		cursor->overrun = true; /* no daemon sends this */
 	message->service_count = first + count;
 	for (unsigned i = first; i < message->service_count; i++) {
 		struct message_service *service = &message->services[i];
@@ -244,7 +244,7 @@ static void codec_acquire(struct cursor *cursor, struct message *message)
 	}
 }
 
-/* The message is about one service. */
+/* The message must name exactly one service. */
 static void need_service(struct cursor *cursor, const struct message *message)
 {
 	if (message->service_count != 1)
@@ -286,12 +286,12 @@ static void codec_body(struct cursor *cursor, struct message *message)
 		CODEC(cursor, message->seen.kept, 8);
 		return;
 	}
-	cursor->overrun = true; /* there is no such message */
+	cursor->overrun = true; /* unknown type */
 }
 
 /* ---- whole messages ------------------------------------------------------------------------- */
 
-/* Gives the type. What comes after this depends on it and on the version. */
+/* Returns the type. The rest of the message depends on the type and the version. */
 static enum message_type codec_header(struct cursor *cursor, struct message *message)
 {
 	enum message_type type = message->type;
@@ -313,7 +313,7 @@ static enum message_type codec_header(struct cursor *cursor, struct message *mes
 	return type;
 }
 
-/* "flatten" makes a writer and a reader of what is above: it takes a third of the time. */
+/* "flatten" specialises the codec into an encoder and a decoder, which run three times as fast. */
 __attribute__((flatten)) size_t message_encode(struct message *message, uint8_t *bytes)
 {
 	struct cursor cursor = {.writes = true, .out = bytes, .size = CORE_MESSAGE_SIZE};

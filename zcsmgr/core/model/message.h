@@ -25,14 +25,14 @@
 
 enum {
 	MESSAGE_VERSION = 6,
-	OLDEST_PROTOCOL = 3,  /* of a node that one may be upgraded from */
-	CARRIER_PROTOCOL = 4, /* the first version that speaks of it */
-	UNTIL_PROTOCOL = 4,   /* likewise */
-	FENCE_PROTOCOL = 4,   /* of fence agents that failed */
-	CUT_PROTOCOL = 5,     /* of whose power is cut */
-	PLEDGE_PROTOCOL = 5,  /* likewise */
-	MANY_PROTOCOL = 5,    /* of more than FEW_SERVICES */
-	RACE_PROTOCOL = 6,    /* follows fence_race.c and continue_alone.c */
+	OLDEST_PROTOCOL = 3,  /* the oldest that a rolling upgrade supports */
+	CARRIER_PROTOCOL = 4, /* the first that reports carriers */
+	UNTIL_PROTOCOL = 4,   /* the first that supports `start --until` */
+	FENCE_PROTOCOL = 4,   /* the first that reports failed fence agents */
+	CUT_PROTOCOL = 5,     /* the first that reports a power-off in progress */
+	PLEDGE_PROTOCOL = 5,  /* the first with pledges */
+	MANY_PROTOCOL = 5,    /* the first with more than FEW_SERVICES */
+	RACE_PROTOCOL = 6,    /* the first that follows fence_race.c and continue_alone.c */
 	FEW_SERVICES = 8,
 };
 
@@ -42,12 +42,12 @@ enum message_type {
 	MESSAGE_EVIDENCE, /* a node was fenced, or confirmed down by the operator */
 	MESSAGE_CLEANUP,
 	MESSAGE_STAGE,	 /* read the new configuration */
-	MESSAGE_COMMIT,	 /* it is in force from here on, if all have it */
-	MESSAGE_DISCARD, /* a copy, after a split brain; its service is services[0] */
+	MESSAGE_COMMIT,	 /* activate it now, if all nodes have read it */
+	MESSAGE_DISCARD, /* discard a replica of services[0] after a split brain */
 };
 
 struct message_service {
-	uint64_t name; /* digest */
+	uint64_t name; /* digest of the name */
 	enum core_phase phase;
 	uint64_t epoch;
 	/* In states only: */
@@ -57,12 +57,12 @@ struct message_service {
 
 struct message {
 	uint8_t version;
-	uint8_t speaks; /* the sender's highest */
+	uint8_t speaks; /* the sender's highest version */
 	enum message_type type;
 	bool leaving;
 	uint64_t incarnation;
 	uint64_t view;
-	bool understood; /* of a version that is spoken here: the body was read too */
+	bool understood; /* we support this version, so the body was decoded too */
 
 	struct node_state state; /* MESSAGE_STATE; services are below */
 	unsigned standby_count;
@@ -70,14 +70,14 @@ struct message {
 		uint32_t nodeid;
 		struct core_intent intent;
 	} standby[CORE_NODES];
-	/* The last state of each member that was delivered here in this view. */
+	/* Acknowledgements: each member's last state that the sender has received in this view. */
 	unsigned heard_count;
 	struct {
 		uint32_t nodeid;
 		uint32_t sequence;
 	} heard[CORE_NODES];
 
-	uint64_t id;	/* all but states: the sender's, to know it again */
+	uint64_t id;	/* all types but states: lets the sender recognise it */
 	uint64_t epoch; /* MESSAGE_ACQUIRE; its service is services[0] */
 	unsigned cleared_count;
 	struct {
@@ -85,19 +85,19 @@ struct message {
 		enum clearance clearance;
 	} cleared[CORE_NODES];
 	uint32_t nodeid;	       /* MESSAGE_EVIDENCE, MESSAGE_DISCARD */
-	uint64_t against;	       /* the incarnation */
-	bool confirmed, loss_accepted; /* confirmed; else fenced */
+	uint64_t against;	       /* incarnation of that node's daemon */
+	bool confirmed, loss_accepted; /* not confirmed: fenced */
 	uint64_t digest;	       /* MESSAGE_COMMIT */
-	bool all;		       /* MESSAGE_CLEANUP: of every service */
+	bool all;		       /* MESSAGE_CLEANUP: for all services */
 	struct core_generations seen;  /* MESSAGE_DISCARD */
 
 	unsigned service_count;
-	struct message_service services[CONFIG_SERVICES]; /* only so many are initialised */
+	struct message_service services[CONFIG_SERVICES]; /* only service_count are initialised */
 };
 
-/* Writes at most CORE_MESSAGE_SIZE bytes; returns how many. Every message of this program fits. */
+/* Writes at most CORE_MESSAGE_SIZE bytes, and returns their number. Every message fits. */
 size_t message_encode(struct message *message, uint8_t *bytes);
-/* False: not a message, or not a whole one. Bodies of versions above `speaks` are not read. */
+/* False: the bytes are not a complete message. Skips the body of a version above `speaks`. */
 bool message_decode(struct message *message, const uint8_t *bytes, size_t size, unsigned speaks);
 
 #endif

@@ -143,7 +143,7 @@ uint32_t model_lease_ms(const struct core *core, const struct config *config)
 	return failover_lease_ms(config, &times);
 }
 
-/* One change may follow another one while an older lease still runs. */
+/* The length may change again while an older lease is still running. */
 static void change_lease(struct core *core)
 {
 	uint32_t before_ms = core->index.lease_ms;

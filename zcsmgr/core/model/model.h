@@ -690,12 +690,12 @@ struct core {
 	for (__auto_type service = &(core)->services[0];                                           \
 	     service < &(core)->services[(core)->config->service_count]; service++)
 
-/* ---- look-ups: each gives an index, or CORE_NONE -------------------------------------------- */
+/* ---- look-ups: each returns an index, or CORE_NONE ------------------------------------------ */
 
 int model_node(const struct core *core, uint32_t nodeid);
 int model_node_named(const struct core *core, const char *name);
 int model_place(const struct service_config *config, const char *node); /* in its `nodes` */
-/* By the digest of its name; NULL: the configuration here does not have it. */
+/* The service with that digest of its name; NULL: our configuration does not have it. */
 struct service *model_service(struct core *core, uint64_t name);
 /* Forgets what the node has reported, except its watchdog and lease. An armed watchdog outlives
    its daemon, so that report counts until the next daemon sends its own. */

@@ -9,7 +9,7 @@ bool phase_claims(enum core_phase phase)
 
 bool phase_is_idle(const struct service *service)
 {
-	/* A child that only asks who has the address changes nothing, even if it hangs. */
+	/* A child that only probes the VIP changes nothing, even if it hangs. */
 	return service->local.phase == PHASE_STOPPED &&
 	       (service->op.id == 0 || service->op.kind == OPERATION_DETECT);
 }
@@ -25,8 +25,8 @@ bool phase_is_untouched(const struct core *core, const struct service *service)
 	return service->claim.node == core->self && !phase_is_at_work(service);
 }
 
-/* What this node sends is delivered in order. So a state that was sent later, once it has come
-   back, proves that the acquire was delivered before it, or never will be. */
+/* Our messages are delivered in order. So the delivery of a later state proves that the acquire was
+   delivered before it, or never will be. */
 bool phase_is_acquiring(const struct core *core, const struct service *service)
 {
 	return service->acquire.sent_ms != 0 && core->self != CORE_NONE &&

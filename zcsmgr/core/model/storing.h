@@ -4,9 +4,9 @@
 
 #include "model.h"
 
-/* Something has changed that must be on disk. */
+/* Schedules a write of the state file. */
 void storing_begin(struct core *core);
-/* A write is due, or under way. */
+/* Whether a write is due or in progress. */
 bool storing_is_busy(const struct core *core);
 void storing_advance(struct core *core);
 void storing_ended(struct core *core, uint64_t sequence, bool ok);

@@ -46,7 +46,7 @@ void update_record_node(struct core *core, enum reason_code code, int node)
 	update_record(core, code, NULL, CORE_NONE, node, 0);
 }
 
-/* Nobody may be left without an answer: command_advance() leaves room, and one command is one. */
+/* Every command must be answered: command_advance() leaves room, and each needs only one reply. */
 void update_answer(struct core *core, uint64_t request, enum core_result result,
 		   struct reason reason)
 {

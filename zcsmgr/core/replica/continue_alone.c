@@ -22,8 +22,8 @@ uint32_t continue_alone_after_ms(const struct core *core)
 	return (uint32_t)failover_continue_alone_ms(core->config, core->settings.token_ms);
 }
 
-/* A replica also counts as current while DRBD is connected, and the peer may notice the end of that
-   late. So the whole time must have passed since then, too. */
+/* A replica also counts as up to date while DRBD is connected, and the peer may notice the
+   disconnection late. So the whole time must have passed since the disconnection, too. */
 uint64_t continue_alone_ms(const struct core *core, int peer, uint64_t disconnected_ms)
 {
 	uint32_t after_ms = core->nodes[peer].daemon.state.alone_after_ms;
@@ -49,7 +49,7 @@ void continue_alone_check(struct core *core)
 	}
 }
 
-/* A daemon that we have not heard yet may hear our promise all the same. */
+/* A daemon from which we have received nothing yet may still receive our promise. */
 static void follow_peer(struct core *core, int peer)
 {
 	const struct node *node = &core->nodes[peer];

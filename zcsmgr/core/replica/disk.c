@@ -29,7 +29,7 @@ int disk_partner(const struct core *core, const struct service *service, int nod
 	return other != CORE_NONE && view_counts(core, other) ? other : CORE_NONE;
 }
 
-/* The disk of that node's partner; NULL: it is not known to be connected. */
+/* The disk of the node's partner; NULL: DRBD is not known to be connected. */
 static const struct storage *connected_to(const struct core *core, const struct service *service,
 					  int node)
 {
@@ -70,8 +70,8 @@ bool disk_is_frozen(const struct service *service)
 	       service->replica.storage.suspended;
 }
 
-/* A claim is stored before the start, and is taken back after the stop. So it may stand for
-   nothing. The disk tells that long before a slow probe of what is above it. */
+/* A claim is stored before the start and removed after the stop, so nothing may be running. The
+   disk shows that long before the slow probes of the higher resources do. */
 bool disk_may_be_held(const struct service *service)
 {
 	if (service->local.phase != PHASE_UNKNOWN || service->durable->held_epoch == 0)

@@ -4,21 +4,21 @@
 
 #include "model.h"
 
-/* The first resource of the service is a DRBD disk. */
+/* Whether the first resource of the service is a DRBD disk. */
 bool disk_is_replicated(const struct service *service);
-/* The other one of the two nodes that have a copy; CORE_NONE: they are not two. */
+/* The DRBD peer of `node`; CORE_NONE: the service does not have exactly two replicas. */
 int disk_other_node(const struct core *core, const struct service *service, int node);
-/* The node that has the other copy: its disk tells of that node. CORE_NONE: it is not here. */
+/* The same peer, whose DRBD reports on `node`, if it takes part in this view; else CORE_NONE. */
 int disk_partner(const struct core *core, const struct service *service, int node);
-/* The disk of its partner is connected to that node; and shows it as Primary. */
+/* Whether the partner's DRBD is connected to `node`; and whether it sees `node` as Primary. */
 bool disk_reaches(const struct core *core, const struct service *service, int node);
 bool disk_shows_primary(const struct core *core, const struct service *service, int node);
-/* It is connected to the other copy, and both are up to date, as the other node does not deny. */
+/* Whether DRBD is connected, both replicas are UpToDate, and the peer does not deny that. */
 bool disk_is_in_sync(const struct service *service);
-/* All I/O waits until it is known what became of the other copy. */
+/* Whether DRBD has suspended I/O until the state of the peer's replica is known. */
 bool disk_is_frozen(const struct service *service);
-/* The first look has not ended, and the claim that an earlier daemon has stored may stand for a
-   service that runs. */
+/* Whether the initial probes are unfinished, and the claim that an earlier daemon stored may belong
+   to a running service. */
 bool disk_may_be_held(const struct service *service);
 
 #endif

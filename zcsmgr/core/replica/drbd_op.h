@@ -5,11 +5,11 @@
 #include "model.h"
 
 enum {
-	DRBD_OP_RETRY_MS = 2000, /* between two orders to a disk */
-	DISCARD_MS = 30000,	 /* for both copies to connect again */
+	DRBD_OP_RETRY_MS = 2000, /* between two DRBD operations */
+	DISCARD_MS = 30000,	 /* for DRBD to reconnect */
 };
 
-/* False: it cannot begin yet; try again. */
+/* Begins the operation, and logs `why`. False: it cannot begin yet; try again. */
 bool drbd_op_begin(struct core *core, struct service *service, enum operation operation,
 		   enum reason_code why, int node);
 /* The operation in progress has ended. */

@@ -33,7 +33,7 @@ void last_active_forget(struct core *core)
 		service->last_active.nodeid = 0;
 }
 
-/* The node is gone without a word, and may have acquired a service that nobody held. */
+/* The lost node may have acquired a service that no node held. */
 void last_active_lost(struct core *core, int node)
 {
 	service_each(core, service) {

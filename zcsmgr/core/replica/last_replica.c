@@ -24,7 +24,7 @@ void last_replica_begin(struct core *core, struct service *service)
 {
 	struct core_durable_service *durable = service->durable;
 
-	/* The disk becomes Primary now, even if its start is broken off and never ends well. */
+	/* The disk becomes Primary now, even if the start is cancelled and never succeeds. */
 	if (phase_claims(service->local.phase))
 		last_replica_used(core, service);
 	if (durable->alone_epoch == durable->epoch)
@@ -59,7 +59,7 @@ void last_replica_acquired(struct service *service, uint64_t epoch)
 		durable->alone_epoch = epoch;
 }
 
-/* This node was lost before its own acquire was delivered here. */
+/* This node was lost before it received its own acquire. */
 void last_replica_claimed(struct core *core, struct service *service)
 {
 	struct core_durable_service *durable = service->durable;
@@ -83,8 +83,8 @@ bool last_replica_goes_on(const struct service *service)
 	return is_alone(service) && phase_claims(service->local.phase);
 }
 
-/* A node was here for a moment, and may have held the service since. Or the daemon of one that is
-   here has not told yet what it knows: the operator may have given our copy up. */
+/* A node was a member for a moment, and may have run the service since. Or the daemon of a member
+   has not sent its state yet, and the operator may have abandoned our replica. */
 static bool may_be_outdated(const struct core *core, const struct service *service)
 {
 	if (core->self == CORE_NONE || core->now_ms < view_merged_ms(core))

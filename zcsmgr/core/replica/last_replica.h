@@ -4,20 +4,20 @@
 
 #include "model.h"
 
-/* The kernel here goes on without the other copy: that is of no use until it is renewed. */
+/* DRBD continues without the peer's replica, which is unusable until it is resynced. */
 void last_replica_begin(struct core *core, struct service *service);
-/* The disks are connected: the other copy will be of use again. */
+/* DRBD is connected, so the peer's replica will be usable again. */
 void last_replica_end(struct core *core, struct service *service);
-/* This node has begun to use its copy. */
+/* This node has begun to use its replica. */
 void last_replica_used(struct core *core, struct service *service);
-/* Its own acquire raises the epoch, but makes its copy no older. */
+/* Our own acquire raises the epoch, but does not outdate our replica. */
 void last_replica_acquired(struct service *service, uint64_t epoch);
-/* Another node has seen that the claim with the present epoch was ours. */
+/* A peer has seen that the claim with the current epoch was ours. */
 void last_replica_claimed(struct core *core, struct service *service);
 
-/* Nobody else could serve, whatever has become of the other node. */
+/* Whether this node runs the service and no other node could, whatever the state of the peer. */
 bool last_replica_goes_on(const struct service *service);
-/* The same is true after a reboot of this node. */
+/* Whether this node has the only usable replica, even after a reboot. */
 bool last_replica_is_left(const struct core *core, const struct service *service);
 
 #endif

@@ -42,7 +42,7 @@ enum {
 	STORE_AGAIN_MS = 10 * 60 * 1000,
 };
 
-/* The node without a copy. CORE_NONE: the service has no pledges. */
+/* The node without a replica; CORE_NONE: the service has no pledges. */
 static int witness(const struct core *core, const struct service *service)
 {
 	if (core->settings.node_count != NODES || core->self == CORE_NONE ||
@@ -55,7 +55,7 @@ static int witness(const struct core *core, const struct service *service)
 	return CORE_NONE;
 }
 
-/* What this node tells is in both slots. */
+/* Whether both slots of the state file have what this node reports. */
 static bool is_stored(const struct core *core, const struct service *service)
 {
 	return core->store.done >= SLOTS && core->store.done >= service->pledge.noted_store;
@@ -80,7 +80,7 @@ struct pledge pledge_told(const struct core *core, const struct service *service
 	};
 }
 
-/* ---- the holder ------------------------------------------------------------------------------ */
+/* ---- the active node ------------------------------------------------------------------------- */
 
 static bool is_here(const struct core *core, int node)
 {
@@ -96,8 +96,8 @@ static void end(struct core *core, struct service *service)
 	service->pledge.sequence = core->state.sequence + 1;
 }
 
-/* It could not be kept, or proves nothing any more. If the other node is lost, it stands until we
-   want to go on. */
+/* Whether the pledge could not be kept, or no longer proves anything. If the peer is lost, the
+   pledge stands until we want to write alone. */
 static bool must_end(const struct core *core, const struct service *service, int other,
 		     bool witnessed)
 {
@@ -121,14 +121,14 @@ static void consider(struct core *core, struct service *service)
 		service->pledge.ours = true;
 }
 
-/* A daemon of an older version is there. */
+/* Whether the node runs an older daemon, which stores no notes. */
 static bool keeps_none(const struct core *core, int node)
 {
 	return view_heard(core, node) && core->nodes[node].daemon.speaks < PLEDGE_PROTOCOL;
 }
 
-/* That node has taken back its note since the pledge ended, and stores no other one before the
-   holder, which may be this node, pledges again. */
+/* Whether the node has removed its note since the pledge ended. It stores no new note until the
+   active node, which may be this one, pledges again. */
 static bool has_forgotten(const struct core *core, const struct service *service, int node)
 {
 	const struct service_state *told = &service->reported.by[node];
@@ -147,7 +147,7 @@ static bool has_forgotten(const struct core *core, const struct service *service
 	return view_counts(core, node) && phase_claims(told->phase) && !told->pledge.given;
 }
 
-/* The operator has seen that the witness is off, so nobody can wait for it. */
+/* If the operator has confirmed the witness node down, nobody can wait for it. */
 static bool nobody_relies_on_it(const struct core *core, const struct service *service)
 {
 	if (core->nodes[witness(core, service)].proof.confirmed)
@@ -158,8 +158,8 @@ static bool nobody_relies_on_it(const struct core *core, const struct service *s
 	return false;
 }
 
-/* A note that could not be taken back would hold up the holder. So a disk that cannot be written
-   any more is to be found before that, and the pledge then ends. */
+/* A note that cannot be removed would block the active node. So the state file is rewritten
+   regularly: a disk that is no longer writable is found early, and the pledge ends. */
 static void try_to_store(struct core *core)
 {
 	if (update_is_due(core, core->store.began_ms + STORE_AGAIN_MS))
@@ -174,7 +174,7 @@ void pledge_advance(struct core *core, struct service *service)
 	if (core->self == CORE_NONE)
 		return;
 	if (witness(core, service) == CORE_NONE) {
-		/* What was noted before means nothing any more. */
+		/* Earlier notes no longer mean anything. */
 		note(core, service, &durable->bound, false);
 		note(core, service, &durable->noted, false);
 		return;
@@ -228,8 +228,8 @@ static bool are_bound(const struct core *core, const struct service *service)
 	return true;
 }
 
-/* It may become longer by a new configuration. A holder that is about to be reset tells a shorter
-   one than it has. */
+/* A new configuration may lengthen the lease. An active node that is about to self-fence reports a
+   shorter lease than it has. */
 static void note_lease(struct core *core, struct service *service, const struct node_state *told)
 {
 	struct core_durable_service *durable = service->durable;
@@ -248,7 +248,7 @@ static void follow(struct core *core, struct service *service, int holder)
 
 	if (given != service->pledge.given) {
 		service->pledge.given = given;
-		model_announce(core); /* the holder may wait for it */
+		model_announce(core); /* the active node may be waiting for this */
 	}
 	if (!given) {
 		note(core, service, &service->durable->noted, false);
@@ -271,7 +271,7 @@ void pledge_heard(struct core *core)
 		}
 }
 
-/* What the notes proved goes on to be true when the pledge is over, until the next acquire. */
+/* What the notes proved stays true after the pledge has ended, until the next acquire. */
 void pledge_acquired(struct core *core, struct service *service, uint64_t epoch)
 {
 	if (pledge_is_kept(core, service))
@@ -294,7 +294,8 @@ bool pledge_is_kept(const struct core *core, const struct service *service)
 	       service->reported.by[node].pledge.noted;
 }
 
-/* If it was not the holder, it runs nothing, since it would have had to end the pledge. */
+/* If the lost node was not the active node, it runs nothing: it would have had to end the
+   pledge. */
 bool pledge_lease(const struct core *core, const struct service *service, uint32_t *lease_ms,
 		  uint32_t *watchdog_ms)
 {

@@ -4,24 +4,24 @@
 
 #include "model.h"
 
-/* A state was delivered: the notes follow what the holder tells. */
+/* A state was delivered: updates our notes from what the active node reports. */
 void pledge_heard(struct core *core);
-/* Gives the pledge if we hold the service, and ends it when it could not be kept. */
+/* Gives the pledge if this node is active, and ends it if it could not be kept. */
 void pledge_advance(struct core *core, struct service *service);
-/* Before this node goes on without the other copy: it ends the pledge. False: the others have not
-   taken back their notes yet. */
+/* Ends the pledge before this node writes alone. False: the other nodes have not removed their
+   notes yet. */
 bool pledge_is_over(struct core *core, struct service *service);
-/* The node that is waited for because of that; CORE_NONE: none is. */
+/* The node whose note we are waiting to see removed; CORE_NONE: we do not wait. */
 int pledge_awaits(const struct core *core, const struct service *service);
-/* The node with the other copy is lost, and has not gone on alone. So the copy here is as new. */
+/* Whether the DRBD peer is lost and has not written alone, so that our replica is as new. */
 bool pledge_is_kept(const struct core *core, const struct service *service);
-/* How long the lease and the watchdog of that lost node run, if it held the service. */
+/* The lease and the watchdog timeout of that lost peer, if it was the active node. */
 bool pledge_lease(const struct core *core, const struct service *service, uint32_t *lease_ms,
 		  uint32_t *watchdog_ms);
-/* Our own acquire raises the epoch, but makes our copy no older. */
+/* Our own acquire raises the epoch, but does not outdate our replica. */
 void pledge_acquired(struct core *core, struct service *service, uint64_t epoch);
 
-/* What this node tells of its part. */
+/* Our part in the pledge, for our state message. */
 struct pledge pledge_told(const struct core *core, const struct service *service);
 
 #endif

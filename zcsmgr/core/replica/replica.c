@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whether the local replica is current: whether it certainly has every acknowledged write.
+ * Whether the local replica is up to date ("current"): it certainly has every acknowledged write.
  *
  * A replica is current if DRBD is connected, if a comparison with the peer's replica shows it, or
  * by memory. That memory, `paired`, says that both replicas were equal when they were last
@@ -40,11 +40,11 @@
 #include "view.h"
 
 enum {
-	CONNECT_MS = 20000, /* for both copies to find each other after a boot */
+	CONNECT_MS = 20000, /* for DRBD to connect after a boot */
 	NOTICE_MS = 12000,  /* for DRBD to notice a dead connection: its ping-int and more */
 };
 
-/* The holder's own copy is current by definition, since all writes are made to it. */
+/* The active node's replica is up to date by definition, because all writes go to it. */
 static bool holds(const struct core *core, const struct service *service)
 {
 	return service->claim.node == core->self && phase_claims(service->local.phase) &&
@@ -72,15 +72,15 @@ static bool other_is_heard(const struct core *core, const struct service *servic
 	return other != CORE_NONE && view_heard(core, other);
 }
 
-/* Before we had the majority, the other node could go on alone when its disk lost ours. It may have
-   done so until the majority came to us, or a little longer, and our disk does not know it yet. */
+/* Before we had the majority, the peer could write alone when its DRBD lost ours. It may have done
+   so until we gained the majority, or a little longer, and our DRBD may not know that yet. */
 static bool may_be_left(const struct core *core, const struct service *service)
 {
 	return model_has_leases(core) && !other_is_heard(core, service) &&
 	       core->now_ms < core->lease.proved_since_ms + NOTICE_MS + model_renewal_ms(core);
 }
 
-/* If both copies are seen to be equal, that is remembered. */
+/* Remembers that both replicas are equal, if they are. */
 static void pair(struct core *core, struct service *service)
 {
 	if (service->replica.paired && service->replica.paired_epoch == service->durable->epoch)
@@ -94,13 +94,13 @@ static void pair(struct core *core, struct service *service)
 	service->replica.paired_epoch = service->durable->epoch;
 }
 
-/* Otherwise the other node may go on without a proof that this one is off. */
+/* In other modes the peer may write alone without proof that this node is off. */
 static bool outlives_daemon(const struct core *core)
 {
 	return model_mode(core) == MODE_FENCING && !model_has_leases(core);
 }
 
-/* The caller stores it, together with the loss. */
+/* The caller writes the state file, together with the time of the loss. */
 void replica_lost(struct core *core, int node)
 {
 	service_each(core, service)
@@ -111,7 +111,7 @@ void replica_lost(struct core *core, int node)
 					: 0;
 }
 
-/* A replica that expires is current only by this daemon's clock, so no ring is named for it. */
+/* A replica that expires is up to date only by this daemon's clock, so no ring is stored for it. */
 void replica_remember(struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -141,7 +141,7 @@ void replica_recall(struct core *core, int node)
 	}
 }
 
-/* Under the configuration before, a node that is absent may have gone on alone. */
+/* Under the previous configuration, an unreachable node may have written alone. */
 void replica_forget(struct core *core)
 {
 	service_each(core, service) {
@@ -150,7 +150,7 @@ void replica_forget(struct core *core)
 	}
 }
 
-/* Our own acquire raises the epoch, but makes our copy no older. */
+/* Our own acquire raises the epoch, but does not outdate our replica. */
 void replica_acquired(struct core *core, struct service *service, uint64_t epoch)
 {
 	if (service->durable->paired_epoch != 0 &&
@@ -163,7 +163,7 @@ void replica_acquired(struct core *core, struct service *service, uint64_t epoch
 	pledge_acquired(core, service, epoch);
 }
 
-/* The other end says that the connection is gone. We may not have noticed that yet. */
+/* Whether the peer reports that DRBD is disconnected. Our DRBD may not have noticed yet. */
 static bool denies(const struct core *core, const struct service *service, int node)
 {
 	const struct storage *told = &service->reported.by[node].storage;
@@ -218,19 +218,20 @@ void replica_peer_state(struct core *core, struct service *service, int node)
 	const struct service_state *told = &service->reported.by[node];
 
 	if (!model_lists(service, node))
-		return; /* it has no copy, and nothing to say of ours */
+		return; /* it has no replica, so its report says nothing about ours */
 	service->replica.denied =
 		service->replica.storage.link == STORAGE_CONNECTED && denies(core, service, node);
 	if ((service->replica.storage.link == STORAGE_CONNECTED && !service->replica.denied) ||
 	    holds(core, service))
 		return;
-	/* A holder that thinks it is connected, or is frozen, writes nothing that we lack. */
+	/* An active node that is frozen, or still sees DRBD connected, writes nothing that we
+	   lack. */
 	if (phase_claims(told->phase) && told->storage.role == STORAGE_PRIMARY &&
 	    told->storage.link != STORAGE_CONNECTED && !told->storage.suspended)
 		service->replica.paired = false;
 }
 
-/* Whether our copy has all that theirs has: it is of the same generation, or of a later one. */
+/* Our replica is as new if it has the same data generation, or a later one. */
 bool replica_as_new_as(const struct storage *ours, const struct storage *theirs)
 {
 	if (!ours->generations_known || !theirs->generations_known)
@@ -248,7 +249,7 @@ static bool loss_accepted(const struct core *core, const struct service *service
 	return false;
 }
 
-/* Whether the memory "paired" counts; see above. */
+/* Whether the memory `paired` counts; see the head of this file. */
 static bool is_paired(const struct core *core, const struct service *service)
 {
 	if (!service->replica.paired || service->replica.paired_epoch != service->durable->epoch)
@@ -269,8 +270,8 @@ static bool is_known(const struct core *core, int node)
 	return core->nodes[node].daemon.goodbye || view_heard(core, node);
 }
 
-/* Compares our copy with those of nodes that are here, or that told what they had when they left
-   in order. 1: ours is as new; 0: it is older; -1: there is none to compare with. */
+/* Compares our replica with those of online nodes, and of nodes that reported theirs at a clean
+   exit. 1: ours is as new; 0: ours is older; -1: there is nothing to compare with. */
 static int compare(const struct core *core, const struct service *service)
 {
 	int result = -1;
@@ -282,7 +283,7 @@ static int compare(const struct core *core, const struct service *service)
 			continue;
 		if (!told->storage.known || !is_known(core, i))
 			continue;
-		/* Its next write may begin a new generation, and the kernel does not tell that. */
+		/* Its next write may begin a new generation, which DRBD does not report. */
 		if (told->storage.role == STORAGE_PRIMARY && !told->storage.suspended)
 			return 0;
 		if (!replica_as_new_as(&service->replica.storage, &told->storage))
@@ -292,16 +293,16 @@ static int compare(const struct core *core, const struct service *service)
 	return result;
 }
 
-/* No other copy can have writes that ours lacks, as far as the nodes that are here can tell. In
-   manual mode an operator decides in any case, and he may know more. */
+/* Whether, as far as the online nodes know, no other replica can have writes that ours lacks. In
+   manual mode the operator always decides, and may know more. */
 static bool is_sole(const struct core *core, const struct service *service)
 {
 	return model_mode(core) != MODE_MANUAL && last_replica_is_left(core, service) &&
 	       compare(core, service) != 0;
 }
 
-/* Both nodes have been here for long enough to connect their disks, and have not. So the daemons
-   must compare the copies. */
+/* Whether both nodes have been online long enough for DRBD to connect, but it has not. The daemons
+   must then compare the replicas. */
 static bool stays_apart(const struct core *core, const struct service *service)
 {
 	uint64_t apart_ms = service->replica.apart_ms;
@@ -319,11 +320,11 @@ void replica_look(struct core *core, struct service *service)
 		service->replica.apart_ms = core->now_ms;
 	if (replica_current(core, service) != service->replica.was_current) {
 		service->replica.was_current = !service->replica.was_current;
-		model_announce(core); /* an order to move here may come right now */
+		model_announce(core); /* a move to this node may be requested at any moment */
 	}
 }
 
-/* The kernel calls this copy an old one. It is promoted by force, on the operator's word alone. */
+/* An Outdated replica is promoted by force, and only if the operator has accepted the loss. */
 bool replica_forced(const struct core *core, const struct service *service)
 {
 	const struct storage *storage = &service->replica.storage;
@@ -342,7 +343,7 @@ bool replica_current(const struct core *core, const struct service *service)
 		return true;
 	if (!storage->known || !storage->configured || service->discard.state == DISCARD_UNDER_WAY)
 		return false;
-	/* On a node that has booted alone the copy stays Consistent until it meets its peer. */
+	/* After a boot without the peer, the replica stays Consistent until DRBD connects. */
 	if (storage->disk == STORAGE_CONSISTENT)
 		return storage->link != STORAGE_CONNECTED &&
 		       ((stays_apart(core, service) && compare(core, service) == 1) ||
@@ -350,7 +351,7 @@ bool replica_current(const struct core *core, const struct service *service)
 			loss_accepted(core, service));
 	if (storage->disk != STORAGE_UPTODATE)
 		return replica_forced(core, service);
-	if (storage->split_brain) /* both have writes of their own: the operator decides */
+	if (storage->split_brain) /* both have unique writes: the operator decides */
 		return loss_accepted(core, service);
 	if (holds(core, service) ||
 	    (storage->link == STORAGE_CONNECTED && !service->replica.denied))

@@ -4,32 +4,33 @@
 
 #include "model.h"
 
-/* Whether the copy here surely has every acknowledged write, so that the service may start from it.
- */
+/* Whether the local replica certainly has every acknowledged write, so that the service may start
+   from it. */
 bool replica_current(const struct core *core, const struct service *service);
-/* The node is here, and has such a copy: ours, or one of which it has told. */
+/* Whether the node takes part in this view and has such a replica, by its own report. */
 bool replica_current_at(const struct core *core, const struct service *service, int node);
-/* It may, but the kernel calls the copy an old one: it must be promoted by force. */
+/* Whether the replica may be used although DRBD calls it Outdated, which needs a forced
+   promotion. */
 bool replica_forced(const struct core *core, const struct service *service);
 
-/* A watch tells facts about the disk here. */
+/* The DRBD monitor reports the state of the local disk. */
 void replica_storage(struct core *core, struct service *service, const struct storage *storage);
 /* The state of another node was delivered. */
 void replica_peer_state(struct core *core, struct service *service, int node);
-/* Contact with that node is lost, or was lost already when this daemon began. */
+/* The node is lost now (replica_lost), or was already lost when this daemon started. */
 void replica_lost(struct core *core, int node);
 void replica_recall(struct core *core, int node);
 /* Stores for the next daemon whether the node is lost. */
 void replica_remember(struct core *core, int node);
-/* The mode has changed. */
+/* The cluster's mode has changed: forgets that the replicas were equal. */
 void replica_forget(struct core *core);
 /* This node has acquired the service. */
 void replica_acquired(struct core *core, struct service *service, uint64_t epoch);
-/* Remembers that both copies are equal, or since when both nodes are here and their disks are not
-   connected. The others are told at once if the copy here has become current, or is no longer. */
+/* Notes that both replicas are equal, or since when DRBD is disconnected with both nodes online.
+   Reports at once if the local replica has become up to date, or no longer is. */
 void replica_look(struct core *core, struct service *service);
 
-/* `ours` has all that `theirs` has. */
+/* Whether `ours` has every write that `theirs` has. */
 bool replica_as_new_as(const struct storage *ours, const struct storage *theirs);
 
 #endif

@@ -19,8 +19,8 @@
 #include "update.h"
 #include "view.h"
 
-/* The kernel finds a split brain when the disks connect. A daemon that started later knows it by
-   the generations. */
+/* DRBD detects a split brain when it connects. A daemon that started later recognises it by the
+   data generations. */
 static bool are_parted(const struct storage *a, const struct storage *b)
 {
 	if (a->link == STORAGE_CONNECTED || b->link == STORAGE_CONNECTED)
@@ -126,7 +126,7 @@ bool core_may_discard(const struct core *core, int index, uint32_t nodeid,
 	return true;
 }
 
-/* ---- an order ------------------------------------------------------------------------------- */
+/* ---- a request ------------------------------------------------------------------------------- */
 
 static void end(struct core *core, struct service *service, enum discard how)
 {
@@ -152,7 +152,7 @@ void split_brain_ordered(struct core *core, struct service *service, int node,
 	end(core, service, DISCARD_UNDER_WAY);
 }
 
-/* We know our own disk better than what was told of it. */
+/* The local state of our disk is more recent than our last report of it. */
 static bool may_begin(const struct core *core, const struct service *service)
 {
 	int about;
@@ -205,7 +205,7 @@ enum discard split_brain_progress(const struct service *service, int node, uint6
 	return service->split.order == order ? DISCARD_UNDER_WAY : DISCARD_NONE;
 }
 
-/* The order has ended when the node that it names has told so. */
+/* The request has ended when the node that it names has reported the result. */
 static void look_for_end(struct core *core, struct service *service)
 {
 	int node = model_node(core, service->split.nodeid);

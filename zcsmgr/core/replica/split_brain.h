@@ -4,22 +4,22 @@
 
 #include "model.h"
 
-/* The copy here and that of another node have parted. */
+/* Whether the local replica and the peer's have diverged. */
 bool split_brain_is_known(const struct core *core, const struct service *service);
-/* Why the copy of that node may not be discarded, and *about which node; REASON_NONE: it may.
-   `seen` is what the operator saw of the copies; it may be NULL. */
+/* Why the node's replica may not be discarded; REASON_NONE: it may. *about is the node that the
+   reason refers to. `seen` has the generations that the operator saw, or is NULL. */
 enum reason_code split_brain_obstacle(const struct core *core, const struct service *service,
 				      int node, const struct core_generations *seen, int *about);
-/* An order to discard one of the copies stands, and has not ended. */
+/* Whether a request to discard a replica is in progress. */
 bool split_brain_is_under_way(const struct core *core, const struct service *service);
-/* How far that order is; DISCARD_NONE: it does not stand. */
+/* The progress of that request; DISCARD_NONE: it is void. */
 enum discard split_brain_progress(const struct service *service, int node, uint64_t order);
 
-/* An order was delivered. */
+/* A request to discard the node's replica was delivered. */
 void split_brain_ordered(struct core *core, struct service *service, int node,
 			 const struct core_generations *seen, uint64_t order);
 void split_brain_advance(struct core *core);
-/* The operation that discards the copy here has ended. */
+/* The operation that discards the local replica has ended. */
 void split_brain_discard_ended(struct core *core, struct service *service, bool ok);
 
 #endif

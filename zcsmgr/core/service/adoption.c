@@ -40,7 +40,7 @@ void adoption_advance(struct core *core, struct service *service)
 	if (service->op.id != 0)
 		return;
 	if (maintenance_is_on(service))
-		service->adoption.leftovers = 0; /* the operator's work by now */
+		service->adoption.leftovers = 0; /* they are the operator's concern now */
 	if (service->adoption.leftovers != 0) {
 		steps_tidy(core, service);
 		return;
@@ -52,10 +52,10 @@ void adoption_advance(struct core *core, struct service *service)
 	steps_probe(core, service);
 }
 
-/* ---- what was found -------------------------------------------------------------------------- */
+/* ---- the results of the probes --------------------------------------------------------------- */
 
-/* The node that has the disk in use holds the service. With DRBD that is the Primary: what is
-   mounted on another node is another file system. */
+/* The node that has the disk in use holds the service. With DRBD that is the Primary: anything
+   mounted on another node is a different file system. */
 static bool is_disk(const struct service *service, unsigned resource)
 {
 	enum resource_type type = service->config->resources[resource].type;
@@ -64,7 +64,7 @@ static bool is_disk(const struct service *service, unsigned resource)
 	       (type == RESOURCE_FILESYSTEM && !disk_is_replicated(service));
 }
 
-/* What was found does not hold the service. */
+/* Whether the resources that were found do not make this node the holder. */
 static bool are_leftovers(const struct service *service)
 {
 	bool has_disk = false;
@@ -79,8 +79,8 @@ static bool are_leftovers(const struct service *service)
 	return has_disk || service->durable->held_epoch == 0;
 }
 
-/* All that were asked are up. An address may have vanished while no daemon was there. If somebody
-   had stopped the service, the resources above would be down, too. */
+/* Whether all probed resources are up. A VIP may have vanished while no daemon ran: if somebody had
+   stopped the service, the resources above the VIP would be down, too. */
 static bool are_up(const struct service *service)
 {
 	return service->adoption.up == service->monitor.probed ||
@@ -89,13 +89,13 @@ static bool are_up(const struct service *service)
 		service->durable->held_epoch != 0);
 }
 
-/* None is up, but for leftovers that could not be stopped. */
+/* Whether no resource is up, except leftovers that could not be stopped. */
 static bool are_down(const struct service *service)
 {
 	return service->adoption.found == 0 || (service->adoption.tidied && are_leftovers(service));
 }
 
-/* If all that are wanted here are up, those above do not matter. */
+/* If all resources that are wanted on this node are up, the higher ones do not matter. */
 static bool has_seen_enough(const struct core *core, const struct service *service)
 {
 	unsigned asked = service->monitor.probed;
@@ -121,17 +121,17 @@ static void note(struct core *core, struct service *service, int resource, enum 
 	if (outcome == OUTCOME_DOWN)
 		return;
 	service->adoption.found |= 1U << resource;
-	/* The first look tells that leftovers will be stopped, the next one what is still there. */
+	/* The first round logs that leftovers will be stopped, the second those that remain. */
 	if (!maintenance_is_on(service) && are_leftovers(service))
 		update_record(core,
 			      service->adoption.tidied ? REASON_LEFTOVER_STAYS : REASON_LEFTOVER,
 			      service, resource, core->self, 0);
 }
 
-/* ---- what follows from it -------------------------------------------------------------------- */
+/* ---- the decision ---------------------------------------------------------------------------- */
 
-/* If this node has held the service since it booted, that claim goes on. If not, somebody has
-   started it by hand: that counts as epoch 0, which gives way to any true claim. */
+/* If this node has held the service since it booted, that claim continues. If not, somebody has
+   started the service by hand. That counts as epoch 0, which yields to any real claim. */
 static void adopt(struct core *core, struct service *service, enum reason_code reason)
 {
 	update_record(core, reason, service, CORE_NONE, core->self, 0);
@@ -145,7 +145,7 @@ static void adopt(struct core *core, struct service *service, enum reason_code r
 	else if (service->claim.node != core->self)
 		service_superseded(core, service);
 	if (service->adoption.repairable > 0)
-		service_check(core, service); /* which mends it */
+		service_check(core, service); /* restores the VIP */
 }
 
 static void rest(struct core *core, struct service *service)
@@ -157,7 +157,7 @@ static void rest(struct core *core, struct service *service)
 	phase_set(core, service, PHASE_STOPPED);
 }
 
-/* The resource that is not up explains why the others are stopped. */
+/* `resource` is not up, and is logged as the reason for stopping the others. */
 static void clear(struct core *core, struct service *service, int resource)
 {
 	update_record(core, REASON_PROBED_PARTIAL, service, resource, core->self, 0);
@@ -175,7 +175,7 @@ static void clear(struct core *core, struct service *service, int resource)
 
 void adoption_ended(struct core *core, struct service *service, int resource, enum outcome outcome)
 {
-	if (service->adoption.leftovers != 0) { /* the next look shows whether it is gone */
+	if (service->adoption.leftovers != 0) { /* the next probes show whether it is gone */
 		service->adoption.leftovers &= ~(1U << resource);
 		service->op.retry_ms = core->now_ms;
 		return;

@@ -4,11 +4,11 @@
 
 #include "model.h"
 
-/* The daemon has started, or the service is a new one. */
+/* Begins to probe: the daemon has started, or a reload has added the service. */
 void adoption_begin(struct core *core, struct service *service);
-/* Asks the next resource, or stops the next leftover, if nothing is under way. */
+/* Probes the next resource, or stops the next leftover, unless an operation is in progress. */
 void adoption_advance(struct core *core, struct service *service);
-/* That has ended. */
+/* That probe or stop has ended. */
 void adoption_ended(struct core *core, struct service *service, int resource, enum outcome outcome);
 
 #endif

@@ -28,7 +28,7 @@ static enum reason_code disk_obstacle(const struct service *service,
 	return REASON_WHY_NO_CURRENT_COPY;
 }
 
-/* Its configuration counts if nobody holds the service. */
+/* Only such a node's configuration is the reference while no node holds the service. */
 static bool is_fit(const struct core *core, const struct service *service, int node)
 {
 	return model_lists(service, node) && !intent_is_standby(core, node) &&
@@ -55,8 +55,8 @@ int election_reference(const struct core *core, const struct service *service)
 	return fit != CORE_NONE ? fit : lowest;
 }
 
-/* What keeps the node from serving at all. A bar, a lost carrier or a state file that cannot be
-   written does not: if all nodes have such trouble, one of them serves all the same. */
+/* What keeps the node from running the service at all. A ban, a lost carrier or an unwritable state
+   file does not: if all nodes have such a problem, one of them still runs the service. */
 static enum reason_code hard_obstacle(const struct core *core, const struct service *service,
 				      int node)
 {
@@ -82,7 +82,7 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 		return REASON_SHUTDOWN;
 	if (intent_is_standby(core, node))
 		return REASON_WHY_STANDBY;
-	/* The service is stopped there, but the child that asks for its address may hang. */
+	/* The service is stopped there, but the child that probes the VIP may hang. */
 	if (told->phase == PHASE_UNKNOWN || (told->phase == PHASE_STOPPED && told->stuck))
 		return REASON_WHY_PROBING;
 	return disk_obstacle(service, told);
@@ -123,7 +123,7 @@ bool election_eligible(const struct core *core, const struct service *service, i
 	return election_obstacle(core, service, node) == REASON_NONE;
 }
 
-/* Is a better than b, if neither holds the service? Both are eligible. */
+/* Whether a is better than b. Both are eligible, and neither holds the service. */
 static bool better_to_start(const struct core *core, const struct service *service, int a, int b,
 			    enum reason_code *why)
 {
@@ -171,7 +171,7 @@ static int best(const struct core *core, const struct service *service, int but,
 	return winner;
 }
 
-/* Whether a is to be tried before b: the one that has not had the service for longer. */
+/* Whether a is tried before b. In the end, the node that held the service longer ago goes first. */
 static bool is_next(const struct core *core, const struct service *service, int a, int b)
 {
 	bool a_stores = !core->nodes[a].daemon.state.store_failed;
@@ -186,7 +186,7 @@ static bool is_next(const struct core *core, const struct service *service, int 
 	return service->reported.by[a].last_epoch < service->reported.by[b].last_epoch;
 }
 
-/* All nodes that could run the service are barred, or lack a carrier. They are tried in turn. */
+/* All nodes that could run the service are banned, or lack a carrier. They are tried in turn. */
 static int next_to_try(const struct core *core, const struct service *service)
 {
 	int winner = CORE_NONE;
@@ -211,7 +211,7 @@ int election_winner(const struct core *core, const struct service *service, enum
 	return next_to_try(core, service);
 }
 
-/* Only what passes within moments after a boot keeps the node from serving. */
+/* Whether the node's only obstacle is one that passes within moments after a boot. */
 static bool is_getting_ready(const struct core *core, const struct service *service, int node)
 {
 	const struct service_state *told = &service->reported.by[node];
@@ -241,8 +241,8 @@ int election_other(const struct core *core, const struct service *service, int b
 	return best(core, service, but, &why);
 }
 
-/* The first in order would be elected if this node did not hold the service, its copy is connected
-   to ours, and it was not the operator who chose this node. */
+/* The service fails back if the preferred node would be elected without our claim, DRBD is
+   connected, and the operator did not choose this node. */
 int election_failback(const struct core *core, const struct service *service)
 {
 	enum reason_code why;

@@ -12,7 +12,7 @@
 #include "update.h"
 #include "view.h"
 
-/* The disk here has failed, and the service works on the one of the other node. */
+/* Whether the local disk has failed, so that the service runs on the peer's replica. */
 static bool is_on_the_other_disk(const struct core *core, const struct service *service)
 {
 	const struct storage *storage = &service->replica.storage;
@@ -31,7 +31,7 @@ static enum reason_code reason_to_leave(const struct core *core, const struct se
 	if (maintenance_is_on(service))
 		return REASON_NONE;
 	if (disk_is_frozen(service))
-		return REASON_NONE; /* frozen: it could not stop */
+		return REASON_NONE; /* a stop would hang */
 	if (core->ending.shutdown)
 		return REASON_SHUTDOWN;
 	if (core->self_fence.at_ms != 0)

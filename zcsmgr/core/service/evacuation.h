@@ -4,7 +4,7 @@
 
 #include "model.h"
 
-/* A service that must leave this node begins to stop. */
+/* Begins to stop the service if it must leave this node. */
 void evacuation_consider(struct core *core, struct service *service);
 
 #endif

@@ -30,7 +30,7 @@
 
 enum {
 	MEND_WINDOW_MS = 60000,	     /* more than MENDS_KEPT repairs within it are a failure */
-	START_RETRY_MS = 10000,	     /* a service that failed everywhere; doubled each time, */
+	START_RETRY_MS = 10000,	     /* after a failure on all nodes; doubled each time, */
 	START_RETRY_MAX_MS = 300000, /* up to this */
 	BAR_DOUBLINGS = 6,
 };
@@ -44,8 +44,8 @@ static void note(uint64_t *times, unsigned kept, uint64_t now_ms)
 
 /* ---- counted --------------------------------------------------------------------------------- */
 
-/* Silence takes one more, since it may only be a busy host. That a resource has vanished is told
-   once. */
+/* A timeout needs one report more, because the host may only be busy. A vanished resource is
+   reported only once. */
 bool failures_are_enough(struct core *core, struct service *service, int resource,
 			 enum verdict verdict)
 {
@@ -66,15 +66,14 @@ bool failures_are_enough(struct core *core, struct service *service, int resourc
 
 /* ---- repaired in place ----------------------------------------------------------------------- */
 
-/* An address can be added again within milliseconds, and the resources above it are asked
-   afterwards. Not a mount or a disk: what is above them has lost its open files. */
+/* A VIP can be restored within milliseconds, and the resources above it are probed afterwards. A
+   mount or a disk cannot: the resources above it have lost their open files. */
 bool failures_mendable(const struct service *service, int resource)
 {
 	return service->config->resources[resource].type == RESOURCE_ADDRESS;
 }
 
-/* A repair costs the users nothing, so it is no failure, unless something takes the address away
-   again and again. */
+/* A repair costs no downtime, so it is not a failure unless something keeps removing the VIP. */
 bool failures_may_mend(struct core *core, struct service *service, int resource)
 {
 	uint64_t oldest_ms = service->failures.repairs_ms[MENDS_KEPT - 1];
@@ -103,8 +102,8 @@ unsigned failures_count(const struct core *core, const struct service *service)
 	return count;
 }
 
-/* `restart.window`; twice as long each time that the service fails again soon after a bar was
-   lifted. Else `failback` would bring it back to a broken node for ever. */
+/* The length of a ban: `restart.window`, doubled each time the service fails again soon after a ban
+   was lifted. Otherwise `failback` would return it to a broken node for ever. */
 static uint64_t bar_ms(const struct service *service)
 {
 	return (uint64_t)service->config->restart_window_ms << service->failures.bar_doublings;
@@ -152,9 +151,9 @@ void failures_started(struct service *service)
 	memset(service->failures.timeouts_in_row, 0, sizeof(service->failures.timeouts_in_row));
 }
 
-/* ---- the end of a bar ------------------------------------------------------------------------ */
+/* ---- the end of a ban ------------------------------------------------------------------------ */
 
-/* On another node, or here, if all were barred. */
+/* On another node, or on this one if all nodes were banned. */
 static bool is_active(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;

@@ -4,13 +4,13 @@
 
 #include "model.h"
 
-/* Asks who answers for the service's address, but not all the time. */
+/* Probes whether another machine answers for the VIP, at most every DETECT_INTERVAL_MS. */
 void foreign_address_look(struct core *core, struct service *service);
-/* That is known now. */
+/* That probe has ended. */
 void foreign_address_looked(struct core *core, struct service *service, bool answered);
-/* The address could not be taken, since another machine has it. */
+/* The VIP failed to start because another machine has it. */
 void foreign_address_met(struct core *core, struct service *service);
-/* Another node holds the service, so it is that one which answers. */
+/* Another node holds the service, so it is that node which answers for the VIP. */
 void foreign_address_forget(struct core *core, struct service *service);
 
 #endif

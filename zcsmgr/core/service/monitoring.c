@@ -12,18 +12,18 @@
 #include "service.h"
 #include "steps.h"
 
-/* Above a frozen disk nothing answers until the peer is back: that is no failure. */
+/* Above a frozen disk no resource answers until the peer is back. That is not a failure. */
 static bool is_judged(const struct service *service, int resource)
 {
 	return service->local.phase == PHASE_ACTIVE && !maintenance_is_on(service) &&
 	       !(resource > 0 && disk_is_frozen(service));
 }
 
-/* A watch tells only once that a resource has vanished. If that cannot be judged now, it is kept
-   until the service is active and its disk not frozen. */
+/* A monitor reports a vanished resource only once. If that cannot be handled now, it is kept until
+   the service is active and its disk is not frozen. */
 static void note_lost(struct service *service, int resource)
 {
-	/* It may have been found up a moment before, by the first look of this daemon. */
+	/* The initial probes of this daemon may have found it up a moment ago. */
 	bool was_looked_at =
 		service->local.phase == PHASE_UNKNOWN && resource <= (int)service->monitor.probed;
 
@@ -43,7 +43,7 @@ bool core_is_left_alone(const struct core *core, int index, int resource)
 	       resource >= (int)service->stack.up;
 }
 
-/* ---- what is told ---------------------------------------------------------------------------- */
+/* ---- results --------------------------------------------------------------------------------- */
 
 void monitoring_take(struct core *core, struct service *service, int resource, enum verdict verdict)
 {
@@ -52,9 +52,9 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 	if (core_is_left_alone(core, service->index, resource))
 		return;
 	if (verdict == VERDICT_OK && service->monitor.lost == resource && mendable)
-		service->monitor.lost = CORE_NONE; /* it is back by itself */
+		service->monitor.lost = CORE_NONE; /* it has returned by itself */
 	if (verdict != VERDICT_GONE && !is_judged(service, resource))
-		verdict = VERDICT_OK; /* if it lasts, the watch says it again */
+		verdict = VERDICT_OK; /* if it persists, the monitor reports it again */
 	if (!failures_are_enough(core, service, resource, verdict))
 		return;
 	if (verdict == VERDICT_GONE || mendable)
@@ -67,7 +67,7 @@ void monitoring_probed(struct core *core, struct service *service, int resource,
 		       enum outcome outcome)
 {
 	if (service->local.phase != PHASE_ACTIVE || !service->monitor.checking)
-		return; /* meanwhile something else became of the service */
+		return; /* the phase has changed meanwhile */
 	if (outcome == OUTCOME_UP) {
 		service->monitor.checking = ++service->monitor.probed < service->stack.up;
 		if (service->monitor.checking)
@@ -85,7 +85,7 @@ void monitoring_probed(struct core *core, struct service *service, int resource,
 		service_event(core, service, SERVICE_RESOURCE_FAILED, resource, outcome);
 }
 
-/* If the service is being stopped, or is in maintenance, a failure is judged later. */
+/* If the service is stopping or in maintenance, a failed repair is handled later. */
 void monitoring_mended(struct core *core, struct service *service, int resource,
 		       enum outcome outcome)
 {
@@ -102,13 +102,13 @@ void monitoring_mended(struct core *core, struct service *service, int resource,
 		note_lost(service, resource);
 }
 
-/* ---- what was lost --------------------------------------------------------------------------- */
+/* ---- vanished resources ---------------------------------------------------------------------- */
 
 static void judge_mendable(struct core *core, struct service *service, int resource)
 {
 	if (service->op.id != 0) {
-		/* The users wait for the repair, so the probe ends here. All resources are asked
-		   afterwards. */
+		/* Clients are waiting for the repair, so the probe is cancelled. All resources are
+		   probed afterwards. */
 		if (service->op.kind == OPERATION_PROBE)
 			steps_cancel(core, service);
 		return;
@@ -119,8 +119,8 @@ static void judge_mendable(struct core *core, struct service *service, int resou
 		      resource, OUTCOME_FAILED);
 }
 
-/* The watch of a disk also runs while that is promoted or demoted. On a busy host its word may
-   still be about that time. So the resources are asked before anything is stopped. */
+/* The DRBD monitor also runs during promotion and demotion, and on a busy host its report may date
+   from that time. So the resources are probed before anything is stopped. */
 static void judge_lost(struct core *core, struct service *service, int lost)
 {
 	if (failures_mendable(service, lost)) {

@@ -4,16 +4,16 @@
 
 #include "model.h"
 
-/* A watch tells how a resource is. */
+/* A monitor reports the state of a resource. */
 void monitoring_take(struct core *core, struct service *service, int resource,
 		     enum verdict verdict);
-/* A resource of an active service was asked whether it is still up. */
+/* The probe of a resource of an active service has ended. */
 void monitoring_probed(struct core *core, struct service *service, int resource,
 		       enum outcome outcome);
 /* The repair of a resource in place has ended. */
 void monitoring_mended(struct core *core, struct service *service, int resource,
 		       enum outcome outcome);
-/* The service is active: a resource that was lost earlier is judged now, and the next one asked. */
+/* For an active service: handles a resource that vanished earlier, and probes the next one. */
 void monitoring_advance(struct core *core, struct service *service);
 
 #endif

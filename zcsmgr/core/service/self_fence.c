@@ -16,8 +16,8 @@
 #include "view.h"
 
 enum {
-	MOVE_AWAY_MS = 60000, /* for the other services, before a reset */
-	LAST_WORDS_MS = 1500, /* for the next state of each, which tells what it has heard */
+	MOVE_AWAY_MS = 60000, /* for the other services to move away */
+	LAST_WORDS_MS = 1500, /* for each peer's next state, which acknowledges ours */
 };
 
 void self_fence_at_once(struct core *core, enum reason_code why, struct service *service, int node)
@@ -30,7 +30,7 @@ void self_fence_at_once(struct core *core, enum reason_code why, struct service 
 		core->self_fence.at_ms = 1;
 }
 
-/* With a frozen disk nothing can be stopped. That is not the fault of this node, so it waits. */
+/* Nothing can be stopped above a frozen disk. The node is not at fault, so it waits. */
 static bool is_excused(const struct service *service)
 {
 	return disk_is_frozen(service) || maintenance_is_on(service);
@@ -43,7 +43,7 @@ void self_fence_for_stop(struct core *core, struct service *service, int resourc
 	core->self_fence.at_ms = core->now_ms + MOVE_AWAY_MS;
 	model_announce(core);
 	update_record(core, REASON_RESET_STOP, service, resource, core->self, 0);
-	/* The node comes back, but does not get this service again by itself. */
+	/* After the reboot, the node does not get this service again by itself. */
 	if (!service->durable->barred) {
 		service->durable->barred = true;
 		update_record(core, REASON_BARRED, service, CORE_NONE, core->self, 0);
@@ -51,7 +51,7 @@ void self_fence_for_stop(struct core *core, struct service *service, int resourc
 	}
 }
 
-/* Another service is still on its way to another node. */
+/* Whether another service is still moving to another node. */
 static bool is_moving_away(const struct core *core, const struct service *service)
 {
 	if (!phase_claims(service->local.phase) || service->stop.failed || service->child.stuck ||
@@ -61,8 +61,7 @@ static bool is_moving_away(const struct core *core, const struct service *servic
 	       election_other(core, service, core->self) != CORE_NONE;
 }
 
-/* The service has left this node and is being started on another one, which needs our copy of
-   the data. */
+/* Whether the service has left this node and is starting on a peer, which needs our replica. */
 static bool is_arriving(const struct core *core, const struct service *service)
 {
 	int holder = service->claim.node;
@@ -87,8 +86,9 @@ static bool is_waiting(const struct core *core)
 	return false;
 }
 
-/* The others need not wait for a whole lease if they know that this node feeds its watchdog no
-   more. This daemon may be killed before the reset, so it says that only once it is stored. */
+/* The peers need not wait for a whole lease if they know that this node no longer feeds its
+   watchdog. This daemon may be killed before the reset, so it reports that only once it is
+   stored. */
 static bool has_no_more_to_say(struct core *core)
 {
 	bool all_know = true;

@@ -4,10 +4,10 @@
 
 #include "model.h"
 
-/* This node runs what it must not. */
+/* Self-fences now, because this node runs a service that it must not. */
 void self_fence_at_once(struct core *core, enum reason_code why, struct service *service, int node);
-/* A service cannot be stopped here: the node is reset once its other services have moved away,
-   unless this is not its fault. */
+/* A service cannot be stopped on this node. Self-fences once the other services have moved away,
+   unless the node is not at fault. */
 void self_fence_for_stop(struct core *core, struct service *service, int resource);
 void self_fence_advance(struct core *core);
 

@@ -39,14 +39,13 @@ void service_hold(struct core *core, struct service *service, uint64_t epoch)
 
 void service_stop(struct core *core, struct service *service, unsigned goal, enum after_stop after)
 {
-	if (service->local.phase ==
-	    PHASE_ACTIVE) /* if it is restarted, its users wait from now on */
+	if (service->local.phase == PHASE_ACTIVE) /* a restart's downtime begins now */
 		service->stack.started_ms = core->now_ms;
 	/* The operator may have started the higher resources, so they are stopped, too. */
 	if (service->stack.left_above)
 		service->stack.up = service->config->resource_count;
 	service->stack.left_above = false;
-	/* A resource below that has vanished meanwhile is restarted, too. */
+	/* A lower resource that has vanished meanwhile is restarted, too. */
 	if (service->monitor.lost != CORE_NONE && (unsigned)service->monitor.lost < goal)
 		goal = (unsigned)service->monitor.lost;
 	service->stop.goal = goal;
@@ -68,7 +67,6 @@ void service_release(struct core *core, struct service *service)
 	update_record(core, REASON_RELEASED, service, CORE_NONE, core->self, 0);
 }
 
-/* Active with so much of the stack. */
 void service_set_height(struct core *core, struct service *service, unsigned height)
 {
 	service->stack.up = height;
@@ -87,12 +85,12 @@ static void begin(struct core *core, struct service *service, const struct occas
 	service->start.view = core->cluster.view;
 	service->start.perhaps_taken = service->start.ready = false;
 	phase_set(core, service, PHASE_STARTING);
-	storing_begin(core); /* the epoch is on disk before anything is touched */
+	storing_begin(core); /* the epoch is stored before anything is started */
 	service->start.wait_stored = core->store.sequence + 1;
 }
 
-/* The start relies on the disk, which showed a silent node as Secondary (clearance.c). It does not
-   any more, so that node is alive, and may have the service. */
+/* The start relies on DRBD, which showed a silent node as Secondary (clearance.c). If it no longer
+   does, that node is alive and may have the service. */
 static bool interlock_broken(const struct service *service)
 {
 	return service->start.by_interlock &&
@@ -100,8 +98,8 @@ static bool interlock_broken(const struct service *service)
 		service->replica.storage.peer_role != STORAGE_SECONDARY);
 }
 
-/* The disk is Primary now, and nothing above it is in use yet. Promotion may have taken long, so
-   we look once more whether we may start. If that is not certain any more, the start ends here. */
+/* The disk is Primary now, and nothing above it is in use yet. The promotion may have taken long,
+   so the right to start is checked again. If it is no longer certain, the start ends. */
 static bool may_go_on(const struct core *core, const struct service *service)
 {
 	if (service->stack.up != 1 || !disk_is_replicated(service))
@@ -110,8 +108,8 @@ static bool may_go_on(const struct core *core, const struct service *service)
 	       service->start.view == core->cluster.view && !interlock_broken(service);
 }
 
-/* A move that has ended leaves no preference behind. But a part of the stack is wanted on its node
-   alone. */
+/* A finished move leaves no preference behind. But a partial stack (`start --until`) stays bound to
+   its node. */
 static void forget_target(struct core *core, struct service *service)
 {
 	struct core_intent *target = &service->durable->target;
@@ -120,7 +118,7 @@ static void forget_target(struct core *core, struct service *service)
 		intent_set(core, target, 0);
 }
 
-/* If it is the address, it is this node that answers now. */
+/* Once the VIP is up, it is this node that answers for it. */
 static void note_up(struct service *service, int resource)
 {
 	if (service->config->resources[resource].type == RESOURCE_ADDRESS)
@@ -143,7 +141,7 @@ static void next(struct core *core, struct service *service, const struct occasi
 	service_set_height(core, service, service->stack.up);
 	phase_set(core, service, PHASE_ACTIVE);
 	if (service->monitor.checking)
-		service_check(core, service); /* the restart has ended it */
+		service_check(core, service); /* the restart has interrupted the probes */
 	if (service->stack.left_above)
 		update_record(core, REASON_ACTIVE_UNTIL, service, occasion->resource, core->self,
 			      0);
@@ -162,12 +160,12 @@ static void go_on(struct core *core, struct service *service, const struct occas
 	steps_start(core, service);
 }
 
-/* The service stays active, and what is above the resource keeps running. */
+/* The service stays active, and the higher resources keep running. */
 static void mend(struct core *core, struct service *service, const struct occasion *occasion)
 {
 	steps_mend(core, service, occasion->resource);
 	if (service->op.id == 0)
-		return; /* no room in this step: it stays lost until the next */
+		return; /* this update is full: the next step tries again */
 	service->monitor.lost = CORE_NONE;
 	failures_mending(core, service);
 	update_record(core, REASON_MENDING, service, occasion->resource, core->self, 0);
@@ -199,7 +197,7 @@ static void recover(struct core *core, struct service *service, const struct occ
 
 	if (service->local.phase == PHASE_STARTING) /* it may be half up */
 		service->stack.up = resource + 1;
-	if (service->op.cancelled) { /* it was told to end, and is on its way down */
+	if (service->op.cancelled) { /* the start was cancelled for a stop */
 		service->op.cancelled = false;
 		service_stop(core, service, 0, AFTER_RELEASE);
 		return;
@@ -220,7 +218,7 @@ static void give_up(struct core *core, struct service *service, const struct occ
 {
 	(void)occasion;
 	if (service->op.id != 0) {
-		/* A start that is under way is ended first; its end comes as STEP_FAILED. */
+		/* A start in progress is cancelled first. Its end arrives as STEP_FAILED. */
 		steps_cancel(core, service);
 		return;
 	}
@@ -242,7 +240,7 @@ static uint32_t stop_timeout_ms(const struct service *service)
 	return service->config->resources[service->stack.up - 1].stop_timeout_ms;
 }
 
-/* Nothing is wrong here: the service was to leave because somebody wants it elsewhere. */
+/* Whether the service leaves a healthy node, for a move, standby or failback. */
 static bool leaves_by_order(const struct core *core, const struct service *service)
 {
 	return !core->ending.shutdown && core->self_fence.at_ms == 0 &&
@@ -254,8 +252,8 @@ static bool leaves_by_order(const struct core *core, const struct service *servi
 		election_failback(core, service) != CORE_NONE);
 }
 
-/* What was stopped is started again, and the order is over: nobody shall lose the service for it.
- */
+/* Restarts what was stopped, and withdraws the request. A planned move must not cost the
+   service. */
 static void call_off_leaving(struct core *core, struct service *service, int resource)
 {
 	update_record(core, REASON_STAYS, service, resource, core->self, 0);
@@ -276,8 +274,8 @@ static void call_off_leaving(struct core *core, struct service *service, int res
 	service_check(core, service);
 }
 
-/* Somebody still uses the disk of a service that the operator has stopped. No other node waits for
-   that. */
+/* Whether the disk of a service that the operator has stopped is still in use. No other node waits
+   for that stop. */
 static bool is_held_up(const struct core *core, const struct service *service)
 {
 	return intent_is_stopped(service) && !core->ending.shutdown &&
@@ -336,7 +334,7 @@ void service_event(struct core *core, struct service *service, enum service_even
 	}
 	if (table[phase][event])
 		table[phase][event](core, service, &occasion);
-	else /* cannot be: nothing is done */
+	else /* impossible: only logged */
 		update_record(core, REASON_INTERNAL, service, resource, core->self,
 			      (uint64_t)event);
 }

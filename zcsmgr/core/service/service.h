@@ -16,23 +16,23 @@ enum service_event {
 	SERVICE_EVENTS,
 };
 
-/* What the table says for this event; `resource` is the one that it is about, or CORE_NONE. */
+/* Runs the table's action for the event. `resource` is the one concerned, or CORE_NONE. */
 void service_event(struct core *core, struct service *service, enum service_event event,
 		   int resource, enum outcome outcome);
 
 /* This node has acquired the service. */
 void service_acquired(struct core *core, struct service *service, uint64_t epoch);
-/* Another node has, while it runs here. */
+/* Another node has acquired the service while it runs on this node. */
 void service_superseded(struct core *core, struct service *service);
-/* If it is active, look whether all of it is still up. */
+/* If the service is active, probes whether all of its resources are still up. */
 void service_check(struct core *core, struct service *service);
-/* So many resources of the stack are up, and stay so. */
+/* The first `height` resources are up, and stay up. */
 void service_set_height(struct core *core, struct service *service, unsigned height);
-/* This node holds the service in that epoch, which is stored. */
+/* This node holds the service in that epoch. Stores the claim. */
 void service_hold(struct core *core, struct service *service, uint64_t epoch);
 /* Begins to stop, until only `goal` resources are up. */
 void service_stop(struct core *core, struct service *service, unsigned goal, enum after_stop after);
-/* It is stopped: this node holds it no longer. */
+/* The service is stopped: ends this node's claim. */
 void service_release(struct core *core, struct service *service);
 
 /* A restart in progress also covers a lower resource that has vanished meanwhile. */

@@ -7,7 +7,7 @@
 
 #include <assert.h>
 
-enum { LEFTOVER_MS = 20000 }; /* for stopping what was left: it keeps no data */
+enum { LEFTOVER_MS = 20000 }; /* to stop a leftover, which has no data to save */
 
 static uint32_t timeout_of(const struct resource_config *resource, enum operation operation)
 {
@@ -17,7 +17,7 @@ static uint32_t timeout_of(const struct resource_config *resource, enum operatio
 					   : resource->monitor_timeout_ms;
 }
 
-/* NULL: no room; a step follows at once. */
+/* NULL: this update is full, and another step follows at once. */
 static struct core_operation *run(struct core *core, struct service *service,
 				  enum operation operation, unsigned resource)
 {
@@ -70,7 +70,7 @@ void steps_mend(struct core *core, struct service *service, int resource)
 	if (!start)
 		return;
 	service->op.repairing = true;
-	/* The address was here a moment ago: there is no time to ask who else might have it. */
+	/* This node had the VIP a moment ago. There is no time to probe for a duplicate. */
 	start->peer_fenced = true;
 }
 
