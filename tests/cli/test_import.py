@@ -54,7 +54,7 @@ def import_text(tmp_path, text, *options):
 def test_what_becomes_of_a_cluster(path):
     result = run("import", path)
     assert result.stdout + result.stderr == path.with_suffix(".txt").read_text()
-    assert result.returncode == (REFUSED if "to be looked at by you" in result.stderr else DONE)
+    assert result.returncode == (REFUSED if "To do (review these" in result.stderr else DONE)
 
 
 @pytest.mark.parametrize("path", CLUSTERS, ids=lambda path: path.stem)
@@ -75,7 +75,7 @@ def test_a_copy_that_was_old_bars_no_node(tmp_path):
         <rule role="Master" score="-INFINITY" id="r">
           <expression attribute="#uname" operation="ne" value="lys" id="e"/></rule></rsc_location>"""))
     assert 'nodes = [ "lys", "myr" ];' in answer.stdout
-    assert "drbd-fence-by-handler-r0-wiki: DRBD's handler" in answer.stderr
+    assert "drbd-fence-by-handler-r0-wiki: the constraint from DRBD's fence-peer handler" in answer.stderr
 
 
 def test_an_agent_may_set_the_source(tmp_path):
@@ -120,7 +120,7 @@ def test_a_pipe_that_stays_silent_has_a_deadline():
     os.close(reader)
     os.close(writer)
     assert (result.returncode, result.stdout) == (TIMEOUT, "")
-    assert "standard input: nothing more has come" in result.stderr
+    assert "standard input: timed out waiting for the end of the input" in result.stderr
 
 
 def paper_cluster(folder, script):
@@ -141,10 +141,10 @@ def test_it_asks_the_running_cluster(tmp_path):
 
 
 @pytest.mark.parametrize("script, code, told", [
-    ("exit 102", NO_DAEMON, "Pacemaker does not run here"),
-    (f"echo '<nvpair name=\"passwd\" value=\"{SECRET}\"'; exit 1", NO_DAEMON, "does not run here"),
-    ("exec sleep 60", TIMEOUT, "Pacemaker does not answer"),
-    ("exit 127", FAILED, "there is no cibadmin here"),
+    ("exit 102", NO_DAEMON, "Pacemaker is not running"),
+    (f"echo '<nvpair name=\"passwd\" value=\"{SECRET}\"'; exit 1", NO_DAEMON, "is not running"),
+    ("exec sleep 60", TIMEOUT, "Pacemaker is not responding"),
+    ("exit 127", FAILED, "cibadmin is not installed"),
 ])
 def test_a_cluster_that_does_not_answer(tmp_path, script, code, told):
     result = run("import", "--timeout", 1, environment=paper_cluster(tmp_path, script))
@@ -166,26 +166,26 @@ BOMB = "<!DOCTYPE cib [<!ENTITY a 'aaaaaaaaaa'>" + "".join(
 
 
 @pytest.mark.parametrize("text, told", [
-    ("", "it is empty"),
-    ("\n \n", "it is empty"),
-    (b"\0" * 1000, "it is no text"),
+    ("", "the input is empty"),
+    ("\n \n", "the input is empty"),
+    (b"\0" * 1000, "the input is binary"),
     ("node 1: lys\nprimitive wiki systemd:wiki\n", "`crm configure show`"),
     ("Cluster Name: mail\nCorosync Nodes:\n lys myr\n", "`pcs config`"),
-    ("services = ( );", "it is no XML"),
+    ("services = ( );", "the input is not XML"),
     (LEVELS.read_bytes().decode().encode("utf-16-le"), "UTF-16"),
     (gzip.compress(LEVELS.read_bytes()), "compressed"),
     (bz2.compress(LEVELS.read_bytes()), "bzip2 -dc FILE | zcsmgr import -"),
-    (archive(), "it is an archive"),
-    (LEVELS.read_bytes()[:2000], "it ends in the middle"),
+    (archive(), "the file is a tar archive"),
+    (LEVELS.read_bytes()[:2000], "the XML is truncated"),
     (BOMB + "<cib>&i;</cib>", "DOCTYPE"),
-    ("<cib>" * 40 + "</cib>" * 40, "nest deeper than 32"),
+    ("<cib>" * 40 + "</cib>" * 40, "nested deeper than 32"),
     ("<cib>" + "<a/>" * 20000 + "</cib>", "more than 20000 elements"),
-    ("<resources/>", "not the whole configuration"),
-    ("<cib/>", "not the whole configuration"),
+    ("<resources/>", "not a complete CIB"),
+    ("<cib/>", "not a complete CIB"),
     (cib(""), "no resource that zcsmgr can run"),
-    (f"<cib passwd='{SECRET}", "it ends in the middle"),
+    (f"<cib passwd='{SECRET}", "the XML is truncated"),
     (f"<cib passwd='{SECRET}' passwd='{SECRET}'/>", "duplicate attribute"),
-    ("<?xml version='1.0' encoding='klingon'?><cib/>", "in an encoding that is not known here"),
+    ("<?xml version='1.0' encoding='klingon'?><cib/>", "unknown character encoding"),
     (b"<cib>" + b" " * (16 << 20), "larger than 16 MiB"),
 ], ids=lambda value: value[:30] if isinstance(value, str) else "bytes")
 def test_what_is_something_else_is_refused(tmp_path, text, told):
@@ -206,7 +206,7 @@ def test_a_small_file_that_means_far_too_much_ends(tmp_path):
     sets = 2 * f'<resource_set id="s" sequential="false">{members}</resource_set>'
     result = import_text(tmp_path, cib(UNIT, f'<rsc_order id="o">{sets}</rsc_order>'), "--timeout", 2)
     assert (result.returncode, result.stdout) == (FAILED, "")
-    assert "far larger than a cluster for zcsmgr needs" in result.stderr
+    assert "the CIB is too large to convert" in result.stderr
 
 
 def test_python_is_missing(tmp_path):
@@ -220,11 +220,11 @@ def test_the_output_cannot_be_written():
         result = subprocess.run([ZCSMGR, "import", LEVELS], stdout=full, stderr=subprocess.PIPE,
                                 text=True, check=False)
     assert (result.returncode, result.stderr) == (
-        FAILED, "zcsmgr: the output cannot be written, or not all of it\n")
+        FAILED, "zcsmgr: failed to write the output; the configuration is incomplete\n")
 
 
 @pytest.mark.parametrize("path, told", [
-    ("/nowhere", "No such file"), ("/tmp", "neither a file nor a pipe"), ("/dev/zero", "neither")])
+    ("/nowhere", "No such file"), ("/tmp", "not a regular file or a pipe"), ("/dev/zero", "not a regular")])
 def test_no_file(path, told):
     result = run("import", path)
     assert result.returncode == FAILED and told in result.stderr
@@ -238,7 +238,7 @@ def test_what_does_not_fit_into_the_file_is_told(tmp_path):
         long="x" * 300, **{"a.b": "1"})))
     assert 'options = { binfile = "/bin/job"; };' in result.stdout
     for name in "token", "long", "a.b":
-        assert f"its '{name}' is empty, has a line break" in " ".join(result.stderr.split())
+        assert f"parameter '{name}' is not imported: it is empty" in " ".join(result.stderr.split())
     assert SECRET not in result.stderr
 
 
@@ -269,7 +269,7 @@ def test_all_disks_of_a_service_are_one_entry_of_its_stack(tmp_path):
 
     result = disks(*(f"d{number}" for number in range(9)))
     assert '"d7"' in result.stdout and '"d8"' not in result.stdout
-    assert "d8: it is left out: a service has at most 8 DRBD resources" in " ".join(result.stderr.split())
+    assert "d8: not imported: a service is limited to 8 DRBD resources" in " ".join(result.stderr.split())
 
 
 def test_orders_in_a_circle_end(tmp_path):

@@ -18,12 +18,13 @@ HOST_LISTS = ("pcmk_host_map", "pcmk_host_list", "hostlist", "hostname")
 OWN_TIMEOUTS = {"fence_virt", "fence_xvm"}
 OFF = {"off", "poweroff"}
 FLAWS = {  # of those that do not cut the power
-    **dict.fromkeys(("external/sbd", "fence_sbd"), "only leaves a message for the node on a shared disk"),
+    **dict.fromkeys(("external/sbd", "fence_sbd"), "only writes a message for the node to a shared disk"),
     **dict.fromkeys(("fence_aws_vpc_net", "fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_mpath",
                      "fence_sanbox2", "fence_scsi"),
-                    "cuts a node off from its storage or network, and leaves it running"),
+                    "only disconnects the node from its storage or network"),
     **dict.fromkeys(("fence_compute", "fence_crosslink", "fence_dummy", "fence_evacuate",
-                     "fence_heuristics_ping", "fence_kdump", "fence_watchdog"), "switches nothing off")}
+                     "fence_heuristics_ping", "fence_kdump", "fence_watchdog"),
+                    "does not power the node off")}
 
 
 class Device(NamedTuple):
@@ -60,18 +61,18 @@ def read_device(pacemaker: Pacemaker, resource: Resource) -> Optional[Device]:
     agent = "fence_ipmilan" if resource.agent.type == IPMI_PLUGIN else resource.agent.type
     device = Device(resource, agent, find_nodes(pacemaker, resource, agent))
     if agent in FLAWS:
-        todo(resource.name, f"zcsmgr does not fence by {agent}, which {FLAWS[agent]}. Take an agent that "
-             "cuts the power, or a third vote and the watchdog (docs/third-vote.md)")
+        todo(resource.name, f"not imported: {agent} {FLAWS[agent]}. Use a power fence agent, or a third vote "
+             "with a watchdog (docs/third-vote.md)")
     elif not is_name(agent) or not agent.startswith("fence_"):
-        todo(resource.name, f"its plugin {agent} is not of the package fence-agents, whose programs zcsmgr "
-             "calls; write an entry in 'fencing' with the agent for that hardware")
+        todo(resource.name, "not imported: zcsmgr runs only agents from the package fence-agents, not the "
+             f"plugin {agent}. Add a 'fencing' entry with the agent for this hardware")
     elif not device.nodes:
-        todo(resource.name, "it does not tell which node it fences, or only nodes that are not here; write "
-             "an entry in 'fencing' for it if it is needed")
+        todo(resource.name, "not imported: the fence device is not assigned to any node of this cluster. Add "
+             "a 'fencing' entry if you need the device")
     else:
         if resource.operations:
-            differs(resource.name, "its operations had times of their own; zcsmgr asks each fence agent once "
-                    "a day, and has one timeout for it")
+            differs(resource.name, "operation intervals and timeouts are ignored. zcsmgr tests each fence "
+                    "device hourly, and has one timeout for each 'fencing' entry")
         return device
     resource.dismiss()
     return None
@@ -84,17 +85,17 @@ def options_of(device: Device, node: int, node_name: str) -> Group:
         device.take(name)
         name = IPMI_OPTIONS.get(name, name) if is_plugin else name
         if name.startswith("pcmk_delay") or name == "delay":
-            differs(about, "it waited before it fenced, so that two nodes do not switch each other off; "
-                    "zcsmgr lets the node with the service go first by itself (fencing_delay)")
+            differs(about, "the fencing delay is ignored. In a fence race, zcsmgr lets the active node fence "
+                    "first (fencing_delay)")
         elif re.match("pcmk_(?!host|reboot_action|off_action|.*_timeout)", name):
-            differs(about, f"its option '{name}' was for Pacemaker itself")
+            differs(about, f"option '{name}' is ignored: only Pacemaker uses it")
         elif name in ("", "action") or name.startswith("pcmk_") or not value or node not in nodes:
             continue
         elif is_key(name) and is_value(value) and len(options) < OPTIONS - 2:
             options[name] = value
         else:
-            todo(about, f"its option '{name}' is left out: it has a line break, is longer than 255 bytes, or "
-                 "is one too many")
+            todo(about, f"option '{name}' is not imported: it has an invalid name or a line break, is longer "
+                 "than 255 bytes, or exceeds the number of options")
     if is_plugin and device.take("interface") == "lanplus":
         options["lanplus"] = True
     usual = "port" if device.agent in ("fence_xvm", "fence_virt") else "plug"
@@ -153,12 +154,12 @@ def uses_of(pacemaker: Pacemaker, devices: List[Device], node: int) -> Iterator[
 def write_node(pacemaker: Pacemaker, uses: List[Use], node: int) -> List[Group]:
     name, off = pacemaker.nodes[node].name, [use.leaves_off for use in uses]
     if not uses:
-        todo(name, "nothing here can switch it off. If it is lost, its services wait until somebody has seen "
-             "that it is off (`zcsmgr confirm-down`); give it an entry in 'fencing', or the cluster a third "
-             "vote (docs/third-vote.md)")
+        todo(name, "no usable fence device. If the node fails, failover waits until you check that it is "
+             "powered off and run `zcsmgr confirm-down`. Add a 'fencing' entry, or a third vote "
+             "(docs/third-vote.md)")
     if any(off) and not all(off):
-        todo(name, "some of its fence devices left it off, and others did not; here it is switched on again. "
-             "If it must stay off, set power_on = false")
+        todo(name, "the node's fence devices mix the actions off and reboot. zcsmgr powers the node on again "
+             "after fencing. To leave it off, set power_on = false")
     entries = [write_device(pacemaker, use.device, node, use.level) for use in uses]
     for entry in entries:
         if all(off) and "action" not in entry:
@@ -175,21 +176,22 @@ def write_fencing(pacemaker: Pacemaker, served: Set[str]) -> List[Group]:
     entries: List[Group] = []
     for index, node in enumerate(pacemaker.nodes):
         if node.name not in served:
-            differs(node.name, "it runs no service of zcsmgr, so it is never fenced")
+            differs(node.name, "the node runs no zcsmgr service, so zcsmgr never fences it")
             continue
         uses, room = list(uses_of(pacemaker, devices, index)), min(LEVELS, ENTRIES - len(entries))
         entries += write_node(pacemaker, uses[:room], index)
         for place, use in enumerate(uses):
             unused.pop(use.device.resource.name, None)
             if place >= room:
-                todo(use.device.resource.name, f"it is left out for some nodes: zcsmgr has at most {ENTRIES} "
-                     f"entries of 'fencing', and {LEVELS} for a node")
+                todo(use.device.resource.name, "not imported for some nodes: 'fencing' is limited to "
+                     f"{ENTRIES} entries, {LEVELS} per node")
     for name, device in unused.items():
-        differs(name, "no level of the fencing topology, or no node of a service, uses it")
+        differs(name, "not imported: the fence device is in no fencing level, or fences no node that runs a "
+                "service")
         device.resource.dismiss()
     if entries and not is_true(pacemaker.properties.take("stonith-enabled") or "true"):
-        todo("stonith-enabled", "fencing was switched off there, and here it is in use; see that each agent "
-             "works (`zcsmgr check`), or remove 'fencing'")
+        todo("stonith-enabled", "fencing was disabled in Pacemaker, but is enabled in this configuration. "
+             "Test the fence devices with `zcsmgr check`, or remove 'fencing'")
     return entries
 
 
@@ -199,8 +201,8 @@ def has_watchdog(pacemaker: Pacemaker) -> bool:
     has_sbd = any("sbd" in one.agent.type for one in pacemaker.resources)
     if not has_sbd and not (timeout and seconds_of(timeout)):
         return False
-    todo("SBD", "it reset nodes by their watchdog; zcsmgr does that itself (watchdog), if the cluster has a "
-         "third vote (docs/third-vote.md). Only one program can have the watchdog, and sbd ends only with "
-         "Corosync: when Pacemaker has ended on all nodes, `systemctl disable sbd` and `systemctl restart "
+    todo("SBD", "zcsmgr replaces SBD with its own self-fencing (watchdog), which needs a third vote "
+         "(docs/third-vote.md). Only one program can open the watchdog, and sbd stops only with Corosync. "
+         "After stopping Pacemaker on all nodes, run `systemctl disable sbd` and `systemctl restart "
          "corosync`")
     return True

@@ -15,30 +15,30 @@ CLASSES = {"ocf": "ocf", "systemd": "systemd", "lsb": "systemd", "service": "sys
 
 OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that are there for Pacemaker, or do not work without it
     **dict.fromkeys(("ping", "pingd"), (
-        differs, "it measured which node reaches other machines. zcsmgr moves a service whose interface has "
-        "lost the carrier (carrier_grace), and tells of clients that get no answer")),
+        differs, "connectivity monitor is not imported. zcsmgr moves a service when its interface loses "
+        "carrier (carrier_grace), and reports clients that get no answer")),
     **dict.fromkeys(("SysInfo", "HealthCPU", "HealthSMART", "NodeUtilization", "ethmonitor", "lxd-info",
                      "machine-info", "openstack-info", "ovsmonitor", "storage-mon"), (
-        differs, "it measured the nodes for Pacemaker; zcsmgr does not move a service for that")),
+        differs, "node monitor is not imported. zcsmgr does not move services based on node attributes")),
     **dict.fromkeys(("azure-events", "azure-events-az", "openstack-cinder-volume", "openstack-floating-ip",
                      "openstack-virtual-ip", "rabbitmq-cluster"), (
-        todo, "its agent needs tools of Pacemaker; let a systemd unit do its work, and put that into the "
+        todo, "not imported: the agent needs Pacemaker's tools. Replace it with a systemd unit in the "
         "stack")),
     **dict.fromkeys(("controld", "o2cb", "clvm", "lvmlockd"), (
-        todo, "it served cluster file systems, which several nodes mount at once; in zcsmgr one node has the "
-        "disk: take ext4 or xfs, and leave this out")),
-    "ClusterMon": (todo, "it called a program at each event; `zcsmgr monitor --json` tells all changes to a "
-                   "program that you start"),
-    "remote": (todo, "it made a machine without Corosync run resources; zcsmgr has no remote nodes: make the "
-               "machine a node of Corosync, or leave its services outside of the cluster"),
+        todo, "not imported: zcsmgr mounts a disk on one node only, and does not support cluster file "
+        "systems. Use ext4 or xfs")),
+    "ClusterMon": (todo, "ClusterMon is not imported. To act on events, pipe `zcsmgr monitor --json` into "
+                   "your program"),
+    "remote": (todo, "not imported: zcsmgr has no remote nodes. Make the machine a Corosync node, or run its "
+               "services outside the cluster"),
 }
 SPREAD = {  # over several nodes
-    "bundle": "it ran in containers that Pacemaker made; let a systemd unit run the container (`podman "
-              "generate systemd`), and put { type = \"systemd\"; unit = \"...\"; } into a stack",
-    "master": "it ran on several nodes, one of them promoted; zcsmgr promotes only DRBD: put its data on a "
-              "DRBD disk and run it in that service, or let it replicate and fail over by its own means",
-    "clone": "it ran on every node at once; in zcsmgr a service runs on one node: let systemd start it at "
-             "boot on each node (`systemctl enable`)",
+    "bundle": "bundles are not supported. Run the container from a systemd unit (`podman generate systemd`), "
+              "and add { type = \"systemd\"; unit = \"...\"; } to a stack",
+    "master": "promotable clones are supported only for DRBD. Put the data on DRBD and run the resource in "
+              "the same service, or use the application's own replication and failover",
+    "clone": "clones are not supported: a service runs on one node. Start the resource at boot on each node "
+             "instead (`systemctl enable`)",
 }
 
 
@@ -63,11 +63,11 @@ def type_of(resource: Resource) -> Optional[str]:
     elif spread:
         todo(resource.name, spread)
     elif standard not in CLASSES or not name:
-        todo(resource.name, f"zcsmgr has nothing for its class '{standard}'; write a systemd unit for it, "
-             "and put that into the stack")
+        todo(resource.name, f"resource class '{standard}' is not supported. Write a systemd unit, and add it "
+             "to the stack")
     elif re.search(r"\.(socket|timer|path|mount|automount|swap|slice)$", name):
-        todo(resource.name, "zcsmgr runs services and targets of systemd; put the service that this unit "
-             "starts into the stack, or a filesystem for a mount")
+        todo(resource.name, "only systemd services and targets are supported. Add the service that this unit "
+             "starts to the stack, or a filesystem resource for a mount")
     else:
         return found or ("zimbra" if is_zimbra(resource) else CLASSES[standard])
     return None

@@ -51,8 +51,8 @@ class Parts:
     def add(self, resource: Resource) -> None:
         kind = type_of(resource)
         if kind is not None and len(self.parts) == SERVICES * RESOURCES:
-            todo(resource.name, f"it is left out: there are more resources than {SERVICES} services of "
-                 "zcsmgr can have")
+            todo(resource.name, f"not imported: too many resources (the limit is {SERVICES} services of "
+                 f"{RESOURCES} resources)")
             kind = None
         if kind is None:
             resource.dismiss()
@@ -82,29 +82,28 @@ class Parts:
             if missing in self.within:
                 yield relation, self.within[relation.first][-1], self.within[relation.then][0]
             elif missing in self.names:
-                todo(relation.name, f"this constraint ties '{there}' to '{missing}', which is not in a stack "
-                     f"of zcsmgr; see whether '{there}' can do without")
+                todo(relation.name, f"the constraint ties '{there}' to '{missing}', which was not imported. "
+                     f"Check that '{there}' works without '{missing}'")
             else:
-                differs(relation.name, f"this constraint names '{missing}', which is no resource, so it had "
-                        "no effect")
+                differs(relation.name, f"the constraint had no effect: resource '{missing}' does not exist")
 
     def colocate(self, relation: Relation, first: Part, then: Part) -> None:
         # What needs the disk cannot run without it, whatever the score.
         if relation.score >= INFINITY or relation.score >= 0 and "drbd" in (first.type, then.type):
             self.join(first, then)
         elif relation.score < 0:
-            todo(relation.name, f"it kept '{relation.then}' and '{relation.first}' on different nodes; "
-                 "zcsmgr does not. Give their services 'nodes' in different orders: then they are apart as "
-                 "long as both nodes are there")
+            todo(relation.name, f"anti-colocation of '{relation.then}' and '{relation.first}' is not "
+                 "supported. List 'nodes' in a different order for each service, to keep them apart while "
+                 "both nodes are online")
         elif relation.score > 0:
-            todo(relation.name, f"'{relation.then}' was preferably where '{relation.first}' is, but not "
-                 "always; here they are services of their own if nothing else ties them: put them into one "
-                 "stack if they must be together")
+            todo(relation.name, f"optional colocation of '{relation.then}' with '{relation.first}' is not "
+                 "supported. They become separate services unless another constraint ties them. If they must "
+                 "run together, put them in one stack")
 
     def order(self, relation: Relation, first: Part, then: Part) -> None:
         if then.type == "drbd":
-            differs(relation.name, f"'{relation.first}' came before the disk '{relation.then}'; in zcsmgr "
-                    "the disk always comes first")
+            differs(relation.name, f"the constraint starts '{relation.first}' before the DRBD resource "
+                    f"'{relation.then}'. zcsmgr always starts DRBD first")
         elif then is not first:
             then.after.add(first)
         # Somebody has forgotten the colocation, without which this works by luck.
@@ -122,9 +121,9 @@ def divide(pacemaker: Pacemaker) -> List[List[Part]]:
         parts.order(*sides)
     for relation, first, then in orders:
         if relation.score and first.service != then.service:
-            todo(relation.name, f"'{relation.then}' started only after '{relation.first}', maybe on another "
-                 "node; here they are services of their own, which do not wait for each other: put them into "
-                 "one stack if they must")
+            todo(relation.name, f"the constraint starts '{relation.then}' after '{relation.first}', but they "
+                 "become separate services, which start independently. If the order matters, put them in one "
+                 "stack")
     services: Dict[int, List[Part]] = {}
     for part in parts.parts:
         services.setdefault(part.service, []).append(part)

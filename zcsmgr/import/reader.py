@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element
 from notes import Say, differs, todo
 from pacemaker import (ALL_NODES, INFINITY, Agent, Level, Location, Node, Nodes, Operation, Pacemaker,
                        Relation, Resource, Settings, is_true, number_of, score_of)
-from source import TAKE_IT, Refusal
+from source import EXPORT_HINT, Refusal
 
 KINDS = ("primitive", "group", "clone", "master", "bundle")
 COMPARISONS: Dict[Optional[str], Callable[[Any, Any], bool]] = {
@@ -20,12 +20,11 @@ UNDERSTOOD = (  # the attributes of constraints
 SECTIONS = ("nodes", "resources", "constraints", "fencing-topology", "crm_config", "rsc_defaults",
             "op_defaults")
 OTHER_SECTIONS: Dict[str, Tuple[Say, str]] = {
-    "acls": (todo, "they said who may see and change the cluster; in zcsmgr members of the group zcsadm may "
-             "command it, and those of zcsview may look: add your users to them"),
-    "alerts": (todo, "they called programs at each event; zcsmgr calls yours for what needs attention, but "
-               "tells them in its own way: see 'alerts' in `man zcsmgr.conf`"),
-    "tags": (differs, "they were names for several resources; zcsmgr needs none, but a constraint that is by "
-             "such a name is listed, too"),
+    "acls": (todo, "ACLs are not imported. Add your users to the group zcsadm (full control) or zcsview "
+             "(read-only)"),
+    "alerts": (todo, "alert agents are not imported. zcsmgr also runs alert commands, but with a different "
+               "interface: see 'alerts' in `man zcsmgr.conf`"),
+    "tags": (differs, "tags are not imported. A constraint that uses a tag is listed separately"),
 }
 
 
@@ -57,7 +56,7 @@ class Reader:
         """Another one of its kind, if it refers to that."""
         name = element.get("id-ref")
         if name is not None and (element.tag, name) not in self.named:
-            todo(name, "something refers to this, which is not there; look at what it was")
+            todo(name, "an id-ref points to this id, which does not exist. Check what is missing")
         return self.named.get((element.tag, name), element) if name is not None else element
 
     # ---- settings, and rules for them ----------------------------------------------------------
@@ -69,9 +68,8 @@ class Reader:
             rule = one.find("rule")
             nodes = ALL_NODES if rule is None else self.judge(self.meant(rule))
             if nodes is None:
-                todo(about, "some of its settings held only under a rule about times, kinds of resources or "
-                     "measured values, and are left out: look at the rules in it, and set by hand what must "
-                     "be so now")
+                todo(about, "settings under a rule on dates, resource types or transient node attributes are "
+                     "not imported. Review the rules, and set the values that you need by hand")
                 continue
             for pair in one.findall("nvpair"):
                 meant = self.meant(pair)
@@ -103,14 +101,13 @@ class Reader:
     def read_node(self, element: Element) -> None:
         name = element.get("uname", element.get("id", ""))
         if element.get("type") == "remote":
-            todo(name, "it is a remote node, which runs resources without Corosync; zcsmgr has none: make it "
-                 "a node of Corosync, or leave its services outside of the cluster")
+            todo(name, "remote nodes are not supported. Make the machine a Corosync node, or run its "
+                 "services outside the cluster")
             return
         self.pacemaker.nodes.append(Node(name, Settings()))
         self.read_settings(self.pacemaker.nodes[-1].attributes, element, "instance_attributes", name)
         if element.find("utilization") is not None:
-            differs(name, "it tells how much it can carry (utilization); in zcsmgr each node can carry all "
-                    "of its services")
+            differs(name, "utilization is ignored. zcsmgr assumes that each node can run all of its services")
 
     def read_level(self, element: Element) -> None:
         attribute, value = element.get("target-attribute", ""), element.get("target-value", "")
@@ -122,8 +119,8 @@ class Reader:
             self.pacemaker.levels.append(Level(int(number_of(element.get("index", "1"))), nodes, devices))
         else:
             todo(element.get("id", element.tag),
-                 "this level of fencing is for nodes that are not known here, or named by a pattern; give "
-                 "their entries in 'fencing' the right 'level' by hand")
+                 "the fencing level targets an unknown node or a pattern. Set 'level' in the 'fencing' "
+                 "entries by hand")
 
     # ---- resources -----------------------------------------------------------------------------
 
@@ -139,7 +136,7 @@ class Reader:
             for source in sources:
                 self.read_resource(resource, source)
             if template is None and "template" in element.keys():
-                todo(resource.name, "its template is missing, so what it was is not known")
+                todo(resource.name, "the resource template is missing, so the resource agent is unknown")
             self.read_resources(element, resource)
 
     def read_resource(self, resource: Resource, element: Element) -> None:
@@ -157,8 +154,8 @@ class Reader:
             if (one.get("name", ""), settings.take("role")) not in known:
                 resource.operations.append(Operation(one.get("name", ""), settings))
         if element.find("utilization") is not None:
-            differs(resource.name, "it tells how much it needs of a node (utilization); in zcsmgr each node "
-                    "can carry all of its services")
+            differs(resource.name, "utilization is ignored. zcsmgr assumes that each node can run all of its "
+                    "services")
 
     # ---- constraints ---------------------------------------------------------------------------
 
@@ -166,8 +163,8 @@ class Reader:
         name = element.get("id", element.tag)
         for attribute in element.keys():
             if attribute not in UNDERSTOOD:
-                todo(name, f"its '{attribute}' has no counterpart in zcsmgr.conf, and the constraint is "
-                     "taken without it; see whether that is right")
+                todo(name, f"attribute '{attribute}' has no equivalent in zcsmgr.conf. Check that the "
+                     "constraint is still correct without it")
         if element.tag == "rsc_location":
             self.read_location(element, name)
         elif element.tag == "rsc_order":
@@ -178,16 +175,16 @@ class Reader:
                 score_of(element.get("score", "INFINITY")),
                 is_promoted(element.get("rsc-role"), element.get("with-rsc-role")))))
         elif element.tag == "rsc_ticket":
-            todo(name, "by this ticket only one of several clusters ran "
-                 f"'{element.get('rsc', 'a set of resources')}'; zcsmgr knows no other clusters. Keep the "
-                 "service stopped where it must not run (`zcsmgr stop`), or make one cluster of all nodes")
+            todo(name, "tickets are not supported: zcsmgr cannot keep "
+                 f"'{element.get('rsc', 'a set of resources')}' from running in several clusters at once. "
+                 "Stop the service where it must not run (`zcsmgr stop`), or join all nodes into one cluster")
         else:
-            todo(name, f"this kind of constraint ({element.tag}) is unknown here; look at what it was for")
+            todo(name, f"unknown constraint type {element.tag}. Check whether you need it")
 
     def read_location(self, element: Element, name: str) -> None:
         if name.startswith("drbd-fence-by-handler-"):
-            differs(name, "DRBD's handler for Pacemaker has kept an old copy from being used; zcsmgr sees "
-                    "for itself which copies are current")
+            differs(name, "the constraint from DRBD's fence-peer handler is not imported. zcsmgr determines "
+                    "by itself which replicas are up to date")
             return
         found: List[Tuple[Nodes, str]] = []
         wanted = element.get("node")
@@ -196,15 +193,15 @@ class Reader:
                               if node.name.lower() == wanted.lower())
             found.append((nodes, element.get("score", "0")))
             if not nodes:
-                differs(name, f"it is about the node '{wanted}', which is no node of Corosync here")
+                differs(name, f"the constraint is ignored: '{wanted}' is not a Corosync node of this cluster")
         for rule in map(self.meant, element.findall("rule")):
             judged = self.judge(rule)
             if judged is not None:
                 found.append((judged, rule.get("score", "0")))
             else:
-                todo(name, "its rule is about times or measured values, as of an agent that pings. zcsmgr "
-                     "moves a service when its interface has lost the carrier (carrier_grace), or when it "
-                     "fails; anything else must be watched from outside, and answered by `zcsmgr move`")
+                todo(name, "rules on dates or transient node attributes (such as pingd) are not supported. "
+                     "zcsmgr moves a service when it fails or its interface loses carrier (carrier_grace). "
+                     "Monitor other conditions externally, and run `zcsmgr move`")
         resources = [element.get("rsc"), *(one.get("id") for one in element.iter("resource_ref"))]
         self.pacemaker.locations += [Location(name, resource, nodes, score_of(score))
                                      for nodes, score in found for resource in resources if resource]
@@ -212,11 +209,11 @@ class Reader:
     def read_order(self, element: Element, name: str) -> None:
         action = element.get("first-action", "start")
         if action in ("stop", "demote"):
-            todo(name, "it is an order for stopping; zcsmgr stops a stack in reverse order, and has no other "
-                 "one")
+            todo(name, "ordering constraints for stop or demote are not supported. zcsmgr always stops a "
+                 "stack in reverse start order")
             return
         if not is_true(element.get("symmetrical", "true")):
-            differs(name, "it was for starting only; zcsmgr stops a stack in reverse order, too")
+            differs(name, "symmetrical=false is ignored. zcsmgr always stops a stack in reverse start order")
         # The score is the older spelling.
         mandatory = element.get("kind", "Mandatory").lower() == "mandatory" and \
             score_of(element.get("score", "INFINITY")) > 0
@@ -243,8 +240,7 @@ class Reader:
 def read_configuration(root: Element) -> Pacemaker:
     sections = root.find("configuration")
     if root.tag != "cib" or sections is None:
-        raise Refusal("it is XML, but not the whole configuration of a cluster, which is a <cib> with a "
-                      f"<configuration>; {TAKE_IT}")
+        raise Refusal(f"the XML is not a complete CIB (<cib> with <configuration>). {EXPORT_HINT}")
     reader = Reader(root)
     pacemaker = reader.pacemaker
     # The nodes come first, since rules are judged for them.
@@ -262,6 +258,6 @@ def read_configuration(root: Element) -> Pacemaker:
     for section in sections:
         if len(section) and section.tag not in SECTIONS:
             say, text = OTHER_SECTIONS.get(section.tag, (
-                todo, "this part of the configuration is unknown here; look at what it was for"))
+                todo, "unknown CIB section. Check whether you need it"))
             say(section.tag, text)
     return pacemaker

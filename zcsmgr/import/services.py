@@ -9,8 +9,8 @@ from parts import Part, divide
 from stack import Entry, add_to_disk, add_to_stack
 
 DAY = 86400
-NO_SOURCE = ("connections to the outside left from its address, which is in no stack with it; set source = "
-             "true where that address is")
+NO_SOURCE = ("not imported: the source address is not a VIP of the same service. Set source = true in the "
+             "stack that has this VIP")
 
 
 def choose_name(parts: List[Part], taken: Set[str]) -> str:
@@ -42,8 +42,8 @@ class Service:
         liked: Dict[int, List[int]] = {node: [] for node in range(len(self.pacemaker.nodes))}
         for name, resource, nodes, score in self.pacemaker.locations:
             if resource in names and nodes and name.startswith("cli-"):
-                todo(name, f"it was left by a command that moved or banned '{resource}', and is not taken "
-                     "over; if a node must not run the service, remove that from its 'nodes'")
+                todo(name, f"not imported: a move or ban of '{resource}' left this constraint behind. If a "
+                     "node must not run the service, remove the node from 'nodes'")
             elif resource in names:
                 for node in nodes:
                     liked[node].append(score)
@@ -55,11 +55,12 @@ class Service:
         self.conf["nodes"] = [name for name in names[:NODES] if is_name(name)]
         for name in names:
             if name not in self.conf["nodes"]:
-                todo(name, f"it is left out of 'nodes' of '{self.name}': zcsmgr takes 8 nodes, whose names "
-                     "have letters, digits, '-', '_' and '.'")
+                todo(name, f"omitted from 'nodes' of '{self.name}': the limit is 8 nodes, with names of "
+                     "letters, digits, '-', '_' and '.'")
         if not self.conf["nodes"]:
             self.conf["nodes"] = ["node1", "node2"]
-            todo(self.name, "the file names no node that may run it; correct its 'nodes'")
+            todo(self.name, "the CIB has no node that may run the service. Replace the placeholders in "
+                 "'nodes'")
 
     def add_stack(self, nodes: List[int]) -> None:
         stack = self.conf["stack"] = []
@@ -71,8 +72,8 @@ class Service:
                 add_to_disk(disk, Entry(self.pacemaker, part.resource, part.type, nodes))
                 continue
             if len(stack) == RESOURCES:
-                todo(part.resource.name, "it is left out, since a stack of zcsmgr has at most 8 resources; "
-                     "start several programs by one systemd unit, or make two services")
+                todo(part.resource.name, "not imported: a stack is limited to 8 resources. Start several "
+                     "programs from one systemd unit, or split the service in two")
             else:
                 add_to_stack(stack, Entry(self.pacemaker, part.resource, part.type, nodes))
                 continue
@@ -87,8 +88,8 @@ class Service:
             if ":" not in own and wanted in (None, own):
                 entry["source"] = True
                 if part.type == "zimbra":
-                    differs(self.name, "connections to the outside leave from its first address (source = "
-                            "true), so that other mail servers see the address that SPF and PTR records name")
+                    differs(self.name, "outgoing connections use the first IPv4 VIP (source = true), so that "
+                            "other mail servers see the address in your SPF and PTR records")
                 return
         if wanted:
             todo(part.resource.name, NO_SOURCE)
@@ -99,16 +100,15 @@ class Service:
         threshold = min((one for one in thresholds if one > 0), default=INFINITY)
         window = min((one for one in windows if one > 0), default=None)
         if threshold == INFINITY:
-            differs(self.name, "what failed was started again on its node, however often; here it moves to "
-                    "another node if it fails twice within 10 minutes (restart)")
+            differs(self.name, "without migration-threshold, Pacemaker restarted a failed resource "
+                    "indefinitely. zcsmgr moves the service after two failures within 10 minutes (restart)")
             return
         if threshold > 11:
-            differs(self.name, f"it moved after {threshold} failures (migration-threshold); zcsmgr allows at "
-                    "most 10 restarts")
+            differs(self.name, f"migration-threshold was {threshold}, but zcsmgr allows at most 10 restarts")
         if window is None and threshold > 1:
             window = DAY
-            differs(self.name, "failures counted until somebody cleaned them up; here they count for a day "
-                    "(restart.window)")
+            differs(self.name, "without failure-timeout, failures counted until a cleanup. In zcsmgr they "
+                    "expire after a day (restart.window)")
         self.conf["restart"] = {"limit": min(threshold - 1, 10)}
         if window is not None:
             self.conf["restart"]["window"] = max(10, min(DAY, window))
@@ -119,11 +119,12 @@ class Service:
         stopped = {name for name, role in self.metas("target-role").items() if role.lower() == "stopped"}
         for name in (part.resource.name for part in self.parts):
             if name in unmanaged:
-                todo(name, "Pacemaker left it alone (is-managed, maintenance). zcsmgr does so with a whole "
-                     f"service: `zcsmgr maintenance on {self.name}`")
+                todo(name, "the resource was unmanaged (is-managed, maintenance). zcsmgr has maintenance "
+                     f"mode only for a whole service: `zcsmgr maintenance on {self.name}`")
             if name in stopped:
-                todo(name, "it was stopped (target-role), and here it is started with its service; take it "
-                     f"out of the stack, or give `zcsmgr stop {self.name}` as soon as the daemons run")
+                todo(name, "the resource was stopped (target-role), but zcsmgr will start it with its "
+                     f"service. Remove it from the stack, or run `zcsmgr stop {self.name}` as soon as the "
+                     "daemons are up")
 
     def write(self) -> Group:
         scores = self.scores()
@@ -151,7 +152,7 @@ def write_services(pacemaker: Pacemaker) -> List[Group]:
         if len(services) < SERVICES:
             services.append(Service(pacemaker, parts, name).write())
             continue
-        todo(name, f"it is left out, since zcsmgr has at most {SERVICES} services; put some into one stack")
+        todo(name, f"not imported: the limit is {SERVICES} services. Merge some services into one stack")
         for part in parts:
             part.resource.dismiss()
     return services

@@ -14,18 +14,18 @@ NOT_FOUND = 127  # what a shell says of a missing program
 
 DONE, REFUSED, FAILED, NO_DAEMON, TIMEOUT = 0, 1, 2, 4, 5  # as enum cli_exit
 
-TAKE_IT = "`cibadmin --query > FILE` writes it"
+EXPORT_HINT = "Export the CIB with `cibadmin --query > FILE`"
 CUT_OFF = (expat.errors.XML_ERROR_NO_ELEMENTS, expat.errors.XML_ERROR_UNCLOSED_TOKEN,
            expat.errors.XML_ERROR_PARTIAL_CHAR, expat.errors.XML_ERROR_UNCLOSED_CDATA_SECTION)
 OTHERS: Dict[Tuple[bytes, ...], str] = {  # by how they begin
-    (b"BZh",): "it is compressed; `bzip2 -dc FILE | zcsmgr import -` reads it",
-    (b"\x1f\x8b",): "it is compressed; `gzip -dc FILE | zcsmgr import -` reads it",
-    (b"\xfd7zXZ",): "it is compressed; `xz -dc FILE | zcsmgr import -` reads it",
-    (b"PK\x03",): "it is an archive; unpack it, and give the file cib.xml in it",
-    (b"Cluster Name:",): "it is the output of `pcs config`, which leaves things out; wanted is the XML: `pcs "
-                         "cluster cib > FILE` writes it",
-    (b"node ", b"primitive ", b"property "): "it is the text of `crm configure show`; wanted is the XML: "
-                                             f"{TAKE_IT}",
+    (b"BZh",): "the file is compressed. Run `bzip2 -dc FILE | zcsmgr import -`",
+    (b"\x1f\x8b",): "the file is compressed. Run `gzip -dc FILE | zcsmgr import -`",
+    (b"\xfd7zXZ",): "the file is compressed. Run `xz -dc FILE | zcsmgr import -`",
+    (b"PK\x03",): "the file is a zip archive. Unpack it, and import its cib.xml",
+    (b"Cluster Name:",): "the input is from `pcs config`, which is incomplete. Export the CIB as XML with "
+                         "`pcs cluster cib > FILE`",
+    (b"node ", b"primitive ", b"property "): "the input is from `crm configure show`, not XML. "
+                                             f"{EXPORT_HINT}",
 }
 
 
@@ -43,28 +43,28 @@ def ask_cluster() -> bytes:
         tool = subprocess.run(["cibadmin", "--query"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.DEVNULL)
     except TimeoutError:
-        raise Refusal(f"Pacemaker does not answer; {TAKE_IT} on a node where it does, or take "
+        raise Refusal(f"Pacemaker is not responding. {EXPORT_HINT} on another node, or import "
                       "/var/lib/pacemaker/cib/cib.xml", TIMEOUT)
     except OSError:
         tool = subprocess.CompletedProcess([], NOT_FOUND)
     if tool.returncode == NOT_FOUND:
-        raise Refusal("there is no cibadmin here, which belongs to Pacemaker; run this on a node of the "
-                      f"cluster, or give the file that {TAKE_IT} there")
+        raise Refusal("Pacemaker's cibadmin is not installed. Run `zcsmgr import` on a cluster node, or "
+                      "import the file that `cibadmin --query > FILE` writes there")
     if tool.returncode:
-        raise Refusal("Pacemaker does not run here, or does not let you read it; run this as root on a node "
-                      "where it runs, or take /var/lib/pacemaker/cib/cib.xml", NO_DAEMON)
+        raise Refusal("Pacemaker is not running, or denied access. Run `zcsmgr import` as root on a node "
+                      "where Pacemaker is running, or import /var/lib/pacemaker/cib/cib.xml", NO_DAEMON)
     return tool.stdout
 
 
 def read_file(path: str) -> bytes:
     try:
         if path != "-" and stat.S_IFMT(os.stat(path).st_mode) not in (stat.S_IFREG, stat.S_IFIFO):
-            raise Refusal(f"it is neither a file nor a pipe; {TAKE_IT}")  # to open a device may have effects
+            raise Refusal(f"not a regular file or a pipe. {EXPORT_HINT}")  # to open a device may have effects
         with open(0 if path == "-" else path, "rb") as stream:
             return stream.read(SIZE + 1)
     except TimeoutError:
-        raise Refusal("nothing more has come, and it has not ended; look at the command that writes it, or "
-                      "give it longer by --timeout", TIMEOUT)
+        raise Refusal("timed out waiting for the end of the input. Check the command that writes it, or "
+                      "raise --timeout", TIMEOUT)
     except OSError as error:
         raise Refusal(str(error.strerror))
 
@@ -75,16 +75,16 @@ def refuse_others(text: bytes) -> None:
     begin = begin.lstrip()
     what = next((what for marks, what in OTHERS.items() if begin.startswith(marks)), None)
     if len(text) > SIZE:
-        what = "it is larger than 16 MiB, which no cluster for zcsmgr needs; is it the right file?"
+        what = "the input is larger than 16 MiB. Check that this is the right file"
     elif not begin:
-        what = f"it is empty; {TAKE_IT}"
+        what = f"the input is empty. {EXPORT_HINT}"
     elif text[257:262] == b"ustar":
-        what = "it is an archive; unpack it by `tar -xf FILE`, and give the file cib.xml in it"
+        what = "the file is a tar archive. Unpack it with `tar -xf FILE`, and import its cib.xml"
     elif not what and not text.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         if b"\0" in text:
-            what = f"it is no text, or UTF-16; {TAKE_IT} anew"
+            what = f"the input is binary, or UTF-16 without a byte order mark. {EXPORT_HINT}"
         elif not begin.startswith(b"<"):
-            what = f"it is no XML; {TAKE_IT}"
+            what = f"the input is not XML. {EXPORT_HINT}"
     if what:
         raise Refusal(what)
 
@@ -97,9 +97,9 @@ class Builder(TreeBuilder):
         self.elements += 1
         self.depth += 1
         if self.elements > ELEMENTS:
-            raise Refusal(f"it has more than {ELEMENTS} elements, which no cluster for zcsmgr has")
+            raise Refusal(f"the XML has more than {ELEMENTS} elements, too many for a zcsmgr cluster")
         if self.depth > DEPTH:
-            raise Refusal(f"its elements nest deeper than {DEPTH}, which Pacemaker's do not")
+            raise Refusal(f"the XML is nested deeper than {DEPTH} levels, so it is not a CIB")
         return super().start(tag, attributes)
 
     def end(self, tag: str) -> Element:
@@ -107,7 +107,7 @@ class Builder(TreeBuilder):
         return super().end(tag)
 
     def doctype(self, *_: str) -> None:
-        raise Refusal("it has a DOCTYPE, which Pacemaker never writes")
+        raise Refusal("the XML has a DOCTYPE, which Pacemaker never writes")
 
 
 def parse(text: bytes) -> Element:
@@ -119,10 +119,10 @@ def parse(text: bytes) -> Element:
     except ParseError as error:
         why = expat.ErrorString(error.code)
         if why in CUT_OFF:
-            why = "it ends in the middle: take it again, whole"
+            why = "the XML is truncated. Export the CIB again"
         raise Refusal(f"line {error.position[0]}: {why}")
     except (LookupError, ValueError):
-        raise Refusal(f"it is in an encoding that is not known here; {TAKE_IT} in UTF-8")
+        raise Refusal(f"unknown character encoding. {EXPORT_HINT}, which writes UTF-8")
 
 
 def read(file: Optional[str]) -> Element:

@@ -59,15 +59,15 @@ class Entry:
         if not values:
             return
         if not is_key(key) or not all(map(is_value, values)):
-            todo(self.resource.name, f"its '{parameter}' is empty, has a line break, is longer than 255 "
-                 "bytes or has a name that zcsmgr.conf cannot have, and is left out")
+            todo(self.resource.name, f"parameter '{parameter}' is not imported: it is empty, has an invalid "
+                 "name or a line break, or is longer than 255 bytes")
             return
         group[key] = values[0]
         if len(set(found)) > 1 and len(values) == len(names) and all(map(is_key, names)):
             group[key] = dict(zip(names, values))
         elif len(set(found)) > 1:
-            todo(self.resource.name, f"its '{parameter}' was not the same on all nodes, and cannot be "
-                 f"written so; correct '{key}'")
+            todo(self.resource.name, f"parameter '{parameter}' differs between nodes in a way that "
+                 f"zcsmgr.conf cannot express. Correct '{key}'")
 
     def add_settings(self) -> None:
         for key, parameters, example, convert in SETTINGS.get(self.kind, []):
@@ -77,8 +77,8 @@ class Entry:
             if example and key not in self.conf:
                 self.conf[key] = example
                 if self.kind != "zimbra":
-                    todo(self.resource.name, f"Pacemaker's configuration does not tell its '{key}'; correct "
-                         f"{key} = \"{example}\"")
+                    todo(self.resource.name, f"the CIB has no usable value for '{key}'. Replace the "
+                         f"placeholder {key} = \"{example}\"")
 
     def add_ip(self) -> None:
         parameters, node = self.resource.parameters, self.nodes[0]
@@ -93,8 +93,8 @@ class Entry:
             self.conf["ip"] = ipaddress.ip_interface(f"{address}/{length}").with_prefixlen
         except ValueError:
             self.conf["ip"] = f"{address}/{64 if ':' in address else 24}"
-            todo(self.resource.name, "Pacemaker's configuration does not tell the length of its network's "
-                 "prefix; `ip address` shows it on a node: correct it in 'ip'")
+            todo(self.resource.name, "the CIB has no valid prefix length for the VIP. Look it up with `ip "
+                 "address` on a node, and correct 'ip'")
         if network and parameters.take("nic", node) is None:
             self.conf["interface"] = network.interface
 
@@ -103,7 +103,7 @@ class Entry:
         self.conf["unit"] = name if name.endswith((".service", ".target")) else f"{name}.service"
         if standard != "systemd":
             differs(self.resource.name,
-                    f"it was run by its script in /etc/init.d; systemd makes the unit {name}.service of that")
+                    f"the script in /etc/init.d now runs as the systemd unit {name}.service")
 
     def add_agent(self) -> None:
         self.conf["agent"] = f"{self.resource.agent.provider}:{self.resource.agent.type}"
@@ -132,18 +132,18 @@ class Entry:
         for (key, seconds), default in zip(times.items(), DEFAULTS[self.kind]):
             possible = max(1, min(LONGEST[key], seconds))
             if seconds > 0 and possible != seconds:
-                differs(about, f"its '{key}' was {seconds:.10g} s, and is now the nearest that zcsmgr can "
-                        f"do: {possible:.10g} s")
+                differs(about, f"'{key}' of {seconds:.10g} s is out of range, and was changed to "
+                        f"{possible:.10g} s")
             if seconds > 0 and possible != default:
                 self.conf[key] = possible
         if depth > 0 and self.kind == "ocf":
             self.conf["depth"] = min(100, int(depth))
         if monitors and not is_asked:
-            differs(about, "it was asked again and again for its state (monitor); zcsmgr hears from the "
-                    "system when it changes")
+            differs(about, "the monitor operation is not needed. zcsmgr is notified when the resource "
+                    "changes state")
         elif monitors > 1:
-            differs(about, "it had several monitors; zcsmgr has one a resource, and the most thorough one "
-                    "stays, with its interval")
+            differs(about, "zcsmgr has one monitor per resource. The most thorough monitor operation was "
+                    "kept, with its interval")
 
 
 def add_to_stack(stack: List[Group], entry: Entry) -> None:
@@ -169,8 +169,8 @@ def add_to_disk(disk: Group, entry: Entry) -> None:
     first, name = disk["resource"], entry.conf["resource"]
     names = [*(first if isinstance(first, list) else [first]), name]
     if len(names) > DISKS or not all(isinstance(one, str) for one in names):
-        todo(entry.resource.name, f"it is left out: a service has at most {DISKS} DRBD resources, which are "
-             "called the same on all nodes")
+        todo(entry.resource.name, f"not imported: a service is limited to {DISKS} DRBD resources, each with "
+             "the same name on all nodes")
         return
     disk["resource"] = names
     for key, default in zip(LONGEST, DEFAULTS["drbd"]):
