@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Included by packaging/package.cmake. What other systems need to watch zcsmgr.
+# Included by packaging/package.cmake. Files for monitoring systems.
 set(monitoring ${CMAKE_BINARY_DIR}/monitoring)
 
-# One template for each way in which Zabbix can ask a node. They differ in the item that asks, its macros,
+# One template for each way in which Zabbix can query a node. They differ in the master item, its macros,
 # and the first digits of all uuids.
 function(zcsmgr_zabbix_template FILE NAME ID KEY REQUEST MACROS)
 	configure_file(monitoring/zabbix.yaml.in ${monitoring}/${FILE} @ONLY)
@@ -15,9 +15,9 @@ zcsmgr_zabbix_template(zabbix-http.yaml "zcsmgr by HTTP" a8a91d7c zcsmgr.metrics
           username: '{$ZCSMGR.USER}'
           password: '{$ZCSMGR.PASSWORD}']]
 [[macros:
-        - { macro: '{$ZCSMGR.SCHEME}', value: http, description: 'https, if zcsmgr-web has a certificate' }
+        - { macro: '{$ZCSMGR.SCHEME}', value: http, description: 'Set to https if zcsmgr-web has a certificate' }
         - { macro: '{$ZCSMGR.PORT}', value: '7632' }
-        - { macro: '{$ZCSMGR.USER}', description: 'If zcsmgr-web wants a password' }
+        - { macro: '{$ZCSMGR.USER}', description: 'User name, if zcsmgr-web runs with --password' }
         - { macro: '{$ZCSMGR.PASSWORD}', type: SECRET_TEXT }]])
 zcsmgr_zabbix_template(zabbix-agent.yaml "zcsmgr by Zabbix agent" 8bffbcda
 	"'web.page.get[127.0.0.1,/metrics,{$ZCSMGR.PORT}]'"

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Alerts on the metrics of zcsmgr: name this file under `rule_files` in prometheus.yml.
+# Alerting rules for zcsmgr. List this file under `rule_files` in prometheus.yml.
 #
-# A rule looks at what all nodes say. If Prometheus watches several clusters, give each one a label
-# `cluster` in its static_configs, or they are taken for one.
+# Each rule combines the views of all nodes. If Prometheus monitors several clusters, give each a
+# `cluster` label in its static_configs, or the rules treat them as one.
 groups:
   - name: zcsmgr
     rules:
-      # Users are affected, or nobody can tell whether they are.
+      # Users are affected, or may be.
       - alert: ZcsmgrNotServed
         expr: >
           max by (cluster, service) (zcsmgr_service_served + zcsmgr_service_in_doubt) == 0
@@ -14,30 +14,30 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.service }} is not served, as far as any node can see"
-          description: "`zcsmgr why {{ $labels.service }}` tells what it waits for."
+          summary: "{{ $labels.service }} is DOWN or UNKNOWN: no node reports it as available"
+          description: "Run `zcsmgr why {{ $labels.service }}` to see what blocks the service."
       - alert: ZcsmgrNobodyAnswers
         expr: max by (cluster) (zcsmgr_up or up{job="zcsmgr"} == 0) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "No node tells whether the services run"
-          description: "Look whether the nodes have power and network, then `systemctl status zcsmgr`."
+          summary: "zcsmgr is not responding on any node: the state of the services is UNKNOWN"
+          description: "Check the nodes' power and network, then run `systemctl status zcsmgr`."
       - alert: ZcsmgrSplitBrain
         expr: max by (cluster, service) (zcsmgr_copy_split_brain) == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "Both copies of {{ $labels.service }} have writes that the other one lacks"
-          description: "`zcsmgr recover-split-brain --help` tells how to look at them, and to keep one."
-      # Users are served, but something is wrong, or the next failure would reach them.
+          summary: "{{ $labels.service }} is in split brain: each replica has writes that the other lacks"
+          description: "See `zcsmgr recover-split-brain --help` for how to inspect the replicas and keep one."
+      # The service is running, but is degraded, or would not survive the next failure.
       - alert: ZcsmgrInDoubt
         expr: max by (cluster, service) (zcsmgr_service_in_doubt) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.service }} runs, but not all is right with it"
-          description: "`zcsmgr status` tells what is wrong."
+          summary: "{{ $labels.service }} is DEGRADED"
+          description: "The service is running, but has a problem. Run `zcsmgr status` for details."
       - alert: ZcsmgrNobodyWouldTakeOver
         expr: >
           min by (cluster, service) (zcsmgr_service_takeover_ready) == 0
@@ -46,26 +46,26 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "If the active node is lost, nobody takes over {{ $labels.service }}"
-          description: "`zcsmgr status` tells the reason."
+          summary: "{{ $labels.service }} cannot fail over"
+          description: "No standby would take over if the active node failed. Run `zcsmgr status` for the reason."
       - alert: ZcsmgrNodeLost
         expr: min by (cluster, node) (zcsmgr_node_member) == 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node }} is out of contact with the other nodes"
-          description: "Look whether it has power and network, then `systemctl status corosync`."
+          summary: "{{ $labels.node }} is unreachable from the other nodes"
+          description: "Check the node's power and network, then run `systemctl status corosync`."
       - alert: ZcsmgrDaemonDown
         expr: zcsmgr_up == 0 or up{job="zcsmgr"} == 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "zcsmgr does not answer on {{ $labels.instance }}"
-          description: "`systemctl status zcsmgr zcsmgr-web` there tells more."
+          summary: "zcsmgr is not responding on {{ $labels.instance }}"
+          description: "Run `systemctl status zcsmgr zcsmgr-web` on that node."
       - alert: ZcsmgrCopyNotCurrent
         expr: min by (cluster, service, node) (zcsmgr_copy_current) == 0
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "The copy of {{ $labels.service }} on {{ $labels.node }} lacks writes"
-          description: "`zcsmgr status {{ $labels.service }}` tells whether it is being renewed."
+          summary: "{{ $labels.service }}: the replica on {{ $labels.node }} is not up to date"
+          description: "Run `zcsmgr status {{ $labels.service }}` to see whether a resync is running."

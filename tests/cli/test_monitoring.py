@@ -67,10 +67,10 @@ def plugin(daemon, tmp_path):  # noqa: F811
 
 
 @pytest.mark.parametrize("name, code, text", [
-    ("healthy", 0, "OK: zimbra is served | 'zimbra'=1;;;0;1"),
-    ("many_nodes", 1, "WARNING: nobody would take over zimbra (zcsmgr status tells more) | 'zimbra'=1;;;0;1"),
-    ("holder_lost", 2, "CRITICAL: zimbra is not served, as far as is seen from here; astapor is out of "
-     "contact; the copy of zimbra on astapor lacks writes (zcsmgr status tells more) | 'zimbra'=0;;;0;1"),
+    ("healthy", 0, "OK: zimbra is running | 'zimbra'=1;;;0;1"),
+    ("many_nodes", 1, "WARNING: zimbra cannot fail over (see zcsmgr status) | 'zimbra'=1;;;0;1"),
+    ("holder_lost", 2, "CRITICAL: zimbra is DOWN or UNKNOWN, as seen from this node; astapor is "
+     "unreachable; zimbra replica on astapor is not up to date (see zcsmgr status) | 'zimbra'=0;;;0;1"),
 ])
 def test_the_plugin_says_it_in_one_line(daemon, plugin, name, code, text):  # noqa: F811
     daemon.status = situations.ALL[name]()
