@@ -27,7 +27,9 @@ def answers(text: str = "", code: str = "WHY_MISSING") -> dict:
     return {"failover": answer(text, code), "switchover": answer(text, code)}
 
 
-NOT_ACTIVE = answers("zimbra is not active; `zcsmgr why zimbra` shows the reason", "WHY_NOT_ACTIVE")
+NOT_ACTIVE = answers("zimbra: not active. For the reason, run `zcsmgr why zimbra`", "WHY_NOT_ACTIVE")
+BLOCKED = ("zimbra: failover is blocked: astapor may still run it, and has no fence agent. Make "
+           "sure that astapor is powered off, then run `zcsmgr confirm-down astapor`")
 
 
 def healthy():
@@ -52,7 +54,7 @@ def healthy():
                  "current": True, "storage": storage("Secondary", "UpToDate", "Connected",
                                                      "Primary", "UpToDate")}],
             "why": [{"code": "WHY_ACTIVE", "level": "info",
-                     "text": "zimbra is active on astapor, nothing is in its way"}]}],
+                     "text": "zimbra: active on astapor"}]}],
         "attention": []}
 
 
@@ -73,15 +75,12 @@ def holder_lost():
                                              "DUnknown")
     service["why"] = [
         {"code": "WHY_HOLDER_ABSENT", "level": "warning",
-         "text": "astapor held zimbra when contact was lost"},
+         "text": "zimbra: was active on astapor when contact was lost"},
         {"code": "WHY_CLEARANCE_MANUAL", "level": "warning",
-         "text": "no fence agent is configured for astapor; if you see that it is off: "
-                 "`zcsmgr confirm-down astapor`"}]
+         "text": BLOCKED}]
     status["attention"] = [
-        {"level": "error", "text": "zimbra runs on no node that is seen from here: no fence agent "
-                                   "is configured for astapor; if you see that it is off: `zcsmgr "
-                                   "confirm-down astapor`"},
-        {"level": "warning", "text": "astapor is absent"}]
+        {"level": "error", "text": BLOCKED, "service": "zimbra"},
+        {"level": "warning", "text": "astapor is offline"}]
     return status
 
 
@@ -101,23 +100,24 @@ def starting():
                             "storage": storage("Primary", "UpToDate", "Connecting", "Unknown",
                                                "Outdated")}
     service["why"] = [{"code": "WHY_STARTING", "level": "info",
-                       "text": "zimbra is being started on braavos, for 42 s"}]
+                       "text": "zimbra: starting resource zimbra on braavos for 42 s"}]
     status["attention"] = [
-        {"level": "warning", "text": "zimbra is not served yet: zimbra is being started on "
-                                     "braavos, step 4 of 4"},
-        {"level": "warning", "text": "astapor is out of the cluster: it was fenced"}]
+        {"level": "warning", "text": "zimbra: not up yet: starting resource zimbra on braavos, "
+                                     "step 4 of 4"},
+        {"level": "warning", "text": "astapor is offline: it was fenced"}]
     return status
 
 
 def split():
-    """All that can be wrong with the disks, and what a driver says in many words."""
+    """Every DRBD problem at once, and a long message from a driver."""
     status = healthy()
     status |= {"quorate": False, "settled": False, "mode": "third-vote"}
     status["nodes"][1] |= {"standby": True, "same_config": False}
     service = status["services"][0]
     service |= {"maintenance": True, "target": "braavos", "failures": 2,
                 "users": {"state": "in doubt", "since_s": 12.0, "at_least": True}}
-    service |= answers("zimbra is in maintenance; `zcsmgr maintenance off zimbra` ends that",
+    service |= answers("zimbra: in maintenance mode. To end it, run `zcsmgr maintenance off "
+                       "zimbra`",
                        "WHY_MAINTENANCE")
     service["resources"][1] |= {
         "state": "failed",
@@ -130,13 +130,13 @@ def split():
     service["nodes"][1] |= {"current": False, "barred": True}
     service["why"] = [
         {"code": "WHY_SPLIT_BRAIN", "level": "error",
-         "text": "the disks of zimbra are in split brain: each side has writes that the other lacks; "
-                 "decide which side to keep"},
+         "text": "zimbra: DRBD split brain: each replica has writes that the other lacks"},
         {"code": "WHY_STUCK", "level": "error",
-         "text": "a process that works on filesystem of zimbra cannot be killed on astapor; the "
-                 "node must be reset", "detail": "umount: /opt/zimbra: target is busy"}]
+         "text": "zimbra: an operation on resource filesystem is hung on astapor and cannot be "
+                 "killed; the node must be rebooted",
+         "detail": "umount: /opt/zimbra: target is busy"}]
     status["attention"] = [{"level": "error", "text": service["why"][0]["text"]},
-                           {"level": "info", "text": "zimbra is in maintenance"}]
+                           {"level": "info", "text": "zimbra: in maintenance mode"}]
     return status
 
 
@@ -147,21 +147,21 @@ def disconnected():
     service = status["services"][0]
     service["nodes"][1]["phase"] = "unknown"
     service["why"] = [{"code": "WHY_NO_COROSYNC", "level": "error",
-                       "text": "this node has no contact with corosync; start it (systemctl "
-                               "start corosync)"}]
+                       "text": "this node is not connected to corosync. Start it: `systemctl "
+                               "start corosync`"}]
     status["attention"] = [{"level": "error", "text": service["why"][0]["text"]}]
     return status
 
 
 def many_nodes():
-    """Six nodes: the sides do not fit beside each other."""
+    """Six nodes, of which two do not respond."""
     status = healthy()
     names = ["astapor", "braavos", "cape-wrath", "dorne", "essos", "a-rather-long-node-name"]
     status["nodes"] = [node(n, i + 1, self=i == 0) for i, n in enumerate(names)]
     status["nodes"][3] |= {"silent": True}
     status["nodes"][4] |= {"present": False, "heard": False}
     service = status["services"][0]
-    service["failover"] = answer("dorne is missing; start it, and zcsmgr on it")
+    service["failover"] = answer("dorne is offline. Start the node, and zcsmgr on it")
     side = service["nodes"][1]
     service["nodes"] = [service["nodes"][0]] + [copy.deepcopy(side) | {"name": n}
                                                 for n in names[1:]]
@@ -169,15 +169,15 @@ def many_nodes():
 
 
 def installing():
-    """The operator has the stack up to the address, and works on the suite."""
+    """The operator has started the stack up to the VIP, and is installing Zimbra."""
     status = healthy()
     service = status["services"][0]
     service |= {"target": "astapor", "until": "address"}
     service["users"] |= {"state": "unknown"}
     service["resources"][3] |= {"state": "unknown"}
     service["why"] = [{"code": "WHY_UNTIL", "level": "notice",
-                       "text": "the operator has started zimbra up to address only, and on astapor "
-                               "alone; `zcsmgr start zimbra` starts the rest"}]
+                       "text": "zimbra: started by the operator only up to resource address. To "
+                               "start the rest, run `zcsmgr start zimbra`"}]
     status["attention"] = [{"level": "notice", "text": service["why"][0]["text"]}]
     return status
 

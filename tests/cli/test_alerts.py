@@ -19,7 +19,7 @@ ZABBIX = SOURCE / "build-packages" / "zabbix-agent" / "usr" / "bin"  # unpacked 
 CONFIG = """services = ( { name = "wiki"; nodes = [ "lys" ];
   stack = ( { type = "filesystem"; device = "/dev/sdz1"; directory = "/srv"; fstype = "ext4"; } ); } );
 """
-TEXT = "this is a test of the alerts: nothing has happened"
+TEXT = "test alert from `zcsmgr alert-test`; no action is needed"
 
 
 @pytest.fixture
@@ -76,8 +76,8 @@ def test_what_the_commands_say_is_shown(alert_test, tmp_path):
     bad.chmod(0o755)
     result = alert_test(good, bad)
     assert result.returncode == 2
-    assert f"{good} has taken it: ALERT_TEST warning" in result.stdout
-    assert f"{bad} has failed: exit code 7: no relay" in result.stdout
+    assert f"{good} succeeded: ALERT_TEST warning" in result.stdout
+    assert f"{bad} failed: exit code 7: no relay" in result.stdout
     told = json.loads(alert_test(good, options=["--json"]).stdout)
     assert told == [{"command": str(good), "ok": True, "text": "ALERT_TEST warning"}]
 

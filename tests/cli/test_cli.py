@@ -38,31 +38,31 @@ def takeover():
     """A day's journal of braavos: an old move, a loss without consequence, a takeover."""
     service = {"service": "zimbra"}
     return [
-        record("OPERATOR_MOVE", "the operator moves zimbra to astapor", -7000, **service),
-        record("ACQUIRED", "astapor has acquired zimbra, epoch 6", -6990, **service,
+        record("OPERATOR_MOVE", "zimbra: the operator requested a move to astapor", -7000, **service),
+        record("ACQUIRED", "zimbra: acquired by astapor (epoch 6)", -6990, **service,
                about="astapor"),
-        record("NODE_LOST", "contact with astapor is lost", -500, level="warning",
+        record("NODE_LOST", "astapor is unreachable", -500, level="warning",
                about="astapor"),
-        record("NODE_JOINED", "astapor has joined", -480, about="astapor"),
-        record("NODE_LOST", "contact with astapor is lost", 0, level="warning", about="astapor"),
-        record("FENCING", "astapor is being fenced", 0.01, level="warning", about="astapor"),
-        record("ACTIVE", "wiki is active on braavos, after 2.0 s", 1.0, service="wiki"),
-        record("FENCED", "astapor is fenced: it is switched off", 3.2, level="warning",
+        record("NODE_JOINED", "astapor joined the cluster", -480, about="astapor"),
+        record("NODE_LOST", "astapor is unreachable", 0, level="warning", about="astapor"),
+        record("FENCING", "fencing astapor", 0.01, level="warning", about="astapor"),
+        record("ACTIVE", "wiki: active on braavos after 2.0 s", 1.0, service="wiki"),
+        record("FENCED", "astapor was fenced (powered off)", 3.2, level="warning",
                about="astapor"),
-        record("CLEARED_FENCED", "zimbra does not run on astapor: the node was fenced", 3.2,
+        record("CLEARED_FENCED", "zimbra: not running on astapor, which was fenced", 3.2,
                **service, about="astapor"),
-        record("ACQUIRED", "braavos has acquired zimbra, epoch 7", 3.21, **service,
+        record("ACQUIRED", "zimbra: acquired by braavos (epoch 7)", 3.21, **service,
                about="braavos", number=7),
-        record("STARTING", "drbd of zimbra is being started", 3.22, **service, resource="drbd"),
-        record("STARTED", "drbd of zimbra is started, after 0.4 s", 3.62, **service,
+        record("STARTING", "zimbra: starting resource drbd", 3.22, **service, resource="drbd"),
+        record("STARTED", "zimbra: resource drbd started in 0.4 s", 3.62, **service,
                resource="drbd", number=400),
-        record("STARTING", "zimbra is being started", 3.63, **service,
+        record("STARTING", "zimbra: starting resource zimbra", 3.63, **service,
                resource="zimbra"),
-        record("STARTED", "zimbra is started, after 31 s", 34.63, **service,
+        record("STARTED", "zimbra: resource zimbra started in 31 s", 34.63, **service,
                resource="zimbra", number=31000, detail="zmcontrol: all 9 services run"),
-        record("ACTIVE", "zimbra is active on braavos, after 31 s", 34.64, **service,
+        record("ACTIVE", "zimbra: active on braavos after 31 s", 34.64, **service,
                level="notice"),
-        record("DISK_DISCONNECTED", "the disks of zimbra are no longer connected", 60, **service,
+        record("DISK_DISCONNECTED", "zimbra: DRBD is disconnected", 60, **service,
                level="warning"),
     ]
 
@@ -149,7 +149,7 @@ def test_a_refusal_says_why_on_standard_error(server):
 
 def test_with_json_the_last_answer_is_printed_as_it_came(server):
     refusal = {"result": "refused", "code": "REFUSED_STOPPED", "text": "zimbra is stopped"}
-    server.answers({"progress": record("STOPPING", "drbd is being stopped", 0)}, refusal)
+    server.answers({"progress": record("STOPPING", "zimbra: stopping resource drbd", 0)}, refusal)
     result = run("--socket", server.path, "--json", "move", "zimbra")
     assert result.returncode == REFUSED
     assert [json.loads(line) for line in result.stdout.splitlines()] == [refusal]
@@ -217,7 +217,7 @@ def test_a_stopped_daemon_with_a_full_backlog_ends_in_a_timeout(tmp_path):
 
 
 def test_progress_does_not_prolong_the_timeout(server):
-    progress = {"progress": record("STOPPING", "drbd is being stopped", 0)}
+    progress = {"progress": record("STOPPING", "zimbra: stopping resource drbd", 0)}
     server.answers(*[progress, 0.2] * 20, OK)
     result = run("--socket", server.path, "--timeout", "1", "stop", "zimbra")
     assert result.returncode == TIMEOUT
@@ -227,7 +227,7 @@ def test_a_daemon_that_ends_amid_the_answer_is_told(server):
     server.answers(b'{"result": "do')
     result = run("--socket", server.path, "status")
     assert result.returncode == NO_DAEMON
-    assert "ended before it answered" in result.stderr
+    assert "zcsmgrd closed the connection" in result.stderr
 
 
 @pytest.mark.parametrize("nonsense", [b"hello\n", b"x" * 1_200_000, b"\0\n", b"[1]\n", b"\xff\xfe\n",
@@ -434,7 +434,7 @@ def test_status_of_one_service_tells_all_of_it(server):
     server.answers(answer_with(two_services("served")))
     result = run("--socket", server.path, "status", "wiki")
     assert server.requests == [{"verb": "status", "service": "wiki"}]
-    for part in ("nothing is in its way", "Resource ", "Secondary", "wiki is old"):
+    for part in ("  zimbra: active on astapor\n", "Resource ", "Secondary", "wiki is old"):
         assert part in result.stdout
     assert "zimbra is stopped" not in result.stdout
     server.answers(answer_with(two_services("served")))
@@ -522,7 +522,7 @@ def test_output_that_cannot_be_written_is_no_success(server):
         result = subprocess.run([ZCSMGR, "--socket", server.path, "status"], stdout=full,
                                 stderr=subprocess.PIPE, text=True, timeout=DEADLINE_S, check=False)
     assert result.returncode == FAILED
-    assert "cannot be written" in result.stderr
+    assert "cannot write to standard output" in result.stderr
 
 
 # ---- why ---------------------------------------------------------------------------------------
@@ -532,7 +532,7 @@ def test_why_tells_the_reasons_of_each_service(server):
     result = run("--socket", server.path, "why", "zimbra")
     assert server.requests == [{"verb": "why", "service": "zimbra"}]
     assert result.returncode == DONE
-    assert "each side has writes" in result.stdout
+    assert "each replica has writes" in result.stdout
     assert "    umount: /opt/zimbra: target is busy\n" in result.stdout
     assert "Resource" not in result.stdout
 
@@ -553,14 +553,14 @@ def test_why_of_an_unknown_service_is_refused(server):
 # ---- progress ----------------------------------------------------------------------------------
 
 def test_progress_comes_on_standard_error_and_the_answer_last(server):
-    server.answers({"progress": record("STOPPING", "zimbra is being stopped", 0)},
+    server.answers({"progress": record("STOPPING", "zimbra: stopping resource zimbra", 0)},
                    {"progress": record("STOP_FAILED", "it failed", 1, level="error",
                                        detail="slapd still runs")},
                    OK | {"text": "zimbra is active on astapor"})
     result = run("--socket", server.path, "move", "zimbra")
     assert result.stdout == "zimbra is active on astapor\n"
     lines = result.stderr.splitlines()
-    assert lines[0].endswith("s  braavos: zimbra is being stopped")
+    assert lines[0].endswith("s  braavos: zimbra: stopping resource zimbra")
     assert lines[1].endswith("s  braavos: it failed (slapd still runs)")
 
 
@@ -584,11 +584,11 @@ def test_lines_are_written_whole(server, arguments):
 
 
 def test_progress_is_shown_at_once(server):
-    server.answers({"progress": record("STOPPING", "zimbra is being stopped", 0)}, "hold")
+    server.answers({"progress": record("STOPPING", "zimbra: stopping resource zimbra", 0)}, "hold")
     process = subprocess.Popen([ZCSMGR, "--socket", server.path, "move", "zimbra"],
                                stderr=subprocess.PIPE, text=True)
     try:
-        assert "is being stopped" in process.stderr.readline()
+        assert "stopping resource zimbra" in process.stderr.readline()
         assert process.poll() is None
     finally:
         process.kill()
@@ -596,7 +596,7 @@ def test_progress_is_shown_at_once(server):
 
 
 def test_on_a_terminal_the_elapsed_time_ticks_after_a_silence(server, terminal):
-    server.answers({"progress": record("STOPPING", "zimbra is being stopped", 0)}, 3.5, OK)
+    server.answers({"progress": record("STOPPING", "zimbra: stopping resource zimbra", 0)}, 3.5, OK)
     screen = terminal("--socket", server.path, "move", "zimbra")
     screen.expect("waiting, 2.0 s")
     screen.expect("waiting, 3.0 s")
@@ -616,7 +616,7 @@ def test_monitor_shows_each_update_as_it_comes(server):
     server.answers({"status": situations.healthy()}, 0.1, {"status": situations.holder_lost()})
     result = run("--socket", server.path, "monitor")
     assert server.requests == [{"verb": "monitor"}]
-    assert result.stdout.index("All is as it should be") < result.stdout.index("is absent")
+    assert result.stdout.index("All is as it should be") < result.stdout.index("is offline")
     assert result.returncode == NO_DAEMON  # the daemon went away
 
 
@@ -660,10 +660,10 @@ def test_monitor_keeps_rows_in_their_place_and_marks_what_changed(server, termin
     screen.expect("03:09:27")
     healthy, starting = (one.splitlines() for one in pictures(screen))
     assert not any(row.startswith(">") for row in healthy)
-    unchanged = "  braavos is online, for 2 h 13 min"
+    unchanged = "  braavos: online, for 2 h 13 min"
     assert healthy.index(unchanged) == starting.index(unchanged)
     assert "  zimbra is served by astapor, for 2 h 13 min" in healthy
-    assert ">   braavos starts zimbra, for 8.4 s, usually 31 s [#####---------------]" in starting
+    assert ">   starting zimbra on braavos, for 8.4 s, usually 31 s [#####---------------]" in starting
     screen.process.send_signal(signal.SIGINT)
     assert screen.end() == -signal.SIGINT
 
@@ -674,7 +674,7 @@ def test_monitor_shows_how_much_of_a_copy_is_renewed(server, terminal):
     server.answers("hold")
     screen = terminal("--socket", server.path, "monitor")
     screen.expect("03:09:15")
-    assert "may lack writes, 37 % renewed" in pictures(screen)[0]
+    assert "may be outdated, resync 37 %" in pictures(screen)[0]
     assert "[#######-------------]" in pictures(screen)[0]
 
 
@@ -710,7 +710,7 @@ def test_the_timeline_begins_when_the_lost_node_was_last_heard(server):
     records = takeover()
     records[4]["number"] = 6300
     shown = " ".join(history(server, records=records).stdout.split())
-    assert "0.0 s astapor is heard for the last time 6.3 s contact with astapor is lost" in shown
+    assert "0.0 s last heartbeat from astapor 6.3 s astapor is unreachable" in shown
     assert "40 s from the first sign until active: 9.5 s to acquire" in shown
 
 
@@ -724,18 +724,18 @@ def test_the_timeline_goes_by_the_clock_that_nobody_sets(server):
 def test_a_failure_that_was_tried_again_is_one_story(server):
     service = {"service": "zimbra"}
     records = [
-        record("ACTIVE", "zimbra is active on braavos", -900, **service),
-        record("RESOURCE_FAILED", "filesystem of zimbra has failed", 0, **service),
-        record("RESTART", "filesystem of zimbra is restarted here", 0.1, **service),
-        record("START_FAILED", "filesystem of zimbra could not be started", 20, **service),
+        record("ACTIVE", "zimbra: active on braavos", -900, **service),
+        record("RESOURCE_FAILED", "zimbra: resource filesystem failed", 0, **service),
+        record("RESTART", "zimbra: restarting resource filesystem", 0.1, **service),
+        record("START_FAILED", "zimbra: resource filesystem failed to start", 20, **service),
         record("MOVE_FAILED_HERE", "zimbra moves", 20.1, **service),
-        record("RELEASED", "braavos has released zimbra", 25, **service),
-        record("ACQUIRED", "astapor has acquired zimbra, epoch 8", 25.1, **service,
+        record("RELEASED", "zimbra: released by braavos", 25, **service),
+        record("ACQUIRED", "zimbra: acquired by astapor (epoch 8)", 25.1, **service,
                about="astapor"),
     ]
     shown = history(server, records=records).stdout
-    assert "filesystem of zimbra has failed" in shown
-    assert "zimbra is active on braavos" not in shown
+    assert "zimbra: resource filesystem failed" in shown
+    assert "zimbra: active on braavos" not in shown
     assert "`zcsmgr history` on astapor" in shown
     server.answers(OK | {"records": records})
     chosen = json.loads(run("--socket", server.path, "history", "--json").stdout)
@@ -744,13 +744,13 @@ def test_a_failure_that_was_tried_again_is_one_story(server):
 
 def test_a_step_under_way_is_shown(server):
     shown = history(server, records=takeover()[:-3]).stdout
-    assert "zimbra is being started" in shown
-    assert "drbd of zimbra is being started" not in shown
+    assert "zimbra: starting resource zimbra" in shown
+    assert "zimbra: starting resource drbd" not in shown
     assert "not active yet" in shown
 
 
 def test_history_of_one_service(server):
-    records = takeover() + [record("ACQUIRED", "astapor has acquired wiki, epoch 2", 70,
+    records = takeover() + [record("ACQUIRED", "wiki: acquired by astapor (epoch 2)", 70,
                                    service="wiki", about="astapor")]
     assert "wiki goes to astapor" in history(server, records=records).stdout
     assert "zimbra goes to braavos" in history(server, "zimbra", records=records).stdout
@@ -771,7 +771,7 @@ def test_a_history_that_is_cut_says_so_and_where_the_rest_is(server):
                             (["--since", "1m"], False)):
         server.answers(answer)
         shown = run("--socket", server.path, "history", *arguments)
-        assert ("older ones are in /state/journal.jsonl" in shown.stdout) == told, arguments
+        assert ("older events are in /state/journal.jsonl" in shown.stdout) == told, arguments
         server.answers(answer)
         result = run("--socket", server.path, "history", "--json", *arguments)
         json.loads(result.stdout)
@@ -785,8 +785,7 @@ def test_history_all_is_all(server):
 
 def test_history_lines_have_date_node_and_sentence(server):
     line = history(server, "--last", "1").stdout
-    assert line == ("2025-11-26 03:10:15.250  braavos   the disks of zimbra are no longer "
-                    "connected\n")
+    assert line == ("2025-11-26 03:10:15.250  braavos   zimbra: DRBD is disconnected\n")
 
 
 @pytest.mark.parametrize("since, expected", [
@@ -816,8 +815,8 @@ def test_confirm_down_shows_what_it_asserts_and_asks(server, terminal):
     server.answers(OK | {"text": "astapor is confirmed down"})
     screen = terminal("--socket", server.path, "confirm-down", "astapor")
     screen.expect("[y/N]")
-    assert "astapor: absent, for 12 min 34 s" in screen.seen
-    assert "the disk here is UpToDate, its copy is current" in " ".join(screen.seen.split())
+    assert "astapor: unreachable, for 12 min 34 s" in screen.seen
+    assert "local disk UpToDate, replica up to date" in " ".join(screen.seen.split())
     assert server.requests == [{"verb": "status"}]
     screen.type("y\n")
     assert screen.end() == DONE
@@ -832,7 +831,7 @@ def test_confirm_down_does_nothing_without_a_yes(server, terminal, typed):
     screen.expect("[y/N]")
     screen.type(typed)
     assert screen.end() == REFUSED
-    assert "nothing was done" in screen.seen
+    assert "nothing was changed" in screen.seen
     assert len(server.requests) == 1
 
 
@@ -844,8 +843,8 @@ def test_confirm_down_warns_of_a_copy_that_lacks_writes(server):
     result = run("--socket", server.path, "confirm-down", "astapor", "--yes", "--accept-loss")
     assert result.returncode == DONE
     text = " ".join(result.stderr.split())
-    assert "may lack writes, which --accept-loss would lose" in text
-    assert "Start it again only while this node is up" in text
+    assert "may be outdated (--accept-loss gives up the missing writes)" in text
+    assert "Boot that node only while this node is up" in text
     assert server.requests[1]["accept_loss"] is True
 
 
@@ -871,7 +870,7 @@ def test_fence_shows_what_stops_and_asks(server, terminal):
     server.answers(OK)
     screen = terminal("--socket", server.path, "fence", "astapor")
     screen.expect("[y/N]")
-    assert "zimbra runs there" in screen.seen
+    assert "zimbra: will be down until it has failed over" in screen.seen
     assert server.requests == [{"verb": "status"}]
     screen.type("y\n")
     assert screen.end() == DONE
@@ -886,7 +885,7 @@ def test_fence_says_if_nobody_takes_over_and_then_a_yes_insists(server, terminal
     screen = terminal("--socket", server.path, "fence", "astapor")
     screen.expect("[y/N]")
     seen = " ".join(screen.seen.split())
-    assert "nobody takes it over: its users are without it until astapor is back" in seen
+    assert "zimbra: will be down until astapor is back, because no node can take over" in seen
     assert "braavos is in standby" in seen
     screen.type("y\n")
     assert screen.end() == DONE
@@ -902,8 +901,8 @@ def test_fence_does_nothing_without_a_yes(server, terminal):
     assert len(server.requests) == 1
 
 
-@pytest.mark.parametrize("node, told", [("astapor", "give this command on another node"),
-                                        ("braavos", "no fence agent is configured for braavos")])
+@pytest.mark.parametrize("node, told", [("astapor", "Run this command on another node"),
+                                        ("braavos", "braavos has no fence agent")])
 def test_fence_does_not_ask_for_what_is_refused(server, terminal, tmp_path, node, told):
     status = situations.healthy()
     (tmp_path / "zcsmgr.conf").write_text(WITHOUT_AGENTS)
@@ -941,8 +940,8 @@ def test_recover_shows_what_would_be_lost_and_asks_in_words(server, terminal):
     screen.expect("> ")
     seen = " ".join(screen.seen.split())
     assert "an order /opt/zimbra/store/0/7/msg/0/1-1.msg ... and 2 more" in seen
-    assert "3 mails and 2 other files were written there since 2026-01-01 02:00:00" in seen
-    assert "listed in /var/lib/zcsmgr/lost-zimbra.txt on braavos" in seen
+    assert "3 mails and 2 other files were written to that replica since 2026-01-01 02:00:00" in seen
+    assert "full list is in /var/lib/zcsmgr/lost-zimbra.txt on braavos" in seen
     question = {"verb": "recover-split-brain", "service": "zimbra", "node": "braavos"}
     assert server.requests == [{"verb": "status"}, question]
     screen.type("discard braavos\n")
@@ -958,7 +957,7 @@ def test_recover_does_nothing_without_the_words(server, terminal, typed):
     screen.expect("> ")
     screen.type(typed)
     assert screen.end() == REFUSED
-    assert "nothing was done" in screen.seen
+    assert "nothing was changed" in screen.seen
     assert len(server.requests) == 2
 
 
@@ -991,14 +990,14 @@ def test_recover_says_what_could_not_be_found_out(server):
     server.answers(OK | {"losses": {"seen": SEEN, "problem": "no module dm-snapshot"}})
     result = run("--socket", server.path, *RECOVER)
     assert result.returncode == REFUSED
-    assert "could not be found out: no module dm-snapshot" in " ".join(result.stdout.split())
+    assert "Cannot list the changes: no module dm-snapshot" in " ".join(result.stdout.split())
 
 
 def test_recover_counts_as_people_do(server):
     server.answers(answer_with(situations.split()))
     server.answers(OK | {"losses": LOSSES | {"mails": 1, "others": 1}})
     shown = " ".join(run("--socket", server.path, *RECOVER).stdout.split())
-    assert "1 mail and 1 other file were written there" in shown
+    assert "1 mail and 1 other file were written to that replica" in shown
 
 
 def test_recover_passes_a_refusal_on(server):
@@ -1128,7 +1127,7 @@ def test_simulate_plays_a_story_with_the_own_configuration(tmp_path):
     shown = simulate(tmp_path, text)
     assert shown.returncode == DONE
     assert shown.stdout.startswith("Power\n")
-    assert "braavos   zimbra does not run on astapor: the node was fenced" in shown.stdout
+    assert "braavos   zimbra: not running on astapor, which was fenced" in shown.stdout
     assert "Everything happened as the file expects." in shown.stdout
     answer = json.loads(simulate(tmp_path, text, "--json").stdout)
     assert answer["expected"] and answer["story"][-1].endswith("serves zimbra")
@@ -1148,14 +1147,14 @@ def test_simulate_takes_over_by_the_third_vote(tmp_path):
 def test_simulate_says_what_did_not_come(tmp_path):
     shown = simulate(tmp_path, "boot all\nat 1m expect active mail 2\n")
     assert shown.returncode == REFUSED
-    assert "Not as expected: line 2: this is not so at 60.000 s" in shown.stdout
-    assert "zimbra is active on astapor, nothing is in its way" in shown.stdout
+    assert "Not as expected: line 2: expectation not met at 60.000 s" in shown.stdout
+    assert "zimbra: active on astapor" in shown.stdout
 
 
 def test_simulate_refuses_what_it_does_not_understand(tmp_path):
     shown = simulate(tmp_path, "boot all\nexplode 1\n")
     assert shown.returncode == USAGE
-    assert "x.scn:2: there is no statement or event 'explode'" in shown.stderr
+    assert "x.scn:2: unknown statement or event 'explode'" in shown.stderr
     missing = run("simulate", str(tmp_path / "none"), "--config", EXAMPLE)
     assert missing.returncode == FAILED and "No such file" in missing.stderr
     wrong = run("simulate", str(tmp_path / "x.scn"), "--config", "/none.conf")

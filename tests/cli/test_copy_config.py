@@ -90,7 +90,7 @@ def test_what_is_not_written_yet_is_named_and_the_rest_copied(nodes):
 
 @pytest.mark.parametrize("says, status, named", [
     ("root@192.0.2.2: Permission denied (publickey,password).", 255, "ssh-copy-id 192.0.2.2"),
-    ("Host key verification failed.", 255, "does not know the host key"),
+    ("Host key verification failed.", 255, "host key of braavos (192.0.2.2) is unknown"),
     ("@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @\nHost key verification failed.", 255,
      "ssh-keygen -R 192.0.2.2"),
     ("ssh: connect to host 192.0.2.2 port 22: No route to host", 255, "No route to host"),
@@ -131,7 +131,7 @@ def test_a_silent_node_costs_no_more_than_the_timeout(nodes):
 @pytest.mark.parametrize("name", ["astapor", "lorath"])
 def test_only_another_node_of_the_cluster_is_accepted(nodes, name):
     result = nodes.copy(name, "--yes")
-    assert result.returncode == REFUSED and "there are braavos" in result.stderr
+    assert result.returncode == REFUSED and "the peers are: braavos" in result.stderr
     assert not (nodes.folder / "called").exists()
 
 

@@ -132,8 +132,8 @@ def test_a_token_that_is_short_or_not_told_needs_no_advice(server, tmp_path, cor
 
 @pytest.mark.parametrize("two_node, took_s, code, text", [
     (True, 25, FAILED, "Set `fencing_delay = 31`"),
-    (True, 5, DONE, "the test is passed"),
-    (False, 25, DONE, "the test is passed"),
+    (True, 5, DONE, "test passed"),
+    (False, 25, DONE, "test passed"),
     (True, 700, FAILED, "No fencing_delay is long enough"),
 ])
 def test_a_fence_device_that_is_too_slow_for_the_delay_fails_it(server, two_node, took_s, code, text):
@@ -171,12 +171,12 @@ def test_it_says_what_stops_and_asks(server, terminal):
     server.answers(answer_with(status))
     screen = terminal("--socket", server.path, "crash-test", "zimbra")
     screen.expect("[y/N]")
-    assert "power of astapor will be cut" in screen.seen
-    assert "zimbra runs there" in screen.seen and "files runs there" in screen.seen
+    assert "astapor will be powered off" in screen.seen
+    assert "zimbra: will be down" in screen.seen and "files: will be down" in screen.seen
     assert "wiki" not in screen.seen
     screen.type("\n")
     assert screen.end() == REFUSED
-    assert "nothing was done" in screen.seen
+    assert "nothing was changed" in screen.seen
     assert len(server.requests) == 1
 
 
@@ -251,7 +251,7 @@ def test_a_node_without_an_agent_is_refused(server, tmp_path):
     server.answers(answer_with(status))
     result = order(server)
     assert result.returncode == REFUSED
-    assert "no fence agent is configured for astapor" in result.stderr
+    assert "astapor has no fence agent" in result.stderr
 
 
 def test_a_refusal_of_the_daemon_is_passed_on(server):
@@ -273,7 +273,7 @@ def test_a_takeover_that_does_not_come_is_told_with_its_reason(server, booted):
     looks(server, *[status] * 20)
     result = order(server, "--timeout", "2")
     assert result.returncode == TIMEOUT
-    assert "not taken over yet: astapor will be fenced in 3 s" in " ".join(result.stderr.split())
+    assert "has not finished: astapor will be fenced in 3 s" in " ".join(result.stderr.split())
 
 
 def test_an_agent_that_cuts_another_machine_is_told(server):
@@ -295,7 +295,7 @@ def test_a_service_that_comes_back_where_it_was_has_failed_the_test(server):
     assert result.returncode == FAILED
     answer = json.loads(result.stdout)
     assert answer["result"] == "failed"
-    assert "started again on astapor" in answer["text"]
+    assert "restarted on astapor" in answer["text"]
 
 
 def test_a_node_that_does_not_come_back_is_told(server):
@@ -306,9 +306,9 @@ def test_a_node_that_does_not_come_back_is_told(server):
     looks(server, *[taken_over()] * 20)
     result = order(server, "--timeout", "2")
     assert result.returncode == TIMEOUT
-    assert "45 s at most" in result.stdout
+    assert "downtime of at most 45 s" in result.stdout
     text = " ".join(result.stderr.split())
-    assert "the takeover worked" in text and "astapor is missing" in text
+    assert "failover worked" in text and "astapor is missing" in text
 
 
 def test_an_interrupt_ends_only_the_waiting(server, terminal):
@@ -318,7 +318,7 @@ def test_an_interrupt_ends_only_the_waiting(server, terminal):
     screen.expect("waiting, 2.0 s")
     screen.process.send_signal(signal.SIGINT)
     assert screen.end() == -signal.SIGINT
-    assert "what it began goes on" in screen.seen
+    assert "the operation continues" in screen.seen
 
 
 # ---- a planned move ----------------------------------------------------------------------------
@@ -351,7 +351,7 @@ def test_a_planned_move_goes_there_and_back(server):
     assert [(one["from"], one["to"], one["seconds"]) for one in answer["outages"]] == [
         ("astapor", "braavos", 40), ("braavos", "astapor", 40)]
     assert answer["outages"][0]["parts"][0] | {"seconds": 0} == {
-        "part": "stop", "resource": "zimbra", "seconds": 0, "text": "zimbra stops"}
+        "part": "stop", "resource": "zimbra", "seconds": 0, "text": "resource zimbra stops"}
 
 
 def test_the_way_back_is_asked_for(server, terminal):
@@ -364,5 +364,5 @@ def test_the_way_back_is_asked_for(server, terminal):
     screen.expect("Move it back to astapor? [y/N]")
     screen.type("n\n")
     assert screen.end() == DONE
-    assert "40 s at most" in screen.seen
+    assert "downtime of at most 40 s" in screen.seen
     assert len(server.requests) == 3

@@ -39,7 +39,7 @@ def test_the_archive_has_what_both_nodes_tell_and_no_secret(nodes):
     result = report(nodes, "--yes")
     assert result.returncode == DONE, result.stderr
     path, = os.listdir()
-    assert f"{path} is written; look into it" in result.stdout
+    assert f"wrote {path}; review it" in result.stdout
     assert stat.S_IMODE(os.stat(path).st_mode) == 0o600
     files = read_archive(path)
     assert {name.partition("/")[0] for name in files} == {"astapor", "braavos"}
@@ -47,7 +47,7 @@ def test_the_archive_has_what_both_nodes_tell_and_no_secret(nodes):
         assert 'ip = "192.0.2.11"' in files[f"{node}/zcsmgr.conf"]
         assert 'password = "..."' in files[f"{node}/zcsmgr.conf"]
         assert "token: 1000" in files[f"{node}/corosync.conf"]
-        assert "no daemon answers" in files[f"{node}/status.txt"]
+        assert "zcsmgrd is not listening" in files[f"{node}/status.txt"]
         assert "Linux" in files[f"{node}/system.txt"]
     assert "hidden" not in "".join(files.values())
     assert all(f"  {name.partition('/')[2]} " in result.stderr for name in files)

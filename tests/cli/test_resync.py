@@ -52,7 +52,7 @@ def test_drbd_9_is_asked_while_a_copy_is_renewed_and_only_then(server, drbd_9, t
     server.answers(answer_with(situations.healthy()))
     environment = drbd_9(7985)
     shown = run("--socket", server.path, "status", environment=environment)
-    assert "41 % renewed, 2 h 13 min left" in shown.stdout
+    assert "resync 41 %, 2 h 13 min left" in shown.stdout
     told = json.loads(run("--socket", server.path, "status", "--json",
                           environment=environment).stdout)
     assert [side["storage"]["left_s"] for side in told["services"][0]["nodes"]] == [7985, 7985]
@@ -63,7 +63,7 @@ def test_drbd_9_is_asked_while_a_copy_is_renewed_and_only_then(server, drbd_9, t
 def test_a_renewal_that_stands_still_has_no_end(server, drbd_9):
     server.answers(answer_with(renewed()))
     shown = run("--socket", server.path, "status", environment=drbd_9("nan")).stdout
-    assert "41 % renewed" in shown and "left" not in shown
+    assert "resync 41 %" in shown and "left" not in shown
 
 
 def test_drbd_8_tells_it_in_proc(server, tmp_path):
@@ -73,12 +73,12 @@ def test_drbd_8_tells_it_in_proc(server, tmp_path):
         ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /proc && exec "$@"', tmp_path, ZCSMGR,
          "--socket", server.path, "status"],
         capture_output=True, text=True, timeout=DEADLINE_S, env=ENVIRONMENT, check=False)
-    assert "41 % renewed, 2 h 13 min left" in shown.stdout, shown.stderr
+    assert "resync 41 %, 2 h 13 min left" in shown.stdout, shown.stderr
 
 
 def test_a_crash_test_warns_that_it_interrupts_a_renewal(server, drbd_9):
     server.answers(answer_with(renewed(0, before())))
     server.answers(OK | {"result": "refused", "code": "REFUSED", "text": "no more than a test"})
     result = run("--socket", server.path, "crash-test", "--yes", environment=drbd_9(7985))
-    assert "copy of zimbra on astapor is not current yet, 41 % renewed, 2 h 13 min left" in " ".join(
+    assert "the replica on astapor is not up to date yet, resync 41 %, 2 h 13 min left" in " ".join(
         result.stderr.split())

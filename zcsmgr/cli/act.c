@@ -20,9 +20,9 @@ enum cli_exit start_verb(const struct cli_options *options, char **arguments)
 	json_t *message;
 
 	if (options->on && !options->until) {
-		output_error("--on goes with --until; to choose the node of a running service: "
-			     "zcsmgr move %s %s",
-			     arguments[1], options->on);
+		output_error(
+			"--on requires --until. To move a running service, run `zcsmgr move %s %s`",
+			arguments[1], options->on);
 		return CLI_USAGE;
 	}
 	message = client_request(arguments[0], arguments[1], options->on);

@@ -24,14 +24,14 @@ static bool try_command(const struct alert_config *alert, const struct cli_optio
 	gethostname(node, sizeof(node) - 1);
 	snprintf(record, sizeof(record),
 		 "{\"time\":%.3f,\"node\":\"%s\",\"level\":\"%s\",\"code\":\"ALERT_TEST\","
-		 "\"text\":\"this is a test of the alerts: nothing has happened\"}\n",
+		 "\"text\":\"test alert from `zcsmgr alert-test`; no action is needed\"}\n",
 		 wall_time(), node, alert->level);
 	ok = alert_run(alert->command, record, (uint32_t)timeout_ms, text, sizeof(text));
 	json_array_append_new(results, json_pack("{s:s, s:b, s:s}", "command", alert->command, "ok",
 						 ok, "text", text));
 	if (!options->json)
 		output_say(stdout, ok ? OUTPUT_GOOD : OUTPUT_ERROR, 0, "%s %s%s%s", alert->command,
-			   ok ? "has taken it" : "has failed", text[0] ? ": " : "", text);
+			   ok ? "succeeded" : "failed", text[0] ? ": " : "", text);
 	return ok;
 }
 

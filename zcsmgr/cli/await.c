@@ -16,8 +16,8 @@ enum {
 
 static void leave(int number)
 {
-	static const char text[] = "\nzcsmgr: this command waits no longer, but what it began goes "
-				   "on; `zcsmgr monitor` shows it\n";
+	static const char text[] =
+		"\nzcsmgr: interrupted; the operation continues. Follow it with `zcsmgr monitor`\n";
 	ssize_t written = write(STDERR_FILENO, text, sizeof(text) - 1);
 
 	(void)written;

@@ -33,8 +33,8 @@ enum cli_exit check_verb(const struct cli_options *options, char **arguments)
 		execv(path, (char *const *)argv);
 	else
 		execvp(DAEMON, (char *const *)argv);
-	output_error("cannot run " DAEMON " (%s): it is neither beside zcsmgr nor in PATH; install "
-		     "the whole package",
+	output_error("cannot run " DAEMON
+		     " (%s): not found next to zcsmgr or in PATH; reinstall the package zcsmgr",
 		     strerror(errno));
 	return CLI_FAILED;
 }

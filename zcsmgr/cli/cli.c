@@ -134,7 +134,8 @@ static bool parse_timeout(const char *text, long *timeout_ms)
 	/* Written so that NaN is refused, too: every comparison with it is false. */
 	if (errno != 0 || end == text || *end != '\0' || !(seconds >= 0.001) ||
 	    !(seconds <= (double)TIMEOUT_LIMIT_S)) {
-		output_error("--timeout %s: give seconds, from 0.001 to %d", text, TIMEOUT_LIMIT_S);
+		output_error("--timeout %s: must be a number of seconds, from 0.001 to %d", text,
+			     TIMEOUT_LIMIT_S);
 		return false;
 	}
 	*timeout_ms = (long)(seconds * 1000);
@@ -149,7 +150,7 @@ static bool parse_last(const char *text, long *last)
 	*last = strtol(text, &end, 10);
 	if (errno == 0 && end != text && *end == '\0' && *last >= 1 && *last <= LAST_LIMIT)
 		return true;
-	output_error("--last %s: give a number of records, from 1 to %d", text, LAST_LIMIT);
+	output_error("--last %s: must be a number of events, from 1 to %d", text, LAST_LIMIT);
 	return false;
 }
 
@@ -208,9 +209,9 @@ static bool parse_options(int argc, char **argv, struct cli_options *options, un
 			if (value == ':')
 				output_error("%s needs a value", argv[optind - 1]);
 			else if (optopt > 0 && optopt < OPTION_BASE)
-				output_error("there is no option -%c; see `zcsmgr --help`", optopt);
+				output_error("unknown option -%c; see `zcsmgr --help`", optopt);
 			else
-				output_error("there is no option %s; see `zcsmgr --help`",
+				output_error("unknown option %s; see `zcsmgr --help`",
 					     argv[optind - 1]);
 			return false;
 		}
@@ -280,10 +281,10 @@ static void refuse_verb(const char *name)
 	const char *nearest = nearest_verb(name);
 
 	if (nearest)
-		output_error("there is no verb %s; did you mean `zcsmgr %s`? See `zcsmgr --help`",
-			     name, nearest);
+		output_error("unknown verb %s; did you mean `zcsmgr %s`? See `zcsmgr --help`", name,
+			     nearest);
 	else
-		output_error("there is no verb %s; see `zcsmgr --help`", name);
+		output_error("unknown verb %s; see `zcsmgr --help`", name);
 }
 
 /*

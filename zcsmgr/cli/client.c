@@ -74,8 +74,8 @@ enum cli_exit client_refuse(const struct cli_options *options, enum reason_code 
 static enum cli_exit tell_timeout(const struct cli_options *options, long timeout_ms)
 {
 	return client_fail(options, CLI_TIMEOUT, "TIMEOUT",
-			   "no answer within %.3g s; a command that was sent is still carried "
-			   "out: `zcsmgr status` shows its progress",
+			   "no answer from zcsmgrd within %.3g s. A command that was already sent "
+			   "continues; check with `zcsmgr status`",
 			   (double)timeout_ms / 1000);
 }
 
@@ -87,13 +87,13 @@ static enum cli_exit tell_connect(const struct cli_options *options, int error, 
 	case ENOENT:
 	case ECONNREFUSED:
 		return client_fail(options, CLI_NO_DAEMON, "NO_DAEMON",
-				   "no daemon answers at %s; start it: systemctl start zcsmgr",
+				   "zcsmgrd is not listening on %s; run `systemctl start zcsmgr`",
 				   path);
 	case EACCES:
 	case EPERM:
 		return client_fail(options, CLI_NO_DAEMON, "NOT_PERMITTED",
-				   "no permission to use %s; run this as root, or join the group "
-				   "zcsadm (to change things) or zcsview (to read)",
+				   "permission denied on %s; run the command as root, or join the "
+				   "group zcsadm (full access) or zcsview (read-only)",
 				   path);
 	case EAGAIN:
 		return tell_timeout(options, timeout_ms);
@@ -109,15 +109,15 @@ static enum cli_exit tell_receive(const struct client *client, int error)
 	case ETIMEDOUT:
 		return tell_timeout(client->options, client->timeout_ms);
 	case ECONNRESET:
-		return client_fail(client->options, CLI_NO_DAEMON, "NO_DAEMON",
-				   "the daemon ended before it answered; `systemctl status "
-				   "zcsmgr` shows why");
+		return client_fail(
+			client->options, CLI_NO_DAEMON, "NO_DAEMON",
+			"zcsmgrd closed the connection; check `systemctl status zcsmgr`");
 	case EPROTO:
 		return client_fail(client->options, CLI_FAILED, "BAD_ANSWER",
 				   "the answer is not JSON: is this the socket of zcsmgrd?");
 	default:
 		return client_fail(client->options, CLI_NO_DAEMON, "NO_DAEMON",
-				   "the connection to the daemon failed: %s", strerror(error));
+				   "the connection to zcsmgrd failed: %s", strerror(error));
 	}
 }
 
@@ -307,8 +307,8 @@ json_t *client_look(const struct cli_options *options, const char *verb, const c
 	}
 	if (answer && client_result(answer) == CLI_DONE)
 		*failure = client_fail(options, CLI_FAILED, "BAD_ANSWER",
-				       "the daemon's answer has no status: are daemon and "
-				       "command of the same version?");
+				       "the answer of zcsmgrd contains no status; check that "
+				       "zcsmgr and zcsmgrd have the same version");
 	else if (answer)
 		*failure = client_conclude(options, answer);
 	return NULL;

@@ -76,13 +76,13 @@ static void read_content(json_t *file, int fd)
 	ssize_t size;
 
 	if (fstat(fd, &status) != 0 || !S_ISREG(status.st_mode)) {
-		json_object_set_new(file, "problem", json_string("it is no file"));
+		json_object_set_new(file, "problem", json_string("not a regular file"));
 		return;
 	}
 	size = read_all(fd, bytes, sizeof(bytes));
 	if (size < 0 || size == sizeof(bytes)) {
 		json_object_set_new(file, "problem",
-				    json_string(size < 0 ? strerror(errno) : "it is too large"));
+				    json_string(size < 0 ? strerror(errno) : "file too large"));
 		return;
 	}
 	json_object_set_new(file, "mode", json_integer(status.st_mode & 07777));

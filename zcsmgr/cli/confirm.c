@@ -21,16 +21,16 @@ static void describe_copies(const json_t *status, const json_t *service, const c
 	const json_t *theirs = json_object_get(field_find_name(nodes, other), "storage");
 
 	if (json_is_object(own))
-		snprintf(text, DESCRIBE_SIZE, "the disk here is %s, its copy %s; link %s",
+		snprintf(text, DESCRIBE_SIZE, "local disk %s, replica %s, link %s",
 			 field_known(own, "disk"),
 			 field_true(here, "current")
-				 ? "is current"
-				 : "may lack writes, which --accept-loss would lose",
+				 ? "up to date"
+				 : "may be outdated (--accept-loss gives up the missing writes)",
 			 field_known(own, "link"));
 	else
-		snprintf(text, DESCRIBE_SIZE, "nothing is known of the disk here");
+		snprintf(text, DESCRIBE_SIZE, "local disk state unknown");
 	if (json_is_object(theirs))
-		text_append(text, DESCRIBE_SIZE, "; last known of %s: %s, %s", other,
+		text_append(text, DESCRIBE_SIZE, "; last known state of %s: %s, %s", other,
 			    field_known(theirs, "role"), field_known(theirs, "disk"));
 }
 
@@ -41,11 +41,11 @@ static void show_assertion(const json_t *status, const json_t *node)
 	const json_t *service;
 	size_t i;
 
-	output_say(
-		stderr, OUTPUT_BOLD, 0,
-		"You assert that %s is powered off, and stays off until it joins the cluster "
-		"again. If it still runs, its services will run twice and mail will be destroyed.",
-		name);
+	output_say(stderr, OUTPUT_BOLD, 0,
+		   "You are confirming that %s is powered off, and stays off until it rejoins the "
+		   "cluster. If the node is still running, its services will run twice and mail "
+		   "will be destroyed.",
+		   name);
 	describe_node(node, state);
 	fprintf(stderr, "\n  %s: ", name);
 	output_text(stderr, OUTPUT_PLAIN, state);
@@ -73,8 +73,8 @@ enum cli_exit confirm_verb(const struct cli_options *options, char **arguments)
 	json_t *message;
 
 	if (!options->yes && !isatty(STDIN_FILENO)) {
-		output_error("confirm-down has no terminal to ask on; add --yes if you have seen "
-			     "yourself that %s is off",
+		output_error("confirm-down needs a terminal for confirmation; add --yes if you "
+			     "have verified that %s is powered off",
 			     name);
 		return CLI_USAGE;
 	}
@@ -84,22 +84,23 @@ enum cli_exit confirm_verb(const struct cli_options *options, char **arguments)
 	node = field_find_name(json_object_get(status, "nodes"), name);
 	if (!node)
 		return client_fail(options, CLI_REFUSED, "UNKNOWN_NODE",
-				   "there is no node %s; `zcsmgr status` names them", name);
+				   "unknown node %s; `zcsmgr status` lists the nodes", name);
 	show_assertion(status, node);
 	if (options->accept_loss) {
 		/* Nothing keeps that node from serving its own copy, if it starts alone. */
 		output_say(stderr, OUTPUT_BOLD, 0,
-			   "What was written only on %s is given up for good. Start it again only "
-			   "while this node is up and connected to it, or remove its state file "
-			   "before zcsmgr starts there. Otherwise it may serve its old copy, and "
-			   "nothing can join the two.",
+			   "Writes that exist only on %s will be lost for good. Boot that node "
+			   "only while this node is up and connected to it, or remove its state "
+			   "file before zcsmgr starts there. Otherwise it may start services on "
+			   "its old replica, and the two replicas cannot be merged.",
 			   name);
 		fputc('\n', stderr);
 	}
 	if (!options->yes)
-		fprintf(stderr, "Have you seen yourself that %s is off?", name);
+		fprintf(stderr, "Have you verified that %s is powered off?", name);
 	if (!options->yes && !output_agrees())
-		return client_fail(options, CLI_REFUSED, "NOT_CONFIRMED", "nothing was done");
+		return client_fail(options, CLI_REFUSED, "NOT_CONFIRMED",
+				   "cancelled; nothing was changed");
 	message = client_request("confirm-down", NULL, name);
 	json_object_set_new(message, "accept_loss", json_boolean(options->accept_loss));
 	return client_act(options, message);

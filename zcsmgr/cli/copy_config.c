@@ -42,13 +42,13 @@ static enum cli_exit refuse_node(const struct copy *copy, const char *name,
 	if (!*others)
 		return client_fail(copy->options, CLI_REFUSED, "NO_OTHER_NODE",
 				   CONFIG_LIST_COROSYNC
-				   " names no other node: write all nodes into its "
-				   "nodelist, each with name and ring0_addr");
+				   " lists no other node; add all nodes to its nodelist, each with "
+				   "name and ring0_addr");
 	if (!name)
 		return client_fail(copy->options, CLI_USAGE, "UNKNOWN_NODE",
-				   "copy-config: name the node; there are %s", others);
+				   "copy-config: specify a node: %s", others);
 	return client_fail(copy->options, CLI_REFUSED, "UNKNOWN_NODE",
-			   "%s is no other node of " CONFIG_LIST_COROSYNC "; there are %s", name,
+			   "%s is not a peer in " CONFIG_LIST_COROSYNC "; the peers are: %s", name,
 			   others);
 }
 
@@ -147,15 +147,16 @@ static enum cli_exit compare_file(struct copy *copy, const json_t *here, const j
 
 	if (*problem)
 		return client_fail(copy->options, CLI_FAILED, "UNREADABLE",
-				   "%s on %s cannot be read: %s; let ssh log in there as root",
+				   "cannot read %s on %s: %s; make sure that ssh logs in as root",
 				   path, node, problem);
 	if (field_is(there, "missing", "folder"))
-		return client_fail(copy->options, CLI_REFUSED, "NO_FOLDER",
-				   "nothing was copied: %s has no folder for %s; install %s there",
-				   node, path,
-				   strncmp(path, "/etc/corosync/", 14) == 0 ? "corosync"
-				   : strcmp(path, CONFIG_LIST_ZCSMGR) == 0  ? "zcsmgr"
-									    : "drbd-utils");
+		return client_fail(
+			copy->options, CLI_REFUSED, "NO_FOLDER",
+			"nothing was copied: %s has no directory for %s; install %s there", node,
+			path,
+			strncmp(path, "/etc/corosync/", 14) == 0 ? "corosync"
+			: strcmp(path, CONFIG_LIST_ZCSMGR) == 0	 ? "zcsmgr"
+								 : "drbd-utils");
 	file = json_pack("{s:s, s:s, s:b}", "path", path, "state", state, "copied", 0);
 	if (strncmp(state, "different", 9) == 0 && strcmp(path, CONFIG_LIST_AUTHKEY) != 0)
 		json_object_set_new(
@@ -179,7 +180,7 @@ static enum cli_exit compare(struct copy *copy)
 		if (*field_text(here, "missing"))
 			config_list_leave_out(copy->files, path,
 					      strcmp(path, CONFIG_LIST_AUTHKEY) == 0
-						      ? "make it with corosync-keygen"
+						      ? "create it with corosync-keygen"
 						      : "adapt the example in " ZCSMGR_DOC_DIR
 							"/examples");
 		else
@@ -229,7 +230,8 @@ static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, con
 	client_conclude(copy->options, answer);
 	if (copy->options->json || !done || json_array_size(copy->next) == 0)
 		return result;
-	printf("What runs on %s already still has the old ones. Give there:\n", copy->node.name);
+	printf("Programs that are already running on %s still use the old files. Run there:\n",
+	       copy->node.name);
 	json_array_foreach(copy->next, i, command)
 		printf("  %s\n", json_string_value(command));
 	return result;
@@ -247,8 +249,8 @@ static enum cli_exit write_there(struct copy *copy, struct ssh *ssh)
 		return failure;
 	if (*field_text(answer, "text"))
 		return client_fail(copy->options, CLI_FAILED, "NOT_WRITTEN",
-				   "%s could not write %s; what comes before it is copied, and the "
-				   "command can be repeated",
+				   "%s failed to write %s. The files listed before it were copied; "
+				   "fix the error and repeat the command",
 				   copy->node.name, field_text(answer, "text"));
 	json_array_foreach(copy->files, i, file) {
 		if (!field_is(file, "state", "same") && !field_is(file, "state", "missing here"))
@@ -270,11 +272,10 @@ static enum cli_exit decide(struct copy *copy, struct ssh *ssh)
 	}
 	if (!copy->options->yes && (copy->options->json || !isatty(STDIN_FILENO)))
 		return conclude(copy, CLI_REFUSED, "NOT_CONFIRMED",
-				"nothing was copied: there is no terminal to ask on; add --yes to "
-				"replace what differs");
+				"nothing was copied: no terminal for confirmation; add --yes to "
+				"replace the files that differ");
 	if (!copy->options->yes) {
-		fprintf(stderr,
-			"Copy %zu file%s to %s? What is there is kept, with .old behind its name.",
+		fprintf(stderr, "Copy %zu file%s to %s? Replaced files are kept as FILE.old.",
 			count, count == 1 ? "" : "s", copy->node.name);
 		if (!output_agrees())
 			return conclude(copy, CLI_REFUSED, "NOT_CONFIRMED", "nothing was copied");
@@ -309,14 +310,15 @@ static enum cli_exit run(struct copy *copy, const char *name)
 
 	if (!config_list_find(&copy->list, &refused))
 		return client_fail(copy->options, CLI_REFUSED, "BAD_CONFIG",
-				   "nothing was copied, since zcsmgr.conf has an error: %s",
+				   "nothing was copied: zcsmgr.conf has an error: %s",
 				   refused.text);
 	copy->files = json_incref(copy->list.left_out);
 	copy->here = config_files_read(copy->list.paths);
 	result = find_node(copy, name);
 	if (result != CLI_DONE)
 		return result;
-	fprintf(stderr, "Comparing with %s, by ssh to %s.\n", copy->node.name, copy->node.address);
+	fprintf(stderr, "Comparing files with %s (ssh to %s).\n", copy->node.name,
+		copy->node.address);
 	ssh = ssh_open(copy->options, &copy->node);
 	if (!ssh)
 		return client_fail(copy->options, CLI_FAILED, "NO_SSH", "cannot start ssh: %m");
@@ -339,7 +341,7 @@ enum cli_exit copy_config_verb(const struct cli_options *options, char **argumen
 
 	if (geteuid() != 0)
 		result = client_fail(options, CLI_NO_DAEMON, "NOT_PERMITTED",
-				     "only root may read these files: run this as root");
+				     "copy-config must be run as root");
 	else
 		result = run(&copy, arguments[1]);
 	json_decref(copy.list.paths);

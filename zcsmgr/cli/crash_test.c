@@ -66,15 +66,15 @@ static enum await_look look_at_survivor(const struct test *test, const json_t *b
 {
 	if (field_number(now, "epoch") > field_number(before, "epoch")) {
 		snprintf(text, AWAIT_SIZE,
-			 "no other node has taken over %s: it was started again on %s; `zcsmgr "
-			 "history --last 50` tells more",
+			 "%s: no failover: the service restarted on %s; see `zcsmgr history --last "
+			 "50`",
 			 field_text(now, "name"), test->node);
 		return AWAIT_NEVER;
 	}
 	snprintf(text, AWAIT_SIZE,
-		 "%s is still there, although its fence agent says that it is off. If that stays "
-		 "so, the agent controls another machine: correct its options in zcsmgr.conf, and "
-		 "look which machine is off now",
+		 "%s is still online, although its fence agent reports it powered off. If this "
+		 "persists, the agent controls another machine: correct its options in "
+		 "zcsmgr.conf, and find out which machine was powered off",
 		 test->node);
 	return monotonic_ms() > test->off_ms + LOST_MS ? AWAIT_NEVER : AWAIT_NOT_YET;
 }
@@ -94,7 +94,7 @@ static enum await_look look_for_takeover(const void *data, const json_t *status,
 			return look_at_survivor(test, service, now, text);
 		if (active)
 			continue;
-		snprintf(text, AWAIT_SIZE, "%s is not taken over yet: %s",
+		snprintf(text, AWAIT_SIZE, "failover of %s has not finished: %s",
 			 field_text(service, "name"), reason_of(now));
 		return AWAIT_NOT_YET;
 	}
@@ -130,8 +130,8 @@ static enum cli_exit add_outage(struct test *test, const char *service,
 		return failure;
 	if (!outage)
 		return client_fail(test->options, CLI_FAILED, "NO_HISTORY",
-				   "%s was taken over, but the journal of this node does not tell "
-				   "how; `zcsmgr history` on the node that has it now may",
+				   "%s: failover finished, but this node's event log lacks the "
+				   "steps; run `zcsmgr history` on the active node",
 				   service);
 	json_array_append_new(test->outages, outage);
 	if (!test->options->move)
@@ -189,13 +189,13 @@ static enum cli_exit wait_for_return(struct test *test)
 		return conclude(test, CLI_FAILED, test->too_slow);
 	if (stays_off(test)) {
 		snprintf(text, sizeof(text),
-			 "the test is passed; %s stays off, since zcsmgr.conf has `power_on = "
-			 "false`: switch it on",
+			 "test passed. %s stays powered off because zcsmgr.conf has `power_on = "
+			 "false`; power it on yourself",
 			 test->node);
 		return conclude(test, CLI_DONE, text);
 	}
 	if (!test->options->json)
-		fprintf(stderr, "Waiting until %s could take over again.\n", test->node);
+		fprintf(stderr, "Waiting for %s to become ready as a standby.\n", test->node);
 	result = await_until(&test->await, look_for_return, test, BACK_MS, reason);
 	if (result != CLI_DONE && !*reason)
 		return result;
@@ -204,12 +204,12 @@ static enum cli_exit wait_for_return(struct test *test)
 	output_duration(elapsed, (double)(monotonic_ms() - test->await.progress.begin_ms) / 1000);
 	if (result == CLI_DONE)
 		snprintf(text, sizeof(text),
-			 "the test is passed: after %s, %s was back and could take over again",
-			 elapsed, test->node);
+			 "test passed: after %s, %s was back and ready as a standby", elapsed,
+			 test->node);
 	else
 		snprintf(text, sizeof(text),
-			 "the takeover worked, but after %s, %s could not take over again: %s",
-			 elapsed, test->node, reason);
+			 "failover worked, but after %s, %s is not ready as a standby: %s", elapsed,
+			 test->node, reason);
 	return conclude(test, result, text);
 }
 
@@ -243,10 +243,9 @@ static void show_crash(const struct test *test, const json_t *status)
 	size_t i;
 
 	output_say(stderr, OUTPUT_BOLD, 0,
-		   "The power of %s will be cut without warning, as in a power failure.%s",
+		   "%s will be powered off without a shutdown, as in a power failure.%s",
 		   test->node,
-		   stays_off(test) ? ""
-				   : " It is switched on again once its services are taken over.");
+		   stays_off(test) ? "" : " The node is powered on again after the failover.");
 	failover_view_show_waiting(status, test->node);
 	json_array_foreach(json_object_get(status, "attention"), i, problem) {
 		output_say(stderr, output_level(field_text(problem, "level")), 2, "%s",
@@ -267,7 +266,9 @@ static enum cli_exit check_crash(const struct test *test, const json_t *status)
 		if (field_is(service, "holder", test->node) &&
 		    !failover_view_ready(service, "failover", text))
 			return client_fail(test->options, CLI_REFUSED, "NO_TAKEOVER",
-					   "this would be no test but an outage: %s", text);
+					   "the test would cause an outage, because failover is "
+					   "not possible: %s",
+					   text);
 	}
 	if (test->tuning.config && !agent_of(test))
 		return client_refuse(test->options, REASON_REFUSED_NO_AGENT, test->node);
@@ -298,8 +299,8 @@ static void warn_of_renewals(const struct test *test, const json_t *status)
 		if (!*renewal || field_is(storage, "disk", "UpToDate"))
 			continue;
 		output_say(stderr, OUTPUT_WARNING, 0,
-			   "The copy of %s on %s is not current yet%s. Its renewal is interrupted, "
-			   "and goes on when the node is back.",
+			   "%s: the replica on %s is not up to date yet%s. The test interrupts the "
+			   "resync until the node is back.",
 			   field_text(service, "name"), test->node, renewal);
 	}
 }
@@ -312,10 +313,10 @@ static enum cli_exit begin_crash(struct test *test, const json_t *status)
 		warn_of_renewals(test, status);
 	if (result == CLI_DONE && !test->options->yes) {
 		show_crash(test, status);
-		fputs("Cut its power?", stderr);
+		fprintf(stderr, "Power off %s?", test->node);
 		if (!output_agrees())
 			return client_fail(test->options, CLI_REFUSED, "NOT_CONFIRMED",
-					   "nothing was done");
+					   "cancelled; nothing was changed");
 		result = check_again(test);
 	}
 	return result == CLI_DONE ? crash(test) : result;
@@ -338,11 +339,11 @@ static enum cli_exit begin_move(struct test *test, const char *service)
 	const char *to;
 
 	if (!test->options->yes) {
-		fprintf(stderr, "%s is stopped on %s, and started on another node.\nMove it?",
+		fprintf(stderr, "%s will be stopped on %s and started on another node.\nMove it?",
 			service, test->node);
 		if (!output_agrees())
 			return client_fail(test->options, CLI_REFUSED, "NOT_CONFIRMED",
-					   "nothing was done");
+					   "cancelled; nothing was changed");
 	}
 	result = move(test, service, test->node, NULL);
 	if (result != CLI_DONE)
@@ -351,10 +352,10 @@ static enum cli_exit begin_move(struct test *test, const char *service)
 	if (!test->options->yes) {
 		fprintf(stderr, "Move it back to %s?", test->node);
 		if (!output_agrees())
-			return conclude(test, CLI_DONE, "the test is passed");
+			return conclude(test, CLI_DONE, "test passed");
 	}
 	result = move(test, service, to, test->node);
-	return result == CLI_DONE ? conclude(test, result, "the test is passed") : result;
+	return result == CLI_DONE ? conclude(test, result, "test passed") : result;
 }
 
 /* ---- the verb ------------------------------------------------------------------------------- */
@@ -401,8 +402,9 @@ enum cli_exit crash_test_verb(const struct cli_options *options, char **argument
 	json_auto_t *status = NULL;
 
 	if (!options->yes && !isatty(STDIN_FILENO)) {
-		output_error("crash-test has no terminal to ask on; add --yes to interrupt the "
-			     "service");
+		output_error(
+			"crash-test needs a terminal for confirmation; add --yes to interrupt the "
+			"service");
 		return CLI_USAGE;
 	}
 	status = client_status(options, &failure);
@@ -410,12 +412,12 @@ enum cli_exit crash_test_verb(const struct cli_options *options, char **argument
 		return failure;
 	services = json_object_get(status, "services");
 	if (!name && json_array_size(services) != 1) {
-		output_error("crash-test: name the service; `zcsmgr status` shows them");
+		output_error("crash-test: specify a service; `zcsmgr status` lists the services");
 		return CLI_USAGE;
 	}
 	service = name ? field_find_name(services, name) : json_array_get(services, 0);
 	if (!service)
 		return client_fail(options, CLI_REFUSED, "UNKNOWN_SERVICE",
-				   "there is no service %s; `zcsmgr status` names them", name);
+				   "unknown service %s; `zcsmgr status` lists the services", name);
 	return run(options, status, service);
 }

@@ -16,19 +16,19 @@ static const char *presence(const json_t *node)
 	bool member = field_true(node, "member");
 
 	if (field_true(node, "fencing"))
-		return "being fenced";
+		return "fencing in progress";
 	if (field_true(node, "fenced"))
-		return "fenced: switched off";
+		return "fenced (powered off)";
 	if (field_true(node, "confirmed"))
 		return "confirmed down by the operator";
 	if (!field_true(node, "present"))
-		return member ? "in the cluster, but its daemon is not running" : "absent";
+		return member ? "Corosync member, but zcsmgrd is not running" : "unreachable";
 	if (field_true(node, "silent"))
-		return field_true(node, "self") ? "hears nothing: its corosync hangs"
-						: "silent: its daemon does not answer";
+		return field_true(node, "self") ? "Corosync is hung: no messages arrive"
+						: "zcsmgrd is not responding";
 	if (!field_true(node, "heard"))
-		return "present, has not sent its state yet";
-	return field_true(node, "standby") ? "standby" : "online";
+		return "joining: no state received yet";
+	return field_true(node, "standby") ? "in standby" : "online";
 }
 
 const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE])
@@ -36,11 +36,11 @@ const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE])
 	const char *state = presence(node);
 
 	snprintf(text, DESCRIBE_SIZE, "%s", state);
-	if (field_true(node, "standby") && strcmp(state, "standby") != 0)
+	if (field_true(node, "standby") && strcmp(state, "in standby") != 0)
 		text_append(text, DESCRIBE_SIZE, ", in standby");
 	if (field_true(node, "present") && field_true(node, "heard") &&
 	    !field_true(node, "same_config"))
-		text_append(text, DESCRIBE_SIZE, ", has another zcsmgr.conf");
+		text_append(text, DESCRIBE_SIZE, ", zcsmgr.conf differs");
 	return text;
 }
 
@@ -97,7 +97,7 @@ static void print_cluster(FILE *out, const json_t *status)
 	bool connected = field_true(status, "connected"), quorate = field_true(status, "quorate");
 	char text[DESCRIBE_SIZE];
 
-	contact = !connected ? "no contact with corosync" : quorate ? "quorate" : "not quorate";
+	contact = !connected ? "not connected to Corosync" : quorate ? "quorate" : "not quorate";
 	snprintf(text, sizeof(text), ", %s mode, seen from %s", mode_words(status),
 		 field_known(status, "node"));
 	output_text(out, OUTPUT_BOLD, "Cluster ");
@@ -219,16 +219,16 @@ static void print_verdict(FILE *out, const json_t *status)
 
 /* ---- a service ------------------------------------------------------------------------------ */
 
-/* "active on astapor", "starting on braavos, step filesystem", "being probed" */
+/* "active on astapor", "starting on braavos, resource filesystem", "probing" */
 void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE])
 {
 	const char *phase = field_known(object, "phase");
 	const char *step = field_text(object, "step");
 
-	snprintf(text, DESCRIBE_SIZE, "%s%s%s",
-		 strcmp(phase, "unknown") == 0 ? "being probed" : phase, *node ? " on " : "", node);
+	snprintf(text, DESCRIBE_SIZE, "%s%s%s", strcmp(phase, "unknown") == 0 ? "probing" : phase,
+		 *node ? " on " : "", node);
 	if (*step)
-		text_append(text, DESCRIBE_SIZE, ", step %s", step);
+		text_append(text, DESCRIBE_SIZE, ", resource %s", step);
 }
 
 enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZE])
@@ -239,7 +239,7 @@ enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZ
 	describe_phase(service, holder, text);
 	if (field_is(service, "phase", "active")) {
 		if (*until)
-			snprintf(text, DESCRIBE_SIZE, "up to %s only, on %s", until, holder);
+			snprintf(text, DESCRIBE_SIZE, "started up to %s on %s", until, holder);
 		return *until ? OUTPUT_WARNING : OUTPUT_GOOD;
 	}
 	if (field_is(service, "phase", "stopped")) {
@@ -249,7 +249,7 @@ enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZ
 	}
 	/* The phase of a service that has a holder is unknown only while the holder is absent. */
 	if (field_is(service, "phase", "unknown") && *holder)
-		snprintf(text, DESCRIBE_SIZE, "%s held it when contact was lost", holder);
+		snprintf(text, DESCRIBE_SIZE, "last active on %s", holder);
 	return OUTPUT_WARNING;
 }
 
@@ -261,11 +261,11 @@ void describe_remarks(const json_t *service, char text[DESCRIBE_SIZE])
 
 	snprintf(text, DESCRIBE_SIZE, "%s", output_for(since, field_number(service, "since_s")));
 	if (*target && !field_is(service, "holder", target))
-		text_append(text, DESCRIBE_SIZE, ", moves to %s", target);
+		text_append(text, DESCRIBE_SIZE, ", moving to %s", target);
 	if (field_true(service, "maintenance"))
 		text_append(text, DESCRIBE_SIZE, ", in maintenance");
 	if (failures > 0)
-		text_append(text, DESCRIBE_SIZE, ", %.0f failure%s here", failures,
+		text_append(text, DESCRIBE_SIZE, ", %.0f failure%s on this node", failures,
 			    failures > 1 ? "s" : "");
 }
 

@@ -28,10 +28,13 @@ enum output_style describe_copy(const json_t *side, char text[DESCRIBE_SIZE])
 	bool barred = field_true(side, "barred");
 	char renewal[RESYNC_SIZE];
 
-	snprintf(text, DESCRIBE_SIZE, "%s", !known ? "-" : current ? "current" : "may lack writes");
+	snprintf(text, DESCRIBE_SIZE, "%s",
+		 !known	   ? "-"
+		 : current ? "up to date"
+			   : "may be outdated");
 	resync_describe(storage, renewal);
-	text_append(text, DESCRIBE_SIZE, "%s%s%s%s", renewal, frozen ? ", frozen" : "",
-		    split ? ", split brain" : "", barred ? ", failed too often" : "");
+	text_append(text, DESCRIBE_SIZE, "%s%s%s%s", renewal, frozen ? ", I/O frozen" : "",
+		    split ? ", split brain" : "", barred ? ", banned" : "");
 	if (frozen || split)
 		return OUTPUT_ERROR;
 	if (barred || (known && !current))
@@ -91,7 +94,7 @@ static void add_side(struct table *table, const json_t *status, const json_t *se
 
 void describe_sides(FILE *out, const json_t *status, const json_t *service)
 {
-	static const char *const titles[] = {"Node", "Service", "Role", "Disk", "Link", "Copy"};
+	static const char *const titles[] = {"Node", "Service", "Role", "Disk", "Link", "Replica"};
 	struct table table = {0};
 	const json_t *side;
 	size_t i;

@@ -92,7 +92,7 @@ static int answer_of(const json_t *line)
 	json_int_t code = json_is_integer(answer) ? json_integer_value(answer) : UNKNOWN;
 
 	if (strcmp(field_text(line, "result"), "done") != 0) {
-		syslog(LOG_ERR, "the daemon does not answer: %s", field_text(line, "text"));
+		syslog(LOG_ERR, "zcsmgrd refused the request: %s", field_text(line, "text"));
 		return UNKNOWN;
 	}
 	return code >= LEAST && code <= MOST ? (int)code : UNKNOWN;
@@ -149,8 +149,18 @@ static int ask_daemon(const char *socket, const char *resource, int peer)
 	}
 	if (line)
 		return answer_of(line);
-	syslog(LOG_ERR, "%s: the daemon cannot be asked: %s", resource, strerror(errno));
+	syslog(LOG_ERR, "%s: no answer from zcsmgrd: %s", resource, strerror(errno));
 	return UNKNOWN;
+}
+
+static const char *meaning_of(int code)
+{
+	static const char *const meanings[MOST + 1] = {
+		[3] = "peer is inconsistent", [4] = "peer is outdated", [5] = "peer is down",
+		[6] = "peer is Primary",      [7] = "peer was fenced",
+	};
+
+	return code >= LEAST && code <= MOST ? meanings[code] : "peer state is unknown";
 }
 
 int drbd_handler_fence_peer(const char *socket)
@@ -165,13 +175,13 @@ int drbd_handler_fence_peer(const char *socket)
 		return UNKNOWN;
 	openlog("zcsmgr drbd-fence-peer", LOG_PID, LOG_DAEMON);
 	if (!resource || strlen(resource) >= CONFIG_NAME_SIZE) {
-		syslog(LOG_ERR,
-		       "DRBD_RESOURCE is not set: only DRBD should call this, as its handler");
+		syslog(LOG_ERR, "DRBD_RESOURCE is not set; only DRBD should run this handler");
 		return UNKNOWN;
 	}
 	code = ask_daemon(socket, resource, peer);
 	if (code == UNKNOWN && has_no_copy(resource, peer))
 		code = OUTDATED;
-	syslog(LOG_NOTICE, "%s: answer %d", resource, code);
+	syslog(LOG_NOTICE, "%s: DRBD fence-peer handler returned %d (%s)", resource, code,
+	       meaning_of(code));
 	return code;
 }

@@ -16,7 +16,8 @@ bool failover_view_ready(const json_t *object, const char *question,
 
 	snprintf(text, FAILOVER_REASON_SIZE, "%s",
 		 answer ? field_text(first_reason(object, question), "text")
-			: "the daemon is too old to say whether failover would work; run "
+			: "the running zcsmgrd is too old to report whether failover would work; "
+			  "run "
 			  "`systemctl restart zcsmgr` (services keep running)");
 	return field_true(answer, "ready");
 }
@@ -54,15 +55,12 @@ bool failover_view_show_waiting(const json_t *status, const char *node)
 		if (!field_is(service, "holder", node))
 			continue;
 		if (failover_view_ready(service, "switchover", reason)) {
-			output_say(
-				stderr, OUTPUT_PLAIN, 2,
-				"%s runs there: its users wait until another node has taken over.",
-				name);
+			output_say(stderr, OUTPUT_PLAIN, 2,
+				   "%s: will be down until it has failed over.", name);
 			continue;
 		}
 		output_say(stderr, OUTPUT_ERROR, 2,
-			   "%s runs there, and nobody takes it over: its users are without it "
-			   "until %s is back. The reason: %s.",
+			   "%s: will be down until %s is back, because no node can take over: %s.",
 			   name, node, reason);
 		all = false;
 	}

@@ -32,7 +32,7 @@ enum cli_exit fence_verb(const struct cli_options *options, char **arguments)
 	json_t *message;
 
 	if (!options->yes && !isatty(STDIN_FILENO)) {
-		output_error("fence has no terminal to ask on; add --yes to cut the power of %s",
+		output_error("fence needs a terminal for confirmation; add --yes to power off %s",
 			     name);
 		return CLI_USAGE;
 	}
@@ -41,20 +41,20 @@ enum cli_exit fence_verb(const struct cli_options *options, char **arguments)
 		return failure;
 	if (!field_find_name(json_object_get(status, "nodes"), name))
 		return client_fail(options, CLI_REFUSED, "UNKNOWN_NODE",
-				   "there is no node %s; `zcsmgr status` names them", name);
+				   "unknown node %s; `zcsmgr status` lists the nodes", name);
 	if (!options->yes) {
 		/* What the daemon would refuse is not asked. */
 		if (field_is(status, "node", name))
 			return client_refuse(options, REASON_REFUSED_FENCE_SELF, name);
 		if (!may_have_agent(status, name))
 			return client_refuse(options, REASON_REFUSED_NO_AGENT, name);
-		output_say(stderr, OUTPUT_BOLD, 0, "The power of %s will be cut at once.", name);
+		output_say(stderr, OUTPUT_BOLD, 0, "%s will be powered off immediately.", name);
 		/* Who agrees was told that users will be without a service. */
 		force = !failover_view_show_waiting(status, name) || force;
-		fputs("Cut its power?", stderr);
+		fprintf(stderr, "Power off %s?", name);
 		if (!output_agrees())
 			return client_fail(options, CLI_REFUSED, "NOT_CONFIRMED",
-					   "nothing was done");
+					   "cancelled; nothing was changed");
 	}
 	message = client_request("fence", NULL, name);
 	client_insist(message, force);

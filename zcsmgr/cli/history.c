@@ -60,7 +60,7 @@ static bool parse_time(const char *text, time_t *when)
 	for (unsigned i = 0; i < sizeof(formats) / sizeof(formats[0]); i++)
 		if (parse_format(text, formats[i], now, when))
 			return true;
-	output_error("--since %s: say how long ago (30m, 12h, 3d), a time (03:15), or a date "
+	output_error("--since %s: must be an age (30m, 12h, 3d), a time (03:15), or a date "
 		     "(2025-11-26, or '2025-11-26 03:15:00')",
 		     text);
 	return false;
@@ -121,13 +121,13 @@ static enum cli_exit show_records(const struct cli_options *options, const json_
 	/* With --json on standard error: standard output must stay valid JSON. */
 	if (*older && lacks_older(options, records, since))
 		output_say(options->json ? stderr : stdout, OUTPUT_WARNING, 0,
-			   "These are only the newest records; older ones are in %s and %s.1 on "
-			   "the node that answered.",
+			   "Only the newest events are shown; older events are in %s and %s.1 on "
+			   "this node.",
 			   older, older);
 	if (options->json)
 		field_print(stdout, chosen, true);
 	else if (json_array_size(chosen) == 0)
-		puts("The journal has no such records.");
+		puts("The event log has no matching events.");
 	json_array_foreach(chosen, i, record) {
 		if (!options->json)
 			print_record(record);
@@ -146,8 +146,8 @@ static enum cli_exit show_timeline(const struct cli_options *options, const json
 	else if (timeline_find(records, service, &timeline))
 		timeline_print(stdout, &timeline);
 	else
-		puts("No service was taken over, moved or started as far back as the journal of "
-		     "this node goes.\n`zcsmgr history --all` shows what it has.");
+		puts("This node's event log has no failover, move or start.\n`zcsmgr history "
+		     "--all` shows every event.");
 	return CLI_DONE;
 }
 

@@ -23,11 +23,11 @@ enum cli_exit import_verb(const struct cli_options *options, char **arguments)
 		 (double)(options->timeout_ms ? options->timeout_ms : TIMEOUT_MS) / 1000);
 	helper_program_path(PROGRAM, R_OK, path);
 	if (access(path, R_OK) != 0) {
-		output_error("%s is missing; install the whole package", path);
+		output_error("%s is missing; reinstall the package zcsmgr", path);
 		return CLI_FAILED;
 	}
 	execvp(argv[0], (char *const *)argv);
-	output_error("`zcsmgr import` needs Python, and there is no python3 in PATH; install the "
+	output_error("`zcsmgr import` needs python3, which is not in PATH; install the "
 		     "package python3");
 	return CLI_FAILED;
 }

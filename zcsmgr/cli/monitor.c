@@ -36,7 +36,7 @@ static void add_cluster(const struct view *view)
 
 	snprintf(text, sizeof(text), "Cluster %s, seen from %s: %s", field_known(status, "cluster"),
 		 field_known(status, "node"),
-		 !connected ? "no contact with corosync"
+		 !connected ? "not connected to Corosync"
 		 : quorate  ? "quorate"
 			    : "not quorate");
 	screen_row(view->screen, "", connected && quorate ? OUTPUT_BOLD : OUTPUT_ERROR, 0, text,
@@ -51,7 +51,7 @@ static void add_nodes(const struct view *view)
 	json_array_foreach(json_object_get(view->status, "nodes"), i, node) {
 		char state[DESCRIBE_SIZE], text[2 * DESCRIBE_SIZE], since[OUTPUT_FOR_SIZE];
 
-		snprintf(text, sizeof(text), "%s is %s", field_text(node, "name"),
+		snprintf(text, sizeof(text), "%s: %s", field_text(node, "name"),
 			 describe_node(node, state));
 		screen_row(view->screen, "", describe_node_style(node), 0, text,
 			   output_for(since, field_number(node, "since_s")));
@@ -93,8 +93,8 @@ static void add_step(const struct view *view, const json_t *service, const json_
 
 	if (!*step)
 		return;
-	snprintf(text, sizeof(text), "%s %s %s", field_text(side, "name"),
-		 start ? "starts" : "stops", step);
+	snprintf(text, sizeof(text), "%s %s on %s", start ? "starting" : "stopping", step,
+		 field_text(side, "name"));
 	if (field_is(view->status, "node", field_text(side, "name")))
 		step_time_describe(view->records, name, step, start,
 				   field_number(view->status, "time"), running);
@@ -115,7 +115,7 @@ static void add_copy(const struct view *view, const json_t *service, const json_
 		snprintf(running, sizeof(running), "%s", copy + words);
 		step_time_bar(running, sizeof(running), field_number(storage, "percent") / 100);
 	}
-	snprintf(text, sizeof(text), "copy on %s: %.*s", field_text(side, "name"), (int)words,
+	snprintf(text, sizeof(text), "replica on %s: %.*s", field_text(side, "name"), (int)words,
 		 copy);
 	screen_row(view->screen, field_text(service, "name"), style, 2, text, running);
 }

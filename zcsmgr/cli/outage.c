@@ -14,12 +14,12 @@ static const double shortest_s = 0.05; /* what is printed as 0.1 s */
 static const struct mark {
 	const char *code, *part, *text;
 } marks[] = {
-	{"NODE_LOST", "notice", "the power is cut, and Corosync notices the loss"},
-	{"DISK_DISCONNECTED", "disk", "DRBD notices it, too"},
-	{"FENCING", "delay", "fencing_delay passes"},
-	{"FENCED", "fence", "the fence agent proves that the node is off"},
-	{"CLEARED_EXPIRED", "lease", "the node's lease and its watchdog run out"},
-	{"ACQUIRED", "acquire", "another node acquires the service"},
+	{"NODE_LOST", "notice", "Corosync detects the loss of the node"},
+	{"DISK_DISCONNECTED", "disk", "DRBD detects the loss of its peer"},
+	{"FENCING", "delay", "fencing delay"},
+	{"FENCED", "fence", "the fence agent confirms the power-off"},
+	{"CLEARED_EXPIRED", "lease", "the lease and watchdog of the lost node expire"},
+	{"ACQUIRED", "acquire", "the standby acquires the service"},
 };
 
 enum { MARKS = sizeof(marks) / sizeof(marks[0]), NOTICE = 0, ACQUIRE = MARKS - 1 };
@@ -54,7 +54,7 @@ static void add_step(struct parts *parts, const json_t *record, const char *part
 	const char *resource = field_text(record, "resource");
 	char text[256];
 
-	snprintf(text, sizeof(text), "%s %ss", resource, part);
+	snprintf(text, sizeof(text), "resource %s %ss", resource, part);
 	add(parts, part, resource, text, until_s);
 }
 
@@ -138,8 +138,7 @@ void outage_print(const json_t *outage)
 	const json_t *part;
 	size_t i;
 
-	output_say(stdout, OUTPUT_GOOD, 0,
-		   "Users were without %s for %s at most. It runs on %s now.", service,
+	output_say(stdout, OUTPUT_GOOD, 0, "%s: downtime of at most %s; now active on %s", service,
 		   output_duration(seconds, field_number(outage, "seconds")), to);
 	fputc('\n', stdout);
 	json_array_foreach(json_object_get(outage, "parts"), i, part) {
@@ -151,6 +150,6 @@ void outage_print(const json_t *outage)
 		output_wrap(stdout, OUTPUT_PLAIN, field_text(part, "advice"), 13, 13);
 	}
 	if (!field_is(outage, "journal", to))
-		printf("\n`zcsmgr history` on %s has every step.\n", to);
+		printf("\n`zcsmgr history` on %s shows every step.\n", to);
 	fputc('\n', stdout);
 }

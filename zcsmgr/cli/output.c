@@ -154,7 +154,7 @@ bool output_written(void)
 {
 	if (fflush(stdout) == 0 && !ferror(stdout))
 		return true;
-	output_error("the output cannot be written, or not all of it");
+	output_error("cannot write to standard output; the output is incomplete");
 	return false;
 }
 

@@ -66,10 +66,10 @@ static void describe_since(const json_t *losses, char *text, size_t size)
 
 	if (since == 0)
 		snprintf(text, size,
-			 "are there in all. It is not known when the copies parted, so look at "
-			 "the newest");
+			 "exist on that replica. The time of the split is unknown, so check the "
+			 "newest");
 	else
-		strftime(text, size, "were written there since %Y-%m-%d %H:%M:%S",
+		strftime(text, size, "were written to that replica since %Y-%m-%d %H:%M:%S",
 			 localtime_r(&since, &local));
 }
 
@@ -89,11 +89,12 @@ static void show_files(const json_t *losses, const char *node)
 	output_say(stdout, OUTPUT_BOLD, 0, "%s%u mail%s and %u other file%s %s.%s",
 		   field_true(losses, "all") ? "" : "At least ", mails, mails == 1 ? "" : "s",
 		   others, others == 1 ? "" : "s", since,
-		   field_true(losses, "all") ? "" : " Not everything could be looked at in time.");
+		   field_true(losses, "all") ? ""
+					     : " The search timed out, so the list is incomplete.");
 	if (*field_text(losses, "remark"))
 		output_say(stdout, OUTPUT_WARNING, 0, "%s", field_text(losses, "remark"));
 	if (*field_text(losses, "file"))
-		output_say(stdout, OUTPUT_PLAIN, 0, "All of them are listed in %s on %s.",
+		output_say(stdout, OUTPUT_PLAIN, 0, "The full list is in %s on %s.",
 			   field_text(losses, "file"), node);
 }
 
@@ -102,12 +103,12 @@ static void show(const json_t *losses, const char *node, const char *service)
 	const json_t *storage = json_object_get(losses, "storage");
 
 	output_say(stdout, OUTPUT_BOLD, 0,
-		   "The copy of %s on %s (%s, %s) would be renewed from the other one. This would "
-		   "be lost:",
+		   "%s: the replica on %s (%s, %s) would be resynced from its peer. These changes "
+		   "would be lost:",
 		   service, node, field_text(storage, "disk"), field_text(storage, "role"));
 	fputc('\n', stdout);
 	if (*field_text(losses, "problem"))
-		output_say(stdout, OUTPUT_WARNING, 0, "What this is could not be found out: %s",
+		output_say(stdout, OUTPUT_WARNING, 0, "Cannot list the changes: %s",
 			   field_text(losses, "problem"));
 	else
 		show_files(losses, node);
@@ -121,7 +122,7 @@ static bool ask(const char *node)
 	char line[256], wanted[256];
 
 	snprintf(wanted, sizeof(wanted), "discard %s\n", node);
-	fputs("To discard this, type: discard ", stderr);
+	fputs("To discard these changes, type: discard ", stderr);
 	output_text(stderr, OUTPUT_PLAIN, node);
 	fputs("\n> ", stderr);
 	fflush(stderr);
@@ -161,10 +162,10 @@ static enum cli_exit decide(const struct cli_options *options, const json_t *sta
 		show(losses, options->discard, service);
 	if (!options->yes && (options->json || !isatty(STDIN_FILENO)))
 		return refuse(options, losses,
-			      "nothing was done: there is no terminal to ask on; add --yes to "
-			      "discard what is shown");
+			      "nothing was discarded: no terminal for confirmation; add --yes to "
+			      "discard the listed changes");
 	if (!options->yes && !ask(options->discard))
-		return refuse(options, losses, "nothing was done");
+		return refuse(options, losses, "cancelled; nothing was changed");
 	message = client_request("recover-split-brain", service, options->discard);
 	json_object_set(message, "seen", json_object_get(losses, "seen"));
 	answer = client_run(options, message, CLIENT_ACT_MS, &failure);
@@ -180,7 +181,7 @@ enum cli_exit recover_verb(const struct cli_options *options, char **arguments)
 
 	if (!options->discard) {
 		output_error("recover-split-brain: add --discard NODE, the node whose changes are "
-			     "given up; you are shown first what would be lost");
+			     "discarded; the command first shows what would be lost");
 		return CLI_USAGE;
 	}
 	status = client_status(options, &failure);
@@ -188,8 +189,8 @@ enum cli_exit recover_verb(const struct cli_options *options, char **arguments)
 		return failure;
 	service = arguments[1] ? arguments[1] : find_service(status);
 	if (!service) {
-		output_error("recover-split-brain: name the service; `zcsmgr status` shows which "
-			     "ones are in split brain");
+		output_error("recover-split-brain: specify a service; `zcsmgr status` shows which "
+			     "services are in split brain");
 		return CLI_USAGE;
 	}
 	answer = client_run(options,

@@ -63,17 +63,16 @@ static void name_report(struct report *report)
 
 static void show_contents(const struct report *report)
 {
-	fprintf(stderr, "The report will have, of ");
+	fprintf(stderr, "The report will contain these files from ");
 	for (unsigned i = 0; i < report->node_count; i++)
 		fprintf(stderr, "%s%s%s", i > 0 ? ", " : "", report->nodes[i].name,
 			report->nodes[i].self ? "" : " (by ssh)");
 	fputs(":\n", stderr);
 	for (const struct report_part *part = report_parts; part->name; part++)
 		fprintf(stderr, "  %-14s  %s\n", part->name, part->about);
-	fputs("It has names and addresses of your machines, and no mails. Configured values are "
-	      "hidden "
-	      "unless\nthey are known to be harmless; in logs, so is whatever looks like a "
-	      "secret.\n",
+	fputs("The report contains host names and IP addresses, but no mail. Configuration values "
+	      "are redacted\nunless they are known to be harmless. In logs, anything that looks "
+	      "like a secret is redacted.\n",
 	      stderr);
 }
 
@@ -108,7 +107,7 @@ static json_t *ask_for(struct ssh *ssh, const struct corosync_node *node, const 
 		return NULL;
 	if (json_object_get(answer, "content"))
 		return report_part_redacted(part, answer);
-	output_error("%s has an older zcsmgr, which makes no reports", node->name);
+	output_error("%s has an older zcsmgr without `report`; upgrade that node", node->name);
 	json_decref(answer);
 	return NULL;
 }
@@ -167,9 +166,9 @@ static enum cli_exit conclude(const struct cli_options *options, const struct re
 					"file", file, "missing", report->missing);
 
 	json_object_set_new(answer, "text",
-			    json_sprintf("%s is written%s; look into it before you send it", file,
+			    json_sprintf("wrote %s%s; review it before you send it", file,
 					 json_array_size(report->missing) > 0
-						 ? ", without all that a node should have told"
+						 ? " (incomplete: a node did not answer)"
 						 : ""));
 	return client_conclude(options, answer);
 }
@@ -183,21 +182,21 @@ static enum cli_exit run(const struct cli_options *options, struct report *repor
 	show_contents(report);
 	if (!options->yes && (options->json || !isatty(STDIN_FILENO)))
 		return client_fail(options, CLI_REFUSED, "NOT_CONFIRMED",
-				   "nothing was written: there is no terminal to ask on; add "
+				   "nothing was written: no terminal for confirmation; add "
 				   "--yes to write the report");
 	if (!options->yes) {
-		fprintf(stderr, "Write it to %s.tar.gz in this folder?", report->name);
+		fprintf(stderr, "Write %s.tar.gz to the current directory?", report->name);
 		if (!output_agrees())
 			return client_fail(options, CLI_REFUSED, "NOT_CONFIRMED",
 					   "nothing was written");
 	}
 	if (!gather(report))
 		return client_fail(options, CLI_FAILED, "NOT_WRITTEN",
-				   "the report cannot be written to %s in this folder: %s",
+				   "cannot write the report to %s in the current directory: %s",
 				   report->name, strerror(errno));
 	if (pack(report, archive, sizeof(archive)))
 		return conclude(options, report, archive);
-	output_error("tar cannot pack the folder %s: it is the report", report->name);
+	output_error("tar failed; the report is in the directory %s", report->name);
 	return conclude(options, report, report->name);
 }
 
@@ -213,7 +212,7 @@ enum cli_exit report_verb(const struct cli_options *options, char **arguments)
 		result = run(options, &report);
 	else
 		result = client_fail(options, CLI_NO_DAEMON, "NOT_PERMITTED",
-				     "only root may read the logs: run this as root");
+				     "report must be run as root to read the logs");
 	json_decref(report.missing);
 	return result;
 }

@@ -20,24 +20,24 @@ enum {
 
 /* In a script, $0 is zcsmgr. */
 const struct report_part report_parts[] = {
-	{"status.txt", "the status, and why each service is where it is",
-	 "\"$0\" status; echo; \"$0\" why", REPORT_TEXT},
-	{"status.json", "the same for programs", "\"$0\" status --json", REPORT_JSON},
-	{"history.txt", "the event log of zcsmgr", "\"$0\" history --all", REPORT_EVENTS},
-	{"check.txt", "what `zcsmgr check` finds", "\"$0\" check", REPORT_TEXT},
-	{"zcsmgr.conf", "without comments, and only values known to be harmless", NULL,
-	 REPORT_CONFIGURATION},
-	{"corosync.conf", "likewise", "cat " CONFIG_LIST_COROSYNC, REPORT_CONFIGURATION},
-	{"drbd.conf", "DRBD's configuration, likewise", "drbdadm dump", REPORT_CONFIGURATION},
-	{"drbd.txt", "DRBD's own status", "cat /proc/drbd; drbdsetup status --verbose --statistics",
+	{"status.txt", "`zcsmgr status` and `zcsmgr why`", "\"$0\" status; echo; \"$0\" why",
 	 REPORT_TEXT},
-	{"corosync.txt", "quorum and links, as corosync sees them",
+	{"status.json", "the status as JSON", "\"$0\" status --json", REPORT_JSON},
+	{"history.txt", "the event log of zcsmgr", "\"$0\" history --all", REPORT_EVENTS},
+	{"check.txt", "the findings of `zcsmgr check`", "\"$0\" check", REPORT_TEXT},
+	{"zcsmgr.conf", "without comments, redacted", NULL, REPORT_CONFIGURATION},
+	{"corosync.conf", "Corosync's configuration, redacted", "cat " CONFIG_LIST_COROSYNC,
+	 REPORT_CONFIGURATION},
+	{"drbd.conf", "DRBD's configuration, redacted", "drbdadm dump", REPORT_CONFIGURATION},
+	{"drbd.txt", "DRBD's status", "cat /proc/drbd; drbdsetup status --verbose --statistics",
+	 REPORT_TEXT},
+	{"corosync.txt", "Corosync's quorum and link status",
 	 "corosync-quorumtool -s; corosync-cfgtool -s", REPORT_TEXT},
 	{"system.txt", "versions, memory, disks, mounts, addresses",
 	 "\"$0\" version; corosync -v; drbdadm --version; uname -a; cat /etc/os-release; uptime; "
 	 "free -m; df -h; cat /proc/mounts; ip -brief address",
 	 REPORT_MOUNTS},
-	{"log.txt", "the last 5000 lines of zcsmgr, corosync and the kernel in the system's log",
+	{"log.txt", "the last 5000 lines of zcsmgr, Corosync and the kernel in the system log",
 	 "journalctl --no-pager -o short-iso -n 5000 _TRANSPORT=kernel + "
 	 "_SYSTEMD_UNIT=zcsmgr.service + _SYSTEMD_UNIT=corosync.service || "
 	 "grep -hE ' (kernel|zcsmgrd?|corosync)[[::]' /var/log/messages /var/log/syslog | "
@@ -59,7 +59,8 @@ static void run_script(const struct report_part *part, char *text)
 	program_beside("zcsmgr", zcsmgr, sizeof(zcsmgr));
 	/* Whatever fails says so itself, and that is a part of the report. */
 	if (program_run(&program) == PROGRAM_TIMEOUT)
-		text_append(text, PART_SIZE + NOTE_SIZE, "\n(it hung, and was ended)\n");
+		text_append(text, PART_SIZE + NOTE_SIZE,
+			    "\n(the command timed out and was killed)\n");
 }
 
 /* Uses the text up. The result is to be freed; NULL: no memory. */

@@ -81,7 +81,7 @@ void resync_describe(const json_t *storage, char text[RESYNC_SIZE])
 	text[0] = '\0';
 	if (!field_true(storage, "syncing"))
 		return;
-	text_append(text, RESYNC_SIZE, ", %.0f %% renewed", field_number(storage, "percent"));
+	text_append(text, RESYNC_SIZE, ", resync %.0f %%", field_number(storage, "percent"));
 	if (json_object_get(storage, "left_s"))
 		text_append(text, RESYNC_SIZE, ", %s left",
 			    output_duration(left, field_number(storage, "left_s")));

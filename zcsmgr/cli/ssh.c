@@ -127,24 +127,23 @@ static enum cli_exit fail_login(const struct ssh *ssh, const char *said, const c
 
 	if (strstr(said, "HOST IDENTIFICATION HAS CHANGED"))
 		return client_fail(ssh->options, CLI_FAILED, "SSH_HOST_KEY",
-				   "the host key of %s (%s) is not the one that ssh knows: if the "
-				   "machine was installed anew, `ssh-keygen -R %s` forgets the old "
-				   "one",
+				   "the ssh host key of %s (%s) has changed; if the node was "
+				   "reinstalled, remove the old key with `ssh-keygen -R %s`",
 				   name, address, address);
 	if (strstr(said, "Host key verification failed") || strstr(said, "host key is known"))
 		return client_fail(ssh->options, CLI_FAILED, "SSH_HOST_KEY",
-				   "ssh does not know the host key of %s (%s) yet: give this "
-				   "command on a terminal, where ssh can ask you about it",
+				   "the ssh host key of %s (%s) is unknown; run this command on a "
+				   "terminal to verify and accept the key",
 				   name, address);
 	if (strstr(said, "Permission denied") || strstr(said, "Too many authentication"))
-		return client_fail(ssh->options, CLI_FAILED, "SSH_LOGIN",
-				   "ssh cannot log in on %s (%s) as root: %s. Give this command on "
-				   "a terminal, where ssh can ask for a password, or let root in "
-				   "by a key: `ssh-copy-id %s`",
-				   name, address, message, address);
+		return client_fail(
+			ssh->options, CLI_FAILED, "SSH_LOGIN",
+			"ssh cannot log in to %s (%s) as root: %s. Run this command on a terminal "
+			"to enter a password, or install a key: `ssh-copy-id %s`",
+			name, address, message, address);
 	return client_fail(ssh->options, CLI_FAILED, "SSH_FAILED",
-			   "ssh does not reach %s at %s, its ring0_addr in corosync.conf: %s", name,
-			   address, *message ? message : "it does not say why");
+			   "ssh cannot reach %s at %s, its ring0_addr in corosync.conf: %s", name,
+			   address, *message ? message : "no error message");
 }
 
 /* The stream has ended before there was an answer. */
@@ -164,22 +163,22 @@ static enum cli_exit fail_end(struct ssh *ssh)
 	message = strrchr(said, '\n') ? strrchr(said, '\n') + 1 : said;
 	if (code == NOT_INSTALLED && !ssh->heard)
 		return client_fail(ssh->options, CLI_FAILED, "NO_SSH",
-				   "ssh is not installed here; install openssh-client, or "
+				   "ssh is not installed on this node; install openssh-client or "
 				   "openssh-clients");
 	if (code == SSH_FAILED && !ssh->heard)
 		return fail_login(ssh, said, message);
 	if (code == NOT_FOUND)
-		return client_fail(ssh->options, CLI_FAILED, "NOT_INSTALLED",
-				   "%s has no zcsmgr yet: install the same package there first",
-				   name);
-	if (code == CLI_USAGE)
 		return client_fail(
-			ssh->options, CLI_FAILED, "OTHER_RELEASE",
-			"%s has an older zcsmgr, which cannot do this: install %s there, "
-			"as here",
-			name, ZCSMGR_VERSION);
+			ssh->options, CLI_FAILED, "NOT_INSTALLED",
+			"zcsmgr is not installed on %s; install the same package there first",
+			name);
+	if (code == CLI_USAGE)
+		return client_fail(ssh->options, CLI_FAILED, "OTHER_RELEASE",
+				   "%s has an older zcsmgr that does not support this command; "
+				   "upgrade it to %s",
+				   name, ZCSMGR_VERSION);
 	return client_fail(ssh->options, CLI_FAILED, "SSH_FAILED",
-			   "the connection to %s has ended%s%s; give the command again", name,
+			   "the ssh connection to %s was closed%s%s; repeat the command", name,
 			   *message ? ": " : "", message);
 }
 
@@ -191,8 +190,8 @@ static enum cli_exit fail(struct ssh *ssh, int error, long timeout_ms)
 				   ssh->node->address, (double)timeout_ms / 1000);
 	if (error == EPROTO || error == EMSGSIZE)
 		return client_fail(ssh->options, CLI_FAILED, "BAD_ANSWER",
-				   "%s sends more than an answer can be: does its shell print "
-				   "something at each login?",
+				   "%s sent unexpected output; check whether root's shell prints "
+				   "text at login",
 				   ssh->node->name);
 	return fail_end(ssh);
 }

@@ -201,7 +201,7 @@ const char *timeline_heading(const struct timeline *timeline, char text[TIMELINE
 
 const char *timeline_opening(const struct timeline *timeline, char text[TIMELINE_SIZE])
 {
-	snprintf(text, TIMELINE_SIZE, "%s is heard for the last time",
+	snprintf(text, TIMELINE_SIZE, "last heartbeat from %s",
 		 field_known(json_array_get(timeline->records, timeline->first), "about"));
 	return timeline->silence_s > 0 ? text : NULL;
 }

@@ -37,16 +37,15 @@ static void notice(const struct tuning *tuning, double seconds, char text[TUNING
 	const struct host_cluster *cluster = &tuning->cluster;
 
 	if (cluster->token_ms > TOKEN_MS)
-		snprintf(
-			text, TUNING_SIZE,
-			"corosync.conf has `token: %u`. That time must pass, and then `consensus`, "
-			"which is 1.2 times as long unless it is set. The example of zcsmgr has "
-			"`token: %d`.",
-			cluster->token_ms, TOKEN_MS);
+		snprintf(text, TUNING_SIZE,
+			 "corosync.conf has `token: %u`. Detection takes `token` plus `consensus` "
+			 "(default: 1.2 times `token`). zcsmgr's example has "
+			 "`token: %d`.",
+			 cluster->token_ms, TOKEN_MS);
 	else if (cluster->line_count > 0 && cluster->token_ms == 0 && seconds > slow_notice_s)
 		snprintf(text, TUNING_SIZE,
-			 "corosync.conf sets no `token`. With `token: %d` in its section totem, on "
-			 "every node, a loss is noticed after some 2.2 s.",
+			 "corosync.conf sets no `token`. With `token: %d` in the totem section on "
+			 "every node, detection takes about 2.2 s.",
 			 TOKEN_MS);
 }
 
@@ -54,13 +53,13 @@ static void delay(const struct config *config, char text[TUNING_SIZE])
 {
 	if (config && config->fencing_delay_ms != 0)
 		snprintf(text, TUNING_SIZE,
-			 "zcsmgr.conf has `fencing_delay = %g`. A standby need not wait for it if "
-			 "it has a quorum device's vote, or a `gateway` to ask.",
+			 "zcsmgr.conf has `fencing_delay = %g`. A standby can skip the delay with "
+			 "the vote of a quorum device, or with a `gateway` to probe.",
 			 (double)config->fencing_delay_ms / 1000);
 	else if (config)
 		snprintf(text, TUNING_SIZE,
-			 "A standby need not wait for it if it has a quorum device's vote, or a "
-			 "`gateway` in zcsmgr.conf to ask.");
+			 "A standby can skip the delay with the vote of a quorum device, or with a "
+			 "`gateway` in zcsmgr.conf to probe.");
 }
 
 /* Fence agents have an option `delay`, for clusters without a fencing_delay. */
@@ -72,8 +71,8 @@ static void fence(const struct config *config, const char *node, char text[TUNIN
 		if (strcmp(fencing->options[i].name, "delay") == 0 &&
 		    strtod(fencing->options[i].value, NULL) > 0)
 			snprintf(text, TUNING_SIZE,
-				 "The agent's options have `delay = %.32s`, which fencing_delay "
-				 "makes needless: remove it.",
+				 "Remove `delay = %.32s` from the fence agent's options: "
+				 "fencing_delay replaces it.",
 				 fencing->options[i].value);
 }
 
@@ -81,8 +80,7 @@ static void lease(const struct config *config, char text[TUNING_SIZE])
 {
 	if (config && config->watchdog_set)
 		snprintf(text, TUNING_SIZE,
-			 "The lost node's lease and its watchdog had to run out. With a fence "
-			 "agent for every node nobody waits for them.");
+			 "Configure a fence agent for every node to avoid this wait.");
 }
 
 const char *tuning_advice(const struct tuning *tuning, const char *part, const char *node,
@@ -95,8 +93,8 @@ const char *tuning_advice(const struct tuning *tuning, const char *part, const c
 		notice(tuning, seconds, text);
 	else if (strcmp(part, "disk") == 0)
 		snprintf(text, TUNING_SIZE,
-			 "`ping-int`, `ping-timeout` and `timeout` of the DRBD resource decide "
-			 "that; the examples of zcsmgr have short ones.");
+			 "This depends on `ping-int`, `ping-timeout` and `timeout` of the DRBD "
+			 "resource; zcsmgr's examples have short values.");
 	else if (strcmp(part, "delay") == 0)
 		delay(tuning->config, text);
 	else if (strcmp(part, "fence") == 0)

@@ -6,12 +6,16 @@
 
 const struct cli_verb cli_verbs[] = {
 	{"status", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "show nodes, services and problems",
-	 "Shows the cluster, its nodes, each service that has a problem, and all problems.\n"
-	 "The last lines say whether the services are available. With SERVICE it shows\n"
-	 "that service in full: its resources, and the disks of all nodes.\n\n"
+	 "Shows the nodes, the services with their VIPs, where each resource runs, and all\n"
+	 "problems. With SERVICE, shows that service in full, with the reasons for its\n"
+	 "state. The last line gives the state, or the worst state of several services:\n\n"
+	 "  OK        available, and there is no warning or error\n"
+	 "  DEGRADED  running, but there is a warning or error\n"
+	 "  DOWN      not available\n"
+	 "  UNKNOWN   this node cannot determine the state, or zcsmgrd does not answer\n\n"
 	 "The exit code is 1 if a service is unavailable, or something needs attention.\n\n"
 	 "Example\n"
-	 "  zcsmgr status || mail -s 'look at the mail server' root </dev/null\n",
+	 "  zcsmgr status || mail -s 'check the mail server' root </dev/null\n",
 	 status_verb},
 	{"why", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "explain the state and location of a service",
 	 "Shows why each service is where it is, what it is waiting for, and what you can\n"
@@ -33,7 +37,8 @@ const struct cli_verb cli_verbs[] = {
 	 "show the last failover or move, or the event log",
 	 "Shows the last failover, move or start as a timeline: its cause, the proof that\n"
 	 "no other node was running the service, and the duration of each step. The source\n"
-	 "is this node's event log. With SERVICE, events of other services are left out.\n\n"
+	 "is this node's event log. With SERVICE, events of other services are left out.\n"
+	 "The timeline hides the daemon's internal events; the options below show them.\n\n"
 	 "Options\n"
 	 "  --all              all events of the event log\n"
 	 "  --since TIME       events since TIME: 30m, 12h, 3d; 03:15; 2025-11-26 or\n"
