@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for a DRBD disk. It is up when this node is Primary, and down when it is Secondary or
+ * The DRBD driver. The resource is up when this node is Primary, and down when it is Secondary or
  * not configured.
  *
- * The core decides whether this node's copy is good enough. Normally the kernel must agree to a
- * promotion. It is forced only for an Outdated copy without a connection, when the operator has
- * accepted the loss of what that copy lacks.
+ * The core decides whether the local replica may be promoted, and normally DRBD must agree too.
+ * Promotion is forced only for a disconnected, Outdated replica, after the operator has accepted
+ * the loss of the writes that it missed.
  */
 #include "drbd.h"
 
@@ -42,16 +42,16 @@ static enum outcome drbd_probe(struct driver_context *context)
 	return drbd_disk_each(context, probe);
 }
 
-/* Looks at the resource, and brings it up first if it is not in the kernel. Returns false, with
-   context->text, if that fails. */
+/* Queries the resource, after bringing it up if it is down. Returns false, with context->text, on
+   failure. */
 static bool look_or_bring_up(struct driver_context *context, struct drbd_events *events)
 {
 	return drbd_look(context, events) &&
 	       (events->configured || (drbd_bring_up(context) && drbd_look(context, events)));
 }
 
-/* Sets the role by what the watch knows of the resource, without a look before. This saves a
-   process while no node serves the mail. If it fails, the caller looks first and tries again. */
+/* Sets the role using the minor that the monitor last reported, without a query first. This saves a
+   process during the downtime. On failure the caller queries the state and retries. */
 static bool set_role_without_look(struct driver_context *context, const char *verb)
 {
 	struct drbd_result result;
@@ -63,9 +63,11 @@ static bool set_role_without_look(struct driver_context *context, const char *ve
 	return true;
 }
 
-/* A refusal may end by itself: the peer is just found to be dead, the device is closed, or a state
-   change is under way. So the kernel is asked again, after pause_ms at first. Returns how often it
-   has refused. */
+/*
+ * A refusal may be transient: DRBD is about to detect a dead peer, the device is about to be
+ * closed, or another state change is in progress. So this retries, first after pause_ms. Returns
+ * the number of failed attempts.
+ */
 static unsigned set_role(struct driver_context *context, const struct drbd_events *events,
 			 const char *verb, uint32_t pause_ms, struct drbd_result *result)
 {
@@ -74,7 +76,7 @@ static unsigned set_role(struct driver_context *context, const struct drbd_event
 
 	while (drbd_tool_set_role(drbd_name(context), drbd_events_only_minor(events), verb,
 				  drbd_left_ms(context), result) != 0) {
-		/* There was no time left for this attempt. The one before tells more. */
+		/* This attempt ran out of time. The previous error is more useful. */
 		if (result->code == PROGRAM_TIMEOUT && refused > 0) {
 			*result = refusal;
 			break;
@@ -109,7 +111,7 @@ static enum outcome promote(struct driver_context *context, const struct drbd_ev
 	return OUTCOME_FAILED;
 }
 
-/* Also true while the handshake is not finished. A peer without a disk has no copy. */
+/* Also true during the handshake. A diskless peer is not a replica. */
 static bool sees_another_copy(const struct drbd_events *events)
 {
 	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
@@ -134,7 +136,7 @@ static enum outcome bring_up(struct driver_context *context)
 		       : OUTCOME_FAILED;
 }
 
-/* The operator accepted the loss for the copy as it was then, so nothing may have changed since. */
+/* The operator accepted the loss for one generation of the replica, which must still be current. */
 static bool may_force(struct driver_context *context)
 {
 	static struct drbd_disk disk;
@@ -154,7 +156,7 @@ static bool may_force(struct driver_context *context)
 	return false;
 }
 
-/* Only what is Outdated needs force. */
+/* Only an Outdated disk needs --force. */
 static enum outcome promote_by_force(struct driver_context *context)
 {
 	struct drbd_events events;

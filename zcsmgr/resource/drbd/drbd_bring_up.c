@@ -17,11 +17,11 @@ bool drbd_is_up(const struct drbd_events *events)
 }
 
 /*
- * Path of a file that exists while a call to bring the resource up has begun and not succeeded.
+ * Path of a marker file that exists from the start of a bring-up until it succeeds.
  *
- * `drbdadm up` attaches the disk first and connects then. If it is killed in between, the kernel's
- * state is the same as after an operator's `drbdadm disconnect`, which must be left alone. This
- * file tells the two apart.
+ * `drbdadm up` attaches the disk and then connects. If it is killed in between, the kernel's state
+ * is the same as after an operator's `drbdadm disconnect`, which must be left alone. The marker
+ * distinguishes the two cases.
  */
 static void mark_path(const char *resource, char path[DRBD_PATH_SIZE])
 {
@@ -64,8 +64,8 @@ bool drbd_bring_up(struct driver_context *context)
 	   disk comes later, and `adjust` attaches it. */
 	if (call_up(context, configured ? "adjust" : "up"))
 		return true;
-	/* The watch and a start may both bring it up at the same time; then one of the two calls
-	   fails. */
+	/* The monitor and a start may bring the resource up at the same time. Then one of the two
+	   calls fails. */
 	return drbd_tool_look(drbd_name(context), DRBD_LOOK_MS, &events, &look) == 0 &&
 	       drbd_is_up(&events);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Calls of DRBD's tools within the time that an operation has. */
+/* Runs DRBD's tools within the deadline of an operation. */
 #include <sys/param.h>
 
 #include "clocks.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds out what has a DRBD device open, so that it cannot be demoted. */
+/* Finds what holds a DRBD device open and so prevents its demotion. */
 #include <dirent.h>
 #include <stdarg.h>
 #include <stdbool.h>
@@ -51,7 +51,7 @@ static void add_mounts(struct list *list, dev_t device)
 	fclose(file);
 }
 
-/* Block devices on top of it, such as device mapper and md. */
+/* Stacked block devices, such as device mapper and md. */
 static void add_devices(struct list *list, dev_t device)
 {
 	char path[64];

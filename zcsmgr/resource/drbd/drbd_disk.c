@@ -60,8 +60,8 @@ bool drbd_disk_look(struct driver_context *context, struct drbd_disk *disk)
 	return true;
 }
 
-/* Adds the facts of one more resource. The worst state has the lowest number, and what is not in
-   the kernel has 0. */
+/* Merges in the state of one more resource. The worst state has the lowest value, and a resource
+   that is down has 0. */
 static void add(struct storage *sum, const struct storage *one)
 {
 	if (one->syncing && (!sum->syncing || one->percent < sum->percent))
@@ -79,7 +79,7 @@ static void add(struct storage *sum, const struct storage *one)
 	sum->diskless |= one->diskless;
 }
 
-/* The peers that are, or may be, the near one; bits by node id. */
+/* A bit mask, by node id, of the peers that are or may be the near peer. */
 static uint32_t near_peers(const struct drbd_events *events)
 {
 	uint32_t peers = 0;
@@ -102,8 +102,8 @@ void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage)
 		drbd_events_storage(&disk->resources[i], &one);
 		add(storage, &one);
 	}
-	/* The same id may be that of a tie-breaker of one resource, and the near peer of another.
-	   Of a resource whose near peer is not in the kernel, any id may be. */
+	/* One node id may be a tie-breaker in one resource and the near peer in another. If a
+	   resource has no connection to its near peer, that peer may have any id. */
 	for (unsigned i = 0; disk->count > 1 && i < disk->count; i++) {
 		uint32_t near = near_peers(&disk->resources[i]);
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The disk of a service: one DRBD resource, or several.
+ * The disk of a service: one or more DRBD resources.
  *
- * The service needs all of them. So to the core they are one disk, as good as the worst of them: it
- * is connected, up to date or as new as the other copy only if all of them are.
+ * The service needs all of them, so the core sees one disk with the state of the worst resource.
+ * The disk is connected, up to date or as new as the peer's only if every resource is.
  */
 #ifndef ZCSMGR_DRBD_DISK_H
 #define ZCSMGR_DRBD_DISK_H
@@ -16,18 +16,18 @@ struct drbd_disk {
 	struct drbd_events resources[CONFIG_DISKS];
 };
 
-/* Does it for each resource, as if that were the only one, until it fails. OUTCOME_PARTIAL: their
-   outcomes differ. */
+/* Calls act for each DRBD resource, with a context that names only that resource. Stops at the
+   first failure. Returns OUTCOME_PARTIAL if the outcomes differ. */
 enum outcome drbd_disk_each(struct driver_context *context,
 			    enum outcome (*act)(struct driver_context *context));
 
 void drbd_disk_init(struct drbd_disk *disk, const struct driver_context *context);
 
-/* Asks the kernel for the present state of all. Returns false, with context->text, if there is no
-   answer. */
+/* Queries the current state of all resources. Returns false, with context->text, if a query
+   fails. */
 bool drbd_disk_look(struct driver_context *context, struct drbd_disk *disk);
 
-/* Sums up the present facts, without the generation identifiers. */
+/* Summarises the current state, without the generation identifiers. */
 void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage);
 
 /* Reads the generation identifiers of all volumes into storage, joined. Returns -1 if that fails.
@@ -35,8 +35,7 @@ void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage);
 int drbd_disk_generations(const struct drbd_disk *disk, uint32_t timeout_ms,
 			  struct storage *storage);
 
-/* Once a resource is out of use, the others are, too: marks those whose connection was lost later.
- */
+/* Once one resource is Outdated, outdates the others too, as they lose their connections. */
 void drbd_outdate_rest(struct driver_context *context, const struct drbd_disk *disk);
 
 #endif

@@ -191,7 +191,7 @@ static void on_device(struct drbd_events *events, const struct line *line)
 }
 
 /* DRBD reports a possible split brain before it applies its after-sb policies. If the connection is
-   StandAlone afterwards, no policy has solved it. */
+   StandAlone afterwards, no policy has resolved it. */
 static void settle_split_brain(struct drbd_events *events, const struct drbd_events_peer *peer)
 {
 	if (drbd_events_is_outside(events, peer))
@@ -369,7 +369,7 @@ bool drbd_events_feed(struct drbd_events *events, const char *data, size_t size)
 
 	for (size_t i = 0; i < size; i++) {
 		if (data[i] != '\n') {
-			/* No valid line is so long, and one that is cut could be misunderstood. */
+			/* No valid line is this long, and a truncated line could be misread. */
 			if (events->line_length == DRBD_EVENTS_LINE - 1)
 				events->line_too_long = 1;
 			else

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Reads the output of `drbdsetup events2` for one resource. Understands DRBD 8.4 and 9: the words
- * are the same, DRBD 9 only has more keys and more peers. There is no I/O here, and every size is
- * bounded: what does not fit or is not understood counts as unknown.
+ * Parses the output of `drbdsetup events2` for one resource. DRBD 8.4 and 9 use the same words;
+ * DRBD 9 only has more keys and more peers. This module does no I/O, and every size is bounded:
+ * what does not fit or cannot be parsed counts as unknown.
  */
 #ifndef ZCSMGR_DRBD_EVENTS_H
 #define ZCSMGR_DRBD_EVENTS_H
@@ -28,8 +28,8 @@ struct drbd_events_device {
 	int used;
 	unsigned volume;
 	enum storage_disk disk;
-	int minor; /* only here */
-	/* Only of a peer: */
+	int minor; /* local volumes only */
+	/* Peer volumes only: */
 	int established; /* replicating or resynchronising */
 	int syncing;
 	int client; /* diskless on purpose (DRBD 9) */
@@ -54,7 +54,7 @@ struct drbd_events {
 	int configured;	       /* the resource is in the kernel */
 	int suspended;
 	int overflow; /* there are more peers or volumes than fit, so nothing is known */
-	/* suspected: a handshake found one, and DRBD's policies may still solve it */
+	/* suspected: a handshake detected a split brain, which DRBD's policies may still resolve */
 	int split_brain_suspected, split_brain;
 	enum storage_role role;
 	struct drbd_events_device devices[DRBD_EVENTS_VOLUMES];
@@ -72,18 +72,18 @@ void drbd_events_init(struct drbd_events *events, const char *resource);
  */
 bool drbd_events_feed(struct drbd_events *events, const char *data, size_t size);
 
-/* Replaces the facts by those of a new look at the kernel, because the stream may have missed some.
-   Only what the stream said about a split brain stays, since a look does not show it. */
+/* Replaces the state with the result of a new query, because the stream may have missed events. The
+   split-brain flags are kept, since a query does not show them. */
 void drbd_events_correct(struct drbd_events *events, const struct drbd_events *look);
 
 /*
- * Sums up the present facts, without the generation identifiers. With several volumes the worst
- * disk counts. The link and the peer's state are those of the near peer, and unknown if that is
- * unidentified. Other peers are only listed in storage->diskless.
+ * Summarises the current state, without the generation identifiers. With several volumes, the worst
+ * disk state counts. The connection and peer states are those of the near peer, and unknown if it
+ * is unidentified. Other peers are only listed in storage->diskless.
  */
 void drbd_events_storage(const struct drbd_events *events, struct storage *storage);
 
-/* Whether up-to-date data of every volume are in reach, here or at a peer. */
+/* Whether every volume has access to UpToDate data, locally or on a peer. */
 bool drbd_events_reach_data(const struct drbd_events *events);
 
 /* Reads what `drbdsetup get-gi` prints for a volume, "CURRENT:BITMAP:HISTORY:HISTORY:flags...",
@@ -92,45 +92,45 @@ bool drbd_events_reach_data(const struct drbd_events *events);
 int drbd_events_generations(const char *text, struct storage *storage);
 
 /*
- * For a resource with a third replica. The near peer may have resynced from that one, and then has
- * this node's generation, but not the writes that the third replica had not received. So a
- * generation that began without the near peer gets an identifier that the near peer cannot have.
+ * For a resource with a third replica. The near peer may have resynced from the third replica. It
+ * then has this node's generation, but lacks the writes that the third replica had not received. So
+ * a generation that began without the near peer gets an identifier that the near peer cannot have.
  */
 void drbd_events_distinguish(struct storage *storage, int near);
 
-/* Copies them, and whether they are known. */
+/* Copies the generation identifiers and generations_known. */
 void drbd_events_copy_generations(struct storage *storage, const struct storage *from);
 
 /*
- * Joins the generations of one more volume to those that storage has of the volumes before it.
+ * Merges the generation identifiers of one more volume into those of the earlier volumes.
  *
- * Each volume begins a generation of its own with its first write after the copies have parted. So
- * a copy is as new as another one only if all its volumes are. The joined identifiers are digests
- * that are compared like those of a single volume: the current ones are equal if they are equal for
- * all volumes, and any other one is equal to the current one of a copy that has nothing newer.
+ * Each volume starts its own new generation with its first write after a disconnect. So one replica
+ * is as new as another only if all its volumes are. The merged identifiers are digests that compare
+ * like those of a single volume: the current ones are equal if they are equal for all volumes, and
+ * a bitmap or history identifier equals the current one of a replica that has nothing newer.
  */
 void drbd_events_join_generations(struct storage *storage, const struct storage *volume);
 
-/* Loops over the volumes of this node by their numbers: the next one after `last`, or the first one
-   if that is NULL. Returns NULL if there are no more. */
+/* Iterates over the local volumes by number. Returns the volume after `last`, the first if `last`
+   is NULL, or NULL at the end. */
 const struct drbd_events_device *drbd_events_next_volume(const struct drbd_events *events,
 							 const struct drbd_events_device *last);
 
 /*
- * The node id of the near peer, which is the service's other node. That is the only peer with a
- * disk; of several, the one whose connection has that node's name. DRBD_EVENTS_NO_PEER: the kernel
- * has no connection to it. DRBD_EVENTS_UNIDENTIFIED: the names do not say which peer it is.
+ * The node id of the near peer, which is the service's other node: the only peer with a disk or,
+ * among several, the one whose connection has that node's name. DRBD_EVENTS_NO_PEER: the kernel has
+ * no connection to it. DRBD_EVENTS_UNIDENTIFIED: the connection names do not identify it.
  */
 int drbd_events_near_peer(const struct drbd_events *events);
 
 /* Whether a peer other than the near one has a disk. */
 bool drbd_events_has_third(const struct drbd_events *events);
 
-/* Whether the peer is a tie-breaker, or surely a third replica. */
+/* Whether the peer is a tie-breaker or known to be a third replica. */
 bool drbd_events_is_outside(const struct drbd_events *events, const struct drbd_events_peer *peer);
 
-/* How well the name of a connection fits a node: 2 equal, 1 but for the domain that only one of
-   them has, 0 not at all. */
+/* How well a connection name matches a node name. 2: equal. 1: equal except for a domain that only
+   one of them has. 0: no match. */
 int drbd_events_name_fit(const char *connection, const char *node);
 
 /* The minor of a resource that has only one volume, else DRBD_EVENTS_NO_MINOR. */

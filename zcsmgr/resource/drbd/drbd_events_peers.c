@@ -5,7 +5,7 @@
 
 #include "drbd_events.h"
 
-/* Whether the peer has no disk on purpose, as a tie-breaker of DRBD 9 has none. */
+/* Whether the peer is intentionally diskless, like a DRBD 9 tie-breaker. */
 static bool is_diskless(const struct drbd_events_peer *peer)
 {
 	int devices = 0, clients = 0;

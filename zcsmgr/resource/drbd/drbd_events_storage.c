@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Sums up the events of a DRBD resource into the facts that the core decides by. */
+/* Summarises the events of a DRBD resource as the struct storage that the core uses. */
 #include "drbd_events.h"
 
 #include <inttypes.h>
@@ -106,7 +106,7 @@ void drbd_events_copy_generations(struct storage *storage, const struct storage 
 	storage->history[1] = from->history[1];
 }
 
-/* What the other copy had when both have parted, as far as this volume tells. */
+/* The peer's generation at the time of the disconnect, according to this volume. */
 static uint64_t parted(const struct storage *storage)
 {
 	return storage->bitmap ? storage->bitmap : storage->current;

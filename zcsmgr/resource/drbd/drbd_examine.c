@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Lists the files that would be lost if this node's copy were discarded: those of all file systems
- * that the service has on it.
+ * Lists the files that would be lost if the local replica were discarded, in all of the service's
+ * file systems on that replica.
  *
- * The copy is Secondary, so DRBD does not let it be mounted, and it must not be promoted just for a
- * look. So the disk below DRBD is mounted, and read with direct I/O, because the page cache does
- * not know what DRBD wrote. Nothing is written to the disk: a journal that is not empty is replayed
- * into a snapshot in memory.
+ * The replica is Secondary, so DRBD does not allow a mount, and it must not be promoted just for
+ * this. So the backing device is mounted instead, and read with direct I/O, because DRBD's writes
+ * bypass the page cache. Nothing is written to the device: a dirty journal is replayed into a
+ * snapshot in memory.
  *
- * Nothing is left behind, even if this process is killed: the mount is in a mount namespace of its
- * own, and the kernel removes the loop devices and the snapshot when they are no longer used.
+ * Nothing is left behind, even if this process is killed. The mount is in a private mount
+ * namespace, and the kernel removes the loop devices and the snapshot when they are no longer used.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -37,7 +37,7 @@ enum {
 
 /* In the mount namespace of this process: */
 static char root[CONFIG_PATH_SIZE];
-static char point[2 * CONFIG_PATH_SIZE]; /* on which the next file system is mounted */
+static char point[2 * CONFIG_PATH_SIZE]; /* the next mount point */
 
 /* Runs a program, and keeps the first line of its output to explain a failure. */
 static int run(const char *const *argv, char *output, size_t size)
@@ -64,8 +64,8 @@ static int open_loop(int number, char *path, size_t size)
 	return open(path, O_RDWR | O_CLOEXEC);
 }
 
-/* DRBD writes below the page cache. If the loop device cannot read with direct I/O, too, the cached
-   blocks must be dropped. */
+/* DRBD's writes bypass the page cache. If the loop device cannot use direct I/O, the cached blocks
+   must be dropped. */
 static int read_disk(int loop, int backing)
 {
 	return ioctl(loop, LOOP_SET_DIRECT_IO, 1UL) == 0 ? 0 : ioctl(backing, BLKFLSBUF, 0);
@@ -183,8 +183,8 @@ static bool mount_snapshot(const struct driver_context *context, const char *fst
 	return mounted;
 }
 
-/* Returns a remark on what may be missing, "" if nothing is, or NULL if the disk cannot be mounted;
-   said tells why then. */
+/* Returns a remark on what may be missing, or "" if nothing is. Returns NULL if the disk cannot be
+   mounted; the reason is then in said. */
 static const char *mount_disk(const struct driver_context *context, const char *fstype,
 			      const char *disk, int disk_fd, char *said, size_t size)
 {
@@ -212,7 +212,7 @@ static bool make_room(void)
 	       mount("tmpfs", root, "tmpfs", 0, "mode=700") == 0;
 }
 
-/* Makes the directory below the root on which the service mounts the file system. */
+/* Creates the service's mount point below our private root. */
 static bool make_point(const char *directory)
 {
 	snprintf(point, sizeof(point), "%s%s", root, directory);
@@ -224,8 +224,8 @@ static bool make_point(const char *directory)
 	return mkdir(point, 0700) == 0 || errno == EEXIST;
 }
 
-/* Finds the disk on which DRBD keeps this copy of a device. Returns 1, 0 if the device is none of
-   the service's, or -1 with context->text. */
+/* Finds the backing device of a DRBD device. Returns 1, 0 if the device does not belong to the
+   service, or -1 with context->text. */
 static int find_disk(struct driver_context *context, const char *device, char *disk, size_t size)
 {
 	config_each(name, context->resource->drbd.resources) {
@@ -275,7 +275,7 @@ static const char *show(struct driver_context *context, const struct filesystem_
 	return remark;
 }
 
-/* Only the subvolumes of a btrfs have the same device. It is shown whole. */
+/* Only btrfs subvolumes share a device. That file system is mounted once, as a whole. */
 static bool is_shown(const struct service_config *service, unsigned number)
 {
 	for (unsigned i = 0; i < number; i++)
@@ -286,7 +286,7 @@ static bool is_shown(const struct service_config *service, unsigned number)
 	return false;
 }
 
-/* Shows all file systems that the service has on the disk. Returns their number, or -1 with
+/* Mounts all of the service's file systems on the disk. Returns their number, or -1 with
    context->text if one cannot be read. */
 static int show_all(struct driver_context *context, const char **remark)
 {

@@ -17,7 +17,7 @@ const char *drbd_near_node(const struct driver_context *context)
 	return service->nodes[strcmp(service->nodes[0], context->node) == 0];
 }
 
-/* With the node's name, so that the mark does not outlive a change of the service's nodes. */
+/* The path includes the peer's name, so that a change of the service's nodes voids the marker. */
 static void path_of_mark(const struct drbd_events *events, char *path, size_t size)
 {
 	snprintf(path, size, "%s/%.63s.near-%.63s", driver_run_directory, events->resource,

@@ -119,7 +119,8 @@ bool drbd_option(const char *dump, const char *section, const char *key, unsigne
 	return false;
 }
 
-/* Finds the next connection: where it begins, and how well its name fits. lines->at is its end. */
+/* Finds the next connection section. Returns its start, and sets *fit to how well its name matches
+   node. lines->at is left at its end. */
 static const char *next_connection(struct lines *lines, const char *node, int *fit)
 {
 	char name[CONFIG_NAME_SIZE + 2] = "";

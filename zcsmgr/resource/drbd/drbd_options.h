@@ -11,17 +11,17 @@
 #include <stddef.h>
 
 /*
- * An option may have several values, since its section applies in several places. Returns the one
- * in the given place, counted from 0: "" if the option is not set there, "yes" if it has no value.
+ * An option may have several values, since its section applies in several places. Copies the value
+ * at index `place`, counted from 0: "" if the option is not set there, "yes" if it takes no value.
  * Returns false if there are no more places.
  */
 bool drbd_option(const char *dump, const char *section, const char *key, unsigned place,
 		 char *value, size_t size);
 
 /*
- * Blanks all connections but the one whose name fits that node, so that only its options are found.
- * Also for the output of `drbdsetup show`. Returns false, and changes nothing, if no single
- * connection fits best.
+ * Blanks all connections except the one whose name matches node, so that only its options are
+ * found. Also works on the output of `drbdsetup show`. Returns false, and changes nothing, if there
+ * is no single best match.
  */
 bool drbd_options_keep_connection(char *dump, const char *node);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Marks this node's copy as Outdated, so that DRBD does not promote it without its peer. */
+/* Marks the local replica as Outdated, so that DRBD does not promote it without its peer. */
 #include <stdio.h>
 
 #include "drbd.h"
@@ -36,8 +36,8 @@ static bool sees_primary(const struct drbd_events *events)
 	return false;
 }
 
-/* While both ends are connected, this copy misses no writes. If the near peer is unidentified, the
-   node that waits for this operation is the Primary. */
+/* A connected replica misses no writes. If the near peer is unidentified, any connected Primary
+   counts: the node that waits for this operation is the Primary. */
 static bool is_connected(const struct drbd_events *events)
 {
 	struct storage storage;
@@ -68,14 +68,14 @@ static enum outcome outdate(struct driver_context *context)
 		driver_say(context, "%s is not configured", drbd_name(context));
 		return OUTCOME_FAILED;
 	}
-	/* DRBD 9 would outdate a connected copy, and it would stay Outdated until the next
+	/* DRBD 9 would outdate a connected replica, which would stay Outdated until the next
 	   handshake. */
 	if (is_connected(&events))
 		return OUTCOME_OK;
 	if (!outdate_volumes(context, &events))
 		return OUTCOME_FAILED;
-	/* The connection was established while the copy was being outdated. A new handshake
-	   corrects that. */
+	/* If the nodes connected while the replica was being outdated, a new handshake corrects the
+	   disk state. */
 	if (drbd_look(context, &events) && is_connected(&events) && has_outdated(&events) &&
 	    !(drbd_near_disconnect(context, &events) && drbd_near_connect(context, &events, false)))
 		return OUTCOME_FAILED;

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Recovers from a split brain. The node whose copy is given up connects with --discard-my-data, the
- * other one connects as usual. Each repeats that until the copies are connected, because after a
- * failed handshake either side may be the one that is StandAlone.
+ * Recovers from a split brain. The victim connects with --discard-my-data, and the survivor
+ * connects normally. Each node retries until the connection is established, because a failed
+ * handshake may leave either node StandAlone.
  *
- * The kernel remembers --discard-my-data for as long as it waits for its peer, perhaps for days,
- * and would also discard mail that is written meanwhile. So it must be withdrawn when the order has
- * ended. A file says that it is in force, and the process that carries out the order holds a lock
- * on that file. If the file exists and nobody holds the lock, that process was killed, and the
- * watch withdraws it.
+ * The kernel keeps --discard-my-data for as long as it waits for the peer, perhaps for days, and
+ * would also discard mail that is written meanwhile. So the flag must be withdrawn when the
+ * operation ends. A marker file shows that the flag is set, and the process that runs the operation
+ * holds a lock on the file. If the file exists and is not locked, that process was killed, and the
+ * monitor withdraws the flag.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -23,8 +23,8 @@
 
 enum { LOOK_EVERY_MS = 500 };
 
-/* Looks at the resource. Returns false, with context->text, if it is not known or not in the
-   kernel. */
+/* Queries the resource. Returns false, with context->text, if the query fails, the resource is
+   down, or the near peer is unidentified. */
 static bool look(struct driver_context *context, struct drbd_events *events,
 		 struct storage *storage)
 {
@@ -37,7 +37,7 @@ static bool look(struct driver_context *context, struct drbd_events *events,
 	return events->configured && drbd_near_is_identified(context, events);
 }
 
-/* Connects again and again until the copies are connected. */
+/* Retries until the connection is established. */
 static enum outcome connect_again(struct driver_context *context, bool discard_my_data)
 {
 	struct drbd_events events;
@@ -69,7 +69,7 @@ enum outcome drbd_split_brain_reconnect(struct driver_context *context)
 	return drbd_disk_each(context, reconnect);
 }
 
-/* ---- the node whose copy is discarded ------------------------------------------------------- */
+/* ---- the split-brain victim ------------------------------------------------------------------ */
 
 static void path_of_mark(const struct driver_context *context, char *path, size_t size)
 {
@@ -107,7 +107,8 @@ static bool end_discarding(struct driver_context *context)
 	struct drbd_events events;
 	struct storage storage;
 
-	/* In doubt all connections are reset: that does less harm than a forgotten discard. */
+	/* If the state is unknown, reset all connections: that does less harm than a forgotten
+	   discard. */
 	if (!drbd_look(context, &events) || !drbd_near_is_identified(context, &events))
 		return drbd_call(context, "disconnect") && drbd_call(context, "connect");
 	drbd_events_storage(&events, &storage);
@@ -116,7 +117,7 @@ static bool end_discarding(struct driver_context *context)
 		drbd_near_connect(context, &events, false));
 }
 
-/* Connects as usual from now on. If that fails, the mark stays, and the watch tries again. */
+/* Reconnects without --discard-my-data. On failure the marker stays, and the monitor retries. */
 static void withdraw_discard(struct driver_context *context)
 {
 	char said[sizeof(context->text)];
@@ -148,7 +149,8 @@ void drbd_split_brain_end_discard(struct driver_context *context)
 	drbd_disk_each(context, end_discard);
 }
 
-/* So that nothing changes any more. What is connected has no split brain. */
+/* Disconnects, so that the replica cannot change. A connected resource has no split brain, and is
+   left alone. */
 static enum outcome cut_off(struct driver_context *context)
 {
 	struct drbd_events events;
@@ -163,7 +165,7 @@ static enum outcome cut_off(struct driver_context *context)
 		       : OUTCOME_FAILED;
 }
 
-/* Whether this is still the copy that the operator has seen, and nothing writes to it. */
+/* Whether the replica is Secondary and still has the generation that the operator saw. */
 static bool may_discard(struct driver_context *context, const struct drbd_disk *disk,
 			struct storage *storage)
 {

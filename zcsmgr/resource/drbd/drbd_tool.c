@@ -49,7 +49,7 @@ int drbd_tool_dump(const char *resource, uint32_t timeout_ms, struct drbd_result
 	return drbd_tool_run(argv, timeout_ms, result);
 }
 
-/* Asks the loaded module itself, which needs no process. */
+/* Reads the version of the loaded module from sysfs, which needs no process. */
 static int loaded_version(void)
 {
 	char text[32];
@@ -74,7 +74,7 @@ static int kernel_version(const char *output)
 
 int drbd_tool_version(uint32_t timeout_ms, struct drbd_result *result)
 {
-	static int in_kernel; /* as drbdadm has found it once */
+	static int in_kernel; /* cached from `drbdadm --version` */
 	int version = loaded_version();
 
 	if (version > 0 || in_kernel > 0)
@@ -85,8 +85,9 @@ int drbd_tool_version(uint32_t timeout_ms, struct drbd_result *result)
 	if (in_kernel > 0)
 		return in_kernel;
 	/*
-	 * Without a module, drbdadm acts as the one for the module that would be loaded. That for
-	 * 8.4 reports the version of its package, which may be 9, so ask for the API version first.
+	 * Without a module, drbdadm runs the variant for the module that would be loaded. The 8.4
+	 * variant reports the version of its package, which may be 9, so check the API version
+	 * first.
 	 */
 	if (number_of(result->output, "DRBDADM_API_VERSION=") == 1)
 		return 8;
@@ -173,7 +174,7 @@ int drbd_tool_generations(const struct drbd_events *events, const struct drbd_ev
 		snprintf(object, sizeof(object), "%d", volume->minor);
 		code = drbd_tool_call("drbdsetup", "get-gi", object, timeout_ms, &result);
 	} else if (version >= 9 && other >= 0) {
-		/* `drbdadm get-gi` would ask for the first peer, which may have no copy. */
+		/* `drbdadm get-gi` would query the first peer, which may be diskless. */
 		snprintf(object, sizeof(object), "%d", other);
 		snprintf(number, sizeof(number), "%u", volume->volume);
 		code = drbd_tool_run(of_other, timeout_ms, &result);
@@ -273,7 +274,7 @@ void drbd_tool_explain_module(char *text, size_t size)
 
 size_t drbd_tool_first_line(const char *output, const char **line)
 {
-	/* After these words drbdadm quotes its configuration, which has secrets in it. */
+	/* After these words drbdadm quotes its configuration, which contains secrets. */
 	static const char *const quoting[] = {"but got", " >>>"};
 	size_t length;
 

@@ -14,7 +14,7 @@ enum {
 	/* Exit codes of drbdsetup. */
 	DRBD_TOOL_WORSE = 5,	  /* outdate: the disk is Outdated or worse already */
 	DRBD_TOOL_REFUSED = 11,	  /* the kernel refused a state change; see struct drbd_result */
-	DRBD_TOOL_NO_DATA = 17,	  /* no up-to-date copy can be reached */
+	DRBD_TOOL_NO_DATA = 17,	  /* no access to UpToDate data */
 	DRBD_TOOL_NO_MODULE = 20, /* or another error */
 	/* Not an exit code: drbdsetup succeeded, but the resource is larger than drbd_events.h
 	   allows. */
@@ -27,7 +27,7 @@ enum {
 
 /* The result of a call. */
 struct drbd_result {
-	int code;    /* exit code, COMMAND_* or DRBD_TOOL_TOO_LARGE */
+	int code;    /* exit code, PROGRAM_* or DRBD_TOOL_TOO_LARGE */
 	int refusal; /* the number in "State change failed: (-1)", or 0 */
 	char output[DRBD_TOOL_OUTPUT];
 };
@@ -39,18 +39,18 @@ int drbd_tool_run(const char *const *argv, uint32_t timeout_ms, struct drbd_resu
 int drbd_tool_call(const char *program, const char *verb, const char *object, uint32_t timeout_ms,
 		   struct drbd_result *result);
 
-/* Forces `drbdadm primary`: an Outdated copy becomes the valid one. Returns result->code. */
+/* Runs `drbdadm primary --force`, which makes an Outdated disk UpToDate. Returns result->code. */
 int drbd_tool_force_primary(const char *resource, uint32_t timeout_ms, struct drbd_result *result);
 
 /* Runs `drbdadm -v dump`, for drbd_options.h. Returns result->code. */
 int drbd_tool_dump(const char *resource, uint32_t timeout_ms, struct drbd_result *result);
 
-/* Returns 8 or 9: the version of the loaded module, else the one that the tools are made for, or 0
-   if it is not known. */
+/* Returns 8 or 9: the version of the loaded module or, without one, of the tools. Returns 0 if it
+   is unknown. */
 int drbd_tool_version(uint32_t timeout_ms, struct drbd_result *result);
 
-/* Asks the kernel for the resource's present state. Returns 0 and fills in events, or -1 and result
-   tells why. */
+/* Queries the resource's current state. Returns 0 and fills in events, or -1 with the cause in
+   result. */
 int drbd_tool_look(const char *resource, uint32_t timeout_ms, struct drbd_events *events,
 		   struct drbd_result *result);
 
@@ -63,8 +63,8 @@ int drbd_tool_set_role(const char *resource, int minor, const char *verb, uint32
 int drbd_tool_generations(const struct drbd_events *events, const struct drbd_events_device *volume,
 			  uint32_t timeout_ms, struct storage *storage);
 
-/* Returns how much of a resync with the near peer is done, in per cent, of the volume that has the
-   most left; or -1 if it is not known. */
+/* Returns the progress of the resync with the near peer in per cent, for the volume that is
+   furthest behind, or -1 if it is unknown. */
 int drbd_tool_progress(const struct drbd_events *events, uint32_t timeout_ms);
 
 /* Whether the call failed because the kernel module is not loaded. Then no resource can be up. */
@@ -73,14 +73,13 @@ int drbd_tool_no_module(const struct drbd_result *result);
 /* Whether the module is not loaded and this kernel has none to load. Changes nothing. */
 bool drbd_tool_cannot_load(uint32_t timeout_ms, struct drbd_result *result);
 
-/* Writes what to do when the kernel has no module. */
+/* Writes the message for a kernel without a DRBD module. */
 void drbd_tool_explain_module(char *text, size_t size);
 
-/* Finds the first line of a tool's output that is not empty. Returns how much of it may be shown.
- */
+/* Finds the first non-empty line of a tool's output. Returns the length that is safe to show. */
 size_t drbd_tool_first_line(const char *output, const char **line);
 
-/* Writes why the call failed, and what helps. */
+/* Writes the cause of a failed call, and the fix. */
 void drbd_tool_explain(const struct drbd_result *result, const char *resource, char *text,
 		       size_t size);
 

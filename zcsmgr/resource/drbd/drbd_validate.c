@@ -30,8 +30,8 @@ struct check {
 	struct driver_report *report;
 	int version;
 	bool is_up;
-	struct drbd_result result;   /* the dump of its file, until check_devices() */
-	struct drbd_result in_force; /* the options that the kernel has, if it is up */
+	struct drbd_result result;   /* the dump of the resource file, until check_devices() */
+	struct drbd_result in_force; /* the kernel's options, if the resource is up */
 };
 
 __attribute__((format(printf, 3, 4))) static void add(struct check *check, enum finding finding,
@@ -46,7 +46,7 @@ __attribute__((format(printf, 3, 4))) static void add(struct check *check, enum 
 	driver_report(check->report, finding, "drbd %s: %s", check->name, text);
 }
 
-/* The tool could not say anything. */
+/* Reports a failed call of drbdadm or drbdsetup. */
 static bool tell_failure(struct check *check)
 {
 	char text[256];
@@ -96,7 +96,7 @@ static bool check_defined(struct check *check)
 	return false;
 }
 
-/* Whether the option has a value somewhere that is not good. */
+/* Whether the option has a value anywhere that is not listed in good. */
 static bool deviates(const char *dump, const char *section, const char *key, const char *good,
 		     char *value, size_t size)
 {
@@ -107,10 +107,10 @@ static bool deviates(const char *dump, const char *section, const char *key, con
 }
 
 /*
- * good: "default" stands for an option that is not set. The first word is what is recommended.
- * danger: what any other value does; NULL: a part of this check with a file of its own judges it.
- * An option of the file comes into force with `drbdadm adjust`; that matters if an error in it may
- * cost writes, or a takeover. Returns whether the file is right.
+ * good lists the accepted values, the recommended one first; "default" stands for an unset option.
+ * danger describes the effect of any other value; NULL: another part of the check reports it. An
+ * option in the file takes effect only with `drbdadm adjust`, so the kernel's value is checked too
+ * if a wrong one may lose writes or prevent a failover. Returns whether the file is correct.
  */
 static bool check_option(struct check *check, enum finding finding, const char *section,
 			 const char *key, const char *good, const char *danger)
@@ -150,9 +150,9 @@ static bool kernel_has_third(const struct check *check)
 }
 
 /*
- * The options that the pair needs are wrong for a third replica: every write would wait for it, and
- * its loss would freeze the disk. So only the connection to the near peer is checked further.
- * Returns false if it is not clear which connection that is.
+ * The options that the two nodes need are wrong for a third replica: every write would wait for it,
+ * and its loss would suspend I/O. So only the connection to the near peer is checked further.
+ * Returns false if that connection cannot be identified.
  */
 static bool check_third(struct check *check)
 {
@@ -165,7 +165,7 @@ static bool check_third(struct check *check)
 		    "a third replica is not supported, and the kernel still has one; run `drbdadm "
 		    "adjust %s` to remove it",
 		    check->name);
-		check->is_up = false; /* nothing more is to be said of the kernel's options */
+		check->is_up = false; /* skip the kernel's options */
 		return true;
 	}
 	if (!drbd_options_keep_connection(check->result.output, check->near_node)) {
@@ -197,8 +197,8 @@ static void check_options(struct check *check)
 		add(check, FINDING_OK, "protocol C");
 	check_option(check, FINDING_ERROR, "net", "allow-two-primaries", "no,off,default",
 		     "lets both nodes write at once");
-	/* Without this policy, a Primary that has lost its peer goes on writing before it is
-	   certain that the other copy is out of use. */
+	/* Without this policy, a Primary that has lost its peer keeps writing before it is certain
+	   that the peer's replica is not in use. */
 	check_option(check, FINDING_ERROR, check->version == 8 ? "disk" : "net", "fencing",
 		     "resource-and-stonith",
 		     "allows writes while the peer's replica may be in use");
@@ -213,7 +213,7 @@ static void check_options(struct check *check)
 	check_option(check, FINDING_ERROR, "options", "quorum", "off,no,default", NULL);
 }
 
-/* Parts with files of their own. ok: what is told if nothing is wrong; NULL: nothing. */
+/* Runs a check of drbd_validate.h. ok: the text to report if it passes, or NULL. */
 static void check_part(struct check *check, const char *ok,
 		       void (*part)(const char *dump, char problem[DRBD_PROBLEM_SIZE]))
 {
@@ -226,7 +226,7 @@ static void check_part(struct check *check, const char *ok,
 		add(check, FINDING_OK, "%s", ok);
 }
 
-/* A lost node is not fenced while a disk still seems to be connected to it. */
+/* A lost node is not fenced while DRBD still shows it as connected. */
 static void check_ping(struct check *check)
 {
 	unsigned long seconds = 0;
@@ -332,8 +332,8 @@ static void find_next_kernel(char name[NAME_MAX + 1])
 		free(folders);
 }
 
-/* After an upgrade the module of DRBD 9 is often missing for the new kernel, which has that of 8.4
-   at the most. */
+/* After a kernel upgrade the DRBD 9 module is often missing. The kernel itself ships only 8.4, if
+   any. */
 static void check_next_kernel(struct check *check)
 {
 	char next[NAME_MAX + 1];
@@ -374,7 +374,7 @@ static void check_resource(const char *name, const char *near_node, struct drive
 
 /* ---- the service's file systems ------------------------------------------------------------- */
 
-/* Also true if that is not known: another part of the check tells why. */
+/* Also true if drbdadm fails, which another part of the check reports. */
 static bool is_ours(const struct driver_context *context, const char *device)
 {
 	config_each(name, context->resource->drbd.resources) {
@@ -396,7 +396,7 @@ static bool is_known(const char *device)
 	       (strncmp(device, named, strlen(named)) != 0 || access(device, F_OK) == 0);
 }
 
-/* A file system on another resource would be mounted though that may be an old copy. */
+/* A file system on an unlisted DRBD resource would be mounted even if its replica were outdated. */
 static void check_filesystems(const struct driver_context *context, struct driver_report *report)
 {
 	const struct service_config *service = context->service;

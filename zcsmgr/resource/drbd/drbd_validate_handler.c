@@ -13,7 +13,7 @@
 
 enum {
 	HANDLER_SIZE = 256,
-	ANSWERS_NOTHING = 1, /* of `zcsmgr drbd-fence-peer`, when no resource is named */
+	ANSWERS_NOTHING = 1, /* exit code of `zcsmgr drbd-fence-peer` without a resource */
 };
 
 /* The path that the DRBD configuration should name: in the build folder, or as installed. */
@@ -40,8 +40,11 @@ static bool is_ours(const char *handler)
 	return matches;
 }
 
-/* Runs it as the kernel and drbdadm would, but without the name of a resource: then it asks nobody.
-   Any answer but one is wrong: DRBD would take a 3 for a peer whose copy is of no use. */
+/*
+ * Runs the handler as the kernel and drbdadm would, but without a resource name, so that it does
+ * not contact the daemon. Any exit code but 1 is wrong: DRBD would read 3 as "peer is
+ * Inconsistent".
+ */
 static bool runs(const char *handler, char *why, size_t size)
 {
 	const char *const argv[] = {"env",
@@ -66,7 +69,7 @@ static bool runs(const char *handler, char *why, size_t size)
 	return code == ANSWERS_NOTHING;
 }
 
-/* Without the quotes around it. */
+/* Reads the handler's command line, without the quotes. */
 static void read_handler(const char *dump, char handler[HANDLER_SIZE])
 {
 	char value[HANDLER_SIZE];
@@ -80,7 +83,7 @@ static void read_handler(const char *dump, char handler[HANDLER_SIZE])
 		snprintf(handler, HANDLER_SIZE, "%s", value);
 }
 
-/* What the module calls for its handlers: drbdadm, unless it was told otherwise. */
+/* The program through which the module calls its handlers: drbdadm by default. */
 static bool has_helper(char helper[HANDLER_SIZE])
 {
 	return !proc_kernel_line(helper, HANDLER_SIZE,
@@ -88,7 +91,8 @@ static bool has_helper(char helper[HANDLER_SIZE])
 	       access(helper, X_OK) == 0;
 }
 
-/* Its arguments may be secrets. So may an assignment before it, of which only the name counts. */
+/* How much of the handler may be shown. Its arguments may be secrets, and so may the value of a
+   leading variable assignment. */
 static int program_length(const char *handler)
 {
 	size_t length = strcspn(handler, " \t=;");

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whether packets of full size reach the other copy. If the nodes allow larger ones than the switch
- * between them, it drops these without a word: the small ones of a handshake get through, and DRBD
- * connects again and again.
+ * Checks that full-size packets reach the peer. If the nodes have a larger MTU than the switch
+ * between them, the switch silently drops large packets. The small packets of the handshake get
+ * through, so DRBD keeps reconnecting.
  *
- * A datagram for a port where nobody listens is answered by the other kernel, or by its firewall.
- * If it does not answer to a small one either, nothing is known.
+ * The peer's kernel or firewall answers a datagram to a closed port with an ICMP error. If a small
+ * datagram gets no answer either, the test is inconclusive.
  */
 #include <errno.h>
 #include <netdb.h>
@@ -27,8 +27,8 @@ enum {
 	ADDRESS_SIZE = 80,
 };
 
-/* A socket for datagrams to that address, which are not taken apart on their way. mtu: of the way,
-   as far as this host knows it. */
+/* Opens a UDP socket to the address, with fragmentation disabled. mtu receives the path MTU as far
+   as this host knows it. */
 static int open_socket(const char *address, const char *port, int *mtu)
 {
 	const struct addrinfo hints = {.ai_socktype = SOCK_DGRAM,
@@ -55,8 +55,7 @@ static int open_socket(const char *address, const char *port, int *mtu)
 	return fd;
 }
 
-/* Any answer will do, and also that of a router which says that the packet is too large: then TCP
-   sends smaller ones. */
+/* Any answer counts, even a router's "packet too big", because TCP then sends smaller packets. */
 static bool is_answered(int fd, int size)
 {
 	static const char zeros[LARGEST];
@@ -93,7 +92,7 @@ static void try_address(const char *address, const char *port, char problem[DRBD
 	close(fd);
 }
 
-/* With DRBD 9 an address stands in the dump once more for each connection. */
+/* DRBD 9 repeats an address in the dump for each connection. */
 static bool is_first(const char *dump, const char *at, const char *address, const char *port)
 {
 	char text[ADDRESS_SIZE + 16];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Fencing decides which copy goes on. With DRBD's own quorum, too, one of two copies is of no use
-   without the other. */
+/* Checks DRBD's own quorum option. Fencing decides which replica continues. If DRBD's quorum is
+   enabled too, neither of two replicas is usable without the other. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 #include "drbd_options.h"
 #include "drbd_validate.h"
 
-/* DRBD 9 tells the id of each node. One without a disk is a tie-breaker. */
+/* The DRBD 9 dump has a node-id for each node. A node without a disk is a tie-breaker. */
 static void count_copies(const char *dump, unsigned *copies, unsigned *tie_breakers)
 {
 	unsigned nodes = 0, counted = 0;
@@ -22,7 +22,7 @@ static void count_copies(const char *dump, unsigned *copies, unsigned *tie_break
 		nodes += strcmp(key, "node-id") == 0;
 		if (strcmp(key, "disk") != 0 || strcmp(value, "none;") != 0 || counted == nodes)
 			continue;
-		counted = nodes; /* once, though several of its volumes may have none */
+		counted = nodes; /* count each node once, even with several diskless volumes */
 		++*tie_breakers;
 	}
 	*copies = nodes - *tie_breakers;
@@ -36,8 +36,8 @@ unsigned drbd_validate_replicas(const char *dump)
 	return copies;
 }
 
-/* Whether the others have quorum when one copy is lost, as the module counts: if one vote is
-   missing to half of them, a tie-breaker gives it. */
+/* Whether the remaining nodes have quorum after the loss of one replica. As in the module, a
+   tie-breaker supplies the missing vote if the number of replicas is even. */
 static bool survives(const char *quorum, unsigned copies, unsigned tie_breakers)
 {
 	unsigned long needed = strcmp(quorum, "majority") == 0 ? copies / 2 + 1

@@ -7,10 +7,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Copies what a list has in that place, counted from 0. Returns false if it is shorter. */
+/* Copies the entry at index `place`, counted from 0. Returns false if the list is shorter. */
 bool drbd_volumes_get(const char *list, unsigned place, char *path, size_t size);
 
-/* The place of a device, which may have several names; -1 if the list lacks it. */
+/* The index of a device, which may have several names; -1 if it is not listed. */
 int drbd_volumes_find(const char *list, const char *device);
 
 #endif

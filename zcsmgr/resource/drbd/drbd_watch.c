@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Watches a DRBD resource, even while the service does not run here. It brings the resource into
- * the kernel, so that a Secondary replicates, and reports the state of both copies whenever it
- * changes. The facts come from `drbdsetup events2`. The watch ends with that stream, and the daemon
- * starts it again.
+ * Monitors a DRBD resource, also on the standby. The monitor brings the resource up, so that a
+ * Secondary replicates, and reports the state of both replicas whenever it changes. The state comes
+ * from `drbdsetup events2`. The monitor exits when that stream ends, and the daemon restarts it.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -23,9 +22,10 @@
 #include "text.h"
 
 enum {
-	BAD_EVERY_MS = 1000, /* a failure is reported again and again */
+	BAD_EVERY_MS = 1000, /* a failure is reported repeatedly */
 	DUMP_MS = 10 * 1000, /* time for the initial dump */
-	/* Between attempts to bring it up. On a slow boot the disk appears late. */
+	/* Intervals between attempts to bring the resource up. On a slow boot the backing device
+	   appears late. */
 	UP_FIRST_MS = 1000,
 	UP_EVERY_MS = 10 * 1000,
 	PROGRESS_EVERY_MS = 5000,
@@ -37,7 +37,7 @@ enum {
 	PROMOTED_MS = 5000, /* leaves the processor to the service's start */
 };
 
-/* ---- one look ------------------------------------------------------------------------------- */
+/* ---- a single check -------------------------------------------------------------------------- */
 
 /* Whether a resource that should be up can be used; if not, context->text says why. */
 static enum verdict judge_one(struct driver_context *context, const struct drbd_events *events)
@@ -60,7 +60,7 @@ static enum verdict judge_one(struct driver_context *context, const struct drbd_
 		return VERDICT_OK;
 	}
 	if (storage.disk == STORAGE_UPTODATE) {
-		drbd_near_is_identified(context, events); /* if not, the text is a complaint */
+		drbd_near_is_identified(context, events); /* if not, it sets a warning text */
 		return VERDICT_OK;
 	}
 	if (drbd_events_reach_data(events)) {
@@ -98,7 +98,7 @@ enum verdict drbd_monitor(struct driver_context *context)
 	return drbd_disk_look(context, &disk) ? judge(context, &disk) : VERDICT_TIMEOUT;
 }
 
-/* ---- the watch ------------------------------------------------------------------------------ */
+/* ---- the monitor ----------------------------------------------------------------------------- */
 
 struct watch {
 	struct driver_context *context;
@@ -112,11 +112,11 @@ struct watch {
 	bool verdict_told;
 	bool was_up;
 	uint64_t dump_ms;	    /* deadline of the initial dump */
-	uint64_t sign_of_life_ms;   /* when to give the next sign of life */
-	uint64_t up_ms;		    /* when to try to bring it up again */
+	uint64_t sign_of_life_ms;   /* when the next keepalive is due */
+	uint64_t up_ms;		    /* when to retry the bring-up */
 	uint64_t up_pause_ms;	    /* time between these attempts */
 	uint64_t generations_ms[2]; /* when to read the generations again; 0: never */
-	uint64_t progress_ms;	    /* when to ask how far the resync is */
+	uint64_t progress_ms;	    /* when to query the resync progress */
 };
 
 static void run_tool(const struct watch *watch, int output)
@@ -128,7 +128,7 @@ static void run_tool(const struct watch *watch, int output)
 	if (null < 0 || dup2(null, STDIN_FILENO) < 0 || dup2(null, STDERR_FILENO) < 0 ||
 	    dup2(output, STDOUT_FILENO) < 0)
 		_exit(127);
-	/* It takes one name, or tells of all resources. */
+	/* events2 takes one resource name, or reports all resources. */
 	execlp("drbdsetup", "drbdsetup", "events2",
 	       watch->disk.count == 1 ? drbd_name(watch->context) : (char *)NULL, (char *)NULL);
 	_exit(127);
@@ -160,7 +160,7 @@ static void close_stream(struct watch *watch)
 	kill(watch->tool, SIGKILL);
 }
 
-/* The watch gives no sign of life meanwhile, so this must not take long. */
+/* Sets a short deadline, because the monitor sends no keepalive during a call. */
 static void limit_time(const struct watch *watch)
 {
 	watch->context->deadline_ms =
@@ -194,8 +194,7 @@ static bool same_facts(const struct storage *a, const struct storage *b)
 	       a->history[1] == b->history[1];
 }
 
-/* Reports a verdict only when it changes, so that a stopped service is not reported again and
-   again. */
+/* Reports a verdict only when it changes, so that a stopped service is not reported repeatedly. */
 static int tell_change_of_verdict(struct watch *watch)
 {
 	enum verdict verdict = judge(watch->context, &watch->disk);
@@ -212,7 +211,8 @@ static int tell_storage(struct watch *watch)
 
 enum generations { GENERATIONS_READ, GENERATIONS_KEPT, GENERATIONS_LATER };
 
-/* With a minor, a start promotes without a look. So there is none if a start must be refused. */
+/* Given a minor, a start promotes without a query. So no minor is reported if a start must be
+   refused. */
 static int only_minor(const struct drbd_disk *disk)
 {
 	if (disk->count > 1 ||
@@ -221,7 +221,7 @@ static int only_minor(const struct drbd_disk *disk)
 	return drbd_events_only_minor(&disk->resources[0]);
 }
 
-/* Reports the present facts if they have changed. */
+/* Reports the current state if it has changed. */
 static int tell_facts(struct watch *watch, enum generations generations)
 {
 	int minor = only_minor(&watch->disk);
@@ -280,9 +280,9 @@ static void bring_up(struct watch *watch, uint64_t now)
 }
 
 /*
- * Whether this event cannot have changed the generation identifiers. While the copies stay
- * connected, they do not depend on the roles; and those of a Secondary do not depend on the state
- * of a lost peer. Asking less often leaves the processor to a start that may be under way.
+ * Whether this event cannot have changed the generation identifiers. While the nodes stay
+ * connected, the identifiers do not depend on the roles. Those of a Secondary do not depend on the
+ * state of a lost peer. Fewer queries leave the processor to a start that may be in progress.
  */
 static bool keeps_generations(const struct watch *watch)
 {
@@ -357,7 +357,7 @@ static void look_again(struct watch *watch)
 	}
 }
 
-/* They are read for the near peer. Without that peer there is no point in trying again. */
+/* The generation identifiers are read for the near peer. Without that peer a retry is pointless. */
 static bool has_generations(const struct drbd_disk *disk)
 {
 	for (unsigned i = 0; i < disk->count; i++)
@@ -378,7 +378,7 @@ static int read_generations_again(struct watch *watch, uint64_t now)
 		if (tell_facts(watch, GENERATIONS_READ) != 0)
 			return -1;
 	}
-	/* A busy host may have been too slow to tell them. No event will cause another attempt. */
+	/* The query may have timed out on a busy host, and no event will trigger a retry. */
 	if (watch->generations_ms[1] == 0 && watch->storage.disk > STORAGE_DISKLESS &&
 	    !watch->storage.generations_known && has_generations(&watch->disk))
 		watch->generations_ms[1] = now + SETTLE_MS;
@@ -405,8 +405,8 @@ static int follow_progress(struct watch *watch, uint64_t now)
 	return tell_storage(watch);
 }
 
-/* Gives a sign of life. If monitor_interval is set, it asks the kernel once more, in case the
-   events were wrong. */
+/* Sends a keepalive. If monitor_interval is set, this also queries the kernel, in case the events
+   were wrong. */
 static int give_sign_of_life(struct watch *watch, uint64_t now)
 {
 	enum verdict verdict;
@@ -459,7 +459,7 @@ static int round_once(struct watch *watch)
 	if (!watch->disk.resources[0].complete)
 		return now < watch->dump_ms ? 0 : -1;
 	for (unsigned i = 0; i < watch->disk.count; i++)
-		if (watch->disk.resources[i].overflow) /* too large: there will never be facts */
+		if (watch->disk.resources[i].overflow) /* too large to ever have a known state */
 			return -1;
 	bring_up(watch, now);
 	if (read_generations_again(watch, now) != 0 || follow_progress(watch, now) != 0)
@@ -479,7 +479,7 @@ static void prepare(struct watch *watch)
 
 void drbd_watch(struct driver_context *context)
 {
-	static struct watch watch; /* only what is used of it costs memory */
+	static struct watch watch; /* static: untouched pages cost no memory */
 
 	watch.context = context;
 	watch.up_pause_ms = UP_FIRST_MS;

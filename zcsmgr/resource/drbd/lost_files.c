@@ -18,12 +18,12 @@
 
 enum {
 	KEPT = 20000, /* only the newest files are read */
-	TOLD = 200,   /* so many mails are reported one by one */
+	TOLD = 200,   /* number of mails that are reported individually */
 	PATH_SIZE = 4096,
 	TOLD_FROM_SIZE = 80,
 	TOLD_PATH_SIZE = 160,
 	TOLD_REMARK_SIZE = 300,
-	DEPTH = 64, /* of directories within each other */
+	DEPTH = 64, /* of nested directories */
 };
 
 struct file {
@@ -37,7 +37,7 @@ struct search {
 	struct file *found; /* room for 2 * KEPT */
 	size_t count;
 	uint64_t all;	/* number of files found */
-	bool cut_short; /* there may be more, which were not looked at */
+	bool cut_short; /* some files may not have been examined */
 	FILE *list;
 	const char *remark;
 	unsigned mails, others;
@@ -85,7 +85,7 @@ static void add(struct search *search, const char *path, const struct stat *stat
 
 static void walk(struct search *search, int parent, const char *name, char *path, unsigned depth);
 
-/* What cannot be looked at may be a mail, so the list is not complete then. */
+/* An entry that cannot be examined may be a mail, so it makes the list incomplete. */
 static void visit(struct search *search, int directory, const char *name, char *path,
 		  unsigned depth)
 {
@@ -137,7 +137,7 @@ static void tell(struct driver_context *context, json_t *line)
 	static const char *const texts[] = {"subject", "from", "remark"};
 	char *text = json_dumps(line, JSON_COMPACT);
 
-	/* Too many escapes: a text that is cut to fit would be unreadable. */
+	/* The escapes made the line too long. A truncated text would be unreadable. */
 	if (text && strlen(text) >= DRIVER_LINE) {
 		free(text);
 		for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Lists what was written below a directory since some time: its mails, newest first, and the number
-   of other files. */
+/* Lists what was written below a directory since a given time: the mails, newest first, and the
+   number of other files. */
 #ifndef ZCSMGR_LOST_FILES_H
 #define ZCSMGR_LOST_FILES_H
 
@@ -15,9 +15,9 @@ struct lost_files {
 
 /*
  * Reports a line of JSON for each of the newest mails ({"date", "from", "subject", "path"}), then
- * one line with the totals: {"since": SECONDS | null, "mails", "others", "all": whether everything
- * was looked at, "remark": TEXT | null, "file": PATH | null}. That file lists all of them, and also
- * the files that could not be read, which count neither as mails nor as others.
+ * one line with the totals: {"since": SECONDS | null, "mails", "others", "all": whether every file
+ * was examined, "remark": TEXT | null, "file": PATH | null}. That file has the full list, including
+ * unreadable files, which count neither as mails nor as others.
  */
 void lost_files_tell(struct driver_context *context, const struct lost_files *files);
 

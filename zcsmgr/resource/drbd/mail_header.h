@@ -11,12 +11,12 @@ enum {
 	MAIL_FIELD_SIZE = 160,
 };
 
-/* As people read them: decoded, in UTF-8, cut if they are long, and "" if missing. */
+/* Decoded to UTF-8, truncated if long, and "" if missing. */
 struct mail_header {
 	char date[MAIL_FIELD_SIZE], from[MAIL_FIELD_SIZE], subject[MAIL_FIELD_SIZE];
 };
 
-/* bytes are the beginning of a file. Returns false if it is no mail. */
+/* bytes is the start of a file. Returns false if the file is not a mail. */
 bool mail_header_read(struct mail_header *header, const char *bytes, size_t size);
 
 #endif

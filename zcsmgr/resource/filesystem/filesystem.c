@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for file systems. This file mounts those that have a disk to themselves,
- * filesystem_stop.c unmounts them, and filesystem_watch.c checks them while they are mounted.
- * filesystem_shared*.c do the same for all others.
+ * The filesystem driver. For a file system with its own block device, this file mounts it,
+ * filesystem_stop.c unmounts it, and filesystem_watch.c monitors it. filesystem_shared*.c do the
+ * same for shared file systems.
  */
 #include "filesystem.h"
 
@@ -13,7 +13,7 @@
 #include "filesystem_shared.h"
 #include "mount_users_kernel.h"
 
-/* The device is not mounted in this mount namespace. */
+/* Reports the users of a device that is not mounted in this mount namespace. */
 static void tell_users(struct driver_context *context, dev_t device)
 {
 	const struct mount_users_place at = mount_users_place_of(device);
@@ -35,7 +35,8 @@ int filesystem_find(struct driver_context *context, struct filesystem_state *sta
 					     : filesystem_mounts_look(context, state);
 }
 
-/* Whether the service was started without it. */
+/* Whether this is a shared "nofail" mount that was started. It then counts as up, mounted or
+   not. */
 static bool is_done_without(const struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
@@ -88,7 +89,7 @@ static enum outcome filesystem_find_leftover(struct driver_context *context)
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
-/* No helper program runs, which could hang. */
+/* Mounts without a helper program, which could hang. */
 static enum outcome mount_it(struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
@@ -146,8 +147,7 @@ static enum outcome filesystem_start(struct driver_context *context)
 	outcome = mount_it(context);
 	if (outcome != OUTCOME_OK)
 		return outcome;
-	/* The mount has just read from the device, so do not read again while no node serves the
-	   mail. */
+	/* The mount has just read from the device. Another read would only add to the downtime. */
 	if (filesystem_look(context, &state) != VERDICT_OK)
 		return OUTCOME_FAILED;
 	filesystem_tell_errors(context, state.device);

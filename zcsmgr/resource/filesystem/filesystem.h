@@ -11,18 +11,17 @@
 
 enum { FILESYSTEM_USERS_SIZE = 200 };
 
-/* As filesystem_mounts_look(), also for those that others may use as well. */
+/* Like filesystem_mounts_look(), but also for shared file systems. */
 int filesystem_find(struct driver_context *context, struct filesystem_state *state);
 
-/* Whether the file system is mounted where it should be, and writable. Looks only at the mount
-   table. */
+/* Whether the file system is mounted on its directory, and writable. Reads only the mount table. */
 enum verdict filesystem_look(struct driver_context *context, struct filesystem_state *state);
 
-/* What a watch remembers from one look to the next; zero at first. */
+/* The monitor's state between checks; initially zero. */
 struct filesystem_memory {
 	enum filesystem_space space;
-	uint64_t retry_ms; /* when to try again to mount what is missing */
-	char missing[200]; /* why it is */
+	uint64_t retry_ms; /* when to retry a failed "nofail" mount */
+	char missing[200]; /* why that mount failed */
 };
 
 enum verdict filesystem_monitor(struct driver_context *context);
@@ -32,19 +31,19 @@ void filesystem_tell_errors(struct driver_context *context, dev_t device);
 
 enum outcome filesystem_stop(struct driver_context *context);
 
-/* Says what nobody brings back when the service has moved. */
+/* Appends to context->text what the stop removed or killed, and zcsmgr will not restore. */
 void filesystem_tell_losses(struct driver_context *context, const char *removed,
 			    const struct holders *holders);
 
-/* Puts into words who uses the file system: processes, and what mount_users_kernel() has found. */
+/* Describes the users of the file system: processes, and the result of mount_users_kernel(). */
 void filesystem_name_users(const struct holders *holders, const char *others,
 			   char text[FILESYSTEM_USERS_SIZE]);
 
 void filesystem_validate(struct driver_context *context, struct driver_report *report);
-/* Whether it can be mounted with its options; suite: and whether the mail suite can run there. */
+/* Checks the mount options. suite: also check that Zimbra can run from the file system. */
 void filesystem_validate_options(const struct filesystem_config *config, bool suite,
 				 struct driver_report *report);
-/* Whether the subvolume is there that 'options' name, as far as that can be seen now. */
+/* Checks that the subvolume in 'options' exists, if that can be tested now. */
 void filesystem_validate_subvolume(const struct filesystem_config *config,
 				   struct driver_report *report);
 void filesystem_watch(struct driver_context *context);

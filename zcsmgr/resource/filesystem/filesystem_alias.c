@@ -11,7 +11,7 @@
 
 /* ---- paths ---------------------------------------------------------------------------------- */
 
-/* What follows the directory in path, however many slashes they have; NULL: path is not in it. */
+/* The part of path below directory, ignoring repeated slashes. NULL: path is not in directory. */
 static const char *below(const char *path, const char *directory)
 {
 	for (;;) {
@@ -75,8 +75,8 @@ static bool is_in_group(struct libmnt_fs *fs, long group)
 	return group != 0 && (group_of(fs, "shared:") == group || group_of(fs, "master:") == group);
 }
 
-/* The directory that a mount covers. It is the same for all mounts that propagation has made of
-   one, whichever path leads there. */
+/* The directory that a mount covers. It is the same for all mounts that were propagated from one
+   mount, whichever path leads there. */
 struct mount_point {
 	dev_t device; /* 0: not known */
 	char path[PATH_MAX];

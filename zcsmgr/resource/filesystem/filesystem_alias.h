@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Decides from mount tables which mounts are aliases of a shared mount of ours: further ways to the
- * same files that were made from it. Those are a second mount on its directory, bind mounts of it
- * or of a part of it, and what other mount namespaces have inherited.
+ * Decides from mount tables which mounts are aliases of one of our shared mounts. An alias is
+ * derived from our mount and leads to the same files: a second mount on its directory, a bind mount
+ * of all or part of it, or a mount that another mount namespace has inherited.
  *
- * The kernel does not record what a mount was made from, and unrelated mounts show the same files:
+ * The kernel does not record where a mount came from, and unrelated mounts can show the same files:
  * the source of a bind mount, or another mount of the same export. So a mount that shows our files
- * is an alias unless it is known to be unrelated, by its age, its place or its peer group.
+ * is an alias unless its age, its mount point or its peer group proves it unrelated.
  */
 #ifndef ZCSMGR_FILESYSTEM_ALIAS_H
 #define ZCSMGR_FILESYSTEM_ALIAS_H

@@ -20,7 +20,7 @@
 
 enum {
 	FIND_MS = 10 * 1000,
-	ACT_MS = 3000, /* a path in another namespace may lead over a dead server */
+	ACT_MS = 3000, /* a path in another namespace may cross a mount of a dead server */
 	NAMESPACES = 4096,
 };
 
@@ -89,7 +89,8 @@ static bool has_our_type(const struct filesystem_config *config, struct libmnt_f
 		(strncmp(type, "nfs", 3) == 0 && strncmp(config->fstype, "nfs", 3) == 0));
 }
 
-/* Of several mounts on the directory, the lowest one with the files of the topmost that is ours. */
+/* Finds our mount among those on the directory: the lowest one that shows the same files as the
+   topmost one of ours. */
 static void find_ours(struct filesystem_reference *reference)
 {
 	const struct filesystem_config *config = reference->config;
@@ -120,7 +121,8 @@ static void find_ours(struct filesystem_reference *reference)
 
 /* ---- in a child, which enters other namespaces ---------------------------------------------- */
 
-/* The way back, and /proc, which may be missing or another one in there. */
+/* Descriptors for returning to our namespace, and for /proc, which may be missing or different in
+   the other namespace. */
 struct home {
 	int namespace, root, self;
 };
@@ -140,7 +142,7 @@ static void go_home(const struct home *home)
 		_exit(1);
 }
 
-/* False: its process has ended, or the file stands for another kind of namespace. */
+/* Returns false if the process has exited, or if path is not a mount namespace. */
 static bool enter(const char *path)
 {
 	int namespace = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -203,7 +205,7 @@ static void search_table(struct search *search, struct libmnt_table *table, cons
 	mnt_free_iter(iterator);
 }
 
-/* The number of a namespace that was not searched yet; else 0. */
+/* The inode number of a namespace that has not been searched yet; otherwise 0. */
 static ino_t find_unseen(const struct search *search, const char *namespace)
 {
 	struct stat file;
@@ -222,7 +224,7 @@ static void mark_seen(struct search *search, ino_t number)
 		search->seen[search->seen_count++] = number;
 }
 
-/* From inside, because /proc/PID/mountinfo lacks what is outside of that process's root. */
+/* Enters the namespace, because /proc/PID/mountinfo omits mounts outside that process's root. */
 static void search_namespace(struct search *search, const char *namespace, pid_t pid)
 {
 	ino_t number = find_unseen(search, namespace);
@@ -236,7 +238,7 @@ static void search_namespace(struct search *search, const char *namespace, pid_t
 	older = pid != 0 && proc_facts(pid, &facts) &&
 		facts.start < search->reference.identity.since;
 	if (!enter(namespace))
-		return; /* another process may lead there */
+		return; /* another process may be in the same namespace */
 	mark_seen(search, number);
 	file = proc_open_at(search->home.self, "mountinfo");
 	go_home(&search->home);
@@ -352,7 +354,8 @@ static bool unseal(struct filesystem_alias *alias)
 	return true;
 }
 
-/* The kernel refuses this for what a namespace of another user has inherited. That stays sealed. */
+/* The kernel refuses to detach a mount that another user's namespace has inherited. Such a mount
+   stays read-only. */
 static bool detach(struct filesystem_alias *alias)
 {
 	if (alias->namespace[0])

@@ -11,7 +11,7 @@ enum { FILESYSTEM_ALIASES = 1024 }; /* each unit with PrivateTmp= has one */
 struct filesystem_alias {
 	int id;
 	char target[2 * CONFIG_PATH_SIZE];
-	char namespace[CONFIG_PATH_SIZE]; /* a file that stands for it; "": the daemon's */
+	char namespace[CONFIG_PATH_SIZE]; /* its nsfs file; "": the daemon's namespace */
 	unsigned long flags;		  /* MS_NOSUID and others that a remount must keep */
 	bool sealed;			  /* by filesystem_aliases_seal() */
 };
@@ -34,14 +34,14 @@ void filesystem_aliases_free(struct filesystem_aliases *aliases);
    its aliases are still found when the mount itself is gone. */
 void filesystem_aliases_remember(const struct filesystem_config *config, const char *directory);
 
-/* directory: as the mount table has it. Returns 0, or -1 and says why. */
+/* directory: as in the mount table. Returns 0, or -1 with context->text. */
 int filesystem_aliases_find(struct driver_context *context, const char *directory,
 			    struct filesystem_aliases *aliases);
 
 /*
- * Makes the mounts from list[first] on read-only. The kernel refuses that while anything has a file
+ * Remounts list[first] and the following mounts read-only. The kernel refuses that while a file is
  * open for writing through a mount, so success proves that there is no writer, and none can follow.
- * A mount to which no path leads is left out. After a failure all are as before.
+ * Mounts that no path reaches are skipped. After a failure all mounts are as before.
  */
 bool filesystem_aliases_seal(struct filesystem_aliases *aliases, unsigned first);
 void filesystem_aliases_unseal(struct filesystem_aliases *aliases);

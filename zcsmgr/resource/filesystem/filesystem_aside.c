@@ -12,7 +12,7 @@
 
 #include "driver.h"
 
-enum { DIE_MS = 500 }; /* what lives longer after SIGKILL hangs in the kernel */
+enum { DIE_MS = 500 }; /* a child that survives SIGKILL this long is hung in the kernel */
 
 static pid_t hanging; /* 0: none */
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Does in a child process what a dead server may hold up for ever. */
+/* Runs a function in a child process with a timeout, because a dead server may block it forever. */
 #ifndef ZCSMGR_FILESYSTEM_ASIDE_H
 #define ZCSMGR_FILESYSTEM_ASIDE_H
 
@@ -9,8 +9,8 @@
 
 struct filesystem_aside {
 	void (*work)(void *data);
-	/* Of that size, at most PIPE_BUF. What the child has changed comes back, but nothing to
-	   which a pointer in it leads. */
+	/* size is at most PIPE_BUF. The child's changes to data are copied back, but not changes
+	   behind pointers in data. */
 	void *data;
 	size_t size;
 	uint32_t limit_ms; /* then the child is killed, with the programs that it runs */
@@ -18,8 +18,8 @@ struct filesystem_aside {
 	size_t said_size;
 };
 
-/* False: it was not done in time, or has crashed, and data is as before. It is not even tried while
-   an earlier one of this process cannot be killed. */
+/* Returns false, with data unchanged, if the child timed out or crashed. Fails at once while an
+   earlier child of this process is still hung. */
 bool filesystem_aside(const struct filesystem_aside *aside);
 
 #endif

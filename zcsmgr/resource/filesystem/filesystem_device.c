@@ -12,7 +12,8 @@
 
 enum { PATH_SIZE = 2 * CONFIG_PATH_SIZE + 16 };
 
-/* The memory is a symbolic link to "147:0", because a link is created and read in one step. */
+/* The device is stored as a symbolic link to "147:0", because a link is created and read
+   atomically. */
 static void get_path(const struct filesystem_config *config, const char *what, char path[PATH_SIZE])
 {
 	int begin = snprintf(path, PATH_SIZE, "%s/", driver_run_directory);

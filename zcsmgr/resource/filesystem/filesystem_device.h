@@ -10,8 +10,7 @@
 #include "config.h"
 #include "filesystem_alias.h"
 
-/* In place of a device: it could not be mounted, and the service does without it. No device has
-   this number. */
+/* Stored instead of a device if a "nofail" mount failed. No real device has this number. */
 #define FILESYSTEM_NOWHERE makedev(4095, 0)
 
 dev_t filesystem_device_remembered(const struct filesystem_config *config); /* 0: none */

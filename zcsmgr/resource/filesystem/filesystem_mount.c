@@ -41,7 +41,7 @@ int filesystem_mount(const struct filesystem_config *config, bool helper, char *
 		free(options);
 		return -1;
 	}
-	/* That is for whoever reads fstab, and not all of the helpers know it. */
+	/* "nofail" is an fstab option, which some mount helpers do not accept. */
 	if (helper)
 		mnt_optstr_remove_option(&options, "nofail");
 	mnt_context_set_optsmode(mount, MNT_OMODE_NOTAB);

@@ -8,9 +8,9 @@
 #include "config.h"
 
 /*
- * Mounts it as zcsmgr.conf says, and not otherwise: fstab is ignored, and it never becomes a
- * read-only mount instead. helper: the type's own program may do it, as mount.nfs. Returns 0, or -1
- * with the reason, and perhaps the cure, as text.
+ * Mounts exactly as zcsmgr.conf says: fstab is ignored, and there is no fallback to read-only.
+ * helper: allow a mount helper such as mount.nfs. Returns 0, or -1 with the cause and perhaps the
+ * fix in text.
  */
 int filesystem_mount(const struct filesystem_config *config, bool helper, char *text, size_t size);
 

@@ -16,7 +16,7 @@
 
 bool filesystem_is_read_only(struct libmnt_fs *fs)
 {
-	/* Those of the mount and of the file system. */
+	/* Both the per-mount and the superblock options. */
 	const char *options = mnt_fs_get_options(fs);
 
 	/* After an error, newer kernels leave a file system "rw" and add one of the other two
@@ -33,7 +33,7 @@ static bool is_btrfs(struct libmnt_fs *fs)
 	return type && strcmp(type, "btrfs") == 0;
 }
 
-/* btrfs has a number of its own in the mount table, since it may lie on several devices. */
+/* btrfs has an anonymous device number in the mount table, since it may span several devices. */
 bool filesystem_lies_on(struct libmnt_fs *fs, dev_t device)
 {
 	const char *source = mnt_fs_get_source(fs);
@@ -45,8 +45,8 @@ bool filesystem_lies_on(struct libmnt_fs *fs, dev_t device)
 	       (named.st_rdev == device || filesystem_btrfs_has_both(named.st_rdev, device));
 }
 
-/* A mount on a parent directory hides ours, although the mount table lists nothing else at our
-   directory. Finds out how to recognise the files there, too. */
+/* Whether our mount is visible: a mount on a parent directory can hide it, although the mount table
+   lists nothing else at our directory. Also records how to recognise its files. */
 static bool is_seen(struct filesystem_state *state, struct libmnt_fs *fs)
 {
 	dev_t files;

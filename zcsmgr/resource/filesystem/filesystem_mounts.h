@@ -19,19 +19,18 @@ struct filesystem_state {
 	bool mounted;		     /* the device is mounted at the directory, and visible there */
 	bool read_only;		     /* if mounted: because of its options, or after an error */
 	bool hidden; /* mounted at the directory, but something else is mounted over it */
-	char fstype[CONFIG_NAME_SIZE]; /* of a mounted disk */
-	char other[CONFIG_PATH_SIZE];  /* source of something else that is mounted at the directory
-					*/
+	char fstype[CONFIG_NAME_SIZE];	  /* of a mounted disk */
+	char other[CONFIG_PATH_SIZE];	  /* source of another mount on the directory */
 	char elsewhere[CONFIG_PATH_SIZE]; /* another directory where the device is mounted */
 };
 
 struct driver_context;
 struct libmnt_fs;
 
-/* Whether a mount is of that block device. */
+/* Whether the mount is backed by that block device. */
 bool filesystem_lies_on(struct libmnt_fs *fs, dev_t device);
 
-/* Whether it is read-only by its options, or after an error. */
+/* Whether the mount is read-only, by its options or after an error. */
 bool filesystem_is_read_only(struct libmnt_fs *fs);
 
 /* Sets context->text to "". Returns 0, or -1 if the mount table cannot be read; then context->text

@@ -11,12 +11,12 @@
 
 #include "filesystem.h"
 
-/* Calls of Linux 5.2, which older headers lack. All calls since then have the same numbers on every
-   architecture. On an older kernel nothing is found. */
+/* System calls of Linux 5.2, which older headers lack. Their numbers are the same on every
+   architecture. On an older kernel the check finds nothing. */
 enum { CALL_FSOPEN = 430, CALL_FSCONFIG = 431, FLAG = 0, STRING = 1 };
 
-/* The suite's programs become root or another group, and write. The options for mounts of users
-   imply some others, unless these are set, too. */
+/* Zimbra needs write access, and runs setuid and setgid programs. The options for user mounts imply
+   nosuid or noexec, unless these are overridden. */
 static void check_suite(const char *options, struct driver_report *report)
 {
 	unsigned long flags = 0;
@@ -35,8 +35,8 @@ static void check_suite(const char *options, struct driver_report *report)
 			      flags & MS_NOEXEC ? " noexec" : "");
 }
 
-/* Asks the file system's driver about one option. It does so when it is mounted, too, but then it
-   is late. */
+/* Has the kernel's file system driver parse one option, so that an error shows up before a
+   mount. */
 static void check_option(int fd, char *name, size_t length, char *value,
 			 struct driver_report *report)
 {
@@ -56,7 +56,7 @@ static void check_option(int fd, char *name, size_t length, char *value,
 		name, size > 2 ? text + strlen("e ") : strerror(EINVAL));
 }
 
-/* ---- programs that mount -------------------------------------------------------------------- */
+/* ---- mount helpers --------------------------------------------------------------------------- */
 
 static bool has_helper(const char *fstype)
 {
@@ -66,7 +66,7 @@ static bool has_helper(const char *fstype)
 	return access(path, X_OK) == 0;
 }
 
-/* Finds the packages of the types that cannot do without such a program; NULL: it can. */
+/* The package with the mount helper that fstype requires. NULL: it requires none. */
 static const char *package_of(const char *fstype)
 {
 	static const struct {
@@ -86,7 +86,7 @@ static const char *package_of(const char *fstype)
 
 /* ---- all ------------------------------------------------------------------------------------ */
 
-/* Some options are for the program that mounts it, and mean nothing to the kernel. */
+/* Checks only the options for the file system. The others are for mount(8), not for the kernel. */
 static void check_own_options(const struct filesystem_config *config, int fd,
 			      struct driver_report *report)
 {

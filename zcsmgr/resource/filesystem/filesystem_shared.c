@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds and mounts a file system that others may use as well. */
+/* Finds and mounts a shared file system. */
 #include "filesystem_shared.h"
 
 #include <errno.h>
@@ -19,8 +19,8 @@
 #include "filesystem_mount.h"
 
 enum {
-	WITHOUT_MS = 3000, /* a service that does without it waits no longer */
-	MARGIN_MS = 1000,  /* kept to report why it cannot be mounted */
+	WITHOUT_MS = 3000, /* timeout of a "nofail" mount */
+	MARGIN_MS = 1000,  /* time reserved for reporting a failure */
 };
 
 bool filesystem_is_shared(const struct driver_context *context)
@@ -39,7 +39,8 @@ bool filesystem_is_shared(const struct driver_context *context)
 
 /* ---- the mount table ------------------------------------------------------------------------ */
 
-/* Looks at no more than the directories above: the last one may be that of a dead server. */
+/* Resolves only the parent directories, because the last component may be a mount of a dead
+   server. */
 static void resolve(const char *directory, char path[PATH_MAX])
 {
 	char above[CONFIG_PATH_SIZE], real[PATH_MAX];
@@ -78,7 +79,7 @@ bool filesystem_shared_has_source(const struct filesystem_config *config, struct
 	return false;
 }
 
-/* What is mounted last at a directory is seen there. */
+/* The last mount on a directory is the visible one. */
 static void take(const struct filesystem_config *config, struct filesystem_state *found,
 		 struct libmnt_fs *fs)
 {
@@ -150,7 +151,7 @@ static void mount_it(void *data)
 		filesystem_mount(&mounting->config, true, mounting->text, sizeof(mounting->text));
 }
 
-/* What a helper says names the cause better than its exit code does. */
+/* A mount helper's message names the cause better than its exit code does. */
 static void explain(const struct mounting *mounting, const char *said, char *text, size_t size)
 {
 	said += strspn(said, "\r\n ");

@@ -1,21 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * File systems that others may use as well: those of a server, directories that are mounted a
- * second time, and further subvolumes of a btrfs. They have no device that could be asked, or share
- * it. So they are known by their place in the mount table, and only that mount and its aliases
- * (filesystem_alias.h) are touched.
+ * Shared file systems: network file systems, bind mounts, and additional btrfs subvolumes. They
+ * have no block device of their own. So they are identified by their entry in the mount table, and
+ * only that mount and its aliases (filesystem_alias.h) are touched.
  *
- * Their server may be dead. Nothing here waits for it: what asks it does so aside.
+ * The server may be dead, so every access that could block runs in a child (filesystem_aside.h).
  *
- * With "nofail" among its options, as in fstab, the service does without the mount: it counts as up
- * once it was started, and is mounted when that is possible again.
+ * With the option "nofail", as in fstab, the mount is optional. It counts as up once it was
+ * started, and is mounted as soon as that is possible.
  */
 #ifndef ZCSMGR_FILESYSTEM_SHARED_H
 #define ZCSMGR_FILESYSTEM_SHARED_H
 
 #include "filesystem.h"
 
-/* Whether the resource is one of them, and not a file system with a disk to itself. */
+/* Whether the resource is a shared file system, and not one with its own block device. */
 bool filesystem_is_shared(const struct driver_context *context);
 
 /* As filesystem_mounts_look(). state->at has the device and the id of its mount, also if that is
@@ -28,20 +27,20 @@ bool filesystem_shared_has_source(const struct filesystem_config *config, struct
 /* The probe's result if nothing is mounted on the directory in this mount namespace. */
 enum outcome filesystem_shared_probe_aliases(struct driver_context *context, const char *directory);
 
-/* Mounts it within that time, and remembers that. Returns 0, or -1 with the reason as text. */
+/* Mounts within limit_ms, and remembers the mount. Returns 0, or -1 with the cause in text. */
 int filesystem_shared_mount(const struct driver_context *context, uint32_t limit_ms, char *text,
 			    size_t size);
 
 enum outcome filesystem_shared_start(struct driver_context *context);
 enum outcome filesystem_shared_stop(struct driver_context *context);
 
-/* Looks only at the mount table. */
+/* Checks only the mount table. */
 enum verdict filesystem_shared_look(struct driver_context *context);
-/* Also asks the file system, and mounts what the service does without. */
+/* Also reads from the file system, and retries a failed "nofail" mount. */
 enum verdict filesystem_shared_examine(struct driver_context *context,
 				       struct filesystem_memory *memory);
 
-/* Whether it answers within that time. Also tells its free space, unless now is NULL. */
+/* Whether the file system responds within limit_ms. Fills in now and error unless they are NULL. */
 bool filesystem_shared_answers(const char *directory, uint32_t limit_ms, struct statvfs *now,
 			       int *error);
 

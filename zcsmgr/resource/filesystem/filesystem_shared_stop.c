@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Unmounts a file system that others may use as well, with its aliases in all mount namespaces
- * (filesystem_alias.h). Processes that use one of these mounts are asked to end for half of the
- * time, and then killed, as with a disk.
+ * Unmounts a shared file system and its aliases in all mount namespaces (filesystem_alias.h). As
+ * for a block device, processes that use these mounts get SIGTERM during the first half of the
+ * timeout, and then SIGKILL.
  *
  * There is no device whose exclusive open would prove the stop. The proof is that each mount was
- * either unmounted while idle, or made read-only before it was detached. Only a dead server gets no
- * proof, because it must not keep the service here: its users are killed, and the mounts detached.
+ * either unmounted while idle, or remounted read-only before a lazy unmount. Only a dead server
+ * gets no proof, because it must not block a failover: its users are killed, and its mounts are
+ * unmounted lazily.
  */
 #include <errno.h>
 #include <signal.h>
@@ -22,12 +23,12 @@
 
 enum {
 	ANSWER_MS = 2000,  /* a server that takes longer to answer counts as dead */
-	UNMOUNT_MS = 5000, /* it may have to write what is left in memory */
+	UNMOUNT_MS = 5000, /* an unmount may have to flush dirty pages */
 	TRY_GAP_MS = 50,
 	SCAN_GAP_MS = 500,  /* the gap grows to this: a scan looks at every open file */
-	PATIENCE_MS = 2000, /* with users that nobody can find */
-	MARGIN_MS = 8000,   /* kept to detach it; half of the time if that is less */
-	REPORT_MS = 1000,   /* kept to say who uses it */
+	PATIENCE_MS = 2000, /* how long to wait for users that cannot be found */
+	MARGIN_MS = 8000,   /* reserved for a lazy unmount; at most half of the timeout */
+	REPORT_MS = 1000,   /* reserved for reporting the users */
 };
 
 struct stop {
@@ -38,8 +39,8 @@ struct stop {
 	int error; /* of the last unmount */
 	struct holders holders;
 	uint64_t kill_ms, end_ms, hope_ms;
-	bool dead;     /* the server */
-	bool detached; /* while it was in use */
+	bool dead;     /* the server does not respond */
+	bool detached; /* unmounted lazily while in use */
 };
 
 /* ---- in the daemon's mount namespace -------------------------------------------------------- */
@@ -56,8 +57,8 @@ static void unmount(void *data)
 	unmounting->error = filesystem_unmount(&unmounting->work) == 0 ? 0 : errno;
 }
 
-/* If it hangs, the mount may be gone all the same: then the kernel waits for the server, and nobody
-   else does. The next search shows that. */
+/* If the unmount hangs, the mount may be gone anyway, with only the kernel still waiting for the
+   server. The next search shows that. */
 static bool unmount_one(struct stop *stop, int id, bool detach)
 {
 	struct unmounting unmounting = {.work = stop->unmount, .error = ETIMEDOUT};
@@ -86,9 +87,9 @@ static bool unmount_here(struct stop *stop, bool detach)
 	return true;
 }
 
-/* ---- in all of them ------------------------------------------------------------------------- */
+/* ---- in all mount namespaces ----------------------------------------------------------------- */
 
-/* Returns whether some process may still end. */
+/* Signals the users of the mounts. Returns whether any of them may still exit. */
 static bool end_users(struct stop *stop)
 {
 	int mounts[FILESYSTEM_ALIASES + 1];
@@ -133,8 +134,11 @@ static bool remove_all(struct stop *stop, bool patient)
 	return true;
 }
 
-/* The disk's stop follows, and proves the same for all of its mounts. It also detaches loop devices
-   and finds files that wait in sockets. */
+/*
+ * Whether the mount is backed by a block device that is unmounted later in this stop. That proves
+ * the same for all mounts of the device, and also handles loop devices and descriptors queued in
+ * sockets.
+ */
 static bool lies_on_disk_of_stack(const struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;

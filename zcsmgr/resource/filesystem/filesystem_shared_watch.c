@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Checks a file system that others may use as well, while it is mounted. */
+/* Monitors a shared file system while it is mounted. */
 #include <dirent.h>
 #include <errno.h>
 #include <string.h>
@@ -14,7 +14,7 @@ enum {
 	MOUNT_MS = 10 * 1000,
 };
 
-/* ---- asking --------------------------------------------------------------------------------- */
+/* ---- reading from the file system ------------------------------------------------------------ */
 
 struct question {
 	const char *directory;
@@ -50,14 +50,14 @@ bool filesystem_shared_answers(const char *directory, uint32_t limit_ms, struct 
 	return true;
 }
 
-/* ---- judging -------------------------------------------------------------------------------- */
+/* ---- verdicts -------------------------------------------------------------------------------- */
 
 static bool is_needed(const struct driver_context *context)
 {
 	return !config_has_option(context->resource->filesystem.options, "nofail");
 }
 
-/* What the service does without is only told. */
+/* A problem with a "nofail" mount is reported, but is not a failure. */
 static enum verdict judge(const struct driver_context *context, enum verdict verdict)
 {
 	return is_needed(context) ? verdict : VERDICT_OK;
@@ -96,7 +96,7 @@ enum verdict filesystem_shared_look(struct driver_context *context)
 	return judge(context, look(context, &found));
 }
 
-/* Mounts it again as soon as that is possible. */
+/* Retries a missing "nofail" mount. */
 static enum verdict bring_back(struct driver_context *context, struct filesystem_memory *memory)
 {
 	uint64_t now_ms = monotonic_ms();
@@ -115,8 +115,8 @@ static enum verdict bring_back(struct driver_context *context, struct filesystem
 	return VERDICT_OK;
 }
 
-/* What lies on a disk that has a mount of its own in the stack is watched there: whether it
-   answers, and its space. */
+/* False for a mount whose source is on another file system of the stack. That resource's monitor
+   checks reads and free space. */
 static bool is_watched_itself(const struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;

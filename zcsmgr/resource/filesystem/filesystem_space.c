@@ -8,8 +8,8 @@
 #define MIB (1024ull * 1024)
 #define GIB (1024ull * MIB)
 
-/* A level is reached when less than both its share and its amount is free. A large disk lasts for
-   days when only a few per cent are left. */
+/* A level is reached when the free space is below both its share and its absolute amount. On a
+   large disk a few per cent last for days. */
 static const struct {
 	unsigned per_mille;
 	uint64_t bytes, files;
@@ -19,7 +19,7 @@ static const struct {
 	[SPACE_NONE] = {5, 64 * MIB, 100},
 };
 
-/* Free space is counted in bytes, and in files that can still be created. */
+/* Free space is counted in bytes and in inodes. */
 struct supply {
 	uint64_t all, left;
 	bool files;

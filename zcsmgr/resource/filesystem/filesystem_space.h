@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Judges whether a file system is running out of space, so that people are told before it is full,
-   and once for each level. */
+/* Detects that a file system is running out of space, so that a warning comes before it is full,
+   once for each level. */
 #ifndef ZCSMGR_RESOURCE_FILESYSTEM_SPACE_H
 #define ZCSMGR_RESOURCE_FILESYSTEM_SPACE_H
 
@@ -17,15 +17,15 @@ enum filesystem_space {
 };
 
 /*
- * Returns the present level. before is the level of the last look: the level improves only when
- * there is clearly more space, so that it does not change to and fro. text becomes a sentence about
- * it, or "" if there is enough space; it is the same as long as the level is.
+ * Returns the current level. before is the previous level: the level improves only when there is
+ * clearly more space, so that it does not flap. text receives a message, or "" if there is enough
+ * space. The message changes only with the level.
  */
 enum filesystem_space filesystem_space(const char *directory, const struct statvfs *now,
 				       enum filesystem_space before, char *text, size_t size);
 
-/* Low space is only reported: neither a restart nor the other node, which has the same data, would
-   help. */
+/* Low space is reported, but is not a failure. Neither a restart nor a failover would help, since
+   the peer has the same data. */
 void filesystem_tell_space(struct driver_context *context, const struct statvfs *now,
 			   enum filesystem_space *space);
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Unmounts a file system that has a disk to itself. Processes that hold it are asked to end for
- * half of the time, and then killed. What keeps it busy without a process is undone where nothing
- * depends on it. If nothing is left that could end, the stop fails without waiting for its timeout,
- * so that a service that was to be moved can soon go on here.
+ * Unmounts a file system that has its own block device. Processes that use it get SIGTERM during
+ * the first half of the timeout, and then SIGKILL. Users in the kernel, such as loop devices, are
+ * removed if nothing depends on them. If no user is left that could exit, the stop fails without
+ * waiting for its timeout, so that a service that was to be moved can soon resume on this node.
  *
- * It never uses a lazy or a forced unmount for the service's disk, because these report success
- * while the disk may still be written to. The file system is unmounted when its device can be
- * opened exclusively.
+ * The service's disk is never unmounted lazily or by force, because both report success while
+ * writes are still possible. The file system counts as unmounted when its device can be opened
+ * exclusively.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -30,25 +30,25 @@
 
 enum {
 	TRY_GAP_MS = 50,
-	SCAN_GAP_MS = 500, /* a scan looks at every open file of every process */
-	/* The kernel may need a moment to close what an ended process had open. */
+	SCAN_GAP_MS = 500, /* a scan examines every open file of every process */
+	/* The kernel may need a moment to close the files of a process that has exited. */
 	PATIENCE_MS = 5000,
-	/* Kept to report who holds it, before this process is killed itself: on an overloaded
-	   machine a scan takes long. If there is little time, a quarter of it is kept. */
+	/* Time reserved for reporting the users before this process is killed: a scan is slow on an
+	   overloaded machine. At most a quarter of the timeout. */
 	LAST_WORDS_MS = 3000,
 };
 
 struct stop {
 	struct driver_context *context;
-	struct filesystem_state found; /* at first */
+	struct filesystem_state found; /* the state before the stop */
 	struct filesystem_unmount unmount;
-	int error;		    /* why it has failed */
+	int error;		    /* errno of the last failed unmount */
 	uint64_t kill_ms;	    /* when to send SIGKILL instead of SIGTERM */
-	uint64_t scan_ms;	    /* when to scan for holders again */
-	uint64_t hope_ms;	    /* when something was last seen that could end */
+	uint64_t scan_ms;	    /* when to scan for users again */
+	uint64_t hope_ms;	    /* when a user that could exit, or a flush, was last seen */
 	unsigned long long written; /* sectors, until the last scan */
 	struct holders holders;
-	char others[FILESYSTEM_USERS_SIZE]; /* what uses it without a process */
+	char others[FILESYSTEM_USERS_SIZE]; /* users other than processes */
 };
 
 static bool is_unmounted(const struct stop *stop)
@@ -82,7 +82,7 @@ static bool try(struct stop *stop)
 		stop->error = errno;
 		return false;
 	}
-	/* Nothing is mounted here any more, so the remaining holders are in other mount
+	/* Nothing is mounted here any more, so the remaining users are in other mount
 	   namespaces. */
 	stop->unmount.busy = stop->unmount.device;
 	return is_released(stop);
@@ -105,8 +105,8 @@ static void detach_loops_of(struct stop *stop, dev_t device)
 	}
 }
 
-/* Loop devices on the file system, and on its block device, are detached if nobody uses them. What
-   is mounted from them is unmounted before. */
+/* Detaches the unused loop devices on the file system and on its block device, after unmounting
+   whatever is mounted from them. */
 static void detach_loops(struct stop *stop)
 {
 	detach_loops_of(stop, stop->found.device);
@@ -114,7 +114,7 @@ static void detach_loops(struct stop *stop)
 		detach_loops_of(stop, stop->found.at.files);
 }
 
-/* When the last mount has gone, the kernel writes what is left in memory, which may take long. */
+/* After the last unmount the kernel flushes dirty pages, which may take a long time. */
 static bool is_writing(struct stop *stop)
 {
 	unsigned long long before = stop->written;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `check` for a subvolume of btrfs. Only who mounts it knows whether it is there. So it is mounted,
-   where nobody sees it, and not even the journal is replayed. */
+/* `check` for a btrfs subvolume. Only a mount shows whether it exists. So it is mounted read-only
+   in a private mount namespace, without log replay. */
 #include <errno.h>
 #include <libmount.h>
 #include <sched.h>

@@ -56,8 +56,8 @@ bool filesystem_btrfs_has_both(dev_t one, dev_t other)
 	       strcmp(folders[0], folders[1]) == 0;
 }
 
-/* These keep a folder in sysfs as long as the superblock exists. Opening the device would tell,
-   too, but could keep a DRBD peer from being promoted. */
+/* These file systems keep a directory in sysfs as long as the superblock exists. Opening the device
+   would work too, but could keep a DRBD peer from being promoted. */
 bool filesystem_in_use(dev_t device, const char *fstype)
 {
 	char name[CONFIG_NAME_SIZE], path[PATH_MAX];
@@ -67,7 +67,7 @@ bool filesystem_in_use(dev_t device, const char *fstype)
 	if (find_name(device, name) != 0)
 		return false;
 	if (strcmp(fstype, "ext2") == 0 || strcmp(fstype, "ext3") == 0)
-		fstype = "ext4"; /* which serves them */
+		fstype = "ext4"; /* whose driver handles them */
 	snprintf(path, sizeof(path), "/sys/fs/%s/%s", fstype, name);
 	return access(path, F_OK) == 0;
 }

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the kernel tells in /sys of a file system and its device. */
+/* Reads the state of a file system and its device from sysfs. */
 #ifndef ZCSMGR_FILESYSTEM_SYSFS_H
 #define ZCSMGR_FILESYSTEM_SYSFS_H
 
 #include <stdbool.h>
 #include <sys/types.h>
 
-/* Whether the kernel uses the file system in any mount namespace. False, too, for the types that do
-   not tell. */
+/* Whether the file system is mounted in any mount namespace. Always false for types that do not
+   show this in sysfs. */
 bool filesystem_in_use(dev_t device, const char *fstype);
 
 /* Whether both devices belong to one btrfs that is in use. */
@@ -17,7 +17,7 @@ bool filesystem_btrfs_has_both(dev_t one, dev_t other);
    systems. */
 unsigned filesystem_errors(dev_t device);
 
-/* Whether the device refuses writes. */
+/* Whether the block device is read-only. */
 bool filesystem_refuses_writes(dev_t device);
 
 #endif

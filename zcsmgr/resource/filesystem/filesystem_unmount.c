@@ -59,7 +59,7 @@ static bool is_elsewhere(const struct tree *tree, dev_t device)
 	return elsewhere;
 }
 
-/* A program behind FUSE may speak to another machine, or hang. fuseblk is for disks. */
+/* A FUSE server may use the network, or hang. fuseblk is for local disks. */
 static bool is_remote(struct libmnt_fs *fs)
 {
 	const char *type = mnt_fs_get_fstype(fs);
@@ -90,7 +90,7 @@ static int unmount(struct tree *tree, struct libmnt_fs *fs)
 		return -1;
 	mnt_context_set_optsmode(context, MNT_OMODE_NOTAB);
 	mnt_context_disable_helpers(context, 1);
-	/* Otherwise libmount looks at the directory, which a dead server would never answer. */
+	/* Otherwise libmount accesses the directory, which hangs if its server is dead. */
 	mnt_context_disable_canonicalize(context, 1);
 	mnt_context_enable_lazy(context,
 				work->detach || (!is_ours(work, fs) &&

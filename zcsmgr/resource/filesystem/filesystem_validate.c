@@ -33,8 +33,8 @@ static bool is_mount_point(const char *directory)
 	return found;
 }
 
-/* Whether a path is on another filesystem of the stack that is not mounted now: then nothing can be
-   said of it. */
+/* Whether a path is on another file system of the stack that is not mounted now, and so cannot be
+   checked. */
 static bool is_out_of_reach(const struct driver_context *context, const char *path)
 {
 	for (unsigned i = 0; i < context->service->resource_count; i++) {
@@ -60,8 +60,8 @@ static bool is_in_stack(const struct service_config *service, const char *direct
 
 static void check_disk(const struct filesystem_config *config, struct driver_report *report)
 {
-	/* A DRBD device appears when its resource is brought up. Where it is Secondary, it refuses
-	   writes. */
+	/* A DRBD device appears when its resource is brought up, and is read-only on a
+	   Secondary. */
 	bool is_drbd = strncmp(config->device, "/dev/drbd", strlen("/dev/drbd")) == 0;
 	struct stat found;
 
@@ -81,7 +81,7 @@ static void check_disk(const struct filesystem_config *config, struct driver_rep
 			config->device, config->device);
 }
 
-/* The device may be a volume, which appears when its group is activated. */
+/* The device may be a logical volume, which appears when its volume group is activated. */
 static bool is_on_volume_group(const struct driver_context *context)
 {
 	const struct resource_config *before = context->service->resources;
@@ -116,7 +116,7 @@ static void check_directory(const struct filesystem_config *config,
 {
 	struct stat found;
 
-	/* The directory of a mount may be that of a dead server. */
+	/* Do not stat a directory with a mount on it: its server may be dead. */
 	if (state->hidden || state->other[0])
 		driver_report(
 			report, FINDING_ERROR,
@@ -134,7 +134,7 @@ static void check_directory(const struct filesystem_config *config,
 		driver_report(report, FINDING_ERROR,
 			      "mount point %s is not a directory; check 'directory'",
 			      config->directory);
-	/* A bind mount mostly takes the place of a directory that a package has filled. */
+	/* A bind mount usually covers a directory that a package has filled. */
 	else if (config_filesystem_source(config) != FILESYSTEM_DIRECTORY &&
 		 !is_empty(config->directory))
 		driver_report(report, FINDING_WARNING,
@@ -163,7 +163,7 @@ static void check_mounted(const struct driver_context *context,
 			      errors, config->device, config->device);
 }
 
-/* Whether the mail suite lies on this file system. */
+/* Whether Zimbra is installed on this file system. */
 static bool has_suite(const struct service_config *service, const char *directory)
 {
 	for (unsigned i = 0; i < service->resource_count; i++)
@@ -181,8 +181,8 @@ static bool is_mounted_at_boot(struct libmnt_fs *fs)
 	       config_has_option(options, "x-systemd.automount");
 }
 
-/* What fstab mounts at boot would be mounted on every node, and not only where the service runs.
-   What it mounts below the directory is hidden when the service comes. */
+/* fstab mounts at boot on every node, not only on the active node. A mount below the directory is
+   hidden when the service starts. */
 static void check_line(const struct driver_context *context, struct libmnt_fs *fs,
 		       struct driver_report *report)
 {
@@ -219,7 +219,7 @@ static void check_fstab(const struct driver_context *context, struct driver_repo
 	mnt_unref_table(table);
 }
 
-/* The same by a unit of systemd, which has the directory's name. */
+/* The same check for a systemd mount unit, which is named after the directory. */
 static void check_unit(const struct filesystem_config *config, struct driver_report *report)
 {
 	char name[5 * CONFIG_PATH_SIZE], unit[sizeof(name) + 16], cure[sizeof(unit) + 32];

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Checks a file system that is mounted, once or for as long as it is. The kernel reports every
-   change of the mount table, and every few seconds the file system is read, which finds errors that
-   do not change the table. */
+/* Monitors a mounted file system. The kernel reports every change of the mount table. In addition
+   the file system is read every few seconds, which finds errors that do not change the table. */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -22,7 +21,7 @@ enum {
 	READ_SIZE = 4096,
 };
 
-/* ---- one look ------------------------------------------------------------------------------- */
+/* ---- a single check -------------------------------------------------------------------------- */
 
 enum verdict filesystem_look(struct driver_context *context, struct filesystem_state *state)
 {
@@ -95,7 +94,7 @@ void filesystem_tell_errors(struct driver_context *context, dev_t device)
 			   errors, name, name);
 }
 
-/* Looks only at the mount table. */
+/* Checks only the mount table. */
 static enum verdict look(struct driver_context *context)
 {
 	struct filesystem_state state;
@@ -141,14 +140,14 @@ enum verdict filesystem_monitor(struct driver_context *context)
 	return examine(context, &memory);
 }
 
-/* ---- the watch ------------------------------------------------------------------------------ */
+/* ---- the monitor ----------------------------------------------------------------------------- */
 
 struct watch {
 	struct driver_context *context;
 	struct libmnt_monitor *monitor;
 	enum verdict verdict;
 	struct filesystem_memory memory;
-	uint64_t look_ms; /* when to read again and give a sign of life; 0: at once */
+	uint64_t look_ms; /* when to read again and send a keepalive; 0: at once */
 };
 
 static int tell(struct watch *watch, enum verdict verdict)
@@ -159,7 +158,7 @@ static int tell(struct watch *watch, enum verdict verdict)
 	return watch->context->tell_verdict(watch->context, verdict);
 }
 
-/* Most changes concern other mounts, so look only at the table, and report only a new verdict. */
+/* Most changes concern other mounts, so check only the table, and report only a new verdict. */
 static int see_change(struct watch *watch)
 {
 	enum verdict verdict;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for a volume group that is active on one node only: on a DRBD device, or on storage
- * that several nodes reach. Without lvmlockd, LVM knows by a group's system id which host may use
- * it. When the service starts here, no other node can be running it. So the group is taken over.
+ * The driver for a volume group that is active on one node at a time, on a DRBD device or on shared
+ * storage. Without lvmlockd, the group's system ID decides which host may use it. When the service
+ * starts here, no other node can be running it, so the driver sets the system ID to this host's.
  */
 #include "lvm.h"
 
@@ -16,8 +16,8 @@
 
 enum {
 	RETRY_MS = 200,
-	PATIENCE_MS = 5000, /* udev looks at a volume that was just in use */
-	MARGIN_MS = 2000,   /* kept to report who uses it */
+	PATIENCE_MS = 5000, /* udev briefly opens a volume that was just in use */
+	MARGIN_MS = 2000,   /* reserved for reporting the users */
 };
 
 static const char *group_of(const struct driver_context *context)
@@ -62,7 +62,7 @@ static enum outcome fail(struct driver_context *context, const char *what, int c
 	return OUTCOME_FAILED;
 }
 
-/* Returns whether the group belongs to another host; ours is "" if this host has no system id. */
+/* Returns whether another host owns the volume group. ours is "" if this host has no system ID. */
 static bool is_foreign(const struct driver_context *context, char *owner, char *ours, size_t size)
 {
 	ours[0] = '\0';
@@ -117,8 +117,8 @@ static enum outcome lvm_start(struct driver_context *context)
 
 /* ---- stop ----------------------------------------------------------------------------------- */
 
-/* Without its disk LVM does not find the group any more, but the kernel still has its volumes. What
-   rests on others goes first. */
+/* Without its physical volumes LVM no longer finds the volume group, but device-mapper still has
+   the logical volumes. Removes them, the top of a stack first. */
 static void remove_volumes(const struct driver_context *context)
 {
 	struct lvm_volumes volumes;

@@ -29,7 +29,7 @@ bool lvm_filter_accepts(const char *filter, const char *device)
 {
 	char text[PATTERN_SIZE];
 
-	/* Patterns stand in quotes. */
+	/* Patterns are quoted. */
 	for (const char *at = strchr(filter, '"'); at; at = strchr(at, '"')) {
 		size_t length = strcspn(++at, "\"");
 

@@ -5,8 +5,9 @@
 #include <stdbool.h>
 
 /*
- * Whether a filter of lvm.conf lets LVM see the device. filter is as lvmconfig prints it:
- * ["a|^/dev/sda|","r|.*|"]. The first pattern that matches decides, and what matches none is seen.
+ * Whether an lvm.conf filter accepts the device. filter is as lvmconfig prints it:
+ * ["a|^/dev/sda|","r|.*|"]. The first matching pattern decides, and a device that matches none is
+ * accepted.
  */
 bool lvm_filter_accepts(const char *filter, const char *device);
 

@@ -8,7 +8,7 @@
 #include "lvm.h"
 #include "program.h"
 
-enum { MARGIN_MS = 1000 /* kept to report why an operation has failed */ };
+enum { MARGIN_MS = 1000 /* reserved for reporting a failure */ };
 
 int lvm_run(const struct driver_context *context, const char *const *argv, char output[LVM_OUTPUT])
 {

@@ -16,7 +16,7 @@
 struct examined {
 	struct driver_context *context;
 	const char *group;
-	const char *drbd; /* the resources on which the group is; NULL: it is on shared storage */
+	const char *drbd; /* the DRBD resources below the group; NULL: shared storage */
 	struct driver_report *report;
 };
 
@@ -40,7 +40,8 @@ static bool get_setting(const struct examined *group, const char *name, char val
 	return true;
 }
 
-/* Whether a list has the group, one of its volumes, or a tag, which may be its own. */
+/* Whether a list names the volume group, one of its volumes, or any tag, which may be the
+   group's. */
 static bool has_group(const char *list, const char *group)
 {
 	char name[CONFIG_NAME_SIZE + 4];
@@ -54,8 +55,8 @@ static bool has_group(const char *list, const char *group)
 
 /* ---- at boot -------------------------------------------------------------------------------- */
 
-/* When a disk appears, udev has LVM activate what is on it, unless the group belongs to another
-   host. exposed: it belongs to none, so all of them do. */
+/* When a physical volume appears, udev triggers autoactivation, unless another host owns the volume
+   group. exposed: the group has no system ID, so every node activates it. */
 static void check_activation(const struct examined *group, bool exposed)
 {
 	char value[LVM_OUTPUT], flag[32];
@@ -81,7 +82,7 @@ static void check_activation(const struct examined *group, bool exposed)
 
 /* ---- on DRBD -------------------------------------------------------------------------------- */
 
-/* A volume that the service mounts has a file system, and no group. */
+/* A DRBD volume that the service mounts holds a file system, and is not a physical volume. */
 static bool is_for_groups(const struct service_config *service, const char *device)
 {
 	struct stat volume, mounted;
@@ -156,8 +157,8 @@ static void tell_disk_below(const struct examined *group, const char *line)
 		      group->group, length, line, length, line);
 }
 
-/* The disk below DRBD has the same content. Where DRBD is Secondary, LVM sees only that disk. Where
-   it is Primary, LVM sees both, and says so. */
+/* DRBD's backing device has the same content as the DRBD device. On a Secondary, LVM sees only the
+   backing device. On the Primary, LVM sees both, and warns. */
 static void check_disks_below(const struct examined *group)
 {
 	static const char passed_over[] = "WARNING: Not using device ";

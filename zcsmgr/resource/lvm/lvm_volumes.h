@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The active volumes of a volume group, as device-mapper tells them in /sys. LVM's own commands
-   would read every disk for that. */
+/* The active logical volumes of a volume group, read from device-mapper's entries in sysfs. LVM's
+   own commands would scan every disk. */
 #ifndef ZCSMGR_LVM_VOLUMES_H
 #define ZCSMGR_LVM_VOLUMES_H
 
@@ -13,7 +13,7 @@ struct lvm_volumes {
 	struct {
 		char device[32]; /* /dev/dm-0 */
 		char name[LVM_VOLUME_SIZE];
-		bool below; /* another block device rests on it */
+		bool below; /* another block device is stacked on it */
 	} list[LVM_VOLUMES];
 };
 

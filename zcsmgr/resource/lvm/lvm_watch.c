@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Watches a volume group. The kernel reports each block device that comes or goes. */
+/* Monitors a volume group. The kernel sends a uevent for each block device that is added or
+   removed. */
 #include <errno.h>
 #include <poll.h>
 #include <string.h>
@@ -9,7 +10,7 @@
 #include "lvm.h"
 #include "netlink.h"
 
-enum { KERNEL_EVENTS = 1 /* the group of messages that udev listens to, too */ };
+enum { KERNEL_EVENTS = 1 /* the netlink group that udev also listens to */ };
 
 static void loop(struct driver_context *context, int events)
 {

@@ -12,8 +12,8 @@
 #include "text.h"
 
 enum {
-	STANDING_MS = 1000, /* for what only stands there */
-	NAMED = 3,	    /* holders named in a text */
+	STANDING_MS = 1000, /* grace time of an idle user, such as a shell */
+	NAMED = 3,	    /* users named in a message */
 	ENTRY_SIZE = 128,
 };
 
@@ -40,7 +40,7 @@ struct scan {
 	int folders[HOLDERS]; /* of the processes in found: descriptors of /proc/PID */
 };
 
-/* ---- ending a process ----------------------------------------------------------------------- */
+/* ---- killing a process ----------------------------------------------------------------------- */
 
 static uint64_t asked_ms(const struct holders *before, const struct mount_users_process *process)
 {
@@ -52,9 +52,8 @@ static uint64_t asked_ms(const struct holders *before, const struct mount_users_
 }
 
 /*
- * Shells on a terminal ignore SIGTERM, but not SIGHUP, by which they are told that the terminal is
- * gone. sudo passes on either of them to what it runs; that may be a `zcsmgr move`, which ignores
- * SIGHUP and waits for its answer.
+ * Interactive shells ignore SIGTERM, but exit on SIGHUP. sudo forwards either signal to its
+ * command. That may be `zcsmgr move`, which ignores SIGHUP and keeps waiting for its result.
  */
 static int choose_signal(const struct holder *holder, int signal, uint64_t now_ms)
 {
@@ -117,7 +116,7 @@ static bool visit(struct scan *scan, pid_t pid, int folder)
 {
 	struct holder holder = {0};
 
-	/* Should the pid have passed to another process, nothing is found in the folder. */
+	/* If the pid has been reused, nothing is found through the old descriptor. */
 	if (!proc_facts(pid, &holder.process.facts))
 		return false;
 	holder.ways = mount_users_search(&scan->search, folder, pid);
@@ -138,9 +137,9 @@ static bool visit(struct scan *scan, pid_t pid, int folder)
 }
 
 /*
- * Only when all are found, because the end of a shell takes the terminal from what runs in it. And
- * while some use the file system, those that merely have it mounted in their mount namespace are
- * left alone: once it is not in use, it can be unmounted there.
+ * Signals only after the scan, because the exit of a shell takes the terminal from its children.
+ * While any process uses the file system, those that merely have it mounted in their mount
+ * namespace are left alone: it can be unmounted there once it is idle.
  */
 static void end_all(const struct scan *scan)
 {

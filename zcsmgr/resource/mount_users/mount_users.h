@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds the processes that keep a file system busy, and ends them. The file system is identified by
- * its numbers, never by a path: a path may lead to another file system by the time it is
- * used, and then the wrong processes would be killed.
+ * Finds and kills the processes that keep a file system busy. The file system is identified by its
+ * device numbers and mount ids, never by a path: a path may lead to another file system by the time
+ * it is used, and then the wrong processes would be killed.
  *
- * What keeps it busy without a process is found by mount_users_kernel.h.
+ * mount_users_kernel.h finds the users that are not processes.
  */
 #ifndef ZCSMGR_MOUNT_USERS_H
 #define ZCSMGR_MOUNT_USERS_H
@@ -17,8 +17,7 @@
 #include "mount_users_process.h"
 
 enum {
-	HOLDERS = 256, /* so many are ended at once; the others are only counted, until the next
-			  call */
+	HOLDERS = 256, /* signalled per call; further processes are only counted */
 	MOUNT_USERS_ENDED_SIZE = 160,
 };
 
@@ -26,48 +25,47 @@ struct holder {
 	struct mount_users_process process;
 	unsigned ways; /* of mount_users_search.h */
 	bool spared;
-	uint64_t asked_ms; /* when it was first asked to end; 0: it was not */
+	uint64_t asked_ms; /* when it was first signalled; 0: not yet */
 };
 
-/* The processes that were asked to end: "bash (901, root), less (902, root)". Those of systemd's
-   services are apart, because somebody must start them again. */
+/* The processes that were signalled: "bash (901, root), less (902, root)". Those of systemd
+   services are listed separately, because the operator must restart them. */
 struct mount_users_ended {
 	char services[MOUNT_USERS_ENDED_SIZE];
 	char others[MOUNT_USERS_ENDED_SIZE];
-	unsigned more; /* for which there was no room */
+	unsigned more; /* processes that did not fit */
 };
 
 struct holders {
 	unsigned count; /* number of processes found, may exceed HOLDERS */
 	struct holder list[HOLDERS];
 	struct mount_users_ended ended;
-	char freed[MOUNT_USERS_ENDED_SIZE]; /* those that had it mounted in another mount namespace
-					     */
-	bool hidden; /* a search has found nobody: look also where it disturbs others */
+	char freed[MOUNT_USERS_ENDED_SIZE]; /* processes in whose namespace it was unmounted */
+	bool hidden; /* a scan found no process: also peek into socket queues */
 };
 
 /*
- * Finds the processes that hold the file system, and sends each of them the signal, or none if it
- * is 0. Never signals this process and its ancestors, process 1, root's corosync, and kernel
- * threads. Returns 0, or -1 with errno if /proc cannot be read.
+ * Finds the processes that use the file system, and sends each of them the signal, or none if it is
+ * 0. Never signals this process and its ancestors, process 1, root's corosync, and kernel threads.
+ * Returns 0, or -1 with errno if /proc cannot be read.
  *
- * With SIGTERM each is asked once to end. What only stands there, such as a shell that has it as
- * current directory, has nothing to save: after a second it gets SIGKILL.
+ * SIGTERM is sent once to each process. One that has only its current directory or a mount there,
+ * such as a shell, has nothing to save, and gets SIGKILL after a second.
  *
- * unmounted: the file system is no longer mounted in this mount namespace. Then it is unmounted in
- * all others, too (unless the signal is 0), and the processes of those in which that fails count as
- * holders. Before that they do not: most system services have it mounted in a namespace of their
- * own, where it is unmounted together with ours.
+ * unmounted: the file system is no longer mounted in this mount namespace. It is then unmounted in
+ * all other namespaces too (unless the signal is 0), and the processes of a namespace in which that
+ * fails count as users. Until then they do not: most system services have the mount in their own
+ * namespace, where it is unmounted together with ours.
  *
- * holders is the result of the last call (all zero at first), and is replaced.
+ * holders is the result of the previous call (initially zero), and is replaced.
  */
 int mount_users_signal(const struct mount_users_place *at, bool unmounted, int signal,
 		       struct holders *holders);
 
-/* Whether there is one that may still end, or be killed. */
+/* Whether any of the processes may still exit or be killed. */
 bool mount_users_can_end(const struct holders *holders);
 
-/* Finds the processes that have the file open that is called so, such as /dev/drbd0. */
+/* Finds the processes that have path open, such as /dev/drbd0. */
 int mount_users_open(const char *path, struct holders *holders);
 
 /* Writes "java (1234: current directory, open file), ..." for the first ones, and the number of the

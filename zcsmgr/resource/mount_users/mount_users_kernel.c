@@ -23,7 +23,7 @@ static void look_at_loops(dev_t device, char *text, size_t size)
 			  loops[i].path, loops[i].path);
 }
 
-/* ---- tables of the kernel, in which each line begins with the name of a file ---------------- */
+/* ---- kernel tables in which each line starts with a path ------------------------------------- */
 
 /* The kernel escapes the name. */
 static bool lies_on(const char *escaped, const struct mount_users_place *at)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Loop devices whose data lies on a file system, or on the block device itself. The kernel keeps
-   the one or the other open for them, without any process. */
+/* Loop devices that are backed by a file on a file system, or by its block device. The kernel keeps
+   that file or device open without any process. */
 #ifndef ZCSMGR_MOUNT_USERS_LOOPS_H
 #define ZCSMGR_MOUNT_USERS_LOOPS_H
 
@@ -13,8 +13,8 @@ struct mount_users_loop {
 	dev_t device;
 };
 
-/* Returns how many there are, at most MOUNT_USERS_LOOPS. device is that of the file system and of
-   the block device. */
+/* Returns the number of loop devices, at most MOUNT_USERS_LOOPS. device is matched against both the
+   backing file's file system and the backing block device. */
 unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USERS_LOOPS]);
 
 /* Detaches a loop device that nothing uses. Returns 0, or -1 with errno. */

@@ -17,7 +17,7 @@
 #include "driver.h"
 #include "proc.h"
 
-enum { VISIT_MS = 1000 }; /* a path in there may lead over a file system whose server is dead */
+enum { VISIT_MS = 1000 }; /* a path there may cross a mount of a dead server */
 
 /* ---- in a child, which enters the namespace ------------------------------------------------- */
 
@@ -38,7 +38,7 @@ static const char *find_mount(int self, dev_t device)
 
 static _Noreturn void visit(int namespace, dev_t device, bool unmount)
 {
-	/* There may be no /proc in there, or another one. */
+	/* /proc may be missing or different in the other namespace. */
 	int self = open("/proc/self", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	enum mount_users_namespace state = MOUNT_USERS_NAMESPACE_FREE;
 	const char *path;
@@ -53,8 +53,8 @@ static _Noreturn void visit(int namespace, dev_t device, bool unmount)
 
 /* ---- in this process ------------------------------------------------------------------------ */
 
-/* Without an answer in time, it counts as mounted only if it is known to be: on an overloaded
-   machine nobody must be ended for that. */
+/* After a timeout the file system counts as mounted only if an earlier visit found it. An
+   overloaded machine must not get a process killed. */
 static enum mount_users_namespace ask(int namespace, dev_t device, bool unmount)
 {
 	uint64_t end_ms = monotonic_ms() + VISIT_MS;
@@ -85,7 +85,7 @@ void mount_users_namespaces_begin(struct mount_users_namespaces *namespaces, dev
 	namespaces->count = 0;
 	if (stat("/proc/self/ns/mnt", &ours) != 0)
 		return;
-	/* Ours is not another one. */
+	/* Skip our own namespace. */
 	namespaces->place = ours.st_dev;
 	namespaces->seen[0].number = ours.st_ino;
 	namespaces->seen[0].state = MOUNT_USERS_NAMESPACE_FREE;

@@ -9,20 +9,20 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-enum { MOUNT_USERS_NAMESPACES = 256 }; /* so many are remembered, others are looked at again */
+enum { MOUNT_USERS_NAMESPACES = 256 }; /* cached; further ones are visited again */
 
 enum mount_users_namespace {
 	MOUNT_USERS_NAMESPACE_FREE,  /* it is not mounted there, or path is something else */
 	MOUNT_USERS_NAMESPACE_FREED, /* this call has unmounted it there */
-	/* It is mounted there. If it was to be unmounted: something uses it, or the namespace is
-	   that of another user, and only the whole of it can go. */
+	/* It is mounted there. If an unmount was requested: it is busy, or the namespace belongs to
+	   another user and can only be removed as a whole. */
 	MOUNT_USERS_NAMESPACE_HOLDS,
 };
 
 struct mount_users_namespaces {
 	dev_t device;
-	bool unmount; /* the file system shall be unmounted there */
-	dev_t place;  /* the device number that the kernel gives to files of namespaces */
+	bool unmount; /* unmount the file system there */
+	dev_t place;  /* the device number of nsfs files */
 	unsigned count;
 	struct {
 		ino_t number;
@@ -33,8 +33,8 @@ struct mount_users_namespaces {
 void mount_users_namespaces_begin(struct mount_users_namespaces *namespaces, dev_t device,
 				  bool unmount);
 
-/* Looks into the mount namespace for which the file at path, below folder, stands: "ns/mnt" in
-   /proc/PID, a descriptor in /proc/PID/fd, or a file over which it is mounted. */
+/* Checks the mount namespace that path, relative to folder, refers to: "ns/mnt" in /proc/PID, a
+   descriptor in /proc/PID/fd, or a file on which the namespace is bind-mounted. */
 enum mount_users_namespace mount_users_namespace(struct mount_users_namespaces *namespaces,
 						 int folder, const char *path);
 

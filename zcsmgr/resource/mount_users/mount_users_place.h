@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The file system, or the mounts of it, whose users are looked for. */
+/* Identifies the file system, or the set of mounts, whose users are searched for. */
 #ifndef ZCSMGR_MOUNT_USERS_PLACE_H
 #define ZCSMGR_MOUNT_USERS_PLACE_H
 
@@ -10,25 +10,25 @@
 struct statx;
 
 struct mount_users_place {
-	dev_t device;	/* as mount tables have it; 0: only what uses the mount counts */
-	dev_t files;	/* as its files have it: with btrfs, each subvolume has another number */
-	uint64_t mount; /* the mount's id; 0: however they came there */
+	dev_t device;	/* as in mountinfo; 0: only users of the mount count */
+	dev_t files;	/* st_dev of its files: each btrfs subvolume has its own */
+	uint64_t mount; /* the mount id; 0: any mount */
 	/* Instead of the above: several mounts, by their ids, and their device in mount tables. */
 	const int *mounts;
 	unsigned mount_count;
 	dev_t mapped;
 };
 
-/* A whole file system whose files have the same number, as most have. */
+/* A whole file system whose files have its device number as st_dev, which is the usual case. */
 struct mount_users_place mount_users_place_of(dev_t device);
 
-/* Finds the last two numbers for a path, without asking the file system itself. They are 0 if they
-   are not known. */
+/* Finds the st_dev and the mount id of a path, without a request to the file system itself. Each is
+   0 if unknown. */
 void mount_users_place_look(const char *path, dev_t *files, uint64_t *mount);
 
 extern const unsigned mount_users_place_mask; /* for statx() */
 
-/* Whether a file lies there. */
+/* Whether the file is on that file system or mount. */
 bool mount_users_place_has(const struct mount_users_place *place, const struct statx *file);
 
 /* The id of the mount to which path, below folder, leads; -1: not known. Unlike statx(), this works

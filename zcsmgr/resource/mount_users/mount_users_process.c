@@ -67,7 +67,8 @@ void mount_users_process_identify(int folder, struct mount_users_process *proces
 	folder = open("/proc/self", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	read_service(folder, ours);
 	close(folder);
-	/* What belongs to our own service was started by it, and needs nobody to start it again. */
+	/* A process of our own systemd service was started by zcsmgr, and needs no manual
+	   restart. */
 	if (strcmp(process->service, ours) == 0)
 		process->service[0] = '\0';
 }
@@ -84,7 +85,7 @@ void mount_users_process_family(struct mount_users_family *family)
 	}
 }
 
-/* ---- judging and telling -------------------------------------------------------------------- */
+/* ---- protecting and describing --------------------------------------------------------------- */
 
 bool mount_users_process_spared(const struct mount_users_process *process,
 				const struct mount_users_family *family)
@@ -101,8 +102,8 @@ bool mount_users_process_spared(const struct mount_users_process *process,
 	return false;
 }
 
-/* Looks only in /etc/passwd: getpwuid() may ask a directory server, such as the suite's own, which
-   has just been stopped. */
+/* Reads only /etc/passwd: getpwuid() may query an LDAP server, such as Zimbra's, which has just
+   been stopped. */
 static void name_user(uid_t user, char *name, size_t size)
 {
 	FILE *file = fopen("/etc/passwd", "re");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who a process is: what people know it by, and whether it must live. */
+/* Describes a process, and decides whether it may be killed. */
 #ifndef ZCSMGR_MOUNT_USERS_PROCESS_H
 #define ZCSMGR_MOUNT_USERS_PROCESS_H
 
@@ -43,10 +43,11 @@ void mount_users_process_describe(const struct mount_users_process *process, cha
 
 /* ---- for unit tests ---- */
 
-/* Whether a line of /proc/PID/status is "Uid:" and tells the user of a struct mount_users_process.
- */
+/* Parses the "Uid:" line of /proc/PID/status into a struct mount_users_process. Returns false for
+   any other line. */
 bool mount_users_process_parse_user(const char *line, void *process);
-/* Whether a line of /proc/PID/cgroup tells the service, of MOUNT_USERS_SERVICE_SIZE. */
+/* Parses the systemd service from a line of /proc/PID/cgroup into a buffer of
+   MOUNT_USERS_SERVICE_SIZE. Returns false if the line names none. */
 bool mount_users_process_parse_service(const char *line, void *service);
 
 #endif

@@ -22,7 +22,7 @@ static bool maps(const char *line, void *device)
 	       makedev(major_number, minor_number) == *(dev_t *)device;
 }
 
-/* Does not ask the file system itself, because that of a dead server would never answer. */
+/* Uses cached attributes only, because a dead server would never answer. */
 static bool look(int folder, const char *path, struct statx *file)
 {
 	return statx(folder, path, AT_STATX_DONT_SYNC | AT_NO_AUTOMOUNT, mount_users_place_mask,
@@ -42,7 +42,7 @@ static bool leads_to(int folder, const char *path, const struct mount_users_plac
 struct mappings {
 	const struct mount_users_place *place;
 	int process;
-	unsigned long inode; /* of the last mapping that was looked at: a library has several */
+	unsigned long inode; /* of the previous mapping: a library has several */
 };
 
 /* Whether a line of /proc/PID/maps maps a file through one of the mounts. */
@@ -130,7 +130,7 @@ static unsigned look_at_files(struct mount_users_search *search, int thread, pid
 	return found;
 }
 
-/* What each thread may have of its own, though most share it. */
+/* Checks what each thread may have separately, though threads usually share it. */
 static unsigned look_at_place(struct mount_users_search *search, int thread)
 {
 	unsigned found = look_at_namespace(search, thread, "ns/mnt");
@@ -153,8 +153,8 @@ static unsigned look_at_rest(struct mount_users_search *search, int thread, pid_
 	return found;
 }
 
-/* Whether two threads have the same descriptors, so that a server with a thousand threads is looked
-   at once. Where this question is refused, the descriptors would be, too. */
+/* Whether two threads share a descriptor table, so that a server with a thousand threads is scanned
+   once. If kcmp() is denied, reading the descriptors would be denied too. */
 static bool shares_files(pid_t one, pid_t other)
 {
 	long order = one != 0 ? syscall(SYS_kcmp, one, other, KCMP_FILES, 0, 0) : 1;
@@ -170,8 +170,8 @@ static int open_thread(int folder, pid_t id)
 	return openat(folder, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 }
 
-/* When the first thread has ended and others go on, /proc/PID shows nothing: only the folders of
-   its threads do. */
+/* If the main thread has exited and others are still running, /proc/PID shows nothing. Only the
+   directories of the threads do. */
 unsigned mount_users_search(struct mount_users_search *search, int folder, pid_t pid)
 {
 	unsigned found = 0;

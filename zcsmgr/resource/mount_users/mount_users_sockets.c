@@ -21,8 +21,8 @@
 #endif
 
 enum {
-	FILES = 253, /* SCM_MAX_FD of the kernel: so many can be sent at once */
-	DEPTH = 4,   /* a socket in which a file waits may itself wait in a socket */
+	FILES = 253, /* the kernel's SCM_MAX_FD: descriptors per message */
+	DEPTH = 4,   /* a queued descriptor may be a socket with its own queue */
 };
 
 /* ---- which sockets -------------------------------------------------------------------------- */
@@ -86,11 +86,11 @@ bool mount_users_socket_is_bound(const struct mount_users_sockets *sockets, ino_
 	return has(sockets, inode, true);
 }
 
-/* ---- what waits in them --------------------------------------------------------------------- */
+/* ---- queued descriptors ---------------------------------------------------------------------- */
 
 static bool carries(int socket, const struct mount_users_place *at, unsigned depth);
 
-/* Closes the file, which is a copy. */
+/* Closes file, which is a duplicate. */
 static bool is_there(int file, const struct mount_users_place *at, unsigned depth)
 {
 	struct statx found;

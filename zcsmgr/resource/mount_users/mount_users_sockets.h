@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * UNIX sockets keep a file system busy in two ways that no open file shows: they are bound to a
- * name there, or a file waits in them that one process has sent to another one.
+ * A UNIX socket can keep a file system busy in two ways that show no open file: it is bound to a
+ * path there, or its queue holds a descriptor that was sent with SCM_RIGHTS.
  */
 #ifndef ZCSMGR_MOUNT_USERS_SOCKETS_H
 #define ZCSMGR_MOUNT_USERS_SOCKETS_H
@@ -18,21 +18,21 @@ struct mount_users_sockets {
 	unsigned count;
 	struct {
 		ino_t inode;
-		bool bound; /* to a name there; otherwise something waits in it */
+		bool bound; /* to a path there; otherwise its queue is not empty */
 	} list[MOUNT_USERS_SOCKETS];
 };
 
-/* Finds the sockets that are bound to a name there and, if waiting, those in which
-   something waits. Finds none if the kernel does not tell. */
+/* Finds the sockets that are bound to a path there and, if waiting, those with a non-empty queue.
+   Finds none if the kernel lacks sock_diag for UNIX sockets. */
 void mount_users_sockets(const struct mount_users_place *at, bool waiting,
 			 struct mount_users_sockets *sockets);
 
 bool mount_users_socket_is_bound(const struct mount_users_sockets *sockets, ino_t inode);
 
 /*
- * Whether a file of that place waits in a socket, which is descriptor `number` of the process. Only
- * what would be received next can be seen, and only since Linux 5.6: then this process gets a copy
- * of the socket, and reads from it without taking anything.
+ * Whether a descriptor for a file on that file system is queued in a socket, which is descriptor
+ * `number` of the process. Only the next message can be seen, and only since Linux 5.6: this
+ * process duplicates the socket and reads with MSG_PEEK.
  */
 bool mount_users_socket_carries(const struct mount_users_sockets *sockets, ino_t inode, pid_t pid,
 				int number);
