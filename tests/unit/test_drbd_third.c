@@ -89,7 +89,7 @@ static struct storage with_peers(const char *peers)
 	struct storage storage;
 
 	write_events("events", "Secondary", peers);
-	assert_true(drbd_disk_look(&context, &disk));
+	assert_true(drbd_disk_query(&context, &disk));
 	drbd_disk_storage(&disk, &storage);
 	return storage;
 }

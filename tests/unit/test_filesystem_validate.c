@@ -27,7 +27,7 @@ static void take(struct driver_report *report, enum finding finding, const char 
 }
 
 /* The mount is below the mail suite, as it is in the example, or below files alone. */
-static void check(const char *options, bool suite)
+static void check(const char *options, bool zimbra)
 {
 	struct service_config service = {.resource_count = 2};
 	struct filesystem_config *config = &service.resources[0].filesystem;
@@ -39,8 +39,8 @@ static void check(const char *options, bool suite)
 	strcpy(config->directory, "/opt/zimbra");
 	strcpy(config->fstype, "ext4");
 	strcpy(config->options, options);
-	service.resources[1].type = suite ? RESOURCE_ZIMBRA : RESOURCE_ADDRESS;
-	if (suite)
+	service.resources[1].type = zimbra ? RESOURCE_ZIMBRA : RESOURCE_ADDRESS;
+	if (zimbra)
 		strcpy(service.resources[1].zimbra.directory, "/opt/zimbra");
 	errors[0] = '\0';
 	filesystem_validate(&context, &report);

@@ -47,7 +47,7 @@ static void look(const char *remark)
 				   .search_until_ms = monotonic_ms() + 20000,
 				   .read_until_ms = monotonic_ms() + 20000};
 
-	lost_files_tell(&context, &files);
+	lost_files_report(&context, &files);
 }
 
 static void expect(int mails, int others, bool all)

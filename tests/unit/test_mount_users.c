@@ -86,21 +86,21 @@ static int end(const struct other *other)
 static void it_is_unmounted_in_other_mount_namespaces_once_it_is_unmounted_here(void **state)
 {
 	struct other other = begin("sleep", 0, false);
-	struct holders holders = {0};
+	struct mount_users users = {0};
 	char text[256];
 
 	(void)state;
-	assert_int_equal(mount_users_signal(&other.at, false, SIGTERM, &holders), 0);
-	assert_int_equal(holders.count, 0);
+	assert_int_equal(mount_users_signal(&other.at, false, SIGTERM, &users), 0);
+	assert_int_equal(users.count, 0);
 	/* Without a signal it is only looked at. */
-	assert_int_equal(mount_users_signal(&other.at, true, 0, &holders), 0);
-	assert_int_equal(holders.count, 1);
-	mount_users_describe(&holders, text, sizeof(text));
+	assert_int_equal(mount_users_signal(&other.at, true, 0, &users), 0);
+	assert_int_equal(users.count, 1);
+	mount_users_describe(&users, text, sizeof(text));
 	assert_non_null(strstr(text, "mount in its own mount namespace"));
-	assert_int_equal(mount_users_signal(&other.at, true, SIGTERM, &holders), 0);
-	assert_int_equal(holders.count, 0);
+	assert_int_equal(mount_users_signal(&other.at, true, SIGTERM, &users), 0);
+	assert_int_equal(users.count, 0);
 	snprintf(text, sizeof(text), "sleep (%d, root)", other.pid);
-	assert_string_equal(holders.freed, text);
+	assert_string_equal(users.freed, text);
 	assert_int_equal(end(&other), SIGKILL);
 }
 
@@ -120,11 +120,11 @@ static void only_roots_corosync_is_spared(void **state)
 	(void)state;
 	for (unsigned i = 0; i < 4; i++) {
 		struct other other = begin(others[i].name, others[i].user, true);
-		struct holders holders = {0};
+		struct mount_users users = {0};
 
-		assert_int_equal(mount_users_signal(&other.at, false, SIGTERM, &holders), 0);
-		assert_int_equal(holders.count, 1);
-		assert_int_equal(holders.list[0].spared, others[i].ended_by == SIGKILL);
+		assert_int_equal(mount_users_signal(&other.at, false, SIGTERM, &users), 0);
+		assert_int_equal(users.count, 1);
+		assert_int_equal(users.list[0].spared, others[i].ended_by == SIGKILL);
 		assert_int_equal(end(&other), others[i].ended_by);
 	}
 }

@@ -18,8 +18,8 @@
 #include "program.h"
 
 enum {
-	AGAIN_FIRST_MS = 100, /* a device is often held open for a moment only */
-	AGAIN_MS = 1000,
+	RETRY_FIRST_MS = 100, /* a device is often held open for a moment only */
+	RETRY_MS = 1000,
 };
 
 static enum outcome probe(struct driver_context *context)
@@ -27,7 +27,7 @@ static enum outcome probe(struct driver_context *context)
 	struct drbd_events events;
 
 	drbd_begin(context);
-	if (!drbd_look(context, &events))
+	if (!drbd_query(context, &events))
 		return OUTCOME_FAILED;
 	if (drbd_near_is_identified(context, &events) && !context->text[0])
 		driver_say(context, "%s is %s", drbd_name(context),
@@ -44,15 +44,15 @@ static enum outcome drbd_probe(struct driver_context *context)
 
 /* Queries the resource, after bringing it up if it is down. Returns false, with context->text, on
    failure. */
-static bool look_or_bring_up(struct driver_context *context, struct drbd_events *events)
+static bool query_or_bring_up(struct driver_context *context, struct drbd_events *events)
 {
-	return drbd_look(context, events) &&
-	       (events->configured || (drbd_bring_up(context) && drbd_look(context, events)));
+	return drbd_query(context, events) &&
+	       (events->configured || (drbd_bring_up(context) && drbd_query(context, events)));
 }
 
 /* Sets the role using the minor that the monitor last reported, without a query first. This saves a
    process during the downtime. On failure the caller queries the state and retries. */
-static bool set_role_without_look(struct driver_context *context, const char *verb)
+static bool set_role_without_query(struct driver_context *context, const char *verb)
 {
 	struct drbd_result result;
 
@@ -85,7 +85,7 @@ static unsigned set_role(struct driver_context *context, const struct drbd_event
 		if (result->code != DRBD_TOOL_REFUSED || !drbd_pause(context, pause_ms))
 			break;
 		refusal = *result;
-		pause_ms = MIN(2 * pause_ms, AGAIN_MS);
+		pause_ms = MIN(2 * pause_ms, RETRY_MS);
 	}
 	return refused;
 }
@@ -98,7 +98,7 @@ static enum outcome promote(struct driver_context *context, const struct drbd_ev
 
 	if (!drbd_near_is_identified(context, events))
 		return OUTCOME_FAILED;
-	refused = set_role(context, events, "primary", AGAIN_MS, &result);
+	refused = set_role(context, events, "primary", RETRY_MS, &result);
 	if (result.code == 0) {
 		driver_say(context, "%s promoted to Primary in %llu ms (failed attempts: %u)",
 			   drbd_name(context), (unsigned long long)(monotonic_ms() - started_ms),
@@ -112,7 +112,7 @@ static enum outcome promote(struct driver_context *context, const struct drbd_ev
 }
 
 /* Also true during the handshake. A diskless peer is not a replica. */
-static bool sees_another_copy(const struct drbd_events *events)
+static bool has_connected_replica(const struct drbd_events *events)
 {
 	for (int i = 0; i < DRBD_EVENTS_PEERS; i++) {
 		const struct drbd_events_peer *peer = &events->peers[i];
@@ -131,7 +131,7 @@ static enum outcome bring_up(struct driver_context *context)
 	struct drbd_events events;
 
 	drbd_begin(context);
-	return look_or_bring_up(context, &events) && drbd_near_is_identified(context, &events)
+	return query_or_bring_up(context, &events) && drbd_near_is_identified(context, &events)
 		       ? OUTCOME_OK
 		       : OUTCOME_FAILED;
 }
@@ -142,7 +142,7 @@ static bool may_force(struct driver_context *context)
 	static struct drbd_disk disk;
 	struct storage storage;
 
-	if (drbd_disk_each(context, bring_up) != OUTCOME_OK || !drbd_disk_look(context, &disk))
+	if (drbd_disk_each(context, bring_up) != OUTCOME_OK || !drbd_disk_query(context, &disk))
 		return false;
 	drbd_disk_storage(&disk, &storage);
 	if (storage.disk == STORAGE_OUTDATED &&
@@ -164,12 +164,12 @@ static enum outcome promote_by_force(struct driver_context *context)
 	struct storage storage;
 
 	drbd_begin(context);
-	if (!drbd_look(context, &events))
+	if (!drbd_query(context, &events))
 		return OUTCOME_FAILED;
 	drbd_events_storage(&events, &storage);
 	if (storage.disk != STORAGE_OUTDATED)
 		return promote(context, &events);
-	if (sees_another_copy(&events)) {
+	if (has_connected_replica(&events)) {
 		driver_say(
 			context,
 			"forced promotion of %s cancelled: a peer with a disk is connected again",
@@ -192,9 +192,9 @@ static enum outcome start(struct driver_context *context)
 	struct drbd_events events;
 
 	drbd_begin(context);
-	if (set_role_without_look(context, "primary"))
+	if (set_role_without_query(context, "primary"))
 		return OUTCOME_OK;
-	if (!look_or_bring_up(context, &events))
+	if (!query_or_bring_up(context, &events))
 		return OUTCOME_FAILED;
 	/* DRBD 8.4 promotes volume by volume, and may have been interrupted. */
 	if (events.role == STORAGE_PRIMARY &&
@@ -218,18 +218,18 @@ static enum outcome stop(struct driver_context *context)
 	struct drbd_result result;
 
 	drbd_begin(context);
-	if (set_role_without_look(context, "secondary"))
+	if (set_role_without_query(context, "secondary"))
 		return OUTCOME_OK;
-	if (!drbd_look(context, &events))
+	if (!drbd_query(context, &events))
 		return OUTCOME_FAILED;
 	if (events.role != STORAGE_PRIMARY)
 		return OUTCOME_OK;
-	set_role(context, &events, "secondary", AGAIN_FIRST_MS, &result);
+	set_role(context, &events, "secondary", RETRY_FIRST_MS, &result);
 	if (result.code == 0)
 		return OUTCOME_OK;
 	drbd_explain(context, &result);
 	if (result.refusal == DRBD_TOOL_HELD_OPEN)
-		drbd_holders(&events, context->text, sizeof(context->text));
+		drbd_describe_users(&events, context->text, sizeof(context->text));
 	return OUTCOME_FAILED;
 }
 

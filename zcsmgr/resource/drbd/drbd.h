@@ -9,7 +9,7 @@
 #include "driver.h"
 
 enum {
-	DRBD_LOOK_MS = 5000,  /* timeout of a query that needs no disk access */
+	DRBD_QUERY_MS = 5000, /* timeout of a query that needs no disk access */
 	DRBD_PATH_SIZE = 192, /* the run directory's path has at most 108 bytes */
 };
 
@@ -34,8 +34,9 @@ bool drbd_explain(struct driver_context *context, const struct drbd_result *resu
  * not configured, and context->text names the fix. Returns false, with context->text, if the query
  * fails.
  */
-bool drbd_look(struct driver_context *context, struct drbd_events *events);
-bool drbd_look_at(struct driver_context *context, const char *resource, struct drbd_events *events);
+bool drbd_query(struct driver_context *context, struct drbd_events *events);
+bool drbd_query_resource(struct driver_context *context, const char *resource,
+			 struct drbd_events *events);
 
 /* Calls `drbdadm VERB` for the resource. If that fails, context->text says why. */
 bool drbd_call(struct driver_context *context, const char *verb);
@@ -52,7 +53,7 @@ bool drbd_bring_up(struct driver_context *context);
 
 /* Appends to text the users of the volumes: mounts, stacked block devices, processes. Skips what
    cannot be found quickly. */
-void drbd_holders(const struct drbd_events *events, char *text, size_t size);
+void drbd_describe_users(const struct drbd_events *events, char *text, size_t size);
 
 /* Recovery from a split brain, see drbd_split_brain.c. */
 enum outcome drbd_split_brain_discard(struct driver_context *context);

@@ -54,9 +54,9 @@ static bool call_up(struct driver_context *context, const char *verb)
 
 bool drbd_bring_up(struct driver_context *context)
 {
-	struct drbd_result look;
+	struct drbd_result result;
 	struct drbd_events events;
-	bool configured = drbd_look(context, &events) && events.configured;
+	bool configured = drbd_query(context, &events) && events.configured;
 
 	if (configured && drbd_is_up(&events) && !drbd_bring_up_was_killed(drbd_name(context)))
 		return true;
@@ -66,6 +66,6 @@ bool drbd_bring_up(struct driver_context *context)
 		return true;
 	/* The monitor and a start may bring the resource up at the same time. Then one of the two
 	   calls fails. */
-	return drbd_tool_look(drbd_name(context), DRBD_LOOK_MS, &events, &look) == 0 &&
+	return drbd_tool_look(drbd_name(context), DRBD_QUERY_MS, &events, &result) == 0 &&
 	       drbd_is_up(&events);
 }

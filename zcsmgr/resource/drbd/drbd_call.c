@@ -37,12 +37,13 @@ bool drbd_explain(struct driver_context *context, const struct drbd_result *resu
 	return false;
 }
 
-bool drbd_look_at(struct driver_context *context, const char *resource, struct drbd_events *events)
+bool drbd_query_resource(struct driver_context *context, const char *resource,
+			 struct drbd_events *events)
 {
 	struct drbd_result result;
 
 	context->text[0] = '\0';
-	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_LOOK_MS), events, &result) ==
+	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_QUERY_MS), events, &result) ==
 	    0) {
 		drbd_near_expect(context, events);
 		return true;
@@ -51,9 +52,9 @@ bool drbd_look_at(struct driver_context *context, const char *resource, struct d
 	return drbd_tool_no_module(&result);
 }
 
-bool drbd_look(struct driver_context *context, struct drbd_events *events)
+bool drbd_query(struct driver_context *context, struct drbd_events *events)
 {
-	return drbd_look_at(context, drbd_name(context), events);
+	return drbd_query_resource(context, drbd_name(context), events);
 }
 
 bool drbd_call(struct driver_context *context, const char *verb)

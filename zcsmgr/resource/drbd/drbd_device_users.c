@@ -24,15 +24,15 @@ struct list {
 
 __attribute__((format(printf, 2, 3))) static void add(struct list *list, const char *format, ...)
 {
-	char holder[128];
+	char user[128];
 	va_list arguments;
 
 	if (list->count++ >= NAMED)
 		return;
 	va_start(arguments, format);
-	vsnprintf(holder, sizeof(holder), format, arguments);
+	vsnprintf(user, sizeof(user), format, arguments);
 	va_end(arguments);
-	text_append(list->text, list->size, "%s%s", list->count == 1 ? ", by " : ", ", holder);
+	text_append(list->text, list->size, "%s%s", list->count == 1 ? ", by " : ", ", user);
 }
 
 static void add_mounts(struct list *list, dev_t device)
@@ -79,12 +79,12 @@ static void add_loops(struct list *list, dev_t device)
 
 static void add_processes(struct list *list, const char *device)
 {
-	struct holders holders = {0};
+	struct mount_users users = {0};
 
-	mount_users_open(device, &holders);
-	for (unsigned i = 0; i < holders.count && i < HOLDERS; i++)
-		add(list, "process %d (%s)", holders.list[i].process.facts.pid,
-		    holders.list[i].process.facts.name);
+	mount_users_open(device, &users);
+	for (unsigned i = 0; i < users.count && i < MOUNT_USERS_MAX; i++)
+		add(list, "process %d (%s)", users.list[i].process.facts.pid,
+		    users.list[i].process.facts.name);
 }
 
 static bool add_volume(struct list *list, const struct drbd_events_device *volume)
@@ -102,14 +102,14 @@ static bool add_volume(struct list *list, const struct drbd_events_device *volum
 	return true;
 }
 
-void drbd_holders(const struct drbd_events *events, char *text, size_t size)
+void drbd_describe_users(const struct drbd_events *events, char *text, size_t size)
 {
 	struct list list = {.text = text, .size = size};
 	const struct drbd_events_device *volume = NULL;
-	bool looked = false;
+	bool searched = false;
 
 	while ((volume = drbd_events_next_volume(events, volume)) != NULL)
-		looked = add_volume(&list, volume) || looked;
-	if (looked && list.count == 0)
+		searched = add_volume(&list, volume) || searched;
+	if (searched && list.count == 0)
 		add(&list, "something outside this mount namespace");
 }

@@ -16,7 +16,7 @@ enum outcome drbd_disk_each(struct driver_context *context,
 	const struct resource_config *all = context->resource;
 	struct resource_config one = *all;
 	uint64_t deadline_ms = context->deadline_ms;
-	char said[sizeof(context->text)] = "";
+	char texts[sizeof(context->text)] = "";
 	enum outcome outcome = OUTCOME_OK;
 
 	context->resource = &one;
@@ -33,12 +33,12 @@ enum outcome drbd_disk_each(struct driver_context *context,
 		if (name != all->drbd.resources && outcome != before)
 			outcome = OUTCOME_PARTIAL;
 		if (context->text[0])
-			text_join(said, sizeof(said), "; ", "%s", context->text);
+			text_join(texts, sizeof(texts), "; ", "%s", context->text);
 	}
 	context->resource = all;
 	context->deadline_ms = deadline_ms;
 	if (outcome != OUTCOME_FAILED)
-		driver_say(context, "%s", said);
+		driver_say(context, "%s", texts);
 	return outcome;
 }
 
@@ -51,11 +51,11 @@ void drbd_disk_init(struct drbd_disk *disk, const struct driver_context *context
 	}
 }
 
-bool drbd_disk_look(struct driver_context *context, struct drbd_disk *disk)
+bool drbd_disk_query(struct driver_context *context, struct drbd_disk *disk)
 {
 	disk->count = 0;
 	config_each(name, context->resource->drbd.resources)
-		if (!drbd_look_at(context, name, &disk->resources[disk->count++]))
+		if (!drbd_query_resource(context, name, &disk->resources[disk->count++]))
 			return false;
 	return true;
 }

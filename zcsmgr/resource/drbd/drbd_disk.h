@@ -25,7 +25,7 @@ void drbd_disk_init(struct drbd_disk *disk, const struct driver_context *context
 
 /* Queries the current state of all resources. Returns false, with context->text, if a query
    fails. */
-bool drbd_disk_look(struct driver_context *context, struct drbd_disk *disk);
+bool drbd_disk_query(struct driver_context *context, struct drbd_disk *disk);
 
 /* Summarises the current state, without the generation identifiers. */
 void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage);

@@ -205,14 +205,14 @@ static void settle_split_brain(struct drbd_events *events, const struct drbd_eve
 			events->split_brain = events->split_brain_suspected = 0;
 }
 
-void drbd_events_correct(struct drbd_events *events, const struct drbd_events *look)
+void drbd_events_correct(struct drbd_events *events, const struct drbd_events *current)
 {
-	events->configured = look->configured;
-	events->suspended = look->suspended;
-	events->overflow = look->overflow;
-	events->role = look->role;
-	memcpy(events->devices, look->devices, sizeof(events->devices));
-	memcpy(events->peers, look->peers, sizeof(events->peers));
+	events->configured = current->configured;
+	events->suspended = current->suspended;
+	events->overflow = current->overflow;
+	events->role = current->role;
+	memcpy(events->devices, current->devices, sizeof(events->devices));
+	memcpy(events->peers, current->peers, sizeof(events->peers));
 	for (int i = 0; i < DRBD_EVENTS_PEERS; i++)
 		if (events->peers[i].used)
 			settle_split_brain(events, &events->peers[i]);

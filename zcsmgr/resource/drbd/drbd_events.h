@@ -74,7 +74,7 @@ bool drbd_events_feed(struct drbd_events *events, const char *data, size_t size)
 
 /* Replaces the state with the result of a new query, because the stream may have missed events. The
    split-brain flags are kept, since a query does not show them. */
-void drbd_events_correct(struct drbd_events *events, const struct drbd_events *look);
+void drbd_events_correct(struct drbd_events *events, const struct drbd_events *current);
 
 /*
  * Summarises the current state, without the generation identifiers. With several volumes, the worst

@@ -107,7 +107,7 @@ void drbd_events_copy_generations(struct storage *storage, const struct storage 
 }
 
 /* The peer's generation at the time of the disconnect, according to this volume. */
-static uint64_t parted(const struct storage *storage)
+static uint64_t generation_at_disconnect(const struct storage *storage)
 {
 	return storage->bitmap ? storage->bitmap : storage->current;
 }
@@ -130,12 +130,15 @@ void drbd_events_join_generations(struct storage *storage, const struct storage 
 	storage->generations_known = before.generations_known && volume->generations_known;
 	storage->current = join(before.current, volume->current);
 	if (before.bitmap || volume->bitmap)
-		storage->bitmap = join(parted(&before), parted(volume));
+		storage->bitmap =
+			join(generation_at_disconnect(&before), generation_at_disconnect(volume));
 	for (int i = 0; i < 2; i++)
 		if (before.history[i] || volume->history[i])
 			storage->history[i] =
-				join(before.history[i] ? before.history[i] : parted(&before),
-				     volume->history[i] ? volume->history[i] : parted(volume));
+				join(before.history[i] ? before.history[i]
+						       : generation_at_disconnect(&before),
+				     volume->history[i] ? volume->history[i]
+							: generation_at_disconnect(volume));
 }
 
 const struct drbd_events_device *drbd_events_next_volume(const struct drbd_events *events,

@@ -66,7 +66,7 @@ static int open_loop(int number, char *path, size_t size)
 
 /* DRBD's writes bypass the page cache. If the loop device cannot use direct I/O, the cached blocks
    must be dropped. */
-static int read_disk(int loop, int backing)
+static int bypass_cache(int loop, int backing)
 {
 	return ioctl(loop, LOOP_SET_DIRECT_IO, 1UL) == 0 ? 0 : ioctl(backing, BLKFLSBUF, 0);
 }
@@ -83,7 +83,7 @@ static int attach(int loop, int backing)
 	if (ioctl(loop, LOOP_SET_STATUS64, &info) == 0 &&
 	    (ioctl(backing, BLKSSZGET, &sector) != 0 ||
 	     (ioctl(loop, LOOP_SET_BLOCK_SIZE, (unsigned long)sector) == 0 &&
-	      read_disk(loop, backing) == 0)))
+	      bypass_cache(loop, backing) == 0)))
 		return 0;
 	error = errno;
 	ioctl(loop, LOOP_CLR_FD, 0);
@@ -121,7 +121,7 @@ static int make_loop(int backing, char *path, size_t size)
 
 /* The type must be given, because mount would find DRBD's metadata at the end of the disk and
    refuse it. */
-static bool mount_as(const char *fstype, const char *device, const char *options, char *said,
+static bool mount_as(const char *fstype, const char *device, const char *options, char *output,
 		     size_t size)
 {
 	char all[64];
@@ -131,11 +131,12 @@ static bool mount_as(const char *fstype, const char *device, const char *options
 	   kernel. */
 	snprintf(all, sizeof(all), "%s%s", options,
 		 strcmp(fstype, "ext4") == 0 ? ",errors=continue" : "");
-	return run(argv, said, size) == 0;
+	return run(argv, output, size) == 0;
 }
 
 /* Makes a device on which the journal can be replayed without writing to the disk. */
-static bool make_snapshot(const char *name, const char *disk, int disk_fd, char *said, size_t size)
+static bool make_snapshot(const char *name, const char *disk, int disk_fd, char *output,
+			  size_t size)
 {
 	char store[32], table[128];
 	const char *const remove[] = {"dmsetup", "remove", name, NULL};
@@ -145,25 +146,25 @@ static bool make_snapshot(const char *name, const char *disk, int disk_fd, char 
 	uint64_t bytes = 0;
 	bool made;
 
-	run(remove, said, size); /* left by a process that was killed */
+	run(remove, output, size); /* left by a process that was killed */
 	if (memory < 0 || ftruncate(memory, (off_t)JOURNAL_MIB << 20) != 0 ||
 	    ioctl(disk_fd, BLKGETSIZE64, &bytes) != 0)
 		return false;
 	loop = make_loop(memory, store, sizeof(store));
 	close(memory);
 	if (loop < 0) {
-		snprintf(said, size, "cannot set up a loop device: %m");
+		snprintf(output, size, "cannot set up a loop device: %m");
 		return false;
 	}
 	snprintf(table, sizeof(table), "0 %llu snapshot %s %s N 16",
 		 (unsigned long long)bytes / 512, disk, store);
-	made = run(create, said, size) == 0;
+	made = run(create, output, size) == 0;
 	close(loop);
 	return made;
 }
 
 static bool mount_snapshot(const struct driver_context *context, const char *fstype,
-			   const char *disk, int disk_fd, char *said, size_t size)
+			   const char *disk, int disk_fd, char *output, size_t size)
 {
 	static unsigned count;
 	char name[CONFIG_NAME_SIZE + 24], device[32], minor[256];
@@ -173,37 +174,37 @@ static bool mount_snapshot(const struct driver_context *context, const char *fst
 	bool mounted;
 
 	snprintf(name, sizeof(name), "zcsmgr-%.63s-%u", drbd_name(context), count++);
-	if (!make_snapshot(name, disk, disk_fd, said, size))
+	if (!make_snapshot(name, disk, disk_fd, output, size))
 		return false;
 	/* /dev/dm-N exists at once, the name in /dev/mapper only when udev has created it. */
 	run(number, minor, sizeof(minor));
 	snprintf(device, sizeof(device), "/dev/dm-%.16s", minor);
-	mounted = mount_as(fstype, device, "ro", said, size);
+	mounted = mount_as(fstype, device, "ro", output, size);
 	run(remove, minor, sizeof(minor)); /* deferred until it is unmounted */
 	return mounted;
 }
 
 /* Returns a remark on what may be missing, or "" if nothing is. Returns NULL if the disk cannot be
-   mounted; the reason is then in said. */
+   mounted; the reason is then in output. */
 static const char *mount_disk(const struct driver_context *context, const char *fstype,
-			      const char *disk, int disk_fd, char *said, size_t size)
+			      const char *disk, int disk_fd, char *output, size_t size)
 {
 	static char remark[400];
 
-	if (mount_as(fstype, disk, "ro", said, size) ||
-	    mount_snapshot(context, fstype, disk, disk_fd, said, size))
+	if (mount_as(fstype, disk, "ro", output, size) ||
+	    mount_snapshot(context, fstype, disk, disk_fd, output, size))
 		return "";
 	snprintf(remark, sizeof(remark),
 		 "the last seconds of writes may be missing from this list: the file system was "
 		 "not unmounted cleanly, and its journal cannot be replayed (%.160s)",
-		 said);
-	return mount_as(fstype, disk, "ro,norecovery", said, size) ? remark : NULL;
+		 output);
+	return mount_as(fstype, disk, "ro,norecovery", output, size) ? remark : NULL;
 }
 
 /* ---- examine -------------------------------------------------------------------------------- */
 
 /* An empty directory that only this process sees. */
-static bool make_room(void)
+static bool make_private_root(void)
 {
 	if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
 		return false;
@@ -213,7 +214,7 @@ static bool make_room(void)
 }
 
 /* Creates the service's mount point below our private root. */
-static bool make_point(const char *directory)
+static bool make_mount_point(const char *directory)
 {
 	snprintf(point, sizeof(point), "%s%s", root, directory);
 	for (char *at = point + strlen(root) + 1; (at = strchr(at, '/')) != NULL; at++) {
@@ -226,17 +227,18 @@ static bool make_point(const char *directory)
 
 /* Finds the backing device of a DRBD device. Returns 1, 0 if the device does not belong to the
    service, or -1 with context->text. */
-static int find_disk(struct driver_context *context, const char *device, char *disk, size_t size)
+static int find_backing_device(struct driver_context *context, const char *device, char *disk,
+			       size_t size)
 {
 	config_each(name, context->resource->drbd.resources) {
 		struct drbd_result result;
 		int place;
 
-		if (drbd_tool_call("drbdadm", "sh-dev", name, DRBD_LOOK_MS, &result) == 0) {
+		if (drbd_tool_call("drbdadm", "sh-dev", name, DRBD_QUERY_MS, &result) == 0) {
 			place = drbd_volumes_find(result.output, device);
 			if (place < 0)
 				continue;
-			if (drbd_tool_call("drbdadm", "sh-ll-dev", name, DRBD_LOOK_MS, &result) ==
+			if (drbd_tool_call("drbdadm", "sh-ll-dev", name, DRBD_QUERY_MS, &result) ==
 				    0 &&
 			    drbd_volumes_get(result.output, (unsigned)place, disk, size))
 				return 1;
@@ -249,25 +251,26 @@ static int find_disk(struct driver_context *context, const char *device, char *d
 
 /* Mounts a file system where the service would, but below the root. Returns a remark as
    mount_disk() does, or NULL with context->text. */
-static const char *show(struct driver_context *context, const struct filesystem_config *filesystem,
-			const char *disk)
+static const char *mount_filesystem(struct driver_context *context,
+				    const struct filesystem_config *filesystem, const char *disk)
 {
 	int backing = open(disk, O_RDONLY | O_CLOEXEC), loop;
 	const char *remark = NULL;
-	char device[32], said[256] = "";
+	char device[32], output[256] = "";
 
 	if (backing < 0) {
 		driver_say(context, "cannot open the backing device %.128s: %m", disk);
 		return NULL;
 	}
 	loop = make_loop(backing, device, sizeof(device));
-	if (loop < 0 || !make_point(filesystem->directory)) {
+	if (loop < 0 || !make_mount_point(filesystem->directory)) {
 		driver_say(context, "cannot set up a loop device or mount point: %m");
 	} else {
-		remark = mount_disk(context, filesystem->fstype, device, loop, said, sizeof(said));
+		remark = mount_disk(context, filesystem->fstype, device, loop, output,
+				    sizeof(output));
 		if (!remark)
 			driver_say(context, "cannot read the file system of %.64s: %.160s",
-				   filesystem->directory, said);
+				   filesystem->directory, output);
 	}
 	close(backing);
 	if (loop >= 0)
@@ -276,7 +279,7 @@ static const char *show(struct driver_context *context, const struct filesystem_
 }
 
 /* Only btrfs subvolumes share a device. That file system is mounted once, as a whole. */
-static bool is_shown(const struct service_config *service, unsigned number)
+static bool is_mounted_earlier(const struct service_config *service, unsigned number)
 {
 	for (unsigned i = 0; i < number; i++)
 		if (service->resources[i].type == RESOURCE_FILESYSTEM &&
@@ -288,7 +291,7 @@ static bool is_shown(const struct service_config *service, unsigned number)
 
 /* Mounts all of the service's file systems on the disk. Returns their number, or -1 with
    context->text if one cannot be read. */
-static int show_all(struct driver_context *context, const char **remark)
+static int mount_all(struct driver_context *context, const char **remark)
 {
 	const struct service_config *service = context->service;
 	int count = 0;
@@ -296,18 +299,20 @@ static int show_all(struct driver_context *context, const char **remark)
 	for (unsigned i = 0; i < service->resource_count; i++) {
 		const struct filesystem_config *filesystem = &service->resources[i].filesystem;
 		char disk[CONFIG_PATH_SIZE];
-		const char *said;
+		const char *output;
 		int found = 0;
 
-		if (service->resources[i].type == RESOURCE_FILESYSTEM && !is_shown(service, i))
-			found = find_disk(context, filesystem->device, disk, sizeof(disk));
+		if (service->resources[i].type == RESOURCE_FILESYSTEM &&
+		    !is_mounted_earlier(service, i))
+			found = find_backing_device(context, filesystem->device, disk,
+						    sizeof(disk));
 		if (found == 0)
 			continue;
-		said = found > 0 ? show(context, filesystem, disk) : NULL;
-		if (!said)
+		output = found > 0 ? mount_filesystem(context, filesystem, disk) : NULL;
+		if (!output)
 			return -1;
-		if (*said)
-			*remark = said;
+		if (*output)
+			*remark = output;
 		count++;
 	}
 	return count;
@@ -316,21 +321,21 @@ static int show_all(struct driver_context *context, const char **remark)
 enum outcome drbd_examine(struct driver_context *context)
 {
 	struct lost_files files = {.root = root};
-	int shown;
+	int mounted;
 
 	drbd_begin(context);
-	if (!make_room()) {
+	if (!make_private_root()) {
 		driver_say(context, "cannot create a private mount point: %m");
 		return OUTCOME_FAILED;
 	}
-	shown = show_all(context, &files.remark);
-	if (shown == 0)
+	mounted = mount_all(context, &files.remark);
+	if (mounted == 0)
 		driver_say(context, "the service has no file system directly on a volume of %s",
 			   drbd_name(context));
-	if (shown <= 0)
+	if (mounted <= 0)
 		return OUTCOME_FAILED;
 	files.search_until_ms = context->deadline_ms - drbd_left_ms(context) / 2;
 	files.read_until_ms = context->deadline_ms;
-	lost_files_tell(context, &files);
+	lost_files_report(context, &files);
 	return OUTCOME_OK;
 }

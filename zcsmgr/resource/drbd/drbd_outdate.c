@@ -62,7 +62,7 @@ static enum outcome outdate(struct driver_context *context)
 	struct drbd_events events;
 
 	drbd_begin(context);
-	if (!drbd_look(context, &events))
+	if (!drbd_query(context, &events))
 		return OUTCOME_FAILED;
 	if (!events.configured) {
 		driver_say(context, "%s is not configured", drbd_name(context));
@@ -76,7 +76,7 @@ static enum outcome outdate(struct driver_context *context)
 		return OUTCOME_FAILED;
 	/* If the nodes connected while the replica was being outdated, a new handshake corrects the
 	   disk state. */
-	if (drbd_look(context, &events) && is_connected(&events) && has_outdated(&events) &&
+	if (drbd_query(context, &events) && is_connected(&events) && has_outdated(&events) &&
 	    !(drbd_near_disconnect(context, &events) && drbd_near_connect(context, &events, false)))
 		return OUTCOME_FAILED;
 	return OUTCOME_OK;

@@ -21,14 +21,14 @@
 #include "drbd_disk.h"
 #include "drbd_near.h"
 
-enum { LOOK_EVERY_MS = 500 };
+enum { POLL_MS = 500 };
 
 /* Queries the resource. Returns false, with context->text, if the query fails, the resource is
    down, or the near peer is unidentified. */
-static bool look(struct driver_context *context, struct drbd_events *events,
-		 struct storage *storage)
+static bool query(struct driver_context *context, struct drbd_events *events,
+		  struct storage *storage)
 {
-	if (!drbd_look(context, events))
+	if (!drbd_query(context, events))
 		return false;
 	drbd_events_storage(events, storage);
 	if (!events->configured)
@@ -38,20 +38,20 @@ static bool look(struct driver_context *context, struct drbd_events *events,
 }
 
 /* Retries until the connection is established. */
-static enum outcome connect_again(struct driver_context *context, bool discard_my_data)
+static enum outcome connect_with_retries(struct driver_context *context, bool discard_my_data)
 {
 	struct drbd_events events;
 	struct storage storage;
 
 	do {
-		if (!look(context, &events, &storage))
+		if (!query(context, &events, &storage))
 			return OUTCOME_FAILED;
 		if (storage.link == STORAGE_CONNECTED)
 			return OUTCOME_OK;
 		if (storage.link == STORAGE_STANDALONE &&
 		    !drbd_near_connect(context, &events, discard_my_data))
 			return OUTCOME_FAILED;
-	} while (drbd_pause(context, LOOK_EVERY_MS));
+	} while (drbd_pause(context, POLL_MS));
 	driver_say(context,
 		   "%s timed out waiting for the peer to connect; check the replication link",
 		   drbd_name(context));
@@ -61,7 +61,7 @@ static enum outcome connect_again(struct driver_context *context, bool discard_m
 static enum outcome reconnect(struct driver_context *context)
 {
 	drbd_begin(context);
-	return connect_again(context, false);
+	return connect_with_retries(context, false);
 }
 
 enum outcome drbd_split_brain_reconnect(struct driver_context *context)
@@ -109,7 +109,7 @@ static bool end_discarding(struct driver_context *context)
 
 	/* If the state is unknown, reset all connections: that does less harm than a forgotten
 	   discard. */
-	if (!drbd_look(context, &events) || !drbd_near_is_identified(context, &events))
+	if (!drbd_query(context, &events) || !drbd_near_is_identified(context, &events))
 		return drbd_call(context, "disconnect") && drbd_call(context, "connect");
 	drbd_events_storage(&events, &storage);
 	return !events.configured || storage.link == STORAGE_CONNECTED ||
@@ -120,13 +120,13 @@ static bool end_discarding(struct driver_context *context)
 /* Reconnects without --discard-my-data. On failure the marker stays, and the monitor retries. */
 static void withdraw_discard(struct driver_context *context)
 {
-	char said[sizeof(context->text)];
+	char saved[sizeof(context->text)];
 
-	context->deadline_ms = monotonic_ms() + DRBD_LOOK_MS;
-	snprintf(said, sizeof(said), "%s", context->text);
+	context->deadline_ms = monotonic_ms() + DRBD_QUERY_MS;
+	snprintf(saved, sizeof(saved), "%s", context->text);
 	if (end_discarding(context))
 		remove_mark(context);
-	driver_say(context, "%s", said);
+	driver_say(context, "%s", saved);
 }
 
 static enum outcome end_discard(struct driver_context *context)
@@ -151,13 +151,13 @@ void drbd_split_brain_end_discard(struct driver_context *context)
 
 /* Disconnects, so that the replica cannot change. A connected resource has no split brain, and is
    left alone. */
-static enum outcome cut_off(struct driver_context *context)
+static enum outcome disconnect(struct driver_context *context)
 {
 	struct drbd_events events;
 	struct storage storage;
 
 	drbd_begin(context);
-	if (!look(context, &events, &storage))
+	if (!query(context, &events, &storage))
 		return OUTCOME_FAILED;
 	return storage.link == STORAGE_CONNECTED || storage.link == STORAGE_STANDALONE ||
 			       drbd_near_disconnect(context, &events)
@@ -193,7 +193,7 @@ static enum outcome discard(struct driver_context *context)
 	enum outcome outcome;
 
 	drbd_begin(context);
-	if (!look(context, &events, &storage))
+	if (!query(context, &events, &storage))
 		return OUTCOME_FAILED;
 	if (storage.link == STORAGE_CONNECTED)
 		return OUTCOME_OK;
@@ -201,7 +201,7 @@ static enum outcome discard(struct driver_context *context)
 		return OUTCOME_FAILED;
 	/* Leave enough time to withdraw the discard. */
 	context->deadline_ms -= drbd_left_ms(context) / 4;
-	outcome = connect_again(context, true);
+	outcome = connect_with_retries(context, true);
 	if (outcome == OUTCOME_OK)
 		remove_mark(context);
 	else
@@ -214,7 +214,7 @@ enum outcome drbd_split_brain_discard(struct driver_context *context)
 	static struct drbd_disk disk;
 	struct storage storage;
 
-	if (drbd_disk_each(context, cut_off) != OUTCOME_OK || !drbd_disk_look(context, &disk))
+	if (drbd_disk_each(context, disconnect) != OUTCOME_OK || !drbd_disk_query(context, &disk))
 		return OUTCOME_FAILED;
 	drbd_disk_storage(&disk, &storage);
 	if (storage.link == STORAGE_CONNECTED)

@@ -47,7 +47,7 @@ __attribute__((format(printf, 3, 4))) static void add(struct check *check, enum 
 }
 
 /* Reports a failed call of drbdadm or drbdsetup. */
-static bool tell_failure(struct check *check)
+static bool report_failure(struct check *check)
 {
 	char text[256];
 
@@ -58,12 +58,12 @@ static bool tell_failure(struct check *check)
 
 static bool check_tools(struct check *check)
 {
-	check->version = drbd_tool_version(DRBD_LOOK_MS, &check->result);
+	check->version = drbd_tool_version(DRBD_QUERY_MS, &check->result);
 	if (check->version >= 8) {
 		add(check, FINDING_OK, "tools for DRBD %s", check->version == 8 ? "8.4" : "9");
 		return true;
 	}
-	return tell_failure(check);
+	return report_failure(check);
 }
 
 /* Without the module, the tools do not know which version's configuration they should accept. */
@@ -71,7 +71,7 @@ static bool check_module(struct check *check)
 {
 	char text[256];
 
-	if (!drbd_tool_cannot_load(DRBD_LOOK_MS, &check->result))
+	if (!drbd_tool_cannot_load(DRBD_QUERY_MS, &check->result))
 		return true;
 	drbd_tool_explain_module(text, sizeof(text));
 	add(check, FINDING_ERROR, "%s", text);
@@ -83,10 +83,10 @@ static bool check_defined(struct check *check)
 	const char *line;
 	size_t length;
 
-	if (drbd_tool_dump(check->name, DRBD_LOOK_MS, &check->result) == 0)
+	if (drbd_tool_dump(check->name, DRBD_QUERY_MS, &check->result) == 0)
 		return true;
 	if (check->result.code < 0)
-		return tell_failure(check);
+		return report_failure(check);
 	length = drbd_tool_first_line(check->result.output, &line);
 	add(check, FINDING_ERROR,
 	    "drbdadm rejects the resource: '%.*s'; define it for this host in /etc/drbd.d, in DRBD "
@@ -135,7 +135,7 @@ static bool check_option(struct check *check, enum finding finding, const char *
 
 static void read_options_in_force(struct check *check)
 {
-	check->is_up = drbd_tool_call("drbdsetup", "show", check->name, DRBD_LOOK_MS,
+	check->is_up = drbd_tool_call("drbdsetup", "show", check->name, DRBD_QUERY_MS,
 				      &check->in_force) == 0 &&
 		       strstr(check->in_force.output, "resource ");
 }
@@ -145,7 +145,7 @@ static bool kernel_has_third(const struct check *check)
 	struct drbd_events events;
 	struct drbd_result result;
 
-	return check->is_up && drbd_tool_look(check->name, DRBD_LOOK_MS, &events, &result) == 0 &&
+	return check->is_up && drbd_tool_look(check->name, DRBD_QUERY_MS, &events, &result) == 0 &&
 	       drbd_events_has_third(&events);
 }
 
@@ -267,7 +267,7 @@ static void check_devices(struct check *check)
 	char device[CONFIG_PATH_SIZE];
 	unsigned count = 0;
 
-	if (drbd_tool_call("drbdadm", "sh-dev", check->name, DRBD_LOOK_MS, &check->result) != 0)
+	if (drbd_tool_call("drbdadm", "sh-dev", check->name, DRBD_QUERY_MS, &check->result) != 0)
 		return;
 	for (; drbd_volumes_get(check->result.output, count, device, sizeof(device)); count++)
 		check_device(check, device);
@@ -291,7 +291,7 @@ static void check_boot_service(struct check *check)
 		{"drbd.service", NULL, false},
 		{"drbd@", ".*", false},
 	};
-	char name[5 * CONFIG_NAME_SIZE], unit[sizeof(name) + 32], cure[sizeof(unit) + 32];
+	char name[5 * CONFIG_NAME_SIZE], unit[sizeof(name) + 32], fix[sizeof(unit) + 32];
 	char primary[64];
 
 	boot_unit_escape(check->name, name, sizeof(name));
@@ -302,13 +302,13 @@ static void check_boot_service(struct check *check)
 
 		snprintf(unit, sizeof(unit), "%s%s%s", units[i].before, units[i].after ? name : "",
 			 units[i].after ? units[i].after : "");
-		if (!boot_unit_find(unit, cure, sizeof(cure)))
+		if (!boot_unit_find(unit, fix, sizeof(fix)))
 			continue;
 		add(check, promotes ? FINDING_ERROR : FINDING_WARNING,
 		    "DRBD's own boot service is enabled and would %s; disable it with `%s`",
 		    promotes ? "promote the resource regardless of which node is active"
 			     : "interfere with zcsmgr",
-		    cure);
+		    fix);
 		return;
 	}
 }
@@ -344,7 +344,8 @@ static void check_next_kernel(struct check *check)
 	find_next_kernel(next);
 	if (!*next || uname(&running) != 0 || strcmp(next, running.release) == 0)
 		return;
-	code = program_read(argv, DRBD_LOOK_MS, check->result.output, sizeof(check->result.output));
+	code = program_read(argv, DRBD_QUERY_MS, check->result.output,
+			    sizeof(check->result.output));
 	if (code < 0 || (code == 0 && atoi(check->result.output) == check->version))
 		return;
 	add(check, FINDING_WARNING,
@@ -380,7 +381,7 @@ static bool is_ours(const struct driver_context *context, const char *device)
 	config_each(name, context->resource->drbd.resources) {
 		struct drbd_result result;
 
-		if (drbd_tool_call("drbdadm", "sh-dev", name, DRBD_LOOK_MS, &result) != 0 ||
+		if (drbd_tool_call("drbdadm", "sh-dev", name, DRBD_QUERY_MS, &result) != 0 ||
 		    drbd_volumes_find(result.output, device) >= 0)
 			return true;
 	}

@@ -13,7 +13,7 @@
 
 enum {
 	HANDLER_SIZE = 256,
-	ANSWERS_NOTHING = 1, /* exit code of `zcsmgr drbd-fence-peer` without a resource */
+	EXIT_NO_RESOURCE = 1, /* exit code of `zcsmgr drbd-fence-peer` without a resource */
 };
 
 /* The path that the DRBD configuration should name: in the build folder, or as installed. */
@@ -58,7 +58,7 @@ static bool runs(const char *handler, char *why, size_t size)
 				    handler,
 				    NULL};
 	char output[HANDLER_SIZE];
-	int code = program_read(argv, DRBD_LOOK_MS, output, sizeof(output));
+	int code = program_read(argv, DRBD_QUERY_MS, output, sizeof(output));
 
 	output[strcspn(output, "\r\n")] = '\0';
 	if (code >= 0)
@@ -66,7 +66,7 @@ static bool runs(const char *handler, char *why, size_t size)
 	else
 		snprintf(why, size, "%.160s",
 			 output[0] ? output : "it hung, was killed, or did not start");
-	return code == ANSWERS_NOTHING;
+	return code == EXIT_NO_RESOURCE;
 }
 
 /* Reads the handler's command line, without the quotes. */

@@ -10,7 +10,7 @@
 #include "drbd_validate.h"
 
 /* The DRBD 9 dump has a node-id for each node. A node without a disk is a tie-breaker. */
-static void count_copies(const char *dump, unsigned *copies, unsigned *tie_breakers)
+static void count_replicas(const char *dump, unsigned *replicas, unsigned *tie_breakers)
 {
 	unsigned nodes = 0, counted = 0;
 	char key[16], value[16];
@@ -25,37 +25,37 @@ static void count_copies(const char *dump, unsigned *copies, unsigned *tie_break
 		counted = nodes; /* count each node once, even with several diskless volumes */
 		++*tie_breakers;
 	}
-	*copies = nodes - *tie_breakers;
+	*replicas = nodes - *tie_breakers;
 }
 
 unsigned drbd_validate_replicas(const char *dump)
 {
-	unsigned copies, tie_breakers;
+	unsigned replicas, tie_breakers;
 
-	count_copies(dump, &copies, &tie_breakers);
-	return copies;
+	count_replicas(dump, &replicas, &tie_breakers);
+	return replicas;
 }
 
 /* Whether the remaining nodes have quorum after the loss of one replica. As in the module, a
    tie-breaker supplies the missing vote if the number of replicas is even. */
-static bool survives(const char *quorum, unsigned copies, unsigned tie_breakers)
+static bool survives(const char *quorum, unsigned replicas, unsigned tie_breakers)
 {
-	unsigned long needed = strcmp(quorum, "majority") == 0 ? copies / 2 + 1
-			       : strcmp(quorum, "all") == 0    ? copies
+	unsigned long needed = strcmp(quorum, "majority") == 0 ? replicas / 2 + 1
+			       : strcmp(quorum, "all") == 0    ? replicas
 							       : strtoul(quorum, NULL, 10);
 
-	return copies > needed || (copies == needed && copies % 2 == 0 && tie_breakers > 0);
+	return replicas > needed || (replicas == needed && replicas % 2 == 0 && tie_breakers > 0);
 }
 
 void drbd_validate_quorum(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 {
 	char quorum[16], policy[32], line[64] = "";
-	unsigned copies, tie_breakers;
+	unsigned replicas, tie_breakers;
 
 	drbd_option(dump, "options", "quorum", 0, quorum, sizeof(quorum));
 	drbd_option(dump, "options", "on-no-quorum", 0, policy, sizeof(policy));
-	count_copies(dump, &copies, &tie_breakers);
-	if (!*quorum || strcmp(quorum, "off") == 0 || survives(quorum, copies, tie_breakers))
+	count_replicas(dump, &replicas, &tie_breakers);
+	if (!*quorum || strcmp(quorum, "off") == 0 || survives(quorum, replicas, tie_breakers))
 		return;
 	if (*policy)
 		snprintf(line, sizeof(line), " and `on-no-quorum %s;`", policy);
@@ -63,5 +63,5 @@ void drbd_validate_quorum(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 		 "DRBD quorum is lost if one of the %u replicas fails: promotion is then refused, "
 		 "and writes fail or hang; remove `quorum %s;`%s from `options`, in the resource "
 		 "and in the `common` section, then run `drbdadm adjust` for the resource",
-		 copies, quorum, line);
+		 replicas, quorum, line);
 }

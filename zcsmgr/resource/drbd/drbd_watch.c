@@ -22,8 +22,8 @@
 #include "text.h"
 
 enum {
-	BAD_EVERY_MS = 1000, /* a failure is reported repeatedly */
-	DUMP_MS = 10 * 1000, /* time for the initial dump */
+	FAILED_EVERY_MS = 1000, /* a failure is reported repeatedly */
+	DUMP_MS = 10 * 1000,	/* time for the initial dump */
 	/* Intervals between attempts to bring the resource up. On a slow boot the backing device
 	   appears late. */
 	UP_FIRST_MS = 1000,
@@ -40,7 +40,7 @@ enum {
 /* ---- a single check -------------------------------------------------------------------------- */
 
 /* Whether a resource that should be up can be used; if not, context->text says why. */
-static enum verdict judge_one(struct driver_context *context, const struct drbd_events *events)
+static enum verdict check_resource(struct driver_context *context, const struct drbd_events *events)
 {
 	const char *name = events->resource;
 	struct storage storage;
@@ -74,19 +74,19 @@ static enum verdict judge_one(struct driver_context *context, const struct drbd_
 	return VERDICT_FAILED;
 }
 
-static enum verdict judge(struct driver_context *context, const struct drbd_disk *disk)
+static enum verdict check_disk(struct driver_context *context, const struct drbd_disk *disk)
 {
-	char said[sizeof(context->text)] = "";
+	char texts[sizeof(context->text)] = "";
 
 	for (unsigned i = 0; i < disk->count; i++) {
-		enum verdict verdict = judge_one(context, &disk->resources[i]);
+		enum verdict verdict = check_resource(context, &disk->resources[i]);
 
 		if (verdict != VERDICT_OK)
 			return verdict;
 		if (context->text[0])
-			text_join(said, sizeof(said), "; ", "%s", context->text);
+			text_join(texts, sizeof(texts), "; ", "%s", context->text);
 	}
-	driver_say(context, "%s", said);
+	driver_say(context, "%s", texts);
 	return VERDICT_OK;
 }
 
@@ -95,7 +95,7 @@ enum verdict drbd_monitor(struct driver_context *context)
 	static struct drbd_disk disk;
 
 	drbd_begin(context);
-	return drbd_disk_look(context, &disk) ? judge(context, &disk) : VERDICT_TIMEOUT;
+	return drbd_disk_query(context, &disk) ? check_disk(context, &disk) : VERDICT_TIMEOUT;
 }
 
 /* ---- the monitor ----------------------------------------------------------------------------- */
@@ -107,12 +107,12 @@ struct watch {
 	pid_t tool;
 	struct storage storage; /* as reported last */
 	int minor;		/* as reported last */
-	bool told;
+	bool reported;
 	enum verdict verdict; /* as reported last */
-	bool verdict_told;
+	bool verdict_reported;
 	bool was_up;
 	uint64_t dump_ms;	    /* deadline of the initial dump */
-	uint64_t sign_of_life_ms;   /* when the next keepalive is due */
+	uint64_t keepalive_ms;	    /* when the next keepalive is due */
 	uint64_t up_ms;		    /* when to retry the bring-up */
 	uint64_t up_pause_ms;	    /* time between these attempts */
 	uint64_t generations_ms[2]; /* when to read the generations again; 0: never */
@@ -164,25 +164,25 @@ static void close_stream(struct watch *watch)
 static void limit_time(const struct watch *watch)
 {
 	watch->context->deadline_ms =
-		monotonic_ms() + MAX(watch->context->resource->monitor_timeout_ms, DRBD_LOOK_MS);
+		monotonic_ms() + MAX(watch->context->resource->monitor_timeout_ms, DRBD_QUERY_MS);
 }
 
-static uint32_t sign_of_life_every_ms(const struct watch *watch)
+static uint32_t keepalive_interval_ms(const struct watch *watch)
 {
-	if (watch->verdict_told && watch->verdict == VERDICT_FAILED)
-		return BAD_EVERY_MS;
+	if (watch->verdict_reported && watch->verdict == VERDICT_FAILED)
+		return FAILED_EVERY_MS;
 	return driver_sign_of_life_ms(watch->context->resource);
 }
 
-static int tell_verdict(struct watch *watch, enum verdict verdict)
+static int report_verdict(struct watch *watch, enum verdict verdict)
 {
 	watch->verdict = verdict;
-	watch->verdict_told = true;
-	watch->sign_of_life_ms = monotonic_ms() + sign_of_life_every_ms(watch);
+	watch->verdict_reported = true;
+	watch->keepalive_ms = monotonic_ms() + keepalive_interval_ms(watch);
 	return watch->context->tell_verdict(watch->context, verdict);
 }
 
-static bool same_facts(const struct storage *a, const struct storage *b)
+static bool same_state(const struct storage *a, const struct storage *b)
 {
 	return a->known == b->known && a->configured == b->configured &&
 	       a->suspended == b->suspended && a->syncing == b->syncing &&
@@ -195,16 +195,16 @@ static bool same_facts(const struct storage *a, const struct storage *b)
 }
 
 /* Reports a verdict only when it changes, so that a stopped service is not reported repeatedly. */
-static int tell_change_of_verdict(struct watch *watch)
+static int report_verdict_change(struct watch *watch)
 {
-	enum verdict verdict = judge(watch->context, &watch->disk);
+	enum verdict verdict = check_disk(watch->context, &watch->disk);
 
-	if (watch->verdict_told && verdict == watch->verdict)
+	if (watch->verdict_reported && verdict == watch->verdict)
 		return 0;
-	return tell_verdict(watch, verdict);
+	return report_verdict(watch, verdict);
 }
 
-static int tell_storage(struct watch *watch)
+static int report_storage(struct watch *watch)
 {
 	return watch->context->tell_storage(watch->context, &watch->storage, watch->minor);
 }
@@ -222,7 +222,7 @@ static int only_minor(const struct drbd_disk *disk)
 }
 
 /* Reports the current state if it has changed. */
-static int tell_facts(struct watch *watch, enum generations generations)
+static int report_state(struct watch *watch, enum generations generations)
 {
 	int minor = only_minor(&watch->disk);
 	struct storage storage;
@@ -236,17 +236,17 @@ static int tell_facts(struct watch *watch, enum generations generations)
 		drbd_events_copy_generations(&storage, &watch->storage);
 	if (storage.syncing && storage.percent == 0)
 		storage.percent = watch->storage.syncing ? watch->storage.percent : 0;
-	if (watch->told && minor == watch->minor && same_facts(&storage, &watch->storage))
+	if (watch->reported && minor == watch->minor && same_state(&storage, &watch->storage))
 		return 0;
 	watch->storage = storage;
 	watch->minor = minor;
-	watch->told = true;
-	watch->sign_of_life_ms = monotonic_ms() + sign_of_life_every_ms(watch);
-	if (tell_storage(watch) != 0)
+	watch->reported = true;
+	watch->keepalive_ms = monotonic_ms() + keepalive_interval_ms(watch);
+	if (report_storage(watch) != 0)
 		return -1;
 	limit_time(watch);
 	drbd_outdate_rest(watch->context, &watch->disk);
-	return tell_change_of_verdict(watch);
+	return report_verdict_change(watch);
 }
 
 static bool is_up(const struct drbd_disk *disk)
@@ -276,7 +276,7 @@ static void bring_up(struct watch *watch, uint64_t now)
 	limit_time(watch);
 	if (drbd_disk_each(watch->context, bring_up_one) != OUTCOME_OK)
 		/* The core ignores this unless the service should be up. */
-		tell_verdict(watch, VERDICT_GONE);
+		report_verdict(watch, VERDICT_GONE);
 }
 
 /*
@@ -297,7 +297,7 @@ static bool keeps_generations(const struct watch *watch)
 		now.peer_disk = watch->storage.peer_disk;
 	}
 	drbd_events_copy_generations(&now, &watch->storage);
-	return watch->told && same_facts(&now, &watch->storage);
+	return watch->reported && same_state(&now, &watch->storage);
 }
 
 /* Without a peer nobody needs the new generation soon: the peer asks for it when it returns. */
@@ -306,7 +306,7 @@ static bool was_promoted_alone(const struct watch *watch)
 	struct storage now;
 
 	drbd_disk_storage(&watch->disk, &now);
-	return watch->told && now.role == STORAGE_PRIMARY && now.link != STORAGE_CONNECTED &&
+	return watch->reported && now.role == STORAGE_PRIMARY && now.link != STORAGE_CONNECTED &&
 	       (watch->storage.role != STORAGE_PRIMARY || !watch->storage.generations_known);
 }
 
@@ -341,19 +341,19 @@ static int take_events(struct watch *watch)
 			return -1;
 		drbd_near_remember(&watch->disk.resources[i]);
 	}
-	return tell_facts(watch, plan_generations(watch));
+	return report_state(watch, plan_generations(watch));
 }
 
 /* DRBD 8.4 prints the present state before it subscribes to events, so a change in between is never
    reported. */
-static void look_again(struct watch *watch)
+static void query_again(struct watch *watch)
 {
 	for (unsigned i = 0; i < watch->disk.count; i++) {
-		struct drbd_events *events = &watch->disk.resources[i], look;
+		struct drbd_events *events = &watch->disk.resources[i], current;
 		struct drbd_result result;
 
-		if (drbd_tool_look(events->resource, GENERATIONS_MS, &look, &result) == 0)
-			drbd_events_correct(events, &look);
+		if (drbd_tool_look(events->resource, GENERATIONS_MS, &current, &result) == 0)
+			drbd_events_correct(events, &current);
 	}
 }
 
@@ -374,8 +374,8 @@ static int read_generations_again(struct watch *watch, uint64_t now)
 			continue;
 		watch->generations_ms[i] = 0;
 		if (i == 1)
-			look_again(watch);
-		if (tell_facts(watch, GENERATIONS_READ) != 0)
+			query_again(watch);
+		if (report_state(watch, GENERATIONS_READ) != 0)
 			return -1;
 	}
 	/* The query may have timed out on a busy host, and no event will trigger a retry. */
@@ -394,7 +394,7 @@ static int follow_progress(struct watch *watch, uint64_t now)
 		return 0;
 	watch->progress_ms = now + PROGRESS_EVERY_MS;
 	for (unsigned i = 0; i < watch->disk.count; i++) {
-		int one = drbd_tool_progress(&watch->disk.resources[i], DRBD_LOOK_MS);
+		int one = drbd_tool_progress(&watch->disk.resources[i], DRBD_QUERY_MS);
 
 		if (one >= 0 && (percent < 0 || one < percent))
 			percent = one;
@@ -402,28 +402,28 @@ static int follow_progress(struct watch *watch, uint64_t now)
 	if (percent < 0 || percent == watch->storage.percent)
 		return 0;
 	watch->storage.percent = (uint8_t)percent;
-	return tell_storage(watch);
+	return report_storage(watch);
 }
 
 /* Sends a keepalive. If monitor_interval is set, this also queries the kernel, in case the events
    were wrong. */
-static int give_sign_of_life(struct watch *watch, uint64_t now)
+static int send_keepalive(struct watch *watch, uint64_t now)
 {
 	enum verdict verdict;
 
-	if (!watch->told || now < watch->sign_of_life_ms)
+	if (!watch->reported || now < watch->keepalive_ms)
 		return 0;
 	drbd_split_brain_end_discard(watch->context);
-	watch->sign_of_life_ms = now + sign_of_life_every_ms(watch);
+	watch->keepalive_ms = now + keepalive_interval_ms(watch);
 	if (watch->storage.role != STORAGE_PRIMARY)
-		return tell_storage(watch);
+		return report_storage(watch);
 	if (watch->context->resource->monitor_interval_ms > 0) {
 		limit_time(watch);
 		verdict = drbd_monitor(watch->context);
 	} else {
-		verdict = judge(watch->context, &watch->disk);
+		verdict = check_disk(watch->context, &watch->disk);
 	}
-	return tell_verdict(watch, verdict);
+	return report_verdict(watch, verdict);
 }
 
 /* 0: never. */
@@ -434,13 +434,13 @@ static uint64_t sooner(uint64_t a, uint64_t b)
 
 static int wait_ms(const struct watch *watch, uint64_t now)
 {
-	uint64_t next = watch->told ? watch->sign_of_life_ms : watch->dump_ms;
+	uint64_t next = watch->reported ? watch->keepalive_ms : watch->dump_ms;
 
 	next = sooner(next, watch->generations_ms[0]);
 	next = sooner(next, watch->generations_ms[1]);
 	if (watch->storage.syncing)
 		next = sooner(next, watch->progress_ms);
-	if (watch->told && !watch->was_up)
+	if (watch->reported && !watch->was_up)
 		next = sooner(next, watch->up_ms);
 	return next > now ? (int)(next - now) : 0;
 }
@@ -464,14 +464,14 @@ static int round_once(struct watch *watch)
 	bring_up(watch, now);
 	if (read_generations_again(watch, now) != 0 || follow_progress(watch, now) != 0)
 		return -1;
-	return give_sign_of_life(watch, now);
+	return send_keepalive(watch, now);
 }
 
 /* If the module is not loaded, there can be no event stream. `drbdadm up` loads it. */
 static void prepare(struct watch *watch)
 {
 	limit_time(watch);
-	if (drbd_disk_look(watch->context, &watch->disk))
+	if (drbd_disk_query(watch->context, &watch->disk))
 		bring_up(watch, monotonic_ms());
 	drbd_split_brain_end_discard(watch->context);
 	drbd_disk_init(&watch->disk, watch->context);

@@ -17,12 +17,12 @@
 #include "text.h"
 
 enum {
-	KEPT = 20000, /* only the newest files are read */
-	TOLD = 200,   /* number of mails that are reported individually */
+	KEPT = 20000,	/* only the newest files are read */
+	REPORTED = 200, /* number of mails that are reported individually */
 	PATH_SIZE = 4096,
-	TOLD_FROM_SIZE = 80,
-	TOLD_PATH_SIZE = 160,
-	TOLD_REMARK_SIZE = 300,
+	REPORTED_FROM_SIZE = 80,
+	REPORTED_PATH_SIZE = 160,
+	REPORTED_REMARK_SIZE = 300,
 	DEPTH = 64, /* of nested directories */
 };
 
@@ -36,8 +36,8 @@ struct search {
 	int64_t since_s;
 	struct file *found; /* room for 2 * KEPT */
 	size_t count;
-	uint64_t all;	/* number of files found */
-	bool cut_short; /* some files may not have been examined */
+	uint64_t all;	 /* number of files found */
+	bool incomplete; /* some files may not have been examined */
 	FILE *list;
 	const char *remark;
 	unsigned mails, others;
@@ -62,7 +62,7 @@ static void keep_newest(struct search *search)
 
 static void lack_memory(struct search *search)
 {
-	search->cut_short = true;
+	search->incomplete = true;
 	search->remark = "this list is incomplete because that node ran out of memory; free some "
 			 "memory and try again";
 }
@@ -94,7 +94,7 @@ static void visit(struct search *search, int directory, const char *name, char *
 
 	if (fstatat(directory, name, &status, AT_SYMLINK_NOFOLLOW) != 0 ||
 	    (size_t)snprintf(path + length, room, "/%s", name) >= room)
-		search->cut_short = true;
+		search->incomplete = true;
 	else if (S_ISDIR(status.st_mode))
 		walk(search, directory, name, path, depth + 1);
 	else if (S_ISREG(status.st_mode) && status.st_ctim.tv_sec >= search->since_s)
@@ -112,27 +112,27 @@ static void walk(struct search *search, int parent, const char *name, char *path
 	struct dirent *entry;
 
 	if (!directory) {
-		search->cut_short = true;
+		search->incomplete = true;
 		if (fd >= 0)
 			close(fd);
 		return;
 	}
 	while (errno = 0, (entry = readdir(directory)) != NULL) {
 		if (monotonic_ms() >= search->files->search_until_ms) {
-			search->cut_short = true;
+			search->incomplete = true;
 			break;
 		}
 		if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
 			visit(search, fd, entry->d_name, path, depth);
 	}
 	if (!entry && errno != 0)
-		search->cut_short = true;
+		search->incomplete = true;
 	closedir(directory);
 }
 
 /* ---- report --------------------------------------------------------------------------------- */
 
-static void tell(struct driver_context *context, json_t *line)
+static void send_line(struct driver_context *context, json_t *line)
 {
 	static const char *const texts[] = {"subject", "from", "remark"};
 	char *text = json_dumps(line, JSON_COMPACT);
@@ -171,9 +171,9 @@ static enum content read_header(const struct search *search, const char *path,
 	return size > 0 && mail_header_read(header, bytes, (size_t)size) ? MAIL : OTHER;
 }
 
-static void look_at(struct driver_context *context, struct search *search, const char *path)
+static void report_file(struct driver_context *context, struct search *search, const char *path)
 {
-	char from[TOLD_FROM_SIZE], told[TOLD_PATH_SIZE], whole[PATH_SIZE];
+	char from[REPORTED_FROM_SIZE], short_path[REPORTED_PATH_SIZE], whole[PATH_SIZE];
 	struct mail_header header;
 	enum content content = read_header(search, path, &header);
 
@@ -189,17 +189,17 @@ static void look_at(struct driver_context *context, struct search *search, const
 	if (search->list)
 		fprintf(search->list, "mail\t%s\t%s\t%s\t%s\n", header.date, header.from,
 			header.subject, whole);
-	if (search->mails > TOLD)
+	if (search->mails > REPORTED)
 		return;
 	text_clean(from, sizeof(from), header.from, strlen(header.from));
-	text_clean(told, sizeof(told), whole, strlen(whole));
-	tell(context, json_pack("{s:s, s:s, s:s, s:s}", "date", header.date, "from", from,
-				"subject", header.subject, "path", told));
+	text_clean(short_path, sizeof(short_path), whole, strlen(whole));
+	send_line(context, json_pack("{s:s, s:s, s:s, s:s}", "date", header.date, "from", from,
+				     "subject", header.subject, "path", short_path));
 }
 
-static void tell_all(struct driver_context *context, struct search *search)
+static void report_all(struct driver_context *context, struct search *search)
 {
-	char path[128], remark[TOLD_REMARK_SIZE] = "";
+	char path[128], remark[REPORTED_REMARK_SIZE] = "";
 
 	snprintf(path, sizeof(path), "%s/lost-%s.txt", context->directory, context->service->name);
 	unlink(path);
@@ -208,20 +208,20 @@ static void tell_all(struct driver_context *context, struct search *search)
 		fchmod(fileno(search->list), 0600);
 	keep_newest(search);
 	for (size_t i = 0; i < search->count && monotonic_ms() < search->files->read_until_ms; i++)
-		look_at(context, search, search->found[i].path);
-	search->cut_short = search->cut_short || search->mails + search->others < search->all;
+		report_file(context, search, search->found[i].path);
+	search->incomplete = search->incomplete || search->mails + search->others < search->all;
 	if (search->list && fclose(search->list) != 0)
 		search->list = NULL;
 	if (search->remark)
 		text_clean(remark, sizeof(remark), search->remark, strlen(search->remark));
-	tell(context,
-	     json_pack("{s:o, s:i, s:i, s:b, s:s?, s:s?}", "since",
-		       search->since_s ? json_integer(search->since_s) : json_null(), "mails",
-		       (int)search->mails, "others", (int)search->others, "all", !search->cut_short,
-		       "remark", *remark ? remark : NULL, "file", search->list ? path : NULL));
+	send_line(context, json_pack("{s:o, s:i, s:i, s:b, s:s?, s:s?}", "since",
+				     search->since_s ? json_integer(search->since_s) : json_null(),
+				     "mails", (int)search->mails, "others", (int)search->others,
+				     "all", !search->incomplete, "remark", *remark ? remark : NULL,
+				     "file", search->list ? path : NULL));
 }
 
-void lost_files_tell(struct driver_context *context, const struct lost_files *files)
+void lost_files_report(struct driver_context *context, const struct lost_files *files)
 {
 	struct search search = {
 		.files = files, .since_s = (int64_t)context->number, .remark = files->remark};
@@ -232,7 +232,7 @@ void lost_files_tell(struct driver_context *context, const struct lost_files *fi
 		walk(&search, AT_FDCWD, files->root, path, 0);
 	else
 		lack_memory(&search);
-	tell_all(context, &search);
+	report_all(context, &search);
 	for (size_t i = 0; i < search.count; i++)
 		free(search.found[i].path);
 	free(search.found);

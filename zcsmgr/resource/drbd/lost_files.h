@@ -19,6 +19,6 @@ struct lost_files {
  * was examined, "remark": TEXT | null, "file": PATH | null}. That file has the full list, including
  * unreadable files, which count neither as mails nor as others.
  */
-void lost_files_tell(struct driver_context *context, const struct lost_files *files);
+void lost_files_report(struct driver_context *context, const struct lost_files *files);
 
 #endif

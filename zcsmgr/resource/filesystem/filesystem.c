@@ -14,17 +14,17 @@
 #include "mount_users_kernel.h"
 
 /* Reports the users of a device that is not mounted in this mount namespace. */
-static void tell_users(struct driver_context *context, dev_t device)
+static void report_users(struct driver_context *context, dev_t device)
 {
 	const struct mount_users_place at = mount_users_place_of(device);
-	char others[FILESYSTEM_USERS_SIZE], users[FILESYSTEM_USERS_SIZE];
-	struct holders holders = {0};
+	char others[FILESYSTEM_USERS_SIZE], names[FILESYSTEM_USERS_SIZE];
+	struct mount_users users = {0};
 
-	mount_users_signal(&at, true, 0, &holders);
+	mount_users_signal(&at, true, 0, &users);
 	mount_users_kernel(&at, true, false, others, sizeof(others));
-	filesystem_name_users(&holders, others, users);
+	filesystem_describe_users(&users, others, names);
 	driver_say(context, "%s is not mounted here, but is in use by %s",
-		   context->resource->filesystem.device, users);
+		   context->resource->filesystem.device, names);
 }
 
 /* ---- probe ---------------------------------------------------------------------------------- */
@@ -32,12 +32,12 @@ static void tell_users(struct driver_context *context, dev_t device)
 int filesystem_find(struct driver_context *context, struct filesystem_state *state)
 {
 	return filesystem_is_shared(context) ? filesystem_shared_find(context, state)
-					     : filesystem_mounts_look(context, state);
+					     : filesystem_mounts_read(context, state);
 }
 
 /* Whether this is a shared "nofail" mount that was started. It then counts as up, mounted or
    not. */
-static bool is_done_without(const struct driver_context *context)
+static bool is_started_nofail(const struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 
@@ -52,7 +52,7 @@ static enum outcome filesystem_probe(struct driver_context *context)
 
 	if (filesystem_find(context, &state) != 0)
 		return OUTCOME_FAILED;
-	if (is_done_without(context))
+	if (is_started_nofail(context))
 		return OUTCOME_UP;
 	if (state.mounted && (!state.read_only || config_has_option(config->options, "ro")))
 		return OUTCOME_UP;
@@ -71,7 +71,7 @@ static enum outcome filesystem_probe(struct driver_context *context)
 	else if (filesystem_is_shared(context))
 		return filesystem_shared_probe_aliases(context, state.directory);
 	else if (state.device != 0 && filesystem_in_use(state.device, config->fstype))
-		tell_users(context, state.device);
+		report_users(context, state.device);
 	else
 		return OUTCOME_DOWN;
 	return OUTCOME_PARTIAL;
@@ -138,7 +138,7 @@ static enum outcome filesystem_start(struct driver_context *context)
 
 	if (filesystem_is_shared(context))
 		return filesystem_shared_start(context);
-	if (filesystem_mounts_look(context, &state) != 0)
+	if (filesystem_mounts_read(context, &state) != 0)
 		return OUTCOME_FAILED;
 	if (state.mounted && (!state.read_only || config_has_option(config->options, "ro")))
 		return OUTCOME_OK;
@@ -148,9 +148,9 @@ static enum outcome filesystem_start(struct driver_context *context)
 	if (outcome != OUTCOME_OK)
 		return outcome;
 	/* The mount has just read from the device. Another read would only add to the downtime. */
-	if (filesystem_look(context, &state) != VERDICT_OK)
+	if (filesystem_check_mount(context, &state) != VERDICT_OK)
 		return OUTCOME_FAILED;
-	filesystem_tell_errors(context, state.device);
+	filesystem_report_errors(context, state.device);
 	return OUTCOME_OK;
 }
 

@@ -11,14 +11,14 @@
 
 enum { FILESYSTEM_USERS_SIZE = 200 };
 
-/* Like filesystem_mounts_look(), but also for shared file systems. */
+/* Like filesystem_mounts_read(), but also for shared file systems. */
 int filesystem_find(struct driver_context *context, struct filesystem_state *state);
 
 /* Whether the file system is mounted on its directory, and writable. Reads only the mount table. */
-enum verdict filesystem_look(struct driver_context *context, struct filesystem_state *state);
+enum verdict filesystem_check_mount(struct driver_context *context, struct filesystem_state *state);
 
 /* The monitor's state between checks; initially zero. */
-struct filesystem_memory {
+struct filesystem_monitor_state {
 	enum filesystem_space space;
 	uint64_t retry_ms; /* when to retry a failed "nofail" mount */
 	char missing[200]; /* why that mount failed */
@@ -27,21 +27,21 @@ struct filesystem_memory {
 enum verdict filesystem_monitor(struct driver_context *context);
 
 /* Sets context->text if ext4 has recorded errors on the device. */
-void filesystem_tell_errors(struct driver_context *context, dev_t device);
+void filesystem_report_errors(struct driver_context *context, dev_t device);
 
 enum outcome filesystem_stop(struct driver_context *context);
 
 /* Appends to context->text what the stop removed or killed, and zcsmgr will not restore. */
-void filesystem_tell_losses(struct driver_context *context, const char *removed,
-			    const struct holders *holders);
+void filesystem_report_removed(struct driver_context *context, const char *removed,
+			       const struct mount_users *users);
 
 /* Describes the users of the file system: processes, and the result of mount_users_kernel(). */
-void filesystem_name_users(const struct holders *holders, const char *others,
-			   char text[FILESYSTEM_USERS_SIZE]);
+void filesystem_describe_users(const struct mount_users *users, const char *others,
+			       char text[FILESYSTEM_USERS_SIZE]);
 
 void filesystem_validate(struct driver_context *context, struct driver_report *report);
-/* Checks the mount options. suite: also check that Zimbra can run from the file system. */
-void filesystem_validate_options(const struct filesystem_config *config, bool suite,
+/* Checks the mount options. zimbra: also check that Zimbra can run from the file system. */
+void filesystem_validate_options(const struct filesystem_config *config, bool zimbra,
 				 struct driver_report *report);
 /* Checks that the subvolume in 'options' exists, if that can be tested now. */
 void filesystem_validate_subvolume(const struct filesystem_config *config,

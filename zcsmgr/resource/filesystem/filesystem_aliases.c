@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "filesystem_alias.h"
-#include "filesystem_aside.h"
+#include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_shared.h"
 #include "proc.h"
@@ -318,7 +318,7 @@ int filesystem_aliases_find(struct driver_context *context, const char *director
 	aliases->count = 0;
 	aliases->error = 0;
 	aliases->mounted = aliases->elsewhere = false;
-	if (!filesystem_aside(&(struct filesystem_aside){
+	if (!filesystem_child(&(struct filesystem_child){
 		    .work = find, .data = &finding, .size = sizeof(finding), .limit_ms = FIND_MS}))
 		aliases->error = ETIMEDOUT;
 	if (aliases->error == 0)
@@ -387,7 +387,7 @@ static bool act(struct filesystem_aliases *aliases, unsigned first,
 	struct action action = {.aliases = aliases, .first = first, .act = function};
 
 	return first >= aliases->count ||
-	       (filesystem_aside(&(struct filesystem_aside){.work = act_on_all,
+	       (filesystem_child(&(struct filesystem_child){.work = act_on_all,
 							    .data = &action,
 							    .size = sizeof(action),
 							    .limit_ms = ACT_MS}) &&

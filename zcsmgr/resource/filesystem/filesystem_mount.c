@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char *cure_of(const struct filesystem_config *config, int error)
+static const char *fix_for(const struct filesystem_config *config, int error)
 {
 	if (error == EMEDIUMTYPE)
 		return "; a DRBD device must be Primary before it can be mounted";
@@ -26,7 +26,7 @@ static void explain(const struct filesystem_config *config, struct libmnt_contex
 
 	mnt_context_get_excode(mount, rc, reason, sizeof(reason));
 	snprintf(text, size, "%s%s", reason[0] ? reason : strerror(rc > 0 ? rc : -rc),
-		 cure_of(config, error));
+		 fix_for(config, error));
 }
 
 int filesystem_mount(const struct filesystem_config *config, bool helper, char *text, size_t size)

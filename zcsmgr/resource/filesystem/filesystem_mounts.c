@@ -34,7 +34,7 @@ static bool is_btrfs(struct libmnt_fs *fs)
 }
 
 /* btrfs has an anonymous device number in the mount table, since it may span several devices. */
-bool filesystem_lies_on(struct libmnt_fs *fs, dev_t device)
+bool filesystem_is_on_device(struct libmnt_fs *fs, dev_t device)
 {
 	const char *source = mnt_fs_get_source(fs);
 	struct stat named;
@@ -47,12 +47,12 @@ bool filesystem_lies_on(struct libmnt_fs *fs, dev_t device)
 
 /* Whether our mount is visible: a mount on a parent directory can hide it, although the mount table
    lists nothing else at our directory. Also records how to recognise its files. */
-static bool is_seen(struct filesystem_state *state, struct libmnt_fs *fs)
+static bool is_visible(struct filesystem_state *state, struct libmnt_fs *fs)
 {
 	dev_t files;
 	uint64_t mount;
 
-	mount_users_place_look(state->directory, &files, &mount);
+	mount_users_place_stat(state->directory, &files, &mount);
 	if (!is_btrfs(fs))
 		return files == state->at.device;
 	/* Before Linux 5.8 the mount is not known. */
@@ -63,11 +63,11 @@ static bool is_seen(struct filesystem_state *state, struct libmnt_fs *fs)
 	return files != 0;
 }
 
-static void look_at_place(struct filesystem_state *state, struct libmnt_fs *fs, bool topmost)
+static void classify_mount(struct filesystem_state *state, struct libmnt_fs *fs, bool topmost)
 {
 	const char *source = mnt_fs_get_source(fs), *target = mnt_fs_get_target(fs);
 	bool at_directory = target && strcmp(target, state->directory) == 0;
-	bool ours = filesystem_lies_on(fs, state->device);
+	bool ours = filesystem_is_on_device(fs, state->device);
 
 	if (ours)
 		state->at = mount_users_place_of(mnt_fs_get_devno(fs));
@@ -91,7 +91,7 @@ static bool is_mounted_at(struct libmnt_table *table, const char *directory, dev
 	bool found = false;
 
 	while (iterator && !found && mnt_table_next_fs(table, iterator, &fs) == 0)
-		found = mnt_fs_streq_target(fs, directory) && filesystem_lies_on(fs, device);
+		found = mnt_fs_streq_target(fs, directory) && filesystem_is_on_device(fs, device);
 	mnt_free_iter(iterator);
 	return found;
 }
@@ -118,7 +118,7 @@ static void find_device(const struct filesystem_config *config, struct filesyste
 	state->device = mounted;
 }
 
-int filesystem_mounts_look(struct driver_context *context, struct filesystem_state *state)
+int filesystem_mounts_read(struct driver_context *context, struct filesystem_state *state)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 	struct libmnt_table *table = mnt_new_table_from_file("/proc/self/mountinfo");
@@ -141,8 +141,8 @@ int filesystem_mounts_look(struct driver_context *context, struct filesystem_sta
 	find_device(config, state, table, topmost);
 	state->at = mount_users_place_of(state->device);
 	while (mnt_table_next_fs(table, iterator, &fs) == 0)
-		look_at_place(state, fs, fs == topmost);
-	if (state->mounted && !is_seen(state, topmost)) {
+		classify_mount(state, fs, fs == topmost);
+	if (state->mounted && !is_visible(state, topmost)) {
 		state->mounted = false;
 		state->hidden = true;
 	}

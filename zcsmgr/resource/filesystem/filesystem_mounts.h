@@ -28,13 +28,13 @@ struct driver_context;
 struct libmnt_fs;
 
 /* Whether the mount is backed by that block device. */
-bool filesystem_lies_on(struct libmnt_fs *fs, dev_t device);
+bool filesystem_is_on_device(struct libmnt_fs *fs, dev_t device);
 
 /* Whether the mount is read-only, by its options or after an error. */
 bool filesystem_is_read_only(struct libmnt_fs *fs);
 
 /* Sets context->text to "". Returns 0, or -1 if the mount table cannot be read; then context->text
    says so. */
-int filesystem_mounts_look(struct driver_context *context, struct filesystem_state *state);
+int filesystem_mounts_read(struct driver_context *context, struct filesystem_state *state);
 
 #endif

@@ -17,7 +17,7 @@ enum { CALL_FSOPEN = 430, CALL_FSCONFIG = 431, FLAG = 0, STRING = 1 };
 
 /* Zimbra needs write access, and runs setuid and setgid programs. The options for user mounts imply
    nosuid or noexec, unless these are overridden. */
-static void check_suite(const char *options, struct driver_report *report)
+static void check_zimbra(const char *options, struct driver_report *report)
 {
 	unsigned long flags = 0;
 
@@ -103,15 +103,15 @@ static void check_own_options(const struct filesystem_config *config, int fd,
 	free(own);
 }
 
-void filesystem_validate_options(const struct filesystem_config *config, bool suite,
+void filesystem_validate_options(const struct filesystem_config *config, bool zimbra,
 				 struct driver_report *report)
 {
 	const char *package = package_of(config->fstype);
 	bool helper = has_helper(config->fstype);
 	int fd;
 
-	if (suite)
-		check_suite(config->options, report);
+	if (zimbra)
+		check_zimbra(config->options, report);
 	if (config_filesystem_source(config) == FILESYSTEM_DIRECTORY)
 		return;
 	if (package && !helper)

@@ -14,13 +14,13 @@
 
 #include "clocks.h"
 #include "filesystem_aliases.h"
-#include "filesystem_aside.h"
+#include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_mount.h"
 
 enum {
-	WITHOUT_MS = 3000, /* timeout of a "nofail" mount */
-	MARGIN_MS = 1000,  /* time reserved for reporting a failure */
+	NOFAIL_MS = 3000, /* timeout of a "nofail" mount */
+	MARGIN_MS = 1000, /* time reserved for reporting a failure */
 };
 
 bool filesystem_is_shared(const struct driver_context *context)
@@ -74,7 +74,8 @@ bool filesystem_shared_has_source(const struct filesystem_config *config, struct
 		return mnt_fs_streq_srcpath(fs, config->device) ||
 		       filesystem_is_same_export(mnt_fs_get_source(fs), config->device);
 	case FILESYSTEM_DISK:
-		return stat(config->device, &device) == 0 && filesystem_lies_on(fs, device.st_rdev);
+		return stat(config->device, &device) == 0 &&
+		       filesystem_is_on_device(fs, device.st_rdev);
 	}
 	return false;
 }
@@ -152,11 +153,11 @@ static void mount_it(void *data)
 }
 
 /* A mount helper's message names the cause better than its exit code does. */
-static void explain(const struct mounting *mounting, const char *said, char *text, size_t size)
+static void explain(const struct mounting *mounting, const char *output, char *text, size_t size)
 {
-	said += strspn(said, "\r\n ");
-	if (*said)
-		snprintf(text, size, "%.*s", (int)strcspn(said, "\r\n"), said);
+	output += strspn(output, "\r\n ");
+	if (*output)
+		snprintf(text, size, "%.*s", (int)strcspn(output, "\r\n"), output);
 	else
 		snprintf(text, size, "%s", mounting->text);
 }
@@ -167,19 +168,19 @@ int filesystem_shared_mount(const struct driver_context *context, uint32_t limit
 	struct mounting mounting = {.config = context->resource->filesystem, .result = -1};
 	struct driver_context scratch = *context;
 	struct filesystem_state found;
-	char said[400];
+	char output[400];
 
-	if (!filesystem_aside(&(struct filesystem_aside){.work = mount_it,
+	if (!filesystem_child(&(struct filesystem_child){.work = mount_it,
 							 .data = &mounting,
 							 .size = sizeof(mounting),
 							 .limit_ms = limit_ms,
-							 .said = said,
-							 .said_size = sizeof(said)})) {
+							 .output = output,
+							 .output_size = sizeof(output)})) {
 		snprintf(text, size, "timed out after %u s", (limit_ms + 500) / 1000);
 		return -1;
 	}
 	if (mounting.result != 0) {
-		explain(&mounting, said, text, size);
+		explain(&mounting, output, text, size);
 		return -1;
 	}
 	if (filesystem_shared_find(&scratch, &found) != 0 || found.at.mount == 0) {
@@ -221,7 +222,7 @@ static uint32_t limit_of(const struct driver_context *context, bool needed)
 	uint64_t now_ms = monotonic_ms(), left_ms = MAX(context->deadline_ms, now_ms) - now_ms;
 
 	left_ms -= MIN(left_ms / 5, MARGIN_MS);
-	return (uint32_t)(needed ? left_ms : MIN(left_ms, WITHOUT_MS));
+	return (uint32_t)(needed ? left_ms : MIN(left_ms, NOFAIL_MS));
 }
 
 enum outcome filesystem_shared_start(struct driver_context *context)

@@ -4,7 +4,7 @@
  * have no block device of their own. So they are identified by their entry in the mount table, and
  * only that mount and its aliases (filesystem_alias.h) are touched.
  *
- * The server may be dead, so every access that could block runs in a child (filesystem_aside.h).
+ * The server may be dead, so every access that could block runs in a child (filesystem_child.h).
  *
  * With the option "nofail", as in fstab, the mount is optional. It counts as up once it was
  * started, and is mounted as soon as that is possible.
@@ -17,7 +17,7 @@
 /* Whether the resource is a shared file system, and not one with its own block device. */
 bool filesystem_is_shared(const struct driver_context *context);
 
-/* As filesystem_mounts_look(). state->at has the device and the id of its mount, also if that is
+/* As filesystem_mounts_read(). state->at has the device and the id of its mount, also if that is
    hidden. */
 int filesystem_shared_find(struct driver_context *context, struct filesystem_state *state);
 
@@ -35,13 +35,13 @@ enum outcome filesystem_shared_start(struct driver_context *context);
 enum outcome filesystem_shared_stop(struct driver_context *context);
 
 /* Checks only the mount table. */
-enum verdict filesystem_shared_look(struct driver_context *context);
+enum verdict filesystem_shared_check_mount(struct driver_context *context);
 /* Also reads from the file system, and retries a failed "nofail" mount. */
-enum verdict filesystem_shared_examine(struct driver_context *context,
-				       struct filesystem_memory *memory);
+enum verdict filesystem_shared_monitor(struct driver_context *context,
+				       struct filesystem_monitor_state *memory);
 
 /* Whether the file system responds within limit_ms. Fills in now and error unless they are NULL. */
-bool filesystem_shared_answers(const char *directory, uint32_t limit_ms, struct statvfs *now,
-			       int *error);
+bool filesystem_shared_responds(const char *directory, uint32_t limit_ms, struct statvfs *now,
+				int *error);
 
 #endif

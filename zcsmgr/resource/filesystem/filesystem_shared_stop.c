@@ -16,7 +16,7 @@
 
 #include "clocks.h"
 #include "filesystem_aliases.h"
-#include "filesystem_aside.h"
+#include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_shared.h"
 #include "filesystem_unmount.h"
@@ -37,8 +37,8 @@ struct stop {
 	struct filesystem_aliases *aliases;
 	struct filesystem_unmount unmount;
 	int error; /* of the last unmount */
-	struct holders holders;
-	uint64_t kill_ms, end_ms, hope_ms;
+	struct mount_users users;
+	uint64_t kill_ms, end_ms, progress_ms;
 	bool dead;     /* the server does not respond */
 	bool detached; /* unmounted lazily while in use */
 };
@@ -66,7 +66,7 @@ static bool unmount_one(struct stop *stop, int id, bool detach)
 	unmounting.work.mount = id;
 	unmounting.work.detach = detach;
 	unmounting.work.force = stop->dead;
-	filesystem_aside(&(struct filesystem_aside){.work = unmount,
+	filesystem_child(&(struct filesystem_child){.work = unmount,
 						    .data = &unmounting,
 						    .size = sizeof(unmounting),
 						    .limit_ms = UNMOUNT_MS});
@@ -90,7 +90,7 @@ static bool unmount_here(struct stop *stop, bool detach)
 /* ---- in all mount namespaces ----------------------------------------------------------------- */
 
 /* Signals the users of the mounts. Returns whether any of them may still exit. */
-static bool end_users(struct stop *stop)
+static bool kill_users(struct stop *stop)
 {
 	int mounts[FILESYSTEM_ALIASES + 1];
 	struct mount_users_place at = {.mounts = mounts, .mapped = stop->aliases->device};
@@ -100,10 +100,10 @@ static bool end_users(struct stop *stop)
 		mounts[at.mount_count++] = stop->aliases->list[i].id;
 	if (stop->unmount.busy != 0) /* may be mounted below ours */
 		mounts[at.mount_count++] = stop->unmount.busy_mount;
-	mount_users_signal(&at, false, hurry ? SIGKILL : SIGTERM, &stop->holders);
-	if (!mount_users_can_end(&stop->holders))
+	mount_users_signal(&at, false, hurry ? SIGKILL : SIGTERM, &stop->users);
+	if (!mount_users_can_exit(&stop->users))
 		return false;
-	stop->hope_ms = monotonic_ms();
+	stop->progress_ms = monotonic_ms();
 	return true;
 }
 
@@ -139,7 +139,7 @@ static bool remove_all(struct stop *stop, bool patient)
  * the same for all mounts of the device, and also handles loop devices and descriptors queued in
  * sockets.
  */
-static bool lies_on_disk_of_stack(const struct driver_context *context)
+static bool is_on_disk_of_stack(const struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 
@@ -158,20 +158,20 @@ static bool lies_on_disk_of_stack(const struct driver_context *context)
 
 static enum outcome give_up(struct stop *stop)
 {
-	char users[FILESYSTEM_USERS_SIZE];
+	char names[FILESYSTEM_USERS_SIZE];
 
 	if (stop->error != EBUSY) {
 		driver_say(stop->context, "cannot unmount %s: %s", stop->directory,
 			   strerror(stop->error));
 		return OUTCOME_FAILED;
 	}
-	filesystem_name_users(&stop->holders,
-			      stop->holders.count > 0
-				      ? ""
+	filesystem_describe_users(
+		&stop->users,
+		stop->users.count > 0 ? ""
 				      : "something other than a process, such as a loop device "
 					"(see `losetup`) or a file descriptor queued in a socket",
-			      users);
-	driver_say(stop->context, "%s is still writable and in use by %s", stop->directory, users);
+		names);
+	driver_say(stop->context, "%s is still writable and in use by %s", stop->directory, names);
 	return stop->aliases->mounted ? OUTCOME_BUSY : OUTCOME_FAILED;
 }
 
@@ -184,7 +184,7 @@ static enum outcome release(struct stop *stop)
 
 	for (unsigned gap_ms = TRY_GAP_MS;;) {
 		bool patient = !stop->dead &&
-			       monotonic_ms() < MIN(stop->end_ms, stop->hope_ms + PATIENCE_MS);
+			       monotonic_ms() < MIN(stop->end_ms, stop->progress_ms + PATIENCE_MS);
 		bool removed;
 
 		if (filesystem_aliases_find(stop->context, stop->directory, stop->aliases) != 0)
@@ -199,15 +199,15 @@ static enum outcome release(struct stop *stop)
 			unmount_here(stop, false);
 			continue;
 		}
-		removed = (!end_users(stop) || !patient) && remove_all(stop, patient);
-		if (!removed && !patient && lies_on_disk_of_stack(stop->context))
+		removed = (!kill_users(stop) || !patient) && remove_all(stop, patient);
+		if (!removed && !patient && is_on_disk_of_stack(stop->context))
 			removed = stop->detached = unmount_here(stop, true);
 		if (removed && !stop->aliases->mounted)
 			return OUTCOME_OK;
 		if (removed)
 			continue;
 		refusals += !patient;
-		last = (refusals > 1 && !mount_users_can_end(&stop->holders)) ||
+		last = (refusals > 1 && !mount_users_can_exit(&stop->users)) ||
 		       (!patient && monotonic_ms() + REPORT_MS >= stop->context->deadline_ms);
 		driver_sleep_ms(gap_ms);
 		gap_ms = MIN(gap_ms * 2, SCAN_GAP_MS);
@@ -225,8 +225,8 @@ static void begin(struct stop *stop, const struct filesystem_state *found)
 	stop->end_ms = now_ms + left_ms - MIN(left_ms / 2, MARGIN_MS);
 	stop->dead = (found->at.mount != 0 || found->other[0]) &&
 		     config_filesystem_source(config) == FILESYSTEM_NAMED &&
-		     !filesystem_shared_answers(found->directory, ANSWER_MS, NULL, NULL);
-	stop->hope_ms = monotonic_ms();
+		     !filesystem_shared_responds(found->directory, ANSWER_MS, NULL, NULL);
+	stop->progress_ms = monotonic_ms();
 }
 
 enum outcome filesystem_shared_stop(struct driver_context *context)
@@ -252,7 +252,7 @@ enum outcome filesystem_shared_stop(struct driver_context *context)
 	else if (outcome == OUTCOME_OK && stop.detached)
 		driver_say(context, "%s was still in use, and was unmounted lazily",
 			   config->directory);
-	filesystem_tell_losses(context, stop.unmount.removed, &stop.holders);
+	filesystem_report_removed(context, stop.unmount.removed, &stop.users);
 	if (outcome == OUTCOME_OK)
 		filesystem_device_forget(config);
 	return outcome;

@@ -6,7 +6,7 @@
 #include <sys/param.h>
 
 #include "clocks.h"
-#include "filesystem_aside.h"
+#include "filesystem_child.h"
 #include "filesystem_shared.h"
 
 enum {
@@ -16,37 +16,37 @@ enum {
 
 /* ---- reading from the file system ------------------------------------------------------------ */
 
-struct question {
+struct read_test {
 	const char *directory;
 	struct statvfs space;
 	int error;
 };
 
-static void ask(void *data)
+static void try_read(void *data)
 {
-	struct question *question = data;
-	DIR *directory = opendir(question->directory);
+	struct read_test *read_test = data;
+	DIR *directory = opendir(read_test->directory);
 
 	errno = 0;
 	if (!directory || (!readdir(directory) && errno != 0) ||
-	    statvfs(question->directory, &question->space) != 0)
-		question->error = errno ? errno : EIO;
+	    statvfs(read_test->directory, &read_test->space) != 0)
+		read_test->error = errno ? errno : EIO;
 }
 
-bool filesystem_shared_answers(const char *directory, uint32_t limit_ms, struct statvfs *now,
-			       int *error)
+bool filesystem_shared_responds(const char *directory, uint32_t limit_ms, struct statvfs *now,
+				int *error)
 {
-	struct question question = {.directory = directory};
+	struct read_test read_test = {.directory = directory};
 
-	if (!filesystem_aside(&(struct filesystem_aside){.work = ask,
-							 .data = &question,
-							 .size = sizeof(question),
+	if (!filesystem_child(&(struct filesystem_child){.work = try_read,
+							 .data = &read_test,
+							 .size = sizeof(read_test),
 							 .limit_ms = limit_ms}))
 		return false;
 	if (now)
-		*now = question.space;
+		*now = read_test.space;
 	if (error)
-		*error = question.error;
+		*error = read_test.error;
 	return true;
 }
 
@@ -58,12 +58,12 @@ static bool is_needed(const struct driver_context *context)
 }
 
 /* A problem with a "nofail" mount is reported, but is not a failure. */
-static enum verdict judge(const struct driver_context *context, enum verdict verdict)
+static enum verdict unless_nofail(const struct driver_context *context, enum verdict verdict)
 {
 	return is_needed(context) ? verdict : VERDICT_OK;
 }
 
-static enum verdict look(struct driver_context *context, struct filesystem_state *found)
+static enum verdict check_mount(struct driver_context *context, struct filesystem_state *found)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 
@@ -89,15 +89,16 @@ static enum verdict look(struct driver_context *context, struct filesystem_state
 	return VERDICT_OK;
 }
 
-enum verdict filesystem_shared_look(struct driver_context *context)
+enum verdict filesystem_shared_check_mount(struct driver_context *context)
 {
 	struct filesystem_state found;
 
-	return judge(context, look(context, &found));
+	return unless_nofail(context, check_mount(context, &found));
 }
 
 /* Retries a missing "nofail" mount. */
-static enum verdict bring_back(struct driver_context *context, struct filesystem_memory *memory)
+static enum verdict retry_mount(struct driver_context *context,
+				struct filesystem_monitor_state *memory)
 {
 	uint64_t now_ms = monotonic_ms();
 
@@ -134,35 +135,35 @@ static bool is_watched_itself(const struct driver_context *context)
 	return true;
 }
 
-enum verdict filesystem_shared_examine(struct driver_context *context,
-				       struct filesystem_memory *memory)
+enum verdict filesystem_shared_monitor(struct driver_context *context,
+				       struct filesystem_monitor_state *memory)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 	struct filesystem_state found;
-	enum verdict verdict = look(context, &found);
+	enum verdict verdict = check_mount(context, &found);
 	struct statvfs now;
 	int error;
 
 	if (verdict == VERDICT_GONE && !is_needed(context))
-		return bring_back(context, memory);
+		return retry_mount(context, memory);
 	if (verdict != VERDICT_OK)
-		return judge(context, verdict);
+		return unless_nofail(context, verdict);
 	if (!is_watched_itself(context))
 		return VERDICT_OK;
-	if (!filesystem_shared_answers(found.directory, context->resource->monitor_timeout_ms / 2,
-				       &now, &error)) {
+	if (!filesystem_shared_responds(found.directory, context->resource->monitor_timeout_ms / 2,
+					&now, &error)) {
 		driver_say(context, "%s on %s is not responding", config->device,
 			   config->directory);
-		return judge(context, VERDICT_TIMEOUT);
+		return unless_nofail(context, VERDICT_TIMEOUT);
 	}
 	if (error != 0) {
 		driver_say(context, "cannot read %s: %s%s", config->directory, strerror(error),
 			   error == ESTALE ? "; the export was replaced on the server; unmount it "
 					     "with `umount -l`"
 					   : " (see dmesg)");
-		return judge(context, VERDICT_FAILED);
+		return unless_nofail(context, VERDICT_FAILED);
 	}
 	if (!found.read_only)
-		filesystem_tell_space(context, &now, &memory->space);
+		filesystem_report_space(context, &now, &memory->space);
 	return VERDICT_OK;
 }

@@ -33,7 +33,7 @@ static uint64_t limit_of(const struct supply *supply, enum filesystem_space leve
 	return share < most ? share : most;
 }
 
-static enum filesystem_space judge(const struct supply *supply, enum filesystem_space before)
+static enum filesystem_space level_of(const struct supply *supply, enum filesystem_space before)
 {
 	for (enum filesystem_space level = SPACE_NONE; level > SPACE_ENOUGH; level--) {
 		uint64_t limit = limit_of(supply, level);
@@ -60,8 +60,8 @@ static void explain(const struct supply *supply, enum filesystem_space level, ch
 		snprintf(text, size, "less than %.1f MiB is free", (double)limit / (double)MIB);
 }
 
-static void say(const char *directory, const struct supply *supply, enum filesystem_space level,
-		char *text, size_t size)
+static void describe(const char *directory, const struct supply *supply,
+		     enum filesystem_space level, char *text, size_t size)
 {
 	static const char *const states[] = {
 		[SPACE_LOW] = "is filling up",
@@ -84,20 +84,20 @@ enum filesystem_space filesystem_space(const char *directory, const struct statv
 		.left = (uint64_t)now->f_bavail * now->f_frsize,
 	};
 	const struct supply files = {.all = now->f_files, .left = now->f_favail, .files = true};
-	enum filesystem_space by_bytes = judge(&bytes, before), by_files = SPACE_ENOUGH;
+	enum filesystem_space by_bytes = level_of(&bytes, before), by_files = SPACE_ENOUGH;
 
 	if (now->f_files != 0) /* 0: the file system creates inodes as it needs them */
-		by_files = judge(&files, before);
+		by_files = level_of(&files, before);
 	text[0] = '\0';
 	if (by_files > by_bytes)
-		say(directory, &files, by_files, text, size);
+		describe(directory, &files, by_files, text, size);
 	else if (by_bytes != SPACE_ENOUGH)
-		say(directory, &bytes, by_bytes, text, size);
+		describe(directory, &bytes, by_bytes, text, size);
 	return by_files > by_bytes ? by_files : by_bytes;
 }
 
-void filesystem_tell_space(struct driver_context *context, const struct statvfs *now,
-			   enum filesystem_space *space)
+void filesystem_report_space(struct driver_context *context, const struct statvfs *now,
+			     enum filesystem_space *space)
 {
 	char text[CONFIG_PATH_SIZE + 128];
 

@@ -26,7 +26,7 @@ enum filesystem_space filesystem_space(const char *directory, const struct statv
 
 /* Low space is reported, but is not a failure. Neither a restart nor a failover would help, since
    the peer has the same data. */
-void filesystem_tell_space(struct driver_context *context, const struct statvfs *now,
-			   enum filesystem_space *space);
+void filesystem_report_space(struct driver_context *context, const struct statvfs *now,
+			     enum filesystem_space *space);
 
 #endif

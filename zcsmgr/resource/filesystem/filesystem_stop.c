@@ -35,7 +35,7 @@ enum {
 	PATIENCE_MS = 5000,
 	/* Time reserved for reporting the users before this process is killed: a scan is slow on an
 	   overloaded machine. At most a quarter of the timeout. */
-	LAST_WORDS_MS = 3000,
+	REPORT_MS = 3000,
 };
 
 struct stop {
@@ -45,9 +45,9 @@ struct stop {
 	int error;		    /* errno of the last failed unmount */
 	uint64_t kill_ms;	    /* when to send SIGKILL instead of SIGTERM */
 	uint64_t scan_ms;	    /* when to scan for users again */
-	uint64_t hope_ms;	    /* when a user that could exit, or a flush, was last seen */
+	uint64_t progress_ms;	    /* when a user that could exit, or a flush, was last seen */
 	unsigned long long written; /* sectors, until the last scan */
-	struct holders holders;
+	struct mount_users users;
 	char others[FILESYSTEM_USERS_SIZE]; /* users other than processes */
 };
 
@@ -126,7 +126,7 @@ static bool is_writing(struct stop *stop)
 	return is_unmounted(stop) && stop->written != before;
 }
 
-static void end_users(struct stop *stop)
+static void kill_users(struct stop *stop)
 {
 	uint64_t now_ms = monotonic_ms();
 	struct mount_users_place at = stop->found.at;
@@ -136,35 +136,35 @@ static void end_users(struct stop *stop)
 	if (stop->unmount.busy != at.device)
 		at = mount_users_place_of(stop->unmount.busy);
 	mount_users_signal(&at, is_unmounted(stop), now_ms < stop->kill_ms ? SIGTERM : SIGKILL,
-			   &stop->holders);
+			   &stop->users);
 	detach_loops(stop);
 	mount_users_kernel(&at, is_unmounted(stop), true, stop->others, sizeof(stop->others));
-	if (is_writing(stop) || mount_users_can_end(&stop->holders))
-		stop->hope_ms = monotonic_ms();
+	if (is_writing(stop) || mount_users_can_exit(&stop->users))
+		stop->progress_ms = monotonic_ms();
 	stop->scan_ms = monotonic_ms() + SCAN_GAP_MS;
 }
 
-void filesystem_tell_losses(struct driver_context *context, const char *removed,
-			    const struct holders *holders)
+void filesystem_report_removed(struct driver_context *context, const char *removed,
+			       const struct mount_users *users)
 {
-	const struct mount_users_ended *ended = &holders->ended;
+	const struct mount_users_killed *killed = &users->killed;
 
 	if (removed[0])
 		driver_say_more(context, "also removed (restore manually): %s", removed);
-	if (holders->freed[0])
-		driver_say_more(context, "unmounted in the mount namespace of %s", holders->freed);
-	if (ended->services[0])
-		driver_say_more(context, "killed (restart manually): %s", ended->services);
-	if (ended->others[0])
-		driver_say_more(context, "killed: %s", ended->others);
-	if (ended->more > 0)
-		driver_say_more(context, "%u more killed", ended->more);
+	if (users->freed[0])
+		driver_say_more(context, "unmounted in the mount namespace of %s", users->freed);
+	if (killed->services[0])
+		driver_say_more(context, "killed (restart manually): %s", killed->services);
+	if (killed->others[0])
+		driver_say_more(context, "killed: %s", killed->others);
+	if (killed->more > 0)
+		driver_say_more(context, "%u more killed", killed->more);
 }
 
-void filesystem_name_users(const struct holders *holders, const char *others,
-			   char text[FILESYSTEM_USERS_SIZE])
+void filesystem_describe_users(const struct mount_users *users, const char *others,
+			       char text[FILESYSTEM_USERS_SIZE])
 {
-	mount_users_describe(holders, text, FILESYSTEM_USERS_SIZE);
+	mount_users_describe(users, text, FILESYSTEM_USERS_SIZE);
 	if (others[0])
 		text_join(text, FILESYSTEM_USERS_SIZE, "; ", "%s", others);
 	if (!text[0])
@@ -177,18 +177,18 @@ void filesystem_name_users(const struct holders *holders, const char *others,
 static enum outcome give_up(struct stop *stop)
 {
 	const struct filesystem_config *config = &stop->context->resource->filesystem;
-	char users[FILESYSTEM_USERS_SIZE];
+	char names[FILESYSTEM_USERS_SIZE];
 
-	filesystem_name_users(&stop->holders, stop->others, users);
+	filesystem_describe_users(&stop->users, stop->others, names);
 	if (stop->unmount.busy == 0)
 		driver_say(stop->context, "cannot read the mount table: %s", strerror(stop->error));
 	else if (is_unmounted(stop))
 		driver_say(stop->context, "%s is unmounted but still in use by %s", config->device,
-			   users);
+			   names);
 	else
 		driver_say(stop->context, "cannot unmount %s (%s), held by %s", stop->unmount.path,
-			   strerror(stop->error), users);
-	filesystem_tell_losses(stop->context, stop->unmount.removed, &stop->holders);
+			   strerror(stop->error), names);
+	filesystem_report_removed(stop->context, stop->unmount.removed, &stop->users);
 	return stop->unmount.busy == 0 || is_unmounted(stop) ? OUTCOME_FAILED : OUTCOME_BUSY;
 }
 
@@ -196,18 +196,18 @@ static enum outcome release(struct stop *stop)
 {
 	uint64_t begun_ms = monotonic_ms();
 	uint64_t left_ms = MAX(stop->context->deadline_ms, begun_ms) - begun_ms;
-	uint64_t end_ms = begun_ms + left_ms - MIN(left_ms / 4, LAST_WORDS_MS);
+	uint64_t end_ms = begun_ms + left_ms - MIN(left_ms / 4, REPORT_MS);
 
 	stop->kill_ms = begun_ms + left_ms / 2;
-	stop->hope_ms = begun_ms;
+	stop->progress_ms = begun_ms;
 	while (!try(stop)) {
-		if (monotonic_ms() >= MIN(end_ms, stop->hope_ms + PATIENCE_MS))
+		if (monotonic_ms() >= MIN(end_ms, stop->progress_ms + PATIENCE_MS))
 			return give_up(stop);
-		end_users(stop);
+		kill_users(stop);
 		driver_sleep_ms(TRY_GAP_MS);
 	}
 	detach_loops(stop);
-	filesystem_tell_losses(stop->context, stop->unmount.removed, &stop->holders);
+	filesystem_report_removed(stop->context, stop->unmount.removed, &stop->users);
 	filesystem_device_forget(&stop->context->resource->filesystem);
 	return OUTCOME_OK;
 }
@@ -218,7 +218,7 @@ enum outcome filesystem_stop(struct driver_context *context)
 
 	if (filesystem_is_shared(context))
 		return filesystem_shared_stop(context);
-	if (filesystem_mounts_look(context, &stop.found) != 0)
+	if (filesystem_mounts_read(context, &stop.found) != 0)
 		return OUTCOME_FAILED;
 	if (stop.found.device == 0)
 		return OUTCOME_OK; /* the device does not exist, and nothing is mounted from it */

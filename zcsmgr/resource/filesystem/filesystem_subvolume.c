@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 
 #include "filesystem.h"
-#include "filesystem_aside.h"
+#include "filesystem_child.h"
 
 enum { LIMIT_MS = 5000 };
 
@@ -58,7 +58,7 @@ void filesystem_validate_subvolume(const struct filesystem_config *config,
 	snprintf(attempt.device, sizeof(attempt.device), "%s", config->device);
 	snprintf(attempt.subvolume, sizeof(attempt.subvolume), "%.*s", (int)length, name);
 	if (can_be_tried(&attempt) &&
-	    filesystem_aside(&(struct filesystem_aside){
+	    filesystem_child(&(struct filesystem_child){
 		    .work = mount_it,
 		    .data = &attempt,
 		    .size = sizeof(attempt),

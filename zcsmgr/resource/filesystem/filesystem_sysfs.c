@@ -82,7 +82,7 @@ unsigned filesystem_errors(dev_t device)
 	return (unsigned)strtoul(count, NULL, 10);
 }
 
-bool filesystem_refuses_writes(dev_t device)
+bool filesystem_device_is_read_only(dev_t device)
 {
 	char answer[8];
 

@@ -18,6 +18,6 @@ bool filesystem_btrfs_has_both(dev_t one, dev_t other);
 unsigned filesystem_errors(dev_t device);
 
 /* Whether the block device is read-only. */
-bool filesystem_refuses_writes(dev_t device);
+bool filesystem_device_is_read_only(dev_t device);
 
 #endif

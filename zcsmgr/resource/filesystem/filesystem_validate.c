@@ -74,7 +74,7 @@ static void check_disk(const struct filesystem_config *config, struct driver_rep
 		driver_report(report, FINDING_ERROR, "%s is not a block device; check 'device'",
 			      config->device);
 	else if (!is_drbd && !config_has_option(config->options, "ro") &&
-		 filesystem_refuses_writes(found.st_rdev))
+		 filesystem_device_is_read_only(found.st_rdev))
 		driver_report(
 			report, FINDING_ERROR,
 			"%s is read-only; run `blockdev --setrw %s`, or add 'ro' to 'options'",
@@ -164,7 +164,7 @@ static void check_mounted(const struct driver_context *context,
 }
 
 /* Whether Zimbra is installed on this file system. */
-static bool has_suite(const struct service_config *service, const char *directory)
+static bool has_zimbra(const struct service_config *service, const char *directory)
 {
 	for (unsigned i = 0; i < service->resource_count; i++)
 		if (service->resources[i].type == RESOURCE_ZIMBRA &&
@@ -222,14 +222,14 @@ static void check_fstab(const struct driver_context *context, struct driver_repo
 /* The same check for a systemd mount unit, which is named after the directory. */
 static void check_unit(const struct filesystem_config *config, struct driver_report *report)
 {
-	char name[5 * CONFIG_PATH_SIZE], unit[sizeof(name) + 16], cure[sizeof(unit) + 32];
+	char name[5 * CONFIG_PATH_SIZE], unit[sizeof(name) + 16], fix[sizeof(unit) + 32];
 
 	boot_unit_escape(config->directory, name, sizeof(name));
 	snprintf(unit, sizeof(unit), "%s.*mount", name);
-	if (boot_unit_find(unit, cure, sizeof(cure)))
+	if (boot_unit_find(unit, fix, sizeof(fix)))
 		driver_report(report, FINDING_ERROR,
 			      "a systemd unit mounts %s at boot, even on a standby; run `%s`",
-			      config->directory, cure);
+			      config->directory, fix);
 }
 
 void filesystem_validate(struct driver_context *context, struct driver_report *report)
@@ -245,7 +245,8 @@ void filesystem_validate(struct driver_context *context, struct driver_report *r
 	if (!is_out_of_reach(context, config->directory))
 		check_directory(config, &state, report);
 	check_mounted(context, &state, report);
-	filesystem_validate_options(config, has_suite(context->service, config->directory), report);
+	filesystem_validate_options(config, has_zimbra(context->service, config->directory),
+				    report);
 	if (!state.mounted)
 		filesystem_validate_subvolume(config, report);
 	check_fstab(context, report);

@@ -17,17 +17,17 @@
 #include "filesystem_shared.h"
 
 enum {
-	LOOK_INTERVAL_MS = 5000,
+	CHECK_INTERVAL_MS = 5000,
 	READ_SIZE = 4096,
 };
 
 /* ---- a single check -------------------------------------------------------------------------- */
 
-enum verdict filesystem_look(struct driver_context *context, struct filesystem_state *state)
+enum verdict filesystem_check_mount(struct driver_context *context, struct filesystem_state *state)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 
-	if (filesystem_mounts_look(context, state) != 0)
+	if (filesystem_mounts_read(context, state) != 0)
 		return VERDICT_TIMEOUT;
 	if (state->hidden) {
 		driver_say(context,
@@ -82,7 +82,7 @@ static int read_device(const char *path)
 	return error == 0 ? 0 : -1;
 }
 
-void filesystem_tell_errors(struct driver_context *context, dev_t device)
+void filesystem_report_errors(struct driver_context *context, dev_t device)
 {
 	const char *name = context->resource->filesystem.device;
 	unsigned errors = filesystem_errors(device);
@@ -95,16 +95,17 @@ void filesystem_tell_errors(struct driver_context *context, dev_t device)
 }
 
 /* Checks only the mount table. */
-static enum verdict look(struct driver_context *context)
+static enum verdict check_mount(struct driver_context *context)
 {
 	struct filesystem_state state;
 
-	return filesystem_is_shared(context) ? filesystem_shared_look(context)
-					     : filesystem_look(context, &state);
+	return filesystem_is_shared(context) ? filesystem_shared_check_mount(context)
+					     : filesystem_check_mount(context, &state);
 }
 
 /* Also reads from the directory, and directly from the device. */
-static enum verdict examine(struct driver_context *context, struct filesystem_memory *memory)
+static enum verdict check_all(struct driver_context *context,
+			      struct filesystem_monitor_state *memory)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 	struct filesystem_state state;
@@ -112,8 +113,8 @@ static enum verdict examine(struct driver_context *context, struct filesystem_me
 	enum verdict verdict;
 
 	if (filesystem_is_shared(context))
-		return filesystem_shared_examine(context, memory);
-	verdict = filesystem_look(context, &state);
+		return filesystem_shared_monitor(context, memory);
+	verdict = filesystem_check_mount(context, &state);
 	if (verdict != VERDICT_OK)
 		return verdict;
 	if (read_directory(config->directory) != 0) {
@@ -127,17 +128,17 @@ static enum verdict examine(struct driver_context *context, struct filesystem_me
 			   strerror(errno));
 		return VERDICT_FAILED;
 	}
-	filesystem_tell_errors(context, state.device);
+	filesystem_report_errors(context, state.device);
 	if (!state.read_only && statvfs(config->directory, &now) == 0)
-		filesystem_tell_space(context, &now, &memory->space);
+		filesystem_report_space(context, &now, &memory->space);
 	return VERDICT_OK;
 }
 
 enum verdict filesystem_monitor(struct driver_context *context)
 {
-	struct filesystem_memory memory = {0};
+	struct filesystem_monitor_state memory = {0};
 
-	return examine(context, &memory);
+	return check_all(context, &memory);
 }
 
 /* ---- the monitor ----------------------------------------------------------------------------- */
@@ -146,15 +147,15 @@ struct watch {
 	struct driver_context *context;
 	struct libmnt_monitor *monitor;
 	enum verdict verdict;
-	struct filesystem_memory memory;
-	uint64_t look_ms; /* when to read again and send a keepalive; 0: at once */
+	struct filesystem_monitor_state memory;
+	uint64_t check_ms; /* when to read again and send a keepalive; 0: at once */
 };
 
-static int tell(struct watch *watch, enum verdict verdict)
+static int report(struct watch *watch, enum verdict verdict)
 {
 	watch->verdict = verdict;
-	watch->look_ms = monotonic_ms() +
-			 MAX(watch->context->resource->monitor_interval_ms, LOOK_INTERVAL_MS);
+	watch->check_ms = monotonic_ms() +
+			  MAX(watch->context->resource->monitor_interval_ms, CHECK_INTERVAL_MS);
 	return watch->context->tell_verdict(watch->context, verdict);
 }
 
@@ -165,8 +166,8 @@ static int see_change(struct watch *watch)
 
 	while (mnt_monitor_next_change(watch->monitor, NULL, NULL) == 0)
 		;
-	verdict = look(watch->context);
-	return verdict == watch->verdict ? 0 : tell(watch, verdict);
+	verdict = check_mount(watch->context);
+	return verdict == watch->verdict ? 0 : report(watch, verdict);
 }
 
 static void loop(struct watch *watch, int changes)
@@ -179,11 +180,11 @@ static void loop(struct watch *watch, int changes)
 
 	for (;;) {
 		now_ms = monotonic_ms();
-		if (now_ms >= watch->look_ms &&
-		    tell(watch, examine(watch->context, &watch->memory)) != 0)
+		if (now_ms >= watch->check_ms &&
+		    report(watch, check_all(watch->context, &watch->memory)) != 0)
 			return;
 		now_ms = monotonic_ms();
-		if (poll(fds, 2, (int)(watch->look_ms - MIN(now_ms, watch->look_ms))) < 0)
+		if (poll(fds, 2, (int)(watch->check_ms - MIN(now_ms, watch->check_ms))) < 0)
 			continue;
 		if (fds[1].revents)
 			return;

@@ -55,10 +55,10 @@ static int activate(const struct driver_context *context, const char *answer,
 static enum outcome fail(struct driver_context *context, const char *what, int code,
 			 const char *output)
 {
-	char complaint[200];
+	char message[200];
 
-	lvm_complaint(code, output, complaint, sizeof(complaint));
-	driver_say(context, "cannot %s volume group %s: %s", what, group_of(context), complaint);
+	lvm_error_message(code, output, message, sizeof(message));
+	driver_say(context, "cannot %s volume group %s: %s", what, group_of(context), message);
 	return OUTCOME_FAILED;
 }
 
@@ -137,19 +137,19 @@ static void remove_volumes(const struct driver_context *context)
 	}
 }
 
-static void name_users(struct driver_context *context)
+static void report_users(struct driver_context *context)
 {
 	struct lvm_volumes volumes;
 
 	lvm_volumes(group_of(context), &volumes);
 	for (unsigned i = 0; i < volumes.count && i < LVM_VOLUMES; i++) {
-		struct holders holders = {0};
+		struct mount_users users = {0};
 
-		mount_users_open(volumes.list[i].device, &holders);
-		if (holders.count > 0)
+		mount_users_open(volumes.list[i].device, &users);
+		if (users.count > 0)
 			driver_say_more(context, "%s is held open by %s (%d)", volumes.list[i].name,
-					holders.list[0].process.facts.name,
-					holders.list[0].process.facts.pid);
+					users.list[0].process.facts.name,
+					users.list[0].process.facts.pid);
 	}
 }
 
@@ -168,7 +168,7 @@ static enum outcome lvm_stop(struct driver_context *context)
 			break;
 		if (monotonic_ms() >= end_ms) {
 			fail(context, "deactivate", code, output);
-			name_users(context);
+			report_users(context);
 			return OUTCOME_BUSY;
 		}
 		driver_sleep_ms(RETRY_MS);

@@ -15,7 +15,7 @@ enum { LVM_OUTPUT = 4096 };
 int lvm_run(const struct driver_context *context, const char *const *argv, char output[LVM_OUTPUT]);
 
 /* Extracts the error message from a command's output, skipping the warnings before it. */
-void lvm_complaint(int code, const char *output, char *text, size_t size);
+void lvm_error_message(int code, const char *output, char *text, size_t size);
 
 /* Reads a field of the group, as `vgs -o FIELD` prints it. False: there is no such group, or LVM
    does not know the field. */

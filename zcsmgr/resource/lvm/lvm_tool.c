@@ -18,7 +18,7 @@ int lvm_run(const struct driver_context *context, const char *const *argv, char 
 	return program_read(argv, (uint32_t)left_ms, output, LVM_OUTPUT);
 }
 
-void lvm_complaint(int code, const char *output, char *text, size_t size)
+void lvm_error_message(int code, const char *output, char *text, size_t size)
 {
 	const char *line = output;
 	size_t length;

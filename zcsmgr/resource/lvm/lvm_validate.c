@@ -83,7 +83,7 @@ static void check_activation(const struct examined *group, bool exposed)
 /* ---- on DRBD -------------------------------------------------------------------------------- */
 
 /* A DRBD volume that the service mounts holds a file system, and is not a physical volume. */
-static bool is_for_groups(const struct service_config *service, const char *device)
+static bool may_be_physical_volume(const struct service_config *service, const char *device)
 {
 	struct stat volume, mounted;
 
@@ -110,7 +110,7 @@ static bool is_in_devices_file(const char *device)
 	return found;
 }
 
-static void check_sight_of(const struct examined *group, const char *device)
+static void check_visible(const struct examined *group, const char *device)
 {
 	char value[LVM_OUTPUT];
 
@@ -130,7 +130,7 @@ static void check_sight_of(const struct examined *group, const char *device)
 }
 
 /* The volumes of a resource have these names while it is up. */
-static void check_sight_of_drbd(const struct examined *group, const char *resource)
+static void check_drbd_visible(const struct examined *group, const char *resource)
 {
 	char pattern[CONFIG_NAME_SIZE + 32], device[PATH_MAX];
 	glob_t names;
@@ -141,12 +141,12 @@ static void check_sight_of_drbd(const struct examined *group, const char *resour
 		return;
 	for (size_t i = 0; i < names.gl_pathc; i++)
 		if (realpath(names.gl_pathv[i], device) &&
-		    is_for_groups(group->context->service, device))
-			check_sight_of(group, device);
+		    may_be_physical_volume(group->context->service, device))
+			check_visible(group, device);
 	globfree(&names);
 }
 
-static void tell_disk_below(const struct examined *group, const char *line)
+static void report_backing_device(const struct examined *group, const char *line)
 {
 	int length = (int)strcspn(line, " ");
 
@@ -159,7 +159,7 @@ static void tell_disk_below(const struct examined *group, const char *line)
 
 /* DRBD's backing device has the same content as the DRBD device. On a Secondary, LVM sees only the
    backing device. On the Primary, LVM sees both, and warns. */
-static void check_disks_below(const struct examined *group)
+static void check_backing_devices(const struct examined *group)
 {
 	static const char passed_over[] = "WARNING: Not using device ";
 	char selection[CONFIG_NAME_SIZE + 16], output[LVM_OUTPUT], *rest = output, *line;
@@ -176,7 +176,7 @@ static void check_disks_below(const struct examined *group)
 		if (twice && strncmp(line, passed_over, strlen(passed_over)) == 0)
 			line += strlen(passed_over);
 		if (line[0] == '/' && strncmp(line, "/dev/drbd", strlen("/dev/drbd")) != 0)
-			tell_disk_below(group, line);
+			report_backing_device(group, line);
 	}
 }
 
@@ -232,8 +232,8 @@ void lvm_validate(struct driver_context *context, struct driver_report *report)
 	}
 	if (group.drbd) {
 		config_each(name, group.drbd)
-			check_sight_of_drbd(&group, name);
-		check_disks_below(&group);
+			check_drbd_visible(&group, name);
+		check_backing_devices(&group);
 	}
 	check_activation(&group, !group.drbd && check_owner(&group));
 	if (lvm_field(context, "lock_type", lock, sizeof(lock)) && lock[0] &&

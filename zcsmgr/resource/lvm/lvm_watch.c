@@ -18,20 +18,20 @@ static void loop(struct driver_context *context, int events)
 		{.fd = events, .events = POLLIN},
 		{.fd = context->fd}, /* only to notice that the daemon is gone */
 	};
-	enum verdict told = VERDICT_TIMEOUT;
-	uint64_t tell_ms = 0;
+	enum verdict reported = VERDICT_TIMEOUT;
+	uint64_t report_ms = 0;
 
 	while (!fds[1].revents) {
 		enum verdict verdict = lvm_monitor(context);
 		uint64_t now_ms = monotonic_ms();
 
-		if (verdict != told || now_ms >= tell_ms) {
+		if (verdict != reported || now_ms >= report_ms) {
 			if (context->tell_verdict(context, verdict) != 0)
 				return;
-			told = verdict;
-			tell_ms = now_ms + driver_sign_of_life_ms(context->resource);
+			reported = verdict;
+			report_ms = now_ms + driver_sign_of_life_ms(context->resource);
 		}
-		poll(fds, 2, (int)(tell_ms - now_ms));
+		poll(fds, 2, (int)(report_ms - now_ms));
 		if (fds[0].revents)
 			netlink_drain(events);
 	}

@@ -12,8 +12,8 @@
 #include "text.h"
 
 enum {
-	STANDING_MS = 1000, /* grace time of an idle user, such as a shell */
-	NAMED = 3,	    /* users named in a message */
+	IDLE_GRACE_MS = 1000, /* grace time of an idle user, such as a shell */
+	NAMED = 3,	      /* users named in a message */
 	ENTRY_SIZE = 128,
 };
 
@@ -35,19 +35,20 @@ struct scan {
 	struct mount_users_search search;
 	struct mount_users_family family;
 	int signal;
-	const struct holders *before;
-	struct holders *found;
-	int folders[HOLDERS]; /* of the processes in found: descriptors of /proc/PID */
+	const struct mount_users *before;
+	struct mount_users *found;
+	int folders[MOUNT_USERS_MAX]; /* of the processes in found: descriptors of /proc/PID */
 };
 
 /* ---- killing a process ----------------------------------------------------------------------- */
 
-static uint64_t asked_ms(const struct holders *before, const struct mount_users_process *process)
+static uint64_t signalled_ms(const struct mount_users *before,
+			     const struct mount_users_process *process)
 {
-	for (unsigned i = 0; i < before->count && i < HOLDERS; i++)
+	for (unsigned i = 0; i < before->count && i < MOUNT_USERS_MAX; i++)
 		if (before->list[i].process.facts.pid == process->facts.pid &&
 		    before->list[i].process.facts.start == process->facts.start)
-			return before->list[i].asked_ms;
+			return before->list[i].signalled_ms;
 	return 0;
 }
 
@@ -55,58 +56,58 @@ static uint64_t asked_ms(const struct holders *before, const struct mount_users_
  * Interactive shells ignore SIGTERM, but exit on SIGHUP. sudo forwards either signal to its
  * command. That may be `zcsmgr move`, which ignores SIGHUP and keeps waiting for its result.
  */
-static int choose_signal(const struct holder *holder, int signal, uint64_t now_ms)
+static int choose_signal(const struct mount_user *user, int signal, uint64_t now_ms)
 {
-	bool stands = !(holder->ways & ~(unsigned)(MOUNT_USERS_DIRECTORY | MOUNT_USERS_MOUNT));
+	bool idle = !(user->ways & ~(unsigned)(MOUNT_USERS_DIRECTORY | MOUNT_USERS_MOUNT));
 
 	if (signal != SIGTERM)
 		return signal;
-	if (holder->asked_ms == 0)
-		return stands && holder->process.facts.has_terminal ? SIGHUP : SIGTERM;
-	return stands && now_ms >= holder->asked_ms + STANDING_MS ? SIGKILL : 0;
+	if (user->signalled_ms == 0)
+		return idle && user->process.facts.has_terminal ? SIGHUP : SIGTERM;
+	return idle && now_ms >= user->signalled_ms + IDLE_GRACE_MS ? SIGKILL : 0;
 }
 
-/* Adds a process to a text of MOUNT_USERS_ENDED_SIZE. False: there is no room. */
+/* Adds a process to a text of MOUNT_USERS_KILLED_SIZE. False: there is no room. */
 static bool add(char *text, const struct mount_users_process *process)
 {
 	char entry[ENTRY_SIZE];
 
 	mount_users_process_describe(process, entry, sizeof(entry));
-	if (strlen(text) + strlen(entry) + 3 > MOUNT_USERS_ENDED_SIZE)
+	if (strlen(text) + strlen(entry) + 3 > MOUNT_USERS_KILLED_SIZE)
 		return false;
-	text_join(text, MOUNT_USERS_ENDED_SIZE, ", ", "%s", entry);
+	text_join(text, MOUNT_USERS_KILLED_SIZE, ", ", "%s", entry);
 	return true;
 }
 
-static void remember_ended(struct mount_users_ended *ended,
-			   const struct mount_users_process *process)
+static void remember_killed(struct mount_users_killed *killed,
+			    const struct mount_users_process *process)
 {
 	char part[MOUNT_USERS_SERVICE_SIZE + 4];
 
 	/* One process of a service is enough to name it. */
 	snprintf(part, sizeof(part), ", %s)", process->service);
-	if (process->service[0] && strstr(ended->services, part))
+	if (process->service[0] && strstr(killed->services, part))
 		return;
-	if (!add(process->service[0] ? ended->services : ended->others, process))
-		ended->more++;
+	if (!add(process->service[0] ? killed->services : killed->others, process))
+		killed->more++;
 }
 
-static void end(const struct scan *scan, int folder, struct holder *holder)
+static void kill_user(const struct scan *scan, int folder, struct mount_user *user)
 {
 	uint64_t now_ms = monotonic_ms();
 	int signal;
 
-	holder->asked_ms = asked_ms(scan->before, &holder->process);
-	signal = choose_signal(holder, scan->signal, now_ms);
+	user->signalled_ms = signalled_ms(scan->before, &user->process);
+	signal = choose_signal(user, scan->signal, now_ms);
 	if (signal == 0)
 		return;
 	/* The signal goes through the descriptor, so it cannot hit another process that got the
 	   same pid meanwhile. */
-	proc_signal(folder, holder->process.facts.pid, signal);
-	if (holder->asked_ms != 0)
+	proc_signal(folder, user->process.facts.pid, signal);
+	if (user->signalled_ms != 0)
 		return;
-	holder->asked_ms = now_ms;
-	remember_ended(&scan->found->ended, &holder->process);
+	user->signalled_ms = now_ms;
+	remember_killed(&scan->found->killed, &user->process);
 }
 
 /* ---- all processes -------------------------------------------------------------------------- */
@@ -114,24 +115,24 @@ static void end(const struct scan *scan, int folder, struct holder *holder)
 /* folder is a descriptor of /proc/PID. Returns whether it must stay open. */
 static bool visit(struct scan *scan, pid_t pid, int folder)
 {
-	struct holder holder = {0};
+	struct mount_user user = {0};
 
 	/* If the pid has been reused, nothing is found through the old descriptor. */
-	if (!proc_facts(pid, &holder.process.facts))
+	if (!proc_facts(pid, &user.process.facts))
 		return false;
-	holder.ways = mount_users_search(&scan->search, folder, pid);
-	if (holder.ways == 0)
+	user.ways = mount_users_search(&scan->search, folder, pid);
+	if (user.ways == 0)
 		return false;
-	mount_users_process_identify(folder, &holder.process);
-	if (holder.ways & MOUNT_USERS_FREED)
-		add(scan->found->freed, &holder.process);
-	holder.ways &= ~(unsigned)MOUNT_USERS_FREED;
-	if (holder.ways == 0)
+	mount_users_process_identify(folder, &user.process);
+	if (user.ways & MOUNT_USERS_FREED)
+		add(scan->found->freed, &user.process);
+	user.ways &= ~(unsigned)MOUNT_USERS_FREED;
+	if (user.ways == 0)
 		return false;
-	holder.spared = mount_users_process_spared(&holder.process, &scan->family);
-	if (scan->found->count++ >= HOLDERS)
+	user.spared = mount_users_process_spared(&user.process, &scan->family);
+	if (scan->found->count++ >= MOUNT_USERS_MAX)
 		return false;
-	scan->found->list[scan->found->count - 1] = holder;
+	scan->found->list[scan->found->count - 1] = user;
 	scan->folders[scan->found->count - 1] = folder;
 	return true;
 }
@@ -141,17 +142,17 @@ static bool visit(struct scan *scan, pid_t pid, int folder)
  * While any process uses the file system, those that merely have it mounted in their mount
  * namespace are left alone: it can be unmounted there once it is idle.
  */
-static void end_all(const struct scan *scan)
+static void kill_all(const struct scan *scan)
 {
-	struct holder *list = scan->found->list;
-	unsigned count = MIN(scan->found->count, HOLDERS);
+	struct mount_user *list = scan->found->list;
+	unsigned count = MIN(scan->found->count, MOUNT_USERS_MAX);
 	bool used = false;
 
 	for (unsigned i = 0; i < count; i++)
 		used = used || list[i].ways != MOUNT_USERS_MOUNT;
 	for (unsigned i = 0; i < count; i++) {
 		if (!list[i].spared && !(used && list[i].ways == MOUNT_USERS_MOUNT))
-			end(scan, scan->folders[i], &list[i]);
+			kill_user(scan, scan->folders[i], &list[i]);
 		close(scan->folders[i]);
 	}
 }
@@ -171,41 +172,41 @@ static int visit_all(struct scan *scan)
 		if (folder >= 0 && !visit(scan, pid, folder))
 			close(folder);
 	}
-	end_all(scan);
+	kill_all(scan);
 	return 0;
 }
 
 int mount_users_signal(const struct mount_users_place *at, bool unmounted, int signal,
-		       struct holders *holders)
+		       struct mount_users *users)
 {
-	struct holders before = *holders;
+	struct mount_users before = *users;
 	struct scan scan = {.search = {.at = *at, .unmounted = unmounted},
 			    .signal = signal,
 			    .before = &before,
-			    .found = holders};
+			    .found = users};
 
-	mount_users_sockets(at, holders->hidden, &scan.search.sockets);
+	mount_users_sockets(at, users->hidden, &scan.search.sockets);
 	mount_users_namespaces_begin(&scan.search.namespaces, at->device, signal != 0);
 	if (visit_all(&scan) != 0)
 		return -1;
-	holders->hidden = holders->hidden || holders->count == 0;
+	users->hidden = users->hidden || users->count == 0;
 	return 0;
 }
 
-int mount_users_open(const char *path, struct holders *holders)
+int mount_users_open(const char *path, struct mount_users *users)
 {
-	const struct holders nobody = {0};
-	struct scan scan = {.search = {.path = path}, .before = &nobody, .found = holders};
+	const struct mount_users nobody = {0};
+	struct scan scan = {.search = {.path = path}, .before = &nobody, .found = users};
 
 	return visit_all(&scan);
 }
 
-bool mount_users_can_end(const struct holders *holders)
+bool mount_users_can_exit(const struct mount_users *users)
 {
-	for (unsigned i = 0; i < holders->count && i < HOLDERS; i++)
-		if (!holders->list[i].spared)
+	for (unsigned i = 0; i < users->count && i < MOUNT_USERS_MAX; i++)
+		if (!users->list[i].spared)
 			return true;
-	return holders->count > HOLDERS;
+	return users->count > MOUNT_USERS_MAX;
 }
 
 /* ---- description ---------------------------------------------------------------------------- */
@@ -222,17 +223,17 @@ static void describe_ways(unsigned found, char *text, size_t size)
 	}
 }
 
-void mount_users_describe(const struct holders *holders, char *text, size_t size)
+void mount_users_describe(const struct mount_users *users, char *text, size_t size)
 {
 	text[0] = '\0';
-	for (unsigned i = 0; i < holders->count && i < NAMED; i++) {
-		const struct holder *holder = &holders->list[i];
+	for (unsigned i = 0; i < users->count && i < NAMED; i++) {
+		const struct mount_user *user = &users->list[i];
 
-		text_join(text, size, ", ", "%s (%d: ", holder->process.facts.name,
-			  holder->process.facts.pid);
-		describe_ways(holder->ways, text, size);
-		text_append(text, size, "%s)", holder->spared ? "; never killed" : "");
+		text_join(text, size, ", ", "%s (%d: ", user->process.facts.name,
+			  user->process.facts.pid);
+		describe_ways(user->ways, text, size);
+		text_append(text, size, "%s)", user->spared ? "; never killed" : "");
 	}
-	if (holders->count > NAMED)
-		text_append(text, size, " and %u more", holders->count - NAMED);
+	if (users->count > NAMED)
+		text_append(text, size, " and %u more", users->count - NAMED);
 }

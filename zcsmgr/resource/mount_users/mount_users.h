@@ -17,30 +17,30 @@
 #include "mount_users_process.h"
 
 enum {
-	HOLDERS = 256, /* signalled per call; further processes are only counted */
-	MOUNT_USERS_ENDED_SIZE = 160,
+	MOUNT_USERS_MAX = 256, /* signalled per call; further processes are only counted */
+	MOUNT_USERS_KILLED_SIZE = 160,
 };
 
-struct holder {
+struct mount_user {
 	struct mount_users_process process;
 	unsigned ways; /* of mount_users_search.h */
 	bool spared;
-	uint64_t asked_ms; /* when it was first signalled; 0: not yet */
+	uint64_t signalled_ms; /* when it was first signalled; 0: not yet */
 };
 
 /* The processes that were signalled: "bash (901, root), less (902, root)". Those of systemd
    services are listed separately, because the operator must restart them. */
-struct mount_users_ended {
-	char services[MOUNT_USERS_ENDED_SIZE];
-	char others[MOUNT_USERS_ENDED_SIZE];
+struct mount_users_killed {
+	char services[MOUNT_USERS_KILLED_SIZE];
+	char others[MOUNT_USERS_KILLED_SIZE];
 	unsigned more; /* processes that did not fit */
 };
 
-struct holders {
+struct mount_users {
 	unsigned count; /* number of processes found, may exceed HOLDERS */
-	struct holder list[HOLDERS];
-	struct mount_users_ended ended;
-	char freed[MOUNT_USERS_ENDED_SIZE]; /* processes in whose namespace it was unmounted */
+	struct mount_user list[MOUNT_USERS_MAX];
+	struct mount_users_killed killed;
+	char freed[MOUNT_USERS_KILLED_SIZE]; /* processes in whose namespace it was unmounted */
 	bool hidden; /* a scan found no process: also peek into socket queues */
 };
 
@@ -57,19 +57,19 @@ struct holders {
  * fails count as users. Until then they do not: most system services have the mount in their own
  * namespace, where it is unmounted together with ours.
  *
- * holders is the result of the previous call (initially zero), and is replaced.
+ * users is the result of the previous call (initially zero), and is replaced.
  */
 int mount_users_signal(const struct mount_users_place *at, bool unmounted, int signal,
-		       struct holders *holders);
+		       struct mount_users *users);
 
 /* Whether any of the processes may still exit or be killed. */
-bool mount_users_can_end(const struct holders *holders);
+bool mount_users_can_exit(const struct mount_users *users);
 
 /* Finds the processes that have path open, such as /dev/drbd0. */
-int mount_users_open(const char *path, struct holders *holders);
+int mount_users_open(const char *path, struct mount_users *users);
 
 /* Writes "java (1234: current directory, open file), ..." for the first ones, and the number of the
    others. */
-void mount_users_describe(const struct holders *holders, char *text, size_t size);
+void mount_users_describe(const struct mount_users *users, char *text, size_t size);
 
 #endif

@@ -12,7 +12,7 @@
 #include "mount_users_namespaces.h"
 #include "text.h"
 
-static void look_at_loops(dev_t device, char *text, size_t size)
+static void list_loops(dev_t device, char *text, size_t size)
 {
 	struct mount_users_loop loops[MOUNT_USERS_LOOPS];
 	unsigned count = mount_users_loops(device, loops);
@@ -26,7 +26,7 @@ static void look_at_loops(dev_t device, char *text, size_t size)
 /* ---- kernel tables in which each line starts with a path ------------------------------------- */
 
 /* The kernel escapes the name. */
-static bool lies_on(const char *escaped, const struct mount_users_place *at)
+static bool is_on_filesystem(const char *escaped, const struct mount_users_place *at)
 {
 	char *path = mnt_unmangle(escaped);
 	struct statx found;
@@ -39,8 +39,8 @@ static bool lies_on(const char *escaped, const struct mount_users_place *at)
 	return lies;
 }
 
-static void look_at_table(const char *table, const struct mount_users_place *at, char *text,
-			  size_t size, const char *what, const char *cure)
+static void list_table(const char *table, const struct mount_users_place *at, char *text,
+		       size_t size, const char *what, const char *fix)
 {
 	FILE *file = fopen(table, "re");
 	char line[8192];
@@ -49,8 +49,8 @@ static void look_at_table(const char *table, const struct mount_users_place *at,
 		if (line[0] != '/')
 			continue;
 		line[strcspn(line, " \t\n")] = '\0';
-		if (lies_on(line, at))
-			text_join(text, size, "; ", "%s %s (%s)", what, line, cure);
+		if (is_on_filesystem(line, at))
+			text_join(text, size, "; ", "%s %s (%s)", what, line, fix);
 	}
 	if (file)
 		fclose(file);
@@ -60,7 +60,7 @@ static void look_at_table(const char *table, const struct mount_users_place *at,
 
 /* `unshare --mount=FILE` mounts a namespace over a file, which keeps it when its last process has
    ended. */
-static void look_at_namespaces(dev_t device, bool unmount, char *text, size_t size)
+static void list_namespaces(dev_t device, bool unmount, char *text, size_t size)
 {
 	struct libmnt_table *table = mnt_new_table_from_file("/proc/self/mountinfo");
 	struct libmnt_iter *iterator = mnt_new_iter(MNT_ITER_FORWARD);
@@ -85,8 +85,8 @@ void mount_users_kernel(const struct mount_users_place *at, bool unmounted, bool
 {
 	text[0] = '\0';
 	if (unmounted)
-		look_at_namespaces(at->device, unmount, text, size);
-	look_at_loops(at->files, text, size);
-	look_at_table("/proc/swaps", at, text, size, "swap file", "swapoff");
-	look_at_table("/proc/fs/nfsd/exports", at, text, size, "NFS export", "exportfs -u");
+		list_namespaces(at->device, unmount, text, size);
+	list_loops(at->files, text, size);
+	list_table("/proc/swaps", at, text, size, "swap file", "swapoff");
+	list_table("/proc/fs/nfsd/exports", at, text, size, "NFS export", "exportfs -u");
 }

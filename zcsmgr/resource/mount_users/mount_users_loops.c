@@ -19,7 +19,7 @@ static bool is_attached(const char *name)
 	return access(path, F_OK) == 0;
 }
 
-static bool look(const char *name, dev_t device, struct mount_users_loop *loop)
+static bool is_backed_by(const char *name, dev_t device, struct mount_users_loop *loop)
 {
 	struct loop_info64 info = {0};
 	struct stat file;
@@ -46,7 +46,7 @@ unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USE
 
 	while (blocks && count < MOUNT_USERS_LOOPS && (entry = readdir(blocks)))
 		if (strncmp(entry->d_name, "loop", 4) == 0 && is_attached(entry->d_name) &&
-		    look(entry->d_name, device, &loops[count]))
+		    is_backed_by(entry->d_name, device, &loops[count]))
 			count++;
 	if (blocks)
 		closedir(blocks);

@@ -55,7 +55,7 @@ static _Noreturn void visit(int namespace, dev_t device, bool unmount)
 
 /* After a timeout the file system counts as mounted only if an earlier visit found it. An
    overloaded machine must not get a process killed. */
-static enum mount_users_namespace ask(int namespace, dev_t device, bool unmount)
+static enum mount_users_namespace visit_in_child(int namespace, dev_t device, bool unmount)
 {
 	uint64_t end_ms = monotonic_ms() + VISIT_MS;
 	pid_t child = fork();
@@ -92,17 +92,17 @@ void mount_users_namespaces_begin(struct mount_users_namespaces *namespaces, dev
 	namespaces->count = 1;
 }
 
-static enum mount_users_namespace look(struct mount_users_namespaces *namespaces, int namespace,
-				       ino_t number)
+static enum mount_users_namespace visit_once(struct mount_users_namespaces *namespaces,
+					     int namespace, ino_t number)
 {
 	enum mount_users_namespace state;
 
 	for (unsigned i = 0; i < namespaces->count; i++)
 		if (namespaces->seen[i].number == number)
 			return namespaces->seen[i].state;
-	state = ask(namespace, namespaces->device, false);
+	state = visit_in_child(namespace, namespaces->device, false);
 	if (state == MOUNT_USERS_NAMESPACE_HOLDS && namespaces->unmount)
-		state = ask(namespace, namespaces->device, true);
+		state = visit_in_child(namespace, namespaces->device, true);
 	if (namespaces->count < MOUNT_USERS_NAMESPACES) {
 		namespaces->seen[namespaces->count].number = number;
 		namespaces->seen[namespaces->count++].state =
@@ -121,7 +121,7 @@ enum mount_users_namespace mount_users_namespace(struct mount_users_namespaces *
 	if (namespace < 0)
 		return state;
 	if (ioctl(namespace, NS_GET_NSTYPE) == CLONE_NEWNS && fstat(namespace, &file) == 0)
-		state = look(namespaces, namespace, file.st_ino);
+		state = visit_once(namespaces, namespace, file.st_ino);
 	close(namespace);
 	return state;
 }

@@ -25,7 +25,7 @@ struct mount_users_place mount_users_place_of(dev_t device)
 	return (struct mount_users_place){.device = device, .files = device};
 }
 
-void mount_users_place_look(const char *path, dev_t *files, uint64_t *mount)
+void mount_users_place_stat(const char *path, dev_t *files, uint64_t *mount)
 {
 	struct statx found;
 

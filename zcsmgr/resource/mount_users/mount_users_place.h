@@ -24,7 +24,7 @@ struct mount_users_place mount_users_place_of(dev_t device);
 
 /* Finds the st_dev and the mount id of a path, without a request to the file system itself. Each is
    0 if unknown. */
-void mount_users_place_look(const char *path, dev_t *files, uint64_t *mount);
+void mount_users_place_stat(const char *path, dev_t *files, uint64_t *mount);
 
 extern const unsigned mount_users_place_mask; /* for statx() */
 

@@ -23,7 +23,7 @@ static bool maps(const char *line, void *device)
 }
 
 /* Uses cached attributes only, because a dead server would never answer. */
-static bool look(int folder, const char *path, struct statx *file)
+static bool stat_cached(int folder, const char *path, struct statx *file)
 {
 	return statx(folder, path, AT_STATX_DONT_SYNC | AT_NO_AUTOMOUNT, mount_users_place_mask,
 		     file) == 0;
@@ -36,7 +36,7 @@ static bool leads_to(int folder, const char *path, const struct mount_users_plac
 	if (place->mount_count > 0)
 		return mount_users_place_has_mount(
 			place, mount_users_place_mount_at(AT_FDCWD, folder, path));
-	return look(folder, path, &file) && mount_users_place_has(place, &file);
+	return stat_cached(folder, path, &file) && mount_users_place_has(place, &file);
 }
 
 struct mappings {
@@ -71,7 +71,7 @@ static bool is_link_to(int folder, const char *name, const char *path)
 	return length == (ssize_t)strlen(path) && memcmp(target, path, (size_t)length) == 0;
 }
 
-static unsigned look_at_namespace(struct mount_users_search *search, int folder, const char *path)
+static unsigned scan_namespace(struct mount_users_search *search, int folder, const char *path)
 {
 	static const unsigned ways[] = {
 		[MOUNT_USERS_NAMESPACE_FREE] = 0,
@@ -83,7 +83,7 @@ static unsigned look_at_namespace(struct mount_users_search *search, int folder,
 				 : 0;
 }
 
-static unsigned look_at_file(struct mount_users_search *search, int files, int fd, pid_t pid)
+static unsigned scan_file(struct mount_users_search *search, int files, int fd, pid_t pid)
 {
 	struct statx file;
 	char name[16];
@@ -93,7 +93,7 @@ static unsigned look_at_file(struct mount_users_search *search, int files, int f
 		return is_link_to(files, name, search->path) ? MOUNT_USERS_FILE : 0;
 	if (search->at.mount_count > 0 && leads_to(files, name, &search->at))
 		return MOUNT_USERS_FILE;
-	if (!look(files, name, &file))
+	if (!stat_cached(files, name, &file))
 		return 0;
 	if (mount_users_place_has(&search->at, &file))
 		return MOUNT_USERS_FILE;
@@ -104,7 +104,7 @@ static unsigned look_at_file(struct mount_users_search *search, int files, int f
 			       ? MOUNT_USERS_WAITING
 			       : 0;
 	if (makedev(file.stx_dev_major, file.stx_dev_minor) == search->namespaces.place)
-		return look_at_namespace(search, files, name);
+		return scan_namespace(search, files, name);
 	return 0;
 }
 
@@ -119,21 +119,21 @@ static DIR *open_directory(int folder, const char *name)
 	return directory;
 }
 
-static unsigned look_at_files(struct mount_users_search *search, int thread, pid_t pid)
+static unsigned scan_files(struct mount_users_search *search, int thread, pid_t pid)
 {
 	DIR *files = open_directory(thread, "fd");
 	unsigned found = 0;
 	int fd;
 
 	proc_each_in(fd, files)
-		found |= look_at_file(search, dirfd(files), fd, pid);
+		found |= scan_file(search, dirfd(files), fd, pid);
 	return found;
 }
 
 /* Checks what each thread may have separately, though threads usually share it. */
-static unsigned look_at_place(struct mount_users_search *search, int thread)
+static unsigned scan_directories(struct mount_users_search *search, int thread)
 {
-	unsigned found = look_at_namespace(search, thread, "ns/mnt");
+	unsigned found = scan_namespace(search, thread, "ns/mnt");
 
 	if (leads_to(thread, "cwd", &search->at))
 		found |= MOUNT_USERS_DIRECTORY;
@@ -142,9 +142,9 @@ static unsigned look_at_place(struct mount_users_search *search, int thread)
 	return found;
 }
 
-static unsigned look_at_rest(struct mount_users_search *search, int thread, pid_t pid)
+static unsigned scan_shared(struct mount_users_search *search, int thread, pid_t pid)
 {
-	unsigned found = look_at_files(search, thread, pid);
+	unsigned found = scan_files(search, thread, pid);
 
 	if (leads_to(thread, "exe", &search->at))
 		found |= MOUNT_USERS_PROGRAM;
@@ -182,9 +182,9 @@ unsigned mount_users_search(struct mount_users_search *search, int folder, pid_t
 
 		if (thread < 0)
 			continue;
-		found |= look_at_place(search, thread);
+		found |= scan_directories(search, thread);
 		if (!shares_files(known, id)) {
-			found |= look_at_rest(search, thread, pid);
+			found |= scan_shared(search, thread, pid);
 			known = id;
 		}
 		close(thread);

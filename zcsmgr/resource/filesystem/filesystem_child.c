@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "filesystem_aside.h"
+#include "filesystem_child.h"
 
 #include <assert.h>
 #include <fcntl.h>
@@ -16,13 +16,13 @@ enum { DIE_MS = 500 }; /* a child that survives SIGKILL this long is hung in the
 
 static pid_t hanging; /* 0: none */
 
-static _Noreturn void be_child(const struct filesystem_aside *aside, int result, int said)
+static _Noreturn void be_child(const struct filesystem_child *job, int result, int output)
 {
 	setpgid(0, 0);
-	if (said >= 0)
-		dup2(said, STDERR_FILENO);
-	aside->work(aside->data);
-	_exit(write(result, aside->data, aside->size) < 0);
+	if (output >= 0)
+		dup2(output, STDERR_FILENO);
+	job->work(job->data);
+	_exit(write(result, job->data, job->size) < 0);
 }
 
 static bool has_ended(pid_t child, uint32_t patience_ms)
@@ -49,7 +49,7 @@ static bool wait_for(pid_t child, int result, uint32_t limit_ms)
 	return false;
 }
 
-static bool run(const struct filesystem_aside *aside, int said)
+static bool run(const struct filesystem_child *job, int output)
 {
 	int ends[2];
 	pid_t child;
@@ -59,35 +59,35 @@ static bool run(const struct filesystem_aside *aside, int said)
 		return false;
 	child = fork();
 	if (child == 0)
-		be_child(aside, ends[1], said);
+		be_child(job, ends[1], output);
 	close(ends[1]);
 	if (child > 0)
 		setpgid(child, child); /* the child does the same: one of them is first */
-	done = child > 0 && wait_for(child, ends[0], aside->limit_ms) &&
-	       read(ends[0], aside->data, aside->size) == (ssize_t)aside->size;
+	done = child > 0 && wait_for(child, ends[0], job->limit_ms) &&
+	       read(ends[0], job->data, job->size) == (ssize_t)job->size;
 	close(ends[0]);
 	return done;
 }
 
-static void read_said(const struct filesystem_aside *aside, int said)
+static void read_output(const struct filesystem_child *job, int output)
 {
-	ssize_t length = pread(said, aside->said, aside->said_size - 1, 0);
+	ssize_t length = pread(output, job->output, job->output_size - 1, 0);
 
-	aside->said[length > 0 ? length : 0] = '\0';
+	job->output[length > 0 ? length : 0] = '\0';
 }
 
-bool filesystem_aside(const struct filesystem_aside *aside)
+bool filesystem_child(const struct filesystem_child *job)
 {
-	int said = aside->said ? memfd_create("said", MFD_CLOEXEC) : -1;
+	int output = job->output ? memfd_create("said", MFD_CLOEXEC) : -1;
 	bool done;
 
-	assert(aside->size <= PIPE_BUF);
+	assert(job->size <= PIPE_BUF);
 	if (hanging != 0 && has_ended(hanging, 0))
 		hanging = 0;
-	done = hanging == 0 && run(aside, said);
-	if (aside->said)
-		read_said(aside, said);
-	if (said >= 0)
-		close(said);
+	done = hanging == 0 && run(job, output);
+	if (job->output)
+		read_output(job, output);
+	if (output >= 0)
+		close(output);
 	return done;
 }
