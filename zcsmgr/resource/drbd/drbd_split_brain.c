@@ -69,7 +69,7 @@ enum outcome drbd_split_brain_reconnect(struct driver_context *context)
 	return drbd_disk_each(context, reconnect);
 }
 
-/* ---- the split-brain victim ------------------------------------------------------------------ */
+/* ---- the split-brain victim ----------------------------------------------------------------- */
 
 static void path_of_mark(const struct driver_context *context, char *path, size_t size)
 {

@@ -37,7 +37,7 @@ enum {
 	PROMOTED_MS = 5000, /* leaves the processor to the service's start */
 };
 
-/* ---- a single check -------------------------------------------------------------------------- */
+/* ---- a single check ------------------------------------------------------------------------- */
 
 /* Whether a resource that should be up can be used; if not, context->text says why. */
 static enum verdict check_resource(struct driver_context *context, const struct drbd_events *events)
@@ -98,7 +98,7 @@ enum verdict drbd_monitor(struct driver_context *context)
 	return drbd_disk_query(context, &disk) ? check_disk(context, &disk) : VERDICT_TIMEOUT;
 }
 
-/* ---- the monitor ----------------------------------------------------------------------------- */
+/* ---- the monitor ---------------------------------------------------------------------------- */
 
 struct watch {
 	struct driver_context *context;

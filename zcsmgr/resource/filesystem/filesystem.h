@@ -29,6 +29,13 @@ enum verdict filesystem_monitor(struct driver_context *context);
 /* Sets context->text if ext4 has recorded errors on the device. */
 void filesystem_report_errors(struct driver_context *context, dev_t device);
 
+/*
+ * Mounts exactly as zcsmgr.conf says: fstab is ignored, and there is no fallback to read-only.
+ * helper: allow a mount helper such as mount.nfs. Returns 0, or -1 with the cause and perhaps the
+ * fix in text.
+ */
+int filesystem_mount(const struct filesystem_config *config, bool helper, char *text, size_t size);
+
 enum outcome filesystem_stop(struct driver_context *context);
 
 /* Appends to context->text what the stop removed or killed, and zcsmgr will not restore. */

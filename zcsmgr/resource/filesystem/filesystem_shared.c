@@ -16,7 +16,6 @@
 #include "filesystem_aliases.h"
 #include "filesystem_child.h"
 #include "filesystem_device.h"
-#include "filesystem_mount.h"
 
 enum {
 	NOFAIL_MS = 3000, /* timeout of a "nofail" mount */

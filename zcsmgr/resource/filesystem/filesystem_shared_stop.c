@@ -87,7 +87,7 @@ static bool unmount_here(struct stop *stop, bool detach)
 	return true;
 }
 
-/* ---- in all mount namespaces ----------------------------------------------------------------- */
+/* ---- in all mount namespaces ---------------------------------------------------------------- */
 
 /* Signals the users of the mounts. Returns whether any of them may still exit. */
 static bool kill_users(struct stop *stop)

@@ -14,7 +14,7 @@ enum {
 	MOUNT_MS = 10 * 1000,
 };
 
-/* ---- reading from the file system ------------------------------------------------------------ */
+/* ---- reading from the file system ----------------------------------------------------------- */
 
 struct read_test {
 	const char *directory;
@@ -50,7 +50,7 @@ bool filesystem_shared_responds(const char *directory, uint32_t limit_ms, struct
 	return true;
 }
 
-/* ---- verdicts -------------------------------------------------------------------------------- */
+/* ---- verdicts ------------------------------------------------------------------------------- */
 
 static bool is_needed(const struct driver_context *context)
 {

@@ -21,7 +21,7 @@ enum {
 	READ_SIZE = 4096,
 };
 
-/* ---- a single check -------------------------------------------------------------------------- */
+/* ---- a single check ------------------------------------------------------------------------- */
 
 enum verdict filesystem_check_mount(struct driver_context *context, struct filesystem_state *state)
 {
@@ -141,7 +141,7 @@ enum verdict filesystem_monitor(struct driver_context *context)
 	return check_all(context, &memory);
 }
 
-/* ---- the monitor ----------------------------------------------------------------------------- */
+/* ---- the monitor ---------------------------------------------------------------------------- */
 
 struct watch {
 	struct driver_context *context;

@@ -6,12 +6,16 @@
  */
 #include "lvm.h"
 
+#include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 #include "clocks.h"
 #include "mount_users.h"
+#include "netlink.h"
 #include "program.h"
 
 enum {
@@ -31,7 +35,7 @@ static enum outcome lvm_probe(struct driver_context *context)
 	return lvm_volumes(group_of(context), NULL) > 0 ? OUTCOME_UP : OUTCOME_DOWN;
 }
 
-enum verdict lvm_monitor(struct driver_context *context)
+static enum verdict lvm_monitor(struct driver_context *context)
 {
 	context->text[0] = '\0';
 	if (lvm_volumes(group_of(context), NULL) > 0)
@@ -174,6 +178,49 @@ static enum outcome lvm_stop(struct driver_context *context)
 		driver_sleep_ms(RETRY_MS);
 	}
 	return OUTCOME_OK;
+}
+
+/* ---- the monitor ---------------------------------------------------------------------------- */
+
+enum { KERNEL_EVENTS = 1 /* the netlink group that udev also listens to */ };
+
+static void loop(struct driver_context *context, int events)
+{
+	struct pollfd fds[2] = {
+		{.fd = events, .events = POLLIN},
+		{.fd = context->fd}, /* only to notice that the daemon is gone */
+	};
+	enum verdict reported = VERDICT_TIMEOUT;
+	uint64_t report_ms = 0;
+
+	while (!fds[1].revents) {
+		enum verdict verdict = lvm_monitor(context);
+		uint64_t now_ms = monotonic_ms();
+
+		if (verdict != reported || now_ms >= report_ms) {
+			if (context->tell_verdict(context, verdict) != 0)
+				return;
+			reported = verdict;
+			report_ms = now_ms + driver_sign_of_life_ms(context->resource);
+		}
+		poll(fds, 2, (int)(report_ms - now_ms));
+		if (fds[0].revents)
+			netlink_drain(events);
+	}
+}
+
+/* The kernel sends a uevent for each block device that is added or removed. */
+static void lvm_watch(struct driver_context *context)
+{
+	int events = netlink_subscribe(NETLINK_KOBJECT_UEVENT, KERNEL_EVENTS);
+
+	if (events >= 0) {
+		loop(context, events);
+		close(events);
+		return;
+	}
+	driver_say(context, "cannot monitor block devices: %s", strerror(errno));
+	context->tell_verdict(context, VERDICT_TIMEOUT);
 }
 
 const struct resource_driver lvm_driver = {

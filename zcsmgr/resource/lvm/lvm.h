@@ -24,8 +24,6 @@ bool lvm_field(const struct driver_context *context, const char *field, char *va
 /* Reads this host's LVM system ID; "" if it has none. */
 void lvm_system_id(const struct driver_context *context, char *value, size_t size);
 
-enum verdict lvm_monitor(struct driver_context *context);
-void lvm_watch(struct driver_context *context);
 void lvm_validate(struct driver_context *context, struct driver_report *report);
 
 #endif

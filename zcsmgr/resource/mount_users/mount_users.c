@@ -40,7 +40,7 @@ struct scan {
 	int folders[MOUNT_USERS_MAX]; /* of the processes in found: descriptors of /proc/PID */
 };
 
-/* ---- killing a process ----------------------------------------------------------------------- */
+/* ---- killing a process ---------------------------------------------------------------------- */
 
 static uint64_t signalled_ms(const struct mount_users *before,
 			     const struct mount_users_process *process)

@@ -23,7 +23,7 @@ static void list_loops(dev_t device, char *text, size_t size)
 			  loops[i].path, loops[i].path);
 }
 
-/* ---- kernel tables in which each line starts with a path ------------------------------------- */
+/* ---- kernel tables in which each line starts with a path ------------------------------------ */
 
 /* The kernel escapes the name. */
 static bool is_on_filesystem(const char *escaped, const struct mount_users_place *at)

@@ -85,7 +85,7 @@ void mount_users_process_family(struct mount_users_family *family)
 	}
 }
 
-/* ---- protecting and describing --------------------------------------------------------------- */
+/* ---- protecting and describing -------------------------------------------------------------- */
 
 bool mount_users_process_spared(const struct mount_users_process *process,
 				const struct mount_users_family *family)

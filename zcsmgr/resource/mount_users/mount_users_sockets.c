@@ -86,7 +86,7 @@ bool mount_users_socket_is_bound(const struct mount_users_sockets *sockets, ino_
 	return has(sockets, inode, true);
 }
 
-/* ---- queued descriptors ---------------------------------------------------------------------- */
+/* ---- queued descriptors --------------------------------------------------------------------- */
 
 static bool carries(int socket, const struct mount_users_place *at, unsigned depth);
 

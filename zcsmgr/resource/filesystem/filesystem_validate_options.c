@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `check` for the options of a mount. */
+/* `check` for the options of a mount, including its btrfs subvolume. */
 #include <errno.h>
 #include <libmount.h>
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include "filesystem.h"
+#include "filesystem_child.h"
 
 /* System calls of Linux 5.2, which older headers lack. Their numbers are the same on every
    architecture. On an older kernel the check finds nothing. */
@@ -56,7 +59,7 @@ static void check_option(int fd, char *name, size_t length, char *value,
 		name, size > 2 ? text + strlen("e ") : strerror(EINVAL));
 }
 
-/* ---- mount helpers --------------------------------------------------------------------------- */
+/* ---- mount helpers -------------------------------------------------------------------------- */
 
 static bool has_helper(const char *fstype)
 {
@@ -128,4 +131,68 @@ void filesystem_validate_options(const struct filesystem_config *config, bool zi
 		check_own_options(config, fd, report);
 	if (fd >= 0)
 		close(fd);
+}
+
+/* ---- btrfs subvolumes ----------------------------------------------------------------------- */
+
+/* Only a mount shows whether a subvolume exists. So it is mounted read-only in a private mount
+   namespace, without log replay. */
+
+enum { LIMIT_MS = 5000 };
+
+struct attempt {
+	char device[CONFIG_PATH_SIZE];
+	char subvolume[CONFIG_PATH_SIZE];
+	bool in_use; /* the file system is mounted already */
+	int error;
+};
+
+static void mount_it(void *data)
+{
+	struct attempt *attempt = data;
+	char options[CONFIG_PATH_SIZE + 64];
+
+	snprintf(options, sizeof(options), "%ssubvol=%s",
+		 attempt->in_use ? "" : "rescue=nologreplay,", attempt->subvolume);
+	if (unshare(CLONE_NEWNS) == 0 && mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0 &&
+	    mount(attempt->device, "/", "btrfs", MS_RDONLY, options) != 0)
+		attempt->error = errno;
+}
+
+/* A DRBD device that nobody uses must not be opened: that could keep its peer from being promoted.
+ */
+static bool can_be_tried(struct attempt *attempt)
+{
+	struct stat found;
+
+	if (stat(attempt->device, &found) != 0 || !S_ISBLK(found.st_mode))
+		return false;
+	attempt->in_use = filesystem_in_use(found.st_rdev, "btrfs");
+	return attempt->in_use || strncmp(attempt->device, "/dev/drbd", strlen("/dev/drbd")) != 0;
+}
+
+void filesystem_validate_subvolume(const struct filesystem_config *config,
+				   struct driver_report *report)
+{
+	struct attempt attempt = {.error = 0};
+	size_t length;
+	char *name;
+
+	if (strcmp(config->fstype, "btrfs") != 0 ||
+	    mnt_optstr_get_option(config->options, "subvol", &name, &length) != 0 || length == 0)
+		return;
+	snprintf(attempt.device, sizeof(attempt.device), "%s", config->device);
+	snprintf(attempt.subvolume, sizeof(attempt.subvolume), "%.*s", (int)length, name);
+	if (can_be_tried(&attempt) &&
+	    filesystem_child(&(struct filesystem_child){
+		    .work = mount_it,
+		    .data = &attempt,
+		    .size = sizeof(attempt),
+		    .limit_ms = LIMIT_MS,
+	    }) &&
+	    attempt.error == ENOENT)
+		driver_report(report, FINDING_ERROR,
+			      "%s has no subvolume '%s'; create it with `btrfs subvolume create`, "
+			      "or check 'options'",
+			      attempt.device, attempt.subvolume);
 }
