@@ -98,7 +98,7 @@ static void an_address_answers_or_not(void **state)
 	there("ip addr add 10.77.0.100/24 dev eth0; ip addr add fd77::100/64 dev eth0 nodad");
 	assert_int_equal(answers("10.77.0.100"), 1);
 	assert_int_equal(answers("fd77::100"), 1);
-	/* Such a host answers only those who tell their own address. */
+	/* Such a host replies only to requests that have a sender address. */
 	there("sysctl -qw net.ipv4.conf.eth0.arp_ignore=2");
 	assert_int_equal(answers("10.77.0.100"), 1);
 	there("ip link set eth0 down");
@@ -143,7 +143,7 @@ static void without_a_gateway_those_who_were_there_prove_it(void **state)
 	assert_int_equal(others(&neighbours), -1);
 	assert_int_equal(neighbours.count, 1);
 	assert_int_equal(others(&neighbours), 1);
-	/* The cable now leads to another machine. */
+	/* The cable now leads to another host. */
 	there("ip link set eth0 down; ip link set eth0 address 02:00:00:00:00:01; "
 	      "ip link set eth0 up; sleep 0.2");
 	assert_int_equal(others(&neighbours), 0);

@@ -126,7 +126,7 @@ static void assert_says(const char *words)
 		fail_msg("\"%s\" must have \"%s\"", context.text, words);
 }
 
-/* ---- a life --------------------------------------------------------------------------------- */
+/* ---- life cycle ----------------------------------------------------------------------------- */
 
 static void a_resource_is_started_watched_and_stopped(void **state)
 {
@@ -221,7 +221,7 @@ static void each_exit_code_has_its_meaning(void **state)
 	}
 }
 
-/* ---- what it says --------------------------------------------------------------------------- */
+/* ---- the agent's output --------------------------------------------------------------------- */
 
 static void reasons_become_the_words_of_the_operator(void **state)
 {
@@ -326,7 +326,7 @@ static void a_stop_lasts_until_the_resource_is_down(void **state)
 	assert_false(exists("up"));
 }
 
-/* Otherwise a node that lacks an agent would be reset after its first try. */
+/* Otherwise a node that lacks an agent would self-fence after its first attempt. */
 static void what_was_never_up_needs_no_agent_to_be_stopped(void **state)
 {
 	(void)state;

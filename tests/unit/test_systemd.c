@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for units against a systemd of paper, which is slow, hangs, restarts or forgets to
- * tell something. It is bus and manager in one, on a socket of the test. tests/init/test_systemd.py
- * has the real one.
+ * Tests the systemd driver against a fake systemd that is slow, hangs, restarts or drops signals.
+ * The fake is both bus and manager, on a socket of the test. tests/init/test_systemd.py uses the
+ * real systemd.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -32,7 +32,7 @@
 static char folder[] = "/tmp/zcsmgr-systemd-XXXXXX";
 static struct sockaddr_un address = {.sun_family = AF_UNIX};
 
-/* What the other thread tells of its unit, and how it behaves. */
+/* The state of the fake's unit, and how the fake behaves. */
 static _Atomic(const char *) active, sub;
 static atomic_uint restarts, slow_ms, calls, changes;
 static uint64_t started_ms; /* when the slow start is done; 0: there is none */
@@ -89,8 +89,8 @@ static int get_property(sd_bus_message *call)
 					  strcmp(name, "Result") == 0 ? "exit-code" : "running");
 }
 
-/* As the real bus does: only what a rule asks for. One without a path asks for the news of all
-   units, of which there can be many. */
+/* Like the real bus, sends only signals that match a rule. A rule without a path matches all units,
+   of which there can be many. */
 static bool follows;
 static atomic_bool follows_all;
 
@@ -120,7 +120,7 @@ static void end_job(sd_bus *bus, const char *result)
 				   7, JOB, "mail.service", result);
 }
 
-/* Its start takes a while, and there is much to tell at its begin. */
+/* The start takes a while, and begins with many signals. */
 static int start_slowly(sd_bus *bus, sd_bus_message *call)
 {
 	set_state("activating", "start");
@@ -300,7 +300,7 @@ static void a_part_that_begins_during_the_stop_is_stopped_too(void **state)
 	assert_int_equal(atomic_load(&part), PART_DOWN);
 }
 
-/* Each look is three calls, or many with parts, and systemd tells much of each change. */
+/* Each query is three calls, or many with parts, and systemd sends many signals for each change. */
 static void many_changes_at_once_are_one_reason_to_look(void **state)
 {
 	unsigned before = atomic_load(&calls);
@@ -374,7 +374,8 @@ static void each_state_is_judged_as_it_is_meant(void **state)
 
 static unsigned told;
 
-/* Systemd or the bus vanishes, the unit dies meanwhile, and that is told when it can be known. */
+/* systemd or the bus goes away, and the unit dies meanwhile. The monitor reports that as soon as it
+   can know. */
 static int die_unseen(struct driver_context *watch, enum verdict verdict, atomic_bool *trouble)
 {
 	switch (told++) {
@@ -382,7 +383,7 @@ static int die_unseen(struct driver_context *watch, enum verdict verdict, atomic
 		assert_int_equal(verdict, VERDICT_OK);
 		assert_string_equal(watch->text, "");
 		atomic_store(trouble, true);
-		set_state("activating", "auto-restart"); /* so that it looks */
+		set_state("activating", "auto-restart"); /* triggers a query */
 		return 0;
 	case 1:
 		assert_int_equal(verdict, VERDICT_OK);

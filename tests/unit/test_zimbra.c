@@ -290,7 +290,7 @@ static void a_bad_answer_is_known_at_its_first_wrong_byte(void **state)
 	}
 }
 
-/* ---- on what it refuses to run --------------------------------------------------------------- */
+/* ---- on what it refuses to run -------------------------------------------------------------- */
 
 /* All findings of a validation, as lines of "error: TEXT". */
 static char findings[4096];
@@ -343,7 +343,7 @@ static void add_address(int family, const char *ip)
 	assert_int_equal(inet_pton(family, ip, resource->address.bytes), 1);
 }
 
-/* Makes a suite on a mounted file system, with an address. */
+/* Creates a Zimbra installation on a mounted file system, with a VIP. */
 static int make_suite(void **state)
 {
 	(void)state;
@@ -421,7 +421,7 @@ static void a_foreign_server_on_the_suites_ports_is_an_error(void **state)
 	char words[128];
 
 	(void)state;
-	validate(); /* where the suite runs, the ports are its own */
+	validate(); /* where Zimbra runs, the ports are its own */
 	assert_no_error();
 	assert_int_equal(umount(path_of("suite")), 0);
 	validate();

@@ -286,7 +286,7 @@ static void a_server_at_the_clients_port_must_stay_there(void **state)
 	assert_int_equal(failing(imap, PLENTY_MS), 0);
 }
 
-/* This happens when the suite's settings are changed. A dead proxy would refuse all ports. */
+/* This happens when Zimbra's settings are changed. A dead proxy would refuse all ports. */
 static void a_port_that_a_running_proxy_refuses_is_no_longer_expected(void **state)
 {
 	struct little_server *proxy = open_at(&imap_server, "127.0.0.1", 143);
@@ -321,7 +321,7 @@ static void a_port_that_a_running_proxy_refuses_is_no_longer_expected(void **sta
 	assert_int_equal(failing(imap, PLENTY_MS), 0); /* it stays so */
 }
 
-/* ---- the service's addresses ---------------------------------------------------------------- */
+/* ---- the VIPs ------------------------------------------------------------------------------- */
 
 static void the_services_address_is_asked_from_itself(void **state)
 {
@@ -654,7 +654,7 @@ static int tear_down(void **state)
 	return 0;
 }
 
-/* Each test begins without a memory of the suite. */
+/* Each test begins without state from earlier checks. */
 static int forget_suite(void **state)
 {
 	configure(all, 0);

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which processes belong to the suite, which ones are signalled, and which pid files are stale.
-   Needs root. The tests are process 1 of a namespace: what they start looks as if its parent had
-   ended, as a server does. */
+/*
+ * Which processes belong to Zimbra, which ones are signalled, and which pid files are stale. Needs
+ * root. The tests are process 1 of a namespace: what they start looks as if its parent had ended,
+ * as a server does.
+ */
 #include <fcntl.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -84,7 +86,7 @@ static void pid_and_lock_files_are_removed_and_nothing_else(void **state)
 	assert_int_equal(zimbra_pid_files_remove_stale(&context), 0);
 }
 
-/* Root removes the files, and the suite's user can create symbolic links in these directories. */
+/* Root removes the files, and the Zimbra user can create symbolic links in these directories. */
 static void symbolic_links_are_not_followed(void **state)
 {
 	char target[256];
@@ -301,7 +303,7 @@ static void a_process_with_an_open_file_there_belongs_to_it(void **state)
 	end(pid);
 }
 
-/* A shell of the suite's user that was opened on this node before the file system was mounted. */
+/* A shell of the Zimbra user that was opened on this node before the file system was mounted. */
 static void a_process_below_the_mount_point_does_not_belong_to_it(void **state)
 {
 	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite/log"});

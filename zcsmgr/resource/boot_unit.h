@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the host starts at boot. Looks at the links that init systems use, because systemctl is not
-   available everywhere. */
+/* Finds units that are enabled at boot. Reads the links of the init system, because systemctl is
+   not available everywhere. */
 #ifndef ZCSMGR_BOOT_UNIT_H
 #define ZCSMGR_BOOT_UNIT_H
 
@@ -9,8 +9,8 @@
 
 /*
  * Whether systemd or SysV init starts a unit at boot. unit is a pattern for glob(), such as
- * "drbd.service", whose script of SysV init is "drbd". Writes what disables it: "systemctl disable
- * 'drbd.service'"; "" if it is not enabled.
+ * "drbd.service", whose SysV init script is "drbd". Writes the command that disables it: "systemctl
+ * disable 'drbd.service'"; "" if it is not enabled.
  */
 bool boot_unit_find(const char *unit, char *cure, size_t size);
 

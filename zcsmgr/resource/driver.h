@@ -25,20 +25,20 @@ struct driver_context {
 	const char *node;     /* this node's name */
 	uint64_t deadline_ms; /* CLOCK_MONOTONIC; then the child is killed. watch() has none */
 	int peer_fenced;      /* start: the other nodes are known to be powered off */
-	const int *minor;     /* start, stop: as the watch reported it last; NULL: not known */
+	const int *minor;     /* start, stop: as the monitor last reported it; NULL: not known */
 	/*
-	 * discard: the generation that the copy must have. start: the same if it must be forced,
-	 * else 0. examine: only files written since then count, in seconds of this node's clock; 0
-	 * if that is not known.
+	 * discard: the generation that the replica must have. start: the same if promotion must be
+	 * forced, otherwise 0. examine: only files written after this time count, in seconds of
+	 * this node's clock; 0 if unknown.
 	 */
 	uint64_t number;
-	const char *directory; /* examine: where to put a file that stays */
+	const char *directory; /* examine: where to save a persistent file */
 	/*
 	 * The cgroup for processes that outlive the operation. All others are killed when the
 	 * operation ends. NULL: there are no cgroups, and processes are killed only at a deadline.
 	 */
 	const char *payload_cgroup;
-	char text[256]; /* the result for the operator: what happened, why, what helps */
+	char text[256]; /* the result for the administrator: what happened, why, and the fix */
 
 	/*
 	 * For watch(): reports to the daemon. Both return -1 when the daemon is gone; then the
@@ -57,11 +57,11 @@ struct driver_context {
 enum finding { FINDING_OK, FINDING_WARNING, FINDING_ERROR };
 
 struct driver_report {
-	/* Called for every finding. text says what was checked, what is wrong, and what helps. */
+	/* Called for every finding. text says what was checked, what is wrong, and the fix. */
 	void (*add)(struct driver_report *report, enum finding finding, const char *text);
 };
 
-/* Sets context->text, or appends to it after a semicolon. What does not fit is cut. */
+/* Sets context->text, or appends to it after a semicolon. Text that does not fit is truncated. */
 void driver_say(struct driver_context *context, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 void driver_say_more(struct driver_context *context, const char *format, ...)
@@ -73,28 +73,28 @@ void driver_report(struct driver_report *report, enum finding finding, const cha
 
 struct resource_driver {
 	enum outcome (*probe)(struct driver_context *context);
-	/* Both succeed, too, if the resource is up or down already. */
+	/* Both are idempotent: they succeed if the resource is already up or down. */
 	enum outcome (*start)(struct driver_context *context);
 	enum outcome (*stop)(struct driver_context *context);
-	/* Only for tests: checks once whether a resource that should be up is. */
+	/* Only for tests: checks once that a started resource is still up. */
 	enum verdict (*monitor)(struct driver_context *context);
 	/* Runs until it is killed. Reports a verdict at once when something happens, and otherwise
 	   VERDICT_OK at least every driver_sign_of_life_ms() + monitor_timeout_ms. */
 	void (*watch)(struct driver_context *context);
 	/*
-	 * Before a start (leftovers.h): does any of it run already? OUTCOME_UP or OUTCOME_DOWN;
-	 * OUTCOME_FAILED if that is not known. OUTCOME_PARTIAL: unclear, but that is normal for a
-	 * resource that is down, so the start goes on even if the stop fails. NULL: a running one
-	 * is as good as a new one.
+	 * Before a start (leftovers.h): is any part of the resource already running? Returns
+	 * OUTCOME_UP, OUTCOME_DOWN, or OUTCOME_FAILED if unknown. OUTCOME_PARTIAL: unclear, which
+	 * is normal for a stopped resource, so the start goes ahead even if the stop fails. NULL: a
+	 * resource that is already running can be used as it is.
 	 */
 	enum outcome (*find_leftover)(struct driver_context *context);
 	/* On a standby; runs until the daemon is gone, without forks or periodic wake-ups. Reports
 	   a line at first and after changes: what runs and how to stop it, or "". May be NULL. */
 	void (*watch_leftover)(struct driver_context *context);
-	/* Looks for another machine that uses the resource. NULL if none can. */
+	/* Detects another host that uses the resource. NULL if that cannot happen. */
 	enum outcome (*detect)(struct driver_context *context);
-	/* The orders of operation.h, which may run beside any other operation on the resource. NULL
-	   if the resource is no replicated disk. */
+	/* The replica operations of operation.h, which may run concurrently with any other
+	   operation on the resource. NULL unless the resource is a replicated disk. */
 	enum outcome (*outdate)(struct driver_context *context);
 	enum outcome (*resume)(struct driver_context *context);
 	enum outcome (*discard)(struct driver_context *context);
@@ -114,7 +114,8 @@ void driver_validate(struct driver_context *context, struct driver_report *repor
    started. */
 extern const char *driver_run_directory;
 
-/* The device of what a mount on that directory hides; 0: nothing is mounted there. */
+/* Returns the device of the file system that a mount on the directory hides, or 0 if nothing is
+   mounted there. */
 dev_t driver_hidden_by_mount(const char *directory);
 
 static inline void driver_sleep_ms(uint64_t duration_ms)
@@ -125,8 +126,8 @@ static inline void driver_sleep_ms(uint64_t duration_ms)
 	nanosleep(&duration, NULL);
 }
 
-/* How long a watch may be silent if it has nothing to report: monitor_interval_ms, but at least 10
-   s. */
+/* How long a monitor may be silent if it has nothing to report: monitor_interval_ms, but at least
+   10 s. */
 static inline uint32_t driver_sign_of_life_ms(const struct resource_config *resource)
 {
 	const uint32_t least_ms = 10 * 1000;

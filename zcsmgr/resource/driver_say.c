@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What drivers say to people: the text of a result, and the findings of `check`. */
+/* Formats the messages of drivers: the text of a result, and the findings of `check`. */
 #include <stdarg.h>
 #include <stdio.h>
 

@@ -99,7 +99,7 @@ static bool stop_one(struct driver_context *context, const struct resource_confi
 	return false;
 }
 
-/* The resource that is to be started, and all above it. */
+/* Stops leftovers of the resource that is about to start, and of all resources above it. */
 static bool stop_all(struct driver_context *context, char stopped[NAMES_SIZE])
 {
 	const struct service_config *service = context->service;
@@ -114,7 +114,7 @@ static bool stop_all(struct driver_context *context, char stopped[NAMES_SIZE])
 	return true;
 }
 
-/* ---- when ----------------------------------------------------------------------------------- */
+/* ---- when to stop them ---------------------------------------------------------------------- */
 
 static bool is_storage(const struct resource_config *resource)
 {
@@ -131,7 +131,7 @@ static const struct resource_config *next_below(const struct service_config *ser
 	return NULL;
 }
 
-/* Whatever runs above a mount that is not there uses the directory below the mount point. */
+/* If a mount is missing, the resources above it use the directory under the mount point. */
 static bool is_missing_mount(const struct driver_context *context)
 {
 	const struct resource_config *resource = context->resource;

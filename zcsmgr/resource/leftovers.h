@@ -17,8 +17,8 @@
 
 #include "driver.h"
 
-/* The driver's start(), after the stop of leftovers, which may take half of the time. Fails if a
-   leftover cannot be stopped. */
+/* Stops leftovers, in at most half of the available time, then calls the driver's start(). Fails if
+   a leftover cannot be stopped. */
 enum outcome leftovers_stop_and_start(struct driver_context *context);
 
 /* For the daemon: no operation of the service is under way, so its stack is no longer new. */

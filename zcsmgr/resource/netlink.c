@@ -34,7 +34,7 @@ static int converse(const struct mnl_socket *kernel, const struct nlmsghdr *requ
 	return rc == MNL_CB_STOP ? 0 : -errno;
 }
 
-/* Every question has a socket of its own, so it cannot read what is left of an earlier answer. */
+/* Each request has its own socket, so it cannot read the remainder of an earlier reply. */
 int netlink_ask(int protocol, union netlink_request *request, mnl_cb_t see, void *data)
 {
 	struct mnl_socket *kernel = mnl_socket_open2(protocol, SOCK_CLOEXEC);
@@ -78,7 +78,7 @@ void netlink_drain(int reports)
 {
 	char thrown_away[16384];
 
-	/* ENOBUFS says that the kernel had to drop reports. They would have been discarded here
+	/* ENOBUFS means that the kernel dropped notifications. They would have been discarded here
 	   anyway. */
 	while (recv(reports, thrown_away, sizeof(thrown_away), MSG_TRUNC) >= 0 ||
 	       errno == ENOBUFS || errno == EINTR)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asks the kernel one question by netlink(7) and reads the whole answer, or waits for what it
-   reports by itself. */
+/* Sends a netlink(7) request and reads the whole reply, or subscribes to the kernel's
+   notifications. */
 #ifndef ZCSMGR_NETLINK_H
 #define ZCSMGR_NETLINK_H
 
@@ -26,11 +26,11 @@ int netlink_ask(int protocol, union netlink_request *request, mnl_cb_t see, void
    family's header, which comes before the attributes. */
 const void *netlink_find(const struct nlmsghdr *message, size_t header, uint16_t type, size_t size);
 
-/* Returns a descriptor that becomes readable when the kernel reports something to one of these
-   groups, which are bits; or -1 with errno. */
+/* Returns a descriptor that becomes readable when the kernel notifies one of these groups (a bit
+   mask), or -1 with errno. */
 int netlink_subscribe(int protocol, uint32_t groups);
 
-/* Discards all reports: the caller looks at the present state anyway. */
+/* Discards all pending notifications: the caller reads the current state anyway. */
 void netlink_drain(int reports);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for the service's IP address: it adds the address to an interface if no other machine
- * uses it, announces it to the neighbours, and removes it. address_watch.c watches it while it is
- * up.
+ * The driver for a virtual IP (VIP). Start runs duplicate address detection, adds the VIP to an
+ * interface, and announces it by gratuitous ARP (IPv6: an unsolicited neighbour advertisement).
+ * Stop removes it. address_watch.c monitors the VIP while it is up.
  */
 #include "address.h"
 
@@ -16,16 +16,16 @@
 #include "clocks.h"
 
 /*
- * RFC 5227 waits up to six seconds for an answer from another owner, because a sleeping machine may
- * be one. Here the other owner would be a server, which answers within a millisecond, and mail is
- * down while we wait. address_watch() keeps asking, so a later answer is noticed, too.
+ * RFC 5227 probes for up to six seconds, because the other owner may be a sleeping host. Here it
+ * would be a server, which replies within a millisecond, and every wait adds to the downtime.
+ * address_watch() keeps probing, so a late reply is detected too.
  */
 enum {
 	ASK_MS = 100,
 	ASK_AT_START_MS = 10,
-	CARRIER_WAIT_MS = 5000, /* an interface that has just been switched on has no carrier yet */
+	CARRIER_WAIT_MS = 5000, /* an interface that has just come up has no carrier yet */
 	POLL_MS = 50,
-	ADDS = 3, /* how often a start adds an address that is removed at once */
+	ADDS = 3, /* attempts, if another program removes the VIP immediately */
 };
 
 static enum outcome fail(struct driver_context *context, const char *what, const char *why)
@@ -152,8 +152,8 @@ static enum outcome ask_others(struct driver_context *context, struct address_cl
 	return OUTCOME_FOREIGN;
 }
 
-/* Waits for a carrier, since somebody may be switching the interface off and on at this moment. The
-   interface may still have none when this succeeds. */
+/* Waits for a carrier, because the interface may be restarting right now. OUTCOME_OK does not mean
+   that it has one. */
 static enum outcome wait_for_carrier(struct driver_context *context,
 				     struct address_interface *interface)
 {
@@ -197,8 +197,8 @@ static enum outcome address_detect(struct driver_context *context)
 
 /* ---- stop ----------------------------------------------------------------------------------- */
 
-/* Removes the address from every interface that has it, not only from the configured one: this host
-   has no other use for it. */
+/* Removes the VIP from every interface, not only from the configured one: this node has no other
+   use for the address. */
 static enum outcome address_stop(struct driver_context *context)
 {
 	const struct address_config *config = &context->resource->address;
@@ -277,7 +277,7 @@ static enum outcome add(struct driver_context *context, struct address_claim *cl
 		       : OUTCOME_OK;
 }
 
-/* Tells the neighbours once. address_watch() repeats it. */
+/* Adds the routes and sends the first gratuitous ARP. address_watch() repeats both. */
 static enum outcome announce(struct driver_context *context, struct address_claim *claim)
 {
 	int rc;

@@ -6,8 +6,8 @@
 #include "address_netlink.h"
 #include "driver.h"
 
-/* Checks an address that should be up. Fills in context->text and the interface (index 0 if it does
-   not exist). */
+/* Checks a VIP that should be up. Fills in context->text and the interface (index 0 if it does not
+   exist). */
 enum verdict address_look(struct driver_context *context, struct address_interface *interface);
 
 /* Sets context->text to the reason why the interface cannot be reached, or to "" if it can. A

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Builds and parses ARP frames. address_claim.c and address_probe.c send them. */
 #include <arpa/inet.h>
 #include <string.h>
 

@@ -14,7 +14,7 @@ enum {
 	ADDRESS_MARKS = 7,
 };
 
-/* What stands in every frame that claims an address: a number of 2 or 4 bytes. */
+/* A field that a frame must have to pass the socket filter: offset, size (2 or 4 bytes), value. */
 struct address_mark {
 	uint8_t at, size;
 	uint32_t value;
@@ -22,20 +22,20 @@ struct address_mark {
 
 /* ---- ARP ------------------------------------------------------------------------------------ */
 
-/* Asks who has the address. source is this host's own address, or NULL: an owner answers then, too,
-   and no neighbour changes its ARP table. */
+/* Builds a who-has request. source is this node's own address. NULL makes it an ARP probe: an owner
+   still replies, and no neighbour changes its ARP table. */
 void address_arp_request(uint8_t frame[ADDRESS_ARP_SIZE], const uint8_t mac[6],
 			 const uint8_t *source, const uint8_t ip[4]);
 
 /*
- * Announces to all neighbours that ip is at mac. Some equipment understands only the reply, some
- * only a request whose source is ip itself, so send both. The reply names the sender as its own
- * target, because Linux otherwise ignores it within a second of the entry's last change.
+ * Builds a gratuitous ARP reply: ip is at mac. Some equipment understands only the reply, some only
+ * a request whose source is ip itself, so send both. The reply names the sender as its own target,
+ * because Linux otherwise ignores it within a second of the entry's last change.
  */
 void address_arp_reply(uint8_t frame[ADDRESS_ARP_SIZE], const uint8_t mac[6], const uint8_t ip[4]);
 
-/* Tells what marks a frame whose sender says that it has the address. Returns the number of marks.
-   A probe claims nothing: other nodes of the service send probes while they wait to take over. */
+/* Fills in the marks of a frame whose sender claims the address, and returns their number. A probe
+   is not a claim: standbys send probes while they wait to take over. */
 unsigned address_arp_marks(struct address_mark marks[ADDRESS_MARKS], const uint8_t ip[4]);
 
 /* Whether a frame with these marks is a claim; mac is then the sender's. */
@@ -44,23 +44,23 @@ bool address_arp_claims(const uint8_t *frame, uint8_t mac[6]);
 /* The marks of any reply. Returns their number. */
 unsigned address_arp_answer_marks(struct address_mark marks[ADDRESS_MARKS]);
 
-/* Reads who has sent a frame with these marks. False: the frame is too short. */
+/* Reads the sender of a frame with these marks. Returns false if the frame is too short. */
 bool address_arp_answer(const uint8_t *frame, size_t size, uint8_t ip[4], uint8_t mac[6]);
 
 /* ---- neighbour discovery -------------------------------------------------------------------- */
 
 /*
- * Asks who has the address. Returns the frame's size.
+ * Builds a neighbour solicitation. Returns the frame's size.
  *
  * source is this host's link-local address. With it, an owner answers, and another node of the
- * service that is just adding the address is not disturbed. Without it (NULL), the question looks
- * like that node's own duplicate address detection, and its start fails.
+ * service that is just adding the address is not disturbed. Without it (NULL), the solicitation
+ * looks like that node's own duplicate address detection, and its start fails.
  */
 size_t address_ndisc_probe(uint8_t frame[ADDRESS_NDISC_SIZE], const uint8_t mac[6],
 			   const uint8_t source[16], const uint8_t ip[16]);
 
-/* Announces to all nodes that ip is at mac, and overrides what they know. Returns the frame's
-   size. */
+/* Builds an unsolicited neighbour advertisement with the override flag: ip is at mac. Returns the
+   frame's size. */
 size_t address_ndisc_announce(uint8_t frame[ADDRESS_NDISC_SIZE], const uint8_t mac[6],
 			      const uint8_t ip[16]);
 

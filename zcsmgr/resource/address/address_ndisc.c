@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Builds and parses IPv6 neighbour discovery frames, as address_arp.c does for IPv4. */
 #include <stdbool.h>
 #include <string.h>
 

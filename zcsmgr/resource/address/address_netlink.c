@@ -79,8 +79,8 @@ struct search {
 	const uint8_t *mac;
 };
 
-/* Calls see() for all addresses of a family, or for all links. Starts again with the given search
-   if something changes meanwhile. */
+/* Runs the callback for all addresses of a family, or for all links. Restarts the search if a
+   change interrupts the dump. */
 static int search_all(uint16_t type, int family, mnl_cb_t see, struct search *search)
 {
 	const struct search begin = *search;
@@ -290,7 +290,7 @@ int address_netlink_delete(const struct address_config *config, const struct add
 
 	begin_address(&request, RTM_DELADDR, 0, config, place->index, place->prefix_length);
 	rc = netlink_ask(NETLINK_ROUTE, &request, NULL, NULL);
-	/* ENXIO: IPv6 has been switched off on the interface. */
+	/* ENXIO: IPv6 has been disabled on the interface. */
 	return rc == -EADDRNOTAVAIL || rc == -ENODEV || rc == -ENXIO ? 0 : rc;
 }
 

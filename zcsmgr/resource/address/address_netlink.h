@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asks and changes the kernel's interfaces, addresses and routes by netlink(7). Functions that
+/* Reads and changes the kernel's interfaces, addresses and routes by netlink(7). Functions that
    return int return a negative error number if they fail. */
 #ifndef ZCSMGR_ADDRESS_NETLINK_H
 #define ZCSMGR_ADDRESS_NETLINK_H
@@ -16,9 +16,9 @@ enum {
 
 struct address_interface {
 	int index;
-	bool up;       /* switched on by the administrator */
-	bool carrier;  /* the cable is plugged in, and its other end is alive */
-	bool ethernet; /* it has neighbours, which can be asked and told */
+	bool up;       /* administratively up */
+	bool carrier;  /* the link is up */
+	bool ethernet; /* it supports ARP and neighbour discovery */
 	uint8_t mac[ADDRESS_MAC_SIZE];
 };
 
@@ -27,9 +27,9 @@ struct address_place {
 	int index;
 	char interface[CONFIG_NAME_SIZE];
 	unsigned prefix_length;
-	bool duplicate; /* IPv6: another machine has it too, so the kernel does not use it */
+	bool duplicate; /* IPv6: another host has it too, so the kernel does not use it */
 	bool tentative; /* IPv6: the kernel's duplicate address detection has not ended yet */
-	bool ours;	/* as address_netlink_add() adds it */
+	bool ours;	/* it looks as if address_netlink_add() added it */
 };
 
 /* Returns 1 and fills in the interface, or returns 0 if there is none of that name. */

@@ -50,7 +50,7 @@ struct address_network *address_network_new(const struct config *config);
    thread. Returns 0, or -1 with errno. */
 int address_network_find(struct address_network *network);
 
-/* Returns no address if the text is none, or NULL. */
+/* Returns the all-zero address if text is NULL or not an IP address. */
 struct address_ip address_ip_parse(const char *text);
 /* Returns text. */
 const char *address_ip_text(const struct address_ip *ip, char text[ADDRESS_TEXT_SIZE]);

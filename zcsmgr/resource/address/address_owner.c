@@ -25,9 +25,7 @@ static const char *node_of(const struct driver_context *context, const struct ho
 	return NULL;
 }
 
-/*
- * Asks by ARP even if the service has an IPv6 address, because only the hardware address matters.
- */
+/* Uses ARP even for an IPv6 VIP, because only the MAC address matters. */
 static bool is_at(const struct address_interface *interface, const void *ip,
 		  const uint8_t mac[ADDRESS_MAC_SIZE])
 {

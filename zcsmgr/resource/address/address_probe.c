@@ -16,7 +16,7 @@
 
 enum {
 	FRAME_SIZE = 128,  /* the rest of a frame is of no interest */
-	SKIP_FRAMES = 512, /* more than a socket holds: a flood must not keep the caller */
+	SKIP_FRAMES = 512, /* more than a socket holds: a flood must not stall the caller */
 	REQUESTS = 3,
 	REQUEST_MS = 333,
 };
@@ -41,7 +41,8 @@ static void close_socket(struct address_probe_socket *packets)
 	errno = error;
 }
 
-/* Only answers pass the filter: a request from the gateway does not show that it hears us. */
+/* Only replies pass the filter: a request from the gateway does not prove that the gateway receives
+   our frames. */
 static int open_socket(struct address_probe_socket *packets, int family)
 {
 	const struct sockaddr_ll name = {.sll_family = AF_PACKET,

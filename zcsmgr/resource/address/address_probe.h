@@ -10,7 +10,7 @@
 #include "address_network.h"
 
 /* A packet socket for IPv4 and one for IPv6, each opened with its first request. They are bound to
-   no interface, and so outlast one that is created anew. All zero at first. */
+   no interface, so they survive when the interface is recreated. All zero at first. */
 struct address_probe {
 	struct address_probe_socket {
 		bool open;
@@ -34,7 +34,7 @@ bool address_probe_receive(struct address_probe *probe, const struct address_net
 
 void address_probe_close(struct address_probe *probe);
 
-/* Asks three times and waits up to a second. Returns 1 and the answer, 0 if there is none, or -1
+/* Sends three requests and waits up to a second. Returns 1 and the reply, 0 if there is none, or -1
    with errno. */
 int address_probe_wait(const struct address_network *network, const struct address_ip *ip,
 		       struct address_answer *answer);

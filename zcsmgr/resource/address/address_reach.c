@@ -23,11 +23,11 @@ struct link {
 	const struct address_config *config;
 	struct address_interface interface;
 	uint8_t own[16];
-	const uint8_t *source; /* of questions by ARP; may be NULL */
+	const uint8_t *source; /* sender address of ARP requests; may be NULL */
 };
 
-/* If this node has the service's address, it asks from there: a virtual switch may let pass only
-   the addresses that it knows. */
+/* If this node has the VIP, requests are sent from the VIP: a virtual switch may forward only the
+   addresses that it knows. */
 static bool open_link(struct link *link, const struct address_config *config)
 {
 	struct address_place places[ADDRESS_PLACES];
@@ -62,9 +62,9 @@ int address_reach_answers(const struct address_config *config)
 	return open_link(&link, config) ? ask(&link, config->family, config->bytes) : -1;
 }
 
-/* ---- others ---------------------------------------------------------------------------------- */
+/* ---- the gateway and other neighbours ------------------------------------------------------- */
 
-/* Sends a question to all machines of the network. */
+/* Pings all hosts on the link (ff02::1). Returns the socket, or -1. */
 static int send_echo(const struct link *link)
 {
 	const char *interface = link->config->interface;
@@ -73,7 +73,7 @@ static int send_echo(const struct link *link)
 					 .sin6_addr = {{{0xff, 0x02, [15] = 1}}},
 					 .sin6_scope_id = (uint32_t)link->interface.index};
 	const int no = 0;	    /* this host does not answer itself */
-	struct icmp6_filter filter; /* its bits are what is kept out */
+	struct icmp6_filter filter; /* a set bit blocks that type */
 	int fd = socket(AF_INET6, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_ICMPV6);
 
 	if (fd < 0)
@@ -121,7 +121,7 @@ static int reach_neighbours(const struct link *link, struct address_neighbours *
 	for (unsigned i = 0; i < neighbours->count && !reached; i++)
 		reached = ask(link, AF_INET6, neighbours->of[i]) == 1;
 	if (neighbours->count > 0 && !reached)
-		return 0; /* that others may answer now proves nothing */
+		return 0; /* a reply from new neighbours would prove nothing */
 	if (neighbours->count == 0 || monotonic_ms() >= neighbours->found_ms + FIND_AGAIN_MS)
 		find_neighbours(link, neighbours);
 	return reached ? 1 : -1;

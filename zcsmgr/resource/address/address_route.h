@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds, adds and removes IPv4 routes in the host's main table. Ours have a metric by which they
-   are known. Functions return 0, or a negative error number. */
+/* Finds, adds and removes IPv4 routes in the main table. Our routes are identified by their metric.
+   Functions return 0, or a negative error number. */
 #ifndef ZCSMGR_ADDRESS_ROUTE_H
 #define ZCSMGR_ADDRESS_ROUTE_H
 
@@ -12,10 +12,10 @@ enum { ADDRESS_HOPS = 8 };
 struct address_route {
 	uint8_t destination[4];
 	uint8_t prefix_length;
-	const uint8_t *source; /* 4 bytes; NULL: connections get no address from the route */
-	bool is_network;       /* the interface's own: each address there has a route to it */
-	uint32_t metric;       /* of the one that was found */
-	/* Where it leads to. Unused bytes are zero, so that two routes can be compared with
+	const uint8_t *source; /* preferred source, 4 bytes; NULL: none */
+	bool is_network;       /* a subnet route, of which each address has its own */
+	uint32_t metric;       /* of the route that was found */
+	/* The next hops. Unused bytes are zero, so that two routes can be compared with
 	   memcmp(). */
 	unsigned count; /* of hops, also of those that do not fit; 0: there is no such route */
 	struct address_hop {
@@ -27,10 +27,10 @@ struct address_route {
 };
 
 /* Fills in the hops of our route with this destination and source. If source is NULL, those of the
-   route with the best metric, whosever it is. */
+   route with the best metric, whoever added it. */
 int address_route_find(struct address_route *route);
 
-/* The hops must fit. */
+/* route->count must not exceed ADDRESS_HOPS. */
 int address_route_add(const struct address_route *route);
 int address_route_delete(const struct address_route *route);
 

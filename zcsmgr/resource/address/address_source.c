@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The default route belongs to the host's network configuration and is not changed. Instead, two
- * routes, each for half of all addresses, lead to the same gateways and name the service's address
- * as source. They are more specific, so the kernel prefers them. It removes them together with the
- * address, so they need no cleaning up, even after a crash.
+ * routes, 0.0.0.0/1 and 128.0.0.0/1, lead to the same gateways and name the VIP as source. They are
+ * more specific, so the kernel prefers them. It removes them together with the address, so they
+ * need no cleaning up, even after a crash.
  */
 #include "address_source.h"
 
@@ -48,7 +48,7 @@ static int follow(const struct address_config *config, const struct address_rout
 		memcpy(ours.hops, through->hops, sizeof(ours.hops));
 		rc = address_route_add(&ours);
 	}
-	/* If two services want to be the source, the first one is. */
+	/* If two services set `source`, the first one wins. */
 	return rc == -EEXIST || rc == -ESRCH ? 0 : rc;
 }
 

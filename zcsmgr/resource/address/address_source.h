@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Makes the service's address the source of connections to the outside, so that mail leaves from
-   the address that SPF and PTR records name, whichever node sends it. */
+/* Makes the VIP the source of outgoing connections, so that mail leaves from the address that SPF
+   and PTR records name, whichever node sends it. */
 #ifndef ZCSMGR_ADDRESS_SOURCE_H
 #define ZCSMGR_ADDRESS_SOURCE_H
 
@@ -13,8 +13,8 @@
    Returns 0, or a negative error number. */
 int address_source_follow(const struct address_config *config, int index);
 
-/* Whether the default route leaves by that interface. If not, why tells it in words; if that cannot
-   be found out, too. */
+/* Whether the default route uses only that interface. If not, or if the routes cannot be read, why
+   gets the reason. */
 bool address_source_possible(int index, char *why, size_t size);
 
 #endif

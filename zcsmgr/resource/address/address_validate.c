@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `check` for an address: whether this host can serve it. */
+/* `check` for a VIP: whether this node can run it. */
 #include <net/if.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -81,7 +81,8 @@ static void check_network(const struct address_config *config, int index,
 			      config->ip, config->prefix_length, config->interface, length);
 }
 
-/* The kernel must ask it in the same way, so without an answer nobody beyond it is served. */
+/* The kernel resolves the gateway in the same way, so without a reply no client behind the gateway
+   is served. */
 static void check_gateway(const struct address_config *config, struct driver_report *report)
 {
 	if (address_reach_gateway(config) == 0)
@@ -103,8 +104,8 @@ static void check_source(const struct address_config *config, int index,
 			      why, config->ip);
 }
 
-/* Whether the service runs here: then another manager may have added the address, from which zcsmgr
-   takes over. */
+/* Whether the service runs on this node. If so, the VIP may have been added by another cluster
+   manager that zcsmgr is replacing. */
 static bool is_served_here(const struct driver_context *context)
 {
 	struct driver_context lowest = *context;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Watches an address that is up: notices within milliseconds when the address or its carrier is
- * lost, repeats the announcement to the neighbours, and defends the address if another machine
- * claims it.
+ * Monitors a VIP that is up: detects the loss of the address or the carrier within milliseconds,
+ * repeats the gratuitous ARP, and defends the VIP if another host claims it.
  */
 #include <errno.h>
 #include <linux/rtnetlink.h>
@@ -21,14 +20,14 @@
 
 enum {
 	REFRESH_MS = 60000,
-	/* A machine that was given the address by hand does not announce it, but answers when
-	   asked. */
+	/* A host on which the address was added manually does not announce it, but replies to a
+	   probe. */
 	ASK_MS = 5000,
 	CLAIM_SHOWN_MS = 3 * ASK_MS,
-	DEFENCE_GAP_MS = 1000, /* two machines that defend it must not flood the network */
+	DEFENCE_GAP_MS = 1000, /* two hosts that defend it must not flood the network */
 };
 
-/* Announcements after a takeover. One alone may be lost, or be ignored because the neighbour's
+/* Announcements after a failover. One alone may be lost, or be ignored because the neighbour's
    entry has just changed. */
 static const uint32_t burst_ms[] = {0, 200, 500, 1200, 2500, 5000};
 
@@ -37,15 +36,15 @@ struct watch {
 	struct address_claim claim; /* fd -1: not open */
 	enum verdict verdict;
 	bool usable;	  /* the address exists, and its interface has a carrier */
-	uint64_t look_ms; /* when to look even if nothing has changed */
+	uint64_t look_ms; /* when to check even if nothing has changed */
 	uint64_t burst_begun_ms;
 	unsigned announced;   /* number of announcements since the burst began */
 	uint64_t announce_ms; /* when to announce the address again */
-	uint64_t ask_ms;      /* when to ask for another owner again */
+	uint64_t ask_ms;      /* when to probe for a duplicate address again */
 	uint64_t defended_ms;
-	uint64_t claimed_ms; /* when another machine last claimed the address; 0: never */
+	uint64_t claimed_ms; /* when another host last claimed the address; 0: never */
 	uint8_t claimant[ADDRESS_MAC_SIZE];
-	const char *claimant_name; /* NULL: it is none of the service's nodes */
+	const char *claimant_name; /* NULL: not a node of this service */
 };
 
 static void begin_burst(struct watch *watch)
@@ -91,7 +90,7 @@ static void follow_interface(struct watch *watch, const struct address_interface
 	begin_burst(watch);
 }
 
-/* The service goes on, but some of its clients may reach the other machine. */
+/* The service keeps running, but some clients may reach the other host. */
 static void say_claim(struct watch *watch)
 {
 	const struct address_config *config = &watch->context->resource->address;
@@ -112,8 +111,7 @@ static void say_claim(struct watch *watch)
 			   card, config->interface, config->ip);
 }
 
-/* Looks at the address. Tells the daemon what has changed, and in any case if a sign of life is
-   due. */
+/* Checks the VIP. Reports to the daemon if the state has changed or a sign of life is due. */
 static int look(struct watch *watch, bool sign_of_life)
 {
 	struct address_interface interface;
@@ -145,7 +143,7 @@ static void name_claimant(struct watch *watch, const uint8_t mac[ADDRESS_MAC_SIZ
 		watch->claimant_name = address_owner(watch->context, &watch->claim.interface, mac);
 }
 
-/* Corrects the neighbours' ARP tables after another machine has announced our address. */
+/* Corrects the neighbours' ARP tables after another host has announced our address. */
 static int defend(struct watch *watch, const uint8_t mac[ADDRESS_MAC_SIZE])
 {
 	uint64_t now_ms = monotonic_ms();
@@ -178,7 +176,7 @@ static void ask(struct watch *watch)
 {
 	watch->ask_ms = monotonic_ms() + ASK_MS;
 	if (watch->claim.fd >= 0)
-		address_claim_ask(&watch->claim); /* if it fails, the next one may not */
+		address_claim_ask(&watch->claim); /* on failure, the next probe is the retry */
 }
 
 /* The default route may lead to another gateway now. Our own change of routes causes one more

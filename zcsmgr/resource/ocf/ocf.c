@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for OCF resource agents, the scripts that Pacemaker runs. What an agent says counts,
- * but for two things: a resource is stopped only when its agent's `monitor` says so, too, and when
- * nothing runs any more that its start has left.
+ * The driver for OCF resource agents, the scripts that Pacemaker runs. The agent's exit codes are
+ * trusted, except after `stop`: the resource counts as stopped only when `monitor` confirms it, and
+ * no process from its start is left.
  *
- * From the first `start` on there is a file until the resource is stopped. Without it the resource
- * has not been up since the boot, and nothing is needed to stop it: an agent that is missing on
- * this node, or refuses to do anything here, must not cost the node a reset.
+ * A marker file exists from the first `start` until the resource has stopped. Without the marker,
+ * the resource has not run since boot or its last stop, and there is nothing to stop. So an agent
+ * that is missing on this node, or refuses to run here, does not make the node self-fence.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -22,17 +22,17 @@
 #include "program.h"
 
 enum {
-	RESERVE_SHARE = 10, /* kept of an operation's time to kill what hangs and to report it, */
-	RESERVE_MS = 2000,  /* and at most so much */
-	ASK_AGAIN_MS = 500, /* whether it has stopped */
+	RESERVE_SHARE = 10, /* 1/10 of the time is reserved to kill a hung agent and report, */
+	RESERVE_MS = 2000,  /* but no more than this */
+	ASK_AGAIN_MS = 500, /* between monitor calls after a stop */
 	KILL_MS = 2000,
 	LOOK_MS = 20,
 };
 
-/* ---- its files and processes ---------------------------------------------------------------- */
+/* ---- marker file and cgroup ----------------------------------------------------------------- */
 
 struct place {
-	char started[CONFIG_PATH_SIZE]; /* the file */
+	char started[CONFIG_PATH_SIZE]; /* the marker file */
 	char cgroup[CGROUP_PATH_SIZE];	/* of its processes; "": there are no cgroups */
 };
 
@@ -72,7 +72,7 @@ static uint32_t left_ms(const struct driver_context *context)
 
 /* ---- monitor -------------------------------------------------------------------------------- */
 
-/* interval_ms: 0 if the resource may be down, which agents then take more lightly. */
+/* interval_ms is 0 for a probe: agents then do not treat a stopped resource as an error. */
 static int ask(struct driver_context *context, uint32_t timeout_ms, uint32_t interval_ms)
 {
 	const struct ocf_call call = {
@@ -101,7 +101,7 @@ static enum outcome probe(struct driver_context *context)
 		driver_say_more(context, "but processes from its start are still running");
 		return OUTCOME_PARTIAL;
 	}
-	/* What cannot run here does not. */
+	/* A resource that cannot run on this node is stopped. */
 	if (code == PROGRAM_NOT_FOUND || (code > OCF_FAILED && code <= OCF_NOT_RUNNING))
 		return OUTCOME_DOWN;
 	return OUTCOME_PARTIAL;
@@ -123,7 +123,8 @@ static enum verdict monitor(struct driver_context *context)
 
 	if (ocf_agent_is_up(code))
 		return VERDICT_OK;
-	/* Also if it says that nothing runs: some say so as soon as a part does not answer. */
+	/* OCF_NOT_RUNNING is not VERDICT_GONE: some agents return it as soon as one component does
+	   not respond. */
 	return code == PROGRAM_TIMEOUT ? VERDICT_TIMEOUT : VERDICT_FAILED;
 }
 
@@ -144,7 +145,7 @@ static void watch(struct driver_context *context)
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
-/* Whether by this exit code the agent did not even try. */
+/* Whether the exit code means that the agent did not attempt the action. */
 static bool has_refused(int code)
 {
 	return code == PROGRAM_NOT_FOUND ||
@@ -176,7 +177,7 @@ static enum outcome start(struct driver_context *context)
 
 /* ---- stop ----------------------------------------------------------------------------------- */
 
-/* An agent that says too early that all has stopped is asked until that is true. */
+/* `stop` may return too early, so `monitor` is repeated until it confirms the stop. */
 static bool has_stopped(struct driver_context *context)
 {
 	uint32_t timeout_ms;
@@ -196,7 +197,7 @@ static bool has_stopped(struct driver_context *context)
 	return false;
 }
 
-/* After a stop nothing of the resource may run on. */
+/* No process of the resource may survive a stop. */
 static bool kill_rest(struct driver_context *context, const char *cgroup)
 {
 	uint64_t end_ms = monotonic_ms() + KILL_MS;

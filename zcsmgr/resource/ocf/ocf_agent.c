@@ -20,10 +20,10 @@
 #include "text.h"
 
 enum {
-	OUTPUT_SIZE = 16384, /* what is longer is cut at its beginning */
+	OUTPUT_SIZE = 16384, /* of longer output, only the end is kept */
 	LOGGED_LINES = 20,
 	METADATA_MS = 8000,
-	KILL_MS = 1000, /* for what an agent has started to end after SIGKILL */
+	KILL_MS = 1000, /* for the agent's children to exit after SIGKILL */
 	LOOK_MS = 10,
 };
 
@@ -65,7 +65,8 @@ static int set_options(const struct ocf_config *ocf)
 	return 0;
 }
 
-/* Agents name files by the instance, and services may have resources of the same name. */
+/* Agents name their files after the instance, and two services may have resources with the same
+   name. */
 static int set_instance(const struct driver_context *context)
 {
 	const char *agent = context->resource->ocf.agent, *colon = strchr(agent, ':');
@@ -86,7 +87,7 @@ static int prepare(void *data)
 	const char *root = ocf_agent_root();
 	char kept[CONFIG_PATH_SIZE];
 
-	snprintf(kept, sizeof(kept), "%s", root); /* it may be a part of the environment */
+	snprintf(kept, sizeof(kept), "%s", root); /* clearenv() may invalidate root */
 	umask(022);
 	if (chdir("/") != 0 || clearenv() != 0)
 		return -1;
@@ -97,17 +98,17 @@ static int prepare(void *data)
 	       set("OCF_RA_VERSION_MINOR", "1") || set("OCF_EXIT_REASON_PREFIX", REASON) ||
 	       set_instance(setup->context) || set_options(ocf) ||
 	       set_number("OCF_CHECK_LEVEL", ocf->depth) ||
-	       /* What Pacemaker tells besides, and many agents read. */
+	       /* Pacemaker also sets these, and many agents read them. */
 	       set("OCF_RESKEY_CRM_meta_name", setup->call->action) ||
 	       set("OCF_RESKEY_CRM_meta_on_node", setup->context->node) ||
 	       set_number("OCF_RESKEY_CRM_meta_timeout", setup->call->timeout_ms) ||
 	       set_number("OCF_RESKEY_CRM_meta_interval", setup->call->interval_ms) ||
 	       set("HA_RSCTMP", RUN_DIRECTORY) ||
-	       /* Of ocf_log: it writes to stderr, where we read it, without the time. */
+	       /* Makes ocf_log omit the timestamp. It writes to stderr, which we read. */
 	       set("HA_DATEFMT", " ");
 }
 
-/* ---- what it leaves running ----------------------------------------------------------------- */
+/* ---- leftover processes --------------------------------------------------------------------- */
 
 /* Kills the children of this process. Their own children become ours then. */
 static bool kill_children(void)
@@ -144,7 +145,7 @@ static void kill_rest(const struct ocf_call *call)
 	} while (any && monotonic_ms() < end_ms);
 }
 
-/* ---- what it says --------------------------------------------------------------------------- */
+/* ---- the agent's output --------------------------------------------------------------------- */
 
 static const char *meaning_of(int code)
 {
@@ -183,8 +184,8 @@ static const char *meaning_of(int code)
 	}
 }
 
-/* Adds the lines that have the mark, without it and what stands before it. Returns whether there
-   are any. */
+/* Appends the text after the mark, from each line that has it. Returns whether there is such a
+   line. */
 static bool add_marked(const char *output, const char *mark, char *words)
 {
 	const char *before = "";
@@ -233,7 +234,7 @@ static void put_in_words(const struct ocf_call *call, int code, const char *outp
 		add_last_line(output, words);
 }
 
-/* Where the last lines begin that the log has room for. */
+/* Returns the beginning of the last LOGGED_LINES lines. */
 static const char *last_lines(const char *output)
 {
 	const char *at = output + strlen(output);
@@ -258,7 +259,7 @@ static void log_output(const struct driver_context *context, const struct ocf_ca
 	}
 }
 
-/* ---- running it ----------------------------------------------------------------------------- */
+/* ---- running the agent ---------------------------------------------------------------------- */
 
 static int run(struct setup *setup, char *output, size_t size, char *why, size_t why_size)
 {
@@ -281,8 +282,8 @@ static int run(struct setup *setup, char *output, size_t size, char *why, size_t
 		return PROGRAM_NOT_FOUND;
 	if (mkdir(RUN_DIRECTORY, 0755) != 0 && errno != EEXIST)
 		fprintf(stderr, RUN_DIRECTORY ": %s\n", strerror(errno));
-	/* What detaches itself from the agent gets this process as its parent. What a start leaves
-	   running must not: some servers wait for process 1 to be theirs. */
+	/* As a subreaper, this process adopts the agent's orphans. It must not adopt the daemons of
+	   a start: some servers wait until their parent is process 1. */
 	prctl(PR_SET_CHILD_SUBREAPER, !setup->call->lasting);
 	code = program_run(&program);
 	if (code == PROGRAM_TIMEOUT || !setup->call->lasting)

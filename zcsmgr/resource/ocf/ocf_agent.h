@@ -28,32 +28,34 @@ enum ocf_code {
 struct ocf_call {
 	const char *action;
 	uint32_t timeout_ms;
-	uint32_t interval_ms; /* monitor: 0 means that the resource may be down */
-	bool lasting;	      /* what it leaves running is the resource, and stays, */
-	const char *cgroup;   /* in this cgroup, if there is one */
+	uint32_t interval_ms; /* monitor: 0 for a probe, when the resource may be down */
+	bool lasting;	      /* processes that the agent leaves are the resource, and stay */
+	const char *cgroup;   /* the cgroup for these processes, or NULL */
 };
 
-/* Where agents are looked for: $OCF_ROOT, or /usr/lib/ocf. */
+/* The root directory of agents: $OCF_ROOT, or /usr/lib/ocf. */
 const char *ocf_agent_root(void);
 
-/* Writes the agent's path. If there is no such agent, why names those that come near. */
+/* Writes the agent's path. If there is no such agent, returns false, and why suggests similar
+   names. */
 bool ocf_agent_find(const struct ocf_config *ocf, char path[OCF_PATH_SIZE], char *why, size_t size);
 
 /*
- * Runs the agent. Returns its exit code or one of program.h, and in words what that means and what
- * the agent says, as "monitor: it is not running (7): no such process". At its deadline it is
- * killed with all that it has started.
+ * Runs the agent. Returns its exit code, or a code of program.h. Also writes a message with the
+ * meaning of the code and the agent's reason: "monitor: not running (7): no such process". On a
+ * timeout, the agent and all its children are killed.
  */
 int ocf_agent_run(const struct driver_context *context, const struct ocf_call *call,
 		  char words[OCF_WORDS_SIZE]);
 
-/* Reads the agent's metadata, without what it says on stderr. The same result. */
+/* Reads the agent's metadata, and discards its stderr. Returns the same as ocf_agent_run(). */
 int ocf_agent_metadata(const struct driver_context *context, char *xml, size_t size);
 
-/* Whether by this exit code of `monitor` the resource works. */
+/* Whether this exit code of `monitor` means that the resource is running. */
 bool ocf_agent_is_up(int code);
 
-/* For `check`: what the agent's metadata and its action validate-all say of the configuration. */
+/* For `check`: validates the configuration with the agent's metadata and its validate-all
+   action. */
 void ocf_validate(struct driver_context *context, struct driver_report *report);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds an agent by its name, and tells those who misspell it what there is. */
+/* Finds an agent by name, and suggests alternatives if there is none. */
 #include "ocf_agent.h"
 
 #include <dirent.h>
@@ -62,7 +62,7 @@ static void tell_providers(const char *root, const char *provider, char *why, si
 		text_append(why, size, "%s%s", i ? ", " : "", names[i]);
 }
 
-/* An agent of the same name that another provider has. */
+/* Lists agents of the same name from other providers. */
 static void tell_elsewhere(const char *root, const char *name, char *why, size_t size)
 {
 	const char *providers[NAMES + 1];

@@ -9,7 +9,7 @@
 struct parsing {
 	struct ocf_metadata *metadata;
 	uint32_t depth;
-	struct ocf_parameter *parameter; /* in which the parser is; NULL: in none */
+	struct ocf_parameter *parameter; /* the open element, or NULL */
 };
 
 /* "" if there is no such attribute. */
@@ -103,7 +103,7 @@ bool ocf_metadata_read(struct ocf_metadata *metadata, const char *xml, uint32_t 
 		       size_t size)
 {
 	struct parsing parsing = {.metadata = metadata, .depth = depth};
-	const char *text = strchr(xml, '<'); /* nothing may stand before it */
+	const char *text = strchr(xml, '<'); /* the parser rejects leading text */
 	XML_Parser parser = XML_ParserCreate(NULL);
 	bool good;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What an OCF resource agent tells of itself, in XML. */
+/* Parses the XML metadata of an OCF resource agent. */
 #ifndef ZCSMGR_RESOURCE_OCF_METADATA_H
 #define ZCSMGR_RESOURCE_OCF_METADATA_H
 
@@ -18,14 +18,14 @@ struct ocf_metadata {
 		char type[16]; /* "string", "integer", "boolean"; others are not checked */
 		bool required; /* and has no default */
 	} parameters[OCF_PARAMETERS];
-	/* The timeouts that it advises; 0: none. */
+	/* The recommended timeouts; 0: none. */
 	uint32_t start_ms, stop_ms, monitor_ms;
-	bool promotes;	/* it is made for several instances, one of which is promoted */
+	bool promotes;	/* it has the action promote */
 	bool validates; /* it has the action validate-all */
 };
 
-/* Reads the metadata; depth: that of the monitor whose timeout counts. False: why tells what is
-   wrong with it. */
+/* Parses the metadata. depth selects the monitor action whose timeout is used. On an error, returns
+   false and the reason in why. */
 bool ocf_metadata_read(struct ocf_metadata *metadata, const char *xml, uint32_t depth, char *why,
 		       size_t size);
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `check` for an OCF resource: the agent, its options and timeouts, and validate-all. */
 #include <stdio.h>
 #include <string.h>
 
@@ -16,7 +17,7 @@ enum {
 
 /* ---- options -------------------------------------------------------------------------------- */
 
-/* Those that the agents' common functions read. */
+/* Options that the agents' shared shell functions read. */
 static bool is_common(const char *name)
 {
 	return strcmp(name, "trace_ra") == 0 || strcmp(name, "trace_dir") == 0;
@@ -89,7 +90,7 @@ static bool is_given(const struct ocf_config *ocf, const char *name)
 	return false;
 }
 
-/* Whether they are right. */
+/* Returns whether all options are valid. */
 static bool check_options(const struct ocf_config *ocf, const struct ocf_metadata *metadata,
 			  struct driver_report *report)
 {
@@ -142,9 +143,9 @@ static void check_timeouts(const struct resource_config *resource,
 /* ---- promotion ------------------------------------------------------------------------------ */
 
 /*
- * zcsmgr runs one instance and never promotes it. Some agents work that way, too: those that
- * replicate only if they are told to, and refuse that themselves then. Others serve nothing until
- * they are promoted.
+ * zcsmgr runs one instance and never promotes it. Some promotable agents work that way too: they
+ * replicate only if configured to, and then reject the configuration themselves. Others provide no
+ * service until they are promoted.
  */
 static bool can_serve(const char *agent, struct driver_report *report)
 {
@@ -213,7 +214,7 @@ static void ask_agent(struct driver_context *context, struct driver_report *repo
 		driver_report(report, FINDING_ERROR, "%s", words);
 }
 
-/* ---- all of it ------------------------------------------------------------------------------ */
+/* ---- the whole resource --------------------------------------------------------------------- */
 
 static void check_guard(const char *path, struct driver_report *report)
 {

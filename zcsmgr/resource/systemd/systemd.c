@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The driver for units of systemd: starts and stops them. systemd_watch.c watches one that is up.
- */
+/* The driver for systemd units: probe, start and stop. systemd_watch.c monitors a running unit. */
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,9 +9,9 @@
 #include "systemd_unit.h"
 
 enum {
-	RESERVE_MS = 500, /* kept before a deadline, to report what happened, */
-	ANSWER_MS = 500,  /* and before that, for the answers to a last look */
-	LOOK_MS = 1000,	  /* if a signal of systemd was lost */
+	RESERVE_MS = 500, /* reserved before a deadline, to report the result */
+	ANSWER_MS = 500,  /* reserved before that, for a last state query */
+	LOOK_MS = 1000,	  /* polling interval, in case a D-Bus signal is lost */
 };
 
 struct work {
@@ -55,7 +54,7 @@ static int look_again(struct work *work)
 	return told(work, systemd_unit_look_again(&work->bus, &work->units));
 }
 
-/* What the units tell while a job is under way is no reason to look at them. */
+/* Ignores state changes while the job runs: they do not need a query. */
 static void wait_for_job(struct work *work, uint64_t until_ms)
 {
 	bool changed;
@@ -65,7 +64,7 @@ static void wait_for_job(struct work *work, uint64_t until_ms)
 	while (changed && monotonic_ms() < until_ms);
 }
 
-/* False: the time is over. */
+/* Returns false at the deadline. */
 static bool wait_for_change(struct work *work)
 {
 	uint64_t now_ms = monotonic_ms(), end_ms = work->bus.deadline_ms - ANSWER_MS;
@@ -104,7 +103,7 @@ static bool is_any_up(const struct systemd_units *units)
 	return false;
 }
 
-/* What is starting is left to the watch, which knows how long that may take. */
+/* A unit that is starting counts as up: the monitor applies the start timeout. */
 static enum outcome probe(struct work *work)
 {
 	const struct systemd_unit *unit = &work->units.of[0];
@@ -151,7 +150,8 @@ static void kill_all(struct work *work)
 	driver_say(work->context, "the unit did not stop in time and was killed");
 }
 
-/* At a shutdown systemd may have a unit wait until zcsmgr has ended, which waits for the unit. */
+/* During a shutdown, systemd may order the unit's stop after zcsmgr's, while zcsmgr waits for the
+   unit. Ignoring dependencies avoids that deadlock. */
 static void stop_all(struct work *work)
 {
 	const char *mode = systemd_bus_is_shutdown(&work->bus) ? "ignore-dependencies" : "replace";
@@ -161,7 +161,8 @@ static void stop_all(struct work *work)
 			order(work, "StopUnit", work->units.of[i].name, mode);
 }
 
-/* What does not end costs the node a reset. So it is killed before, if systemd waits longer. */
+/* A failed stop makes the node self-fence. So the unit is killed before the deadline, even if
+   systemd would wait longer. */
 static enum outcome stop(struct work *work)
 {
 	uint64_t now_ms = monotonic_ms();
@@ -201,8 +202,8 @@ static enum outcome systemd_stop(struct driver_context *context)
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
-/* Otherwise systemd may refuse a unit that has failed often. How often it is tried, zcsmgr.conf
-   says. */
+/* Otherwise systemd may refuse to start a unit that has failed often. The restart limit is set in
+   zcsmgr.conf. */
 static void forget_failures(struct work *work)
 {
 	for (unsigned i = 0; i < work->units.count; i++)
@@ -216,7 +217,7 @@ static enum outcome judge_start(struct work *work)
 	const struct systemd_unit *unit = &work->units.of[0];
 	const struct systemd_unit *part = systemd_unit_failed_part(&work->units);
 
-	/* How the job has ended may have arrived while its unit was looked at. */
+	/* The job's result may have arrived during the state query. */
 	systemd_unit_wait(&work->bus, -1, 0);
 	if (unit->state == SYSTEMD_UP && !part)
 		return OUTCOME_OK;

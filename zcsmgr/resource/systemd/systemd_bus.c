@@ -31,8 +31,8 @@ static uint64_t left_us(uint64_t until_ms)
 
 /* ---- the connection ------------------------------------------------------------------------- */
 
-/* Without a reply, as nothing depends on one: the bus obeys in order, and who is told nothing looks
-   by itself after a while. */
+/* Does not wait for the reply: the bus handles calls in sequence, and callers poll in case they get
+   no signal. */
 static void add_match(struct systemd_bus *bus, const char *rule)
 {
 	sd_bus_call_method_async(bus->bus, NULL, "org.freedesktop.DBus", "/org/freedesktop/DBus",
@@ -47,7 +47,7 @@ static void subscribe(struct systemd_bus *bus)
 				 "Subscribe", NULL, NULL, NULL);
 }
 
-/* systemd tells much of each unit that changes, so nobody should hear of all. */
+/* systemd sends many signals for each change, so subscribe to single units only. */
 void systemd_bus_follow(struct systemd_bus *bus, const char *unit)
 {
 	char rule[4 * CONFIG_PATH_SIZE], *path = NULL; /* a byte may need three */
@@ -80,7 +80,7 @@ static int connect_to_bus(struct systemd_bus *bus)
 
 /* ---- calls ---------------------------------------------------------------------------------- */
 
-/* While systemd or the bus restarts or hangs, there is nobody to answer. */
+/* Whether the error means that systemd or the bus is restarting or hung. */
 static bool is_nobody_there(int rc)
 {
 	switch (-rc) {
@@ -116,7 +116,7 @@ static int call_once(struct systemd_bus *bus, const struct call *call, va_list a
 		rc = sd_bus_message_append_strv(message, call->list);
 	else if (rc >= 0)
 		rc = sd_bus_message_appendv(message, call->types, arguments);
-	if (rc >= 0) /* 0 would be a default of its own */
+	if (rc >= 0) /* a timeout of 0 would mean the default */
 		rc = sd_bus_call(bus->bus, message, MAX(left_us(bus->deadline_ms), 1), error,
 				 reply);
 	sd_bus_message_unref(message);
@@ -220,7 +220,7 @@ bool systemd_bus_is_shutdown(struct systemd_bus *bus)
 
 /* ---- signals -------------------------------------------------------------------------------- */
 
-/* Whether it is one that somebody waits for. */
+/* Returns whether the caller is waiting for this signal. */
 static bool take_signal(struct systemd_bus *bus, sd_bus_message *message, bool *changed)
 {
 	const char *job, *of, *result;
@@ -242,8 +242,8 @@ static bool take_signal(struct systemd_bus *bus, sd_bus_message *message, bool *
 	return true;
 }
 
-/* Handles what has arrived. Returns 1 if somebody waits for it, 0 if there is no more, and a
-   negative number if the connection is lost. */
+/* Processes pending signals. Returns 1 for a signal that the caller is waiting for, 0 if there are
+   no more, or a negative number if the connection is lost. */
 static int take_signals(struct systemd_bus *bus, bool *changed)
 {
 	int rc;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Talks with systemd over D-Bus. Both may restart or hang at any time. So a call connects anew and
- * asks again until it is answered, but not beyond its deadline.
+ * Calls systemd over D-Bus. Both may restart or hang at any time, so a call reconnects and retries
+ * until it gets a reply or reaches its deadline.
  */
 #ifndef ZCSMGR_SYSTEMD_BUS_H
 #define ZCSMGR_SYSTEMD_BUS_H
@@ -19,40 +19,39 @@
 struct systemd_bus {
 	sd_bus *bus;	      /* NULL: not connected */
 	uint64_t deadline_ms; /* of calls */
-	unsigned connections; /* made so far; a unit is followed on one of them only */
+	unsigned connections; /* count so far; a subscription is valid for one connection only */
 	bool unreachable;     /* the last call got no answer from systemd */
 	bool every_job;	      /* the end of any job counts as a change */
 	char error[160];      /* why the last call has failed */
-	char job[64];	      /* the job that is awaited, and how it has ended: */
-	char result[16];      /* "done", "failed", ...; "": it has not, or nobody heard it */
+	char job[64];	      /* the object path of the awaited job */
+	char result[16];      /* of that job: "done", "failed", ...; "": none received yet */
 };
 
 /* Calls a method of the manager, with arguments as for sd_bus_message_append(). NULL: it failed. */
 sd_bus_message *systemd_bus_call(struct systemd_bus *bus, const char *method, const char *types,
 				 ...);
 
-/* The same with a list of names as the only argument, which NULL ends. */
+/* The same with a NULL-terminated list of names as the only argument. */
 sd_bus_message *systemd_bus_list(struct systemd_bus *bus, const char *method, char **names);
 
-/* Asks for a property of a unit, or of the manager (NULL). The answer can be read as a value of
-   that type; NULL: it failed. */
+/* Gets a property of a unit, or of the manager (NULL). The answer can be read as a value of that
+   type; NULL: it failed. */
 sd_bus_message *systemd_bus_get(struct systemd_bus *bus, const char *unit, const char *interface,
 				const char *property, const char *type);
-/* The same for a text; "" if it failed. */
+/* The same for a string; "" on failure. */
 void systemd_bus_get_text(struct systemd_bus *bus, const char *unit, const char *interface,
 			  const char *property, char *text, size_t size);
 
-/* Whether the host is being shut down. Then systemd stops all units, and zcsmgr is told to hand
-   over. */
+/* Whether the node is shutting down. systemd then stops all units, and zcsmgr hands over its
+   services. */
 bool systemd_bus_is_shutdown(struct systemd_bus *bus);
 
-/* From now on systemd tells when that unit changes. */
+/* Subscribes to the state changes of a unit. */
 void systemd_bus_follow(struct systemd_bus *bus, const char *unit);
 
 /*
- * Waits until a unit that is followed has changed, which *changed then says, or the job has ended,
- * or the connection is lost, but not beyond until_ms. False: the other end of fd (-1: none) is
- * closed.
+ * Waits until a subscribed unit changes (which sets *changed), the job ends, the connection is
+ * lost, or until_ms is reached. Returns false if the other end of fd (-1: none) is closed.
  */
 bool systemd_bus_wait(struct systemd_bus *bus, int fd, uint64_t until_ms, bool *changed);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Watches a unit that should be down, on a standby. Sleeps until systemd sends a signal. */
+/* Monitors a unit that should be down, on a standby. Sleeps until systemd sends a signal. */
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>

@@ -97,7 +97,7 @@ static int read_states(struct systemd_bus *bus, struct systemd_units *units)
 	return read == units->count ? 0 : -1;
 }
 
-/* False: all are followed already. */
+/* Subscribes to all units. Returns false if there was no new one. */
 static bool follow(struct systemd_bus *bus, struct systemd_units *units)
 {
 	bool is_new = false;
@@ -116,7 +116,7 @@ int systemd_unit_look_again(struct systemd_bus *bus, struct systemd_units *units
 {
 	if (read_states(bus, units) != 0)
 		return -1;
-	/* One that is followed only now may have changed before. */
+	/* A unit may have changed just before the subscription. */
 	return follow(bus, units) ? read_states(bus, units) : 0;
 }
 
@@ -159,7 +159,7 @@ bool systemd_unit_is_service(const struct systemd_unit *unit)
 	return suffix && strcmp(suffix, ".service") == 0;
 }
 
-/* ---- in words ------------------------------------------------------------------------------- */
+/* ---- messages ------------------------------------------------------------------------------- */
 
 bool systemd_unit_is_unusable(const struct systemd_unit *unit, char *text, size_t size)
 {

@@ -11,17 +11,17 @@
 #include "driver.h"
 #include "systemd_bus.h"
 
-enum { SYSTEMD_PARTS = 32 }; /* more are not looked at */
+enum { SYSTEMD_PARTS = 32 }; /* further parts are ignored */
 
 struct systemd_unit {
-	char name[CONFIG_PATH_SIZE]; /* its own, if the configuration has an alias */
-	unsigned connection;	     /* on which it is followed; 0: on none */
+	char name[CONFIG_PATH_SIZE]; /* the real name, even if an alias is configured */
+	unsigned connection;	     /* that has the subscription; 0: none */
 	char load[16];		     /* "loaded", "not-found", "masked", ... */
 	char active[16], sub[24];    /* as `systemctl status` shows them: "active", "running" */
 	enum {
 		SYSTEMD_DOWN,
 		SYSTEMD_UP,
-		SYSTEMD_STARTING, /* also between a death and the restart by systemd itself */
+		SYSTEMD_STARTING, /* also while systemd waits to restart it */
 		SYSTEMD_STOPPING, /* or a job will change it in a moment */
 	} state;
 };
@@ -31,16 +31,16 @@ struct systemd_units {
 	struct systemd_unit of[1 + SYSTEMD_PARTS]; /* first the resource's unit */
 };
 
-/* Returns -1 if systemd does not tell; then bus->error says why. Before the first look, all of
- *units is 0. */
+/* Queries the unit and its parts. Returns -1 if systemd does not reply, with the reason in
+   bus->error. *units must be zeroed before the first call. */
 int systemd_unit_look(struct systemd_bus *bus, const char *name, struct systemd_units *units);
-/* A cheaper look, at the units that are known from the last one. */
+/* A cheaper query, of the units that the last query found. */
 int systemd_unit_look_again(struct systemd_bus *bus, struct systemd_units *units);
 
 /*
- * Waits until one of the units has changed, or the bus's job has ended, but not beyond until_ms.
- * Takes all that has been told by then: systemd tells much of each change, and every look costs
- * some calls. False: the other end of fd (-1: none) is closed.
+ * Waits until a unit changes, the bus's job ends, or until_ms is reached. Consumes all pending
+ * signals, because systemd sends many for each change and every query costs several calls. Returns
+ * false if the other end of fd (-1: none) is closed.
  */
 bool systemd_unit_wait(struct systemd_bus *bus, int fd, uint64_t until_ms);
 
@@ -52,10 +52,10 @@ bool systemd_unit_is_service(const struct systemd_unit *unit);
 /* A part that has failed, of a unit that has no process of its own; else NULL. */
 const struct systemd_unit *systemd_unit_failed_part(const struct systemd_units *units);
 
-/* Why it can never start, and the cure; false: it can. */
+/* Whether the unit cannot be started at all. If so, text gets the reason and the fix. */
 bool systemd_unit_is_unusable(const struct systemd_unit *unit, char *text, size_t size);
 
-/* Says why a unit is not up, by what systemd knows, and how to see more. */
+/* Sets context->text to systemd's reason why the unit is not up, and the command for details. */
 void systemd_unit_say_why(struct systemd_bus *bus, const struct systemd_unit *unit,
 			  struct driver_context *context);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What `check` finds about a unit: whether it can start here, and who else would start it. */
+/* `check` for a unit: whether it can start on this node, and what else would start it. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "clocks.h"
 #include "systemd_unit.h"
 
-enum { ANSWER_MS = 15 * 1000 }; /* a busy host loads a unit for each question */
+enum { ANSWER_MS = 15 * 1000 }; /* each query may load a unit, which is slow on a busy host */
 
 struct check {
 	const struct driver_context *context;
@@ -17,9 +17,9 @@ struct check {
 	struct systemd_units units;
 };
 
-/* ---- who else starts it --------------------------------------------------------------------- */
+/* ---- starts outside of zcsmgr --------------------------------------------------------------- */
 
-/* False: it is not enabled. */
+/* If the unit is enabled, also writes the command that disables it. */
 static bool is_enabled(const char *unit, char *cure, size_t size)
 {
 	char pattern[2 * CONFIG_PATH_SIZE];
@@ -45,8 +45,8 @@ static void check_boot(struct check *check, const struct systemd_unit *unit)
 			      unit->name, cure);
 }
 
-/* Sockets, timers and paths do; and services such as Debian's postgresql.service, which only start
-   others. */
+/* Reports an enabled unit that would start ours: a socket, timer or path unit, or a wrapper service
+   such as Debian's postgresql.service. */
 static void tell_starter(struct check *check, const struct systemd_unit *unit, const char *starter)
 {
 	char cure[CONFIG_PATH_SIZE + 32];
@@ -58,7 +58,7 @@ static void tell_starter(struct check *check, const struct systemd_unit *unit, c
 			starter, unit->name, cure);
 }
 
-/* ---- its own limits ------------------------------------------------------------------------- */
+/* ---- the unit's own limits ------------------------------------------------------------------ */
 
 static void check_stop_timeout(struct check *check, const struct systemd_unit *unit)
 {
@@ -97,7 +97,7 @@ static void tell_restart(struct check *check, const struct systemd_unit *unit)
 
 /* ---- a target ------------------------------------------------------------------------------- */
 
-/* What a target starts, but neither stops nor watches. */
+/* Reports a unit that the target starts, but that would be neither stopped nor monitored. */
 static void tell_member(struct check *check, const struct systemd_unit *target, const char *member)
 {
 	driver_report(check->report, FINDING_WARNING,
@@ -106,9 +106,10 @@ static void tell_member(struct check *check, const struct systemd_unit *target, 
 		      target->name, member, target->name, member);
 }
 
-/* ---- all ------------------------------------------------------------------------------------ */
+/* ---- the whole resource --------------------------------------------------------------------- */
 
-/* Tells of the units that have this relation to a unit and are no parts of the resource. */
+/* Runs the callback for each unit that has this relation to unit and is not a part of the
+   resource. */
 static void
 check_related(struct check *check, const struct systemd_unit *unit, const char *relation,
 	      void (*tell)(struct check *check, const struct systemd_unit *unit, const char *other))

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Watches a unit that is up: systemd tells when it changes. That systemd or the bus does not answer
- * is no failure of the unit, which runs on without them.
+ * Monitors a running unit through systemd's signals. If systemd or the bus does not respond, the
+ * unit has not failed: it keeps running without them.
  */
 #include <string.h>
 #include <sys/param.h>
@@ -19,9 +19,9 @@ struct watch {
 	struct systemd_bus bus;
 	struct systemd_units units;
 	uint64_t changing_ms;	  /* since when it is starting or stopping; 0: it is not */
-	bool knows_restarts;	  /* the next number is known: */
-	uint32_t restarts;	  /* by systemd itself, as that counts them */
-	uint64_t died_ms[DEATHS]; /* before these restarts; newest first */
+	bool knows_restarts;	  /* restarts is valid */
+	uint32_t restarts;	  /* systemd's NRestarts */
+	uint64_t died_ms[DEATHS]; /* times of these restarts, newest first */
 };
 
 /* ---- restarts by systemd -------------------------------------------------------------------- */
@@ -46,8 +46,8 @@ static void count_deaths(struct watch *watch)
 	sd_bus_message_unref(reply);
 }
 
-/* systemd may restart a unit as often as zcsmgr would do it here. Otherwise one that dies again and
-   again would never move to another node. */
+/* systemd may restart a unit as often as zcsmgr would on this node. Without this limit, a unit in a
+   crash loop would never fail over. */
 static bool dies_too_often(const struct watch *watch)
 {
 	const struct service_config *service = watch->context->service;
@@ -56,9 +56,10 @@ static bool dies_too_often(const struct watch *watch)
 	return oldest_ms != 0 && monotonic_ms() < oldest_ms + service->restart_window_ms;
 }
 
-/* ---- one look ------------------------------------------------------------------------------- */
+/* ---- one check ------------------------------------------------------------------------------ */
 
-/* Somebody restarts it by hand, or systemd does after its death. */
+/* The unit is starting or stopping: an administrator is restarting it, or systemd is after a
+   crash. */
 static enum verdict judge_change(struct watch *watch)
 {
 	const struct systemd_unit *unit = &watch->units.of[0];
@@ -121,7 +122,7 @@ enum verdict systemd_monitor(struct driver_context *context)
 	return verdict;
 }
 
-/* ---- the watch ------------------------------------------------------------------------------ */
+/* ---- the monitor loop ----------------------------------------------------------------------- */
 
 void systemd_watch(struct driver_context *context)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The driver for the Zimbra mail suite. The suite is started and stopped by its own zmcontrol, but
- * zmcontrol's exit codes and the suite's pid files are not reliable. What counts is which processes
- * run, and which servers answer on their ports.
+ * The driver for Zimbra. zmcontrol starts and stops Zimbra, but its exit codes and Zimbra's pid
+ * files are not reliable. The driver goes by which processes run, and which servers respond on
+ * their ports.
  */
 #include "cgroup.h"
 #include "clocks.h"
@@ -27,17 +27,18 @@
 #include <unistd.h>
 
 enum {
-	RESERVE_MS = 1000, /* kept before a deadline, to report what happened */
-	LOOK_MS = 20,	   /* between looks whether processes have ended */
-	/* Time between looks whether the servers answer: a twentieth of the time waited, within
-	   these limits. */
+	RESERVE_MS = 1000, /* reserved before a deadline, to report the result */
+	LOOK_MS = 20,	   /* between checks whether processes have exited */
+	/* Time between health checks during a start: a twentieth of the time waited, within these
+	   limits. */
 	ASK_MIN_MS = 50,
 	ASK_MAX_MS = 1000,
-	ASK_TIME_MS = 1000, /* with less time, servers that work would be named as silent */
-	/* Kept from a start's time to check the servers even if zmcontrol hangs. */
+	ASK_TIME_MS = 1000, /* with less time, healthy servers would time out */
+	/* A *_SHARE of n means 1/n. Reserved from the start timeout, for health checks if zmcontrol
+	   hangs. */
 	ASK_SHARE = 10,
 	ASK_TIME_MAX_MS = 5000,
-	/* How much of a start's time the suite may be idle after zmcontrol has failed. */
+	/* How much of a start's time Zimbra may be idle after zmcontrol has failed. */
 	IDLE_SHARE = 12,
 	IDLE_MAX_MS = 30 * 1000,
 	/* Idle servers still do some housekeeping, and answer our checks. */
@@ -45,8 +46,8 @@ enum {
 	REST_MS = 200,
 	/* How much of a start's time an administrator's own command may take to end. */
 	OPERATOR_SHARE = 2,
-	/* Kept from a stop's time for signals, in case zmcontrol hangs. A database writes its
-	   buffers after TERM. After KILL, processes can only end. */
+	/* Reserved from the stop timeout for signals, in case zmcontrol hangs. A database writes
+	   its buffers after TERM. After KILL, processes can only end. */
 	TERM_SHARE = 4,
 	TERM_MAX_MS = 60 * 1000,
 	KILL_SHARE = 5,
@@ -80,16 +81,16 @@ static enum outcome probe(struct driver_context *context)
 		return OUTCOME_UP;
 	}
 	driver_say(context, "%u processes, health check failed: %s", count, failing);
-	/* A server that is only silent is there, and one that an administrator restarts comes back.
-	   The watch will judge them, with more patience. */
+	/* A server that only times out is running, and one that an administrator is restarting will
+	   come back. The monitor checks both, with a longer timeout. */
 	if (late || !zimbra_operator_at_work(context, command))
 		return late ? OUTCOME_UP : OUTCOME_PARTIAL;
 	driver_say_more(context, "an administrator is running %s", command);
 	return OUTCOME_UP;
 }
 
-/* If the suite is up, it is adopted, and otherwise it is stopped. It may be starting just now, so
-   it gets as many attempts as the monitor gives it before it counts as failed. */
+/* The daemon adopts Zimbra if it is up, and stops it otherwise. Zimbra may be starting right now,
+   so it gets as many attempts as the monitor allows (`fall`). */
 static enum outcome probe_patiently(struct driver_context *context)
 {
 	const struct resource_config *resource = context->resource;
@@ -122,8 +123,8 @@ static enum verdict monitor(struct driver_context *context)
 /* ---- start ---------------------------------------------------------------------------------- */
 
 /*
- * If root has run the suite's tools, redo.log belongs to root, and the mail store cannot start. The
- * directory belongs to the suite's user, who must not be given another file through a symbolic or
+ * If root has run Zimbra's tools, redo.log belongs to root, and the mail store cannot start. The
+ * directory belongs to the Zimbra user, who must not be given another file through a symbolic or
  * hard link.
  */
 static void chown_redo_log(const struct driver_context *context)
@@ -160,8 +161,8 @@ struct rest {
 	unsigned count;
 };
 
-/* Returns how long the suite's processes have been almost idle, as far as the calls so far can
-   tell. While the suite is starting, they are busy. */
+/* Returns how long Zimbra's processes have been almost idle, as far as the calls so far can tell.
+   While Zimbra is starting, they are busy. */
 static uint64_t rested_ms(struct rest *rest, const struct driver_context *context)
 {
 	const struct zimbra_processes *processes = zimbra_process_find(context);
@@ -181,7 +182,7 @@ static uint64_t rested_ms(struct rest *rest, const struct driver_context *contex
 	return now_ms - rest->since_ms;
 }
 
-/* A zmcontrol that was killed with all that it has begun needs a moment to end. */
+/* After a kill, zmcontrol and its children need a moment to exit. */
 static bool ends_in_time(const struct driver_context *context)
 {
 	while (zimbra_process_find(context)->count != 0) {
@@ -318,7 +319,7 @@ static bool terminate(const struct driver_context *context, uint64_t time_ms)
 	return signal_until(context, SIGTERM, true, begin_ms + time_ms);
 }
 
-/* Runs `zmcontrol shutdown`. text tells how it ended, and its last words. */
+/* Runs `zmcontrol shutdown`. text gets its exit status and its last line of output. */
 static void run_shutdown(const struct driver_context *context, uint32_t time_ms, char *text,
 			 size_t size)
 {

@@ -15,8 +15,8 @@
 #include <string.h>
 
 enum {
-	PATIENCE_MS = 250, /* before a second look at something that may be changing */
-	/* Kept from the deadline, when the caller is killed. */
+	PATIENCE_MS = 250, /* before checking again a state that may be changing */
+	/* Reserved before the deadline, at which the caller is killed. */
 	RESERVE_MS = 500,
 };
 
@@ -24,9 +24,9 @@ static const struct {
 	/* The first port is the one that clients use. Behind a proxy, the mail store uses the
 	   second one. 0: none. */
 	uint16_t ports[ZIMBRA_PORTS];
-	bool local;	    /* it is asked only at the loopback addresses, not at the service's */
+	bool local;	    /* checked only at the loopback addresses, not at the VIPs */
 	bool logs;	    /* it writes a line to its log for every connection */
-	const char *socket; /* path of a UNIX socket, below the suite's directory */
+	const char *socket; /* path of a UNIX socket, below Zimbra's directory */
 } parts[ZIMBRA_CHECKS] = {
 	[ZIMBRA_CHECK_SMTP] = {.ports = {25}},
 	[ZIMBRA_CHECK_LMTP] = {.ports = {7025}},
@@ -39,7 +39,7 @@ static const struct {
 	[ZIMBRA_CHECK_HTTPS] = {.ports = {443, 8443}, .logs = true},
 };
 
-/* ---- where to ask --------------------------------------------------------------------------- */
+/* ---- where to connect ----------------------------------------------------------------------- */
 
 static void add_socket(struct zimbra_part *part, const char *directory, const char *name)
 {
@@ -122,7 +122,7 @@ static void find_places(const struct driver_context *context, const struct ifadd
 			add_port(context->service, own, part, parts[part->check].ports[i]);
 }
 
-/* ---- the answers ---------------------------------------------------------------------------- */
+/* ---- results -------------------------------------------------------------------------------- */
 
 static const char *describe_failure(const struct zimbra_part *part)
 {
@@ -175,7 +175,7 @@ static void hang_up(struct zimbra_round *round)
 
 /* ---- servers that log every connection ------------------------------------------------------ */
 
-/* Whether a server that logs connections needs no question: it has answered before, the same
+/* Whether a server that logs connections needs no new connection: it has answered before, the same
    sockets still listen, and no client is waiting. */
 static bool has_answered(struct zimbra_part *part, const struct zimbra_checks_memory *memory)
 {
@@ -215,7 +215,7 @@ static struct zimbra_sockets find_sockets(const struct zimbra_part *part)
 	return sockets;
 }
 
-/* A server that is silent, but has served others since the last check, is only busy. */
+/* A server that timed out, but has served other clients since the last check, is only busy. */
 static void look_at_clients(struct zimbra_round *round, struct zimbra_checks_memory *memory)
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
@@ -264,7 +264,7 @@ static bool finds_proxy(const struct driver_context *context)
 	return false;
 }
 
-/* Looks twice, because a proxy that is ending refuses connections before its last process is
+/* Checks twice, because a proxy that is stopping refuses connections before its last process is
    gone. */
 static bool has_proxy(const struct driver_context *context)
 {
@@ -274,8 +274,8 @@ static bool has_proxy(const struct driver_context *context)
 	return finds_proxy(context);
 }
 
-/* If the proxy runs but refuses connections at a port, somebody has changed the suite's settings,
-   and the mail store may serve that port's clients elsewhere from now on. */
+/* If the proxy runs but refuses connections at a port, an administrator has changed Zimbra's
+   settings, and the mail store may serve that port's clients elsewhere from now on. */
 static bool settings_have_changed(const struct driver_context *context,
 				  const struct zimbra_round *round)
 {

@@ -16,7 +16,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { OPEN_FILES = 524288 }; /* the suite's installer writes the same number to limits.conf */
+enum { OPEN_FILES = 524288 }; /* Zimbra's installer writes the same number to limits.conf */
 
 /* ---- what is installed ---------------------------------------------------------------------- */
 
@@ -72,13 +72,12 @@ static void allow_open_files(void)
 		return;
 	if (files.rlim_max < OPEN_FILES && setrlimit(RLIMIT_NOFILE, &enough) == 0)
 		return;
-	/* In a container, root may not raise the hard limit. Then the suite runs with what it
-	   gets. */
+	/* In a container, root may not raise the hard limit. Then Zimbra runs with what it gets. */
 	files.rlim_cur = files.rlim_max < OPEN_FILES ? files.rlim_max : OPEN_FILES;
 	setrlimit(RLIMIT_NOFILE, &files);
 }
 
-/* Logs in as the suite's user, as runuser does. There must be no PAM session: it would move the
+/* Logs in as the Zimbra user, as runuser does. There must be no PAM session: it would move the
    process from our cgroup into one that logind may kill. */
 static int become_user(void *data)
 {
@@ -101,7 +100,7 @@ static int become_user(void *data)
 /*
  * The pid of a server that has died may belong to another process by now, which `zmcontrol
  * shutdown` would kill as root. So stale pid files are removed first. This child does it and not
- * the driver, because it may hang on a frozen disk.
+ * the driver, because it may hang on suspended disk I/O.
  */
 static int prepare_shutdown(void *data)
 {
@@ -110,9 +109,9 @@ static int prepare_shutdown(void *data)
 }
 
 /*
- * zmcontrol leaves out the license daemon of the Network Edition since version 10.1, and the
- * suite's own boot service starts it afterwards. That takes some 10 s, in which the mail is served
- * already. So nobody waits for it; if it fails, `zmcontrol status` will say so.
+ * zmcontrol leaves out the license daemon of the Network Edition since version 10.1, and Zimbra's
+ * own boot service starts it afterwards. That takes some 10 s, during which mail already works. So
+ * the start does not wait for it; if it fails, `zmcontrol status` will say so.
  */
 static const char startup[] =
 	"\"$0\" \"$1\"; code=$?; suite=${0%/bin/zmcontrol}\n"
@@ -125,7 +124,7 @@ int zimbra_control_run(const struct driver_context *context, enum zimbra_verb ve
 {
 	static const char *const verbs[] = {"startup", "shutdown", "status"};
 	char path[CONFIG_PATH_SIZE + 32];
-	/* A login shell reads the user's profile, where the suite sets its paths. */
+	/* A login shell reads the user's profile, where Zimbra sets its paths. */
 	const char *const argv[] = {
 		"/bin/bash", "-lc",	  verb == ZIMBRA_STARTUP ? startup : "exec \"$0\" \"$1\"",
 		path,	     verbs[verb], NULL,
@@ -134,7 +133,7 @@ int zimbra_control_run(const struct driver_context *context, enum zimbra_verb ve
 		.argv = argv,
 		.timeout_ms = timeout_ms,
 		/* `shutdown` and `status` stay in the operation's own cgroup, so that they do not
-		   count as a part of the suite and end with the operation. */
+		   count as a part of Zimbra and end with the operation. */
 		.cgroup = verb == ZIMBRA_STARTUP ? context->payload_cgroup : NULL,
 		.prepare = verb == ZIMBRA_SHUTDOWN ? prepare_shutdown : become_user,
 		.data = (void *)context,

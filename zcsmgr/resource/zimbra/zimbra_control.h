@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Runs the suite's zmcontrol as the suite's user, and reads its output. */
+/* Runs Zimbra's zmcontrol as the Zimbra user, and reads its output. */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_CONTROL_H
 #define ZCSMGR_RESOURCE_ZIMBRA_CONTROL_H
 
@@ -10,26 +10,27 @@
 enum { ZIMBRA_OUTPUT_SIZE = 16384 };
 
 enum zimbra_verb {
-	ZIMBRA_STARTUP, /* what it starts gets into the service's payload cgroup */
+	ZIMBRA_STARTUP, /* its processes go into the service's payload cgroup */
 	ZIMBRA_SHUTDOWN,
 	ZIMBRA_STATUS,
 };
 
 /*
- * Whether bin/zmcontrol exists on the shared disk. If the stack has a file system for the suite,
- * that must be mounted, because an installation may have left a copy on this node's own disk, below
- * the mount point. If the result is false, why (may be NULL) tells what is missing.
+ * Whether bin/zmcontrol exists on the shared disk. If the stack has a file system for Zimbra, that
+ * must be mounted, because an installation may have left a copy on this node's own disk, below the
+ * mount point. If the result is false, why (may be NULL) says what is missing.
  */
 bool zimbra_control_exists(const struct driver_context *context, char *why, size_t size);
 
-/* Returns the stack's file system that the suite's directory is on, or NULL. */
+/* Returns the stack's file system that Zimbra's directory is on, or NULL. */
 const struct filesystem_config *zimbra_control_filesystem(const struct driver_context *context);
 
 /* Returns the same as program_run(), and the output. */
 int zimbra_control_run(const struct driver_context *context, enum zimbra_verb verb,
 		       uint32_t timeout_ms, char output[ZIMBRA_OUTPUT_SIZE]);
 
-/* How it ended: "ended with 1", "hung and was killed". Valid until the next call. */
+/* Describes the exit status: "exited with 1", "timed out and was killed". Valid until the next
+   call. */
 const char *zimbra_control_ended(int code);
 
 /* Returns the last line of the output that is not blank. Changes the output. */

@@ -4,8 +4,8 @@
 #include <netinet/tcp.h>
 #include <stdio.h>
 
-/* The kernel remembers a connection that was closed for 60 s, so it was closed less than 20 s ago
-   if more than this is left, in 1/100 s. */
+/* The kernel keeps a closed connection for 60 s. If more than this is left (in 1/100 s), the
+   connection was closed less than 20 s ago. */
 enum { LATELY = 40 * 100 };
 
 /* Mixes the bits, so that different sockets do not have the same sum. */
@@ -92,16 +92,16 @@ void zimbra_listeners_add(uint16_t port, struct zimbra_sockets *sockets)
 	zimbra_listeners_each(true, count_socket, sockets);
 }
 
-/* Members also leave a crowd without the server's doing. But if it is another one and not smaller,
-   somebody has joined it. */
+/* Sockets also leave a set without any action by the server. But if the set has changed and is not
+   smaller, a socket has joined it. */
 static bool has_newcomers(const struct zimbra_crowd *before, const struct zimbra_crowd *after)
 {
 	return after->digest != before->digest && after->count >= before->count;
 }
 
 /*
- * A server may hang after it has accepted a client. So that counts only while others wait for their
- * turn: the silence may then be due to the queue.
+ * A server may hang after it has accepted a client. So a newly accepted client counts only while
+ * other clients are waiting: the queue may then explain the timeout.
  */
 bool zimbra_listeners_have_served(const struct zimbra_sockets *before,
 				  const struct zimbra_sockets *after)

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Judges a server by the kernel's table of TCP sockets, without connecting to it.
+ * Checks a server through the kernel's table of TCP sockets, without connecting to it.
  *
  * The database and the proxy write a line to their logs for every connection. So, once they have
  * answered, it is enough that the same sockets still listen, and that no client waits for long to
  * be accepted.
  *
  * A server that does not answer may be busy with other clients: Postfix at its process limit
- * accepts a client only when another one has left. A server that hangs serves nobody.
+ * accepts a client only when another one has left. A hung server serves no client.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_LISTENERS_H
 #define ZCSMGR_RESOURCE_ZIMBRA_LISTENERS_H
@@ -33,25 +33,25 @@ void zimbra_listeners_each(bool connections,
 /* A set of sockets. */
 struct zimbra_crowd {
 	unsigned count;
-	uint64_t digest; /* differs if they are others */
+	uint64_t digest; /* changes when the members change */
 };
 
-/* The sockets of a server, which tell of its clients. */
+/* A server's sockets, which show its client activity. */
 struct zimbra_sockets {
-	unsigned port; /* that was looked at last; 0: none */
+	unsigned port; /* the last one scanned; 0: none */
 	bool waiting;  /* a client has not been accepted yet */
 	struct zimbra_crowd listening;
 	struct zimbra_crowd accepted; /* clients that the server has accepted */
 	struct zimbra_crowd left;     /* those whose connection the server has closed lately */
 };
 
-/* Looks only at those that listen on the port. */
+/* Scans only the sockets that listen on the port. */
 struct zimbra_sockets zimbra_listeners_look(uint16_t port);
 
 /* Adds all sockets of the port. */
 void zimbra_listeners_add(uint16_t port, struct zimbra_sockets *sockets);
 
-/* Whether the server has certainly served somebody between two looks. */
+/* Whether the server has certainly served a client between two scans. */
 bool zimbra_listeners_have_served(const struct zimbra_sockets *before,
 				  const struct zimbra_sockets *after);
 

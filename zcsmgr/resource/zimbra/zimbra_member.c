@@ -13,8 +13,8 @@
 
 enum {
 	STATUS_SIZE = 2048, /* enough for the first lines of /proc/PID/status */
-	OPEN_FILES = 4096,  /* at most so many are looked at in one process */
-	GENERATIONS = 32,   /* at most so many ancestors of a process are looked at */
+	OPEN_FILES = 4096,  /* limit of the files examined per process */
+	GENERATIONS = 32,   /* limit of the ancestors examined per process */
 };
 
 /* The user is in /proc/PID/status: the owner of /proc/PID may be root if the process has changed
@@ -34,7 +34,7 @@ bool zimbra_member_read(pid_t pid, struct zimbra_process *process)
 	return uid && sscanf(uid, " Uid: %u %u", &process->uid, &process->effective_uid) == 2;
 }
 
-/* ---- where it works ------------------------------------------------------------------------- */
+/* ---- the files that a process uses ---------------------------------------------------------- */
 
 void zimbra_member_find_suite(const struct driver_context *context, struct zimbra_suite *suite)
 {
@@ -73,8 +73,7 @@ static bool link_is_below(const char *path, const struct zimbra_suite *suite)
 	       !(suite->hidden != 0 && stat(path, &facts) == 0 && facts.st_dev == suite->hidden);
 }
 
-/* Whether the file is the master side of a terminal, which a program holds that shows it to
-   somebody. */
+/* Whether the file is the master side of a pseudoterminal, as held by tmux or sshd. */
 static bool is_terminal(const char *path, const struct zimbra_suite *suite)
 {
 	static const char name[] = "/ptmx";
@@ -120,15 +119,15 @@ static bool works_below(pid_t pid, const struct zimbra_suite *suite)
 	       has_open(pid, suite, link_is_below);
 }
 
-/* Root runs some of the suite's scripts. Their program is the host's perl, so they are known by
-   name: the command line has the path, but reading it may hang with a process that hangs. */
+/* Root runs some of Zimbra's scripts. Their program is the host's perl, so they are known by name:
+   the command line has the path, but reading it may hang with a process that hangs. */
 static bool is_roots_script(const struct zimbra_process *process)
 {
 	return strcmp(process->facts.name, "zmstat-fd") == 0 ||
 	       strcmp(process->facts.name, "amavis-mc") == 0;
 }
 
-/* ---- who has started it --------------------------------------------------------------------- */
+/* ---- who started a process ------------------------------------------------------------------ */
 
 static bool is_of_user(const struct zimbra_suite *suite, const struct zimbra_process *process)
 {
@@ -141,13 +140,13 @@ static bool leads_terminal(const struct proc_facts *facts)
 	return facts->session == facts->pid && facts->has_terminal;
 }
 
-/* Whether somebody else has started the process, or it shows that somebody is logged in as the
-   suite's user: a login shell, tmux, his own systemd. */
+/* Whether the process belongs to another user, or is part of a login of the Zimbra user: a login
+   shell, tmux, or the user's systemd instance. */
 static bool is_persons(const struct zimbra_suite *suite, const struct zimbra_process *process)
 {
 	const struct proc_facts *facts = &process->facts;
 
-	/* The suite uses sudo as well as people do, so its parent counts. */
+	/* Both Zimbra and people use sudo, so the parent of sudo decides. */
 	if (strcmp(facts->name, "sudo") == 0 || is_roots_script(process) ||
 	    runs_program_below(facts->pid, suite))
 		return false;
@@ -155,7 +154,7 @@ static bool is_persons(const struct zimbra_suite *suite, const struct zimbra_pro
 	       leads_terminal(facts) || has_open(facts->pid, suite, is_terminal);
 }
 
-/* Whether a process whose parent has ended may get this one as its new parent. */
+/* Whether this process adopts orphans. */
 static bool adopts(const struct zimbra_suite *suite, const struct zimbra_process *process)
 {
 	return strcmp(process->facts.name, "systemd") == 0 && !is_of_user(suite, process);
@@ -167,7 +166,7 @@ bool zimbra_member_is_control_script(const char *name)
 	       strcmp(name, "ldap") == 0;
 }
 
-/* Whether one of the suite's own scripts has started the process, and not a person or zcsmgr. */
+/* Whether one of Zimbra's own scripts has started the process, and not a person or zcsmgr. */
 static bool is_started_by_suite(const struct zimbra_suite *suite,
 				const struct zimbra_process *process)
 {
@@ -193,7 +192,7 @@ static bool is_started_by_suite(const struct zimbra_suite *suite,
 bool zimbra_member_is_server(const struct zimbra_suite *suite, pid_t pid,
 			     struct zimbra_process *process)
 {
-	/* Too many processes of root have nothing to do with the suite. */
+	/* Too many processes of root have nothing to do with Zimbra. */
 	if (suite->uid == 0 || suite->uid == (uid_t)-1 || !zimbra_member_read(pid, process) ||
 	    process->facts.has_ended)
 		return false;

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Judges whether a process is one of the suite's servers. These are
- * - processes of the suite's user whose current directory, program or an open file is in the
- *   suite's directory,
- * - processes of other users that run a program from there,
- * unless a person has started them: then a login, a terminal or another user's program is above
- * them, and not only process 1, which adopts a server. So a shell is no server, nor is what runs in
- * it. But if that is one of the suite's scripts that start servers, such as zmcontrol, the script
- * and what it starts count.
+ * Decides whether a process is one of Zimbra's servers. Servers are:
+ * - processes of the Zimbra user whose current directory, executable or an open file is in Zimbra's
+ *   directory;
+ * - processes of other users whose executable is there.
+ *
+ * Processes that a person has started are excluded. Their ancestors include a login, a terminal or
+ * another user's program, whereas a server is adopted by process 1. So neither a shell nor a
+ * command in it is a server. Zimbra's control scripts, such as zmcontrol, are the exception: they
+ * and their children count.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_MEMBER_H
 #define ZCSMGR_RESOURCE_ZIMBRA_MEMBER_H
@@ -22,12 +23,12 @@
 struct zimbra_process {
 	struct proc_facts facts;
 	uid_t uid, effective_uid;
-	bool in_cgroup; /* in the payload's */
-	bool database;	/* it must end after the others, which use it */
+	bool in_cgroup; /* in the payload cgroup */
+	bool database;	/* it must stop after the others, which use it */
 };
 
 struct zimbra_suite {
-	uid_t uid; /* its user's; -1: there is none */
+	uid_t uid; /* of the Zimbra user; -1: no such user */
 	char path[PATH_MAX];
 	dev_t hidden; /* the file system that is hidden below the mount point; 0: none is mounted */
 };

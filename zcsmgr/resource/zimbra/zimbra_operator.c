@@ -15,7 +15,7 @@
 enum {
 	ARGUMENTS_SIZE = 512,
 	LEADING = 3, /* words that may come before the script: an interpreter and its options */
-	GENERATIONS = 32, /* at most so many ancestors of a process are looked at */
+	GENERATIONS = 32, /* limit of the ancestors examined per process */
 };
 
 /* ---- the command ---------------------------------------------------------------------------- */
@@ -62,7 +62,7 @@ static bool runs_our_program(pid_t pid)
 	       ours.st_dev == program.st_dev && ours.st_ino == program.st_ino;
 }
 
-/* Also true if an ancestor has just ended: that is not known then. */
+/* Also true if an ancestor has just exited, so that the origin is unknown. */
 static bool is_started_by_zcsmgr(const struct zimbra_process *process)
 {
 	struct zimbra_process each = *process;
@@ -108,7 +108,7 @@ bool zimbra_operator_at_work(const struct driver_context *context, char text[ZIM
 	uid_t uid = user ? user->pw_uid : 0;
 	pid_t pid;
 
-	if (uid == 0 || /* root runs more than the suite */
+	if (uid == 0 || /* root runs more than Zimbra */
 	    !zimbra_control_exists(context, NULL, 0))
 		return false;
 	proc_each(pid)

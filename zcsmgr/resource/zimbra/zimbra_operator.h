@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Notices when an administrator runs `zmcontrol restart` or the script of one part, such as
- * `zmmtactl stop`. What is down then is down on purpose. And zcsmgr must not run zmcontrol at the
- * same time, because the two would disturb each other.
+ * Detects when an administrator runs `zmcontrol restart` or the script of one part, such as
+ * `zmmtactl stop`. Servers that are down then are down on purpose. zcsmgr must also not run
+ * zmcontrol at the same time, because the two would disturb each other.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_OPERATOR_H
 #define ZCSMGR_RESOURCE_ZIMBRA_OPERATOR_H
@@ -23,7 +23,7 @@ bool zimbra_operator_at_work(const struct driver_context *context, char text[ZIM
 
 /* ---- for unit tests ---- */
 
-/* Whether these arguments, in the format of /proc/PID/cmdline, run such a script; order becomes
+/* Whether these arguments, in the format of /proc/PID/cmdline, run such a script; command becomes
    "zmmtactl stop". */
 bool zimbra_operator_is_order(const char *arguments, size_t size, char order[32]);
 

@@ -52,7 +52,7 @@ static pid_t read_pid(int directory, const char *name)
 	return pid > 0 && pid <= INT_MAX ? (pid_t)pid : 0;
 }
 
-/* A file without a pid may belong to any process of the suite, so it is stale only if there are
+/* A file without a pid may belong to any process of Zimbra, so it is stale only if there are
    none. */
 static bool is_stale(const struct zimbra_processes *processes, int directory, const char *name)
 {

@@ -7,10 +7,10 @@
 #include "driver.h"
 
 /*
- * Removes the files whose pid is no server of the suite on this host, and returns their number. The
- * suite's scripts trust them: if the pid belongs to another process by now, they do not start the
- * server, or kill that process, some of them as root. Follows no symbolic links, because the
- * suite's user could make one that leads elsewhere.
+ * Removes the files whose pid is not a Zimbra server on this host, and returns their number.
+ * Zimbra's scripts trust them: if the pid belongs to another process by now, they do not start the
+ * server, or kill that process, some of them as root. Follows no symbolic links, because the Zimbra
+ * user could make one that leads elsewhere.
  */
 unsigned zimbra_pid_files_remove_stale(const struct driver_context *context);
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds servers on this host that are no part of the suite but listen on its ports, so that the
- * suite could not start. A Debian package may bring one unasked: with drbd-utils comes a mail
- * server.
+ * Finds other servers that listen on Zimbra's ports and would keep Zimbra from starting. Debian may
+ * install one as a dependency: drbd-utils pulls in a mail server.
  */
 #include "mount_users_process.h"
 #include "proc.h"

@@ -10,7 +10,7 @@
 
 enum { DESCRIBED = 4 };
 
-/* ---- all of them ---------------------------------------------------------------------------- */
+/* ---- finding processes ---------------------------------------------------------------------- */
 
 static void add(struct zimbra_processes *found, const struct zimbra_process *process)
 {
@@ -73,7 +73,7 @@ const struct zimbra_processes *zimbra_process_find(const struct driver_context *
 struct action {
 	int signal;
 	bool database_too;
-	const char *cgroup; /* if not NULL: no signal, but a move of those that are elsewhere */
+	const char *cgroup; /* if set: move processes into this cgroup, and send no signal */
 };
 
 static bool concerns(const struct action *action, const struct zimbra_process *process)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds and signals the suite's processes on this host. These are all processes in the service's
- * payload cgroup, and the servers that run elsewhere, since somebody has started them by hand
- * (zimbra_member.h). No other process is ever signalled, even if it has got the pid of one that has
- * ended.
+ * Finds and signals Zimbra's processes on this host. These are all processes in the service's
+ * payload cgroup, and the servers that run elsewhere, because an administrator started them
+ * manually (zimbra_member.h). No other process is ever signalled, even if it has got the pid of one
+ * that has ended.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_PROCESS_H
 #define ZCSMGR_RESOURCE_ZIMBRA_PROCESS_H
@@ -14,7 +14,7 @@
 #include "driver.h"
 #include "zimbra_member.h"
 
-enum { ZIMBRA_PROCESSES = 4096 }; /* at most so many are known at a time */
+enum { ZIMBRA_PROCESSES = 4096 }; /* limit of the processes tracked at a time */
 
 struct zimbra_processes {
 	unsigned count;
@@ -33,8 +33,8 @@ unsigned zimbra_process_signal(const struct driver_context *context, int number,
 /*
  * Moves servers that run elsewhere to the payload cgroup, if there is one. They get into a login
  * session if an administrator starts them, and on hosts whose sudo has pam_systemd also if they are
- * started by the suite's own sudo. systemd ends such sessions early at a shutdown, before zcsmgr
- * can stop the suite in its order, and may end them at a logout.
+ * started by Zimbra's own sudo. systemd ends such sessions early at a shutdown, before zcsmgr can
+ * stop Zimbra cleanly, and may end them at a logout.
  */
 void zimbra_process_gather(const struct driver_context *context);
 

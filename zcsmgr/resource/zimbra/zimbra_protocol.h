@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is sent to the servers of the suite to check them, and which answers are good. */
+/* The health check protocols: what is sent to each Zimbra server, and which responses are valid. */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_PROTOCOL_H
 #define ZCSMGR_RESOURCE_ZIMBRA_PROTOCOL_H
 
@@ -8,21 +8,21 @@
 
 #include "config.h"
 
-enum { ZIMBRA_ANSWER_SIZE = 64 }; /* bytes that are enough to judge any answer */
+enum { ZIMBRA_ANSWER_SIZE = 64 }; /* enough bytes to classify any response */
 
 enum zimbra_answer {
 	ZIMBRA_ANSWER_MORE, /* good so far, but too short to be sure */
 	ZIMBRA_ANSWER_GOOD,
-	ZIMBRA_ANSWER_BUSY, /* the server works, but sends clients away for now */
+	ZIMBRA_ANSWER_BUSY, /* the server works, but is rejecting clients */
 	ZIMBRA_ANSWER_BAD,
 };
 
-/* Judges the beginning of a server's answer. */
+/* Classifies the beginning of a server's response. */
 enum zimbra_answer zimbra_protocol_judge(enum zimbra_check check, const uint8_t *answer,
 					 size_t size);
 
 struct zimbra_words {
-	const void *bytes; /* NULL: nothing is said */
+	const void *bytes; /* NULL: nothing is sent */
 	size_t size;
 };
 

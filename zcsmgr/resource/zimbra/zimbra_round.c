@@ -8,9 +8,9 @@
 #include "clocks.h"
 
 enum {
-	/* Then the next place is tried, too, while this one may still answer. */
+	/* After this time the next endpoint is tried too, while this one may still respond. */
 	PATIENCE_MS = 250,
-	FAREWELL_MS = 250, /* time for the server to close after a farewell */
+	FAREWELL_MS = 250, /* time for the server to close after our logout */
 };
 
 /* ---- one part ------------------------------------------------------------------------------- */
@@ -41,7 +41,7 @@ static int bind_to_itself(const struct zimbra_place *place)
 	return bind(place->fd, &from.address.any, from.length);
 }
 
-/* Connects without waiting. The place is closed at once if that fails. */
+/* Connects without waiting. The endpoint is closed at once if that fails. */
 static void begin(struct zimbra_place *place)
 {
 	place->fd =
@@ -61,8 +61,8 @@ static bool is_talking(const struct zimbra_part *part)
 	return false;
 }
 
-/* Connects to the next place if no connection is open, or if the open ones have been silent for too
-   long. */
+/* Connects to the next endpoint if no connection is open, or if the open ones have been silent for
+   too long. */
 static void begin_next(struct zimbra_part *part, uint64_t now_ms)
 {
 	while (!part->answered && part->begun < part->count &&
@@ -162,7 +162,7 @@ static void attend(struct zimbra_part *part, struct zimbra_place *place)
 
 /* ---- all parts ------------------------------------------------------------------------------ */
 
-/* After the farewell only the end of the connection matters. */
+/* After the logout, only the end of the connection matters. */
 static short awaited(const struct zimbra_place *place)
 {
 	if (place->closing)
@@ -214,7 +214,7 @@ void zimbra_round_ask(struct zimbra_round *round, uint64_t deadline_ms)
 			return;
 		collect(round, now_ms, deadline_ms);
 		if (round->count == 0)
-			return; /* all parts have answered or have no place left */
+			return; /* all parts have answered or have no endpoint left */
 		if (poll(round->fds, round->count,
 			 round->wake_ms > now_ms ? (int)(round->wake_ms - now_ms) : 0) < 0 &&
 		    errno != EINTR)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asks the suite's servers, all at the same time, whether they work. A server is called a part
-   here: a part of the suite. */
+/* One round of health checks: connects to all of Zimbra's servers in parallel. A server is called a
+   part here. */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_ROUND_H
 #define ZCSMGR_RESOURCE_ZIMBRA_ROUND_H
 
@@ -16,7 +16,7 @@
 
 enum {
 	ZIMBRA_PORTS = 2,
-	/* One UNIX socket; on each port two loopback addresses and the service's addresses. */
+	/* One UNIX socket; on each port two loopback addresses and the VIPs. */
 	ZIMBRA_PLACES = 1 + ZIMBRA_PORTS * (2 + CONFIG_RESOURCES),
 };
 
@@ -30,10 +30,10 @@ struct zimbra_place {
 	} address;
 	socklen_t length;
 	int fd;	  /* -1: not connected yet, or closed */
-	bool own; /* an address of the service, which another host may take over */
+	bool own; /* a VIP, which another node may take over */
 	bool for_clients;
 	bool connected;
-	bool closing; /* it gave a good answer, and a farewell was sent */
+	bool closing; /* it responded correctly, and the logout was sent */
 	size_t size;
 	uint8_t answer[ZIMBRA_ANSWER_SIZE];
 };
@@ -42,14 +42,14 @@ struct zimbra_part {
 	enum zimbra_check check;
 	struct zimbra_place places[ZIMBRA_PLACES];
 	unsigned count, begun;
-	uint64_t next_ms;      /* when to try the next place, too */
+	uint64_t next_ms;      /* when to try the next endpoint too */
 	uint64_t leave_ms;     /* when to close the connection if the server does not */
 	uint64_t sockets;      /* digest of the listening sockets, if the part logs connections */
 	bool client_port_only; /* it must answer at the clients' port */
-	bool answered;	       /* or it need not be asked */
+	bool answered;	       /* or it need not be checked */
 	bool serves_clients;
-	bool busy;  /* it works, but not for everybody at once */
-	bool wrong; /* it answered, but not as such a server should */
+	bool busy;  /* it works, but is overloaded */
+	bool wrong; /* it sent an invalid response */
 };
 
 struct zimbra_round {
@@ -63,10 +63,11 @@ struct zimbra_round {
 	uint64_t wake_ms;
 };
 
-/* Asks each part until it has answered, it has no place left, or the deadline is reached. */
+/* Checks each part until it responds, it has no endpoint left, or the deadline is reached. */
 void zimbra_round_ask(struct zimbra_round *round, uint64_t deadline_ms);
 
-/* Whether the part is only silent: it has neither refused a connection nor given a wrong answer. */
+/* Whether the part only timed out: it has neither refused the connection nor sent a bad
+   response. */
 bool zimbra_round_is_late(const struct zimbra_part *part);
 
 /* Closes all connections to the part. */

@@ -78,7 +78,7 @@ static void validate_directory(const struct driver_context *context, struct driv
 	}
 }
 
-/* ---- the suite's host name ------------------------------------------------------------------ */
+/* ---- Zimbra's host name --------------------------------------------------------------------- */
 
 int zimbra_validate_server_name(const char *xml, char *name, size_t size)
 {

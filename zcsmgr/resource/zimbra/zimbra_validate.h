@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `check` for the suite: whether this host can run it. */
+/* `check` for Zimbra: whether this host can run it. */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_VALIDATE_H
 #define ZCSMGR_RESOURCE_ZIMBRA_VALIDATE_H
 
@@ -7,20 +7,19 @@
 
 #include "driver.h"
 
-/* Changes nothing. The suite's file system need not be mounted here. */
+/* Changes nothing. Zimbra's file system need not be mounted here. */
 void zimbra_validate(struct driver_context *context, struct driver_report *report);
 
-/* Reports servers that are no part of the suite but listen on its ports. Only to be called while
-   the suite does not run here. */
+/* Reports other servers that listen on Zimbra's ports. Call it only while Zimbra is not running on
+   this node. */
 void zimbra_port_conflicts_validate(struct driver_report *report);
 
 /* ---- for unit tests ---- */
 
-/* Finds the suite's host name in its localconfig.xml. Returns -1 if it is missing or too long. */
+/* Finds Zimbra's host name in its localconfig.xml. Returns -1 if it is missing or too long. */
 int zimbra_validate_server_name(const char *xml, char *name, size_t size);
 
-/* As mount_users_process_parse_service(), but false for zcsmgr's own, to which the suite belongs.
- */
+/* As mount_users_process_parse_service(), but false for zcsmgr's own, to which Zimbra belongs. */
 bool zimbra_port_conflicts_unit(const char *line, void *service);
 
 #endif

@@ -31,7 +31,7 @@ enum {
 	/* When a server has died, its helper processes may still answer for a while. So the checks
 	   are repeated after this time, twice this time, and so on, up to the normal interval. */
 	LOOK_AGAIN_MS = 500,
-	FIND_SERVERS_MS = 60 * 1000, /* to find and gather servers that were restarted by hand */
+	FIND_SERVERS_MS = 60 * 1000, /* to find and gather servers that were restarted manually */
 };
 
 /* The result of `zmcontrol status`. It is written to a pipe in one piece. */
@@ -56,7 +56,7 @@ struct watching {
 	uint64_t check_due_ms;
 	struct zimbra_checks_memory memory;
 	uint32_t look_again_ms;	  /* 0: no server has died since all was well */
-	uint64_t silent_since_ms; /* when a server became silent; 0: none is */
+	uint64_t silent_since_ms; /* when a server began to time out; 0: none does */
 	uint64_t operator_ms;	  /* when an administrator's command was seen; 0: not lately */
 };
 
@@ -65,12 +65,12 @@ static int tell(struct watching *watching, enum verdict verdict)
 	return watching->context->tell_verdict(watching->context, verdict);
 }
 
-/* ---- an administrator at work --------------------------------------------------------------- */
+/* ---- an administrator's commands ------------------------------------------------------------ */
 
 /*
- * Does not count as a failure what an administrator has stopped or is restarting. That includes
- * some time after the command: he may be about to type the next one, and the mail store may still
- * be starting.
+ * Servers that an administrator has stopped or is restarting do not count as failed. That lasts for
+ * some time after the command: another command may follow, and the mail store may still be
+ * starting.
  */
 static enum verdict tolerate_operator(struct watching *watching, enum verdict verdict)
 {
@@ -93,7 +93,7 @@ static enum verdict tolerate_operator(struct watching *watching, enum verdict ve
 	return VERDICT_OK;
 }
 
-/* ---- the suite's servers -------------------------------------------------------------------- */
+/* ---- Zimbra's servers ----------------------------------------------------------------------- */
 
 static void forget_servers(struct watching *watching)
 {
@@ -159,10 +159,9 @@ static void append_status(struct watching *watching)
 }
 
 /*
- * On a busy host, servers may be silent for a while, and restarting them would only add to its
- * load. So silence is a failure only when it has lasted for monitor_timeout. After a server has
- * died it is one at once, because helper processes may keep the server's port open without
- * answering.
+ * On a busy host, checks may time out for a while, and a restart would only add load. So timeouts
+ * are a failure only when they have lasted for monitor_timeout. After a server has died, the first
+ * timeout is a failure, because helper processes may keep the port open without responding.
  */
 static enum verdict tolerate_silence(struct watching *watching, enum verdict verdict,
 				     uint64_t begun_ms)
@@ -232,7 +231,7 @@ static void run_status(const struct driver_context *context, int fd)
 	struct status_result result = {0};
 	int code;
 
-	prctl(PR_SET_PDEATHSIG, SIGKILL); /* without the watch nobody reads the result */
+	prctl(PR_SET_PDEATHSIG, SIGKILL); /* only the monitor reads the result */
 	code = zimbra_control_run(context, ZIMBRA_STATUS, context->resource->monitor_timeout_ms,
 				  output);
 	judge_status(code, output, &result);
@@ -267,7 +266,7 @@ static int status_ended(struct watching *watching)
 	while (waitpid(watching->status_pid, NULL, 0) < 0 && errno == EINTR)
 		;
 	if (!whole)
-		return 0; /* it was killed, and will be asked again later */
+		return 0; /* it was killed, and will run again later */
 	result.text[sizeof(result.text) - 1] = '\0';
 	memcpy(watching->status_text, result.text, sizeof(watching->status_text));
 	if (watching->last != VERDICT_OK && result.code != PROGRAM_TIMEOUT)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Watches the mail suite while it is up. */
+/* Monitors Zimbra while it is up. */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_WATCH_H
 #define ZCSMGR_RESOURCE_ZIMBRA_WATCH_H
 
@@ -7,7 +7,7 @@
 #include "zimbra_checks.h"
 
 /*
- * Checks the suite once. Returns VERDICT_OK, VERDICT_TIMEOUT if servers are only silent,
+ * Checks Zimbra once. Returns VERDICT_OK, VERDICT_TIMEOUT if servers only timed out,
  * VERDICT_FAILED, or VERDICT_GONE if no process is left, and explains it in context->text. memory:
  * see zimbra_checks_failing().
  */
@@ -15,8 +15,8 @@ enum verdict zimbra_watch_look(struct driver_context *context, struct zimbra_che
 
 /*
  * Runs until the daemon is gone, and reports
- * - the result of a check every check_interval_ms, and also right after one of the suite's servers
- *   has ended, so the end of the last one is told at once;
+ * - the result of a check every check_interval_ms, and also right after one of Zimbra's servers has
+ *   exited, so the exit of the last one is reported immediately;
  * - VERDICT_OK, with what is missing in the text, while an administrator's own zmcontrol runs
  *   (zimbra_operator.h), and for monitor_timeout after that;
  * - in the text, what `zmcontrol status` says, which runs every monitor_interval_ms. It is only a
