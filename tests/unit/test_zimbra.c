@@ -157,11 +157,12 @@ static void an_administrators_command_is_recognised(void **state)
 
 	(void)state;
 	for (unsigned i = 0; i < sizeof(orders) / sizeof(orders[0]); i++) {
-		assert_true(zimbra_operator_is_order(orders[i].arguments, orders[i].size, order));
+		assert_true(zimbra_operator_is_command(orders[i].arguments, orders[i].size, order));
 		assert_string_equal(order, orders[i].order);
 	}
 	for (unsigned i = 0; i < sizeof(others) / sizeof(others[0]); i++)
-		assert_false(zimbra_operator_is_order(others[i].arguments, others[i].size, order));
+		assert_false(
+			zimbra_operator_is_command(others[i].arguments, others[i].size, order));
 }
 
 static void a_servers_name_is_read_from_its_configuration(void **state)
@@ -202,7 +203,7 @@ static enum zimbra_answer judge(enum zimbra_check check, const char *answer, siz
 
 	assert_non_null(exact);
 	memcpy(exact, answer, size);
-	judgement = zimbra_protocol_judge(check, exact, size);
+	judgement = zimbra_protocol_classify(check, exact, size);
 	free(exact);
 	return judgement;
 }
@@ -344,7 +345,7 @@ static void add_address(int family, const char *ip)
 }
 
 /* Creates a Zimbra installation on a mounted file system, with a VIP. */
-static int make_suite(void **state)
+static int make_install(void **state)
 {
 	(void)state;
 	configure("suite", "suite");
@@ -363,7 +364,7 @@ static int make_suite(void **state)
 	return chmod(path_of("suite/bin/zmcontrol"), 0755);
 }
 
-static int remove_suite(void **state)
+static int remove_install(void **state)
 {
 	(void)state;
 	return umount(path_of("suite"));
@@ -414,7 +415,7 @@ static int listen_on(int family, uint16_t port)
 	return fd;
 }
 
-static void a_foreign_server_on_the_suites_ports_is_an_error(void **state)
+static void a_foreign_server_on_zimbras_ports_is_an_error(void **state)
 {
 	const int fds[] = {listen_on(AF_INET, 25), listen_on(AF_INET6, 25), listen_on(AF_INET, 993),
 			   listen_on(AF_INET, 2525)};
@@ -472,7 +473,7 @@ static void a_missing_user_is_an_error(void **state)
 	assert_found("error: user zimbra does not exist; install the Zimbra packages");
 }
 
-static void root_as_the_suites_user_is_an_error(void **state)
+static void root_as_the_zimbra_user_is_an_error(void **state)
 {
 	(void)state;
 	strcpy(service.resources[0].zimbra.user, "root");
@@ -488,7 +489,7 @@ static void a_boot_service_that_is_enabled_is_an_error(void **state)
 	static const char *const services[] = {
 		"/etc/systemd/system/multi-user.target.wants/zimbra.service",
 		"/etc/rc3.d/S99zimbra"};
-	static const char *const cures[] = {"disable it: `systemctl disable 'zimbra.service'`",
+	static const char *const fixes[] = {"disable it: `systemctl disable 'zimbra.service'`",
 					    "disable it: `update-rc.d zimbra disable`"};
 
 	(void)state;
@@ -500,7 +501,7 @@ static void a_boot_service_that_is_enabled_is_an_error(void **state)
 		assert_int_equal(symlink("/nonexistent/zimbra", services[i]), 0);
 		validate();
 		assert_found("error: Zimbra is enabled at boot and would start");
-		assert_found(cures[i]);
+		assert_found(fixes[i]);
 		assert_int_equal(unlink(services[i]), 0);
 		validate();
 		assert_no_error();
@@ -578,30 +579,30 @@ int main(void)
 		cmocka_unit_test(a_good_answer_is_awaited_until_it_is_clear),
 		cmocka_unit_test(a_server_that_sends_clients_away_is_busy),
 		cmocka_unit_test(a_bad_answer_is_known_at_its_first_wrong_byte),
-		cmocka_unit_test_setup_teardown(a_good_host_has_no_errors, make_suite,
-						remove_suite),
+		cmocka_unit_test_setup_teardown(a_good_host_has_no_errors, make_install,
+						remove_install),
 		cmocka_unit_test_setup_teardown(
-			a_node_without_the_mounted_file_system_has_no_errors, make_suite,
-			remove_suite),
-		cmocka_unit_test_setup_teardown(a_foreign_server_on_the_suites_ports_is_an_error,
-						make_suite, remove_suite),
+			a_node_without_the_mounted_file_system_has_no_errors, make_install,
+			remove_install),
+		cmocka_unit_test_setup_teardown(a_foreign_server_on_zimbras_ports_is_an_error,
+						make_install, remove_install),
 		cmocka_unit_test(a_foreign_servers_unit_is_read_from_its_cgroup),
-		cmocka_unit_test_setup_teardown(a_missing_user_is_an_error, make_suite,
-						remove_suite),
-		cmocka_unit_test_setup_teardown(root_as_the_suites_user_is_an_error, make_suite,
-						remove_suite),
+		cmocka_unit_test_setup_teardown(a_missing_user_is_an_error, make_install,
+						remove_install),
+		cmocka_unit_test_setup_teardown(root_as_the_zimbra_user_is_an_error, make_install,
+						remove_install),
 		cmocka_unit_test_setup_teardown(a_boot_service_that_is_enabled_is_an_error,
-						make_suite, remove_suite),
+						make_install, remove_install),
 		cmocka_unit_test_setup_teardown(a_stack_without_its_file_system_is_an_error,
-						make_suite, remove_suite),
+						make_install, remove_install),
 		cmocka_unit_test_setup_teardown(a_file_system_without_zmcontrol_is_an_error,
-						make_suite, remove_suite),
-		cmocka_unit_test_setup_teardown(a_name_with_another_address_is_an_error, make_suite,
-						remove_suite),
-		cmocka_unit_test_setup_teardown(one_of_several_addresses_is_enough, make_suite,
-						remove_suite),
-		cmocka_unit_test_setup_teardown(the_deepest_file_system_counts, make_suite,
-						remove_suite),
+						make_install, remove_install),
+		cmocka_unit_test_setup_teardown(a_name_with_another_address_is_an_error,
+						make_install, remove_install),
+		cmocka_unit_test_setup_teardown(one_of_several_addresses_is_enough, make_install,
+						remove_install),
+		cmocka_unit_test_setup_teardown(the_deepest_file_system_counts, make_install,
+						remove_install),
 	};
 
 	/* Servers on the host of this test must not matter. */

@@ -164,7 +164,7 @@ static void all_parts_are_asked_at_the_same_time(void **state)
 		assert_int_equal(visitors_of(&little_servers[i]), 1);
 }
 
-static void a_suite_that_is_down_is_known_at_once(void **state)
+static void a_stopped_zimbra_is_detected_at_once(void **state)
 {
 	uint64_t begin_ms = monotonic_ms();
 
@@ -467,7 +467,7 @@ static void a_server_that_keeps_clients_waiting_is_asked_again(void **state)
 	address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
 	assert_int_equal(bind(server, (struct sockaddr *)&address, sizeof(address)), 0);
 	assert_int_equal(listen(server, 10), 0);
-	memory.answered[ZIMBRA_CHECK_HTTPS] = zimbra_listeners_look(443).listening.digest;
+	memory.answered[ZIMBRA_CHECK_HTTPS] = zimbra_listeners_scan(443).listening.digest;
 	remembered = &memory;
 	assert_int_equal(failing(https, LITTLE_MS), 0);
 	assert_int_equal(connect(client, (struct sockaddr *)&address, sizeof(address)), 0);
@@ -655,7 +655,7 @@ static int tear_down(void **state)
 }
 
 /* Each test begins without state from earlier checks. */
-static int forget_suite(void **state)
+static int forget_checks(void **state)
 {
 	configure(all, 0);
 	remembered = NULL;
@@ -664,13 +664,13 @@ static int forget_suite(void **state)
 	return little_server_forget_all(state);
 }
 
-#define STORY(test) cmocka_unit_test_teardown(test, forget_suite)
+#define STORY(test) cmocka_unit_test_teardown(test, forget_checks)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		STORY(all_parts_are_asked_at_the_same_time),
-		STORY(a_suite_that_is_down_is_known_at_once),
+		STORY(a_stopped_zimbra_is_detected_at_once),
 		STORY(only_what_is_configured_is_asked),
 		STORY(a_silent_server_is_given_up_before_the_deadline),
 		STORY(without_time_no_server_is_asked),

@@ -102,8 +102,8 @@ static void symbolic_links_are_not_followed(void **state)
 	snprintf(target, sizeof(target), "%s", path_of("victim/sshd.pid"));
 	assert_int_equal(symlink(target, path_of("linked/zmstat/pid/a.pid")), 0);
 	if (geteuid() == 0) { /* symbolic links of root are followed */
-		assert_int_equal(chown(path_of("linked"), SUITE_UID, SUITE_UID), 0);
-		assert_int_equal(chown(path_of("linked/data"), SUITE_UID, SUITE_UID), 0);
+		assert_int_equal(chown(path_of("linked"), ZIMBRA_UID, ZIMBRA_UID), 0);
+		assert_int_equal(chown(path_of("linked/data"), ZIMBRA_UID, ZIMBRA_UID), 0);
 	}
 	configure("suite", "linked");
 	assert_int_equal(zimbra_pid_files_remove_stale(&context), 0);
@@ -256,7 +256,7 @@ static void copy_sleep(const char *name)
 	assert_int_equal(system(command), 0);
 }
 
-static int make_suite(void **state)
+static int make_install(void **state)
 {
 	(void)state;
 	configure("suite", "suite");
@@ -276,9 +276,9 @@ static int end_all(void **state)
 	return 0;
 }
 
-static void a_process_in_the_suites_directory_belongs_to_it(void **state)
+static void a_process_in_zimbras_directory_belongs_to_it(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite/log", .name = "java"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite/log", .name = "java"});
 	const struct zimbra_process *process = find(pid);
 
 	(void)state;
@@ -294,7 +294,7 @@ static void a_process_in_the_suites_directory_belongs_to_it(void **state)
 
 static void a_process_with_an_open_file_there_belongs_to_it(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .holds = "suite/log/zimbra.log"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .holds = "suite/log/zimbra.log"});
 
 	(void)state;
 	assert_non_null(find(pid));
@@ -306,7 +306,7 @@ static void a_process_with_an_open_file_there_belongs_to_it(void **state)
 /* A shell of the Zimbra user that was opened on this node before the file system was mounted. */
 static void a_process_below_the_mount_point_does_not_belong_to_it(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite/log"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite/log"});
 
 	(void)state;
 	assert_non_null(find(pid));
@@ -314,7 +314,7 @@ static void a_process_below_the_mount_point_does_not_belong_to_it(void **state)
 	assert_null(find(pid));
 	make_directory("suite/log");
 	end(pid);
-	pid = spawn((struct how){.uid = SUITE_UID, .where = "suite/log"});
+	pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite/log"});
 	assert_non_null(find(pid));
 	end(pid);
 	assert_int_equal(umount(path_of("suite")), 0);
@@ -356,8 +356,8 @@ static unsigned remove_stale(void)
 
 static void a_pid_file_is_stale_unless_its_pid_is_a_server(void **state)
 {
-	const struct how shell = {.uid = SUITE_UID, .where = "suite"};
-	pid_t server = spawn((struct how){.uid = SUITE_UID, .where = "suite"});
+	const struct how shell = {.uid = ZIMBRA_UID, .where = "suite"};
+	pid_t server = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite"});
 	pid_t stranger = spawn((struct how){.uid = OTHER_UID, .starts = &shell});
 
 	(void)state;
@@ -372,7 +372,7 @@ static void a_pid_file_is_stale_unless_its_pid_is_a_server(void **state)
 	assert_int_equal(remove_stale(), 2);
 }
 
-static void a_program_of_the_suite_that_root_runs_keeps_its_pid_file(void **state)
+static void a_zimbra_program_that_root_runs_keeps_its_pid_file(void **state)
 {
 	pid_t manager;
 
@@ -400,13 +400,13 @@ static void servers_of_other_users_belong_to_it(void **state)
 }
 
 /* sudo has started it, and stays as long as it runs. */
-static void a_script_of_the_suite_that_root_runs_belongs_to_it(void **state)
+static void a_zimbra_script_that_root_runs_belongs_to_it(void **state)
 {
 	const struct how script = {.uid = 0, .name = "zmstat-fd", .holds = "suite/log/zimbra.log"};
 	const struct how sudo = {.uid = 0, .name = "sudo", .starts = &script};
 
 	(void)state;
-	spawn((struct how){.uid = SUITE_UID, .where = "suite", .name = "zmstat", .starts = &sudo});
+	spawn((struct how){.uid = ZIMBRA_UID, .where = "suite", .name = "zmstat", .starts = &sudo});
 	look();
 	assert_int_equal(found->count, 2);
 	assert_string_equal(found->list[0].facts.name, "zmstat");
@@ -415,9 +415,9 @@ static void a_script_of_the_suite_that_root_runs_belongs_to_it(void **state)
 
 /* ---- people --------------------------------------------------------------------------------- */
 
-static const struct how editor = {.uid = SUITE_UID, .holds = "suite/log/zimbra.log", .name = "vi"};
+static const struct how editor = {.uid = ZIMBRA_UID, .holds = "suite/log/zimbra.log", .name = "vi"};
 static const struct how shell = {
-	.uid = SUITE_UID, .where = "suite", .name = "bash", .starts = &editor};
+	.uid = ZIMBRA_UID, .where = "suite", .name = "bash", .starts = &editor};
 
 static void somebody_does(struct how how)
 {
@@ -443,23 +443,23 @@ static void a_shell_and_what_runs_in_it_do_not_belong_to_it(void **state)
 
 static void nor_do_the_programs_that_keep_a_login_alive(void **state)
 {
-	const struct how bus = {.uid = SUITE_UID, .where = "suite", .name = "dbus-daemon"};
+	const struct how bus = {.uid = ZIMBRA_UID, .where = "suite", .name = "dbus-daemon"};
 
 	(void)state;
-	somebody_does((struct how){.uid = SUITE_UID,
+	somebody_does((struct how){.uid = ZIMBRA_UID,
 				   .where = "suite",
 				   .name = "tmux: server",
 				   .shows_terminal = true,
 				   .starts = &shell});
-	somebody_does((struct how){.uid = SUITE_UID, .name = "systemd", .starts = &bus});
+	somebody_does((struct how){.uid = ZIMBRA_UID, .name = "systemd", .starts = &bus});
 }
 
 /* It may start a server in the next moment. */
 static void a_control_script_that_runs_in_a_shell_belongs_to_it(void **state)
 {
-	const struct how java = {.uid = SUITE_UID, .where = "suite", .name = "java"};
+	const struct how java = {.uid = ZIMBRA_UID, .where = "suite", .name = "java"};
 	const struct how control = {
-		.uid = SUITE_UID, .where = "suite", .name = "zmcontrol", .starts = &java};
+		.uid = ZIMBRA_UID, .where = "suite", .name = "zmcontrol", .starts = &java};
 	struct how busy = shell;
 
 	(void)state;
@@ -474,7 +474,7 @@ static void a_control_script_that_runs_in_a_shell_belongs_to_it(void **state)
 /* systemd adopts orphans, too, if it is not process 1. */
 static void a_server_that_another_process_adopted_belongs_to_it(void **state)
 {
-	const struct how server = {.uid = SUITE_UID, .where = "suite", .name = "java"};
+	const struct how server = {.uid = ZIMBRA_UID, .where = "suite", .name = "java"};
 
 	(void)state;
 	spawn((struct how){.uid = 0, .name = "systemd", .starts = &server});
@@ -489,14 +489,14 @@ static void a_process_that_runs_a_program_from_there_belongs_to_it(void **state)
 
 	(void)state;
 	copy_sleep("suite/zmconfigd");
-	pid = spawn((struct how){.uid = SUITE_UID, .program = "suite/zmconfigd"});
+	pid = spawn((struct how){.uid = ZIMBRA_UID, .program = "suite/zmconfigd"});
 	assert_non_null(find(pid));
 	end(pid);
 }
 
-static void the_suites_directory_may_be_a_symbolic_link(void **state)
+static void zimbras_directory_may_be_a_symbolic_link(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite"});
 	char target[256];
 
 	(void)state;
@@ -513,8 +513,8 @@ static void other_processes_do_not_belong_to_it(void **state)
 	pid_t strangers[] = {
 		spawn((struct how){.uid = OTHER_UID, .where = "suite"}),
 		spawn((struct how){.uid = 0, .where = "suite"}),
-		spawn((struct how){.uid = SUITE_UID}),
-		spawn((struct how){.uid = SUITE_UID, .where = "suite2"}),
+		spawn((struct how){.uid = ZIMBRA_UID}),
+		spawn((struct how){.uid = ZIMBRA_UID, .where = "suite2"}),
 	};
 
 	(void)state;
@@ -533,7 +533,7 @@ static void what_a_driver_started_itself_does_not_count(void **state)
 
 	(void)state;
 	if (driver == 0) {
-		spawn((struct how){.uid = SUITE_UID, .where = "suite", .name = "zmcontrol"});
+		spawn((struct how){.uid = ZIMBRA_UID, .where = "suite", .name = "zmcontrol"});
 		_exit((int)zimbra_process_find(&context)->count);
 	}
 	assert_int_equal(end_of(driver), 0);
@@ -541,7 +541,7 @@ static void what_a_driver_started_itself_does_not_count(void **state)
 
 static void zombies_do_not_count(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite"});
 	siginfo_t info;
 
 	(void)state;
@@ -551,7 +551,7 @@ static void zombies_do_not_count(void **state)
 	assert_int_equal(end_of(pid), SIGKILL);
 }
 
-static void if_root_is_the_suites_user_roots_processes_are_spared(void **state)
+static void if_root_is_the_zimbra_user_roots_processes_are_spared(void **state)
 {
 	pid_t pid = spawn((struct how){.uid = 0, .where = "suite"});
 
@@ -599,7 +599,7 @@ static void every_process_in_the_cgroup_belongs_to_it(void **state)
 
 static void a_process_in_both_cgroup_and_directory_counts_once(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite"});
 	char cgroup[256];
 
 	(void)state;
@@ -616,8 +616,8 @@ static void a_process_in_both_cgroup_and_directory_counts_once(void **state)
 
 static void the_database_ends_after_its_clients(void **state)
 {
-	pid_t client = spawn((struct how){.uid = SUITE_UID, .where = "suite", .name = "java"});
-	pid_t database = spawn((struct how){.uid = SUITE_UID, .where = "suite", .name = "mysqld"});
+	pid_t client = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite", .name = "java"});
+	pid_t database = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite", .name = "mysqld"});
 
 	(void)state;
 	assert_int_equal(signal_all(SIGTERM, false), 1);
@@ -629,7 +629,7 @@ static void the_database_ends_after_its_clients(void **state)
 
 static void stopped_processes_act_on_a_signal_too(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite"});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite"});
 	siginfo_t info;
 
 	(void)state;
@@ -641,7 +641,7 @@ static void stopped_processes_act_on_a_signal_too(void **state)
 
 static void a_process_that_ignores_term_dies_by_kill(void **state)
 {
-	pid_t pid = spawn((struct how){.uid = SUITE_UID, .where = "suite", .stubborn = true});
+	pid_t pid = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite", .stubborn = true});
 
 	(void)state;
 	assert_int_equal(signal_all(SIGTERM, true), 1);
@@ -678,7 +678,7 @@ static int open_group(void **state)
 		       : mount("proc", "/proc", "proc", 0, NULL);
 }
 
-#define OF_THE_SUITE(test) cmocka_unit_test_setup_teardown(test, make_suite, end_all)
+#define OF_THE_SUITE(test) cmocka_unit_test_setup_teardown(test, make_install, end_all)
 
 static int run(void)
 {
@@ -686,23 +686,23 @@ static int run(void)
 		cmocka_unit_test(pid_and_lock_files_are_removed_and_nothing_else),
 		cmocka_unit_test(symbolic_links_are_not_followed),
 		cmocka_unit_test(without_a_directory_nothing_is_stale),
-		OF_THE_SUITE(a_process_in_the_suites_directory_belongs_to_it),
+		OF_THE_SUITE(a_process_in_zimbras_directory_belongs_to_it),
 		OF_THE_SUITE(a_process_with_an_open_file_there_belongs_to_it),
 		OF_THE_SUITE(a_process_below_the_mount_point_does_not_belong_to_it),
 		OF_THE_SUITE(a_pid_file_is_stale_unless_its_pid_is_a_server),
-		OF_THE_SUITE(a_program_of_the_suite_that_root_runs_keeps_its_pid_file),
+		OF_THE_SUITE(a_zimbra_program_that_root_runs_keeps_its_pid_file),
 		OF_THE_SUITE(servers_of_other_users_belong_to_it),
-		OF_THE_SUITE(a_script_of_the_suite_that_root_runs_belongs_to_it),
+		OF_THE_SUITE(a_zimbra_script_that_root_runs_belongs_to_it),
 		OF_THE_SUITE(a_shell_and_what_runs_in_it_do_not_belong_to_it),
 		OF_THE_SUITE(nor_do_the_programs_that_keep_a_login_alive),
 		OF_THE_SUITE(a_control_script_that_runs_in_a_shell_belongs_to_it),
 		OF_THE_SUITE(a_server_that_another_process_adopted_belongs_to_it),
 		OF_THE_SUITE(a_process_that_runs_a_program_from_there_belongs_to_it),
-		OF_THE_SUITE(the_suites_directory_may_be_a_symbolic_link),
+		OF_THE_SUITE(zimbras_directory_may_be_a_symbolic_link),
 		OF_THE_SUITE(other_processes_do_not_belong_to_it),
 		OF_THE_SUITE(what_a_driver_started_itself_does_not_count),
 		OF_THE_SUITE(zombies_do_not_count),
-		OF_THE_SUITE(if_root_is_the_suites_user_roots_processes_are_spared),
+		OF_THE_SUITE(if_root_is_the_zimbra_user_roots_processes_are_spared),
 		OF_THE_SUITE(every_process_in_the_cgroup_belongs_to_it),
 		OF_THE_SUITE(a_process_in_both_cgroup_and_directory_counts_once),
 		OF_THE_SUITE(the_database_ends_after_its_clients),

@@ -12,7 +12,7 @@
 #include "driver.h"
 #include "folder.h"
 
-enum { SUITE_UID = 61997, OTHER_UID = 61998 };
+enum { ZIMBRA_UID = 61997, OTHER_UID = 61998 };
 
 static char folder[64];
 static struct service_config service;

@@ -29,7 +29,7 @@ static bool is_masked(const char *unit)
 	return length == (ssize_t)strlen("/dev/null") && memcmp(target, "/dev/null", 9) == 0;
 }
 
-static bool find_unit(const char *unit, char *cure, size_t size)
+static bool find_unit(const char *unit, char *command, size_t size)
 {
 	char pattern[320], name[256];
 
@@ -37,14 +37,14 @@ static bool find_unit(const char *unit, char *cure, size_t size)
 	find(pattern, name, sizeof(name));
 	if (!*name)
 		return false;
-	snprintf(cure, size, "systemctl disable '%s'", name);
+	snprintf(command, size, "systemctl disable '%s'", name);
 	return true;
 }
 
-static bool find_script(const char *unit, char *cure, size_t size)
+static bool find_script(const char *unit, char *command, size_t size)
 {
 	static const struct {
-		const char *links, *cure, *argument;
+		const char *links, *command, *argument;
 	} systems[] = {
 		{"/etc/rc.d/rc[2-5].d", "chkconfig", "off"},
 		{"/etc/rc[2-5].d", "update-rc.d", "disable"},
@@ -59,17 +59,18 @@ static bool find_script(const char *unit, char *cure, size_t size)
 		find(pattern, name, sizeof(name));
 		if (!*name)
 			continue;
-		snprintf(cure, size, "%s %s %s", systems[i].cure, name + strlen("S00"),
+		snprintf(command, size, "%s %s %s", systems[i].command, name + strlen("S00"),
 			 systems[i].argument);
 		return true;
 	}
 	return false;
 }
 
-bool boot_unit_find(const char *unit, char *cure, size_t size)
+bool boot_unit_find(const char *unit, char *command, size_t size)
 {
-	cure[0] = '\0';
-	return !is_masked(unit) && (find_unit(unit, cure, size) || find_script(unit, cure, size));
+	command[0] = '\0';
+	return !is_masked(unit) &&
+	       (find_unit(unit, command, size) || find_script(unit, command, size));
 }
 
 void boot_unit_escape(const char *name, char *text, size_t size)

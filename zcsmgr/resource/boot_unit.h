@@ -12,7 +12,7 @@
  * "drbd.service", whose SysV init script is "drbd". Writes the command that disables it: "systemctl
  * disable 'drbd.service'"; "" if it is not enabled.
  */
-bool boot_unit_find(const char *unit, char *cure, size_t size);
+bool boot_unit_find(const char *unit, char *command, size_t size);
 
 /* Escapes a name as systemd does in the names of units, and the backslash once more for glob():
    "r-0" becomes "r\\x2d0", and the directory /opt/zimbra "opt-zimbra". */

@@ -165,7 +165,7 @@ static bool is_due(const struct driver_context *context)
 
 enum outcome leftovers_stop_and_start(struct driver_context *context)
 {
-	char stopped[NAMES_SIZE] = "", said[sizeof(context->text)];
+	char stopped[NAMES_SIZE] = "", start_text[sizeof(context->text)];
 	enum outcome outcome;
 
 	if (is_due(context) && !stop_all(context, stopped))
@@ -173,9 +173,9 @@ enum outcome leftovers_stop_and_start(struct driver_context *context)
 	outcome = driver_find(context->resource->type)->start(context);
 	if (!stopped[0] || outcome != OUTCOME_OK)
 		return outcome;
-	memcpy(said, context->text, sizeof(said));
+	memcpy(start_text, context->text, sizeof(start_text));
 	driver_say(context, "stopped leftover resources first: %s", stopped);
-	if (said[0])
-		driver_say_more(context, "%s", said);
+	if (start_text[0])
+		driver_say_more(context, "%s", start_text);
 	return outcome;
 }

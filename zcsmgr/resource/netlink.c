@@ -16,7 +16,7 @@ void *netlink_begin(union netlink_request *request, uint16_t type, uint16_t flag
 	return mnl_nlmsg_put_extra_header(header, size);
 }
 
-static int converse(const struct mnl_socket *kernel, const struct nlmsghdr *request, mnl_cb_t see,
+static int exchange(const struct mnl_socket *kernel, const struct nlmsghdr *request, mnl_cb_t see,
 		    void *data)
 {
 	_Alignas(struct nlmsghdr) char answer[ANSWER_SIZE];
@@ -43,7 +43,7 @@ int netlink_ask(int protocol, union netlink_request *request, mnl_cb_t see, void
 	if (!kernel)
 		return -errno;
 	rc = mnl_socket_bind(kernel, 0, MNL_SOCKET_AUTOPID) == 0
-		     ? converse(kernel, &request->header, see, data)
+		     ? exchange(kernel, &request->header, see, data)
 		     : -errno;
 	mnl_socket_close(kernel);
 	return rc;
@@ -76,11 +76,11 @@ int netlink_subscribe(int protocol, uint32_t groups)
 
 void netlink_drain(int reports)
 {
-	char thrown_away[16384];
+	char discarded[16384];
 
 	/* ENOBUFS means that the kernel dropped notifications. They would have been discarded here
 	   anyway. */
-	while (recv(reports, thrown_away, sizeof(thrown_away), MSG_TRUNC) >= 0 ||
-	       errno == ENOBUFS || errno == EINTR)
+	while (recv(reports, discarded, sizeof(discarded), MSG_TRUNC) >= 0 || errno == ENOBUFS ||
+	       errno == EINTR)
 		;
 }

@@ -21,11 +21,11 @@
  * address_watch() keeps probing, so a late reply is detected too.
  */
 enum {
-	ASK_MS = 100,
-	ASK_AT_START_MS = 10,
+	DETECT_MS = 100,
+	DETECT_AT_START_MS = 10,
 	CARRIER_WAIT_MS = 5000, /* an interface that has just come up has no carrier yet */
 	POLL_MS = 50,
-	ADDS = 3, /* attempts, if another program removes the VIP immediately */
+	ADD_ATTEMPTS = 3, /* attempts, if another program removes the VIP immediately */
 };
 
 static enum outcome fail(struct driver_context *context, const char *what, const char *why)
@@ -48,7 +48,7 @@ void address_explain(struct driver_context *context, const struct address_interf
 			   name);
 }
 
-enum verdict address_look(struct driver_context *context, struct address_interface *interface)
+enum verdict address_check(struct driver_context *context, struct address_interface *interface)
 {
 	const struct address_config *config = &context->resource->address;
 	struct address_place places[ADDRESS_PLACES];
@@ -97,7 +97,7 @@ static enum verdict address_monitor(struct driver_context *context)
 {
 	struct address_interface interface;
 
-	return address_look(context, &interface);
+	return address_check(context, &interface);
 }
 
 /* ---- probe ---------------------------------------------------------------------------------- */
@@ -135,8 +135,8 @@ static enum outcome address_probe(struct driver_context *context)
 
 /* ---- detect --------------------------------------------------------------------------------- */
 
-static enum outcome ask_others(struct driver_context *context, struct address_claim *claim,
-			       uint32_t time_ms)
+static enum outcome detect_duplicate(struct driver_context *context, struct address_claim *claim,
+				     uint32_t time_ms)
 {
 	const struct address_config *config = &context->resource->address;
 	uint8_t mac[ADDRESS_MAC_SIZE];
@@ -190,7 +190,7 @@ static enum outcome address_detect(struct driver_context *context)
 		return OUTCOME_OK;
 	if (address_claim_open(&claim, &context->resource->address, &interface) != 0)
 		return fail(context, "cannot open a packet socket for", strerror(errno));
-	outcome = ask_others(context, &claim, ASK_MS);
+	outcome = detect_duplicate(context, &claim, DETECT_MS);
 	address_claim_close(&claim);
 	return outcome;
 }
@@ -251,7 +251,7 @@ static enum outcome wait_for_duplicate_detection(struct driver_context *context,
 	}
 	/* The kernel would never use a duplicate address, and nobody would notice that. */
 	address_stop(context);
-	outcome = claim->fd < 0 ? OUTCOME_OK : ask_others(context, claim, ASK_MS);
+	outcome = claim->fd < 0 ? OUTCOME_OK : detect_duplicate(context, claim, DETECT_MS);
 	if (outcome != OUTCOME_FOREIGN)
 		driver_say(context, "duplicate address: another host on %s has or is adding VIP %s",
 			   config->interface, config->ip);
@@ -265,7 +265,7 @@ static enum outcome add(struct driver_context *context, struct address_claim *cl
 	int rc;
 
 	if (claim->fd >= 0 && !context->peer_fenced)
-		outcome = ask_others(context, claim, ASK_AT_START_MS);
+		outcome = detect_duplicate(context, claim, DETECT_AT_START_MS);
 	if (outcome != OUTCOME_OK)
 		return outcome;
 	rc = address_netlink_add(config, claim->interface.index,
@@ -309,7 +309,7 @@ static enum outcome bring_up(struct driver_context *context, struct address_clai
 		if (outcome != OUTCOME_OK)
 			return outcome;
 		outcome = announce(context, claim);
-		if (outcome == OUTCOME_OK || adds == ADDS ||
+		if (outcome == OUTCOME_OK || adds == ADD_ATTEMPTS ||
 		    address_netlink_find(&context->resource->address, places) != 0)
 			return outcome;
 		context->text[0] = '\0';

@@ -8,7 +8,7 @@
 
 /* Checks a VIP that should be up. Fills in context->text and the interface (index 0 if it does not
    exist). */
-enum verdict address_look(struct driver_context *context, struct address_interface *interface);
+enum verdict address_check(struct driver_context *context, struct address_interface *interface);
 
 /* Sets context->text to the reason why the interface cannot be reached, or to "" if it can. A
    missing carrier is no failure: the kernel keeps the address, and the core decides whether the

@@ -87,7 +87,7 @@ static int send_frame(struct address_claim *claim, const uint8_t *frame, size_t 
 	return send(claim->fd, frame, size, 0) == (ssize_t)size ? 0 : -1;
 }
 
-int address_claim_ask(struct address_claim *claim)
+int address_claim_send_probe(struct address_claim *claim)
 {
 	const struct address_interface *interface = &claim->interface;
 	uint8_t arp[ADDRESS_ARP_SIZE];
@@ -165,7 +165,7 @@ int address_claim_probe(struct address_claim *claim, uint32_t time_ms,
 
 		if (sent < PROBES && now_ms >= begun_ms + sent * gap_ms) {
 			sent++;
-			if (address_claim_ask(claim) != 0)
+			if (address_claim_send_probe(claim) != 0)
 				return -1;
 		}
 		if (sent < PROBES)

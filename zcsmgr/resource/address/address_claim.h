@@ -36,7 +36,7 @@ int address_claim_find(const struct address_config *config,
 
 /* Sends one probe and does not wait: address_claim_receive() reads the reply. Returns 0, or -1 with
    errno. */
-int address_claim_ask(struct address_claim *claim);
+int address_claim_send_probe(struct address_claim *claim);
 
 /* Announces the VIP to all neighbours (gratuitous ARP or unsolicited neighbour advertisement).
    Returns 0, or -1 with errno. */

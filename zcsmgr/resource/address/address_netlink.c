@@ -39,7 +39,7 @@ static const uint8_t *mac_of(const struct nlmsghdr *message)
 	return netlink_find(message, sizeof(struct ifinfomsg), IFLA_ADDRESS, ADDRESS_MAC_SIZE);
 }
 
-static int see_interface(const struct nlmsghdr *message, void *data)
+static int read_interface(const struct nlmsghdr *message, void *data)
 {
 	struct address_interface *interface = data;
 	const struct ifinfomsg *info = mnl_nlmsg_get_payload(message);
@@ -63,7 +63,7 @@ int address_netlink_interface(const char *name, struct address_interface *interf
 	memset(interface, 0, sizeof(*interface));
 	netlink_begin(&request, RTM_GETLINK, 0, sizeof(struct ifinfomsg));
 	mnl_attr_put_strz(&request.header, IFLA_IFNAME, name);
-	rc = netlink_ask(NETLINK_ROUTE, &request, see_interface, interface);
+	rc = netlink_ask(NETLINK_ROUTE, &request, read_interface, interface);
 	if (rc == -ENODEV)
 		return 0;
 	return rc < 0 ? rc : 1;
@@ -81,7 +81,7 @@ struct search {
 
 /* Runs the callback for all addresses of a family, or for all links. Restarts the search if a
    change interrupts the dump. */
-static int search_all(uint16_t type, int family, mnl_cb_t see, struct search *search)
+static int search_all(uint16_t type, int family, mnl_cb_t callback, struct search *search)
 {
 	const struct search begin = *search;
 	union netlink_request request;
@@ -92,7 +92,7 @@ static int search_all(uint16_t type, int family, mnl_cb_t see, struct search *se
 		*search = begin;
 		wanted = netlink_begin(&request, type, NLM_F_DUMP, sizeof(*wanted));
 		wanted->rtgen_family = (unsigned char)family;
-		rc = netlink_ask(NETLINK_ROUTE, &request, see, search);
+		rc = netlink_ask(NETLINK_ROUTE, &request, callback, search);
 	} while (rc == -EINTR);
 	return rc;
 }
@@ -128,7 +128,7 @@ static bool is_wanted(const struct address *address, const struct address_config
 	return memcmp(address->bytes, config->bytes, bytes_of(config->family)) == 0;
 }
 
-static int see_place(const struct nlmsghdr *message, void *data)
+static int match_place(const struct nlmsghdr *message, void *data)
 {
 	struct search *search = data;
 	const struct address_config *config = search->config;
@@ -155,7 +155,7 @@ int address_netlink_find(const struct address_config *config,
 			 struct address_place places[ADDRESS_PLACES])
 {
 	struct search search = {.config = config, .places = places};
-	int rc = search_all(RTM_GETADDR, config->family, see_place, &search);
+	int rc = search_all(RTM_GETADDR, config->family, match_place, &search);
 
 	return rc < 0 ? rc : search.count;
 }
@@ -168,7 +168,7 @@ static bool same_network(const uint8_t *a, const uint8_t *b, unsigned length)
 	return memcmp(a, b, bytes) == 0 && (length % 8 == 0 || ((a[bytes] ^ b[bytes]) & mask) == 0);
 }
 
-static int see_network(const struct nlmsghdr *message, void *data)
+static int match_network(const struct nlmsghdr *message, void *data)
 {
 	struct search *search = data;
 	const struct address_config *config = search->config;
@@ -186,12 +186,12 @@ static int see_network(const struct nlmsghdr *message, void *data)
 int address_netlink_network(const struct address_config *config, int index, uint8_t own[16])
 {
 	struct search search = {.config = config, .index = index, .local = own};
-	int rc = search_all(RTM_GETADDR, config->family, see_network, &search);
+	int rc = search_all(RTM_GETADDR, config->family, match_network, &search);
 
 	return rc < 0 ? rc : search.prefix_length;
 }
 
-static int see_link_local(const struct nlmsghdr *message, void *data)
+static int match_link_local(const struct nlmsghdr *message, void *data)
 {
 	struct search *search = data;
 	struct address address = read_address(message);
@@ -208,12 +208,12 @@ static int see_link_local(const struct nlmsghdr *message, void *data)
 int address_netlink_local(int index, uint8_t address[16])
 {
 	struct search search = {.index = index, .local = address};
-	int rc = search_all(RTM_GETADDR, AF_INET6, see_link_local, &search);
+	int rc = search_all(RTM_GETADDR, AF_INET6, match_link_local, &search);
 
 	return rc < 0 ? rc : search.count;
 }
 
-static int see_mac(const struct nlmsghdr *message, void *data)
+static int match_mac(const struct nlmsghdr *message, void *data)
 {
 	struct search *search = data;
 	const uint8_t *mac = mac_of(message);
@@ -227,7 +227,7 @@ bool address_netlink_has_mac(const uint8_t mac[ADDRESS_MAC_SIZE])
 {
 	struct search search = {.mac = mac};
 
-	return search_all(RTM_GETLINK, AF_UNSPEC, see_mac, &search) == 0 && search.count == 1;
+	return search_all(RTM_GETLINK, AF_UNSPEC, match_mac, &search) == 0 && search.count == 1;
 }
 
 /* ---- changes -------------------------------------------------------------------------------- */

@@ -7,7 +7,7 @@
 
 #include "address_claim.h"
 
-enum { ASK_MS = 100 };
+enum { NODE_PROBE_MS = 100 };
 
 static const char *node_of(const struct driver_context *context, const struct hostent *host)
 {
@@ -33,7 +33,7 @@ static bool is_at(const struct address_interface *interface, const void *ip,
 	uint8_t found[ADDRESS_MAC_SIZE];
 
 	memcpy(config.bytes, ip, 4);
-	return address_claim_find(&config, interface, NULL, ASK_MS, found) == 1 &&
+	return address_claim_find(&config, interface, NULL, NODE_PROBE_MS, found) == 1 &&
 	       memcmp(found, mac, ADDRESS_MAC_SIZE) == 0;
 }
 

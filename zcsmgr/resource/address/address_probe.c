@@ -128,8 +128,8 @@ void address_probe_close(struct address_probe *probe)
 	close_socket(&probe->ndisc);
 }
 
-static int ask_and_wait(struct address_probe *probe, const struct address_network *network,
-			const struct address_ip *ip, struct address_answer *answer)
+static int request_and_wait(struct address_probe *probe, const struct address_network *network,
+			    const struct address_ip *ip, struct address_answer *answer)
 {
 	const uint64_t end_ms = monotonic_ms() + REQUEST_MS;
 
@@ -153,7 +153,7 @@ int address_probe_wait(const struct address_network *network, const struct addre
 	int rc = 0;
 
 	for (unsigned i = 0; i < REQUESTS && rc == 0; i++)
-		rc = ask_and_wait(&probe, network, ip, answer);
+		rc = request_and_wait(&probe, network, ip, answer);
 	address_probe_close(&probe);
 	return rc;
 }

@@ -14,7 +14,7 @@
 #include "clocks.h"
 
 enum {
-	ASK_MS = 300,
+	PROBE_MS = 300,
 	ECHO_MS = 1000,
 	FIND_AGAIN_MS = 10 * 60 * 1000,
 };
@@ -46,20 +46,20 @@ static bool open_link(struct link *link, const struct address_config *config)
 	return true;
 }
 
-static int ask(const struct link *link, int family, const uint8_t *ip)
+static int probe_host(const struct link *link, int family, const uint8_t *ip)
 {
 	struct address_config config = {.family = family};
 	uint8_t mac[ADDRESS_MAC_SIZE];
 
 	memcpy(config.bytes, ip, sizeof(config.bytes));
-	return address_claim_find(&config, &link->interface, link->source, ASK_MS, mac);
+	return address_claim_find(&config, &link->interface, link->source, PROBE_MS, mac);
 }
 
 int address_reach_answers(const struct address_config *config)
 {
 	struct link link;
 
-	return open_link(&link, config) ? ask(&link, config->family, config->bytes) : -1;
+	return open_link(&link, config) ? probe_host(&link, config->family, config->bytes) : -1;
 }
 
 /* ---- the gateway and other neighbours ------------------------------------------------------- */
@@ -68,7 +68,7 @@ int address_reach_answers(const struct address_config *config)
 static int send_echo(const struct link *link)
 {
 	const char *interface = link->config->interface;
-	const struct icmp6_hdr question = {.icmp6_type = ICMP6_ECHO_REQUEST};
+	const struct icmp6_hdr echo = {.icmp6_type = ICMP6_ECHO_REQUEST};
 	const struct sockaddr_in6 all = {.sin6_family = AF_INET6,
 					 .sin6_addr = {{{0xff, 0x02, [15] = 1}}},
 					 .sin6_scope_id = (uint32_t)link->interface.index};
@@ -84,8 +84,7 @@ static int send_echo(const struct link *link)
 	    setsockopt(fd, IPPROTO_IPV6, IPV6_MULTICAST_LOOP, &no, sizeof(no)) == 0 &&
 	    setsockopt(fd, SOL_SOCKET, SO_BINDTODEVICE, interface, (socklen_t)strlen(interface)) ==
 		    0 &&
-	    sendto(fd, &question, sizeof(question), 0, (const struct sockaddr *)&all, sizeof(all)) >
-		    0)
+	    sendto(fd, &echo, sizeof(echo), 0, (const struct sockaddr *)&all, sizeof(all)) > 0)
 		return fd;
 	close(fd);
 	return -1;
@@ -119,7 +118,7 @@ static int reach_neighbours(const struct link *link, struct address_neighbours *
 	bool reached = false;
 
 	for (unsigned i = 0; i < neighbours->count && !reached; i++)
-		reached = ask(link, AF_INET6, neighbours->of[i]) == 1;
+		reached = probe_host(link, AF_INET6, neighbours->of[i]) == 1;
 	if (neighbours->count > 0 && !reached)
 		return 0; /* a reply from new neighbours would prove nothing */
 	if (neighbours->count == 0 || monotonic_ms() >= neighbours->found_ms + FIND_AGAIN_MS)
@@ -139,7 +138,7 @@ static int reach_gateways(const struct link *link)
 		const struct address_hop *hop = &route.hops[i];
 
 		if (hop->index == link->interface.index && hop->family != 0)
-			answer = ask(link, hop->family, hop->gateway) == 1;
+			answer = probe_host(link, hop->family, hop->gateway) == 1;
 	}
 	return answer;
 }

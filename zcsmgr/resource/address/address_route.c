@@ -34,7 +34,7 @@ static void read_hop(struct address_hop *hop, const struct nlattr *attribute, co
 	}
 }
 
-static void read_several(struct address_route *route, const char *at, size_t size)
+static void read_multipath(struct address_route *route, const char *at, size_t size)
 {
 	const char *end = at + size;
 
@@ -65,8 +65,8 @@ static void read_hops(struct address_route *route, const struct nlmsghdr *messag
 	for (const struct nlattr *one = first; mnl_attr_ok(one, (int)(end - (const char *)one));
 	     one = mnl_attr_next(one))
 		if (mnl_attr_get_type(one) == RTA_MULTIPATH)
-			read_several(route, mnl_attr_get_payload(one),
-				     mnl_attr_get_payload_len(one));
+			read_multipath(route, mnl_attr_get_payload(one),
+				       mnl_attr_get_payload_len(one));
 	if (route->count > 0)
 		return;
 	route->count = 1;
@@ -78,13 +78,13 @@ static const void *find(const struct nlmsghdr *message, uint16_t type)
 	return netlink_find(message, sizeof(struct rtmsg), type, 4);
 }
 
-static int see(const struct nlmsghdr *message, void *data)
+static int match_route(const struct nlmsghdr *message, void *data)
 {
 	static const uint8_t everywhere[4];
 	const struct rtmsg *info = mnl_nlmsg_get_payload(message);
 	const uint8_t *destination = find(message, RTA_DST), *source = find(message, RTA_PREFSRC);
-	const uint32_t *told = find(message, RTA_PRIORITY);
-	uint32_t metric = told ? *told : 0;
+	const uint32_t *priority = find(message, RTA_PRIORITY);
+	uint32_t metric = priority ? *priority : 0;
 	struct address_route *route = data;
 
 	if (info->rtm_family != AF_INET || info->rtm_table != RT_TABLE_MAIN ||
@@ -109,7 +109,7 @@ int address_route_find(struct address_route *route)
 		route->count = 0;
 		wanted = netlink_begin(&request, RTM_GETROUTE, NLM_F_DUMP, sizeof(*wanted));
 		wanted->rtm_family = AF_INET;
-		rc = netlink_ask(NETLINK_ROUTE, &request, see, route);
+		rc = netlink_ask(NETLINK_ROUTE, &request, match_route, route);
 	} while (rc == -EINTR);
 	return rc;
 }
@@ -135,7 +135,7 @@ static void put_gateway(struct nlmsghdr *message, const struct address_hop *hop)
 		mnl_attr_put(message, RTA_VIA, sizeof(bytes), bytes);
 }
 
-static void put_several(struct nlmsghdr *message, const struct address_route *route)
+static void put_multipath(struct nlmsghdr *message, const struct address_route *route)
 {
 	struct nlattr *all = mnl_attr_nest_start(message, RTA_MULTIPATH);
 
@@ -179,7 +179,7 @@ int address_route_add(const struct address_route *route)
 	begin(&request, route, RTM_NEWROUTE,
 	      NLM_F_CREATE | (route->is_network ? NLM_F_APPEND : NLM_F_EXCL));
 	if (route->count > 1) {
-		put_several(&request.header, route);
+		put_multipath(&request.header, route);
 		return netlink_ask(NETLINK_ROUTE, &request, NULL, NULL);
 	}
 	info = mnl_nlmsg_get_payload(&request.header);

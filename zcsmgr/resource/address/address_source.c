@@ -31,21 +31,21 @@ static bool is_possible(const struct address_route *route, int index)
 	return route->count > 0 && route->count <= ADDRESS_HOPS && !find_hop(route, index, false);
 }
 
-static int follow(const struct address_config *config, const struct address_route *through,
-		  uint8_t half)
+static int update_half_route(const struct address_config *config,
+			     const struct address_route *default_route, uint8_t half)
 {
 	struct address_route ours = {
 		.destination = {half}, .prefix_length = 1, .source = config->bytes};
 	int rc = address_route_find(&ours);
 
-	if (rc < 0 || (ours.count == through->count &&
-		       memcmp(ours.hops, through->hops, sizeof(ours.hops)) == 0))
+	if (rc < 0 || (ours.count == default_route->count &&
+		       memcmp(ours.hops, default_route->hops, sizeof(ours.hops)) == 0))
 		return rc;
 	if (ours.count > 0)
 		rc = address_route_delete(&ours);
-	if (through->count > 0 && (rc == 0 || rc == -ESRCH)) {
-		ours.count = through->count;
-		memcpy(ours.hops, through->hops, sizeof(ours.hops));
+	if (default_route->count > 0 && (rc == 0 || rc == -ESRCH)) {
+		ours.count = default_route->count;
+		memcpy(ours.hops, default_route->hops, sizeof(ours.hops));
 		rc = address_route_add(&ours);
 	}
 	/* If two services set `source`, the first one wins. */
@@ -54,17 +54,17 @@ static int follow(const struct address_config *config, const struct address_rout
 
 int address_source_follow(const struct address_config *config, int index)
 {
-	struct address_route through = {.count = 0};
+	struct address_route default_route = {.count = 0};
 	int rc;
 
 	if (config->family != AF_INET)
 		return 0;
-	rc = address_route_find(&through);
-	if (!config->source || !is_possible(&through, index))
-		through = (struct address_route){.count = 0};
+	rc = address_route_find(&default_route);
+	if (!config->source || !is_possible(&default_route, index))
+		default_route = (struct address_route){.count = 0};
 	if (rc == 0)
-		rc = follow(config, &through, 0);
-	return rc == 0 ? follow(config, &through, 128) : rc;
+		rc = update_half_route(config, &default_route, 0);
+	return rc == 0 ? update_half_route(config, &default_route, 128) : rc;
 }
 
 bool address_source_possible(int index, char *why, size_t size)

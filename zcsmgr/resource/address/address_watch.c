@@ -22,8 +22,8 @@ enum {
 	REFRESH_MS = 60000,
 	/* A host on which the address was added manually does not announce it, but replies to a
 	   probe. */
-	ASK_MS = 5000,
-	CLAIM_SHOWN_MS = 3 * ASK_MS,
+	PROBE_INTERVAL_MS = 5000,
+	CLAIM_SHOWN_MS = 3 * PROBE_INTERVAL_MS,
 	DEFENCE_GAP_MS = 1000, /* two hosts that defend it must not flood the network */
 };
 
@@ -35,12 +35,12 @@ struct watch {
 	struct driver_context *context;
 	struct address_claim claim; /* fd -1: not open */
 	enum verdict verdict;
-	bool usable;	  /* the address exists, and its interface has a carrier */
-	uint64_t look_ms; /* when to check even if nothing has changed */
+	bool usable;	   /* the address exists, and its interface has a carrier */
+	uint64_t check_ms; /* when to check even if nothing has changed */
 	uint64_t burst_begun_ms;
 	unsigned announced;   /* number of announcements since the burst began */
 	uint64_t announce_ms; /* when to announce the address again */
-	uint64_t ask_ms;      /* when to probe for a duplicate address again */
+	uint64_t probe_ms;    /* when to probe for a duplicate address again */
 	uint64_t defended_ms;
 	uint64_t claimed_ms; /* when another host last claimed the address; 0: never */
 	uint8_t claimant[ADDRESS_MAC_SIZE];
@@ -91,34 +91,34 @@ static void follow_interface(struct watch *watch, const struct address_interface
 }
 
 /* The service keeps running, but some clients may reach the other host. */
-static void say_claim(struct watch *watch)
+static void describe_claim(struct watch *watch)
 {
 	const struct address_config *config = &watch->context->resource->address;
 	const uint8_t *mac = watch->claimant;
-	char card[18];
+	char mac_text[18];
 
-	snprintf(card, sizeof(card), "%02x:%02x:%02x:%02x:%02x:%02x", mac[0], mac[1], mac[2],
-		 mac[3], mac[4], mac[5]);
+	snprintf(mac_text, sizeof(mac_text), "%02x:%02x:%02x:%02x:%02x:%02x", mac[0], mac[1],
+		 mac[2], mac[3], mac[4], mac[5]);
 	if (watch->claimant_name)
 		driver_say(watch->context,
 			   "duplicate address: %s (%s) also claims VIP %s: remove it from that "
 			   "node (`ip address`) and from its network configuration",
-			   watch->claimant_name, card, config->ip);
+			   watch->claimant_name, mac_text, config->ip);
 	else
 		driver_say(watch->context,
 			   "duplicate address: %s on %s also claims VIP %s: find that host and "
 			   "remove the address from it",
-			   card, config->interface, config->ip);
+			   mac_text, config->interface, config->ip);
 }
 
 /* Checks the VIP. Reports to the daemon if the state has changed or a sign of life is due. */
-static int look(struct watch *watch, bool sign_of_life)
+static int check_vip(struct watch *watch, bool sign_of_life)
 {
 	struct address_interface interface;
 	enum verdict before = watch->verdict;
 	bool was_usable = watch->usable;
 
-	watch->verdict = address_look(watch->context, &interface);
+	watch->verdict = address_check(watch->context, &interface);
 	watch->usable = watch->verdict == VERDICT_OK && interface.carrier;
 	if (interface.index > 0)
 		follow_interface(watch, &interface);
@@ -128,8 +128,8 @@ static int look(struct watch *watch, bool sign_of_life)
 		return 0;
 	if (watch->usable && watch->claimed_ms != 0 &&
 	    monotonic_ms() < watch->claimed_ms + CLAIM_SHOWN_MS)
-		say_claim(watch);
-	watch->look_ms = monotonic_ms() + driver_sign_of_life_ms(watch->context->resource);
+		describe_claim(watch);
+	watch->check_ms = monotonic_ms() + driver_sign_of_life_ms(watch->context->resource);
 	return watch->context->tell_verdict(watch->context, watch->verdict);
 }
 
@@ -153,7 +153,7 @@ static int defend(struct watch *watch, const uint8_t mac[ADDRESS_MAC_SIZE])
 	address_claim_announce(&watch->claim);
 	name_claimant(watch, mac);
 	watch->defended_ms = watch->claimed_ms = now_ms;
-	say_claim(watch);
+	describe_claim(watch);
 	return watch->context->tell_verdict(watch->context, VERDICT_OK);
 }
 
@@ -172,11 +172,12 @@ static int read_claims(struct watch *watch)
 	return 0;
 }
 
-static void ask(struct watch *watch)
+static void send_probe(struct watch *watch)
 {
-	watch->ask_ms = monotonic_ms() + ASK_MS;
+	watch->probe_ms = monotonic_ms() + PROBE_INTERVAL_MS;
 	if (watch->claim.fd >= 0)
-		address_claim_ask(&watch->claim); /* on failure, the next probe is the retry */
+		address_claim_send_probe(
+			&watch->claim); /* on failure, the next probe is the retry */
 }
 
 /* The default route may lead to another gateway now. Our own change of routes causes one more
@@ -185,7 +186,7 @@ static int handle_changes(struct watch *watch)
 {
 	const struct address_config *config = &watch->context->resource->address;
 
-	if (look(watch, false) != 0)
+	if (check_vip(watch, false) != 0)
 		return -1;
 	if (config->source && watch->usable)
 		address_source_follow(config, watch->claim.interface.index);
@@ -195,10 +196,10 @@ static int handle_changes(struct watch *watch)
 static int time_left(const struct watch *watch)
 {
 	uint64_t now_ms = monotonic_ms();
-	uint64_t next_ms = watch->look_ms;
+	uint64_t next_ms = watch->check_ms;
 
 	if (watch->usable)
-		next_ms = MIN(next_ms, MIN(watch->announce_ms, watch->ask_ms));
+		next_ms = MIN(next_ms, MIN(watch->announce_ms, watch->probe_ms));
 	return next_ms > now_ms ? (int)(next_ms - now_ms) : 0;
 }
 
@@ -210,13 +211,13 @@ static void loop(struct watch *watch, int changes)
 		{.events = POLLIN},
 	};
 
-	if (look(watch, true) != 0)
+	if (check_vip(watch, true) != 0)
 		return;
 	for (;;) {
 		if (watch->usable && monotonic_ms() >= watch->announce_ms)
 			announce(watch);
-		if (watch->usable && monotonic_ms() >= watch->ask_ms)
-			ask(watch);
+		if (watch->usable && monotonic_ms() >= watch->probe_ms)
+			send_probe(watch);
 		fds[2].fd = watch->claim.fd;
 		if (poll(fds, 3, time_left(watch)) < 0)
 			continue;
@@ -228,7 +229,7 @@ static void loop(struct watch *watch, int changes)
 			return;
 		if (fds[2].revents && watch->claim.fd >= 0 && read_claims(watch) != 0)
 			return;
-		if (monotonic_ms() >= watch->look_ms && look(watch, true) != 0)
+		if (monotonic_ms() >= watch->check_ms && check_vip(watch, true) != 0)
 			return;
 	}
 }

@@ -22,11 +22,11 @@
 #include "program.h"
 
 enum {
-	RESERVE_SHARE = 10, /* 1/10 of the time is reserved to kill a hung agent and report, */
-	RESERVE_MS = 2000,  /* but no more than this */
-	ASK_AGAIN_MS = 500, /* between monitor calls after a stop */
+	RESERVE_SHARE = 10,    /* 1/10 of the time is reserved to kill a hung agent and report, */
+	RESERVE_MS = 2000,     /* but no more than this */
+	CONFIRM_STOP_MS = 500, /* between monitor calls after a stop */
 	KILL_MS = 2000,
-	LOOK_MS = 20,
+	POLL_MS = 20,
 };
 
 /* ---- marker file and cgroup ----------------------------------------------------------------- */
@@ -73,23 +73,23 @@ static uint32_t left_ms(const struct driver_context *context)
 /* ---- monitor -------------------------------------------------------------------------------- */
 
 /* interval_ms is 0 for a probe: agents then do not treat a stopped resource as an error. */
-static int ask(struct driver_context *context, uint32_t timeout_ms, uint32_t interval_ms)
+static int run_monitor(struct driver_context *context, uint32_t timeout_ms, uint32_t interval_ms)
 {
 	const struct ocf_call call = {
 		.action = "monitor", .timeout_ms = timeout_ms, .interval_ms = interval_ms};
-	char words[OCF_WORDS_SIZE];
-	int code = ocf_agent_run(context, &call, words);
+	char message[OCF_MESSAGE_SIZE];
+	int code = ocf_agent_run(context, &call, message);
 
 	context->text[0] = '\0';
 	if (code != OCF_SUCCESS)
-		driver_say(context, "%s", words);
+		driver_say(context, "%s", message);
 	return code;
 }
 
 static enum outcome probe(struct driver_context *context)
 {
 	const struct place place = place_of(context);
-	int code = ask(context, left_ms(context), 0);
+	int code = run_monitor(context, left_ms(context), 0);
 
 	if (ocf_agent_is_up(code)) {
 		remember_started(&place);
@@ -119,7 +119,7 @@ static enum verdict monitor(struct driver_context *context)
 {
 	const struct resource_config *resource = context->resource;
 	uint32_t interval_ms = resource->monitor_interval_ms ? resource->monitor_interval_ms : 1;
-	int code = ask(context, resource->monitor_timeout_ms, interval_ms);
+	int code = run_monitor(context, resource->monitor_timeout_ms, interval_ms);
 
 	if (ocf_agent_is_up(code))
 		return VERDICT_OK;
@@ -157,19 +157,19 @@ static enum outcome start(struct driver_context *context)
 	const struct place place = place_of(context);
 	bool known = access(place.started, F_OK) == 0;
 	struct ocf_call call = {.action = "start", .lasting = true};
-	char words[OCF_WORDS_SIZE];
+	char message[OCF_MESSAGE_SIZE];
 	int code;
 
 	if (place.cgroup[0] && (mkdir(place.cgroup, 0755) == 0 || errno == EEXIST))
 		call.cgroup = place.cgroup;
 	remember_started(&place);
 	call.timeout_ms = left_ms(context);
-	code = ocf_agent_run(context, &call, words);
+	code = ocf_agent_run(context, &call, message);
 	if (code == OCF_SUCCESS) {
 		driver_say(context, "started");
 		return OUTCOME_OK;
 	}
-	driver_say(context, "%s", words);
+	driver_say(context, "%s", message);
 	if (!known && has_refused(code))
 		unlink(place.started);
 	return code == PROGRAM_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_FAILED;
@@ -183,11 +183,11 @@ static bool has_stopped(struct driver_context *context)
 	uint32_t timeout_ms;
 	int code = PROGRAM_TIMEOUT;
 
-	while ((timeout_ms = left_ms(context)) > ASK_AGAIN_MS) {
-		code = ask(context, timeout_ms, 0);
+	while ((timeout_ms = left_ms(context)) > CONFIRM_STOP_MS) {
+		code = run_monitor(context, timeout_ms, 0);
 		if (!ocf_agent_is_up(code) && code != PROGRAM_TIMEOUT)
 			return true;
-		driver_sleep_ms(ASK_AGAIN_MS);
+		driver_sleep_ms(CONFIRM_STOP_MS);
 	}
 	driver_say(context,
 		   code == PROGRAM_TIMEOUT
@@ -206,7 +206,7 @@ static bool kill_rest(struct driver_context *context, const char *cgroup)
 		return true;
 	do {
 		cgroup_kill(cgroup);
-		driver_sleep_ms(LOOK_MS);
+		driver_sleep_ms(POLL_MS);
 	} while (cgroup_first(cgroup) != 0 && monotonic_ms() < end_ms);
 	if (cgroup_first(cgroup) != 0) {
 		driver_say(context, "cannot kill the processes that the agent left running");
@@ -220,10 +220,10 @@ static enum outcome stop(struct driver_context *context)
 {
 	const struct place place = place_of(context);
 	const struct ocf_call call = {.action = "stop", .timeout_ms = left_ms(context)};
-	char words[OCF_WORDS_SIZE];
-	int code = ocf_agent_run(context, &call, words);
+	char message[OCF_MESSAGE_SIZE];
+	int code = ocf_agent_run(context, &call, message);
 
-	driver_say(context, "%s", words);
+	driver_say(context, "%s", message);
 	if (has_refused(code) && access(place.started, F_OK) != 0) {
 		driver_say_more(context, "ignored, because the resource is not started here");
 		return OUTCOME_OK;

@@ -24,7 +24,7 @@ enum {
 	LOGGED_LINES = 20,
 	METADATA_MS = 8000,
 	KILL_MS = 1000, /* for the agent's children to exit after SIGKILL */
-	LOOK_MS = 10,
+	POLL_MS = 10,
 };
 
 #define RUN_DIRECTORY "/run/resource-agents" /* where agents keep files until the next boot */
@@ -141,7 +141,7 @@ static void kill_rest(const struct ocf_call *call)
 			cgroup_kill(call->cgroup);
 		any = kill_children() || any;
 		if (any)
-			driver_sleep_ms(LOOK_MS);
+			driver_sleep_ms(POLL_MS);
 	} while (any && monotonic_ms() < end_ms);
 }
 
@@ -186,14 +186,14 @@ static const char *meaning_of(int code)
 
 /* Appends the text after the mark, from each line that has it. Returns whether there is such a
    line. */
-static bool add_marked(const char *output, const char *mark, char *words)
+static bool add_marked(const char *output, const char *mark, char *message)
 {
 	const char *before = "";
 	size_t before_length = 0;
 	bool any = false;
 
 	for (const char *at = output; (at = strstr(at, mark)) != NULL;) {
-		char line[OCF_WORDS_SIZE];
+		char line[OCF_MESSAGE_SIZE];
 		size_t length;
 
 		at += strlen(mark);
@@ -201,7 +201,7 @@ static bool add_marked(const char *output, const char *mark, char *words)
 		length = strcspn(at, "\n");
 		if (length > 0 && !(length == before_length && strncmp(at, before, length) == 0)) {
 			text_clean(line, sizeof(line), at, length);
-			text_append(words, OCF_WORDS_SIZE, "%s%s", any ? "; " : ": ", line);
+			text_append(message, OCF_MESSAGE_SIZE, "%s%s", any ? "; " : ": ", line);
 			any = true;
 		}
 		before = at;
@@ -210,10 +210,10 @@ static bool add_marked(const char *output, const char *mark, char *words)
 	return any;
 }
 
-static void add_last_line(const char *output, char *words)
+static void add_last_line(const char *output, char *message)
 {
 	const char *last = NULL;
-	char line[OCF_WORDS_SIZE];
+	char line[OCF_MESSAGE_SIZE];
 
 	for (const char *at = output; *at; at += strcspn(at, "\n"), at += *at == '\n')
 		if (at[strspn(at, " \t\r")] != '\n' && at[strspn(at, " \t\r")] != '\0')
@@ -221,17 +221,18 @@ static void add_last_line(const char *output, char *words)
 	if (!last)
 		return;
 	text_clean(line, sizeof(line), last, strcspn(last, "\n"));
-	text_append(words, OCF_WORDS_SIZE, ": %s", line);
+	text_append(message, OCF_MESSAGE_SIZE, ": %s", line);
 }
 
-static void put_in_words(const struct ocf_call *call, int code, const char *output, char *words)
+static void describe_result(const struct ocf_call *call, int code, const char *output,
+			    char *message)
 {
-	snprintf(words, OCF_WORDS_SIZE, "%s: %s", call->action, meaning_of(code));
+	snprintf(message, OCF_MESSAGE_SIZE, "%s: %s", call->action, meaning_of(code));
 	if (code > OCF_FAILED_PROMOTED && code < OCF_DEGRADED)
-		text_append(words, OCF_WORDS_SIZE, " with exit code %d", code);
-	if (code != OCF_SUCCESS && !add_marked(output, REASON, words) &&
-	    !add_marked(output, "ERROR:", words))
-		add_last_line(output, words);
+		text_append(message, OCF_MESSAGE_SIZE, " with exit code %d", code);
+	if (code != OCF_SUCCESS && !add_marked(output, REASON, message) &&
+	    !add_marked(output, "ERROR:", message))
+		add_last_line(output, message);
 }
 
 /* Returns the beginning of the last LOGGED_LINES lines. */
@@ -292,20 +293,20 @@ static int run(struct setup *setup, char *output, size_t size, char *why, size_t
 }
 
 int ocf_agent_run(const struct driver_context *context, const struct ocf_call *call,
-		  char words[OCF_WORDS_SIZE])
+		  char message[OCF_MESSAGE_SIZE])
 {
 	static char output[OUTPUT_SIZE];
 	struct setup setup = {.context = context, .call = call};
-	char why[OCF_WORDS_SIZE] = "";
+	char why[OCF_MESSAGE_SIZE] = "";
 	int code;
 
 	code = run(&setup, output, sizeof(output), why, sizeof(why));
 	if (why[0]) {
-		snprintf(words, OCF_WORDS_SIZE, "%s", why);
+		snprintf(message, OCF_MESSAGE_SIZE, "%s", why);
 		return code;
 	}
 	redact_resource(context->resource, output);
-	put_in_words(call, code, output, words);
+	describe_result(call, code, output, message);
 	if (code != OCF_SUCCESS || call->interval_ms == 0)
 		log_output(context, call, output);
 	return code;
@@ -315,7 +316,7 @@ int ocf_agent_metadata(const struct driver_context *context, char *xml, size_t s
 {
 	const struct ocf_call call = {.action = "meta-data", .timeout_ms = METADATA_MS};
 	struct setup setup = {.context = context, .call = &call, .quiet = true};
-	char why[OCF_WORDS_SIZE];
+	char why[OCF_MESSAGE_SIZE];
 
 	return run(&setup, xml, size, why, sizeof(why));
 }

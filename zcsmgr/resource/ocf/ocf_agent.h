@@ -7,7 +7,7 @@
 
 #include "driver.h"
 
-enum { OCF_WORDS_SIZE = 200, OCF_PATH_SIZE = CONFIG_PATH_SIZE + 2 * CONFIG_NAME_SIZE + 16 };
+enum { OCF_MESSAGE_SIZE = 200, OCF_PATH_SIZE = CONFIG_PATH_SIZE + 2 * CONFIG_NAME_SIZE + 16 };
 
 /* The exit codes of agents; 190 and 191 are Pacemaker's. */
 enum ocf_code {
@@ -46,7 +46,7 @@ bool ocf_agent_find(const struct ocf_config *ocf, char path[OCF_PATH_SIZE], char
  * timeout, the agent and all its children are killed.
  */
 int ocf_agent_run(const struct driver_context *context, const struct ocf_call *call,
-		  char words[OCF_WORDS_SIZE]);
+		  char message[OCF_MESSAGE_SIZE]);
 
 /* Reads the agent's metadata, and discards its stderr. Returns the same as ocf_agent_run(). */
 int ocf_agent_metadata(const struct driver_context *context, char *xml, size_t size);

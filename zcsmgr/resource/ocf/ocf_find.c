@@ -40,7 +40,7 @@ static unsigned list(const char *folder, const char *names[NAMES + 1])
 	return used;
 }
 
-static void tell_providers(const char *root, const char *provider, char *why, size_t size)
+static void suggest_providers(const char *root, const char *provider, char *why, size_t size)
 {
 	const char *names[NAMES + 1], *nearest;
 	char folder[OCF_PATH_SIZE];
@@ -63,7 +63,7 @@ static void tell_providers(const char *root, const char *provider, char *why, si
 }
 
 /* Lists agents of the same name from other providers. */
-static void tell_elsewhere(const char *root, const char *name, char *why, size_t size)
+static void suggest_other_providers(const char *root, const char *name, char *why, size_t size)
 {
 	const char *providers[NAMES + 1];
 	char path[OCF_PATH_SIZE];
@@ -77,8 +77,8 @@ static void tell_elsewhere(const char *root, const char *name, char *why, size_t
 	}
 }
 
-static void tell_names(const char *root, const char *provider, const char *name, char *why,
-		       size_t size)
+static void suggest_agents(const char *root, const char *provider, const char *name, char *why,
+			   size_t size)
 {
 	const char *names[NAMES + 1], *nearest;
 	char folder[OCF_PATH_SIZE];
@@ -89,7 +89,7 @@ static void tell_names(const char *root, const char *provider, const char *name,
 	nearest = text_nearest(name, names);
 	if (nearest)
 		text_append(why, size, "; did you mean %s:%s?", provider, nearest);
-	tell_elsewhere(root, name, why, size);
+	suggest_other_providers(root, name, why, size);
 	if (!strchr(why, ';'))
 		text_append(why, size, "; install its package on every node");
 }
@@ -103,12 +103,12 @@ bool ocf_agent_find(const struct ocf_config *ocf, char path[OCF_PATH_SIZE], char
 	snprintf(provider, sizeof(provider), "%.*s", (int)(name - 1 - ocf->agent), ocf->agent);
 	snprintf(path, OCF_PATH_SIZE, "%s/resource.d/%s", root, provider);
 	if (stat(path, &facts) != 0 || !S_ISDIR(facts.st_mode)) {
-		tell_providers(root, provider, why, size);
+		suggest_providers(root, provider, why, size);
 		return false;
 	}
 	snprintf(path, OCF_PATH_SIZE, "%s/resource.d/%s/%s", root, provider, name);
 	if (stat(path, &facts) != 0 || !S_ISREG(facts.st_mode)) {
-		tell_names(root, provider, name, why, size);
+		suggest_agents(root, provider, name, why, size);
 		return false;
 	}
 	if (facts.st_mode & 0111)

@@ -195,11 +195,11 @@ static const char *find_unmounted(const struct service_config *service)
 	return NULL;
 }
 
-static void ask_agent(struct driver_context *context, struct driver_report *report)
+static void run_validate_all(struct driver_context *context, struct driver_report *report)
 {
 	const struct ocf_call call = {.action = "validate-all", .timeout_ms = VALIDATE_MS};
 	const char *unmounted = find_unmounted(context->service);
-	char words[OCF_WORDS_SIZE];
+	char words[OCF_MESSAGE_SIZE];
 	int code = ocf_agent_run(context, &call, words);
 
 	if (code == OCF_SUCCESS)
@@ -256,5 +256,5 @@ void ocf_validate(struct driver_context *context, struct driver_report *report)
 	check_timeouts(context->resource, &metadata, report);
 	/* The agent would only complain of the same options. */
 	if (check_options(ocf, &metadata, report) && metadata.validates)
-		ask_agent(context, report);
+		run_validate_all(context, report);
 }

@@ -11,7 +11,7 @@
 enum {
 	RESERVE_MS = 500, /* reserved before a deadline, to report the result */
 	ANSWER_MS = 500,  /* reserved before that, for a last state query */
-	LOOK_MS = 1000,	  /* polling interval, in case a D-Bus signal is lost */
+	POLL_MS = 1000,	  /* polling interval, in case a D-Bus signal is lost */
 };
 
 struct work {
@@ -20,8 +20,8 @@ struct work {
 	struct systemd_units units;
 };
 
-static enum outcome carry_out(struct driver_context *context,
-			      enum outcome (*act)(struct work *work))
+static enum outcome run_with_bus(struct driver_context *context,
+				 enum outcome (*act)(struct work *work))
 {
 	struct work work = {
 		.context = context,
@@ -35,7 +35,7 @@ static enum outcome carry_out(struct driver_context *context,
 	return outcome;
 }
 
-static int told(struct work *work, int result)
+static int explain_query(struct work *work, int result)
 {
 	if (result != 0)
 		driver_say(work->context, "cannot get the state of %s from systemd: %s",
@@ -43,15 +43,16 @@ static int told(struct work *work, int result)
 	return result;
 }
 
-static int look(struct work *work)
+static int query_units(struct work *work)
 {
-	return told(work, systemd_unit_look(&work->bus, work->context->resource->systemd.unit,
-					    &work->units));
+	return explain_query(work,
+			     systemd_unit_query(&work->bus, work->context->resource->systemd.unit,
+						&work->units));
 }
 
-static int look_again(struct work *work)
+static int refresh_units(struct work *work)
 {
-	return told(work, systemd_unit_look_again(&work->bus, &work->units));
+	return explain_query(work, systemd_unit_refresh(&work->bus, &work->units));
 }
 
 /* Ignores state changes while the job runs: they do not need a query. */
@@ -68,7 +69,7 @@ static void wait_for_job(struct work *work, uint64_t until_ms)
 static bool wait_for_change(struct work *work)
 {
 	uint64_t now_ms = monotonic_ms(), end_ms = work->bus.deadline_ms - ANSWER_MS;
-	uint64_t until_ms = MIN(now_ms + LOOK_MS, end_ms);
+	uint64_t until_ms = MIN(now_ms + POLL_MS, end_ms);
 
 	if (now_ms >= end_ms)
 		return false;
@@ -79,7 +80,7 @@ static bool wait_for_change(struct work *work)
 	return true;
 }
 
-static int order(struct work *work, const char *method, const char *unit, const char *mode)
+static int queue_job(struct work *work, const char *method, const char *unit, const char *mode)
 {
 	sd_bus_message *reply = systemd_bus_call(&work->bus, method, "ss", unit, mode);
 	const char *job = "";
@@ -109,7 +110,7 @@ static enum outcome probe(struct work *work)
 	const struct systemd_unit *unit = &work->units.of[0];
 
 	do
-		if (look(work) != 0)
+		if (query_units(work) != 0)
 			return OUTCOME_FAILED;
 	while (unit->state == SYSTEMD_STOPPING && wait_for_change(work));
 	if (unit->state == SYSTEMD_UP || unit->state == SYSTEMD_STARTING)
@@ -123,19 +124,19 @@ static enum outcome probe(struct work *work)
 
 static enum outcome systemd_probe(struct driver_context *context)
 {
-	return carry_out(context, probe);
+	return run_with_bus(context, probe);
 }
 
 static enum outcome find_leftover(struct work *work)
 {
-	if (look(work) != 0)
+	if (query_units(work) != 0)
 		return OUTCOME_FAILED;
 	return is_any_up(&work->units) ? OUTCOME_UP : OUTCOME_DOWN;
 }
 
 static enum outcome systemd_find_leftover(struct driver_context *context)
 {
-	return carry_out(context, find_leftover);
+	return run_with_bus(context, find_leftover);
 }
 
 /* ---- stop ----------------------------------------------------------------------------------- */
@@ -158,7 +159,7 @@ static void stop_all(struct work *work)
 
 	for (unsigned i = 0; i < work->units.count; i++)
 		if (work->units.of[i].state != SYSTEMD_DOWN)
-			order(work, "StopUnit", work->units.of[i].name, mode);
+			queue_job(work, "StopUnit", work->units.of[i].name, mode);
 }
 
 /* A failed stop makes the node self-fence. So the unit is killed before the deadline, even if
@@ -170,13 +171,13 @@ static enum outcome stop(struct work *work)
 	uint64_t kill_ms = now_ms + (end_ms - now_ms) / 10 * 9;
 	bool killed = false;
 
-	if (look(work) != 0)
+	if (query_units(work) != 0)
 		return OUTCOME_FAILED;
 	stop_all(work);
-	while (look_again(work) == 0) {
+	while (refresh_units(work) == 0) {
 		if (!is_any_up(&work->units)) {
 			/* Another part may have been started since. */
-			if (look(work) != 0)
+			if (query_units(work) != 0)
 				return OUTCOME_FAILED;
 			if (!is_any_up(&work->units))
 				return OUTCOME_OK;
@@ -197,14 +198,14 @@ static enum outcome stop(struct work *work)
 
 static enum outcome systemd_stop(struct driver_context *context)
 {
-	return carry_out(context, stop);
+	return run_with_bus(context, stop);
 }
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
 /* Otherwise systemd may refuse to start a unit that has failed often. The restart limit is set in
    zcsmgr.conf. */
-static void forget_failures(struct work *work)
+static void reset_failed(struct work *work)
 {
 	for (unsigned i = 0; i < work->units.count; i++)
 		if (strcmp(work->units.of[i].active, "failed") == 0)
@@ -212,7 +213,7 @@ static void forget_failures(struct work *work)
 							      work->units.of[i].name));
 }
 
-static enum outcome judge_start(struct work *work)
+static enum outcome start_outcome(struct work *work)
 {
 	const struct systemd_unit *unit = &work->units.of[0];
 	const struct systemd_unit *part = systemd_unit_failed_part(&work->units);
@@ -221,7 +222,7 @@ static enum outcome judge_start(struct work *work)
 	systemd_unit_wait(&work->bus, -1, 0);
 	if (unit->state == SYSTEMD_UP && !part)
 		return OUTCOME_OK;
-	systemd_unit_say_why(&work->bus, part ? part : unit, work->context);
+	systemd_unit_explain(&work->bus, part ? part : unit, work->context);
 	return OUTCOME_FAILED;
 }
 
@@ -230,15 +231,16 @@ static enum outcome start(struct work *work)
 	struct driver_context *context = work->context;
 	const struct systemd_unit *unit = &work->units.of[0];
 
-	if (look(work) != 0 || systemd_unit_is_unusable(unit, context->text, sizeof(context->text)))
+	if (query_units(work) != 0 ||
+	    systemd_unit_is_unusable(unit, context->text, sizeof(context->text)))
 		return OUTCOME_FAILED;
 	if (unit->state == SYSTEMD_UP && !systemd_unit_failed_part(&work->units))
 		return OUTCOME_OK;
 	/* systemd would start nothing, as the unit is active. */
 	if (unit->state == SYSTEMD_UP && stop(work) != OUTCOME_OK)
 		return OUTCOME_FAILED;
-	forget_failures(work);
-	if (order(work, "StartUnit", unit->name, "replace") != 0) {
+	reset_failed(work);
+	if (queue_job(work, "StartUnit", unit->name, "replace") != 0) {
 		driver_say(context, "the request to start %s failed: %s", unit->name,
 			   work->bus.error);
 		return OUTCOME_FAILED;
@@ -248,17 +250,17 @@ static enum outcome start(struct work *work)
 			driver_say(context, "%s is still %s (%s); see `systemctl status '%s'`",
 				   unit->name, unit->active, unit->sub, unit->name);
 			return OUTCOME_FAILED;
-		} else if (look(work) != 0) {
+		} else if (query_units(work) != 0) {
 			return OUTCOME_FAILED;
 		}
 	while (!work->bus.result[0] &&
 	       (unit->state == SYSTEMD_STARTING || unit->state == SYSTEMD_STOPPING));
-	return judge_start(work);
+	return start_outcome(work);
 }
 
 static enum outcome systemd_start(struct driver_context *context)
 {
-	return carry_out(context, start);
+	return run_with_bus(context, start);
 }
 
 const struct resource_driver systemd_driver = {

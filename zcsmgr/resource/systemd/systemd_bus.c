@@ -81,7 +81,7 @@ static int connect_to_bus(struct systemd_bus *bus)
 /* ---- calls ---------------------------------------------------------------------------------- */
 
 /* Whether the error means that systemd or the bus is restarting or hung. */
-static bool is_nobody_there(int rc)
+static bool is_unreachable(int rc)
 {
 	switch (-rc) {
 	case ETIMEDOUT:
@@ -120,7 +120,7 @@ static int call_once(struct systemd_bus *bus, const struct call *call, va_list a
 		rc = sd_bus_call(bus->bus, message, MAX(left_us(bus->deadline_ms), 1), error,
 				 reply);
 	sd_bus_message_unref(message);
-	bus->unreachable = is_nobody_there(rc);
+	bus->unreachable = is_unreachable(rc);
 	return rc;
 }
 

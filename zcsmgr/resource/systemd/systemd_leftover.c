@@ -26,7 +26,7 @@ static const struct systemd_unit *find_running(const struct systemd_units *units
 	return NULL;
 }
 
-static int report(struct driver_context *context, const struct systemd_units *units)
+static int report_leftover(struct driver_context *context, const struct systemd_units *units)
 {
 	const struct systemd_unit *unit = find_running(units);
 	char line[DRIVER_LINE] = "";
@@ -48,10 +48,10 @@ void systemd_watch_leftover(struct driver_context *context)
 
 	while (goes_on) {
 		bus.deadline_ms = monotonic_ms() + ANSWER_MS;
-		if (systemd_unit_look(&bus, context->resource->systemd.unit, &units) != 0)
+		if (systemd_unit_query(&bus, context->resource->systemd.unit, &units) != 0)
 			goes_on = poll(&(struct pollfd){.fd = context->fd}, 1, RETRY_MS) <= 0;
 		else
-			goes_on = report(context, &units) == 0 &&
+			goes_on = report_leftover(context, &units) == 0 &&
 				  systemd_unit_wait(&bus, context->fd, monotonic_ms() + SLEEP_MS);
 	}
 	systemd_bus_close(&bus);

@@ -12,7 +12,7 @@ static bool is_one_of(const char *word, const char *const *words)
 	return *words != NULL;
 }
 
-static void judge(struct systemd_unit *unit, bool has_job)
+static void classify_state(struct systemd_unit *unit, bool has_job)
 {
 	static const char *const up[] = {"active", "reloading", "refreshing", NULL};
 	static const char *const down[] = {"inactive", "failed", "maintenance", NULL};
@@ -74,7 +74,7 @@ static bool read_unit(sd_bus_message *message, struct systemd_unit *unit)
 	snprintf(unit->load, sizeof(unit->load), "%s", load);
 	snprintf(unit->active, sizeof(unit->active), "%s", active);
 	snprintf(unit->sub, sizeof(unit->sub), "%s", sub);
-	judge(unit, job != 0);
+	classify_state(unit, job != 0);
 	return true;
 }
 
@@ -112,7 +112,7 @@ static bool follow(struct systemd_bus *bus, struct systemd_units *units)
 	return is_new;
 }
 
-int systemd_unit_look_again(struct systemd_bus *bus, struct systemd_units *units)
+int systemd_unit_refresh(struct systemd_bus *bus, struct systemd_units *units)
 {
 	if (read_states(bus, units) != 0)
 		return -1;
@@ -120,7 +120,7 @@ int systemd_unit_look_again(struct systemd_bus *bus, struct systemd_units *units
 	return follow(bus, units) ? read_states(bus, units) : 0;
 }
 
-int systemd_unit_look(struct systemd_bus *bus, const char *name, struct systemd_units *units)
+int systemd_unit_query(struct systemd_bus *bus, const char *name, struct systemd_units *units)
 {
 	if (units->count == 0)
 		add(units, name);
@@ -129,7 +129,7 @@ int systemd_unit_look(struct systemd_bus *bus, const char *name, struct systemd_
 		if (add_parts(bus, units->of[i].name, "ConsistsOf", units) != 0 ||
 		    add_parts(bus, units->of[i].name, "BoundBy", units) != 0)
 			return -1;
-	return systemd_unit_look_again(bus, units);
+	return systemd_unit_refresh(bus, units);
 }
 
 bool systemd_unit_wait(struct systemd_bus *bus, int fd, uint64_t until_ms)
@@ -180,7 +180,7 @@ bool systemd_unit_is_unusable(const struct systemd_unit *unit, char *text, size_
 	return true;
 }
 
-void systemd_unit_say_why(struct systemd_bus *bus, const struct systemd_unit *unit,
+void systemd_unit_explain(struct systemd_bus *bus, const struct systemd_unit *unit,
 			  struct driver_context *context)
 {
 	char result[32] = "", status[32] = "";

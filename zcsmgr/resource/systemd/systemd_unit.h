@@ -33,9 +33,9 @@ struct systemd_units {
 
 /* Queries the unit and its parts. Returns -1 if systemd does not reply, with the reason in
    bus->error. *units must be zeroed before the first call. */
-int systemd_unit_look(struct systemd_bus *bus, const char *name, struct systemd_units *units);
+int systemd_unit_query(struct systemd_bus *bus, const char *name, struct systemd_units *units);
 /* A cheaper query, of the units that the last query found. */
-int systemd_unit_look_again(struct systemd_bus *bus, struct systemd_units *units);
+int systemd_unit_refresh(struct systemd_bus *bus, struct systemd_units *units);
 
 /*
  * Waits until a unit changes, the bus's job ends, or until_ms is reached. Consumes all pending
@@ -56,7 +56,7 @@ const struct systemd_unit *systemd_unit_failed_part(const struct systemd_units *
 bool systemd_unit_is_unusable(const struct systemd_unit *unit, char *text, size_t size);
 
 /* Sets context->text to systemd's reason why the unit is not up, and the command for details. */
-void systemd_unit_say_why(struct systemd_bus *bus, const struct systemd_unit *unit,
+void systemd_unit_explain(struct systemd_bus *bus, const struct systemd_unit *unit,
 			  struct driver_context *context);
 
 void systemd_validate(struct driver_context *context, struct driver_report *report);

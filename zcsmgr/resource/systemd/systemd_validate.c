@@ -20,7 +20,7 @@ struct check {
 /* ---- starts outside of zcsmgr --------------------------------------------------------------- */
 
 /* If the unit is enabled, also writes the command that disables it. */
-static bool is_enabled(const char *unit, char *cure, size_t size)
+static bool is_enabled(const char *unit, char *command, size_t size)
 {
 	char pattern[2 * CONFIG_PATH_SIZE];
 	size_t used = 0;
@@ -31,31 +31,32 @@ static bool is_enabled(const char *unit, char *cure, size_t size)
 		pattern[used++] = *unit;
 	}
 	pattern[used] = '\0';
-	return boot_unit_find(pattern, cure, size);
+	return boot_unit_find(pattern, command, size);
 }
 
 static void check_boot(struct check *check, const struct systemd_unit *unit)
 {
-	char cure[CONFIG_PATH_SIZE + 32];
+	char command[CONFIG_PATH_SIZE + 32];
 
-	if (is_enabled(unit->name, cure, sizeof(cure)))
+	if (is_enabled(unit->name, command, sizeof(command)))
 		driver_report(check->report, FINDING_ERROR,
 			      "%s is enabled and would start at boot, even on a standby; disable "
 			      "it: `%s`",
-			      unit->name, cure);
+			      unit->name, command);
 }
 
 /* Reports an enabled unit that would start ours: a socket, timer or path unit, or a wrapper service
    such as Debian's postgresql.service. */
-static void tell_starter(struct check *check, const struct systemd_unit *unit, const char *starter)
+static void report_starter(struct check *check, const struct systemd_unit *unit,
+			   const char *starter)
 {
-	char cure[CONFIG_PATH_SIZE + 32];
+	char command[CONFIG_PATH_SIZE + 32];
 
-	if (is_enabled(starter, cure, sizeof(cure)))
+	if (is_enabled(starter, command, sizeof(command)))
 		driver_report(
 			check->report, FINDING_ERROR,
 			"%s is enabled and would start %s, even on a standby; disable it: `%s`",
-			starter, unit->name, cure);
+			starter, unit->name, command);
 }
 
 /* ---- the unit's own limits ------------------------------------------------------------------ */
@@ -80,7 +81,7 @@ static void check_stop_timeout(struct check *check, const struct systemd_unit *u
 	sd_bus_message_unref(reply);
 }
 
-static void tell_restart(struct check *check, const struct systemd_unit *unit)
+static void report_restart(struct check *check, const struct systemd_unit *unit)
 {
 	const struct service_config *service = check->context->service;
 	char restart[32];
@@ -98,7 +99,8 @@ static void tell_restart(struct check *check, const struct systemd_unit *unit)
 /* ---- a target ------------------------------------------------------------------------------- */
 
 /* Reports a unit that the target starts, but that would be neither stopped nor monitored. */
-static void tell_member(struct check *check, const struct systemd_unit *target, const char *member)
+static void report_member(struct check *check, const struct systemd_unit *target,
+			  const char *member)
 {
 	driver_report(check->report, FINDING_WARNING,
 		      "%s starts %s, which zcsmgr would neither stop nor monitor; add PartOf=%s to "
@@ -112,7 +114,8 @@ static void tell_member(struct check *check, const struct systemd_unit *target, 
    resource. */
 static void
 check_related(struct check *check, const struct systemd_unit *unit, const char *relation,
-	      void (*tell)(struct check *check, const struct systemd_unit *unit, const char *other))
+	      void (*report_related)(struct check *check, const struct systemd_unit *unit,
+				     const char *other))
 {
 	sd_bus_message *others =
 		systemd_bus_get(&check->bus, unit->name, SYSTEMD_UNIT, relation, "as");
@@ -123,7 +126,7 @@ check_related(struct check *check, const struct systemd_unit *unit, const char *
 	sd_bus_message_enter_container(others, 'a', "s");
 	while (sd_bus_message_read(others, "s", &other) > 0)
 		if (!systemd_unit_is_among(&check->units, other))
-			tell(check, unit, other);
+			report_related(check, unit, other);
 	sd_bus_message_unref(others);
 }
 
@@ -138,17 +141,17 @@ static void check_unit(struct check *check)
 	}
 	for (unsigned i = 0; i < check->units.count; i++) {
 		check_boot(check, &check->units.of[i]);
-		check_related(check, &check->units.of[i], "TriggeredBy", tell_starter);
-		check_related(check, &check->units.of[i], "WantedBy", tell_starter);
-		check_related(check, &check->units.of[i], "RequiredBy", tell_starter);
+		check_related(check, &check->units.of[i], "TriggeredBy", report_starter);
+		check_related(check, &check->units.of[i], "WantedBy", report_starter);
+		check_related(check, &check->units.of[i], "RequiredBy", report_starter);
 		if (systemd_unit_is_service(&check->units.of[i]))
 			check_stop_timeout(check, &check->units.of[i]);
 	}
 	if (systemd_unit_is_service(unit)) {
-		tell_restart(check, unit);
+		report_restart(check, unit);
 	} else {
-		check_related(check, unit, "Wants", tell_member);
-		check_related(check, unit, "Requires", tell_member);
+		check_related(check, unit, "Wants", report_member);
+		check_related(check, unit, "Requires", report_member);
 	}
 	driver_report(check->report, FINDING_OK, "%s and %u dependent units checked", unit->name,
 		      check->units.count - 1);
@@ -162,7 +165,7 @@ void systemd_validate(struct driver_context *context, struct driver_report *repo
 		.bus.deadline_ms = monotonic_ms() + ANSWER_MS,
 	};
 
-	if (systemd_unit_look(&check.bus, context->resource->systemd.unit, &check.units) == 0)
+	if (systemd_unit_query(&check.bus, context->resource->systemd.unit, &check.units) == 0)
 		check_unit(&check);
 	else
 		driver_report(report, FINDING_ERROR,

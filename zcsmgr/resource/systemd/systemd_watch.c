@@ -10,7 +10,7 @@
 #include "systemd_unit.h"
 
 enum {
-	LOOK_MS = 1000, /* while the unit is starting or stopping */
+	POLL_MS = 1000, /* while the unit is starting or stopping */
 	DEATHS = 11,	/* one more than the most that `restart.limit` allows */
 };
 
@@ -60,24 +60,24 @@ static bool dies_too_often(const struct watch *watch)
 
 /* The unit is starting or stopping: an administrator is restarting it, or systemd is after a
    crash. */
-static enum verdict judge_change(struct watch *watch)
+static enum verdict check_transition(struct watch *watch)
 {
 	const struct systemd_unit *unit = &watch->units.of[0];
 	const struct resource_config *resource = watch->context->resource;
 	uint64_t now_ms = monotonic_ms();
-	uint32_t patience_ms = unit->state == SYSTEMD_STOPPING ? resource->stop_timeout_ms
-							       : resource->start_timeout_ms;
+	uint32_t timeout_ms = unit->state == SYSTEMD_STOPPING ? resource->stop_timeout_ms
+							      : resource->start_timeout_ms;
 
 	if (watch->changing_ms == 0)
 		watch->changing_ms = now_ms;
 	driver_say(watch->context, "%s is %s (%s)", unit->name, unit->active, unit->sub);
-	if (now_ms < watch->changing_ms + patience_ms)
+	if (now_ms < watch->changing_ms + timeout_ms)
 		return VERDICT_OK;
-	driver_say_more(watch->context, "timed out after %u s", patience_ms / 1000);
+	driver_say_more(watch->context, "timed out after %u s", timeout_ms / 1000);
 	return VERDICT_FAILED;
 }
 
-static enum verdict examine(struct watch *watch)
+static enum verdict check_unit(struct watch *watch)
 {
 	struct driver_context *context = watch->context;
 	const char *name = context->resource->systemd.unit;
@@ -85,7 +85,7 @@ static enum verdict examine(struct watch *watch)
 
 	context->text[0] = '\0';
 	watch->bus.deadline_ms = monotonic_ms() + context->resource->monitor_timeout_ms;
-	if (systemd_unit_look(&watch->bus, name, &watch->units) != 0) {
+	if (systemd_unit_query(&watch->bus, name, &watch->units) != 0) {
 		driver_say(context, "cannot get the state of %s from systemd: %s", name,
 			   watch->bus.error);
 		return VERDICT_OK;
@@ -97,7 +97,7 @@ static enum verdict examine(struct watch *watch)
 		return VERDICT_OK;
 	}
 	if (unit->state == SYSTEMD_DOWN || part) {
-		systemd_unit_say_why(&watch->bus, part ? part : unit, context);
+		systemd_unit_explain(&watch->bus, part ? part : unit, context);
 		return part ? VERDICT_FAILED : VERDICT_GONE;
 	}
 	if (dies_too_often(watch)) {
@@ -108,7 +108,7 @@ static enum verdict examine(struct watch *watch)
 		return VERDICT_GONE;
 	}
 	if (unit->state != SYSTEMD_UP)
-		return judge_change(watch);
+		return check_transition(watch);
 	watch->changing_ms = 0;
 	return VERDICT_OK;
 }
@@ -116,7 +116,7 @@ static enum verdict examine(struct watch *watch)
 enum verdict systemd_monitor(struct driver_context *context)
 {
 	struct watch watch = {.context = context};
-	enum verdict verdict = examine(&watch);
+	enum verdict verdict = check_unit(&watch);
 
 	systemd_bus_close(&watch.bus);
 	return verdict;
@@ -127,22 +127,24 @@ enum verdict systemd_monitor(struct driver_context *context)
 void systemd_watch(struct driver_context *context)
 {
 	struct watch watch = {.context = context};
-	char told[sizeof(context->text)] = "";
+	char last_text[sizeof(context->text)] = "";
 	enum verdict last = VERDICT_TIMEOUT; /* none */
-	uint64_t look_ms = 0, now_ms;
+	uint64_t report_ms = 0, now_ms;
 
 	do {
-		enum verdict verdict = examine(&watch);
+		enum verdict verdict = check_unit(&watch);
 
 		now_ms = monotonic_ms();
-		if (now_ms >= look_ms || verdict != last || strcmp(context->text, told) != 0) {
+		if (now_ms >= report_ms || verdict != last ||
+		    strcmp(context->text, last_text) != 0) {
 			if (context->tell_verdict(context, verdict) != 0)
 				break;
-			look_ms = now_ms + driver_sign_of_life_ms(context->resource);
+			report_ms = now_ms + driver_sign_of_life_ms(context->resource);
 			last = verdict;
-			memcpy(told, context->text, sizeof(told));
+			memcpy(last_text, context->text, sizeof(last_text));
 		}
 	} while (systemd_unit_wait(&watch.bus, context->fd,
-				   watch.changing_ms ? MIN(now_ms + LOOK_MS, look_ms) : look_ms));
+				   watch.changing_ms ? MIN(now_ms + POLL_MS, report_ms)
+						     : report_ms));
 	systemd_bus_close(&watch.bus);
 }

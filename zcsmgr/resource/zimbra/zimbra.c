@@ -28,16 +28,16 @@
 
 enum {
 	RESERVE_MS = 1000, /* reserved before a deadline, to report the result */
-	LOOK_MS = 20,	   /* between checks whether processes have exited */
+	POLL_MS = 20,	   /* between checks whether processes have exited */
 	/* Time between health checks during a start: a twentieth of the time waited, within these
 	   limits. */
-	ASK_MIN_MS = 50,
-	ASK_MAX_MS = 1000,
-	ASK_TIME_MS = 1000, /* with less time, healthy servers would time out */
+	CHECK_MIN_MS = 50,
+	CHECK_MAX_MS = 1000,
+	CHECK_TIME_MS = 1000, /* with less time, healthy servers would time out */
 	/* A *_SHARE of n means 1/n. Reserved from the start timeout, for health checks if zmcontrol
 	   hangs. */
-	ASK_SHARE = 10,
-	ASK_TIME_MAX_MS = 5000,
+	CHECK_SHARE = 10,
+	CHECK_TIME_MAX_MS = 5000,
 	/* How much of a start's time Zimbra may be idle after zmcontrol has failed. */
 	IDLE_SHARE = 12,
 	IDLE_MAX_MS = 30 * 1000,
@@ -53,7 +53,7 @@ enum {
 	KILL_SHARE = 5,
 	KILL_MAX_MS = 20 * 1000,
 	SIGNAL_AGAIN_MS = 1000,
-	TOLD_SIZE = 90, /* of zmcontrol's output in context->text */
+	LAST_LINE_SIZE = 90, /* of zmcontrol's output in context->text */
 };
 
 static uint32_t left_ms(const struct driver_context *context)
@@ -91,15 +91,15 @@ static enum outcome probe(struct driver_context *context)
 
 /* The daemon adopts Zimbra if it is up, and stops it otherwise. Zimbra may be starting right now,
    so it gets as many attempts as the monitor allows (`fall`). */
-static enum outcome probe_patiently(struct driver_context *context)
+static enum outcome probe_with_retries(struct driver_context *context)
 {
 	const struct resource_config *resource = context->resource;
 	enum outcome outcome = probe(context);
 
-	for (unsigned look = 1;
-	     look < resource->fall && outcome == OUTCOME_PARTIAL &&
+	for (unsigned attempt = 1;
+	     attempt < resource->fall && outcome == OUTCOME_PARTIAL &&
 	     left_ms(context) > resource->zimbra.check_interval_ms + ZIMBRA_CHECKS_TIMEOUT_MS;
-	     look++) {
+	     attempt++) {
 		driver_sleep_ms(resource->zimbra.check_interval_ms);
 		outcome = probe(context);
 	}
@@ -117,7 +117,7 @@ static enum outcome find_leftover(struct driver_context *context)
 
 static enum verdict monitor(struct driver_context *context)
 {
-	return zimbra_watch_look(context, NULL);
+	return zimbra_watch_check(context, NULL);
 }
 
 /* ---- start ---------------------------------------------------------------------------------- */
@@ -150,7 +150,7 @@ static enum outcome start_failed(struct driver_context *context, const char *wha
 				 char *output)
 {
 	driver_say(context, "%.118s; zmcontrol startup %s: %.*s", what, zimbra_control_ended(code),
-		   TOLD_SIZE, zimbra_control_last_line(output));
+		   LAST_LINE_SIZE, zimbra_control_last_line(output));
 	return OUTCOME_FAILED;
 }
 
@@ -188,7 +188,7 @@ static bool ends_in_time(const struct driver_context *context)
 	while (zimbra_process_find(context)->count != 0) {
 		if (left_ms(context) == 0)
 			return false;
-		driver_sleep_ms(LOOK_MS);
+		driver_sleep_ms(POLL_MS);
 	}
 	return true;
 }
@@ -209,8 +209,8 @@ static enum outcome wait_for_answers(struct driver_context *context, int code, c
 
 	while (zimbra_checks_failing(context, &memory, failing, &late) != 0) {
 		uint32_t spent_ms = (uint32_t)(monotonic_ms() - begin_ms);
-		uint32_t pause_ms = MIN(MAX(spent_ms / 20, ASK_MIN_MS), ASK_MAX_MS);
-		bool is_over = left_ms(context) < pause_ms + ASK_TIME_MS;
+		uint32_t pause_ms = MIN(MAX(spent_ms / 20, CHECK_MIN_MS), CHECK_MAX_MS);
+		bool is_over = left_ms(context) < pause_ms + CHECK_TIME_MS;
 
 		if (is_over ? ends_in_time(context) : zimbra_process_find(context)->count == 0)
 			return start_failed(context, "no Zimbra process is running", code, output);
@@ -239,7 +239,7 @@ static void wait_for_operator(const struct driver_context *context, uint32_t tim
 	char command[ZIMBRA_OPERATOR_SIZE];
 
 	while (monotonic_ms() < end_ms && zimbra_operator_at_work(context, command))
-		driver_sleep_ms(ASK_MIN_MS);
+		driver_sleep_ms(CHECK_MIN_MS);
 }
 
 static bool can_start(struct driver_context *context)
@@ -267,7 +267,7 @@ static enum outcome start(struct driver_context *context)
 	chown_redo_log(context);
 	time_ms = left_ms(context);
 	code = zimbra_control_run(context, ZIMBRA_STARTUP,
-				  time_ms - MIN(time_ms / ASK_SHARE, ASK_TIME_MAX_MS), output);
+				  time_ms - MIN(time_ms / CHECK_SHARE, CHECK_TIME_MAX_MS), output);
 	expect_proxy(context, output);
 	if (wait_for_answers(context, code, output) != OUTCOME_OK)
 		return OUTCOME_FAILED;
@@ -304,7 +304,7 @@ static bool signal_until(const struct driver_context *context, int number, bool 
 		while (monotonic_ms() < again_ms && monotonic_ms() < end_ms) {
 			if (has_ended(context, database_too))
 				return true;
-			driver_sleep_ms(LOOK_MS);
+			driver_sleep_ms(POLL_MS);
 		}
 	} while (monotonic_ms() < end_ms);
 	return has_ended(context, database_too);
@@ -329,18 +329,18 @@ static void run_shutdown(const struct driver_context *context, uint32_t time_ms,
 	if (!zimbra_control_exists(context, text, size))
 		return;
 	code = zimbra_control_run(context, ZIMBRA_SHUTDOWN, time_ms, output);
-	snprintf(text, size, "zmcontrol shutdown %s: %.*s", zimbra_control_ended(code), TOLD_SIZE,
-		 zimbra_control_last_line(output));
+	snprintf(text, size, "zmcontrol shutdown %s: %.*s", zimbra_control_ended(code),
+		 LAST_LINE_SIZE, zimbra_control_last_line(output));
 }
 
-static enum outcome kill_rest(struct driver_context *context, const char *order,
+static enum outcome kill_rest(struct driver_context *context, const char *shutdown_text,
 			      const char *survivors, uint64_t end_ms)
 {
 	const struct zimbra_processes *left;
 	char names[100];
 
 	if (signal_until(context, SIGKILL, true, end_ms)) {
-		driver_say(context, "%.140s; %.80s had to be killed", order, survivors);
+		driver_say(context, "%.140s; %.80s had to be killed", shutdown_text, survivors);
 		return OUTCOME_OK;
 	}
 	left = zimbra_process_find(context);
@@ -357,23 +357,24 @@ static enum outcome end_all(struct driver_context *context)
 	uint32_t time_ms = left_ms(context);
 	uint32_t term_ms = MIN(time_ms / TERM_SHARE, TERM_MAX_MS);
 	uint32_t kill_ms = MIN(time_ms / KILL_SHARE, KILL_MAX_MS);
-	char order[200], survivors[100];
+	char shutdown_text[200], survivors[100];
 
 	if (zimbra_process_find(context)->count == 0) {
 		driver_say(context, "no Zimbra process is running");
 		return OUTCOME_OK;
 	}
-	run_shutdown(context, time_ms - term_ms - kill_ms, order, sizeof(order));
+	run_shutdown(context, time_ms - term_ms - kill_ms, shutdown_text, sizeof(shutdown_text));
 	if (zimbra_process_find(context)->count == 0) {
-		driver_say(context, "%s", order);
+		driver_say(context, "%s", shutdown_text);
 		return OUTCOME_OK;
 	}
 	if (terminate(context, term_ms)) {
-		driver_say(context, "%.200s; the remaining processes exited on SIGTERM", order);
+		driver_say(context, "%.200s; the remaining processes exited on SIGTERM",
+			   shutdown_text);
 		return OUTCOME_OK;
 	}
 	zimbra_process_describe(zimbra_process_find(context), survivors, sizeof(survivors));
-	return kill_rest(context, order, survivors, monotonic_ms() + left_ms(context));
+	return kill_rest(context, shutdown_text, survivors, monotonic_ms() + left_ms(context));
 }
 
 static enum outcome stop(struct driver_context *context)
@@ -386,7 +387,7 @@ static enum outcome stop(struct driver_context *context)
 }
 
 const struct resource_driver zimbra_driver = {
-	.probe = probe_patiently,
+	.probe = probe_with_retries,
 	.start = start,
 	.stop = stop,
 	.monitor = monitor,

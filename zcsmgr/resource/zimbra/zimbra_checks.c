@@ -15,7 +15,7 @@
 #include <string.h>
 
 enum {
-	PATIENCE_MS = 250, /* before checking again a state that may be changing */
+	RECHECK_MS = 250, /* before checking again a state that may be changing */
 	/* Reserved before the deadline, at which the caller is killed. */
 	RESERVE_MS = 500,
 };
@@ -43,30 +43,30 @@ static const struct {
 
 static void add_socket(struct zimbra_part *part, const char *directory, const char *name)
 {
-	struct sockaddr_un *address = &part->places[part->count].address.local;
+	struct sockaddr_un *address = &part->endpoints[part->count].address.local;
 	int length =
 		snprintf(address->sun_path, sizeof(address->sun_path), "%s/%s", directory, name);
 
 	if (length < 0 || (size_t)length >= sizeof(address->sun_path))
 		return;
 	address->sun_family = AF_UNIX;
-	part->places[part->count++].length = sizeof(*address);
+	part->endpoints[part->count++].length = sizeof(*address);
 }
 
 static void add_address(struct zimbra_part *part, int family, const void *bytes, uint16_t port)
 {
-	struct zimbra_place *place = &part->places[part->count++];
+	struct zimbra_endpoint *endpoint = &part->endpoints[part->count++];
 
 	if (family == AF_INET6) {
-		place->address.v6 =
+		endpoint->address.v6 =
 			(struct sockaddr_in6){.sin6_family = AF_INET6, .sin6_port = htons(port)};
-		memcpy(&place->address.v6.sin6_addr, bytes, sizeof(struct in6_addr));
-		place->length = sizeof(place->address.v6);
+		memcpy(&endpoint->address.v6.sin6_addr, bytes, sizeof(struct in6_addr));
+		endpoint->length = sizeof(endpoint->address.v6);
 	} else {
-		place->address.v4 =
+		endpoint->address.v4 =
 			(struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(port)};
-		memcpy(&place->address.v4.sin_addr, bytes, sizeof(struct in_addr));
-		place->length = sizeof(place->address.v4);
+		memcpy(&endpoint->address.v4.sin_addr, bytes, sizeof(struct in_addr));
+		endpoint->length = sizeof(endpoint->address.v4);
 	}
 }
 
@@ -100,19 +100,19 @@ static void add_port(const struct service_config *service, const struct ifaddrs 
 
 		if (resource->type != RESOURCE_ADDRESS || !has(own, &resource->address))
 			continue;
-		part->places[part->count].own = true;
+		part->endpoints[part->count].own = true;
 		add_address(part, resource->address.family, resource->address.bytes, port);
 	}
 	for (unsigned i = first; i < part->count; i++)
-		part->places[i].for_clients = port == parts[part->check].ports[0];
+		part->endpoints[i].for_clients = port == parts[part->check].ports[0];
 }
 
-static void find_places(const struct driver_context *context, const struct ifaddrs *own,
-			struct zimbra_part *part)
+static void find_endpoints(const struct driver_context *context, const struct ifaddrs *own,
+			   struct zimbra_part *part)
 {
-	memset(part->places, 0, sizeof(part->places));
-	for (unsigned i = 0; i < ZIMBRA_PLACES; i++)
-		part->places[i].fd = -1;
+	memset(part->endpoints, 0, sizeof(part->endpoints));
+	for (unsigned i = 0; i < ZIMBRA_ENDPOINTS; i++)
+		part->endpoints[i].fd = -1;
 	if (parts[part->check].socket)
 		add_socket(part, context->resource->zimbra.directory, parts[part->check].socket);
 	part->client_port_only = parts[part->check].ports[1] != 0 &&
@@ -132,7 +132,7 @@ static const char *describe_failure(const struct zimbra_part *part)
 		return "not checked";
 	if (part->wrong)
 		return "bad response";
-	return zimbra_round_is_late(part) ? "timeout" : "refused";
+	return zimbra_round_timed_out(part) ? "timeout" : "refused";
 }
 
 static void name_failure(const struct zimbra_part *part, char text[ZIMBRA_CHECKS_TEXT_SIZE])
@@ -154,7 +154,7 @@ static unsigned report(const struct zimbra_round *round, char text[ZIMBRA_CHECKS
 		if (part->answered || part->busy)
 			continue;
 		failing++;
-		*late = *late && zimbra_round_is_late(part);
+		*late = *late && zimbra_round_timed_out(part);
 		name_failure(part, text);
 	}
 	return failing;
@@ -180,19 +180,19 @@ static void hang_up(struct zimbra_round *round)
 static bool has_answered(struct zimbra_part *part, const struct zimbra_checks_memory *memory)
 {
 	uint16_t port = parts[part->check].ports[0];
-	struct zimbra_sockets sockets = zimbra_listeners_look(port);
+	struct zimbra_sockets sockets = zimbra_listeners_scan(port);
 
 	if (sockets.listening.count == 0 && !part->client_port_only) {
 		port = parts[part->check].ports[1];
-		sockets = zimbra_listeners_look(port);
+		sockets = zimbra_listeners_scan(port);
 	}
 	part->sockets = sockets.listening.digest;
 	if (part->sockets == 0 || part->sockets != memory->answered[part->check])
 		return false;
 	if (!sockets.waiting)
 		return true;
-	driver_sleep_ms(PATIENCE_MS); /* clients may be waiting for a moment only */
-	return !zimbra_listeners_look(port).waiting;
+	driver_sleep_ms(RECHECK_MS); /* clients may be waiting for a moment only */
+	return !zimbra_listeners_scan(port).waiting;
 }
 
 static void remember(const struct zimbra_round *round, struct zimbra_checks_memory *memory)
@@ -216,13 +216,13 @@ static struct zimbra_sockets find_sockets(const struct zimbra_part *part)
 }
 
 /* A server that timed out, but has served other clients since the last check, is only busy. */
-static void look_at_clients(struct zimbra_round *round, struct zimbra_checks_memory *memory)
+static void detect_busy(struct zimbra_round *round, struct zimbra_checks_memory *memory)
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
 		struct zimbra_part *part = &round->parts[i];
 		struct zimbra_sockets sockets = {0};
 
-		if (!part->answered && part->begun > 0 && zimbra_round_is_late(part)) {
+		if (!part->answered && part->begun > 0 && zimbra_round_timed_out(part)) {
 			sockets = find_sockets(part);
 			part->busy = zimbra_listeners_have_served(&memory->silent[i], &sockets);
 		}
@@ -230,8 +230,8 @@ static void look_at_clients(struct zimbra_round *round, struct zimbra_checks_mem
 	}
 }
 
-static void ask_all(const struct driver_context *context, struct zimbra_round *round,
-		    const struct zimbra_checks_memory *memory)
+static void check_all(const struct driver_context *context, struct zimbra_round *round,
+		      const struct zimbra_checks_memory *memory)
 {
 	uint64_t deadline_ms = monotonic_ms() + ZIMBRA_CHECKS_TIMEOUT_MS;
 	uint64_t end_ms = context->deadline_ms > RESERVE_MS ? context->deadline_ms - RESERVE_MS : 0;
@@ -244,12 +244,12 @@ static void ask_all(const struct driver_context *context, struct zimbra_round *r
 		struct zimbra_part *part = &round->parts[i];
 
 		part->check = (enum zimbra_check)i;
-		find_places(context, own, part);
+		find_endpoints(context, own, part);
 		part->answered = !context->resource->zimbra.checks[i] ||
 				 (memory && parts[i].logs && has_answered(part, memory));
 	}
 	freeifaddrs(own);
-	zimbra_round_ask(round, deadline_ms < end_ms ? deadline_ms : end_ms);
+	zimbra_round_run(round, deadline_ms < end_ms ? deadline_ms : end_ms);
 }
 
 /* ---- the proxy ------------------------------------------------------------------------------ */
@@ -270,7 +270,7 @@ static bool has_proxy(const struct driver_context *context)
 {
 	if (!finds_proxy(context))
 		return false;
-	driver_sleep_ms(PATIENCE_MS);
+	driver_sleep_ms(RECHECK_MS);
 	return finds_proxy(context);
 }
 
@@ -285,7 +285,7 @@ static bool settings_have_changed(const struct driver_context *context,
 		const struct zimbra_part *part = &round->parts[i];
 
 		if (part->answered || !part->client_port_only || part->wrong ||
-		    zimbra_round_is_late(part))
+		    zimbra_round_timed_out(part))
 			continue;
 		if (!changed && !has_proxy(context))
 			return false;
@@ -311,15 +311,15 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 	static struct zimbra_round round;
 	unsigned failing;
 
-	ask_all(context, &round, memory);
+	check_all(context, &round, memory);
 	if (settings_have_changed(context, &round)) {
 		hang_up(&round);
-		ask_all(context, &round, NULL);
+		check_all(context, &round, NULL);
 	}
 	note_clients(context, &round);
 	if (memory) {
 		remember(&round, memory);
-		look_at_clients(&round, memory);
+		detect_busy(&round, memory);
 	}
 	failing = report(&round, text, late);
 	if (failing == 0)

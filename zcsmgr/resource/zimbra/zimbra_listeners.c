@@ -28,7 +28,8 @@ static bool read_row(FILE *file, struct zimbra_socket *socket)
 }
 
 void zimbra_listeners_each(bool connections,
-			   void (*see)(const struct zimbra_socket *socket, void *data), void *data)
+			   void (*callback)(const struct zimbra_socket *socket, void *data),
+			   void *data)
 {
 	static const char *const tables[] = {"/proc/net/tcp", "/proc/net/tcp6"};
 	struct zimbra_socket socket;
@@ -41,7 +42,7 @@ void zimbra_listeners_each(bool connections,
 			/* The kernel lists listening sockets first. */
 			while (read_row(file, &socket) &&
 			       (connections || socket.state == TCP_LISTEN))
-				see(&socket, data);
+				callback(&socket, data);
 		if (file)
 			fclose(file);
 	}
@@ -49,10 +50,10 @@ void zimbra_listeners_each(bool connections,
 
 /* ---- the sockets of a server ---------------------------------------------------------------- */
 
-static void add(struct zimbra_crowd *crowd, uint64_t member)
+static void add(struct zimbra_socket_set *set, uint64_t member)
 {
-	crowd->count++;
-	crowd->digest += digest_of(member);
+	set->count++;
+	set->digest += digest_of(member);
 }
 
 /* A connection has an inode as soon as the server has accepted it, and until it has closed it. */
@@ -78,7 +79,7 @@ static void count_socket(const struct zimbra_socket *socket, void *data)
 	}
 }
 
-struct zimbra_sockets zimbra_listeners_look(uint16_t port)
+struct zimbra_sockets zimbra_listeners_scan(uint16_t port)
 {
 	struct zimbra_sockets sockets = {.port = port};
 
@@ -94,7 +95,8 @@ void zimbra_listeners_add(uint16_t port, struct zimbra_sockets *sockets)
 
 /* Sockets also leave a set without any action by the server. But if the set has changed and is not
    smaller, a socket has joined it. */
-static bool has_newcomers(const struct zimbra_crowd *before, const struct zimbra_crowd *after)
+static bool has_newcomers(const struct zimbra_socket_set *before,
+			  const struct zimbra_socket_set *after)
 {
 	return after->digest != before->digest && after->count >= before->count;
 }

@@ -26,12 +26,13 @@ struct zimbra_socket {
 	unsigned long inode;
 };
 
-/* Calls see() for every socket that listens and, if connections, for those of clients, too. */
+/* Calls callback() for every socket that listens and, if connections, for those of clients, too. */
 void zimbra_listeners_each(bool connections,
-			   void (*see)(const struct zimbra_socket *socket, void *data), void *data);
+			   void (*callback)(const struct zimbra_socket *socket, void *data),
+			   void *data);
 
 /* A set of sockets. */
-struct zimbra_crowd {
+struct zimbra_socket_set {
 	unsigned count;
 	uint64_t digest; /* changes when the members change */
 };
@@ -40,13 +41,13 @@ struct zimbra_crowd {
 struct zimbra_sockets {
 	unsigned port; /* the last one scanned; 0: none */
 	bool waiting;  /* a client has not been accepted yet */
-	struct zimbra_crowd listening;
-	struct zimbra_crowd accepted; /* clients that the server has accepted */
-	struct zimbra_crowd left;     /* those whose connection the server has closed lately */
+	struct zimbra_socket_set listening;
+	struct zimbra_socket_set accepted; /* clients that the server has accepted */
+	struct zimbra_socket_set left;	   /* those whose connection the server has closed lately */
 };
 
 /* Scans only the sockets that listen on the port. */
-struct zimbra_sockets zimbra_listeners_look(uint16_t port);
+struct zimbra_sockets zimbra_listeners_scan(uint16_t port);
 
 /* Adds all sockets of the port. */
 void zimbra_listeners_add(uint16_t port, struct zimbra_sockets *sockets);

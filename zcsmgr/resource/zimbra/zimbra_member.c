@@ -36,17 +36,18 @@ bool zimbra_member_read(pid_t pid, struct zimbra_process *process)
 
 /* ---- the files that a process uses ---------------------------------------------------------- */
 
-void zimbra_member_find_suite(const struct driver_context *context, struct zimbra_suite *suite)
+void zimbra_member_find_install(const struct driver_context *context,
+				struct zimbra_install *install)
 {
 	const struct filesystem_config *filesystem = zimbra_control_filesystem(context);
 	const char *directory = context->resource->zimbra.directory;
 	const struct passwd *user = getpwnam(context->resource->zimbra.user);
 
-	suite->uid = user ? user->pw_uid : (uid_t)-1;
+	install->uid = user ? user->pw_uid : (uid_t)-1;
 	/* Links in /proc show the real path. */
-	if (!realpath(directory, suite->path))
-		snprintf(suite->path, sizeof(suite->path), "%s", directory);
-	suite->hidden = driver_hidden_by_mount(filesystem ? filesystem->directory : directory);
+	if (!realpath(directory, install->path))
+		snprintf(install->path, sizeof(install->path), "%s", directory);
+	install->hidden = driver_hidden_by_mount(filesystem ? filesystem->directory : directory);
 }
 
 static bool is_below(const char *path, const char *directory)
@@ -60,7 +61,7 @@ static bool is_below(const char *path, const char *directory)
 
 /* A file that was opened before the file system was mounted has the same path, but is on the hidden
    file system, and does not count. */
-static bool link_is_below(const char *path, const struct zimbra_suite *suite)
+static bool link_is_below(const char *path, const struct zimbra_install *install)
 {
 	char target[PATH_MAX];
 	ssize_t length = readlink(path, target, sizeof(target) - 1);
@@ -69,24 +70,25 @@ static bool link_is_below(const char *path, const struct zimbra_suite *suite)
 	if (length < 0)
 		return false;
 	target[length] = '\0';
-	return is_below(target, suite->path) &&
-	       !(suite->hidden != 0 && stat(path, &facts) == 0 && facts.st_dev == suite->hidden);
+	return is_below(target, install->path) &&
+	       !(install->hidden != 0 && stat(path, &facts) == 0 &&
+		 facts.st_dev == install->hidden);
 }
 
 /* Whether the file is the master side of a pseudoterminal, as held by tmux or sshd. */
-static bool is_terminal(const char *path, const struct zimbra_suite *suite)
+static bool is_terminal(const char *path, const struct zimbra_install *install)
 {
 	static const char name[] = "/ptmx";
 	char target[32];
 	ssize_t length = readlink(path, target, sizeof(target));
 
-	(void)suite;
+	(void)install;
 	return length >= (ssize_t)sizeof(name) - 1 && length < (ssize_t)sizeof(target) &&
 	       memcmp(target + length - (sizeof(name) - 1), name, sizeof(name) - 1) == 0;
 }
 
-static bool has_open(pid_t pid, const struct zimbra_suite *suite,
-		     bool (*matches)(const char *path, const struct zimbra_suite *suite))
+static bool has_open(pid_t pid, const struct zimbra_install *install,
+		     bool (*matches)(const char *path, const struct zimbra_install *install))
 {
 	unsigned left = OPEN_FILES;
 	char path[64];
@@ -96,27 +98,27 @@ static bool has_open(pid_t pid, const struct zimbra_suite *suite,
 		if (left-- == 0)
 			break;
 		snprintf(path, sizeof(path), "/proc/%d/fd/%d", pid, fd);
-		if (matches(path, suite))
+		if (matches(path, install))
 			return true;
 	}
 	return false;
 }
 
-static bool runs_program_below(pid_t pid, const struct zimbra_suite *suite)
+static bool runs_program_below(pid_t pid, const struct zimbra_install *install)
 {
 	char path[64];
 
 	snprintf(path, sizeof(path), "/proc/%d/exe", pid);
-	return link_is_below(path, suite);
+	return link_is_below(path, install);
 }
 
-static bool works_below(pid_t pid, const struct zimbra_suite *suite)
+static bool works_below(pid_t pid, const struct zimbra_install *install)
 {
 	char path[64];
 
 	snprintf(path, sizeof(path), "/proc/%d/cwd", pid);
-	return link_is_below(path, suite) || runs_program_below(pid, suite) ||
-	       has_open(pid, suite, link_is_below);
+	return link_is_below(path, install) || runs_program_below(pid, install) ||
+	       has_open(pid, install, link_is_below);
 }
 
 /* Root runs some of Zimbra's scripts. Their program is the host's perl, so they are known by name:
@@ -129,9 +131,9 @@ static bool is_roots_script(const struct zimbra_process *process)
 
 /* ---- who started a process ------------------------------------------------------------------ */
 
-static bool is_of_user(const struct zimbra_suite *suite, const struct zimbra_process *process)
+static bool is_of_user(const struct zimbra_install *install, const struct zimbra_process *process)
 {
-	return process->uid == suite->uid || process->effective_uid == suite->uid;
+	return process->uid == install->uid || process->effective_uid == install->uid;
 }
 
 /* Whether the process leads a session at a terminal, as a login shell does. */
@@ -142,22 +144,23 @@ static bool leads_terminal(const struct proc_facts *facts)
 
 /* Whether the process belongs to another user, or is part of a login of the Zimbra user: a login
    shell, tmux, or the user's systemd instance. */
-static bool is_persons(const struct zimbra_suite *suite, const struct zimbra_process *process)
+static bool is_interactive(const struct zimbra_install *install,
+			   const struct zimbra_process *process)
 {
 	const struct proc_facts *facts = &process->facts;
 
 	/* Both Zimbra and people use sudo, so the parent of sudo decides. */
 	if (strcmp(facts->name, "sudo") == 0 || is_roots_script(process) ||
-	    runs_program_below(facts->pid, suite))
+	    runs_program_below(facts->pid, install))
 		return false;
-	return !is_of_user(suite, process) || strcmp(facts->name, "systemd") == 0 ||
-	       leads_terminal(facts) || has_open(facts->pid, suite, is_terminal);
+	return !is_of_user(install, process) || strcmp(facts->name, "systemd") == 0 ||
+	       leads_terminal(facts) || has_open(facts->pid, install, is_terminal);
 }
 
 /* Whether this process adopts orphans. */
-static bool adopts(const struct zimbra_suite *suite, const struct zimbra_process *process)
+static bool adopts(const struct zimbra_install *install, const struct zimbra_process *process)
 {
-	return strcmp(process->facts.name, "systemd") == 0 && !is_of_user(suite, process);
+	return strcmp(process->facts.name, "systemd") == 0 && !is_of_user(install, process);
 }
 
 bool zimbra_member_is_control_script(const char *name)
@@ -167,8 +170,8 @@ bool zimbra_member_is_control_script(const char *name)
 }
 
 /* Whether one of Zimbra's own scripts has started the process, and not a person or zcsmgr. */
-static bool is_started_by_suite(const struct zimbra_suite *suite,
-				const struct zimbra_process *process)
+static bool is_started_by_zimbra(const struct zimbra_install *install,
+				 const struct zimbra_process *process)
 {
 	struct zimbra_process each = *process;
 	bool controlled = false;
@@ -179,25 +182,25 @@ static bool is_started_by_suite(const struct zimbra_suite *suite,
 		if (each.facts.pid == getpid() || each.facts.pid == getppid())
 			return false;
 		controlled = controlled || zimbra_member_is_control_script(each.facts.name);
-		if (!controlled && is_persons(suite, &each))
+		if (!controlled && is_interactive(install, &each))
 			return false;
 		if (parent <= 1) /* 0: it has come into this container from outside */
 			return parent == 1 || controlled;
-		if (!zimbra_member_read(parent, &each) || adopts(suite, &each))
+		if (!zimbra_member_read(parent, &each) || adopts(install, &each))
 			return true;
 	}
 	return true;
 }
 
-bool zimbra_member_is_server(const struct zimbra_suite *suite, pid_t pid,
+bool zimbra_member_is_server(const struct zimbra_install *install, pid_t pid,
 			     struct zimbra_process *process)
 {
 	/* Too many processes of root have nothing to do with Zimbra. */
-	if (suite->uid == 0 || suite->uid == (uid_t)-1 || !zimbra_member_read(pid, process) ||
+	if (install->uid == 0 || install->uid == (uid_t)-1 || !zimbra_member_read(pid, process) ||
 	    process->facts.has_ended)
 		return false;
-	return (is_of_user(suite, process) || is_roots_script(process)
-			? works_below(pid, suite)
-			: runs_program_below(pid, suite)) &&
-	       is_started_by_suite(suite, process);
+	return (is_of_user(install, process) || is_roots_script(process)
+			? works_below(pid, install)
+			: runs_program_below(pid, install)) &&
+	       is_started_by_zimbra(install, process);
 }

@@ -27,7 +27,7 @@ struct zimbra_process {
 	bool database;	/* it must stop after the others, which use it */
 };
 
-struct zimbra_suite {
+struct zimbra_install {
 	uid_t uid; /* of the Zimbra user; -1: no such user */
 	char path[PATH_MAX];
 	dev_t hidden; /* the file system that is hidden below the mount point; 0: none is mounted */
@@ -36,13 +36,14 @@ struct zimbra_suite {
 /* Returns false if there is no such process. */
 bool zimbra_member_read(pid_t pid, struct zimbra_process *process);
 
-void zimbra_member_find_suite(const struct driver_context *context, struct zimbra_suite *suite);
+void zimbra_member_find_install(const struct driver_context *context,
+				struct zimbra_install *install);
 
 /* Whether a script of that name starts and stops servers. */
 bool zimbra_member_is_control_script(const char *name);
 
 /* If the process is a server, its facts are filled in. */
-bool zimbra_member_is_server(const struct zimbra_suite *suite, pid_t pid,
+bool zimbra_member_is_server(const struct zimbra_install *install, pid_t pid,
 			     struct zimbra_process *process);
 
 #endif

@@ -31,7 +31,7 @@ static bool is_verb(const char *word)
 	return false;
 }
 
-bool zimbra_operator_is_order(const char *arguments, size_t size, char order[32])
+bool zimbra_operator_is_command(const char *arguments, size_t size, char command[32])
 {
 	const char *end = arguments + size, *word = arguments;
 
@@ -41,7 +41,7 @@ bool zimbra_operator_is_order(const char *arguments, size_t size, char order[32]
 		if (!next || ++next >= end || !memchr(next, '\0', (size_t)(end - next)))
 			return false;
 		if (zimbra_member_is_control_script(basename(word)) && is_verb(next)) {
-			snprintf(order, 32, "%.20s %s", basename(word), next);
+			snprintf(command, 32, "%.20s %s", basename(word), next);
 			return true;
 		}
 		word = next;
@@ -86,7 +86,7 @@ static uint64_t age_ms(const struct proc_facts *facts)
 static bool is_at_work(const struct resource_config *resource, pid_t pid, uid_t uid,
 		       char text[ZIMBRA_OPERATOR_SIZE])
 {
-	char arguments[ARGUMENTS_SIZE], order[32];
+	char arguments[ARGUMENTS_SIZE], command[32];
 	struct zimbra_process process;
 	ssize_t length;
 
@@ -94,11 +94,11 @@ static bool is_at_work(const struct resource_config *resource, pid_t pid, uid_t 
 	    is_started_by_zcsmgr(&process))
 		return false;
 	length = proc_read(pid, "cmdline", arguments, sizeof(arguments));
-	if (length <= 0 || !zimbra_operator_is_order(arguments, (size_t)length, order) ||
+	if (length <= 0 || !zimbra_operator_is_command(arguments, (size_t)length, command) ||
 	    age_ms(&process.facts) >
 		    (uint64_t)resource->start_timeout_ms + resource->stop_timeout_ms)
 		return false;
-	snprintf(text, ZIMBRA_OPERATOR_SIZE, "%s (process %d)", order, pid);
+	snprintf(text, ZIMBRA_OPERATOR_SIZE, "%s (process %d)", command, pid);
 	return true;
 }
 

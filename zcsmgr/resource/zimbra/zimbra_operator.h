@@ -25,6 +25,6 @@ bool zimbra_operator_at_work(const struct driver_context *context, char text[ZIM
 
 /* Whether these arguments, in the format of /proc/PID/cmdline, run such a script; command becomes
    "zmmtactl stop". */
-bool zimbra_operator_is_order(const char *arguments, size_t size, char order[32]);
+bool zimbra_operator_is_command(const char *arguments, size_t size, char command[32]);
 
 #endif

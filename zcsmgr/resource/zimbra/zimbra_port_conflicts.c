@@ -18,12 +18,12 @@
 enum {
 	LISTENERS = 32, /* at most; one server may listen on several addresses */
 	PORTS_SIZE = 64,
-	CURE_SIZE = MOUNT_USERS_SERVICE_SIZE + 64,
+	FIX_SIZE = MOUNT_USERS_SERVICE_SIZE + 64,
 };
 
 /* The ports where a default installation serves users and other mail servers. Other programs rarely
    use its remaining ports. */
-static const unsigned suite_ports[] = {25, 110, 143, 389, 443, 465, 587, 993, 995};
+static const unsigned zimbra_ports[] = {25, 110, 143, 389, 443, 465, 587, 993, 995};
 
 struct listener {
 	unsigned port;
@@ -38,10 +38,10 @@ struct listeners {
 
 /* ---- listening sockets ---------------------------------------------------------------------- */
 
-static bool is_suite_port(unsigned port)
+static bool is_zimbra_port(unsigned port)
 {
-	for (unsigned i = 0; i < sizeof(suite_ports) / sizeof(suite_ports[0]); i++)
-		if (suite_ports[i] == port)
+	for (unsigned i = 0; i < sizeof(zimbra_ports) / sizeof(zimbra_ports[0]); i++)
+		if (zimbra_ports[i] == port)
 			return true;
 	return false;
 }
@@ -50,7 +50,7 @@ static void add_listener(const struct zimbra_socket *socket, void *data)
 {
 	struct listeners *found = data;
 
-	if (found->count < LISTENERS && is_suite_port(socket->port))
+	if (found->count < LISTENERS && is_zimbra_port(socket->port))
 		found->list[found->count++] =
 			(struct listener){.port = socket->port, .inode = socket->inode};
 }
@@ -124,29 +124,28 @@ static void describe_ports(const struct listeners *listeners, pid_t owner, char 
 {
 	char list[PORTS_SIZE - 8] = "";
 
-	for (unsigned i = 0; i < sizeof(suite_ports) / sizeof(suite_ports[0]); i++)
-		if (listens(listeners, owner, suite_ports[i]))
-			text_join(list, sizeof(list), ", ", "%u", suite_ports[i]);
+	for (unsigned i = 0; i < sizeof(zimbra_ports) / sizeof(zimbra_ports[0]); i++)
+		if (listens(listeners, owner, zimbra_ports[i]))
+			text_join(list, sizeof(list), ", ", "%u", zimbra_ports[i]);
 	snprintf(text, PORTS_SIZE, "port%s %s", strchr(list, ',') ? "s" : "", list);
 }
 
 static void report_owner(struct driver_report *report, const struct listeners *listeners,
 			 pid_t owner)
 {
-	char name[PROC_NAME_SIZE], unit[MOUNT_USERS_SERVICE_SIZE], ports[PORTS_SIZE],
-		cure[CURE_SIZE];
+	char name[PROC_NAME_SIZE], unit[MOUNT_USERS_SERVICE_SIZE], ports[PORTS_SIZE], fix[FIX_SIZE];
 
 	proc_line(owner, "comm", name, sizeof(name));
 	describe_ports(listeners, owner, ports);
 	if (read_unit(owner, unit))
-		snprintf(cure, sizeof(cure),
+		snprintf(fix, sizeof(fix),
 			 "run `systemctl disable --now %s`, or remove its package", unit);
 	else
-		snprintf(cure, sizeof(cure),
+		snprintf(fix, sizeof(fix),
 			 "stop it, then disable it at boot or remove its package");
 	driver_report(report, FINDING_ERROR,
 		      "%s (process %d) listens on %s, which Zimbra needs to start on this node; %s",
-		      name[0] ? name : "a program", owner, ports, cure);
+		      name[0] ? name : "a program", owner, ports, fix);
 }
 
 /* Reports ports whose process was not found. It may be in a container, or be systemd, which listens

@@ -42,14 +42,14 @@ bool zimbra_process_is_found(const struct zimbra_processes *found, pid_t pid)
 	return false;
 }
 
-static void find_elsewhere(const struct zimbra_suite *suite, struct zimbra_processes *found)
+static void find_elsewhere(const struct zimbra_install *install, struct zimbra_processes *found)
 {
 	struct zimbra_process process;
 	pid_t pid;
 
 	proc_each(pid)
 		if (!is_protected(pid) && !zimbra_process_is_found(found, pid) &&
-		    zimbra_member_is_server(suite, pid, &process))
+		    zimbra_member_is_server(install, pid, &process))
 			add(found, &process);
 }
 
@@ -57,13 +57,13 @@ const struct zimbra_processes *zimbra_process_find(const struct driver_context *
 {
 	/* Static, because it is too large for the stack. A driver has only one thread. */
 	static struct zimbra_processes found;
-	struct zimbra_suite suite;
+	struct zimbra_install install;
 
 	found.count = 0;
 	if (context->payload_cgroup)
 		cgroup_each(context->payload_cgroup, add_member, &found);
-	zimbra_member_find_suite(context, &suite);
-	find_elsewhere(&suite, &found);
+	zimbra_member_find_install(context, &install);
+	find_elsewhere(&install, &found);
 	return &found;
 }
 

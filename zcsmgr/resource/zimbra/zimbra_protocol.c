@@ -40,12 +40,12 @@ static const uint8_t client_hello[] = {
 	'e',  '.',  '.',  '.',	0x00, 0x00, 0x02, 0x00, 0x2f, 0x01, 0x00,
 };
 
-const struct zimbra_words zimbra_requests[ZIMBRA_CHECKS] = {
+const struct zimbra_message zimbra_requests[ZIMBRA_CHECKS] = {
 	[ZIMBRA_CHECK_LDAP] = {ldap_bind, sizeof(ldap_bind)},
 	[ZIMBRA_CHECK_HTTPS] = {client_hello, sizeof(client_hello)},
 };
 
-const struct zimbra_words zimbra_farewells[ZIMBRA_CHECKS] = {
+const struct zimbra_message zimbra_logouts[ZIMBRA_CHECKS] = {
 	[ZIMBRA_CHECK_SMTP] = {"QUIT\r\n", 6},
 	[ZIMBRA_CHECK_LMTP] = {"QUIT\r\n", 6},
 	[ZIMBRA_CHECK_IMAP] = {"z LOGOUT\r\n", 10},
@@ -61,8 +61,8 @@ static bool begins_alike(const char *expected, const uint8_t *answer, size_t siz
 
 /* Postfix says "421 All server ports are busy", the mail store "421" or "* BYE", and "service
    busy". */
-static enum zimbra_answer judge_text(const char *good, const char *busy, const uint8_t *answer,
-				     size_t size)
+static enum zimbra_answer classify_text(const char *good, const char *busy, const uint8_t *answer,
+					size_t size)
 {
 	if (begins_alike(good, answer, size))
 		return size < strlen(good) ? ZIMBRA_ANSWER_MORE : ZIMBRA_ANSWER_GOOD;
@@ -72,7 +72,7 @@ static enum zimbra_answer judge_text(const char *good, const char *busy, const u
 }
 
 /* Any response to the bind is a good answer, even if the server refuses anonymous binds. */
-static enum zimbra_answer judge_ldap(const uint8_t *answer, size_t size)
+static enum zimbra_answer classify_ldap(const uint8_t *answer, size_t size)
 {
 	size_t at = 2; /* behind the tag and a length of one byte */
 
@@ -95,7 +95,7 @@ static enum zimbra_answer judge_ldap(const uint8_t *answer, size_t size)
 	return ZIMBRA_ANSWER_GOOD;
 }
 
-static enum zimbra_answer judge_mysql(const uint8_t *answer, size_t size)
+static enum zimbra_answer classify_mysql(const uint8_t *answer, size_t size)
 {
 	if (size >= MYSQL_HEADER_SIZE && answer[MYSQL_HEADER_SIZE - 1] != 0)
 		return ZIMBRA_ANSWER_BAD; /* not the first packet of a connection */
@@ -107,7 +107,7 @@ static enum zimbra_answer judge_mysql(const uint8_t *answer, size_t size)
 }
 
 /* An alert is a good answer, too: the server refuses this ClientHello, but it works. */
-static enum zimbra_answer judge_tls(const uint8_t *answer, size_t size)
+static enum zimbra_answer classify_tls(const uint8_t *answer, size_t size)
 {
 	if (size > 0 && answer[0] != TLS_ALERT && answer[0] != TLS_HANDSHAKE)
 		return ZIMBRA_ANSWER_BAD;
@@ -116,21 +116,21 @@ static enum zimbra_answer judge_tls(const uint8_t *answer, size_t size)
 	return size < TLS_HEADER_SIZE ? ZIMBRA_ANSWER_MORE : ZIMBRA_ANSWER_GOOD;
 }
 
-enum zimbra_answer zimbra_protocol_judge(enum zimbra_check check, const uint8_t *answer,
-					 size_t size)
+enum zimbra_answer zimbra_protocol_classify(enum zimbra_check check, const uint8_t *answer,
+					    size_t size)
 {
 	switch (check) {
 	case ZIMBRA_CHECK_SMTP:
 	case ZIMBRA_CHECK_LMTP:
-		return judge_text("220", "421", answer, size);
+		return classify_text("220", "421", answer, size);
 	case ZIMBRA_CHECK_IMAP:
-		return judge_text("* OK", "* BYE", answer, size);
+		return classify_text("* OK", "* BYE", answer, size);
 	case ZIMBRA_CHECK_LDAP:
-		return judge_ldap(answer, size);
+		return classify_ldap(answer, size);
 	case ZIMBRA_CHECK_MYSQL:
-		return judge_mysql(answer, size);
+		return classify_mysql(answer, size);
 	case ZIMBRA_CHECK_HTTPS:
-		return judge_tls(answer, size);
+		return classify_tls(answer, size);
 	case ZIMBRA_CHECKS:
 		break;
 	}

@@ -18,16 +18,16 @@ enum zimbra_answer {
 };
 
 /* Classifies the beginning of a server's response. */
-enum zimbra_answer zimbra_protocol_judge(enum zimbra_check check, const uint8_t *answer,
-					 size_t size);
+enum zimbra_answer zimbra_protocol_classify(enum zimbra_check check, const uint8_t *answer,
+					    size_t size);
 
-struct zimbra_words {
+struct zimbra_message {
 	const void *bytes; /* NULL: nothing is sent */
 	size_t size;
 };
 
 /* What to send after connecting, unless the server speaks first, and before closing, so that it
    does not log a lost connection. */
-extern const struct zimbra_words zimbra_requests[ZIMBRA_CHECKS], zimbra_farewells[ZIMBRA_CHECKS];
+extern const struct zimbra_message zimbra_requests[ZIMBRA_CHECKS], zimbra_logouts[ZIMBRA_CHECKS];
 
 #endif

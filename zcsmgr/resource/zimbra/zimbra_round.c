@@ -9,54 +9,55 @@
 
 enum {
 	/* After this time the next endpoint is tried too, while this one may still respond. */
-	PATIENCE_MS = 250,
-	FAREWELL_MS = 250, /* time for the server to close after our logout */
+	NEXT_ENDPOINT_MS = 250,
+	LOGOUT_MS = 250, /* time for the server to close after our logout */
 };
 
 /* ---- one part ------------------------------------------------------------------------------- */
 
-static void leave(struct zimbra_place *place)
+static void disconnect(struct zimbra_endpoint *endpoint)
 {
-	if (place->fd >= 0)
-		close(place->fd);
-	place->fd = -1;
+	if (endpoint->fd >= 0)
+		close(endpoint->fd);
+	endpoint->fd = -1;
 }
 
 void zimbra_round_hang_up(struct zimbra_part *part)
 {
 	for (unsigned i = 0; i < part->begun; i++)
-		leave(&part->places[i]);
+		disconnect(&part->endpoints[i]);
 }
 
 /* Binds the connection to its own destination address. If another host takes over that address at
    this moment, the connection cannot reach it. */
-static int bind_to_itself(const struct zimbra_place *place)
+static int bind_to_itself(const struct zimbra_endpoint *endpoint)
 {
-	struct zimbra_place from = *place;
+	struct zimbra_endpoint from = *endpoint;
 
 	if (from.address.any.sa_family == AF_INET6)
 		from.address.v6.sin6_port = 0;
 	else
 		from.address.v4.sin_port = 0;
-	return bind(place->fd, &from.address.any, from.length);
+	return bind(endpoint->fd, &from.address.any, from.length);
 }
 
 /* Connects without waiting. The endpoint is closed at once if that fails. */
-static void begin(struct zimbra_place *place)
+static void begin(struct zimbra_endpoint *endpoint)
 {
-	place->fd =
-		socket(place->address.any.sa_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (place->fd < 0)
+	endpoint->fd = socket(endpoint->address.any.sa_family,
+			      SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (endpoint->fd < 0)
 		return;
-	if ((place->own && bind_to_itself(place) != 0) ||
-	    (connect(place->fd, &place->address.any, place->length) != 0 && errno != EINPROGRESS))
-		leave(place);
+	if ((endpoint->own && bind_to_itself(endpoint) != 0) ||
+	    (connect(endpoint->fd, &endpoint->address.any, endpoint->length) != 0 &&
+	     errno != EINPROGRESS))
+		disconnect(endpoint);
 }
 
-static bool is_talking(const struct zimbra_part *part)
+static bool has_connection(const struct zimbra_part *part)
 {
 	for (unsigned i = 0; i < part->begun; i++)
-		if (part->places[i].fd >= 0)
+		if (part->endpoints[i].fd >= 0)
 			return true;
 	return false;
 }
@@ -66,108 +67,108 @@ static bool is_talking(const struct zimbra_part *part)
 static void begin_next(struct zimbra_part *part, uint64_t now_ms)
 {
 	while (!part->answered && part->begun < part->count &&
-	       (!is_talking(part) || now_ms >= part->next_ms)) {
-		part->next_ms = now_ms + PATIENCE_MS;
-		begin(&part->places[part->begun++]);
+	       (!has_connection(part) || now_ms >= part->next_ms)) {
+		part->next_ms = now_ms + NEXT_ENDPOINT_MS;
+		begin(&part->endpoints[part->begun++]);
 	}
 }
 
-static void say(int fd, const struct zimbra_words *words)
+static void send_message(int fd, const struct zimbra_message *message)
 {
 	/* The socket's buffer is empty, so the few bytes fit. If they do not, no good answer will
 	   come. */
-	if (words->bytes && send(fd, words->bytes, words->size, MSG_NOSIGNAL | MSG_DONTWAIT) !=
-				    (ssize_t)words->size)
+	if (message->bytes && send(fd, message->bytes, message->size,
+				   MSG_NOSIGNAL | MSG_DONTWAIT) != (ssize_t)message->size)
 		shutdown(fd, SHUT_WR);
 }
 
-static bool is_connected(struct zimbra_part *part, struct zimbra_place *place)
+static bool is_connected(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 {
 	int error = 0;
 	socklen_t length = sizeof(error);
 
-	if (place->connected)
+	if (endpoint->connected)
 		return true;
-	if (getsockopt(place->fd, SOL_SOCKET, SO_ERROR, &error, &length) != 0 || error != 0)
+	if (getsockopt(endpoint->fd, SOL_SOCKET, SO_ERROR, &error, &length) != 0 || error != 0)
 		return false;
-	place->connected = true;
-	say(place->fd, &zimbra_requests[part->check]);
+	endpoint->connected = true;
+	send_message(endpoint->fd, &zimbra_requests[part->check]);
 	return true;
 }
 
 /* The part has answered. Closes its other connections, and lets the server close this one, because
    it would log a lost connection otherwise. */
-static void say_goodbye(struct zimbra_part *part, struct zimbra_place *place)
+static void log_out(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 {
-	const struct zimbra_words *farewell = &zimbra_farewells[part->check];
+	const struct zimbra_message *logout = &zimbra_logouts[part->check];
 
 	part->answered = true;
-	part->serves_clients = place->for_clients;
+	part->serves_clients = endpoint->for_clients;
 	for (unsigned i = 0; i < part->begun; i++)
-		if (&part->places[i] != place || !farewell->bytes)
-			leave(&part->places[i]);
-	if (!farewell->bytes)
+		if (&part->endpoints[i] != endpoint || !logout->bytes)
+			disconnect(&part->endpoints[i]);
+	if (!logout->bytes)
 		return;
-	place->closing = true;
-	part->leave_ms = monotonic_ms() + FAREWELL_MS;
-	say(place->fd, farewell);
+	endpoint->closing = true;
+	part->disconnect_ms = monotonic_ms() + LOGOUT_MS;
+	send_message(endpoint->fd, logout);
 }
 
-static void judge(struct zimbra_part *part, struct zimbra_place *place)
+static void handle_response(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 {
-	switch (zimbra_protocol_judge(part->check, place->answer, place->size)) {
+	switch (zimbra_protocol_classify(part->check, endpoint->answer, endpoint->size)) {
 	case ZIMBRA_ANSWER_BUSY:
 		part->busy = true;
-		say_goodbye(part, place);
+		log_out(part, endpoint);
 		return;
 	case ZIMBRA_ANSWER_GOOD:
-		say_goodbye(part, place);
+		log_out(part, endpoint);
 		return;
 	case ZIMBRA_ANSWER_MORE:
-		if (place->size < sizeof(place->answer))
+		if (endpoint->size < sizeof(endpoint->answer))
 			return;
 		break;
 	case ZIMBRA_ANSWER_BAD:
 		break;
 	}
 	part->wrong = true;
-	leave(place);
+	disconnect(endpoint);
 }
 
-static void listen_to(struct zimbra_part *part, struct zimbra_place *place)
+static void receive(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 {
 	ssize_t count;
 
-	count = recv(place->fd, place->answer + place->size, sizeof(place->answer) - place->size,
-		     MSG_DONTWAIT);
+	count = recv(endpoint->fd, endpoint->answer + endpoint->size,
+		     sizeof(endpoint->answer) - endpoint->size, MSG_DONTWAIT);
 	if (count < 0 && (errno == EAGAIN || errno == EINTR))
 		return;
 	if (count <= 0) {
-		leave(place);
+		disconnect(endpoint);
 		return;
 	}
-	place->size += (size_t)count;
-	judge(part, place);
+	endpoint->size += (size_t)count;
+	handle_response(part, endpoint);
 }
 
-static void attend(struct zimbra_part *part, struct zimbra_place *place)
+static void handle_event(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 {
-	bool fresh = !place->connected;
+	bool fresh = !endpoint->connected;
 
-	if (place->closing || !is_connected(part, place))
-		leave(place);
+	if (endpoint->closing || !is_connected(part, endpoint))
+		disconnect(endpoint);
 	else if (!fresh)
-		listen_to(part, place);
+		receive(part, endpoint);
 }
 
 /* ---- all parts ------------------------------------------------------------------------------ */
 
 /* After the logout, only the end of the connection matters. */
-static short awaited(const struct zimbra_place *place)
+static short awaited(const struct zimbra_endpoint *endpoint)
 {
-	if (place->closing)
+	if (endpoint->closing)
 		return POLLRDHUP;
-	return place->connected ? POLLIN : POLLOUT;
+	return endpoint->connected ? POLLIN : POLLOUT;
 }
 
 static void collect_part(struct zimbra_round *round, struct zimbra_part *part)
@@ -175,17 +176,17 @@ static void collect_part(struct zimbra_round *round, struct zimbra_part *part)
 	uint64_t wake_ms = UINT64_MAX;
 
 	for (unsigned i = 0; i < part->begun; i++) {
-		struct zimbra_place *place = &part->places[i];
+		struct zimbra_endpoint *endpoint = &part->endpoints[i];
 
-		if (place->fd < 0)
+		if (endpoint->fd < 0)
 			continue;
 		round->fds[round->count] =
-			(struct pollfd){.fd = place->fd, .events = awaited(place)};
+			(struct pollfd){.fd = endpoint->fd, .events = awaited(endpoint)};
 		round->of[round->count].part = part;
-		round->of[round->count++].place = place;
+		round->of[round->count++].endpoint = endpoint;
 	}
-	if (part->answered && is_talking(part))
-		wake_ms = part->leave_ms;
+	if (part->answered && has_connection(part))
+		wake_ms = part->disconnect_ms;
 	else if (!part->answered && part->begun < part->count)
 		wake_ms = part->next_ms;
 	if (wake_ms < round->wake_ms)
@@ -198,14 +199,14 @@ static void collect(struct zimbra_round *round, uint64_t now_ms, uint64_t deadli
 	round->count = 0;
 	round->wake_ms = deadline_ms;
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		if (round->parts[i].answered && now_ms >= round->parts[i].leave_ms)
+		if (round->parts[i].answered && now_ms >= round->parts[i].disconnect_ms)
 			zimbra_round_hang_up(&round->parts[i]);
 		begin_next(&round->parts[i], now_ms);
 		collect_part(round, &round->parts[i]);
 	}
 }
 
-void zimbra_round_ask(struct zimbra_round *round, uint64_t deadline_ms)
+void zimbra_round_run(struct zimbra_round *round, uint64_t deadline_ms)
 {
 	for (;;) {
 		uint64_t now_ms = monotonic_ms();
@@ -220,12 +221,12 @@ void zimbra_round_ask(struct zimbra_round *round, uint64_t deadline_ms)
 		    errno != EINTR)
 			return;
 		for (nfds_t i = 0; i < round->count; i++)
-			if (round->fds[i].revents && round->of[i].place->fd == round->fds[i].fd)
-				attend(round->of[i].part, round->of[i].place);
+			if (round->fds[i].revents && round->of[i].endpoint->fd == round->fds[i].fd)
+				handle_event(round->of[i].part, round->of[i].endpoint);
 	}
 }
 
-bool zimbra_round_is_late(const struct zimbra_part *part)
+bool zimbra_round_timed_out(const struct zimbra_part *part)
 {
-	return part->begun == 0 || (!part->wrong && is_talking(part));
+	return part->begun == 0 || (!part->wrong && has_connection(part));
 }

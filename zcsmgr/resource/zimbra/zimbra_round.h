@@ -17,11 +17,11 @@
 enum {
 	ZIMBRA_PORTS = 2,
 	/* One UNIX socket; on each port two loopback addresses and the VIPs. */
-	ZIMBRA_PLACES = 1 + ZIMBRA_PORTS * (2 + CONFIG_RESOURCES),
+	ZIMBRA_ENDPOINTS = 1 + ZIMBRA_PORTS * (2 + CONFIG_RESOURCES),
 };
 
 /* An address where a part may answer, and the connection to it. */
-struct zimbra_place {
+struct zimbra_endpoint {
 	union {
 		struct sockaddr any;
 		struct sockaddr_in v4;
@@ -40,13 +40,13 @@ struct zimbra_place {
 
 struct zimbra_part {
 	enum zimbra_check check;
-	struct zimbra_place places[ZIMBRA_PLACES];
+	struct zimbra_endpoint endpoints[ZIMBRA_ENDPOINTS];
 	unsigned count, begun;
-	uint64_t next_ms;      /* when to try the next endpoint too */
-	uint64_t leave_ms;     /* when to close the connection if the server does not */
-	uint64_t sockets;      /* digest of the listening sockets, if the part logs connections */
-	bool client_port_only; /* it must answer at the clients' port */
-	bool answered;	       /* or it need not be checked */
+	uint64_t next_ms;	/* when to try the next endpoint too */
+	uint64_t disconnect_ms; /* when to close the connection if the server does not */
+	uint64_t sockets;	/* digest of the listening sockets, if the part logs connections */
+	bool client_port_only;	/* it must answer at the clients' port */
+	bool answered;		/* or it need not be checked */
 	bool serves_clients;
 	bool busy;  /* it works, but is overloaded */
 	bool wrong; /* it sent an invalid response */
@@ -54,21 +54,21 @@ struct zimbra_part {
 
 struct zimbra_round {
 	struct zimbra_part parts[ZIMBRA_CHECKS];
-	struct pollfd fds[ZIMBRA_CHECKS * ZIMBRA_PLACES];
+	struct pollfd fds[ZIMBRA_CHECKS * ZIMBRA_ENDPOINTS];
 	struct {
 		struct zimbra_part *part;
-		struct zimbra_place *place;
-	} of[ZIMBRA_CHECKS * ZIMBRA_PLACES];
+		struct zimbra_endpoint *endpoint;
+	} of[ZIMBRA_CHECKS * ZIMBRA_ENDPOINTS];
 	nfds_t count;
 	uint64_t wake_ms;
 };
 
 /* Checks each part until it responds, it has no endpoint left, or the deadline is reached. */
-void zimbra_round_ask(struct zimbra_round *round, uint64_t deadline_ms);
+void zimbra_round_run(struct zimbra_round *round, uint64_t deadline_ms);
 
 /* Whether the part only timed out: it has neither refused the connection nor sent a bad
    response. */
-bool zimbra_round_is_late(const struct zimbra_part *part);
+bool zimbra_round_timed_out(const struct zimbra_part *part);
 
 /* Closes all connections to the part. */
 void zimbra_round_hang_up(struct zimbra_part *part);

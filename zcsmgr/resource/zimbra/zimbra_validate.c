@@ -44,13 +44,13 @@ static void validate_user(const struct driver_context *context, struct driver_re
 
 static void validate_boot_service(struct driver_report *report)
 {
-	char cure[96];
+	char command[96];
 
-	if (boot_unit_find("zimbra.service", cure, sizeof(cure)))
+	if (boot_unit_find("zimbra.service", command, sizeof(command)))
 		driver_report(report, FINDING_ERROR,
 			      "Zimbra is enabled at boot and would start outside of zcsmgr; "
 			      "disable it: `%s`",
-			      cure);
+			      command);
 	else
 		driver_report(report, FINDING_OK, "Zimbra is not enabled at boot");
 }

@@ -30,7 +30,7 @@ enum {
 	SERVERS = 64, /* Zimbra has about twenty */
 	/* When a server has died, its helper processes may still answer for a while. So the checks
 	   are repeated after this time, twice this time, and so on, up to the normal interval. */
-	LOOK_AGAIN_MS = 500,
+	RECHECK_MS = 500,
 	FIND_SERVERS_MS = 60 * 1000, /* to find and gather servers that were restarted manually */
 };
 
@@ -55,12 +55,12 @@ struct watching {
 
 	uint64_t check_due_ms;
 	struct zimbra_checks_memory memory;
-	uint32_t look_again_ms;	  /* 0: no server has died since all was well */
+	uint32_t recheck_ms;	  /* 0: no server has died since all was well */
 	uint64_t silent_since_ms; /* when a server began to time out; 0: none does */
 	uint64_t operator_ms;	  /* when an administrator's command was seen; 0: not lately */
 };
 
-static int tell(struct watching *watching, enum verdict verdict)
+static int report_verdict(struct watching *watching, enum verdict verdict)
 {
 	return watching->context->tell_verdict(watching->context, verdict);
 }
@@ -125,13 +125,13 @@ static void server_ended(struct watching *watching, unsigned index)
 	close(watching->servers[index]);
 	watching->servers[index] = watching->servers[--watching->server_count];
 	watching->check_due_ms = monotonic_ms();
-	watching->look_again_ms = LOOK_AGAIN_MS;
-	watching->find_due_ms = watching->check_due_ms + LOOK_AGAIN_MS;
+	watching->recheck_ms = RECHECK_MS;
+	watching->find_due_ms = watching->check_due_ms + RECHECK_MS;
 }
 
 /* ---- checks --------------------------------------------------------------------------------- */
 
-enum verdict zimbra_watch_look(struct driver_context *context, struct zimbra_checks_memory *memory)
+enum verdict zimbra_watch_check(struct driver_context *context, struct zimbra_checks_memory *memory)
 {
 	char text[ZIMBRA_CHECKS_TEXT_SIZE];
 	bool late;
@@ -163,14 +163,14 @@ static void append_status(struct watching *watching)
  * are a failure only when they have lasted for monitor_timeout. After a server has died, the first
  * timeout is a failure, because helper processes may keep the port open without responding.
  */
-static enum verdict tolerate_silence(struct watching *watching, enum verdict verdict,
+static enum verdict tolerate_timeout(struct watching *watching, enum verdict verdict,
 				     uint64_t begun_ms)
 {
 	if (verdict != VERDICT_TIMEOUT) {
 		watching->silent_since_ms = 0;
 		return verdict;
 	}
-	if (watching->look_again_ms != 0)
+	if (watching->recheck_ms != 0)
 		return VERDICT_FAILED;
 	if (watching->silent_since_ms == 0)
 		watching->silent_since_ms = begun_ms;
@@ -189,25 +189,25 @@ static int check(struct watching *watching)
 	uint64_t begun_ms = monotonic_ms();
 
 	/* Helper processes may have kept a dead server's sockets. */
-	if (watching->look_again_ms != 0)
+	if (watching->recheck_ms != 0)
 		watching->memory = (struct zimbra_checks_memory){0};
-	watching->last = zimbra_watch_look(watching->context, &watching->memory);
+	watching->last = zimbra_watch_check(watching->context, &watching->memory);
 	watching->last = tolerate_operator(watching, watching->last);
-	watching->last = tolerate_silence(watching, watching->last, begun_ms);
+	watching->last = tolerate_timeout(watching, watching->last, begun_ms);
 	append_status(watching);
-	if (watching->look_again_ms != 0 && watching->look_again_ms < interval_ms) {
-		interval_ms = watching->look_again_ms;
-		watching->look_again_ms *= 2;
+	if (watching->recheck_ms != 0 && watching->recheck_ms < interval_ms) {
+		interval_ms = watching->recheck_ms;
+		watching->recheck_ms *= 2;
 	} else if (watching->last == VERDICT_OK) {
-		watching->look_again_ms = 0;
+		watching->recheck_ms = 0;
 	}
 	watching->check_due_ms = monotonic_ms() + interval_ms;
-	return tell(watching, watching->last);
+	return report_verdict(watching, watching->last);
 }
 
 /* ---- zmcontrol status ----------------------------------------------------------------------- */
 
-static void judge_status(int code, char *output, struct status_result *result)
+static void describe_status(int code, char *output, struct status_result *result)
 {
 	char names[96];
 
@@ -234,11 +234,11 @@ static void run_status(const struct driver_context *context, int fd)
 	prctl(PR_SET_PDEATHSIG, SIGKILL); /* only the monitor reads the result */
 	code = zimbra_control_run(context, ZIMBRA_STATUS, context->resource->monitor_timeout_ms,
 				  output);
-	judge_status(code, output, &result);
+	describe_status(code, output, &result);
 	_exit(write(fd, &result, sizeof(result)) == sizeof(result) ? 0 : 1);
 }
 
-static void ask_status(struct watching *watching)
+static void start_status(struct watching *watching)
 {
 	int ends[2];
 
@@ -273,12 +273,13 @@ static int status_ended(struct watching *watching)
 		return 0; /* the checks have reported the failure, and will add this text */
 	context->text[0] = '\0';
 	append_status(watching);
-	return tell(watching, watching->last == VERDICT_OK ? VERDICT_OK : VERDICT_TIMEOUT);
+	return report_verdict(watching,
+			      watching->last == VERDICT_OK ? VERDICT_OK : VERDICT_TIMEOUT);
 }
 
 /* ---- the loop ------------------------------------------------------------------------------- */
 
-static bool status_is_asked(const struct watching *watching)
+static bool status_is_scheduled(const struct watching *watching)
 {
 	return watching->context->resource->monitor_interval_ms != 0 && watching->status < 0;
 }
@@ -288,7 +289,7 @@ static int next_wait_ms(const struct watching *watching)
 	uint64_t due_ms = MIN(watching->check_due_ms, watching->find_due_ms);
 	uint64_t now_ms = monotonic_ms();
 
-	if (status_is_asked(watching))
+	if (status_is_scheduled(watching))
 		due_ms = MIN(due_ms, watching->status_due_ms);
 	return due_ms > now_ms ? (int)(due_ms - now_ms) : 0;
 }
@@ -322,8 +323,8 @@ static int do_what_is_due(struct watching *watching)
 
 	if (now_ms >= watching->find_due_ms)
 		find_servers(watching);
-	if (status_is_asked(watching) && now_ms >= watching->status_due_ms)
-		ask_status(watching);
+	if (status_is_scheduled(watching) && now_ms >= watching->status_due_ms)
+		start_status(watching);
 	return now_ms >= watching->check_due_ms ? check(watching) : 0;
 }
 

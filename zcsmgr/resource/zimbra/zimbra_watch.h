@@ -11,7 +11,8 @@
  * VERDICT_FAILED, or VERDICT_GONE if no process is left, and explains it in context->text. memory:
  * see zimbra_checks_failing().
  */
-enum verdict zimbra_watch_look(struct driver_context *context, struct zimbra_checks_memory *memory);
+enum verdict zimbra_watch_check(struct driver_context *context,
+				struct zimbra_checks_memory *memory);
 
 /*
  * Runs until the daemon is gone, and reports
