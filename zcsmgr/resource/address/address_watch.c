@@ -5,15 +5,16 @@
  */
 #include <errno.h>
 #include <linux/rtnetlink.h>
+#include <netdb.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "address.h"
 #include "address_claim.h"
-#include "address_owner.h"
 #include "address_source.h"
 #include "clocks.h"
 #include "netlink.h"
@@ -24,6 +25,7 @@ enum {
 	   probe. */
 	PROBE_INTERVAL_MS = 5000,
 	CLAIM_SHOWN_MS = 3 * PROBE_INTERVAL_MS,
+	NODE_PROBE_MS = 100,
 	DEFENCE_GAP_MS = 1000, /* two hosts that defend it must not flood the network */
 };
 
@@ -46,6 +48,61 @@ struct watch {
 	uint8_t claimant[ADDRESS_MAC_SIZE];
 	const char *claimant_name; /* NULL: not a node of this service */
 };
+
+/* ---- the node behind a MAC address ---------------------------------------------------------- */
+
+static const char *node_of(const struct driver_context *context, const struct hostent *host)
+{
+	const struct service_config *service = context->service;
+
+	for (unsigned i = 0; i < service->node_count; i++) {
+		if (strcmp(service->nodes[i], context->node) == 0)
+			continue;
+		if (strcmp(service->nodes[i], host->h_name) == 0)
+			return service->nodes[i];
+		for (char **alias = host->h_aliases; *alias; alias++)
+			if (strcmp(service->nodes[i], *alias) == 0)
+				return service->nodes[i];
+	}
+	return NULL;
+}
+
+/* Uses ARP even for an IPv6 VIP, because only the MAC address matters. */
+static bool is_at(const struct address_interface *interface, const void *ip,
+		  const uint8_t mac[ADDRESS_MAC_SIZE])
+{
+	struct address_config config = {.family = AF_INET};
+	uint8_t found[ADDRESS_MAC_SIZE];
+
+	memcpy(config.bytes, ip, 4);
+	return address_claim_find(&config, interface, NULL, NODE_PROBE_MS, found) == 1 &&
+	       memcmp(found, mac, ADDRESS_MAC_SIZE) == 0;
+}
+
+/*
+ * Returns the name of the service's other node that has this MAC address, or NULL. Probes each
+ * node's address in /etc/hosts, which takes NODE_PROBE_MS if the node does not reply. gethostent()
+ * reads only /etc/hosts, so no name server can delay this.
+ */
+static const char *find_node(const struct driver_context *context,
+			     const struct address_interface *interface,
+			     const uint8_t mac[ADDRESS_MAC_SIZE])
+{
+	const char *owner = NULL;
+	struct hostent *host;
+
+	sethostent(0);
+	while (!owner && (host = gethostent()) != NULL) {
+		const char *node = host->h_addrtype == AF_INET ? node_of(context, host) : NULL;
+
+		if (node && is_at(interface, host->h_addr_list[0], mac))
+			owner = node;
+	}
+	endhostent();
+	return owner;
+}
+
+/* ---- the monitor ---------------------------------------------------------------------------- */
 
 static void begin_burst(struct watch *watch)
 {
@@ -140,7 +197,7 @@ static void name_claimant(struct watch *watch, const uint8_t mac[ADDRESS_MAC_SIZ
 
 	memcpy(watch->claimant, mac, sizeof(watch->claimant));
 	if (!is_known)
-		watch->claimant_name = address_owner(watch->context, &watch->claim.interface, mac);
+		watch->claimant_name = find_node(watch->context, &watch->claim.interface, mac);
 }
 
 /* Corrects the neighbours' ARP tables after another host has announced our address. */

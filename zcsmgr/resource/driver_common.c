@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Formats the messages of drivers: the text of a result, and the findings of `check`. */
+/* What all drivers share: the run directory, the text of a result, and the findings of `check`.
+   Not in driver.c, which tests replace with their own drivers. */
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -7,6 +8,8 @@
 #include "text.h"
 
 enum { FINDING_SIZE = 1024 };
+
+const char *driver_run_directory = "/run/zcsmgr";
 
 void driver_say(struct driver_context *context, const char *format, ...)
 {
