@@ -4,7 +4,10 @@
 import os
 import re
 
+import pytest
+
 from cluster import until
+from reloading import reloaded
 from test_configuration import file  # noqa: F401
 
 LAB = {"mode": "fencing", "token": 1000}
@@ -23,6 +26,15 @@ case "$input" in
 *action=reboot*) { sleep 7; switch off; sleep 3; switch on; } >/dev/null 2>&1 & ;;
 *) echo "$input" | fence_lab ;;
 esac
+"""
+
+# Never gets as far as the request when it is to power a node off.
+SLOW_OFF = """#!/bin/sh
+input=$(cat)
+case "$input" in
+*action=off*) exec sleep 600 ;;
+esac
+echo "$input" | fence_lab
 """
 
 
@@ -49,6 +61,28 @@ def test_a_device_that_does_not_find_the_machine_proves_nothing(lab, mail):
     lab.wait_back(2)
     mail.flows()
     assert lab.suite(1) == before
+
+
+@pytest.mark.parametrize("status", ("on", "off"))
+def test_a_power_off_is_cancelled_when_the_node_rejoins(lab, status):
+    """After the status "on" the power-off fences the node; after "off" it confirms the status.
+    The timeout and the fencing delay are so long that no deadline ends the agent."""
+    def waiting():
+        return lab.exec(1, "pgrep", "-fx", "sleep 600", check=False).returncode == 0
+
+    text = re.sub(r'agent = "fence_lab"; timeout = \d+;',
+                  'agent = "/etc/zcsmgr/fence_slow_off"; timeout = 120;', lab.zcsmgr_conf())
+    for node in lab.nodes:
+        lab.put(node, "/etc/zcsmgr/fence_slow_off", SLOW_OFF)
+        lab.exec(node, "chmod", "755", "/etc/zcsmgr/fence_slow_off")
+    with reloaded(lab, text + "fencing_delay = 120;\n"):
+        if status == "off":
+            lab.bmc_forget(2)
+        lab.cut()
+        until("astapor is about to power braavos off", waiting)
+        lab.heal()
+        lab.wait_back(2)
+        until("the agent is killed", lambda: not waiting())
 
 
 def test_an_agent_that_does_not_answer_is_told_until_it_does(lab):

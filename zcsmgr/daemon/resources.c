@@ -309,9 +309,9 @@ void resources_cancel(struct daemon *daemon, uint64_t id)
 {
 	struct flight *flight = find_flight(daemon, id, false);
 
-	if (!flight)
-		return;
-	if (flight->held)
+	if (!flight) /* a fence agent, if anything */
+		executor_cancel(daemon->executor, &fence_caller, id);
+	else if (flight->held)
 		fail_at_once(daemon, flight, OUTCOME_TIMEOUT, "");
 	else
 		executor_cancel(daemon->executor, &operation_caller, id);

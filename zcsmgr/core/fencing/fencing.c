@@ -214,6 +214,7 @@ void fencing_forget(struct core *core, int index)
 	node->retry.failures = 0;
 	node->retry.next_ms = 0;
 	fence_agent_cancel(core, index);
+	fence_agent_cancel_query(core, index);
 }
 
 uint64_t fencing_order(struct core *core, int index, bool crash_test)

@@ -76,6 +76,13 @@ void fence_agent_cancel(struct core *core, int index)
 	core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
 }
 
+void fence_agent_cancel_query(struct core *core, int index)
+{
+	if (core->nodes[index].agent.phase == FENCING_LOOKS &&
+	    core->update->cancel_count < CORE_OPERATIONS)
+		core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
+}
+
 bool fence_agent_cuts(const struct core *core, int index)
 {
 	return core->nodes[index].agent.phase == FENCING_CUTS ||

@@ -15,6 +15,8 @@ bool fence_agent_call(struct core *core, int node, enum core_fence_action action
 /* Cancels a power-off, because the node is back or the agent stalled together with this daemon. The
    BMC may already have the request. */
 void fence_agent_cancel(struct core *core, int node);
+/* A status query confirms "off" with a power-off, which must not hit a node that has rejoined. */
+void fence_agent_cancel_query(struct core *core, int node);
 /* Whether our agent is powering the node off. */
 bool fence_agent_cuts(const struct core *core, int node);
 /* Whether the node's fence device may have our power-off request, and has not acted yet. */
