@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * zcsmgr.conf: what the administrator wrote, checked and resolved for one node.
+ * zcsmgr.conf: the parsed configuration, validated and resolved for one node.
  *
- * The same file lies on every node. Where nodes differ, a text may be a group of one value per
+ * The file is the same on every node. Where nodes differ, a string may be a group of one value per
  * node, as in interface = { astapor = "eth0"; braavos = "ens3"; }.
  */
 #ifndef ZCSMGR_CONFIG_H
@@ -17,7 +17,7 @@ enum {
 	CONFIG_NODES = 8,
 	CONFIG_SERVICES = 32,
 	CONFIG_RESOURCES = 8,
-	CONFIG_DISKS = 8, /* DRBD resources that one drbd resource of a stack has */
+	CONFIG_DISKS = 8, /* DRBD resources in one drbd entry of a stack */
 	CONFIG_CHECKS = 8,
 	CONFIG_FENCING = 2 * CONFIG_NODES, /* fence agents, of all nodes together */
 	CONFIG_LEVELS = 9,
@@ -32,7 +32,7 @@ enum {
 	CONFIG_PROMPT_MS = 2000,  /* a heartbeat that takes longer to come back was held up */
 	CONFIG_DELAY_MAX_S = 120, /* fencing_delay */
 	CONFIG_DELAY_MIN_S = 20,  /* in effect; Corosync's token is added */
-	CONFIG_CUT_MS = 10000, /* to cut a node's power; boards were seen to need up to 8 s of it */
+	CONFIG_CUT_MS = 10000,	  /* for a power-off; BMCs were seen to take up to 8 s */
 };
 
 enum resource_type {
@@ -46,7 +46,7 @@ enum resource_type {
 	RESOURCE_TYPES,
 };
 
-/* Loops over texts, each of which is ended by a NUL; an empty one is the last. */
+/* Iterates over consecutive NUL-terminated strings, up to an empty one. */
 #define config_each(text, texts)                                                                   \
 	for (const char *text = (texts); *(text); (text) += strlen(text) + 1)
 
@@ -65,7 +65,7 @@ struct filesystem_config {
 enum filesystem_source {
 	FILESYSTEM_DISK,      /* a block device */
 	FILESYSTEM_DIRECTORY, /* a directory of this host, by the option "bind" */
-	FILESYSTEM_NAMED,     /* what only the file system understands: "nas:/export", "tmpfs" */
+	FILESYSTEM_NAMED,     /* a name that the file system interprets: "nas:/export", "tmpfs" */
 };
 
 struct lvm_config {
@@ -78,10 +78,10 @@ struct address_config {
 	uint8_t bytes[16]; /* network order; the first 4 for IPv4 */
 	unsigned prefix_length;
 	char interface[CONFIG_NAME_SIZE]; /* on this node */
-	bool source;			  /* connections to the outside leave from this address */
+	bool source;			  /* use the VIP as source of outgoing connections */
 };
 
-/* The parts of the suite that the zimbra driver checks. */
+/* The Zimbra components that the zimbra driver checks. */
 enum zimbra_check {
 	ZIMBRA_CHECK_SMTP,
 	ZIMBRA_CHECK_LMTP,
@@ -106,7 +106,7 @@ struct systemd_config {
 /* What an OCF resource agent manages. */
 struct ocf_config {
 	char agent[2 * CONFIG_NAME_SIZE]; /* "heartbeat:Dummy": its provider and its name */
-	/* For config_each(): "name=value", in the order of their names. */
+	/* For config_each(): "name=value", sorted by name. */
 	char options[CONFIG_OCF_OPTIONS_SIZE];
 	uint32_t depth; /* how thorough `monitor` is */
 };
@@ -138,7 +138,7 @@ struct service_config {
 	struct resource_config resources[CONFIG_RESOURCES]; /* the stack, in order of start */
 	uint32_t restart_limit; /* restarts within the window before the service moves */
 	uint32_t restart_window_ms;
-	bool failback;		   /* move back to the first of nodes when it can serve again */
+	bool failback;		   /* move back to the first of nodes when it can run the service */
 	uint32_t carrier_grace_ms; /* how long a node without a carrier keeps the service */
 };
 
@@ -147,27 +147,27 @@ struct fencing_config {
 	char node[CONFIG_NAME_SIZE];
 	char agent[CONFIG_PATH_SIZE]; /* a program in PATH or an absolute path */
 	uint32_t level; /* 1 to CONFIG_LEVELS: the lowest level that answers is used */
-	bool reboot;	/* the agent is told `reboot`, not `off` */
+	bool reboot;	/* use the action `reboot`, not `off` */
 	unsigned option_count;
 	struct {
 		char name[CONFIG_NAME_SIZE];
 		char value[CONFIG_PATH_SIZE];
 	} options[CONFIG_OPTIONS];
 	uint32_t timeout_ms; /* for each call of the agent; default 60 s */
-	bool power_on;	     /* switch it on again after off; default true */
+	bool power_on;	     /* power the node on after fencing; default true */
 };
 
-/* A program that is told of records of the journal. */
+/* A command that receives events from the event log. */
 struct alert_config {
 	char command[CONFIG_PATH_SIZE];
-	char level[CONFIG_NAME_SIZE]; /* the lowest, as names_level() calls it */
+	char level[CONFIG_NAME_SIZE]; /* minimum level, as named by names_level() */
 };
 
 struct config {
 	char path[CONFIG_PATH_SIZE];
 	uid_t owner; /* of the file, when it was read */
 	mode_t mode;
-	uint8_t digest[CONFIG_DIGEST_SIZE]; /* of what the file means; the same on every node */
+	uint8_t digest[CONFIG_DIGEST_SIZE]; /* of the file's meaning; the same on every node */
 	uint8_t shown_digest[CONFIG_DIGEST_SIZE]; /* the same without passwords */
 	unsigned service_count;
 	struct service_config services[CONFIG_SERVICES];
@@ -197,11 +197,11 @@ int config_find_service(const struct config *config, const char *name);
 /* Whether the service may run on that node. */
 bool config_has_node(const struct service_config *service, const char *node);
 
-/* Whether any service may run on that node. Also true while a file is read and the nodes of a
-   service could not be, as that error is enough. */
+/* Whether any service may run on that node. Also true during parsing if a service's 'nodes' was
+   invalid, to avoid a follow-up error. */
 bool config_serves(const struct config *config, const char *node);
 
-/* Whether a path is that of the directory, or lies below it. */
+/* Whether path is the directory itself, or below it. */
 bool config_lies_in(const char *path, const char *directory);
 
 enum filesystem_source config_filesystem_source(const struct filesystem_config *filesystem);
@@ -219,8 +219,8 @@ const struct fencing_config *config_find_fencing(const struct config *config, co
 /* The lowest level above that one at which the node has a fence agent, or 0. */
 uint32_t config_next_level(const struct config *config, const char *node, uint32_t above);
 
-/* Whether they are the same disk, address or suite. Timeouts and intervals may differ, since they
-   can change while the service runs. */
+/* Whether they are the same disk, VIP or Zimbra installation. Timeouts and intervals may differ,
+   since they can change while the service runs. */
 bool config_same_resource(const struct resource_config *a, const struct resource_config *b);
 
 const char *config_resource_type_name(enum resource_type type);

@@ -131,7 +131,7 @@ static uint64_t spread(uint64_t digest)
 static void add_fencing(uint64_t *digest, const struct fencing_config *fencing,
 			enum config_digest_of of)
 {
-	uint64_t options = 0; /* a sum, as their order means nothing */
+	uint64_t options = 0; /* a sum, since their order is irrelevant */
 
 	add_text(digest, fencing->node);
 	add_text(digest, fencing->agent);
@@ -145,7 +145,7 @@ static void add_fencing(uint64_t *digest, const struct fencing_config *fencing,
 	}
 	add_number(digest, options);
 	add_values(digest, config_fencing_settings.rows, fencing, of);
-	/* Without it the digest is that of older versions, which do not know 'action'. */
+	/* Added only if set, so that the digest matches older versions, which lack 'action'. */
 	if (fencing->reboot)
 		add_text(digest, "reboot");
 }
@@ -161,7 +161,7 @@ void config_digest_add(uint64_t *digest, const struct config *config, enum confi
 	add_values(digest, config_root_settings.rows, config, of);
 	add_number(digest, config->watchdog_set);
 	add_values(digest, config_watchdog_settings.rows, config, of);
-	/* Without alerts the digest is that of older versions. */
+	/* No count is added, so that without alerts the digest matches older versions. */
 	for (unsigned i = 0; i < config->alert_count; i++)
 		add_values(digest, config_alert_settings.rows, &config->alerts[i], of);
 }

@@ -5,9 +5,10 @@
 #include "config.h"
 
 enum config_digest_of {
-	/* For nodes to compare. With it and the rest of the file one could try passwords. */
+	/* For comparison between nodes. Not public: with the rest of the file, it allows guessing
+	   passwords. */
 	CONFIG_DIGEST_ALL,
-	/* For everybody to see: without the values of the agents' options. */
+	/* Public: computed without the values of the agents' options. */
 	CONFIG_DIGEST_SHOWN,
 };
 

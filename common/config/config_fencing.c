@@ -78,7 +78,7 @@ static bool is_same_device(const struct fencing_config *one, const struct fencin
 	return true;
 }
 
-/* Whether the last entry goes together with those before it. */
+/* Checks the last entry for conflicts with the earlier ones. */
 static void check_others(struct reader *reader, const config_setting_t *setting,
 			 const struct config *config, const struct fencing_config *last)
 {

@@ -4,7 +4,7 @@
 
 #include "config_reader.h"
 
-/* Adds an element of 'fencing' to config, after the services. */
+/* Adds an element of 'fencing' to config. The services must have been read. */
 void config_fencing_read(struct reader *reader, const config_setting_t *group,
 			 struct config *config);
 

@@ -62,7 +62,7 @@ static bool has_secrets(const struct config *config)
 	return false;
 }
 
-/* ---- the way to a file ---------------------------------------------------------------------- */
+/* ---- paths ---------------------------------------------------------------------------------- */
 
 /* In a sticky directory, such as /tmp, other users cannot replace a file of root. */
 static bool only_root_writes(const char *path)
@@ -70,7 +70,7 @@ static bool only_root_writes(const char *path)
 	struct stat found;
 
 	if (stat(path, &found) != 0)
-		return true; /* whoever opens it reports that it is missing */
+		return true; /* the code that opens it reports that it is missing */
 	if (found.st_uid != 0 && found.st_uid != geteuid())
 		return false;
 	return !(found.st_mode & (S_IWGRP | S_IWOTH)) ||

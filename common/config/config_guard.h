@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether other users than root can read the passwords in the configuration, or change it. */
+/* Checks whether non-root users can read the passwords in the configuration, or change it. */
 #ifndef ZCSMGR_CONFIG_GUARD_H
 #define ZCSMGR_CONFIG_GUARD_H
 
@@ -11,11 +11,12 @@ enum config_exposure {
 	CONFIG_WRITABLE, /* others can change it, and so which programs root runs */
 };
 
-/* Judges the file as it was read. text names the problem and the commands that solve it. */
+/* Checks the owner and mode that the file had when it was read, and its path. text gets the problem
+   and the commands that fix it. */
 enum config_exposure config_guard_file(const struct config *config, char *text, size_t size);
 
 /*
- * False if others than root can replace the file. place is then the file or the directory above it
+ * Returns false if non-root users can replace the file. place is then the file or parent directory
  * that they can write to.
  */
 bool config_guard_path(const char *path, char *place, size_t size);

@@ -18,7 +18,7 @@
 #include "config_value.h"
 #include "names.h"
 
-/* ---- the whole ------------------------------------------------------------------------------ */
+/* ---- top level ------------------------------------------------------------------------------ */
 
 /* Reads a list of groups, unless it is missing. example: one of them. */
 static void read_groups(struct reader *reader, const config_setting_t *root, const char *key,
@@ -116,8 +116,8 @@ static void read_root(struct reader *reader, const config_setting_t *root, struc
 }
 
 /*
- * Each node checks the values of all nodes: otherwise an error in those of another node would be
- * found at a takeover. The digest is of the values of all nodes, too.
+ * Each node validates the values of all nodes; otherwise an error in a peer's values would show
+ * only at a failover. The digest also covers the values of all nodes.
  */
 static void read_for_all(struct reader *reader, const config_setting_t *root, struct config *config)
 {
@@ -135,7 +135,7 @@ static void read_for_all(struct reader *reader, const config_setting_t *root, st
 			read_root(reader, root, other);
 			if (reader->errors)
 				goto out;
-			/* The digest is that of versions that had a fixed default. */
+			/* Keep the digest of older versions, which had a fixed default. */
 			if (other->fencing_delay_ms == 0)
 				other->fencing_delay_ms = 5000;
 			config_digest_add(&digest, other, CONFIG_DIGEST_ALL);
@@ -222,7 +222,8 @@ static int refuse_errno(struct config_error *error, const char *path, int number
 	return refuse_file(error, path, text);
 }
 
-/* -1 and an error. Only a regular file is opened: opening a device may have effects. */
+/* Returns a descriptor, or -1 with an error. Only a regular file is opened: opening a device may
+   have effects. */
 static int open_file(const char *path, struct config_error *error)
 {
 	struct stat facts;

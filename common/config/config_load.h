@@ -5,13 +5,13 @@
 #include "config.h"
 
 /*
- * Reads and checks the file, and takes the values of that node; those of the first node if it is
- * NULL. Returns the configuration, to be freed with free(), or NULL and an error that names file,
- * line, key and cure, and never a password.
+ * Reads and validates the file, with the per-node values of node (NULL: of the first node). Returns
+ * the configuration, to be freed with free(). On failure returns NULL, and error names the file,
+ * line, key and fix, but never a password.
  */
 struct config *config_load(const char *path, const char *node, struct config_error *error);
 
-/* The same for a text in memory. Errors call it by the name. */
+/* The same for a text in memory. Errors use name as the file name. */
 struct config *config_parse(const char *name, const char *text, size_t size, const char *node,
 			    struct config_error *error);
 

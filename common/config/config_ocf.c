@@ -7,7 +7,7 @@
 
 /* ---- the agent ------------------------------------------------------------------------------ */
 
-/* It becomes a part of a path. */
+/* Strict, because the name becomes part of a path. */
 static bool is_name(const char *name, size_t length)
 {
 	if (length == 0 || length >= CONFIG_NAME_SIZE || name[0] == '.' || name[0] == '-')
@@ -41,7 +41,7 @@ int config_ocf_read_agent(struct reader *reader, const config_setting_t *setting
 
 /* ---- its options ---------------------------------------------------------------------------- */
 
-/* The first by name after that one; NULL: there is none. */
+/* Returns the option whose name sorts next after the given one, or NULL. */
 static const config_setting_t *next_option(const config_setting_t *group, const char *after)
 {
 	const config_setting_t *next = NULL;
@@ -57,8 +57,8 @@ static const config_setting_t *next_option(const config_setting_t *group, const 
 	return next;
 }
 
-/* Agents compare with "true" as often as with "1". Those who write true mean what Pacemaker's
-   users write. */
+/* Booleans become "true" and "false", as they are written for Pacemaker. Agents compare with "true"
+   as often as with "1". */
 static int read_value(struct reader *reader, const config_setting_t *option, char *value,
 		      size_t size)
 {
@@ -110,7 +110,7 @@ int config_ocf_read_options(struct reader *reader, const config_setting_t *group
 		return reader_refuse_type(
 			reader, group,
 			"a group, such as { ip = \"10.0.0.9\"; cidr_netmask = 24; }");
-	/* Errors may be read by others than root, and a password may be in any value. */
+	/* Non-root users may read errors, and a password may be in any value. */
 	reader->has_secrets = true;
 	while ((option = next_option(group, option ? config_setting_name(option) : "")) != NULL &&
 	       result == 0)

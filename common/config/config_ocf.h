@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads what a struct ocf_config is made of. 0, or -1 with an error. */
+/* Reads the fields of a struct ocf_config. Both functions return 0, or -1 with an error. */
 #ifndef ZCSMGR_CONFIG_OCF_H
 #define ZCSMGR_CONFIG_OCF_H
 

@@ -41,7 +41,7 @@ int reader_fail(struct reader *reader, const config_setting_t *setting, const ch
 	va_start(arguments, format);
 	vsnprintf(text, sizeof(text), format, arguments);
 	va_end(arguments);
-	redact_text(text); /* a refused reload is an event, which others than root may read */
+	redact_text(text); /* a refused reload is an event, which non-root users may read */
 	/* libconfig has no line for the outermost group. */
 	add_line(reader, setting && line == 0 ? 1 : line, text);
 	return -1;
@@ -135,7 +135,7 @@ const config_setting_t *reader_group(struct reader *reader, const config_setting
 	return NULL;
 }
 
-/* By escapes such as \x1b a text can have bytes that are refused in the file. */
+/* Escapes such as \x1b can put bytes into a string that are refused in the file itself. */
 static int check_characters(struct reader *reader, const config_setting_t *setting,
 			    const char *text)
 {
@@ -251,8 +251,7 @@ int reader_name_with(struct reader *reader, const config_setting_t *setting, cha
 		bool plain = isalnum((unsigned char)*at) || *at == '_';
 		char wrong[5];
 
-		/* With '-' in front a name would be an option of a program, with '.' it may be a
-		 * path. */
+		/* A leading '-' would make the name a command-line option, a leading '.' a path. */
 		if (plain || (at > name && strchr(also, *at)))
 			continue;
 		snprintf(wrong, sizeof(wrong), "%.*s", (int)text_character(at, strlen(at)), at);

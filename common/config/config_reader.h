@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads settings of libconfig by their types. Errors name file, line, key and cure. */
+/* Typed readers for libconfig settings. Errors name the file, line, key and fix. */
 #ifndef ZCSMGR_CONFIG_READER_H
 #define ZCSMGR_CONFIG_READER_H
 
@@ -12,11 +12,11 @@ struct reader {
 	const char *node; /* whose values are taken; NULL: those of the first node */
 	const struct service_config *service; /* whose stack is read */
 	/*
-	 * While fencing is read. Others than root may read the errors, so they name keys and no
-	 * values: if a quote is missing, a password can be part of any value.
+	 * Set while fencing entries or OCF options are read. Non-root users may read the errors, so
+	 * these name keys but no values: after a missing quote, any value can contain a password.
 	 */
 	bool has_secrets;
-	unsigned line; /* that is searched for errors; 0 while settings are read */
+	unsigned line; /* during the syntax check; 0 while settings are read */
 	struct config_error *error;
 	size_t length; /* of its text */
 	unsigned errors;
@@ -33,7 +33,7 @@ int reader_fail(struct reader *reader, const config_setting_t *setting, const ch
 /* The text as an error may show it: "..." if a password may be in it. */
 const char *reader_shown(const struct reader *reader, const char *text);
 
-/* A member that must be there. NULL and an error if it is missing. */
+/* Returns a required member, or NULL with an error if it is missing. */
 config_setting_t *reader_need(struct reader *reader, const config_setting_t *group, const char *key,
 			      const char *what, const char *example);
 
@@ -51,7 +51,7 @@ const config_setting_t *reader_group(struct reader *reader, const config_setting
 				     const char *key, const char *example);
 
 /*
- * A text of 1 to size - 1 bytes. 0, or -1 with an error. If setting is NULL, text stays as it is:
+ * A string of 1 to size - 1 bytes. 0, or -1 with an error. If setting is NULL, text stays as it is:
  * the setting is optional, or reader_need() has reported that it is missing.
  */
 int reader_text(struct reader *reader, const config_setting_t *setting, char *text, size_t size);
@@ -63,7 +63,7 @@ int reader_text(struct reader *reader, const config_setting_t *setting, char *te
  */
 const config_setting_t *reader_of_node(struct reader *reader, const config_setting_t *setting);
 
-/* A text that is a name: letters, digits and '_', and after the first character '-' and '.'. */
+/* A string that is a name: letters, digits and '_', and after the first character '-' and '.'. */
 int reader_name(struct reader *reader, const config_setting_t *setting, char *name, size_t size);
 /* The same with these characters instead of '-' and '.'. */
 int reader_name_with(struct reader *reader, const config_setting_t *setting, char *name,
@@ -72,13 +72,13 @@ int reader_name_with(struct reader *reader, const config_setting_t *setting, cha
 /* Refuses a setting of the wrong type: "'KEY' is ...; it must be WANTED". Returns -1. */
 int reader_refuse_type(struct reader *reader, const config_setting_t *setting, const char *wanted);
 
-/* A text that is an absolute path without '//', '.' and '..'. */
+/* A string that is an absolute path without '//', '.' and '..'. */
 int reader_path(struct reader *reader, const config_setting_t *setting, char *path, size_t size);
 
-/* Judges a text that was read from the setting as reader_path() does. */
+/* Validates a string that was already read from the setting, as reader_path() does. */
 int reader_check_path(struct reader *reader, const config_setting_t *setting, const char *path);
 
-/* What is passed on to an agent as a text: a text, a whole number, true (1) or false (0). */
+/* An agent's option, converted to a string: a string, a whole number, true (1) or false (0). */
 int reader_option(struct reader *reader, const config_setting_t *setting, char *value, size_t size);
 
 #endif

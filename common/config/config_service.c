@@ -42,7 +42,7 @@ static int read_resource(struct reader *reader, const config_setting_t *group,
 		return -1;
 	settings = &config_resource_settings[resource->type];
 	strcpy(resource->name, config_resource_type_name(resource->type));
-	/* Errors in what every resource has come first. */
+	/* Report errors in the common settings first. */
 	for (unsigned i = 0; i < SETTINGS_OF_EVERY_RESOURCE; i++)
 		config_value_read(reader, group, &settings->rows[i], resource);
 	config_values_expect(reader, group, settings);
@@ -63,7 +63,7 @@ static void check_name(struct reader *reader, const config_setting_t *element,
 				    service->resources[index].name, service->name);
 }
 
-/* A filesystem and one that comes before it. */
+/* Checks a filesystem against one that is earlier in the stack. */
 static void check_mounts(struct reader *reader, const config_setting_t *element,
 			 const struct filesystem_config *before,
 			 const struct filesystem_config *filesystem)
@@ -169,8 +169,8 @@ static void check_order(struct reader *reader, const config_setting_t *element,
 		check_group(reader, element, service, index);
 }
 
-/* Whether both may have the same device: a server's directory and one of this host can be mounted
-   several times, and so can a btrfs in one stack, which mounts its subvolumes. */
+/* Whether both may use the same device. Network shares and bind mounts can be mounted several
+   times, and so can one btrfs within a stack, for its subvolumes. */
 static bool may_share_device(const struct resource_config *a, const struct resource_config *b,
 			     bool same_stack)
 {
@@ -180,7 +180,7 @@ static bool may_share_device(const struct resource_config *a, const struct resou
 		 strcmp(b->filesystem.fstype, "btrfs") == 0));
 }
 
-/* The value of a setting that both have; of names, any of them. */
+/* Returns the value that both have for a setting (for a list, any common name), or NULL. */
 static const char *same_text(const struct setting *row, const char *a, const char *b)
 {
 	if (row->type != SETTING_NAMES)
@@ -192,7 +192,7 @@ static const char *same_text(const struct setting *row, const char *a, const cha
 	return NULL;
 }
 
-/* What both use, though only one can. */
+/* Returns a value that must be unique but is used by both resources, or NULL. */
 static const char *shared_text(const struct resource_config *a, const struct resource_config *b,
 			       bool same_stack)
 {
@@ -241,8 +241,8 @@ static void check_shared(struct reader *reader, const config_setting_t *element,
 	}
 }
 
-/* After the service's name and nodes. It is the last one of config, and may not use what the others
-   use. */
+/* Call this after the service's name and nodes are read. The service is the last one in config, and
+   is checked for conflicts with the earlier ones. */
 static void read_stack(struct reader *reader, const config_setting_t *group,
 		       const struct config *config, struct service_config *service)
 {

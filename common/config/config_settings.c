@@ -5,7 +5,7 @@
 #include <netinet/in.h>
 #include <string.h>
 
-/* ---- judged further ------------------------------------------------------------------------- */
+/* ---- extra checks --------------------------------------------------------------------------- */
 
 static void check_directory(struct reader *reader, const config_setting_t *setting,
 			    const struct resource_config *resource)
@@ -15,7 +15,7 @@ static void check_directory(struct reader *reader, const config_setting_t *setti
 			    "'directory' is '/'; give the mount point of the service");
 }
 
-/* Whether the type takes a path alone. "none" is for bind mounts. */
+/* Whether the device of this type must be a path. "none" is for bind mounts. */
 static bool needs_path(const char *fstype)
 {
 	static const char *const types[] = {"ext2", "ext3", "ext4", "xfs", "btrfs", "none"};
@@ -26,7 +26,7 @@ static bool needs_path(const char *fstype)
 	return false;
 }
 
-/* Judges the device, too, which was read before: the type decides what it may be. */
+/* Also validates the device, which was read earlier: its allowed form depends on the type. */
 static void check_fstype(struct reader *reader, const config_setting_t *setting,
 			 const struct resource_config *resource)
 {

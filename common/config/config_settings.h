@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The settings of zcsmgr.conf, one a row. The reader, the digest and `zcsmgr reload` walk these
- * tables, and the manual page is held against them. Nodes of different versions compare digests: so
- * rows keep their order, and a new one is marked as later.
+ * The settings of zcsmgr.conf, one per row. The reader, the digest and `zcsmgr reload` walk these
+ * tables, and a test compares the man page with them. Nodes of different versions compare digests,
+ * so rows must keep their order, and a new row must set `later`.
  */
 #ifndef ZCSMGR_CONFIG_SETTINGS_H
 #define ZCSMGR_CONFIG_SETTINGS_H
@@ -15,7 +15,7 @@ enum {
 };
 
 enum setting_type {
-	SETTING_OWN,	 /* a list, a group, or what depends on others: has code of its own */
+	SETTING_OWN,	 /* a list, a group, or a dependent value: read by its own code */
 	SETTING_SECONDS, /* kept in milliseconds */
 	SETTING_COUNT,
 	SETTING_BOOL,
@@ -38,17 +38,17 @@ struct setting {
 	double lowest, highest;	  /* of a number */
 	double default_number;	  /* the default of a number, */
 	const char *default_text; /* and of a text */
-	const char *needed;	  /* it must be there: how to write it */
+	const char *needed;	  /* if required: an example for the error message */
 	bool by_node;		  /* may be a group with a value for each node */
 	bool fixed;		  /* cannot change while the service runs */
 	bool unique;		  /* no other resource may have the same */
 	bool later;		  /* unknown to older versions: only in the digest if it is set */
-	/* Judges a right value further; for resources. */
+	/* Extra validation of a well-formed value; only for resources. */
 	void (*check)(struct reader *reader, const config_setting_t *setting,
 		      const struct resource_config *resource);
 };
 
-/* Those of one group. The row after the last has no key. */
+/* The settings of one group. The row after the last has no key. */
 struct settings {
 	const char *what;
 	struct setting rows[SETTINGS_ROWS];

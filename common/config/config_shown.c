@@ -120,7 +120,7 @@ static enum place place_of_options(const config_setting_t *group)
 	return strcmp(type, "filesystem") == 0 ? IN_MOUNT_OPTIONS : IN_OPTIONS;
 }
 
-/* Whether the members of that group are values by node, which go by the name of the group. */
+/* Whether the members of that group are per-node values, which are redacted by the group's name. */
 static bool is_by_node(const config_setting_t *group, enum place place)
 {
 	const char *name = config_setting_name(group);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Configuration files for others to see: only what is known to be harmless, and no comments. */
+/* Redacts configuration files: keeps only values known to be harmless, and drops comments. */
 #ifndef ZCSMGR_CONFIG_SHOWN_H
 #define ZCSMGR_CONFIG_SHOWN_H
 

@@ -16,7 +16,7 @@ enum { DEPTH = 16 }; /* of brackets */
 /* libconfig compares each setting with the others of its group: with more it takes seconds. */
 enum { SETTINGS = 8192 };
 
-/* Refuses a file that is no text, or has too many settings for libconfig. */
+/* Refuses a file that is not text, or has too many settings for libconfig. */
 static int check_text(struct reader *reader, const char *text, size_t size)
 {
 	unsigned settings = 0;
@@ -87,7 +87,7 @@ static size_t word_length(const char *at)
 		       : text_character(at, strnlen(at, 4));
 }
 
-/* libconfig cuts numbers of digits alone. Those with an 'L' or a point may be larger. */
+/* libconfig truncates plain integers to 32 bits. Those with an 'L' or a point may be larger. */
 static bool is_too_large(const char *word)
 {
 	bool hexadecimal = word[0] == '0' && (word[1] == 'x' || word[1] == 'X');
@@ -105,10 +105,10 @@ static bool has_leading_zero(const char *word)
 }
 
 /*
- * libconfig misreads some files without an error: it opens the file that @include names, cuts large
- * numbers, takes some for octal, drops \x00, and takes the end of the file for the end of a comment
- * or a text. So it gets this copy, which means the same, but has a syntax error in each of these
- * cases:
+ * libconfig misreads some files without an error: it opens the file that @include names, truncates
+ * large numbers, reads some as octal, drops \x00, and takes the end of the file for the end of a
+ * comment or a text. So it gets this copy, which means the same, but has a syntax error in each of
+ * these cases:
  * - In '@include' and in such numbers one character is written as an escape, such as \x69. That is
  *   the same character within a text, nothing within a comment, and an error elsewhere.
  * - \x00 is replaced by the end of the text and an error.
@@ -205,7 +205,7 @@ static int check_separator(const struct search *search, char separator)
 	return 0;
 }
 
-/* Outside of texts and comments. */
+/* Checks a character outside strings and comments. */
 static int check_character(struct search *search, const char *at)
 {
 	if (is_too_large(at))
@@ -234,7 +234,7 @@ static int check_character(struct search *search, const char *at)
 	return strchr(",;", *at) ? check_separator(search, *at) : 0;
 }
 
-/* The end of the text that begins there, or NULL and an error. */
+/* Returns the end of the string that begins there, or NULL and an error. */
 static const char *skip_text(struct reader *reader, const char *at)
 {
 	for (at++; *at != '"'; at++) {
@@ -266,7 +266,7 @@ static const char *skip_comment(struct reader *reader, const char *at)
 	return end && block ? end + 2 : end;
 }
 
-/* -1 and an error, or 0 if it finds none. */
+/* Returns -1 and reports the first error, or 0 if none is found. */
 static int find_error(struct search *search, const char *at)
 {
 	struct reader *reader = search->reader;
@@ -294,7 +294,7 @@ static int find_error(struct search *search, const char *at)
 	return 0;
 }
 
-/* libconfig has refused the text. */
+/* Reports why libconfig refused the text, as precisely as possible. */
 static int tell_error(struct reader *reader, const char *text, const config_t *parsed)
 {
 	struct search search = {.reader = reader, .refused = (unsigned)config_error_line(parsed)};

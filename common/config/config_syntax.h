@@ -5,9 +5,9 @@
 #include "config_reader.h"
 
 /*
- * Has libconfig parse a file, whichever editor saved it. 0, or -1 with an error that says more than
- * "syntax error". It never quotes the file: a password may be anywhere if a quote is missing.
- * config_destroy() frees parsed in both cases.
+ * Parses a file with libconfig, whatever its line endings or byte order mark. Returns 0, or -1 with
+ * an error that says more than "syntax error". It never quotes the file: a password may be anywhere
+ * if a quote is missing. config_destroy() frees parsed in both cases.
  */
 int config_syntax_parse(struct reader *reader, const char *bytes, size_t size, config_t *parsed);
 

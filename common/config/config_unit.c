@@ -5,7 +5,7 @@
 
 static const struct {
 	const char *suffix;
-	const char *why; /* it is refused, and what to do; NULL: it is right */
+	const char *why; /* the kind is refused, and the fix; NULL: allowed */
 } kinds[] = {
 	{".service", NULL},
 	{".target", NULL},

@@ -4,8 +4,8 @@
 
 #include "config_reader.h"
 
-/* Reads the name of a unit of systemd that can be started and stopped: a service or a target. Like
-   systemctl, it takes a name without a suffix for that of a service. */
+/* Reads the name of a systemd unit that can be started and stopped: a service or a target. As in
+   systemctl, a name without a suffix means a service. */
 int config_unit_read(struct reader *reader, const config_setting_t *setting, char *unit,
 		     size_t size);
 

@@ -145,7 +145,7 @@ static int read_host(struct reader *reader, const config_setting_t *setting,
 	return inet_ntop(address.family, address.bytes, host, (socklen_t)row->size) ? 0 : -1;
 }
 
-/* ---- checks of the suite -------------------------------------------------------------------- */
+/* ---- Zimbra's checks ------------------------------------------------------------------------ */
 
 static int find_check(const char *name)
 {

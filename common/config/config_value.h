@@ -5,7 +5,7 @@
 
 #include "config_settings.h"
 
-/* The default of a number, as it is kept. */
+/* The default of a number, in its stored unit. */
 uint32_t config_value_default(const struct setting *row);
 
 /* Refuses keys that are not in the table, and reports those that are missing. */

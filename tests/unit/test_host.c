@@ -88,7 +88,7 @@ static int forget(void **state)
 }
 
 /* Expects a finding: "error! ids of user zimbra: ...". The exclamation mark means that it breaks a
-   takeover. */
+   failover. */
 static void expect(size_t index, const char *begin)
 {
 	const json_t *one = json_array_get(findings, index);

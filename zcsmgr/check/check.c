@@ -14,7 +14,7 @@
 #include "host.h"
 #include "proc.h"
 
-/* The largest size of what this host tells; a message between nodes is a little larger. */
+/* Size limit of this host's report; a message between nodes is a little larger. */
 enum { TELL_SIZE = 56 * 1024 };
 
 static void check_cgroups(struct check *check)
@@ -42,7 +42,8 @@ static int refuse(struct check *check, const char *path, const char *text)
 	return CHECK_ERRORS;
 }
 
-/* False: others than root can write to the file, so nothing that it names may be run. */
+/* Returns false if non-root users can write to the file. No program that it names may be run then.
+ */
 static bool check_file(struct check *check)
 {
 	char text[1024];
@@ -86,8 +87,8 @@ static bool is_named(const char *config_path, const char *node)
 	return named;
 }
 
-/* The daemon takes its name from corosync. Until corosync runs, it is the name of the host, with
-   or without its domain, as the configuration has it. */
+/* The daemon gets its node name from Corosync. Without Corosync, use the host name, with or without
+   its domain, whichever the configuration lists. */
 static void take_host_name(struct check *check, const char *config_path)
 {
 	gethostname(check->node, sizeof(check->node) - 1);
@@ -103,8 +104,8 @@ static bool can_read_rtc(void)
 	return seconds[0] != '\0';
 }
 
-/* Reads the file for the given node; node NULL: for this one. There is no config then if the file
-   is refused. */
+/* Reads the file for the given node; node NULL: for this one. check->config is NULL if the file is
+   invalid. */
 static struct check *open_check(const char *config_path, const char *node, bool json, FILE *out,
 				struct config_error *error)
 {

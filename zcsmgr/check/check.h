@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `zcsmgr check`: compares the configuration with this host, and changes nothing. Everything that
- * may hang is done in a child with a deadline. No daemon needs to run; if one does, it makes the
- * other nodes check themselves, too, and tells how the nodes differ.
+ * `zcsmgr check`: validates the configuration against this host, and changes nothing. Anything that
+ * may hang runs in a child process with a deadline. No daemon is needed. If one is running, it also
+ * has the other nodes check themselves, and reports how the nodes differ.
  */
 #ifndef ZCSMGR_CHECK_H
 #define ZCSMGR_CHECK_H
@@ -17,15 +17,16 @@
  * another node begins with its name: "WARNING NODE: OBJECT: text".
  *
  * With json, prints one array of {"finding": "ok"|"warning"|"error", "object", "text", "node"}
- * instead; what is about several nodes has no "node".
+ * instead; a finding about several nodes has no "node".
  *
- * node: the name of this node; NULL: that in corosync's node list, or the host's if corosync does
- * not run. socket: that of the daemon; NULL: only this host is checked. Returns the exit code.
+ * node: the name of this node; NULL: its name in Corosync's nodelist, or the host name if Corosync
+ * is not running. socket: the daemon's control socket; NULL: only this host is checked. Returns the
+ * exit code.
  */
 int check_run(const char *config_path, const char *node, const char *socket, bool json, FILE *out);
 
-/* Prints what this host tells other nodes: HOST of comparison_findings.h without "clock", in one
-   line of ASCII that fits into a message. Returns CHECK_OK or CHECK_ERRORS. */
+/* Prints this host's report for the other nodes: HOST of comparison_findings.h without "clock", in
+   one line of ASCII that fits into a message. Returns CHECK_OK or CHECK_ERRORS. */
 int check_tell_host(const char *config_path, const char *node, FILE *out);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether other nodes can reach corosync. Debian's installer leads a host's own name to 127.0.1.1,
-   and whoever writes that name into corosync.conf gets clusters of one node each. */
+/* Checks that other nodes can reach Corosync. Debian's installer maps the host's own name to
+   127.0.1.1. With that name in corosync.conf, each node forms a cluster of its own. */
 #include <corosync/cmap.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,7 +15,7 @@ enum {
 	FILE_SIZE = 64 * 1024,
 };
 
-/* The addresses of this node, one for each link. One that others reach is enough. */
+/* The addresses of this node, one for each link. One reachable address is enough. */
 struct links {
 	bool any, good;
 	char back[CONFIG_NAME_SIZE];
@@ -32,7 +32,7 @@ static bool are_useless(const struct links *links)
 	return links->any && !links->good;
 }
 
-/* Corosync tells what it uses: "r(0) ip(127.0.1.1) r(1) ip(192.168.10.1)". */
+/* Parses the addresses that Corosync uses: "r(0) ip(127.0.1.1) r(1) ip(192.168.10.1)". */
 static void read_links(cmap_handle_t cmap, uint32_t nodeid, struct check_links *links)
 {
 	char key[CMAP_KEYNAME_MAXLEN + 1], *text = NULL;
@@ -60,7 +60,8 @@ static void look_at_running(cmap_handle_t cmap, struct check *check, struct link
 			read_links(cmap, info->nodes[i].nodeid, &check->peer_links);
 }
 
-/* What it would use, of the node whose links lead back: that is this one. */
+/* Corosync is not running: look in corosync.conf for a node whose links all resolve to loopback
+   addresses. That can only be this node. */
 static void look_at_file(struct links *links)
 {
 	FILE *file = fopen("/etc/corosync/corosync.conf", "re");

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a daemon that starts now would make of what runs here already (see core/service/adoption.c):
- * it adopts a service that is up as a whole, and stops one that is up in part. Whoever goes over
- * from another manager, or from none, must know that before.
+ * Predicts what a new daemon would do with services that already run here (see
+ * core/service/adoption.c): it adopts a fully running service, and stops a partly running one. An
+ * administrator who migrates to zcsmgr needs to know that in advance.
  */
 #include <stdio.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether a fence agent can do what it is there for. */
+/* Checks one fence agent: its kind, its actions, and its answer to `status`. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -17,9 +17,9 @@
 	". That does not prove that the node is powered off, so zcsmgr does not rely on this "     \
 	"agent. Use an agent for the node's BMC, PDUs or hypervisor"
 
-/* ---- what it is ----------------------------------------------------------------------------- */
+/* ---- capabilities --------------------------------------------------------------------------- */
 
-/* Why it cannot fence as it is configured, or NULL. */
+/* Returns why the agent cannot fence as configured, or NULL. */
 static const char *judge_kind(const struct fencing_config *fencing, const struct agent_kind *kind)
 {
 	if (kind->answer == AGENT_IS_MISSING)
@@ -43,7 +43,7 @@ static const char *judge_kind(const struct fencing_config *fencing, const struct
 enum {
 	SAID_SIZE = 240,		/* which leaves room for the command in a record */
 	USUAL_POWER_OFF_MS = 5000,	/* from the command until the power is off */
-	HAS_STATUS = AGENT_ANSWERS + 1, /* the agent can be asked for that of its node */
+	HAS_STATUS = AGENT_ANSWERS + 1, /* the agent supports the action `status` */
 };
 
 struct question {
@@ -72,7 +72,7 @@ static uint64_t delay_needed_ms(const struct question *question, uint64_t answer
 	return failover_delay_needed_ms(question->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
 }
 
-/* The delay that is advised leaves room for an agent that is a little slower the next time. */
+/* The suggested delay has a margin, in case the agent is a little slower next time. */
 static void say_on(int fd, const struct question *question, uint64_t answer_ms)
 {
 	const struct fencing_config *fencing = question->fencing;
@@ -157,7 +157,8 @@ static void ask_kind(int fd, void *data)
 
 /* ---- one agent ------------------------------------------------------------------------------ */
 
-/* "fencing astapor", and which of its agents, if it has several: two PDUs may be alike. */
+/* Writes "fencing astapor", and the agent's number if the node has several: two PDUs may use the
+   same program. */
 static void name_object(const struct config *config, const struct fencing_config *fencing,
 			char *object, size_t size)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether a fence agent can work with its options. */
+/* Checks the options of a fence agent, without running the agent. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,7 +21,8 @@ static void check_copied(struct check *check, const char *object,
 				fencing->agent, other->node);
 }
 
-/* The agent waits for so long after it has switched, and for its device to react. */
+/* The agent waits power_wait after it has switched the power, and up to power_timeout for the
+   device to react. */
 static void check_waits(struct check *check, const char *object,
 			const struct fencing_config *fencing)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether the alert commands can be run, and by whom they can be changed. */
+/* Checks that the alert commands are executable, and writable only by root. */
 #include <sys/stat.h>
 
 #include "check_subjects.h"

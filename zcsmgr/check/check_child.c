@@ -32,7 +32,7 @@ static void take_records(struct process *process, struct asking *asking)
 	}
 }
 
-/* True: the child has ended in time, with all that it started. */
+/* Returns true if the child and all its descendants exited in time. */
 static bool wait_for(struct process *process, struct asking *asking, uint64_t timeout_ms)
 {
 	uint64_t now_ms = monotonic_ms(), until_ms = now_ms + timeout_ms;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether corosync's configuration and ours speak of the same nodes. */
+/* Queries Corosync, and checks its node names, votes and quorum against zcsmgr.conf. */
 #include <stdio.h>
 #include <string.h>
 
@@ -82,9 +82,9 @@ static void judge(struct check *check, const struct cluster_info *info)
 	check_report_add(check, FINDING_OK, "corosync", "%s", text);
 }
 
-/* ---- what it tells --------------------------------------------------------------------------- */
+/* ---- the query ------------------------------------------------------------------------------- */
 
-/* This node's name is told even if corosync does not know yet who votes. */
+/* Sets this node's name even if Corosync has no vote information yet. */
 static void ask(int fd, void *data)
 {
 	struct process_record outcome = {.kind = PROCESS_OUTCOME};

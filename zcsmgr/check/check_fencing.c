@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether each node can be fenced by its agents, and how long nodes that lose each other wait
-   before they fence. */
+/* Checks that each node can be fenced by its agents, and reports the fencing delay. */
 #include <string.h>
 
 #include "check_subjects.h"
@@ -13,7 +12,7 @@ struct tried {
 	enum check_agent found[CONFIG_FENCING];
 };
 
-/* As the daemon judges it: all agents of the level must succeed. */
+/* The same rule as in the daemon: all agents of the level must succeed. */
 static bool level_works(const struct tried *tried, const char *node, uint32_t level)
 {
 	unsigned answer = 0;
@@ -40,7 +39,7 @@ static bool node_can_be_fenced(const struct tried *tried, const char *node)
 	return false;
 }
 
-/* Whether the agents of each node that has some suffice to fence it. *any: whether one answers. */
+/* Returns whether every node that has agents can be fenced. *any: at least one agent answers. */
 static bool check_agents(struct check *check, bool *any)
 {
 	struct tried tried = {.config = check->config};
@@ -59,7 +58,7 @@ static bool check_agents(struct check *check, bool *any)
 
 /* ---- the delay ------------------------------------------------------------------------------ */
 
-/* If that is set, and shorter than needed, it is not used. */
+/* Reports the delay in effect. A configured delay below the minimum is raised. */
 static void tell_delay(struct check *check)
 {
 	const struct config *config = check->config;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The lease follows from corosync's timers, and how long a takeover takes follows from both. */
+/* Reports the lease, which is derived from Corosync's timeouts, and the resulting failover time. */
 #include <stdio.h>
 
 #include "check_subjects.h"
@@ -13,7 +13,7 @@ static struct corosync_times times_of(const struct cluster_info *info)
 				       .sync_ms = info->qdevice_sync_ms};
 }
 
-/* What a healthy node may need at most, and of what that is the sum. */
+/* Describes the longest time that a healthy node may need to renew its lease, term by term. */
 static void explain(const struct config *config, const struct corosync_times *times, char *text,
 		    size_t size)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Other cluster managers that run here, or that the host starts at boot. One that knows the same
- * disk, directory or address would start it beside us, on whichever node it likes.
+ * Finds other cluster managers that are running or start at boot. One that manages the same disk,
+ * directory or VIP could start it on another node than zcsmgr does.
  */
 #include <ctype.h>
 #include <glob.h>
@@ -20,8 +20,8 @@
 static const struct manager {
 	const char *name, *unit, *process;
 	const char *files; /* pattern for its configuration */
-	const char *disk;  /* what stands before the name of a DRBD resource; NULL: it knows none */
-	const char *end;   /* what to do if it runs */
+	const char *disk;  /* prefix of a DRBD resource's name there; NULL: no DRBD support */
+	const char *end;   /* advice if it is running */
 } managers[] = {
 	{"Pacemaker", "pacemaker.service", "pacemakerd", "/var/lib/pacemaker/cib/cib.xml",
 	 "\"drbd_resource\" value=\"",
@@ -111,8 +111,8 @@ static bool runs(const char *process)
 	return false;
 }
 
-/* disable: what keeps it from starting at boot; "" if it does not. One that runs in a container has
-   no configuration here. */
+/* disable: the command that disables the manager at boot; "" if it is not enabled. A manager that
+   runs in a container has no configuration on this host. */
 static void check_manager(struct check *check, const struct manager *manager, bool runs_now,
 			  const char *disable)
 {

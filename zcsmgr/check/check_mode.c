@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What happens when contact with a node is lost. */
+/* Reports the failover mode: what happens when contact with a node is lost. */
 #include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"
 #include "text.h"
 
-/* Some of the nodes that may run services, each once. */
+/* A set of node names. */
 struct names {
 	unsigned count;
 	const char *names[CONFIG_SERVICES * CONFIG_NODES];
@@ -27,7 +27,7 @@ static void list(const struct names *names, char *text, size_t size)
 		text_join(text, size, ", ", "%s", names->names[i]);
 }
 
-/* Without its vote the others have no quorum. */
+/* Whether the remaining nodes lose quorum without this node. */
 static bool is_indispensable(const struct check *check, const char *name)
 {
 	const struct cluster_info *info = &check->corosync;

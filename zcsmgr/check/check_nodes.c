@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the other nodes find on their hosts, and what differs between all. */
+/* Gets the other nodes' findings, and the differences between all nodes, from the daemon. */
 #include <errno.h>
 #include <string.h>
 
@@ -8,7 +8,7 @@
 #include "field.h"
 #include "host.h"
 
-/* The daemon's own deadline comes first, and tells which node is silent. */
+/* The daemon's own deadline expires first, so that its answer names the silent node. */
 enum { SLACK_MS = 5000 };
 
 /* NULL with errno, as control_receive(). */
@@ -42,7 +42,7 @@ static void take(struct check *check, const json_t *answer)
 				 field_text(answer, "text"));
 	json_array_foreach(findings, i, one) {
 		if (field_is(one, "node", check->node))
-			continue; /* what is wrong with this host was printed already */
+			continue; /* this node's findings are already printed */
 		json_object_del(one, "breaks");
 		check_report_take(check, json_incref(one));
 	}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What happens when a server loses all power. Its BMC dies with it, and cannot prove it off. */
+/* Reports what happens when a server loses all power. Its BMC does too, so fencing fails. */
 #include <stdio.h>
 #include <string.h>
 
@@ -9,8 +9,8 @@
 
 #define OBJECT "power loss"
 
-/* Whether the agent talks to a controller inside the server. Of other devices nothing is known
-   here: a hypervisor, too, may go down with its guest. */
+/* Whether the agent talks to a controller inside the server. Nothing is known about other devices:
+   a hypervisor, too, may go down with its guest. */
 static bool is_bmc(const char *agent)
 {
 	static const char *const prefixes[] = {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which nodes have quorum when another one is lost, counted as votequorum(5) does. */
+/* Checks whether quorum survives the loss of a node or the quorum device. Counts votes as
+   votequorum(5) does. */
 #include <stdio.h>
 
 #include "check_subjects.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What `zcsmgr check` has found so far: printed as lines at once, or as JSON at the end. */
+/* The findings of `zcsmgr check`, printed as lines at once, or as JSON at the end. */
 #ifndef ZCSMGR_CHECK_REPORT_H
 #define ZCSMGR_CHECK_REPORT_H
 
@@ -16,7 +16,7 @@
 /* Exit codes. */
 enum { CHECK_OK = 0, CHECK_WARNINGS = 1, CHECK_ERRORS = 2 };
 
-/* Whoever waits for longer is told what for. */
+/* After this long, a progress line shows which check is pending. */
 enum { CHECK_PATIENCE_MS = 2000 };
 
 /* The addresses that Corosync uses for a node, one for each link. */
@@ -25,8 +25,8 @@ struct check_links {
 	char addresses[COROSYNC_LINKS][CONFIG_NAME_SIZE];
 };
 
-/* In memory that is shared with the children that check_child_run() makes: they write what they
-   find out to corosync, node, address and the links. */
+/* Lives in memory shared with the children of check_child_run(), which write their results to
+   corosync, node, address and the links. */
 struct check {
 	struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* this one */
@@ -34,7 +34,7 @@ struct check {
 	bool json;	    /* all findings are printed at the end, not each at once as a line */
 	json_t *findings;   /* as host_finding() makes them */
 	bool without_nodes; /* corosync's configuration has no node list */
-	struct cluster_info corosync;	/* node_count 0: it has not told */
+	struct cluster_info corosync;	/* node_count 0: Corosync did not answer */
 	char address[CONFIG_NAME_SIZE]; /* corosync's, if no other node can reach it */
 	bool watchdog_works;		/* the daemon can arm it */
 	bool has_rtc;			/* the daemon can read the hardware clock */
@@ -45,10 +45,10 @@ struct check {
 void check_report_add(struct check *check, enum finding finding, const char *object,
 		      const char *format, ...) __attribute__((format(printf, 4, 5)));
 
-/* The same for a finding that was made already, maybe by another node. Takes the reference. */
+/* Adds an existing finding, which may be another node's. Takes the reference. */
 void check_report_take(struct check *check, json_t *finding);
 
-/* Tells somebody at a terminal that there is no answer yet, and how long it may still take. */
+/* On a terminal, shows that a check is still pending, and how long it may take. */
 void check_report_waiting(const struct check *check, const char *object, uint64_t left_ms);
 
 /* Prints the summary, or the array of all findings. Returns the exit code. */

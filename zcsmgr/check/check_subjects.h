@@ -9,7 +9,7 @@
 
 void check_services(struct check *check);
 
-/* Sets corosync, which others need, and node, unless that is set. */
+/* Sets check->corosync, which later checks need, and check->node if it is empty. */
 void check_corosync_ask(struct check *check);
 void check_corosync(struct check *check);
 
@@ -42,34 +42,34 @@ void check_gateway(struct check *check);
 void check_alerts(struct check *check);
 /* What a daemon would do with the services that run here. */
 void check_adoption(struct check *check);
-/* Makes the daemon ask the other nodes. socket: that of the daemon. */
+/* Has the daemon query the other nodes. socket: the daemon's control socket. */
 void check_nodes(struct check *check, const char *socket);
 
-/* ---- what several of them need -------------------------------------------------------------- */
+/* ---- shared helpers ------------------------------------------------------------------------- */
 
 /*
- * Runs a function in a child. Its findings are reported for object, and also if it hangs or ends
+ * Runs a function in a child. Reports its findings under object, and an error if it hangs or exits
  * without an outcome. Returns the value of its outcome, or -1.
  */
 int check_child_run(struct check *check, const char *object, void (*run)(int fd, void *data),
 		    void *data, uint64_t timeout_ms);
 
-/* What the daemon would decide here: the core itself is asked. two_node: as corosync has it in
-   force. */
+/* The failover mode that the daemon would use, as the core itself computes it. two_node: whether
+   that is in effect in Corosync. */
 enum core_mode check_core_mode(const struct config *config, bool two_node);
 
-/* Whether the services can be taken over whichever node fails, and corosync behaves as zcsmgr
-   expects. text tells which loss is survived, or what is wrong and the cure. */
+/* Whether failover is possible whichever node fails, and Corosync behaves as zcsmgr expects. text
+   describes which loss is survived, or the problem and its fix. */
 bool check_quorum(const struct config *config, const struct cluster_info *info, char *text,
 		  size_t size);
-/* Whether those who vote now keep quorum when the node at that place of the list is lost. */
+/* Whether the current voters keep quorum without the node at index lost. */
 bool check_quorum_survives(const struct cluster_info *info, unsigned lost);
 
-/* Tells how long the lease is, and what it must outlast. */
+/* Describes the length of the lease, and the timeouts that it must outlast. */
 void check_lease(const struct config *config, const struct cluster_info *info, char *text,
 		 size_t size);
-/* In third-vote mode the services of a lost node are taken over so long after its loss; later by up
-   to qdevice_sync_ms, if the quorum device is slow to vote. */
+/* In third-vote mode, the time from the loss of a node to failover. A quorum device that votes late
+   adds up to qdevice_sync_ms. */
 uint64_t check_lease_takeover_ms(const struct config *config, const struct cluster_info *info);
 
 #endif

@@ -8,7 +8,7 @@
 #include "check_subjects.h"
 #include "watchdog_device.h"
 
-/* Why it cannot be armed; empty: it can. */
+/* Writes why the watchdog cannot be armed, or "" if it can. */
 static void find_problem(const char *device, char *problem, size_t size)
 {
 	char holder[128];

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Reads facts about this host that must be the same on every node, or a takeover fails: user ids,
- * versions, files that are not on the shared disk. And compares the facts of several nodes.
+ * Collects the facts about this host that must be the same on every node for failover to work: user
+ * ids, versions, and files outside the shared disk. Also compares the facts of several nodes.
  *
  * The facts are a JSON object of strings, such as "user.zimbra": "6997:6997". An empty string means
  * that the thing does not exist. A fact that a node's version of this program does not know is not
@@ -20,7 +20,7 @@ enum {
 	COMPARISON_MS = CHECK_HOST_MS + 10 * 1000, /* for the answers of all nodes */
 };
 
-/* How the objects of findings begin whose errors break a failover. Peers of other versions compare
+/* Prefixes of the objects whose errors break a failover. Peers of other versions compare
    these texts, so they must not change. */
 #define CHECK_ADDRESS "corosync's address"
 #define CHECK_MANAGER "another cluster manager"
@@ -32,17 +32,17 @@ json_t *host_facts(const struct config *config, const char *node);
 /*
  * hosts is {"astapor": {"facts": FACTS, "clock": SECONDS}, ...}, with all clocks read at the same
  * time. Returns a new array of {"finding": "warning" | "error", "object", "text"}, with "breaks":
- * true in those that would break a takeover.
+ * true in those that would break a failover.
  */
 json_t *host_compare(const json_t *hosts);
 
-/* Returns {"finding", "object", "text", "node"} of texts that may come from anywhere. node NULL:
-   the finding is about several nodes. */
+/* Returns {"finding", "object", "text", "node"} with the texts sanitized, since they may come from
+   anywhere. node NULL: the finding is about several nodes. */
 json_t *host_finding(const char *node, const char *finding, const char *object, const char *format,
 		     ...) __attribute__((format(printf, 4, 5)));
 
-/* Writes the address of a name, or of an address, IPv4 or IPv6; "" if it has none. Whether that
-   leads nowhere but to the host itself. */
+/* Resolves a name or an IPv4 or IPv6 address into address; "" if that fails. Returns whether the
+   result is a loopback address. */
 bool host_leads_back(const char *name, char *address, size_t size);
 
 #endif

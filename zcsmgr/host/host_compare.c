@@ -10,16 +10,16 @@
 
 enum { TEXT_SIZE = 384, PACKAGES_NAMED = 5 };
 
-#define CLOCK_APART_S 2.0 /* the reports may have been under way for a second */
+#define CLOCK_APART_S 2.0 /* the reports may have been in transit for a second */
 
 enum breaks { NEVER, IF_MISSING, ALWAYS };
 
-/* How to judge a difference. The first rule that matches a fact's key is used. */
+/* How to report a difference. The first rule that matches a fact's key is used. */
 static const struct rule {
 	const char *key; /* the whole key, or the part up to its dot; then the rest is a name */
 	const char *object;
 	const char *finding;
-	enum breaks breaks; /* whether the difference breaks a takeover */
+	enum breaks breaks; /* whether the difference breaks a failover */
 	bool secret;	    /* the values are digests, which are not shown */
 	const char *cure;
 } rules[] = {
@@ -72,8 +72,8 @@ static const char *fact_of(const json_t *host, const char *key)
 	return json_string_value(json_object_get(json_object_get(host, "facts"), key));
 }
 
-/* A node reports only packages and users that are there. The fact that tells that these are all;
-   NULL for other kinds of facts. */
+/* A node reports only the packages and users that exist. Returns the key of the fact which shows
+   that the node's list is complete; NULL for other kinds of facts. */
 static const char *fact_of_all(const char *key)
 {
 	if (strncmp(key, "package.", strlen("package.")) == 0)
@@ -201,7 +201,7 @@ static void judge_packages(json_t *findings, const json_t *hosts, const json_t *
 				     count, list, count > PACKAGES_NAMED ? "; and others" : ""));
 }
 
-/* A volume group that is active on several nodes at once. Nodes where it is not do not report it.
+/* Finds volume groups that are active on several nodes. A node reports only its active groups.
  */
 static void judge_groups(json_t *findings, const json_t *hosts, const json_t *keys)
 {

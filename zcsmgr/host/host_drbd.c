@@ -30,16 +30,17 @@ static void add_module(struct host *host)
 	host_add(host, "module", "drbd", version);
 }
 
-/* Whether a line of the dump may differ though the files are the same: DRBD 9 names the peer of a
-   connection. If the secrets differ, the disks do not connect, which is seen anyway. */
+/* Whether a line of the dump is left out of the digest. DRBD 9 names each connection after the
+   peer, so that line differs between nodes. Different secrets are noticed anyway: DRBD does not
+   connect. */
 static bool is_own(const char *line)
 {
 	line += strspn(line, " \t");
 	return strncmp(line, "_name ", strlen("_name ")) == 0 || strstr(line, "shared-secret");
 }
 
-/* `drbdadm dump` prints the same text no matter how the files are written. What it complains of
-   comes before that, and may be of this host alone. */
+/* `drbdadm dump` prints the same text no matter how the files are written. Its warnings come first
+   and are skipped, since they may apply only to this host. */
 static void add_resource(struct host *host, const char *name, struct drbd_result *result)
 {
 	char text[HOST_DIGEST_SIZE], *rest, *line;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Digests of configuration files that are not on the shared disk. The suite's installer or an
+/* Digests of configuration files that are not on the shared disk. Zimbra's installer or an
    administrator may have changed them on one node only. */
 #include <fcntl.h>
 #include <glob.h>
@@ -67,7 +67,7 @@ static void read_files(const struct host *host, const char *pattern, const char 
 	globfree(&found);
 }
 
-/* patterns ends with NULL. "%s" in it stands for the suite's user. */
+/* patterns ends with NULL. "%s" in it stands for the Zimbra user. */
 static void add_files(struct host *host, const char *name, const char *const *patterns,
 		      const char *word, const char *user)
 {
@@ -107,8 +107,8 @@ void host_files(struct host *host)
 	char digest[HOST_DIGEST_SIZE];
 
 	add_files(host, "corosync.conf", corosync, NULL, "");
-	/* The digest is of what the file means, not of how it is written. The file contains the
-	   passwords of the power switches. */
+	/* The digest covers the file's meaning, not its layout. It needs a key, because the file
+	   contains the passwords of the fence devices. */
 	if (host->key.secret) {
 		snprintf(digest, sizeof(digest), "%016llx",
 			 (unsigned long long)host_digest(&host->key, host->config->digest,

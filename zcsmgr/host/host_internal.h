@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the files that read one kind of fact each have in common. */
+/* Shared by the files that collect facts, one kind each. */
 #ifndef ZCSMGR_HOST_INTERNAL_H
 #define ZCSMGR_HOST_INTERNAL_H
 
@@ -13,10 +13,10 @@ enum {
 	HOST_COMMAND_MS = 10 * 1000,
 	HOST_KEY_SIZE = 128,
 	HOST_VALUE_SIZE = 128,
-	HOST_FACTS = 400, /* the suite has about a hundred packages */
+	HOST_FACTS = 400, /* Zimbra has about a hundred packages */
 };
 
-/* Who reports these facts has told all packages, or all users: others are not there. */
+/* A node that sends these facts has listed all its packages, or all its users. */
 #define HOST_FIRST_PACKAGE "package.zimbra-core"
 #define HOST_ALL_USERS	   "all.users"
 #define HOST_ACTIVE_GROUP  "volumes"
@@ -28,7 +28,7 @@ struct host {
 	json_t *facts;
 };
 
-/* Adds the fact "KIND.NAME": value. Cuts what is too long, and ignores what is too much. */
+/* Adds the fact "KIND.NAME": value. Truncates long texts, and drops facts beyond HOST_FACTS. */
 void host_add(struct host *host, const char *kind, const char *name, const char *value);
 
 /* Returns the first resource of that type in a service that this node may run, or NULL. */

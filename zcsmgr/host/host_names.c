@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How this host resolves the names of the nodes and the service's address. Whether it uses DNS or
+/* How this host resolves the names of the nodes and the VIP. Whether it uses DNS or
    /etc/hosts does not matter. */
 #include <netdb.h>
 #include <netinet/in.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The ids of the suite's users and groups, and of who is at home on the shared disk. The files
-   there belong to these numbers, not to names. */
+/* The ids of Zimbra's users and groups, and of users whose home is on the shared disk. File
+   ownership there is stored as ids, not as names. */
 #include <grp.h>
 #include <pwd.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The versions of zcsmgr, corosync, the operating system and the suite's packages. */
+/* The versions of zcsmgr, corosync, the operating system and Zimbra's packages. */
 #include <stdio.h>
 #include <string.h>
 
@@ -22,7 +22,7 @@ static void add_corosync(struct host *host)
 	host_add(host, "version", "corosync", version + 1);
 }
 
-/* Reads ID="debian" and VERSION_ID="12". The suite's packages are made for one release. */
+/* Reads ID="debian" and VERSION_ID="12". Zimbra's packages are built for one release. */
 static void add_system(struct host *host)
 {
 	char line[256], id[64] = "", version[64] = "", text[HOST_VALUE_SIZE];

@@ -33,7 +33,7 @@ static void find_name(const struct stat *status, char name[NAME_SIZE])
 		strcat(name, "0");
 }
 
-/* Reads what the kernel tells of it; "" if it does not. */
+/* Reads a sysfs attribute of the watchdog; "" if it is missing. */
 static void read_attribute(const char *device, const char *attribute, char *value, size_t size)
 {
 	char name[NAME_SIZE];
@@ -54,7 +54,7 @@ static bool is_device(pid_t pid, int fd, const char *name)
 	struct stat status;
 
 	snprintf(path, sizeof(path), "/proc/%d/fd/%d", pid, fd);
-	/* A file on a disk that hangs must not be looked at. */
+	/* Call stat() only below /dev: it could block on a hung disk. */
 	if (readlink(path, target, 5) != 5 || memcmp(target, "/dev/", 5) != 0 ||
 	    stat(path, &status) != 0)
 		return false;
@@ -104,11 +104,12 @@ uint32_t watchdog_device_options(const char *device)
 {
 	char value[32];
 
-	/* Linux tells them since 6.3. */
+	/* This attribute exists since Linux 6.3. */
 	read_attribute(device, "options", value, sizeof(value));
 	if (value[0])
 		return (uint32_t)strtoul(value, NULL, 0);
-	/* That of Intel's Management Engine, which is often found first. */
+	/* The watchdog of Intel's Management Engine only raises an alarm, and is often found first.
+	 */
 	read_attribute(device, "identity", value, sizeof(value));
 	return strcmp(value, "iamt_wdt") == 0 ? WDIOF_ALARMONLY : WDIOF_MAGICCLOSE;
 }
