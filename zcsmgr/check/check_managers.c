@@ -15,7 +15,7 @@
 #include "host.h"
 #include "proc.h"
 
-#define END "Stop it and disable it"
+#define END "Stop and disable that cluster manager"
 
 static const struct manager {
 	const char *name, *unit, *process;
@@ -25,7 +25,7 @@ static const struct manager {
 } managers[] = {
 	{"Pacemaker", "pacemaker.service", "pacemakerd", "/var/lib/pacemaker/cib/cib.xml",
 	 "\"drbd_resource\" value=\"",
-	 "Stop it as described in " ZCSMGR_DOC_DIR
+	 "Stop Pacemaker as described in " ZCSMGR_DOC_DIR
 	 "/from-pacemaker.md, which leaves its resources running"},
 	{"keepalived", "keepalived.service", "keepalived", "/etc/keepalived/{*.conf,*/*.conf}",
 	 NULL, END},
