@@ -188,7 +188,7 @@ static int refuse_file(struct config_error *error, const char *path, const char 
 	return -1;
 }
 
-static const char *cure_of(int number)
+static const char *fix_for_errno(int number)
 {
 	switch (number) {
 	case ENOENT:
@@ -218,7 +218,7 @@ static int refuse_errno(struct config_error *error, const char *path, int number
 	char text[256];
 
 	snprintf(text, sizeof(text), "cannot read the file (%s); %s", strerror(number),
-		 cure_of(number));
+		 fix_for_errno(number));
 	return refuse_file(error, path, text);
 }
 

@@ -235,7 +235,7 @@ static int check_character(struct search *search, const char *at)
 }
 
 /* Returns the end of the string that begins there, or NULL and an error. */
-static const char *skip_text(struct reader *reader, const char *at)
+static const char *skip_string(struct reader *reader, const char *at)
 {
 	for (at++; *at != '"'; at++) {
 		if (*at == '\n') {
@@ -281,7 +281,7 @@ static int find_error(struct search *search, const char *at)
 		if (!isspace((unsigned char)*at))
 			search->before = *at;
 		reader->line += *at == '\n';
-		at = *at == '"' ? skip_text(reader, at) : at + word_length(at);
+		at = *at == '"' ? skip_string(reader, at) : at + word_length(at);
 	}
 	if (!at)
 		return -1;
@@ -295,7 +295,7 @@ static int find_error(struct search *search, const char *at)
 }
 
 /* Reports why libconfig refused the text, as precisely as possible. */
-static int tell_error(struct reader *reader, const char *text, const config_t *parsed)
+static int report_error(struct reader *reader, const char *text, const config_t *parsed)
 {
 	struct search search = {.reader = reader, .refused = (unsigned)config_error_line(parsed)};
 
@@ -319,7 +319,7 @@ int config_syntax_parse(struct reader *reader, const char *bytes, size_t size, c
 	if (text && !copy)
 		reader_fail(reader, NULL, "out of memory");
 	else if (copy)
-		result = config_read_string(parsed, copy) ? 0 : tell_error(reader, text, parsed);
+		result = config_read_string(parsed, copy) ? 0 : report_error(reader, text, parsed);
 	free(copy);
 	free(text);
 	return result;

@@ -87,7 +87,7 @@ static bool is_host(const struct address_config *address)
 }
 
 /* A service cannot have a loopback, multicast, broadcast or unspecified address. */
-static bool can_be_served(const struct address_config *address)
+static bool is_unicast_host(const struct address_config *address)
 {
 	static const uint8_t mapped[12] = {[10] = 0xff, [11] = 0xff};
 	const uint8_t *bytes = address->bytes;
@@ -114,7 +114,7 @@ static int read_ip(struct reader *reader, const config_setting_t *setting,
 				   "'ip' is '%s'; give an IPv4 or IPv6 address and its prefix "
 				   "length, such as \"172.17.18.190/24\" or \"fd00::190/64\"",
 				   text);
-	if (!can_be_served(address))
+	if (!is_unicast_host(address))
 		return reader_fail(reader, setting,
 				   "'ip' is '%s', which cannot be a VIP; give a unicast host "
 				   "address on the clients' network",
@@ -137,7 +137,7 @@ static int read_host(struct reader *reader, const config_setting_t *setting,
 				   "'%s' is '%s'; give an IPv4 or IPv6 address without prefix "
 				   "length or interface, such as \"172.17.18.1\" or \"fd00::1\"",
 				   row->key, text);
-	if (!can_be_served(&address))
+	if (!is_unicast_host(&address))
 		return reader_fail(reader, setting,
 				   "'%s' is '%s', which cannot be a router's address; give a "
 				   "unicast address on the clients' network",

@@ -61,7 +61,7 @@ struct refusal {
 	enum line line;	     /* that is replaced */
 	const char *text;    /* by this */
 	const char *offends; /* the answer shows this of it, */
-	const char *cure;    /* and says this, */
+	const char *fix;     /* and says this, */
 	enum line at;	     /* of this line; 0: of the replaced one */
 };
 
@@ -97,28 +97,28 @@ __attribute__((unused)) static int parse_with(enum line line, const char *replac
 }
 
 /* Whether the answer begins with that place, and is of that one error alone. */
-static bool is_told(unsigned line, const char *offends, const char *cure)
+static bool is_reported(unsigned line, const char *offends, const char *fix)
 {
 	char place[32];
 
 	snprintf(place, sizeof(place), "test.conf:%u: ", line);
 	return strncmp(error.text, place, strlen(place)) == 0 && strstr(error.text, offends) &&
-	       strstr(error.text, cure) && !strchr(error.text, '\n');
+	       strstr(error.text, fix) && !strchr(error.text, '\n');
 }
 
 /* Tries a whole file; false and a message if it is not answered so, whichever node reads it. */
 static bool is_text_refused(const char *text, size_t size, unsigned line, const char *offends,
-			    const char *cure)
+			    const char *fix)
 {
 	static const char *const readers[] = {"astapor", "braavos", "elsewhere", NULL};
 
 	refusals++;
 	for (unsigned i = 0; i < sizeof(readers) / sizeof(readers[0]); i++) {
-		if (parse_text(text, size, readers[i]) == -1 && is_told(line, offends, cure))
+		if (parse_text(text, size, readers[i]) == -1 && is_reported(line, offends, fix))
 			continue;
 		print_error("must be answered at line %u with \"%s\" and \"%s\", but:\n  "
 			    "\"%s\"\n",
-			    line, offends, cure, error.text);
+			    line, offends, fix, error.text);
 		return false;
 	}
 	return true;
@@ -130,7 +130,7 @@ static bool is_refused(const struct refusal *refusal)
 	const char *text = text_with(refusal->line, refusal->text);
 	enum line at = refusal->at ? refusal->at : refusal->line;
 
-	if (is_text_refused(text, strlen(text), at, refusal->offends, refusal->cure))
+	if (is_text_refused(text, strlen(text), at, refusal->offends, refusal->fix))
 		return true;
 	print_error("of: %.200s\n", refusal->text);
 	return false;

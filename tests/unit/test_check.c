@@ -207,19 +207,19 @@ static void a_file_that_others_may_write_is_refused_with_its_cure(void **state)
 
 	(void)state;
 	for (unsigned i = 0; i < 4; i++) {
-		char cure[300];
+		char fix[300];
 
 		write_agents("touch $(dirname $0)/asked");
 		change_config(loose[i].mode, loose[i].owner);
 		check_as("astapor", false);
 		assert_int_equal(code, CHECK_ERRORS);
 		assert_says(loose[i].says);
-		snprintf(cure, sizeof(cure),
+		snprintf(fix, sizeof(fix),
 			 "`chown root:root %s/zcsmgr.conf && chmod 600 %s/zcsmgr.conf`", folder,
 			 folder);
-		assert_says(cure);
-		snprintf(cure, sizeof(cure), "%s/asked", folder);
-		assert_int_equal(access(cure, F_OK), -1);
+		assert_says(fix);
+		snprintf(fix, sizeof(fix), "%s/asked", folder);
+		assert_int_equal(access(fix, F_OK), -1);
 	}
 }
 

@@ -303,11 +303,11 @@ static int load(const char *name)
 	return config ? 0 : -1;
 }
 
-static void no_file(const char *name, const char *offends, const char *cure)
+static void no_file(const char *name, const char *offends, const char *fix)
 {
 	assert_int_equal(load(name), -1);
-	if (!strstr(error.text, name) || !strstr(error.text, offends) || !strstr(error.text, cure))
-		fail_msg("wanted '%s', '%s', '%s'; it says: %s", name, offends, cure, error.text);
+	if (!strstr(error.text, name) || !strstr(error.text, offends) || !strstr(error.text, fix))
+		fail_msg("wanted '%s', '%s', '%s'; it says: %s", name, offends, fix, error.text);
 }
 
 static void write_there(const char *name, const char *text, size_t size, mode_t mode)

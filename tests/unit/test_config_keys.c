@@ -9,7 +9,7 @@
 
 #include "config_groups.h"
 
-static bool unknown_is_refused(const struct group *group, const char *key, const char *cure)
+static bool unknown_is_refused(const struct group *group, const char *key, const char *fix)
 {
 	char line[512], member[128], offends[128];
 
@@ -17,7 +17,7 @@ static bool unknown_is_refused(const struct group *group, const char *key, const
 	write_member(line, group, member);
 	snprintf(offends, sizeof(offends), "unknown key '%s' in %s; ", key, group->settings->what);
 	return is_refused(&(struct refusal){
-		.line = group->line, .text = line, .offends = offends, .cure = cure});
+		.line = group->line, .text = line, .offends = offends, .fix = fix});
 }
 
 static void a_misspelt_key_is_answered_by_the_right_one(void **state)
@@ -28,15 +28,15 @@ static void a_misspelt_key_is_answered_by_the_right_one(void **state)
 	for (unsigned i = 0; i < GROUPS; i++)
 		for (unsigned j = 0; groups[i].settings->rows[j].key; j++) {
 			const char *right = groups[i].settings->rows[j].key;
-			char key[64], cure[64];
+			char key[64], fix[64];
 
-			snprintf(cure, sizeof(cure), "did you mean '%s'? Allowed: ", right);
+			snprintf(fix, sizeof(fix), "did you mean '%s'? Allowed: ", right);
 			snprintf(key, sizeof(key), "%sx", right);
-			wrong += !unknown_is_refused(&groups[i], key, cure);
+			wrong += !unknown_is_refused(&groups[i], key, fix);
 			if (strlen(right) < 4)
 				continue; /* too little is left to tell what was meant */
 			snprintf(key, sizeof(key), "%.*s", (int)strlen(right) - 1, right);
-			wrong += !unknown_is_refused(&groups[i], key, cure);
+			wrong += !unknown_is_refused(&groups[i], key, fix);
 		}
 	assert_int_equal(wrong, 0);
 }
@@ -47,12 +47,12 @@ static void a_key_of_nowhere_is_answered_by_all_that_are_allowed(void **state)
 
 	(void)state;
 	for (unsigned i = 0; i < GROUPS; i++) {
-		char cure[256] = "allowed: ";
+		char fix[256] = "allowed: ";
 
 		for (unsigned j = 0; groups[i].settings->rows[j].key; j++)
-			snprintf(cure + strlen(cure), sizeof(cure) - strlen(cure), "%s%s",
+			snprintf(fix + strlen(fix), sizeof(fix) - strlen(fix), "%s%s",
 				 j ? ", " : "", groups[i].settings->rows[j].key);
-		wrong += !unknown_is_refused(&groups[i], "quux", cure);
+		wrong += !unknown_is_refused(&groups[i], "quux", fix);
 	}
 	assert_int_equal(wrong, 0);
 }
@@ -73,7 +73,7 @@ static void a_key_given_twice_is_refused(void **state)
 				!is_refused(&(struct refusal){.line = groups[i].line,
 							      .text = line,
 							      .offends = "duplicate key in a group",
-							      .cure = "; remove one"});
+							      .fix = "; remove one"});
 		}
 	assert_int_equal(wrong, 0);
 }
@@ -93,7 +93,7 @@ static void what_is_a_group_is_nothing_else(void **state)
 {
 	static const struct {
 		enum line line;
-		const char *key, *format, *cure;
+		const char *key, *format, *fix;
 	} places[] = {
 		{RESTART, "restart", "restart = %s;",
 		 "a group, such as { limit = 1; window = 600; }"},
@@ -121,7 +121,7 @@ static void what_is_a_group_is_nothing_else(void **state)
 			wrong += !is_refused(&(struct refusal){.line = places[i].line,
 							       .text = line,
 							       .offends = offends,
-							       .cure = places[i].cure});
+							       .fix = places[i].fix});
 		}
 	assert_int_equal(wrong, 0);
 }
@@ -133,7 +133,7 @@ static void what_is_a_group_is_nothing_else(void **state)
 static void what_is_a_list_is_nothing_else(void **state)
 {
 	static const struct {
-		const char *key, *format, *cure;
+		const char *key, *format, *fix;
 	} places[] = {
 		{"services", "services = %s;", "write services = ( { name = \"zimbra\"; ... } );"},
 		{"nodes", "services = ( { name = \"a\"; nodes = %s; stack = " RIGHT_STACK "; } );",
@@ -157,7 +157,7 @@ static void what_is_a_list_is_nothing_else(void **state)
 				 places[i].format, others[j], at + 2);
 			snprintf(offends, sizeof(offends),
 				 "'%s' must be a list with at least one element", places[i].key);
-			wrong += !is_text_refused(text, strlen(text), 1, offends, places[i].cure);
+			wrong += !is_text_refused(text, strlen(text), 1, offends, places[i].fix);
 		}
 	assert_int_equal(wrong, 0);
 }
@@ -165,7 +165,7 @@ static void what_is_a_list_is_nothing_else(void **state)
 static void the_outermost_parts_must_be_there(void **state)
 {
 	static const struct {
-		const char *text, *offends, *cure;
+		const char *text, *offends, *fix;
 	} texts[] = {
 		{"silence = 30;", "the file is missing 'services'",
 		 "add services = ( { name = \"zimbra\"; ... } );"},
@@ -181,7 +181,7 @@ static void the_outermost_parts_must_be_there(void **state)
 	(void)state;
 	for (unsigned i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
 		wrong += !is_text_refused(texts[i].text, strlen(texts[i].text), 1, texts[i].offends,
-					  texts[i].cure);
+					  texts[i].fix);
 	assert_int_equal(wrong, 0);
 }
 

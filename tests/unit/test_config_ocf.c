@@ -59,7 +59,7 @@ static void other_names_are_refused(void **state)
 			.line = ZIMBRA,
 			.text = line,
 			.offends = names[i],
-			.cure = "the provider and the name of an OCF resource agent"}));
+			.fix = "the provider and the name of an OCF resource agent"}));
 	}
 }
 

@@ -30,14 +30,14 @@ static void write_value(const struct place *place, const char *value, char *line
 }
 
 static bool value_is_refused(const struct place *place, const char *value, const char *offends,
-			     const char *cure)
+			     const char *fix)
 {
 	char line[CONFIG_FILE_SIZE / 8], about[64];
 
 	snprintf(about, sizeof(about), "'%s' %s", place->key, offends);
 	write_value(place, value, line, sizeof(line));
-	return is_refused(&(struct refusal){
-		.line = place->line, .text = line, .offends = about, .cure = cure});
+	return is_refused(
+		&(struct refusal){.line = place->line, .text = line, .offends = about, .fix = fix});
 }
 
 /* ---- numbers -------------------------------------------------------------------------------- */
@@ -101,16 +101,16 @@ static void no_number_takes_a_value_of_another_type(void **state)
 
 static bool number_is_refused(const struct number *number, const char *value)
 {
-	char offends[48], cure[64];
+	char offends[48], fix[64];
 
 	snprintf(offends, sizeof(offends), "is %.10g", strtod(value, NULL));
 	if (number->whole)
-		snprintf(cure, sizeof(cure), "a whole number from %g to %g", number->lowest,
+		snprintf(fix, sizeof(fix), "a whole number from %g to %g", number->lowest,
 			 number->highest);
 	else
-		snprintf(cure, sizeof(cure), "a number of seconds from %g to %g", number->lowest,
+		snprintf(fix, sizeof(fix), "a number of seconds from %g to %g", number->lowest,
 			 number->highest);
-	return value_is_refused(&number->place, value, offends, cure);
+	return value_is_refused(&number->place, value, offends, fix);
 }
 
 static void no_number_takes_a_value_out_of_its_range(void **state)
@@ -152,11 +152,11 @@ static void no_number_takes_one_that_is_cut(void **state)
 			char line[512];
 
 			write_value(&numbers[i].place, values[j], line, sizeof(line));
-			wrong += !is_refused(
-				&(struct refusal){.line = numbers[i].place.line,
-						  .text = line,
-						  .offends = "a number is too large",
-						  .cure = "must be 2147483647 or less"});
+			wrong +=
+				!is_refused(&(struct refusal){.line = numbers[i].place.line,
+							      .text = line,
+							      .offends = "a number is too large",
+							      .fix = "must be 2147483647 or less"});
 		}
 	assert_int_equal(wrong, 0);
 }
@@ -180,7 +180,7 @@ static void no_number_begins_with_a_zero(void **state)
 			wrong += !is_refused(&(struct refusal){.line = place->line,
 							       .text = line,
 							       .offends = "a number begins with 0",
-							       .cure = "put it in quotes"});
+							       .fix = "put it in quotes"});
 		}
 	assert_int_equal(wrong, 0);
 	accept_with(ROOT, "corosync_grace = .05; silence = 10.010;", "astapor");
@@ -298,7 +298,7 @@ static void no_text_takes_a_value_of_another_type(void **state)
 
 static void no_text_is_empty_broken_or_without_end(void **state)
 {
-	char value[5000] = "\"", cure[48];
+	char value[5000] = "\"", fix[48];
 	unsigned wrong = 0;
 
 	(void)state;
@@ -319,8 +319,8 @@ static void no_text_is_empty_broken_or_without_end(void **state)
 					   "has a control character (0x85)", "remove it");
 		wrong += !value_is_refused(place, "\"a\\xff\"", "has a byte that is not UTF-8",
 					   "; remove it");
-		snprintf(cure, sizeof(cure), "at most %zu bytes are allowed", texts[i].longest);
-		wrong += !value_is_refused(place, value, "is too long", cure);
+		snprintf(fix, sizeof(fix), "at most %zu bytes are allowed", texts[i].longest);
+		wrong += !value_is_refused(place, value, "is too long", fix);
 	}
 	assert_int_equal(wrong, 0);
 }
@@ -328,7 +328,7 @@ static void no_text_is_empty_broken_or_without_end(void **state)
 static void a_text_per_node_is_right_for_every_node(void **state)
 {
 	static const struct {
-		const char *value, *key, *offends, *cure;
+		const char *value, *key, *offends, *fix;
 	} wrong_groups[] = {
 		{"{ braavos = \"/b\"; }", NULL, "has no value for node 'astapor'",
 		 "add one for every node of the service, or use one string for all nodes"},
@@ -357,7 +357,7 @@ static void a_text_per_node_is_right_for_every_node(void **state)
 			if (wrong_groups[j].key)
 				place.key = wrong_groups[j].key;
 			wrong += !value_is_refused(&place, wrong_groups[j].value,
-						   wrong_groups[j].offends, wrong_groups[j].cure);
+						   wrong_groups[j].offends, wrong_groups[j].fix);
 		}
 	}
 	assert_int_equal(wrong, 0);

@@ -15,7 +15,7 @@
 #include "proc.h"
 
 /* Size limit of this host's report; a message between nodes is a little larger. */
-enum { TELL_SIZE = 56 * 1024 };
+enum { HOST_REPORT_SIZE = 56 * 1024 };
 
 static void check_cgroups(struct check *check)
 {
@@ -89,7 +89,7 @@ static bool is_named(const char *config_path, const char *node)
 
 /* The daemon gets its node name from Corosync. Without Corosync, use the host name, with or without
    its domain, whichever the configuration lists. */
-static void take_host_name(struct check *check, const char *config_path)
+static void use_host_name(struct check *check, const char *config_path)
 {
 	gethostname(check->node, sizeof(check->node) - 1);
 	if (!is_named(config_path, check->node))
@@ -118,9 +118,9 @@ static struct check *open_check(const char *config_path, const char *node, bool 
 	check->has_rtc = can_read_rtc();
 	if (node)
 		snprintf(check->node, sizeof(check->node), "%s", node);
-	check_corosync_ask(check);
+	check_corosync_query(check);
 	if (!check->node[0])
-		take_host_name(check, config_path);
+		use_host_name(check, config_path);
 	check->config = config_load(config_path, check->node, error);
 	return check;
 }
@@ -156,7 +156,7 @@ static int print_host(json_t *host, FILE *out)
 	json_t *findings = json_object_get(host, "findings");
 	const size_t flags = JSON_COMPACT | JSON_ENSURE_ASCII;
 
-	while (json_dumpb(host, NULL, 0, flags) > TELL_SIZE && json_array_size(findings) > 0)
+	while (json_dumpb(host, NULL, 0, flags) > HOST_REPORT_SIZE && json_array_size(findings) > 0)
 		json_array_remove(findings, json_array_size(findings) - 1);
 	return json_dumpf(host, out, flags) == 0 && fflush(out) == 0 ? CHECK_OK : CHECK_ERRORS;
 }

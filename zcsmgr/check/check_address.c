@@ -18,16 +18,17 @@ enum {
 /* The addresses of this node, one for each link. One reachable address is enough. */
 struct links {
 	bool any, good;
-	char back[CONFIG_NAME_SIZE];
+	char loopback[CONFIG_NAME_SIZE];
 };
 
-static void add(struct links *links, const char *name)
+static void add_link(struct links *links, const char *name)
 {
 	links->any = true;
-	links->good = links->good || !host_leads_back(name, links->back, sizeof(links->back));
+	links->good = links->good ||
+		      !host_resolves_to_loopback(name, links->loopback, sizeof(links->loopback));
 }
 
-static bool are_useless(const struct links *links)
+static bool are_all_loopback(const struct links *links)
 {
 	return links->any && !links->good;
 }
@@ -46,7 +47,7 @@ static void read_links(cmap_handle_t cmap, uint32_t nodeid, struct check_links *
 	free(text);
 }
 
-static void look_at_running(cmap_handle_t cmap, struct check *check, struct links *links)
+static void read_running_links(cmap_handle_t cmap, struct check *check, struct links *links)
 {
 	const struct cluster_info *info = &check->corosync;
 	uint32_t nodeid = 0;
@@ -54,7 +55,7 @@ static void look_at_running(cmap_handle_t cmap, struct check *check, struct link
 	cmap_get_uint32(cmap, "runtime.votequorum.this_node_id", &nodeid);
 	read_links(cmap, nodeid, &check->own_links);
 	for (unsigned i = 0; i < check->own_links.count; i++)
-		add(links, check->own_links.addresses[i]);
+		add_link(links, check->own_links.addresses[i]);
 	for (unsigned i = 0; info->node_count == 2 && i < 2; i++)
 		if (info->nodes[i].nodeid != nodeid && !info->nodes[i].absent)
 			read_links(cmap, info->nodes[i].nodeid, &check->peer_links);
@@ -62,7 +63,7 @@ static void look_at_running(cmap_handle_t cmap, struct check *check, struct link
 
 /* Corosync is not running: look in corosync.conf for a node whose links all resolve to loopback
    addresses. That can only be this node. */
-static void look_at_file(struct links *links)
+static void read_configured_links(struct links *links)
 {
 	FILE *file = fopen("/etc/corosync/corosync.conf", "re");
 	struct corosync_node nodes[COROSYNC_NODES];
@@ -74,15 +75,15 @@ static void look_at_file(struct links *links)
 	text[fread(text, 1, sizeof(text) - 1, file)] = '\0';
 	fclose(file);
 	count = corosync_nodes_parse(text, nodes);
-	for (unsigned i = 0; i < count && !are_useless(links); i++) {
+	for (unsigned i = 0; i < count && !are_all_loopback(links); i++) {
 		*links = (struct links){0};
 		for (unsigned j = 0; j < COROSYNC_LINKS; j++)
 			if (nodes[i].addresses[j][0])
-				add(links, nodes[i].addresses[j]);
+				add_link(links, nodes[i].addresses[j]);
 	}
 }
 
-static void look(int fd, void *data)
+static void find_loopback(int fd, void *data)
 {
 	struct process_record outcome = {.kind = PROCESS_OUTCOME};
 	struct check *check = data;
@@ -90,13 +91,13 @@ static void look(int fd, void *data)
 	cmap_handle_t cmap;
 
 	if (cmap_initialize(&cmap) == CS_OK) {
-		look_at_running(cmap, check, &links);
+		read_running_links(cmap, check, &links);
 		cmap_finalize(cmap);
 	} else {
-		look_at_file(&links);
+		read_configured_links(&links);
 	}
-	if (are_useless(&links))
-		memcpy(check->address, links.back, sizeof(links.back));
+	if (are_all_loopback(&links))
+		memcpy(check->address, links.loopback, sizeof(links.loopback));
 	process_send(fd, &outcome);
 }
 
@@ -104,7 +105,7 @@ void check_address(struct check *check)
 {
 	char object[CONFIG_NAME_SIZE + 32];
 
-	check_child_run(check, "corosync", look, check, RESOLVE_MS);
+	check_child_run(check, "corosync", find_loopback, check, RESOLVE_MS);
 	if (!check->address[0])
 		return;
 	snprintf(object, sizeof(object), CHECK_ADDRESS " %s", check->address);

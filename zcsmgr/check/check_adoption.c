@@ -11,38 +11,38 @@
 #include "driver.h"
 #include "text.h"
 
-struct question {
+struct target {
 	const struct service_config *service;
 	const char *node;
 };
 
-struct found {
+struct tally {
 	unsigned up, down;
 	char missing[256]; /* what is not up, and why */
 };
 
-static enum outcome probe(const struct question *question, const struct resource_config *resource,
-			  struct found *found)
+static enum outcome probe(const struct target *target, const struct resource_config *resource,
+			  struct tally *tally)
 {
 	struct driver_context context = {
-		.service = question->service,
+		.service = target->service,
 		.resource = resource,
-		.node = question->node,
+		.node = target->node,
 		.deadline_ms = monotonic_ms() + resource->monitor_timeout_ms,
 	};
 	enum outcome outcome = driver_find(resource->type)->probe(&context);
 
 	if (outcome != OUTCOME_UP)
-		text_join(found->missing, sizeof(found->missing), "; ", "%s%s%.150s",
+		text_join(tally->missing, sizeof(tally->missing), "; ", "%s%s%.150s",
 			  resource->name, context.text[0] ? ": " : " is down", context.text);
 	return outcome;
 }
 
-static void tell(int fd, const struct question *question, const struct found *found)
+static void send_finding(int fd, const struct target *target, const struct tally *tally)
 {
 	struct process_record record = {.kind = PROCESS_FINDING, .value = FINDING_OK};
 
-	if (found->up == question->service->resource_count) {
+	if (tally->up == target->service->resource_count) {
 		snprintf(record.text, sizeof(record.text),
 			 "already running on this node; when zcsmgr starts, it adopts the service "
 			 "without a restart");
@@ -51,25 +51,25 @@ static void tell(int fd, const struct question *question, const struct found *fo
 		snprintf(record.text, sizeof(record.text),
 			 "only partly running on this node, so zcsmgr will stop the service when "
 			 "it starts: %s",
-			 found->missing);
+			 tally->missing);
 	}
 	process_send(fd, &record);
 }
 
-static void look(int fd, void *data)
+static void probe_service(int fd, void *data)
 {
 	const struct process_record end = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
-	const struct question *question = data;
-	struct found found = {.up = 0};
+	const struct target *target = data;
+	struct tally tally = {.up = 0};
 
-	for (unsigned i = 0; i < question->service->resource_count; i++) {
-		enum outcome outcome = probe(question, &question->service->resources[i], &found);
+	for (unsigned i = 0; i < target->service->resource_count; i++) {
+		enum outcome outcome = probe(target, &target->service->resources[i], &tally);
 
-		found.up += outcome == OUTCOME_UP;
-		found.down += outcome == OUTCOME_DOWN;
+		tally.up += outcome == OUTCOME_UP;
+		tally.down += outcome == OUTCOME_DOWN;
 	}
-	if (found.down < question->service->resource_count)
-		tell(fd, question, &found);
+	if (tally.down < target->service->resource_count)
+		send_finding(fd, target, &tally);
 	process_send(fd, &end);
 }
 
@@ -77,12 +77,12 @@ void check_adoption(struct check *check)
 {
 	for (unsigned i = 0; i < check->config->service_count; i++) {
 		const struct service_config *service = &check->config->services[i];
-		struct question question = {.service = service, .node = check->node};
+		struct target target = {.service = service, .node = check->node};
 		uint64_t timeout_ms = 0;
 
 		for (unsigned j = 0; j < service->resource_count; j++)
 			timeout_ms += service->resources[j].monitor_timeout_ms;
 		if (config_has_node(service, check->node))
-			check_child_run(check, service->name, look, &question, timeout_ms);
+			check_child_run(check, service->name, probe_service, &target, timeout_ms);
 	}
 }

@@ -20,7 +20,8 @@
 /* ---- capabilities --------------------------------------------------------------------------- */
 
 /* Returns why the agent cannot fence as configured, or NULL. */
-static const char *judge_kind(const struct fencing_config *fencing, const struct agent_kind *kind)
+static const char *find_kind_problem(const struct fencing_config *fencing,
+				     const struct agent_kind *kind)
 {
 	if (kind->answer == AGENT_IS_MISSING)
 		return agent_kind_missing;
@@ -41,20 +42,20 @@ static const char *judge_kind(const struct fencing_config *fencing, const struct
 /* ---- in a child, since it may hang ---------------------------------------------------------- */
 
 enum {
-	SAID_SIZE = 240,		/* which leaves room for the command in a record */
+	OUTPUT_SIZE = 240,		/* which leaves room for the command in a record */
 	USUAL_POWER_OFF_MS = 5000,	/* from the command until the power is off */
 	HAS_STATUS = AGENT_ANSWERS + 1, /* the agent supports the action `status` */
 };
 
-struct question {
+struct query {
 	const char *node; /* this one */
 	const struct fencing_config *fencing;
 	uint32_t token_ms;
 	uint64_t delay_ms; /* the fencing delay in effect */
 };
 
-__attribute__((format(printf, 3, 4))) static void say(int fd, enum finding finding,
-						      const char *format, ...)
+__attribute__((format(printf, 3, 4))) static void send_finding(int fd, enum finding finding,
+							       const char *format, ...)
 {
 	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
 	va_list arguments;
@@ -67,91 +68,99 @@ __attribute__((format(printf, 3, 4))) static void say(int fd, enum finding findi
 
 /* Estimates a power-off from one status request. The BMC is contacted four times: for the status,
    by the agent's own check before it acts, for the command, and for the proof. */
-static uint64_t delay_needed_ms(const struct question *question, uint64_t answer_ms)
+static uint64_t delay_needed_ms(const struct query *query, uint64_t answer_ms)
 {
-	return failover_delay_needed_ms(question->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
+	return failover_delay_needed_ms(query->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
 }
 
 /* The suggested delay has a margin, in case the agent is a little slower next time. */
-static void say_on(int fd, const struct question *question, uint64_t answer_ms)
+static void report_power_on(int fd, const struct query *query, uint64_t answer_ms)
 {
-	const struct fencing_config *fencing = question->fencing;
-	uint64_t needed_ms = delay_needed_ms(question, answer_ms);
+	const struct fencing_config *fencing = query->fencing;
+	uint64_t needed_ms = delay_needed_ms(query, answer_ms);
 	uint64_t delay_s = (needed_ms + answer_ms) / 1000 + 1;
 	double seconds = (double)answer_ms / 1000;
 
-	if (needed_ms <= question->delay_ms || strcmp(fencing->node, question->node) == 0)
-		say(fd, FINDING_OK, "%s reports power on (answered in %.1f s)", fencing->agent,
-		    seconds);
+	if (needed_ms <= query->delay_ms || strcmp(fencing->node, query->node) == 0)
+		send_finding(fd, FINDING_OK, "%s reports power on (answered in %.1f s)",
+			     fencing->agent, seconds);
 	else if (delay_s > CONFIG_DELAY_MAX_S)
-		say(fd, FINDING_WARNING,
-		    "%s reports power on, but took %.1f s to answer, too slow for any "
-		    "fencing_delay. Check the fence device and the network path to it",
-		    fencing->agent, seconds);
+		send_finding(fd, FINDING_WARNING,
+			     "%s reports power on, but took %.1f s to answer, too slow for any "
+			     "fencing_delay. Check the fence device and the network path to it",
+			     fencing->agent, seconds);
 	else
-		say(fd, FINDING_WARNING,
-		    "%s reports power on, but took %.1f s to answer. In a network partition the "
-		    "active node may lose the fence race and be powered off. Set fencing_delay = "
-		    "%u on all nodes",
-		    fencing->agent, seconds, (unsigned)delay_s);
+		send_finding(fd, FINDING_WARNING,
+			     "%s reports power on, but took %.1f s to answer. In a network "
+			     "partition the "
+			     "active node may lose the fence race and be powered off. Set "
+			     "fencing_delay = "
+			     "%u on all nodes",
+			     fencing->agent, seconds, (unsigned)delay_s);
 }
 
-static void ask_status(int fd, void *data)
+static void query_status(int fd, void *data)
 {
-	const struct question *question = data;
-	const struct fencing_config *fencing = question->fencing;
+	const struct query *query = data;
+	const struct fencing_config *fencing = query->fencing;
 	struct process_record answer = {.kind = PROCESS_OUTCOME, .value = AGENT_ANSWERS};
 	uint64_t before_ms = monotonic_ms();
-	char text[SAID_SIZE], command[SAID_SIZE];
+	char text[OUTPUT_SIZE], command[OUTPUT_SIZE];
 	int status = agent_status(fencing, text, sizeof(text));
 	uint64_t answer_ms = monotonic_ms() - before_ms;
 
 	if (status < 0) {
 		agent_input_command(fencing, "status", command, sizeof(command));
-		say(fd, FINDING_ERROR, "%s%s%s%s", text, *command ? "; to debug, run `" : "",
-		    command, *command ? "`" : "");
+		send_finding(fd, FINDING_ERROR, "%s%s%s%s", text,
+			     *command ? "; to debug, run `" : "", command, *command ? "`" : "");
 		answer.value = AGENT_FAILS;
 	} else if (status == 1) {
-		say_on(fd, question, answer_ms);
-	} else if (strcmp(fencing->node, question->node) == 0) {
-		say(fd, FINDING_ERROR,
-		    "%s reports that this node is powered off, so it controls the wrong machine. "
-		    "Correct the address, plug or port in its options",
-		    fencing->agent);
+		report_power_on(fd, query, answer_ms);
+	} else if (strcmp(fencing->node, query->node) == 0) {
+		send_finding(fd, FINDING_ERROR,
+			     "%s reports that this node is powered off, so it controls the wrong "
+			     "machine. "
+			     "Correct the address, plug or port in its options",
+			     fencing->agent);
 	} else {
-		say(fd, FINDING_WARNING,
-		    "%s reports power off (answered in %.1f s). If %s is running, the agent "
-		    "controls the wrong machine: correct the address, plug or port in its options",
-		    fencing->agent, (double)answer_ms / 1000, fencing->node);
+		send_finding(
+			fd, FINDING_WARNING,
+			"%s reports power off (answered in %.1f s). If %s is running, the agent "
+			"controls the wrong machine: correct the address, plug or port in its "
+			"options",
+			fencing->agent, (double)answer_ms / 1000, fencing->node);
 	}
 	process_send(fd, &answer);
 }
 
-static void ask_kind(int fd, void *data)
+static void query_kind(int fd, void *data)
 {
-	const struct fencing_config *fencing = ((const struct question *)data)->fencing;
+	const struct fencing_config *fencing = ((const struct query *)data)->fencing;
 	struct agent_kind kind = agent_kind_ask(fencing);
-	const char *wrong = judge_kind(fencing, &kind);
+	const char *problem = find_kind_problem(fencing, &kind);
 	struct process_record answer = {.kind = PROCESS_OUTCOME, .value = AGENT_ANSWERS};
 
-	if (wrong)
-		say(fd, FINDING_ERROR, "%s %s%s", fencing->agent, wrong,
-		    kind.fabric ? PROVES_NOTHING : "");
+	if (problem)
+		send_finding(fd, FINDING_ERROR, "%s %s%s", fencing->agent, problem,
+			     kind.fabric ? PROVES_NOTHING : "");
 	else if (fencing->reboot && kind.answer == AGENT_TELLS && !agent_kind_only_reboots(&kind))
-		say(fd, FINDING_ERROR,
-		    "`reboot` may report success before the power is off. %s supports `off` and "
-		    "`status`, so zcsmgr uses those instead. Remove action = \"reboot\", and "
-		    "remove 'method' from the options",
-		    fencing->agent);
-	if (wrong)
+		send_finding(
+			fd, FINDING_ERROR,
+			"`reboot` may report success before the power is off. %s supports `off` "
+			"and "
+			"`status`, so zcsmgr uses those instead. Remove action = \"reboot\", and "
+			"remove 'method' from the options",
+			fencing->agent);
+	if (problem)
 		answer.value = AGENT_FAILS;
 	else if (kind.status)
 		answer.value = HAS_STATUS;
 	else
-		say(fd, FINDING_OK,
-		    "%s has no `status` action, so it was not tested. To test it, run `zcsmgr "
-		    "fence %s` (this reboots the node)",
-		    fencing->agent, fencing->node);
+		send_finding(
+			fd, FINDING_OK,
+			"%s has no `status` action, so it was not tested. To test it, run `zcsmgr "
+			"fence %s` (this reboots the node)",
+			fencing->agent, fencing->node);
 	process_send(fd, &answer);
 }
 
@@ -177,7 +186,7 @@ static void name_object(const struct config *config, const struct fencing_config
 
 enum check_agent check_agent(struct check *check, const struct fencing_config *fencing)
 {
-	struct question question = {
+	struct query query = {
 		.node = check->node,
 		.fencing = fencing,
 		.token_ms = check->corosync.token_ms,
@@ -202,8 +211,8 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 		return AGENT_UNUSED;
 	}
 	check_agent_options(check, object, fencing);
-	found = check_child_run(check, object, ask_kind, &question, limit_ms);
+	found = check_child_run(check, object, query_kind, &query, limit_ms);
 	if (found == HAS_STATUS)
-		found = check_child_run(check, object, ask_status, &question, limit_ms);
+		found = check_child_run(check, object, query_status, &query, limit_ms);
 	return found == AGENT_ANSWERS ? AGENT_ANSWERS : AGENT_FAILS;
 }

@@ -39,8 +39,8 @@ static void check_waits(struct check *check, const char *object,
 				 fencing->agent, seconds, fencing->timeout_ms / 1000);
 }
 
-static void check_told(struct check *check, const char *object,
-		       const struct fencing_config *fencing)
+static void check_passed_options(struct check *check, const char *object,
+				 const struct fencing_config *fencing)
 {
 	for (unsigned i = 0; i < fencing->option_count; i++) {
 		const char *name = fencing->options[i].name, *value = fencing->options[i].value;
@@ -65,5 +65,5 @@ void check_agent_options(struct check *check, const char *object,
 {
 	check_copied(check, object, fencing);
 	check_waits(check, object, fencing);
-	check_told(check, object, fencing);
+	check_passed_options(check, object, fencing);
 }

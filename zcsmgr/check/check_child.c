@@ -9,71 +9,71 @@
 
 enum {
 	DIE_MS = 2000, /* after SIGKILL; a process that is still alive then hangs in the kernel */
-	LOOK_MS = 50,
+	POLL_MS = 50,
 };
 
-struct asking {
+struct pending {
 	struct check *check;
 	const char *object;
 	int outcome;
 };
 
-static void take_records(struct process *process, struct asking *asking)
+static void receive_records(struct process *process, struct pending *pending)
 {
 	struct process_record record;
 
 	while (process_receive(process, &record) > 0) {
 		if (record.kind == PROCESS_OUTCOME)
-			asking->outcome = record.value;
+			pending->outcome = record.value;
 		else if (record.kind == PROCESS_FINDING && record.value >= FINDING_OK &&
 			 record.value <= FINDING_ERROR)
-			check_report_add(asking->check, (enum finding)record.value, asking->object,
-					 "%s", record.text);
+			check_report_add(pending->check, (enum finding)record.value,
+					 pending->object, "%s", record.text);
 	}
 }
 
 /* Returns true if the child and all its descendants exited in time. */
-static bool wait_for(struct process *process, struct asking *asking, uint64_t timeout_ms)
+static bool wait_for(struct process *process, struct pending *pending, uint64_t timeout_ms)
 {
 	uint64_t now_ms = monotonic_ms(), until_ms = now_ms + timeout_ms;
-	uint64_t tell_ms = now_ms + CHECK_PATIENCE_MS;
+	uint64_t progress_ms = now_ms + CHECK_PATIENCE_MS;
 
 	for (; now_ms < until_ms; now_ms = monotonic_ms()) {
 		struct pollfd records = {.fd = process->fd, .events = POLLIN};
 
 		/* The socket is closed when the child ends, a moment before the child can be
 		   reaped. Until then poll() returns at once, so wait a little. */
-		if (poll(&records, 1, LOOK_MS) > 0 && (records.revents & POLLHUP))
+		if (poll(&records, 1, POLL_MS) > 0 && (records.revents & POLLHUP))
 			poll(NULL, 0, 1);
-		take_records(process, asking);
+		receive_records(process, pending);
 		if (process_gone(process))
 			return true;
-		if (now_ms >= tell_ms) {
-			check_report_waiting(asking->check, asking->object, until_ms - now_ms);
-			tell_ms = until_ms;
+		if (now_ms >= progress_ms) {
+			check_report_waiting(pending->check, pending->object, until_ms - now_ms);
+			progress_ms = until_ms;
 		}
 	}
 	return false;
 }
 
-static void tell_how_it_ended(struct process *process, struct asking *asking, bool gone,
-			      uint64_t timeout_ms)
+static void report_failure(struct process *process, struct pending *pending, bool gone,
+			   uint64_t timeout_ms)
 {
 	char text[256];
 
 	if (!gone) {
 		process_whereabouts(process, text, sizeof(text));
-		check_report_add(asking->check, FINDING_ERROR, asking->object,
+		check_report_add(pending->check, FINDING_ERROR, pending->object,
 				 "the check timed out after %llu s and is hung in the kernel; "
 				 "SIGKILL did not end %s",
 				 (unsigned long long)timeout_ms / 1000, text);
 	} else if (process->killed) {
-		check_report_add(asking->check, FINDING_ERROR, asking->object,
+		check_report_add(pending->check, FINDING_ERROR, pending->object,
 				 "the check timed out after %llu s and was killed",
 				 (unsigned long long)timeout_ms / 1000);
-	} else if (asking->outcome < 0) {
+	} else if (pending->outcome < 0) {
 		process_describe(process, text, sizeof(text));
-		check_report_add(asking->check, FINDING_ERROR, asking->object,
+		check_report_add(pending->check, FINDING_ERROR, pending->object,
 				 "the check failed: %s", text);
 	}
 }
@@ -82,7 +82,7 @@ int check_child_run(struct check *check, const char *object, void (*run)(int fd,
 		    void *data, uint64_t timeout_ms)
 {
 	const struct process_task task = {"zcsmgr-check", "", run, data};
-	struct asking asking = {.check = check, .object = object, .outcome = -1};
+	struct pending pending = {.check = check, .object = object, .outcome = -1};
 	struct process process;
 	bool gone;
 
@@ -92,13 +92,13 @@ int check_child_run(struct check *check, const char *object, void (*run)(int fd,
 		return -1;
 	}
 	process_go(&process);
-	gone = wait_for(&process, &asking, timeout_ms);
+	gone = wait_for(&process, &pending, timeout_ms);
 	if (!gone) {
 		process_kill(&process);
-		gone = wait_for(&process, &asking, DIE_MS);
+		gone = wait_for(&process, &pending, DIE_MS);
 	}
-	take_records(&process, &asking);
-	tell_how_it_ended(&process, &asking, gone, timeout_ms);
+	receive_records(&process, &pending);
+	report_failure(&process, &pending, gone, timeout_ms);
 	process_close(&process);
-	return asking.outcome;
+	return pending.outcome;
 }

@@ -38,7 +38,7 @@ static void compare_nodes(struct check *check, const struct cluster_info *info)
 }
 
 /* If a vote is missing, the next loss of a node may cost the quorum. */
-static void judge_votes(struct check *check, const struct cluster_info *info)
+static void report_votes(struct check *check, const struct cluster_info *info)
 {
 	static const struct {
 		enum finding finding;
@@ -64,7 +64,7 @@ static void judge_votes(struct check *check, const struct cluster_info *info)
 				 of_device[info->device].text);
 }
 
-static void judge(struct check *check, const struct cluster_info *info)
+static void report_cluster(struct check *check, const struct cluster_info *info)
 {
 	char text[512];
 	bool good;
@@ -74,7 +74,7 @@ static void judge(struct check *check, const struct cluster_info *info)
 	compare_nodes(check, info);
 	good = check_quorum(check->config, info, text, sizeof(text));
 	check_report_add(check, good ? FINDING_OK : FINDING_WARNING, "corosync", "%s", text);
-	judge_votes(check, info);
+	report_votes(check, info);
 	/* With two_node each half of the cluster has quorum, and no lease is used. */
 	if (!check->config->watchdog_set || info->two_node)
 		return;
@@ -85,7 +85,7 @@ static void judge(struct check *check, const struct cluster_info *info)
 /* ---- the query ------------------------------------------------------------------------------- */
 
 /* Sets this node's name even if Corosync has no vote information yet. */
-static void ask(int fd, void *data)
+static void query_corosync(int fd, void *data)
 {
 	struct process_record outcome = {.kind = PROCESS_OUTCOME};
 	struct cluster_info info = {0};
@@ -105,16 +105,16 @@ static void ask(int fd, void *data)
 	process_send(fd, &outcome);
 }
 
-void check_corosync_ask(struct check *check)
+void check_corosync_query(struct check *check)
 {
-	if (check_child_run(check, "corosync", ask, check, COROSYNC_MS) != 0)
+	if (check_child_run(check, "corosync", query_corosync, check, COROSYNC_MS) != 0)
 		check->corosync.node_count = 0;
 }
 
 void check_corosync(struct check *check)
 {
 	if (check->corosync.node_count > 0)
-		judge(check, &check->corosync);
+		report_cluster(check, &check->corosync);
 	else if (check->without_nodes)
 		check_report_add(
 			check, FINDING_ERROR, "corosync",

@@ -59,7 +59,7 @@ static bool check_agents(struct check *check, bool *any)
 /* ---- the delay ------------------------------------------------------------------------------ */
 
 /* Reports the delay in effect. A configured delay below the minimum is raised. */
-static void tell_delay(struct check *check)
+static void report_delay(struct check *check)
 {
 	const struct config *config = check->config;
 	uint64_t delay_ms = failover_delay_ms(config, check->corosync.token_ms);
@@ -75,6 +75,6 @@ void check_fencing(struct check *check)
 	bool any, all = check_agents(check, &any);
 
 	if (any)
-		tell_delay(check);
+		report_delay(check);
 	check_mode(check, all);
 }

@@ -13,10 +13,10 @@
 
 #define OBJECT "gateway"
 
-enum { LOOK_MS = 15 * 1000 };
+enum { PROBE_MS = 15 * 1000 };
 
 /* The probes run in a child, which sends its findings to fd. */
-struct look {
+struct probe {
 	const struct check *check;
 	bool fences; /* the gateway decides when a node fences */
 	int fd;
@@ -24,8 +24,8 @@ struct look {
 	struct address_answer gateway;
 };
 
-__attribute__((format(printf, 3, 4))) static void say(const struct look *look, enum finding finding,
-						      const char *format, ...)
+__attribute__((format(printf, 3, 4))) static void
+send_finding(const struct probe *probe, enum finding finding, const char *format, ...)
 {
 	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
 	va_list arguments;
@@ -33,37 +33,41 @@ __attribute__((format(printf, 3, 4))) static void say(const struct look *look, e
 	va_start(arguments, format);
 	vsnprintf(record.text, sizeof(record.text), format, arguments);
 	va_end(arguments);
-	process_send(look->fd, &record);
+	process_send(probe->fd, &record);
 }
 
-static bool is_attached(const struct look *look)
+static bool is_attached(const struct probe *probe)
 {
-	const char *ip = look->check->config->gateway, *interface = look->network->name;
+	const char *ip = probe->check->config->gateway, *interface = probe->network->name;
 
-	switch (look->network->attachment) {
+	switch (probe->network->attachment) {
 	case ATTACHMENT_NONE:
-		say(look, FINDING_ERROR,
-		    "%s is not on a directly attached network, so the setting has no effect on "
-		    "this node. Set `gateway` to the router on the clients' network (see `ip "
-		    "route`)",
-		    ip);
+		send_finding(
+			probe, FINDING_ERROR,
+			"%s is not on a directly attached network, so the setting has no effect on "
+			"this node. Set `gateway` to the router on the clients' network (see `ip "
+			"route`)",
+			ip);
 		break;
 	case ATTACHMENT_OWN_ADDRESS:
-		say(look, FINDING_ERROR,
-		    "%s is an address of this node. Set `gateway` to the router on the clients' "
-		    "network",
-		    ip);
+		send_finding(probe, FINDING_ERROR,
+			     "%s is an address of this node. Set `gateway` to the router on the "
+			     "clients' "
+			     "network",
+			     ip);
 		break;
 	case ATTACHMENT_NOT_ETHERNET:
-		say(look, FINDING_ERROR,
-		    "%s is on %s, which has no ARP or neighbour discovery; remove `gateway`", ip,
-		    interface);
+		send_finding(
+			probe, FINDING_ERROR,
+			"%s is on %s, which has no ARP or neighbour discovery; remove `gateway`",
+			ip, interface);
 		break;
 	case ATTACHMENT_NO_INTERFACE:
-		say(look, FINDING_ERROR,
-		    "%s is on %s, which does not exist here; set the VIP's 'interface' for this "
-		    "node",
-		    ip, interface);
+		send_finding(probe, FINDING_ERROR,
+			     "%s is on %s, which does not exist here; set the VIP's 'interface' "
+			     "for this "
+			     "node",
+			     ip, interface);
 		break;
 	case ATTACHMENT_OK:
 		return true;
@@ -71,29 +75,32 @@ static bool is_attached(const struct look *look)
 	return false;
 }
 
-static bool gateway_answers(struct look *look)
+static bool gateway_answers(struct probe *probe)
 {
-	const struct address_network *network = look->network;
-	const char *ip = look->check->config->gateway;
-	int rc = address_probe_wait(network, &network->gateway, &look->gateway);
+	const struct address_network *network = probe->network;
+	const char *ip = probe->check->config->gateway;
+	int rc = address_probe_wait(network, &network->gateway, &probe->gateway);
 	bool sourceless = network->gateway.family == AF_INET && network->ipv4.family == 0;
 
 	if (rc == 1)
-		say(look, FINDING_OK, "%s answers on %s", ip, network->name);
+		send_finding(probe, FINDING_OK, "%s answers on %s", ip, network->name);
 	else if (rc < 0 && errno == EPERM)
-		say(look, FINDING_WARNING, "%s was not probed; run the check as root", ip);
+		send_finding(probe, FINDING_WARNING, "%s was not probed; run the check as root",
+			     ip);
 	else if (rc < 0)
-		say(look, FINDING_ERROR,
-		    "%s cannot be probed on %s (%s); bring that interface up%s", ip, network->name,
-		    strerror(errno),
-		    network->gateway.family == AF_INET6 ? ", with a link-local address" : "");
+		send_finding(probe, FINDING_ERROR,
+			     "%s cannot be probed on %s (%s); bring that interface up%s", ip,
+			     network->name, strerror(errno),
+			     network->gateway.family == AF_INET6 ? ", with a link-local address"
+								 : "");
 	else
-		say(look, FINDING_ERROR,
-		    "%s does not answer on %s%s; correct `gateway`, or check the cable and the "
-		    "VLAN%s",
-		    ip, network->name,
-		    look->fences ? ", so this node would not fence a dead peer" : "",
-		    sourceless ? ", or give this node an address on that network" : "");
+		send_finding(
+			probe, FINDING_ERROR,
+			"%s does not answer on %s%s; correct `gateway`, or check the cable and the "
+			"VLAN%s",
+			ip, network->name,
+			probe->fences ? ", so this node would not fence a dead peer" : "",
+			sourceless ? ", or give this node an address on that network" : "");
 	return rc == 1;
 }
 
@@ -109,58 +116,64 @@ static const char *interface_of(const char *address, char name[CONFIG_NAME_SIZE]
 	return name;
 }
 
-static void judge_links(const struct look *look)
+static void check_link_networks(const struct probe *probe)
 {
-	const struct check_links *links = &look->check->own_links;
+	const struct check_links *links = &probe->check->own_links;
 	char first[CONFIG_NAME_SIZE], other[CONFIG_NAME_SIZE];
 
 	for (unsigned i = 1; i < links->count; i++)
 		if (strcmp(interface_of(links->addresses[0], first),
 			   interface_of(links->addresses[i], other)) != 0)
 			return;
-	say(look, FINDING_WARNING,
-	    "Corosync does not have two links on different networks: if the link fails and both "
-	    "nodes still reach the gateway, they fence each other at once and both are powered "
-	    "off. Add a ring1_addr on a direct cable, or remove `gateway`");
+	send_finding(
+		probe, FINDING_WARNING,
+		"Corosync does not have two links on different networks: if the link fails and "
+		"both "
+		"nodes still reach the gateway, they fence each other at once and both are powered "
+		"off. Add a ring1_addr on a direct cable, or remove `gateway`");
 }
 
-static void judge_own_address(const struct look *look)
+static void check_own_address(const struct probe *probe)
 {
-	const struct address_network *network = look->network;
+	const struct address_network *network = probe->network;
 	const struct address_ip *own = network->ipv4.family ? &network->ipv4 : &network->link_local;
 	char ip[ADDRESS_TEXT_SIZE];
 
 	if (own->family != 0)
-		say(look, FINDING_OK, "the peer probes this node at %s", address_ip_text(own, ip));
+		send_finding(probe, FINDING_OK, "the peer probes this node at %s",
+			     address_ip_text(own, ip));
 	else
-		say(look, FINDING_WARNING,
-		    "this node has no address of its own on %s, so the nodes cannot probe each "
-		    "other and a standby waits for the fencing delay; add one, or enable IPv6 "
-		    "there",
-		    network->name);
+		send_finding(
+			probe, FINDING_WARNING,
+			"this node has no address of its own on %s, so the nodes cannot probe each "
+			"other and a standby waits for the fencing delay; add one, or enable IPv6 "
+			"there",
+			network->name);
 }
 
 /* Other addresses of the peer are known only to the daemon, which logs whether they answer. */
-static void judge_peer(const struct look *look)
+static void check_peer(const struct probe *probe)
 {
-	const struct check_links *links = &look->check->peer_links;
+	const struct check_links *links = &probe->check->peer_links;
 
 	for (unsigned i = 0; i < links->count; i++) {
 		const struct address_ip ip = address_ip_parse(links->addresses[i]);
 		char name[CONFIG_NAME_SIZE];
 		struct address_answer answer;
 
-		if (strcmp(interface_of(links->addresses[i], name), look->network->name) != 0)
+		if (strcmp(interface_of(links->addresses[i], name), probe->network->name) != 0)
 			continue;
-		if (address_probe_wait(look->network, &ip, &answer) == 1 &&
-		    memcmp(answer.mac, look->gateway.mac, sizeof(answer.mac)) != 0)
-			say(look, FINDING_OK, "the peer answers at %s", links->addresses[i]);
+		if (address_probe_wait(probe->network, &ip, &answer) == 1 &&
+		    memcmp(answer.mac, probe->gateway.mac, sizeof(answer.mac)) != 0)
+			send_finding(probe, FINDING_OK, "the peer answers at %s",
+				     links->addresses[i]);
 		else
-			say(look, FINDING_WARNING,
-			    "the peer itself does not answer at %s, so a standby waits for the "
-			    "fencing delay. Check the peer's link, and the switch for port "
-			    "isolation or proxy ARP",
-			    links->addresses[i]);
+			send_finding(
+				probe, FINDING_WARNING,
+				"the peer itself does not answer at %s, so a standby waits for the "
+				"fencing delay. Check the peer's link, and the switch for port "
+				"isolation or proxy ARP",
+				links->addresses[i]);
 		return;
 	}
 }
@@ -168,18 +181,19 @@ static void judge_peer(const struct look *look)
 static void run(int fd, void *data)
 {
 	struct process_record outcome = {.kind = PROCESS_OUTCOME};
-	struct look *look = data;
+	struct probe *probe = data;
 
-	look->fd = fd;
-	look->network = address_network_new(look->check->config);
-	if (!look->network || address_network_find(look->network) != 0) {
-		say(look, FINDING_ERROR, "cannot list the interfaces: %s", strerror(errno));
-	} else if (is_attached(look) && gateway_answers(look) && look->fences) {
-		judge_own_address(look);
-		judge_peer(look);
-		judge_links(look);
+	probe->fd = fd;
+	probe->network = address_network_new(probe->check->config);
+	if (!probe->network || address_network_find(probe->network) != 0) {
+		send_finding(probe, FINDING_ERROR, "cannot list the interfaces: %s",
+			     strerror(errno));
+	} else if (is_attached(probe) && gateway_answers(probe) && probe->fences) {
+		check_own_address(probe);
+		check_peer(probe);
+		check_link_networks(probe);
 	}
-	free(look->network);
+	free(probe->network);
 	process_send(fd, &outcome);
 }
 
@@ -198,14 +212,14 @@ void check_gateway(struct check *check)
 {
 	static const char needs[] = "fencing uses it only with quorum.two_node and a fence agent "
 				    "for both nodes";
-	struct look look = {.check = check};
+	struct probe probe = {.check = check};
 
 	if (!check->config->gateway[0])
 		return;
-	look.fences =
+	probe.fences =
 		check->corosync.two_node && check_core_mode(check->config, true) == MODE_FENCING;
-	check_child_run(check, OBJECT, run, &look, LOOK_MS);
-	if (look.fences || check->corosync.node_count == 0)
+	check_child_run(check, OBJECT, run, &probe, PROBE_MS);
+	if (probe.fences || check->corosync.node_count == 0)
 		return;
 	if (has_vip(check->config))
 		check_report_add(

@@ -54,7 +54,7 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 		 why);
 }
 
-uint64_t check_lease_takeover_ms(const struct config *config, const struct cluster_info *info)
+uint64_t check_lease_failover_ms(const struct config *config, const struct cluster_info *info)
 {
 	struct corosync_times times = times_of(info);
 

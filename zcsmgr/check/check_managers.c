@@ -15,24 +15,24 @@
 #include "host.h"
 #include "proc.h"
 
-#define END "Stop and disable that cluster manager"
+#define STOP_ADVICE "Stop and disable that cluster manager"
 
 static const struct manager {
 	const char *name, *unit, *process;
-	const char *files; /* pattern for its configuration */
-	const char *disk;  /* prefix of a DRBD resource's name there; NULL: no DRBD support */
-	const char *end;   /* advice if it is running */
+	const char *files;  /* pattern for its configuration */
+	const char *disk;   /* prefix of a DRBD resource's name there; NULL: no DRBD support */
+	const char *advice; /* advice if it is running */
 } managers[] = {
 	{"Pacemaker", "pacemaker.service", "pacemakerd", "/var/lib/pacemaker/cib/cib.xml",
 	 "\"drbd_resource\" value=\"",
 	 "Stop Pacemaker as described in " ZCSMGR_DOC_DIR
 	 "/from-pacemaker.md, which leaves its resources running"},
 	{"keepalived", "keepalived.service", "keepalived", "/etc/keepalived/{*.conf,*/*.conf}",
-	 NULL, END},
+	 NULL, STOP_ADVICE},
 	{"Heartbeat", "heartbeat.service", "heartbeat",
-	 "{/etc/ha.d/haresources,/var/lib/heartbeat/crm/cib.xml}", "drbddisk::", END},
+	 "{/etc/ha.d/haresources,/var/lib/heartbeat/crm/cib.xml}", "drbddisk::", STOP_ADVICE},
 	{"drbd-reactor", "drbd-reactor.service", "drbd-reactor",
-	 "/etc/drbd-reactor{.toml,.d/*.toml}", "promoter.resources.", END},
+	 "/etc/drbd-reactor{.toml,.d/*.toml}", "promoter.resources.", STOP_ADVICE},
 };
 
 /* Whether the text has the word, and not only as a part of a longer one. */
@@ -119,10 +119,10 @@ static void check_manager(struct check *check, const struct manager *manager, bo
 	const struct resource_config *found = NULL;
 	glob_t files;
 	bool known = glob(manager->files, GLOB_BRACE, NULL, &files) == 0;
-	char cure[PATH_MAX];
+	char fix[PATH_MAX];
 
-	snprintf(cure, sizeof(cure), runs_now ? "%s" : "Run `%s`",
-		 runs_now ? manager->end : disable);
+	snprintf(fix, sizeof(fix), runs_now ? "%s" : "Run `%s`",
+		 runs_now ? manager->advice : disable);
 	for (size_t i = 0; known && !found && i < files.gl_pathc; i++)
 		found = read_file(check, manager, files.gl_pathv[i]);
 	globfree(&files);
@@ -132,12 +132,12 @@ static void check_manager(struct check *check, const struct manager *manager, bo
 				 "resource could be started on two nodes at once. %s",
 				 manager->name,
 				 runs_now ? "is running on this node" : "starts at boot",
-				 found->name, cure);
+				 found->name, fix);
 	else if (!known && *disable)
 		check_report_add(check, FINDING_WARNING, CHECK_MANAGER,
 				 "%s starts at boot, and its configuration was not found. %s, "
 				 "unless it shares no resource with zcsmgr",
-				 manager->name, cure);
+				 manager->name, fix);
 }
 
 void check_managers(struct check *check)

@@ -38,7 +38,8 @@ static bool is_indispensable(const struct check *check, const char *name)
 	return false;
 }
 
-static void look(const struct check *check, struct names *unfenced, struct names *indispensable)
+static void classify_nodes(const struct check *check, struct names *unfenced,
+			   struct names *indispensable)
 {
 	const struct config *config = check->config;
 
@@ -53,7 +54,7 @@ static void look(const struct check *check, struct names *unfenced, struct names
 		}
 }
 
-static void tell_third_vote(struct check *check, const char *unfenced, const char *but)
+static void report_third_vote(struct check *check, const char *unfenced, const char *caveat)
 {
 	const struct config *config = check->config;
 	bool works = check->watchdog_works;
@@ -70,14 +71,14 @@ static void tell_third_vote(struct check *check, const char *unfenced, const cha
 			 ", or up to %u s later if the quorum device votes late",
 			 (check->corosync.qdevice_sync_ms + 999) / 1000);
 	check_report_add(
-		check, works && !but[0] ? FINDING_OK : FINDING_WARNING, "mode",
+		check, works && !caveat[0] ? FINDING_OK : FINDING_WARNING, "mode",
 		"third vote: a node without quorum self-fences when its lease expires; its "
 		"services fail over %llu s after contact is lost%s%s%s",
-		(unsigned long long)(check_lease_takeover_ms(config, &check->corosync) + 999) /
+		(unsigned long long)(check_lease_failover_ms(config, &check->corosync) + 999) /
 			1000,
 		late,
 		works ? "" : "; but not from this node until its watchdog is fixed (see above)",
-		but);
+		caveat);
 	if (config->fencing_count > 0)
 		check_report_add(
 			check, FINDING_WARNING, "mode",
@@ -85,7 +86,7 @@ static void tell_third_vote(struct check *check, const char *unfenced, const cha
 			unfenced);
 }
 
-static void tell_manual(struct check *check, const char *unfenced, const char *but)
+static void report_manual(struct check *check, const char *unfenced, const char *caveat)
 {
 	bool majority = check->corosync.node_count > 0 && !check->corosync.two_node;
 
@@ -94,36 +95,36 @@ static void tell_manual(struct check *check, const char *unfenced, const char *b
 			 "manual: when contact with a node is lost, failover waits for `zcsmgr "
 			 "confirm-down`%s. An active node that loses its standby continues alone. "
 			 "For automatic failover, add fencing for: %s%s",
-			 but, unfenced, majority ? "; or a watchdog" : "");
+			 caveat, unfenced, majority ? "; or a watchdog" : "");
 }
 
 void check_mode(struct check *check, bool all_answer)
 {
 	struct names unfenced = {0}, indispensable = {0};
-	char agents[1024], nodes[1024], but[1200] = "";
+	char agents[1024], nodes[1024], caveat[1200] = "";
 
-	look(check, &unfenced, &indispensable);
+	classify_nodes(check, &unfenced, &indispensable);
 	list(&unfenced, agents, sizeof(agents));
 	list(&indispensable, nodes, sizeof(nodes));
 	if (indispensable.count > 0)
-		snprintf(but, sizeof(but),
+		snprintf(caveat, sizeof(caveat),
 			 "; but no failover is possible from %s: the remaining nodes would lose "
 			 "quorum",
 			 nodes);
 	switch (check_core_mode(check->config, check->corosync.two_node)) {
 	case MODE_FENCING:
 		check_report_add(
-			check, all_answer && !but[0] ? FINDING_OK : FINDING_WARNING, "mode",
+			check, all_answer && !caveat[0] ? FINDING_OK : FINDING_WARNING, "mode",
 			"fencing: when contact with a node is lost, the node is powered off and "
 			"its services fail over%s%s",
 			all_answer ? "" : "; but not until its fence agent is fixed (see above)",
-			but);
+			caveat);
 		break;
 	case MODE_THIRD_VOTE:
-		tell_third_vote(check, agents, but);
+		report_third_vote(check, agents, caveat);
 		break;
 	case MODE_MANUAL:
-		tell_manual(check, agents, but);
+		report_manual(check, agents, caveat);
 		break;
 	}
 }

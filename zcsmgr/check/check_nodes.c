@@ -23,7 +23,7 @@ static json_t *receive(const struct check *check, struct control *control)
 	return control_receive(control, left_ms);
 }
 
-static void take(struct check *check, const json_t *answer)
+static void report_answer(struct check *check, const json_t *answer)
 {
 	const json_t *findings = json_object_get(answer, "findings");
 	const char *code = field_text(answer, "code");
@@ -68,6 +68,6 @@ void check_nodes(struct check *check, const char *socket)
 	}
 	if (control_send(control, request) == 0)
 		answer = receive(check, control);
-	take(check, answer);
+	report_answer(check, answer);
 	control_close(control);
 }

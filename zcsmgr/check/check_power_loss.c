@@ -64,7 +64,7 @@ static void report_lease(struct check *check)
 	check_report_add(check, check->watchdog_works ? FINDING_OK : FINDING_WARNING, OBJECT,
 			 "if a node and its fence device lose all power, its services fail over "
 			 "after %u s, when its lease and watchdog have expired%s",
-			 seconds(check_lease_takeover_ms(check->config, &check->corosync)),
+			 seconds(check_lease_failover_ms(check->config, &check->corosync)),
 			 check->watchdog_works
 				 ? ""
 				 : "; but not from this node until its watchdog is fixed");

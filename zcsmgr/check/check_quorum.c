@@ -62,16 +62,16 @@ static const struct cluster_node *keeps_quorum(const struct cluster_info *info)
 	return NULL;
 }
 
-static void judge_pair(const struct cluster_info *info, char *text, size_t size)
+static void describe_pair(const struct cluster_info *info, char *text, size_t size)
 {
-	static const char cure[] = "Set two_node: 1 and configure fencing, or add a quorum device";
+	static const char fix[] = "Set two_node: 1 and configure fencing, or add a quorum device";
 	const struct cluster_node *alone = keeps_quorum(info);
 
 	if (!alone) {
 		snprintf(text, size,
 			 "two nodes without quorum.two_node or a quorum device: if either fails, "
 			 "the survivor loses quorum and no failover is possible. %s",
-			 cure);
+			 fix);
 		return;
 	}
 	snprintf(text, size,
@@ -83,10 +83,10 @@ static void judge_pair(const struct cluster_info *info, char *text, size_t size)
 		 info->two_node_set
 			 ? "; two_node is set, but Corosync ignores it when auto_tie_breaker is on"
 			 : "",
-		 cure);
+		 fix);
 }
 
-static bool judge_two_node(const struct config *config, char *text, size_t size)
+static bool check_two_node(const struct config *config, char *text, size_t size)
 {
 	if (check_core_mode(config, true) == MODE_FENCING) {
 		snprintf(text, size,
@@ -106,8 +106,8 @@ static bool judge_two_node(const struct config *config, char *text, size_t size)
 	return false;
 }
 
-static void tell_what_is_survived(const struct cluster_info *info, const struct votes *votes,
-				  char *text, size_t size)
+static void describe_tolerance(const struct cluster_info *info, const struct votes *votes,
+			       char *text, size_t size)
 {
 	char device[64] = "";
 
@@ -130,9 +130,9 @@ bool check_quorum(const struct config *config, const struct cluster_info *info, 
 	struct votes votes = count(info);
 
 	if (info->two_node)
-		return judge_two_node(config, text, size);
+		return check_two_node(config, text, size);
 	if (info->node_count == 2 && !info->qdevice) {
-		judge_pair(info, text, size);
+		describe_pair(info, text, size);
 		return false;
 	}
 	if (info->qdevice && !survives(info, &votes, info->node_count)) {
@@ -152,6 +152,6 @@ bool check_quorum(const struct config *config, const struct cluster_info *info, 
 			 info->nodes[i].name, votes.total - info->nodes[i].votes, votes.quorum);
 		return false;
 	}
-	tell_what_is_survived(info, &votes, text, size);
+	describe_tolerance(info, &votes, text, size);
 	return !info->wait_for_all;
 }

@@ -10,7 +10,7 @@
 void check_services(struct check *check);
 
 /* Sets check->corosync, which later checks need, and check->node if it is empty. */
-void check_corosync_ask(struct check *check);
+void check_corosync_query(struct check *check);
 void check_corosync(struct check *check);
 
 /* Whether another cluster manager would start the same resources. */
@@ -70,6 +70,6 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 		 size_t size);
 /* In third-vote mode, the time from the loss of a node to failover. A quorum device that votes late
    adds up to qdevice_sync_ms. */
-uint64_t check_lease_takeover_ms(const struct config *config, const struct cluster_info *info);
+uint64_t check_lease_failover_ms(const struct config *config, const struct cluster_info *info);
 
 #endif

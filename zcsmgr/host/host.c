@@ -6,10 +6,10 @@
 
 static void add_service(struct host *host, const char *name, const char *unit)
 {
-	char cure[256];
+	char disable[256];
 
 	host_add(host, "boot", name,
-		 boot_unit_find(unit, cure, sizeof(cure)) ? "enabled" : "disabled");
+		 boot_unit_find(unit, disable, sizeof(disable)) ? "enabled" : "disabled");
 }
 
 /* Whether corosync and zcsmgr start at boot. */

@@ -43,6 +43,6 @@ json_t *host_finding(const char *node, const char *finding, const char *object, 
 
 /* Resolves a name or an IPv4 or IPv6 address into address; "" if that fails. Returns whether the
    result is a loopback address. */
-bool host_leads_back(const char *name, char *address, size_t size);
+bool host_resolves_to_loopback(const char *name, char *address, size_t size);
 
 #endif

@@ -21,7 +21,7 @@ static const struct rule {
 	const char *finding;
 	enum breaks breaks; /* whether the difference breaks a failover */
 	bool secret;	    /* the values are digests, which are not shown */
-	const char *cure;
+	const char *fix;
 } rules[] = {
 	{"user.", "ids of user ", "error", ALWAYS, false,
 	 "Files on the shared disk are owned by UID and GID. Make them the same on every node: run "
@@ -155,7 +155,7 @@ static const struct rule *find_rule(const char *key)
 	return NULL;
 }
 
-static void judge(json_t *findings, const json_t *hosts, const char *key, bool same_key)
+static void compare_fact(json_t *findings, const json_t *hosts, const char *key, bool same_key)
 {
 	json_auto_t *values = find_values(hosts, key);
 	const struct rule *rule = find_rule(key);
@@ -170,14 +170,14 @@ static void judge(json_t *findings, const json_t *hosts, const char *key, bool s
 	snprintf(object, sizeof(object), "%s%s", rule->object,
 		 is_family ? key + strlen(rule->key) : "");
 	describe(values, rule->secret, text);
-	finding = host_finding(NULL, rule->finding, object, "%s. %s", text, rule->cure);
+	finding = host_finding(NULL, rule->finding, object, "%s. %s", text, rule->fix);
 	if (rule->breaks == ALWAYS || (rule->breaks == IF_MISSING && json_object_get(values, "")))
 		json_object_set_new(finding, "breaks", json_true());
 	json_array_append_new(findings, finding);
 }
 
 /* Makes one finding of all packages, because most of them differ after an upgrade of one node. */
-static void judge_packages(json_t *findings, const json_t *hosts, const json_t *keys)
+static void compare_packages(json_t *findings, const json_t *hosts, const json_t *keys)
 {
 	char list[TEXT_SIZE] = "", text[TEXT_SIZE];
 	unsigned count = 0;
@@ -203,7 +203,7 @@ static void judge_packages(json_t *findings, const json_t *hosts, const json_t *
 
 /* Finds volume groups that are active on several nodes. A node reports only its active groups.
  */
-static void judge_groups(json_t *findings, const json_t *hosts, const json_t *keys)
+static void compare_volume_groups(json_t *findings, const json_t *hosts, const json_t *keys)
 {
 	static const char kind[] = HOST_ACTIVE_GROUP ".";
 	const char *key;
@@ -225,7 +225,7 @@ static void judge_groups(json_t *findings, const json_t *hosts, const json_t *ke
 	}
 }
 
-static void judge_clocks(json_t *findings, const json_t *hosts)
+static void compare_clocks(json_t *findings, const json_t *hosts)
 {
 	const char *node, *first = NULL, *last = NULL;
 	double least = 0, most = 0;
@@ -279,10 +279,10 @@ json_t *host_compare(const json_t *hosts)
 	const char *key;
 
 	json_object_foreach(keys, key, unused) {
-		judge(findings, hosts, key, json_object_size(authkeys) < 2);
+		compare_fact(findings, hosts, key, json_object_size(authkeys) < 2);
 	}
-	judge_packages(findings, hosts, keys);
-	judge_groups(findings, hosts, keys);
-	judge_clocks(findings, hosts);
+	compare_packages(findings, hosts, keys);
+	compare_volume_groups(findings, hosts, keys);
+	compare_clocks(findings, hosts);
 	return findings;
 }

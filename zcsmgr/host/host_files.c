@@ -17,7 +17,7 @@ enum {
 };
 
 /* sudo ignores these names, too: they are copies made by editors and packages. */
-static bool is_copy(const char *path)
+static bool is_backup(const char *path)
 {
 	const char *name = strrchr(path, '/') + 1;
 	size_t length = strlen(name);
@@ -62,7 +62,7 @@ static void read_files(const struct host *host, const char *pattern, const char 
 		 place ? place + 2 : "");
 	if (glob(path, 0, NULL, &found) == 0)
 		for (size_t i = 0; i < found.gl_pathc; i++)
-			if (!is_copy(found.gl_pathv[i]))
+			if (!is_backup(found.gl_pathv[i]))
 				read_file(host, found.gl_pathv[i], word, lines);
 	globfree(&found);
 }
@@ -80,7 +80,7 @@ static void add_files(struct host *host, const char *name, const char *const *pa
 	host_add(host, "file", name, text);
 }
 
-static void add_suite(struct host *host, const char *user)
+static void add_zimbra(struct host *host, const char *user)
 {
 	static const char *const sudoers[] = {"/etc/sudoers", "/etc/sudoers.d/*", NULL};
 	static const char *const limits[] = {"/etc/security/limits.conf",
@@ -103,7 +103,7 @@ static void add_suite(struct host *host, const char *user)
 void host_files(struct host *host)
 {
 	static const char *const corosync[] = {"/etc/corosync/corosync.conf", NULL};
-	const struct resource_config *suite = host_find(host, RESOURCE_ZIMBRA);
+	const struct resource_config *zimbra = host_find(host, RESOURCE_ZIMBRA);
 	char digest[HOST_DIGEST_SIZE];
 
 	add_files(host, "corosync.conf", corosync, NULL, "");
@@ -119,6 +119,6 @@ void host_files(struct host *host)
 	snprintf(digest, sizeof(digest), "%016llx",
 		 (unsigned long long)host_digest(&host->key, "", 0));
 	host_add(host, "file", "authkey", host->key.secret ? digest : "");
-	if (suite)
-		add_suite(host, suite->zimbra.user);
+	if (zimbra)
+		add_zimbra(host, zimbra->zimbra.user);
 }

@@ -16,20 +16,20 @@ static bool is_loopback(const struct sockaddr *address)
 	       IN_LOOPBACKNET;
 }
 
-bool host_leads_back(const char *name, char *address, size_t size)
+bool host_resolves_to_loopback(const char *name, char *address, size_t size)
 {
 	const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
 	struct addrinfo *found;
-	bool back;
+	bool loopback;
 
 	address[0] = '\0';
 	if (getaddrinfo(name, NULL, &hints, &found) != 0)
 		return false;
-	back = is_loopback(found->ai_addr);
+	loopback = is_loopback(found->ai_addr);
 	getnameinfo(found->ai_addr, found->ai_addrlen, address, (socklen_t)size, NULL, 0,
 		    NI_NUMERICHOST);
 	freeaddrinfo(found);
-	return back;
+	return loopback;
 }
 
 static void add_node(struct host *host, const char *name)
@@ -37,7 +37,7 @@ static void add_node(struct host *host, const char *name)
 	char address[NI_MAXHOST];
 
 	/* Debian resolves a host's own name to an address of the loopback network. */
-	if (!host_leads_back(name, address, sizeof(address)))
+	if (!host_resolves_to_loopback(name, address, sizeof(address)))
 		host_add(host, "address", name, address);
 }
 

@@ -10,7 +10,7 @@
 #include "host_internal.h"
 #include "text.h"
 
-enum { GROUPS = 32, AT_HOME = 64 };
+enum { GROUPS = 32, SHARED_DISK_USERS = 64 };
 
 static int compare_names(const void *a, const void *b)
 {
@@ -61,13 +61,13 @@ static void add_group(struct host *host, const char *name)
 	host_add(host, "group", name, id);
 }
 
-static void add_suite(struct host *host)
+static void add_zimbra(struct host *host)
 {
-	const struct resource_config *suite = host_find(host, RESOURCE_ZIMBRA);
+	const struct resource_config *zimbra = host_find(host, RESOURCE_ZIMBRA);
 
-	if (!suite)
+	if (!zimbra)
 		return;
-	add_user(host, suite->zimbra.user, true);
+	add_user(host, zimbra->zimbra.user, true);
 	add_user(host, "postfix", false);
 	add_group(host, "postfix");
 	add_group(host, "postdrop");
@@ -88,7 +88,7 @@ static bool is_on_shared_disk(const struct host *host, const char *home)
 
 /* Such as postgres, and users with a mailbox. Looks only in /etc/passwd: a directory server may be
    the service itself. */
-static void add_at_home(struct host *host)
+static void add_shared_disk_users(struct host *host)
 {
 	FILE *file = fopen("/etc/passwd", "re");
 	const struct passwd *user;
@@ -96,19 +96,19 @@ static void add_at_home(struct host *host)
 	char ids[32];
 
 	while (file && (user = fgetpwent(file)) != NULL) {
-		if (!is_on_shared_disk(host, user->pw_dir) || ++found > AT_HOME)
+		if (!is_on_shared_disk(host, user->pw_dir) || ++found > SHARED_DISK_USERS)
 			continue;
 		snprintf(ids, sizeof(ids), "%u:%u", user->pw_uid, user->pw_gid);
 		host_add(host, "user", user->pw_name, ids);
 	}
 	if (file)
 		fclose(file);
-	if (found <= AT_HOME)
+	if (found <= SHARED_DISK_USERS)
 		host_add(host, "all", "users", "yes");
 }
 
 void host_users(struct host *host)
 {
-	add_suite(host);
-	add_at_home(host);
+	add_zimbra(host);
+	add_shared_disk_users(host);
 }
