@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "config_ocf.h"
-#include "config_unit.h"
 #include "text.h"
 #include "text_nearest.h"
 
@@ -219,6 +218,70 @@ static int read_names(struct reader *reader, const config_setting_t *setting,
 	return list ? 0 : -1;
 }
 
+/* ---- systemd units --------------------------------------------------------------------------- */
+
+static const struct {
+	const char *suffix;
+	const char *why; /* the kind is refused, and the fix; NULL: allowed */
+} unit_kinds[] = {
+	{".service", NULL},
+	{".target", NULL},
+	{".socket", "a socket unit only activates a service; name that service"},
+	{".timer", "stopping a timer does not stop the service that it started; name a service"},
+	{".path", "a path unit only activates a service; name that service"},
+	{".mount", "use { type = \"filesystem\"; ... } for a mount"},
+	{".automount", "use { type = \"filesystem\"; ... } for a mount"},
+	{".swap", "swap space cannot fail over; name a service or a target"},
+	{".device", "a device cannot be started; name a service or a target"},
+	{".slice", "a slice only groups processes; name a service or a target"},
+	{".scope", "systemd cannot start a scope; name a service or a target"},
+};
+
+static int check_unit_kind(struct reader *reader, const config_setting_t *setting, const char *unit,
+			   const char **suffix)
+{
+	const char *dot = strrchr(unit, '.');
+
+	*suffix = NULL;
+	for (size_t i = 0; dot && i < sizeof(unit_kinds) / sizeof(unit_kinds[0]); i++) {
+		if (strcmp(dot, unit_kinds[i].suffix) != 0)
+			continue;
+		*suffix = unit_kinds[i].suffix;
+		if (unit_kinds[i].why)
+			return reader_fail(reader, setting, "'unit' is '%s'; %s", unit,
+					   unit_kinds[i].why);
+	}
+	return 0;
+}
+
+/* Reads the name of a systemd unit that can be started and stopped: a service or a target. As in
+   systemctl, a name without a suffix means a service. */
+static int read_unit(struct reader *reader, const config_setting_t *setting, char *unit,
+		     size_t size)
+{
+	const char *suffix, *at;
+
+	if (reader_name_with(reader, setting, unit, size, "-.:@\\") != 0 ||
+	    check_unit_kind(reader, setting, unit, &suffix) != 0)
+		return -1;
+	if (!suffix) {
+		suffix = unit_kinds[0].suffix;
+		if (strlen(unit) + strlen(suffix) >= size)
+			return reader_fail(reader, setting,
+					   "'unit' is too long; at most %zu bytes are allowed, "
+					   "with \"%s\" at its end",
+					   size - 1, suffix);
+		strcat(unit, suffix);
+	}
+	at = strchr(unit, '@');
+	if (at && strcmp(at + 1, suffix) == 0)
+		return reader_fail(reader, setting,
+				   "'unit' is the template '%s'; name an instance of it, such as "
+				   "\"%.*s@main%s\"",
+				   unit, (int)(at - unit), unit, suffix);
+	return 0;
+}
+
 /* ---- any value ------------------------------------------------------------------------------ */
 
 static void set_default(const struct setting *row, void *value)
@@ -249,7 +312,7 @@ static int read_value(struct reader *reader, const config_setting_t *setting,
 	case SETTING_PATH:
 		return reader_path(reader, setting, value, row->size);
 	case SETTING_UNIT:
-		return config_unit_read(reader, setting, value, row->size);
+		return read_unit(reader, setting, value, row->size);
 	case SETTING_IP:
 		return read_ip(reader, setting, value);
 	case SETTING_HOST:

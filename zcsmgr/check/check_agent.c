@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Checks one fence agent: its kind, its actions, and its answer to `status`. */
+/* Checks one fence agent: its kind, its actions, its options, and its answer to `status`. */
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "agent.h"
@@ -37,6 +38,70 @@ static const char *find_kind_problem(const struct fencing_config *fencing,
 	return kind->status ? NULL
 			    : "does not support the action `status`, which is needed to confirm a "
 			      "power-off; add action = \"reboot\"";
+}
+
+/* ---- options --------------------------------------------------------------------------------- */
+
+/* An entry that was copied for another node must get options of its own. */
+static void check_copied(struct check *check, const char *object,
+			 const struct fencing_config *fencing)
+{
+	for (const struct fencing_config *other = check->config->fencing; other < fencing; other++)
+		if (strcmp(other->node, fencing->node) != 0 &&
+		    strcmp(other->agent, fencing->agent) == 0 &&
+		    memcmp(other->options, fencing->options, sizeof(other->options)) == 0)
+			check_report_add(
+				check, FINDING_ERROR, object,
+				"%s has the same options as for %s, so it would power off the same "
+				"machine. Correct the address, plug or port in the options",
+				fencing->agent, other->node);
+}
+
+/* The agent waits power_wait after it has switched the power, and up to power_timeout for the
+   device to react. */
+static void check_waits(struct check *check, const char *object,
+			const struct fencing_config *fencing)
+{
+	double seconds = 0;
+
+	for (unsigned i = 0; i < fencing->option_count; i++)
+		if (strcmp(fencing->options[i].name, "power_wait") == 0 ||
+		    strcmp(fencing->options[i].name, "power_timeout") == 0)
+			seconds += strtod(fencing->options[i].value, NULL);
+	if (seconds * 1000 >= fencing->timeout_ms)
+		check_report_add(check, FINDING_WARNING, object,
+				 "%s may wait %.0f s (power_wait + power_timeout), but zcsmgr "
+				 "kills it after %u s. Set a longer 'timeout'",
+				 fencing->agent, seconds, fencing->timeout_ms / 1000);
+}
+
+static void check_passed_options(struct check *check, const char *object,
+				 const struct fencing_config *fencing)
+{
+	for (unsigned i = 0; i < fencing->option_count; i++) {
+		const char *name = fencing->options[i].name, *value = fencing->options[i].value;
+		const char *why = agent_input_withheld(name);
+
+		if (why && why[0] && strcmp(value, "0") != 0)
+			check_report_add(
+				check, FINDING_ERROR, object,
+				"%s does not receive the option '%s': %s. Remove the option",
+				fencing->agent, name, why);
+		else if (!why && !agent_input_arrives(value))
+			check_report_add(check, FINDING_ERROR, object,
+					 "option '%s' has spaces or quotes around its value, which "
+					 "%s may strip. Remove them; if they are part of the "
+					 "value, choose another value",
+					 name, fencing->agent);
+	}
+}
+
+static void check_options(struct check *check, const char *object,
+			  const struct fencing_config *fencing)
+{
+	check_copied(check, object, fencing);
+	check_waits(check, object, fencing);
+	check_passed_options(check, object, fencing);
 }
 
 /* ---- in a child, since it may hang ---------------------------------------------------------- */
@@ -210,7 +275,7 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 				 fencing->agent, flaw);
 		return AGENT_UNUSED;
 	}
-	check_agent_options(check, object, fencing);
+	check_options(check, object, fencing);
 	found = check_child_run(check, object, query_kind, &query, limit_ms);
 	if (found == HAS_STATUS)
 		found = check_child_run(check, object, query_status, &query, limit_ms);

@@ -29,9 +29,6 @@ enum check_agent {
 	AGENT_ANSWERS,
 };
 enum check_agent check_agent(struct check *check, const struct fencing_config *fencing);
-/* Whether an agent can work with its options. Does not call it. */
-void check_agent_options(struct check *check, const char *object,
-			 const struct fencing_config *fencing);
 /* What happens when contact with a node is lost. */
 void check_mode(struct check *check, bool all_agents_answer);
 /* What happens when a node loses all power, and whether continue_alone_after has an effect. */
