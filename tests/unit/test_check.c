@@ -443,14 +443,14 @@ static void an_agent_that_leaves_nodes_running_is_an_error(void **state)
 		     " { node = \"braavos\"; agent = \"/usr/sbin/fence_kdump\"; } );");
 	check_as("astapor", false);
 	assert_int_equal(code, CHECK_ERRORS);
-	assert_says("ERROR    fencing astapor: fence_scsi cuts a node off from its storage");
+	assert_says("ERROR    fencing astapor: fence_scsi disconnects a node from its storage");
 	assert_says("ERROR    fencing braavos: /usr/sbin/fence_kdump only waits for");
 	assert_says("Use an agent for the node's BMC, PDUs or hypervisor");
 	assert_says("but not until its fence agent is fixed");
 	check_actions("<action name=\"on\" automatic=\"1\"/><action name=\"off\" />"
 		      "<action name=\"status\" />",
 		      "", false);
-	assert_says("agent cuts a node off from its storage");
+	assert_says("agent disconnects a node from its storage");
 }
 
 static void an_agent_must_know_its_action(void **state)
@@ -534,7 +534,7 @@ static void an_agent_that_hangs_is_an_error(void **state)
 	check_as("astapor", false);
 	assert_int_equal(code, CHECK_ERRORS);
 	assert_says("ERROR    fencing braavos: ");
-	assert_says("not done within 1 s");
+	assert_says("timed out after 1 s");
 }
 
 static void who_is_not_root_is_told_so(void **state)

@@ -80,7 +80,7 @@ static void an_agent_that_proves_nothing_is_named_with_what_it_does(void **state
 {
 	(void)state;
 	assert_int_equal(check_entry("fence_sbd", ""), AGENT_UNUSED);
-	assert_says("fence_sbd only leaves a message for the node on a shared disk");
+	assert_says("fence_sbd only writes a message for the node to a shared disk");
 	assert_says("That does not prove that the node is powered off");
 	assert_int_equal(check_entry("fence_dummy", ""), AGENT_UNUSED);
 }
@@ -90,12 +90,13 @@ static void options_that_would_mislead_are_errors(void **state)
 	static const struct {
 		const char *option, *why;
 	} list[] = {
-		{"delay = 15;", "may switch off the healthy one"},
-		{"pcmk_delay_base = \"5s\";", "only Pacemaker knows it. Remove the option"},
-		{"pcmk_host_list = \"braavos\";", "only Pacemaker knows it. Remove the option"},
-		{"missing_as_off = true;", "renamed or moved"},
-		{"network-fencing = true;", "only cut off from its network"},
-		{"option = \"on\";", "old name of 'action'"},
+		{"delay = 15;", "can get the healthy node powered off"},
+		{"pcmk_delay_base = \"5s\";", "it applies only to Pacemaker. Remove the option"},
+		{"pcmk_host_list = \"braavos\";",
+		 "it applies only to Pacemaker. Remove the option"},
+		{"missing_as_off = true;", "renamed or migrated"},
+		{"network-fencing = true;", "only disconnected from its network"},
+		{"option = \"on\";", "old name for 'action'"},
 		{"password = \"zebra \";", "'password' has spaces or quotes around its value"},
 		{"password = \"\\\"zebra\\\"\";",
 		 "if they are part of the value, choose another value"},
