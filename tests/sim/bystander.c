@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* L3: whatever happens to one node that does not serve them, users notice nothing. */
+/* L3: no fault of a single node that does not run the service may affect its users. */
 #include "generator.h"
 
 enum {
@@ -8,7 +8,7 @@ enum {
 	SETTLE_MS = 20000,
 };
 
-/* A trouble, and what ends it; SIM_VERBS: it ends by itself. */
+/* A fault, and what ends it; SIM_VERBS: it ends by itself. */
 static const enum sim_verb troubles[][2] = {
 	{SIM_CRASH, SIM_BOOT},
 	{SIM_OUTAGE, SIM_BOOT},
@@ -84,8 +84,8 @@ void bystander_suffers(struct generator *generator)
 		if (trouble[1] != SIM_VERBS && generator_below(generator, 4) != 0)
 			add(generator, trouble[1], node);
 		generator->now_ms += generator_pause_ms(generator);
-		/* While rings change again and again, nobody's lease is renewed, and the holder
-		   does not know since when the other node has missed it. */
+		/* While rings change again and again, nobody's lease is renewed, and the active
+		   node does not know since when the other node has missed it. */
 		generator->now_ms += SETTLE_MS;
 	}
 	generator->now_ms += CALM_MS;

@@ -11,7 +11,7 @@ const char *const mode_names[MODES] = {"two_node", "wait_for_all", "majority", "
 
 enum {
 	PATIENCE_MS = 2 * 60 * 1000, /* of users, if nobody helps */
-	BYSTANDERS = 8,		     /* one schedule of this number is of a bystander's troubles */
+	BYSTANDERS = 8,		     /* one schedule in this many has faults of a bystander */
 	DEFAULTS = 3,		     /* one of this number has corosync's default token: */
 	TOKEN_MS = 3000,
 };
@@ -128,7 +128,8 @@ static void add_boots(struct generator *generator)
 				 (int)i);
 }
 
-/* Orders both ways to end the split brain, since only one of the sides may be able to give way. */
+/* Requests both ways of ending the split brain, since only one side may be able to discard its
+   changes. */
 static uint64_t add_order(struct generator *generator, uint64_t at_ms, int service)
 {
 	struct scenario_statement *statement;
@@ -142,7 +143,7 @@ static uint64_t add_order(struct generator *generator, uint64_t at_ms, int servi
 	return at_ms + 45000;
 }
 
-/* All faults end, the operator takes back all orders, and then every service must become active. */
+/* All faults end, the operator undoes all commands, and then every service must become active. */
 static void add_end(struct generator *generator, enum mode mode, uint64_t patience_ms)
 {
 	struct scenario *scenario = generator->scenario;
@@ -151,10 +152,10 @@ static void add_end(struct generator *generator, enum mode mode, uint64_t patien
 
 	statement->kind = STATEMENT_MEND;
 	at_ms += 120000;
-	/* A fenced node stays off if its fencer died before it switched it on again. */
+	/* A fenced node stays off if its fencer died before it powered it on again. */
 	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
 		generator_add_to(generator, SIM_BOOT, at_ms, i);
-	at_ms += 30000; /* an order counts only where there is a majority */
+	at_ms += 30000; /* a command counts only where there is quorum */
 	for (unsigned i = 0; i < scenario->config->service_count; i++) {
 		for (int j = 0; j < 2 && mode != MODE_OF_SPLIT_BRAIN; j++) {
 			statement = generator_add(generator, SIM_DISCARD, at_ms);
@@ -211,7 +212,7 @@ static uint64_t add_last_fault(struct generator *generator, uint64_t at_ms)
 	}
 }
 
-/* All faults end, but one node may stay dead. The operator only takes back the orders that were
+/* All faults end, but one node may stay dead. The operator only undoes the commands that were
    given. */
 static void add_lonely_end(struct generator *generator, int dead)
 {

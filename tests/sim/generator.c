@@ -247,7 +247,7 @@ uint64_t generator_pause_ms(struct generator *generator)
 		limits[generator_below(generator, sizeof(limits) / sizeof(limits[0]))]);
 }
 
-/* Lets a fault happen at a bad moment: when a certain record is journaled, not at its own time. */
+/* Lets a fault happen at a bad moment: when a certain event is logged, not at its own time. */
 static void let_wait(struct generator *generator, struct scenario_statement *statement)
 {
 	static const enum reason_code moments[] = {

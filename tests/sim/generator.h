@@ -28,7 +28,7 @@ void generator_fill(struct generator *generator, struct sim_action *action);
 /* Adds a fault or a command after a pause, and mostly what ends it. */
 void generator_fault(struct generator *generator);
 
-/* A whole schedule: one node that does not serve "mail" has troubles, and that must run on. */
+/* A whole schedule: a node that does not run "mail" has faults, and "mail" must keep running. */
 void bystander_suffers(struct generator *generator);
 
 /* Each adds what goes wrong together. */
@@ -36,7 +36,7 @@ void incident_split_brain(struct generator *generator);
 void incident_recovery(struct generator *generator);
 void incident_separation(struct generator *generator);
 void incident_outage(struct generator *generator);
-/* That node is dead for long, and those that live on have troubles of their own. */
+/* That node is dead for a long time, and the survivors have faults of their own. */
 void incident_widow(struct generator *generator, int dead);
 void incident_switch(struct generator *generator);
 void incident_race(struct generator *generator);

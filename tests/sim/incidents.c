@@ -11,10 +11,8 @@ static void when(struct scenario_statement *statement, enum reason_code code, ui
 	statement->within_ms = within_ms;
 }
 
-/*
- * After a split brain the operator orders which side is discarded, maybe several times and not the
- * same one; and a fault happens meanwhile.
- */
+/* After a split brain the operator chooses which side is discarded, maybe several times and not the
+   same one; and a fault happens meanwhile. */
 void incident_recovery(struct generator *generator)
 {
 	static const enum sim_verb faults[] = {SIM_KILL_DAEMON, SIM_CRASH, SIM_FREEZE_DAEMON,
@@ -43,8 +41,8 @@ void incident_recovery(struct generator *generator)
 	when(statement, REASON_DISCARDING, generator_below(generator, 3) * 700);
 }
 
-/* Leads to a split brain: the holder is cut off, writes alone, and crashes; the operator accepts
-   the loss of these writes; then the node returns. */
+/* Leads to a split brain: the active node is cut off, writes alone, and crashes; the operator
+   accepts the loss of these writes; then the node returns. */
 void incident_split_brain(struct generator *generator)
 {
 	static const struct {
@@ -92,8 +90,8 @@ void incident_separation(struct generator *generator)
 		generator_fill(generator, &statement->action);
 }
 
-/* The house loses its power; an UPS keeps some nodes for longer. When the power is back, the
-   switches may need more time than the nodes. */
+/* The site loses power; a UPS keeps some nodes for longer. When the power is back, the switches may
+   need more time than the nodes. */
 void incident_outage(struct generator *generator)
 {
 	bool ups = generator_below(generator, 2), switches = generator_below(generator, 2);
@@ -165,7 +163,7 @@ void incident_widow(struct generator *generator, int dead)
 	generator->now_ms = at_ms;
 }
 
-/* The cluster's links and the management boards hang on one switch, which is restarted. */
+/* The cluster links and the BMCs share one switch, which is restarted. */
 void incident_switch(struct generator *generator)
 {
 	uint64_t at_ms = generator_between(generator, 22000, 60000);
@@ -269,7 +267,7 @@ void incident_flapping(struct generator *generator)
 	}
 }
 
-/* Meanwhile the suite is installed or upgraded, by an installer that starts and stops it. */
+/* Meanwhile Zimbra is installed or upgraded, by an installer that starts and stops it. */
 void incident_installation(struct generator *generator)
 {
 	static const enum sim_verb verbs[] = {SIM_START_UNTIL, SIM_INSTALL, SIM_INSTALL, SIM_START,

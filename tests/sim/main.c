@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* zcsim: plays random schedules of faults, or scenario files, and checks the promises. */
+/* zcsim: runs random schedules of faults, or scenario files, and checks the promises. */
 #include "generate.h"
 #include "report.h"
 #include "shrink.h"
@@ -78,7 +78,7 @@ static bool run_one(const struct options *options, enum mode mode, uint64_t seed
 
 /* ---- many ------------------------------------------------------------------------------------ */
 
-/* Plays every jobs-th seed until a promise is broken, here or in another process. */
+/* Runs every jobs-th seed until a promise is broken, here or in another process. */
 static void work(const struct options *options, int mode, long job, struct report *reports)
 {
 	struct scenario_error error;
@@ -242,7 +242,7 @@ static int compare_seconds(const void *a, const void *b)
 	       (*(const double *)a < *(const double *)b);
 }
 
-/* Plays a scenario with many seeds: a mistake may show with only some of them. */
+/* Runs a scenario with many seeds: a mistake may show with only some of them. */
 static bool play_lucks(const struct options *options, const char *path, struct scenario *scenario,
 		       struct report *report)
 {

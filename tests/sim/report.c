@@ -160,7 +160,7 @@ bool report_coverage(const struct sim_coverage *coverage)
 		if (starts_with(name, "WHY_") || starts_with(name, "ELECT_") ||
 		    starts_with(name, "DONE") || strcmp(name, "INTERNAL") == 0 ||
 		    strcmp(name, "REFUSED_NODE_UNKNOWN") == 0 || starts_with(name, "AGENT_"))
-			continue; /* only in `why`, or told by the daemon, not by the core */
+			continue; /* only in `why`, or logged by the daemon, not by the core */
 		if (starts_with(name, "REFUSED_") || starts_with(name, "FAILED_"))
 			good = report_one("answer", name, coverage->answers[i]) && good;
 		else

@@ -9,15 +9,15 @@
 #include "timer.h"
 
 enum {
-	WATCH_MS = 200,		 /* between two updates for those who use `monitor` */
-	ANSWER_ROOM_SIZE = 1024, /* of a line, for what surrounds the records */
+	WATCH_MS = 200,		 /* minimum interval between `monitor` updates */
+	ANSWER_ROOM_SIZE = 1024, /* reserved in a line for the JSON around the events */
 };
 
 /* A client that gets several lines for its request. */
 struct follower {
 	uint64_t client;		/* 0: unused */
-	bool watches;			/* it uses `monitor`, and is told of every change */
-	bool told;			/* monitor: it was sent the newest status */
+	bool watches;			/* runs `monitor`, so it gets every change */
+	bool told;			/* monitor: has been sent the newest status */
 	char service[CONFIG_NAME_SIZE]; /* of its command; empty: of all services */
 };
 
@@ -26,7 +26,7 @@ struct console {
 	struct server *server;
 	const struct console_backend *backend;
 	void *data;
-	struct follower followers[SERVER_CLIENTS]; /* by the places of their clients */
+	struct follower followers[SERVER_CLIENTS]; /* indexed by the client's slot */
 	unsigned watchers;
 	char *steady; /* the newest status of `monitor`, without times */
 	bool changed;
@@ -40,7 +40,7 @@ static void answer(struct console *console, uint64_t client, const char *result,
 {
 	json_auto_t *line = json_pack("{s:s, s:s}", "result", result, "code", code);
 
-	/* The text may quote a request that was no UTF-8. */
+	/* The text may quote a request that was not valid UTF-8. */
 	if (json_object_set_new(line, "text", json_string(text)) != 0)
 		json_object_set_new(line, "text", json_string("(message is not valid UTF-8)"));
 	if (key)
@@ -118,8 +118,8 @@ void console_reply(struct console *console, uint64_t request, enum core_result r
 
 /* ---- monitor -------------------------------------------------------------------------------- */
 
-/* Sends the newest status to those who use `monitor`. Who has not taken the last one yet gets the
-   next one later. False: somebody still waits. */
+/* Sends the newest status to the `monitor` clients. A client that has not read the previous one yet
+   gets it later. Returns false if a client is still waiting. */
 static bool tell_watchers(struct console *console)
 {
 	json_auto_t *line = NULL;
@@ -209,8 +209,7 @@ static void tell_history(struct console *console, uint64_t client, const char *s
 	server_answer(console->server, client, line);
 }
 
-/* Examining a copy shows who has written mail to whom: that is not for everybody who may see the
-   status. */
+/* Examining a replica reveals who sent mail to whom, so read-only clients may not do it. */
 static const char *refusal_of(const struct request *request, const struct peer *peer)
 {
 	if (request->kind == REQUEST_FENCE_PEER)

@@ -12,7 +12,7 @@
 #include "users.h"
 
 enum {
-	LINES = 100,  /* with more there is no room for complaints in an answer */
+	LINES = 100,  /* no complaints are added beyond this: the answer must fit */
 	FINDINGS = 8, /* of a comparison; `zcsmgr check` shows all */
 };
 
@@ -42,7 +42,7 @@ static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 	add_line(list, situation_line(list->situation, &reason, "%s", ""));
 }
 
-/* What is wrong with this daemon, in its own words; NULL: nothing. */
+/* A problem of this daemon, with a ready-made text; NULL: none. */
 static void add_words(struct list *list, enum reason_level level, const char *code,
 		      const char *words)
 {
@@ -71,8 +71,8 @@ static void about_cluster(struct list *list)
 		add_code(list, REASON_WHY_MANUAL, 0);
 }
 
-/* What is wrong with another node. One that no service names is there for its vote in corosync
-   only, and needs no daemon. */
+/* The problem of another node, if any. A witness node (one that no service names) only contributes
+   a Corosync vote and needs no daemon. */
 static enum reason_code trouble_with(const struct core_node_status *node, bool serves)
 {
 	if (node->fencing_now)
@@ -90,7 +90,7 @@ static enum reason_code trouble_with(const struct core_node_status *node, bool s
 	return node->quiet ? REASON_WHY_QUIET : REASON_NONE;
 }
 
-/* deaf: this node hears no other one. */
+/* deaf: this node receives nothing from any other node. */
 static void about_node(struct list *list, const struct core_node_status *node, bool deaf)
 {
 	const struct situation *situation = list->situation;
@@ -122,7 +122,7 @@ static void about_nodes(struct list *list)
 {
 	const struct core_status *status = list->status;
 	unsigned highest = 0;
-	bool deaf = false; /* corosync hangs here: then every other node seems to be silent, too */
+	bool deaf = false; /* corosync is hung here, so all other nodes seem silent too */
 
 	for (unsigned i = 0; i < status->node_count; i++) {
 		deaf = deaf || (status->nodes[i].self && status->nodes[i].silent);
@@ -165,7 +165,7 @@ json_t *explain_finding(const json_t *finding)
 			 field_text(finding, "object"), "about", *node ? node : NULL);
 }
 
-/* What this daemon knows of itself and of the others. */
+/* Problems that the daemon has found itself, outside the core. */
 static void about_daemons(struct list *list)
 {
 	static const char *const codes[SITUATION_TROUBLES] = {
@@ -211,7 +211,7 @@ static void about_nobody(struct list *list, unsigned index)
 					 situation_without_service(why, name)));
 }
 
-/* What a driver or fence agent has said, if the reason is about its resource or node. */
+/* The last message of the driver or fence agent, if the reason concerns its resource or node. */
 static const char *detail_of(const struct situation *situation, const struct reason *reason)
 {
 	if (reason->code == REASON_WHY_CLEARANCE_FENCE_FAILED)
@@ -229,8 +229,8 @@ static bool has_current_holder(const struct core_status *status, int index)
 	return holder != CORE_NONE && status->services[index].current[holder];
 }
 
-/* A reason of the core. It may see no problem while a watch does: then the sentence must not call
-   the service fine. */
+/* Adds a reason of the core. A monitor may see a problem that the core does not; the text must not
+   call the service healthy then. */
 static void about_why(struct list *list, const struct reason *reason, bool served)
 {
 	const char *detail = detail_of(list->situation, reason);
@@ -243,7 +243,7 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	if (reason->code == REASON_WHY_NO_CURRENT_COPY &&
 	    has_current_holder(list->status, reason->service))
 		said.code = REASON_WHY_NOT_CURRENT;	   /* no loss has to be accepted */
-	if (reason->code == REASON_WHY_FOREIGN && *detail) /* which tells where to look */
+	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
 		add_summary(list, situation_line(list->situation, reason, " (%s)", detail));
 	if (reason->code == REASON_WHY_STARTING)
 		snprintf(step, sizeof(step), ", step %d of %u", reason->resource + 1,
@@ -288,7 +288,7 @@ static void about_service(struct list *list, unsigned index)
 	    !service->stopped_by_operator && !service->maintenance)
 		about_nobody(list, index);
 	for (unsigned i = 0; i < service->why_count; i++)
-		if (service->why[i].code != REASON_WHY_DISK) /* about_disk() tells more */
+		if (service->why[i].code != REASON_WHY_DISK) /* about_disk() has details */
 			about_why(list, &service->why[i], served);
 	for (unsigned i = 0; i < list->status->node_count; i++)
 		if (service->storage_known[i])
@@ -328,8 +328,8 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 
 /* ---- what is told of them ------------------------------------------------------------------- */
 
-/* Whether the text is there already, alone or with more. What is about all services is not left out
-   because it is the reason of one. */
+/* Whether the text is already in the list, alone or as part of a longer one. A cluster-wide line is
+   kept even if one service has it as its reason. */
 static bool is_told(const json_t *lines, const json_t *line)
 {
 	const char *service = field_text(line, "service"), *text = field_text(line, "text");

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Every reason that there is, in one list: those of the core, and what is wrong with resources,
- * with disks, nodes and the daemon. `why` has those of a service, and attention the upper part of
- * all.
+ * Collects all reasons in one list: those of the core, and the problems of resources, disks, nodes
+ * and the daemon. `why` shows the lines of one service; `attention` has all lines of level notice
+ * or higher.
  */
 #ifndef ZCSMGR_EXPLAIN_H
 #define ZCSMGR_EXPLAIN_H
@@ -21,7 +21,7 @@ json_t *explain_why(const json_t *lines, const char *service);
 /* A new line for one of the situation's differences. It also has the finding's "object". */
 json_t *explain_finding(const json_t *finding);
 
-/* A new array of those lines that need somebody's attention, the worst first. */
+/* A new array of the lines that need attention, worst first. */
 json_t *explain_problems(const json_t *lines);
 
 /* The same for the status: {"level", "text", "service"}. */

@@ -33,7 +33,7 @@ static enum fact_state state_after(enum operation operation, enum outcome outcom
 	return operation == OPERATION_PROBE ? FACT_UNKNOWN : FACT_FAILED;
 }
 
-/* Another machine that answers for the resource is no failure: that may be the holder. */
+/* Another machine that answers for the resource is not a failure: it may be the active node. */
 static void detected(struct fact *fact, const char *text)
 {
 	if (!fact->foreign && !*text)
@@ -58,7 +58,7 @@ void facts_outcome(struct fact *fact, enum operation operation, enum outcome out
 		detected(fact, outcome == OUTCOME_FOREIGN ? text : "");
 		return;
 	}
-	/* An order to the disk does not tell whether it is in use. */
+	/* These DRBD operations do not show whether the resource is up. */
 	if (operation >= OPERATION_OUTDATE)
 		return;
 	snprintf(fact->text, sizeof(fact->text), "%s", text);
@@ -69,8 +69,8 @@ void facts_outcome(struct fact *fact, enum operation operation, enum outcome out
 	fact->up = fact->state == FACT_UP;
 }
 
-/* Some watches also run while their resource is down, and then report it as gone. That is as it
-   should be. */
+/* Some monitors also run while their resource is down, and then report it as gone. That is
+   expected. */
 void facts_verdict(struct fact *fact, enum verdict verdict, const char *text)
 {
 	static const enum fact_state states[] = {

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * What is known of this node's resources, to be shown by status: how the last operation on each has
- * ended, what its watch says, and what the driver said in words. The core does not use any of it.
- */
+/* The state of this node's resources, as `status` shows it: the outcome of the last operation, the
+   monitor's verdict, and the driver's message. The core uses none of it. */
 #ifndef ZCSMGR_FACTS_H
 #define ZCSMGR_FACTS_H
 
@@ -18,12 +16,11 @@ enum { FACTS_TEXT_SIZE = 256 };
 enum fact_state { FACT_UNKNOWN, FACT_UP, FACT_DOWN, FACT_FAILED };
 
 struct fact {
-	bool up; /* the last operation left it up; state tells what its watch has found since */
+	bool up; /* after the last operation; `state` has the monitor's later findings */
 	enum fact_state state;
 	bool watched;
-	bool complaint; /* the text says what its watch found wrong; if not up: it runs all the same
-			 */
-	bool foreign;	/* the text tells which other machine answers for it, if that matters */
+	bool complaint; /* `text` is a monitor's warning; if not `up`: it is a leftover */
+	bool foreign;	/* `text` identifies another machine that answers for it */
 	char text[FACTS_TEXT_SIZE];
 	char failure[FACTS_TEXT_SIZE]; /* why its last start failed; empty: it did not */
 };
@@ -46,8 +43,8 @@ void facts_verdict(struct fact *fact, enum verdict verdict, const char *text);
 void facts_fence(struct facts *facts, uint32_t nodeid, const char *text);
 const char *facts_fence_text(const struct facts *facts, uint32_t nodeid); /* empty: there is none */
 
-/* Another configuration is in force: finds each service and resource again by its name. Their
-   watches must be started again. */
+/* Call after a reload: maps each service and resource to its new index by name. Their monitors must
+   be restarted. */
 void facts_carry(struct facts *facts, const struct config *from, const struct config *to);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Messages between daemons that the core never sees: JSON after a mark of four letters, which tells
+ * Messages between daemons that the core never sees: JSON after a four-letter mark that identifies
  * the kind. resource_complaints.h, comparison.h and losses.h describe one kind each; membership.c
  * passes them on.
  */

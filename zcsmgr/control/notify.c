@@ -35,7 +35,7 @@ static int connect_to(const char *path)
 		       (socklen_t)(offsetof(struct sockaddr_un, sun_path) + length));
 }
 
-/* The service manager's watchdog may be set for another process: $WATCHDOG_PID tells for which. */
+/* The service manager's watchdog may be meant for another process, named by $WATCHDOG_PID. */
 static uint32_t read_watchdog(void)
 {
 	const char *time = getenv("WATCHDOG_USEC"), *pid = getenv("WATCHDOG_PID");

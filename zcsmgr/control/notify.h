@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Tells the service manager how the daemon is, by systemd's notification protocol: datagrams to
- * $NOTIFY_SOCKET. If that is not set, nothing is sent. sd_notify() is not used, since it waits when
- * pid 1 no longer reads, and the mail service must outlive a pid 1 that hangs.
+ * Reports the daemon's state to the service manager, using systemd's notification protocol:
+ * datagrams to $NOTIFY_SOCKET. If that is not set, nothing is sent. sd_notify() is not used, since
+ * it blocks when pid 1 no longer reads, and the mail service must outlive a pid 1 that hangs.
  */
 #ifndef ZCSMGR_NOTIFY_H
 #define ZCSMGR_NOTIFY_H

@@ -8,7 +8,7 @@
 
 #include "proc.h"
 
-/* The supplementary groups of the peer. Kernels before 4.13 do not tell them; then only the
+/* The supplementary groups of the peer. Kernels before 4.13 do not report them; then only the
    primary group counts. */
 static gid_t *supplementary_groups(int fd, unsigned *count)
 {

@@ -23,8 +23,8 @@ struct peer {
  */
 bool peer_judge(int fd, gid_t act_group, gid_t read_group, struct peer *peer);
 
-/* Writes "uid 0 (login uid 1000), pid 4711". With sudo the uid is always 0; the login uid tells
-   who it is. */
+/* Writes "uid 0 (login uid 1000), pid 4711". With sudo the uid is always 0; the login uid
+   identifies the user. */
 void peer_describe(const struct peer *peer, char *text, size_t size);
 
 #endif

@@ -184,7 +184,7 @@ static void ask_replica(struct inquiry *inquiry, int node)
 		add(inquiry, REASON_WHY_UNLINKED, node);
 }
 
-/* What the core does not know. */
+/* Obstacles on the host that the core does not know about. */
 static void ask_host(struct inquiry *inquiry, int node)
 {
 	json_auto_t *complaints =
@@ -259,7 +259,7 @@ static void ask_proof(struct inquiry *inquiry, int node)
 
 /* ---- the answers ---------------------------------------------------------------------------- */
 
-/* What is in the way of every standby. */
+/* Obstacles that apply to every standby. */
 static void ask_service(struct inquiry *inquiry)
 {
 	const struct core_service_status *service = inquiry->service;
@@ -351,7 +351,8 @@ static uint32_t first_ready(const struct inquiry *of)
 	return 0;
 }
 
-/* *target: where the service is to go; 0: anywhere. True: a host is in the way, as text says. */
+/* *target: the destination, or 0 for any node. Returns true, with the reason in text, if a problem
+   on a host blocks the move. */
 static bool is_blocked(const struct situation *situation, const struct core_status *status,
 		       unsigned service, uint32_t *target, char *text, size_t size)
 {

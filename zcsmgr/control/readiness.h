@@ -2,11 +2,11 @@
 /*
  * Would failover work now? This is the only place that decides it. There are two questions:
  *
- *   switchover  the active node stops the service in order: could a standby start it?
+ *   switchover  the active node stops the service cleanly: could a standby start it?
  *   failover    the active node is lost: could a standby also prove it off, and keep quorum?
  *
  * The answer is reported, and refuses commands of the operator. The core never sees it: an
- * automatic failover is tried whatever is said here.
+ * automatic failover is tried regardless of the answer.
  *
  *   ANSWER: {"ready": false, "reasons": [{"code", "text"}]}, with the first few reasons
  */

@@ -37,7 +37,7 @@ static const struct verb {
 	const char *name;
 	enum request_kind kind;
 	enum core_verb core_verb;
-	const char *must, *may; /* have these members; no key is a part of another one */
+	const char *must, *may; /* required and optional keys; no key is a substring of another */
 } verbs[] = {
 	{"status", REQUEST_STATUS, 0, "", "service"},
 	{"why", REQUEST_WHY, 0, "", "service"},
@@ -76,7 +76,7 @@ __attribute__((format(printf, 2, 3))) static int bad(struct request_error *error
 
 /* ---- members -------------------------------------------------------------------------------- */
 
-/* Two numbers of 16 hexadecimal digits, as losses.c has answered them. */
+/* Two numbers of 16 hexadecimal digits, as returned by losses.c. */
 static bool take_seen(const json_t *value, struct core_generations *seen)
 {
 	int end = 0;

@@ -10,7 +10,7 @@
 #include "config.h"
 #include "core.h"
 
-/* From REQUEST_ACT on, not everybody may ask. */
+/* REQUEST_ACT and all later kinds need more than read permission. */
 enum request_kind {
 	REQUEST_STATUS,
 	REQUEST_WHY,
@@ -18,9 +18,8 @@ enum request_kind {
 	REQUEST_MONITOR,
 	REQUEST_ACT,	    /* goes to the core */
 	REQUEST_EXAMINE,    /* recover-split-brain without "seen": shows what would be lost */
-	REQUEST_COMPARE,    /* all nodes look at their hosts */
-	REQUEST_FENCE_PEER, /* asked by the kernel's handler; goes to the core and is answered by a
-			       number */
+	REQUEST_COMPARE,    /* all nodes check their hosts */
+	REQUEST_FENCE_PEER, /* from DRBD's handler; the core answers with an exit code */
 };
 
 struct request {
@@ -35,9 +34,9 @@ struct request {
 					 are */
 	bool on;
 	bool accept_loss;
-	bool force;		      /* also if nobody would serve the service afterwards */
+	bool force;		      /* even if the service would be down afterwards */
 	struct core_generations seen; /* recover-split-brain */
-	unsigned limit;		      /* history: the largest number of records */
+	unsigned limit;		      /* history: the maximum number of events */
 };
 
 struct request_error {

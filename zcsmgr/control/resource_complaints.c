@@ -50,7 +50,7 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 		reason.code = REASON_WHY_RESOURCE_FAILED;
 	} else if (!fact->up || (fact->state == FACT_UP && !fact->complaint) ||
 		   (type == RESOURCE_DRBD && is_frozen(situation, status, index))) {
-		return NULL; /* the core tells of a frozen disk */
+		return NULL; /* the core reports suspended I/O */
 	} else if (!fact->complaint) {
 		reason.code = REASON_WHY_NO_ANSWER;
 		words = "";
@@ -94,7 +94,7 @@ json_t *complaints_report(const struct situation *situation, const struct core_s
 	return json_object_get(situation->complaints->reports, key);
 }
 
-/* A number that changes when a node joins, so that it is told the complaints, too. */
+/* A number that changes when a node joins, so that the new node is sent the complaints too. */
 static uint64_t view_of(const struct core_status *status)
 {
 	uint64_t view = status->ring.seq;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What is wrong with resources that are up, so that the core has no reason to act: a check fails,
- * an administrator is at work, a disk fills up. The daemons tell each other, so that the status of
- * every node shows it, in messages that the core never sees. Each is "ZCST" and an array:
+ * an administrator is at work, a disk fills up. The daemons exchange these complaints, so that
+ * every node's status shows them. The core never sees the messages. Each is "ZCST" and an array:
  *
  *   [{"service": NAME, "level": "warning" | "error", "text": SENTENCE, "code": REASON},
  *    ..., {"report": REPORT}]

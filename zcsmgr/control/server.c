@@ -20,7 +20,7 @@ enum {
 	IDLE_MS = 60000,
 	STALL_MS = 30000,
 	SWEEP_MS = 1000,
-	WAITING_SIZE = 2 * CONTROL_LINE_SIZE, /* that wait for a client to take them */
+	WAITING_SIZE = 2 * CONTROL_LINE_SIZE, /* most unsent bytes for one client */
 };
 
 struct client {
@@ -30,8 +30,8 @@ struct client {
 	struct peer peer;
 	bool busy;	   /* its request was not answered yet */
 	bool advancing;	   /* callbacks.request() is running for it */
-	bool ended;	   /* it is dropped when it has taken its answer */
-	uint64_t since_ms; /* when its line began, it became idle, or it took the last byte */
+	bool ended;	   /* drop it once its answer is sent */
+	uint64_t since_ms; /* when its line began, it became idle, or it last read */
 	size_t used;
 	char *line;    /* of CONTROL_REQUEST_SIZE bytes */
 	char *waiting; /* what was not sent yet */
@@ -207,8 +207,7 @@ static void read_from(struct client *client)
 	if (count < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK))
 		return;
 	if (count <= 0) {
-		drop(client); /* it has no request that waits for an answer, or it would not be read
-				 from */
+		drop(client); /* no request is pending, or we would not be reading */
 		return;
 	}
 	if (client->used == 0)
@@ -442,7 +441,7 @@ struct server *server_open(qb_loop_t *loop, const struct server_options *options
 	server->callbacks = *callbacks;
 	server->data = data;
 	strcpy(server->path, options->path);
-	server->options = *options; /* whose path is not used again */
+	server->options = *options; /* options.path is not used again */
 	server->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (server->fd >= 0 && listen_at(server) == 0)
 		return server;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The control socket: it takes lines from clients, and sends lines to them. What the lines mean is
- * known to console.c.
+ * The control socket: receives lines from clients and sends lines to them. console.c interprets the
+ * lines.
  *
  * Everything that a client can use up is limited: the length of its lines, the answers that wait
  * for it, its time, and the number of clients. Of each client one request is taken at a time, and
@@ -21,8 +21,8 @@
 #include "peer.h"
 
 enum {
-	/* Reserved for root, so that others cannot lock root out: also for the kernel's questions
-	   about the disks of all services. */
+	/* Slots reserved for root, so that other users cannot lock root out. They include DRBD's
+	   fence-peer requests for all services. */
 	SERVER_CLIENTS_FOR_ROOT = 8 + 2 * CONFIG_SERVICES,
 	SERVER_CLIENTS = SERVER_CLIENTS_FOR_ROOT + 24,
 	SERVER_CLIENTS_TO_ACT = 8, /* reserved for clients that may act, so that those that only
@@ -33,20 +33,20 @@ struct server_options {
 	const char *path;
 	/* The groups whose members may act, and may read; PEER_NO_GROUP: there is none. */
 	gid_t act_group, read_group;
-	/* How long a client may take to send a line, may be connected without a request, and may
-	   leave its answers untaken. */
+	/* Timeouts: to send a line, to stay connected without a request, and to leave answers
+	   unread. */
 	uint32_t line_ms, idle_ms, stall_ms; /* 0: 10 s, 60 s, 30 s */
 };
 
 struct server_callbacks {
 	/*
-	 * A client has sent a line, here without its end. It must be answered by server_answer(),
-	 * now or later; the client's next line is taken after that. Each client has another number,
-	 * which modulo SERVER_CLIENTS is its place.
+	 * A client has sent a line, passed here without the newline. server_answer() must answer
+	 * it, now or later; only then is the client's next line read. Each client has a unique
+	 * number, which modulo SERVER_CLIENTS is its slot.
 	 */
 	void (*request)(void *data, uint64_t client, const struct peer *peer, const char *line,
 			size_t size);
-	/* A client has gone, whether it was answered or not. */
+	/* A client has disconnected, whether it was answered or not. */
 	void (*gone)(void *data, uint64_t client);
 };
 
@@ -60,11 +60,11 @@ struct server;
 struct server *server_open(qb_loop_t *loop, const struct server_options *options,
 			   const struct server_callbacks *callbacks, void *data);
 
-/* Sends a line before the answer. A client that does not take its lines is dropped. */
+/* Sends a line before the answer. A client that does not read its lines is dropped. */
 void server_tell(struct server *server, uint64_t client, const json_t *line);
 /* Sends the last line for a request. */
 void server_answer(struct server *server, uint64_t client, const json_t *line);
-/* Whether the client has taken all its lines. False also if it has gone. */
+/* Whether all lines have been sent to the client. False also if it has disconnected. */
 bool server_idle(const struct server *server, uint64_t client);
 
 void server_close(struct server *server);

@@ -77,7 +77,7 @@ json_t *situation_line(const struct situation *situation, const struct reason *r
 	size_t used;
 
 	if (reason->service == CORE_NONE && level < REASON_NOTICE)
-		level = REASON_NOTICE; /* what is about no service is for attention only */
+		level = REASON_NOTICE; /* a cluster-wide line is shown only in attention */
 	situation_sentence(situation, reason, text, sizeof(text));
 	used = strlen(text);
 	va_start(arguments, more);

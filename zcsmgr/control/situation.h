@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What this daemon knows at one moment. All that people are told is made from it. */
+/* A snapshot of what this daemon knows. Status, reasons and event texts are made from it. */
 #ifndef ZCSMGR_SITUATION_H
 #define ZCSMGR_SITUATION_H
 
@@ -55,7 +55,7 @@ const char *situation_phase_name(enum core_phase phase);
    or there is none. */
 int situation_seen(const struct core_status *status, uint32_t nodeid);
 
-/* The words of a tool, whatever is in them. */
+/* A tool's output as a JSON string, cleaned of unprintable bytes. */
 json_t *situation_text(const char *text);
 
 /* The sentence for a reason, with names instead of numbers. */

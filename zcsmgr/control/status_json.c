@@ -94,7 +94,7 @@ static json_t *resource_name(const struct service_config *config, int index)
 	return json_string(config->resources[index].name);
 }
 
-/* Another machine that answers for the address matters only while the core calls that a reason. */
+/* Another machine that answers for the VIP is shown only while the core lists that as a reason. */
 static bool is_outdated(const struct fact *fact, const struct core_service_status *service)
 {
 	for (unsigned i = 0; i < service->why_count; i++)
@@ -176,8 +176,8 @@ static json_t *build_service_nodes(const struct situation *situation,
 	return array;
 }
 
-/* The time at which a phase began is known to the holder only. Of another holder, it is the time
-   at which this node heard of the phase. */
+/* Only the active node knows when a phase began. Other nodes use the time at which they heard of
+   it. */
 static uint64_t phase_since_ms(const struct situation *situation,
 			       const struct core_service_status *service, unsigned index)
 {

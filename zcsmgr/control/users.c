@@ -7,8 +7,8 @@
 #include "resource_complaints.h"
 #include "situation.h"
 
-/* A busy host may be late with one answer although it serves all the time. A doubt that passes so
-   soon does not count. */
+/* A busy host may answer one check late although it serves all the time. A degraded period shorter
+   than this does not restart the uptime. */
 enum { MOMENT_MS = 30 * 1000 };
 
 const char *users_state_name(enum users_state state)
@@ -18,7 +18,7 @@ const char *users_state_name(enum users_state state)
 	return names[state];
 }
 
-/* No node that is seen from here runs the service. Whether one that is not seen may run it. */
+/* No reachable node runs the service: whether an unreachable one might. */
 static bool may_run_unseen(const struct core_service_status *service)
 {
 	for (unsigned i = 0; i < service->why_count; i++)
@@ -37,7 +37,7 @@ static bool may_run_unseen(const struct core_service_status *service)
 	return false;
 }
 
-/* Whether something is wrong with the service though its holder has it up. */
+/* Whether the service is degraded although it is up on the active node. */
 static bool is_in_doubt(const struct situation *situation, const struct core_status *status,
 			unsigned index, int holder)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the users of a service notice: whether it is served, and since when. The phase alone does
-   not tell that: a service is also active while its disk is frozen or it does not answer. */
+/* The state of a service as its users see it, and since when. The phase is not enough: a service is
+   also active while DRBD has suspended I/O, or while it does not respond. */
 #ifndef ZCSMGR_USERS_H
 #define ZCSMGR_USERS_H
 
@@ -12,9 +12,9 @@
 struct situation;
 
 enum users_state {
-	USERS_UNKNOWN, /* a node that is not seen from here may serve it */
+	USERS_UNKNOWN, /* an unreachable node may be running it */
 	USERS_SERVED,
-	USERS_IN_DOUBT, /* it runs, but something is wrong with it */
+	USERS_IN_DOUBT, /* running, but degraded */
 	USERS_NOT_SERVED,
 };
 
@@ -22,8 +22,8 @@ struct users {
 	bool followed;
 	struct users_since {
 		uint64_t ms;
-		bool at_least; /* it was so when this daemon looked for the first time */
-	} since, phase_since, served_since; /* served_since outlives a short doubt */
+		bool at_least;		    /* the state began before this daemon started */
+	} since, phase_since, served_since; /* served_since survives a short degradation */
 	enum users_state state;
 	/* As they were at the last call of users_follow(). */
 	uint32_t holder;
@@ -39,7 +39,7 @@ enum users_state users_look(const struct situation *situation, const struct core
 void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation,
 		  const struct core_status *status);
 
-/* Another configuration is in force: finds each service again by its name. */
+/* Call after a reload: maps each service to its new index by name. */
 void users_carry(struct users users[CONFIG_SERVICES], const struct config *from,
 		 const struct config *to);
 

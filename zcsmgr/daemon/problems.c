@@ -200,7 +200,7 @@ static void see(struct daemon *daemon, json_t *line, uint64_t now_ms)
 		log_event(daemon, problem, false);
 }
 
-/* A disk does not get well because its node has gone out of sight. */
+/* A problem of another node is not resolved just because that node has become unreachable. */
 static bool is_out_of_sight(const struct daemon *daemon, const struct core_status *status,
 			    const struct problem *problem)
 {

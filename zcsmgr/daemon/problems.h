@@ -5,7 +5,7 @@
  * that the daemon makes anyway. A change counts when it has lasted PROBLEMS_HOLD_MS. There is no
  * PROBLEM event if another event has already reported the same topic (topics.h).
  *
- * Planned work is no alarm. After a node has left in order, or has announced a restart of its
+ * Planned work is no alarm. After a node has left cleanly, or has announced a restart of its
  * daemon, what its absence causes is logged as a notice; so is every problem while this daemon is
  * starting. Such a grace period ends when its problems are gone, when a node is lost, or at its
  * limit. What remains then is logged again, at its own level.

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Puts into words what the core has decided, for the journal and for operators who wait. */
+/* Turns the core's decisions into events, for the event log and for waiting clients. */
 #include "records.h"
 
 #include <stdio.h>
@@ -35,7 +35,7 @@ static bool is_about_fencing(enum reason_code code)
 	       code == REASON_POWER_ON_FAILED;
 }
 
-/* What a driver or fence agent has said, if the record is about its resource or node. */
+/* The message of the driver or fence agent, if the event concerns its resource or node. */
 static const char *detail_of(const struct daemon *daemon, const struct reason *reason)
 {
 	const struct occasion *occasion = &daemon->occasion;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Which events of the log and which problems of the status are about the same thing. A lost peer is
- * "quiet", then "not in the cluster", then "fenced": that is one problem, and the event NODE_LOST
- * has already reported it.
+ * "quiet", then "offline", then "fenced": that is one problem, and the event NODE_LOST has already
+ * reported it.
  */
 #ifndef ZCSMGR_TOPICS_H
 #define ZCSMGR_TOPICS_H
@@ -10,7 +10,7 @@
 enum topic_kind {
 	TOPIC_FAULT,
 	TOPIC_PROGRESS, /* a step of a move or failover, which the core logs as it goes */
-	TOPIC_PEER,	/* a node is out of contact */
+	TOPIC_PEER,	/* a node is unreachable */
 	TOPIC_REBOOT,	/* a fault that every planned reboot of a node causes for a while */
 };
 

@@ -50,7 +50,7 @@ static char *read_text(const char *path, const char *lines, size_t *size)
 	return text;
 }
 
-/* "FILE:LINE: ...", where so many lines were put before those of the file. */
+/* Corrects the line number in "FILE:LINE: ...": `before` lines were put in front of the file. */
 static void renumber_error(struct scenario_error *error, const char *path, unsigned before)
 {
 	char *number = strstr(error->text, path), rest[sizeof(error->text)], *end;
@@ -110,7 +110,7 @@ static struct scenario *load(const struct cli_options *options, const char *path
 	return scenario;
 }
 
-/* In which cluster it is played, and who says so. */
+/* Describes the simulated cluster, and where its settings come from. */
 static void describe(const struct scenario *scenario, const struct host_cluster *host, char *text,
 		     size_t size)
 {

@@ -305,7 +305,7 @@ bool action_change_store(struct sim *sim, const struct sim_action *action)
 		wild_store(&machine->durable);
 	} else {
 		memset(&machine->durable, 0, sizeof(machine->durable));
-		machine->given_up = false; /* the manual allows it to be started alone now */
+		machine->given_up = false; /* the manual now allows starting it alone */
 	}
 	return true;
 }

@@ -9,7 +9,8 @@ bool action_fail_disk(struct sim *sim, const struct sim_action *action)
 
 	if (index == CORE_NONE || volume->sides[index].failed)
 		return false;
-	/* The last copy that is surely current never fails: without it no promise could be kept. */
+	/* The last replica that is surely up to date never fails: without it no promise could be
+	   kept. */
 	if (volume->sides[1 - index].failed || volume->sides[1 - index].fresh ||
 	    !volume->sides[1 - index].consistent ||
 	    (!volume->sides[index].split &&
@@ -108,7 +109,7 @@ bool action_by_hand(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
-/* Only where the suite's files are, and only while it is left to the operator. */
+/* Only where Zimbra's files are, and only while Zimbra is left to the operator. */
 bool action_install(struct sim *sim, const struct sim_action *action)
 {
 	const struct core *core = sim->machines[action->node].core;

@@ -188,7 +188,7 @@ static void deliver_join(struct sim *sim, int node, const struct parcel *parcel)
 	machine->group |= node_bit(parcel->sender);
 	machine->ghosts &= ~node_bit(parcel->sender);
 	machine->group_pid[parcel->sender] = parcel->pid;
-	/* A corosync that stood still may tell of a daemon that has ended since. */
+	/* A corosync that was stalled may report a daemon that has exited since. */
 	if (parcel->sender == node && machine->core && parcel->pid == machine->pid) {
 		machine->connected = true;
 		group_tell_ring(sim, node);

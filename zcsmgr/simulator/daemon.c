@@ -81,7 +81,7 @@ static const struct config *file_of(struct sim *sim, unsigned number)
 		config = calloc(1, sizeof(*config));
 		if (!config)
 			abort();
-		/* What is not used of it would take most of the time. */
+		/* Skips the unused part, which would take most of the time. */
 		memcpy(config, sim->config,
 		       offsetof(struct config, services[sim->config->service_count]));
 		memcpy(&config->fencing_count, &sim->config->fencing_count,
@@ -186,10 +186,8 @@ static unsigned socket_of(const struct notice *notice)
 	}
 }
 
-/*
- * A daemon that stood still finds all its sockets full. Each socket keeps its order, but the order
- * between them is random, except that nothing comes from a connection after its end.
- */
+/* A daemon that was stalled finds all its sockets full. Each socket keeps its order, but the order
+   between them is random, except that nothing comes from a connection after its end. */
 static struct event **choose_kept(struct sim *sim, struct machine *machine)
 {
 	unsigned first = socket_of(machine->inbox->notice);
@@ -306,7 +304,7 @@ static void ended_by_itself(struct sim *sim, int node)
 		queue_add(sim, RESTART_MS, EVENT_DAEMON, node)->number = machine->boots;
 }
 
-/* Remembers unfinished fencing, as the real daemon does by its journal. */
+/* Remembers unfinished fencing, as the real daemon does through its event log. */
 static void remember_fencing(struct machine *machine, const struct reason *record)
 {
 	uint32_t bit = record->node == 0 ? 0 : 1u << (record->node - 1);

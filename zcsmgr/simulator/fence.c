@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Fence agents, and the management boards that they talk to. A board takes an order at once and
- * carries it out some seconds later, whatever has become of the agent by then. An agent that cannot
- * reach its board goes on trying for some time, so its order may arrive late. A BMC without power
- * is silent for 20 to 60 s; if there is a second level, its PDU answers meanwhile.
+ * Fence agents and their BMCs. A BMC accepts a request at once and executes it some seconds later,
+ * even if the agent has died by then. An agent that cannot reach its BMC retries for some time, so
+ * its request may arrive late. A BMC without power is silent for 20 to 60 s; if there is a second
+ * level, its PDU answers meanwhile.
  */
 #include "internal.h"
 
@@ -14,15 +14,15 @@ enum {
 	REACH_MIN_MS = 300,
 	REACH_MAX_MS = 1200,
 	JITTER_MS = 200,       /* of a slow agent */
-	AGAIN_MS = 1000,       /* between two tries to reach a board, and between two looks */
+	AGAIN_MS = 1000,       /* between attempts to reach a BMC, and between status polls */
 	GIVE_UP_MS = 20000,    /* it was not reached */
 	SILENT_MAX_MS = 60000, /* the same for a BMC without power, with some agents */
-	TIMEOUT_MS = 60000,    /* the order had no effect */
-	ACTS_MIN_MS = 500,     /* a board, after it has taken an order */
+	TIMEOUT_MS = 60000,    /* the request had no effect */
+	ACTS_MIN_MS = 500,     /* a BMC, after it has accepted a request */
 	ACTS_MAX_MS = 8000,
 };
 
-/* Each board has its own time. */
+/* Each BMC has its own delay. */
 static uint64_t acts_ms(const struct sim *sim, int node)
 {
 	uint64_t luck = (sim->seed + (uint64_t)node + 1) * 0x9e3779b97f4a7c15;
@@ -63,8 +63,8 @@ static uint64_t give_up_ms(const struct sim *sim, const struct agent *agent)
 				     : 0);
 }
 
-/* A status that says off is confirmed by a power-off. Before an agent gives an order, it asks
- * whether that would change anything. */
+/* A status of "off" is confirmed by a power-off. Before an agent sends a request, it checks whether
+   that would change anything. */
 static uint64_t reach_ms(struct sim *sim, int target, enum core_fence_action action)
 {
 	const struct machine *machine = &sim->machines[target];
@@ -109,7 +109,7 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 	}
 }
 
-/* A new daemon ends the agents of its predecessor that were switching a node off. */
+/* A new daemon kills its predecessor's agents that were powering a node off. */
 void fence_sweep(struct sim *sim, int node)
 {
 	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++)
@@ -149,7 +149,7 @@ static void order(struct sim *sim, struct agent *agent)
 	machine->power_off_ms = at_ms - agent->since_ms;
 	agent->taken = true;
 	agent->since_ms = sim->now_ms;
-	if (at_ms < machine->board_at_ms) /* one order after the other */
+	if (at_ms < machine->board_at_ms) /* one request at a time */
 		at_ms = machine->board_at_ms;
 	machine->board_at_ms = at_ms;
 	machine->cause = agent->cause;

@@ -24,7 +24,7 @@
 
 enum {
 	SIM_ORDERS = 32,   /* `fail` actions at once */
-	SIM_TRIGGERS = 16, /* actions that wait for a record of the journal */
+	SIM_TRIGGERS = 16, /* actions that wait for a logged event */
 	WRITE_MS = 900,	   /* between two writes to a service, on average */
 	SIM_ACQUIRED = 10, /* acquisitions of a service that are remembered, see verify.c */
 };
@@ -35,7 +35,8 @@ struct writer {
 	uint64_t acknowledged[SIM_WRITES / 64];
 	unsigned acknowledged_count;
 	uint64_t forgiven[SIM_WRITES / 64]; /* the operator has accepted the loss of these */
-	/* A write that hangs in a frozen disk, or in a connection whose loss is not noticed yet. */
+	/* A write that blocks on suspended I/O, or on a connection whose loss is not noticed
+	   yet. */
 	unsigned hanging; /* its number + 1; 0: none */
 	int hanging_at;
 };
@@ -52,16 +53,16 @@ struct order {
 struct agent {
 	bool used;
 	enum core_fence_action action;
-	bool taken; /* the board has its order */
+	bool taken; /* the BMC has accepted the request */
 	bool cancelled;
 	enum shot cause;
 	int by, target;
-	uint64_t id, since_ms; /* it tries to reach the board since then, or waits for it to act */
+	uint64_t id, since_ms; /* since when it tries to reach the BMC, or waits for it */
 	uint64_t life, boots;  /* of the node that runs the agent */
 	uint64_t until_ms;     /* it gives up then, by that node's clock; 0: it does not */
 };
 
-/* An action that waits for a record of the journal, and then for its delay. */
+/* An action that waits for a logged event, and then for its delay. */
 struct trigger {
 	enum { TRIGGER_UNUSED, TRIGGER_WAITS, TRIGGER_DUE } state;
 	struct sim_trigger what;
@@ -88,7 +89,7 @@ struct sim {
 
 	struct volume volumes[CONFIG_SERVICES];
 	struct writer writers[CONFIG_SERVICES];
-	bool foreign[CONFIG_SERVICES]; /* another machine has the service's address */
+	bool foreign[CONFIG_SERVICES]; /* another machine has the service's VIP */
 	uint64_t generation, next_id, tie_id;
 	bool storage_due[SIM_NODES]; /* the daemon will soon hear of its disks */
 	struct order fails[SIM_ORDERS];
@@ -108,7 +109,8 @@ struct sim {
 		uint32_t nodeid;
 		uint32_t known_to; /* bits */
 	} claims[CONFIG_SERVICES];
-	uint64_t frozen_ms[CONFIG_SERVICES]; /* its users wait in vain since then, see verify.c */
+	uint64_t frozen_ms[CONFIG_SERVICES]; /* since when its users have been blocked, see verify.c
+					      */
 	uint64_t asked_ms;		     /* when and where `why` was asked last, see verify.c */
 	int asked_node;
 	bool changed; /* something that a promise is about has changed */
@@ -165,10 +167,11 @@ void verify_start(struct sim *sim, int node, int service);    /* S4, when a star
 void verify_promoted(struct sim *sim, int node, int service); /* S2 */
 void verify_serving(struct sim *sim, int node, int service);  /* S3 */
 void verify_done(struct sim *sim, const struct core_command *command);
-void verify_discarded(struct sim *sim, int service, int side); /* S2: as the operator ordered */
-void verify_reset(struct sim *sim, int node);		       /* S5: of a node by itself */
-void verify_fence(struct sim *sim, int node, int target);      /* S5: of another node */
-void verify_acquired(struct sim *sim, int service);	       /* L2 */
+void verify_discarded(struct sim *sim, int service,
+		      int side);			  /* S2: only as the operator requested */
+void verify_reset(struct sim *sim, int node);		  /* S5: self-fencing */
+void verify_fence(struct sim *sim, int node, int target); /* S5: of another node */
+void verify_acquired(struct sim *sim, int service);	  /* L2 */
 void verify_explained(struct sim *sim, int node, const struct core_update *update); /* S6 */
 
 /* ---- verify_race.c: two nodes that fence each other ------------------------------------------ */

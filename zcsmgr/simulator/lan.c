@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The clients' network, as the daemon's probes for the gateway and for a lost peer see it. */
+/* The client network, as seen by the daemon's probes for the gateway and for a lost peer. */
 #include "internal.h"
 
 enum {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A node's power, its standing still, and its watchdog. */
+/* A node's power, hangs and pauses, and its watchdog. */
 #include "internal.h"
 
 #include <string.h>
 
 /* ---- power ----------------------------------------------------------------------------------- */
 
-/* The other node is not there to renew the copy of this one, or could not tell it. */
+/* The peer is not there to resync this node's replica, or cannot reach this node. */
 static bool would_be_alone(const struct sim *sim, int node)
 {
 	for (int i = 0; i < (int)sim->config->service_count; i++) {
@@ -39,8 +39,7 @@ void machine_boot(struct sim *sim, int node)
 	machine->has_met = false;
 	memset(machine->knows, 0, sizeof(machine->knows));
 	machine->boots++;
-	/* As the real daemon does: some things are valid only for the boot in which they were so.
-	 */
+	/* As in the real daemon, some stored facts are valid only within one boot. */
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++) {
 		machine->durable.services[i].held_epoch = 0;
 		machine->durable.services[i].paired_epoch = 0;
@@ -70,8 +69,8 @@ void machine_powered(struct sim *sim, int node, uint64_t boots)
 		queue_add(sim, 500, EVENT_DAEMON, node)->number = boots;
 }
 
-/* Of two nodes, one whose copy was given up learns that only from the other one. Until they have
-   met, it is the operator who must see to it that it is not alone. */
+/* With two nodes, a node whose replica was given up learns that only from its peer. Until they have
+   made contact, the operator must make sure that it does not run alone. */
 void machine_keep_given_up_off(struct sim *sim)
 {
 	if (sim->cluster.node_count != 2)
@@ -207,14 +206,14 @@ void machine_watchdog(struct sim *sim, int node)
 		return;
 	}
 	/* Without a daemon it may fire only if a start may have begun. But nothing can feed or
-	   close it while the whole machine stands still. */
+	   close it while the whole machine is stalled. */
 	if (!machine->core && !machine_stands_still(machine) &&
 	    machine->fed_ms >= machine->guard_ms + 1000)
 		verify_reset(sim, node);
 	machine_reset(sim, node, "is rebooted by its watchdog");
 }
 
-/* The thread that feeds the watchdog follows a new order with a short delay. */
+/* The thread that feeds the watchdog follows a new request with a short delay. */
 bool machine_is_guarded(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
@@ -263,7 +262,7 @@ void machine_order_watchdog(struct sim *sim, int node, enum core_watchdog order,
 	if (changes)
 		machine->guard_was = machine_is_guarded(sim, node);
 	machine->guard = guard;
-	if (changes) { /* orders are obeyed one after the other */
+	if (changes) { /* requests are applied one at a time */
 		uint64_t obeyed_ms = sim->now_ms + random_between(sim, 0, 20);
 
 		if (obeyed_ms > machine->guard_ms)

@@ -38,21 +38,21 @@ enum shot {
 
 struct machine {
 	bool power;
-	bool dead;	       /* it has lost its power for good: nothing switches it on */
+	bool dead;	       /* permanent power loss: nothing powers it on */
 	bool booted;	       /* its kernel is up, and answers on the network */
-	bool frozen;	       /* the whole node stands still, but its clock runs */
-	bool paused;	       /* the clock stands still, too */
+	bool frozen;	       /* the whole node hangs, but its clock runs */
+	bool paused;	       /* the clock is stopped too */
 	uint64_t woken_ms;     /* when it last went on */
 	uint64_t unnoticed_ms; /* its clock has lost so much, and its daemon does not know */
 	bool daemon_frozen;
 	bool main_loop_only; /* of a frozen daemon: the thread that feeds the watchdog goes on */
-	bool corosync, corosync_frozen, corosync_stops; /* it runs; stands still; is just ending */
+	bool corosync, corosync_frozen, corosync_stops; /* it runs; is stalled; is exiting */
 	uint64_t boots; /* counts also power cuts: an event of an earlier boot is void */
 	int64_t drift;	/* by how many parts in a million the clock is fast */
 	uint64_t clock_at_ms, clock_ms; /* the clock showed clock_ms at clock_at_ms */
 	struct core *core;		/* of the daemon; NULL: it does not run */
 	uint64_t deadline_ms;		/* when the core wants to be called, by the node's clock */
-	unsigned records; /* that its journal has had since records_ms, see verify.c */
+	unsigned records;		/* events logged since records_ms, see verify.c */
 	uint64_t records_ms;
 
 	/* corosync */
@@ -89,22 +89,22 @@ struct machine {
 	const struct config *staged; /* read by a reload, not yet in force */
 	unsigned file; /* the number of its zcsmgr.conf, see file_of(); 0: a bad one */
 	struct storage told[CONFIG_SERVICES]; /* the disks, as the daemon heard last */
-	uint64_t verdict_ms[CONFIG_SERVICES]; /* when the last verdict of the disk's watch comes */
-	struct event *inbox, **inbox_end;     /* notices for a daemon that stands still */
+	uint64_t
+		verdict_ms[CONFIG_SERVICES]; /* when the last verdict of the disk's monitor comes */
+	struct event *inbox, **inbox_end;    /* notices for a stalled daemon */
 	/* See verify_back.c. */
-	uint32_t knows[CONFIG_SERVICES]; /* nodes of whose copies it can judge, as bits */
+	uint32_t knows[CONFIG_SERVICES]; /* nodes whose replicas it can assess, as bits */
 	bool forgot[CONFIG_SERVICES];	 /* its state file may lack something since then */
 	uint64_t renewed_ms; /* it last heard another daemon then, and was heard itself */
 	uint64_t proved_ms;  /* its agent first proved the other node off then, after that */
 	uint64_t sure_ms;    /* it was quorate then, and heard a member */
-	uint32_t left_off;   /* nodes whose fencing the journal shows as unfinished, as bits */
+	uint32_t left_off;   /* nodes with unfinished fencing in the event log, as bits */
 
 	/* the state file, and its content before the last write */
 	struct core_durable durable, old_durable;
 	bool store_fails; /* it cannot be written */
 
-	/* Its copy was given up, and not renewed since: the operator was told not to start it
-	 * alone. */
+	/* Its replica was given up and not resynced since: the operator must not start it alone. */
 	bool given_up;
 	bool has_met; /* since its boot, its daemon has seen another one */
 
@@ -125,29 +125,29 @@ struct machine {
 	/* resources */
 	enum condition up[CONFIG_SERVICES][CONFIG_RESOURCES];
 	enum verdict sick[CONFIG_SERVICES][CONFIG_RESOURCES]; /* what the monitor reports */
-	/* Up without the service: a stray address, or a process of the suite's user. */
+	/* Up without the service: a stray VIP, or a process of Zimbra's user. */
 	bool leftover[CONFIG_SERVICES][CONFIG_RESOURCES];
 	bool began; /* a start of any resource since the node booted */
 	unsigned starts[CONFIG_SERVICES][CONFIG_RESOURCES];
 	struct child children[SIM_CHILDREN];
 
-	/* its management board, see fence.c */
+	/* its BMC, see fence.c */
 	bool fence_fails; /* no agent reaches it */
 	bool fence_blind; /* the agent does not find the node */
 	bool bmc_dead;	  /* it has no power either */
 	bool outlet_off;  /* of the PDU, which is used only then */
 	uint64_t fence_slow_ms;
-	uint64_t session_ms;   /* of its agent with its board; 0: as quick as most are */
-	uint64_t board_ms;     /* how long it needs to act; 0: by luck */
-	uint64_t board_at_ms;  /* when it will have carried out all orders */
+	uint64_t session_ms;   /* of its agent with its BMC; 0: typical */
+	uint64_t board_ms;     /* how long it needs to act; 0: random */
+	uint64_t board_at_ms;  /* when it will have executed all requests */
 	enum shot cause;       /* of the last one */
-	enum shot shot;	       /* the node is off by its board */
+	enum shot shot;	       /* the BMC has powered the node off */
 	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
 	uint64_t cut_off_since_ms, cut_off_ms; /* see verify_race.c */
-	/* For each node, a bit for each order here to switch it off that is not answered yet. */
+	/* For each node, a bit for each unanswered command given here to power it off. */
 	uint64_t fence_requests[CORE_NODES];
 
-	unsigned saw[REASON_COUNT]; /* how often each reason was journaled */
+	unsigned saw[REASON_COUNT]; /* how often each reason was logged */
 };
 
 /* ---- machine.c ------------------------------------------------------------------------------- */
@@ -201,7 +201,7 @@ void clock_go(struct sim *sim, int node);
 
 /* ---- daemon.c -------------------------------------------------------------------------------- */
 
-/* The daemon receives the notice now, or when it no longer stands still. */
+/* The daemon receives the notice now, or when it is no longer stalled. */
 void daemon_tell(struct sim *sim, int node, struct notice *notice);
 void daemon_tell_later(struct sim *sim, int node, uint64_t delay_ms, const struct notice *notice);
 void daemon_take(struct sim *sim, int node, struct notice *notice);
@@ -234,7 +234,7 @@ void resource_broke(struct sim *sim, int node, int service, int resource);
 void resource_fell_sick(struct sim *sim, int node, int service, int resource, enum verdict verdict);
 void resource_monitor(struct sim *sim, int node, int service, int resource);
 void resource_by_hand(struct sim *sim, int node, int service);
-/* An installer starts the suite, or stops it. False: the suite's files are not here. */
+/* An installer starts or stops Zimbra. False: Zimbra's files are not here. */
 bool resource_install(struct sim *sim, int node, int service, int resource);
 bool resource_leave(struct sim *sim, int node, int service, int resource);
 void resource_clear(struct sim *sim, int node); /* removes what resource_leave() has left */
@@ -242,13 +242,13 @@ bool resource_serves(const struct sim *sim, int node, int service); /* the whole
 enum resource_type resource_type_of(const struct sim *sim, int service, int resource);
 bool resource_is_replicated(const struct sim *sim, int service, int resource);
 void resource_set(struct sim *sim, int node, int service, int resource, enum condition state);
-/* The resource below that it needs is up: for a suite its file system, for that its disk. */
+/* The resource that it depends on is up: for Zimbra the file system, for that the disk. */
 bool resource_has_its_base(const struct sim *sim, int node, int service, int resource);
 /* A resource above, which needs this one, is still up. */
 bool resource_is_used(const struct sim *sim, int node, int service, int resource);
-/* An operation on it hangs, since the disk below is frozen. */
+/* An operation on it hangs, because I/O to the disk below is suspended. */
 bool resource_is_frozen(struct sim *sim, int node, int service, int resource);
-/* Another machine answers for the address. */
+/* Another machine answers for the VIP. */
 bool resource_answers_elsewhere(const struct sim *sim, int node, int service, int resource);
 
 #endif

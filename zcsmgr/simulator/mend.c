@@ -49,7 +49,7 @@ void sim_mend(struct sim *sim, int dead)
 		if (!machine->wanted)
 			machine->restarts = true;
 		if (dead == CORE_NONE)
-			machine->given_up = false; /* the other node is there to renew its copy */
+			machine->given_up = false; /* the peer is there to resync its replica */
 		machine->dead = false;
 		if (i == dead)
 			machine_die(sim, i);

@@ -21,7 +21,7 @@ static void accept_loss(struct sim *sim, int absent)
 	}
 }
 
-/* Notes which copies the operator was shown before the order, as the real command does. */
+/* Notes which replicas the operator was shown before confirming, as the real command does. */
 static void see_copies(struct sim *sim, const struct sim_action *action,
 		       struct core_generations *seen)
 {

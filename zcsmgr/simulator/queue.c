@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The queue of future events. They are few, and most are due soon: so they stand in order, the next
-   one last. */
+/* The queue of future events. They are few and mostly due soon, so they are kept in a sorted array
+   with the next one last. */
 #include "internal.h"
 
 #include <stdlib.h>

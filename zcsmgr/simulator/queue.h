@@ -45,12 +45,12 @@ enum event_kind {
 	EVENT_STAGED,	/* a new configuration is read */
 	EVENT_AGENT,	/* a fence agent goes on */
 	EVENT_GATEWAY,	/* the daemon's probes show whether the gateway answers */
-	EVENT_BOARD,	/* a management board carries out an order */
+	EVENT_BOARD,	/* a BMC executes a request */
 	EVENT_POWERED,	/* the kernel has booted */
 	EVENT_REBOOT,	/* everything is stopped for a reboot */
 	EVENT_DAEMON,	/* the daemon starts */
 	EVENT_CONNECT,	/* the daemon tries to reach corosync */
-	EVENT_COROSYNC, /* an orderly stop of corosync is done */
+	EVENT_COROSYNC, /* a clean stop of corosync is done */
 	EVENT_WATCHDOG, /* the watchdog may have run out */
 	EVENT_LINK,	/* DRBD checks its connection */
 	EVENT_SYNCED,	/* a resync has ended */
@@ -59,7 +59,7 @@ enum event_kind {
 	EVENT_HANDLER,	/* the fence-peer handler has had no answer in time */
 	EVENT_WRITE,	/* a user of a service writes */
 	EVENT_MONITOR,	/* the monitor of a resource that is sick reports again */
-	EVENT_ACT,	/* an action is due that waited for a record of the journal */
+	EVENT_ACT,	/* an action is due that waited for a logged event */
 };
 
 struct event {

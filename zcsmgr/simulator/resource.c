@@ -90,7 +90,7 @@ bool resource_is_frozen(struct sim *sim, int node, int service, int resource)
 	       resource_type_of(sim, service, resource) != RESOURCE_ADDRESS && resource > 0;
 }
 
-/* The clients' network is not that of the rings: every node that runs answers there. */
+/* The client network is separate from the cluster links: every running node answers there. */
 bool resource_answers_elsewhere(const struct sim *sim, int node, int service, int resource)
 {
 	if (sim->foreign[service])
@@ -118,7 +118,7 @@ static void tell_verdict(struct sim *sim, int node, int service, int resource, e
 void resource_broke(struct sim *sim, int node, int service, int resource)
 {
 	resource_set(sim, node, service, resource, RES_DOWN);
-	/* Of a suite without its file system only processes are left. */
+	/* Without its file system, only Zimbra's processes are left. */
 	for (int i = resource + 1; i < (int)sim->config->services[service].resource_count; i++)
 		if (!resource_has_its_base(sim, node, service, i) &&
 		    sim->machines[node].up[service][i] == RES_UP)
@@ -175,7 +175,7 @@ void resource_by_hand(struct sim *sim, int node, int service)
 			resource_set(sim, node, service, (int)i, RES_UP);
 }
 
-/* Leaves an address or a process of the suite on a node that does not have the service. */
+/* Leaves a VIP or a Zimbra process on a node that does not have the service. */
 bool resource_leave(struct sim *sim, int node, int service, int resource)
 {
 	struct machine *machine = &sim->machines[node];

@@ -22,7 +22,7 @@ struct scenario_condition {
 		WHAT_ANSWER,   /* done | refused | failed [CODE] */
 		WHAT_STARTS,   /* SERVICE RESOURCE NODE times N */
 		WHAT_SPLIT,    /* SERVICE */
-		WHAT_CURRENT,  /* SERVICE NODE: the copy there counts as current */
+		WHAT_CURRENT,  /* SERVICE NODE: the replica there counts as up to date */
 		WHAT_BACK,     /* SERVICE: active, or only an operator could help */
 	} what;
 	bool negated;
@@ -35,7 +35,7 @@ struct scenario_condition {
 struct scenario_statement {
 	enum {
 		STATEMENT_ACT,
-		STATEMENT_WHEN, /* ACT, when condition.node journals condition.code */
+		STATEMENT_WHEN, /* ACT, when condition.node logs condition.code */
 		STATEMENT_RUN,
 		STATEMENT_UNTIL,
 		STATEMENT_EXPECT,
@@ -73,7 +73,7 @@ struct scenario *scenario_new(void); /* empty, two nodes, one service */
 void scenario_free(struct scenario *scenario);
 void scenario_print(const struct scenario *scenario, void *file);
 
-/* Plays a scenario. True: everything happened as expected, and no promise was broken. */
+/* Runs a scenario. True: everything happened as expected, and no promise was broken. */
 bool scenario_run(const struct scenario *scenario, void *story, bool all,
 		  struct sim_coverage *coverage, struct sim_numbers *numbers,
 		  struct scenario_error *error);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Plays a scenario, and checks what it expects and the promises. */
+/* Runs a scenario, and checks its expectations and the promises. */
 #include "scenario.h"
 
 #include "names.h"

@@ -32,7 +32,7 @@ struct sim_cluster {
 	uint32_t sync_timeout_ms;   /* how long votequorum waits for the quorum device at most */
 	enum sim_drbd_fencing {
 		SIM_DRBD_STONITH,   /* fencing resource-and-stonith, with zcsmgr's handler */
-		SIM_DRBD_DONT_CARE, /* DRBD's default: no handler, I/O is never frozen */
+		SIM_DRBD_DONT_CARE, /* DRBD's default: no handler, I/O is never suspended */
 	} drbd_fencing;
 	enum sim_drbd { SIM_DRBD_8, SIM_DRBD_9 } drbd; /* the kernel module: 8.4 or 9 */
 	uint32_t drbd_timeout_ms; /* DRBD notices a dead connection within this time */
@@ -68,12 +68,12 @@ struct sim_action {
 	bool flag;
 };
 
-/* An action that waits until a node journals a certain record. */
+/* An action that waits until a node logs a certain event. */
 struct sim_trigger {
 	enum reason_code code;
-	int node;	   /* the node that journals it; CORE_NONE: any */
-	unsigned times;	   /* the record counts when it comes for this time; 1: the first */
-	uint64_t delay_ms; /* from the record to the action */
+	int node;	   /* the node that logs it; CORE_NONE: any */
+	unsigned times;	   /* which occurrence counts; 1: the first */
+	uint64_t delay_ms; /* from the event to the action */
 	struct sim_action action;
 };
 
@@ -133,7 +133,7 @@ struct sim_numbers {
 struct sim *sim_new(const struct sim_cluster *cluster, const struct config *config, uint64_t seed);
 void sim_free(struct sim *sim);
 
-/* Prints what happens to that FILE; NULL: to none. all: also records of level info. */
+/* Prints what happens to that FILE; NULL: to none. all: also events of level info. */
 void sim_tell(struct sim *sim, void *file, bool all);
 void sim_cover(struct sim *sim, struct sim_coverage *coverage);
 /* Prints why the service is in its state, as each node says, and the true state of its disks. */
@@ -168,7 +168,7 @@ bool sim_is_writable(const struct sim *sim, int service);
 bool sim_is_on(const struct sim *sim, int node);
 /* Valid until the next call. NULL: no daemon runs there. */
 const struct core_status *sim_status(struct sim *sim, int node);
-/* How often the node (CORE_NONE: all nodes together) has journaled the reason. */
+/* How often the node (CORE_NONE: all nodes together) has logged the reason. */
 unsigned sim_saw(const struct sim *sim, int node, enum reason_code code);
 /* How often the resource was really started on the node (CORE_NONE: on all together). */
 unsigned sim_starts(const struct sim *sim, int node, int service, int resource);

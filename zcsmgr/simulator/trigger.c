@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Actions that wait until a node journals a certain record: faults at the worst moment. */
+/* Actions that wait until a node logs a certain event: faults at the worst moment. */
 #include "internal.h"
 
 #include <string.h>

@@ -4,10 +4,10 @@
 
 enum {
 	ASK_MS = 3000,	 /* how often a node is asked `why` */
-	CALM_MS = 10000, /* within it a service is not acquired as often as SIM_ACQUIRED */
-	FLOOD = 200,	 /* records of one node within that time, for every two services */
+	CALM_MS = 10000, /* a service must be acquired less than SIM_ACQUIRED times in it */
+	FLOOD = 200,	 /* events of one node within that time, for every two services */
 	DEAF_MS = 5000,	 /* after this time without a message a node knows that corosync hangs */
-	THAW_MS = 25000, /* for two nodes that hear each other to agree on a frozen disk */
+	THAW_MS = 25000, /* for two connected nodes to resolve suspended I/O */
 };
 
 /* One of the service's resources from this one on is in use on the node, whatever its daemon
@@ -82,7 +82,7 @@ void verify_acquired(struct sim *sim, int service)
 	acquired_ms[oldest] = sim->now_ms;
 }
 
-/* Switching a fenced node on again needs no reason of its own. */
+/* Powering a fenced node on again needs no reason of its own. */
 static bool fences(const struct core_update *update)
 {
 	for (unsigned i = 0; i < update->fence_count; i++)
@@ -91,7 +91,7 @@ static bool fences(const struct core_update *update)
 	return false;
 }
 
-/* S6: nobody finds the reason in a flood of records. */
+/* S6: a flood of events would hide the reason. */
 static void verify_journal(struct sim *sim, int node, unsigned records)
 {
 	struct machine *machine = &sim->machines[node];
@@ -105,7 +105,7 @@ static void verify_journal(struct sim *sim, int node, unsigned records)
 		broken(sim, "S6", "%s floods its event log", name_of(sim, node));
 }
 
-/* S6: every decision explains itself: a daemon that starts or fences something must journal why. */
+/* S6: every decision explains itself: a daemon that starts or fences something must log why. */
 void verify_explained(struct sim *sim, int node, const struct core_update *update)
 {
 	unsigned acts = fences(update);
@@ -203,7 +203,7 @@ static bool waits_in_vain(const struct sim *sim, int service)
 	return false;
 }
 
-/* L1: what hangs goes on by itself. */
+/* L1: suspended I/O resumes without help. */
 static void verify_frozen(struct sim *sim, int service)
 {
 	if (sim->volumes[service].nodes[0] == CORE_NONE || !waits_in_vain(sim, service)) {
@@ -240,9 +240,11 @@ static const struct core_intent *maintenance(const struct sim *sim, int node, in
 	return core ? &core_durable(core)->services[service].maintenance : NULL;
 }
 
-/* The daemon does not know of the order yet, and would still act on the service that it runs. It
-   may also know of a newer order. One that has just been started acts on nothing before it has
-   heard the others. */
+/*
+ * The daemon does not know of the command yet, and would still act on the service that it runs. It
+ * may also know of a newer command. A daemon that has just started acts on nothing before it has
+ * heard the others.
+ */
 static bool has_not_heard(struct sim *sim, int node, int service,
 			  const struct core_command *command)
 {
@@ -339,13 +341,13 @@ void verify_serving(struct sim *sim, int node, int service)
 	int side = volume_side(sim, node, service);
 
 	if (side != CORE_NONE && sim->volumes[service].sides[side].suspended)
-		return; /* frozen: it serves no one */
+		return; /* I/O is suspended: it serves no one */
 	if (lacks > 0)
 		broken(sim, "S3", "%s serves %s without %u acknowledged writes", name_of(sim, node),
 		       sim->config->services[service].name, lacks);
 }
 
-/* S2: changes are discarded only if the operator was shown these copies, and only once. */
+/* S2: changes are discarded only if the operator was shown these replicas, and only once. */
 void verify_discarded(struct sim *sim, int service, int side)
 {
 	struct volume *volume = &sim->volumes[service];
@@ -386,8 +388,8 @@ static bool is_only_primary(const struct sim *sim, int node, int service)
 	       volume->sides[1].link == STORAGE_CONNECTED;
 }
 
-/* The disk here takes itself for connected, and is not. Before it becomes Primary its kernel finds
-   that out, and asks what has become of the other one. */
+/* The local disk wrongly believes that it is connected. Before it becomes Primary, DRBD notices
+   that and calls the fence-peer handler. */
 static bool is_promoted_in_vain(const struct sim *sim, int node, int service)
 {
 	const struct volume *volume = &sim->volumes[service];
@@ -421,7 +423,7 @@ void verify_start(struct sim *sim, int node, int service)
 		       name_of(sim, node), sim->config->services[service].name);
 }
 
-/* S5: a node resets itself only if it runs a service, or if a killed start may have left one. */
+/* S5: a node self-fences only if it runs a service, or if a killed start may have left one. */
 void verify_reset(struct sim *sim, int node)
 {
 	bool runs = sim->machines[node].began;
@@ -432,7 +434,7 @@ void verify_reset(struct sim *sim, int node)
 		broken(sim, "S5", "%s self-fences although it runs nothing", name_of(sim, node));
 }
 
-/* S5: a node whose own corosync hangs knows nothing of the others, so it switches off none that
+/* S5: a node whose own corosync is hung knows nothing of the others, so it powers off no node that
    serves. The operator may. */
 void verify_fence(struct sim *sim, int node, int target)
 {

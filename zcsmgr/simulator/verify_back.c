@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* L1, always back: whether a service that stays down may do so, as nobody who is left can know that
-   no write is lost. */
+/* L1, recovery: decides whether a service may stay down, because no surviving node can know that no
+   write would be lost. */
 #include "internal.h"
 #include "message.h"
 
@@ -145,7 +145,7 @@ static bool witnesses_can_tell(const struct sim *sim)
 	return true;
 }
 
-/* A node was lost before it heard its own acquire, and no daemon that heard it can tell. */
+/* A node was lost before it heard its own acquire, and no daemon that heard it can report it. */
 static bool claim_is_unknown(const struct sim *sim, int service)
 {
 	uint32_t known_to = sim->claims[service].known_to;
@@ -157,7 +157,7 @@ static bool claim_is_unknown(const struct sim *sim, int service)
 	return known_to == 0;
 }
 
-/* Nobody has seen whether the dead node had gone on alone. Only writes that its copy lacks, or a
+/* Nobody has seen whether the dead node had gone on alone. Only writes that its replica lacks, or a
    pledge, show that it had not. */
 static bool cannot_know(const struct sim *sim, int node, int dead, int service,
 			const struct side *side)

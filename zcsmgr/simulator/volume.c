@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * One side of a replicated disk, by the rules of DRBD 8.4, and of DRBD 9 where it differs: the
- * state of the disk after it was attached, when it may become Primary, and when its I/O is frozen.
+ * state of the disk after it was attached, when it may become Primary, and when its I/O is
+ * suspended.
  */
 #include "internal.h"
 
@@ -125,7 +126,7 @@ void volume_become_primary(struct sim *sim, int node, int service, struct side *
  * A DRBD 9 Secondary that suddenly loses its Primary first asks its other peers whether they still
  * see one; meanwhile its disk is only Consistent. Without other peers that is over soon. A
  * tie-breaker answers when it has noticed itself that the Primary has gone; if it still sees the
- * Primary, the copy becomes Outdated.
+ * Primary, the replica becomes Outdated.
  */
 static void look_for_others(struct sim *sim, int node, int service, struct side *side)
 {
@@ -281,7 +282,7 @@ enum outcome volume_resume(struct sim *sim, int node, int service)
 	return OUTCOME_OK;
 }
 
-/* Connects; the driver repeats this until the copies are connected. */
+/* Connects; the driver repeats this until the replicas are connected. */
 static enum outcome await_peer(struct sim *sim, int service, struct side *side)
 {
 	if (side->link == STORAGE_STANDALONE) {
@@ -351,7 +352,7 @@ void volume_replace(struct sim *sim, int node, int service)
 
 	side->failed = false;
 	side->fresh = true;
-	/* A Primary that is not connected has no copy from which to fill a new disk. */
+	/* A Primary that is not connected has no peer from which to resync a new disk. */
 	if (!side->configured || (side->role == STORAGE_PRIMARY &&
 				  (side->link != STORAGE_CONNECTED || !link_works(sim, service))))
 		return;

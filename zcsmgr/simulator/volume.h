@@ -13,7 +13,7 @@ enum {
 enum {
 	FOR_COPY = 1,
 	FOR_TIE = 2
-}; /* why I/O is frozen: the other copy, or the tie-breaker, was lost */
+}; /* why I/O is suspended: the peer, or the tie-breaker, was lost */
 
 /* One side of a replicated disk. What follows "on disk" survives a power cut. */
 struct side {
@@ -24,17 +24,17 @@ struct side {
 	/* The peer's state as it was last received, while this side believes to be connected. */
 	enum storage_role heard_role;
 	enum storage_disk heard_disk;
-	unsigned suspended; /* bits FOR_*; I/O is frozen until none is left */
+	unsigned suspended; /* bits FOR_*; I/O is suspended until none is left */
 	bool split;
 	bool tied;	      /* this side is connected to the tie-breaker */
 	uint64_t tie_handler; /* id of the handler that asks about the tie-breaker; 0: none */
 	uint64_t settles; /* id of the wait for other peers' answers (look_for_others()); 0: none */
-	uint64_t handler; /* id of the handler that asks about the other copy; 0: none */
+	uint64_t handler; /* id of the handler that asks about the peer; 0: none */
 	bool handler_promoting; /* a promotion waits for that handler */
 	bool discard;		/* by hand: its changes are discarded in the next handshake */
-	bool gives_way;		/* the same by order of the daemon; ends when connected */
+	bool gives_way;		/* the same at the daemon's request; ends when connected */
 	struct core_generations
-		ordered;  /* the copies that the operator was shown; lost 0: no order */
+		ordered;  /* the replicas shown to the operator; lost 0: no request */
 	bool rotate;	  /* the next write begins a new data generation */
 	uint64_t exposed; /* the generation that a resync brings */
 	/* on disk: */
@@ -42,7 +42,7 @@ struct side {
 	bool fresh;  /* the backing disk was replaced by an empty one */
 	bool consistent, outdated, peer_outdated, crashed_primary;
 	uint64_t current, bitmap, history[2];
-	uint64_t data[SIM_WRITES / 64]; /* the writes that this copy has, as bits */
+	uint64_t data[SIM_WRITES / 64]; /* the writes that this replica has, as bits */
 };
 
 struct volume {
@@ -57,7 +57,7 @@ struct volume {
  * -------------------------------------- */
 
 int volume_side(const struct sim *sim, int node,
-		int service);		   /* 0 or 1; CORE_NONE: that node has no copy */
+		int service);		   /* 0 or 1; CORE_NONE: that node has no replica */
 void volume_up(struct sim *sim, int node); /* drbdadm up all */
 void volume_power_lost(struct sim *sim, int node);
 enum outcome volume_force(struct sim *sim, int node, int service, uint64_t generation);
@@ -65,7 +65,7 @@ enum outcome volume_promote(struct sim *sim, int node, int service, bool *waits)
 enum outcome volume_demote(struct sim *sim, int node, int service);
 enum outcome volume_outdate(struct sim *sim, int node, int service);
 enum outcome volume_resume(struct sim *sim, int node, int service);
-/* Both return OUTCOME_TIMEOUT until the copies are connected. */
+/* Both return OUTCOME_TIMEOUT until the replicas are connected. */
 enum outcome volume_give_way(struct sim *sim, int node, int service, uint64_t generation);
 enum outcome volume_reconnect(struct sim *sim, int node, int service);
 void volume_give_way_no_more(struct sim *sim, int node, int service);
@@ -76,7 +76,7 @@ void volume_fail(struct sim *sim, int node, int service);
 void volume_replace(struct sim *sim, int node, int service);
 void volume_discard(struct sim *sim, int node, int service);
 void volume_changed(struct sim *sim, int service); /* both daemons will hear of it */
-void volume_tell(struct sim *sim, int node);	   /* tells the daemon what has changed */
+void volume_tell(struct sim *sim, int node);	   /* reports the changes to the daemon */
 void volume_attach(struct sim *sim, struct side *side);
 void volume_lost(struct sim *sim, int service, int side);
 void volume_new_generation(struct sim *sim, struct side *side);
@@ -88,11 +88,11 @@ void link_look(struct sim *sim, int service, uint64_t id);
 void link_renew(struct sim *sim, int service, int target);
 void link_synced(struct sim *sim, int service, uint64_t id);
 bool link_works(const struct sim *sim, int service);
-/* Each copy has writes that the other lacks, whether DRBD has found that out or not. */
+/* Each replica has writes that the other lacks, whether DRBD has found that out or not. */
 bool link_has_parted(const struct sim *sim, int service);
 bool link_reaches(const struct sim *sim, int a, int b);
 
-struct side *side_of(struct sim *sim, int node, int service); /* NULL: that node has no copy */
+struct side *side_of(struct sim *sim, int node, int service); /* NULL: that node has no replica */
 bool volume_has_fencing(const struct sim *sim);
 void volume_become_primary(struct sim *sim, int node, int service, struct side *side);
 void volume_call_handler(struct sim *sim, int node, int service, struct side *side, bool promoting);

@@ -138,7 +138,8 @@ static void end_sync_later(struct sim *sim, int service, uint64_t delay_ms)
 	event->number = sim->volumes[service].sync_id;
 }
 
-/* A few blocks are copied before the daemons have told each other that the disks are connected. */
+/* A few blocks are copied before the daemons have reported to each other that the disks are
+   connected. */
 static uint64_t sync_time(struct sim *sim)
 {
 	return random_between(sim, 0, 1) ? random_between(sim, 0, 100)

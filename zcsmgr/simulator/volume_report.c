@@ -80,8 +80,8 @@ static bool are_same(const struct storage *a, const struct storage *b)
 }
 
 /*
- * The daemon's watch of a disk reports promotions and demotions. It reads the generations first, so
- * on a busy host its report may come late: that of a demotion even after the next promotion has
+ * The daemon's monitor of a disk reports promotions and demotions. It reads the generations first,
+ * so on a busy host its report may come late: that of a demotion even after the next promotion has
  * begun. The delay is derived from the time, so that it uses up no random number and changes
  * nothing else.
  */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The tie-breaker of DRBD 9: a third peer without a disk. A Primary that loses it freezes its I/O
- * and calls the fence-peer handler, as for any other peer, although there is no copy that could be
- * stale.
+ * The tie-breaker of DRBD 9: a third peer without a disk. A Primary that loses it suspends its I/O
+ * and calls the fence-peer handler, as for any other peer, although there is no replica that could
+ * be stale.
  */
 #include "internal.h"
 
@@ -87,7 +87,7 @@ bool tie_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer ans
 		if (index == CORE_NONE || id == 0 || side->tie_handler != id)
 			continue;
 		side->tie_handler = 0;
-		/* Without the daemon, the handler itself sees that this peer has no copy. */
+		/* Without the daemon, the handler itself sees that this peer has no replica. */
 		if (answer == FENCE_PEER_UNKNOWN)
 			answer = FENCE_PEER_OUTDATED;
 		story(sim, node, "the fence-peer handler returns %d for the tie-breaker",

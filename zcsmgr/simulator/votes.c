@@ -159,7 +159,7 @@ void votes_qdevice(struct sim *sim)
 			machine->outvoted = true;
 		if (vote == had || !machine->corosync)
 			continue;
-		/* The device has taken the vote back or has hung up, and then its client tells
+		/* The device has taken the vote back or has hung up, and then its client notifies
 		   corosync at once. So a node learns of that before it gets the vote again. */
 		if (vote && machine->outvoted && keeps_old_quorum(sim, i))
 			votes_count(sim, i, machine->votes_id);

@@ -33,7 +33,7 @@ unsigned writer_lacks(const struct sim *sim, int service, const struct side *sid
 	return lacks;
 }
 
-/* The operator accepts the loss of all acknowledged writes that this node's copy lacks. */
+/* The operator accepts the loss of all acknowledged writes that this node's replica lacks. */
 void writer_forgive(struct sim *sim, int service, int node)
 {
 	struct writer *writer = &sim->writers[service];
