@@ -101,13 +101,12 @@ static void a_node_that_corosync_lacks_is_told_and_all_goes_on_once_it_is_there(
 	corosync_connect();
 	pass(50);
 	assert_null(daemon_->core);
-	assert_true(
-		attention_has("names the node astapor, which corosync's node list lacks; it has: "
-			      "meereen, braavos"));
+	assert_true(attention_has(
+		"refers to node astapor, which is not in Corosync's node list (meereen, braavos)"));
 	corosync_name_nodes(names, 2);
 	corosync.callbacks->reloaded(corosync.data, &corosync.info);
 	wait_for_phase(PHASE_ACTIVE); /* what corosync told before was not lost */
-	assert_false(attention_has("node list lacks"));
+	assert_false(attention_has("not in Corosync's node list"));
 }
 
 static void a_corrected_file_is_found_without_a_restart(void **state)
@@ -133,7 +132,7 @@ static void this_node_missing_in_the_list_is_told(void **state)
 	corosync_connect();
 	pass(50);
 	assert_null(daemon_->core);
-	assert_true(attention_has("this node (id 9) is not in corosync's node list"));
+	assert_true(attention_has("this node (id 9) is not in Corosync's node list"));
 }
 
 static void nothing_is_begun_while_an_earlier_daemons_child_may_live(void **state)
@@ -282,7 +281,8 @@ static void what_cannot_be_stopped_resets_the_machine_once_its_reason_is_written
 	/* It failed here: told once, tried again, and nothing was given up meanwhile. */
 	assert_int_equal(machine.syncs, 1);
 	assert_int_equal(count_written("RESET_FAILED"), 1);
-	assert_true(attention_has("but that fails (sysrq: none; reboot: Operation not permitted)"));
+	assert_true(
+		attention_has("but cannot reboot (sysrq: none; reboot: Operation not permitted)"));
 	assert_false(daemon_->left);
 }
 

@@ -81,7 +81,7 @@ static void a_part_of_a_stack_of_one_is_refused_in_words(void **state)
 				"filesystem"),
 		      NULL, 0);
 	assert_non_null(strstr(json_string_value(json_object_get(refusal, "text")),
-			       "archive has only one resource: leave out --until"));
+			       "archive has only one resource: omit --until"));
 	json_decref(refusal);
 }
 
@@ -135,8 +135,9 @@ static void a_file_that_others_may_write_is_served_loudly_and_not_taken_anew(voi
 	char progress[8192] = "", cure[600];
 
 	(void)state;
-	snprintf(cure, sizeof(cure), "`chown root:root %s && chmod 600 %s`, then `zcsmgr reload`",
-		 config_path, config_path);
+	snprintf(cure, sizeof(cure),
+		 "`chown root:root %s && chmod 600 %s`, then run `zcsmgr reload`", config_path,
+		 config_path);
 	assert_int_equal(chmod(config_path, 0666), 0);
 	begin();
 	corosync_connect();
@@ -145,7 +146,7 @@ static void a_file_that_others_may_write_is_served_loudly_and_not_taken_anew(voi
 	write_config(two_services);
 	expect_code(ask(json_pack("{s:s}", "verb", "reload"), progress, sizeof(progress)),
 		    "REFUSED_RELOAD_BAD");
-	assert_non_null(strstr(progress, "others than root may write it"));
+	assert_non_null(strstr(progress, "writable by non-root users"));
 	wait_for_phase(PHASE_ACTIVE);
 	assert_int_equal(daemon_->config->service_count, 1);
 	assert_int_equal(chmod(config_path, 0600), 0);
