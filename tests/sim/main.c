@@ -243,8 +243,8 @@ static int compare_seconds(const void *a, const void *b)
 }
 
 /* Runs a scenario with many seeds: a mistake may show with only some of them. */
-static bool play_lucks(const struct options *options, const char *path, struct scenario *scenario,
-		       struct report *report)
+static bool run_with_seeds(const struct options *options, const char *path,
+			   struct scenario *scenario, struct report *report)
 {
 	struct scenario_error error;
 	uint64_t failed = 0;
@@ -284,7 +284,7 @@ static int run_scenario(const struct options *options, const char *path, struct 
 		return 2;
 	}
 	if (options->lucks > 0) {
-		good = play_lucks(options, path, scenario, report);
+		good = run_with_seeds(options, path, scenario, report);
 	} else {
 		good = play(options, scenario, report, &error);
 		if (!good)

@@ -91,7 +91,7 @@ static void what_runs_is_adopted_untouched_and_watched(void **state)
 	assert_false(played_did("stop zimbra/zimbra"));
 }
 
-static void a_node_that_corosync_lacks_is_told_and_all_goes_on_once_it_is_there(void **state)
+static void a_node_that_corosync_lacks_is_shown_and_all_goes_on_once_it_is_there(void **state)
 {
 	static const char *const without[] = {"meereen", "braavos"};
 
@@ -124,7 +124,7 @@ static void a_corrected_file_is_found_without_a_restart(void **state)
 	wait_for_phase(PHASE_ACTIVE);
 }
 
-static void this_node_missing_in_the_list_is_told(void **state)
+static void this_node_missing_in_the_list_is_shown(void **state)
 {
 	(void)state;
 	corosync.info.local_nodeid = 9;
@@ -297,7 +297,7 @@ static void run_to_the_end(void)
 	assert_true(daemon_->left);
 }
 
-static void told_to_end_it_stops_its_service_and_says_goodbye(void **state)
+static void asked_to_end_it_stops_its_service_and_says_goodbye(void **state)
 {
 	struct state_slot state_slot;
 
@@ -334,7 +334,7 @@ static void what_changes_last_is_stored_though_the_disk_is_slow(void **state)
 	assert_int_equal(state_slot.core.services[0].held_epoch, 0);
 }
 
-static void told_to_restart_it_leaves_the_service_and_the_next_one_adopts_its_claim(void **state)
+static void asked_to_restart_it_leaves_the_service_and_the_next_one_adopts_its_claim(void **state)
 {
 	struct state_slot state_slot;
 	unsigned operations;
@@ -430,9 +430,9 @@ int main(void)
 		TEST(a_broken_state_file_is_final_and_named),
 		TEST(it_starts_the_service_and_its_claim_is_on_disk_before_anything_is_touched),
 		TEST(what_runs_is_adopted_untouched_and_watched),
-		TEST(a_node_that_corosync_lacks_is_told_and_all_goes_on_once_it_is_there),
+		TEST(a_node_that_corosync_lacks_is_shown_and_all_goes_on_once_it_is_there),
 		TEST(a_corrected_file_is_found_without_a_restart),
-		TEST(this_node_missing_in_the_list_is_told),
+		TEST(this_node_missing_in_the_list_is_shown),
 		TEST(nothing_is_begun_while_an_earlier_daemons_child_may_live),
 		TEST(a_lost_corosync_leaves_the_service_alone),
 		TEST(what_the_driver_said_is_in_the_record_and_the_status),
@@ -440,9 +440,9 @@ int main(void)
 		TEST(a_failed_verdict_restarts_and_its_words_are_recorded),
 		TEST(a_driver_that_is_watched_always_is_watched_from_the_beginning_to_the_end),
 		TEST(what_cannot_be_stopped_resets_the_machine_once_its_reason_is_written),
-		TEST(told_to_end_it_stops_its_service_and_says_goodbye),
+		TEST(asked_to_end_it_stops_its_service_and_says_goodbye),
 		TEST(what_changes_last_is_stored_though_the_disk_is_slow),
-		TEST(told_to_restart_it_leaves_the_service_and_the_next_one_adopts_its_claim),
+		TEST(asked_to_restart_it_leaves_the_service_and_the_next_one_adopts_its_claim),
 		TEST(who_was_being_fenced_by_the_last_daemon_is_switched_on),
 		TEST(a_hand_over_that_takes_long_asks_for_patience_and_may_be_ended),
 		TEST(without_a_core_it_ends_at_once),

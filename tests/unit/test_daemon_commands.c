@@ -4,7 +4,7 @@
 
 /* ---- commands -------------------------------------------------------------------------------- */
 
-static void stop_and_start_tell_their_progress_and_their_end(void **state)
+static void stop_and_start_report_their_progress_and_their_result(void **state)
 {
 	char progress[8192] = "";
 
@@ -132,17 +132,16 @@ static void a_bad_new_configuration_is_refused_in_words_and_the_old_one_stays(vo
 /* What the released version left open must not cost a service its manager at the upgrade. */
 static void a_file_that_others_may_write_is_served_loudly_and_not_taken_anew(void **state)
 {
-	char progress[8192] = "", cure[600];
+	char progress[8192] = "", fix[600];
 
 	(void)state;
-	snprintf(cure, sizeof(cure),
-		 "`chown root:root %s && chmod 600 %s`, then run `zcsmgr reload`", config_path,
-		 config_path);
+	snprintf(fix, sizeof(fix), "`chown root:root %s && chmod 600 %s`, then run `zcsmgr reload`",
+		 config_path, config_path);
 	assert_int_equal(chmod(config_path, 0666), 0);
 	begin();
 	corosync_connect();
 	wait_for_phase(PHASE_ACTIVE);
-	assert_true(attention_has(cure));
+	assert_true(attention_has(fix));
 	write_config(two_services);
 	expect_code(ask(json_pack("{s:s}", "verb", "reload"), progress, sizeof(progress)),
 		    "REFUSED_RELOAD_BAD");
@@ -152,7 +151,7 @@ static void a_file_that_others_may_write_is_served_loudly_and_not_taken_anew(voi
 	assert_int_equal(chmod(config_path, 0600), 0);
 	write_config(one_service);
 	expect_code(ask(json_pack("{s:s}", "verb", "reload"), NULL, 0), "DONE");
-	assert_false(attention_has(cure));
+	assert_false(attention_has(fix));
 }
 
 static void a_sighup_reloads(void **state)
@@ -172,7 +171,7 @@ static void a_sighup_reloads(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(stop_and_start_tell_their_progress_and_their_end),
+		TEST(stop_and_start_report_their_progress_and_their_result),
 		TEST(a_refusal_says_why),
 		TEST(unknown_names_are_refused_with_their_codes),
 		TEST(a_part_of_a_stack_of_one_is_refused_in_words),

@@ -295,7 +295,7 @@ static void leftovers_and_the_state_directory_of_the_standby_count(void **state)
 static char refusal[1024];
 static uint32_t chosen;
 
-static enum reason_code order(enum core_verb verb, uint32_t nodeid, bool force)
+static enum reason_code run_command(enum core_verb verb, uint32_t nodeid, bool force)
 {
 	struct core_command command = {.verb = verb, .nodeid = nodeid, .force = force};
 	enum reason_code code =
@@ -308,15 +308,15 @@ static enum reason_code order(enum core_verb verb, uint32_t nodeid, bool force)
 static void a_service_is_not_stopped_for_a_node_that_cannot_start_it(void **state)
 {
 	(void)state;
-	assert_int_equal(order(CORE_VERB_MOVE, BRAAVOS, false), REASON_NONE);
+	assert_int_equal(run_command(CORE_VERB_MOVE, BRAAVOS, false), REASON_NONE);
 	check_finds("braavos", "zimbra/filesystem");
-	assert_int_equal(order(CORE_VERB_MOVE, BRAAVOS, false), REASON_REFUSED_NOT_ELIGIBLE);
+	assert_int_equal(run_command(CORE_VERB_MOVE, BRAAVOS, false), REASON_REFUSED_NOT_ELIGIBLE);
 	assert_non_null(strstr(refusal, "run `zcsmgr check` again, or add --force"));
-	assert_int_equal(order(CORE_VERB_MOVE, 0, false), REASON_REFUSED_NO_OTHER);
-	assert_int_equal(order(CORE_VERB_STANDBY, ASTAPOR, false), REASON_REFUSED_LAST);
-	assert_int_equal(order(CORE_VERB_STANDBY, BRAAVOS, false), REASON_NONE);
-	assert_int_equal(order(CORE_VERB_MOVE, BRAAVOS, true), REASON_NONE);
-	assert_int_equal(order(CORE_VERB_STANDBY, ASTAPOR, true), REASON_NONE);
+	assert_int_equal(run_command(CORE_VERB_MOVE, 0, false), REASON_REFUSED_NO_OTHER);
+	assert_int_equal(run_command(CORE_VERB_STANDBY, ASTAPOR, false), REASON_REFUSED_LAST);
+	assert_int_equal(run_command(CORE_VERB_STANDBY, BRAAVOS, false), REASON_NONE);
+	assert_int_equal(run_command(CORE_VERB_MOVE, BRAAVOS, true), REASON_NONE);
+	assert_int_equal(run_command(CORE_VERB_STANDBY, ASTAPOR, true), REASON_NONE);
 }
 
 static void a_move_goes_to_the_standby_that_is_ready(void **state)
@@ -325,7 +325,7 @@ static void a_move_goes_to_the_standby_that_is_ready(void **state)
 	add_node("volantis");
 	check_finds("braavos", "zimbra/filesystem");
 	expect("ready", "ready");
-	assert_int_equal(order(CORE_VERB_MOVE, 0, false), REASON_NONE);
+	assert_int_equal(run_command(CORE_VERB_MOVE, 0, false), REASON_NONE);
 	assert_int_equal(chosen, VOLANTIS);
 }
 

@@ -401,7 +401,7 @@ static void a_client_that_sends_no_more_still_gets_its_answer(void **state)
 
 /* ---- commands -------------------------------------------------------------------------------- */
 
-static void a_command_tells_who_wants_what_hears_its_progress_and_ends_with_its_answer(void **state)
+static void a_command_shows_who_wants_what_hears_its_progress_and_ends_with_its_answer(void **state)
 {
 	struct client *client = new_client();
 	char who[64];
@@ -504,7 +504,7 @@ static json_int_t next_change(struct client *client)
 	return changes;
 }
 
-static void a_monitor_is_told_at_once_and_of_every_change_but_not_without_one(void **state)
+static void a_monitor_is_updated_at_once_and_at_every_change_but_not_without_one(void **state)
 {
 	struct client *client = new_client();
 
@@ -522,7 +522,7 @@ static void a_monitor_is_told_at_once_and_of_every_change_but_not_without_one(vo
 	end_client(client);
 }
 
-static void a_monitor_is_told_at_most_five_times_a_second_and_ends_up_to_date(void **state)
+static void a_monitor_is_updated_at_most_five_times_a_second_and_ends_up_to_date(void **state)
 {
 	struct client *client = new_client();
 	uint64_t start_ms = loop_now_ms();
@@ -844,13 +844,13 @@ int main(void)
 		TEST(a_line_without_end_is_refused_and_the_client_dropped),
 		TEST(the_longest_request_is_taken),
 		TEST(a_client_that_sends_no_more_still_gets_its_answer),
-		TEST(a_command_tells_who_wants_what_hears_its_progress_and_ends_with_its_answer),
+		TEST(a_command_shows_who_wants_what_hears_its_progress_and_ends_with_its_answer),
 		TEST(a_command_of_a_node_hears_of_everything),
 		TEST(a_command_that_is_answered_at_once_is_answered_once),
 		TEST(the_next_request_waits_for_the_end_of_a_command),
 		TEST(a_client_that_goes_does_not_undo_its_command_and_its_answer_hurts_nobody),
-		TEST(a_monitor_is_told_at_once_and_of_every_change_but_not_without_one),
-		TEST(a_monitor_is_told_at_most_five_times_a_second_and_ends_up_to_date),
+		TEST(a_monitor_is_updated_at_once_and_at_every_change_but_not_without_one),
+		TEST(a_monitor_is_updated_at_most_five_times_a_second_and_ends_up_to_date),
 		OWN(a_monitor_that_does_not_read_is_dropped_and_does_not_fill_the_memory),
 		OWN(a_request_half_sent_is_not_waited_for_for_ever),
 		OWN(a_client_that_asks_for_nothing_loses_its_place),

@@ -143,7 +143,7 @@ static void nothing_is_said_when_all_is_as_it_should_be(void **state)
 	assert_int_equal(count(), 0);
 }
 
-static void a_line_tells_which_service_it_is_about(void **state)
+static void a_line_shows_which_service_it_is_about(void **state)
 {
 	json_t *lines;
 
@@ -230,12 +230,12 @@ static void what_is_out_of_sight_is_not_said_to_be_down(void **state)
 	because(REASON_WHY_CLEARANCE_FENCE_FAILED, BRAAVOS, -1);
 	expect("error", "zimbra: not running on any reachable node; failover is blocked: fencing "
 			"of braavos failed");
-	assert_int_equal(users_look(&situation, &status, 0), USERS_UNKNOWN);
+	assert_int_equal(users_state_now(&situation, &status, 0), USERS_UNKNOWN);
 	status.services[0].why[1].code = REASON_WHY_CLEARANCE_FENCING;
 	expect("error", "any reachable node; failover waits for the fencing of braavos");
 }
 
-static void a_service_whose_holder_is_lost_is_an_error(void **state)
+static void a_service_whose_active_node_is_lost_is_an_error(void **state)
 {
 	(void)state;
 	status.services[0].holder = BRAAVOS;
@@ -267,7 +267,7 @@ static void what_the_operator_wants_is_a_notice_with_the_way_back(void **state)
 	assert_int_equal(count(), 3);
 }
 
-static void a_lost_cluster_is_told(void **state)
+static void a_lost_cluster_is_shown(void **state)
 {
 	(void)state;
 	status.quorate = false;
@@ -278,7 +278,7 @@ static void a_lost_cluster_is_told(void **state)
 	expect("error", "names differ");
 }
 
-static void the_state_of_each_node_is_told(void **state)
+static void the_state_of_each_node_is_shown(void **state)
 {
 	(void)state;
 	status.nodes[1].same_config = false;
@@ -298,7 +298,7 @@ static void the_state_of_each_node_is_told(void **state)
 	assert_int_equal(count(), 2); /* and that braavos has another zcsmgr.conf */
 }
 
-static void failures_are_told_with_the_cure(void **state)
+static void failures_are_shown_with_the_fix(void **state)
 {
 	(void)state;
 	because(REASON_WHY_FAILURES, ASTAPOR, CORE_NONE);
@@ -307,14 +307,14 @@ static void failures_are_told_with_the_cure(void **state)
 			 "it, run `zcsmgr cleanup zimbra`");
 }
 
-static void a_failed_resource_is_told_in_the_words_of_its_driver(void **state)
+static void a_failed_resource_is_shown_in_the_words_of_its_driver(void **state)
 {
 	(void)state;
 	facts_outcome(&facts.of[0][1], OPERATION_START, OUTCOME_FAILED, "slapd says no");
 	expect("error", "zimbra: resource mail failed on astapor: slapd says no");
 }
 
-static void why_a_start_failed_is_told_though_all_was_stopped_after_it(void **state)
+static void why_a_start_failed_is_shown_though_all_was_stopped_after_it(void **state)
 {
 	struct fact *mail = &facts.of[0][1];
 
@@ -330,7 +330,7 @@ static void why_a_start_failed_is_told_though_all_was_stopped_after_it(void **st
 	assert_int_equal(count(), 0);
 }
 
-static void a_cause_is_not_told_twice(void **state)
+static void a_cause_is_not_shown_twice(void **state)
 {
 	struct core_service_status *service = &status.services[0];
 
@@ -346,7 +346,7 @@ static void a_cause_is_not_told_twice(void **state)
 
 /* ---- why ------------------------------------------------------------------------------------- */
 
-static void why_has_all_that_is_told_of_a_service(void **state)
+static void why_has_all_that_is_shown_of_a_service(void **state)
 {
 	json_t *reasons, *why;
 
@@ -391,7 +391,7 @@ static void why_does_not_repeat_that_a_service_runs_nowhere(void **state)
 
 static enum users_state users(void)
 {
-	return users_look(&situation, &status, 0);
+	return users_state_now(&situation, &status, 0);
 }
 
 static void a_service_on_its_way_is_not_served(void **state)
@@ -416,7 +416,7 @@ static void a_service_on_its_way_is_not_served(void **state)
 }
 
 /* The service stays active while a check fails, is late, or somebody is at work. */
-static void what_a_watch_says_of_what_is_up_is_told(void **state)
+static void what_a_monitor_says_of_what_is_up_is_shown(void **state)
 {
 	struct fact *mail = &facts.of[0][1];
 
@@ -451,7 +451,7 @@ static void a_witness_needs_no_daemon(void **state)
 }
 
 /* Each node's status knows what is wrong on the other. */
-static void what_the_holder_tells_is_known_here(void **state)
+static void what_the_active_node_reports_is_known_here(void **state)
 {
 	json_t *told =
 		json_pack("[{s:s, s:s, s:s}]", "service", "zimbra", "level", "warning", "text",
@@ -485,7 +485,7 @@ static void nobody_is_served_from_a_frozen_disk(void **state)
 	assert_int_equal(users(), USERS_NOT_SERVED);
 }
 
-static void how_long_it_lasts_is_counted_from_the_first_look(void **state)
+static void how_long_it_lasts_is_counted_from_the_first_observation(void **state)
 {
 	struct users followed[CONFIG_SERVICES] = {{0}};
 
@@ -530,7 +530,7 @@ static void a_late_answer_does_not_begin_the_time_anew(void **state)
 	}
 }
 
-static void disks_that_are_not_right_are_told(void **state)
+static void disks_that_are_not_right_are_shown(void **state)
 {
 	struct storage *storage = &status.services[0].storage[1];
 
@@ -544,7 +544,7 @@ static void disks_that_are_not_right_are_told(void **state)
 	expect("warning", "not connected: Connecting");
 }
 
-static void the_daemons_own_troubles_and_a_manual_mode_are_told(void **state)
+static void the_daemons_own_troubles_and_a_manual_mode_are_shown(void **state)
 {
 	(void)state;
 	situation.troubles[2] = "the event log cannot be written";
@@ -610,7 +610,7 @@ static void how_an_operation_ended_says_how_the_resource_is(void **state)
 	assert_int_equal(after(OPERATION_RESUME, OUTCOME_FAILED), FACT_UNKNOWN);
 }
 
-static void who_else_answers_is_told_while_it_is_so(void **state)
+static void who_else_answers_is_shown_while_it_is_so(void **state)
 {
 	struct fact fact = {.state = FACT_DOWN};
 
@@ -625,7 +625,7 @@ static void who_else_answers_is_told_while_it_is_so(void **state)
 	assert_string_equal(fact.text, "no place for it");
 }
 
-static void a_watch_speaks_of_what_should_be_up_only(void **state)
+static void a_monitor_speaks_of_what_should_be_up_only(void **state)
 {
 	struct fact fact = {0};
 
@@ -746,7 +746,7 @@ static void status_has_what_the_protocol_promises(void **state)
 	free(update);
 }
 
-static void two_steady_looks_are_the_same_though_time_has_passed(void **state)
+static void two_steady_statuses_are_the_same_though_time_has_passed(void **state)
 {
 	struct core_update *update = calloc(1, sizeof(*update));
 	struct core *core = new_core(update);
@@ -775,42 +775,42 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(nothing_is_said_when_all_is_as_it_should_be),
-		TEST(a_line_tells_which_service_it_is_about),
+		TEST(a_line_shows_which_service_it_is_about),
 		TEST(an_older_version_is_named_until_it_is_upgraded),
 		TEST(the_worst_comes_first),
 		TEST(a_service_that_runs_nowhere_is_an_error_with_its_first_obstacle),
 		TEST(what_is_out_of_sight_is_not_said_to_be_down),
-		TEST(a_service_whose_holder_is_lost_is_an_error),
+		TEST(a_service_whose_active_node_is_lost_is_an_error),
 		TEST(what_the_operator_wants_is_a_notice_with_the_way_back),
 		TEST(accept_loss_is_not_advised_while_a_node_has_the_service),
-		TEST(a_lost_cluster_is_told),
-		TEST(the_state_of_each_node_is_told),
+		TEST(a_lost_cluster_is_shown),
+		TEST(the_state_of_each_node_is_shown),
 		TEST(a_witness_needs_no_daemon),
-		TEST(failures_are_told_with_the_cure),
-		TEST(a_failed_resource_is_told_in_the_words_of_its_driver),
-		TEST(why_a_start_failed_is_told_though_all_was_stopped_after_it),
-		TEST(a_cause_is_not_told_twice),
-		TEST(why_has_all_that_is_told_of_a_service),
+		TEST(failures_are_shown_with_the_fix),
+		TEST(a_failed_resource_is_shown_in_the_words_of_its_driver),
+		TEST(why_a_start_failed_is_shown_though_all_was_stopped_after_it),
+		TEST(a_cause_is_not_shown_twice),
+		TEST(why_has_all_that_is_shown_of_a_service),
 		TEST(why_does_not_repeat_that_a_service_runs_nowhere),
 		TEST(a_service_on_its_way_is_not_served),
-		TEST(what_a_watch_says_of_what_is_up_is_told),
-		TEST(what_the_holder_tells_is_known_here),
+		TEST(what_a_monitor_says_of_what_is_up_is_shown),
+		TEST(what_the_active_node_reports_is_known_here),
 		TEST(nobody_is_served_from_a_frozen_disk),
 		TEST(a_late_answer_does_not_begin_the_time_anew),
-		TEST(how_long_it_lasts_is_counted_from_the_first_look),
-		TEST(disks_that_are_not_right_are_told),
-		TEST(the_daemons_own_troubles_and_a_manual_mode_are_told),
+		TEST(how_long_it_lasts_is_counted_from_the_first_observation),
+		TEST(disks_that_are_not_right_are_shown),
+		TEST(the_daemons_own_troubles_and_a_manual_mode_are_shown),
 		TEST(the_same_is_said_once),
 		TEST(the_same_problem_of_two_services_is_shown_for_each),
 		TEST(the_exit_code_of_the_fence_peer_handler_is_explained),
 		TEST(how_an_operation_ended_says_how_the_resource_is),
-		TEST(who_else_answers_is_told_while_it_is_so),
-		TEST(a_watch_speaks_of_what_should_be_up_only),
+		TEST(who_else_answers_is_shown_while_it_is_so),
+		TEST(a_monitor_speaks_of_what_should_be_up_only),
 		TEST(facts_follow_their_resource_by_name_into_a_new_configuration),
 		TEST(before_there_is_a_core_the_services_are_shown_and_what_is_missing),
 		TEST(status_has_what_the_protocol_promises),
 		TEST(only_a_vip_has_an_address),
-		TEST(two_steady_looks_are_the_same_though_time_has_passed),
+		TEST(two_steady_statuses_are_the_same_though_time_has_passed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -9,15 +9,15 @@
 #include "timer.h"
 
 enum {
-	WATCH_MS = 200,		 /* minimum interval between `monitor` updates */
+	UPDATE_MS = 200,	 /* minimum interval between `monitor` updates */
 	ANSWER_ROOM_SIZE = 1024, /* reserved in a line for the JSON around the events */
 };
 
 /* A client that gets several lines for its request. */
 struct follower {
 	uint64_t client;		/* 0: unused */
-	bool watches;			/* runs `monitor`, so it gets every change */
-	bool told;			/* monitor: has been sent the newest status */
+	bool is_monitor;		/* runs `monitor`, so it gets every change */
+	bool up_to_date;		/* monitor: has been sent the newest status */
 	char service[CONFIG_NAME_SIZE]; /* of its command; empty: of all services */
 };
 
@@ -27,7 +27,7 @@ struct console {
 	const struct console_backend *backend;
 	void *data;
 	struct follower followers[SERVER_CLIENTS]; /* indexed by the client's slot */
-	unsigned watchers;
+	unsigned monitors;
 	char *steady; /* the newest status of `monitor`, without times */
 	bool changed;
 	struct timer timer;
@@ -74,7 +74,7 @@ static void unfollow(struct console *console, uint64_t client)
 
 	if (follower->client != client)
 		return;
-	console->watchers -= follower->watches;
+	console->monitors -= follower->is_monitor;
 	*follower = (struct follower){0};
 }
 
@@ -85,7 +85,7 @@ static void on_gone(void *data, uint64_t client)
 
 static bool is_followed(const struct follower *follower, const char *service)
 {
-	if (follower->client == 0 || follower->watches)
+	if (follower->client == 0 || follower->is_monitor)
 		return false;
 	return follower->service[0] == '\0' || (service && strcmp(follower->service, service) == 0);
 }
@@ -99,7 +99,7 @@ void console_record(struct console *console, const char *service, const json_t *
 			continue;
 		if (!line)
 			line = json_pack("{s:O}", "progress", record);
-		server_tell(console->server, console->followers[i].client, line);
+		server_send(console->server, console->followers[i].client, line);
 	}
 }
 
@@ -120,27 +120,27 @@ void console_reply(struct console *console, uint64_t request, enum core_result r
 
 /* Sends the newest status to the `monitor` clients. A client that has not read the previous one yet
    gets it later. Returns false if a client is still waiting. */
-static bool tell_watchers(struct console *console)
+static bool update_monitors(struct console *console)
 {
 	json_auto_t *line = NULL;
-	bool all_told = true;
+	bool all_sent = true;
 
 	for (unsigned i = 0; i < SERVER_CLIENTS; i++) {
 		struct follower *follower = &console->followers[i];
 
-		if (follower->client == 0 || !follower->watches || follower->told)
+		if (follower->client == 0 || !follower->is_monitor || follower->up_to_date)
 			continue;
 		if (!server_idle(console->server, follower->client)) {
-			all_told = false;
+			all_sent = false;
 			continue;
 		}
 		if (!line)
 			line = json_pack("{s:o}", "status",
 					 console->backend->status(console->data, false));
-		follower->told = true;
-		server_tell(console->server, follower->client, line);
+		follower->up_to_date = true;
+		server_send(console->server, follower->client, line);
 	}
-	return all_told;
+	return all_sent;
 }
 
 static void note_change(struct console *console)
@@ -155,49 +155,49 @@ static void note_change(struct console *console)
 	free(console->steady);
 	console->steady = steady;
 	for (unsigned i = 0; i < SERVER_CLIENTS; i++)
-		console->followers[i].told = false;
+		console->followers[i].up_to_date = false;
 }
 
-static void look_later(struct console *console);
+static void schedule_update(struct console *console);
 
 static void on_timer(void *data)
 {
 	struct console *console = data;
 
-	if (console->watchers == 0)
+	if (console->monitors == 0)
 		return;
 	if (console->changed) {
 		console->changed = false;
 		note_change(console);
 	}
-	if (!tell_watchers(console))
-		look_later(console);
+	if (!update_monitors(console))
+		schedule_update(console);
 }
 
-static void look_later(struct console *console)
+static void schedule_update(struct console *console)
 {
-	if (console->timer.handle || console->watchers == 0)
+	if (console->timer.handle || console->monitors == 0)
 		return;
-	timer_arm(console->loop, QB_LOOP_LOW, &console->timer, WATCH_MS, on_timer, console);
+	timer_arm(console->loop, QB_LOOP_LOW, &console->timer, UPDATE_MS, on_timer, console);
 }
 
 void console_changed(struct console *console)
 {
 	console->changed = true;
-	look_later(console);
+	schedule_update(console);
 }
 
 /* ---- requests ------------------------------------------------------------------------------- */
 
 static void monitor(struct console *console, uint64_t client)
 {
-	follow(console, client)->watches = true;
-	console->watchers++;
-	if (!tell_watchers(console))
-		look_later(console);
+	follow(console, client)->is_monitor = true;
+	console->monitors++;
+	if (!update_monitors(console))
+		schedule_update(console);
 }
 
-static void tell_history(struct console *console, uint64_t client, const char *service,
+static void send_history(struct console *console, uint64_t client, const char *service,
 			 unsigned limit)
 {
 	const char *older = NULL;
@@ -266,7 +266,7 @@ static void on_request(void *data, uint64_t client, const struct peer *peer, con
 			       console->backend->status(console->data, false));
 		break;
 	case REQUEST_HISTORY:
-		tell_history(console, client, request.service[0] ? request.service : NULL,
+		send_history(console, client, request.service[0] ? request.service : NULL,
 			     request.limit);
 		break;
 	case REQUEST_MONITOR:

@@ -196,10 +196,10 @@ static const struct reason *first_why(const struct core_service_status *service)
 	return &service->why[0];
 }
 
-static void about_nobody(struct list *list, unsigned index)
+static void about_not_running(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
-	bool unseen = users_look(list->situation, list->status, index) == USERS_UNKNOWN;
+	bool unseen = users_state_now(list->situation, list->status, index) == USERS_UNKNOWN;
 	struct reason reason = {.code = unseen ? REASON_WHY_UNSEEN : REASON_WHY_NOWHERE,
 				.service = (int)index,
 				.resource = CORE_NONE};
@@ -264,29 +264,29 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 	struct reason reason = {.service = (int)index,
 				.resource = CORE_NONE,
 				.node = list->status->nodes[node].nodeid};
-	char renewed[32] = "";
+	char resync[32] = "";
 
 	reason.code = REASON_WHY_UNLINKED;
 	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED)
 		add_line(list, situation_line(list->situation, &reason, ": %s",
 					      names_link(storage->link)));
 	if (storage->syncing)
-		snprintf(renewed, sizeof(renewed), ", resync %u %% done",
+		snprintf(resync, sizeof(resync), ", resync %u %% done",
 			 list->situation->steady ? 0 : storage->percent);
 	reason.code = REASON_WHY_DISK;
 	if (storage->disk != STORAGE_UPTODATE)
 		add_line(list, situation_line(list->situation, &reason, ": %s%s",
-					      names_disk(storage->disk), renewed));
+					      names_disk(storage->disk), resync));
 }
 
 static void about_service(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
-	bool served = users_look(list->situation, list->status, index) == USERS_SERVED;
+	bool served = users_state_now(list->situation, list->status, index) == USERS_SERVED;
 
 	if (situation_seen(list->status, service->holder) == CORE_NONE &&
 	    !service->stopped_by_operator && !service->maintenance)
-		about_nobody(list, index);
+		about_not_running(list, index);
 	for (unsigned i = 0; i < service->why_count; i++)
 		if (service->why[i].code != REASON_WHY_DISK) /* about_disk() has details */
 			about_why(list, &service->why[i], served);
@@ -326,11 +326,11 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 	return list.lines;
 }
 
-/* ---- what is told of them ------------------------------------------------------------------- */
+/* ---- excerpts for `why` and attention ------------------------------------------------------- */
 
 /* Whether the text is already in the list, alone or as part of a longer one. A cluster-wide line is
    kept even if one service has it as its reason. */
-static bool is_told(const json_t *lines, const json_t *line)
+static bool is_listed(const json_t *lines, const json_t *line)
 {
 	const char *service = field_text(line, "service"), *text = field_text(line, "text");
 	const json_t *other;
@@ -368,7 +368,7 @@ json_t *explain_why(const json_t *lines, const char *service)
 
 	json_array_foreach(lines, i, line) {
 		if (!field_is(line, "service", service) || field_true(line, "summary") ||
-		    is_told(why, line))
+		    is_listed(why, line))
 			continue;
 		json_array_append_new(why, excerpt(line, "code", "detail"));
 	}
@@ -382,7 +382,8 @@ json_t *explain_problems(const json_t *lines)
 
 	for (enum reason_level level = REASON_ERROR; level >= REASON_NOTICE; level--)
 		json_array_foreach(lines, i, line) {
-			if (field_is(line, "level", names_level(level)) && !is_told(problems, line))
+			if (field_is(line, "level", names_level(level)) &&
+			    !is_listed(problems, line))
 				json_array_append(problems, line);
 		}
 	return problems;

@@ -38,7 +38,7 @@ static bool is_member(gid_t group, gid_t primary, const gid_t *groups, unsigned 
 	return false;
 }
 
-bool peer_judge(int fd, gid_t act_group, gid_t read_group, struct peer *peer)
+bool peer_authorize(int fd, gid_t act_group, gid_t read_group, struct peer *peer)
 {
 	struct ucred credentials;
 	socklen_t size = sizeof(credentials);

@@ -21,7 +21,7 @@ struct peer {
  * the peer may do neither. Its groups count as they were when it connected, supplementary ones
  * included.
  */
-bool peer_judge(int fd, gid_t act_group, gid_t read_group, struct peer *peer);
+bool peer_authorize(int fd, gid_t act_group, gid_t read_group, struct peer *peer);
 
 /* Writes "uid 0 (login uid 1000), pid 4711". With sudo the uid is always 0; the login uid
    identifies the user. */

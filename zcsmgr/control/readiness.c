@@ -134,8 +134,8 @@ static bool prevents_quorum(const struct inquiry *inquiry, const json_t *finding
 	       begins(field_text(finding, "object"), "quorum device");
 }
 
-static void ask_findings(struct inquiry *inquiry, int node,
-			 bool (*prevents)(const struct inquiry *, const json_t *, int))
+static void check_findings(struct inquiry *inquiry, int node,
+			   bool (*prevents)(const struct inquiry *, const json_t *, int))
 {
 	const json_t *finding;
 	size_t i;
@@ -149,14 +149,14 @@ static void ask_findings(struct inquiry *inquiry, int node,
 /* ---- could the standby start the service? --------------------------------------------------- */
 
 /* The core names whatever makes a node ineligible among the reasons of the service. */
-static void ask_core(struct inquiry *inquiry, int node)
+static void check_core(struct inquiry *inquiry, int node)
 {
 	for (unsigned i = 0; i < inquiry->service->why_count; i++) {
 		const struct reason *why = &inquiry->service->why[i];
 
 		if (why->code == REASON_WHY_FAILURES || why->code == REASON_WHY_DISK ||
 		    why->code == REASON_WHY_NO_CURRENT_COPY)
-			continue; /* the first is no obstacle; for the others see ask_replica() */
+			continue; /* the first is no obstacle; for the others see check_replica() */
 		if (why->code == REASON_WHY_SPLIT_BRAIN ||
 		    why->node == inquiry->status->nodes[node].nodeid)
 			add_reason(inquiry, why);
@@ -169,7 +169,7 @@ static bool is_unlinked(const struct inquiry *inquiry, int node)
 	       inquiry->service->storage[node].link != STORAGE_CONNECTED;
 }
 
-static void ask_replica(struct inquiry *inquiry, int node)
+static void check_replica(struct inquiry *inquiry, int node)
 {
 	const struct storage *storage = &inquiry->service->storage[node];
 	bool known = inquiry->service->storage_known[node];
@@ -185,7 +185,7 @@ static void ask_replica(struct inquiry *inquiry, int node)
 }
 
 /* Obstacles on the host that the core does not know about. */
-static void ask_host(struct inquiry *inquiry, int node)
+static void check_host(struct inquiry *inquiry, int node)
 {
 	json_auto_t *complaints =
 		complaints_of(inquiry->situation, inquiry->status, (unsigned)node);
@@ -194,7 +194,7 @@ static void ask_host(struct inquiry *inquiry, int node)
 
 	add_line(inquiry,
 		 node_report_state_line(inquiry->situation, inquiry->status, (unsigned)node));
-	ask_findings(inquiry, node, prevents_start);
+	check_findings(inquiry, node, prevents_start);
 	json_array_foreach(complaints, i, line) {
 		if (field_is(line, "service", inquiry->config->name) &&
 		    field_is(line, "code", names_reason_code(REASON_WHY_LEFTOVER)))
@@ -207,21 +207,21 @@ static bool is_in_contact(const struct core_node_status *node)
 	return !node->silent && !node->quiet && (node->self || (node->present && node->heard));
 }
 
-static void ask_start(struct inquiry *inquiry, int node)
+static void check_start(struct inquiry *inquiry, int node)
 {
 	if (!is_in_contact(&inquiry->status->nodes[node])) {
 		add(inquiry, REASON_WHY_MISSING, node);
 		return;
 	}
-	ask_core(inquiry, node);
-	ask_replica(inquiry, node);
-	ask_host(inquiry, node);
+	check_core(inquiry, node);
+	check_replica(inquiry, node);
+	check_host(inquiry, node);
 }
 
 /* ---- could the standby go on without the active node? --------------------------------------- */
 
 /* A node that no service names only has a vote: Corosync is enough there. */
-static void ask_quorum(struct inquiry *inquiry, int node)
+static void check_quorum(struct inquiry *inquiry, int node)
 {
 	const struct core_status *status = inquiry->status;
 
@@ -233,11 +233,11 @@ static void ask_quorum(struct inquiry *inquiry, int node)
 		else if (!serves && !status->nodes[i].member)
 			add(inquiry, REASON_WHY_VOTE_MISSING, i);
 	}
-	ask_findings(inquiry, node, prevents_quorum);
+	check_findings(inquiry, node, prevents_quorum);
 }
 
 /* With a third vote, an armed watchdog proves the active node off even if no fence agent works. */
-static void ask_proof(struct inquiry *inquiry, int node)
+static void check_proof(struct inquiry *inquiry, int node)
 {
 	const struct situation *situation = inquiry->situation;
 	struct reason cannot = reason_for(inquiry, REASON_WHY_CANNOT_FENCE, inquiry->active);
@@ -254,13 +254,13 @@ static void ask_proof(struct inquiry *inquiry, int node)
 					  (unsigned)inquiry->active))
 		add_reason(inquiry, &cannot);
 	else
-		ask_findings(inquiry, node, prevents_fencing);
+		check_findings(inquiry, node, prevents_fencing);
 }
 
 /* ---- the answers ---------------------------------------------------------------------------- */
 
 /* Obstacles that apply to every standby. */
-static void ask_service(struct inquiry *inquiry)
+static void check_service(struct inquiry *inquiry)
 {
 	const struct core_service_status *service = inquiry->service;
 	struct reason until = reason_for(inquiry, REASON_WHY_UNTIL, inquiry->active);
@@ -276,16 +276,16 @@ static void ask_service(struct inquiry *inquiry)
 		add_reason(inquiry, &until);
 }
 
-static void ask_node(struct inquiry *inquiry, int node, enum readiness_kind kind)
+static void check_node(struct inquiry *inquiry, int node, enum readiness_kind kind)
 {
-	ask_start(inquiry, node);
+	check_start(inquiry, node);
 	if (!inquiry->status->quorate)
 		add(inquiry, REASON_WHY_NO_QUORUM, CORE_NONE);
 	else if (!inquiry->status->settled)
 		add(inquiry, REASON_WHY_UNSETTLED, CORE_NONE);
 	if (kind == READINESS_FAILOVER) {
-		ask_proof(inquiry, node);
-		ask_quorum(inquiry, node);
+		check_proof(inquiry, node);
+		check_quorum(inquiry, node);
 	}
 }
 
@@ -294,9 +294,9 @@ json_t *readiness_of_node(const struct situation *situation, const struct core_s
 {
 	struct inquiry inquiry = begin(situation, status, service);
 
-	ask_service(&inquiry);
+	check_service(&inquiry);
 	if (is_clear(&inquiry))
-		ask_node(&inquiry, (int)node, kind);
+		check_node(&inquiry, (int)node, kind);
 	return conclude(&inquiry);
 }
 
@@ -305,7 +305,7 @@ json_t *readiness_of_service(const struct situation *situation, const struct cor
 {
 	struct inquiry all = begin(situation, status, service);
 
-	ask_service(&all);
+	check_service(&all);
 	if (!is_clear(&all))
 		return conclude(&all);
 	for (unsigned i = 0; i < status->node_count; i++) {
@@ -342,7 +342,7 @@ static uint32_t first_ready(const struct inquiry *of)
 			    strcmp(name_of(of, i), of->config->nodes[rank]) != 0)
 				continue;
 			one = begin(of->situation, of->status, of->index);
-			ask_start(&one, i);
+			check_start(&one, i);
 			ready = is_clear(&one);
 			json_decref(one.reasons);
 			if (ready)
@@ -366,7 +366,7 @@ static bool is_blocked(const struct situation *situation, const struct core_stat
 	for (int i = 0; i < (int)status->node_count; i++)
 		if (is_standby(&inquiry, i) && is_in_contact(&status->nodes[i]) &&
 		    (*target == 0 || *target == status->nodes[i].nodeid))
-			ask_host(&inquiry, i);
+			check_host(&inquiry, i);
 	first = json_array_get(reasons, 0);
 	if (!first)
 		return false;

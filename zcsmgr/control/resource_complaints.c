@@ -18,8 +18,8 @@ enum {
 
 /* ---- here ----------------------------------------------------------------------------------- */
 
-static bool is_frozen(const struct situation *situation, const struct core_status *status,
-		      unsigned index)
+static bool is_io_suspended(const struct situation *situation, const struct core_status *status,
+			    unsigned index)
 {
 	int self = situation_seen(status, situation->settings->nodeid);
 	const struct core_service_status *service = &status->services[index];
@@ -49,7 +49,7 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 	} else if (fact->state == FACT_FAILED) {
 		reason.code = REASON_WHY_RESOURCE_FAILED;
 	} else if (!fact->up || (fact->state == FACT_UP && !fact->complaint) ||
-		   (type == RESOURCE_DRBD && is_frozen(situation, status, index))) {
+		   (type == RESOURCE_DRBD && is_io_suspended(situation, status, index))) {
 		return NULL; /* the core reports suspended I/O */
 	} else if (!fact->complaint) {
 		reason.code = REASON_WHY_NO_ANSWER;

@@ -314,7 +314,7 @@ static void admit(struct server *server, int fd)
 	struct peer peer;
 	struct client *client;
 
-	if (!peer_judge(fd, server->options.act_group, server->options.read_group, &peer)) {
+	if (!peer_authorize(fd, server->options.act_group, server->options.read_group, &peer)) {
 		turn_away(fd, "NOT_PERMITTED",
 			  "permission denied: only root and members of the groups zcsadm (all "
 			  "commands) and zcsview (read-only) may use zcsmgr");
@@ -363,7 +363,7 @@ static int32_t on_connection(int32_t fd, int32_t revents, void *data)
 
 /* ---- what console.c says ------------------------------------------------------------------- */
 
-void server_tell(struct server *server, uint64_t id, const json_t *line)
+void server_send(struct server *server, uint64_t id, const json_t *line)
 {
 	struct client *client = find(server, id);
 

@@ -54,14 +54,14 @@ struct server;
 
 /*
  * Replaces a socket that is there. Its mode lets in those who may read. A file has only one group,
- * so if there are two groups, everybody may connect, and peer_judge() refuses the others. NULL with
- * errno.
+ * so if there are two groups, everybody may connect, and peer_authorize() refuses the others. NULL
+ * with errno.
  */
 struct server *server_open(qb_loop_t *loop, const struct server_options *options,
 			   const struct server_callbacks *callbacks, void *data);
 
 /* Sends a line before the answer. A client that does not read its lines is dropped. */
-void server_tell(struct server *server, uint64_t client, const json_t *line);
+void server_send(struct server *server, uint64_t client, const json_t *line);
 /* Sends the last line for a request. */
 void server_answer(struct server *server, uint64_t client, const json_t *line);
 /* Whether all lines have been sent to the client. False also if it has disconnected. */

@@ -95,7 +95,7 @@ static json_t *resource_name(const struct service_config *config, int index)
 }
 
 /* Another machine that answers for the VIP is shown only while the core lists that as a reason. */
-static bool is_outdated(const struct fact *fact, const struct core_service_status *service)
+static bool is_stale(const struct fact *fact, const struct core_service_status *service)
 {
 	for (unsigned i = 0; i < service->why_count; i++)
 		if (service->why[i].code == REASON_WHY_FOREIGN)
@@ -121,7 +121,7 @@ static json_t *build_resources(const struct situation *situation,
 			    json_sprintf("%s/%u", config->resources[i].address.ip,
 					 config->resources[i].address.prefix_length));
 		set(object, "state", json_string(facts_state_name(fact->state)));
-		set(object, "detail", situation_text(is_outdated(fact, service) ? "" : fact->text));
+		set(object, "detail", situation_text(is_stale(fact, service) ? "" : fact->text));
 		json_array_append_new(array, object);
 	}
 	return array;
@@ -192,7 +192,7 @@ static uint64_t phase_since_ms(const struct situation *situation,
 static json_t *build_users(const struct situation *situation, const struct core_status *status,
 			   unsigned index)
 {
-	enum users_state state = users_look(situation, status, index);
+	enum users_state state = users_state_now(situation, status, index);
 	json_t *object = json_pack("{s:s}", "state", users_state_name(state));
 
 	if (!situation->users || !situation->users[index].followed ||

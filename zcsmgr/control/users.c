@@ -55,8 +55,8 @@ static bool is_in_doubt(const struct situation *situation, const struct core_sta
 	return doubt;
 }
 
-enum users_state users_look(const struct situation *situation, const struct core_status *status,
-			    unsigned index)
+enum users_state users_state_now(const struct situation *situation,
+				 const struct core_status *status, unsigned index)
 {
 	const struct core_service_status *service = &status->services[index];
 	int holder = situation_seen(status, service->holder);
@@ -103,7 +103,7 @@ void users_follow(struct users users[CONFIG_SERVICES], const struct situation *s
 		  const struct core_status *status)
 {
 	for (unsigned i = 0; i < status->service_count; i++)
-		follow(&users[i], users_look(situation, status, i), &status->services[i],
+		follow(&users[i], users_state_now(situation, status, i), &status->services[i],
 		       situation->now_ms);
 }
 

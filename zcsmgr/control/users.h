@@ -32,8 +32,8 @@ struct users {
 
 const char *users_state_name(enum users_state state);
 
-enum users_state users_look(const struct situation *situation, const struct core_status *status,
-			    unsigned service);
+enum users_state users_state_now(const struct situation *situation,
+				 const struct core_status *status, unsigned service);
 
 /* To be called whenever something has changed: times are measured from call to call. */
 void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation,

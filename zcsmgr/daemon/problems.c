@@ -16,7 +16,7 @@
 #include "troubles.h"
 
 enum {
-	LOOK_MS = 900,		     /* a little less than the core's usual tick */
+	SCAN_MS = 900,		     /* a little less than the core's usual tick */
 	STARTING_MS = 60 * 1000,     /* Corosync and DRBD connect */
 	ABSENCE_MS = 10 * 60 * 1000, /* a server reboots, and its replica is resynced */
 	CALM_MS = 3000,		     /* without a problem: a grace period is over */
@@ -98,7 +98,7 @@ enum reason_level problems_weigh(struct daemon *daemon, const char *code, enum r
 		problems->starting.limit_ms = problems->absence.limit_ms = 0;
 	if (kind != TOPIC_REBOOT || level != REASON_WARNING)
 		return level;
-	return problems->looked_ms == 0 || daemon->lifecycle.ending_until_ms != 0 ||
+	return problems->scanned_ms == 0 || daemon->lifecycle.ending_until_ms != 0 ||
 			       is_planned(problems, kind, now_ms)
 		       ? REASON_NOTICE
 		       : level;
@@ -179,7 +179,7 @@ static struct problem *find_or_add(struct problems *problems, uint64_t key, uint
 	return *at;
 }
 
-static void see(struct daemon *daemon, json_t *line, uint64_t now_ms)
+static void track(struct daemon *daemon, json_t *line, uint64_t now_ms)
 {
 	struct problems *problems = &daemon->problems;
 	struct problem *problem = find_or_add(problems, key_of(line), now_ms);
@@ -201,8 +201,8 @@ static void see(struct daemon *daemon, json_t *line, uint64_t now_ms)
 }
 
 /* A problem of another node is not resolved just because that node has become unreachable. */
-static bool is_out_of_sight(const struct daemon *daemon, const struct core_status *status,
-			    const struct problem *problem)
+static bool is_node_unreachable(const struct daemon *daemon, const struct core_status *status,
+				const struct problem *problem)
 {
 	for (unsigned i = 0; i < status->node_count; i++) {
 		const struct core_node_status *node = &status->nodes[i];
@@ -224,13 +224,13 @@ static void forget(struct problem **at)
 	free(problem);
 }
 
-static void end_those_gone(struct daemon *daemon, const struct core_status *status, uint64_t now_ms)
+static void end_resolved(struct daemon *daemon, const struct core_status *status, uint64_t now_ms)
 {
 	for (struct problem **at = &daemon->problems.open; *at;) {
 		struct problem *problem = *at;
 		bool reported = problem->reported != REASON_INFO;
 
-		if (reported && is_out_of_sight(daemon, status, problem))
+		if (reported && is_node_unreachable(daemon, status, problem))
 			problem->seen_ms = now_ms;
 		if (now_ms < problem->seen_ms + (reported ? PROBLEMS_HOLD_MS : 1)) {
 			at = &problem->next;
@@ -242,7 +242,7 @@ static void end_those_gone(struct daemon *daemon, const struct core_status *stat
 	}
 }
 
-static void look(struct daemon *daemon, uint64_t now_ms)
+static void scan(struct daemon *daemon, uint64_t now_ms)
 {
 	struct problems *problems = &daemon->problems;
 	json_auto_t *lines = NULL, *shown = NULL;
@@ -252,18 +252,18 @@ static void look(struct daemon *daemon, uint64_t now_ms)
 	json_t *line;
 	size_t i;
 
-	if (problems->looked_ms == 0)
+	if (problems->scanned_ms == 0)
 		grace_begin(&problems->starting, now_ms, STARTING_MS);
-	problems->looked_ms = now_ms;
+	problems->scanned_ms = now_ms;
 	troubles_situation(daemon, &situation, &troubles);
 	core_status(daemon->core, situation.now_ms, &status);
 	lines = explain(&situation, &status);
 	shown = explain_problems(lines);
 	json_array_foreach(shown, i, line) {
 		if (level_of(line) >= REASON_WARNING && topic_of(line).kind != TOPIC_PROGRESS)
-			see(daemon, line, now_ms);
+			track(daemon, line, now_ms);
 	}
-	end_those_gone(daemon, &status, now_ms);
+	end_resolved(daemon, &status, now_ms);
 	grace_expire(&problems->starting, now_ms);
 	grace_expire(&problems->absence, now_ms);
 }
@@ -279,16 +279,16 @@ void problems_follow(struct daemon *daemon)
 {
 	struct problems *problems = &daemon->problems;
 	uint64_t now_ms = monotonic_ms();
-	bool due = now_ms >= problems->looked_ms + LOOK_MS;
+	bool due = now_ms >= problems->scanned_ms + SCAN_MS;
 
 	if (!daemon->core || daemon->left || daemon->lifecycle.ending_until_ms != 0)
 		return;
 	if (due)
-		look(daemon, now_ms);
+		scan(daemon, now_ms);
 	/* Without Corosync, the core may not ask for another step. */
-	if (daemon->update.deadline_ms > now_ms + daemon->config->state_interval_ms + LOOK_MS &&
+	if (daemon->update.deadline_ms > now_ms + daemon->config->state_interval_ms + SCAN_MS &&
 	    (!due || problems->open) && !problems->timer.handle)
-		timer_arm(daemon->loop, QB_LOOP_LOW, &problems->timer, LOOK_MS, on_timer, daemon);
+		timer_arm(daemon->loop, QB_LOOP_LOW, &problems->timer, SCAN_MS, on_timer, daemon);
 }
 
 void problems_close(struct daemon *daemon)

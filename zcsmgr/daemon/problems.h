@@ -25,7 +25,7 @@ struct daemon;
 
 struct problems {
 	struct problem *open; /* a list */
-	uint64_t looked_ms;   /* 0: never */
+	uint64_t scanned_ms;  /* 0: never */
 	struct grace {
 		uint64_t limit_ms;  /* 0: there is no grace period */
 		uint64_t needed_ms; /* when it last covered a problem */

@@ -50,7 +50,7 @@ bool action_cut_disks(struct sim *sim, const struct sim_action *action)
 bool action_unplug(struct sim *sim, const struct sim_action *action)
 {
 	sim->machines[action->node].unplugged = action->verb == SIM_UNPLUG;
-	daemon_tell_carrier(sim, action->node, CARRIER_MS);
+	daemon_notify_carrier(sim, action->node, CARRIER_MS);
 	lan_changed(sim, action->node);
 	return true;
 }

@@ -51,9 +51,8 @@ static bool may_end(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return daemon_runs(sim, node) && !machine_stands_still(machine) &&
-	       !machine->daemon_frozen && !machine->restarts && !machine->rebooting &&
-	       machine->wanted;
+	return daemon_runs(sim, node) && !machine_is_stalled(machine) && !machine->daemon_frozen &&
+	       !machine->restarts && !machine->rebooting && machine->wanted;
 }
 
 static void end_daemon(struct sim *sim, int node, enum core_event_type how)
@@ -63,7 +62,7 @@ static void end_daemon(struct sim *sim, int node, enum core_event_type how)
 
 	machine->wanted = how == CORE_DETACH;
 	machine->restarts = how == CORE_DETACH;
-	daemon_tell(sim, node, &notice);
+	daemon_notify(sim, node, &notice);
 }
 
 bool action_reboot(struct sim *sim, const struct sim_action *action)
@@ -79,7 +78,7 @@ bool action_reboot(struct sim *sim, const struct sim_action *action)
 
 bool action_freeze(struct sim *sim, const struct sim_action *action)
 {
-	if (!machine_of(sim, action)->power || machine_stands_still(machine_of(sim, action)))
+	if (!machine_of(sim, action)->power || machine_is_stalled(machine_of(sim, action)))
 		return false;
 	machine_freeze(sim, action->node, action->verb == SIM_PAUSE);
 	return true;
@@ -87,7 +86,7 @@ bool action_freeze(struct sim *sim, const struct sim_action *action)
 
 bool action_thaw(struct sim *sim, const struct sim_action *action)
 {
-	if (!machine_stands_still(machine_of(sim, action)))
+	if (!machine_is_stalled(machine_of(sim, action)))
 		return false;
 	machine_thaw(sim, action->node);
 	return true;
@@ -112,7 +111,7 @@ bool action_kill_corosync(struct sim *sim, const struct sim_action *action)
 
 bool action_stop_corosync(struct sim *sim, const struct sim_action *action)
 {
-	if (!machine_of(sim, action)->corosync || machine_stands_still(machine_of(sim, action)) ||
+	if (!machine_of(sim, action)->corosync || machine_is_stalled(machine_of(sim, action)) ||
 	    machine_of(sim, action)->corosync_frozen)
 		return false;
 	corosync_stop(sim, action->node);
@@ -200,7 +199,7 @@ bool action_stop_daemon(struct sim *sim, const struct sim_action *action)
 
 bool action_start_daemon(struct sim *sim, const struct sim_action *action)
 {
-	if (!machine_of(sim, action)->power || machine_stands_still(machine_of(sim, action)) ||
+	if (!machine_of(sim, action)->power || machine_is_stalled(machine_of(sim, action)) ||
 	    machine_of(sim, action)->core || !change_version(sim, action))
 		return false;
 	daemon_start(sim, action->node);
@@ -275,7 +274,7 @@ bool action_fence_slow(struct sim *sim, const struct sim_action *action)
 
 bool action_board(struct sim *sim, const struct sim_action *action)
 {
-	machine_of(sim, action)->board_ms = action->number;
+	machine_of(sim, action)->bmc_delay_ms = action->number;
 	return true;
 }
 

@@ -116,7 +116,7 @@ bool action_install(struct sim *sim, const struct sim_action *action)
 	int last = (int)sim->config->services[action->service].resource_count - 1;
 
 	if (!sim->machines[action->node].power ||
-	    machine_stands_still(&sim->machines[action->node]) || !core ||
+	    machine_is_stalled(&sim->machines[action->node]) || !core ||
 	    !core_is_left_alone(core, action->service, last))
 		return false;
 	return resource_install(sim, action->node, action->service, last);

@@ -89,7 +89,7 @@ void child_cancel(struct sim *sim, int node, uint64_t id)
 	wait_more(sim, node, child, 20);
 }
 
-static void tell_end(struct sim *sim, int node, const struct child *child, enum outcome outcome)
+static void notify_end(struct sim *sim, int node, const struct child *child, enum outcome outcome)
 {
 	struct notice notice = {.event.type = CORE_OPERATION};
 
@@ -97,7 +97,7 @@ static void tell_end(struct sim *sim, int node, const struct child *child, enum 
 		return;
 	notice.event.operation.id = child->operation.id;
 	notice.event.operation.outcome = outcome;
-	daemon_tell(sim, node, &notice);
+	daemon_notify(sim, node, &notice);
 }
 
 static void finish(struct sim *sim, int node, struct child *child, enum outcome outcome)
@@ -107,7 +107,7 @@ static void finish(struct sim *sim, int node, struct child *child, enum outcome 
 	child->used = false;
 	if (ended.operation.operation == OPERATION_DISCARD)
 		volume_give_way_no_more(sim, node, ended.operation.service);
-	tell_end(sim, node, &ended, outcome);
+	notify_end(sim, node, &ended, outcome);
 }
 
 /* The driver tries again once a second until the deadline. */
@@ -320,7 +320,7 @@ void child_ended(struct sim *sim, int node, uint64_t id)
 
 	if (!child || child->stuck)
 		return;
-	if (machine_stands_still(machine)) {
+	if (machine_is_stalled(machine)) {
 		wait_more(sim, node, child, 200);
 		return;
 	}
@@ -355,7 +355,7 @@ void child_ended(struct sim *sim, int node, uint64_t id)
 		break;
 	case SIM_END_STICKS:
 		child->stuck = true;
-		tell_end(sim, node, child, OUTCOME_STUCK);
+		notify_end(sim, node, child, OUTCOME_STUCK);
 		break;
 	case SIM_END_LIES:
 		end_lying(sim, node, child);

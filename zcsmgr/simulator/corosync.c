@@ -172,11 +172,11 @@ static void install(struct sim *sim, int node, struct core_ring ring, uint32_t m
 	machine->ring = ring;
 	machine->ring_nodes = members;
 	if (left)
-		group_tell_members(sim, node, left, CORE_NODEDOWN, 0, pids);
+		group_notify_members(sim, node, left, CORE_NODEDOWN, 0, pids);
 	machine->group |= joined;
 	if (joined)
-		group_tell_members(sim, node, 0, CORE_LEAVE, joined, pids);
-	group_tell_ring(sim, node);
+		group_notify_members(sim, node, 0, CORE_LEAVE, joined, pids);
+	group_notify_ring(sim, node);
 	votes_ring(sim, node);
 }
 
@@ -286,7 +286,7 @@ static void gone(struct sim *sim, int node)
 	machine->throttle_ms = 0;
 	if (daemon_runs(sim, node)) {
 		machine->connected = false;
-		daemon_tell_later(sim, node, random_between(sim, 50, 850), &notice);
+		daemon_notify_later(sim, node, random_between(sim, 50, 850), &notice);
 		queue_add(sim, RECONNECT_MS, EVENT_CONNECT, node)->number = machine->life;
 	}
 	corosync_links_changed(sim);

@@ -26,14 +26,14 @@ bool corosync_reaches(const struct sim *sim, int a, int b);
 void votes_ring(struct sim *sim, int node); /* a new ring was formed */
 void votes_count(struct sim *sim, int node, uint64_t id);
 void votes_qdevice(struct sim *sim); /* the quorum device may have to choose again */
-void votes_tell_current(struct sim *sim, int node);
+void votes_notify_current(struct sim *sim, int node);
 
 bool corosync_is_intact(const struct sim *sim, int node);
 void group_send_held(struct sim *sim, int node);
 void group_send_control(struct sim *sim, int node, bool joins, enum core_leave reason);
 void group_deliver_missed(struct sim *sim, int node, uint32_t among);
-void group_tell_members(struct sim *sim, int node, uint32_t left, enum core_leave reason,
-			uint32_t joined, const uint32_t *left_pid);
-void group_tell_ring(struct sim *sim, int node);
+void group_notify_members(struct sim *sim, int node, uint32_t left, enum core_leave reason,
+			  uint32_t joined, const uint32_t *left_pid);
+void group_notify_ring(struct sim *sim, int node);
 
 #endif

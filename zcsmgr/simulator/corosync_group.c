@@ -149,8 +149,8 @@ static void fill_members(const struct sim *sim, int node, struct notice *notice)
 						     .pid = machine->group_pid[i]};
 }
 
-void group_tell_members(struct sim *sim, int node, uint32_t left, enum core_leave reason,
-			uint32_t joined, const uint32_t *left_pid)
+void group_notify_members(struct sim *sim, int node, uint32_t left, enum core_leave reason,
+			  uint32_t joined, const uint32_t *left_pid)
 {
 	struct notice notice = {.event.type = CORE_MEMBERS};
 
@@ -165,10 +165,10 @@ void group_tell_members(struct sim *sim, int node, uint32_t left, enum core_leav
 			notice.joined[notice.event.members.joined_count++] = (struct core_member){
 				(uint32_t)i + 1, sim->machines[node].group_pid[i], CORE_LEAVE};
 	}
-	daemon_tell(sim, node, &notice);
+	daemon_notify(sim, node, &notice);
 }
 
-void group_tell_ring(struct sim *sim, int node)
+void group_notify_ring(struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 	struct notice notice = {.event = {.type = CORE_RING, .ring = {.ring = machine->ring}}};
@@ -178,7 +178,7 @@ void group_tell_ring(struct sim *sim, int node)
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
 		if (machine->ring_nodes & node_bit(i))
 			notice.nodeids[notice.event.ring.nodeid_count++] = (uint32_t)i + 1;
-	daemon_tell(sim, node, &notice);
+	daemon_notify(sim, node, &notice);
 }
 
 static void deliver_join(struct sim *sim, int node, const struct parcel *parcel)
@@ -191,10 +191,10 @@ static void deliver_join(struct sim *sim, int node, const struct parcel *parcel)
 	/* A corosync that was stalled may report a daemon that has exited since. */
 	if (parcel->sender == node && machine->core && parcel->pid == machine->pid) {
 		machine->connected = true;
-		group_tell_ring(sim, node);
-		votes_tell_current(sim, node);
+		group_notify_ring(sim, node);
+		votes_notify_current(sim, node);
 	}
-	group_tell_members(sim, node, 0, CORE_LEAVE, node_bit(parcel->sender), NULL);
+	group_notify_members(sim, node, 0, CORE_LEAVE, node_bit(parcel->sender), NULL);
 }
 
 static void deliver_leave(struct sim *sim, int node, const struct parcel *parcel)
@@ -208,7 +208,7 @@ static void deliver_leave(struct sim *sim, int node, const struct parcel *parcel
 	memcpy(pids, machine->group_pid, sizeof(pids));
 	machine->group &= ~node_bit(parcel->sender);
 	machine->ghosts &= ~node_bit(parcel->sender);
-	group_tell_members(sim, node, node_bit(parcel->sender), parcel->reason, 0, pids);
+	group_notify_members(sim, node, node_bit(parcel->sender), parcel->reason, 0, pids);
 }
 
 static void hand_over(struct sim *sim, int node, struct parcel *parcel)
@@ -230,7 +230,7 @@ static void hand_over(struct sim *sim, int node, struct parcel *parcel)
 		notice.event.message.bytes = parcel->bytes;
 		notice.event.message.size = parcel->size;
 		notice.parcel = parcel;
-		daemon_tell(sim, node, &notice);
+		daemon_notify(sim, node, &notice);
 	}
 }
 

@@ -19,9 +19,9 @@ bool daemon_runs(const struct sim *sim, int node)
 	return sim->machines[node].power && sim->machines[node].core != NULL;
 }
 
-static bool stands_still(const struct machine *machine)
+static bool is_stalled(const struct machine *machine)
 {
-	return machine_stands_still(machine) || machine->daemon_frozen;
+	return machine_is_stalled(machine) || machine->daemon_frozen;
 }
 
 /* ---- stepping -------------------------------------------------------------------------------- */
@@ -125,7 +125,7 @@ static void take(struct sim *sim, int node, struct notice *notice)
 		machine->staged = event->staged.config;
 		break;
 	case CORE_STORAGE:
-		volume_tell(sim, node);
+		volume_notify(sim, node);
 		return;
 	case CORE_DISCONNECTED:
 		if (notice->pid != machine->pid)
@@ -164,7 +164,7 @@ static void keep(struct sim *sim, int node, const struct notice *notice)
 	if (!event)
 		abort();
 	memset(event, 0, sizeof(*event));
-	event->kind = EVENT_TELL;
+	event->kind = EVENT_NOTICE;
 	event->notice = copy_of(sim, node, notice);
 	if (!machine->inbox)
 		machine->inbox_end = &machine->inbox;
@@ -223,9 +223,9 @@ static void drop_notice(struct notice *notice)
 	free(notice);
 }
 
-void daemon_tell(struct sim *sim, int node, struct notice *notice)
+void daemon_notify(struct sim *sim, int node, struct notice *notice)
 {
-	if (daemon_runs(sim, node) && stands_still(&sim->machines[node])) {
+	if (daemon_runs(sim, node) && is_stalled(&sim->machines[node])) {
 		keep(sim, node, notice);
 		return;
 	}
@@ -235,9 +235,9 @@ void daemon_tell(struct sim *sim, int node, struct notice *notice)
 		parcel_drop(notice->parcel);
 }
 
-void daemon_tell_later(struct sim *sim, int node, uint64_t delay_ms, const struct notice *notice)
+void daemon_notify_later(struct sim *sim, int node, uint64_t delay_ms, const struct notice *notice)
 {
-	queue_add(sim, delay_ms, EVENT_TELL, node)->notice = copy_of(sim, node, notice);
+	queue_add(sim, delay_ms, EVENT_NOTICE, node)->notice = copy_of(sim, node, notice);
 }
 
 void daemon_thaw(struct sim *sim, int node)
@@ -245,13 +245,13 @@ void daemon_thaw(struct sim *sim, int node)
 	struct machine *machine = &sim->machines[node];
 	struct event *event;
 
-	while (!stands_still(machine) && (event = take_kept(sim, machine)) != NULL) {
+	while (!is_stalled(machine) && (event = take_kept(sim, machine)) != NULL) {
 		daemon_take(sim, node, event->notice);
 		drop_notice(event->notice);
 		free(event);
 	}
-	if (daemon_runs(sim, node) && !stands_still(machine))
-		volume_tell(sim, node);
+	if (daemon_runs(sim, node) && !is_stalled(machine))
+		volume_notify(sim, node);
 }
 
 /* ---- obeying --------------------------------------------------------------------------------- */
@@ -327,7 +327,7 @@ static void obey_update(struct sim *sim, int node)
 		if (sim->coverage)
 			sim->coverage->reasons[update->records[i].code]++;
 		story_reason(sim, node, &update->records[i]);
-		trigger_journaled(sim, node, update->records[i].code);
+		trigger_logged(sim, node, update->records[i].code);
 		remember_fencing(machine, &update->records[i]);
 		if (update->records[i].code == REASON_NODE_JOINED)
 			machine->has_met = true;
@@ -367,8 +367,8 @@ static void obey_update(struct sim *sim, int node)
 		store(sim, node, update->store);
 	if (update->stage)
 		queue_add(sim, STAGE_MS, EVENT_STAGED, node)->number = life;
-	machine_order_watchdog(sim, node, update->watchdog.order, update->watchdog.until_ms,
-			       update->watchdog.guard);
+	machine_set_watchdog(sim, node, update->watchdog.order, update->watchdog.until_ms,
+			     update->watchdog.guard);
 	if (update->left && machine->core && machine->life == life)
 		ended_by_itself(sim, node);
 }
@@ -388,7 +388,7 @@ void daemon_stored(struct sim *sim, int node, const struct event *event)
 		machine->old_durable = machine->durable;
 		machine->durable = *event->durable;
 	}
-	daemon_tell(sim, node, &notice);
+	daemon_notify(sim, node, &notice);
 }
 
 void daemon_staged(struct sim *sim, int node, const struct event *event)
@@ -396,7 +396,7 @@ void daemon_staged(struct sim *sim, int node, const struct event *event)
 	struct notice notice = {.event.type = CORE_STAGED};
 
 	if (daemon_runs(sim, node) && sim->machines[node].life == event->number)
-		daemon_tell(sim, node, &notice);
+		daemon_notify(sim, node, &notice);
 }
 
 /* ---- its life -------------------------------------------------------------------------------- */
@@ -435,7 +435,7 @@ void daemon_connect(struct sim *sim, int node)
 	group_join(sim, node);
 }
 
-void daemon_tell_carrier(struct sim *sim, int node, uint64_t delay_ms)
+void daemon_notify_carrier(struct sim *sim, int node, uint64_t delay_ms)
 {
 	struct notice notice = {.event.type = CORE_CARRIER};
 
@@ -443,9 +443,9 @@ void daemon_tell_carrier(struct sim *sim, int node, uint64_t delay_ms)
 	for (int i = 0; i < (int)sim->config->service_count && daemon_runs(sim, node); i++) {
 		notice.event.carrier.service = i;
 		if (delay_ms == 0)
-			daemon_tell(sim, node, &notice);
+			daemon_notify(sim, node, &notice);
 		else
-			daemon_tell_later(sim, node, delay_ms, &notice);
+			daemon_notify_later(sim, node, delay_ms, &notice);
 	}
 }
 
@@ -494,8 +494,8 @@ void daemon_start(struct sim *sim, int node)
 	story(sim, node, "zcsmgrd starts");
 	volume_up(sim, node);
 	daemon_connect(sim, node);
-	volume_tell(sim, node);
-	daemon_tell_carrier(sim, node, 0);
+	volume_notify(sim, node);
+	daemon_notify_carrier(sim, node, 0);
 	lan_changed(sim, node);
 }
 
@@ -535,5 +535,5 @@ void daemon_obey(struct sim *sim, const struct core_command *command, int node)
 	if (command->verb == CORE_VERB_FENCE || command->verb == CORE_VERB_CRASH_TEST)
 		sim->machines[node].fence_requests[command->nodeid - 1] |=
 			request_bit(sim->request);
-	daemon_tell(sim, node, &notice);
+	daemon_notify(sim, node, &notice);
 }

@@ -27,8 +27,8 @@ static uint64_t acts_ms(const struct sim *sim, int node)
 {
 	uint64_t luck = (sim->seed + (uint64_t)node + 1) * 0x9e3779b97f4a7c15;
 
-	return sim->machines[node].board_ms
-		       ? sim->machines[node].board_ms
+	return sim->machines[node].bmc_delay_ms
+		       ? sim->machines[node].bmc_delay_ms
 		       : ACTS_MIN_MS + (luck >> 32) % (ACTS_MAX_MS - ACTS_MIN_MS + 1);
 }
 
@@ -93,7 +93,7 @@ void fence_call(struct sim *sim, int node, const struct core_fence *fence)
 					.by = node,
 					.target = target,
 					.cause = sim->machines[node].fence_requests[target]
-							 ? SHOT_BY_ORDER
+							 ? SHOT_BY_COMMAND
 							 : SHOT_BY_A_NODE,
 					.id = fence->id,
 					.until_ms = fence->until_ms,
@@ -131,7 +131,7 @@ static void end(struct sim *sim, struct agent *agent, bool ok)
 	notice.event.fence.probe = lan_probe(sim, agent->by, agent->target);
 	if (notice.event.fence.off)
 		verify_proved_off(sim, agent->by);
-	daemon_tell(sim, agent->by, &notice);
+	daemon_notify(sim, agent->by, &notice);
 }
 
 void fence_cancel(struct sim *sim, int node, uint64_t id)
@@ -149,11 +149,11 @@ static void order(struct sim *sim, struct agent *agent)
 	machine->power_off_ms = at_ms - agent->since_ms;
 	agent->taken = true;
 	agent->since_ms = sim->now_ms;
-	if (at_ms < machine->board_at_ms) /* one request at a time */
-		at_ms = machine->board_at_ms;
-	machine->board_at_ms = at_ms;
+	if (at_ms < machine->bmc_done_ms) /* one request at a time */
+		at_ms = machine->bmc_done_ms;
+	machine->bmc_done_ms = at_ms;
 	machine->cause = agent->cause;
-	queue_add(sim, at_ms - sim->now_ms, EVENT_BOARD, agent->target)->number =
+	queue_add(sim, at_ms - sim->now_ms, EVENT_BMC, agent->target)->number =
 		agent->action == FENCE_ON;
 }
 
@@ -164,7 +164,7 @@ void fence_go_on(struct sim *sim, unsigned index)
 			     *target = &sim->machines[agent->target];
 	uint64_t passed_ms = sim->now_ms - agent->since_ms;
 
-	if (machine_stands_still(by)) {
+	if (machine_is_stalled(by)) {
 		queue_add(sim, 500, EVENT_AGENT, agent->by)->number = index;
 		return;
 	}
@@ -193,7 +193,7 @@ void fence_go_on(struct sim *sim, unsigned index)
 			index;
 }
 
-void fence_board_acts(struct sim *sim, int node, bool on)
+void fence_bmc_acts(struct sim *sim, int node, bool on)
 {
 	struct machine *machine = &sim->machines[node];
 

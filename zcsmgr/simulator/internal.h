@@ -144,7 +144,7 @@ void sim_action_text(const struct sim *sim, const struct sim_action *action, cha
 
 /* ---- trigger.c ------------------------------------------------------------------------------- */
 
-void trigger_journaled(struct sim *sim, int node, enum reason_code code);
+void trigger_logged(struct sim *sim, int node, enum reason_code code);
 void trigger_act(struct sim *sim, unsigned index);
 void trigger_forget(struct sim *sim);
 

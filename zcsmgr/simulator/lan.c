@@ -31,7 +31,7 @@ void lan_report(struct sim *sim, int node, bool reached)
 	struct notice notice = {.event = {.type = CORE_GATEWAY, .gateway.reached = reached}};
 
 	if (reached == lan_reaches_gateway(sim, node))
-		daemon_tell(sim, node, &notice);
+		daemon_notify(sim, node, &notice);
 }
 
 enum core_probe lan_probe(const struct sim *sim, int node, int peer)
@@ -41,7 +41,7 @@ enum core_probe lan_probe(const struct sim *sim, int node, int peer)
 	if (!has_gateway(ours))
 		return PROBE_UNKNOWN;
 	if (!ours->unplugged && !sim->lan_split && !theirs->unplugged && theirs->booted &&
-	    !machine_stands_still(theirs))
+	    !machine_is_stalled(theirs))
 		return PROBE_PEER;
 	return lan_reaches_gateway(sim, node) ? PROBE_GATEWAY_ONLY : PROBE_NOBODY;
 }

@@ -131,7 +131,7 @@ void machine_reset(struct sim *sim, int node, const char *why)
 	machine_boot(sim, node);
 }
 
-/* ---- standing still -------------------------------------------------------------------------- */
+/* ---- hangs and pauses ------------------------------------------------------------------------ */
 
 void machine_freeze(struct sim *sim, int node, bool clock)
 {
@@ -207,7 +207,7 @@ void machine_watchdog(struct sim *sim, int node)
 	}
 	/* Without a daemon it may fire only if a start may have begun. But nothing can feed or
 	   close it while the whole machine is stalled. */
-	if (!machine->core && !machine_stands_still(machine) &&
+	if (!machine->core && !machine_is_stalled(machine) &&
 	    machine->fed_ms >= machine->guard_ms + 1000)
 		verify_reset(sim, node);
 	machine_reset(sim, node, "is rebooted by its watchdog");
@@ -221,21 +221,21 @@ bool machine_is_guarded(const struct sim *sim, int node)
 	return sim->now_ms >= machine->guard_ms ? machine->guard : machine->guard_was;
 }
 
-static void tell_watchdog(struct sim *sim, int node)
+static void notify_watchdog(struct sim *sim, int node)
 {
 	struct notice notice = {.event.type = CORE_WATCHDOG};
 
 	notice.event.watchdog.timeout_ms = sim->machines[node].watchdog_ms;
 	notice.event.watchdog.guard = sim->machines[node].guard;
-	daemon_tell_later(sim, node,
-			  sim->machines[node].guard_ms > sim->now_ms
-				  ? sim->machines[node].guard_ms - sim->now_ms
-				  : 0,
-			  &notice);
+	daemon_notify_later(sim, node,
+			    sim->machines[node].guard_ms > sim->now_ms
+				    ? sim->machines[node].guard_ms - sim->now_ms
+				    : 0,
+			    &notice);
 }
 
-void machine_order_watchdog(struct sim *sim, int node, enum core_watchdog order, uint64_t until_ms,
-			    uint32_t guard)
+void machine_set_watchdog(struct sim *sim, int node, enum core_watchdog order, uint64_t until_ms,
+			  uint32_t guard)
 {
 	struct machine *machine = &sim->machines[node];
 	uint32_t timeout_ms = machine->config->watchdog_timeout_ms;
@@ -252,7 +252,7 @@ void machine_order_watchdog(struct sim *sim, int node, enum core_watchdog order,
 			return;
 		machine->watchdog_ms = 0;
 		machine->guard = machine->guard_was = 0;
-		tell_watchdog(sim, node);
+		notify_watchdog(sim, node);
 		return;
 	}
 	opens = machine->watchdog_ms != timeout_ms || machine->watchdog_life != machine->life;
@@ -274,6 +274,6 @@ void machine_order_watchdog(struct sim *sim, int node, enum core_watchdog order,
 		machine->watchdog_ms = timeout_ms;
 	}
 	if (opens || changes)
-		tell_watchdog(sim, node);
+		notify_watchdog(sim, node);
 	machine_watch(sim, node);
 }

@@ -33,7 +33,7 @@ enum condition { RES_DOWN, RES_HALF, RES_UP };
 enum shot {
 	SHOT_NOT,
 	SHOT_BY_A_NODE,
-	SHOT_BY_ORDER, /* of the operator */
+	SHOT_BY_COMMAND, /* of the operator */
 };
 
 struct machine {
@@ -73,7 +73,7 @@ struct machine {
 	bool outvoted; /* it has voted for another one since it did */
 	bool quorate;  /* as the daemon heard last */
 	struct core_ring quorate_ring;
-	uint64_t form_id, votes_id, quorum_told_ms;
+	uint64_t form_id, votes_id, quorum_notified_ms;
 	unsigned lose, wild;  /* how many of the next messages are lost, or have wild numbers */
 	uint64_t throttle_ms; /* the delay of each message */
 
@@ -138,8 +138,8 @@ struct machine {
 	bool outlet_off;  /* of the PDU, which is used only then */
 	uint64_t fence_slow_ms;
 	uint64_t session_ms;   /* of its agent with its BMC; 0: typical */
-	uint64_t board_ms;     /* how long it needs to act; 0: random */
-	uint64_t board_at_ms;  /* when it will have executed all requests */
+	uint64_t bmc_delay_ms; /* how long it needs to act; 0: random */
+	uint64_t bmc_done_ms;  /* when it will have executed all requests */
 	enum shot cause;       /* of the last one */
 	enum shot shot;	       /* the BMC has powered the node off */
 	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
@@ -161,12 +161,12 @@ void machine_reset(struct sim *sim, int node, const char *why); /* a crash, and 
 void machine_watch(struct sim *sim, int node);
 void machine_watchdog(struct sim *sim, int node);
 bool machine_is_guarded(const struct sim *sim, int node);
-void machine_order_watchdog(struct sim *sim, int node, enum core_watchdog order, uint64_t until_ms,
-			    uint32_t guard);
+void machine_set_watchdog(struct sim *sim, int node, enum core_watchdog order, uint64_t until_ms,
+			  uint32_t guard);
 void machine_freeze(struct sim *sim, int node, bool clock);
 void machine_thaw(struct sim *sim, int node);
 
-static inline bool machine_stands_still(const struct machine *machine)
+static inline bool machine_is_stalled(const struct machine *machine)
 {
 	return machine->frozen || machine->paused;
 }
@@ -179,7 +179,7 @@ bool fence_is_reachable(const struct sim *sim, int node);
 void fence_call(struct sim *sim, int node, const struct core_fence *fence);
 void fence_cancel(struct sim *sim, int node, uint64_t id);
 void fence_go_on(struct sim *sim, unsigned agent);
-void fence_board_acts(struct sim *sim, int node, bool on);
+void fence_bmc_acts(struct sim *sim, int node, bool on);
 
 /* ---- lan.c ----------------------------------------------------------------------------------- */
 
@@ -202,8 +202,8 @@ void clock_go(struct sim *sim, int node);
 /* ---- daemon.c -------------------------------------------------------------------------------- */
 
 /* The daemon receives the notice now, or when it is no longer stalled. */
-void daemon_tell(struct sim *sim, int node, struct notice *notice);
-void daemon_tell_later(struct sim *sim, int node, uint64_t delay_ms, const struct notice *notice);
+void daemon_notify(struct sim *sim, int node, struct notice *notice);
+void daemon_notify_later(struct sim *sim, int node, uint64_t delay_ms, const struct notice *notice);
 void daemon_take(struct sim *sim, int node, struct notice *notice);
 void daemon_start(struct sim *sim, int node);
 void daemon_end(struct sim *sim, int node); /* at once, as if killed */
@@ -215,7 +215,7 @@ void daemon_stored(struct sim *sim, int node, const struct event *event);
 void daemon_staged(struct sim *sim, int node, const struct event *event);
 void daemon_connect(struct sim *sim, int node);
 void daemon_thaw(struct sim *sim, int node);
-void daemon_tell_carrier(struct sim *sim, int node, uint64_t delay_ms);
+void daemon_notify_carrier(struct sim *sim, int node, uint64_t delay_ms);
 void daemon_obey(struct sim *sim, const struct core_command *command, int node);
 
 /* ---- child.c --------------------------------------------------------------------------------- */

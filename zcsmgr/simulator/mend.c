@@ -27,7 +27,7 @@ void sim_mend(struct sim *sim, int dead)
 		machine->ghosts = 0;
 		machine->file = 1;
 		machine->unplugged = machine->uplink_cut = false;
-		daemon_tell_carrier(sim, i, CARRIER_MS);
+		daemon_notify_carrier(sim, i, CARRIER_MS);
 		lan_changed(sim, i);
 		if (i != dead)
 			machine->bmc_dead = machine->outlet_off = false;
@@ -35,7 +35,7 @@ void sim_mend(struct sim *sim, int dead)
 			machine->corosync_frozen = false;
 			corosync_links_changed(sim);
 		}
-		if (machine_stands_still(machine))
+		if (machine_is_stalled(machine))
 			machine_thaw(sim, i);
 		if (machine->daemon_frozen) {
 			machine->daemon_frozen = false;

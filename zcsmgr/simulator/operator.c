@@ -6,7 +6,7 @@ static bool can_obey(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return daemon_runs(sim, node) && !machine_stands_still(machine) && !machine->daemon_frozen;
+	return daemon_runs(sim, node) && !machine_is_stalled(machine) && !machine->daemon_frozen;
 }
 
 static void accept_loss(struct sim *sim, int absent)

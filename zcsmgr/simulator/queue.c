@@ -60,7 +60,7 @@ void event_free(struct sim *sim, struct event *event)
 {
 	if ((event->kind == EVENT_DELIVER || event->kind == EVENT_SEND) && event->parcel)
 		parcel_drop(event->parcel);
-	if (event->kind == EVENT_TELL && event->notice) {
+	if (event->kind == EVENT_NOTICE && event->notice) {
 		if (event->notice->event.type == CORE_MESSAGE && event->notice->parcel)
 			parcel_drop(event->notice->parcel);
 		free(event->notice);

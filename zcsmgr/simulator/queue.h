@@ -34,7 +34,7 @@ struct notice {
 };
 
 enum event_kind {
-	EVENT_TELL,	/* the daemon receives a notice */
+	EVENT_NOTICE,	/* the daemon receives a notice */
 	EVENT_SEND,	/* corosync accepts a delayed message */
 	EVENT_DELIVER,	/* corosync delivers a message on this node */
 	EVENT_DETECT,	/* corosync notices that other nodes are out of reach, or back */
@@ -45,7 +45,7 @@ enum event_kind {
 	EVENT_STAGED,	/* a new configuration is read */
 	EVENT_AGENT,	/* a fence agent goes on */
 	EVENT_GATEWAY,	/* the daemon's probes show whether the gateway answers */
-	EVENT_BOARD,	/* a BMC executes a request */
+	EVENT_BMC,	/* a BMC executes a request */
 	EVENT_POWERED,	/* the kernel has booted */
 	EVENT_REBOOT,	/* everything is stopped for a reboot */
 	EVENT_DAEMON,	/* the daemon starts */

@@ -104,7 +104,8 @@ bool resource_answers_elsewhere(const struct sim *sim, int node, int service, in
 
 /* ---- faults ---------------------------------------------------------------------------------- */
 
-static void tell_verdict(struct sim *sim, int node, int service, int resource, enum verdict verdict)
+static void notify_verdict(struct sim *sim, int node, int service, int resource,
+			   enum verdict verdict)
 {
 	struct notice notice = {.event.type = CORE_WATCH};
 
@@ -112,7 +113,7 @@ static void tell_verdict(struct sim *sim, int node, int service, int resource, e
 	notice.event.watch.resource = resource;
 	notice.event.watch.verdict = verdict;
 	if (daemon_runs(sim, node))
-		daemon_tell_later(sim, node, 10, &notice);
+		daemon_notify_later(sim, node, 10, &notice);
 }
 
 void resource_broke(struct sim *sim, int node, int service, int resource)
@@ -123,7 +124,7 @@ void resource_broke(struct sim *sim, int node, int service, int resource)
 		if (!resource_has_its_base(sim, node, service, i) &&
 		    sim->machines[node].up[service][i] == RES_UP)
 			resource_set(sim, node, service, i, RES_HALF);
-	tell_verdict(sim, node, service, resource, VERDICT_GONE);
+	notify_verdict(sim, node, service, resource, VERDICT_GONE);
 }
 
 void resource_fell_sick(struct sim *sim, int node, int service, int resource, enum verdict verdict)
@@ -143,7 +144,7 @@ void resource_monitor(struct sim *sim, int node, int service, int resource)
 
 	if (verdict == VERDICT_OK || !sim_is_up(sim, node, service, resource))
 		return;
-	tell_verdict(sim, node, service, resource, verdict);
+	notify_verdict(sim, node, service, resource, verdict);
 	event = queue_add(sim, MONITOR_MS, EVENT_MONITOR, node);
 	event->service = service;
 	event->number = (uint64_t)resource;

@@ -93,10 +93,10 @@ static void happen(struct sim *sim, struct event *event)
 	struct machine *machine = &sim->machines[event->node];
 
 	switch (event->kind) {
-	case EVENT_TELL:
-		if (machine_stands_still(machine) || machine->daemon_frozen) {
+	case EVENT_NOTICE:
+		if (machine_is_stalled(machine) || machine->daemon_frozen) {
 			if (event->notice->life == machine->life)
-				daemon_tell(sim, event->node, event->notice);
+				daemon_notify(sim, event->node, event->notice);
 			if (event->notice->event.type == CORE_STORAGE)
 				sim->storage_due[event->node] = false;
 		} else {
@@ -109,7 +109,7 @@ static void happen(struct sim *sim, struct event *event)
 		group_take(sim, event->node, event);
 		break;
 	case EVENT_DELIVER:
-		if (machine_stands_still(machine) || machine->corosync_frozen) {
+		if (machine_is_stalled(machine) || machine->corosync_frozen) {
 			event->parcel->references++;
 			queue_add(sim, 100, EVENT_DELIVER, event->node)->parcel = event->parcel;
 		} else {
@@ -140,12 +140,12 @@ static void happen(struct sim *sim, struct event *event)
 	case EVENT_GATEWAY:
 		lan_report(sim, event->node, event->number);
 		break;
-	case EVENT_BOARD:
-		fence_board_acts(sim, event->node, event->number);
+	case EVENT_BMC:
+		fence_bmc_acts(sim, event->node, event->number);
 		break;
 	case EVENT_POWERED:
 	case EVENT_DAEMON:
-		if (machine_stands_still(machine))
+		if (machine_is_stalled(machine))
 			queue_add(sim, 500, event->kind, event->node)->number = event->number;
 		else if (event->kind == EVENT_POWERED)
 			machine_powered(sim, event->node, event->number);
@@ -159,7 +159,7 @@ static void happen(struct sim *sim, struct event *event)
 	case EVENT_CONNECT:
 		if (!daemon_runs(sim, event->node) || machine->life != event->number)
 			break;
-		if (machine_stands_still(machine) || machine->daemon_frozen)
+		if (machine_is_stalled(machine) || machine->daemon_frozen)
 			queue_add(sim, RECONNECT_MS, EVENT_CONNECT, event->node)->number =
 				event->number;
 		else
@@ -173,13 +173,13 @@ static void happen(struct sim *sim, struct event *event)
 		machine_watchdog(sim, event->node);
 		break;
 	case EVENT_LINK:
-		link_look(sim, event->service, event->number);
+		link_check(sim, event->service, event->number);
 		break;
 	case EVENT_SYNCED:
 		link_synced(sim, event->service, event->number);
 		break;
 	case EVENT_TIE:
-		tie_look(sim, event->number);
+		tie_check(sim, event->number);
 		break;
 	case EVENT_SETTLED:
 		volume_settled(sim, event->node, event->service, event->number);
@@ -211,7 +211,7 @@ static uint64_t next_tick(const struct sim *sim, uint64_t before_ms, int *node)
 		const struct machine *machine = &sim->machines[i];
 		uint64_t wait_ms;
 
-		if (!machine->power || !machine->core || machine_stands_still(machine) ||
+		if (!machine->power || !machine->core || machine_is_stalled(machine) ||
 		    machine->daemon_frozen || machine->deadline_ms == UINT64_MAX)
 			continue;
 		wait_ms = clock_wait(sim, i, machine->deadline_ms);

@@ -15,7 +15,7 @@ bool sim_when(struct sim *sim, const struct sim_trigger *trigger)
 	return false;
 }
 
-void trigger_journaled(struct sim *sim, int node, enum reason_code code)
+void trigger_logged(struct sim *sim, int node, enum reason_code code)
 {
 	for (unsigned i = 0; i < SIM_TRIGGERS; i++) {
 		struct trigger *trigger = &sim->triggers[i];

@@ -92,7 +92,7 @@ static bool fences(const struct core_update *update)
 }
 
 /* S6: a flood of events would hide the reason. */
-static void verify_journal(struct sim *sim, int node, unsigned records)
+static void verify_no_flood(struct sim *sim, int node, unsigned records)
 {
 	struct machine *machine = &sim->machines[node];
 
@@ -110,7 +110,7 @@ void verify_explained(struct sim *sim, int node, const struct core_update *updat
 {
 	unsigned acts = fences(update);
 
-	verify_journal(sim, node, update->record_count);
+	verify_no_flood(sim, node, update->record_count);
 
 	for (unsigned i = 0; i < update->operation_count; i++)
 		acts += update->operations[i].operation == OPERATION_START;
@@ -133,7 +133,7 @@ static void verify_alarm(struct sim *sim, int service, const struct core_service
 {
 	const struct machine *asked = &sim->machines[sim->asked_node];
 
-	if (machine_stands_still(asked) || asked->daemon_frozen)
+	if (machine_is_stalled(asked) || asked->daemon_frozen)
 		return; /* its daemon answers no command */
 	if (was_left(sim, service))
 		return; /* the warning is right: a node has the address without the service */
@@ -178,7 +178,7 @@ static bool is_well(const struct sim *sim, int node)
 	for (unsigned i = 0; i < SIM_CHILDREN; i++)
 		if (machine->children[i].used && machine->children[i].stuck)
 			return false;
-	return !machine_stands_still(machine) && !machine->daemon_frozen && machine->connected &&
+	return !machine_is_stalled(machine) && !machine->daemon_frozen && machine->connected &&
 	       !machine->corosync_frozen && machine->quorate && machine->lose == 0 &&
 	       machine->wild == 0 && machine->throttle_ms == 0 && !machine->store_fails;
 }
@@ -193,7 +193,7 @@ static bool waits_in_vain(const struct sim *sim, int service)
 		const struct side *side = &volume->sides[i];
 
 		/* The other side may not have noticed yet that the connection is gone. */
-		if ((side->suspended & FOR_COPY) && volume->sides[1 - i].link == STORAGE_CONNECTED)
+		if ((side->suspended & FOR_PEER) && volume->sides[1 - i].link == STORAGE_CONNECTED)
 			continue;
 		if (side->suspended && resource_serves(sim, volume->nodes[i], service) &&
 		    side->disk == STORAGE_UPTODATE)
@@ -439,7 +439,7 @@ void verify_reset(struct sim *sim, int node)
 void verify_fence(struct sim *sim, int node, int target)
 {
 	if (sim->machines[node].fence_requests[target] != 0 ||
-	    machine_stands_still(&sim->machines[target]) ||
+	    machine_is_stalled(&sim->machines[target]) ||
 	    sim->now_ms < sim->machines[node].last_delivery_ms + DEAF_MS)
 		return;
 	for (int i = 0; i < (int)sim->config->service_count; i++)

@@ -15,7 +15,7 @@ static bool is_cut_off(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return !machine->connected || machine_stands_still(machine) || machine->daemon_frozen ||
+	return !machine->connected || machine_is_stalled(machine) || machine->daemon_frozen ||
 	       machine->corosync_frozen || machine->throttle_ms != 0 || machine->lose != 0 ||
 	       machine->wild != 0 || !lan_reaches_gateway(sim, node) ||
 	       !fence_is_reachable(sim, 1 - node) || sim->machines[1 - node].fence_blind ||
@@ -45,7 +45,7 @@ static enum sim_both_off class_of_node(const struct sim *sim, const struct machi
 {
 	uint32_t token_ms = sim->cluster.token_ms;
 
-	if (machine->shot == SHOT_BY_ORDER)
+	if (machine->shot == SHOT_BY_COMMAND)
 		return BOTH_OFF_OPERATOR;
 	if (machine->protocol != 0 && machine->protocol < RACE_PROTOCOL)
 		return BOTH_OFF_UPGRADE;

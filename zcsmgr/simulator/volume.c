@@ -162,7 +162,7 @@ void volume_settled(struct sim *sim, int node, int service, uint64_t id)
 
 	if (side->settles != id)
 		return;
-	if (!machine_stands_still(&sim->machines[node])) {
+	if (!machine_is_stalled(&sim->machines[node])) {
 		settle(sim, service, side);
 		return;
 	}
@@ -182,7 +182,7 @@ void volume_lost(struct sim *sim, int service, int index)
 	volume->syncing = false;
 	look_for_others(sim, node, service, side);
 	if (side->role == STORAGE_PRIMARY && volume_has_fencing(sim)) {
-		side->suspended |= FOR_COPY;
+		side->suspended |= FOR_PEER;
 		story(sim, node, "DRBD loses its peer and suspends I/O");
 		volume_call_handler(sim, node, service, side, false);
 	} else if (side->role == STORAGE_PRIMARY) {
@@ -277,7 +277,7 @@ enum outcome volume_resume(struct sim *sim, int node, int service)
 	if (!side->suspended)
 		return OUTCOME_OK;
 	side->rotate = side->link != STORAGE_CONNECTED;
-	volume_thaw(sim, service, volume_side(sim, node, service), FOR_COPY | FOR_TIE);
+	volume_thaw(sim, service, volume_side(sim, node, service), FOR_PEER | FOR_TIE);
 	volume_changed(sim, service);
 	return OUTCOME_OK;
 }

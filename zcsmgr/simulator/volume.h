@@ -11,7 +11,7 @@ enum {
 };
 
 enum {
-	FOR_COPY = 1,
+	FOR_PEER = 1,
 	FOR_TIE = 2
 }; /* why I/O is suspended: the peer, or the tie-breaker, was lost */
 
@@ -76,7 +76,7 @@ void volume_fail(struct sim *sim, int node, int service);
 void volume_replace(struct sim *sim, int node, int service);
 void volume_discard(struct sim *sim, int node, int service);
 void volume_changed(struct sim *sim, int service); /* both daemons will hear of it */
-void volume_tell(struct sim *sim, int node);	   /* reports the changes to the daemon */
+void volume_notify(struct sim *sim, int node);	   /* reports the changes to the daemon */
 void volume_attach(struct sim *sim, struct side *side);
 void volume_lost(struct sim *sim, int service, int side);
 void volume_new_generation(struct sim *sim, struct side *side);
@@ -84,7 +84,7 @@ void volume_new_generation(struct sim *sim, struct side *side);
 uint64_t volume_ask(struct sim *sim, int node, int service, int peer);
 void volume_thaw(struct sim *sim, int service, int side, unsigned bits);
 void link_changed(struct sim *sim); /* DRBD will check all connections soon */
-void link_look(struct sim *sim, int service, uint64_t id);
+void link_check(struct sim *sim, int service, uint64_t id);
 void link_renew(struct sim *sim, int service, int target);
 void link_synced(struct sim *sim, int service, uint64_t id);
 bool link_works(const struct sim *sim, int service);
@@ -104,7 +104,7 @@ bool tie_exists(const struct sim *sim, int service);
 /* The other side is Primary, and the tie-breaker reaches both. */
 bool tie_sees_primary(const struct sim *sim, int service, const struct side *side);
 void tie_changed(struct sim *sim); /* DRBD will check its connections soon */
-void tie_look(struct sim *sim, uint64_t id);
+void tie_check(struct sim *sim, uint64_t id);
 bool tie_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer answer);
 
 #endif

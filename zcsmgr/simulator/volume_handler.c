@@ -14,7 +14,7 @@ uint64_t volume_ask(struct sim *sim, int node, int service, int peer)
 	notice.event.fence_peer.service = service;
 	notice.event.fence_peer.peer = peer;
 	if (daemon_runs(sim, node))
-		daemon_tell_later(sim, node, 5, &notice);
+		daemon_notify_later(sim, node, 5, &notice);
 	return id;
 }
 
@@ -81,9 +81,9 @@ void volume_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer 
 				volume_become_primary(sim, node, i, side);
 			child_promoted(sim, node, i,
 				       side->role == STORAGE_PRIMARY ? OUTCOME_OK : OUTCOME_FAILED);
-		} else if ((side->suspended & FOR_COPY) && proves(side, answer)) {
+		} else if ((side->suspended & FOR_PEER) && proves(side, answer)) {
 			side->peer_outdated = side->rotate = true;
-			volume_thaw(sim, i, volume_side(sim, node, i), FOR_COPY);
+			volume_thaw(sim, i, volume_side(sim, node, i), FOR_PEER);
 		}
 		volume_changed(sim, i);
 		return;

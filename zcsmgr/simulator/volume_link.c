@@ -179,7 +179,7 @@ static void connect_sides(struct sim *sim, int service)
 static void unfreeze(struct sim *sim, int service)
 {
 	for (int i = 0; i < 2; i++)
-		volume_thaw(sim, service, i, FOR_COPY);
+		volume_thaw(sim, service, i, FOR_PEER);
 }
 
 static bool can_be_source(const struct side *side)
@@ -300,7 +300,7 @@ static int first_to_notice(struct sim *sim, int service)
 	return waits != CORE_NONE ? waits : (int)(random_next(sim) % 2);
 }
 
-void link_look(struct sim *sim, int service, uint64_t id)
+void link_check(struct sim *sim, int service, uint64_t id)
 {
 	struct volume *volume = &sim->volumes[service];
 	struct side *a = &volume->sides[0], *b = &volume->sides[1];

@@ -31,7 +31,7 @@ void volume_changed(struct sim *sim, int service)
 		if (node == CORE_NONE || sim->storage_due[node] || !daemon_runs(sim, node))
 			continue;
 		sim->storage_due[node] = true;
-		daemon_tell_later(sim, node, random_next(sim) % 4, &notice);
+		daemon_notify_later(sim, node, random_next(sim) % 4, &notice);
 	}
 }
 
@@ -85,7 +85,7 @@ static bool are_same(const struct storage *a, const struct storage *b)
  * begun. The delay is derived from the time, so that it uses up no random number and changes
  * nothing else.
  */
-static void tell_verdict(struct sim *sim, int node, int service, enum storage_role role)
+static void notify_verdict(struct sim *sim, int node, int service, enum storage_role role)
 {
 	uint64_t *at_ms = &sim->machines[node].verdict_ms[service];
 	uint64_t due_ms = sim->now_ms + 1 + sim->now_ms % VERDICT_LATE_MS;
@@ -94,10 +94,10 @@ static void tell_verdict(struct sim *sim, int node, int service, enum storage_ro
 	*at_ms = due_ms > *at_ms ? due_ms : *at_ms + 1;
 	notice.event.watch.service = service;
 	notice.event.watch.verdict = role == STORAGE_PRIMARY ? VERDICT_OK : VERDICT_GONE;
-	daemon_tell_later(sim, node, *at_ms - sim->now_ms, &notice);
+	daemon_notify_later(sim, node, *at_ms - sim->now_ms, &notice);
 }
 
-void volume_tell(struct sim *sim, int node)
+void volume_notify(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
@@ -114,7 +114,7 @@ void volume_tell(struct sim *sim, int node)
 		if (are_same(&event.storage.storage, &machine->told[i]))
 			continue;
 		if (event.storage.storage.role != machine->told[i].role)
-			tell_verdict(sim, node, i, event.storage.storage.role);
+			notify_verdict(sim, node, i, event.storage.storage.role);
 		machine->told[i] = event.storage.storage;
 		daemon_core_step(sim, node, &event);
 	}

@@ -57,7 +57,7 @@ static void find(struct sim *sim, int service, int index)
 	volume_changed(sim, service);
 }
 
-void tie_look(struct sim *sim, uint64_t id)
+void tie_check(struct sim *sim, uint64_t id)
 {
 	if (id != sim->tie_id)
 		return;
@@ -68,7 +68,7 @@ void tie_look(struct sim *sim, uint64_t id)
 			bool reached = link_reaches(sim, volume->nodes[j], SIM_TIE_BREAKER);
 
 			if (!volume->sides[j].configured || reached == volume->sides[j].tied ||
-			    machine_stands_still(&sim->machines[volume->nodes[j]]))
+			    machine_is_stalled(&sim->machines[volume->nodes[j]]))
 				continue;
 			if (reached)
 				find(sim, i, j);

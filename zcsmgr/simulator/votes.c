@@ -52,7 +52,7 @@ static bool count(struct sim *sim, int node)
 	return quorate;
 }
 
-void votes_tell_current(struct sim *sim, int node)
+void votes_notify_current(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 	struct notice notice = {
@@ -63,10 +63,10 @@ void votes_tell_current(struct sim *sim, int node)
 	if (!machine->connected || machine->quorate_ring.seq == 0)
 		return;
 	/* Messages on the quorum socket keep their own order, whatever the group's messages do. */
-	if (at_ms < machine->quorum_told_ms)
-		at_ms = machine->quorum_told_ms;
-	machine->quorum_told_ms = at_ms;
-	daemon_tell_later(sim, node, at_ms - sim->now_ms, &notice);
+	if (at_ms < machine->quorum_notified_ms)
+		at_ms = machine->quorum_notified_ms;
+	machine->quorum_notified_ms = at_ms;
+	daemon_notify_later(sim, node, at_ms - sim->now_ms, &notice);
 }
 
 void votes_count(struct sim *sim, int node, uint64_t id)
@@ -75,13 +75,13 @@ void votes_count(struct sim *sim, int node, uint64_t id)
 
 	if (!machine->power || !machine->corosync || id != machine->votes_id)
 		return;
-	if (machine->corosync_frozen || machine_stands_still(machine)) {
+	if (machine->corosync_frozen || machine_is_stalled(machine)) {
 		queue_add(sim, 500, EVENT_VOTES, node)->number = id; /* when the node runs again */
 		return;
 	}
 	machine->quorate = count(sim, node);
 	machine->quorate_ring = machine->ring;
-	votes_tell_current(sim, node);
+	votes_notify_current(sim, node);
 }
 
 static void count_later(struct sim *sim, int node, uint64_t delay_ms)
