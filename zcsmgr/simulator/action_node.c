@@ -2,7 +2,6 @@
 /* Faults of a node: its power, corosync, daemon, fence agent, watchdog and files. */
 #include "action.h"
 #include "message.h"
-#include "wild.h"
 
 #include <string.h>
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The process group of the daemons: its messages and its members. See corosync.c for the rules. */
 #include "internal.h"
-#include "wild.h"
 
 #include <stdlib.h>
 #include <string.h>

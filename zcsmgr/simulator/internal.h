@@ -148,6 +148,12 @@ void trigger_logged(struct sim *sim, int node, enum reason_code code);
 void trigger_act(struct sim *sim, unsigned index);
 void trigger_forget(struct sim *sim);
 
+/* ---- wild.c ---------------------------------------------------------------------------------- */
+
+/* Returns the changed message, of the same size. wild has room for CORE_MESSAGE_SIZE bytes. */
+const uint8_t *wild_numbers(const uint8_t *bytes, size_t size, uint8_t *wild);
+void wild_store(struct core_durable *durable);
+
 /* ---- operator.c ------------------------------------------------------------------------------ */
 
 /* False: no daemon could take the command, or the operator would confirm something untrue. */

@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "wild.h"
+/*
+ * Wild numbers: messages and state files, as a daemon with a bug could write them. They are
+ * well-formed, but their epochs and sequences are near the end of their range.
+ */
+#include "internal.h"
 
 #include "message.h"
 
