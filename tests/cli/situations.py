@@ -44,7 +44,8 @@ def healthy():
             "since_s": 7983.0, "target": None, "stopped": False, "until": None,
             "maintenance": False, "failures": 0, **answers(),
             "users": {"state": "served", "since_s": 7983.0, "at_least": False},
-            "resources": [{"name": n, "type": t, "state": "up", "detail": ""}
+            "resources": [{"name": n, "type": t, "state": "up", "detail": ""} |
+                          ({"address": "192.0.2.10/24"} if t == "address" else {})
                           for n, t in RESOURCES],
             "nodes": [
                 {"name": "astapor", "phase": "active", "step": None, "barred": False,
@@ -58,6 +59,16 @@ def healthy():
         "attention": []}
 
 
+def on_standby() -> dict:
+    """The healthy cluster, seen from braavos."""
+    status = healthy() | {"node": "braavos"}
+    status["nodes"][0]["self"], status["nodes"][1]["self"] = False, True
+    for resource in status["services"][0]["resources"]:
+        resource["state"] = "down"
+    status["services"][0]["resources"][3]["detail"] = "zmcontrol shutdown exited with 0"
+    return status
+
+
 def holder_lost():
     """braavos' view: astapor is gone without a fence agent, only the operator can help."""
     status = healthy()
@@ -65,7 +76,7 @@ def holder_lost():
     status["nodes"] = [node("astapor", 1, member=False, present=False, heard=False, since_s=754.0),
                        node("braavos", 2, self=True)]
     service = status["services"][0]
-    service |= {"phase": "stopped", "holder": "astapor", "since_s": 754.0} | NOT_ACTIVE
+    service |= {"phase": "unknown", "holder": "astapor", "since_s": 754.0} | NOT_ACTIVE
     service["users"] = {"state": "unknown", "since_s": 754.0, "at_least": False}
     for resource in service["resources"]:
         resource["state"] = "down"
@@ -183,4 +194,4 @@ def installing():
 
 
 ALL = {f.__name__: f for f in (healthy, holder_lost, starting, split, disconnected, many_nodes,
-                               installing)}
+                               installing, on_standby)}

@@ -376,10 +376,9 @@ def test_the_verdict_is_on_the_smallest_screen(server, terminal, name):
     screen.end()
     lines = screen.seen.replace("\r", "").splitlines()
     assert all(len(line) <= 80 for line in lines)
-    last = lines[-1] if lines[-1] != "All is as it should be." else lines[-2]
-    assert any(words in last for words in ("is served", "is not served", "not all is right"))
+    assert re.match(r"zimbra: (OK|DEGRADED|DOWN|UNKNOWN) ", lines[-1])
     if name == "healthy":
-        assert len(lines) < 12
+        assert len(lines) < 24
 
 
 @pytest.mark.parametrize("peer, shown", [("0.3.0", True), ("0.2.0", False), (None, False)])
@@ -409,8 +408,7 @@ def test_only_services_in_trouble_are_told_at_length_and_who_waits_comes_last(se
     result = run("--socket", server.path, "status")
     assert result.stdout.count("Resource ") == 1
     assert "\nzimbra: not running\n" in result.stdout
-    assert result.stdout.splitlines()[-2:] == ["wiki is served by astapor, for 2 h 13 min",
-                                               "zimbra is not served"]
+    assert result.stdout.splitlines()[-1] == "services: DOWN (zimbra DOWN, 1 OK)"
 
 
 @pytest.mark.parametrize("state, code", [("served", DONE), ("not served", REFUSED),
@@ -426,8 +424,8 @@ def test_status_does_not_exit_with_0_unless_users_are_served(server, state, code
 
 def test_a_time_that_has_just_begun_is_not_told(server):
     server.answers(answer_with(two_services("unknown")))
-    shown = run("--socket", server.path, "status").stdout
-    assert "\nit is not known here whether zimbra is served\n" in shown
+    shown = run("--socket", server.path, "status", "zimbra").stdout
+    assert shown.endswith("\nzimbra: UNKNOWN\n")
 
 
 def test_status_of_one_service_tells_all_of_it(server):
@@ -616,8 +614,9 @@ def test_monitor_shows_each_update_as_it_comes(server):
     server.answers({"status": situations.healthy()}, 0.1, {"status": situations.holder_lost()})
     result = run("--socket", server.path, "monitor")
     assert server.requests == [{"verb": "monitor"}]
-    assert result.stdout.index("All is as it should be") < result.stdout.index("is offline")
+    assert result.stdout.index("zimbra: OK on astapor") < result.stdout.index("is offline")
     assert result.returncode == NO_DAEMON  # the daemon went away
+    assert result.stdout.endswith("\nservices: UNKNOWN (no status from zcsmgrd)\n")
 
 
 def test_monitor_json_is_an_object_a_line(server):
@@ -632,7 +631,7 @@ def test_monitor_of_one_service(server):
     server.answers({"status": two_services("not served")})
     result = run("--socket", server.path, "monitor", "wiki")
     assert server.requests == [{"verb": "monitor", "service": "wiki"}]
-    assert "wiki is served" in result.stdout and "not served" not in result.stdout
+    assert "wiki: OK on astapor" in result.stdout and "DOWN" not in result.stdout
 
 
 def pictures(screen):
@@ -662,7 +661,7 @@ def test_monitor_keeps_rows_in_their_place_and_marks_what_changed(server, termin
     assert not any(row.startswith(">") for row in healthy)
     unchanged = "  braavos: online, for 2 h 13 min"
     assert healthy.index(unchanged) == starting.index(unchanged)
-    assert "  zimbra is served by astapor, for 2 h 13 min" in healthy
+    assert "  zimbra: OK on astapor, for 2 h 13 min" in healthy
     assert ">   starting zimbra on braavos, for 8.4 s, usually 31 s [#####---------------]" in starting
     screen.process.send_signal(signal.SIGINT)
     assert screen.end() == -signal.SIGINT

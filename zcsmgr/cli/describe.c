@@ -8,6 +8,9 @@
 #include "output.h"
 #include "table.h"
 #include "text.h"
+#include "verdict.h"
+
+enum { DETAILED_MOST = 3 }; /* services with a problem that are shown in full */
 
 /* ---- nodes ---------------------------------------------------------------------------------- */
 
@@ -109,37 +112,27 @@ static void print_cluster(FILE *out, const json_t *status)
 	fputc('\n', out);
 }
 
-/* ---- the verdict ---------------------------------------------------------------------------- */
+/* ---- problems ------------------------------------------------------------------------------- */
 
-static const char *users_state(const json_t *service)
-{
-	return field_text(json_object_get(service, "users"), "state");
-}
-
-/* A daemon of an older version does not tell the state of the users. */
+/* An older daemon does not report the availability; then only its problems count. */
 static bool is_served(const json_t *service)
 {
-	const char *state = users_state(service);
+	const char *state = field_text(json_object_get(service, "users"), "state");
 
 	return !*state || strcmp(state, "served") == 0;
 }
 
-static bool is_serious(const json_t *attention)
-{
-	return field_is(attention, "level", "warning") || field_is(attention, "level", "error");
-}
-
 bool describe_needs_attention(const json_t *status)
 {
-	const json_t *service, *attention;
+	const json_t *service, *problem;
 	size_t i;
 
 	json_array_foreach(json_object_get(status, "services"), i, service) {
 		if (!is_served(service))
 			return true;
 	}
-	json_array_foreach(json_object_get(status, "attention"), i, attention) {
-		if (is_serious(attention))
+	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+		if (verdict_is_serious(problem))
 			return true;
 	}
 	return false;
@@ -147,74 +140,27 @@ bool describe_needs_attention(const json_t *status)
 
 enum output_style describe_users(const json_t *service, char text[DESCRIBE_SIZE])
 {
-	const char *name = field_text(service, "name"), *holder = field_text(service, "holder");
-	const char *state = users_state(service);
-
-	if (strcmp(state, "served") == 0) {
-		snprintf(text, DESCRIBE_SIZE, "%s is served by %s", name, holder);
-		return OUTPUT_GOOD;
-	}
-	if (strcmp(state, "in doubt") == 0) {
-		snprintf(text, DESCRIBE_SIZE, "%s runs on %s, but not all is right with it", name,
-			 holder);
-		return OUTPUT_WARNING;
-	}
-	if (strcmp(state, "not served") == 0)
-		snprintf(text, DESCRIBE_SIZE, "%s is not served", name);
-	else
-		snprintf(text, DESCRIBE_SIZE, "it is not known here whether %s is served", name);
-	return field_true(service, "stopped") ? OUTPUT_WARNING : OUTPUT_ERROR;
+	return verdict_of_service(NULL, service, text);
 }
 
-/* What an administrator wants to know first: do the users have their service, and since when? */
-static void print_users(FILE *out, const json_t *service)
+/* The worst problem comes last, because the top of the output may have left the screen. */
+static void print_problems(FILE *out, const json_t *status)
 {
-	const json_t *users = json_object_get(service, "users");
-	char text[DESCRIBE_SIZE], since[OUTPUT_FOR_SIZE];
-	enum output_style style = describe_users(service, text);
+	const json_t *list = json_object_get(status, "attention"), *problem;
+	size_t width = 0, i;
 
-	output_for(since, field_number(users, "since_s"));
-	text_append(text, sizeof(text), "%s%s", since,
-		    *since && field_true(users, "at_least") ? " at least" : "");
-	output_wrap(out, style, text, 0, 4);
-}
-
-static void print_all_users(FILE *out, const json_t *status, bool served)
-{
-	const json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
-		if (*users_state(service) && is_served(service) == served)
-			print_users(out, service);
+	json_array_foreach(list, i, problem) {
+		if (output_columns(field_text(problem, "level")) + 2 > width)
+			width = output_columns(field_text(problem, "level")) + 2;
 	}
-}
+	for (i = json_array_size(list); i-- > 0;) {
+		const char *level = field_text(json_array_get(list, i), "level");
 
-/* The eye is where the output ends, and what comes first may have left the screen. So the worst
-   problem comes last, and then whether the users are served; those who are not at the very end. */
-static void print_verdict(FILE *out, const json_t *status)
-{
-	const json_t *list = json_object_get(status, "attention");
-	struct table table = {0};
-	unsigned unprotected;
-
-	for (size_t i = json_array_size(list); i-- > 0;) {
-		const json_t *attention = json_array_get(list, i);
-		const char *level = field_text(attention, "level");
-		enum output_style style = output_level(level);
-
-		table_row(&table);
-		table_cell(&table, 0, style, "%s", level);
-		table_cell(&table, 1, style, "%s", field_text(attention, "text"));
+		output_text(out, output_level(level), level);
+		fprintf(out, "%*s", (int)(width - output_columns(level)), "");
+		output_wrap(out, output_level(level), field_text(json_array_get(list, i), "text"),
+			    width, width);
 	}
-	table_print(&table, out, 0);
-	unprotected = failover_view_print(out, status);
-	print_all_users(out, status, true);
-	print_all_users(out, status, false);
-	if (json_array_size(list) > 0 || unprotected > 0 || describe_needs_attention(status))
-		return;
-	output_text(out, OUTPUT_GOOD, "All is as it should be.");
-	fputc('\n', out);
 }
 
 /* ---- a service ------------------------------------------------------------------------------ */
@@ -283,102 +229,120 @@ static void print_heading(FILE *out, const json_t *service)
 	output_wrap(out, OUTPUT_PLAIN, text, at, 4);
 }
 
+static void print_reason(FILE *out, const json_t *reason)
+{
+	const char *detail = field_text(reason, "detail");
+
+	output_say(out, output_level(field_text(reason, "level")), 2, "%s",
+		   field_text(reason, "text"));
+	if (*detail) {
+		fputs("    ", out);
+		output_wrap(out, OUTPUT_PLAIN, detail, 4, 4);
+	}
+}
+
 static void print_reasons(FILE *out, const json_t *service)
 {
-	const json_t *why;
+	const json_t *reason;
 	size_t i;
 
-	json_array_foreach(json_object_get(service, "why"), i, why) {
-		const char *detail = field_text(why, "detail");
-
-		output_say(out, output_level(field_text(why, "level")), 2, "%s",
-			   field_text(why, "text"));
-		if (*detail) {
-			fputs("    ", out);
-			output_wrap(out, OUTPUT_PLAIN, detail, 4, 4);
-		}
-	}
+	json_array_foreach(json_object_get(service, "why"), i, reason)
+		print_reason(out, reason);
 }
 
-void describe_why(FILE *out, const json_t *service)
+static bool has_reason(const json_t *service, const char *text)
 {
-	print_heading(out, service);
-	print_reasons(out, service);
-}
-
-enum output_style describe_resource_style(const json_t *resource)
-{
-	const char *state = field_text(resource, "state");
-
-	return strcmp(state, "up") == 0	      ? OUTPUT_GOOD
-	       : strcmp(state, "failed") == 0 ? OUTPUT_ERROR
-	       : strcmp(state, "down") == 0   ? OUTPUT_PLAIN
-					      : OUTPUT_WARNING;
-}
-
-static void print_resources(FILE *out, const json_t *service, const char *node)
-{
-	struct table table = {0};
-	const json_t *resource;
+	const json_t *reason;
 	size_t i;
 
-	table_row(&table);
-	table_cell(&table, 0, OUTPUT_BOLD, "Resource");
-	table_cell(&table, 1, OUTPUT_BOLD, "Type");
-	table_cell(&table, 2, OUTPUT_BOLD, "On %s", node);
-	table_cell(&table, 3, OUTPUT_PLAIN, "%s", "");
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
-		table_row(&table);
-		table_cell(&table, 0, OUTPUT_PLAIN, "%s", field_text(resource, "name"));
-		table_cell(&table, 1, OUTPUT_PLAIN, "%s", field_text(resource, "type"));
-		table_cell(&table, 2, describe_resource_style(resource), "%s",
-			   field_known(resource, "state"));
-		table_cell(&table, 3, OUTPUT_PLAIN, "%s", field_text(resource, "detail"));
-	}
-	table_print(&table, out, 2);
-}
-
-/* ---- all ------------------------------------------------------------------------------------ */
-
-static bool is_in_trouble(const json_t *status, const json_t *service)
-{
-	const json_t *attention;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "attention"), i, attention) {
-		if (is_serious(attention) &&
-		    field_is(attention, "service", field_text(service, "name")))
+	json_array_foreach(json_object_get(service, "why"), i, reason) {
+		if (field_is(reason, "text", text))
 			return true;
 	}
-	return !*users_state(service) || (!is_served(service) && !field_true(service, "stopped"));
+	return false;
 }
 
-static void print_details(FILE *out, const json_t *status, const json_t *service)
+void describe_why(FILE *out, const json_t *status, const json_t *service)
 {
+	const json_t *problem;
+	size_t i;
+
+	verdict_print_service(out, status, service);
+	print_reasons(out, service);
+	if (verdict_find(status, service) > VERDICT_DEGRADED)
+		return;
+	/* Problems of the whole cluster degrade a service, but are not among its reasons. */
+	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+		if (verdict_is_serious(problem) && !*field_text(problem, "service") &&
+		    !has_reason(service, field_text(problem, "text")))
+			print_reason(out, problem);
+	}
+	if (verdict_find(status, service) == VERDICT_OK && failover_view_obstacle(service))
+		output_say(out, OUTPUT_WARNING, 2, "%s", failover_view_obstacle(service));
+}
+
+/* ---- the whole status ----------------------------------------------------------------------- */
+
+/* Problems of the whole cluster do not count here: the service's tables would not explain them. */
+static bool is_in_trouble(const json_t *status, const json_t *service)
+{
+	const json_t *problem;
+	size_t i;
+
+	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+		if (verdict_is_serious(problem) &&
+		    field_is(problem, "service", field_text(service, "name")))
+			return true;
+	}
+	return verdict_find(NULL, service) != VERDICT_OK && !field_true(service, "stopped");
+}
+
+static void print_service(FILE *out, const json_t *status, const json_t *service, bool reasons)
+{
+	print_heading(out, service);
+	if (reasons)
+		print_reasons(out, service);
 	fputc('\n', out);
-	print_resources(out, service, field_known(status, "node"));
+	describe_resources(out, status, service);
 	describe_sides(out, status, service);
 	fputc('\n', out);
 }
 
-void describe_status(FILE *out, const json_t *status, const char *chosen)
+/* A row for each service, then the worst few in full. */
+static void print_several(FILE *out, const json_t *status)
 {
 	const json_t *service;
+	unsigned count = 0;
 	size_t i;
+
+	describe_overview(out, status);
+	fputc('\n', out);
+	for (enum verdict verdict = VERDICTS; verdict-- > 0;) {
+		json_array_foreach(json_object_get(status, "services"), i, service) {
+			if (verdict_find(status, service) == verdict &&
+			    is_in_trouble(status, service) && count++ < DETAILED_MOST)
+				print_service(out, status, service, false);
+		}
+	}
+	if (count > DETAILED_MOST)
+		fprintf(out, "%u more with problems; for details, run `zcsmgr status SERVICE`\n\n",
+			count - DETAILED_MOST);
+}
+
+void describe_status(FILE *out, const json_t *status, const char *chosen)
+{
+	const json_t *services = json_object_get(status, "services");
 
 	if (!chosen) {
 		print_cluster(out, status);
 		print_nodes(out, status);
 		fputc('\n', out);
 	}
-	json_array_foreach(json_object_get(status, "services"), i, service) {
-		if (chosen)
-			describe_why(out, service);
-		else if (is_in_trouble(status, service))
-			print_heading(out, service);
-		else
-			continue;
-		print_details(out, status, service);
-	}
-	print_verdict(out, status);
+	if (json_array_size(services) == 1)
+		print_service(out, status, json_array_get(services, 0), chosen != NULL);
+	else if (json_array_size(services) > 1)
+		print_several(out, status);
+	print_problems(out, status);
+	failover_view_print(out, status);
+	verdict_print(out, status);
 }

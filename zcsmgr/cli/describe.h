@@ -11,12 +11,17 @@
 
 enum { DESCRIBE_SIZE = 192 };
 
-/* Prints the status, with details of services that are in trouble. If one was chosen, which then is
-   the only one in the status, all is told of it, and little else. What matters most comes last. */
+/* Prints nodes, services and problems, and the verdict (verdict.h) as the last line. chosen: the
+   status has only that service; its reasons are shown, and the nodes are not. */
 void describe_status(FILE *out, const json_t *status, const char *chosen);
 
-/* Prints a service's heading and the reasons for its state. */
-void describe_why(FILE *out, const json_t *service);
+/* Prints a service's verdict and the reasons for it. */
+void describe_why(FILE *out, const json_t *status, const json_t *service);
+
+/* Prints a row for each resource: where it runs, and its VIP. */
+void describe_resources(FILE *out, const json_t *status, const json_t *service);
+/* Prints a row for each service: its verdict, active node, VIPs and started resources. */
+void describe_overview(FILE *out, const json_t *status);
 
 /* The state of a node: "online", "absent, in standby". Returns text. */
 const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE]);
@@ -25,7 +30,7 @@ enum output_style describe_node_style(const json_t *node);
 /* A service is not served, or the status has a problem of level warning or worse. */
 bool describe_needs_attention(const json_t *status);
 
-/* What the users notice: "zimbra is served by astapor". */
+/* verdict_of_service() by availability alone: "zimbra: OK on astapor". */
 enum output_style describe_users(const json_t *service, char text[DESCRIBE_SIZE]);
 
 /* A phase in words: "active on astapor", "starting on braavos, step filesystem", "being probed". */

@@ -80,7 +80,9 @@ static void add_side(struct table *table, const json_t *status, const json_t *se
 	enum output_style style = describe_copy(side, copy);
 
 	describe_phase(side, "", phase);
-	phase[strcspn(phase, ",")] = '\0'; /* the step is told above */
+	phase[strcspn(phase, ",")] = '\0'; /* the step is shown above */
+	if (is_absent(status, side) && field_is(side, "phase", "unknown"))
+		snprintf(phase, sizeof(phase), "unknown");
 	table_row(table);
 	table_cell(table, NODE, OUTPUT_PLAIN, "%s%s", field_text(side, "name"),
 		   is_absent(status, side) ? " (last known)" : "");

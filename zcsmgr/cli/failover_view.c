@@ -1,8 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "failover_view.h"
 
+#include <string.h>
+
+#include "config.h"
 #include "field.h"
 #include "output.h"
+#include "text.h"
+
+enum { NAMED_MOST = 3 }; /* services in one line */
 
 static const json_t *first_reason(const json_t *object, const char *question)
 {
@@ -22,24 +28,57 @@ bool failover_view_ready(const json_t *object, const char *question,
 	return field_true(answer, "ready");
 }
 
-unsigned failover_view_print(FILE *out, const json_t *status)
+const char *failover_view_obstacle(const json_t *service)
 {
+	const json_t *reason = first_reason(service, "failover");
+
+	/* A service with one node is not meant to fail over. */
+	if (!reason || !field_is(service, "phase", "active") ||
+	    field_is(reason, "code", "WHY_ONLY_NODE"))
+		return NULL;
+	return field_text(reason, "text");
+}
+
+/* The obstacle without a leading "SERVICE: ", so that services with the same one share a line. */
+static const char *bare_obstacle(const json_t *service)
+{
+	const char *text = failover_view_obstacle(service), *name = field_text(service, "name");
+	size_t length = strlen(name);
+
+	if (text && strncmp(text, name, length) == 0 && strncmp(text + length, ": ", 2) == 0)
+		return text + length + 2;
+	return text;
+}
+
+void failover_view_print(FILE *out, const json_t *status)
+{
+	json_auto_t *groups = json_object(); /* obstacle -> names of the services */
+	const char *obstacle;
 	const json_t *service;
-	unsigned count = 0;
+	json_t *names;
 	size_t i;
 
 	json_array_foreach(json_object_get(status, "services"), i, service) {
-		const json_t *reason = first_reason(service, "failover");
-
-		/* A service with one node is not meant to fail over. */
-		if (!reason || !field_is(service, "phase", "active") ||
-		    field_is(reason, "code", "WHY_ONLY_NODE"))
+		obstacle = bare_obstacle(service);
+		if (!obstacle)
 			continue;
-		output_say(out, OUTPUT_WARNING, 0, "%s would not fail over: %s",
-			   field_text(service, "name"), field_text(reason, "text"));
-		count++;
+		if (!json_object_get(groups, obstacle))
+			json_object_set_new(groups, obstacle, json_array());
+		json_array_append_new(json_object_get(groups, obstacle),
+				      json_string(field_text(service, "name")));
 	}
-	return count;
+	json_object_foreach(groups, obstacle, names) {
+		char subject[NAMED_MOST * (CONFIG_NAME_SIZE + 2) + 32] = "";
+
+		for (i = 0; i < json_array_size(names) && i < NAMED_MOST; i++)
+			text_join(subject, sizeof(subject), ", ", "%s",
+				  json_string_value(json_array_get(names, i)));
+		if (json_array_size(names) > NAMED_MOST)
+			text_append(subject, sizeof(subject), " and %zu more",
+				    json_array_size(names) - NAMED_MOST);
+		output_say(out, OUTPUT_WARNING, 0, "%s: would not fail over: %s", subject,
+			   obstacle);
+	}
 }
 
 bool failover_view_show_waiting(const json_t *status, const char *node)

@@ -14,8 +14,11 @@ enum { FAILOVER_REASON_SIZE = 512 };
 bool failover_view_ready(const json_t *object, const char *question,
 			 char text[FAILOVER_REASON_SIZE]);
 
-/* Prints a line for each active service that would not fail over. Returns their number. */
-unsigned failover_view_print(FILE *out, const json_t *status);
+/* The first reason why an active service would not fail over. NULL: it would, or need not. */
+const char *failover_view_obstacle(const json_t *service);
+
+/* Prints a line for each such reason, with the services that it concerns. */
+void failover_view_print(FILE *out, const json_t *status);
 
 /* Shows on standard error whose users will wait if that node is powered off by command. False: one
    of its services would not start elsewhere. */

@@ -15,6 +15,7 @@
 #include "screen.h"
 #include "step_time.h"
 #include "text.h"
+#include "verdict.h"
 
 enum { RECORDS = 1000 /* of the journal, in which steps of the past are looked up */ };
 
@@ -123,16 +124,18 @@ static void add_copy(const struct view *view, const json_t *service, const json_
 static void add_service(const struct view *view, const json_t *service, bool detailed)
 {
 	const json_t *users = json_object_get(service, "users"), *side;
-	char text[2 * DESCRIBE_SIZE], state[DESCRIBE_SIZE], since[OUTPUT_FOR_SIZE];
-	enum output_style style = describe_users(service, text);
+	char text[2 * DESCRIBE_SIZE], state[DESCRIBE_SIZE], since[OUTPUT_FOR_SIZE] = "";
+	enum output_style style = verdict_of_service(view->status, service, text);
 	size_t i;
 
 	if (!field_is(users, "state", "served")) {
 		describe_service(service, state);
 		text_append(text, sizeof(text), " (%s)", state);
 	}
-	screen_row(view->screen, "", style, 0, text,
-		   output_for(since, field_number(users, "since_s")));
+	/* The duration is that of the availability, which a problem elsewhere does not change. */
+	if (verdict_find(view->status, service) == verdict_find(NULL, service))
+		output_for(since, field_number(users, "since_s"));
+	screen_row(view->screen, "", style, 0, text, since);
 	if (detailed)
 		add_resources(view, service);
 	json_array_foreach(json_object_get(service, "nodes"), i, side)
@@ -291,9 +294,14 @@ enum cli_exit monitor_verb(const struct cli_options *options, char **arguments)
 	struct screen *screen = options->json ? NULL : screen_open();
 	enum cli_exit result;
 
-	if (!screen)
-		return print_updates(options, arguments[1]);
-	result = renew_screen(options, screen, arguments[1]);
-	screen_close(screen);
+	if (screen) {
+		result = renew_screen(options, screen, arguments[1]);
+		screen_close(screen);
+	} else {
+		result = print_updates(options, arguments[1]);
+	}
+	/* The last status must not stay on the screen as if it were current. */
+	if (!options->json && (result == CLI_NO_DAEMON || result == CLI_TIMEOUT))
+		verdict_print_no_status(stdout, arguments[1]);
 	return result;
 }

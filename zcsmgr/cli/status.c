@@ -4,12 +4,15 @@
 #include "client.h"
 #include "describe.h"
 #include "field.h"
+#include "verdict.h"
 
 enum cli_exit status_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *status = client_look(options, arguments[0], arguments[1], &failure);
 
+	if (!status && !options->json)
+		verdict_print_no_status(stdout, arguments[1]);
 	if (!status)
 		return failure;
 	if (options->json)
@@ -26,13 +29,15 @@ enum cli_exit why_verb(const struct cli_options *options, char **arguments)
 	const json_t *services = json_object_get(status, "services"), *service;
 	size_t i;
 
+	if (!status && !options->json)
+		verdict_print_no_status(stdout, arguments[1]);
 	if (!status)
 		return failure;
 	if (options->json)
 		field_print(stdout, services, true);
 	json_array_foreach(services, i, service) {
 		if (!options->json)
-			describe_why(stdout, service);
+			describe_why(stdout, status, service);
 	}
 	return CLI_DONE;
 }
