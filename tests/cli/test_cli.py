@@ -710,7 +710,7 @@ def test_the_timeline_begins_when_the_lost_node_was_last_heard(server):
     records[4]["number"] = 6300
     shown = " ".join(history(server, records=records).stdout.split())
     assert "0.0 s last heartbeat from astapor 6.3 s astapor is unreachable" in shown
-    assert "40 s from the first sign until active: 9.5 s to acquire" in shown
+    assert "zimbra: active on braavos after 40 s (9.5 s to acquire" in shown
 
 
 def test_the_timeline_goes_by_the_clock_that_nobody_sets(server):
@@ -751,8 +751,8 @@ def test_a_step_under_way_is_shown(server):
 def test_history_of_one_service(server):
     records = takeover() + [record("ACQUIRED", "wiki: acquired by astapor (epoch 2)", 70,
                                    service="wiki", about="astapor")]
-    assert "wiki goes to astapor" in history(server, records=records).stdout
-    assert "zimbra goes to braavos" in history(server, "zimbra", records=records).stdout
+    assert "wiki: start on astapor" in history(server, records=records).stdout
+    assert "zimbra: failover to braavos" in history(server, "zimbra", records=records).stdout
     assert server.requests[-1] == {"verb": "history", "service": "zimbra"}
 
 

@@ -10,28 +10,60 @@
 /* Causes that are closer together than this belong to one timeline. */
 static const double same_cause_s = 60;
 
-/* Records that can cause a service to start or move. Fencing only follows from them. */
-static bool is_cause(const json_t *record)
-{
-	static const char *const codes[] = {
-		"NODE_LEFT",	    "NODE_PROCDOWN",
-		"NODE_LOST",	    "NODE_SILENT",
-		"RESOURCE_FAILED",  "RESOURCE_GONE",
-		"START_FAILED",	    "START_TIMEOUT",
-		"START_FOREIGN",    "RESTART",
-		"MOVE_FAILED_HERE", "MOVING",
-		"OPERATOR_MOVE",    "OPERATOR_START",
-		"STANDBY",	    "ONLINE",
-		"SHUTDOWN",	    "MAINTENANCE_OFF",
-		"CLEANED_UP",	    "SUPERSEDED",
-		"OPERATOR_FENCE",   "OPERATOR_CRASH_TEST",
-		"POWER_CUT",
-	};
+/* What an event can mean for the beginning of a timeline. */
+enum role {
+	NONE,
+	SYMPTOM, /* may precede a failure, but starts nothing by itself */
+	FAILURE,
+	PLANNED, /* a switchover */
+	ENABLER, /* lets a service start that was not running */
+};
 
-	for (size_t i = 0; i < sizeof(codes) / sizeof(codes[0]); i++)
-		if (field_is(record, "code", codes[i]))
-			return true;
-	return false;
+/* Fencing is not listed, because it only follows from these. */
+static const struct sign {
+	const char *code;
+	enum role role;
+	const char *ended_by; /* the code of the event that reports the recovery, if any */
+} signs[] = {
+	{"DISK_DISCONNECTED", SYMPTOM, "DISK_CONNECTED"},
+	{"DISK_SUSPENDED", SYMPTOM, "DISK_RESUMED"},
+	{"CARRIER_LOST", SYMPTOM, "CARRIER_OK"},
+	{"GATEWAY_LOST", SYMPTOM, "GATEWAY_OK"},
+	{"MENDING", SYMPTOM, "MENDED"},
+	{"RESOURCE_NO_ANSWER", SYMPTOM, NULL},
+	{"NODE_LOST", FAILURE, "NODE_JOINED"},
+	{"NODE_PROCDOWN", FAILURE, "NODE_JOINED"},
+	{"NODE_SILENT", FAILURE, "NODE_HEARD"},
+	{"RESOURCE_FAILED", FAILURE, NULL},
+	{"RESOURCE_GONE", FAILURE, NULL},
+	{"START_FAILED", FAILURE, NULL},
+	{"START_TIMEOUT", FAILURE, NULL},
+	{"START_FOREIGN", FAILURE, NULL},
+	{"RESTART", FAILURE, NULL},
+	{"MOVE_FAILED_HERE", FAILURE, NULL},
+	{"CARRIER_MOVE", FAILURE, NULL},
+	{"DISK_FAILED", FAILURE, NULL},
+	{"SUPERSEDED", FAILURE, NULL},
+	{"OPERATOR_FENCE", FAILURE, NULL},
+	{"OPERATOR_CRASH_TEST", FAILURE, NULL},
+	{"POWER_CUT", FAILURE, NULL},
+	{"OPERATOR_MOVE", PLANNED, NULL},
+	{"MOVING", PLANNED, NULL},
+	{"STANDBY", PLANNED, NULL},
+	{"SHUTDOWN", PLANNED, NULL},
+	{"NODE_LEFT", PLANNED, "NODE_JOINED"},
+	{"OPERATOR_START", ENABLER, NULL},
+	{"ONLINE", ENABLER, NULL},
+	{"MAINTENANCE_OFF", ENABLER, NULL},
+	{"CLEANED_UP", ENABLER, NULL},
+};
+
+static struct sign sign_of(const json_t *record)
+{
+	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
+		if (field_is(record, "code", signs[i].code))
+			return signs[i];
+	return (struct sign){.role = NONE};
 }
 
 static double seconds_between(const json_t *earlier, const json_t *later)
@@ -81,7 +113,48 @@ static void find_last(struct timeline *timeline)
 	}
 }
 
-/* Goes back from ACQUIRED to the nearest cause, and on while another one is close before it. */
+static bool is_about_same_node(const json_t *a, const json_t *b)
+{
+	return strcmp(field_text(a, "about"), field_text(b, "about")) == 0;
+}
+
+/* Whether the trouble that an event reports had ended before the timeline's first event. */
+static bool has_ended(const struct timeline *timeline, size_t at)
+{
+	const json_t *record = json_array_get(timeline->records, at);
+	const char *ended_by = sign_of(record).ended_by;
+
+	for (size_t i = at + 1; ended_by && i < timeline->first; i++) {
+		const json_t *later = json_array_get(timeline->records, i);
+
+		if (field_is(later, "code", ended_by) && timeline_has(timeline, later) &&
+		    is_about_same_node(record, later))
+			return true;
+	}
+	return false;
+}
+
+/* Whether an event before the timeline's first one belongs to the same outage. */
+static bool is_earlier_sign(const struct timeline *timeline, size_t at)
+{
+	const json_t *record = json_array_get(timeline->records, at);
+	const json_t *first = json_array_get(timeline->records, timeline->first);
+	enum role role = sign_of(record).role, next = sign_of(first).role;
+
+	if (timeline->first == timeline->acquired)
+		return role != NONE && role != SYMPTOM;
+	if (role == NONE || role == ENABLER || has_ended(timeline, at))
+		return false;
+	if (role == SYMPTOM && next != FAILURE && next != SYMPTOM)
+		return false;
+	/* The operator may take any time to fence a lost node. */
+	if (field_is(record, "code", "NODE_LOST") && field_is(first, "code", "OPERATOR_FENCE") &&
+	    is_about_same_node(record, first))
+		return true;
+	return seconds_between(record, first) <= same_cause_s;
+}
+
+/* Goes back from ACQUIRED to the nearest cause, and from there to the first sign of the outage. */
 static void find_first(struct timeline *timeline)
 {
 	timeline->first = timeline->acquired;
@@ -90,25 +163,32 @@ static void find_first(struct timeline *timeline)
 
 		if (!timeline_has(timeline, record))
 			continue;
-		/* What came before that belongs to an earlier takeover. */
+		/* Earlier events belong to the previous start of the service. */
 		if (field_is(record, "code", "ACTIVE") || field_is(record, "code", "ACQUIRED"))
 			return;
-		if (!is_cause(record))
-			continue;
-		if (timeline->first != timeline->acquired &&
-		    seconds_between(record, json_array_get(timeline->records, timeline->first)) >
-			    same_cause_s)
-			return;
-		timeline->first = i;
+		if (is_earlier_sign(timeline, i))
+			timeline->first = i;
 	}
 }
 
-/* Corosync needs seconds to give a node up. Users have been waiting since it fell silent. */
-static double silence_before(const json_t *record)
+/* Corosync needs seconds to declare a node lost, and DRBD may notice first. The outage began with
+   the node's last heartbeat. */
+static void find_silence(struct timeline *timeline)
 {
-	return field_is(record, "code", "NODE_LOST") || field_is(record, "code", "NODE_SILENT")
-		       ? field_number(record, "number") / 1000
-		       : 0;
+	for (size_t i = timeline->first; i < timeline->acquired; i++) {
+		const json_t *record = json_array_get(timeline->records, i);
+		double silence_s;
+
+		if (!field_is(record, "code", "NODE_LOST") &&
+		    !field_is(record, "code", "NODE_SILENT"))
+			continue;
+		silence_s = field_number(record, "number") / 1000 - timeline_seconds(timeline, i);
+		if (silence_s > 0) {
+			timeline->silence_s = silence_s;
+			timeline->silent_node = field_known(record, "about");
+		}
+		return;
+	}
 }
 
 bool timeline_find(const json_t *records, const char *service, struct timeline *timeline)
@@ -118,7 +198,7 @@ bool timeline_find(const json_t *records, const char *service, struct timeline *
 		return false;
 	find_last(timeline);
 	find_first(timeline);
-	timeline->silence_s = silence_before(json_array_get(records, timeline->first));
+	find_silence(timeline);
 	return true;
 }
 
@@ -168,10 +248,51 @@ static bool is_told_by_its_end(const struct timeline *timeline, size_t at)
 	return false;
 }
 
+bool timeline_is_bookkeeping(const json_t *record)
+{
+	static const char *const codes[] = {
+		"ANSWERED",
+		"CLEARED_RELEASED",
+		"COMMAND",
+		"CONFIG_STAGED",
+		"CONNECTED",
+		"ELECTED",
+		"FENCE_PEER_ANSWERED",
+		"FENCE_PEER_ASKED",
+		"PROBED_DOWN",
+		"PROBLEM_ENDED",
+		"VIEW",
+		"WATCHDOG_ARMED",
+		"WATCHDOG_DISARMED",
+	};
+
+	for (size_t i = 0; i < sizeof(codes) / sizeof(codes[0]); i++)
+		if (field_is(record, "code", codes[i]))
+			return true;
+	/* Such warnings repeat the status; an error may say why the failover had to wait. */
+	return field_is(record, "code", "PROBLEM") && !field_is(record, "level", "error");
+}
+
+/* MOVING adds nothing to the operator's request for that move. */
+static bool repeats_request(const struct timeline *timeline, size_t at)
+{
+	const json_t *record = json_array_get(timeline->records, at);
+
+	for (size_t i = timeline->first; field_is(record, "code", "MOVING") && i < at; i++) {
+		const json_t *earlier = json_array_get(timeline->records, i);
+
+		if (field_is(earlier, "code", "OPERATOR_MOVE") && timeline_has(timeline, earlier))
+			return true;
+	}
+	return false;
+}
+
 bool timeline_tells(const struct timeline *timeline, size_t at)
 {
-	return timeline_has(timeline, json_array_get(timeline->records, at)) &&
-	       !is_told_by_its_end(timeline, at);
+	const json_t *record = json_array_get(timeline->records, at);
+
+	return timeline_has(timeline, record) && !timeline_is_bookkeeping(record) &&
+	       !repeats_request(timeline, at) && !is_told_by_its_end(timeline, at);
 }
 
 static void print_record(FILE *out, const struct timeline *timeline, size_t at)
@@ -184,6 +305,25 @@ static void print_record(FILE *out, const struct timeline *timeline, size_t at)
 		    field_sentence(record, text, sizeof(text)), 13, 15);
 }
 
+/* Goes by the first cause. A service that fails and starts again on its node has not failed over.
+ */
+static const char *kind_of(const struct timeline *timeline)
+{
+	for (size_t i = timeline->first; i < timeline->acquired; i++) {
+		const json_t *record = json_array_get(timeline->records, i);
+		enum role role = timeline_has(timeline, record) ? sign_of(record).role : NONE;
+
+		if (role == FAILURE)
+			return field_is(record, "about", timeline->node) ? "recovery on"
+									 : "failover to";
+		if (role == PLANNED)
+			return "switchover to";
+		if (role == ENABLER)
+			break;
+	}
+	return "start on";
+}
+
 const char *timeline_heading(const struct timeline *timeline, char text[TIMELINE_SIZE])
 {
 	const json_t *first = json_array_get(timeline->records, timeline->first);
@@ -193,17 +333,18 @@ const char *timeline_heading(const struct timeline *timeline, char text[TIMELINE
 
 	if (localtime_r(&when, &local))
 		strftime(date, sizeof(date), "%Y-%m-%d %H:%M:%S", &local);
-	snprintf(text, TIMELINE_SIZE, "%s goes to %s, %s (journal of %s)", timeline->service,
-		 timeline->node, date,
+	snprintf(text, TIMELINE_SIZE, "%s: %s %s, %s (event log of %s)", timeline->service,
+		 kind_of(timeline), timeline->node, date,
 		 *field_text(first, "node") ? field_text(first, "node") : "this node");
 	return text;
 }
 
 const char *timeline_opening(const struct timeline *timeline, char text[TIMELINE_SIZE])
 {
-	snprintf(text, TIMELINE_SIZE, "last heartbeat from %s",
-		 field_known(json_array_get(timeline->records, timeline->first), "about"));
-	return timeline->silence_s > 0 ? text : NULL;
+	if (timeline->silence_s <= 0)
+		return NULL;
+	snprintf(text, TIMELINE_SIZE, "last heartbeat from %s", timeline->silent_node);
+	return text;
 }
 
 enum output_style timeline_sum(const struct timeline *timeline, char text[TIMELINE_SIZE])
@@ -214,15 +355,14 @@ enum output_style timeline_sum(const struct timeline *timeline, char text[TIMELI
 
 	if (timeline->active)
 		snprintf(text, TIMELINE_SIZE,
-			 "%s from the first sign until active: %s to acquire the service, %s to "
-			 "start it",
-			 output_duration(a, total), output_duration(b, cleared),
-			 output_duration(c, total - cleared));
+			 "%s: active on %s after %s (%s to acquire, %s to start)",
+			 timeline->service, timeline->node, output_duration(a, total),
+			 output_duration(b, cleared), output_duration(c, total - cleared));
 	else
 		snprintf(text, TIMELINE_SIZE,
-			 "not active yet, according to the journal of this node; `zcsmgr history` "
+			 "%s: not active yet, according to this node's event log; `zcsmgr history` "
 			 "on %s may show more",
-			 timeline->node);
+			 timeline->service, timeline->node);
 	return timeline->active ? OUTPUT_GOOD : OUTPUT_WARNING;
 }
 
@@ -230,6 +370,7 @@ void timeline_print(FILE *out, const struct timeline *timeline)
 {
 	char text[TIMELINE_SIZE];
 	enum output_style style;
+	unsigned hidden = 0;
 
 	output_text(out, OUTPUT_BOLD, timeline_heading(timeline, text));
 	fputs("\n\n", out);
@@ -237,10 +378,18 @@ void timeline_print(FILE *out, const struct timeline *timeline)
 		fprintf(out, "%9.1f s  ", 0.0);
 		output_wrap(out, OUTPUT_PLAIN, text, 13, 15);
 	}
-	for (size_t i = timeline->first; i <= timeline->last; i++)
+	for (size_t i = timeline->first; i <= timeline->last; i++) {
+		const json_t *record = json_array_get(timeline->records, i);
+
 		if (timeline_tells(timeline, i))
 			print_record(out, timeline, i);
+		hidden += timeline_has(timeline, record) && timeline_is_bookkeeping(record);
+	}
 	fputc('\n', out);
+	if (hidden > 0)
+		fprintf(out,
+			"%u internal event%s hidden; `zcsmgr history --all` shows every event\n",
+			hidden, hidden == 1 ? "" : "s");
 	style = timeline_sum(timeline, text);
 	output_wrap(out, style, text, 0, 0);
 }
