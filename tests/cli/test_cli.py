@@ -550,16 +550,37 @@ def test_why_of_an_unknown_service_is_refused(server):
 
 # ---- progress ----------------------------------------------------------------------------------
 
+def step(code: str, text: str, resource: str = "zimbra") -> dict:
+    return {"progress": record(code, text, 0, service="zimbra", resource=resource)}
+
+
 def test_progress_comes_on_standard_error_and_the_answer_last(server):
-    server.answers({"progress": record("STOPPING", "zimbra: stopping resource zimbra", 0)},
-                   {"progress": record("STOP_FAILED", "it failed", 1, level="error",
+    server.answers({"progress": record("STOP_FAILED", "it failed", 1, level="error",
                                        detail="slapd still runs")},
                    OK | {"text": "zimbra is active on astapor"})
     result = run("--socket", server.path, "move", "zimbra")
     assert result.stdout == "zimbra is active on astapor\n"
-    lines = result.stderr.splitlines()
-    assert lines[0].endswith("s  braavos: zimbra: stopping resource zimbra")
-    assert lines[1].endswith("s  braavos: it failed (slapd still runs)")
+    assert re.fullmatch(r" +[0-9.]+ s  it failed \(slapd still runs\)\n", result.stderr)
+
+
+def test_a_move_shows_each_step_once_and_in_order(server) -> None:
+    events = [("COMMAND", ""), ("OPERATOR_MOVE", ""), ("MOVING", ""), ("STOPPING", "zimbra"),
+              ("STOPPED_STEP", "zimbra"), ("STOPPING", "drbd"), ("STOPPED_STEP", "drbd"),
+              ("RELEASED", ""), ("ELECTED", ""), ("ACQUIRED", ""), ("STARTING", "drbd"),
+              ("STARTED", "drbd"), ("ACTIVE", "")]
+    server.answers(*[step(code, f"{code} {name}", name) for code, name in events], OK)
+    shown = run("--socket", server.path, "move", "zimbra").stderr
+    assert [line.partition(" s  ")[2] for line in shown.splitlines()] == [
+        "OPERATOR_MOVE", "STOPPED_STEP zimbra", "STOPPED_STEP drbd", "RELEASED", "ACQUIRED",
+        "STARTED drbd", "ACTIVE"]
+
+
+def test_a_timeout_names_the_step_that_is_still_running(server) -> None:
+    for ended in ([], [step("STOPPED_STEP", "stopped")]):
+        server.answers(step("STOPPING", "stopping"), *ended, "hold")
+        result = run("--socket", server.path, "--timeout", "2", "move", "zimbra")
+        assert result.returncode == TIMEOUT
+        assert ("zimbra: still stopping resource zimbra\n" in result.stderr) == (not ended)
 
 
 @pytest.mark.parametrize("arguments", [["status"], ["status", "--json"], ["stop", "zimbra"],
@@ -582,11 +603,11 @@ def test_lines_are_written_whole(server, arguments):
 
 
 def test_progress_is_shown_at_once(server):
-    server.answers({"progress": record("STOPPING", "zimbra: stopping resource zimbra", 0)}, "hold")
+    server.answers(step("STOPPED_STEP", "zimbra: resource zimbra stopped"), "hold")
     process = subprocess.Popen([ZCSMGR, "--socket", server.path, "move", "zimbra"],
                                stderr=subprocess.PIPE, text=True)
     try:
-        assert "stopping resource zimbra" in process.stderr.readline()
+        assert "resource zimbra stopped" in process.stderr.readline()
         assert process.poll() is None
     finally:
         process.kill()
@@ -594,10 +615,10 @@ def test_progress_is_shown_at_once(server):
 
 
 def test_on_a_terminal_the_elapsed_time_ticks_after_a_silence(server, terminal):
-    server.answers({"progress": record("STOPPING", "zimbra: stopping resource zimbra", 0)}, 3.5, OK)
+    server.answers(step("STOPPING", "zimbra: stopping resource zimbra"), 3.5, OK)
     screen = terminal("--socket", server.path, "move", "zimbra")
     screen.expect("waiting, 2.0 s")
-    screen.expect("waiting, 3.0 s")
+    screen.expect("waiting, 3.0 s: stopping zimbra")
     assert screen.end() == DONE
     # The ticking line is wiped before the answer.
     assert screen.seen.rstrip().rpartition("\r\033[K")[2].endswith("done\033[0m")

@@ -57,7 +57,7 @@ def crash():
         record("FENCING", "astapor is being fenced", -5, about="astapor"),
         record("POWER_CUT", "the power of astapor is cut for the test", 0, about="astapor"),
         record("DISK_DISCONNECTED", "the disks of zimbra are no longer connected", 3, **service),
-        record("NODE_LOST", "contact with astapor is lost", 7.1, about="astapor"),
+        record("NODE_LOST", "astapor is unreachable", 7.1, about="astapor"),
         record("FENCING", "astapor is being fenced", 12.1, about="astapor"),
         record("FENCED", "astapor is fenced: it is switched off", 14, about="astapor"),
         record("ACQUIRED", "braavos has acquired zimbra, epoch 8", 14.01, **service,
@@ -153,13 +153,13 @@ def test_a_fence_device_that_is_too_slow_for_the_delay_fails_it(server, two_node
 def test_what_the_journal_records_is_shown_while_it_waits(server):
     server.answers(answer_with(before()))
     server.answers(OK)
-    news = record("NODE_LOST", "contact with astapor is lost", 0) | {"boot_ms": 10**15}
+    news = record("NODE_LOST", "astapor is unreachable", 0) | {"boot_ms": 10**15}
     looks(server, lost(), taken_over(), records=[news])
     server.answers(OK | {"records": crash()})
     looks(server, back(), records=[news])
     result = order(server)
     assert result.returncode == DONE
-    assert result.stderr.count("braavos: contact with astapor is lost") == 1
+    assert result.stderr.count(" s  astapor is unreachable") == 1
 
 
 # ---- asking ------------------------------------------------------------------------------------

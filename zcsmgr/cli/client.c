@@ -211,7 +211,10 @@ json_t *client_receive(struct client *client, enum cli_exit *failure)
 		const json_t *record = json_object_get(line, "progress");
 
 		if (!line) {
-			*failure = tell_receive(client, errno);
+			int error = errno;
+
+			progress_give_up(&client->progress);
+			*failure = tell_receive(client, error);
 			return NULL;
 		}
 		if (!record)
