@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The entry point: core_step() applies one event, then advances every state machine. */
+#include "acquire.h"
 #include "adoption.h"
 #include "advance.h"
 #include "carrier.h"
+#include "claim.h"
 #include "command.h"
 #include "continue_alone.h"
 #include "counter_check.h"
@@ -18,10 +20,12 @@
 #include "receive.h"
 #include "reload.h"
 #include "replica.h"
+#include "reports.h"
 #include "self_fence.h"
 #include "silence.h"
 #include "split_brain.h"
 #include "state.h"
+#include "steps.h"
 #include "storing.h"
 
 #include <string.h>
@@ -153,24 +157,6 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 
 /* ---- construction ---------------------------------------------------------------------------- */
 
-/* Applies the new indexes of the nodes. CORE_NONE: the node is no longer listed. */
-static void renumber_nodes(struct service *service, const int *new_index, unsigned count)
-{
-	struct service_state told[CORE_NODES];
-	int claimant = service->claim.node;
-
-	memcpy(told, service->reported.by, sizeof(told));
-	memset(service->reported.by, 0, sizeof(service->reported.by));
-	service->claim.node = service->acquire.logged_winner = CORE_NONE;
-	for (unsigned i = 0; i < count; i++) {
-		if (new_index[i] == CORE_NONE)
-			continue;
-		service->reported.by[new_index[i]] = told[i];
-		if (claimant == (int)i)
-			service->claim.node = new_index[i];
-	}
-}
-
 struct core_settings core_settings_of(uint32_t nodeid, bool two_node, struct corosync_times times)
 {
 	return (struct core_settings){.nodeid = nodeid,
@@ -200,8 +186,11 @@ void core_settings(struct core *core, const struct core_settings *settings)
 		if (new_index[i] != CORE_NONE)
 			core->nodes[new_index[i]] = nodes[i];
 	}
-	for (unsigned i = 0; i < core->services_used; i++)
-		renumber_nodes(&core->services[i], new_index, count);
+	for (unsigned i = 0; i < core->services_used; i++) {
+		reports_renumber(&core->services[i], new_index, count);
+		claim_renumber(&core->services[i], new_index, count);
+		acquire_forget_winner(&core->services[i]);
+	}
 	core->self = model_node(core, settings->nodeid);
 	presence_relist(core);
 	model_index(core);
@@ -224,7 +213,7 @@ struct core *core_init(void *memory, const struct config *config,
 	continue_alone_init(core);
 	core->services_used = config->service_count;
 	service_each(core, service)
-		service->op.resource = CORE_NONE;
+		steps_init(service);
 	core_settings(core, settings);
 	return core;
 }

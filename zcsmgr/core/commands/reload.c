@@ -11,6 +11,7 @@
 #include "fence_peer.h"
 #include "phase.h"
 #include "replica.h"
+#include "reports.h"
 #include "storing.h"
 #include "update.h"
 #include "view.h"
@@ -102,7 +103,7 @@ static void remap_services(struct core *core, const struct config *config)
 	model_index(core);
 	service_each(core, service) {
 		/* The nodes have reported their states under the old configuration. */
-		memset(service->reported.by, 0, sizeof(service->reported.by));
+		reports_forget_service(service);
 		if (origin[service->index] == CORE_NONE)
 			adoption_begin(core, service);
 	}
@@ -172,8 +173,7 @@ void reload_commit(struct core *core, uint64_t digest)
 	if (model_mode(core) != before)
 		replica_forget(core);
 	storing_begin(core);
-	node_each(core, i)
-		core->nodes[i].daemon.heard = false;
+	reports_await_all(core);
 	core->update->switched = true;
 	model_announce(core);
 	update_record_node(core, REASON_CONFIG_SWITCHED, core->self);

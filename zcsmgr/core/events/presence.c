@@ -8,6 +8,7 @@
  */
 #include "presence.h"
 
+#include "acquire.h"
 #include "claim.h"
 #include "digest.h"
 #include "fence_race.h"
@@ -20,6 +21,7 @@
 #include "phase.h"
 #include "power.h"
 #include "replica.h"
+#include "reports.h"
 #include "silence.h"
 #include "update.h"
 #include "view.h"
@@ -57,8 +59,7 @@ static void update_view(struct core *core)
 	if (view == core->cluster.view)
 		return;
 	core->cluster.view = view;
-	node_each(core, i)
-		core->nodes[i].daemon.heard = false;
+	reports_await_all(core);
 	claim_new_view(core);
 	model_announce(core);
 }
@@ -90,21 +91,14 @@ static void appeared(struct core *core, int index, uint32_t pid)
 
 	node->presence.present = true;
 	node->presence.pid = pid;
-	node->daemon.incarnation = 0;
-	node->daemon.heard = false;
+	reports_daemon_joined(core, index, node->presence.away);
 	silence_forget(node);
 	node->presence.since_ms = core->now_ms;
 	silence_begin(core, node);
-	node->daemon.speaks = 0;
-	node->daemon.acknowledged = 0;
 	fencer_forget(node);
 	model_changed(core);
-	if (node->presence.away) /* it may have been reinstalled meanwhile */
-		node->daemon.state.watchdog_ms = node->daemon.state.lease_ms = 0;
 	node->presence.away = false;
 	peer_state_forget(node);
-	model_forget_state(core, index);
-	node->daemon.leaps = false;
 	fencing_forget(core, index);
 	if (index != core->self)
 		update_record_node(core, REASON_NODE_JOINED, index);
@@ -117,7 +111,7 @@ static void consider_acquired(struct core *core, int index)
 	service_each(core, service)
 		if ((service->claim.node == CORE_NONE || phase_is_untouched(core, service)) &&
 		    model_lists(service, index) && intent_wants_up(service))
-			service->start.perhaps_taken = true;
+			silence_may_be_taken(service);
 }
 
 static void vanished(struct core *core, int index, enum core_leave reason)
@@ -128,10 +122,9 @@ static void vanished(struct core *core, int index, enum core_leave reason)
 		return;
 	if (core->self != CORE_NONE && index != core->self && !node->daemon.goodbye)
 		power_fencer_lost(core);
-	node->daemon.unheard = !node->daemon.seen;
+	reports_daemon_left(node);
 	node->presence.away = node->presence.away || reason == CORE_NODEDOWN;
 	node->presence.present = false;
-	node->daemon.heard = false;
 	silence_forget(node);
 	node->presence.since_ms = core->now_ms;
 	if (index == core->self)
@@ -147,9 +140,7 @@ static void vanished(struct core *core, int index, enum core_leave reason)
 		last_active_lost(core, index);
 		return;
 	}
-	service_each(core, service)
-		if (service->claim.node == index)
-			service->claim.node = CORE_NONE;
+	claim_node_left(core, index);
 }
 
 void presence_connected(struct core *core, uint64_t incarnation)
@@ -189,12 +180,12 @@ void presence_disconnected(struct core *core)
 			fence_race_begin(core, i, false);
 			replica_remember(core, i);
 		}
-		node->daemon.heard = false;
+		reports_await(node);
 		silence_forget(node);
 		peer_state_forget(node);
 	}
 	service_each(core, service)
-		service->acquire.sent_ms = 0;
+		acquire_forget_attempt(service);
 	last_active_forget(core);
 	update_record_node(core, REASON_DISCONNECTED, CORE_NONE);
 }

@@ -19,9 +19,11 @@
 #include "lost_lease.h"
 #include "maintenance.h"
 #include "message.h"
+#include "peer_state.h"
 #include "pledge.h"
 #include "reload.h"
 #include "replica.h"
+#include "reports.h"
 #include "service.h"
 #include "silence.h"
 #include "split_brain.h"
@@ -171,12 +173,10 @@ static void receive_evidence(struct core *core, const struct message *message)
 		update_record_node(core, REASON_CONFIRMED_DOWN, index);
 	if (!message->confirmed && !node->proof.fenced)
 		update_record_node(core, REASON_FENCED, index);
-	if (message->confirmed) {
-		node->proof.confirmed = true;
-		node->proof.loss_accepted = node->proof.loss_accepted || message->loss_accepted;
-	} else {
-		node->proof.fenced = true;
-	}
+	if (message->confirmed)
+		peer_state_confirmed(node, message->loss_accepted);
+	else
+		peer_state_fenced(node);
 }
 
 static void receive_cleanup(struct core *core, const struct message *message)
@@ -268,7 +268,7 @@ void receive_message(struct core *core, uint32_t nodeid, uint32_t pid, const uin
 		node->daemon.goodbye = false;
 		node->daemon.acknowledged = 0;
 		fencer_forget(node);
-		model_forget_state(core, index);
+		reports_forget_state(core, index);
 	}
 	silence_heard(core, index);
 	if (node->daemon.speaks != message.speaks) {

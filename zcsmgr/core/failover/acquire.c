@@ -130,3 +130,13 @@ void acquire_consider(struct core *core, struct service *service)
 	    (!core->store.failed || acquire_may_be_forgotten(core)) && service->op.id == 0)
 		try_to_acquire(core, service, cleared);
 }
+
+void acquire_forget_attempt(struct service *service)
+{
+	service->acquire.sent_ms = 0;
+}
+
+void acquire_forget_winner(struct service *service)
+{
+	service->acquire.logged_winner = CORE_NONE;
+}

@@ -9,5 +9,9 @@ void acquire_consider(struct core *core, struct service *service);
 /* A claim that cannot be stored is forgotten if this node is reset. That is harmless if no other
    node has learned of it. */
 bool acquire_may_be_forgotten(const struct core *core);
+/* Our last acquire was delivered, or never will be. The next one need not wait. */
+void acquire_forget_attempt(struct service *service);
+/* The next election is logged, whichever node wins. */
+void acquire_forget_winner(struct service *service);
 
 #endif

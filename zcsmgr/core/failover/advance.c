@@ -129,7 +129,7 @@ static void follow_height(struct core *core, struct service *service)
 		return;
 	}
 	service_set_height(core, service, height);
-	service->monitor.lost = CORE_NONE;
+	monitoring_forget_lost(service);
 	service_check(core, service);
 	update_record(core, REASON_ACTIVE_UNTIL, service, (int)height - 1, core->self, 0);
 }
@@ -147,13 +147,13 @@ static void advance_stopping(struct core *core, struct service *service)
 		return;
 	service_restart_lost(service);
 	if (service->stack.up > service->stop.goal) {
-		service->monitor.lost = CORE_NONE;
+		monitoring_forget_lost(service);
 		if (service->op.retry_ms == 0 || steps_retry_due(core, service))
 			steps_stop(core, service);
 		return;
 	}
 	if (service->stop.after == AFTER_RELEASE ||
-	    (service->start.perhaps_taken && service->stack.up == 0)) {
+	    (service->missed.perhaps_taken && service->stack.up == 0)) {
 		service_release(core, service);
 		return;
 	}

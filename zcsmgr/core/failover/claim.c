@@ -2,6 +2,7 @@
 /* Tracks which node holds a service. All members of a view reach the same result. */
 #include "claim.h"
 
+#include "acquire.h"
 #include "clearance.h"
 #include "last_active.h"
 #include "last_replica.h"
@@ -100,7 +101,7 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 	/* Our acquire came too late for its view, and is sent again at once. One that is void in
 	   its own view would be void again, so it waits. */
 	if (node == core->self && message->view != core->cluster.view)
-		service->acquire.sent_ms = 0;
+		acquire_forget_attempt(service);
 	if (message->view != core->cluster.view || message->epoch <= service->view.epoch)
 		return;
 	for (unsigned i = 0; i < message->cleared_count && claim->node != CORE_NONE; i++)
@@ -112,7 +113,7 @@ void claim_acquire(struct core *core, int node, const struct message *message)
 	/* Our stored epoch always rises, even if it is already the higher one: our replica may be
 	   outdated now. */
 	if (node == core->self)
-		service->acquire.sent_ms = 0;
+		acquire_forget_attempt(service);
 	if (node == core->self)
 		replica_acquired(core, service, message->epoch);
 	else if (message->epoch <= service->durable->epoch)
@@ -130,4 +131,18 @@ void claim_new_view(struct core *core)
 {
 	service_each(core, service)
 		service->view.epoch = 0;
+}
+
+void claim_node_left(struct core *core, int node)
+{
+	service_each(core, service)
+		if (service->claim.node == node)
+			service->claim.node = CORE_NONE;
+}
+
+void claim_renumber(struct service *service, const int *new_index, unsigned count)
+{
+	int node = service->claim.node;
+
+	service->claim.node = node != CORE_NONE && node < (int)count ? new_index[node] : CORE_NONE;
 }

@@ -125,7 +125,7 @@ static bool is_accounted_for(const struct core *core, const struct service *serv
 
 	if (holder != CORE_NONE && view_counts(core, holder) && !phase_is_untouched(core, service))
 		return true;
-	if (service->start.perhaps_taken)
+	if (service->missed.perhaps_taken)
 		return false;
 	node_each(core, i) {
 		uint64_t last_epoch = i == core->self ? service->stack.last_epoch

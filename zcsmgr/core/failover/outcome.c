@@ -10,6 +10,7 @@
 #include "power_cycle.h"
 #include "service.h"
 #include "split_brain.h"
+#include "steps.h"
 #include "update.h"
 
 /* A disk that its monitor reports as Primary is in use, even if the probe finds it down. */
@@ -32,11 +33,8 @@ static void ended(struct core *core, struct service *service, enum outcome outco
 	enum operation operation = service->op.kind;
 	int resource = service->op.resource;
 
-	service->op.id = 0;
-	service->op.resource = CORE_NONE;
+	steps_ended(service, outcome);
 	model_announce(core);
-	if (operation != OPERATION_START || outcome == OUTCOME_OK)
-		service->op.cancelled = false;
 	if (service->child.stuck) {
 		service->child.stuck = false;
 		update_record(core, REASON_OPERATION_UNSTUCK, service, resource, core->self, 0);

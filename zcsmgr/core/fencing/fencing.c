@@ -22,6 +22,7 @@
 #include "fencing_due.h"
 #include "intent.h"
 #include "message.h"
+#include "peer_state.h"
 #include "power.h"
 #include "send.h"
 #include "silence.h"
@@ -46,8 +47,9 @@ static void tell_fenced(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
-	if (node->proof.unsent && !node->presence.present)
-		node->proof.unsent = !send_evidence(core, index, false, false, model_next_id(core));
+	if (node->proof.unsent && !node->presence.present &&
+	    send_evidence(core, index, false, false, model_next_id(core)))
+		peer_state_proof_sent(node);
 }
 
 static void cut(struct core *core, int index, uint64_t deadline_ms)
@@ -276,9 +278,8 @@ static void note_off(struct core *core, int index)
 		update_record_node(core, REASON_POWER_CUT, index);
 		return;
 	}
-	node->proof.fenced = true;
+	peer_state_fenced_by_us(node);
 	update_record_node(core, REASON_FENCED, index);
-	node->proof.unsent = true;
 	tell_fenced(core, index);
 }
 

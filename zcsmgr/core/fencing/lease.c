@@ -44,6 +44,8 @@
 #include "last_replica.h"
 #include "maintenance.h"
 #include "phase.h"
+#include "replica.h"
+#include "reports.h"
 #include "self_fence.h"
 #include "silence.h"
 #include "storing.h"
@@ -162,12 +164,11 @@ static void lapse(struct core *core)
 	service_each(core, service) {
 		if (phase_claims(service->local.phase) && last_replica_goes_on(service))
 			continue;
-		service->replica.paired = false;
-		service->replica.equal_epoch = 0;
-		service->start.perhaps_taken = concerned = true;
+		replica_forget_equal(service);
+		silence_may_be_taken(service);
+		concerned = true;
 	}
-	node_each(core, i)
-		core->nodes[i].daemon.state.watchdog_ms = 0;
+	reports_forget_watchdogs(core);
 	model_announce(core);
 	if (concerned)
 		update_record_node(core, REASON_LEASE_LAPSED, core->self);

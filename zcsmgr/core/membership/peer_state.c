@@ -2,6 +2,7 @@
 /* Derives the state of a peer, and forgets proof against it; see peer_state.h. */
 #include "peer_state.h"
 
+#include "reports.h"
 #include "view.h"
 
 static enum peer_state of_absent(const struct node *node)
@@ -28,7 +29,8 @@ enum peer_state peer_state_of(const struct core *core, int index)
 
 void peer_state_forget(struct node *node)
 {
-	node->daemon.goodbye = node->proof.fenced = node->proof.unsent = false;
+	reports_forget_goodbye(node);
+	node->proof.fenced = node->proof.unsent = false;
 	node->proof.confirmed = node->proof.loss_accepted = false;
 }
 
@@ -37,4 +39,25 @@ void peer_state_forget_absent(struct core *core)
 	node_each(core, i)
 		if (!core->nodes[i].presence.present)
 			peer_state_forget(&core->nodes[i]);
+}
+
+void peer_state_fenced(struct node *node)
+{
+	node->proof.fenced = true;
+}
+
+void peer_state_fenced_by_us(struct node *node)
+{
+	node->proof.fenced = node->proof.unsent = true;
+}
+
+void peer_state_proof_sent(struct node *node)
+{
+	node->proof.unsent = false;
+}
+
+void peer_state_confirmed(struct node *node, bool loss_accepted)
+{
+	node->proof.confirmed = true;
+	node->proof.loss_accepted = node->proof.loss_accepted || loss_accepted;
 }

@@ -4,6 +4,7 @@
 
 #include "fence_agent.h"
 #include "peer_state.h"
+#include "reports.h"
 #include "update.h"
 
 enum { SILENT_MS = 5000 }; /* at least; see silence_ms() */
@@ -32,7 +33,7 @@ uint64_t silence_ms(const struct core *core)
 
 /* Our disk may have been Secondary meanwhile. A peer that misses this daemon accepts that as
    clearance to take the service (clearance.c). */
-static bool may_be_taken(const struct service *service)
+static bool may_have_been_secondary(const struct service *service)
 {
 	return (service->local.phase == PHASE_STARTING && service->stack.up == 0) ||
 	       (service->local.phase == PHASE_STOPPING && service->stack.up <= 1);
@@ -41,7 +42,8 @@ static bool may_be_taken(const struct service *service)
 void silence_missed(struct core *core)
 {
 	service_each(core, service)
-		service->start.perhaps_taken |= may_be_taken(service);
+		if (may_have_been_secondary(service))
+			silence_may_be_taken(service);
 }
 
 /*
@@ -64,7 +66,7 @@ void silence_check_self(struct core *core)
 		fence_agent_cancel(core, i);
 	silence_stalled(core, passed_ms); /* Corosync may have stalled, too: see lease.c */
 	core->stall.sequence = core->state.sequence;
-	core->nodes[core->self].daemon.heard = false;
+	reports_await(&core->nodes[core->self]);
 	model_announce(core);
 	update_record_node(core, REASON_SLEPT, core->self);
 }
@@ -108,4 +110,14 @@ void silence_forget(struct node *node)
 void silence_begin(const struct core *core, struct node *node)
 {
 	node->silence.heard_ms = core->now_ms;
+}
+
+void silence_may_be_taken(struct service *service)
+{
+	service->missed.perhaps_taken = true;
+}
+
+void silence_not_taken(struct service *service)
+{
+	service->missed.perhaps_taken = false;
 }

@@ -21,5 +21,9 @@ void silence_stalled(struct core *core, uint64_t length_ms);
 void silence_forget(struct node *node);
 /* The node's daemon has joined: its silence is measured from now. */
 void silence_begin(const struct core *core, struct node *node);
+/* A peer may have taken the service without our knowledge. */
+void silence_may_be_taken(struct service *service);
+/* This node has acquired the service, which ends that doubt. */
+void silence_not_taken(struct service *service);
 
 #endif

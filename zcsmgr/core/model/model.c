@@ -51,16 +51,6 @@ struct service *model_service(struct core *core, uint64_t name)
 	return NULL;
 }
 
-void model_forget_state(struct core *core, int index)
-{
-	struct node_state *state = &core->nodes[index].daemon.state;
-
-	*state =
-		(struct node_state){.watchdog_ms = state->watchdog_ms, .lease_ms = state->lease_ms};
-	service_each(core, service)
-		service->reported.by[index] = (struct service_state){0};
-}
-
 int model_place(const struct service_config *config, const char *node)
 {
 	for (unsigned i = 0; i < config->node_count; i++)

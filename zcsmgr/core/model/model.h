@@ -131,12 +131,8 @@ struct node {
 
 	/* What its daemon has reported.
 	   Owner: receive.c
-	   Also: lease.c (state)
-	   Also: model.c (state)
-	   Also: peer_state.c (goodbye)
-	   Also: presence.c (acknowledged, heard, incarnation, leaps, speaks, state, unheard)
-	   Also: reload.c (heard)
-	   Also: silence.c (heard) */
+	   Also: reports.c (acknowledged, goodbye, heard, incarnation, leaps, speaks, state,
+	   unheard) */
 	struct {
 		uint64_t incarnation; /* identifies the current or last daemon; 0: no message yet */
 		uint8_t speaks;	      /* its highest protocol version; 0: no message yet */
@@ -156,9 +152,7 @@ struct node {
 	} fencer;
 
 	/* Proof that the node is down. A new daemon on the node voids the proof.
-	   Owner: peer_state.c
-	   Also: fencing.c (fenced, unsent)
-	   Also: receive.c (confirmed, fenced, loss_accepted) */
+	   Owner: peer_state.c */
 	struct {
 		bool fenced;	    /* a fence agent has reported the node off */
 		bool unsent;	    /* we hold the proof back while the node is present */
@@ -237,9 +231,7 @@ struct service {
 
 	/* What each node, ours included, has reported about the service.
 	   Owner: receive.c
-	   Also: core.c (by)
-	   Also: model.c (by)
-	   Also: reload.c (by) */
+	   Also: reports.c (by) */
 	struct {
 		struct service_state by[CORE_NODES];
 		uint64_t unsure_ms[CORE_NODES]; /* since when its phase is unknown, or 0 */
@@ -247,9 +239,7 @@ struct service {
 
 	/* Which node holds the service.
 	   Owner: claim.c
-	   Also: adoption.c (*)
-	   Also: core.c (node)
-	   Also: presence.c (node) */
+	   Also: adoption.c (*) */
 	struct claim claim;
 
 	/* What is known in the current view only.
@@ -275,8 +265,7 @@ struct service {
 	} local;
 
 	/* The resources that run on this node, and our claim to them.
-	   Owner: service.c
-	   Also: adoption.c (epoch, up) */
+	   Owner: service.c */
 	struct {
 		unsigned up;	     /* resources [0, up) are up, or may be */
 		bool left_above;     /* higher resources are left to the operator, and may be up */
@@ -289,18 +278,20 @@ struct service {
 
 	/* The conditions of the start in progress.
 	   Owner: advance.c
-	   Also: lease.c (perhaps_taken)
-	   Also: presence.c (perhaps_taken)
-	   Also: service.c (by_interlock, perhaps_taken, ready, view, wait_stored)
-	   Also: silence.c (perhaps_taken) */
+	   Also: service.c (by_interlock, ready, view, wait_stored) */
 	struct {
 		uint64_t view;	      /* the view that allowed the start */
 		uint64_t wait_stored; /* the write of the state file that it waits for; 0: none */
-		bool ready;	    /* it waits only until the watchdog would outlive this daemon */
-		bool peer_fenced;   /* all other nodes of the service were fenced */
-		bool by_interlock;  /* clearance rests on DRBD's roles: recheck after promotion */
-		bool perhaps_taken; /* a peer that lost us may have taken the service */
+		bool ready;	   /* it waits only until the watchdog would outlive this daemon */
+		bool peer_fenced;  /* all other nodes of the service were fenced */
+		bool by_interlock; /* clearance rests on DRBD's roles: recheck after promotion */
 	} start;
+
+	/* What may have happened while this node was out of contact.
+	   Owner: silence.c */
+	struct {
+		bool perhaps_taken; /* a peer that lost us may have taken the service */
+	} missed;
 
 	/* The stop in progress.
 	   Owner: service.c */
@@ -312,12 +303,7 @@ struct service {
 	} stop;
 
 	/* The resource operation in progress.
-	   Owner: steps.c
-	   Also: adoption.c (resource, retry_ms)
-	   Also: core.c (resource)
-	   Also: monitoring.c (cancelled, repairing, retry_ms)
-	   Also: outcome.c (cancelled, id, resource)
-	   Also: service.c (cancelled, retry_ms) */
+	   Owner: steps.c */
 	struct {
 		uint64_t id; /* 0: none is in progress */
 		enum operation kind;
@@ -339,7 +325,6 @@ struct service {
 	/* Probes and monitors of the resources.
 	   Owner: monitoring.c
 	   Also: adoption.c (lost, probed)
-	   Also: advance.c (lost)
 	   Also: service.c (checking, lost, probed) */
 	struct {
 		bool checking;	 /* all resources are to be probed once the service is active */
@@ -359,10 +344,7 @@ struct service {
 	} adoption;
 
 	/* Our attempt to claim the service.
-	   Owner: acquire.c
-	   Also: claim.c (sent_ms)
-	   Also: core.c (logged_winner)
-	   Also: presence.c (sent_ms) */
+	   Owner: acquire.c */
 	struct {
 		uint64_t sent_ms;   /* when the last attempt was sent; 0: the next need not wait */
 		uint32_t sequence;  /* our first state after that attempt */
@@ -371,9 +353,7 @@ struct service {
 	} acquire;
 
 	/* Whether another machine uses the VIP.
-	   Owner: foreign_address.c
-	   Also: service.c (foreign)
-	   Also: steps.c (detect_ms) */
+	   Owner: foreign_address.c */
 	struct {
 		bool foreign;	      /* another machine answers for the VIP */
 		uint64_t detect_ms;   /* when the last probe of the VIP began */
@@ -409,14 +389,11 @@ struct service {
 
 	/* The local replica.
 	   Owner: replica.c
-	   Also: continue_alone.c (paired)
-	   Also: lease.c (equal_epoch, paired)
-	   Also: pledge.c (equal_epoch) */
+	   Also: continue_alone.c (paired) */
 	struct {
 		struct storage storage; /* as DRBD last reported it */
 		bool paired;		/* both replicas were equal when they were last connected */
 		uint64_t paired_epoch;	/* the epoch in which they were equal */
-		uint64_t equal_epoch;	/* acquired because a pledge proved the replicas equal */
 		bool denied;		/* DRBD reports a connection here, but not on the peer */
 		uint64_t connected_ms;	/* when DRBD connected; 0: not since this daemon started */
 		uint64_t lost_ms; /* when DRBD disconnected; 0: not since this daemon started */
@@ -441,6 +418,7 @@ struct service {
 					   note */
 		bool given;		/* the active node's last state contained its pledge */
 		struct pledge reported; /* our part, as we report it */
+		uint64_t equal_epoch;	/* acquired because a pledge proved the replicas equal */
 	} pledge;
 
 	/* The DRBD operation in progress, which runs beside `op`.
@@ -697,9 +675,6 @@ int model_node_named(const struct core *core, const char *name);
 int model_place(const struct service_config *config, const char *node); /* in its `nodes` */
 /* The service with that digest of its name; NULL: our configuration does not have it. */
 struct service *model_service(struct core *core, uint64_t name);
-/* Forgets what the node has reported, except its watchdog and lease. An armed watchdog outlives
-   its daemon, so that report counts until the next daemon sends its own. */
-void model_forget_state(struct core *core, int node);
 /* Whether any service lists the node. */
 bool model_may_serve(const struct core *core, int node);
 /* Whether the service lists the node. */

@@ -275,7 +275,7 @@ void pledge_heard(struct core *core)
 void pledge_acquired(struct core *core, struct service *service, uint64_t epoch)
 {
 	if (pledge_is_kept(core, service))
-		service->replica.equal_epoch = epoch;
+		service->pledge.equal_epoch = epoch;
 }
 
 bool pledge_is_kept(const struct core *core, const struct service *service)
@@ -284,7 +284,7 @@ bool pledge_is_kept(const struct core *core, const struct service *service)
 
 	if (node == CORE_NONE || node == core->self)
 		return false;
-	if (service->durable->epoch != 0 && service->replica.equal_epoch == service->durable->epoch)
+	if (service->durable->epoch != 0 && service->pledge.equal_epoch == service->durable->epoch)
 		return true;
 	if (!service->durable->noted)
 		return false;
@@ -302,4 +302,9 @@ bool pledge_lease(const struct core *core, const struct service *service, uint32
 	*lease_ms = service->durable->noted_lease_ms;
 	*watchdog_ms = service->durable->noted_watchdog_ms;
 	return pledge_is_kept(core, service) && *watchdog_ms != 0;
+}
+
+void pledge_forget_equal(struct service *service)
+{
+	service->pledge.equal_epoch = 0;
 }

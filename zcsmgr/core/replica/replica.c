@@ -141,12 +141,18 @@ void replica_recall(struct core *core, int node)
 	}
 }
 
+void replica_forget_equal(struct service *service)
+{
+	service->replica.paired = false;
+	pledge_forget_equal(service);
+}
+
 /* Under the previous configuration, an unreachable node may have written alone. */
 void replica_forget(struct core *core)
 {
 	service_each(core, service) {
-		service->replica.paired = false;
-		service->replica.equal_epoch = service->durable->paired_epoch = 0;
+		replica_forget_equal(service);
+		service->durable->paired_epoch = 0;
 	}
 }
 

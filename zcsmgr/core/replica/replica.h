@@ -24,6 +24,8 @@ void replica_recall(struct core *core, int node);
 void replica_remember(struct core *core, int node);
 /* The cluster's mode has changed: forgets that the replicas were equal. */
 void replica_forget(struct core *core);
+/* Forgets that for one service, but not in the state file. */
+void replica_forget_equal(struct service *service);
 /* This node has acquired the service. */
 void replica_acquired(struct core *core, struct service *service, uint64_t epoch);
 /* Notes that both replicas are equal, or since when DRBD is disconnected with both nodes online.

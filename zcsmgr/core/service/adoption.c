@@ -29,10 +29,10 @@
 void adoption_begin(struct core *core, struct service *service)
 {
 	phase_init(core, service);
-	service->op.resource = CORE_NONE;
+	steps_init(service);
 	service->monitor.lost = CORE_NONE;
 	service->adoption.disk_unused = false;
-	service->op.retry_ms = core->now_ms;
+	steps_retry_at(service, core->now_ms);
 }
 
 void adoption_advance(struct core *core, struct service *service)
@@ -151,10 +151,7 @@ static void adopt(struct core *core, struct service *service, enum reason_code r
 static void rest(struct core *core, struct service *service)
 {
 	update_record(core, REASON_PROBED_DOWN, service, CORE_NONE, core->self, 0);
-	service->stack.up = 0;
-	service->durable->held_epoch = 0;
-	storing_begin(core);
-	phase_set(core, service, PHASE_STOPPED);
+	service_found_stopped(core, service);
 }
 
 /* `resource` is not up, and is logged as the reason for stopping the others. */
@@ -168,20 +165,18 @@ static void clear(struct core *core, struct service *service, int resource)
 		storing_begin(core);
 		return;
 	}
-	service->stack.up = service->config->resource_count;
-	service->stack.epoch = service->durable->held_epoch;
-	service_stop(core, service, 0, AFTER_RELEASE);
+	service_found_partial(core, service);
 }
 
 void adoption_ended(struct core *core, struct service *service, int resource, enum outcome outcome)
 {
 	if (service->adoption.leftovers != 0) { /* the next probes show whether it is gone */
 		service->adoption.leftovers &= ~(1U << resource);
-		service->op.retry_ms = core->now_ms;
+		steps_retry_at(service, core->now_ms);
 		return;
 	}
 	if (outcome != OUTCOME_UP && outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
-		service->op.retry_ms = core->now_ms + PROBE_RETRY_MS;
+		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 		return;
 	}
 	note(core, service, resource, outcome);
@@ -194,7 +189,7 @@ void adoption_ended(struct core *core, struct service *service, int resource, en
 	else if (are_down(service))
 		rest(core, service);
 	else if (maintenance_is_on(service) && are_leftovers(service))
-		service->op.retry_ms = core->now_ms + PROBE_RETRY_MS;
+		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 	else if (maintenance_is_on(service))
 		adopt(core, service, REASON_PROBED_HALF_UP);
 	else

@@ -12,9 +12,11 @@
 
 void foreign_address_look(struct core *core, struct service *service)
 {
-	if (service->vip.detect_ms == 0 ||
-	    update_is_due(core, service->vip.detect_ms + DETECT_INTERVAL_MS))
-		steps_detect(core, service);
+	if (service->vip.detect_ms != 0 &&
+	    !update_is_due(core, service->vip.detect_ms + DETECT_INTERVAL_MS))
+		return;
+	if (steps_detect(core, service))
+		service->vip.detect_ms = core->now_ms;
 }
 
 void foreign_address_looked(struct core *core, struct service *service, bool answered)
@@ -36,4 +38,9 @@ void foreign_address_forget(struct core *core, struct service *service)
 	service->vip.foreign = false;
 	service->vip.detect_ms = 0;
 	model_announce(core);
+}
+
+void foreign_address_is_ours(struct service *service)
+{
+	service->vip.foreign = false;
 }

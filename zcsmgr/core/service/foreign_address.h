@@ -12,5 +12,7 @@ void foreign_address_looked(struct core *core, struct service *service, bool ans
 void foreign_address_met(struct core *core, struct service *service);
 /* Another node holds the service, so it is that node which answers for the VIP. */
 void foreign_address_forget(struct core *core, struct service *service);
+/* The VIP is up on this node. */
+void foreign_address_is_ours(struct service *service);
 
 #endif

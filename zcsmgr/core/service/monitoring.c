@@ -75,7 +75,7 @@ void monitoring_probed(struct core *core, struct service *service, int resource,
 		return;
 	}
 	if (outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
-		service->op.retry_ms = core->now_ms + PROBE_RETRY_MS;
+		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 		return;
 	}
 	service->monitor.checking = false;
@@ -91,13 +91,13 @@ void monitoring_mended(struct core *core, struct service *service, int resource,
 {
 	bool ok = outcome == OUTCOME_OK;
 
-	service->op.repairing = false;
+	steps_repair_ended(service);
 	if (service->local.phase == PHASE_ACTIVE && (ok || is_judged(service, resource))) {
 		service_event(core, service, ok ? SERVICE_STEP_DONE : SERVICE_MEND_FAILED, resource,
 			      outcome);
 		return;
 	}
-	service->op.cancelled = false;
+	steps_forget_cancel(service);
 	if (!ok)
 		note_lost(service, resource);
 }
@@ -139,4 +139,9 @@ void monitoring_advance(struct core *core, struct service *service)
 		judge_lost(core, service, service->monitor.lost);
 	if (service->monitor.checking && service->op.id == 0 && steps_retry_due(core, service))
 		steps_probe(core, service);
+}
+
+void monitoring_forget_lost(struct service *service)
+{
+	service->monitor.lost = CORE_NONE;
 }

@@ -15,5 +15,7 @@ void monitoring_mended(struct core *core, struct service *service, int resource,
 		       enum outcome outcome);
 /* For an active service: handles a resource that vanished earlier, and probes the next one. */
 void monitoring_advance(struct core *core, struct service *service);
+/* A vanished resource needs no handling: it is about to be stopped or probed anyway. */
+void monitoring_forget_lost(struct service *service);
 
 #endif

@@ -17,6 +17,7 @@
 #include "view.h"
 
 #include "service_table.h"
+#include "silence.h"
 
 enum { STOP_RETRY_MS = 5000 };
 
@@ -51,7 +52,7 @@ void service_stop(struct core *core, struct service *service, unsigned goal, enu
 	service->stop.goal = goal;
 	service->stop.after = after;
 	service->stop.failed = service->stop.busy = false;
-	service->op.retry_ms = 0;
+	steps_retry_at(service, 0);
 	service->monitor.checking = service->monitor.checking && after == AFTER_RESTART;
 	service->monitor.lost = CORE_NONE;
 	phase_set(core, service, PHASE_STOPPING);
@@ -83,7 +84,8 @@ static void begin(struct core *core, struct service *service, const struct occas
 	service->monitor.lost = CORE_NONE;
 	service->stack.started_ms = core->now_ms;
 	service->start.view = core->cluster.view;
-	service->start.perhaps_taken = service->start.ready = false;
+	service->start.ready = false;
+	silence_not_taken(service);
 	phase_set(core, service, PHASE_STARTING);
 	storing_begin(core); /* the epoch is stored before anything is started */
 	service->start.wait_stored = core->store.sequence + 1;
@@ -122,7 +124,7 @@ static void forget_target(struct core *core, struct service *service)
 static void note_up(struct service *service, int resource)
 {
 	if (service->config->resources[resource].type == RESOURCE_ADDRESS)
-		service->vip.foreign = false;
+		foreign_address_is_ours(service);
 }
 
 static void next(struct core *core, struct service *service, const struct occasion *occasion)
@@ -198,7 +200,7 @@ static void recover(struct core *core, struct service *service, const struct occ
 	if (service->local.phase == PHASE_STARTING) /* it may be half up */
 		service->stack.up = resource + 1;
 	if (service->op.cancelled) { /* the start was cancelled for a stop */
-		service->op.cancelled = false;
+		steps_forget_cancel(service);
 		service_stop(core, service, 0, AFTER_RELEASE);
 		return;
 	}
@@ -263,7 +265,7 @@ static void call_off_leaving(struct core *core, struct service *service, int res
 	if (intent_is_standby(core, core->self))
 		intent_set(core, intent_standby(core, core->settings.nodeid), 0);
 	service->stop.failed = false;
-	service->op.retry_ms = 0;
+	steps_retry_at(service, 0);
 	if (service->stack.up < intent_height(core, service)) {
 		service->stop.goal = service->stack.up;
 		service->stop.after = AFTER_RESTART;
@@ -298,7 +300,7 @@ static void insist(struct core *core, struct service *service, const struct occa
 			      service, occasion->resource, core->self, 0);
 	service->stop.failed = true;
 	service->stop.busy = busy && is_held_up(core, service);
-	service->op.retry_ms = core->now_ms + STOP_RETRY_MS;
+	steps_retry_at(service, core->now_ms + STOP_RETRY_MS);
 	if (service->stop.busy)
 		return;
 	if (occasion->outcome == OUTCOME_TIMEOUT ||
@@ -367,7 +369,7 @@ void service_check(struct core *core, struct service *service)
 		return;
 	service->monitor.checking = true;
 	service->monitor.probed = 0;
-	service->op.retry_ms = core->now_ms;
+	steps_retry_at(service, core->now_ms);
 }
 
 void service_restart_lost(struct service *service)
@@ -375,4 +377,19 @@ void service_restart_lost(struct service *service)
 	if (service->stop.after == AFTER_RESTART && service->monitor.lost != CORE_NONE &&
 	    service->monitor.lost < (int)service->stop.goal)
 		service->stop.goal = (unsigned)service->monitor.lost;
+}
+
+void service_found_stopped(struct core *core, struct service *service)
+{
+	service->stack.up = 0;
+	service->durable->held_epoch = 0;
+	storing_begin(core);
+	phase_set(core, service, PHASE_STOPPED);
+}
+
+void service_found_partial(struct core *core, struct service *service)
+{
+	service->stack.up = service->config->resource_count;
+	service->stack.epoch = service->durable->held_epoch;
+	service_stop(core, service, 0, AFTER_RELEASE);
 }

@@ -37,5 +37,9 @@ void service_release(struct core *core, struct service *service);
 
 /* A restart in progress also covers a lower resource that has vanished meanwhile. */
 void service_restart_lost(struct service *service);
+/* A new daemon has found the service stopped: drops the stored claim. */
+void service_found_stopped(struct core *core, struct service *service);
+/* A new daemon has found the service partly up: stops all of it, under the stored claim. */
+void service_found_partial(struct core *core, struct service *service);
 
 #endif

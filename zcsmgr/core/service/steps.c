@@ -94,15 +94,15 @@ void steps_tidy(struct core *core, struct service *service)
 		stop->timeout_ms = LEFTOVER_MS;
 }
 
-void steps_detect(struct core *core, struct service *service)
+bool steps_detect(struct core *core, struct service *service)
 {
 	for (unsigned i = 0; i < service->config->resource_count; i++) {
 		if (service->config->resources[i].type != RESOURCE_ADDRESS)
 			continue;
-		service->vip.detect_ms = core->now_ms;
 		run(core, service, OPERATION_DETECT, i);
-		return;
+		return true;
 	}
+	return false;
 }
 
 void steps_cancel(struct core *core, struct service *service)
@@ -124,4 +124,32 @@ bool steps_retry_due(struct core *core, struct service *service)
 	if (retry_ms == 0)
 		return false;
 	return update_is_due(core, retry_ms);
+}
+
+void steps_retry_at(struct service *service, uint64_t at_ms)
+{
+	service->op.retry_ms = at_ms;
+}
+
+void steps_ended(struct service *service, enum outcome outcome)
+{
+	service->op.id = 0;
+	service->op.resource = CORE_NONE;
+	if (service->op.kind != OPERATION_START || outcome == OUTCOME_OK)
+		service->op.cancelled = false;
+}
+
+void steps_repair_ended(struct service *service)
+{
+	service->op.repairing = false;
+}
+
+void steps_forget_cancel(struct service *service)
+{
+	service->op.cancelled = false;
+}
+
+void steps_init(struct service *service)
+{
+	service->op.resource = CORE_NONE;
 }

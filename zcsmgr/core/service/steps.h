@@ -11,15 +11,25 @@ enum {
 
 /* Each of these begins one operation. */
 void steps_probe(struct core *core, struct service *service);
-void steps_start(struct core *core,
-		 struct service *service);		     /* the first resource that is not up */
-void steps_stop(struct core *core, struct service *service); /* the topmost one that is up */
+void steps_start(struct core *core, struct service *service); /* the first one that is not up */
+void steps_stop(struct core *core, struct service *service);  /* the topmost one that is up */
 void steps_mend(struct core *core, struct service *service, int resource);
-void steps_tidy(struct core *core, struct service *service);   /* stops the topmost leftover */
-void steps_detect(struct core *core, struct service *service); /* probes who answers for the VIP */
+void steps_tidy(struct core *core, struct service *service); /* stops the topmost leftover */
+/* Probes who answers for the VIP. False: the service has no VIP. */
+bool steps_detect(struct core *core, struct service *service);
 void steps_cancel(struct core *core, struct service *service);
 
 /* Whether the pause after a failed probe or stop is over. */
 bool steps_retry_due(struct core *core, struct service *service);
+/* Schedules the next probe or stop; 0: there is no pause to wait for. */
+void steps_retry_at(struct service *service, uint64_t at_ms);
+/* The operation has ended. A start that failed stays cancelled until steps_forget_cancel(), so
+   that it does not count as a failure. */
+void steps_ended(struct service *service, enum outcome outcome);
+void steps_forget_cancel(struct service *service);
+/* The result of a repair in place was received. */
+void steps_repair_ended(struct service *service);
+/* Sets the initial values of a new service. */
+void steps_init(struct service *service);
 
 #endif
