@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state of the commands layer: the operator's commands, and a reload. */
+#ifndef ZCSMGR_CORE_COMMANDS_DATA_H
+#define ZCSMGR_CORE_COMMANDS_DATA_H
+
+#include "node_state.h"
+
+enum { COMMANDS = 32 };
+
+/* An operator's command in progress. */
+struct command {
+	bool used;
+	struct core_command command;
+	struct service *service; /* that the command, and then its answer, is about; NULL: none */
+	uint64_t deadline_ms;
+	uint64_t asked_ms; /* when it arrived, while it may be refused; 0: it has begun */
+	uint64_t idle_ms;  /* since when it makes no progress; 0: it makes progress */
+	bool already;	   /* the requested state was already reached */
+	bool unsure;	   /* given before the peers had reported their stored intents */
+	uint32_t sequence; /* our first state that contains the request */
+	uint64_t stored;   /* the write of the state file that contains the request */
+	uint64_t id;	   /* of the message that must be delivered */
+	bool delivered;	   /* that message was delivered */
+	uint64_t intent;   /* reload: id of the request to read the file */
+	uint64_t digest;   /* reload: of the configuration to be put in force */
+	uint32_t held;	   /* standby: bits of the services that the node held */
+	uint32_t before;   /* move: the previous target */
+};
+
+/* ---- once for the daemon (struct core) ------------------------------------------------------- */
+
+/* The operator's commands in progress.
+   Owner: command.c
+   Also: command_wait.c (slots) */
+struct core_commands {
+	struct command slots[COMMANDS];
+};
+
+/* The configuration that was read for a reload.
+   Owner: reload.c */
+struct core_reload {
+	const struct config *staged; /* NULL: none */
+	enum stage_result result;
+	int service;	  /* with STAGE_RUNNING: the service that would have to stop */
+	uint64_t request; /* the request that `result` answers */
+};
+
+#endif
