@@ -30,7 +30,7 @@
 
 #include <string.h>
 
-static void take_in(struct core *core, const struct core_event *event)
+static void apply_event(struct core *core, const struct core_event *event)
 {
 	switch (event->type) {
 	case CORE_TICK:
@@ -81,13 +81,13 @@ static void take_in(struct core *core, const struct core_event *event)
 		storing_ended(core, event->stored.sequence, event->stored.ok);
 		break;
 	case CORE_COMMAND:
-		command_obey(core, &event->command);
+		command_accept(core, &event->command);
 		break;
 	case CORE_WATCHDOG:
 		lease_watchdog(core, event->watchdog.timeout_ms, event->watchdog.guard);
 		break;
 	case CORE_FENCE_PEER:
-		fence_peer_ask(core, event);
+		fence_peer_called(core, event);
 		break;
 	case CORE_STAGED:
 		reload_staged(core, event->staged.ok, event->staged.config);
@@ -135,7 +135,7 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 	silence_check_self(core);
 	lease_check(core);
 	continue_alone_check(core);
-	take_in(core, event);
+	apply_event(core, event);
 	if (!core->ending.done) {
 		presence_listed(core);
 		silence_check(core);

@@ -18,11 +18,11 @@
 
 enum core_phase availability_phase(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 
 	if (node == core->self)
 		return service->local.phase;
-	return view_counts(core, node) && told->told ? told->phase : PHASE_STOPPED;
+	return view_counts(core, node) && report->told ? report->phase : PHASE_STOPPED;
 }
 
 bool availability_is_active(const struct core *core, const struct service *service, int node)

@@ -50,11 +50,11 @@ static bool has_begun(struct core *core, struct command *waiting)
 		return false;
 	waiting->asked_ms = 0;
 	if (verb->intent != INTENT_NONE)
-		command_tell(core, waiting);
+		command_publish(core, waiting);
 	return true;
 }
 
-void command_obey(struct core *core, const struct core_command *command)
+void command_accept(struct core *core, const struct core_command *command)
 {
 	const struct verb *verb = &verbs[command->verb];
 	struct service *service =
@@ -64,7 +64,7 @@ void command_obey(struct core *core, const struct core_command *command)
 		.command = *command,
 		.service = service,
 		.asked_ms = core->now_ms,
-		.deadline_ms = core->now_ms + command_patience_ms(service),
+		.deadline_ms = core->now_ms + command_timeout_ms(service),
 		.unsure = !view_settled(core),
 	};
 	struct command about = waiting; /* what a refusal is about */

@@ -4,7 +4,7 @@
 
 #include "model.h"
 
-void command_obey(struct core *core, const struct core_command *command);
+void command_accept(struct core *core, const struct core_command *command);
 void command_advance(struct core *core);
 /* A message of ours was delivered: a command may wait for it. */
 void command_delivered(struct core *core, uint64_t id);

@@ -30,7 +30,7 @@ bool standby_begin(struct core *core, struct command *waiting)
 		return false;
 	service_each(core, service)
 		if (service->claim.node == node)
-			waiting->deadline_ms += command_patience_ms(service);
+			waiting->deadline_ms += command_timeout_ms(service);
 	if (command_remember(core, waiting))
 		update_record_node(core, REASON_STANDBY, node);
 	return true;
@@ -87,7 +87,7 @@ static void await_successor(struct core *core, struct command *waiting, struct s
 		       election_other(core, service, node) != CORE_NONE);
 	bool at_once = waiting->command.force || has_failed_elsewhere(core, service, node);
 
-	if ((coming || !at_once) && !command_is_in_vain(core, waiting, coming))
+	if ((coming || !at_once) && !command_has_timed_out(core, waiting, coming))
 		return;
 	if (waiting->command.force) {
 		command_finish_if_heard(core, waiting, REASON_DONE_UNSERVED, service);
@@ -116,7 +116,7 @@ void standby_advance(struct core *core, struct command *waiting)
 		return;
 	missing = not_up_yet(core, waiting);
 	if (holds) {
-		if (command_is_in_vain(core, waiting, true))
+		if (command_has_timed_out(core, waiting, true))
 			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY,
 				       node);
 	} else if (missing) {
@@ -164,7 +164,7 @@ bool fence_begin(struct core *core, struct command *waiting)
 		return false;
 	update_record_node(core, crash_test ? REASON_OPERATOR_CRASH_TEST : REASON_OPERATOR_FENCE,
 			   node);
-	waiting->deadline_ms = fencing_order(core, node, crash_test) + fence_agent_ms(core, node);
+	waiting->deadline_ms = fencing_request(core, node, crash_test) + fence_agent_ms(core, node);
 	return true;
 }
 
@@ -173,7 +173,7 @@ void fence_advance(struct core *core, struct command *waiting)
 {
 	int index = model_node(core, waiting->command.nodeid);
 	const struct node *node = index == CORE_NONE ? NULL : &core->nodes[index];
-	bool works = node && (node->fencing.requested || fence_agent_cuts(core, index));
+	bool works = node && (node->fencing.requested || fence_agent_is_powering_off(core, index));
 	bool off = node && node->fencing.off_ms >= node->fencing.request_ms;
 
 	if (works && core->now_ms < waiting->deadline_ms)

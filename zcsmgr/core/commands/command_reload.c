@@ -42,7 +42,7 @@ static enum stage_result stage_of(const struct core *core, const struct command 
 static bool stage_verdict(const struct core *core, const struct command *waiting, int *node,
 			  enum reason_code *why)
 {
-	bool all_told = true;
+	bool all_reported = true;
 
 	*why = REASON_REFUSED_RELOAD_MEMBERS;
 	/* Our own file is needed to explain why another node may refuse it. */
@@ -63,15 +63,15 @@ static bool stage_verdict(const struct core *core, const struct command *waiting
 		}
 		if (stage == STAGE_NONE && core->now_ms >= waiting->deadline_ms)
 			return true;
-		all_told = all_told && stage != STAGE_NONE;
+		all_reported = all_reported && stage != STAGE_NONE;
 	}
-	for (*node = 0; all_told && *node < (int)core->settings.node_count; ++*node)
+	for (*node = 0; all_reported && *node < (int)core->settings.node_count; ++*node)
 		if (view_counts(core, *node) && core->nodes[*node].daemon.state.staged !=
 							core->nodes[core->self].daemon.state.staged)
 			return true;
-	*node = all_told && core->reload.staged ? reload_absent(core, core->reload.staged)
-						: CORE_NONE;
-	return all_told;
+	*node = all_reported && core->reload.staged ? reload_absent(core, core->reload.staged)
+						    : CORE_NONE;
+	return all_reported;
 }
 
 /* The reload is done when every node reports the digest of the new configuration. */
@@ -85,7 +85,7 @@ static void finish_reload(struct core *core, struct command *waiting)
 			missing = i;
 	if (missing == CORE_NONE)
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
-	else if (command_is_in_vain(core, waiting, false))
+	else if (command_has_timed_out(core, waiting, false))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RELOAD, missing);
 }
 

@@ -150,7 +150,7 @@ void start_advance(struct core *core, struct command *waiting)
 	    service->reported.by[holder].until == waiting->command.until &&
 	    (nodeid == 0 || core->nodes[holder].nodeid == nodeid))
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
-	else if (command_is_in_vain(core, waiting, availability_is_coming(core, service)))
+	else if (command_has_timed_out(core, waiting, availability_is_coming(core, service)))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_START, CORE_NONE);
 }
 
@@ -168,7 +168,7 @@ void stop_advance(struct core *core, struct command *waiting)
 		return;
 	if (!availability_is_held(core, waiting->service))
 		command_finish_if_heard(core, waiting, REASON_DONE, waiting->service);
-	else if (command_is_in_vain(core, waiting, true))
+	else if (command_has_timed_out(core, waiting, true))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STOP, CORE_NONE);
 }
 
@@ -205,11 +205,11 @@ static enum reason_code refusal_of_move(struct core *core, const struct command 
 static void confirm_is_there(struct core *core, struct command *waiting, int target)
 {
 	if (!waiting->already)
-		command_ask(core, waiting);
+		command_poll_peers(core, waiting);
 	waiting->already = true;
 	if (command_is_answered_by(core, waiting, target))
 		command_finish(core, waiting, CORE_DONE, REASON_REFUSED_ALREADY_THERE, target);
-	else if (command_is_in_vain(core, waiting, false))
+	else if (command_has_timed_out(core, waiting, false))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_DELIVERY, CORE_NONE);
 }
 
@@ -246,7 +246,7 @@ void move_advance(struct core *core, struct command *waiting)
 	else if (intent_is_stopped(service))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_OVERRULED,
 			       CORE_NONE);
-	else if (command_is_in_vain(core, waiting, at_work) ||
+	else if (command_has_timed_out(core, waiting, at_work) ||
 		 (ended && holder != target && availability_is_active(core, service, holder)))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE, target);
 	/* A failed move leaves nothing behind, so the service does not move unexpectedly later. A
@@ -358,9 +358,9 @@ void discard_advance(struct core *core, struct command *waiting)
 {
 	struct service *service = waiting->service;
 	int node = model_node(core, waiting->command.nodeid);
-	uint64_t order = core->cluster.incarnation + waiting->id;
+	uint64_t request = core->cluster.incarnation + waiting->id;
 	enum discard how =
-		node == CORE_NONE ? DISCARD_FAILED : split_brain_progress(service, node, order);
+		node == CORE_NONE ? DISCARD_FAILED : split_brain_progress(service, node, request);
 
 	if (how == DISCARD_DONE)
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);

@@ -23,7 +23,7 @@
 
 enum {
 	COMMAND_SLACK_MS = 30000, /* added to the timeouts of the operations */
-	IN_VAIN_MS = 10000,	  /* how long a command waits without progress */
+	NO_PROGRESS_MS = 10000,	  /* how long a command waits without progress */
 };
 
 void command_finish(struct core *core, struct command *waiting, enum core_result result,
@@ -35,7 +35,7 @@ void command_finish(struct core *core, struct command *waiting, enum core_result
 		      update_reason(core, code, waiting->service, CORE_NONE, node, 0));
 }
 
-uint64_t command_patience_ms(const struct service *service)
+uint64_t command_timeout_ms(const struct service *service)
 {
 	const struct resource_config *resources;
 	uint64_t sum_ms = COMMAND_SLACK_MS;
@@ -49,7 +49,7 @@ uint64_t command_patience_ms(const struct service *service)
 }
 
 /* A command without progress does not fail at once: a daemon may restart, or a link return. */
-bool command_is_in_vain(struct core *core, struct command *waiting, bool at_work)
+bool command_has_timed_out(struct core *core, struct command *waiting, bool at_work)
 {
 	if (at_work)
 		waiting->idle_ms = 0;
@@ -59,7 +59,7 @@ bool command_is_in_vain(struct core *core, struct command *waiting, bool at_work
 		return true;
 	if (at_work)
 		return false;
-	return update_is_due(core, waiting->idle_ms + IN_VAIN_MS);
+	return update_is_due(core, waiting->idle_ms + NO_PROGRESS_MS);
 }
 
 /* ---- intents -------------------------------------------------------------------------------- */
@@ -112,7 +112,7 @@ void command_overrule_earlier(struct core *core, const struct command *later)
 }
 
 /* A bit mask of the services whose intent differs from the command's. `set` changes them. */
-static uint32_t otherwise(struct core *core, const struct command *waiting, bool set)
+static uint32_t differing_intents(struct core *core, const struct command *waiting, bool set)
 {
 	const struct core_command *command = &waiting->command;
 	uint32_t services = 0;
@@ -133,20 +133,20 @@ static uint32_t otherwise(struct core *core, const struct command *waiting, bool
 
 uint32_t command_remember(struct core *core, const struct command *waiting)
 {
-	return otherwise(core, waiting, true);
+	return differing_intents(core, waiting, true);
 }
 
 /* ---- which nodes know of the request --------------------------------------------------------- */
 
-void command_ask(struct core *core, struct command *command)
+void command_poll_peers(struct core *core, struct command *command)
 {
 	command->sequence = core->state.sequence + 1;
 	model_announce(core);
 }
 
-void command_tell(struct core *core, struct command *command)
+void command_publish(struct core *core, struct command *command)
 {
-	command_ask(core, command);
+	command_poll_peers(core, command);
 	command->stored = core->store.sequence + 1;
 	storing_begin(core);
 }
@@ -207,7 +207,7 @@ bool command_is_proving(struct core *core, const struct service *service, int in
 	const struct node *node = &core->nodes[index];
 
 	lease_await_expiry(core, NULL, index);
-	if (fence_agent_cuts(core, index))
+	if (fence_agent_is_powering_off(core, index))
 		return true;
 	return (node->fencing.planned_ms != 0 && node->retry.failures == 0) ||
 	       expiry_will_clear(core, service, index);
@@ -221,17 +221,17 @@ bool command_has_arrived(struct core *core, struct command *waiting)
 		waiting->unsure = false;
 		if (command_remember(core, waiting)) {
 			waiting->already = false;
-			command_tell(core, waiting);
+			command_publish(core, waiting);
 		}
 	}
-	if (!waiting->unsure && otherwise(core, waiting, false)) {
+	if (!waiting->unsure && differing_intents(core, waiting, false)) {
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_OVERRULED,
 			       CORE_NONE);
 		return false;
 	}
 	if (heard_here(core, waiting))
 		return true;
-	if (command_is_in_vain(core, waiting, false))
+	if (command_has_timed_out(core, waiting, false))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL,
 			       core->store.failed ? REASON_FAILED_STORE : REASON_FAILED_DELIVERY,
 			       core->self);
@@ -247,8 +247,8 @@ void command_finish_if_heard(struct core *core, struct command *waiting, enum re
 		waiting->service = service;
 		command_finish(core, waiting, CORE_DONE, done,
 			       model_node(core, waiting->command.nodeid));
-	} else if (command_is_in_vain(core, waiting,
-				      command_is_proving(core, waiting->service, node))) {
+	} else if (command_has_timed_out(core, waiting,
+					 command_is_proving(core, waiting->service, node))) {
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_UNHEARD, node);
 	}
 }

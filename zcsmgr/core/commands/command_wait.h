@@ -10,9 +10,9 @@ enum { DELIVERY_MS = 10000 }; /* for the delivery of a command's message */
 void command_finish(struct core *core, struct command *waiting, enum core_result result,
 		    enum reason_code code, int node);
 /* How long a command waits for the operations of the service; NULL: for no service. */
-uint64_t command_patience_ms(const struct service *service);
+uint64_t command_timeout_ms(const struct service *service);
 /* Whether the command's deadline has passed, or nothing has worked towards its goal for a while. */
-bool command_is_in_vain(struct core *core, struct command *waiting, bool at_work);
+bool command_has_timed_out(struct core *core, struct command *waiting, bool at_work);
 
 /* Sets the command's intent. Returns a bit mask of the services for which that is a change. */
 uint32_t command_remember(struct core *core, const struct command *waiting);
@@ -20,9 +20,9 @@ uint32_t command_remember(struct core *core, const struct command *waiting);
 void command_overrule_earlier(struct core *core, const struct command *later);
 
 /* Sends our state, which the other nodes answer with theirs. */
-void command_ask(struct core *core, struct command *waiting);
+void command_poll_peers(struct core *core, struct command *waiting);
 /* The same for a command with an intent, which is stored and sent from this state on. */
-void command_tell(struct core *core, struct command *waiting);
+void command_publish(struct core *core, struct command *waiting);
 /* Whether our last state from the node is newer than the command. */
 bool command_is_answered_by(const struct core *core, const struct command *waiting, int node);
 /* Whether all nodes of the view know of the request. False: the command waits, or has failed. */

@@ -18,7 +18,7 @@
 
 #include <string.h>
 
-void reload_ordered(struct core *core, uint64_t id)
+void reload_requested(struct core *core, uint64_t id)
 {
 	core->reload.staged = NULL;
 	core->reload.result = STAGE_NONE;

@@ -5,7 +5,7 @@
 #include "model.h"
 
 /* A message asks this node to read its configuration file. */
-void reload_ordered(struct core *core, uint64_t id);
+void reload_requested(struct core *core, uint64_t id);
 /* The file was read, or could not be. */
 void reload_staged(struct core *core, bool ok, const struct config *config);
 /* Activates the configuration with this digest, if all nodes have read it. */

@@ -32,8 +32,8 @@
 
 #include <string.h>
 
-static void tell_progress(struct core *core, struct service *service, int node,
-			  enum core_phase before, const struct message_service *now)
+static void log_progress(struct core *core, struct service *service, int node,
+			 enum core_phase before, const struct message_service *now)
 {
 	if (node == core->self || before == now->phase || now->phase != PHASE_ACTIVE)
 		return;
@@ -46,14 +46,14 @@ static void merge_intents(struct core *core, const struct message *message)
 	bool changed = false;
 
 	for (unsigned i = 0; i < message->service_count; i++) {
-		const struct message_service *told = &message->services[i];
-		struct service *service = model_service(core, told->name);
+		const struct message_service *report = &message->services[i];
+		struct service *service = model_service(core, report->name);
 
 		if (!service)
 			continue;
-		changed |= intent_merge(&service->durable->target, &told->target);
-		changed |= intent_merge(&service->durable->stopped, &told->stopped);
-		if (!intent_merge(&service->durable->maintenance, &told->maintenance))
+		changed |= intent_merge(&service->durable->target, &report->target);
+		changed |= intent_merge(&service->durable->stopped, &report->stopped);
+		if (!intent_merge(&service->durable->maintenance, &report->maintenance))
 			continue;
 		changed = true;
 		if (!maintenance_is_on(service))
@@ -97,18 +97,18 @@ static void receive_services(struct core *core, int node, const struct message *
 		service->reported.by[node] = (struct service_state){0};
 	}
 	for (unsigned i = 0; i < message->service_count; i++) {
-		const struct message_service *told = &message->services[i];
-		struct service *service = model_service(core, told->name);
+		const struct message_service *report = &message->services[i];
+		struct service *service = model_service(core, report->name);
 
 		if (!service)
 			continue;
-		service->reported.by[node] = told->state;
+		service->reported.by[node] = report->state;
 		service->reported.by[node].told = true;
-		service->reported.by[node].phase = told->phase;
-		service->reported.by[node].epoch = told->epoch;
-		claim_learn(core, service, node, told->phase, told->epoch);
-		tell_progress(core, service, node, before[service->index].phase, told);
-		lease_disk_told(core, service, node, before[service->index].connected);
+		service->reported.by[node].phase = report->phase;
+		service->reported.by[node].epoch = report->epoch;
+		claim_learn(core, service, node, report->phase, report->epoch);
+		log_progress(core, service, node, before[service->index].phase, report);
+		lease_disk_reported(core, service, node, before[service->index].connected);
 		hear_unsure(core, service, node);
 		last_active_heard(core, service, node);
 		if (node != core->self)
@@ -192,8 +192,8 @@ static void receive_discard(struct core *core, const struct message *message)
 	int node = model_node(core, message->nodeid);
 
 	if (message->view == core->cluster.view && service && node != CORE_NONE)
-		split_brain_ordered(core, service, node, &message->seen,
-				    message->incarnation + message->id);
+		split_brain_requested(core, service, node, &message->seen,
+				      message->incarnation + message->id);
 }
 
 static void receive_other_version(struct core *core, int index, const struct message *message)
@@ -226,7 +226,7 @@ static void receive(struct core *core, int index, const struct message *message)
 		receive_cleanup(core, message);
 		break;
 	case MESSAGE_STAGE:
-		reload_ordered(core, message->id);
+		reload_requested(core, message->id);
 		break;
 	case MESSAGE_COMMIT:
 		if (message->view == core->cluster.view)
@@ -255,7 +255,7 @@ void receive_message(struct core *core, uint32_t nodeid, uint32_t pid, const uin
 	node = &core->nodes[index];
 	if (index == core->self && message.incarnation != core->cluster.incarnation)
 		return;
-	if (counter_check_is_in(core, &message)) {
+	if (counter_check_rejects(core, &message)) {
 		if (!node->daemon.leaps)
 			update_record_node(core, REASON_NODE_LEAPS, index);
 		node->daemon.leaps = true;

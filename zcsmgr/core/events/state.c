@@ -46,8 +46,8 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	state.carrier = service->carrier.state;
 	if (service->local.phase == PHASE_ACTIVE && service->stack.left_above)
 		state.until = service->stack.up;
-	state.last_holder = last_active_told(service);
-	state.pledge = pledge_told(core, service);
+	state.last_holder = last_active_report(service);
+	state.pledge = pledge_report(core, service);
 	return state;
 }
 
@@ -64,17 +64,17 @@ static void fill_node(const struct core *core, struct node_state *state)
 	state->store_failed = core->store.failed;
 	node_each(core, i) {
 		state->fence_failed = state->fence_failed || core->nodes[i].retry.failures != 0;
-		if (fence_agent_awaits_cut(core, i) ||
+		if (fence_agent_awaits_off(core, i) ||
 		    (core->nodes[i].fencing.requested && state->cuts == 0))
 			state->cuts = core->nodes[i].nodeid;
 	}
 	state->gateway = core->gateway.state;
 	state->alone_after_ms = continue_alone_after_ms(core);
 	state->mode = (uint8_t)model_mode(core);
-	state->watchdog_ms = lease_told_watchdog(core);
+	state->watchdog_ms = lease_report_watchdog_ms(core);
 	state->lease_ms = !model_has_leases(core)	    ? 0
 			  : core->self_fence.notice_ms != 0 ? LEASE_GIVEN_UP_MS
-							    : lease_told_ms(core);
+							    : lease_report_ms(core);
 }
 
 static void fill_state(const struct core *core, struct message *message)
@@ -84,15 +84,15 @@ static void fill_state(const struct core *core, struct message *message)
 	message->leaving = core->ending.goodbye_ms != 0;
 	message->service_count = core->config->service_count;
 	service_each(core, service) {
-		struct message_service *told = &message->services[service->index];
+		struct message_service *report = &message->services[service->index];
 
-		told->name = service->name_digest;
-		told->state = state_of_service(core, service);
-		told->phase = told->state.phase;
-		told->epoch = told->state.epoch;
-		told->target = service->durable->target;
-		told->stopped = service->durable->stopped;
-		told->maintenance = service->durable->maintenance;
+		report->name = service->name_digest;
+		report->state = state_of_service(core, service);
+		report->phase = report->state.phase;
+		report->epoch = report->state.epoch;
+		report->target = service->durable->target;
+		report->stopped = service->durable->stopped;
+		report->maintenance = service->durable->maintenance;
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		if (core->durable.nodes[i].nodeid == 0)

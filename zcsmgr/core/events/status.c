@@ -39,8 +39,8 @@ static void because(const struct core *core, struct core_service_status *status,
 /* ---- why ------------------------------------------------------------------------------------ */
 
 /* For this node, the current state is newer than the last reported one. */
-static const struct service_state *told_by(const struct core *core, const struct service *service,
-					   int node, const struct service_state *self)
+static const struct service_state *report_of(const struct core *core, const struct service *service,
+					     int node, const struct service_state *self)
 {
 	return node == core->self ? self : &service->reported.by[node];
 }
@@ -69,16 +69,16 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 	if (service->claim.node == node && !other->presence.present)
 		because(core, status, service, REASON_WHY_HOLDER_ABSENT, node);
 	if (view_counts(core, node)) {
-		const struct service_state *told = &service->reported.by[node];
+		const struct service_state *report = &service->reported.by[node];
 
 		if (!other->daemon.heard)
 			because(core, status, service, REASON_WHY_STATE, node);
-		else if (!told->told)
+		else if (!report->told)
 			because(core, status, service,
 				view_is_outgrown(core, node, core->config) ? REASON_WHY_OUTGROWN
 									   : REASON_WHY_CONFIG,
 				node);
-		else if (told->phase == PHASE_UNKNOWN)
+		else if (report->phase == PHASE_UNKNOWN)
 			because(core, status, service, REASON_WHY_PROBING, node);
 		else
 			because(core, status, service, REASON_WHY_CLEARANCE_RUNS, node);
@@ -88,7 +88,8 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 	if (other->fencing.planned_ms != 0 && !other->presence.in_ring &&
 	    fence_race_is_cut_off(core, node))
 		because(core, status, service, REASON_WHY_CLEARANCE_CUT_OFF, node);
-	else if ((fence_agent_cuts(core, node) || other->agent.phase == FENCING_LOOKS) &&
+	else if ((fence_agent_is_powering_off(core, node) ||
+		  other->agent.phase == FENCING_QUERYING) &&
 		 other->retry.failures == 0)
 		because(core, status, service, REASON_WHY_CLEARANCE_FENCING, node);
 	else if (other->fencing.planned_ms != 0 && other->retry.failures != 0)
@@ -161,14 +162,15 @@ static void why_failing(const struct core *core, struct core_service_status *sta
 			const struct service *service, const struct service_state *self)
 {
 	node_each(core, i) {
-		const struct service_state *told = told_by(core, service, i, self);
+		const struct service_state *report = report_of(core, service, i, self);
 
 		if (i != core->self && !core->nodes[i].presence.present)
 			continue;
-		if (told->stuck)
-			because_of(core, status, service, REASON_WHY_STUCK, told->step, i, 0);
-		if (told->stop_failed)
-			because_of(core, status, service, REASON_WHY_STOP_FAILED, told->step, i, 0);
+		if (report->stuck)
+			because_of(core, status, service, REASON_WHY_STUCK, report->step, i, 0);
+		if (report->stop_failed)
+			because_of(core, status, service, REASON_WHY_STOP_FAILED, report->step, i,
+				   0);
 	}
 }
 
@@ -294,16 +296,17 @@ static void why_of_service(const struct core *core, struct core_service_status *
 	bool split = false;
 
 	node_each(core, i) {
-		const struct service_state *told = told_by(core, service, i, self);
+		const struct service_state *report = report_of(core, service, i, self);
 
-		split = split || (told->told && told->storage.known && told->storage.split_brain);
+		split = split ||
+			(report->told && report->storage.known && report->storage.split_brain);
 	}
 	if (split)
 		because(core, status, service, REASON_WHY_SPLIT_BRAIN, CORE_NONE);
 	node_each(core, i) {
-		const struct service_state *told = told_by(core, service, i, self);
+		const struct service_state *report = report_of(core, service, i, self);
 
-		if (told->told && told->storage.known && told->storage.suspended &&
+		if (report->told && report->storage.known && report->storage.suspended &&
 		    (i == core->self || view_counts(core, i)))
 			why_frozen(core, status, service, i);
 	}
@@ -336,7 +339,7 @@ static void why_of_service(const struct core *core, struct core_service_status *
 /* Whether the local Corosync hangs. After a ring change, a heartbeat needs some time to return.
    After the loss of a node, none returns until Corosync has formed a new ring, and a quorum device
    has voted. */
-static bool is_deaf(const struct core *core)
+static bool corosync_hangs(const struct core *core)
 {
 	uint64_t since_ms = core->lease.echo_ms > core->cluster.ring_ms ? core->lease.echo_ms
 									: core->cluster.ring_ms;
@@ -368,10 +371,10 @@ static void node_status(const struct core *core, int index, struct core_node_sta
 	status->member = node->presence.in_ring;
 	status->present = node->presence.present;
 	status->heard = node->daemon.heard;
-	status->silent = index == core->self ? is_deaf(core) : node->silence.silent;
+	status->silent = index == core->self ? corosync_hangs(core) : node->silence.silent;
 	status->quiet = is_quiet(core, index);
 	status->standby = intent_is_standby(core, index);
-	status->fencing_now = fence_agent_cuts(core, index);
+	status->fencing_now = fence_agent_is_powering_off(core, index);
 	status->fenced = node->proof.fenced;
 	status->confirmed = node->proof.confirmed;
 	status->same_config = !node->daemon.heard || reference == CORE_NONE ||
@@ -390,16 +393,16 @@ static void service_status(const struct core *core, const struct service *servic
 	int shown = holder == CORE_NONE ? core->self : holder;
 
 	node_each(core, i) {
-		const struct service_state *told = told_by(core, service, i, &self);
+		const struct service_state *report = report_of(core, service, i, &self);
 
-		status->phase_of[i] = told->phase;
-		status->step_of[i] = told->told ? told->step : CORE_NONE;
-		status->barred[i] = told->barred;
+		status->phase_of[i] = report->phase;
+		status->step_of[i] = report->told ? report->step : CORE_NONE;
+		status->barred[i] = report->barred;
 		status->current[i] =
-			told->current && (i == core->self || !last_replica_goes_on(service));
-		status->storage_known[i] = told->told && told->storage.known &&
+			report->current && (i == core->self || !last_replica_goes_on(service));
+		status->storage_known[i] = report->told && report->storage.known &&
 					   (i == core->self || core->nodes[i].presence.present);
-		status->storage[i] = told->storage;
+		status->storage[i] = report->storage;
 	}
 	status->holder = holder == CORE_NONE ? 0 : core->nodes[holder].nodeid;
 	status->phase = shown == CORE_NONE ? service->local.phase : status->phase_of[shown];

@@ -115,7 +115,7 @@ void acquire_consider(struct core *core, struct service *service)
 	if (service->vip.foreign && is_held(core, service) && service->claim.node != core->self)
 		foreign_address_forget(core, service);
 	if (service->vip.foreign)
-		foreign_address_look(core, service);
+		foreign_address_probe(core, service);
 	if (!is_wanted_here(core, service))
 		return;
 	if (!update_is_due(core, service->failures.start_retry_ms))
@@ -123,7 +123,7 @@ void acquire_consider(struct core *core, struct service *service)
 	if (!clearance_all(core, service, cleared)) {
 		await_expiry(core, service);
 		if (service->op.id == 0)
-			foreign_address_look(core, service);
+			foreign_address_probe(core, service);
 		return;
 	}
 	if (view_quorate(core) && lease_allows_start(core) &&

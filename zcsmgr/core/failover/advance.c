@@ -65,7 +65,7 @@ static bool is_confirmed(const struct core *core, const struct service *service)
 
 /* The VIP was still being probed when the service was acquired. If that child hangs, this node can
    start nothing. It has not touched any resource, so it releases the service for another node. */
-static void end_look(struct core *core, struct service *service)
+static void end_vip_probe(struct core *core, struct service *service)
 {
 	if (service->op.kind != OPERATION_DETECT)
 		return;
@@ -89,7 +89,7 @@ static bool is_alone(const struct core *core, const struct service *service)
 static void advance_starting(struct core *core, struct service *service)
 {
 	if (service->op.id != 0) {
-		end_look(core, service);
+		end_vip_probe(core, service);
 		return;
 	}
 	if (core->store.done < service->start.wait_stored && !acquire_may_be_forgotten(core)) {
@@ -167,24 +167,24 @@ static void advance_stopping(struct core *core, struct service *service)
    as unable to stop the service. */
 static void consider_stuck(struct core *core, struct service *service)
 {
-	uint64_t patience_ms = 0;
+	uint64_t timeout_ms = 0;
 
 	if (!service->child.stuck || !phase_claims(service->local.phase) ||
 	    core->self_fence.at_ms != 0 || service->op.kind == OPERATION_DETECT)
 		return;
 	if (service->op.kind != OPERATION_STOP)
-		patience_ms = service->config->resources[service->op.resource].stop_timeout_ms;
-	if (update_is_due(core, service->child.stuck_ms + patience_ms))
+		timeout_ms = service->config->resources[service->op.resource].stop_timeout_ms;
+	if (update_is_due(core, service->child.stuck_ms + timeout_ms))
 		self_fence_for_stop(core, service, service->op.resource);
 }
 
 void advance_service(struct core *core, struct service *service)
 {
-	replica_look(core, service);
+	replica_advance(core, service);
 	pledge_advance(core, service);
 	consider_stuck(core, service);
 	evacuation_consider(core, service);
-	failures_lift_bar(core, service);
+	failures_lift_ban(core, service);
 	/* In maintenance, an operation in progress finishes, and only probes begin. */
 	if (maintenance_is_on(service) && service->local.phase != PHASE_UNKNOWN)
 		return;

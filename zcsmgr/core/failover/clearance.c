@@ -36,21 +36,21 @@ static bool interlock(const struct core *core, const struct service *service, in
 
 static bool released(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 
-	return core->nodes[node].daemon.heard && told->told && told->phase == PHASE_STOPPED &&
+	return core->nodes[node].daemon.heard && report->told && report->phase == PHASE_STOPPED &&
 	       service->claim.node != node;
 }
 
 /* Whether the node's probes have been failing for long, perhaps because its tools are broken. Its
    DRBD role must then give the proof. */
-static bool cannot_tell(const struct core *core, const struct service *service, int node)
+static bool cannot_probe(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 	uint64_t since_ms = service->reported.unsure_ms[node];
 
-	return core->nodes[node].daemon.heard && told->told && told->phase == PHASE_UNKNOWN &&
-	       !told->stuck && since_ms != 0 && core->now_ms >= since_ms + UNSURE_MS;
+	return core->nodes[node].daemon.heard && report->told && report->phase == PHASE_UNKNOWN &&
+	       !report->stuck && since_ms != 0 && core->now_ms >= since_ms + UNSURE_MS;
 }
 
 /* An active node with the only usable replica continues without a lease (last_replica.c). It can
@@ -77,7 +77,7 @@ static enum clearance proof_against(const struct core *core, const struct servic
 	case PEER_STATE_CONFIRMED:
 		return CLEARANCE_CONFIRMED;
 	case PEER_STATE_HERE:
-		if (!cannot_tell(core, service, node))
+		if (!cannot_probe(core, service, node))
 			return released(core, service, node) ? CLEARANCE_RELEASED : CLEARANCE_NONE;
 		break;
 	case PEER_STATE_LOST:

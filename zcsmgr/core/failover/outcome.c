@@ -24,8 +24,8 @@ static void detect_ended(struct core *core, struct service *service, enum outcom
 {
 	if (outcome != OUTCOME_OK && outcome != OUTCOME_FOREIGN)
 		return;
-	foreign_address_looked(core, service, outcome == OUTCOME_FOREIGN);
-	power_cycle_looked(core, service, outcome == OUTCOME_FOREIGN);
+	foreign_address_probed(core, service, outcome == OUTCOME_FOREIGN);
+	power_cycle_probed(core, service, outcome == OUTCOME_FOREIGN);
 }
 
 static void ended(struct core *core, struct service *service, enum outcome outcome)
@@ -48,7 +48,7 @@ static void ended(struct core *core, struct service *service, enum outcome outco
 	else if (operation == OPERATION_PROBE)
 		monitoring_probed(core, service, resource, outcome);
 	else if (service->op.repairing)
-		monitoring_mended(core, service, resource, outcome);
+		monitoring_repaired(core, service, resource, outcome);
 	else
 		service_event(core, service,
 			      outcome == OUTCOME_OK ? SERVICE_STEP_DONE : SERVICE_STEP_FAILED,
@@ -83,7 +83,7 @@ static enum reason_code failure_of(enum operation operation)
 	}
 }
 
-static void order_ended(struct core *core, struct service *service, enum outcome outcome)
+static void drbd_ended(struct core *core, struct service *service, enum outcome outcome)
 {
 	drbd_op_ended(service);
 	if (outcome != OUTCOME_OK)
@@ -96,7 +96,7 @@ void outcome_take(struct core *core, uint64_t id, enum outcome outcome)
 {
 	service_each(core, service) {
 		if (id != 0 && service->drbd_op.id == id && outcome != OUTCOME_STUCK)
-			order_ended(core, service, outcome);
+			drbd_ended(core, service, outcome);
 		else if (id != 0 && service->op.id == id && outcome == OUTCOME_STUCK)
 			stuck(core, service);
 		else if (id != 0 && service->op.id == id)

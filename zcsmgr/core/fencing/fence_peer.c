@@ -51,14 +51,15 @@ static bool is_primary(const struct service *service)
 }
 
 /* When the local DRBD lost its peer, as far as is known. */
-static uint64_t parted_ms(const struct core *core, const struct service *service)
+static uint64_t disconnected_ms(const struct core *core, const struct service *service)
 {
 	uint64_t at_ms = service->replica.lost_ms;
 
-	for (unsigned i = 0; i < core->asks.used; i++)
-		if (core->asks.slots[i].used && core->asks.slots[i].service == service &&
-		    core->asks.slots[i].asked_ms > at_ms)
-			at_ms = core->asks.slots[i].asked_ms;
+	for (unsigned i = 0; i < core->handler_calls.used; i++)
+		if (core->handler_calls.slots[i].used &&
+		    core->handler_calls.slots[i].service == service &&
+		    core->handler_calls.slots[i].asked_ms > at_ms)
+			at_ms = core->handler_calls.slots[i].asked_ms;
 	return at_ms;
 }
 
@@ -68,12 +69,12 @@ uint64_t fence_peer_alone_ms(const struct core *core, const struct service *serv
 
 	return other == CORE_NONE || core->nodes[other].presence.present || !is_primary(service)
 		       ? UINT64_MAX
-		       : continue_alone_ms(core, other, parted_ms(core, service));
+		       : continue_alone_ms(core, other, disconnected_ms(core, service));
 }
 
 /* Whether the peer's last state was sent after DRBD disconnected. Before that, its replica may have
    been resynced. */
-static bool has_told_since(const struct core *core, const struct service *service, int other)
+static bool has_reported_since(const struct core *core, const struct service *service, int other)
 {
 	return core->nodes[other].daemon.heard &&
 	       (service->replica.lost_ms == 0 ||
@@ -84,16 +85,16 @@ static bool has_told_since(const struct core *core, const struct service *servic
 static enum core_fence_peer answer_of_present(const struct core *core,
 					      const struct service *service, int other)
 {
-	const struct storage *told = &service->reported.by[other].storage;
+	const struct storage *report = &service->reported.by[other].storage;
 
-	if (!has_told_since(core, service, other) || !told->known ||
-	    told->link == STORAGE_CONNECTED)
+	if (!has_reported_since(core, service, other) || !report->known ||
+	    report->link == STORAGE_CONNECTED)
 		return FENCE_PEER_UNKNOWN;
-	if (told->role == STORAGE_PRIMARY)
+	if (report->role == STORAGE_PRIMARY)
 		return is_promoting(service) ? FENCE_PEER_PRIMARY : FENCE_PEER_UNKNOWN;
-	if (told->disk == STORAGE_OUTDATED)
+	if (report->disk == STORAGE_OUTDATED)
 		return FENCE_PEER_OUTDATED;
-	if (told->disk == STORAGE_INCONSISTENT || told->disk == STORAGE_DISKLESS)
+	if (report->disk == STORAGE_INCONSISTENT || report->disk == STORAGE_DISKLESS)
 		return FENCE_PEER_INCONSISTENT;
 	return FENCE_PEER_UNKNOWN;
 }
@@ -114,7 +115,7 @@ static bool is_out_of_use(const struct core *core, const struct service *service
 {
 	if (is_primary(service))
 		return waits_for_operator(core, service, other) ||
-		       lease_has_lapsed(core, other, parted_ms(core, service)) ||
+		       lease_has_lapsed(core, other, disconnected_ms(core, service)) ||
 		       core->now_ms >= fence_peer_alone_ms(core, service);
 	return lease_has_expired(core, service, other) || last_active_names_us(core, service);
 }
@@ -183,19 +184,20 @@ static enum core_fence_peer answer_now(struct core *core, struct service *servic
 
 /* ---- calls of the handler -------------------------------------------------------------------- */
 
-static bool is_of_diskless(const struct ask *ask)
+static bool is_of_diskless(const struct handler_call *call)
 {
-	const struct storage *storage = &ask->service->replica.storage;
+	const struct storage *storage = &call->service->replica.storage;
 
-	return storage->known && ask->peer >= 0 && ask->peer < 32 &&
-	       (storage->diskless >> ask->peer & 1) != 0;
+	return storage->known && call->peer >= 0 && call->peer < 32 &&
+	       (storage->diskless >> call->peer & 1) != 0;
 }
 
-static bool is_asked(const struct core *core, const struct service *service)
+static bool has_call(const struct core *core, const struct service *service)
 {
-	for (unsigned i = 0; i < core->asks.used; i++)
-		if (core->asks.slots[i].used && core->asks.slots[i].service == service &&
-		    !is_of_diskless(&core->asks.slots[i]))
+	for (unsigned i = 0; i < core->handler_calls.used; i++)
+		if (core->handler_calls.slots[i].used &&
+		    core->handler_calls.slots[i].service == service &&
+		    !is_of_diskless(&core->handler_calls.slots[i]))
 			return true;
 	return false;
 }
@@ -211,7 +213,7 @@ static bool is_frozen(const struct service *service)
 bool fence_peer_asks(const struct core *core, const struct service *service)
 {
 	/* Without an up-to-date replica here, do not ask the peer to outdate its own. */
-	return (is_asked(core, service) || is_frozen(service)) && replica_current(core, service);
+	return (has_call(core, service) || is_frozen(service)) && replica_current(core, service);
 }
 
 static bool answer(struct core *core, uint64_t id, enum core_fence_peer code)
@@ -226,33 +228,33 @@ static bool answer(struct core *core, uint64_t id, enum core_fence_peer code)
 }
 
 /* Calls about a diskless peer are not logged. */
-static void record(struct core *core, const struct ask *ask, enum reason_code reason,
-		   uint64_t number)
+static void log_call(struct core *core, const struct handler_call *call, enum reason_code reason,
+		     uint64_t number)
 {
-	if (!is_of_diskless(ask))
-		update_record(core, reason, ask->service, 0, core->self, number);
+	if (!is_of_diskless(call))
+		update_record(core, reason, call->service, 0, core->self, number);
 }
 
-void fence_peer_ask(struct core *core, const struct core_event *event)
+void fence_peer_called(struct core *core, const struct core_event *event)
 {
-	struct ask ask = {.used = true,
-			  .id = event->fence_peer.id,
-			  .service = &core->services[event->fence_peer.service],
-			  .peer = event->fence_peer.peer,
-			  .asked_ms = core->now_ms,
-			  .deadline_ms = event->fence_peer.deadline_ms};
+	struct handler_call call = {.used = true,
+				    .id = event->fence_peer.id,
+				    .service = &core->services[event->fence_peer.service],
+				    .peer = event->fence_peer.peer,
+				    .asked_ms = core->now_ms,
+				    .deadline_ms = event->fence_peer.deadline_ms};
 
-	record(core, &ask, REASON_FENCE_PEER_ASKED, 0);
-	for (unsigned i = 0; i < ASKS; i++) {
-		if (core->asks.slots[i].used)
+	log_call(core, &call, REASON_FENCE_PEER_ASKED, 0);
+	for (unsigned i = 0; i < HANDLER_CALLS; i++) {
+		if (core->handler_calls.slots[i].used)
 			continue;
-		if (i == core->asks.used)
-			core->asks.used++;
-		core->asks.slots[i] = ask;
+		if (i == core->handler_calls.used)
+			core->handler_calls.used++;
+		core->handler_calls.slots[i] = call;
 		model_announce(core);
 		return;
 	}
-	answer(core, ask.id, FENCE_PEER_UNKNOWN);
+	answer(core, call.id, FENCE_PEER_UNKNOWN);
 }
 
 /* Time alone may change the answer, once a lease or continue_alone_after has run out. */
@@ -265,12 +267,12 @@ static void await_lease(struct core *core, struct service *service)
 	if (other == CORE_NONE || !model_has_leases(core))
 		return;
 	if (is_primary(service))
-		lease_await_lapse(core, other, parted_ms(core, service));
+		lease_await_lapse(core, other, disconnected_ms(core, service));
 	else
 		lease_await_expiry(core, service, other);
 }
 
-static void go_on_alone(struct core *core, struct service *service)
+static void write_alone(struct core *core, struct service *service)
 {
 	if (!last_replica_goes_on(service) && core->now_ms >= fence_peer_alone_ms(core, service))
 		update_record(core, REASON_CONTINUING_ALONE, service, CORE_NONE,
@@ -278,38 +280,39 @@ static void go_on_alone(struct core *core, struct service *service)
 	last_replica_begin(core, service);
 }
 
-static void end_ask(struct core *core, struct ask *ask, enum core_fence_peer code)
+static void end_call(struct core *core, struct handler_call *call, enum core_fence_peer code)
 {
-	if (!answer(core, ask->id, code))
+	if (!answer(core, call->id, code))
 		return;
-	ask->used = false;
-	while (core->asks.used > 0 && !core->asks.slots[core->asks.used - 1].used)
-		core->asks.used--;
-	if (code != FENCE_PEER_UNKNOWN && code != FENCE_PEER_PRIMARY && !is_of_diskless(ask) &&
-	    ask->service->replica.storage.link != STORAGE_CONNECTED)
-		go_on_alone(core, ask->service);
-	drbd_op_postpone(core, ask->service);
+	call->used = false;
+	while (core->handler_calls.used > 0 &&
+	       !core->handler_calls.slots[core->handler_calls.used - 1].used)
+		core->handler_calls.used--;
+	if (code != FENCE_PEER_UNKNOWN && code != FENCE_PEER_PRIMARY && !is_of_diskless(call) &&
+	    call->service->replica.storage.link != STORAGE_CONNECTED)
+		write_alone(core, call->service);
+	drbd_op_postpone(core, call->service);
 	model_announce(core);
-	record(core, ask, REASON_FENCE_PEER_ANSWERED, code);
+	log_call(core, call, REASON_FENCE_PEER_ANSWERED, code);
 }
 
-static void advance_ask(struct core *core, struct ask *ask)
+static void advance_call(struct core *core, struct handler_call *call)
 {
 	enum core_fence_peer code =
-		is_of_diskless(ask) ? FENCE_PEER_OUTDATED : answer_now(core, ask->service);
+		is_of_diskless(call) ? FENCE_PEER_OUTDATED : answer_now(core, call->service);
 
-	if (code == FENCE_PEER_UNKNOWN && !update_is_due(core, ask->deadline_ms)) {
-		await_lease(core, ask->service);
+	if (code == FENCE_PEER_UNKNOWN && !update_is_due(core, call->deadline_ms)) {
+		await_lease(core, call->service);
 		return;
 	}
-	end_ask(core, ask, code);
+	end_call(core, call, code);
 }
 
 void fence_peer_switch(struct core *core)
 {
-	for (unsigned i = 0; i < core->asks.used; i++)
-		if (core->asks.slots[i].used)
-			end_ask(core, &core->asks.slots[i], FENCE_PEER_UNKNOWN);
+	for (unsigned i = 0; i < core->handler_calls.used; i++)
+		if (core->handler_calls.slots[i].used)
+			end_call(core, &core->handler_calls.slots[i], FENCE_PEER_UNKNOWN);
 }
 
 /* ---- DRBD operations ------------------------------------------------------------------------- */
@@ -348,21 +351,21 @@ static void advance_disk(struct core *core, struct service *service)
 			      disk_other_node(core, service, core->self));
 		return;
 	}
-	if (!disk_is_frozen(service) || is_asked(core, service) || !is_primary(service))
+	if (!disk_is_frozen(service) || has_call(core, service) || !is_primary(service))
 		return;
 	await_lease(core, service);
 	if (answer_now(core, service) == FENCE_PEER_UNKNOWN)
 		return;
 	if (service->replica.storage.link != STORAGE_CONNECTED)
-		go_on_alone(core, service);
+		write_alone(core, service);
 	drbd_op_begin(core, service, OPERATION_RESUME, REASON_RESUMING, CORE_NONE);
 }
 
 void fence_peer_advance(struct core *core)
 {
-	for (unsigned i = 0; i < core->asks.used; i++)
-		if (core->asks.slots[i].used)
-			advance_ask(core, &core->asks.slots[i]);
+	for (unsigned i = 0; i < core->handler_calls.used; i++)
+		if (core->handler_calls.slots[i].used)
+			advance_call(core, &core->handler_calls.slots[i]);
 	service_each(core, service)
 		advance_disk(core, service);
 }

@@ -5,7 +5,7 @@
 #include "model.h"
 
 /* DRBD has called the fence-peer handler. */
-void fence_peer_ask(struct core *core, const struct core_event *event);
+void fence_peer_called(struct core *core, const struct core_event *event);
 void fence_peer_advance(struct core *core);
 /* Whether the local disk waits until the peer's replica is outdated. */
 bool fence_peer_asks(const struct core *core, const struct service *service);

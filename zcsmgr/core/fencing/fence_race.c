@@ -107,7 +107,7 @@ void fence_race_advance(struct core *core, int peer)
 /* A fence device that answers late was unreachable. That counts only once, because an agent may
    always be slow. A peer that has answered on the clients' network may already have fenced by rule
    3. */
-void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe probe)
+void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe probe)
 {
 	struct node *node = &core->nodes[peer];
 	bool late = core->now_ms > node->agent.began_ms + model_delay_ms(core) / 4;

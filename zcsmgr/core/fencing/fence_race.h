@@ -9,7 +9,7 @@ void fence_race_begin(struct core *core, int peer, bool seen);
 /* Runs in each step while the peer is missing. */
 void fence_race_advance(struct core *core, int peer);
 /* A status request to the peer's fence device has ended. */
-void fence_race_asked(struct core *core, int peer, bool ok, enum core_probe probe);
+void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe probe);
 /* Whether this node lacks its quorum, the gateway or its carrier, and so fences nobody now. */
 bool fence_race_is_cut_off(const struct core *core, int peer);
 /* When this node may power off a peer whose fencing has been due since `due_ms`. */

@@ -4,12 +4,12 @@
  * power.c powers the node on again. The phases are:
  *
  *     IDLE          The node is not to be fenced, or its power status is not known yet.
- *     LOOKS         The agent queries the power status. "Off" is sufficient proof.
- *     SPARED        The node is on, and we wait. A power-off needs a fresh status: a request to a
+ *     QUERYING      The agent queries the power status. "Off" is sufficient proof.
+ *     WAITING       The node is on, and we wait. A power-off needs a fresh status: a request to a
  *                   silent BMC could be in flight for long, and hit a node that has rejoined.
- *     CUTS          The agent powers the node off.
- *     CALLED_OFF    That agent is being cancelled. The BMC may already have the request.
- *     SWITCHES_ON   The agent powers the node on.
+ *     POWERING_OFF  The agent powers the node off.
+ *     CANCELLING    That agent is being cancelled. The BMC may already have the request.
+ *     POWERING_ON   The agent powers the node on.
  *
  * Any failure leads back to IDLE, and after a pause to another status query.
  */
@@ -33,17 +33,17 @@ enum {
 	/* After a crash test the node stays off this long, unless it is fenced earlier. That leaves
 	   time for a failover after its lease has expired. */
 	CRASH_TEST_MS = 120000,
-	BOOT_MS = 120000,      /* for a machine that boots more slowly than this one */
-	PAUSED_MS = 2000,      /* a briefly paused machine is back within this time */
-	FRESH_MS = 1000,       /* how long a power status is valid */
-	ASK_AGAIN_MS = 1000,   /* between queries while a BMC may be about to act */
-	LOOK_AGAIN_MS = 10000, /* between queries during a delay */
-	RETRY_MS = 2000,       /* after a failure */
+	BOOT_MS = 120000,	   /* for a machine that boots more slowly than this one */
+	PAUSED_MS = 2000,	   /* a briefly paused machine is back within this time */
+	FRESH_MS = 1000,	   /* how long a power status is valid */
+	QUERY_SOON_MS = 1000,	   /* between queries while a BMC may be about to act */
+	QUERY_INTERVAL_MS = 10000, /* between queries during a delay */
+	RETRY_MS = 2000,	   /* after a failure */
 	IDLE_RETRY_MS = 60000,
 };
 
 /* The peers accept no proof against a node while it is in their view. */
-static void tell_fenced(struct core *core, int index)
+static void send_proof(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
@@ -52,7 +52,7 @@ static void tell_fenced(struct core *core, int index)
 		peer_state_proof_sent(node);
 }
 
-static void cut(struct core *core, int index, uint64_t deadline_ms)
+static void power_off(struct core *core, int index, uint64_t deadline_ms)
 {
 	core->nodes[index].fencing.deadline_ms = deadline_ms;
 	if (!fence_agent_call(core, index, FENCE_OFF))
@@ -63,7 +63,7 @@ static void cut(struct core *core, int index, uint64_t deadline_ms)
 
 /* When the node may be powered off, if its agent still answers then. If only a reboot of the node
    can help, or we have not met it, it may have been booting since the end of our own outage. */
-static uint64_t may_cut_at_ms(const struct core *core, int index, uint64_t due)
+static uint64_t may_power_off_ms(const struct core *core, int index, uint64_t due)
 {
 	const struct node *node = &core->nodes[index];
 	uint64_t at_ms =
@@ -90,9 +90,9 @@ static uint64_t retry_ms(const struct core *core, int index)
 }
 
 /* The last status query begins early enough for its answer to be fresh when the wait ends. */
-static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
+static uint64_t next_query_ms(const struct node *node, uint64_t at_ms)
 {
-	uint64_t again_ms = node->fencing.answered_ms + LOOK_AGAIN_MS;
+	uint64_t again_ms = node->fencing.answered_ms + QUERY_INTERVAL_MS;
 
 	if (at_ms >= node->fencing.answered_ms + FRESH_MS)
 		at_ms -= node->fencing.answered_ms - node->agent.began_ms;
@@ -106,7 +106,7 @@ static uint64_t next_look_ms(const struct node *node, uint64_t at_ms)
 static void approach(struct core *core, int index, uint64_t due)
 {
 	struct node *node = &core->nodes[index];
-	bool spared = node->agent.phase == FENCING_SPARED;
+	bool waiting = node->agent.phase == FENCING_WAITING;
 	uint64_t wait_ms = fencer_wait_ms(core, index);
 	bool first = !node->presence.in_ring && node->fencing.answered_ms < node->race.out_ms;
 	uint64_t next_ms =
@@ -121,15 +121,15 @@ static void approach(struct core *core, int index, uint64_t due)
 		fence_race_restart(core, index);
 		deadline_ms = 0;
 	}
-	if (spared)
-		at_ms = model_later(at_ms, may_cut_at_ms(core, index, due));
+	if (waiting)
+		at_ms = model_later(at_ms, may_power_off_ms(core, index, due));
 	if (at_ms != UINT64_MAX && (wait_ms == 0 || node->retry.failures != 0))
 		node->fencing.planned_ms = at_ms;
-	if (!update_is_due(core, spared ? next_look_ms(node, at_ms) : at_ms))
+	if (!update_is_due(core, waiting ? next_query_ms(node, at_ms) : at_ms))
 		return;
-	if (spared && core->now_ms < node->fencing.answered_ms + FRESH_MS &&
+	if (waiting && core->now_ms < node->fencing.answered_ms + FRESH_MS &&
 	    core->now_ms >= at_ms && !core->ending.shutdown)
-		cut(core, index, deadline_ms);
+		power_off(core, index, deadline_ms);
 	else
 		fence_agent_call(core, index, FENCE_ASK);
 }
@@ -141,7 +141,7 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 	const struct node *node = &core->nodes[index];
 
 	if (!node->presence.present)
-		return node->presence.in_ring ? node->presence.since_ms + ASK_AGAIN_MS : 0;
+		return node->presence.in_ring ? node->presence.since_ms + QUERY_SOON_MS : 0;
 	if (view_size(core) != 2 ||
 	    model_reached(node->daemon.acknowledged, node->fencing.request_sequence))
 		return 0;
@@ -151,7 +151,7 @@ static uint64_t surely_here_ms(const struct core *core, int index)
 /* When the operator's request can be carried out. The peer may be powering us off just now, or be
    healthy while our Corosync hangs. After a hang, Corosync is late to report what it has missed. A
    peer whose protocol cannot report a power-off may have requested one just before it rejoined. */
-static uint64_t order_due_ms(const struct core *core, int index)
+static uint64_t request_due_ms(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 	uint64_t due_ms = model_later(core->now_ms, core->peer_fencing.until_ms);
@@ -162,7 +162,7 @@ static uint64_t order_due_ms(const struct core *core, int index)
 				     model_later(node->presence.since_ms, core->stall.ended_ms) +
 					     CONFIG_CUT_MS);
 	if (!view_matched(core) || view_size(core) == 0 || silence_is_ours(core))
-		due_ms += ASK_AGAIN_MS;
+		due_ms += QUERY_SOON_MS;
 	if (core->stall.ended_ms != 0)
 		due_ms = model_later(due_ms, core->stall.ended_ms + model_new_ring_ms(core));
 	if (!node->presence.in_ring && !node->proof.fenced && fencer_has_met(core, index) &&
@@ -172,14 +172,14 @@ static uint64_t order_due_ms(const struct core *core, int index)
 	return model_later(due_ms, surely_here_ms(core, index));
 }
 
-static void go_on(struct core *core, int index)
+static void advance_node(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 	uint64_t due;
 
 	node->fencing.planned_ms = 0;
-	if (node->fencing.requested && update_is_due(core, order_due_ms(core, index))) {
-		cut(core, index, 0);
+	if (node->fencing.requested && update_is_due(core, request_due_ms(core, index))) {
+		power_off(core, index, 0);
 		return;
 	}
 	due = fencing_due_ms(core, index);
@@ -199,9 +199,9 @@ void fencing_advance(struct core *core)
 			core->nodes[i].fencing.ignored_ms = core->now_ms;
 		if (!core->nodes[i].presence.in_ring)
 			fence_race_advance(core, i);
-		tell_fenced(core, i);
+		send_proof(core, i);
 		if (core->nodes[i].agent.id == 0)
-			go_on(core, i);
+			advance_node(core, i);
 	}
 }
 
@@ -209,7 +209,7 @@ void fencing_forget(struct core *core, int index)
 {
 	struct node *node = &core->nodes[index];
 
-	if (node->agent.phase == FENCING_SPARED)
+	if (node->agent.phase == FENCING_WAITING)
 		node->agent.phase = FENCING_IDLE;
 	power_forget(node);
 	node->fencing.requested = node->fencing.crash_test = false;
@@ -219,7 +219,7 @@ void fencing_forget(struct core *core, int index)
 	fence_agent_cancel_query(core, index);
 }
 
-uint64_t fencing_order(struct core *core, int index, bool crash_test)
+uint64_t fencing_request(struct core *core, int index, bool crash_test)
 {
 	core->nodes[index].fencing.requested = true;
 	core->nodes[index].fencing.request_ms = core->now_ms;
@@ -229,7 +229,7 @@ uint64_t fencing_order(struct core *core, int index, bool crash_test)
 	/* Keeps the fact that the fence device has failed, which rule 4 in fence_race.c needs.
 	   Restarts the count, so that failed() logs the failure of the operator's attempt. */
 	core->nodes[index].retry.failures = core->nodes[index].retry.failures != 0;
-	return order_due_ms(core, index);
+	return request_due_ms(core, index);
 }
 
 void fencing_withdraw(struct core *core, int index)
@@ -241,7 +241,7 @@ bool fencing_is_busy(struct core *core)
 {
 	node_each(core, i)
 		if (core->nodes[i].agent.id != 0 || core->nodes[i].power.on_due ||
-		    power_cut_is_open(core, i))
+		    power_off_is_pending(core, i))
 			return true;
 	return false;
 }
@@ -280,14 +280,14 @@ static void note_off(struct core *core, int index)
 	}
 	peer_state_fenced_by_us(node);
 	update_record_node(core, REASON_FENCED, index);
-	tell_fenced(core, index);
+	send_proof(core, index);
 }
 
-static void looked(struct core *core, int index, bool ok, bool off)
+static void query_ended(struct core *core, int index, bool ok, bool off)
 {
 	struct node *node = &core->nodes[index];
 	bool seems_alive = node->presence.in_ring || fencing_disk_lives(core, index);
-	bool awaited = fence_agent_awaits_cut(core, index);
+	bool awaited = fence_agent_awaits_off(core, index);
 
 	node->fencing.answered_ms = core->now_ms;
 	if (node->presence.present && !node->silence.silent)
@@ -305,12 +305,12 @@ static void looked(struct core *core, int index, bool ok, bool off)
 		note_off(core, index);
 	else if (off || (awaited &&
 			 (node->presence.in_ring || node->agent.off_sent_ms >= node->race.out_ms)))
-		node->retry.next_ms = core->now_ms + (awaited ? ASK_AGAIN_MS : 0);
+		node->retry.next_ms = core->now_ms + (awaited ? QUERY_SOON_MS : 0);
 	else
-		node->agent.phase = FENCING_SPARED;
+		node->agent.phase = FENCING_WAITING;
 }
 
-static void cut_ended(struct core *core, int index, bool called_off, bool ok)
+static void power_off_ended(struct core *core, int index, bool cancelled, bool ok)
 {
 	struct node *node = &core->nodes[index];
 
@@ -318,7 +318,7 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 	   request, the node will be lost again in a moment. */
 	if (node->presence.present && !node->silence.silent &&
 	    (node->agent.incarnation == 0 || node->agent.incarnation != node->daemon.incarnation)) {
-		power_may_be_cut(core, index);
+		power_off_may_follow(core, index);
 		update_record_node(core, REASON_FENCED_LATE, index);
 		return;
 	}
@@ -326,8 +326,8 @@ static void cut_ended(struct core *core, int index, bool called_off, bool ok)
 		fence_race_restart(core, index);
 	if (ok)
 		note_off(core, index);
-	else if (called_off)
-		power_may_be_cut(core, index);
+	else if (cancelled)
+		power_off_may_follow(core, index);
 	else
 		failed(core, index);
 }
@@ -345,24 +345,24 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	phase = node->agent.phase;
 	node->agent.id = 0;
 	node->agent.phase = FENCING_IDLE;
-	if (phase == FENCING_CUTS && node->fencing.deadline_ms != 0 &&
+	if (phase == FENCING_POWERING_OFF && node->fencing.deadline_ms != 0 &&
 	    core->now_ms >= node->fencing.deadline_ms)
-		phase = FENCING_CALLED_OFF; /* the agent has given up at its deadline */
-	if (phase == FENCING_CUTS)
+		phase = FENCING_CANCELLING; /* the agent has given up at its deadline */
+	if (phase == FENCING_POWERING_OFF)
 		node->fencing.requested = false; /* the request is carried out */
 	switch (phase) {
 	case FENCING_IDLE:
-	case FENCING_SPARED:
+	case FENCING_WAITING:
 		break; /* no agent was running */
-	case FENCING_LOOKS:
-		fence_race_asked(core, index, event->fence.ok, event->fence.probe);
-		looked(core, index, event->fence.ok, event->fence.off);
+	case FENCING_QUERYING:
+		fence_race_queried(core, index, event->fence.ok, event->fence.probe);
+		query_ended(core, index, event->fence.ok, event->fence.off);
 		break;
-	case FENCING_CUTS:
-	case FENCING_CALLED_OFF:
-		cut_ended(core, index, phase == FENCING_CALLED_OFF, event->fence.ok);
+	case FENCING_POWERING_OFF:
+	case FENCING_CANCELLING:
+		power_off_ended(core, index, phase == FENCING_CANCELLING, event->fence.ok);
 		break;
-	case FENCING_SWITCHES_ON:
+	case FENCING_POWERING_ON:
 		power_ended(core, index, event->fence.ok);
 		break;
 	}

@@ -9,7 +9,7 @@ void fencing_advance(struct core *core);
 void fencing_ended(struct core *core, const struct core_event *event);
 /* The operator requests a power cycle of the node. With `crash_test`, the failover proceeds as
    after a real crash. Returns when the power-off can begin. */
-uint64_t fencing_order(struct core *core, int node, bool crash_test);
+uint64_t fencing_request(struct core *core, int node, bool crash_test);
 /* Withdraws that request, after the command has reported its failure. */
 void fencing_withdraw(struct core *core, int node);
 /* The node is back: cancels its fencing. */

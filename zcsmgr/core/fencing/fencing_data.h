@@ -5,10 +5,10 @@
 
 #include "core.h"
 
-enum { ASKS = CORE_ANSWERS, LEASE_HEARTBEATS = 64 };
+enum { HANDLER_CALLS = CORE_ANSWERS, LEASE_HEARTBEATS = 64 };
 
 /* A call of DRBD's fence-peer handler that waits for its answer. */
-struct ask {
+struct handler_call {
 	bool used;
 	uint64_t id;
 	struct service *service;
@@ -89,8 +89,8 @@ struct service_peer_disks {
 
 /* The calls of DRBD's fence-peer handler that wait for an answer.
    Owner: fence_peer.c */
-struct core_asks {
-	struct ask slots[ASKS];
+struct core_handler_calls {
+	struct handler_call slots[HANDLER_CALLS];
 	unsigned used; /* all slots from this index on are free */
 };
 

@@ -85,7 +85,7 @@ uint64_t fencing_lost_ms(const struct core *core, int index)
    the VIP is probed first (power_cycle.c). */
 static uint64_t restart_ms(const struct core *core, int index)
 {
-	if (core->settings.two_node || !fence_agent_switches_on(core, index) ||
+	if (core->settings.two_node || !fence_agent_powers_on(core, index) ||
 	    fencing_disk_lives(core, index))
 		return 0;
 	return fencing_lost_ms(core, index) + core->config->corosync_grace_ms;
@@ -118,7 +118,7 @@ static bool may_fence(const struct core *core, int index)
 {
 	return model_mode(core) == MODE_FENCING && view_settled(core) &&
 	       (core->cluster.quorate || needs_no_quorum(core, index)) &&
-	       (!core->ending.shutdown || fence_agent_awaits_cut(core, index)) &&
+	       (!core->ending.shutdown || fence_agent_awaits_off(core, index)) &&
 	       !core->ending.detaching && core->self_fence.at_ms == 0 && !silence_is_ours(core);
 }
 

@@ -123,7 +123,7 @@ static void remember_length(struct core *core)
 }
 
 /* A new configuration may also shorten the lease while the old, longer one is still running. */
-uint32_t lease_told_ms(const struct core *core)
+uint32_t lease_report_ms(const struct core *core)
 {
 	uint32_t longest_ms = core->index.longest_lease_ms;
 	bool runs = core->now_ms < core->index.lease_changed_ms + longest_ms;
@@ -356,7 +356,7 @@ bool lease_is_guarded(struct core *core)
 	if (core->watchdog.guard != 0 && core->watchdog.guard_obeyed == core->watchdog.guard) {
 		core->watchdog.guard_since_ms = 0;
 		return core->nodes[core->self].daemon.state.watchdog_ms ==
-		       lease_told_watchdog(core);
+		       lease_report_watchdog_ms(core);
 	}
 	if (core->watchdog.guard_since_ms == 0)
 		core->watchdog.guard_since_ms = core->now_ms;
@@ -405,7 +405,7 @@ static bool everybody_knows(const struct core *core)
 	return true;
 }
 
-uint32_t lease_told_watchdog(const struct core *core)
+uint32_t lease_report_watchdog_ms(const struct core *core)
 {
 	/* The watchdog that an earlier daemon left may be disarmed. */
 	return core->watchdog.disarming || !core->watchdog.known ? 0 : core->watchdog.timeout_ms;

@@ -33,8 +33,8 @@ void lease_watchdog(struct core *core, uint32_t timeout_ms, uint32_t guard);
    they cannot rely on it. */
 bool lease_is_guarded(struct core *core);
 /* The watchdog timeout and the lease that we report. Timeout 0: peers must not rely on it. */
-uint32_t lease_told_watchdog(const struct core *core);
-uint32_t lease_told_ms(const struct core *core);
+uint32_t lease_report_watchdog_ms(const struct core *core);
+uint32_t lease_report_ms(const struct core *core);
 /* Whether no peer relies on the watchdog any more. */
 bool lease_may_disarm(const struct core *core);
 /* A state was sent. Notes whether it is the first to report the watchdog as not armed. */

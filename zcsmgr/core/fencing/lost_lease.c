@@ -18,7 +18,7 @@ static bool is_joined_elsewhere(const struct core *core, const struct service *s
 	       disk_shows_primary(core, service, index);
 }
 
-void lease_disk_told(struct core *core, struct service *service, int node, bool was)
+void lease_disk_reported(struct core *core, struct service *service, int node, bool was)
 {
 	bool is = service->reported.by[node].storage.link == STORAGE_CONNECTED;
 

@@ -17,6 +17,6 @@ void lease_await_expiry(struct core *core, struct service *service, int node);
 void lease_await_lapse(struct core *core, int node, uint64_t since_ms);
 
 /* The node's state was delivered. `was`: whether its previous state reported DRBD as connected. */
-void lease_disk_told(struct core *core, struct service *service, int node, bool was);
+void lease_disk_reported(struct core *core, struct service *service, int node, bool was);
 
 #endif

@@ -52,13 +52,13 @@ void power_fencer_lost(struct core *core)
 	}
 }
 
-void power_may_be_cut(struct core *core, int index)
+void power_off_may_follow(struct core *core, int index)
 {
 	core->nodes[index].power.left_off = true;
 	core->nodes[index].power.cancelled_ms = core->now_ms;
 }
 
-bool power_cut_is_open(struct core *core, int index)
+bool power_off_is_pending(struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
@@ -68,7 +68,7 @@ bool power_cut_is_open(struct core *core, int index)
 
 /* The node that fences a peer also powers it on again. At first the BMC may still have the request
    of the lost fencer. */
-static bool others_see_to_it(struct core *core, int index, bool to_be_fenced)
+static bool is_left_to_others(struct core *core, int index, bool to_be_fenced)
 {
 	const struct node *node = &core->nodes[index];
 	uint64_t began_ms = core->nodes[core->self].presence.since_ms;
@@ -100,12 +100,12 @@ void power_take_over(struct core *core, int index, bool to_be_fenced)
 		node->power.left_off = !update_is_due(core, since_ms + fence_agent_ms(core, index));
 		return;
 	}
-	if (power_cut_is_open(core, index) || !view_settled(core) ||
-	    others_see_to_it(core, index, to_be_fenced))
+	if (power_off_is_pending(core, index) || !view_settled(core) ||
+	    is_left_to_others(core, index, to_be_fenced))
 		return;
 	node->power.left_off = false;
 	node->power.on_due = model_mode(core) == MODE_FENCING &&
-			     fence_agent_switches_on(core, index) && !node->proof.confirmed;
+			     fence_agent_powers_on(core, index) && !node->proof.confirmed;
 }
 
 void power_advance(struct core *core, int index)
@@ -125,7 +125,7 @@ bool power_is_coming(const struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
 
-	return node->power.on_due || node->agent.phase == FENCING_SWITCHES_ON;
+	return node->power.on_due || node->agent.phase == FENCING_POWERING_ON;
 }
 
 void power_ended(struct core *core, int index, bool ok)
@@ -153,7 +153,7 @@ void power_found_off(struct core *core, int index)
 
 	/* A node that was off before this daemon started is left to whoever powered it off. */
 	node->power.on_due =
-		fence_agent_switches_on(core, index) &&
+		fence_agent_powers_on(core, index) &&
 		(node->agent.off_sent_ms != 0 || node->daemon.seen || node->power.left_off);
 	node->power.left_off = false;
 }

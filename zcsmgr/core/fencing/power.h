@@ -6,9 +6,9 @@
 
 /* A power-off was cancelled, but the BMC may have the request. If the node is lost soon, it is
    powered on again, even if it no longer needs to be fenced. */
-void power_may_be_cut(struct core *core, int index);
+void power_off_may_follow(struct core *core, int index);
 /* Whether the node is lost and its BMC may still act, so that it is too early to power it on. */
-bool power_cut_is_open(struct core *core, int index);
+bool power_off_is_pending(struct core *core, int index);
 /* Decides whether we must power the node on, because the node that fenced it was lost. */
 void power_take_over(struct core *core, int node, bool to_be_fenced);
 /* Powers on a node that we have powered off, even while this daemon exits. */

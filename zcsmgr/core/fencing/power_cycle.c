@@ -15,7 +15,7 @@
 #include "update.h"
 #include "view.h"
 
-enum { LOOKS = 2 }; /* unanswered probes, DETECT_INTERVAL_MS apart */
+enum { PROBES = 2 }; /* unanswered probes, DETECT_INTERVAL_MS apart */
 
 /* Whether only the last active node can run the service, and was lost without a clean exit. */
 static bool is_wanted(const struct core *core, const struct service *service)
@@ -27,7 +27,7 @@ static bool is_wanted(const struct core *core, const struct service *service)
 		return false;
 	return model_lists(service, core->self) && !replica_current(core, service) &&
 	       intent_wants_up(service) && model_mode(core) == MODE_FENCING &&
-	       fence_agent_switches_on(core, holder);
+	       fence_agent_powers_on(core, holder);
 }
 
 void power_cycle_consider(struct core *core, struct service *service)
@@ -37,22 +37,22 @@ void power_cycle_consider(struct core *core, struct service *service)
 		return;
 	}
 	if (service->op.id == 0)
-		foreign_address_look(core, service);
+		foreign_address_probe(core, service);
 }
 
-void power_cycle_looked(struct core *core, struct service *service, bool answered)
+void power_cycle_probed(struct core *core, struct service *service, bool answered)
 {
 	if (answered || !is_wanted(core, service))
 		service->power_cycle.unanswered = 0;
-	else if (service->power_cycle.unanswered < LOOKS &&
-		 ++service->power_cycle.unanswered == LOOKS)
+	else if (service->power_cycle.unanswered < PROBES &&
+		 ++service->power_cycle.unanswered == PROBES)
 		update_record(core, REASON_REVIVING, service, CORE_NONE, service->claim.node, 0);
 }
 
 bool power_cycle_is_due(const struct core *core, int node)
 {
 	service_each(core, service)
-		if (service->claim.node == node && service->power_cycle.unanswered == LOOKS)
+		if (service->claim.node == node && service->power_cycle.unanswered == PROBES)
 			return true;
 	return false;
 }

@@ -7,7 +7,7 @@
 /* Probes the VIP, if only the lost active node could run the service. */
 void power_cycle_consider(struct core *core, struct service *service);
 /* That probe has ended. */
-void power_cycle_looked(struct core *core, struct service *service, bool answered);
+void power_cycle_probed(struct core *core, struct service *service, bool answered);
 /* Whether the node must be power-cycled: it serves no clients, and no other node could. */
 bool power_cycle_is_due(const struct core *core, int node);
 

@@ -55,10 +55,10 @@ void silence_missed(struct core *core)
 void silence_check_self(struct core *core)
 {
 	uint64_t passed_ms = core->now_ms - core->stall.stepped_ms;
-	bool slept = core->stall.stepped_ms != 0 && passed_ms >= silence_ms(core) / 2;
+	bool stalled = core->stall.stepped_ms != 0 && passed_ms >= silence_ms(core) / 2;
 
 	core->stall.stepped_ms = core->now_ms;
-	if (!slept || !core->cluster.connected || core->self == CORE_NONE)
+	if (!stalled || !core->cluster.connected || core->self == CORE_NONE)
 		return;
 	silence_missed(core);
 	peer_state_forget_absent(core);

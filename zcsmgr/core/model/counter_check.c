@@ -19,17 +19,17 @@ static bool leaps(uint64_t ours, uint64_t theirs)
 	return theirs > ours && theirs - ours > farthest;
 }
 
-static bool service_leaps(const struct core *core, const struct message_service *told)
+static bool service_leaps(const struct core *core, const struct message_service *report)
 {
 	service_each(core, service) {
 		const struct core_durable_service *ours = service->durable;
 
-		if (service->name_digest == told->name)
-			return leaps(ours->epoch, told->epoch) ||
-			       leaps(ours->epoch, told->state.last_epoch) ||
-			       leaps(ours->target.sequence, told->target.sequence) ||
-			       leaps(ours->stopped.sequence, told->stopped.sequence) ||
-			       leaps(ours->maintenance.sequence, told->maintenance.sequence);
+		if (service->name_digest == report->name)
+			return leaps(ours->epoch, report->epoch) ||
+			       leaps(ours->epoch, report->state.last_epoch) ||
+			       leaps(ours->target.sequence, report->target.sequence) ||
+			       leaps(ours->stopped.sequence, report->stopped.sequence) ||
+			       leaps(ours->maintenance.sequence, report->maintenance.sequence);
 	}
 	return false;
 }
@@ -42,7 +42,7 @@ static bool node_leaps(const struct core *core, uint32_t nodeid, uint64_t standb
 	return leaps(0, standby);
 }
 
-bool counter_check_is_in(const struct core *core, const struct message *message)
+bool counter_check_rejects(const struct core *core, const struct message *message)
 {
 	for (unsigned i = 0; i < message->service_count; i++)
 		if (service_leaps(core, &message->services[i]))

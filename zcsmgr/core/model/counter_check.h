@@ -5,7 +5,7 @@
 #include "message.h"
 
 /* Whether the message has counters that the cluster cannot have reached from our values. */
-bool counter_check_is_in(const struct core *core, const struct message *message);
+bool counter_check_rejects(const struct core *core, const struct message *message);
 /* Drops such counters from the state file. Call it before the first step. */
 void counter_check_forget(struct core *core);
 

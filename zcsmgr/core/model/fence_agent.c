@@ -19,7 +19,7 @@ bool fence_agent_reboots(const struct core *core, int index)
 	return false;
 }
 
-bool fence_agent_switches_on(const struct core *core, int index)
+bool fence_agent_powers_on(const struct core *core, int index)
 {
 	for (unsigned i = 0; i < core->config->fencing_count; i++)
 		if (is_agent_of(core, i, index) && !core->config->fencing[i].power_on)
@@ -58,41 +58,41 @@ bool fence_agent_call(struct core *core, int index, enum core_fence_action actio
 	node->agent.began_ms = core->now_ms;
 	if (action == FENCE_OFF)
 		node->agent.off_sent_ms = core->now_ms;
-	node->agent.phase = action == FENCE_OFF	 ? FENCING_CUTS
-			    : action == FENCE_ON ? FENCING_SWITCHES_ON
-						 : FENCING_LOOKS;
+	node->agent.phase = action == FENCE_OFF	 ? FENCING_POWERING_OFF
+			    : action == FENCE_ON ? FENCING_POWERING_ON
+						 : FENCING_QUERYING;
 	return true;
 }
 
 void fence_agent_cancel(struct core *core, int index)
 {
 	/* Only the operator can request the power-off of an online node. That request stands. */
-	if (core->nodes[index].agent.phase != FENCING_CUTS ||
+	if (core->nodes[index].agent.phase != FENCING_POWERING_OFF ||
 	    core->nodes[index].agent.incarnation != 0)
 		return;
 	if (core->update->cancel_count == CORE_OPERATIONS)
 		return;
-	core->nodes[index].agent.phase = FENCING_CALLED_OFF;
+	core->nodes[index].agent.phase = FENCING_CANCELLING;
 	core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
 }
 
 void fence_agent_cancel_query(struct core *core, int index)
 {
-	if (core->nodes[index].agent.phase == FENCING_LOOKS &&
+	if (core->nodes[index].agent.phase == FENCING_QUERYING &&
 	    core->update->cancel_count < CORE_OPERATIONS)
 		core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
 }
 
-bool fence_agent_cuts(const struct core *core, int index)
+bool fence_agent_is_powering_off(const struct core *core, int index)
 {
-	return core->nodes[index].agent.phase == FENCING_CUTS ||
-	       core->nodes[index].agent.phase == FENCING_CALLED_OFF;
+	return core->nodes[index].agent.phase == FENCING_POWERING_OFF ||
+	       core->nodes[index].agent.phase == FENCING_CANCELLING;
 }
 
-bool fence_agent_awaits_cut(const struct core *core, int index)
+bool fence_agent_awaits_off(const struct core *core, int index)
 {
-	uint64_t ordered_ms = core->nodes[index].agent.off_sent_ms;
+	uint64_t sent_ms = core->nodes[index].agent.off_sent_ms;
 
-	return fence_agent_cuts(core, index) ||
-	       (ordered_ms != 0 && core->now_ms < ordered_ms + model_delay_ms(core));
+	return fence_agent_is_powering_off(core, index) ||
+	       (sent_ms != 0 && core->now_ms < sent_ms + model_delay_ms(core));
 }

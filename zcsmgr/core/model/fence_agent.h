@@ -5,7 +5,7 @@
 #include "model.h"
 
 /* Whether the node has a fence agent that also powers it on again. */
-bool fence_agent_switches_on(const struct core *core, int node);
+bool fence_agent_powers_on(const struct core *core, int node);
 /* Whether one of the node's fence agents can only reboot it. */
 bool fence_agent_reboots(const struct core *core, int node);
 /* The longest time that a call of the node's fence agents can take; 0: it has no agent. */
@@ -18,8 +18,8 @@ void fence_agent_cancel(struct core *core, int node);
 /* A status query confirms "off" with a power-off, which must not hit a node that has rejoined. */
 void fence_agent_cancel_query(struct core *core, int node);
 /* Whether our agent is powering the node off. */
-bool fence_agent_cuts(const struct core *core, int node);
+bool fence_agent_is_powering_off(const struct core *core, int node);
 /* Whether the node's fence device may have our power-off request, and has not acted yet. */
-bool fence_agent_awaits_cut(const struct core *core, int node);
+bool fence_agent_awaits_off(const struct core *core, int node);
 
 #endif

@@ -158,7 +158,7 @@ static unsigned few(const struct message *message)
 static void codec_state(struct cursor *cursor, struct message *message)
 {
 	struct node_state *state = &message->state;
-	bool untold = false;
+	bool unsupported = false;
 
 	CODEC(cursor, state->sequence, 4);
 	CODEC(cursor, state->digest, 8);
@@ -167,7 +167,7 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	state->stage_service = codec_index(cursor, state->stage_service, FEW_SERVICES);
 	CODEC(cursor, state->stage_id, 8);
 	CODEC_FLAGS(cursor, &state->store_failed, &state->ending,
-		    message->version < FENCE_PROTOCOL ? &untold : &state->fence_failed);
+		    message->version < FENCE_PROTOCOL ? &unsupported : &state->fence_failed);
 	for (unsigned i = 0; i < few(message); i++)
 		codec_service(cursor, &message->services[i]);
 	message->standby_count = codec_below(cursor, message->standby_count, CORE_NODES + 1);

@@ -128,7 +128,7 @@ struct core {
 	struct core_self_fence self_fence;
 
 	/* fencing_data.h */
-	struct core_asks asks;
+	struct core_handler_calls handler_calls;
 	struct core_lease lease;
 	struct core_watchdog_state watchdog;
 

@@ -8,11 +8,11 @@
 /* The phases of fencing a lost node; see fencing.c. */
 enum fencing_phase {
 	FENCING_IDLE,
-	FENCING_LOOKS,
-	FENCING_SPARED,
-	FENCING_CUTS,
-	FENCING_CALLED_OFF,
-	FENCING_SWITCHES_ON,
+	FENCING_QUERYING,
+	FENCING_WAITING,
+	FENCING_POWERING_OFF,
+	FENCING_CANCELLING,
+	FENCING_POWERING_ON,
 };
 
 /* ---- for each node (struct node) ------------------------------------------------------------- */

@@ -47,7 +47,7 @@ void last_active_lost(struct core *core, int node)
 	}
 }
 
-uint32_t last_active_told(const struct service *service)
+uint32_t last_active_report(const struct service *service)
 {
 	return service->last_active.epoch == service->durable->epoch ? service->last_active.nodeid
 								     : 0;
@@ -55,13 +55,13 @@ uint32_t last_active_told(const struct service *service)
 
 void last_active_heard(struct core *core, struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 
-	if (node == core->self || told->last_holder != core->settings.nodeid || told->epoch == 0 ||
-	    told->epoch != service->durable->epoch)
+	if (node == core->self || report->last_holder != core->settings.nodeid ||
+	    report->epoch == 0 || report->epoch != service->durable->epoch)
 		return;
 	service->last_active.witness_view = core->cluster.view;
-	service->last_active.witness_epoch = told->epoch;
+	service->last_active.witness_epoch = report->epoch;
 	last_replica_claimed(core, service);
 }
 

@@ -11,7 +11,7 @@ void last_active_lost(struct core *core, int node);
 /* Corosync is disconnected, so we no longer see which node is active. */
 void last_active_forget(struct core *core);
 /* The nodeid of the last active node, for our state message; 0: unknown. */
-uint32_t last_active_told(const struct service *service);
+uint32_t last_active_report(const struct service *service);
 /* The state of another node was delivered. */
 void last_active_heard(struct core *core, struct service *service, int node);
 

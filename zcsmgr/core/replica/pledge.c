@@ -70,7 +70,7 @@ static void note(struct core *core, struct service *service, bool *what, bool va
 	storing_begin(core);
 }
 
-struct pledge pledge_told(const struct core *core, const struct service *service)
+struct pledge pledge_report(const struct core *core, const struct service *service)
 {
 	return (struct pledge){
 		.given = service->pledge.ours,
@@ -131,12 +131,12 @@ static bool keeps_none(const struct core *core, int node)
    active node, which may be this one, pledges again. */
 static bool has_forgotten(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 
 	if (node == core->self ||
 	    (core->nodes[node].presence.present && !core->nodes[node].daemon.heard))
 		return false;
-	if (!told->pledge.forgotten && !keeps_none(core, node))
+	if (!report->pledge.forgotten && !keeps_none(core, node))
 		return false;
 	if (phase_claims(service->local.phase))
 		return !service->pledge.ours &&
@@ -144,7 +144,7 @@ static bool has_forgotten(const struct core *core, const struct service *service
 				     service->stack.claim_sequence) &&
 		       model_reached(core->nodes[node].daemon.acknowledged,
 				     service->pledge.sequence);
-	return view_counts(core, node) && phase_claims(told->phase) && !told->pledge.given;
+	return view_counts(core, node) && phase_claims(report->phase) && !report->pledge.given;
 }
 
 /* If the operator has confirmed the witness node down, nobody can wait for it. */
@@ -169,7 +169,7 @@ static void try_to_store(struct core *core)
 void pledge_advance(struct core *core, struct service *service)
 {
 	struct core_durable_service *durable = service->durable;
-	struct pledge told;
+	struct pledge report;
 
 	if (core->self == CORE_NONE)
 		return;
@@ -188,10 +188,10 @@ void pledge_advance(struct core *core, struct service *service)
 		storing_begin(core);
 	if (durable->noted)
 		try_to_store(core);
-	told = pledge_told(core, service);
-	if (memcmp(&told, &service->pledge.reported, sizeof(told)) != 0)
+	report = pledge_report(core, service);
+	if (memcmp(&report, &service->pledge.reported, sizeof(report)) != 0)
 		model_announce(core);
-	service->pledge.reported = told;
+	service->pledge.reported = report;
 }
 
 bool pledge_is_over(struct core *core, struct service *service)
@@ -219,7 +219,7 @@ int pledge_awaits(const struct core *core, const struct service *service)
 static bool are_bound(const struct core *core, const struct service *service)
 {
 	for (int i = 0; i < NODES; i++) {
-		bool bound = i == core->self ? pledge_told(core, service).bound
+		bool bound = i == core->self ? pledge_report(core, service).bound
 					     : service->reported.by[i].pledge.bound;
 
 		if (model_lists(service, i) && !(is_here(core, i) && bound))
@@ -230,15 +230,15 @@ static bool are_bound(const struct core *core, const struct service *service)
 
 /* A new configuration may lengthen the lease. An active node that is about to self-fence reports a
    shorter lease than it has. */
-static void note_lease(struct core *core, struct service *service, const struct node_state *told)
+static void note_lease(struct core *core, struct service *service, const struct node_state *report)
 {
 	struct core_durable_service *durable = service->durable;
 
-	if (durable->noted && told->lease_ms <= durable->noted_lease_ms &&
-	    told->watchdog_ms <= durable->noted_watchdog_ms)
+	if (durable->noted && report->lease_ms <= durable->noted_lease_ms &&
+	    report->watchdog_ms <= durable->noted_watchdog_ms)
 		return;
-	durable->noted_lease_ms = told->lease_ms;
-	durable->noted_watchdog_ms = told->watchdog_ms;
+	durable->noted_lease_ms = report->lease_ms;
+	durable->noted_watchdog_ms = report->watchdog_ms;
 	storing_begin(core);
 }
 
@@ -264,9 +264,9 @@ void pledge_heard(struct core *core)
 {
 	service_each(core, service)
 		for (int j = 0; j < NODES && witness(core, service) != CORE_NONE; j++) {
-			const struct service_state *told = &service->reported.by[j];
+			const struct service_state *report = &service->reported.by[j];
 
-			if (view_heard(core, j) && phase_claims(told->phase))
+			if (view_heard(core, j) && phase_claims(report->phase))
 				follow(core, service, j);
 		}
 }

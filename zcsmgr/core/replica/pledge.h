@@ -22,7 +22,7 @@ bool pledge_lease(const struct core *core, const struct service *service, uint32
 void pledge_acquired(struct core *core, struct service *service, uint64_t epoch);
 
 /* Our part in the pledge, for our state message. */
-struct pledge pledge_told(const struct core *core, const struct service *service);
+struct pledge pledge_report(const struct core *core, const struct service *service);
 /* Forgets that a pledge proved the replicas equal when this node acquired the service. */
 void pledge_forget_equal(struct service *service);
 

@@ -172,10 +172,10 @@ void replica_acquired(struct core *core, struct service *service, uint64_t epoch
 /* Whether the peer reports that DRBD is disconnected. Our DRBD may not have noticed yet. */
 static bool denies(const struct core *core, const struct service *service, int node)
 {
-	const struct storage *told = &service->reported.by[node].storage;
+	const struct storage *report = &service->reported.by[node].storage;
 
 	return model_is_other(core, service, node) && core->nodes[node].daemon.heard &&
-	       told->known && told->link != STORAGE_CONNECTED;
+	       report->known && report->link != STORAGE_CONNECTED;
 }
 
 void replica_storage(struct core *core, struct service *service, const struct storage *storage)
@@ -221,7 +221,7 @@ void replica_storage(struct core *core, struct service *service, const struct st
 /* A state of another node was delivered. */
 void replica_peer_state(struct core *core, struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 
 	if (!model_lists(service, node))
 		return; /* it has no replica, so its report says nothing about ours */
@@ -232,8 +232,8 @@ void replica_peer_state(struct core *core, struct service *service, int node)
 		return;
 	/* An active node that is frozen, or still sees DRBD connected, writes nothing that we
 	   lack. */
-	if (phase_claims(told->phase) && told->storage.role == STORAGE_PRIMARY &&
-	    told->storage.link != STORAGE_CONNECTED && !told->storage.suspended)
+	if (phase_claims(report->phase) && report->storage.role == STORAGE_PRIMARY &&
+	    report->storage.link != STORAGE_CONNECTED && !report->storage.suspended)
 		service->replica.paired = false;
 }
 
@@ -283,16 +283,16 @@ static int compare(const struct core *core, const struct service *service)
 	int result = -1;
 
 	node_each(core, i) {
-		const struct service_state *told = &service->reported.by[i];
+		const struct service_state *report = &service->reported.by[i];
 
 		if (!model_is_other(core, service, i))
 			continue;
-		if (!told->storage.known || !is_known(core, i))
+		if (!report->storage.known || !is_known(core, i))
 			continue;
 		/* Its next write may begin a new generation, which DRBD does not report. */
-		if (told->storage.role == STORAGE_PRIMARY && !told->storage.suspended)
+		if (report->storage.role == STORAGE_PRIMARY && !report->storage.suspended)
 			return 0;
-		if (!replica_as_new_as(&service->replica.storage, &told->storage))
+		if (!replica_as_new_as(&service->replica.storage, &report->storage))
 			return 0;
 		result = 1;
 	}
@@ -301,7 +301,7 @@ static int compare(const struct core *core, const struct service *service)
 
 /* Whether, as far as the online nodes know, no other replica can have writes that ours lacks. In
    manual mode the operator always decides, and may know more. */
-static bool is_sole(const struct core *core, const struct service *service)
+static bool is_last_replica(const struct core *core, const struct service *service)
 {
 	return model_mode(core) != MODE_MANUAL && last_replica_is_left(core, service) &&
 	       compare(core, service) != 0;
@@ -316,7 +316,7 @@ static bool stays_apart(const struct core *core, const struct service *service)
 	return apart_ms != 0 && core->now_ms >= apart_ms + CONNECT_MS;
 }
 
-void replica_look(struct core *core, struct service *service)
+void replica_advance(struct core *core, struct service *service)
 {
 	pair(core, service);
 	if (!service->replica.storage.known || service->replica.storage.link == STORAGE_CONNECTED ||
@@ -353,7 +353,7 @@ bool replica_current(const struct core *core, const struct service *service)
 	if (storage->disk == STORAGE_CONSISTENT)
 		return storage->link != STORAGE_CONNECTED &&
 		       ((stays_apart(core, service) && compare(core, service) == 1) ||
-			is_sole(core, service) || pledge_is_kept(core, service) ||
+			is_last_replica(core, service) || pledge_is_kept(core, service) ||
 			loss_accepted(core, service));
 	if (storage->disk != STORAGE_UPTODATE)
 		return replica_forced(core, service);
@@ -366,7 +366,7 @@ bool replica_current(const struct core *core, const struct service *service)
 	if (compared >= 0)
 		return compared;
 	if (is_paired(core, service) || last_active_names_us(core, service) ||
-	    is_sole(core, service) || pledge_is_kept(core, service))
+	    is_last_replica(core, service) || pledge_is_kept(core, service))
 		return true;
 	return loss_accepted(core, service);
 }

@@ -30,7 +30,7 @@ void replica_forget_equal(struct service *service);
 void replica_acquired(struct core *core, struct service *service, uint64_t epoch);
 /* Notes that both replicas are equal, or since when DRBD is disconnected with both nodes online.
    Reports at once if the local replica has become up to date, or no longer is. */
-void replica_look(struct core *core, struct service *service);
+void replica_advance(struct core *core, struct service *service);
 
 /* Whether `ours` has every write that `theirs` has. */
 bool replica_as_new_as(const struct storage *ours, const struct storage *theirs);

@@ -54,7 +54,7 @@ struct service_drbd_op {
    Owner: split_brain.c */
 struct service_split {
 	uint64_t view;		      /* the view in which the request is valid; 0: no request */
-	uint64_t order;		      /* identifies the request */
+	uint64_t request;	      /* identifies the request */
 	uint32_t nodeid;	      /* the node whose replica is to be discarded */
 	struct core_generations seen; /* the data generations that the request is about */
 	bool due;		      /* this node has yet to do its part */

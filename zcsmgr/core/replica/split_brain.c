@@ -21,7 +21,7 @@
 
 /* DRBD detects a split brain when it connects. A daemon that started later recognises it by the
    data generations. */
-static bool are_parted(const struct storage *a, const struct storage *b)
+static bool have_diverged(const struct storage *a, const struct storage *b)
 {
 	if (a->link == STORAGE_CONNECTED || b->link == STORAGE_CONNECTED)
 		return false;
@@ -39,7 +39,7 @@ bool split_brain_is_known(const struct core *core, const struct service *service
 
 	if (other == CORE_NONE || !view_heard(core, other))
 		return ours->split_brain;
-	return are_parted(ours, &service->reported.by[other].storage);
+	return have_diverged(ours, &service->reported.by[other].storage);
 }
 
 bool split_brain_is_under_way(const struct core *core, const struct service *service)
@@ -93,7 +93,7 @@ enum reason_code split_brain_obstacle(const struct core *core, const struct serv
 		return missing;
 	lost = &service->reported.by[node];
 	kept = &service->reported.by[other];
-	if (!are_parted(&lost->storage, &kept->storage))
+	if (!have_diverged(&lost->storage, &kept->storage))
 		return REASON_REFUSED_NOT_SPLIT;
 	if (service->claim.node == node || lost->phase != PHASE_STOPPED ||
 	    lost->storage.role != STORAGE_SECONDARY)
@@ -134,13 +134,13 @@ static void end(struct core *core, struct service *service, enum discard how)
 	model_announce(core);
 }
 
-void split_brain_ordered(struct core *core, struct service *service, int node,
-			 const struct core_generations *seen, uint64_t order)
+void split_brain_requested(struct core *core, struct service *service, int node,
+			   const struct core_generations *seen, uint64_t request)
 {
 	if (split_brain_is_under_way(core, service))
 		return;
 	service->split.view = core->cluster.view;
-	service->split.order = order;
+	service->split.request = request;
 	service->split.nodeid = core->nodes[node].nodeid;
 	service->split.seen = *seen;
 	service->split.due =
@@ -148,7 +148,7 @@ void split_brain_ordered(struct core *core, struct service *service, int node,
 		(disk_other_node(core, service, node) == core->self && core->self != CORE_NONE);
 	if (core->self != node)
 		return;
-	service->discard.request = order;
+	service->discard.request = request;
 	end(core, service, DISCARD_UNDER_WAY);
 }
 
@@ -196,35 +196,35 @@ void split_brain_discard_ended(struct core *core, struct service *service, bool 
 	end(core, service, ok ? DISCARD_DONE : DISCARD_FAILED);
 }
 
-enum discard split_brain_progress(const struct service *service, int node, uint64_t order)
+enum discard split_brain_progress(const struct service *service, int node, uint64_t request)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 
-	if (told->discard_order == order)
-		return told->discard;
-	return service->split.order == order ? DISCARD_UNDER_WAY : DISCARD_NONE;
+	if (report->discard_order == request)
+		return report->discard;
+	return service->split.request == request ? DISCARD_UNDER_WAY : DISCARD_NONE;
 }
 
 /* The request has ended when the node that it names has reported the result. */
-static void look_for_end(struct core *core, struct service *service)
+static void check_end(struct core *core, struct service *service)
 {
 	int node = model_node(core, service->split.nodeid);
-	const struct service_state *told;
+	const struct service_state *report;
 
 	if (node == CORE_NONE)
 		return;
-	told = &service->reported.by[node];
-	if (told->discard_order == service->split.order && told->discard > DISCARD_UNDER_WAY)
+	report = &service->reported.by[node];
+	if (report->discard_order == service->split.request && report->discard > DISCARD_UNDER_WAY)
 		service->split.view = 0;
 }
 
 void split_brain_advance(struct core *core)
 {
 	service_each(core, service) {
-		if (service->split.order == 0)
+		if (service->split.request == 0)
 			continue;
 		if (service->split.due && service->drbd_op.id == 0)
 			begin(core, service);
-		look_for_end(core, service);
+		check_end(core, service);
 	}
 }

@@ -13,11 +13,11 @@ enum reason_code split_brain_obstacle(const struct core *core, const struct serv
 /* Whether a request to discard a replica is in progress. */
 bool split_brain_is_under_way(const struct core *core, const struct service *service);
 /* The progress of that request; DISCARD_NONE: it is void. */
-enum discard split_brain_progress(const struct service *service, int node, uint64_t order);
+enum discard split_brain_progress(const struct service *service, int node, uint64_t request);
 
 /* A request to discard the node's replica was delivered. */
-void split_brain_ordered(struct core *core, struct service *service, int node,
-			 const struct core_generations *seen, uint64_t order);
+void split_brain_requested(struct core *core, struct service *service, int node,
+			   const struct core_generations *seen, uint64_t request);
 void split_brain_advance(struct core *core);
 /* The operation that discards the local replica has ended. */
 void split_brain_discard_ended(struct core *core, struct service *service, bool ok);

@@ -42,7 +42,7 @@ void adoption_advance(struct core *core, struct service *service)
 	if (maintenance_is_on(service))
 		service->adoption.leftovers = 0; /* they are the operator's concern now */
 	if (service->adoption.leftovers != 0) {
-		steps_tidy(core, service);
+		steps_stop_leftover(core, service);
 		return;
 	}
 	if (!steps_retry_due(core, service))
@@ -98,10 +98,10 @@ static bool are_down(const struct service *service)
 /* If all resources that are wanted on this node are up, the higher ones do not matter. */
 static bool has_seen_enough(const struct core *core, const struct service *service)
 {
-	unsigned asked = service->monitor.probed;
+	unsigned probed = service->monitor.probed;
 
-	return asked == service->config->resource_count ||
-	       (asked == intent_height(core, service) && are_up(service));
+	return probed == service->config->resource_count ||
+	       (probed == intent_height(core, service) && are_up(service));
 }
 
 static bool has_seen_all_disks(const struct service *service)
@@ -112,12 +112,13 @@ static bool has_seen_all_disks(const struct service *service)
 	return true;
 }
 
-static void note(struct core *core, struct service *service, int resource, enum outcome outcome)
+static void note_probe(struct core *core, struct service *service, int resource,
+		       enum outcome outcome)
 {
 	service->monitor.probed++;
 	service->adoption.up += outcome == OUTCOME_UP;
 	service->adoption.repairable +=
-		outcome != OUTCOME_UP && failures_mendable(service, resource);
+		outcome != OUTCOME_UP && failures_repairable(service, resource);
 	if (outcome == OUTCOME_DOWN)
 		return;
 	service->adoption.found |= 1U << resource;
@@ -148,14 +149,14 @@ static void adopt(struct core *core, struct service *service, enum reason_code r
 		service_check(core, service); /* restores the VIP */
 }
 
-static void rest(struct core *core, struct service *service)
+static void settle_stopped(struct core *core, struct service *service)
 {
 	update_record(core, REASON_PROBED_DOWN, service, CORE_NONE, core->self, 0);
 	service_found_stopped(core, service);
 }
 
 /* `resource` is not up, and is logged as the reason for stopping the others. */
-static void clear(struct core *core, struct service *service, int resource)
+static void stop_partial(struct core *core, struct service *service, int resource)
 {
 	update_record(core, REASON_PROBED_PARTIAL, service, resource, core->self, 0);
 	if (are_leftovers(service)) {
@@ -179,7 +180,7 @@ void adoption_ended(struct core *core, struct service *service, int resource, en
 		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 		return;
 	}
-	note(core, service, resource, outcome);
+	note_probe(core, service, resource, outcome);
 	if (has_seen_all_disks(service))
 		service->adoption.disk_unused = are_leftovers(service);
 	if (!has_seen_enough(core, service))
@@ -187,11 +188,11 @@ void adoption_ended(struct core *core, struct service *service, int resource, en
 	else if (are_up(service))
 		adopt(core, service, REASON_PROBED_UP);
 	else if (are_down(service))
-		rest(core, service);
+		settle_stopped(core, service);
 	else if (maintenance_is_on(service) && are_leftovers(service))
 		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 	else if (maintenance_is_on(service))
 		adopt(core, service, REASON_PROBED_HALF_UP);
 	else
-		clear(core, service, outcome == OUTCOME_UP ? CORE_NONE : resource);
+		stop_partial(core, service, outcome == OUTCOME_UP ? CORE_NONE : resource);
 }

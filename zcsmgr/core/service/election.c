@@ -15,15 +15,15 @@
 #include "view.h"
 
 static enum reason_code disk_obstacle(const struct service *service,
-				      const struct service_state *told)
+				      const struct service_state *report)
 {
-	if (!disk_is_replicated(service) || told->current)
+	if (!disk_is_replicated(service) || report->current)
 		return REASON_NONE;
-	if (!told->storage.known)
+	if (!report->storage.known)
 		return REASON_WHY_DISK_UNKNOWN;
-	if (told->storage.split_brain)
+	if (report->storage.split_brain)
 		return REASON_WHY_SPLIT_BRAIN;
-	if (told->storage.disk != STORAGE_UPTODATE && told->storage.disk != STORAGE_CONSISTENT)
+	if (report->storage.disk != STORAGE_UPTODATE && report->storage.disk != STORAGE_CONSISTENT)
 		return REASON_WHY_DISK;
 	return REASON_WHY_NO_CURRENT_COPY;
 }
@@ -61,7 +61,7 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 				      int node)
 {
 	const struct node *candidate = &core->nodes[node];
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 	int reference = election_reference(core, service);
 
 	if (!model_lists(service, node))
@@ -70,11 +70,11 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 		return REASON_NODE_LOST;
 	if (candidate->silence.silent)
 		return REASON_NODE_SILENT;
-	if (fence_agent_cuts(core, node))
+	if (fence_agent_is_powering_off(core, node))
 		return REASON_FENCING;
 	if (!candidate->daemon.heard)
 		return REASON_WHY_STATE;
-	if (!told->told || reference == CORE_NONE ||
+	if (!report->told || reference == CORE_NONE ||
 	    candidate->daemon.state.digest != core->nodes[reference].daemon.state.digest)
 		return view_is_outgrown(core, node, core->config) ? REASON_WHY_OUTGROWN
 								  : REASON_WHY_CONFIG;
@@ -83,9 +83,9 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 	if (intent_is_standby(core, node))
 		return REASON_WHY_STANDBY;
 	/* The service is stopped there, but the child that probes the VIP may hang. */
-	if (told->phase == PHASE_UNKNOWN || (told->phase == PHASE_STOPPED && told->stuck))
+	if (report->phase == PHASE_UNKNOWN || (report->phase == PHASE_STOPPED && report->stuck))
 		return REASON_WHY_PROBING;
-	return disk_obstacle(service, told);
+	return disk_obstacle(service, report);
 }
 
 bool election_lacks_gateway(const struct core *core, const struct service *service, int node)
@@ -104,18 +104,18 @@ bool election_lacks_gateway(const struct core *core, const struct service *servi
 
 enum reason_code election_obstacle(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 	enum reason_code obstacle = hard_obstacle(core, service, node);
 
 	if (obstacle != REASON_NONE)
 		return obstacle;
 	if (core->nodes[node].daemon.state.store_failed)
 		return REASON_WHY_STORE;
-	if (told->barred)
+	if (report->barred)
 		return REASON_WHY_BARRED;
 	if (election_lacks_gateway(core, service, node))
 		return REASON_WHY_GATEWAY;
-	return told->carrier == CARRIER_LOST ? REASON_WHY_CARRIER : REASON_NONE;
+	return report->carrier == CARRIER_LOST ? REASON_WHY_CARRIER : REASON_NONE;
 }
 
 bool election_eligible(const struct core *core, const struct service *service, int node)
@@ -214,12 +214,12 @@ int election_winner(const struct core *core, const struct service *service, enum
 /* Whether the node's only obstacle is one that passes within moments after a boot. */
 static bool is_getting_ready(const struct core *core, const struct service *service, int node)
 {
-	const struct service_state *told = &service->reported.by[node];
+	const struct service_state *report = &service->reported.by[node];
 	enum reason_code obstacle = election_obstacle(core, service, node);
 
 	return (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN ||
 		obstacle == REASON_WHY_NO_CURRENT_COPY) &&
-	       !told->barred && told->carrier != CARRIER_LOST;
+	       !report->barred && report->carrier != CARRIER_LOST;
 }
 
 int election_awaited(const struct core *core, const struct service *service, int winner)

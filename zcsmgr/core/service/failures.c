@@ -29,14 +29,14 @@
 #include <string.h>
 
 enum {
-	MEND_WINDOW_MS = 60000,	     /* more than MENDS_KEPT repairs within it are a failure */
+	REPAIR_WINDOW_MS = 60000,    /* more than REPAIRS_KEPT repairs within it are a failure */
 	START_RETRY_MS = 10000,	     /* after a failure on all nodes; doubled each time, */
 	START_RETRY_MAX_MS = 300000, /* up to this */
-	BAR_DOUBLINGS = 6,
+	BAN_DOUBLINGS = 6,
 };
 
 /* Newest first. */
-static void note(uint64_t *times, unsigned kept, uint64_t now_ms)
+static void note_time(uint64_t *times, unsigned kept, uint64_t now_ms)
 {
 	memmove(&times[1], &times[0], (kept - 1) * sizeof(times[0]));
 	times[0] = now_ms;
@@ -68,25 +68,25 @@ bool failures_are_enough(struct core *core, struct service *service, int resourc
 
 /* A VIP can be restored within milliseconds, and the resources above it are probed afterwards. A
    mount or a disk cannot: the resources above it have lost their open files. */
-bool failures_mendable(const struct service *service, int resource)
+bool failures_repairable(const struct service *service, int resource)
 {
 	return service->config->resources[resource].type == RESOURCE_ADDRESS;
 }
 
 /* A repair costs no downtime, so it is not a failure unless something keeps removing the VIP. */
-bool failures_may_mend(struct core *core, struct service *service, int resource)
+bool failures_may_repair(struct core *core, struct service *service, int resource)
 {
-	uint64_t oldest_ms = service->failures.repairs_ms[MENDS_KEPT - 1];
+	uint64_t oldest_ms = service->failures.repairs_ms[REPAIRS_KEPT - 1];
 
-	if (oldest_ms == 0 || core->now_ms >= oldest_ms + MEND_WINDOW_MS)
+	if (oldest_ms == 0 || core->now_ms >= oldest_ms + REPAIR_WINDOW_MS)
 		return true;
 	update_record(core, REASON_MEND_ENDLESS, service, resource, core->self, 0);
 	return false;
 }
 
-void failures_mending(struct core *core, struct service *service)
+void failures_repairing(struct core *core, struct service *service)
 {
-	note(service->failures.repairs_ms, MENDS_KEPT, core->now_ms);
+	note_time(service->failures.repairs_ms, REPAIRS_KEPT, core->now_ms);
 }
 
 /* ---- restarted, or moved --------------------------------------------------------------------- */
@@ -104,18 +104,18 @@ unsigned failures_count(const struct core *core, const struct service *service)
 
 /* The length of a ban: `restart.window`, doubled each time the service fails again soon after a ban
    was lifted. Otherwise `failback` would return it to a broken node for ever. */
-static uint64_t bar_ms(const struct service *service)
+static uint64_t ban_ms(const struct service *service)
 {
-	return (uint64_t)service->config->restart_window_ms << service->failures.bar_doublings;
+	return (uint64_t)service->config->restart_window_ms << service->failures.ban_doublings;
 }
 
-static void bar(struct core *core, struct service *service)
+static void ban(struct core *core, struct service *service)
 {
-	if (service->failures.unbarred_ms == 0 ||
-	    core->now_ms >= service->failures.unbarred_ms + bar_ms(service))
-		service->failures.bar_doublings = 0;
-	else if (service->failures.bar_doublings < BAR_DOUBLINGS)
-		service->failures.bar_doublings++;
+	if (service->failures.unbanned_ms == 0 ||
+	    core->now_ms >= service->failures.unbanned_ms + ban_ms(service))
+		service->failures.ban_doublings = 0;
+	else if (service->failures.ban_doublings < BAN_DOUBLINGS)
+		service->failures.ban_doublings++;
 	service->durable->barred = true;
 	update_record(core, REASON_BARRED, service, CORE_NONE, core->self, 0);
 	storing_begin(core);
@@ -126,7 +126,7 @@ bool failures_restart_here(struct core *core, struct service *service, int resou
 	bool barred = service->durable->barred;
 	unsigned count;
 
-	note(service->failures.times_ms, FAILURES_KEPT, core->now_ms);
+	note_time(service->failures.times_ms, FAILURES_KEPT, core->now_ms);
 	count = failures_count(core, service);
 	if (!barred && count <= service->config->restart_limit) {
 		update_record(core, REASON_RESTART, service, resource, core->self, count);
@@ -134,7 +134,7 @@ bool failures_restart_here(struct core *core, struct service *service, int resou
 	}
 	update_record(core, REASON_MOVE_FAILED_HERE, service, CORE_NONE, core->self, 0);
 	if (!barred)
-		bar(core, service);
+		ban(core, service);
 	service->failures.start_retry_ms =
 		core->now_ms + model_pause_ms(service->failures.start_retries++, START_RETRY_MS,
 					      START_RETRY_MAX_MS);
@@ -164,7 +164,7 @@ static bool is_active(const struct core *core, const struct service *service)
 	       service->reported.by[holder].phase == PHASE_ACTIVE;
 }
 
-static void unbar(struct core *core, struct service *service)
+static void unban(struct core *core, struct service *service)
 {
 	service->failures.start_retries = 0;
 	model_announce(core);
@@ -173,7 +173,7 @@ static void unbar(struct core *core, struct service *service)
 	service->durable->barred = false;
 }
 
-void failures_lift_bar(struct core *core, struct service *service)
+void failures_lift_ban(struct core *core, struct service *service)
 {
 	if (!service->durable->barred)
 		return;
@@ -183,11 +183,11 @@ void failures_lift_bar(struct core *core, struct service *service)
 	}
 	if (service->failures.well_ms == 0)
 		service->failures.well_ms = core->now_ms;
-	if (!update_is_due(core, service->failures.well_ms + bar_ms(service)))
+	if (!update_is_due(core, service->failures.well_ms + ban_ms(service)))
 		return;
 	service->failures.well_ms = 0;
-	service->failures.unbarred_ms = core->now_ms;
-	unbar(core, service);
+	service->failures.unbanned_ms = core->now_ms;
+	unban(core, service);
 	update_record(core, REASON_UNBARRED, service, CORE_NONE, core->self, 0);
 }
 
@@ -196,7 +196,7 @@ void failures_forget(struct core *core, struct service *service)
 	memset(service->failures.times_ms, 0, sizeof(service->failures.times_ms));
 	memset(service->failures.repairs_ms, 0, sizeof(service->failures.repairs_ms));
 	service->failures.start_retry_ms = 0;
-	service->failures.unbarred_ms = 0;
-	unbar(core, service);
+	service->failures.unbanned_ms = 0;
+	unban(core, service);
 	update_record(core, REASON_CLEANED_UP, service, CORE_NONE, core->self, 0);
 }

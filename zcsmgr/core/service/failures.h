@@ -9,11 +9,11 @@ bool failures_are_enough(struct core *core, struct service *service, int resourc
 			 enum verdict verdict);
 
 /* ---- repaired in place ---- */
-bool failures_mendable(const struct service *service, int resource);
+bool failures_repairable(const struct service *service, int resource);
 /* False: it was repaired too often recently, so this loss counts as a failure. */
-bool failures_may_mend(struct core *core, struct service *service, int resource);
+bool failures_may_repair(struct core *core, struct service *service, int resource);
 /* A repair has begun. */
-void failures_mending(struct core *core, struct service *service);
+void failures_repairing(struct core *core, struct service *service);
 
 /* ---- restarted, or moved ---- */
 /* The number of failures within the last `restart.window`. */
@@ -25,7 +25,7 @@ void failures_started(struct service *service);
 
 /* ---- the end of a ban ---- */
 /* Lifts the ban once the service has run well on another node for long enough. */
-void failures_lift_bar(struct core *core, struct service *service);
+void failures_lift_ban(struct core *core, struct service *service);
 /* `zcsmgr cleanup`: forgets failures and lifts the ban. */
 void failures_forget(struct core *core, struct service *service);
 

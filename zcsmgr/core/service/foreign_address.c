@@ -10,7 +10,7 @@
 #include "steps.h"
 #include "update.h"
 
-void foreign_address_look(struct core *core, struct service *service)
+void foreign_address_probe(struct core *core, struct service *service)
 {
 	if (service->vip.detect_ms != 0 &&
 	    !update_is_due(core, service->vip.detect_ms + DETECT_INTERVAL_MS))
@@ -19,7 +19,7 @@ void foreign_address_look(struct core *core, struct service *service)
 		service->vip.detect_ms = core->now_ms;
 }
 
-void foreign_address_looked(struct core *core, struct service *service, bool answered)
+void foreign_address_probed(struct core *core, struct service *service, bool answered)
 {
 	if (answered != service->vip.foreign)
 		model_announce(core);

@@ -5,9 +5,9 @@
 #include "model.h"
 
 /* Probes whether another machine answers for the VIP, at most every DETECT_INTERVAL_MS. */
-void foreign_address_look(struct core *core, struct service *service);
+void foreign_address_probe(struct core *core, struct service *service);
 /* That probe has ended. */
-void foreign_address_looked(struct core *core, struct service *service, bool answered);
+void foreign_address_probed(struct core *core, struct service *service, bool answered);
 /* The VIP failed to start because another machine has it. */
 void foreign_address_met(struct core *core, struct service *service);
 /* Another node holds the service, so it is that node which answers for the VIP. */

@@ -13,7 +13,7 @@
 #include "steps.h"
 
 /* Above a frozen disk no resource answers until the peer is back. That is not a failure. */
-static bool is_judged(const struct service *service, int resource)
+static bool is_monitored(const struct service *service, int resource)
 {
 	return service->local.phase == PHASE_ACTIVE && !maintenance_is_on(service) &&
 	       !(resource > 0 && disk_is_frozen(service));
@@ -24,10 +24,10 @@ static bool is_judged(const struct service *service, int resource)
 static void note_lost(struct service *service, int resource)
 {
 	/* The initial probes of this daemon may have found it up a moment ago. */
-	bool was_looked_at =
+	bool was_probed =
 		service->local.phase == PHASE_UNKNOWN && resource <= (int)service->monitor.probed;
 
-	if (!phase_claims(service->local.phase) && !was_looked_at)
+	if (!phase_claims(service->local.phase) && !was_probed)
 		return;
 	if (service->local.phase == PHASE_STOPPING && resource >= (int)service->stop.goal)
 		return; /* it is being stopped anyway */
@@ -47,17 +47,17 @@ bool core_is_left_alone(const struct core *core, int index, int resource)
 
 void monitoring_take(struct core *core, struct service *service, int resource, enum verdict verdict)
 {
-	bool mendable = failures_mendable(service, resource);
+	bool repairable = failures_repairable(service, resource);
 
 	if (core_is_left_alone(core, service->index, resource))
 		return;
-	if (verdict == VERDICT_OK && service->monitor.lost == resource && mendable)
+	if (verdict == VERDICT_OK && service->monitor.lost == resource && repairable)
 		service->monitor.lost = CORE_NONE; /* it has returned by itself */
-	if (verdict != VERDICT_GONE && !is_judged(service, resource))
+	if (verdict != VERDICT_GONE && !is_monitored(service, resource))
 		verdict = VERDICT_OK; /* if it persists, the monitor reports it again */
 	if (!failures_are_enough(core, service, resource, verdict))
 		return;
-	if (verdict == VERDICT_GONE || mendable)
+	if (verdict == VERDICT_GONE || repairable)
 		note_lost(service, resource);
 	else
 		service_event(core, service, SERVICE_RESOURCE_FAILED, resource, OUTCOME_FAILED);
@@ -79,22 +79,22 @@ void monitoring_probed(struct core *core, struct service *service, int resource,
 		return;
 	}
 	service->monitor.checking = false;
-	if (failures_mendable(service, resource))
+	if (failures_repairable(service, resource))
 		note_lost(service, resource);
 	else
 		service_event(core, service, SERVICE_RESOURCE_FAILED, resource, outcome);
 }
 
 /* If the service is stopping or in maintenance, a failed repair is handled later. */
-void monitoring_mended(struct core *core, struct service *service, int resource,
-		       enum outcome outcome)
+void monitoring_repaired(struct core *core, struct service *service, int resource,
+			 enum outcome outcome)
 {
 	bool ok = outcome == OUTCOME_OK;
 
 	steps_repair_ended(service);
-	if (service->local.phase == PHASE_ACTIVE && (ok || is_judged(service, resource))) {
-		service_event(core, service, ok ? SERVICE_STEP_DONE : SERVICE_MEND_FAILED, resource,
-			      outcome);
+	if (service->local.phase == PHASE_ACTIVE && (ok || is_monitored(service, resource))) {
+		service_event(core, service, ok ? SERVICE_STEP_DONE : SERVICE_REPAIR_FAILED,
+			      resource, outcome);
 		return;
 	}
 	steps_forget_cancel(service);
@@ -104,7 +104,7 @@ void monitoring_mended(struct core *core, struct service *service, int resource,
 
 /* ---- vanished resources ---------------------------------------------------------------------- */
 
-static void judge_mendable(struct core *core, struct service *service, int resource)
+static void handle_repairable(struct core *core, struct service *service, int resource)
 {
 	if (service->op.id != 0) {
 		/* Clients are waiting for the repair, so the probe is cancelled. All resources are
@@ -114,17 +114,17 @@ static void judge_mendable(struct core *core, struct service *service, int resou
 		return;
 	}
 	service_event(core, service,
-		      failures_may_mend(core, service, resource) ? SERVICE_MENDABLE_LOST
-								 : SERVICE_RESOURCE_FAILED,
+		      failures_may_repair(core, service, resource) ? SERVICE_REPAIRABLE_LOST
+								   : SERVICE_RESOURCE_FAILED,
 		      resource, OUTCOME_FAILED);
 }
 
 /* The DRBD monitor also runs during promotion and demotion, and on a busy host its report may date
    from that time. So the resources are probed before anything is stopped. */
-static void judge_lost(struct core *core, struct service *service, int lost)
+static void handle_lost(struct core *core, struct service *service, int lost)
 {
-	if (failures_mendable(service, lost)) {
-		judge_mendable(core, service, lost);
+	if (failures_repairable(service, lost)) {
+		handle_repairable(core, service, lost);
 	} else if (service->config->resources[lost].type != RESOURCE_DRBD) {
 		service_event(core, service, SERVICE_RESOURCE_FAILED, lost, OUTCOME_FAILED);
 	} else if (service->op.id == 0) {
@@ -135,8 +135,8 @@ static void judge_lost(struct core *core, struct service *service, int lost)
 
 void monitoring_advance(struct core *core, struct service *service)
 {
-	if (service->monitor.lost != CORE_NONE && is_judged(service, service->monitor.lost))
-		judge_lost(core, service, service->monitor.lost);
+	if (service->monitor.lost != CORE_NONE && is_monitored(service, service->monitor.lost))
+		handle_lost(core, service, service->monitor.lost);
 	if (service->monitor.checking && service->op.id == 0 && steps_retry_due(core, service))
 		steps_probe(core, service);
 }

@@ -11,8 +11,8 @@ void monitoring_take(struct core *core, struct service *service, int resource,
 void monitoring_probed(struct core *core, struct service *service, int resource,
 		       enum outcome outcome);
 /* The repair of a resource in place has ended. */
-void monitoring_mended(struct core *core, struct service *service, int resource,
-		       enum outcome outcome);
+void monitoring_repaired(struct core *core, struct service *service, int resource,
+			 enum outcome outcome);
 /* For an active service: handles a resource that vanished earlier, and probes the next one. */
 void monitoring_advance(struct core *core, struct service *service);
 /* A vanished resource needs no handling: it is about to be stopped or probed anyway. */

@@ -16,8 +16,8 @@
 #include "view.h"
 
 enum {
-	MOVE_AWAY_MS = 60000, /* for the other services to move away */
-	LAST_WORDS_MS = 1500, /* for each peer's next state, which acknowledges ours */
+	MOVE_AWAY_MS = 60000,  /* for the other services to move away */
+	NOTICE_WAIT_MS = 1500, /* for each peer's next state, which acknowledges ours */
 };
 
 void self_fence_at_once(struct core *core, enum reason_code why, struct service *service, int node)
@@ -89,7 +89,7 @@ static bool is_waiting(const struct core *core)
 /* The peers need not wait for a whole lease if they know that this node no longer feeds its
    watchdog. This daemon may be killed before the reset, so it reports that only once it is
    stored. */
-static bool has_no_more_to_say(struct core *core)
+static bool has_notified_peers(struct core *core)
 {
 	bool all_know = true;
 
@@ -104,8 +104,8 @@ static bool has_no_more_to_say(struct core *core)
 		all_know = all_know && (i == core->self || !view_counts(core, i) ||
 					model_reached(core->nodes[i].daemon.acknowledged,
 						      core->self_fence.notice_sequence));
-	update_wake(core, core->self_fence.notice_ms + LAST_WORDS_MS);
-	return all_know || core->now_ms >= core->self_fence.notice_ms + LAST_WORDS_MS;
+	update_wake(core, core->self_fence.notice_ms + NOTICE_WAIT_MS);
+	return all_know || core->now_ms >= core->self_fence.notice_ms + NOTICE_WAIT_MS;
 }
 
 void self_fence_advance(struct core *core)
@@ -114,7 +114,7 @@ void self_fence_advance(struct core *core)
 		return;
 	if (is_waiting(core) && !update_is_due(core, core->self_fence.at_ms))
 		return;
-	if (!core->self_fence.logged && !core->self_fence.urgent && !has_no_more_to_say(core))
+	if (!core->self_fence.logged && !core->self_fence.urgent && !has_notified_peers(core))
 		return;
 	core->update->reset = true;
 	if (!core->self_fence.logged)

@@ -21,13 +21,13 @@
 
 enum { STOP_RETRY_MS = 5000 };
 
-struct occasion {
+struct trigger {
 	enum service_event event;
 	int resource;
 	enum outcome outcome;
 };
 
-typedef void action_fn(struct core *core, struct service *service, const struct occasion *occasion);
+typedef void action_fn(struct core *core, struct service *service, const struct trigger *trigger);
 
 void service_hold(struct core *core, struct service *service, uint64_t epoch)
 {
@@ -77,9 +77,9 @@ void service_set_height(struct core *core, struct service *service, unsigned hei
 
 /* ---- actions --------------------------------------------------------------------------------- */
 
-static void begin(struct core *core, struct service *service, const struct occasion *occasion)
+static void begin(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	(void)occasion;
+	(void)trigger;
 	service->stack.up = 0;
 	service->monitor.lost = CORE_NONE;
 	service->stack.started_ms = core->now_ms;
@@ -127,12 +127,12 @@ static void note_up(struct service *service, int resource)
 		foreign_address_is_ours(service);
 }
 
-static void next(struct core *core, struct service *service, const struct occasion *occasion)
+static void next(struct core *core, struct service *service, const struct trigger *trigger)
 {
 	if (service->stack.up++ == 0)
 		last_replica_used(core, service);
-	note_up(service, occasion->resource);
-	update_record(core, REASON_STARTED, service, occasion->resource, core->self,
+	note_up(service, trigger->resource);
+	update_record(core, REASON_STARTED, service, trigger->resource, core->self,
 		      core->now_ms - service->op.since_ms);
 	if (!may_go_on(core, service)) {
 		service_stop(core, service, 0, AFTER_RELEASE);
@@ -145,8 +145,7 @@ static void next(struct core *core, struct service *service, const struct occasi
 	if (service->monitor.checking)
 		service_check(core, service); /* the restart has interrupted the probes */
 	if (service->stack.left_above)
-		update_record(core, REASON_ACTIVE_UNTIL, service, occasion->resource, core->self,
-			      0);
+		update_record(core, REASON_ACTIVE_UNTIL, service, trigger->resource, core->self, 0);
 	else
 		update_record(core, REASON_ACTIVE, service, CORE_NONE, core->self,
 			      core->now_ms - service->stack.started_ms);
@@ -154,48 +153,48 @@ static void next(struct core *core, struct service *service, const struct occasi
 	forget_target(core, service);
 }
 
-static void go_on(struct core *core, struct service *service, const struct occasion *occasion)
+static void start_higher(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	(void)occasion;
+	(void)trigger;
 	service->stack.started_ms = core->now_ms;
 	phase_set(core, service, PHASE_STARTING);
 	steps_start(core, service);
 }
 
 /* The service stays active, and the higher resources keep running. */
-static void mend(struct core *core, struct service *service, const struct occasion *occasion)
+static void repair(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	steps_mend(core, service, occasion->resource);
+	steps_repair(core, service, trigger->resource);
 	if (service->op.id == 0)
 		return; /* this update is full: the next step tries again */
 	service->monitor.lost = CORE_NONE;
-	failures_mending(core, service);
-	update_record(core, REASON_MENDING, service, occasion->resource, core->self, 0);
+	failures_repairing(core, service);
+	update_record(core, REASON_MENDING, service, trigger->resource, core->self, 0);
 }
 
-static void mended(struct core *core, struct service *service, const struct occasion *occasion)
+static void repaired(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	note_up(service, occasion->resource);
-	update_record(core, REASON_MENDED, service, occasion->resource, core->self,
+	note_up(service, trigger->resource);
+	update_record(core, REASON_MENDED, service, trigger->resource, core->self,
 		      core->now_ms - service->op.since_ms);
 	service_check(core, service);
 }
 
-static enum reason_code failure_reason(const struct occasion *occasion)
+static enum reason_code failure_reason(const struct trigger *trigger)
 {
-	if (occasion->event == SERVICE_MEND_FAILED)
+	if (trigger->event == SERVICE_REPAIR_FAILED)
 		return REASON_MEND_FAILED;
-	if (occasion->event == SERVICE_RESOURCE_FAILED)
-		return occasion->outcome == OUTCOME_DOWN ? REASON_RESOURCE_GONE
-							 : REASON_RESOURCE_FAILED;
-	if (occasion->outcome == OUTCOME_TIMEOUT)
+	if (trigger->event == SERVICE_RESOURCE_FAILED)
+		return trigger->outcome == OUTCOME_DOWN ? REASON_RESOURCE_GONE
+							: REASON_RESOURCE_FAILED;
+	if (trigger->outcome == OUTCOME_TIMEOUT)
 		return REASON_START_TIMEOUT;
-	return occasion->outcome == OUTCOME_FOREIGN ? REASON_START_FOREIGN : REASON_START_FAILED;
+	return trigger->outcome == OUTCOME_FOREIGN ? REASON_START_FOREIGN : REASON_START_FAILED;
 }
 
-static void recover(struct core *core, struct service *service, const struct occasion *occasion)
+static void recover(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	unsigned resource = (unsigned)occasion->resource;
+	unsigned resource = (unsigned)trigger->resource;
 
 	if (service->local.phase == PHASE_STARTING) /* it may be half up */
 		service->stack.up = resource + 1;
@@ -204,10 +203,10 @@ static void recover(struct core *core, struct service *service, const struct occ
 		service_stop(core, service, 0, AFTER_RELEASE);
 		return;
 	}
-	update_record(core, failure_reason(occasion), service, occasion->resource, core->self, 0);
-	if (occasion->outcome == OUTCOME_FOREIGN) {
+	update_record(core, failure_reason(trigger), service, trigger->resource, core->self, 0);
+	if (trigger->outcome == OUTCOME_FOREIGN) {
 		foreign_address_met(core, service);
-	} else if (failures_restart_here(core, service, occasion->resource)) {
+	} else if (failures_restart_here(core, service, trigger->resource)) {
 		service_stop(core, service, resource, AFTER_RESTART);
 		return;
 	} else if (service->durable->target.value == core->settings.nodeid) {
@@ -216,9 +215,9 @@ static void recover(struct core *core, struct service *service, const struct occ
 	service_stop(core, service, 0, AFTER_RELEASE);
 }
 
-static void give_up(struct core *core, struct service *service, const struct occasion *occasion)
+static void give_up(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	(void)occasion;
+	(void)trigger;
 	if (service->op.id != 0) {
 		/* A start in progress is cancelled first. Its end arrives as STEP_FAILED. */
 		steps_cancel(core, service);
@@ -229,11 +228,11 @@ static void give_up(struct core *core, struct service *service, const struct occ
 	service_stop(core, service, 0, AFTER_RELEASE);
 }
 
-static void lower(struct core *core, struct service *service, const struct occasion *occasion)
+static void stop_next(struct core *core, struct service *service, const struct trigger *trigger)
 {
 	service->stack.up--;
 	service->stop.failed = false;
-	update_record(core, REASON_STOPPED_STEP, service, occasion->resource, core->self,
+	update_record(core, REASON_STOPPED_STEP, service, trigger->resource, core->self,
 		      core->now_ms - service->op.since_ms);
 }
 
@@ -243,7 +242,7 @@ static uint32_t stop_timeout_ms(const struct service *service)
 }
 
 /* Whether the service leaves a healthy node, for a move, standby or failback. */
-static bool leaves_by_order(const struct core *core, const struct service *service)
+static bool is_planned_move(const struct core *core, const struct service *service)
 {
 	return !core->ending.shutdown && core->self_fence.at_ms == 0 &&
 	       !service->stack.superseded && service->stop.after == AFTER_RELEASE &&
@@ -256,7 +255,7 @@ static bool leaves_by_order(const struct core *core, const struct service *servi
 
 /* Restarts what was stopped, and withdraws the request. A planned move must not cost the
    service. */
-static void call_off_leaving(struct core *core, struct service *service, int resource)
+static void cancel_move(struct core *core, struct service *service, int resource)
 {
 	update_record(core, REASON_STAYS, service, resource, core->self, 0);
 	service->durable->preferred_was_unfit = false;
@@ -284,34 +283,34 @@ static bool is_held_up(const struct core *core, const struct service *service)
 	       core->self_fence.at_ms == 0 && !service->stack.superseded;
 }
 
-static void insist(struct core *core, struct service *service, const struct occasion *occasion)
+static void retry_stop(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	bool busy = occasion->outcome == OUTCOME_BUSY;
+	bool busy = trigger->outcome == OUTCOME_BUSY;
 
-	if (busy && (leaves_by_order(core, service) ||
+	if (busy && (is_planned_move(core, service) ||
 		     (service->stop.busy && intent_wants_up(service) && !core->ending.shutdown))) {
-		call_off_leaving(core, service, occasion->resource);
+		cancel_move(core, service, trigger->resource);
 		return;
 	}
 	if (!service->stop.failed)
 		update_record(core,
-			      occasion->outcome == OUTCOME_TIMEOUT ? REASON_STOP_TIMEOUT
-								   : REASON_STOP_FAILED,
-			      service, occasion->resource, core->self, 0);
+			      trigger->outcome == OUTCOME_TIMEOUT ? REASON_STOP_TIMEOUT
+								  : REASON_STOP_FAILED,
+			      service, trigger->resource, core->self, 0);
 	service->stop.failed = true;
 	service->stop.busy = busy && is_held_up(core, service);
 	steps_retry_at(service, core->now_ms + STOP_RETRY_MS);
 	if (service->stop.busy)
 		return;
-	if (occasion->outcome == OUTCOME_TIMEOUT ||
+	if (trigger->outcome == OUTCOME_TIMEOUT ||
 	    service->op.retry_ms >= service->op.stop_since_ms + stop_timeout_ms(service))
-		self_fence_for_stop(core, service, occasion->resource);
+		self_fence_for_stop(core, service, trigger->resource);
 }
 
-static void deepen(struct core *core, struct service *service, const struct occasion *occasion)
+static void stop_all(struct core *core, struct service *service, const struct trigger *trigger)
 {
 	(void)core;
-	(void)occasion;
+	(void)trigger;
 	service->stop.goal = 0;
 	service->stop.after = AFTER_RELEASE;
 }
@@ -328,14 +327,14 @@ void service_event(struct core *core, struct service *service, enum service_even
 		   int resource, enum outcome outcome)
 {
 	enum core_phase phase = service->local.phase;
-	struct occasion occasion = {.event = event, .resource = resource, .outcome = outcome};
+	struct trigger trigger = {.event = event, .resource = resource, .outcome = outcome};
 
 	if (core->update->cell_count < CORE_CELLS) {
 		core->update->cells[core->update->cell_count].phase = (uint8_t)phase;
 		core->update->cells[core->update->cell_count++].event = (uint8_t)event;
 	}
 	if (table[phase][event])
-		table[phase][event](core, service, &occasion);
+		table[phase][event](core, service, &trigger);
 	else /* impossible: only logged */
 		update_record(core, REASON_INTERNAL, service, resource, core->self,
 			      (uint64_t)event);

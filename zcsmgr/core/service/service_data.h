@@ -5,7 +5,7 @@
 
 #include "node_state.h"
 
-enum { FAILURES_KEPT = 16, MENDS_KEPT = 10 };
+enum { FAILURES_KEPT = 16, REPAIRS_KEPT = 10 };
 
 enum after_stop { AFTER_RELEASE, AFTER_RESTART };
 
@@ -79,13 +79,13 @@ struct service_vip {
 struct service_failures {
 	unsigned failed_in_row[CONFIG_RESOURCES];   /* consecutive monitor failures */
 	unsigned timeouts_in_row[CONFIG_RESOURCES]; /* consecutive monitor timeouts */
-	uint64_t repairs_ms[MENDS_KEPT];	    /* repairs in place, newest first; 0: unused */
+	uint64_t repairs_ms[REPAIRS_KEPT];	    /* repairs in place, newest first; 0: unused */
 	uint64_t times_ms[FAILURES_KEPT];	    /* failures, newest first; 0: unused */
 	unsigned start_retries;	 /* retries since the service failed on all nodes */
 	uint64_t start_retry_ms; /* when the next such retry is due; 0: none is */
 	uint64_t well_ms;	 /* since when it is active on some node; 0: it is not */
-	uint64_t unbarred_ms;	 /* when the last ban was lifted; 0: never */
-	unsigned bar_doublings;	 /* how often the length of the ban has doubled */
+	uint64_t unbanned_ms;	 /* when the last ban was lifted; 0: never */
+	unsigned ban_doublings;	 /* how often the length of the ban has doubled */
 };
 
 /* The link of the VIP's interface.

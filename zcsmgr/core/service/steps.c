@@ -63,7 +63,7 @@ void steps_start(struct core *core, struct service *service)
 	update_record(core, REASON_STARTING, service, (int)service->stack.up, core->self, 0);
 }
 
-void steps_mend(struct core *core, struct service *service, int resource)
+void steps_repair(struct core *core, struct service *service, int resource)
 {
 	struct core_operation *start = run(core, service, OPERATION_START, (unsigned)resource);
 
@@ -82,7 +82,7 @@ void steps_stop(struct core *core, struct service *service)
 	update_record(core, REASON_STOPPING, service, (int)service->stack.up - 1, core->self, 0);
 }
 
-void steps_tidy(struct core *core, struct service *service)
+void steps_stop_leftover(struct core *core, struct service *service)
 {
 	struct core_operation *stop;
 	unsigned top = CONFIG_RESOURCES - 1;

@@ -13,8 +13,9 @@ enum {
 void steps_probe(struct core *core, struct service *service);
 void steps_start(struct core *core, struct service *service); /* the first one that is not up */
 void steps_stop(struct core *core, struct service *service);  /* the topmost one that is up */
-void steps_mend(struct core *core, struct service *service, int resource);
-void steps_tidy(struct core *core, struct service *service); /* stops the topmost leftover */
+void steps_repair(struct core *core, struct service *service, int resource);
+void steps_stop_leftover(struct core *core,
+			 struct service *service); /* stops the topmost leftover */
 /* Probes who answers for the VIP. False: the service has no VIP. */
 bool steps_detect(struct core *core, struct service *service);
 void steps_cancel(struct core *core, struct service *service);
