@@ -25,7 +25,8 @@ def test_lucks_name_the_seeds_with_which_a_story_does_not_come(tmp_path):
     assert 0 < len(alone) < 8, "the result no longer depends on the seed"
     shown = play(tmp_path, story, "--lucks", "8")
     assert shown.returncode == 1
-    assert {int(seed) for seed in re.findall(r"seed (\d+): line 2: expectation not met", shown.stdout)} == alone
+    failed = re.findall(r"seed (\d+): line 2: expectation not met", shown.stdout)
+    assert {int(seed) for seed in failed} == alone
     assert f"not as expected with {len(alone)} of 8 seeds" in shown.stdout
     assert play(tmp_path, "boot all\nuntil 60s active mail\n", "--lucks", "8").returncode == 0
 
@@ -46,7 +47,8 @@ def test_after_all_faults_services_come_back_without_an_operator():
     counts = {why: int(count) for count, why in re.findall(r"(\d+) +[\d.]+ %  (.*)", shown.stdout)}
     assert 0 < dead < 100 and sum(counts.values()) == dead
     # Four clusters of ten have no fence agents.
-    assert counts["all services are up"] > counts["down: neither fence agents nor leases prove that it is off"]
+    unproved = counts["down: neither fence agents nor leases prove that it is off"]
+    assert counts["all services are up"] > unproved
 
 
 def test_focused_schedules_repeat_their_faults():
