@@ -133,7 +133,7 @@ static void version_5_keeps_its_layout(void **state)
 	assert_int_equal(received.state.alone_after_ms, 0);
 }
 
-/* They refuse a header with more, and take what follows the end of a state for nothing. */
+/* Older versions reject a header with more services, and ignore what follows a state. */
 static void older_versions_are_told_of_the_first_services(void **state)
 {
 	enum { COUNT_AT = 4 + 4 + 8 + 8 };
@@ -152,7 +152,7 @@ static void older_versions_are_told_of_the_first_services(void **state)
 	assert_int_equal(received.service_count, FEW_SERVICES);
 	assert_int_equal(received.services[FEW_SERVICES - 1].state.carrier, CARRIER_LOST);
 	assert_int_equal(received.state.stage_service, 0);
-	/* A node of this version hears of all, though the message is of the older one. */
+	/* This version decodes all services, even from a message of the older one. */
 	assert_true(message_decode(&received, bytes, size, MESSAGE_VERSION));
 	assert_int_equal(received.service_count, CONFIG_SERVICES);
 	assert_int_equal(received.state.stage_service, CONFIG_SERVICES - 1);
@@ -160,7 +160,7 @@ static void older_versions_are_told_of_the_first_services(void **state)
 	assert_false(message_decode(&received, bytes, size - 1, MESSAGE_VERSION));
 }
 
-/* It ends before the lease; a daemon of protocol 3 writes it until it has heard all the others. */
+/* This version has no lease. A daemon of protocol 3 sends it until it has heard all its peers. */
 static void a_state_of_version_1_is_understood(void **state)
 {
 	enum { VERSION_AT = 4, ADDED_SINCE = 4 + 4 + 1 };
