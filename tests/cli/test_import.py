@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""`zcsmgr import` of clusters that pacemaker/make has made with Pacemaker's own tools, and of files
-that are something else. What it says of pacemaker/NAME.xml is in NAME.txt beside it, as written by
+"""`zcsmgr import` of CIBs that pacemaker/make has built with Pacemaker's own tools, and of other
+input. The expected output for pacemaker/NAME.xml is in NAME.txt beside it, as written by
 `zcsmgr import NAME.xml >NAME.txt 2>&1`."""
 import bz2
 import gzip
@@ -69,7 +69,7 @@ def test_passwords_are_in_the_configuration_alone(path):
 
 
 def test_a_copy_that_was_old_bars_no_node(tmp_path):
-    """What crm-fence-peer.sh leaves until the other copy is renewed."""
+    """crm-fence-peer.sh leaves this constraint until the peer has resynced."""
     answer = import_text(tmp_path, cib(UNIT, """
       <rsc_location rsc="wiki" id="drbd-fence-by-handler-r0-wiki">
         <rule role="Master" score="-INFINITY" id="r">
@@ -136,7 +136,7 @@ def test_it_asks_the_running_cluster(tmp_path):
         primitive("ip", "ocf:heartbeat:IPaddr2", ip="127.9.9.9")))
     environment = paper_cluster(tmp_path, f"echo '<careful>' >&2; cat {tmp_path}/cib")
     result = run("import", environment=environment)
-    # What the agent would look for on its node is looked for here.
+    # Like IPaddr2, import finds the interface and the prefix length on this machine.
     assert 'ip = "127.9.9.9/8"; interface = "lo"' in result.stdout
 
 

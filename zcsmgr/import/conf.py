@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A zcsmgr.conf that is being made: what it can have, and how it is written. A group is a dictionary, a list
-of groups or of names is a list."""
+"""The limits and syntax of zcsmgr.conf. A group is a dictionary; a list of groups or of names is a list."""
 import re
 from typing import Any, Dict
 
@@ -26,7 +25,7 @@ def is_value(text: str) -> bool:
 
 
 def write(value: Any, before: str = "", width: int = WIDTH) -> str:
-    """In one line, if that is short enough. Of a list of groups each one begins a line."""
+    """Formats a value on one line if it fits. In a list of groups, each group starts a new line."""
     if isinstance(value, str):
         return f'{before}"{value.translate(ESCAPES)}"'
     if isinstance(value, (bool, int, float)):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Which devices switch off which node, in which order they are tried, and how their agents are called."""
+"""Converts STONITH resources: which devices fence which node, in which order, with which options."""
 import re
 from typing import Dict, Iterator, List, NamedTuple, Optional, Set
 
@@ -7,17 +7,17 @@ from conf import ENTRIES, LEVELS, OPTIONS, Group, is_key, is_name, is_value
 from notes import differs, todo
 from pacemaker import ALL_NODES, Nodes, Pacemaker, Resource, is_true, seconds_of
 
-# A plugin of cluster-glue that has a twin among the fence agents, whose options have other names, or "".
+# A cluster-glue plugin that fence_ipmilan replaces, and the agent's name for each option ("": none).
 IPMI_PLUGIN = "external/ipmi"
 IPMI_OPTIONS = {"hostname": "", "ipaddr": "ip", "userid": "username", "passwd": "password",
                 "passwd_method": "", "interface": "", "ipmitool": "ipmitool_path", "priv": "privlvl"}
-# Boards in a machine, which know no plugs.
+# Agents for a BMC, which fences one machine and takes no plug.
 BOARD = re.compile("fence_(ipmilan|ilo(?!_moonshot)|idrac|imm|drac|rsa|rsb|amt|redfish)")
 HOST_LISTS = ("pcmk_host_map", "pcmk_host_list", "hostlist", "hostname")
-# They are not built on fencing.py of the package fence-agents, and do not know disable_timeout.
+# These agents are not built on fencing.py of the package fence-agents, and lack disable_timeout.
 OWN_TIMEOUTS = {"fence_virt", "fence_xvm"}
 OFF = {"off", "poweroff"}
-FLAWS = {  # of those that do not cut the power
+FLAWS = {  # agents that do not power a node off
     **dict.fromkeys(("external/sbd", "fence_sbd"), "only writes a message for the node to a shared disk"),
     **dict.fromkeys(("fence_aws_vpc_net", "fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_mpath",
                      "fence_sanbox2", "fence_scsi"),
@@ -37,12 +37,13 @@ class Device(NamedTuple):
 
 
 def plugs_of(text: str) -> Dict[str, str]:
-    """By node: of "astapor:1;braavos:2,3", or of "astapor braavos", which has none."""
+    """Maps nodes to plugs, from "astapor:1;braavos:2,3", or from "astapor braavos" (no plugs)."""
     return {node.lower(): plugs for node, plugs in re.findall(r"([^\s,;:=]+)(?:[:=]([^\s;]*))?", text)}
 
 
 def find_nodes(pacemaker: Pacemaker, resource: Resource, agent: str) -> Nodes:
-    """A board that is not told its node often has its name, or must not run there."""
+    """The nodes that a device fences. A BMC without a host list is often named after its node, or is
+    banned from it."""
     names = [node.name.lower() for node in pacemaker.nodes]
     lists = [text for text in map(resource.parameters.take, HOST_LISTS) if text is not None]
     if lists:
@@ -57,7 +58,7 @@ def find_nodes(pacemaker: Pacemaker, resource: Resource, agent: str) -> Nodes:
 
 
 def read_device(pacemaker: Pacemaker, resource: Resource) -> Optional[Device]:
-    """None: zcsmgr cannot use it, and there is a note."""
+    """Returns None, and adds a note, if zcsmgr cannot use the device."""
     agent = "fence_ipmilan" if resource.agent.type == IPMI_PLUGIN else resource.agent.type
     device = Device(resource, agent, find_nodes(pacemaker, resource, agent))
     if agent in FLAWS:
@@ -137,8 +138,8 @@ class Use(NamedTuple):
 
 
 def uses_of(pacemaker: Pacemaker, devices: List[Device], node: int) -> Iterator[Use]:
-    """A device that is in two levels is called in the first. If no level is for the node, one device after
-    another is tried until one has fenced it."""
+    """A device that is in two levels is used in the first. If the node has no fencing level, its devices are
+    tried one after another until one succeeds."""
     levels = sorted((one.number, one.devices) for one in pacemaker.levels if node in one.nodes) or list(
         enumerate(([device.resource.name] for device in devices if node in device.nodes), 1))
     used: Set[str] = set()
@@ -146,7 +147,7 @@ def uses_of(pacemaker: Pacemaker, devices: List[Device], node: int) -> Iterator[
         for device in devices:
             if device.resource.name in names and device.resource.name not in used:
                 used.add(device.resource.name)
-                # Of several that are called together, Pacemaker switches all off, and on again.
+                # With several devices in a level, Pacemaker powers all off, then on again.
                 own = device.take("pcmk_reboot_action") or device.take("action") if len(names) == 1 else ""
                 yield Use(device, number, bool(OFF & {own, pacemaker.properties.take("stonith-action")}))
 
@@ -168,7 +169,7 @@ def write_node(pacemaker: Pacemaker, uses: List[Use], node: int) -> List[Group]:
 
 
 def write_fencing(pacemaker: Pacemaker, served: Set[str]) -> List[Group]:
-    """For the nodes that a service names."""
+    """Returns the fencing entries for the nodes that run a service."""
     found = [read_device(pacemaker, resource) for resource in pacemaker.resources
              if resource.kind == "primitive" and resource.agent.standard == "stonith"]
     devices = [device for device in found if device]
@@ -196,7 +197,7 @@ def write_fencing(pacemaker: Pacemaker, served: Set[str]) -> List[Group]:
 
 
 def has_watchdog(pacemaker: Pacemaker) -> bool:
-    """SBD resets a node by its watchdog, as zcsmgr does with a third vote."""
+    """Whether the cluster uses SBD, which self-fences by watchdog as zcsmgr does with a third vote."""
     timeout = pacemaker.properties.take("stonith-watchdog-timeout")
     has_sbd = any("sbd" in one.agent.type for one in pacemaker.resources)
     if not has_sbd and not (timeout and seconds_of(timeout)):

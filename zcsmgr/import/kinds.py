@@ -1,19 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Which type a resource has in the stack of a service, and why some cannot be there."""
+"""Maps a Pacemaker resource to a zcsmgr resource type, or notes why it cannot be imported."""
 import re
 from typing import Dict, Optional, Tuple
 
 from notes import Say, differs, todo
 from pacemaker import Resource, is_true
 
-# In the order in which they are started, if nothing else is said. The last one is no resource of its own, but
-# a setting of an address.
+# In default start order. "source" is not a resource, but a setting of a VIP.
 TYPES = ("drbd", "lvm", "filesystem", "address", "systemd", "ocf", "zimbra", "source")
 AGENTS = {"drbd": "drbd", "LVM": "lvm", "LVM-activate": "lvm", "Filesystem": "filesystem",
           "IPaddr": "address", "IPaddr2": "address", "IPv6addr": "address", "IPsrcaddr": "source"}
 CLASSES = {"ocf": "ocf", "systemd": "systemd", "lsb": "systemd", "service": "systemd", "upstart": "systemd"}
 
-OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that are there for Pacemaker, or do not work without it
+OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that serve Pacemaker, or do not work without it
     **dict.fromkeys(("ping", "pingd"), (
         differs, "connectivity monitor is not imported. zcsmgr moves a service when its interface loses "
         "carrier (carrier_grace), and reports clients that get no answer")),
@@ -32,7 +31,7 @@ OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that are there for Pacemaker, o
     "remote": (todo, "not imported: zcsmgr has no remote nodes. Make the machine a Corosync node, or run its "
                "services outside the cluster"),
 }
-SPREAD = {  # over several nodes
+SPREAD = {  # resources that run on several nodes
     "bundle": "bundles are not supported. Run the container from a systemd unit (`podman generate systemd`), "
               "and add { type = \"systemd\"; unit = \"...\"; } to a stack",
     "master": "promotable clones are supported only for DRBD. Put the data on DRBD and run the resource in "
@@ -43,13 +42,13 @@ SPREAD = {  # over several nodes
 
 
 def is_zimbra(resource: Resource) -> bool:
-    """Its agents were written by many people."""
+    """Zimbra has no standard agent, so this guesses from the agent's name and parameters."""
     return re.match("zcs|.*zimbra", resource.agent.type.lower()) is not None or any(
         "zmcontrol" in value or (key, value) == ("user", "zimbra") for key, value, _ in resource.parameters)
 
 
 def type_of(resource: Resource) -> Optional[str]:
-    """None: it cannot be in a stack, and there is a note."""
+    """Returns None, and adds a note, if the resource cannot be in a stack."""
     standard, provider, name = resource.agent
     outermost = resource.lineage[-1]
     is_promoted = outermost.kind == "clone" and is_true(outermost.meta.take("promotable"))

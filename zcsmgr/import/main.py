@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""main.py COLOR SECONDS text|json [FILE]: the verb `zcsmgr import`, which runs it.
+"""main.py COLOR SECONDS text|json [FILE]: the program behind `zcsmgr import`.
 
-source.py gets the XML, and reader.py makes of it the model that is in pacemaker.py. parts.py divides the
-resources into services, services.py and stack.py write these, fencing.py writes the fence agents, and
-rest.py finds what nobody has used. conf.py knows how a zcsmgr.conf is written, and notes.py has what it
-cannot say."""
+source.py loads the CIB, and reader.py converts it to the model in pacemaker.py. parts.py groups the
+resources into services, services.py and stack.py write the services, fencing.py writes the fence agents, and
+rest.py reports the settings that were not used. conf.py has the syntax of zcsmgr.conf, and notes.py collects
+what zcsmgr.conf cannot express."""
 import json
 import os
 import re
@@ -32,16 +32,16 @@ SECRETS = """\
 #
 # This file contains passwords. Make it readable only by root: chmod 600.
 """
-# By the names of settings; and a text may have several in it, as the options of a mount.
+# Matches the names of secret settings, also within a string such as the mount options.
 SECRET = re.compile(r"pass\w*=|(pass|pwd|secret|token|key|kg|pin|cred|auth|community|private)[\w-]* = ", re.I)
 TITLES = {True: "To do (review these before you start zcsmgr):",
           False: "For information (zcsmgr works differently, no action needed):"}
-MEMORY = 512 << 20  # references can make much of a small file
+MEMORY = 512 << 20  # references can expand a small file enormously
 BOLD, YELLOW, PLAIN = "\033[1m", "\033[33m", "\033[0m"
 
 
 def translate(file: Optional[str]) -> str:
-    """The text of the zcsmgr.conf. What it cannot say is in the notes."""
+    """Returns the text of zcsmgr.conf. What it cannot express goes to the notes."""
     pacemaker = read_configuration(read(file))
     if file is None and "CIB_file" not in os.environ:
         pacemaker.networks = read_networks()
@@ -59,18 +59,18 @@ def translate(file: Optional[str]) -> str:
 
 
 def printable(text: str) -> str:
-    """A name cannot command the terminal, or break the line."""
+    """Replaces control characters, so that a name cannot control the terminal or break the line."""
     return "".join(character if character.isprintable() else " " for character in text)
 
 
 def say(text: str) -> None:
-    """On standard error, which may be closed."""
+    """Prints to standard error, which may be closed."""
     with suppress(OSError):
         os.write(2, f"{text}\n".encode("utf-8", "replace"))
 
 
 def say_notes(notes: List[Note], color: str) -> None:
-    """In colour and wrapped, as all that zcsmgr says."""
+    """Prints the notes coloured and wrapped, like the other output of zcsmgr."""
     is_terminal = os.isatty(2)
     has_color = color == "always" or color == "auto" and is_terminal and not os.environ.get("NO_COLOR")
     width = max(60, min(100, os.get_terminal_size(2).columns)) if is_terminal else 100

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The networks of this machine. Pacemaker's agents look there for what they were not told."""
+"""The networks of this machine, from which IPaddr2 derives a missing interface or prefix length."""
 import ipaddress
 import re
 import subprocess
@@ -23,7 +23,7 @@ def read_networks() -> List[Network]:
 
 
 def network_of(address: str, networks: List[Network]) -> Optional[Network]:
-    """The smallest one that has the address. The service's own address may be there, alone in its network."""
+    """The smallest network that contains the address. A single-address network may be the VIP itself."""
     try:
         wanted = ipaddress.ip_address(address)
     except ValueError:

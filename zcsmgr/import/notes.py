@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What Pacemaker's configuration says and zcsmgr.conf cannot say, in words. The program makes one list of
-it. No text has a value in it that may be a password."""
+"""Collects the notes on what zcsmgr.conf cannot express, in one list for the whole program. A note must
+never quote a value that may be a password."""
 from typing import Callable, Dict, List, NamedTuple, Tuple
 
 
@@ -9,26 +9,26 @@ Say = Callable[[str, str], None]  # todo() or differs(), below
 
 class Note(NamedTuple):
     todo: bool
-    about: List[str]  # names in Pacemaker
+    about: List[str]  # ids in the CIB
     text: str
 
 
-# Things with the same text share a note. Their names are keys, so that each is there once, in order.
+# Objects with the same text share a note. Their ids are dictionary keys, to keep them unique and in order.
 _notes: Dict[Tuple[bool, str], Dict[str, None]] = {}
 
 
 def todo(about: str, text: str) -> None:
-    """The services would not be what they were: somebody must do something."""
+    """Notes a change in behaviour that the administrator must act on."""
     _notes.setdefault((True, text), {})[about] = None
 
 
 def differs(about: str, text: str) -> None:
-    """zcsmgr has its own way, and nothing is to be done."""
+    """Notes a difference that needs no action."""
     _notes.setdefault((False, text), {})[about] = None
 
 
 def taken() -> List[Note]:
-    """All of them, those with something to do first; the list is empty then."""
+    """Returns all notes, to-dos first, and empties the list."""
     notes = [Note(is_todo, list(names), text) for (is_todo, text), names in _notes.items()]
     _notes.clear()
     return sorted(notes, key=lambda note: not note.todo)

@@ -1,27 +1,27 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Pacemaker's configuration as it is meant: templates, references and sets are resolved, and rules are
-judged for each node."""
+"""The model of Pacemaker's configuration, with templates, references and sets resolved, and rules evaluated
+for each node."""
 import re
 from typing import Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from networks import Network
 
 INFINITY = 1000000
-Nodes = FrozenSet[int]  # by their places in Pacemaker.nodes
+Nodes = FrozenSet[int]  # indexes into Pacemaker.nodes
 ALL_NODES: Nodes = frozenset(range(64))
 UNITS = {"": 1, "s": 1, "sec": 1, "ms": 0.001, "msec": 0.001, "us": 0.000001, "m": 60, "min": 60, "h": 3600,
          "hr": 3600}
 
 
 class Settings:
-    """Names with their values, which may differ from node to node. What nobody takes gets a note."""
+    """Name-value pairs, which may differ between nodes. A setting that is never taken gets a note."""
 
     def __init__(self) -> None:
         self.values: Dict[str, List[Tuple[str, Nodes]]] = {}
         self.taken: Set[str] = set()
 
     def add(self, name: str, value: str, nodes: Nodes = ALL_NODES) -> None:
-        """For the nodes that have no value yet."""
+        """Sets the value for those of the nodes that have none yet."""
         for _, others in self.values.get(name, []):
             nodes -= others
         if nodes:
@@ -55,16 +55,16 @@ class Resource:
         self.agent = agent
         self.parameters, self.meta = Settings(), Settings()
         self.operations: List[Operation] = []
-        self.lineage: List[Resource] = [self] + (parent.lineage if parent else [])  # and what it is in
+        self.lineage: List[Resource] = [self] + (parent.lineage if parent else [])  # then its parents
 
     def dismiss(self) -> None:
-        """A note says all that is to be said about it."""
+        """Marks all settings as taken, because one note covers the whole resource."""
         for settings in [self.parameters, self.meta] + [one.settings for one in self.operations]:
             settings.taken.update(settings.values)
 
 
 class Location(NamedTuple):
-    """How much a resource likes nodes."""
+    """A location constraint: the score of a resource on some nodes."""
     name: str
     resource: str
     nodes: Nodes
@@ -72,16 +72,16 @@ class Location(NamedTuple):
 
 
 class Relation(NamedTuple):
-    """Two resources that belong together, or start one after the other."""
+    """A colocation or ordering constraint between two resources."""
     name: str
     first: str
     then: str
-    score: int  # 0: an order that holds only if both start at once
+    score: int  # 0: optional ordering, which applies only if both start at once
     promoted: bool  # one of the two counts only where it is promoted
 
 
 class Level(NamedTuple):
-    """The devices that fence nodes together."""
+    """A fencing level: devices that together fence the nodes."""
     number: int
     nodes: Nodes
     devices: List[str]
@@ -96,7 +96,7 @@ class Pacemaker:
     def __init__(self) -> None:
         self.nodes: List[Node] = []
         self.properties, self.resource_defaults, self.operation_defaults = Settings(), Settings(), Settings()
-        self.resources: List[Resource] = []  # in the order of the file, with all that is within others
+        self.resources: List[Resource] = []  # in the order of the file, including nested resources
         self.locations: List[Location] = []
         self.orders: List[Relation] = []
         self.colocations: List[Relation] = []
@@ -104,27 +104,27 @@ class Pacemaker:
         self.networks: List[Network] = []  # of this machine, if it is in that cluster
 
     def meta(self, resource: Resource, name: str) -> Optional[str]:
-        """A meta attribute, which a resource also has from what it is in, or by default."""
+        """A meta attribute, which may be inherited from a parent or from the resource defaults."""
         values = [settings.take(name) for settings in
                   [one.meta for one in resource.lineage] + [self.resource_defaults]]
         return next((value for value in values if value is not None), None)
 
 
 def number_of(text: str) -> float:
-    """The number with which the text begins, or 0. None is larger than INFINITY."""
+    """The number with which the text begins, or 0. Limited to +/-INFINITY."""
     match = re.match(r"\s*[-+]?[0-9]*\.?[0-9]+", text)
     return max(-INFINITY, min(INFINITY, float(match.group()))) if match else 0
 
 
 def score_of(text: str) -> int:
-    """Of "INFINITY" or "-500"."""
+    """Parses a score such as "INFINITY" or "-500"."""
     if text.lower().lstrip("+-") in ("infinity", "inf"):
         return -INFINITY if text.startswith("-") else INFINITY
     return int(number_of(text))
 
 
 def seconds_of(text: str) -> float:
-    """Of "30", "30s", "2min", "500ms" or "PT2M"; -1: it is no time."""
+    """Parses "30", "30s", "2min", "500ms" or "PT2M". Returns -1 if the text is not a duration."""
     match = re.fullmatch(r"(?:PT)?([0-9]+\.?[0-9]*) *([A-Za-z]*)", text)
     seconds = float(match.group(1)) * UNITS.get(match.group(2).lower(), -1) if match else -1
     return seconds if 0 <= seconds < 1e9 else -1

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Which resources make a service, and in which order they are started."""
+"""Groups the resources into services, and finds their start order."""
 from typing import Dict, Iterator, List, Set, Tuple
 
 from conf import RESOURCES, SERVICES
@@ -13,14 +13,14 @@ class Part:
 
     def __init__(self, resource: Resource, kind: str, service: int) -> None:
         self.resource, self.type = resource, kind
-        self.service = service  # the place of its first part in the file
+        self.service = service  # the index of the service's first part
         self.after: Set[Part] = set()
 
     def path(self, parameter: str) -> str:
         return (self.resource.parameters.take(parameter) or "").rstrip("/") + "/"
 
     def must_wait(self, other: "Part") -> bool:
-        """Also for the file system on which it is mounted, or from which it mounts a directory."""
+        """By a constraint, or because the other file system has this one's mount point or bind source."""
         above = other.path("directory")
         if self.type == other.type == "filesystem" and other is not self and above != "/":
             if self.path("directory")[:-1].startswith(above) or self.path("device").startswith(above):
@@ -29,7 +29,7 @@ class Part:
 
 
 def in_order(parts: List[Part]) -> List[Part]:
-    """As they are started. Orders that lead in a circle are broken where the types say it."""
+    """Sorts into start order. A cycle of ordering constraints is broken by the order of TYPES."""
     rest = sorted(parts, key=lambda part: TYPES.index(part.type))
     ordered: List[Part] = []
     while rest:
@@ -43,7 +43,7 @@ class Parts:
     def __init__(self, pacemaker: Pacemaker) -> None:
         self.names = {resource.name for resource in pacemaker.resources}
         self.parts: List[Part] = []
-        self.within: Dict[str, List[Part]] = {}  # by the names of their resources, and of what these are in
+        self.within: Dict[str, List[Part]] = {}  # by the id of the resource, and of each of its parents
         for resource in pacemaker.resources:
             if resource.kind == "primitive" and resource.agent.standard != "stonith":
                 self.add(resource)
@@ -74,7 +74,7 @@ class Parts:
                 part.service = min(services)
 
     def sides(self, relations: List[Relation]) -> Iterator[Tuple[Relation, Part, Part]]:
-        """Where the two of each meet."""
+        """Yields each constraint with the last part of its first side and the first part of its second."""
         for relation in relations:
             there, missing = relation.then, relation.first
             if missing in self.within:
@@ -88,7 +88,7 @@ class Parts:
                 differs(relation.name, f"the constraint had no effect: resource '{missing}' does not exist")
 
     def colocate(self, relation: Relation, first: Part, then: Part) -> None:
-        # What needs the disk cannot run without it, whatever the score.
+        # A resource cannot run without its DRBD disk, whatever the score.
         if relation.score >= INFINITY or relation.score >= 0 and "drbd" in (first.type, then.type):
             self.join(first, then)
         elif relation.score < 0:
@@ -106,13 +106,13 @@ class Parts:
                     f"'{relation.then}'. zcsmgr always starts DRBD first")
         elif then is not first:
             then.after.add(first)
-        # Somebody has forgotten the colocation, without which this works by luck.
+        # Ordering after a promotion implies a colocation, even if the CIB lacks it.
         if relation.promoted and first.type == "drbd":
             self.join(first, then)
 
 
 def divide(pacemaker: Pacemaker) -> List[List[Part]]:
-    """The parts of each service, in the order of their start."""
+    """The parts of each service, in start order."""
     parts = Parts(pacemaker)
     for sides in parts.sides(pacemaker.colocations):
         parts.colocate(*sides)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Reads Pacemaker's configuration from its XML. What is not understood gets a note."""
+"""Reads Pacemaker's configuration from the CIB. Whatever is not understood gets a note."""
 import operator
 from functools import reduce
 from itertools import chain
@@ -33,7 +33,7 @@ def is_promoted(*roles: Optional[str]) -> bool:
 
 
 def holds(expression: Element, value: Optional[str]) -> bool:
-    """For a node with that value."""
+    """Whether the expression is true on a node whose attribute has this value."""
     operation, wanted = expression.get("operation"), expression.get("value")
     if operation in ("defined", "not_defined"):
         return (value is not None) == (operation == "defined")
@@ -53,7 +53,7 @@ class Reader:
             self.named.setdefault((element.tag, element.get("id")), element)
 
     def meant(self, element: Element) -> Element:
-        """Another one of its kind, if it refers to that."""
+        """The element that id-ref points to, or else the element itself."""
         name = element.get("id-ref")
         if name is not None and (element.tag, name) not in self.named:
             todo(name, "an id-ref points to this id, which does not exist. Check what is missing")
@@ -62,7 +62,7 @@ class Reader:
     # ---- settings, and rules for them ----------------------------------------------------------
 
     def read_settings(self, settings: Settings, parent: Element, kind: str, about: str) -> None:
-        """From all sets of that kind; those with a higher score count more."""
+        """Reads all sets of that kind. A set with a higher score takes precedence."""
         sets = sorted(parent.findall(kind), key=lambda one: score_of(one.get("score", "0")), reverse=True)
         for one in map(self.meant, sets):
             rule = one.find("rule")
@@ -78,8 +78,8 @@ class Reader:
                     settings.add(name, value, nodes)
 
     def judge(self, rule: Element) -> Optional[Nodes]:
-        """For which nodes it is true; None: only the running cluster knows. What it refers to is not
-        followed, since that could lead in a circle."""
+        """The nodes on which the rule is true; None if only the running cluster knows. Nested id-refs are
+        not followed, since they could form a cycle."""
         parts = [self.judge(part) if part.tag == "rule" else self.judge_expression(part) for part in rule]
         known = [nodes for nodes in parts if nodes is not None]
         if not parts or len(known) < len(parts):
@@ -90,7 +90,7 @@ class Reader:
         name = expression.get("attribute", "")
         values = [{"#uname": node.name, "#kind": "cluster"}.get(name, node.attributes.take(name, index))
                   for index, node in enumerate(self.pacemaker.nodes)]
-        # What no node has in the configuration comes from an agent that measures something.
+        # An attribute that no node has in the configuration is transient: an agent sets it.
         is_known = any(value is not None for value in values) and not expression.get("value-source")
         if expression.tag != "expression" or not is_known:
             return None
@@ -140,7 +140,7 @@ class Reader:
             self.read_resources(element, resource)
 
     def read_resource(self, resource: Resource, element: Element) -> None:
-        """From itself or its template. What is there already counts."""
+        """Reads the resource's own element or its template. Values read earlier take precedence."""
         self.read_settings(resource.parameters, element, "instance_attributes", resource.name)
         self.read_settings(resource.meta, element, "meta_attributes", resource.name)
         known = {(one.name, one.settings.take("role")) for one in resource.operations}
@@ -222,8 +222,9 @@ class Reader:
             is_promoted(action, element.get("then-action")))))
 
     def relations(self, element: Element, common: Relation) -> Iterator[Relation]:
-        """Between the two resources that the constraint names, or those in its sets: each one with the next
-        of its set; and all of a set with all of the next, or only where they meet, if the rest follows."""
+        """Expands a constraint into pairs: the two resources that it names, each member of a sequential set
+        with the next, and each set with the next set. A sequential set takes part only with its first or
+        last member, since the rest follows."""
         if common.first and common.then:
             yield common
         before: List[str] = []
@@ -243,7 +244,7 @@ def read_configuration(root: Element) -> Pacemaker:
         raise Refusal(f"the XML is not a complete CIB (<cib> with <configuration>). {EXPORT_HINT}")
     reader = Reader(root)
     pacemaker = reader.pacemaker
-    # The nodes come first, since rules are judged for them.
+    # The nodes come first, since rules are evaluated for each node.
     readers: List[Tuple[str, Callable[[Element], None]]] = [
         ("nodes/node", reader.read_node), ("resources", reader.read_resources),
         ("constraints/*", reader.read_constraint), ("fencing-topology/*", reader.read_level)]

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What is left of Pacemaker's configuration when the services are made, in words."""
+"""Adds a note for each Pacemaker setting that the conversion has not used."""
 from typing import Dict, Optional, Tuple
 
 from notes import Say, differs, todo
@@ -9,8 +9,8 @@ Meanings = Dict[str, Tuple[Optional[str], Optional[Say], str]]
 
 
 def mean(names: str, say: Optional[Say] = None, text: str = "") -> Meanings:
-    """What settings were for. "NAME=VALUE": with that value it needs no words. Without a text it never needs
-    any: it is Pacemaker's own note, or somebody else has the same, and that counts."""
+    """The note for some settings; the text follows the setting's name. "NAME=VALUE": no note for that value.
+    Without a text there is never a note: the setting is Pacemaker's bookkeeping, or is handled elsewhere."""
     pairs = (name.partition("=") for name in names.split())
     return {name: (usual or None, say, text) for name, _, usual in pairs}
 
@@ -111,12 +111,12 @@ def note_settings(settings: Settings, meanings: Meanings, about: str, what: str)
 
 
 def note_rest(pacemaker: Pacemaker) -> None:
-    """All that nobody has taken."""
+    """Notes all settings that were not taken."""
     note_settings(pacemaker.properties, PROPERTIES, "cluster", "property")
     note_settings(pacemaker.resource_defaults, METAS, "rsc_defaults", "default")
     note_settings(pacemaker.operation_defaults, OPERATIONS, "op_defaults", "default")
     standards = {resource.name: resource.agent.standard for resource in pacemaker.resources}
-    for location in pacemaker.locations:  # those of services have given their 'nodes' an order
+    for location in pacemaker.locations:  # those on services have already sorted their 'nodes'
         if location.resource not in standards:
             differs(location.name,
                     f"the constraint had no effect: resource '{location.resource}' does not exist")

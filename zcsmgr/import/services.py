@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The services: their nodes, their stacks, and what happens after a failure."""
+"""Writes the services: their nodes, stacks and restart policy."""
 from typing import Dict, List, Set
 
 from conf import NODES, RESOURCES, SERVICES, Group, is_name
@@ -14,7 +14,7 @@ NO_SOURCE = ("not imported: the source address is not a VIP of the same service.
 
 
 def choose_name(parts: List[Part], taken: Set[str]) -> str:
-    """Zimbra's is "zimbra"; others are called as their group, or as what they run."""
+    """A Zimbra service is "zimbra". Others are named after their group, or their last resource."""
     lineage = parts[-1].resource.lineage
     name = next((one.name for one in lineage[1:2] if one.kind == "group"), lineage[0].name)
     if any(part.type == "zimbra" for part in parts):
@@ -31,12 +31,12 @@ class Service:
         self.conf: Group = {"name": name}
 
     def metas(self, name: str) -> Dict[str, str]:
-        """Of the resources that have it."""
+        """The values of a meta attribute, by the resources that have it."""
         found = {part.resource.name: self.pacemaker.meta(part.resource, name) for part in self.parts}
         return {resource: value for resource, value in found.items() if value}
 
     def scores(self) -> Dict[int, int]:
-        """How much it likes the nodes on which it may run."""
+        """The location score of each node that may run the service."""
         names = {outer.name for part in self.parts for outer in part.resource.lineage}
         is_open = is_true(self.pacemaker.properties.take("symmetric-cluster") or "true")
         liked: Dict[int, List[int]] = {node: [] for node in range(len(self.pacemaker.nodes))}
@@ -80,8 +80,8 @@ class Service:
             part.resource.dismiss()
 
     def add_source(self, part: Part) -> None:
-        """Connections to the outside leave from the address of the agent IPsrcaddr, or from the first one if
-        it is mail."""
+        """Sets the source of outgoing connections: the VIP that IPsrcaddr names, or for Zimbra the first
+        IPv4 VIP."""
         wanted = part.resource.parameters.take("ipaddress") if part.type == "source" else None
         for entry in self.conf["stack"]:
             own = entry.get("ip", ":").partition("/")[0]

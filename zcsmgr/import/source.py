@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Gets the XML of Pacemaker's configuration as a tree, and refuses what is something else."""
+"""Loads the CIB as an XML tree, and rejects any other input."""
 import codecs
 import os
 import stat
@@ -10,14 +10,14 @@ from xml.parsers import expat
 
 SIZE = 16 << 20
 ELEMENTS, DEPTH = 20000, 32  # a cluster of 8 services has some hundred elements
-NOT_FOUND = 127  # what a shell says of a missing program
+NOT_FOUND = 127  # a shell's exit code for a missing program
 
 DONE, REFUSED, FAILED, NO_DAEMON, TIMEOUT = 0, 1, 2, 4, 5  # as enum cli_exit
 
 EXPORT_HINT = "Export the CIB with `cibadmin --query > FILE`"
 CUT_OFF = (expat.errors.XML_ERROR_NO_ELEMENTS, expat.errors.XML_ERROR_UNCLOSED_TOKEN,
            expat.errors.XML_ERROR_PARTIAL_CHAR, expat.errors.XML_ERROR_UNCLOSED_CDATA_SECTION)
-OTHERS: Dict[Tuple[bytes, ...], str] = {  # by how they begin
+OTHERS: Dict[Tuple[bytes, ...], str] = {  # other formats, by their first bytes
     (b"BZh",): "the file is compressed. Run `bzip2 -dc FILE | zcsmgr import -`",
     (b"\x1f\x8b",): "the file is compressed. Run `gzip -dc FILE | zcsmgr import -`",
     (b"\xfd7zXZ",): "the file is compressed. Run `xz -dc FILE | zcsmgr import -`",
@@ -30,7 +30,7 @@ OTHERS: Dict[Tuple[bytes, ...], str] = {  # by how they begin
 
 
 class Refusal(Exception):
-    """Why there is no zcsmgr.conf, with the cure. It never quotes the file."""
+    """Why the import failed, and the fix. The text never quotes the file."""
 
     def __init__(self, text: str, code: int = FAILED) -> None:
         super().__init__(text)
@@ -38,7 +38,7 @@ class Refusal(Exception):
 
 
 def ask_cluster() -> bytes:
-    """Whoever waits for it is interrupted by a TimeoutError, here and below."""
+    """Runs cibadmin. Here and in read_file(), the timer of main() ends a wait with TimeoutError."""
     try:
         tool = subprocess.run(["cibadmin", "--query"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.DEVNULL)
@@ -59,7 +59,7 @@ def ask_cluster() -> bytes:
 def read_file(path: str) -> bytes:
     try:
         if path != "-" and stat.S_IFMT(os.stat(path).st_mode) not in (stat.S_IFREG, stat.S_IFIFO):
-            raise Refusal(f"not a regular file or a pipe. {EXPORT_HINT}")  # to open a device may have effects
+            raise Refusal(f"not a regular file or a pipe. {EXPORT_HINT}")  # opening a device has side effects
         with open(0 if path == "-" else path, "rb") as stream:
             return stream.read(SIZE + 1)
     except TimeoutError:
@@ -70,7 +70,7 @@ def read_file(path: str) -> bytes:
 
 
 def refuse_others(text: bytes) -> None:
-    """Whatever is no XML. The parser also reads UTF-16 that says so by its first bytes."""
+    """Rejects input that is not XML. The parser also reads UTF-16 with a byte order mark."""
     begin = text[len(codecs.BOM_UTF8):] if text.startswith(codecs.BOM_UTF8) else text
     begin = begin.lstrip()
     what = next((what for marks, what in OTHERS.items() if begin.startswith(marks)), None)
@@ -90,7 +90,7 @@ def refuse_others(text: bytes) -> None:
 
 
 class Builder(TreeBuilder):
-    """Refuses what would grow, and what no cluster has."""
+    """Rejects a DOCTYPE, whose entities could expand without limit, and oversized trees."""
     elements = depth = 0
 
     def start(self, tag: str, attributes: Dict[str, str]) -> Element:

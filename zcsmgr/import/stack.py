@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""How a resource is written in the stack of a service."""
+"""Writes one resource as an entry in the stack of a service."""
 import ipaddress
 import re
 from typing import Callable, Dict, List, Tuple
@@ -12,7 +12,7 @@ from pacemaker import Pacemaker, Resource, number_of, seconds_of
 
 
 def plain_path(text: str) -> str:
-    """As zcsmgr wants it."""
+    """Removes double and trailing slashes, as zcsmgr.conf requires."""
     return re.sub("//+", "/", text).rstrip("/") or "/"
 
 
@@ -23,7 +23,7 @@ def device_path(text: str) -> str:
 
 
 Convert = Callable[[str], str]
-# What has the same meaning in Pacemaker: our key, how agents call it, and an example if it must be there.
+# Settings with an equivalent: our key, the agents' parameter names, and a placeholder if it is required.
 SETTINGS: Dict[str, List[Tuple[str, str, str, Convert]]] = {
     "drbd": [("resource", "drbd_resource", "r0", str)],
     "lvm": [("group", "vgname volgrpname", "vg0", str)],
@@ -32,7 +32,7 @@ SETTINGS: Dict[str, List[Tuple[str, str, str, Convert]]] = {
                    ("fstype", "fstype", "ext4", str), ("options", "options", "", str)],
     "address": [("ip", "", "192.0.2.1/24", str),
                 ("interface", "nic", "eth0", lambda text: text.partition(":")[0])],  # of "eth0:1"
-    # Its agents were written by many people, who named the same things differently.
+    # Zimbra has no standard agent, so the parameter names vary.
     "zimbra": [("directory", "directory dir home zimbra_dir zimbra_home zimbradir zimbra_path", "/opt/zimbra",
                 plain_path), ("user", "user zimbra_user zimbrauser", "zimbra", str)],
 }
@@ -45,14 +45,14 @@ DEFAULTS = {"drbd": (240, 100, 0, 20), "lvm": (60, 60, 0, 20), "filesystem": (60
 
 
 class Entry:
-    """A resource that is being written. nodes: those of its service, by their places."""
+    """A stack entry under construction. nodes: the indexes of its service's nodes."""
 
     def __init__(self, pacemaker: Pacemaker, resource: Resource, kind: str, nodes: List[int]) -> None:
         self.pacemaker, self.resource, self.kind, self.nodes = pacemaker, resource, kind, nodes
         self.conf: Group = {"type": kind}
 
     def copy(self, group: Group, key: str, parameter: str, convert: Convert = str) -> None:
-        """With a value for each node, if they differ."""
+        """Copies a parameter, with a value for each node if the values differ."""
         names = [self.pacemaker.nodes[node].name for node in self.nodes if self.pacemaker.nodes]
         found = [self.resource.parameters.take(parameter, node) for node in self.nodes]
         values = [convert(value) for value in found if value is not None]
@@ -114,8 +114,8 @@ class Entry:
             self.conf["options"] = options
 
     def add_times(self) -> None:
-        """The longest of the operations that are one step in zcsmgr; and of several monitors the most
-        thorough one, since it finds what the others do."""
+        """Operations that are one step in zcsmgr (start and promote) get their longest timeout. Of several
+        monitors the most thorough is kept, since it detects all that the others do."""
         about, is_asked = self.resource.name, self.kind in ("ocf", "zimbra")
         times, depth, monitors = dict.fromkeys(LONGEST, 0.0), -1.0, 0
         for name, settings in self.resource.operations:
@@ -149,7 +149,7 @@ class Entry:
 def add_to_stack(stack: List[Group], entry: Entry) -> None:
     kind, name = entry.kind, entry.resource.name
     alike = sum(other["type"] == kind for other in stack)
-    if alike:  # the first one is called as its type
+    if alike:  # the first of a type is named after the type
         entry.conf["name"] = name if is_name(name) and name not in TYPES else f"{kind}-{alike + 1}"
     if kind == "address":
         entry.add_ip()
