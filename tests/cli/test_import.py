@@ -68,7 +68,7 @@ def test_passwords_are_in_the_configuration_alone(path):
     assert any(note["todo"] for note in answer["notes"]) == (result.returncode == REFUSED)
 
 
-def test_a_copy_that_was_old_bars_no_node(tmp_path):
+def test_a_constraint_of_the_fence_peer_handler_bans_no_node(tmp_path):
     """crm-fence-peer.sh leaves this constraint until the peer has resynced."""
     answer = import_text(tmp_path, cib(UNIT, """
       <rsc_location rsc="wiki" id="drbd-fence-by-handler-r0-wiki">
@@ -123,7 +123,7 @@ def test_a_pipe_that_stays_silent_has_a_deadline():
     assert "standard input: timed out waiting for the end of the input" in result.stderr
 
 
-def paper_cluster(folder, script):
+def fake_cibadmin(folder, script):
     """The environment with a cibadmin that does that."""
     tool = folder / "cibadmin"
     tool.write_text(f"#!/bin/sh\n[ \"$*\" = --query ] || exit 64\n{script}\n")
@@ -134,22 +134,22 @@ def paper_cluster(folder, script):
 def test_it_asks_the_running_cluster(tmp_path):
     (tmp_path / "cib").write_text(cib(
         primitive("ip", "ocf:heartbeat:IPaddr2", ip="127.9.9.9")))
-    environment = paper_cluster(tmp_path, f"echo '<careful>' >&2; cat {tmp_path}/cib")
+    environment = fake_cibadmin(tmp_path, f"echo '<careful>' >&2; cat {tmp_path}/cib")
     result = run("import", environment=environment)
     # Like IPaddr2, import finds the interface and the prefix length on this machine.
     assert 'ip = "127.9.9.9/8"; interface = "lo"' in result.stdout
 
 
-@pytest.mark.parametrize("script, code, told", [
+@pytest.mark.parametrize("script, code, message", [
     ("exit 102", NO_DAEMON, "Pacemaker is not running"),
     (f"echo '<nvpair name=\"passwd\" value=\"{SECRET}\"'; exit 1", NO_DAEMON, "is not running"),
     ("exec sleep 60", TIMEOUT, "Pacemaker is not responding"),
     ("exit 127", FAILED, "cibadmin is not installed"),
 ])
-def test_a_cluster_that_does_not_answer(tmp_path, script, code, told):
-    result = run("import", "--timeout", 1, environment=paper_cluster(tmp_path, script))
+def test_a_cluster_that_does_not_answer(tmp_path, script, code, message):
+    result = run("import", "--timeout", 1, environment=fake_cibadmin(tmp_path, script))
     assert (result.returncode, result.stdout) == (code, "")
-    assert told in result.stderr and SECRET not in result.stderr
+    assert message in result.stderr and SECRET not in result.stderr
 
 
 # ---- what is no configuration ------------------------------------------------------------------
@@ -165,7 +165,7 @@ BOMB = "<!DOCTYPE cib [<!ENTITY a 'aaaaaaaaaa'>" + "".join(
     f"<!ENTITY {new} '{10 * f'&{old};'}'>" for old, new in zip("abcdefgh", "bcdefghi")) + "]>"
 
 
-@pytest.mark.parametrize("text, told", [
+@pytest.mark.parametrize("text, message", [
     ("", "the input is empty"),
     ("\n \n", "the input is empty"),
     (b"\0" * 1000, "the input is binary"),
@@ -188,11 +188,11 @@ BOMB = "<!DOCTYPE cib [<!ENTITY a 'aaaaaaaaaa'>" + "".join(
     ("<?xml version='1.0' encoding='klingon'?><cib/>", "unknown character encoding"),
     (b"<cib>" + b" " * (16 << 20), "larger than 16 MiB"),
 ], ids=lambda value: value[:30] if isinstance(value, str) else "bytes")
-def test_what_is_something_else_is_refused(tmp_path, text, told):
+def test_what_is_something_else_is_refused(tmp_path, text, message):
     result = import_text(tmp_path, text)
     assert (result.returncode, result.stdout) == (FAILED, "")
     assert result.stderr.startswith(f"zcsmgr: {tmp_path}/cib.xml: ")
-    assert told in result.stderr and SECRET not in result.stderr
+    assert message in result.stderr and SECRET not in result.stderr
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
@@ -223,16 +223,16 @@ def test_the_output_cannot_be_written():
         FAILED, "zcsmgr: failed to write the output; the configuration is incomplete\n")
 
 
-@pytest.mark.parametrize("path, told", [
+@pytest.mark.parametrize("path, message", [
     ("/nowhere", "No such file"), ("/tmp", "not a regular file or a pipe"), ("/dev/zero", "not a regular")])
-def test_no_file(path, told):
+def test_no_file(path, message):
     result = run("import", path)
-    assert result.returncode == FAILED and told in result.stderr
+    assert result.returncode == FAILED and message in result.stderr
 
 
 # ---- small cases -------------------------------------------------------------------------------
 
-def test_what_does_not_fit_into_the_file_is_told(tmp_path):
+def test_what_does_not_fit_into_the_file_is_reported(tmp_path):
     result = import_text(tmp_path, cib(primitive(
         "job", "ocf:heartbeat:anything", binfile="/bin/job", token=f"{SECRET}&#10;{SECRET}",
         long="x" * 300, **{"a.b": "1"})))
@@ -287,7 +287,7 @@ def test_references_are_followed(tmp_path):
     assert result.stdout.count('options = { binfile = "/bin/one"; };') == 2
 
 
-def test_a_board_fences_the_node_that_it_must_not_run_on(tmp_path):
+def test_a_bmc_fences_the_node_that_it_must_not_run_on(tmp_path):
     result = import_text(tmp_path, cib(
         UNIT + primitive("board", "stonith:fence_ipmilan", ip="10.20.0.1", password=SECRET),
         '<rsc_location id="l" rsc="board" node="myr" score="-INFINITY"/>',

@@ -12,7 +12,7 @@ IPMI_PLUGIN = "external/ipmi"
 IPMI_OPTIONS = {"hostname": "", "ipaddr": "ip", "userid": "username", "passwd": "password",
                 "passwd_method": "", "interface": "", "ipmitool": "ipmitool_path", "priv": "privlvl"}
 # Agents for a BMC, which fences one machine and takes no plug.
-BOARD = re.compile("fence_(ipmilan|ilo(?!_moonshot)|idrac|imm|drac|rsa|rsb|amt|redfish)")
+BMC_AGENT = re.compile("fence_(ipmilan|ilo(?!_moonshot)|idrac|imm|drac|rsa|rsb|amt|redfish)")
 HOST_LISTS = ("pcmk_host_map", "pcmk_host_list", "hostlist", "hostname")
 # These agents are not built on fencing.py of the package fence-agents, and lack disable_timeout.
 OWN_TIMEOUTS = {"fence_virt", "fence_xvm"}
@@ -49,7 +49,7 @@ def find_nodes(pacemaker: Pacemaker, resource: Resource, agent: str) -> Nodes:
     if lists:
         listed = {node for text in lists for node in plugs_of(text)}
         return frozenset(index for index, name in enumerate(names) if name in listed)
-    if not BOARD.match(agent):
+    if not BMC_AGENT.match(agent):
         return ALL_NODES
     named = frozenset(index for index, name in enumerate(names) if name in resource.name.lower())
     banned = frozenset(node for one in pacemaker.locations if one.resource == resource.name and one.score < 0
@@ -101,7 +101,7 @@ def options_of(device: Device, node: int, node_name: str) -> Group:
         options["lanplus"] = True
     usual = "port" if device.agent in ("fence_xvm", "fence_virt") else "plug"
     argument = device.take("pcmk_host_argument") or usual
-    if not BOARD.match(device.agent) and not {"plug", "port"} & set(options) and argument != "none":
+    if not BMC_AGENT.match(device.agent) and not {"plug", "port"} & set(options) and argument != "none":
         plug = plugs_of(device.take("pcmk_host_map")).get(node_name.lower())
         options[argument if is_key(argument) else usual] = plug or node_name
     return options

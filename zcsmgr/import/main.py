@@ -63,13 +63,13 @@ def printable(text: str) -> str:
     return "".join(character if character.isprintable() else " " for character in text)
 
 
-def say(text: str) -> None:
+def print_stderr(text: str) -> None:
     """Prints to standard error, which may be closed."""
     with suppress(OSError):
         os.write(2, f"{text}\n".encode("utf-8", "replace"))
 
 
-def say_notes(notes: List[Note], color: str) -> None:
+def print_notes(notes: List[Note], color: str) -> None:
     """Prints the notes coloured and wrapped, like the other output of zcsmgr."""
     is_terminal = os.isatty(2)
     has_color = color == "always" or color == "auto" and is_terminal and not os.environ.get("NO_COLOR")
@@ -78,13 +78,13 @@ def say_notes(notes: List[Note], color: str) -> None:
     for is_todo, names, text in notes:
         if is_todo != title:
             title = is_todo
-            say(f"{YELLOW}{TITLES[title]}{PLAIN}" if has_color and is_todo else TITLES[title])
+            print_stderr(f"{YELLOW}{TITLES[title]}{PLAIN}" if has_color and is_todo else TITLES[title])
         about = printable(", ".join(names))
         # A command in `quotes` stays in one piece, so that it can be copied.
         text = re.sub("`[^`]{0,50}`", lambda command: command.group().replace(" ", "\0"), printable(text))
         text = textwrap.fill(f"{about}: {text}", width, initial_indent="  ", subsequent_indent="    ",
                              break_long_words=False, break_on_hyphens=False).replace("\0", " ")
-        say(text.replace(about, f"{BOLD}{about}{PLAIN}", 1) if has_color else text)
+        print_stderr(text.replace(about, f"{BOLD}{about}{PLAIN}", 1) if has_color else text)
 
 
 def interrupt(*_: Any) -> None:
@@ -109,8 +109,8 @@ def main(color: str, seconds: str, form: str, file: Optional[str] = None) -> int
     signal.setitimer(signal.ITIMER_REAL, 0)
     if refusal:
         name = {None: "cibadmin --query", "-": "standard input"}.get(file, file)
-        say(f"zcsmgr: {printable(f'{name}: {refusal}')}")
-        say_notes(notes, color)
+        print_stderr(f"zcsmgr: {printable(f'{name}: {refusal}')}")
+        print_notes(notes, color)
         return refusal.code
     if form == "json":
         said = [note._asdict() for note in notes]
@@ -119,10 +119,10 @@ def main(color: str, seconds: str, form: str, file: Optional[str] = None) -> int
         with open(1, "w", encoding="utf-8", closefd=False) as output:
             output.write(conf)
     except OSError:
-        say("zcsmgr: failed to write the output; the configuration is incomplete")
+        print_stderr("zcsmgr: failed to write the output; the configuration is incomplete")
         return FAILED
     if form == "text":
-        say_notes(notes, color)
+        print_notes(notes, color)
     return REFUSED if any(note.todo for note in notes) else DONE
 
 

@@ -52,7 +52,7 @@ class Reader:
         for element in root.iter():
             self.named.setdefault((element.tag, element.get("id")), element)
 
-    def meant(self, element: Element) -> Element:
+    def resolve(self, element: Element) -> Element:
         """The element that id-ref points to, or else the element itself."""
         name = element.get("id-ref")
         if name is not None and (element.tag, name) not in self.named:
@@ -64,29 +64,30 @@ class Reader:
     def read_settings(self, settings: Settings, parent: Element, kind: str, about: str) -> None:
         """Reads all sets of that kind. A set with a higher score takes precedence."""
         sets = sorted(parent.findall(kind), key=lambda one: score_of(one.get("score", "0")), reverse=True)
-        for one in map(self.meant, sets):
+        for one in map(self.resolve, sets):
             rule = one.find("rule")
-            nodes = ALL_NODES if rule is None else self.judge(self.meant(rule))
+            nodes = ALL_NODES if rule is None else self.evaluate(self.resolve(rule))
             if nodes is None:
                 todo(about, "settings under a rule on dates, resource types or transient node attributes are "
                      "not imported. Review the rules, and set the values that you need by hand")
                 continue
             for pair in one.findall("nvpair"):
-                meant = self.meant(pair)
-                name, value = pair.get("name", meant.get("name")), meant.get("value")
+                target = self.resolve(pair)
+                name, value = pair.get("name", target.get("name")), target.get("value")
                 if name is not None and value is not None:
                     settings.add(name, value, nodes)
 
-    def judge(self, rule: Element) -> Optional[Nodes]:
+    def evaluate(self, rule: Element) -> Optional[Nodes]:
         """The nodes on which the rule is true; None if only the running cluster knows. Nested id-refs are
         not followed, since they could form a cycle."""
-        parts = [self.judge(part) if part.tag == "rule" else self.judge_expression(part) for part in rule]
+        parts = [self.evaluate(part) if part.tag == "rule" else self.evaluate_expression(part)
+                 for part in rule]
         known = [nodes for nodes in parts if nodes is not None]
         if not parts or len(known) < len(parts):
             return None
         return reduce(operator.or_ if rule.get("boolean-op") == "or" else operator.and_, known)
 
-    def judge_expression(self, expression: Element) -> Optional[Nodes]:
+    def evaluate_expression(self, expression: Element) -> Optional[Nodes]:
         name = expression.get("attribute", "")
         values = [{"#uname": node.name, "#kind": "cluster"}.get(name, node.attributes.take(name, index))
                   for index, node in enumerate(self.pacemaker.nodes)]
@@ -144,7 +145,8 @@ class Reader:
         self.read_settings(resource.parameters, element, "instance_attributes", resource.name)
         self.read_settings(resource.meta, element, "meta_attributes", resource.name)
         known = {(one.name, one.settings.take("role")) for one in resource.operations}
-        for one in (self.meant(one) for group in element.findall("operations") for one in self.meant(group)):
+        for one in (self.resolve(one) for group in element.findall("operations")
+                    for one in self.resolve(group)):
             settings = Settings()
             for name, value in one.items():
                 if name not in ("id", "name"):
@@ -194,10 +196,10 @@ class Reader:
             found.append((nodes, element.get("score", "0")))
             if not nodes:
                 differs(name, f"the constraint is ignored: '{wanted}' is not a Corosync node of this cluster")
-        for rule in map(self.meant, element.findall("rule")):
-            judged = self.judge(rule)
-            if judged is not None:
-                found.append((judged, rule.get("score", "0")))
+        for rule in map(self.resolve, element.findall("rule")):
+            matching = self.evaluate(rule)
+            if matching is not None:
+                found.append((matching, rule.get("score", "0")))
             else:
                 todo(name, "rules on dates or transient node attributes (such as pingd) are not supported. "
                      "zcsmgr moves a service when it fails or its interface loses carrier (carrier_grace). "
@@ -228,7 +230,7 @@ class Reader:
         if common.first and common.then:
             yield common
         before: List[str] = []
-        for one in map(self.meant, element.findall("resource_set")):
+        for one in map(self.resolve, element.findall("resource_set")):
             members = [member.get("id", "") for member in one]
             is_sequential = is_true(one.get("sequential", "true"))
             meeting, inner = (members[:1], zip(members, members[1:])) if is_sequential else (members, ())

@@ -39,15 +39,15 @@ class Service:
         """The location score of each node that may run the service."""
         names = {outer.name for part in self.parts for outer in part.resource.lineage}
         is_open = is_true(self.pacemaker.properties.take("symmetric-cluster") or "true")
-        liked: Dict[int, List[int]] = {node: [] for node in range(len(self.pacemaker.nodes))}
+        by_node: Dict[int, List[int]] = {node: [] for node in range(len(self.pacemaker.nodes))}
         for name, resource, nodes, score in self.pacemaker.locations:
             if resource in names and nodes and name.startswith("cli-"):
                 todo(name, f"not imported: a move or ban of '{resource}' left this constraint behind. If a "
                      "node must not run the service, remove the node from 'nodes'")
             elif resource in names:
                 for node in nodes:
-                    liked[node].append(score)
-        return {node: sum(scores) for node, scores in liked.items()
+                    by_node[node].append(score)
+        return {node: sum(scores) for node, scores in by_node.items()
                 if min(scores, default=0 if is_open else -INFINITY) > -INFINITY}
 
     def add_nodes(self, nodes: List[int]) -> None:
@@ -113,7 +113,7 @@ class Service:
         if window is not None:
             self.conf["restart"]["window"] = max(10, min(DAY, window))
 
-    def note_orders(self) -> None:
+    def note_stopped_and_unmanaged(self) -> None:
         unmanaged = {name for name, value in self.metas("is-managed").items() if not is_true(value)}
         unmanaged.update(name for name, value in self.metas("maintenance").items() if is_true(value))
         stopped = {name for name, role in self.metas("target-role").items() if role.lower() == "stopped"}
@@ -138,7 +138,7 @@ class Service:
         stickiness = sum(map(score_of, self.metas("resource-stickiness").values()))
         if len(nodes) > 1 and scores[nodes[0]] > scores[nodes[1]] + stickiness:
             self.conf["failback"] = True
-        self.note_orders()
+        self.note_stopped_and_unmanaged()
         return self.conf
 
 

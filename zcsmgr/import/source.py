@@ -37,7 +37,7 @@ class Refusal(Exception):
         self.code = code
 
 
-def ask_cluster() -> bytes:
+def query_cib() -> bytes:
     """Runs cibadmin. Here and in read_file(), the timer of main() ends a wait with TimeoutError."""
     try:
         tool = subprocess.run(["cibadmin", "--query"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
@@ -127,6 +127,6 @@ def parse(text: bytes) -> Element:
 
 def read(file: Optional[str]) -> Element:
     """file: a path, "-" for standard input, or None for the running cluster."""
-    text = ask_cluster() if file is None else read_file(file)
+    text = query_cib() if file is None else read_file(file)
     refuse_others(text)
     return parse(text)

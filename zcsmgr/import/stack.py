@@ -116,7 +116,7 @@ class Entry:
     def add_times(self) -> None:
         """Operations that are one step in zcsmgr (start and promote) get their longest timeout. Of several
         monitors the most thorough is kept, since it detects all that the others do."""
-        about, is_asked = self.resource.name, self.kind in ("ocf", "zimbra")
+        about, is_polled = self.resource.name, self.kind in ("ocf", "zimbra")
         times, depth, monitors = dict.fromkeys(LONGEST, 0.0), -1.0, 0
         for name, settings in self.resource.operations:
             timeout = seconds_of(settings.take("timeout") or
@@ -127,7 +127,7 @@ class Entry:
             elif name == "monitor" and interval > 0:
                 monitors += 1
                 level = number_of(settings.take("OCF_CHECK_LEVEL") or "") if self.kind == "ocf" else 0
-                if is_asked and level > depth:
+                if is_polled and level > depth:
                     depth, times["monitor_interval"], times["monitor_timeout"] = level, interval, timeout
         for (key, seconds), default in zip(times.items(), DEFAULTS[self.kind]):
             possible = max(1, min(LONGEST[key], seconds))
@@ -138,7 +138,7 @@ class Entry:
                 self.conf[key] = possible
         if depth > 0 and self.kind == "ocf":
             self.conf["depth"] = min(100, int(depth))
-        if monitors and not is_asked:
+        if monitors and not is_polled:
             differs(about, "the monitor operation is not needed. zcsmgr is notified when the resource "
                     "changes state")
         elif monitors > 1:
