@@ -59,7 +59,7 @@ class Web:
         self.process = subprocess.Popen(
             [BUILD / "bin" / "zcsmgr-web", "--socket", path, "--port", "0", *options],
             stderr=subprocess.PIPE, text=True, env=ENVIRONMENT)
-        self.port = int(re.fullmatch(r"zcsmgr-web: serves at .*, port (\d+)\n",
+        self.port = int(re.fullmatch(r"zcsmgr-web: listening on .*, port (\d+)\n",
                                      self.process.stderr.readline())[1])
 
     def ask(self, url="/", method="GET", headers=()):
@@ -161,16 +161,16 @@ def test_the_manual_lists_each_metric(daemon, web):
 def test_the_page_promises_no_failover_that_the_daemon_denies(daemon, web):
     daemon.status["services"][0]["failover"] = situations.answer("braavos cannot fence astapor")
     page = Page(web.get())
-    assert "failover would not work: braavos cannot fence astapor" in page.text
-    assert "another node takes over" not in page.text
+    assert "Failover would not work if astapor failed: braavos cannot fence astapor" in page.text
+    assert "Failover is ready" not in page.text
     assert 'zcsmgr_service_takeover_ready{service="zimbra"} 0' in web.get("/metrics")
 
 
 def test_the_page_says_first_whether_users_are_served(daemon, web):
     page = Page(web.get())
     assert "zimbra is served by astapor for 2 h 13 min, since" in page.text
-    assert "If astapor is lost, another node takes over." in page.text
-    assert "What needs attention" not in page.text
+    assert "Failover is ready: a standby takes over if astapor fails." in page.text
+    assert "Problems" not in page.text
     assert "3.2 s astapor is fenced: it is switched off" in page.text
 
 
@@ -219,9 +219,10 @@ def test_without_a_daemon_the_page_says_since_when_and_what_was_known(daemon, we
     daemon.close()
     time.sleep(1)
     page = Page(web.get())
-    assert re.search(r"The daemon on \S+ does not answer since \d\d:\d\d:\d\d It does not run", page.text)
+    assert re.search(r"UNKNOWN: no status from zcsmgrd on \S+ since \d\d:\d\d:\d\d zcsmgrd is not running",
+                     page.text)
     assert "systemctl start zcsmgr" in page.commands
-    assert page.text.index("What it told last, at") < page.text.index("zimbra is served by")
+    assert page.text.index("Last known status, at") < page.text.index("zimbra is served by")
     answer, body = web.ask("/status.json")
     assert answer.status == 503 and json.loads(body)["code"] == "NO_DAEMON"
     assert "zcsmgr_up 0\n" in web.get("/metrics")
@@ -230,13 +231,13 @@ def test_without_a_daemon_the_page_says_since_when_and_what_was_known(daemon, we
 def test_a_daemon_that_hangs_does_not_hang_the_page(daemon, web):
     daemon.silent = True
     begin = time.monotonic()
-    assert "It runs, but says nothing" in web.get()
+    assert "The request to zcsmgrd timed out" in web.get()
     assert time.monotonic() - begin < 10
 
 
 def test_a_refusal_is_told(daemon, web):
     daemon.refusal = "too many clients are connected"
-    assert "It refuses: too many clients are connected" in web.get()
+    assert "zcsmgrd refused the request: too many clients are connected" in web.get()
 
 
 def test_however_many_look_the_daemon_is_asked_once_a_second(daemon, web):
@@ -316,14 +317,14 @@ def test_it_serves_https(daemon, tmp_path):
 
 
 @pytest.mark.parametrize("options, cause", [
-    (["--address", "nowhere"], "address nowhere, port 7632: "),
+    (["--address", "nowhere"], "invalid address nowhere or port 7632: "),
     (["--port", "99999"], "port 99999: "),
     (["--address", "192.0.2.1", "--port", "0"], "Cannot assign requested address"),
     (["--certificate", "/dev/null"], "HTTPS needs both"),
     (["--certificate", "/dev/null", "--key", "/dev/null", "--port", "0"], "certificate"),
     (["--password", "/dev/null"], "NAME:PASSWORD"),
     (["--password", "/none"], "/none: No such file"),
-    (["on"], "only options"),
+    (["on"], "unexpected argument"),
 ])
 def test_what_it_cannot_do_is_told(options, cause):
     result = subprocess.run([BUILD / "bin" / "zcsmgr-web", *options], capture_output=True, text=True,

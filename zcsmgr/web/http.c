@@ -184,12 +184,14 @@ static answer_result on_request(void *data, struct MHD_Connection *connection, c
 	(void)upload_size;
 	(void)request;
 	if (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0)
-		return refuse(connection, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET and HEAD.\n");
+		return refuse(connection, MHD_HTTP_METHOD_NOT_ALLOWED,
+			      "Only GET and HEAD are allowed.\n");
 	if (!may_look(connection, options->login))
-		return refuse(connection, MHD_HTTP_UNAUTHORIZED, "Name and password, please.\n");
+		return refuse(connection, MHD_HTTP_UNAUTHORIZED,
+			      "User name and password required.\n");
 	if (!place)
 		return refuse(connection, MHD_HTTP_NOT_FOUND,
-			      "There are /, /status.json, /history.json and /metrics.\n");
+			      "Not found. Use /, /status.json, /history.json or /metrics.\n");
 	return serve(connection, place, options->socket);
 }
 
@@ -215,7 +217,7 @@ static struct addrinfo *find_address(const struct http_options *options)
 			    : getaddrinfo(options->address, options->port, &hints, &found);
 
 	if (error != 0)
-		fprintf(stderr, "zcsmgr-web: address %s, port %s: %s\n", options->address,
+		fprintf(stderr, "zcsmgr-web: invalid address %s or port %s: %s\n", options->address,
 			options->port, gai_strerror(error));
 	return found;
 }
@@ -249,10 +251,10 @@ struct MHD_Daemon *http_open(const struct http_options *options)
 	server = MHD_start_daemon(flags, 0, NULL, NULL, on_request, (void *)(uintptr_t)options,
 				  MHD_OPTION_ARRAY, items, MHD_OPTION_END);
 	if (server)
-		fprintf(stderr, "zcsmgr-web: serves at %s, port %u\n", options->address,
+		fprintf(stderr, "zcsmgr-web: listening on %s, port %u\n", options->address,
 			MHD_get_daemon_info(server, MHD_DAEMON_INFO_BIND_PORT)->port);
 	else
-		fprintf(stderr, "zcsmgr-web: cannot serve at %s, port %s: %s\n", options->address,
+		fprintf(stderr, "zcsmgr-web: cannot listen on %s, port %s: %s\n", options->address,
 			options->port, errno ? strerror(errno) : said);
 	freeaddrinfo(address);
 	return server;

@@ -21,15 +21,15 @@ static void print_usage(FILE *out)
 {
 	fputs("zcsmgr-web [OPTIONS]\n"
 	      "\n"
-	      "Serves the status of zcsmgr by HTTP: / for people, /status.json, /history.json,\n"
-	      "and /metrics for Prometheus.\n"
+	      "Serves the status of zcsmgr over HTTP: / (the status page), /status.json,\n"
+	      "/history.json, and /metrics for Prometheus.\n"
 	      "\n"
-	      "  --address IP        where it listens; default 127.0.0.1; :: for all\n"
-	      "  --port NUMBER       default 7632\n"
-	      "  --certificate FILE  serve HTTPS with this certificate, and those that prove it\n"
-	      "  --key FILE          the key of the certificate\n"
-	      "  --password FILE     ask for what its first line has: NAME:PASSWORD\n"
-	      "  --socket PATH       the daemon's socket, instead of /run/zcsmgr/zcsmgr.sock\n"
+	      "  --address IP        listen address (default: 127.0.0.1; :: for all)\n"
+	      "  --port NUMBER       listen port (default: 7632)\n"
+	      "  --certificate FILE  serve HTTPS with this certificate chain (PEM)\n"
+	      "  --key FILE          private key of the certificate (PEM)\n"
+	      "  --password FILE     require a login; the first line of FILE is NAME:PASSWORD\n"
+	      "  --socket PATH       the daemon's socket (default: /run/zcsmgr/zcsmgr.sock)\n"
 	      "  --version\n"
 	      "  --help\n",
 	      out);
@@ -44,7 +44,7 @@ static char *read_file(const char *path)
 
 	if (size < 0 || size == FILE_SIZE) {
 		fprintf(stderr, "zcsmgr-web: %s: %s\n", path,
-			size < 0 ? strerror(errno) : "the file is too long");
+			size < 0 ? strerror(errno) : "the file is too large (limit: 64 KiB)");
 		free(text);
 		text = NULL;
 	}
@@ -63,7 +63,8 @@ static char *read_login(const char *path)
 	login[strcspn(login, "\r\n")] = '\0';
 	if (strchr(login, ':') && strlen(login) < HTTP_LOGIN_SIZE)
 		return login;
-	fprintf(stderr, "zcsmgr-web: %s: its first line must be NAME:PASSWORD, shorter than %d\n",
+	fprintf(stderr,
+		"zcsmgr-web: %s: the first line must be NAME:PASSWORD, shorter than %d bytes\n",
 		path, HTTP_LOGIN_SIZE);
 	free(login);
 	return NULL;
@@ -100,7 +101,7 @@ static int read_options(int argc, char **argv, const char *values[VALUES])
 	}
 	if (optind == argc && !values[CERTIFICATE] == !values[KEY])
 		return -1;
-	fputs(optind < argc ? "zcsmgr-web: it takes only options; see --help\n"
+	fputs(optind < argc ? "zcsmgr-web: unexpected argument; see --help\n"
 			    : "zcsmgr-web: HTTPS needs both --certificate and --key\n",
 	      stderr);
 	return EX_USAGE;

@@ -58,7 +58,7 @@ static void write_attention(FILE *out, const json_t *status)
 
 	if (json_array_size(list) == 0)
 		return;
-	fputs("<section><h2>What needs attention</h2>\n<ul class=\"problems\">\n", out);
+	fputs("<section><h2>Problems</h2>\n<ul class=\"problems\">\n", out);
 	json_array_foreach(list, i, problem) {
 		const char *level = field_text(problem, "level");
 
@@ -75,7 +75,8 @@ static void write_stack(FILE *out, const json_t *status, const json_t *service)
 	const json_t *resource;
 	size_t i;
 
-	html_write(out, "<h3>Stack on %s</h3>\n<ol class=\"stack\">\n", field_text(status, "node"));
+	html_write(out, "<h3>Resources on %s</h3>\n<ol class=\"stack\">\n",
+		   field_text(status, "node"));
 	json_array_foreach(json_object_get(service, "resources"), i, resource) {
 		html_write(out, "<li class=\"%s\"><b>%s</b> %s<p>%s</p></li>\n",
 			   classes[describe_resource_style(resource)], field_text(resource, "name"),
@@ -93,11 +94,13 @@ static void write_service(FILE *out, const json_t *status, const json_t *service
 	html_write(out, "<section><h2>%s</h2>\n<p class=\"%s\">%s%s</p>\n",
 		   field_text(service, "name"), classes[style], text, remarks);
 	if (failover_view_ready(service, "failover", reason))
-		html_write(out, "<p class=\"good\">If %s is lost, another node takes over.</p>\n",
+		html_write(out,
+			   "<p class=\"good\">Failover is ready: a standby takes over if %s "
+			   "fails.</p>\n",
 			   field_text(service, "holder"));
 	else if (field_is(service, "phase", "active"))
 		html_write(out,
-			   "<p class=\"warning\">If %s is lost, failover would not work: "
+			   "<p class=\"warning\">Failover would not work if %s failed: "
 			   "%s</p>\n",
 			   field_text(service, "holder"), reason);
 	write_stack(out, status, service);
@@ -112,7 +115,7 @@ static void write_copy(FILE *out, const json_t *side)
 	char text[DESCRIBE_SIZE], percent[16];
 	enum output_style style = describe_copy(side, text);
 
-	html_write(out, "<p class=\"%s\">copy: %s</p>", classes[style], text);
+	html_write(out, "<p class=\"%s\">replica: %s</p>", classes[style], text);
 	if (!field_true(storage, "syncing"))
 		return;
 	snprintf(percent, sizeof(percent), "%.0f", field_number(storage, "percent"));
@@ -199,7 +202,9 @@ static void write_timeline(FILE *out, const json_t *records)
 
 	if (!timeline_find(records, NULL, &timeline))
 		return;
-	html_write(out, "<section><h2>The last takeover</h2>\n<p>%s</p>\n<ol class=\"timeline\">\n",
+	html_write(out,
+		   "<section><h2>Last failover, move or start</h2>\n<p>%s</p>\n<ol "
+		   "class=\"timeline\">\n",
 		   timeline_heading(&timeline, text));
 	if (timeline_opening(&timeline, text))
 		html_write(out, "<li><time>0.0 s</time> <span>%s</span></li>\n", text);
@@ -224,7 +229,7 @@ static const char *headline(const struct snapshot *snapshot, char text[DESCRIBE_
 	size_t i;
 
 	snprintf(text, DESCRIBE_SIZE, "%s",
-		 snapshot->silent_since > 0 ? "The daemon does not answer" : "No service");
+		 snapshot->silent_since > 0 ? "UNKNOWN: no status from zcsmgrd" : "No services");
 	if (snapshot->silent_since > 0)
 		return text;
 	json_array_foreach(json_object_get(snapshot->status, "services"), i, service) {
@@ -251,8 +256,9 @@ static void write_head(FILE *out, const struct snapshot *snapshot)
 		   "<script src=\"renew.js\" defer></script>\n"
 		   "<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n"
 		   "</head><body>\n"
-		   "<p id=\"lost\" class=\"verdict error\" hidden>This page is old: zcsmgr-web has "
-		   "not answered since <time></time>.</p>\n<main>\n",
+		   "<p id=\"lost\" class=\"verdict error\" hidden>This page is out of date: "
+		   "zcsmgr-web has "
+		   "not responded since <time></time>.</p>\n<main>\n",
 		   headline(snapshot, text));
 }
 
@@ -262,12 +268,12 @@ static void write_silence(FILE *out, const struct snapshot *snapshot, const char
 
 	html_write(
 		out,
-		"<section class=\"verdict error\"><h2>The daemon on %s does not answer since "
-		"%s</h2><p>%s</p><p>Whether users are served is not known here. Another node may "
-		"know: <code>zcsmgr status</code></p></section>\n",
+		"<section class=\"verdict error\"><h2>UNKNOWN: no status from zcsmgrd on %s since "
+		"%s</h2><p>%s</p><p>The services may still be running. Check on another node: "
+		"<code>zcsmgr status</code></p></section>\n",
 		host, moment(since, snapshot->silent_since), snapshot->problem);
 	if (snapshot->status)
-		html_write(out, "<section class=\"old\"><h2>What it told last, at %s</h2>\n",
+		html_write(out, "<section class=\"old\"><h2>Last known status, at %s</h2>\n",
 			   moment(last, field_number(snapshot->status, "time")));
 }
 

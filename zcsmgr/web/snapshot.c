@@ -24,15 +24,15 @@ static void tell_problem(int error)
 	switch (error) {
 	case ENOENT:
 	case ECONNREFUSED:
-		problem = "It does not run. Start it: `systemctl start zcsmgr`";
+		problem = "zcsmgrd is not running. To start it, run `systemctl start zcsmgr`";
 		break;
 	case EACCES:
 		problem =
-			"zcsmgr-web may not ask it: it must run as a member of the group zcsview.";
+			"Permission denied: zcsmgr-web must run as a member of the group zcsview.";
 		break;
 	case ETIMEDOUT:
 	case EAGAIN:
-		problem = "It runs, but says nothing. `systemctl status zcsmgr` may tell why.";
+		problem = "The request to zcsmgrd timed out. Check `systemctl status zcsmgr`";
 		break;
 	default:
 		problem = strerror(error);
@@ -55,8 +55,8 @@ static json_t *ask(struct control *control, const char *verb, const char *member
 	if (!answer)
 		tell_problem(errno);
 	else if (!asked_for)
-		snprintf(snapshot.problem, sizeof(snapshot.problem), "It refuses: %s",
-			 field_text(answer, "text"));
+		snprintf(snapshot.problem, sizeof(snapshot.problem),
+			 "zcsmgrd refused the request: %s", field_text(answer, "text"));
 	return asked_for;
 }
 
