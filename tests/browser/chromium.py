@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Chromium without a window, told over a pipe what to do (the Chrome DevTools Protocol)."""
+"""Headless Chromium, controlled over a pipe (the Chrome DevTools Protocol)."""
 from __future__ import annotations
 
 import base64
@@ -90,7 +90,7 @@ class Browser:
 
     def look_like(self, width: int, height: int, scheme: str = "light", media: str = "screen",
                   scale: int = 1) -> None:
-        """A telephone has less than 500 pixels, and scale 2 or 3."""
+        """A phone has less than 500 pixels, and scale 2 or 3."""
         self.call("Emulation.setDeviceMetricsOverride", width=width, height=height,
                   deviceScaleFactor=scale, mobile=width < 500)
         self.call("Emulation.setEmulatedMedia", media=media,

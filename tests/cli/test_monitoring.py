@@ -51,7 +51,7 @@ def test_promtool_finds_no_fault_in_the_metrics(daemon):  # noqa: F811
 
 @pytest.fixture
 def plugin(daemon, tmp_path):  # noqa: F811
-    """Runs it where `zcsmgr` asks the daemon of paper."""
+    """Runs the plugin with a `zcsmgr` that queries the fake daemon."""
     command = tmp_path / "bin" / "zcsmgr"
     command.parent.mkdir()
     command.write_text(f'#!/bin/sh\nexec {ZCSMGR} --socket {daemon.path} "$@"\n')

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zcsmgr-web, beside a daemon of paper: what it serves, and to how many."""
+"""zcsmgr-web, against a fake daemon: its pages, its errors and its connection limits."""
 import base64
 import concurrent.futures
 import contextlib
@@ -190,7 +190,7 @@ def test_the_page_tells_how_long_a_copy_still_takes(daemon, web):
 # ---- text stays text -----------------------------------------------------------------------------
 
 def spoil(value, key=""):
-    """The same with other texts, but where the text is one of a few that the daemon knows."""
+    """Appends HOSTILE to every string, except the values of enums."""
     if isinstance(value, dict):
         return {k: spoil(v, k) for k, v in value.items()}
     if isinstance(value, list):

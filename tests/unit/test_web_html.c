@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whatever the text of others is, it neither ends a tag nor begins one. */
+/* Untrusted text can neither end a tag nor begin one. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -17,8 +17,8 @@
 #include "visitors.h"
 
 enum {
-	REQUEST_SIZE = 16 * 1024, /* with the headers of its answer */
-	SILENCE_S = 10,		  /* of a client that neither asks nor reads on */
+	REQUEST_SIZE = 16 * 1024, /* including the response headers */
+	SILENCE_S = 10,		  /* for a client that neither sends nor reads */
 	SAID_SIZE = 512,
 };
 
@@ -76,7 +76,7 @@ static void write_script(FILE *out, const struct snapshot *snapshot)
 static const struct place {
 	const char *url, *type;
 	void (*write)(FILE *out, const struct snapshot *snapshot);
-	bool needs_daemon; /* a script must not take what is old for the present */
+	bool needs_daemon; /* 503 without it: scripts must not get stale data */
 } places[] = {
 	{"/", "text/html; charset=utf-8", page_write, false},
 	{"/status.json", "application/json", write_status, true},
@@ -102,7 +102,7 @@ static const struct place *find_place(const char *url, const char *accept)
 	return NULL;
 }
 
-/* ---- answers -------------------------------------------------------------------------------- */
+/* ---- responses ------------------------------------------------------------------------------ */
 
 static answer_result answer(struct MHD_Connection *connection, unsigned code, const char *type,
 			    struct MHD_Response *response)
@@ -117,7 +117,7 @@ static answer_result answer(struct MHD_Connection *connection, unsigned code, co
 	MHD_add_response_header(response, "Content-Security-Policy",
 				"default-src 'none'; connect-src 'self'; script-src 'self'; "
 				"style-src 'self'");
-	/* A connection that idles would take the place of another client. */
+	/* An idle connection would use up the slot of another client. */
 	MHD_add_response_header(response, "Connection", "close");
 	if (code == MHD_HTTP_UNAUTHORIZED)
 		result = MHD_queue_basic_auth_fail_response(connection, "zcsmgr", response);
@@ -195,10 +195,10 @@ static answer_result on_request(void *data, struct MHD_Connection *connection, c
 	return serve(connection, place, options->socket);
 }
 
-/* ---- life ----------------------------------------------------------------------------------- */
+/* ---- start and stop ------------------------------------------------------------------------- */
 
-/* What the library says first: why it cannot start, if so. Later it only tells of the mistakes of
-   clients. */
+/* Keeps the first log messages of libmicrohttpd, which explain a failed start. Later messages are
+   only about client errors. */
 __attribute__((format(printf, 2, 0))) static void hear(void *said, const char *format,
 						       va_list arguments)
 {
@@ -226,7 +226,7 @@ struct MHD_Daemon *http_open(const struct http_options *options)
 {
 	static char said[SAID_SIZE];
 	struct addrinfo *address = find_address(options);
-	/* Not epoll(): with that, it may not notice that a client has gone. */
+	/* Not epoll(): with that, libmicrohttpd may miss that a client has disconnected. */
 	unsigned flags = MHD_USE_POLL | MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_ERROR_LOG |
 			 (options->certificate ? MHD_USE_TLS : 0);
 	struct MHD_OptionItem items[] = {

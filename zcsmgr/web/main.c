@@ -35,7 +35,7 @@ static void print_usage(FILE *out)
 	      out);
 }
 
-/* NULL: it has printed why. */
+/* Returns the contents; the caller frees them. On failure, prints the error and returns NULL. */
 static char *read_file(const char *path)
 {
 	char *text = calloc(1, FILE_SIZE);
@@ -53,7 +53,7 @@ static char *read_file(const char *path)
 	return text;
 }
 
-/* The first line of the file. NULL: it has printed why. */
+/* Returns the first line of the file. On failure, prints the error and returns NULL. */
 static char *read_login(const char *path)
 {
 	char *login = read_file(path);
@@ -72,7 +72,7 @@ static char *read_login(const char *path)
 
 enum { ADDRESS, PORT, CERTIFICATE, KEY, PASSWORD, SOCKET, VALUES, VERSION, HELP };
 
-/* Returns -1, or the code with which the program ends. */
+/* Returns -1 to continue, or else the exit code. */
 static int read_options(int argc, char **argv, const char *values[VALUES])
 {
 	static const struct option names[] = {
@@ -129,7 +129,7 @@ int main(int argc, char **argv)
 	http.socket = values[SOCKET];
 	if (!read_files(values, &http))
 		return EX_CONFIG;
-	/* Blocked in all threads: they are waited for here. */
+	/* Block these signals in all threads, so that sigwait() below gets them. */
 	sigemptyset(&ending);
 	sigaddset(&ending, SIGTERM);
 	sigaddset(&ending, SIGINT);

@@ -21,7 +21,7 @@ static const char *const classes[] = {
 
 enum { MOMENT_SIZE = 32 };
 
-/* By the clock of this node: "03:12:07", with the date unless that is today. */
+/* Formats a time in this node's time zone: "03:12:07", with the date unless that is today. */
 static const char *moment(char text[MOMENT_SIZE], double when)
 {
 	time_t then = (time_t)when, now = time(NULL);
@@ -33,7 +33,7 @@ static const char *moment(char text[MOMENT_SIZE], double when)
 	return text;
 }
 
-/* ---- whether users are served --------------------------------------------------------------- */
+/* ---- the state of each service -------------------------------------------------------------- */
 
 static void write_users(FILE *out, const json_t *status, const json_t *service)
 {
@@ -122,7 +122,7 @@ static void write_copy(FILE *out, const json_t *side)
 	html_write(out, "<progress max=\"100\" value=\"%s\"></progress>", percent);
 }
 
-/* What is known of a service on a node, and of its disk there. */
+/* The state of a service on one node, and of its replica there. */
 static void write_side(FILE *out, const json_t *node, const json_t *service, const json_t *side)
 {
 	static const char *const keys[] = {"role", "disk", "link"};
@@ -171,9 +171,9 @@ static void write_nodes(FILE *out, const json_t *status)
 	fputs("</ul></section>\n", out);
 }
 
-/* ---- the last takeover ---------------------------------------------------------------------- */
+/* ---- the last failover ---------------------------------------------------------------------- */
 
-/* A record tells what has ended then: its bar begins where the one before it ends. */
+/* An event marks the end of a step, so its bar begins at the previous event. */
 static void write_record(FILE *out, const struct timeline *timeline, size_t at, double from_s)
 {
 	const json_t *record = json_array_get(timeline->records, at);
@@ -220,8 +220,7 @@ static void write_timeline(FILE *out, const json_t *records)
 
 /* ---- the page ------------------------------------------------------------------------------- */
 
-/* The worst that users notice, for the title: a telephone shows little more of a page that is not
-   in front. */
+/* The page title: the state of the worst service. A background tab shows only the title. */
 static const char *headline(const struct snapshot *snapshot, char text[DESCRIBE_SIZE])
 {
 	enum output_style worst = OUTPUT_PLAIN;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The status as a page for people: first whether users are served, then what needs attention. */
+/* The HTML status page: the state of each service first, then the problems and the details. */
 #ifndef ZCSMGR_WEB_PAGE_H
 #define ZCSMGR_WEB_PAGE_H
 

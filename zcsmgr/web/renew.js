@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Renews the page in place. It stays readable while the node that serves it is away, which a page
-   that the browser loads again does not. */
+/* Refreshes the page in place. Unlike a reload, this keeps the page readable while its node is
+   unreachable. */
 "use strict";
 
 const PERIOD_MS = 5000;
-let lost = null; // since then
+let lost = null; // time of the first failed refresh
 
 async function load() {
 	const giveUp = new AbortController();
@@ -28,7 +28,7 @@ async function renew() {
 		const page = await load();
 
 		lost = null;
-		/* Who is selecting a command to copy it keeps it. */
+		/* Do not replace the page while the user is selecting a command to copy. */
 		if (getSelection().isCollapsed) {
 			document.title = page.title;
 			document.querySelector("main").replaceWith(page.querySelector("main"));

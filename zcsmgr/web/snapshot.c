@@ -14,7 +14,7 @@
 
 enum { FRESH_MS = 1000, PATIENCE_MS = 2000 };
 
-/* Visitors are served one after another, by a single thread. */
+/* No lock: a single thread serves all clients. */
 static struct snapshot snapshot;
 
 static void tell_problem(int error)
@@ -40,7 +40,7 @@ static void tell_problem(int error)
 	snprintf(snapshot.problem, sizeof(snapshot.problem), "%s", problem);
 }
 
-/* Returns that member of the answer. NULL: there is none, and the problem is told. */
+/* Returns that member of the reply. On failure, sets snapshot.problem and returns NULL. */
 static json_t *ask(struct control *control, const char *verb, const char *member,
 		   uint64_t deadline_ms)
 {

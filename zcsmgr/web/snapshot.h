@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the daemon told last. However many visitors there are, it is asked at most once a second. */
+/* Caches the daemon's status, so that it is queried at most once a second for all clients. */
 #ifndef ZCSMGR_WEB_SNAPSHOT_H
 #define ZCSMGR_WEB_SNAPSHOT_H
 
 #include <jansson.h>
 
 struct snapshot {
-	json_t *status;	  /* STATUS in control.h; NULL: the daemon has never answered */
-	json_t *timeline; /* the records of the last takeover, as `zcsmgr history --json` has them
-			   */
-	double silent_since; /* when it was first asked in vain; 0: it answers */
-	char problem[512];   /* why it does not answer, with the cure */
+	json_t *status;	     /* STATUS in control.h; NULL: the daemon has never answered */
+	json_t *timeline;    /* the events of the last failover, as in `zcsmgr history --json` */
+	double silent_since; /* wall time of the first failed query; 0: the daemon responds */
+	char problem[512];   /* why the query failed, and the fix */
 };
 
-/* Asks the daemon if that is due, which takes two seconds at most. socket NULL: the usual one. */
+/* Queries the daemon if the cache is stale, for 2 s at most. socket NULL: the default. */
 const struct snapshot *snapshot_take(const char *socket);
 
 #endif

@@ -11,12 +11,12 @@
 enum { MOST = 256, MOST_OF_ONE = 64 /* address, which may be that of a proxy */ };
 
 static struct visitor {
-	uint64_t arrival; /* 0: nobody is here */
-	int fd;		  /* -1: is leaving */
+	uint64_t arrival; /* sequence number; 0: the slot is free */
+	int fd;		  /* -1: being closed */
 	char address[INET6_ADDRSTRLEN];
 } visitors[VISITORS_CONNECTIONS];
 
-/* Ends a connection if too many are there, of this address or of all (NULL). */
+/* Closes the oldest connection if there are too many from this address, or in total (NULL). */
 static void make_room(const char *address, unsigned most)
 {
 	struct visitor *first = NULL;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who is connected. If there are too many, the one who came first has to leave: so whoever just
-   asks and reads is served, however many others are slow or never finish. */
+/* Limits the client connections. At the limit the oldest one is closed, so that slow or stalled
+   clients cannot lock out the others. */
 #ifndef ZCSMGR_WEB_VISITORS_H
 #define ZCSMGR_WEB_VISITORS_H
 
 #include <microhttpd.h>
 
-/* The most that the library may accept: some of them are leaving. */
+/* The connection limit of libmicrohttpd, which also counts those that are being closed. */
 enum { VISITORS_CONNECTIONS = 512 };
 
 /* For MHD_OPTION_NOTIFY_CONNECTION. */
