@@ -63,7 +63,7 @@ def test_what_others_write_does_nothing(browser, daemon, web):
     assert browser.complaints == []
 
 
-def test_it_renews_itself_and_says_when_it_cannot(browser, daemon, web):
+def test_it_refreshes_itself_and_says_when_it_cannot(browser, daemon, web):
     def begins(text):
         return f"document.querySelector('.verdict h2').textContent.startsWith('{text}')"
 

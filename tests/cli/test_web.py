@@ -166,7 +166,7 @@ def test_the_page_promises_no_failover_that_the_daemon_denies(daemon, web):
     assert 'zcsmgr_service_takeover_ready{service="zimbra"} 0' in web.get("/metrics")
 
 
-def test_the_page_says_first_whether_users_are_served(daemon, web):
+def test_the_page_shows_the_state_of_the_service_first(daemon, web):
     page = Page(web.get())
     assert "zimbra is served by astapor for 2 h 13 min, since" in page.text
     assert "Failover is ready: a standby takes over if astapor fails." in page.text
@@ -174,14 +174,14 @@ def test_the_page_says_first_whether_users_are_served(daemon, web):
     assert "3.2 s astapor is fenced: it is switched off" in page.text
 
 
-def test_the_page_has_each_problem_with_its_cure(daemon, web):
+def test_the_page_has_each_problem_with_its_fix(daemon, web):
     daemon.status = situations.holder_lost()
     page = Page(web.get())
     assert "it is not known here whether zimbra is served" in page.text
     assert "zcsmgr confirm-down astapor" in page.commands
 
 
-def test_the_page_tells_how_long_a_copy_still_takes(daemon, web):
+def test_the_page_shows_the_time_left_of_a_resync(daemon, web):
     daemon.status = situations.split()
     daemon.status["services"][0]["nodes"][1]["storage"]["left_s"] = 7980
     assert "37 % renewed, 2 h 13 min left" in Page(web.get()).text
@@ -235,12 +235,12 @@ def test_a_daemon_that_hangs_does_not_hang_the_page(daemon, web):
     assert time.monotonic() - begin < 10
 
 
-def test_a_refusal_is_told(daemon, web):
+def test_a_refusal_is_reported(daemon, web):
     daemon.refusal = "too many clients are connected"
     assert "zcsmgrd refused the request: too many clients are connected" in web.get()
 
 
-def test_however_many_look_the_daemon_is_asked_once_a_second(daemon, web):
+def test_the_daemon_is_queried_at_most_once_a_second(daemon, web):
     begin = time.monotonic()
     with concurrent.futures.ThreadPoolExecutor(20) as visitors:
         assert all(visitors.map(web.get, ["/", "/metrics", "/status.json"] * 100))
@@ -326,7 +326,7 @@ def test_it_serves_https(daemon, tmp_path):
     (["--password", "/none"], "/none: No such file"),
     (["on"], "unexpected argument"),
 ])
-def test_what_it_cannot_do_is_told(options, cause):
+def test_what_it_cannot_do_is_reported(options, cause):
     result = subprocess.run([BUILD / "bin" / "zcsmgr-web", *options], capture_output=True, text=True,
                             timeout=DEADLINE_S, env=ENVIRONMENT, check=False)
     assert result.returncode != 0 and cause in result.stderr

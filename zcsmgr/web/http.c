@@ -18,8 +18,8 @@
 
 enum {
 	REQUEST_SIZE = 16 * 1024, /* including the response headers */
-	SILENCE_S = 10,		  /* for a client that neither sends nor reads */
-	SAID_SIZE = 512,
+	IDLE_TIMEOUT_S = 10,	  /* for a client that neither sends nor reads */
+	LOG_SIZE = 512,
 };
 
 /* Before 0.9.71 this was int. */
@@ -73,11 +73,11 @@ static void write_script(FILE *out, const struct snapshot *snapshot)
 	fwrite(asset_renew_js, 1, sizeof(asset_renew_js), out);
 }
 
-static const struct place {
+static const struct route {
 	const char *url, *type;
 	void (*write)(FILE *out, const struct snapshot *snapshot);
 	bool needs_daemon; /* 503 without it: scripts must not get stale data */
-} places[] = {
+} routes[] = {
 	{"/", "text/html; charset=utf-8", page_write, false},
 	{"/status.json", "application/json", write_status, true},
 	{"/history.json", "application/json", write_history, true},
@@ -87,18 +87,18 @@ static const struct place {
 };
 
 /* accept: that header of the request, or NULL. */
-static const struct place *find_place(const char *url, const char *accept)
+static const struct route *find_route(const char *url, const char *accept)
 {
-	static const struct place openmetrics = {
+	static const struct route openmetrics = {
 		"/metrics", "application/openmetrics-text; version=1.0.0; charset=utf-8",
 		write_openmetrics, false};
 
 	if (strcmp(url, openmetrics.url) == 0 && accept &&
 	    strstr(accept, "application/openmetrics-text"))
 		return &openmetrics;
-	for (unsigned i = 0; i < sizeof(places) / sizeof(places[0]); i++)
-		if (strcmp(url, places[i].url) == 0)
-			return &places[i];
+	for (unsigned i = 0; i < sizeof(routes) / sizeof(routes[0]); i++)
+		if (strcmp(url, routes[i].url) == 0)
+			return &routes[i];
 	return NULL;
 }
 
@@ -134,28 +134,28 @@ static answer_result refuse(struct MHD_Connection *connection, unsigned code, co
 						      MHD_RESPMEM_PERSISTENT));
 }
 
-static answer_result serve(struct MHD_Connection *connection, const struct place *place,
+static answer_result serve(struct MHD_Connection *connection, const struct route *route,
 			   const char *socket)
 {
 	const struct snapshot *snapshot = snapshot_take(socket);
-	bool fails = place->needs_daemon && snapshot->silent_since > 0;
+	bool fails = route->needs_daemon && snapshot->silent_since > 0;
 	char *text = NULL;
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 
 	if (!out)
 		return MHD_NO;
-	(fails ? write_failure : place->write)(out, snapshot);
+	(fails ? write_failure : route->write)(out, snapshot);
 	if (fclose(out) != 0) {
 		free(text);
 		return MHD_NO;
 	}
-	return answer(connection, fails ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK, place->type,
+	return answer(connection, fails ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK, route->type,
 		      MHD_create_response_from_buffer(size, text, MHD_RESPMEM_MUST_FREE));
 }
 
 /* Takes as long for a wrong password as for a right one. */
-static bool may_look(struct MHD_Connection *connection, const char *login)
+static bool is_authorized(struct MHD_Connection *connection, const char *login)
 {
 	char *password = NULL, *name, given[HTTP_LOGIN_SIZE];
 	unsigned char difference = 0;
@@ -176,8 +176,8 @@ static answer_result on_request(void *data, struct MHD_Connection *connection, c
 				size_t *upload_size, void **request)
 {
 	const struct http_options *options = data;
-	const struct place *place =
-		find_place(url, MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Accept"));
+	const struct route *route =
+		find_route(url, MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Accept"));
 
 	(void)version;
 	(void)upload;
@@ -186,25 +186,25 @@ static answer_result on_request(void *data, struct MHD_Connection *connection, c
 	if (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0)
 		return refuse(connection, MHD_HTTP_METHOD_NOT_ALLOWED,
 			      "Only GET and HEAD are allowed.\n");
-	if (!may_look(connection, options->login))
+	if (!is_authorized(connection, options->login))
 		return refuse(connection, MHD_HTTP_UNAUTHORIZED,
 			      "User name and password required.\n");
-	if (!place)
+	if (!route)
 		return refuse(connection, MHD_HTTP_NOT_FOUND,
 			      "Not found. Use /, /status.json, /history.json or /metrics.\n");
-	return serve(connection, place, options->socket);
+	return serve(connection, route, options->socket);
 }
 
 /* ---- start and stop ------------------------------------------------------------------------- */
 
 /* Keeps the first log messages of libmicrohttpd, which explain a failed start. Later messages are
    only about client errors. */
-__attribute__((format(printf, 2, 0))) static void hear(void *said, const char *format,
-						       va_list arguments)
+__attribute__((format(printf, 2, 0))) static void keep_log(void *messages, const char *format,
+							   va_list arguments)
 {
-	size_t used = strlen(said);
+	size_t used = strlen(messages);
 
-	vsnprintf((char *)said + used, SAID_SIZE - used, format, arguments);
+	vsnprintf((char *)messages + used, LOG_SIZE - used, format, arguments);
 }
 
 static struct addrinfo *find_address(const struct http_options *options)
@@ -224,18 +224,18 @@ static struct addrinfo *find_address(const struct http_options *options)
 
 struct MHD_Daemon *http_open(const struct http_options *options)
 {
-	static char said[SAID_SIZE];
+	static char messages[LOG_SIZE];
 	struct addrinfo *address = find_address(options);
 	/* Not epoll(): with that, libmicrohttpd may miss that a client has disconnected. */
 	unsigned flags = MHD_USE_POLL | MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_ERROR_LOG |
 			 (options->certificate ? MHD_USE_TLS : 0);
 	struct MHD_OptionItem items[] = {
-		{MHD_OPTION_EXTERNAL_LOGGER, (intptr_t)hear, said},
+		{MHD_OPTION_EXTERNAL_LOGGER, (intptr_t)keep_log, messages},
 		{MHD_OPTION_SOCK_ADDR, 0, address ? address->ai_addr : NULL},
 		{MHD_OPTION_NOTIFY_CONNECTION, (intptr_t)visitors_notice, NULL},
 		{MHD_OPTION_CONNECTION_LIMIT, VISITORS_CONNECTIONS, NULL},
 		{MHD_OPTION_CONNECTION_MEMORY_LIMIT, REQUEST_SIZE, NULL},
-		{MHD_OPTION_CONNECTION_TIMEOUT, SILENCE_S, NULL},
+		{MHD_OPTION_CONNECTION_TIMEOUT, IDLE_TIMEOUT_S, NULL},
 		{options->certificate ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END, 0,
 		 (void *)(uintptr_t)options->certificate},
 		{MHD_OPTION_HTTPS_MEM_KEY, 0, (void *)(uintptr_t)options->key},
@@ -255,7 +255,7 @@ struct MHD_Daemon *http_open(const struct http_options *options)
 			MHD_get_daemon_info(server, MHD_DAEMON_INFO_BIND_PORT)->port);
 	else
 		fprintf(stderr, "zcsmgr-web: cannot listen on %s, port %s: %s\n", options->address,
-			options->port, errno ? strerror(errno) : said);
+			options->port, errno ? strerror(errno) : messages);
 	freeaddrinfo(address);
 	return server;
 }

@@ -35,7 +35,7 @@ static const char *moment(char text[MOMENT_SIZE], double when)
 
 /* ---- the state of each service -------------------------------------------------------------- */
 
-static void write_users(FILE *out, const json_t *status, const json_t *service)
+static void write_verdict(FILE *out, const json_t *status, const json_t *service)
 {
 	const json_t *users = json_object_get(service, "users");
 	double since_s = field_number(users, "since_s");
@@ -109,7 +109,7 @@ static void write_service(FILE *out, const json_t *status, const json_t *service
 
 /* ---- the nodes ------------------------------------------------------------------------------ */
 
-static void write_copy(FILE *out, const json_t *side)
+static void write_replica(FILE *out, const json_t *side)
 {
 	const json_t *storage = json_object_get(side, "storage");
 	char text[DESCRIBE_SIZE], percent[16];
@@ -139,7 +139,7 @@ static void write_side(FILE *out, const json_t *node, const json_t *service, con
 	}
 	fputs("</p>", out);
 	if (json_is_object(json_object_get(side, "storage")))
-		write_copy(out, side);
+		write_replica(out, side);
 }
 
 static void write_node(FILE *out, const json_t *status, const json_t *node)
@@ -174,7 +174,7 @@ static void write_nodes(FILE *out, const json_t *status)
 /* ---- the last failover ---------------------------------------------------------------------- */
 
 /* An event marks the end of a step, so its bar begins at the previous event. */
-static void write_record(FILE *out, const struct timeline *timeline, size_t at, double from_s)
+static void write_event(FILE *out, const struct timeline *timeline, size_t at, double from_s)
 {
 	const json_t *record = json_array_get(timeline->records, at);
 	double to_s = timeline_seconds(timeline, at);
@@ -198,7 +198,7 @@ static void write_timeline(FILE *out, const json_t *records)
 	struct timeline timeline;
 	char text[TIMELINE_SIZE];
 	enum output_style style;
-	double told_s = 0;
+	double previous_s = 0;
 
 	if (!timeline_find(records, NULL, &timeline))
 		return;
@@ -211,8 +211,8 @@ static void write_timeline(FILE *out, const json_t *records)
 	for (size_t i = timeline.first; i <= timeline.last; i++) {
 		if (!timeline_tells(&timeline, i))
 			continue;
-		write_record(out, &timeline, i, told_s);
-		told_s = timeline_seconds(&timeline, i);
+		write_event(out, &timeline, i, previous_s);
+		previous_s = timeline_seconds(&timeline, i);
 	}
 	style = timeline_sum(&timeline, text);
 	html_write(out, "</ol>\n<p class=\"%s\">%s</p></section>\n", classes[style], text);
@@ -261,7 +261,7 @@ static void write_head(FILE *out, const struct snapshot *snapshot)
 		   headline(snapshot, text));
 }
 
-static void write_silence(FILE *out, const struct snapshot *snapshot, const char *host)
+static void write_no_daemon(FILE *out, const struct snapshot *snapshot, const char *host)
 {
 	char since[MOMENT_SIZE], last[MOMENT_SIZE];
 
@@ -288,9 +288,9 @@ void page_write(FILE *out, const struct snapshot *snapshot)
 		   status ? field_text(status, "cluster") : "zcsmgr", moment(now, wall_time()),
 		   status ? field_text(status, "node") : host);
 	if (snapshot->silent_since > 0)
-		write_silence(out, snapshot, host);
+		write_no_daemon(out, snapshot, host);
 	json_array_foreach(json_object_get(status, "services"), i, service)
-		write_users(out, status, service);
+		write_verdict(out, status, service);
 	if (status) {
 		write_attention(out, status);
 		json_array_foreach(json_object_get(status, "services"), i, service)

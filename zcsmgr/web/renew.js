@@ -21,7 +21,7 @@ async function load() {
 	}
 }
 
-async function renew() {
+async function refresh() {
 	const notice = document.getElementById("lost");
 
 	try {
@@ -39,7 +39,7 @@ async function renew() {
 		document.title = notice.textContent;
 	}
 	notice.hidden = !lost;
-	setTimeout(renew, PERIOD_MS);
+	setTimeout(refresh, PERIOD_MS);
 }
 
-setTimeout(renew, PERIOD_MS);
+setTimeout(refresh, PERIOD_MS);

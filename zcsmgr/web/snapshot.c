@@ -12,12 +12,12 @@
 #include "resync.h"
 #include "timeline.h"
 
-enum { FRESH_MS = 1000, PATIENCE_MS = 2000 };
+enum { FRESH_MS = 1000, TIMEOUT_MS = 2000 };
 
 /* No lock: a single thread serves all clients. */
 static struct snapshot snapshot;
 
-static void tell_problem(int error)
+static void set_problem(int error)
 {
 	const char *problem;
 
@@ -41,31 +41,31 @@ static void tell_problem(int error)
 }
 
 /* Returns that member of the reply. On failure, sets snapshot.problem and returns NULL. */
-static json_t *ask(struct control *control, const char *verb, const char *member,
-		   uint64_t deadline_ms)
+static json_t *query(struct control *control, const char *verb, const char *member,
+		     uint64_t deadline_ms)
 {
 	uint64_t now_ms = monotonic_ms();
 	int left_ms = deadline_ms > now_ms ? (int)(deadline_ms - now_ms) : 0;
 	json_auto_t *request = json_pack("{s:s}", "verb", verb), *answer = NULL;
-	json_t *asked_for;
+	json_t *value;
 
 	if (control && control_send(control, request) == 0)
 		answer = control_receive(control, left_ms);
-	asked_for = json_incref(json_object_get(answer, member));
+	value = json_incref(json_object_get(answer, member));
 	if (!answer)
-		tell_problem(errno);
-	else if (!asked_for)
+		set_problem(errno);
+	else if (!value)
 		snprintf(snapshot.problem, sizeof(snapshot.problem),
 			 "zcsmgrd refused the request: %s", field_text(answer, "text"));
-	return asked_for;
+	return value;
 }
 
-static void renew(const char *socket)
+static void refresh(const char *socket)
 {
-	uint64_t deadline_ms = monotonic_ms() + PATIENCE_MS;
-	struct control *control = control_connect(socket, PATIENCE_MS);
-	json_auto_t *status = ask(control, "status", "status", deadline_ms);
-	json_auto_t *records = status ? ask(control, "history", "records", deadline_ms) : NULL;
+	uint64_t deadline_ms = monotonic_ms() + TIMEOUT_MS;
+	struct control *control = control_connect(socket, TIMEOUT_MS);
+	json_auto_t *status = query(control, "status", "status", deadline_ms);
+	json_auto_t *records = status ? query(control, "history", "records", deadline_ms) : NULL;
 
 	control_close(control);
 	if (!records) {
@@ -83,11 +83,11 @@ static void renew(const char *socket)
 
 const struct snapshot *snapshot_take(const char *socket)
 {
-	static uint64_t renewed_ms;
+	static uint64_t refreshed_ms;
 
-	if (renewed_ms == 0 || monotonic_ms() >= renewed_ms + FRESH_MS) {
-		renew(socket);
-		renewed_ms = monotonic_ms();
+	if (refreshed_ms == 0 || monotonic_ms() >= refreshed_ms + FRESH_MS) {
+		refresh(socket);
+		refreshed_ms = monotonic_ms();
 	}
 	return &snapshot;
 }

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-enum { MOST = 256, MOST_OF_ONE = 64 /* address, which may be that of a proxy */ };
+enum { MAX_TOTAL = 256, MAX_PER_ADDRESS = 64 /* the address may be a proxy */ };
 
 static struct visitor {
 	uint64_t arrival; /* sequence number; 0: the slot is free */
@@ -39,7 +39,7 @@ static void make_room(const char *address, unsigned most)
 	first->fd = -1;
 }
 
-static struct visitor *welcome(struct MHD_Connection *connection)
+static struct visitor *add_visitor(struct MHD_Connection *connection)
 {
 	static uint64_t arrivals;
 	const struct sockaddr *address =
@@ -56,8 +56,8 @@ static struct visitor *welcome(struct MHD_Connection *connection)
 		    address->sa_family == AF_INET ? sizeof(struct sockaddr_in)
 						  : sizeof(struct sockaddr_in6),
 		    visitor->address, sizeof(visitor->address), NULL, 0, NI_NUMERICHOST);
-	make_room(visitor->address, MOST_OF_ONE);
-	make_room(NULL, MOST);
+	make_room(visitor->address, MAX_PER_ADDRESS);
+	make_room(NULL, MAX_TOTAL);
 	return visitor;
 }
 
@@ -66,7 +66,7 @@ void visitors_notice(void *data, struct MHD_Connection *connection, void **visit
 {
 	(void)data;
 	if (what == MHD_CONNECTION_NOTIFY_STARTED)
-		*visitor = welcome(connection);
+		*visitor = add_visitor(connection);
 	else
 		((struct visitor *)*visitor)->arrival = 0;
 }
