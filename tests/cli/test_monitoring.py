@@ -93,10 +93,10 @@ def test_names_do_not_break_the_line(daemon, plugin):  # noqa: F811
 def test_no_answer_is_critical_and_says_why(daemon, plugin):  # noqa: F811
     daemon.silent = True
     code, line = plugin("--timeout", "0.2")
-    assert code == 2 and line.startswith("ZCSMGR CRITICAL: no answer within 0.2 s")
+    assert code == 2 and line.startswith("ZCSMGR CRITICAL: no answer from zcsmgrd within 0.2 s")
     daemon.close()
     code, line = plugin()
-    assert code == 2 and "start it: systemctl start zcsmgr" in line
+    assert code == 2 and "run `systemctl start zcsmgr`" in line
 
 
 def test_what_the_plugin_cannot_know_is_unknown(daemon, plugin):  # noqa: F811

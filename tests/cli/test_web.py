@@ -163,28 +163,48 @@ def test_the_page_promises_no_failover_that_the_daemon_denies(daemon, web):
     page = Page(web.get())
     assert "Failover would not work if astapor failed: braavos cannot fence astapor" in page.text
     assert "Failover is ready" not in page.text
+    assert "zimbra: OK on astapor (no automatic failover)" in page.text
     assert 'zcsmgr_service_takeover_ready{service="zimbra"} 0' in web.get("/metrics")
 
 
 def test_the_page_shows_the_state_of_the_service_first(daemon, web):
     page = Page(web.get())
-    assert "zimbra is served by astapor for 2 h 13 min, since" in page.text
+    assert re.search(r"zimbra: OK on astapor for 2 h 13 min, since [-\d: ]+ VIP 192.0.2.10/24", page.text)
+    assert "Active node: astapor; standby: braavos Failover" in page.text
     assert "Failover is ready: a standby takes over if astapor fails." in page.text
     assert "Problems" not in page.text
-    assert "3.2 s astapor is fenced: it is switched off" in page.text
+    assert "3.2 s astapor was fenced (powered off)" in page.text
+
+
+@pytest.mark.parametrize("name", situations.ALL)
+def test_the_title_is_how_the_last_line_of_status_begins(daemon, web, name):
+    daemon.status = situations.ALL[name]()
+    title = re.search("<title>(.*)</title>", web.get())[1]
+    assert re.fullmatch(r"zimbra: ((OK|DEGRADED) on \w+|DOWN|UNKNOWN)", title)
+    assert run("--socket", daemon.path, "status").stdout.splitlines()[-1].startswith(title)
+
+
+def test_a_warning_degrades_a_service_that_is_available(daemon, web):
+    daemon.status["attention"] = [{"level": "warning", "text": "a hook fails"}]
+    assert "zimbra: DEGRADED on astapor available for 2 h 13 min" in Page(web.get()).text
+
+
+def test_a_standby_that_is_not_ready_is_marked(daemon, web):
+    daemon.status["services"][0]["nodes"][1]["failover"] = situations.answer("braavos is banned")
+    assert "Active node: astapor; standby: braavos (not ready)" in Page(web.get()).text
 
 
 def test_the_page_has_each_problem_with_its_fix(daemon, web):
     daemon.status = situations.holder_lost()
     page = Page(web.get())
-    assert "it is not known here whether zimbra is served" in page.text
+    assert "zimbra: UNKNOWN for 12 min 34 s" in page.text
     assert "zcsmgr confirm-down astapor" in page.commands
 
 
 def test_the_page_shows_the_time_left_of_a_resync(daemon, web):
     daemon.status = situations.split()
     daemon.status["services"][0]["nodes"][1]["storage"]["left_s"] = 7980
-    assert "37 % renewed, 2 h 13 min left" in Page(web.get()).text
+    assert "resync 37 %, 2 h 13 min left" in Page(web.get()).text
 
 
 # ---- text stays text -----------------------------------------------------------------------------
@@ -222,7 +242,7 @@ def test_without_a_daemon_the_page_says_since_when_and_what_was_known(daemon, we
     assert re.search(r"UNKNOWN: no status from zcsmgrd on \S+ since \d\d:\d\d:\d\d zcsmgrd is not running",
                      page.text)
     assert "systemctl start zcsmgr" in page.commands
-    assert page.text.index("Last known status, at") < page.text.index("zimbra is served by")
+    assert page.text.index("Last known status, at") < page.text.index("zimbra: OK on astapor")
     answer, body = web.ask("/status.json")
     assert answer.status == 503 and json.loads(body)["code"] == "NO_DAEMON"
     assert "zcsmgr_up 0\n" in web.get("/metrics")
@@ -272,7 +292,7 @@ def test_odd_questions_do_no_harm(web, question):
             visitor.shutdown(socket.SHUT_WR)
             while visitor.recv(65536):
                 pass
-    assert "zimbra is served" in web.get()
+    assert "zimbra: OK on astapor" in web.get()
 
 
 @pytest.mark.parametrize("addresses", [1, 20])
@@ -285,7 +305,7 @@ def test_visitors_who_never_finish_keep_nobody_out(web, addresses):
                 ("127.0.0.1", web.port), DEADLINE_S, source_address=(f"127.0.0.{1 + i % addresses}", 0)))
             with contextlib.suppress(ConnectionError):
                 visitor.sendall(b"GET /status.json HTTP/1.1\r\nX: ")
-        assert "zimbra is served" in web.get()
+        assert "zimbra: OK on astapor" in web.get()
         assert web.memory_kib() - before < 4096
 
 
@@ -312,7 +332,7 @@ def test_it_serves_https(daemon, tmp_path):
     connection = http.client.HTTPSConnection("localhost", web.port, timeout=DEADLINE_S, context=trusted)
     with contextlib.closing(connection):
         connection.request("GET", "/")
-        assert "zimbra is served" in connection.getresponse().read().decode()
+        assert "zimbra: OK on astapor" in connection.getresponse().read().decode()
     web.close()
 
 

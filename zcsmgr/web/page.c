@@ -12,6 +12,7 @@
 #include "html.h"
 #include "output.h"
 #include "timeline.h"
+#include "verdict.h"
 
 /* style.css has a colour and a shape for each. */
 static const char *const classes[] = {
@@ -35,19 +36,44 @@ static const char *moment(char text[MOMENT_SIZE], double when)
 
 /* ---- the state of each service -------------------------------------------------------------- */
 
-static void write_verdict(FILE *out, const json_t *status, const json_t *service)
+static void write_duration(FILE *out, const json_t *status, const json_t *service)
 {
 	const json_t *users = json_object_get(service, "users");
 	double since_s = field_number(users, "since_s");
-	char text[DESCRIBE_SIZE], duration[OUTPUT_DURATION_SIZE], since[MOMENT_SIZE];
-	enum output_style style = describe_users(service, text);
+	char duration[OUTPUT_DURATION_SIZE], since[MOMENT_SIZE];
+	/* The status says how long the service has been available, not how old a problem is. */
+	bool only_available = verdict_find(status, service) != verdict_find(NULL, service);
 
-	html_write(out, "<section class=\"verdict %s\"><h2>%s</h2>", classes[style], text);
-	if (json_object_get(users, "since_s"))
-		html_write(out, "<p>for %s%s, since %s</p>",
-			   field_true(users, "at_least") ? "at least " : "",
-			   output_duration(duration, since_s),
-			   moment(since, field_number(status, "time") - since_s));
+	if (!json_object_get(users, "since_s"))
+		return;
+	html_write(out, "<p>%sfor %s%s, since %s</p>", only_available ? "available " : "",
+		   field_true(users, "at_least") ? "at least " : "",
+		   output_duration(duration, since_s),
+		   moment(since, field_number(status, "time") - since_s));
+}
+
+static void write_vips(FILE *out, const json_t *service)
+{
+	const json_t *resource;
+	size_t i;
+
+	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+		if (*field_text(resource, "address"))
+			html_write(out, "<p>VIP %s</p>", field_text(resource, "address"));
+	}
+}
+
+static void write_verdict(FILE *out, const json_t *status, const json_t *service)
+{
+	char text[VERDICT_SIZE];
+	enum output_style style = verdict_of_service(status, service, text);
+	bool unprotected = style == OUTPUT_GOOD && failover_view_obstacle(service);
+
+	html_write(out, "<section class=\"verdict %s\"><h2>%s%s</h2>",
+		   classes[unprotected ? OUTPUT_WARNING : style], text,
+		   unprotected ? " (no automatic failover)" : "");
+	write_duration(out, status, service);
+	write_vips(out, service);
 	fputs("</section>\n", out);
 }
 
@@ -85,6 +111,28 @@ static void write_stack(FILE *out, const json_t *status, const json_t *service)
 	fputs("</ol>\n", out);
 }
 
+/* Only for an active service: otherwise there is nothing to stand by for. */
+static void write_roles(FILE *out, const json_t *service)
+{
+	const char *holder = field_text(service, "holder"), *before = "; standby: ";
+	const json_t *side;
+	size_t i;
+
+	if (!field_is(service, "phase", "active"))
+		return;
+	html_write(out, "<p>Active node: %s", holder);
+	json_array_foreach(json_object_get(service, "nodes"), i, side) {
+		const json_t *failover = json_object_get(side, "failover");
+
+		if (field_is(side, "name", holder))
+			continue;
+		html_write(out, "%s%s%s", before, field_text(side, "name"),
+			   failover && !field_true(failover, "ready") ? " (not ready)" : "");
+		before = ", ";
+	}
+	fputs("</p>\n", out);
+}
+
 static void write_service(FILE *out, const json_t *status, const json_t *service)
 {
 	char text[DESCRIBE_SIZE], remarks[DESCRIBE_SIZE], reason[FAILOVER_REASON_SIZE];
@@ -93,6 +141,7 @@ static void write_service(FILE *out, const json_t *status, const json_t *service
 	describe_remarks(service, remarks);
 	html_write(out, "<section><h2>%s</h2>\n<p class=\"%s\">%s%s</p>\n",
 		   field_text(service, "name"), classes[style], text, remarks);
+	write_roles(out, service);
 	if (failover_view_ready(service, "failover", reason))
 		html_write(out,
 			   "<p class=\"good\">Failover is ready: a standby takes over if %s "
@@ -203,8 +252,8 @@ static void write_timeline(FILE *out, const json_t *records)
 	if (!timeline_find(records, NULL, &timeline))
 		return;
 	html_write(out,
-		   "<section><h2>Last failover, move or start</h2>\n<p>%s</p>\n<ol "
-		   "class=\"timeline\">\n",
+		   "<section><h2>Last failover, move or start</h2>\n<p>%s</p>\n"
+		   "<ol class=\"timeline\">\n",
 		   timeline_heading(&timeline, text));
 	if (timeline_opening(&timeline, text))
 		html_write(out, "<li><time>0.0 s</time> <span>%s</span></li>\n", text);
@@ -221,31 +270,31 @@ static void write_timeline(FILE *out, const json_t *records)
 /* ---- the page ------------------------------------------------------------------------------- */
 
 /* The page title: the state of the worst service. A background tab shows only the title. */
-static const char *headline(const struct snapshot *snapshot, char text[DESCRIBE_SIZE])
+static const char *headline(const struct snapshot *snapshot, char text[VERDICT_SIZE])
 {
 	enum output_style worst = OUTPUT_PLAIN;
 	const json_t *service;
 	size_t i;
 
-	snprintf(text, DESCRIBE_SIZE, "%s",
+	snprintf(text, VERDICT_SIZE, "%s",
 		 snapshot->silent_since > 0 ? "UNKNOWN: no status from zcsmgrd" : "No services");
 	if (snapshot->silent_since > 0)
 		return text;
 	json_array_foreach(json_object_get(snapshot->status, "services"), i, service) {
-		char other[DESCRIBE_SIZE];
-		enum output_style style = describe_users(service, other);
+		char other[VERDICT_SIZE];
+		enum output_style style = verdict_of_service(snapshot->status, service, other);
 
 		if (style <= worst)
 			continue;
 		worst = style;
-		memcpy(text, other, DESCRIBE_SIZE);
+		memcpy(text, other, VERDICT_SIZE);
 	}
 	return text;
 }
 
 static void write_head(FILE *out, const struct snapshot *snapshot)
 {
-	char text[DESCRIBE_SIZE];
+	char text[VERDICT_SIZE];
 
 	html_write(out,
 		   "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n"
@@ -256,8 +305,7 @@ static void write_head(FILE *out, const struct snapshot *snapshot)
 		   "<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n"
 		   "</head><body>\n"
 		   "<p id=\"lost\" class=\"verdict error\" hidden>This page is out of date: "
-		   "zcsmgr-web has "
-		   "not responded since <time></time>.</p>\n<main>\n",
+		   "zcsmgr-web has not responded since <time></time>.</p>\n<main>\n",
 		   headline(snapshot, text));
 }
 
