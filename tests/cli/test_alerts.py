@@ -89,9 +89,9 @@ def test_without_alerts_it_says_so(alert_test):
 
 
 @pytest.mark.parametrize("mode, told", [
-    (None, "ERROR    {}: it is missing here"), (0o644, "ERROR    {}: it is no program"),
-    (0o777, "ERROR    {}: others than root may write to {}"),
-    (0o755, "OK       {}: it is told of each warning")])
+    (None, "ERROR    {}: alert command not found"), (0o644, "ERROR    {}: alert command is not an executable file"),
+    (0o777, "ERROR    {}: {} is writable by non-root users"),
+    (0o755, "OK       {}: receives events of level warning and above")])
 def test_check_looks_at_the_commands(server, alert_test, tmp_path, mode, told):
     command = tmp_path / "alert"
     if mode:
