@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The zcsmgr command against a daemon of paper: a socket that answers what a test tells it to."""
+"""The zcsmgr command against a mock daemon: a socket that sends the answers queued by a test."""
 import json
 import os
 import pathlib
@@ -86,7 +86,7 @@ def run(*arguments, stdin=subprocess.DEVNULL, environment=None, **options):
 
 
 def paper_corosync(folder, answer):
-    """The environment in which corosync-cmapctl tells that; nothing: corosync does not run."""
+    """The environment in which corosync-cmapctl prints that; empty: Corosync is not running."""
     tool = folder / "corosync-cmapctl"
     tool.write_text(f"#!/bin/sh\ncat <<'END'\n{answer}END\n" if answer else "#!/bin/sh\nexit 1\n")
     tool.chmod(0o755)

@@ -35,7 +35,7 @@ def record(code, text, seconds, **more):
 
 
 def takeover():
-    """A day's journal of braavos: an old move, a loss without consequence, a takeover."""
+    """A day's event log of braavos: an old move, a harmless node loss, a failover."""
     service = {"service": "zimbra"}
     return [
         record("OPERATOR_MOVE", "zimbra: the operator requested a move to astapor", -7000, **service),
@@ -662,7 +662,7 @@ def pictures(screen):
 
 
 def starts_zimbra():
-    """The status 12 s after the cause, and the journal of then, with an earlier start."""
+    """The status 12 s after the cause, and the event log of then, with an earlier start."""
     status = situations.starting() | {"time": 1764126555.25 + 12}
     earlier = [record("STARTED", "zimbra is started", -9000 + i, service="zimbra",
                       resource="zimbra", number=seconds * 1000)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zcsmgr copy-config between two hosts of paper."""
+"""zcsmgr copy-config between two mock hosts."""
 import json
 import os
 import stat

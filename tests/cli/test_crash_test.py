@@ -47,7 +47,7 @@ def back():
 
 
 def crash():
-    """The journal of braavos after a crash test, and a takeover before it."""
+    """The event log of braavos after a crash test, with an earlier failover."""
     service = {"service": "zimbra"}
     return [
         record("ACQUIRED", "braavos has acquired zimbra, epoch 5", -900, **service),
@@ -70,7 +70,7 @@ def crash():
 
 
 def looks(server, *statuses, records=()):
-    """What the command reads at each look while it waits."""
+    """What the command reads at each poll while it waits."""
     for status in statuses:
         server.answers(answer_with(status))
         server.answers(OK | {"records": list(records)})
@@ -269,7 +269,7 @@ def test_a_takeover_that_does_not_come_is_told_with_its_reason(server, booted):
     server.answers(answer_with(before()))
     server.answers(OK)
     status = lost()
-    status["nodes"][0]["present"] = booted  # it may be back before a slow suite is up elsewhere
+    status["nodes"][0]["present"] = booted  # it may be back before a slow Zimbra is up elsewhere
     looks(server, *[status] * 20)
     result = order(server, "--timeout", "2")
     assert result.returncode == TIMEOUT

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zcsmgr report between two hosts of paper."""
+"""zcsmgr report between two mock hosts."""
 import json
 import os
 import re

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""How long the renewal of a copy still takes: what DRBD says of it, and where one sees it."""
+"""The remaining time of a resync: how it is read from DRBD, and where it is shown."""
 import json
 import subprocess
 
@@ -23,7 +23,7 @@ DRBD_9 = """optzimbra node-id:0 role:Primary suspended:no
 
 
 def renewed(node=1, status=None):
-    """The copy of that node is being renewed."""
+    """The replica of that node is the target of a resync."""
     status = status or situations.healthy()
     for index, side in enumerate(status["services"][0]["nodes"]):
         side["storage"] |= {"syncing": True, "percent": 41}

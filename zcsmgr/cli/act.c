@@ -46,7 +46,7 @@ enum cli_exit maintenance_verb(const struct cli_options *options, char **argumen
 	return client_act(options, message);
 }
 
-/* Standby and online: without a node they mean this one. */
+/* Standby and online default to this node. */
 enum cli_exit standby_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;

@@ -10,8 +10,8 @@
 #include "field.h"
 
 enum {
-	PAUSE_MS = 500, /* between two looks */
-	NEWS = 64,	/* records that are read at each look */
+	PAUSE_MS = 500, /* between two polls */
+	NEWS = 64,	/* events that are read at each poll */
 };
 
 static void leave(int number)
@@ -21,7 +21,7 @@ static void leave(int number)
 	ssize_t written = write(STDERR_FILENO, text, sizeof(text) - 1);
 
 	(void)written;
-	raise(number); /* now with its usual effect */
+	raise(number); /* now with the default action */
 }
 
 void await_begin(struct await *await, const struct cli_options *options)

@@ -237,7 +237,7 @@ enum cli_exit version_verb(const struct cli_options *options, char **arguments)
 
 /* ---- the verb ------------------------------------------------------------------------------- */
 
-/* Its help tells of each option that it takes. */
+/* A verb accepts exactly the options that its help lists. */
 static bool takes(const struct cli_verb *verb, const char *option)
 {
 	char line[32];
@@ -263,7 +263,7 @@ static bool check_arguments(const struct cli_verb *verb, int count, unsigned giv
 	return true;
 }
 
-/* The verb that begins so, or else the one that is most like it. NULL: none is. */
+/* The verb with that prefix, or else the most similar one. NULL: none is similar. */
 static const char *nearest_verb(const char *name)
 {
 	const char *names[VERBS] = {NULL};
@@ -288,9 +288,9 @@ static void refuse_verb(const char *name)
 }
 
 /*
- * A command that was typed in the file system of a service, and moves that service, would be ended
- * to unmount it. The shell in which it was typed is ended, but the command still gets its answer.
- * Others read files whose names may be relative, or shall end with their terminal.
+ * The daemon kills the users of a file system to unmount it. A command that is run from there
+ * leaves it and ignores SIGHUP, so it gets its answer even though its shell is killed. The excepted
+ * verbs take relative paths, or must end with their terminal.
  */
 static void leave(const struct cli_options *options, const struct cli_verb *verb)
 {
@@ -302,7 +302,7 @@ static void leave(const struct cli_options *options, const struct cli_verb *verb
 	signal(SIGHUP, SIG_IGN);
 	proc_close_from(STDERR_FILENO + 1);
 	if (chdir("/") != 0)
-		return; /* then it stays where it is */
+		return; /* harmless: the working directory stays */
 }
 
 static enum cli_exit run_verb(const struct cli_options *options, unsigned given, int count,

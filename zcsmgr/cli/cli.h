@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The zcsmgr command: each call runs one verb, which most often asks the daemon of this node. */
+/* The zcsmgr command: each call runs one verb, usually by a request to the local daemon. */
 #ifndef ZCSMGR_CLI_H
 #define ZCSMGR_CLI_H
 
@@ -11,7 +11,7 @@ enum cli_exit {
 	CLI_REFUSED = 1, /* status: something needs attention */
 	CLI_FAILED = 2,
 	CLI_USAGE = 3,
-	CLI_NO_DAEMON = 4, /* or no permission to speak to it */
+	CLI_NO_DAEMON = 4, /* or no permission to use its socket */
 	CLI_TIMEOUT = 5,
 };
 
@@ -26,7 +26,7 @@ struct cli_options {
 	long timeout_ms;    /* 0: the verb's default */
 	enum cli_color color;
 	bool help, version;
-	bool yes;	     /* where a verb asks before it acts */
+	bool yes;	     /* do not ask for confirmation */
 	bool move;	     /* crash-test */
 	bool accept_loss;    /* confirm-down */
 	bool force;	     /* standby, maintenance, fence */

@@ -272,7 +272,7 @@ enum cli_exit client_act(const struct cli_options *options, json_t *message)
 	return answer ? client_conclude(options, answer) : failure;
 }
 
-/* Removes what is about another service by that key. */
+/* Removes the entries whose key names another service. */
 static void keep(json_t *list, const char *key, const char *service)
 {
 	for (size_t i = json_array_size(list); i-- > 0;) {

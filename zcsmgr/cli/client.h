@@ -9,7 +9,7 @@
 #include "reasons.h"
 
 enum {
-	CLIENT_READ_MS = 10 * 1000,	     /* a daemon that runs answers at once what it knows */
+	CLIENT_READ_MS = 10 * 1000,	     /* a running daemon answers a query at once */
 	CLIENT_EXAMINE_MS = 150 * 1000,	     /* the daemon searches a file system */
 	CLIENT_ACT_MS = 30 * 60 * 1000,	     /* everything is stopped and started, with retries */
 	CLIENT_UPDATE_MS = 7 * 86400 * 1000, /* between two updates of `monitor` */
@@ -20,8 +20,8 @@ struct client;
 /* {"verb": verb}; NULL arguments add nothing. */
 json_t *client_request(const char *verb, const char *service, const char *node);
 
-/* Orders it also if a service would end for everybody. A daemon of an older version refuses to be
-   told so, and needs not be: nothing is added if that is false. */
+/* Adds "force": carry out the request even if a service goes down. Nothing is added for false,
+ * because older daemons reject the key. */
 void client_insist(json_t *message, bool force);
 
 /*
@@ -36,14 +36,14 @@ void client_close(struct client *client);
 /* Returns the next answer; prints progress to standard error until then. NULL: as client_open(). */
 json_t *client_receive(struct client *client, enum cli_exit *failure);
 
-/* Starts the deadline anew. */
+/* Restarts the timeout. */
 void client_renew(struct client *client);
 
 /* client_open(), client_receive() and client_close() for a single answer. */
 json_t *client_run(const struct cli_options *options, json_t *message, long usual_ms,
 		   enum cli_exit *failure);
 
-/* Sends an order, shows its progress, and prints its answer. */
+/* Sends a request, shows its progress, and prints its answer. */
 enum cli_exit client_act(const struct cli_options *options, json_t *message);
 
 /* The exit code for an answer. */
@@ -56,13 +56,13 @@ enum cli_exit client_conclude(const struct cli_options *options, const json_t *a
 enum cli_exit client_fail(const struct cli_options *options, enum cli_exit result, const char *code,
 			  const char *format, ...) __attribute__((format(printf, 4, 5)));
 
-/* Refuses, or writes to text, as the daemon would, by its list of reasons. */
+/* Print a refusal, or write a reason to text, in the daemon's own words (reasons_table.h). */
 enum cli_exit client_refuse(const struct cli_options *options, enum reason_code code,
 			    const char *node);
 void client_reason(char *text, size_t size, enum reason_code code, const char *service,
 		   const char *node);
 
-/* Asks for the status (STATUS in control.h) and returns a new reference. NULL: as client_open(). */
+/* Requests the status (STATUS in control.h) and returns a new reference. NULL: as client_open(). */
 json_t *client_status(const struct cli_options *options, enum cli_exit *failure);
 
 /* As client_status(), with another verb that is answered by the status, and of one service only,

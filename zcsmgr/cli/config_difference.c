@@ -41,7 +41,7 @@ static json_t *lines_of(char *output, bool only_keys)
 	while ((line = strsep(&output, "\n")) != NULL) {
 		if (number++ < 2 || (line[0] != '-' && line[0] != '+') ||
 		    !line[1 + strspn(line + 1, " \t\r")])
-			continue; /* its heading, a place, or an empty line */
+			continue; /* the header, a hunk header, or an empty line */
 		if (json_array_size(lines) == LINES)
 			left_out++;
 		else

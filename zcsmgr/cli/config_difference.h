@@ -6,8 +6,8 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-/* Returns texts such as "- token: 3000", which is only there, and "+ token: 1000", which is only
-   here. here and there are a FILE of config_files.h. only_keys: any value may be a password, so
+/* Returns texts such as "- token: 3000", (only on the peer) and "+ token: 1000" (only on this
+   node). here and there are a FILE of config_files.h. only_keys: any value may be a password, so
    none is shown. */
 json_t *config_difference(const json_t *here, const json_t *there, bool only_keys);
 

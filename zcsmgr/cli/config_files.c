@@ -17,7 +17,7 @@
 #include "report_parts.h"
 
 enum {
-	SERVE_S = 3600, /* the time that an operator has to think about what he is shown */
+	SERVE_S = 3600, /* how long the operator may take to confirm */
 	SUFFIX = 8,	/* ".new", ".old" */
 };
 
@@ -129,12 +129,12 @@ json_t *config_files_read(const json_t *paths)
 
 /* ---- writing -------------------------------------------------------------------------------- */
 
-/* The file is on the disk before it gets its name. */
+/* The file is synced before it is renamed. */
 static int write_new(const char *path, mode_t mode, const char *bytes, size_t size)
 {
 	int fd, result;
 
-	unlink(path); /* of an attempt that was interrupted */
+	unlink(path); /* left by an interrupted attempt */
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -1;
@@ -146,7 +146,7 @@ static int write_new(const char *path, mode_t mode, const char *bytes, size_t si
 	return result;
 }
 
-/* The old file had perhaps been readable for everybody, and has the same secrets in it. */
+/* The old file may have been world-readable, and contains the same secrets. */
 static int keep_old(const char *path, const char *old, mode_t mode)
 {
 	if (unlink(old) != 0 && errno != ENOENT)

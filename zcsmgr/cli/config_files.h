@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Reads and replaces configuration files of this host. `zcsmgr copy-config` uses it on both nodes:
- * on the other one it runs `zcsmgr config-files`, which is told by standard input what to do. So
+ * on the peer it runs `zcsmgr config-files`, which reads requests from standard input. So
  * does `zcsmgr report`.
  *
  * Request:  {"read": [PATH...]}   Answer: {"version": "0.1.0", "files": [FILE...]}
@@ -19,7 +19,7 @@ json_t *config_files_read(const json_t *paths);
 
 json_t *config_files_hex(const void *data, size_t size);
 
-/* Returns the bytes of a FILE, with a zero behind them, to be freed; or NULL. */
+/* Returns the bytes of a FILE, NUL-terminated, to be freed; or NULL. */
 char *config_files_content(const json_t *file, size_t *size);
 
 /* Answers requests until standard input ends. Returns the exit code. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds the configuration files of this node that must be alike on all nodes. */
+/* Finds the configuration files of this node that must be identical on all nodes. */
 #ifndef ZCSMGR_CLI_CONFIG_LIST_H
 #define ZCSMGR_CLI_CONFIG_LIST_H
 
@@ -14,14 +14,14 @@
 struct config_list {
 	json_t *paths;	  /* first that of corosync.conf; not all need exist */
 	json_t *left_out; /* DRBD resources without a file: config_list_leave_out() */
-	char adjust[512]; /* the command by which DRBD reads its files */
+	char adjust[512]; /* the command that makes DRBD reread its files */
 };
 
 /* False: zcsmgr.conf has an error, so that it is not known which resources it names. The caller
    releases both arrays in either case. */
 bool config_list_find(struct config_list *list, struct config_error *refused);
 
-/* Notes what is not written yet, as {"path", "state": "missing here", "text": the cure}. */
+/* Notes a file that does not exist yet, as {"path", "state": "missing here", "text": the fix}. */
 void config_list_leave_out(json_t *left_out, const char *path, const char *cure);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb confirm-down: it shows what is known of the node, and asks. */
+/* The verb confirm-down: shows what is known about the node, and asks for confirmation. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include "output.h"
 #include "text.h"
 
-/* What this node knows of its own and of the other node's copy of the data. */
+/* Describes the local replica, and the last known state of the other node's. */
 static void describe_copies(const json_t *status, const json_t *service, const char *other,
 			    char text[DESCRIBE_SIZE])
 {
@@ -87,7 +87,7 @@ enum cli_exit confirm_verb(const struct cli_options *options, char **arguments)
 				   "unknown node %s; `zcsmgr status` lists the nodes", name);
 	show_assertion(status, node);
 	if (options->accept_loss) {
-		/* Nothing keeps that node from serving its own copy, if it starts alone. */
+		/* If that node boots alone, nothing stops it from using its own replica. */
 		output_say(stderr, OUTPUT_BOLD, 0,
 			   "Writes that exist only on %s will be lost for good. Boot that node "
 			   "only while this node is up and connected to it, or remove its state "

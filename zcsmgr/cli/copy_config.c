@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The verb copy-config: it compares the files that must be alike on all nodes with those of another
- * node, and copies them there. It needs no daemon, since it prepares the first start.
+ * The verb copy-config: compares the files that must be identical on all nodes with those of
+ * another node, and copies them there. It needs no daemon, since it prepares the first start.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,12 +21,12 @@
 
 struct copy {
 	const struct cli_options *options;
-	struct corosync_node node; /* the other one */
+	struct corosync_node node; /* the peer */
 	struct config_list list;
-	json_t *here, *there; /* its files, on both nodes */
-	json_t *files;	      /* what became of them, for the answer */
-	json_t *writes;	      /* what differs, as it will be there */
-	json_t *next;	      /* commands by which programs there read it */
+	json_t *here, *there; /* the listed files, on this node and on the peer */
+	json_t *files;	      /* the state of each file, for the answer */
+	json_t *writes;	      /* the files to write on the peer */
+	json_t *next;	      /* commands that apply them on the peer */
 };
 
 /* ---- which node ----------------------------------------------------------------------------- */
@@ -52,7 +52,7 @@ static enum cli_exit refuse_node(const struct copy *copy, const char *name,
 			   others);
 }
 
-/* name NULL: the only other one. */
+/* name NULL: the only peer. */
 static enum cli_exit find_node(struct copy *copy, const char *name)
 {
 	const json_t *file = json_array_get(copy->here, 0);
@@ -79,7 +79,7 @@ static enum cli_exit find_node(struct copy *copy, const char *name)
 
 /* ---- comparison ----------------------------------------------------------------------------- */
 
-/* Files with secrets are for root alone. */
+/* Files with secrets are readable by root only. */
 static unsigned mode_for(const json_t *here)
 {
 	unsigned mode = (unsigned)field_number(here, "mode");
@@ -110,7 +110,7 @@ static const char *state_of(const json_t *here, const json_t *there)
 	return is_exposed(there) ? "not for root alone there" : "same";
 }
 
-/* What makes a program read the file that it has read before. NULL: it has read none. */
+/* The command that makes a running program reread the file. NULL: none is needed. */
 static const char *reader_of(const struct copy *copy, const char *path, bool missing)
 {
 	if (missing && strcmp(path, CONFIG_LIST_AUTHKEY) != 0)

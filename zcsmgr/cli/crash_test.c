@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The verb crash-test: it cuts the power of the node that has the service, waits until another node
- * has taken over and the first one could do so again, and tells what took how long. With --move the
- * service moves in order instead, and back.
+ * The verb crash-test: powers off the active node, waits until the service has failed over and that
+ * node is ready as a standby, and shows the duration of each step. With --move it tests a
+ * switchover, there and back.
  */
 #include <stdio.h>
 #include <string.h>
@@ -22,22 +22,22 @@
 #include "resync.h"
 
 enum {
-	LOST_MS = 60 * 1000,	      /* corosync misses a node without power much sooner */
-	TAKEOVER_MS = 15 * 60 * 1000, /* more than all start timeouts of a mail suite */
-	BACK_MS = 30 * 60 * 1000,     /* after a slow boot its copy is renewed */
+	LOST_MS = 60 * 1000,	      /* Corosync detects a power-off much sooner */
+	TAKEOVER_MS = 15 * 60 * 1000, /* more than all start timeouts of Zimbra */
+	BACK_MS = 30 * 60 * 1000,     /* a slow boot, and then a resync */
 };
 
 struct test {
 	const struct cli_options *options;
-	const char *node; /* that had the services */
-	json_t *services; /* as they were */
+	const char *node; /* the active node before the test */
+	json_t *services; /* its services before the test */
 	json_t *outages;
 	struct tuning tuning;
 	struct await await;
 	const json_t *fencing;		    /* of the status */
-	char too_slow[POWER_OFF_TIME_SIZE]; /* what is wrong with the fence device; empty: nothing
+	char too_slow[POWER_OFF_TIME_SIZE]; /* empty: the fence device is fast enough
 					     */
-	uint64_t off_ms;		    /* then the node had been proved off */
+	uint64_t off_ms;		    /* when the power-off was confirmed */
 };
 
 /* ---- what is waited for --------------------------------------------------------------------- */
@@ -60,7 +60,7 @@ static const char *reason_of(const json_t *service)
 	return field_text(json_array_get(why, 0), "text");
 }
 
-/* The service is active on the node whose power was cut. */
+/* The service is active on the node that was powered off. */
 static enum await_look look_at_survivor(const struct test *test, const json_t *before,
 					const json_t *now, char text[AWAIT_SIZE])
 {
@@ -253,7 +253,7 @@ static void show_crash(const struct test *test, const json_t *status)
 	}
 }
 
-/* CLI_DONE: there will be a takeover. */
+/* CLI_DONE: failover would work. */
 static enum cli_exit check_crash(const struct test *test, const json_t *status)
 {
 	char text[FAILOVER_REASON_SIZE];
@@ -275,7 +275,7 @@ static enum cli_exit check_crash(const struct test *test, const json_t *status)
 	return CLI_DONE;
 }
 
-/* While the operator thought about it, the other node may have become unable to take over. */
+/* The standby may have become unready while the prompt was waiting. */
 static enum cli_exit check_again(const struct test *test)
 {
 	enum cli_exit failure = CLI_FAILED;
@@ -284,7 +284,7 @@ static enum cli_exit check_again(const struct test *test)
 	return status ? check_crash(test, status) : failure;
 }
 
-/* The node has a copy that is being renewed, while another node has the current one. */
+/* Warns if the node's replica is the target of a resync. */
 static void warn_of_renewals(const struct test *test, const json_t *status)
 {
 	const json_t *service;

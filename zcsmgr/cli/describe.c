@@ -193,7 +193,8 @@ enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZ
 			 stopped ? "stopped by the operator" : "not running");
 		return stopped ? OUTPUT_WARNING : OUTPUT_ERROR;
 	}
-	/* The phase of a service that has a holder is unknown only while the holder is absent. */
+	/* The phase of a service with an active node is unknown only while that node is
+	 * unreachable. */
 	if (field_is(service, "phase", "unknown") && *holder)
 		snprintf(text, DESCRIBE_SIZE, "last active on %s", holder);
 	return OUTPUT_WARNING;

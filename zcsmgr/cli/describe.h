@@ -23,32 +23,32 @@ void describe_resources(FILE *out, const json_t *status, const json_t *service);
 /* Prints a row for each service: its verdict, active node, VIPs and started resources. */
 void describe_overview(FILE *out, const json_t *status);
 
-/* The state of a node: "online", "absent, in standby". Returns text. */
+/* The state of a node: "online", "unreachable, in standby". Returns text. */
 const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE]);
 enum output_style describe_node_style(const json_t *node);
 
-/* A service is not served, or the status has a problem of level warning or worse. */
+/* A service is not available, or the status has a problem of level warning or worse. */
 bool describe_needs_attention(const json_t *status);
 
 /* verdict_of_service() by availability alone: "zimbra: OK on astapor". */
 enum output_style describe_users(const json_t *service, char text[DESCRIBE_SIZE]);
 
-/* A phase in words: "active on astapor", "starting on braavos, step filesystem", "being probed". */
+/* A phase in words: "active on astapor", "starting on braavos, step filesystem", "probing". */
 void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE]);
 /* The same for a whole service, as the operator sees it: "stopped by the operator". */
 enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZE]);
-/* What follows that: ", for 3 min 20 s, moves to braavos, in maintenance". */
+/* The rest of a heading: ", for 3 min 20 s, moving to braavos, in maintenance". */
 void describe_remarks(const json_t *service, char text[DESCRIBE_SIZE]);
 
 /* For "up", "down", "unknown" and "failed". */
 enum output_style describe_resource_style(const json_t *resource);
 
-/* What each node knows of the service and of its disk, in a row for each node. */
+/* Prints a row for each node: the service's phase there, and DRBD's state. */
 void describe_sides(FILE *out, const json_t *status, const json_t *service);
-/* What the copy on a node is worth: "current", "may lack writes, 41 % renewed, 3 min 20 s left". */
+/* The state of a node's replica: "up to date", "may be outdated, resync 41 %, 20 s left". */
 enum output_style describe_copy(const json_t *side, char text[DESCRIBE_SIZE]);
-/* "role", "disk" or "link" of a node's storage, or "". Of a node that does not tell it, the kernel
-   of its peer may know it. */
+/* "role", "disk" or "link" of a node's storage, or "". If the node does not report the value, its
+ * peer's view of it is used. */
 const char *describe_storage(const json_t *service, const json_t *side, const char *key);
 
 #endif

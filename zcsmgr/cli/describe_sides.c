@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What each node knows of a service and of its disk. */
+/* Shows a service's phase and DRBD's state on each of its nodes. Such an entry is a "side". */
 #include "describe.h"
 
 #include <string.h>
@@ -49,7 +49,7 @@ const char *describe_storage(const json_t *service, const json_t *side, const ch
 	char peer[16];
 	size_t i;
 
-	snprintf(peer, sizeof(peer), "peer_%s", key); /* nobody has a "peer_link" */
+	snprintf(peer, sizeof(peer), "peer_%s", key); /* there is no "peer_link" */
 	json_array_foreach(json_object_get(service, "nodes"), i, other) {
 		if (!*text)
 			text = field_text(json_object_get(other, "storage"), peer);
@@ -72,7 +72,7 @@ static void add_storage(struct table *table, unsigned column, const json_t *serv
 			   "%s", text);
 }
 
-/* What is known of an absent node is marked: it must not look like the present. */
+/* The row of an unreachable node is marked, so that it does not look current. */
 static void add_side(struct table *table, const json_t *status, const json_t *service,
 		     const json_t *side)
 {

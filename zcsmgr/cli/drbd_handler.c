@@ -22,7 +22,7 @@ enum {
 	/* How long to wait for a daemon that is being restarted: the kernel asks only once. */
 	RESTART_MS = 5000,
 	RETRY_MS = 100,
-	LOOK_MS = 2000, /* for the kernel to tell what it knows of a peer */
+	LOOK_MS = 2000, /* to read a peer's state from the kernel */
 	/* Exit codes; from LEAST to MOST they are answers. */
 	UNKNOWN = 1,
 	LEAST = 3,
@@ -122,8 +122,8 @@ static json_t *ask(const char *socket, json_t *request)
 	return line;
 }
 
-/* A tie-breaker has no disk on purpose, so nothing need be known of it. The daemon says so, too,
-   but the kernel asks only once, and would freeze the disk until the tie-breaker is back. */
+/* A diskless tiebreaker has no data to fence. The daemon gives the same answer, but may be down;
+ * the kernel asks only once, and would suspend I/O until the tiebreaker is back. */
 static bool has_no_copy(const char *resource, int peer)
 {
 	struct drbd_events events;
@@ -171,7 +171,7 @@ int drbd_handler_fence_peer(const char *socket)
 
 	set_limit();
 	fill_descriptors();
-	if (resource && *resource == '\0') /* `zcsmgr check` tries whether DRBD can run this */
+	if (resource && *resource == '\0') /* `zcsmgr check` tests that DRBD can run this */
 		return UNKNOWN;
 	openlog("zcsmgr drbd-fence-peer", LOG_PID, LOG_DAEMON);
 	if (!resource || strlen(resource) >= CONFIG_NAME_SIZE) {

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 /*
- * Asks the daemon what has become of a peer of the resource in $DRBD_RESOURCE (with DRBD 9: the
+ * Asks the daemon for the state of a peer of the resource in $DRBD_RESOURCE (with DRBD 9: the
  * peer in $DRBD_PEER_NODE_ID), and returns its answer as the exit code: 3 to 7, see fence-peer in
  * drbd.conf(5). Without an answer within 20 s it returns 1, from which DRBD concludes nothing: the
  * disk stays frozen, and the daemon resumes it as soon as it knows. It never returns 0. If

@@ -20,7 +20,7 @@ const char *failover_view_obstacle(const json_t *service);
 /* Prints a line for each such reason, with the services that it concerns. */
 void failover_view_print(FILE *out, const json_t *status);
 
-/* Shows on standard error whose users will wait if that node is powered off by command. False: one
+/* Shows on standard error which services go down if that node is powered off by command. False: one
    of its services would not start elsewhere. */
 bool failover_view_show_waiting(const json_t *status, const char *node);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb fence: it shows what runs on the node, and asks. */
+/* The verb fence: shows what runs on the node, and asks for confirmation. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include "field.h"
 #include "output.h"
 
-/* Whether this user may not read the configuration, or it has an agent for the node. */
+/* True if the node has a fence agent, or if this user cannot read the configuration. */
 static bool may_have_agent(const json_t *status, const char *name)
 {
 	struct config_error unreadable;
@@ -43,13 +43,13 @@ enum cli_exit fence_verb(const struct cli_options *options, char **arguments)
 		return client_fail(options, CLI_REFUSED, "UNKNOWN_NODE",
 				   "unknown node %s; `zcsmgr status` lists the nodes", name);
 	if (!options->yes) {
-		/* What the daemon would refuse is not asked. */
+		/* Do not prompt for a request that the daemon would refuse. */
 		if (field_is(status, "node", name))
 			return client_refuse(options, REASON_REFUSED_FENCE_SELF, name);
 		if (!may_have_agent(status, name))
 			return client_refuse(options, REASON_REFUSED_NO_AGENT, name);
 		output_say(stderr, OUTPUT_BOLD, 0, "%s will be powered off immediately.", name);
-		/* Who agrees was told that users will be without a service. */
+		/* The prompt warns of the downtime, so a yes implies --force. */
 		force = !failover_view_show_waiting(status, name) || force;
 		fprintf(stderr, "Power off %s?", name);
 		if (!output_agrees())

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb history: the last takeover as a timeline, or records of the journal. */
+/* The verb history: the last failover as a timeline, or a part of the event log. */
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -101,7 +101,7 @@ static void print_record(const json_t *record)
 		    field_sentence(record, text, sizeof(text)), output_columns(prefix), 27);
 }
 
-/* Older records, which the answer does not have, would have been shown, too. */
+/* Whether the selection reaches back beyond the events in the answer. */
 static bool lacks_older(const struct cli_options *options, const json_t *records, time_t since)
 {
 	if (options->last > 0 && json_array_size(records) >= (size_t)options->last)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The cluster of this host, as corosync tells it: `zcsmgr simulate` plays in the same one, and
-   `zcsmgr crash-test` tells what would make it faster. */
+/* Reads the settings of the running Corosync. `zcsmgr simulate` simulates the same cluster, and
+ * `zcsmgr crash-test` bases its tuning advice on them. */
 #ifndef ZCSMGR_CLI_HOST_CLUSTER_H
 #define ZCSMGR_CLI_HOST_CLUSTER_H
 
@@ -9,7 +9,7 @@
 enum { HOST_CLUSTER_NODES = 8 }; /* the largest cluster that can be simulated */
 
 struct host_cluster {
-	unsigned line_count; /* 0: corosync does not run here, or its nodes are others */
+	unsigned line_count; /* 0: corosync does not run here, or has other nodes */
 	char lines[256];     /* of a scenario file */
 	unsigned token_ms;   /* `token` in corosync.conf; 0: it sets none */
 	char unlike[128];    /* settings of corosync that the simulator does not know; or empty */

@@ -13,7 +13,7 @@ int main(int argc, char **argv)
 	if (argc > 1 && strcmp(argv[socket ? 3 : 1], "drbd-fence-peer") == 0)
 		return drbd_handler_fence_peer(socket);
 	if (argc > 1 && strcmp(argv[1], "drbd-unfence-peer") == 0)
-		return 0; /* after a resync the daemon judges the peer's copy anew by itself */
+		return 0; /* the daemon re-evaluates the peer's replica after a resync */
 	if (argc == 2 && strcmp(argv[1], "config-files") == 0)
 		return config_files_serve();
 	return (int)cli_main(argc, argv, &this_version);

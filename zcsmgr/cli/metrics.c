@@ -10,7 +10,7 @@
 #include "field.h"
 #include "text.h"
 
-/* What a sample is about. A service on a node has both, and what that node knows of it. */
+/* What a sample is about. A service on a node has both, and the service's state on that node. */
 struct subject {
 	const json_t *status, *service, *node, *resource;
 };

@@ -17,14 +17,14 @@
 #include "text.h"
 #include "verdict.h"
 
-enum { RECORDS = 1000 /* of the journal, in which steps of the past are looked up */ };
+enum { RECORDS = 1000 /* events that are searched for the duration of past steps */ };
 
 struct view {
 	const struct cli_options *options;
 	struct screen *screen;
 	const json_t *status;
-	json_t *records;  /* of the journal, from when the last step began */
-	char steps[1024]; /* those under way then */
+	json_t *records;  /* the event log, read when the last step began */
+	char steps[1024]; /* the steps that were running then */
 };
 
 /* ---- the cluster and its nodes -------------------------------------------------------------- */
@@ -85,7 +85,7 @@ static void add_resources(const struct view *view, const json_t *service)
 	screen_row(view->screen, field_text(service, "name"), OUTPUT_PLAIN, 2, text, "");
 }
 
-/* What the node starts or stops now. */
+/* The resource that the node is starting or stopping. */
 static void add_step(const struct view *view, const json_t *service, const json_t *side)
 {
 	const char *name = field_text(service, "name"), *step = field_text(side, "step");
@@ -192,7 +192,7 @@ static void draw(const struct view *view, bool detailed)
 	add_time(view);
 }
 
-/* The journal is read only when another step has begun. */
+/* The event log is read only when another step has begun. */
 static void look_up_steps(struct view *view)
 {
 	char steps[sizeof(view->steps)] = "";

@@ -10,7 +10,7 @@
 
 static const double shortest_s = 0.05; /* what is printed as 0.1 s */
 
-/* A part ends with a record. After a node is lost, these come in this order. */
+/* Each part ends with an event. After a node is lost, these come in this order. */
 static const struct mark {
 	const char *code, *part, *text;
 } marks[] = {
@@ -28,11 +28,11 @@ struct parts {
 	const struct outage_cause *cause;
 	const struct tuning *tuning;
 	json_t *list;
-	double told_s; /* the parts until now end there */
+	double told_s; /* end of the last part */
 	int reached;   /* of marks; -1: none yet */
 };
 
-/* A part that is too short to matter is counted to the next one. */
+/* A part that is too short to matter is added to the next one. */
 static void add(struct parts *parts, const char *part, const char *resource, const char *text,
 		double until_s)
 {
@@ -58,8 +58,8 @@ static void add_step(struct parts *parts, const json_t *record, const char *part
 	add(parts, part, resource, text, until_s);
 }
 
-/* What comes before the loss is noticed is no part of a takeover: the operator's order itself calls
-   the fence agent, too. */
+/* Events before the loss is detected are not part of the failover: the crash test itself runs the
+ * fence agent, too. */
 static bool counts(const struct parts *parts, const json_t *record, int mark)
 {
 	const char *about = field_text(record, "about");
@@ -81,7 +81,7 @@ static void add_mark(struct parts *parts, const json_t *record, double until_s)
 	}
 }
 
-/* The journal of a node has each step only of what the node itself started or stopped. */
+/* A node logs single steps only for the resources that it starts or stops itself. */
 static void add_record(struct parts *parts, const json_t *record, double until_s)
 {
 	if (field_is(record, "code", "STARTED"))

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How long users were without a service after an order of the operator, and what took how long. */
+/* The downtime that an operator's command caused, split into its parts. */
 #ifndef ZCSMGR_CLI_OUTAGE_H
 #define ZCSMGR_CLI_OUTAGE_H
 
@@ -8,15 +8,15 @@
 #include "tuning.h"
 
 struct outage_cause {
-	const char *code; /* of the order's record */
-	const char *from; /* the node that had the service */
+	const char *code; /* of the event with which the downtime begins */
+	const char *from; /* the previously active node */
 };
 
 /*
- * OUTAGE: {"service", "from", "to", "journal": the node whose journal tells this,
- *          "seconds": 10.6, from the order until the service was active elsewhere,
+ * OUTAGE: {"service", "from", "to", "journal": the node whose event log was read,
+ *          "seconds": 10.6, from that event until the service was active elsewhere,
  *          "parts": [{"part": "notice", "seconds": 2.3, "text", "advice" if there is any}]}
- * Parts too short to matter are left out. NULL: the journal does not have all of it.
+ * Parts too short to matter are left out. NULL: the event log lacks some of the events.
  */
 json_t *outage_build(const json_t *records, const char *service, const struct outage_cause *cause,
 		     const struct tuning *tuning);

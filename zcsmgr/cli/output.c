@@ -100,7 +100,7 @@ void output_text(FILE *out, enum output_style style, const char *text)
 	fputs(end(out, style), out);
 }
 
-/* Up to the next space. A command in `quotes` stays in one piece, so that it can be copied. */
+/* Up to the next space. A command in `backticks` stays in one piece, so that it can be copied. */
 static size_t word_length(const char *text)
 {
 	size_t length = strcspn(text, " \n\t");

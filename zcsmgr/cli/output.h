@@ -16,8 +16,8 @@ enum output_style {
 	OUTPUT_ERROR,
 };
 
-/* Has whole lines written at once, before anything is: over a slow line, what two programs write
-   would be mixed otherwise. */
+/* Makes both streams line-buffered; call it before any output. Otherwise the output of two programs
+ * could be interleaved over a slow connection. */
 void output_begin(void);
 
 void output_open(enum cli_color color);
@@ -39,7 +39,7 @@ void output_wrap(FILE *out, enum output_style style, const char *text, size_t at
 void output_say(FILE *out, enum output_style style, int indent, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
-/* False after an error, which it has printed: a full disk or a reader who has gone must not look
+/* False after an error, which it has printed: a full disk or a closed pipe must not look
    like success to a script. */
 bool output_written(void);
 

@@ -7,7 +7,7 @@
 #include "field.h"
 #include "text.h"
 
-/* From the start of the fence agent until the node was proved off; 0: the records do not say. */
+/* From the start of the fence agent until the node was proved off; 0: the events are missing. */
 static uint64_t measure_ms(const json_t *records, const char *node)
 {
 	double off_ms = 0;

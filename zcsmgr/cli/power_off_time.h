@@ -7,7 +7,7 @@
 
 enum { POWER_OFF_TIME_SIZE = 512 };
 
-/* Judges the last crash test of that node in the records. fencing: that object of the status. text
+/* Checks the last crash test of that node in the events. fencing: that object of the status. text
    gets the problem and its fix; it is empty if there is none. */
 void power_off_time_judge(const json_t *records, const char *node, const json_t *fencing,
 			  char text[POWER_OFF_TIME_SIZE]);

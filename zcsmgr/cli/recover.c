@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The verb recover-split-brain: it shows first what would be lost. The order repeats which copies
- * were shown, so that the daemon refuses it if they have changed since.
+ * The verb recover-split-brain: first shows what would be lost. The request identifies the state of
+ * the replicas that was shown, so that the daemon refuses it if they have changed since.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb report: it gathers for a bug report what all nodes tell of themselves. */
+/* The verb report: collects status, logs and configuration from all nodes for a bug report. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -23,11 +23,11 @@
 enum { NAME_SIZE = 64, FILE_PATH_SIZE = NAME_SIZE + CONFIG_NAME_SIZE + 32, PACK_MS = 60 * 1000 };
 
 struct report {
-	struct cli_options options; /* of the messages in between, which are text */
-	char name[NAME_SIZE];	    /* of the folder, and of the archive that becomes of it */
+	struct cli_options options; /* without --json, for intermediate messages */
+	char name[NAME_SIZE];	    /* of the directory, and of the archive */
 	struct corosync_node nodes[COROSYNC_NODES];
 	unsigned node_count;
-	json_t *missing; /* names of nodes that could not be asked */
+	json_t *missing; /* names of nodes that did not answer */
 };
 
 /* ---- before ---------------------------------------------------------------------------------- */
@@ -96,7 +96,7 @@ static int write_part(const struct report *report, const struct corosync_node *n
 	return error == 0 ? 0 : -1;
 }
 
-/* An older zcsmgr there answers without a content. */
+/* An older zcsmgr answers without "content". */
 static json_t *ask_for(struct ssh *ssh, const struct corosync_node *node, const char *part)
 {
 	enum cli_exit failure = CLI_FAILED;
@@ -112,7 +112,7 @@ static json_t *ask_for(struct ssh *ssh, const struct corosync_node *node, const 
 	return NULL;
 }
 
-/* False: it cannot be written, with errno. What a node does not tell is only noted. */
+/* False: a write failed, see errno. A node that does not answer is only noted as missing. */
 static bool gather_node(struct report *report, const struct corosync_node *node)
 {
 	struct ssh *ssh = node->self ? NULL : ssh_open(&report->options, node);
@@ -146,7 +146,7 @@ static bool gather(struct report *report)
 	return true;
 }
 
-/* The folder becomes an archive. */
+/* Replaces the directory by an archive. */
 static bool pack(const struct report *report, char *archive, size_t size)
 {
 	const char *const argv[] = {"tar",    "--create", "--gzip",	"--remove-files",

@@ -57,13 +57,13 @@ static void run_script(const struct report_part *part, char *text)
 					.keep_end = true};
 
 	program_beside("zcsmgr", zcsmgr, sizeof(zcsmgr));
-	/* Whatever fails says so itself, and that is a part of the report. */
+	/* The error messages of a failing command become part of the report. */
 	if (program_run(&program) == PROGRAM_TIMEOUT)
 		text_append(text, PART_SIZE + NOTE_SIZE,
 			    "\n(the command timed out and was killed)\n");
 }
 
-/* Uses the text up. The result is to be freed; NULL: no memory. */
+/* Overwrites the text. The result is to be freed; NULL: no memory. */
 static char *redact(const struct report_part *part, char *text)
 {
 	json_auto_t *secrets = json_object();

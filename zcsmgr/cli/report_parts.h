@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a node tells of itself in a report, file by file. */
+/* The files that each node contributes to a report. */
 #ifndef ZCSMGR_CLI_REPORT_PARTS_H
 #define ZCSMGR_CLI_REPORT_PARTS_H
 

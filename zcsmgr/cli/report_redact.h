@@ -13,8 +13,8 @@ enum report_kind {
 	REPORT_CONFIGURATION, /* of DRBD or Corosync */
 };
 
-/* `secrets` are those of zcsmgr.conf (redact.h); text is used up. The result is to be freed; NULL:
-   no memory. */
+/* `secrets` are those of zcsmgr.conf (redact.h); text is overwritten. The result is to be freed;
+   NULL: no memory. */
 char *report_redact(enum report_kind kind, json_t *secrets, char *text);
 
 #endif

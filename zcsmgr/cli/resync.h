@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How long the renewal of a copy still takes. The kernel of this node estimates it, and is asked
-   only while a copy is being renewed. */
+/* The remaining time of a resync. The local kernel estimates it, and is queried only while a resync
+ * is running. */
 #ifndef ZCSMGR_CLI_RESYNC_H
 #define ZCSMGR_CLI_RESYNC_H
 
@@ -8,11 +8,11 @@
 
 enum { RESYNC_SIZE = 96 };
 
-/* Adds "left_s" to the storage of each node in the status whose copy is being renewed or renews the
-   other one, unless the time is not known here. If several are, all have that of the slowest. */
+/* Adds "left_s" to the storage of each node in the status that is the source or target of a resync,
+ * if DRBD has an estimate. With several resyncs, all get the time of the slowest. */
 void resync_add(json_t *status);
 
-/* ", 41 % renewed, 2 h 13 min left", or nothing if the copy is not being renewed. */
+/* ", resync 41 %, 2 h 13 min left", or nothing if no resync is running. */
 void resync_describe(const json_t *storage, char text[RESYNC_SIZE]);
 
 #endif

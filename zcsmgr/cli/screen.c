@@ -16,7 +16,7 @@ enum {
 };
 
 struct row {
-	char *words; /* with what it is about */
+	char *words; /* with its subject; identifies the row */
 	char *text;
 	size_t lines;
 	uint64_t changed_ms; /* 0: it was there from the beginning */
@@ -68,7 +68,7 @@ static uint64_t when_changed(const struct screen *screen, const char *words)
 	return screen->began ? monotonic_ms() : 0;
 }
 
-/* Writes to a text of its own; NULL: no memory. */
+/* Returns an allocated text; NULL: no memory. */
 static char *wrap(enum output_style style, int indent, const char *words, const char *running)
 {
 	char *text = NULL, *whole = NULL;

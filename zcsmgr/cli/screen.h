@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A terminal on which rows keep their place while they are shown again and again. A row with other
-   words than before is marked for a while. */
+/* A terminal display that is redrawn in place. A row whose text has changed is marked for a while.
+ */
 #ifndef ZCSMGR_CLI_SCREEN_H
 #define ZCSMGR_CLI_SCREEN_H
 
@@ -14,11 +14,11 @@ struct screen;
 struct screen *screen_open(void);
 void screen_close(struct screen *screen);
 
-/* Begins the next picture, or the same one anew. */
+/* Begins the next picture, or restarts the current one. */
 void screen_begin(struct screen *screen);
 
-/* Adds a row, wrapped if it is long. What it is about tells it from others with the same words.
-   `running` is written after them and is no change: a time, a percentage. */
+/* Adds a row, wrapped if it is long. `about` distinguishes rows with the same words. `running`
+ * follows the words, and does not count as a change: a time, a percentage. */
 void screen_row(struct screen *screen, const char *about, enum output_style style, int indent,
 		const char *words, const char *running);
 

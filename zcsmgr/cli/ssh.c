@@ -26,7 +26,7 @@ enum {
 	GREETING = 1000,	      /* lines */
 	NOT_INSTALLED = 126,
 	SSH_FAILED = 255,
-	NOT_FOUND = 127, /* says the shell of the other node */
+	NOT_FOUND = 127, /* exit code of the remote shell */
 };
 
 struct ssh {
@@ -45,7 +45,7 @@ static void become_ssh(const struct ssh *ssh, int stream)
 {
 	char folder[PATH_MAX], command[PATH_MAX + 128], host[CONFIG_PATH_SIZE + 16];
 
-	/* A command by ssh finds no programs of an administrator everywhere. Both nodes most likely
+	/* The PATH of a command run by ssh may lack the sbin directories. Both nodes most likely
 	   have zcsmgr in the same folder. */
 	program_beside("", folder, sizeof(folder));
 	snprintf(command, sizeof(command),
@@ -92,7 +92,7 @@ struct ssh *ssh_open(const struct cli_options *options, const struct corosync_no
 	return NULL;
 }
 
-/* Waits for its end, which comes soon once it has closed the stream, or we have. */
+/* Waits for ssh to exit, which it does soon after either side has closed the stream. */
 static void end(struct ssh *ssh)
 {
 	const struct timespec pause = {.tv_nsec = 10 * 1000 * 1000};
@@ -120,7 +120,7 @@ void ssh_close(struct ssh *ssh)
 
 /* ---- failures ------------------------------------------------------------------------------- */
 
-/* said: all that it has written to standard error; message: the last line of that. */
+/* said: the whole standard error of ssh; message: its last line. */
 static enum cli_exit fail_login(const struct ssh *ssh, const char *said, const char *message)
 {
 	const char *name = ssh->node->name, *address = ssh->node->address;
@@ -208,7 +208,7 @@ json_t *ssh_ask(struct ssh *ssh, json_t *request, enum cli_exit *failure)
 	json_t *answer = NULL;
 
 	json_decref(request);
-	/* Before the first answer, the shell of the other node may greet. */
+	/* Before the first answer, the remote shell may print a banner. */
 	for (unsigned i = 0; !answer && error == EPROTO && i < GREETING; i++) {
 		uint64_t now_ms = monotonic_ms();
 

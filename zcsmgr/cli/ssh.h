@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Runs `zcsmgr config-files` on another node by the system's ssh, and speaks with it. */
+/* Runs `zcsmgr config-files` on another node by the system's ssh, and exchanges requests with it.
+ */
 #ifndef ZCSMGR_CLI_SSH_H
 #define ZCSMGR_CLI_SSH_H
 

@@ -19,8 +19,8 @@ static int by_size(const void *a, const void *b)
 	return (left > right) - (left < right);
 }
 
-/* The last of the first *left records that has this code for this resource, or NULL. *left then is
-   what comes before it. */
+/* Searches the first *left events backwards for this code and resource; NULL: not found. Sets *left
+ * to the index of the result, so that the next call continues from there. */
 static const json_t *find_back(const json_t *records, size_t *left, const char *service,
 			       const char *resource, const char *code)
 {
@@ -34,7 +34,7 @@ static const json_t *find_back(const json_t *records, size_t *left, const char *
 	return NULL;
 }
 
-/* -1: it never took place. */
+/* -1: the event log has no such step. */
 static double usual_s(const json_t *records, const char *service, const char *resource,
 		      const char *code)
 {

@@ -8,8 +8,8 @@
 
 enum { STEP_TIME_SIZE = 128 };
 
-/* By the records of the journal: ", for 12 s, usually 1 min 35 s [##--------]", or nothing if they
-   do not have the step. */
+/* From the events in the event log: ", for 12 s, usually 1 min 35 s [##--------]", or nothing if
+   they do not have the step. */
 void step_time_describe(const json_t *records, const char *service, const char *resource,
 			bool start, double now, char text[STEP_TIME_SIZE]);
 

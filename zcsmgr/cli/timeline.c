@@ -95,7 +95,7 @@ static bool find_acquired(const json_t *records, const char *service, struct tim
 	return false;
 }
 
-/* The timeline ends when the service is active, or with the journal. */
+/* The timeline ends when the service is active, or with the event log. */
 static void find_last(struct timeline *timeline)
 {
 	size_t count = json_array_size(timeline->records);
@@ -214,7 +214,7 @@ json_t *timeline_records(const json_t *records, const char *service)
 	return chosen;
 }
 
-/* ---- telling -------------------------------------------------------------------------------- */
+/* ---- showing -------------------------------------------------------------------------------- */
 
 bool timeline_has(const struct timeline *timeline, const json_t *record)
 {

@@ -11,7 +11,7 @@
 enum { TOKEN_MS = 1000 /* in our example of corosync.conf */ };
 
 static const double worth_it_s = 0.5;
-/* With that token a loss is noticed sooner than this. */
+/* With that token a loss is detected sooner than this. */
 static const double slow_notice_s = 3;
 
 void tuning_open(struct tuning *tuning, const json_t *status)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the administrator can set so that a part of an outage gets shorter. */
+/* Advice on the settings that shorten a part of the downtime. */
 #ifndef ZCSMGR_CLI_TUNING_H
 #define ZCSMGR_CLI_TUNING_H
 
