@@ -11,7 +11,7 @@ enum cli_exit act_verb(const struct cli_options *options, char **arguments)
 {
 	json_t *message = client_request(arguments[0], arguments[1], arguments[2]);
 
-	client_insist(message, options->force);
+	client_add_force(message, options->force);
 	return client_act(options, message);
 }
 
@@ -42,7 +42,7 @@ enum cli_exit maintenance_verb(const struct cli_options *options, char **argumen
 	}
 	message = client_request(arguments[0], arguments[2], NULL);
 	json_object_set_new(message, "on", json_boolean(on));
-	client_insist(message, options->force);
+	client_add_force(message, options->force);
 	return client_act(options, message);
 }
 
@@ -57,6 +57,6 @@ enum cli_exit standby_verb(const struct cli_options *options, char **arguments)
 		return failure;
 	message = client_request(arguments[0], NULL,
 				 status ? field_text(status, "node") : arguments[1]);
-	client_insist(message, options->force);
+	client_add_force(message, options->force);
 	return client_act(options, message);
 }

@@ -11,10 +11,10 @@
 
 enum {
 	PAUSE_MS = 500, /* between two polls */
-	NEWS = 64,	/* events that are read at each poll */
+	EVENTS = 64,	/* events that are read at each poll */
 };
 
-static void leave(int number)
+static void on_interrupt(int number)
 {
 	static const char text[] =
 		"\nzcsmgr: interrupted; the operation continues. Follow it with `zcsmgr monitor`\n";
@@ -26,7 +26,7 @@ static void leave(int number)
 
 void await_begin(struct await *await, const struct cli_options *options)
 {
-	struct sigaction action = {.sa_handler = leave, .sa_flags = (int)SA_RESETHAND};
+	struct sigaction action = {.sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND};
 
 	sigaction(SIGINT, &action, NULL);
 	await->options = options;
@@ -34,7 +34,7 @@ void await_begin(struct await *await, const struct cli_options *options)
 	await->shown_ms = await->progress.begin_ms;
 }
 
-json_t *await_journal(const struct cli_options *options, int limit, enum cli_exit *failure)
+json_t *await_events(const struct cli_options *options, int limit, enum cli_exit *failure)
 {
 	json_t *message = client_request("history", NULL, NULL);
 	json_auto_t *answer = NULL;
@@ -45,10 +45,10 @@ json_t *await_journal(const struct cli_options *options, int limit, enum cli_exi
 	return json_incref(json_object_get(answer, "records"));
 }
 
-static void show_news(struct await *await)
+static void show_new_events(struct await *await)
 {
 	enum cli_exit failure;
-	json_auto_t *records = await_journal(await->options, NEWS, &failure);
+	json_auto_t *records = await_events(await->options, EVENTS, &failure);
 	uint64_t newest_ms = await->shown_ms;
 	const json_t *record;
 	size_t i;
@@ -64,13 +64,13 @@ static void show_news(struct await *await)
 	await->shown_ms = newest_ms;
 }
 
-enum cli_exit await_until(struct await *await, await_look_fn *look, const void *data, long usual_ms,
-			  char text[AWAIT_SIZE])
+enum cli_exit await_until(struct await *await, await_check_fn *check, const void *data,
+			  long usual_ms, char text[AWAIT_SIZE])
 {
 	const struct timespec pause = {.tv_nsec = PAUSE_MS * 1000000L};
 	long timeout_ms = await->options->timeout_ms ? await->options->timeout_ms : usual_ms;
 	uint64_t deadline_ms = await->progress.begin_ms + (uint64_t)timeout_ms;
-	enum await_look seen;
+	enum await_result seen;
 
 	for (;;) {
 		enum cli_exit failure = CLI_FAILED;
@@ -79,15 +79,15 @@ enum cli_exit await_until(struct await *await, await_look_fn *look, const void *
 		text[0] = '\0';
 		if (!status)
 			return failure;
-		seen = look(data, status, text);
-		show_news(await);
+		seen = check(data, status, text);
+		show_new_events(await);
 		if (seen != AWAIT_NOT_YET || monotonic_ms() >= deadline_ms)
 			break;
 		progress_tick(&await->progress);
 		nanosleep(&pause, NULL);
 	}
 	progress_clear(&await->progress);
-	if (seen == AWAIT_SO)
+	if (seen == AWAIT_REACHED)
 		return CLI_DONE;
 	return seen == AWAIT_NEVER ? CLI_FAILED : CLI_TIMEOUT;
 }

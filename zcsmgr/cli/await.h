@@ -14,13 +14,13 @@ struct await {
 	uint64_t shown_ms;	  /* events up to this time have been shown */
 };
 
-enum await_look { AWAIT_NOT_YET, AWAIT_SO, AWAIT_NEVER };
+enum await_result { AWAIT_NOT_YET, AWAIT_REACHED, AWAIT_NEVER };
 enum { AWAIT_SIZE = 768 };
 
 /* Checks the status (STATUS in control.h). Unless the condition holds, text says what is missing.
  */
-typedef enum await_look await_look_fn(const void *data, const json_t *status,
-				      char text[AWAIT_SIZE]);
+typedef enum await_result await_check_fn(const void *data, const json_t *status,
+					 char text[AWAIT_SIZE]);
 
 /* From this call on, Ctrl-C ends the command with a note that the operation continues. */
 void await_begin(struct await *await, const struct cli_options *options);
@@ -30,10 +30,10 @@ void await_begin(struct await *await, const struct cli_options *options);
  * usual_ms without that option. Then text says what is missing; if it is empty, an error was
  * printed.
  */
-enum cli_exit await_until(struct await *await, await_look_fn *look, const void *data, long usual_ms,
-			  char text[AWAIT_SIZE]);
+enum cli_exit await_until(struct await *await, await_check_fn *check, const void *data,
+			  long usual_ms, char text[AWAIT_SIZE]);
 
 /* Returns the newest events of this node; limit 0: all. NULL: as client_open(). */
-json_t *await_journal(const struct cli_options *options, int limit, enum cli_exit *failure);
+json_t *await_events(const struct cli_options *options, int limit, enum cli_exit *failure);
 
 #endif

@@ -292,7 +292,7 @@ static void refuse_verb(const char *name)
  * leaves it and ignores SIGHUP, so it gets its answer even though its shell is killed. The excepted
  * verbs take relative paths, or must end with their terminal.
  */
-static void leave(const struct cli_options *options, const struct cli_verb *verb)
+static void leave_directory(const struct cli_options *options, const struct cli_verb *verb)
 {
 	if (verb->run == check_verb || verb->run == simulate_verb || verb->run == monitor_verb ||
 	    verb->run == copy_config_verb || verb->run == import_verb ||
@@ -328,7 +328,7 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 		return CLI_USAGE;
 	for (int i = 0; i < count && i < ARGUMENTS - 1; i++)
 		arguments[i] = words[i];
-	leave(options, verb);
+	leave_directory(options, verb);
 	return verb->run(options, arguments);
 }
 

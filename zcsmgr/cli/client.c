@@ -71,7 +71,7 @@ enum cli_exit client_refuse(const struct cli_options *options, enum reason_code 
 	return client_fail(options, CLI_REFUSED, names_reason_code(code), "%s", text);
 }
 
-static enum cli_exit tell_timeout(const struct cli_options *options, long timeout_ms)
+static enum cli_exit fail_timeout(const struct cli_options *options, long timeout_ms)
 {
 	return client_fail(options, CLI_TIMEOUT, "TIMEOUT",
 			   "no answer from zcsmgrd within %.3g s. A command that was already sent "
@@ -79,7 +79,7 @@ static enum cli_exit tell_timeout(const struct cli_options *options, long timeou
 			   (double)timeout_ms / 1000);
 }
 
-static enum cli_exit tell_connect(const struct cli_options *options, int error, long timeout_ms)
+static enum cli_exit fail_connect(const struct cli_options *options, int error, long timeout_ms)
 {
 	const char *path = options->socket ? options->socket : CONTROL_SOCKET;
 
@@ -96,18 +96,18 @@ static enum cli_exit tell_connect(const struct cli_options *options, int error, 
 				   "group zcsadm (full access) or zcsview (read-only)",
 				   path);
 	case EAGAIN:
-		return tell_timeout(options, timeout_ms);
+		return fail_timeout(options, timeout_ms);
 	default:
 		return client_fail(options, CLI_NO_DAEMON, "NO_DAEMON", "cannot connect to %s: %s",
 				   path, strerror(error));
 	}
 }
 
-static enum cli_exit tell_receive(const struct client *client, int error)
+static enum cli_exit fail_receive(const struct client *client, int error)
 {
 	switch (error) {
 	case ETIMEDOUT:
-		return tell_timeout(client->options, client->timeout_ms);
+		return fail_timeout(client->options, client->timeout_ms);
 	case ECONNRESET:
 		return client_fail(
 			client->options, CLI_NO_DAEMON, "NO_DAEMON",
@@ -134,13 +134,13 @@ json_t *client_request(const char *verb, const char *service, const char *node)
 	return message;
 }
 
-void client_insist(json_t *message, bool force)
+void client_add_force(json_t *message, bool force)
 {
 	if (force)
 		json_object_set_new(message, "force", json_true());
 }
 
-void client_renew(struct client *client)
+void client_restart_timeout(struct client *client)
 {
 	client->progress.heard_ms = monotonic_ms();
 	client->deadline_ms = client->progress.heard_ms + (uint64_t)client->timeout_ms;
@@ -156,7 +156,7 @@ struct client *client_open(const struct cli_options *options, json_t *message, l
 		client->options = options;
 		client->timeout_ms = options->timeout_ms ? options->timeout_ms : usual_ms;
 		progress_begin(&client->progress);
-		client_renew(client);
+		client_restart_timeout(client);
 		client->control = control_connect(
 			options->socket,
 			client->timeout_ms < CLIENT_READ_MS ? client->timeout_ms : CLIENT_READ_MS);
@@ -171,7 +171,7 @@ struct client *client_open(const struct cli_options *options, json_t *message, l
 	*failure = error == EMSGSIZE
 			   ? client_fail(options, CLI_USAGE, "BAD_REQUEST",
 					 "the arguments are too long")
-			   : tell_connect(options, error, client ? client->timeout_ms : usual_ms);
+			   : fail_connect(options, error, client ? client->timeout_ms : usual_ms);
 	client_close(client);
 	return NULL;
 }
@@ -214,7 +214,7 @@ json_t *client_receive(struct client *client, enum cli_exit *failure)
 			int error = errno;
 
 			progress_give_up(&client->progress);
-			*failure = tell_receive(client, error);
+			*failure = fail_receive(client, error);
 			return NULL;
 		}
 		if (!record)
@@ -293,11 +293,11 @@ void client_keep(json_t *status, const char *service)
 
 json_t *client_status(const struct cli_options *options, enum cli_exit *failure)
 {
-	return client_look(options, "status", NULL, failure);
+	return client_query(options, "status", NULL, failure);
 }
 
-json_t *client_look(const struct cli_options *options, const char *verb, const char *service,
-		    enum cli_exit *failure)
+json_t *client_query(const struct cli_options *options, const char *verb, const char *service,
+		     enum cli_exit *failure)
 {
 	json_auto_t *answer =
 		client_run(options, client_request(verb, service, NULL), CLIENT_READ_MS, failure);

@@ -22,7 +22,7 @@ json_t *client_request(const char *verb, const char *service, const char *node);
 
 /* Adds "force": carry out the request even if a service goes down. Nothing is added for false,
  * because older daemons reject the key. */
-void client_insist(json_t *message, bool force);
+void client_add_force(json_t *message, bool force);
 
 /*
  * Connects and sends the message, whose reference it takes over. Returns NULL after an error, which
@@ -37,7 +37,7 @@ void client_close(struct client *client);
 json_t *client_receive(struct client *client, enum cli_exit *failure);
 
 /* Restarts the timeout. */
-void client_renew(struct client *client);
+void client_restart_timeout(struct client *client);
 
 /* client_open(), client_receive() and client_close() for a single answer. */
 json_t *client_run(const struct cli_options *options, json_t *message, long usual_ms,
@@ -67,8 +67,8 @@ json_t *client_status(const struct cli_options *options, enum cli_exit *failure)
 
 /* As client_status(), with another verb that is answered by the status, and of one service only,
    unless that is NULL. */
-json_t *client_look(const struct cli_options *options, const char *verb, const char *service,
-		    enum cli_exit *failure);
+json_t *client_query(const struct cli_options *options, const char *verb, const char *service,
+		     enum cli_exit *failure);
 
 /* Leaves only that service in the status, and the problems that are about it or about all. NULL:
    leaves everything. */

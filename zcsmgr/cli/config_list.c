@@ -14,10 +14,10 @@
 
 enum { FIXED = 3 /* paths, before those of DRBD */, DRBDADM_MS = 10 * 1000 };
 
-void config_list_leave_out(json_t *left_out, const char *path, const char *cure)
+void config_list_leave_out(json_t *left_out, const char *path, const char *fix)
 {
 	json_array_append_new(left_out, json_pack("{s:s, s:s, s:s}", "path", path, "state",
-						  "missing here", "text", cure));
+						  "missing here", "text", fix));
 }
 
 /* Finds the file of a resource, as in "# defined at /etc/drbd.d/optzimbra.res:1". */

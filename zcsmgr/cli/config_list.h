@@ -22,6 +22,6 @@ struct config_list {
 bool config_list_find(struct config_list *list, struct config_error *refused);
 
 /* Notes a file that does not exist yet, as {"path", "state": "missing here", "text": the fix}. */
-void config_list_leave_out(json_t *left_out, const char *path, const char *cure);
+void config_list_leave_out(json_t *left_out, const char *path, const char *fix);
 
 #endif

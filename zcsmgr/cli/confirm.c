@@ -12,8 +12,8 @@
 #include "text.h"
 
 /* Describes the local replica, and the last known state of the other node's. */
-static void describe_copies(const json_t *status, const json_t *service, const char *other,
-			    char text[DESCRIBE_SIZE])
+static void describe_replicas(const json_t *status, const json_t *service, const char *other,
+			      char text[DESCRIBE_SIZE])
 {
 	const json_t *nodes = json_object_get(service, "nodes");
 	const json_t *here = field_find_name(nodes, field_text(status, "node"));
@@ -58,7 +58,7 @@ static void show_assertion(const json_t *status, const json_t *node)
 
 		if (!field_find_name(json_object_get(service, "nodes"), name))
 			continue;
-		describe_copies(status, service, name, line);
+		describe_replicas(status, service, name, line);
 		output_say(stderr, OUTPUT_PLAIN, 2, "%s: %s", field_text(service, "name"), line);
 	}
 	fputc('\n', stderr);

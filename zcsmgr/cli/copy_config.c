@@ -285,7 +285,7 @@ static enum cli_exit decide(struct copy *copy, struct ssh *ssh)
 
 /* ---- the verb ------------------------------------------------------------------------------- */
 
-static enum cli_exit look_there(struct copy *copy, struct ssh *ssh)
+static enum cli_exit read_there(struct copy *copy, struct ssh *ssh)
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *answer = ssh_ask(ssh, json_pack("{s:O}", "read", copy->list.paths), &failure);
@@ -322,7 +322,7 @@ static enum cli_exit run(struct copy *copy, const char *name)
 	ssh = ssh_open(copy->options, &copy->node);
 	if (!ssh)
 		return client_fail(copy->options, CLI_FAILED, "NO_SSH", "cannot start ssh: %m");
-	result = look_there(copy, ssh);
+	result = read_there(copy, ssh);
 	if (result == CLI_DONE)
 		result = compare(copy);
 	if (result == CLI_DONE) {

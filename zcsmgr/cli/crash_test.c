@@ -23,7 +23,7 @@
 
 enum {
 	LOST_MS = 60 * 1000,	      /* Corosync detects a power-off much sooner */
-	TAKEOVER_MS = 15 * 60 * 1000, /* more than all start timeouts of Zimbra */
+	FAILOVER_MS = 15 * 60 * 1000, /* more than all start timeouts of Zimbra */
 	BACK_MS = 30 * 60 * 1000,     /* a slow boot, and then a resync */
 };
 
@@ -61,7 +61,7 @@ static const char *reason_of(const json_t *service)
 }
 
 /* The service is active on the node that was powered off. */
-static enum await_look look_at_survivor(const struct test *test, const json_t *before,
+static enum await_result check_survivor(const struct test *test, const json_t *before,
 					const json_t *now, char text[AWAIT_SIZE])
 {
 	if (field_number(now, "epoch") > field_number(before, "epoch")) {
@@ -79,8 +79,8 @@ static enum await_look look_at_survivor(const struct test *test, const json_t *b
 	return monotonic_ms() > test->off_ms + LOST_MS ? AWAIT_NEVER : AWAIT_NOT_YET;
 }
 
-static enum await_look look_for_takeover(const void *data, const json_t *status,
-					 char text[AWAIT_SIZE])
+static enum await_result check_failover(const void *data, const json_t *status,
+					char text[AWAIT_SIZE])
 {
 	const struct test *test = data;
 	const json_t *service;
@@ -91,18 +91,17 @@ static enum await_look look_for_takeover(const void *data, const json_t *status,
 		bool active = field_is(now, "phase", "active");
 
 		if (active && field_is(now, "holder", test->node))
-			return look_at_survivor(test, service, now, text);
+			return check_survivor(test, service, now, text);
 		if (active)
 			continue;
 		snprintf(text, AWAIT_SIZE, "failover of %s has not finished: %s",
 			 field_text(service, "name"), reason_of(now));
 		return AWAIT_NOT_YET;
 	}
-	return AWAIT_SO;
+	return AWAIT_REACHED;
 }
 
-static enum await_look look_for_return(const void *data, const json_t *status,
-				       char text[AWAIT_SIZE])
+static enum await_result check_return(const void *data, const json_t *status, char text[AWAIT_SIZE])
 {
 	const struct test *test = data;
 	const json_t *service;
@@ -114,7 +113,7 @@ static enum await_look look_for_return(const void *data, const json_t *status,
 		if (!failover_view_ready(field_find_name(nodes, test->node), "switchover", text))
 			return AWAIT_NOT_YET;
 	}
-	return AWAIT_SO;
+	return AWAIT_REACHED;
 }
 
 /* ---- the report ----------------------------------------------------------------------------- */
@@ -123,7 +122,7 @@ static enum cli_exit add_outage(struct test *test, const char *service,
 				const struct outage_cause *cause)
 {
 	enum cli_exit failure = CLI_FAILED;
-	json_auto_t *records = await_journal(test->options, 0, &failure);
+	json_auto_t *records = await_events(test->options, 0, &failure);
 	json_t *outage = outage_build(records, service, cause, &test->tuning);
 
 	if (!records)
@@ -157,7 +156,7 @@ static enum cli_exit conclude(const struct test *test, enum cli_exit result, con
 }
 
 /* Shows the answer only if it is not "done", since the test goes on then. */
-static enum cli_exit order(const struct test *test, json_t *message)
+static enum cli_exit send_request(const struct test *test, json_t *message)
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *answer = client_run(test->options, message, CLIENT_ACT_MS, &failure);
@@ -196,7 +195,7 @@ static enum cli_exit wait_for_return(struct test *test)
 	}
 	if (!test->options->json)
 		fprintf(stderr, "Waiting for %s to become ready as a standby.\n", test->node);
-	result = await_until(&test->await, look_for_return, test, BACK_MS, reason);
+	result = await_until(&test->await, check_return, test, BACK_MS, reason);
 	if (result != CLI_DONE && !*reason)
 		return result;
 	if (result == CLI_DONE && *test->too_slow)
@@ -222,11 +221,11 @@ static enum cli_exit crash(struct test *test)
 	size_t i;
 
 	await_begin(&test->await, test->options);
-	result = order(test, client_request("crash-test", NULL, test->node));
+	result = send_request(test, client_request("crash-test", NULL, test->node));
 	test->off_ms = test->await.shown_ms = monotonic_ms();
 	if (result != CLI_DONE)
 		return result;
-	result = await_until(&test->await, look_for_takeover, test, TAKEOVER_MS, text);
+	result = await_until(&test->await, check_failover, test, FAILOVER_MS, text);
 	if (result != CLI_DONE)
 		return *text ? conclude(test, result, text) : result;
 	json_array_foreach(test->services, i, service) {
@@ -285,7 +284,7 @@ static enum cli_exit check_again(const struct test *test)
 }
 
 /* Warns if the node's replica is the target of a resync. */
-static void warn_of_renewals(const struct test *test, const json_t *status)
+static void warn_of_resyncs(const struct test *test, const json_t *status)
 {
 	const json_t *service;
 	size_t i;
@@ -293,15 +292,15 @@ static void warn_of_renewals(const struct test *test, const json_t *status)
 	json_array_foreach(json_object_get(status, "services"), i, service) {
 		const json_t *side = field_find_name(json_object_get(service, "nodes"), test->node);
 		const json_t *storage = json_object_get(side, "storage");
-		char renewal[RESYNC_SIZE];
+		char resync[RESYNC_SIZE];
 
-		resync_describe(storage, renewal);
-		if (!*renewal || field_is(storage, "disk", "UpToDate"))
+		resync_describe(storage, resync);
+		if (!*resync || field_is(storage, "disk", "UpToDate"))
 			continue;
 		output_say(stderr, OUTPUT_WARNING, 0,
 			   "%s: the replica on %s is not up to date yet%s. The test interrupts the "
 			   "resync until the node is back.",
-			   field_text(service, "name"), test->node, renewal);
+			   field_text(service, "name"), test->node, resync);
 	}
 }
 
@@ -310,7 +309,7 @@ static enum cli_exit begin_crash(struct test *test, const json_t *status)
 	enum cli_exit result = check_crash(test, status);
 
 	if (result == CLI_DONE)
-		warn_of_renewals(test, status);
+		warn_of_resyncs(test, status);
 	if (result == CLI_DONE && !test->options->yes) {
 		show_crash(test, status);
 		fprintf(stderr, "Power off %s?", test->node);
@@ -328,7 +327,7 @@ static enum cli_exit begin_crash(struct test *test, const json_t *status)
 static enum cli_exit move(struct test *test, const char *service, const char *from, const char *to)
 {
 	const struct outage_cause cause = {.code = "OPERATOR_MOVE", .from = from};
-	enum cli_exit result = order(test, client_request("move", service, to));
+	enum cli_exit result = send_request(test, client_request("move", service, to));
 
 	return result == CLI_DONE ? add_outage(test, service, &cause) : result;
 }

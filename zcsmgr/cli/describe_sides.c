@@ -10,9 +10,9 @@
 #include "table.h"
 #include "text.h"
 
-enum { NODE, SERVICE, ROLE, DISK, LINK, COPY };
+enum { NODE, SERVICE, ROLE, DISK, LINK, REPLICA };
 
-static bool is_absent(const json_t *status, const json_t *side)
+static bool is_unreachable(const json_t *status, const json_t *side)
 {
 	const json_t *node =
 		field_find_name(json_object_get(status, "nodes"), field_text(side, "name"));
@@ -26,14 +26,14 @@ enum output_style describe_copy(const json_t *side, char text[DESCRIBE_SIZE])
 	bool known = json_is_object(storage), current = field_true(side, "current");
 	bool frozen = field_true(storage, "suspended"), split = field_true(storage, "split_brain");
 	bool barred = field_true(side, "barred");
-	char renewal[RESYNC_SIZE];
+	char resync[RESYNC_SIZE];
 
 	snprintf(text, DESCRIBE_SIZE, "%s",
 		 !known	   ? "-"
 		 : current ? "up to date"
 			   : "may be outdated");
-	resync_describe(storage, renewal);
-	text_append(text, DESCRIBE_SIZE, "%s%s%s%s", renewal, frozen ? ", I/O frozen" : "",
+	resync_describe(storage, resync);
+	text_append(text, DESCRIBE_SIZE, "%s%s%s%s", resync, frozen ? ", I/O frozen" : "",
 		    split ? ", split brain" : "", barred ? ", banned" : "");
 	if (frozen || split)
 		return OUTPUT_ERROR;
@@ -76,22 +76,22 @@ static void add_storage(struct table *table, unsigned column, const json_t *serv
 static void add_side(struct table *table, const json_t *status, const json_t *service,
 		     const json_t *side)
 {
-	char phase[DESCRIBE_SIZE], copy[DESCRIBE_SIZE];
-	enum output_style style = describe_copy(side, copy);
+	char phase[DESCRIBE_SIZE], replica[DESCRIBE_SIZE];
+	enum output_style style = describe_copy(side, replica);
 
 	describe_phase(side, "", phase);
 	phase[strcspn(phase, ",")] = '\0'; /* the step is shown above */
-	if (is_absent(status, side) && field_is(side, "phase", "unknown"))
+	if (is_unreachable(status, side) && field_is(side, "phase", "unknown"))
 		snprintf(phase, sizeof(phase), "unknown");
 	table_row(table);
 	table_cell(table, NODE, OUTPUT_PLAIN, "%s%s", field_text(side, "name"),
-		   is_absent(status, side) ? " (last known)" : "");
+		   is_unreachable(status, side) ? " (last known)" : "");
 	table_cell(table, SERVICE, field_is(side, "phase", "active") ? OUTPUT_GOOD : OUTPUT_PLAIN,
 		   "%s", phase);
 	add_storage(table, ROLE, service, side, "role", NULL);
 	add_storage(table, DISK, service, side, "disk", "UpToDate");
 	add_storage(table, LINK, service, side, "link", "Connected");
-	table_cell(table, COPY, style, "%s", copy);
+	table_cell(table, REPLICA, style, "%s", replica);
 }
 
 void describe_sides(FILE *out, const json_t *status, const json_t *service)
@@ -102,7 +102,7 @@ void describe_sides(FILE *out, const json_t *status, const json_t *service)
 	size_t i;
 
 	table_row(&table);
-	for (unsigned column = NODE; column <= COPY; column++)
+	for (unsigned column = NODE; column <= REPLICA; column++)
 		table_cell(&table, column, OUTPUT_BOLD, "%s", titles[column]);
 	json_array_foreach(json_object_get(service, "nodes"), i, side)
 		add_side(&table, status, service, side);

@@ -22,7 +22,7 @@ enum {
 	/* How long to wait for a daemon that is being restarted: the kernel asks only once. */
 	RESTART_MS = 5000,
 	RETRY_MS = 100,
-	LOOK_MS = 2000, /* to read a peer's state from the kernel */
+	KERNEL_MS = 2000, /* to read a peer's state from the kernel */
 	/* Exit codes; from LEAST to MOST they are answers. */
 	UNKNOWN = 1,
 	LEAST = 3,
@@ -43,7 +43,7 @@ static void give_up(int number)
 static void set_limit(void)
 {
 	struct sigaction action = {.sa_handler = give_up};
-	struct itimerval timer = {.it_value = {.tv_sec = (LIMIT_MS + LOOK_MS) / 1000},
+	struct itimerval timer = {.it_value = {.tv_sec = (LIMIT_MS + KERNEL_MS) / 1000},
 				  .it_interval = {.tv_sec = 1}};
 	sigset_t none;
 
@@ -111,7 +111,7 @@ static struct control *find_daemon(const char *socket)
 }
 
 /* Returns the daemon's answer, or NULL if there is none. */
-static json_t *ask(const char *socket, json_t *request)
+static json_t *exchange(const char *socket, json_t *request)
 {
 	struct control *control = find_daemon(socket);
 	json_t *line = NULL;
@@ -124,13 +124,13 @@ static json_t *ask(const char *socket, json_t *request)
 
 /* A diskless tiebreaker has no data to fence. The daemon gives the same answer, but may be down;
  * the kernel asks only once, and would suspend I/O until the tiebreaker is back. */
-static bool has_no_copy(const char *resource, int peer)
+static bool is_diskless(const char *resource, int peer)
 {
 	struct drbd_events events;
 	struct drbd_result result;
 	struct storage storage;
 
-	if (peer == NO_PEER || drbd_tool_look(resource, LOOK_MS, &events, &result) != 0)
+	if (peer == NO_PEER || drbd_tool_look(resource, KERNEL_MS, &events, &result) != 0)
 		return false;
 	drbd_events_storage(&events, &storage);
 	return (storage.diskless >> peer & 1) != 0;
@@ -138,14 +138,14 @@ static bool has_no_copy(const char *resource, int peer)
 
 static int ask_daemon(const char *socket, const char *resource, int peer)
 {
-	json_auto_t *request = request_of(resource, peer), *line = ask(socket, request);
+	json_auto_t *request = request_of(resource, peer), *line = exchange(socket, request);
 
 	/* A daemon of an older version refuses the field "peer". */
 	if (line && json_object_get(request, "peer") &&
 	    strcmp(field_text(line, "code"), "BAD_REQUEST") == 0) {
 		json_decref(line);
 		json_object_del(request, "peer");
-		line = ask(socket, request);
+		line = exchange(socket, request);
 	}
 	if (line)
 		return answer_of(line);
@@ -179,7 +179,7 @@ int drbd_handler_fence_peer(const char *socket)
 		return UNKNOWN;
 	}
 	code = ask_daemon(socket, resource, peer);
-	if (code == UNKNOWN && has_no_copy(resource, peer))
+	if (code == UNKNOWN && is_diskless(resource, peer))
 		code = OUTDATED;
 	syslog(LOG_NOTICE, "%s: DRBD fence-peer handler returned %d (%s)", resource, code,
 	       meaning_of(code));

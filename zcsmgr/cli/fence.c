@@ -57,6 +57,6 @@ enum cli_exit fence_verb(const struct cli_options *options, char **arguments)
 					   "cancelled; nothing was changed");
 	}
 	message = client_request("fence", NULL, name);
-	client_insist(message, force);
+	client_add_force(message, force);
 	return client_act(options, message);
 }

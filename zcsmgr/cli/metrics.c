@@ -24,7 +24,7 @@ static double online(const struct subject *of, const char *unused)
 	       !field_true(of->node, "silent");
 }
 
-static double takeover_ready(const struct subject *of, const char *unused)
+static double failover_ready(const struct subject *of, const char *unused)
 {
 	char reason[FAILOVER_REASON_SIZE];
 
@@ -32,7 +32,7 @@ static double takeover_ready(const struct subject *of, const char *unused)
 	return failover_view_ready(of->service, "failover", reason);
 }
 
-static double renewed(const struct subject *of, const char *unused)
+static double resync_ratio(const struct subject *of, const char *unused)
 {
 	const json_t *storage = json_object_get(of->node, "storage");
 
@@ -81,7 +81,7 @@ static const struct metric {
 	{"service_in_doubt", "The service is running, but degraded", SERVICE, .key = "state",
 	 .within = "users", .is = "in doubt"},
 	{"service_takeover_ready", "The service would fail over now if the active node were lost",
-	 SERVICE, .value = takeover_ready},
+	 SERVICE, .value = failover_ready},
 	{"service_acquisitions", "Times that a node has acquired the service (its epoch)", SERVICE,
 	 .key = "epoch", .counts = true},
 	{"service_failures", "Failures on this node within the restart window", SERVICE,
@@ -96,7 +96,7 @@ static const struct metric {
 	{"copy_frozen", "DRBD has suspended I/O on the node", SERVICE_ON_NODE, .key = "suspended",
 	 .within = "storage"},
 	{"copy_renewed_ratio", "Progress of a running resync, from 0 to 1", SERVICE_ON_NODE,
-	 .value = renewed},
+	 .value = resync_ratio},
 	{"copy_renewal_left_seconds", "DRBD's estimate of the remaining resync time",
 	 SERVICE_ON_NODE, .key = "left_s", .within = "storage"},
 	{"resource_up", "The resource is up on this node", RESOURCE, .key = "state", .is = "up"},

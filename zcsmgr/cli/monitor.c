@@ -102,22 +102,22 @@ static void add_step(const struct view *view, const json_t *service, const json_
 	screen_row(view->screen, name, OUTPUT_WARNING, 2, text, running);
 }
 
-static void add_copy(const struct view *view, const json_t *service, const json_t *side)
+static void add_replica(const struct view *view, const json_t *service, const json_t *side)
 {
 	const json_t *storage = json_object_get(side, "storage");
-	char copy[DESCRIBE_SIZE], text[2 * DESCRIBE_SIZE], running[2 * DESCRIBE_SIZE] = "";
-	enum output_style style = describe_copy(side, copy);
-	size_t words = strlen(copy);
+	char replica[DESCRIBE_SIZE], text[2 * DESCRIBE_SIZE], running[2 * DESCRIBE_SIZE] = "";
+	enum output_style style = describe_copy(side, replica);
+	size_t words = strlen(replica);
 
 	if (!json_is_object(storage))
 		return;
 	if (field_true(storage, "syncing")) {
-		words = strcspn(copy, ",");
-		snprintf(running, sizeof(running), "%s", copy + words);
+		words = strcspn(replica, ",");
+		snprintf(running, sizeof(running), "%s", replica + words);
 		step_time_bar(running, sizeof(running), field_number(storage, "percent") / 100);
 	}
 	snprintf(text, sizeof(text), "replica on %s: %.*s", field_text(side, "name"), (int)words,
-		 copy);
+		 replica);
 	screen_row(view->screen, field_text(service, "name"), style, 2, text, running);
 }
 
@@ -142,7 +142,7 @@ static void add_service(const struct view *view, const json_t *service, bool det
 		add_step(view, service, side);
 	json_array_foreach(json_object_get(service, "nodes"), i, side) {
 		if (detailed || field_true(json_object_get(side, "storage"), "syncing"))
-			add_copy(view, service, side);
+			add_replica(view, service, side);
 	}
 }
 
@@ -206,21 +206,21 @@ static void look_up_steps(struct view *view)
 		enum cli_exit failure;
 
 		json_decref(view->records);
-		view->records = await_journal(view->options, RECORDS, &failure);
+		view->records = await_events(view->options, RECORDS, &failure);
 		memcpy(view->steps, steps, sizeof(steps));
 	}
 }
 
 /* Shows all services, or that one, every second until the daemon does not answer. */
-static enum cli_exit renew_screen(const struct cli_options *options, struct screen *screen,
-				  const char *service)
+static enum cli_exit run_screen(const struct cli_options *options, struct screen *screen,
+				const char *service)
 {
 	const struct timespec pause = {.tv_sec = 1};
 	struct view view = {.options = options, .screen = screen};
 	enum cli_exit result = CLI_DONE;
 
 	for (;;) {
-		json_auto_t *status = client_look(options, "status", service, &result);
+		json_auto_t *status = client_query(options, "status", service, &result);
 
 		if (!status)
 			break;
@@ -270,7 +270,7 @@ static enum cli_exit follow(const struct cli_options *options, struct client *cl
 		show_update(options, status, service);
 		if (!output_written())
 			return CLI_FAILED;
-		client_renew(client);
+		client_restart_timeout(client);
 	}
 }
 
@@ -295,7 +295,7 @@ enum cli_exit monitor_verb(const struct cli_options *options, char **arguments)
 	enum cli_exit result;
 
 	if (screen) {
-		result = renew_screen(options, screen, arguments[1]);
+		result = run_screen(options, screen, arguments[1]);
 		screen_close(screen);
 	} else {
 		result = print_updates(options, arguments[1]);

@@ -28,20 +28,20 @@ struct parts {
 	const struct outage_cause *cause;
 	const struct tuning *tuning;
 	json_t *list;
-	double told_s; /* end of the last part */
-	int reached;   /* of marks; -1: none yet */
+	double end_s; /* end of the last part */
+	int reached;  /* of marks; -1: none yet */
 };
 
 /* A part that is too short to matter is added to the next one. */
 static void add(struct parts *parts, const char *part, const char *resource, const char *text,
 		double until_s)
 {
-	double seconds = until_s - parts->told_s;
+	double seconds = until_s - parts->end_s;
 	char advice[TUNING_SIZE];
 
 	if (seconds < shortest_s)
 		return;
-	parts->told_s = until_s;
+	parts->end_s = until_s;
 	tuning_advice(parts->tuning, part, parts->cause->from, seconds, advice);
 	json_array_append_new(parts->list,
 			      json_pack("{s:s, s:s*, s:f, s:s, s:s*}", "part", part, "resource",

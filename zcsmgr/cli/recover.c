@@ -117,7 +117,7 @@ static void show(const json_t *losses, const char *node, const char *service)
 }
 
 /* The operator must type words, so that a key pressed by mistake discards nothing. */
-static bool ask(const char *node)
+static bool confirm_discard(const char *node)
 {
 	char line[256], wanted[256];
 
@@ -164,7 +164,7 @@ static enum cli_exit decide(const struct cli_options *options, const json_t *sta
 		return refuse(options, losses,
 			      "nothing was discarded: no terminal for confirmation; add --yes to "
 			      "discard the listed changes");
-	if (!options->yes && !ask(options->discard))
+	if (!options->yes && !confirm_discard(options->discard))
 		return refuse(options, losses, "cancelled; nothing was changed");
 	message = client_request("recover-split-brain", service, options->discard);
 	json_object_set(message, "seen", json_object_get(losses, "seen"));

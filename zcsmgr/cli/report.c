@@ -97,7 +97,7 @@ static int write_part(const struct report *report, const struct corosync_node *n
 }
 
 /* An older zcsmgr answers without "content". */
-static json_t *ask_for(struct ssh *ssh, const struct corosync_node *node, const char *part)
+static json_t *fetch_part(struct ssh *ssh, const struct corosync_node *node, const char *part)
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_t *answer = node->self ? report_part_make(part)
@@ -125,7 +125,7 @@ static bool gather_node(struct report *report, const struct corosync_node *node)
 		json_auto_t *answer = NULL;
 
 		fprintf(stderr, "%s: %s\n", node->name, part->name);
-		answer = node->self || ssh ? ask_for(ssh, node, part->name) : NULL;
+		answer = node->self || ssh ? fetch_part(ssh, node, part->name) : NULL;
 		if (!answer) {
 			json_array_append_new(report->missing, json_string(node->name));
 			break;

@@ -18,7 +18,7 @@ static double longer(double a, double b)
 }
 
 /* DRBD 8.4 writes "finish: 2:13:05 speed: ..." for each resource. -1: it does not know it. */
-static double ask_drbd_8(void)
+static double left_by_drbd_8(void)
 {
 	FILE *file = fopen("/proc/drbd", "re");
 	char line[512];
@@ -37,7 +37,7 @@ static double ask_drbd_8(void)
 }
 
 /* The tool for DRBD 9 writes " eta:7985", or "nan" while nothing moves. */
-static double ask_drbd_9(void)
+static double left_by_drbd_9(void)
 {
 	static const char *const argv[] = {"drbdsetup", "status", "--verbose", "--statistics",
 					   NULL};
@@ -64,9 +64,9 @@ void resync_add(json_t *status)
 			if (!field_true(storage, "syncing"))
 				continue;
 			if (left_s < 0)
-				left_s = ask_drbd_8();
+				left_s = left_by_drbd_8();
 			if (left_s < 0)
-				left_s = ask_drbd_9();
+				left_s = left_by_drbd_9();
 			if (left_s < 0)
 				return;
 			json_object_set_new(storage, "left_s", json_integer((json_int_t)left_s));

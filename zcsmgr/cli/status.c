@@ -9,7 +9,7 @@
 enum cli_exit status_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;
-	json_auto_t *status = client_look(options, arguments[0], arguments[1], &failure);
+	json_auto_t *status = client_query(options, arguments[0], arguments[1], &failure);
 
 	if (!status && !options->json)
 		verdict_print_no_status(stdout, arguments[1]);
@@ -25,7 +25,7 @@ enum cli_exit status_verb(const struct cli_options *options, char **arguments)
 enum cli_exit why_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;
-	json_auto_t *status = client_look(options, arguments[0], arguments[1], &failure);
+	json_auto_t *status = client_query(options, arguments[0], arguments[1], &failure);
 	const json_t *services = json_object_get(status, "services"), *service;
 	size_t i;
 

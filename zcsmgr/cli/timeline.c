@@ -231,7 +231,7 @@ double timeline_seconds(const struct timeline *timeline, size_t record)
 }
 
 /* A step's beginning is left out if its end is there, which also says how long it took. */
-static bool is_told_by_its_end(const struct timeline *timeline, size_t at)
+static bool has_end_event(const struct timeline *timeline, size_t at)
 {
 	const json_t *record = json_array_get(timeline->records, at);
 	const char *resource = field_text(record, "resource");
@@ -292,7 +292,7 @@ bool timeline_tells(const struct timeline *timeline, size_t at)
 	const json_t *record = json_array_get(timeline->records, at);
 
 	return timeline_has(timeline, record) && !timeline_is_bookkeeping(record) &&
-	       !repeats_request(timeline, at) && !is_told_by_its_end(timeline, at);
+	       !repeats_request(timeline, at) && !has_end_event(timeline, at);
 }
 
 static void print_record(FILE *out, const struct timeline *timeline, size_t at)
