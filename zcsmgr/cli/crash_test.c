@@ -17,7 +17,6 @@
 #include "field.h"
 #include "outage.h"
 #include "output.h"
-#include "power_off_time.h"
 #include "progress.h"
 #include "resync.h"
 
@@ -35,7 +34,7 @@ struct test {
 	struct tuning tuning;
 	struct await await;
 	const json_t *fencing;		    /* of the status */
-	char too_slow[POWER_OFF_TIME_SIZE]; /* empty: the fence device is fast enough
+	char too_slow[TUNING_PROBLEM_SIZE]; /* empty: the fence device is fast enough
 					     */
 	uint64_t off_ms;		    /* when the power-off was confirmed */
 };
@@ -134,7 +133,7 @@ static enum cli_exit add_outage(struct test *test, const char *service,
 				   service);
 	json_array_append_new(test->outages, outage);
 	if (!test->options->move)
-		power_off_time_judge(records, test->node, test->fencing, test->too_slow);
+		tuning_check_power_off(records, test->node, test->fencing, test->too_slow);
 	if (!test->options->json)
 		outage_print(outage);
 	fflush(stdout);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Advice on the settings that shorten a part of the downtime. */
+/* Advice on the settings that shorten the downtime, or that a slow fence device needs. */
 #ifndef ZCSMGR_CLI_TUNING_H
 #define ZCSMGR_CLI_TUNING_H
 
@@ -22,5 +22,13 @@ void tuning_close(struct tuning *tuning);
    it is empty if there is nothing to gain. */
 const char *tuning_advice(const struct tuning *tuning, const char *part, const char *node,
 			  double seconds, char text[TUNING_SIZE]);
+
+enum { TUNING_PROBLEM_SIZE = 512 };
+
+/* Checks whether the last crash test powered that node off fast enough for the fencing delay.
+   fencing: that object of the status. text gets the problem and its fix; it is empty if there is
+   none. */
+void tuning_check_power_off(const json_t *records, const char *node, const json_t *fencing,
+			    char text[TUNING_PROBLEM_SIZE]);
 
 #endif

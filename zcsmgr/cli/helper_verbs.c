@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The verbs that execute another program: check, import and simulate. */
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli.h"
+#include "helper_program.h"
+#include "output.h"
+#include "program.h"
+
+#define DAEMON	  "zcsmgrd"
+#define IMPORTER  "import/main.py"
+#define SIMULATOR "zcsmgr-simulate"
+#define CONFIG	  "/etc/zcsmgr/zcsmgr.conf"
+
+enum { IMPORT_MS = 60000 };
+
+/* Runs `zcsmgrd --check`, which knows the daemon's default paths. */
+enum cli_exit check_verb(const struct cli_options *options, char **arguments)
+{
+	const char *argv[8] = {DAEMON, "--check"};
+	char path[PATH_MAX];
+	unsigned count = 2;
+
+	(void)arguments;
+	if (options->config) {
+		argv[count++] = "--config";
+		argv[count++] = options->config;
+	}
+	if (options->socket) {
+		argv[count++] = "--socket";
+		argv[count++] = options->socket;
+	}
+	if (options->json)
+		argv[count] = "--json";
+	program_beside(DAEMON, path, sizeof(path)); /* of the same build */
+	if (access(path, X_OK) == 0)
+		execv(path, (char *const *)argv);
+	else
+		execvp(DAEMON, (char *const *)argv);
+	output_error("cannot run " DAEMON
+		     " (%s): not found next to zcsmgr or in PATH; reinstall the package zcsmgr",
+		     strerror(errno));
+	return CLI_FAILED;
+}
+
+/* Runs the Python program in zcsmgr/import/. */
+enum cli_exit import_verb(const struct cli_options *options, char **arguments)
+{
+	const char *color = cli_color_name(options), *form = options->json ? "json" : "text";
+	char path[PATH_MAX], timeout[32];
+	/* -B: it leaves no compiled files behind, which no package would remove. */
+	const char *argv[] = {"python3", "-EsB", path, color, timeout, form, arguments[1], NULL};
+
+	snprintf(timeout, sizeof(timeout), "%.3f",
+		 (double)(options->timeout_ms ? options->timeout_ms : IMPORT_MS) / 1000);
+	helper_program_path(IMPORTER, R_OK, path);
+	if (access(path, R_OK) != 0) {
+		output_error("%s is missing; reinstall the package zcsmgr", path);
+		return CLI_FAILED;
+	}
+	execvp(argv[0], (char *const *)argv);
+	output_error("`zcsmgr import` needs python3, which is not in PATH; install the "
+		     "package python3");
+	return CLI_FAILED;
+}
+
+/* Runs the program in zcsmgr/simulate/. DRBD runs zcsmgr as its fence-peer handler, so the
+   simulator is not linked in. */
+enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
+{
+	char path[PATH_MAX];
+	const char *argv[] = {path,
+			      cli_color_name(options),
+			      options->json ? "json" : "text",
+			      options->all ? "all" : "brief",
+			      options->config ? options->config : CONFIG,
+			      arguments[1],
+			      NULL};
+
+	helper_program_path(SIMULATOR, F_OK, path);
+	execv(path, (char *const *)argv);
+	output_error("cannot run the simulator %s: %s; reinstall the package zcsmgr", path,
+		     strerror(errno));
+	return CLI_FAILED;
+}
