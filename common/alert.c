@@ -29,7 +29,7 @@ static void set_variable(const char *key, const json_t *value)
 	free(text);
 }
 
-/* The worst record, of several the first: it is most often the cause of the others. */
+/* Returns the first event of the highest level, which is usually the cause of the others. */
 static json_t *find_worst(const char *records, unsigned *count)
 {
 	json_t *worst = NULL;
@@ -105,7 +105,7 @@ bool alert_run(const char *command, const char *records, uint32_t timeout_ms, ch
 	       size_t size)
 {
 	const char *const argv[] = {command, NULL};
-	char said[400]; /* the end of it: there a program says why it gives up */
+	char said[400]; /* the end of the output, where errors usually are */
 	const struct program program = {
 		.argv = argv,
 		.input = records,

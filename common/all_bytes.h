@@ -5,9 +5,9 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-/* Both take as many calls as are needed. */
+/* Both functions loop over short reads and writes. */
 
-/* Returns how much there was, at most size; -1 with errno. */
+/* Returns the number of bytes read, at most size, or -1 with errno. */
 ssize_t read_all(int fd, void *bytes, size_t size);
 
 /* Returns 0 or an error number. */

@@ -13,7 +13,7 @@
  */
 int child_ends_open(void);
 
-/* Makes it unreadable again. Call this before waitpid(), not after it. */
+/* Drains the descriptor. Call this before waitpid(), not after it. */
 void child_ends_clear(int fd);
 
 #endif

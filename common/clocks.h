@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-/* CLOCK_MONOTONIC in milliseconds. All deadlines are by it. */
+/* CLOCK_MONOTONIC in milliseconds. All deadlines use this clock. */
 uint64_t monotonic_ms(void);
 
 /* Seconds since 1970, in whole milliseconds: for people, and to compare the nodes' clocks. */

@@ -14,7 +14,7 @@
 
 struct control {
 	int fd;
-	size_t most; /* of a request */
+	size_t most; /* maximum size of a request */
 	size_t used, size;
 	char line[];
 };

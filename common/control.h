@@ -8,11 +8,11 @@
  *          confirm-down ("accept_loss": true|false), fence, crash-test, reload (act),
  *          start with "until" (a resource) and maybe "node" starts the stack only up to that
  *          resource,
- *          standby, fence and maintenance with "force": true also if a service would end for
- *          everybody, which is refused (REFUSED_LAST) otherwise,
+ *          standby, fence and maintenance with "force": true even if no node could then run a
+ *          service (otherwise REFUSED_LAST),
  *          move with "force": true also to a node on which `check` has found an error,
  *          compare (all nodes check their hosts, which may take two minutes; act),
- *          recover-split-brain ("node": whose copy is discarded, "seen": as below; act),
+ *          recover-split-brain ("node": whose replica is discarded, "seen": as below; act),
  *          drbd-fence-peer ("resource": DRBD's name, "peer": DRBD's node id of the lost peer, if
  *          there may be several) by DRBD's handler, as root
  * Answers:  any number of  {"progress": RECORD}  and one last
@@ -20,10 +20,10 @@
  *   status adds "status": STATUS; why adds "status" too (it is a part of it); history adds
  *   "records": [RECORD...], oldest first, and "older": the file with those that did not fit in.
  * compare adds "findings": [{"finding": "ok" | "warning" | "error", "object", "text", "node",
- * "breaks": true}], "node" only if it concerns one, "breaks" only if it would make a takeover fail.
+ * "breaks": true}], "node" only if it concerns one, "breaks" only if it would make a failover fail.
  * crash-test is fence, but the other nodes then take over as after a power failure.
  * drbd-fence-peer adds "answer": the handler's exit code. recover-split-brain without "seen" does
- * nothing but add "losses": LOSSES; the order must repeat its "seen". Refusals by the
+ * nothing but add "losses": LOSSES; to discard, repeat the request with its "seen". Refusals by the
  * server itself have the codes BAD_REQUEST, UNKNOWN_VERB, UNKNOWN_SERVICE, UNKNOWN_NODE,
  * UNKNOWN_RESOURCE, NOT_PERMITTED, TOO_MANY_CLIENTS, NOT_READY.
  *
@@ -62,7 +62,7 @@
  *                                                   (all problems, the worst first)
  *
  * ANSWER:   {"ready": false, "reasons": [{"code", "text"}]}: whether a standby would start the
- *           service if the active node were lost (failover), or stopped it in order (switchover).
+ *           service if the active node were lost (failover), or stopped it cleanly (switchover).
  */
 #ifndef ZCSMGR_CONTROL_H
 #define ZCSMGR_CONTROL_H
@@ -74,20 +74,20 @@
 
 enum {
 	CONTROL_LINE_SIZE = 1024 * 1024, /* the longest line either side accepts */
-	CONTROL_LIST_SIZE = 256 * 1024,	 /* the longest line that older versions accept: of a list
-					    that is cut to fit */
+	CONTROL_LIST_SIZE = 256 * 1024,	 /* limit of older clients; lists are truncated to fit */
 	CONTROL_REQUEST_SIZE = 4096,	 /* the longest request */
-	/* The daemon answers drbd-fence-peer within this time; with 1 if it does not know. */
+	/* The daemon answers drbd-fence-peer within this time, with 1 if the peer's state is
+	 * unknown. */
 	CONTROL_FENCE_PEER_MS = 19 * 1000,
 };
 
 /* A client's connection. */
 struct control;
 
-/* NULL with errno: ENOENT or ECONNREFUSED (no daemon), EACCES, EAGAIN (a daemon that hangs has not
-   taken it in time). path NULL: CONTROL_SOCKET. */
+/* Returns NULL with errno: ENOENT or ECONNREFUSED (no daemon), EACCES, EAGAIN (a hung daemon did
+ * not accept in time). path NULL: CONTROL_SOCKET. */
 struct control *control_connect(const char *path, long timeout_ms);
-/* Speaks in the same way over a socket that is connected already. NULL: no memory. */
+/* Uses the same protocol over a connected socket. NULL: out of memory. */
 struct control *control_adopt(int fd, size_t request_size, size_t line_size, long timeout_ms);
 void control_close(struct control *control);
 

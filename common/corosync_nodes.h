@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The node list of corosync.conf, for a time at which corosync does not run yet. */
+/* Reads the node list from corosync.conf, for use while Corosync is not running. */
 #ifndef ZCSMGR_COROSYNC_NODES_H
 #define ZCSMGR_COROSYNC_NODES_H
 
@@ -8,7 +8,7 @@
 #include "config.h"
 
 enum {
-	COROSYNC_NODES = 32, /* more than corosync can serve */
+	COROSYNC_NODES = 32, /* more than Corosync supports */
 	COROSYNC_LINKS = 8,
 };
 

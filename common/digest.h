@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* FNV-1a: a number that tells apart what nobody has made alike on purpose. */
+/* FNV-1a: a fast digest. It does not resist deliberate collisions. */
 #ifndef ZCSMGR_DIGEST_H
 #define ZCSMGR_DIGEST_H
 

@@ -4,8 +4,8 @@
 enum {
 	REQUEST_MS = 10000, /* from the loss until the power-off has reached the fence device */
 	STATUS_MS = 5000,   /* from the loss until the power-off begins */
-	EXPIRY_MARGIN_MS = 1000, /* the two sides do not begin to count at once, */
-	CLOCK_DRIFT_PERCENT = 5, /* and their clocks differ */
+	EXPIRY_MARGIN_MS = 1000, /* the two sides do not start counting at the same moment */
+	CLOCK_DRIFT_PERCENT = 5, /* between the nodes' clocks */
 };
 
 uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms)
@@ -43,9 +43,11 @@ uint64_t failover_renewal_ms(uint32_t token_ms, uint32_t device_ms, uint32_t sta
 	return (uint64_t)token_ms + device_ms + CONFIG_PROMPT_MS + state_interval_ms;
 }
 
-/* It may take the token until the loss is seen; the consensus on a new ring; the time in which the
-   quorum device must vote; and two intervals of heartbeats, since the first one may have been sent
-   just before. */
+/*
+ * The sum of: the token timeout, to detect the loss; the consensus timeout for a new ring; the time
+ * in which the quorum device must vote; and two heartbeat intervals, because the first heartbeat
+ * may have been sent just before.
+ */
 uint64_t failover_lease_after_cut_ms(const struct config *config,
 				     const struct corosync_times *times)
 {

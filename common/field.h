@@ -19,7 +19,7 @@ double field_number(const json_t *object, const char *key);
 /* The element of the array that has this "name", or NULL. */
 json_t *field_find_name(const json_t *array, const char *name);
 
-/* Writes the text of a record, with its detail in brackets. Returns text. */
+/* Writes the text of an event, with its detail in parentheses. Returns text. */
 const char *field_sentence(const json_t *record, char *text, size_t size);
 
 /* Prints an object or array and ends the line. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which configured values may be shown to others than root. No list of secret options can be
+ * Decides which configured values may be shown to non-root users. No list of secret options can be
  * complete, so a value is hidden unless both its name and its form are known to be harmless.
  */
 #ifndef ZCSMGR_HARMLESS_H

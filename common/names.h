@@ -20,7 +20,7 @@ const char *names_link(enum storage_link link); /* "Connected" */
 const char *names_reason_code(enum reason_code code); /* "FENCED" */
 enum reason_level names_reason_level(enum reason_code code);
 const char *names_level(enum reason_level level); /* "warning" */
-int names_find_level(const char *name);		  /* -1: none is called so */
+int names_find_level(const char *name);		  /* -1: unknown name */
 
 /* Finds the name of a node for a sentence; NULL is shown as "node 7". */
 typedef const char *names_node_fn(void *data, uint32_t nodeid);

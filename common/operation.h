@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The operations on a resource that the core orders, and their outcomes. */
+/* The resource operations that the core requests, and their outcomes. */
 #ifndef ZCSMGR_OPERATION_H
 #define ZCSMGR_OPERATION_H
 
@@ -8,12 +8,12 @@ enum operation {
 	OPERATION_START,
 	OPERATION_STOP,
 	OPERATION_DETECT, /* does another machine use it? (address: duplicate detection) */
-	/* For a replicated disk, even while another operation is under way: */
-	OPERATION_OUTDATE,   /* mark this copy as outdated, since it will lack writes */
+	/* For a replicated disk, also while another operation is running: */
+	OPERATION_OUTDATE,   /* mark this replica outdated, because it will miss writes */
 	OPERATION_RESUME,    /* resume frozen I/O without the peer */
-	OPERATION_DISCARD,   /* after a split brain: discard this copy's changes */
-	OPERATION_RECONNECT, /* and on the other side: connect to that copy */
-	/* Only for the daemon, not for the core: list what would be lost with this copy. */
+	OPERATION_DISCARD,   /* after a split brain: discard this replica's changes */
+	OPERATION_RECONNECT, /* on the surviving node: reconnect to that replica */
+	/* Used by the daemon, not the core: list what discarding this replica would lose. */
 	OPERATION_EXAMINE,
 };
 
@@ -22,14 +22,14 @@ enum outcome {
 	OUTCOME_UP,	 /* probe: all of it is up */
 	OUTCOME_DOWN,	 /* probe: nothing of it is up */
 	OUTCOME_PARTIAL, /* probe: a part of it is up */
-	OUTCOME_FOREIGN, /* detect, start of an address: another machine answers for it */
+	OUTCOME_FOREIGN, /* detect, or start of a VIP: another machine has the address */
 	OUTCOME_FAILED,	 /* the operation failed */
 	OUTCOME_BUSY,	 /* stop: it is in use, and up as before */
 	OUTCOME_TIMEOUT, /* it was killed at its deadline */
 	OUTCOME_STUCK,	 /* it cannot be killed; a second outcome follows when it has ended */
 };
 
-/* What a watch reports of a resource that is up. */
+/* What a monitor reports about a running resource. */
 enum verdict {
 	VERDICT_OK,
 	VERDICT_FAILED,	 /* the resource does not work; events of the kernel count at once */

@@ -6,8 +6,8 @@
 #include <stddef.h>
 
 /*
- * Takes away a byte order mark, and ends lines by '\n' if the file ends them by '\r' alone; "\r\n"
- * stays. Returns NULL, or why the text cannot be read, with the cure.
+ * Strips a byte order mark, and converts line ends to '\n' if the file uses '\r' alone; "\r\n"
+ * stays. Returns NULL, or an error message with its fix.
  */
 const char *plain_text_make(char *text, size_t *size);
 

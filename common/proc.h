@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What /proc says about processes, and lines of other files there and in /sys. Processes may end at
-   any time: then there is nothing to read. */
+/* Reads process information from /proc, and single lines from /proc and /sys. A process may exit at
+ * any time; then there is nothing to read. */
 #ifndef ZCSMGR_PROC_H
 #define ZCSMGR_PROC_H
 
@@ -25,11 +25,11 @@ enum { PROC_NAME_SIZE = 16 }; /* the kernel cuts longer names */
 /* What /proc/PID/stat says. */
 struct proc_facts {
 	pid_t pid, parent, session;
-	bool has_ended;	   /* its first thread has; its parent has not noticed that yet */
+	bool has_ended;	   /* its first thread has exited, but is not reaped yet */
 	bool has_terminal; /* a controlling one */
 	bool is_kernel;	   /* it is a kernel thread */
 	bool waits_for_disk;
-	unsigned long worked;	  /* processor time that it has used, in clock ticks */
+	unsigned long worked;	  /* CPU time used, in clock ticks */
 	unsigned long long start; /* in clock ticks since boot; a later process with the same pid
 				     has another one */
 	char name[PROC_NAME_SIZE];

@@ -123,7 +123,7 @@ static void feed(struct run *run)
 		close_end(&run->input);
 }
 
-/* Half of it goes, so that little is moved for each byte that a talkative program prints. */
+/* Drops half at a time, so that few bytes are moved per byte of output. */
 static void drop_beginning(struct run *run)
 {
 	size_t half = run->output_done / 2;
@@ -132,7 +132,7 @@ static void drop_beginning(struct run *run)
 	memmove(run->program->output, run->program->output + half, run->output_done);
 }
 
-/* A NUL would end the text before its time. */
+/* A NUL would truncate the text. */
 static void replace_nuls(char *text, size_t length)
 {
 	for (size_t i = 0; i < length; i++)
@@ -180,8 +180,8 @@ static bool has_ended(struct run *run)
 	return waitpid(run->pid, &run->status, WNOHANG) != 0;
 }
 
-/* Serves both pipes until the process has ended. This process may be held up at any point: so the
-   time is taken first, and only what runs on after its deadline is late. */
+/* Serves both pipes until the process exits. This process may stall at any point, so the time is
+ * read first: only a child still running after its deadline has timed out. */
 static void serve(struct run *run)
 {
 	for (uint64_t now = monotonic_ms(); !has_ended(run); now = monotonic_ms()) {

@@ -346,7 +346,7 @@ void redact_resource(const struct resource_config *resource, char *text)
 {
 	json_auto_t *secrets = NULL;
 
-	if (!*text) /* as in every sign of life of a watch */
+	if (!*text) /* as in every OK report of a monitor */
 		return;
 	secrets = json_object();
 	if (resource->type == RESOURCE_OCF)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Removes secrets from text that leaves root's hands: the event log, the status, alerts, reports.
+ * Removes secrets from text that non-root users may see: event log, status, alerts, reports.
  *
  * Two things are replaced by "***". First, every configured value that is not known to be harmless
  * (harmless.h), and its parts. Second, whatever has the form of a secret: the user and the path of

@@ -41,9 +41,8 @@ struct storage {
 	enum storage_disk peer_disk;
 	enum storage_link link;
 	uint8_t percent; /* of a running resync */
-	/* Peers that no service is ever started from: tie-breakers, which have no disk, and third
-	   replicas. Bits by DRBD's node id. No other field is about them. Not sent to other nodes.
-	 */
+	/* Peers that never run a service: diskless tie-breakers and third replicas. One bit per
+	 * DRBD node id. No other field describes them. Not sent to other nodes. */
 	uint32_t diskless;
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */

@@ -18,9 +18,9 @@
 enum {
 	QUEUE = 256,
 	RECONNECT_MS = 500,
-	RESEND_MS = 50, /* after corosync refused a message for now, since its buffers were full */
+	RESEND_MS = 50, /* after Corosync refused a message because its buffers were full */
 	LEAVE_MS = 1000,
-	DEVICE_MS = 30000, /* the quorum device is looked at again */
+	DEVICE_MS = 30000, /* interval for polling the quorum device */
 };
 
 struct queued {
@@ -29,13 +29,13 @@ struct queued {
 	uint8_t bytes[];
 };
 
-/* What the worker does with a connection. */
+/* A worker job on a connection. */
 struct task {
 	struct job job;
 	struct cluster *cluster;
 	struct connection connection;
 	bool ok;    /* it has succeeded */
-	bool leave; /* when closing: say goodbye to the group first */
+	bool leave; /* when closing: leave the group first */
 };
 
 struct cluster {
@@ -47,11 +47,11 @@ struct cluster {
 	struct connection_events events;
 	struct connection connection;
 	bool connected, reading, asking_device;
-	bool ending;	  /* a connection that is still being made is not wanted any more */
+	bool ending;	  /* a connection attempt in progress is no longer wanted */
 	bool read_again;  /* the configuration was reloaded once more while it was being read */
-	bool device_lost; /* as it was told last */
-	char told[sizeof(((struct connection *)0)->error)]; /* the error that was logged last: the
-							       same one is not logged again */
+	bool device_lost; /* as last reported */
+	char told[sizeof(
+		((struct connection *)0)->error)]; /* the last error logged, to avoid repeats */
 	struct timer reconnect_timer, resend_timer, read_timer, device_timer;
 	struct queued *first, **end;
 	unsigned queued;
@@ -76,14 +76,13 @@ static void drop_first(struct cluster *cluster)
 	free(first);
 }
 
-/* ---- what may block ------------------------------------------------------------------------- */
+/* ---- blocking calls ------------------------------------------------------------------------- */
 
 /*
- * This runs in the worker's thread, one after another: the libraries' tables of handles are not
- * made for several threads that open or close some at once, and a new connection cannot join the
- * group before the previous one has left it. What hangs in a frozen corosync delays only what would
- * hang there, too. Nothing is dispatched here: for that the libraries put 1 MiB on the stack, which
- * the thread does not have.
+ * These jobs run in the worker thread, one at a time: the libraries' handle tables are not safe for
+ * concurrent opens and closes, and a new connection cannot join the group before the previous one
+ * has left. A job that hangs on a frozen Corosync delays only jobs that would hang, too. Nothing is
+ * dispatched here: dispatching needs 1 MiB of stack, which the thread does not have.
  */
 
 static void run_connect(struct job *job)
@@ -112,8 +111,8 @@ static void run_read(struct job *job)
 	connection_close(connection, false);
 }
 
-/* This repeats on an idle node, and every request to corosync is a wake-up. So it asks for the
-   device alone, with an empty node list. */
+/* This repeats on an idle node, and every request to Corosync is a wake-up. An empty node list
+ * limits the query to the quorum device. */
 static void run_device(struct job *job)
 {
 	struct task *task = (struct task *)job;
@@ -129,23 +128,25 @@ static void run_close(struct job *job)
 	connection_close(&task->connection, task->leave);
 }
 
-/* There is room for it: each task waits at most once, since a connection is made only after the
-   previous one has been closed. */
+/* The queue cannot be full: each task is queued at most once, because a connection is opened only
+ * after the previous one was closed. */
 static void submit(struct task *task)
 {
 	worker_submit(task->cluster->worker, &task->job);
 }
 
-/* ---- the connection, and its loss ----------------------------------------------------------- */
+/* ---- connection loss ------------------------------------------------------------------------ */
 
 static void connect_now(void *data)
 {
 	submit(&((struct cluster *)data)->connect);
 }
 
-/* The end of corosync shows at one handle first and at the others later, so the first error closes
-   all of them. Their descriptors leave the loop before they are closed: libqb's loop sleeps 100 ms
-   in each turn in which it finds a closed one. */
+/*
+ * When Corosync exits, one handle fails first and the others later, so the first error closes all
+ * of them. The descriptors are removed from the loop before they are closed: libqb's loop sleeps
+ * 100 ms in each iteration that finds a closed descriptor.
+ */
 static void close_connection(struct cluster *cluster, bool leave)
 {
 	cluster->connected = false;
@@ -215,8 +216,8 @@ int cluster_send(struct cluster *cluster, const void *bytes, size_t size)
 	*cluster->end = queued;
 	cluster->end = &queued->next;
 	cluster->queued++;
-	/* The timer sends it, not this function: if corosync refuses the message, the connection
-	   is closed, and the caller may be in the middle of its work. */
+	/* Send from the timer, not from here: a refused message closes the connection, and the
+	 * caller may be in the middle of its work. */
 	if (!cluster->resend_timer.handle)
 		start_timer(cluster, &cluster->resend_timer, 0, flush);
 	return 0;
@@ -232,7 +233,7 @@ static void set_device_lost(struct cluster *cluster, bool lost)
 	cluster->callbacks->device(cluster->data);
 }
 
-/* Corosync does not report by itself that the device's vote is missing, so it is asked. */
+/* Corosync does not report the loss of the device's vote, so poll for it. */
 static void ask_device(void *data)
 {
 	struct cluster *cluster = data;
@@ -311,7 +312,7 @@ static void read_done(struct job *job)
 	ask_device(cluster);
 }
 
-/* ---- what corosync tells -------------------------------------------------------------------- */
+/* ---- callbacks from Corosync ---------------------------------------------------------------- */
 
 static void on_members(void *data, const struct cluster_member *members, unsigned member_count,
 		       const struct cluster_member *left, unsigned left_count,
@@ -398,7 +399,7 @@ static void connected(struct cluster *cluster)
 	cluster->told[0] = '\0';
 	cluster->read_again = false;
 	cluster->callbacks->connected(cluster->data, &connection->info);
-	if (connection->info.qdevice) /* it needs some time after a boot */
+	if (connection->info.qdevice) /* the device needs some time after a boot */
 		start_timer(cluster, &cluster->device_timer, DEVICE_MS, ask_device);
 	/* If one descriptor is not polled, its events are never seen. */
 	if (qb_loop_poll_add(cluster->loop, QB_LOOP_HIGH, connection->cpg_fd, POLLIN, cluster,

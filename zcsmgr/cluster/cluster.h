@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What corosync tells: who is in the closed process group (cpg), whether there is quorum, and the
- * node list and timers of its configuration (cmap).
+ * The connection to Corosync: membership of the closed process group (cpg), quorum, and the node
+ * list and timers from its configuration (cmap).
  *
- * Every synchronous call to corosync is made in a helper thread, since it may block for a whole
- * synchronisation (30 s with a qdevice), or for ever; the main loop only dispatches. The first
- * error on any handle means that corosync is gone: all handles are closed, and a new connection is
- * tried twice a second.
+ * Every synchronous call to Corosync runs in a worker thread, because it may block for a whole
+ * synchronisation (30 s with a quorum device) or forever. The main loop only dispatches. The first
+ * error on any handle means that Corosync is gone: all handles are closed, and a reconnect is tried
+ * twice a second.
  */
 #ifndef ZCSMGR_CLUSTER_H
 #define ZCSMGR_CLUSTER_H
@@ -31,7 +31,7 @@ struct cluster_ring {
 
 enum cluster_leave_reason {
 	CLUSTER_LEAVE,	  /* cpg_leave */
-	CLUSTER_PROCDOWN, /* the process has ended, or its corosync was stopped in order */
+	CLUSTER_PROCDOWN, /* the process exited, or its Corosync stopped cleanly */
 	CLUSTER_NODEDOWN, /* contact lost */
 };
 
@@ -46,18 +46,18 @@ struct cluster_node {
 	char name[CLUSTER_NAME_SIZE];	 /* "node-<id>" if corosync.conf names none */
 	char address[CLUSTER_NAME_SIZE]; /* ring0_addr */
 	uint32_t votes;
-	bool absent; /* out of contact: its votes are missing now */
+	bool absent; /* unreachable: its votes are missing now */
 };
 
-/* What the quorum device does for this node now. */
+/* The current state of the quorum device, as seen by this node. */
 enum cluster_device {
 	CLUSTER_DEVICE_VOTES,
-	CLUSTER_DEVICE_LOST,	/* it has no contact, or votes for others */
+	CLUSTER_DEVICE_LOST,	/* unreachable, or it votes for another partition */
 	CLUSTER_DEVICE_STOPPED, /* corosync-qdevice does not run here */
 };
 
-/* Read while connecting, and after a reload of corosync's configuration. Who is absent, and what
-   the quorum device does, is read by votes_adapter.c alone. */
+/* Read on connect, and after Corosync reloads its configuration. Only votes_adapter.c fills in
+ * `absent` and `device`. */
 struct cluster_info {
 	char cluster_name[CLUSTER_NAME_SIZE];
 	uint32_t local_nodeid;
@@ -66,14 +66,13 @@ struct cluster_info {
 	struct cluster_node nodes[CLUSTER_NODES];
 	uint32_t token_ms; /* runtime.config.totem.token */
 	uint32_t consensus_ms;
-	bool two_node;	      /* in force */
+	bool two_node;	      /* in effect */
 	bool two_node_set;    /* in corosync.conf */
-	uint32_t tie_breaker; /* nodeid: of two halves, the one with this node is quorate; 0:
-				 neither is */
+	uint32_t tie_breaker; /* node id whose half keeps quorum in an even split; 0: none */
 	bool wait_for_all;
 	bool last_man_standing;
 	bool qdevice;
-	uint32_t qdevice_votes;	  /* 0: as many as the nodes have, less one */
+	uint32_t qdevice_votes;	  /* 0: the sum of the nodes' votes, minus one */
 	uint32_t qdevice_ms;	  /* quorum.device.timeout; 0: there is no qdevice */
 	uint32_t qdevice_sync_ms; /* quorum.device.sync_timeout; 0: there is no qdevice */
 	enum cluster_device device;
@@ -94,9 +93,9 @@ struct cluster_callbacks {
 		     unsigned nodeid_count);
 	void (*quorum)(void *data, bool quorate, struct cluster_ring ring);
 	void (*message)(void *data, uint32_t nodeid, uint32_t pid, const void *bytes, size_t size);
-	/* Corosync has read its configuration again, and something in it has changed. */
+	/* Corosync reloaded its configuration, and a value changed. */
 	void (*reloaded)(void *data, const struct cluster_info *info);
-	/* The quorum device's vote is missing now, or counts again. */
+	/* The quorum device's vote was lost or restored. */
 	void (*device)(void *data);
 };
 
@@ -115,8 +114,8 @@ int cluster_send(struct cluster *cluster, const void *bytes, size_t size);
 
 bool cluster_connected(const struct cluster *cluster);
 
-/* Leaves the group in order (cpg_leave) and frees everything, within a second: a call that hangs is
-   left to end with the process. */
+/* Leaves the group cleanly (cpg_leave) and frees everything, within a second. A hung call is
+ * abandoned until the process exits. */
 void cluster_close(struct cluster *cluster);
 
 #endif

@@ -19,11 +19,11 @@ struct connection {
 	int cpg_fd, quorum_fd, cmap_fd;
 	bool cpg_open, quorum_open, cmap_open, joined;
 	struct cluster_info info;
-	char error[128]; /* why it failed, and the cure */
+	char error[128]; /* the error and its fix */
 };
 
-/* What corosync tells. All functions are called in the main loop, while a handle is dispatched;
-   the arguments are those of cluster.h. */
+/* Callbacks from Corosync. All are called in the main loop, while a handle is dispatched. The
+ * arguments are those of cluster.h. */
 struct connection_events {
 	void (*members)(void *data, const struct cluster_member *members, unsigned member_count,
 			const struct cluster_member *left, unsigned left_count,
@@ -36,10 +36,10 @@ struct connection_events {
 	void *data;
 };
 
-/* Writes why a call failed, and the cure, to connection->error; returns -1. */
+/* Writes the error and its fix to connection->error. Returns -1. */
 int connection_fail(struct connection *connection, const char *what, cs_error_t error);
 
-/* Closes the handles that are open. leave: says goodbye to the group first. May block. */
+/* Closes the open handles. leave: leaves the group first. May block. */
 void connection_close(struct connection *connection, bool leave);
 
 #endif

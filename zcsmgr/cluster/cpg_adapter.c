@@ -10,7 +10,7 @@
 enum {
 	JOIN_TRIES = 20,
 	JOIN_PAUSE_MS = 100,
-	DISPATCHES = 64, /* in one turn of the loop */
+	DISPATCHES = 64, /* per iteration of the main loop */
 };
 
 static const struct connection_events *events_of(cpg_handle_t handle)
@@ -31,8 +31,8 @@ static void deliver(cpg_handle_t handle, const struct cpg_name *group, uint32_t 
 }
 
 /*
- * Why a member left. PROCDOWN says only that its process is gone: the node may run on, or its
- * corosync may be stopping in order. NODEDOWN says only that contact is lost.
+ * Why a member left. PROCDOWN means only that its process is gone: the node may still be up, or its
+ * Corosync may be stopping cleanly. NODEDOWN means only that the node is unreachable.
  */
 static enum cluster_leave_reason reason_of(uint32_t reason)
 {
@@ -128,8 +128,7 @@ int cpg_adapter_open(struct connection *connection, const struct connection_even
 	return connection_fail(connection, "cannot join the process group (cpg)", result);
 }
 
-/* Takes a limited number of messages, so that a flood of them cannot keep the loop from its other
-   work. */
+/* Dispatches a limited number of messages, so that a flood cannot starve the main loop. */
 bool cpg_adapter_dispatch(struct connection *connection)
 {
 	cs_error_t result = CS_OK;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Model v1 of the service is used, since v0 tells only half of the ring's id. */
+/* Uses model v1 of the quorum service, because v0 reports only half of the ring id. */
 #include "quorum_adapter.h"
 
 #include <stdio.h>

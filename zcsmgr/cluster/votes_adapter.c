@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Votequorum must be asked: it tells nobody that a vote is missing while there is quorum. */
+/* Votequorum must be polled: it does not report a missing vote while there is quorum. */
 #include "votes_adapter.h"
 
 #include <corosync/votequorum.h>

@@ -12,7 +12,7 @@
 #include "process.h"
 
 enum {
-	BUSY_MS = 1000, /* something else is under way: look again then */
+	BUSY_MS = 1000, /* retry interval while the cluster is busy */
 	FAILED_MS = 5 * 60 * 1000,
 	HOUR_MS = 60 * 60 * 1000,
 };
@@ -25,15 +25,17 @@ struct question {
 	bool in_contact;
 };
 
-/* Many agents that only reboot know no status. */
+/* Many reboot-only agents have no `status` action. */
 static bool is_asked(const struct fencing_config *fencing, const char *node)
 {
 	return strcmp(fencing->node, node) == 0 && !fencing->reboot;
 }
 
-/* Asks all agents of the node one after the other, as they are called to switch it off, and tells
-   the worst answer. If the node is in contact, that is "off": one of its power supplies may be.
-   OUTCOME_PARTIAL: an agent fails, but there is a fencing level in which none does. */
+/*
+ * Runs `status` on all agents of the node in sequence, with the options used for fencing, and
+ * reports the worst result. For an online node the worst is "off", which may mean one of its power
+ * supplies. OUTCOME_PARTIAL: an agent fails, but at least one fencing level works completely.
+ */
 static void ask_agents(int fd, void *data)
 {
 	const struct question *question = data;
@@ -70,7 +72,7 @@ static void ask_agents(int fd, void *data)
 	process_send(fd, &record);
 }
 
-/* ---- what they answer ------------------------------------------------------------------------ */
+/* ---- results -------------------------------------------------------------------------------- */
 
 static enum reason_code judge(const struct daemon *daemon, uint32_t nodeid, enum outcome outcome)
 {
@@ -79,7 +81,7 @@ static enum reason_code judge(const struct daemon *daemon, uint32_t nodeid, enum
 	if (outcome == OUTCOME_DOWN)
 		return membership_has(&daemon->membership, nodeid) ? REASON_AGENT_MISTAKEN
 								   : REASON_NONE;
-	/* Some controllers cannot be reached from their own host, which need not reach them. */
+	/* Some BMCs are unreachable from their own host, which never needs them. */
 	if (nodeid == daemon->settings.nodeid)
 		return REASON_NONE;
 	return outcome == OUTCOME_PARTIAL ? REASON_AGENT_DEGRADED : REASON_AGENT_FAILS;
@@ -110,9 +112,9 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 	enum reason_code trouble;
 
 	if (id != agents->id)
-		return; /* it was given up */
+		return; /* cancelled */
 	trouble = judge(daemon, agents->nodeids[index], outcome);
-	/* The node may have gone off just now: they are asked again when corosync must know. */
+	/* The node may have just lost power. Retest when Corosync must have noticed. */
 	agents->doubted = trouble == REASON_AGENT_MISTAKEN && !agents->doubted;
 	if (agents->doubted) {
 		agents->id = 0;
@@ -123,15 +125,15 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 	}
 	note(daemon, index, trouble, text);
 	if (outcome == OUTCOME_STUCK)
-		return; /* called once more when the child has died */
+		return; /* called again when the child has exited */
 	agents->id = 0;
 	agents->asked++;
-	daemon_step(daemon, &tick, NULL); /* and the next ones are asked */
+	daemon_step(daemon, &tick, NULL); /* starts the next test */
 }
 
 static const struct executor_caller caller = {.done = on_answer};
 
-/* ---- when they are asked --------------------------------------------------------------------- */
+/* ---- scheduling ----------------------------------------------------------------------------- */
 
 static bool is_at_rest(const struct core_status *status, const struct core_service_status *service)
 {
@@ -143,7 +145,7 @@ static bool is_at_rest(const struct core_status *status, const struct core_servi
 	return false;
 }
 
-/* False also in the first moments of a takeover, before anything is done for it. */
+/* Also false in the first moments of a failover, before any action has started. */
 static bool is_quiet(const struct daemon *daemon, const struct core_status *status)
 {
 	if (resources_are_fencing(&daemon->resources))
@@ -154,7 +156,7 @@ static bool is_quiet(const struct daemon *daemon, const struct core_status *stat
 	return status->settled;
 }
 
-/* How long all agents of the node may take; 0: it has none that can be asked. */
+/* Total timeout of the node's agents; 0: none of them can be tested. */
 static uint32_t limit_ms(const struct config *config, const char *node)
 {
 	uint32_t sum_ms = 0;
@@ -184,7 +186,7 @@ static bool ask(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
 	return true;
 }
 
-/* After the last node: when all are asked again. */
+/* The pause between two rounds. */
 static uint64_t pause_ms(const struct daemon *daemon)
 {
 	for (unsigned i = 0; i < daemon->settings.node_count; i++)
@@ -193,8 +195,9 @@ static uint64_t pause_ms(const struct daemon *daemon)
 	return HOUR_MS;
 }
 
-/* Index in the node list. Each daemon begins with its own node: when all of them ask at the same
-   time, as after a reload, they ask different controllers, of which some allow one session only. */
+/* Returns an index in the node list. Each daemon starts with its own node, so that daemons that
+ * test at the same time, as after a reload, query different BMCs. Some BMCs allow only one
+ * session. */
 static unsigned node_in_turn(const struct daemon *daemon)
 {
 	const struct core_settings *settings = &daemon->settings;
@@ -253,7 +256,7 @@ void agents_ask_again(struct daemon *daemon)
 {
 	if (daemon->agents.id != 0)
 		executor_cancel(daemon->executor, &caller, daemon->agents.id);
-	daemon->agents.id = 0; /* its end is ignored */
+	daemon->agents.id = 0; /* its result is ignored */
 	daemon->agents.asked = 0;
 	daemon->agents.next_ms = 0;
 }

@@ -12,8 +12,8 @@
 #include "topics.h"
 
 enum {
-	RANK_S = 5,  /* a node waits so long for the claim of each node before it */
-	SKEW_S = 10, /* a node may log an event so much later than another node has claimed it */
+	RANK_S = 5,  /* wait for a claim, per node of a lower id */
+	SKEW_S = 10, /* a node may log an event this long after another node claimed it */
 	RUNNING_S = ALERT_TIMEOUT_MS / 1000 + 5,
 };
 
@@ -82,7 +82,7 @@ void alert_claims_add_keys(json_t *keys, const char *command, const json_t *even
 				       topics_find(field_text(event, "code")).name));
 }
 
-/* ---- whose duty it is ------------------------------------------------------------------------ */
+/* ---- which node delivers -------------------------------------------------------------------- */
 
 /* How many nodes with a lower id are in contact, and probably have the event, too. */
 static unsigned rank_of(const struct daemon *daemon, const struct core_status *status,

@@ -22,8 +22,9 @@
 #include "core.h"
 
 enum {
-	ALERT_CLAIMS = 256,	/* the newest are kept */
-	ALERT_GATHER_MS = 5000, /* after an event: what follows from it goes into the same call */
+	ALERT_CLAIMS = 256, /* the newest are kept */
+	ALERT_GATHER_MS =
+		5000, /* delay after an event, so that related events go into the same call */
 };
 
 struct daemon;
@@ -31,11 +32,11 @@ struct daemon;
 struct alert_claims {
 	struct alert_claim {
 		json_int_t key, call;
-		double time; /* when it came, on the clock of the event log */
+		double time; /* arrival time, on the event log's clock */
 		uint32_t nodeid;
 		enum { CLAIM_VOID, CLAIM_RUNNING, CLAIM_DELIVERED } state;
 	} ring[ALERT_CLAIMS];
-	unsigned count; /* of all that have come */
+	unsigned count; /* total received */
 };
 
 enum alert_duty { ALERT_DELIVER, ALERT_WAIT, ALERT_DONE_ELSEWHERE };

@@ -18,14 +18,14 @@
 #include "stamp.h"
 
 enum {
-	WAIT_MS = 1000,	      /* between two looks at events that another node may deliver */
+	WAIT_MS = 1000,	      /* poll interval for events that another node may deliver */
 	AGAIN_MS = 10 * 1000, /* after the first failure; then twice as long each time */
 	LONGEST_MS = 10 * 60 * 1000,
-	FAILURES = 5, /* then a record tells it, and `zcsmgr status` */
+	FAILURES = 5, /* then the failure is logged and shown in `zcsmgr status` */
 	DAY_S = 24 * 60 * 60,
 };
 
-/* ---- the journal as a queue ------------------------------------------------------------------ */
+/* ---- the event log as a queue --------------------------------------------------------------- */
 
 static void get_path(const struct daemon *daemon, const char *command, char *path, size_t size)
 {
@@ -35,8 +35,8 @@ static void get_path(const struct daemon *daemon, const char *command, char *pat
 		 (unsigned long long)digest);
 }
 
-/* The number of the first record that the command was not told. A new one is told what comes from
-   now on. */
+/* Returns the number of the first event not yet delivered to the command. A new command gets only
+ * future events. */
 static uint64_t find_next(struct daemon *daemon, const char *command)
 {
 	uint64_t number = 0, next = 0;
@@ -45,7 +45,7 @@ static uint64_t find_next(struct daemon *daemon, const char *command)
 	double told = 0;
 
 	get_path(daemon, command, path, sizeof(path));
-	if (!daemon->alerts.begun) /* later the disk may hang */
+	if (!daemon->alerts.begun) /* only at startup: a hung disk must not block the loop */
 		told = stamp_read(path);
 	if (told == 0) {
 		told = wall_time();
@@ -68,8 +68,8 @@ struct gathering {
 	bool waits; /* a shared event waits for another node, and so do those after it */
 };
 
-/* Whether the event, which has the level for it, goes into this call. A command that has failed
-   gets its events in any case: only a call can show that it works again. */
+/* Whether an event of sufficient level goes into this call. A command that has failed always gets
+ * its events, because only a call can show that it works again. */
 static bool is_due(struct gathering *gathering, const json_t *event, uint64_t number)
 {
 	const struct alerts_progress *progress = gathering->progress;
@@ -86,8 +86,8 @@ static bool is_due(struct gathering *gathering, const json_t *event, uint64_t nu
 	return duty == ALERT_DELIVER;
 }
 
-/* The lines that a command is to get now, to be freed; "": none. Sets after_call, and adds their
-   keys. */
+/* Returns the lines to deliver now, to be freed; "": none. Sets after_call, and adds the events'
+ * keys. */
 static char *gather(struct daemon *daemon, struct alerts_progress *progress, const char *level,
 		    json_t *keys)
 {
@@ -135,7 +135,7 @@ static void run_command(int fd, void *data)
 	if (alert_run(telling->command, telling->lines, ALERT_TIMEOUT_MS, record.text,
 		      sizeof(record.text)))
 		record.value = OUTCOME_OK;
-	/* What a hook prints may have its secrets in it. Only `zcsmgr alert-test` shows that. */
+	/* A hook's output may contain secrets. Only `zcsmgr alert-test` shows it. */
 	record.text[record.value == OUTCOME_OK ? 0 : strcspn(record.text, ":")] = '\0';
 	process_send(fd, &record);
 }
@@ -148,7 +148,7 @@ static void failed(struct daemon *daemon, struct alerts_progress *progress, cons
 	char text[CONFIG_PATH_SIZE + 128];
 
 	progress->again_ms = monotonic_ms() + MIN(pause_ms, LONGEST_MS);
-	/* Only once until it works again: this record is an alert, too. */
+	/* Log once until the command works again: this event is an alert, too. */
 	if (++progress->failures != FAILURES)
 		return;
 	snprintf(text, sizeof(text),
@@ -176,14 +176,14 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	struct daemon *daemon = data;
 
 	alert_claims_end(daemon, id, outcome == OUTCOME_OK);
-	/* There may be another configuration since it began. */
+	/* The configuration may have been reloaded since the call started. */
 	for (unsigned i = 0; i < daemon->config->alert_count; i++) {
 		struct alerts_progress *progress = &daemon->alerts.of[i];
 
 		if (progress->call != id)
 			continue;
-		/* A stuck child is reported once more when it has died. Until then the command is
-		   not called, so this is logged at once. */
+		/* A stuck child is reported again when it has exited. The command is not retried
+		 * until then, so log the failure at once. */
 		if (outcome == OUTCOME_STUCK)
 			progress->failures = MAX(progress->failures, FAILURES - 1U);
 		else
@@ -207,7 +207,8 @@ static void tell(struct daemon *daemon, struct alerts_progress *progress,
 	struct telling telling = {.command = alert->command, .lines = lines};
 
 	if (lines && *lines) {
-		/* Other nodes must not take it for a call of an earlier daemon. */
+		/* The id must differ from those of an earlier daemon, which other nodes
+		 * remember. */
 		alerts->last_call = MAX(alerts->last_call + 1, monotonic_ms());
 		progress->call = alerts->last_call;
 		alert_claims_begin(daemon, progress->call, keys, progress->failures > 0);
@@ -220,7 +221,7 @@ static void tell(struct daemon *daemon, struct alerts_progress *progress,
 	free(lines);
 }
 
-/* ---- when ------------------------------------------------------------------------------------ */
+/* ---- scheduling ----------------------------------------------------------------------------- */
 
 static void on_timer(void *data)
 {
@@ -232,7 +233,7 @@ static void on_timer(void *data)
 		if (progress->call == 0 && monotonic_ms() >= progress->again_ms)
 			tell(daemon, progress, &daemon->config->alerts[i]);
 		if (progress->call != 0)
-			continue; /* its end sets the timer */
+			continue; /* on_done() sets the timer */
 		if (progress->again_ms != 0)
 			look_in(daemon, timer_until(progress->again_ms));
 		else if (progress->next.shared != progress->next.own)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Tells the alert commands of the configuration what is written into the journal. The journal is
- * the queue: for each command, the time of a file says up to where it was told. So nothing is lost
- * when the daemon or the node ends, and nothing runs while there is nothing to tell.
+ * Delivers events to the configured alert commands. The event log is the queue: for each command,
+ * the timestamp of a file marks the last event delivered. No event is lost when the daemon or the
+ * node stops, and nothing runs while there is nothing to deliver.
  *
- * Each command has at most one child at a time, at low priority. What comes meanwhile, or within
- * some seconds, is sent in one call. A command that fails is called again, after longer and longer
- * pauses, until its records are a day old.
+ * Each command has at most one child at a time, at low priority. Events that arrive meanwhile, or
+ * within a few seconds, are batched into one call. A failed command is retried with growing pauses
+ * until its events are a day old.
  */
 #ifndef ZCSMGR_ALERTS_H
 #define ZCSMGR_ALERTS_H
@@ -26,15 +26,15 @@ struct alerts {
 	bool begun;
 	struct alerts_progress {
 		char command[CONFIG_PATH_SIZE];
-		/* Numbers of the first records that are still to be delivered. Shared events may
-		   wait for another node (alert_claims.h), and must not hold up the others. */
+		/* Numbers of the first undelivered events. Shared events may wait for another node
+		 * (alert_claims.h), and must not delay the others. */
 		struct alerts_cursor {
 			uint64_t own, shared;
-			double time; /* of the record before `own` */
+			double time; /* of the event before `own` */
 		} next, after_call;  /* after_call: what `next` will be if the call succeeds */
 		uint64_t call;	     /* id of the child that runs the command; 0: there is none */
 		unsigned failures;   /* in a row */
-		uint64_t again_ms;   /* it is not called before; 0: nothing waits */
+		uint64_t again_ms;   /* earliest retry; 0: none is pending */
 	} of[CONFIG_ALERTS];	     /* in the order of the configuration */
 	uint64_t last_call;
 	struct alert_claims claims;
@@ -42,11 +42,11 @@ struct alerts {
 	uint64_t timer_ms; /* when it expires */
 };
 
-/* To be called when there is a core, and when another configuration is in force. */
+/* Call when the core was created, and after a reload. */
 void alerts_begin(struct daemon *daemon);
-/* To be called after each record of the journal. */
+/* Call after each event is logged. */
 void alerts_note(struct daemon *daemon, enum reason_level level);
-/* Which command fails, as a sentence in text; NULL: none does. */
+/* Describes a failing command in text. NULL: none fails. */
 const char *alerts_trouble(const struct daemon *daemon, char *text, size_t size);
 
 #endif

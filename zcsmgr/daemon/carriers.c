@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whether the interface of a service's address has a carrier on this node, also while the service
- * runs on another one. It is looked up each time the core's timer ends, which is once a second: a
- * system call is cheap, and unlike netlink it does not wait for the kernel's network lock.
+ * Checks whether the interface of each VIP has a carrier on this node, also while the service runs
+ * elsewhere. Polled on the core's timer, once a second: the system call is cheap, and unlike
+ * netlink it does not wait for the kernel's network lock.
  */
 #include "daemon.h"
 
@@ -53,7 +53,7 @@ void carriers_look(struct daemon *daemon)
 	int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 
 	if (fd < 0)
-		return; /* the last facts stay */
+		return; /* keep the last known state */
 	for (unsigned i = 0; i < daemon->config->service_count; i++) {
 		enum carrier fact = look(fd, &daemon->config->services[i]);
 

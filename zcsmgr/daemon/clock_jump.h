@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* How far one clock has been ahead of CLOCK_MONOTONIC at least, since its last jump. */
+/* The smallest lead of a clock over CLOCK_MONOTONIC since its last jump. */
 struct clock_lead {
 	bool known;
 	int64_t least_ms;

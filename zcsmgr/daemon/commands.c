@@ -15,7 +15,7 @@
 #include "text.h"
 #include "troubles.h"
 
-#define OWN_REQUEST UINT64_MAX /* not the number of any client */
+#define OWN_REQUEST UINT64_MAX /* not the id of any client */
 
 /* ---- status --------------------------------------------------------------------------------- */
 
@@ -51,8 +51,8 @@ __attribute__((format(printf, 3, 4))) static int refuse(struct request_error *er
 	return -1;
 }
 
-/* Returns how many resources are up to that one; 0: the service has no such resource, or it is the
-   last one. */
+/* Returns the number of resources up to and including the named one. 0: the service has no such
+ * resource, or it is the last one. */
 static unsigned find_until(const struct service_config *config, const char *name,
 			   struct request_error *error)
 {
@@ -73,8 +73,8 @@ static unsigned find_until(const struct service_config *config, const char *name
 	return 0;
 }
 
-/* Finds the service whose stack begins with that DRBD resource: it belongs to the disk that the
-   core knows. */
+/* Finds the service whose first resource contains this DRBD resource. The core tracks only that
+ * disk. */
 static int find_disk(const struct config *config, const char *resource)
 {
 	for (unsigned i = 0; i < config->service_count; i++) {
@@ -183,7 +183,7 @@ static void examine(struct daemon *daemon, const struct core_command *command)
 		records_reply(daemon, &reply);
 }
 
-/* DRBD's kernel module has started its fence-peer handler, to ask what became of a peer. */
+/* DRBD has started its fence-peer handler, which asks for the state of a lost peer. */
 static void ask_fence_peer(struct daemon *daemon, const struct core_command *command, int peer)
 {
 	struct core_event event = {.type = CORE_FENCE_PEER};

@@ -14,11 +14,11 @@
 #include "text.h"
 
 enum {
-	/* After a node has joined, or while something is wrong; by then a boot or a takeover is
-	   over, or the operator has done something. */
+	/* Delay after a node joins, or while there is a problem. By then a boot or a failover is
+	 * over, or the operator has acted. */
 	SOON_MS = 5 * 60 * 1000,
-	LATE_MS = 10 * 1000, /* instead, if the quorum device has changed */
-	/* The nodes ask at different times, so that normally only the first one does. */
+	LATE_MS = 10 * 1000, /* replaces SOON_MS after a change of the quorum device */
+	/* The nodes' timers are staggered, so that normally only the first node sends a request. */
 	STAGGER_MS = 60 * 1000,
 	DAY_MS = 24 * 60 * 60 * 1000,
 };
@@ -44,8 +44,8 @@ static bool may_send(const struct daemon *daemon)
 	return may;
 }
 
-/* False while a service is being started or stopped: a comparison would take time from that, and
-   find problems that are gone in a moment. */
+/* False while a service is starting or stopping: a comparison would slow that down, and find
+ * transient problems. */
 static bool is_quiet(const struct daemon *daemon)
 {
 	struct core_status *status = get_status(daemon);
@@ -99,8 +99,8 @@ static bool is_about_fencing(const json_t *troubles)
 	return false;
 }
 
-/* Keeps what `zcsmgr status` shows. It does not name the cure: `zcsmgr check` does, and the
-   journal, where each new problem is noted. */
+/* Keeps the problems that `zcsmgr status` shows. Their texts omit the fix, which is in `zcsmgr
+ * check` and in the event that is logged for each new problem. */
 static void keep_troubles(struct daemon *daemon, const json_t *findings)
 {
 	json_t *troubles = json_array(), *one;
@@ -127,11 +127,11 @@ static void keep_troubles(struct daemon *daemon, const json_t *findings)
 	console_changed(daemon->console);
 }
 
-/* ---- asking ---------------------------------------------------------------------------------- */
+/* ---- requests ------------------------------------------------------------------------------- */
 
 void comparison_send(struct daemon *daemon, json_t *message)
 {
-	/* If the message is not sent, the other nodes report this one as silent after a while. */
+	/* If the message is not sent, the other nodes report a timeout for this node. */
 	if (may_send(daemon))
 		json_message_send(daemon->cluster, COMPARISON_MARK, message, CLUSTER_MESSAGE_SIZE);
 	json_decref(message);
@@ -223,10 +223,10 @@ static void on_next(void *data)
 	struct comparison *comparison = &daemon->comparison;
 
 	if (daemon->left || comparison->under_way)
-		return; /* when it ends, the timer is set again */
+		return; /* conclude() sets the timer again */
 	if (is_quiet(daemon) && may_send(daemon))
 		comparison_send(daemon, json_pack("{s:s}", "ask", "host"));
-	/* If the question is delivered, the comparison sets this timer again when it ends. */
+	/* If the request is delivered, conclude() sets this timer again. */
 	look_in(daemon, soon_ms(comparison));
 }
 
@@ -235,7 +235,7 @@ void comparison_joined(struct daemon *daemon)
 	struct comparison *comparison = &daemon->comparison;
 
 	agents_verify(daemon, false); /* its BMC may have come back with it */
-	/* A daemon that has just started must learn what is known to be wrong. */
+	/* A daemon that has just started must learn of the known problems. */
 	if (daemon->core && json_array_size(comparison->troubles) > 0)
 		look_in(daemon, LATE_MS);
 	else if (daemon->core && (!comparison->next.handle ||
@@ -245,14 +245,14 @@ void comparison_joined(struct daemon *daemon)
 
 void comparison_device(struct daemon *daemon)
 {
-	/* One that is under way may have looked before that, so it does not count. */
+	/* A running comparison may have checked before the change, so it does not count. */
 	daemon->comparison.quiet = false;
 	daemon->comparison.late = true;
 	if (daemon->core && !daemon->comparison.under_way)
 		look_in(daemon, 0);
 }
 
-/* ---- looking at this host -------------------------------------------------------------------- */
+/* ---- checking this host --------------------------------------------------------------------- */
 
 static void tell(struct daemon *daemon, json_t *host)
 {
@@ -299,13 +299,13 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	}
 	tell(daemon, host);
 	if (outcome == OUTCOME_STUCK)
-		return; /* called once more when the child has died */
+		return; /* called again when the child has exited */
 	free(comparison->look.text);
 	comparison->look.text = NULL;
 	comparison->look.under_way = false;
 }
 
-/* Only one child looks at this host at a time, even if several nodes ask. */
+/* Only one child checks this host at a time, even if several nodes ask. */
 static void start_look(struct daemon *daemon)
 {
 	static const struct executor_caller caller = {.done = on_done, .line = on_line};
@@ -327,8 +327,8 @@ static void start_look(struct daemon *daemon)
 
 /* ---- messages -------------------------------------------------------------------------------- */
 
-/* All nodes get a message at the same moment, so the clock in it is compared with this node's
-   clock now. */
+/* All nodes receive a message at the same moment, so its clock is compared with the local clock
+ * now. */
 static void take_host(struct daemon *daemon, uint32_t sender, json_t *host)
 {
 	struct comparison *comparison = &daemon->comparison;

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Compares the nodes. A takeover can fail because the nodes differ, or because something is wrong
- * on a node where nobody looks. So all nodes are asked once a day, some minutes after a node has
- * joined, when the quorum device is lost, every five minutes while something is wrong, and for
- * `zcsmgr check`: each has a child look at its host, and sends the result to the whole group. So
- * every node knows all results, and one question is enough for the cluster.
+ * Compares the nodes. A failover can fail because the nodes differ, or because of an unnoticed
+ * problem on a standby. All nodes are therefore checked once a day, a few minutes after a node
+ * joins, when the quorum device is lost, every five minutes while there is a problem, and for
+ * `zcsmgr check`. Each node checks its host in a child and sends the result to the whole group, so
+ * one request gives every node all results.
  *
  * The messages decide nothing, and the core never sees them. Each is "ZCSH" and a JSON object:
  *
  *   {"ask": "host"}
- *   {"tell": HOST} or {"tell": {"problem": why nothing can be told}}
+ *   {"tell": HOST}    or    {"tell": {"problem": why the checks did not run}}
  *
- * HOST is that of comparison_findings.h, but its clock tells the seconds since 1970.
- * Others with "unreached" are those of reach.h, with "alert" of alert_claims.h, and with "restart"
- * of lifecycle.h.
+ * HOST is defined in comparison_findings.h, but here "clock" is in seconds since 1970. Messages
+ * with "unreached" belong to reach.h, with "alert" to alert_claims.h, and with "restart" to
+ * lifecycle.h.
  *
  * Nothing is sent while a member of the group speaks a protocol without these messages.
  */
@@ -38,29 +38,29 @@ struct daemon;
 
 struct comparison {
 	bool under_way;
-	bool quiet;    /* no service was being started or stopped when it began */
-	bool late;     /* the quorum device has changed, and no look that counts came after that */
+	bool quiet;    /* no service was starting or stopping when the comparison began */
+	bool late;     /* the quorum device changed after the last valid comparison */
 	json_t *hosts; /* {"astapor": HOST, ...}, of those that have answered */
-	uint64_t clients[COMPARISON_CLIENTS]; /* those that wait for the result; 0: unused */
+	uint64_t clients[COMPARISON_CLIENTS]; /* waiting for the result; 0: unused */
 	struct {
-		bool under_way; /* a child looks at this host */
-		char *text;	/* what it has sent so far */
+		bool under_way; /* a child is checking this host */
+		char *text;	/* its output so far */
 		size_t size;
 	} look;
 	json_t *troubles;    /* the "differences" of situation.h */
-	struct timer ending; /* ends the comparison that is running */
+	struct timer ending; /* timeout of the running comparison */
 	struct timer next;
 	uint64_t next_ms;
 };
 
-/* A client wants to know how the nodes differ. console_answer() or console_reply() follows. */
+/* Starts a comparison for a client. console_answer() or console_reply() follows. */
 void comparison_ask(struct daemon *daemon, uint64_t client);
 void comparison_take(struct daemon *daemon, uint32_t sender, json_t *message);
 /* Sends an object to all nodes, this one too, and takes the reference to it. */
 void comparison_send(struct daemon *daemon, json_t *message);
-/* To be called when a node has joined the group. */
+/* Call when a node has joined the group. */
 void comparison_joined(struct daemon *daemon);
-/* To be called when the quorum device's vote is missing, or counts again. */
+/* Call when the quorum device's vote was lost or restored. */
 void comparison_device(struct daemon *daemon);
 void comparison_close(struct daemon *daemon);
 

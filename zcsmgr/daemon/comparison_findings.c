@@ -9,7 +9,7 @@
 #include "host.h"
 #include "text.h"
 
-/* Of all findings; the rest of the line is for what surrounds them. */
+/* Total size of the findings. The rest of the line is for the surrounding JSON. */
 enum { ANSWER_SIZE = CONTROL_LIST_SIZE - 16 * 1024 };
 
 /* Findings, as many as fit into one answer. */
@@ -73,10 +73,10 @@ static void add_absent(struct found *found, const struct core_status *status,
 	append(found, host_finding(name, "warning", "check", "%s", text));
 }
 
-/* ---- between them ---------------------------------------------------------------------------- */
+/* ---- differences between hosts -------------------------------------------------------------- */
 
-/* Compares the hosts in the order of corosync's list, not in that of their answers: then the
-   texts are always the same. */
+/* Compares the hosts in the order of Corosync's node list, not of their answers, so that the texts
+ * are stable. */
 static void add_differences(struct found *found, const json_t *told,
 			    const struct core_settings *settings)
 {
@@ -99,7 +99,7 @@ static void add_differences(struct found *found, const json_t *told,
 					   "no relevant differences between the nodes"));
 }
 
-/* A witness, which no service names, has a vote in corosync and needs no daemon. */
+/* A witness node, which no service names, has a vote in Corosync and needs no daemon. */
 static bool is_witness(const struct core_node_status *node, const struct config *config,
 		       const char *name)
 {
@@ -125,14 +125,15 @@ json_t *comparison_findings(const json_t *hosts, const struct config *config,
 	return found.list;
 }
 
-/* ---- takeovers ------------------------------------------------------------------------------- */
+/* ---- effect on failover --------------------------------------------------------------------- */
 
 static bool begins(const char *text, const char *with)
 {
 	return strncmp(text, with, strlen(with)) == 0;
 }
 
-/* A difference that breaks a takeover, or an error of a resource or of what else it needs. */
+/* A difference that breaks failover, or an error in a resource or in something else that failover
+ * needs. */
 static bool is_of_takeover(const json_t *finding)
 {
 	static const char *const needed[] = {"fencing ", "quorum device", CHECK_ADDRESS,

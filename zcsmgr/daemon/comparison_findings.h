@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Judges what the hosts of all nodes have told: what each of them found, which node has not
- * answered, and how the hosts differ.
+ * Evaluates the reports of all nodes: the findings of each host, the nodes that did not answer, and
+ * the differences between the hosts.
  *
- * HOST:  {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error", "object",
- *         "text"}], "clock": SECONDS by which that clock is ahead of ours}
- *        or {"problem": why nothing can be told}
+ *   HOST: {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error",
+ *          "object", "text"}], "clock": SECONDS by which that clock is ahead of ours}
+ *      or {"problem": why the checks did not run}
  */
 #ifndef ZCSMGR_COMPARISON_FINDINGS_H
 #define ZCSMGR_COMPARISON_FINDINGS_H
@@ -18,18 +18,18 @@
 #include "core.h"
 #include "host.h"
 
-enum { COMPARISON_PROTOCOL = 4 }; /* the first version whose daemons can be asked */
+enum { COMPARISON_PROTOCOL = 4 }; /* the first protocol with comparison messages */
 
 struct check_host {
 	const char *config_path;
 	char node[CONFIG_NAME_SIZE];
 };
 
-/* Runs in a child of the daemon, and sends it HOST without "clock", in pieces of a line. data: a
-   struct check_host. */
+/* Runs in a child of the daemon, and sends HOST without "clock" in pieces of one line. data: a
+ * struct check_host. */
 void check_host_run(int fd, void *data);
 
-/* Whether a node can be asked. */
+/* Whether a node is expected to answer. */
 bool comparison_is_asked(const struct core_node_status *node);
 
 /* hosts: {"astapor": HOST, ...}. Returns a new array of findings as `zcsmgr check --json` prints
@@ -37,8 +37,7 @@ bool comparison_is_asked(const struct core_node_status *node);
 json_t *comparison_findings(const json_t *hosts, const struct config *config,
 			    const struct core_settings *settings, const struct core_status *status);
 
-/* Whether a takeover may fail because of this finding. If so, text is a line for `zcsmgr
-   status`. */
+/* Whether this finding may break a failover. If so, text is a line for `zcsmgr status`. */
 bool comparison_breaks_takeover(const json_t *finding, char *text, size_t size);
 
 #endif

@@ -12,9 +12,9 @@
 enum { PIECE_SIZE = 500 };
 
 /*
- * Starts this program anew. In a fork of the daemon, the libraries that ask corosync or the name
- * service might find a lock that another thread held at that moment, and hang. The answer is one
- * line of ASCII, so it can be cut anywhere.
+ * Executes this program afresh. In a plain fork of the daemon, the Corosync or name service
+ * libraries might hang on a lock that another thread held at that moment. The output is one line of
+ * ASCII, so it can be split anywhere.
  */
 void check_host_run(int fd, void *data)
 {

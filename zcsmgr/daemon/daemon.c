@@ -15,8 +15,7 @@
 #include "unshared.h"
 
 enum {
-	ROUNDS = 64, /* of steps that the core asks for with `again`; then the loop does its other
-			work first */
+	ROUNDS = 64, /* steps in a row that the core may request with `again` */
 	AGAIN_MS = 1,
 };
 
@@ -45,8 +44,8 @@ static void set_alarm(struct daemon *daemon)
 
 /* ---- updates -------------------------------------------------------------------------------- */
 
-/* A message that cannot be sent is not kept: the core sends its state again and again, and relies
-   only on what was delivered. */
+/* Unsent messages are dropped: the core repeats its state, and relies only on delivered
+ * messages. */
 static void send_messages(struct daemon *daemon)
 {
 	const struct core_update *update = &daemon->update;
@@ -72,7 +71,7 @@ static void store(struct daemon *daemon)
 	daemon_step(daemon, &event, NULL);
 }
 
-/* Records are told before replies, since the reply is the last line that the operator gets. */
+/* Events go out before replies, because the reply is the last line that the operator gets. */
 static void tell(struct daemon *daemon)
 {
 	const struct core_update *update = &daemon->update;
@@ -89,7 +88,7 @@ static void tell(struct daemon *daemon)
 			       json_integer(update->answers[i].answer));
 }
 
-/* Puts the staged configuration in force. A service may have another index in it. */
+/* Activates the staged configuration. Service indexes may change. */
 static void switch_config(struct daemon *daemon)
 {
 	struct config *old = daemon->config;
@@ -122,7 +121,7 @@ static void carry_out(struct daemon *daemon)
 	for (unsigned i = 0; i < update->operation_count; i++)
 		resources_run(daemon, &update->operations[i]);
 	if (update->fence_count > 0)
-		agents_ask_again(daemon); /* when it is over: an outlet may have been left off */
+		agents_ask_again(daemon); /* retest afterwards: an outlet may be left off */
 	for (unsigned i = 0; i < update->fence_count; i++)
 		resources_fence(daemon, &update->fences[i]);
 	self_fencing_watchdog(daemon);
@@ -155,7 +154,7 @@ static void step_core(struct daemon *daemon, const struct core_event *event)
 	}
 }
 
-/* With continue_alone_after the core must know of a pause before it judges anything else. */
+/* With continue_alone_after, the core must learn of a pause before it handles any other event. */
 static void step(struct daemon *daemon, const struct core_event *event)
 {
 	if (daemon->config->continue_alone_ms != 0 && clock_jump_noticed(&daemon->clock_jump))
@@ -169,7 +168,7 @@ static void post(struct daemon *daemon, const struct core_event *event,
 {
 	struct posted *posted = &daemon->posted[daemon->posted_count];
 
-	/* These have pointers to what may be gone when the step ends. */
+	/* These events point to memory that may be gone when the step ends. */
 	assert(event->type != CORE_MEMBERS && event->type != CORE_RING &&
 	       event->type != CORE_MESSAGE);
 	if (daemon->posted_count == DAEMON_POSTED) {
@@ -262,7 +261,7 @@ void daemon_set_occasion(struct occasion *occasion, int service, int resource, c
 	snprintf(occasion->text, sizeof(occasion->text), "%s", text);
 }
 
-/* ---- life ----------------------------------------------------------------------------------- */
+/* ---- startup and shutdown ------------------------------------------------------------------- */
 
 static void on_stored(void *data, uint64_t sequence, bool ok)
 {
@@ -275,7 +274,7 @@ static void on_stored(void *data, uint64_t sequence, bool ok)
 		daemon_step(daemon, &event, NULL);
 		return;
 	}
-	/* What has changed last may have waited for that write. */
+	/* The last state change may have been waiting for this write. */
 	event.now_ms = monotonic_ms();
 	core_step(daemon->core, &event, &daemon->update);
 	store(daemon);
@@ -399,7 +398,7 @@ void daemon_close(struct daemon *daemon)
 	timer_disarm(daemon->loop, &daemon->alerts.timer);
 	timer_disarm(daemon->loop, &daemon->alarm);
 	if (!worker_close(daemon->worker, 1000))
-		return; /* a disk hangs: the rest is freed when the process ends */
+		return; /* hung disk: the rest is freed when the process exits */
 	state_file_close(daemon->state_file);
 	journal_close(daemon->journal);
 	unshared_free(daemon->core, core_size());

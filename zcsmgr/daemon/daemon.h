@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The glue: what happens in the cluster, in children, on disk and on the control socket becomes an
- * event for the core, and what the core wants is carried out. It decides nothing. README.md tells
- * which file does what.
+ * The glue around the core. Input from the cluster, children, the disk and the control socket
+ * becomes an event for the core, and the core's actions are executed. The daemon decides nothing.
+ * README.md has a map of the files.
  */
 #ifndef ZCSMGR_DAEMON_H
 #define ZCSMGR_DAEMON_H
@@ -47,10 +47,11 @@ struct daemon_options {
 	bool debug; /* start with the debug log on */
 };
 
-/* Why a step was made. What a driver or fence agent has said goes into the records of that step. */
+/* The cause of a step. The output of a driver or fence agent is added to the events logged in that
+ * step. */
 struct occasion {
 	int service, resource; /* CORE_NONE: the step is not about a resource */
-	uint32_t fenced;       /* the node whose fence agent has spoken; 0: none has */
+	uint32_t fenced;       /* the node whose fence agent returned; 0: none */
 	char text[FACTS_TEXT_SIZE];
 };
 
@@ -60,32 +61,32 @@ struct daemon {
 	struct state_file *state_file;
 	struct journal *journal;
 	struct console *console;
-	struct worker *worker; /* for files that are read or written now and then */
+	struct worker *worker; /* for occasional file reads and writes */
 	struct cluster *cluster;
-	bool left; /* the main loop ends */
+	bool left; /* the main loop is ending */
 
-	/* What is in force. membership.c makes a core when corosync has told its node list for the
-	   first time and it fits the configuration. */
+	/* The active configuration and core. membership.c creates the core once Corosync's node
+	 * list is known and matches the configuration. */
 	struct config *config;
-	struct config *staged; /* a new one, of staging.c, which the core may put in force */
+	struct config *staged; /* loaded by staging.c; the core may activate it */
 	struct core *core;
 	struct core_settings settings;
-	char node[CONFIG_NAME_SIZE]; /* in corosync's list; empty until that is known */
+	char node[CONFIG_NAME_SIZE]; /* name in Corosync's node list; empty until known */
 	struct executor *executor;
 
-	/* What people are told of this node's resources, and of those of others. */
+	/* Resource states for the status, of this node and of its peers. */
 	struct facts facts;
 	struct users users[CONFIG_SERVICES];
 	struct complaints complaints;
 
-	/* The step that is being made. Only daemon.c changes this. */
+	/* The current step. Only daemon.c changes these fields. */
 	bool stepping;
 	struct occasion occasion;
 	struct core_update update;
 	struct posted {
 		struct core_event event;
 		struct occasion occasion;
-	} posted[DAEMON_POSTED]; /* they have come during the step */
+	} posted[DAEMON_POSTED]; /* events that arrived during the step */
 	unsigned posted_count;
 	struct timer alarm;
 
@@ -108,32 +109,33 @@ struct daemon {
 
 /* ---- daemon.c ------------------------------------------------------------------------------- */
 
-/* NULL with what is wrong and the cure in text, and errno; EBADMSG: another start will not help. */
+/* On failure, returns NULL with errno, and the error and its fix in text. EBADMSG: a restart will
+ * not help. */
 struct daemon *daemon_open(const struct daemon_options *options, char *text, size_t text_size);
 void daemon_run(struct daemon *daemon);
 void daemon_close(struct daemon *daemon);
 
 /*
- * Gives an event to the core and carries out all that follows. Sets its now_ms. If this is called
- * during a step, the event waits for the end of that step; then it must have no pointers in it
- * except to configurations. occasion may be NULL. Without a core, nothing happens.
+ * Passes an event to the core, with now_ms set, and executes the resulting actions. During a step
+ * the event is queued until the step ends, so it must not hold pointers except to configurations.
+ * occasion may be NULL. Does nothing without a core.
  */
 void daemon_step(struct daemon *daemon, const struct core_event *event,
 		 const struct occasion *occasion);
-/* text: what a driver or fence agent has said. */
+/* text: the output of a driver or fence agent. */
 void daemon_set_occasion(struct occasion *occasion, int service, int resource, const char *text);
-/* Fills in what is known now. situation points into the daemon. */
+/* Fills in the current state. situation points into the daemon. */
 void daemon_situation(const struct daemon *daemon, struct situation *situation);
-/* Ends the main loop: the core has said goodbye, or there is none. */
+/* Ends the main loop: the core has left the cluster, or there is no core. */
 void daemon_stop(struct daemon *daemon);
 
 /* ---- watches.c ------------------------------------------------------------------------------ */
 
-/* Watches all resources of a service that are up, and those that are always watched. */
+/* Monitors the service's resources that are up, and those that are always monitored. */
 void watches_begin(struct daemon *daemon, int service);
-/* A resource is about to be stopped: its watch ends, unless it always runs. */
+/* Call before a resource is stopped. Ends its monitor, unless it is always monitored. */
 void watches_before_stop(struct daemon *daemon, int service, int resource);
-/* Ends all watches. */
+/* Ends all monitors. */
 void watches_end(struct daemon *daemon);
 /* Callbacks of the executor. */
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text);
@@ -141,32 +143,32 @@ void watches_storage(void *data, int service, int resource, const struct storage
 
 /* ---- carriers.c ----------------------------------------------------------------------------- */
 
-/* Tells the core which carriers have changed. */
+/* Reports carrier changes to the core. */
 void carriers_look(struct daemon *daemon);
-/* Another configuration is in force. */
+/* Call after a reload. */
 void carriers_begin_again(struct daemon *daemon);
 
 /* ---- commands.c ----------------------------------------------------------------------------- */
 
 extern const struct console_backend commands_backend;
 
-/* Orders the same as `zcsmgr reload`, on SIGHUP. */
+/* Runs `zcsmgr reload`, on SIGHUP. */
 void commands_reload(struct daemon *daemon);
 
 /* ---- records.c ------------------------------------------------------------------------------ */
 
 void records_add(struct daemon *daemon, const struct reason *reason);
-/* Makes a record of the daemon itself, not of the core. service NULL: it is about none. */
+/* Logs an event of the daemon itself, not of the core. service may be NULL. */
 void records_note(struct daemon *daemon, enum reason_level level, const char *code,
 		  const char *service, const char *text, const char *detail);
-/* The same in the words of the table of reasons. */
+/* The same, with the text from reasons_table.h. */
 void records_note_reason(struct daemon *daemon, const struct reason *reason, const char *detail);
-/* Answers an operator's command, and makes a record of the answer. */
+/* Replies to an operator's command, and logs the reply. */
 void records_reply(struct daemon *daemon, const struct core_reply *reply);
 
 /* ---- staging.c ------------------------------------------------------------------------------ */
 
-/* Reads the configuration file again and gives it to the core. */
+/* Rereads the configuration file and passes it to the core. */
 void staging_begin(struct daemon *daemon);
 
 #endif

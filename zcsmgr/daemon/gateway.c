@@ -106,7 +106,8 @@ static void look_up(struct daemon *daemon)
 		return;
 	}
 	gateway->lookup = lookup;
-	worker_submit(gateway->worker, &lookup->job); /* no other waits, so there is room */
+	worker_submit(gateway->worker,
+		      &lookup->job); /* the only job, so the queue cannot be full */
 }
 
 /* ---- the peer's address --------------------------------------------------------------------- */
@@ -271,7 +272,7 @@ void gateway_end_round(struct daemon *daemon)
 	daemon->gateway.sampled = NULL;
 }
 
-/* ---- life ----------------------------------------------------------------------------------- */
+/* ---- reload and shutdown -------------------------------------------------------------------- */
 
 static void forget_network(struct gateway *gateway)
 {

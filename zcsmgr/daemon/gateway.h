@@ -30,7 +30,7 @@ struct gateway {
 
 	/* The network is looked up in a thread, whenever an interface or address has changed. */
 	struct worker *worker;
-	struct gateway_lookup *lookup; /* that is under way, or NULL */
+	struct gateway_lookup *lookup; /* in progress, or NULL */
 	bool subscribed;
 	int changes; /* netlink socket, if subscribed */
 	bool looked_up;
@@ -40,7 +40,7 @@ struct gateway {
 	bool announced; /* this node's present addresses */
 
 	struct timer round;
-	void (*sampled)(struct daemon *daemon); /* NULL: no round is under way */
+	void (*sampled)(struct daemon *daemon); /* NULL: no round is running */
 };
 
 /* To be called about once a second, outside a step of the core. */
@@ -56,7 +56,7 @@ bool gateway_begin_round(struct daemon *daemon, void (*sampled)(struct daemon *d
 bool gateway_result(struct daemon *daemon, enum core_probe *result);
 void gateway_end_round(struct daemon *daemon);
 
-/* Another configuration is in force. */
+/* Call after a reload. */
 void gateway_begin_again(struct daemon *daemon, const struct config *from);
 void gateway_close(struct daemon *daemon);
 

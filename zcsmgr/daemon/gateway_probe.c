@@ -7,10 +7,10 @@
 enum {
 	IDLE_MS = 1500, /* every second tick */
 	PEER_IDLE_MS = 10 * 1000,
-	ANSWER_MS = 250, /* a request that is younger has not been missed */
-	STALL_MS = 1000, /* between two samples of a round: the earlier ones are out of date */
-	VIPS = 8,	 /* that are asked in one sample */
-	ANSWERS = 512,	 /* that are read in one go */
+	ANSWER_MS = 250, /* a younger request does not count as missed */
+	STALL_MS = 1000, /* a longer gap in a round makes the earlier samples stale */
+	VIPS = 8,	 /* probed per sample */
+	ANSWERS = 512,	 /* read per call */
 };
 
 /* ---- targets -------------------------------------------------------------------------------- */
@@ -99,7 +99,7 @@ static void judge_gateway(struct gateway_probe *probe)
 	}
 }
 
-/* A peer that is alive, and silent where the gateway answers, may see the same from its side. */
+/* If a live peer is silent while the gateway answers, the peer may see the same from its side. */
 static void judge_peer(struct gateway_probe *probe)
 {
 	const struct gateway_sample *sample = &probe->sample;
@@ -140,7 +140,7 @@ static bool ask(struct gateway_probe *probe, const struct address_ip *ip)
 	return ip->family != 0 && address_probe_send(&probe->sockets, probe->network, ip) == 0;
 }
 
-/* A request to the gateway that cannot be sent is one that it does not answer. */
+/* A request to the gateway that cannot be sent counts as unanswered. */
 static void open_sample(struct gateway_probe *probe, uint64_t now_ms, bool with_peer)
 {
 	probe->sample = (struct gateway_sample){.open = true, .sent_ms = now_ms};

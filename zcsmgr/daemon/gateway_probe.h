@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Who answers on the clients' network: the gateway, the peer, or neither. This file sends the
- * requests and judges the answers; gateway.c decides when. Nothing here waits or reads a clock.
+ * Probes who answers on the clients' network: the gateway, the peer, or neither. This file sends
+ * the requests and evaluates the answers; gateway.c schedules them. Nothing here waits or reads a
+ * clock.
  *
- * A sample is one request to each target, with the answers that come until the next one. A round is
- * the samples that are taken in quick succession while a fence agent is asked about the peer.
+ * A sample is one request to each target, with the answers that arrive before the next sample. A
+ * round is a quick series of samples, taken while a fence agent queries the peer's power status.
  *
- * PROBE_GATEWAY_ONLY makes a node fence at once. If both nodes got it, both would be powered off.
- * So the peer's silence counts only at an address at which the peer itself has been answering.
+ * PROBE_GATEWAY_ONLY makes a node fence at once. If both nodes got that result, both would be
+ * powered off. The peer's silence therefore counts only at an address where the peer itself has
+ * answered before.
  */
 #ifndef ZCSMGR_GATEWAY_PROBE_H
 #define ZCSMGR_GATEWAY_PROBE_H
@@ -17,8 +19,8 @@
 
 enum {
 	GATEWAY_SAMPLE_MS = 300, /* between the samples of a round */
-	GATEWAY_SAMPLES = 3,	 /* that a result rests on */
-	GATEWAY_PEER_MISSES = 8, /* in a row, of a peer that is alive, until it counts as silent */
+	GATEWAY_SAMPLES = 3,	 /* needed for a result */
+	GATEWAY_PEER_MISSES = 8, /* misses in a row before a live peer counts as silent */
 };
 
 enum gateway_state { GATEWAY_UNKNOWN, GATEWAY_ANSWERS, GATEWAY_SILENT };
@@ -56,7 +58,7 @@ struct gateway_probe {
 	unsigned round_count;
 };
 
-/* Takes over the network. */
+/* Takes ownership of the network. */
 void gateway_probe_set_network(struct gateway_probe *probe, struct address_network *network);
 void gateway_probe_set_peer(struct gateway_probe *probe, struct address_ip ipv4,
 			    struct address_ip link_local);

@@ -11,13 +11,12 @@
 
 enum {
 	READY_MS = 10000,
-	BUSY_PULSE_MS = 1000, /* between two messages to the service manager, until ready and while
-				 ending */
-	ANNOUNCE_MS = 200,    /* at most, for the announcement of a restart to come back */
+	BUSY_PULSE_MS = 1000, /* notification interval during startup and shutdown */
+	ANNOUNCE_MS = 200,    /* timeout for the delivery of the restart announcement */
 	PATIENCE_MS = 60000,  /* added to the stop timeouts of all resources */
 };
 
-#define MORE_TIME "EXTEND_TIMEOUT_USEC=15000000" /* wait at least so much longer */
+#define MORE_TIME "EXTEND_TIMEOUT_USEC=15000000" /* extends the stop timeout */
 
 /* ---- the service manager -------------------------------------------------------------------- */
 
@@ -83,7 +82,7 @@ void lifecycle_tell(struct daemon *daemon)
 	consider_ready(daemon);
 	problems_follow(daemon);
 	if (daemon->core && daemon->update.record_count == 0)
-		return; /* nothing has happened that changes the line */
+		return; /* the status line is unchanged */
 	write_line(daemon, line, sizeof(line));
 	notify_status(line);
 }
@@ -92,8 +91,8 @@ void lifecycle_tell(struct daemon *daemon)
 
 static void set_pulse(struct daemon *daemon);
 
-/* This runs in the main loop, so if the loop hangs, the service manager is told nothing and
-   restarts the daemon. */
+/* Runs in the main loop. If the loop hangs, the service manager gets no WATCHDOG=1 and restarts the
+ * daemon. */
 static void on_pulse(void *data)
 {
 	struct daemon *daemon = data;
@@ -118,7 +117,7 @@ static void set_pulse(struct daemon *daemon)
 
 /* ---- signals -------------------------------------------------------------------------------- */
 
-/* How long the end may take: all stacks may have to be stopped, one after another. */
+/* The longest possible shutdown: all services may have to stop, one after another. */
 static uint64_t patience_ms(const struct config *config)
 {
 	uint64_t sum_ms = PATIENCE_MS;
@@ -200,7 +199,7 @@ static int32_t on_signal(int32_t number, void *data)
 	return 0;
 }
 
-/* ---- life ----------------------------------------------------------------------------------- */
+/* ---- startup and shutdown ------------------------------------------------------------------- */
 
 int lifecycle_open(struct daemon *daemon)
 {

@@ -17,19 +17,19 @@ enum {
 	LOOK_MS = 120 * 1000,
 	ANSWER_MS = LOOK_MS + 10 * 1000,
 	LIST_SIZE = 48 * 1024, /* of the list that is sent: the newest mails that fit */
-	/* Writes that wait for the peer when the connection breaks are on this disk only. DRBD
-	   notices a broken connection after its `timeout`, by default so many seconds. */
+	/* Writes that are waiting for the peer when the connection breaks exist only on this disk.
+	 * DRBD notices a broken connection after its `timeout`; this is the default. */
 	NOTICED_LATE_S = 6,
 };
 
 static void send(struct daemon *daemon, json_t *message)
 {
-	/* If the message is not sent, the asking node stops waiting after a while. */
+	/* If the message is not sent, the requester times out. */
 	json_message_send(daemon->cluster, LOSSES_MARK, message, CLUSTER_MESSAGE_SIZE);
 	json_decref(message);
 }
 
-/* The text may quote a tool, and so have any bytes in it. */
+/* The text may quote a tool's output, so it may contain any bytes. */
 static json_t *problem_of(const char *text)
 {
 	char clean[256];
@@ -38,9 +38,9 @@ static json_t *problem_of(const char *text)
 	return json_pack("{s:s}", "problem", clean);
 }
 
-/* ---- asking --------------------------------------------------------------------------------- */
+/* ---- requesting ----------------------------------------------------------------------------- */
 
-/* An answer without "losses" would mean that the copy was discarded. */
+/* An answer without "losses" would mean that the replica was discarded. */
 static void tell(struct daemon *daemon, uint64_t client, json_t *losses,
 		 const struct core_generations *seen)
 {
@@ -100,7 +100,7 @@ void losses_ask(struct daemon *daemon, const struct core_command *command,
 			       daemon->config->services[command->service].name));
 }
 
-/* ---- looking -------------------------------------------------------------------------------- */
+/* ---- examining the local replica ------------------------------------------------------------ */
 
 static void answer(struct daemon *daemon, uint64_t number, uint32_t asker, json_t *losses)
 {
@@ -132,7 +132,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 
 	(void)id;
 	if (outcome == OUTCOME_STUCK)
-		return; /* called once more when the child has died */
+		return; /* called again when the child has exited */
 	daemon->losses.look = (struct losses_look){0};
 	if (!ended.whole)
 		ended.whole = problem_of(
@@ -143,7 +143,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	answer(daemon, ended.number, ended.asker, ended.whole);
 }
 
-/* When this node lost the connection to the other copy, by its journal; 0: it did not. */
+/* When this node lost the DRBD connection, according to its event log; 0: never. */
 static uint64_t parted_since(const struct daemon *daemon, const char *service)
 {
 	json_t *records = journal_history(daemon->journal, service, JOURNAL_RECORDS,

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds out what would be lost if the copy of the data on some node were discarded. Only that node
- * can look, but operators may ask any node. So the daemons ask each other, in messages that decide
- * nothing and that the core never sees. Each is "ZCSL" and a JSON object:
+ * Finds out what would be lost if a node's replica were discarded. Only that node can examine its
+ * replica, but the operator may run the command on any node. The daemons therefore exchange
+ * messages, which decide nothing and which the core never sees. Each is "ZCSL" and a JSON object:
  *
  *   {"ask": NUMBER, "node": nodeid, "service": NAME}
- *   {"answer": NUMBER, "node": nodeid of who asked, "losses": LOSSES of control.h}
+ *   {"answer": NUMBER, "node": nodeid of the requester, "losses": LOSSES of control.h}
  */
 #ifndef ZCSMGR_LOSSES_H
 #define ZCSMGR_LOSSES_H
@@ -26,11 +26,11 @@ struct daemon;
 
 struct losses {
 	struct losses_ask {
-		uint64_t client; /* that asked; 0: unused */
+		uint64_t client; /* 0: unused */
 		uint64_t number;
 		struct core_generations seen;
 		struct daemon *daemon;
-		struct timer timer; /* ends the wait if no answer comes */
+		struct timer timer; /* timeout for the answer */
 	} asks[LOSSES_ASKS];
 	struct losses_look {
 		bool under_way;
@@ -41,7 +41,7 @@ struct losses {
 	} look; /* the examination that is running on this node */
 };
 
-/* A client wants to know what would be lost. console_answer() or console_reply() follows. */
+/* Requests the list of losses for a client. console_answer() or console_reply() follows. */
 void losses_ask(struct daemon *daemon, const struct core_command *command,
 		const struct core_generations *seen);
 void losses_take(struct daemon *daemon, uint32_t sender, json_t *message);

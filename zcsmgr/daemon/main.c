@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * zcsmgrd. It always runs in the foreground, as service managers want it; the script for SysV init
- * puts it into the background itself.
+ * zcsmgrd. It always runs in the foreground, as service managers expect. The SysV init script puts
+ * it into the background.
  *
- * Its memory is not locked: that would keep all of its pages in memory, also those that are never
- * used, while the loop's own pages stay there anyway, since they are used every second. Instead it
- * is protected from the out-of-memory killer.
+ * Its memory is not locked. Locking would keep unused pages resident, and the main loop's pages
+ * stay resident anyway because they are used every second. Instead, the daemon is protected from
+ * the OOM killer.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -38,7 +38,7 @@ struct arguments {
 	struct daemon_options options;
 	bool check, json, tell_host;
 	const char *node, *socket;
-	int exit_code; /* not -1: the program ends at once with this code */
+	int exit_code; /* exit at once with this code; -1: continue */
 };
 
 /* ---- arguments ------------------------------------------------------------------------------ */
@@ -125,7 +125,7 @@ static void take_option(int option, const char *value, struct arguments *argumen
 	}
 }
 
-/* The daemon changes to another folder, so relative paths would be wrong later. */
+/* The daemon changes its working directory, which would break relative paths. */
 static bool is_absolute(const char *option, const char *path)
 {
 	if (path[0] == '/' && strlen(path) < CONFIG_PATH_SIZE - 32)
@@ -212,9 +212,9 @@ static void write_file(const char *path, const char *text)
 }
 
 /*
- * Keeps the passwords of fence agents out of crash reports, also of those that crash themselves. A
- * limit of 0 only prevents core files. Where cores are piped to a program, as to apport or abrt,
- * the kernel ignores every limit but 1. The mail suite has it, too, and may raise it.
+ * Keeps the passwords of fence agents out of core dumps, including those of the agents. A limit of
+ * 0 only prevents core files: where cores are piped to a program such as apport or abrt, the kernel
+ * ignores every limit but 1. Zimbra inherits the limit, and may raise it.
  */
 static void limit_cores(void)
 {
@@ -227,18 +227,18 @@ static void limit_cores(void)
 	setrlimit(RLIMIT_CORE, &limit);
 }
 
-/* Makes the daemon run alike, whoever has started it. */
+/* Resets the process state inherited from whoever started the daemon. */
 static void shed_inheritance(void)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	sigset_t blocked;
 
 	umask(022);
-	/* Linux 6.16 and newer can send cores to a socket, whatever the limit is. Programs that are
-	   started lose this mark again, so they can be traced as ever. */
+	/* Linux 6.16 and newer can send cores to a socket regardless of the limit. Executed
+	 * programs lose this flag, so they can still be traced. */
 	prctl(PR_SET_DUMPABLE, 0);
-	/* The loop is told by a descriptor when children end. SIGCHLD is blocked here, before any
-	   thread is started, so that none of them can take the signal. */
+	/* The main loop learns of exited children from a descriptor. SIGCHLD is blocked before any
+	 * thread starts, so that no thread can consume the signal. */
 	sigemptyset(&blocked);
 	sigaddset(&blocked, SIGCHLD);
 	sigprocmask(SIG_SETMASK, &blocked, NULL);
@@ -261,7 +261,7 @@ static bool make_directory(const char *path, mode_t mode)
 	return false;
 }
 
-/* The descriptor of the lock, or -1: then the program ends with *code. */
+/* Returns the lock's descriptor, or -1: then the program exits with *code. */
 static int take_lock(const char *run_directory, int *code)
 {
 	pid_t other = 0;
@@ -278,12 +278,12 @@ static int take_lock(const char *run_directory, int *code)
 	return -1;
 }
 
-/* ---- from start to end ---------------------------------------------------------------------- */
+/* ---- main ----------------------------------------------------------------------------------- */
 
 /*
- * Most of the daemon's structures are made for the largest cluster, and so are mostly empty.
- * malloc() gives large ones pages of their own, which the kernel zeroes and which take no memory
- * until they are written to. The threads allocate too little to need an arena each.
+ * Most of the daemon's structures are sized for the largest cluster, and are mostly empty. With a
+ * low mmap threshold they get their own zero pages, which take no memory until they are written.
+ * The threads allocate too little to need an arena each.
  */
 static void spare_memory(void)
 {

@@ -18,9 +18,9 @@
 #include "unfinished_fencing.h"
 #include "unshared.h"
 
-enum { RETRY_MS = 5000 }; /* by then the configuration or corosync's list may have been corrected */
+enum { RETRY_MS = 5000 }; /* for a mismatch of the configuration and Corosync's node list */
 
-/* A problem is told once, not at every attempt. */
+/* Logs a problem once, not at every attempt. */
 static void tell_problem(struct daemon *daemon, const char *problem)
 {
 	if (strcmp(daemon->membership.problem, problem) == 0)
@@ -31,7 +31,7 @@ static void tell_problem(struct daemon *daemon, const char *problem)
 	console_changed(daemon->console);
 }
 
-/* ---- a core --------------------------------------------------------------------------------- */
+/* ---- creating the core ---------------------------------------------------------------------- */
 
 static void take_settings(struct daemon *daemon)
 {
@@ -60,7 +60,7 @@ static void give_connection(struct daemon *daemon)
 	daemon_step(daemon, &event, NULL);
 }
 
-/* Gives the core all facts, in the order in which corosync tells them. */
+/* Replays the kept notifications to the core, in Corosync's order. */
 static void give_all(struct daemon *daemon)
 {
 	give_connection(daemon);
@@ -69,7 +69,8 @@ static void give_all(struct daemon *daemon)
 	daemon_step(daemon, &daemon->membership.quorum, NULL);
 }
 
-/* Reads the configuration again, now that this node's name is known. NULL with the problem. */
+/* Rereads the configuration, now that this node's name is known. On failure, returns NULL and fills
+ * in problem. */
 static struct config *read_config(const struct daemon *daemon, char *problem, size_t size)
 {
 	struct config_error error;
@@ -87,8 +88,8 @@ static struct config *read_config(const struct daemon *daemon, char *problem, si
 	return NULL;
 }
 
-/* If others than root can write to the configuration, that is only told: an upgrade must not
-   leave running services without a daemon. `zcsmgr reload` refuses such a file. */
+/* A configuration that non-root users can write is only logged: an upgrade must not leave running
+ * services without a daemon. `zcsmgr reload` refuses such a file. */
 static void tell_exposure(struct daemon *daemon)
 {
 	char exposed[3 * CONFIG_PATH_SIZE], text[4 * CONFIG_PATH_SIZE + 8];
@@ -157,7 +158,7 @@ static void try_now(void *data)
 
 /* ---- callbacks ------------------------------------------------------------------------------ */
 
-/* Once there is a core, a list that does not fit is told, but stops nothing. */
+/* Once the core exists, a mismatched node list is logged but stops nothing. */
 static void take_info(struct daemon *daemon, const struct cluster_info *info)
 {
 	char problem[sizeof(daemon->membership.problem)] = "";
@@ -231,7 +232,7 @@ static void on_members(void *data, const struct cluster_member *members, unsigne
 	event.members.members = event.members.joined = membership->in_group;
 	event.members.member_count = event.members.joined_count =
 		take_members(membership->in_group, members, member_count);
-	membership->group = event; /* for a core that is made later, all have joined */
+	membership->group = event; /* to a core created later, all members have just joined */
 	event.members.left = gone;
 	event.members.left_count = take_members(gone, left, left_count);
 	event.members.joined = new;
@@ -273,7 +274,7 @@ static void take_complaints(struct daemon *daemon, uint32_t sender, json_t *mess
 
 	if (sender != daemon->settings.nodeid &&
 	    complaints_take(&daemon->complaints, sender, message))
-		daemon_step(daemon, &tick, NULL); /* it may change whether users are served */
+		daemon_step(daemon, &tick, NULL); /* the service's availability may have changed */
 }
 
 /* Messages between daemons that the core never sees. False: the message is for the core. */
@@ -341,7 +342,7 @@ static void on_reloaded(void *data, const struct cluster_info *info)
 	try_now(daemon);
 }
 
-/* The comparison finds out what that means. */
+/* The node comparison reports the consequences. */
 static void on_device(void *data)
 {
 	comparison_device(data);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether corosync's node list and our configuration speak of the same nodes. */
+/* Checks that Corosync's node list matches the configuration. */
 #ifndef ZCSMGR_NODE_LIST_H
 #define ZCSMGR_NODE_LIST_H
 
@@ -12,8 +12,8 @@
 /* This node in the list; NULL: it is not there. */
 const struct cluster_node *node_list_self(const struct cluster_info *info);
 
-/* Whether this node is in the list, and the list is not too long. If not, problem tells what to
-   do. */
+/* Whether this node is in the list, and the list is not too long. If not, problem has the error and
+ * its fix. */
 bool node_list_is_usable(const struct cluster_info *info, char *problem, size_t size);
 
 /* The same, and whether the configuration names only nodes of the list. */

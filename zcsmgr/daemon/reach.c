@@ -11,31 +11,30 @@
 
 enum {
 	ASK_MS = 15 * 1000,
-	ASK_SILENT_MS = 5 * 1000, /* so that the end of the trouble is seen soon */
+	ASK_SILENT_MS = 5 * 1000, /* shorter, so that a recovery is noticed soon */
 	LOOK_MS = 10 * 60 * 1000,
 	FIRST_PAUSE_MS = 1000, /* after a boot the network may not be ready yet */
-	/* A switch that learns its network anew passes nothing on for up to 50 s. */
+	/* A switch that relearns its topology forwards nothing for up to 50 s. */
 	LOST_MS = 60 * 1000,
-	TOLD_MS = 30 * 1000, /* what was told counts for this time */
+	TOLD_MS = 30 * 1000, /* how long a report stays valid */
 	PATIENCE_MS = 500,
 };
 
-/* The kernel may keep who asks it about its network waiting. So this is done in a thread, which
-   uses nothing of the daemon. */
+/* Network queries to the kernel may block, so a probe runs in a thread. The thread uses none of the
+ * daemon's state. */
 struct reach_question {
 	struct job job;
 	struct daemon *daemon;
-	int service, resource; /* service CORE_NONE: the answer does not count any more */
-	bool about_others;     /* not about the address */
+	int service, resource; /* service CORE_NONE: the result is obsolete */
+	bool about_others;     /* probes other hosts, not the VIP */
 	struct address_config address;
 	struct address_neighbours neighbours;
 	int answer;
 };
 
-/* ---- on the other nodes ---------------------------------------------------------------------- */
+/* ---- on the standbys ------------------------------------------------------------------------ */
 
-/* While anything is done with the service, or an operator is at work on it, silence means
-   nothing. */
+/* Silence means nothing while the service is in transition, or an operator is working on it. */
 static bool is_served_elsewhere(const struct daemon *daemon, const struct core_status *status,
 				unsigned index)
 {
@@ -76,7 +75,7 @@ static void take_answer(struct daemon *daemon, int service, int resource, bool a
 		tell(daemon, service, resource, !answered);
 }
 
-/* ---- on the holder --------------------------------------------------------------------------- */
+/* ---- on the active node --------------------------------------------------------------------- */
 
 void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
 {
@@ -95,7 +94,7 @@ void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
 			return;
 		if (strcmp(config->resources[i].name, name) != 0)
 			continue;
-		/* Of several nodes that do not reach it, one is named. */
+		/* If several nodes cannot reach the VIP, only one is named. */
 		if (unreached || address->asker == sender) {
 			address->unreached_ms = unreached ? monotonic_ms() + TOLD_MS : 0;
 			address->asker = sender;
@@ -131,7 +130,7 @@ bool reach_is_lost(const struct daemon *daemon, int service, int resource, char 
 	return true;
 }
 
-/* ---- asking ---------------------------------------------------------------------------------- */
+/* ---- probing -------------------------------------------------------------------------------- */
 
 static void run_question(struct job *job)
 {
@@ -147,8 +146,8 @@ static void take_look(struct daemon *daemon, const struct reach_question *questi
 	struct reach_address *address = &daemon->reach.of[question->service][question->resource];
 	unsigned asked = question->neighbours.count;
 	uint64_t now_ms = monotonic_ms();
-	/* Without a gateway the neighbours were asked. If these are the other nodes alone, their
-	   own links may be out. */
+	/* Without a gateway, the neighbours were probed. If these are only the other nodes, their
+	 * own links may be down. */
 	bool alone = question->answer == 0 && (asked == 0 || asked >= daemon->settings.node_count);
 
 	address->neighbours = question->neighbours;
@@ -195,7 +194,8 @@ static void ask(struct daemon *daemon, int service, int resource, bool about_oth
 	question->address = daemon->config->services[service].resources[resource].address;
 	question->neighbours = reach->of[service][resource].neighbours;
 	reach->question = question;
-	worker_submit(reach->worker, &question->job); /* no other waits, so there is room */
+	worker_submit(reach->worker,
+		      &question->job); /* the only job, so the queue cannot be full */
 }
 
 static void follow(struct daemon *daemon, int service, int resource, bool elsewhere)
@@ -223,7 +223,7 @@ void reach_follow(struct daemon *daemon, const struct core_status *status)
 	}
 }
 
-/* ---- life ------------------------------------------------------------------------------------ */
+/* ---- reload and shutdown -------------------------------------------------------------------- */
 
 void reach_begin_again(struct daemon *daemon, const struct config *from)
 {

@@ -18,7 +18,7 @@ enum {
 	PROBE_MS = 3000, /* how long an agent's outcome waits for a clear result of the probe */
 };
 
-/* ---- under way ------------------------------------------------------------------------------ */
+/* ---- operations in progress ----------------------------------------------------------------- */
 
 static struct flight *find_flight(struct daemon *daemon, uint64_t id, bool fence)
 {
@@ -29,8 +29,8 @@ static struct flight *find_flight(struct daemon *daemon, uint64_t id, bool fence
 	return NULL;
 }
 
-/* There is always a free one: each service has one operation and one order to its disk at a time,
-   and each node one fence agent. */
+/* A slot is always free: a service has at most one resource operation and one disk operation at a
+ * time, and a node has one fence agent. */
 static struct flight *new_flight(struct daemon *daemon)
 {
 	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
@@ -105,14 +105,14 @@ static void end_probed(struct daemon *daemon)
 	end_fence(daemon, probed.id, probed.outcome, result, probed.text);
 }
 
-/* A fence agent has switched the node on or off, or has told whether it has power. */
+/* A fence agent has finished a power-on, a power-off or a status query. */
 static void on_fenced(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct daemon *daemon = data;
 	struct probed *probed = &daemon->resources.probed;
 
 	if (outcome == OUTCOME_STUCK)
-		return; /* called once more when the child has died */
+		return; /* called again when the child has exited */
 	if (id != probed->id) {
 		end_fence(daemon, id, outcome, PROBE_UNKNOWN, text);
 		return;
@@ -136,7 +136,8 @@ static bool only_reboots(const struct fencing_config *fencing, const char *node)
 	return fencing->reboot && strcmp(fencing->node, node) == 0;
 }
 
-/* In a child: whether the node has power. If an agent can only reboot it, it may have. */
+/* Runs in a child: queries the node's power status. With a reboot-only agent, an unknown status
+ * counts as on. */
 static void ask_agents(int fd, void *data)
 {
 	const struct question *question = data;
@@ -210,8 +211,7 @@ static void give_outcome(struct daemon *daemon, uint64_t id, enum outcome outcom
 	daemon_step(daemon, &event, occasion);
 }
 
-/* Watches are started when nothing else is to be done for the service, so that they do not delay
-   its start. */
+/* Monitors start only when the service is idle, so that they do not delay its start. */
 static void watch_if_idle(struct daemon *daemon, const char *name)
 {
 	int service = config_find_service(daemon->config, name);
@@ -241,7 +241,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	if (resource != CORE_NONE)
 		facts_outcome(&daemon->facts.of[service][resource], flight->operation.operation,
 			      outcome, text);
-	if (outcome != OUTCOME_STUCK) /* called once more when the child has died */
+	if (outcome != OUTCOME_STUCK) /* called again when the child has exited */
 		flight->id = 0;
 	daemon_set_occasion(&occasion, service, resource, text);
 	give_outcome(daemon, id, outcome, &occasion);
@@ -317,7 +317,7 @@ void resources_cancel(struct daemon *daemon, uint64_t id)
 		executor_cancel(daemon->executor, &operation_caller, id);
 }
 
-/* ---- what an earlier daemon left ------------------------------------------------------------ */
+/* ---- processes left by an earlier daemon ---------------------------------------------------- */
 
 static void launch_held(struct daemon *daemon, int service)
 {
@@ -352,7 +352,7 @@ static void sweep(void *data)
 			  daemon);
 }
 
-/* ---- another configuration ------------------------------------------------------------------ */
+/* ---- reload --------------------------------------------------------------------------------- */
 
 static void carry_swept(struct daemon *daemon, const struct config *from, const struct config *to)
 {
@@ -391,7 +391,7 @@ void resources_carry(struct daemon *daemon, const struct config *from)
 	sweep(daemon);
 }
 
-/* ---- life ----------------------------------------------------------------------------------- */
+/* ---- startup and shutdown ------------------------------------------------------------------- */
 
 int resources_open(struct daemon *daemon)
 {

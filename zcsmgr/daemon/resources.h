@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Runs the core's operations and fence agents by means of the executor. */
+/* Runs the core's resource operations and fence agents through the executor. */
 #ifndef ZCSMGR_RESOURCES_H
 #define ZCSMGR_RESOURCES_H
 
@@ -22,16 +22,16 @@ struct resources {
 	struct flight {
 		uint64_t id; /* 0: unused */
 		bool fence;
-		uint32_t nodeid; /* of the node whose fence agent it is */
+		uint32_t nodeid; /* the fencing target */
 		bool held;	 /* it waits until executor_sweep() has succeeded */
 		struct core_operation operation;
 		char service[CONFIG_NAME_SIZE], resource[CONFIG_NAME_SIZE];
 	} flights[RESOURCES_FLIGHTS];
-	/* The status request beside which the clients' network is probed. That is done only with
-	   two nodes, so there is one at most. */
+	/* The power status query that runs together with a gateway probe. Only two-node clusters
+	 * probe, so there is at most one. */
 	struct probed {
 		uint64_t id; /* 0: none */
-		bool ended;  /* the agent has; its outcome waits for the probe's result */
+		bool ended;  /* the agent has exited; its outcome waits for the probe */
 		uint64_t deadline_ms;
 		enum outcome outcome;
 		char text[FACTS_TEXT_SIZE];
@@ -40,16 +40,16 @@ struct resources {
 	struct timer sweep;
 };
 
-/* To be called for a new core: kills what an earlier daemon's children left running, and starts
-   the watches that always run. 0, or -1. */
+/* Call for a new core. Kills what an earlier daemon's children left running, and starts the
+ * permanent monitors. Returns 0 or -1. */
 int resources_open(struct daemon *daemon);
 void resources_run(struct daemon *daemon, const struct core_operation *operation);
 void resources_cancel(struct daemon *daemon, uint64_t id);
 void resources_fence(struct daemon *daemon, const struct core_fence *fence);
-/* Whether a fence agent is at work. */
+/* Whether a fence agent is running. */
 bool resources_are_fencing(const struct resources *resources);
-/* Another configuration is in force: finds each operation's service and resource again by its name,
-   and starts their watches. */
+/* Call after a reload. Finds each operation's service and resource again by name, and restarts the
+ * monitors. */
 void resources_carry(struct daemon *daemon, const struct config *from);
 void resources_close(struct daemon *daemon);
 

@@ -9,7 +9,7 @@
 #include "watchdog.h"
 
 enum {
-	PATIENCE_MS = 1000, /* for the journal and all disks together */
+	PATIENCE_MS = 1000, /* to flush the event log and all disks */
 	AGAIN_MS = 1000,
 };
 
@@ -47,7 +47,7 @@ void self_fencing_watchdog(struct daemon *daemon)
 			      update->watchdog.guard);
 }
 
-/* ---- the reset ------------------------------------------------------------------------------- */
+/* ---- self-fencing --------------------------------------------------------------------------- */
 
 static void tell_failure(struct daemon *daemon, const char *why)
 {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Resets this machine when the core wants it, or lets the watchdog do that. If the reset fails, the
-   daemon keeps what it holds and tries again: the other nodes may rely on the reset alone. */
+/*
+ * Self-fences this node when the core requests it, directly or through the watchdog. If the reboot
+ * fails, the daemon keeps its services claimed and retries: the other nodes may rely on the
+ * self-fence alone.
+ */
 #ifndef ZCSMGR_SELF_FENCING_H
 #define ZCSMGR_SELF_FENCING_H
 
@@ -12,14 +15,14 @@ struct daemon;
 
 struct self_fencing {
 	struct watchdog *watchdog;
-	char failure[336]; /* empty: no reset has failed */
+	char failure[336]; /* empty: no attempt has failed */
 	struct timer again;
 };
 
 int self_fencing_open(struct daemon *daemon);
-/* Arms, feeds or disarms the watchdog as the core has ordered. */
+/* Arms, feeds or disarms the watchdog as the core requests. */
 void self_fencing_watchdog(struct daemon *daemon);
-/* Resets this machine within about 1 s. Returns only if that has failed; then it is tried again. */
+/* Reboots this machine within about 1 s. Returns only on failure, and then retries on a timer. */
 void self_fencing_reset(struct daemon *daemon);
 void self_fencing_close(struct daemon *daemon);
 

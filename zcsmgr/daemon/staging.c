@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads a new configuration for `zcsmgr reload`, in a helper thread since the disk may hang. The
-   old one stays in force until the core decides otherwise. */
+/* Loads a new configuration for `zcsmgr reload`, in a worker thread because the disk may hang. The
+ * old configuration stays active until the core switches. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -33,8 +33,8 @@ static void run_stage(struct job *job)
 	stage->config = NULL;
 }
 
-/* The core uses a staged configuration until it gets another one, so the old one is freed after
-   that. */
+/* The core uses a staged configuration until it gets the next one, so the old one is freed only
+ * afterwards. */
 static void give_staged(struct daemon *daemon, struct config *config)
 {
 	struct core_event event = {.type = CORE_STAGED};

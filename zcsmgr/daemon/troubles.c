@@ -28,8 +28,8 @@ static void look_at_state(struct daemon *daemon, uint64_t now_ms)
 		text[0] = '\0';
 }
 
-/* Others than root could write to the configuration when it was read. It is used all the same,
-   since an upgrade must not leave running services without a daemon. */
+/* Reports a configuration that non-root users could write when it was read. It is used anyway,
+ * because an upgrade must not leave running services without a daemon. */
 static const char *describe_exposure(const struct daemon *daemon, char *text, size_t size)
 {
 	char exposed[3 * CONFIG_PATH_SIZE];

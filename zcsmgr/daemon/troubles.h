@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is wrong with this daemon itself: its state directory, event log, configuration and hooks.
- */
+/* Problems of the daemon itself: its state directory, event log, configuration and hooks. */
 #ifndef ZCSMGR_TROUBLES_H
 #define ZCSMGR_TROUBLES_H
 
@@ -9,7 +8,7 @@
 
 struct daemon;
 
-/* Room for the sentences that a situation points to. */
+/* Storage for the texts that a situation points to. */
 struct troubles {
 	char exposed[4 * CONFIG_PATH_SIZE + 32];
 	char alert[CONFIG_PATH_SIZE + 128];

@@ -12,7 +12,7 @@
 
 enum { REMEMBERED_S = 3600 };
 
-/* ---- the journal ----------------------------------------------------------------------------- */
+/* ---- the event log -------------------------------------------------------------------------- */
 
 static enum reason_code code_of(const json_t *record)
 {
@@ -52,7 +52,7 @@ void unfinished_fencing_note(struct daemon *daemon, const struct reason *reason)
 	bool left_off = core_leaves_off(reason->code, false);
 	char path[STAMP_PATH_SIZE];
 
-	/* Other records change nothing. */
+	/* Other events change nothing. */
 	if (reason->node == 0 || left_off != core_leaves_off(reason->code, true))
 		return;
 	get_path(daemon, reason->node, path, sizeof(path));

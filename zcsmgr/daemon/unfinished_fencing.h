@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Remembers which nodes this node is fencing, also if its daemon is killed or it loses its power
- * meanwhile. Such a node may still be switched off, and no other node may know why.
+ * Remembers which nodes this node is fencing, across a daemon crash or a power loss. Such a node
+ * may still be powered off, and no other node may know why.
  *
- * For each node there is an empty file in the state directory, fencing.NODEID. Its date tells when
- * the fencing began, or is 0 when it is over. Of what came after the last change of that file the
- * journal tells, as another version may have written only that.
+ * Each node has an empty file in the state directory, fencing.NODEID. Its mtime is the start of the
+ * fencing, or 0 when the fencing is over. Events after the file's last change are taken from the
+ * event log, because another version may have written only the log.
  */
 #ifndef ZCSMGR_UNFINISHED_FENCING_H
 #define ZCSMGR_UNFINISHED_FENCING_H
@@ -16,15 +16,15 @@
 struct daemon;
 struct reason;
 
-/* Whether a node is left off after these records, oldest first, if that was so at the time since.
-   Older records are ignored. */
+/* Replays the events, oldest first, and returns whether the node is left powered off. left_off is
+ * the state at the time `since`; older events are ignored. */
 bool unfinished_fencing_in(const json_t *records, const char *node, double since, bool left_off);
 
-/* Remembers what a record of the core tells about the power of a node. */
+/* Notes what an event from the core implies for a node's power state. */
 void unfinished_fencing_note(struct daemon *daemon, const struct reason *reason);
 
-/* Tells a new core of all nodes that may still be off. What is older than an hour is forgotten: by
-   then somebody has taken care of the node. */
+/* Reports to a new core all nodes that may still be powered off. Entries older than an hour are
+ * dropped: by then an operator has dealt with the node. */
 void unfinished_fencing_recall(struct daemon *daemon);
 
 #endif

@@ -21,7 +21,7 @@
 enum {
 	RETRY_MS = 5000,
 	CLOSE_MS = 2000,
-	FEEDS = 3, /* within its timeout */
+	FEEDS = 3, /* per timeout */
 	PROBLEM_SIZE = 512,
 };
 
@@ -43,11 +43,11 @@ struct watchdog {
 	pthread_mutex_t mutex; /* guards what follows */
 	pthread_cond_t changed;
 	struct order order;
-	bool fresh; /* something other than until_ms has changed in the order */
+	bool fresh; /* the request has changed in more than until_ms */
 	bool closing, finished;
 	uint64_t next_ms;
 	uint32_t timeout_ms; /* that of the device; 0: it is not armed */
-	uint32_t guard;	     /* that of the last order that was obeyed */
+	uint32_t guard;	     /* of the last request applied */
 	char problem[PROBLEM_SIZE];
 
 	/* Used by the thread alone. */
@@ -74,7 +74,7 @@ static void tell(struct watchdog *watchdog, uint32_t timeout_ms, uint32_t guard,
 		eventfd_write(watchdog->event, 1);
 }
 
-/* Why the device cannot be armed, and what helps. */
+/* Describes why the device cannot be armed, and the fix. */
 static void explain(const char *device, int error, char problem[PROBLEM_SIZE])
 {
 	char holder[128] = "";
@@ -98,8 +98,11 @@ static void explain(const char *device, int error, char problem[PROBLEM_SIZE])
 			 device, strerror(error));
 }
 
-/* Opens the device, which arms it. A device that is no watchdog is closed again without writing to
-   it, and one that resets nothing is stopped. The descriptor, or -1 with a problem or errno. */
+/*
+ * Opens the device, which arms it. A device that is not a watchdog is closed without a write. A
+ * watchdog that cannot reboot the machine is disarmed. Returns the descriptor, or -1 with a problem
+ * or errno.
+ */
 static int open_device(const char *device, char problem[PROBLEM_SIZE])
 {
 	struct watchdog_info info;
@@ -120,8 +123,7 @@ static int open_device(const char *device, char problem[PROBLEM_SIZE])
 	return -1;
 }
 
-/* Sets the timeout, which the driver may round. Returns the one that is in force, or -1 with
-   errno. */
+/* Sets the timeout, which the driver may round. Returns the effective timeout, or -1 with errno. */
 static int set_timeout(int fd, uint32_t timeout_ms)
 {
 	int seconds = (int)((timeout_ms + 999) / 1000);
@@ -131,15 +133,14 @@ static int set_timeout(int fd, uint32_t timeout_ms)
 	return ioctl(fd, WDIOC_GETTIMEOUT, &seconds) == 0 ? seconds : -1;
 }
 
-/* If the last byte that was written to the device is a V, it stops when it is closed, and so also
-   when this program dies. */
+/* Magic close: if the last byte written is a V, closing the device disarms it, also when the daemon
+ * dies. */
 static void feed(const struct watchdog *watchdog, bool stops)
 {
 	(void)!write(watchdog->fd, stops ? "V" : "", 1);
 }
 
-/* Closes the device. Without the letter V before that, it would go on counting and reset the
-   machine. */
+/* Disarms and closes the device. Without the V it would keep counting, and fire. */
 static void let_go(struct watchdog *watchdog)
 {
 	if (watchdog->fd < 0)
@@ -167,12 +168,12 @@ static bool arm(struct watchdog *watchdog, const struct order *order)
 	let_go(watchdog);
 	if (!problem[0])
 		explain(order->device, error, problem);
-	/* The order is obeyed as far as it can be: nothing needs to wait for it. */
+	/* Acknowledge the request, so that nothing keeps waiting for it. */
 	tell(watchdog, 0, order->guard, problem);
 	return false;
 }
 
-/* Does what was ordered. Returns the time until there is something to do again. */
+/* Applies a request. Returns the time until the next feed or retry. */
 static uint32_t obey(struct watchdog *watchdog, const struct order *order)
 {
 	const struct order *obeyed = &watchdog->obeyed;
@@ -192,7 +193,7 @@ static uint32_t obey(struct watchdog *watchdog, const struct order *order)
 
 /* ---- the thread ------------------------------------------------------------------------------ */
 
-/* When the thread has something to do; UINT64_MAX: not before the next order. */
+/* When the thread is next due; UINT64_MAX: not before the next request. */
 static uint64_t due_ms(const struct watchdog *watchdog)
 {
 	if (watchdog->fresh || watchdog->closing)
@@ -290,8 +291,8 @@ struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_told *told, void *data)
 	return watchdog;
 }
 
-/* An order comes with every heartbeat, so the thread is woken only if it would not look in time
-   by itself. */
+/* A request comes with every heartbeat, so the thread is woken only if it would not wake in time by
+ * itself. */
 void watchdog_feed(struct watchdog *watchdog, const char *device, uint32_t timeout_ms,
 		   uint64_t until_ms, uint32_t guard)
 {
@@ -345,8 +346,7 @@ void watchdog_close(struct watchdog *watchdog)
 		return;
 	qb_loop_poll_del(watchdog->loop, watchdog->event);
 	if (watchdog->running && !wait_for_end(watchdog)) {
-		pthread_detach(watchdog->thread); /* the device's driver hangs: the rest is freed
-						     when the process ends */
+		pthread_detach(watchdog->thread); /* hung driver: the rest is freed at exit */
 		return;
 	}
 	if (watchdog->running)

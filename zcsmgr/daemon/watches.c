@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Decides which resources are watched, and gives the core what their watches tell. */
+/* Decides which resources are monitored, and passes the monitors' results to the core. */
 #include "daemon.h"
 
 #include <errno.h>
@@ -65,8 +65,7 @@ void watches_end(struct daemon *daemon)
 			unwatch(daemon, (int)i, (int)j);
 }
 
-/* Journals a complaint about a resource that is up: when it begins or changes, and when it is
-   over. */
+/* Logs a warning about a running resource when it begins, changes and ends. */
 static void journal_complaint(struct daemon *daemon, const struct service_config *config,
 			      int resource, const struct fact *fact, const char *text)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Watches the resources of a service that is stopped on this node, in case somebody starts one.
+ * Monitors the resources of a service that is stopped on this node, in case somebody starts one.
  * Such a leftover is a complaint about a resource that is not up (facts.h), and is written to the
  * event log. The core does not learn of it: the next start of the service stops it (leftovers.h).
  */
@@ -9,7 +9,7 @@
 
 struct daemon;
 
-/* Replaces the resource's leftover watch with a new one, or ends it if none is needed. */
+/* Restarts the resource's leftover monitor, or ends it if none is needed. */
 void watches_leftovers_renew(struct daemon *daemon, int service, int resource);
 void watches_leftovers_end(struct daemon *daemon, int service, int resource);
 

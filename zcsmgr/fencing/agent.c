@@ -15,7 +15,7 @@
 #include "program.h"
 
 enum {
-	SAID_SIZE = 300, /* the end of an agent's output tells most */
+	SAID_SIZE = 300, /* the end of an agent's output is the most useful part */
 	RETRY_MS = 1000,
 
 	/* Exit codes. */
@@ -26,7 +26,7 @@ enum {
 
 /* ---- one call ------------------------------------------------------------------------------- */
 
-/* Adds as much of the output's end as there is room for. */
+/* Appends as much of the end of the output as fits. */
 static void add_end(const char *output, char *text, size_t text_size)
 {
 	size_t used = strlen(text), length = strlen(output);
@@ -86,7 +86,7 @@ void agent_stop(struct agent_stop *stop)
 		kill(-group, SIGKILL);
 }
 
-/* Runs the agent. Returns its exit code or a code of program.h; text tells how it failed. */
+/* Runs the agent. Returns its exit code or a code of program.h. text describes a failure. */
 static int call(const struct fencing_config *fencing, const char *action, uint64_t timeout_ms,
 		struct agent_stop *stop, char *text, size_t text_size)
 {
@@ -116,8 +116,7 @@ static int call(const struct fencing_config *fencing, const char *action, uint64
 
 /* ---- on, off, reboot and status ------------------------------------------------------------- */
 
-/* The power goes off some time after the agent's `off`, and some controllers do not answer
-   meanwhile. */
+/* The power goes off some time after the agent's `off`, and some BMCs do not answer meanwhile. */
 static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop *stop, char *text,
 			 size_t text_size)
 {
@@ -144,7 +143,7 @@ static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop
 	return false;
 }
 
-/* Gives the order, unless it is too late for that. */
+/* Runs the action, unless until_ms has passed. */
 static bool order(const struct fencing_config *fencing, const char *action, uint64_t until_ms,
 		  struct agent_stop *stop, char *text, size_t text_size)
 {

@@ -19,13 +19,13 @@ static const struct {
 	{"network_fencing",
 	 "it makes a node that is only disconnected from its network count as powered off"},
 	{"option", "it is an old name for 'action', which zcsmgr sets itself"},
-	/* The agent's answer must be there, and must not be lost in what else it says. */
+	/* The agent's result must be printed, and must not drown in other output. */
 	{"quiet", ""},
 	{"verbose", ""},
 	{"verbose_level", ""},
 };
 
-/* Agents take '-' and '_' for the same. */
+/* Agents treat '-' and '_' alike. */
 static bool is_named(const char *option, const char *name)
 {
 	while (*option && (*option == *name || (*option == '-' && *name == '_'))) {
@@ -59,7 +59,7 @@ bool agent_input_arrives(const char *value)
 
 static bool can_be_told(const char *name, const char *value)
 {
-	/* A second action could switch on what must be off. */
+	/* A second action could power on a node that must stay off. */
 	return name[0] && !strpbrk(name, "\r\n=") && !strpbrk(value, "\r\n") &&
 	       strcasecmp(name, "action") != 0;
 }
@@ -89,8 +89,8 @@ int agent_input_write(const struct fencing_config *fencing, const char *action,
 
 /* ---- the command ---------------------------------------------------------------------------- */
 
-/* One word for a shell: in quotes if it has other characters than these. A harmless value has no
-   quote. */
+/* Appends one shell word, quoted if it has other characters than these. A harmless value contains
+ * no quote. */
 static void add_word(char *text, size_t size, const char *name, const char *value)
 {
 	bool plain = value[strspn(value, "0123456789abcdefghijklmnopqrstuvwxyz"

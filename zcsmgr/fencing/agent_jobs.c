@@ -16,7 +16,7 @@ enum { POLL_MAX_MS = 60000 };
 
 struct job {
 	enum agent_job_state state;
-	bool asks; /* for the status; otherwise the next two count */
+	bool asks; /* runs `status`; otherwise the next two fields apply */
 	enum agent_action action;
 	uint64_t until_ms;
 	uint64_t began_ms;

@@ -21,7 +21,7 @@ enum agent_job_state {
 	JOB_NONE,    /* never started */
 	JOB_PENDING, /* its agent runs, or waits for the device */
 	JOB_FAILED,  /* also after it was stopped */
-	JOB_IS_ON,   /* what `status` says */
+	JOB_IS_ON,   /* the result of `status` */
 	JOB_IS_OFF,
 	JOB_DONE, /* any other action has succeeded */
 };

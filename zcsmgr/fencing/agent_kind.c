@@ -6,7 +6,7 @@
 
 #include "program.h"
 
-enum { METADATA_SIZE = 65536 }; /* the longest of the package fence-agents has 18 KB */
+enum { METADATA_SIZE = 65536 }; /* the largest in the fence-agents package is 18 KB */
 
 const char agent_kind_fabric[] =
 	"disconnects a node from its storage or network, and leaves it running";
@@ -17,7 +17,7 @@ const char agent_kind_missing[] =
 static const char asks_only[] = "only tests whether machines answer";
 static const char tells_openstack[] = "only reports to OpenStack that a node is down";
 
-/* Of the packages fence-agents and pacemaker. Not all of them tell by `metadata` what they are. */
+/* From the packages fence-agents and pacemaker. Not all of them reveal their kind in `metadata`. */
 static const struct {
 	const char *agent, *flaw;
 } flawed[] = {
@@ -74,7 +74,7 @@ struct agent_kind agent_kind_ask(const struct fencing_config *fencing)
 		};
 	return (struct agent_kind){
 		.answer = AGENT_TELLS,
-		/* On a node that was cut off, `on` is to be run whenever it starts. */
+		/* A fabric-fenced node needs `on` at every start (unfencing). */
 		.fabric = strstr(metadata, "automatic=\"1\"") != NULL,
 		.off = strstr(metadata, "<action name=\"off\"") != NULL,
 		.reboot = strstr(metadata, "<action name=\"reboot\"") != NULL,

@@ -17,21 +17,21 @@ static void hide_secrets(const struct fencing_config *fencing, char *output)
 
 	redact_fencing(fencing, output);
 	length = strlen(output);
-	if (cut) /* a secret at the end may be incomplete, and was not found then */
+	if (cut) /* a truncated secret at the end would not have been found */
 		output[length > CONFIG_PATH_SIZE ? length - CONFIG_PATH_SIZE : 0] = '\0';
 }
 
 /* ---- messages ------------------------------------------------------------------------------- */
 
-/* What Python says of its source: a heading, and indented lines below it. */
+/* A Python warning or traceback: a heading, and the indented lines below it. */
 static bool is_for_programmers(const char *line, bool below)
 {
 	return (below && isspace((unsigned char)line[0])) || strstr(line, "Warning: ") ||
 	       strncmp(line, "Traceback (", 11) == 0;
 }
 
-/* Without "2026-12-22 06:13:34,713 ERROR: Failed: ", as agents of the package fence-agents begin
-   theirs. */
+/* Strips the prefix of the fence-agents package, as in "2026-12-22 06:13:34,713 ERROR: Failed:
+ * ". */
 static const char *message_of(const char *line)
 {
 	static const char *const labels[] = {"ERROR:", "WARNING:", "root:", " ", "Failed: "};

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A BMC that has lost its power is silent for 20 to 60 s. So every call begins by asking all agents
- * of the node for their status side by side, and goes on with the devices that answer.
+ * A BMC without power is silent for 20 to 60 s. Every call therefore starts with a parallel status
+ * query to all agents of the node, and continues with the devices that answer.
  *
  * A set of agents is a bit mask of their indexes in config->fencing.
  */
@@ -18,9 +18,9 @@
 
 enum {
 	AGENT_SLACK_MS = 5000, /* beyond the timeouts of an agent's calls */
-	ANSWER_MS = 2000,      /* every device has so long to answer, */
-	GRACE_MS = 1000,   /* and so long after the first answer, which is late on a busy node */
-	CONFIRM_MS = 5000, /* for the `off` of a level that says off while another says on */
+	ANSWER_MS = 2000,      /* minimum wait for every device */
+	GRACE_MS = 1000,   /* further wait after the first answer, which is late on a busy node */
+	CONFIRM_MS = 5000, /* for the `off` of a level that reports off while another reports on */
 };
 
 _Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
@@ -30,10 +30,10 @@ _Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
 struct switching {
 	const struct config *config;
 	struct agent_jobs *jobs;
-	uint64_t asked_ms;		   /* when they were asked for the status */
+	uint64_t asked_ms;		   /* start of the status query */
 	uint64_t all;			   /* the node's agents that may be called */
 	uint64_t level[CONFIG_LEVELS + 1]; /* the same by level */
-	uint64_t reboots;		   /* they know nothing better than `reboot` */
+	uint64_t reboots;		   /* agents with no better action than `reboot` */
 	uint64_t reported;		   /* their results go into the text */
 };
 
@@ -68,7 +68,7 @@ static void ask(struct switching *switching, uint64_t agents)
 	switching->asked_ms = monotonic_ms();
 }
 
-/* Until when silent devices are waited for, if another one has answered just now. */
+/* The deadline for silent devices, if another device has just answered. */
 static uint64_t grace_end_ms(const struct switching *switching)
 {
 	uint64_t end_ms = monotonic_ms() + GRACE_MS, least_ms = switching->asked_ms + ANSWER_MS;
@@ -154,7 +154,7 @@ static bool switch_off(struct switching *switching, uint64_t until_ms)
 		ask(switching, switching->all & ~switching->reboots);
 	while (!done && (agents = choose_level(switching, until_ms)) != 0)
 		done = run(switching, agents, AGENT_OFF, until_ms);
-	/* The failures say why a higher level was used. */
+	/* The failures explain why a higher level was used. */
 	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
 		if (switching->level[level] == agents && done)
 			break;
@@ -174,8 +174,8 @@ static bool has_switched_on(const struct switching *switching, unsigned level, u
 }
 
 /*
- * It is not known any more which level has switched the node off. If that was the BMC, the PDUs
- * succeed without any effect. So only levels that say off before count, if there are any.
+ * The level that powered the node off is no longer known. If it was the BMC, the PDUs succeed
+ * without any effect. So if any levels report off beforehand, only those count.
  */
 static bool switch_on(struct switching *switching)
 {
@@ -190,8 +190,9 @@ static bool switch_on(struct switching *switching)
 	silent = in_state(switching, agents, JOB_FAILED);
 	for (unsigned level = CONFIG_LEVELS; level > 0; level--)
 		run(switching, switching->level[level] & agents & ~silent, AGENT_ON, 0);
-	/* A silent BMC may have got its power just now, and its server may stay off without it.
-	   Silent devices above a level that has switched the node on are not needed. */
+	/* A silent BMC may have just regained power, and its server may stay off unless the BMC
+	 * powers it on. Silent devices above a level that has powered the node on are not
+	 * needed. */
 	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
 		if (has_switched_on(switching, level, off))
 			break;

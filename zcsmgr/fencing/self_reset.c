@@ -40,7 +40,7 @@ void self_reset_sync(uint32_t patience_ms)
 
 /* ---- reset ---------------------------------------------------------------------------------- */
 
-/* Returns false in doubt: sysrq would reset the host of a container. */
+/* Returns false in doubt: sysrq would reboot the host of a container. */
 static bool is_whole_machine(void)
 {
 	char name[64];
@@ -50,7 +50,7 @@ static bool is_whole_machine(void)
 	       memcmp(name, INITIAL_PID_NAMESPACE, (size_t)length) == 0;
 }
 
-/* Resets at once: the kernel stops nothing and asks no driver. */
+/* Reboots at once: the kernel stops nothing and calls no driver. */
 static void by_sysrq(char *text, size_t size)
 {
 	int fd, error;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Resets this machine, in a way that no disk, service or other process can delay.
+ * Reboots this machine for self-fencing, in a way that no disk, service or process can delay.
  *
- * In a container, or in any other pid namespace, only that namespace is ended, because sysrq would
- * reset the host.
+ * In a container or any other pid namespace, only that namespace is killed, because sysrq would
+ * reboot the host.
  */
 #ifndef ZCSMGR_SELF_RESET_H
 #define ZCSMGR_SELF_RESET_H
@@ -11,11 +11,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Writes cached data to all disks, but waits no longer than that. A sync that hangs goes on in a
-   thread of its own. */
+/* Flushes cached data to all disks, and waits at most patience_ms. A hung sync continues in its own
+ * thread. */
 void self_reset_sync(uint32_t patience_ms);
 
-/* Returns only if it fails; text says why each way failed. */
+/* Returns only on failure. text has the error of each method. */
 void self_reset(char *text, size_t size);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Starts threads as the daemon needs them. */
+/* Thread helpers for the daemon. */
 #ifndef ZCSMGR_THREAD_H
 #define ZCSMGR_THREAD_H
 

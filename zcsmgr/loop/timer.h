@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A timer of the main loop. It expires once, and can be set anew while it runs. */
+/* A one-shot timer of the main loop. It can be re-armed while it runs. */
 #ifndef ZCSMGR_TIMER_H
 #define ZCSMGR_TIMER_H
 
@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 struct timer {
-	qb_loop_timer_handle handle; /* 0: it does not run */
+	qb_loop_timer_handle handle; /* 0: not armed */
 	void (*expired)(void *data);
 	void *data;
 	/* Valid while it is lazy. */
@@ -16,7 +16,7 @@ struct timer {
 	struct timer *next_lazy;
 };
 
-/* *timer must stay where it is while it runs. */
+/* *timer must not move while it is armed. */
 void timer_arm(qb_loop_t *loop, enum qb_loop_priority priority, struct timer *timer,
 	       uint64_t after_ms, void (*expired)(void *data), void *data);
 /* For work that is not worth a wake-up of its own: the timer expires together with the first other
@@ -26,7 +26,7 @@ void timer_arm_lazy(qb_loop_t *loop, enum qb_loop_priority priority, struct time
 		    void *data);
 void timer_disarm(qb_loop_t *loop, struct timer *timer);
 
-/* How long it is until that time of monotonic_ms(); 0 if it has passed. */
+/* Time left until at_ms (monotonic_ms()); 0 if it has passed. */
 uint64_t timer_until(uint64_t at_ms);
 
 #endif

@@ -23,8 +23,7 @@ struct worker {
 	pthread_cond_t changed;
 	struct list waiting, ended;
 	unsigned count;	 /* of the jobs that wait */
-	unsigned untold; /* jobs that were begun and whose done() has not returned: it may submit
-			    another one */
+	unsigned untold; /* started jobs whose done() has not returned; it may submit another */
 	bool closing, finished;
 };
 

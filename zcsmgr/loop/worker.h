@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A helper thread for jobs that may block: a disk that hangs must never stop the main loop. Jobs
-   run one after another in the thread; done() is called in the main loop. */
+/* A worker thread for jobs that may block: a hung disk must never stop the main loop. Jobs run one
+ * after another in the thread; done() is called in the main loop. */
 #ifndef ZCSMGR_WORKER_H
 #define ZCSMGR_WORKER_H
 
@@ -15,22 +15,22 @@ struct job {
 	struct job *next;
 };
 
-enum { WORKER_JOBS = 16 }; /* that may wait at the same time */
+enum { WORKER_JOBS = 16 }; /* queue length */
 
 struct worker;
 
 /* NULL with errno: no memory, no thread. */
 struct worker *worker_open(qb_loop_t *loop);
 
-/* 0, or -1 with errno ENOBUFS: too many wait already. */
+/* Returns 0, or -1 with ENOBUFS if the queue is full. */
 int worker_submit(struct worker *worker, struct job *job);
 
 /* Waits until all jobs have ended and done() was called for each, but no longer than
    patience_ms. */
 void worker_wait(struct worker *worker, uint32_t patience_ms);
 
-/* The same, and then ends the thread and frees the worker. A thread that hangs is left to end
-   with the process, together with its jobs. Returns whether everything has ended. */
+/* The same, then stops the thread and frees the worker. A hung thread and its jobs are abandoned
+ * until the process exits. Returns whether everything has finished. */
 bool worker_close(struct worker *worker, uint32_t patience_ms);
 
 #endif

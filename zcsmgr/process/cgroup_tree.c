@@ -15,7 +15,7 @@ enum { NEW_TRIES = 1000 };
 
 /* As /proc names them. */
 static const struct hierarchy {
-	const char *name;	/* for people */
+	const char *name;	/* for messages */
 	const char *type;	/* of the mount */
 	const char *option;	/* of the mount; NULL: any */
 	const char *controller; /* in /proc/PID/cgroup */
@@ -34,7 +34,7 @@ static int join(char *path, size_t size, const char *directory, const char *name
 	return -1;
 }
 
-/* ---- finding the place ---------------------------------------------------------------------- */
+/* ---- finding BASE --------------------------------------------------------------------------- */
 
 /* The path of the line "NUMBER:CONTROLLER:/PATH". */
 static int own_path(const char *self, const char *controller, char *path, size_t size)
@@ -188,8 +188,7 @@ static int try_base(const char *base, char *why, size_t why_size)
 	return error == 0 ? 0 : -1;
 }
 
-/* Finds the first hierarchy for whose BASE use() returns 0; why tells what is wrong with the
-   others. */
+/* Finds the first hierarchy for whose BASE use() returns 0. why has the errors of the others. */
 static int find_usable(int (*use)(const char *base, char *why, size_t why_size), char *base,
 		       size_t base_size, char *why, size_t why_size)
 {
@@ -229,7 +228,7 @@ int cgroup_tree_look(char *why, size_t why_size)
 	return find_usable(is_writable, base, sizeof(base), why, why_size);
 }
 
-/* ---- using it ------------------------------------------------------------------------------- */
+/* ---- creating and removing cgroups ---------------------------------------------------------- */
 
 static int make(const char *path)
 {

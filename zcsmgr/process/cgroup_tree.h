@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The cgroups below the daemon's own. They are in the hierarchy of version 2, or if there is none,
- * in the hierarchy of version 1 in which systemd keeps its units.
+ * The cgroups below the daemon's own. They are in the cgroup v2 hierarchy or, without one, in the
+ * v1 hierarchy in which systemd keeps its units.
  *
- * Each child gets a cgroup, so that it can be killed together with everything that it has started.
- * When the cgroup is empty, all of that has ended. A process group could not tell: processes can
- * leave it, and it does not show those that hang in the kernel.
+ * Each child gets a cgroup, so that it can be killed with all its descendants. An empty cgroup
+ * proves that all of them have exited. A process group cannot prove that: processes can leave it,
+ * and it does not show those that hang in the kernel.
  *
- *   BASE/service-NAME/children/N   one operation or watch
- *   BASE/service-NAME/payload      what outlives the daemon: the mail server
- *   BASE/fencing/N                 a fence agent that switches a node off
- *   BASE/calls/N                   what belongs to no service, such as a look at this host
- *   BASE/power-on/N                a fence agent that switches a node on; outlives the daemon
+ *   BASE/service-NAME/children/N   one operation or monitor
+ *   BASE/service-NAME/payload      what outlives the daemon, such as Zimbra
+ *   BASE/fencing/N                 a fence agent that powers a node off
+ *   BASE/calls/N                   work for no service, such as the host check
+ *   BASE/power-on/N                a fence agent that powers a node on; outlives the daemon
  *
- * BASE is the cgroup in which the daemon was started, the same at every start of the unit.
+ * BASE is the cgroup in which the daemon was started. It is the same at every start of the unit.
  */
 #ifndef ZCSMGR_CGROUP_TREE_H
 #define ZCSMGR_CGROUP_TREE_H
@@ -30,9 +30,9 @@ enum cgroup_hierarchy {
 };
 
 /*
- * Finds BASE in a hierarchy by two files, /proc/self/mountinfo and /proc/self/cgroup, without
- * touching anything. If a daemon was started by a child or by the payload of another one, its path
- * lies within one of the cgroups above, and is cut to that BASE. 0, or -1 with the reason in why.
+ * Finds BASE in a hierarchy from /proc/self/mountinfo and /proc/self/cgroup, and changes nothing. A
+ * daemon started by a child or the payload of another daemon is inside one of the cgroups above;
+ * its path is cut back to that BASE. Returns 0, or -1 with the reason in why.
  */
 int cgroup_tree_find(enum cgroup_hierarchy hierarchy, const char *mountinfo, const char *self,
 		     char *base, size_t base_size, char *why, size_t why_size);
@@ -41,8 +41,8 @@ int cgroup_tree_find(enum cgroup_hierarchy hierarchy, const char *mountinfo, con
    this process to BASE if it is not there. 0, or -1 with the reasons in why. */
 int cgroup_tree_open(char *base, size_t base_size, char *why, size_t why_size);
 
-/* The same without changing anything: only tells whether there is a hierarchy that seems to be
-   writable. 0, or -1 with the reasons in why. */
+/* The same as a dry run: only checks for a hierarchy that appears writable. Returns 0, or -1 with
+ * the reasons in why. */
 int cgroup_tree_look(char *why, size_t why_size);
 
 /* Makes BASE/a/b, or BASE/a if b is NULL, unless it is there, and writes its path to path. 0, or
@@ -52,8 +52,7 @@ int cgroup_tree_make(char *path, size_t path_size, const char *base, const char 
 /* Makes a new cgroup below parent, and writes its path to path. 0, or -1 with errno. */
 int cgroup_tree_make_new(char *path, size_t path_size, const char *parent);
 
-/* Removes the cgroup if no process is in it. True if there is none, even if it could not be
-   removed. */
+/* Removes the cgroup if it is empty. True if it is empty, even if the removal failed. */
 bool cgroup_tree_remove(const char *path);
 
 /* Kills all processes in the cgroups directly below path, except in those for which keep()

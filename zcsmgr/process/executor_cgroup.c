@@ -70,9 +70,8 @@ static void sweep_others(struct executor *executor)
 	char path[CGROUP_PATH_SIZE];
 
 	/*
-	 * A fence agent that goes on working would switch off a node that has come back. Agents in
-	 * "power-on" are left alone: nobody else would switch on what the earlier daemon has
-	 * switched off.
+	 * A surviving fence agent could power off a node that has come back. Agents in "power-on"
+	 * are left alone: nothing else would power on the node that the earlier daemon powered off.
 	 */
 	if (cgroup_tree_make(path, sizeof(path), executor->base, "fencing", NULL) == 0)
 		cgroup_tree_sweep(path, is_ours, executor);

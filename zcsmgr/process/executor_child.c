@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The life of a child. It runs until it ends or its deadline comes; then all that it has started is
- * killed. Its end is reported only when nothing of it is alive any more: while an umount that
- * cannot be killed still works on a resource, that resource is not stopped, whatever the child
- * said.
+ * The life cycle of a child. It runs until it exits or its deadline expires; then all its
+ * descendants are killed. Its end is reported only when none of them is alive: while an unkillable
+ * umount still works on a resource, that resource is not stopped, whatever the child reported.
  */
 #include <assert.h>
 #include <errno.h>
@@ -20,10 +19,10 @@
 
 enum {
 	STUCK_AFTER_MS = 2000,
-	LOOK_MS = 10, /* how often it is looked at after SIGKILL; then less and less often */
-	LOOK_STUCK_MS = 1000, /* the same when it is stuck */
-	RECORDS_AT_ONCE = 8,  /* taken from one child before others have their turn */
-	LEAVE_MS = 2000,      /* within which a child must end after it has reported its outcome */
+	LOOK_MS = 10,	      /* first poll interval after SIGKILL; it grows */
+	LOOK_STUCK_MS = 1000, /* poll interval for a stuck child */
+	RECORDS_AT_ONCE = 8,  /* read from one child before the others get a turn */
+	LEAVE_MS = 2000,      /* time for a child to exit after it has reported its outcome */
 };
 
 static void remove_child(struct child *child)
@@ -40,8 +39,8 @@ static void stop_listening(struct child *child)
 {
 	if (child->process.fd < 0)
 		return;
-	/* The descriptor leaves the loop before it is closed: libqb's loop sleeps 100 ms in each
-	   turn in which it finds a closed one. */
+	/* Remove the descriptor before closing it: libqb's loop sleeps 100 ms in each iteration
+	 * that finds a closed descriptor. */
 	qb_loop_poll_del(child->executor->loop, child->process.fd);
 	close(child->process.fd);
 	child->process.fd = -1;
@@ -55,7 +54,7 @@ static void free_child(struct child *child)
 	free(child);
 }
 
-/* ---- what a child tells ---------------------------------------------------------------------- */
+/* ---- reports from a child ------------------------------------------------------------------- */
 
 static void take_record(struct child *child, const struct process_record *record)
 {
@@ -102,8 +101,8 @@ static void look_at(struct child *child, uint64_t at_ms)
 		  child);
 }
 
-/* Reports an operation that has left nothing running. Its child is still alive and can take the
-   next operation, which is ordered while this one is being reported, or never. */
+/* Reports an operation that left nothing running. The child is still alive, and can run the next
+ * operation if the callback requests one. */
 static void report(struct child *child)
 {
 	struct executor *executor = child->executor;
@@ -120,8 +119,8 @@ static void report(struct child *child)
 	look_at(child, child->deadline_ms);
 }
 
-/* Whether a child has reported its outcome. That is passed on at once if nothing else that it has
-   started is running; otherwise the child must end first, and all of that, too. */
+/* Returns whether the child has reported its outcome. The outcome is passed on at once if the child
+ * has no live descendants. Otherwise the child and all descendants must exit first. */
 static bool hear_outcome(struct child *child, unsigned count)
 {
 	take_records(child, count);
@@ -205,8 +204,7 @@ static void tell_stuck(struct child *child)
 	process_whereabouts(&child->process, where, sizeof(where));
 	snprintf(text, sizeof(text), "still running after SIGKILL: %s", where);
 	qb_log(LOG_ERR, "%s: %s", child->name, text);
-	/* A fence agent that cannot be killed may still switch the node off, so it has not failed
-	   yet. */
+	/* An unkillable fence agent may still power the node off, so it has not failed yet. */
 	if (child->kind == CHILD_OPERATION)
 		child->caller->done(child->executor->data, child->id, OUTCOME_STUCK, text);
 }
@@ -223,7 +221,7 @@ static void look(void *data)
 		return;
 	}
 	if (child->process.dead || child->killed_ms) {
-		kill_child(child, now_ms); /* with all that it has started */
+		kill_child(child, now_ms); /* with all its descendants */
 	} else if (now_ms >= child->deadline_ms) {
 		/* The child may have done its work in time, while this loop was late. */
 		if (!child->told && hear_outcome(child, EXECUTOR_CHILDREN))
@@ -275,7 +273,7 @@ void executor_child_look(struct executor *executor)
 	struct child *child;
 
 	while ((child = find_dead(executor)) != NULL)
-		look(child); /* its callback may free others, so the search begins anew */
+		look(child); /* a callback may free other children, so restart the search */
 }
 
 /* ---- starting ------------------------------------------------------------------------------- */
@@ -295,7 +293,7 @@ static void (*run_of(enum child_kind kind))(int, void *)
 	return NULL;
 }
 
-/* The child is let go only when it is supervised. */
+/* The child may proceed only once it is supervised. */
 static int supervise(struct child *child)
 {
 	struct process *process = &child->process;
@@ -372,10 +370,9 @@ struct child *executor_child_start(struct executor *executor, const struct child
 }
 
 /*
- * Gives the operation to the child that has just done the one before. That saves the start and the
- * end of a process between the steps of a start or a stop, while the service is down. The child has
- * the configuration with which it was started, and cannot read a directory's name from the daemon's
- * memory.
+ * Passes the operation to the child that has just finished the previous one. This saves a fork and
+ * an exit between the steps of a start or stop, which is downtime. The child has the configuration
+ * that it was forked with, and cannot read a directory name from the daemon's memory.
  */
 bool executor_child_hand_over(struct executor *executor, const struct child *next,
 			      const struct executor_work *work)

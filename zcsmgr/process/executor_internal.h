@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the executor's files share. executor.c stands above executor_watch.c, which stands above
+ * Declarations shared by the executor's files. executor.c uses executor_watch.c, which uses
  * executor_child.c and executor_cgroup.c.
  */
 #ifndef ZCSMGR_EXECUTOR_INTERNAL_H
@@ -13,7 +13,7 @@
 #include "timer.h"
 
 enum {
-	/* At the same time, including those that cannot be killed: mostly watches. */
+	/* Limit of concurrent children, including unkillable ones. Most are monitors. */
 	EXECUTOR_CHILDREN = 2 * CONFIG_SERVICES * CONFIG_RESOURCES,
 	EXECUTOR_TEXT_SIZE = 512,
 };
@@ -22,7 +22,7 @@ enum child_kind {
 	CHILD_OPERATION,
 	CHILD_WATCH,
 	CHILD_FENCE,
-	CHILD_DONE, /* its operation is reported: it gets the next one at once, or ends */
+	CHILD_DONE, /* operation reported: the child gets the next one at once, or exits */
 };
 
 struct watch;
@@ -36,7 +36,7 @@ struct child {
 	int service_index;		      /* of an operation or a watch */
 	const struct service_config *service; /* of an operation; may be freed */
 	struct watch *watch;		      /* NULL if the watch was ended */
-	/* Functions of the watch, which may be gone when they return. */
+	/* Callbacks of the monitor, which may be freed when they return. */
 	void (*watch_told)(struct watch *watch, const struct process_record *record);
 	void (*watch_ended)(struct watch *watch, const char *how);
 	char name[3 * CONFIG_NAME_SIZE]; /* for the log: "start of zimbra/drbd" */
@@ -45,8 +45,8 @@ struct child {
 	uint64_t killed_ms; /* 0: not killed */
 	bool overdue;	    /* killed by this process, at its deadline or before */
 	bool cancelled;
-	bool stuck; /* SIGKILL did not end it, and that was reported */
-	bool told;  /* outcome and text are what it reported */
+	bool stuck; /* survived SIGKILL, and was reported */
+	bool told;  /* outcome and text came from the child */
 	enum outcome outcome;
 	char text[EXECUTOR_TEXT_SIZE];
 	struct timer timer;
@@ -54,24 +54,24 @@ struct child {
 
 struct executor {
 	qb_loop_t *loop;
-	int ends; /* a descriptor that is readable when children have ended */
+	int ends; /* readable when children have exited */
 	char node[CONFIG_NAME_SIZE];
 	const struct executor_callbacks *callbacks;
 	void *data;
 	char base[CGROUP_PATH_SIZE]; /* BASE of cgroup_tree.h; empty: there are no cgroups */
-	bool cgroup_failed;	     /* it was logged that no cgroup could be made */
+	bool cgroup_failed;	     /* the failure to create a cgroup was logged */
 	struct child *children;
 	unsigned child_count;
-	struct child *at_hand; /* its operation is being reported; else NULL */
+	struct child *at_hand; /* the child whose operation is being reported, or NULL */
 	struct watch *watches;
 };
 
 /* ---- executor_cgroup.c ---------------------------------------------------------------------- */
 
-/* Finds the place of all cgroups, and kills what an earlier daemon's fence agents left there. */
+/* Finds BASE, and kills the fence agents that an earlier daemon left there. */
 void executor_cgroup_open(struct executor *executor);
-/* A child's own cgroup, and the payload's. Both are empty if there are none: the child works all
-   the same. */
+/* Creates a child's cgroup and the payload's. Both paths are empty without cgroups; the child runs
+ * anyway. */
 void executor_cgroup_make(struct executor *executor, const struct executor_work *work, char *own,
 			  char *payload);
 
@@ -84,8 +84,8 @@ void executor_cgroup_make(struct executor *executor, const struct executor_work 
 struct child *executor_child_start(struct executor *executor, const struct child *child,
 				   struct executor_work *work);
 
-/* Gives the operation to the child whose last one is being reported. False: there is none, or it
-   cannot do this one. */
+/* Passes the operation to the child whose last operation is being reported. False: there is no such
+ * child, or it cannot run this operation. */
 bool executor_child_hand_over(struct executor *executor, const struct child *next,
 			      const struct executor_work *work);
 
@@ -95,7 +95,7 @@ void executor_child_hear(struct child *child);
 /* Kills the child. It is reported and freed later, when it is gone. */
 void executor_child_kill(struct child *child);
 
-/* Some children have ended: each is reported when nothing of it is left. */
+/* Call when children have exited. Each is reported once its descendants are gone. */
 void executor_child_look(struct executor *executor);
 
 /* Kills and frees all children without reporting them. */

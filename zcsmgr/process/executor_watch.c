@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Watches: children that run until they are killed. The time of silence is measured from the last
- * sign of life of any child of the watch, so that a watch whose children end again and again counts
- * as silent, too.
+ * Monitors (watches): children that run until they are killed. Silence is measured from the last
+ * report of any child of the monitor, so a monitor whose children keep exiting counts as silent,
+ * too.
  *
- * Nearly all that a watch reports is "still OK". Such a repeat does not wake the daemon: it is
- * picked up when the main loop is awake for another timer. Everything else arrives at once.
+ * Nearly every report is "still OK". Such a repeat does not wake the daemon: it is picked up when
+ * the main loop is awake for another timer. All other reports arrive at once.
  */
 #include <errno.h>
 #include <qb/qblog.h>
@@ -20,10 +20,9 @@
 enum {
 	BACKOFF_MIN_MS = 1000,
 	BACKOFF_MAX_MS = 30000,
-	REPEATS_MS = 500,      /* at least between two looks for repeats */
+	REPEATS_MS = 500,      /* minimum interval between two checks for repeats */
 	SIGN_SLACK_MS = 2000,  /* added to all times, for a busy machine */
-	STEADY_MS = 60 * 1000, /* after a child that lived for this time, the next one starts
-				  without much delay */
+	STEADY_MS = 60 * 1000, /* a child that lived this long resets the backoff */
 };
 
 struct watch {
@@ -36,7 +35,7 @@ struct watch {
 	uint64_t backoff_ms;
 	bool storage_known;	    /* its last storage record had facts */
 	int minor;		    /* of its last storage record */
-	struct process_record last; /* what a repeat repeats */
+	struct process_record last; /* the report that a repeat stands for */
 	uint64_t record_count;
 	struct timer timer;
 };
@@ -114,13 +113,13 @@ static void on_told(struct watch *watch, const struct process_record *record)
 	pass_on(watch, record, monotonic_ms());
 }
 
-/* Takes what the child has reported so far. False: that has ended the watch. */
+/* Reads the child's pending reports. False: a callback has ended the monitor. */
 static bool hear(struct watch *watch)
 {
 	const struct executor *executor = watch->executor;
 	int service = watch->service_index, resource = watch->resource_index;
 	uint64_t record_count = watch->record_count, at_ms;
-	/* Asked first: a record that is received afterwards may be newer, and then replaces it. */
+	/* Read first: a record received afterwards may be newer, and then replaces the repeat. */
 	bool repeated = process_repeated(&watch->child->process, &at_ms);
 	struct process_record last;
 
@@ -147,7 +146,7 @@ static void on_ended(struct watch *watch, const char *how)
 	qb_log(LOG_WARNING, "monitor of %s/%s: %s; restarting it in %llu s", watch->service->name,
 	       resource_of(watch)->name, how, (unsigned long long)watch->backoff_ms / 1000);
 	arm(watch);
-	/* Without a watch, what it said of the disk may be outdated. */
+	/* Without a monitor, the last reported disk state may be stale. */
 	if (was_known)
 		executor->callbacks->storage(executor->data, watch->service_index,
 					     watch->resource_index, &unknown);
@@ -190,14 +189,14 @@ static void look(void *data)
 	now_ms = monotonic_ms();
 	silent = now_ms >= watch->heard_ms + silence_ms(watch);
 	if (now_ms >= watch->heard_ms + silence_ms(watch) + SIGN_SLACK_MS) {
-		/* This process stood still, and maybe the child did, too: it gets a moment to
-		   speak. */
+		/* This process stalled, and maybe the child did, too. Give it a moment to
+		 * report. */
 		watch->heard_ms = now_ms - silence_ms(watch) + SIGN_SLACK_MS;
 		silent = false;
 	}
 	if (silent) {
-		watch->heard_ms = now_ms; /* the next report comes after another such time */
-		/* One that was started again a moment ago had no time to speak. */
+		watch->heard_ms = now_ms; /* restarts the timeout */
+		/* A child that was just restarted has had no time to report. */
 		if (watch->child && now_ms >= watch->started_ms + silence_ms(watch))
 			executor_child_kill(watch->child);
 	}
@@ -244,7 +243,7 @@ int executor_watch(struct executor *executor, const struct service_config *servi
 	if (watch && watch->service == service)
 		return 0;
 	if (watch)
-		end_watch(watch); /* it uses a configuration that is no longer in force */
+		end_watch(watch); /* it uses an obsolete configuration */
 	watch = calloc(1, sizeof(*watch));
 	if (!watch)
 		return -1;

@@ -12,9 +12,9 @@
 #include "redact.h"
 
 /*
- * Before a node is switched on again: the service starts here as soon as that node is off, and
- * needs the processors more than the agent does. The child waits, not the daemon, so that it also
- * happens if the daemon ends.
+ * Delay before a fenced node is powered on again. The service starts here as soon as that node is
+ * off, and needs the CPU more than the agent does. The child waits, not the daemon, so that the
+ * power-on also happens if the daemon exits.
  */
 enum { POWER_ON_DELAY_S = 3 };
 

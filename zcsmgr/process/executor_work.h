@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the children of the executor do: each function is the run() of a process_task. */
+/* The code that runs in the executor's children. Each function is the run() of a process_task. */
 #ifndef ZCSMGR_EXECUTOR_WORK_H
 #define ZCSMGR_EXECUTOR_WORK_H
 
@@ -13,9 +13,9 @@
 struct executor_work {
 	const char *node;
 	const struct service_config *service;
-	struct executor_order order; /* the first one; the child may be sent others */
+	struct executor_order order; /* the first operation; the child may be sent more */
 	const char *payload_cgroup;  /* NULL: none */
-	/* For fencing: the node that is switched on or off. */
+	/* For fencing: the node to power on or off. */
 	const struct config *config;
 	char lost[CONFIG_NAME_SIZE]; /* a copy: the child may not have the memory of the name */
 	bool on;
@@ -26,7 +26,7 @@ struct executor_work {
 };
 
 /* data is a struct executor_work. */
-void executor_work_operation(int fd, void *data); /* reports one outcome for each order */
+void executor_work_operation(int fd, void *data); /* reports one outcome per operation */
 void executor_work_watch(int fd, void *data);	  /* reports verdicts and storage */
 void executor_work_fence(int fd, void *data);	  /* reports OUTCOME_OK or OUTCOME_FAILED */
 

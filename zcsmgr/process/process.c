@@ -57,15 +57,14 @@ static void reset_signals(void)
 
 	for (int number = 1; number < NSIG; number++)
 		sigaction(number, &by_default, NULL); /* SIGKILL and SIGSTOP always have it */
-	/* Who reads standard error may end before this process, as after a start by the SysV
-	   script. A line that nobody reads must not end the work. */
+	/* The reader of standard error may exit before this process, as after a start by the SysV
+	 * script. An unread line must not kill the child. */
 	signal(SIGPIPE, SIG_IGN);
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-/* The daemon's own priority and its protection from the out-of-memory killer must not pass on to
-   mail servers. */
+/* Services must not inherit the daemon's priority or its protection from the OOM killer. */
 static void reset_privileges(void)
 {
 	const struct sched_param normal = {.sched_priority = 0};
@@ -83,8 +82,7 @@ static void reset_privileges(void)
 
 void process_hurry(void)
 {
-	setpriority(PRIO_PROCESS, 0,
-		    -10); /* if that is not allowed, the work is done all the same */
+	setpriority(PRIO_PROCESS, 0, -10); /* a failure is harmless */
 }
 
 /* Standard error is kept, for what the libraries of a driver print there. */
@@ -137,7 +135,7 @@ static bool is_good_verdict(const struct process_record *record)
 	return record->kind == PROCESS_VERDICT && record->value == VERDICT_OK;
 }
 
-/* Fails as send() would if the daemon is gone: that is how a watch learns to end. */
+/* Fails like send() if the daemon is gone, which makes a monitor exit. */
 static int note_repeat(int fd)
 {
 	struct pollfd daemon = {.fd = fd};
@@ -253,8 +251,7 @@ int process_receive(struct process *process, struct process_record *record)
 	if (length <= (ssize_t)head || record->kind >= PROCESS_RECORD_KINDS)
 		return -1;
 	record->text[(size_t)length - head - 1] = '\0';
-	/* The text may quote a tool, or the name of a process or file, and so have any bytes in
-	   it. */
+	/* The text may quote a tool, or a process or file name, so it may contain any bytes. */
 	text_clean(record->text, sizeof(record->text), record->text, strlen(record->text));
 	return 1;
 }
@@ -277,9 +274,9 @@ bool process_repeated(struct process *process, uint64_t *at_ms)
 }
 
 /*
- * Without cgroups: the processes of a session, found in /proc. These are all that its leader has
- * started, except what made a session of its own. The leader must not have been reaped yet: until
- * then its pid is not used again.
+ * Without cgroups: the processes of a session, found in /proc. These are all descendants of the
+ * leader, except those that started their own session. The leader must not be reaped yet, so that
+ * its pid cannot be reused.
  */
 static bool belongs(pid_t pid, pid_t leader)
 {
@@ -325,8 +322,8 @@ void process_kill(struct process *process)
 	session_kill(process->pid);
 }
 
-/* Without a cgroup, the payload is in the session of the child unless it made its own. So what is
-   left in the session is waited for only after it was to be killed. */
+/* Without a cgroup, the payload is in the child's session unless it started its own. So the rest of
+ * the session is waited for only after a kill. */
 static bool left_something(const struct process *process)
 {
 	if (process->cgroup[0])

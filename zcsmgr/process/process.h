@@ -2,8 +2,8 @@
 /*
  * A child process that runs a function of this program, and sends records over a socket.
  *
- * It is dead when it has ended itself, and gone when everything that it has started has ended, too:
- * what is in its cgroup or, if it has none, in its session.
+ * It is "dead" when it has exited, and "gone" when all its descendants have exited, too. These are
+ * the processes in its cgroup or, without one, in its session.
  */
 #ifndef ZCSMGR_PROCESS_H
 #define ZCSMGR_PROCESS_H
@@ -40,7 +40,7 @@ struct process {
 	char cgroup[CGROUP_PATH_SIZE];
 	bool went;   /* process_go() was called */
 	bool killed; /* by process_kill() */
-	bool dead;   /* it has ended, and stays a zombie until all that it started has ended, too */
+	bool dead;   /* exited; stays a zombie until all its descendants have exited */
 	bool gone;   /* reaped */
 	int status;  /* of waitid(): si_code and si_status */
 	int code;
@@ -60,9 +60,9 @@ struct process_task {
 };
 
 /*
- * Forks. The child waits for process_go() before it runs anything, so that the caller can prepare
- * to supervise it, or end it with process_close(). 0, or -1 with errno. If the child ends before it
- * can run anything, process_describe() tells why.
+ * Forks. The child waits for process_go() before it runs anything, so that the caller can set up
+ * supervision, or abort with process_close(). Returns 0, or -1 with errno. If the child exits
+ * before it runs anything, process_describe() gives the reason.
  */
 int process_start(struct process *process, const struct process_task *task);
 /* The same for a quiet child: a VERDICT_OK that only repeats its previous record is not sent, and
@@ -76,7 +76,7 @@ int process_order(struct process *process, const void *order, size_t size);
 /* Called in the child. 0, or -1: the daemon no longer listens. */
 int process_send(int fd, const struct process_record *record);
 
-/* Called in the child: it and its programs go before the services, however busy those are. */
+/* Called in the child. Raises its priority, and that of its programs, above the services. */
 void process_hurry(void);
 
 /* 1: a record, 0: none yet, -1: there will be no more. Does not wait. */
@@ -86,27 +86,27 @@ int process_receive(struct process *process, struct process_record *record);
    that were sent before that moment can be received afterwards. */
 bool process_repeated(struct process *process, uint64_t *at_ms);
 
-/* Sends SIGKILL to the process and to all that it has started. Does not wait for their ends. */
+/* Sends SIGKILL to the process and all its descendants. Does not wait. */
 void process_kill(struct process *process);
 
 /* Whether the process itself has ended. Does not wait. */
 bool process_dead(struct process *process);
 
-/* Whether it has ended together with all that it has started; then it is reaped. Does not wait. */
+/* Whether the process and all its descendants have exited. If so, reaps it. Does not wait. */
 bool process_gone(struct process *process);
 
-/* Whether the process is alone, with nothing running that it has started. False also if that
-   cannot be known, since it has no cgroup. */
+/* Whether the process has no live descendants. Without a cgroup this is unknown, and the result is
+ * false. */
 bool process_is_alone(const struct process *process);
 
-/* Tells in words how a dead process has ended. */
+/* Describes how a dead process ended. */
 void process_describe(const struct process *process, char *text, size_t size);
 
 /* Names a process that is left, and where in the kernel it hangs: "umount (pid 4711) in ...". */
 void process_whereabouts(const struct process *process, char *text, size_t size);
 
-/* Closes the socket and kills what is alive, without waiting for its end, unless process_go() was
-   never called. */
+/* Closes the socket and kills what is alive. Waits for the exit only if process_go() was never
+ * called. */
 void process_close(struct process *process);
 
 #endif

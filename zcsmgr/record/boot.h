@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Tells one boot of this machine from another: a claim that was made in one boot is void in the
-   next. */
+/* Identifies the current boot of this machine. A claim from one boot is void in the next. */
 #ifndef ZCSMGR_BOOT_H
 #define ZCSMGR_BOOT_H
 
@@ -9,8 +8,8 @@
 
 enum { BOOT_SIZE = 32 };
 
-/* The contents of RUN_DIRECTORY/boot, which is created with a random token if it is missing, and
-   the kernel's boot id. 0, or -1 with what is wrong and the cure in text. */
+/* Combines the kernel's boot id with RUN_DIRECTORY/boot, which is created with a random token if it
+ * is missing. Returns 0, or -1 with the error and its fix in text. */
 int boot_identify(const char *run_directory, uint8_t boot[BOOT_SIZE], char *text, size_t text_size);
 
 #endif

@@ -18,17 +18,15 @@
 #include "worker.h"
 
 enum {
-	CHUNK_SIZE = 64 * 1024, /* written in one go */
-	RETRY_MS = 30000, /* between two attempts to write, unless a new record comes before */
-	SYNC_MS = 1000, /* from a record to the fdatasync() for it: a takeover does not wait for the
-			   disk */
+	CHUNK_SIZE = 64 * 1024, /* per write */
+	RETRY_MS = 30000,	/* retry interval for a failed write; a new event retries sooner */
+	SYNC_MS = 1000, /* delay of fdatasync(), so that a failover does not wait for the disk */
 	HANGING_MS = 10000,
 	PATIENCE_MS = 2000,
-	/* Of records that are alike, so many are kept, and then one each time such a pause has
-	   passed. The others are counted. */
+	/* ALIKE similar events are kept, then one per ALIKE_PAUSE_S. The others are counted. */
 	ALIKE = 20,
 	ALIKE_PAUSE_S = 5 * 60,
-	MORE_SIZE = 64, /* of the words that tell their number */
+	MORE_SIZE = 64, /* room for " (and N more like it)" */
 };
 
 struct record {
@@ -36,7 +34,7 @@ struct record {
 	size_t size;
 	uint64_t kind;
 	double time;
-	unsigned more; /* like this one that came later and were not kept */
+	unsigned more; /* later similar events that were only counted */
 };
 
 struct journal {
@@ -77,7 +75,7 @@ static struct record begin_record(const json_t *told)
 	};
 }
 
-/* Whether there are enough records like this one for the time being. If so, it is counted. */
+/* Whether the rate limit suppresses this event. If so, the event is counted. */
 static bool is_one_more(struct journal *journal, const struct record *fresh)
 {
 	struct record *newest = NULL;
@@ -112,8 +110,8 @@ static void keep(struct journal *journal, const struct record *record)
 	journal->records[journal->end++ % JOURNAL_RECORDS] = *record;
 }
 
-/* Files may come from other versions, or be damaged: every line that is a record is kept as it
-   is. */
+/* Files may be damaged or from other versions. Every line that is a valid event is kept
+ * unchanged. */
 static void keep_old(void *data, const char *text, size_t size)
 {
 	struct journal *journal = data;
@@ -256,7 +254,7 @@ const json_t *journal_add(struct journal *journal, const struct journal_entry *e
 		return journal->current;
 	log_entry(entry);
 	record.line = journal_record_line(journal->current, &record.size);
-	if (!record.line) { /* too long: what was decided matters more than what a tool printed */
+	if (!record.line) { /* too long: the decision matters more than a tool's output */
 		json_object_del(journal->current, "detail");
 		record.line = journal_record_line(journal->current, &record.size);
 	}
@@ -339,7 +337,7 @@ const char *journal_trouble(struct journal *journal)
 	return journal->trouble[0] ? journal->trouble : NULL;
 }
 
-/* ---- life ----------------------------------------------------------------------------------- */
+/* ---- opening and closing -------------------------------------------------------------------- */
 
 struct journal *journal_open(qb_loop_t *loop, const char *directory)
 {
@@ -385,7 +383,7 @@ void journal_close(struct journal *journal)
 	if (journal->worker)
 		write_next(journal);
 	if (!worker_close(journal->worker, PATIENCE_MS))
-		return; /* the thread hangs, and still uses the journal */
+		return; /* the hung thread still uses the event log */
 	journal_file_close(&journal->file);
 	for (uint64_t i = journal->first; i < journal->end; i++)
 		free(journal->records[i % JOURNAL_RECORDS].line);

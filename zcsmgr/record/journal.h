@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What was decided and why: one JSON object a line (RECORD of control.h) in
- * DIRECTORY/journal.jsonl. At 4 MiB the file becomes journal.jsonl.1, and a new one is begun.
+ * The event log: what was decided and why. One JSON object per line (RECORD of control.h) in
+ * DIRECTORY/journal.jsonl. At 4 MiB the file is rotated to journal.jsonl.1.
  *
- * The newest records are also kept in memory, and `zcsmgr history` is answered from there. So if
- * the disk is full or hangs, only the file lacks records, until the disk works again. A power
- * failure costs the records of the last second.
+ * The newest events are also kept in memory, and `zcsmgr history` reads them there. A full or hung
+ * disk therefore affects only the file, until the disk works again. A power failure loses the
+ * events of the last second.
  */
 #ifndef ZCSMGR_JOURNAL_H
 #define ZCSMGR_JOURNAL_H
@@ -21,8 +21,7 @@ enum {
 	JOURNAL_LINE_SIZE = 4096,
 };
 
-/* What does not apply is NULL. The texts are copied; bytes in them that are no UTF-8 are
-   replaced. */
+/* Fields that do not apply are NULL. The texts are copied, and invalid UTF-8 is replaced. */
 struct journal_entry {
 	enum reason_level level;
 	const char *code;
@@ -35,41 +34,41 @@ struct journal_entry {
 
 struct journal;
 
-/* Reads the newest records of earlier daemons. NULL: no memory. */
+/* Also reads the newest events of earlier daemons. NULL: out of memory. */
 struct journal *journal_open(qb_loop_t *loop, const char *directory);
 
-/* Sets this node's name, which new records get; before that it is the host's. */
+/* Sets the node name for new events. The default is the host name. */
 void journal_set_node(struct journal *journal, const char *node);
 
 /*
- * Adds a record: to memory, to the log, and to the file in a helper thread. Returns the RECORD,
- * which belongs to the journal and is valid until the next call; NULL if there is no memory.
+ * Adds an event to memory, to the daemon's log, and (in a worker thread) to the file. Returns the
+ * RECORD, which the event log owns and which is valid until the next call; NULL if out of memory.
  *
- * Records are alike if they differ only in numbers and addresses. After twenty of them, one is
- * added every five minutes at most, and the others are only counted: so no flood pushes out what
- * matters.
+ * Events are similar if they differ only in numbers and addresses. After twenty similar events, at
+ * most one is added every five minutes and the others are only counted, so that a flood cannot push
+ * out important events.
  */
 const json_t *journal_add(struct journal *journal, const struct journal_entry *entry);
 
 /*
- * Returns a new array of the newest records, oldest first, up to limit, that takes less than size
- * bytes as text. service NULL: of all services. older, if not NULL, is set to the path of the file
- * with more records, or to NULL if there are no more.
+ * Returns a new array of the newest events, oldest first: at most `limit`, and less than `size`
+ * bytes as text. service NULL: all services. older, if not NULL, is set to the path of the file
+ * with older events, or to NULL if there are none.
  */
 json_t *journal_history(const struct journal *journal, const char *service, unsigned limit,
 			size_t size, const char **older);
 
-/* The line of the first record from *number on, which then is that of the next one; NULL: there is
-   no record yet. The records in memory are numbered from 0 on. */
+/* Returns the line of the first event from *number on, and advances *number past it. NULL: no such
+ * event yet. The events in memory are numbered from 0. */
 const char *journal_next(const struct journal *journal, uint64_t *number);
 
-/* Why the file cannot be written, as a sentence; NULL: it can. */
+/* Describes why the file cannot be written; NULL if it can. */
 const char *journal_trouble(struct journal *journal);
 
-/* Writes all records to the disk, and waits for that no longer than patience_ms. */
+/* Flushes all events to disk, and waits at most patience_ms. */
 void journal_flush(struct journal *journal, uint32_t patience_ms);
 
-/* Writes all records to the disk, waits for that up to 2 s, and frees the journal. */
+/* Flushes all events to disk, waits at most 2 s, and frees the event log. */
 void journal_close(struct journal *journal);
 
 #endif

@@ -109,7 +109,7 @@ static bool is_in_place(const struct journal_file *file)
 	       ours.st_dev == there.st_dev && ours.st_ino == there.st_ino;
 }
 
-/* Opens the file again if somebody has moved it away, to look at it or to make room. */
+/* Reopens the file if it was moved away or deleted. */
 static int prepare(struct journal_file *file, off_t *size)
 {
 	struct stat status;

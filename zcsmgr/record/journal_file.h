@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The files of the journal. Every call may block, so calls are made in the helper thread, or
-   before the main loop runs. */
+/* The files of the event log. Every call may block, so call them in the worker thread, or before
+ * the main loop runs. */
 #ifndef ZCSMGR_JOURNAL_FILE_H
 #define ZCSMGR_JOURNAL_FILE_H
 
@@ -11,7 +11,7 @@
 
 enum {
 	JOURNAL_FILE_SIZE = 4 * 1024 * 1024,
-	JOURNAL_TAIL_SIZE = 512 * 1024, /* read of each file at most */
+	JOURNAL_TAIL_SIZE = 512 * 1024, /* maximum read from each file */
 };
 
 struct journal_file {

@@ -29,7 +29,7 @@ char *journal_record_detail(const struct journal_entry *entry)
 	return detail;
 }
 
-/* The text may quote a tool or the name of a process, and so have any bytes in it. */
+/* The text may quote a tool or a process name, so it may contain any bytes. */
 static json_t *text_value(const char *text)
 {
 	char *copy = journal_record_clean(text);
@@ -83,7 +83,7 @@ char *journal_record_line(const json_t *record, size_t *size)
 	return line;
 }
 
-/* The zero ends the part. */
+/* A NUL byte separates the parts. */
 static uint64_t add_part(uint64_t kind, const char *part, size_t length)
 {
 	return digest_add(digest_add(kind, part, length), "", 1);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One record of the journal: RECORD of control.h. */
+/* One event of the event log: RECORD of control.h. */
 #ifndef ZCSMGR_JOURNAL_RECORD_H
 #define ZCSMGR_JOURNAL_RECORD_H
 
@@ -15,14 +15,14 @@ json_t *journal_record_make(const struct journal_entry *entry, const char *node)
    memory. */
 char *journal_record_line(const json_t *record, size_t *size);
 
-/* A number that two records have in common if they are alike: about the same, with texts that
-   differ only in words with digits, such as amounts, times and addresses. */
+/* A digest that is equal for similar events: those with the same subject, whose texts differ only
+ * in words with digits, such as amounts, times and addresses. */
 uint64_t journal_record_kind(const json_t *record);
 
-/* A copy without control characters and bytes that are no UTF-8, to be freed. text may be NULL.
-   NULL: no memory. */
+/* Returns a copy without control characters and invalid UTF-8, to be freed. text may be NULL. NULL:
+ * out of memory. */
 char *journal_record_clean(const char *text);
-/* The same for the detail, which is the output of a tool, and without secrets. */
+/* The same for the detail, which is a tool's output. Also redacts secrets. */
 char *journal_record_detail(const struct journal_entry *entry);
 
 #endif

@@ -16,7 +16,7 @@ static void get_path(const char *run_directory, char path[CONFIG_PATH_SIZE])
 	snprintf(path, CONFIG_PATH_SIZE, "%s/zcsmgr.pid", run_directory);
 }
 
-/* Read from the file: F_GETLK tells no pid if the owner is in another pid namespace. */
+/* Read from the file: F_GETLK reports no pid if the owner is in another pid namespace. */
 static pid_t owner(int fd)
 {
 	char text[16] = "";

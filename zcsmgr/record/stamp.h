@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Files without contents, of which the time tells something: they can be set even when the disk is
-   full, and never are half written. */
+/* Empty files whose timestamp is the data. They can be updated on a full disk, and are never half
+ * written. */
 #ifndef ZCSMGR_STAMP_H
 #define ZCSMGR_STAMP_H
 
@@ -9,11 +9,11 @@
 
 enum { STAMP_PATH_SIZE = CONFIG_PATH_SIZE + 32 };
 
-/* Has the worker set the time of the file, in seconds since 1970. The file is created if it is
-   missing. */
+/* Sets the file's timestamp, in seconds since 1970, in the worker thread. Creates the file if it is
+ * missing. */
 void stamp_write(struct worker *worker, const char *path, double time);
 
-/* That time; 0: there is no such file. */
+/* Returns the timestamp; 0: there is no such file. */
 double stamp_read(const char *path);
 
 #endif

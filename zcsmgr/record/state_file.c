@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The file has two copies of the state. The first two slots have the first services of each, since
- * older versions know only these. Those of a ninth service and more follow, again two and two. What
- * belongs together has the same sequence.
+ * The file holds two copies of the state. The first two slots hold the first eight services of each
+ * copy, because older versions read only these. Further services follow in more pairs of slots. The
+ * slots of one copy have the same sequence number.
  */
 #include "state_file.h"
 
@@ -49,13 +49,13 @@ struct state_file {
 
 /* ---- slots ---------------------------------------------------------------------------------- */
 
-/* Where the slot of a copy is that begins with that service. */
+/* The offset of the slot that begins with service `first`, in the given copy. */
 static off_t place_of(unsigned copy, unsigned first)
 {
 	return (off_t)(first / STATE_SLOT_SERVICES * SLOTS + copy) * STATE_SLOT_SIZE;
 }
 
-/* What of the state stands in the slot that begins with that service. */
+/* The part of the state for the slot that begins with service `first`. */
 static struct state_slot part_of(const struct state_slot *whole, unsigned first)
 {
 	struct state_slot part = *whole;
@@ -70,7 +70,7 @@ static struct state_slot part_of(const struct state_slot *whole, unsigned first)
 
 /* ---- reading -------------------------------------------------------------------------------- */
 
-/* Reads the services of a copy that are not in its first slot. False: that is damaged. */
+/* Reads the services of a copy beyond its first slot. False: the copy is corrupt. */
 static bool read_more(const struct state_file *state_file, unsigned copy, struct state_slot *whole)
 {
 	while (whole->more > 0) {
@@ -267,7 +267,8 @@ struct state_file *state_file_open(const char *directory, const uint8_t boot[BOO
 		return NULL;
 	}
 	judge_boot(state_file, boot);
-	/* That of an older version is shorter. If there is no room, the ninth service will tell. */
+	/* An older version's file is shorter. On a full disk, a write of the ninth service reports
+	 * the error. */
 	posix_fallocate(state_file->fd, 0, FILE_SIZE);
 	return state_file;
 }
@@ -361,7 +362,7 @@ void state_file_close(struct state_file *state_file)
 	if (!worker_close(state_file->worker, PATIENCE_MS)) {
 		qb_log(LOG_ERR, "a write to %s is hung; exiting without waiting for it",
 		       state_file->path);
-		return; /* the thread hangs, and still uses all of this */
+		return; /* the hung thread still uses all of this */
 	}
 	if (state_file->fd >= 0)
 		close(state_file->fd);

@@ -16,10 +16,9 @@
 struct state_file;
 
 /*
- * Reads DIRECTORY/state, or creates it. A claim that was made in another boot than this one is
- * cleared. NULL with what is wrong and the cure in text, and errno: with EBADMSG the file is
- * damaged or too new, so that starting again does not help; other errors, such as a full disk, may
- * pass.
+ * Reads or creates DIRECTORY/state. Claims from another boot are cleared. On failure, returns NULL
+ * with errno, and the error and its fix in text. EBADMSG: the file is corrupt or too new, so a
+ * restart will not help. Other errors, such as a full disk, may be temporary.
  */
 struct state_file *state_file_open(const char *directory, const uint8_t boot[BOOT_SIZE], char *text,
 				   size_t text_size);
@@ -36,7 +35,7 @@ int state_file_start(struct state_file *state_file, qb_loop_t *loop,
 int state_file_write(struct state_file *state_file, const struct core_durable *state_slot,
 		     uint64_t sequence);
 
-/* When the write that is running was begun, by CLOCK_MONOTONIC; 0: none is. */
+/* Start of the running write, by CLOCK_MONOTONIC; 0: no write is running. */
 uint64_t state_file_busy_since_ms(const struct state_file *state_file);
 
 /* Waits up to 5 s for a write that is running, and frees everything. */

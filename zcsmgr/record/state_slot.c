@@ -13,7 +13,7 @@ enum {
 	SEQUENCE_AT = 16,
 	CHECKSUM_AT = 24,
 	BODY_AT = 28,
-	REST_AT = 6,		/* behind the body */
+	REST_AT = 6,		/* after the body */
 	TURN_UNKNOWN = 1 << 20, /* for a downgrade: protocol 5 reads its turn to fence here */
 };
 
@@ -59,15 +59,15 @@ static bool is_zero(const uint8_t *bytes, size_t size)
 	return true;
 }
 
-/* ---- what stands where ---------------------------------------------------------------------- */
+/* ---- layout --------------------------------------------------------------------------------- */
 
-/* Goes through the bytes once, to write or to read them. The functions below do both, so that what
-   is written is what will be read. */
+/* One pass over the bytes, to write or to read them. The functions below do both, so that the
+ * writer and the reader cannot disagree. */
 struct pass {
 	uint8_t *to;	     /* NULL: it reads */
 	const uint8_t *from; /* NULL: it writes */
 	size_t left;
-	bool failed; /* there were fewer bytes than expected, or their value is not possible */
+	bool failed; /* too few bytes, or an invalid value */
 };
 
 static uint64_t pass_number(struct pass *pass, uint64_t value, unsigned size)
@@ -143,7 +143,8 @@ static void pass_body(struct pass *pass, struct state_slot *state_slot)
 	}
 }
 
-/* If it ends early, since an older version has written it, what is missing is zero. */
+/* The extension after the body. If an older version wrote a shorter one, the missing fields are
+ * zero. */
 static void pass_rest(struct pass *pass, struct core_durable *core)
 {
 	for (unsigned i = 0; i < core->service_count; i++) {
@@ -225,7 +226,7 @@ static bool decode_body(const uint8_t *slot, size_t size, struct state_slot *sta
 	return !pass.failed && pass.left == 0 && want >> state_slot->core.service_count == 0;
 }
 
-/* Without it, or if it is damaged, nothing of it is known. */
+/* If the extension is missing or corrupt, its fields stay zero. */
 static void decode_rest(const uint8_t *at, size_t left, struct core_durable *core)
 {
 	struct pass pass = {.from = at + REST_AT, .left = left < REST_AT ? 0 : get(at + 4, 2)};

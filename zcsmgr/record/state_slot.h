@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * One slot of the state file: the bytes of what must outlive a reboot. All numbers are in network
- * order.
+ * The format of one slot of the state file. All numbers are in network byte order.
  *
  *	 0  8  "ZCSMSTAT"
- *	 8  2  version of the body; what stands before the body never changes its place
- *	10  1  how many more services there are, in slots of their own (state_file.c)
- *	11  1  one bit for each service, the lowest for the first one: this node has it because the
- *	       preferred one was unfit. Versions that do not know this ignore it and write 0
+ *	 8  2  version of the body; the layout of this header never changes
+ *	10  1  number of further services, in other slots (state_file.c)
+ *	11  1  one bit per service, lowest first: this node runs it because the preferred node
+ *	       was unfit. Older versions ignore this byte and write 0
  *	12  4  size of the body
  *	16  8  sequence: the higher one is the newer slot
  *	24  4  CRC-32C of bytes 0-23 and the body
@@ -17,7 +16,7 @@
  * with zeros), epoch (8), target, stopped, maintenance (sequence 8, value 4 each), barred (1),
  * held epoch (8); count of nodes (4), each: id (4), standby (sequence 8, value 4).
  *
- * Behind the body, for versions that know it, stands what others can do without: CRC-32C of what
+ * After the body comes an optional extension, which older versions ignore: CRC-32C of what
  * follows (4), size of the rest (2); for each service: last epoch (8), alone epoch (8); for each
  * node: cut (sequence 8, value 4), met (1); for each service: bound (bit 0) and noted (bit 1) of a
  * pledge (1), noted lease and watchdog (4 each); for each node: lost at (8), turn (4); for each

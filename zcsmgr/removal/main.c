@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * zcsmgr-removable [SOCKET]: run by a package that is to be removed, which would stop the daemon.
- * Refuses with exit code 1, and says why, if this node has a service that no other one can take
- * over. It never asks, since there may be no terminal. Whoever insists stops the daemon first.
+ * zcsmgr-removable [SOCKET]: run by the package scripts before a removal, which would stop the
+ * daemon. Exits with 1 and prints the reason if this node runs a service that no other node can
+ * take over. It never prompts, because there may be no terminal. To force the removal, stop the
+ * daemon first.
  */
 #include <unistd.h>
 
@@ -44,7 +45,7 @@ int main(int argc, char **argv)
 	bool needed;
 
 	if (access(options.socket, F_OK) != 0)
-		return 0; /* no daemon runs that could be stopped */
+		return 0; /* no daemon is running */
 	status = client_status(&options, &failure);
 	if (!status && failure == CLI_NO_DAEMON)
 		return 0;
