@@ -62,7 +62,7 @@ static void set_environment(const char *records)
 	set_variable("count", number);
 }
 
-static void explain(int code, char *text, size_t size)
+static void describe_exit(int code, char *text, size_t size)
 {
 	static const char *const endings[] = {
 		[-PROGRAM_NOT_FOUND] = "cannot be executed, or needs a program that is missing",
@@ -105,13 +105,13 @@ bool alert_run(const char *command, const char *records, uint32_t timeout_ms, ch
 	       size_t size)
 {
 	const char *const argv[] = {command, NULL};
-	char said[400]; /* the end of the output, where errors usually are */
+	char output[400]; /* the end of the output, where errors usually are */
 	const struct program program = {
 		.argv = argv,
 		.input = records,
 		.timeout_ms = timeout_ms,
-		.output = said,
-		.output_size = sizeof(said),
+		.output = output,
+		.output_size = sizeof(output),
 		.keep_end = true,
 		.prepare = adopt_background,
 	};
@@ -121,12 +121,12 @@ bool alert_run(const char *command, const char *records, uint32_t timeout_ms, ch
 	set_environment(records);
 	code = program_run(&program);
 	text[0] = '\0';
-	explain(code, text, size);
-	length = strlen(said);
-	while (length > 0 && isspace((unsigned char)said[length - 1]))
+	describe_exit(code, text, size);
+	length = strlen(output);
+	while (length > 0 && isspace((unsigned char)output[length - 1]))
 		length--;
-	text_clean(said, sizeof(said), said, length);
+	text_clean(output, sizeof(output), output, length);
 	if (length > 0)
-		text_join(text, size, ": ", "%s", said);
+		text_join(text, size, ": ", "%s", output);
 	return code == 0;
 }

@@ -52,7 +52,7 @@ static void reset_signals(void)
 }
 
 /* Runs in the child, and does not return. */
-static void become(const struct program *program, int input, int output)
+static void exec_program(const struct program *program, int input, int output)
 {
 	setpgid(0, 0);
 	reset_signals();
@@ -90,7 +90,7 @@ static int start(struct run *run)
 	}
 	run->pid = fork();
 	if (run->pid == 0)
-		become(run->program, input[0], output[1]);
+		exec_program(run->program, input[0], output[1]);
 	close_end(&input[0]);
 	close_end(&output[1]);
 	run->input = input[1];

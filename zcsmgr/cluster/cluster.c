@@ -46,11 +46,11 @@ struct cluster {
 	struct task connect, read, device, close;
 	struct connection_events events;
 	struct connection connection;
-	bool connected, reading, asking_device;
+	bool connected, reading, polling_device;
 	bool ending;	  /* a connection attempt in progress is no longer wanted */
 	bool read_again;  /* the configuration was reloaded once more while it was being read */
 	bool device_lost; /* as last reported */
-	char told[sizeof(
+	char last_error[sizeof(
 		((struct connection *)0)->error)]; /* the last error logged, to avoid repeats */
 	struct timer reconnect_timer, resend_timer, read_timer, device_timer;
 	struct queued *first, **end;
@@ -234,14 +234,14 @@ static void set_device_lost(struct cluster *cluster, bool lost)
 }
 
 /* Corosync does not report the loss of the device's vote, so poll for it. */
-static void ask_device(void *data)
+static void poll_device(void *data)
 {
 	struct cluster *cluster = data;
 
 	if (!cluster->connection.info.qdevice) {
 		set_device_lost(cluster, false);
-	} else if (!cluster->asking_device) {
-		cluster->asking_device = true;
+	} else if (!cluster->polling_device) {
+		cluster->polling_device = true;
 		submit(&cluster->device);
 	}
 }
@@ -251,11 +251,11 @@ static void device_done(struct job *job)
 	struct task *task = (struct task *)job;
 	struct cluster *cluster = task->cluster;
 
-	cluster->asking_device = false;
+	cluster->polling_device = false;
 	if (!cluster->connected || !cluster->connection.info.qdevice)
 		return;
 	start_timer(cluster, &cluster->device_timer, task->ok ? DEVICE_MS : RECONNECT_MS,
-		    ask_device);
+		    poll_device);
 	if (task->ok)
 		set_device_lost(cluster, task->connection.info.device != CLUSTER_DEVICE_VOTES);
 }
@@ -309,7 +309,7 @@ static void read_done(struct job *job)
 		*info = *new;
 		cluster->callbacks->reloaded(cluster->data, info);
 	}
-	ask_device(cluster);
+	poll_device(cluster);
 }
 
 /* ---- callbacks from Corosync ---------------------------------------------------------------- */
@@ -396,11 +396,11 @@ static void connected(struct cluster *cluster)
 	struct connection *connection = &cluster->connection;
 
 	cluster->connected = true;
-	cluster->told[0] = '\0';
+	cluster->last_error[0] = '\0';
 	cluster->read_again = false;
 	cluster->callbacks->connected(cluster->data, &connection->info);
 	if (connection->info.qdevice) /* the device needs some time after a boot */
-		start_timer(cluster, &cluster->device_timer, DEVICE_MS, ask_device);
+		start_timer(cluster, &cluster->device_timer, DEVICE_MS, poll_device);
 	/* If one descriptor is not polled, its events are never seen. */
 	if (qb_loop_poll_add(cluster->loop, QB_LOOP_HIGH, connection->cpg_fd, POLLIN, cluster,
 			     dispatch_cpg) != 0 ||
@@ -415,9 +415,9 @@ static void not_connected(struct cluster *cluster)
 {
 	const char *error = cluster->connection.error;
 
-	if (strcmp(cluster->told, error) != 0)
+	if (strcmp(cluster->last_error, error) != 0)
 		qb_log(LOG_WARNING, "cannot connect to Corosync: %s", error);
-	memcpy(cluster->told, error, sizeof(cluster->told));
+	memcpy(cluster->last_error, error, sizeof(cluster->last_error));
 	start_timer(cluster, &cluster->reconnect_timer, RECONNECT_MS, connect_now);
 }
 

@@ -19,14 +19,14 @@ enum {
 
 /* ---- the child ------------------------------------------------------------------------------- */
 
-struct question {
+struct agent_test {
 	const struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* a copy: the child does not have the daemon's memory */
 	bool in_contact;
 };
 
 /* Many reboot-only agents have no `status` action. */
-static bool is_asked(const struct fencing_config *fencing, const char *node)
+static bool is_testable(const struct fencing_config *fencing, const char *node)
 {
 	return strcmp(fencing->node, node) == 0 && !fencing->reboot;
 }
@@ -36,11 +36,11 @@ static bool is_asked(const struct fencing_config *fencing, const char *node)
  * reports the worst result. For an online node the worst is "off", which may mean one of its power
  * supplies. OUTCOME_PARTIAL: an agent fails, but at least one fencing level works completely.
  */
-static void ask_agents(int fd, void *data)
+static void test_agents(int fd, void *data)
 {
-	const struct question *question = data;
-	const struct config *config = question->config;
-	const int worst = question->in_contact ? OUTCOME_DOWN : OUTCOME_FAILED;
+	const struct agent_test *agent_test = data;
+	const struct config *config = agent_test->config;
+	const int worst = agent_test->in_contact ? OUTCOME_DOWN : OUTCOME_FAILED;
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_UP};
 	unsigned levels = 0, failing = 0; /* a bit for each level */
 	char text[sizeof(record.text)];
@@ -50,9 +50,9 @@ static void ask_agents(int fd, void *data)
 		const char *flaw = agent_kind_flaw(fencing->agent);
 		int status = -1, outcome;
 
-		if (strcmp(fencing->node, question->node) == 0)
+		if (strcmp(fencing->node, agent_test->node) == 0)
 			levels |= 1U << fencing->level;
-		if (!is_asked(fencing, question->node))
+		if (!is_testable(fencing, agent_test->node))
 			continue;
 		if (flaw)
 			snprintf(text, sizeof(text), "%s %s", fencing->agent, flaw);
@@ -74,7 +74,8 @@ static void ask_agents(int fd, void *data)
 
 /* ---- results -------------------------------------------------------------------------------- */
 
-static enum reason_code judge(const struct daemon *daemon, uint32_t nodeid, enum outcome outcome)
+static enum reason_code problem_of(const struct daemon *daemon, uint32_t nodeid,
+				   enum outcome outcome)
 {
 	if (outcome == OUTCOME_UP)
 		return REASON_NONE;
@@ -87,7 +88,8 @@ static enum reason_code judge(const struct daemon *daemon, uint32_t nodeid, enum
 	return outcome == OUTCOME_PARTIAL ? REASON_AGENT_DEGRADED : REASON_AGENT_FAILS;
 }
 
-static void note(struct daemon *daemon, unsigned index, enum reason_code trouble, const char *text)
+static void set_problem(struct daemon *daemon, unsigned index, enum reason_code trouble,
+			const char *text)
 {
 	struct agents *agents = &daemon->agents;
 	struct reason reason = {
@@ -103,7 +105,7 @@ static void note(struct daemon *daemon, unsigned index, enum reason_code trouble
 	records_note_reason(daemon, &reason, text);
 }
 
-static void on_answer(void *data, uint64_t id, enum outcome outcome, const char *text)
+static void on_result(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct daemon *daemon = data;
 	struct agents *agents = &daemon->agents;
@@ -113,7 +115,7 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 
 	if (id != agents->id)
 		return; /* cancelled */
-	trouble = judge(daemon, agents->nodeids[index], outcome);
+	trouble = problem_of(daemon, agents->nodeids[index], outcome);
 	/* The node may have just lost power. Retest when Corosync must have noticed. */
 	agents->doubted = trouble == REASON_AGENT_MISTAKEN && !agents->doubted;
 	if (agents->doubted) {
@@ -123,7 +125,7 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 			2 * (uint64_t)(daemon->settings.token_ms + daemon->settings.consensus_ms);
 		return;
 	}
-	note(daemon, index, trouble, text);
+	set_problem(daemon, index, trouble, text);
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
 	agents->id = 0;
@@ -131,11 +133,12 @@ static void on_answer(void *data, uint64_t id, enum outcome outcome, const char 
 	daemon_step(daemon, &tick, NULL); /* starts the next test */
 }
 
-static const struct executor_caller caller = {.done = on_answer};
+static const struct executor_caller caller = {.done = on_result};
 
 /* ---- scheduling ----------------------------------------------------------------------------- */
 
-static bool is_at_rest(const struct core_status *status, const struct core_service_status *service)
+static bool service_is_idle(const struct core_status *status,
+			    const struct core_service_status *service)
 {
 	if (service->phase == PHASE_STOPPED)
 		return service->stopped_by_operator || service->maintenance;
@@ -146,12 +149,12 @@ static bool is_at_rest(const struct core_status *status, const struct core_servi
 }
 
 /* Also false in the first moments of a failover, before any action has started. */
-static bool is_quiet(const struct daemon *daemon, const struct core_status *status)
+static bool cluster_is_idle(const struct daemon *daemon, const struct core_status *status)
 {
 	if (resources_are_fencing(&daemon->resources))
 		return false;
 	for (unsigned i = 0; i < status->service_count; i++)
-		if (!is_at_rest(status, &status->services[i]))
+		if (!service_is_idle(status, &status->services[i]))
 			return false;
 	return status->settled;
 }
@@ -162,14 +165,14 @@ static uint32_t limit_ms(const struct config *config, const char *node)
 	uint32_t sum_ms = 0;
 
 	for (unsigned i = 0; i < config->fencing_count; i++)
-		if (is_asked(&config->fencing[i], node))
+		if (is_testable(&config->fencing[i], node))
 			sum_ms += config->fencing[i].timeout_ms + AGENT_STATUS_SLACK_MS;
 	return sum_ms;
 }
 
-static bool ask(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
+static bool start_test(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
 {
-	struct question question = {
+	struct agent_test agent_test = {
 		.config = daemon->config,
 		.in_contact =
 			membership_has(&daemon->membership, daemon->settings.nodes[index].nodeid),
@@ -177,8 +180,8 @@ static bool ask(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
 	struct agents *agents = &daemon->agents;
 	uint64_t id = ++agents->last_id;
 
-	memcpy(question.node, daemon->settings.nodes[index].name, sizeof(question.node));
-	if (executor_call(daemon->executor, &caller, id, "fence status", ask_agents, &question,
+	memcpy(agent_test.node, daemon->settings.nodes[index].name, sizeof(agent_test.node));
+	if (executor_call(daemon->executor, &caller, id, "fence status", test_agents, &agent_test,
 			  timeout_ms) != 0)
 		return false;
 	agents->id = id;
@@ -208,7 +211,7 @@ static unsigned node_in_turn(const struct daemon *daemon)
 	return (self + daemon->agents.asked) % settings->node_count;
 }
 
-static void ask_next(struct daemon *daemon)
+static void test_next_node(struct daemon *daemon)
 {
 	const struct core_settings *settings = &daemon->settings;
 	struct agents *agents = &daemon->agents;
@@ -224,7 +227,7 @@ static void ask_next(struct daemon *daemon)
 		}
 		if (timeout_ms == 0)
 			continue;
-		if (!ask(daemon, index, timeout_ms))
+		if (!start_test(daemon, index, timeout_ms))
 			agents->next_ms = monotonic_ms() + FAILED_MS;
 		return;
 	}
@@ -239,8 +242,8 @@ void agents_follow(struct daemon *daemon, const struct core_status *status)
 
 	if (agents->id != 0 || now_ms < agents->next_ms)
 		return;
-	if (is_quiet(daemon, status))
-		ask_next(daemon);
+	if (cluster_is_idle(daemon, status))
+		test_next_node(daemon);
 	else
 		agents->next_ms = now_ms + BUSY_MS;
 }

@@ -42,19 +42,19 @@ static uint64_t find_next(struct daemon *daemon, const char *command)
 	uint64_t number = 0, next = 0;
 	char path[STAMP_PATH_SIZE];
 	const char *line;
-	double told = 0;
+	double delivered = 0;
 
 	get_path(daemon, command, path, sizeof(path));
 	if (!daemon->alerts.begun) /* only at startup: a hung disk must not block the loop */
-		told = stamp_read(path);
-	if (told == 0) {
-		told = wall_time();
-		stamp_write(daemon->worker, path, told);
+		delivered = stamp_read(path);
+	if (delivered == 0) {
+		delivered = wall_time();
+		stamp_write(daemon->worker, path, delivered);
 	}
 	while ((line = journal_next(daemon->journal, &number)) != NULL) {
 		json_auto_t *record = json_loads(line, 0, NULL);
 
-		if (field_number(record, "time") < told + 0.0005) /* half of its precision */
+		if (field_number(record, "time") < delivered + 0.0005) /* half of its precision */
 			next = number;
 	}
 	return next;
@@ -122,17 +122,17 @@ static char *gather(struct daemon *daemon, struct alerts_progress *progress, con
 
 /* ---- one call -------------------------------------------------------------------------------- */
 
-struct telling {
+struct delivery {
 	const char *command, *lines;
 };
 
 static void run_command(int fd, void *data)
 {
-	const struct telling *telling = data;
+	const struct delivery *delivery = data;
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
 
 	setpriority(PRIO_PROCESS, 0, 5); /* a service may be starting */
-	if (alert_run(telling->command, telling->lines, ALERT_TIMEOUT_MS, record.text,
+	if (alert_run(delivery->command, delivery->lines, ALERT_TIMEOUT_MS, record.text,
 		      sizeof(record.text)))
 		record.value = OUTCOME_OK;
 	/* A hook's output may contain secrets. Only `zcsmgr alert-test` shows it. */
@@ -140,9 +140,10 @@ static void run_command(int fd, void *data)
 	process_send(fd, &record);
 }
 
-static void look_in(struct daemon *daemon, uint64_t after_ms);
+static void schedule(struct daemon *daemon, uint64_t after_ms);
 
-static void failed(struct daemon *daemon, struct alerts_progress *progress, const char *said)
+static void delivery_failed(struct daemon *daemon, struct alerts_progress *progress,
+			    const char *output)
 {
 	uint64_t pause_ms = (uint64_t)AGAIN_MS << MIN(progress->failures, 16);
 	char text[CONFIG_PATH_SIZE + 128];
@@ -155,10 +156,10 @@ static void failed(struct daemon *daemon, struct alerts_progress *progress, cons
 		 "alert command %s keeps failing. Undelivered events are kept for a day. Run "
 		 "`zcsmgr alert-test` to see why",
 		 progress->command);
-	records_note(daemon, REASON_WARNING, "ALERT_FAILED", NULL, text, said);
+	records_note(daemon, REASON_WARNING, "ALERT_FAILED", NULL, text, output);
 }
 
-static void succeeded(struct daemon *daemon, struct alerts_progress *progress)
+static void delivery_succeeded(struct daemon *daemon, struct alerts_progress *progress)
 {
 	char path[STAMP_PATH_SIZE];
 
@@ -189,22 +190,22 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		else
 			progress->call = 0;
 		if (outcome == OUTCOME_OK)
-			succeeded(daemon, progress);
+			delivery_succeeded(daemon, progress);
 		else
-			failed(daemon, progress, text);
+			delivery_failed(daemon, progress, text);
 	}
-	look_in(daemon, ALERT_GATHER_MS);
+	schedule(daemon, ALERT_GATHER_MS);
 }
 
-static void tell(struct daemon *daemon, struct alerts_progress *progress,
-		 const struct alert_config *alert)
+static void deliver(struct daemon *daemon, struct alerts_progress *progress,
+		    const struct alert_config *alert)
 {
 	static const struct executor_caller caller = {.done = on_done};
 	struct alerts *alerts = &daemon->alerts;
 	json_auto_t *keys = json_array();
 	char *lines = gather(daemon, progress, alert->level, keys);
 	/* The child does not have the memory of *progress. */
-	struct telling telling = {.command = alert->command, .lines = lines};
+	struct delivery delivery = {.command = alert->command, .lines = lines};
 
 	if (lines && *lines) {
 		/* The id must differ from those of an earlier daemon, which other nodes
@@ -213,10 +214,10 @@ static void tell(struct daemon *daemon, struct alerts_progress *progress,
 		progress->call = alerts->last_call;
 		alert_claims_begin(daemon, progress->call, keys, progress->failures > 0);
 		if (executor_call(daemon->executor, &caller, progress->call, "alert", run_command,
-				  &telling, ALERT_TIMEOUT_MS + 2000) != 0)
+				  &delivery, ALERT_TIMEOUT_MS + 2000) != 0)
 			on_done(daemon, progress->call, OUTCOME_FAILED, strerror(errno));
 	} else if (lines) {
-		succeeded(daemon, progress);
+		delivery_succeeded(daemon, progress);
 	}
 	free(lines);
 }
@@ -231,17 +232,17 @@ static void on_timer(void *data)
 		struct alerts_progress *progress = &daemon->alerts.of[i];
 
 		if (progress->call == 0 && monotonic_ms() >= progress->again_ms)
-			tell(daemon, progress, &daemon->config->alerts[i]);
+			deliver(daemon, progress, &daemon->config->alerts[i]);
 		if (progress->call != 0)
 			continue; /* on_done() sets the timer */
 		if (progress->again_ms != 0)
-			look_in(daemon, timer_until(progress->again_ms));
+			schedule(daemon, timer_until(progress->again_ms));
 		else if (progress->next.shared != progress->next.own)
-			look_in(daemon, WAIT_MS);
+			schedule(daemon, WAIT_MS);
 	}
 }
 
-static void look_in(struct daemon *daemon, uint64_t after_ms)
+static void schedule(struct daemon *daemon, uint64_t after_ms)
 {
 	struct alerts *alerts = &daemon->alerts;
 	uint64_t at_ms = monotonic_ms() + after_ms;
@@ -258,7 +259,7 @@ void alerts_note(struct daemon *daemon, enum reason_level level)
 
 	for (unsigned i = 0; daemon->alerts.begun && i < config->alert_count; i++)
 		if ((int)level >= names_find_level(config->alerts[i].level))
-			look_in(daemon, ALERT_GATHER_MS);
+			schedule(daemon, ALERT_GATHER_MS);
 }
 
 void alerts_begin(struct daemon *daemon)
@@ -283,7 +284,7 @@ void alerts_begin(struct daemon *daemon)
 			strcpy(progress->command, command);
 			progress->next.own = progress->next.shared = find_next(daemon, command);
 		}
-		look_in(daemon, ALERT_GATHER_MS);
+		schedule(daemon, ALERT_GATHER_MS);
 	}
 	alerts->begun = true;
 }

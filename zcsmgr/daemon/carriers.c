@@ -15,7 +15,7 @@
 
 /* If the kernel is asked for an interface that does not exist, it tries to load a module of that
    name. So this is checked first. */
-static bool exists(const char *interface)
+static bool interface_exists(const char *interface)
 {
 	char path[128];
 
@@ -27,7 +27,7 @@ static bool has_carrier(int fd, const char *interface)
 {
 	struct ifreq request = {.ifr_flags = 0};
 
-	if (!exists(interface))
+	if (!interface_exists(interface))
 		return false;
 	snprintf(request.ifr_name, sizeof(request.ifr_name), "%s", interface);
 	if (ioctl(fd, SIOCGIFFLAGS, &request) != 0)
@@ -35,7 +35,7 @@ static bool has_carrier(int fd, const char *interface)
 	return request.ifr_flags & IFF_UP && request.ifr_flags & IFF_RUNNING;
 }
 
-static enum carrier look(int fd, const struct service_config *service)
+static enum carrier service_carrier(int fd, const struct service_config *service)
 {
 	enum carrier fact = CARRIER_UNKNOWN;
 
@@ -55,7 +55,7 @@ void carriers_look(struct daemon *daemon)
 	if (fd < 0)
 		return; /* keep the last known state */
 	for (unsigned i = 0; i < daemon->config->service_count; i++) {
-		enum carrier fact = look(fd, &daemon->config->services[i]);
+		enum carrier fact = service_carrier(fd, &daemon->config->services[i]);
 
 		if (fact == daemon->carriers[i] || fact == CARRIER_UNKNOWN)
 			continue;

@@ -46,7 +46,7 @@ static bool may_send(const struct daemon *daemon)
 
 /* False while a service is starting or stopping: a comparison would slow that down, and find
  * transient problems. */
-static bool is_quiet(const struct daemon *daemon)
+static bool cluster_is_idle(const struct daemon *daemon)
 {
 	struct core_status *status = get_status(daemon);
 	bool quiet = status && status->settled;
@@ -58,7 +58,7 @@ static bool is_quiet(const struct daemon *daemon)
 	return quiet;
 }
 
-static bool have_all_told(const struct daemon *daemon)
+static bool all_have_reported(const struct daemon *daemon)
 {
 	struct core_status *status = get_status(daemon);
 	bool all = status != NULL;
@@ -101,7 +101,7 @@ static bool is_about_fencing(const json_t *troubles)
 
 /* Keeps the problems that `zcsmgr status` shows. Their texts omit the fix, which is in `zcsmgr
  * check` and in the event that is logged for each new problem. */
-static void keep_troubles(struct daemon *daemon, const json_t *findings)
+static void update_problems(struct daemon *daemon, const json_t *findings)
 {
 	json_t *troubles = json_array(), *one;
 	size_t index;
@@ -139,7 +139,7 @@ void comparison_send(struct daemon *daemon, json_t *message)
 
 static void on_next(void *data);
 
-static void look_in(struct daemon *daemon, uint64_t after_ms)
+static void schedule(struct daemon *daemon, uint64_t after_ms)
 {
 	struct comparison *comparison = &daemon->comparison;
 
@@ -168,9 +168,9 @@ static void conclude(void *data)
 	comparison->under_way = false;
 	json_decref(comparison->hosts);
 	comparison->hosts = NULL;
-	comparison->quiet = comparison->quiet && is_quiet(daemon);
+	comparison->quiet = comparison->quiet && cluster_is_idle(daemon);
 	if (comparison->quiet) {
-		keep_troubles(daemon, findings);
+		update_problems(daemon, findings);
 		comparison->late = false;
 	}
 	for (unsigned i = 0; i < COMPARISON_CLIENTS; i++) {
@@ -180,9 +180,9 @@ static void conclude(void *data)
 		comparison->clients[i] = 0;
 	}
 	json_decref(findings);
-	look_in(daemon, comparison->quiet && json_array_size(comparison->troubles) == 0
-				? DAY_MS
-				: soon_ms(comparison));
+	schedule(daemon, comparison->quiet && json_array_size(comparison->troubles) == 0
+				 ? DAY_MS
+				 : soon_ms(comparison));
 }
 
 static void begin(struct daemon *daemon)
@@ -192,7 +192,7 @@ static void begin(struct daemon *daemon)
 	if (comparison->under_way)
 		return;
 	comparison->under_way = true;
-	comparison->quiet = is_quiet(daemon);
+	comparison->quiet = cluster_is_idle(daemon);
 	comparison->hosts = json_object();
 	timer_arm(daemon->loop, QB_LOOP_LOW, &comparison->ending, COMPARISON_MS, conclude, daemon);
 }
@@ -224,10 +224,10 @@ static void on_next(void *data)
 
 	if (daemon->left || comparison->under_way)
 		return; /* conclude() sets the timer again */
-	if (is_quiet(daemon) && may_send(daemon))
+	if (cluster_is_idle(daemon) && may_send(daemon))
 		comparison_send(daemon, json_pack("{s:s}", "ask", "host"));
 	/* If the request is delivered, conclude() sets this timer again. */
-	look_in(daemon, soon_ms(comparison));
+	schedule(daemon, soon_ms(comparison));
 }
 
 void comparison_joined(struct daemon *daemon)
@@ -237,10 +237,10 @@ void comparison_joined(struct daemon *daemon)
 	agents_verify(daemon, false); /* its BMC may have come back with it */
 	/* A daemon that has just started must learn of the known problems. */
 	if (daemon->core && json_array_size(comparison->troubles) > 0)
-		look_in(daemon, LATE_MS);
+		schedule(daemon, LATE_MS);
 	else if (daemon->core && (!comparison->next.handle ||
 				  comparison->next_ms > monotonic_ms() + SOON_MS + STAGGER_MS))
-		look_in(daemon, SOON_MS);
+		schedule(daemon, SOON_MS);
 }
 
 void comparison_device(struct daemon *daemon)
@@ -249,12 +249,12 @@ void comparison_device(struct daemon *daemon)
 	daemon->comparison.quiet = false;
 	daemon->comparison.late = true;
 	if (daemon->core && !daemon->comparison.under_way)
-		look_in(daemon, 0);
+		schedule(daemon, 0);
 }
 
 /* ---- checking this host --------------------------------------------------------------------- */
 
-static void tell(struct daemon *daemon, json_t *host)
+static void send_report(struct daemon *daemon, json_t *host)
 {
 	comparison_send(daemon, json_pack("{s:o}", "tell", host));
 }
@@ -297,7 +297,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		text_clean(problem, sizeof(problem), problem, strlen(problem));
 		host = json_pack("{s:s}", "problem", problem);
 	}
-	tell(daemon, host);
+	send_report(daemon, host);
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
 	free(comparison->look.text);
@@ -306,7 +306,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 }
 
 /* Only one child checks this host at a time, even if several nodes ask. */
-static void start_look(struct daemon *daemon)
+static void start_host_check(struct daemon *daemon)
 {
 	static const struct executor_caller caller = {.done = on_done, .line = on_line};
 	struct comparison *comparison = &daemon->comparison;
@@ -320,9 +320,10 @@ static void start_look(struct daemon *daemon)
 		daemon->executor && executor_call(daemon->executor, &caller, 0, "host check",
 						  check_host_run, &work, CHECK_HOST_MS) == 0;
 	if (!comparison->look.under_way)
-		tell(daemon,
-		     json_pack("{s:s}", "problem",
-			       "the checks did not run on this node: cannot start a process"));
+		send_report(
+			daemon,
+			json_pack("{s:s}", "problem",
+				  "the checks did not run on this node: cannot start a process"));
 }
 
 /* ---- messages -------------------------------------------------------------------------------- */
@@ -341,7 +342,7 @@ static void take_host(struct daemon *daemon, uint32_t sender, json_t *host)
 		json_object_set_new(host, "clock",
 				    json_real(json_number_value(clock) - wall_time()));
 	json_object_set(comparison->hosts, name, host);
-	if (have_all_told(daemon))
+	if (all_have_reported(daemon))
 		conclude(daemon);
 }
 
@@ -349,7 +350,7 @@ void comparison_take(struct daemon *daemon, uint32_t sender, json_t *message)
 {
 	if (json_object_get(message, "ask")) {
 		begin(daemon);
-		start_look(daemon);
+		start_host_check(daemon);
 	} else if (json_object_get(message, "restart")) {
 		lifecycle_take_restart(daemon, sender);
 	} else if (json_object_get(message, "alert")) {

@@ -52,8 +52,8 @@ bool comparison_is_asked(const struct core_node_status *node)
 	return node->present && !node->silent;
 }
 
-static void add_absent(struct found *found, const struct core_status *status,
-		       const struct core_node_status *node, const char *name)
+static void add_unchecked(struct found *found, const struct core_status *status,
+			  const struct core_node_status *node, const char *name)
 {
 	char text[160];
 
@@ -77,7 +77,7 @@ static void add_absent(struct found *found, const struct core_status *status,
 
 /* Compares the hosts in the order of Corosync's node list, not of their answers, so that the texts
  * are stable. */
-static void add_differences(struct found *found, const json_t *told,
+static void add_differences(struct found *found, const json_t *reports,
 			    const struct core_settings *settings)
 {
 	json_auto_t *hosts = json_object(), *differences = NULL;
@@ -85,7 +85,7 @@ static void add_differences(struct found *found, const json_t *told,
 	size_t index;
 
 	for (unsigned i = 0; i < settings->node_count; i++) {
-		json_t *host = json_object_get(told, settings->nodes[i].name);
+		json_t *host = json_object_get(reports, settings->nodes[i].name);
 
 		if (host)
 			json_object_set(hosts, settings->nodes[i].name, host);
@@ -120,7 +120,7 @@ json_t *comparison_findings(const json_t *hosts, const struct config *config,
 		if (host)
 			add_host(&found, name, host);
 		else if (!is_witness(&status->nodes[i], config, name))
-			add_absent(&found, status, &status->nodes[i], name);
+			add_unchecked(&found, status, &status->nodes[i], name);
 	}
 	return found.list;
 }
@@ -134,7 +134,7 @@ static bool begins(const char *text, const char *with)
 
 /* A difference that breaks failover, or an error in a resource or in something else that failover
  * needs. */
-static bool is_of_takeover(const json_t *finding)
+static bool affects_failover(const json_t *finding)
 {
 	static const char *const needed[] = {"fencing ", "quorum device", CHECK_ADDRESS,
 					     CHECK_MANAGER};
@@ -152,7 +152,7 @@ bool comparison_breaks_takeover(const json_t *finding, char *text, size_t size)
 {
 	const char *node = field_text(finding, "node"), *object = field_text(finding, "object");
 
-	if (!is_of_takeover(finding))
+	if (!affects_failover(finding))
 		return false;
 	if (begins(object, CHECK_ADDRESS))
 		snprintf(text, size,

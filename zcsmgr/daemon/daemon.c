@@ -72,7 +72,7 @@ static void store(struct daemon *daemon)
 }
 
 /* Events go out before replies, because the reply is the last line that the operator gets. */
-static void tell(struct daemon *daemon)
+static void publish_update(struct daemon *daemon)
 {
 	const struct core_update *update = &daemon->update;
 
@@ -108,7 +108,7 @@ static void switch_config(struct daemon *daemon)
 	free(old);
 }
 
-static void carry_out(struct daemon *daemon)
+static void apply_update(struct daemon *daemon)
 {
 	const struct core_update *update = &daemon->update;
 
@@ -128,7 +128,7 @@ static void carry_out(struct daemon *daemon)
 	store(daemon);
 	if (update->stage)
 		staging_begin(daemon);
-	tell(daemon);
+	publish_update(daemon);
 	if (update->reset)
 		self_fencing_reset(daemon);
 	if (update->left)
@@ -145,12 +145,12 @@ static void step_core(struct daemon *daemon, const struct core_event *event)
 	now.now_ms = monotonic_ms();
 	core_step(daemon->core, &now, &daemon->update);
 	debug_log_event(daemon, &now);
-	carry_out(daemon);
+	apply_update(daemon);
 	for (unsigned i = 0; daemon->update.again && i < ROUNDS && !daemon->left; i++) {
 		tick.now_ms = monotonic_ms();
 		core_step(daemon->core, &tick, &daemon->update);
 		debug_log_event(daemon, &tick);
-		carry_out(daemon);
+		apply_update(daemon);
 	}
 }
 
@@ -210,7 +210,7 @@ void daemon_situation(const struct daemon *daemon, struct situation *situation)
 	situation->agents = daemon->agents.troubles;
 }
 
-static void follow(struct daemon *daemon)
+static void update_observers(struct daemon *daemon)
 {
 	struct core_status status;
 	struct situation situation;
@@ -249,7 +249,7 @@ void daemon_step(struct daemon *daemon, const struct core_event *event,
 	if (daemon->left)
 		return;
 	set_alarm(daemon);
-	follow(daemon);
+	update_observers(daemon);
 	debug_log_why(daemon);
 	lifecycle_tell(daemon);
 	console_changed(daemon->console);

@@ -15,7 +15,7 @@
 #include "json_message.h"
 #include "netlink.h"
 
-enum { PATIENCE_MS = 500 };
+enum { CLOSE_TIMEOUT_MS = 500 };
 
 struct gateway_lookup {
 	struct job job;
@@ -299,6 +299,6 @@ void gateway_begin_again(struct daemon *daemon, const struct config *from)
 void gateway_close(struct daemon *daemon)
 {
 	gateway_end_round(daemon);
-	worker_close(daemon->gateway.worker, PATIENCE_MS);
+	worker_close(daemon->gateway.worker, CLOSE_TIMEOUT_MS);
 	forget_network(&daemon->gateway);
 }

@@ -89,7 +89,7 @@ static void collect(struct gateway_probe *probe)
 			take_answer(probe, &answer);
 }
 
-static void judge_gateway(struct gateway_probe *probe)
+static void update_gateway_state(struct gateway_probe *probe)
 {
 	if (probe->sample.gateway_answered) {
 		probe->gateway = GATEWAY_ANSWERS;
@@ -100,7 +100,7 @@ static void judge_gateway(struct gateway_probe *probe)
 }
 
 /* If a live peer is silent while the gateway answers, the peer may see the same from its side. */
-static void judge_peer(struct gateway_probe *probe)
+static void update_peer_state(struct gateway_probe *probe)
 {
 	const struct gateway_sample *sample = &probe->sample;
 
@@ -121,8 +121,8 @@ static void close_sample(struct gateway_probe *probe, uint64_t now_ms)
 
 	collect(probe);
 	if (sample->open && now_ms >= sample->sent_ms + ANSWER_MS) {
-		judge_gateway(probe);
-		judge_peer(probe);
+		update_gateway_state(probe);
+		update_peer_state(probe);
 		if (sample->of_round) {
 			memmove(probe->round + 1, probe->round,
 				sizeof(probe->round) - sizeof(*sample));
@@ -135,7 +135,7 @@ static void close_sample(struct gateway_probe *probe, uint64_t now_ms)
 
 /* ---- requests ------------------------------------------------------------------------------- */
 
-static bool ask(struct gateway_probe *probe, const struct address_ip *ip)
+static bool send_request(struct gateway_probe *probe, const struct address_ip *ip)
 {
 	return ip->family != 0 && address_probe_send(&probe->sockets, probe->network, ip) == 0;
 }
@@ -144,8 +144,8 @@ static bool ask(struct gateway_probe *probe, const struct address_ip *ip)
 static void open_sample(struct gateway_probe *probe, uint64_t now_ms, bool with_peer)
 {
 	probe->sample = (struct gateway_sample){.open = true, .sent_ms = now_ms};
-	ask(probe, &probe->network->gateway);
-	probe->sample.peer_asked = with_peer && ask(probe, &probe->peer_address);
+	send_request(probe, &probe->network->gateway);
+	probe->sample.peer_asked = with_peer && send_request(probe, &probe->peer_address);
 }
 
 void gateway_probe_tick(struct gateway_probe *probe, uint64_t now_ms, bool peer_alive)
@@ -179,7 +179,7 @@ void gateway_probe_sample(struct gateway_probe *probe, uint64_t now_ms)
 	probe->sample.of_round = true;
 	for (unsigned i = 0, asked = 0; i < network->vip_count && asked < VIPS; i++)
 		if (may_be_peers(network, &network->vips[i]))
-			asked += ask(probe, &network->vips[i].ip);
+			asked += send_request(probe, &network->vips[i].ip);
 }
 
 void gateway_probe_begin(struct gateway_probe *probe, uint64_t now_ms)

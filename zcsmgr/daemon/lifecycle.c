@@ -11,9 +11,9 @@
 
 enum {
 	READY_MS = 10000,
-	BUSY_PULSE_MS = 1000, /* notification interval during startup and shutdown */
-	ANNOUNCE_MS = 200,    /* timeout for the delivery of the restart announcement */
-	PATIENCE_MS = 60000,  /* added to the stop timeouts of all resources */
+	BUSY_PULSE_MS = 1000,	    /* notification interval during startup and shutdown */
+	ANNOUNCE_MS = 200,	    /* timeout for the delivery of the restart announcement */
+	SHUTDOWN_MARGIN_MS = 60000, /* added to the stop timeouts of all resources */
 };
 
 #define MORE_TIME "EXTEND_TIMEOUT_USEC=15000000" /* extends the stop timeout */
@@ -51,7 +51,7 @@ static void consider_ready(struct daemon *daemon)
 }
 
 /* "zimbra: active on astapor" */
-static void write_line(struct daemon *daemon, char *text, size_t size)
+static void format_status(struct daemon *daemon, char *text, size_t size)
 {
 	struct core_status status;
 	struct situation situation;
@@ -83,7 +83,7 @@ void lifecycle_tell(struct daemon *daemon)
 	problems_follow(daemon);
 	if (daemon->core && daemon->update.record_count == 0)
 		return; /* the status line is unchanged */
-	write_line(daemon, line, sizeof(line));
+	format_status(daemon, line, sizeof(line));
 	notify_status(line);
 }
 
@@ -118,9 +118,9 @@ static void set_pulse(struct daemon *daemon)
 /* ---- signals -------------------------------------------------------------------------------- */
 
 /* The longest possible shutdown: all services may have to stop, one after another. */
-static uint64_t patience_ms(const struct config *config)
+static uint64_t shutdown_timeout_ms(const struct config *config)
 {
-	uint64_t sum_ms = PATIENCE_MS;
+	uint64_t sum_ms = SHUTDOWN_MARGIN_MS;
 
 	for (unsigned i = 0; i < config->service_count; i++)
 		for (unsigned j = 0; j < config->services[i].resource_count; j++)
@@ -154,12 +154,12 @@ void lifecycle_take_restart(struct daemon *daemon, uint32_t sender)
 		detach(daemon);
 }
 
-static void end(struct daemon *daemon, enum core_event_type type)
+static void begin_shutdown(struct daemon *daemon, enum core_event_type type)
 {
 	struct core_event event = {.type = type};
 
 	notify("STOPPING=1");
-	daemon->lifecycle.ending_until_ms = monotonic_ms() + patience_ms(daemon->config);
+	daemon->lifecycle.ending_until_ms = monotonic_ms() + shutdown_timeout_ms(daemon->config);
 	notify(MORE_TIME);
 	if (!daemon->core) {
 		daemon_stop(daemon);
@@ -183,10 +183,10 @@ static int32_t on_signal(int32_t number, void *data)
 	case SIGTERM:
 	case SIGINT:
 		if (daemon->lifecycle.ending_until_ms == 0)
-			end(daemon, CORE_SHUTDOWN);
+			begin_shutdown(daemon, CORE_SHUTDOWN);
 		break;
 	case SIGUSR1:
-		end(daemon, CORE_DETACH);
+		begin_shutdown(daemon, CORE_DETACH);
 		break;
 	case SIGUSR2:
 		debug_log_switch(daemon, !daemon->debug_log.on);

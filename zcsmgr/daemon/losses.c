@@ -14,15 +14,15 @@
 #include "text.h"
 
 enum {
-	LOOK_MS = 120 * 1000,
-	ANSWER_MS = LOOK_MS + 10 * 1000,
+	EXAMINE_MS = 120 * 1000,
+	ANSWER_MS = EXAMINE_MS + 10 * 1000,
 	LIST_SIZE = 48 * 1024, /* of the list that is sent: the newest mails that fit */
 	/* Writes that are waiting for the peer when the connection breaks exist only on this disk.
 	 * DRBD notices a broken connection after its `timeout`; this is the default. */
 	NOTICED_LATE_S = 6,
 };
 
-static void send(struct daemon *daemon, json_t *message)
+static void send_message(struct daemon *daemon, json_t *message)
 {
 	/* If the message is not sent, the requester times out. */
 	json_message_send(daemon->cluster, LOSSES_MARK, message, CLUSTER_MESSAGE_SIZE);
@@ -41,8 +41,8 @@ static json_t *problem_of(const char *text)
 /* ---- requesting ----------------------------------------------------------------------------- */
 
 /* An answer without "losses" would mean that the replica was discarded. */
-static void tell(struct daemon *daemon, uint64_t client, json_t *losses,
-		 const struct core_generations *seen)
+static void reply_to_client(struct daemon *daemon, uint64_t client, json_t *losses,
+			    const struct core_generations *seen)
 {
 	if (!losses) {
 		console_reply(daemon->console, client, CORE_UNSUCCESSFUL, "FAILED",
@@ -60,10 +60,10 @@ static void conclude(struct losses_ask *ask, json_t *losses)
 
 	timer_disarm(ended.daemon->loop, &ended.timer);
 	*ask = (struct losses_ask){0};
-	tell(ended.daemon, ended.client, losses, &ended.seen);
+	reply_to_client(ended.daemon, ended.client, losses, &ended.seen);
 }
 
-static void on_silence(void *data)
+static void on_timeout(void *data)
 {
 	conclude(data, json_pack("{s:s}", "problem", "the node with that replica did not answer"));
 }
@@ -82,10 +82,11 @@ void losses_ask(struct daemon *daemon, const struct core_command *command,
 	struct losses_ask *ask = find_ask(daemon, 0);
 
 	if (!ask) {
-		tell(daemon, command->request,
-		     json_pack("{s:s}", "problem",
-			       "too many requests are already waiting; try again in a moment"),
-		     seen);
+		reply_to_client(
+			daemon, command->request,
+			json_pack("{s:s}", "problem",
+				  "too many requests are already waiting; try again in a moment"),
+			seen);
 		return;
 	}
 	*ask = (struct losses_ask){
@@ -94,18 +95,18 @@ void losses_ask(struct daemon *daemon, const struct core_command *command,
 		.seen = *seen,
 		.daemon = daemon,
 	};
-	timer_arm(daemon->loop, QB_LOOP_LOW, &ask->timer, ANSWER_MS, on_silence, ask);
-	send(daemon, json_pack("{s:I, s:I, s:s}", "ask", (json_int_t)ask->number, "node",
-			       (json_int_t)command->nodeid, "service",
-			       daemon->config->services[command->service].name));
+	timer_arm(daemon->loop, QB_LOOP_LOW, &ask->timer, ANSWER_MS, on_timeout, ask);
+	send_message(daemon, json_pack("{s:I, s:I, s:s}", "ask", (json_int_t)ask->number, "node",
+				       (json_int_t)command->nodeid, "service",
+				       daemon->config->services[command->service].name));
 }
 
 /* ---- examining the local replica ------------------------------------------------------------ */
 
 static void answer(struct daemon *daemon, uint64_t number, uint32_t asker, json_t *losses)
 {
-	send(daemon, json_pack("{s:I, s:I, s:o}", "answer", (json_int_t)number, "node",
-			       (json_int_t)asker, "losses", losses));
+	send_message(daemon, json_pack("{s:I, s:I, s:o}", "answer", (json_int_t)number, "node",
+				       (json_int_t)asker, "losses", losses));
 }
 
 static void on_line(void *data, uint64_t id, const char *line)
@@ -144,7 +145,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 }
 
 /* When this node lost the DRBD connection, according to its event log; 0: never. */
-static uint64_t parted_since(const struct daemon *daemon, const char *service)
+static uint64_t disconnected_since(const struct daemon *daemon, const char *service)
 {
 	json_t *records = journal_history(daemon->journal, service, JOURNAL_RECORDS,
 					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
@@ -164,21 +165,22 @@ static uint64_t parted_since(const struct daemon *daemon, const char *service)
 	return since > (double)NOTICED_LATE_S ? (uint64_t)since - NOTICED_LATE_S : 0;
 }
 
-static bool start_look(struct daemon *daemon, int service)
+static bool start_examination(struct daemon *daemon, int service)
 {
 	static const struct executor_caller caller = {.done = on_done, .line = on_line};
 	const struct service_config *config = &daemon->config->services[service];
 
 	const struct executor_order order = {
 		.operation = OPERATION_EXAMINE,
-		.number = parted_since(daemon, config->name),
+		.number = disconnected_since(daemon, config->name),
 		.directory = daemon->options.state_directory,
 	};
 
-	return executor_run(daemon->executor, &caller, 0, &order, config, service, LOOK_MS) == 0;
+	return executor_run(daemon->executor, &caller, 0, &order, config, service, EXAMINE_MS) == 0;
 }
 
-static void look(struct daemon *daemon, uint64_t number, uint32_t asker, const char *name)
+static void examine_replica(struct daemon *daemon, uint64_t number, uint32_t asker,
+			    const char *name)
 {
 	struct losses_look *look = &daemon->losses.look;
 	int service = config_find_service(daemon->config, name);
@@ -189,7 +191,7 @@ static void look(struct daemon *daemon, uint64_t number, uint32_t asker, const c
 			  "in a moment";
 	} else if (service < 0 || !daemon->executor || !daemon->resources.swept[service]) {
 		problem = "the node with that replica does not have this service, or is not ready";
-	} else if (start_look(daemon, service)) {
+	} else if (start_examination(daemon, service)) {
 		*look = (struct losses_look){
 			.under_way = true, .number = number, .asker = asker, .list = json_array()};
 		return;
@@ -213,7 +215,7 @@ void losses_take(struct daemon *daemon, uint32_t sender, json_t *message)
 	if (number_of(message, "node") != daemon->settings.nodeid)
 		return;
 	if (service)
-		look(daemon, number_of(message, "ask"), sender, service);
+		examine_replica(daemon, number_of(message, "ask"), sender, service);
 	ask = number_of(message, "answer") ? find_ask(daemon, number_of(message, "answer")) : NULL;
 	if (ask && json_is_object(losses))
 		conclude(ask, json_incref(losses));

@@ -228,7 +228,7 @@ static void limit_cores(void)
 }
 
 /* Resets the process state inherited from whoever started the daemon. */
-static void shed_inheritance(void)
+static void reset_inherited_state(void)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	sigset_t blocked;
@@ -285,7 +285,7 @@ static int take_lock(const char *run_directory, int *code)
  * low mmap threshold they get their own zero pages, which take no memory until they are written.
  * The threads allocate too little to need an arena each.
  */
-static void spare_memory(void)
+static void tune_malloc(void)
 {
 	mallopt(M_MMAP_THRESHOLD, 16 * 1024);
 	mallopt(M_ARENA_MAX, 1);
@@ -346,8 +346,8 @@ int main(int argc, char **argv)
 		fputs("zcsmgrd: must be run as root\n", stderr);
 		return EX_NOPERM;
 	}
-	spare_memory();
-	shed_inheritance();
+	tune_malloc();
+	reset_inherited_state();
 	if (!make_directory(arguments.options.run_directory, 0755) ||
 	    !make_directory(arguments.options.state_directory, 0700))
 		return EXIT_FAILURE;

@@ -21,7 +21,7 @@
 enum { RETRY_MS = 5000 }; /* for a mismatch of the configuration and Corosync's node list */
 
 /* Logs a problem once, not at every attempt. */
-static void tell_problem(struct daemon *daemon, const char *problem)
+static void set_problem(struct daemon *daemon, const char *problem)
 {
 	if (strcmp(daemon->membership.problem, problem) == 0)
 		return;
@@ -49,7 +49,7 @@ static void take_settings(struct daemon *daemon)
 	}
 }
 
-static void give_connection(struct daemon *daemon)
+static void report_connected(struct daemon *daemon)
 {
 	struct core_event event = {.type = CORE_CONNECTED};
 
@@ -61,9 +61,9 @@ static void give_connection(struct daemon *daemon)
 }
 
 /* Replays the kept notifications to the core, in Corosync's order. */
-static void give_all(struct daemon *daemon)
+static void replay_notifications(struct daemon *daemon)
 {
-	give_connection(daemon);
+	report_connected(daemon);
 	daemon_step(daemon, &daemon->membership.group, NULL);
 	daemon_step(daemon, &daemon->membership.ring, NULL);
 	daemon_step(daemon, &daemon->membership.quorum, NULL);
@@ -90,7 +90,7 @@ static struct config *read_config(const struct daemon *daemon, char *problem, si
 
 /* A configuration that non-root users can write is only logged: an upgrade must not leave running
  * services without a daemon. `zcsmgr reload` refuses such a file. */
-static void tell_exposure(struct daemon *daemon)
+static void log_exposure(struct daemon *daemon)
 {
 	char exposed[3 * CONFIG_PATH_SIZE], text[4 * CONFIG_PATH_SIZE + 8];
 	enum config_exposure exposure = config_guard_file(daemon->config, exposed, sizeof(exposed));
@@ -108,14 +108,14 @@ static bool load_config(struct daemon *daemon)
 	struct config *config = read_config(daemon, problem, sizeof(problem));
 
 	if (!config) {
-		tell_problem(daemon, problem);
+		set_problem(daemon, problem);
 		return false;
 	}
 	free(daemon->config);
 	daemon->config = config;
 	snprintf(daemon->node, sizeof(daemon->node), "%s",
 		 node_list_self(&daemon->membership.info)->name);
-	tell_exposure(daemon);
+	log_exposure(daemon);
 	return true;
 }
 
@@ -133,27 +133,27 @@ static bool make_core(struct daemon *daemon)
 	if (!memory || resources_open(daemon) != 0) {
 		unshared_free(memory, core_size());
 		daemon->core = NULL;
-		tell_problem(daemon, "out of memory");
+		set_problem(daemon, "out of memory");
 		return false;
 	}
-	tell_problem(daemon, "");
+	set_problem(daemon, "");
 	journal_set_node(daemon->journal, daemon->node);
 	unfinished_fencing_recall(daemon);
 	alerts_begin(daemon);
 	return true;
 }
 
-static void try_now(void *data)
+static void try_create_core(void *data)
 {
 	struct daemon *daemon = data;
 
 	if (daemon->core || !cluster_connected(daemon->cluster))
 		return;
 	if (make_core(daemon))
-		give_all(daemon);
+		replay_notifications(daemon);
 	else if (!daemon->membership.retry.handle)
-		timer_arm(daemon->loop, QB_LOOP_LOW, &daemon->membership.retry, RETRY_MS, try_now,
-			  daemon);
+		timer_arm(daemon->loop, QB_LOOP_LOW, &daemon->membership.retry, RETRY_MS,
+			  try_create_core, daemon);
 }
 
 /* ---- callbacks ------------------------------------------------------------------------------ */
@@ -167,7 +167,7 @@ static void take_info(struct daemon *daemon, const struct cluster_info *info)
 	if (!daemon->core)
 		return;
 	node_list_fits(info, daemon->config, problem, sizeof(problem));
-	tell_problem(daemon, problem);
+	set_problem(daemon, problem);
 	take_settings(daemon);
 	core_settings(daemon->core, &daemon->settings);
 	agents_ask_again(daemon);
@@ -179,9 +179,9 @@ static void on_connected(void *data, const struct cluster_info *info)
 
 	take_info(daemon, info);
 	if (daemon->core)
-		give_connection(daemon);
+		report_connected(daemon);
 	else
-		try_now(daemon);
+		try_create_core(daemon);
 }
 
 static void on_disconnected(void *data, const char *why)
@@ -339,7 +339,7 @@ static void on_reloaded(void *data, const struct cluster_info *info)
 
 	take_info(daemon, info);
 	daemon_step(daemon, &event, NULL);
-	try_now(daemon);
+	try_create_core(daemon);
 }
 
 /* The node comparison reports the consequences. */

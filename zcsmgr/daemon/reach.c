@@ -10,14 +10,14 @@
 #include "daemon.h"
 
 enum {
-	ASK_MS = 15 * 1000,
-	ASK_SILENT_MS = 5 * 1000, /* shorter, so that a recovery is noticed soon */
-	LOOK_MS = 10 * 60 * 1000,
+	PROBE_MS = 15 * 1000,
+	PROBE_SILENT_MS = 5 * 1000, /* shorter, so that a recovery is noticed soon */
+	NEIGHBOURS_MS = 10 * 60 * 1000,
 	FIRST_PAUSE_MS = 1000, /* after a boot the network may not be ready yet */
 	/* A switch that relearns its topology forwards nothing for up to 50 s. */
 	LOST_MS = 60 * 1000,
-	TOLD_MS = 30 * 1000, /* how long a report stays valid */
-	PATIENCE_MS = 500,
+	REPORT_VALID_MS = 30 * 1000, /* how long a report stays valid */
+	CLOSE_TIMEOUT_MS = 500,
 };
 
 /* Network queries to the kernel may block, so a probe runs in a thread. The thread uses none of the
@@ -51,7 +51,7 @@ static bool is_served_elsewhere(const struct daemon *daemon, const struct core_s
 	return false;
 }
 
-static void tell(struct daemon *daemon, int service, int resource, bool unreached)
+static void send_report(struct daemon *daemon, int service, int resource, bool unreached)
 {
 	const struct service_config *config = &daemon->config->services[service];
 
@@ -66,13 +66,13 @@ static void take_answer(struct daemon *daemon, int service, int resource, bool a
 	struct reach_address *address = &daemon->reach.of[service][resource];
 	uint64_t now_ms = monotonic_ms();
 
-	address->ask_ms = now_ms + (answered ? ASK_MS : ASK_SILENT_MS);
+	address->ask_ms = now_ms + (answered ? PROBE_MS : PROBE_SILENT_MS);
 	if (answered)
 		address->silent_ms = 0;
 	else if (address->silent_ms == 0)
 		address->silent_ms = now_ms;
 	if (answered ? address->told : now_ms >= address->silent_ms + LOST_MS)
-		tell(daemon, service, resource, !answered);
+		send_report(daemon, service, resource, !answered);
 }
 
 /* ---- on the active node --------------------------------------------------------------------- */
@@ -96,7 +96,7 @@ void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
 			continue;
 		/* If several nodes cannot reach the VIP, only one is named. */
 		if (unreached || address->asker == sender) {
-			address->unreached_ms = unreached ? monotonic_ms() + TOLD_MS : 0;
+			address->unreached_ms = unreached ? monotonic_ms() + REPORT_VALID_MS : 0;
 			address->asker = sender;
 			address->ask_ms = 0;
 		}
@@ -105,7 +105,7 @@ void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
 
 bool reach_is_lost(const struct daemon *daemon, int service, int resource, char *text, size_t size)
 {
-	static const char cure[] = "Check the bridge, VLAN or uplink behind";
+	static const char hint[] = "Check the bridge, VLAN or uplink behind";
 	const struct reach_address *address = &daemon->reach.of[service][resource];
 	const struct address_config *config =
 		&daemon->config->services[service].resources[resource].address;
@@ -118,13 +118,13 @@ bool reach_is_lost(const struct daemon *daemon, int service, int resource, char 
 		snprintf(text, size,
 			 "clients cannot reach the VIP: %s gets no answer from %s, and %s reaches "
 			 "no host on that network. %s %s",
-			 asker, config->ip, daemon->node, cure, config->interface);
+			 asker, config->ip, daemon->node, hint, config->interface);
 	else if (address->met && address->neighbours.count == 0 &&
 		 now_ms >= address->alone_ms + LOST_MS)
 		snprintf(text, size,
 			 "the gateway no longer answers %s, so clients beyond it cannot reach the "
 			 "VIP. %s %s, and the gateway",
-			 daemon->node, cure, config->interface);
+			 daemon->node, hint, config->interface);
 	else
 		return false;
 	return true;
@@ -141,7 +141,7 @@ static void run_question(struct job *job)
 				   : address_reach_answers(&question->address);
 }
 
-static void take_look(struct daemon *daemon, const struct reach_question *question)
+static void take_neighbours(struct daemon *daemon, const struct reach_question *question)
 {
 	struct reach_address *address = &daemon->reach.of[question->service][question->resource];
 	unsigned asked = question->neighbours.count;
@@ -152,9 +152,9 @@ static void take_look(struct daemon *daemon, const struct reach_question *questi
 
 	address->neighbours = question->neighbours;
 	address->met = address->met || question->answer == 1;
-	address->pause_ms = MIN(2 * address->pause_ms + FIRST_PAUSE_MS, ASK_MS);
-	address->look_ms = now_ms + (question->answer < 0 ? 2 * address->pause_ms : LOOK_MS);
-	address->ask_ms = now_ms + (alone ? ASK_SILENT_MS : address->pause_ms);
+	address->pause_ms = MIN(2 * address->pause_ms + FIRST_PAUSE_MS, PROBE_MS);
+	address->look_ms = now_ms + (question->answer < 0 ? 2 * address->pause_ms : NEIGHBOURS_MS);
+	address->ask_ms = now_ms + (alone ? PROBE_SILENT_MS : address->pause_ms);
 	if (!alone)
 		address->alone_ms = 0;
 	else if (address->alone_ms == 0)
@@ -169,13 +169,13 @@ static void question_done(struct job *job)
 
 	daemon->reach.question = NULL;
 	if (counts && question->about_others)
-		take_look(daemon, question);
+		take_neighbours(daemon, question);
 	else if (counts)
 		take_answer(daemon, question->service, question->resource, question->answer != 0);
 	free(question);
 }
 
-static void ask(struct daemon *daemon, int service, int resource, bool about_others)
+static void start_probe(struct daemon *daemon, int service, int resource, bool about_others)
 {
 	struct reach *reach = &daemon->reach;
 	struct reach_question *question = calloc(1, sizeof(*question));
@@ -198,7 +198,7 @@ static void ask(struct daemon *daemon, int service, int resource, bool about_oth
 		      &question->job); /* the only job, so the queue cannot be full */
 }
 
-static void follow(struct daemon *daemon, int service, int resource, bool elsewhere)
+static void follow_vip(struct daemon *daemon, int service, int resource, bool elsewhere)
 {
 	struct reach_address *address = &daemon->reach.of[service][resource];
 	uint64_t now_ms = monotonic_ms();
@@ -206,9 +206,9 @@ static void follow(struct daemon *daemon, int service, int resource, bool elsewh
 	if (!elsewhere)
 		address->silent_ms = 0;
 	if (!elsewhere && address->told)
-		tell(daemon, service, resource, false);
+		send_report(daemon, service, resource, false);
 	if (!daemon->reach.question && now_ms >= address->ask_ms)
-		ask(daemon, service, resource, !elsewhere || now_ms >= address->look_ms);
+		start_probe(daemon, service, resource, !elsewhere || now_ms >= address->look_ms);
 }
 
 void reach_follow(struct daemon *daemon, const struct core_status *status)
@@ -218,8 +218,8 @@ void reach_follow(struct daemon *daemon, const struct core_status *status)
 
 		for (unsigned j = 0; j < config->resource_count; j++)
 			if (config->resources[j].type == RESOURCE_ADDRESS)
-				follow(daemon, (int)i, (int)j,
-				       is_served_elsewhere(daemon, status, i));
+				follow_vip(daemon, (int)i, (int)j,
+					   is_served_elsewhere(daemon, status, i));
 	}
 }
 
@@ -236,5 +236,5 @@ void reach_begin_again(struct daemon *daemon, const struct config *from)
 
 void reach_close(struct daemon *daemon)
 {
-	worker_close(daemon->reach.worker, PATIENCE_MS);
+	worker_close(daemon->reach.worker, CLOSE_TIMEOUT_MS);
 }

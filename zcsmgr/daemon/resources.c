@@ -59,8 +59,8 @@ static void find_place(const struct daemon *daemon, const struct flight *flight,
 
 /* ---- fencing -------------------------------------------------------------------------------- */
 
-static void give_fence(struct daemon *daemon, uint64_t id, uint32_t nodeid, bool ok, bool off,
-		       enum core_probe probe, const char *text)
+static void report_fence_result(struct daemon *daemon, uint64_t id, uint32_t nodeid, bool ok,
+				bool off, enum core_probe probe, const char *text)
 {
 	struct core_event event = {.type = CORE_FENCE};
 	struct occasion occasion;
@@ -84,9 +84,10 @@ static void end_fence(struct daemon *daemon, uint64_t id, enum outcome outcome,
 	if (!flight)
 		return;
 	flight->id = 0;
-	give_fence(daemon, id, flight->nodeid,
-		   outcome == OUTCOME_OK || outcome == OUTCOME_UP || outcome == OUTCOME_DOWN,
-		   outcome == OUTCOME_DOWN, probe, text);
+	report_fence_result(daemon, id, flight->nodeid,
+			    outcome == OUTCOME_OK || outcome == OUTCOME_UP ||
+				    outcome == OUTCOME_DOWN,
+			    outcome == OUTCOME_DOWN, probe, text);
 }
 
 /* A node that is off needs no probe, so its failover does not wait for one. */
@@ -126,7 +127,7 @@ static void on_fenced(void *data, uint64_t id, enum outcome outcome, const char 
 
 static const struct executor_caller fence_caller = {.done = on_fenced};
 
-struct question {
+struct power_query {
 	const struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* a copy: the child does not have the daemon's memory */
 };
@@ -138,29 +139,30 @@ static bool only_reboots(const struct fencing_config *fencing, const char *node)
 
 /* Runs in a child: queries the node's power status. With a reboot-only agent, an unknown status
  * counts as on. */
-static void ask_agents(int fd, void *data)
+static void run_power_query(int fd, void *data)
 {
-	const struct question *question = data;
+	const struct power_query *power_query = data;
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
 	enum levels_state state;
 
 	process_hurry();
-	state = levels_ask(question->config, question->node, record.text, sizeof(record.text));
-	for (unsigned i = 0; i < question->config->fencing_count; i++)
-		if (only_reboots(&question->config->fencing[i], question->node))
+	state = levels_ask(power_query->config, power_query->node, record.text,
+			   sizeof(record.text));
+	for (unsigned i = 0; i < power_query->config->fencing_count; i++)
+		if (only_reboots(&power_query->config->fencing[i], power_query->node))
 			record.value = OUTCOME_UP;
 	if (state != LEVELS_UNKNOWN)
 		record.value = state == LEVELS_OFF ? OUTCOME_DOWN : OUTCOME_UP;
 	process_send(fd, &record);
 }
 
-static int ask_power(struct daemon *daemon, uint64_t id, const char *name)
+static int start_power_query(struct daemon *daemon, uint64_t id, const char *name)
 {
-	struct question question = {.config = daemon->config};
+	struct power_query power_query = {.config = daemon->config};
 
-	snprintf(question.node, sizeof(question.node), "%s", name);
-	if (executor_call(daemon->executor, &fence_caller, id, "fence status", ask_agents,
-			  &question, (uint32_t)levels_ms(daemon->config, name)) != 0)
+	snprintf(power_query.node, sizeof(power_query.node), "%s", name);
+	if (executor_call(daemon->executor, &fence_caller, id, "fence status", run_power_query,
+			  &power_query, (uint32_t)levels_ms(daemon->config, name)) != 0)
 		return -1;
 	if (daemon->resources.probed.id == 0 && gateway_begin_round(daemon, end_probed))
 		daemon->resources.probed.id = id;
@@ -178,7 +180,7 @@ bool resources_are_fencing(const struct resources *resources)
 static int start_fence(struct daemon *daemon, const struct core_fence *fence, const char *name)
 {
 	if (fence->action == FENCE_ASK)
-		return ask_power(daemon, fence->id, name);
+		return start_power_query(daemon, fence->id, name);
 	return executor_fence(daemon->executor, &fence_caller, fence->id, daemon->config, name,
 			      fence->action == FENCE_ON, fence->until_ms);
 }
@@ -196,13 +198,13 @@ void resources_fence(struct daemon *daemon, const struct core_fence *fence)
 		snprintf(text, sizeof(text), "cannot start a process: %s", strerror(errno));
 		flight->id = 0;
 	}
-	give_fence(daemon, fence->id, fence->nodeid, false, false, PROBE_UNKNOWN, text);
+	report_fence_result(daemon, fence->id, fence->nodeid, false, false, PROBE_UNKNOWN, text);
 }
 
 /* ---- operations ----------------------------------------------------------------------------- */
 
-static void give_outcome(struct daemon *daemon, uint64_t id, enum outcome outcome,
-			 const struct occasion *occasion)
+static void report_outcome(struct daemon *daemon, uint64_t id, enum outcome outcome,
+			   const struct occasion *occasion)
 {
 	struct core_event event = {.type = CORE_OPERATION};
 
@@ -244,7 +246,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	if (outcome != OUTCOME_STUCK) /* called again when the child has exited */
 		flight->id = 0;
 	daemon_set_occasion(&occasion, service, resource, text);
-	give_outcome(daemon, id, outcome, &occasion);
+	report_outcome(daemon, id, outcome, &occasion);
 	watch_if_idle(daemon, name);
 }
 
@@ -260,7 +262,7 @@ static void fail_at_once(struct daemon *daemon, struct flight *flight, enum outc
 	facts_outcome(&daemon->facts.of[occasion.service][occasion.resource],
 		      flight->operation.operation, outcome, text);
 	flight->id = 0;
-	give_outcome(daemon, id, outcome, &occasion);
+	report_outcome(daemon, id, outcome, &occasion);
 }
 
 static void launch(struct daemon *daemon, struct flight *flight)

@@ -9,7 +9,7 @@
 #include "watchdog.h"
 
 enum {
-	PATIENCE_MS = 1000, /* to flush the event log and all disks */
+	FLUSH_TIMEOUT_MS = 1000, /* to flush the event log and all disks */
 	AGAIN_MS = 1000,
 };
 
@@ -49,40 +49,40 @@ void self_fencing_watchdog(struct daemon *daemon)
 
 /* ---- self-fencing --------------------------------------------------------------------------- */
 
-static void tell_failure(struct daemon *daemon, const char *why)
+static void log_failure(struct daemon *daemon, const char *why)
 {
-	bool told = daemon->self_fencing.failure[0] != '\0';
+	bool logged = daemon->self_fencing.failure[0] != '\0';
 
 	snprintf(daemon->self_fencing.failure, sizeof(daemon->self_fencing.failure),
 		 "this node must self-fence, but cannot reboot (%s). Power it off by hand", why);
-	if (!told)
+	if (!logged)
 		records_note(daemon, REASON_ERROR, "RESET_FAILED", NULL,
 			     daemon->self_fencing.failure, NULL);
 }
 
-static void attempt(void *data)
+static void try_reboot(void *data)
 {
 	struct daemon *daemon = data;
 	char why[256];
 
 	self_reset(why, sizeof(why));
-	tell_failure(daemon, why);
-	timer_arm(daemon->loop, QB_LOOP_HIGH, &daemon->self_fencing.again, AGAIN_MS, attempt,
+	log_failure(daemon, why);
+	timer_arm(daemon->loop, QB_LOOP_HIGH, &daemon->self_fencing.again, AGAIN_MS, try_reboot,
 		  daemon);
 }
 
 void self_fencing_reset(struct daemon *daemon)
 {
-	uint64_t until_ms = monotonic_ms() + PATIENCE_MS, now_ms;
+	uint64_t until_ms = monotonic_ms() + FLUSH_TIMEOUT_MS, now_ms;
 
 	if (daemon->self_fencing.again.handle)
 		return;
 	if (!daemon->self_fencing.failure[0]) { /* the first time */
-		journal_flush(daemon->journal, PATIENCE_MS);
+		journal_flush(daemon->journal, FLUSH_TIMEOUT_MS);
 		now_ms = monotonic_ms();
 		self_reset_sync(now_ms < until_ms ? (uint32_t)(until_ms - now_ms) : 0);
 	}
-	attempt(daemon);
+	try_reboot(daemon);
 }
 
 void self_fencing_close(struct daemon *daemon)

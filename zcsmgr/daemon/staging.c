@@ -35,7 +35,7 @@ static void run_stage(struct job *job)
 
 /* The core uses a staged configuration until it gets the next one, so the old one is freed only
  * afterwards. */
-static void give_staged(struct daemon *daemon, struct config *config)
+static void report_staged(struct daemon *daemon, struct config *config)
 {
 	struct core_event event = {.type = CORE_STAGED};
 	struct config *before = daemon->staged;
@@ -62,7 +62,7 @@ static void stage_done(struct job *job)
 		if (!stage->config)
 			records_note(daemon, REASON_ERROR, "CONFIG_REFUSED", NULL,
 				     "this node rejected the new configuration", stage->error.text);
-		give_staged(daemon, stage->config);
+		report_staged(daemon, stage->config);
 	}
 	free(stage);
 }

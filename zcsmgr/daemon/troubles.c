@@ -13,7 +13,7 @@ enum { HANGING_MS = 10000 };
 
 /* A standby may not write its state for months, so a failed write comes too late. access() reports
    a read-only file system without any I/O: the open state file keeps its path in the cache. */
-static void look_at_state(struct daemon *daemon, uint64_t now_ms)
+static void check_state_directory(struct daemon *daemon, uint64_t now_ms)
 {
 	uint64_t since_ms = state_file_busy_since_ms(daemon->state_file);
 	char *text = daemon->facts.state_directory, path[CONFIG_PATH_SIZE + 8];
@@ -44,7 +44,7 @@ void troubles_situation(struct daemon *daemon, struct situation *situation,
 			struct troubles *troubles)
 {
 	daemon_situation(daemon, situation);
-	look_at_state(daemon, situation->now_ms);
+	check_state_directory(daemon, situation->now_ms);
 	situation->troubles[TROUBLE_JOURNAL] = journal_trouble(daemon->journal);
 	if (daemon->self_fencing.failure[0])
 		situation->troubles[TROUBLE_RESET] = daemon->self_fencing.failure;

@@ -25,7 +25,7 @@ enum {
 	PROBLEM_SIZE = 512,
 };
 
-struct order {
+struct request {
 	bool armed;
 	char device[CONFIG_PATH_SIZE];
 	uint32_t timeout_ms;
@@ -35,14 +35,14 @@ struct order {
 
 struct watchdog {
 	qb_loop_t *loop;
-	watchdog_told *told;
+	watchdog_changed_fn *on_change;
 	void *data;
 	int event;
 	bool running;
 	pthread_t thread;
 	pthread_mutex_t mutex; /* guards what follows */
 	pthread_cond_t changed;
-	struct order order;
+	struct request request;
 	bool fresh; /* the request has changed in more than until_ms */
 	bool closing, finished;
 	uint64_t next_ms;
@@ -53,13 +53,13 @@ struct watchdog {
 	/* Used by the thread alone. */
 	int fd;
 	uint32_t armed_ms;
-	struct order obeyed;
+	struct request applied;
 };
 
 /* ---- the device ------------------------------------------------------------------------------ */
 
-static void tell(struct watchdog *watchdog, uint32_t timeout_ms, uint32_t guard,
-		 const char *problem)
+static void publish_state(struct watchdog *watchdog, uint32_t timeout_ms, uint32_t guard,
+			  const char *problem)
 {
 	bool same;
 
@@ -75,7 +75,7 @@ static void tell(struct watchdog *watchdog, uint32_t timeout_ms, uint32_t guard,
 }
 
 /* Describes why the device cannot be armed, and the fix. */
-static void explain(const char *device, int error, char problem[PROBLEM_SIZE])
+static void describe_arm_error(const char *device, int error, char problem[PROBLEM_SIZE])
 {
 	char holder[128] = "";
 
@@ -141,7 +141,7 @@ static void feed(const struct watchdog *watchdog, bool stops)
 }
 
 /* Disarms and closes the device. Without the V it would keep counting, and fire. */
-static void let_go(struct watchdog *watchdog)
+static void disarm_device(struct watchdog *watchdog)
 {
 	if (watchdog->fd < 0)
 		return;
@@ -150,44 +150,45 @@ static void let_go(struct watchdog *watchdog)
 	watchdog->fd = -1;
 }
 
-static bool arm(struct watchdog *watchdog, const struct order *order)
+static bool arm(struct watchdog *watchdog, const struct request *request)
 {
 	char problem[PROBLEM_SIZE] = "";
 	int seconds = -1, error;
 
 	if (watchdog->fd < 0)
-		watchdog->fd = open_device(order->device, problem);
+		watchdog->fd = open_device(request->device, problem);
 	if (watchdog->fd >= 0)
-		seconds = set_timeout(watchdog->fd, order->timeout_ms);
+		seconds = set_timeout(watchdog->fd, request->timeout_ms);
 	error = errno;
 	if (seconds > 0) {
-		watchdog->obeyed = *order;
+		watchdog->applied = *request;
 		watchdog->armed_ms = (uint32_t)seconds * 1000;
 		return true;
 	}
-	let_go(watchdog);
+	disarm_device(watchdog);
 	if (!problem[0])
-		explain(order->device, error, problem);
+		describe_arm_error(request->device, error, problem);
 	/* Acknowledge the request, so that nothing keeps waiting for it. */
-	tell(watchdog, 0, order->guard, problem);
+	publish_state(watchdog, 0, request->guard, problem);
 	return false;
 }
 
 /* Applies a request. Returns the time until the next feed or retry. */
-static uint32_t obey(struct watchdog *watchdog, const struct order *order)
+static uint32_t apply_request(struct watchdog *watchdog, const struct request *request)
 {
-	const struct order *obeyed = &watchdog->obeyed;
+	const struct request *applied = &watchdog->applied;
 
-	if (!order->armed || strcmp(obeyed->device, order->device) != 0)
-		let_go(watchdog);
-	if (!order->armed) {
-		tell(watchdog, 0, 0, "");
+	if (!request->armed || strcmp(applied->device, request->device) != 0)
+		disarm_device(watchdog);
+	if (!request->armed) {
+		publish_state(watchdog, 0, 0, "");
 		return 0;
 	}
-	if ((watchdog->fd < 0 || obeyed->timeout_ms != order->timeout_ms) && !arm(watchdog, order))
+	if ((watchdog->fd < 0 || applied->timeout_ms != request->timeout_ms) &&
+	    !arm(watchdog, request))
 		return RETRY_MS;
-	feed(watchdog, order->guard == 0);
-	tell(watchdog, watchdog->armed_ms, order->guard, "");
+	feed(watchdog, request->guard == 0);
+	publish_state(watchdog, watchdog->armed_ms, request->guard, "");
 	return watchdog->armed_ms / FEEDS;
 }
 
@@ -198,13 +199,13 @@ static uint64_t due_ms(const struct watchdog *watchdog)
 {
 	if (watchdog->fresh || watchdog->closing)
 		return 0;
-	if (!watchdog->order.armed || watchdog->next_ms >= watchdog->order.until_ms)
+	if (!watchdog->request.armed || watchdog->next_ms >= watchdog->request.until_ms)
 		return UINT64_MAX;
 	return watchdog->next_ms;
 }
 
 /* Waits until there is something to do. False: the thread ends. */
-static bool next_order(struct watchdog *watchdog, struct order *order)
+static bool next_request(struct watchdog *watchdog, struct request *request)
 {
 	bool any;
 
@@ -213,21 +214,21 @@ static bool next_order(struct watchdog *watchdog, struct order *order)
 		thread_wait(&watchdog->changed, &watchdog->mutex, due_ms(watchdog));
 	any = watchdog->fresh || !watchdog->closing;
 	watchdog->fresh = false;
-	*order = watchdog->order;
+	*request = watchdog->request;
 	pthread_mutex_unlock(&watchdog->mutex);
 	return any;
 }
 
-static void *keep(void *data)
+static void *run_feeder(void *data)
 {
 	struct watchdog *watchdog = data;
-	struct order order;
+	struct request request;
 
-	while (next_order(watchdog, &order)) {
+	while (next_request(watchdog, &request)) {
 		uint32_t wait_ms = 0;
 
-		if (!order.armed || monotonic_ms() < order.until_ms)
-			wait_ms = obey(watchdog, &order);
+		if (!request.armed || monotonic_ms() < request.until_ms)
+			wait_ms = apply_request(watchdog, &request);
 		pthread_mutex_lock(&watchdog->mutex);
 		watchdog->next_ms = monotonic_ms() + wait_ms;
 		pthread_mutex_unlock(&watchdog->mutex);
@@ -243,9 +244,9 @@ static void *keep(void *data)
 
 static void start(struct watchdog *watchdog)
 {
-	watchdog->running = thread_start(&watchdog->thread, keep, watchdog) == 0;
+	watchdog->running = thread_start(&watchdog->thread, run_feeder, watchdog) == 0;
 	if (!watchdog->running)
-		tell(watchdog, 0, 0, "cannot start the watchdog thread");
+		publish_state(watchdog, 0, 0, "cannot start the watchdog thread");
 }
 
 /* ---- the main loop's side -------------------------------------------------------------------- */
@@ -264,18 +265,18 @@ static int32_t on_event(int32_t fd, int32_t revents, void *data)
 	guard = watchdog->guard;
 	memcpy(problem, watchdog->problem, sizeof(problem));
 	pthread_mutex_unlock(&watchdog->mutex);
-	watchdog->told(watchdog->data, timeout_ms, guard, problem);
+	watchdog->on_change(watchdog->data, timeout_ms, guard, problem);
 	return 0;
 }
 
-struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_told *told, void *data)
+struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_changed_fn *on_change, void *data)
 {
 	struct watchdog *watchdog = calloc(1, sizeof(*watchdog));
 
 	if (!watchdog)
 		return NULL;
 	watchdog->loop = loop;
-	watchdog->told = told;
+	watchdog->on_change = on_change;
 	watchdog->data = data;
 	watchdog->fd = -1;
 	watchdog->event = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
@@ -296,19 +297,19 @@ struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_told *told, void *data)
 void watchdog_feed(struct watchdog *watchdog, const char *device, uint32_t timeout_ms,
 		   uint64_t until_ms, uint32_t guard)
 {
-	struct order *order = &watchdog->order;
+	struct request *request = &watchdog->request;
 
 	pthread_mutex_lock(&watchdog->mutex);
-	if (!order->armed || order->timeout_ms != timeout_ms || order->guard != guard ||
-	    strcmp(order->device, device) != 0) {
-		order->armed = watchdog->fresh = true;
-		order->timeout_ms = timeout_ms;
-		order->guard = guard;
-		snprintf(order->device, sizeof(order->device), "%s", device);
+	if (!request->armed || request->timeout_ms != timeout_ms || request->guard != guard ||
+	    strcmp(request->device, device) != 0) {
+		request->armed = watchdog->fresh = true;
+		request->timeout_ms = timeout_ms;
+		request->guard = guard;
+		snprintf(request->device, sizeof(request->device), "%s", device);
 	}
-	if (watchdog->fresh || watchdog->next_ms >= order->until_ms)
+	if (watchdog->fresh || watchdog->next_ms >= request->until_ms)
 		pthread_cond_broadcast(&watchdog->changed);
-	order->until_ms = until_ms;
+	request->until_ms = until_ms;
 	pthread_mutex_unlock(&watchdog->mutex);
 	if (!watchdog->running)
 		start(watchdog);
@@ -317,8 +318,8 @@ void watchdog_feed(struct watchdog *watchdog, const char *device, uint32_t timeo
 void watchdog_disarm(struct watchdog *watchdog)
 {
 	pthread_mutex_lock(&watchdog->mutex);
-	if (watchdog->order.armed) {
-		watchdog->order.armed = false;
+	if (watchdog->request.armed) {
+		watchdog->request.armed = false;
 		watchdog->fresh = true;
 		pthread_cond_broadcast(&watchdog->changed);
 	}

@@ -14,10 +14,11 @@ struct watchdog;
 
 /* Called in the main loop after a change. timeout_ms: the effective timeout; 0: not armed. guard:
  * from the request in effect. problem: why arming failed, or empty. */
-typedef void watchdog_told(void *data, uint32_t timeout_ms, uint32_t guard, const char *problem);
+typedef void watchdog_changed_fn(void *data, uint32_t timeout_ms, uint32_t guard,
+				 const char *problem);
 
 /* Opens no device and starts no thread yet. NULL with errno. */
-struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_told *told, void *data);
+struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_changed_fn *on_change, void *data);
 
 /* Arms the device if necessary, and feeds it until until_ms (see monotonic_ms()). If the daemon
  * dies, the watchdog still fires, unless guard is 0: then it is disarmed. */

@@ -66,8 +66,8 @@ void watches_end(struct daemon *daemon)
 }
 
 /* Logs a warning about a running resource when it begins, changes and ends. */
-static void journal_complaint(struct daemon *daemon, const struct service_config *config,
-			      int resource, const struct fact *fact, const char *text)
+static void log_complaint(struct daemon *daemon, const struct service_config *config, int resource,
+			  const struct fact *fact, const char *text)
 {
 	bool is_filesystem = config->resources[resource].type == RESOURCE_FILESYSTEM;
 	char over[CONFIG_NAME_SIZE * 2 + 48];
@@ -104,7 +104,7 @@ void watches_verdict(void *data, int service, int resource, enum verdict verdict
 	    reach_is_lost(daemon, service, resource, lost, sizeof(lost)))
 		text = lost;
 	if (fact->up && verdict == VERDICT_OK)
-		journal_complaint(daemon, config, resource, fact, text);
+		log_complaint(daemon, config, resource, fact, text);
 	facts_verdict(fact, verdict, text);
 	daemon_set_occasion(&occasion, service, resource, text);
 	event.watch.service = service;

@@ -15,7 +15,7 @@
 #include "program.h"
 
 enum {
-	SAID_SIZE = 300, /* the end of an agent's output is the most useful part */
+	OUTPUT_TAIL_SIZE = 300, /* the end of an agent's output is the most useful part */
 	RETRY_MS = 1000,
 
 	/* Exit codes. */
@@ -27,13 +27,13 @@ enum {
 /* ---- one call ------------------------------------------------------------------------------- */
 
 /* Appends as much of the end of the output as fits. */
-static void add_end(const char *output, char *text, size_t text_size)
+static void append_output_tail(const char *output, char *text, size_t text_size)
 {
 	size_t used = strlen(text), length = strlen(output);
 	size_t room = text_size > used + 3 ? text_size - used - 3 : 0;
 
-	if (room > SAID_SIZE)
-		room = SAID_SIZE;
+	if (room > OUTPUT_TAIL_SIZE)
+		room = OUTPUT_TAIL_SIZE;
 	if (length > 0 && room > 0)
 		snprintf(text + used, text_size - used, ": %s",
 			 output + (length > room ? length - room : 0));
@@ -63,7 +63,7 @@ static void describe(const struct fencing_config *fencing, const char *action, i
 	else
 		snprintf(how, sizeof(how), "failed with exit code %d and no output", result);
 	snprintf(text, text_size, "%s %s for %s %s", fencing->agent, action, fencing->node, how);
-	add_end(output, text, text_size);
+	append_output_tail(output, text, text_size);
 }
 
 /* Runs in the agent's process before exec. It writes and then reads, agent_stop() does the reverse:
@@ -144,8 +144,8 @@ static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop
 }
 
 /* Runs the action, unless until_ms has passed. */
-static bool order(const struct fencing_config *fencing, const char *action, uint64_t until_ms,
-		  struct agent_stop *stop, char *text, size_t text_size)
+static bool run_action(const struct fencing_config *fencing, const char *action, uint64_t until_ms,
+		       struct agent_stop *stop, char *text, size_t text_size)
 {
 	uint64_t now_ms = monotonic_ms();
 	int result = PROGRAM_TIMEOUT;
@@ -169,7 +169,7 @@ static bool confirm_off(const struct fencing_config *fencing, uint64_t until_ms,
 	snprintf(text, text_size, "the fence device may not know %s: status reports off, but ",
 		 fencing->node);
 	used = strlen(text);
-	return order(fencing, "off", until_ms, stop, text + used, text_size - used);
+	return run_action(fencing, "off", until_ms, stop, text + used, text_size - used);
 }
 
 bool agent_fence(const struct fencing_config *fencing, enum agent_action action, uint64_t until_ms,
@@ -180,7 +180,7 @@ bool agent_fence(const struct fencing_config *fencing, enum agent_action action,
 
 	if (action == AGENT_CONFIRM_OFF
 		    ? !confirm_off(fencing, until_ms, stop, text, text_size)
-		    : !order(fencing, names[action], until_ms, stop, text, text_size))
+		    : !run_action(fencing, names[action], until_ms, stop, text, text_size))
 		return false;
 	if (action == AGENT_OFF && !wait_for_off(fencing, stop, text, text_size))
 		return false;

@@ -57,7 +57,7 @@ bool agent_input_arrives(const char *value)
 
 /* ---- the input ------------------------------------------------------------------------------ */
 
-static bool can_be_told(const char *name, const char *value)
+static bool can_be_passed(const char *name, const char *value)
 {
 	/* A second action could power on a node that must stay off. */
 	return name[0] && !strpbrk(name, "\r\n=") && !strpbrk(value, "\r\n") &&
@@ -73,7 +73,7 @@ int agent_input_write(const struct fencing_config *fencing, const char *action,
 
 		if (agent_input_withheld(name))
 			continue;
-		if (!can_be_told(name, value)) {
+		if (!can_be_passed(name, value)) {
 			snprintf(text, text_size,
 				 "fencing %s: cannot pass option '%s' to %s, which reads one "
 				 "option per line. Remove the line break, the '=' in the name, or "

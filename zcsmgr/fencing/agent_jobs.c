@@ -16,7 +16,7 @@ enum { POLL_MAX_MS = 60000 };
 
 struct job {
 	enum agent_job_state state;
-	bool asks; /* runs `status`; otherwise the next two fields apply */
+	bool is_status_query; /* runs `status`; otherwise the next two fields apply */
 	enum agent_action action;
 	uint64_t until_ms;
 	uint64_t began_ms;
@@ -41,7 +41,7 @@ static enum agent_job_state work(const struct fencing_config *fencing, struct jo
 {
 	int status;
 
-	if (!job->asks)
+	if (!job->is_status_query)
 		return agent_fence(fencing, job->action, job->until_ms, &job->stop, job->text, size)
 			       ? JOB_DONE
 			       : JOB_FAILED;
@@ -158,7 +158,7 @@ static struct job *new_job(struct agent_jobs *jobs, unsigned index)
 
 void agent_jobs_ask(struct agent_jobs *jobs, unsigned index)
 {
-	new_job(jobs, index)->asks = true;
+	new_job(jobs, index)->is_status_query = true;
 }
 
 void agent_jobs_fence(struct agent_jobs *jobs, unsigned index, enum agent_action action,

@@ -14,8 +14,8 @@ const char agent_kind_fabric[] =
 const char agent_kind_missing[] =
 	"is not installed or not in PATH; install it (package fence-agents)";
 
-static const char asks_only[] = "only tests whether machines answer";
-static const char tells_openstack[] = "only reports to OpenStack that a node is down";
+static const char only_pings[] = "only tests whether machines answer";
+static const char only_notifies_openstack[] = "only reports to OpenStack that a node is down";
 
 /* From the packages fence-agents and pacemaker. Not all of them reveal their kind in `metadata`. */
 static const struct {
@@ -24,11 +24,11 @@ static const struct {
 	{"fence_aws_vpc_net", agent_kind_fabric},
 	{"fence_brocade", agent_kind_fabric},
 	{"fence_cisco_mds", agent_kind_fabric},
-	{"fence_compute", tells_openstack},
-	{"fence_crosslink", asks_only},
+	{"fence_compute", only_notifies_openstack},
+	{"fence_crosslink", only_pings},
 	{"fence_dummy", "only pretends to power a node off"},
-	{"fence_evacuate", tells_openstack},
-	{"fence_heuristics_ping", asks_only},
+	{"fence_evacuate", only_notifies_openstack},
+	{"fence_heuristics_ping", only_pings},
 	{"fence_ifmib", agent_kind_fabric},
 	{"fence_kdump", "only waits for a node to report that it is writing a crash dump"},
 	{"fence_mpath", agent_kind_fabric},

@@ -24,7 +24,7 @@ static void hide_secrets(const struct fencing_config *fencing, char *output)
 /* ---- messages ------------------------------------------------------------------------------- */
 
 /* A Python warning or traceback: a heading, and the indented lines below it. */
-static bool is_for_programmers(const char *line, bool below)
+static bool is_python_noise(const char *line, bool below)
 {
 	return (below && isspace((unsigned char)line[0])) || strstr(line, "Warning: ") ||
 	       strncmp(line, "Traceback (", 11) == 0;
@@ -63,17 +63,17 @@ static void flatten(char *output)
 
 void agent_output_tidy(const struct fencing_config *fencing, char output[AGENT_OUTPUT_SIZE])
 {
-	char said[AGENT_OUTPUT_SIZE], *rest = said, *line;
+	char raw[AGENT_OUTPUT_SIZE], *rest = raw, *line;
 	const char *before = "";
 	bool below = false;
 
 	hide_secrets(fencing, output);
-	strcpy(said, output);
+	strcpy(raw, output);
 	output[0] = '\0';
 	while ((line = strsep(&rest, "\n")) != NULL) {
 		const char *message = message_of(line);
 
-		below = is_for_programmers(line, below);
+		below = is_python_noise(line, below);
 		if (below || line[strspn(line, " \t\r")] == '\0' || strcmp(message, before) == 0 ||
 		    strcmp(message, "Please use '-h' for usage") == 0)
 			continue;

@@ -30,7 +30,7 @@ _Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
 struct switching {
 	const struct config *config;
 	struct agent_jobs *jobs;
-	uint64_t asked_ms;		   /* start of the status query */
+	uint64_t queried_ms;		   /* start of the status query */
 	uint64_t all;			   /* the node's agents that may be called */
 	uint64_t level[CONFIG_LEVELS + 1]; /* the same by level */
 	uint64_t reboots;		   /* agents with no better action than `reboot` */
@@ -60,18 +60,18 @@ static bool all_are(const struct switching *switching, uint64_t agents, enum age
 	return agents != 0 && in_state(switching, agents, state) == agents;
 }
 
-static void ask(struct switching *switching, uint64_t agents)
+static void query_status(struct switching *switching, uint64_t agents)
 {
 	for (unsigned i = 0; i < switching->config->fencing_count; i++)
 		if (has(agents, i))
 			agent_jobs_ask(switching->jobs, i);
-	switching->asked_ms = monotonic_ms();
+	switching->queried_ms = monotonic_ms();
 }
 
 /* The deadline for silent devices, if another device has just answered. */
 static uint64_t grace_end_ms(const struct switching *switching)
 {
-	uint64_t end_ms = monotonic_ms() + GRACE_MS, least_ms = switching->asked_ms + ANSWER_MS;
+	uint64_t end_ms = monotonic_ms() + GRACE_MS, least_ms = switching->queried_ms + ANSWER_MS;
 
 	return end_ms > least_ms ? end_ms : least_ms;
 }
@@ -145,13 +145,13 @@ static bool has_one_level(const struct switching *switching)
 	return false;
 }
 
-static bool switch_off(struct switching *switching, uint64_t until_ms)
+static bool power_off(struct switching *switching, uint64_t until_ms)
 {
 	uint64_t agents;
 	bool done = false;
 
 	if (!has_one_level(switching))
-		ask(switching, switching->all & ~switching->reboots);
+		query_status(switching, switching->all & ~switching->reboots);
 	while (!done && (agents = choose_level(switching, until_ms)) != 0)
 		done = run(switching, agents, AGENT_OFF, until_ms);
 	/* The failures explain why a higher level was used. */
@@ -166,7 +166,7 @@ static bool switch_off(struct switching *switching, uint64_t until_ms)
 
 /* ---- on ------------------------------------------------------------------------------------- */
 
-static bool has_switched_on(const struct switching *switching, unsigned level, uint64_t were_off)
+static bool has_powered_on(const struct switching *switching, unsigned level, uint64_t were_off)
 {
 	uint64_t agents = switching->level[level] & ~switching->reboots;
 
@@ -177,11 +177,11 @@ static bool has_switched_on(const struct switching *switching, unsigned level, u
  * The level that powered the node off is no longer known. If it was the BMC, the PDUs succeed
  * without any effect. So if any levels report off beforehand, only those count.
  */
-static bool switch_on(struct switching *switching)
+static bool power_on(struct switching *switching)
 {
 	uint64_t agents = switching->all & ~switching->reboots, end_ms = NEVER, off, silent;
 
-	ask(switching, agents);
+	query_status(switching, agents);
 	while (agent_jobs_wait(switching->jobs, end_ms))
 		if (end_ms == NEVER && in_state(switching, agents, JOB_IS_OFF))
 			end_ms = grace_end_ms(switching);
@@ -194,14 +194,14 @@ static bool switch_on(struct switching *switching)
 	 * powers it on. Silent devices above a level that has powered the node on are not
 	 * needed. */
 	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
-		if (has_switched_on(switching, level, off))
+		if (has_powered_on(switching, level, off))
 			break;
 		start(switching, switching->level[level] & silent, AGENT_ON, 0);
 	}
 	while (agent_jobs_wait(switching->jobs, NEVER))
 		;
 	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
-		if (has_switched_on(switching, level, off))
+		if (has_powered_on(switching, level, off))
 			return true;
 	return off == 0 && in_state(switching, agents, JOB_DONE) == agents;
 }
@@ -213,7 +213,7 @@ static enum levels_state find_state(struct switching *switching)
 	uint64_t agents = switching->all & ~switching->reboots;
 	uint64_t grace_ms = NEVER, confirming = 0, confirm_ms = 0, end_ms = NEVER;
 
-	ask(switching, agents);
+	query_status(switching, agents);
 	switching->reported = agents;
 	while (agent_jobs_wait(switching->jobs, end_ms)) {
 		for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
@@ -295,7 +295,7 @@ bool levels_fence(const struct config *config, const char *node, bool on, uint64
 
 	if (!begin(&switching, config, node, text, text_size))
 		return false;
-	done = on ? switch_on(&switching) : switch_off(&switching, until_ms);
+	done = on ? power_on(&switching) : power_off(&switching, until_ms);
 	end(&switching, text, text_size);
 	if (text[0] == '\0') /* no agent was called */
 		snprintf(text, text_size, "%s",

@@ -22,8 +22,8 @@ struct worker {
 	pthread_mutex_t mutex; /* guards what follows */
 	pthread_cond_t changed;
 	struct list waiting, ended;
-	unsigned count;	 /* of the jobs that wait */
-	unsigned untold; /* started jobs whose done() has not returned; it may submit another */
+	unsigned count;	     /* of the jobs that wait */
+	unsigned unfinished; /* started jobs whose done() has not returned; it may submit another */
 	bool closing, finished;
 };
 
@@ -58,12 +58,12 @@ static struct job *next_job(struct worker *worker)
 	struct job *job;
 
 	pthread_mutex_lock(&worker->mutex);
-	while (!worker->waiting.first && !(worker->closing && worker->untold == 0))
+	while (!worker->waiting.first && !(worker->closing && worker->unfinished == 0))
 		pthread_cond_wait(&worker->changed, &worker->mutex);
 	job = list_take(&worker->waiting);
 	if (job) {
 		worker->count--;
-		worker->untold++;
+		worker->unfinished++;
 	} else {
 		worker->finished = true;
 		pthread_cond_broadcast(&worker->changed);
@@ -88,7 +88,7 @@ static void *work(void *data)
 	return NULL;
 }
 
-static void tell_ends(struct worker *worker)
+static void run_done_callbacks(struct worker *worker)
 {
 	for (;;) {
 		struct job *job;
@@ -100,7 +100,7 @@ static void tell_ends(struct worker *worker)
 			return;
 		job->done(job);
 		pthread_mutex_lock(&worker->mutex);
-		worker->untold--;
+		worker->unfinished--;
 		if (worker->closing) /* otherwise the thread does not wait for this */
 			pthread_cond_broadcast(&worker->changed);
 		pthread_mutex_unlock(&worker->mutex);
@@ -113,7 +113,7 @@ static int32_t on_event(int32_t fd, int32_t revents, void *data)
 
 	(void)revents;
 	eventfd_read(fd, &count);
-	tell_ends(data);
+	run_done_callbacks(data);
 	return 0;
 }
 
@@ -177,7 +177,7 @@ int worker_submit(struct worker *worker, struct job *job)
 
 static bool is_idle(const struct worker *worker)
 {
-	return !worker->waiting.first && worker->untold == 0;
+	return !worker->waiting.first && worker->unfinished == 0;
 }
 
 static bool has_finished(const struct worker *worker)
@@ -200,7 +200,7 @@ static bool wait_until(struct worker *worker, bool (*reached)(const struct worke
 			continue;
 		}
 		pthread_mutex_unlock(&worker->mutex);
-		tell_ends(worker);
+		run_done_callbacks(worker);
 		pthread_mutex_lock(&worker->mutex);
 	}
 	is_reached = reached(worker);

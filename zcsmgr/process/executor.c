@@ -100,7 +100,7 @@ static int32_t on_ends(int32_t fd, int32_t events, void *data)
 {
 	(void)events;
 	child_ends_clear(fd);
-	executor_child_look(data);
+	executor_child_reap(data);
 	return 0;
 }
 

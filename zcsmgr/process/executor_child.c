@@ -19,10 +19,10 @@
 
 enum {
 	STUCK_AFTER_MS = 2000,
-	LOOK_MS = 10,	      /* first poll interval after SIGKILL; it grows */
-	LOOK_STUCK_MS = 1000, /* poll interval for a stuck child */
+	POLL_MS = 10,	      /* first poll interval after SIGKILL; it grows */
+	POLL_STUCK_MS = 1000, /* poll interval for a stuck child */
 	RECORDS_AT_ONCE = 8,  /* read from one child before the others get a turn */
-	LEAVE_MS = 2000,      /* time for a child to exit after it has reported its outcome */
+	EXIT_MS = 2000,	      /* time for a child to exit after it has reported its outcome */
 };
 
 static void remove_child(struct child *child)
@@ -60,7 +60,7 @@ static void take_record(struct child *child, const struct process_record *record
 {
 	if (child->kind == CHILD_WATCH) {
 		if (child->watch)
-			child->watch_told(child->watch, record);
+			child->watch_reported(child->watch, record);
 		return;
 	}
 	if (record->kind == PROCESS_LINE && child->kind == CHILD_OPERATION && child->caller->line)
@@ -68,7 +68,7 @@ static void take_record(struct child *child, const struct process_record *record
 	if (record->kind != PROCESS_OUTCOME)
 		return;
 	/* A child cannot report itself as stuck: only this process can know that. */
-	child->told = record->value >= OUTCOME_OK && record->value < OUTCOME_STUCK;
+	child->has_outcome = record->value >= OUTCOME_OK && record->value < OUTCOME_STUCK;
 	child->outcome = (enum outcome)record->value;
 	memcpy(child->text, record->text, sizeof(child->text));
 }
@@ -84,21 +84,21 @@ static void take_records(struct child *child, unsigned count)
 		stop_listening(child);
 }
 
-static uint64_t next_look_ms(const struct child *child, uint64_t now_ms)
+static uint64_t next_check_ms(const struct child *child, uint64_t now_ms)
 {
 	if (child->stuck)
-		return now_ms + LOOK_STUCK_MS;
+		return now_ms + POLL_STUCK_MS;
 	if (child->killed_ms)
-		return now_ms + LOOK_MS + (now_ms - child->killed_ms) / 8;
+		return now_ms + POLL_MS + (now_ms - child->killed_ms) / 8;
 	return child->deadline_ms;
 }
 
-static void look(void *data);
+static void check_child(void *data);
 
-static void look_at(struct child *child, uint64_t at_ms)
+static void check_at(struct child *child, uint64_t at_ms)
 {
-	timer_arm(child->executor->loop, QB_LOOP_MED, &child->timer, timer_until(at_ms), look,
-		  child);
+	timer_arm(child->executor->loop, QB_LOOP_MED, &child->timer, timer_until(at_ms),
+		  check_child, child);
 }
 
 /* Reports an operation that left nothing running. The child is still alive, and can run the next
@@ -109,22 +109,22 @@ static void report(struct child *child)
 
 	timer_disarm(executor->loop, &child->timer);
 	child->kind = CHILD_DONE;
-	executor->at_hand = child;
+	executor->reusable = child;
 	child->caller->done(executor->data, child->id, child->outcome, child->text);
-	executor->at_hand = NULL;
+	executor->reusable = NULL;
 	if (child->kind != CHILD_DONE)
 		return;
 	stop_listening(child); /* now its recv() fails, and it ends */
-	child->deadline_ms = monotonic_ms() + LEAVE_MS;
-	look_at(child, child->deadline_ms);
+	child->deadline_ms = monotonic_ms() + EXIT_MS;
+	check_at(child, child->deadline_ms);
 }
 
 /* Returns whether the child has reported its outcome. The outcome is passed on at once if the child
  * has no live descendants. Otherwise the child and all descendants must exit first. */
-static bool hear_outcome(struct child *child, unsigned count)
+static bool read_outcome(struct child *child, unsigned count)
 {
 	take_records(child, count);
-	if (!child->told)
+	if (!child->has_outcome)
 		return false;
 	if (child->kind == CHILD_OPERATION && !child->killed_ms &&
 	    process_is_alone(&child->process)) {
@@ -132,8 +132,8 @@ static bool hear_outcome(struct child *child, unsigned count)
 		return true;
 	}
 	stop_listening(child);
-	child->deadline_ms = monotonic_ms() + LEAVE_MS;
-	look_at(child, next_look_ms(child, monotonic_ms()));
+	child->deadline_ms = monotonic_ms() + EXIT_MS;
+	check_at(child, next_check_ms(child, monotonic_ms()));
 	return true;
 }
 
@@ -141,7 +141,7 @@ static bool hear_outcome(struct child *child, unsigned count)
 
 /* The outcome of a child that has ended, and the text for it. An outcome that the child reported
    counts, however the child ended. */
-static enum outcome judge(struct child *child)
+static enum outcome final_outcome(struct child *child)
 {
 	uint64_t seconds = (monotonic_ms() - child->started_ms + 500) / 1000;
 
@@ -151,7 +151,7 @@ static enum outcome judge(struct child *child)
 			 (unsigned long long)seconds);
 	else if (child->cancelled)
 		snprintf(child->text, sizeof(child->text), "cancelled");
-	else if (child->told)
+	else if (child->has_outcome)
 		return child->outcome;
 	else if (child->overdue && child->kind == CHILD_WATCH)
 		snprintf(child->text, sizeof(child->text), "stopped responding and was killed");
@@ -172,7 +172,7 @@ static void finish(struct child *child)
 
 	take_records(child, EXECUTOR_CHILDREN);
 	over = *child;
-	over.outcome = judge(&over);
+	over.outcome = final_outcome(&over);
 	remove_child(child);
 	free_child(child);
 	switch (over.kind) {
@@ -196,7 +196,7 @@ static void kill_child(struct child *child, uint64_t now_ms)
 		child->killed_ms = now_ms;
 }
 
-static void tell_stuck(struct child *child)
+static void report_stuck(struct child *child)
 {
 	char where[128], text[EXECUTOR_TEXT_SIZE];
 
@@ -210,7 +210,7 @@ static void tell_stuck(struct child *child)
 }
 
 /* Does what is due for a child. The child may be freed when this returns. */
-static void look(void *data)
+static void check_child(void *data)
 {
 	struct child *child = data;
 	uint64_t now_ms = monotonic_ms();
@@ -224,15 +224,15 @@ static void look(void *data)
 		kill_child(child, now_ms); /* with all its descendants */
 	} else if (now_ms >= child->deadline_ms) {
 		/* The child may have done its work in time, while this loop was late. */
-		if (!child->told && hear_outcome(child, EXECUTOR_CHILDREN))
+		if (!child->has_outcome && read_outcome(child, EXECUTOR_CHILDREN))
 			return;
 		child->overdue = true;
 		kill_child(child, now_ms);
 	}
-	if (next_look_ms(child, now_ms) != UINT64_MAX)
-		look_at(child, next_look_ms(child, now_ms));
+	if (next_check_ms(child, now_ms) != UINT64_MAX)
+		check_at(child, next_check_ms(child, now_ms));
 	if (child->killed_ms && !child->stuck && now_ms >= child->killed_ms + STUCK_AFTER_MS)
-		tell_stuck(child);
+		report_stuck(child);
 }
 
 void executor_child_kill(struct child *child)
@@ -241,18 +241,18 @@ void executor_child_kill(struct child *child)
 
 	child->overdue = true;
 	kill_child(child, now_ms);
-	look_at(child, next_look_ms(child, now_ms));
+	check_at(child, next_check_ms(child, now_ms));
 }
 
 static int32_t on_records(int32_t fd, int32_t events, void *data)
 {
 	(void)fd;
 	(void)events;
-	hear_outcome(data, RECORDS_AT_ONCE);
+	read_outcome(data, RECORDS_AT_ONCE);
 	return 0;
 }
 
-void executor_child_hear(struct child *child)
+void executor_child_read(struct child *child)
 {
 	take_records(child, EXECUTOR_CHILDREN);
 }
@@ -268,12 +268,12 @@ static struct child *find_dead(const struct executor *executor)
 	return child;
 }
 
-void executor_child_look(struct executor *executor)
+void executor_child_reap(struct executor *executor)
 {
 	struct child *child;
 
 	while ((child = find_dead(executor)) != NULL)
-		look(child); /* a callback may free other children, so restart the search */
+		check_child(child); /* a callback may free other children, so restart the search */
 }
 
 /* ---- starting ------------------------------------------------------------------------------- */
@@ -307,7 +307,7 @@ static int supervise(struct child *child)
 	}
 	process_go(process);
 	if (child->deadline_ms != UINT64_MAX)
-		look_at(child, child->deadline_ms);
+		check_at(child, child->deadline_ms);
 	return 0;
 }
 
@@ -377,7 +377,7 @@ struct child *executor_child_start(struct executor *executor, const struct child
 bool executor_child_hand_over(struct executor *executor, const struct child *next,
 			      const struct executor_work *work)
 {
-	struct child *child = executor->at_hand;
+	struct child *child = executor->reusable;
 
 	if (!child || child->kind != CHILD_DONE || child->service != work->service ||
 	    work->order.directory ||
@@ -389,8 +389,8 @@ bool executor_child_hand_over(struct executor *executor, const struct child *nex
 	memcpy(child->name, next->name, sizeof(child->name));
 	child->started_ms = monotonic_ms();
 	child->deadline_ms = next->deadline_ms;
-	child->told = false;
-	look_at(child, child->deadline_ms);
+	child->has_outcome = false;
+	check_at(child, child->deadline_ms);
 	return true;
 }
 

@@ -37,7 +37,7 @@ struct child {
 	const struct service_config *service; /* of an operation; may be freed */
 	struct watch *watch;		      /* NULL if the watch was ended */
 	/* Callbacks of the monitor, which may be freed when they return. */
-	void (*watch_told)(struct watch *watch, const struct process_record *record);
+	void (*watch_reported)(struct watch *watch, const struct process_record *record);
 	void (*watch_ended)(struct watch *watch, const char *how);
 	char name[3 * CONFIG_NAME_SIZE]; /* for the log: "start of zimbra/drbd" */
 	struct process process;
@@ -45,8 +45,8 @@ struct child {
 	uint64_t killed_ms; /* 0: not killed */
 	bool overdue;	    /* killed by this process, at its deadline or before */
 	bool cancelled;
-	bool stuck; /* survived SIGKILL, and was reported */
-	bool told;  /* outcome and text came from the child */
+	bool stuck;	  /* survived SIGKILL, and was reported */
+	bool has_outcome; /* outcome and text came from the child */
 	enum outcome outcome;
 	char text[EXECUTOR_TEXT_SIZE];
 	struct timer timer;
@@ -62,7 +62,7 @@ struct executor {
 	bool cgroup_failed;	     /* the failure to create a cgroup was logged */
 	struct child *children;
 	unsigned child_count;
-	struct child *at_hand; /* the child whose operation is being reported, or NULL */
+	struct child *reusable; /* the child whose operation is being reported, or NULL */
 	struct watch *watches;
 };
 
@@ -90,13 +90,13 @@ bool executor_child_hand_over(struct executor *executor, const struct child *nex
 			      const struct executor_work *work);
 
 /* Reads all records that the child has sent so far. */
-void executor_child_hear(struct child *child);
+void executor_child_read(struct child *child);
 
 /* Kills the child. It is reported and freed later, when it is gone. */
 void executor_child_kill(struct child *child);
 
 /* Call when children have exited. Each is reported once its descendants are gone. */
-void executor_child_look(struct executor *executor);
+void executor_child_reap(struct executor *executor);
 
 /* Kills and frees all children without reporting them. */
 void executor_child_close(struct executor *executor);

@@ -74,7 +74,7 @@ static struct watch *find(const struct executor *executor, int service_index, in
 	return watch;
 }
 
-static void look(void *data);
+static void check_watch(void *data);
 
 static void arm(struct watch *watch)
 {
@@ -83,7 +83,7 @@ static void arm(struct watch *watch)
 	if (!watch->child && watch->restart_ms < at_ms)
 		at_ms = watch->restart_ms;
 	timer_arm_lazy(watch->executor->loop, QB_LOOP_MED, &watch->timer, REPEATS_MS,
-		       timer_until(at_ms), look, watch);
+		       timer_until(at_ms), check_watch, watch);
 }
 
 /* The watch may be gone when this returns. */
@@ -106,7 +106,7 @@ static void pass_on(struct watch *watch, const struct process_record *record, ui
 	}
 }
 
-static void on_told(struct watch *watch, const struct process_record *record)
+static void on_report(struct watch *watch, const struct process_record *record)
 {
 	watch->last = *record;
 	watch->record_count++;
@@ -114,7 +114,7 @@ static void on_told(struct watch *watch, const struct process_record *record)
 }
 
 /* Reads the child's pending reports. False: a callback has ended the monitor. */
-static bool hear(struct watch *watch)
+static bool read_reports(struct watch *watch)
 {
 	const struct executor *executor = watch->executor;
 	int service = watch->service_index, resource = watch->resource_index;
@@ -123,7 +123,7 @@ static bool hear(struct watch *watch)
 	bool repeated = process_repeated(&watch->child->process, &at_ms);
 	struct process_record last;
 
-	executor_child_hear(watch->child);
+	executor_child_read(watch->child);
 	if (find(executor, service, resource) != watch)
 		return false;
 	if (!repeated || watch->record_count != record_count ||
@@ -158,7 +158,7 @@ static int start_child(struct watch *watch, uint64_t now_ms)
 		.kind = CHILD_WATCH,
 		.service_index = watch->service_index,
 		.watch = watch,
-		.watch_told = on_told,
+		.watch_reported = on_report,
 		.watch_ended = on_ended,
 		.deadline_ms = UINT64_MAX,
 	};
@@ -174,7 +174,7 @@ static int start_child(struct watch *watch, uint64_t now_ms)
 	return watch->child ? 0 : -1;
 }
 
-static void look(void *data)
+static void check_watch(void *data)
 {
 	struct watch *watch = data;
 	struct executor *executor = watch->executor;
@@ -184,7 +184,7 @@ static void look(void *data)
 	bool silent;
 
 	/* What the child has already sent counts, even if this loop is late to read it. */
-	if (watch->child && !hear(watch))
+	if (watch->child && !read_reports(watch))
 		return;
 	now_ms = monotonic_ms();
 	silent = now_ms >= watch->heard_ms + silence_ms(watch);

@@ -23,7 +23,7 @@ static void set_text(struct process_record *record, const char *text, size_t siz
 	snprintf(record->text, sizeof(record->text), "%.*s", (int)strnlen(text, size), text);
 }
 
-static int tell_verdict(struct driver_context *context, enum verdict verdict)
+static int send_verdict(struct driver_context *context, enum verdict verdict)
 {
 	struct process_record record = {.kind = PROCESS_VERDICT, .value = (int)verdict};
 
@@ -32,7 +32,7 @@ static int tell_verdict(struct driver_context *context, enum verdict verdict)
 	return process_send(context->fd, &record);
 }
 
-static int tell_storage(struct driver_context *context, const struct storage *storage, int minor)
+static int send_storage(struct driver_context *context, const struct storage *storage, int minor)
 {
 	struct process_record record = {
 		.kind = PROCESS_STORAGE, .value = minor, .storage = *storage};
@@ -40,7 +40,7 @@ static int tell_storage(struct driver_context *context, const struct storage *st
 	return process_send(context->fd, &record);
 }
 
-static int tell_line(struct driver_context *context, const char *line)
+static int send_line(struct driver_context *context, const char *line)
 {
 	struct process_record record = {.kind = PROCESS_LINE};
 
@@ -62,9 +62,9 @@ struct driver_context executor_work_context(const struct executor_work *child, i
 		.number = order->number,
 		.directory = order->directory,
 		.payload_cgroup = child->payload_cgroup,
-		.tell_verdict = tell_verdict,
-		.tell_storage = tell_storage,
-		.tell_line = tell_line,
+		.tell_verdict = send_verdict,
+		.tell_storage = send_storage,
+		.tell_line = send_line,
 		.fd = fd,
 	};
 }
@@ -95,7 +95,7 @@ static enum outcome run(const struct resource_driver *driver, enum operation ope
 	return OUTCOME_FAILED;
 }
 
-static void carry_out(const struct executor_work *child, int fd)
+static void run_operation(const struct executor_work *child, int fd)
 {
 	struct driver_context context = executor_work_context(child, fd);
 	struct process_record record = {.kind = PROCESS_OUTCOME};
@@ -112,7 +112,7 @@ void executor_work_operation(int fd, void *data)
 	struct executor_work *child = data;
 
 	do
-		carry_out(child, fd);
+		run_operation(child, fd);
 	while (recv(fd, &child->order, sizeof(child->order), 0) == sizeof(child->order));
 }
 

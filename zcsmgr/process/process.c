@@ -110,7 +110,7 @@ static void drop_unused_memory(void)
 	malloc_trim(0);
 }
 
-static void become(const struct process_task *task, int fd, struct process_repeats *repeats)
+static void run_child(const struct process_task *task, int fd, struct process_repeats *repeats)
 {
 	char go;
 
@@ -180,7 +180,7 @@ static pid_t fork_quietly(const struct process_task *task, int fd, struct proces
 	pthread_sigmask(SIG_SETMASK, &all, &before);
 	pid = fork();
 	if (pid == 0)
-		become(task, fd, repeats);
+		run_child(task, fd, repeats);
 	pthread_sigmask(SIG_SETMASK, &before, NULL);
 	return pid;
 }

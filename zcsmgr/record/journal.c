@@ -22,7 +22,7 @@ enum {
 	RETRY_MS = 30000,	/* retry interval for a failed write; a new event retries sooner */
 	SYNC_MS = 1000, /* delay of fdatasync(), so that a failover does not wait for the disk */
 	HANGING_MS = 10000,
-	PATIENCE_MS = 2000,
+	CLOSE_TIMEOUT_MS = 2000,
 	/* ALIKE similar events are kept, then one per ALIKE_PAUSE_S. The others are counted. */
 	ALIKE = 20,
 	ALIKE_PAUSE_S = 5 * 60,
@@ -67,16 +67,16 @@ struct journal {
 
 /* ---- in memory ------------------------------------------------------------------------------ */
 
-static struct record begin_record(const json_t *told)
+static struct record begin_record(const json_t *event)
 {
 	return (struct record){
-		.kind = journal_record_kind(told),
-		.time = json_number_value(json_object_get(told, "time")),
+		.kind = journal_record_kind(event),
+		.time = json_number_value(json_object_get(event, "time")),
 	};
 }
 
 /* Whether the rate limit suppresses this event. If so, the event is counted. */
-static bool is_one_more(struct journal *journal, const struct record *fresh)
+static bool is_rate_limited(struct journal *journal, const struct record *fresh)
 {
 	struct record *newest = NULL;
 	unsigned count = 0;
@@ -116,14 +116,14 @@ static void keep_old(void *data, const char *text, size_t size)
 {
 	struct journal *journal = data;
 	struct record record;
-	json_t *told;
+	json_t *event;
 
 	if (size >= JOURNAL_LINE_SIZE)
 		return;
-	told = json_loadb(text, size, 0, NULL);
-	record = begin_record(told);
-	if (json_is_object(told) && json_is_number(json_object_get(told, "time")) &&
-	    json_is_string(json_object_get(told, "text")) && !is_one_more(journal, &record)) {
+	event = json_loadb(text, size, 0, NULL);
+	record = begin_record(event);
+	if (json_is_object(event) && json_is_number(json_object_get(event, "time")) &&
+	    json_is_string(json_object_get(event, "text")) && !is_rate_limited(journal, &record)) {
 		record.line = malloc(size + 2);
 		if (record.line) {
 			memcpy(record.line, text, size);
@@ -132,7 +132,7 @@ static void keep_old(void *data, const char *text, size_t size)
 			keep(journal, &record);
 		}
 	}
-	json_decref(told);
+	json_decref(event);
 }
 
 /* ---- into the file -------------------------------------------------------------------------- */
@@ -250,7 +250,7 @@ const json_t *journal_add(struct journal *journal, const struct journal_entry *e
 	json_decref(journal->current);
 	journal->current = journal_record_make(entry, journal->node);
 	record = begin_record(journal->current);
-	if (is_one_more(journal, &record))
+	if (is_rate_limited(journal, &record))
 		return journal->current;
 	log_entry(entry);
 	record.line = journal_record_line(journal->current, &record.size);
@@ -382,7 +382,7 @@ void journal_close(struct journal *journal)
 	journal->sync_due = true;
 	if (journal->worker)
 		write_next(journal);
-	if (!worker_close(journal->worker, PATIENCE_MS))
+	if (!worker_close(journal->worker, CLOSE_TIMEOUT_MS))
 		return; /* the hung thread still uses the event log */
 	journal_file_close(&journal->file);
 	for (uint64_t i = journal->first; i < journal->end; i++)

@@ -26,7 +26,7 @@
 enum {
 	SLOTS = 2,
 	FILE_SIZE = CONFIG_SERVICES / STATE_SLOT_SERVICES * SLOTS * STATE_SLOT_SIZE,
-	PATIENCE_MS = 5000,
+	CLOSE_TIMEOUT_MS = 5000,
 };
 
 struct state_file {
@@ -233,7 +233,7 @@ static int open_file(struct state_file *state_file, const char *directory, char 
 }
 
 /* A claim holds for one boot only: after a reboot nothing of the service is up. */
-static void judge_boot(struct state_file *state_file, const uint8_t *boot)
+static void clear_if_rebooted(struct state_file *state_file, const uint8_t *boot)
 {
 	memcpy(state_file->boot, boot, BOOT_SIZE);
 	if (memcmp(state_file->newest.boot, boot, BOOT_SIZE) == 0)
@@ -266,7 +266,7 @@ struct state_file *state_file_open(const char *directory, const uint8_t boot[BOO
 		errno = error;
 		return NULL;
 	}
-	judge_boot(state_file, boot);
+	clear_if_rebooted(state_file, boot);
 	/* An older version's file is shorter. On a full disk, a write of the ninth service reports
 	 * the error. */
 	posix_fallocate(state_file->fd, 0, FILE_SIZE);
@@ -359,7 +359,7 @@ void state_file_close(struct state_file *state_file)
 {
 	if (!state_file)
 		return;
-	if (!worker_close(state_file->worker, PATIENCE_MS)) {
+	if (!worker_close(state_file->worker, CLOSE_TIMEOUT_MS)) {
 		qb_log(LOG_ERR, "a write to %s is hung; exiting without waiting for it",
 		       state_file->path);
 		return; /* the hung thread still uses all of this */
