@@ -11,6 +11,9 @@
 #include "driver.h"
 #include "field.h"
 #include "json_message.h"
+#include "operation.h"
+#include "process.h"
+#include "program.h"
 #include "text.h"
 
 enum {
@@ -253,6 +256,40 @@ void comparison_device(struct daemon *daemon)
 }
 
 /* ---- checking this host --------------------------------------------------------------------- */
+
+enum { PIECE_SIZE = 500 };
+
+struct check_host {
+	const char *config_path;
+	char node[CONFIG_NAME_SIZE];
+};
+
+/*
+ * Runs in a child, and sends HOST without "clock" in pieces of one line.
+ *
+ * Executes this program afresh. In a plain fork of the daemon, the Corosync or name service
+ * libraries might hang on a lock that another thread held at that moment. The output is one line of
+ * ASCII, so it can be split anywhere.
+ */
+static void check_host_run(int fd, void *data)
+{
+	const struct check_host *host = data;
+	const char *const argv[] = {"/proc/self/exe", "--tell-host", "--config", host->config_path,
+				    "--node",	      host->node,    NULL};
+	static char output[CLUSTER_MESSAGE_SIZE];
+	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
+
+	if (program_read(argv, CHECK_HOST_MS, output, sizeof(output)) == 0)
+		outcome.value = OUTCOME_OK;
+	for (const char *at = output; *at && outcome.value == OUTCOME_OK;) {
+		struct process_record piece = {.kind = PROCESS_LINE};
+
+		snprintf(piece.text, sizeof(piece.text), "%.*s", PIECE_SIZE, at);
+		at += strlen(piece.text);
+		process_send(fd, &piece);
+	}
+	process_send(fd, &outcome);
+}
 
 static void send_report(struct daemon *daemon, json_t *host)
 {

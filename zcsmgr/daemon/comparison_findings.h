@@ -20,15 +20,6 @@
 
 enum { COMPARISON_PROTOCOL = 4 }; /* the first protocol with comparison messages */
 
-struct check_host {
-	const char *config_path;
-	char node[CONFIG_NAME_SIZE];
-};
-
-/* Runs in a child of the daemon, and sends HOST without "clock" in pieces of one line. data: a
- * struct check_host. */
-void check_host_run(int fd, void *data);
-
 /* Whether a node is expected to answer. */
 bool comparison_is_asked(const struct core_node_status *node);
 

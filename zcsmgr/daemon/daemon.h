@@ -141,6 +141,12 @@ void watches_end(struct daemon *daemon);
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text);
 void watches_storage(void *data, int service, int resource, const struct storage *storage);
 
+/* ---- watches_leftovers.c -------------------------------------------------------------------- */
+
+/* Restarts the resource's leftover monitor, or ends it if none is needed. */
+void watches_leftovers_renew(struct daemon *daemon, int service, int resource);
+void watches_leftovers_end(struct daemon *daemon, int service, int resource);
+
 /* ---- carriers.c ----------------------------------------------------------------------------- */
 
 /* Reports carrier changes to the core. */

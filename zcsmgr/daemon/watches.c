@@ -9,7 +9,6 @@
 
 #include "driver.h"
 #include "leftovers.h"
-#include "watches_leftovers.h"
 
 static bool is_always_watched(const struct daemon *daemon, int service, int resource)
 {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "watches_leftovers.h"
-
+/*
+ * Monitors the resources of a service that is stopped on this node, in case somebody starts one.
+ * Such a leftover is a complaint about a resource that is not up (facts.h), and is written to the
+ * event log. The core does not learn of it: the next start of the service stops it (leftovers.h).
+ */
 #include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
