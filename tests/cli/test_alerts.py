@@ -89,7 +89,8 @@ def test_without_alerts_it_says_so(alert_test):
 
 
 @pytest.mark.parametrize("mode, told", [
-    (None, "ERROR    {}: alert command not found"), (0o644, "ERROR    {}: alert command is not an executable file"),
+    (None, "ERROR    {}: alert command not found"),
+    (0o644, "ERROR    {}: alert command is not an executable file"),
     (0o777, "ERROR    {}: {} is writable by non-root users"),
     (0o755, "OK       {}: receives events of level warning and above")])
 def test_check_looks_at_the_commands(server, alert_test, tmp_path, mode, told):

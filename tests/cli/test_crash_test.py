@@ -52,19 +52,19 @@ def crash():
     return [
         record("ACQUIRED", "braavos has acquired zimbra, epoch 5", -900, **service),
         record("ACTIVE", "zimbra is active on braavos", -890, **service),
-        record("OPERATOR_CRASH_TEST", "the operator has the power of astapor cut", -5,
+        record("OPERATOR_CRASH_TEST", "the operator requested a crash test of astapor", -5,
                about="astapor"),
-        record("FENCING", "astapor is being fenced", -5, about="astapor"),
-        record("POWER_CUT", "the power of astapor is cut for the test", 0, about="astapor"),
-        record("DISK_DISCONNECTED", "the disks of zimbra are no longer connected", 3, **service),
+        record("FENCING", "fencing astapor", -5, about="astapor"),
+        record("POWER_CUT", "astapor was powered off for the test", 0, about="astapor"),
+        record("DISK_DISCONNECTED", "zimbra: DRBD is disconnected", 3, **service),
         record("NODE_LOST", "astapor is unreachable", 7.1, about="astapor"),
-        record("FENCING", "astapor is being fenced", 12.1, about="astapor"),
-        record("FENCED", "astapor is fenced: it is switched off", 14, about="astapor"),
+        record("FENCING", "fencing astapor", 12.1, about="astapor"),
+        record("FENCED", "astapor was fenced (powered off)", 14, about="astapor"),
         record("ACQUIRED", "braavos has acquired zimbra, epoch 8", 14.01, **service,
                about="braavos"),
-        record("STARTED", "drbd of zimbra is started", 14.4, **service, resource="drbd"),
-        record("STARTED", "address of zimbra is started", 14.41, **service, resource="address"),
-        record("STARTED", "zimbra of zimbra is started", 45.4, **service, resource="zimbra"),
+        record("STARTED", "zimbra: resource drbd started", 14.4, **service, resource="drbd"),
+        record("STARTED", "zimbra: resource address started", 14.41, **service, resource="address"),
+        record("STARTED", "zimbra: resource zimbra started", 45.4, **service, resource="zimbra"),
         record("ACTIVE", "zimbra is active on braavos", 45.41, **service),
     ]
 
@@ -139,7 +139,7 @@ def test_a_token_that_is_short_or_not_told_needs_no_advice(server, tmp_path, cor
 def test_a_fence_device_that_is_too_slow_for_the_delay_fails_it(server, two_node, took_s, code, text):
     status, records = before(), crash()
     status["fencing"]["two_node"] = two_node
-    records[3] = record("FENCING", "astapor is being fenced", -took_s, about="astapor")
+    records[3] = record("FENCING", "fencing astapor", -took_s, about="astapor")
     server.answers(answer_with(status))
     server.answers(OK)
     looks(server, taken_over())
@@ -329,9 +329,9 @@ def move(there, back_again=None):
     for at, node_name in ((0, there), (100, back_again)):
         if node_name:
             records += [
-                record("OPERATOR_MOVE", f"the operator moves zimbra to {node_name}", at,
+                record("OPERATOR_MOVE", f"zimbra: move requested to {node_name}", at,
                        **service_name),
-                record("STOPPED_STEP", "zimbra of zimbra is stopped", at + 8, **service_name,
+                record("STOPPED_STEP", "zimbra: resource zimbra stopped", at + 8, **service_name,
                        resource="zimbra"),
                 record("ACQUIRED", f"{node_name} has acquired zimbra", at + 8.2, **service_name,
                        about=node_name),
