@@ -138,11 +138,6 @@ bool describe_needs_attention(const json_t *status)
 	return false;
 }
 
-enum output_style describe_users(const json_t *service, char text[DESCRIBE_SIZE])
-{
-	return verdict_of_service(NULL, service, text);
-}
-
 /* The worst problem comes last, because the top of the output may have left the screen. */
 static void print_problems(FILE *out, const json_t *status)
 {

@@ -18,6 +18,9 @@ void describe_status(FILE *out, const json_t *status, const char *chosen);
 /* Prints a service's verdict and the reasons for it. */
 void describe_why(FILE *out, const json_t *status, const json_t *service);
 
+/* Writes where the resource at that place in the stack runs: "started on astapor", "stopped". */
+enum output_style describe_resource_state(const json_t *status, const json_t *service, size_t place,
+					  char text[DESCRIBE_SIZE]);
 /* Prints a row for each resource: where it runs, and its VIP. */
 void describe_resources(FILE *out, const json_t *status, const json_t *service);
 /* Prints a row for each service: its verdict, active node, VIPs and started resources. */
@@ -29,9 +32,6 @@ enum output_style describe_node_style(const json_t *node);
 
 /* A service is not available, or the status has a problem of level warning or worse. */
 bool describe_needs_attention(const json_t *status);
-
-/* verdict_of_service() by availability alone: "zimbra: OK on astapor". */
-enum output_style describe_users(const json_t *service, char text[DESCRIBE_SIZE]);
 
 /* A phase in words: "active on astapor", "starting on braavos, step filesystem", "probing". */
 void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE]);

@@ -118,8 +118,8 @@ static enum state state_of(const json_t *status, const json_t *service, size_t p
 
 /* ---- one service: a row for each resource --------------------------------------------------- */
 
-static void add_state(struct table *table, const json_t *status, const json_t *service,
-		      size_t place)
+enum output_style describe_resource_state(const json_t *status, const json_t *service, size_t place,
+					  char text[DESCRIBE_SIZE])
 {
 	enum state here = local_state(json_array_get(json_object_get(service, "resources"), place));
 	enum state state = state_of(status, service, place);
@@ -127,21 +127,20 @@ static void add_state(struct table *table, const json_t *status, const json_t *s
 				  : state == STARTED ? OUTPUT_GOOD
 				  : state == STOPPED ? OUTPUT_PLAIN
 						     : OUTPUT_WARNING;
-	char text[DESCRIBE_SIZE];
 
-	snprintf(text, sizeof(text), "%s", state_words[state]);
+	snprintf(text, DESCRIBE_SIZE, "%s", state_words[state]);
 	if (state != UNKNOWN && state != STOPPED)
-		text_append(text, sizeof(text), " on %s", node_of(status, service));
+		text_append(text, DESCRIBE_SIZE, " on %s", node_of(status, service));
 	/* The standby does not know which resource degrades the service. */
 	if (is_remote(status, service) && style == OUTPUT_GOOD &&
 	    verdict_find(NULL, service) != VERDICT_OK)
 		style = OUTPUT_PLAIN;
 	if (is_remote(status, service) && (here == STARTED || here == FAILED)) {
-		text_append(text, sizeof(text), "; %s on %s", state_words[here],
+		text_append(text, DESCRIBE_SIZE, "; %s on %s", state_words[here],
 			    field_known(status, "node"));
 		style = OUTPUT_WARNING;
 	}
-	table_cell(table, 2, style, "%s", text);
+	return style;
 }
 
 /* The driver's message is about this node. It is noise for a resource that is stopped here while
@@ -175,10 +174,13 @@ void describe_resources(FILE *out, const json_t *status, const json_t *service)
 	table_cell(&table, 1, OUTPUT_BOLD, "Type");
 	table_cell(&table, 2, OUTPUT_BOLD, "State");
 	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+		char state[DESCRIBE_SIZE];
+		enum output_style style = describe_resource_state(status, service, i, state);
+
 		table_row(&table);
 		table_cell(&table, 0, OUTPUT_PLAIN, "%s", field_text(resource, "name"));
 		table_cell(&table, 1, OUTPUT_PLAIN, "%s", field_text(resource, "type"));
-		add_state(&table, status, service, i);
+		table_cell(&table, 2, style, "%s", state);
 		add_detail(&table, status, service, resource);
 	}
 	table_print(&table, out, 2);
