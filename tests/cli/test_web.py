@@ -194,6 +194,15 @@ def test_a_standby_that_is_not_ready_is_marked(daemon, web):
     assert "Active node: astapor; standby: braavos (not ready)" in Page(web.get()).text
 
 
+def test_the_standby_shows_where_the_resources_run(daemon, web):
+    daemon.status = situations.on_standby()
+    drbd, filesystem = daemon.status["services"][0]["resources"][:2]
+    drbd |= {"state": "down", "detail": "Secondary"}
+    filesystem |= {"state": "failed", "detail": "busy"}
+    assert ("Resources drbd started on astapor filesystem started on astapor; failed on braavos "
+            "on braavos: busy address") in Page(web.get()).text
+
+
 def test_the_page_has_each_problem_with_its_fix(daemon, web):
     daemon.status = situations.holder_lost()
     page = Page(web.get())

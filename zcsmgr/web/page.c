@@ -96,17 +96,36 @@ static void write_attention(FILE *out, const json_t *status)
 
 /* ---- a service ------------------------------------------------------------------------------ */
 
+/* The driver's message is about the answering node, which may be a standby. There it is noise for a
+   resource that is stopped while the active node runs the service. */
+static void write_detail(FILE *out, const json_t *status, const json_t *service,
+			 const json_t *resource)
+{
+	const char *detail = field_text(resource, "detail"), *node = field_known(status, "node");
+
+	if (!*detail)
+		return;
+	if (!*field_text(service, "holder") || field_is(service, "holder", node))
+		html_write(out, "<p>%s</p>", detail);
+	else if (!field_is(resource, "state", "down") ||
+		 verdict_find(NULL, service) > VERDICT_DEGRADED)
+		html_write(out, "<p>on %s: %s</p>", node, detail);
+}
+
 static void write_stack(FILE *out, const json_t *status, const json_t *service)
 {
 	const json_t *resource;
 	size_t i;
 
-	html_write(out, "<h3>Resources on %s</h3>\n<ol class=\"stack\">\n",
-		   field_text(status, "node"));
+	fputs("<h3>Resources</h3>\n<ol class=\"stack\">\n", out);
 	json_array_foreach(json_object_get(service, "resources"), i, resource) {
-		html_write(out, "<li class=\"%s\"><b>%s</b> %s<p>%s</p></li>\n",
-			   classes[describe_resource_style(resource)], field_text(resource, "name"),
-			   field_known(resource, "state"), field_text(resource, "detail"));
+		char state[DESCRIBE_SIZE];
+		enum output_style style = describe_resource_state(status, service, i, state);
+
+		html_write(out, "<li class=\"%s\"><b>%s</b> %s", classes[style],
+			   field_text(resource, "name"), state);
+		write_detail(out, status, service, resource);
+		fputs("</li>\n", out);
 	}
 	fputs("</ol>\n", out);
 }
