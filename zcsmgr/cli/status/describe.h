@@ -40,9 +40,6 @@ enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZ
 /* The rest of a heading: ", for 3 min 20 s, moving to braavos, in maintenance". */
 void describe_remarks(const json_t *service, char text[DESCRIBE_SIZE]);
 
-/* For "up", "down", "unknown" and "failed". */
-enum output_style describe_resource_style(const json_t *resource);
-
 /* Prints a row for each node: the service's phase there, and DRBD's state. */
 void describe_sides(FILE *out, const json_t *status, const json_t *service);
 /* The state of a node's replica: "up to date", "may be outdated, resync 41 %, 20 s left". */

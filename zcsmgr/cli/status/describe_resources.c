@@ -7,7 +7,6 @@
 #include "describe.h"
 
 #include <stdint.h>
-#include <string.h>
 
 #include "field.h"
 #include "table.h"
@@ -18,16 +17,6 @@ enum state { UNKNOWN, STOPPED, STARTING, STARTED, STOPPING, FAILED };
 
 static const char *const state_words[] = {"unknown", "stopped",	 "starting",
 					  "started", "stopping", "failed"};
-
-enum output_style describe_resource_style(const json_t *resource)
-{
-	const char *state = field_text(resource, "state");
-
-	return strcmp(state, "up") == 0	      ? OUTPUT_GOOD
-	       : strcmp(state, "failed") == 0 ? OUTPUT_ERROR
-	       : strcmp(state, "down") == 0   ? OUTPUT_PLAIN
-					      : OUTPUT_WARNING;
-}
 
 /* ---- the state of a resource ---------------------------------------------------------------- */
 
