@@ -139,7 +139,7 @@ static void write_roles(FILE *out, const json_t *service)
 
 	if (!field_is(service, "phase", "active"))
 		return;
-	html_write(out, "<p>Active node: %s", holder);
+	html_write(out, "<p class=\"plain\">Active node: %s", holder);
 	json_array_foreach(json_object_get(service, "nodes"), i, side) {
 		const json_t *failover = json_object_get(side, "failover");
 
