@@ -225,7 +225,7 @@ def test_a_watch_sees_the_interface_switched_off_and_vanish(lan, address):
     until(lambda: "10.77.0.0/24 dev eth0 proto static scope link src 10.77.0.100 metric 40000"
           in node.run("ip", "route"), "the route, which the kernel had dropped")
     node.run("ip", "link", "del", "eth0")
-    assert "interface eth0 is gone" in watch.expect("gone", 1)[1]
+    assert "interface eth0 no longer exists" in watch.expect("gone", 1)[1]
     assert address.outcome("probe") == ("down", "")
 
 
@@ -272,7 +272,7 @@ def test_connections_to_the_outside_leave_from_it(lan, tmp_path):
     node = lan.hosts["a"]
     source = Driver(node, tmp_path / "source.conf", f'type = "address"; ip = "{IP4}/24"; '
                     'interface = "eth0"; source = true;')
-    assert any("'source' changes nothing" in text for text in source.findings("warning"))
+    assert any("'source' has no effect" in text for text in source.findings("warning"))
     node.run("ip", "route", "add", "default", "via", "10.77.0.9")
     assert source.findings("warning") == []
     before = node.run("ip", "route")
@@ -339,13 +339,13 @@ def test_check_says_why_they_cannot(lan, tmp_path):
     for end in "isp", "wan":
         node.run("ip", "link", "set", end, "up")
     hops = "nexthop", "via", SECOND, "nexthop", "via", "192.0.2.9"
-    for way, why in ((None, "this host has no default route in its main table"),
-                     (("via", "192.0.2.9"), "the default route of this host leaves by wan"),
-                     (hops, "the default route of this host leaves by wan, too")):
+    for way, why in ((None, "the main routing table has no default route"),
+                     (("via", "192.0.2.9"), "the default route uses wan"),
+                     (hops, "the default route uses wan, too")):
         if way:
             node.run("ip", "route", "replace", "default", *way)
         (text,) = source.findings("warning")
-        assert f"'source' changes nothing: {why}, " in text
+        assert f"'source' has no effect: {why}, " in text
         assert source.outcome("start") == ("ok", "")
         assert "0.0.0.0/1" not in node.run("ip", "route")
 
@@ -418,7 +418,7 @@ def test_an_interface_that_is_renamed_keeps_it(lan, address):
     node = lan.hosts["a"]
     assert address.outcome("start") == ("ok", "")
     node.run("sh", "-ec", "ip link set eth0 down; ip link set eth0 name ens3; ip link set ens3 up")
-    until(lambda: address.outcome("monitor")[1].startswith(f"{IP4} is on ens3"), "it is told")
+    until(lambda: address.outcome("monitor")[1].startswith(f"VIP {IP4} is on ens3"), "it is told")
     assert address.outcome("monitor")[0] == "ok"
     assert address.outcome("probe")[0] == "up"
     assert address.outcome("stop") == ("ok", "")
@@ -539,24 +539,24 @@ def test_check_of_a_new_file_does_not_advise_to_take_the_live_address_away(lan, 
     assert address.outcome("start")[0] == "ok"
     other = driver(lan, tmp_path, interface="lo")
     assert not any("addr del" in text for text in other.findings("error"))
-    assert any("the service has 10.77.0.100 on eth0 now, and 'interface' names lo: stop it before"
+    assert any("VIP 10.77.0.100 is up on eth0, but 'interface' is lo: stop the service before"
                in text for text in other.findings("warning"))
 
 
 def test_check_names_the_interfaces_when_there_is_none(lan, tmp_path):
     (text,) = driver(lan, tmp_path, interface="ens3").findings("error")
-    assert "no interface 'ens3'" in text and "lo, eth0" in text
+    assert "interface 'ens3' does not exist" in text and "lo, eth0" in text
 
 
 def test_check_warns_of_what_would_not_work(lan, tmp_path, address):
     node = lan.hosts["a"]
     (text,) = driver(lan, tmp_path, ip="192.0.2.1/24").findings("warning")
-    assert "belongs to no network of eth0" in text
+    assert "is in no subnet of eth0" in text
     (text,) = driver(lan, tmp_path, ip=f"{IP4}/16").findings("warning")
     assert "/16" in text and "24" in text
     node.run("ip", "addr", "add", f"{IP4}/24", "dev", "eth0")
     (text,) = address.findings("warning")
-    assert "not added by zcsmgr" in text
+    assert "zcsmgr did not add it" in text
     node.run("ip", "addr", "del", f"{IP4}/24", "dev", "eth0")
     lan.unplug("a")
     (text,) = address.findings("warning")
@@ -570,7 +570,7 @@ def test_check_finds_that_no_client_beyond_the_gateway_would_be_served(lan, addr
     node.run("ip", "route", "replace", "default", "via", "10.77.0.8")
     for one in address, address6:
         (text,) = one.findings("error")
-        assert "the gateway on eth0 does not answer" in text
+        assert "the gateway on eth0 does not respond" in text
 
 
 def test_check_knows_that_ipv6_is_off(lan, address6):

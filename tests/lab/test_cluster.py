@@ -267,7 +267,7 @@ def test_starting_before_corosync_waits_and_says_so_once(pair, probe):
     time.sleep(1.7)  # three attempts
     assert one.events == []
     log = one.log.read_text().splitlines()
-    assert len(log) == 1 and "corosync" in log[0]
+    assert len(log) == 1 and "Corosync is not running" in log[0]
     pair[1].start()
     one.expect("connected", timeout=5)
 
@@ -466,6 +466,6 @@ def test_check_is_told_who_we_are_and_who_keeps_quorum(nodes, tmp_path):
         second.run("hostname", second.name)
         for node in nodes.all:
             node.kill()
-    assert "read as node braavos\n" in said
-    assert ("only astapor keeps quorum without the other, by auto_tie_breaker: when astapor fails, "
-            "nothing is taken over; two_node is set, but corosync ignores it") in said
+    assert "checking as node braavos\n" in said
+    assert ("only astapor keeps quorum without its peer, because of auto_tie_breaker: if astapor fails, "
+            "no failover is possible; two_node is set, but Corosync ignores it") in said

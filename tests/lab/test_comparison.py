@@ -82,7 +82,7 @@ def test_every_difference_is_told_with_its_cure(lab, put, installed):
     found = differences(lab, 1)
     assert set(found) == {told for *_, told in DIFFERENT} | {"start at boot of corosync"}
     for one in found.values():
-        difference, cure = one["text"].split(": ", 1)
+        difference, cure = one["text"].split(". ", 1)
         assert "braavos" in difference and len(cure) > 20, one
 
 
@@ -92,7 +92,7 @@ def test_who_is_at_home_on_the_shared_disk_must_be_on_both_nodes(lab, put):
         "bert:x:2002:2002::/home/bert:/bin/sh\n")
     found = differences(lab, 1)
     assert list(found) == ["ids of user anna"]
-    assert found["ids of user anna"]["text"].startswith("none on astapor, 2001:2001 on braavos: ")
+    assert found["ids of user anna"]["text"].startswith("none on astapor, 2001:2001 on braavos. ")
 
 
 def test_how_a_file_is_written_makes_no_difference(lab, put, installed):
@@ -111,7 +111,7 @@ def test_what_would_break_a_takeover_stands_in_the_status_until_it_is_mended(lab
     put(2, "/etc/passwd", passwd.replace("zimbra:x:6997:6997", "zimbra:x:7997:6997"))
     found = differences(lab, 2)["ids of user zimbra"]
     assert found["finding"] == "error"
-    assert found["text"].startswith("6997:6997 on astapor, 7997:6997 on braavos: ")
+    assert found["text"].startswith("6997:6997 on astapor, 7997:6997 on braavos. ")
     for node in lab.nodes:
         status = lab.zcsmgr(node, "status", check=False)
         assert "the nodes differ in ids of user zimbra" in status.stdout
@@ -128,7 +128,7 @@ def test_what_the_other_node_finds_on_its_host_is_told_here(lab, put):
     found = [one for one in check(lab, 1) if one["finding"] == "error"]
     assert [(one["node"], one["object"]) for one in found] == [
         ("braavos", "zimbra/filesystem"), ("braavos", "zimbra/zimbra")]
-    assert "take that line out" in found[0]["text"]
+    assert "remove that line" in found[0]["text"]
     assert "systemctl disable 'zimbra.service'" in found[1]["text"]
     assert "zimbra/filesystem on braavos" in lab.zcsmgr(1, "status", check=False).stdout
 
@@ -141,5 +141,5 @@ def test_a_pipe_in_place_of_a_file_is_not_waited_for(lab, put):
 
 def test_without_the_daemon_this_host_alone_is_looked_at(lab):
     result = lab.zcsmgr(2, "--socket", "/run/nobody", "check", check=False)
-    assert "only this host was looked at" in result.stdout
+    assert "only this node was checked" in result.stdout
     assert result.returncode == 1  # by the lab's two_node without fencing

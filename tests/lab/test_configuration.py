@@ -106,11 +106,11 @@ def names(lab):
 
 
 def test_a_name_that_leads_to_the_host_itself_is_told(lab, names):
-    told = "astapor is out of contact with every other node because of corosync's address 127.0.1.1"
+    told = "astapor cannot reach any other node: problem with corosync's address 127.0.1.1"
 
     def is_told():
         checked = lab.zcsmgr(1, "check", check=False)
-        assert "ERROR    corosync's address 127.0.1.1: no other node" in checked.stdout
+        assert "ERROR    corosync's address 127.0.1.1: Corosync uses a loopback address" in checked.stdout
         return told in " ".join(lab.zcsmgr(1, "status", check=False).stdout.split())
     until("the status names the cause", is_told)
     lab.kill(1, "corosync")

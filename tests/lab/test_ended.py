@@ -41,10 +41,10 @@ def test_a_move_that_is_typed_in_the_mail_folder_gets_its_answer(lab: Cluster,
     terminal = Terminal(lab, 1, shell)
     lab.mark()
     terminal.type("cd /opt/zimbra && zcsmgr move zimbra braavos")
-    terminal.until("zimbra is active on braavos", 30)
+    terminal.until("zimbra: active on braavos", 30)
     lab.wait_active(2)
     (record,) = [one for one in lab.news(1, "STOPPED_STEP") if one["resource"] == "filesystem"]
-    assert f"ended: {shell[0]} (" in record["detail"]
+    assert f"killed: {shell[0]} (" in record["detail"]
     assert terminal.shell.wait(1) != 0
     os.close(terminal.end)
 
@@ -66,7 +66,7 @@ def test_what_a_move_ends_is_in_the_record(lab: Cluster) -> None:
     os.rmdir(service)
     (record,) = [one for one in lab.news(1, "STOPPED_STEP") if one["resource"] == "filesystem"]
     assert record["detail"].startswith(
-        "removed, and nothing brings it back: nas:/backup on /opt/zimbra/backup; "
-        "ended, start it again: tail (")
+        "also removed (restore manually): nas:/backup on /opt/zimbra/backup; "
+        "killed (restart manually): tail (")
     assert record["detail"].endswith(", root, fail2ban.service)")
     assert "fail2ban.service" in moved.stderr

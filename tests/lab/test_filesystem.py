@@ -98,7 +98,7 @@ def test_mounted_elsewhere_is_partly_up_and_not_mounted_twice(ext4):
     assert outcome == "partial" and f"{ext4.folder}/other" in text
     outcome, text = driver.outcome("start")
     assert outcome == "failed" and f"umount {ext4.folder}/other" in text
-    assert driver.outcome("stop") == ("ok", "removed, and nothing brings it back: "
+    assert driver.outcome("stop") == ("ok", "also removed (restore manually): "
                                       f"{ext4.disk.device} on {ext4.folder}/other")
     assert ext4.mounts() == []
     assert driver.outcome("start") == ("ok", "")
@@ -123,7 +123,7 @@ def test_mounted_over_is_no_longer_right(ext4):
     verdict, text = driver.outcome("monitor")
     assert verdict == "failed" and "intruder" in text
     assert driver.outcome("stop") == (
-        "ok", f"removed, and nothing brings it back: intruder on {ext4.directory}")
+        "ok", f"also removed (restore manually): intruder on {ext4.directory}")
     assert ext4.mounts() == [] and ext4.disk.is_free()
 
 
@@ -131,9 +131,9 @@ def test_what_is_missing_is_named_with_the_cure(ext4):
     outcome, text = ext4.driver(directory=f"{ext4.folder}/none").outcome("start")
     assert outcome == "failed" and f"mkdir -p {ext4.folder}/none" in text
     outcome, text = ext4.driver(device=f"{ext4.folder}/none").outcome("start")
-    assert outcome == "failed" and f"no block device {ext4.folder}/none" in text
+    assert outcome == "failed" and f"block device {ext4.folder}/none does not exist" in text
     outcome, text = ext4.driver(device=ext4.disk.image).outcome("start")
-    assert outcome == "failed" and f"no block device {ext4.disk.image}" in text
+    assert outcome == "failed" and f"block device {ext4.disk.image} does not exist" in text
 
 
 def test_a_wrong_filesystem_type_is_said(ext4):
@@ -223,7 +223,7 @@ def test_a_disk_that_fills_up_is_told_until_there_is_room_again(place):
     watch = driver.watch()
     assert watch.expect("ok")[1] == ""
     place.host.run("sh", "-c", "cat /dev/zero >$0/big 2>/dev/null || true", place.directory)
-    assert watch.expect("ok", 12, "is full: nothing more can be written there")
+    assert watch.expect("ok", 12, "is full: no space is left")
     assert driver.outcome("monitor")[0] == "ok"  # the other node has the same disk
     place.host.run("rm", f"{place.directory}/big")
     while watch.expect("ok", 12)[1] != "":
@@ -277,9 +277,9 @@ def test_check_tells_what_would_not_work(ext4):
     (text,) = ext4.driver(directory=f"{ext4.folder}/none").findings("error")
     assert f"mkdir -p {ext4.folder}/none" in text
     (text,) = ext4.driver(device=ext4.disk.image).findings("error")
-    assert "no block device" in text
+    assert "does not exist; check 'device'" in text
     (text,) = ext4.driver(directory=ext4.disk.image).findings("error")
-    assert "is no directory" in text
+    assert "is not a directory" in text
     with open(f"{ext4.directory}/stray", "w", encoding="ascii"):
         pass
     (text,) = ext4.driver().findings("warning")
@@ -288,7 +288,7 @@ def test_check_tells_what_would_not_work(ext4):
     assert ext4.driver().outcome("start")[0] == "ok"
     ext4.fstype = "xfs"
     (text,) = ext4.driver().findings("error")
-    assert "'fstype' says xfs" in text and "ext4" in text
+    assert "'fstype' is xfs" in text and "ext4" in text
 
 
 def test_check_knows_what_fstab_would_do(ext4):

@@ -172,7 +172,7 @@ def test_a_writer_without_a_process_fails_the_stop(share):
 def test_what_cannot_write_does_not_fail_the_stop(share):
     start(share)
     listener = share.hold("socket", share.directory)
-    assert assert_stops(share) == f"{share.directory} was still in use, and was detached"
+    assert assert_stops(share) == f"{share.directory} was still in use, and was unmounted lazily"
     assert listener.poll() is None
 
 
@@ -181,5 +181,5 @@ def test_a_dead_server_is_detached_in_other_namespaces_too(share):
     share.server("dead")
     share.host.run("mount.nfs", NAS, share.directory)
     unit = hold_in_namespace(share, "private", "file", share.source)
-    assert assert_stops(share) == f"{NAS} did not answer, and was cut off"
+    assert assert_stops(share) == f"{NAS} did not respond, and was unmounted by force"
     assert unit.poll() is None and share.directory not in mounts_of(unit)

@@ -14,7 +14,7 @@ from place import _ext4, _place  # noqa: F401
 
 def ended(process, name="python3", user="root"):
     """What the record has of it."""
-    return f"ended: {name} ({process.pid}, {user})"
+    return f"killed: {name} ({process.pid}, {user})"
 
 
 def stop(driver, seconds=60, most=6.0, least=0.0):
@@ -109,7 +109,7 @@ def test_many_holders_all_end(ext4):
     assert holders.stdout.readline() == "ready\n"
     outcome, text = stop(driver)
     named = text.split("; ")[0].count(", root)")
-    assert outcome == "ok" and text.endswith(f"; {151 - named} more ended")
+    assert outcome == "ok" and text.endswith(f"; {151 - named} more killed")
     assert holders.wait(1) == -15
 
 
@@ -199,7 +199,7 @@ def test_a_dead_server_below_holds_nothing_up(ext4):
     waiting = ext4.host.start("ls", f"{ext4.directory}/nas")
     until(lambda: "fuse" in read(waiting, "wchan"), "it waits")
     assert stop(driver) == (
-        "ok", f"removed, and nothing brings it back: nas:/backup on {ext4.directory}/nas")
+        "ok", f"also removed (restore manually): nas:/backup on {ext4.directory}/nas")
     assert ext4.disk.is_free()
     assert waiting.poll() is None
 
@@ -284,7 +284,7 @@ def test_a_loop_device_on_it_is_detached(ext4, mounted):
         os.mkdir(place)
         ext4.host.run("mount", loop, place)
     told = f"{loop} on {place}, loop device {loop}" if mounted else f"loop device {loop}"
-    assert stop(driver) == ("ok", f"removed, and nothing brings it back: {told}")
+    assert stop(driver) == ("ok", f"also removed (restore manually): {told}")
     assert ext4.disk.is_free()
     assert loop not in command("losetup", "--list", "--noheadings", "--output", "NAME").split()
 
@@ -307,7 +307,7 @@ def test_a_loop_device_on_its_disk_is_detached(ext4):
     """It would keep a DRBD device from becoming Secondary."""
     driver = ext4.up()
     loop = ext4.host.run("losetup", "--find", "--show", ext4.disk.device).strip()
-    assert driver.outcome("stop") == ("ok", f"removed, and nothing brings it back: loop device {loop}")
+    assert driver.outcome("stop") == ("ok", f"also removed (restore manually): loop device {loop}")
     assert loop not in command("losetup", "--list", "--noheadings", "--output", "NAME").split()
 
 

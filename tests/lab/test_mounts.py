@@ -69,7 +69,7 @@ class Stack:
     def findings(self, name, kind="error"):
         lines = map(json.loads, self.host.run(*self.words(name, "validate")).splitlines())
         return [line["text"] for line in lines if line["finding"] == kind and
-                "kernel has no nfs" not in line["text"]]  # that is the test's host
+                "not support file system type nfs" not in line["text"]]  # that is the test's host
 
     def watch(self, name):
         return Watch(self.host, self.words(name, "watch"))
@@ -147,10 +147,10 @@ def test_subvolumes_of_one_disk_come_and_go(btrfs):
         assert btrfs.findings(name) + btrfs.findings(name, "warning") == []
     holder = btrfs.hold("directory", f"{btrfs.directory}/backup")
     bystander = btrfs.hold("file", btrfs.directory)
-    assert btrfs.outcome("backup", "stop") == ("ok", f"ended: python3 ({holder.pid}, root)")
+    assert btrfs.outcome("backup", "stop") == ("ok", f"killed: python3 ({holder.pid}, root)")
     assert bystander.poll() is None
     assert btrfs.outcome("mail", "monitor") == ("ok", "")
-    assert btrfs.outcome("mail", "stop") == ("ok", f"ended: python3 ({bystander.pid}, root)")
+    assert btrfs.outcome("mail", "stop") == ("ok", f"killed: python3 ({bystander.pid}, root)")
     assert btrfs.disk.is_free()
 
 
@@ -158,7 +158,7 @@ def test_a_user_of_a_nested_subvolume_is_found(btrfs):
     assert btrfs.outcome("mail", "start")[0] == "ok"
     btrfs.host.run("btrfs", "subvolume", "snapshot", btrfs.directory, f"{btrfs.directory}/old")
     holder = btrfs.hold("file", f"{btrfs.directory}/old")
-    assert btrfs.outcome("mail", "stop") == ("ok", f"ended: python3 ({holder.pid}, root)")
+    assert btrfs.outcome("mail", "stop") == ("ok", f"killed: python3 ({holder.pid}, root)")
 
 
 def test_a_missing_subvolume_is_named_with_the_cure(btrfs):
@@ -170,7 +170,7 @@ def test_a_missing_subvolume_is_named_with_the_cure(btrfs):
         assert "btrfs subvolume create" in text
         assert btrfs.outcome("mail", "start")[0] == "ok"
     outcome, text = btrfs.outcome("none", "start")
-    assert outcome == "failed" and "is there such a subvolume?" in text
+    assert outcome == "failed" and "check the subvolume with `btrfs subvolume list`" in text
 
 
 # ---- directories that are mounted a second time -------------------------------------------------
@@ -201,7 +201,7 @@ def test_a_directory_is_mounted_a_second_time(stack):
     assert stack.outcome("bind", "monitor")[0] == "ok"
     holder, bystander = (stack.hold("file", place) for place in (stack.directory, source))
     assert os.path.exists(f"{source}/held")
-    assert stack.outcome("bind", "stop") == ("ok", f"ended: python3 ({holder.pid}, root)")
+    assert stack.outcome("bind", "stop") == ("ok", f"killed: python3 ({holder.pid}, root)")
     assert bystander.poll() is None
     assert stack.mounted(stack.directory) == []
     assert stack.outcome("bind", "monitor")[0] == "gone"
@@ -214,7 +214,7 @@ def test_what_is_in_the_way_of_it_is_named(stack):
     assert stack.outcome("bind", "start")[0] == "failed"
     stack.host.run("mount", "-t", "tmpfs", "intruder", stack.directory)
     outcome, text = stack.outcome("bind", "start")
-    assert outcome == "failed" and "intruder is mounted there" in text
+    assert outcome == "failed" and "intruder is already mounted there" in text
     assert stack.outcome("bind", "probe")[0] == "partial"
     assert stack.outcome("bind", "stop") == ("ok", "")
     assert stack.mounted(stack.directory) == ["intruder"]
@@ -242,13 +242,13 @@ def test_a_backup_comes_and_goes_with_the_service(nas):
     assert nas.outcome("backup", "probe") == ("up", "")
     assert nas.outcome("backup", "monitor") == ("ok", "")
     holder = nas.hold("file", nas.directory)
-    assert nas.outcome("backup", "stop") == ("ok", f"ended: python3 ({holder.pid}, root)")
+    assert nas.outcome("backup", "stop") == ("ok", f"killed: python3 ({holder.pid}, root)")
     assert nas.mounted(nas.directory) == []
     assert nas.outcome("backup", "probe") == ("down", "")
 
 
 @pytest.mark.parametrize("state, reason", [
-    ("refuses", f"mount.nfs: Connection refused for {NAS}"), ("hangs", "no answer within 2 s")])
+    ("refuses", f"mount.nfs: Connection refused for {NAS}"), ("hangs", "timed out after 2 s")])
 def test_a_server_that_is_needed_costs_the_start_in_time(nas, state, reason):
     nas.add("store", NAS, nas.directory, "nfs")
     nas.server(state)
@@ -293,13 +293,13 @@ def test_a_dead_server_holds_nothing_up(nas):
     waiting = nas.host.start("ls", nas.directory)
     assert nas.outcome("backup", "probe") == ("up", "")
     assert nas.outcome("backup", "monitor") == (
-        "ok", f"{NAS} on {nas.directory} does not answer")
+        "ok", f"{NAS} on {nas.directory} is not responding")
     assert nas.outcome("store", "monitor") == (
-        "timeout", f"{NAS} on {nas.directory}2 does not answer")
+        "timeout", f"{NAS} on {nas.directory}2 is not responding")
     assert nas.findings("store") == []
     for name, directory in (("backup", nas.directory), ("store", f"{nas.directory}2")):
         begun = time.monotonic()
-        assert nas.outcome(name, "stop") == ("ok", f"{NAS} did not answer, and was cut off")
+        assert nas.outcome(name, "stop") == ("ok", f"{NAS} did not respond, and was unmounted by force")
         assert time.monotonic() - begun < 5
         assert nas.mounted(directory) == []
     waiting.kill()
@@ -329,7 +329,7 @@ def test_a_missing_helper_is_named_with_its_package(stack):
     stack.add("share", "//nas/backup", stack.directory, "cifs")
     texts = stack.findings("share")
     if not os.path.exists("/sbin/mount.cifs"):
-        assert "there is no program /sbin/mount.cifs: install cifs-utils" in texts
+        assert "mount helper /sbin/mount.cifs is missing; install cifs-utils" in texts
 
 
 def test_what_fstab_mounts_below_is_told(nas):
@@ -340,11 +340,11 @@ def test_what_fstab_mounts_below_is_told(nas):
     nas.host.run("mount", "--bind", f"{nas.folder}/fstab", "/etc/fstab")
     (text,) = nas.findings("mail", "warning")
     assert f"/etc/fstab mounts {NAS} on {nas.directory}/backup at boot" in text
-    assert "make it a filesystem of the stack" in text
+    assert "add it to the stack instead" in text
     nas.add("backup", NAS, f"{nas.directory}/backup", "nfs")
     assert nas.findings("mail", "warning") == []
     (text,) = nas.findings("backup")
-    assert "take that line out" in text
+    assert "remove that line" in text
     disk.close()
 
 

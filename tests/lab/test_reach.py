@@ -15,7 +15,7 @@ def test_an_uplink_that_is_lost_stands_in_the_status_of_both_nodes(lab: Cluster)
     try:
         for node in lab.nodes:
             lab.until("it is told", lambda n=node: lab.is_told(n, "braavos gets no answer"), 120)
-            assert lab.is_told(node, "behind its eth0")
+            assert lab.is_told(node, "uplink behind eth0")
             assert lab.service(node)["users"]["state"] == "in doubt"
     finally:
         switch(lab, "lan1", "master", "lan")

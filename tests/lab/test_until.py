@@ -41,7 +41,7 @@ def test_the_node_is_lost_meanwhile(lab, active, passive):
     lab.until("its death is seen", lambda: lab.news(passive, "NODE_LOST"))
     assert "WHY_UNTIL" in lab.why(passive)
     lab.zcsmgr(passive, "confirm-down", NAMES[active - 1], "--yes", "--accept-loss")
-    assert "runs nowhere" in lab.zcsmgr(passive, "status", check=False).stdout
+    assert "zimbra: not running on any node" in lab.zcsmgr(passive, "status", check=False).stdout
     assert not lab.facts(passive)["primary"]
     lab.boot(active)
     lab.wait_active(active)

@@ -7,7 +7,7 @@ import pytest
 from cluster import until
 
 LAB = {"mode": "fencing"}
-FINE = "All is as it should be."
+FINE = "zimbra: OK on astapor"
 
 
 def end(lab, node):
@@ -33,7 +33,7 @@ def _mail_disk(lab):
 def test_who_serves_is_said_everywhere(lab):
     until("both are content", lambda: all(FINE in text for text in ends(lab)))
     for text in ends(lab):
-        assert text.startswith("zimbra is served by astapor")
+        assert text.startswith(FINE), "no problem is listed before it"
 
 
 def test_a_full_disk_is_told_everywhere_and_journaled_once(lab, mail_disk):
@@ -42,10 +42,9 @@ def test_a_full_disk_is_told_everywhere_and_journaled_once(lab, mail_disk):
     lab.exec(1, "sh", "-c", f"fallocate -l $(($(stat -f -c '%a * %S' /opt/zimbra))) {mail_disk}; "
              f"cat /dev/zero >>{mail_disk} 2>/dev/null || true")
     until("both say so", lambda: all("/opt/zimbra is full: " in text for text in ends(lab)))
-    assert all(text.startswith("zimbra runs on astapor, but not all is right with it")
-               for text in verdicts(lab))
+    assert all(text.startswith("zimbra: DEGRADED on astapor") for text in verdicts(lab))
     why = lab.zcsmgr(1, "why", "zimbra").stdout
-    assert "active on astapor, but not all is right with it" in why
+    assert "active on astapor, but degraded" in why
     until("it was looked at some times more", lambda: float(json.loads(
         lab.zcsmgr(1, "--json", "status", check=False).stdout)
         ["services"][0]["users"]["since_s"]) > 12)
@@ -62,9 +61,9 @@ def test_a_service_on_its_way_is_not_called_well(lab):
     try:
         lab.zcsmgr(1, "--timeout", "1", "start", "zimbra", check=False)
         until("it is being started", lambda: all(
-            "zimbra is not served yet: zimbra is being started on " in text and
+            "zimbra: not up yet: starting resource zimbra on " in text and
             "step 4 of 4" in text for text in ends(lab)))
-        assert all(text.startswith("zimbra is not served") for text in verdicts(lab))
+        assert all(text.startswith("zimbra: DOWN") and "(starting on " in text for text in verdicts(lab))
     finally:
         for node in (1, 2):
             lab.exec(node, "rm", "/run/lab/zmcontrol-start-hang")
@@ -87,5 +86,5 @@ def test_check_goes_by_corosyncs_name(lab):
         text = lab.zcsmgr(2, "check", check=False).stdout
     finally:
         lab.exec(2, "hostname", "braavos")
-    assert "read as node braavos\n" in text
-    assert "no service names this node" not in text
+    assert "checking as node braavos\n" in text
+    assert "no service lists this node" not in text

@@ -218,18 +218,18 @@ def _running(suite):
 # ---- coming and going ---------------------------------------------------------------------------
 
 def test_it_comes_and_goes(host, suite):
-    assert suite.outcome("probe") == ("down", "none of its processes runs")
+    assert suite.outcome("probe") == ("down", "no Zimbra process is running")
     assert suite.outcome("start") == (
-        "ok", "all servers answer; zmcontrol startup ended with 0; 0 stale pid files removed")
+        "ok", "health checks passed; zmcontrol startup exited with 0; 0 stale pid files removed")
     assert len(host.pids("master")) == len(host.pids("zmconfigd")) == 1
     outcome, text = suite.outcome("probe")
-    assert outcome == "up" and text.endswith(" processes, all servers answer")
+    assert outcome == "up" and text.endswith(" processes, health checks passed")
     assert suite.outcome("monitor") == ("ok", "")
     outcome, text = suite.outcome("stop")
-    assert outcome == "ok" and text.startswith("zmcontrol shutdown ended with 0: ")
+    assert outcome == "ok" and text.startswith("zmcontrol shutdown exited with 0: ")
     assert host.suite_pids() == [] and host.pids(below="payload") == []
-    assert suite.outcome("probe") == ("down", "none of its processes runs")
-    assert suite.outcome("monitor") == ("gone", "none of its processes runs")
+    assert suite.outcome("probe") == ("down", "no Zimbra process is running")
+    assert suite.outcome("monitor") == ("gone", "no Zimbra process is running")
 
 
 def test_starting_and_stopping_twice_is_no_error(host, running):
@@ -237,7 +237,7 @@ def test_starting_and_stopping_twice_is_no_error(host, running):
     assert running.outcome("start")[0] == "ok"
     assert host.suite_pids() == before
     assert running.outcome("stop")[0] == "ok"
-    assert running.outcome("stop") == ("ok", "none of its processes runs")
+    assert running.outcome("stop") == ("ok", "no Zimbra process is running")
 
 
 def test_it_lives_in_its_cgroup_as_its_user(host, running):
@@ -324,7 +324,7 @@ def test_a_start_that_hangs_is_given_up_in_time_and_leaves_nothing(host, suite):
     outcome, text = suite.outcome("start", "--timeout", "4000")
     assert time.monotonic() - begin < 4
     assert outcome == "failed"
-    assert text.startswith("none of its processes runs; zmcontrol startup hung and was killed: Host ")
+    assert text.startswith("no Zimbra process is running; zmcontrol startup timed out and was killed: Host ")
     assert host.suite_pids() == [] and host.pids(below="payload") == []
     host.misbehave()
     assert suite.outcome("start")[0] == "ok"
@@ -333,7 +333,7 @@ def test_a_start_that_hangs_is_given_up_in_time_and_leaves_nothing(host, suite):
 def test_a_start_that_fails_tells_why(host, suite):
     host.misbehave("start-fail")
     assert suite.outcome("start") == (
-        "failed", "none of its processes runs; zmcontrol startup ended with 1: Failed.")
+        "failed", "no Zimbra process is running; zmcontrol startup exited with 1: Failed.")
 
 
 def test_a_slow_part_is_not_named_though_time_is_over(host):
@@ -341,14 +341,14 @@ def test_a_slow_part_is_not_named_though_time_is_over(host):
         file.write("smtpd_delay_reject = no\nsmtpd_client_restrictions = sleep 1\n")
     suite = Suite(host, options='checks = [ "smtp", "imap" ];')
     text = suite.outcome("start", "--timeout", "8000")[1]
-    assert text.startswith("no answer from imap (refused); zmcontrol startup ended with 0: ")
+    assert text.startswith("health check failed: imap (refused); zmcontrol startup exited with 0: ")
 
 
 def test_a_part_that_does_not_come_up_is_named(host):
     suite = Suite(host, options='checks = [ "smtp", "imap" ];')
     outcome, text = suite.outcome("start", "--timeout", "5000")
     assert outcome == "failed"
-    assert text.startswith("no answer from imap (refused); zmcontrol startup ended with 0: ")
+    assert text.startswith("health check failed: imap (refused); zmcontrol startup exited with 0: ")
     assert suite.outcome("probe")[0] == "partial"
     assert suite.outcome("stop")[0] == "ok"
     assert host.suite_pids() == []
@@ -361,7 +361,7 @@ def test_a_proxy_that_does_not_start_is_missed(host):
     cluster.write(host.path("/run/lab/nginx-fail"), "")
     outcome, text = suite.outcome("start", "--timeout", "8000")
     assert outcome == "failed"
-    assert text.startswith("no answer from imap (refused); zmcontrol startup ended with 1: ")
+    assert text.startswith("health check failed: imap (refused); zmcontrol startup exited with 1: ")
     assert suite.outcome("stop")[0] == "ok"
     host.misbehave()
     assert suite.outcome("start")[0] == "ok"
@@ -377,7 +377,7 @@ def test_a_start_that_has_given_up_fails_soon(host):
     outcome, text = suite.outcome("start", "--timeout", "40000")
     assert time.monotonic() - begin < 20
     assert (outcome, text) == (
-        "failed", "no answer from smtp (refused); zmcontrol startup ended with 1: Failed.")
+        "failed", "health check failed: smtp (refused); zmcontrol startup exited with 1: Failed.")
     assert len(host.pids("sleep", below="payload")) == 1
 
 
@@ -387,8 +387,8 @@ def test_a_stop_that_hangs_is_followed_by_signals_in_time(host, running):
     outcome, text = running.outcome("stop", "--timeout", "6000")
     assert time.monotonic() - begin < 6
     assert outcome == "ok"
-    assert text.startswith("zmcontrol shutdown hung and was killed: ")
-    assert text.endswith("the rest ended after TERM")
+    assert text.startswith("zmcontrol shutdown timed out and was killed: ")
+    assert text.endswith("the remaining processes exited on SIGTERM")
     assert host.suite_pids() == [] and host.pids(below="payload") == []
 
 
@@ -396,17 +396,17 @@ def test_a_stop_that_fails_is_followed_by_signals(host, running):
     host.misbehave("stop-fail")
     outcome, text = running.outcome("stop")
     assert (outcome, text) == (
-        "ok", "zmcontrol shutdown ended with 1: Failed.; the rest ended after TERM")
+        "ok", "zmcontrol shutdown exited with 1: Failed.; the remaining processes exited on SIGTERM")
     assert host.pids(below="payload") == []
 
 
 def test_without_zmcontrol_it_is_stopped_by_signals(host, running):
     os.unlink(host.path("/opt/zimbra/bin/zmcontrol"))
     outcome, text = running.outcome("stop")
-    assert outcome == "ok" and "zmcontrol is not a program" in text
+    assert outcome == "ok" and "zmcontrol is missing or not executable" in text
     assert host.pids(below="payload") == []
     outcome, text = running.outcome("start")
-    assert outcome == "failed" and "zmcontrol is not a program" in text
+    assert outcome == "failed" and "zmcontrol is missing or not executable" in text
 
 
 def test_what_does_not_mind_term_is_killed_and_named(host, running):
@@ -427,9 +427,9 @@ def test_who_is_logged_in_is_no_server(host, running, work):
     before = host.pids("bash")
     begin = time.monotonic()
     outcome, text = running.outcome("stop", "--timeout", "30000")
-    assert outcome == "ok" and text.startswith("zmcontrol shutdown ended with 0: ")
+    assert outcome == "ok" and text.startswith("zmcontrol shutdown exited with 0: ")
     assert time.monotonic() - begin < 5
-    assert running.outcome("probe") == ("down", "none of its processes runs")
+    assert running.outcome("probe") == ("down", "no Zimbra process is running")
     assert visitor.poll() is None and host.pids("bash") == before
     assert host.suite_pids() == [] and host.pids(below="payload") == []
 
@@ -442,7 +442,7 @@ def test_a_pid_file_of_another_node_does_not_keep_a_part_from_starting(host, sui
                              "exec sleep 1000")
     assert suite.outcome("probe")[0] == "down"
     assert suite.outcome("start") == (
-        "ok", "all servers answer; zmcontrol startup ended with 0; 1 stale pid files removed")
+        "ok", "health checks passed; zmcontrol startup exited with 0; 1 stale pid files removed")
     assert len(host.pids("zmconfigd")) == 1
     assert suite.outcome("stop")[0] == "ok"
     assert stranger.poll() is None
@@ -455,9 +455,9 @@ def test_a_shell_that_was_open_before_the_disk_came_is_no_server(host, suite):
     shell = host.as_suite("cd /opt/zimbra; echo $$ >/run/shells/pid; echo ready; exec sleep 1000")
     host.run("sh", "-ec", "mount --move /run/away /opt/zimbra; "
              "cp /run/shells/pid /opt/zimbra/log/zmconfigd.pid")
-    assert suite.outcome("probe") == ("down", "none of its processes runs")
+    assert suite.outcome("probe") == ("down", "no Zimbra process is running")
     assert suite.outcome("start") == (
-        "ok", "all servers answer; zmcontrol startup ended with 0; 1 stale pid files removed")
+        "ok", "health checks passed; zmcontrol startup exited with 0; 1 stale pid files removed")
     assert len(host.pids("zmconfigd")) == 1
     assert suite.outcome("stop")[0] == "ok"
     assert shell.poll() is None
@@ -467,7 +467,7 @@ def test_leftover_processes_are_partly_up_and_their_pid_files_are_kept(host, sui
     host.leave_behind("cd /opt/zimbra; echo $BASHPID >log/zmconfigd.pid; "
                       "exec -a zmconfigd sleep 1000")
     before = until(lambda: host.pids("zmconfigd"), "it has its name")
-    assert suite.outcome("probe") == ("partial", "1 processes, no answer from smtp (refused)")
+    assert suite.outcome("probe") == ("partial", "1 processes, health check failed: smtp (refused)")
     outcome, text = suite.outcome("start")
     assert outcome == "ok" and text.endswith("0 stale pid files removed")
     assert host.pids("zmconfigd") == before  # not a second one beside it
@@ -490,15 +490,15 @@ def test_a_part_that_greets_late_is_waited_for(host, running):
 def test_a_user_that_is_not_there_is_named(host):
     suite = Suite(host, user="zimbar")
     assert suite.outcome("start") == (
-        "failed", "there is no user zimbar on this node; install the suite here too")
-    assert "there is no user zimbar;" in suite.findings("error")[0]
-    assert suite.outcome("stop") == ("ok", "none of its processes runs")
+        "failed", "user zimbar does not exist: install Zimbra on this node too")
+    assert "user zimbar does not exist;" in suite.findings("error")[0]
+    assert suite.outcome("stop") == ("ok", "no Zimbra process is running")
 
 
 def test_a_wrong_user_is_told_what_zmcontrol_says(host):
     outcome, text = Suite(host, user="postfix").outcome("start")
     assert outcome == "failed"
-    assert text.endswith("zmcontrol startup ended with 1: Run as the zimbra user!")
+    assert text.endswith("zmcontrol startup exited with 1: Run as the zimbra user!")
     assert host.suite_pids() == []
 
 
@@ -520,10 +520,10 @@ def test_a_mail_server_that_died_alone_is_noticed_and_started_again(host, runnin
     (master,) = host.pids("master")
     os.kill(master, signal.SIGKILL)
     for _ in range(3):  # again and again, much sooner than it is looked at otherwise
-        watch.expect("failed", 4, "no answer from smtp")
+        watch.expect("failed", 4, "health check failed: smtp")
     assert running.outcome("monitor")[0] == "failed"
     outcome, text = running.outcome("probe")
-    assert outcome == "partial" and "no answer from smtp" in text
+    assert outcome == "partial" and "health check failed: smtp" in text
     assert running.outcome("start")[0] == "ok"
     assert host.pids("zmconfigd") == [daemon]
     watch.expect("ok")
@@ -538,7 +538,7 @@ def test_a_proxy_that_died_is_missed(host):
     watch.expect("ok")
     (proxy,) = host.pids("nginx")
     os.kill(proxy, signal.SIGKILL)
-    watch.expect("failed", 4, "no answer from imap (refused)")
+    watch.expect("failed", 4, "health check failed: imap (refused)")
     assert suite.outcome("probe")[0] == "partial"  # a new daemon knows it too
     assert suite.outcome("start")[0] == "ok"
     assert len(host.pids("nginx")) == 1
@@ -561,8 +561,8 @@ def test_an_administrators_restart_is_left_to_end(host, running):
     watch.expect("ok")
     host.misbehave("start-hang")
     restart = host.as_suite("cd /opt/zimbra; echo ready; exec bin/zmcontrol restart >/dev/null")
-    all_good_until(watch, lambda text: "; somebody runs zmcontrol restart (process " in text)
-    all_good_until(watch, lambda text: "; somebody runs zmcontrol restart (process " in text)
+    all_good_until(watch, lambda text: "; waiting for an administrator's zmcontrol restart (process " in text)
+    all_good_until(watch, lambda text: "; waiting for an administrator's zmcontrol restart (process " in text)
     assert host.pids("master") == []
     assert running.outcome("probe")[0] == "up"  # nor does a new daemon disturb it
     host.misbehave()
@@ -578,7 +578,7 @@ def test_what_an_administrator_stopped_counts_as_gone_after_a_while(host):
     watch.expect("ok")
     assert host.as_suite("cd /opt/zimbra; /opt/zimbra/bin/zmcontrol stop >/dev/null; "
                          "echo ready").wait() == 0
-    all_good_until(watch, lambda text: "somebody has just stopped or restarted it" in text)
+    all_good_until(watch, lambda text: "an administrator has just stopped or restarted Zimbra" in text)
     watch.expect("gone", 15)
 
 
@@ -590,9 +590,9 @@ def test_silence_counts_only_when_it_lasts(host):
     watch.expect("ok")
     freezer = os.path.join(host.payload, "cgroup.freeze")
     cluster.write_now(freezer, "1")
-    watch.expect("ok", 8, "no answer from smtp (silent)")
+    watch.expect("ok", 8, "health check failed: smtp (timeout)")
     assert suite.outcome("probe")[0] == "up"
-    watch.expect("timeout", 15, "no answer from smtp (silent)")
+    watch.expect("timeout", 15, "health check failed: smtp (timeout)")
     cluster.write_now(freezer, "0")
     watch.expect("ok", 15)
 
@@ -609,7 +609,7 @@ def test_a_flood_of_silent_clients_is_no_failure(host):
     all_good_until(watch, lambda text: time.monotonic() > end, 50)
     assert suite.outcome("probe")[0] == "up"
     cluster.write_now(os.path.join(host.payload, "cgroup.freeze"), "1")  # now it hangs
-    watch.expect("timeout", 35, "no answer from smtp (silent)")
+    watch.expect("timeout", 35, "health check failed: smtp (timeout)")
     cluster.write_now(os.path.join(host.payload, "cgroup.freeze"), "0")
     assert suite.outcome("stop")[0] == "ok"
     assert suite.outcome("start")[0] == "ok"
@@ -622,14 +622,14 @@ def test_silence_after_a_death_counts_at_once(host, running):
     for name, number in (("smtpd", signal.SIGSTOP), ("master", signal.SIGKILL)):
         for pid in host.pids(name):
             os.kill(pid, number)
-    watch.expect("failed", 10, "no answer from smtp (silent)")
+    watch.expect("failed", 10, "health check failed: smtp (timeout)")
 
 
 def test_the_end_of_its_last_process_is_told_at_once(host, running):
     watch = running.watch()
     watch.expect("ok")
     cluster.write_now(os.path.join(host.payload, "cgroup.kill"), "1")
-    watch.expect("gone", 3, "none of its processes runs")
+    watch.expect("gone", 3, "no Zimbra process is running")
     assert running.outcome("monitor")[0] == "gone"
 
 
@@ -643,10 +643,10 @@ def test_zmcontrols_status_is_a_second_opinion(host):
     host.misbehave("status-fail")
     watch.expect("ok", 15, "zmcontrol status failed: Failed.")
     host.misbehave("status-hang")
-    watch.expect("ok", 15, "zmcontrol status hangs")
+    watch.expect("ok", 15, "zmcontrol status timed out")
     (master,) = host.pids("master")
     os.kill(master, signal.SIGKILL)
-    watch.expect("timeout", 15, "zmcontrol status hangs")
+    watch.expect("timeout", 15, "zmcontrol status timed out")
 
 
 def test_it_is_adopted_as_it_is(host, running):

@@ -101,7 +101,7 @@ CASES = {
                     "java_home": "/usr/lib/jvm/default-java", "catalina_home": "/usr/share/tomcat10",
                     "catalina_base": "/var/lib/tomcat10", "catalina_pid": "/run/tomcat.pid"},
                    "touch /run/tomcat.pid; chown tomcat /run/tomcat.pid",
-                   "pkill -9 java; sleep 0.5", trouble="the agent hung"),
+                   "pkill -9 java; sleep 0.5", trouble="the agent timed out"),
     "vsftpd": Case("vsftpd", {"conffile": "/etc/vsftpd.conf", "binpath": "vsftpd"},
                    "mkdir -p /run/vsftpd/empty; echo background=YES >>/etc/vsftpd.conf",
                    "pkill -9 vsftpd; sleep 0.2", mend="rm /run/vsftpd.pid"),

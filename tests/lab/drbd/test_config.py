@@ -43,8 +43,8 @@ def test_a_right_common_section_is_enough(pair: Pair) -> None:
     ("{fake}/zcsmgr --socket /run/old.sock drbd-fence-peer",
      "does not work (exit code 3: no verb)"),
     ("{fake}/zcsmgr --socket /run/second.sock drbd-fence-peer", None),
-    ("exit 7; {fake}/zcsmgr drbd-fence-peer", "knows nothing of this cluster"),
-    ("{fake}/other-zcsmgr drbd-fence-peer", "knows nothing of this cluster"),
+    ("exit 7; {fake}/zcsmgr drbd-fence-peer", "not zcsmgr's"),
+    ("{fake}/other-zcsmgr drbd-fence-peer", "not zcsmgr's"),
 ])
 def test_a_handler_that_the_kernel_could_not_use_is_an_error(
         pair: Pair, handler: str, said: str | None) -> None:
@@ -57,7 +57,7 @@ exit 1""")
     found = findings(driver, "error", path=fake)
     assert len(found) == (said is not None)
     for one in found:
-        assert said in one and 'put "/usr/local/sbin/zcsmgr drbd-fence-peer" in its place' in one
+        assert said in one and 'replace it with "/usr/local/sbin/zcsmgr drbd-fence-peer"' in one
 
 
 def test_a_daemon_elsewhere_is_asked_at_its_socket(pair: Pair) -> None:
@@ -69,7 +69,7 @@ def test_the_cure_names_the_program_that_runs(pair: Pair) -> None:
     """A build of one's own is not where the package's would be."""
     driver = configure(pair.a, FENCED.replace(HANDLER, '"/usr/sbin/zcsmgr drbd-fence-peer"'), "")
     told = pair.a.run(f"{BUILD}/bin/zcsmgrd", "--check", "--config", str(driver.config)).out
-    assert f'put {HANDLER} in its place' in told
+    assert f'replace it with {HANDLER}' in told
 
 
 def test_a_module_that_calls_no_handlers_is_an_error(pair: Pair) -> None:
@@ -78,12 +78,12 @@ def test_a_module_that_calls_no_handlers_is_an_error(pair: Pair) -> None:
                "mkdir -p drbd/parameters && echo 8.4.11 >drbd/version && "
                "echo disabled >drbd/parameters/usermode_helper", check=True)
     (error,) = findings(configure(pair.a, FENCED, ""), "error")
-    assert "usermode_helper is 'disabled'; remove it from /etc/modprobe.d" in error
+    assert "usermode_helper is 'disabled'; remove the parameter from /etc/modprobe.d" in error
 
 
 def test_the_resource_has_the_last_word(pair: Pair) -> None:
     (error,) = findings(configure(pair.a, FENCED, "disk { fencing resource-only; }"), "error")
-    assert "fencing resource-only lets" in error
+    assert "fencing resource-only allows writes" in error
     driver = configure(pair.a, "disk { fencing resource-only; }", FENCED)
     assert findings(driver, "error") == []
 
@@ -132,7 +132,8 @@ def test_a_file_that_is_not_in_force_yet_is_an_error(pair: Pair, version: str) -
     configure(pair.a, "", good.replace("resource-and-stonith", "resource-only"))
     driver = configure(pair.a, "", good, adjust=False)
     (error,) = findings(driver, "error")
-    assert "right about `fencing`, but the kernel still has another value; `drbdadm adjust r0`" in error
+    assert ("`fencing` is correct in the resource file, but the kernel still uses another value; "
+            "run `drbdadm adjust r0`") in error
     pair.a.adm("adjust")
     assert findings(driver, "error") == []
 
@@ -150,9 +151,9 @@ mount -t overlay overlay -o lowerdir=/usr/lib,upperdir=/run/lib,workdir=/run/wor
 mount -t tmpfs tmpfs /boot
 mkdir -p /lib/modules/99.9.0-old /lib/modules/99.10.0-new /lib/modules/99.11.0-removed
 touch /boot/vmlinuz-99.9.0-old /boot/vmlinuz-99.10.0-new""", check=True)
-    found = [text for text in findings(driver, "warning", path=path) if "the kernel" in text]
+    found = [text for text in findings(driver, "warning", path=path) if "kernel" in text]
     assert len(found) == warned
-    assert all("the kernel 99.10.0-new, which may be the next that boots, has no DRBD 8.4" in text
+    assert all("kernel 99.10.0-new, which may boot next, has no DRBD 8.4" in text
                for text in found)
 
 
@@ -171,7 +172,7 @@ def test_a_switch_that_drops_large_packets_is_named(pair: Pair) -> None:
     assert findings(driver, "error") == []
     set_mtu(pair, nodes=9000, ports=1500)
     (error,) = findings(driver, "error")
-    assert f"packets of 9000 bytes, the MTU here, do not reach {pair.b.ip}, though small ones" in error
+    assert f"packets of 9000 bytes (the local MTU) do not reach {pair.b.ip}, but small packets do" in error
     set_mtu(pair, nodes=9000, ports=9000)
     assert findings(driver, "error") == []
     pair.cut()  # and of who is out of reach, nothing is known
@@ -187,7 +188,7 @@ def test_a_switch_that_drops_large_packets_is_named_with_ipv6(pair: Pair) -> Non
     assert findings(Driver(pair.a), "error", path=path) == []
     set_mtu(pair, nodes=9000, ports=1500)
     (error,) = findings(Driver(pair.a), "error", path=path)
-    assert "packets of 9000 bytes, the MTU here, do not reach fd00::2" in error
+    assert "packets of 9000 bytes (the local MTU) do not reach fd00::2" in error
 
 
 # --- DRBD 9 ---
@@ -225,7 +226,8 @@ def test_one_of_two_copies_has_no_quorum_and_check_said_so(pair: Pair) -> None:
     pair.b.wait_state("Connecting")
     told = driver.call("start", timeout=4)
     assert told["outcome"] == "failed" and "tried " in told["text"]
-    assert "remove `quorum` from its options and from `common`, then `drbdadm adjust` it" in told["text"]
+    assert ("remove `quorum` from the resource's options and from `common`, "
+            "then run `drbdadm adjust`") in told["text"]
     configure(pair.b, "", FENCED_9.replace(HANDLER, '"exit 7"'))
     assert driver.outcome("start") == "ok"
 
@@ -292,7 +294,7 @@ def test_before_the_module_is_loaded_the_tools_tell_the_dialect(pair: Pair) -> N
 echo DRBDADM_API_VERSION=1; echo DRBD_KERNEL_VERSION_CODE=0x000000
 echo DRBDADM_VERSION_CODE=0x091600""")
     assert findings(driver, "error", path=path) == []
-    assert findings(driver, "ok", path=path)[0] == "drbd r0: tools of DRBD 8.4"
+    assert findings(driver, "ok", path=path)[0] == "drbd r0: tools for DRBD 8.4"
 
 
 # --- more than fits ---
@@ -310,7 +312,7 @@ echo 'exists resource name:r0 role:Secondary suspended:no\n{volumes}\nexists -'
 seq -f /dev/drbd%.0f 0 8""")
     for function in "probe", "start":
         told = driver.call(function, path=path)
-        assert told["outcome"] == "failed" and "more than 8 volumes" in told["text"]
+        assert told["outcome"] == "failed" and "limit of 8 volumes" in told["text"]
     (error,) = [text for text in findings(driver, "error", path=path) if "volumes" in text]
     assert "has 9 volumes" in error
     command = driver.command("watch")

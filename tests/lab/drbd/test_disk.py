@@ -47,7 +47,7 @@ def test_both_are_promoted_and_demoted(pair, a):
 def test_one_that_cannot_be_had_is_named(pair, a):
     pair.b.adm("primary", resource="r1")
     told = a.call("start", timeout=5)
-    assert told["outcome"] == "failed" and told["text"].startswith("r1: the peer still is Primary")
+    assert told["outcome"] == "failed" and told["text"].startswith("r1: DRBD still sees the peer as Primary")
     assert a.outcome("stop") == "ok"
 
 

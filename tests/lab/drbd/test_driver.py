@@ -65,7 +65,7 @@ def test_start_waits_until_the_peer_is_no_longer_primary(pair, a, b):
         starting.wait(timeout=2.5)
     assert b.outcome("stop") == "ok"
     told = json.loads(starting.communicate(timeout=20)[0])
-    assert told["outcome"] == "ok" and "refusals" in told["text"]
+    assert told["outcome"] == "ok" and "(failed attempts: " in told["text"]
 
 
 def test_start_gives_up_before_its_deadline_and_names_the_reason(pair, a, b):
@@ -74,7 +74,7 @@ def test_start_gives_up_before_its_deadline_and_names_the_reason(pair, a, b):
     told = a.call("start", timeout=5)
     assert time.monotonic() - began < 5
     assert told["outcome"] == "failed"
-    assert told["text"].startswith("r0: the peer still is Primary as far as DRBD knows; demote it")
+    assert told["text"].startswith("r0: DRBD still sees the peer as Primary; demote the peer")
     assert pair.a.state()[1] == "Secondary/Primary"
 
 
@@ -93,7 +93,7 @@ def test_start_does_not_insist_without_up_to_date_data(pair, a):
     told = a.call("start", timeout=30)
     assert time.monotonic() - began < 5
     assert told["outcome"] == "failed"
-    assert "no up-to-date data in reach" in told["text"]
+    assert "no access to UpToDate data" in told["text"]
     assert pair.a.state()[1:] == ("Secondary/Unknown", "Outdated/DUnknown")
 
 
@@ -141,14 +141,14 @@ def test_a_primary_without_its_disk_is_up_and_one_without_any_fails(pair, a):
     pair.cut()
     pair.a.wait_state("WFConnection", "Primary/Unknown", "Diskless/DUnknown")
     told = a.call("monitor")
-    assert told["verdict"] == "failed" and "cannot reach an up-to-date disk" in told["text"]
+    assert told["verdict"] == "failed" and "has no access to UpToDate data" in told["text"]
 
 
 def test_frozen_io_is_no_failure(pair, a):
     a.outcome("start")
     pair.a.adm("suspend-io")
     told = a.call("monitor")
-    assert told["verdict"] == "ok" and "frozen" in told["text"]
+    assert told["verdict"] == "ok" and "DRBD has suspended I/O on r0" in told["text"]
     pair.a.adm("resume-io")
 
 
@@ -158,11 +158,11 @@ def test_frozen_io_is_no_failure(pair, a):
 def test_a_hanging_tool_is_no_answer(pair, a):
     path = fake_tool(pair.a, "drbdsetup", "exec sleep 1000")
     told = a.call("probe", timeout=2, path=path)
-    assert told["outcome"] == "failed" and "gave no answer" in told["text"]
+    assert told["outcome"] == "failed" and "for r0 timed out" in told["text"]
     assert a.call("monitor", timeout=2, path=path)["verdict"] == "timeout"
     for function in ("start", "stop"):
         told = a.call(function, timeout=2, path=path)
-        assert told["outcome"] == "failed" and "gave no answer" in told["text"]
+        assert told["outcome"] == "failed" and "for r0 timed out" in told["text"]
 
 
 def test_a_promotion_that_hangs_ends_before_the_deadline(pair, a):
@@ -171,7 +171,7 @@ def test_a_promotion_that_hangs_ends_before_the_deadline(pair, a):
     began = time.monotonic()
     told = a.call("start", timeout=3, path=path)
     assert time.monotonic() - began < 3
-    assert told["outcome"] == "failed" and "gave no answer" in told["text"]
+    assert told["outcome"] == "failed" and "for r0 timed out" in told["text"]
 
 
 def test_without_the_module_nothing_is_up(pair, a):
@@ -249,21 +249,21 @@ def test_a_good_resource_is_found_good(pair, a):
     path = dump_of(pair.a, FENCED)
     assert findings(a, "error", path=path) == [] and findings(a, "warning", path=path) == []
     assert findings(a, "ok", path=path) == [
-        "drbd r0: tools of DRBD 8.4", "drbd r0: protocol C", "drbd r0: fence-peer handler",
+        "drbd r0: tools for DRBD 8.4", "drbd r0: protocol C", "drbd r0: fence-peer handler",
         "drbd r0: /dev/drbd0"]
 
 
 def test_an_undefined_resource_is_an_error(pair):
     driver = Driver(pair.a, resource="nope")
     (error,) = findings(driver, "error")
-    assert "'nope' not defined in your config" in error and "define it in /etc/drbd.d" in error
+    assert "'nope' not defined in your config" in error and "define it for this host in /etc/drbd.d" in error
 
 
 @pytest.mark.parametrize("line, level, text", [
     ("protocol A;", "error", "set `net { protocol C; }`"),
     ("allow-two-primaries yes;", "error", "set `net { allow-two-primaries no; }`"),
     ("allow-two-primaries;", "error", "set `net { allow-two-primaries no; }`"),
-    ("after-sb-1pri discard-secondary;", "warning", "after-sb-1pri discard-secondary discards"),
+    ("after-sb-1pri discard-secondary;", "warning", "after-sb-1pri discard-secondary automatically discards"),
     ("ping-int 10;", "warning", "set `net { ping-int 2;"),
 ])
 def test_dangerous_options_are_found(pair, a, line, level, text):
@@ -273,20 +273,20 @@ def test_dangerous_options_are_found(pair, a, line, level, text):
 
 @pytest.mark.parametrize("text, said", [
     (f"handlers {{ fence-peer {HANDLER}; }}",
-     "fencing (not set) lets a disk be written while the other copy may be in use; set "
+     "fencing (not set) allows writes while the peer's replica may be in use; set "
      "`disk { fencing resource-and-stonith; }`"),
     (f"disk {{ fencing resource-only; }} handlers {{ fence-peer {HANDLER}; }}",
-     "fencing resource-only lets"),
+     "fencing resource-only allows writes"),
     ("disk { fencing resource-and-stonith; }",
-     'there is no fence-peer handler; add `handlers { fence-peer "/usr/local/sbin/zcsmgr '
+     'no fence-peer handler is configured; add `handlers { fence-peer "/usr/local/sbin/zcsmgr '
      'drbd-fence-peer"; }`'),
     (FENCED.replace(HANDLER, '"/usr/lib/drbd/crm-fence-peer.sh"'),
-     "knows nothing of this cluster"),
-    (FENCED.replace("drbd-fence-peer", "drbd-unfence-peer"), "knows nothing of this cluster"),
+     "not zcsmgr's"),
+    (FENCED.replace("drbd-fence-peer", "drbd-unfence-peer"), "not zcsmgr's"),
     (FENCED.replace("drbd-fence-peer", "drbd-fence-peer || exit 7"),
-     "knows nothing of this cluster"),
+     "not zcsmgr's"),
     (FENCED.replace("drbd-fence-peer", "drbd-fence-peer& exit 7"),
-     "knows nothing of this cluster"),
+     "not zcsmgr's"),
 ])
 def test_what_keeps_our_handler_from_being_asked_is_found(pair, a, text, said):
     (found,) = findings(a, "error", path=dump_of(pair.a, text))
@@ -329,7 +329,7 @@ def test_a_boot_service_that_promotes_is_an_error(pair, a):
     enable(pair.a, "rc3.d/S20drbd")
     path = dump_of(pair.a, "startup { become-primary-on astapor; } " + FENCED)
     (error,) = findings(a, "error", path=path)
-    assert "would promote it, whoever has the service" in error
+    assert "would promote the resource regardless of which node is active" in error
 
 
 @pytest.mark.parametrize("link, resource, level, cure", [
@@ -350,7 +350,7 @@ def test_drbds_own_boot_service_is_found(pair, link, resource, level, cure):
     driver = Driver(pair.a, resource=resource)
     enable(pair.a, link, "systemd/system/multi-user.target.wants/drbd@other.target")
     (found,) = [text for text in findings(driver, level) if "boot service" in text]
-    assert f"disable it: `{cure}`" in found
+    assert f"disable it with `{cure}`" in found
     pair.a.run("ln", "-sf", "/dev/null", "/etc/systemd/system/drbd.service")
     masked = [text for text in findings(driver, level) if "boot service" in text]
     assert masked == ([] if "'drbd.service'" in cure or " drbd " in cure else [found])
@@ -409,7 +409,7 @@ def test_a_watch_tells_roles_at_once(pair, a, b, watch):
     other.storage(peer_role="Primary")
     assert time.monotonic() - began < 1
     pair.a.adm("secondary")
-    assert watching.verdict("gone")["text"] == "r0 is not Primary here any more"
+    assert watching.verdict("gone")["text"] == "r0 is no longer Primary on this node"
     other.storage(peer_role="Secondary")
 
 
@@ -496,7 +496,7 @@ def test_one_side_of_a_split_brain_is_discarded_and_the_other_kept(pair, a, b):
 def test_a_copy_that_the_operator_did_not_see_is_not_discarded(pair, a, b):
     split(pair)
     done = b.node.run(*discard(b, pair.a.generations()[0]))
-    assert "has changed since the operator looked" in json.loads(done.out)["text"]
+    assert "has changed since you examined it" in json.loads(done.out)["text"]
     assert a.outcome("reconnect", timeout=3) == "failed"
     assert pair.b.block(1)[:7] == b"braavos"
 
