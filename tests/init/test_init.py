@@ -114,7 +114,7 @@ def test_a_kernel_that_is_too_old_is_refused():
     result = subprocess.run(["setarch", platform.machine(), "--uname-2.6", DAEMON],
                             capture_output=True, text=True)
     assert result.returncode == 78
-    assert re.fullmatch(r"zcsmgrd: needs Linux 4\.18 or newer, and this is 2\.6\.\S+\n",
+    assert re.fullmatch(r"zcsmgrd: Linux 4\.18 or newer is required, but this kernel is 2\.6\.\S+\n",
                         result.stderr)
 
 

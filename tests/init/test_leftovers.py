@@ -56,7 +56,7 @@ def stack(box):
 
 def test_units_that_ran_before_are_stopped_before_the_mount(stack):
     stack.exec("systemctl", "restart", "app", "web")
-    assert call(stack, "mount") == ("ok", "leftovers stopped first: web, app")
+    assert call(stack, "mount") == ("ok", "stopped leftover resources first: web, app")
     assert stack.active("app") == stack.active("web") == "inactive"
     assert call(stack, "app") == ("ok", "")
     until("it writes to the mount", lambda: writes_to_the_mount(stack))
@@ -66,7 +66,7 @@ def test_a_unit_that_is_started_during_the_mount_is_restarted(stack):
     assert call(stack, "mount") == ("ok", "")
     stack.exec("systemctl", "start", "app")
     before = pid_of(stack, "app")
-    assert call(stack, "app") == ("ok", "leftovers stopped first: app")
+    assert call(stack, "app") == ("ok", "stopped leftover resources first: app")
     assert pid_of(stack, "app") not in (0, before)
 
 
@@ -92,7 +92,7 @@ def test_nothing_is_mounted_over_a_leftover_that_cannot_be_stopped(stack):
     stack.exec("systemctl", "start", "web")
     outcome, text = call(stack, "mount", "start-in-stack", "--timeout", "8000")
     stack.unit("web.service", SLEEPER)
-    assert outcome == "failed" and "web was running before this start, and cannot be stopped" in text
+    assert outcome == "failed" and "web was running before this start, and failed to stop" in text
     assert call(stack, "mount", "probe")[0] == "down"
 
 

@@ -84,15 +84,15 @@ def test_a_failed_start_says_why(box):
     box.unit("broken.service", "[Service]\nType=notify\nExecStart=sh -c 'exit 3'\n")
     box.configure("broken.service")
     for _ in range(8):  # more than systemd's own limit
-        assert box.outcome("start") == ("failed", "broken.service has failed: Result=exit-code, "
-                                        "ExecMainStatus=3; `journalctl -u 'broken.service'` says more")
+        assert box.outcome("start") == ("failed", "broken.service failed: Result=exit-code, "
+                                        "ExecMainStatus=3; see `journalctl -u 'broken.service'`")
     box.unit("above.service", "[Unit]\nRequires=broken.service\nAfter=broken.service\n" + SLEEPER)
     box.configure("above.service")
     outcome, text = box.outcome("start")
-    assert outcome == "failed" and "its job ended with 'dependency'" in text
+    assert outcome == "failed" and "job result: 'dependency'" in text
     box.configure("nowhere.service")
     outcome, text = box.outcome("start")
-    assert outcome == "failed" and "there is no unit nowhere.service here" in text
+    assert outcome == "failed" and "unit nowhere.service not found on this node" in text
     box.unit("slow.service", "[Service]\nType=notify\nExecStart=sleep 1000\n")
     box.configure("slow.service")
     outcome, text = box.outcome("start", "--timeout", "2000")
@@ -107,7 +107,7 @@ def test_a_death_is_seen_at_once(box, watch):
     seen = watch(box)
     killed = time.monotonic()
     box.kill("mortal.service")
-    assert seen.until("gone", "mortal.service has failed: Result=signal, ExecMainStatus=9") - killed < 2
+    assert seen.until("gone", "mortal.service failed: Result=signal, ExecMainStatus=9") - killed < 2
 
 
 def test_what_systemd_restarts_is_no_failure_unless_it_dies_again_and_again(box, watch):
@@ -121,7 +121,7 @@ def test_what_systemd_restarts_is_no_failure_unless_it_dies_again_and_again(box,
     seen.until("ok", "")
     until("it is back", lambda: box.active("phoenix.service") == "active")
     box.kill("phoenix.service")
-    seen.until("gone", "phoenix.service dies again and again")
+    seen.until("gone", "phoenix.service keeps exiting, and systemd keeps restarting it")
     assert box.outcome("stop") == ("ok", "")
 
 
@@ -150,7 +150,7 @@ def test_restarts_of_systemd_and_the_bus_are_survived(box, watch):
     os.kill(int(box.init), signal.SIGCONT)
     assert {verdict for verdict, _, _ in seen.told} <= {"ok"}
     box.kill("steady.service")
-    seen.until("gone", "steady.service has failed")
+    seen.until("gone", "steady.service failed")
 
 
 def test_of_a_target_the_parts_are_watched_and_stopped(box, watch):
@@ -162,14 +162,14 @@ def test_of_a_target_the_parts_are_watched_and_stopped(box, watch):
     assert box.outcome("start") == ("ok", "")
     seen = watch(box)
     box.kill("two.service")
-    seen.until("failed", "two.service has failed")
+    seen.until("failed", "two.service failed")
     assert box.outcome("start") == ("ok", "")
     assert box.active("two.service") == "active"
     assert box.outcome("stop") == ("ok", "")
     assert box.active("one.service") == "inactive"
     box.exec("systemctl", "start", "one.service")
     outcome, text = box.outcome("probe")
-    assert outcome == "partial" and "not all of it has ended" in text
+    assert outcome == "partial" and "but has not stopped completely" in text
     assert box.outcome("stop") == ("ok", "")
     assert box.active("one.service") == "inactive"
 
@@ -179,7 +179,7 @@ def test_what_does_not_end_is_killed_before_the_node_is_reset(box):
              "TimeoutStopSec=infinity\n")
     box.configure("stubborn.service")
     box.outcome("start")
-    assert box.outcome("stop", "--timeout", "12000") == ("ok", "it did not end in time and was killed")
+    assert box.outcome("stop", "--timeout", "12000") == ("ok", "the unit did not stop in time and was killed")
 
 
 def findings(box, kind):
@@ -191,14 +191,15 @@ def test_check_finds_who_else_would_start_the_unit_and_what_it_lacks(box):
              "[Install]\nWantedBy=basic.target\n")
     box.configure("mail")
     assert findings(box, "error") == ""
-    assert "mail.service may take longer to stop (TimeoutStopSec: 300 s) than stop_timeout, 100 s" in \
+    assert "mail.service may take longer to stop (TimeoutStopSec: 300 s) than stop_timeout (100 s)" in \
         findings(box, "warning")
-    assert "systemd restarts mail.service by itself (Restart=always); more than 1 times within 600 s" in \
-        findings(box, "ok")
+    assert "systemd restarts mail.service automatically (Restart=always); more than 1 restarts within " \
+        "600 s" in findings(box, "ok")
     box.unit("mail.socket", "[Socket]\nListenStream=/run/mail\n[Install]\nWantedBy=sockets.target\n")
     box.exec("systemctl", "--quiet", "enable", "mail.service", "mail.socket")
     errors = findings(box, "error")
-    assert "mail.service is enabled: " in errors and "`systemctl disable 'mail.service'`" in errors
+    assert "mail.service is enabled and would start at boot" in errors
+    assert "`systemctl disable 'mail.service'`" in errors
     assert "mail.socket is enabled and would start mail.service" in errors
     box.exec("systemctl", "--quiet", "disable", "mail.service", "mail.socket")
     assert findings(box, "error") == ""
@@ -207,12 +208,14 @@ def test_check_finds_who_else_would_start_the_unit_and_what_it_lacks(box):
     box.exec("systemctl", "mask", "--runtime", "late.service")
     box.configure("late")
     assert findings(box, "error") == \
-        "late.service is masked and cannot start: `systemctl unmask 'late.service'`"
+        "late.service is masked and cannot start: run `systemctl unmask 'late.service'`"
     box.configure("nowhere")
-    assert findings(box, "error").startswith("there is no unit nowhere.service here: install its package")
+    assert findings(box, "error").startswith(
+        "unit nowhere.service not found on this node: install its package")
     box.unit("loose.target", "[Unit]\nWants=mail.service\n")
     box.configure("loose.target")
-    assert "loose.target starts mail.service, which would run on after a stop" in findings(box, "warning")
+    assert "loose.target starts mail.service, which zcsmgr would neither stop nor monitor" in \
+        findings(box, "warning")
 
 
 def test_check_finds_an_enabled_service_that_only_starts_others(box):
@@ -223,8 +226,8 @@ def test_check_finds_an_enabled_service_that_only_starts_others(box):
     box.configure("cluster@main")
     assert findings(box, "error") == ""
     box.exec("systemctl", "--quiet", "enable", "clusters.service")
-    assert findings(box, "error") == ("clusters.service is enabled and would start cluster@main.service on "
-                                      "any node; disable it: `systemctl disable 'clusters.service'`")
+    assert findings(box, "error") == ("clusters.service is enabled and would start cluster@main.service, "
+                                      "even on a standby; disable it: `systemctl disable 'clusters.service'`")
     box.exec("systemctl", "--quiet", "disable", "clusters.service")
 
 
@@ -240,7 +243,7 @@ def test_a_shutdown_is_no_failure_and_the_daemon_can_still_stop_the_unit(tmp_pat
     box.exec("systemctl", "start", "daemon", "mail", "ordered")
     seen = watch(box)
     box.exec("systemctl", "--no-block", "start", "poweroff.target")
-    seen.until("ok", "mail.service has ended, as this host is shut down")
+    seen.until("ok", "mail.service stopped because this node is shutting down")
     assert box.outcome("stop") == ("ok", "")
     box.configure("ordered")  # systemd leaves it to the daemon
     assert box.outcome("probe") == ("up", "")

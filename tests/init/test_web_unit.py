@@ -37,7 +37,7 @@ def test_the_unit_serves_the_page_and_can_do_little_else(box):
     box.exec("mount", "-t", "tmpfs", "disk", "/srv/disk")
     box.exec("systemctl", "start", "zcsmgr-web")
     page = until("the page is there", lambda: box.exec("/usr/bin/python3", "-c", ASK, check=False).stdout)
-    until("the daemon answers it", lambda: "this node has no contact with corosync" in
+    until("the daemon answers it", lambda: "this node is not connected to corosync" in
           box.exec("/usr/bin/python3", "-c", ASK).stdout)
     assert page.startswith("<!DOCTYPE html>")
     pid = box.exec("systemctl", "show", "--value", "--property=MainPID", "zcsmgr-web").stdout.strip()

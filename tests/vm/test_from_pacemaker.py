@@ -45,7 +45,7 @@ def follow(lab, active, begin, end):
         for node in (active, 3 - active) if where == "both nodes" else (active,):
             for command, expected in commands:
                 # In the page, the first node has it.
-                lines = [line.replace(f"by {NAMES[0]}", f"by {NAMES[active - 1]}") for line in expected]
+                lines = [line.replace(f"on {NAMES[0]}", f"on {NAMES[active - 1]}") for line in expected]
                 answers[command, node] = give(lab, node, command, lines)
     return answers
 
@@ -124,16 +124,17 @@ def test_over_to_zcsmgr(built, active):
     handler, manager, power, *more = findings(answers, active)
     assert "set continue_alone_after" in power
     assert "the fence-peer handler is /usr/lib/drbd/crm-fence-peer.sh" in handler
-    assert "Pacemaker runs here" in manager
+    assert "Pacemaker is running on this node" in manager
     assert findings(answers, passive) == [handler, manager, power]
     # The page tells what to do about this one: the tests' suite has no web server.
-    assert len(more) == 1 and "only a part of it is up" in more[0] and "https (refused)" in more[0]
+    assert len(more) == 1 and "only partly running on this node" in more[0]
+    assert "https (refused)" in more[0]
     for node in built.nodes:
         built.exec(node, "sh", "-c", "echo 'continue_alone_after = 60;' >>/etc/zcsmgr/zcsmgr.conf")
         built.exec(node, "sed", "-i", f's/user = "zimbra";/& {CHECKS}/', "/etc/zcsmgr/zcsmgr.conf")
     answers = follow(built, active, "3. ", "Back")
     assert not any(answer.returncode for answer in answers.values())
-    assert "takes it over untouched" in answers["zcsmgr check", active].stdout
+    assert "adopts the service without a restart" in answers["zcsmgr check", active].stdout
     built.wait_settled()
     built.wait_active(active)
     built.wait_sync()

@@ -76,7 +76,7 @@ def test_the_mails_of_one_side_are_shown_and_then_discarded(parted):
         assert "WHY_SPLIT_BRAIN" in lab.why(node)
     # A slow machine knows its copy's generations only after a while, and says so.
     shown = until("it is shown what would be lost", lambda: next(
-        (one for one in [recover(lab, 1)] if "try again in a moment" not in one.stderr), None), 60, 1)
+        (one for one in [recover(lab, 1)] if "Try again in a moment" not in one.stderr), None), 60, 1)
     assert shown.returncode == 1 and "--yes" in shown.stderr
     subjects = [line.strip() for line in shown.stdout.splitlines() if line.startswith("    ")][::2]
     # A journal that was not written back is read, too: nothing may be missing.

@@ -112,14 +112,15 @@ def test_a_server_that_dies_holds_nothing_up(guest):
         } >/dev/null 2>&1 &
         sleep 2; ip link set to-nas down""")
     assert guest.outcome("store", "monitor") == (
-        "timeout", "nas:/backup on /run/store does not answer")
+        "timeout", "nas:/backup on /run/store is not responding")
     assert guest.outcome("backup", "monitor") == (
-        "ok", "nas:/backup on /run/backup does not answer")
+        "ok", "nas:/backup on /run/backup is not responding")
     for name in ("store", "backup"):
-        assert guest.outcome(name, "stop") == ("ok", "nas:/backup did not answer, and was cut off")
+        assert guest.outcome(name, "stop") == (
+            "ok", "nas:/backup did not respond, and was unmounted by force")
         assert guest.outcome(name, "probe") == ("down", "")
     outcome, text = guest.outcome("backup", "start")
-    assert outcome == "ok" and text == "cannot mount nas:/backup: no answer within 3 s"
+    assert outcome == "ok" and text == "cannot mount nas:/backup: timed out after 3 s"
     assert guest.outcome("backup", "probe") == ("up", "")
     assert guest.outcome("backup", "stop")[0] == "ok"
     assert "driver_run" not in guest.run("ps -e -o comm")
@@ -136,7 +137,7 @@ def test_a_volume_group_on_shared_storage_is_taken_over(guest):
     guest.run("rm -f /etc/lvm/lvmlocal.conf")
     assert any('system_id_source = "uname"' in text for text in guest.faults("lvm"))
     outcome, text = guest.outcome("lvm", "start")
-    assert outcome == "failed" and "belongs to the host 'braavos'" in text
+    assert outcome == "failed" and "is owned by host 'braavos'" in text
     guest.run("""echo 'global { system_id_source = "uname" }' >/etc/lvm/lvmlocal.conf""")
     (text,) = guest.faults("lvm")
     assert "vgchange --setautoactivation n vgmail" in text
@@ -148,7 +149,7 @@ def test_a_volume_group_on_shared_storage_is_taken_over(guest):
     assert guest.faults("lvm") == []
     guest.run("sleep 1000 </dev/vgmail/mail >/dev/null 2>&1 & echo $! >/run/holder")
     outcome, text = guest.outcome("lvm", "stop")
-    assert outcome == "busy" and "vgmail-mail is open in sleep (" in text
+    assert outcome == "busy" and "vgmail-mail is held open by sleep (" in text
     guest.run("kill $(cat /run/holder)")
     assert guest.outcome("lvm", "stop") == ("ok", "")
     assert guest.outcome("lvm", "monitor")[0] == "gone"
@@ -171,7 +172,7 @@ def test_lvm_must_not_see_the_disk_below_drbd(guest):
     guest.run("""drbdadm create-md --force extra; drbdadm up extra; drbdadm primary --force extra
         vgcreate --setautoactivation n vgextra /dev/drbd7""")
     guest.stack('type = "drbd"; resource = "extra"', 'type = "lvm"; group = "vgextra"')
-    reject = f'reject that disk in global_filter in /etc/lvm/lvm.conf, as "r|^{disk}$|"'
+    reject = f'reject that device in global_filter in /etc/lvm/lvm.conf with "r|^{disk}$|"'
     for role in ("primary", "secondary"):
         guest.run(f"drbdadm {role} extra")
         (text,) = guest.faults("lvm")
@@ -183,6 +184,6 @@ def test_lvm_must_not_see_the_disk_below_drbd(guest):
     assert guest.outcome("lvm", "stop") == ("ok", "")
     guest.run("drbdadm secondary extra")
     guest.filter("r|drbd|")
-    assert any("global_filter in /etc/lvm/lvm.conf hides /dev/drbd7" in text
+    assert any("global_filter in /etc/lvm/lvm.conf rejects /dev/drbd7" in text
                for text in guest.faults("lvm"))
     guest.run("drbdadm down extra; rm /etc/drbd.d/extra.res /etc/lvm/lvmlocal.conf")

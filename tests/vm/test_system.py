@@ -30,7 +30,7 @@ def test_the_only_node_that_can_serve_keeps_its_package(lab, mail, active, passi
     lab.exec(passive, "systemctl", "stop", "zcsmgr")
     refused = lab.exec(active, "apt-get", "-y", "remove", "zcsmgr", check=False, timeout=240)
     assert refused.returncode != 0
-    assert f"{NAMES[passive - 1]} is missing" in refused.stdout  # apt gives dpkg a terminal
+    assert f"{NAMES[passive - 1]} is offline" in refused.stdout  # apt gives dpkg a terminal
     lab.exec(passive, "systemctl", "start", "zcsmgr")
     lab.wait_settled()
     mail.flows()
