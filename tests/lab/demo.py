@@ -20,10 +20,10 @@ from witness import Witness  # noqa: E402
 
 KINDS = {  # how to look around, and what cuts the power
     True: (Machines, "vm/vm", "exec astapor zcsmgr status",
-           "each machine has a management board, simulated by ipmi_sim"),
+           "each VM has a BMC, simulated by ipmi_sim"),
     False: (Cluster, "lab/lab", "exec astapor                a shell there; `zcsmgr monitor` and more",
-            f"their management boards are as slow as real ones: an answer takes {SESSION_S[0]} to "
-            f"{SESSION_S[1]} s, and an order is obeyed {BOARD_S} s later"),
+            f"the BMCs are as slow as real ones: a request takes {SESSION_S[0]} to "
+            f"{SESSION_S[1]} s, and the power changes {BOARD_S} s later"),
 }
 
 
@@ -75,10 +75,10 @@ def number(name):
 
 
 def start(screen, lab, boards):
-    screen.heading("A cluster of two nodes, and mail that flows")
+    screen.heading("Start a two-node cluster and send mail")
     lab.up(mode="fencing")
-    screen.say("astapor and braavos are powered on; corosync and zcsmgrd start")
-    screen.say(f"corosync's token is its default, {lab.options['token'] // 1000} s; {boards}")
+    screen.say("astapor and braavos are powered on; Corosync and zcsmgrd are starting")
+    screen.say(f"Corosync uses its default token of {lab.options['token'] // 1000} s; {boards}")
     lab.until("the service is active", lambda: all_well(lab), 60)
     screen.say("the service is active")
     screen.show(lab, 1, "status")
@@ -93,26 +93,25 @@ def start(screen, lab, boards):
 def lose_power(screen, lab, witness):
     holder = number(lab.service(1)["holder"])
     other = 3 - holder
-    screen.heading(f"{NAMES[holder - 1]} loses its power")
+    screen.heading(f"{NAMES[holder - 1]} loses power")
     begin = time.monotonic()
     lab.crash(holder)
-    screen.say(f"the power of {NAMES[holder - 1]} is cut: corosync, the kernel's DRBD, the mail "
-               "service, all gone")
+    screen.say(f"{NAMES[holder - 1]} is powered off without a shutdown")
     lab.wait_active(other)
     witness.flows()
     away = witness.longest_gap(begin, time.monotonic())
-    screen.say(f"mail flows again, from {NAMES[other - 1]}; it was away for {away:.1f} s")
+    screen.say(f"{NAMES[other - 1]} accepts mail after a downtime of {away:.1f} s")
     screen.show(lab, other, "history")
     return holder, other, away
 
 
 def come_back(screen, lab, lost, holder):
-    screen.heading(f"{NAMES[lost - 1]} comes back")
+    screen.heading(f"{NAMES[lost - 1]} rejoins")
     lab.until("the fence agent switches it on", lambda: lab.is_on(lost))
-    screen.say(f"the fence agent has switched {NAMES[lost - 1]} on again")
+    screen.say(f"the fence agent powered {NAMES[lost - 1]} on")
     lab.until("it is back and in sync", lambda: all_well(lab), 60)
-    screen.say("it is a member again, and its disk has caught up with the writes that it missed; "
-               "the service stays where it is")
+    screen.say(f"{NAMES[lost - 1]} is online and its replica is up to date; "
+               f"the service stays on {NAMES[holder - 1]}")
     screen.show(lab, holder, "status")
 
 
@@ -123,27 +122,27 @@ def move_back(screen, lab, witness, target):
     lab.wait_active(target)
     witness.flows()
     away = witness.longest_gap(begin, time.monotonic())
-    screen.say(f"mail flows again, from {NAMES[target - 1]}; it was away for {away:.1f} s")
+    screen.say(f"{NAMES[target - 1]} accepts mail after a downtime of {away:.1f} s")
     return away
 
 
 def add_up(screen, lab, witness, auditor, takeover, move):
-    screen.heading("What was lost")
+    screen.heading("Results")
     witness.stop()
     counted = lab.count_mails(witness)
     doubles = auditor.stop() + lab.violations()
-    lost = f"{len(counted['lost'])} of them" if counted["lost"] else "nothing"
+    lost = str(len(counted["lost"]))
     screen.end_part()
     print(f"    mails sent                   {counted['sent']}\n"
           f"    acknowledged by the service  {counted['acknowledged']}\n"
-          f"    lost of these                {screen.bold(lost)}\n"
-          f"    service away, power cut      {takeover:.1f} s\n"
-          f"    service away, planned move   {move:.1f} s\n"
-          f"    on two nodes at any instant  {'; '.join(doubles) or 'nothing'} "
-          f"(looked {auditor.looks} times from outside)\n")
+          f"    acknowledged but lost        {screen.bold(lost)}\n"
+          f"    downtime, failover           {takeover:.1f} s\n"
+          f"    downtime, planned move       {move:.1f} s\n"
+          f"    active on both nodes at once {'; '.join(doubles) or 'nothing'} "
+          f"({auditor.looks} checks from outside the cluster)\n")
     for text, _, seconds in screen.parts:
         print(f"    {seconds:5.1f} s  {text}")
-    print(f"    {time.monotonic() - screen.begin:5.1f} s  in all", flush=True)
+    print(f"    {time.monotonic() - screen.begin:5.1f} s  total", flush=True)
     return not counted["lost"] and not doubles
 
 
@@ -163,9 +162,9 @@ def keep(command, look):
 The cluster stays up. To look around in it:
 
     {prefix} {look}
-    {prefix} crash astapor               cuts its power; `boot astapor` restores it
-    {prefix} cut                         a silent partition; `heal` ends it
-    {prefix} audit                       what each node has, seen from outside
+    {prefix} crash astapor               powers it off; `boot astapor` powers it on
+    {prefix} cut                         a network partition; `heal` ends it
+    {prefix} audit                       the resources of each node, seen from outside
     {prefix} down                        removes everything
 """)
 
@@ -181,7 +180,7 @@ def main():
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except OSError:
-        sys.exit("tests/demo: another one runs on this machine; wait for its end")
+        sys.exit("tests/demo: another demo is running on this machine; wait until it has finished")
     kind, command, look, boards = KINDS["--vm" in sys.argv[1:]]
     command = os.path.relpath(os.path.join(TESTS, command))
     lab = kind()

@@ -55,7 +55,7 @@ def test_a_device_that_does_not_find_the_machine_proves_nothing(lab, mail):
     lab.cut()
     for node in lab.nodes:
         record, *_ = until("fencing ends", lambda: lab.news(node, "FENCE_FAILED") + lab.news(node, "FENCED"))
-        assert "the device may not find" in record["detail"]
+        assert "the fence device may not know" in record["detail"]
     assert not lab.facts(2)["primary"]
     lab.heal()
     lab.wait_back(2)
@@ -92,10 +92,11 @@ def test_an_agent_that_does_not_answer_is_told_until_it_does(lab):
     for node, other in ((1, "braavos"), (2, "astapor")):
         until("it is in the journal", lambda: lab.news(node, "AGENT_FAILS"))
         record, = lab.news(node, "AGENT_FAILS")  # and none about its own
-        assert f"the fence agent of {other} does not answer" in record["text"]
+        assert f"the fence agent for {other} does not respond" in record["text"]
         assert "no contact with the power switch" in record["detail"]
         status = lab.zcsmgr(node, "status", check=False)
-        assert "`zcsmgr check` tries the agents" in " ".join(status.stdout.split())
+        assert (f"{other} cannot be fenced if it fails. For details, run `zcsmgr check`"
+                in " ".join(status.stdout.split()))
         assert status.returncode == 1
     os.unlink(fault)
     lab.zcsmgr(1, "reload")
@@ -117,8 +118,8 @@ def test_what_people_bring_from_pacemaker_does_not_cost_the_healthy_node(lab, ma
         lab.put(node, "/etc/zcsmgr/zcsmgr.conf", text)
     lab.zcsmgr(1, "reload")
     checked = " ".join(lab.zcsmgr(1, "check", check=False).stdout.split())
-    assert 'remove action = "reboot", and \'method\' from the options' in checked
-    assert "is not told its option 'delay'" in checked
+    assert 'Remove action = "reboot", and remove \'method\' from the options' in checked
+    assert "does not receive the option 'delay'" in checked
     lab.zcsmgr(1, "move", "zimbra", "braavos")
     lab.wait_active(2)
     before = lab.pids(2, "master")

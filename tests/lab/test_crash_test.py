@@ -12,9 +12,9 @@ LAB = {"mode": "fencing", "services": 2}
 def test_all_services_of_the_node_are_reported(lab, mail):
     lab.zcsmgr(1, "move", "files", "astapor")
     shown = lab.zcsmgr(2, "crash-test", "zimbra", "--yes").stdout
-    for text in ("Users were without zimbra", "Users were without files",
-                 "the fence agent proves that the node is off", "zimbra starts",
-                 "the test is passed"):
+    for text in ("zimbra: downtime of at most", "files: downtime of at most",
+                 "the fence agent confirms the power-off", "resource zimbra starts",
+                 "test passed"):
         assert text in shown, shown
     mail.flows()
     for service in ("zimbra", "files"):
@@ -27,7 +27,7 @@ def test_an_interrupt_ends_only_the_waiting(lab, mail):
         lab.until("the power is cut", lambda: not lab.is_on(1))
         lab.kill(2, "zcsmgr", signal.SIGINT)
         _, told = command.communicate(timeout=20)
-    assert "what it began goes on" in told
+    assert "interrupted; the operation continues" in told
     lab.wait_active(2)
     mail.flows()
     lab.until("it is switched on again", lambda: lab.is_on(1))
@@ -49,7 +49,7 @@ def test_a_power_switch_that_refuses_fails_the_test_and_interrupts_nobody(lab, m
     failed = lab.zcsmgr(2, "crash-test", "zimbra", "--yes", check=False)
     os.unlink(lab.path("bmc-fail"))
     assert failed.returncode == 2
-    assert "astapor could not be switched off" in " ".join(failed.stderr.split())
+    assert "failed to power off astapor" in " ".join(failed.stderr.split())
     mail.flows()
     assert mail.failures() == failures
     lab.wait_active(1)

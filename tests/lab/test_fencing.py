@@ -95,7 +95,7 @@ def test_the_operator_has_the_active_node_switched_off(lab, mail):
     earlier = fencings(lab)
     refused = lab.zcsmgr(1, "fence", "astapor", "--yes", check=False)
     assert refused.returncode == 1
-    assert "give this command on another node" in " ".join(refused.stderr.split())
+    assert "Run this command on another node" in " ".join(refused.stderr.split())
     lab.zcsmgr(2, "fence", "astapor", "--yes")
     lab.wait_active(2)
     mail.flows()
@@ -115,7 +115,8 @@ def test_status_is_true_while_a_node_is_being_lost(lab, mail, active, passive):
             break
         if service["users"]["state"] == "served":
             served_s = asked_s
-        advice |= {one["text"] for one in status["attention"] if "restart corosync" in one["text"]}
+        advice |= {one["text"] for one in status["attention"]
+                   if "restart corosync" in one["text"].lower()}
         assert asked_s < 60
     mail.flows()
     assert not advice and served_s < KNOWN_S

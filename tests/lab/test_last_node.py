@@ -19,7 +19,7 @@ def refusal(lab, node, *arguments):
 def test_the_other_node_is_off(lab, mail, active, passive):
     lab.crash(passive)
     lab.until("its death is seen", lambda: lab.news(active, "FENCED"))
-    assert f"{NAMES[passive - 1]} is out of contact" in refusal(lab, active, "standby")
+    assert f"{NAMES[passive - 1]} is unreachable" in refusal(lab, active, "standby")
     mail.flows()
     lab.zcsmgr(active, "standby", "--force")
     assert not lab.facts(active)["primary"]
@@ -46,8 +46,9 @@ def test_a_reload_does_not_take_the_active_node_out_of_its_service(lab, mail, ac
             result = lab.zcsmgr(node, "--json", "reload", check=False)
             answer = json.loads(result.stdout)
             assert (result.returncode, answer["code"]) == (1, "REFUSED_RELOAD_NODE")
-            assert f"takes {name} out of" in answer["text"]
-            assert "move zimbra away first" in answer["text"]
+            assert f"running on {name}, which the new configuration removes" in answer["text"]
+            assert answer["text"].startswith("zimbra: ")
+            assert "Move the service first" in answer["text"]
             assert lab.status(node)["config"]["digest"] == digest
     finally:
         distribute(lab, lab.zcsmgr_conf())

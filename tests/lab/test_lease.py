@@ -27,16 +27,16 @@ def check(lab):
 
 
 def test_the_lease_follows_from_corosyncs_timers(lab):
-    why = ("if corosync stands still for a moment, it is not renewed for up to 6650 ms "
-           "(token 1650 ms + 2000 ms + 3 times state_interval 1000 ms)")
-    assert check(lab)[f"watchdog.lease: 7.0 s: {why}"] == "ok"
+    why = ("if Corosync stalls, lease renewal may be delayed by up to 6650 ms "
+           "(token 1650 ms + 2000 ms + 3 x state_interval 1000 ms)")
+    assert check(lab)[f"watchdog.lease: 7.0 s; {why}"] == "ok"
     good = lab.zcsmgr_conf()
     lab.put(1, "/etc/zcsmgr/zcsmgr.conf", good.replace("lease = 7", "lease = 6"))
     try:
         said = check(lab)
     finally:
         lab.put(1, "/etc/zcsmgr/zcsmgr.conf", good)
-    assert said["watchdog.lease: 7.0 s, since the configured time would be too short: "
+    assert said["watchdog.lease: 7.0 s (raised: the configured value is too short); "
                 f"{why}"] == "ok"
 
 
@@ -44,9 +44,9 @@ def test_a_lost_witness_is_told(lab, mail):
     """Users notice nothing, but the next loss costs the quorum."""
     lab.crash(3)
     until("status tells it",
-          lambda: lab.is_told(1, "volantis is not in the cluster: without its vote"))
+          lambda: lab.is_told(1, "volantis is offline: without its vote"))
     said = json.loads(lab.zcsmgr(1, "--json", "check", check=False).stdout)
-    assert any("nothing is taken over from astapor, braavos" in one["text"] for one in said
+    assert any("no failover is possible from astapor, braavos" in one["text"] for one in said
                if one["object"] == "mode")
     mail.flows()
     lab.boot(3)
@@ -55,8 +55,8 @@ def test_a_lost_witness_is_told(lab, mail):
 
 def test_a_node_whose_corosync_hangs_blames_no_other(lab, mail):
     lab.kill(2, "corosync", signal.SIGSTOP)
-    until("it says so", lambda: lab.is_told(2, "corosync hangs on this node"))
-    assert not lab.is_told(2, "sends nothing")
+    until("it says so", lambda: lab.is_told(2, "corosync is hung on this node"))
+    assert not lab.is_told(2, "sends no heartbeats")
     lab.kill(2, "corosync", signal.SIGCONT)
     lab.wait_settled()
     mail.flows()

@@ -40,7 +40,7 @@ def test_the_active_dies_and_the_operator_confirms(lab, mail):
 def test_a_node_that_is_up_cannot_be_confirmed_down(lab):
     refused = lab.zcsmgr(2, "confirm-down", "astapor", "--yes", check=False)
     assert refused.returncode == 1
-    assert "present" in refused.stdout + refused.stderr
+    assert "astapor is online" in refused.stdout + refused.stderr
     assert lab.service(2)["holder"] == "astapor"
 
 

@@ -42,7 +42,7 @@ def checked(lab):
     """The text of the mode, and within which times after the loss it promises a takeover."""
     findings = json.loads(lab.zcsmgr(1, "--json", "check", check=False).stdout)
     text = next(one["text"] for one in findings if one["object"] == "mode")
-    times = re.search(r"taken over (\d+) s after it is lost(?:, or up to (\d+) s later)?", text)
+    times = re.search(r"fail over (\d+) s after contact is lost(?:, or up to (\d+) s later)?", text)
     if not times:
         return text, None
     return text, (int(times[1]), int(times[1]) + int(times[2] or 0))
@@ -53,10 +53,10 @@ def simulated(lab):
     lab.put(1, "/run/story", STORY)
     story = json.loads(lab.zcsmgr(1, "--json", "simulate", "/run/story").stdout)["story"]
     times = {what: float(line.split()[0]) for line in story
-             for what in ("astapor: loses its power", "braavos has acquired zimbra") if what in line}
+             for what in ("astapor: loses power", "zimbra: acquired by braavos") if what in line}
     if len(times) == 1:
         return None
-    return times["braavos has acquired zimbra"] - times["astapor: loses its power"]
+    return times["zimbra: acquired by braavos"] - times["astapor: loses power"]
 
 
 def test_the_loss_of_the_active_node_goes_as_promised(cluster):
@@ -73,10 +73,10 @@ def test_the_loss_of_the_active_node_goes_as_promised(cluster):
     taken = cluster.news(2, "ACQUIRED")[0]["time"] - begin
     print(f"{text}\nsimulated: {expected}; taken over after {taken:.1f} s")
     if cluster.options["mode"] == "manual":
-        assert "wait until an operator says 'zcsmgr confirm-down'" in text
+        assert "failover waits for `zcsmgr confirm-down`" in text
         assert expected is None
         return
-    assert "its services are taken over" in text
+    assert "its services fail over" in text
     assert expected is not None
     if cluster.options["mode"] == "fencing":
         assert taken <= expected + SLACK  # the simulator's agents are as slow as real ones

@@ -30,7 +30,7 @@ def check(lab):
 
 def doubts(lab):
     """For each node: whether its status warns that the quorum device is lost."""
-    return [lab.is_told(node, "because of quorum device") for node in lab.nodes]
+    return [lab.is_told(node, "problem with quorum device") for node in lab.nodes]
 
 
 def test_a_holder_without_the_majority_is_reset_and_succeeded(lab, mail):
@@ -75,15 +75,15 @@ def test_users_do_not_notice_that_the_device_is_away_and_the_operator_does(lab, 
     wait_votes(lab, 3)
     said = check(lab)
     assert "error" not in said.values()
-    assert said["quorum is 2 of 3 votes, 1 of them the quorum device's: any one voter may be "
-                "lost"] == "ok"
+    assert said["quorum is 2 of 3 votes (1 from the quorum device): the cluster survives the "
+                "loss of any one voter"] == "ok"
     before, failures = lab.pids(1, "master"), mail.failures()
     lab.stop_qnetd()
     wait_votes(lab, 2)
     time.sleep(LAB["lease"])  # longer than all its times
     # Before `check`, which would bring the warning about by itself.
     until("status warns of it on every node", lambda: doubts(lab) == [True, True], 120, 1)
-    assert any("this node has no contact with it" in text for text in check(lab))
+    assert any("no vote: unreachable from this node" in text for text in check(lab))
     assert all(lab.status(node)["quorate"] for node in lab.nodes)
     lab.start_qnetd()
     wait_votes(lab, 3)

@@ -126,4 +126,4 @@ def test_a_dead_active_node_in_manual_mode_is_an_error(lab: Cluster) -> None:
     assert lost["number"] >= 1000  # it was last heard at least Corosync's token earlier
     lab.zcsmgr(2, "confirm-down", "astapor", "--yes", "--accept-loss")
     lab.wait_active(2)
-    assert "astapor is heard for the last time" in lab.zcsmgr(2, "history").stdout
+    assert "last heartbeat from astapor" in lab.zcsmgr(2, "history").stdout

@@ -78,7 +78,7 @@ def ninth_is_refused(lab):
     configure(lab, MORE)
     refused = lab.zcsmgr(2, "reload", check=False)
     assert refused.returncode != 0
-    assert "zcsmgr of astapor is too old for that; upgrade it first" in \
+    assert "zcsmgr on astapor is too old for this command. Upgrade it first" in \
         " ".join((refused.stdout + refused.stderr).split())
     configure(lab)
 
@@ -148,7 +148,7 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
     assert lab.suite(1) == suite
     checked = lab.zcsmgr(2, "check", check=False).stdout
     if protocol < 4:
-        assert "astapor cannot be asked: its zcsmgr is older" in checked
+        assert "astapor was not checked: its zcsmgr is too old" in checked
     newest = lab.status(2)["nodes"][1]["protocol"]
     assert lab.status(2)["protocol"] == protocol < newest
     assert [node["version"] for node in lab.status(2)["nodes"]] == ["0.1.0", "0.2.0"]
