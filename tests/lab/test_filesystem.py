@@ -277,7 +277,7 @@ def test_check_tells_what_would_not_work(ext4):
     (text,) = ext4.driver(directory=f"{ext4.folder}/none").findings("error")
     assert f"mkdir -p {ext4.folder}/none" in text
     (text,) = ext4.driver(device=ext4.disk.image).findings("error")
-    assert "does not exist; check 'device'" in text
+    assert f"{ext4.disk.image} is not a block device" in text
     (text,) = ext4.driver(directory=ext4.disk.image).findings("error")
     assert "is not a directory" in text
     with open(f"{ext4.directory}/stray", "w", encoding="ascii"):
