@@ -95,7 +95,7 @@
 	REASON(SLEPT, WARNING, "zcsmgrd was stalled or paused: its view of the other nodes may be out of date") \
 	REASON(REVIVING, WARNING, "{service}: the VIP does not answer, and only {node} has an up-to-date replica; {node} will be power-cycled") \
 	REASON(FENCING, WARNING, "fencing {node}") \
-	REASON(FENCED, WARNING, "{node} was fenced (powered off)") \
+	REASON(FENCED, WARNING, "{node} was fenced and is powered off") \
 	REASON(FENCED_LATE, NOTICE, "fencing of {node} cancelled: the node came back before it was powered off") \
 	REASON(FENCE_FAILED, ERROR, "fencing of {node} failed[; retrying in {s} s]") \
 	REASON(POWERED_ON, NOTICE, "{node} was powered on again") \
@@ -211,7 +211,7 @@
 	REASON(WHY_STATE_DIRECTORY, WARNING, "{node} cannot start services until the file system of its state directory is repaired") \
 	REASON(WHY_NOT_ACTIVE, INFO, "{service}: not active. For the reason, run `zcsmgr why {service}`") \
 	REASON(WHY_ONLY_NODE, INFO, "{service}: no standby is configured. Add a node to its `nodes` in zcsmgr.conf") \
-	REASON(WHY_MISSING, INFO, "{node} is offline. Start the node, and zcsmgr on it") \
+	REASON(WHY_MISSING, INFO, "{node} is offline, or zcsmgrd is not running there. Start the node, and zcsmgr on it") \
 	REASON(WHY_VOTE_MISSING, INFO, "{node} is offline, and its vote may be needed for quorum. Start the node") \
 	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent. Add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
 	REASON(WHY_NOT_CURRENT, INFO, "{service}: the replica on {node} may be outdated. For its state, run `zcsmgr status {service}`") \

@@ -59,10 +59,10 @@ set(CPACK_PACKAGE_NAME zcsmgr)
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
 set(CPACK_PACKAGE_VENDOR "zcsmgr developers")
 set(CPACK_PACKAGE_CONTACT "${ZCSMGR_MAINTAINER}")
-set(summary "service manager for a Zimbra mail server on two nodes")
+set(summary "high-availability manager for Zimbra and other services")
 set(description "zcsmgr keeps a Zimbra mail server running on exactly one node of a Corosync
 cluster. One daemon elects the active node, promotes DRBD, mounts the file
-system, adds the virtual address and starts the mail suite. It never starts
+system, adds the virtual IP and starts Zimbra. It never starts
 a service without proof that no other node can be running it, and says at
 any time what it waits for and why.")
 # Each component is a package. Both kinds of packages want the summary in a place of their own.

@@ -47,7 +47,7 @@ def takeover():
         record("NODE_LOST", "astapor is unreachable", 0, level="warning", about="astapor"),
         record("FENCING", "fencing astapor", 0.01, level="warning", about="astapor"),
         record("ACTIVE", "wiki: active on braavos after 2.0 s", 1.0, service="wiki"),
-        record("FENCED", "astapor was fenced (powered off)", 3.2, level="warning",
+        record("FENCED", "astapor was fenced and is powered off", 3.2, level="warning",
                about="astapor"),
         record("CLEARED_FENCED", "zimbra: not running on astapor, which was fenced", 3.2,
                **service, about="astapor"),

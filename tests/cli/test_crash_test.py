@@ -59,7 +59,7 @@ def crash():
         record("DISK_DISCONNECTED", "zimbra: DRBD is disconnected", 3, **service),
         record("NODE_LOST", "astapor is unreachable", 7.1, about="astapor"),
         record("FENCING", "fencing astapor", 12.1, about="astapor"),
-        record("FENCED", "astapor was fenced (powered off)", 14, about="astapor"),
+        record("FENCED", "astapor was fenced and is powered off", 14, about="astapor"),
         record("ACQUIRED", "braavos has acquired zimbra, epoch 8", 14.01, **service,
                about="braavos"),
         record("STARTED", "zimbra: resource drbd started", 14.4, **service, resource="drbd"),

@@ -173,7 +173,7 @@ def test_the_page_shows_the_state_of_the_service_first(daemon, web):
     assert "Active node: astapor; standby: braavos Failover" in page.text
     assert "Failover is ready: a standby takes over if astapor fails." in page.text
     assert "Problems" not in page.text
-    assert "3.2 s astapor was fenced (powered off)" in page.text
+    assert "3.2 s astapor was fenced and is powered off" in page.text
 
 
 @pytest.mark.parametrize("name", situations.ALL)

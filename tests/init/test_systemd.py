@@ -193,8 +193,8 @@ def test_check_finds_who_else_would_start_the_unit_and_what_it_lacks(box):
     assert findings(box, "error") == ""
     assert "mail.service may take longer to stop (TimeoutStopSec: 300 s) than stop_timeout (100 s)" in \
         findings(box, "warning")
-    assert "systemd restarts mail.service automatically (Restart=always); more than 1 restarts within " \
-        "600 s" in findings(box, "ok")
+    assert "systemd restarts mail.service automatically (Restart=always); a restart beyond the limit " \
+        "of 1 within 600 s" in findings(box, "ok")
     box.unit("mail.socket", "[Socket]\nListenStream=/run/mail\n[Install]\nWantedBy=sockets.target\n")
     box.exec("systemctl", "--quiet", "enable", "mail.service", "mail.socket")
     errors = findings(box, "error")

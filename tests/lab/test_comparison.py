@@ -29,11 +29,11 @@ DIFFERENT = [  # file, what stands there, what takes its place, what is told of 
     ("/etc/zcsmgr/zcsmgr.conf", "window = 600", "window = 601", "zcsmgr.conf"),
     ("/etc/drbd.d/optzimbra.res", "ping-int 1;", "ping-int 2;", "DRBD resource optzimbra"),
     ("/sys/module/drbd/version", "8.4.11", "8.4.7", "DRBD's kernel module"),
-    ("/etc/sudoers.d/02_zimbra", "%zimbra", "%nobody", "sudoers of the suite"),
-    ("/etc/security/limits.d/zimbra.conf", "524288", "1024", "limits of the suite's user"),
-    ("/etc/rsyslog.d/60-zimbra.conf", "mail.*", "mail.err", "the suite's lines in rsyslog.conf"),
+    ("/etc/sudoers.d/02_zimbra", "%zimbra", "%nobody", "Zimbra's sudoers"),
+    ("/etc/security/limits.d/zimbra.conf", "524288", "1024", "Zimbra's limits"),
+    ("/etc/rsyslog.d/60-zimbra.conf", "mail.*", "mail.err", "Zimbra's lines in rsyslog.conf"),
     ("/etc/logrotate.d/zimbra", "daily", "yearly", "/etc/logrotate.d/zimbra"),
-    (SPOOL, "0 *", "1 *", "crontab of the suite's user"),
+    (SPOOL, "0 *", "1 *", "Zimbra's crontab"),
 ]
 
 

@@ -220,7 +220,7 @@ def _running(suite):
 def test_it_comes_and_goes(host, suite):
     assert suite.outcome("probe") == ("down", "no Zimbra process is running")
     assert suite.outcome("start") == (
-        "ok", "health checks passed; zmcontrol startup exited with 0; 0 stale pid files removed")
+        "ok", "health checks passed; zmcontrol startup exited with 0; stale pid files removed: 0")
     assert len(host.pids("master")) == len(host.pids("zmconfigd")) == 1
     outcome, text = suite.outcome("probe")
     assert outcome == "up" and text.endswith(" processes, health checks passed")
@@ -442,7 +442,7 @@ def test_a_pid_file_of_another_node_does_not_keep_a_part_from_starting(host, sui
                              "exec sleep 1000")
     assert suite.outcome("probe")[0] == "down"
     assert suite.outcome("start") == (
-        "ok", "health checks passed; zmcontrol startup exited with 0; 1 stale pid files removed")
+        "ok", "health checks passed; zmcontrol startup exited with 0; stale pid files removed: 1")
     assert len(host.pids("zmconfigd")) == 1
     assert suite.outcome("stop")[0] == "ok"
     assert stranger.poll() is None
@@ -457,7 +457,7 @@ def test_a_shell_that_was_open_before_the_disk_came_is_no_server(host, suite):
              "cp /run/shells/pid /opt/zimbra/log/zmconfigd.pid")
     assert suite.outcome("probe") == ("down", "no Zimbra process is running")
     assert suite.outcome("start") == (
-        "ok", "health checks passed; zmcontrol startup exited with 0; 1 stale pid files removed")
+        "ok", "health checks passed; zmcontrol startup exited with 0; stale pid files removed: 1")
     assert len(host.pids("zmconfigd")) == 1
     assert suite.outcome("stop")[0] == "ok"
     assert shell.poll() is None
@@ -469,7 +469,7 @@ def test_leftover_processes_are_partly_up_and_their_pid_files_are_kept(host, sui
     before = until(lambda: host.pids("zmconfigd"), "it has its name")
     assert suite.outcome("probe") == ("partial", "1 processes, health check failed: smtp (refused)")
     outcome, text = suite.outcome("start")
-    assert outcome == "ok" and text.endswith("0 stale pid files removed")
+    assert outcome == "ok" and text.endswith("stale pid files removed: 0")
     assert host.pids("zmconfigd") == before  # not a second one beside it
     assert suite.outcome("stop")[0] == "ok"
     assert host.suite_pids() == []

@@ -138,11 +138,11 @@ static void a_finding_about_a_file_does_not_show_its_digest(void **state)
 	compare("{'astapor': {'facts': {'file.sudoers': 'aa', 'file.crontab': 'bb'}},"
 		" 'braavos': {'facts': {'file.sudoers': '', 'file.crontab': 'cc'}}}");
 	assert_int_equal(json_array_size(findings), 2);
-	expect(0, "error! sudoers of the suite: missing on braavos. ");
-	expect(1, "warning crontab of the suite's user: differs between astapor and braavos. ");
+	expect(0, "error! Zimbra's sudoers: missing on braavos. ");
+	expect(1, "warning Zimbra's crontab: differs between astapor and braavos. ");
 	compare("{'lys': {'facts': {'file.crontab': ''}}, 'astapor': {'facts': {'file.crontab': "
 		"'bb'}}, 'braavos': {'facts': {'file.crontab': 'cc'}}}");
-	expect(0, "warning crontab of the suite's user: differs between astapor and braavos; "
+	expect(0, "warning Zimbra's crontab: differs between astapor and braavos; "
 		  "missing on lys. ");
 }
 
@@ -174,7 +174,7 @@ static void all_packages_share_one_finding(void **state)
 		" 'braavos': {'facts': {'package.zimbra-core': '10.0', 'package.zimbra-mta': "
 		"'10'}}}");
 	assert_int_equal(json_array_size(findings), 1);
-	expect(0, "warning packages of the suite: 2 differ: zimbra-core (10.1 on astapor, 10.0 on "
+	expect(0, "warning Zimbra's packages: 2 differ: zimbra-core (10.1 on astapor, 10.0 on "
 		  "braavos); zimbra-spell (3 on astapor, none on braavos). Install");
 }
 

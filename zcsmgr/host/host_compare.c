@@ -51,15 +51,15 @@ static const struct rule {
 	 "Copy the file to every node, then run `zcsmgr reload`"},
 	{"file.authkey", "/etc/corosync/authkey", "warning", NEVER, true,
 	 "Copy one node's key to the others, and restart Corosync on them"},
-	{"file.sudoers", "sudoers of the suite", "error", IF_MISSING, true,
+	{"file.sudoers", "Zimbra's sudoers", "error", IF_MISSING, true,
 	 "Zimbra needs these rules to run commands as root. Copy its files in /etc/sudoers.d, or "
 	 "its lines in /etc/sudoers, to every node"},
-	{"file.limits", "limits of the suite's user", "warning", NEVER, true,
+	{"file.limits", "Zimbra's limits", "warning", NEVER, true,
 	 "Copy the Zimbra user's lines in /etc/security/limits.conf and limits.d to every node"},
-	{"file.crontab", "crontab of the suite's user", "warning", NEVER, true,
+	{"file.crontab", "Zimbra's crontab", "warning", NEVER, true,
 	 "Without the crontab, Zimbra's logs are not rotated and its reports are not generated. "
 	 "Copy it with `crontab -u USER -l` and `crontab -u USER FILE`"},
-	{"file.syslog", "the suite's lines in rsyslog.conf", "warning", NEVER, true,
+	{"file.syslog", "Zimbra's lines in rsyslog.conf", "warning", NEVER, true,
 	 "Copy the lines to every node, or run zmsyslogsetup on each node while it is active"},
 	{"file.logrotate", "/etc/logrotate.d/zimbra", "warning", NEVER, true,
 	 "Copy the file to every node, or Zimbra's logs will fill the disk"},
@@ -196,7 +196,7 @@ static void compare_packages(json_t *findings, const json_t *hosts, const json_t
 	if (count > 0)
 		json_array_append_new(
 			findings,
-			host_finding(NULL, "warning", "packages of the suite",
+			host_finding(NULL, "warning", "Zimbra's packages",
 				     "%u differ: %s%s. Install the same versions on every node",
 				     count, list, count > PACKAGES_NAMED ? "; and others" : ""));
 }

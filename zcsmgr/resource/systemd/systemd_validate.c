@@ -90,8 +90,8 @@ static void report_restart(struct check *check, const struct systemd_unit *unit)
 			     sizeof(restart));
 	if (restart[0] && strcmp(restart, "no") != 0)
 		driver_report(check->report, FINDING_OK,
-			      "systemd restarts %s automatically (Restart=%s); more than %u "
-			      "restarts within %u s count as a failure",
+			      "systemd restarts %s automatically (Restart=%s); a restart "
+			      "beyond the limit of %u within %u s counts as a failure",
 			      unit->name, restart, service->restart_limit,
 			      service->restart_window_ms / 1000);
 }

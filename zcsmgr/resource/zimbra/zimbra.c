@@ -272,7 +272,7 @@ static enum outcome start(struct driver_context *context)
 	if (wait_for_answers(context, code, output) != OUTCOME_OK)
 		return OUTCOME_FAILED;
 	driver_say(context,
-		   "health checks passed; zmcontrol startup %s; %u stale pid files removed",
+		   "health checks passed; zmcontrol startup %s; stale pid files removed: %u",
 		   zimbra_control_ended(code), stale);
 	return OUTCOME_OK;
 }
