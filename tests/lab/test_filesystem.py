@@ -131,9 +131,9 @@ def test_what_is_missing_is_named_with_the_cure(ext4):
     outcome, text = ext4.driver(directory=f"{ext4.folder}/none").outcome("start")
     assert outcome == "failed" and f"mkdir -p {ext4.folder}/none" in text
     outcome, text = ext4.driver(device=f"{ext4.folder}/none").outcome("start")
-    assert outcome == "failed" and f"block device {ext4.folder}/none does not exist" in text
+    assert outcome == "failed" and f"{ext4.folder}/none is missing or not a block device" in text
     outcome, text = ext4.driver(device=ext4.disk.image).outcome("start")
-    assert outcome == "failed" and f"block device {ext4.disk.image} does not exist" in text
+    assert outcome == "failed" and f"{ext4.disk.image} is missing or not a block device" in text
 
 
 def test_a_wrong_filesystem_type_is_said(ext4):

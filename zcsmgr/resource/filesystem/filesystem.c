@@ -184,7 +184,7 @@ static bool can_mount(struct driver_context *context, const struct filesystem_st
 		driver_say(context, "mount point %s is missing; run `mkdir -p %s`",
 			   config->directory, config->directory);
 	else if (!state->device_exists)
-		driver_say(context, "block device %s does not exist; check 'device'",
+		driver_say(context, "%s is missing or not a block device; check 'device'",
 			   config->device);
 	else
 		return true;
