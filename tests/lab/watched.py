@@ -33,6 +33,7 @@ class Watched:
     PATIENCE = 1  # times as long as in the lab, for deadlines
     PAUSE = 1  # and between two looks
     MAILS_A_SECOND = 20
+    MAILS_AFTER_BURST = 20
     MAIL_TIMEOUT = 2  # seconds for each of the mail server's answers
     SUITE = ("master", "zmconfigd")
 

@@ -19,7 +19,7 @@ class Witness:
         self.process = subprocess.Popen(
             lab.client_command("/usr/bin/python3", WITNESS, "send", "--log", self.log,
                                "--rate", str(rate), "--timeout", str(lab.MAIL_TIMEOUT),
-                               "--calm-rate", str(lab.MAILS_A_SECOND)),
+                               "--calm-rate", str(lab.MAILS_AFTER_BURST)),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             start_new_session=True, preexec_fn=lab.enter_cgroup("outside"))
 
