@@ -39,6 +39,11 @@ struct driver_context {
 	 */
 	const char *payload_cgroup;
 	char text[256]; /* the result for the administrator: what happened, why, and the fix */
+	/*
+	 * Set by watch() before each report: the resource is being stopped, started or restarted by
+	 * somebody else, and the driver is waiting for that. Its health checks are then suspended.
+	 */
+	bool in_transition;
 
 	/*
 	 * For watch(): reports to the daemon. Both return -1 when the daemon is gone; then the
