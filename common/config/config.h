@@ -108,7 +108,8 @@ struct ocf_config {
 	char agent[2 * CONFIG_NAME_SIZE]; /* "heartbeat:Dummy": its provider and its name */
 	/* For config_each(): "name=value", sorted by name. */
 	char options[CONFIG_OCF_OPTIONS_SIZE];
-	uint32_t depth; /* how thorough `monitor` is */
+	char instance[2 * CONFIG_NAME_SIZE]; /* OCF_RESOURCE_INSTANCE; empty: "SERVICE-RESOURCE" */
+	uint32_t depth;			     /* how thorough `monitor` is */
 };
 
 struct resource_config {

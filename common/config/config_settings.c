@@ -184,6 +184,7 @@ const struct settings config_resource_settings[] = {
 		.needed = "the provider and the name of an agent, such as agent = \"heartbeat:nginx\""),
 	SETTING(OPTIONS, "options", resource_config, ocf.options, .fixed = true),
 	NUMBER(COUNT, "depth", resource_config, ocf.depth, 0, 100, 0),
+	SETTING(INSTANCE, "instance", resource_config, ocf.instance, .fixed = true, .unique = true, .later = true),
 }},
 [RESOURCE_LVM] = {"an lvm resource", {
 	EVERY_RESOURCE(60, 60, 20, 0, 1),

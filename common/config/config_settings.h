@@ -29,6 +29,7 @@ enum setting_type {
 	SETTING_CHECKS, /* of struct zimbra_config */
 	SETTING_AGENT,	/* of struct ocf_config */
 	SETTING_OPTIONS,
+	SETTING_INSTANCE,
 };
 
 struct setting {

@@ -323,6 +323,8 @@ static int read_value(struct reader *reader, const config_setting_t *setting,
 		return config_ocf_read_agent(reader, setting, value, row->size);
 	case SETTING_OPTIONS:
 		return config_ocf_read_options(reader, setting, value, row->size);
+	case SETTING_INSTANCE: /* Pacemaker calls the instances of a clone "NAME:0", "NAME:1" */
+		return reader_name_with(reader, setting, value, row->size, "-.:");
 	case SETTING_OWN:
 		break;
 	}

@@ -117,6 +117,28 @@ static void options_cannot_change_while_it_runs(void **state)
 	assert_true(config_same_resource(&before, &config->services[0].resources[3]));
 }
 
+#define INSTANCE(name, instance)                                                                   \
+	"{ type = \"ocf\"; name = \"" name "\"; agent = \"a:b\"; instance = \"" instance "\"; }"
+
+static void the_instance_is_unique_and_cannot_change_while_it_runs(void **state)
+{
+	static const struct refusal list[] = {
+		{ZIMBRA, INSTANCE("a", "../web"), "'instance' has the character '.'", "use letters",
+		 0},
+		{ZIMBRA, INSTANCE("a", "web") ", " INSTANCE("b", "web"), "both use 'web'",
+		 "only one resource may use it", 0},
+	};
+	uint64_t digest = digest_of(INSTANCE("a", "p_web:0"), CONFIG_DIGEST_ALL);
+	struct resource_config before = config->services[0].resources[3];
+
+	(void)state;
+	assert_string_equal(before.ocf.instance, "p_web:0");
+	assert_false(digest_of(INSTANCE("a", "p_web:1"), CONFIG_DIGEST_ALL) == digest);
+	assert_false(config_same_resource(&before, &config->services[0].resources[3]));
+	assert_string_equal(parse(AGENT("heartbeat:Dummy"), NULL)->instance, "");
+	ALL_ARE_REFUSED(list);
+}
+
 static void wrong_options_are_refused(void **state)
 {
 	static char longest[CONFIG_OCF_OPTIONS_SIZE + 512];
@@ -153,6 +175,7 @@ int main(void)
 		cmocka_unit_test(
 			a_password_is_in_no_digest_that_is_shown_and_makes_the_file_secret),
 		cmocka_unit_test(options_cannot_change_while_it_runs),
+		cmocka_unit_test(the_instance_is_unique_and_cannot_change_while_it_runs),
 		cmocka_unit_test(wrong_options_are_refused),
 	};
 
