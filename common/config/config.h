@@ -120,6 +120,7 @@ struct resource_config {
 	uint32_t monitor_timeout_ms;
 	uint32_t monitor_interval_ms; /* 0: never */
 	uint32_t fall;		      /* how many checks in a row must fail; >= 1 */
+	bool optional;		      /* its failure never moves the service; false for storage */
 	union {
 		struct drbd_config drbd;
 		struct filesystem_config filesystem;

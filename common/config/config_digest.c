@@ -45,6 +45,8 @@ static void add_value(uint64_t *digest, const struct setting *row, const void *v
 {
 	if (row->later && is_default(row, value))
 		return;
+	if (row->keyed)
+		add_text(digest, row->key);
 	switch (row->type) {
 	case SETTING_OWN:
 		break;

@@ -33,12 +33,30 @@ static int read_type(struct reader *reader, const config_setting_t *group,
 	return reader_fail(reader, type, "'type' is '%s'; write %s", name, right);
 }
 
+/* Whatever comes after storage in the stack would run without its data. */
+static int refuse_optional_storage(struct reader *reader, const config_setting_t *group,
+				   enum resource_type type)
+{
+	const config_setting_t *optional = config_setting_get_member(group, "optional");
+
+	if (!optional ||
+	    (type != RESOURCE_DRBD && type != RESOURCE_FILESYSTEM && type != RESOURCE_LVM))
+		return 0;
+	return reader_fail(reader, optional, "%s cannot be 'optional'; remove the setting%s",
+			   config_resource_settings[type].what,
+			   type == RESOURCE_FILESYSTEM
+				   ? ". For a network mount that the service can do without, add "
+				     "\"nofail\" to 'options'"
+				   : "");
+}
+
 static int read_resource(struct reader *reader, const config_setting_t *group,
 			 struct resource_config *resource)
 {
 	const struct settings *settings;
 
-	if (read_type(reader, group, resource) != 0)
+	if (read_type(reader, group, resource) != 0 ||
+	    refuse_optional_storage(reader, group, resource->type) != 0)
 		return -1;
 	settings = &config_resource_settings[resource->type];
 	strcpy(resource->name, config_resource_type_name(resource->type));

@@ -141,6 +141,7 @@ const struct settings config_fencing_settings = {"fencing", {
 	NUMBER(SECONDS, "monitor_timeout", resource_config, monitor_timeout_ms, 1, 600, monitor), \
 	NUMBER(SECONDS, "monitor_interval", resource_config, monitor_interval_ms, 0, 86400, interval), \
 	NUMBER(COUNT, "fall", resource_config, fall, 1, 100, failures)
+#define OPTIONAL BOOL("optional", resource_config, optional, false, .later = true, .keyed = true)
 
 const struct settings config_resource_settings[] = {
 [RESOURCE_DRBD] = {"a drbd resource", {
@@ -164,6 +165,7 @@ const struct settings config_resource_settings[] = {
 	{.key = "interface", .type = SETTING_NAME, .place = offsetof(struct resource_config, address.interface),
 	 .size = IF_NAMESIZE, .by_node = true, .fixed = true, .needed = "interface = \"eth0\""},
 	BOOL("source", resource_config, address.source, false, .later = true, .check = check_source),
+	OPTIONAL,
 }},
 [RESOURCE_ZIMBRA] = {"a zimbra resource", {
 	EVERY_RESOURCE(360, 360, 40, 120, 3),
@@ -172,14 +174,17 @@ const struct settings config_resource_settings[] = {
 	SETTING(NAME, "user", resource_config, zimbra.user, .by_node = true, .fixed = true, .default_text = "zimbra"),
 	SETTING(CHECKS, "checks", resource_config, zimbra.checks, .default_number = true),
 	NUMBER(SECONDS, "check_interval", resource_config, zimbra.check_interval_ms, 1, 300, 5),
+	OPTIONAL,
 }},
 [RESOURCE_SYSTEMD] = {"a systemd resource", {
 	EVERY_RESOURCE(100, 100, 20, 0, 1), /* systemd's own limits are 90 s */
 	SETTING(UNIT, "unit", resource_config, systemd.unit, .fixed = true, .unique = true,
 		.needed = "unit = \"dovecot.service\"", .check = check_systemd),
+	OPTIONAL,
 }},
 [RESOURCE_OCF] = {"an ocf resource", {
 	EVERY_RESOURCE(60, 60, 20, 10, 1),
+	OPTIONAL,
 	SETTING(AGENT, "agent", resource_config, ocf.agent, .fixed = true,
 		.needed = "the provider and the name of an agent, such as agent = \"heartbeat:nginx\""),
 	SETTING(OPTIONS, "options", resource_config, ocf.options, .fixed = true),

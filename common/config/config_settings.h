@@ -44,6 +44,7 @@ struct setting {
 	bool fixed;		  /* cannot change while the service runs */
 	bool unique;		  /* no other resource may have the same */
 	bool later;		  /* unknown to older versions: only in the digest if it is set */
+	bool keyed; /* its key is in the digest, so that it cannot pass for another `later` row */
 	/* Extra validation of a well-formed value; only for resources. */
 	void (*check)(struct reader *reader, const config_setting_t *setting,
 		      const struct resource_config *resource);

@@ -147,6 +147,39 @@ static void a_volume_group_comes_before_its_volumes(void **state)
 		    NULL);
 }
 
+#define VIP_WITH(setting)                                                                          \
+	"{ type = \"address\"; ip = \"10.0.0.9/8\"; interface = \"eth0\"; " setting " },"
+
+static void anything_but_storage_may_be_optional(void **state)
+{
+	static const struct refusal list[] = {
+		{DRBD, "{ type = \"drbd\"; resource = \"r0\"; optional = true; },",
+		 "a drbd resource cannot be 'optional'", "remove the setting", 0},
+		{ADDRESS, "{ type = \"lvm\"; group = \"vg\"; optional = true; },",
+		 "an lvm resource cannot be 'optional'", "remove the setting", 0},
+		{ADDRESS, MOUNTED("a", "nas:/x", "/srv", "fstype = \"nfs\"; optional = true") ",",
+		 "a filesystem cannot be 'optional'", "add \"nofail\" to 'options'", 0},
+	};
+	static const char *const lines[] = {
+		VIP_WITH(""),
+		VIP_WITH("optional = false;"),
+		VIP_WITH("source = true;"),
+		VIP_WITH("optional = true;"),
+	};
+	uint8_t digests[4][CONFIG_DIGEST_SIZE];
+
+	(void)state;
+	ALL_ARE_REFUSED(list);
+	for (unsigned i = 0; i < 4; i++) {
+		accept_with(ADDRESS, lines[i], NULL);
+		assert_int_equal(config->services[0].resources[2].optional, i == 3);
+		memcpy(digests[i], config->digest, CONFIG_DIGEST_SIZE);
+	}
+	assert_memory_equal(digests[0], digests[1], CONFIG_DIGEST_SIZE);
+	assert_memory_not_equal(digests[3], digests[0], CONFIG_DIGEST_SIZE);
+	assert_memory_not_equal(digests[3], digests[2], CONFIG_DIGEST_SIZE);
+}
+
 #define DISK(names) "{ type = \"drbd\"; resource = " names "; }"
 
 static void a_disk_may_be_several_resources(void **state)
@@ -362,6 +395,7 @@ int main(void)
 		cmocka_unit_test(what_works_is_not_refused_with_it),
 		cmocka_unit_test(a_stack_may_have_several_file_systems),
 		cmocka_unit_test(a_volume_group_comes_before_its_volumes),
+		cmocka_unit_test(anything_but_storage_may_be_optional),
 		cmocka_unit_test(a_disk_may_be_several_resources),
 		cmocka_unit_test(two_services_that_would_fight_are_refused),
 		cmocka_unit_test(services_that_never_meet_may_use_the_same),
