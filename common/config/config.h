@@ -21,6 +21,7 @@ enum {
 	CONFIG_CHECKS = 8,
 	CONFIG_FENCING = 2 * CONFIG_NODES, /* fence agents, of all nodes together */
 	CONFIG_LEVELS = 9,
+	CONFIG_NEEDS = 8,
 	CONFIG_ALERTS = 4,
 	CONFIG_OPTIONS = 32,
 	CONFIG_OCF_OPTIONS_SIZE = 2048, /* all options of an OCF agent, see struct ocf_config */
@@ -142,6 +143,9 @@ struct service_config {
 	uint32_t restart_window_ms;
 	bool failback;		   /* move back to the first of nodes when it can run the service */
 	uint32_t carrier_grace_ms; /* how long a node without a carrier keeps the service */
+	unsigned needs_count;
+	/* systemd services and targets, with their suffix, that must be active on the node */
+	char needs[CONFIG_NEEDS][CONFIG_PATH_SIZE];
 };
 
 /* One fence agent of a node, which may have several. */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "config_needs.h"
 #include "config_value.h"
 #include "text.h"
 
@@ -336,6 +337,7 @@ void config_service_read(struct reader *reader, const config_setting_t *group,
 	read_nodes(reader, group, service);
 	if (service->node_count > 0)
 		read_stack(reader, group, config, service);
+	config_needs_read(reader, group, config);
 	read_restart(reader, group, service);
 	config_values_read(reader, group, config_service_settings.rows, service);
 }

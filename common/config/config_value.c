@@ -247,6 +247,9 @@ static int check_unit_kind(struct reader *reader, const config_setting_t *settin
 		if (strcmp(dot, unit_kinds[i].suffix) != 0)
 			continue;
 		*suffix = unit_kinds[i].suffix;
+		if (unit_kinds[i].why && !config_setting_name(setting))
+			return reader_fail(reader, setting,
+					   "the list has '%s'; name a service or a target", unit);
 		if (unit_kinds[i].why)
 			return reader_fail(reader, setting, "'unit' is '%s'; %s", unit,
 					   unit_kinds[i].why);
@@ -254,11 +257,10 @@ static int check_unit_kind(struct reader *reader, const config_setting_t *settin
 	return 0;
 }
 
-/* Reads the name of a systemd unit that can be started and stopped: a service or a target. As in
-   systemctl, a name without a suffix means a service. */
-static int read_unit(struct reader *reader, const config_setting_t *setting, char *unit,
-		     size_t size)
+int config_value_read_unit(struct reader *reader, const config_setting_t *setting, char *unit,
+			   size_t size)
 {
+	const char *what = config_setting_name(setting) ? "'unit'" : "an element of the list";
 	const char *suffix, *at;
 
 	if (reader_name_with(reader, setting, unit, size, "-.:@\\") != 0 ||
@@ -268,17 +270,17 @@ static int read_unit(struct reader *reader, const config_setting_t *setting, cha
 		suffix = unit_kinds[0].suffix;
 		if (strlen(unit) + strlen(suffix) >= size)
 			return reader_fail(reader, setting,
-					   "'unit' is too long; at most %zu bytes are allowed, "
+					   "%s is too long; at most %zu bytes are allowed, "
 					   "with \"%s\" at its end",
-					   size - 1, suffix);
+					   what, size - 1, suffix);
 		strcat(unit, suffix);
 	}
 	at = strchr(unit, '@');
 	if (at && strcmp(at + 1, suffix) == 0)
 		return reader_fail(reader, setting,
-				   "'unit' is the template '%s'; name an instance of it, such as "
+				   "%s is the template '%s'; name an instance of it, such as "
 				   "\"%.*s@main%s\"",
-				   unit, (int)(at - unit), unit, suffix);
+				   what, unit, (int)(at - unit), unit, suffix);
 	return 0;
 }
 
@@ -312,7 +314,7 @@ static int read_value(struct reader *reader, const config_setting_t *setting,
 	case SETTING_PATH:
 		return reader_path(reader, setting, value, row->size);
 	case SETTING_UNIT:
-		return read_unit(reader, setting, value, row->size);
+		return config_value_read_unit(reader, setting, value, row->size);
 	case SETTING_IP:
 		return read_ip(reader, setting, value);
 	case SETTING_HOST:

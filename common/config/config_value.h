@@ -8,6 +8,11 @@
 /* The default of a number, in its stored unit. */
 uint32_t config_value_default(const struct setting *row);
 
+/* Reads the name of a systemd service or target. As in systemctl, a name without a suffix means a
+   service. Returns 0, or -1 with an error. */
+int config_value_read_unit(struct reader *reader, const config_setting_t *setting, char *unit,
+			   size_t size);
+
 /* Refuses keys that are not in the table, and reports those that are missing. */
 void config_values_expect(struct reader *reader, const config_setting_t *group,
 			  const struct settings *settings);
