@@ -13,6 +13,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "config_checks.h"
+
 enum {
 	CONFIG_NODES = 8,
 	CONFIG_SERVICES = 32,
@@ -131,6 +133,7 @@ struct resource_config {
 		struct ocf_config ocf;
 		struct lvm_config lvm;
 	};
+	struct health_config checks; /* of systemd and ocf */
 };
 
 struct service_config {

@@ -114,6 +114,7 @@ static void add_service(uint64_t *digest, const struct service_config *service,
 
 		add_text(digest, config_resource_type_name(resource->type));
 		add_values(digest, config_resource_settings[resource->type].rows, resource, of);
+		config_checks_digest(digest, &resource->checks, of == CONFIG_DIGEST_ALL);
 	}
 	add_values(digest, config_restart_settings.rows, service, of);
 	add_values(digest, config_service_settings.rows, service, of);

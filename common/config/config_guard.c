@@ -35,6 +35,8 @@ static bool has_secret_options(const struct resource_config *resource)
 {
 	char name[CONFIG_NAME_SIZE];
 
+	if (config_checks_have_secrets(&resource->checks))
+		return true;
 	if (resource->type == RESOURCE_FILESYSTEM)
 		return has_mount_password(resource->filesystem.options) ||
 		       redact_finds_password(resource->filesystem.device);

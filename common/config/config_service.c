@@ -66,6 +66,8 @@ static int read_resource(struct reader *reader, const config_setting_t *group,
 		config_value_read(reader, group, &settings->rows[i], resource);
 	config_values_expect(reader, group, settings);
 	config_values_read(reader, group, settings->rows + SETTINGS_OF_EVERY_RESOURCE, resource);
+	if (resource->type == RESOURCE_SYSTEMD || resource->type == RESOURCE_OCF)
+		config_checks_read(reader, group, &resource->checks, &resource->fall);
 	return 0;
 }
 

@@ -182,6 +182,7 @@ const struct settings config_resource_settings[] = {
 	SETTING(UNIT, "unit", resource_config, systemd.unit, .fixed = true, .unique = true,
 		.needed = "unit = \"dovecot.service\"", .check = check_systemd),
 	OPTIONAL,
+	OWN("checks"),
 }},
 [RESOURCE_OCF] = {"an ocf resource", {
 	EVERY_RESOURCE(60, 60, 20, 10, 1),
@@ -191,6 +192,7 @@ const struct settings config_resource_settings[] = {
 	SETTING(OPTIONS, "options", resource_config, ocf.options, .fixed = true),
 	NUMBER(COUNT, "depth", resource_config, ocf.depth, 0, 100, 0),
 	SETTING(INSTANCE, "instance", resource_config, ocf.instance, .fixed = true, .unique = true, .later = true),
+	OWN("checks"),
 }},
 [RESOURCE_LVM] = {"an lvm resource", {
 	EVERY_RESOURCE(60, 60, 20, 0, 1),
