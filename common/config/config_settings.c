@@ -156,8 +156,9 @@ const struct settings config_resource_settings[] = {
 		.needed = "device = \"/dev/drbd0\""),
 	SETTING(PATH, "directory", resource_config, filesystem.directory, .by_node = true, .fixed = true, .unique = true,
 		.needed = "the mount point, such as directory = \"/opt/zimbra\"", .check = check_directory),
-	SETTING(NAME, "fstype", resource_config, filesystem.fstype, .needed = "fstype = \"ext4\", \"xfs\", \"btrfs\", \"nfs\", ...", .check = check_fstype),
-	SETTING(TEXT, "options", resource_config, filesystem.options, .by_node = true, .check = check_options),
+	SETTING(NAME, "fstype", resource_config, filesystem.fstype, .fixed = true,
+		.needed = "fstype = \"ext4\", \"xfs\", \"btrfs\", \"nfs\", ...", .check = check_fstype),
+	SETTING(TEXT, "options", resource_config, filesystem.options, .by_node = true, .fixed = true, .check = check_options),
 }},
 [RESOURCE_ADDRESS] = {"an address", {
 	EVERY_RESOURCE(20, 20, 20, 0, 1),
@@ -165,7 +166,7 @@ const struct settings config_resource_settings[] = {
 		.needed = "address and prefix length, such as ip = \"172.17.18.190/24\""),
 	{.key = "interface", .type = SETTING_NAME, .place = offsetof(struct resource_config, address.interface),
 	 .size = IF_NAMESIZE, .by_node = true, .fixed = true, .needed = "interface = \"eth0\""},
-	BOOL("source", resource_config, address.source, false, .later = true, .check = check_source),
+	BOOL("source", resource_config, address.source, false, .fixed = true, .later = true, .check = check_source),
 	OPTIONAL,
 }},
 [RESOURCE_ZIMBRA] = {"a zimbra resource", {

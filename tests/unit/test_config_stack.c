@@ -180,6 +180,27 @@ static void anything_but_storage_may_be_optional(void **state)
 	assert_memory_not_equal(digests[3], digests[2], CONFIG_DIGEST_SIZE);
 }
 
+static void what_takes_effect_only_at_a_start_makes_another_resource(void **state)
+{
+	static const char *const pairs[][2] = {
+		{VIP_WITH(""), VIP_WITH("source = true;")},
+		{MOUNTED("a", "/dev/sdx", "/srv", "fstype = \"xfs\"") ",",
+		 MOUNTED("a", "/dev/sdx", "/srv", "fstype = \"ext4\"") ","},
+		{MOUNTED("a", "/dev/sdx", "/srv", "fstype = \"xfs\"") ",",
+		 MOUNTED("a", "/dev/sdx", "/srv", "fstype = \"xfs\"; options = \"ro\"") ","},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(pairs) / sizeof(pairs[0]); i++) {
+		struct resource_config before;
+
+		accept_with(ADDRESS, pairs[i][0], NULL);
+		before = config->services[0].resources[2];
+		accept_with(ADDRESS, pairs[i][1], NULL);
+		assert_false(config_same_resource(&before, &config->services[0].resources[2]));
+	}
+}
+
 #define DISK(names) "{ type = \"drbd\"; resource = " names "; }"
 
 static void a_disk_may_be_several_resources(void **state)
@@ -396,6 +417,7 @@ int main(void)
 		cmocka_unit_test(a_stack_may_have_several_file_systems),
 		cmocka_unit_test(a_volume_group_comes_before_its_volumes),
 		cmocka_unit_test(anything_but_storage_may_be_optional),
+		cmocka_unit_test(what_takes_effect_only_at_a_start_makes_another_resource),
 		cmocka_unit_test(a_disk_may_be_several_resources),
 		cmocka_unit_test(two_services_that_would_fight_are_refused),
 		cmocka_unit_test(services_that_never_meet_may_use_the_same),
