@@ -184,6 +184,12 @@ static void check_order(struct reader *reader, const config_setting_t *element,
 			    "'%s'; move it to the top, and list several DRBD resources as resource "
 			    "= [ \"r0\", \"r1\" ]",
 			    resource->drbd.resources, service->name);
+	/* Its start begins a new stack, so a retry would stop everything after it. */
+	if (resource->optional && index == 0)
+		reader_fail(reader, element,
+			    "'%s' is the first resource in the stack of '%s', which cannot be "
+			    "'optional'; move it after a required resource",
+			    resource->name, service->name);
 	if (resource->type == RESOURCE_FILESYSTEM)
 		check_filesystem(reader, element, service, index);
 	if (resource->type == RESOURCE_LVM)

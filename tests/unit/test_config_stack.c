@@ -159,6 +159,9 @@ static void anything_but_storage_may_be_optional(void **state)
 		 "an lvm resource cannot be 'optional'", "remove the setting", 0},
 		{ADDRESS, MOUNTED("a", "nas:/x", "/srv", "fstype = \"nfs\"; optional = true") ",",
 		 "a filesystem cannot be 'optional'", "add \"nofail\" to 'options'", 0},
+		{SERVICES_END,
+		 ANOTHER("b", "\"volantis\"", "{ type = \"zimbra\"; optional = true; }"),
+		 "first resource in the stack of 'b'", "move it after a required resource", 0},
 	};
 	static const char *const lines[] = {
 		VIP_WITH(""),
