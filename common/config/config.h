@@ -18,8 +18,9 @@
 enum {
 	CONFIG_NODES = 8,
 	CONFIG_SERVICES = 32,
-	CONFIG_RESOURCES = 8,
-	CONFIG_DISKS = 8, /* DRBD resources in one drbd entry of a stack */
+	CONFIG_RESOURCES = 32,
+	CONFIG_ALL_RESOURCES = 256, /* of all services together */
+	CONFIG_DISKS = 8,	    /* DRBD resources in one drbd entry of a stack */
 	CONFIG_CHECKS = 8,
 	CONFIG_FENCING = 2 * CONFIG_NODES, /* fence agents, of all nodes together */
 	CONFIG_LEVELS = 9,

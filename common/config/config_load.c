@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -99,11 +100,27 @@ static void check_continue_alone(struct reader *reader, const config_setting_t *
 			    config->continue_alone_ms / 1000.0, config->fencing_delay_ms / 500.0);
 }
 
+/* The daemon's children, file descriptors and messages are sized for this limit. */
+static void check_resource_count(struct reader *reader, const config_setting_t *root,
+				 const struct config *config)
+{
+	unsigned count = 0;
+
+	for (unsigned i = 0; i < config->service_count; i++)
+		count += config->services[i].resource_count;
+	if (count > CONFIG_ALL_RESOURCES)
+		reader_fail(reader, config_setting_get_member(root, "services"),
+			    "'services' has %u resources in all; at most %d are allowed. Combine "
+			    "systemd units into a target",
+			    count, CONFIG_ALL_RESOURCES);
+}
+
 static void read_root(struct reader *reader, const config_setting_t *root, struct config *config)
 {
 	config_values_expect(reader, root, &config_root_settings);
 	read_groups(reader, root, "services", "{ name = \"zimbra\"; ... }", CONFIG_SERVICES, config,
 		    config_service_read);
+	check_resource_count(reader, root, config);
 	read_groups(reader, root, "fencing",
 		    "{ node = \"astapor\"; agent = \"fence_ipmilan\"; ... }", CONFIG_FENCING,
 		    config, config_fencing_read);
@@ -121,17 +138,20 @@ static void read_root(struct reader *reader, const config_setting_t *root, struc
  */
 static void read_for_all(struct reader *reader, const config_setting_t *root, struct config *config)
 {
-	struct config *other = malloc(sizeof(*other));
+	/* It has megabytes, of which a few pages are used. memset() would touch them all. */
+	struct config *other = mmap(NULL, sizeof(*other), PROT_READ | PROT_WRITE,
+				    MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 	uint64_t digest = 0, shown_digest = 0;
 
-	if (!other) {
+	if (other == MAP_FAILED) {
 		reader_fail(reader, NULL, "out of memory");
 		return;
 	}
 	for (unsigned i = 0; i < config->service_count; i++)
 		for (unsigned j = 0; j < config->services[i].node_count; j++) {
 			reader->node = config->services[i].nodes[j];
-			memset(other, 0, sizeof(*other));
+			if (madvise(other, sizeof(*other), MADV_DONTNEED) != 0)
+				memset(other, 0, sizeof(*other)); /* the pages are locked */
 			read_root(reader, root, other);
 			if (reader->errors)
 				goto out;
@@ -144,7 +164,7 @@ static void read_for_all(struct reader *reader, const config_setting_t *root, st
 	config_digest_write(digest, config->digest);
 	config_digest_write(shown_digest, config->shown_digest);
 out:
-	free(other);
+	munmap(other, sizeof(*other));
 }
 
 static int parse(struct reader *reader, const char *text, size_t size, struct config *config)

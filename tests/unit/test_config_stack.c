@@ -274,6 +274,37 @@ static void services_that_never_meet_may_use_the_same(void **state)
 		    "astapor");
 }
 
+/* Adds services with so many resources each to the right file, which has one with four. */
+static const char *more_services(unsigned services, unsigned resources)
+{
+	static char text[32 * 1024];
+	char *to = text;
+
+	for (unsigned i = 0; i < services; i++) {
+		to += sprintf(to, "}, { name = \"s%u\"; nodes = [ \"astapor\" ]; stack = ( ", i);
+		for (unsigned j = 0; j < resources; j++)
+			to += sprintf(to, "%s{ type = \"ocf\"; name = \"r%u\"; agent = \"a:b\"; }",
+				      j ? ", " : "", j);
+		to = stpcpy(to, " ); ");
+	}
+	strcpy(to, "} );");
+	return text;
+}
+
+static void resources_are_limited_in_a_stack_and_in_all(void **state)
+{
+	(void)state;
+	accept_with(SERVICES_END, more_services(1, 32), NULL);
+	assert_int_equal(config->services[1].resource_count, 32);
+	assert_true(is_refused(&(struct refusal){SERVICES_END, more_services(1, 33),
+						 "'stack' has 33 elements",
+						 "at most 32 are allowed", 0}));
+	accept_with(SERVICES_END, more_services(9, 28), NULL);
+	assert_true(is_refused(&(struct refusal){SERVICES_END, more_services(11, 23),
+						 "'services' has 257 resources in all",
+						 "at most 256 are allowed", SERVICES}));
+}
+
 /* ---- fencing -------------------------------------------------------------------------------- */
 
 #define OPTIONS(text) "{ node = \"astapor\"; agent = \"fence_ipmilan\"; options = { " text " }; },"
@@ -424,6 +455,7 @@ int main(void)
 		cmocka_unit_test(a_disk_may_be_several_resources),
 		cmocka_unit_test(two_services_that_would_fight_are_refused),
 		cmocka_unit_test(services_that_never_meet_may_use_the_same),
+		cmocka_unit_test(resources_are_limited_in_a_stack_and_in_all),
 		cmocka_unit_test(fencing_is_of_a_node_that_serves),
 		cmocka_unit_test(a_node_has_several_agents_but_none_twice),
 		cmocka_unit_test(a_reboot_goes_with_nothing_that_keeps_the_node_off),
