@@ -249,6 +249,7 @@ int main(int argc, char **argv)
 		fprintf(stderr, "driver_run: no service %s\n", argv[optind + 1]);
 		return 2;
 	}
+	context.config = config;
 	context.service = &config->services[service];
 	context.resource = find_resource(context.service, argv[optind + 2]);
 	context.peer_fenced = options.peer_fenced;

@@ -32,7 +32,8 @@ struct driver_context {
 	 * this node's clock; 0 if unknown.
 	 */
 	uint64_t number;
-	const char *directory; /* examine: where to save a persistent file */
+	const char *directory;	     /* examine: where to save a persistent file */
+	const struct config *config; /* driver_validate(): all services; NULL: not known */
 	/*
 	 * The cgroup for processes that outlive the operation. All others are killed when the
 	 * operation ends. NULL: there are no cgroups, and processes are killed only at a deadline.
