@@ -156,7 +156,7 @@ static bool is_due(const struct driver_context *context)
 	if (!can_be_leftover(resource))
 		return false;
 	if (is_new_stack(context))
-		return !below || (is_storage(below) && !is_storage(resource));
+		return !below || below->optional || (is_storage(below) && !is_storage(resource));
 	if (!is_missing_mount(context))
 		return false;
 	begin_new_stack(service);
