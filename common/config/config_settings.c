@@ -206,3 +206,27 @@ const struct settings config_resource_settings[] = {
 _Static_assert(sizeof(config_resource_settings) / sizeof(config_resource_settings[0]) ==
 		       RESOURCE_TYPES,
 	       "each type has its settings");
+
+static const struct setting *find_row(const struct settings *settings, const char *key,
+				      size_t length)
+{
+	for (const struct setting *row = settings->rows; row->key; row++)
+		if (strlen(row->key) == length && strncmp(row->key, key, length) == 0)
+			return row;
+	return NULL;
+}
+
+const struct setting *config_settings_find(const char *key, size_t length)
+{
+	static const struct settings *const all[] = {
+		&config_root_settings,	  &config_alert_settings,   &config_watchdog_settings,
+		&config_service_settings, &config_restart_settings, &config_fencing_settings,
+	};
+	const struct setting *row = NULL;
+
+	for (size_t i = 0; !row && i < sizeof(all) / sizeof(all[0]); i++)
+		row = find_row(all[i], key, length);
+	for (unsigned type = 0; !row && type < RESOURCE_TYPES; type++)
+		row = find_row(&config_resource_settings[type], key, length);
+	return row;
+}

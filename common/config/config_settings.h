@@ -60,4 +60,7 @@ extern const struct settings config_root_settings, config_watchdog_settings,
 	config_service_settings, config_restart_settings, config_fencing_settings,
 	config_alert_settings, config_resource_settings[]; /* by type */
 
+/* The first row with that key in any group, or NULL. */
+const struct setting *config_settings_find(const char *key, size_t length);
+
 #endif

@@ -25,35 +25,11 @@ enum place {
 	IN_MOUNT_OPTIONS,
 };
 
-static bool has_key(const struct settings *settings, const char *key)
-{
-	for (const struct setting *row = settings->rows; row->key; row++)
-		if (strcmp(row->key, key) == 0)
-			return true;
-	return false;
-}
-
-static bool is_setting(const char *key)
-{
-	static const struct settings *const all[] = {
-		&config_root_settings,	  &config_alert_settings,   &config_watchdog_settings,
-		&config_service_settings, &config_restart_settings, &config_fencing_settings,
-	};
-
-	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++)
-		if (has_key(all[i], key))
-			return true;
-	for (unsigned type = 0; type < RESOURCE_TYPES; type++)
-		if (has_key(&config_resource_settings[type], key))
-			return true;
-	return false;
-}
-
 static bool is_harmless_setting(const char *key, const char *value)
 {
 	size_t tag = strcspn(value, "=@");
 
-	if (!is_setting(key))
+	if (!config_settings_find(key, strlen(key)))
 		return harmless_option(key, value);
 	/* "UUID=...", and an instance of a unit */
 	if (value[tag] == '='
