@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "config_unquoted.h"
 #include "plain_text.h"
 #include "text.h"
 
@@ -152,17 +153,25 @@ struct search {
 	struct {
 		char bracket;
 		unsigned line;
-	} open[DEPTH + 1]; /* the first one stands for the file */
+		const struct setting *row; /* of the last key; NULL: unknown, or an option */
+		bool options;		   /* the keys are an agent's, whatever their names */
+	} open[DEPTH + 1];		   /* the first one stands for the file */
 };
 
 static int open_bracket(struct search *search, char bracket)
 {
+	const struct setting *row = search->open[search->depth].row;
+	bool options =
+		search->open[search->depth].options || (row && strcmp(row->key, "options") == 0);
+
 	if (search->depth == DEPTH)
 		return reader_fail(search->reader, NULL,
 				   "'%c' nests deeper than %d; close the open brackets", bracket,
 				   DEPTH);
 	search->open[++search->depth].bracket = bracket;
 	search->open[search->depth].line = search->reader->line;
+	search->open[search->depth].row = row;
+	search->open[search->depth].options = options;
 	return 0;
 }
 
@@ -205,6 +214,55 @@ static int check_separator(const struct search *search, char separator)
 	return 0;
 }
 
+/* Checks what begins there in a list or an array. is_key: it is a word before '=' or ':'. */
+static int check_element(const struct search *search, const char *at, bool is_key)
+{
+	char open = search->open[search->depth].bracket;
+	unsigned line = search->open[search->depth].line;
+
+	if (is_key)
+		return reader_fail(search->reader, NULL,
+				   "a setting comes before the '%c' of line %u is closed; close "
+				   "it, or put the settings in braces: { ... }",
+				   open, line);
+	if (*at == '{' && open == '[')
+		return reader_fail(
+			search->reader, NULL,
+			"the '[' of line %u cannot hold groups; write ( { ... }, { ... } )", line);
+	if (*at == '{' && search->before == '}')
+		return reader_fail(search->reader, NULL,
+				   "two groups have no ',' between them; add it after the '}'");
+	if ((search->before != open && search->before != ',') || strchr(",;)]}", *at))
+		return 0;
+	return config_unquoted_check(search->reader, search->open[search->depth].row, at);
+}
+
+/* Checks what begins there by its place: as a key, a value or an element. */
+static int check_place(struct search *search, const char *at)
+{
+	char open = search->open[search->depth].bracket;
+	size_t length = word_length(at);
+	char next = at[length + strspn(at + length, " \t")];
+	bool is_word = isalpha((unsigned char)*at), is_key = is_word && strchr("=:", next);
+	const struct setting *row =
+		search->open[search->depth].options ? NULL : config_settings_find(at, length);
+
+	/* What is after the refused line may only look wrong because of that line. */
+	if (isspace((unsigned char)*at) || search->reader->line > search->refused)
+		return 0;
+	if (open == '(' || open == '[')
+		return check_element(search, at, is_key && next == '=');
+	if (search->before == '=' || search->before == ':')
+		return config_unquoted_check(search->reader, search->open[search->depth].row, at);
+	if (row && !is_key && !strchr("\n#/", next) && strchr("{;,", search->before))
+		return reader_fail(search->reader, NULL,
+				   "'%s' is not followed by '='; write %s = ...", row->key,
+				   row->key);
+	if (is_word)
+		search->open[search->depth].row = row;
+	return 0;
+}
+
 /* Checks a character outside strings and comments. */
 static int check_character(struct search *search, const char *at)
 {
@@ -227,6 +285,8 @@ static int check_character(struct search *search, const char *at)
 		return reader_fail(search->reader, NULL,
 				   "'@' (@include) is not allowed; put everything into one file, "
 				   "the same on every node");
+	if (check_place(search, at) != 0)
+		return -1;
 	if (strchr("([{", *at))
 		return open_bracket(search, *at);
 	if (strchr(")]}", *at))

@@ -107,10 +107,6 @@ static void what_libconfig_would_take_and_we_do_not(void **state)
 		 0},
 		{ROOT, "watchdog = { timeout = 10; }; }", "'}' is unmatched",
 		 "remove it, or add the '{' before it", 0},
-		{ROOT, "silence = 30 ms;", "syntax error", LOOK, 0},
-		{ROOT, "silence 30;", "syntax error", LOOK, 0},
-		{ROOT, "silence = ;", "syntax error", LOOK, 0},
-		{ROOT, "silence = 0x;", "syntax error", LOOK, 0},
 		{ROOT, "1silence = 30;", "syntax error", LOOK, 0},
 		/* The next text begins where this one should have ended. */
 		{FILESYSTEM,
@@ -120,6 +116,51 @@ static void what_libconfig_would_take_and_we_do_not(void **state)
 		 "add '\"'", 0},
 		{ROOT, "watchdog = { device = \"/dev/watchdog\\\n\"; };", "unterminated string",
 		 "add '\"'", 0},
+	};
+
+	(void)state;
+	ALL_ARE_REFUSED(list);
+}
+
+#define BARE(setting)	"{ type = \"filesystem\"; " setting " },"
+#define OPTION(setting) "{ node = \"astapor\"; agent = \"a\"; options = { " setting " }; },"
+#define QUOTE		"put it in double quotes"
+
+static void habits_from_other_formats_are_named(void **state)
+{
+	static const struct refusal list[] = {
+		{ROOT, "silence = 30s;", "'silence' has a unit", "write silence = 30", 0},
+		{ROOT, "silence = 2 min\n\ncorosync_grace = 5", "has a unit", "silence = 120", 0},
+		{ROOT, "state_interval: 500ms;", "has a unit", "write state_interval = 0.5", 0},
+		{ROOT, "state_interval = 0,5;", "must be a number of seconds", "0.5", 0},
+		{ROOT, "silence = 1m30s;", "'silence' must be a number of seconds", "30", 0},
+		{ROOT, "silence = 0x;", "'silence' must be a number of seconds", "30", 0},
+		{ROOT, "silence = ;", "'silence' has no value", "add one", 0},
+		{ROOT, "silence 30;", "'silence' is not followed by '='", "write silence = ", 0},
+		{ROOT, "watchdog { timeout = 5; };", "'watchdog' is not followed by '='",
+		 "write watchdog = ", 0},
+		{ROOT, "gateway = 10.0.0.1;", "'gateway' has a value without quotes", QUOTE, 0},
+		{ROOT, "gateway = fd00::1;", "'gateway' has a value without quotes", QUOTE, 0},
+		{RESTART, "restart = { limit = INFINITY; };", "'limit'", "a whole number", 0},
+		{FAILBACK, "failback = yes;", "'failback'", "must be true or false", 0},
+		{FAILBACK, "failback = off", "'failback'", "must be true or false", 0},
+		{FILESYSTEM, BARE("fstype = ext4;"), "'fstype' has a value without", QUOTE, 0},
+		{FILESYSTEM, BARE("device = /dev/drbd0;"), "'device' has a value without", QUOTE,
+		 0},
+		{FILESYSTEM, BARE("fstype = 'ext4';"), "in single quotes", "use double quotes", 0},
+		{NODES, "nodes = [ \"astapor\", braavos ];", "'nodes' has a value without", QUOTE,
+		 0},
+		{FENCE_ASTAPOR, OPTION("lanplus = yes;"), "a setting has a value without", QUOTE,
+		 0},
+		{FENCE_ASTAPOR, OPTION("timeout = 5s;"), "a setting has a value without", QUOTE, 0},
+		{STACK, "stack = [", "the '[' of line 4 cannot hold groups", "write ( {", DRBD},
+		{DRBD, "{ type = \"drbd\"; resource = \"r0\"; }", "two groups have no ','",
+		 "add it", FILESYSTEM},
+		{DRBD, "type = \"drbd\";", "a setting comes before the '(' of line 4", "in braces",
+		 0},
+		/* What is unusual but valid is not blamed for an error after it. */
+		{ROOT, "a = TRUE b = -1.5e+3 c : 0x1FL/**/, d = [ 1, 2 ] e = 5 // s\n!",
+		 "syntax error", LOOK, ROOT + 1},
 	};
 
 	(void)state;
@@ -211,7 +252,9 @@ static void an_error_keeps_its_line_whichever_editor_saved_it(void **state)
 			"# 1\r# 2\rsilence 30;",
 		};
 
-		assert_true(is_text_refused(texts[i], strlen(texts[i]), 3, "syntax error", LOOK));
+		assert_true(is_text_refused(texts[i], strlen(texts[i]), 3,
+					    "'silence' is not followed by '='",
+					    "write silence = "));
 	}
 }
 
@@ -407,6 +450,7 @@ int main(void)
 		cmocka_unit_test(a_byte_of_any_value_anywhere_is_survived),
 		cmocka_unit_test(what_is_not_utf8_is_refused),
 		cmocka_unit_test(what_libconfig_would_take_and_we_do_not),
+		cmocka_unit_test(habits_from_other_formats_are_named),
 		cmocka_unit_test(no_error_repeats_a_password),
 		cmocka_unit_test(damage_to_the_whole_is_named),
 		cmocka_unit_test(a_file_means_the_same_whichever_editor_saved_it),
