@@ -50,7 +50,7 @@ static void read_options(struct reader *reader, const config_setting_t *group,
 static void check_node(struct reader *reader, const config_setting_t *setting,
 		       const struct config *config, const struct fencing_config *fencing)
 {
-	if (!config_serves(config, fencing->node))
+	if (!reader->nodes_unknown && !config_serves(config, fencing->node))
 		reader_fail(reader, setting,
 			    "fencing is configured for '%s', but no service lists that node in "
 			    "'nodes'; correct the name or remove the entry",

@@ -117,9 +117,13 @@ static void check_resource_count(struct reader *reader, const config_setting_t *
 
 static void read_root(struct reader *reader, const config_setting_t *root, struct config *config)
 {
+	unsigned errors;
+
 	config_values_expect(reader, root, &config_root_settings);
+	errors = reader->errors;
 	read_groups(reader, root, "services", "{ name = \"zimbra\"; ... }", CONFIG_SERVICES, config,
 		    config_service_read);
+	reader->nodes_unknown = config->service_count == 0 || reader->errors > errors;
 	check_resource_count(reader, root, config);
 	read_groups(reader, root, "fencing",
 		    "{ node = \"astapor\"; agent = \"fence_ipmilan\"; ... }", CONFIG_FENCING,

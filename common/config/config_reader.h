@@ -16,7 +16,8 @@ struct reader {
 	 * these name keys but no values: after a missing quote, any value can contain a password.
 	 */
 	bool has_secrets;
-	unsigned line; /* during the syntax check; 0 while settings are read */
+	bool nodes_unknown; /* 'services' has errors, so some nodes may not have been read */
+	unsigned line;	    /* during the syntax check; 0 while settings are read */
 	struct config_error *error;
 	size_t length; /* of its text */
 	unsigned errors;

@@ -324,6 +324,16 @@ static void fencing_is_of_a_node_that_serves(void **state)
 	ALL_ARE_REFUSED(list);
 }
 
+static void fencing_is_not_blamed_for_services_that_were_not_read(void **state)
+{
+	(void)state;
+	assert_true(is_refused(&(struct refusal){SERVICES_END, more_services(32, 1),
+						 "'services' has 33 elements",
+						 "at most 32 are allowed", SERVICES}));
+	assert_true(is_refused(&(struct refusal){NODES, "nodes = [ \"astapor\", \"braavos \" ];",
+						 "has the character ' '", "use letters", 0}));
+}
+
 #define TWO_AGENTS(first, second)                                                                  \
 	"{ node = \"astapor\"; agent = \"fence_apc\"; " first                                      \
 	" }, { node = \"astapor\"; agent = \"fence_apc\"; " second " },"
@@ -457,6 +467,7 @@ int main(void)
 		cmocka_unit_test(services_that_never_meet_may_use_the_same),
 		cmocka_unit_test(resources_are_limited_in_a_stack_and_in_all),
 		cmocka_unit_test(fencing_is_of_a_node_that_serves),
+		cmocka_unit_test(fencing_is_not_blamed_for_services_that_were_not_read),
 		cmocka_unit_test(a_node_has_several_agents_but_none_twice),
 		cmocka_unit_test(a_reboot_goes_with_nothing_that_keeps_the_node_off),
 		cmocka_unit_test(there_are_so_many_agents_and_no_more),
