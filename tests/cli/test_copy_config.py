@@ -2,6 +2,7 @@
 """zcsmgr copy-config between two mock hosts."""
 import json
 import os
+import pathlib
 import stat
 
 import pytest
@@ -147,3 +148,24 @@ def test_a_configuration_with_an_error_is_not_spread(nodes):
     (nodes.here / "zcsmgr/zcsmgr.conf").write_text("services = ( { name = 7; } );")
     result = nodes.copy("--yes")
     assert result.returncode == REFUSED and "zcsmgr.conf:1" in result.stderr
+
+
+def test_a_drbd_file_with_a_syntax_error_is_not_called_missing(nodes: Nodes) -> None:
+    nodes.script("drbdadm", """#!/bin/sh
+echo "drbd.d/optzimbra.res:2: Parse error: ';' expected," >&2
+echo "	but got 'hidden-2'" >&2
+exit 10
+""")
+    result = nodes.copy("--yes", "--json")
+    answer = json.loads(result.stdout)
+    assert (result.returncode, answer["code"]) == (REFUSED, "BAD_CONFIG")
+    assert "optzimbra.res:2: Parse error" in answer["text"] and "hidden" not in answer["text"]
+    assert not (nodes.folder / "called").exists()
+
+
+def test_a_file_that_cannot_be_read_here_is_not_called_copied(nodes: Nodes) -> None:
+    (nodes.here / "corosync/authkey").unlink()
+    (nodes.here / "corosync/authkey").mkdir()
+    result = nodes.copy("--yes")
+    assert result.returncode == FAILED and "authkey on this node: not a regular" in result.stderr
+    assert not (nodes.there / "zcsmgr/zcsmgr.conf").exists()

@@ -8,6 +8,7 @@
 
 #include "config_load.h"
 #include "drbd_tool.h"
+#include "program.h"
 #include "text.h"
 
 #define DRBD_COMMON "/etc/drbd.d/global_common.conf"
@@ -20,8 +21,18 @@ void config_list_leave_out(json_t *left_out, const char *path, const char *fix)
 						  "missing here", "text", fix));
 }
 
-/* Finds the file of a resource, as in "# defined at /etc/drbd.d/optzimbra.res:1". */
-static void add_resource(struct config_list *list, const char *resource)
+/* Whether DRBD, or the resource, is not set up yet. The texts are the same in 8.4 and 9. */
+static bool is_undefined(const struct drbd_result *result)
+{
+	return result->code == PROGRAM_NOT_FOUND ||
+	       strstr(result->output, "no resources defined") ||
+	       strstr(result->output, "not defined in your config");
+}
+
+/* Finds the file of a resource, as in "# defined at /etc/drbd.d/optzimbra.res:1". False with an
+   error if drbdadm cannot read its files. */
+static bool add_resource(struct config_list *list, const char *resource,
+			 struct config_error *refused)
 {
 	static const char defined[] = "# defined at ";
 	static struct drbd_result result;
@@ -32,8 +43,15 @@ static void add_resource(struct config_list *list, const char *resource)
 	if (!at) {
 		snprintf(path, sizeof(path), "DRBD resource %s", resource);
 		drbd_tool_explain(&result, resource, text, sizeof(text));
-		config_list_leave_out(list->left_out, path, text);
-		return;
+		if (code == 0 || is_undefined(&result)) {
+			config_list_leave_out(list->left_out, path, text);
+			return true;
+		}
+		snprintf(refused->text, sizeof(refused->text),
+			 "drbdadm cannot read its configuration (%s). Run `drbdadm dump %s` and "
+			 "fix the error",
+			 text, resource);
+		return false;
 	}
 	text_append(list->adjust, sizeof(list->adjust), " %s", resource);
 	at += strlen(defined);
@@ -41,25 +59,31 @@ static void add_resource(struct config_list *list, const char *resource)
 		 at);
 	for (size_t i = 0; i < json_array_size(list->paths); i++)
 		if (strcmp(json_string_value(json_array_get(list->paths, i)), path) == 0)
-			return; /* it has several resources */
+			return true; /* it has several resources */
 	json_array_append_new(list->paths, json_string(path));
+	return true;
 }
 
-static void add_resources(struct config_list *list, const struct config *config)
+static bool add_resources(struct config_list *list, const struct config *config,
+			  struct config_error *refused)
 {
 	for (unsigned i = 0; i < config->service_count; i++) {
 		const struct resource_config *first = &config->services[i].resources[0];
 
-		if (first->type == RESOURCE_DRBD)
-			config_each(name, first->drbd.resources)
-				add_resource(list, name);
+		if (first->type != RESOURCE_DRBD)
+			continue;
+		config_each(name, first->drbd.resources)
+			if (!add_resource(list, name, refused))
+				return false;
 	}
 	if (json_array_size(list->paths) > FIXED && access(DRBD_COMMON, F_OK) == 0)
 		json_array_append_new(list->paths, json_string(DRBD_COMMON));
+	return true;
 }
 
 bool config_list_find(struct config_list *list, struct config_error *refused)
 {
+	struct config_error error;
 	struct config *config;
 	bool known;
 
@@ -69,10 +93,13 @@ bool config_list_find(struct config_list *list, struct config_error *refused)
 				     .adjust = "drbdadm adjust"};
 	if (access(CONFIG_LIST_ZCSMGR, F_OK) != 0)
 		return true;
-	config = config_load(CONFIG_LIST_ZCSMGR, NULL, refused);
-	known = config != NULL;
-	if (known)
-		add_resources(list, config);
+	config = config_load(CONFIG_LIST_ZCSMGR, NULL, &error);
+	if (!config) {
+		snprintf(refused->text, sizeof(refused->text), "zcsmgr.conf has an error: %.990s",
+			 error.text);
+		return false;
+	}
+	known = add_resources(list, config, refused);
 	free(config);
 	return known;
 }

@@ -17,7 +17,7 @@ struct config_list {
 	char adjust[512]; /* the command that makes DRBD reread its files */
 };
 
-/* False: zcsmgr.conf has an error, so that it is not known which resources it names. The caller
+/* False: zcsmgr.conf or DRBD's configuration has an error, so the files are not known. The caller
    releases both arrays in either case. */
 bool config_list_find(struct config_list *list, struct config_error *refused);
 

@@ -145,6 +145,11 @@ static enum cli_exit compare_file(struct copy *copy, const json_t *here, const j
 	const char *problem = field_text(there, "problem"), *state = state_of(here, there);
 	json_t *file;
 
+	if (*field_text(here, "problem"))
+		return client_fail(copy->options, CLI_FAILED, "UNREADABLE",
+				   "nothing was copied: cannot read %s on this node: %s; put a "
+				   "readable file there",
+				   path, field_text(here, "problem"));
 	if (*problem)
 		return client_fail(copy->options, CLI_FAILED, "UNREADABLE",
 				   "cannot read %s on %s: %s; make sure that ssh logs in as root",
@@ -310,8 +315,7 @@ static enum cli_exit run(struct copy *copy, const char *name)
 
 	if (!config_list_find(&copy->list, &refused))
 		return client_fail(copy->options, CLI_REFUSED, "BAD_CONFIG",
-				   "nothing was copied: zcsmgr.conf has an error: %s",
-				   refused.text);
+				   "nothing was copied: %s", refused.text);
 	copy->files = json_incref(copy->list.left_out);
 	copy->here = config_files_read(copy->list.paths);
 	result = find_node(copy, name);
