@@ -12,6 +12,10 @@ from two_hosts import Nodes, PATHS
 DONE, REFUSED, FAILED, USAGE, _, TIMEOUT = range(6)
 
 
+def mode_of(path: pathlib.Path) -> int:
+    return stat.S_IMODE(path.stat().st_mode)
+
+
 @pytest.fixture
 def nodes(tmp_path, monkeypatch):
     return Nodes(tmp_path, monkeypatch)
@@ -169,3 +173,15 @@ def test_a_file_that_cannot_be_read_here_is_not_called_copied(nodes: Nodes) -> N
     result = nodes.copy("--yes")
     assert result.returncode == FAILED and "authkey on this node: not a regular" in result.stderr
     assert not (nodes.there / "zcsmgr/zcsmgr.conf").exists()
+
+
+@pytest.mark.parametrize("here, there, secret", [(0o644, 0o600, "old"), (0o600, 0o644, "old"),
+                                                 (0o600, 0o644, "hidden-2")])
+def test_the_stricter_mode_wins(nodes: Nodes, here: int, there: int, secret: str) -> None:
+    nodes.fill(nodes.there, secret=secret)
+    (nodes.here / "drbd.d/optzimbra.res").chmod(here)
+    (nodes.there / "drbd.d/optzimbra.res").chmod(there)
+    assert "1 file was copied" in nodes.copy("--yes").stdout
+    assert mode_of(nodes.there / "drbd.d/optzimbra.res") == 0o600
+    assert mode_of(nodes.there / "drbd.d/optzimbra.res.old") == 0o600
+    assert "has the same files" in nodes.copy("--yes").stdout

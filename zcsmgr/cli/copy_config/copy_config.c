@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli.h"
@@ -79,20 +80,24 @@ static enum cli_exit find_node(struct copy *copy, const char *name)
 
 /* ---- comparison ----------------------------------------------------------------------------- */
 
-/* Files with secrets are readable by root only. */
-static unsigned mode_for(const json_t *here)
+/* Any file may hold a secret, so other users get only the access that they have on both nodes. */
+static unsigned mode_for(const json_t *here, const json_t *there)
 {
 	unsigned mode = (unsigned)field_number(here, "mode");
 
+	if (!*field_text(there, "missing"))
+		mode &= S_IRWXU | (unsigned)field_number(there, "mode");
 	if (field_is(here, "path", CONFIG_LIST_AUTHKEY))
 		return mode & 0400;
 	return mode & (field_is(here, "path", CONFIG_LIST_ZCSMGR) ? 0600 : 0644);
 }
 
-static bool is_exposed(const json_t *there)
+static bool is_exposed(const json_t *here, const json_t *there)
 {
+	bool is_private = ((unsigned)field_number(here, "mode") & (S_IRWXG | S_IRWXO)) == 0;
 	unsigned most = field_is(there, "path", CONFIG_LIST_AUTHKEY)  ? 0600
 			: field_is(there, "path", CONFIG_LIST_ZCSMGR) ? 0600
+			: is_private				      ? 0700
 								      : 0755;
 
 	return ((unsigned)field_number(there, "mode") & ~most) != 0 ||
@@ -107,7 +112,7 @@ static const char *state_of(const json_t *here, const json_t *there)
 		return field_number(there, "changed") > field_number(here, "changed")
 			       ? "different, newer there"
 			       : "different";
-	return is_exposed(there) ? "not for root alone there" : "same";
+	return is_exposed(here, there) ? "not for root alone there" : "same";
 }
 
 /* The command that makes a running program reread the file. NULL: none is needed. */
@@ -122,14 +127,15 @@ static const char *reader_of(const struct copy *copy, const char *path, bool mis
 	return strcmp(path, CONFIG_LIST_ZCSMGR) == 0 ? "zcsmgr reload" : copy->list.adjust;
 }
 
-static void prepare(struct copy *copy, const json_t *here, bool missing)
+static void prepare(struct copy *copy, const json_t *here, const json_t *there)
 {
-	const char *path = field_text(here, "path"), *command = reader_of(copy, path, missing);
+	const char *path = field_text(here, "path");
+	const char *command = reader_of(copy, path, *field_text(there, "missing") != '\0');
 	const json_t *known;
 	size_t i;
 
 	json_array_append_new(copy->writes, json_pack("{s:s, s:i, s:O}", "path", path, "mode",
-						      (int)mode_for(here), "content",
+						      (int)mode_for(here, there), "content",
 						      json_object_get(here, "content")));
 	json_array_foreach(copy->next, i, known) {
 		if (command && strcmp(json_string_value(known), command) == 0)
@@ -168,7 +174,7 @@ static enum cli_exit compare_file(struct copy *copy, const json_t *here, const j
 			file, "lines",
 			config_difference(here, there, strcmp(path, CONFIG_LIST_ZCSMGR) == 0));
 	if (strcmp(state, "same") != 0)
-		prepare(copy, here, strcmp(state, "missing there") == 0);
+		prepare(copy, here, there);
 	json_array_append_new(copy->files, file);
 	return CLI_DONE;
 }
