@@ -185,3 +185,21 @@ def test_the_stricter_mode_wins(nodes: Nodes, here: int, there: int, secret: str
     assert mode_of(nodes.there / "drbd.d/optzimbra.res") == 0o600
     assert mode_of(nodes.there / "drbd.d/optzimbra.res.old") == 0o600
     assert "has the same files" in nodes.copy("--yes").stdout
+
+
+@pytest.mark.parametrize("side", ["here", "there"])
+def test_no_comment_is_shown(nodes: Nodes, side: str) -> None:
+    nodes.fill(nodes.there)
+    for name, added in [
+            ("zcsmgr/zcsmgr.conf", "# sesame = 1\n// sesame: 2\n/* the old one was\n"
+             "sesame: changed in May\nadmin sesame = old\n*/\nsilence = 30; # sesame\n"),
+            ("drbd.d/optzimbra.res", "# sesame\nskip {\nnet { }\nsesame was the old one\n}\n"
+             "common { protocol C; } # sesame\n"),
+            ("corosync/corosync.conf", "# sesame\nquorum {\n\tprovider: x //sesame\n}\n")]:
+        with (getattr(nodes, side) / name).open("a") as file:
+            file.write(added)
+    result = nodes.copy()
+    assert "sesame" not in result.stdout + result.stderr
+    sign = "+" if side == "here" else "-"
+    for line in "#...", "silence ...", "common { protocol C; } #...", "quorum {":
+        assert f"{sign} {line}\n" in result.stdout
