@@ -203,3 +203,43 @@ def test_no_comment_is_shown(nodes: Nodes, side: str) -> None:
     sign = "+" if side == "here" else "-"
     for line in "#...", "silence ...", "common { protocol C; } #...", "quorum {":
         assert f"{sign} {line}\n" in result.stdout
+
+
+def add_alerts(nodes: Nodes, *commands: str) -> None:
+    with (nodes.here / "zcsmgr/zcsmgr.conf").open("a") as file:
+        file.write("alerts = ( " + ", ".join(f'{{ command = "{one}"; }}' for one in commands) + " );")
+
+
+def test_alert_commands_are_copied_and_never_shown(nodes: Nodes) -> None:
+    add_alerts(nodes, "/etc/zcsmgr/chat", "/etc/zcsmgr/mail", "/etc/zcsmgr/pager")
+    for name, mode in ("chat", 0o700), ("mail", 0o755), ("pager", 0o755):
+        nodes.write(nodes.here / "zcsmgr" / name, "#!/bin/sh\nsesame now\n", mode)
+    nodes.write(nodes.there / "zcsmgr/chat", "#!/bin/sh\n", 0o755)
+    nodes.write(nodes.there / "zcsmgr/pager", "#!/bin/sh\nsesame now\n", 0o644)
+    result = nodes.copy("--yes")
+    assert "7 files were copied" in result.stdout and "not executable there" in result.stdout
+    assert "sesame" not in result.stdout and "drbdadm adjust" not in result.stdout
+    for name, mode in ("chat", 0o700), ("mail", 0o755), ("pager", 0o744):
+        assert (nodes.there / "zcsmgr" / name).read_text() == "#!/bin/sh\nsesame now\n"
+        assert mode_of(nodes.there / "zcsmgr" / name) == mode
+    assert "has the same files" in nodes.copy("--yes").stdout
+
+
+def test_alert_commands_that_are_not_copied_are_named(nodes: Nodes) -> None:
+    add_alerts(nodes, "/bin/true", "/etc/zcsmgr/none", "/etc/zcsmgr/open")
+    nodes.write(nodes.here / "zcsmgr/open", "#!/bin/sh\n", 0o777)
+    answer = json.loads(nodes.copy("--yes", "--json").stdout)
+    left = {file["path"]: file["text"] for file in answer["files"] if not file.get("copied")}
+    assert answer["result"] == "done" and len(left) == 3
+    assert "install it on every node" in left["/bin/true"]
+    assert "not an executable file" in left["/etc/zcsmgr/none"]
+    assert "non-root users can change it" in left["/etc/zcsmgr/open"]
+    assert not (nodes.there / "zcsmgr/open").exists()
+
+
+def test_a_missing_directory_of_an_alert_command_is_named(nodes: Nodes) -> None:
+    add_alerts(nodes, "/etc/hooks/mail")
+    (nodes.here / "hooks").mkdir(0o700)
+    nodes.write(nodes.here / "hooks/mail", "#!/bin/sh\n", 0o755)
+    result = nodes.copy("--yes")
+    assert result.returncode == REFUSED and "/etc/hooks/mail; create it there" in result.stderr

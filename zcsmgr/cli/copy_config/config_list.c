@@ -4,8 +4,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "config_guard.h"
 #include "config_load.h"
 #include "drbd_tool.h"
 #include "program.h"
@@ -81,6 +83,42 @@ static bool add_resources(struct config_list *list, const struct config *config,
 	return true;
 }
 
+/* Returns the reason why an alert command is not copied, or NULL. */
+static const char *refusal_of(const struct config *config, const char *command)
+{
+	char text[CONFIG_PATH_SIZE];
+	struct stat found;
+
+	/* Elsewhere it may belong to a package, or be on the service's disk. */
+	if (!config_lies_in(command, "/etc") && !config_lies_in(command, "/usr/local"))
+		return "it is not in /etc or /usr/local; install it on every node";
+	if (stat(command, &found) != 0 || !S_ISREG(found.st_mode) || !(found.st_mode & S_IXUSR))
+		return "it is not an executable file on this node; see `zcsmgr check`";
+	if (found.st_size > CONFIG_FILE_SIZE)
+		return "it is larger than 256 KiB; install it on every node";
+	/* The copy belongs to root, so the peer's daemon would trust it. */
+	if (!config_guard_path(command, text, sizeof(text)) ||
+	    config_guard_file(config, text, sizeof(text)) == CONFIG_WRITABLE)
+		return "non-root users can change it or zcsmgr.conf; see `zcsmgr check`";
+	return NULL;
+}
+
+/* Fence agents are not copied: a script of the same name may power off another node on each. */
+static void add_commands(struct config_list *list, const struct config *config)
+{
+	list->commands = json_array_size(list->paths);
+	for (unsigned i = 0; i < config->alert_count; i++) {
+		const char *command = config->alerts[i].command, *why = refusal_of(config, command);
+
+		if (why)
+			json_array_append_new(list->left_out,
+					      json_pack("{s:s, s:s, s:s}", "path", command, "state",
+							"not copied", "text", why));
+		else
+			json_array_append_new(list->paths, json_string(command));
+	}
+}
+
 bool config_list_find(struct config_list *list, struct config_error *refused)
 {
 	struct config_error error;
@@ -89,6 +127,7 @@ bool config_list_find(struct config_list *list, struct config_error *refused)
 
 	*list = (struct config_list){.paths = json_pack("[s, s, s]", CONFIG_LIST_COROSYNC,
 							CONFIG_LIST_AUTHKEY, CONFIG_LIST_ZCSMGR),
+				     .commands = FIXED,
 				     .left_out = json_array(),
 				     .adjust = "drbdadm adjust"};
 	if (access(CONFIG_LIST_ZCSMGR, F_OK) != 0)
@@ -100,6 +139,7 @@ bool config_list_find(struct config_list *list, struct config_error *refused)
 		return false;
 	}
 	known = add_resources(list, config, refused);
+	add_commands(list, config);
 	free(config);
 	return known;
 }

@@ -13,7 +13,8 @@
 
 struct config_list {
 	json_t *paths;	  /* first that of corosync.conf; not all need exist */
-	json_t *left_out; /* DRBD resources without a file: config_list_leave_out() */
+	size_t commands;  /* the index in paths from which on they are alert commands */
+	json_t *left_out; /* what cannot be copied, in the form of config_list_leave_out() */
 	char adjust[512]; /* the command that makes DRBD reread its files */
 };
 

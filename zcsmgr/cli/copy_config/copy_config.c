@@ -81,7 +81,7 @@ static enum cli_exit find_node(struct copy *copy, const char *name)
 /* ---- comparison ----------------------------------------------------------------------------- */
 
 /* Any file may hold a secret, so other users get only the access that they have on both nodes. */
-static unsigned mode_for(const json_t *here, const json_t *there)
+static unsigned mode_for(const json_t *here, const json_t *there, bool is_command)
 {
 	unsigned mode = (unsigned)field_number(here, "mode");
 
@@ -89,7 +89,9 @@ static unsigned mode_for(const json_t *here, const json_t *there)
 		mode &= S_IRWXU | (unsigned)field_number(there, "mode");
 	if (field_is(here, "path", CONFIG_LIST_AUTHKEY))
 		return mode & 0400;
-	return mode & (field_is(here, "path", CONFIG_LIST_ZCSMGR) ? 0600 : 0644);
+	return mode & (field_is(here, "path", CONFIG_LIST_ZCSMGR) ? 0600
+		       : is_command				  ? 0755
+								  : 0644);
 }
 
 static bool is_exposed(const json_t *here, const json_t *there)
@@ -104,7 +106,7 @@ static bool is_exposed(const json_t *here, const json_t *there)
 	       field_number(there, "owner") != 0;
 }
 
-static const char *state_of(const json_t *here, const json_t *there)
+static const char *state_of(const json_t *here, const json_t *there, bool is_command)
 {
 	if (*field_text(there, "missing"))
 		return "missing there";
@@ -112,6 +114,8 @@ static const char *state_of(const json_t *here, const json_t *there)
 		return field_number(there, "changed") > field_number(here, "changed")
 			       ? "different, newer there"
 			       : "different";
+	if (is_command && !((unsigned)field_number(there, "mode") & S_IXUSR))
+		return "not executable there";
 	return is_exposed(here, there) ? "not for root alone there" : "same";
 }
 
@@ -127,16 +131,17 @@ static const char *reader_of(const struct copy *copy, const char *path, bool mis
 	return strcmp(path, CONFIG_LIST_ZCSMGR) == 0 ? "zcsmgr reload" : copy->list.adjust;
 }
 
-static void prepare(struct copy *copy, const json_t *here, const json_t *there)
+static void prepare(struct copy *copy, const json_t *here, const json_t *there, bool is_command)
 {
 	const char *path = field_text(here, "path");
-	const char *command = reader_of(copy, path, *field_text(there, "missing") != '\0');
+	const char *command =
+		is_command ? NULL : reader_of(copy, path, *field_text(there, "missing") != '\0');
 	const json_t *known;
 	size_t i;
 
 	json_array_append_new(copy->writes, json_pack("{s:s, s:i, s:O}", "path", path, "mode",
-						      (int)mode_for(here, there), "content",
-						      json_object_get(here, "content")));
+						      (int)mode_for(here, there, is_command),
+						      "content", json_object_get(here, "content")));
 	json_array_foreach(copy->next, i, known) {
 		if (command && strcmp(json_string_value(known), command) == 0)
 			return;
@@ -145,10 +150,14 @@ static void prepare(struct copy *copy, const json_t *here, const json_t *there)
 		json_array_append_new(copy->next, json_string(command));
 }
 
-static enum cli_exit compare_file(struct copy *copy, const json_t *here, const json_t *there)
+static enum cli_exit compare_file(struct copy *copy, size_t index)
 {
+	const json_t *here = json_array_get(copy->here, index),
+		     *there = json_array_get(copy->there, index);
+	bool is_command = index >= copy->list.commands;
 	const char *path = field_text(here, "path"), *node = copy->node.name;
-	const char *problem = field_text(there, "problem"), *state = state_of(here, there);
+	const char *problem = field_text(there, "problem"),
+		   *state = state_of(here, there, is_command);
 	json_t *file;
 
 	if (*field_text(here, "problem"))
@@ -160,6 +169,11 @@ static enum cli_exit compare_file(struct copy *copy, const json_t *here, const j
 		return client_fail(copy->options, CLI_FAILED, "UNREADABLE",
 				   "cannot read %s on %s: %s; make sure that ssh logs in as root",
 				   path, node, problem);
+	if (field_is(there, "missing", "folder") && is_command)
+		return client_fail(
+			copy->options, CLI_REFUSED, "NO_FOLDER",
+			"nothing was copied: %s has no directory for %s; create it there", node,
+			path);
 	if (field_is(there, "missing", "folder"))
 		return client_fail(
 			copy->options, CLI_REFUSED, "NO_FOLDER",
@@ -169,12 +183,14 @@ static enum cli_exit compare_file(struct copy *copy, const json_t *here, const j
 			: strcmp(path, CONFIG_LIST_ZCSMGR) == 0	 ? "zcsmgr"
 								 : "drbd-utils");
 	file = json_pack("{s:s, s:s, s:b}", "path", path, "state", state, "copied", 0);
-	if (strncmp(state, "different", 9) == 0 && strcmp(path, CONFIG_LIST_AUTHKEY) != 0)
+	/* Any word of a script may be a token. */
+	if (strncmp(state, "different", 9) == 0 && !is_command &&
+	    strcmp(path, CONFIG_LIST_AUTHKEY) != 0)
 		json_object_set_new(
 			file, "lines",
 			config_difference(here, there, strcmp(path, CONFIG_LIST_ZCSMGR) == 0));
 	if (strcmp(state, "same") != 0)
-		prepare(copy, here, there);
+		prepare(copy, here, there, is_command);
 	json_array_append_new(copy->files, file);
 	return CLI_DONE;
 }
@@ -195,7 +211,7 @@ static enum cli_exit compare(struct copy *copy)
 						      : "adapt the example in " ZCSMGR_DOC_DIR
 							"/examples");
 		else
-			result = compare_file(copy, here, json_array_get(copy->there, i));
+			result = compare_file(copy, i);
 		if (result != CLI_DONE)
 			return result;
 	}
@@ -264,7 +280,7 @@ static enum cli_exit write_there(struct copy *copy, struct ssh *ssh)
 				   "fix the error and repeat the command",
 				   copy->node.name, field_text(answer, "text"));
 	json_array_foreach(copy->files, i, file) {
-		if (!field_is(file, "state", "same") && !field_is(file, "state", "missing here"))
+		if (json_object_get(file, "copied") && !field_is(file, "state", "same"))
 			json_object_set_new(file, "copied", json_true());
 	}
 	snprintf(text, sizeof(text), "%zu file%s copied to %s", count,
