@@ -12,6 +12,7 @@ import socket
 import ssl
 import subprocess
 import time
+from typing import Optional
 
 import pytest
 from prometheus_client.openmetrics.parser import text_string_to_metric_families
@@ -55,10 +56,10 @@ class Daemon(FakeServer):
 class Web:
     """The real program, at a port that is free."""
 
-    def __init__(self, path, *options):
+    def __init__(self, path, *options, environment=None):
         self.process = subprocess.Popen(
             [BUILD / "bin" / "zcsmgr-web", "--socket", path, "--port", "0", *options],
-            stderr=subprocess.PIPE, text=True, env=ENVIRONMENT)
+            stderr=subprocess.PIPE, text=True, env=ENVIRONMENT | (environment or {}))
         self.port = int(re.fullmatch(r"zcsmgr-web: listening on .*, port (\d+)\n",
                                      self.process.stderr.readline())[1])
 
@@ -330,19 +331,51 @@ def test_a_password_is_asked_for(daemon, tmp_path):
     web.close()
 
 
-def test_it_serves_https(daemon, tmp_path):
+@pytest.mark.parametrize("content", [":", ":\n", "night:", "night:\r\nwatch\n", "\nnight:watch\n"])
+def test_an_empty_password_is_refused(tmp_path: pathlib.Path, content: str) -> None:
+    (tmp_path / "password").write_text(content)
+    result = subprocess.run(
+        [BUILD / "bin" / "zcsmgr-web", "--socket", tmp_path / "socket", "--port", "0", "--password",
+         tmp_path / "password"], capture_output=True, text=True, timeout=DEADLINE_S, check=False)
+    assert result.returncode == 78 and "a password that is not empty" in result.stderr
+
+
+def get_by_tls(web: Web, certificate: pathlib.Path, version: str) -> Optional[str]:
+    """The page, or None if the handshake fails."""
+    trusted = ssl.create_default_context(cafile=certificate)
+    trusted.set_ciphers("DEFAULT:@SECLEVEL=0")  # or OpenSSL itself refuses the old versions
+    trusted.minimum_version = trusted.maximum_version = ssl.TLSVersion[version]
+    connection = http.client.HTTPSConnection("localhost", web.port, timeout=DEADLINE_S, context=trusted)
+    with contextlib.closing(connection):
+        try:
+            connection.connect()
+        except (ssl.SSLError, ConnectionResetError):
+            return None
+        connection.request("GET", "/")
+        return connection.getresponse().read().decode()
+
+
+@pytest.mark.filterwarnings("ignore:ssl.TLSVersion")
+@pytest.mark.parametrize("policy, versions", [
+    ("", ["TLSv1_2", "TLSv1_3"]),
+    ("[priorities]\nSYSTEM=NORMAL\n", ["TLSv1_2", "TLSv1_3"]),
+    ("[priorities]\nSYSTEM=NORMAL:-VERS-TLS1.2\n", ["TLSv1_3"]),
+], ids=["no policy", "lax policy", "strict policy"])
+def test_https_needs_tls_1_2_and_follows_the_system_policy(
+        daemon: Daemon, tmp_path: pathlib.Path, policy: str, versions: list[str]) -> None:
     subprocess.run(["openssl", "req", "-x509", "-nodes", "-newkey", "ec", "-pkeyopt",
                     "ec_paramgen_curve:prime256v1", "-subj", "/CN=localhost", "-addext",
                     "subjectAltName=DNS:localhost", "-keyout", tmp_path / "key",
                     "-out", tmp_path / "certificate"],
                    check=True, capture_output=True)
-    web = Web(daemon.path, "--certificate", tmp_path / "certificate", "--key", tmp_path / "key")
-    trusted = ssl.create_default_context(cafile=tmp_path / "certificate")
-    connection = http.client.HTTPSConnection("localhost", web.port, timeout=DEADLINE_S, context=trusted)
-    with contextlib.closing(connection):
-        connection.request("GET", "/")
-        assert "zimbra: OK on astapor" in connection.getresponse().read().decode()
-    web.close()
+    (tmp_path / "policy").write_text(policy)
+    web = Web(daemon.path, "--certificate", tmp_path / "certificate", "--key", tmp_path / "key",
+              environment={"GNUTLS_SYSTEM_PRIORITY_FILE": str(tmp_path / "policy")})
+    with contextlib.closing(web):
+        pages = {version: get_by_tls(web, tmp_path / "certificate", version)
+                 for version in ("TLSv1", "TLSv1_1", "TLSv1_2", "TLSv1_3")}
+    assert [version for version, page in pages.items() if page is not None] == versions
+    assert all("zimbra: OK on astapor" in pages[version] for version in versions)
 
 
 @pytest.mark.parametrize("options, cause", [

@@ -157,7 +157,7 @@ static answer_result serve(struct MHD_Connection *connection, const struct route
 /* Takes as long for a wrong password as for a right one. */
 static bool is_authorized(struct MHD_Connection *connection, const char *login)
 {
-	char *password = NULL, *name, given[HTTP_LOGIN_SIZE];
+	char *password = NULL, *name, given[HTTP_LOGIN_SIZE] = "";
 	unsigned char difference = 0;
 
 	if (!login)
@@ -222,16 +222,16 @@ static struct addrinfo *find_address(const struct http_options *options)
 	return found;
 }
 
-struct MHD_Daemon *http_open(const struct http_options *options)
+/* priorities: GnuTLS's choice of protocols and ciphers. On failure, errno or messages say why. */
+static struct MHD_Daemon *start(const struct http_options *options, const struct addrinfo *address,
+				const char *priorities, char messages[LOG_SIZE])
 {
-	static char messages[LOG_SIZE];
-	struct addrinfo *address = find_address(options);
 	/* Not epoll(): with that, libmicrohttpd may miss that a client has disconnected. */
 	unsigned flags = MHD_USE_POLL | MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_ERROR_LOG |
 			 (options->certificate ? MHD_USE_TLS : 0);
 	struct MHD_OptionItem items[] = {
 		{MHD_OPTION_EXTERNAL_LOGGER, (intptr_t)keep_log, messages},
-		{MHD_OPTION_SOCK_ADDR, 0, address ? address->ai_addr : NULL},
+		{MHD_OPTION_SOCK_ADDR, 0, address->ai_addr},
 		{MHD_OPTION_NOTIFY_CONNECTION, (intptr_t)visitors_notice, NULL},
 		{MHD_OPTION_CONNECTION_LIMIT, VISITORS_CONNECTIONS, NULL},
 		{MHD_OPTION_CONNECTION_MEMORY_LIMIT, REQUEST_SIZE, NULL},
@@ -239,17 +239,33 @@ struct MHD_Daemon *http_open(const struct http_options *options)
 		{options->certificate ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END, 0,
 		 (void *)(uintptr_t)options->certificate},
 		{MHD_OPTION_HTTPS_MEM_KEY, 0, (void *)(uintptr_t)options->key},
+		{MHD_OPTION_HTTPS_PRIORITIES, 0, (void *)(uintptr_t)priorities},
 		{MHD_OPTION_END, 0, NULL},
 	};
-	struct MHD_Daemon *server;
 
-	if (!address)
-		return NULL;
 	if (address->ai_family == AF_INET6)
 		flags |= MHD_USE_DUAL_STACK;
 	errno = 0;
-	server = MHD_start_daemon(flags, 0, NULL, NULL, on_request, (void *)(uintptr_t)options,
-				  MHD_OPTION_ARRAY, items, MHD_OPTION_END);
+	messages[0] = '\0';
+	return MHD_start_daemon(flags, 0, NULL, NULL, on_request, (void *)(uintptr_t)options,
+				MHD_OPTION_ARRAY, items, MHD_OPTION_END);
+}
+
+#define WITHOUT_OLD_TLS ":-VERS-SSL3.0:-VERS-TLS1.0:-VERS-TLS1.1"
+
+struct MHD_Daemon *http_open(const struct http_options *options)
+{
+	static char messages[LOG_SIZE];
+	struct addrinfo *address = find_address(options);
+	struct MHD_Daemon *server = NULL;
+
+	if (!address)
+		return NULL;
+	/* The system's crypto policy comes first. GnuTLS refuses its name where there is none. */
+	if (options->certificate)
+		server = start(options, address, "@SYSTEM" WITHOUT_OLD_TLS, messages);
+	if (!server)
+		server = start(options, address, "NORMAL" WITHOUT_OLD_TLS, messages);
 	if (server)
 		fprintf(stderr, "zcsmgr-web: listening on %s, port %u\n", options->address,
 			MHD_get_daemon_info(server, MHD_DAEMON_INFO_BIND_PORT)->port);

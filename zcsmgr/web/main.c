@@ -57,14 +57,17 @@ static char *read_file(const char *path)
 static char *read_login(const char *path)
 {
 	char *login = read_file(path);
+	const char *colon;
 
 	if (!login)
 		return NULL;
 	login[strcspn(login, "\r\n")] = '\0';
-	if (strchr(login, ':') && strlen(login) < HTTP_LOGIN_SIZE)
+	colon = strchr(login, ':');
+	if (colon && colon[1] != '\0' && strlen(login) < HTTP_LOGIN_SIZE)
 		return login;
 	fprintf(stderr,
-		"zcsmgr-web: %s: the first line must be NAME:PASSWORD, shorter than %d bytes\n",
+		"zcsmgr-web: %s: the first line must be NAME:PASSWORD, with a password that is not "
+		"empty, and shorter than %d bytes\n",
 		path, HTTP_LOGIN_SIZE);
 	free(login);
 	return NULL;
