@@ -101,6 +101,15 @@ class Browser:
         self.call("Page.navigate", url=url)
         self.until(f"document.readyState === 'complete' && location.href === '{url}'")
 
+    def click(self, selector: str) -> None:
+        box = self.evaluate(f"""(element => {{
+            element.scrollIntoView({{block: "center"}});
+            return element.getClientRects()[0].toJSON();
+        }})(document.querySelector('{selector}'))""")
+        for kind in "mousePressed", "mouseReleased":
+            self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1,
+                      x=box["x"] + box["width"] / 2, y=box["y"] + box["height"] / 2)
+
     def evaluate(self, expression: str) -> Any:
         answer = self.call("Runtime.evaluate", expression=expression, returnByValue=True)
         if "exceptionDetails" in answer:

@@ -6,6 +6,7 @@ install, so tests/run leaves it out:
     cd tests/browser && /usr/bin/python3 -m pytest -q -p no:cacheprovider
 
 The pictures that it takes are in build-browser/: look at them after a change of the page."""
+import contextlib
 import pathlib
 import sys
 
@@ -17,7 +18,8 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "cli"))
 
 import situations  # noqa: E402
-from test_web import HOSTILE, Web, daemon, spoil, web  # noqa: E402,F401
+import web_clusters  # noqa: E402
+from test_web import HOSTILE, Daemon, Web, daemon, spoil, web  # noqa: E402,F401
 
 PICTURES = HERE.parents[1] / "build-browser"
 LOOKS = {
@@ -53,6 +55,53 @@ def test_all_of_it_fits_on_the_screen(browser, daemon, web, name, look):
     browser.photograph(PICTURES / f"{name}-{look}.png")
     assert browser.evaluate("document.documentElement.scrollWidth") <= LOOKS[look]["width"]
     assert browser.complaints == []
+
+
+@pytest.mark.parametrize("look", ["phone", "desk"])
+@pytest.mark.parametrize("count", [1, 32])
+@pytest.mark.parametrize("name", web_clusters.ALL)
+def test_the_worst_is_on_the_first_screen(browser: Browser, daemon: Daemon, web: Web, name: str,
+                                          count: int, look: str) -> None:
+    daemon.status, daemon.records = web_clusters.ALL[name](count)
+    browser.look_like(**LOOKS[look])
+    browser.open(f"http://braavos.localhost:{web.port}/")  # Chromium resolves it to loopback
+    assert browser.evaluate("document.links[0].href") == f"http://astapor.localhost:{web.port}/"
+    browser.photograph(PICTURES / f"{name}-{count}-{look}.png")
+    assert browser.evaluate("document.documentElement.scrollWidth") <= LOOKS[look]["width"]
+    worst = "#banner" if name == "healthy" else "#problems li"
+    assert browser.evaluate(f"document.querySelector('{worst}').getBoundingClientRect().bottom") < 400
+    assert browser.complaints == []
+
+
+def test_a_selected_command_does_not_stop_the_refresh(browser: Browser, daemon: Daemon, web: Web) -> None:
+    daemon.status, _ = web_clusters.broken(32)
+    browser.look_like(**LOOKS["desk"])
+    browser.open(f"http://127.0.0.1:{web.port}/")
+    browser.click("#service-mail30 summary")
+    browser.click("#service-zimbra summary")
+    browser.click("#problems code")
+    assert browser.evaluate("getSelection().toString()") == "zcsmgr cleanup mail30"
+
+    daemon.status["services"][7]["users"]["state"] = "unknown"
+    browser.until("document.getElementById('banner').textContent.includes('1 UNKNOWN')")
+    assert browser.evaluate("getSelection().toString()") == "zcsmgr cleanup mail30"
+    assert browser.evaluate("[...document.querySelectorAll('[open]')].map(row => row.id)") == [
+        "service-mail7", "service-zimbra"]
+
+    daemon.status["attention"][0]["text"] = "mail30: run `zcsmgr fence astapor`"
+    browser.until("document.querySelector('#problems code').textContent === 'zcsmgr fence astapor'")
+    assert browser.evaluate("getSelection().toString()") == ""
+
+
+def test_it_refreshes_with_a_password_in_its_url(browser: Browser, daemon: Daemon,
+                                                 tmp_path: pathlib.Path) -> None:
+    (tmp_path / "password").write_text("night:watch\n")
+    with contextlib.closing(Web(daemon.path, "--password", tmp_path / "password")) as guarded:
+        browser.call("Page.navigate", url=f"http://night:watch@127.0.0.1:{guarded.port}/")
+        browser.until("document.title === 'zimbra: OK on astapor'")
+        daemon.status = situations.starting()
+        browser.until("document.title !== 'zimbra: OK on astapor'")
+        assert browser.evaluate("document.title") == "zimbra: DOWN"
 
 
 def test_what_others_write_does_nothing(browser, daemon, web):

@@ -121,7 +121,7 @@ class Page(html.parser.HTMLParser):
 
     def handle_starttag(self, tag, attrs):
         self.tags.add(tag)
-        if tag not in ("meta", "link", "rect"):
+        if tag not in ("meta", "link", "br", "rect"):
             self.open.append(tag)
 
     def handle_endtag(self, tag):
@@ -181,8 +181,10 @@ def test_the_page_shows_the_state_of_the_service_first(daemon, web):
 def test_the_title_is_how_the_last_line_of_status_begins(daemon, web, name):
     daemon.status = situations.ALL[name]()
     title = re.search("<title>(.*)</title>", web.get())[1]
-    assert re.fullmatch(r"zimbra: ((OK|DEGRADED) on \w+|DOWN|UNKNOWN)", title)
-    assert run("--socket", daemon.path, "status").stdout.splitlines()[-1].startswith(title)
+    state, caveat = re.fullmatch(r"(zimbra: (?:(?:OK|DEGRADED) on \w+|DOWN|UNKNOWN))(.*)", title).groups()
+    last = run("--socket", daemon.path, "status").stdout.splitlines()[-1]
+    assert last.startswith(state)
+    assert caveat == "".join(re.findall(r" \(no automatic failover\)$", last))
 
 
 def test_a_warning_degrades_a_service_that_is_available(daemon, web):

@@ -2,7 +2,9 @@
 #include "html.h"
 
 #include <stdarg.h>
+#include <stdbool.h>
 #include <string.h>
+#include <time.h>
 
 #include "text.h"
 
@@ -55,4 +57,25 @@ void html_write(FILE *out, const char *markup, ...)
 	}
 	va_end(texts);
 	fputs(markup, out);
+}
+
+const char *html_class(enum output_style style)
+{
+	static const char *const classes[] = {
+		[OUTPUT_PLAIN] = "plain",     [OUTPUT_BOLD] = "plain",	[OUTPUT_GOOD] = "good",
+		[OUTPUT_WARNING] = "warning", [OUTPUT_ERROR] = "error",
+	};
+
+	return classes[style];
+}
+
+const char *html_moment(char text[HTML_MOMENT_SIZE], double when)
+{
+	time_t then = (time_t)when, now = time(NULL);
+	struct tm local, today;
+	bool same_day = localtime_r(&then, &local) && localtime_r(&now, &today) &&
+			local.tm_yday == today.tm_yday && local.tm_year == today.tm_year;
+
+	strftime(text, HTML_MOMENT_SIZE, same_day ? "%H:%M:%S" : "%Y-%m-%d %H:%M:%S", &local);
+	return text;
 }

@@ -31,54 +31,64 @@ typedef enum MHD_Result answer_result;
 
 /* ---- what is served ------------------------------------------------------------------------- */
 
-static void write_failure(FILE *out, const struct snapshot *snapshot)
+struct visit {
+	const struct snapshot *snapshot;
+	const char *host; /* that header of the request, or NULL */
+};
+
+static void write_page(FILE *out, const struct visit *visit)
+{
+	page_write(out, visit->snapshot, visit->host);
+}
+
+static void write_failure(FILE *out, const struct visit *visit)
 {
 	json_auto_t *answer = json_pack("{s:s, s:s, s:s}", "result", "failed", "code", "NO_DAEMON",
-					"text", snapshot->problem);
+					"text", visit->snapshot->problem);
 
 	field_print(out, answer, false);
 }
 
-static void write_status(FILE *out, const struct snapshot *snapshot)
+static void write_status(FILE *out, const struct visit *visit)
 {
-	field_print(out, snapshot->status, true);
+	field_print(out, visit->snapshot->status, true);
 }
 
-static void write_history(FILE *out, const struct snapshot *snapshot)
+static void write_history(FILE *out, const struct visit *visit)
 {
-	field_print(out, snapshot->timeline, true);
+	field_print(out, visit->snapshot->timeline, true);
 }
 
-static void write_metrics(FILE *out, const struct snapshot *snapshot)
+static void write_metrics(FILE *out, const struct visit *visit)
 {
-	metrics_write(out, snapshot->silent_since > 0 ? NULL : snapshot->status,
+	metrics_write(out, visit->snapshot->silent_since > 0 ? NULL : visit->snapshot->status,
 		      METRICS_PROMETHEUS);
 }
 
-static void write_openmetrics(FILE *out, const struct snapshot *snapshot)
+static void write_openmetrics(FILE *out, const struct visit *visit)
 {
-	metrics_write(out, snapshot->silent_since > 0 ? NULL : snapshot->status,
+	metrics_write(out, visit->snapshot->silent_since > 0 ? NULL : visit->snapshot->status,
 		      METRICS_OPENMETRICS);
 }
 
-static void write_style(FILE *out, const struct snapshot *snapshot)
+static void write_style(FILE *out, const struct visit *visit)
 {
-	(void)snapshot;
+	(void)visit;
 	fwrite(asset_style_css, 1, sizeof(asset_style_css), out);
 }
 
-static void write_script(FILE *out, const struct snapshot *snapshot)
+static void write_script(FILE *out, const struct visit *visit)
 {
-	(void)snapshot;
+	(void)visit;
 	fwrite(asset_renew_js, 1, sizeof(asset_renew_js), out);
 }
 
 static const struct route {
 	const char *url, *type;
-	void (*write)(FILE *out, const struct snapshot *snapshot);
+	void (*write)(FILE *out, const struct visit *visit);
 	bool needs_daemon; /* 503 without it: scripts must not get stale data */
 } routes[] = {
-	{"/", "text/html; charset=utf-8", page_write, false},
+	{"/", "text/html; charset=utf-8", write_page, false},
 	{"/status.json", "application/json", write_status, true},
 	{"/history.json", "application/json", write_history, true},
 	{"/metrics", "text/plain; version=0.0.4; charset=utf-8", write_metrics, false},
@@ -137,15 +147,18 @@ static answer_result refuse(struct MHD_Connection *connection, unsigned code, co
 static answer_result serve(struct MHD_Connection *connection, const struct route *route,
 			   const char *socket)
 {
-	const struct snapshot *snapshot = snapshot_take(socket);
-	bool fails = route->needs_daemon && snapshot->silent_since > 0;
+	const struct visit visit = {
+		.snapshot = snapshot_take(socket),
+		.host = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Host"),
+	};
+	bool fails = route->needs_daemon && visit.snapshot->silent_since > 0;
 	char *text = NULL;
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 
 	if (!out)
 		return MHD_NO;
-	(fails ? write_failure : route->write)(out, snapshot);
+	(fails ? write_failure : route->write)(out, &visit);
 	if (fclose(out) != 0) {
 		free(text);
 		return MHD_NO;

@@ -7,6 +7,7 @@
 
 #include "snapshot.h"
 
-void page_write(FILE *out, const struct snapshot *snapshot);
+/* host: the Host header of the request, or NULL. */
+void page_write(FILE *out, const struct snapshot *snapshot, const char *host);
 
 #endif

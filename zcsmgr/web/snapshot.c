@@ -9,6 +9,7 @@
 #include "clocks.h"
 #include "control.h"
 #include "field.h"
+#include "page_events.h"
 #include "resync.h"
 #include "timeline.h"
 
@@ -76,8 +77,10 @@ static void refresh(const char *socket)
 	snapshot.silent_since = 0;
 	json_decref(snapshot.status);
 	json_decref(snapshot.timeline);
+	json_decref(snapshot.recent);
 	snapshot.status = json_incref(status);
 	snapshot.timeline = timeline_records(records, NULL);
+	snapshot.recent = page_events_choose(records);
 	resync_add(snapshot.status);
 }
 

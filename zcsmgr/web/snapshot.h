@@ -8,6 +8,7 @@
 struct snapshot {
 	json_t *status;	     /* STATUS in control.h; NULL: the daemon has never answered */
 	json_t *timeline;    /* the events of the last failover, as in `zcsmgr history --json` */
+	json_t *recent;	     /* the latest events, newest first */
 	double silent_since; /* wall time of the first failed query; 0: the daemon responds */
 	char problem[512];   /* why the query failed, and the fix */
 };
