@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
+#include "health_protocol.h"
 #include "mount_users_process.h"
 #include "program.h"
 #include "zimbra_control.h"
 #include "zimbra_host.h"
 #include "zimbra_operator.h"
-#include "zimbra_protocol.h"
 #include "zimbra_validate.h"
 
 /* ---- what zmcontrol says -------------------------------------------------------------------- */
@@ -196,14 +196,14 @@ static void a_servers_name_is_read_from_its_configuration(void **state)
 
 /* Copies the answer into memory of exactly its size, so that the sanitizer notices who reads beyond
    it. */
-static enum zimbra_answer judge(enum zimbra_check check, const char *answer, size_t size)
+static enum health_answer judge(enum health_type check, const char *answer, size_t size)
 {
 	uint8_t *exact = malloc(size ? size : 1);
-	enum zimbra_answer judgement;
+	enum health_answer judgement;
 
 	assert_non_null(exact);
 	memcpy(exact, answer, size);
-	judgement = zimbra_protocol_classify(check, exact, size);
+	judgement = health_protocol_classify(check, exact, size);
 	free(exact);
 	return judgement;
 }
@@ -211,7 +211,7 @@ static enum zimbra_answer judge(enum zimbra_check check, const char *answer, siz
 #define BOUND "\x30\x0c\x02\x01\x01\x61\x07\x0a\x01\x00\x04\x00\x04\x00"
 
 struct sample {
-	enum zimbra_check check;
+	enum health_type check;
 	size_t enough; /* number of bytes that are enough to judge */
 	size_t size;
 	const char *words;
@@ -219,7 +219,7 @@ struct sample {
 
 #define SAMPLE(check, enough, words)                                                               \
 	{                                                                                          \
-		ZIMBRA_CHECK_##check, enough, sizeof(words) - 1, words                             \
+		HEALTH_##check, enough, sizeof(words) - 1, words                                   \
 	}
 
 static void a_good_answer_is_awaited_until_it_is_clear(void **state)
@@ -232,16 +232,16 @@ static void a_good_answer_is_awaited_until_it_is_clear(void **state)
 		SAMPLE(LDAP, 8, "\x30\x82\x00\x0c\x02\x01\x01\x61\x07\x0a\x01\x00\x04\x00\x04\x00"),
 		SAMPLE(LDAP, 10, "\x30\x84\x00\x00\x00\x0c\x02\x01\x01\x61\x07\x0a\x01\x00"),
 		SAMPLE(MYSQL, 5, "\x4a\x00\x00\x00\x0a\x31"),
-		SAMPLE(HTTPS, 5, "\x16\x03\x03\x00\x31\x02"),
-		SAMPLE(HTTPS, 5, "\x15\x03\x01\x00\x02\x02\x28"), /* an alert: the server works */
+		SAMPLE(TLS, 5, "\x16\x03\x03\x00\x31\x02"),
+		SAMPLE(TLS, 5, "\x15\x03\x01\x00\x02\x02\x28"), /* an alert: the server works */
 	};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++)
 		for (size_t size = 0; size <= good[i].size; size++)
 			assert_int_equal(judge(good[i].check, good[i].words, size),
-					 size < good[i].enough ? ZIMBRA_ANSWER_MORE
-							       : ZIMBRA_ANSWER_GOOD);
+					 size < good[i].enough ? HEALTH_ANSWER_MORE
+							       : HEALTH_ANSWER_GOOD);
 }
 
 static void a_server_that_sends_clients_away_is_busy(void **state)
@@ -257,8 +257,8 @@ static void a_server_that_sends_clients_away_is_busy(void **state)
 	for (size_t i = 0; i < sizeof(busy) / sizeof(busy[0]); i++)
 		for (size_t size = 0; size <= busy[i].size; size++)
 			assert_int_equal(judge(busy[i].check, busy[i].words, size),
-					 size < busy[i].enough ? ZIMBRA_ANSWER_MORE
-							       : ZIMBRA_ANSWER_BUSY);
+					 size < busy[i].enough ? HEALTH_ANSWER_MORE
+							       : HEALTH_ANSWER_BUSY);
 }
 
 static void a_bad_answer_is_known_at_its_first_wrong_byte(void **state)
@@ -279,15 +279,15 @@ static void a_bad_answer_is_known_at_its_first_wrong_byte(void **state)
 		SAMPLE(LDAP, 6, "\x30\x0c\x02\x01\x01\x64\x07"), /* an answer to a search */
 		SAMPLE(MYSQL, 4, "\x4a\x00\x00\x01\x0a"),
 		SAMPLE(MYSQL, 5, "\x4a\x00\x00\x00\x09\x31"),
-		SAMPLE(HTTPS, 1, "HTTP/1.1 400 Bad Request"),
-		SAMPLE(HTTPS, 2, "\x16\x02\x03"),
+		SAMPLE(TLS, 1, "HTTP/1.1 400 Bad Request"),
+		SAMPLE(TLS, 2, "\x16\x02\x03"),
 	};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
-		assert_int_equal(judge(bad[i].check, bad[i].words, bad[i].size), ZIMBRA_ANSWER_BAD);
+		assert_int_equal(judge(bad[i].check, bad[i].words, bad[i].size), HEALTH_ANSWER_BAD);
 		assert_int_equal(judge(bad[i].check, bad[i].words, bad[i].enough),
-				 ZIMBRA_ANSWER_BAD);
+				 HEALTH_ANSWER_BAD);
 	}
 }
 

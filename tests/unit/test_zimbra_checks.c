@@ -15,10 +15,10 @@
 
 #include "clocks.h"
 #include "folder.h"
+#include "health_listeners.h"
 #include "little_server.h"
 #include "zimbra_checks.h"
 #include "zimbra_client_port.h"
-#include "zimbra_listeners.h"
 
 #define SERVICE_V4 "10.9.8.7"
 #define FOREIGN_V4 "10.9.7.7" /* the address of another host */
@@ -172,7 +172,7 @@ static void a_stopped_zimbra_is_detected_at_once(void **state)
 	assert_int_equal(failing(all, PLENTY_MS), ZIMBRA_CHECKS);
 	assert_string_equal(text, "smtp (refused), lmtp (refused), imap (refused), "
 				  "ldap (refused), mysql (refused), https (refused)");
-	assert_true(monotonic_ms() - begin_ms < ZIMBRA_CHECKS_TIMEOUT_MS);
+	assert_true(monotonic_ms() - begin_ms < HEALTH_TIMEOUT_MS);
 }
 
 static void only_what_is_configured_is_asked(void **state)
@@ -467,7 +467,7 @@ static void a_server_that_keeps_clients_waiting_is_asked_again(void **state)
 	address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
 	assert_int_equal(bind(server, (struct sockaddr *)&address, sizeof(address)), 0);
 	assert_int_equal(listen(server, 10), 0);
-	memory.answered[ZIMBRA_CHECK_HTTPS] = zimbra_listeners_scan(443).listening.digest;
+	memory.answered[ZIMBRA_CHECK_HTTPS] = health_listeners_scan(443).listening.digest;
 	remembered = &memory;
 	assert_int_equal(failing(https, LITTLE_MS), 0);
 	assert_int_equal(connect(client, (struct sockaddr *)&address, sizeof(address)), 0);
@@ -613,7 +613,7 @@ static void a_server_that_does_not_close_delays_nothing(void **state)
 	kind.keeps_on = true;
 	server = open_at(&kind, "127.0.0.1", 25);
 	assert_int_equal(failing(smtp, PLENTY_MS), 0);
-	assert_true(monotonic_ms() - begin_ms < ZIMBRA_CHECKS_TIMEOUT_MS);
+	assert_true(monotonic_ms() - begin_ms < HEALTH_TIMEOUT_MS);
 	little_server_close(server);
 	assert_true(little_server_is_told_goodbye(server));
 }

@@ -98,7 +98,7 @@ static enum outcome probe_with_retries(struct driver_context *context)
 
 	for (unsigned attempt = 1;
 	     attempt < resource->fall && outcome == OUTCOME_PARTIAL &&
-	     left_ms(context) > resource->zimbra.check_interval_ms + ZIMBRA_CHECKS_TIMEOUT_MS;
+	     left_ms(context) > resource->zimbra.check_interval_ms + HEALTH_TIMEOUT_MS;
 	     attempt++) {
 		driver_sleep_ms(resource->zimbra.check_interval_ms);
 		outcome = probe(context);

@@ -2,13 +2,13 @@
 #include "zimbra_checks.h"
 
 #include "clocks.h"
+#include "health_endpoints.h"
+#include "health_listeners.h"
+#include "health_round.h"
 #include "text.h"
 #include "zimbra_client_port.h"
-#include "zimbra_listeners.h"
 #include "zimbra_process.h"
-#include "zimbra_round.h"
 
-#include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -21,127 +21,73 @@ enum {
 };
 
 static const struct {
+	enum health_type type;
 	/* The first port is the one that clients use. Behind a proxy, the mail store uses the
 	   second one. 0: none. */
-	uint16_t ports[ZIMBRA_PORTS];
+	uint16_t ports[HEALTH_PORTS];
 	bool local;	    /* checked only at the loopback addresses, not at the VIPs */
 	bool logs;	    /* it writes a line to its log for every connection */
 	const char *socket; /* path of a UNIX socket, below Zimbra's directory */
 } parts[ZIMBRA_CHECKS] = {
-	[ZIMBRA_CHECK_SMTP] = {.ports = {25}},
-	[ZIMBRA_CHECK_LMTP] = {.ports = {7025}},
-	[ZIMBRA_CHECK_IMAP] = {.ports = {143, 7143}, .logs = true},
-	[ZIMBRA_CHECK_LDAP] = {.ports = {389}},
-	[ZIMBRA_CHECK_MYSQL] = {.ports = {7306},
+	[ZIMBRA_CHECK_SMTP] = {.type = HEALTH_SMTP, .ports = {25}},
+	[ZIMBRA_CHECK_LMTP] = {.type = HEALTH_LMTP, .ports = {7025}},
+	[ZIMBRA_CHECK_IMAP] = {.type = HEALTH_IMAP, .ports = {143, 7143}, .logs = true},
+	[ZIMBRA_CHECK_LDAP] = {.type = HEALTH_LDAP, .ports = {389}},
+	[ZIMBRA_CHECK_MYSQL] = {.type = HEALTH_MYSQL,
+				.ports = {7306},
 				.local = true,
 				.logs = true,
 				.socket = "data/tmp/mysql/mysql.sock"},
-	[ZIMBRA_CHECK_HTTPS] = {.ports = {443, 8443}, .logs = true},
+	[ZIMBRA_CHECK_HTTPS] = {.type = HEALTH_TLS, .ports = {443, 8443}, .logs = true},
 };
+
+_Static_assert((int)ZIMBRA_CHECKS <= (int)HEALTH_PARTS, "a round has room for all servers");
+
+static enum zimbra_check check_of(const struct health_part *part)
+{
+	return (enum zimbra_check)part->index;
+}
 
 /* ---- where to connect ----------------------------------------------------------------------- */
 
-static void add_socket(struct zimbra_part *part, const char *directory, const char *name)
-{
-	struct sockaddr_un *address = &part->endpoints[part->count].address.local;
-	int length =
-		snprintf(address->sun_path, sizeof(address->sun_path), "%s/%s", directory, name);
-
-	if (length < 0 || (size_t)length >= sizeof(address->sun_path))
-		return;
-	address->sun_family = AF_UNIX;
-	part->endpoints[part->count++].length = sizeof(*address);
-}
-
-static void add_address(struct zimbra_part *part, int family, const void *bytes, uint16_t port)
-{
-	struct zimbra_endpoint *endpoint = &part->endpoints[part->count++];
-
-	if (family == AF_INET6) {
-		endpoint->address.v6 =
-			(struct sockaddr_in6){.sin6_family = AF_INET6, .sin6_port = htons(port)};
-		memcpy(&endpoint->address.v6.sin6_addr, bytes, sizeof(struct in6_addr));
-		endpoint->length = sizeof(endpoint->address.v6);
-	} else {
-		endpoint->address.v4 =
-			(struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(port)};
-		memcpy(&endpoint->address.v4.sin_addr, bytes, sizeof(struct in_addr));
-		endpoint->length = sizeof(endpoint->address.v4);
-	}
-}
-
-bool zimbra_checks_is_address(const struct address_config *config, const struct sockaddr *address)
-{
-	if (!address || address->sa_family != config->family)
-		return false;
-	if (config->family == AF_INET6)
-		return memcmp(&((const struct sockaddr_in6 *)address)->sin6_addr, config->bytes,
-			      16) == 0;
-	return memcmp(&((const struct sockaddr_in *)address)->sin_addr, config->bytes, 4) == 0;
-}
-
-static bool has(const struct ifaddrs *own, const struct address_config *config)
-{
-	while (own && !zimbra_checks_is_address(config, own->ifa_addr))
-		own = own->ifa_next;
-	return own != NULL;
-}
-
 static void add_port(const struct service_config *service, const struct ifaddrs *own,
-		     struct zimbra_part *part, uint16_t port)
+		     struct health_part *part, uint16_t port)
 {
-	const struct in_addr v4 = {.s_addr = htonl(INADDR_LOOPBACK)};
 	unsigned first = part->count;
 
-	add_address(part, AF_INET, &v4, port);
-	add_address(part, AF_INET6, &in6addr_loopback, port);
-	for (unsigned i = 0; !parts[part->check].local && i < service->resource_count; i++) {
-		const struct resource_config *resource = &service->resources[i];
-
-		if (resource->type != RESOURCE_ADDRESS || !has(own, &resource->address))
-			continue;
-		part->endpoints[part->count].own = true;
-		add_address(part, resource->address.family, resource->address.bytes, port);
-	}
+	health_endpoints_add_loopback(part, port);
+	if (!parts[check_of(part)].local)
+		health_endpoints_add_vips(part, service, own, port);
 	for (unsigned i = first; i < part->count; i++)
-		part->endpoints[i].for_clients = port == parts[part->check].ports[0];
+		part->endpoints[i].for_clients = port == parts[check_of(part)].ports[0];
 }
 
 static void find_endpoints(const struct driver_context *context, const struct ifaddrs *own,
-			   struct zimbra_part *part)
+			   struct health_part *part)
 {
-	memset(part->endpoints, 0, sizeof(part->endpoints));
-	for (unsigned i = 0; i < ZIMBRA_ENDPOINTS; i++)
-		part->endpoints[i].fd = -1;
-	if (parts[part->check].socket)
-		add_socket(part, context->resource->zimbra.directory, parts[part->check].socket);
-	part->client_port_only = parts[part->check].ports[1] != 0 &&
-				 zimbra_client_port_was_served(context, part->check);
-	for (unsigned i = 0; i < ZIMBRA_PORTS && parts[part->check].ports[i] != 0; i++)
+	char path[2 * CONFIG_PATH_SIZE];
+
+	if (parts[check_of(part)].socket) {
+		snprintf(path, sizeof(path), "%s/%s", context->resource->zimbra.directory,
+			 parts[check_of(part)].socket);
+		health_endpoints_add_socket(part, path);
+	}
+	part->client_port_only = parts[check_of(part)].ports[1] != 0 &&
+				 zimbra_client_port_was_served(context, check_of(part));
+	for (unsigned i = 0; i < HEALTH_PORTS && parts[check_of(part)].ports[i] != 0; i++)
 		if (i == 0 || !part->client_port_only)
-			add_port(context->service, own, part, parts[part->check].ports[i]);
+			add_port(context->service, own, part, parts[check_of(part)].ports[i]);
 }
 
 /* ---- results -------------------------------------------------------------------------------- */
 
-static const char *describe_failure(const struct zimbra_part *part)
-{
-	if (part->busy)
-		return "busy";
-	if (part->begun == 0)
-		return "not checked";
-	if (part->wrong)
-		return "bad response";
-	return zimbra_round_timed_out(part) ? "timeout" : "refused";
-}
-
-static void name_failure(const struct zimbra_part *part, char text[ZIMBRA_CHECKS_TEXT_SIZE])
+static void name_failure(const struct health_part *part, char text[ZIMBRA_CHECKS_TEXT_SIZE])
 {
 	text_join(text, ZIMBRA_CHECKS_TEXT_SIZE, ", ", "%s (%s)",
-		  config_zimbra_check_name(part->check), describe_failure(part));
+		  config_zimbra_check_name(check_of(part)), health_round_failure(part));
 }
 
-static unsigned report(const struct zimbra_round *round, char text[ZIMBRA_CHECKS_TEXT_SIZE],
+static unsigned report(const struct health_round *round, char text[ZIMBRA_CHECKS_TEXT_SIZE],
 		       bool *late)
 {
 	unsigned failing = 0;
@@ -149,53 +95,53 @@ static unsigned report(const struct zimbra_round *round, char text[ZIMBRA_CHECKS
 	text[0] = '\0';
 	*late = true;
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		const struct zimbra_part *part = &round->parts[i];
+		const struct health_part *part = &round->parts[i];
 
 		if (part->answered || part->busy)
 			continue;
 		failing++;
-		*late = *late && zimbra_round_timed_out(part);
+		*late = *late && health_round_timed_out(part);
 		name_failure(part, text);
 	}
 	return failing;
 }
 
-static void report_busy(const struct zimbra_round *round, char text[ZIMBRA_CHECKS_TEXT_SIZE])
+static void report_busy(const struct health_round *round, char text[ZIMBRA_CHECKS_TEXT_SIZE])
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
 		if (round->parts[i].busy)
 			name_failure(&round->parts[i], text);
 }
 
-static void hang_up(struct zimbra_round *round)
+static void hang_up(struct health_round *round)
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
-		zimbra_round_hang_up(&round->parts[i]);
+		health_round_hang_up(&round->parts[i]);
 }
 
 /* ---- servers that log every connection ------------------------------------------------------ */
 
 /* Whether a server that logs connections needs no new connection: it has answered before, the same
    sockets still listen, and no client is waiting. */
-static bool has_answered(struct zimbra_part *part, const struct zimbra_checks_memory *memory)
+static bool has_answered(struct health_part *part, const struct zimbra_checks_memory *memory)
 {
-	uint16_t port = parts[part->check].ports[0];
-	struct zimbra_sockets sockets = zimbra_listeners_scan(port);
+	uint16_t port = parts[check_of(part)].ports[0];
+	struct health_sockets sockets = health_listeners_scan(port);
 
 	if (sockets.listening.count == 0 && !part->client_port_only) {
-		port = parts[part->check].ports[1];
-		sockets = zimbra_listeners_scan(port);
+		port = parts[check_of(part)].ports[1];
+		sockets = health_listeners_scan(port);
 	}
 	part->sockets = sockets.listening.digest;
-	if (part->sockets == 0 || part->sockets != memory->answered[part->check])
+	if (part->sockets == 0 || part->sockets != memory->answered[check_of(part)])
 		return false;
 	if (!sockets.waiting)
 		return true;
 	driver_sleep_ms(RECHECK_MS); /* clients may be waiting for a moment only */
-	return !zimbra_listeners_scan(port).waiting;
+	return !health_listeners_scan(port).waiting;
 }
 
-static void remember(const struct zimbra_round *round, struct zimbra_checks_memory *memory)
+static void remember(const struct health_round *round, struct zimbra_checks_memory *memory)
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
 		memory->answered[i] = round->parts[i].answered && !round->parts[i].busy
@@ -205,35 +151,35 @@ static void remember(const struct zimbra_round *round, struct zimbra_checks_memo
 
 /* ---- servers that are busy ------------------------------------------------------------------ */
 
-static struct zimbra_sockets find_sockets(const struct zimbra_part *part)
+static struct health_sockets find_sockets(const struct health_part *part)
 {
-	struct zimbra_sockets sockets = {0};
+	struct health_sockets sockets = {0};
 
-	for (unsigned i = 0; i < ZIMBRA_PORTS && parts[part->check].ports[i] != 0; i++)
+	for (unsigned i = 0; i < HEALTH_PORTS && parts[check_of(part)].ports[i] != 0; i++)
 		if (i == 0 || !part->client_port_only)
-			zimbra_listeners_add(parts[part->check].ports[i], &sockets);
+			health_listeners_add(parts[check_of(part)].ports[i], &sockets);
 	return sockets;
 }
 
 /* A server that timed out, but has served other clients since the last check, is only busy. */
-static void detect_busy(struct zimbra_round *round, struct zimbra_checks_memory *memory)
+static void detect_busy(struct health_round *round, struct zimbra_checks_memory *memory)
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		struct zimbra_part *part = &round->parts[i];
-		struct zimbra_sockets sockets = {0};
+		struct health_part *part = &round->parts[i];
+		struct health_sockets sockets = {0};
 
-		if (!part->answered && part->begun > 0 && zimbra_round_timed_out(part)) {
+		if (!part->answered && part->begun > 0 && health_round_timed_out(part)) {
 			sockets = find_sockets(part);
-			part->busy = zimbra_listeners_have_served(&memory->silent[i], &sockets);
+			part->busy = health_listeners_have_served(&memory->silent[i], &sockets);
 		}
 		memory->silent[i] = sockets;
 	}
 }
 
-static void check_all(const struct driver_context *context, struct zimbra_round *round,
+static void check_all(const struct driver_context *context, struct health_round *round,
 		      const struct zimbra_checks_memory *memory)
 {
-	uint64_t deadline_ms = monotonic_ms() + ZIMBRA_CHECKS_TIMEOUT_MS;
+	uint64_t deadline_ms = monotonic_ms() + HEALTH_TIMEOUT_MS;
 	uint64_t end_ms = context->deadline_ms > RESERVE_MS ? context->deadline_ms - RESERVE_MS : 0;
 	struct ifaddrs *own = NULL;
 
@@ -241,15 +187,16 @@ static void check_all(const struct driver_context *context, struct zimbra_round 
 	if (getifaddrs(&own) != 0)
 		own = NULL; /* use only the loopback addresses */
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		struct zimbra_part *part = &round->parts[i];
+		struct health_part *part = &round->parts[i];
 
-		part->check = (enum zimbra_check)i;
+		part->index = i;
+		part->type = parts[i].type;
 		find_endpoints(context, own, part);
 		part->answered = !context->resource->zimbra.checks[i] ||
 				 (memory && parts[i].logs && has_answered(part, memory));
 	}
 	freeifaddrs(own);
-	zimbra_round_run(round, deadline_ms < end_ms ? deadline_ms : end_ms);
+	health_round_run(round, deadline_ms < end_ms ? deadline_ms : end_ms);
 }
 
 /* ---- the proxy ------------------------------------------------------------------------------ */
@@ -277,25 +224,25 @@ static bool has_proxy(const struct driver_context *context)
 /* If the proxy runs but refuses connections at a port, an administrator has changed Zimbra's
    settings, and the mail store may serve that port's clients elsewhere from now on. */
 static bool settings_have_changed(const struct driver_context *context,
-				  const struct zimbra_round *round)
+				  const struct health_round *round)
 {
 	bool changed = false;
 
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		const struct zimbra_part *part = &round->parts[i];
+		const struct health_part *part = &round->parts[i];
 
 		if (part->answered || !part->client_port_only || part->wrong ||
-		    zimbra_round_timed_out(part))
+		    health_round_timed_out(part))
 			continue;
 		if (!changed && !has_proxy(context))
 			return false;
-		zimbra_client_port_forget(context, part->check);
+		zimbra_client_port_forget(context, check_of(part));
 		changed = true;
 	}
 	return changed;
 }
 
-static void note_clients(const struct driver_context *context, const struct zimbra_round *round)
+static void note_clients(const struct driver_context *context, const struct health_round *round)
 {
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
 		if (round->parts[i].serves_clients && !round->parts[i].client_port_only &&
@@ -308,7 +255,7 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 			       char text[ZIMBRA_CHECKS_TEXT_SIZE], bool *late)
 {
 	/* Static, because it is too large for the stack. A driver has only one thread. */
-	static struct zimbra_round round;
+	static struct health_round round;
 	unsigned failing;
 
 	check_all(context, &round, memory);

@@ -18,22 +18,19 @@
 
 #include <stdbool.h>
 #include <stdint.h>
-#include <sys/socket.h>
 
 #include "driver.h"
-#include "zimbra_listeners.h"
+#include "health_listeners.h"
+#include "health_round.h"
 
 enum {
-	/* For all servers together, since they are checked in parallel. A healthy server answers
-	   within milliseconds, an overloaded one may take a second. */
-	ZIMBRA_CHECKS_TIMEOUT_MS = 4000,
 	ZIMBRA_CHECKS_TEXT_SIZE = 192,
 };
 
 /* What the last check found. All zero: nothing, so every server is checked. */
 struct zimbra_checks_memory {
 	uint64_t answered[ZIMBRA_CHECKS]; /* digest of the listening sockets at that time */
-	struct zimbra_sockets silent[ZIMBRA_CHECKS]; /* of the servers that timed out */
+	struct health_sockets silent[ZIMBRA_CHECKS]; /* of the servers that timed out */
 };
 
 /*
@@ -48,8 +45,5 @@ struct zimbra_checks_memory {
 unsigned zimbra_checks_failing(const struct driver_context *context,
 			       struct zimbra_checks_memory *memory,
 			       char text[ZIMBRA_CHECKS_TEXT_SIZE], bool *late);
-
-/* Whether both are the same address. address may be NULL. */
-bool zimbra_checks_is_address(const struct address_config *config, const struct sockaddr *address);
 
 #endif

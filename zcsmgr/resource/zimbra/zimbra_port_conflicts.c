@@ -3,10 +3,10 @@
  * Finds other servers that listen on Zimbra's ports and would keep Zimbra from starting. Debian may
  * install one as a dependency: drbd-utils pulls in a mail server.
  */
+#include "health_listeners.h"
 #include "mount_users_process.h"
 #include "proc.h"
 #include "text.h"
-#include "zimbra_listeners.h"
 #include "zimbra_validate.h"
 
 #include <stdbool.h>
@@ -46,7 +46,7 @@ static bool is_zimbra_port(unsigned port)
 	return false;
 }
 
-static void add_listener(const struct zimbra_socket *socket, void *data)
+static void add_listener(const struct health_socket *socket, void *data)
 {
 	struct listeners *found = data;
 
@@ -181,7 +181,7 @@ void zimbra_port_conflicts_validate(struct driver_report *report)
 {
 	struct listeners listeners = {0};
 
-	zimbra_listeners_each(false, add_listener, &listeners);
+	health_listeners_each(false, add_listener, &listeners);
 	if (listeners.count == 0) {
 		driver_report(report, FINDING_OK, "no other server listens on Zimbra's ports");
 		return;

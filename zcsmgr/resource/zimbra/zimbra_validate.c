@@ -3,8 +3,8 @@
 
 #include "all_bytes.h"
 #include "boot_unit.h"
+#include "health_endpoints.h"
 #include "user_file.h"
-#include "zimbra_checks.h"
 #include "zimbra_control.h"
 
 #include <fcntl.h>
@@ -121,7 +121,7 @@ static bool is_of_service(const struct service_config *service, const struct soc
 {
 	for (unsigned i = 0; i < service->resource_count; i++)
 		if (service->resources[i].type == RESOURCE_ADDRESS &&
-		    zimbra_checks_is_address(&service->resources[i].address, address))
+		    health_endpoints_is_address(&service->resources[i].address, address))
 			return true;
 	return false;
 }

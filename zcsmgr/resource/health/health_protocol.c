@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "zimbra_protocol.h"
+#include "health_protocol.h"
 
 #include <stdbool.h>
 #include <string.h>
@@ -40,16 +40,16 @@ static const uint8_t client_hello[] = {
 	'e',  '.',  '.',  '.',	0x00, 0x00, 0x02, 0x00, 0x2f, 0x01, 0x00,
 };
 
-const struct zimbra_message zimbra_requests[ZIMBRA_CHECKS] = {
-	[ZIMBRA_CHECK_LDAP] = {ldap_bind, sizeof(ldap_bind)},
-	[ZIMBRA_CHECK_HTTPS] = {client_hello, sizeof(client_hello)},
+const struct health_message health_requests[HEALTH_TYPES] = {
+	[HEALTH_LDAP] = {ldap_bind, sizeof(ldap_bind)},
+	[HEALTH_TLS] = {client_hello, sizeof(client_hello)},
 };
 
-const struct zimbra_message zimbra_logouts[ZIMBRA_CHECKS] = {
-	[ZIMBRA_CHECK_SMTP] = {"QUIT\r\n", 6},
-	[ZIMBRA_CHECK_LMTP] = {"QUIT\r\n", 6},
-	[ZIMBRA_CHECK_IMAP] = {"z LOGOUT\r\n", 10},
-	[ZIMBRA_CHECK_LDAP] = {ldap_unbind, sizeof(ldap_unbind)},
+const struct health_message health_logouts[HEALTH_TYPES] = {
+	[HEALTH_SMTP] = {"QUIT\r\n", 6},
+	[HEALTH_LMTP] = {"QUIT\r\n", 6},
+	[HEALTH_IMAP] = {"z LOGOUT\r\n", 10},
+	[HEALTH_LDAP] = {ldap_unbind, sizeof(ldap_unbind)},
 };
 
 static bool begins_alike(const char *expected, const uint8_t *answer, size_t size)
@@ -61,78 +61,78 @@ static bool begins_alike(const char *expected, const uint8_t *answer, size_t siz
 
 /* Postfix says "421 All server ports are busy", the mail store "421" or "* BYE", and "service
    busy". */
-static enum zimbra_answer classify_text(const char *good, const char *busy, const uint8_t *answer,
+static enum health_answer classify_text(const char *good, const char *busy, const uint8_t *answer,
 					size_t size)
 {
 	if (begins_alike(good, answer, size))
-		return size < strlen(good) ? ZIMBRA_ANSWER_MORE : ZIMBRA_ANSWER_GOOD;
+		return size < strlen(good) ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_GOOD;
 	if (begins_alike(busy, answer, size))
-		return size < strlen(busy) ? ZIMBRA_ANSWER_MORE : ZIMBRA_ANSWER_BUSY;
-	return ZIMBRA_ANSWER_BAD;
+		return size < strlen(busy) ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_BUSY;
+	return HEALTH_ANSWER_BAD;
 }
 
 /* Any response to the bind is a good answer, even if the server refuses anonymous binds. */
-static enum zimbra_answer classify_ldap(const uint8_t *answer, size_t size)
+static enum health_answer classify_ldap(const uint8_t *answer, size_t size)
 {
 	size_t at = 2; /* behind the tag and a length of one byte */
 
 	if (size > 0 && answer[0] != BER_SEQUENCE)
-		return ZIMBRA_ANSWER_BAD;
+		return HEALTH_ANSWER_BAD;
 	if (size < at)
-		return ZIMBRA_ANSWER_MORE;
+		return HEALTH_ANSWER_MORE;
 	if (answer[1] & BER_LONG_LENGTH) {
 		unsigned bytes = answer[1] & ~(unsigned)BER_LONG_LENGTH;
 
 		if (bytes == 0 || bytes > BER_LENGTH_BYTES)
-			return ZIMBRA_ANSWER_BAD;
+			return HEALTH_ANSWER_BAD;
 		at += bytes;
 	}
 	if (size <= at + sizeof(ldap_message_1))
-		return ZIMBRA_ANSWER_MORE;
+		return HEALTH_ANSWER_MORE;
 	if (memcmp(answer + at, ldap_message_1, sizeof(ldap_message_1)) != 0 ||
 	    answer[at + sizeof(ldap_message_1)] != LDAP_BIND_RESPONSE)
-		return ZIMBRA_ANSWER_BAD;
-	return ZIMBRA_ANSWER_GOOD;
+		return HEALTH_ANSWER_BAD;
+	return HEALTH_ANSWER_GOOD;
 }
 
-static enum zimbra_answer classify_mysql(const uint8_t *answer, size_t size)
+static enum health_answer classify_mysql(const uint8_t *answer, size_t size)
 {
 	if (size >= MYSQL_HEADER_SIZE && answer[MYSQL_HEADER_SIZE - 1] != 0)
-		return ZIMBRA_ANSWER_BAD; /* not the first packet of a connection */
+		return HEALTH_ANSWER_BAD; /* not the first packet of a connection */
 	if (size <= MYSQL_HEADER_SIZE)
-		return ZIMBRA_ANSWER_MORE;
+		return HEALTH_ANSWER_MORE;
 	if (answer[MYSQL_HEADER_SIZE] == MYSQL_ERROR)
-		return ZIMBRA_ANSWER_BUSY;
-	return answer[MYSQL_HEADER_SIZE] == MYSQL_PROTOCOL ? ZIMBRA_ANSWER_GOOD : ZIMBRA_ANSWER_BAD;
+		return HEALTH_ANSWER_BUSY;
+	return answer[MYSQL_HEADER_SIZE] == MYSQL_PROTOCOL ? HEALTH_ANSWER_GOOD : HEALTH_ANSWER_BAD;
 }
 
 /* An alert is a good answer, too: the server refuses this ClientHello, but it works. */
-static enum zimbra_answer classify_tls(const uint8_t *answer, size_t size)
+static enum health_answer classify_tls(const uint8_t *answer, size_t size)
 {
 	if (size > 0 && answer[0] != TLS_ALERT && answer[0] != TLS_HANDSHAKE)
-		return ZIMBRA_ANSWER_BAD;
+		return HEALTH_ANSWER_BAD;
 	if (size > 1 && answer[1] != TLS_MAJOR)
-		return ZIMBRA_ANSWER_BAD;
-	return size < TLS_HEADER_SIZE ? ZIMBRA_ANSWER_MORE : ZIMBRA_ANSWER_GOOD;
+		return HEALTH_ANSWER_BAD;
+	return size < TLS_HEADER_SIZE ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_GOOD;
 }
 
-enum zimbra_answer zimbra_protocol_classify(enum zimbra_check check, const uint8_t *answer,
+enum health_answer health_protocol_classify(enum health_type type, const uint8_t *answer,
 					    size_t size)
 {
-	switch (check) {
-	case ZIMBRA_CHECK_SMTP:
-	case ZIMBRA_CHECK_LMTP:
+	switch (type) {
+	case HEALTH_SMTP:
+	case HEALTH_LMTP:
 		return classify_text("220", "421", answer, size);
-	case ZIMBRA_CHECK_IMAP:
+	case HEALTH_IMAP:
 		return classify_text("* OK", "* BYE", answer, size);
-	case ZIMBRA_CHECK_LDAP:
+	case HEALTH_LDAP:
 		return classify_ldap(answer, size);
-	case ZIMBRA_CHECK_MYSQL:
+	case HEALTH_MYSQL:
 		return classify_mysql(answer, size);
-	case ZIMBRA_CHECK_HTTPS:
+	case HEALTH_TLS:
 		return classify_tls(answer, size);
-	case ZIMBRA_CHECKS:
+	default:
 		break;
 	}
-	return ZIMBRA_ANSWER_BAD;
+	return HEALTH_ANSWER_BAD;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One round of health checks: connects to all of Zimbra's servers in parallel. A server is called a
-   part here. */
-#ifndef ZCSMGR_RESOURCE_ZIMBRA_ROUND_H
-#define ZCSMGR_RESOURCE_ZIMBRA_ROUND_H
+/* One round of health checks: connects to all servers of a resource in parallel. A server is called
+   a part here. */
+#ifndef ZCSMGR_RESOURCE_HEALTH_ROUND_H
+#define ZCSMGR_RESOURCE_HEALTH_ROUND_H
 
 #include <netinet/in.h>
 #include <poll.h>
@@ -12,16 +12,20 @@
 #include <sys/un.h>
 
 #include "config.h"
-#include "zimbra_protocol.h"
+#include "health_protocol.h"
 
 enum {
-	ZIMBRA_PORTS = 2,
+	/* For all parts together, since they are checked in parallel. A healthy server answers
+	   within milliseconds, an overloaded one may take a second. */
+	HEALTH_TIMEOUT_MS = 4000,
+	HEALTH_PARTS = 6,
+	HEALTH_PORTS = 2,
 	/* One UNIX socket; on each port two loopback addresses and the VIPs. */
-	ZIMBRA_ENDPOINTS = 1 + ZIMBRA_PORTS * (2 + CONFIG_RESOURCES),
+	HEALTH_ENDPOINTS = 1 + HEALTH_PORTS * (2 + CONFIG_RESOURCES),
 };
 
 /* An address where a part may answer, and the connection to it. */
-struct zimbra_endpoint {
+struct health_endpoint {
 	union {
 		struct sockaddr any;
 		struct sockaddr_in v4;
@@ -35,12 +39,13 @@ struct zimbra_endpoint {
 	bool connected;
 	bool closing; /* it responded correctly, and the logout was sent */
 	size_t size;
-	uint8_t answer[ZIMBRA_ANSWER_SIZE];
+	uint8_t answer[HEALTH_ANSWER_SIZE];
 };
 
-struct zimbra_part {
-	enum zimbra_check check;
-	struct zimbra_endpoint endpoints[ZIMBRA_ENDPOINTS];
+struct health_part {
+	enum health_type type;
+	unsigned index; /* for the caller */
+	struct health_endpoint endpoints[HEALTH_ENDPOINTS];
 	unsigned count, begun;
 	uint64_t next_ms;	/* when to try the next endpoint too */
 	uint64_t disconnect_ms; /* when to close the connection if the server does not */
@@ -52,25 +57,28 @@ struct zimbra_part {
 	bool wrong; /* it sent an invalid response */
 };
 
-struct zimbra_round {
-	struct zimbra_part parts[ZIMBRA_CHECKS];
-	struct pollfd fds[ZIMBRA_CHECKS * ZIMBRA_ENDPOINTS];
+struct health_round {
+	struct health_part parts[HEALTH_PARTS];
+	struct pollfd fds[HEALTH_PARTS * HEALTH_ENDPOINTS];
 	struct {
-		struct zimbra_part *part;
-		struct zimbra_endpoint *endpoint;
-	} of[ZIMBRA_CHECKS * ZIMBRA_ENDPOINTS];
+		struct health_part *part;
+		struct health_endpoint *endpoint;
+	} of[HEALTH_PARTS * HEALTH_ENDPOINTS];
 	nfds_t count;
 	uint64_t wake_ms;
 };
 
 /* Checks each part until it responds, it has no endpoint left, or the deadline is reached. */
-void zimbra_round_run(struct zimbra_round *round, uint64_t deadline_ms);
+void health_round_run(struct health_round *round, uint64_t deadline_ms);
 
 /* Whether the part only timed out: it has neither refused the connection nor sent a bad
    response. */
-bool zimbra_round_timed_out(const struct zimbra_part *part);
+bool health_round_timed_out(const struct health_part *part);
+
+/* Why the part has not answered, in a word or two: "refused", "timeout". */
+const char *health_round_failure(const struct health_part *part);
 
 /* Closes all connections to the part. */
-void zimbra_round_hang_up(struct zimbra_part *part);
+void health_round_hang_up(struct health_part *part);
 
 #endif

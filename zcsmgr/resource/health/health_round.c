@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "zimbra_round.h"
+#include "health_round.h"
 
 #include <errno.h>
 #include <sys/socket.h>
@@ -15,14 +15,14 @@ enum {
 
 /* ---- one part ------------------------------------------------------------------------------- */
 
-static void disconnect(struct zimbra_endpoint *endpoint)
+static void disconnect(struct health_endpoint *endpoint)
 {
 	if (endpoint->fd >= 0)
 		close(endpoint->fd);
 	endpoint->fd = -1;
 }
 
-void zimbra_round_hang_up(struct zimbra_part *part)
+void health_round_hang_up(struct health_part *part)
 {
 	for (unsigned i = 0; i < part->begun; i++)
 		disconnect(&part->endpoints[i]);
@@ -30,9 +30,9 @@ void zimbra_round_hang_up(struct zimbra_part *part)
 
 /* Binds the connection to its own destination address. If another host takes over that address at
    this moment, the connection cannot reach it. */
-static int bind_to_itself(const struct zimbra_endpoint *endpoint)
+static int bind_to_itself(const struct health_endpoint *endpoint)
 {
-	struct zimbra_endpoint from = *endpoint;
+	struct health_endpoint from = *endpoint;
 
 	if (from.address.any.sa_family == AF_INET6)
 		from.address.v6.sin6_port = 0;
@@ -42,7 +42,7 @@ static int bind_to_itself(const struct zimbra_endpoint *endpoint)
 }
 
 /* Connects without waiting. The endpoint is closed at once if that fails. */
-static void begin(struct zimbra_endpoint *endpoint)
+static void begin(struct health_endpoint *endpoint)
 {
 	endpoint->fd = socket(endpoint->address.any.sa_family,
 			      SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -54,7 +54,7 @@ static void begin(struct zimbra_endpoint *endpoint)
 		disconnect(endpoint);
 }
 
-static bool has_connection(const struct zimbra_part *part)
+static bool has_connection(const struct health_part *part)
 {
 	for (unsigned i = 0; i < part->begun; i++)
 		if (part->endpoints[i].fd >= 0)
@@ -64,7 +64,7 @@ static bool has_connection(const struct zimbra_part *part)
 
 /* Connects to the next endpoint if no connection is open, or if the open ones have been silent for
    too long. */
-static void begin_next(struct zimbra_part *part, uint64_t now_ms)
+static void begin_next(struct health_part *part, uint64_t now_ms)
 {
 	while (!part->answered && part->begun < part->count &&
 	       (!has_connection(part) || now_ms >= part->next_ms)) {
@@ -73,7 +73,7 @@ static void begin_next(struct zimbra_part *part, uint64_t now_ms)
 	}
 }
 
-static void send_message(int fd, const struct zimbra_message *message)
+static void send_message(int fd, const struct health_message *message)
 {
 	/* The socket's buffer is empty, so the few bytes fit. If they do not, no good answer will
 	   come. */
@@ -82,7 +82,7 @@ static void send_message(int fd, const struct zimbra_message *message)
 		shutdown(fd, SHUT_WR);
 }
 
-static bool is_connected(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
+static bool is_connected(struct health_part *part, struct health_endpoint *endpoint)
 {
 	int error = 0;
 	socklen_t length = sizeof(error);
@@ -92,15 +92,15 @@ static bool is_connected(struct zimbra_part *part, struct zimbra_endpoint *endpo
 	if (getsockopt(endpoint->fd, SOL_SOCKET, SO_ERROR, &error, &length) != 0 || error != 0)
 		return false;
 	endpoint->connected = true;
-	send_message(endpoint->fd, &zimbra_requests[part->check]);
+	send_message(endpoint->fd, &health_requests[part->type]);
 	return true;
 }
 
 /* The part has answered. Closes its other connections, and lets the server close this one, because
    it would log a lost connection otherwise. */
-static void log_out(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
+static void log_out(struct health_part *part, struct health_endpoint *endpoint)
 {
-	const struct zimbra_message *logout = &zimbra_logouts[part->check];
+	const struct health_message *logout = &health_logouts[part->type];
 
 	part->answered = true;
 	part->serves_clients = endpoint->for_clients;
@@ -114,28 +114,28 @@ static void log_out(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 	send_message(endpoint->fd, logout);
 }
 
-static void handle_response(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
+static void handle_response(struct health_part *part, struct health_endpoint *endpoint)
 {
-	switch (zimbra_protocol_classify(part->check, endpoint->answer, endpoint->size)) {
-	case ZIMBRA_ANSWER_BUSY:
+	switch (health_protocol_classify(part->type, endpoint->answer, endpoint->size)) {
+	case HEALTH_ANSWER_BUSY:
 		part->busy = true;
 		log_out(part, endpoint);
 		return;
-	case ZIMBRA_ANSWER_GOOD:
+	case HEALTH_ANSWER_GOOD:
 		log_out(part, endpoint);
 		return;
-	case ZIMBRA_ANSWER_MORE:
+	case HEALTH_ANSWER_MORE:
 		if (endpoint->size < sizeof(endpoint->answer))
 			return;
 		break;
-	case ZIMBRA_ANSWER_BAD:
+	case HEALTH_ANSWER_BAD:
 		break;
 	}
 	part->wrong = true;
 	disconnect(endpoint);
 }
 
-static void receive(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
+static void receive(struct health_part *part, struct health_endpoint *endpoint)
 {
 	ssize_t count;
 
@@ -151,7 +151,7 @@ static void receive(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
 	handle_response(part, endpoint);
 }
 
-static void handle_event(struct zimbra_part *part, struct zimbra_endpoint *endpoint)
+static void handle_event(struct health_part *part, struct health_endpoint *endpoint)
 {
 	bool fresh = !endpoint->connected;
 
@@ -164,19 +164,19 @@ static void handle_event(struct zimbra_part *part, struct zimbra_endpoint *endpo
 /* ---- all parts ------------------------------------------------------------------------------ */
 
 /* After the logout, only the end of the connection matters. */
-static short awaited(const struct zimbra_endpoint *endpoint)
+static short awaited(const struct health_endpoint *endpoint)
 {
 	if (endpoint->closing)
 		return POLLRDHUP;
 	return endpoint->connected ? POLLIN : POLLOUT;
 }
 
-static void collect_part(struct zimbra_round *round, struct zimbra_part *part)
+static void collect_part(struct health_round *round, struct health_part *part)
 {
 	uint64_t wake_ms = UINT64_MAX;
 
 	for (unsigned i = 0; i < part->begun; i++) {
-		struct zimbra_endpoint *endpoint = &part->endpoints[i];
+		struct health_endpoint *endpoint = &part->endpoints[i];
 
 		if (endpoint->fd < 0)
 			continue;
@@ -194,19 +194,19 @@ static void collect_part(struct zimbra_round *round, struct zimbra_part *part)
 }
 
 /* Starts what can be started now, and collects what to wait for. */
-static void collect(struct zimbra_round *round, uint64_t now_ms, uint64_t deadline_ms)
+static void collect(struct health_round *round, uint64_t now_ms, uint64_t deadline_ms)
 {
 	round->count = 0;
 	round->wake_ms = deadline_ms;
-	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
+	for (unsigned i = 0; i < HEALTH_PARTS; i++) {
 		if (round->parts[i].answered && now_ms >= round->parts[i].disconnect_ms)
-			zimbra_round_hang_up(&round->parts[i]);
+			health_round_hang_up(&round->parts[i]);
 		begin_next(&round->parts[i], now_ms);
 		collect_part(round, &round->parts[i]);
 	}
 }
 
-void zimbra_round_run(struct zimbra_round *round, uint64_t deadline_ms)
+void health_round_run(struct health_round *round, uint64_t deadline_ms)
 {
 	for (;;) {
 		uint64_t now_ms = monotonic_ms();
@@ -226,7 +226,18 @@ void zimbra_round_run(struct zimbra_round *round, uint64_t deadline_ms)
 	}
 }
 
-bool zimbra_round_timed_out(const struct zimbra_part *part)
+bool health_round_timed_out(const struct health_part *part)
 {
 	return part->begun == 0 || (!part->wrong && has_connection(part));
+}
+
+const char *health_round_failure(const struct health_part *part)
+{
+	if (part->busy)
+		return "busy";
+	if (part->begun == 0)
+		return "not checked";
+	if (part->wrong)
+		return "bad response";
+	return health_round_timed_out(part) ? "timeout" : "refused";
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "zimbra_listeners.h"
+#include "health_listeners.h"
 
 #include <netinet/tcp.h>
 #include <stdio.h>
@@ -17,7 +17,7 @@ static uint64_t digest_of(uint64_t number)
 
 /* ---- the kernel's table --------------------------------------------------------------------- */
 
-static bool read_row(FILE *file, struct zimbra_socket *socket)
+static bool read_row(FILE *file, struct health_socket *socket)
 {
 	char line[256];
 
@@ -27,12 +27,12 @@ static bool read_row(FILE *file, struct zimbra_socket *socket)
 		      &socket->inode) == 6;
 }
 
-void zimbra_listeners_each(bool connections,
-			   void (*callback)(const struct zimbra_socket *socket, void *data),
+void health_listeners_each(bool connections,
+			   void (*callback)(const struct health_socket *socket, void *data),
 			   void *data)
 {
 	static const char *const tables[] = {"/proc/net/tcp", "/proc/net/tcp6"};
-	struct zimbra_socket socket;
+	struct health_socket socket;
 	char names[256]; /* of the columns */
 
 	for (unsigned i = 0; i < sizeof(tables) / sizeof(tables[0]); i++) {
@@ -50,16 +50,16 @@ void zimbra_listeners_each(bool connections,
 
 /* ---- the sockets of a server ---------------------------------------------------------------- */
 
-static void add(struct zimbra_socket_set *set, uint64_t member)
+static void add(struct health_socket_set *set, uint64_t member)
 {
 	set->count++;
 	set->digest += digest_of(member);
 }
 
 /* A connection has an inode as soon as the server has accepted it, and until it has closed it. */
-static void count_socket(const struct zimbra_socket *socket, void *data)
+static void count_socket(const struct health_socket *socket, void *data)
 {
-	struct zimbra_sockets *sockets = data;
+	struct health_sockets *sockets = data;
 
 	if (socket->port != sockets->port)
 		return;
@@ -79,24 +79,24 @@ static void count_socket(const struct zimbra_socket *socket, void *data)
 	}
 }
 
-struct zimbra_sockets zimbra_listeners_scan(uint16_t port)
+struct health_sockets health_listeners_scan(uint16_t port)
 {
-	struct zimbra_sockets sockets = {.port = port};
+	struct health_sockets sockets = {.port = port};
 
-	zimbra_listeners_each(false, count_socket, &sockets);
+	health_listeners_each(false, count_socket, &sockets);
 	return sockets;
 }
 
-void zimbra_listeners_add(uint16_t port, struct zimbra_sockets *sockets)
+void health_listeners_add(uint16_t port, struct health_sockets *sockets)
 {
 	sockets->port = port;
-	zimbra_listeners_each(true, count_socket, sockets);
+	health_listeners_each(true, count_socket, sockets);
 }
 
 /* Sockets also leave a set without any action by the server. But if the set has changed and is not
    smaller, a socket has joined it. */
-static bool has_newcomers(const struct zimbra_socket_set *before,
-			  const struct zimbra_socket_set *after)
+static bool has_newcomers(const struct health_socket_set *before,
+			  const struct health_socket_set *after)
 {
 	return after->digest != before->digest && after->count >= before->count;
 }
@@ -105,8 +105,8 @@ static bool has_newcomers(const struct zimbra_socket_set *before,
  * A server may hang after it has accepted a client. So a newly accepted client counts only while
  * other clients are waiting: the queue may then explain the timeout.
  */
-bool zimbra_listeners_have_served(const struct zimbra_sockets *before,
-				  const struct zimbra_sockets *after)
+bool health_listeners_have_served(const struct health_sockets *before,
+				  const struct health_sockets *after)
 {
 	return before->port != 0 &&
 	       (has_newcomers(&before->left, &after->left) ||

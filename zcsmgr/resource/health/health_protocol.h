@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The health check protocols: what is sent to each kind of server, and which responses are valid.
+ */
+#ifndef ZCSMGR_RESOURCE_HEALTH_PROTOCOL_H
+#define ZCSMGR_RESOURCE_HEALTH_PROTOCOL_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "config_checks.h"
+
+enum { HEALTH_ANSWER_SIZE = 64 }; /* enough bytes to classify any response */
+
+enum health_answer {
+	HEALTH_ANSWER_MORE, /* good so far, but too short to be sure */
+	HEALTH_ANSWER_GOOD,
+	HEALTH_ANSWER_BUSY, /* the server works, but is rejecting clients */
+	HEALTH_ANSWER_BAD,
+};
+
+/* Classifies the beginning of a server's response. */
+enum health_answer health_protocol_classify(enum health_type type, const uint8_t *answer,
+					    size_t size);
+
+struct health_message {
+	const void *bytes; /* NULL: nothing is sent */
+	size_t size;
+};
+
+/* What to send after connecting, unless the server speaks first, and before closing, so that it
+   does not log a lost connection. */
+extern const struct health_message health_requests[HEALTH_TYPES], health_logouts[HEALTH_TYPES];
+
+#endif
