@@ -4,7 +4,9 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-const struct resource_driver *driver_find(enum resource_type type)
+#include "health_watch.h"
+
+static const struct resource_driver *find_plain(enum resource_type type)
 {
 	switch (type) {
 	case RESOURCE_DRBD:
@@ -29,6 +31,31 @@ const struct resource_driver *driver_find(enum resource_type type)
 		break;
 	}
 	return NULL;
+}
+
+static enum outcome start_with_checks(struct driver_context *context)
+{
+	return health_watch_start(find_plain(context->resource->type), context);
+}
+
+static void watch_with_checks(struct driver_context *context)
+{
+	health_watch(find_plain(context->resource->type), context);
+}
+
+const struct resource_driver *driver_find(enum resource_type type)
+{
+	static struct resource_driver with_checks[RESOURCE_TYPES];
+	const struct resource_driver *driver = find_plain(type);
+
+	if (!driver || (type != RESOURCE_SYSTEMD && type != RESOURCE_OCF))
+		return driver;
+	if (!with_checks[type].start) {
+		with_checks[type] = *driver;
+		with_checks[type].start = start_with_checks;
+		with_checks[type].watch = watch_with_checks;
+	}
+	return &with_checks[type];
 }
 
 dev_t driver_hidden_by_mount(const char *directory)

@@ -110,6 +110,7 @@ struct resource_driver {
 	int watch_always;
 };
 
+/* The drivers of units and OCF agents come with health checks (health_watch.h). */
 const struct resource_driver *driver_find(enum resource_type type);
 
 /* Checks the configuration of a resource against this host, for `check`. Changes nothing. It is
@@ -133,11 +134,13 @@ static inline void driver_sleep_ms(uint64_t duration_ms)
 }
 
 /* How long a monitor may be silent if it has nothing to report: monitor_interval_ms, but at least
-   10 s. */
+   10 s unless there are health checks, which run with each report. */
 static inline uint32_t driver_sign_of_life_ms(const struct resource_config *resource)
 {
 	const uint32_t least_ms = 10 * 1000;
 
+	if (resource->checks.count > 0 && resource->monitor_interval_ms > 0)
+		return resource->monitor_interval_ms;
 	return resource->monitor_interval_ms > least_ms ? resource->monitor_interval_ms : least_ms;
 }
 

@@ -4,6 +4,7 @@
 #include "drbd.h"
 #include "driver.h"
 #include "filesystem.h"
+#include "health_validate.h"
 #include "lvm.h"
 #include "ocf_agent.h"
 #include "zimbra_validate.h"
@@ -27,4 +28,5 @@ void driver_validate(struct driver_context *context, struct driver_report *repor
 	};
 
 	validators[context->resource->type](context, report);
+	health_validate(context, report);
 }

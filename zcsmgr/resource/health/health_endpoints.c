@@ -51,6 +51,15 @@ void health_endpoints_add_loopback(struct health_part *part, uint16_t port)
 	add_address(part, AF_INET6, &in6addr_loopback, port);
 }
 
+void health_endpoints_add_ip(struct health_part *part, const char *ip, uint16_t port)
+{
+	int family = strchr(ip, ':') ? AF_INET6 : AF_INET;
+	struct in6_addr bytes;
+
+	if (inet_pton(family, ip, &bytes) == 1)
+		add_address(part, family, &bytes, port)->own = true;
+}
+
 bool health_endpoints_is_address(const struct address_config *config,
 				 const struct sockaddr *address)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "health_protocol.h"
 
+#include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
 
@@ -25,6 +26,23 @@ enum {
 	TLS_HEADER_SIZE = 5,
 };
 
+enum {
+	HTTP_STATUS_AT = 9, /* behind "HTTP/1.1 " */
+	HTTP_STATUS_DIGITS = 3,
+	HTTP_TOO_MANY_REQUESTS = 429,
+};
+
+enum { POSTGRESQL_HEADER_SIZE = 5 }; /* 1 byte with the message's type, 4 bytes of length */
+
+/*
+ * A StartupMessage of protocol 3.0; the string's own NUL ends its parameters. PostgreSQL logs
+ * nothing if a client leaves when it is asked for a password. It would answer a mere SSLRequest
+ * during recovery, too.
+ */
+static const char postgresql_startup[] = "\0\0\0\x2f\0\3\0\0"
+					 "user\0postgres\0application_name\0zcsmgr\0";
+_Static_assert(sizeof(postgresql_startup) == 0x2f, "the message begins with its length");
+
 /* An anonymous bind of LDAP version 3 as message 1, and an unbind as message 2. */
 static const uint8_t ldap_bind[] = {0x30, 0x0c, 0x02, 0x01, 0x01, 0x60, 0x07,
 				    0x02, 0x01, 0x03, 0x04, 0x00, 0x80, 0x00};
@@ -43,6 +61,7 @@ static const uint8_t client_hello[] = {
 const struct health_message health_requests[HEALTH_TYPES] = {
 	[HEALTH_LDAP] = {ldap_bind, sizeof(ldap_bind)},
 	[HEALTH_TLS] = {client_hello, sizeof(client_hello)},
+	[HEALTH_POSTGRESQL] = {postgresql_startup, sizeof(postgresql_startup)},
 };
 
 const struct health_message health_logouts[HEALTH_TYPES] = {
@@ -50,6 +69,8 @@ const struct health_message health_logouts[HEALTH_TYPES] = {
 	[HEALTH_LMTP] = {"QUIT\r\n", 6},
 	[HEALTH_IMAP] = {"z LOGOUT\r\n", 10},
 	[HEALTH_LDAP] = {ldap_unbind, sizeof(ldap_unbind)},
+	[HEALTH_HTTP] = {"", 0},
+	[HEALTH_POSTGRESQL] = {"", 0},
 };
 
 static bool begins_alike(const char *expected, const uint8_t *answer, size_t size)
@@ -116,6 +137,60 @@ static enum health_answer classify_tls(const uint8_t *answer, size_t size)
 	return size < TLS_HEADER_SIZE ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_GOOD;
 }
 
+unsigned health_protocol_http_status(const uint8_t *answer, size_t size)
+{
+	unsigned status = 0;
+
+	if (size < HTTP_STATUS_AT + HTTP_STATUS_DIGITS || !begins_alike("HTTP/1.", answer, size))
+		return 0;
+	for (unsigned i = HTTP_STATUS_AT; i < HTTP_STATUS_AT + HTTP_STATUS_DIGITS; i++) {
+		if (!isdigit(answer[i]))
+			return 0;
+		status = status * 10 + (unsigned)(answer[i] - '0');
+	}
+	return status;
+}
+
+/* 503 is not "busy": that is how a health endpoint or a proxy reports a dead application. */
+static enum health_answer classify_http(const uint8_t *answer, size_t size)
+{
+	unsigned status = health_protocol_http_status(answer, size);
+
+	if (size < HTTP_STATUS_AT + HTTP_STATUS_DIGITS && begins_alike("HTTP/1.", answer, size))
+		return HEALTH_ANSWER_MORE;
+	if (status == HTTP_TOO_MANY_REQUESTS)
+		return HEALTH_ANSWER_BUSY;
+	return status >= 200 && status < 400 ? HEALTH_ANSWER_GOOD : HEALTH_ANSWER_BAD;
+}
+
+/*
+ * 'R' asks for a password or grants access. 'E' is an error, with fields that each have a letter, a
+ * text and a NUL; 'C' is the SQLSTATE. A server that refuses the user or the database works.
+ */
+static enum health_answer classify_postgresql(const uint8_t *answer, size_t size)
+{
+	const uint8_t *end;
+
+	if ((size > 0 && answer[0] != 'R' && answer[0] != 'E') || (size > 1 && answer[1] != 0))
+		return HEALTH_ANSWER_BAD;
+	if (size < POSTGRESQL_HEADER_SIZE)
+		return HEALTH_ANSWER_MORE;
+	if (answer[0] == 'R')
+		return HEALTH_ANSWER_GOOD;
+	for (size_t at = POSTGRESQL_HEADER_SIZE; (end = memchr(answer + at, 0, size - at)) != NULL;
+	     at = (size_t)(end - answer) + 1) {
+		const char *field = (const char *)answer + at;
+
+		if (strcmp(field, "C57P03") == 0) /* cannot_connect_now */
+			return HEALTH_ANSWER_NOT_READY;
+		if (strcmp(field, "C53300") == 0) /* too_many_connections */
+			return HEALTH_ANSWER_BUSY;
+		if (field[0] == 'C')
+			return HEALTH_ANSWER_GOOD;
+	}
+	return HEALTH_ANSWER_MORE;
+}
+
 enum health_answer health_protocol_classify(enum health_type type, const uint8_t *answer,
 					    size_t size)
 {
@@ -131,7 +206,13 @@ enum health_answer health_protocol_classify(enum health_type type, const uint8_t
 		return classify_mysql(answer, size);
 	case HEALTH_TLS:
 		return classify_tls(answer, size);
-	default:
+	case HEALTH_HTTP:
+		return classify_http(answer, size);
+	case HEALTH_POSTGRESQL:
+		return classify_postgresql(answer, size);
+	case HEALTH_TCP: /* these two have no response */
+	case HEALTH_COMMAND:
+	case HEALTH_TYPES:
 		break;
 	}
 	return HEALTH_ANSWER_BAD;

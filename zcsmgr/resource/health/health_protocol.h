@@ -14,7 +14,8 @@ enum { HEALTH_ANSWER_SIZE = 64 }; /* enough bytes to classify any response */
 enum health_answer {
 	HEALTH_ANSWER_MORE, /* good so far, but too short to be sure */
 	HEALTH_ANSWER_GOOD,
-	HEALTH_ANSWER_BUSY, /* the server works, but is rejecting clients */
+	HEALTH_ANSWER_BUSY,	 /* the server works, but is rejecting clients */
+	HEALTH_ANSWER_NOT_READY, /* it is starting, recovering or shutting down */
 	HEALTH_ANSWER_BAD,
 };
 
@@ -22,13 +23,16 @@ enum health_answer {
 enum health_answer health_protocol_classify(enum health_type type, const uint8_t *answer,
 					    size_t size);
 
+/* The status code at the beginning of an HTTP response, or 0. */
+unsigned health_protocol_http_status(const uint8_t *answer, size_t size);
+
 struct health_message {
 	const void *bytes; /* NULL: nothing is sent */
-	size_t size;
+	size_t size;	   /* 0: only the end of the stream is sent */
 };
 
 /* What to send after connecting, unless the server speaks first, and before closing, so that it
-   does not log a lost connection. */
+   does not log a lost connection. An HTTP request depends on the configuration, and is not here. */
 extern const struct health_message health_requests[HEALTH_TYPES], health_logouts[HEALTH_TYPES];
 
 #endif

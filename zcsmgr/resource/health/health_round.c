@@ -42,7 +42,7 @@ static int bind_to_itself(const struct health_endpoint *endpoint)
 }
 
 /* Connects without waiting. The endpoint is closed at once if that fails. */
-static void begin(struct health_endpoint *endpoint)
+static void begin(struct health_part *part, struct health_endpoint *endpoint)
 {
 	endpoint->fd = socket(endpoint->address.any.sa_family,
 			      SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -50,8 +50,11 @@ static void begin(struct health_endpoint *endpoint)
 		return;
 	if ((endpoint->own && bind_to_itself(endpoint) != 0) ||
 	    (connect(endpoint->fd, &endpoint->address.any, endpoint->length) != 0 &&
-	     errno != EINPROGRESS))
+	     errno != EINPROGRESS)) {
+		if (errno == EAGAIN && endpoint->address.any.sa_family == AF_UNIX)
+			part->queue_full = true;
 		disconnect(endpoint);
+	}
 }
 
 static bool has_connection(const struct health_part *part)
@@ -69,7 +72,7 @@ static void begin_next(struct health_part *part, uint64_t now_ms)
 	while (!part->answered && part->begun < part->count &&
 	       (!has_connection(part) || now_ms >= part->next_ms)) {
 		part->next_ms = now_ms + NEXT_ENDPOINT_MS;
-		begin(&part->endpoints[part->begun++]);
+		begin(part, &part->endpoints[part->begun++]);
 	}
 }
 
@@ -77,8 +80,9 @@ static void send_message(int fd, const struct health_message *message)
 {
 	/* The socket's buffer is empty, so the few bytes fit. If they do not, no good answer will
 	   come. */
-	if (message->bytes && send(fd, message->bytes, message->size,
-				   MSG_NOSIGNAL | MSG_DONTWAIT) != (ssize_t)message->size)
+	if (message->bytes &&
+	    (message->size == 0 || send(fd, message->bytes, message->size,
+					MSG_NOSIGNAL | MSG_DONTWAIT) != (ssize_t)message->size))
 		shutdown(fd, SHUT_WR);
 }
 
@@ -92,7 +96,8 @@ static bool is_connected(struct health_part *part, struct health_endpoint *endpo
 	if (getsockopt(endpoint->fd, SOL_SOCKET, SO_ERROR, &error, &length) != 0 || error != 0)
 		return false;
 	endpoint->connected = true;
-	send_message(endpoint->fd, &health_requests[part->type]);
+	send_message(endpoint->fd,
+		     part->request.bytes ? &part->request : &health_requests[part->type]);
 	return true;
 }
 
@@ -128,6 +133,9 @@ static void handle_response(struct health_part *part, struct health_endpoint *en
 		if (endpoint->size < sizeof(endpoint->answer))
 			return;
 		break;
+	case HEALTH_ANSWER_NOT_READY:
+		part->not_ready = true;
+		break;
 	case HEALTH_ANSWER_BAD:
 		break;
 	}
@@ -157,6 +165,8 @@ static void handle_event(struct health_part *part, struct health_endpoint *endpo
 
 	if (endpoint->closing || !is_connected(part, endpoint))
 		disconnect(endpoint);
+	else if (part->type == HEALTH_TCP)
+		log_out(part, endpoint);
 	else if (!fresh)
 		receive(part, endpoint);
 }
@@ -228,7 +238,7 @@ void health_round_run(struct health_round *round, uint64_t deadline_ms)
 
 bool health_round_timed_out(const struct health_part *part)
 {
-	return part->begun == 0 || (!part->wrong && has_connection(part));
+	return part->begun == 0 || (!part->wrong && (part->queue_full || has_connection(part)));
 }
 
 const char *health_round_failure(const struct health_part *part)
@@ -237,6 +247,8 @@ const char *health_round_failure(const struct health_part *part)
 		return "busy";
 	if (part->begun == 0)
 		return "not checked";
+	if (part->not_ready)
+		return "not ready";
 	if (part->wrong)
 		return "bad response";
 	return health_round_timed_out(part) ? "timeout" : "refused";

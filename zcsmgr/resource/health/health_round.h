@@ -44,7 +44,8 @@ struct health_endpoint {
 
 struct health_part {
 	enum health_type type;
-	unsigned index; /* for the caller */
+	struct health_message request; /* if set, replaces that of the type */
+	unsigned index;		       /* for the caller */
 	struct health_endpoint endpoints[HEALTH_ENDPOINTS];
 	unsigned count, begun;
 	uint64_t next_ms;	/* when to try the next endpoint too */
@@ -53,8 +54,10 @@ struct health_part {
 	bool client_port_only;	/* it must answer at the clients' port */
 	bool answered;		/* or it need not be checked */
 	bool serves_clients;
-	bool busy;  /* it works, but is overloaded */
-	bool wrong; /* it sent an invalid response */
+	bool busy;	 /* it works, but is overloaded */
+	bool wrong;	 /* it sent an invalid response */
+	bool not_ready;	 /* the response was HEALTH_ANSWER_NOT_READY; wrong is set, too */
+	bool queue_full; /* its UNIX socket has no room for another waiting client */
 };
 
 struct health_round {
