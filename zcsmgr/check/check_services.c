@@ -29,10 +29,12 @@ static void send_finding(struct driver_report *report, enum finding finding, con
 static void validate(int fd, void *data)
 {
 	struct driver_context context = executor_work_context(data, fd);
+	const struct executor_work *work = data;
 	struct child_report child = {
 		.report = {.add = send_finding}, .resource = context.resource, .fd = fd};
 	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
 
+	context.config = work->config;
 	driver_validate(&context, &child.report);
 	process_send(fd, &record);
 }
@@ -42,6 +44,7 @@ static void check_resource(struct check *check, const struct service_config *ser
 	struct executor_work work = {
 		.node = check->node,
 		.service = service,
+		.config = check->config,
 		.order = {.resource = index, .deadline_ms = monotonic_ms() + VALIDATE_MS},
 	};
 	char object[2 * CONFIG_NAME_SIZE + 2];
