@@ -179,3 +179,9 @@ void config_digest_write(uint64_t digest, uint8_t bytes[CONFIG_DIGEST_SIZE])
 	for (unsigned i = 0; i < CONFIG_DIGEST_SIZE; i++)
 		bytes[i] = (uint8_t)(digest >> (8 * (CONFIG_DIGEST_SIZE - 1 - i)));
 }
+
+void config_digest_text(const struct config *config, char text[CONFIG_DIGEST_TEXT_SIZE])
+{
+	for (size_t i = 0; i < CONFIG_DIGEST_SIZE; i++)
+		snprintf(text + 2 * i, 3, "%02x", config->digest[i]);
+}

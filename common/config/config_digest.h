@@ -20,4 +20,9 @@ void config_digest_add(uint64_t *digest, const struct config *config, enum confi
 
 void config_digest_write(uint64_t digest, uint8_t bytes[CONFIG_DIGEST_SIZE]);
 
+enum { CONFIG_DIGEST_TEXT_SIZE = 2 * CONFIG_DIGEST_SIZE + 1 };
+
+/* config->digest in hexadecimal. It covers the passwords, so it is not for display. */
+void config_digest_text(const struct config *config, char text[CONFIG_DIGEST_TEXT_SIZE]);
+
 #endif

@@ -9,6 +9,7 @@
 
 #include "cgroup_tree.h"
 #include "check_subjects.h"
+#include "config_digest.h"
 #include "config_guard.h"
 #include "config_load.h"
 #include "host.h"
@@ -165,8 +166,11 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 {
 	struct config_error error;
 	struct check *check = open_check(config_path, node, true, out, &error);
+	char digest[CONFIG_DIGEST_TEXT_SIZE] = "";
 	json_auto_t *host = NULL;
 
+	if (check->config)
+		config_digest_text(check->config, digest);
 	if (check->config)
 		check_all(check);
 	else
@@ -174,6 +178,7 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 	host = json_pack("{s:o, s:O}", "facts",
 			 check->config ? host_facts(check->config, check->node) : json_object(),
 			 "findings", check->findings);
+	json_object_set_new(host, "digest", json_string(digest));
 	close_check(check);
 	return print_host(host, out);
 }

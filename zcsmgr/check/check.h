@@ -26,7 +26,8 @@
 int check_run(const char *config_path, const char *node, const char *socket, bool json, FILE *out);
 
 /* Prints this host's report for the other nodes: HOST of comparison_findings.h without "clock", in
-   one line of ASCII that fits into a message. Returns CHECK_OK or CHECK_ERRORS. */
+   one line of ASCII that fits into a message. "digest" is that of the file, or "" if it is invalid.
+   Returns CHECK_OK or CHECK_ERRORS. */
 int check_tell_host(const char *config_path, const char *node, FILE *out);
 
 #endif
