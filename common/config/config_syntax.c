@@ -149,6 +149,7 @@ struct search {
 	struct reader *reader;
 	unsigned refused; /* the line that libconfig names; from 1.7 on it allows needless commas */
 	char before;	  /* the character before, without blanks and comments */
+	unsigned before_line; /* the line of that character */
 	unsigned depth;
 	struct {
 		char bracket;
@@ -237,6 +238,13 @@ static int check_element(const struct search *search, const char *at, bool is_ke
 	return config_unquoted_check(search->reader, search->open[search->depth].row, at);
 }
 
+/* Reports a value that is missing before the next setting or the end of the file. */
+static int refuse_no_value(const struct search *search)
+{
+	search->reader->line = search->before_line;
+	return config_unquoted_check(search->reader, search->open[search->depth].row, ";\n");
+}
+
 /* Checks what begins there by its place: as a key, a value or an element. */
 static int check_place(struct search *search, const char *at)
 {
@@ -252,6 +260,9 @@ static int check_place(struct search *search, const char *at)
 		return 0;
 	if (open == '(' || open == '[')
 		return check_element(search, at, is_key && next == '=');
+	if (search->before == '=' && is_word && next == '=' &&
+	    search->reader->line > search->before_line)
+		return refuse_no_value(search);
 	if (search->before == '=' || search->before == ':')
 		return config_unquoted_check(search->reader, search->open[search->depth].row, at);
 	if (row && !is_key && !strchr("\n#/", next) && strchr("{;,", search->before))
@@ -338,8 +349,10 @@ static int find_error(struct search *search, const char *at)
 		}
 		if (check_character(search, at) != 0)
 			return -1;
-		if (!isspace((unsigned char)*at))
+		if (!isspace((unsigned char)*at)) {
 			search->before = *at;
+			search->before_line = reader->line;
+		}
 		reader->line += *at == '\n';
 		at = *at == '"' ? skip_string(reader, at) : at + word_length(at);
 	}
@@ -351,7 +364,7 @@ static int find_error(struct search *search, const char *at)
 				   "the '%c' that opens here is never closed; close it, and check "
 				   "whether the file is truncated",
 				   search->open[search->depth].bracket);
-	return 0;
+	return search->before == '=' ? refuse_no_value(search) : 0;
 }
 
 /* Reports why libconfig refused the text, as precisely as possible. */

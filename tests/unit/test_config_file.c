@@ -136,6 +136,8 @@ static void habits_from_other_formats_are_named(void **state)
 		{ROOT, "silence = 1m30s;", "'silence' must be a number of seconds", "30", 0},
 		{ROOT, "silence = 0x;", "'silence' must be a number of seconds", "30", 0},
 		{ROOT, "silence = ;", "'silence' has no value", "add one", 0},
+		{ROOT, "silence =", "'silence' has no value", "add one", 0},
+		{ROOT, "gateway =\n\nsilence = 30;", "'gateway' has no value", "add one", 0},
 		{ROOT, "silence 30;", "'silence' is not followed by '='", "write silence = ", 0},
 		{ROOT, "watchdog { timeout = 5; };", "'watchdog' is not followed by '='",
 		 "write watchdog = ", 0},
