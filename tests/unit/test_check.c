@@ -573,14 +573,16 @@ static void json_has_every_finding_once(void **state)
 static const char *told_of_lease(uint32_t lease_ms, uint32_t device_ms, uint32_t sync_ms)
 {
 	static char text[512];
-	struct config config = {
-		.watchdog_set = true, .watchdog_lease_ms = lease_ms, .state_interval_ms = 1000};
+	static struct config config;
 	struct cluster_info info = {.token_ms = 3000,
 				    .consensus_ms = 3600,
 				    .qdevice = sync_ms != 0,
 				    .qdevice_ms = device_ms,
 				    .qdevice_sync_ms = sync_ms};
 
+	config.watchdog_set = true;
+	config.watchdog_lease_ms = lease_ms;
+	config.state_interval_ms = 1000;
 	check_lease(&config, &info, text, sizeof(text));
 	return text;
 }
@@ -662,11 +664,13 @@ static struct cluster_info voters(unsigned nodes, const uint32_t *votes)
 
 static void it_says_which_loss_the_cluster_survives(void **state)
 {
-	struct config config = {.service_count = 1, .services[0] = {.node_count = 2}};
+	static struct config config;
 	struct cluster_info info = voters(3, (uint32_t[]){1, 1, 1});
 	char text[512];
 
 	(void)state;
+	config.service_count = 1;
+	config.services[0].node_count = 2;
 	strcpy(config.services[0].nodes[0], "astapor");
 	strcpy(config.services[0].nodes[1], "braavos");
 	assert_true(check_quorum(&config, &info, text, sizeof(text)));
