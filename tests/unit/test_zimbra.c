@@ -564,6 +564,19 @@ static void the_deepest_file_system_counts(void **state)
 	assert_string_equal(zimbra_control_filesystem(&context)->directory, path_of("suite/below"));
 }
 
+static void a_link_to_an_unmounted_file_system_is_followed(void **state)
+{
+	char target[CONFIG_PATH_SIZE];
+
+	(void)state;
+	snprintf(target, sizeof(target), "%s", path_of("mail/zimbra"));
+	assert_int_equal(symlink(target, path_of("link")), 0);
+	configure("suite", "link");
+	add_filesystem("mail");
+	assert_non_null(zimbra_control_filesystem(&context));
+	assert_string_equal(zimbra_control_filesystem(&context)->directory, path_of("mail"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -601,6 +614,8 @@ int main(void)
 						make_install, remove_install),
 		cmocka_unit_test_setup_teardown(one_of_several_addresses_is_enough, make_install,
 						remove_install),
+		cmocka_unit_test_setup_teardown(a_link_to_an_unmounted_file_system_is_followed,
+						make_install, remove_install),
 		cmocka_unit_test_setup_teardown(the_deepest_file_system_counts, make_install,
 						remove_install),
 	};

@@ -23,13 +23,19 @@ enum { OPEN_FILES = 524288 }; /* Zimbra's installer writes the same number to li
 const struct filesystem_config *zimbra_control_filesystem(const struct driver_context *context)
 {
 	const struct filesystem_config *found = NULL;
+	const char *directory = context->resource->zimbra.directory;
+	char target[CONFIG_PATH_SIZE] = "";
 
+	/* Not realpath(): on a standby, the target of a symbolic link does not exist. */
+	if (readlink(directory, target, sizeof(target) - 1) < 0)
+		target[0] = '\0';
 	for (unsigned i = 0; i < context->service->resource_count; i++) {
 		const struct resource_config *resource = &context->service->resources[i];
 		const struct filesystem_config *filesystem = &resource->filesystem;
 
 		if (resource->type == RESOURCE_FILESYSTEM &&
-		    config_lies_in(context->resource->zimbra.directory, filesystem->directory))
+		    (config_lies_in(directory, filesystem->directory) ||
+		     config_lies_in(target, filesystem->directory)))
 			found = filesystem; /* a later one is mounted below those before it */
 	}
 	return found;
