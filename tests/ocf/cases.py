@@ -14,6 +14,7 @@ class Case:
     prepare: str = ""
     harm: str = ""  # "": nothing can be taken from it
     mend: str = ""  # what the agent needs before it can start its resource again
+    stale: str = ""  # a pid file that keeps `monitor` from confirming a stop; these tests have no cgroups
     trouble: str = ""  # what is known to go wrong, unless the system has what it needs
     depth: int = 0
 
@@ -30,7 +31,8 @@ CASES = {
     "dummypy": Case(options={"state": "/run/dummypy.state", "fake": "it's \"ü\""},
                     harm="rm /run/dummypy.state"),
     "Delay": Case(options={"startdelay": 0, "stopdelay": 0, "mondelay": 0}),
-    "symlink": Case(options={"target": "/etc/hostname", "link": "/srv/link"}, harm="rm /srv/link"),
+    "symlink": Case(options={"target": "/etc/hostname", "link": "/srv/link"},
+                    harm="sed -i s/a/b/ /srv/link", mend="rm /srv/link"),
     "anything": Case(options={"binfile": "/usr/bin/sleep", "cmdline_options": 1000,
                               "pidfile": "/run/any.pid"}, harm=KILL.format("/run/any.pid")),
     "Filesystem": Case(options={"device": "/srv/a", "directory": "/srv/b", "fstype": "none",
@@ -49,7 +51,7 @@ CASES = {
     "MailTo": Case("bsd-mailx postfix", {"email": "root", "subject": "it moves"}),
     "rsyncd": Case("rsync", {"conffile": "/etc/rsyncd.conf", "binpath": "/usr/bin/rsync"},
                    "printf 'pid file=/run/rsyncd.pid\\n[srv]\\npath=/srv\\n' >/etc/rsyncd.conf",
-                   KILL.format("/run/rsyncd.pid"), mend="rm /run/rsyncd.pid"),
+                   KILL.format("/run/rsyncd.pid"), stale="/run/rsyncd.pid"),
     "nginx": Case("nginx-light", {"configfile": "/etc/nginx/nginx.conf",
                                   "status10url": "http://127.0.0.1/"},
                   harm="pkill -9 nginx; sleep 0.2"),
@@ -104,7 +106,7 @@ CASES = {
                    "pkill -9 java; sleep 0.5", trouble="the agent timed out"),
     "vsftpd": Case("vsftpd", {"conffile": "/etc/vsftpd.conf", "binpath": "vsftpd"},
                    "mkdir -p /run/vsftpd/empty; echo background=YES >>/etc/vsftpd.conf",
-                   "pkill -9 vsftpd; sleep 0.2", mend="rm /run/vsftpd.pid"),
+                   "pkill -9 vsftpd; sleep 0.2", stale="/run/vsftpd.pid"),
     "varnish": Case("varnish", {"name": "probe", "backend_address": "127.0.0.1",
                                 "backend_port": 80, "listen_address": "127.0.0.1",
                                 "listen_port": 6081, "pid": "/run/varnishd.pid"},

@@ -326,6 +326,45 @@ static void a_stop_lasts_until_the_resource_is_down(void **state)
 	assert_false(exists("up"));
 }
 
+static void a_failed_resource_is_not_a_stopped_one(void **state)
+{
+	(void)state;
+	write_agent("agent", "[ $1 != monitor ]\n");
+	assert_int_equal(ocf_driver.start(&context), OUTCOME_OK);
+	context.deadline_ms = monotonic_ms() + 2000;
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_FAILED);
+	assert_says("monitor reports the resource as failed, not as stopped");
+}
+
+/* As on a standby, where its files are not mounted, or with an error in its own configuration. */
+static void a_resource_that_was_never_up_may_stay_failed(void **state)
+{
+	(void)state;
+	write_agent("agent", "[ $1 = stop ]\n");
+	assert_int_equal(ocf_driver.probe(&context), OUTCOME_PARTIAL);
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+	assert_int_equal(ocf_driver.start(&context), OUTCOME_FAILED);
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+}
+
+static void a_degraded_start_or_stop_has_succeeded(void **state)
+{
+	(void)state;
+	write_agent("agent", GOOD "exit 190\n");
+	assert_int_equal(ocf_driver.start(&context), OUTCOME_OK);
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+}
+
+static void a_stop_that_says_not_running_needs_the_monitor_to_agree(void **state)
+{
+	(void)state;
+	write_agent("agent", "[ $1 != stop ] || exit 7\n" GOOD);
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+	assert_int_equal(ocf_driver.start(&context), OUTCOME_OK);
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_FAILED);
+	assert_says("stop: not running (7)");
+}
+
 /* Otherwise a node that lacks an agent would self-fence after its first attempt. */
 static void what_was_never_up_needs_no_agent_to_be_stopped(void **state)
 {
@@ -529,6 +568,10 @@ int main(void)
 		TEST(a_stop_that_fails_is_a_failed_stop),
 		TEST(an_agent_that_says_yes_to_everything_has_stopped_nothing),
 		TEST(a_stop_lasts_until_the_resource_is_down),
+		TEST(a_failed_resource_is_not_a_stopped_one),
+		TEST(a_resource_that_was_never_up_may_stay_failed),
+		TEST(a_degraded_start_or_stop_has_succeeded),
+		TEST(a_stop_that_says_not_running_needs_the_monitor_to_agree),
 		TEST(what_was_never_up_needs_no_agent_to_be_stopped),
 		TEST(a_watch_tells_each_monitor),
 		TEST(what_is_missing_is_named_with_what_comes_near),

@@ -2,11 +2,13 @@
 /*
  * The driver for OCF resource agents, the scripts that Pacemaker runs. The agent's exit codes are
  * trusted, except after `stop`: the resource counts as stopped only when `monitor` confirms it, and
- * no process from its start is left.
+ * no process from its start is left. An empty cgroup alone proves nothing: a resource may be a
+ * mount, an address, or a container that another daemon runs.
  *
  * A marker file exists from the first `start` until the resource has stopped. Without the marker,
  * the resource has not run since boot or its last stop, and there is nothing to stop. So an agent
- * that is missing on this node, or refuses to run here, does not make the node self-fence.
+ * that is missing on this node, or refuses to run here, does not make the node self-fence. The
+ * marker's size is an enum history.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -30,6 +32,13 @@ enum {
 };
 
 /* ---- marker file and cgroup ----------------------------------------------------------------- */
+
+/* The most that is known of the resource since its last stop. */
+enum history {
+	HISTORY_NEVER_UP,
+	HISTORY_UP,
+	HISTORY_UP_IN_CGROUP, /* it was up, with processes in its cgroup */
+};
 
 struct place {
 	char started[CONFIG_PATH_SIZE]; /* the marker file */
@@ -60,6 +69,25 @@ static void remember_started(const struct place *place)
 		close(fd);
 }
 
+static enum history history_of(const struct place *place)
+{
+	struct stat marker;
+
+	if (stat(place->started, &marker) != 0)
+		return HISTORY_NEVER_UP;
+	return (enum history)MIN(marker.st_size, HISTORY_UP_IN_CGROUP);
+}
+
+static void remember_up(const struct place *place)
+{
+	bool has_processes = place->cgroup[0] && cgroup_first(place->cgroup) > 0;
+	enum history history = has_processes ? HISTORY_UP_IN_CGROUP : HISTORY_UP;
+
+	remember_started(place);
+	if (history > history_of(place) && truncate(place->started, history) != 0)
+		fprintf(stderr, "%s: %s\n", place->started, strerror(errno));
+}
+
 static uint32_t left_ms(const struct driver_context *context)
 {
 	uint64_t now_ms = monotonic_ms(), left;
@@ -86,13 +114,19 @@ static int run_monitor(struct driver_context *context, uint32_t timeout_ms, uint
 	return code;
 }
 
+/* A resource that cannot run on this node is stopped, too. */
+static bool is_down(int code)
+{
+	return code == PROGRAM_NOT_FOUND || (code > OCF_FAILED && code <= OCF_NOT_RUNNING);
+}
+
 static enum outcome probe(struct driver_context *context)
 {
 	const struct place place = place_of(context);
 	int code = run_monitor(context, left_ms(context), 0);
 
 	if (ocf_agent_is_up(code)) {
-		remember_started(&place);
+		remember_up(&place);
 		return OUTCOME_UP;
 	}
 	if (code == PROGRAM_TIMEOUT)
@@ -101,10 +135,7 @@ static enum outcome probe(struct driver_context *context)
 		driver_say_more(context, "but processes from its start are still running");
 		return OUTCOME_PARTIAL;
 	}
-	/* A resource that cannot run on this node is stopped. */
-	if (code == PROGRAM_NOT_FOUND || (code > OCF_FAILED && code <= OCF_NOT_RUNNING))
-		return OUTCOME_DOWN;
-	return OUTCOME_PARTIAL;
+	return is_down(code) ? OUTCOME_DOWN : OUTCOME_PARTIAL;
 }
 
 /* Many agents fail or hang in `monitor` while their files are not mounted. */
@@ -152,6 +183,12 @@ static bool has_refused(int code)
 	       (code >= OCF_WRONG_OPTIONS && code <= OCF_NOT_CONFIGURED);
 }
 
+/* Pacemaker also accepts "degraded" as the result of a start or stop. */
+static bool has_succeeded(int code)
+{
+	return code == OCF_SUCCESS || code == OCF_DEGRADED;
+}
+
 static enum outcome start(struct driver_context *context)
 {
 	const struct place place = place_of(context);
@@ -165,7 +202,8 @@ static enum outcome start(struct driver_context *context)
 	remember_started(&place);
 	call.timeout_ms = left_ms(context);
 	code = ocf_agent_run(context, &call, message);
-	if (code == OCF_SUCCESS) {
+	if (has_succeeded(code)) {
+		remember_up(&place);
 		driver_say(context, "started");
 		return OUTCOME_OK;
 	}
@@ -177,24 +215,71 @@ static enum outcome start(struct driver_context *context)
 
 /* ---- stop ----------------------------------------------------------------------------------- */
 
-/* `stop` may return too early, so `monitor` is repeated until it confirms the stop. */
-static bool has_stopped(struct driver_context *context)
+/*
+ * After a successful `stop`, `monitor` says "failed", as it would of a hung server. But many agents
+ * also say that of a resource whose files are not mounted, or that has left a stale pid file.
+ */
+static bool is_gone_though_failed(const struct place *place)
 {
+	enum history history = history_of(place);
+
+	return history == HISTORY_NEVER_UP ||
+	       (history == HISTORY_UP_IN_CGROUP && place->cgroup[0] &&
+		cgroup_first(place->cgroup) == 0);
+}
+
+/* `stop` may return too early, so `monitor` is repeated until it confirms the stop. Processes of a
+   failed resource get half of that time to exit. */
+static bool has_stopped(struct driver_context *context, const struct place *place)
+{
+	uint64_t kill_ms = monotonic_ms() + left_ms(context) / 2;
+	const char *answer = "did not confirm it in time";
 	uint32_t timeout_ms;
-	int code = PROGRAM_TIMEOUT;
 
 	while ((timeout_ms = left_ms(context)) > CONFIRM_STOP_MS) {
-		code = run_monitor(context, timeout_ms, 0);
-		if (!ocf_agent_is_up(code) && code != PROGRAM_TIMEOUT)
+		int code = run_monitor(context, timeout_ms, 0);
+
+		if (is_down(code))
 			return true;
+		if (ocf_agent_is_up(code)) {
+			answer = "reports that the resource is still running";
+		} else if (code != PROGRAM_TIMEOUT) {
+			if (is_gone_though_failed(place))
+				return true;
+			answer = "reports the resource as failed, not as stopped (7)";
+			if (place->cgroup[0] && monotonic_ms() >= kill_ms)
+				cgroup_kill(place->cgroup);
+		}
 		driver_sleep_ms(CONFIRM_STOP_MS);
 	}
-	driver_say(context,
-		   code == PROGRAM_TIMEOUT
-			   ? "stop succeeded, but the agent's monitor did not confirm it in time"
-			   : "stop succeeded, but the agent's monitor reports that the resource is "
-			     "still running");
+	driver_say(context, "stop succeeded, but the agent's monitor %s", answer);
 	return false;
+}
+
+/* Whether the agent's resource is never a server, mount, device or address. What is left of it
+   cannot harm the service on another node. */
+static bool holds_nothing(const struct ocf_config *ocf)
+{
+	static const char *const agents[] = {
+		"heartbeat:AudibleAlarm", "heartbeat:Delay",	"heartbeat:Dummy",
+		"heartbeat:dummypy",	  "heartbeat:MailTo",	"heartbeat:SendArp",
+		"heartbeat:symlink",	  "heartbeat:WinPopup", "pacemaker:Dummy",
+	};
+
+	for (size_t i = 0; i < sizeof(agents) / sizeof(agents[0]); i++)
+		if (strcmp(ocf->agent, agents[i]) == 0)
+			return true;
+	return false;
+}
+
+/* code is the result of `stop`. Some agents return "not running" there, against the standard. */
+static bool confirm_stop(struct driver_context *context, const struct place *place, int code)
+{
+	struct driver_context scratch = *context;
+
+	if (code == OCF_NOT_RUNNING)
+		return run_monitor(&scratch, left_ms(context), 0) == OCF_NOT_RUNNING;
+	return has_succeeded(code) && has_stopped(context, place);
 }
 
 /* No process of the resource may survive a stop. */
@@ -228,11 +313,12 @@ static enum outcome stop(struct driver_context *context)
 		driver_say_more(context, "ignored, because the resource is not started here");
 		return OUTCOME_OK;
 	}
-	if (code != OCF_SUCCESS)
+	if (confirm_stop(context, &place, code))
+		driver_say(context, "stopped");
+	else if (holds_nothing(&context->resource->ocf))
+		driver_say_more(context, "ignored, because this agent holds no data or address");
+	else
 		return code == PROGRAM_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_FAILED;
-	if (!has_stopped(context))
-		return OUTCOME_FAILED;
-	driver_say(context, "stopped");
 	if (!kill_rest(context, place.cgroup))
 		return OUTCOME_FAILED;
 	if (place.cgroup[0])
