@@ -79,7 +79,8 @@ static int get_property(sd_bus_message *call)
 	if (strcmp(name, "ConsistsOf") == 0 && atomic_load(&part) >= PART_UP &&
 	    strcmp(sd_bus_message_get_path(call), UNIT_PATH) == 0)
 		return sd_bus_reply_method_return(call, "v", "as", 1, "part.service");
-	if (strcmp(name, "ConsistsOf") == 0 || strcmp(name, "BoundBy") == 0)
+	if (strcmp(name, "ConsistsOf") == 0 || strcmp(name, "BoundBy") == 0 ||
+	    strcmp(name, "TriggeredBy") == 0)
 		return sd_bus_reply_method_return(call, "v", "as", 0);
 	if (strcmp(name, "NRestarts") == 0)
 		return sd_bus_reply_method_return(call, "v", "u", atomic_load(&restarts));
@@ -175,6 +176,8 @@ static int answer(sd_bus_message *call, void *data, sd_bus_error *error)
 		return 1;
 	if (strcmp(method, "ListUnitsByNames") == 0)
 		return list_units(call);
+	if (strcmp(method, "GetUnitProcesses") == 0)
+		return sd_bus_reply_method_return(call, "a(sus)", 0);
 	if (strcmp(method, "Get") == 0)
 		return get_property(call);
 	if (strcmp(method, "StartUnit") == 0 || strcmp(method, "StopUnit") == 0)

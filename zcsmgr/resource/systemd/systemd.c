@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The driver for systemd units: probe, start and stop. systemd_watch.c monitors a running unit. */
+/*
+ * The driver for systemd units: probe, start and stop. systemd_watch.c monitors a running unit.
+ *
+ * A unit counts as stopped when it, its parts and their triggers are down, and no process is left
+ * in their cgroups.
+ */
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -9,9 +14,10 @@
 #include "systemd_unit.h"
 
 enum {
-	RESERVE_MS = 500, /* reserved before a deadline, to report the result */
-	ANSWER_MS = 500,  /* reserved before that, for a last state query */
-	POLL_MS = 1000,	  /* polling interval, in case a D-Bus signal is lost */
+	RESERVE_MS = 500,   /* reserved before a deadline, to report the result */
+	ANSWER_MS = 500,    /* reserved before that, for a last state query */
+	POLL_MS = 1000,	    /* polling interval, in case a D-Bus signal is lost */
+	EXIT_POLL_MS = 100, /* no signal reports the exit of a stopped unit's processes */
 };
 
 struct work {
@@ -45,9 +51,16 @@ static int explain_query(struct work *work, int result)
 
 static int query_units(struct work *work)
 {
-	return explain_query(work,
-			     systemd_unit_query(&work->bus, work->context->resource->systemd.unit,
-						&work->units));
+	const char *name = work->context->resource->systemd.unit;
+
+	return explain_query(work, systemd_unit_query(&work->bus, name, &work->units));
+}
+
+static int query_with_triggers(struct work *work)
+{
+	const char *name = work->context->resource->systemd.unit;
+
+	return explain_query(work, systemd_unit_query_all(&work->bus, name, &work->units));
 }
 
 static int refresh_units(struct work *work)
@@ -66,10 +79,10 @@ static void wait_for_job(struct work *work, uint64_t until_ms)
 }
 
 /* Returns false at the deadline. */
-static bool wait_for_change(struct work *work)
+static bool wait_for_change(struct work *work, uint32_t poll_ms)
 {
 	uint64_t now_ms = monotonic_ms(), end_ms = work->bus.deadline_ms - ANSWER_MS;
-	uint64_t until_ms = MIN(now_ms + POLL_MS, end_ms);
+	uint64_t until_ms = MIN(now_ms + poll_ms, end_ms);
 
 	if (now_ms >= end_ms)
 		return false;
@@ -96,29 +109,48 @@ static int queue_job(struct work *work, const char *method, const char *unit, co
 
 /* ---- probe ---------------------------------------------------------------------------------- */
 
-static bool is_any_up(const struct systemd_units *units)
+static const struct systemd_unit *find_up(const struct systemd_units *units)
 {
 	for (unsigned i = 0; i < units->count; i++)
 		if (units->of[i].state != SYSTEMD_DOWN)
-			return true;
-	return false;
+			return &units->of[i];
+	return NULL;
+}
+
+static const struct systemd_unit *find_with_processes(struct work *work)
+{
+	for (unsigned i = 0; i < work->units.count; i++)
+		if (systemd_unit_has_processes(&work->bus, &work->units.of[i]))
+			return &work->units.of[i];
+	return NULL;
 }
 
 /* A unit that is starting counts as up: the monitor applies the start timeout. */
 static enum outcome probe(struct work *work)
 {
-	const struct systemd_unit *unit = &work->units.of[0];
+	const struct systemd_unit *unit = &work->units.of[0], *rest;
 
 	do
-		if (query_units(work) != 0)
+		if (query_with_triggers(work) != 0)
 			return OUTCOME_FAILED;
-	while (unit->state == SYSTEMD_STOPPING && wait_for_change(work));
+	while (unit->state == SYSTEMD_STOPPING && wait_for_change(work, POLL_MS));
 	if (unit->state == SYSTEMD_UP || unit->state == SYSTEMD_STARTING)
 		return OUTCOME_UP;
-	if (!is_any_up(&work->units))
+	rest = find_up(&work->units);
+	if (!rest)
+		rest = find_with_processes(work);
+	if (!rest)
 		return OUTCOME_DOWN;
+	if (work->bus.unreachable) {
+		explain_query(work, -1);
+		return OUTCOME_FAILED;
+	}
 	driver_say(work->context, "%s is %s (%s), but has not stopped completely", unit->name,
 		   unit->active, unit->sub);
+	if (rest->state == SYSTEMD_DOWN)
+		driver_say_more(work->context, "%s has left processes running", rest->name);
+	else if (rest != unit)
+		driver_say_more(work->context, "%s is %s", rest->name, rest->active);
 	return OUTCOME_PARTIAL;
 }
 
@@ -129,9 +161,9 @@ static enum outcome systemd_probe(struct driver_context *context)
 
 static enum outcome find_leftover(struct work *work)
 {
-	if (query_units(work) != 0)
+	if (query_with_triggers(work) != 0)
 		return OUTCOME_FAILED;
-	return is_any_up(&work->units) ? OUTCOME_UP : OUTCOME_DOWN;
+	return find_up(&work->units) || find_with_processes(work) ? OUTCOME_UP : OUTCOME_DOWN;
 }
 
 static enum outcome systemd_find_leftover(struct driver_context *context)
@@ -141,25 +173,57 @@ static enum outcome systemd_find_leftover(struct driver_context *context)
 
 /* ---- stop ----------------------------------------------------------------------------------- */
 
-static void kill_all(struct work *work)
+static void signal_all(struct work *work, int number)
 {
 	for (unsigned i = 0; i < work->units.count; i++)
-		if (work->units.of[i].state != SYSTEMD_DOWN)
-			sd_bus_message_unref(systemd_bus_call(&work->bus, "KillUnit", "ssi",
-							      work->units.of[i].name, "all",
-							      SIGKILL));
-	driver_say(work->context, "the unit did not stop in time and was killed");
+		sd_bus_message_unref(systemd_bus_call(&work->bus, "KillUnit", "ssi",
+						      work->units.of[i].name, "all", number));
 }
 
 /* During a shutdown, systemd may order the unit's stop after zcsmgr's, while zcsmgr waits for the
    unit. Ignoring dependencies avoids that deadlock. */
-static void stop_all(struct work *work)
+static void stop_unit(struct work *work, const struct systemd_unit *unit)
 {
 	const char *mode = systemd_bus_is_shutdown(&work->bus) ? "ignore-dependencies" : "replace";
 
-	for (unsigned i = 0; i < work->units.count; i++)
-		if (work->units.of[i].state != SYSTEMD_DOWN)
-			queue_job(work, "StopUnit", work->units.of[i].name, mode);
+	queue_job(work, "StopUnit", unit->name, mode);
+}
+
+/* Triggers first, or they could start the unit again. */
+static void stop_all(struct work *work)
+{
+	const struct systemd_units *units = &work->units;
+
+	for (unsigned i = 0; i < units->count; i++) {
+		const struct systemd_unit *unit =
+			&units->of[(units->count - units->triggers + i) % units->count];
+
+		if (unit->state != SYSTEMD_DOWN)
+			stop_unit(work, unit);
+	}
+}
+
+/* Whether a unit is not down and no job will stop it: it is new, or somebody's start has replaced
+   the stop job. */
+static bool needs_stop_job(const struct systemd_units *units)
+{
+	for (unsigned i = 0; i < units->count; i++)
+		if (!units->of[i].has_job &&
+		    (units->of[i].state == SYSTEMD_UP || units->of[i].state == SYSTEMD_STARTING))
+			return true;
+	return false;
+}
+
+/* When all known units are down, looks for parts and triggers that were started since. */
+static int follow_stop(struct work *work)
+{
+	if (refresh_units(work) != 0)
+		return -1;
+	if (!find_up(&work->units) && query_with_triggers(work) != 0)
+		return -1;
+	if (needs_stop_job(&work->units))
+		stop_all(work);
+	return 0;
 }
 
 /* A failed stop makes the node self-fence. So the unit is killed before the deadline, even if
@@ -169,30 +233,32 @@ static enum outcome stop(struct work *work)
 	uint64_t now_ms = monotonic_ms();
 	uint64_t end_ms = MAX(work->bus.deadline_ms - ANSWER_MS, now_ms);
 	uint64_t kill_ms = now_ms + (end_ms - now_ms) / 10 * 9;
-	bool killed = false;
+	const struct systemd_unit *up, *rest;
+	bool terminated = false;
 
-	if (query_units(work) != 0)
+	if (query_with_triggers(work) != 0)
 		return OUTCOME_FAILED;
 	stop_all(work);
-	while (refresh_units(work) == 0) {
-		if (!is_any_up(&work->units)) {
-			/* Another part may have been started since. */
-			if (query_units(work) != 0)
-				return OUTCOME_FAILED;
-			if (!is_any_up(&work->units))
-				return OUTCOME_OK;
-			stop_all(work);
+	do {
+		if (follow_stop(work) != 0)
+			return OUTCOME_FAILED;
+		up = find_up(&work->units);
+		rest = up ? up : find_with_processes(work);
+		if (!rest)
+			return OUTCOME_OK;
+		if (monotonic_ms() >= kill_ms) {
+			signal_all(work, SIGKILL);
+			driver_say(work->context, "the unit did not stop in time and was killed");
+		} else if (!up && !terminated) {
+			signal_all(work, SIGTERM);
+			signal_all(work, SIGCONT);
+			driver_say(work->context, "ended the processes that %s left running",
+				   rest->name);
+			terminated = true;
 		}
-		if (!killed && monotonic_ms() >= kill_ms) {
-			kill_all(work);
-			killed = true;
-		}
-		if (!wait_for_change(work)) {
-			driver_say(work->context, "%s did not stop; see `systemctl status '%s'`",
-				   work->units.of[0].name, work->units.of[0].name);
-			break;
-		}
-	}
+	} while (wait_for_change(work, up ? POLL_MS : EXIT_POLL_MS));
+	driver_say(work->context, "%s did not stop; see `systemctl status '%s'`", rest->name,
+		   rest->name);
 	return OUTCOME_FAILED;
 }
 
@@ -246,7 +312,7 @@ static enum outcome start(struct work *work)
 		return OUTCOME_FAILED;
 	}
 	do
-		if (!wait_for_change(work)) {
+		if (!wait_for_change(work, POLL_MS)) {
 			driver_say(context, "%s is still %s (%s); see `systemctl status '%s'`",
 				   unit->name, unit->active, unit->sub, unit->name);
 			return OUTCOME_FAILED;

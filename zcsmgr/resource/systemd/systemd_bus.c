@@ -139,6 +139,7 @@ static sd_bus_message *call(struct systemd_bus *bus, const struct call *call, va
 		if (rc < 0)
 			snprintf(bus->error, sizeof(bus->error), "%s",
 				 error.message ? error.message : strerror(-rc));
+		bus->not_loaded = sd_bus_error_has_name(&error, SYSTEMD ".NoSuchUnit");
 		sd_bus_error_free(&error);
 		if (!bus->unreachable)
 			return reply;

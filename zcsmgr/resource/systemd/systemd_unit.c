@@ -12,7 +12,7 @@ static bool is_one_of(const char *word, const char *const *words)
 	return *words != NULL;
 }
 
-static void classify_state(struct systemd_unit *unit, bool has_job)
+static void classify_state(struct systemd_unit *unit)
 {
 	static const char *const up[] = {"active", "reloading", "refreshing", NULL};
 	static const char *const down[] = {"inactive", "failed", "maintenance", NULL};
@@ -21,7 +21,7 @@ static void classify_state(struct systemd_unit *unit, bool has_job)
 		unit->state = SYSTEMD_UP;
 	else if (strcmp(unit->active, "activating") == 0)
 		unit->state = SYSTEMD_STARTING;
-	else if (is_one_of(unit->active, down) && !has_job)
+	else if (is_one_of(unit->active, down) && !unit->has_job)
 		unit->state = SYSTEMD_DOWN;
 	else
 		unit->state = SYSTEMD_STOPPING;
@@ -45,9 +45,9 @@ static void add(struct systemd_units *units, const char *name)
 	unit->connection = 0;
 }
 
-/* The parts of one unit, which may have parts again. */
-static int add_parts(struct systemd_bus *bus, const char *name, const char *relation,
-		     struct systemd_units *units)
+/* Adds the units that have this relation to one unit, until there are `most` units. */
+static int add_related(struct systemd_bus *bus, const char *name, const char *relation,
+		       struct systemd_units *units, unsigned most)
 {
 	sd_bus_message *parts = systemd_bus_get(bus, name, SYSTEMD_UNIT, relation, "as");
 	const char *part;
@@ -55,7 +55,7 @@ static int add_parts(struct systemd_bus *bus, const char *name, const char *rela
 	if (!parts)
 		return -1;
 	sd_bus_message_enter_container(parts, 'a', "s");
-	while (units->count <= SYSTEMD_PARTS && sd_bus_message_read(parts, "s", &part) > 0)
+	while (units->count < most && sd_bus_message_read(parts, "s", &part) > 0)
 		if (!systemd_unit_is_among(units, part))
 			add(units, part);
 	sd_bus_message_unref(parts);
@@ -74,14 +74,15 @@ static bool read_unit(sd_bus_message *message, struct systemd_unit *unit)
 	snprintf(unit->load, sizeof(unit->load), "%s", load);
 	snprintf(unit->active, sizeof(unit->active), "%s", active);
 	snprintf(unit->sub, sizeof(unit->sub), "%s", sub);
-	classify_state(unit, job != 0);
+	unit->has_job = job != 0;
+	classify_state(unit);
 	return true;
 }
 
 /* All in one call, which also loads them. */
 static int read_states(struct systemd_bus *bus, struct systemd_units *units)
 {
-	char *names[SYSTEMD_PARTS + 2] = {NULL};
+	char *names[SYSTEMD_UNITS + 1] = {NULL};
 	sd_bus_message *reply;
 	unsigned read = 0;
 
@@ -120,15 +121,38 @@ int systemd_unit_refresh(struct systemd_bus *bus, struct systemd_units *units)
 	return follow(bus, units) ? read_states(bus, units) : 0;
 }
 
-int systemd_unit_query(struct systemd_bus *bus, const char *name, struct systemd_units *units)
+/* Parts may have parts again. */
+static int find_parts(struct systemd_bus *bus, const char *name, struct systemd_units *units)
 {
+	const unsigned most = 1 + SYSTEMD_PARTS;
+
 	if (units->count == 0)
 		add(units, name);
 	units->count = 1;
+	units->triggers = 0;
 	for (unsigned i = 0; i < units->count; i++)
-		if (add_parts(bus, units->of[i].name, "ConsistsOf", units) != 0 ||
-		    add_parts(bus, units->of[i].name, "BoundBy", units) != 0)
+		if (add_related(bus, units->of[i].name, "ConsistsOf", units, most) != 0 ||
+		    add_related(bus, units->of[i].name, "BoundBy", units, most) != 0)
 			return -1;
+	return 0;
+}
+
+int systemd_unit_query(struct systemd_bus *bus, const char *name, struct systemd_units *units)
+{
+	return find_parts(bus, name, units) == 0 ? systemd_unit_refresh(bus, units) : -1;
+}
+
+int systemd_unit_query_all(struct systemd_bus *bus, const char *name, struct systemd_units *units)
+{
+	unsigned count;
+
+	if (find_parts(bus, name, units) != 0)
+		return -1;
+	count = units->count;
+	for (unsigned i = 0; i < count; i++)
+		if (add_related(bus, units->of[i].name, "TriggeredBy", units, SYSTEMD_UNITS) != 0)
+			return -1;
+	units->triggers = units->count - count;
 	return systemd_unit_refresh(bus, units);
 }
 
@@ -145,11 +169,29 @@ const struct systemd_unit *systemd_unit_failed_part(const struct systemd_units *
 {
 	static const char *const without_process[] = {"active", "exited", NULL};
 
-	for (unsigned i = 1; i < units->count && is_one_of(units->of[0].sub, without_process); i++)
+	for (unsigned i = 1;
+	     i < units->count - units->triggers && is_one_of(units->of[0].sub, without_process);
+	     i++)
 		if (units->of[i].state == SYSTEMD_DOWN &&
 		    strcmp(units->of[i].active, "failed") == 0)
 			return &units->of[i];
 	return NULL;
+}
+
+bool systemd_unit_has_processes(struct systemd_bus *bus, const struct systemd_unit *unit)
+{
+	sd_bus_message *reply;
+	bool any;
+
+	if (!systemd_unit_is_service(unit))
+		return false;
+	reply = systemd_bus_call(bus, "GetUnitProcesses", "s", unit->name);
+	if (!reply)
+		return !bus->not_loaded; /* systemd keeps a unit loaded while it has processes */
+	sd_bus_message_enter_container(reply, 'a', "(sus)");
+	any = sd_bus_message_at_end(reply, false) == 0;
+	sd_bus_message_unref(reply);
+	return any;
 }
 
 bool systemd_unit_is_service(const struct systemd_unit *unit)

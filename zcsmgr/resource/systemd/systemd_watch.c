@@ -196,7 +196,7 @@ void systemd_watch_leftover(struct driver_context *context)
 
 	while (goes_on) {
 		bus.deadline_ms = monotonic_ms() + ANSWER_MS;
-		if (systemd_unit_query(&bus, context->resource->systemd.unit, &units) != 0)
+		if (systemd_unit_query_all(&bus, context->resource->systemd.unit, &units) != 0)
 			goes_on = poll(&(struct pollfd){.fd = context->fd}, 1, RETRY_MS) <= 0;
 		else
 			goes_on = report_leftover(context, &units) == 0 &&
