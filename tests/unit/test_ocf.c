@@ -188,6 +188,15 @@ static void an_agent_finds_its_environment(void **state)
 	assert_null(strstr(text, "OF_THE_TEST"));
 }
 
+static void a_resource_keeps_the_instance_name_that_it_had(void **state)
+{
+	(void)state;
+	write_agent("agent", "[ $OCF_RESOURCE_INSTANCE = p_web ] || exit 7\n");
+	assert_int_equal(ocf_driver.probe(&context), OUTCOME_DOWN);
+	strcpy(service.resources[0].ocf.instance, "p_web");
+	assert_int_equal(ocf_driver.probe(&context), OUTCOME_UP);
+}
+
 static void each_exit_code_has_its_meaning(void **state)
 {
 	static const struct {
@@ -558,6 +567,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_resource_is_started_watched_and_stopped),
 		TEST(an_agent_finds_its_environment),
+		TEST(a_resource_keeps_the_instance_name_that_it_had),
 		TEST(each_exit_code_has_its_meaning),
 		TEST(reasons_become_the_words_of_the_operator),
 		TEST(any_output_is_made_harmless_and_its_end_counts),

@@ -70,10 +70,12 @@ static int set_options(const struct ocf_config *ocf)
 static int set_instance(const struct driver_context *context)
 {
 	const char *agent = context->resource->ocf.agent, *colon = strchr(agent, ':');
+	const char *instance = context->resource->ocf.instance;
 	char text[2 * CONFIG_NAME_SIZE];
 
 	snprintf(text, sizeof(text), "%s-%s", context->service->name, context->resource->name);
-	if (set("OCF_RESOURCE_INSTANCE", text) != 0 || set("OCF_RESOURCE_TYPE", colon + 1) != 0)
+	if (set("OCF_RESOURCE_INSTANCE", instance[0] ? instance : text) != 0 ||
+	    set("OCF_RESOURCE_TYPE", colon + 1) != 0)
 		return -1;
 	snprintf(text, sizeof(text), "%.*s", (int)(colon - agent), agent);
 	return set("OCF_RESOURCE_PROVIDER", text);
