@@ -13,6 +13,7 @@ import pytest
 from box import HERE, Box, until
 
 SLEEPER = "[Service]\nExecStart=sleep 1000\n"
+STOPPED = "gone"
 
 
 class Watch:
@@ -134,7 +135,38 @@ def test_a_restart_and_a_reload_by_hand_are_no_failure(box, watch):
     box.exec("systemctl", "restart", "handy.service")
     assert {verdict for verdict, _, _ in seen.told} == {"ok"}
     box.exec("systemctl", "stop", "handy.service")
+    until("it waits", lambda: "waiting for it to be started again" in seen.told[-1][1])
+    box.exec("systemctl", "start", "handy.service")
+    until("it is back", lambda: seen.told[-1][1] == "")
+    assert {verdict for verdict, _, _ in seen.told} == {"ok"}
+    box.kill("handy.service", signal.SIGTERM)  # systemd calls that a success, too
     seen.until("gone", "handy.service is inactive (dead)")
+
+
+def test_a_stop_by_hand_is_not_tolerated_for_ever(box, watch):
+    box.unit("forgotten.service", SLEEPER)
+    box.configure("forgotten.service", "monitor_timeout = 3;")
+    box.outcome("start")
+    seen = watch(box)
+    stopped = time.monotonic()
+    box.exec("systemctl", "stop", "forgotten.service")
+    assert seen.until(STOPPED, "stopped outside of zcsmgr, and not started again") - stopped >= 3
+
+
+def test_a_package_upgrade_is_awaited(box, watch):
+    box.unit("packaged.service", SLEEPER)
+    box.configure("packaged.service", "monitor_timeout = 3;")
+    box.outcome("start")
+    seen = watch(box)
+    hold = "import fcntl; f = open('/var/lib/dpkg/lock', 'w'); fcntl.lockf(f, fcntl.LOCK_EX); input('.')"
+    with subprocess.Popen(box.command("python3", "-c", hold), stdin=subprocess.PIPE,
+                          stdout=subprocess.PIPE) as dpkg:
+        dpkg.stdout.read(1)
+        box.exec("systemctl", "stop", "packaged.service")
+        seen.until("ok", "waiting for the package manager")
+        seen.until("ok", "waiting for the package manager")  # 10 s later
+        dpkg.communicate(b"\n")
+    seen.until(STOPPED, "stopped outside of zcsmgr, and not started again")
 
 
 def test_restarts_of_systemd_and_the_bus_are_survived(box, watch):

@@ -236,8 +236,14 @@ static bool take_signal(struct systemd_bus *bus, sd_bus_message *message, bool *
 		*changed = true;
 		return true;
 	}
-	if (sd_bus_message_read(message, "uoss", &id, &job, &of, &result) < 0 ||
-	    strcmp(job, bus->job) != 0)
+	if (sd_bus_message_read(message, "uoss", &id, &job, &of, &result) < 0)
+		return false;
+	if (bus->unit && strcmp(of, bus->unit) == 0) {
+		bus->unit_job_done = strcmp(result, "done") == 0;
+		*changed = true;
+		return true;
+	}
+	if (strcmp(job, bus->job) != 0)
 		return false;
 	snprintf(bus->result, sizeof(bus->result), "%s", result);
 	return true;

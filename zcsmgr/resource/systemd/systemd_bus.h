@@ -26,6 +26,8 @@ struct systemd_bus {
 	char error[160];      /* why the last call has failed */
 	char job[64];	      /* the object path of the awaited job */
 	char result[16];      /* of that job: "done", "failed", ...; "": none received yet */
+	const char *unit;     /* the end of any job of this unit counts as a change; NULL: none */
+	bool unit_job_done;   /* the last of these jobs has succeeded */
 };
 
 /* Calls a method of the manager, with arguments as for sd_bus_message_append(). NULL: it failed. */

@@ -11,10 +11,11 @@
 #include <sys/param.h>
 
 #include "clocks.h"
+#include "systemd_packages.h"
 #include "systemd_unit.h"
 
 enum {
-	POLL_MS = 1000, /* while the unit is starting or stopping */
+	POLL_MS = 1000, /* while the unit is in transition */
 	DEATHS = 11,	/* one more than the most that `restart.limit` allows */
 };
 
@@ -23,6 +24,9 @@ struct watch {
 	struct systemd_bus bus;
 	struct systemd_units units;
 	uint64_t changing_ms;	  /* since when it is starting or stopping; 0: it is not */
+	uint64_t part_job_ms;	  /* since when a part has a job; 0: none has */
+	uint64_t stopped_ms;	  /* when somebody else stopped it; 0: it has been up since */
+	uint64_t awaited_ms;	  /* until when that stop is no failure */
 	bool knows_restarts;	  /* restarts is valid */
 	uint32_t restarts;	  /* systemd's NRestarts */
 	uint64_t died_ms[DEATHS]; /* times of these restarts, newest first */
@@ -60,6 +64,48 @@ static bool dies_too_often(const struct watch *watch)
 	return oldest_ms != 0 && monotonic_ms() < oldest_ms + service->restart_window_ms;
 }
 
+/* ---- a stop by somebody else ---------------------------------------------------------------- */
+
+/* A unit that is down may have exited with success, too. Only a stop has a job, whose end systemd
+   signals before it answers a query. */
+static bool was_stopped_by_job(struct watch *watch)
+{
+	systemd_unit_wait(&watch->bus, -1, 0);
+	return watch->bus.unit_job_done;
+}
+
+/*
+ * An administrator gets monitor_timeout to start the unit again. A package manager is awaited until
+ * it has finished, because a unit that starts earlier runs the old program. One that takes longer
+ * than a stop and a start together may take is considered hung.
+ */
+static enum verdict tolerate_stop(struct watch *watch)
+{
+	struct driver_context *context = watch->context;
+	const struct resource_config *resource = context->resource;
+	const char *name = watch->units.of[0].name;
+	bool upgrading = systemd_packages_are_changing();
+	uint64_t now_ms = monotonic_ms(), waited_ms;
+
+	watch->changing_ms = 0;
+	if (watch->stopped_ms == 0) {
+		watch->stopped_ms = now_ms;
+		watch->awaited_ms = now_ms + (upgrading ? 0 : resource->monitor_timeout_ms);
+	}
+	waited_ms = now_ms - watch->stopped_ms;
+	if (waited_ms >= (uint64_t)resource->stop_timeout_ms + resource->start_timeout_ms)
+		upgrading = false;
+	if (!upgrading && now_ms >= watch->awaited_ms) {
+		driver_say(context, "%s was stopped outside of zcsmgr, and not started again",
+			   name);
+		return VERDICT_GONE;
+	}
+	driver_say(context, "%s was stopped outside of zcsmgr; waiting for %s", name,
+		   upgrading ? "the package manager" : "it to be started again");
+	context->in_transition = true;
+	return VERDICT_OK;
+}
+
 /* ---- one check ------------------------------------------------------------------------------ */
 
 /* The unit is starting or stopping: an administrator is restarting it, or systemd is after a
@@ -75,10 +121,26 @@ static enum verdict check_transition(struct watch *watch)
 	if (watch->changing_ms == 0)
 		watch->changing_ms = now_ms;
 	driver_say(watch->context, "%s is %s (%s)", unit->name, unit->active, unit->sub);
-	if (now_ms < watch->changing_ms + timeout_ms)
+	if (now_ms < watch->changing_ms + timeout_ms) {
+		watch->context->in_transition = true;
 		return VERDICT_OK;
+	}
 	driver_say_more(watch->context, "timed out after %u s", timeout_ms / 1000);
 	return VERDICT_FAILED;
+}
+
+/* Whether a part is being stopped or started, and not for longer than both may take. */
+static bool is_part_in_transition(struct watch *watch)
+{
+	const struct resource_config *resource = watch->context->resource;
+	bool has_job = false;
+
+	for (unsigned i = 1; i < watch->units.count; i++)
+		has_job = has_job || watch->units.of[i].has_job;
+	if (!has_job || watch->part_job_ms == 0)
+		watch->part_job_ms = has_job ? monotonic_ms() : 0;
+	return has_job && monotonic_ms() < watch->part_job_ms + resource->stop_timeout_ms +
+						   resource->start_timeout_ms;
 }
 
 static enum verdict check_unit(struct watch *watch)
@@ -88,6 +150,8 @@ static enum verdict check_unit(struct watch *watch)
 	const struct systemd_unit *unit = &watch->units.of[0], *part;
 
 	context->text[0] = '\0';
+	context->in_transition = false;
+	watch->bus.unit = unit->name;
 	watch->bus.deadline_ms = monotonic_ms() + context->resource->monitor_timeout_ms;
 	if (systemd_unit_query(&watch->bus, name, &watch->units) != 0) {
 		driver_say(context, "cannot get the state of %s from systemd: %s", name,
@@ -98,8 +162,11 @@ static enum verdict check_unit(struct watch *watch)
 	count_deaths(watch);
 	if (unit->state == SYSTEMD_DOWN && systemd_bus_is_shutdown(&watch->bus)) {
 		driver_say(context, "%s stopped because this node is shutting down", name);
+		context->in_transition = true;
 		return VERDICT_OK;
 	}
+	if (unit->state == SYSTEMD_DOWN && !dies_too_often(watch) && was_stopped_by_job(watch))
+		return tolerate_stop(watch);
 	if (unit->state == SYSTEMD_DOWN || part) {
 		systemd_unit_explain(&watch->bus, part ? part : unit, context);
 		return part ? VERDICT_FAILED : VERDICT_GONE;
@@ -113,7 +180,9 @@ static enum verdict check_unit(struct watch *watch)
 	}
 	if (unit->state != SYSTEMD_UP)
 		return check_transition(watch);
-	watch->changing_ms = 0;
+	watch->changing_ms = watch->stopped_ms = 0;
+	watch->bus.unit_job_done = false;
+	context->in_transition = is_part_in_transition(watch);
 	return VERDICT_OK;
 }
 
@@ -134,22 +203,25 @@ void systemd_watch(struct driver_context *context)
 	char last_text[sizeof(context->text)] = "";
 	enum verdict last = VERDICT_TIMEOUT; /* none */
 	uint64_t report_ms = 0, now_ms;
+	bool is_waiting, was_in_transition = false;
 
 	do {
 		enum verdict verdict = check_unit(&watch);
 
 		now_ms = monotonic_ms();
+		is_waiting = context->in_transition || watch.changing_ms != 0;
 		if (now_ms >= report_ms || verdict != last ||
+		    context->in_transition != was_in_transition ||
 		    strcmp(context->text, last_text) != 0) {
 			if (context->tell_verdict(context, verdict) != 0)
 				break;
 			report_ms = now_ms + driver_sign_of_life_ms(context->resource);
 			last = verdict;
+			was_in_transition = context->in_transition;
 			memcpy(last_text, context->text, sizeof(last_text));
 		}
 	} while (systemd_unit_wait(&watch.bus, context->fd,
-				   watch.changing_ms ? MIN(now_ms + POLL_MS, report_ms)
-						     : report_ms));
+				   is_waiting ? MIN(now_ms + POLL_MS, report_ms) : report_ms));
 	systemd_bus_close(&watch.bus);
 }
 
