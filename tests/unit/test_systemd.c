@@ -138,6 +138,8 @@ static int run_job(sd_bus *bus, sd_bus_message *call, bool start)
 	const char *unit = "", *mode;
 
 	sd_bus_message_read(call, "ss", &unit, &mode);
+	if (strcmp(unit, "zcsmgr-order-mail.service") == 0)
+		return sd_bus_reply_method_return(call, "o", JOB);
 	if (strcmp(unit, "part.service") == 0) {
 		atomic_store(&part, PART_DOWN);
 		return sd_bus_reply_method_return(call, "o", JOB);

@@ -11,6 +11,7 @@
 #include <sys/param.h>
 
 #include "clocks.h"
+#include "systemd_order.h"
 #include "systemd_unit.h"
 
 enum {
@@ -180,13 +181,11 @@ static void signal_all(struct work *work, int number)
 						      work->units.of[i].name, "all", number));
 }
 
-/* During a shutdown, systemd may order the unit's stop after zcsmgr's, while zcsmgr waits for the
-   unit. Ignoring dependencies avoids that deadlock. */
 static void stop_unit(struct work *work, const struct systemd_unit *unit)
 {
-	const char *mode = systemd_bus_is_shutdown(&work->bus) ? "ignore-dependencies" : "replace";
+	bool at_once = systemd_order_would_deadlock(&work->bus, unit);
 
-	queue_job(work, "StopUnit", unit->name, mode);
+	queue_job(work, "StopUnit", unit->name, at_once ? "ignore-dependencies" : "replace");
 }
 
 /* Triggers first, or they could start the unit again. */
@@ -244,8 +243,10 @@ static enum outcome stop(struct work *work)
 			return OUTCOME_FAILED;
 		up = find_up(&work->units);
 		rest = up ? up : find_with_processes(work);
-		if (!rest)
+		if (!rest) {
+			systemd_order_remove(&work->bus, &work->units.of[0]);
 			return OUTCOME_OK;
+		}
 		if (monotonic_ms() >= kill_ms) {
 			signal_all(work, SIGKILL);
 			driver_say(work->context, "the unit did not stop in time and was killed");

@@ -98,7 +98,8 @@ static bool is_unreachable(int rc)
 
 struct call {
 	const char *path, *interface, *method, *types;
-	char **list; /* instead of types: the only argument is this list of texts */
+	void (*write)(sd_bus_message *message, const void *data); /* instead of types */
+	const void *data;
 };
 
 static int call_once(struct systemd_bus *bus, const struct call *call, va_list arguments,
@@ -112,8 +113,8 @@ static int call_once(struct systemd_bus *bus, const struct call *call, va_list a
 		return rc;
 	rc = sd_bus_message_new_method_call(bus->bus, &message, SYSTEMD, call->path,
 					    call->interface, call->method);
-	if (rc >= 0 && call->list)
-		rc = sd_bus_message_append_strv(message, call->list);
+	if (rc >= 0 && call->write)
+		call->write(message, call->data);
 	else if (rc >= 0)
 		rc = sd_bus_message_appendv(message, call->types, arguments);
 	if (rc >= 0) /* a timeout of 0 would mean the default */
@@ -164,7 +165,7 @@ static sd_bus_message *call_with(struct systemd_bus *bus, const struct call *wha
 sd_bus_message *systemd_bus_call(struct systemd_bus *bus, const char *method, const char *types,
 				 ...)
 {
-	const struct call manager = {SYSTEMD_PATH, SYSTEMD_MANAGER, method, types, NULL};
+	const struct call manager = {SYSTEMD_PATH, SYSTEMD_MANAGER, method, types, NULL, NULL};
 	sd_bus_message *reply;
 	va_list arguments;
 
@@ -174,9 +175,12 @@ sd_bus_message *systemd_bus_call(struct systemd_bus *bus, const char *method, co
 	return reply;
 }
 
-sd_bus_message *systemd_bus_list(struct systemd_bus *bus, const char *method, char **names)
+sd_bus_message *systemd_bus_compose(struct systemd_bus *bus, const char *method,
+				    void (*write)(sd_bus_message *message, const void *data),
+				    const void *data)
 {
-	return call_with(bus, &(struct call){SYSTEMD_PATH, SYSTEMD_MANAGER, method, NULL, names});
+	return call_with(bus,
+			 &(struct call){SYSTEMD_PATH, SYSTEMD_MANAGER, method, NULL, write, data});
 }
 
 /* ---- properties ----------------------------------------------------------------------------- */
@@ -184,7 +188,8 @@ sd_bus_message *systemd_bus_list(struct systemd_bus *bus, const char *method, ch
 sd_bus_message *systemd_bus_get(struct systemd_bus *bus, const char *unit, const char *interface,
 				const char *property, const char *type)
 {
-	struct call get = {SYSTEMD_PATH, "org.freedesktop.DBus.Properties", "Get", "ss", NULL};
+	struct call get = {SYSTEMD_PATH, "org.freedesktop.DBus.Properties", "Get", "ss", NULL,
+			   NULL};
 	sd_bus_message *reply = NULL;
 	char *path = NULL;
 

@@ -34,8 +34,10 @@ struct systemd_bus {
 sd_bus_message *systemd_bus_call(struct systemd_bus *bus, const char *method, const char *types,
 				 ...);
 
-/* The same with a NULL-terminated list of names as the only argument. */
-sd_bus_message *systemd_bus_list(struct systemd_bus *bus, const char *method, char **names);
+/* The same with arguments that write() appends, anew for each attempt. */
+sd_bus_message *systemd_bus_compose(struct systemd_bus *bus, const char *method,
+				    void (*write)(sd_bus_message *message, const void *data),
+				    const void *data);
 
 /* Gets a property of a unit, or of the manager (NULL). The answer can be read as a value of that
    type; NULL: it failed. */

@@ -79,16 +79,22 @@ static bool read_unit(sd_bus_message *message, struct systemd_unit *unit)
 	return true;
 }
 
+static void write_names(sd_bus_message *message, const void *data)
+{
+	const struct systemd_units *units = data;
+
+	sd_bus_message_open_container(message, 'a', "s");
+	for (unsigned i = 0; i < units->count; i++)
+		sd_bus_message_append(message, "s", units->of[i].name);
+	sd_bus_message_close_container(message);
+}
+
 /* All in one call, which also loads them. */
 static int read_states(struct systemd_bus *bus, struct systemd_units *units)
 {
-	char *names[SYSTEMD_UNITS + 1] = {NULL};
-	sd_bus_message *reply;
+	sd_bus_message *reply = systemd_bus_compose(bus, "ListUnitsByNames", write_names, units);
 	unsigned read = 0;
 
-	for (unsigned i = 0; i < units->count; i++)
-		names[i] = units->of[i].name;
-	reply = systemd_bus_list(bus, "ListUnitsByNames", names);
 	if (!reply)
 		return -1;
 	sd_bus_message_enter_container(reply, 'a', "(ssssssouso)");

@@ -6,6 +6,7 @@
 
 #include "boot_unit.h"
 #include "clocks.h"
+#include "systemd_order.h"
 #include "systemd_unit.h"
 
 enum { ANSWER_MS = 15 * 1000 }; /* each query may load a unit, which is slow on a busy host */
@@ -96,6 +97,19 @@ static void report_restart(struct check *check, const struct systemd_unit *unit)
 			      service->restart_window_ms / 1000);
 }
 
+static void check_order(struct check *check)
+{
+	const struct systemd_unit *late = systemd_order_find_conflict(&check->bus, &check->units);
+
+	if (late)
+		driver_report(
+			check->report, FINDING_WARNING,
+			"%s is ordered after zcsmgr.service, so a reboot stops it before its "
+			"service moves; remove After=zcsmgr.service or After=multi-user.target "
+			"with `systemctl edit --full '%s'`",
+			late->name, late->name);
+}
+
 /* ---- a target ------------------------------------------------------------------------------- */
 
 /* Reports a unit that the target starts, but that would be neither stopped nor monitored. */
@@ -147,6 +161,7 @@ static void check_unit(struct check *check)
 		if (systemd_unit_is_service(&check->units.of[i]))
 			check_stop_timeout(check, &check->units.of[i]);
 	}
+	check_order(check);
 	if (systemd_unit_is_service(unit)) {
 		report_restart(check, unit);
 	} else {

@@ -11,6 +11,7 @@
 #include <sys/param.h>
 
 #include "clocks.h"
+#include "systemd_order.h"
 #include "systemd_packages.h"
 #include "systemd_unit.h"
 
@@ -203,11 +204,14 @@ void systemd_watch(struct driver_context *context)
 	char last_text[sizeof(context->text)] = "";
 	enum verdict last = VERDICT_TIMEOUT; /* none */
 	uint64_t report_ms = 0, now_ms;
-	bool is_waiting, was_in_transition = false;
+	bool is_waiting, was_in_transition = false, is_ordered = false;
 
 	do {
 		enum verdict verdict = check_unit(&watch);
 
+		/* Here and not in the start: an adopted unit needs it too. */
+		if (!is_ordered && !watch.bus.unreachable && watch.units.of[0].state == SYSTEMD_UP)
+			is_ordered = systemd_order_add(&watch.bus, &watch.units);
 		now_ms = monotonic_ms();
 		is_waiting = context->in_transition || watch.changing_ms != 0;
 		if (now_ms >= report_ms || verdict != last ||
