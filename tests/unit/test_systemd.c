@@ -24,6 +24,7 @@
 
 #include "clocks.h"
 #include "driver.h"
+#include "systemd_needs.h"
 
 #define MANAGER	  "org.freedesktop.systemd1.Manager"
 #define UNIT_PATH "/org/freedesktop/systemd1/unit/mail_2eservice"
@@ -450,6 +451,25 @@ static void a_quiet_unit_is_left_alone(void **state)
 	systemd_driver.watch(&context);
 }
 
+static int follow_need(struct driver_context *watch, const char *line)
+{
+	(void)watch;
+	assert_string_equal(line, told == 1 ? "" : "mail.service");
+	set_state(told == 0 ? "active" : "failed", "");
+	return ++told < 3 ? 0 : -1;
+}
+
+static void a_needed_unit_is_reported_when_it_comes_and_goes(void **state)
+{
+	(void)state;
+	strcpy(service.needs[0], "mail.service");
+	service.needs_count = 1;
+	told = 0;
+	context.tell_line = follow_need;
+	systemd_watch_needs(&context);
+	assert_int_equal(told, 3);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -463,6 +483,7 @@ int main(void)
 		TEST(each_state_is_judged_as_it_is_meant),
 		TEST(a_silent_or_absent_systemd_is_no_death_and_hides_none),
 		TEST(a_quiet_unit_is_left_alone),
+		TEST(a_needed_unit_is_reported_when_it_comes_and_goes),
 	};
 	char variable[128];
 	int failed;
