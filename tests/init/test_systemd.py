@@ -263,6 +263,34 @@ def test_check_finds_an_enabled_service_that_only_starts_others(box):
     box.exec("systemctl", "--quiet", "disable", "clusters.service")
 
 
+def test_check_warns_of_a_wrapper_unless_it_has_checks(box):
+    box.unit("wrapper.service", "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=true\n")
+    box.configure("wrapper")
+    assert "wrapper.service stays active when its server exits" in findings(box, "warning")
+    box.configure("wrapper", 'checks = ( { type = "tcp"; port = 25; } );')
+    assert findings(box, "warning") == ""
+
+
+def test_check_accepts_a_target_that_services_join_by_being_enabled(box):
+    box.write("/etc/systemd/system/group.target", "[Unit]\nWants=multi-user.target network-online.target\n")
+    box.unit("member.service", f"[Unit]\nPartOf=group.target\n{SLEEPER}[Install]\nWantedBy=group.target\n")
+    box.configure("group.target")
+    box.exec("systemctl", "--quiet", "enable", "member.service")
+    assert findings(box, "error") == findings(box, "warning") == ""
+    box.exec("systemctl", "--quiet", "add-wants", "basic.target", "member.service")
+    assert findings(box, "error").endswith("`rm '/etc/systemd/system/basic.target.wants/member.service'`")
+    box.exec("sh", "-c", "rm -r /etc/systemd/system/*.wants")
+
+
+def test_check_does_not_wait_for_a_bus_that_is_not_there(box):
+    box.configure("mail")
+    for function, text in ("validate", "check that dbus is installed"), ("probe", "cannot get the state"):
+        begun = time.monotonic()
+        assert text in box.exec("env", "DBUS_SYSTEM_BUS_ADDRESS=unix:path=/run/nothing", "/build/lab/driver_run",
+                                "--node", "astapor", "/root/zcsmgr.conf", "mail", "systemd", function).stdout
+        assert time.monotonic() - begun < 10
+
+
 def test_a_shutdown_is_no_failure_and_the_daemon_can_still_stop_the_unit(tmp_path, watch):
     """The daemon's own unit is ordered as the one here, so that D-Bus ends after it."""
     order = next(line for line in (HERE.parents[1] / "init/zcsmgr.service.in").read_text().splitlines()

@@ -131,6 +131,7 @@ static enum outcome probe(struct work *work)
 {
 	const struct systemd_unit *unit = &work->units.of[0], *rest;
 
+	work->bus.is_impatient = true;
 	do
 		if (query_with_triggers(work) != 0)
 			return OUTCOME_FAILED;

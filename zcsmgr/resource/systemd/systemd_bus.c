@@ -15,7 +15,7 @@
 #define SYSTEMD_PATH "/org/freedesktop/systemd1"
 #define UNIT_PATH    SYSTEMD_PATH "/unit"
 
-enum { RETRY_MS = 100 };
+enum { RETRY_MS = 100, IMPATIENT_RETRIES = 5 };
 
 void systemd_bus_close(struct systemd_bus *bus)
 {
@@ -129,7 +129,7 @@ static sd_bus_message *call(struct systemd_bus *bus, const struct call *call, va
 {
 	sd_bus_message *reply = NULL;
 
-	for (;;) {
+	for (unsigned retries = 0;; retries++) {
 		sd_bus_error error = SD_BUS_ERROR_NULL;
 		va_list copy;
 		int rc;
@@ -146,6 +146,9 @@ static sd_bus_message *call(struct systemd_bus *bus, const struct call *call, va
 			return reply;
 		systemd_bus_close(bus);
 		if (left_us(bus->deadline_ms) <= RETRY_MS * 1000)
+			return NULL;
+		if (bus->is_impatient && retries >= IMPATIENT_RETRIES &&
+		    (rc == -ENOENT || rc == -ECONNREFUSED))
 			return NULL;
 		poll(NULL, 0, RETRY_MS);
 	}

@@ -22,6 +22,7 @@ struct systemd_bus {
 	unsigned connections; /* count so far; a subscription is valid for one connection only */
 	bool unreachable;     /* the last call got no answer from systemd */
 	bool not_loaded;      /* the last call has failed because its unit is not loaded */
+	bool is_impatient;    /* a bus that is not running is awaited only briefly */
 	bool every_job;	      /* the end of any job counts as a change */
 	char error[160];      /* why the last call has failed */
 	char job[64];	      /* the object path of the awaited job */

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `check` for a unit: whether it can start on this node, and what else would start it. */
+#include <fnmatch.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,6 +10,8 @@
 #include "clocks.h"
 #include "systemd_order.h"
 #include "systemd_unit.h"
+
+#define LINKS "/etc/systemd/system/"
 
 enum { ANSWER_MS = 15 * 1000 }; /* each query may load a unit, which is slow on a busy host */
 
@@ -20,8 +24,53 @@ struct check {
 
 /* ---- starts outside of zcsmgr --------------------------------------------------------------- */
 
+static bool is_listed(const struct service_config *service, const char *unit)
+{
+	for (unsigned i = 0; i < service->resource_count; i++)
+		if (service->resources[i].type == RESOURCE_SYSTEMD &&
+		    strcmp(service->resources[i].systemd.unit, unit) == 0)
+			return true;
+	return false;
+}
+
+/* Whether a link such as LINKS "mail.target.wants/imap.service" makes one of our units start it. */
+static bool is_own_link(const struct check *check, const char *link)
+{
+	char owner[CONFIG_PATH_SIZE];
+
+	link += strlen(LINKS);
+	snprintf(owner, sizeof(owner), "%.*s", (int)strcspn(link, "/"), link);
+	*strrchr(owner, '.') = '\0';
+	return systemd_unit_is_among(&check->units, owner) ||
+	       is_listed(check->context->service, owner);
+}
+
+/* Some services join their target by being enabled, and `systemctl disable` would take them out of
+   it. Then only other links count, and command becomes the removal of one. */
+static bool starts_at_boot(const struct check *check, const char *pattern, char *command,
+			   size_t size)
+{
+	char path[2 * CONFIG_PATH_SIZE + 64];
+	const char *other = NULL;
+	bool has_own = false, starts;
+	glob_t links = {0};
+
+	snprintf(path, sizeof(path), LINKS "*.{wants,requires}/%s", pattern);
+	glob(path, GLOB_BRACE, NULL, &links);
+	for (size_t i = 0; i < links.gl_pathc; i++)
+		if (is_own_link(check, links.gl_pathv[i]))
+			has_own = true;
+		else
+			other = links.gl_pathv[i];
+	if (has_own && other)
+		snprintf(command, size, "rm '%s'", other);
+	starts = !has_own || other;
+	globfree(&links);
+	return starts;
+}
+
 /* If the unit is enabled, also writes the command that disables it. */
-static bool is_enabled(const char *unit, char *command, size_t size)
+static bool is_enabled(const struct check *check, const char *unit, char *command, size_t size)
 {
 	char pattern[2 * CONFIG_PATH_SIZE];
 	size_t used = 0;
@@ -32,14 +81,15 @@ static bool is_enabled(const char *unit, char *command, size_t size)
 		pattern[used++] = *unit;
 	}
 	pattern[used] = '\0';
-	return boot_unit_find(pattern, command, size);
+	return boot_unit_find(pattern, command, size) &&
+	       starts_at_boot(check, pattern, command, size);
 }
 
 static void check_boot(struct check *check, const struct systemd_unit *unit)
 {
 	char command[CONFIG_PATH_SIZE + 32];
 
-	if (is_enabled(unit->name, command, sizeof(command)))
+	if (is_enabled(check, unit->name, command, sizeof(command)))
 		driver_report(check->report, FINDING_ERROR,
 			      "%s is enabled and would start at boot, even on a standby; disable "
 			      "it: `%s`",
@@ -53,7 +103,7 @@ static void report_starter(struct check *check, const struct systemd_unit *unit,
 {
 	char command[CONFIG_PATH_SIZE + 32];
 
-	if (is_enabled(starter, command, sizeof(command)))
+	if (is_enabled(check, starter, command, sizeof(command)))
 		driver_report(
 			check->report, FINDING_ERROR,
 			"%s is enabled and would start %s, even on a standby; disable it: `%s`",
@@ -97,6 +147,27 @@ static void report_restart(struct check *check, const struct systemd_unit *unit)
 			      service->restart_window_ms / 1000);
 }
 
+/* Such as Debian's postgresql.service and postfix.service, and the units of init scripts. The
+   server of nfs-server.service is in the kernel, and does not exit. */
+static void check_wrapper(struct check *check, const struct systemd_unit *unit)
+{
+	sd_bus_message *reply =
+		systemd_bus_get(&check->bus, unit->name, SYSTEMD_SERVICE, "RemainAfterExit", "b");
+	int remains = 0;
+
+	if (reply && sd_bus_message_read(reply, "b", &remains) > 0 && remains &&
+	    check->context->resource->checks.count == 0 &&
+	    strcmp(unit->name, "nfs-server.service") != 0)
+		driver_report(
+			check->report, FINDING_WARNING,
+			"%s stays active when its server exits (RemainAfterExit=yes), so "
+			"zcsmgr may miss a failure; name the unit that runs the server%s%s, or "
+			"add 'checks'",
+			unit->name, check->units.count > 1 ? ", such as " : "",
+			check->units.count > 1 ? check->units.of[1].name : "");
+	sd_bus_message_unref(reply);
+}
+
 static void check_order(struct check *check)
 {
 	const struct systemd_unit *late = systemd_order_find_conflict(&check->bus, &check->units);
@@ -112,10 +183,34 @@ static void check_order(struct check *check)
 
 /* ---- a target ------------------------------------------------------------------------------- */
 
+/* Whether the unit belongs to the host, and must not stop with a service. The system's own targets
+   are those of systemd.special(7). */
+static bool is_of_host(const struct service_config *service, const char *unit)
+{
+	static const char *const patterns[] = {
+		"*.@(mount|automount|device|slice|swap)",
+		"@(basic|default|graphical|multi-user|paths|rpcbind|slices|sockets|swap).target",
+		"@(cryptsetup|machines|nfs-client|sysinit|syslog|timers).target",
+		"@(local-fs|network|nss-|remote-|time-)*.target",
+		"@(dbus|systemd-*).@(service|socket)",
+	};
+
+	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++)
+		if (fnmatch(patterns[i], unit, FNM_EXTMATCH) == 0)
+			return true;
+	for (unsigned i = 0; i < service->needs_count; i++)
+		if (strcmp(service->needs[i], unit) == 0)
+			return true;
+	return false;
+}
+
 /* Reports a unit that the target starts, but that would be neither stopped nor monitored. */
 static void report_member(struct check *check, const struct systemd_unit *target,
 			  const char *member)
 {
+	if (is_of_host(check->context->service, member) ||
+	    is_listed(check->context->service, member))
+		return;
 	driver_report(check->report, FINDING_WARNING,
 		      "%s starts %s, which zcsmgr would neither stop nor monitor; add PartOf=%s to "
 		      "its [Unit] section with `systemctl edit '%s'`",
@@ -158,12 +253,14 @@ static void check_unit(struct check *check)
 		check_related(check, &check->units.of[i], "TriggeredBy", report_starter);
 		check_related(check, &check->units.of[i], "WantedBy", report_starter);
 		check_related(check, &check->units.of[i], "RequiredBy", report_starter);
+		check_related(check, &check->units.of[i], "UpheldBy", report_starter);
 		if (systemd_unit_is_service(&check->units.of[i]))
 			check_stop_timeout(check, &check->units.of[i]);
 	}
 	check_order(check);
 	if (systemd_unit_is_service(unit)) {
 		report_restart(check, unit);
+		check_wrapper(check, unit);
 	} else {
 		check_related(check, unit, "Wants", report_member);
 		check_related(check, unit, "Requires", report_member);
@@ -177,6 +274,7 @@ void systemd_validate(struct driver_context *context, struct driver_report *repo
 	struct check check = {
 		.context = context,
 		.report = report,
+		.bus.is_impatient = true,
 		.bus.deadline_ms = monotonic_ms() + ANSWER_MS,
 	};
 
