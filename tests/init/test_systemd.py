@@ -282,6 +282,19 @@ def test_check_accepts_a_target_that_services_join_by_being_enabled(box):
     box.exec("sh", "-c", "rm -r /etc/systemd/system/*.wants")
 
 
+def test_check_finds_a_unit_that_would_start_one_of_another_service(box):
+    box.write("/etc/systemd/system/database.service", SLEEPER)
+    box.exec("ln", "-s", "database.service", "/etc/systemd/system/db.service")
+    box.write("/etc/systemd/system/between.service", "[Unit]\nWants=database.service\n" + SLEEPER)
+    box.unit("client.service", "[Unit]\nRequires=between.service\n" + SLEEPER)
+    box.write("/root/zcsmgr.conf", """services = (
+        { name = "mail"; nodes = [ "astapor" ]; stack = ( { type = "systemd"; unit = "client"; } ); },
+        { name = "sql"; nodes = [ "astapor" ]; stack = ( { type = "systemd"; unit = "db"; } ); } );""")
+    assert findings(box, "error").startswith("client.service would start database.service of service sql")
+    box.unit("between.service", "[Unit]\nAfter=database.service\n" + SLEEPER)
+    assert findings(box, "error") == ""
+
+
 def test_check_does_not_wait_for_a_bus_that_is_not_there(box):
     box.configure("mail")
     for function, text in ("validate", "check that dbus is installed"), ("probe", "cannot get the state"):

@@ -10,6 +10,7 @@
 #include "clocks.h"
 #include "systemd_order.h"
 #include "systemd_unit.h"
+#include "systemd_walk.h"
 
 #define LINKS "/etc/systemd/system/"
 
@@ -183,9 +184,8 @@ static void check_order(struct check *check)
 
 /* ---- a target ------------------------------------------------------------------------------- */
 
-/* Whether the unit belongs to the host, and must not stop with a service. The system's own targets
-   are those of systemd.special(7). */
-static bool is_of_host(const struct service_config *service, const char *unit)
+/* The targets are those of systemd.special(7). */
+static bool is_system_unit(const char *unit)
 {
 	static const char *const patterns[] = {
 		"*.@(mount|automount|device|slice|swap)",
@@ -198,6 +198,11 @@ static bool is_of_host(const struct service_config *service, const char *unit)
 	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++)
 		if (fnmatch(patterns[i], unit, FNM_EXTMATCH) == 0)
 			return true;
+	return false;
+}
+
+static bool is_needed(const struct service_config *service, const char *unit)
+{
 	for (unsigned i = 0; i < service->needs_count; i++)
 		if (strcmp(service->needs[i], unit) == 0)
 			return true;
@@ -208,13 +213,57 @@ static bool is_of_host(const struct service_config *service, const char *unit)
 static void report_member(struct check *check, const struct systemd_unit *target,
 			  const char *member)
 {
-	if (is_of_host(check->context->service, member) ||
-	    is_listed(check->context->service, member))
+	const struct service_config *service = check->context->service;
+
+	if (is_system_unit(member) || is_needed(service, member) || is_listed(service, member))
 		return;
 	driver_report(check->report, FINDING_WARNING,
 		      "%s starts %s, which zcsmgr would neither stop nor monitor; add PartOf=%s to "
 		      "its [Unit] section with `systemctl edit '%s'`",
 		      target->name, member, target->name, member);
+}
+
+/* ---- units of other services ---------------------------------------------------------------- */
+
+/* The host's own units lead to hundreds of others, and to no service. */
+static bool may_lead_to_a_service(const char *unit)
+{
+	return !is_system_unit(unit);
+}
+
+static void report_foreign(struct check *check, const struct systemd_walk *started,
+			   const struct service_config *other)
+{
+	char name[CONFIG_PATH_SIZE];
+
+	for (unsigned i = 0; i < other->resource_count && !check->bus.unreachable; i++) {
+		if (other->resources[i].type != RESOURCE_SYSTEMD)
+			continue;
+		/* The configured name may be an alias. */
+		systemd_bus_get_text(&check->bus, other->resources[i].systemd.unit, SYSTEMD_UNIT,
+				     "Id", name, sizeof(name));
+		if (systemd_walk_has(started, name))
+			driver_report(check->report, FINDING_ERROR,
+				      "%s would start %s of service %s (Requires=, Wants= or "
+				      "BindsTo=), even while %s is on another node; put both units "
+				      "into one stack, or remove the dependency",
+				      check->units.of[0].name, name, other->name, other->name);
+	}
+}
+
+static void check_other_services(struct check *check)
+{
+	static const char *const starts[] = {"Requires", "Wants", "BindsTo", NULL};
+	const struct config *config = check->context->config;
+	struct systemd_walk started = {0};
+
+	if (!config || config->service_count == 1)
+		return;
+	systemd_walk_add(&started, check->units.of[0].name);
+	systemd_walk_follow(&check->bus, &started, starts, may_lead_to_a_service);
+	for (unsigned i = 0; i < config->service_count; i++)
+		if (strcmp(config->services[i].name, check->context->service->name) != 0)
+			report_foreign(check, &started, &config->services[i]);
 }
 
 /* ---- the whole resource --------------------------------------------------------------------- */
@@ -258,6 +307,7 @@ static void check_unit(struct check *check)
 			check_stop_timeout(check, &check->units.of[i]);
 	}
 	check_order(check);
+	check_other_services(check);
 	if (systemd_unit_is_service(unit)) {
 		report_restart(check, unit);
 		check_wrapper(check, unit);
