@@ -27,8 +27,11 @@ def test_a_reboot_takes_nothing_away_before_the_handover(box, watch):  # noqa: F
     for name in (*BELOW, "bystander.service"):
         box.write(f"/etc/systemd/system/{name}", SLEEPER)
     box.write("/etc/systemd/system/resource-agents-deps.target", "[Unit]\nDescription=deps\n")
-    box.write("/etc/systemd/system/helper.service", "[Unit]\nPartOf=mail@main.service\n" + SLEEPER)
-    box.unit("mail@.service", "[Unit]\nWants=helper.service\n" + SLEEPER)
+    box.write("/etc/systemd/system/helper.service",
+              "[Unit]\nPartOf=mail@main.service\nAfter=mail@main.service\n"
+              f"{SLEEPER}ExecStop=sh -c 'sleep 2; echo helper >>/run/order'\n")
+    box.unit("mail@.service",
+             f"[Unit]\nWants=helper.service\n{SLEEPER}ExecStop=sh -c 'echo mail >>/run/order'\n")
     box.configure("mail@main")
     box.exec("systemctl", "start", "zcsmgr", "bystander", *BELOW, *TARGETS)
     link = "zcsmgr-order-mail:main.service"
@@ -39,9 +42,9 @@ def test_a_reboot_takes_nothing_away_before_the_handover(box, watch):  # noqa: F
     box.exec("systemctl", "daemon-reload")
     box.exec("systemctl", "--no-block", "start", "poweroff.target")
     until("systemd stops what it may", lambda: box.active("bystander") == "inactive")
-    assert set(box.active(name) for name in ("mail@main", "helper", *BELOW, *TARGETS)) == {"active"}
+    assert {box.active(name) for name in ("mail@main", "helper", *BELOW, *TARGETS)} == {"active"}
     assert box.outcome("stop") == ("ok", "")
-    assert box.active("mail@main") == box.active("helper") == "inactive"
+    assert box.exec("cat", "/run/order").stdout.split() == ["helper", "mail"]
     until("the order is removed", lambda: box.active(link) == "inactive")
 
 

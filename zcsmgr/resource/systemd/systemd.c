@@ -18,6 +18,7 @@ enum {
 	RESERVE_MS = 500,   /* reserved before a deadline, to report the result */
 	ANSWER_MS = 500,    /* reserved before that, for a last state query */
 	POLL_MS = 1000,	    /* polling interval, in case a D-Bus signal is lost */
+	STALL_MS = 1500,    /* more than POLL_MS, which may lie between two stop jobs */
 	EXIT_POLL_MS = 100, /* no signal reports the exit of a stopped unit's processes */
 };
 
@@ -25,6 +26,7 @@ struct work {
 	struct driver_context *context;
 	struct systemd_bus bus;
 	struct systemd_units units;
+	uint64_t progress_ms; /* stop: when a unit was last seen stopping */
 };
 
 static enum outcome run_with_bus(struct driver_context *context,
@@ -182,15 +184,8 @@ static void signal_all(struct work *work, int number)
 						      work->units.of[i].name, "all", number));
 }
 
-static void stop_unit(struct work *work, const struct systemd_unit *unit)
-{
-	bool at_once = systemd_order_would_deadlock(&work->bus, unit);
-
-	queue_job(work, "StopUnit", unit->name, at_once ? "ignore-dependencies" : "replace");
-}
-
 /* Triggers first, or they could start the unit again. */
-static void stop_all(struct work *work)
+static void stop_all(struct work *work, const char *mode)
 {
 	const struct systemd_units *units = &work->units;
 
@@ -199,7 +194,7 @@ static void stop_all(struct work *work)
 			&units->of[(units->count - units->triggers + i) % units->count];
 
 		if (unit->state != SYSTEMD_DOWN)
-			stop_unit(work, unit);
+			queue_job(work, "StopUnit", unit->name, mode);
 	}
 }
 
@@ -214,6 +209,15 @@ static bool needs_stop_job(const struct systemd_units *units)
 	return false;
 }
 
+/* Whether the stop jobs have been waiting for a while, and none of them runs. */
+static bool is_stalled(struct work *work)
+{
+	for (unsigned i = 0; i < work->units.count; i++)
+		if (strcmp(work->units.of[i].active, "deactivating") == 0)
+			work->progress_ms = monotonic_ms();
+	return monotonic_ms() >= work->progress_ms + STALL_MS && find_up(&work->units);
+}
+
 /* When all known units are down, looks for parts and triggers that were started since. */
 static int follow_stop(struct work *work)
 {
@@ -222,7 +226,10 @@ static int follow_stop(struct work *work)
 	if (!find_up(&work->units) && query_with_triggers(work) != 0)
 		return -1;
 	if (needs_stop_job(&work->units))
-		stop_all(work);
+		stop_all(work, "replace");
+	/* The jobs may be ordered after the stop of zcsmgr, which waits for them. */
+	if (is_stalled(work) && systemd_order_is_daemon_stopping(&work->bus))
+		stop_all(work, "ignore-dependencies");
 	return 0;
 }
 
@@ -238,16 +245,16 @@ static enum outcome stop(struct work *work)
 
 	if (query_with_triggers(work) != 0)
 		return OUTCOME_FAILED;
-	stop_all(work);
+	systemd_order_remove(&work->bus, &work->units.of[0]);
+	stop_all(work, "replace");
+	work->progress_ms = monotonic_ms();
 	do {
 		if (follow_stop(work) != 0)
 			return OUTCOME_FAILED;
 		up = find_up(&work->units);
 		rest = up ? up : find_with_processes(work);
-		if (!rest) {
-			systemd_order_remove(&work->bus, &work->units.of[0]);
+		if (!rest)
 			return OUTCOME_OK;
-		}
 		if (monotonic_ms() >= kill_ms) {
 			signal_all(work, SIGKILL);
 			driver_say(work->context, "the unit did not stop in time and was killed");

@@ -85,16 +85,10 @@ void systemd_order_remove(struct systemd_bus *bus, const struct systemd_unit *un
 	sd_bus_message_unref(systemd_bus_call(bus, "StopUnit", "ss", name, "ignore-dependencies"));
 }
 
-bool systemd_order_would_deadlock(struct systemd_bus *bus, const struct systemd_unit *unit)
+bool systemd_order_is_daemon_stopping(struct systemd_bus *bus)
 {
-	struct systemd_walk earlier = {0};
 	char state[16];
 
-	if (systemd_bus_is_shutdown(bus))
-		return true;
 	systemd_bus_get_text(bus, DAEMON, SYSTEMD_UNIT, "ActiveState", state, sizeof(state));
-	if (strcmp(state, "deactivating") != 0)
-		return false;
-	systemd_walk_add_related(bus, &earlier, unit->name, "Before");
-	return systemd_walk_has(&earlier, DAEMON);
+	return strcmp(state, "deactivating") == 0 || systemd_bus_is_shutdown(bus);
 }

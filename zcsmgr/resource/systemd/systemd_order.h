@@ -15,7 +15,7 @@
    systemd_order_find_conflict() finds a unit. */
 bool systemd_order_add(struct systemd_bus *bus, const struct systemd_units *units);
 
-/* For a unit that is down. */
+/* Before the unit is stopped: releases the stop jobs that a shutdown has queued. */
 void systemd_order_remove(struct systemd_bus *bus, const struct systemd_unit *unit);
 
 /* One of the units that is ordered after zcsmgr.service, as by After=multi-user.target; NULL: none.
@@ -23,7 +23,7 @@ void systemd_order_remove(struct systemd_bus *bus, const struct systemd_unit *un
 const struct systemd_unit *systemd_order_find_conflict(struct systemd_bus *bus,
 						       const struct systemd_units *units);
 
-/* Whether a stop job for the unit may wait for that of zcsmgr.service, which waits for the unit. */
-bool systemd_order_would_deadlock(struct systemd_bus *bus, const struct systemd_unit *unit);
+/* Whether systemd is stopping zcsmgr.service, or is about to. */
+bool systemd_order_is_daemon_stopping(struct systemd_bus *bus);
 
 #endif

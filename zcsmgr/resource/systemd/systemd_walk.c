@@ -18,8 +18,8 @@ void systemd_walk_add(struct systemd_walk *walk, const char *unit)
 		snprintf(walk->names[walk->count++], sizeof(walk->names[0]), "%s", unit);
 }
 
-void systemd_walk_add_related(struct systemd_bus *bus, struct systemd_walk *walk, const char *unit,
-			      const char *relation)
+static void add_related(struct systemd_bus *bus, struct systemd_walk *walk, const char *unit,
+			const char *relation)
 {
 	sd_bus_message *others = systemd_bus_get(bus, unit, SYSTEMD_UNIT, relation, "as");
 	const char *other;
@@ -37,7 +37,7 @@ void systemd_walk_follow(struct systemd_bus *bus, struct systemd_walk *walk,
 {
 	for (unsigned i = 0; i < walk->count; i++)
 		for (unsigned j = 0; relations[j] && passes(walk->names[i]); j++) {
-			systemd_walk_add_related(bus, walk, walk->names[i], relations[j]);
+			add_related(bus, walk, walk->names[i], relations[j]);
 			if (bus->unreachable)
 				return;
 		}

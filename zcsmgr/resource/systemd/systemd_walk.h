@@ -15,10 +15,6 @@ struct systemd_walk {
 bool systemd_walk_has(const struct systemd_walk *walk, const char *unit);
 void systemd_walk_add(struct systemd_walk *walk, const char *unit);
 
-/* Adds the units in one property of a unit. */
-void systemd_walk_add_related(struct systemd_bus *bus, struct systemd_walk *walk, const char *unit,
-			      const char *relation);
-
 /* Follows a NULL-terminated list of properties from each unit of the walk, old or new, that
    passes(). Ends early if systemd does not answer. */
 void systemd_walk_follow(struct systemd_bus *bus, struct systemd_walk *walk,
