@@ -85,8 +85,8 @@ def test_an_ocf_server_that_stays_failed_is_stopped_when_its_processes_are_gone(
         stack = ( { type = "ocf"; agent = "test:server"; } ); } );""")
 
     def outcome(function: str) -> str:
-        return json.loads(box.exec("/build/lab/driver_run", "--node", "astapor", "--timeout", "8000", "--cgroup",
-                                   "/sys/fs/cgroup/payload", "/root/zcsmgr.conf", "mail", "ocf",
+        return json.loads(box.exec("/build/lab/driver_run", "--node", "astapor", "--timeout", "8000",
+                                   "--cgroup", "/sys/fs/cgroup/payload", "/root/zcsmgr.conf", "mail", "ocf",
                                    function).stdout)["outcome"]
     assert outcome("start") == "ok"
     box.exec("sh", "-c", f"kill -{harm} $(cat /run/ocf.pid)")

@@ -299,8 +299,9 @@ def test_check_does_not_wait_for_a_bus_that_is_not_there(box):
     box.configure("mail")
     for function, text in ("validate", "check that dbus is installed"), ("probe", "cannot get the state"):
         begun = time.monotonic()
-        assert text in box.exec("env", "DBUS_SYSTEM_BUS_ADDRESS=unix:path=/run/nothing", "/build/lab/driver_run",
-                                "--node", "astapor", "/root/zcsmgr.conf", "mail", "systemd", function).stdout
+        assert text in box.exec("env", "DBUS_SYSTEM_BUS_ADDRESS=unix:path=/run/nothing",
+                                "/build/lab/driver_run", "--node", "astapor", "/root/zcsmgr.conf", "mail",
+                                "systemd", function).stdout
         assert time.monotonic() - begun < 10
 
 

@@ -25,7 +25,7 @@ struct watch {
 	struct systemd_bus bus;
 	struct systemd_units units;
 	uint64_t changing_ms;	  /* since when it is starting or stopping; 0: it is not */
-	uint64_t part_job_ms;	  /* since when a part has a job; 0: none has */
+	uint64_t part_job_ms;	  /* since when a part is in transition; 0: none is */
 	uint64_t stopped_ms;	  /* when somebody else stopped it; 0: it has been up since */
 	uint64_t awaited_ms;	  /* until when that stop is no failure */
 	bool knows_restarts;	  /* restarts is valid */
@@ -130,18 +130,24 @@ static enum verdict check_transition(struct watch *watch)
 	return VERDICT_FAILED;
 }
 
-/* Whether a part is being stopped or started, and not for longer than both may take. */
+/* Whether a part is being stopped or restarted, and not for longer than that may take. A start
+   alone does not count: a timer may start a part every minute. */
 static bool is_part_in_transition(struct watch *watch)
 {
 	const struct resource_config *resource = watch->context->resource;
+	uint64_t limit_ms = (uint64_t)resource->stop_timeout_ms + resource->start_timeout_ms;
 	bool has_job = false;
 
-	for (unsigned i = 1; i < watch->units.count; i++)
-		has_job = has_job || watch->units.of[i].has_job;
-	if (!has_job || watch->part_job_ms == 0)
-		watch->part_job_ms = has_job ? monotonic_ms() : 0;
-	return has_job && monotonic_ms() < watch->part_job_ms + resource->stop_timeout_ms +
-						   resource->start_timeout_ms;
+	for (unsigned i = 1; i < watch->units.count; i++) {
+		const struct systemd_unit *part = &watch->units.of[i];
+
+		has_job = has_job || part->has_job;
+		if (watch->part_job_ms == 0 && strcmp(part->active, "deactivating") == 0)
+			watch->part_job_ms = monotonic_ms();
+	}
+	if (!has_job)
+		watch->part_job_ms = 0;
+	return watch->part_job_ms != 0 && monotonic_ms() < watch->part_job_ms + limit_ms;
 }
 
 static enum verdict check_unit(struct watch *watch)
