@@ -164,6 +164,7 @@
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there. Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
 	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf. Make the files identical, then run `zcsmgr reload`") \
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
+	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack. Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared, or accept the loss of writes with `zcsmgr confirm-down NODE --accept-loss`") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
@@ -238,6 +239,7 @@
 	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running. Wait until it has finished") \
 	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one") \
+	REASON(REFUSED_RELOAD_OLDER, ERROR, "zcsmgr on {node} is too old for more than 8 resources in a stack; all nodes keep the old configuration. Upgrade it first") \
 	REASON(REFUSED_RELOAD_RUNNING, ERROR, "{service}: running on {node}, but the new configuration changes or removes it; all nodes keep the old one. Stop the service first") \
 	REASON(REFUSED_RELOAD_NODE, ERROR, "{service}: may be running on {node}, which the new configuration removes from its `nodes`. Move the service first, or if {node} is powered off, run `zcsmgr confirm-down {node}`") \
 	REASON(REFUSED_SHUTDOWN, ERROR, "zcsmgrd is shutting down") \

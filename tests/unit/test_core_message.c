@@ -133,6 +133,26 @@ static void version_5_keeps_its_layout(void **state)
 	assert_int_equal(received.state.alone_after_ms, 0);
 }
 
+/* A daemon of version 5 would drop the whole message, and take its sender for hung. */
+static void version_5_names_no_resource_beyond_the_eighth(void **state)
+{
+	struct message sent, received;
+	uint8_t bytes[CORE_MESSAGE_SIZE];
+
+	(void)state;
+	fill_state(&sent);
+	sent.version = 5;
+	for (unsigned i = 0; i < CONFIG_SERVICES; i++) {
+		sent.services[i].state.step = (int)i;
+		sent.services[i].state.until = i;
+	}
+	assert_true(message_decode(&received, bytes, message_encode(&sent, bytes), 5));
+	for (unsigned i = 0; i < CONFIG_SERVICES; i++) {
+		assert_int_equal(received.services[i].state.step, i < 8 ? (int)i : CORE_NONE);
+		assert_int_equal(received.services[i].state.until, i < 8 ? i : 7);
+	}
+}
+
 /* Older versions reject a header with more services, and ignore what follows a state. */
 static void older_versions_are_told_of_the_first_services(void **state)
 {
@@ -301,6 +321,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_largest_state_fits_and_comes_back_the_same),
 		cmocka_unit_test(version_5_keeps_its_layout),
+		cmocka_unit_test(version_5_names_no_resource_beyond_the_eighth),
 		cmocka_unit_test(older_versions_are_told_of_the_first_services),
 		cmocka_unit_test(a_state_of_version_1_is_understood),
 		cmocka_unit_test(version_3_tells_nothing_of_carriers_and_agents),

@@ -307,8 +307,8 @@ static struct executor *executor;
 static struct service_config service;
 
 enum {
-	WATCHES = 8, /* more than the loop serves in one turn */
-	CHILDREN = 2 * CONFIG_SERVICES * CONFIG_RESOURCES, /* the most at once */
+	WATCHES = 8,			     /* more than the loop serves in one turn */
+	CHILDREN = 2 * CONFIG_ALL_RESOURCES, /* the most at once */
 };
 
 static struct heard {

@@ -100,7 +100,7 @@ static void about_node(struct list *list, const struct core_node_status *node, b
 	if (trouble != REASON_NONE && !node->self && !deaf)
 		add_code(list, trouble, node->nodeid);
 	if (!node->same_config)
-		add_code(list, node->outgrown ? REASON_WHY_OUTGROWN : REASON_WHY_CONFIG,
+		add_code(list, node->mismatch != REASON_NONE ? node->mismatch : REASON_WHY_CONFIG,
 			 node->nodeid);
 	if (node->standby)
 		add_code(list, REASON_WHY_STANDBY, node->nodeid);

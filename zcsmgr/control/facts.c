@@ -121,11 +121,15 @@ static const struct fact *find(const struct facts *facts, const struct config *c
 
 void facts_carry(struct facts *facts, const struct config *from, const struct config *to)
 {
-	size_t used = from->service_count * sizeof(facts->of[0]);
 	struct facts old;
 
-	memcpy(old.of, facts->of, used);
-	memset(facts->of, 0, used);
+	/* Unused entries stay untouched, so they take no memory. */
+	for (unsigned i = 0; i < from->service_count; i++) {
+		size_t used = from->services[i].resource_count * sizeof(facts->of[i][0]);
+
+		memcpy(old.of[i], facts->of[i], used);
+		memset(facts->of[i], 0, used);
+	}
 	for (unsigned i = 0; i < to->service_count; i++) {
 		const struct service_config *service = &to->services[i];
 

@@ -110,6 +110,9 @@ void complaints_tell(struct complaints *complaints, struct cluster *cluster,
 	json_auto_t *list = complaints_here(situation, status);
 	uint64_t view = view_of(status);
 
+	/* The other nodes take no more, and all complaints of a long stack would not fit. */
+	while (json_array_size(list) > LINES)
+		json_array_remove(list, LINES);
 	json_array_append_new(list, json_pack("{s:o}", "report", node_report_build(situation)));
 	if (!status->settled || status->protocol < PROTOCOL ||
 	    (view == complaints->view && json_equal(list, complaints->sent)))

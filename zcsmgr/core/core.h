@@ -400,10 +400,10 @@ struct core_node_status {
 	bool fenced;	/* a fence agent has proved it off */
 	bool confirmed; /* confirmed down by the operator */
 	bool same_config;
-	bool outgrown;	      /* its zcsmgr is too old for so many services */
-	unsigned protocol;    /* its highest version; 0: no message yet */
-	uint32_t watchdog_ms; /* the timeout that it reports; 0: not armed */
-	uint64_t since_ms;    /* when `present` last changed */
+	enum reason_code mismatch; /* why its configuration is not the same */
+	unsigned protocol;	   /* its highest version; 0: no message yet */
+	uint32_t watchdog_ms;	   /* the timeout that it reports; 0: not armed */
+	uint64_t since_ms;	   /* when `present` last changed */
 };
 
 struct core_service_status {

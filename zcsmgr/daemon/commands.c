@@ -65,7 +65,7 @@ static unsigned find_until(const struct service_config *config, const char *name
 	}
 	if (names[0])
 		refuse(error, "UNKNOWN_RESOURCE",
-		       "--until must be one of: %s. Omit --until to start all of %s", names,
+		       "--until must be one of: %.380s. Omit --until to start all of %s", names,
 		       config->name);
 	else
 		refuse(error, "UNKNOWN_RESOURCE", "%s has only one resource: omit --until",

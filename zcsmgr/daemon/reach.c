@@ -229,7 +229,8 @@ void reach_begin_again(struct daemon *daemon, const struct config *from)
 {
 	struct reach *reach = &daemon->reach;
 
-	memset(reach->of, 0, from->service_count * sizeof(reach->of[0])); /* indices have changed */
+	for (unsigned i = 0; i < from->service_count; i++) /* indices have changed */
+		memset(reach->of[i], 0, from->services[i].resource_count * sizeof(reach->of[i][0]));
 	if (reach->question)
 		reach->question->service = CORE_NONE;
 }

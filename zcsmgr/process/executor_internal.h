@@ -13,8 +13,10 @@
 #include "timer.h"
 
 enum {
-	/* Limit of concurrent children, including unkillable ones. Most are monitors. */
-	EXECUTOR_CHILDREN = 2 * CONFIG_SERVICES * CONFIG_RESOURCES,
+	/* Limit of concurrent children, including unkillable ones: two for each resource of the
+	   largest configuration. Most are monitors. Each takes one of the usual 1024 descriptors.
+	 */
+	EXECUTOR_CHILDREN = 2 * CONFIG_ALL_RESOURCES,
 	EXECUTOR_TEXT_SIZE = 512,
 };
 

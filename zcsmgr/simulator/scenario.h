@@ -85,6 +85,8 @@ void scenario_fill_service(struct config *config, const struct sim_cluster *clus
 /* Gives every node a fence agent at that level: 1 is its BMC, 2 a PDU. */
 void scenario_add_agents(struct config *config, const struct sim_cluster *cluster, uint32_t level);
 void scenario_add_gateway(struct config *config);
+/* Puts the resources unit1, unit2 and so on on top of the stack, which must have room. */
+void scenario_add_units(struct service_config *service, unsigned count);
 
 const char *scenario_verb(enum sim_verb verb);
 const char *scenario_arguments(enum sim_verb verb);

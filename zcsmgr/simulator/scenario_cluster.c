@@ -71,6 +71,11 @@ static void read_service_line(struct reader *reader)
 			service->failback = true;
 		} else if (reader_take(reader, "restarts")) {
 			service->restart_limit = (uint32_t)reader_number(reader, "number", 100);
+		} else if (reader_take(reader, "units")) {
+			uint64_t count = reader_number(reader, "number of units",
+						       CONFIG_RESOURCES - service->resource_count);
+
+			scenario_add_units(service, reader->failed ? 0 : (unsigned)count);
 		} else if (reader_take(reader, "without")) {
 			int resource = reader_resource(reader, (int)index);
 
@@ -91,7 +96,7 @@ static void read_service_line(struct reader *reader)
 		} else {
 			reader_refuse(reader,
 				      "unknown service option '%s'; allowed: nodes, without "
-				      "RESOURCE, restarts N, failback",
+				      "RESOURCE, units N, restarts N, failback",
 				      reader_peek(reader));
 		}
 	}

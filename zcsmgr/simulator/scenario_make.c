@@ -42,6 +42,16 @@ void scenario_fill_service(struct config *config, const struct sim_cluster *clus
 	service->carrier_grace_ms = CONFIG_CARRIER_GRACE_MS;
 }
 
+void scenario_add_units(struct service_config *service, unsigned count)
+{
+	for (unsigned i = 1; i <= count; i++) {
+		struct resource_config *unit = &service->resources[service->resource_count++];
+
+		fill_resource(unit, RESOURCE_SYSTEMD);
+		snprintf(unit->name, sizeof(unit->name), "unit%u", i);
+	}
+}
+
 void scenario_add_agents(struct config *config, const struct sim_cluster *cluster, uint32_t level)
 {
 	for (unsigned i = 0; i < cluster->node_count && config->fencing_count < CONFIG_FENCING;

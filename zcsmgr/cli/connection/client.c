@@ -56,8 +56,10 @@ void client_reason(char *text, size_t size, enum reason_code code, const char *s
 		   const char *node)
 {
 	const struct reason reason = {.code = code, .resource = -1, .node = 1};
-	static struct config config = {.service_count = 1}; /* too large for the stack */
+	/* Too large for the stack, and with an initialiser too large for the program file. */
+	static struct config config;
 
+	config.service_count = 1;
 	snprintf(config.services[0].name, sizeof(config.services[0].name), "%s", service);
 	names_reason(text, size, &reason, &config, same_name, (void *)(uintptr_t)node);
 }

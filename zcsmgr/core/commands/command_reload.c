@@ -37,6 +37,17 @@ static enum stage_result stage_of(const struct core *core, const struct command 
 	return state->stage_id == waiting->intent ? state->stage : STAGE_NONE;
 }
 
+/* Why the node has rejected its file. */
+static enum reason_code rejection(const struct core *core, int node)
+{
+	enum reason_code mismatch = view_mismatch(core, node, core->reload.staged);
+
+	if (mismatch == REASON_WHY_OUTGROWN_STACK)
+		return REASON_REFUSED_RELOAD_OLDER;
+	return mismatch == REASON_WHY_OUTGROWN ? REASON_REFUSED_PROTOCOL
+					       : REASON_REFUSED_RELOAD_BAD;
+}
+
 /* Sets *node to the first node that blocks the reload (CORE_NONE: none does), and *why to the
    reason. False: some nodes have not reported yet. */
 static bool stage_verdict(const struct core *core, const struct command *waiting, int *node,
@@ -56,9 +67,7 @@ static bool stage_verdict(const struct core *core, const struct command *waiting
 			continue;
 		if (stage == STAGE_BAD || stage == STAGE_RUNNING) {
 			*why = stage == STAGE_RUNNING ? REASON_REFUSED_RELOAD_RUNNING
-			       : view_is_outgrown(core, *node, core->reload.staged)
-				       ? REASON_REFUSED_PROTOCOL
-				       : REASON_REFUSED_RELOAD_BAD;
+						      : rejection(core, *node);
 			return true;
 		}
 		if (stage == STAGE_NONE && core->now_ms >= waiting->deadline_ms)

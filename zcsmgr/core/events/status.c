@@ -74,9 +74,7 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 		if (!other->daemon.heard)
 			because(core, status, service, REASON_WHY_STATE, node);
 		else if (!report->told)
-			because(core, status, service,
-				view_is_outgrown(core, node, core->config) ? REASON_WHY_OUTGROWN
-									   : REASON_WHY_CONFIG,
+			because(core, status, service, view_mismatch(core, node, core->config),
 				node);
 		else if (report->phase == PHASE_UNKNOWN)
 			because(core, status, service, REASON_WHY_PROBING, node);
@@ -379,7 +377,8 @@ static void node_status(const struct core *core, int index, struct core_node_sta
 	status->confirmed = node->proof.confirmed;
 	status->same_config = !node->daemon.heard || reference == CORE_NONE ||
 			      digest == core->nodes[reference].daemon.state.digest;
-	status->outgrown = view_is_outgrown(core, index, core->config);
+	status->mismatch =
+		status->same_config ? REASON_NONE : view_mismatch(core, index, core->config);
 	status->protocol = node->daemon.speaks;
 	status->watchdog_ms = watchdog_ms(core, index);
 	status->since_ms = node->presence.since_ms;

@@ -44,11 +44,23 @@ unsigned view_protocol(const struct core *core)
 	return protocol > OLDEST_PROTOCOL ? protocol : OLDEST_PROTOCOL;
 }
 
-bool view_is_outgrown(const struct core *core, int node, const struct config *config)
+static bool needs_stack_protocol(const struct service_config *service)
 {
-	return config && config->service_count > FEW_SERVICES &&
-	       core->nodes[node].daemon.speaks != 0 &&
-	       core->nodes[node].daemon.speaks < MANY_PROTOCOL;
+	return service->resource_count > FEW_RESOURCES;
+}
+
+enum reason_code view_mismatch(const struct core *core, int node, const struct config *config)
+{
+	unsigned speaks = core->nodes[node].daemon.speaks;
+
+	if (!config || speaks == 0)
+		return REASON_WHY_CONFIG;
+	if (speaks < MANY_PROTOCOL && config->service_count > FEW_SERVICES)
+		return REASON_WHY_OUTGROWN;
+	for (unsigned i = 0; speaks < STACK_PROTOCOL && i < config->service_count; i++)
+		if (needs_stack_protocol(&config->services[i]))
+			return REASON_WHY_OUTGROWN_STACK;
+	return REASON_WHY_CONFIG;
 }
 
 bool view_settled(const struct core *core)

@@ -20,7 +20,8 @@ uint64_t view_merged_ms(const struct core *core);
 bool view_quorate(const struct core *core);
 /* The highest protocol version that all nodes support. */
 unsigned view_protocol(const struct core *core);
-/* Whether the node's zcsmgr is too old for the number of services in that configuration. */
-bool view_is_outgrown(const struct core *core, int node, const struct config *config);
+/* Why the node does not have that configuration, which may be NULL: its zcsmgr is too old for it
+   (WHY_OUTGROWN, WHY_OUTGROWN_STACK), or else its file differs (WHY_CONFIG). */
+enum reason_code view_mismatch(const struct core *core, int node, const struct config *config);
 
 #endif

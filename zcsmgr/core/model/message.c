@@ -101,15 +101,25 @@ static void codec_claim(struct cursor *cursor, struct message_service *service)
 	CODEC(cursor, service->epoch, 8);
 }
 
-static void codec_service(struct cursor *cursor, struct message_service *service)
+static unsigned resource_limit(const struct message *message)
+{
+	if (message->version < STACK_PROTOCOL)
+		return FEW_RESOURCES;
+	return CONFIG_RESOURCES;
+}
+
+static void codec_service(struct cursor *cursor, struct message_service *service,
+			  unsigned resources)
 {
 	struct service_state *state = &service->state;
+	unsigned step = (unsigned)(state->step + 1);
 
 	state->told = true;
 	state->phase = service->phase;
 	state->epoch = service->epoch;
-	state->step =
-		(int)codec_below(cursor, (unsigned)(state->step + 1), CONFIG_RESOURCES + 1) - 1;
+	step = codec_below(cursor, step <= resources ? step : 0, resources + 1);
+	if (!cursor->writes)
+		state->step = (int)step - 1;
 	CODEC(cursor, state->last_epoch, 8);
 	CODEC(cursor, state->failures, 1);
 	CODEC_FLAGS(cursor, &state->barred, &state->retrying, &state->current, &state->foreign,
@@ -126,10 +136,15 @@ static void codec_discard(struct cursor *cursor, struct service_state *state)
 	CODEC(cursor, state->discard_order, 8);
 }
 
-static void codec_carrier(struct cursor *cursor, struct service_state *state)
+static void codec_carrier(struct cursor *cursor, struct service_state *state, unsigned resources)
 {
+	/* 0 would mean that the whole stack is up. */
+	unsigned until = state->until < resources ? state->until : resources - 1;
+
 	state->carrier = codec_below(cursor, state->carrier, CARRIER_OK + 1);
-	state->until = codec_below(cursor, state->until, CONFIG_RESOURCES);
+	until = codec_below(cursor, until, resources);
+	if (!cursor->writes)
+		state->until = until;
 	CODEC(cursor, state->last_holder, 4);
 }
 
@@ -169,7 +184,7 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	CODEC_FLAGS(cursor, &state->store_failed, &state->ending,
 		    message->version < FENCE_PROTOCOL ? &unsupported : &state->fence_failed);
 	for (unsigned i = 0; i < few(message); i++)
-		codec_service(cursor, &message->services[i]);
+		codec_service(cursor, &message->services[i], resource_limit(message));
 	message->standby_count = codec_below(cursor, message->standby_count, CORE_NODES + 1);
 	for (unsigned i = 0; i < message->standby_count; i++) {
 		CODEC(cursor, message->standby[i].nodeid, 4);
@@ -190,7 +205,7 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	if (message->version < CARRIER_PROTOCOL)
 		return;
 	for (unsigned i = 0; i < few(message); i++)
-		codec_carrier(cursor, &message->services[i].state);
+		codec_carrier(cursor, &message->services[i].state, resource_limit(message));
 	if (message->version < CUT_PROTOCOL)
 		return;
 	CODEC(cursor, state->cuts, 4);
@@ -222,9 +237,9 @@ static void codec_others(struct cursor *cursor, struct message *message)
 		struct message_service *service = &message->services[i];
 
 		codec_claim(cursor, service);
-		codec_service(cursor, service);
+		codec_service(cursor, service, resource_limit(message));
 		codec_discard(cursor, &service->state);
-		codec_carrier(cursor, &service->state);
+		codec_carrier(cursor, &service->state, resource_limit(message));
 		codec_pledge(cursor, &service->state.pledge);
 	}
 	message->state.stage_service =

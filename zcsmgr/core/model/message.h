@@ -17,6 +17,9 @@
  * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
  * every version, further services are appended at the end of a state, each with all the fields of
  * version 5.
+ *
+ * Versions 3 to 5 reject a message that names a resource beyond the 8th, and would then take its
+ * sender for hung. So in these versions no such resource is named.
  */
 #ifndef ZCSMGR_CORE_MESSAGE_H
 #define ZCSMGR_CORE_MESSAGE_H
@@ -33,7 +36,9 @@ enum {
 	PLEDGE_PROTOCOL = 5,  /* the first with pledges */
 	MANY_PROTOCOL = 5,    /* the first with more than FEW_SERVICES */
 	RACE_PROTOCOL = 6,    /* the first that follows fence_race.c and continue_alone.c */
+	STACK_PROTOCOL = 6,   /* the first with more than FEW_RESOURCES, `optional` and `needs` */
 	FEW_SERVICES = 8,
+	FEW_RESOURCES = 8,
 };
 
 enum message_type {

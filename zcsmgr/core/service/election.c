@@ -76,8 +76,7 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 		return REASON_WHY_STATE;
 	if (!report->told || reference == CORE_NONE ||
 	    candidate->daemon.state.digest != core->nodes[reference].daemon.state.digest)
-		return view_is_outgrown(core, node, core->config) ? REASON_WHY_OUTGROWN
-								  : REASON_WHY_CONFIG;
+		return view_mismatch(core, node, core->config);
 	if (candidate->daemon.goodbye || candidate->daemon.state.ending)
 		return REASON_SHUTDOWN;
 	if (intent_is_standby(core, node))

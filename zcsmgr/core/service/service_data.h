@@ -7,6 +7,8 @@
 
 enum { FAILURES_KEPT = 16, REPAIRS_KEPT = 10 };
 
+_Static_assert(CONFIG_RESOURCES <= 32, "sets of resources are bit masks of 32 bits");
+
 enum after_stop { AFTER_RELEASE, AFTER_RESTART };
 
 /* ---- for each service (struct service) ------------------------------------------------------- */
