@@ -58,6 +58,10 @@
 	REASON(MENDED, NOTICE, "{service}: resource {resource} restored in {s} s") \
 	REASON(MEND_FAILED, ERROR, "{service}: resource {resource} could not be restored") \
 	REASON(MEND_ENDLESS, ERROR, "{service}: resource {resource} keeps disappearing: something removes it. This now counts as a failure") \
+	REASON(OPTIONAL_FAILED, WARNING, "{service}: optional resource {resource} failed; restarting it alone in {s} s") \
+	REASON(OPTIONAL_FAILED_AGAIN, NOTICE, "{service}: optional resource {resource} failed again; restarting it alone in {s} s") \
+	REASON(OPTIONAL_RETRY, INFO, "{service}: restarting optional resource {resource}") \
+	REASON(OPTIONAL_RESTARTED, NOTICE, "{service}: optional resource {resource} is running again") \
 	REASON(CARRIER_LOST, WARNING, "{service}: the VIP's interface on {node} has no carrier. Check the cable and the switch") \
 	REASON(CARRIER_OK, NOTICE, "{service}: the VIP's interface on {node} has a carrier again") \
 	REASON(GATEWAY_LOST, WARNING, "{node} cannot reach the gateway. Check its uplink, and `gateway` in zcsmgr.conf") \
@@ -164,7 +168,7 @@
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there. Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
 	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf. Make the files identical, then run `zcsmgr reload`") \
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
-	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack. Upgrade it") \
+	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, and for `optional`. Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared, or accept the loss of writes with `zcsmgr confirm-down NODE --accept-loss`") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
@@ -189,6 +193,7 @@
 	/* status: resources and disks; a tool's output may follow */ \
 	REASON(WHY_RESOURCE_FAILED, ERROR, "{service}: resource {resource} failed on {node}") \
 	REASON(WHY_NOT_STARTED, WARNING, "{service}: resource {resource} failed to start on {node}") \
+	REASON(WHY_OPTIONAL_FAILED, WARNING, "{service}: optional resource {resource} failed on {node}, and is being retried") \
 	REASON(WHY_COMPLAINT, WARNING, "{service}: resource {resource} on {node}") \
 	REASON(WHY_NO_ANSWER, WARNING, "{service}: resource {resource} on {node} does not respond") \
 	REASON(WHY_LEFTOVER, WARNING, "{service}: resource {resource} is running on {node}, which is not the active node") \
@@ -239,7 +244,7 @@
 	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running. Wait until it has finished") \
 	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one") \
-	REASON(REFUSED_RELOAD_OLDER, ERROR, "zcsmgr on {node} is too old for more than 8 resources in a stack; all nodes keep the old configuration. Upgrade it first") \
+	REASON(REFUSED_RELOAD_OLDER, ERROR, "zcsmgr on {node} is too old for more than 8 resources in a stack, and for `optional`; all nodes keep the old configuration. Upgrade it first") \
 	REASON(REFUSED_RELOAD_RUNNING, ERROR, "{service}: running on {node}, but the new configuration changes or removes it; all nodes keep the old one. Stop the service first") \
 	REASON(REFUSED_RELOAD_NODE, ERROR, "{service}: may be running on {node}, which the new configuration removes from its `nodes`. Move the service first, or if {node} is powered off, run `zcsmgr confirm-down {node}`") \
 	REASON(REFUSED_SHUTDOWN, ERROR, "zcsmgrd is shutting down") \

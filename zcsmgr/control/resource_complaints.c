@@ -40,7 +40,10 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 				.node = situation->settings->nodeid};
 	const char *words = fact->text;
 
-	if (!fact->up && fact->complaint) {
+	if (status->services[index].optional_failed & 1U << resource) {
+		reason.code = REASON_WHY_OPTIONAL_FAILED;
+		words = fact->failure[0] ? fact->failure : fact->text;
+	} else if (!fact->up && fact->complaint) {
 		reason.code = REASON_WHY_LEFTOVER;
 	} else if (fact->state != FACT_FAILED && fact->failure[0] &&
 		   status->services[index].failures > 0) {

@@ -416,7 +416,8 @@ struct core_service_status {
 	bool stopped_by_operator;
 	unsigned until; /* number of resources wanted, on the target only; 0: all */
 	bool maintenance;
-	unsigned failures;		      /* on this node, within `restart.window` */
+	unsigned failures;	  /* on this node, within `restart.window` */
+	uint32_t optional_failed; /* bit mask of the resources that this node is retrying */
 	enum core_phase phase_of[CORE_NODES]; /* as each node reports, by index of nodes[] */
 	int step_of[CORE_NODES];
 	bool barred[CORE_NODES];

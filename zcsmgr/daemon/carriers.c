@@ -40,7 +40,8 @@ static enum carrier service_carrier(int fd, const struct service_config *service
 	enum carrier fact = CARRIER_UNKNOWN;
 
 	for (unsigned i = 0; i < service->resource_count && fact != CARRIER_LOST; i++)
-		if (service->resources[i].type == RESOURCE_ADDRESS)
+		if (service->resources[i].type == RESOURCE_ADDRESS &&
+		    !service->resources[i].optional)
 			fact = has_carrier(fd, service->resources[i].address.interface)
 				       ? CARRIER_OK
 				       : CARRIER_LOST;

@@ -28,8 +28,10 @@ bool sim_is_up(const struct sim *sim, int node, int service, int resource)
 
 bool resource_serves(const struct sim *sim, int node, int service)
 {
-	for (unsigned i = 0; i < sim->config->services[service].resource_count; i++)
-		if (!sim_is_up(sim, node, service, (int)i))
+	const struct service_config *config = &sim->config->services[service];
+
+	for (unsigned i = 0; i < config->resource_count; i++)
+		if (!config->resources[i].optional && !sim_is_up(sim, node, service, (int)i))
 			return false;
 	return true;
 }

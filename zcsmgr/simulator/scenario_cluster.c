@@ -76,6 +76,8 @@ static void read_service_line(struct reader *reader)
 						       CONFIG_RESOURCES - service->resource_count);
 
 			scenario_add_units(service, reader->failed ? 0 : (unsigned)count);
+		} else if (reader_take(reader, "optional")) {
+			service->resources[reader_resource(reader, (int)index)].optional = true;
 		} else if (reader_take(reader, "without")) {
 			int resource = reader_resource(reader, (int)index);
 
@@ -96,7 +98,7 @@ static void read_service_line(struct reader *reader)
 		} else {
 			reader_refuse(reader,
 				      "unknown service option '%s'; allowed: nodes, without "
-				      "RESOURCE, units N, restarts N, failback",
+				      "RESOURCE, units N, optional RESOURCE, restarts N, failback",
 				      reader_peek(reader));
 		}
 	}

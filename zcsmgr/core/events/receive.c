@@ -19,6 +19,7 @@
 #include "lost_lease.h"
 #include "maintenance.h"
 #include "message.h"
+#include "optional.h"
 #include "peer_state.h"
 #include "pledge.h"
 #include "reload.h"
@@ -181,9 +182,12 @@ static void receive_evidence(struct core *core, const struct message *message)
 
 static void receive_cleanup(struct core *core, const struct message *message)
 {
-	service_each(core, service)
-		if (message->all || service->name_digest == message->services[0].name)
-			failures_forget(core, service);
+	service_each(core, service) {
+		if (!message->all && service->name_digest != message->services[0].name)
+			continue;
+		failures_forget(core, service);
+		optional_forget(core, service);
+	}
 }
 
 static void receive_discard(struct core *core, const struct message *message)

@@ -415,6 +415,8 @@ static void service_status(const struct core *core, const struct service *servic
 	status->until = intent_until(service);
 	status->maintenance = maintenance_is_on(service);
 	status->failures = failures_count(core, service);
+	status->optional_failed =
+		service->local.phase == PHASE_ACTIVE ? service->optional.failed : 0;
 	why_of_service(core, status, service, holder, &self);
 }
 

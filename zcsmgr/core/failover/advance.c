@@ -12,6 +12,7 @@
 #include "lease.h"
 #include "maintenance.h"
 #include "monitoring.h"
+#include "optional.h"
 #include "phase.h"
 #include "pledge.h"
 #include "power_cycle.h"
@@ -206,4 +207,5 @@ void advance_service(struct core *core, struct service *service)
 		advance_stopping(core, service);
 		break;
 	}
+	optional_advance(core, service);
 }

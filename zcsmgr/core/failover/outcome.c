@@ -7,6 +7,7 @@
 #include "drbd_op.h"
 #include "foreign_address.h"
 #include "monitoring.h"
+#include "optional.h"
 #include "power_cycle.h"
 #include "service.h"
 #include "split_brain.h"
@@ -41,6 +42,8 @@ static void ended(struct core *core, struct service *service, enum outcome outco
 	}
 	if (outcome == OUTCOME_DOWN && is_in_use(service, resource))
 		outcome = OUTCOME_PARTIAL;
+	if (optional_ended(core, service, operation, resource, outcome))
+		return;
 	if (operation == OPERATION_DETECT)
 		detect_ended(core, service, outcome);
 	else if (service->local.phase == PHASE_UNKNOWN)

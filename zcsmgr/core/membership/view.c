@@ -46,6 +46,9 @@ unsigned view_protocol(const struct core *core)
 
 static bool needs_stack_protocol(const struct service_config *service)
 {
+	for (unsigned i = 0; i < service->resource_count; i++)
+		if (service->resources[i].optional)
+			return true;
 	return service->resource_count > FEW_RESOURCES;
 }
 

@@ -81,6 +81,7 @@ struct service {
 	struct service_adoption adoption;
 	struct service_vip vip;
 	struct service_failures failures;
+	struct service_optional optional;
 	struct service_carrier carrier;
 
 	/* fencing_data.h */

@@ -4,7 +4,8 @@
  * service running, the node may have booted, or somebody may have started resources by hand. So the
  * daemon probes every resource, from the bottom of the stack to the top.
  *
- *   All are up:  it adopts the service untouched, and users notice nothing.
+ *   All are up:  it adopts the service untouched, and users notice nothing. Optional
+ *                resources need not be up.
  *   None is up:  the service is stopped on this node.
  *   Some are:    it stops them all. Only a node that has the disk in use holds the service
  *                meanwhile. Otherwise they are leftovers: each is stopped once, without a claim,
@@ -20,6 +21,7 @@
 #include "failures.h"
 #include "intent.h"
 #include "maintenance.h"
+#include "optional.h"
 #include "phase.h"
 #include "service.h"
 #include "steps.h"
@@ -49,6 +51,7 @@ void adoption_advance(struct core *core, struct service *service)
 		return;
 	service->monitor.probed = service->adoption.up = service->adoption.repairable = 0;
 	service->adoption.found = 0;
+	service->adoption.optional_down = false;
 	steps_probe(core, service);
 }
 
@@ -116,9 +119,14 @@ static void note_probe(struct core *core, struct service *service, int resource,
 		       enum outcome outcome)
 {
 	service->monitor.probed++;
-	service->adoption.up += outcome == OUTCOME_UP;
-	service->adoption.repairable +=
-		outcome != OUTCOME_UP && failures_repairable(service, resource);
+	if (outcome == OUTCOME_UP) {
+		service->adoption.up++;
+	} else if (optional_is(service, resource) && service->adoption.up > 0) {
+		service->adoption.up++;
+		service->adoption.optional_down = true;
+	} else if (failures_repairable(service, resource)) {
+		service->adoption.repairable++;
+	}
 	if (outcome == OUTCOME_DOWN)
 		return;
 	service->adoption.found |= 1U << resource;
@@ -145,8 +153,8 @@ static void adopt(struct core *core, struct service *service, enum reason_code r
 		service->claim = (struct claim){.node = core->self, .epoch = service->stack.epoch};
 	else if (service->claim.node != core->self)
 		service_superseded(core, service);
-	if (service->adoption.repairable > 0)
-		service_check(core, service); /* restores the VIP */
+	if (service->adoption.repairable > 0 || service->adoption.optional_down)
+		service_check(core, service); /* finds what has to be restored */
 }
 
 static void settle_stopped(struct core *core, struct service *service)
@@ -176,6 +184,10 @@ void adoption_ended(struct core *core, struct service *service, int resource, en
 		steps_retry_at(service, core->now_ms);
 		return;
 	}
+	/* An optional resource that does not answer must not leave our service unmanaged. */
+	if (outcome != OUTCOME_UP && outcome != OUTCOME_DOWN && optional_is(service, resource) &&
+	    service->durable->held_epoch != 0)
+		outcome = OUTCOME_PARTIAL;
 	if (outcome != OUTCOME_UP && outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
 		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 		return;

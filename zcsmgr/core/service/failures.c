@@ -12,6 +12,8 @@
  *    node that cannot stop a service is banned as well (self_fence.c).
  * 5. If all nodes are banned, the service is tried on each in turn, with growing pauses.
  *
+ * Steps 2 to 5 do not apply to an optional resource (optional.c).
+ *
  * Two places outside the core, which can see the cause, first decide what a monitor reports:
  *
  * - resource/zimbra/zimbra_watch.c sees Zimbra's processes. It reports no failure during or just

@@ -8,6 +8,7 @@
 #include "disk.h"
 #include "failures.h"
 #include "maintenance.h"
+#include "optional.h"
 #include "phase.h"
 #include "service.h"
 #include "steps.h"
@@ -57,7 +58,9 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 		verdict = VERDICT_OK; /* if it persists, the monitor reports it again */
 	if (!failures_are_enough(core, service, resource, verdict))
 		return;
-	if (verdict == VERDICT_GONE || repairable)
+	if (optional_is(service, resource) && service->local.phase != PHASE_STOPPED)
+		optional_failed(core, service, resource);
+	else if (verdict == VERDICT_GONE || repairable)
 		note_lost(service, resource);
 	else
 		service_event(core, service, SERVICE_RESOURCE_FAILED, resource, OUTCOME_FAILED);
@@ -68,13 +71,20 @@ void monitoring_probed(struct core *core, struct service *service, int resource,
 {
 	if (service->local.phase != PHASE_ACTIVE || !service->monitor.checking)
 		return; /* the phase has changed meanwhile */
+	/* If a resource has vanished, this probe may have been cancelled, and is repeated. */
+	if (outcome != OUTCOME_UP && optional_is(service, resource) &&
+	    service->monitor.lost == CORE_NONE) {
+		optional_failed(core, service, resource);
+		outcome = OUTCOME_UP;
+	}
 	if (outcome == OUTCOME_UP) {
 		service->monitor.checking = ++service->monitor.probed < service->stack.up;
 		if (service->monitor.checking)
 			steps_probe(core, service);
 		return;
 	}
-	if (outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) {
+	if ((outcome != OUTCOME_DOWN && outcome != OUTCOME_PARTIAL) ||
+	    optional_is(service, resource)) {
 		steps_retry_at(service, core->now_ms + PROBE_RETRY_MS);
 		return;
 	}

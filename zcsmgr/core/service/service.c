@@ -9,6 +9,7 @@
 #include "intent.h"
 #include "last_replica.h"
 #include "maintenance.h"
+#include "optional.h"
 #include "phase.h"
 #include "self_fence.h"
 #include "steps.h"
@@ -127,17 +128,9 @@ static void note_up(struct service *service, int resource)
 		foreign_address_is_ours(service);
 }
 
-static void next(struct core *core, struct service *service, const struct trigger *trigger)
+/* After the last resource that is wanted, the service is active. */
+static void end_start(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	if (service->stack.up++ == 0)
-		last_replica_used(core, service);
-	note_up(service, trigger->resource);
-	update_record(core, REASON_STARTED, service, trigger->resource, core->self,
-		      core->now_ms - service->op.since_ms);
-	if (!may_go_on(core, service)) {
-		service_stop(core, service, 0, AFTER_RELEASE);
-		return;
-	}
 	if (service->stack.up < intent_height(core, service))
 		return;
 	service_set_height(core, service, service->stack.up);
@@ -151,6 +144,20 @@ static void next(struct core *core, struct service *service, const struct trigge
 			      core->now_ms - service->stack.started_ms);
 	failures_started(service);
 	forget_target(core, service);
+}
+
+static void next(struct core *core, struct service *service, const struct trigger *trigger)
+{
+	if (service->stack.up++ == 0)
+		last_replica_used(core, service);
+	note_up(service, trigger->resource);
+	optional_settled(service, trigger->resource);
+	update_record(core, REASON_STARTED, service, trigger->resource, core->self,
+		      core->now_ms - service->op.since_ms);
+	if (may_go_on(core, service))
+		end_start(core, service, trigger);
+	else
+		service_stop(core, service, 0, AFTER_RELEASE);
 }
 
 static void start_higher(struct core *core, struct service *service, const struct trigger *trigger)
@@ -198,9 +205,15 @@ static void recover(struct core *core, struct service *service, const struct tri
 
 	if (service->local.phase == PHASE_STARTING) /* it may be half up */
 		service->stack.up = resource + 1;
-	if (service->op.cancelled) { /* the start was cancelled for a stop */
+	if (service->op.cancelled && !service->optional.retrying) {
+		/* The start was cancelled for a stop. */
 		steps_forget_cancel(service);
 		service_stop(core, service, 0, AFTER_RELEASE);
+		return;
+	}
+	if (service->local.phase == PHASE_STARTING && optional_is(service, trigger->resource)) {
+		optional_failed(core, service, trigger->resource);
+		end_start(core, service, trigger);
 		return;
 	}
 	update_record(core, failure_reason(trigger), service, trigger->resource, core->self, 0);
@@ -231,6 +244,7 @@ static void give_up(struct core *core, struct service *service, const struct tri
 static void stop_next(struct core *core, struct service *service, const struct trigger *trigger)
 {
 	service->stack.up--;
+	optional_settled(service, trigger->resource);
 	service->stop.failed = false;
 	update_record(core, REASON_STOPPED_STEP, service, trigger->resource, core->self,
 		      core->now_ms - service->op.since_ms);

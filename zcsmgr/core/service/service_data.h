@@ -65,6 +65,7 @@ struct service_adoption {
 	uint32_t found;	     /* bit mask of the resources that are not down */
 	uint32_t leftovers;  /* bit mask of those still to be stopped without a claim */
 	bool tidied;	     /* the leftovers were stopped once */
+	bool optional_down;  /* an optional resource is not up, and was counted as up */
 	bool disk_unused;    /* the last probe found the disk not in use */
 };
 
@@ -88,6 +89,17 @@ struct service_failures {
 	uint64_t well_ms;	 /* since when it is active on some node; 0: it is not */
 	uint64_t unbanned_ms;	 /* when the last ban was lifted; 0: never */
 	unsigned ban_doublings;	 /* how often the length of the ban has doubled */
+};
+
+/* Optional resources that have failed.
+   Owner: optional.c */
+struct service_optional {
+	uint32_t failed;		   /* bit mask of those that wait for a restart */
+	bool retrying;			   /* the operation in progress is part of such a restart */
+	int stopped;			   /* 1 + the resource whose start comes next; 0: none */
+	uint64_t idle_ms;		   /* when the last operation of the service ended */
+	uint64_t due_ms[CONFIG_RESOURCES]; /* of the next restart, or of the last one */
+	uint8_t retries[CONFIG_RESOURCES]; /* since the resource last ran for a while */
 };
 
 /* The link of the VIP's interface.

@@ -20,7 +20,7 @@
  *   start_higher  STARTING           start the higher resources, adopting those that run
  *   repair        -                  start the resource again; those above it stay up
  *   repaired      -                  probe the other resources
- *   recover       STOPPING           restart here or release the service, by the restart policy
+ *   recover       STOPPING, ACTIVE   restart here or release by policy; skip an optional resource
  *   give_up       STOPPING           cancel the operation in progress, stop everything, release
  *   stop_next     STARTING, STOPPED  stop the next resource; at the goal, restart or release
  *   retry_stop    ACTIVE             retry the stop; finally self-fence, or stay on this node

@@ -74,6 +74,16 @@ void steps_repair(struct core *core, struct service *service, int resource)
 	start->peer_fenced = true;
 }
 
+bool steps_in_place(struct core *core, struct service *service, enum operation operation,
+		    int resource)
+{
+	struct core_operation *wanted = run(core, service, operation, (unsigned)resource);
+
+	if (wanted)
+		wanted->peer_fenced = false; /* that was so at the start of the service */
+	return wanted != NULL;
+}
+
 void steps_stop(struct core *core, struct service *service)
 {
 	if (!run(core, service, OPERATION_STOP, service->stack.up - 1) || service->stop.failed)

@@ -14,6 +14,9 @@ void steps_probe(struct core *core, struct service *service);
 void steps_start(struct core *core, struct service *service); /* the first one that is not up */
 void steps_stop(struct core *core, struct service *service);  /* the topmost one that is up */
 void steps_repair(struct core *core, struct service *service, int resource);
+/* Starts or stops one resource of an active service. False: this update is full. */
+bool steps_in_place(struct core *core, struct service *service, enum operation operation,
+		    int resource);
 void steps_stop_leftover(struct core *core,
 			 struct service *service); /* stops the topmost leftover */
 /* Probes who answers for the VIP. False: the service has no VIP. */

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Long stacks, optional resources, needed units, and changes of a stack that is running. */
+#include "played_daemon.h"
+
+#define MOUNT(more)                                                                                \
+	"{ type = \"filesystem\"; device = \"/dev/sdz1\"; directory = \"/srv\"; "                  \
+	"fstype = \"ext4\"; " more " }"
+#define AGENT(name, more)                                                                          \
+	", { type = \"ocf\"; name = \"" name "\"; agent = \"heartbeat:Dummy\"; "                   \
+	"options = { state = \"/run/" name "\"; }; " more " }"
+#define MAIL(stack, more)                                                                          \
+	"services = ( { name = \"mail\"; nodes = [ \"astapor\" ]; stack = ( " stack " ); " more    \
+	" } );\n"
+
+static void serve(const char *config)
+{
+	write_config(config);
+	begin();
+	corosync_connect();
+	wait_for_phase(PHASE_ACTIVE);
+}
+
+static void command(const char *verb, const char *code)
+{
+	expect_code(ask(json_pack("{s:s, s:s*}", "verb", verb, "service",
+				  strcmp(verb, "reload") == 0 ? NULL : "mail"),
+			NULL, 0),
+		    code);
+}
+
+static bool is_served(void *data)
+{
+	(void)data;
+	return daemon_->users[0].state == USERS_SERVED;
+}
+
+/* ---- optional -------------------------------------------------------------------------------- */
+
+static const char *const retried = "mail: optional resource spam failed on astapor, and is being "
+				   "retried: no licence";
+
+static void hold_start(const char *what)
+{
+	played.never_ends = strcmp(what, "start mail/spam") == 0;
+}
+
+static void a_failed_optional_resource_degrades_the_service_until_it_runs_again(void **state)
+{
+	(void)state;
+	serve(MAIL(MOUNT("") AGENT("spam", "optional = true;") AGENT("imap", ""), ""));
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_FAILED, "no licence");
+	assert_true(attention_has(retried));
+	assert_int_equal(daemon_->users[0].state, USERS_IN_DOUBT);
+	command("cleanup", "DONE");
+	assert_true(loop_until(daemon_->loop, is_served, NULL, WAIT_MS));
+	assert_true(played_did("stop mail/spam") && played.is_up[0][1] && played.watched[0][1]);
+	assert_false(played_did("stop mail/imap"));
+	assert_false(attention_has("optional"));
+}
+
+static void it_stays_degraded_between_the_stop_and_the_end_of_the_start(void **state)
+{
+	(void)state;
+	serve(MAIL(MOUNT("") AGENT("spam", "optional = true;"), ""));
+	played.log_count = 0;
+	played.on_run = hold_start;
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_GONE, "");
+	command("cleanup", "DONE");
+	wait_for("start mail/spam");
+	assert_true(attention_has("optional resource spam failed"));
+	assert_int_equal(daemon_->users[0].state, USERS_IN_DOUBT);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_failed_optional_resource_degrades_the_service_until_it_runs_again),
+		TEST(it_stays_degraded_between_the_stop_and_the_end_of_the_start),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Resources with `optional = true`. When one fails, it alone is stopped and started again, with
+ * growing pauses and without end. The service stays active, the resources above keep running, and
+ * nothing counts towards `restart.limit`. Meanwhile the resource counts as up in `stack.up`, so it
+ * must stop with the stack like any other.
+ */
+#include "optional.h"
+
+#include "disk.h"
+#include "intent.h"
+#include "steps.h"
+#include "update.h"
+
+#include <string.h>
+
+enum {
+	RETRY_MS = 5000,       /* doubled each time, */
+	RETRY_MAX_MS = 300000, /* up to this */
+	STEADY_MS = 900000,    /* without a failure: the next pause is short again */
+	/* Before a restart the service has no operation for so long. The daemon then starts the
+	   monitors, and the stack is no longer new: a start on a new stack would stop the resources
+	   above (resource/leftovers.h). */
+	IDLE_MS = 1000,
+};
+
+bool optional_is(const struct service *service, int resource)
+{
+	return service->config->resources[resource].optional;
+}
+
+static bool has_failed(const struct service *service, int resource)
+{
+	return service->optional.failed & 1U << resource;
+}
+
+static void schedule(struct core *core, struct service *service, int resource)
+{
+	unsigned retries = service->optional.retries[resource];
+	uint64_t pause_ms = model_pause_ms(retries, RETRY_MS, RETRY_MAX_MS);
+
+	update_record(core, retries == 0 ? REASON_OPTIONAL_FAILED : REASON_OPTIONAL_FAILED_AGAIN,
+		      service, resource, core->self, pause_ms);
+	if (pause_ms < RETRY_MAX_MS)
+		service->optional.retries[resource]++;
+	service->optional.failed |= 1U << resource;
+	service->optional.due_ms[resource] = core->now_ms + pause_ms;
+}
+
+void optional_failed(struct core *core, struct service *service, int resource)
+{
+	if (has_failed(service, resource))
+		return; /* its monitor repeats itself */
+	if (core->now_ms >= service->optional.due_ms[resource] + STEADY_MS)
+		service->optional.retries[resource] = 0;
+	schedule(core, service, resource);
+}
+
+void optional_settled(struct service *service, int resource)
+{
+	service->optional.failed &= ~(1U << resource);
+}
+
+bool optional_ended(struct core *core, struct service *service, enum operation operation,
+		    int resource, enum outcome outcome)
+{
+	service->optional.idle_ms = core->now_ms;
+	if (!service->optional.retrying)
+		return false;
+	service->optional.retrying = false;
+	steps_forget_cancel(service);
+	if (service->local.phase != PHASE_ACTIVE)
+		return true;
+	if (outcome != OUTCOME_OK) {
+		schedule(core, service, resource);
+	} else if (operation == OPERATION_STOP) {
+		service->optional.stopped = resource + 1;
+	} else {
+		optional_settled(service, resource);
+		update_record(core, REASON_OPTIONAL_RESTARTED, service, resource, core->self, 0);
+	}
+	return true;
+}
+
+/* Whether the service has no more urgent work. Above a frozen disk a restart would hang. */
+static bool is_calm(const struct core *core, const struct service *service)
+{
+	return service->local.phase == PHASE_ACTIVE && service->monitor.lost == CORE_NONE &&
+	       !service->monitor.checking && intent_height(core, service) == service->stack.up &&
+	       !disk_is_frozen(service) && !core->ending.detaching;
+}
+
+/* The failed resource whose restart is due first, or CORE_NONE. */
+static int next_due(const struct service *service)
+{
+	const uint64_t *due_ms = service->optional.due_ms;
+	int next = CORE_NONE;
+
+	for (int i = 0; i < (int)service->stack.up; i++)
+		if (has_failed(service, i) && (next == CORE_NONE || due_ms[i] < due_ms[next]))
+			next = i;
+	return next;
+}
+
+void optional_advance(struct core *core, struct service *service)
+{
+	int next;
+	bool stopped;
+
+	if (service->optional.failed == 0)
+		return;
+	if (!is_calm(core, service) || service->op.id != 0) {
+		service->optional.stopped = 0;
+		if (service->optional.retrying && !is_calm(core, service))
+			steps_cancel(core, service);
+		return;
+	}
+	next = next_due(service);
+	if (next == CORE_NONE)
+		return;
+	stopped = service->optional.stopped == next + 1;
+	if (!stopped && !update_is_due(core, model_later(service->optional.due_ms[next],
+							 service->optional.idle_ms + IDLE_MS)))
+		return;
+	if (!steps_in_place(core, service, stopped ? OPERATION_START : OPERATION_STOP, next))
+		return;
+	service->optional.retrying = true;
+	service->optional.stopped = 0;
+	if (stopped)
+		update_record(core, REASON_OPTIONAL_RETRY, service, next, core->self, 0);
+}
+
+void optional_forget(struct core *core, struct service *service)
+{
+	memset(service->optional.retries, 0, sizeof(service->optional.retries));
+	for (unsigned i = 0; i < service->config->resource_count; i++)
+		service->optional.due_ms[i] = core->now_ms;
+}

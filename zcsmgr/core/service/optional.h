@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef ZCSMGR_CORE_OPTIONAL_H
+#define ZCSMGR_CORE_OPTIONAL_H
+
+#include "model.h"
+
+bool optional_is(const struct service *service, int resource);
+/* The optional resource has failed, or has failed to start. Schedules its restart. */
+void optional_failed(struct core *core, struct service *service, int resource);
+/* The resource was started or stopped with the stack, so it needs no restart. */
+void optional_settled(struct service *service, int resource);
+/* Call for every operation that ends. True: it was part of a restart, and is dealt with. */
+bool optional_ended(struct core *core, struct service *service, enum operation operation,
+		    int resource, enum outcome outcome);
+/* Begins a restart that is due, or cancels one that holds up more urgent work. */
+void optional_advance(struct core *core, struct service *service);
+/* `zcsmgr cleanup`: the restarts are due now. */
+void optional_forget(struct core *core, struct service *service);
+
+#endif
