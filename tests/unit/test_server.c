@@ -614,16 +614,16 @@ static void of_a_hundred_clients_so_many_as_there_are_places_are_served(void **s
 		json_t *line;
 
 		clients[i] = new_client();
-		if (i < SERVER_CLIENTS)
+		if (i < SERVER_CLIENTS_FOR_ROOT)
 			send_text(clients[i], STATUS);
 		line = next_line(clients[i]);
 		served += strcmp(json_string_value(json_object_get(line, "code")), "DONE") == 0;
-		if (i >= SERVER_CLIENTS)
+		if (i >= SERVER_CLIENTS_FOR_ROOT)
 			assert_string_equal(json_string_value(json_object_get(line, "code")),
 					    "TOO_MANY_CLIENTS");
 		json_decref(line);
 	}
-	assert_int_equal(served, SERVER_CLIENTS);
+	assert_int_equal(served, SERVER_CLIENTS_FOR_ROOT);
 	for (unsigned i = 0; i < 100; i++)
 		end_client(clients[i]);
 	loop_until(loop, never, NULL, 50);
@@ -818,6 +818,44 @@ static void readers_cannot_take_the_places_of_who_may_act(void **state)
 	end_to_occupy(pid);
 }
 
+/* The daemon sees the effective ids at the time of connect(). */
+static struct client *new_client_of(uid_t uid, gid_t group)
+{
+	struct client *client;
+
+	assert_int_equal(setegid(group), 0);
+	assert_int_equal(seteuid(uid), 0);
+	client = new_client();
+	assert_int_equal(seteuid(0), 0);
+	assert_int_equal(setegid(0), 0);
+	return client;
+}
+
+static void monitors_leave_room_for_the_status_page(void **state)
+{
+	enum { CLASSES = 3, EACH = 16 };
+	static const uid_t users[CLASSES] = {0, SOMEBODY, SOMEBODY};
+	static const gid_t groups[CLASSES] = {0, ACT_GROUP, READ_GROUP};
+	struct client *monitors[CLASSES][EACH], *late;
+
+	(void)state;
+	for (unsigned i = 0; i < CLASSES; i++) {
+		for (unsigned j = 0; j < EACH; j++) {
+			monitors[i][j] = new_client_of(users[i], groups[i]);
+			send_text(monitors[i][j], "{\"verb\":\"monitor\"}\n");
+			assert_int_equal(next_change(monitors[i][j]), 0);
+		}
+		assert_int_equal(as(SOMEBODY, READ_GROUP, READ_GROUP, STATUS), PERMITTED);
+		late = new_client_of(users[i], groups[i]);
+		ask(late, "{\"verb\":\"monitor\"}\n", "code", "TOO_MANY_CLIENTS");
+		ask(late, STATUS, "code", "DONE");
+		end_client(late);
+	}
+	for (unsigned i = 0; i < CLASSES; i++)
+		for (unsigned j = 0; j < EACH; j++)
+			end_client(monitors[i][j]);
+}
+
 static void a_socket_left_by_a_daemon_that_was_killed_is_replaced(void **state)
 {
 	struct client *client;
@@ -861,6 +899,7 @@ int main(void)
 		OWN(with_one_group_the_kernel_keeps_others_away),
 		TEST(others_cannot_take_the_places_of_root),
 		TEST(readers_cannot_take_the_places_of_who_may_act),
+		TEST(monitors_leave_room_for_the_status_page),
 		OWN(a_socket_left_by_a_daemon_that_was_killed_is_replaced),
 	};
 

@@ -191,6 +191,12 @@ void console_changed(struct console *console)
 
 static void monitor(struct console *console, uint64_t client)
 {
+	if (!server_make_lasting(console->server, client)) {
+		refuse(console, client, "TOO_MANY_CLIENTS",
+		       "too many `zcsmgr monitor` commands are running. End one, or use `zcsmgr "
+		       "status`");
+		return;
+	}
 	follow(console, client)->is_monitor = true;
 	console->monitors++;
 	if (!update_monitors(console))

@@ -30,6 +30,7 @@ struct client {
 	struct peer peer;
 	bool busy;	   /* its request was not answered yet */
 	bool advancing;	   /* callbacks.request() is running for it */
+	bool lasting;	   /* see server_make_lasting() */
 	bool ended;	   /* drop it once its answer is sent */
 	uint64_t since_ms; /* when its line began, it became idle, or it last read */
 	size_t used;
@@ -293,15 +294,26 @@ static void turn_away(int fd, const char *code, const char *text)
 	close(fd);
 }
 
+/* The clients with the same rights as that peer. */
+static unsigned count_class(const struct server *server, const struct peer *peer, bool only_lasting)
+{
+	unsigned count = 0;
+
+	for (unsigned i = 0; i < SERVER_CLIENTS; i++) {
+		const struct client *client = &server->clients[i];
+
+		count += client->id != 0 && (client->peer.uid == 0) == (peer->uid == 0) &&
+			 client->peer.may_act == peer->may_act &&
+			 (client->lasting || !only_lasting);
+	}
+	return count;
+}
+
 static struct client *free_place(struct server *server, const struct peer *peer)
 {
-	unsigned places = SERVER_CLIENTS;
+	unsigned places = peer->uid == 0 ? SERVER_CLIENTS_FOR_ROOT : SERVER_CLIENTS_FOR_GROUP;
 
-	if (peer->uid != 0)
-		places -= SERVER_CLIENTS_FOR_ROOT;
-	if (!peer->may_act)
-		places -= SERVER_CLIENTS_TO_ACT;
-	if (server->count >= places)
+	if (count_class(server, peer, false) >= places)
 		return NULL;
 	for (unsigned i = 0; i < SERVER_CLIENTS; i++)
 		if (server->clients[i].id == 0)
@@ -362,6 +374,16 @@ static int32_t on_connection(int32_t fd, int32_t revents, void *data)
 }
 
 /* ---- what console.c says ------------------------------------------------------------------- */
+
+bool server_make_lasting(struct server *server, uint64_t id)
+{
+	struct client *client = find(server, id);
+
+	if (!client || count_class(server, &client->peer, true) >= SERVER_LASTING_CLIENTS)
+		return false;
+	client->lasting = true;
+	return true;
+}
 
 void server_send(struct server *server, uint64_t id, const json_t *line)
 {

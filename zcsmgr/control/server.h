@@ -20,13 +20,16 @@
 #include "config.h"
 #include "peer.h"
 
+/* Root, the users who may act, and those who may only read each have their own slots, so that no
+   class can lock out another. */
 enum {
-	/* Slots reserved for root, so that other users cannot lock root out. They include DRBD's
-	   fence-peer requests for all services. */
-	SERVER_CLIENTS_FOR_ROOT = 8 + 2 * CONFIG_SERVICES,
-	SERVER_CLIENTS = SERVER_CLIENTS_FOR_ROOT + 24,
-	SERVER_CLIENTS_TO_ACT = 8, /* reserved for clients that may act, so that those that only
-				      read cannot lock them out */
+	/* These include DRBD's fence-peer requests for all services. */
+	SERVER_CLIENTS_FOR_ROOT = 32 + 2 * CONFIG_SERVICES,
+	SERVER_CLIENTS_FOR_GROUP = 24,
+	SERVER_CLIENTS = SERVER_CLIENTS_FOR_ROOT + 2 * SERVER_CLIENTS_FOR_GROUP,
+	/* The slots of each class that clients may hold for ever. The others stay free for short
+	   requests, such as those of zcsmgr-web. */
+	SERVER_LASTING_CLIENTS = 16,
 };
 
 struct server_options {
@@ -59,6 +62,10 @@ struct server;
  */
 struct server *server_open(qb_loop_t *loop, const struct server_options *options,
 			   const struct server_callbacks *callbacks, void *data);
+
+/* Declares that the client's request will never be answered. False: too many such clients of its
+   class are connected. */
+bool server_make_lasting(struct server *server, uint64_t client);
 
 /* Sends a line before the answer. A client that does not read its lines is dropped. */
 void server_send(struct server *server, uint64_t client, const json_t *line);
