@@ -31,7 +31,7 @@ const char *names_outcome(enum outcome outcome)
 
 const char *names_verdict(enum verdict verdict)
 {
-	static const char *const names[] = {"ok", "failed", "timeout", "gone"};
+	static const char *const names[] = {"ok", "failed", "timeout", "gone", "stopped"};
 
 	return PICK(names, verdict);
 }

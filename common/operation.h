@@ -35,6 +35,8 @@ enum verdict {
 	VERDICT_FAILED,	 /* the resource does not work; events of the kernel count at once */
 	VERDICT_TIMEOUT, /* no answer in time: the state of the resource is unknown */
 	VERDICT_GONE,	 /* the resource is certainly down (unmounted, address deleted) */
+	VERDICT_STOPPED, /* it is down after an orderly stop by somebody else, which is no failure
+			  */
 };
 
 #endif

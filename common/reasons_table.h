@@ -53,6 +53,7 @@
 	REASON(LOOK_STUCK, ERROR, "{service}: {node} cannot check whether the VIP is in use: the probe is hung and cannot be killed") \
 	REASON(RESOURCE_FAILED, ERROR, "{service}: resource {resource} failed") \
 	REASON(RESOURCE_GONE, ERROR, "{service}: resource {resource} disappeared") \
+	REASON(RESOURCE_STOPPED, NOTICE, "{service}: resource {resource} was stopped outside zcsmgr; restarting it and the resources above it. This does not count as a failure") \
 	REASON(RESOURCE_NO_ANSWER, WARNING, "{service}: the monitor of resource {resource} timed out") \
 	REASON(MENDING, WARNING, "{service}: resource {resource} disappeared; restoring it without restarting the resources above it") \
 	REASON(MENDED, NOTICE, "{service}: resource {resource} restored in {s} s") \

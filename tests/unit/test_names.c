@@ -63,7 +63,7 @@ static void every_value_has_a_text_of_its_own_and_no_other_number_has(void **sta
 		unsigned last;
 	} enums[] = {
 		{operation_name, OPERATION_EXAMINE}, {outcome_name, OUTCOME_STUCK},
-		{verdict_name, VERDICT_GONE},	     {role_name, STORAGE_PRIMARY},
+		{verdict_name, VERDICT_STOPPED},     {role_name, STORAGE_PRIMARY},
 		{disk_name, STORAGE_UPTODATE},	     {link_name, STORAGE_CONNECTED},
 		{level_name, REASON_ERROR},	     {code_name, REASON_COUNT - 1},
 	};

@@ -74,10 +74,9 @@ void facts_outcome(struct fact *fact, enum operation operation, enum outcome out
 void facts_verdict(struct fact *fact, enum verdict verdict, const char *text)
 {
 	static const enum fact_state states[] = {
-		[VERDICT_OK] = FACT_UP,
-		[VERDICT_FAILED] = FACT_FAILED,
-		[VERDICT_TIMEOUT] = FACT_UNKNOWN,
-		[VERDICT_GONE] = FACT_DOWN,
+		[VERDICT_OK] = FACT_UP,		  [VERDICT_FAILED] = FACT_FAILED,
+		[VERDICT_TIMEOUT] = FACT_UNKNOWN, [VERDICT_GONE] = FACT_DOWN,
+		[VERDICT_STOPPED] = FACT_DOWN,
 	};
 
 	if (!fact->up)

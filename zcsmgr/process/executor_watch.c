@@ -99,7 +99,7 @@ static void pass_on(struct watch *watch, const struct process_record *record, ui
 		executor->callbacks->storage(executor->data, watch->service_index,
 					     watch->resource_index, &record->storage);
 	} else if (record->kind == PROCESS_VERDICT && record->value >= VERDICT_OK &&
-		   record->value <= VERDICT_GONE) {
+		   record->value <= VERDICT_STOPPED) {
 		executor->callbacks->verdict(executor->data, watch->service_index,
 					     watch->resource_index, (enum verdict)record->value,
 					     record->text);

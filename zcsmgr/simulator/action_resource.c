@@ -61,7 +61,8 @@ bool action_break_resource(struct sim *sim, const struct sim_action *action)
 	if (!sim_is_up(sim, action->node, action->service, action->resource) ||
 	    is_volume(sim, action))
 		return false;
-	resource_broke(sim, action->node, action->service, action->resource);
+	resource_went_down(sim, action->node, action->service, action->resource,
+			   action->verb == SIM_STOP_BY_HAND ? VERDICT_STOPPED : VERDICT_GONE);
 	return true;
 }
 

@@ -230,6 +230,8 @@ void child_promoted(struct sim *sim, int node, int service, enum outcome outcome
 
 /* ---- resource.c ------------------------------------------------------------------------------ */
 
+/* `verdict` is what its monitor reports. */
+void resource_went_down(struct sim *sim, int node, int service, int resource, enum verdict verdict);
 void resource_broke(struct sim *sim, int node, int service, int resource);
 void resource_fell_sick(struct sim *sim, int node, int service, int resource, enum verdict verdict);
 void resource_monitor(struct sim *sim, int node, int service, int resource);

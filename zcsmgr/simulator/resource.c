@@ -118,7 +118,7 @@ static void notify_verdict(struct sim *sim, int node, int service, int resource,
 		daemon_notify_later(sim, node, 10, &notice);
 }
 
-void resource_broke(struct sim *sim, int node, int service, int resource)
+void resource_went_down(struct sim *sim, int node, int service, int resource, enum verdict verdict)
 {
 	resource_set(sim, node, service, resource, RES_DOWN);
 	/* Without its file system, only Zimbra's processes are left. */
@@ -126,7 +126,12 @@ void resource_broke(struct sim *sim, int node, int service, int resource)
 		if (!resource_has_its_base(sim, node, service, i) &&
 		    sim->machines[node].up[service][i] == RES_UP)
 			resource_set(sim, node, service, i, RES_HALF);
-	notify_verdict(sim, node, service, resource, VERDICT_GONE);
+	notify_verdict(sim, node, service, resource, verdict);
+}
+
+void resource_broke(struct sim *sim, int node, int service, int resource)
+{
+	resource_went_down(sim, node, service, resource, VERDICT_GONE);
 }
 
 void resource_fell_sick(struct sim *sim, int node, int service, int resource, enum verdict verdict)

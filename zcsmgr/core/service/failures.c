@@ -5,7 +5,8 @@
  * 1. A monitor's result is a failure after `fall` consecutive reports; a monitor timeout needs one
  *    report more.
  * 2. A vanished VIP is restored in place, and the resources above it keep running. If that happens
- *    repeatedly, it is a failure, too.
+ *    repeatedly, it is a failure, too. The same limit applies to the restart of a resource that
+ *    somebody else has stopped in order.
  * 3. Any other failed resource is restarted on this node, with the resources above it: up to
  *    `restart.limit` times within `restart.window`.
  * 4. Then the service moves, and this node is banned until the service has run well for a while. A

@@ -52,6 +52,10 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 
 	if (core_is_left_alone(core, service->index, resource))
 		return;
+	if (verdict == VERDICT_STOPPED) {
+		service->monitor.stopped |= 1U << resource;
+		verdict = VERDICT_GONE;
+	}
 	if (verdict == VERDICT_OK && service->monitor.lost == resource && repairable)
 		service->monitor.lost = CORE_NONE; /* it has returned by itself */
 	if (verdict != VERDICT_GONE && !is_monitored(service, resource))

@@ -152,6 +152,7 @@ static void next(struct core *core, struct service *service, const struct trigge
 		last_replica_used(core, service);
 	note_up(service, trigger->resource);
 	optional_settled(service, trigger->resource);
+	service->monitor.stopped &= ~(1U << trigger->resource);
 	update_record(core, REASON_STARTED, service, trigger->resource, core->self,
 		      core->now_ms - service->op.since_ms);
 	if (may_go_on(core, service))
@@ -214,6 +215,16 @@ static void recover(struct core *core, struct service *service, const struct tri
 	if (service->local.phase == PHASE_STARTING && optional_is(service, trigger->resource)) {
 		optional_failed(core, service, trigger->resource);
 		end_start(core, service, trigger);
+		return;
+	}
+	/* A package upgrade stops a unit, and does not start it again because it is disabled. */
+	if (trigger->event == SERVICE_RESOURCE_FAILED &&
+	    service->monitor.stopped & 1U << resource &&
+	    failures_may_repair(core, service, trigger->resource)) {
+		failures_repairing(core, service);
+		update_record(core, REASON_RESOURCE_STOPPED, service, trigger->resource, core->self,
+			      0);
+		service_stop(core, service, resource, AFTER_RESTART);
 		return;
 	}
 	update_record(core, failure_reason(trigger), service, trigger->resource, core->self, 0);

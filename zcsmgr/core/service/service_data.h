@@ -50,11 +50,12 @@ struct service_op {
 /* Probes and monitors of the resources.
    Owner: monitoring.c
    Also: adoption.c (lost, probed)
-   Also: service.c (checking, lost, probed) */
+   Also: service.c (checking, lost, probed, stopped) */
 struct service_monitor {
-	bool checking;	 /* all resources are to be probed once the service is active */
-	unsigned probed; /* number of resources probed so far */
-	int lost;	 /* a vanished resource that is not handled yet, or CORE_NONE */
+	bool checking;	  /* all resources are to be probed once the service is active */
+	unsigned probed;  /* number of resources probed so far */
+	int lost;	  /* a vanished resource that is not handled yet, or CORE_NONE */
+	uint32_t stopped; /* bit mask of those that somebody else has stopped in order */
 };
 
 /* What the probes of a new daemon have found.
