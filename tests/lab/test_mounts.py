@@ -234,11 +234,11 @@ def test_a_tmpfs_comes_and_goes(stack):
 # ---- a server -----------------------------------------------------------------------------------
 
 def test_a_backup_comes_and_goes_with_the_service(nas):
-    nas.add("backup", NAS, nas.directory, "nfs", "soft,nofail")
+    nas.add("backup", NAS, nas.directory, "nfs", "bg,soft,nofail")
     assert nas.outcome("backup", "probe") == ("down", "")
     assert nas.outcome("backup", "start") == ("ok", "")
     with open(f"{nas.folder}/mounted", encoding="ascii") as file:
-        assert file.read() == f"{NAS} {nas.directory} -o rw,soft\n"
+        assert file.read() == f"{NAS} {nas.directory} -o rw,soft,fg\n"
     assert nas.outcome("backup", "probe") == ("up", "")
     assert nas.outcome("backup", "monitor") == ("ok", "")
     holder = nas.hold("file", nas.directory)
@@ -322,6 +322,28 @@ def test_a_directory_on_a_disk_that_is_elsewhere_is_not_missed(nas):
     assert nas.findings("mail", "warning") == []
     assert nas.outcome("backup", "stop") == ("ok", "")
     assert nas.outcome("mail", "stop") == ("ok", "")
+    disk.close()
+
+
+def test_a_mount_point_may_be_a_symbolic_link(nas):
+    disk, link = Disk(nas.folder, "ext4"), f"{nas.folder}/link"
+    os.symlink(nas.directory, link)
+    nas.add("mail", disk.device, link, "ext4")
+    nas.add("backup", NAS, f"{link}/backup", "nfs")
+    assert nas.findings("mail") + nas.findings("backup") == []
+    assert nas.outcome("mail", "start") == ("ok", "")
+    assert nas.findings("mail") + nas.findings("mail", "warning") == []
+    (text,) = nas.findings("backup")
+    assert f"mkdir -p {link}/backup" in text
+    nas.host.run("ln", "-s", nas.folder, f"{link}/backup")
+    (text,) = nas.findings("backup")
+    assert "is a symbolic link" in text and "is a symbolic link" in nas.outcome("backup", "start")[1]
+    assert nas.outcome("mail", "stop") == ("ok", "")
+    with open(f"{nas.folder}/fstab", "w", encoding="ascii") as file:
+        file.write(f"LABEL=mail {nas.directory} ext4 defaults 0 0\n")
+    nas.host.run("mount", "--bind", f"{nas.folder}/fstab", "/etc/fstab")
+    (text,) = nas.findings("mail")
+    assert "remove that line" in text
     disk.close()
 
 

@@ -115,6 +115,18 @@ static void explain(const struct filesystem_config *config, struct libmnt_contex
 		 fix_for(config, error));
 }
 
+static void adapt_to_helper(const char *fstype, char **options)
+{
+	/* "nofail" is an fstab option, which some mount helpers do not accept. */
+	mnt_optstr_remove_option(options, "nofail");
+	if (strcmp(fstype, "nfs") != 0 && strcmp(fstype, "nfs4") != 0)
+		return;
+	/* With "bg", mount.nfs reports success while the server is down, and mounts later. "fg"
+	   also overrides Background= in nfsmount.conf. */
+	mnt_optstr_remove_option(options, "bg");
+	mnt_optstr_append_option(options, "fg", NULL);
+}
+
 int filesystem_mount(const struct filesystem_config *config, bool helper, char *text, size_t size)
 {
 	struct libmnt_context *mount = mnt_new_context();
@@ -127,9 +139,8 @@ int filesystem_mount(const struct filesystem_config *config, bool helper, char *
 		free(options);
 		return -1;
 	}
-	/* "nofail" is an fstab option, which some mount helpers do not accept. */
 	if (helper)
-		mnt_optstr_remove_option(&options, "nofail");
+		adapt_to_helper(config->fstype, &options);
 	mnt_context_set_optsmode(mount, MNT_OMODE_NOTAB);
 	mnt_context_disable_helpers(mount, !helper);
 	mnt_context_enable_rwonly_mount(mount, !config_has_option(config->options, "ro"));

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mount.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 
@@ -16,10 +17,12 @@
 #include "filesystem_aliases.h"
 #include "filesystem_child.h"
 #include "filesystem_device.h"
+#include "filesystem_helpers.h"
 
 enum {
 	NOFAIL_MS = 3000, /* timeout of a "nofail" mount */
 	MARGIN_MS = 1000, /* time reserved for reporting a failure */
+	CLEAN_MS = 400,	  /* of that, for each of the two steps after a failed mount */
 };
 
 bool filesystem_is_shared(const struct driver_context *context)
@@ -123,6 +126,11 @@ enum outcome filesystem_shared_probe_aliases(struct driver_context *context, con
 	struct filesystem_aliases *aliases;
 	enum outcome outcome = OUTCOME_FAILED;
 
+	if (filesystem_helpers_first(context) != 0) {
+		driver_say(context, "%s is not mounted, but its mount helper is still running",
+			   directory);
+		return OUTCOME_PARTIAL;
+	}
 	if (!filesystem_identity_remembered(&context->resource->filesystem, &identity))
 		return OUTCOME_DOWN;
 	aliases = filesystem_aliases_new();
@@ -138,7 +146,7 @@ enum outcome filesystem_shared_probe_aliases(struct driver_context *context, con
 /* ---- start ---------------------------------------------------------------------------------- */
 
 struct mounting {
-	struct filesystem_config config;
+	const struct driver_context *context;
 	int result;
 	char text[CONFIG_PATH_SIZE + 80];
 };
@@ -147,8 +155,9 @@ static void mount_it(void *data)
 {
 	struct mounting *mounting = data;
 
-	mounting->result =
-		filesystem_mount(&mounting->config, true, mounting->text, sizeof(mounting->text));
+	filesystem_helpers_enter(mounting->context);
+	mounting->result = filesystem_mount(&mounting->context->resource->filesystem, true,
+					    mounting->text, sizeof(mounting->text));
 }
 
 /* A mount helper's message names the cause better than its exit code does. */
@@ -161,12 +170,31 @@ static void explain(const struct mounting *mounting, const char *output, char *t
 		snprintf(text, size, "%s", mounting->text);
 }
 
-int filesystem_shared_mount(const struct driver_context *context, uint32_t limit_ms, char *text,
-			    size_t size)
+/* Nothing was mounted on the directory before. So what is there now is ours, even if the mount
+   table does not show 'device' as its source: a FUSE server chooses that name freely. */
+static bool remember_mount(const struct driver_context *context)
 {
-	struct mounting mounting = {.config = context->resource->filesystem, .result = -1};
+	const struct filesystem_config *config = &context->resource->filesystem;
 	struct driver_context scratch = *context;
+	struct filesystem_identity identity;
 	struct filesystem_state found;
+
+	if (filesystem_shared_find(&scratch, &found) != 0)
+		return false;
+	if (!found.mounted &&
+	    !(found.other[0] && config_filesystem_source(config) == FILESYSTEM_NAMED))
+		return false;
+	filesystem_aliases_remember(config, found.directory);
+	if (!found.mounted && !filesystem_identity_remembered(config, &identity))
+		return false;
+	filesystem_device_remember(config, found.mounted ? found.at.device : identity.device);
+	return true;
+}
+
+static int try_to_mount(const struct driver_context *context, uint32_t limit_ms, char *text,
+			size_t size)
+{
+	struct mounting mounting = {.context = context, .result = -1};
 	char output[400];
 
 	if (!filesystem_child(&(struct filesystem_child){.work = mount_it,
@@ -182,14 +210,42 @@ int filesystem_shared_mount(const struct driver_context *context, uint32_t limit
 		explain(&mounting, output, text, size);
 		return -1;
 	}
-	if (filesystem_shared_find(&scratch, &found) != 0 || found.at.mount == 0) {
+	if (!remember_mount(context)) {
 		snprintf(text, size,
 			 "mount returned success, but the mount table does not list it");
 		return -1;
 	}
-	filesystem_device_remember(&context->resource->filesystem, found.at.device);
-	filesystem_aliases_remember(&context->resource->filesystem, found.directory);
 	return 0;
+}
+
+static void unmount_it(void *directory)
+{
+	umount2(directory, UMOUNT_NOFOLLOW);
+}
+
+/* A process that keeps trying could mount at any time; if it hangs, the stop waits for it. sshfs
+   mounts before it connects, and leaves a dead mount when it is killed. */
+static void clean_up(const struct driver_context *context)
+{
+	struct driver_context scratch = *context;
+	struct filesystem_state found;
+
+	filesystem_helpers_end(context, 0, 0, monotonic_ms() + CLEAN_MS);
+	if (config_filesystem_source(&context->resource->filesystem) == FILESYSTEM_NAMED &&
+	    filesystem_shared_find(&scratch, &found) == 0 && (found.mounted || found.other[0]))
+		filesystem_child(&(struct filesystem_child){.work = unmount_it,
+							    .data = found.directory,
+							    .size = 1,
+							    .limit_ms = CLEAN_MS});
+}
+
+int filesystem_shared_mount(const struct driver_context *context, uint32_t limit_ms, char *text,
+			    size_t size)
+{
+	if (try_to_mount(context, limit_ms, text, size) == 0)
+		return 0;
+	clean_up(context);
+	return -1;
 }
 
 /* Whether nothing prevents mounting; if something does, text says what. */
@@ -209,6 +265,9 @@ static bool can_mount(const struct driver_context *context, const struct filesys
 	else if (lstat(config->directory, &directory) != 0)
 		snprintf(text, size, "the mount point is missing; run `mkdir -p %s`",
 			 config->directory);
+	else if (S_ISLNK(directory.st_mode))
+		snprintf(text, size,
+			 "the mount point is a symbolic link; set 'directory' to its target");
 	else if (!S_ISDIR(directory.st_mode))
 		snprintf(text, size, "the mount point is not a directory; check 'directory'");
 	else

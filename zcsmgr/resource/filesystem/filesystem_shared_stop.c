@@ -7,7 +7,7 @@
  * There is no device whose exclusive open would prove the stop. The proof is that each mount was
  * either unmounted while idle, or remounted read-only before a lazy unmount. Only a dead server
  * gets no proof, because it must not block a failover: its users are killed, and its mounts are
- * unmounted lazily.
+ * unmounted lazily. In either case the processes of the mount (filesystem_helpers.h) must exit.
  */
 #include <errno.h>
 #include <signal.h>
@@ -18,6 +18,7 @@
 #include "filesystem_aliases.h"
 #include "filesystem_child.h"
 #include "filesystem_device.h"
+#include "filesystem_helpers.h"
 #include "filesystem_shared.h"
 #include "filesystem_unmount.h"
 
@@ -29,6 +30,7 @@ enum {
 	PATIENCE_MS = 2000, /* how long to wait for users that cannot be found */
 	MARGIN_MS = 8000,   /* reserved for a lazy unmount; at most half of the timeout */
 	REPORT_MS = 1000,   /* reserved for reporting the users */
+	EXIT_MS = 1000,	    /* a FUSE server exits by itself when it is unmounted */
 };
 
 struct stop {
@@ -214,6 +216,26 @@ static enum outcome release(struct stop *stop)
 	}
 }
 
+/* A FUSE server may still have to flush its cache. A helper that was still trying may have mounted
+   meanwhile, so the mounts are released once more. */
+static enum outcome end_helpers(struct stop *stop)
+{
+	uint64_t now_ms = monotonic_ms();
+	uint64_t left_ms = MAX(stop->context->deadline_ms, now_ms) - now_ms;
+
+	if (!filesystem_helpers_end(stop->context, now_ms + EXIT_MS,
+				    stop->dead ? now_ms : now_ms + left_ms / 2,
+				    now_ms + left_ms - MIN(left_ms / 4, REPORT_MS))) {
+		driver_say(stop->context,
+			   "process %d of the mount helper for %s is still running after SIGKILL; "
+			   "see dmesg",
+			   filesystem_helpers_first(stop->context), stop->directory);
+		return OUTCOME_FAILED;
+	}
+	stop->progress_ms = monotonic_ms();
+	return release(stop);
+}
+
 static void begin(struct stop *stop, const struct filesystem_state *found)
 {
 	const struct filesystem_config *config = &stop->context->resource->filesystem;
@@ -233,6 +255,7 @@ enum outcome filesystem_shared_stop(struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 	struct stop stop = {.context = context};
+	bool has_helpers = filesystem_helpers_first(context) != 0;
 	struct filesystem_state found;
 	enum outcome outcome;
 
@@ -245,6 +268,8 @@ enum outcome filesystem_shared_stop(struct driver_context *context)
 	}
 	begin(&stop, &found);
 	outcome = release(&stop);
+	if (outcome == OUTCOME_OK && has_helpers)
+		outcome = end_helpers(&stop);
 	filesystem_aliases_free(stop.aliases);
 	if (outcome == OUTCOME_OK && stop.detached && stop.dead)
 		driver_say(context, "%s did not respond, and was unmounted by force",

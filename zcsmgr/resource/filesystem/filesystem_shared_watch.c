@@ -27,7 +27,8 @@ static void try_read(void *data)
 	struct read_test *read_test = data;
 	DIR *directory = opendir(read_test->directory);
 
-	errno = 0;
+	if (directory)
+		errno = 0;
 	if (!directory || (!readdir(directory) && errno != 0) ||
 	    statvfs(read_test->directory, &read_test->space) != 0)
 		read_test->error = errno ? errno : EIO;
@@ -135,6 +136,22 @@ static bool is_watched_itself(const struct driver_context *context)
 	return true;
 }
 
+/* Only a new mount fixes these errors. Without "nofail", the restart of the resource does that. */
+static void report_error(struct driver_context *context, int error)
+{
+	const char *directory = context->resource->filesystem.directory;
+	const char *cause = error == ESTALE	? "the export was removed or replaced on the server"
+			    : error == ENOTCONN ? "its FUSE process has exited or lost the server"
+						: NULL;
+
+	driver_say(context, "cannot read %s: %s%s", directory, strerror(error),
+		   cause ? "" : " (see dmesg)");
+	if (cause)
+		driver_say_more(context, "%s", cause);
+	if (cause && !is_needed(context))
+		driver_say_more(context, "after `umount -l`, zcsmgr mounts it again");
+}
+
 enum verdict filesystem_shared_monitor(struct driver_context *context,
 				       struct filesystem_monitor_state *memory)
 {
@@ -157,10 +174,7 @@ enum verdict filesystem_shared_monitor(struct driver_context *context,
 		return unless_nofail(context, VERDICT_TIMEOUT);
 	}
 	if (error != 0) {
-		driver_say(context, "cannot read %s: %s%s", config->directory, strerror(error),
-			   error == ESTALE ? "; the export was replaced on the server; unmount it "
-					     "with `umount -l`"
-					   : " (see dmesg)");
+		report_error(context, error);
 		return unless_nofail(context, VERDICT_FAILED);
 	}
 	if (!found.read_only)

@@ -23,38 +23,49 @@ static bool is_empty(const char *path)
 	return empty;
 }
 
-/* Whether something is mounted at the directory. */
-static bool is_mount_point(const char *directory)
+/* Reads the state of another file system of the stack. Its directory in the mount table differs
+   from 'directory' if that has a symbolic link in it. */
+static bool find_other(const struct driver_context *context, const struct resource_config *other,
+		       struct filesystem_state *state)
 {
-	struct libmnt_table *table = mnt_new_table_from_file("/proc/self/mountinfo");
-	bool found = table && mnt_table_find_target(table, directory, MNT_ITER_BACKWARD);
+	struct driver_context scratch = *context;
 
-	mnt_unref_table(table);
-	return found;
+	scratch.resource = other;
+	return filesystem_find(&scratch, state) == 0;
 }
 
 /* Whether a path is on another file system of the stack that is not mounted now, and so cannot be
    checked. */
 static bool is_out_of_reach(const struct driver_context *context, const char *path)
 {
+	struct filesystem_state state;
+
 	for (unsigned i = 0; i < context->service->resource_count; i++) {
 		const struct resource_config *other = &context->service->resources[i];
 
 		if (other != context->resource && other->type == RESOURCE_FILESYSTEM &&
-		    config_lies_in(path, other->filesystem.directory) &&
-		    !is_mount_point(other->filesystem.directory))
+		    find_other(context, other, &state) && !state.mounted &&
+		    (config_lies_in(path, other->filesystem.directory) ||
+		     config_lies_in(path, state.directory)))
 			return true;
 	}
 	return false;
 }
 
 /* Whether the stack mounts something at the directory. */
-static bool is_in_stack(const struct service_config *service, const char *directory)
+static bool is_in_stack(const struct driver_context *context, const char *directory)
 {
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_FILESYSTEM &&
-		    strcmp(service->resources[i].filesystem.directory, directory) == 0)
+	struct filesystem_state state;
+
+	for (unsigned i = 0; i < context->service->resource_count; i++) {
+		const struct resource_config *each = &context->service->resources[i];
+
+		if (each->type == RESOURCE_FILESYSTEM &&
+		    (strcmp(each->filesystem.directory, directory) == 0 ||
+		     (find_other(context, each, &state) &&
+		      strcmp(state.directory, directory) == 0)))
 			return true;
+	}
 	return false;
 }
 
@@ -111,9 +122,10 @@ static void check_device(const struct driver_context *context, struct driver_rep
 	}
 }
 
-static void check_directory(const struct filesystem_config *config,
+static void check_directory(const struct driver_context *context,
 			    const struct filesystem_state *state, struct driver_report *report)
 {
+	const struct filesystem_config *config = &context->resource->filesystem;
 	struct stat found;
 
 	/* Do not stat a directory with a mount on it: its server may be dead. */
@@ -127,6 +139,12 @@ static void check_directory(const struct filesystem_config *config,
 			      config->device, config->directory);
 	else if (state->mounted)
 		return;
+	else if (filesystem_is_shared(context) && lstat(config->directory, &found) == 0 &&
+		 S_ISLNK(found.st_mode))
+		driver_report(report, FINDING_ERROR,
+			      "mount point %s is a symbolic link, which works only for a disk; set "
+			      "'directory' to its target",
+			      config->directory);
 	else if (stat(config->directory, &found) != 0)
 		driver_report(report, FINDING_ERROR, "mount point %s is missing; run `mkdir -p %s`",
 			      config->directory, config->directory);
@@ -152,7 +170,7 @@ static void check_mounted(const struct driver_context *context,
 	if (state->fstype[0] && strcmp(state->fstype, config->fstype) != 0)
 		driver_report(report, FINDING_ERROR, "'fstype' is %s, but %s is mounted as %s",
 			      config->fstype, config->device, state->fstype);
-	if (state->elsewhere[0] && !is_in_stack(context->service, state->elsewhere))
+	if (state->elsewhere[0] && !is_in_stack(context, state->elsewhere))
 		driver_report(report, FINDING_WARNING,
 			      "%s is also mounted on %s; stopping the service unmounts that too",
 			      config->device, state->elsewhere);
@@ -183,22 +201,22 @@ static bool is_mounted_at_boot(struct libmnt_fs *fs)
 
 /* fstab mounts at boot on every node, not only on the active node. A mount below the directory is
    hidden when the service starts. */
-static void check_line(const struct driver_context *context, struct libmnt_fs *fs,
-		       struct driver_report *report)
+static void check_line(const struct driver_context *context, const char *resolved,
+		       struct libmnt_fs *fs, struct driver_report *report)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
 	const char *source = mnt_fs_get_source(fs), *target = mnt_fs_get_target(fs);
 
 	if (!source || !target || !is_mounted_at_boot(fs))
 		return;
-	if (strcmp(target, config->directory) == 0 ||
+	if (strcmp(target, config->directory) == 0 || strcmp(target, resolved) == 0 ||
 	    (!filesystem_is_shared(context) && mnt_fs_streq_srcpath(fs, config->device)))
 		driver_report(
 			report, FINDING_ERROR,
 			"/etc/fstab mounts %s on %s at boot, even on a standby; remove that line",
 			source, target);
-	else if (config_lies_in(target, config->directory) &&
-		 !is_in_stack(context->service, target))
+	else if ((config_lies_in(target, config->directory) || config_lies_in(target, resolved)) &&
+		 !is_in_stack(context, target))
 		driver_report(
 			report, FINDING_WARNING,
 			"/etc/fstab mounts %s on %s at boot, where this file system hides it; add "
@@ -206,7 +224,8 @@ static void check_line(const struct driver_context *context, struct libmnt_fs *f
 			source, target);
 }
 
-static void check_fstab(const struct driver_context *context, struct driver_report *report)
+static void check_fstab(const struct driver_context *context, const char *resolved,
+			struct driver_report *report)
 {
 	struct libmnt_iter *iterator = mnt_new_iter(MNT_ITER_FORWARD);
 	struct libmnt_table *table = mnt_new_table();
@@ -214,22 +233,22 @@ static void check_fstab(const struct driver_context *context, struct driver_repo
 
 	if (table && iterator && mnt_table_parse_fstab(table, NULL) == 0)
 		while (mnt_table_next_fs(table, iterator, &fs) == 0)
-			check_line(context, fs, report);
+			check_line(context, resolved, fs, report);
 	mnt_free_iter(iterator);
 	mnt_unref_table(table);
 }
 
 /* The same check for a systemd mount unit, which is named after the directory. */
-static void check_unit(const struct filesystem_config *config, struct driver_report *report)
+static void check_unit(const char *directory, struct driver_report *report)
 {
 	char name[5 * CONFIG_PATH_SIZE], unit[sizeof(name) + 16], fix[sizeof(unit) + 32];
 
-	boot_unit_escape(config->directory, name, sizeof(name));
+	boot_unit_escape(directory, name, sizeof(name));
 	snprintf(unit, sizeof(unit), "%s.*mount", name);
 	if (boot_unit_find(unit, fix, sizeof(fix)))
 		driver_report(report, FINDING_ERROR,
 			      "a systemd unit mounts %s at boot, even on a standby; run `%s`",
-			      config->directory, fix);
+			      directory, fix);
 }
 
 void filesystem_validate(struct driver_context *context, struct driver_report *report)
@@ -243,13 +262,15 @@ void filesystem_validate(struct driver_context *context, struct driver_report *r
 	}
 	check_device(context, report);
 	if (!is_out_of_reach(context, config->directory))
-		check_directory(config, &state, report);
+		check_directory(context, &state, report);
 	check_mounted(context, &state, report);
 	filesystem_validate_options(config, has_zimbra(context->service, config->directory),
 				    report);
 	if (!state.mounted)
 		filesystem_validate_subvolume(config, report);
-	check_fstab(context, report);
-	check_unit(config, report);
+	check_fstab(context, state.directory, report);
+	check_unit(config->directory, report);
+	if (strcmp(state.directory, config->directory) != 0)
+		check_unit(state.directory, report);
 	driver_report(report, FINDING_OK, "%s on %s checked", config->device, config->directory);
 }

@@ -61,11 +61,15 @@ static void check_option(int fd, char *name, size_t length, char *value,
 
 /* ---- mount helpers -------------------------------------------------------------------------- */
 
+/* As in libmount, mount.fuse also serves the type "fuse.sshfs". */
 static bool has_helper(const char *fstype)
 {
 	char path[CONFIG_NAME_SIZE + 16];
 
 	snprintf(path, sizeof(path), "/sbin/mount.%s", fstype);
+	if (access(path, X_OK) == 0)
+		return true;
+	snprintf(path, sizeof(path), "/sbin/mount.%.*s", (int)strcspn(fstype, "."), fstype);
 	return access(path, X_OK) == 0;
 }
 
@@ -81,6 +85,8 @@ static const char *package_of(const char *fstype)
 		{"smb3", "cifs-utils"},
 	};
 
+	if (strcmp(fstype, "fuse") == 0 || strncmp(fstype, "fuse.", strlen("fuse.")) == 0)
+		return "fuse3";
 	for (unsigned i = 0; i < sizeof(types) / sizeof(types[0]); i++)
 		if (strcmp(types[i].fstype, fstype) == 0)
 			return types[i].package;
