@@ -47,13 +47,30 @@ static enum verdict lvm_monitor(struct driver_context *context)
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
-/* Activates the volumes with "y", and deactivates them with "n". */
-static int activate(const struct driver_context *context, const char *answer,
-		    char output[LVM_OUTPUT])
+/*
+ * The devices file may name DRBD's backing device instead of the DRBD device, and LVM would not
+ * notice a duplicate. So a group that is on DRBD is used only there. A group that is not found
+ * there is on another device, such as an encrypted one above DRBD.
+ */
+static void find_group(struct lvm_group *group, struct driver_context *context)
 {
-	const char *const argv[] = {"vgchange", "--activate", answer, group_of(context), NULL};
+	const char *const argv[] = {"vgs", "--foreign", group_of(context), NULL};
+	char output[LVM_OUTPUT], not_found[CONFIG_NAME_SIZE + 32];
 
-	return lvm_run(context, argv, output);
+	lvm_group_init(group, context);
+	if (group->devices_file[0])
+		lvm_drbd_devices(group, group->devices);
+	snprintf(not_found, sizeof(not_found), "Volume group \"%s\" not found", group->name);
+	if (group->devices[0] && lvm_scan(group, argv, output) > 0 && strstr(output, not_found))
+		group->devices[0] = '\0';
+}
+
+/* Activates the volumes with "y", and deactivates them with "n". */
+static int activate(const struct lvm_group *group, const char *answer, char output[LVM_OUTPUT])
+{
+	const char *const argv[] = {"vgchange", "--activate", answer, group->name, NULL};
+
+	return lvm_scan(group, argv, output);
 }
 
 static enum outcome fail(struct driver_context *context, const char *what, int code,
@@ -67,46 +84,82 @@ static enum outcome fail(struct driver_context *context, const char *what, int c
 }
 
 /* Returns whether another host owns the volume group. ours is "" if this host has no system ID. */
-static bool is_foreign(const struct driver_context *context, char *owner, char *ours, size_t size)
+static bool is_foreign(const struct lvm_group *group, char *owner, char *ours, size_t size)
 {
 	ours[0] = '\0';
-	if (!lvm_field(context, "systemid", owner, size) || !owner[0])
+	if (!lvm_field(group, "systemid", owner, size) || !owner[0])
 		return false;
-	lvm_system_id(context, ours, size);
+	lvm_system_id(group->context, ours, size);
 	return strcmp(owner, ours) != 0;
 }
 
-static enum outcome take_over(struct driver_context *context, const char *owner, const char *ours)
+static int change_owner(const struct lvm_group *group, const char *owner, const char *ours,
+			bool degraded, char output[LVM_OUTPUT])
 {
-	char allowed[CONFIG_PATH_SIZE + 32], output[LVM_OUTPUT];
-	const char *const argv[] = {"vgchange",	  "--yes", "--config",	      allowed,
-				    "--systemid", ours,	   group_of(context), NULL};
+	const char *const argv[] = {"vgchange", "--yes",     "--systemid",
+				    ours,	group->name, degraded ? "--majoritypvs" : NULL,
+				    NULL};
+	struct lvm_group as_owner = *group;
+
+	snprintf(as_owner.owner, sizeof(as_owner.owner), "%s", owner);
+	return lvm_scan(&as_owner, argv, output);
+}
+
+/* With half of the physical volumes or fewer, the missing ones may hold the newer data. */
+static enum outcome take_over_degraded(const struct lvm_group *group, const char *owner,
+				       const char *ours, unsigned missing, unsigned total)
+{
+	struct driver_context *context = group->context;
+	bool majority = 2 * missing < total;
+	char output[LVM_OUTPUT];
+	int code = majority ? change_owner(group, owner, ours, true, output) : 0;
+
+	if (code != 0 && code != LVM_EXIT_USAGE)
+		return fail(context, "change the system ID of", code, output);
+	driver_say(context, "volume group %s lacks %u of its %u physical volumes", group->name,
+		   missing, total);
+	if (majority && code == 0)
+		return OUTCOME_OK;
+	driver_say_more(context, "taking it over from '%s' needs %s; see `pvs --foreign`", owner,
+			majority ? "all of them, or LVM 2.03.20" : "more than half of them");
+	return OUTCOME_FAILED;
+}
+
+static enum outcome take_over(const struct lvm_group *group, const char *owner, const char *ours)
+{
+	char output[LVM_OUTPUT];
+	unsigned missing, total;
 	int code;
 
 	if (!ours[0]) {
-		driver_say(context,
+		driver_say(group->context,
 			   "volume group %s is owned by host '%s', and this host has no LVM system "
 			   "ID; set system_id_source = \"uname\" in /etc/lvm/lvm.conf",
-			   group_of(context), owner);
+			   group->name, owner);
 		return OUTCOME_FAILED;
 	}
-	snprintf(allowed, sizeof(allowed), "local/extra_system_ids=[\"%s\"]", owner);
-	code = lvm_run(context, argv, output);
-	return code == 0 ? OUTCOME_OK : fail(context, "change the system ID of", code, output);
+	code = change_owner(group, owner, ours, false, output);
+	if (code == 0)
+		return OUTCOME_OK;
+	missing = code > 0 ? lvm_missing(group, &total) : 0;
+	return missing > 0 ? take_over_degraded(group, owner, ours, missing, total)
+			   : fail(group->context, "change the system ID of", code, output);
 }
 
 static enum outcome lvm_start(struct driver_context *context)
 {
 	char output[LVM_OUTPUT], owner[CONFIG_PATH_SIZE], ours[CONFIG_PATH_SIZE];
+	struct lvm_group group;
 	int code;
 
 	context->text[0] = '\0';
-	code = activate(context, "y", output);
+	find_group(&group, context);
+	code = activate(&group, "y", output);
 	if (code != 0 && code != PROGRAM_NOT_FOUND && code != PROGRAM_TIMEOUT &&
-	    is_foreign(context, owner, ours, sizeof(owner))) {
-		if (take_over(context, owner, ours) != OUTCOME_OK)
+	    is_foreign(&group, owner, ours, sizeof(owner))) {
+		if (take_over(&group, owner, ours) != OUTCOME_OK)
 			return OUTCOME_FAILED;
-		code = activate(context, "y", output);
+		code = activate(&group, "y", output);
 	}
 	if (code != 0)
 		return fail(context, "activate", code, output);
@@ -161,15 +214,19 @@ static enum outcome lvm_stop(struct driver_context *context)
 {
 	uint64_t end_ms = MIN(monotonic_ms() + PATIENCE_MS, context->deadline_ms - MARGIN_MS);
 	char output[LVM_OUTPUT];
+	struct lvm_group group;
 	int code;
 
 	context->text[0] = '\0';
-	while (lvm_volumes(group_of(context), NULL) > 0) {
-		code = activate(context, "n", output);
+	if (lvm_volumes(group_of(context), NULL) == 0)
+		return OUTCOME_OK;
+	find_group(&group, context);
+	for (;;) {
+		code = activate(&group, "n", output);
 		if (code != 0)
 			remove_volumes(context);
 		if (lvm_volumes(group_of(context), NULL) == 0)
-			break;
+			return OUTCOME_OK;
 		if (monotonic_ms() >= end_ms) {
 			fail(context, "deactivate", code, output);
 			report_users(context);
@@ -177,7 +234,6 @@ static enum outcome lvm_stop(struct driver_context *context)
 		}
 		driver_sleep_ms(RETRY_MS);
 	}
-	return OUTCOME_OK;
 }
 
 /* ---- the monitor ---------------------------------------------------------------------------- */
