@@ -26,6 +26,7 @@ class Example:
         """Its group in the list of services."""
         text = (SOURCE / "conf" / f"zcsmgr-{self.name}.conf").read_text()
         # What starts a unit takes many times as long in emulation.
+        text = re.sub(r" start_timeout = \d+;", "", text)
         text = text.replace('type = "systemd";', 'type = "systemd"; start_timeout = 400;')
         return self.adapted(re.search(r"^services = \(\n(.*?)^\);$", text, re.M | re.S)[1])
 
