@@ -8,7 +8,7 @@ endif()
 # a higher COST does.
 set(busy RESOURCE_LOCK processors COST 200)
 set(long COST 100)
-set(give_way nice -n 15)
+set(give_way nice -n 10) # any lower, and it would starve on a busy machine
 # Machines need quiet. So they come after all clusters, beside one test at most: of as many as
 # tests/run begins at once, they count for all but one. That one is not busy: nice gives way only
 # within a session, and the machines have sessions of their own.
