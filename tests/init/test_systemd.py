@@ -13,7 +13,6 @@ import pytest
 from box import HERE, Box, until
 
 SLEEPER = "[Service]\nExecStart=sleep 1000\n"
-STOPPED = "gone"
 
 
 class Watch:
@@ -150,7 +149,7 @@ def test_a_stop_by_hand_is_not_tolerated_for_ever(box, watch):
     seen = watch(box)
     stopped = time.monotonic()
     box.exec("systemctl", "stop", "forgotten.service")
-    assert seen.until(STOPPED, "stopped outside of zcsmgr, and not started again") - stopped >= 3
+    assert seen.until("gone", "stopped outside of zcsmgr, and not started again") - stopped >= 3
 
 
 def test_a_package_upgrade_is_awaited(box, watch):
@@ -166,7 +165,7 @@ def test_a_package_upgrade_is_awaited(box, watch):
         seen.until("ok", "waiting for the package manager")
         seen.until("ok", "waiting for the package manager")  # 10 s later
         dpkg.communicate(b"\n")
-    seen.until(STOPPED, "stopped outside of zcsmgr, and not started again")
+    seen.until("stopped", "stopped during a package upgrade, and not started again")
 
 
 def test_restarts_of_systemd_and_the_bus_are_survived(box, watch):

@@ -28,6 +28,7 @@ struct watch {
 	uint64_t part_job_ms;	  /* since when a part is in transition; 0: none is */
 	uint64_t stopped_ms;	  /* when somebody else stopped it; 0: it has been up since */
 	uint64_t awaited_ms;	  /* until when that stop is no failure */
+	bool was_upgrading;	  /* a package manager has run since that stop */
 	bool knows_restarts;	  /* restarts is valid */
 	uint32_t restarts;	  /* systemd's NRestarts */
 	uint64_t died_ms[DEATHS]; /* times of these restarts, newest first */
@@ -79,6 +80,9 @@ static bool was_stopped_by_job(struct watch *watch)
  * An administrator gets monitor_timeout to start the unit again. A package manager is awaited until
  * it has finished, because a unit that starts earlier runs the old program. One that takes longer
  * than a stop and a start together may take is considered hung.
+ *
+ * Packages do not start a disabled unit again, so a stop during an upgrade is no failure. Any other
+ * stop is one in the end: systemd also stops a unit whenever one that it is bound to fails.
  */
 static enum verdict tolerate_stop(struct watch *watch)
 {
@@ -92,14 +96,16 @@ static enum verdict tolerate_stop(struct watch *watch)
 	if (watch->stopped_ms == 0) {
 		watch->stopped_ms = now_ms;
 		watch->awaited_ms = now_ms + (upgrading ? 0 : resource->monitor_timeout_ms);
+		watch->was_upgrading = false;
 	}
+	watch->was_upgrading = watch->was_upgrading || upgrading;
 	waited_ms = now_ms - watch->stopped_ms;
 	if (waited_ms >= (uint64_t)resource->stop_timeout_ms + resource->start_timeout_ms)
 		upgrading = false;
 	if (!upgrading && now_ms >= watch->awaited_ms) {
-		driver_say(context, "%s was stopped outside of zcsmgr, and not started again",
-			   name);
-		return VERDICT_GONE;
+		driver_say(context, "%s was stopped %s, and not started again", name,
+			   watch->was_upgrading ? "during a package upgrade" : "outside of zcsmgr");
+		return watch->was_upgrading ? VERDICT_STOPPED : VERDICT_GONE;
 	}
 	driver_say(context, "%s was stopped outside of zcsmgr; waiting for %s", name,
 		   upgrading ? "the package manager" : "it to be started again");
