@@ -108,6 +108,13 @@ def test_an_error_names_the_line_of_the_file(simulate):
     assert "story:2: unknown statement or event 'explode'" in result.stderr
 
 
+@pytest.mark.parametrize("story", ["", "# nothing\n", "title Nothing\nnodes 2\n"])
+def test_an_empty_story_does_not_pass(simulate, story):
+    result = simulate(NODES + TIMERS, story)
+    assert result.returncode == 3
+    assert "the scenario has no statement" in " ".join(result.stderr.split())
+
+
 @pytest.mark.parametrize("encoding, line_end", [("utf-8-sig", "\r\n"), ("utf-8-sig", "\n"),
                                                 ("utf-8", "\r")])
 def test_a_story_means_the_same_whichever_editor_saved_it(simulate, encoding, line_end):

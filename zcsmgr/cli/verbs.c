@@ -188,7 +188,7 @@ const struct cli_verb cli_verbs[] = {
 	 alert_test_verb},
 	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_SETUP, "copy the configuration to another node",
 	 "Compares the files that must be the same on all nodes with those of NODE:\n"
-	 "corosync.conf and its authkey, zcsmgr.conf, and the files of its DRBD resources.\n"
+	 "corosync.conf and its authkey, zcsmgr.conf, its DRBD files and alert commands.\n"
 	 "Shows the differences, asks for confirmation, and copies the files to NODE. A\n"
 	 "replaced file is kept there as FILE.old.\n\n"
 	 "The command uses ssh as root, and the addresses in corosync.conf. The cluster\n"

@@ -38,7 +38,7 @@ static char *read_text(const char *path, const char *lines, size_t *size)
 	strcpy(text, lines);
 	*size = fread(text + before, 1, SCENARIO_FILE_SIZE, file);
 	unreadable = ferror(file)		   ? strerror(errno)
-		     : *size == SCENARIO_FILE_SIZE ? "the scenario file is too large"
+		     : *size == SCENARIO_FILE_SIZE ? "a scenario must be smaller than 64 KiB"
 						   : plain_text_make(text + before, size);
 	if (unreadable) {
 		output_error("%s: %s", path, unreadable);
@@ -83,6 +83,14 @@ static struct scenario *parse(const char *path, const struct config *config,
 	if (!scenario) {
 		renumber_error(&wrong, path, cluster->line_count);
 		output_error("%s", wrong.text);
+		*failure = CLI_USAGE;
+		return NULL;
+	}
+	if (scenario->count == 0) {
+		output_error("%s: the scenario has no statement; begin with `boot all`, then write "
+			     "what happens and what is expected",
+			     path);
+		scenario_free(scenario);
 		*failure = CLI_USAGE;
 		return NULL;
 	}
