@@ -2,8 +2,11 @@
 """What differs between the nodes is found before a takeover fails by it."""
 
 import json
+from collections.abc import Callable
 
 import pytest
+
+from cluster import Cluster
 
 KEY = "corosync's key, the same on every node"
 SPOOL = "/var/spool/cron/crontabs/zimbra"
@@ -120,6 +123,24 @@ def test_what_would_break_a_takeover_stands_in_the_status_until_it_is_mended(lab
     assert differences(lab, 1) == {}
     for node in lab.nodes:
         assert "differ" not in lab.zcsmgr(node, "status", check=False).stdout
+
+
+def test_checking_an_edited_file_alerts_nobody(lab: Cluster, put: Callable[..., None]) -> None:
+    def doubts() -> list[dict]:
+        return [record for node in lab.nodes
+                for record in json.loads(lab.zcsmgr(node, "--json", "history", "--all").stdout)
+                if record["code"] == "TAKEOVER_IN_DOUBT"]
+
+    for node in lab.nodes:
+        put(node, "/etc/corosync/authkey", KEY)
+    assert differences(lab, 1) == {}
+    before = doubts()
+    text = lab.exec(1, "cat", "/etc/zcsmgr/zcsmgr.conf").stdout
+    put(1, "/etc/zcsmgr/zcsmgr.conf", text.replace('"/dev/drbd0"', '"/dev/drbd7"'))
+    assert "zcsmgr.conf" in differences(lab, 1)
+    for node in lab.nodes:
+        assert "failover may fail" not in lab.zcsmgr(node, "status", check=False).stdout
+    assert doubts() == before
 
 
 def test_what_the_other_node_finds_on_its_host_is_told_here(lab, put):

@@ -7,6 +7,7 @@
 
 #include "clocks.h"
 #include "comparison_findings.h"
+#include "config_digest.h"
 #include "daemon.h"
 #include "driver.h"
 #include "field.h"
@@ -158,10 +159,25 @@ static uint64_t soon_ms(const struct comparison *comparison)
 	return comparison->late ? LATE_MS : SOON_MS;
 }
 
+/* Whether an operator checks a zcsmgr.conf that is not in force yet. The findings are then for that
+   operator alone: they change no status, and so send no alert. */
+static bool is_preview(const struct comparison *comparison)
+{
+	const char *name;
+	json_t *host;
+
+	json_object_foreach(comparison->hosts, name, host) {
+		if (field_true(host, "edited"))
+			return !comparison->scheduled;
+	}
+	return false;
+}
+
 static void conclude(void *data)
 {
 	struct daemon *daemon = data;
 	struct comparison *comparison = &daemon->comparison;
+	bool preview = is_preview(comparison);
 	struct core_status *status = get_status(daemon);
 	json_t *findings =
 		comparison_findings(comparison->hosts, daemon->config, &daemon->settings, status);
@@ -172,7 +188,7 @@ static void conclude(void *data)
 	json_decref(comparison->hosts);
 	comparison->hosts = NULL;
 	comparison->quiet = comparison->quiet && cluster_is_idle(daemon);
-	if (comparison->quiet) {
+	if (comparison->quiet && !preview) {
 		update_problems(daemon, findings);
 		comparison->late = false;
 	}
@@ -183,7 +199,9 @@ static void conclude(void *data)
 		comparison->clients[i] = 0;
 	}
 	json_decref(findings);
-	schedule(daemon, comparison->quiet && json_array_size(comparison->troubles) == 0
+	if (preview && comparison->next_ms > monotonic_ms())
+		return; /* it does not replace the next scheduled comparison */
+	schedule(daemon, comparison->quiet && !preview && json_array_size(comparison->troubles) == 0
 				 ? DAY_MS
 				 : soon_ms(comparison));
 }
@@ -195,6 +213,7 @@ static void begin(struct daemon *daemon)
 	if (comparison->under_way)
 		return;
 	comparison->under_way = true;
+	comparison->scheduled = false;
 	comparison->quiet = cluster_is_idle(daemon);
 	comparison->hosts = json_object();
 	timer_arm(daemon->loop, QB_LOOP_LOW, &comparison->ending, COMPARISON_MS, conclude, daemon);
@@ -215,7 +234,7 @@ void comparison_ask(struct daemon *daemon, uint64_t client)
 	comparison->clients[place] = client;
 	begin(daemon);
 	if (may_send(daemon))
-		comparison_send(daemon, json_pack("{s:s}", "ask", "host"));
+		comparison_send(daemon, json_pack("{s:s, s:b}", "ask", "host", "client", true));
 	else
 		conclude(daemon);
 }
@@ -313,6 +332,17 @@ static void on_line(void *data, uint64_t id, const char *line)
 	comparison->look.size += length;
 }
 
+/* Replaces the digest of the file that was checked by whether it differs from the one in force. */
+static void mark_edited(const struct daemon *daemon, json_t *host)
+{
+	char in_force[CONFIG_DIGEST_TEXT_SIZE];
+
+	config_digest_text(daemon->config, in_force);
+	if (json_object_get(host, "digest") && !field_is(host, "digest", in_force))
+		json_object_set_new(host, "edited", json_true());
+	json_object_del(host, "digest");
+}
+
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct daemon *daemon = data;
@@ -325,6 +355,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 				  comparison->look.size, 0, NULL);
 	if (json_is_object(host)) {
 		json_object_set_new(host, "clock", json_real(wall_time()));
+		mark_edited(daemon, host);
 	} else {
 		char problem[320];
 
@@ -387,6 +418,7 @@ void comparison_take(struct daemon *daemon, uint32_t sender, json_t *message)
 {
 	if (json_object_get(message, "ask")) {
 		begin(daemon);
+		daemon->comparison.scheduled |= !field_true(message, "client");
 		start_host_check(daemon);
 	} else if (json_object_get(message, "restart")) {
 		lifecycle_take_restart(daemon, sender);

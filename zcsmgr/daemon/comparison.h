@@ -8,12 +8,12 @@
  *
  * The messages decide nothing, and the core never sees them. Each is "ZCSH" and a JSON object:
  *
- *   {"ask": "host"}
+ *   {"ask": "host"}   or    {"ask": "host", "client": true} for `zcsmgr check`
  *   {"tell": HOST}    or    {"tell": {"problem": why the checks did not run}}
  *
- * HOST is defined in comparison_findings.h, but here "clock" is in seconds since 1970. Messages
- * with "unreached" belong to reach.h, with "alert" to alert_claims.h, and with "restart" to
- * lifecycle.h.
+ * HOST is defined in comparison_findings.h, but here "clock" is in seconds since 1970, and
+ * "edited": true says that the node's zcsmgr.conf is not the one in force. Messages with
+ * "unreached" belong to reach.h, with "alert" to alert_claims.h, and with "restart" to lifecycle.h.
  *
  * Nothing is sent while a member of the group speaks a protocol without these messages.
  */
@@ -38,9 +38,10 @@ struct daemon;
 
 struct comparison {
 	bool under_way;
-	bool quiet;    /* no service was starting or stopping when the comparison began */
-	bool late;     /* the quorum device changed after the last valid comparison */
-	json_t *hosts; /* {"astapor": HOST, ...}, of those that have answered */
+	bool quiet;	/* no service was starting or stopping when the comparison began */
+	bool late;	/* the quorum device changed after the last valid comparison */
+	bool scheduled; /* a timer asked for it, not only `zcsmgr check` */
+	json_t *hosts;	/* {"astapor": HOST, ...}, of those that have answered */
 	uint64_t clients[COMPARISON_CLIENTS]; /* waiting for the result; 0: unused */
 	struct {
 		bool under_way; /* a child is checking this host */
