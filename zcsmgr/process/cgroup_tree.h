@@ -9,6 +9,7 @@
  *
  *   BASE/service-NAME/children/N   one operation or monitor
  *   BASE/service-NAME/payload      what outlives the daemon, such as Zimbra
+ *   BASE/service-NAME/mount-NAME   a mount helper, and the FUSE server that it leaves running
  *   BASE/fencing/N                 a fence agent that powers a node off
  *   BASE/calls/N                   work for no service, such as the host check
  *   BASE/power-on/N                a fence agent that powers a node on; outlives the daemon
