@@ -127,6 +127,15 @@ static const char *resource_of(const struct reason *reason, const struct config 
 	return service->resources[reason->resource].name;
 }
 
+static const char *unit_of(const struct reason *reason, const struct config *config)
+{
+	const struct service_config *service = service_of(reason, config);
+
+	if (!service || reason->number == 0 || reason->number > service->needs_count)
+		return "(unknown)";
+	return service->needs[reason->number - 1];
+}
+
 /* The meaning of an exit code of DRBD's fence-peer handler. */
 static const char *fence_peer_meaning(uint64_t code)
 {
@@ -155,6 +164,8 @@ static void append_placeholder(char *text, size_t size, const char *name, size_t
 		append_node(text, size, reason->other, node, data);
 	else if (length == 8 && memcmp(name, "resource", 8) == 0)
 		text_append(text, size, "%s", resource_of(reason, config));
+	else if (length == 4 && memcmp(name, "unit", 4) == 0)
+		text_append(text, size, "%s", unit_of(reason, config));
 	else if (length == 7 && memcmp(name, "meaning", 7) == 0)
 		text_append(text, size, "%s", fence_peer_meaning(reason->number));
 	else if (length == 1 && name[0] == 'n')

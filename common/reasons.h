@@ -4,8 +4,8 @@
  * of them for the event log, status, why and refusals.
  *
  * In a sentence, {service} {node} {other} {resource} stand for names, {n} for the number, and {s}
- * for the number as milliseconds, shown in seconds. [Text in brackets] is left out if the number is
- * 0.
+ * for the number as milliseconds, shown in seconds. {unit} is the entry of the service's `needs`
+ * with that number, counted from 1. [Text in brackets] is left out if the number is 0.
  */
 #ifndef ZCSMGR_REASONS_H
 #define ZCSMGR_REASONS_H

@@ -68,6 +68,7 @@
 	REASON(GATEWAY_LOST, WARNING, "{node} cannot reach the gateway. Check its uplink, and `gateway` in zcsmgr.conf") \
 	REASON(GATEWAY_OK, NOTICE, "{node} can reach the gateway again") \
 	REASON(CARRIER_MOVE, WARNING, "{service}: failover begins: clients cannot reach {node}, but can reach another node") \
+	REASON(NEEDS_MOVE, WARNING, "{service}: failover begins: needed unit {unit} is not active on {node}, and another node is eligible") \
 	REASON(RESTART, NOTICE, "{service}: restarting resource {resource} on this node (restart {n} within restart.window)") \
 	REASON(MOVE_FAILED_HERE, NOTICE, "{service}: no restarts left on {node}; stopping it there for failover") \
 	REASON(BARRED, WARNING, "{service}: banned from {node} until you run `zcsmgr cleanup {service}`, or until it has run well for at least restart.window") \
@@ -167,9 +168,11 @@
 	REASON(WHY_BARRED, WARNING, "{service}: banned from {node} after repeated failures. To lift the ban, run `zcsmgr cleanup {service}`") \
 	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier, so clients cannot reach it there. Check the cable and the switch") \
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there. Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
+	REASON(WHY_NEEDS, WARNING, "{service}: needed unit {unit} is not active on {node}, so {node} is not eligible. Run `systemctl start {unit}` there") \
+	REASON(WHY_NEEDS_UNKNOWN, WARNING, "{service}: {node} is not eligible until systemd there reports the state of the units in `needs`") \
 	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf. Make the files identical, then run `zcsmgr reload`") \
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
-	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, and for `optional`. Upgrade it") \
+	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`. Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared, or accept the loss of writes with `zcsmgr confirm-down NODE --accept-loss`") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
@@ -245,7 +248,7 @@
 	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running. Wait until it has finished") \
 	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one") \
-	REASON(REFUSED_RELOAD_OLDER, ERROR, "zcsmgr on {node} is too old for more than 8 resources in a stack, and for `optional`; all nodes keep the old configuration. Upgrade it first") \
+	REASON(REFUSED_RELOAD_OLDER, ERROR, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`; all nodes keep the old configuration. Upgrade it first") \
 	REASON(REFUSED_RELOAD_RUNNING, ERROR, "{service}: running on {node}, but the new configuration changes or removes it; all nodes keep the old one. Stop the service first") \
 	REASON(REFUSED_RELOAD_NODE, ERROR, "{service}: may be running on {node}, which the new configuration removes from its `nodes`. Move the service first, or if {node} is powered off, run `zcsmgr confirm-down {node}`") \
 	REASON(REFUSED_SHUTDOWN, ERROR, "zcsmgrd is shutting down") \

@@ -47,6 +47,7 @@ static void fill_state(struct message *message)
 		service->state.carrier = i % 2 ? CARRIER_LOST : CARRIER_OK;
 		service->state.until = i % CONFIG_RESOURCES;
 		service->state.last_holder = 0xfedcba98 + i;
+		service->state.unmet = i % (CORE_NEEDS_UNKNOWN + 1);
 		service->state.pledge = (struct pledge){
 			.given = i & 1, .bound = i & 2, .noted = i & 4, .forgotten = !(i & 4)};
 		service->target = (struct core_intent){.sequence = 9, .value = 2};
@@ -102,6 +103,7 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 		assert_true(got->state.discard_order == 0xabcdef0123456789 + i);
 		assert_int_equal(got->state.carrier, sent.services[i].state.carrier);
 		assert_int_equal(got->state.until, i % CONFIG_RESOURCES);
+		assert_int_equal(got->state.unmet, sent.services[i].state.unmet);
 		assert_int_equal(got->state.last_holder, 0xfedcba98 + i);
 		assert_memory_equal(&got->state.pledge, &sent.services[i].state.pledge,
 				    sizeof(struct pledge));
@@ -114,7 +116,8 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 	assert_int_equal(received.state.alone_after_ms, 60000);
 }
 
-/* Version 5 has a power-off time for each node, and lacks the gateway and continue_alone_after. */
+/* Version 5 has a power-off time for each node, and lacks the gateway, continue_alone_after and
+   `needs`. */
 static void version_5_keeps_its_layout(void **state)
 {
 	struct message sent, received;
@@ -126,7 +129,7 @@ static void version_5_keeps_its_layout(void **state)
 	newest = message_encode(&sent, bytes);
 	sent.version = 5;
 	size = message_encode(&sent, bytes);
-	assert_int_equal(size, newest + CORE_NODES * (size_t)12 - 5);
+	assert_int_equal(size, newest + CORE_NODES * (size_t)12 - 5 - CONFIG_SERVICES);
 	assert_true(message_decode(&received, bytes, size, 5));
 	assert_int_equal(received.service_count, CONFIG_SERVICES);
 	assert_int_equal(received.state.gateway, CARRIER_UNKNOWN);

@@ -71,11 +71,53 @@ static void it_stays_degraded_between_the_stop_and_the_end_of_the_start(void **s
 	assert_int_equal(daemon_->users[0].state, USERS_IN_DOUBT);
 }
 
+/* ---- needs ----------------------------------------------------------------------------------- */
+
+static void wait_until_shown(const char *text)
+{
+	uint64_t until_ms = loop_now_ms() + WAIT_MS;
+
+	while (!attention_has(text)) {
+		assert_true(loop_now_ms() < until_ms);
+		pass(20);
+	}
+}
+
+static void a_service_waits_for_its_needed_units_and_status_names_the_missing_one(void **state)
+{
+	uint64_t first;
+
+	(void)state;
+	if (!ZCSMGR_SYSTEMD)
+		skip();
+	write_config(MAIL(MOUNT(""), "needs = [ \"rsyslog.service\", \"unbound.service\" ];"));
+	begin();
+	corosync_connect();
+	wait_until_shown("astapor is not eligible until systemd there reports");
+	first = played.call;
+	played.caller->line(played.data, first, "unbound.service");
+	wait_until_shown("needed unit unbound.service is not active on astapor");
+	assert_false(played_did("start mail/filesystem"));
+	played.caller->line(played.data, first, "");
+	wait_for_phase(PHASE_ACTIVE);
+	assert_int_equal(played.call_count, 1);
+
+	/* The monitor exits, and is replaced. */
+	played.caller->done(played.data, first, OUTCOME_FAILED, "no bus");
+	wait_until_shown("astapor is not eligible until systemd there reports");
+	assert_int_not_equal(played.call, first);
+	played.caller->line(played.data, played.call, "rsyslog.service");
+	wait_until_shown("needed unit rsyslog.service is not active on astapor");
+	assert_int_equal(daemon_->users[0].state, USERS_IN_DOUBT);
+	assert_false(played_did("stop mail/filesystem"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_failed_optional_resource_degrades_the_service_until_it_runs_again),
 		TEST(it_stays_degraded_between_the_stop_and_the_end_of_the_start),
+		TEST(a_service_waits_for_its_needed_units_and_status_names_the_missing_one),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

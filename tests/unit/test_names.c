@@ -172,8 +172,8 @@ static void every_reason_has_its_code_and_its_level(void **state)
 
 static bool is_placeholder(const char *at, size_t length)
 {
-	static const char *const known[] = {"service",	"node", "other", "meaning",
-					    "resource", "n",	"s"};
+	static const char *const known[] = {"service", "node",	   "other", "meaning",
+					    "unit",    "resource", "n",	    "s"};
 
 	for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++)
 		if (strlen(known[i]) == length && memcmp(known[i], at, length) == 0)

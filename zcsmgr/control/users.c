@@ -50,7 +50,8 @@ static bool is_in_doubt(const struct situation *situation, const struct core_sta
 	json_array_foreach(complaints, i, line)
 		doubt = doubt || field_is(line, "service", situation->config->services[index].name);
 	for (i = 0; i < service->why_count; i++)
-		doubt = doubt || (service->why[i].code == REASON_WHY_CARRIER &&
+		doubt = doubt || ((service->why[i].code == REASON_WHY_CARRIER ||
+				   service->why[i].code == REASON_WHY_NEEDS) &&
 				  service->why[i].node == service->holder);
 	return doubt;
 }

@@ -15,6 +15,7 @@
 #include "message.h"
 #include "model.h"
 #include "monitoring.h"
+#include "needs.h"
 #include "outcome.h"
 #include "presence.h"
 #include "receive.h"
@@ -67,6 +68,9 @@ static void apply_event(struct core *core, const struct core_event *event)
 		break;
 	case CORE_CARRIER:
 		carrier_take(core, &core->services[event->carrier.service], event->carrier.ok);
+		break;
+	case CORE_NEEDS:
+		needs_take(core, &core->services[event->needs.service], event->needs.unmet);
 		break;
 	case CORE_GATEWAY:
 		carrier_gateway(core, event->gateway.reached);

@@ -49,6 +49,7 @@ enum core_event_type {
 	CORE_WATCH,	 /* a monitor reports the state of a resource */
 	CORE_STORAGE,	 /* the DRBD monitor reports the state of a disk */
 	CORE_CARRIER,	 /* the interface of a VIP has gained or lost its carrier */
+	CORE_NEEDS,	 /* the state of the units that a service needs has changed */
 	CORE_GATEWAY,	 /* the gateway has begun or ceased to answer */
 	CORE_CLOCK_JUMP, /* CLOCK_MONOTONIC has lost over CORE_JUMP_MS; comes before other events */
 	CORE_FENCE,	 /* a fence agent has ended */
@@ -103,6 +104,10 @@ enum core_probe {
 	PROBE_NOBODY,
 };
 
+/* The state of a service's `needs`: one of these, or the number of the first unit that is not
+   active, counted from 1. */
+enum { CORE_NEEDS_MET = 0, CORE_NEEDS_UNKNOWN = CONFIG_NEEDS + 1 };
+
 struct core_event {
 	enum core_event_type type;
 	uint64_t now_ms; /* CLOCK_MONOTONIC */
@@ -144,6 +149,10 @@ struct core_event {
 			int service;
 			bool ok;
 		} carrier;
+		struct {
+			int service;
+			unsigned unmet; /* see CORE_NEEDS_MET */
+		} needs;
 		struct {
 			bool reached;
 		} gateway;

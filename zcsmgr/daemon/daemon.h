@@ -94,6 +94,10 @@ struct daemon {
 	struct membership membership;
 	struct resources resources;
 	enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK } carriers[CONFIG_SERVICES];
+	struct watches_needs {
+		uint64_t ids[CONFIG_SERVICES]; /* of each service's monitor; 0: none runs */
+		uint64_t last_id;
+	} watches_needs;
 	struct clock_jump clock_jump;
 	struct reach reach;
 	struct gateway gateway;
@@ -146,6 +150,12 @@ void watches_storage(void *data, int service, int resource, const struct storage
 /* Restarts the resource's leftover monitor, or ends it if none is needed. */
 void watches_leftovers_renew(struct daemon *daemon, int service, int resource);
 void watches_leftovers_end(struct daemon *daemon, int service, int resource);
+
+/* ---- watches_needs.c ------------------------------------------------------------------------ */
+
+/* Monitors the units that the service needs, unless that is done already. */
+void watches_needs_begin(struct daemon *daemon, int service);
+void watches_needs_end(struct daemon *daemon, int service);
 
 /* ---- carriers.c ----------------------------------------------------------------------------- */
 

@@ -220,6 +220,10 @@ void debug_log_event(struct daemon *daemon, const struct core_event *event)
 			  service_name(daemon, event->carrier.service),
 			  event->carrier.ok ? "a" : "no");
 		break;
+	case CORE_NEEDS:
+		log_debug("event: %s: first needed unit that is not active: %u (0: none)",
+			  service_name(daemon, event->needs.service), event->needs.unmet);
+		break;
 	case CORE_GATEWAY:
 		log_debug("event: gateway %s",
 			  event->gateway.reached ? "reachable" : "unreachable");

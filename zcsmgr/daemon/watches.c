@@ -44,6 +44,7 @@ static void unwatch(struct daemon *daemon, int service, int resource)
 void watches_begin(struct daemon *daemon, int service)
 {
 	leftovers_end_new_stack(&daemon->config->services[service]);
+	watches_needs_begin(daemon, service);
 	for (unsigned i = 0; i < daemon->config->services[service].resource_count; i++) {
 		watches_leftovers_renew(daemon, service, (int)i);
 		if (daemon->facts.of[service][i].up || is_always_watched(daemon, service, (int)i))
@@ -59,9 +60,11 @@ void watches_before_stop(struct daemon *daemon, int service, int resource)
 
 void watches_end(struct daemon *daemon)
 {
-	for (unsigned i = 0; i < daemon->config->service_count; i++)
+	for (unsigned i = 0; i < daemon->config->service_count; i++) {
+		watches_needs_end(daemon, (int)i);
 		for (unsigned j = 0; j < daemon->config->services[i].resource_count; j++)
 			unwatch(daemon, (int)i, (int)j);
+	}
 }
 
 /* Logs a warning about a running resource when it begins, changes and ends. */

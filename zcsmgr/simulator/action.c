@@ -51,6 +51,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_MUTE] = action_make_sick,
 	[SIM_UNSTICK] = action_unstick,
 	[SIM_STOP_BY_HAND] = action_break_resource,
+	[SIM_NEEDED] = action_needed,
 	[SIM_FOREIGN] = action_foreign,
 	[SIM_BY_HAND] = action_by_hand,
 	[SIM_INSTALL] = action_install,

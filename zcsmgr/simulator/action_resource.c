@@ -82,6 +82,15 @@ bool action_unstick(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_needed(struct sim *sim, const struct sim_action *action)
+{
+	if (sim->config->services[action->service].needs_count == 0)
+		return false;
+	sim->machines[action->node].lacks_unit[action->service] = !action->flag;
+	daemon_notify_needs(sim, action->node);
+	return true;
+}
+
 bool action_foreign(struct sim *sim, const struct sim_action *action)
 {
 	sim->foreign[action->service] = action->flag;

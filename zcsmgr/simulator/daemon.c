@@ -10,6 +10,7 @@ enum {
 	REBOOT_MS = 3000, /* to stop what runs after the daemon has ended */
 	STORE_MS = 5,
 	STAGE_MS = 20,
+	NEEDS_MS = 50,
 };
 
 static void obey_update(struct sim *sim, int node);
@@ -449,6 +450,19 @@ void daemon_notify_carrier(struct sim *sim, int node, uint64_t delay_ms)
 	}
 }
 
+void daemon_notify_needs(struct sim *sim, int node)
+{
+	struct notice notice = {.event.type = CORE_NEEDS};
+
+	for (int i = 0; i < (int)sim->config->service_count && daemon_runs(sim, node); i++) {
+		if (sim->config->services[i].needs_count == 0)
+			continue;
+		notice.event.needs.service = i;
+		notice.event.needs.unmet = sim->machines[node].lacks_unit[i] ? 1 : CORE_NEEDS_MET;
+		daemon_notify_later(sim, node, NEEDS_MS, &notice);
+	}
+}
+
 /* The state file of an older version has no place for them. */
 static void forget_pledges(struct core_durable *durable, unsigned protocol)
 {
@@ -496,6 +510,7 @@ void daemon_start(struct sim *sim, int node)
 	daemon_connect(sim, node);
 	volume_notify(sim, node);
 	daemon_notify_carrier(sim, node, 0);
+	daemon_notify_needs(sim, node);
 	lan_changed(sim, node);
 }
 

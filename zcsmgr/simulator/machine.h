@@ -127,7 +127,8 @@ struct machine {
 	enum verdict sick[CONFIG_SERVICES][CONFIG_RESOURCES]; /* what the monitor reports */
 	/* Up without the service: a stray VIP, or a process of Zimbra's user. */
 	bool leftover[CONFIG_SERVICES][CONFIG_RESOURCES];
-	bool began; /* a start of any resource since the node booted */
+	bool lacks_unit[CONFIG_SERVICES]; /* the first one of `needs` is not active */
+	bool began;			  /* a start of any resource since the node booted */
 	unsigned starts[CONFIG_SERVICES][CONFIG_RESOURCES];
 	struct child children[SIM_CHILDREN];
 
@@ -216,6 +217,7 @@ void daemon_staged(struct sim *sim, int node, const struct event *event);
 void daemon_connect(struct sim *sim, int node);
 void daemon_thaw(struct sim *sim, int node);
 void daemon_notify_carrier(struct sim *sim, int node, uint64_t delay_ms);
+void daemon_notify_needs(struct sim *sim, int node);
 void daemon_obey(struct sim *sim, const struct core_command *command, int node);
 
 /* ---- child.c --------------------------------------------------------------------------------- */

@@ -28,6 +28,8 @@ void sim_mend(struct sim *sim, int dead)
 		machine->file = 1;
 		machine->unplugged = machine->uplink_cut = false;
 		daemon_notify_carrier(sim, i, CARRIER_MS);
+		memset(machine->lacks_unit, 0, sizeof(machine->lacks_unit));
+		daemon_notify_needs(sim, i);
 		lan_changed(sim, i);
 		if (i != dead)
 			machine->bmc_dead = machine->outlet_off = false;

@@ -78,6 +78,10 @@ static void read_service_line(struct reader *reader)
 			scenario_add_units(service, reader->failed ? 0 : (unsigned)count);
 		} else if (reader_take(reader, "optional")) {
 			service->resources[reader_resource(reader, (int)index)].optional = true;
+		} else if (reader_take(reader, "needs")) {
+			service->needs_count = 1;
+			snprintf(service->needs[0], sizeof(service->needs[0]), "%s",
+				 reader_next(reader, "a unit"));
 		} else if (reader_take(reader, "without")) {
 			int resource = reader_resource(reader, (int)index);
 
@@ -98,7 +102,8 @@ static void read_service_line(struct reader *reader)
 		} else {
 			reader_refuse(reader,
 				      "unknown service option '%s'; allowed: nodes, without "
-				      "RESOURCE, units N, optional RESOURCE, restarts N, failback",
+				      "RESOURCE, units N, optional RESOURCE, needs UNIT, restarts "
+				      "N, failback",
 				      reader_peek(reader));
 		}
 	}

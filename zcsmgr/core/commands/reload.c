@@ -9,6 +9,7 @@
 #include "carrier.h"
 #include "clearance.h"
 #include "fence_peer.h"
+#include "needs.h"
 #include "phase.h"
 #include "replica.h"
 #include "reports.h"
@@ -98,6 +99,8 @@ static void remap_services(struct core *core, const struct config *config)
 	for (unsigned i = 0; i < count; i++) {
 		origin[i] = config_find_service(core->config, config->services[i].name);
 		core->services[i] = origin[i] == CORE_NONE ? fresh : old[origin[i]];
+		if (origin[i] != CORE_NONE)
+			needs_reconfigure(&core->services[i], &config->services[i]);
 	}
 	core->config = config;
 	model_index(core);

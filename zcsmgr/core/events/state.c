@@ -9,6 +9,7 @@
 #include "last_active.h"
 #include "lease.h"
 #include "message.h"
+#include "needs.h"
 #include "phase.h"
 #include "pledge.h"
 #include "replica.h"
@@ -44,6 +45,7 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	state.discard = service->discard.state;
 	state.discard_order = service->discard.request;
 	state.carrier = service->carrier.state;
+	state.unmet = needs_unmet(service);
 	if (service->local.phase == PHASE_ACTIVE && service->stack.left_above)
 		state.until = service->stack.up;
 	state.last_holder = last_active_report(service);

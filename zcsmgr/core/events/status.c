@@ -143,8 +143,9 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 		    (obstacle == REASON_WHY_CARRIER && core->nodes[i].nodeid == status->holder))
 			continue;
 		/* The text of SHUTDOWN is about the local daemon only. */
-		because(core, status, service,
-			obstacle == REASON_SHUTDOWN ? REASON_WHY_ABSENT : obstacle, i);
+		because_of(core, status, service,
+			   obstacle == REASON_SHUTDOWN ? REASON_WHY_ABSENT : obstacle, CORE_NONE, i,
+			   obstacle == REASON_WHY_NEEDS ? service->reported.by[i].unmet : 0);
 	}
 }
 

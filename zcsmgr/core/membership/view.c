@@ -49,7 +49,7 @@ static bool needs_stack_protocol(const struct service_config *service)
 	for (unsigned i = 0; i < service->resource_count; i++)
 		if (service->resources[i].optional)
 			return true;
-	return service->resource_count > FEW_RESOURCES;
+	return service->resource_count > FEW_RESOURCES || service->needs_count > 0;
 }
 
 enum reason_code view_mismatch(const struct core *core, int node, const struct config *config)

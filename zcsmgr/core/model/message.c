@@ -153,6 +153,11 @@ static void codec_pledge(struct cursor *cursor, struct pledge *pledge)
 	CODEC_FLAGS(cursor, &pledge->given, &pledge->bound, &pledge->noted, &pledge->forgotten);
 }
 
+static void codec_needs(struct cursor *cursor, struct service_state *state)
+{
+	state->unmet = codec_below(cursor, state->unmet, CORE_NEEDS_UNKNOWN + 1);
+}
+
 /* The index of a service, or CORE_NONE. An index beyond the limit cannot be encoded, and is sent as
    that of the first service. */
 static int codec_index(struct cursor *cursor, int index, int limit)
@@ -218,6 +223,8 @@ static void codec_state(struct cursor *cursor, struct message *message)
 		return;
 	state->gateway = codec_below(cursor, state->gateway, CARRIER_OK + 1);
 	CODEC(cursor, state->alone_after_ms, 4);
+	for (unsigned i = 0; i < few(message); i++)
+		codec_needs(cursor, &message->services[i].state);
 }
 
 /* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
@@ -241,6 +248,8 @@ static void codec_others(struct cursor *cursor, struct message *message)
 		codec_discard(cursor, &service->state);
 		codec_carrier(cursor, &service->state, resource_limit(message));
 		codec_pledge(cursor, &service->state.pledge);
+		if (message->version >= STACK_PROTOCOL)
+			codec_needs(cursor, &service->state);
 	}
 	message->state.stage_service =
 		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);

@@ -12,11 +12,11 @@
  * the view support, and at least in version 3. Version 4 appends to a state the carriers, how much
  * of a stack is up, and the last active node; it also implies the messages of the daemon's
  * comparison.h. Version 5 adds the node that is being powered off, and pledges. Version 6 adds the
- * gateway and continue_alone_after, and drops the measured power-off times of version 5.
+ * gateway, continue_alone_after and `needs`, and drops the measured power-off times of version 5.
  *
  * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
  * every version, further services are appended at the end of a state, each with all the fields of
- * version 5.
+ * version 5 at least.
  *
  * Versions 3 to 5 reject a message that names a resource beyond the 8th, and would then take its
  * sender for hung. So in these versions no such resource is named.

@@ -82,6 +82,7 @@ struct service {
 	struct service_vip vip;
 	struct service_failures failures;
 	struct service_optional optional;
+	struct service_needs needs;
 	struct service_carrier carrier;
 
 	/* fencing_data.h */

@@ -57,6 +57,7 @@ struct service_state {
 	unsigned until;	      /* number of resources that are up while active; 0: all */
 	uint32_t last_holder; /* nodeid of the last active node; 0: unknown */
 	struct pledge pledge;
+	unsigned unmet; /* the state of its `needs`; see CORE_NEEDS_MET */
 };
 
 /* What a node reports about itself. In a message, its services follow. */

@@ -84,6 +84,9 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 	/* The service is stopped there, but the child that probes the VIP may hang. */
 	if (report->phase == PHASE_UNKNOWN || (report->phase == PHASE_STOPPED && report->stuck))
 		return REASON_WHY_PROBING;
+	if (report->unmet != CORE_NEEDS_MET && disk_obstacle(service, report) == REASON_NONE)
+		return report->unmet == CORE_NEEDS_UNKNOWN ? REASON_WHY_NEEDS_UNKNOWN
+							   : REASON_WHY_NEEDS;
 	return disk_obstacle(service, report);
 }
 
@@ -217,7 +220,7 @@ static bool is_getting_ready(const struct core *core, const struct service *serv
 	enum reason_code obstacle = election_obstacle(core, service, node);
 
 	return (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN ||
-		obstacle == REASON_WHY_NO_CURRENT_COPY) &&
+		obstacle == REASON_WHY_NO_CURRENT_COPY || obstacle == REASON_WHY_NEEDS_UNKNOWN) &&
 	       !report->barred && report->carrier != CARRIER_LOST;
 }
 

@@ -7,6 +7,7 @@
 #include "election.h"
 #include "intent.h"
 #include "maintenance.h"
+#include "needs.h"
 #include "phase.h"
 #include "service.h"
 #include "update.h"
@@ -24,7 +25,7 @@ static bool is_on_the_other_disk(const struct core *core, const struct service *
 }
 
 static enum reason_code reason_to_leave(const struct core *core, const struct service *service,
-					bool lacks_carrier)
+					bool lacks_carrier, bool lacks_unit)
 {
 	int target = intent_target(core, service);
 
@@ -45,6 +46,8 @@ static enum reason_code reason_to_leave(const struct core *core, const struct se
 		return REASON_DISK_FAILED;
 	if (lacks_carrier)
 		return REASON_CARRIER_MOVE;
+	if (lacks_unit)
+		return REASON_NEEDS_MOVE;
 	if (target != CORE_NONE && target != core->self && view_settled(core) &&
 	    election_eligible(core, service, target))
 		return REASON_MOVING;
@@ -58,6 +61,7 @@ void evacuation_consider(struct core *core, struct service *service)
 	enum reason_code reason;
 	bool going = service->local.phase == PHASE_STOPPING && service->stop.after == AFTER_RELEASE;
 	bool lacks_carrier = carrier_must_move(core, service);
+	bool lacks_unit = needs_must_move(core, service);
 
 	if (!phase_claims(service->local.phase) || going || service->op.cancelled)
 		return;
@@ -65,11 +69,13 @@ void evacuation_consider(struct core *core, struct service *service)
 		service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
 		return;
 	}
-	reason = reason_to_leave(core, service, lacks_carrier);
+	reason = reason_to_leave(core, service, lacks_carrier, lacks_unit);
 	if (reason == REASON_NONE)
 		return;
 	if (reason == REASON_DISK_FAILED || reason == REASON_CARRIER_MOVE)
 		update_record(core, reason, service, CORE_NONE, core->self, 0);
+	if (reason == REASON_NEEDS_MOVE)
+		update_record(core, reason, service, CORE_NONE, core->self, needs_unmet(service));
 	if (reason == REASON_MOVING) {
 		int target = intent_target(core, service);
 

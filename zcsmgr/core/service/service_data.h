@@ -103,6 +103,14 @@ struct service_optional {
 	uint8_t retries[CONFIG_RESOURCES]; /* since the resource last ran for a while */
 };
 
+/* The units that the service needs on this node.
+   Owner: needs.c */
+struct service_needs {
+	bool known;	   /* they were reported for the configuration in force */
+	unsigned unmet;	   /* if known; see CORE_NEEDS_MET */
+	uint64_t worse_ms; /* since when one is missing here, and a peer is eligible; 0: not so */
+};
+
 /* The link of the VIP's interface.
    Owner: carrier.c */
 struct service_carrier {

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Monitors the units that a service needs, on each of its nodes, and passes their state to the
+ * core. One child per service waits for systemd's signals.
+ */
+#include <errno.h>
+#include <qb/qblog.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "daemon.h"
+#include "driver.h"
+#include "process.h"
+#include "systemd_needs.h"
+
+enum {
+	RESTART_PAUSE_MS = 5000,
+	LIFE_S = 40 * 24 * 60 * 60, /* less than the longest deadline of the executor, 49 days */
+};
+
+struct task {
+	const struct service_config *service;
+	uint32_t pause_ms;
+};
+
+static void on_line(void *data, uint64_t id, const char *line);
+static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text);
+
+static const struct executor_caller caller = {.done = on_done, .line = on_line};
+
+static int send_line(struct driver_context *context, const char *line)
+{
+	struct process_record record = {.kind = PROCESS_LINE};
+
+	snprintf(record.text, sizeof(record.text), "%s", line);
+	return process_send(context->fd, &record);
+}
+
+/* In the child. A build without libsystemd refuses `needs`. */
+static void watch(int fd, void *data)
+{
+	const struct task *task = data;
+	struct driver_context context = {
+		.service = task->service, .tell_line = send_line, .fd = fd};
+
+	alarm(LIFE_S);
+	driver_sleep_ms(task->pause_ms);
+#if ZCSMGR_SYSTEMD
+	systemd_watch_needs(&context);
+#else
+	(void)context;
+#endif
+}
+
+static void begin(struct daemon *daemon, int service, uint32_t pause_ms)
+{
+	const struct service_config *config = &daemon->config->services[service];
+	struct watches_needs *needs = &daemon->watches_needs;
+	struct task task = {.service = config, .pause_ms = pause_ms};
+	char name[CONFIG_NAME_SIZE + 32];
+
+	if (config->needs_count == 0 || !config_has_node(config, daemon->node) ||
+	    needs->ids[service] != 0)
+		return;
+	snprintf(name, sizeof(name), "monitor of the needs of %s", config->name);
+	if (executor_call(daemon->executor, &caller, ++needs->last_id, name, watch, &task,
+			  UINT32_MAX) == 0)
+		needs->ids[service] = needs->last_id;
+	else
+		qb_log(LOG_ERR, "cannot start the %s: %s", name, strerror(errno));
+}
+
+/* CORE_NONE: that monitor was ended. */
+static int service_of(const struct daemon *daemon, uint64_t id)
+{
+	for (unsigned i = 0; i < daemon->config->service_count; i++)
+		if (daemon->watches_needs.ids[i] == id)
+			return (int)i;
+	return CORE_NONE;
+}
+
+static void report(struct daemon *daemon, int service, unsigned unmet)
+{
+	const struct core_event event = {.type = CORE_NEEDS,
+					 .needs = {.service = service, .unmet = unmet}};
+
+	daemon_step(daemon, &event, NULL);
+}
+
+/* line: the first unit that is not active; empty: all are. */
+static void on_line(void *data, uint64_t id, const char *line)
+{
+	struct daemon *daemon = data;
+	int service = service_of(daemon, id);
+	unsigned unmet = *line ? CORE_NEEDS_UNKNOWN : CORE_NEEDS_MET;
+
+	if (service == CORE_NONE)
+		return;
+	for (unsigned i = 0; i < daemon->config->services[service].needs_count; i++)
+		if (strcmp(daemon->config->services[service].needs[i], line) == 0)
+			unmet = i + 1;
+	report(daemon, service, unmet);
+}
+
+static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
+{
+	struct daemon *daemon = data;
+	int service = service_of(daemon, id);
+
+	if (service == CORE_NONE || outcome == OUTCOME_STUCK)
+		return;
+	qb_log(LOG_WARNING, "%s: restarting the monitor of its needed units, which exited: %s",
+	       daemon->config->services[service].name, text);
+	daemon->watches_needs.ids[service] = 0;
+	begin(daemon, service, RESTART_PAUSE_MS);
+	report(daemon, service, CORE_NEEDS_UNKNOWN);
+}
+
+void watches_needs_begin(struct daemon *daemon, int service)
+{
+	begin(daemon, service, 0);
+}
+
+void watches_needs_end(struct daemon *daemon, int service)
+{
+	uint64_t id = daemon->watches_needs.ids[service];
+
+	daemon->watches_needs.ids[service] = 0;
+	if (id != 0)
+		executor_cancel(daemon->executor, &caller, id);
+}
