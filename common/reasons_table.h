@@ -128,6 +128,7 @@
 	REASON(STORE_FAILED, ERROR, "cannot write the state file: this node will not take over any service") \
 	REASON(STORE_LEAPS, WARNING, "the state file had impossibly high counters: they are ignored, and learned again from the other nodes") \
 	REASON(CONFIG_STAGED, INFO, "a new configuration is staged on this node") \
+	REASON(REMOVING, NOTICE, "{service}: stopping resource {resource}, which the new configuration removes") \
 	REASON(INTERNAL, ERROR, "internal error: unexpected event {n}. Please report a bug with the event log") \
 	REASON(CONFIG_SWITCHED, NOTICE, "the new configuration is in effect on all nodes") \
 	/* storage */ \

@@ -112,12 +112,51 @@ static void a_service_waits_for_its_needed_units_and_status_names_the_missing_on
 	assert_false(played_did("stop mail/filesystem"));
 }
 
+/* ---- changes of a running stack -------------------------------------------------------------- */
+
+static void reload(const char *config, const char *code)
+{
+	write_config(config);
+	command("reload", code);
+}
+
+static void a_reload_adds_to_the_top_of_a_running_stack_and_removes_from_it(void **state)
+{
+	(void)state;
+	serve(MAIL(MOUNT("") AGENT("smtp", ""), ""));
+	played.log_count = 0;
+	reload(MAIL(MOUNT("") AGENT("smtp", "") AGENT("imap", "") AGENT("spam", ""), ""), "DONE");
+	wait_for("start mail/spam");
+	wait_for_phase(PHASE_ACTIVE);
+	assert_true(played.watched[0][1] && played.watched[0][2] && played.watched[0][3]);
+
+	reload(MAIL(MOUNT("") AGENT("smtp", "") AGENT("spam", ""), ""), "REFUSED_RELOAD_RUNNING");
+	assert_int_equal(played.log_count, 2);
+
+	reload(MAIL(MOUNT("") AGENT("smtp", ""), ""), "DONE");
+	assert_int_equal(played.log_count, 4);
+	assert_string_equal(played.log[2], "stop mail/spam");
+	assert_string_equal(played.log[3], "stop mail/imap");
+	assert_true(played.watched[0][1] && !played.watched[0][2] && !played.watched[0][3]);
+}
+
+static void other_mount_options_are_not_called_in_force(void **state)
+{
+	(void)state;
+	serve(MAIL(MOUNT(""), ""));
+	reload(MAIL(MOUNT("options = \"noatime\";"), ""), "REFUSED_RELOAD_RUNNING");
+	command("stop", "DONE");
+	command("reload", "DONE");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_failed_optional_resource_degrades_the_service_until_it_runs_again),
 		TEST(it_stays_degraded_between_the_stop_and_the_end_of_the_start),
 		TEST(a_service_waits_for_its_needed_units_and_status_names_the_missing_one),
+		TEST(a_reload_adds_to_the_top_of_a_running_stack_and_removes_from_it),
+		TEST(other_mount_options_are_not_called_in_force),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -146,6 +146,7 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 		continue_alone_advance(core);
 		service_each(core, service)
 			advance_service(core, service);
+		reload_prepare(core);
 		fence_peer_advance(core);
 		split_brain_advance(core);
 		fencing_advance(core);

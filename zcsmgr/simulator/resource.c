@@ -28,7 +28,10 @@ bool sim_is_up(const struct sim *sim, int node, int service, int resource)
 
 bool resource_serves(const struct sim *sim, int node, int service)
 {
-	const struct service_config *config = &sim->config->services[service];
+	/* A reload may have changed the top of the stack. */
+	const struct config *in_force = sim->machines[node].config;
+	const struct service_config *config =
+		&(in_force ? in_force : sim->config)->services[service];
 
 	for (unsigned i = 0; i < config->resource_count; i++)
 		if (!config->resources[i].optional && !sim_is_up(sim, node, service, (int)i))

@@ -7,8 +7,6 @@
 #include "send.h"
 #include "view.h"
 
-enum { RELOAD_MS = 10000 }; /* for all nodes to read the new file */
-
 enum reason_code reload_refusal(struct core *core, struct command *about)
 {
 	for (unsigned i = 0; i < COMMANDS; i++)
@@ -122,6 +120,8 @@ void reload_advance(struct core *core, struct command *waiting)
 		finish_reload(core, waiting);
 		return;
 	}
+	if (waiting->id == 0 && reload_is_being_prepared(core, waiting->intent))
+		waiting->deadline_ms = core->now_ms + RELOAD_MS; /* that node has a deadline */
 	if (!stage_verdict(core, waiting, &node, &why))
 		return;
 	if (node != CORE_NONE) {

@@ -5,7 +5,10 @@
 
 #include "node_state.h"
 
-enum { COMMANDS = 32 };
+enum {
+	COMMANDS = 32,
+	RELOAD_MS = 10000, /* for all nodes to read the new file */
+};
 
 /* An operator's command in progress. */
 struct command {
@@ -43,6 +46,14 @@ struct core_reload {
 	enum stage_result result;
 	int service;	  /* with STAGE_RUNNING: the service that would have to stop */
 	uint64_t request; /* the request that `result` answers */
+	/* If it removes resources that are running here: */
+	enum removal {
+		REMOVAL_NONE,
+		REMOVAL_WAITING,  /* for the other nodes to read the same file */
+		REMOVAL_STOPPING, /* the resources */
+		REMOVAL_DONE,	  /* they stay down for the commit */
+	} removal;
+	uint64_t removal_until_ms; /* the deadline of that step */
 };
 
 #endif

@@ -2,6 +2,11 @@
 /*
  * The two-phase reload of the configuration. On request, every node reads its file and reports the
  * digest. Then one message commits the new configuration on all nodes, at its delivery.
+ *
+ * The top of a running stack may change. Added resources start after the commit. Removed ones must
+ * be down before it, so the active node reports the digest at first without a result. It stops
+ * them once all nodes have read the same file, and only then reports that it is ready. If no commit
+ * follows, it starts them again.
  */
 #include "reload.h"
 
@@ -9,18 +14,28 @@
 #include "carrier.h"
 #include "clearance.h"
 #include "fence_peer.h"
+#include "maintenance.h"
 #include "needs.h"
 #include "phase.h"
 #include "replica.h"
 #include "reports.h"
+#include "shrink.h"
 #include "storing.h"
 #include "update.h"
 #include "view.h"
 
 #include <string.h>
 
+static void end_removal(struct core *core)
+{
+	core->reload.removal = REMOVAL_NONE;
+	service_each(core, service)
+		shrink_end(service);
+}
+
 void reload_requested(struct core *core, uint64_t id)
 {
+	end_removal(core);
 	core->reload.staged = NULL;
 	core->reload.result = STAGE_NONE;
 	core->reload.service = CORE_NONE;
@@ -28,13 +43,31 @@ void reload_requested(struct core *core, uint64_t id)
 	core->update->stage = true;
 }
 
-static bool same_stack(const struct service_config *a, const struct service_config *b)
+/* Whether the whole stack is up and wanted, and nothing else is about to change that. */
+static bool is_steady(const struct service *service)
 {
-	if (a->resource_count != b->resource_count)
-		return false;
-	for (unsigned i = 0; i < a->resource_count; i++)
-		if (!config_same_resource(&a->resources[i], &b->resources[i]))
+	return service->local.phase == PHASE_ACTIVE && !service->stack.left_above &&
+	       service->durable->stopped.value == 0 && !maintenance_is_on(service) &&
+	       !service->shrink.failed;
+}
+
+/* Whether a service that may be running can take that stack. DRBD is never added or removed: a
+   replica is judged before the start. Nor is Zimbra, without which there is no service. */
+static bool may_take(const struct service *service, const struct service_config *new)
+{
+	bool grows = new->resource_count > service->config->resource_count;
+	const struct service_config *shorter = grows ? service->config : new;
+	const struct service_config *longer = grows ? new : service->config;
+
+	for (unsigned i = 0; i < longer->resource_count; i++) {
+		const struct resource_config *resource = &longer->resources[i];
+
+		if (i < shorter->resource_count
+			    ? !config_same_resource(resource, &shorter->resources[i])
+			    : !is_steady(service) || resource->type == RESOURCE_DRBD ||
+				      resource->type == RESOURCE_ZIMBRA)
 			return false;
+	}
 	return true;
 }
 
@@ -65,23 +98,66 @@ static int in_the_way(const struct core *core, const struct config *config)
 			return service->index;
 		if (phase_is_idle(service))
 			continue;
-		if (other == CORE_NONE || !same_stack(service->config, &config->services[other]))
+		if (other == CORE_NONE || !may_take(service, &config->services[other]))
 			return service->index;
 	}
 	return CORE_NONE;
 }
 
+/* How many resources the staged configuration leaves of a running stack; 0: it removes none. */
+static unsigned staged_height(const struct core *core, const struct service *service)
+{
+	int other = config_find_service(core->reload.staged, service->config->name);
+	unsigned count =
+		other == CORE_NONE ? 0 : core->reload.staged->services[other].resource_count;
+
+	return !phase_is_idle(service) && count < service->config->resource_count ? count : 0;
+}
+
+/* A service in which a removed resource is up, or in use by an operation; or CORE_NONE. */
+static int still_too_high(const struct core *core)
+{
+	service_each(core, service) {
+		unsigned height = staged_height(core, service);
+
+		if (height != 0 &&
+		    (service->stack.up > height || service->op.resource >= (int)height))
+			return service->index;
+	}
+	return CORE_NONE;
+}
+
+static void begin_removal_step(struct core *core, enum removal step, uint64_t for_ms)
+{
+	core->reload.removal = step;
+	core->reload.removal_until_ms = core->now_ms + for_ms;
+	update_wake(core, core->reload.removal_until_ms);
+}
+
+static void report_ready(struct core *core)
+{
+	core->reload.result = STAGE_READY;
+	model_announce(core);
+	update_record_node(core, REASON_CONFIG_STAGED, core->self);
+}
+
 void reload_staged(struct core *core, bool ok, const struct config *config)
 {
+	end_removal(core);
 	model_announce(core);
 	core->reload.staged = ok ? config : NULL;
 	core->reload.result = STAGE_BAD;
 	if (!ok)
 		return;
 	core->reload.service = in_the_way(core, config);
-	core->reload.result = core->reload.service == CORE_NONE ? STAGE_READY : STAGE_RUNNING;
-	if (core->reload.result == STAGE_READY)
-		update_record_node(core, REASON_CONFIG_STAGED, core->self);
+	if (core->reload.service != CORE_NONE) {
+		core->reload.result = STAGE_RUNNING;
+	} else if (still_too_high(core) == CORE_NONE) {
+		report_ready(core);
+	} else {
+		core->reload.result = STAGE_NONE;
+		begin_removal_step(core, REMOVAL_WAITING, RELOAD_MS);
+	}
 }
 
 /* Services are matched by name, and keep their state. */
@@ -147,6 +223,88 @@ int reload_absent(const struct core *core, const struct config *config)
 	return CORE_NONE;
 }
 
+/* ---- removing running resources -------------------------------------------------------------- */
+
+static bool is_preparing(const struct node_state *state, uint64_t request)
+{
+	return state->stage_id == request && state->stage == STAGE_NONE && state->staged != 0;
+}
+
+bool reload_is_being_prepared(const struct core *core, uint64_t request)
+{
+	node_each(core, i)
+		if (view_counts(core, i) && is_preparing(&core->nodes[i].daemon.state, request))
+			return true;
+	return false;
+}
+
+static void begin_stopping(struct core *core)
+{
+	uint64_t for_ms = RELOAD_MS;
+
+	service_each(core, service) {
+		unsigned height = staged_height(core, service);
+
+		shrink_begin(service, height);
+		for (unsigned i = height; height != 0 && i < service->stack.up; i++)
+			for_ms += service->config->resources[i].stop_timeout_ms;
+	}
+	begin_removal_step(core, REMOVAL_STOPPING, for_ms);
+	core->update->again = true;
+}
+
+/* Nothing is stopped for a reload that another node makes fail. This node then does not object, so
+   that the refusal names the real cause. */
+static void await_others(struct core *core)
+{
+	bool all_read = true, doomed = reload_absent(core, core->reload.staged) != CORE_NONE;
+
+	node_each(core, i) {
+		const struct node_state *state = &core->nodes[i].daemon.state;
+
+		if (!view_counts(core, i))
+			continue;
+		if (state->stage_id != core->reload.request ||
+		    (state->stage == STAGE_NONE && state->staged == 0))
+			all_read = false;
+		else if (state->stage == STAGE_RUNNING ||
+			 state->staged != model_digest(core->reload.staged))
+			doomed = true;
+	}
+	if (doomed) {
+		end_removal(core);
+		report_ready(core);
+	} else if (all_read) {
+		begin_stopping(core);
+	}
+}
+
+void reload_prepare(struct core *core)
+{
+	int blocker;
+
+	if (core->reload.removal == REMOVAL_NONE)
+		return;
+	if (core->reload.removal == REMOVAL_DONE &&
+	    reload_is_being_prepared(core, core->reload.request))
+		begin_removal_step(core, REMOVAL_DONE, RELOAD_MS);
+	blocker = in_the_way(core, core->reload.staged);
+	if (blocker != CORE_NONE || update_is_due(core, core->reload.removal_until_ms)) {
+		core->reload.service = blocker != CORE_NONE ? blocker : still_too_high(core);
+		core->reload.result = core->reload.service == CORE_NONE ? STAGE_BAD : STAGE_RUNNING;
+		end_removal(core);
+		model_announce(core);
+		core->update->again = true;
+	} else if (core->reload.removal == REMOVAL_WAITING) {
+		await_others(core);
+	} else if (core->reload.removal == REMOVAL_STOPPING && still_too_high(core) == CORE_NONE) {
+		begin_removal_step(core, REMOVAL_DONE, RELOAD_MS);
+		report_ready(core);
+	}
+}
+
+/* ---- the commit ------------------------------------------------------------------------------ */
+
 static bool everybody_has(const struct core *core, uint64_t digest)
 {
 	node_each(core, i)
@@ -163,8 +321,9 @@ void reload_commit(struct core *core, uint64_t digest)
 	if (!core->reload.staged || core->reload.result != STAGE_READY ||
 	    model_digest(core->reload.staged) != digest || !everybody_has(core, digest) ||
 	    reload_absent(core, core->reload.staged) != CORE_NONE ||
-	    in_the_way(core, core->reload.staged) != CORE_NONE)
+	    in_the_way(core, core->reload.staged) != CORE_NONE || still_too_high(core) != CORE_NONE)
 		return;
+	end_removal(core);
 	before = model_mode(core);
 	if (strcmp(core->config->gateway, core->reload.staged->gateway) != 0)
 		carrier_forget_gateway(core);

@@ -20,5 +20,9 @@ int reload_dropped_node(const struct core *core, const struct service *service,
 			const struct config *config);
 /* Sets the initial values of a new core. */
 void reload_init(struct core *core);
+/* Whether a node is still removing resources for that request. */
+bool reload_is_being_prepared(const struct core *core, uint64_t request);
+/* Advances this node's removal of resources. Call it in every step. */
+void reload_prepare(struct core *core);
 
 #endif

@@ -19,6 +19,7 @@
 #include "replica.h"
 #include "self_fence.h"
 #include "service.h"
+#include "shrink.h"
 #include "steps.h"
 #include "update.h"
 #include "view.h"
@@ -117,12 +118,12 @@ static void advance_starting(struct core *core, struct service *service)
 	steps_start(core, service);
 }
 
-/* The operator has changed how much of the stack is wanted (`start --until`). */
+/* The operator has changed how much of the stack is wanted, by `start --until` or a reload. */
 static void follow_height(struct core *core, struct service *service)
 {
 	unsigned height = intent_height(core, service);
 
-	if (service->op.id != 0 || height == service->stack.up ||
+	if (service->op.id != 0 || height == service->stack.up || service->shrink.goal != 0 ||
 	    !intent_allows(core, service, core->self))
 		return;
 	if (height > service->stack.up) {
@@ -140,6 +141,7 @@ static void advance_active(struct core *core, struct service *service)
 	follow_height(core, service);
 	if (service->local.phase == PHASE_ACTIVE)
 		monitoring_advance(core, service);
+	shrink_advance(core, service);
 }
 
 static void advance_stopping(struct core *core, struct service *service)

@@ -10,6 +10,7 @@
 #include "optional.h"
 #include "power_cycle.h"
 #include "service.h"
+#include "shrink.h"
 #include "split_brain.h"
 #include "steps.h"
 #include "update.h"
@@ -42,7 +43,8 @@ static void ended(struct core *core, struct service *service, enum outcome outco
 	}
 	if (outcome == OUTCOME_DOWN && is_in_use(service, resource))
 		outcome = OUTCOME_PARTIAL;
-	if (optional_ended(core, service, operation, resource, outcome))
+	if (optional_ended(core, service, operation, resource, outcome) ||
+	    shrink_ended(core, service, resource, outcome))
 		return;
 	if (operation == OPERATION_DETECT)
 		detect_ended(core, service, outcome);

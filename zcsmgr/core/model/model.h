@@ -83,6 +83,7 @@ struct service {
 	struct service_failures failures;
 	struct service_optional optional;
 	struct service_needs needs;
+	struct service_shrink shrink;
 	struct service_carrier carrier;
 
 	/* fencing_data.h */

@@ -11,6 +11,7 @@
 #include "optional.h"
 #include "phase.h"
 #include "service.h"
+#include "shrink.h"
 #include "steps.h"
 
 /* Above a frozen disk no resource answers until the peer is back. That is not a failure. */
@@ -50,7 +51,8 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 {
 	bool repairable = failures_repairable(service, resource);
 
-	if (core_is_left_alone(core, service->index, resource))
+	if (core_is_left_alone(core, service->index, resource) ||
+	    shrink_has_taken(service, resource))
 		return;
 	if (verdict == VERDICT_STOPPED) {
 		service->monitor.stopped |= 1U << resource;

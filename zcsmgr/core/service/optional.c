@@ -87,7 +87,7 @@ static bool is_calm(const struct core *core, const struct service *service)
 {
 	return service->local.phase == PHASE_ACTIVE && service->monitor.lost == CORE_NONE &&
 	       !service->monitor.checking && intent_height(core, service) == service->stack.up &&
-	       !disk_is_frozen(service) && !core->ending.detaching;
+	       service->shrink.goal == 0 && !disk_is_frozen(service) && !core->ending.detaching;
 }
 
 /* The failed resource whose restart is due first, or CORE_NONE. */

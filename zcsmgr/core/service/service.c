@@ -76,6 +76,15 @@ void service_set_height(struct core *core, struct service *service, unsigned hei
 	model_announce(core);
 }
 
+void service_lower(struct core *core, struct service *service)
+{
+	int resource = (int)--service->stack.up;
+
+	optional_settled(service, resource);
+	update_record(core, REASON_STOPPED_STEP, service, resource, core->self,
+		      core->now_ms - service->op.since_ms);
+}
+
 /* ---- actions --------------------------------------------------------------------------------- */
 
 static void begin(struct core *core, struct service *service, const struct trigger *trigger)
@@ -254,11 +263,9 @@ static void give_up(struct core *core, struct service *service, const struct tri
 
 static void stop_next(struct core *core, struct service *service, const struct trigger *trigger)
 {
-	service->stack.up--;
-	optional_settled(service, trigger->resource);
+	(void)trigger;
 	service->stop.failed = false;
-	update_record(core, REASON_STOPPED_STEP, service, trigger->resource, core->self,
-		      core->now_ms - service->op.since_ms);
+	service_lower(core, service);
 }
 
 static uint32_t stop_timeout_ms(const struct service *service)

@@ -28,6 +28,8 @@ void service_superseded(struct core *core, struct service *service);
 void service_check(struct core *core, struct service *service);
 /* The first `height` resources are up, and stay up. */
 void service_set_height(struct core *core, struct service *service, unsigned height);
+/* The topmost resource that was up has stopped. */
+void service_lower(struct core *core, struct service *service);
 /* This node holds the service in that epoch. Stores the claim. */
 void service_hold(struct core *core, struct service *service, uint64_t epoch);
 /* Begins to stop, until only `goal` resources are up. */

@@ -111,6 +111,14 @@ struct service_needs {
 	uint64_t worse_ms; /* since when one is missing here, and a peer is eligible; 0: not so */
 };
 
+/* The removal of resources from the top of the running stack, before a reload.
+   Owner: shrink.c */
+struct service_shrink {
+	unsigned goal; /* the number of resources that stay; 0: none is being removed */
+	bool stopping; /* the operation in progress stops one of them */
+	bool failed;   /* one of them has failed to stop */
+};
+
 /* The link of the VIP's interface.
    Owner: carrier.c */
 struct service_carrier {

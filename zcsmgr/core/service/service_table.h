@@ -11,7 +11,7 @@
  *   RESOURCE_FAILED  a resource that was up has failed
  *   REPAIRABLE_LOST  a resource has failed that can be repaired without stopping those above it
  *   REPAIR_FAILED    the repair in place failed
- *   MORE_WANTED      the operator hands the upper part of the stack back to the cluster
+ *   MORE_WANTED      the operator hands the upper part of the stack back, or a reload adds to it
  *   YIELD            the service must or should leave this node, or another node has claimed it
  *
  * Actions, and the phases that they can lead to
