@@ -149,6 +149,108 @@ static void other_mount_options_are_not_called_in_force(void **state)
 	command("reload", "DONE");
 }
 
+/* ---- the configuration in force -------------------------------------------------------------- */
+
+static const char with_smtp[] = MAIL(MOUNT("") AGENT("smtp", ""), "");
+static const char with_imap[] = MAIL(MOUNT("") AGENT("imap", ""), "");
+static const char differs[] = "zcsmgr.conf on astapor differs from the configuration in force";
+
+/* As after a crash. */
+static void restart(void)
+{
+	end();
+	played.log_count = 0;
+	memset(played.watched, 0, sizeof(played.watched));
+	begin();
+	corosync_connect();
+}
+
+static void status_says_when_the_file_differs_from_what_is_in_force(void **state)
+{
+	(void)state;
+	serve(with_smtp);
+	assert_false(attention_has(differs));
+	write_config(MAIL(MOUNT("") AGENT("smtp", ""), "failback = true;"));
+	wait_until_shown("in force. To apply it, run `zcsmgr reload`");
+	command("reload", "DONE");
+	assert_false(attention_has(differs));
+	reload(with_imap, "REFUSED_RELOAD_RUNNING");
+	assert_true(attention_has(differs));
+	unlink(config_path);
+	wait_until_shown("in force, and is invalid or missing");
+}
+
+static void a_new_daemon_stops_what_was_started_whatever_the_file_says(void **state)
+{
+	static const char *const files[] = {
+		with_imap,
+		MAIL(MOUNT(""), ""),
+		MAIL(MOUNT("") AGENT("smtp", "") AGENT("imap", ""), ""),
+		one_service,
+		"services = ( { name = \"mail\"; nodes = [ \"braavos\" ]; stack = ( " MOUNT("")
+			AGENT("smtp", "") " ); } );",
+		"services = ( { name = \"mail\"; nodes = [ \"qarth\" ]; stack = ( " MOUNT(
+			"") " ); } );",
+		"services = (",
+	};
+
+	(void)state;
+	serve(MAIL(MOUNT(""), ""));
+	reload(with_smtp, "DONE");
+	wait_for("start mail/smtp");
+	wait_for_phase(PHASE_ACTIVE);
+	for (unsigned i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
+		write_config(files[i]);
+		restart();
+		wait_for_phase(PHASE_ACTIVE);
+		assert_true(played_did("probe mail/smtp"));
+		assert_int_equal(played.log_count, 2);
+		assert_true(attention_has(differs));
+	}
+	assert_non_null(strstr(detail_of("CONFIG_KEPT"), "zcsmgr.conf:1"));
+	command("stop", "DONE");
+	assert_true(played_did("stop mail/smtp"));
+}
+
+static void a_new_daemon_takes_a_file_that_disturbs_nothing(void **state)
+{
+	char copy[128];
+	struct stat facts;
+
+	(void)state;
+	serve(with_smtp);
+	snprintf(copy, sizeof(copy), "%s/in-force.conf", folder);
+	assert_int_equal(stat(copy, &facts), 0);
+	assert_int_equal(facts.st_mode & 0777, 0600);
+	write_config(MAIL(MOUNT("") AGENT("smtp", ""), "failback = true;"));
+	restart();
+	wait_for_phase(PHASE_ACTIVE);
+	assert_true(daemon_->config->services[0].failback);
+	command("stop", "DONE");
+	write_config(with_imap);
+	restart();
+	wait_for("probe mail/imap");
+	assert_false(attention_has(differs));
+}
+
+static bool has_left(void *data)
+{
+	(void)data;
+	return daemon_->left;
+}
+
+static void after_a_shutdown_the_file_counts(void **state)
+{
+	(void)state;
+	serve(with_smtp);
+	write_config(with_imap);
+	kill(getpid(), SIGTERM);
+	loop_until(daemon_->loop, has_left, NULL, WAIT_MS);
+	assert_true(daemon_->left && played_did("stop mail/smtp"));
+	restart();
+	wait_for("start mail/imap");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -157,6 +259,10 @@ int main(void)
 		TEST(a_service_waits_for_its_needed_units_and_status_names_the_missing_one),
 		TEST(a_reload_adds_to_the_top_of_a_running_stack_and_removes_from_it),
 		TEST(other_mount_options_are_not_called_in_force),
+		TEST(status_says_when_the_file_differs_from_what_is_in_force),
+		TEST(a_new_daemon_stops_what_was_started_whatever_the_file_says),
+		TEST(a_new_daemon_takes_a_file_that_disturbs_nothing),
+		TEST(after_a_shutdown_the_file_counts),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -37,6 +37,7 @@ struct situation {
 	const char *problem;
 	/* What is wrong with the daemon itself; unused ones are NULL. */
 	const char *troubles[SITUATION_TROUBLES];
+	const char *edited; /* how zcsmgr.conf differs from what is in force; NULL: it does not */
 	/* Findings of the last comparison that may break a failover: [{"text", "object", "node"}],
 	   the last only if the finding is about one node. */
 	const json_t *differences;

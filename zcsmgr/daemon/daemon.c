@@ -11,7 +11,6 @@
 #include <sys/param.h>
 
 #include "clocks.h"
-#include "config_load.h"
 #include "unshared.h"
 
 enum {
@@ -97,6 +96,7 @@ static void switch_config(struct daemon *daemon)
 	executor_configuration_ends(daemon->executor);
 	daemon->config = daemon->staged;
 	daemon->staged = NULL;
+	in_force_switched(daemon);
 	facts_carry(&daemon->facts, old, daemon->config);
 	users_carry(daemon->users, old, daemon->config);
 	carriers_begin_again(daemon);
@@ -291,16 +291,17 @@ static bool read_files(struct daemon *daemon, char *text, size_t size)
 	struct config_error error = {""};
 	uint8_t boot[BOOT_SIZE];
 
-	daemon->config = config_load(daemon->options.config_path, NULL, &error);
-	if (!daemon->config) {
-		snprintf(text, size, "%s", error.text);
-		errno = EBADMSG;
-		return false;
-	}
 	if (boot_identify(daemon->options.run_directory, boot, text, size) != 0)
 		return false;
 	daemon->state_file = state_file_open(daemon->options.state_directory, boot, text, size);
-	return daemon->state_file != NULL;
+	if (!daemon->state_file)
+		return false;
+	daemon->config = in_force_load(daemon, NULL, &error);
+	if (daemon->config)
+		return true;
+	snprintf(text, size, "%s", error.text);
+	errno = EBADMSG;
+	return false;
 }
 
 /* The groups are looked up before the loop runs, since the host's name service may be slow. */
@@ -385,6 +386,7 @@ void daemon_close(struct daemon *daemon)
 {
 	daemon->left = true;
 	membership_close(daemon);
+	in_force_close(daemon);
 	lifecycle_close(daemon);
 	problems_close(daemon);
 	self_fencing_close(daemon);

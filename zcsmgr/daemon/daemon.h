@@ -23,6 +23,7 @@
 #include "executor.h"
 #include "facts.h"
 #include "gateway.h"
+#include "in_force.h"
 #include "journal.h"
 #include "lifecycle.h"
 #include "losses.h"
@@ -92,6 +93,7 @@ struct daemon {
 
 	/* Each of these is changed only by the file of its name. */
 	struct membership membership;
+	struct in_force in_force;
 	struct resources resources;
 	enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK } carriers[CONFIG_SERVICES];
 	struct watches_needs {

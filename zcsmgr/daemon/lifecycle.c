@@ -159,6 +159,7 @@ static void begin_shutdown(struct daemon *daemon, enum core_event_type type)
 	struct core_event event = {.type = type};
 
 	notify("STOPPING=1");
+	daemon->lifecycle.hands_over = type == CORE_SHUTDOWN;
 	daemon->lifecycle.ending_until_ms = monotonic_ms() + shutdown_timeout_ms(daemon->config);
 	notify(MORE_TIME);
 	if (!daemon->core) {

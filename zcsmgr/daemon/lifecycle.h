@@ -24,6 +24,7 @@ struct daemon;
 
 struct lifecycle {
 	bool ready;
+	bool hands_over; /* the daemon is being stopped, not restarted */
 	uint64_t started_ms;
 	/* The stop timeout is extended until this time; 0: not shutting down. */
 	uint64_t ending_until_ms;

@@ -11,7 +11,6 @@
 
 #include "clocks.h"
 #include "config_guard.h"
-#include "config_load.h"
 #include "daemon.h"
 #include "json_message.h"
 #include "node_list.h"
@@ -71,21 +70,17 @@ static void replay_notifications(struct daemon *daemon)
 
 /* Rereads the configuration, now that this node's name is known. On failure, returns NULL and fills
  * in problem. */
-static struct config *read_config(const struct daemon *daemon, char *problem, size_t size)
+static struct config *read_config(struct daemon *daemon, char *problem, size_t size)
 {
 	struct config_error error;
 	struct config *config;
 
 	if (!node_list_is_usable(&daemon->membership.info, problem, size))
 		return NULL;
-	config = config_load(daemon->options.config_path,
-			     node_list_self(&daemon->membership.info)->name, &error);
+	config = in_force_load(daemon, node_list_self(&daemon->membership.info)->name, &error);
 	if (!config)
 		snprintf(problem, size, "%s", error.text);
-	else if (node_list_fits(&daemon->membership.info, config, problem, size))
-		return config;
-	free(config);
-	return NULL;
+	return config;
 }
 
 /* A configuration that non-root users can write is only logged: an upgrade must not leave running

@@ -17,6 +17,7 @@ struct stage {
 	char path[CONFIG_PATH_SIZE], node[CONFIG_NAME_SIZE];
 	struct config *config;
 	struct config_error error;
+	struct file_version version;
 };
 
 static void run_stage(struct job *job)
@@ -24,6 +25,7 @@ static void run_stage(struct job *job)
 	struct stage *stage = (struct stage *)job;
 	char exposed[EXPOSED_SIZE];
 
+	in_force_read(stage->path, &stage->version);
 	stage->config = config_load(stage->path, stage->node, &stage->error);
 	if (!stage->config ||
 	    config_guard_file(stage->config, exposed, sizeof(exposed)) != CONFIG_WRITABLE)
@@ -59,11 +61,13 @@ static void stage_done(struct job *job)
 		stage->config = NULL;
 	}
 	if (!daemon->left) {
+		in_force_staged(daemon, &stage->version);
 		if (!stage->config)
 			records_note(daemon, REASON_ERROR, "CONFIG_REFUSED", NULL,
 				     "this node rejected the new configuration", stage->error.text);
 		report_staged(daemon, stage->config);
 	}
+	free(stage->version.text);
 	free(stage);
 }
 

@@ -50,6 +50,7 @@ void troubles_situation(struct daemon *daemon, struct situation *situation,
 		situation->troubles[TROUBLE_RESET] = daemon->self_fencing.failure;
 	situation->troubles[TROUBLE_EXPOSED] =
 		describe_exposure(daemon, troubles->exposed, sizeof(troubles->exposed));
+	situation->edited = in_force_difference(daemon, troubles->edited, sizeof(troubles->edited));
 	situation->troubles[TROUBLE_ALERT] =
 		alerts_trouble(daemon, troubles->alert, sizeof(troubles->alert));
 }

@@ -11,6 +11,7 @@ struct daemon;
 /* Storage for the texts that a situation points to. */
 struct troubles {
 	char exposed[4 * CONFIG_PATH_SIZE + 32];
+	char edited[2 * CONFIG_PATH_SIZE];
 	char alert[CONFIG_PATH_SIZE + 128];
 };
 

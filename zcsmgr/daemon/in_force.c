@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "in_force.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <qb/qblog.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "all_bytes.h"
+#include "config_load.h"
+#include "daemon.h"
+#include "node_list.h"
+
+enum { STOPPED_BY_OPERATOR = 1 }; /* the value of the intent `stopped` */
+
+/* ---- files ---------------------------------------------------------------------------------- */
+
+/* Only a regular file is opened: opening a device may have effects. */
+void in_force_read(const char *path, struct file_version *version)
+{
+	struct config *config = NULL;
+	struct config_error error;
+	ssize_t size = -1;
+	int fd;
+
+	*version = (struct file_version){0};
+	if (stat(path, &version->facts) != 0 || !S_ISREG(version->facts.st_mode))
+		return;
+	fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	if (fd < 0)
+		return;
+	version->text = malloc(CONFIG_FILE_SIZE + 1);
+	if (version->text)
+		size = read_all(fd, version->text, CONFIG_FILE_SIZE + 1);
+	close(fd);
+	if (size >= 0 && size <= CONFIG_FILE_SIZE)
+		config = config_parse(path, version->text, (size_t)size, NULL, &error);
+	if (!config) {
+		free(version->text);
+		version->text = NULL;
+		return;
+	}
+	version->valid = true;
+	version->size = (size_t)size;
+	memcpy(version->digest, config->digest, sizeof(version->digest));
+	free(config);
+}
+
+static void drop_text(struct file_version *version)
+{
+	free(version->text);
+	version->text = NULL;
+}
+
+static bool is_source_of(const struct file_version *version, const struct config *config)
+{
+	return version->valid && memcmp(version->digest, config->digest, CONFIG_DIGEST_SIZE) == 0;
+}
+
+static void copy_path(const struct daemon *daemon, const char *suffix, char path[CONFIG_PATH_SIZE])
+{
+	snprintf(path, CONFIG_PATH_SIZE, "%s/in-force.conf%s", daemon->options.run_directory,
+		 suffix);
+}
+
+/* Returns 0 or an error number. The file has the passwords of the fence agents. */
+static int write_private(const char *path, const struct file_version *version)
+{
+	int fd, error;
+
+	unlink(path);
+	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return errno;
+	error = write_all(fd, version->text, version->size);
+	close(fd);
+	return error;
+}
+
+/* The run directory is in memory, so this does not block. No copy is better than an outdated
+   one. */
+static void save(const struct daemon *daemon, const struct file_version *version,
+		 const struct config *config)
+{
+	char path[CONFIG_PATH_SIZE], temporary[CONFIG_PATH_SIZE];
+	int error = EAGAIN; /* the file was changed while it was read */
+
+	copy_path(daemon, "", path);
+	copy_path(daemon, ".new", temporary);
+	if (version->text && is_source_of(version, config))
+		error = write_private(temporary, version);
+	if (error == 0 && rename(temporary, path) == 0)
+		return;
+	qb_log(LOG_WARNING, "cannot write %s: %s. Run `zcsmgr reload` before you edit %s again",
+	       path, strerror(error != 0 ? error : errno), config->path);
+	unlink(temporary);
+	unlink(path);
+}
+
+/* ---- a new daemon --------------------------------------------------------------------------- */
+
+static bool holds_any(const struct core_durable *durable)
+{
+	for (unsigned i = 0; i < durable->service_count; i++)
+		if (durable->services[i].held_epoch != 0)
+			return true;
+	return false;
+}
+
+static bool same_stack(const struct service_config *a, const struct service_config *b)
+{
+	for (unsigned i = 0; i < a->resource_count && i < b->resource_count; i++)
+		if (!config_same_resource(&a->resources[i], &b->resources[i]))
+			return false;
+	return a->resource_count == b->resource_count;
+}
+
+/* A standby keeps the stack of a service that runs on its peer, so that it can still take over. */
+static bool disturbs(const struct core_durable_service *service, const struct config *kept,
+		     const struct config *file, const char *node)
+{
+	int before = config_find_service(kept, service->name);
+	int now = config_find_service(file, service->name);
+	bool held = service->held_epoch != 0;
+
+	if (before < 0 || (!held && service->stopped.value == STOPPED_BY_OPERATOR))
+		return false;
+	return now < 0 || !same_stack(&kept->services[before], &file->services[now]) ||
+	       (held && node && !config_has_node(&file->services[now], node));
+}
+
+/* file NULL: it is not usable. */
+static bool must_keep(const struct daemon *daemon, const struct config *kept,
+		      const struct config *file, const char *node)
+{
+	const struct core_durable *durable = state_file_loaded(daemon->state_file);
+
+	if (!file)
+		return holds_any(durable);
+	for (unsigned i = 0; i < durable->service_count; i++)
+		if (disturbs(&durable->services[i], kept, file, node))
+			return true;
+	return false;
+}
+
+/* Frees a configuration that does not fit Corosync's node list, and returns NULL for it. */
+static struct config *if_it_fits(const struct daemon *daemon, struct config *config,
+				 const char *node, struct config_error *error)
+{
+	if (!config || !node ||
+	    node_list_fits(&daemon->membership.info, config, error->text, sizeof(error->text)))
+		return config;
+	free(config);
+	return NULL;
+}
+
+static struct config *load_copy(const struct daemon *daemon, const char *node)
+{
+	char path[CONFIG_PATH_SIZE];
+	struct config_error error;
+	struct config *config;
+
+	copy_path(daemon, "", path);
+	config = if_it_fits(daemon, config_load(path, node, &error), node, &error);
+	if (config)
+		snprintf(config->path, sizeof(config->path), "%s", daemon->options.config_path);
+	return config;
+}
+
+static void log_kept(struct daemon *daemon, const char *problem)
+{
+	char text[2 * CONFIG_PATH_SIZE];
+
+	snprintf(
+		text, sizeof(text),
+		"%s %s, so the previous configuration stays in force. %s, then run `zcsmgr reload`",
+		daemon->options.config_path,
+		problem ? "is not usable" : "changes a service that may be running",
+		problem ? "Correct the file" : "Undo the change or stop the service");
+	records_note(daemon, REASON_WARNING, "CONFIG_KEPT", NULL, text, problem);
+}
+
+struct config *in_force_load(struct daemon *daemon, const char *node, struct config_error *error)
+{
+	const char *path = daemon->options.config_path;
+	struct config *file = if_it_fits(daemon, config_load(path, node, error), node, error);
+	struct config *kept = load_copy(daemon, node);
+	bool keeps = kept && must_keep(daemon, kept, file, node);
+
+	if (node && (keeps || file)) {
+		in_force_read(path, &daemon->in_force.file);
+		if (keeps)
+			log_kept(daemon, file ? NULL : error->text);
+		else
+			save(daemon, &daemon->in_force.file, file);
+		drop_text(&daemon->in_force.file);
+	}
+	free(keeps ? file : kept);
+	return keeps ? kept : file;
+}
+
+/* ---- reload --------------------------------------------------------------------------------- */
+
+void in_force_staged(struct daemon *daemon, struct file_version *version)
+{
+	drop_text(&daemon->in_force.staged);
+	daemon->in_force.staged = *version;
+	version->text = NULL;
+	daemon->in_force.file = *version;
+}
+
+void in_force_switched(struct daemon *daemon)
+{
+	save(daemon, &daemon->in_force.staged, daemon->config);
+	drop_text(&daemon->in_force.staged);
+}
+
+/* ---- the file ------------------------------------------------------------------------------- */
+
+struct reading {
+	struct job job;
+	struct daemon *daemon;
+	char path[CONFIG_PATH_SIZE];
+	struct file_version version;
+};
+
+static void run_reading(struct job *job)
+{
+	struct reading *reading = (struct reading *)job;
+
+	in_force_read(reading->path, &reading->version);
+	drop_text(&reading->version);
+}
+
+static void reading_done(struct job *job)
+{
+	struct reading *reading = (struct reading *)job;
+	struct daemon *daemon = reading->daemon;
+
+	daemon->in_force.file = reading->version;
+	daemon->in_force.reading = false;
+	free(reading);
+	if (!daemon->left)
+		console_changed(daemon->console);
+}
+
+/* If this fails, the next call tries again. */
+static void begin_reading(struct daemon *daemon)
+{
+	struct reading *reading = daemon->in_force.reading ? NULL : calloc(1, sizeof(*reading));
+
+	if (!reading)
+		return;
+	reading->job = (struct job){.run = run_reading, .done = reading_done};
+	reading->daemon = daemon;
+	snprintf(reading->path, sizeof(reading->path), "%s", daemon->options.config_path);
+	daemon->in_force.reading = worker_submit(daemon->worker, &reading->job) == 0;
+	if (!daemon->in_force.reading)
+		free(reading);
+}
+
+/* stat() needs no I/O: it is called every second, which keeps the inode in the cache. */
+static bool has_changed(const char *path, const struct stat *before)
+{
+	struct stat now;
+
+	if (stat(path, &now) != 0)
+		return before->st_mode != 0;
+	return now.st_ino != before->st_ino || now.st_size != before->st_size ||
+	       now.st_ctim.tv_sec != before->st_ctim.tv_sec ||
+	       now.st_ctim.tv_nsec != before->st_ctim.tv_nsec;
+}
+
+const char *in_force_difference(struct daemon *daemon, char *text, size_t size)
+{
+	const struct file_version *file = &daemon->in_force.file;
+	const char *path = daemon->options.config_path;
+
+	if (!daemon->core || daemon->left)
+		return NULL;
+	if (has_changed(path, &file->facts)) {
+		begin_reading(daemon);
+		return NULL;
+	}
+	if (is_source_of(file, daemon->config))
+		return NULL;
+	snprintf(text, size, "%s on %s differs from the configuration in force%s", path,
+		 daemon->node,
+		 file->valid ? ". To apply it, run `zcsmgr reload`"
+			     : ", and is invalid or missing. For the error, run `zcsmgr check`");
+	return text;
+}
+
+void in_force_close(struct daemon *daemon)
+{
+	char path[CONFIG_PATH_SIZE];
+
+	drop_text(&daemon->in_force.staged);
+	if (!daemon->lifecycle.hands_over ||
+	    holds_any(daemon->core ? core_durable(daemon->core)
+				   : state_file_loaded(daemon->state_file)))
+		return;
+	copy_path(daemon, "", path);
+	unlink(path);
+}
