@@ -6,6 +6,7 @@ import bz2
 import gzip
 import io
 import json
+import lzma
 import os
 import pathlib
 import re
@@ -14,31 +15,13 @@ import tarfile
 
 import pytest
 
+from cibs import assert_is_read, cib, primitive
 from conftest import ZCSMGR, run
 
 CLUSTERS = sorted((pathlib.Path(__file__).parent / "pacemaker").glob("*.xml"))
 LEVELS = next(path for path in CLUSTERS if path.stem == "levels")
 DONE, REFUSED, FAILED, USAGE, NO_DAEMON, TIMEOUT = range(6)
 SECRET = "hidden"
-
-
-def cib(resources, constraints="", properties=""):
-    """A configuration in short."""
-    return f"""<cib validate-with="pacemaker-3.9"><configuration>
-      <crm_config><cluster_property_set id="p">{properties}</cluster_property_set></crm_config>
-      <nodes><node id="1" uname="lys"/><node id="2" uname="myr"/></nodes>
-      <resources>{resources}</resources><constraints>{constraints}</constraints>
-      </configuration><status/></cib>"""
-
-
-def primitive(name, agent, **parameters):
-    pairs = "".join(f'<nvpair id="{name}-{key}" name="{key}" value="{value}"/>'
-                    for key, value in parameters.items())
-    kind, *provider, agent = agent.split(":")
-    return f"""<primitive id="{name}" class="{kind}" provider="{''.join(provider)}" type="{agent}">
-      <instance_attributes id="{name}-i">{pairs}</instance_attributes></primitive>"""
-
-
 UNIT = primitive("wiki", "systemd:wiki")
 
 
@@ -85,14 +68,6 @@ def test_an_agent_may_set_the_source(tmp_path):
     assert 'ip = "10.20.0.1/24"; interface = "eth0"; source = true;' in answer.stdout
 
 
-def assert_is_read(tmp_path, configuration):
-    (tmp_path / "zcsmgr.conf").write_text(configuration)
-    (tmp_path / "scenario").touch()
-    result = run("simulate", tmp_path / "scenario", "--config", tmp_path / "zcsmgr.conf")
-    errors = [line for line in result.stderr.splitlines() if "built without libsystemd" not in line]
-    assert not errors and (result.returncode == DONE or "libsystemd" in result.stderr)
-
-
 @pytest.mark.parametrize("path", CLUSTERS, ids=lambda path: path.stem)
 def test_zcsmgr_reads_what_it_gets(tmp_path, path):
     assert_is_read(tmp_path, run("import", path).stdout)
@@ -114,6 +89,25 @@ def test_it_reads_a_pipe_and_a_relative_path(tmp_path):
     assert run("import", LEVELS.name, cwd=LEVELS.parent).stdout == expected
 
 
+def archive(mode, *names):
+    file = io.BytesIO()
+    with tarfile.open(fileobj=file, mode=mode) as tar:
+        for name in names:
+            tar.add(LEVELS, name)
+    return file.getvalue()
+
+
+@pytest.mark.parametrize("data", [
+    gzip.compress(LEVELS.read_bytes()), bz2.compress(LEVELS.read_bytes()), lzma.compress(LEVELS.read_bytes()),
+    archive("w", "backup/cib.xml"), archive("w:bz2", "version.txt", "cib.xml", "corosync.conf"),
+    re.search(b"<configuration>.*</configuration>", LEVELS.read_bytes(), re.S).group(),
+    LEVELS.read_bytes().replace(b"<status/>", b"<status>" + b"<node_state/>" * 30000 + b"</status>"),
+], ids=["gz", "bz2", "xz", "tar", "pcs config backup", "cibadmin -o configuration", "large status"])
+def test_it_reads_what_users_have_at_hand(tmp_path, data):
+    result = import_text(tmp_path, data)
+    assert result.stdout + result.stderr == LEVELS.with_suffix(".txt").read_text()
+
+
 def test_a_pipe_that_stays_silent_has_a_deadline():
     reader, writer = os.pipe()
     result = run("import", "-", "--timeout", 0.2, stdin=reader)
@@ -133,11 +127,13 @@ def fake_cibadmin(folder, script):
 
 def test_it_asks_the_running_cluster(tmp_path):
     (tmp_path / "cib").write_text(cib(
-        primitive("ip", "ocf:heartbeat:IPaddr2", ip="127.9.9.9")))
+        primitive("ip", "ocf:heartbeat:IPaddr2", ip="10.20.9.9")))
     environment = fake_cibadmin(tmp_path, f"echo '<careful>' >&2; cat {tmp_path}/cib")
+    (tmp_path / "ip").write_text("#!/bin/sh\necho '2: ens3    inet 10.20.0.1/16 brd 10.20.255.255'\n")
+    (tmp_path / "ip").chmod(0o755)
     result = run("import", environment=environment)
     # Like IPaddr2, import finds the interface and the prefix length on this machine.
-    assert 'ip = "127.9.9.9/8"; interface = "lo"' in result.stdout
+    assert 'ip = "10.20.9.9/16"; interface = "ens3"' in result.stdout
 
 
 @pytest.mark.parametrize("script, code, message", [
@@ -154,13 +150,6 @@ def test_a_cluster_that_does_not_answer(tmp_path, script, code, message):
 
 # ---- what is no configuration ------------------------------------------------------------------
 
-def archive():
-    file = io.BytesIO()
-    with tarfile.open(fileobj=file, mode="w") as tar:
-        tar.add(LEVELS, "cib.xml")
-    return file.getvalue()
-
-
 BOMB = "<!DOCTYPE cib [<!ENTITY a 'aaaaaaaaaa'>" + "".join(
     f"<!ENTITY {new} '{10 * f'&{old};'}'>" for old, new in zip("abcdefgh", "bcdefghi")) + "]>"
 
@@ -173,9 +162,13 @@ BOMB = "<!DOCTYPE cib [<!ENTITY a 'aaaaaaaaaa'>" + "".join(
     ("Cluster Name: mail\nCorosync Nodes:\n lys myr\n", "`pcs config`"),
     ("services = ( );", "the input is not XML"),
     (LEVELS.read_bytes().decode().encode("utf-16-le"), "UTF-16"),
-    (gzip.compress(LEVELS.read_bytes()), "compressed"),
-    (bz2.compress(LEVELS.read_bytes()), "bzip2 -dc FILE | zcsmgr import -"),
-    (archive(), "the file is a tar archive"),
+    (gzip.compress(LEVELS.read_bytes())[:-20], "is damaged"),
+    (bz2.compress(LEVELS.read_bytes())[:-20], "is damaged"),
+    (archive("w", "cib.xml")[:1000], "is damaged"),
+    (gzip.compress(b"<cib>" + b" " * (17 << 20), 1), "larger than 16 MiB"),
+    (archive("w", "corosync.conf"), "has 0 files named cib.xml"),
+    (archive("w", "lys/cib.xml", "myr/cib.xml"), "has 2 files named cib.xml"),
+    ('<cluster name="mail" config_version="3"><rm/></cluster>', "rgmanager cannot be imported"),
     (LEVELS.read_bytes()[:2000], "the XML is truncated"),
     (BOMB + "<cib>&i;</cib>", "DOCTYPE"),
     ("<cib>" * 40 + "</cib>" * 40, "nested deeper than 32"),
@@ -202,7 +195,7 @@ def test_other_encodings_are_read_if_they_say_so(tmp_path, encoding):
 
 
 def test_a_small_file_that_means_far_too_much_ends(tmp_path):
-    members = "".join(f'<resource_ref id="{number}"/>' for number in range(9000))
+    members = "".join('<resource_ref id="wiki"/>' for _ in range(9000))
     sets = 2 * f'<resource_set id="s" sequential="false">{members}</resource_set>'
     result = import_text(tmp_path, cib(UNIT, f'<rsc_order id="o">{sets}</rsc_order>'), "--timeout", 2)
     assert (result.returncode, result.stdout) == (FAILED, "")
@@ -245,8 +238,10 @@ def test_what_does_not_fit_into_the_file_is_reported(tmp_path):
 def test_names_cannot_break_out_of_the_file_or_the_terminal(tmp_path):
     name = '&quot;; x = \\ &#x9b;31m&#10;y'
     result = import_text(tmp_path, cib(
-        UNIT.replace('type="wiki"', f'type="{name}"').replace('id="wiki"', f'id="{name}"')))
-    assert r'unit = "\"; x = \\ \xc2\x9b31m\x0ay.service"' in result.stdout
+        UNIT.replace('type="wiki"', f'type="{name}"').replace('id="wiki"', f'id="{name}"')
+        + primitive("job", "ocf:heartbeat:anything", binfile="&quot;; x = \\")))
+    assert r'binfile = "\"; x = \\";' in result.stdout and "unit =" not in result.stdout
+    assert "the name is not that of a systemd unit" in " ".join(result.stderr.split())
     assert "\x9b" not in result.stdout + result.stderr
 
 
@@ -259,7 +254,8 @@ def test_all_disks_of_a_service_are_one_entry_of_its_stack(tmp_path):
     def disks(*names):
         masters = "".join(disk(name, seconds) for seconds, name in enumerate(names, 299))
         return import_text(tmp_path, cib(masters + UNIT, "".join(
-            f'<rsc_colocation id="{name}" rsc="wiki" with-rsc="{name}_ms" with-rsc-role="Master"/>'
+            f'<rsc_colocation id="{name}" rsc="wiki" with-rsc="{name}_ms" with-rsc-role="Master" '
+            'score="INFINITY"/>'
             for name in names)))
 
     result = disks("one", "two")
@@ -277,6 +273,7 @@ def test_orders_in_a_circle_end(tmp_path):
         '<group id="g">' + UNIT + primitive("ip", "ocf:heartbeat:IPaddr2", ip="10.20.0.1/24")
         + "</group>", '<rsc_order id="o" first="ip" then="wiki" score="INFINITY"/>'))
     assert result.stdout.index('"address"') < result.stdout.index('"systemd"')
+    assert "contradicts another order" in " ".join(result.stderr.split())
 
 
 def test_references_are_followed(tmp_path):

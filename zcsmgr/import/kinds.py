@@ -3,19 +3,21 @@
 import re
 from typing import Dict, Optional, Tuple
 
+from conf import is_agent, is_unit
 from notes import Say, differs, todo
-from pacemaker import Resource, is_true
+from pacemaker import Resource
 
 # In default start order. "source" is not a resource, but a setting of a VIP.
 TYPES = ("drbd", "lvm", "filesystem", "address", "systemd", "ocf", "zimbra", "source")
 AGENTS = {"drbd": "drbd", "LVM": "lvm", "LVM-activate": "lvm", "Filesystem": "filesystem",
           "IPaddr": "address", "IPaddr2": "address", "IPv6addr": "address", "IPsrcaddr": "source"}
+PLAIN = {"primitive", "group"}  # the kinds that run on one node
 CLASSES = {"ocf": "ocf", "systemd": "systemd", "lsb": "systemd", "service": "systemd", "upstart": "systemd"}
 
 OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that serve Pacemaker, or do not work without it
     **dict.fromkeys(("ping", "pingd"), (
-        differs, "connectivity monitor is not imported. zcsmgr moves a service when its interface loses "
-        "carrier (carrier_grace), and reports clients that get no answer")),
+        todo, "not imported: only a clone of ocf:pacemaker:ping becomes 'gateway'. To move services away "
+        "from a node that cannot reach the router, set 'gateway'")),
     **dict.fromkeys(("SysInfo", "HealthCPU", "HealthSMART", "NodeUtilization", "ethmonitor", "lxd-info",
                      "machine-info", "openstack-info", "ovsmonitor", "storage-mon"), (
         differs, "node monitor is not imported. zcsmgr does not move services based on node attributes")),
@@ -32,8 +34,6 @@ OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that serve Pacemaker, or do not
                "services outside the cluster"),
 }
 SPREAD = {  # resources that run on several nodes
-    "bundle": "bundles are not supported. Run the container from a systemd unit (`podman generate systemd`), "
-              "and add { type = \"systemd\"; unit = \"...\"; } to a stack",
     "master": "promotable clones are supported only for DRBD. Put the data on DRBD and run the resource in "
               "the same service, or use the application's own replication and failover",
     "clone": "clones are not supported: a service runs on one node. Start the resource at boot on each node "
@@ -41,32 +41,54 @@ SPREAD = {  # resources that run on several nodes
 }
 
 
+def unit_of(resource: Resource) -> str:
+    """systemd makes a unit of each script in /etc/init.d."""
+    name = re.sub("^/etc(/rc.d)?/init.d/", "", resource.agent.type)
+    return name if name.endswith((".service", ".target")) else f"{name}.service"
+
+
 def is_zimbra(resource: Resource) -> bool:
-    """Zimbra has no standard agent, so this guesses from the agent's name and parameters."""
-    return re.match("zcs|.*zimbra", resource.agent.type.lower()) is not None or any(
-        "zmcontrol" in value or (key, value) == ("user", "zimbra") for key, value, _ in resource.parameters)
+    """Zimbra has no standard agent. Its script and the known agents have one of these names."""
+    return unit_of(resource).lower() in ("zimbra.service", "zcs.service")
+
+
+def is_drbddisk(resource: Resource) -> bool:
+    """Heartbeat's agent, which promotes at its start and so is not cloned."""
+    return resource.agent.type == "drbddisk" and resource.lineage[-1].kind in PLAIN
+
+
+def obstacle(resource: Resource) -> Optional[str]:
+    """Why the resource cannot be in a stack."""
+    standard, provider, name = resource.agent
+    if resource.lineage[-1].kind not in PLAIN:
+        return SPREAD["master" if resource.is_promotable() else "clone"]
+    if standard not in CLASSES or not name:
+        return f"resource class '{standard}' is not supported. Write a systemd unit, and add it to the stack"
+    if standard == "ocf":
+        return None if is_agent(f"{provider}:{name}") else (
+            "not imported: the agent's provider or name is invalid. Add an ocf resource to the stack")
+    if re.search(r"\.(socket|timer|path|mount|automount|swap|slice|device|scope)$", name):
+        return ("only systemd services and targets are supported. Add the service that this unit starts to "
+                "the stack, or a filesystem resource for a mount")
+    if not is_unit(unit_of(resource)):
+        return ("not imported: the name is not that of a systemd unit. For a script outside /etc/init.d, "
+                "write a unit that runs it, and add the unit to the stack")
+    return None
 
 
 def type_of(resource: Resource) -> Optional[str]:
     """Returns None, and adds a note, if the resource cannot be in a stack."""
     standard, provider, name = resource.agent
-    outermost = resource.lineage[-1]
-    is_promoted = outermost.kind == "clone" and is_true(outermost.meta.take("promotable"))
-    spread = SPREAD.get("master" if is_promoted else outermost.kind)
     found = AGENTS.get(name) if standard == "ocf" and provider in ("heartbeat", "linbit") else None
-    if found == "drbd" and outermost.kind != "bundle":
-        return found
-    if standard == "ocf" and name in OTHERS:
-        say, text = OTHERS[name]
+    if resource.lineage[-1].kind == "bundle":  # which has a to-do
+        return None
+    if found == "drbd" and not resource.is_promotable():
+        todo(resource.name, "Pacemaker did not promote this DRBD resource, but zcsmgr will. Check that it is "
+             "in the stack that uses it, and set auto-promote no in /etc/drbd.d")
+    if found == "drbd" or is_drbddisk(resource):
+        return "drbd"
+    say, text = OTHERS[name] if standard == "ocf" and name in OTHERS else (todo, obstacle(resource) or "")
+    if text:
         say(resource.name, text)
-    elif spread:
-        todo(resource.name, spread)
-    elif standard not in CLASSES or not name:
-        todo(resource.name, f"resource class '{standard}' is not supported. Write a systemd unit, and add it "
-             "to the stack")
-    elif re.search(r"\.(socket|timer|path|mount|automount|swap|slice)$", name):
-        todo(resource.name, "only systemd services and targets are supported. Add the service that this unit "
-             "starts to the stack, or a filesystem resource for a mount")
-    else:
-        return found or ("zimbra" if is_zimbra(resource) else CLASSES[standard])
-    return None
+        return None
+    return found or ("zimbra" if is_zimbra(resource) else CLASSES[standard])

@@ -2,9 +2,11 @@
 """main.py COLOR SECONDS text|json [FILE]: the program behind `zcsmgr import`.
 
 source.py loads the CIB, and reader.py converts it to the model in pacemaker.py. parts.py groups the
-resources into services, services.py and stack.py write the services, fencing.py writes the fence agents, and
-rest.py reports the settings that were not used. conf.py has the syntax of zcsmgr.conf, and notes.py collects
-what zcsmgr.conf cannot express."""
+resources into services, and placement.py finds their nodes. services.py, stack.py, gateway.py and fencing.py
+write zcsmgr.conf, within the rules in conf.py and conflicts.py. notes.py collects what it cannot express.
+
+Nothing is dropped by default. tree.py reports each element and attribute that was not read, rest.py each
+setting that was not taken, and parts.py each order and colocation that the finished stacks do not satisfy."""
 import json
 import os
 import re
@@ -15,8 +17,9 @@ import textwrap
 from contextlib import suppress
 from typing import Any, List, Optional
 
-from conf import Group, write
+from conf import FILE_SETTINGS, FILE_SIZE, Group, write
 from fencing import has_watchdog, write_fencing
+from gateway import write_gateway
 from networks import read_networks
 from notes import Note, taken
 from reader import read_configuration
@@ -40,22 +43,33 @@ MEMORY = 512 << 20  # references can expand a small file enormously
 BOLD, YELLOW, PLAIN = "\033[1m", "\033[33m", "\033[0m"
 
 
-def translate(file: Optional[str]) -> str:
-    """Returns the text of zcsmgr.conf. What it cannot express goes to the notes."""
+def convert(file: Optional[str]) -> Group:
+    """Returns the settings of zcsmgr.conf. What it cannot express goes to the notes."""
     pacemaker = read_configuration(read(file))
     if file is None and "CIB_file" not in os.environ:
         pacemaker.networks = read_networks()
-    conf: Group = {"services": write_services(pacemaker)}
-    if not conf["services"]:
+    services = write_services(pacemaker)
+    conf: Group = {"services": [service.conf for service in services]}
+    gateway = write_gateway(pacemaker, services)
+    if not services:
         raise Refusal("the CIB has no resource that zcsmgr can run. Check that this is the right cluster")
     fencing = write_fencing(pacemaker, {node for service in conf["services"] for node in service["nodes"]})
     if fencing:
         conf["fencing"] = fencing
+    if gateway:
+        conf["gateway"] = gateway
     if has_watchdog(pacemaker):
         conf["watchdog"] = {"device": "/dev/watchdog"}
     note_rest(pacemaker)
+    return conf
+
+
+def text_of(conf: Group) -> str:
     text = "".join(f"\n{write(value, f'{key} = ')};\n" for key, value in conf.items())
-    return HEAD + (SECRETS if SECRET.search(text) else "") + text
+    text = HEAD + (SECRETS if SECRET.search(text) else "") + text
+    if len(text.encode()) >= FILE_SIZE or text.count("=") + text.count(":") > FILE_SETTINGS:
+        raise Refusal("the result exceeds the size limit of zcsmgr.conf. Check that this is the right file")
+    return text
 
 
 def printable(text: str) -> str:
@@ -99,7 +113,7 @@ def main(color: str, seconds: str, form: str, file: Optional[str] = None) -> int
     signal.setitimer(signal.ITIMER_REAL, float(seconds))
     conf, refusal, notes = "", None, []
     try:
-        conf = translate(file)
+        conf = text_of(convert(file))
         notes = taken()
     except Refusal as why:
         refusal, notes = why, taken()

@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The model of Pacemaker's configuration, with templates, references and sets resolved, and rules evaluated
-for each node."""
-import re
-from typing import Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Set, Tuple
+"""The model of Pacemaker's configuration, with templates, tags, references and sets resolved, and rules
+evaluated for each node."""
+from typing import Callable, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Set, Tuple, TypeVar
 
 from networks import Network
+from values import flag_of
 
-INFINITY = 1000000
+T = TypeVar("T")
 Nodes = FrozenSet[int]  # indexes into Pacemaker.nodes
 ALL_NODES: Nodes = frozenset(range(64))
-UNITS = {"": 1, "s": 1, "sec": 1, "ms": 0.001, "msec": 0.001, "us": 0.000001, "m": 60, "min": 60, "h": 3600,
-         "hr": 3600}
 
 
 class Settings:
@@ -27,9 +25,36 @@ class Settings:
         if nodes:
             self.values.setdefault(name, []).append((value, nodes))
 
-    def take(self, name: str, node: int = 0) -> Optional[str]:
-        self.taken.add(name)
+    def peek(self, name: str, node: int = 0) -> Optional[str]:
         return next((value for value, nodes in self.values.get(name, []) if node in nodes), None)
+
+    def take_for(self, name: str, node: int) -> Optional[str]:
+        """For a caller that asks for each node that matters."""
+        self.taken.add(name)
+        return self.peek(name, node)
+
+    def read(self, name: str, parse: Callable[[str], Optional[T]]) -> Optional[T]:
+        """The setting counts as taken only if parse() understands it and all nodes have the same value."""
+        text = self.peek(name)
+        value = None if text is None else parse(text)
+        if value is not None and self.values[name] == [(text, ALL_NODES)]:
+            self.taken.add(name)
+        return value
+
+    def take(self, name: str) -> Optional[str]:
+        return self.read(name, str)
+
+    def choice(self, name: str, *known: str) -> Optional[str]:
+        return self.read(name, lambda text: text.lower() if text.lower() in known else None)
+
+    def ignore(self, *names: str) -> None:
+        """For settings that have no effect where they are, whatever their value."""
+        self.taken.update(names)
+
+    def rename(self, old: str, settings: "Settings", new: str) -> None:
+        """Moves a setting to its other name, which takes precedence if both are set."""
+        for value, nodes in self.values.pop(old, []):
+            settings.add(new, value, nodes)
 
     def __iter__(self) -> Iterator[Tuple[str, str, Nodes]]:
         return ((name, value, nodes) for name, values in self.values.items() for value, nodes in values)
@@ -56,11 +81,27 @@ class Resource:
         self.parameters, self.meta = Settings(), Settings()
         self.operations: List[Operation] = []
         self.lineage: List[Resource] = [self] + (parent.lineage if parent else [])  # then its parents
+        self.is_dismissed = False
 
     def dismiss(self) -> None:
-        """Marks all settings as taken, because one note covers the whole resource."""
-        for settings in [self.parameters, self.meta] + [one.settings for one in self.operations]:
-            settings.taken.update(settings.values)
+        """One note covers the whole resource, so its settings get none."""
+        self.is_dismissed = True
+
+    def is_within(self, name: str) -> bool:
+        return any(one.name == name for one in self.lineage)
+
+    def is_promotable(self) -> bool:
+        outermost = self.lineage[-1]
+        return outermost.kind == "master" or (
+            outermost.kind == "clone" and bool(outermost.meta.read("promotable", flag_of)))
+
+    def is_anonymous_clone(self) -> bool:
+        return self.lineage[-1].kind == "clone" and not self.is_promotable() and not any(
+            one.meta.read("globally-unique", flag_of) for one in self.lineage)
+
+    def is_ping(self) -> bool:
+        return self.agent in (("ocf", "pacemaker", "ping"), ("ocf", "pacemaker", "pingd"),
+                              ("ocf", "heartbeat", "pingd")) and self.is_anonymous_clone()
 
 
 class Location(NamedTuple):
@@ -69,19 +110,38 @@ class Location(NamedTuple):
     resource: str
     nodes: Nodes
     score: int
+    promoted: bool  # it is about the promoted instance only
 
 
-class Relation(NamedTuple):
-    """A colocation or ordering constraint between two resources."""
+class Connectivity(NamedTuple):
+    """A location constraint that prefers the nodes on which a ping resource gets answers."""
+    name: str
+    resource: str
+    ping: Resource
+    score: int  # by how much
+
+
+class Colocation(NamedTuple):
+    name: str
+    first: str  # the primary, which is placed first
+    then: str
+    score: int
+    first_role: str
+    then_role: str
+
+
+class Order(NamedTuple):
+    """A start order. A stop order is stored as the start order that is its reverse."""
     name: str
     first: str
     then: str
-    score: int  # 0: optional ordering, which applies only if both start at once
-    promoted: bool  # one of the two counts only where it is promoted
+    kind: str  # "mandatory", "optional", or "serialize", which Pacemaker runs in this order too
+    promoted: bool  # the first resource is promoted, not only started
 
 
 class Level(NamedTuple):
     """A fencing level: devices that together fence the nodes."""
+    name: str
     number: int
     nodes: Nodes
     devices: List[str]
@@ -98,37 +158,18 @@ class Pacemaker:
         self.properties, self.resource_defaults, self.operation_defaults = Settings(), Settings(), Settings()
         self.resources: List[Resource] = []  # in the order of the file, including nested resources
         self.locations: List[Location] = []
-        self.orders: List[Relation] = []
-        self.colocations: List[Relation] = []
+        self.connectivity: List[Connectivity] = []
+        self.orders: List[Order] = []
+        self.colocations: List[Colocation] = []
         self.levels: List[Level] = []
         self.networks: List[Network] = []  # of this machine, if it is in that cluster
 
-    def meta(self, resource: Resource, name: str) -> Optional[str]:
+    def meta(self, resource: Resource, name: str, parse: Callable[[str], Optional[T]]) -> Optional[T]:
         """A meta attribute, which may be inherited from a parent or from the resource defaults."""
-        values = [settings.take(name) for settings in
-                  [one.meta for one in resource.lineage] + [self.resource_defaults]]
-        return next((value for value in values if value is not None), None)
+        return next(iter(self.metas(resource, name, parse)), None)
 
-
-def number_of(text: str) -> float:
-    """The number with which the text begins, or 0. Limited to +/-INFINITY."""
-    match = re.match(r"\s*[-+]?[0-9]*\.?[0-9]+", text)
-    return max(-INFINITY, min(INFINITY, float(match.group()))) if match else 0
-
-
-def score_of(text: str) -> int:
-    """Parses a score such as "INFINITY" or "-500"."""
-    if text.lower().lstrip("+-") in ("infinity", "inf"):
-        return -INFINITY if text.startswith("-") else INFINITY
-    return int(number_of(text))
-
-
-def seconds_of(text: str) -> float:
-    """Parses "30", "30s", "2min", "500ms" or "PT2M". Returns -1 if the text is not a duration."""
-    match = re.fullmatch(r"(?:PT)?([0-9]+\.?[0-9]*) *([A-Za-z]*)", text)
-    seconds = float(match.group(1)) * UNITS.get(match.group(2).lower(), -1) if match else -1
-    return seconds if 0 <= seconds < 1e9 else -1
-
-
-def is_true(text: Optional[str]) -> bool:
-    return text is not None and text.lower() in ("true", "on", "yes", "y", "1")
+    def metas(self, resource: Resource, name: str, parse: Callable[[str], Optional[T]]) -> List[T]:
+        """The values that the resource and its parents have, or else the default."""
+        default = self.resource_defaults.read(name, parse)
+        values = [one.meta.read(name, parse) for one in resource.lineage]
+        return [value for value in values if value is not None] or ([] if default is None else [default])

@@ -1,11 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Groups the resources into services, and finds their start order."""
-from typing import Dict, Iterator, List, Set, Tuple
+"""Groups the resources into services, and finds their start order. Each order and colocation is then
+checked against the result, and is a to-do unless the result satisfies it."""
+from itertools import product
+from typing import Dict, List, Set, Tuple, Union
 
 from conf import RESOURCES, SERVICES
+from conflicts import is_volume, lies_in
 from kinds import TYPES, type_of
 from notes import differs, todo
-from pacemaker import INFINITY, Pacemaker, Relation, Resource
+from pacemaker import Colocation, Order, Pacemaker, Resource
+from values import INFINITY, PROMOTED, STARTED, UNPROMOTED
 
 
 class Part:
@@ -15,37 +19,49 @@ class Part:
         self.resource, self.type = resource, kind
         self.service = service  # the index of the service's first part
         self.after: Set[Part] = set()
+        self.primaries: Set[Part] = set()  # it runs only where these run
 
-    def path(self, parameter: str) -> str:
-        return (self.resource.parameters.take(parameter) or "").rstrip("/") + "/"
+    def parameter(self, name: str) -> str:
+        return self.resource.parameters.peek(name) or ""
 
-    def must_wait(self, other: "Part") -> bool:
-        """By a constraint, or because the other file system has this one's mount point or bind source."""
-        above = other.path("directory")
-        if self.type == other.type == "filesystem" and other is not self and above != "/":
-            if self.path("directory")[:-1].startswith(above) or self.path("device").startswith(above):
-                return True
-        return other in self.after and self.type != "drbd"
+    def active_role(self) -> str:
+        """Its role in Pacemaker on the node that zcsmgr calls active."""
+        return PROMOTED if self.resource.is_promotable() else STARTED
+
+    def stands_on(self, other: "Part") -> bool:
+        """Whether the other part provides this one's device, mount point or files."""
+        if other is self or self.type == "drbd":
+            return False
+        if other.type == "lvm" and self.type == "filesystem":
+            return is_volume(self.parameter("device"),
+                             other.parameter("vgname") or other.parameter("volgrpname"))
+        if other.type == "filesystem" and self.type in ("filesystem", "zimbra"):
+            paths = self.parameter("directory") or "/opt/zimbra", self.parameter("device")
+            return any(lies_in(path, other.parameter("directory")) for path in paths)
+        return other.type == "drbd"
 
 
 def in_order(parts: List[Part]) -> List[Part]:
-    """Sorts into start order. A cycle of ordering constraints is broken by the order of TYPES."""
+    """Sorts into start order. In a cycle, constraints yield to what a part stands on, then to TYPES."""
     rest = sorted(parts, key=lambda part: TYPES.index(part.type))
+    below = {part: set(filter(part.stands_on, parts)) for part in parts}
     ordered: List[Part] = []
     while rest:
-        free = (part for part in rest if not any(map(part.must_wait, rest)))
-        ordered.append(next(free, rest[0]))
+        possible = [part for part in rest if below[part].isdisjoint(rest)] or rest
+        ordered.append(next((part for part in possible if part.after.isdisjoint(rest)), possible[0]))
         rest.remove(ordered[-1])
     return ordered
 
 
 class Parts:
     def __init__(self, pacemaker: Pacemaker) -> None:
-        self.names = {resource.name for resource in pacemaker.resources}
         self.parts: List[Part] = []
         self.within: Dict[str, List[Part]] = {}  # by the id of the resource, and of each of its parents
+        self.pings: Set[str] = set()  # the ids of ping resources and their clones
         for resource in pacemaker.resources:
-            if resource.kind == "primitive" and resource.agent.standard != "stonith":
+            if resource.is_ping():
+                self.pings.update(one.name for one in resource.lineage)
+            elif resource.kind == "primitive" and resource.agent.standard != "stonith":
                 self.add(resource)
 
     def add(self, resource: Resource) -> None:
@@ -61,70 +77,117 @@ class Parts:
         # A group is on one node, and starts from its first to its last member.
         for group in resource.lineage[1:2]:
             if group.kind == "group" and group.name in self.within:
-                part.service = self.within[group.name][-1].service
-                part.after.add(self.within[group.name][-1])
+                before = self.within[group.name][-1]
+                part.service = before.service
+                part.after.add(before)
+                part.primaries.add(before)
         self.parts.append(part)
         for outer in resource.lineage:
             self.within.setdefault(outer.name, []).append(part)
 
     def join(self, one: Part, other: Part) -> None:
         services = one.service, other.service
-        for part in self.parts:
-            if part.service in services:
-                part.service = min(services)
+        if one.service != other.service:
+            for part in self.parts:
+                if part.service in services:
+                    part.service = min(services)
 
-    def sides(self, relations: List[Relation]) -> Iterator[Tuple[Relation, Part, Part]]:
-        """Yields each constraint with the last part of its first side and the first part of its second."""
-        for relation in relations:
-            there, missing = relation.then, relation.first
-            if missing in self.within:
-                there, missing = missing, there
-            if missing in self.within:
-                yield relation, self.within[relation.first][-1], self.within[relation.then][0]
-            elif missing in self.names:
-                todo(relation.name, f"the constraint ties '{there}' to '{missing}', which was not imported. "
-                     f"Check that '{there}' works without '{missing}'")
-            else:
-                differs(relation.name, f"the constraint had no effect: resource '{missing}' does not exist")
+    def pairs(self, relation: Union[Order, Colocation]) -> List[Tuple[Part, Part]]:
+        """Each part of the constraint's first side with each of its second."""
+        there, missing = relation.then, relation.first
+        if missing in self.within:
+            there, missing = missing, there
+        if missing in self.within:
+            pairs = product(self.within[relation.first], self.within[relation.then])
+            return [(first, then) for first, then in pairs if first is not then]
+        if relation.first in self.pings and relation.then in self.within and (
+                isinstance(relation, Order) or relation.score >= 0):
+            differs(relation.name, "the constraint is not needed: zcsmgr probes the gateway on every node")
+        else:
+            todo(relation.name, f"the constraint ties '{there}' to '{missing}', which is in no stack. "
+                 f"Check that '{there}' works without '{missing}'")
+        return []
 
-    def colocate(self, relation: Relation, first: Part, then: Part) -> None:
-        # A resource cannot run without its DRBD disk, whatever the score.
-        if relation.score >= INFINITY or relation.score >= 0 and "drbd" in (first.type, then.type):
+    def join_disk(self, name: str, first: Part, then: Part) -> None:
+        """A resource cannot use a DRBD disk on another node, whatever the constraint allowed."""
+        if first.service != then.service and first.type == "drbd":
             self.join(first, then)
-        elif relation.score < 0:
-            todo(relation.name, f"anti-colocation of '{relation.then}' and '{relation.first}' is not "
-                 "supported. List 'nodes' in a different order for each service, to keep them apart while "
-                 "both nodes are online")
-        elif relation.score > 0:
-            todo(relation.name, f"optional colocation of '{relation.then}' with '{relation.first}' is not "
-                 "supported. They become separate services unless another constraint ties them. If they must "
-                 "run together, put them in one stack")
+            todo(name, f"the constraint did not keep '{then.resource.name}' on the node where "
+                 f"'{first.resource.name}' is promoted, but they become one service. Split it if they are "
+                 "independent")
 
-    def order(self, relation: Relation, first: Part, then: Part) -> None:
-        if then.type == "drbd":
-            differs(relation.name, f"the constraint starts '{relation.first}' before the DRBD resource "
-                    f"'{relation.then}'. zcsmgr always starts DRBD first")
-        elif then is not first:
-            then.after.add(first)
-        # Ordering after a promotion implies a colocation, even if the CIB lacks it.
-        if relation.promoted and first.type == "drbd":
-            self.join(first, then)
+
+def is_between_active(colocation: Colocation, first: Part, then: Part) -> bool:
+    return (colocation.first_role, colocation.then_role) == (first.active_role(), then.active_role())
+
+
+def check_colocation(colocation: Colocation, first: Part, then: Part) -> None:
+    name, primary, dependent, score, *roles = colocation
+    is_together = first.service == then.service
+    has_roles = all(role == STARTED or part.resource.is_promotable()
+                    for role, part in zip(roles, (first, then)))
+    if score == 0:
+        differs(name, "the colocation had no effect: its score is 0")
+    elif not has_roles:
+        todo(name, "not imported: the colocation names a role that the resource does not have. If "
+             f"'{dependent}' and '{primary}' must run together, put them in one stack")
+    elif UNPROMOTED in roles:
+        others = [role == part.active_role() for role, part in zip(roles, (first, then))]
+        if score > 0 or not is_together or not any(others):
+            todo(name, f"colocation of '{dependent}' and '{primary}' by the unpromoted role is not "
+                 "supported: zcsmgr runs nothing of a service on its standby. Check where they may run")
+    elif score < 0:
+        todo(name, f"anti-colocation of '{dependent}' and '{primary}' is not supported. List 'nodes' in a "
+             "different order for each service, to keep them apart while both nodes are online")
+    elif not is_together:
+        todo(name, f"colocation of '{dependent}' with '{primary}' is optional or applies to any instance, "
+             "which is not supported. They become separate services. If they must run together, put them in "
+             "one stack")
+
+
+def check_order(order: Order, first: Part, then: Part, place: Dict[Part, int]) -> None:
+    if first.service != then.service and order.kind == "serialize":
+        todo(order.name, f"the constraint keeps '{order.first}' and '{order.then}' from starting at once, "
+             "but they become separate services, which start independently. If that matters, put them in one "
+             "stack")
+    elif first.service != then.service:
+        todo(order.name, f"the constraint starts '{order.then}' after '{order.first}', but they become "
+             "separate services, which start independently. If the order matters, put them in one stack")
+    elif then.type == "drbd":
+        todo(order.name, f"the constraint starts '{order.first}' before the DRBD resource '{order.then}', "
+             f"but zcsmgr always starts DRBD first. Check that DRBD works without '{order.first}'")
+    elif place[first] > place[then]:
+        todo(order.name, f"the constraint starts '{order.first}' before '{order.then}', which contradicts "
+             "another order or the mount points. Check the order of the stack")
 
 
 def divide(pacemaker: Pacemaker) -> List[List[Part]]:
     """The parts of each service, in start order."""
     parts = Parts(pacemaker)
-    for sides in parts.sides(pacemaker.colocations):
-        parts.colocate(*sides)
-    orders = list(parts.sides(pacemaker.orders))
-    for sides in orders:
-        parts.order(*sides)
-    for relation, first, then in orders:
-        if relation.score and first.service != then.service:
-            todo(relation.name, f"the constraint starts '{relation.then}' after '{relation.first}', but they "
-                 "become separate services, which start independently. If the order matters, put them in one "
-                 "stack")
+    colocations = [(one, first, then) for one in pacemaker.colocations for first, then in parts.pairs(one)]
+    orders = [(one, first, then) for one in pacemaker.orders for first, then in parts.pairs(one)]
+    for colocation, first, then in colocations:
+        if colocation.score == INFINITY and is_between_active(colocation, first, then):
+            parts.join(first, then)
+            then.primaries.add(first)
+    for colocation, first, then in colocations:
+        if colocation.score > 0 and UNPROMOTED not in (colocation.first_role, colocation.then_role):
+            parts.join_disk(colocation.name, first, then)
+    # The members of a group are ordered like the resources of a constraint.
+    members = [(Order(part.resource.lineage[1].name, before.resource.name, part.resource.name, "mandatory",
+                      False), before, part) for part in parts.parts for before in part.after]
+    for order, first, then in orders:
+        if order.promoted and order.kind == "mandatory":
+            parts.join_disk(order.name, first, then)
+        if then.type != "drbd":
+            then.after.add(first)
     services: Dict[int, List[Part]] = {}
     for part in parts.parts:
         services.setdefault(part.service, []).append(part)
-    return [in_order(service) for _, service in sorted(services.items())]
+    stacks = [in_order(service) for _, service in sorted(services.items())]
+    place = {part: index for stack in stacks for index, part in enumerate(stack)}
+    for colocation, first, then in colocations:
+        check_colocation(colocation, first, then)
+    for order, first, then in members + orders:
+        check_order(order, first, then, place)
+    return stacks

@@ -1,266 +1,197 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Reads Pacemaker's configuration from the CIB. Whatever is not understood gets a note."""
-import operator
-from functools import reduce
-from itertools import chain
-from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
-from xml.etree.ElementTree import Element
+"""Reads Pacemaker's configuration from the CIB. Whatever is not read gets a to-do (tree.py)."""
+import re
+from typing import Dict, List, Optional
 
-from notes import Say, differs, todo
-from pacemaker import (ALL_NODES, INFINITY, Agent, Level, Location, Node, Nodes, Operation, Pacemaker,
-                       Relation, Resource, Settings, is_true, number_of, score_of)
+from constraints import Constraints
+from notes import todo
+from pacemaker import ALL_NODES, Agent, Level, Node, Operation, Pacemaker, Resource, Settings
+from rules import Rules
 from source import EXPORT_HINT, Refusal
+from tree import Element
+from values import role_of, score_of
 
-KINDS = ("primitive", "group", "clone", "master", "bundle")
-COMPARISONS: Dict[Optional[str], Callable[[Any, Any], bool]] = {
-    "eq": operator.eq, "ne": operator.ne, "lt": operator.lt, "gt": operator.gt, "lte": operator.le}
-UNDERSTOOD = (  # the attributes of constraints
-    "id rsc score node role with-rsc rsc-role with-rsc-role influence first then first-action then-action "
-    "kind symmetrical require-all ticket loss-policy").split()
-SECTIONS = ("nodes", "resources", "constraints", "fencing-topology", "crm_config", "rsc_defaults",
-            "op_defaults")
-OTHER_SECTIONS: Dict[str, Tuple[Say, str]] = {
-    "acls": (todo, "ACLs are not imported. Add your users to the group zcsadm (full control) or zcsview "
-             "(read-only)"),
-    "alerts": (todo, "alert agents are not imported. zcsmgr also runs alert commands, but with a different "
-               "interface: see 'alerts' in `man zcsmgr.conf`"),
-    "tags": (differs, "tags are not imported. A constraint that uses a tag is listed separately"),
+MEMBERS = {"resources": ("primitive", "group", "clone", "master", "bundle"), "group": ("primitive",),
+           "clone": ("primitive", "group"), "master": ("primitive", "group"), "bundle": ("primitive",)}
+OPERATION_ATTRIBUTES = ("interval timeout role start-delay interval-origin enabled record-pending on-fail "
+                        "requires").split()
+UNSUPPORTED = {
+    "acls": "ACLs are not imported. Add your users to the group zcsadm (full control) or zcsview (read-only)",
+    "alerts": "alert agents are not imported. zcsmgr also runs alert commands, but with a different "
+              "interface: see 'alerts' in `man zcsmgr.conf`",
 }
-
-
-def is_promoted(*roles: Optional[str]) -> bool:
-    return any(role and role.lower() in ("master", "promoted", "promote") for role in roles)
-
-
-def holds(expression: Element, value: Optional[str]) -> bool:
-    """Whether the expression is true on a node whose attribute has this value."""
-    operation, wanted = expression.get("operation"), expression.get("value")
-    if operation in ("defined", "not_defined"):
-        return (value is not None) == (operation == "defined")
-    if value is None or wanted is None:
-        return operation == "ne"
-    compare = COMPARISONS.get(operation, operator.ge)
-    if expression.get("type") in ("integer", "number"):
-        return compare(number_of(value), number_of(wanted))
-    return compare(value.lower(), wanted.lower())
+# Pacemaker 3 has renamed these properties from stonith-NAME to fencing-NAME.
+RENAMED = ("action", "enabled", "max-attempts", "timeout", "watchdog-timeout")
+SECRET, PLACEHOLDER = "lrm://", "change-me"
 
 
 class Reader:
-    def __init__(self, root: Element) -> None:
+    def __init__(self, configuration: Element) -> None:
         self.pacemaker = Pacemaker()
-        self.named: Dict[Tuple[str, Optional[str]], Element] = {}
-        for element in root.iter():
-            self.named.setdefault((element.tag, element.get("id")), element)
+        self.rules = Rules(configuration, self.pacemaker.nodes)
+        self.aliases: Dict[str, List[str]] = {}  # the resources of each tag and template
 
-    def resolve(self, element: Element) -> Element:
-        """The element that id-ref points to, or else the element itself."""
-        name = element.get("id-ref")
-        if name is not None and (element.tag, name) not in self.named:
-            todo(name, "an id-ref points to this id, which does not exist. Check what is missing")
-        return self.named.get((element.tag, name), element) if name is not None else element
-
-    # ---- settings, and rules for them ----------------------------------------------------------
+    # ---- settings ------------------------------------------------------------------------------
 
     def read_settings(self, settings: Settings, parent: Element, kind: str, about: str) -> None:
-        """Reads all sets of that kind. A set with a higher score takes precedence."""
-        sets = sorted(parent.findall(kind), key=lambda one: score_of(one.get("score", "0")), reverse=True)
-        for one in map(self.resolve, sets):
-            rule = one.find("rule")
-            nodes = ALL_NODES if rule is None else self.evaluate(self.resolve(rule))
-            if nodes is None:
+        """Reads all sets of that kind. The bootstrap options take precedence, then the higher score."""
+        sets = [self.rules.resolve(one) for one in parent.children(kind)]
+        sets.sort(key=lambda one: (one.id != "cib-bootstrap-options", -(one.read("score", score_of, 0) or 0)))
+        for one in sets:
+            rules = [self.rules.resolve(rule) for rule in one.children("rule")]
+            nodes = self.rules.evaluate(rules[0], {}) if rules else ALL_NODES
+            if nodes is None or len(rules) > 1:
                 todo(about, "settings under a rule on dates, resource types or transient node attributes are "
                      "not imported. Review the rules, and set the values that you need by hand")
+                one.dismiss()
                 continue
-            for pair in one.findall("nvpair"):
-                target = self.resolve(pair)
+            for pair in one.children("nvpair"):
+                target = self.rules.resolve(pair)
                 name, value = pair.get("name", target.get("name")), target.get("value")
-                if name is not None and value is not None:
+                if value == SECRET:
+                    value = PLACEHOLDER
+                    todo(about, f"the value of '{name}' is kept by cibsecret, in /var/lib/pacemaker/lrm/"
+                         f"secrets. Replace the placeholder \"{PLACEHOLDER}\" with it")
+                if target.has("value") and value.lower() != "#default":
                     settings.add(name, value, nodes)
 
-    def evaluate(self, rule: Element) -> Optional[Nodes]:
-        """The nodes on which the rule is true; None if only the running cluster knows. Nested id-refs are
-        not followed, since they could form a cycle."""
-        parts = [self.evaluate(part) if part.tag == "rule" else self.evaluate_expression(part)
-                 for part in rule]
-        known = [nodes for nodes in parts if nodes is not None]
-        if not parts or len(known) < len(parts):
-            return None
-        return reduce(operator.or_ if rule.get("boolean-op") == "or" else operator.and_, known)
+    def read_defaults(self, configuration: Element, schema: str) -> None:
+        pacemaker, properties = self.pacemaker, self.pacemaker.properties
+        for tag, settings, kind in (("crm_config", properties, "cluster_property_set"),
+                                    ("rsc_defaults", pacemaker.resource_defaults, "meta_attributes"),
+                                    ("op_defaults", pacemaker.operation_defaults, "meta_attributes")):
+            for section in configuration.children(tag):
+                self.read_settings(settings, section, kind, tag)
+        for name in RENAMED:
+            properties.rename(f"stonith-{name}", properties, f"fencing-{name}")
+        properties.rename("fence-reaction", properties, "fencing-reaction")
+        # Pacemaker 1 has defaults among the properties. Later versions convert them from an old schema.
+        if re.match(r"pacemaker-[012]\.", schema):
+            for old, settings, new in (
+                    ("default-resource-stickiness", pacemaker.resource_defaults, "resource-stickiness"),
+                    ("is-managed-default", pacemaker.resource_defaults, "is-managed"),
+                    ("default-action-timeout", pacemaker.operation_defaults, "timeout")):
+                properties.rename(old, settings, new)
 
-    def evaluate_expression(self, expression: Element) -> Optional[Nodes]:
-        name = expression.get("attribute", "")
-        values = [{"#uname": node.name, "#kind": "cluster"}.get(name, node.attributes.take(name, index))
-                  for index, node in enumerate(self.pacemaker.nodes)]
-        # An attribute that no node has in the configuration is transient: an agent sets it.
-        is_known = any(value is not None for value in values) and not expression.get("value-source")
-        if expression.tag != "expression" or not is_known:
-            return None
-        return frozenset(index for index, value in enumerate(values) if holds(expression, value))
+    def dismiss_utilization(self, element: Element) -> None:
+        """It has an effect only with the property placement-strategy, which gets a to-do."""
+        for one in element.children("utilization"):
+            one.dismiss()
 
     # ---- nodes ---------------------------------------------------------------------------------
 
     def read_node(self, element: Element) -> None:
-        name = element.get("uname", element.get("id", ""))
-        if element.get("type") == "remote":
+        name = element.get("uname", element.id)
+        if element.choice("type", "member", "normal", "remote") == "remote":
             todo(name, "remote nodes are not supported. Make the machine a Corosync node, or run its "
                  "services outside the cluster")
-            return
-        self.pacemaker.nodes.append(Node(name, Settings()))
-        self.read_settings(self.pacemaker.nodes[-1].attributes, element, "instance_attributes", name)
-        if element.find("utilization") is not None:
-            differs(name, "utilization is ignored. zcsmgr assumes that each node can run all of its services")
+            element.dismiss()
+        elif len(self.pacemaker.nodes) == len(ALL_NODES):
+            raise Refusal(f"the CIB has more than {len(ALL_NODES)} nodes, too many for a zcsmgr cluster")
+        elif any(node.name == name for node in self.pacemaker.nodes):
+            todo(name, "the CIB has the node twice, and only the first is imported. Check its attributes")
+            element.dismiss()
+        else:
+            self.pacemaker.nodes.append(Node(name, Settings()))
+            self.read_settings(self.pacemaker.nodes[-1].attributes, element, "instance_attributes", name)
+            self.dismiss_utilization(element)
 
     def read_level(self, element: Element) -> None:
-        attribute, value = element.get("target-attribute", ""), element.get("target-value", "")
+        name = element.id or element.tag
+        attribute, value = element.get("target-attribute"), element.get("target-value")
         nodes = frozenset(index for index, node in enumerate(self.pacemaker.nodes)
-                          if element.get("target") == node.name
-                          or node.attributes.take(attribute, index) == value)
-        devices = element.get("devices", "").replace(",", " ").split()
-        if nodes and devices:
-            self.pacemaker.levels.append(Level(int(number_of(element.get("index", "1"))), nodes, devices))
+                          if element.get("target").lower() == node.name.lower()
+                          or node.attributes.take_for(attribute, index) == value)
+        devices = element.get("devices").replace(",", " ").split()
+        number = element.read("index", score_of, 1)
+        if nodes and devices and number is not None:
+            self.pacemaker.levels.append(Level(name, number, nodes, devices))
         else:
-            todo(element.get("id", element.tag),
-                 "the fencing level targets an unknown node or a pattern. Set 'level' in the 'fencing' "
+            todo(name, "the fencing level targets an unknown node or a pattern. Set 'level' in the 'fencing' "
                  "entries by hand")
+            element.dismiss()
 
     # ---- resources -----------------------------------------------------------------------------
 
     def read_resources(self, parent: Element, group: Optional[Resource] = None) -> None:
-        for element in parent:
-            if element.tag not in KINDS:
-                continue
-            template = self.named.get(("template", element.get("template")))
-            sources = [element] if template is None else [element, template]
-            agent = Agent(*(sources[-1].get(key, "") for key in ("class", "provider", "type")))
-            resource = Resource(element.tag, element.get("id", ""), agent, group)
+        for element in parent.children(*MEMBERS.get(parent.tag, ())):
+            sources, agent = [element], Agent("", "", "")
+            if element.tag == "primitive":
+                template = self.rules.named.get(("template", element.get("template")))
+                if template:
+                    sources.append(template)
+                    self.aliases.setdefault(template.id, []).append(element.id)
+                elif element.has("template"):
+                    todo(element.id, "the resource template is missing, so the resource agent is unknown")
+                agent = Agent(*(sources[-1].get(key) for key in ("class", "provider", "type")))
+            resource = Resource(element.tag, element.id, agent, group)
             self.pacemaker.resources.append(resource)
             for source in sources:
                 self.read_resource(resource, source)
-            if template is None and "template" in element.keys():
-                todo(resource.name, "the resource template is missing, so the resource agent is unknown")
             self.read_resources(element, resource)
+            if element.tag == "bundle":
+                todo(resource.name, "bundles are not supported. Run the container from a systemd unit "
+                     "(`podman generate systemd`), and add { type = \"systemd\"; unit = \"...\"; } to a "
+                     "stack")
+                element.dismiss()
 
     def read_resource(self, resource: Resource, element: Element) -> None:
         """Reads the resource's own element or its template. Values read earlier take precedence."""
+        def key(operation: Operation) -> object:
+            return operation.name, role_of(operation.settings.peek("role") or "started")
+
         self.read_settings(resource.parameters, element, "instance_attributes", resource.name)
         self.read_settings(resource.meta, element, "meta_attributes", resource.name)
-        known = {(one.name, one.settings.take("role")) for one in resource.operations}
-        for one in (self.resolve(one) for group in element.findall("operations")
-                    for one in self.resolve(group)):
-            settings = Settings()
-            for name, value in one.items():
-                if name not in ("id", "name"):
-                    settings.add(name, value)
-            for kind in "instance_attributes", "meta_attributes":
-                self.read_settings(settings, one, kind, resource.name)
-            if (one.get("name", ""), settings.take("role")) not in known:
-                resource.operations.append(Operation(one.get("name", ""), settings))
-        if element.find("utilization") is not None:
-            differs(resource.name, "utilization is ignored. zcsmgr assumes that each node can run all of its "
-                    "services")
+        self.dismiss_utilization(element)
+        known = set(map(key, resource.operations))
+        for group in element.children("operations"):
+            for one in self.rules.resolve(group).children("op"):
+                operation = self.read_operation(self.rules.resolve(one), resource.name)
+                if key(operation) not in known:
+                    resource.operations.append(operation)
 
-    # ---- constraints ---------------------------------------------------------------------------
+    def read_operation(self, element: Element, about: str) -> Operation:
+        settings = Settings()
+        for name in filter(element.has, OPERATION_ATTRIBUTES):
+            settings.add(name, element.get(name))
+        for kind in "meta_attributes", "instance_attributes":
+            self.read_settings(settings, element, kind, about)
+        return Operation(element.get("name"), settings)
 
-    def read_constraint(self, element: Element) -> None:
-        name = element.get("id", element.tag)
-        for attribute in element.keys():
-            if attribute not in UNDERSTOOD:
-                todo(name, f"attribute '{attribute}' has no equivalent in zcsmgr.conf. Check that the "
-                     "constraint is still correct without it")
-        if element.tag == "rsc_location":
-            self.read_location(element, name)
-        elif element.tag == "rsc_order":
-            self.read_order(element, name)
-        elif element.tag == "rsc_colocation":
-            self.pacemaker.colocations.extend(self.relations(element, Relation(
-                name, element.get("with-rsc", ""), element.get("rsc", ""),
-                score_of(element.get("score", "INFINITY")),
-                is_promoted(element.get("rsc-role"), element.get("with-rsc-role")))))
-        elif element.tag == "rsc_ticket":
-            todo(name, "tickets are not supported: zcsmgr cannot keep "
-                 f"'{element.get('rsc', 'a set of resources')}' from running in several clusters at once. "
-                 "Stop the service where it must not run (`zcsmgr stop`), or join all nodes into one cluster")
-        else:
-            todo(name, f"unknown constraint type {element.tag}. Check whether you need it")
+    def read(self, configuration: Element, schema: str) -> None:
+        def within(section: str, tag: str) -> List[Element]:
+            return [element for one in configuration.children(section) for element in one.children(tag)]
 
-    def read_location(self, element: Element, name: str) -> None:
-        if name.startswith("drbd-fence-by-handler-"):
-            differs(name, "the constraint from DRBD's fence-peer handler is not imported. zcsmgr determines "
-                    "by itself which replicas are up to date")
-            return
-        found: List[Tuple[Nodes, str]] = []
-        wanted = element.get("node")
-        if wanted is not None:
-            nodes = frozenset(index for index, node in enumerate(self.pacemaker.nodes)
-                              if node.name.lower() == wanted.lower())
-            found.append((nodes, element.get("score", "0")))
-            if not nodes:
-                differs(name, f"the constraint is ignored: '{wanted}' is not a Corosync node of this cluster")
-        for rule in map(self.resolve, element.findall("rule")):
-            matching = self.evaluate(rule)
-            if matching is not None:
-                found.append((matching, rule.get("score", "0")))
-            else:
-                todo(name, "rules on dates or transient node attributes (such as pingd) are not supported. "
-                     "zcsmgr moves a service when it fails or its interface loses carrier (carrier_grace). "
-                     "Monitor other conditions externally, and run `zcsmgr move`")
-        resources = [element.get("rsc"), *(one.get("id") for one in element.iter("resource_ref"))]
-        self.pacemaker.locations += [Location(name, resource, nodes, score_of(score))
-                                     for nodes, score in found for resource in resources if resource]
-
-    def read_order(self, element: Element, name: str) -> None:
-        action = element.get("first-action", "start")
-        if action in ("stop", "demote"):
-            todo(name, "ordering constraints for stop or demote are not supported. zcsmgr always stops a "
-                 "stack in reverse start order")
-            return
-        if not is_true(element.get("symmetrical", "true")):
-            differs(name, "symmetrical=false is ignored. zcsmgr always stops a stack in reverse start order")
-        # The score is the older spelling.
-        mandatory = element.get("kind", "Mandatory").lower() == "mandatory" and \
-            score_of(element.get("score", "INFINITY")) > 0
-        self.pacemaker.orders.extend(self.relations(element, Relation(
-            name, element.get("first", ""), element.get("then", ""), INFINITY if mandatory else 0,
-            is_promoted(action, element.get("then-action")))))
-
-    def relations(self, element: Element, common: Relation) -> Iterator[Relation]:
-        """Expands a constraint into pairs: the two resources that it names, each member of a sequential set
-        with the next, and each set with the next set. A sequential set takes part only with its first or
-        last member, since the rest follows."""
-        if common.first and common.then:
-            yield common
-        before: List[str] = []
-        for one in map(self.resolve, element.findall("resource_set")):
-            members = [member.get("id", "") for member in one]
-            is_sequential = is_true(one.get("sequential", "true"))
-            meeting, inner = (members[:1], zip(members, members[1:])) if is_sequential else (members, ())
-            promoted = is_promoted(one.get("role"), one.get("action"))
-            for first, then in chain(((first, then) for then in meeting for first in before), inner):
-                yield common._replace(first=first, then=then, promoted=promoted)
-            before = members[-1:] if is_sequential else members
+        for node in within("nodes", "node"):  # first, since rules are evaluated for each node
+            self.read_node(node)
+        self.read_defaults(configuration, schema)
+        for section in configuration.children("resources"):
+            self.read_resources(section)
+        for template in within("resources", "template"):
+            if not self.aliases.setdefault(template.id, []):
+                template.dismiss()
+        for tag in within("tags", "tag"):
+            self.aliases[tag.id] = [one.id for one in tag.children("obj_ref")]
+        for section in configuration.children("constraints"):
+            Constraints(self.pacemaker, self.rules, self.aliases).read(section)
+        for level in within("fencing-topology", "fencing-level"):
+            self.read_level(level)
+        for section in configuration.children(*UNSUPPORTED):
+            if len(list(section.walk())) > 1:
+                todo(section.tag, UNSUPPORTED[section.tag])
+            section.dismiss()
 
 
 def read_configuration(root: Element) -> Pacemaker:
-    sections = root.find("configuration")
-    if root.tag != "cib" or sections is None:
+    """The attributes of <cib> are versions and time stamps, and <status> is not configuration."""
+    if root.tag == "cluster":
+        raise Refusal("the file is a cluster.conf of CMAN, not a CIB. If Pacemaker runs the resources, "
+                      "export the CIB with `cibadmin --query > FILE`. The services of rgmanager cannot be "
+                      "imported: write zcsmgr.conf by hand (`man zcsmgr.conf`)")
+    found = [root] if root.tag == "configuration" else root.children("configuration")
+    if root.tag not in ("cib", "configuration") or len(found) != 1:
         raise Refusal(f"the XML is not a complete CIB (<cib> with <configuration>). {EXPORT_HINT}")
-    reader = Reader(root)
-    pacemaker = reader.pacemaker
-    # The nodes come first, since rules are evaluated for each node.
-    readers: List[Tuple[str, Callable[[Element], None]]] = [
-        ("nodes/node", reader.read_node), ("resources", reader.read_resources),
-        ("constraints/*", reader.read_constraint), ("fencing-topology/*", reader.read_level)]
-    for path, read in readers:
-        for element in sections.iterfind(path):
-            read(element)
-    for tag, settings, kind in (("crm_config", pacemaker.properties, "cluster_property_set"),
-                                ("rsc_defaults", pacemaker.resource_defaults, "meta_attributes"),
-                                ("op_defaults", pacemaker.operation_defaults, "meta_attributes")):
-        for section in sections.iterfind(tag):
-            reader.read_settings(settings, section, kind, tag)
-    for section in sections:
-        if len(section) and section.tag not in SECTIONS:
-            say, text = OTHER_SECTIONS.get(section.tag, (
-                todo, "unknown CIB section. Check whether you need it"))
-            say(section.tag, text)
-    return pacemaker
+    reader = Reader(found[0])
+    reader.read(found[0], root.get("validate-with"))
+    found[0].note_unread()
+    return reader.pacemaker

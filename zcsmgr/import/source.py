@@ -1,12 +1,20 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Loads the CIB as an XML tree, and rejects any other input."""
+import bz2
 import codecs
+import gzip
+import io
+import lzma
 import os
 import stat
 import subprocess
-from typing import Dict, Optional, Tuple
-from xml.etree.ElementTree import Element, ParseError, TreeBuilder, XMLParser
+import tarfile
+import zlib
+from typing import Any, Callable, Dict, List, Optional, Tuple
+from xml.etree.ElementTree import ParseError, XMLParser
 from xml.parsers import expat
+
+from tree import Element
 
 SIZE = 16 << 20
 ELEMENTS, DEPTH = 20000, 32  # a cluster of 8 services has some hundred elements
@@ -17,10 +25,9 @@ DONE, REFUSED, FAILED, NO_DAEMON, TIMEOUT = 0, 1, 2, 4, 5  # as enum cli_exit
 EXPORT_HINT = "Export the CIB with `cibadmin --query > FILE`"
 CUT_OFF = (expat.errors.XML_ERROR_NO_ELEMENTS, expat.errors.XML_ERROR_UNCLOSED_TOKEN,
            expat.errors.XML_ERROR_PARTIAL_CHAR, expat.errors.XML_ERROR_UNCLOSED_CDATA_SECTION)
+UNPACKERS: Dict[bytes, Callable[[io.BytesIO], Any]] = {
+    b"BZh": bz2.open, b"\x1f\x8b": gzip.open, b"\xfd7zXZ": lzma.open}
 OTHERS: Dict[Tuple[bytes, ...], str] = {  # other formats, by their first bytes
-    (b"BZh",): "the file is compressed. Run `bzip2 -dc FILE | zcsmgr import -`",
-    (b"\x1f\x8b",): "the file is compressed. Run `gzip -dc FILE | zcsmgr import -`",
-    (b"\xfd7zXZ",): "the file is compressed. Run `xz -dc FILE | zcsmgr import -`",
     (b"PK\x03",): "the file is a zip archive. Unpack it, and import its cib.xml",
     (b"Cluster Name:",): "the input is from `pcs config`, which is incomplete. Export the CIB as XML with "
                          "`pcs cluster cib > FILE`",
@@ -78,8 +85,6 @@ def refuse_others(text: bytes) -> None:
         what = "the input is larger than 16 MiB. Check that this is the right file"
     elif not begin:
         what = f"the input is empty. {EXPORT_HINT}"
-    elif text[257:262] == b"ustar":
-        what = "the file is a tar archive. Unpack it with `tar -xf FILE`, and import its cib.xml"
     elif not what and not text.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         if b"\0" in text:
             what = f"the input is binary, or UTF-16 without a byte order mark. {EXPORT_HINT}"
@@ -89,22 +94,59 @@ def refuse_others(text: bytes) -> None:
         raise Refusal(what)
 
 
-class Builder(TreeBuilder):
+def unpack(data: bytes) -> bytes:
+    """Unpacks a compressed file, such as a scheduler input, and the archive of `pcs config backup`."""
+    try:
+        for mark, unpacker in UNPACKERS.items():
+            if data.startswith(mark):
+                with unpacker(io.BytesIO(data)) as stream:
+                    data = stream.read(SIZE + 1)
+                break
+        if data[257:262] != b"ustar" or len(data) > SIZE:
+            return data
+        with tarfile.open(fileobj=io.BytesIO(data), mode="r:") as archive:
+            found = [one for one in archive if one.isfile() and os.path.basename(one.name) == "cib.xml"]
+            member = archive.extractfile(found[0]) if len(found) == 1 else None
+            if member is None:
+                raise Refusal(f"the archive has {len(found)} files named cib.xml. Unpack it with `tar -xf "
+                              "FILE`, and import the CIB")
+            return member.read(SIZE + 1)
+    except TimeoutError:
+        raise
+    except (OSError, EOFError, ValueError, lzma.LZMAError, zlib.error, tarfile.TarError):
+        raise Refusal(f"the compressed file or archive is damaged. {EXPORT_HINT}")
+
+
+class Builder:
     """Rejects a DOCTYPE, whose entities could expand without limit, and oversized trees."""
-    elements = depth = 0
 
-    def start(self, tag: str, attributes: Dict[str, str]) -> Element:
-        self.elements += 1
-        self.depth += 1
-        if self.elements > ELEMENTS:
+    def __init__(self) -> None:
+        self.elements = 0
+        self.path: List[Element] = []  # the open elements
+        self.root = Element("", {})
+
+    def start(self, tag: str, attributes: Dict[str, str]) -> None:
+        element = Element(tag, attributes)
+        if not self.path:
+            self.root = element
+        elif len(self.path) == 1 or self.path[1].tag != "status":  # which can be large, and is not read
+            self.elements += 1
+            self.path[-1].append(element)
+        self.path.append(element)
+        if self.elements >= ELEMENTS:
             raise Refusal(f"the XML has more than {ELEMENTS} elements, too many for a zcsmgr cluster")
-        if self.depth > DEPTH:
+        if len(self.path) > DEPTH:
             raise Refusal(f"the XML is nested deeper than {DEPTH} levels, so it is not a CIB")
-        return super().start(tag, attributes)
 
-    def end(self, tag: str) -> Element:
-        self.depth -= 1
-        return super().end(tag)
+    def end(self, _: str) -> None:
+        self.path.pop()
+
+    def data(self, text: str) -> None:
+        if text.strip():
+            self.path[-1].has_text = True
+
+    def close(self) -> Element:
+        return self.root
 
     def doctype(self, *_: str) -> None:
         raise Refusal("the XML has a DOCTYPE, which Pacemaker never writes")
@@ -127,6 +169,6 @@ def parse(text: bytes) -> Element:
 
 def read(file: Optional[str]) -> Element:
     """file: a path, "-" for standard input, or None for the running cluster."""
-    text = query_cib() if file is None else read_file(file)
+    text = query_cib() if file is None else unpack(read_file(file))
     refuse_others(text)
     return parse(text)

@@ -2,13 +2,16 @@
 """Writes one resource as an entry in the stack of a service."""
 import ipaddress
 import re
-from typing import Callable, Dict, List, Tuple
+from itertools import chain, count
+from typing import Callable, Dict, List, NamedTuple, Optional
 
-from conf import DISKS, Group, is_key, is_name, is_value
-from kinds import TYPES
+from conf import OCF_OPTIONS_SIZE, Group, is_host, is_key, is_name, is_path, is_value
+from conflicts import values_of
+from kinds import TYPES, unit_of
 from networks import network_of
 from notes import differs, todo
-from pacemaker import Pacemaker, Resource, number_of, seconds_of
+from pacemaker import Pacemaker, Resource
+from times import DEFAULTS, LONGEST, times_of
 
 
 def plain_path(text: str) -> str:
@@ -18,162 +21,151 @@ def plain_path(text: str) -> str:
 
 def device_path(text: str) -> str:
     """The agent takes -L LABEL and -U UUID, too."""
-    text = re.sub("^(-U|UUID=) *", "/dev/disk/by-uuid/", text)
-    return re.sub("^(-L|LABEL=) *", "/dev/disk/by-label/", text)
+    text = re.sub("^(-U|--uuid|UUID=) *", "/dev/disk/by-uuid/", text)
+    text = re.sub("^(-L|--label|LABEL=) *", "/dev/disk/by-label/", text)
+    return plain_path(text) if re.match("/[^/]", text) else text
 
 
-Convert = Callable[[str], str]
-# Settings with an equivalent: our key, the agents' parameter names, and a placeholder if it is required.
-SETTINGS: Dict[str, List[Tuple[str, str, str, Convert]]] = {
-    "drbd": [("resource", "drbd_resource", "r0", str)],
-    "lvm": [("group", "vgname volgrpname", "vg0", str)],
-    "filesystem": [("device", "device", "/dev/drbd0", device_path),
-                   ("directory", "directory", "/mnt", plain_path),
-                   ("fstype", "fstype", "ext4", str), ("options", "options", "", str)],
-    "address": [("ip", "", "192.0.2.1/24", str),
-                ("interface", "nic", "eth0", lambda text: text.partition(":")[0])],  # of "eth0:1"
+def is_device(text: str) -> bool:
+    """A path, or a name such as that of a share."""
+    return is_path(text) or is_value(text) and re.match("//[^/]|[^/-]", text) is not None
+
+
+class Setting(NamedTuple):
+    key: str
+    parameters: str  # its names in the agents
+    placeholder: str  # "": it is optional
+    convert: Callable[[str], str]
+    is_valid: Callable[[str], bool]
+    is_by_node: bool
+
+
+SETTINGS: Dict[str, List[Setting]] = {
+    "drbd": [Setting("resource", "drbd_resource resource 1", "r0", str, is_name, False)],
+    "lvm": [Setting("group", "vgname volgrpname", "vg0", str, is_name, False)],
+    "filesystem": [
+        Setting("device", "device", "/dev/disk/by-label/change-me", device_path, is_device, True),
+        Setting("directory", "directory", "/mnt", plain_path, is_path, True),
+        Setting("fstype", "fstype", "ext4", str, lambda text: is_name(text) and text != "auto", False),
+        Setting("options", "options", "", str, lambda text: is_value(text) and " " not in text, True)],
+    "address": [Setting("interface", "nic", "eth0", lambda text: text.partition(":")[0],  # of "eth0:1"
+                        lambda text: is_name(text) and len(text) < 16, True)],
     # Zimbra has no standard agent, so the parameter names vary.
-    "zimbra": [("directory", "directory dir home zimbra_dir zimbra_home zimbradir zimbra_path", "/opt/zimbra",
-                plain_path), ("user", "user zimbra_user zimbrauser", "zimbra", str)],
+    "zimbra": [Setting("directory", "directory dir home zimbra_dir zimbra_home zimbradir zimbra_path",
+                       "/opt/zimbra", plain_path, is_path, True),
+               Setting("user", "user zimbra_user zimbrauser", "zimbra", str, is_name, True)],
 }
-OPERATIONS = {"start": "start_timeout", "promote": "start_timeout", "stop": "stop_timeout",
-              "demote": "stop_timeout"}
-LONGEST = {"start_timeout": 7200, "stop_timeout": 7200, "monitor_interval": 86400, "monitor_timeout": 600}
-DEFAULTS = {"drbd": (240, 100, 0, 20), "lvm": (60, 60, 0, 20), "filesystem": (60, 60, 0, 20),
-            "address": (20, 20, 0, 20), "systemd": (100, 100, 0, 20), "ocf": (60, 60, 10, 20),
-            "zimbra": (360, 360, 120, 40)}  # in the same order
+# Pacemaker 1 reads meta attributes among the parameters, too. They are no options for the agent.
+META = re.compile("target.role|is.managed|resource.(failure.)?stickiness|migration.threshold|failure.timeout|"
+                  "multiple.active|allow.migrate|CRM_meta_.*")
 
 
 class Entry:
-    """A stack entry under construction. nodes: the indexes of its service's nodes."""
+    """A stack entry. nodes: the indexes of its service's nodes."""
 
     def __init__(self, pacemaker: Pacemaker, resource: Resource, kind: str, nodes: List[int]) -> None:
         self.pacemaker, self.resource, self.kind, self.nodes = pacemaker, resource, kind, nodes
         self.conf: Group = {"type": kind}
+        if kind == "address":
+            self.add_ip()
+        elif kind == "systemd":
+            self.add_unit()
+        elif kind == "ocf":
+            self.add_agent()
+        self.add_settings()
+        self.conf.update(times_of(pacemaker, resource, kind))
 
-    def copy(self, group: Group, key: str, parameter: str, convert: Convert = str) -> None:
+    def copy(self, group: Group, setting: Setting, parameter: str) -> None:
         """Copies a parameter, with a value for each node if the values differ."""
-        names = [self.pacemaker.nodes[node].name for node in self.nodes if self.pacemaker.nodes]
-        found = [self.resource.parameters.take(parameter, node) for node in self.nodes]
-        values = [convert(value) for value in found if value is not None]
+        found = [self.resource.parameters.take_for(parameter, node) for node in self.nodes]
+        values = [setting.convert(value) for value in found if value is not None]
         if not values:
             return
-        if not is_key(key) or not all(map(is_value, values)):
-            todo(self.resource.name, f"parameter '{parameter}' is not imported: it is empty, has an invalid "
-                 "name or a line break, or is longer than 255 bytes")
+        if not is_key(setting.key) or not all(map(setting.is_valid, values)):
+            todo(self.resource.name, f"parameter '{parameter}' is not imported: it is empty or too long, or "
+                 "zcsmgr.conf does not allow its name or value. Set it by hand if you need it")
             return
-        group[key] = values[0]
-        if len(set(found)) > 1 and len(values) == len(names) and all(map(is_key, names)):
-            group[key] = dict(zip(names, values))
-        elif len(set(found)) > 1:
+        group[setting.key] = values[0]
+        if len(set(found)) == 1:
+            return
+        names = [self.pacemaker.nodes[node].name for node in self.nodes]
+        if setting.is_by_node and len(values) == len(names) and all(map(is_key, names)):
+            group[setting.key] = dict(zip(names, values))
+        else:
             todo(self.resource.name, f"parameter '{parameter}' differs between nodes in a way that "
-                 f"zcsmgr.conf cannot express. Correct '{key}'")
+                 f"zcsmgr.conf cannot express. Correct '{setting.key}'")
+
+    def add_placeholder(self, key: str, value: str) -> None:
+        self.conf[key] = value
+        todo(self.resource.name, f"the CIB has no usable value for '{key}'. Replace the placeholder "
+             f"{key} = \"{value}\"")
 
     def add_settings(self) -> None:
-        for key, parameters, example, convert in SETTINGS.get(self.kind, []):
-            for parameter in parameters.split():
-                if key not in self.conf:
-                    self.copy(self.conf, key, parameter, convert)
-            if example and key not in self.conf:
-                self.conf[key] = example
-                if self.kind != "zimbra":
-                    todo(self.resource.name, f"the CIB has no usable value for '{key}'. Replace the "
-                         f"placeholder {key} = \"{example}\"")
+        for setting in SETTINGS.get(self.kind, []):
+            for parameter in setting.parameters.split():
+                if setting.key not in self.conf:
+                    self.copy(self.conf, setting, parameter)
+            if self.kind == "zimbra":
+                self.conf.setdefault(setting.key, setting.placeholder)  # the default
+            elif setting.placeholder and setting.key not in self.conf:
+                self.add_placeholder(setting.key, setting.placeholder)
 
     def add_ip(self) -> None:
-        parameters, node = self.resource.parameters, self.nodes[0]
-        text = parameters.take("ip", node) or parameters.take("ipv6addr", node)
-        if not text:
-            return
-        address, _, length = text.partition("/")
+        parameters = self.resource.parameters
+        address, _, length = (parameters.take("ip") or parameters.take("ipv6addr") or "").partition("/")
+        length = parameters.take("cidr_netmask") or length
         network = network_of(address, self.pacemaker.networks)
-        known = str(network.own.network.prefixlen) if network else "unknown"
-        try:
-            length = length or parameters.take("cidr_netmask", node) or known
-            self.conf["ip"] = ipaddress.ip_interface(f"{address}/{length}").with_prefixlen
-        except ValueError:
-            self.conf["ip"] = f"{address}/{64 if ':' in address else 24}"
+        if network and not length:
+            length = str(network.own.network.prefixlen)
+        guesses = [length, "64" if ":" in address else "24", "32"]
+        valid: Optional[str] = next((one for one in guesses if is_host(f"{address}/{one}")), None)
+        if valid is None:
+            self.add_placeholder("ip", "192.0.2.1/24")
+            return
+        self.conf["ip"] = ipaddress.ip_interface(f"{address}/{valid}").with_prefixlen
+        if valid != length:
             todo(self.resource.name, "the CIB has no valid prefix length for the VIP. Look it up with `ip "
                  "address` on a node, and correct 'ip'")
-        if network and parameters.take("nic", node) is None:
+        if network and "nic" not in parameters.values and SETTINGS["address"][0].is_valid(network.interface):
             self.conf["interface"] = network.interface
 
     def add_unit(self) -> None:
-        standard, _, name = self.resource.agent
-        self.conf["unit"] = name if name.endswith((".service", ".target")) else f"{name}.service"
-        if standard != "systemd":
+        self.conf["unit"] = unit_of(self.resource)
+        if self.resource.agent.standard != "systemd":
             differs(self.resource.name,
-                    f"the script in /etc/init.d now runs as the systemd unit {name}.service")
+                    f"the script in /etc/init.d now runs as the systemd unit {self.conf['unit']}")
 
     def add_agent(self) -> None:
         self.conf["agent"] = f"{self.resource.agent.provider}:{self.resource.agent.type}"
         options: Group = {}
-        for name in list(self.resource.parameters.values):
-            self.copy(options, name, name)
+        size = 1
+        for name in (one for one in self.resource.parameters.values if not META.fullmatch(one)):
+            self.copy(options, Setting(name, name, "", str, is_value, True), name)
+            needed = max((len(f"{name}={one} ".encode()) for one in values_of(options, name)), default=0)
+            if size + needed <= OCF_OPTIONS_SIZE:
+                size += needed
+                continue
+            del options[name]
+            todo(self.resource.name, f"parameter '{name}' is not imported: all options of an agent are "
+                 f"limited to {OCF_OPTIONS_SIZE} bytes. Shorten them")
         if options:
             self.conf["options"] = options
 
-    def add_times(self) -> None:
-        """Operations that are one step in zcsmgr (start and promote) get their longest timeout. Of several
-        monitors the most thorough is kept, since it detects all that the others do."""
-        about, is_polled = self.resource.name, self.kind in ("ocf", "zimbra")
-        times, depth, monitors = dict.fromkeys(LONGEST, 0.0), -1.0, 0
-        for name, settings in self.resource.operations:
-            timeout = seconds_of(settings.take("timeout") or
-                                 self.pacemaker.operation_defaults.take("timeout") or "")
-            interval = seconds_of(settings.take("interval") or "")
-            if name in OPERATIONS:
-                times[OPERATIONS[name]] = max(times[OPERATIONS[name]], timeout)
-            elif name == "monitor" and interval > 0:
-                monitors += 1
-                level = number_of(settings.take("OCF_CHECK_LEVEL") or "") if self.kind == "ocf" else 0
-                if is_polled and level > depth:
-                    depth, times["monitor_interval"], times["monitor_timeout"] = level, interval, timeout
-        for (key, seconds), default in zip(times.items(), DEFAULTS[self.kind]):
-            possible = max(1, min(LONGEST[key], seconds))
-            if seconds > 0 and possible != seconds:
-                differs(about, f"'{key}' of {seconds:.10g} s is out of range, and was changed to "
-                        f"{possible:.10g} s")
-            if seconds > 0 and possible != default:
-                self.conf[key] = possible
-        if depth > 0 and self.kind == "ocf":
-            self.conf["depth"] = min(100, int(depth))
-        if monitors and not is_polled:
-            differs(about, "the monitor operation is not needed. zcsmgr is notified when the resource "
-                    "changes state")
-        elif monitors > 1:
-            differs(about, "zcsmgr has one monitor per resource. The most thorough monitor operation was "
-                    "kept, with its interval")
-
 
 def add_to_stack(stack: List[Group], entry: Entry) -> None:
-    kind, name = entry.kind, entry.resource.name
-    alike = sum(other["type"] == kind for other in stack)
-    if alike:  # the first of a type is named after the type
-        entry.conf["name"] = name if is_name(name) and name not in TYPES else f"{kind}-{alike + 1}"
-    if kind == "address":
-        entry.add_ip()
-    elif kind == "systemd":
-        entry.add_unit()
-    elif kind == "ocf":
-        entry.add_agent()
-    entry.add_settings()
-    entry.add_times()
-    stack.append(entry.conf)
+    """The first entry of a type is named after the type, the others after their id."""
+    conf: Group = {"type": entry.kind}
+    if any(other["type"] == entry.kind for other in stack):
+        taken = {*TYPES, *(other.get("name") for other in stack)}
+        names = chain([entry.resource.name], (f"{entry.kind}-{number}" for number in count(2)))
+        conf["name"] = next(name for name in names if is_name(name) and name not in taken)
+    stack.append({**conf, **entry.conf})
 
 
 def add_to_disk(disk: Group, entry: Entry) -> None:
     """All DRBD resources of a service are one entry of its stack."""
-    entry.add_settings()
-    entry.add_times()
-    first, name = disk["resource"], entry.conf["resource"]
-    names = [*(first if isinstance(first, list) else [first]), name]
-    if len(names) > DISKS or not all(isinstance(one, str) for one in names):
-        todo(entry.resource.name, f"not imported: a service is limited to {DISKS} DRBD resources, each with "
-             "the same name on all nodes")
-        return
-    disk["resource"] = names
+    disk["resource"] = [*values_of(disk, "resource"), entry.conf["resource"]]
     for key, default in zip(LONGEST, DEFAULTS["drbd"]):
-        longest = max(disk.get(key, default), entry.conf.get(key, default))
+        longest = max(disk.pop(key, default), entry.conf.get(key, default))
         if longest != default:
             disk[key] = longest
