@@ -292,6 +292,12 @@ def test_the_default_stickiness_of_pacemaker_1(convert: Convert) -> None:
 
 # ---- resources ---------------------------------------------------------------------------------
 
+def test_an_agent_keeps_its_instance_name(convert: Convert) -> None:
+    result = convert(group(primitive("job", "ocf:heartbeat:anything"), primitive("ocf", "ocf:local:app")))
+    assert [entry["instance"] for entry in stack(result)] == ["job", "ocf"]
+    convert(primitive("j" * 128, "ocf:local:app"), todos=("another OCF_RESOURCE_INSTANCE",))
+
+
 @pytest.mark.parametrize("agent, kind", [
     ("systemd:zimbra-backup", "systemd"), ("ocf:local:zimbra-dns", "ocf"), ("systemd:zimbra", "zimbra"),
     ("lsb:/etc/init.d/zimbra", "zimbra"), ("ocf:local:zimbra", "zimbra")])

@@ -36,6 +36,10 @@ def is_unit(text: str) -> bool:
     return re.fullmatch(r"\w[\w.:@\\-]*(?<!@)\.(service|target)", text, re.A) is not None and is_value(text)
 
 
+def is_instance(text: str) -> bool:
+    return re.fullmatch("[A-Za-z0-9_][A-Za-z0-9_.:-]{0,126}", text) is not None
+
+
 def is_agent(text: str) -> bool:
     return text.count(":") == 1 and all(map(is_name, text.split(":")))
 

@@ -6,7 +6,7 @@ from typing import Iterator, List, Optional, Set, Tuple
 from conf import Group, is_path
 
 UNIQUE = {"drbd": ["resource"], "lvm": ["group"], "filesystem": ["device", "directory"], "address": ["ip"],
-          "systemd": ["unit"], "zimbra": ["directory"]}
+          "systemd": ["unit"], "ocf": ["instance"], "zimbra": ["directory"]}
 ON_DISK = ("ext2", "ext3", "ext4", "xfs", "btrfs", "none")
 
 

@@ -5,7 +5,7 @@ import re
 from itertools import chain, count
 from typing import Callable, Dict, List, NamedTuple, Optional
 
-from conf import OCF_OPTIONS_SIZE, Group, is_host, is_key, is_name, is_path, is_value
+from conf import OCF_OPTIONS_SIZE, Group, is_host, is_instance, is_key, is_name, is_path, is_value
 from conflicts import values_of
 from kinds import TYPES, unit_of
 from networks import network_of
@@ -137,6 +137,11 @@ class Entry:
 
     def add_agent(self) -> None:
         self.conf["agent"] = f"{self.resource.agent.provider}:{self.resource.agent.type}"
+        if is_instance(self.resource.name):
+            self.conf["instance"] = self.resource.name
+        else:
+            todo(self.resource.name, "the id is not valid as 'instance', so the agent gets another "
+                 "OCF_RESOURCE_INSTANCE and may not find the running resource. Stop it before you migrate")
         options: Group = {}
         size = 1
         for name in (one for one in self.resource.parameters.values if not META.fullmatch(one)):
