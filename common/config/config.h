@@ -74,6 +74,7 @@ enum filesystem_source {
 
 struct lvm_config {
 	char group[CONFIG_NAME_SIZE]; /* the volume group */
+	bool majority_pvs; /* may be taken over while a minority of its disks is missing */
 };
 
 struct address_config {

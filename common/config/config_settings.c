@@ -199,6 +199,7 @@ const struct settings config_resource_settings[] = {
 	EVERY_RESOURCE(60, 60, 20, 0, 1),
 	SETTING(NAME, "group", resource_config, lvm.group, .fixed = true, .unique = true,
 		.needed = "the volume group, such as group = \"vgmail\""),
+	BOOL("majority_pvs", resource_config, lvm.majority_pvs, false, .later = true, .keyed = true),
 }},
 };
 /* clang-format on */

@@ -76,9 +76,9 @@ class Host:
         (self.folder / "lvm.conf").write_text(
             CONF.format(name=self.folder.name, devices=devices, activation=activation))
 
-    def stack(self, below: str) -> None:
+    def stack(self, below: str, settings: str = "") -> None:
         (self.folder / "conf").write_text('services = ( { name = "mail"; nodes = [ "a", "b" ]; stack = ( ' +
-                                          below + '{ type = "lvm"; group = "vgmail"; } ); } );\n')
+                                          below + '{ type = "lvm"; group = "vgmail"; ' + settings + '} ); } );\n')
 
     def attach(self, name: str, loop: str) -> None:
         number = os.stat(loop).st_rdev
@@ -166,10 +166,15 @@ def test_a_group_that_the_peer_has_extended_is_taken_over(site: Site) -> None:
     assert site.b.outcome("probe") == ("down", "")
 
 
-def test_a_majority_of_the_disks_is_enough(site: Site) -> None:
+def test_a_majority_of_the_disks_is_enough_only_with_majority_pvs(site: Site) -> None:
     site.share(disks=3, used=3)
     site.b.run("rm /dev/disk2")
     lacks = "volume group vgmail lacks 1 of its 3 physical volumes"
+    assert [finding for finding, _ in site.b.faults()] == ["error"]
+    outcome, text = site.b.outcome("start")
+    assert outcome == "failed" and "needs all of them, or majority_pvs = true" in text
+    assert site.a.owner() == "a"
+    site.b.stack("", "majority_pvs = true; ")
     ((finding, text),) = site.b.faults()
     assert finding == "warning" and text.startswith(lacks)
     if site.b.version() >= (2, 3, 20):

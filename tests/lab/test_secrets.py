@@ -96,6 +96,6 @@ def test_no_secret_leaves_the_daemon(lab: Cluster, talker: str) -> None:
         lab.exec(node, *VIEWER, "zcsmgr", *verb, check=False).stdout for node in lab.nodes
         for verb in (["status"], ["status", "--json"], ["why"], ["history", "--all"]))}
     for where, text in seen.items():
-        # Of the events, the page has only those of the last failover.
+        # Of the events, the page has only the latest and those of the last failover.
         assert ("talker" if where == "page" else "login refused") in text, where
         assert re.findall(r"MARK[a-z]+", text) == [], where

@@ -105,23 +105,26 @@ static int change_owner(const struct lvm_group *group, const char *owner, const 
 	return lvm_scan(&as_owner, argv, output);
 }
 
-/* With half of the physical volumes or fewer, the missing ones may hold the newer data. */
+/* The missing physical volumes may hold the newer data, so the administrator must allow this. */
 static enum outcome take_over_degraded(const struct lvm_group *group, const char *owner,
 				       const char *ours, unsigned missing, unsigned total)
 {
 	struct driver_context *context = group->context;
 	bool majority = 2 * missing < total;
+	bool allowed = majority && context->resource->lvm.majority_pvs;
 	char output[LVM_OUTPUT];
-	int code = majority ? change_owner(group, owner, ours, true, output) : 0;
+	int code = allowed ? change_owner(group, owner, ours, true, output) : 0;
 
 	if (code != 0 && code != LVM_EXIT_USAGE)
 		return fail(context, "change the system ID of", code, output);
 	driver_say(context, "volume group %s lacks %u of its %u physical volumes", group->name,
 		   missing, total);
-	if (majority && code == 0)
+	if (allowed && code == 0)
 		return OUTCOME_OK;
 	driver_say_more(context, "taking it over from '%s' needs %s; see `pvs --foreign`", owner,
-			majority ? "all of them, or LVM 2.03.20" : "more than half of them");
+			allowed	   ? "all of them, or LVM 2.03.20"
+			: majority ? "all of them, or majority_pvs = true"
+				   : "more than half of them");
 	return OUTCOME_FAILED;
 }
 

@@ -239,7 +239,7 @@ static bool check_owner(const struct lvm_group *group, struct driver_report *rep
 static void check_missing(const struct lvm_group *group, struct driver_report *report)
 {
 	unsigned total = 0, missing = lvm_missing(group, &total);
-	bool majority = 2 * missing < total;
+	bool majority = 2 * missing < total && group->context->resource->lvm.majority_pvs;
 
 	if (missing > 0)
 		driver_report(
