@@ -1,10 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether the resources of each service can work on this host. */
+/* Whether each service can work on this host: its resources, and the units that it needs. */
+#include <string.h>
+
 #include "check_subjects.h"
 #include "clocks.h"
 #include "executor_work.h"
 #include "process.h"
 #include "redact.h"
+
+#if ZCSMGR_SYSTEMD
+#include "systemd_needs.h"
+#endif
 
 enum { VALIDATE_MS = 20 * 1000 };
 
@@ -56,12 +62,63 @@ static void check_resource(struct check *check, const struct service_config *ser
 		check_report_add(check, FINDING_OK, object, "no problems found");
 }
 
+/* ---- needs ---------------------------------------------------------------------------------- */
+
+enum { NEEDS_MS = 25 * 1000 }; /* more than systemd_watch_needs() waits for an answer */
+
+/* Takes the monitor's first report, and ends the monitor. */
+static int take_report(struct driver_context *context, const char *missing)
+{
+	snprintf(context->text, sizeof(context->text), "%s", missing);
+	return -1;
+}
+
+/* Runs in the child. data is the service. */
+static void query(int fd, void *data)
+{
+	static const char no_answer[] = "?"; /* not the name of a unit */
+	struct driver_context context = {.service = data, .tell_line = take_report, .fd = fd};
+	struct process_record finding = {.kind = PROCESS_FINDING, .value = FINDING_WARNING};
+	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
+
+	take_report(&context, no_answer);
+#if ZCSMGR_SYSTEMD
+	systemd_watch_needs(&context);
+#endif
+	if (!context.text[0]) {
+		finding.value = FINDING_OK;
+		snprintf(finding.text, sizeof(finding.text), "all units are active");
+	} else if (strcmp(context.text, no_answer) == 0) {
+		snprintf(finding.text, sizeof(finding.text),
+			 "not checked: systemd does not answer. See `systemctl status dbus`");
+	} else {
+		snprintf(finding.text, sizeof(finding.text),
+			 "%.128s is not active, so this node is not eligible for the service. "
+			 "Correct the name, or run `systemctl enable --now '%.128s'`",
+			 context.text, context.text);
+	}
+	process_send(fd, &finding);
+	process_send(fd, &outcome);
+}
+
+void check_needs(struct check *check, struct service_config *service)
+{
+	char object[CONFIG_NAME_SIZE + sizeof("/needs")];
+
+	if (service->needs_count == 0)
+		return;
+	snprintf(object, sizeof(object), "%s/needs", service->name);
+	check_child_run(check, object, query, service, NEEDS_MS);
+}
+
+/* ---- all services --------------------------------------------------------------------------- */
+
 void check_services(struct check *check)
 {
 	bool any = false;
 
 	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
+		struct service_config *service = &check->config->services[i];
 
 		if (!config_has_node(service, check->node)) {
 			check_report_add(
@@ -71,6 +128,7 @@ void check_services(struct check *check)
 			continue;
 		}
 		any = true;
+		check_needs(check, service);
 		for (unsigned j = 0; j < service->resource_count; j++)
 			check_resource(check, service, (int)j);
 	}

@@ -8,6 +8,7 @@
 #include "process.h"
 
 void check_services(struct check *check);
+void check_needs(struct check *check, struct service_config *service);
 
 /* Sets check->corosync, which later checks need, and check->node if it is empty. */
 void check_corosync_query(struct check *check);
