@@ -22,8 +22,10 @@
 #include <systemd/sd-bus.h>
 #include <unistd.h>
 
+#include "check_subjects.h"
 #include "clocks.h"
 #include "driver.h"
+#include "field.h"
 #include "systemd_needs.h"
 
 #define MANAGER	  "org.freedesktop.systemd1.Manager"
@@ -470,6 +472,25 @@ static void a_needed_unit_is_reported_when_it_comes_and_goes(void **state)
 	assert_int_equal(told, 3);
 }
 
+static void check_names_a_needed_unit_that_is_not_active(void **state)
+{
+	json_auto_t *findings = json_array();
+	struct check check = {.json = true, .findings = findings, .out = stdout};
+
+	(void)state;
+	strcpy(service.needs[0], "mail.service");
+	service.needs_count = 1;
+	set_state("inactive", "dead");
+	check_needs(&check, &service);
+	set_state("active", "running");
+	check_needs(&check, &service);
+	assert_int_equal(json_array_size(findings), 2);
+	assert_true(field_is(json_array_get(findings, 0), "finding", "warning"));
+	assert_non_null(strstr(field_text(json_array_get(findings, 0), "text"),
+			       "mail.service is not active"));
+	assert_true(field_is(json_array_get(findings, 1), "finding", "ok"));
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -484,6 +505,7 @@ int main(void)
 		TEST(a_silent_or_absent_systemd_is_no_death_and_hides_none),
 		TEST(a_quiet_unit_is_left_alone),
 		TEST(a_needed_unit_is_reported_when_it_comes_and_goes),
+		TEST(check_names_a_needed_unit_that_is_not_active),
 	};
 	char variable[128];
 	int failed;
