@@ -32,7 +32,10 @@ VIP_PINNED = "172.17.18.196"
 RESOURCES = {  # DRBD resource: minor, mount point
     "optzimbra": (0, "/opt/zimbra"),
     "files": (1, "/srv/files"),
+    "mail": (0, "/srv/mail"),
+    "postgresql": (1, "/var/lib/postgresql"),
 }
+EXAMPLES = ["mail", "postgresql"]  # the services and DRBD resources of nodes with systemd
 SMTP_PORT = 25
 TOKEN_MS = 3000  # corosync's default
 # From a management board's yes until the power is gone, or back. Many boards press the power
@@ -91,10 +94,14 @@ class Cluster(Watched, Faults):
 
     @property
     def services(self):
+        if self.options.get("systemd"):
+            return EXAMPLES
         return ["zimbra", "files"][: self.options.get("services", 1)]
 
     @property
     def resources(self):
+        if self.options.get("systemd"):
+            return EXAMPLES
         return list(RESOURCES)[: self.options.get("services", 1)]
 
     # ---- processes ------------------------------------------------------------------------
@@ -140,6 +147,8 @@ class Cluster(Watched, Faults):
         pid = self.init_pid(node)
         if pid is None:
             raise LabError(f"{NAMES[node - 1]} has no power; `lab boot {node}`")
+        if self.options.get("systemd"):  # a cgroup that delegates controllers can have no process
+            cgroup = cgroup or f"n{node}/init.scope"
         return [*self._kernel(node), os.path.join(BUILD, "lab", "enter"),
                 self.cgroup(cgroup or node), str(pid), f"PATH={self.search_path()}", "HOME=/root",
                 "LANG=C.UTF-8", f"TERM={os.environ.get('TERM', 'dumb')}", *arguments]
@@ -450,9 +459,10 @@ class Cluster(Watched, Faults):
             if os.path.exists(self.node_path(node, name)):
                 os.unlink(self.node_path(node, name))
         log = open(self.node_path(node, "console.log"), "a", encoding="utf-8")
+        init = "node_systemd" if self.options.get("systemd") else "node_init"
         arguments = [*self._kernel(node), "unshare", "--net", "--mount", "--pid", "--uts", "--ipc",
                      "--cgroup", "--fork", "--kill-child=KILL", "bash",
-                     os.path.join(HERE, "node_init"), self.node_path(node), NAMES[node - 1],
+                     os.path.join(HERE, init), self.node_path(node), NAMES[node - 1],
                      ",".join(map(str, self.loops(node))) if node <= 2 else ""]
         environment = {"PATH": self.search_path(), "HOME": "/root", "LANG": "C.UTF-8",
                        "SOURCE": SOURCE, "BUILD": BUILD, "PACKAGES": PACKAGES,
@@ -535,13 +545,15 @@ class Cluster(Watched, Faults):
 
     def up(self, nodes=2, mode="manual", services=1, token=TOKEN_MS, boot=True, drbd="8.4.11",
            old=(), lease=None, qdevice=None, board_s=BOARD_S, silent_s=None, agent_timeout=None,
-           pdus=False, watchdog=None, gateway=False, continue_alone_after=None, pinned=None):
+           pdus=False, watchdog=None, gateway=False, continue_alone_after=None, pinned=None,
+           systemd=False):
         """mode: manual, fencing or third-vote; drbd: the version that the stand-in plays; old: the
         nodes that have the system calls of Linux 4.18 alone; lease: None is one that suits the
         token; qdevice: see qnetd.device(); board_s: see bmc.py; silent_s: see answer_timeout in
         fence_lab; agent_timeout: `timeout` of the fence agents; pdus: two outlets are each node's
         level 2; watchdog: its timeout, in any mode; gateway: there is one, and zcsmgr.conf names it
-        (then cut() powers both nodes off); pinned: the only node of a further service, a VIP."""
+        (then cut() powers both nodes off); pinned: the only node of a further service, a VIP;
+        systemd: set by SystemdCluster."""
         if os.path.exists(self.base):
             raise LabError(f"a lab is up in {self.base}, or was left there; `lab down` first")
         require_programs("corosync", "postfix")
@@ -553,7 +565,7 @@ class Cluster(Watched, Faults):
                         "agent_timeout": agent_timeout, "pdus": pdus, "gateway": gateway,
                         "watchdog": watchdog or (3 if mode == "third-vote" else None),
                         "continue_alone_after": continue_alone_after, "pinned": pinned,
-                        "loops": loops.take()}
+                        "systemd": systemd, "loops": loops.take()}
         write(self.path("lab.json"), json.dumps(self.options))
         try:
             self._build(boot)
