@@ -65,9 +65,13 @@ class Faults:
         self.crash(node)
 
     def restore_power(self, node: int) -> None:
+        """The BMC answers only once the server is on. Otherwise the power-off that confirms a status
+        of "off" may hit the server, which boots here within a second, and must be powered on again."""
+        self.bmc_silence(node)
         self.set_fault(node, "no-power", False)
         if self.is_supplied(node):
             self.switch_on(node)
+        self.bmc_plug(node)
 
     def is_supplied(self, node: int) -> bool:
         """Whether the server and its BMC get power."""
