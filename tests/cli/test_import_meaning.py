@@ -298,6 +298,21 @@ def test_an_agent_keeps_its_instance_name(convert: Convert) -> None:
     convert(primitive("j" * 128, "ocf:local:app"), todos=("another OCF_RESOURCE_INSTANCE",))
 
 
+def test_an_nfs_server_with_six_exports_is_one_stack(convert: Convert) -> None:
+    exports = [primitive(f"export{number}", "ocf:heartbeat:exportfs", fsid=number) for number in range(6)]
+    members = [mount(device="/dev/drbd0"), primitive("server", "ocf:heartbeat:nfsserver"), *exports, vip(),
+               primitive("notify", "ocf:heartbeat:nfsnotify")]
+    assert len(stack(convert(disk("r0") + group(*members), WITH_DISK))) == 11
+
+
+def test_the_limits_of_a_stack_and_of_all_stacks(convert: Convert) -> None:
+    result = convert(group(*(unit(f"u{number}") for number in range(33))), todos=("u32: not imported",))
+    assert len(stack(result)) == 32
+    groups = "".join(tag("group", "".join(unit(f"u{first}-{number}") for number in range(32)), id=f"g{first}")
+                     for first in range(8))
+    assert len(convert(groups + WIKI, todos=("wiki: not imported",)).conf["services"]) == 8
+
+
 @pytest.mark.parametrize("agent, kind", [
     ("systemd:zimbra-backup", "systemd"), ("ocf:local:zimbra-dns", "ocf"), ("systemd:zimbra", "zimbra"),
     ("lsb:/etc/init.d/zimbra", "zimbra"), ("ocf:local:zimbra", "zimbra")])

@@ -4,7 +4,7 @@ checked against the result, and is a to-do unless the result satisfies it."""
 from itertools import product
 from typing import Dict, List, Set, Tuple, Union
 
-from conf import RESOURCES, SERVICES
+from conf import ALL_RESOURCES
 from conflicts import is_volume, lies_in
 from kinds import TYPES, type_of
 from notes import differs, todo
@@ -66,9 +66,9 @@ class Parts:
 
     def add(self, resource: Resource) -> None:
         kind = type_of(resource)
-        if kind is not None and len(self.parts) == SERVICES * RESOURCES:
-            todo(resource.name, f"not imported: too many resources (the limit is {SERVICES} services of "
-                 f"{RESOURCES} resources)")
+        if kind is not None and len(self.parts) == ALL_RESOURCES:
+            todo(resource.name, f"not imported: all services together are limited to {ALL_RESOURCES} "
+                 "resources. Start several programs from one systemd unit")
             kind = None
         if kind is None:
             resource.dismiss()

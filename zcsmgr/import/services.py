@@ -3,7 +3,7 @@
 import re
 from typing import Callable, List, Optional, Set, TypeVar
 
-from conf import DISKS, NODES, RESOURCES, SERVICES, Group, is_name
+from conf import ALL_RESOURCES, DISKS, NODES, RESOURCES, SERVICES, Group, is_name
 from conflicts import conflict, lacks_disk, values_of
 from notes import differs, todo
 from pacemaker import Pacemaker, Resource
@@ -75,12 +75,16 @@ class Service:
                  "'nodes'")
         return nodes or [0]
 
+    def has_room(self) -> bool:
+        sizes = [len(service["stack"]) for service in [*self.earlier, self.conf]]
+        return sizes[-1] < RESOURCES and sum(sizes) < ALL_RESOURCES
+
     def add_missing_disk(self, entry: Entry) -> None:
         """DRBD 9 can promote a device when it is mounted, so a CIB may lack the DRBD resource."""
         match = re.match(r"/dev/drbd(?:/by-res/([^/]+)|(\d+))", values_of(entry.conf, "device")[0])
         name = (match.group(1) or f"r{match.group(2)}") if match else "r0"
         disk, stack = {"type": "drbd", "resource": name}, self.conf["stack"]
-        if is_name(name) and len(stack) < RESOURCES and not conflict(self.earlier, self.conf, disk):
+        if is_name(name) and self.has_room() and not conflict(self.earlier, self.conf, disk):
             stack.insert(0, disk)
             todo(entry.resource.name, "the file system is on DRBD, but no constraint ties it to a DRBD "
                  f"resource. Check the placeholder resource = \"{name}\"")
@@ -97,9 +101,9 @@ class Service:
             if len(values_of(stack[0], "resource")) == DISKS:
                 return f"a service is limited to {DISKS} DRBD resources. Split the service in two"
             add_to_disk(stack[0], entry)
-        elif len(stack) == RESOURCES:
-            return (f"a stack is limited to {RESOURCES} resources. Start several programs from one systemd "
-                    "unit, or split the service in two")
+        elif not self.has_room():
+            return (f"a stack is limited to {RESOURCES} resources, and all together to {ALL_RESOURCES}. "
+                    "Start several programs from one systemd unit")
         else:
             add_to_stack(stack, entry)
         return None
