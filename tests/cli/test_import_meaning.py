@@ -345,6 +345,36 @@ def test_what_zcsmgr_would_refuse_is_a_todo_instead(convert: Convert, resources:
     convert(WIKI + resources, todos=(todo,))
 
 
+# ---- clones ------------------------------------------------------------------------------------
+
+def clone(*members: str, **metas: object) -> str:
+    return tag("clone", meta("base", **metas) + tag("group", "".join(members), id="units"), id="base")
+
+
+@pytest.mark.parametrize("constraints", [
+    colocation("wiki", "base"), order("base", "wiki"), colocation("wiki", "base") + order("base", "wiki"),
+], ids=["colocation", "order", "both"])
+def test_an_anonymous_clone_of_units_becomes_needs(convert: Convert, constraints: str) -> None:
+    result = convert(WIKI + vip() + clone(unit("a", op("monitor", interval=9)), unit("b"), clone_max=2),
+                     constraints, todos=("`systemctl enable a.service`", "`systemctl enable b.service`"))
+    assert [service.get("needs") for service in result.conf["services"]] == [["a.service", "b.service"], None]
+
+
+@pytest.mark.parametrize("resources, constraints, todo", [
+    (clone(unit("a")), colocation("wiki", "base", "-INFINITY"), "is in no stack"),
+    (clone(unit("a")), order("wiki", "base"), "is in no stack"),
+    (clone(unit("a")), ban("base", "myr"), "did not run on myr"),
+    (clone(unit("a"), clone_max=1), "", "'clone-max'"),
+    (clone(unit("a"), target_role="Stopped"), "", "'target-role'"),
+    (clone(unit("a"), globally_unique="true"), "", "only anonymous clones"),
+    (clone(primitive("a", "systemd:wiki")), order("base", "wiki"), "not in 'needs'"),
+], ids=lambda value: "" if "<" in value else value)
+def test_a_clone_that_means_something_else(tmp_path: pathlib.Path, resources: str, constraints: str,
+                                           todo: str) -> None:
+    result = imported(tmp_path, cib(WIKI + resources, constraints))
+    assert any(todo in one for one in result.todos) and "needs" not in result.conf["services"][0]
+
+
 # ---- ping --------------------------------------------------------------------------------------
 
 def ping(hosts: str = "192.0.2.1") -> str:

@@ -36,8 +36,8 @@ OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that serve Pacemaker, or do not
 SPREAD = {  # resources that run on several nodes
     "master": "promotable clones are supported only for DRBD. Put the data on DRBD and run the resource in "
               "the same service, or use the application's own replication and failover",
-    "clone": "clones are not supported: a service runs on one node. Start the resource at boot on each node "
-             "instead (`systemctl enable`)",
+    "clone": "only anonymous clones of systemd units are supported. Start the resource from a unit on each "
+             "node (`systemctl enable`), and list the unit in 'needs' of the services that depend on it",
 }
 
 
@@ -50,6 +50,12 @@ def unit_of(resource: Resource) -> str:
 def is_zimbra(resource: Resource) -> bool:
     """Zimbra has no standard agent. Its script and the known agents have one of these names."""
     return unit_of(resource).lower() in ("zimbra.service", "zcs.service")
+
+
+def is_cloned_unit(resource: Resource) -> bool:
+    """Whether the resource is a unit that runs on every node, as those of 'needs' do."""
+    return (CLASSES.get(resource.agent.standard) == "systemd" and resource.is_anonymous_clone()
+            and unit_obstacle(resource) is None)
 
 
 def is_drbddisk(resource: Resource) -> bool:
@@ -67,7 +73,11 @@ def obstacle(resource: Resource) -> Optional[str]:
     if standard == "ocf":
         return None if is_agent(f"{provider}:{name}") else (
             "not imported: the agent's provider or name is invalid. Add an ocf resource to the stack")
-    if re.search(r"\.(socket|timer|path|mount|automount|swap|slice|device|scope)$", name):
+    return unit_obstacle(resource)
+
+
+def unit_obstacle(resource: Resource) -> Optional[str]:
+    if re.search(r"\.(socket|timer|path|mount|automount|swap|slice|device|scope)$", resource.agent.type):
         return ("only systemd services and targets are supported. Add the service that this unit starts to "
                 "the stack, or a filesystem resource for a mount")
     if not is_unit(unit_of(resource)):

@@ -2,8 +2,9 @@
 """main.py COLOR SECONDS text|json [FILE]: the program behind `zcsmgr import`.
 
 source.py loads the CIB, and reader.py converts it to the model in pacemaker.py. parts.py groups the
-resources into services, and placement.py finds their nodes. services.py, stack.py, gateway.py and fencing.py
-write zcsmgr.conf, within the rules in conf.py and conflicts.py. notes.py collects what it cannot express.
+resources into services, and placement.py finds their nodes. services.py, stack.py, needs.py, gateway.py and
+fencing.py write zcsmgr.conf, within the rules in conf.py and conflicts.py. notes.py collects what it cannot
+express.
 
 Nothing is dropped by default. tree.py reports each element and attribute that was not read, rest.py each
 setting that was not taken, and parts.py each order and colocation that the finished stacks do not satisfy."""
@@ -20,6 +21,7 @@ from typing import Any, List, Optional
 from conf import FILE_SETTINGS, FILE_SIZE, Group, write
 from fencing import has_watchdog, write_fencing
 from gateway import write_gateway
+from needs import write_needs
 from networks import read_networks
 from notes import Note, taken
 from reader import read_configuration
@@ -50,6 +52,7 @@ def convert(file: Optional[str]) -> Group:
         pacemaker.networks = read_networks()
     services = write_services(pacemaker)
     conf: Group = {"services": [service.conf for service in services]}
+    write_needs(pacemaker, services)
     gateway = write_gateway(pacemaker, services)
     if not services:
         raise Refusal("the CIB has no resource that zcsmgr can run. Check that this is the right cluster")

@@ -6,7 +6,7 @@ from typing import Dict, List, Set, Tuple, Union
 
 from conf import ALL_RESOURCES
 from conflicts import is_volume, lies_in
-from kinds import TYPES, type_of
+from kinds import TYPES, is_cloned_unit, type_of
 from notes import differs, todo
 from pacemaker import Colocation, Order, Pacemaker, Resource
 from values import INFINITY, PROMOTED, STARTED, UNPROMOTED
@@ -20,6 +20,7 @@ class Part:
         self.service = service  # the index of the service's first part
         self.after: Set[Part] = set()
         self.primaries: Set[Part] = set()  # it runs only where these run
+        self.needs: List[Resource] = []  # and these cloned units
 
     def parameter(self, name: str) -> str:
         return self.resource.parameters.peek(name) or ""
@@ -53,14 +54,26 @@ def in_order(parts: List[Part]) -> List[Part]:
     return ordered
 
 
+def is_need(relation: Union[Order, Colocation]) -> bool:
+    """Whether the constraint keeps its second resource from running without the first."""
+    if isinstance(relation, Order):
+        return relation.kind == "mandatory" and not relation.promoted
+    return (relation.score == INFINITY and relation.first_role == STARTED
+            and relation.then_role != UNPROMOTED)
+
+
 class Parts:
     def __init__(self, pacemaker: Pacemaker) -> None:
         self.parts: List[Part] = []
         self.within: Dict[str, List[Part]] = {}  # by the id of the resource, and of each of its parents
         self.pings: Set[str] = set()  # the ids of ping resources and their clones
+        self.clones: Dict[str, List[Resource]] = {}  # cloned units, by id as in within
         for resource in pacemaker.resources:
             if resource.is_ping():
                 self.pings.update(one.name for one in resource.lineage)
+            elif is_cloned_unit(resource):
+                for outer in resource.lineage:
+                    self.clones.setdefault(outer.name, []).append(resource)
             elif resource.kind == "primitive" and resource.agent.standard != "stonith":
                 self.add(resource)
 
@@ -103,6 +116,9 @@ class Parts:
         if relation.first in self.pings and relation.then in self.within and (
                 isinstance(relation, Order) or relation.score >= 0):
             differs(relation.name, "the constraint is not needed: zcsmgr probes the gateway on every node")
+        elif relation.first in self.clones and relation.then in self.within and is_need(relation):
+            for part in self.within[relation.then]:
+                part.needs += self.clones[relation.first]
         else:
             todo(relation.name, f"the constraint ties '{there}' to '{missing}', which is in no stack. "
                  f"Check that '{there}' works without '{missing}'")
