@@ -283,10 +283,25 @@ def test_a_stop_order_is_the_reverse_of_the_stack(convert: Convert) -> None:
     assert [entry["unit"] for entry in stack(result)] == ["b.service", "a.service"]
 
 
+def prefer(resource: str, node: str, **more: object) -> str:
+    return tag("rsc_location", id=f"prefer-{resource}", rsc=resource, node=node, score=500, **more)
+
+
+@pytest.mark.parametrize("resources, constraints", [
+    (group(unit("a"), unit("b")), prefer("a", "lys") + prefer("b", "myr")),
+    (unit("a") + unit("b") + WIKI, colocation("wiki", "a") + colocation("wiki", "b") + prefer("b", "myr")),
+    (disk("r0") + ON_DISK + WIKI, WITH_DISK + colocation("wiki", "app") + prefer("wiki", "myr")),
+    (disk("r0") + ON_DISK, WITH_DISK + prefer("r0-clone", "myr", role="Promoted")),
+], ids=["conflict", "two primaries", "indirect dependent of a disk", "close to stickiness"])
+def test_scores_that_pacemaker_does_not_add_up(convert: Convert, resources: str, constraints: str) -> None:
+    sticky = tag("rsc_defaults", meta("d", resource_stickiness=200))
+    convert(resources, constraints, "", sticky, todos=("Check the order of 'nodes'",))
+
+
 def test_the_default_stickiness_of_pacemaker_1(convert: Convert) -> None:
-    prefer = tag("rsc_location", id="l", rsc="wiki", node="lys", score=50)
-    assert convert(WIKI, prefer).conf["services"][0]["failback"]
-    result = convert(WIKI, prefer, pairs("p", {"default-resource-stickiness": 1000}), schema="pacemaker-1.2")
+    assert convert(WIKI, prefer("wiki", "lys")).conf["services"][0]["failback"]
+    result = convert(WIKI, prefer("wiki", "lys"), pairs("p", {"default-resource-stickiness": 1000}),
+                     schema="pacemaker-1.2")
     assert "failback" not in result.conf["services"][0]
 
 

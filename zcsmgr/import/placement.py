@@ -78,12 +78,27 @@ class Placement:
             if part.resource.is_promotable() and instances is not None and instances < len(nodes):
                 todo(part.resource.name, f"clone-max is {instances}, but '{self.service}' has {len(nodes)} "
                      "nodes. Remove the nodes without a replica from 'nodes'")
-        for one, other in combinations(nodes - partial, 2):
-            leads = [scores[one] - scores[other] for scores in self.scores.values()]
-            if min(leads) < 0 < max(leads):
-                todo(self.service, "the resources of the service prefer different nodes. Check the order of "
-                     "'nodes'")
+        if not all(self.adds_up(*pair) for pair in combinations(nodes - partial, 2)):
+            todo(self.service, "the location scores of the service's resources conflict, or Pacemaker may "
+                 "not have applied them to the whole service. Check the order of 'nodes', and 'failback'")
         return sorted(nodes, key=lambda node: (node in partial, -self.totals[node], node))
+
+    def adds_up(self, one: int, other: int) -> bool:
+        """Whether the sum of the scores tells which of two nodes Pacemaker chose."""
+        leads = {part: scores[one] - scores[other] for part, scores in self.scores.items()
+                 if scores[one] != scores[other]}
+        if not leads:
+            return True
+        disks = {part for part in self.parts if part.resource.is_promotable()}
+        # Resources that follow no other are placed one by one, and may end up on different nodes.
+        independent = [part for part in self.parts if not part.primaries and part not in disks]
+        # A promotion follows the scores of its direct dependents only, and counts their stickiness again for
+        # each instance.
+        is_indirect = any(part not in disks and part.primaries and not part.primaries & disks
+                          for part in leads)
+        is_close = self.stickiness < abs(sum(leads.values())) <= self.stickiness * (len(self.all) + 1)
+        return not (min(leads.values()) < 0 < max(leads.values()) or len(independent) > 1
+                    or disks and is_indirect or disks.intersection(leads) and is_close)
 
     def has_failback(self) -> bool:
         if self.stickiness < 0:
