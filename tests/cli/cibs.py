@@ -79,7 +79,7 @@ def assert_is_read(folder: pathlib.Path, configuration: Any) -> None:
     """zcsmgr's own parser accepts the text, or the settings, of a zcsmgr.conf."""
     text = configuration if isinstance(configuration, str) else text_of(configuration)
     (folder / "zcsmgr.conf").write_text(text)
-    (folder / "scenario").touch()
+    (folder / "scenario").write_text("run 1s\n")
     result = run("simulate", folder / "scenario", "--config", folder / "zcsmgr.conf")
     errors = [line for line in result.stderr.splitlines() if "built without libsystemd" not in line]
-    assert not errors and (result.returncode == 0 or "libsystemd" in result.stderr), text
+    assert not errors and (result.returncode == 0 or "libsystemd" in result.stderr), result.stderr + text
