@@ -307,6 +307,12 @@ def test_the_default_stickiness_of_pacemaker_1(convert: Convert) -> None:
 
 # ---- resources ---------------------------------------------------------------------------------
 
+@pytest.mark.parametrize("value, expected", [("true", True), ("false", None)])
+def test_a_volume_group_may_lack_disks(convert: Convert, value: str, expected: Optional[bool]) -> None:
+    result = convert(primitive("vg", "ocf:heartbeat:LVM-activate", vgname="vg", majority_pvs=value))
+    assert stack(result)[0].get("majority_pvs") is expected
+
+
 def test_an_agent_keeps_its_instance_name(convert: Convert) -> None:
     result = convert(group(primitive("job", "ocf:heartbeat:anything"), primitive("ocf", "ocf:local:app")))
     assert [entry["instance"] for entry in stack(result)] == ["job", "ocf"]

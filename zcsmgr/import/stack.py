@@ -12,6 +12,7 @@ from networks import network_of
 from notes import differs, todo
 from pacemaker import Pacemaker, Resource
 from times import DEFAULTS, LONGEST, times_of
+from values import flag_of
 
 
 def plain_path(text: str) -> str:
@@ -73,6 +74,8 @@ class Entry:
         elif kind == "ocf":
             self.add_agent()
         self.add_settings()
+        if kind == "lvm" and resource.parameters.read("majority_pvs", flag_of):
+            self.conf["majority_pvs"] = True
         self.conf.update(times_of(pacemaker, resource, kind))
 
     def copy(self, group: Group, setting: Setting, parameter: str) -> None:
