@@ -20,7 +20,7 @@ UNITS = (POSTFIX, DOVECOT, POSTGRESQL)
 TROUBLE = {"RESOURCE_FAILED", "START_FAILED", "STOP_FAILED", "MOVE_FAILED_HERE", "FENCING", "RESET"}
 RENEW = """openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail.example.org \\
     -keyout /etc/ssl/private/ssl-cert-snakeoil.key -out /etc/ssl/certs/ssl-cert-snakeoil.pem
-systemctl {} postfix dovecot"""
+systemctl {} dovecot"""
 NEW_UNIT = "[Service]\nExecStartPre=test ! -e /run/broken\nExecStart=sleep infinity\n"
 
 
@@ -126,8 +126,13 @@ def test_packages_are_upgraded_on_the_active_node(lab: SystemdCluster, active: i
 
 def test_a_certificate_hook_reloads_on_both_nodes(lab: SystemdCluster, users: Users, active: int,
                                                   passive: int) -> None:
+    def postfix_reloads() -> int:
+        return lab.exec(active, "journalctl", "--unit", POSTFIX).stdout.count("reload -- version")
+
+    before = postfix_reloads()
     for node in lab.nodes:
-        lab.shell(node, RENEW.format("try-reload-or-restart"))
+        lab.shell(node, RENEW.format(f"try-reload-or-restart {POSTFIX}"))
+    lab.until("Postfix reloads", lambda: postfix_reloads() > before)
     renewed = lab.shell(active, "cat /etc/ssl/certs/ssl-cert-snakeoil.pem")
     lab.until("the new certificate is in use", lambda: users.certificate() == renewed, 30, 0.5)
     assert states(lab, passive) == ["inactive"] * len(UNITS)
@@ -138,7 +143,7 @@ def test_a_certificate_hook_reloads_on_both_nodes(lab: SystemdCluster, users: Us
 def test_a_certificate_hook_restarts_on_both_nodes_and_later_the_active_node_goes(
         lab: SystemdCluster, users: Users, active: int, passive: int, event: str) -> None:
     for node in lab.nodes:
-        lab.shell(node, RENEW.format("restart"))
+        lab.shell(node, RENEW.format("restart postfix"))
     lab.until("the leftovers are reported", lambda: len(lab.news(passive, "LEFTOVER_RUNNING")) >= 2, 30, 0.5)
     users.use_mail()
     assert_undisturbed(lab, active)
