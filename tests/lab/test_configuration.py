@@ -3,7 +3,7 @@
 
 import pytest
 
-from cluster import NAMES, read, until, write
+from cluster import NAMES, Cluster, read, until, write
 
 FILE = ("etc", "upper", "zcsmgr", "zcsmgr.conf")
 
@@ -53,6 +53,23 @@ def test_reload_of_different_files_changes_nothing(lab, file):
     refused = lab.zcsmgr(1, "reload", check=False)
     assert refused.returncode == 1
     assert lab.status(1)["config"]["digest"] == digest
+
+
+def test_a_refused_change_does_not_come_into_force_with_a_restart(lab: Cluster, file: str) -> None:
+    lab.zcsmgr(1, "move", "zimbra", "astapor")
+    before, addresses = lab.pids(1, "master"), lab.facts(1)["addresses"]
+    assert addresses
+    for node in lab.nodes:
+        lab.put(node, "/etc/zcsmgr/zcsmgr.conf", file.replace("172.17.18.190", "172.17.18.189"))
+    assert "Stop the service first" in " ".join(lab.zcsmgr(1, "reload", check=False).stderr.split())
+    for node in lab.nodes:
+        restart(lab, node)
+        assert "differs from the configuration in force" in \
+            " ".join(lab.zcsmgr(node, "status", check=False).stdout.split())
+    lab.wait_active(1)
+    assert lab.pids(1, "master") == before
+    lab.zcsmgr(1, "move", "zimbra", "braavos")
+    assert (lab.facts(1)["addresses"], lab.facts(2)["addresses"]) == ([], addresses)
 
 
 def test_reload_of_a_bad_file_names_line_and_cure(lab, file):
