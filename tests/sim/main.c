@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <getopt.h>
+#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -445,6 +446,10 @@ int main(int argc, char **argv)
 {
 	struct options options = {.mode = MODES, .jobs = sysconf(_SC_NPROCESSORS_ONLN)};
 
+	/* A configuration has megabytes, nearly all unused. With pages of its own, calloc() need
+	   not clear it for every seed. Everything else stays in the heap. */
+	mallopt(M_MMAP_THRESHOLD, 2 * 1024 * 1024);
+	mallopt(M_TRIM_THRESHOLD, 64 * 1024 * 1024);
 	parse(&options, argc, argv);
 	if (options.seeds)
 		return run_seeds(&options);

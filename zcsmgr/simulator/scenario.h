@@ -78,7 +78,7 @@ bool scenario_run(const struct scenario *scenario, void *story, bool all,
 		  struct sim_coverage *coverage, struct sim_numbers *numbers,
 		  struct scenario_error *error);
 
-/* Makes the usual service: drbd, filesystem, address, zimbra. */
+/* Makes the usual service in an unused entry: drbd, filesystem, address, zimbra. */
 void scenario_fill_service(struct config *config, const struct sim_cluster *cluster, unsigned index,
 			   const char *name);
 

@@ -25,7 +25,6 @@ void scenario_fill_service(struct config *config, const struct sim_cluster *clus
 {
 	struct service_config *service = &config->services[index];
 
-	memset(service, 0, sizeof(*service));
 	snprintf(service->name, sizeof(service->name), "%s", name);
 	/* Two nodes can run it, others only vote. Services prefer the two in turn. */
 	service->node_count = cluster->node_count < 2 ? cluster->node_count : 2;
