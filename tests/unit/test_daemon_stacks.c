@@ -2,6 +2,9 @@
 /* Long stacks, optional resources, needed units, and changes of a stack that is running. */
 #include "played_daemon.h"
 
+#include "field.h"
+#include "text.h"
+
 #define MOUNT(more)                                                                                \
 	"{ type = \"filesystem\"; device = \"/dev/sdz1\"; directory = \"/srv\"; "                  \
 	"fstype = \"ext4\"; " more " }"
@@ -32,6 +35,29 @@ static bool is_served(void *data)
 {
 	(void)data;
 	return daemon_->users[0].state == USERS_SERVED;
+}
+
+/* ---- 32 resources ---------------------------------------------------------------------------- */
+
+static void a_stack_of_32_runs_and_its_complaints_fit_into_a_message(void **state)
+{
+	char stack[8192] = MOUNT(""), config[sizeof(stack) + 128], words[FACTS_TEXT_SIZE] = "";
+
+	(void)state;
+	for (unsigned i = 1; i < 32; i++)
+		text_append(stack, sizeof(stack), AGENT("agent%u", ""), i, i);
+	snprintf(config, sizeof(config), MAIL("%s", ""), stack);
+	serve(config);
+	assert_true(played.is_up[0][31] && played.watched[0][31]);
+	memset(words, '"', sizeof(words) - 1); /* twice as long in JSON */
+	for (int i = 1; i < 32; i++)
+		played.callbacks->verdict(played.data, 0, i, VERDICT_OK, words);
+	assert_true(attention_has("resource agent31 on astapor"));
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "slow");
+	assert_non_null(
+		strstr(field_text(json_array_get(daemon_->complaints.sent, 0), "text"), "slow"));
+	command("stop", "DONE");
+	assert_false(played.is_up[0][0] || played.is_up[0][31]);
 }
 
 /* ---- optional -------------------------------------------------------------------------------- */
@@ -254,6 +280,7 @@ static void after_a_shutdown_the_file_counts(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		TEST(a_stack_of_32_runs_and_its_complaints_fit_into_a_message),
 		TEST(a_failed_optional_resource_degrades_the_service_until_it_runs_again),
 		TEST(it_stays_degraded_between_the_stop_and_the_end_of_the_start),
 		TEST(a_service_waits_for_its_needed_units_and_status_names_the_missing_one),
