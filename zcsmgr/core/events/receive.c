@@ -107,6 +107,9 @@ static void receive_services(struct core *core, int node, const struct message *
 		service->reported.by[node].told = true;
 		service->reported.by[node].phase = report->phase;
 		service->reported.by[node].epoch = report->epoch;
+		/* A daemon's first states have an old version, which has no place for this. */
+		if (message->version < STACK_PROTOCOL && service->config->needs_count > 0)
+			service->reported.by[node].unmet = CORE_NEEDS_UNKNOWN;
 		claim_learn(core, service, node, report->phase, report->epoch);
 		log_progress(core, service, node, before[service->index].phase, report);
 		lease_disk_reported(core, service, node, before[service->index].connected);
