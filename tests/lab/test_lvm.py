@@ -78,7 +78,8 @@ class Host:
 
     def stack(self, below: str, settings: str = "") -> None:
         (self.folder / "conf").write_text('services = ( { name = "mail"; nodes = [ "a", "b" ]; stack = ( ' +
-                                          below + '{ type = "lvm"; group = "vgmail"; ' + settings + '} ); } );\n')
+                                          below + '{ type = "lvm"; group = "vgmail"; ' + settings +
+                                          '} ); } );\n')
 
     def attach(self, name: str, loop: str) -> None:
         number = os.stat(loop).st_rdev
