@@ -458,7 +458,7 @@ active [2] proctype node()
 	/* ---- faults, and what ends them ---- */
 
 	:: atomic { !power[n] -> power[n] = true }
-	/* Daemons come back; what runs is adopted. Core: adopt, rest */
+	/* Daemons come back; what runs is adopted. Core: adopt, settle_stopped */
 	:: atomic { ALIVE(n) && !daemon[n] && !promoting[n] ->
 		daemon[n] = true;
 		promoted[n] = false; failed[n] = false;
