@@ -244,3 +244,21 @@ def test_a_hung_postgresql_is_noticed_and_restarted(lab: SystemdCluster, config:
               180, 0.25)
     assert invocations(lab, active, POSTGRESQL) != hung
     assert invocations(lab, active, POSTFIX, DOVECOT) == mail
+
+
+def test_a_node_without_a_needed_unit_is_not_eligible(lab: SystemdCluster, config: str, active: int,
+                                                      passive: int) -> None:
+    for node in lab.nodes:
+        lab.put(node, "/etc/systemd/system/directory.service", "[Service]\nExecStart=sleep infinity\n")
+    lab.shell(active, "systemctl start directory")
+    edit(lab, config.replace('name = "mail";', 'name = "mail"; needs = [ "directory.service" ];', 1))
+    lab.zcsmgr(active, "reload")
+    lab.wait_why(active, "WHY_NEEDS", "mail")
+    assert lab.zcsmgr(active, "move", "mail", NAMES[passive - 1], check=False).returncode == 1
+    assert lab.service(active, "mail")["holder"] == NAMES[active - 1]
+
+    lab.shell(passive, "systemctl start directory")
+    lab.until("the standby is eligible", lambda: not {"WHY_NEEDS", "WHY_NEEDS_UNKNOWN"} & set(
+        lab.why(active, "mail")))
+    lab.zcsmgr(active, "move", "mail", NAMES[passive - 1])
+    lab.wait_active(passive, "mail")
