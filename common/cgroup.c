@@ -7,6 +7,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 enum { DEPTH = 8 }; /* of the cgroups that a service may create below its own */
@@ -66,8 +67,14 @@ static int visit_members(const char *path, bool (*visit)(pid_t pid, void *data),
 	return result;
 }
 
-static int visit_tree(const char *path, unsigned depth, bool (*visit)(pid_t pid, void *data),
-		      void *data)
+static bool is_visited(const struct dirent *entry, const char *except)
+{
+	return entry->d_type == DT_DIR && entry->d_name[0] != '.' &&
+	       (!except || strncmp(entry->d_name, except, strlen(except)) != 0);
+}
+
+static int visit_tree(const char *path, const char *except, unsigned depth,
+		      bool (*visit)(pid_t pid, void *data), void *data)
 {
 	int result = visit_members(path, visit, data);
 	char below[CGROUP_PATH_SIZE];
@@ -80,17 +87,23 @@ static int visit_tree(const char *path, unsigned depth, bool (*visit)(pid_t pid,
 	if (!directory)
 		return unless_gone();
 	while (result == 0 && (entry = readdir(directory)) != NULL)
-		if (entry->d_type == DT_DIR && entry->d_name[0] != '.')
+		if (is_visited(entry, except))
 			result = join(below, path, entry->d_name) != 0
 					 ? -1
-					 : visit_tree(below, depth - 1, visit, data);
+					 : visit_tree(below, NULL, depth - 1, visit, data);
 	closedir(directory);
 	return result;
 }
 
 int cgroup_each(const char *path, bool (*visit)(pid_t pid, void *data), void *data)
 {
-	return visit_tree(path, DEPTH, visit, data);
+	return visit_tree(path, NULL, DEPTH, visit, data);
+}
+
+int cgroup_each_except(const char *path, const char *prefix, bool (*visit)(pid_t pid, void *data),
+		       void *data)
+{
+	return visit_tree(path, prefix, DEPTH, visit, data);
 }
 
 static bool keep_first(pid_t pid, void *data)
@@ -117,4 +130,9 @@ static bool kill_it(pid_t pid, void *data)
 void cgroup_kill(const char *path)
 {
 	cgroup_each(path, kill_it, NULL);
+}
+
+void cgroup_kill_except(const char *path, const char *prefix)
+{
+	cgroup_each_except(path, prefix, kill_it, NULL);
 }

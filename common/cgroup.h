@@ -33,4 +33,10 @@ pid_t cgroup_first(const char *path);
    meanwhile, so call this again until none is left. */
 void cgroup_kill(const char *path);
 
+/* The same as cgroup_each() and cgroup_kill(), but without the child cgroups whose names begin with
+   prefix. */
+int cgroup_each_except(const char *path, const char *prefix, bool (*visit)(pid_t pid, void *data),
+		       void *data);
+void cgroup_kill_except(const char *path, const char *prefix);
+
 #endif

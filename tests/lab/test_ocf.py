@@ -36,3 +36,13 @@ def test_it_is_restarted_where_it_dies_and_moves_with_the_service(lab, idler):  
     lab.zcsmgr(1, "move", "zimbra", "braavos")
     lab.wait_active(2)
     assert lab.pids(2, "tail") and not lab.pids(1, "tail")
+
+
+def test_a_restart_of_zimbra_leaves_it_running(lab, idler):  # noqa: ARG001
+    before = lab.pids(1, "tail")
+    lab.kill(1, "zmconfigd")
+    lab.kill(1, "master")
+    until("Zimbra is restarted", lambda: lab.news(1, "RESTART"), 90)
+    lab.wait_active(1)
+    assert lab.pids(1, "master")
+    assert lab.pids(1, "tail") == before

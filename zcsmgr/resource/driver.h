@@ -17,6 +17,9 @@
 #include "operation.h"
 #include "storage.h"
 
+/* Each OCF resource has a cgroup with this prefix below the payload's. The rest is Zimbra's. */
+#define DRIVER_OCF_CGROUP "ocf-"
+
 enum { DRIVER_LINE = 512 };
 
 struct driver_context {

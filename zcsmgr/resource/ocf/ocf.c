@@ -54,8 +54,8 @@ static struct place place_of(const struct driver_context *context)
 	snprintf(place.started, sizeof(place.started), "%s/ocf-%s-%s", driver_run_directory,
 		 context->service->name, name);
 	if (context->payload_cgroup)
-		snprintf(place.cgroup, sizeof(place.cgroup), "%s/ocf-%s", context->payload_cgroup,
-			 name);
+		snprintf(place.cgroup, sizeof(place.cgroup), "%s/" DRIVER_OCF_CGROUP "%s",
+			 context->payload_cgroup, name);
 	return place;
 }
 

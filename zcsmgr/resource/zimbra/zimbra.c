@@ -299,7 +299,7 @@ static bool signal_until(const struct driver_context *context, int number, bool 
 		uint64_t again_ms = monotonic_ms() + SIGNAL_AGAIN_MS;
 
 		if (number == SIGKILL && context->payload_cgroup)
-			cgroup_kill(context->payload_cgroup);
+			cgroup_kill_except(context->payload_cgroup, DRIVER_OCF_CGROUP);
 		zimbra_process_signal(context, number, database_too);
 		while (monotonic_ms() < again_ms && monotonic_ms() < end_ms) {
 			if (has_ended(context, database_too))

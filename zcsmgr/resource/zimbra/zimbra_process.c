@@ -61,7 +61,7 @@ const struct zimbra_processes *zimbra_process_find(const struct driver_context *
 
 	found.count = 0;
 	if (context->payload_cgroup)
-		cgroup_each(context->payload_cgroup, add_member, &found);
+		cgroup_each_except(context->payload_cgroup, DRIVER_OCF_CGROUP, add_member, &found);
 	zimbra_member_find_install(context, &install);
 	find_elsewhere(&install, &found);
 	return &found;
