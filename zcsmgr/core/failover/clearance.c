@@ -28,7 +28,7 @@ static bool interlock(const struct core *core, const struct service *service, in
 {
 	const struct storage *storage = &service->replica.storage;
 
-	/* DRBD reports on its peer, which is the other one of two nodes. */
+	/* DRBD reports on a single peer, so the service must have two nodes. */
 	return core->nodes[node].presence.in_ring && disk_is_replicated(service) &&
 	       service->config->node_count == 2 && storage->known &&
 	       storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_SECONDARY;
