@@ -102,7 +102,7 @@ static bool https(enum zimbra_check check)
 
 enum {
 	PLENTY_MS = 60 * 1000,
-	LITTLE_MS = 800, /* half a second of it is kept for the caller */
+	LITTLE_MS = 2000, /* half a second of it is kept for the caller */
 };
 
 static bool late;
@@ -469,9 +469,9 @@ static void a_server_that_keeps_clients_waiting_is_asked_again(void **state)
 	assert_int_equal(listen(server, 10), 0);
 	memory.answered[ZIMBRA_CHECK_HTTPS] = health_listeners_scan(443).listening.digest;
 	remembered = &memory;
-	assert_int_equal(failing(https, LITTLE_MS), 0);
+	assert_int_equal(failing(https, PLENTY_MS), 0);
 	assert_int_equal(connect(client, (struct sockaddr *)&address, sizeof(address)), 0);
-	assert_int_equal(failing(https, LITTLE_MS), 1);
+	assert_int_equal(failing(https, PLENTY_MS), 1);
 	assert_string_equal(text, "https (timeout)");
 	close(client);
 	close(server);

@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum {
 	RECHECK_MS = 250, /* before checking again a state that may be changing */
@@ -179,7 +180,6 @@ static void detect_busy(struct health_round *round, struct zimbra_checks_memory 
 static void check_all(const struct driver_context *context, struct health_round *round,
 		      const struct zimbra_checks_memory *memory)
 {
-	uint64_t deadline_ms = monotonic_ms() + HEALTH_TIMEOUT_MS;
 	uint64_t end_ms = context->deadline_ms > RESERVE_MS ? context->deadline_ms - RESERVE_MS : 0;
 	struct ifaddrs *own = NULL;
 
@@ -196,7 +196,8 @@ static void check_all(const struct driver_context *context, struct health_round 
 				 (memory && parts[i].logs && has_answered(part, memory));
 	}
 	freeifaddrs(own);
-	health_round_run(round, deadline_ms < end_ms ? deadline_ms : end_ms);
+	/* The timeout begins here: the scans above take long on a busy host. */
+	health_round_run(round, MIN(monotonic_ms() + HEALTH_TIMEOUT_MS, end_ms));
 }
 
 /* ---- the proxy ------------------------------------------------------------------------------ */
