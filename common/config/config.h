@@ -115,6 +115,7 @@ struct ocf_config {
 	char options[CONFIG_OCF_OPTIONS_SIZE];
 	char instance[2 * CONFIG_NAME_SIZE]; /* OCF_RESOURCE_INSTANCE; empty: "SERVICE-RESOURCE" */
 	uint32_t depth;			     /* how thorough `monitor` is */
+	bool ignore_failed_stop;
 };
 
 struct resource_config {

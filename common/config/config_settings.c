@@ -193,6 +193,7 @@ const struct settings config_resource_settings[] = {
 	SETTING(OPTIONS, "options", resource_config, ocf.options, .fixed = true),
 	NUMBER(COUNT, "depth", resource_config, ocf.depth, 0, 100, 0),
 	SETTING(INSTANCE, "instance", resource_config, ocf.instance, .fixed = true, .unique = true, .later = true),
+	BOOL("ignore_failed_stop", resource_config, ocf.ignore_failed_stop, false, .later = true, .keyed = true),
 	OWN("checks"),
 }},
 [RESOURCE_LVM] = {"an lvm resource", {

@@ -314,6 +314,16 @@ static void a_stop_that_fails_is_a_failed_stop(void **state)
 	assert_says("stop: failed: busy");
 }
 
+static void a_failed_stop_is_ignored_on_request(void **state)
+{
+	(void)state;
+	service.resources[0].ocf.ignore_failed_stop = true;
+	write_agent("agent", "[ $1 != stop ] || { echo ocf-exit-reason:busy; exit 1; }\n" GOOD);
+	assert_int_equal(ocf_driver.start(&context), OUTCOME_OK);
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+	assert_says("stop: failed: busy; ignored");
+}
+
 static void an_agent_that_says_yes_to_everything_has_stopped_nothing(void **state)
 {
 	(void)state;
@@ -576,6 +586,7 @@ int main(void)
 		TEST(only_a_start_may_leave_processes),
 		TEST(a_service_that_keeps_printing_holds_nobody_up),
 		TEST(a_stop_that_fails_is_a_failed_stop),
+		TEST(a_failed_stop_is_ignored_on_request),
 		TEST(an_agent_that_says_yes_to_everything_has_stopped_nothing),
 		TEST(a_stop_lasts_until_the_resource_is_down),
 		TEST(a_failed_resource_is_not_a_stopped_one),

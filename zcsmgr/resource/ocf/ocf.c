@@ -257,7 +257,7 @@ static bool has_stopped(struct driver_context *context, const struct place *plac
 }
 
 /* Whether the agent's resource is never a server, mount, device or address. What is left of it
-   cannot harm the service on another node. */
+   cannot harm the service on another node. Of other agents, only the administrator knows. */
 static bool holds_nothing(const struct ocf_config *ocf)
 {
 	static const char *const agents[] = {
@@ -269,7 +269,7 @@ static bool holds_nothing(const struct ocf_config *ocf)
 	for (size_t i = 0; i < sizeof(agents) / sizeof(agents[0]); i++)
 		if (strcmp(ocf->agent, agents[i]) == 0)
 			return true;
-	return false;
+	return ocf->ignore_failed_stop;
 }
 
 /* code is the result of `stop`. Some agents return "not running" there, against the standard. */
