@@ -144,7 +144,7 @@ def test_services_with_the_same_obstacle_share_a_line(server: FakeServer) -> Non
     for service in status["services"]:
         service |= situations.answers(f"{service['name']}: DRBD is disconnected")
     assert show(server, status)[1][-2:] == [
-        "mail0, mail1, mail2 and 29 more: would not fail over: DRBD is disconnected",
+        "mail0, mail1, mail2 and 29 more: not ready for failover: DRBD is disconnected",
         "services: OK (32 OK; no automatic failover for 32)"]
 
 

@@ -108,7 +108,7 @@ def test_a_problem_of_many_services_is_listed_once(daemon: Daemon, web: Web) -> 
         "error mail30: not running on any node; banned from braavos until you run zcsmgr cleanup mail30",
         "warning astapor is offline: it was fenced",
         "warning all 32 services: DRBD on braavos is not connected: Connecting",
-        "warning 31 services: would not fail over: astapor is offline, or zcsmgrd is not running there. "
+        "warning 31 services: not ready for failover: astapor is offline, or zcsmgrd is not running there. "
         "Start the node, and zcsmgr on it " + ", ".join(name for name in names if name != "mail30"),
         "notice zimbra, mail1: in maintenance"]
 

@@ -66,7 +66,7 @@ static void add_obstacles(json_t *groups, const json_t *services)
 	json_array_foreach(services, i, service) {
 		const char *obstacle = failover_view_obstacle(service),
 			   *name = field_text(service, "name");
-		json_auto_t *text = obstacle ? json_sprintf("would not fail over: %s",
+		json_auto_t *text = obstacle ? json_sprintf("not ready for failover: %s",
 							    without_service(obstacle, name))
 					     : NULL;
 

@@ -76,7 +76,7 @@ void failover_view_print(FILE *out, const json_t *status)
 		if (json_array_size(names) > NAMED_MOST)
 			text_append(subject, sizeof(subject), " and %zu more",
 				    json_array_size(names) - NAMED_MOST);
-		output_say(out, OUTPUT_WARNING, 0, "%s: would not fail over: %s", subject,
+		output_say(out, OUTPUT_WARNING, 0, "%s: not ready for failover: %s", subject,
 			   obstacle);
 	}
 }
