@@ -70,6 +70,7 @@ class Cluster(Watched, Faults):
 
     # By `vote` the nodes reach the quorum device, if there is one.
     BRIDGES = {"lan": "eth0", "ring": "eth1", "disk": "eth2", "vote": "eth3"}
+    DISK_MB = 96
 
     def __init__(self, base=BASE):
         self.base = base
@@ -202,15 +203,18 @@ class Cluster(Watched, Faults):
                        "logging {\n\tto_syslog: no\n\tto_stderr: no\n\tto_logfile: yes\n"
                        "\tlogfile: /var/log/corosync.log\n\ttimestamp: hires\n}\n")
 
+    def zimbra_resource(self):
+        return """{ type = "zimbra"; directory = "/opt/zimbra"; user = "zimbra"; checks = [ "smtp" ];
+      check_interval = 1; start_timeout = 15; stop_timeout = 15; monitor_timeout = 5;
+      monitor_interval = 30; }"""
+
     def zcsmgr_conf(self):
         stack = """    { type = "drbd"; resource = "optzimbra"; start_timeout = 15; stop_timeout = 10; },
     { type = "filesystem"; device = "/dev/drbd0"; directory = "/opt/zimbra"; fstype = "ext4";
       start_timeout = 10; stop_timeout = 10; },
     { type = "address"; ip = "172.17.18.190/24"; interface = "eth0";
       start_timeout = 10; stop_timeout = 10; },
-    { type = "zimbra"; directory = "/opt/zimbra"; user = "zimbra"; checks = [ "smtp" ];
-      check_interval = 1; start_timeout = 15; stop_timeout = 15; monitor_timeout = 5;
-      monitor_interval = 30; }"""
+    """ + self.zimbra_resource()
         text = ('services = (\n{ name = "zimbra";\n  nodes = [ "astapor", "braavos" ];\n'
                 f"  stack = (\n{stack} );\n  restart = {{ limit = 1; window = 600; }};\n}}")
         if self.options["services"] > 1:
@@ -297,16 +301,20 @@ class Cluster(Watched, Faults):
         write(self.node_path(node, "var", "upper", "lib", "corosync", ".keep"), "")
         write(self.node_path(node, "var", "upper", "lib", "zcsmgr", ".keep"), "")
 
+    def _fill_command(self, directory):
+        """The command that installs Zimbra's stand-in on a new file system."""
+        return [os.path.join(HERE, "mail", "mkfs_content"), directory, BUILD]
+
     def _make_disk(self, resource):
         template = self.path(resource + ".img")
         with open(template, "w", encoding="ascii") as file:
-            file.truncate(96 * 1024 * 1024)
+            file.truncate(self.DISK_MB * 1024 * 1024)
         run(["mkfs.ext4", "-q", "-F", "-b", "4096", "-E", "lazy_itable_init=0", template])
-        fill = os.path.join(HERE, "mail", "mkfs_content") if resource == "optzimbra" else "true"
+        fill = self._fill_command(self.path("mnt")) if resource == "optzimbra" else ["true"]
         run(["unshare", "--mount", "sh", "-ec",
-             'mount --make-rprivate /; mkdir -p "$3"; mount -o loop "$1" "$3"; "$2" "$3" "$4"; '
-             'umount "$3"',
-             "sh", template, fill, self.path("mnt"), BUILD])
+             'mount --make-rprivate /; mkdir -p "$2"; mount -o loop "$1" "$2"; (shift 2; "$@"); '
+             'umount "$2"',
+             "sh", template, self.path("mnt"), *fill])
         for node in (1, 2):
             directory = self.node_path(node, "disk")
             os.makedirs(directory, exist_ok=True)
