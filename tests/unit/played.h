@@ -171,6 +171,8 @@ static struct executor {
 	int call_fd; /* where a call tells what it finds; 0: it is not carried out */
 	uint64_t cancelled;
 	bool sweep_fails, run_fails, never_ends;
+	uint64_t held; /* the id of the last operation that never ends */
+	const struct executor_caller *held_caller;
 	char switched_on[CONFIG_NAME_SIZE]; /* the last node that a fence agent was to switch on */
 	unsigned sweeps;
 	/* How the next of a kind ends, other than well. */
@@ -288,8 +290,11 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		errno = EAGAIN;
 		return -1;
 	}
-	if (executor->never_ends)
+	if (executor->never_ends) {
+		executor->held = id;
+		executor->held_caller = caller;
 		return 0;
+	}
 	run = malloc(sizeof(*run));
 	run->next = played_runs;
 	run->caller = caller;

@@ -4,6 +4,7 @@
 #include "facts.h"
 #include "field.h"
 #include "resource_complaints.h"
+#include "start_report.h"
 
 /* The releases before this wire protocol report no version, and all had the same one. */
 enum { VERSION_PROTOCOL = 6 };
@@ -18,9 +19,9 @@ json_t *node_report_build(const struct situation *situation)
 		    situation->agents[i] == REASON_AGENT_MISTAKEN)
 			json_array_append_new(nodeids,
 					      json_integer(situation->settings->nodes[i].nodeid));
-	return json_pack("{s:o, s:o, s:s}", "cannot_fence", nodeids, "state_directory",
+	return json_pack("{s:o, s:o, s:s, s:o*}", "cannot_fence", nodeids, "state_directory",
 			 situation_text(situation->facts->state_directory), "version",
-			 ZCSMGR_VERSION);
+			 ZCSMGR_VERSION, "starts", start_report_build(situation));
 }
 
 static json_t *report_of(const struct situation *situation, const struct core_status *status,

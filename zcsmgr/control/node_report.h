@@ -4,7 +4,7 @@
  * others, and whether it can write its state. With them goes its version. The core uses none.
  *
  *   REPORT: {"cannot_fence": [NODEID, ...], "state_directory": why it is not writable, or "",
- *            "version": "0.2.0"}
+ *            "version": "0.2.0", "starts": as in start_report.h, if there are any}
  *
  * A report travels with the complaints of its node (resource_complaints.h). Older daemons send
  * none, which counts as "nothing is wrong".

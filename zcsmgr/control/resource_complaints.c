@@ -146,9 +146,13 @@ static bool replace(json_t **object, const char *key, json_t *value)
 	return true;
 }
 
+json_t *complaints_report_in(const json_t *message)
+{
+	return json_object_get(json_array_get(message, json_array_size(message) - 1), "report");
+}
+
 bool complaints_take(struct complaints *complaints, uint32_t sender, const json_t *message)
 {
-	const json_t *last = json_array_get(message, json_array_size(message) - 1);
 	json_auto_t *list = json_array();
 	char key[KEY_SIZE];
 	bool changed;
@@ -157,7 +161,7 @@ bool complaints_take(struct complaints *complaints, uint32_t sender, const json_
 		if (is_line(json_array_get(message, i)))
 			json_array_append(list, json_array_get(message, i));
 	snprintf(key, sizeof(key), "%u", sender);
-	changed = replace(&complaints->reports, key, json_object_get(last, "report"));
+	changed = replace(&complaints->reports, key, complaints_report_in(message));
 	return replace(&complaints->others, key, list) || changed;
 }
 

@@ -45,6 +45,8 @@ json_t *complaints_report(const struct situation *situation, const struct core_s
    too old to know such messages. */
 void complaints_tell(struct complaints *complaints, struct cluster *cluster,
 		     const struct situation *situation, const struct core_status *status);
+/* The REPORT in a message, or NULL. */
+json_t *complaints_report_in(const json_t *message);
 /* Takes a message of another node. False: its complaints are the same as before. */
 bool complaints_take(struct complaints *complaints, uint32_t sender, const json_t *message);
 void complaints_close(struct complaints *complaints);

@@ -44,6 +44,7 @@ struct situation {
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */
 	const enum reason_code *agents;
+	const json_t *starts; /* as in start_report.h; NULL: none */
 	uint64_t now_ms;
 	bool steady; /* leave out all times: then two texts differ only after a change */
 };

@@ -13,6 +13,7 @@
 #include "names.h"
 #include "node_report.h"
 #include "readiness.h"
+#include "start_report.h"
 #include "users.h"
 
 static void set(json_t *object, const char *key, json_t *value)
@@ -120,6 +121,8 @@ static json_t *build_resources(const struct situation *situation,
 			set(object, "address",
 			    json_sprintf("%s/%u", config->resources[i].address.ip,
 					 config->resources[i].address.prefix_length));
+		if (config->resources[i].type == RESOURCE_ZIMBRA)
+			set(object, "start", json_string("zmcontrol"));
 		set(object, "state", json_string(facts_state_name(fact->state)));
 		set(object, "detail", situation_text(is_stale(fact, service) ? "" : fact->text));
 		json_array_append_new(array, object);
@@ -216,6 +219,7 @@ static json_t *build_service(const struct situation *situation, const struct cor
 	set(object, "epoch", json_integer((json_int_t)service->epoch));
 	set(object, "step", resource_name(config, situation->core ? service->step : CORE_NONE));
 	set_since(situation, object, phase_since_ms(situation, service, index));
+	set(object, "progress", start_report_progress(situation, status, index));
 	set(object, "target", node_name(situation, service->target));
 	set(object, "stopped", json_boolean(service->stopped_by_operator));
 	set(object, "until", resource_name(config, (int)service->until - 1));

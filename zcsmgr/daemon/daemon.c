@@ -200,6 +200,7 @@ void daemon_situation(const struct daemon *daemon, struct situation *situation)
 		.facts = &daemon->facts,
 		.users = daemon->users,
 		.complaints = &daemon->complaints,
+		.starts = daemon->starts,
 		.node = daemon->node,
 		.cluster = daemon->membership.info.cluster_name,
 		.now_ms = monotonic_ms(),
@@ -222,6 +223,14 @@ static void update_observers(struct daemon *daemon)
 	agents_follow(daemon, &status);
 	reach_follow(daemon, &status);
 	gateway_follow(daemon, &status);
+}
+
+void daemon_publish(struct daemon *daemon)
+{
+	if (daemon->left || daemon->stepping)
+		return;
+	update_observers(daemon);
+	console_changed(daemon->console);
 }
 
 void daemon_step(struct daemon *daemon, const struct core_event *event,
@@ -392,6 +401,7 @@ void daemon_close(struct daemon *daemon)
 	self_fencing_close(daemon);
 	console_close(daemon->console);
 	resources_close(daemon);
+	starts_close(daemon);
 	losses_close(daemon);
 	complaints_close(&daemon->complaints);
 	comparison_close(daemon);

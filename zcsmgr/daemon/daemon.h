@@ -34,6 +34,7 @@
 #include "resources.h"
 #include "self_fencing.h"
 #include "situation.h"
+#include "starts.h"
 #include "state_file.h"
 #include "timer.h"
 #include "users.h"
@@ -95,6 +96,7 @@ struct daemon {
 	struct membership membership;
 	struct in_force in_force;
 	struct resources resources;
+	json_t *starts; /* as in start_report.h; NULL: none */
 	enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK } carriers[CONFIG_SERVICES];
 	struct watches_needs {
 		uint64_t ids[CONFIG_SERVICES]; /* of each service's monitor; 0: none runs */
@@ -128,6 +130,8 @@ void daemon_close(struct daemon *daemon);
  */
 void daemon_step(struct daemon *daemon, const struct core_event *event,
 		 const struct occasion *occasion);
+/* Shows a change that is no event for the core to the other nodes and to `zcsmgr monitor`. */
+void daemon_publish(struct daemon *daemon);
 /* text: the output of a driver or fence agent. */
 void daemon_set_occasion(struct occasion *occasion, int service, int resource, const char *text);
 /* Fills in the current state. situation points into the daemon. */

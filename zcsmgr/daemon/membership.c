@@ -267,9 +267,11 @@ static void take_complaints(struct daemon *daemon, uint32_t sender, json_t *mess
 {
 	const struct core_event tick = {.type = CORE_TICK};
 
-	if (sender != daemon->settings.nodeid &&
-	    complaints_take(&daemon->complaints, sender, message))
-		daemon_step(daemon, &tick, NULL); /* the service's availability may have changed */
+	if (sender == daemon->settings.nodeid ||
+	    !complaints_take(&daemon->complaints, sender, message))
+		return;
+	starts_take_report(daemon, sender, complaints_report_in(message));
+	daemon_step(daemon, &tick, NULL); /* the service's availability may have changed */
 }
 
 /* Messages between daemons that the core never sees. False: the message is for the core. */

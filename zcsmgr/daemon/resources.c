@@ -243,6 +243,8 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	if (resource != CORE_NONE)
 		facts_outcome(&daemon->facts.of[service][resource], flight->operation.operation,
 			      outcome, text);
+	if (flight->operation.operation == OPERATION_START)
+		starts_end(daemon, name);
 	if (outcome != OUTCOME_STUCK) /* called again when the child has exited */
 		flight->id = 0;
 	daemon_set_occasion(&occasion, service, resource, text);
@@ -250,7 +252,21 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	watch_if_idle(daemon, name);
 }
 
-static const struct executor_caller operation_caller = {.done = on_done};
+static void on_line(void *data, uint64_t id, const char *line)
+{
+	struct daemon *daemon = data;
+	const struct flight *flight = find_flight(daemon, id, false);
+	int service, resource;
+
+	if (!flight || flight->operation.operation != OPERATION_START)
+		return;
+	find_place(daemon, flight, &service, &resource);
+	if (resource != CORE_NONE)
+		starts_take_line(daemon, flight,
+				 &daemon->config->services[service].resources[resource], line);
+}
+
+static const struct executor_caller operation_caller = {.done = on_done, .line = on_line};
 
 static void fail_at_once(struct daemon *daemon, struct flight *flight, enum outcome outcome,
 			 const char *text)
@@ -279,6 +295,7 @@ static void launch(struct daemon *daemon, struct flight *flight)
 	char text[128];
 
 	flight->held = false;
+	flight->began_ms = monotonic_ms();
 	if (operation->operation == OPERATION_START)
 		daemon->facts.of[service][resource].text[0] = '\0'; /* the text of the last stop */
 	if (operation->operation == OPERATION_STOP)

@@ -27,6 +27,7 @@ struct journal_entry {
 	const char *code;
 	const char *problem; /* its code, if the event is the beginning or end of one */
 	const char *service, *resource, *about;
+	const char *server, *start; /* one of the resource's servers; its `start` setting */
 	uint64_t number;
 	const char *text;
 	const char *detail;

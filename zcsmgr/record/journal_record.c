@@ -59,6 +59,8 @@ json_t *journal_record_make(const struct journal_entry *entry, const char *node)
 	set_text(record, "service", entry->service);
 	set_text(record, "resource", entry->resource);
 	set_text(record, "about", entry->about);
+	set_text(record, "server", entry->server);
+	set_text(record, "start", entry->start);
 	json_object_set_new(record, "number", json_integer((json_int_t)entry->number));
 	json_object_set_new(record, "text", text_value(entry->text));
 	set_text(record, "detail", detail);
@@ -91,7 +93,7 @@ static uint64_t add_part(uint64_t kind, const char *part, size_t length)
 
 uint64_t journal_record_kind(const json_t *record)
 {
-	static const char *const keys[] = {"code", "service", "resource", "about"};
+	static const char *const keys[] = {"code", "service", "resource", "about", "server"};
 	const char *text = json_string_value(json_object_get(record, "text"));
 	uint64_t kind = DIGEST_OF_NOTHING;
 

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "starts.h"
+
+#include <string.h>
+
+#include "clocks.h"
+#include "daemon.h"
+#include "field.h"
+#include "records.h"
+#include "start_progress.h"
+#include "start_report.h"
+#include "text.h"
+#include "usual_time.h"
+
+enum { TEXT_SIZE = 768 };
+
+static uint64_t get_number(const json_t *object, const char *key)
+{
+	return (uint64_t)json_integer_value(json_object_get(object, key));
+}
+
+static void set_number(json_t *object, const char *key, uint64_t number)
+{
+	json_object_set_new(object, key, json_integer((json_int_t)number));
+}
+
+/* ---- events --------------------------------------------------------------------------------- */
+
+/* server NULL: the event is about the whole start. */
+static struct journal_entry entry_of(const struct daemon *daemon, const json_t *start,
+				     const json_t *server)
+{
+	const char *node =
+		situation_node_name(&daemon->settings, (uint32_t)get_number(start, "node"));
+
+	return (struct journal_entry){
+		.level = REASON_INFO,
+		.code = server ? "SERVER_UP" : "START_NOTE",
+		.service = field_text(start, "service"),
+		.resource = field_text(start, "resource"),
+		.about = node ? node : "unknown",
+		.server = field_text(server, "name"),
+		.start = field_text(start, "start"),
+		.number = get_number(server ? server : start, "changed_ms"),
+	};
+}
+
+static void log_note(struct daemon *daemon, const json_t *start)
+{
+	struct journal_entry entry = entry_of(daemon, start, NULL);
+	char text[TEXT_SIZE] = "";
+
+	text_append(text, sizeof(text), "%s: starting on %s: %s", entry.service, entry.about,
+		    field_text(start, "note"));
+	entry.text = text;
+	records_note_entry(daemon, &entry);
+}
+
+static void log_server(struct daemon *daemon, const json_t *start, const json_t *server)
+{
+	struct journal_entry entry = entry_of(daemon, start, server);
+	bool failed = field_is(server, "state", "failed"), again = get_number(server, "ups") > 1;
+	char text[TEXT_SIZE] = "";
+
+	if (!failed && !field_is(server, "state", "up"))
+		return;
+	text_append(text, sizeof(text), "%s: %s %s on %s after %.1f s", entry.service, entry.server,
+		    failed  ? "failed to start"
+		    : again ? "is up again"
+			    : "is up",
+		    entry.about, (double)entry.number / 1000);
+	if (failed || again)
+		entry.code = failed ? "SERVER_FAILED" : "SERVER_UP_AGAIN";
+	else if (json_object_get(server, "usual_ms"))
+		text_append(text, sizeof(text), ", usually %.1f s",
+			    field_number(server, "usual_ms") / 1000);
+	/* One alert is enough. */
+	if (failed && get_number(start, "node") == daemon->settings.nodeid)
+		entry.level = REASON_WARNING;
+	entry.text = text;
+	records_note_entry(daemon, &entry);
+}
+
+/* ---- the array ------------------------------------------------------------------------------ */
+
+static void keep(struct daemon *daemon, json_t *start)
+{
+	if (!daemon->starts)
+		daemon->starts = json_array();
+	json_array_append(daemon->starts, start);
+}
+
+/* service NULL: all starts of the node. */
+static void forget(struct daemon *daemon, uint32_t nodeid, const char *service)
+{
+	for (size_t i = json_array_size(daemon->starts); i-- > 0;) {
+		const json_t *start = json_array_get(daemon->starts, i);
+
+		if (get_number(start, "node") == nodeid &&
+		    (!service || field_is(start, "service", service)))
+			json_array_remove(daemon->starts, i);
+	}
+	if (json_array_size(daemon->starts) == 0)
+		starts_close(daemon);
+}
+
+void starts_close(struct daemon *daemon)
+{
+	json_decref(daemon->starts);
+	daemon->starts = NULL;
+}
+
+/* ---- on this node --------------------------------------------------------------------------- */
+
+/* NULL: there are too many. */
+static json_t *add_server(const struct daemon *daemon, json_t *start, const char *name)
+{
+	json_auto_t *server = json_pack("{s:s}", "name", name);
+	const struct journal_entry like = entry_of(daemon, start, server);
+	json_t *servers = json_object_get(start, "servers");
+	json_int_t usual_ms;
+
+	if (json_array_size(servers) == START_PROGRESS_SERVERS ||
+	    json_array_append(servers, server) != 0)
+		return NULL;
+	if (usual_time_find(daemon->journal, &like, &usual_ms))
+		set_number(server, "usual_ms", (uint64_t)usual_ms);
+	return field_find_name(servers, name);
+}
+
+/* Reads "NAME STATE". SERVER_STATES: it is malformed. */
+static enum server_state parse_server(const char *words, char name[START_PROGRESS_NAME_SIZE])
+{
+	size_t length = strcspn(words, " ");
+	enum server_state state = SERVER_WAITING;
+
+	if (length == 0 || length >= START_PROGRESS_NAME_SIZE || words[length] != ' ')
+		return SERVER_STATES;
+	text_clean(name, START_PROGRESS_NAME_SIZE, words, length);
+	while (state < SERVER_STATES &&
+	       strcmp(words + length + 1, start_progress_state_name(state)) != 0)
+		state++;
+	return state;
+}
+
+static void take_server(struct daemon *daemon, json_t *start, const char *words)
+{
+	char name[START_PROGRESS_NAME_SIZE];
+	enum server_state state = parse_server(words, name);
+	json_t *server;
+
+	if (state == SERVER_STATES)
+		return;
+	server = field_find_name(json_object_get(start, "servers"), name);
+	if (!server)
+		server = add_server(daemon, start, name);
+	if (!server || field_is(server, "state", start_progress_state_name(state)))
+		return;
+	json_object_set_new(server, "state", json_string(start_progress_state_name(state)));
+	set_number(server, "changed_ms", get_number(start, "changed_ms"));
+	set_number(server, "ups", get_number(server, "ups") + (state == SERVER_UP));
+	log_server(daemon, start, server);
+}
+
+void starts_take_line(struct daemon *daemon, const struct flight *flight,
+		      const struct resource_config *resource, const char *line)
+{
+	uint32_t self = daemon->settings.nodeid;
+	json_auto_t *start = json_incref(start_report_find(daemon->starts, self, flight->service));
+
+	if (!start) {
+		start = json_pack("{s:s, s:s, s:s, s:[]}", "service", flight->service, "resource",
+				  flight->resource, "start",
+				  resource->type == RESOURCE_ZIMBRA ? "zmcontrol" : "", "servers");
+		set_number(start, "node", self);
+		set_number(start, "id", flight->id);
+		set_number(start, "began_ms", flight->began_ms);
+		keep(daemon, start);
+	}
+	set_number(start, "changed_ms", monotonic_ms() - flight->began_ms);
+	if (strncmp(line, START_PROGRESS_SERVER, strlen(START_PROGRESS_SERVER)) == 0) {
+		take_server(daemon, start, line + strlen(START_PROGRESS_SERVER));
+	} else if (strncmp(line, START_PROGRESS_NOTE, strlen(START_PROGRESS_NOTE)) == 0) {
+		json_object_set_new(start, "note",
+				    situation_text(line + strlen(START_PROGRESS_NOTE)));
+		log_note(daemon, start);
+	}
+	daemon_publish(daemon);
+}
+
+void starts_end(struct daemon *daemon, const char *service)
+{
+	forget(daemon, daemon->settings.nodeid, service);
+}
+
+/* ---- on other nodes ------------------------------------------------------------------------- */
+
+/* old NULL: the start is new to this node. */
+static void log_changes(struct daemon *daemon, const json_t *old, const json_t *start)
+{
+	const json_t *servers = json_object_get(start, "servers");
+
+	if (strcmp(field_text(old, "note"), field_text(start, "note")) != 0)
+		log_note(daemon, start);
+	for (size_t i = 0; i < json_array_size(servers); i++)
+		if (!json_equal(json_array_get(servers, i),
+				json_array_get(json_object_get(old, "servers"), i)))
+			log_server(daemon, start, json_array_get(servers, i));
+}
+
+void starts_take_report(struct daemon *daemon, uint32_t sender, const json_t *report)
+{
+	const json_t *starts = json_object_get(report, "starts");
+	json_auto_t *before = json_copy(daemon->starts);
+
+	forget(daemon, sender, NULL);
+	for (size_t i = 0; i < json_array_size(starts) && i < START_REPORT_STARTS; i++) {
+		json_auto_t *start = json_copy(json_array_get(starts, i));
+		const json_t *old = start_report_find(before, sender, field_text(start, "service"));
+		uint64_t began_ms = monotonic_ms() - get_number(start, "changed_ms");
+
+		if (config_find_service(daemon->config, field_text(start, "service")) < 0 ||
+		    json_array_size(json_object_get(start, "servers")) > START_PROGRESS_SERVERS)
+			continue;
+		if (get_number(old, "id") != get_number(start, "id"))
+			old = NULL;
+		/* A report that is sent for another reason repeats the time of the last change. */
+		if (old && get_number(old, "changed_ms") == get_number(start, "changed_ms"))
+			began_ms = get_number(old, "began_ms");
+		set_number(start, "node", sender);
+		set_number(start, "began_ms", began_ms);
+		keep(daemon, start);
+		log_changes(daemon, old, start);
+	}
+}
