@@ -95,6 +95,18 @@ def holder_lost():
     return status
 
 
+def starting_servers() -> dict:
+    """Zimbra's driver reports on its servers."""
+    status = starting()
+    status["services"][0]["progress"] = {
+        "resource": "zimbra", "since_s": 12.0, "note": "conf/<x>.conf is missing",
+        "servers": [{"name": "ldap", "state": "up", "after_s": 2.1, "usual_s": 2.4},
+                    {"name": "clamd", "state": "failed", "after_s": 9.0, "usual_s": None},
+                    {"name": "mailboxd", "state": "starting", "after_s": 4.0, "usual_s": 31.0},
+                    {"name": "nginx", "state": "waiting", "after_s": 0.0, "usual_s": None}]}
+    return status
+
+
 def starting():
     status = healthy()
     status["node"] = "braavos"

@@ -50,6 +50,14 @@ def test_one_banner_says_what_status_says(daemon: Daemon, web: Web, name: str, c
     assert run("--socket", daemon.path, "status").stdout.splitlines()[-1].startswith(text)
 
 
+def test_servers_that_come_up_are_listed_and_the_banner_waits(daemon: Daemon, web: Web) -> None:
+    daemon.status = situations.starting_servers()
+    source = web.get()
+    assert "ldap up after 2.1 s, usually 2.4 s" in items(source, "services")
+    assert "conf/<x>.conf is missing" in Page(source).text and "<x>" not in source
+    assert banner(source)[0] != "good"
+
+
 def test_a_dead_node_alone_degrades_the_service(daemon: Daemon, web: Web) -> None:
     daemon.status, _ = web_clusters.degraded(1)
     del daemon.status["attention"][1:]

@@ -12,7 +12,8 @@ enum { RECENT_MOST = 12 };
 /* The steps of a single start would fill the list, and the timeline has them. */
 static bool is_of_interest(const json_t *record)
 {
-	static const char *const steps[] = {"STARTING", "STARTED", "STOPPING", "STOPPED_STEP"};
+	static const char *const steps[] = {"STARTING", "STARTED", "STOPPING", "STOPPED_STEP",
+					    "SERVER_UP"};
 
 	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
 		if (field_is(record, "code", steps[i]))

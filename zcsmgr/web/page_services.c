@@ -76,6 +76,27 @@ static void write_stack(FILE *out, const json_t *status, const json_t *service)
 	fputs("</ol>\n", out);
 }
 
+static void write_servers(FILE *out, const json_t *progress)
+{
+	const json_t *server;
+	size_t i;
+
+	if (!json_is_object(progress))
+		return;
+	html_write(out, "<h3>Servers of resource %s</h3>\n", field_text(progress, "resource"));
+	if (*field_text(progress, "note"))
+		html_write(out, "<p>%s</p>\n", field_text(progress, "note"));
+	fputs("<ol class=\"cards\">\n", out);
+	json_array_foreach(json_object_get(progress, "servers"), i, server) {
+		char times[DESCRIBE_SIZE];
+		enum output_style style = describe_server(progress, server, times);
+
+		html_write(out, "<li class=\"%s\"><b>%s</b> %s%s</li>\n", html_class(style),
+			   field_text(server, "name"), field_text(server, "state"), times);
+	}
+	fputs("</ol>\n", out);
+}
+
 /* ---- the replicas --------------------------------------------------------------------------- */
 
 static void write_replica(FILE *out, const json_t *status, const json_t *service,
@@ -182,6 +203,7 @@ static void write_service(FILE *out, const json_t *status, const json_t *service
 	write_roles(out, service);
 	write_readiness(out, service);
 	write_stack(out, status, service);
+	write_servers(out, json_object_get(service, "progress"));
 	write_replicas(out, status, service);
 }
 

@@ -47,7 +47,7 @@ static bool follow_step(struct progress *progress, const json_t *record)
 		return true;
 	}
 	if (strcmp(service, progress->step.service) == 0 &&
-	    strcmp(resource, progress->step.resource) == 0)
+	    strcmp(resource, progress->step.resource) == 0 && !timeline_is_within_step(record))
 		progress->step.verb = NULL;
 	return false;
 }

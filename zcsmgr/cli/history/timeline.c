@@ -231,7 +231,12 @@ double timeline_seconds(const struct timeline *timeline, size_t record)
 			       json_array_get(timeline->records, record));
 }
 
-/* A step's beginning is left out if its end is there, which also says how long it took. */
+bool timeline_is_within_step(const json_t *record)
+{
+	return *field_text(record, "server") || field_is(record, "code", "START_NOTE");
+}
+
+/* A step's beginning is left out if its end comes next, which also says how long it took. */
 static bool has_end_event(const struct timeline *timeline, size_t at)
 {
 	const json_t *record = json_array_get(timeline->records, at);
@@ -244,7 +249,7 @@ static bool has_end_event(const struct timeline *timeline, size_t at)
 
 		if (strcmp(field_text(later, "resource"), resource) == 0 &&
 		    timeline_has(timeline, later))
-			return true;
+			return !timeline_is_within_step(later);
 	}
 	return false;
 }

@@ -35,6 +35,8 @@ double timeline_seconds(const struct timeline *timeline, size_t record);
 
 /* Whether an event is internal to the daemon. Timelines and the progress of commands hide it. */
 bool timeline_is_bookkeeping(const json_t *record);
+/* Whether an event reports the progress of a resource's start, which goes on. */
+bool timeline_is_within_step(const json_t *record);
 
 /* Whether the event is shown to people. */
 bool timeline_tells(const struct timeline *timeline, size_t record);

@@ -300,6 +300,7 @@ static void print_service(FILE *out, const json_t *status, const json_t *service
 		print_reasons(out, service);
 	fputc('\n', out);
 	describe_resources(out, status, service);
+	describe_servers(out, service);
 	describe_sides(out, status, service);
 	fputc('\n', out);
 }

@@ -26,6 +26,13 @@ void describe_resources(FILE *out, const json_t *status, const json_t *service);
 /* Prints a row for each service: its verdict, active node, VIPs and started resources. */
 void describe_overview(FILE *out, const json_t *status);
 
+/* Writes what follows the state of a server in a service's "progress": " after 3.1 s, usually 3 s".
+ */
+enum output_style describe_server(const json_t *progress, const json_t *server,
+				  char times[DESCRIBE_SIZE]);
+/* Prints a row for each server of the resource that is starting, if it reports any. */
+void describe_servers(FILE *out, const json_t *service);
+
 /* The state of a node: "online", "unreachable, in standby". Returns text. */
 const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE]);
 enum output_style describe_node_style(const json_t *node);

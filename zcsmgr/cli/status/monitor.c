@@ -102,6 +102,32 @@ static void add_step(const struct view *view, const json_t *service, const json_
 	screen_row(view->screen, name, OUTPUT_WARNING, 2, text, running);
 }
 
+/* On a small terminal, the servers that are up share one row. */
+static void add_servers(const struct view *view, const json_t *service, bool detailed)
+{
+	const json_t *progress = json_object_get(service, "progress"), *server;
+	const char *name = field_text(service, "name");
+	char up[2 * DESCRIBE_SIZE] = "";
+	size_t i;
+
+	if (*field_text(progress, "note"))
+		screen_row(view->screen, name, OUTPUT_PLAIN, 4, field_text(progress, "note"), "");
+	json_array_foreach(json_object_get(progress, "servers"), i, server) {
+		char text[DESCRIBE_SIZE], times[DESCRIBE_SIZE];
+		enum output_style style = describe_server(progress, server, times);
+
+		snprintf(text, sizeof(text), "%s: %s", field_text(server, "name"),
+			 field_text(server, "state"));
+		if (detailed || !field_is(server, "state", "up"))
+			screen_row(view->screen, name, style, 4, text, times);
+		else
+			text_append(up, sizeof(up), "%s%s",
+				    *up ? ", " : "up: ", field_text(server, "name"));
+	}
+	if (*up)
+		screen_row(view->screen, name, OUTPUT_GOOD, 4, up, "");
+}
+
 static void add_replica(const struct view *view, const json_t *service, const json_t *side)
 {
 	const json_t *storage = json_object_get(side, "storage");
@@ -140,6 +166,7 @@ static void add_service(const struct view *view, const json_t *service, bool det
 		add_resources(view, service);
 	json_array_foreach(json_object_get(service, "nodes"), i, side)
 		add_step(view, service, side);
+	add_servers(view, service, detailed);
 	json_array_foreach(json_object_get(service, "nodes"), i, side) {
 		if (detailed || field_true(json_object_get(side, "storage"), "syncing"))
 			add_replica(view, service, side);
