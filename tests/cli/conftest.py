@@ -20,7 +20,8 @@ DEADLINE_S = 20
 
 class FakeServer:
     """Answers each connection with the next script: a list of objects to send as lines, raw
-    bytes, numbers of seconds to wait, or "hold" (keep it open until the client goes)."""
+    bytes, numbers of seconds to wait, functions that return an object to send, or "hold" (keep it
+    open until the client goes)."""
 
     def __init__(self, path):
         self.path = str(path)
@@ -60,7 +61,7 @@ class FakeServer:
             elif isinstance(step, bytes):
                 connection.sendall(step)
             else:
-                connection.sendall(json.dumps(step).encode() + b"\n")
+                connection.sendall(json.dumps(step() if callable(step) else step).encode() + b"\n")
 
     def close(self):
         self.listener.shutdown(socket.SHUT_RDWR)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr crash-test` with two services; tests/scenarios has the test of the test itself."""
 
+import contextlib
 import json
 import os
 import signal
@@ -14,7 +15,7 @@ def test_all_services_of_the_node_are_reported(lab, mail):
     shown = lab.zcsmgr(2, "crash-test", "zimbra", "--yes").stdout
     for text in ("zimbra: downtime of at most", "files: downtime of at most",
                  "the fence agent confirms the power-off", "resource zimbra starts",
-                 "test passed"):
+                 'start = "zmcontrol"', "SMTP  back after", "test passed"):
         assert text in shown, shown
     mail.flows()
     for service in ("zimbra", "files"):
@@ -25,7 +26,8 @@ def test_an_interrupt_ends_only_the_waiting(lab, mail):
     with subprocess.Popen(lab.command(2, ["zcsmgr", "crash-test", "zimbra", "--yes"]),
                           stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as command:
         lab.until("the power is cut", lambda: not lab.is_on(1))
-        lab.kill(2, "zcsmgr", signal.SIGINT)
+        with contextlib.suppress(ProcessLookupError):  # its probes end with it
+            lab.kill(2, "zcsmgr", signal.SIGINT)
         _, told = command.communicate(timeout=20)
     assert "interrupted; the operation continues" in told
     lab.wait_active(2)
@@ -62,5 +64,7 @@ def test_a_planned_move_goes_there_and_back(lab, mail):
         assert [(one["from"], one["to"]) for one in answer["outages"]] == [
             ("astapor", "braavos"), ("braavos", "astapor")]
         assert all(0 < one["seconds"] < 10 for one in answer["outages"])
+        assert all(one["clients"]["smtp"]["state"] in ("back", "no outage seen")
+                   for one in answer["outages"])
     mail.flows()
     lab.wait_active(1)

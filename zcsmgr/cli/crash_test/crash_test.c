@@ -6,6 +6,7 @@
  */
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "await.h"
@@ -15,6 +16,7 @@
 #include "config.h"
 #include "failover_view.h"
 #include "field.h"
+#include "mail_outage.h"
 #include "outage.h"
 #include "output.h"
 #include "progress.h"
@@ -24,6 +26,7 @@ enum {
 	LOST_MS = 60 * 1000,	      /* Corosync detects a power-off much sooner */
 	FAILOVER_MS = 15 * 60 * 1000, /* more than all start timeouts of Zimbra */
 	BACK_MS = 30 * 60 * 1000,     /* a slow boot, and then a resync */
+	CLIENTS_MS = 60 * 1000,	      /* for clients to be served once the service is active */
 };
 
 struct test {
@@ -31,6 +34,9 @@ struct test {
 	const char *node; /* the active node before the test */
 	json_t *services; /* its services before the test */
 	json_t *outages;
+	struct mail_outage
+		mail[CONFIG_SERVICES]; /* of each of the services; a move uses the first */
+	bool unserved;		       /* a protocol has not come back */
 	struct tuning tuning;
 	struct await await;
 	const json_t *fencing;		    /* of the status */
@@ -117,25 +123,33 @@ static enum await_result check_return(const void *data, const json_t *status, ch
 
 /* ---- the report ----------------------------------------------------------------------------- */
 
-static enum cli_exit add_outage(struct test *test, const char *service,
+static enum cli_exit add_outage(struct test *test, const char *service, struct mail_outage *mail,
 				const struct outage_cause *cause)
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *records = await_events(test->options, 0, &failure);
-	json_t *outage = outage_build(records, service, cause, &test->tuning);
+	long patience_ms =
+		test->options->timeout_ms ? MIN(test->options->timeout_ms, CLIENTS_MS) : CLIENTS_MS;
+	struct timeline timeline;
+	json_t *outage;
 
 	if (!records)
 		return failure;
-	if (!outage)
+	if (!outage_find(records, service, cause, &timeline))
 		return client_fail(test->options, CLI_FAILED, "NO_HISTORY",
 				   "%s: failover finished, but this node's event log lacks the "
 				   "steps; run `zcsmgr history` on the active node",
 				   service);
+	outage = outage_build(&timeline, cause, &test->tuning);
 	json_array_append_new(test->outages, outage);
 	if (!test->options->move)
 		tuning_check_power_off(records, test->node, test->fencing, test->too_slow);
 	if (!test->options->json)
 		outage_print(outage);
+	if (!mail_outage_end(mail, &timeline, patience_ms, outage))
+		test->unserved = true;
+	if (!test->options->json)
+		mail_outage_print(outage);
 	fflush(stdout);
 	return CLI_DONE;
 }
@@ -150,6 +164,11 @@ static enum cli_exit conclude(const struct test *test, enum cli_exit result, con
 								: "FAILED_CRASH_TEST",
 					"text", text, "node", test->node, "outages", test->outages);
 
+	if (test->unserved)
+		json_object_set_new(answer, "text",
+				    json_sprintf("%s. Warning: SMTP, IMAP or web did not come "
+						 "back; check `zmcontrol status` and the firewall",
+						 text));
 	client_conclude(test->options, answer);
 	return result;
 }
@@ -219,6 +238,8 @@ static enum cli_exit crash(struct test *test)
 	json_t *service;
 	size_t i;
 
+	for (i = 0; i < json_array_size(test->services); i++)
+		mail_outage_begin(&test->mail[i]);
 	await_begin(&test->await, test->options);
 	result = send_request(test, client_request("crash-test", NULL, test->node));
 	test->off_ms = test->await.shown_ms = monotonic_ms();
@@ -228,7 +249,7 @@ static enum cli_exit crash(struct test *test)
 	if (result != CLI_DONE)
 		return *text ? conclude(test, result, text) : result;
 	json_array_foreach(test->services, i, service) {
-		result = add_outage(test, field_text(service, "name"), &cause);
+		result = add_outage(test, field_text(service, "name"), &test->mail[i], &cause);
 		if (result != CLI_DONE)
 			return result;
 	}
@@ -309,6 +330,8 @@ static enum cli_exit begin_crash(struct test *test, const json_t *status)
 
 	if (result == CLI_DONE)
 		warn_of_resyncs(test, status);
+	for (size_t i = 0; result == CLI_DONE && i < json_array_size(test->services); i++)
+		mail_outage_prepare(&test->mail[i], json_array_get(test->services, i));
 	if (result == CLI_DONE && !test->options->yes) {
 		show_crash(test, status);
 		fprintf(stderr, "Power off %s?", test->node);
@@ -326,9 +349,11 @@ static enum cli_exit begin_crash(struct test *test, const json_t *status)
 static enum cli_exit move(struct test *test, const char *service, const char *from, const char *to)
 {
 	const struct outage_cause cause = {.code = "OPERATOR_MOVE", .from = from};
-	enum cli_exit result = send_request(test, client_request("move", service, to));
+	enum cli_exit result;
 
-	return result == CLI_DONE ? add_outage(test, service, &cause) : result;
+	mail_outage_begin(&test->mail[0]);
+	result = send_request(test, client_request("move", service, to));
+	return result == CLI_DONE ? add_outage(test, service, &test->mail[0], &cause) : result;
 }
 
 static enum cli_exit begin_move(struct test *test, const char *service)
@@ -343,6 +368,7 @@ static enum cli_exit begin_move(struct test *test, const char *service)
 			return client_fail(test->options, CLI_REFUSED, "NOT_CONFIRMED",
 					   "cancelled; nothing was changed");
 	}
+	mail_outage_prepare(&test->mail[0], field_find_name(test->services, service));
 	result = move(test, service, test->node, NULL);
 	if (result != CLI_DONE)
 		return result;
@@ -365,7 +391,8 @@ static json_t *services_of(const json_t *status, const char *node)
 	size_t i;
 
 	json_array_foreach(json_object_get(status, "services"), i, service) {
-		if (field_is(service, "holder", node))
+		if (field_is(service, "holder", node) &&
+		    json_array_size(services) < CONFIG_SERVICES)
 			json_array_append(services, service);
 	}
 	return services;
@@ -386,6 +413,8 @@ static enum cli_exit run(const struct cli_options *options, const json_t *status
 	tuning_open(&test.tuning, status);
 	result = options->move ? begin_move(&test, field_text(service, "name"))
 			       : begin_crash(&test, status);
+	for (unsigned i = 0; i < CONFIG_SERVICES; i++)
+		mail_outage_close(&test.mail[i]);
 	tuning_close(&test.tuning);
 	json_decref(test.outages);
 	json_decref(test.services);

@@ -96,7 +96,7 @@ static void add_record(struct parts *parts, const json_t *record, double until_s
 		add_mark(parts, record, until_s);
 }
 
-static json_t *build(const struct timeline *timeline, const struct outage_cause *cause,
+json_t *outage_build(const struct timeline *timeline, const struct outage_cause *cause,
 		     const struct tuning *tuning)
 {
 	const json_t *first = json_array_get(timeline->records, timeline->first);
@@ -115,20 +115,18 @@ static json_t *build(const struct timeline *timeline, const struct outage_cause 
 			 parts.list);
 }
 
-json_t *outage_build(const json_t *records, const char *service, const struct outage_cause *cause,
-		     const struct tuning *tuning)
+bool outage_find(const json_t *records, const char *service, const struct outage_cause *cause,
+		 struct timeline *timeline)
 {
-	struct timeline timeline;
-
-	if (!timeline_find(records, service, &timeline) || !timeline.active)
-		return NULL;
-	for (size_t i = timeline.acquired; i-- > 0;)
+	if (!timeline_find(records, service, timeline) || !timeline->active)
+		return false;
+	for (size_t i = timeline->acquired; i-- > 0;)
 		if (field_is(json_array_get(records, i), "code", cause->code)) {
-			timeline.first = i;
-			timeline.silence_s = 0;
-			return build(&timeline, cause, tuning);
+			timeline->first = i;
+			timeline->silence_s = 0;
+			return true;
 		}
-	return NULL;
+	return false;
 }
 
 void outage_print(const json_t *outage)

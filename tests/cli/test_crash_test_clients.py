@@ -1,0 +1,165 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""zcsmgr crash-test reports when SMTP, IMAP and web were back. Zimbra is a mock, in a network
+namespace of its own."""
+import collections
+import contextlib
+import ctypes
+import json
+import re
+import shutil
+import socket
+import ssl
+import subprocess
+import threading
+import time
+
+import pytest
+
+from conftest import DEADLINE_S
+from test_cli import DONE, OK, answer_with, record
+from test_crash_test import back, before, looks, order, taken_over
+
+CLONE_NEWNET = 0x40000000
+UP = {25: b"220-mail\r\n220 mail\r\n", 143: b"* OK\r\n", 7143: b"* OK\r\n",
+      443: b"HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n"}
+NO_SMTP = {25: b"421 later\r\n"}
+NO_MAILBOXD = {7143: b"", 443: b"HTTP/1.0 502 Bad Gateway\r\nContent-Length: 0\r\n\r\n"}
+
+
+class Zimbra:
+    def __init__(self, tls):
+        self.tls, self.replies = tls, UP
+        self.asked, self.received, self.events = collections.Counter(), [], []
+        self.listeners = {port: socket.create_server(("127.0.0.1", port)) for port in UP}
+        for port in UP:
+            threading.Thread(target=self.serve, args=(port,), daemon=True).start()
+
+    def serve(self, port):
+        with contextlib.suppress(OSError):
+            while True:
+                connection, _ = self.listeners[port].accept()
+                self.asked[port] += 1
+                with connection, contextlib.suppress(OSError):
+                    self.converse(connection, port)
+
+    def converse(self, connection, port):
+        if port == 443:
+            with self.tls.wrap_socket(connection, server_side=True) as secure:
+                self.received.append(secure.recv(4096))
+                secure.sendall(self.replies[port])
+            return
+        connection.sendall(self.replies[port])
+        connection.shutdown(socket.SHUT_WR)
+        self.received.append(connection.recv(4096))
+
+    def become(self, changes):
+        """Returns when every probe has seen it. That of IMAP may ask the web server too."""
+        self.replies = UP | changes
+        start, deadline = self.asked.copy(), time.monotonic() + DEADLINE_S
+        while time.monotonic() < deadline:
+            asked = self.asked - start
+            by_imap = asked[143] + 1 if 7143 in changes else 0
+            if min(asked[25], asked[143], asked[443] - by_imap) >= 2:
+                return
+            time.sleep(0.02)
+
+    def log(self, code, text=""):
+        self.events.append(record(code, text, 0, service="zimbra", about="braavos",
+                                  boot_ms=int(time.monotonic() * 1000)))
+
+    def outage(self, cause, *stages):
+        self.log(cause)
+        self.log("ACQUIRED")
+        self.log("START_NOTE", "using zmcontrol's order")
+        for changes in stages:
+            self.become(changes)
+        self.log("ACTIVE")
+        return OK
+
+    def history(self):
+        return OK | {"records": self.events}
+
+
+@pytest.fixture
+def network():
+    libc = ctypes.CDLL(None)
+    with open("/proc/thread-self/ns/net", "rb") as original:
+        if libc.unshare(CLONE_NEWNET) != 0:
+            pytest.skip("needs root")
+        try:
+            subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+            yield
+        finally:
+            assert libc.setns(original.fileno(), CLONE_NEWNET) == 0
+
+
+@pytest.fixture
+def zimbra(network, tmp_path):
+    if not shutil.which("curl") or not shutil.which("openssl"):
+        pytest.skip("needs curl and openssl")
+    subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail "
+                   "-keyout key -out certificate".split(), cwd=tmp_path, check=True, capture_output=True)
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(tmp_path / "certificate", tmp_path / "key")
+    mock = Zimbra(tls)
+    yield mock
+    for listener in mock.listeners.values():
+        listener.shutdown(socket.SHUT_RDWR)
+        listener.close()
+
+
+def begin(server):
+    status = before()
+    status["services"][0]["resources"][2]["address"] = "127.0.0.1/8"
+    status["services"][0]["resources"][3]["start"] = "parallel"
+    server.answers(answer_with(status))
+
+
+def crash(server, zimbra, *stages):
+    begin(server)
+    server.answers(lambda: zimbra.outage("POWER_CUT", *stages))
+    looks(server, taken_over())
+    server.answers(zimbra.history)
+    looks(server, back())
+
+
+def test_the_proxy_alone_does_not_count_and_a_stall_is_shown(server, zimbra, tmp_path):
+    (tmp_path / ".curlrc").write_text("user = admin:secret\n")
+    crash(server, zimbra, NO_SMTP | NO_MAILBOXD, NO_MAILBOXD, NO_SMTP, {})
+    shown = order(server, environment={"HOME": str(tmp_path)}).stdout
+    times = {name: float(value) for name, value in re.findall(r"(\w+) +back after ([\d.]+) s", shown)}
+    assert times["SMTP"] <= min(times["IMAP"], times["web"]), shown
+    assert re.search(r"SMTP .*stalled again from", shown)
+    assert 'start = "parallel"' in shown and "using zmcontrol's order" in shown
+    assert {sent.split(b"\r")[0] for sent in zimbra.received} <= {
+        b"", b"QUIT", b"a LOGOUT", b"GET / HTTP/1.1"}
+    assert b"Authorization" not in b"".join(zimbra.received)
+
+
+def test_each_move_has_its_own_times(server, zimbra):
+    begin(server)
+    for _ in range(2):
+        server.answers(lambda: zimbra.outage("OPERATOR_MOVE", NO_SMTP, {}))
+        server.answers(zimbra.history)
+    there, home = json.loads(order(server, "--move", "--json").stdout)["outages"]
+    for outage in (there, home):
+        smtp = outage["clients"]["smtp"]
+        assert (outage["start"], smtp["state"]) == ("parallel", "back")
+        assert 0 < smtp["back_s"] == smtp["gaps"][0]["to_s"] <= outage["seconds"]
+        assert outage["clients"]["imap"]["state"] == "no outage seen"
+
+
+def test_what_does_not_come_back_is_in_the_last_line(server, zimbra):
+    crash(server, zimbra, NO_SMTP)
+    result = order(server, "--json", "--timeout", "8")
+    answer = json.loads(result.stdout)
+    assert answer["outages"][0]["clients"]["smtp"]["state"] == "not back"
+    assert result.returncode == DONE and "did not come back" in answer["text"]
+
+
+def test_what_cannot_be_measured_is_named(server, zimbra, tmp_path):
+    zimbra.replies = UP | NO_SMTP | NO_MAILBOXD
+    crash(server, zimbra)
+    shown = order(server, environment={"PATH": str(tmp_path)}).stdout
+    for text in ("not measured (port 25 did not greet", "logins may work only later", "install curl"):
+        assert text in shown

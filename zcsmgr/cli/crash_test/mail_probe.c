@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "mail_probe.h"
+
+#include <netdb.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "clocks.h"
+#include "program.h"
+
+enum {
+	CONNECT_MS = 500, /* a new connection finds a moved VIP sooner than a repeated SYN */
+	ANSWER_MS = 3000, /* a server that takes longer counts as stalled */
+	TEASER_MS =
+		10000, /* postscreen sends half a greeting, and lets a new client wait for 6 s */
+};
+
+static const struct dialogue {
+	const char *port, *greeting, *goodbye;
+} smtp = {"25", "\n220 ", "QUIT\r\n"}, imap = {"143", "\n* OK", "a LOGOUT\r\n"},
+  store = {"7143", "\n* OK", "a LOGOUT\r\n"};
+
+/* Returns a socket, or -1. */
+static int connect_to(const char *ip, const char *port)
+{
+	const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV,
+				       .ai_socktype = SOCK_STREAM};
+	const struct timeval timeout = {.tv_usec = CONNECT_MS * 1000L};
+	struct addrinfo *address;
+	int fd;
+
+	if (getaddrinfo(ip, port, &hints, &address) != 0)
+		return -1;
+	fd = socket(address->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (fd >= 0 && (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof(timeout)) != 0 ||
+			connect(fd, address->ai_addr, address->ai_addrlen) != 0)) {
+		close(fd);
+		fd = -1;
+	}
+	freeaddrinfo(address);
+	return fd;
+}
+
+static bool read_greeting(int fd, const char *greeting)
+{
+	struct pollfd readable = {.fd = fd, .events = POLLIN};
+	uint64_t began_ms = monotonic_ms();
+	char text[2048] = "\n";
+	size_t used = 1;
+
+	while (!strstr(text, greeting)) {
+		int left_ms = (strstr(text, "\n220-") ? TEASER_MS : ANSWER_MS) -
+			      (int)(monotonic_ms() - began_ms);
+		ssize_t count;
+
+		if (left_ms <= 0 || poll(&readable, 1, left_ms) <= 0)
+			return false;
+		count = read(fd, text + used, sizeof(text) - used - 1);
+		if (count <= 0)
+			return false;
+		used += (size_t)count;
+	}
+	return true;
+}
+
+static bool greets(const char *ip, const struct dialogue *dialogue)
+{
+	int fd = connect_to(ip, dialogue->port);
+	bool greeted;
+
+	if (fd < 0)
+		return false;
+	greeted = read_greeting(fd, dialogue->greeting);
+	if (greeted)
+		send(fd, dialogue->goodbye, strlen(dialogue->goodbye), MSG_NOSIGNAL);
+	close(fd);
+	return greeted;
+}
+
+/*
+ * NULL: the page is served. A handshake would prove nothing, since nginx answers 502 while mailboxd
+ * is down. -q keeps curl from reading a .curlrc, which may hold credentials. The certificate is not
+ * verified, because it does not name the VIP.
+ */
+static const char *web_problem(const char *ip)
+{
+	char url[INET6_ADDRSTRLEN + 16], status[16] = "";
+	const char *const argv[] = {"curl",	      "-q", "-gks", "--noproxy", "*", "-o/dev/null",
+				    "-w%{http_code}", url,  NULL};
+	int fd = connect_to(ip, "443"), code;
+
+	if (fd < 0)
+		return "port 443 was not reachable before the test";
+	close(fd);
+	snprintf(url, sizeof(url), strchr(ip, ':') ? "https://[%s]/" : "https://%s/", ip);
+	code = program_read(argv, ANSWER_MS, status, sizeof(status));
+	if (code == PROGRAM_NOT_FOUND)
+		return "install curl on this node";
+	if (code == 0 && (status[0] == '2' || status[0] == '3' || strcmp(status, "401") == 0))
+		return NULL;
+	return "port 443 served no page before the test";
+}
+
+static bool sees_mailboxd(const struct mail_probe *probe)
+{
+	return probe->store_greets || !probe->problems[MAIL_WEB];
+}
+
+/* Either will do: a firewall may hide port 7143 once the service runs on another node. */
+static bool mailboxd_answers(const struct mail_probe *probe)
+{
+	return (probe->store_greets && greets(probe->ip, &store)) ||
+	       (!probe->problems[MAIL_WEB] && !web_problem(probe->ip));
+}
+
+void mail_probe_prepare(struct mail_probe *probe, const char *vip)
+{
+	*probe = (struct mail_probe){0};
+	if (!*vip) {
+		for (unsigned i = 0; i < MAIL_PROTOCOLS; i++)
+			probe->problems[i] = "the service has no VIP";
+		return;
+	}
+	snprintf(probe->ip, sizeof(probe->ip), "%.*s", (int)strcspn(vip, "/"), vip);
+	if (!greets(probe->ip, &smtp))
+		probe->problems[MAIL_SMTP] = "port 25 did not greet before the test";
+	if (!greets(probe->ip, &imap))
+		probe->problems[MAIL_IMAP] = "port 143 did not greet before the test";
+	probe->problems[MAIL_WEB] = web_problem(probe->ip);
+	probe->store_greets = greets(probe->ip, &store);
+}
+
+bool mail_probe_answers(const struct mail_probe *probe, enum mail_protocol protocol)
+{
+	if (protocol == MAIL_SMTP)
+		return greets(probe->ip, &smtp);
+	if (protocol == MAIL_WEB)
+		return !web_problem(probe->ip);
+	return greets(probe->ip, &imap) && (!sees_mailboxd(probe) || mailboxd_answers(probe));
+}
+
+const char *mail_probe_method(const struct mail_probe *probe, enum mail_protocol protocol)
+{
+	if (protocol == MAIL_SMTP)
+		return "port 25 greets";
+	if (protocol == MAIL_WEB)
+		return "port 443 serves the page";
+	return sees_mailboxd(probe) ? "port 143 greets and mailboxd answers"
+				    : "port 143 greets; behind a proxy, logins may work only later";
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Tests once whether Zimbra serves a protocol at its VIP. No credentials are sent. */
+#ifndef ZCSMGR_CLI_MAIL_PROBE_H
+#define ZCSMGR_CLI_MAIL_PROBE_H
+
+#include <netinet/in.h>
+#include <stdbool.h>
+
+enum mail_protocol { MAIL_SMTP, MAIL_IMAP, MAIL_WEB, MAIL_PROTOCOLS };
+
+struct mail_probe {
+	char ip[INET6_ADDRSTRLEN];
+	const char *problems[MAIL_PROTOCOLS]; /* why it cannot be measured; NULL: it can */
+	bool store_greets;		      /* mailboxd's own IMAP port is reachable */
+};
+
+/* Finds out what the running service answers. vip: with its prefix length, or empty. */
+void mail_probe_prepare(struct mail_probe *probe, const char *vip);
+
+/* Blocks for some seconds at most. */
+bool mail_probe_answers(const struct mail_probe *probe, enum mail_protocol protocol);
+
+/* What counts as an answer, in words. */
+const char *mail_probe_method(const struct mail_probe *probe, enum mail_protocol protocol);
+
+#endif
