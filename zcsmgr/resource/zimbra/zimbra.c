@@ -4,68 +4,24 @@
  * files are not reliable. The driver goes by which processes run, and which servers respond on
  * their ports.
  */
-#include "cgroup.h"
+#include "zimbra.h"
+
 #include "clocks.h"
-#include "program.h"
-#include "user_file.h"
 #include "zimbra_checks.h"
-#include "zimbra_client_port.h"
-#include "zimbra_control.h"
 #include "zimbra_operator.h"
-#include "zimbra_pid_files.h"
 #include "zimbra_process.h"
 #include "zimbra_watch.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <pwd.h>
-#include <signal.h>
-#include <stdio.h>
-#include <string.h>
-#include <sys/param.h>
-#include <sys/stat.h>
-#include <unistd.h>
+enum { RESERVE_MS = 1000 }; /* reserved before a deadline, to report the result */
 
-enum {
-	RESERVE_MS = 1000, /* reserved before a deadline, to report the result */
-	POLL_MS = 20,	   /* between checks whether processes have exited */
-	/* Time between health checks during a start: a twentieth of the time waited, within these
-	   limits. */
-	CHECK_MIN_MS = 50,
-	CHECK_MAX_MS = 1000,
-	CHECK_TIME_MS = 1000, /* with less time, healthy servers would time out */
-	/* A *_SHARE of n means 1/n. Reserved from the start timeout, for health checks if zmcontrol
-	   hangs. */
-	CHECK_SHARE = 10,
-	CHECK_TIME_MAX_MS = 5000,
-	/* How much of a start's time Zimbra may be idle after zmcontrol has failed. */
-	IDLE_SHARE = 12,
-	IDLE_MAX_MS = 30 * 1000,
-	/* Idle servers still do some housekeeping, and answer our checks. */
-	REST_SHARE = 20, /* of one processor's time */
-	REST_MS = 200,
-	/* How much of a start's time an administrator's own command may take to end. */
-	OPERATOR_SHARE = 2,
-	/* Reserved from the stop timeout for signals, in case zmcontrol hangs. A database writes
-	   its buffers after TERM. After KILL, processes can only end. */
-	TERM_SHARE = 4,
-	TERM_MAX_MS = 60 * 1000,
-	KILL_SHARE = 5,
-	KILL_MAX_MS = 20 * 1000,
-	SIGNAL_AGAIN_MS = 1000,
-	LAST_LINE_SIZE = 90, /* of zmcontrol's output in context->text */
-};
-
-static uint32_t left_ms(const struct driver_context *context)
+uint32_t zimbra_left_ms(const struct driver_context *context)
 {
 	uint64_t now_ms = monotonic_ms() + RESERVE_MS;
 
 	return now_ms < context->deadline_ms ? (uint32_t)(context->deadline_ms - now_ms) : 0;
 }
 
-/* ---- probe and monitor ---------------------------------------------------------------------- */
-
-static enum outcome probe(struct driver_context *context)
+enum outcome zimbra_probe(struct driver_context *context)
 {
 	char failing[ZIMBRA_CHECKS_TEXT_SIZE];
 	unsigned count = zimbra_process_find(context)->count;
@@ -94,14 +50,14 @@ static enum outcome probe(struct driver_context *context)
 static enum outcome probe_with_retries(struct driver_context *context)
 {
 	const struct resource_config *resource = context->resource;
-	enum outcome outcome = probe(context);
+	enum outcome outcome = zimbra_probe(context);
 
 	for (unsigned attempt = 1;
 	     attempt < resource->fall && outcome == OUTCOME_PARTIAL &&
-	     left_ms(context) > resource->zimbra.check_interval_ms + HEALTH_TIMEOUT_MS;
+	     zimbra_left_ms(context) > resource->zimbra.check_interval_ms + HEALTH_TIMEOUT_MS;
 	     attempt++) {
 		driver_sleep_ms(resource->zimbra.check_interval_ms);
-		outcome = probe(context);
+		outcome = zimbra_probe(context);
 	}
 	return outcome;
 }
@@ -120,276 +76,10 @@ static enum verdict monitor(struct driver_context *context)
 	return zimbra_watch_check(context, NULL);
 }
 
-/* ---- start ---------------------------------------------------------------------------------- */
-
-/*
- * If root has run Zimbra's tools, redo.log belongs to root, and the mail store cannot start. The
- * directory belongs to the Zimbra user, who must not be given another file through a symbolic or
- * hard link.
- */
-static void chown_redo_log(const struct driver_context *context)
-{
-	char path[CONFIG_PATH_SIZE + 32];
-	const struct passwd *user = getpwnam(context->resource->zimbra.user);
-	struct stat found;
-	int fd;
-
-	snprintf(path, sizeof(path), "%s/redolog/redo.log", context->resource->zimbra.directory);
-	fd = user_file_open(path, O_PATH);
-	if (fd < 0 && errno == ENOENT)
-		return;
-	if (fd < 0 || !user || fstat(fd, &found) != 0 ||
-	    (found.st_uid != user->pw_uid && found.st_nlink == 1 &&
-	     fchownat(fd, "", user->pw_uid, user->pw_gid, AT_EMPTY_PATH) != 0))
-		fprintf(stderr, "%s: %s\n", path, strerror(errno));
-	if (fd >= 0)
-		close(fd);
-}
-
-static enum outcome start_failed(struct driver_context *context, const char *what, int code,
-				 char *output)
-{
-	driver_say(context, "%.118s; zmcontrol startup %s: %.*s", what, zimbra_control_ended(code),
-		   LAST_LINE_SIZE, zimbra_control_last_line(output));
-	return OUTCOME_FAILED;
-}
-
-/* State between two calls of rested_ms(); all 0 at first. */
-struct rest {
-	uint64_t since_ms;
-	uint64_t worked_ms; /* processor time used by all processes until since_ms */
-	unsigned count;
-};
-
-/* Returns how long Zimbra's processes have been almost idle, as far as the calls so far can tell.
-   While Zimbra is starting, they are busy. */
-static uint64_t rested_ms(struct rest *rest, const struct driver_context *context)
-{
-	const struct zimbra_processes *processes = zimbra_process_find(context);
-	uint64_t now_ms = monotonic_ms(), ticks = 0, worked_ms, rest_ms;
-	bool busy = false;
-
-	for (unsigned i = 0; i < processes->count; i++) {
-		ticks += processes->list[i].facts.worked;
-		/* As a database does while it recovers. */
-		busy = busy || processes->list[i].facts.waits_for_disk;
-	}
-	worked_ms = ticks * 1000 / (uint64_t)sysconf(_SC_CLK_TCK);
-	rest_ms = REST_MS + (now_ms - rest->since_ms) / REST_SHARE;
-	if (busy || rest->since_ms == 0 || rest->count != processes->count ||
-	    worked_ms > rest->worked_ms + rest_ms)
-		*rest = (struct rest){now_ms, worked_ms, processes->count};
-	return now_ms - rest->since_ms;
-}
-
-/* After a kill, zmcontrol and its children need a moment to exit. */
-static bool ends_in_time(const struct driver_context *context)
-{
-	while (zimbra_process_find(context)->count != 0) {
-		if (left_ms(context) == 0)
-			return false;
-		driver_sleep_ms(POLL_MS);
-	}
-	return true;
-}
-
-/*
- * Waits until all servers answer. They may do so after zmcontrol has failed, because it gives up on
- * the mail store before the store is up. Waiting ends early if no process is left, or if zmcontrol
- * has failed and the processes that are left do nothing.
- */
-static enum outcome wait_for_answers(struct driver_context *context, int code, char *output)
-{
-	char failing[ZIMBRA_CHECKS_TEXT_SIZE], what[ZIMBRA_CHECKS_TEXT_SIZE + 32];
-	uint64_t begin_ms = monotonic_ms();
-	uint32_t idle_ms = MIN(context->resource->start_timeout_ms / IDLE_SHARE, IDLE_MAX_MS);
-	struct rest rest = {0};
-	struct zimbra_checks_memory memory = {0};
-	bool late;
-
-	while (zimbra_checks_failing(context, &memory, failing, &late) != 0) {
-		uint32_t spent_ms = (uint32_t)(monotonic_ms() - begin_ms);
-		uint32_t pause_ms = MIN(MAX(spent_ms / 20, CHECK_MIN_MS), CHECK_MAX_MS);
-		bool is_over = left_ms(context) < pause_ms + CHECK_TIME_MS;
-
-		if (is_over ? ends_in_time(context) : zimbra_process_find(context)->count == 0)
-			return start_failed(context, "no Zimbra process is running", code, output);
-		if (is_over || (code != 0 && rested_ms(&rest, context) >= idle_ms)) {
-			snprintf(what, sizeof(what), "health check failed: %s", failing);
-			return start_failed(context, what, code, output);
-		}
-		driver_sleep_ms(pause_ms);
-	}
-	return OUTCOME_OK;
-}
-
-/* If the proxy did not start, the mail store may answer, but not at the ports that clients use. */
-static void expect_proxy(const struct driver_context *context, const char *output)
-{
-	if (!zimbra_control_has_failed(output, "proxy"))
-		return;
-	zimbra_client_port_remember(context, ZIMBRA_CHECK_IMAP);
-	zimbra_client_port_remember(context, ZIMBRA_CHECK_HTTPS);
-}
-
-/* Waits for an administrator's zmcontrol to end, because two of them would disturb each other. */
-static void wait_for_operator(const struct driver_context *context, uint32_t time_ms)
-{
-	uint64_t end_ms = monotonic_ms() + time_ms;
-	char command[ZIMBRA_OPERATOR_SIZE];
-
-	while (monotonic_ms() < end_ms && zimbra_operator_at_work(context, command))
-		driver_sleep_ms(CHECK_MIN_MS);
-}
-
-static bool can_start(struct driver_context *context)
-{
-	if (getpwnam(context->resource->zimbra.user))
-		return zimbra_control_exists(context, context->text, sizeof(context->text));
-	driver_say(context, "user %s does not exist: install Zimbra on this node too",
-		   context->resource->zimbra.user);
-	return false;
-}
-
-static enum outcome start(struct driver_context *context)
-{
-	static char output[ZIMBRA_OUTPUT_SIZE];
-	uint32_t time_ms;
-	unsigned stale;
-	int code;
-
-	if (!can_start(context))
-		return OUTCOME_FAILED;
-	wait_for_operator(context, left_ms(context) / OPERATOR_SHARE);
-	if (probe(context) == OUTCOME_UP)
-		return OUTCOME_OK;
-	stale = zimbra_pid_files_remove_stale(context);
-	chown_redo_log(context);
-	time_ms = left_ms(context);
-	code = zimbra_control_run(context, ZIMBRA_STARTUP,
-				  time_ms - MIN(time_ms / CHECK_SHARE, CHECK_TIME_MAX_MS), output);
-	expect_proxy(context, output);
-	if (wait_for_answers(context, code, output) != OUTCOME_OK)
-		return OUTCOME_FAILED;
-	driver_say(context,
-		   "health checks passed; zmcontrol startup %s; stale pid files removed: %u",
-		   zimbra_control_ended(code), stale);
-	return OUTCOME_OK;
-}
-
-/* ---- stop ----------------------------------------------------------------------------------- */
-
-/* Whether no process is left, or only the database if it may stay. */
-static bool has_ended(const struct driver_context *context, bool database_too)
-{
-	const struct zimbra_processes *processes = zimbra_process_find(context);
-
-	for (unsigned i = 0; i < processes->count; i++)
-		if (database_too || !processes->list[i].database)
-			return false;
-	return true;
-}
-
-/* Repeats the signal, because new processes may appear, until all have ended or the time is up.
-   Returns whether they have. */
-static bool signal_until(const struct driver_context *context, int number, bool database_too,
-			 uint64_t end_ms)
-{
-	do {
-		uint64_t again_ms = monotonic_ms() + SIGNAL_AGAIN_MS;
-
-		if (number == SIGKILL && context->payload_cgroup)
-			cgroup_kill_except(context->payload_cgroup, DRIVER_OCF_CGROUP);
-		zimbra_process_signal(context, number, database_too);
-		while (monotonic_ms() < again_ms && monotonic_ms() < end_ms) {
-			if (has_ended(context, database_too))
-				return true;
-			driver_sleep_ms(POLL_MS);
-		}
-	} while (monotonic_ms() < end_ms);
-	return has_ended(context, database_too);
-}
-
-/* The database gets the signal after all others have ended, or when half of the time is over. */
-static bool terminate(const struct driver_context *context, uint64_t time_ms)
-{
-	uint64_t begin_ms = monotonic_ms();
-
-	signal_until(context, SIGTERM, false, begin_ms + time_ms / 2);
-	return signal_until(context, SIGTERM, true, begin_ms + time_ms);
-}
-
-/* Runs `zmcontrol shutdown`. text gets its exit status and its last line of output. */
-static void run_shutdown(const struct driver_context *context, uint32_t time_ms, char *text,
-			 size_t size)
-{
-	static char output[ZIMBRA_OUTPUT_SIZE];
-	int code;
-
-	if (!zimbra_control_exists(context, text, size))
-		return;
-	code = zimbra_control_run(context, ZIMBRA_SHUTDOWN, time_ms, output);
-	snprintf(text, size, "zmcontrol shutdown %s: %.*s", zimbra_control_ended(code),
-		 LAST_LINE_SIZE, zimbra_control_last_line(output));
-}
-
-static enum outcome kill_rest(struct driver_context *context, const char *shutdown_text,
-			      const char *survivors, uint64_t end_ms)
-{
-	const struct zimbra_processes *left;
-	char names[100];
-
-	if (signal_until(context, SIGKILL, true, end_ms)) {
-		driver_say(context, "%.140s; %.80s had to be killed", shutdown_text, survivors);
-		return OUTCOME_OK;
-	}
-	left = zimbra_process_find(context);
-	zimbra_process_describe(left, names, sizeof(names));
-	driver_say(context,
-		   "cannot kill %u processes: %s; they are hung in the kernel, probably on "
-		   "suspended disk I/O",
-		   left->count, names);
-	return OUTCOME_FAILED;
-}
-
-static enum outcome end_all(struct driver_context *context)
-{
-	uint32_t time_ms = left_ms(context);
-	uint32_t term_ms = MIN(time_ms / TERM_SHARE, TERM_MAX_MS);
-	uint32_t kill_ms = MIN(time_ms / KILL_SHARE, KILL_MAX_MS);
-	char shutdown_text[200], survivors[100];
-
-	if (zimbra_process_find(context)->count == 0) {
-		driver_say(context, "no Zimbra process is running");
-		return OUTCOME_OK;
-	}
-	run_shutdown(context, time_ms - term_ms - kill_ms, shutdown_text, sizeof(shutdown_text));
-	if (zimbra_process_find(context)->count == 0) {
-		driver_say(context, "%s", shutdown_text);
-		return OUTCOME_OK;
-	}
-	if (terminate(context, term_ms)) {
-		driver_say(context, "%.200s; the remaining processes exited on SIGTERM",
-			   shutdown_text);
-		return OUTCOME_OK;
-	}
-	zimbra_process_describe(zimbra_process_find(context), survivors, sizeof(survivors));
-	return kill_rest(context, shutdown_text, survivors, monotonic_ms() + left_ms(context));
-}
-
-static enum outcome stop(struct driver_context *context)
-{
-	enum outcome outcome = end_all(context);
-
-	if (outcome == OUTCOME_OK)
-		zimbra_client_port_forget_all(context);
-	return outcome;
-}
-
 const struct resource_driver zimbra_driver = {
 	.probe = probe_with_retries,
-	.start = start,
-	.stop = stop,
+	.start = zimbra_start,
+	.stop = zimbra_stop,
 	.monitor = monitor,
 	.watch = zimbra_watch,
 	.find_leftover = find_leftover,
