@@ -20,6 +20,7 @@
 enum {
 	EXIT_NOT_FOUND = 127,
 	EXIT_PREPARE = 126,
+	TICK_MS = 100,
 };
 
 struct run {
@@ -64,6 +65,8 @@ static void exec_program(const struct program *program, int input, int output)
 		_exit(EXIT_PREPARE);
 	if (program->prepare && program->prepare(program->data) != 0)
 		_exit(EXIT_PREPARE);
+	if (!program->argv)
+		_exit(0);
 	execvp(program->argv[0], (char *const *)program->argv);
 	_exit(EXIT_NOT_FOUND);
 }
@@ -195,6 +198,10 @@ static void serve(struct run *run)
 		kill_at_deadline(run, now);
 		if (run->timed_out || wait_ms > 1000)
 			wait_ms = 1000;
+		if (run->program->tick) {
+			run->program->tick(run->program->tick_data);
+			wait_ms = wait_ms < TICK_MS ? wait_ms : TICK_MS;
+		}
 		poll(fds, 3, (int)wait_ms);
 		if (fds[1].revents)
 			drain(run);
@@ -215,14 +222,25 @@ static void drain_rest(struct run *run)
 	close_end(&run->input);
 }
 
+int program_code(int status)
+{
+	if (WIFSIGNALED(status))
+		return PROGRAM_KILLED;
+	return WEXITSTATUS(status) == EXIT_NOT_FOUND ? PROGRAM_NOT_FOUND : WEXITSTATUS(status);
+}
+
 static int result(const struct run *run)
 {
-	if (run->timed_out)
-		return PROGRAM_TIMEOUT;
-	if (WIFSIGNALED(run->status))
-		return PROGRAM_KILLED;
-	return WEXITSTATUS(run->status) == EXIT_NOT_FOUND ? PROGRAM_NOT_FOUND
-							  : WEXITSTATUS(run->status);
+	return run->timed_out ? PROGRAM_TIMEOUT : program_code(run->status);
+}
+
+pid_t program_launch(const struct program *program, int output)
+{
+	pid_t pid = fork();
+
+	if (pid == 0)
+		exec_program(program, open("/dev/null", O_RDONLY | O_CLOEXEC), output);
+	return pid;
 }
 
 int program_run(const struct program *program)

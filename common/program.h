@@ -6,9 +6,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 struct program {
-	const char *const *argv; /* argv[0] is looked up in PATH */
+	const char *const *argv; /* argv[0] is looked up in PATH. NULL: only prepare() runs */
 	const char *input;	 /* for its standard input; NULL: /dev/null */
 	uint32_t timeout_ms;	 /* after it the process group gets SIGKILL */
 	const char *
@@ -20,6 +21,9 @@ struct program {
 	char *output; /* receives stdout and stderr, cut at output_size - 1; or NULL */
 	size_t output_size;
 	bool keep_end; /* of output that is too long, keep the end, not the beginning */
+	/* Called in the caller about ten times a second while the program runs; or NULL. */
+	void (*tick)(void *data);
+	void *tick_data;
 };
 
 enum {
@@ -32,7 +36,14 @@ enum {
 /* Returns the exit code, 0 to 255, or one of the values above. */
 int program_run(const struct program *program);
 
-/* The same for a program that needs nothing but arguments. */
+/* The same for a status from waitpid(). */
+int program_code(int status);
+
+/* Starts the program with its output on a descriptor, and without input or timeout. Returns its
+   pid, or -1 with errno. */
+pid_t program_launch(const struct program *program, int output);
+
+/* program_run() for a program that needs nothing but arguments. */
 int program_read(const char *const *argv, uint32_t timeout_ms, char *output, size_t size);
 
 /* Writes the path of another program in the folder of the one that runs; "" if that is not known.

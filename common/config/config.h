@@ -102,6 +102,7 @@ struct zimbra_config {
 	char user[CONFIG_NAME_SIZE];	  /* zimbra */
 	bool checks[ZIMBRA_CHECKS];	  /* default: all */
 	uint32_t check_interval_ms;	  /* default 5 s */
+	char start[CONFIG_NAME_SIZE];	  /* "zmcontrol" or "parallel" */
 };
 
 struct systemd_config {

@@ -63,6 +63,16 @@ static void check_source(struct reader *reader, const config_setting_t *setting,
 		reader_fail(reader, setting, "'source' is for IPv4 addresses; remove it");
 }
 
+static void check_start(struct reader *reader, const config_setting_t *setting,
+			const struct resource_config *resource)
+{
+	const char *start = resource->zimbra.start;
+
+	if (strcmp(start, "zmcontrol") != 0 && strcmp(start, "parallel") != 0)
+		reader_fail(reader, setting, "'start' is '%s'; write \"zmcontrol\" or \"parallel\"",
+			    start);
+}
+
 static void check_systemd(struct reader *reader, const config_setting_t *setting,
 			  const struct resource_config *resource)
 {
@@ -176,6 +186,8 @@ const struct settings config_resource_settings[] = {
 	SETTING(NAME, "user", resource_config, zimbra.user, .by_node = true, .fixed = true, .default_text = "zimbra"),
 	SETTING(CHECKS, "checks", resource_config, zimbra.checks, .default_number = true),
 	NUMBER(SECONDS, "check_interval", resource_config, zimbra.check_interval_ms, 1, 300, 5),
+	SETTING(NAME, "start", resource_config, zimbra.start, .default_text = "zmcontrol", .later = true, .keyed = true,
+		.check = check_start),
 	OPTIONAL,
 }},
 [RESOURCE_SYSTEMD] = {"a systemd resource", {

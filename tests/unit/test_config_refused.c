@@ -60,6 +60,8 @@ static void an_unknown_key_is_answered_by_what_was_probably_meant(void **state)
 		 "'check' in a zimbra resource", "mean 'checks'?", 0},
 		{ZIMBRA, "{ type = \"zimbra\"; home = \"/opt/zimbra\"; }",
 		 "'home' in a zimbra resource", "directory, user, checks, check_interval", 0},
+		{ZIMBRA, "{ type = \"zimbra\"; start = \"fast\"; }", "'start' is 'fast'",
+		 "\"zmcontrol\" or \"parallel\"", 0},
 		{FENCE_ASTAPOR, "{ node = \"astapor\"; agent = \"fence_ipmilan\"; option = { }; },",
 		 "'option' in fencing", "mean 'options'?", 0},
 		{FENCE_ASTAPOR,

@@ -57,7 +57,8 @@ struct driver_context {
 	int (*tell_verdict)(struct driver_context *context, enum verdict verdict);
 	int (*tell_storage)(struct driver_context *context, const struct storage *storage,
 			    int minor);
-	/* For examine() and watch_leftover(): reports one line, shorter than DRIVER_LINE. */
+	/* For examine(), watch_leftover() and start() (start_progress.h): reports one line, shorter
+	 * than DRIVER_LINE. */
 	int (*tell_line)(struct driver_context *context, const char *line);
 	int fd; /* used by tell_*() */
 };

@@ -92,6 +92,11 @@ static enum health_answer classify_text(const char *good, const char *busy, cons
 	return HEALTH_ANSWER_BAD;
 }
 
+enum health_answer health_protocol_expect(const char *good, const uint8_t *answer, size_t size)
+{
+	return classify_text(good, good, answer, size);
+}
+
 /* Any response to the bind is a good answer, even if the server refuses anonymous binds. */
 static enum health_answer classify_ldap(const uint8_t *answer, size_t size)
 {

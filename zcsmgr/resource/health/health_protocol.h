@@ -23,6 +23,9 @@ enum health_answer {
 enum health_answer health_protocol_classify(enum health_type type, const uint8_t *answer,
 					    size_t size);
 
+/* The same for a server whose response must begin with a given text. */
+enum health_answer health_protocol_expect(const char *good, const uint8_t *answer, size_t size);
+
 /* The status code at the beginning of an HTTP response, or 0. */
 unsigned health_protocol_http_status(const uint8_t *answer, size_t size);
 

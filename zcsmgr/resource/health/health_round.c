@@ -121,7 +121,9 @@ static void log_out(struct health_part *part, struct health_endpoint *endpoint)
 
 static void handle_response(struct health_part *part, struct health_endpoint *endpoint)
 {
-	switch (health_protocol_classify(part->type, endpoint->answer, endpoint->size)) {
+	switch (part->expected
+			? health_protocol_expect(part->expected, endpoint->answer, endpoint->size)
+			: health_protocol_classify(part->type, endpoint->answer, endpoint->size)) {
 	case HEALTH_ANSWER_BUSY:
 		part->busy = true;
 		log_out(part, endpoint);
@@ -165,7 +167,7 @@ static void handle_event(struct health_part *part, struct health_endpoint *endpo
 
 	if (endpoint->closing || !is_connected(part, endpoint))
 		disconnect(endpoint);
-	else if (part->type == HEALTH_TCP)
+	else if (part->type == HEALTH_TCP && !part->expected)
 		log_out(part, endpoint);
 	else if (!fresh)
 		receive(part, endpoint);

@@ -45,7 +45,8 @@ struct health_endpoint {
 struct health_part {
 	enum health_type type;
 	struct health_message request; /* if set, replaces that of the type */
-	unsigned index;		       /* for the caller */
+	const char *expected; /* HEALTH_TCP: how the response begins; NULL: none is needed */
+	unsigned index;	      /* for the caller */
 	struct health_endpoint endpoints[HEALTH_ENDPOINTS];
 	unsigned count, begun;
 	uint64_t next_ms;	/* when to try the next endpoint too */

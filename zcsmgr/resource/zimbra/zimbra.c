@@ -12,13 +12,49 @@
 #include "zimbra_process.h"
 #include "zimbra_watch.h"
 
-enum { RESERVE_MS = 1000 }; /* reserved before a deadline, to report the result */
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+enum {
+	RESERVE_MS = 1000, /* reserved before a deadline, to report the result */
+	GRACE_SHARE = 12,  /* 1/12 of the start timeout */
+	GRACE_MAX_MS = 30 * 1000,
+};
 
 uint32_t zimbra_left_ms(const struct driver_context *context)
 {
 	uint64_t now_ms = monotonic_ms() + RESERVE_MS;
 
 	return now_ms < context->deadline_ms ? (uint32_t)(context->deadline_ms - now_ms) : 0;
+}
+
+uint32_t zimbra_grace_ms(const struct driver_context *context)
+{
+	return MIN(context->resource->start_timeout_ms / GRACE_SHARE, GRACE_MAX_MS);
+}
+
+/* Valid until the next call. */
+static const char *unfinished_mark(const struct driver_context *context)
+{
+	static char path[CONFIG_PATH_SIZE + CONFIG_NAME_SIZE + 32];
+
+	snprintf(path, sizeof(path), "%s/%s.unfinished", driver_run_directory,
+		 context->service->name);
+	return path;
+}
+
+void zimbra_mark_unfinished(const struct driver_context *context, bool unfinished)
+{
+	int fd = -1;
+
+	if (unfinished)
+		fd = open(unfinished_mark(context), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	else
+		unlink(unfinished_mark(context));
+	if (fd >= 0)
+		close(fd);
 }
 
 enum outcome zimbra_probe(struct driver_context *context)
@@ -30,7 +66,12 @@ enum outcome zimbra_probe(struct driver_context *context)
 
 	if (count == 0) {
 		driver_say(context, "no Zimbra process is running");
+		zimbra_mark_unfinished(context, false);
 		return OUTCOME_DOWN;
+	}
+	if (access(unfinished_mark(context), F_OK) == 0) {
+		driver_say(context, "%u processes, left by an interrupted start or stop", count);
+		return OUTCOME_PARTIAL;
 	}
 	if (zimbra_checks_failing(context, NULL, failing, &late) == 0) {
 		driver_say(context, "%u processes, health checks passed", count);

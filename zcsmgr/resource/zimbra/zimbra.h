@@ -13,6 +13,15 @@ enum {
 /* The time that the operation may still use. */
 uint32_t zimbra_left_ms(const struct driver_context *context);
 
+/* How long a start waits for a server that shows no sign of progress. */
+uint32_t zimbra_grace_ms(const struct driver_context *context);
+
+/*
+ * Half-way through a parallel start or stop the health checks pass, although amavis is down and no
+ * mail is delivered. If the operation is killed there, this mark keeps Zimbra from being adopted.
+ */
+void zimbra_mark_unfinished(const struct driver_context *context, bool unfinished);
+
 enum outcome zimbra_probe(struct driver_context *context);
 enum outcome zimbra_start(struct driver_context *context);
 enum outcome zimbra_stop(struct driver_context *context);

@@ -85,7 +85,7 @@ static void allow_open_files(void)
 
 /* Logs in as the Zimbra user, as runuser does. There must be no PAM session: it would move the
    process from our cgroup into one that logind may kill. */
-static int become_user(void *data)
+int zimbra_control_become_user(void *data)
 {
 	const struct driver_context *context = data;
 	const struct zimbra_config *zimbra = &context->resource->zimbra;
@@ -111,7 +111,7 @@ static int become_user(void *data)
 static int prepare_shutdown(void *data)
 {
 	zimbra_pid_files_remove_stale(data);
-	return become_user(data);
+	return zimbra_control_become_user(data);
 }
 
 /*
@@ -125,8 +125,14 @@ static const char startup[] =
 	"--service start </dev/null >/dev/null 2>&1 &\n"
 	"exit $code";
 
+static void probe_servers(void *progress)
+{
+	zimbra_progress_probe(progress, ZIMBRA_PROBED);
+}
+
 int zimbra_control_run(const struct driver_context *context, enum zimbra_verb verb,
-		       uint32_t timeout_ms, char output[ZIMBRA_OUTPUT_SIZE])
+		       uint32_t timeout_ms, struct zimbra_progress *progress,
+		       char output[ZIMBRA_OUTPUT_SIZE])
 {
 	static const char *const verbs[] = {"startup", "shutdown", "status"};
 	char path[CONFIG_PATH_SIZE + 32];
@@ -141,10 +147,12 @@ int zimbra_control_run(const struct driver_context *context, enum zimbra_verb ve
 		/* `shutdown` and `status` stay in the operation's own cgroup, so that they do not
 		   count as a part of Zimbra and end with the operation. */
 		.cgroup = verb == ZIMBRA_STARTUP ? context->payload_cgroup : NULL,
-		.prepare = verb == ZIMBRA_SHUTDOWN ? prepare_shutdown : become_user,
+		.prepare = verb == ZIMBRA_SHUTDOWN ? prepare_shutdown : zimbra_control_become_user,
 		.data = (void *)context,
 		.output = output,
 		.output_size = ZIMBRA_OUTPUT_SIZE,
+		.tick = progress ? probe_servers : NULL,
+		.tick_data = progress,
 	};
 
 	control_path(context, path, sizeof(path));

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 #include "driver.h"
+#include "zimbra_progress.h"
 
 enum { ZIMBRA_OUTPUT_SIZE = 16384 };
 
@@ -25,9 +26,13 @@ bool zimbra_control_exists(const struct driver_context *context, char *why, size
 /* Returns the stack's file system that Zimbra's directory is on, or NULL. */
 const struct filesystem_config *zimbra_control_filesystem(const struct driver_context *context);
 
-/* Returns the same as program_run(), and the output. */
+/* A prepare() for struct program; data is the driver's context. */
+int zimbra_control_become_user(void *data);
+
+/* Returns the same as program_run(), and the output. progress, unless NULL, is kept up to date. */
 int zimbra_control_run(const struct driver_context *context, enum zimbra_verb verb,
-		       uint32_t timeout_ms, char output[ZIMBRA_OUTPUT_SIZE]);
+		       uint32_t timeout_ms, struct zimbra_progress *progress,
+		       char output[ZIMBRA_OUTPUT_SIZE]);
 
 /* Describes the exit status: "exited with 1", "timed out and was killed". Valid until the next
    call. */

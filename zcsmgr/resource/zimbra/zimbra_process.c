@@ -6,7 +6,9 @@
 #include <unistd.h>
 
 #include "cgroup.h"
+#include "clocks.h"
 #include "text.h"
+#include "zimbra.h"
 
 enum { DESCRIBED = 4 };
 
@@ -65,6 +67,16 @@ const struct zimbra_processes *zimbra_process_find(const struct driver_context *
 	zimbra_member_find_install(context, &install);
 	find_elsewhere(&install, &found);
 	return &found;
+}
+
+bool zimbra_process_await_end(const struct driver_context *context, uint64_t end_ms)
+{
+	while (zimbra_process_find(context)->count != 0) {
+		if (monotonic_ms() >= end_ms)
+			return false;
+		driver_sleep_ms(ZIMBRA_POLL_MS);
+	}
+	return true;
 }
 
 /* ---- signals, and moves between cgroups ----------------------------------------------------- */

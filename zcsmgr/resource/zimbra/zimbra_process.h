@@ -26,6 +26,9 @@ const struct zimbra_processes *zimbra_process_find(const struct driver_context *
 
 bool zimbra_process_is_found(const struct zimbra_processes *found, pid_t pid);
 
+/* Waits until no process is left, or until end_ms. Returns whether none is. */
+bool zimbra_process_await_end(const struct driver_context *context, uint64_t end_ms);
+
 /* Sends a signal to all of them, but to the database only if database_too. Returns how many there
    are. */
 unsigned zimbra_process_signal(const struct driver_context *context, int number, bool database_too);

@@ -6,7 +6,9 @@
 #include "zimbra_checks.h"
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
+#include "zimbra_last_start.h"
 #include "zimbra_operator.h"
+#include "zimbra_parallel.h"
 #include "zimbra_pid_files.h"
 #include "zimbra_process.h"
 
@@ -29,14 +31,12 @@ enum {
 	   hangs. */
 	CHECK_SHARE = 10,
 	CHECK_TIME_MAX_MS = 5000,
-	/* How much of a start's time Zimbra may be idle after zmcontrol has failed. */
-	IDLE_SHARE = 12,
-	IDLE_MAX_MS = 30 * 1000,
 	/* Idle servers still do some housekeeping, and answer our checks. */
 	REST_SHARE = 20, /* of one processor's time */
 	REST_MS = 200,
 	/* How much of a start's time an administrator's own command may take to end. */
 	OPERATOR_SHARE = 2,
+	LAST_PROBE_MS = 2000, /* for the servers that zmcontrol has started last */
 };
 
 /*
@@ -102,12 +102,7 @@ static uint64_t rested_ms(struct rest *rest, const struct driver_context *contex
 /* After a kill, zmcontrol and its children need a moment to exit. */
 static bool ends_in_time(const struct driver_context *context)
 {
-	while (zimbra_process_find(context)->count != 0) {
-		if (zimbra_left_ms(context) == 0)
-			return false;
-		driver_sleep_ms(ZIMBRA_POLL_MS);
-	}
-	return true;
+	return zimbra_process_await_end(context, monotonic_ms() + zimbra_left_ms(context));
 }
 
 /*
@@ -115,11 +110,12 @@ static bool ends_in_time(const struct driver_context *context)
  * the mail store before the store is up. Waiting ends early if no process is left, or if zmcontrol
  * has failed and the processes that are left do nothing.
  */
-static enum outcome wait_for_answers(struct driver_context *context, int code, char *output)
+static enum outcome wait_for_answers(struct zimbra_progress *progress, int code, char *output)
 {
+	struct driver_context *context = progress->context;
 	char failing[ZIMBRA_CHECKS_TEXT_SIZE], what[ZIMBRA_CHECKS_TEXT_SIZE + 32];
 	uint64_t begin_ms = monotonic_ms();
-	uint32_t idle_ms = MIN(context->resource->start_timeout_ms / IDLE_SHARE, IDLE_MAX_MS);
+	uint32_t idle_ms = zimbra_grace_ms(context);
 	struct rest rest = {0};
 	struct zimbra_checks_memory memory = {0};
 	bool late;
@@ -136,6 +132,7 @@ static enum outcome wait_for_answers(struct driver_context *context, int code, c
 			return start_failed(context, what, code, output);
 		}
 		driver_sleep_ms(pause_ms);
+		zimbra_progress_probe(progress, ZIMBRA_PROBED);
 	}
 	return OUTCOME_OK;
 }
@@ -168,28 +165,67 @@ static bool can_start(struct driver_context *context)
 	return false;
 }
 
-enum outcome zimbra_start(struct driver_context *context)
+/* zmcontrol has the last word: it starts whatever is not running yet. */
+static enum outcome start_servers(struct driver_context *context, struct zimbra_parallel *parallel)
 {
 	static char output[ZIMBRA_OUTPUT_SIZE];
+	unsigned stale = zimbra_pid_files_remove_stale(context);
 	uint32_t time_ms;
-	unsigned stale;
 	int code;
+
+	chown_redo_log(context);
+	zimbra_parallel_start(parallel);
+	time_ms = zimbra_left_ms(context);
+	code = zimbra_control_run(context, ZIMBRA_STARTUP,
+				  time_ms - MIN(time_ms / CHECK_SHARE, CHECK_TIME_MAX_MS),
+				  parallel->progress, output);
+	expect_proxy(context, output);
+	if (wait_for_answers(parallel->progress, code, output) != OUTCOME_OK ||
+	    !zimbra_parallel_finish(parallel))
+		return OUTCOME_FAILED;
+	driver_say(context,
+		   "%shealth checks passed; zmcontrol startup %s; stale pid files removed: %u",
+		   parallel->succeeded ? "parallel start; " : "", zimbra_control_ended(code),
+		   stale);
+	return OUTCOME_OK;
+}
+
+/* Also after a start by zmcontrol alone, so that the next start can be a parallel one. */
+static void record_start(struct zimbra_progress *progress, time_t begin)
+{
+	struct driver_context *context = progress->context;
+
+	/* zmcontrol has just written the list of services, which a first start did not have. */
+	if (!progress->enabled)
+		zimbra_progress_begin(progress, context);
+	zimbra_progress_await(progress, progress->enabled,
+			      monotonic_ms() + MIN(zimbra_left_ms(context), LAST_PROBE_MS));
+	if (progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_ZMCONFIGD))
+		zimbra_last_start_write(context, begin);
+	zimbra_mark_unfinished(context, false);
+}
+
+enum outcome zimbra_start(struct driver_context *context)
+{
+	struct zimbra_progress progress;
+	struct zimbra_parallel parallel;
+	time_t begin = time(NULL);
+	enum outcome outcome;
 
 	if (!can_start(context))
 		return OUTCOME_FAILED;
 	wait_for_operator(context, zimbra_left_ms(context) / OPERATOR_SHARE);
 	if (zimbra_probe(context) == OUTCOME_UP)
 		return OUTCOME_OK;
-	stale = zimbra_pid_files_remove_stale(context);
-	chown_redo_log(context);
-	time_ms = zimbra_left_ms(context);
-	code = zimbra_control_run(context, ZIMBRA_STARTUP,
-				  time_ms - MIN(time_ms / CHECK_SHARE, CHECK_TIME_MAX_MS), output);
-	expect_proxy(context, output);
-	if (wait_for_answers(context, code, output) != OUTCOME_OK)
-		return OUTCOME_FAILED;
-	driver_say(context,
-		   "health checks passed; zmcontrol startup %s; stale pid files removed: %u",
-		   zimbra_control_ended(code), stale);
-	return OUTCOME_OK;
+	zimbra_progress_begin(&progress, context);
+	zimbra_parallel_plan(&parallel, &progress);
+	zimbra_last_start_remove(context);
+	if (parallel.early)
+		zimbra_mark_unfinished(context, true);
+	outcome = start_servers(context, &parallel);
+	if (outcome == OUTCOME_OK)
+		record_start(&progress, begin);
+	zimbra_parallel_close(&parallel);
+	zimbra_progress_end(&progress);
+	return outcome;
 }

@@ -5,6 +5,7 @@
 #include "zimbra.h"
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
+#include "zimbra_parallel.h"
 #include "zimbra_process.h"
 
 #include <signal.h>
@@ -62,16 +63,28 @@ static bool terminate(const struct driver_context *context, uint64_t time_ms)
 	return signal_until(context, SIGTERM, true, begin_ms + time_ms);
 }
 
-/* Runs `zmcontrol shutdown`. text gets its exit status and its last line of output. */
+/* Runs Zimbra's stop scripts, and describes the result in text. */
 static void run_shutdown(const struct driver_context *context, uint32_t time_ms, char *text,
 			 size_t size)
 {
 	static char output[ZIMBRA_OUTPUT_SIZE];
+	uint64_t end_ms = monotonic_ms() + time_ms, now_ms;
 	int code;
 
 	if (!zimbra_control_exists(context, text, size))
 		return;
-	code = zimbra_control_run(context, ZIMBRA_SHUTDOWN, time_ms, output);
+	if (zimbra_parallel_is_wanted(context)) {
+		zimbra_mark_unfinished(context, true);
+		/* zmcontrol would launch ten JVMs to stop nothing. */
+		if (zimbra_parallel_stop(context, time_ms) &&
+		    zimbra_process_find(context)->count == 0) {
+			snprintf(text, size, "parallel stop");
+			return;
+		}
+		now_ms = monotonic_ms();
+		time_ms = now_ms < end_ms ? (uint32_t)(end_ms - now_ms) : 0;
+	}
+	code = zimbra_control_run(context, ZIMBRA_SHUTDOWN, time_ms, NULL, output);
 	snprintf(text, size, "zmcontrol shutdown %s: %.*s", zimbra_control_ended(code),
 		 ZIMBRA_LAST_LINE_SIZE, zimbra_control_last_line(output));
 }
@@ -125,7 +138,9 @@ enum outcome zimbra_stop(struct driver_context *context)
 {
 	enum outcome outcome = end_all(context);
 
-	if (outcome == OUTCOME_OK)
+	if (outcome == OUTCOME_OK) {
 		zimbra_client_port_forget_all(context);
+		zimbra_mark_unfinished(context, false);
+	}
 	return outcome;
 }

@@ -6,6 +6,8 @@
 #include "health_endpoints.h"
 #include "user_file.h"
 #include "zimbra_control.h"
+#include "zimbra_last_start.h"
+#include "zimbra_parallel.h"
 
 #include <fcntl.h>
 #include <netdb.h>
@@ -166,6 +168,20 @@ static void validate_name(const struct driver_context *context, struct driver_re
 		      name);
 }
 
+static void validate_start(const struct driver_context *context, struct driver_report *report)
+{
+	char why[ZIMBRA_WHY_SIZE];
+
+	if (!zimbra_installed_is_known(context, why))
+		driver_report(report, FINDING_WARNING, "start = \"parallel\" has no effect: %s",
+			      why);
+	else if (!zimbra_last_start_is_current(context, why))
+		driver_report(report, FINDING_OK, "the next start will use zmcontrol's order: %s",
+			      why);
+	else
+		driver_report(report, FINDING_OK, "the generated files allow a parallel start");
+}
+
 void zimbra_validate(struct driver_context *context, struct driver_report *report)
 {
 	validate_user(context, report);
@@ -174,4 +190,6 @@ void zimbra_validate(struct driver_context *context, struct driver_report *repor
 	validate_name(context, report);
 	if (!zimbra_control_exists(context, NULL, 0))
 		zimbra_port_conflicts_validate(report);
+	else if (zimbra_parallel_is_wanted(context))
+		validate_start(context, report);
 }

@@ -233,7 +233,7 @@ static void run_status(const struct driver_context *context, int fd)
 
 	prctl(PR_SET_PDEATHSIG, SIGKILL); /* only the monitor reads the result */
 	code = zimbra_control_run(context, ZIMBRA_STATUS, context->resource->monitor_timeout_ms,
-				  output);
+				  NULL, output);
 	describe_status(code, output, &result);
 	_exit(write(fd, &result, sizeof(result)) == sizeof(result) ? 0 : 1);
 }

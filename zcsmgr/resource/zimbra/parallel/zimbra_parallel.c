@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "zimbra_parallel.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "clocks.h"
+#include "program.h"
+#include "zimbra.h"
+#include "zimbra_checks.h"
+#include "zimbra_generated.h"
+#include "zimbra_last_start.h"
+#include "zimbra_pid_files.h"
+#include "zimbra_process.h"
+#include "zimbra_schedule.h"
+
+#define PLAIN_ORDER "using zmcontrol's order: "
+
+/* A *_SHARE of n means 1/n. */
+enum {
+	ZMCONTROL_SHARE = 3, /* of a start's time is left for zmcontrol */
+	PREPARE_SHARE = 8,   /* of an operation's time, for each step that is only a preparation */
+	EXIT_MS = 3000,	     /* for the last processes, after the stop scripts have ended */
+};
+
+bool zimbra_parallel_is_wanted(const struct driver_context *context)
+{
+	return strcmp(context->resource->zimbra.start, "parallel") == 0;
+}
+
+static uint64_t preparation_end_ms(const struct driver_context *context)
+{
+	return monotonic_ms() + zimbra_left_ms(context) / PREPARE_SHARE;
+}
+
+static bool open_scripts(struct zimbra_scripts *scripts, const struct driver_context *context,
+			 char why[ZIMBRA_WHY_SIZE])
+{
+	return zimbra_installed_is_known(context, why) &&
+	       zimbra_scripts_open(scripts, context, preparation_end_ms(context), why);
+}
+
+/* ---- start ---------------------------------------------------------------------------------- */
+
+void zimbra_parallel_plan(struct zimbra_parallel *parallel, struct zimbra_progress *progress)
+{
+	const struct driver_context *context = progress->context;
+	char why[ZIMBRA_WHY_SIZE] = "a part of Zimbra is already running";
+	struct stat clamd;
+
+	*parallel = (struct zimbra_parallel){.progress = progress};
+	if (!zimbra_parallel_is_wanted(context))
+		return;
+	parallel->has_scripts = zimbra_process_find(context)->count == 0 &&
+				open_scripts(&parallel->scripts, context, why);
+	if (parallel->has_scripts && zimbra_last_start_is_current(context, why)) {
+		parallel->early = progress->enabled & ZIMBRA_STARTED_DIRECTLY;
+		return;
+	}
+	zimbra_progress_note(progress, PLAIN_ORDER "%s", why);
+	/* zmcontrol does not wait for clamd's signatures, and mail would pass unscanned. */
+	if (parallel->has_scripts && zimbra_installed_stat(context, "conf/clamd.conf", &clamd) &&
+	    clamd.st_size > 0)
+		parallel->early = progress->enabled & ZIMBRA_BIT(ZIMBRA_CLAMD);
+}
+
+static void stop_again(struct zimbra_parallel *parallel, uint32_t set, uint64_t end_ms)
+{
+	zimbra_progress_set(parallel->progress, set, SERVER_WAITING);
+	zimbra_schedule_stop(&parallel->scripts, set, end_ms);
+}
+
+void zimbra_parallel_start(struct zimbra_parallel *parallel)
+{
+	struct zimbra_progress *progress = parallel->progress;
+	uint32_t time_ms = zimbra_left_ms(progress->context);
+	char why[ZIMBRA_WHY_SIZE];
+
+	if (!parallel->early)
+		return;
+	zimbra_generated_digests(progress->context, parallel->digests);
+	if (zimbra_schedule_start(&parallel->scripts, progress, parallel->early,
+				  monotonic_ms() + time_ms - time_ms / ZMCONTROL_SHARE, why)) {
+		parallel->succeeded =
+			parallel->early == (progress->enabled & ZIMBRA_STARTED_DIRECTLY);
+		return;
+	}
+	zimbra_progress_note(progress, PLAIN_ORDER "%s", why);
+	/* zmcontrol starts amavis before clamd, and counts on Postfix to be down meanwhile. */
+	if (progress->in_state[SERVER_FAILED] & ZIMBRA_BIT(ZIMBRA_CLAMD))
+		stop_again(parallel, progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_POSTFIX),
+			   preparation_end_ms(progress->context));
+	parallel->early &= ~progress->in_state[SERVER_WAITING];
+}
+
+/* zmconfigd's first pass restarts nothing. */
+static bool restart_changed(struct zimbra_parallel *parallel, uint64_t end_ms)
+{
+	struct zimbra_progress *progress = parallel->progress;
+	uint32_t up = progress->in_state[SERVER_UP] & ZIMBRA_STARTED_DIRECTLY;
+	uint32_t changed = zimbra_generated_changed(progress->context, parallel->digests) &
+			   parallel->early & up;
+	uint32_t set = changed | (zimbra_servers_dependents(changed) & up);
+	char names[128], all[128], why[ZIMBRA_WHY_SIZE];
+
+	if (!changed)
+		return true;
+	zimbra_servers_name(changed, names, sizeof(names));
+	zimbra_servers_name(set, all, sizeof(all));
+	zimbra_progress_note(progress, "zmconfigd changed the configuration of %s; restarting %s",
+			     names, all);
+	stop_again(parallel, set, end_ms);
+	if (zimbra_schedule_start(&parallel->scripts, progress, set, end_ms, why))
+		return true;
+	driver_say(progress->context, "restart with the new configuration failed: %s", why);
+	return false;
+}
+
+bool zimbra_parallel_finish(struct zimbra_parallel *parallel)
+{
+	struct zimbra_progress *progress = parallel->progress;
+	uint64_t end_ms = monotonic_ms() + zimbra_left_ms(progress->context);
+
+	if (!parallel->has_scripts)
+		return true;
+	/* On a slow host, zmcontrol gives up on zmconfigd before the first pass is over. */
+	zimbra_progress_await(progress, progress->enabled & ~progress->in_state[SERVER_FAILED],
+			      MIN(end_ms, monotonic_ms() + zimbra_grace_ms(progress->context)));
+	if (!(progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_ZMCONFIGD)))
+		zimbra_progress_note(progress, "zmconfigd does not answer; the servers keep the "
+					       "configuration that they started with");
+	else if (!restart_changed(parallel, end_ms))
+		return false;
+	zimbra_schedule_flush(&parallel->scripts, progress, end_ms);
+	return true;
+}
+
+void zimbra_parallel_close(struct zimbra_parallel *parallel)
+{
+	zimbra_scripts_close(&parallel->scripts);
+}
+
+/* ---- stop ----------------------------------------------------------------------------------- */
+
+/* Does what clients do not notice, while they are still served. Returns what it has stopped. */
+static uint32_t prepare_stop(const struct zimbra_scripts *scripts, uint32_t set)
+{
+	static const char *const flush_pages[] = {"bin/mysql", "-e",
+						  "set global innodb_max_dirty_pages_pct=0"};
+	char failing[ZIMBRA_CHECKS_TEXT_SIZE];
+	uint32_t unnoticed = 0;
+	bool late;
+
+	if (zimbra_checks_failing(scripts->context, NULL, failing, &late) != 0)
+		return 0; /* clients are already waiting */
+	if (set & ZIMBRA_BIT(ZIMBRA_MYSQL))
+		zimbra_scripts_run(scripts, flush_pages, preparation_end_ms(scripts->context));
+	zimbra_servers_each(server, set)
+		if (zimbra_servers[server].unnoticed)
+			unnoticed |= ZIMBRA_BIT(server);
+	zimbra_schedule_stop(scripts, unnoticed, preparation_end_ms(scripts->context));
+	return unnoticed;
+}
+
+/* Runs in a child, because it may hang on suspended disk I/O. */
+static int stop_servers(void *data)
+{
+	const struct driver_context *context = data;
+	uint64_t end_ms = monotonic_ms() + zimbra_left_ms(context);
+	uint32_t set = zimbra_installed_servers(context) & ~ZIMBRA_BIT(ZIMBRA_ZMCONFIGD);
+	struct zimbra_scripts scripts;
+	char why[ZIMBRA_WHY_SIZE];
+
+	if (!open_scripts(&scripts, context, why))
+		return -1;
+	zimbra_pid_files_remove_stale(context);
+	/* zmconfigd restarts servers that it finds stopped. */
+	zimbra_schedule_stop(&scripts, ZIMBRA_BIT(ZIMBRA_ZMCONFIGD), preparation_end_ms(context));
+	set &= ~prepare_stop(&scripts, set);
+	zimbra_schedule_stop(&scripts, set, end_ms);
+	zimbra_scripts_close(&scripts);
+	zimbra_process_await_end(context, MIN(end_ms, monotonic_ms() + EXIT_MS));
+	zimbra_last_start_touch(context);
+	return 0;
+}
+
+bool zimbra_parallel_stop(const struct driver_context *context, uint32_t time_ms)
+{
+	struct driver_context limited = *context;
+
+	limited.deadline_ms = monotonic_ms() + time_ms;
+	return program_run(&(struct program){
+		       .timeout_ms = time_ms, .prepare = stop_servers, .data = &limited}) == 0;
+}
