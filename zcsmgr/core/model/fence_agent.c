@@ -2,6 +2,8 @@
 /* Calls and cancels fence agents, and looks up their configured actions and timeouts. */
 #include "fence_agent.h"
 
+#include "update.h"
+
 #include <assert.h>
 
 enum { AGENT_SLACK_MS = 10000 }; /* added to the timeouts of `off` and `status` */
@@ -70,17 +72,14 @@ void fence_agent_cancel(struct core *core, int index)
 	if (core->nodes[index].agent.phase != FENCING_POWERING_OFF ||
 	    core->nodes[index].agent.incarnation != 0)
 		return;
-	if (core->update->cancel_count == CORE_OPERATIONS)
-		return;
-	core->nodes[index].agent.phase = FENCING_CANCELLING;
-	core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
+	if (update_cancel(core, core->nodes[index].agent.id))
+		core->nodes[index].agent.phase = FENCING_CANCELLING;
 }
 
 void fence_agent_cancel_query(struct core *core, int index)
 {
-	if (core->nodes[index].agent.phase == FENCING_QUERYING &&
-	    core->update->cancel_count < CORE_OPERATIONS)
-		core->update->cancels[core->update->cancel_count++] = core->nodes[index].agent.id;
+	if (core->nodes[index].agent.phase == FENCING_QUERYING)
+		update_cancel(core, core->nodes[index].agent.id);
 }
 
 bool fence_agent_is_powering_off(const struct core *core, int index)

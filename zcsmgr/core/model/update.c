@@ -56,6 +56,14 @@ void update_answer(struct core *core, uint64_t request, enum core_result result,
 		(struct core_reply){.request = request, .result = result, .reason = reason};
 }
 
+bool update_cancel(struct core *core, uint64_t id)
+{
+	if (core->update->cancel_count == CORE_OPERATIONS)
+		return false;
+	core->update->cancels[core->update->cancel_count++] = id;
+	return true;
+}
+
 uint8_t *update_message(struct core *core)
 {
 	if (core->update->message_count < CORE_MESSAGES)

@@ -119,12 +119,10 @@ void steps_cancel(struct core *core, struct service *service)
 {
 	if (service->op.id == 0 || service->op.cancelled)
 		return;
-	if (core->update->cancel_count == CORE_OPERATIONS) {
+	if (update_cancel(core, service->op.id))
+		service->op.cancelled = true;
+	else
 		core->update->again = true;
-		return;
-	}
-	service->op.cancelled = true;
-	core->update->cancels[core->update->cancel_count++] = service->op.id;
 }
 
 bool steps_retry_due(struct core *core, struct service *service)
