@@ -11,6 +11,7 @@ enum {
 	STORE_MS = 5,
 	STAGE_MS = 20,
 	NEEDS_MS = 50,
+	STOPPED_BY_OPERATOR = 1, /* the value of the intent `stopped` */
 };
 
 static void obey_update(struct sim *sim, int node);
@@ -187,6 +188,15 @@ static unsigned socket_of(const struct notice *notice)
 	}
 }
 
+/* The daemon monitors a resource only after it has taken the result of its start. The core relies
+   on that for optional resources. */
+static bool is_optional_verdict(const struct sim *sim, const struct core_event *event)
+{
+	return event->type == CORE_WATCH && sim->config->services[event->watch.service]
+						    .resources[event->watch.resource]
+						    .optional;
+}
+
 /* A daemon that was stalled finds all its sockets full. Each socket keeps its order, but the order
    between them is random, except that nothing comes from a connection after its end. */
 static struct event **choose_kept(struct sim *sim, struct machine *machine)
@@ -197,6 +207,8 @@ static struct event **choose_kept(struct sim *sim, struct machine *machine)
 		return &machine->inbox;
 	for (struct event **place = &machine->inbox; *place; place = &(*place)->next) {
 		if ((*place)->notice->event.type == CORE_DISCONNECTED)
+			break;
+		if (first == CORE_OPERATION && is_optional_verdict(sim, &(*place)->notice->event))
 			break;
 		if (socket_of((*place)->notice) != first)
 			return place;
@@ -293,10 +305,20 @@ static void store(struct sim *sim, int node, uint64_t sequence)
 	event->service = (int)(machine->life & 0x7fffffff);
 }
 
+static bool holds_any(const struct core_durable *durable)
+{
+	for (unsigned i = 0; i < durable->service_count; i++)
+		if (durable->services[i].held_epoch != 0)
+			return true;
+	return false;
+}
+
 static void ended_by_itself(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
+	if (!machine->wanted && !holds_any(core_durable(machine->core)))
+		machine->config_kept = false;
 	group_leave(sim, node, CORE_LEAVE);
 	daemon_end(sim, node);
 	if (machine->rebooting)
@@ -471,6 +493,17 @@ static void forget_pledges(struct core_durable *durable, unsigned protocol)
 		durable->services[i].bound = durable->services[i].noted = false;
 }
 
+/* As in daemon/in_force.c, a restart does not change the stack of a service that may be running.
+   Only the first service's stack differs between the files. */
+static bool keeps_config(const struct machine *machine, const struct config *file)
+{
+	const struct core_durable_service *service = &machine->durable.services[0];
+
+	return machine->config_kept &&
+	       file->services[0].resource_count != machine->config->services[0].resource_count &&
+	       (service->held_epoch != 0 || service->stopped.value != STOPPED_BY_OPERATOR);
+}
+
 void daemon_start(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
@@ -483,7 +516,9 @@ void daemon_start(struct sim *sim, int node)
 		story(sim, node, "zcsmgrd fails to start: its zcsmgr.conf is invalid");
 		return;
 	}
-	machine->config = file_of(sim, machine->file);
+	if (!keeps_config(machine, file_of(sim, machine->file)))
+		machine->config = file_of(sim, machine->file);
+	machine->config_kept = true;
 	fill_settings(sim, node, &settings);
 	if (!child_reap(sim, node)) {
 		queue_add(sim, 1000, EVENT_DAEMON, node)->number = machine->boots;

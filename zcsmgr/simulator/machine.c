@@ -101,7 +101,7 @@ static void lose_power(struct sim *sim, int node)
 	memset(machine->up, 0, sizeof(machine->up));
 	memset(machine->sick, 0, sizeof(machine->sick));
 	memset(machine->leftover, 0, sizeof(machine->leftover));
-	machine->began = false;
+	machine->began = machine->config_kept = false;
 	memset(machine->children, 0, sizeof(machine->children));
 	machine->rebooting = machine->restarts = false;
 	volume_power_lost(sim, node);

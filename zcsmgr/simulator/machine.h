@@ -87,7 +87,8 @@ struct machine {
 	unsigned protocol;
 	const struct config *config; /* in force */
 	const struct config *staged; /* read by a reload, not yet in force */
-	unsigned file; /* the number of its zcsmgr.conf, see file_of(); 0: a bad one */
+	bool config_kept; /* the run directory has a copy of `config` for the next daemon */
+	unsigned file;	  /* the number of its zcsmgr.conf, see file_of(); 0: a bad one */
 	struct storage told[CONFIG_SERVICES]; /* the disks, as the daemon heard last */
 	uint64_t
 		verdict_ms[CONFIG_SERVICES]; /* when the last verdict of the disk's monitor comes */
