@@ -24,6 +24,7 @@ struct scenario_condition {
 		WHAT_SPLIT,    /* SERVICE */
 		WHAT_CURRENT,  /* SERVICE NODE: the replica there counts as up to date */
 		WHAT_BACK,     /* SERVICE: active, or only an operator could help */
+		WHAT_COMPLETE, /* SERVICE: active, and its optional resources are up, too */
 	} what;
 	bool negated;
 	int node, service, resource;

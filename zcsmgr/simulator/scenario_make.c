@@ -108,6 +108,21 @@ void scenario_free(struct scenario *scenario)
 
 /* ---- as a file ------------------------------------------------------------------------------- */
 
+static void print_stack_options(FILE *file, const struct service_config *service)
+{
+	unsigned units = 0;
+
+	for (unsigned i = 0; i < service->resource_count; i++)
+		units += service->resources[i].type == RESOURCE_SYSTEMD;
+	if (units > 0)
+		fprintf(file, " units %u", units);
+	for (unsigned i = 0; i < service->resource_count; i++)
+		if (service->resources[i].optional)
+			fprintf(file, " optional %s", service->resources[i].name);
+	if (service->needs_count > 0)
+		fprintf(file, " needs %s", service->needs[0]);
+}
+
 static void print_service(FILE *file, const struct service_config *service)
 {
 	static const enum resource_type all[] = {RESOURCE_DRBD, RESOURCE_FILESYSTEM,
@@ -124,6 +139,7 @@ static void print_service(FILE *file, const struct service_config *service)
 		if (!has)
 			fprintf(file, " without %s", config_resource_type_name(all[i]));
 	}
+	print_stack_options(file, service);
 	if (service->restart_limit != 1)
 		fprintf(file, " restarts %u", service->restart_limit);
 	fprintf(file, "%s\n", service->failback ? " failback" : "");
@@ -177,6 +193,8 @@ static void print_condition(FILE *file, const struct scenario *scenario,
 		fprintf(file, "starts %s %s %s times %lld\n", service->name,
 			config_resource_type_name(service->resources[condition->resource].type),
 			scenario->cluster.names[condition->node], (long long)condition->times);
+	else if (condition->what == WHAT_COMPLETE)
+		fprintf(file, "complete %s\n", service->name);
 	else
 		fprintf(file, "%s %s%s%s\n", condition->what == WHAT_BACK ? "back" : "active",
 			service->name, condition->node == CORE_NONE ? "" : " ",

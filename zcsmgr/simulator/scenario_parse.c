@@ -145,6 +145,9 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 	} else if (reader_take(reader, "back")) {
 		condition->what = WHAT_BACK;
 		condition->service = reader_service(reader);
+	} else if (reader_take(reader, "complete")) {
+		condition->what = WHAT_COMPLETE;
+		condition->service = reader_service(reader);
 	} else if (reader_take(reader, "writable")) {
 		condition->what = WHAT_WRITABLE;
 		condition->service = reader_service(reader);
@@ -188,8 +191,8 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 		condition->node = reader_node(reader);
 	} else {
 		reader_refuse(reader,
-			      "unknown condition '%s'; allowed: active, back, writable, stopped, "
-			      "up, power, saw, why, answer, starts, split, current",
+			      "unknown condition '%s'; allowed: active, back, complete, writable, "
+			      "stopped, up, power, saw, why, answer, starts, split, current",
 			      reader_peek(reader) ? reader_peek(reader) : "");
 	}
 }

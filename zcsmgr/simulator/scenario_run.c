@@ -60,6 +60,8 @@ static bool is_so(struct sim *sim, const struct scenario *scenario,
 	case WHAT_BACK:
 		return is_active(sim, scenario, condition->service, CORE_NONE) ||
 		       sim_excuse(sim, condition->service) != EXCUSE_NONE;
+	case WHAT_COMPLETE:
+		return sim_is_complete(sim, condition->service);
 	case WHAT_WRITABLE:
 		return sim_is_writable(sim, condition->service);
 	case WHAT_STOPPED:
@@ -158,8 +160,9 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 			 scenario->config->services[statement->condition.service].name);
 	else if (statement->line == 0)
 		snprintf(error->text, sizeof(error->text),
-			 "L1 is broken: %s is not active %llu s after all faults were repaired",
+			 "L1 is broken: %s is not %s %llu s after all faults were repaired",
 			 scenario->config->services[statement->condition.service].name,
+			 statement->condition.what == WHAT_COMPLETE ? "complete" : "active",
 			 (unsigned long long)statement->within_ms / 1000);
 	else
 		snprintf(error->text, sizeof(error->text),

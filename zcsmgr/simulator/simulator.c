@@ -308,6 +308,18 @@ bool sim_is_active(struct sim *sim, int service, int node)
 	       status->services[service].phase == PHASE_ACTIVE;
 }
 
+bool sim_is_complete(struct sim *sim, int service)
+{
+	int node = sim_holder(sim, service);
+
+	if (node == CORE_NONE)
+		return false;
+	for (unsigned i = 0; i < sim->machines[node].config->services[service].resource_count; i++)
+		if (!sim_is_up(sim, node, service, (int)i))
+			return false;
+	return sim_is_active(sim, service, node);
+}
+
 unsigned sim_saw(const struct sim *sim, int node, enum reason_code code)
 {
 	unsigned count = 0;

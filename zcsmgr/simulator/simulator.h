@@ -162,6 +162,8 @@ void sim_numbers(const struct sim *sim, struct sim_numbers *numbers);
 int sim_holder(const struct sim *sim, int service);
 /* The core of the node says that the service is active there, and this is true. */
 bool sim_is_active(struct sim *sim, int service, int node);
+/* The service is active, and its optional resources are up, too. */
+bool sim_is_complete(struct sim *sim, int service);
 bool sim_is_up(const struct sim *sim, int node, int service, int resource);
 /* The service would acknowledge a write now. */
 bool sim_is_writable(const struct sim *sim, int service);
