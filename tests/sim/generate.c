@@ -117,6 +117,8 @@ static void make_cluster(struct generator *generator, enum mode mode)
 		scenario_add_gateway(scenario->config);
 	if (generator_below(generator, 8) == 0)
 		scenario->config->services[0].failback = true;
+	if (generator->stacks)
+		stacks_configure(generator);
 }
 
 static void add_boots(struct generator *generator)
@@ -179,7 +181,7 @@ static void add_end(struct generator *generator, enum mode mode, uint64_t patien
 		statement = generator_add(generator, SIM_BOOT, at_ms + 5000);
 		statement->kind = STATEMENT_UNTIL;
 		statement->within_ms = patience_ms;
-		statement->condition.what = WHAT_ACTIVE;
+		statement->condition.what = generator->stacks ? WHAT_COMPLETE : WHAT_ACTIVE;
 		statement->condition.service = (int)i;
 		statement->condition.node = CORE_NONE;
 	}
@@ -295,8 +297,12 @@ static void add_troubles(struct generator *generator, enum mode mode, bool lonel
 	else
 		begin_with_incident(generator);
 	faults = (generator->focused ? 5 : 2) + generator_below(generator, 7);
-	for (unsigned i = 0; i < faults; i++)
-		generator_fault(generator);
+	for (unsigned i = 0; i < faults; i++) {
+		if (generator->stacks && generator_below(generator, 3) != 0)
+			stacks_fault(generator);
+		else
+			generator_fault(generator);
+	}
 	if (mode == MODE_OF_SPLIT_BRAIN)
 		incident_recovery(generator);
 	sim = sim_new(&generator->scenario->cluster, generator->scenario->config, 0);
@@ -310,10 +316,12 @@ static void add_troubles(struct generator *generator, enum mode mode, bool lonel
 
 struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 {
-	struct generator generator = {
-		.scenario = scenario_new(), .random = seed * 64 + mode, .focused = variety.focused};
+	struct generator generator = {.scenario = scenario_new(),
+				      .random = seed * 64 + mode,
+				      .focused = variety.focused,
+				      .stacks = variety.stacks};
 	bool bystander = seed % BYSTANDERS == 0 && mode != MODE_OF_SPLIT_BRAIN && !variety.lonely &&
-			 !variety.focused;
+			 !variety.focused && !variety.stacks;
 
 	if (!generator.scenario)
 		return NULL;

@@ -19,6 +19,7 @@ extern const char *const mode_names[MODES];
 struct variety {
 	bool lonely;  /* no operator helps at the end */
 	bool focused; /* a few kinds of faults come again and again, so that rare ones meet */
+	bool stacks;  /* with optional resources, needed units, and reloads that change a stack */
 };
 
 /* The result is for scenario_free(); NULL: no memory. */

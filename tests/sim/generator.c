@@ -84,6 +84,15 @@ void generator_add_to(struct generator *generator, enum sim_verb verb, uint64_t 
 		statement->action.node = node;
 }
 
+void generator_when(struct scenario_statement *statement, enum reason_code code, uint64_t within_ms)
+{
+	statement->kind = STATEMENT_WHEN;
+	statement->condition.code = code;
+	statement->condition.node = CORE_NONE;
+	statement->condition.times = 1;
+	statement->within_ms = within_ms;
+}
+
 /* How often a verb is chosen, and the verb that undoes it. */
 static const struct choice {
 	enum sim_verb verb;
@@ -177,6 +186,8 @@ static void fill_number(struct generator *generator, struct sim_action *action, 
 		action->number = generator_between(generator, 1200, 5000);
 	else if (action->verb == SIM_THROTTLE)
 		action->number = generator_between(generator, 0, 3) * 700;
+	else if (kind == 'V' && generator->stacks) /* older versions refuse such a configuration */
+		action->number = generator_between(generator, STACK_PROTOCOL, MESSAGE_VERSION);
 	else if (kind == 'V')
 		action->number = generator_between(generator, OLDEST_PROTOCOL, MESSAGE_VERSION);
 	else

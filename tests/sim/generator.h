@@ -9,7 +9,8 @@ struct generator {
 	struct scenario *scenario;
 	uint64_t random;
 	uint64_t now_ms;
-	bool focused;
+	bool focused, stacks;
+	bool shortened; /* the files lack the top resource of the first service */
 };
 
 /* 0 to limit - 1. */
@@ -23,6 +24,9 @@ struct scenario_statement *generator_add(struct generator *generator, enum sim_v
 					 uint64_t at_ms);
 /* Adds something that happens to that node. */
 void generator_add_to(struct generator *generator, enum sim_verb verb, uint64_t at_ms, int node);
+/* Makes the statement wait until so long after any node has logged that event. */
+void generator_when(struct scenario_statement *statement, enum reason_code code,
+		    uint64_t within_ms);
 /* Chooses the arguments that the verb takes. */
 void generator_fill(struct generator *generator, struct sim_action *action);
 /* Adds a fault or a command after a pause, and mostly what ends it. */
@@ -30,6 +34,11 @@ void generator_fault(struct generator *generator);
 
 /* A whole schedule: a node that does not run "mail" has faults, and "mail" must keep running. */
 void bystander_suffers(struct generator *generator);
+
+/* Puts units on top of every stack, makes some resources optional, and mostly sets `needs`. */
+void stacks_configure(struct generator *generator);
+/* After a pause, an optional resource fails, a needed unit stops, or a reload changes a stack. */
+void stacks_fault(struct generator *generator);
 
 /* Each adds what goes wrong together. */
 void incident_split_brain(struct generator *generator);

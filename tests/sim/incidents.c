@@ -2,15 +2,6 @@
 /* What goes wrong together, as it does in the field. */
 #include "generator.h"
 
-static void when(struct scenario_statement *statement, enum reason_code code, uint64_t within_ms)
-{
-	statement->kind = STATEMENT_WHEN;
-	statement->condition.code = code;
-	statement->condition.node = CORE_NONE;
-	statement->condition.times = 1;
-	statement->within_ms = within_ms;
-}
-
 /* After a split brain the operator chooses which side is discarded, maybe several times and not the
    same one; and a fault happens meanwhile. */
 void incident_recovery(struct generator *generator)
@@ -27,8 +18,8 @@ void incident_recovery(struct generator *generator)
 			return;
 		generator_fill(generator, &statement->action);
 		statement->action.other = (int)generator_below(generator, 2);
-		when(statement, REASON_DISK_SPLIT_BRAIN,
-		     generator_below(generator, 2) ? 3000 : 20000);
+		generator_when(statement, REASON_DISK_SPLIT_BRAIN,
+			       generator_below(generator, 2) ? 3000 : 20000);
 	}
 	if (generator_below(generator, 2))
 		return;
@@ -38,7 +29,7 @@ void incident_recovery(struct generator *generator)
 	if (!statement)
 		return;
 	generator_fill(generator, &statement->action);
-	when(statement, REASON_DISCARDING, generator_below(generator, 3) * 700);
+	generator_when(statement, REASON_DISCARDING, generator_below(generator, 3) * 700);
 }
 
 /* Leads to a split brain: the active node is cut off, writes alone, and crashes; the operator

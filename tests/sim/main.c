@@ -16,9 +16,9 @@
 #include <unistd.h>
 
 static const char usage[] =
-	"Usage: zcsim --seeds A..B [--mode MODE] [--lonely] [--focused] [--jobs N] [--coverage]\n"
-	"                          [--save FILE]\n"
-	"       zcsim --seed S [--mode MODE] [--lonely] [--focused] [--all] [--print]\n"
+	"Usage: zcsim --seeds A..B [--mode MODE] [--lonely] [--focused] [--stacks] [--jobs N]\n"
+	"                          [--coverage] [--save FILE]\n"
+	"       zcsim --seed S [--mode MODE] [--lonely] [--focused] [--stacks] [--all] [--print]\n"
 	"       zcsim --scenario FILE... [--all] [--story] [--lucks N]\n"
 	"\n"
 	"Runs random schedules of faults and commands in a simulated cluster with the real core,\n"
@@ -39,6 +39,7 @@ static const char usage[] =
 	"                  a node may be lost for good; prints how often a service stays down "
 	"then\n"
 	"  --focused       each schedule repeats a few kinds of faults, so that rare ones meet\n"
+	"  --stacks        adds optional resources, needed units, and reloads that change a stack\n"
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
@@ -362,21 +363,14 @@ static int find_mode(const char *text)
 static void parse(struct options *options, int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{"seeds", required_argument, NULL, 'S'},
-		{"seed", required_argument, NULL, 's'},
-		{"scenario", no_argument, NULL, 'f'},
-		{"mode", required_argument, NULL, 'm'},
-		{"jobs", required_argument, NULL, 'j'},
-		{"coverage", no_argument, NULL, 'c'},
-		{"all", no_argument, NULL, 'a'},
-		{"print", no_argument, NULL, 'p'},
-		{"story", no_argument, NULL, 't'},
-		{"save", required_argument, NULL, 'o'},
-		{"lucks", required_argument, NULL, 'l'},
-		{"help", no_argument, NULL, 'h'},
-		{"lonely", no_argument, NULL, 'L'},
-		{"focused", no_argument, NULL, 'F'},
-		{0},
+		{"seeds", required_argument, NULL, 'S'}, {"seed", required_argument, NULL, 's'},
+		{"scenario", no_argument, NULL, 'f'},	 {"mode", required_argument, NULL, 'm'},
+		{"jobs", required_argument, NULL, 'j'},	 {"coverage", no_argument, NULL, 'c'},
+		{"all", no_argument, NULL, 'a'},	 {"print", no_argument, NULL, 'p'},
+		{"story", no_argument, NULL, 't'},	 {"save", required_argument, NULL, 'o'},
+		{"lucks", required_argument, NULL, 'l'}, {"help", no_argument, NULL, 'h'},
+		{"lonely", no_argument, NULL, 'L'},	 {"focused", no_argument, NULL, 'F'},
+		{"stacks", no_argument, NULL, 'K'},	 {0},
 	};
 	int letter;
 	char *end;
@@ -419,6 +413,9 @@ static void parse(struct options *options, int argc, char **argv)
 			break;
 		case 'F':
 			options->variety.focused = true;
+			break;
+		case 'K':
+			options->variety.stacks = true;
 			break;
 		case 'l':
 			options->lucks = parse_number(optarg, &end);
