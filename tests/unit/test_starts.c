@@ -6,9 +6,10 @@
 
 #include "field.h"
 
-static const char only_zimbra[] = "services = ( { name = \"zimbra\"; nodes = [ \"astapor\" ];\n"
-				  "  stack = ( { type = \"zimbra\"; directory = \"/opt/zimbra\"; "
-				  "user = \"zimbra\"; } ); } );\n";
+static const char only_zimbra[] =
+	"services = ( { name = \"zimbra\"; nodes = [ \"astapor\" ];\n"
+	"  stack = ( { type = \"zimbra\"; directory = \"/opt/zimbra\"; user = \"zimbra\";\n"
+	"              start = \"parallel\"; } ); } );\n";
 
 static void hold_start(const char *what)
 {
@@ -78,6 +79,7 @@ static unsigned logged(const char *code, const char *level)
 static void progress_is_logged_and_ends_with_the_start(void **state)
 {
 	json_auto_t *users = NULL;
+	json_auto_t *resources = NULL;
 
 	(void)state;
 	begin_starting();
@@ -93,6 +95,8 @@ static void progress_is_logged_and_ends_with_the_start(void **state)
 	assert_int_equal(logged("SERVER_UP", "info"), 1);
 	assert_int_equal(logged("SERVER_UP_AGAIN", "info"), 1);
 	assert_int_equal(ldap_ms("usual_s"), -1);
+	resources = shown("resources");
+	assert_string_equal(field_text(json_array_get(resources, 0), "start"), "parallel");
 	users = shown("users");
 	assert_string_equal(field_text(users, "state"), "not served");
 
@@ -127,12 +131,12 @@ static void the_peers_times_count_until_there_are_own_ones(void **state)
 
 	(void)state;
 	begin_starting();
-	peer_reports(1, "zmcontrol", "up", 70000);
-	peer_reports(2, "zmcontrol", "up", 900000);
-	peer_reports(3, "zmcontrol", "up", 60000);
-	peer_reports(4, "parallel", "up", 1000);
-	peer_reports(5, "parallel", "up", 1000);
-	peer_reports(6, "zmcontrol", "failed", 1000);
+	peer_reports(1, "parallel", "up", 70000);
+	peer_reports(2, "parallel", "up", 900000);
+	peer_reports(3, "parallel", "up", 60000);
+	peer_reports(4, "zmcontrol", "up", 1000);
+	peer_reports(5, "zmcontrol", "up", 1000);
+	peer_reports(6, "parallel", "failed", 1000);
 	assert_int_equal(logged("SERVER_FAILED", "info"), 1);
 	driver_reports("server ldap up");
 	assert_int_equal(ldap_ms("usual_s"), 70000);

@@ -122,7 +122,7 @@ static json_t *build_resources(const struct situation *situation,
 			    json_sprintf("%s/%u", config->resources[i].address.ip,
 					 config->resources[i].address.prefix_length));
 		if (config->resources[i].type == RESOURCE_ZIMBRA)
-			set(object, "start", json_string("zmcontrol"));
+			set(object, "start", json_string(config->resources[i].zimbra.start));
 		set(object, "state", json_string(facts_state_name(fact->state)));
 		set(object, "detail", situation_text(is_stale(fact, service) ? "" : fact->text));
 		json_array_append_new(array, object);

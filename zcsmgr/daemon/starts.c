@@ -171,7 +171,8 @@ void starts_take_line(struct daemon *daemon, const struct flight *flight,
 	if (!start) {
 		start = json_pack("{s:s, s:s, s:s, s:[]}", "service", flight->service, "resource",
 				  flight->resource, "start",
-				  resource->type == RESOURCE_ZIMBRA ? "zmcontrol" : "", "servers");
+				  resource->type == RESOURCE_ZIMBRA ? resource->zimbra.start : "",
+				  "servers");
 		set_number(start, "node", self);
 		set_number(start, "id", flight->id);
 		set_number(start, "began_ms", flight->began_ms);
