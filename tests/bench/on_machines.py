@@ -39,12 +39,14 @@ def weigh(lab, manager, seconds):
     lab.install("weigh", WEIGH)
     time.sleep(SETTLE)
     for node in lab.nodes:
-        lab.start(node, "sh", "-c", f"{WEIGH} {seconds} '{manager.processes}' >/run/weigh")
+        lab.start(node, "sh", "-c", f"{WEIGH} {seconds} '{manager.processes}' >/run/weigh 2>&1")
     time.sleep(seconds)  # no questions meanwhile
     found = {}
     for node, side in zip(lab.nodes, ("active", "passive")):
         said = until("it is weighed", lambda node=node: lab.exec(node, "cat", "/run/weigh").stdout,
                      60, 1)
+        if not said.startswith("{"):
+            raise LabError(f"weigh failed on the {side} node: {said}")
         found.update({f"{name} {side}": value for name, value in json.loads(said).items()})
     return found
 
