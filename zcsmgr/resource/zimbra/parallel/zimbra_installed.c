@@ -10,9 +10,6 @@
 #include "user_file.h"
 #include "zimbra_servers.h"
 
-/* Each `zmcontrol start` and `zmcontrol status` writes this file. */
-#define SERVICES_FILE "log/.zmcontrol.cache"
-
 /* ---- files ---------------------------------------------------------------------------------- */
 
 int zimbra_installed_open(const struct driver_context *context, const char *name, int flags)
@@ -86,7 +83,7 @@ uint32_t zimbra_installed_servers(const struct driver_context *context)
 	char line[ZIMBRA_LINE_SIZE];
 	uint32_t set = 0;
 
-	zimbra_installed_each_line(line, context, SERVICES_FILE)
+	zimbra_installed_each_line(line, context, ZIMBRA_SERVICES_FILE)
 		set |= zimbra_servers_of_service(line);
 	if ((set & ZIMBRA_BIT(ZIMBRA_POSTFIX)) && has_milter(context))
 		set |= ZIMBRA_BIT(ZIMBRA_MILTER);
@@ -123,8 +120,8 @@ bool zimbra_installed_is_known(const struct driver_context *context, char why[ZI
 	if (!is_known_version(context, why))
 		return false;
 	if (zimbra_installed_servers(context) == 0)
-		return zimbra_installed_refuse(why, SERVICES_FILE " is missing or empty");
-	zimbra_installed_each_line(line, context, SERVICES_FILE)
+		return zimbra_installed_refuse(why, ZIMBRA_SERVICES_FILE " is missing or empty");
+	zimbra_installed_each_line(line, context, ZIMBRA_SERVICES_FILE)
 		if (line[0] && !zimbra_servers_of_service(line) &&
 		    !zimbra_servers_lists(unneeded, line))
 			return zimbra_installed_refuse(

@@ -8,6 +8,9 @@
 
 #include "driver.h"
 
+/* Each `zmcontrol start` and `zmcontrol status` writes this file. */
+#define ZIMBRA_SERVICES_FILE "log/.zmcontrol.cache"
+
 enum {
 	ZIMBRA_WHY_SIZE = 256,
 	ZIMBRA_LINE_SIZE = 512, /* of Zimbra's text files, and of the paths in them */

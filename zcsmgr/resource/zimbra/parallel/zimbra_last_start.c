@@ -154,6 +154,17 @@ static void add_file(const struct driver_context *context, const char *name, uin
 	close(fd);
 }
 
+/* Nor does zmcontrol sync its list of services. */
+static void sync_services(const struct driver_context *context)
+{
+	int fd = zimbra_installed_open(context, ZIMBRA_SERVICES_FILE, O_RDONLY);
+
+	if (fd < 0)
+		return;
+	fsync(fd);
+	close(fd);
+}
+
 /* Returns 0 or an error number. */
 static int write_draft(const struct driver_context *context, int folder, time_t begin)
 {
@@ -180,6 +191,7 @@ void zimbra_last_start_write(const struct driver_context *context, time_t begin)
 
 	if (folder < 0)
 		return;
+	sync_services(context);
 	error = write_draft(context, folder, begin);
 	if (error == 0 && (renameat(folder, DRAFT, folder, RECORD) != 0 || fsync(folder) != 0))
 		error = errno;

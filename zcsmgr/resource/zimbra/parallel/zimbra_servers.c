@@ -35,10 +35,11 @@ const struct zimbra_server_facts zimbra_servers[ZIMBRA_SERVERS] = {
 	.sections = "antivirus", .processes = "clamd", .after = OF(POSTFIX) | OF(MEMCACHED),
 	.probe = {.type = HEALTH_TCP, .ports = {3310}, .socket = "data/clamav/clamav.sock",
 		  .request = "nPING\n", .expected = "PONG"}},
-/* Without clamd, amavis lets mail pass unscanned. */
+/* Without clamd, amavis lets mail pass unscanned. Without opendkim, amavis keeps a connection to an
+   smtpd that defers all mail, even after opendkim is up. */
 [ZIMBRA_AMAVIS] = {.name = "amavis", .script = "bin/zmamavisdctl",
 	.services = "amavis antispam antivirus archiving mta", .sections = "amavis antispam archiving",
-	.needs = OF(LDAP) | OF(CLAMD), .unnoticed = true,
+	.needs = OF(LDAP) | OF(CLAMD) | OF(OPENDKIM), .unnoticed = true,
 	.probe = {.type = HEALTH_SMTP, .ports = {10024}}},
 /* Its ports for authentication and administration answer last, after LMTP and IMAP. */
 [ZIMBRA_MAILBOXD] = {.name = "mailboxd", .script = "bin/zmmailboxdctl", .services = MAIL_STORE,
