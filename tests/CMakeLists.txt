@@ -74,7 +74,9 @@ add_test(NAME sim.lonely
 	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..2500 --lonely)
 add_test(NAME sim.focused
 	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --focused)
-set_tests_properties(sim.lonely sim.focused PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+add_test(NAME sim.stacks
+	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --stacks)
+set_tests_properties(sim.lonely sim.focused sim.stacks PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 add_test(NAME sim.mutants COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
 add_test(NAME sim.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
@@ -145,7 +147,8 @@ foreach(source ${lab_tests})
 	add_pytest(lab.${theme} lab lab ${source})
 endforeach()
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
-	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra PROPERTIES ${long})
+	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
+	lab.zimbra_races PROPERTIES ${long})
 # It needs no virtual machine, but installing and upgrading packages takes too long for --long.
 add_pytest(lab.month lab lab test_month.py)
 set_tests_properties(lab.month PROPERTIES LABELS vm TIMEOUT 3600 RESOURCE_LOCK processors)
