@@ -16,7 +16,7 @@ import time
 import pytest
 
 from conftest import DEADLINE_S
-from test_cli import DONE, OK, answer_with, record
+from test_cli import FAILED, OK, answer_with, record
 from test_crash_test import back, before, looks, order, taken_over
 
 CLONE_NEWNET = 0x40000000
@@ -149,12 +149,12 @@ def test_each_move_has_its_own_times(server, zimbra):
         assert outage["clients"]["imap"]["state"] == "no outage seen"
 
 
-def test_what_does_not_come_back_is_in_the_last_line(server, zimbra):
+def test_what_does_not_come_back_fails_the_test(server, zimbra):
     crash(server, zimbra, NO_SMTP)
     result = order(server, "--json", "--timeout", "8")
     answer = json.loads(result.stdout)
     assert answer["outages"][0]["clients"]["smtp"]["state"] == "not back"
-    assert result.returncode == DONE and "did not come back" in answer["text"]
+    assert result.returncode == FAILED and "did not come back" in answer["text"]
 
 
 def test_what_cannot_be_measured_is_named(server, zimbra, tmp_path):

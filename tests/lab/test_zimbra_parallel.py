@@ -3,6 +3,7 @@
 depends on their speed."""
 
 import contextlib
+import json
 import subprocess
 
 import pytest
@@ -121,6 +122,15 @@ def test_users_are_served_while_the_rest_stops(lab):
     assert lab.instances(1) == {} and outcome(lab, "STOPPED_STEP") == "parallel stop"
     lab.zcsmgr(1, "start", "zimbra", timeout=PATIENCE_S)
     assert mails.count(1).viruses_found == 1
+
+
+def test_crash_test_reports_when_clients_were_served_again(lab):
+    lab.wait_sync()
+    done = lab.zcsmgr(2, "--json", "crash-test", "--move", "--yes", timeout=2 * PATIENCE_S)
+    there, back = json.loads(done.stdout)["outages"]
+    for outage in (there, back):
+        assert (outage["start"], outage["notes"]) == ("parallel", [])
+        assert [outage["clients"][name]["state"] for name in ("smtp", "imap", "web")] == ["back"] * 3
 
 
 def test_a_server_whose_file_was_old_is_restarted_with_its_dependents(lab):

@@ -34,9 +34,9 @@ struct test {
 	const char *node; /* the active node before the test */
 	json_t *services; /* its services before the test */
 	json_t *outages;
-	struct mail_outage
-		mail[CONFIG_SERVICES]; /* of each of the services; a move uses the first */
-	bool unserved;		       /* a protocol has not come back */
+	/* Of each of the services; a move uses the first. */
+	struct mail_outage mail[CONFIG_SERVICES];
+	bool unserved; /* a protocol has not come back */
 	struct tuning tuning;
 	struct await await;
 	const json_t *fencing;		    /* of the status */
@@ -157,18 +157,19 @@ static enum cli_exit add_outage(struct test *test, const char *service, struct m
 /* The last answer; with --json it has all outages. */
 static enum cli_exit conclude(const struct test *test, enum cli_exit result, const char *text)
 {
-	json_auto_t *answer = json_pack("{s:s, s:s, s:s, s:s, s:O}", "result",
-					result == CLI_DONE ? "done" : "failed", "code",
-					result == CLI_DONE	? "DONE"
-					: result == CLI_TIMEOUT ? "TIMEOUT"
-								: "FAILED_CRASH_TEST",
-					"text", text, "node", test->node, "outages", test->outages);
+	json_auto_t *answer = NULL;
 
-	if (test->unserved)
-		json_object_set_new(answer, "text",
-				    json_sprintf("%s. Warning: SMTP, IMAP or web did not come "
-						 "back; check `zmcontrol status` and the firewall",
-						 text));
+	if (result == CLI_DONE && test->unserved) {
+		result = CLI_FAILED;
+		text = "the service is active, but SMTP, IMAP or web did not come back; check "
+		       "`zmcontrol status` and the firewall";
+	}
+	answer = json_pack("{s:s, s:s, s:s, s:s, s:O}", "result",
+			   result == CLI_DONE ? "done" : "failed", "code",
+			   result == CLI_DONE	   ? "DONE"
+			   : result == CLI_TIMEOUT ? "TIMEOUT"
+						   : "FAILED_CRASH_TEST",
+			   "text", text, "node", test->node, "outages", test->outages);
 	client_conclude(test->options, answer);
 	return result;
 }
