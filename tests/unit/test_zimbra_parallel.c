@@ -208,7 +208,8 @@ static void scripts_get_the_settings_as_the_zimbra_user(void **state)
 	struct zimbra_script script;
 
 	(void)state;
-	assert_true(open_with(&scripts, "export zimbra_server_hostname='a $b'", "3.6.14"));
+	/* Zimbra's scripts call gawk, which switches its output files to append mode. */
+	assert_true(open_with(&scripts, "gawk 1; export zimbra_server_hostname='a $b'", "3.6.14"));
 	folder_write(folder, "z/bin/ctl", 0755,
 		     "#!/bin/sh\necho first; echo $(id -u) $zimbra_server_hostname $*; exit 3\n");
 	zimbra_scripts_begin(&scripts, &script, (const char *[]){"bin/ctl", "start", "now"}, NULL);

@@ -18,7 +18,7 @@
 #include "zimbra_control.h"
 
 enum {
-	OUTPUT_SIZE = 512 * 1024, /* the environment has some 40 kB */
+	ENVIRONMENT_SIZE = 512 * 1024,
 	SHORT_COMMAND_MS = 10 * 1000,
 };
 
@@ -27,11 +27,7 @@ enum {
 /* Not a pipe: servers inherit the descriptor, and would get SIGPIPE once the driver is gone. */
 static int open_output(void)
 {
-	int fd = memfd_create("script", MFD_CLOEXEC | MFD_ALLOW_SEALING);
-
-	if (fd >= 0 && ftruncate(fd, OUTPUT_SIZE) == 0)
-		fcntl(fd, F_ADD_SEALS, F_SEAL_GROW);
-	return fd;
+	return memfd_create("script", MFD_CLOEXEC | MFD_ALLOW_SEALING);
 }
 
 static void launch(struct zimbra_script *script, const struct program *program, int output)
@@ -76,6 +72,7 @@ bool zimbra_scripts_has_ended(struct zimbra_script *script, uint64_t end_ms)
 	}
 	script->pid = 0;
 	script->ended_ms = now_ms;
+	fcntl(script->output, F_ADD_SEALS, F_SEAL_GROW); /* a server must not fill the memory */
 	read_last_line(script);
 	close(script->output);
 	return true;
@@ -125,7 +122,7 @@ static bool read_environment(struct zimbra_scripts *scripts, uint64_t end_ms)
 	launch(&script, &program, dup(output));
 	zimbra_scripts_wait(&script, end_ms);
 	size = lseek(output, 0, SEEK_CUR);
-	scripts->size = (size_t)MAX(size, 0);
+	scripts->size = (size_t)MIN(MAX(size, 0), ENVIRONMENT_SIZE);
 	scripts->text = calloc(scripts->size + 1, 1);
 	complete = script.code == 0 && scripts->text &&
 		   pread(output, scripts->text, scripts->size, 0) == size;
