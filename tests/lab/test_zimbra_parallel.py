@@ -78,6 +78,11 @@ def assert_complete(lab, **more):
     assert imap_login(lab) and smtp_auth(lab) == 235
 
 
+def test_a_first_start_invents_no_times(lab):
+    codes = [one["code"] for one in lab.history(1)]
+    assert "SERVER_UP" not in codes[:codes.index("ACTIVE")]
+
+
 def test_smtp_comes_first_and_each_server_waits_for_what_it_needs(lab):
     stop(lab)
     mails = MailLoad(lab)

@@ -195,9 +195,7 @@ static void record_start(struct zimbra_progress *progress, time_t begin)
 {
 	struct driver_context *context = progress->context;
 
-	/* zmcontrol has just written the list of services, which a first start did not have. */
-	if (!progress->enabled)
-		zimbra_progress_begin(progress, context);
+	zimbra_progress_catch_up(progress);
 	zimbra_progress_await(progress, progress->enabled,
 			      monotonic_ms() + MIN(zimbra_left_ms(context), LAST_PROBE_MS));
 	if (progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_ZMCONFIGD))

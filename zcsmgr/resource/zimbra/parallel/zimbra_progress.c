@@ -36,7 +36,7 @@ static void end_probe(enum zimbra_server server)
 
 static void send_line(const struct zimbra_progress *progress, const char *line)
 {
-	if (progress->context->tell_line)
+	if (!progress->quiet && progress->context->tell_line)
 		progress->context->tell_line(progress->context, line);
 }
 
@@ -72,6 +72,14 @@ void zimbra_progress_begin(struct zimbra_progress *progress, struct driver_conte
 	*progress = (struct zimbra_progress){
 		.context = context, .enabled = zimbra_installed_servers(context) & ZIMBRA_PROBED};
 	zimbra_progress_set(progress, progress->enabled, SERVER_WAITING);
+}
+
+void zimbra_progress_catch_up(struct zimbra_progress *progress)
+{
+	if (progress->enabled)
+		return;
+	progress->enabled = zimbra_installed_servers(progress->context) & ZIMBRA_PROBED;
+	progress->quiet = true;
 }
 
 void zimbra_progress_end(struct zimbra_progress *progress)

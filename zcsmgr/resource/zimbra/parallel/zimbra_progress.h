@@ -13,6 +13,7 @@
 struct zimbra_progress {
 	struct driver_context *context;
 	uint32_t enabled;
+	bool quiet;
 	uint32_t in_state[SERVER_STATES]; /* the set of servers in each state */
 	uint64_t probed_ms[ZIMBRA_SERVERS];
 };
@@ -20,6 +21,10 @@ struct zimbra_progress {
 /* Reports the enabled servers as waiting. There is one progress at a time. */
 void zimbra_progress_begin(struct zimbra_progress *progress, struct driver_context *context);
 void zimbra_progress_end(struct zimbra_progress *progress);
+
+/* If the start began without a list of services, reads the one that zmcontrol has written since.
+   Those servers are not reported, because nobody saw when they came up. */
+void zimbra_progress_catch_up(struct zimbra_progress *progress);
 
 void zimbra_progress_set(struct zimbra_progress *progress, uint32_t set, enum server_state state);
 
