@@ -53,10 +53,11 @@ EXAMPLES = [Example(1, "mail", "Postfix and Dovecot", "/srv/mail"),
 
 
 def configuration(lab, chosen):
-    """Their services in one file, with the power switches of these machines."""
+    """Their services in one file, with the power switches of these machines. Emulated fence agents take
+    seconds, and `zcsmgr check` would ask for a longer delay."""
     fencing = lab.zcsmgr_conf().partition("fencing = (")
     return ("services = (\n" + ",\n".join(one.service() for one in chosen) + ");\n" +
-            "".join(fencing[1:]) + "continue_alone_after = 60;\n")
+            "".join(fencing[1:]) + "fencing_delay = 60;\ncontinue_alone_after = 120;\n")
 
 
 def prepare(lab):
