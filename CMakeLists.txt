@@ -120,6 +120,8 @@ add_dependencies(zcsmgr zcsmgr-simulate)
 file(GLOB import CONFIGURE_DEPENDS zcsmgr/import/*.py)
 file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/import ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/import SYMBOLIC)
+# What `zcsmgr setup`, `replace-node`, `grow` and `verify` run.
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
 
 # The status for browsers and Prometheus, as a program and a package of its own.
 if(has_web)
@@ -141,6 +143,8 @@ install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${import} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/import)
+install(DIRECTORY zcsmgr/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
+	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
 
 # What service managers need. Generated, since it names where the programs are.
 include(init/init.cmake)

@@ -188,16 +188,34 @@ static bool take_option(const struct row *row, struct cli_options *options)
 	return false;
 }
 
-/* *given: a bit for each row that was given. */
-static bool parse_options(int argc, char **argv, struct cli_options *options, unsigned *given)
+static void list_options(struct option names[ROWS + 1])
 {
-	struct option names[ROWS + 1] = {{0}};
-	int value;
-
 	for (int i = 0; i < ROWS; i++)
 		names[i] =
 			(struct option){rows[i].name, rows[i].kind != FLAG, NULL, OPTION_BASE + i};
+	names[ROWS] = (struct option){0};
 	opterr = 0;
+	optind = 0; /* makes getopt_long() start over */
+}
+
+/* The index of the first argument that is no option, or argc. */
+static int find_verb_index(int argc, char **argv)
+{
+	struct option names[ROWS + 1];
+
+	list_options(names);
+	while (getopt_long(argc, argv, "+:h", names, NULL) != -1)
+		continue;
+	return optind;
+}
+
+/* *given: a bit for each row that was given. */
+static bool parse_options(int argc, char **argv, struct cli_options *options, unsigned *given)
+{
+	struct option names[ROWS + 1];
+	int value;
+
+	list_options(names);
 	while ((value = getopt_long(argc, argv, ":h", names, NULL)) != -1) {
 		if (value == 'h') {
 			options->help = true;
@@ -332,13 +350,35 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 	return verb->run(options, arguments);
 }
 
+/* The setup program parses its own options, so it gets the whole command line. */
+static enum cli_exit pass_on(const struct cli_options *options, const struct cli_verb *verb,
+			     char **argv, int verb_index)
+{
+	char *name = argv[verb_index];
+
+	for (char **word = argv + 1; *word; word++) {
+		if (strcmp(*word, "--help") == 0 || strcmp(*word, "-h") == 0) {
+			print_verb_help(verb);
+			return output_written() ? CLI_DONE : CLI_FAILED;
+		}
+	}
+	for (int i = verb_index; i > 1; i--)
+		argv[i] = argv[i - 1];
+	argv[1] = name;
+	return verb->run(options, argv + 1);
+}
+
 enum cli_exit cli_main(int argc, char **argv, const struct version *build)
 {
 	struct cli_options options = {.build = build};
+	int verb_index = find_verb_index(argc, argv);
+	const struct cli_verb *verb = verb_index < argc ? find_verb(argv[verb_index]) : NULL;
 	unsigned given = 0;
 	enum cli_exit result;
 
 	output_begin();
+	if (verb && verb->run == setup_program_verb)
+		return pass_on(&options, verb, argv, verb_index);
 	if (!parse_options(argc, argv, &options, &given))
 		return CLI_USAGE;
 	output_open(options.color);

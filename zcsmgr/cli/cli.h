@@ -84,6 +84,8 @@ enum cli_exit import_verb(const struct cli_options *options, char **arguments);
 enum cli_exit copy_config_verb(const struct cli_options *options, char **arguments);
 enum cli_exit report_verb(const struct cli_options *options, char **arguments);
 enum cli_exit simulate_verb(const struct cli_options *options, char **arguments);
+/* The arguments include the options, unparsed. */
+enum cli_exit setup_program_verb(const struct cli_options *options, char **arguments);
 enum cli_exit version_verb(const struct cli_options *options, char **arguments);
 
 /* The table in verbs.c; the last entry has the name NULL. */

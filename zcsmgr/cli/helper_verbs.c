@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verbs that execute another program: check, import and simulate. */
+/* The verbs that execute another program: check, import, simulate, and setup with its siblings. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -13,10 +13,11 @@
 
 #define DAEMON	  "zcsmgrd"
 #define IMPORTER  "import/main.py"
+#define SETUP	  "setup/main.py"
 #define SIMULATOR "zcsmgr-simulate"
 #define CONFIG	  "/etc/zcsmgr/zcsmgr.conf"
 
-enum { IMPORT_MS = 60000 };
+enum { IMPORT_MS = 60000, PYTHON_ARGUMENTS = 128 };
 
 /* Runs `zcsmgrd --check`, which knows the daemon's default paths. */
 enum cli_exit check_verb(const struct cli_options *options, char **arguments)
@@ -47,25 +48,51 @@ enum cli_exit check_verb(const struct cli_options *options, char **arguments)
 	return CLI_FAILED;
 }
 
-/* Runs the Python program in zcsmgr/import/. */
-enum cli_exit import_verb(const struct cli_options *options, char **arguments)
+/* Executes a Python program with `first` and then `rest`, which ends with NULL, as arguments. */
+static enum cli_exit run_python(const char *verb, const char *program, const char *first,
+				const char *const *rest)
 {
-	const char *color = cli_color_name(options), *form = options->json ? "json" : "text";
-	char path[PATH_MAX], timeout[32];
+	char path[PATH_MAX];
 	/* -B: it leaves no compiled files behind, which no package would remove. */
-	const char *argv[] = {"python3", "-EsB", path, color, timeout, form, arguments[1], NULL};
+	const char *argv[PYTHON_ARGUMENTS] = {"python3", "-EsB", path, first};
 
-	snprintf(timeout, sizeof(timeout), "%.3f",
-		 (double)(options->timeout_ms ? options->timeout_ms : IMPORT_MS) / 1000);
-	helper_program_path(IMPORTER, R_OK, path);
+	for (unsigned count = 4; *rest; rest++) {
+		if (count == PYTHON_ARGUMENTS - 1) {
+			output_error("too many arguments; see `zcsmgr %s --help`", verb);
+			return CLI_USAGE;
+		}
+		argv[count++] = *rest;
+	}
+	helper_program_path(program, R_OK, path);
 	if (access(path, R_OK) != 0) {
 		output_error("%s is missing; reinstall the package zcsmgr", path);
 		return CLI_FAILED;
 	}
 	execvp(argv[0], (char *const *)argv);
-	output_error("`zcsmgr import` needs python3, which is not in PATH; install the "
-		     "package python3");
+	output_error("`zcsmgr %s` needs python3, which is not in PATH; install the package python3",
+		     verb);
 	return CLI_FAILED;
+}
+
+/* Runs the Python program in zcsmgr/import/. */
+enum cli_exit import_verb(const struct cli_options *options, char **arguments)
+{
+	char timeout[32];
+	const char *rest[] = {timeout, options->json ? "json" : "text", arguments[1], NULL};
+
+	snprintf(timeout, sizeof(timeout), "%.3f",
+		 (double)(options->timeout_ms ? options->timeout_ms : IMPORT_MS) / 1000);
+	return run_python(arguments[0], IMPORTER, cli_color_name(options), rest);
+}
+
+/* Runs the Python program in zcsmgr/setup/, which calls this command in turn. */
+enum cli_exit setup_program_verb(const struct cli_options *options, char **arguments)
+{
+	char self[PATH_MAX];
+
+	(void)options;
+	program_beside("zcsmgr", self, sizeof(self));
+	return run_python(arguments[0], SETUP, self, (const char *const *)arguments);
 }
 
 /* Runs the program in zcsmgr/simulate/. DRBD runs zcsmgr as its fence-peer handler, so the

@@ -3,6 +3,7 @@
 
 #include "cli.h"
 #include "config_files.h"
+#include "config_layout.h"
 #include "drbd_handler.h"
 #include "version.h"
 
@@ -16,5 +17,7 @@ int main(int argc, char **argv)
 		return 0; /* the daemon re-evaluates the peer's replica after a resync */
 	if (argc == 2 && strcmp(argv[1], "config-files") == 0)
 		return config_files_serve();
+	if (argc == 3 && strcmp(argv[1], "config-layout") == 0)
+		return config_layout_print(argv[2]);
 	return (int)cli_main(argc, argv, &this_version);
 }

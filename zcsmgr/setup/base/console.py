@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Output and questions. With --json, standard output has only the answer, and the rest is standard error."""
+import getpass
+import json
+import os
+import re
+import sys
+import textwrap
+import time
+from contextlib import suppress
+from typing import Any, Dict
+
+from base.outcome import Refusal
+
+STDIN, STDOUT, STDERR = 0, 1, 2
+WIDTH = 100
+PROGRESS_INTERVAL_S = 30  # without a terminal
+ERASE_LINE = "\r\033[K"
+
+
+def printable(text: str) -> str:
+    """Disk labels and the output of tools must not control the terminal."""
+    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "?", text)
+
+
+def write(fd: int, text: str) -> None:
+    """A closed terminal or pipe must not stop a step half-way."""
+    data = text.encode(errors="replace")
+    with suppress(OSError):
+        while data:
+            data = data[os.write(fd, data):]
+
+
+class Console:
+    def __init__(self, as_json: bool) -> None:
+        self.as_json = as_json
+        self.fd = STDERR if as_json else STDOUT
+        self.interactive = os.isatty(STDIN) and not as_json
+        self.details: Dict[str, Any] = {}  # further keys of the JSON answer
+        self._bold = False
+        self._erase = ""
+        self._next_progress = 0.0
+
+    def set_color(self, when: str) -> None:
+        wanted = os.isatty(self.fd) and not os.environ.get("NO_COLOR")
+        self._bold = when == "always" or (when == "auto" and wanted)
+
+    def _write(self, text: str) -> None:
+        write(self.fd, self._erase + text)
+        self._erase = ""
+
+    def line(self, text: str = "") -> None:
+        self._write(printable(text) + "\n")
+
+    def heading(self, text: str) -> None:
+        self._write(f"\033[1m{printable(text)}\033[0m\n" if self._bold else printable(text) + "\n")
+
+    def paragraph(self, text: str, first: str = "") -> None:
+        """Wraps the text, but not within a `command`."""
+        text = re.sub("`[^`]*`", lambda command: command[0].replace(" ", "\0"), text)
+        self.line(textwrap.fill(text, WIDTH, initial_indent=first, subsequent_indent=" " * len(first),
+                                break_long_words=False, break_on_hyphens=False).replace("\0", " "))
+
+    def progress(self, text: str) -> None:
+        """Replaces the last progress line on a terminal. A log gets one line now and then."""
+        if os.isatty(self.fd):
+            self._write(printable(text))
+            self._erase = ERASE_LINE
+        elif time.monotonic() >= self._next_progress:
+            self._next_progress = time.monotonic() + PROGRESS_INTERVAL_S
+            self.line(text)
+
+    def ask(self, question: str, default: str = "") -> str:
+        self._write(printable(f"{question} [{default}] " if default else f"{question} "))
+        answer = sys.stdin.buffer.readline().decode(errors="replace")
+        if not answer:
+            raise Refusal("the input ended before the question was answered", "NOT_CONFIRMED")
+        return answer.strip() or default
+
+    def ask_password(self, question: str) -> str:
+        try:
+            return getpass.getpass(question + " ")
+        except EOFError:
+            raise Refusal("the input ended before the question was answered", "NOT_CONFIRMED") from None
+
+    def agrees(self, question: str) -> bool:
+        return self.interactive and self.ask(f"{question} [y/N]").lower() in ("y", "yes")
+
+    def confirm(self, question: str, yes: bool) -> None:
+        """yes: the option --yes was given."""
+        if not yes and not self.agrees(question):
+            hint = "" if self.interactive else ". Without a terminal, add --yes"
+            raise Refusal(f"not confirmed; nothing was changed{hint}", "NOT_CONFIRMED")
+
+    def finish(self, answer: Dict[str, Any]) -> None:
+        self._write("")
+        if self.as_json:
+            write(STDOUT, json.dumps({**answer, **self.details}, indent=2) + "\n")
+        elif answer["result"] == "done":
+            self.paragraph(answer["text"])
+        else:
+            write(STDERR, f"zcsmgr: {printable(answer['text'])}\n")

@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""main.py ZCSMGR VERB ARGUMENT...: the program behind `zcsmgr setup`, `replace-node`, `grow` and `verify`.
+
+ZCSMGR is the path of the calling command. README.md has a map of the files."""
+import argparse
+import importlib
+import os
+import signal
+import sys
+from typing import Any, Dict, List, NoReturn
+
+from base import agent
+from base.console import Console
+from base.host import Host, absolute
+from base.outcome import Failure, Interrupted, NotPermitted, UsageError
+
+# Each module has add_arguments(parser), and run(options, console, host), which returns the closing message.
+VERBS = {"setup": "pair.command", "replace-node": "replace", "grow": "grow", "verify": "verify.command"}
+TIMEOUT_LIMIT_S = 7 * 86400
+
+
+class Parser(argparse.ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        raise UsageError(f"{message}; see `{self.prog} --help`")
+
+
+def seconds(text: str) -> float:
+    if not 0.001 <= float(text) <= TIMEOUT_LIMIT_S:
+        raise argparse.ArgumentTypeError(f"must be a number of seconds, from 0.001 to {TIMEOUT_LIMIT_S}")
+    return float(text)
+
+
+def parse(verb: str, module: Any, arguments: List[str]) -> argparse.Namespace:
+    parser = Parser(prog=f"zcsmgr {verb}", add_help=False, allow_abbrev=False)
+    parser.add_argument("--json", action="store_true")
+    parser.add_argument("--socket", type=absolute)
+    parser.add_argument("--timeout", type=seconds)
+    parser.add_argument("--color", choices=("auto", "always", "never"), default="auto")
+    module.add_arguments(parser)
+    options, unknown = parser.parse_known_args(arguments)
+    if unknown:  # Only the name is shown: the value may be a password.
+        parser.error(f"{verb} does not take {unknown[0].partition('=')[0]}")
+    return options
+
+
+def interrupt(number: int, frame: object) -> NoReturn:
+    raise Interrupted("interrupted. Repeat the command to continue")
+
+
+def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
+    console = Console(as_json="--json" in arguments)
+    answer: Dict[str, Any] = {"result": "done", "code": "DONE"}
+    exit_code = 0
+    for number in agent.ENDING_SIGNALS:
+        if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
+            signal.signal(number, interrupt)
+    try:
+        module = importlib.import_module(VERBS[verb])
+        options = parse(verb, module, arguments)
+        console.set_color(options.color)
+        if os.geteuid() != 0:
+            raise NotPermitted(f"run `zcsmgr {verb}` as root")
+        agent.prepare(os.path.dirname(zcsmgr))
+        answer["text"] = module.run(options, console, Host(zcsmgr, options.socket))
+    except Failure as failure:
+        answer = {"result": failure.result, "code": failure.code, "text": str(failure)}
+        exit_code = failure.exit_code
+    console.finish(answer)
+    return exit_code
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1], sys.argv[2], sys.argv[3:]))
