@@ -13,6 +13,7 @@ resource optzimbra {
 		connect-int 2;
 		ping-timeout 5;
 		timeout 15;
+		verify-alg sha256;
 		# No automatic split-brain recovery: an operator decides which data to keep.
 		after-sb-0pri disconnect;
 		after-sb-1pri disconnect;

@@ -44,6 +44,7 @@ static const char *const net_words[][2] = {
 	{"after-sb-1pri", "disconnect"},
 	{"after-sb-2pri", "disconnect"},
 	{"rr-conflict", "disconnect"},
+	{"verify-alg", "sha256"},
 };
 
 static const char *const disk_words[][2] = {
