@@ -7,11 +7,12 @@ else()
 	set(systemd /etc)
 endif()
 
-foreach(file zcsmgr.service zcsmgr.init zcsmgr-stop)
+foreach(file zcsmgr.service zcsmgr-verify.service zcsmgr.init zcsmgr-stop)
 	configure_file(init/${file}.in ${CMAKE_BINARY_DIR}/init/${file} @ONLY)
 endforeach()
 
 install(FILES ${CMAKE_BINARY_DIR}/init/zcsmgr.service init/zcsmgr-watchdog@.service
+	${CMAKE_BINARY_DIR}/init/zcsmgr-verify.service init/zcsmgr-verify.timer
 	DESTINATION ${systemd}/systemd/system)
 install(PROGRAMS ${CMAKE_BINARY_DIR}/init/zcsmgr-stop
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)

@@ -69,3 +69,17 @@ groups:
         annotations:
           summary: "{{ $labels.service }}: the replica on {{ $labels.node }} is not up to date"
           description: "Run `zcsmgr status {{ $labels.service }}` to see whether a resync is running."
+      - alert: ZcsmgrReplicasDiffer
+        expr: max by (cluster, service) (zcsmgr_verify_differing_bytes) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }}: online verification has found that the replicas differ"
+          description: "See `zcsmgr verify --help` for the repair."
+      - alert: ZcsmgrVerificationOverdue
+        expr: time() - max by (cluster, service) (zcsmgr_verify_timestamp_seconds) > 45 * 86400
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }}: the replicas were last verified more than 45 days ago"
+          description: "Run `journalctl -u zcsmgr-verify` on the active node, then `zcsmgr verify`."

@@ -67,6 +67,7 @@ static void check_all(struct check *check)
 				 "not running as root, so the results below may be wrong. Run "
 				 "`zcsmgr check` as root");
 	check_services(check);
+	check_verification(check);
 	check_managers(check);
 	check_corosync(check);
 	check_address(check);
@@ -169,6 +170,7 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 	char digest[CONFIG_DIGEST_TEXT_SIZE] = "";
 	json_auto_t *host = NULL;
 
+	check->for_daemon = true;
 	if (check->config)
 		config_digest_text(check->config, digest);
 	if (check->config)

@@ -10,6 +10,12 @@
 void check_services(struct check *check);
 void check_needs(struct check *check, struct service_config *service);
 
+/* Whether `zcsmgr verify` has found differences that are not repaired yet. */
+void check_verification(struct check *check);
+/* Whether this output of `drbdsetup events2 --now --statistics` proves that no block is marked as
+   out of sync. Overwrites the text. */
+bool check_verification_in_sync(char *events);
+
 /* Sets check->corosync, which later checks need, and check->node if it is empty. */
 void check_corosync_query(struct check *check);
 void check_corosync(struct check *check);

@@ -161,6 +161,21 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr recover-split-brain --discard astapor\n",
 	 recover_verb},
+	{"verify", "[SERVICE]", 0, 1, CLI_GROUP_RECOVERY,
+	 "compare the replicas block by block, or repair them",
+	 "Runs DRBD's online verification for SERVICE, or for all services. They keep\n"
+	 "running, but both disks are read in full, which can take hours. Blocks that\n"
+	 "differ are compared again before they count. Exits with 1 if the replicas\n"
+	 "differ. zcsmgr-verify.timer runs this command once a month.\n\n"
+	 "Options\n"
+	 "  --if-active        skip the services that are not active on this node\n"
+	 "  --repair           overwrite the differing blocks on the standby\n"
+	 "  --from NODE        the node with the good data; it must be the active node\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr verify\n"
+	 "  zcsmgr verify zimbra --repair --from astapor\n",
+	 setup_program_verb},
 	{"reload", "", 0, 0, CLI_GROUP_SETUP, "apply a changed zcsmgr.conf on every node",
 	 "Makes every node read its zcsmgr.conf. If all nodes have the same file and none\n"
 	 "rejects it, it is applied everywhere. Otherwise every node keeps the old\n"

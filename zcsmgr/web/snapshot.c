@@ -12,6 +12,7 @@
 #include "page_events.h"
 #include "resync.h"
 #include "timeline.h"
+#include "verification_view.h"
 
 enum { FRESH_MS = 1000, TIMEOUT_MS = 2000 };
 
@@ -82,6 +83,7 @@ static void refresh(const char *socket)
 	snapshot.timeline = timeline_records(records, NULL);
 	snapshot.recent = page_events_choose(records);
 	resync_add(snapshot.status);
+	verification_view_add(snapshot.status);
 }
 
 const struct snapshot *snapshot_take(const char *socket)

@@ -14,6 +14,7 @@
 #include "output.h"
 #include "progress.h"
 #include "resync.h"
+#include "verification_view.h"
 
 enum { SLICE_MS = 500 /* how often the elapsed time is updated */ };
 
@@ -308,6 +309,7 @@ json_t *client_query(const struct cli_options *options, const char *verb, const 
 	if (json_is_object(status)) {
 		client_keep(status, service);
 		resync_add(status);
+		verification_view_add(status);
 		return json_incref(status);
 	}
 	if (answer && client_result(answer) == CLI_DONE)

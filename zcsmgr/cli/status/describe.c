@@ -9,6 +9,7 @@
 #include "table.h"
 #include "text.h"
 #include "verdict.h"
+#include "verification_view.h"
 
 enum { DETAILED_MOST = 3 }; /* services with a problem that are shown in full */
 
@@ -339,6 +340,7 @@ void describe_status(FILE *out, const json_t *status, const char *chosen)
 		print_service(out, status, json_array_get(services, 0), chosen != NULL);
 	else if (json_array_size(services) > 1)
 		print_several(out, status);
+	verification_view_print(out, status);
 	print_problems(out, status);
 	failover_view_print(out, status);
 	verdict_print(out, status);

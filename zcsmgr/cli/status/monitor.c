@@ -16,6 +16,7 @@
 #include "step_time.h"
 #include "text.h"
 #include "verdict.h"
+#include "verification_view.h"
 
 enum { RECORDS = 1000 /* events that are searched for the duration of past steps */ };
 
@@ -294,6 +295,7 @@ static enum cli_exit follow(const struct cli_options *options, struct client *cl
 			return line ? client_conclude(options, line) : result;
 		client_keep(status, service);
 		resync_add(status);
+		verification_view_add(status);
 		show_update(options, status, service);
 		if (!output_written())
 			return CLI_FAILED;

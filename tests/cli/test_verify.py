@@ -1,0 +1,243 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""`zcsmgr verify` with scripted DRBD tools and a mock daemon, in namespaces. tests/vm has the real DRBD."""
+import json
+import os
+import pathlib
+import signal
+import sys
+import time
+
+import pytest
+
+import conftest
+import situations
+from conftest import DEADLINE_S, FakeServer, run
+
+SERVICE = """{{ name = "{}"; nodes = [ "astapor", "braavos" ];
+  stack = ( {{ type = "drbd"; resource = {}; }} ); }}"""
+ENTER = """exec unshare --mount --uts --net sh -ec 'cd {folder}; hostname astapor
+mount --bind /dev/null dev/null; mount --rbind dev /dev; mount --bind lib /var/lib
+mount --bind empty /proc/sys/vm; mount --bind empty /sys
+PATH={folder}/tools:$PATH exec {zcsmgr} --socket {folder}/socket "$@"' sh "$@"
+"""
+REPAIR = ("--repair", "--from", "astapor", "--yes")
+FLIPPED = {"differ": [(1000, 1)]}
+OBJECT = "differing replicas of zimbra/drbd"
+BOTH_VERSIONS = pytest.mark.parametrize("version", ["8.4.11", "9.2.14"])
+
+
+def script(path, text):
+    path.write_text(f"#!/bin/sh\n{text}\n")
+    path.chmod(0o755)
+
+
+def volume(*runs, resource="r0", number=0, minor=0, marks=None):
+    return {"resource": resource, "number": number, "minor": minor, "replication": "Established",
+            "position": 5000, "marks": marks or {}, "runs": runs or [{}]}
+
+
+class Node(FakeServer):
+    def __init__(self, folder):
+        self.folder, self.config = folder, folder / "zcsmgr.conf"
+        self.status, self.findings = situations.healthy(), []
+        self.status["config"]["path"] = str(self.config)
+        for name in "dev", "lib", "empty", "tools":
+            (folder / name).mkdir()
+        for name in "dev/null", "dev/kmsg", "zcsmgr.conf":
+            (folder / name).touch(0o600)
+        tools = pathlib.Path(__file__).with_name("verifying_drbd.py")
+        for name in "drbdadm", "drbdsetup", "modinfo":
+            script(folder / "tools" / name, f'exec {sys.executable} -IS {tools} {folder} {name} "$@"')
+        (folder / "tools" / "python3").symlink_to(sys.executable)
+        script(folder / "zcsmgr", ENTER.format(folder=folder, zcsmgr=conftest.ZCSMGR))
+        self.configure(zimbra=["r0"])
+        self.has(volume())
+        super().__init__(folder / "socket")
+
+    def converse(self, connection, lines):
+        for line in lines:
+            self.requests.append(json.loads(line)["verb"])
+            answer = {"result": "done", "code": "DONE", "status": self.status, "findings": self.findings}
+            connection.sendall(json.dumps(answer).encode() + b"\n")
+
+    def configure(self, **services):
+        entries = ", ".join(SERVICE.format(name, json.dumps(names)) for name, names in services.items())
+        self.config.write_text(f"services = ( {entries} );\n")
+
+    def has(self, *volumes, **more):
+        (self.folder / "drbd.json").write_text(json.dumps({
+            "version": "8.4.11", "verify-alg": True, "connection": "Connected", "adjust": "", "resyncs": True,
+            "volumes": volumes, "calls": []} | more))
+
+    def drbd(self, key):
+        return json.loads((self.folder / "drbd.json").read_text())[key]
+
+    def wait_for(self, key, value):
+        deadline = time.monotonic() + DEADLINE_S
+        while self.drbd(key) != value:
+            assert time.monotonic() < deadline
+            time.sleep(0.02)
+
+
+@pytest.fixture
+def node(tmp_path, monkeypatch):
+    made = Node(tmp_path)
+    monkeypatch.setattr(conftest, "ZCSMGR", tmp_path / "zcsmgr")
+    yield made
+    made.close()
+
+
+def verify(exit_code, *arguments):
+    result = run("verify", "--json", *arguments)
+    assert result.returncode == exit_code, result.stdout + result.stderr
+    return json.loads(result.stdout)
+
+
+def shown():
+    return json.loads(run("status", "--json").stdout)["services"][0].get("verification")
+
+
+def test_age_and_result_appear_with_the_first_verification(node):
+    assert shown() is None and run("status").returncode == 0
+    assert "\nzcsmgr_verify" not in run("metrics").stdout
+    assert verify(0)["text"] == "zimbra: the replicas are equal."
+    status = run("status")
+    assert status.returncode == 0 and " ago: replicas equal\n" in status.stdout
+    assert f'zcsmgr_verify_timestamp_seconds{{service="zimbra"}} {shown()["time"]}\n' in run("metrics").stdout
+
+
+@BOTH_VERSIONS
+def test_a_difference_is_a_warning_until_it_is_repaired(node, version):
+    node.configure(zimbra=["r0", "r1"])
+    node.has(volume(), volume(resource="r1", minor=1), volume(FLIPPED, resource="r1", number=1, minor=10),
+             version=version)
+    assert [one["ranges"] for one in verify(1)["volumes"]] == [[], [], [{"offset": 4096000, "bytes": 4096}]]
+    assert "compare" in node.requests
+    assert f"ERROR    {OBJECT}" in run("check", "--config", node.config).stdout
+    assert "zimbra: DEGRADED" in run("status").stdout
+    assert 'zcsmgr_verify_differing_bytes{service="zimbra"} 4096' in run("metrics").stdout
+    assert "resynced 4 KiB from astapor to braavos" in verify(0, *REPAIR)["text"]
+    assert [call for call in node.drbd("calls") if " verify " not in call] == (
+        ["drbdadm disconnect r1", "drbdadm connect r1"] if version < "9" else
+        ["drbdadm invalidate-remote --reset-bitmap=no r1:braavos/1"])
+    assert shown()["result"] == "resynced" and run("status").returncode == 0
+    assert "nothing to repair" in verify(0, *REPAIR)["text"]
+
+
+@pytest.mark.parametrize("runs", [[FLIPPED, {}], [FLIPPED, FLIPPED, {}]])
+def test_a_block_that_becomes_equal_does_not_count_though_it_stays_marked(node, runs):
+    node.has(volume(*runs))
+    verify(0)
+    assert node.drbd("calls")[-1] == "drbdsetup verify 0 --start=8000s --stop=8008s"
+    assert node.drbd("volumes")[0]["marks"]
+
+
+def test_a_warning_ends_with_a_resync_or_an_equal_result_but_not_with_an_aborted_run(node):
+    node.has(volume(FLIPPED), volume({"aborted": True}, number=1, minor=1))
+    verify(2)
+    node.has(volume({"aborted": True}))
+    verify(2)
+    assert shown()["result"] == "different"
+    assert OBJECT not in run("check", "--config", node.config).stdout  # the marks are gone
+    node.has(volume(marks={1000: 1}))
+    verify(0)
+    assert run("status").returncode == 0
+
+
+def test_the_earlier_warning_of_the_peer_is_explained(node):
+    node.status["attention"] = [{"level": "warning", "text": f"problem with {OBJECT} on braavos"}]
+    node.findings = [{"finding": "error", "object": OBJECT, "node": "braavos", "text": ""}]
+    assert "braavos still warns" in run("verify").stdout
+
+
+@pytest.mark.parametrize("runs", [
+    [{"aborted": True}], [{"reached": 500}], [FLIPPED, {"aborted": True}], [{"unlogged": [(7, 1)]}],
+    [FLIPPED, {"skip": [(1000, 1)]}], [{"differ": [(0, 100000)]}, {}]])
+def test_in_doubt_the_result_is_not_equal(node, runs):
+    node.has(volume(*runs))
+    assert verify(2)["code"] == "VERIFY_INCOMPLETE"
+    assert shown()["result"] == "unknown"
+    assert "no result; the run that began" in run("status").stdout
+
+
+def test_skipped_blocks_are_tried_again_and_else_reported(node):
+    node.has(volume({"skip": [(1000, 2)]}, {"skip": [(1001, 1)]}), version="9.2.14")
+    assert "apart from 4 KiB" in verify(0)["text"]
+    node.has(volume({"skip": [(1000, 2)]}, FLIPPED), version="9.2.14")
+    verify(1)
+
+
+def test_of_a_disk_that_differs_everywhere_only_a_part_is_compared_again(node):
+    node.has(volume({"differ": [(first, 1023) for first in range(0, 1 << 24, 1024)]}))
+    found, = verify(1)["volumes"]
+    assert found["differing_bytes"] == 256 << 20 and found["unconfirmed_bytes"] > 63 << 30
+    assert len(found["ranges"]) == 20 and len(node.drbd("calls")) == 3
+
+
+def test_an_interruption_or_a_timeout_stops_drbd(node, terminal):
+    node.has(volume({"hangs": True}), version="9.2.14")
+    screen = terminal("verify")
+    screen.expect("r0/0: 41.3 %")
+    assert verify(1)["code"] == "REFUSED_BUSY"
+    screen.process.terminate()
+    assert screen.end() == 2
+    verify(5, "--timeout", "0.1")
+    assert node.drbd("volumes")[0]["replication"] == "Established"
+    assert shown()["result"] == "unknown"
+
+
+def test_the_timer_works_only_on_the_active_node(node):
+    node.status["services"][0]["holder"] = "braavos"
+    verify(0, "--if-active")
+    assert node.drbd("calls") == [] and shown() is None
+    node.status["services"][0]["holder"] = "astapor"
+    assert verify(0, "--if-active")["volumes"]
+
+
+def test_a_service_that_fails_does_not_hold_up_the_next(node):
+    node.configure(wiki=["r1"], zimbra=["r0"])
+    node.has(volume(), volume({"aborted": True}, resource="r1", minor=1))
+    verify(2)
+    assert shown()["result"] == "equal"
+    assert "name the service" in verify(3, *REPAIR)["text"]
+
+
+@pytest.mark.parametrize("drbd, arguments, exit_code, text", [
+    ({"verify-alg": False}, [], 1, "add `verify-alg sha256;`"),
+    ({"connection": "Connecting"}, [], 1, "must be connected"),
+    ({"volumes": [volume() | {"replication": "VerifyT"}]}, [], 1, "already being verified"),
+    ({}, ["wiki"], 1, "there is no service wiki"),
+    ({}, ["--repair"], 3, "--from NODE"),
+    ({}, ["--from", "astapor"], 3, "--repair"),
+    ({}, ["--repair", "--from", "lys"], 1, "there is no node lys"),
+    ({}, ["--repair", "--from", "braavos", "--yes"], 1, "`zcsmgr move zimbra braavos`"),
+    ({}, REPAIR[:-1], 1, "add --yes"),
+    ({"adjust": "drbdsetup-84 net-options ipv4:192.0.2.1:7788"}, REPAIR, 1, "`drbdadm adjust r0`"),
+])
+def test_a_refusal_names_the_fix_and_leaves_drbd_alone(node, drbd, arguments, exit_code, text):
+    node.has(volume(marks={1000: 1}), **drbd)
+    assert text in verify(exit_code, *arguments)["text"]
+    assert node.drbd("calls") == []
+
+
+def test_a_move_voids_the_confirmation_of_a_repair(node, terminal):
+    node.has(volume(marks={1000: 1}))
+    screen = terminal("verify", *REPAIR[:-1])
+    screen.expect("[y/N]")
+    assert "4 KiB on braavos will be overwritten with the data of astapor" in screen.seen
+    node.status["services"][0]["holder"] = "braavos"
+    screen.type("y\n")
+    assert screen.end() == 1 and node.drbd("calls") == []
+
+
+def test_a_killed_repair_leaves_drbd_connected(node, terminal):
+    node.has(volume(marks={1000: 1}))
+    screen = terminal("verify", *REPAIR)
+    node.wait_for("connection", "StandAlone")
+    os.killpg(screen.process.pid, signal.SIGKILL)
+    node.wait_for("connection", "Connected")
+
+
+def test_a_repair_is_not_done_while_blocks_are_marked(node):
+    node.has(volume(marks={1000: 1}), resyncs=False)
+    verify(5, *REPAIR, "--timeout", "1")

@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Brings a changed result into the status of all nodes. `zcsmgr check` makes the daemons exchange their
+findings, and zcsmgr/check/check_verification.c makes a finding of the record."""
+from base.console import Console
+from base.host import Host
+from node import cluster
+from verify import record
+
+
+def finding_object(service: str) -> str:
+    """VERIFICATION_OBJECT of common/verification.h."""
+    return f"differing replicas of {service}/drbd"
+
+
+def is_warned(host: Host, service: str) -> bool:
+    problems = (cluster.find_status(host) or {}).get("attention", [])
+    return any(finding_object(service) in problem["text"] for problem in problems)
+
+
+def publish(host: Host, console: Console, service: str, status: cluster.Json) -> None:
+    differs = record.read(host, service)["result"] == "different"
+    if not differs and not is_warned(host, service):
+        return
+    console.line(f"{service}: updating the status on all nodes")
+    findings = cluster.ask(host, "check", "--config", status["config"]["path"])
+    reporters = {finding["node"] for finding in findings if finding["object"] == finding_object(service)}
+    if bool(reporters) != is_warned(host, service):
+        console.paragraph("The daemons have not updated their status yet. Run `zcsmgr check` when no service "
+                          "is starting or stopping, and any edit of zcsmgr.conf is reloaded.")
+    if not differs:
+        for node in sorted(reporters - {status["node"]}):
+            console.paragraph(f"{node} still warns of the differences that it found earlier. To end that, "
+                              f"run `zcsmgr verify {service}` there, or repair the replicas.")
