@@ -16,7 +16,7 @@ WARNING = "differing replicas of zimbra"
 
 
 class Pair(Machines):
-    MAILS_A_SECOND = 0.5  # the checksums take most of an emulated processor
+    MAILS_A_SECOND = 0.2  # the checksums take most of an emulated processor
 
 
 @pytest.fixture(scope="module")
@@ -68,6 +68,8 @@ def test_flipped_blocks_are_found_and_repaired(lab, mail, active, passive):
     lab.zcsmgr(active, "move", "zimbra", NAMES[passive - 1], timeout=400)
     assert all(lab.is_told(node, WARNING) for node in lab.nodes)
     mail.flows()
+    # On a busy host, the backlog of the move makes health checks time out.
+    lab.until("the service is healthy", lambda: lab.service(passive)["users"]["state"] == "served", 60)
     servers = lab.suite(passive)
     assert verify(lab, passive, "--repair", "--from", NAMES[passive - 1], "--yes")[0] == 0
     assert [read_blocks(lab, node) for node in lab.nodes] == [good, good]
