@@ -161,8 +161,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr recover-split-brain --discard astapor\n",
 	 recover_verb},
-	{"verify", "[SERVICE]", 0, 1, CLI_GROUP_RECOVERY,
-	 "compare the replicas block by block, or repair them",
+	{"verify", "[SERVICE]", 0, 1, CLI_GROUP_RECOVERY, "compare the replicas, or repair them",
 	 "Runs DRBD's online verification for SERVICE, or for all services. They keep\n"
 	 "running, but both disks are read in full, which can take hours. Blocks that\n"
 	 "differ are compared again before they count. Exits with 1 if the replicas\n"
