@@ -49,18 +49,28 @@ static const uint8_t ldap_bind[] = {0x30, 0x0c, 0x02, 0x01, 0x01, 0x60, 0x07,
 static const uint8_t ldap_unbind[] = {0x30, 0x05, 0x02, 0x01, 0x02, 0x42, 0x00};
 static const uint8_t ldap_message_1[] = {0x02, 0x01, 0x01};
 
-/* A ClientHello of TLS 1.2 with one cipher and no extensions. No session follows, so the random
-   bytes need not be random. */
-static const uint8_t client_hello[] = {
-	0x16, 0x03, 0x01, 0x00, 0x2d, 0x01, 0x00, 0x00, 0x29, 0x03, 0x03, 'z', 'c',
-	's',  'm',  'g',  'r',	' ',  'l',  'o',  'o',	'k',  's',  ' ',  'w', 'h',
-	'e',  't',  'h',  'e',	'r',  ' ',  'y',  'o',	'u',  ' ',  'l',  'i', 'v',
-	'e',  '.',  '.',  '.',	0x00, 0x00, 0x02, 0x00, 0x2f, 0x01, 0x00,
-};
+/* A ClientHello that servers with TLS 1.2 or 1.3 and an RSA or ECDSA key accept: Dovecot refuses
+   one without an alert. There is no key share, so a TLS 1.3 server only asks for a retry, and signs
+   nothing. No session follows, so the random bytes need not be random. */
+static const char client_hello[] =
+	/* record header, handshake header, version, random */
+	"\x16\x03\x01\x00\x76\x01\x00\x00\x72\x03\x03"
+	"zcsmgr looks whether you live..."
+	/* no session id, cipher suites, no compression, size of the extensions */
+	"\x00\x00\x18\x13\x01\x13\x02\x13\x03\xc0\x2b\xc0\x2c\xc0\x2f\xc0\x30\xcc\xa8\xcc"
+	"\xa9\x00\x9e\x00\x9f\x00\x2f\x01\x00\x00\x31"
+	/* supported_groups */
+	"\x00\x0a\x00\x0a\x00\x08\x00\x1d\x00\x17\x00\x18\x00\x19"
+	/* signature_algorithms */
+	"\x00\x0d\x00\x10\x00\x0e\x04\x03\x05\x03\x06\x03\x08\x07\x08\x04\x08\x05\x04\x01"
+	/* supported_versions */
+	"\x00\x2b\x00\x05\x04\x03\x04\x03\x03"
+	/* key_share */
+	"\x00\x33\x00\x02\x00\x00";
 
 const struct health_message health_requests[HEALTH_TYPES] = {
 	[HEALTH_LDAP] = {ldap_bind, sizeof(ldap_bind)},
-	[HEALTH_TLS] = {client_hello, sizeof(client_hello)},
+	[HEALTH_TLS] = {client_hello, sizeof(client_hello) - 1},
 	[HEALTH_POSTGRESQL] = {postgresql_startup, sizeof(postgresql_startup)},
 };
 
