@@ -135,6 +135,78 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr fence astapor\n",
 	 fence_verb},
+	{"setup", "PEER", 1, 1, CLI_GROUP_SETUP, "make a pair of this machine and PEER",
+	 "Sets up Corosync, DRBD, zcsmgr and a service on this machine and PEER, over ssh\n"
+	 "as root. Asks what it cannot detect, lists all obstacles, shows its plan, and\n"
+	 "asks for confirmation. It never erases a disk. After an interruption, the same\n"
+	 "command continues. Without a terminal it asks nothing.\n\n"
+	 "Options\n"
+	 "  --adopt            make this server's running Zimbra the service\n"
+	 "  --service NAME     zimbra (default), mail, postgresql or nfs\n"
+	 "  --name NAME        the service's host name\n"
+	 "  --address VIP      its virtual IP; default: the address of NAME\n"
+	 "  --link NETWORK     for DRBD and Corosync's second link, or none\n"
+	 "  --disk [NODE=]DEVICE\n"
+	 "                     an empty disk, on both nodes or on NODE\n"
+	 "  --volume-group VG  instead of --disk: create a logical volume there\n"
+	 "  --size SIZE        the size of that volume, such as 500G\n"
+	 "  --meta-disk DEVICE for DRBD's metadata, if an adopted disk cannot grow\n"
+	 "  --fence NODE=AGENT,OPTION=VALUE,...\n"
+	 "                     the fence device that powers off NODE\n"
+	 "  --password-file [NODE=]FILE\n"
+	 "                     the password of the fence devices\n"
+	 "  --qdevice HOST     the third machine, for the quorum device\n"
+	 "  --watchdog MODULE  default: the hardware's watchdog, or else softdog\n"
+	 "  --manual           no fencing: every failover waits for an operator\n"
+	 "  --timing NAME      fast (default), or tolerant for machines that may stall\n"
+	 "  --installer DIR    an unpacked Zimbra release, to run its install.sh\n"
+	 "  --crash-test       at the end, test a failover by powering off PEER\n"
+	 "  --waive CHECK      accept an obstacle that offers this\n"
+	 "  --dry-run          only show the plan\n"
+	 "  --write DIR        only write the configuration files, to DIR\n"
+	 "  --undo             revert the setup; all data stays\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr setup braavos --installer /root/zcs-10.1\n",
+	 setup_program_verb},
+	{"replace-node", "NODE", 1, 1, CLI_GROUP_NODES,
+	 "put a new machine or disk in place of NODE's",
+	 "Makes a freshly installed machine, with the name and addresses of NODE and an\n"
+	 "empty disk, the standby. Run it on the surviving node; the services keep\n"
+	 "running. The command uses ssh as root, shows its plan, and asks for\n"
+	 "confirmation. After an interruption, the same command continues.\n\n"
+	 "Options\n"
+	 "  --disk DEVICE      the new disk, if its path differs from the old one\n"
+	 "  --disk-only        the machine stays, and only its disk is new\n"
+	 "  --fence AGENT,OPTION=VALUE,...\n"
+	 "                     the new machine's fence device, if it differs\n"
+	 "  --password-file FILE\n"
+	 "                     the password of that device\n"
+	 "  --host-key SHA256:...\n"
+	 "                     the fingerprint of the machine's new ssh host key\n"
+	 "  --watchdog MODULE  default: the hardware's watchdog, or else softdog\n"
+	 "  --installer DIR    an unpacked Zimbra release, to run its install.sh\n"
+	 "  --crash-test       at the end, test a switchover to NODE and back\n"
+	 "  --waive CHECK      accept an obstacle that offers this\n"
+	 "  --dry-run          only show the plan\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr replace-node astapor --installer /root/zcs-10.1\n",
+	 setup_program_verb},
+	{"grow", "SERVICE --to SIZE", 1, 1, CLI_GROUP_SERVICES,
+	 "enlarge a service's disk while it runs",
+	 "Extends the logical volume on each node, then DRBD, then the ext4 or XFS file\n"
+	 "system. Enlarge any other kind of disk yourself first. The command uses ssh as\n"
+	 "root, shows its plan, and asks for confirmation. After an interruption, the same\n"
+	 "command continues.\n\n"
+	 "Options\n"
+	 "  --to SIZE          the new size of the disk, such as 800G or 1.5T\n"
+	 "  --directory DIR    the mount point, if the service has several disks\n"
+	 "  --dry-run          only show the plan\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr grow zimbra --to 800G\n",
+	 setup_program_verb},
 	{"crash-test", "[SERVICE]", 0, 1, CLI_GROUP_SETUP,
 	 "test a failover: power off the active node",
 	 "Powers off the active node through its fence agent, and waits until the service\n"

@@ -15,7 +15,8 @@ from base.host import Host, absolute
 from base.outcome import Failure, Interrupted, NotPermitted, UsageError
 
 # Each module has add_arguments(parser), and run(options, console, host), which returns the closing message.
-VERBS = {"setup": "pair.command", "replace-node": "replace", "grow": "grow", "verify": "verify.command"}
+VERBS = {"setup": "pair.command", "replace-node": "replace.command", "grow": "grow",
+         "verify": "verify.command"}
 TIMEOUT_LIMIT_S = 7 * 86400
 
 

@@ -79,7 +79,7 @@ def sync_directory(path: str) -> None:
 
 
 def write(path: str, text: str, mode: int) -> None:
-    """After a power failure the file is either old or new. A symbolic link stays."""
+    """After a power failure the file is either old or new. Its owner and a symbolic link stay."""
     path = os.path.realpath(path)
     directory, name = os.path.split(path)
     new = os.path.join(directory, f".{name}.new")
@@ -88,6 +88,9 @@ def write(path: str, text: str, mode: int) -> None:
     with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         file.write(encode(text))
         file.flush()
+        with suppress(FileNotFoundError):
+            old = os.stat(path)
+            os.fchown(file.fileno(), old.st_uid, old.st_gid)
         os.fchmod(file.fileno(), mode)
         with suppress(OSError):  # a new file, or no SELinux
             os.setxattr(new, "security.selinux", os.getxattr(path, "security.selinux"))

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """DRBD's configuration and state, the same way for 8.4 and 9."""
+import re
 from typing import Dict, List, NamedTuple, Optional
 from xml.etree import ElementTree
 
@@ -86,6 +87,11 @@ def disk_size_for(data_size: int, slots: int) -> int:
     while usable_size(size, slots) < data_size:
         size += round_up(data_size - usable_size(size, slots), 4 * KIB)
     return size
+
+
+def literal(path: str) -> str:
+    """For a resource file. Names in /dev/disk may have a colon, which needs quotes."""
+    return path if re.fullmatch(r"[\w/.-]+", path) else f'"{path}"'
 
 
 def _volume(resource: str, element: ElementTree.Element) -> Volume:

@@ -1,0 +1,132 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The parts of the setup program that need no machine: its options and its files."""
+import json
+import pathlib
+import re
+import sys
+
+import pytest
+
+from conftest import run
+
+SOURCE = pathlib.Path(__file__).parents[2]
+sys.path.append(str(SOURCE / "zcsmgr" / "setup"))
+from base import tagged_lines  # noqa: E402
+from base.outcome import UsageError  # noqa: E402
+from node import drbd, fencing, network  # noqa: E402
+from pair import files  # noqa: E402
+from pair.spec import Node, Spec  # noqa: E402
+from replace import edits  # noqa: E402
+
+
+def example_pair(**changes):
+    spec = Spec([Node(name, name) for name in ("astapor", "braavos")])
+    for number, node in enumerate(spec.nodes, 1):
+        vars(node).update(interface="eth0", address=f"172.17.18.19{number}", disk="/dev/vdb1",
+                          link_address=f"192.168.10.{number}",
+                          fence=f"fence_ipmilan,ip=192.168.20.{number},username=zcsmgr,password=-,lanplus=1")
+    vars(spec).update(name="zcs", vip="172.17.18.190", network="172.17.18.0/24", link="192.168.10.0/24",
+                      gateway="172.17.18.1", qdevice="q", qdevice_address="172.17.18.9",
+                      handler="/usr/sbin/zcsmgr")
+    vars(spec).update(changes)
+    return spec
+
+
+def example(name):
+    return (SOURCE / "conf" / name).read_text()
+
+
+def words(text):
+    return re.sub("#.*", "", text).replace("lanplus = true", 'lanplus = "1"').split()
+
+
+@pytest.mark.parametrize("name, changes", [
+    ("corosync.conf", {}), ("corosync-two-node.conf", {"qdevice": ""}), ("optzimbra.res", {}),
+    ("optzimbra-drbd9.res", {"slots": 2}), ("zcsmgr.conf", {}), ("zcsmgr-two-node.conf", {"qdevice": ""}),
+    *((f"zcsmgr-{service}.conf", {"service": service}) for service in ("mail", "postgresql", "nfs"))])
+def test_the_generated_files_have_the_settings_of_the_examples(name, changes):
+    generated = files.generate(example_pair(**changes), dict.fromkeys(("astapor", "braavos"), "change-me"))
+    file, = (one for one in generated if one.path.endswith(re.sub(r"-[\w-]+", "", name)))
+    assert words(file.text) == words(example(name))
+    assert "change-me" not in file.shown
+
+
+@pytest.mark.parametrize("command, message", [
+    ("setup", "PEER"), ("setup -- -oProxyCommand=x", "not a host name"), ("setup b --force", "does not take"),
+    ("setup b --waive disk", "invalid choice"), ("setup b --password=hunter2", "does not take --password;"),
+    ("setup b --fence b=fence_ipmilan,password=hunter2", "--password-file"),
+    ("setup b --fence b=fence_ipmilan,action=off", "remove the option"),
+    ("setup b --fence fence_ipmilan,ip=x", "NODE=AGENT"), ("setup b --disk sdb", "device path"),
+    ("setup b --address 300.1.1.1", "not an address"), ("grow zimbra", "--to"),
+    ("grow zimbra --to +10G", "absolute size"), ("grow zimbra --to 500", "absolute size"),
+    ("replace-node b --fence fence_apc_snmp,community=hunter2", "community=-")])
+def test_a_wrong_command_line_is_explained(command, message):
+    result = run("--json", *command.split())
+    answer = json.loads(result.stdout)
+    assert (result.returncode, answer["code"]) == (3, "BAD_ARGUMENT")
+    assert message in answer["text"] and "hunter2" not in result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("verb, path",
+                         [("setup", "pair/arguments.py"), ("replace-node", "replace/command.py"),
+                          ("grow", "grow.py")])
+def test_the_help_lists_exactly_the_options(verb, path):
+    listed = re.findall(r"^  (--[\w-]+)", run(verb, "-h").stdout.partition("Options of every")[0], re.M)
+    source = (SOURCE / "zcsmgr" / "setup" / path).read_text()
+    parsed = re.findall(r'"(--[\w-]+)"', source.partition("plan.add_arguments")[2].partition("\n\n")[0])
+    assert sorted(listed) == sorted(parsed + ["--dry-run", "--yes"])
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("end", ["", "\n", "\r\n", "\n\n"])
+def test_a_password_file_is_read_as_editors_save_it(tmp_path, encoding, end):
+    (tmp_path / "file").write_bytes(f"pä ss{end}".encode(encoding))
+    assert fencing.read_password(tmp_path / "file") == "pä ss"
+
+
+@pytest.mark.parametrize("content, message", [(b"\n", "empty"), (b"a\naction=off\n", "one line"),
+                                              (b"a \n", "space"), (b"\xe4", "UTF-8"), (b"a" * 9999, "255")],
+                         ids=["empty", "lines", "space", "latin-1", "long"])
+def test_an_unusable_password_file_is_explained(tmp_path, content, message):
+    (tmp_path / "file").write_bytes(content)
+    with pytest.raises(UsageError, match=message):
+        fencing.read_password(tmp_path / "file")
+
+
+@pytest.mark.parametrize("end", ["\n", "\r\n"])
+def test_other_names_in_etc_hosts_are_kept_and_the_edit_is_reversible(end):
+    old = end.join(["127.0.0.1\tlocalhost Astapor # ours", "192.0.2.1 backup", "# 192.0.2.9 astapor", ""])
+    entries = {"192.0.2.1": ["astapor.got.com", "astapor"]}
+    new = network.hosts_with(old, entries)
+    assert words(new) == "192.0.2.1 astapor.got.com astapor backup 127.0.0.1 localhost".split()
+    assert network.hosts_with(new, entries) == new
+    assert tagged_lines.revert(new + "192.0.2.7 later\n") == old + "192.0.2.7 later\n"
+
+
+def test_the_room_for_metadata():
+    assert drbd.usable_size(640 << 20, 1) == (640 * 1024 - 56) * 1024  # as DRBD 8.4 reports it
+    for size in (400 << 20, 128 << 20, (16 << 40) + 4096):
+        disk = drbd.disk_size_for(size, 2)
+        assert drbd.usable_size(disk, 2) >= size > drbd.usable_size(disk - 4096, 2)
+
+
+def test_only_the_replaced_nodes_disk_is_edited():
+    old = example("optzimbra.res") + "# on braavos { disk /dev/vdb1; }\n"
+    assert edits.with_disk(old, "braavos", "/dev/vdb1", "/dev/new") == old.replace(
+        "/dev/vdb1;\n\t\taddress 192.168.10.2", "/dev/new;\n\t\taddress 192.168.10.2")
+    assert edits.with_disk("resource r { disk /dev/a; on b { } }", "b", "/dev/a", "/dev/b") is None
+
+
+def test_a_disk_with_a_colon_in_its_path_is_quoted():
+    spec, path = example_pair(), "/dev/disk/by-path/pci-0000:00:04.0"
+    edited = edits.with_disk(files.drbd_resource(spec), "braavos", "/dev/vdb1", path)
+    spec.nodes[1].disk = path
+    assert f'disk "{path}";' in edited and edited == files.drbd_resource(spec)
+
+
+def test_only_the_replaced_nodes_fence_device_is_edited():
+    old = ('fencing = ( { node = "a"; agent = "x"; options = { node = "b"; password = "}#"; }; }, // { "\n'
+           '  { options = { ip = "1"; }; timeout = 9; /* } */ agent = "y"; node = "b"; } );')
+    assert edits.with_fence_device(old, "b", fencing.Device("z", {"plug": '"2'})) == old.replace(
+        '"y"', '"z"').replace('ip = "1"', r'plug = "\"2"')
+    assert edits.with_fence_device(old + old, "b", fencing.Device("z", {})) is None

@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Starting zcsmgrd on a new node, and checking the result."""
+import time
+from typing import Callable, List
+
+from base.changes import WAIT_S, Changes, wait
+from base.console import Console
+from base.host import Host, quote
+from base.outcome import Failure, Timeout
+from base.plan import Action, never
+from base.record import Record
+from base.review import Review
+from base.units import format_duration
+from node import cluster, systemd
+
+UNIT, VERIFY_TIMER = "zcsmgr", "zcsmgr-verify.timer"
+WATCHDOG = "/dev/watchdog"
+
+
+def start_mark(host: Host) -> str:
+    return f"zcsmgrd may run on {host.name}"
+
+
+def check_never_ran(review: Review, record: Record, host: Host) -> None:
+    """The early steps assume that no service has used the node's disk."""
+    if not record.has(start_mark(host)) and (host.exists(cluster.STATE) or systemd.is_wanted(host, UNIT)):
+        review.obstacle("daemon", host, "zcsmgr was enabled or started by hand. If no service has written to "
+                        f"this node's replica: `systemctl disable --now {UNIT}; rm -f {cluster.STATE}`")
+
+
+def load_watchdog(changes: Changes, host: Host, module: str) -> List[Action]:
+    """Without a module, a hardware watchdog is used if there is one. softdog must be loaded at each boot."""
+    is_software = host.exists("/sys/module/softdog") and len(host.entries("/sys/class/watchdog")) == 1
+    if not module and host.exists(WATCHDOG) and not is_software:
+        return []
+    return [systemd.enable(changes, host, f"zcsmgr-watchdog@{module or 'softdog'}")]
+
+
+def check(console: Console, host: Host, ignore: Callable[[cluster.Json], bool] = lambda _: False) -> Action:
+    """Shows warnings, and fails on errors."""
+    def apply() -> None:
+        findings = [one for one in cluster.ask(host, "check") if one["finding"] != "ok" and not ignore(one)]
+        console.details["findings"] = findings
+        for one in findings:
+            where = f" on {one['node']}" if one.get("node") else ""
+            console.paragraph(f"{one['object']}{where}: {one['text']}", f"    {one['finding']:8} ")
+        if any(one["finding"] == "error" for one in findings):
+            raise Failure(f"`zcsmgr check` on {host.name} has found errors", "CHECK_FAILED")
+    return Action(host, "zcsmgr check", never, apply)
+
+
+def start(changes: Changes, host: Host) -> List[Action]:
+    enable = systemd.enable(changes, host, UNIT)
+
+    def apply() -> None:
+        changes.record.mark(start_mark(host))
+        changes.remember(host, remove=cluster.STATE)
+        enable.apply()
+    return [check(changes.console, host)._replace(is_done=lambda: changes.record.has(start_mark(host))),
+            enable._replace(apply=apply)]
+
+
+def await_node(host: Host, node: str) -> Action:
+    def has_joined() -> bool:
+        status = cluster.find_status(host)
+        return bool(status and status["settled"] and cluster.named(status["nodes"], node, "node")["heard"])
+    return wait(host, f"{node} to join", has_joined, f"See `journalctl -u {UNIT}` on {node}")
+
+
+def command(host: Host, *arguments: str) -> Action:
+    return Action(host, quote(["zcsmgr", *arguments]), never, lambda: cluster.command(host, *arguments))
+
+
+def await_start(console: Console, host: Host, name: str) -> None:
+    """Unlike `zcsmgr start`, this ends at the first failure, and does not sit out the restarts."""
+    began = progressed = time.monotonic()
+    while time.monotonic() < began + cluster.COMMAND_S:
+        status = cluster.find_status(host)
+        service = cluster.named(status["services"], name) if status else {}
+        if service.get("phase") == "active":
+            return
+        if service.get("failures"):
+            events = [one for one in cluster.ask(host, "history", "--all") if one["level"] == "error"]
+            raise Failure("".join(f"{one['text']}: {one.get('detail', 'no details')}" for one in events[-1:]))
+        if service.get("phase") == "starting":
+            progressed = time.monotonic()
+            console.progress(f"    starting {service['step']} ({format_duration(progressed - began)})")
+        elif time.monotonic() > progressed + WAIT_S:
+            break
+        time.sleep(2)
+    raise Timeout(f"{name} has not started: {'; '.join(one['text'] for one in service.get('why', []))}")
+
+
+def await_readiness(host: Host, service: str, kind: str) -> Action:
+    """kind: "failover" or "switchover"."""
+    def is_ready() -> bool:
+        status = cluster.find_status(host)
+        return bool(status and cluster.named(status["services"], service)[kind]["ready"])
+    return wait(host, f"readiness for a {kind}", is_ready, "See `zcsmgr status`")
+
+
+def crash_test(console: Console, host: Host, *arguments: str) -> Action:
+    words = ["crash-test", "--yes", *arguments]
+
+    def apply() -> None:
+        if host.run_attached(quote([*host.zcsmgr, *words]), console.fd) != 0:
+            raise Failure("the crash test has not passed", "FAILED_CRASH_TEST")
+    return Action(host, quote(["zcsmgr", *words]), never, apply)
+
+
+def summary(host: Host) -> str:
+    """The last line of `zcsmgr status`."""
+    return "".join(host.attempt(*host.zcsmgr, "status").output.strip().splitlines()[-1:])

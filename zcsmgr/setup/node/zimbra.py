@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Zimbra's users, installer, packages, and its files outside the replicated disk."""
+import os
+import re
+import shlex
+from typing import Dict, List
+
+from base.changes import Changes
+from base.host import LONG_S, Host, absolute, quote
+from base.outcome import Failure, Refusal
+from base.plan import Action, Step, never
+from base.review import Review
+from node import daemon, disks, system, systemd
+from node.accounts import Accounts
+from node.replica import HAS_DATA
+
+HOME, USER, UNIT = "/opt/zimbra", "zimbra", "zimbra"
+PACKAGE_FILES = f"{HOME}.packages"  # on the standby; an upgrade of the packages needs them
+INSTALLER_COPY = "/var/cache/zcsmgr-zimbra-installer"
+# zmsyslogsetup edits these files. It cannot run on the standby, which lacks /opt/zimbra.
+SYSLOG_FILES = ("/etc/rsyslog.conf", "/etc/rsyslog.d/*.conf", "/etc/logrotate.d/zimbra")
+LOGS = ("/var/log/zimbra.log", "/var/log/zimbra-stats.log")
+
+
+def installer_directory(path: str) -> str:
+    """For --installer, which may also name install.sh itself."""
+    return absolute(os.path.dirname(path) if os.path.basename(path) == "install.sh" else path)
+
+
+def add_accounts(accounts: Accounts) -> None:
+    for group in (USER, "postfix", "postdrop"):
+        accounts.add_group(group)
+    accounts.add_user(USER, USER, HOME, "/bin/bash", ["tty"])
+    accounts.add_user("postfix", "postfix", f"{HOME}/postfix", "/usr/sbin/nologin")
+
+
+def packages(host: Host) -> Dict[str, str]:
+    """The version of each installed package."""
+    query = (["dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n"]
+             if host.which("dpkg-query") else
+             ["rpm", "-qa", "--qf", "installed %{NAME} %{VERSION}-%{RELEASE}\n"])
+    return dict(re.findall(r"^installed (\S+) (\S+)$", host.attempt(*query, "zimbra-*").output, re.M))
+
+
+def is_configured(host: Host) -> bool:
+    return "CONFIG SESSION COMPLETE" in host.text(f"{HOME}/.install_history")
+
+
+def has_only_packages(host: Host) -> bool:
+    """As `install.sh -s` leaves it, also if it was interrupted."""
+    history = host.text(f"{HOME}/.install_history")
+    is_unconfigured = "INSTALL SESSION" in history and "CONFIG SESSION" not in history
+    return is_unconfigured and not host.entries(f"{HOME}/store")
+
+
+def check_installer(review: Review, host: Host, installer: str) -> None:
+    if installer and not host.which(f"{installer}/install.sh"):
+        review.obstacle("installer", host, f"{installer}/install.sh is missing or not executable. Give "
+                        "--installer the directory of an unpacked Zimbra release")
+
+
+def _require_no_mail(host: Host) -> None:
+    """On a machine without the packages, the installer offers to delete /opt/zimbra."""
+    if any(f"{mount.directory}/".startswith(f"{HOME}/") for mount in disks.mounts(host)):
+        raise Refusal(f"a file system is mounted on or below {HOME}. Unmount it on {host.name}")
+    if host.entries(HOME) and not has_only_packages(host):
+        raise Refusal(f"{HOME} is not empty, and may hold mail. Only the node on which you type the command "
+                      f"may have data. If nobody needs the files, move them away on {host.name}")
+
+
+def check_standby(review: Review, host: Host) -> None:
+    system.check_smtp_port(review, host)
+    with review.collecting("data", host):
+        _require_no_mail(host)
+
+
+def installer_script(installer: str, *options: str) -> str:
+    return f"cd {shlex.quote(installer)} && {quote(['./install.sh', *options])}"
+
+
+class Standby:
+    """Gives a node what it needs to take Zimbra over. Its daemon starts only after this step, so nothing can
+    mount the replica below the installer."""
+
+    def __init__(self, review: Review, changes: Changes, active: Host, host: Host, installer: str) -> None:
+        self._changes, self._active, self._host, self._installer = changes, active, host, installer
+        self._any_version = "zimbra-packages" in review.waived
+
+    def _differences(self) -> List[str]:
+        wanted, present = packages(self._active), packages(self._host)
+        return [f"{name}={version}"
+                for name, version in sorted(wanted.items()) if present.get(name) != version]
+
+    def _is_installed(self) -> bool:
+        history = self._host.text(f"{HOME}/.install_history") or self._host.text(
+            f"{PACKAGE_FILES}/.install_history")
+        is_complete = history.rpartition("INSTALL SESSION ")[2].startswith("COMPLETE")
+        return is_complete and "zimbra-core" in packages(self._host)
+
+    def _install(self) -> None:
+        host, console = self._host, self._changes.console
+        _require_no_mail(host)
+        if systemd.is_wanted(host, daemon.UNIT):
+            raise Refusal(f"zcsmgr could mount the mail below the installer. Disable it on {host.name}")
+        self._changes.record.mark(HAS_DATA)
+        console.paragraph(f"Choose the same packages as on {self._active.name}: "
+                          f"{' '.join(sorted(packages(self._active)))}", "    ")
+        if not self._installer:
+            raise Refusal(f"run `./install.sh -s` of the same Zimbra release on {host.name}, then repeat the "
+                          "command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
+        host.run("mkdir", "-p", INSTALLER_COPY)
+        unpack = host.shell_command(f"tar -x --no-same-owner -C {INSTALLER_COPY}")
+        self._active.run("bash", "-o", "pipefail", "-c",
+                         f"tar -c -C {shlex.quote(self._installer)} . | {quote(unpack)}", timeout_s=LONG_S)
+        if host.run_attached(installer_script(INSTALLER_COPY, "-s"),
+                             console.fd) != 0 or not self._is_installed():
+            raise Failure(f"Zimbra's installer has not finished on {host.name}")
+        host.run("rm", "-rf", INSTALLER_COPY)
+
+    def _compare(self) -> None:
+        if not self._any_version and self._differences():
+            raise Refusal(f"{self._host.name} lacks these packages of {self._active.name}: "
+                          f"{' '.join(self._differences())}. Install them, or add `--waive zimbra-packages`, "
+                          "and repeat the command")
+
+    def _clear_mount_point(self) -> None:
+        _require_no_mail(self._host)
+        if self._host.entries(HOME):
+            self._host.run("mv", "--no-target-directory", HOME, PACKAGE_FILES)
+        self._host.run("mkdir", "-p", HOME)
+
+    def _copy_crontab(self) -> None:
+        crontab = self._active.attempt("crontab", "-u", USER, "-l")
+        if crontab.code == 0:
+            self._host.run("crontab", "-u", USER, "-", stdin=crontab.output)
+
+    def _copy_syslog_rules(self) -> None:
+        for path in self._active.matches(*SYSLOG_FILES):
+            if USER in self._active.text(path):
+                self._changes.copy(self._active, self._host, path).apply()
+        for path in self._active.matches(*LOGS):  # rsyslog may lack the right to create them
+            owner, group, mode = self._active.run("stat", "-c", "%U %G %a", path).split()
+            if not self._host.exists(path):
+                self._host.run("install", "-o", owner, "-g", group, "-m", mode, "/dev/null", path)
+        if systemd.look(self._host, "rsyslog").is_active:
+            self._host.run("systemctl", "restart", "rsyslog")
+
+    def step(self) -> Step:
+        host, source = self._host, self._active.name
+        install = (f"(copy {self._installer} from {source}, and run `./install.sh -s`)"
+                   if self._installer else
+                   "(pause, so that you can run `./install.sh -s`)")
+        later = [systemd.disable(self._changes, host, UNIT),
+                 Action(host, f"(compare the packages with those of {source})", never, self._compare),
+                 Action(host, f"mv {HOME} {PACKAGE_FILES} && mkdir {HOME}", never, self._clear_mount_point),
+                 Action(host, f"(copy the crontab of {USER} from {source})", never, self._copy_crontab),
+                 Action(host, f"(copy Zimbra's syslog rules from {source})", never, self._copy_syslog_rules)]
+        record = self._changes.record
+        return Step(f"Install Zimbra's packages on {host.name}", [
+            Action(host, install, lambda: record.has(daemon.start_mark(host)) or self._is_installed(),
+                   self._install),
+            *self._changes.each_once(later)])

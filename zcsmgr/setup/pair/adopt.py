@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The steps of --adopt. Whatever can fail while mail is still served comes before the cutover."""
+from functools import partial
+from typing import List
+
+from base.changes import wait
+from base.outcome import Refusal
+from base.plan import Action, Step
+from node import cluster, daemon, drbd, lvm, network, replica, systemd
+from pair import cutover, mail_copy
+from pair.spec import BY_COPY, Pair
+
+
+def _new_replica(pair: Pair) -> Action:
+    spec, peer = pair.spec, pair.peer
+    metadata = replica.create_metadata(pair.changes, peer, spec.volume(spec.nodes[1]), spec.slots, spec.uuid)
+
+    def apply() -> None:
+        if drbd.state(peer, spec.resource).role == "Primary":
+            raise Refusal(f"{peer.name} was made Primary by hand, and may have newer mail than "
+                          f"{pair.here.name}. Setup does not overwrite it")
+        for host in pair.hosts:
+            replica.take_down(host, spec.resource)
+        metadata.apply()
+    return metadata._replace(apply=apply)
+
+
+def steps(pair: Pair) -> List[Step]:
+    spec, changes, here, peer = pair.spec, pair.changes, pair.here, pair.peer
+    own, other = spec.nodes
+
+    def is_about_running_server(finding: cluster.Json) -> bool:
+        return str(finding["object"]).partition("/")[0] == spec.service
+
+    def before_cutover(action: Action) -> Action:
+        return action._replace(is_done=lambda: cutover.has_daemon(pair))
+
+    if spec.adoption == BY_COPY:
+        room = Step("Copy the mail to the new disk, while it is served", mail_copy.actions(pair))
+    else:
+        room = Step("Make room for DRBD's metadata", [] if own.meta_disk else lvm.extend(
+            changes, here, own.disk, drbd.disk_size_for(spec.data_size, spec.slots)))
+    port = wait(here, f"DRBD's port on {peer.name}",
+                partial(network.reaches, here, other.drbd_address, spec.port),
+                f"Allow TCP port {spec.port} between the nodes")
+    return [room,
+            Step(f"Start an empty replica on {peer.name}", [
+                before_cutover(_new_replica(pair)), replica.bring_up(changes, peer, spec.volume(other)),
+                before_cutover(port),
+                before_cutover(daemon.check(changes.console, here, is_about_running_server))]),
+            Step("Put DRBD below Zimbra (mail is down during this step)", [
+                cutover.action(pair), systemd.enable(changes, here, daemon.UNIT)])]

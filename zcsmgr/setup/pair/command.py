@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""`zcsmgr setup PEER`: questions, obstacles, the plan, and its application."""
+import argparse
+import os
+import time
+
+from base.changes import Changes
+from base.console import WIDTH, Console
+from base.host import Host
+from base.outcome import Refusal
+from base.plan import DRY_RUN, Plan
+from base.record import Record
+from base.review import Review
+from base.ssh import Remote
+from base.units import format_duration
+from node import cluster, daemon, drbd, zimbra
+from pair import arguments, files, qdevice, questions, steps, survey, undo
+from pair.spec import Node, Pair, Spec
+
+FINISHED, TESTED = "finished", "the failover test has passed"
+add_arguments = arguments.add
+
+
+def _is_set_up_otherwise(options: argparse.Namespace, here: Host) -> bool:
+    """By hand, or by a setup that was typed on the peer."""
+    status = cluster.find_status(here)
+    if not status:
+        return False
+    peers = [node["name"] for node in status["nodes"] if not node["self"]]
+    vips = [resource.get("address", "").partition("/")[0] for service in status["services"]
+            if options.service in (None, service["name"]) for resource in service["resources"]]
+    if options.peer.partition(".")[0] not in peers or (options.address or "").partition("/")[0] not in vips:
+        raise Refusal(f"{here.name} is already a node of another cluster than the one described. To add a "
+                      "service, edit zcsmgr.conf. For a new peer, use `zcsmgr replace-node`")
+    return True
+
+
+def _connect(options: argparse.Namespace, changes: Changes, here: Host) -> Pair:
+    console, record = changes.console, changes.record
+    console.line(f"Looking at {here.name} and {options.peer} ...")
+    peer = Remote(here, options.peer, console.interactive)
+    if peer.name.lower() == here.name.lower():
+        raise Refusal(f"{options.peer} calls itself {peer.name}, as this node does. Name the second node, or "
+                      "rename it with `hostnamectl set-hostname`")
+    spec = Spec.from_json(record.answers) if record.resumed else Spec(
+        [Node(host.name, host.uname) for host in (here, peer)])
+    if [node.uname for node in spec.nodes] != [here.uname, peer.uname]:
+        raise Refusal(f"this node's setup was begun for {' and '.join(node.uname for node in spec.nodes)}. "
+                      f"Continue it with `zcsmgr setup {spec.peer}`", "OTHER_ANSWERS")
+    pair = Pair(spec, here, peer, Review(console, options.waive), changes, {})
+    if not options.undo and not record.has(files.written_mark(cluster.CONFIG)):
+        questions.read_passwords(pair, options)
+    if not record.resumed:
+        questions.Interview(pair, options).conduct()
+    if spec.nodes[0].address and peer.source_address() == spec.vip:  # The VIP will go away.
+        peer.reconnect_from(spec.nodes[0].address)
+    peer.lock(here.name)
+    return pair
+
+
+def _show_command(pair: Pair, options: argparse.Namespace) -> None:
+    console, parts = pair.changes.console, arguments.equivalent_command(pair.spec, options)
+    console.details["command"] = " ".join(parts)
+    console.heading("\nThe same setup without questions")
+    line = " "
+    for part in parts:
+        if len(line) + len(part) > WIDTH - 3:
+            console.line(line + " \\")
+            line = "     "
+        line += " " + part
+    console.line(line)
+
+
+def _write_files(pair: Pair, directory: str) -> str:
+    generated = {os.path.join(directory, os.path.basename(file.path)): file
+                 for file in files.generate(pair.spec, pair.passwords)}
+    for path in filter(pair.here.exists, generated):
+        raise Refusal(f"{path} exists. Give --write an empty directory", "NOT_WRITTEN")
+    for path, file in generated.items():
+        pair.here.write(path, file.text, file.mode)
+    return f"Wrote {', '.join(map(os.path.basename, generated))} to {directory}. Nothing else was changed."
+
+
+def _plan(pair: Pair, options: argparse.Namespace) -> Plan:
+    installer = options.installer or ""
+    if not pair.changes.record.has(daemon.start_mark(pair.peer)):
+        zimbra.check_installer(pair.review, pair.here, installer)
+    third_machine, users = qdevice.step(pair), steps.accounts(pair)
+    survey.check(pair)
+    pair.review.conclude()
+    _show_command(pair, options)
+    return Plan(pair.changes.console, [third_machine, *steps.build(pair, users, installer)])
+
+
+def _offer_test(pair: Pair, options: argparse.Namespace, may_ask: bool) -> str:
+    console, record, step = pair.changes.console, pair.changes.record, steps.failover_test(pair)
+    is_synced = drbd.state(pair.here, pair.spec.resource).is_synced
+    if options.crash_test or (may_ask and is_synced and console.agrees(
+            f"\n{step.title}? This interrupts the service twice.")):
+        Plan(console, [step]).apply()
+        record.mark(TESTED)
+        return "The failover test has passed." if pair.spec.has_agents else "The switchover test has passed."
+    resync = "" if is_synced else "No failover is possible until the initial resync has finished. "
+    return f"{resync}Failover is untested: run `zcsmgr setup {pair.spec.peer} --crash-test`."
+
+
+def _set_up(pair: Pair, options: argparse.Namespace) -> str:
+    console, record, plan = pair.changes.console, pair.changes.record, _plan(pair, options)
+    if options.write and not options.dry_run:
+        return _write_files(pair, options.write)
+    plan.show()
+    if options.crash_test:
+        console.line(f"Afterwards: {steps.failover_test(pair).title}.\n")
+    if options.dry_run:
+        return DRY_RUN
+    console.confirm("Do you have a current backup, and may Zimbra be stopped? Apply this plan?"
+                    if pair.spec.adoption else "Apply this plan?", options.yes)
+    began = time.monotonic()
+    record.answers = pair.spec.to_json()
+    record.save()
+    plan.apply()
+    for host in pair.hosts:
+        host.flush()
+    record.mark(FINISHED)
+    tested = _offer_test(pair, options, not options.yes)
+    console.line(f"\n{daemon.summary(pair.here)}")
+    return f"The pair is set up, after {format_duration(time.monotonic() - began)}. {tested}"
+
+
+def run(options: argparse.Namespace, console: Console, here: Host) -> str:
+    arguments.check_combination(options)
+    here.lock()
+    record = Record(here, "setup")
+    changes = Changes(console, record, options.timeout)
+    if options.undo:
+        return undo.run(_connect(options, changes, here), options) if record.resumed else (
+            f"Nothing to undo: {here.name} has no record of a setup. It is on the node where setup was "
+            "typed.")
+    if record.has(undo.BEGUN) or (record.resumed and options.write):
+        raise Refusal(f"first finish `zcsmgr setup {options.peer} --undo`", "OTHER_ANSWERS")
+    if record.resumed:
+        arguments.require_same_pair(Spec.from_json(record.answers), options)
+    if record.has(FINISHED):
+        pair = _connect(options, changes, here)
+        if options.crash_test and not record.has(TESTED) and not options.dry_run:
+            console.confirm(f"{steps.failover_test(pair).title}?", options.yes)
+            return _offer_test(pair, options, False)
+    elif record.resumed or not _is_set_up_otherwise(options, here):
+        return _set_up(_connect(options, changes, here), options)
+    console.line(daemon.summary(here))
+    console.details["code"] = "DONE_ALREADY"
+    return "The pair is already set up; nothing was changed."

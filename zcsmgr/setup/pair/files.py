@@ -1,0 +1,158 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The configuration files of the pair. Their settings are those of the examples in conf/, which explain
+them; tests/cli/test_setup.py compares the two."""
+import os
+from typing import Dict, List, NamedTuple
+
+from base import agent
+from node import cluster, corosync, daemon, drbd, fencing
+from pair.spec import Node, Spec
+
+HEAD = "# Written by `zcsmgr setup`. After a change, run `zcsmgr check` and `zcsmgr copy-config`.\n"
+AUTHKEY_SIZE = 256  # as from corosync-keygen
+CONTINUE_ALONE_S = 60
+
+
+class Timing(NamedTuple):
+    token_ms: int
+    qdevice_ms: int
+    qdevice_sync_ms: int
+    watchdog_s: int
+
+
+TIMINGS = {"fast": Timing(1000, 3000, 6000, 5), "tolerant": Timing(3000, 10000, 30000, 10)}
+
+
+class File(NamedTuple):
+    path: str
+    text: str
+    mode: int
+    shown: str  # without secrets
+
+
+def _section(title: str, *lines: str) -> str:
+    body = "\n".join(filter(None, lines)).replace("\n", "\n\t")
+    return f"{title} {{\n\t{body}\n}}"
+
+
+def corosync_conf(spec: Spec) -> str:
+    timing = TIMINGS[spec.timing]
+    nodes = [_section("node", f"nodeid: {number}", f"name: {node.name}", f"ring0_addr: {node.address}",
+                      node.link_address and f"ring1_addr: {node.link_address}")
+             for number, node in enumerate(spec.nodes, 1)]
+    device = _section("device", "model: net", "votes: 1", f"timeout: {timing.qdevice_ms}",
+                      f"sync_timeout: {timing.qdevice_sync_ms}",
+                      _section("net", f"host: {spec.qdevice_address}", "algorithm: ffsplit", "tls: off"),
+                      _section("heuristics", "mode: sync",
+                               f"exec_holder: /bin/mountpoint -q {spec.directory}"))
+    # A quorum server tells its clusters apart by their names.
+    totem = _section("totem", "version: 2", f"cluster_name: {spec.name[:63]}", "transport: knet",
+                     "crypto_cipher: aes256", "crypto_hash: sha256", f"token: {timing.token_ms}")
+    quorum = _section("quorum", "provider: corosync_votequorum", device if spec.qdevice else "two_node: 1")
+    return HEAD + "\n".join([totem, _section("nodelist", *nodes), quorum,
+                             _section("logging", "to_syslog: yes"), ""])
+
+
+def _on_section(spec: Spec, number: int, node: Node) -> str:
+    address = f"ipv6 [{node.drbd_address}]" if ":" in node.drbd_address else node.drbd_address
+    return _section(f"on {node.uname}", f"node-id {number};" * (spec.slots > 1),
+                    f"disk {drbd.literal(node.disk)};",
+                    node.meta_disk and f"meta-disk {drbd.literal(node.meta_disk)};",
+                    f"address {address}:{spec.port};")
+
+
+def drbd_resource(spec: Spec) -> str:
+    is_9 = spec.slots > 1
+    is_8 = not is_9
+    protocol, policy = "protocol C;", "fencing resource-and-stonith;"
+    return HEAD + _section(
+        f"resource {spec.resource}", protocol * is_8, f"device {spec.device} minor {spec.minor};",
+        "meta-disk internal;",
+        _section("net", protocol * is_9, "ping-int 2;", "connect-int 2;", "ping-timeout 5;", "timeout 15;",
+                 "verify-alg sha256;", *(f"after-sb-{count}pri disconnect;" for count in range(3)),
+                 policy * is_9),
+        _section("disk", policy * is_8, "c-min-rate 20M;", "c-max-rate 100M;", "c-fill-target 1M;"),
+        _section("options", "auto-promote no;") * is_9,
+        _section("handlers", f'fence-peer "{spec.handler} drbd-fence-peer";'),
+        *(_on_section(spec, number, node) for number, node in enumerate(spec.nodes))) + "\n"
+
+
+def _names(names: List[str]) -> str:
+    return f"[ {', '.join(map(fencing.literal, names))} ]"
+
+
+def _address(spec: Spec, is_source: bool) -> str:
+    interface = fencing.literal(spec.nodes[0].interface)
+    if spec.nodes[0].interface != spec.nodes[1].interface:
+        interface = "{ " + "".join(f"{node.name} = {fencing.literal(node.interface)}; "
+                                   for node in spec.nodes) + "}"
+    source = " source = true;" if is_source and ":" not in spec.vip else ""
+    return f'type = "address"; ip = "{spec.vip_with_prefix}"; interface = {interface};{source}'
+
+
+def _bind(spec: Spec, name: str, directory: str) -> str:
+    return (f'type = "filesystem"; name = "{name}"; device = "{spec.directory}/{name}";\n'
+            f'        directory = "{directory}"; fstype = "none"; options = "bind";')
+
+
+def _stack(spec: Spec) -> List[str]:
+    options = f" options = {fencing.literal(spec.mount_options)};" if spec.mount_options else ""
+    checks = f" checks = {_names(spec.checks)};" if spec.checks else ""
+    above_storage = {
+        "zimbra": [_address(spec, True),
+                   f'type = "zimbra"; directory = "{spec.directory}"; user = "zimbra";{checks}'],
+        "mail": [_bind(spec, "queue", "/var/spool/postfix"), _address(spec, True),
+                 'type = "systemd"; name = "dovecot"; unit = "dovecot.service"; checks = [ "imap" ];',
+                 'type = "systemd"; name = "postfix"; unit = "postfix@-.service"; checks = [ "smtp" ];'],
+        "postgresql": [_address(spec, False), 'type = "systemd"; unit = "postgresql@15-main.service"; '
+                       'checks = [ "postgresql" ]; start_timeout = 600;'],
+        "nfs": [_bind(spec, "clients", "/var/lib/nfs/nfsdcld"),
+                'type = "systemd"; name = "server"; unit = "nfs-server.service";',
+                'type = "systemd"; name = "nfsdcld"; unit = "nfsdcld.service";', _address(spec, False)]}
+    return [f'type = "drbd"; resource = "{spec.resource}";',
+            f'type = "filesystem"; device = "{spec.device}"; directory = "{spec.directory}"; '
+            f'fstype = "{spec.fstype}";{options}', *above_storage[spec.service]]
+
+
+def zcsmgr_conf(spec: Spec, passwords: Dict[str, str]) -> str:
+    stack = ",\n".join(f"      {{ {resource} }}" for resource in _stack(spec))
+    text = (f'{HEAD}services = (\n  {{\n    name = "{spec.service}";\n'
+            f"    nodes = {_names([node.name for node in spec.nodes])};\n"
+            f"    stack = (\n{stack}\n    );\n  }}\n);\n")
+    entries = [fencing.config_entry(node.name, node.fence_device.with_password(
+        passwords.get(node.name, fencing.HIDDEN))) for node in spec.nodes if node.fence_device]
+    if entries:
+        text += "fencing = (\n  " + ",\n  ".join(entries) + "\n);\n"
+    if spec.qdevice:
+        timeout_s = TIMINGS[spec.timing].watchdog_s
+        text += f'watchdog = {{ device = "{daemon.WATCHDOG}"; timeout = {timeout_s}; }};\n'
+    elif entries:
+        # With one link, two nodes that lose each other and reach the gateway would power each other off.
+        text += f'gateway = "{spec.gateway}";\n' if spec.gateway and spec.link else ""
+        text += f"continue_alone_after = {CONTINUE_ALONE_S};\n"
+    return text
+
+
+def resource_path(spec: Spec) -> str:
+    return f"/etc/drbd.d/{spec.resource}.res"
+
+
+def written_mark(path: str) -> str:
+    """From then on the file is the administrator's, and a repeated run keeps any change."""
+    return f"{path} is written"
+
+
+def generate(spec: Spec, passwords: Dict[str, str]) -> List[File]:
+    return [File(corosync.AUTHKEY, agent.decode(os.urandom(AUTHKEY_SIZE)), 0o400, "(a random key)"),
+            File(corosync.CONFIG, corosync_conf(spec), 0o644, corosync_conf(spec)),
+            File(resource_path(spec), drbd_resource(spec), 0o644, drbd_resource(spec)),
+            File(cluster.CONFIG, zcsmgr_conf(spec, passwords), 0o600, zcsmgr_conf(spec, {}))]
+
+
+def host_names(spec: Spec) -> Dict[str, List[str]]:
+    """The names for /etc/hosts, by address. A node without a domain gets that of the service."""
+    short, dot, domain = spec.name.partition(".")
+    rows = {spec.vip: [spec.name, short]}
+    for node in spec.nodes:
+        rows[node.address] = [node.uname if "." in node.uname else node.name + dot + domain, node.name]
+    return {ip: list(dict.fromkeys(names)) for ip, names in rows.items()}

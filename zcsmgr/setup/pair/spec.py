@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The pair that is to be made: all answers, and what was detected. The record keeps it, so that a repeated
+command continues with the same choices. A text is empty if it does not apply, or an obstacle hides it."""
+from typing import Any, Dict, List, NamedTuple, Optional, Tuple
+
+from base.changes import Changes
+from base.host import Host
+from base.review import Review
+from node import drbd, fencing, zimbra
+
+# The DRBD resource and the mount point of each service, as in the examples.
+SERVICES = {"zimbra": ("optzimbra", zimbra.HOME), "mail": ("mail", "/srv/mail"),
+            "postgresql": ("postgresql", "/var/lib/postgresql"), "nfs": ("nfs", "/srv/nfs")}
+IN_PLACE, BY_COPY = "in place", "by copy"  # the ways of an adoption
+OLD_SUFFIX = ".before-zcsmgr"  # of a directory whose content has moved to the replicated disk
+
+
+class Node:
+    def __init__(self, name: str, uname: str) -> None:
+        self.name, self.uname = name, uname
+        self.interface = self.address = ""  # in the clients' network
+        self.link_address = ""
+        self.disk = self.meta_disk = ""
+        self.new_volume = False  # the disk is a logical volume that setup creates
+        self.fence = ""  # as for --fence
+
+    @property
+    def drbd_address(self) -> str:
+        return self.link_address or self.address
+
+    @property
+    def fence_device(self) -> Optional[fencing.Device]:
+        return fencing.parse_device(self.fence) if self.fence else None
+
+
+class Spec:
+    def __init__(self, nodes: List[Node]) -> None:
+        self.nodes = nodes  # this node, then its peer
+        self.peer = ""  # for ssh
+        self.service = "zimbra"
+        self.name = self.vip = self.network = self.link = self.gateway = ""
+        self.volume_group, self.size = "", 0
+        self.qdevice = self.qdevice_address = self.watchdog = ""
+        self.timing = "fast"
+        self.minor, self.port, self.slots = 0, 7788, 1
+        self.handler = ""
+        self.fstype, self.mount_options, self.uuid = "ext4", "", ""
+        self.adoption = ""
+        self.data_size = 0  # what the adopted file system needs, in bytes
+        self.checks: List[str] = []  # of Zimbra; empty for the default
+        self.began = 0.0  # seconds since 1970
+        self.given: List[str] = []  # the options of the first run
+
+    @property
+    def resource(self) -> str:
+        return SERVICES[self.service][0]
+
+    @property
+    def directory(self) -> str:
+        return SERVICES[self.service][1]
+
+    @property
+    def device(self) -> str:
+        return self.volume(self.nodes[0]).device
+
+    @property
+    def vip_with_prefix(self) -> str:
+        return f"{self.vip}/{self.network.partition('/')[2]}"
+
+    @property
+    def has_agents(self) -> bool:
+        return all(node.fence for node in self.nodes)
+
+    def volume(self, node: Node) -> drbd.Volume:
+        return drbd.Volume(self.resource, 0, self.minor, node.disk, node.meta_disk)
+
+    def to_json(self) -> Dict[str, Any]:
+        return {**vars(self), "nodes": [vars(node) for node in self.nodes]}
+
+    @staticmethod
+    def from_json(stored: Dict[str, Any]) -> "Spec":
+        spec = Spec([Node(node["name"], node["uname"]) for node in stored["nodes"]])
+        vars(spec).update(stored, nodes=spec.nodes)
+        for node, values in zip(spec.nodes, stored["nodes"]):
+            vars(node).update(values)
+        return spec
+
+
+class Pair(NamedTuple):
+    """What the checks and the steps work with."""
+    spec: Spec
+    here: Host
+    peer: Host
+    review: Review
+    changes: Changes
+    passwords: Dict[str, str]  # of each node's fence device; never stored in the record
+
+    @property
+    def hosts(self) -> List[Host]:
+        return [self.here, self.peer]
+
+    @property
+    def members(self) -> List[Tuple[Host, Node]]:
+        return list(zip(self.hosts, self.spec.nodes))

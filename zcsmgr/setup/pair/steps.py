@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The plan of `zcsmgr setup`.
+
+The peer's daemon starts last. Until then the service cannot move, the peer's replica is never mounted, and
+this node has the only data that counts."""
+from typing import List
+
+from base.plan import Action, Step
+from node import cluster, corosync, daemon, lvm, network, replica, systemd, zimbra
+from node.accounts import Accounts
+from pair import adopt, examples, files, new_disk, new_zimbra
+from pair.spec import Pair
+
+
+def accounts(pair: Pair) -> Accounts:
+    found = Accounts(pair.review, pair.changes, pair.hosts)
+    if pair.spec.service == "zimbra":
+        zimbra.add_accounts(found)
+    else:
+        examples.add_accounts(pair, found)
+    return found
+
+
+def _prepare(pair: Pair, users: Accounts) -> Step:
+    spec, changes, actions = pair.spec, pair.changes, list(users.actions)
+    for host, node in pair.members:
+        actions += [network.edit_hosts(changes, host, files.host_names(spec)),
+                    changes.directory(host, spec.directory),
+                    systemd.disable(changes, host, "drbd", run=["systemctl", "enable", "drbd"])]
+        if node.new_volume:
+            actions.append(lvm.create(changes, host, spec.volume_group, spec.resource, spec.size))
+        if spec.qdevice:
+            actions += daemon.load_watchdog(changes, host, spec.watchdog)
+    return Step("Prepare both nodes", actions)
+
+
+def _configure(pair: Pair) -> Step:
+    changes = pair.changes
+
+    def install(file: files.File) -> List[Action]:
+        write = changes.write(pair.here, file.path, file.text, file.mode)._replace(content=file.shown)
+        return changes.and_copy(changes.once(files.written_mark(file.path), write), pair.peer, file.path)
+
+    return Step("Write the configuration",
+                [action for file in files.generate(pair.spec, pair.passwords) for action in install(file)])
+
+
+def _start_corosync(pair: Pair) -> Step:
+    spec = pair.spec
+    actions = [action for host in pair.hosts
+               for action in corosync.start(pair.changes, host, bool(spec.qdevice))]
+    actions += [corosync.await_link(pair.here, 2, link) for link in range(2 if spec.link else 1)]
+    actions += [corosync.await_third_vote(host) for host in pair.hosts if spec.qdevice]
+    return Step("Start Corosync", actions)
+
+
+def _start_first_node(pair: Pair, installer: str) -> List[Step]:
+    """From a running Corosync to a service that runs here, and a peer that has its programs."""
+    spec, here, changes = pair.spec, pair.here, pair.changes
+    start = Step(f"Start zcsmgr on {here.name}",
+                 [*daemon.start(changes, here), daemon.await_node(here, here.name)])
+    if spec.service != "zimbra":
+        start.actions.extend(changes.each_once([daemon.command(here, "start", spec.service)]))
+        return [*new_disk.steps(pair), examples.step(pair), start]
+    standby = zimbra.Standby(pair.review, changes, here, pair.peer, installer).step()
+    if spec.adoption:
+        return [standby, *adopt.steps(pair)]
+    return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), standby]
+
+
+def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
+    changes, here, peer = pair.changes, pair.here, pair.peer
+    return [_prepare(pair, users), _configure(pair), _start_corosync(pair),
+            *_start_first_node(pair, installer),
+            Step(f"Start zcsmgr on {peer.name}", [
+                *daemon.start(changes, peer), daemon.await_node(here, peer.name),
+                *(systemd.enable(changes, host, daemon.VERIFY_TIMER) for host in pair.hosts)]),
+            Step("Check the pair", [daemon.command(here, "start", pair.spec.service),
+                                    daemon.check(changes.console, here)])]
+
+
+def failover_test(pair: Pair) -> Step:
+    """A crash test powers the active node off, so the service first moves away from this node."""
+    spec, here, console = pair.spec, pair.here, pair.changes.console
+
+    def is_on_peer() -> bool:
+        status = cluster.find_status(here)
+        service = cluster.named(status["services"], spec.service) if status else {}
+        return (service.get("holder"), service.get("phase")) == (pair.peer.name, "active")
+
+    actions: List[Action] = [replica.await_resync(pair.changes, here, spec.volume(spec.nodes[0])),
+                             daemon.await_readiness(here, spec.service, "switchover")]
+    if not spec.has_agents:
+        return Step("Test a switchover", [*actions, daemon.crash_test(console, here, "--move", spec.service)])
+    return Step(f"Test a switchover to {pair.peer.name}, and a failover by powering it off", [
+        *actions, daemon.command(here, "move", spec.service, pair.peer.name)._replace(is_done=is_on_peer),
+        daemon.await_readiness(here, spec.service, "failover"),
+        daemon.crash_test(console, here, spec.service)])
