@@ -183,6 +183,8 @@ foreach(source ${vm_tests})
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(vm.${theme} vm vm ${source})
 endforeach()
+# These boot machines of their own, several times.
+set_tests_properties(vm.setup vm.setup_power_cuts vm.setup_examples vm.adopt PROPERTIES TIMEOUT 5400)
 set_tests_properties(vm.watchdog PROPERTIES TIMEOUT 3600) # each takeover waits for a lease
 set_tests_properties(vm.examples PROPERTIES TIMEOUT 3600) # what starts a unit is slow in emulation
 set_tests_properties(vm.from_pacemaker PROPERTIES TIMEOUT 3600) # Pacemaker is slow in emulation

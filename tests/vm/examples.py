@@ -61,7 +61,7 @@ def configuration(lab, chosen):
 
 
 def prepare(lab):
-    """As an administrator would, by step 4 of docs/two-nodes.md, and by the page of the examples. The
+    """As an administrator would, by step 4 of docs/manual-setup.md, and by the page of the examples. The
     clients' host is the router, and says at once that there is no outside."""
     lab.client("sysctl", "-q", "net.ipv4.ip_forward=1")
     for node in lab.nodes:

@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The life of a pair: set up with one command, grown, and given a new node and a new disk. In this order."""
+
+import json
+
+import pytest
+
+from bare import FENCE, NEW_PAIR, THIRD, bare_machines
+from stage import audited, counted
+
+COMMAND = f"{NEW_PAIR} --volume-group vg0 --size 300M --qdevice volantis --crash-test"
+TRACES = ("find /etc /var/lib/zcsmgr/setup.json -path /etc/lvm -prune -o -printf '%p %T@\\n' || true\n"
+          "pidof corosync master || true; cat /proc/sys/kernel/random/boot_id; wipefs /dev/vdb; lvs")
+
+
+@pytest.fixture(scope="module")
+def built():
+    with bare_machines() as lab:
+        lab.make_volume_group(1, 2)
+        lab.boot_third_machine()
+        yield lab
+
+
+@pytest.fixture
+def mail(built, request):
+    with audited(built), counted(built, request.node.name, built.MAILS_A_SECOND) as mails:
+        yield mails
+
+
+def traces(lab):
+    return [lab.shell(node, TRACES) for node in lab.nodes]
+
+
+def filesystem_mb(lab):
+    return int(lab.shell(lab.wait_holder(), "df -m --output=size /opt/zimbra").split()[1])
+
+
+def test_a_dry_run_changes_nothing(built):
+    before = traces(built)
+    assert "mkfs.ext4" in built.type(f"{COMMAND} --dry-run").finish()
+    assert traces(built) == before
+
+
+def test_one_command_leads_from_blank_disks_to_a_passed_crash_test(built):
+    boot = built.boot_id(2)
+    with audited(built):
+        output = built.type(COMMAND).finish()
+    assert "The failover test has passed" in output
+    assert built.boot_id(2) != boot
+    assert built.service(1)["holder"] == "astapor"
+    assert "zcs-ha.got.com" in built.shell(THIRD, "corosync-qnetd-tool -l")
+    assert "<value>zcs-ha.got.com<" in built.shell(1, "cat /opt/zimbra/conf/localconfig.xml")
+    assert built.shell(1, "hostname --fqdn") == "astapor.got.com\n"
+    facts = "id -u zimbra; crontab -lu zimbra; cat /etc/rsyslog.d/*; systemctl is-active zcsmgr-verify.timer"
+    assert built.shell(2, facts) == built.shell(1, facts)
+    assert built.zcsmgr(1, "verify", timeout=600).returncode == 0
+
+
+def test_the_same_command_changes_nothing_on_a_finished_pair(built):
+    before = traces(built)
+    assert "nothing was changed" in built.type(COMMAND).finish()
+    assert "nothing was changed" in built.type("zcsmgr setup astapor", node=2).finish()
+    assert traces(built) == before
+
+
+def test_the_disk_grows_while_mail_is_served(built, mail):
+    server, before = built.pids(1, "master"), filesystem_mb(built)
+    assert built.type("zcsmgr grow zimbra --to 5G --yes").finish(1).count("volume group vg0 has") == 2
+    assert "cannot shrink" in built.type("zcsmgr grow zimbra --to 100M --yes").finish(1)
+    built.type("zcsmgr grow zimbra --to 400M --yes", node=2).finish()
+    assert filesystem_mb(built) > before + 80
+    assert "nothing was changed" in built.type("zcsmgr grow zimbra --to 400M --yes").finish()
+    assert built.pids(1, "master") == server
+    assert built.service(1)["failover"]["ready"]
+
+
+def test_growing_continues_after_a_power_cut_before_the_metadata_has_moved(built, mail):
+    before, command = filesystem_mb(built), "zcsmgr grow zimbra --to 500M --yes"
+    session = built.type(command)
+    session.wait_for("\n  astapor: lvextend")
+    built.power_cycle(1, 2)
+    session.abandon()
+    built.wait_settled()
+    built.type(command).finish()
+    assert filesystem_mb(built) > before + 80
+    assert not built.service(1)["maintenance"]
+
+
+def test_a_node_is_replaced_while_mail_is_served(built, mail):
+    server = built.pids(1, "master")
+    assert "nothing was changed" in built.type("zcsmgr replace-node braavos --yes").finish()
+    boot = built.boot_id(2)
+    built.crash(2)
+    built.until("braavos was fenced and powered on", lambda: built.is_on(2), 120)
+    built.reinstall(2)
+    assert built.boot_id(2) != boot
+    key = built.shell(2, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key").split()[1]
+    command = (f"zcsmgr replace-node braavos --fence {FENCE[2]},ipport=623 --password-file /root/bmc "
+               "--installer /root/zcs --yes")
+    assert key in built.type(command).finish(1)
+    built.make_volume_group(2)
+    built.shell(2, "lvcreate -L 500M -n new vg0; lvcreate -L 400M -n small vg0")
+    command += f" --host-key {key}"
+    answer = json.loads(built.type(f"{command} --disk /dev/vg0/small --json 2>/dev/null").finish(1))
+    assert [obstacle["check"] for obstacle in answer["obstacles"]] == ["disk"]
+    built.type(f"{command} --disk /dev/vg0/new").finish()
+    assert built.pids(1, "master") == server
+    assert 'ipport = "623"' in built.shell(2, "cat /etc/zcsmgr/zcsmgr.conf")
+    built.zcsmgr(1, "move", "zimbra", "braavos", timeout=600)  # The mails are counted on the new node.
+
+
+def test_a_disk_is_replaced_while_mail_is_served(built, mail):
+    server, command = built.pids(2, "master"), "zcsmgr replace-node astapor --disk-only --yes"
+    built.shell(1, "drbdadm detach optzimbra; lvcreate -L 500M -n new vg0")
+    assert "holds DRBD metadata, ext4" in built.type(command, node=2).finish(1)
+    built.type(f"{command} --disk /dev/vg0/new", node=2).finish()
+    assert built.pids(2, "master") == server
+    built.zcsmgr(2, "move", "zimbra", "astapor", timeout=600)
