@@ -49,15 +49,18 @@ def check(console: Console, host: Host, ignore: Callable[[cluster.Json], bool] =
     return Action(host, "zcsmgr check", never, apply)
 
 
-def start(changes: Changes, host: Host) -> List[Action]:
+def start(changes: Changes, host: Host, is_checked: bool = False) -> List[Action]:
     enable = systemd.enable(changes, host, UNIT)
 
     def apply() -> None:
         changes.record.mark(start_mark(host))
         changes.remember(host, remove=cluster.STATE)
         enable.apply()
-    return [check(changes.console, host)._replace(is_done=lambda: changes.record.has(start_mark(host))),
-            enable._replace(apply=apply)]
+
+    def needs_no_check() -> bool:
+        return is_checked or changes.record.has(start_mark(host))
+
+    return [check(changes.console, host)._replace(is_done=needs_no_check), enable._replace(apply=apply)]
 
 
 def await_node(host: Host, node: str) -> Action:

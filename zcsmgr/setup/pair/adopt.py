@@ -46,7 +46,7 @@ def steps(pair: Pair) -> List[Step]:
     return [room,
             Step(f"Start an empty replica on {peer.name}", [
                 before_cutover(_new_replica(pair)), replica.bring_up(changes, peer, spec.volume(other)),
-                before_cutover(port),
+                before_cutover(port), before_cutover(daemon.check(changes.console, peer)),
                 before_cutover(daemon.check(changes.console, here, is_about_running_server))]),
             Step("Put DRBD below Zimbra (mail is down during this step)", [
                 cutover.action(pair), systemd.enable(changes, here, daemon.UNIT)])]

@@ -73,7 +73,8 @@ def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
     return [_prepare(pair, users), _configure(pair), _start_corosync(pair),
             *_start_first_node(pair, installer),
             Step(f"Start zcsmgr on {peer.name}", [
-                *daemon.start(changes, peer), daemon.await_node(here, peer.name),
+                *daemon.start(changes, peer, is_checked=bool(pair.spec.adoption)),
+                daemon.await_node(here, peer.name),
                 *(systemd.enable(changes, host, daemon.VERIFY_TIMER) for host in pair.hosts)]),
             Step("Check the pair", [daemon.command(here, "start", pair.spec.service),
                                     daemon.check(changes.console, here)])]

@@ -75,7 +75,7 @@ def _plan(job: Job, status: cluster.Json, host_key: List[Action]) -> Plan:
     paths = [path for path in job.layout["files"] if here.exists(path) and (machine or "drbd" in path)]
     copies = [*replicas.edits, *(job.changes.copy(here, job.new, path) for path in paths)]
     steps = (machine.steps(copies) if machine else
-             [Step("Copy the configuration", copies), replicas.start_step()])
+             [Step("Copy the configuration", copies), replicas.metadata_step(), replicas.connect_step()])
     finish = Action(here, "zcsmgr cleanup", plan.never, lambda: _finish(job))
     steps[-1].actions.append(finish)
     # Until the resync has ended, `check` reports what `zcsmgr verify` had found on the old disk.

@@ -119,15 +119,17 @@ class Machine:
             *corosync.start(changes, new, self._has_qdevice),
             *(corosync.await_link(here, member.id, link) for link in member.addresses),
             *([corosync.await_third_vote(new)] if self._has_qdevice else []),
-            *daemon.start(changes, new), daemon.await_node(here, job.node),
+            *daemon.start(changes, new), daemon.await_node(here, job.node), daemon.command(here, "reload"),
             *([systemd.enable(changes, new, daemon.VERIFY_TIMER)] if has_timer else []),
             daemon.command(here, "online", job.node)])
 
     def steps(self, copies: List[Action]) -> List[Step]:
+        """DRBD connects last, as at a boot. From then on the survivor needs its lease again, and without the
+        peer's daemon a pause of Corosync, such as the join, would make it self-fence."""
         job = self._job
         standby = zimbra.Standby(job.review, job.changes, job.here, job.new, job.options.installer or "")
-        reload = daemon.command(job.here, "reload")._replace(
-            is_done=lambda: job.changes.record.has(daemon.start_mark(job.new)))
+        # A reload fails while a member of Corosync has no daemon. Later edits are reloaded after the join.
+        reload = daemon.command(job.here, "reload")._replace(is_done=lambda: len(corosync.nodes(job.new)) > 1)
         return [self._prepare(), *([standby.step()] if self._has_zimbra else []),
                 Step("Copy the configuration", [*self._fence_edits, reload, *copies]),
-                self._replicas.start_step(), self._join()]
+                self._replicas.metadata_step(), self._join(), self._replicas.connect_step()]

@@ -72,17 +72,21 @@ class Replicas:
         slots, size = drbd.peer_slots(self._job.new), disks.size(self._job.new, volume.disk)
         return slots if volume.meta_disk or drbd.usable_size(size, slots) >= self._data_size(volume) else 1
 
-    def start_step(self) -> Step:
+    def metadata_step(self) -> Step:
+        changes, new = self._job.changes, self._job.new
+        return Step(f"Make an empty replica on {new.name}", [
+            changes.once(f"{volume.disk} has new metadata",
+                         replica.create_metadata(changes, new, volume, self._slots(volume)))
+            for volume in self.volumes])
+
+    def connect_step(self) -> Step:
         changes, here, new = self._job.changes, self._job.here, self._job.new
 
         def listen(resource: str) -> Action:
             return changes.command(here, ["drbdadm", "connect", resource],
                                    lambda: drbd.state(here, resource).connection != "StandAlone")
 
-        return Step(f"Start the empty replica on {new.name}", [
-            *(changes.once(f"{volume.disk} has new metadata",
-                           replica.create_metadata(changes, new, volume, self._slots(volume)))
-              for volume in self.volumes),
+        return Step("Connect DRBD", [
             *(replica.bring_up(changes, new, volume) for volume in self.volumes), *map(listen, self.sections),
             *(replica.await_connection(here, volume, self.sections[volume.resource].port)
               for volume in self.volumes)])
