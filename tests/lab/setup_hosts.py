@@ -26,7 +26,7 @@ TOOLS = {
     "modinfo": "echo 8.4.11",
     "fence_ipmilan": 'input=$(cat); echo "$input" | grep -q action=status || exit 9\n'
                      'printf %s "$input" | grep -qxF "password=$PASSWORD" || { echo $input >&2; exit 1; }',
-    "drbdadm": "echo 'no DRBD here' >&2; exit 1",
+    "drbdadm": "[ $1 != create-md ] || { echo 'no DRBD here' >&2; exit 1; }",
     "systemd-detect-virt": "exit 1",
     **dict.fromkeys(("corosync", "corosync-qdevice", "drbdsetup", "modprobe", "sync", "nft", "iptables-save",
                      "lsblk", "vgs"), "")}

@@ -43,7 +43,7 @@ def speed_up(root):
     run(["chroot", str(root), "python3", "-m", "compileall", "-q", "/usr/libexec/zcsmgr/setup"])
     for pattern in ("etc/init.d/*", "etc/rc?.d/*", "usr/lib/systemd/system-generators/*"):
         for path in root.glob(pattern):
-            if path.name not in ("systemd-fstab-generator", "systemd-sysv-generator"):
+            if not path.name.startswith(("systemd-fstab", "systemd-sysv", "rpc-pipefs")):
                 path.unlink()
 
 

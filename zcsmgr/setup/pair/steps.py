@@ -5,7 +5,7 @@ The peer's daemon starts last. Until then the service cannot move, the peer's re
 this node has the only data that counts."""
 from typing import List
 
-from base.plan import Action, Step
+from base.plan import Action, Step, never
 from node import cluster, corosync, daemon, lvm, network, replica, systemd, zimbra
 from node.accounts import Accounts
 from pair import adopt, examples, files, new_disk, new_zimbra
@@ -54,13 +54,20 @@ def _start_corosync(pair: Pair) -> Step:
     return Step("Start Corosync", actions)
 
 
+def _await_example(pair: Pair) -> Action:
+    def apply() -> None:
+        cluster.command(pair.here, "cleanup", pair.spec.service)  # the failures of an earlier run
+        daemon.await_start(pair.changes.console, pair.here, pair.spec.service)
+    return Action(pair.here, f"(wait for {pair.spec.service} to start)", never, apply)
+
+
 def _start_first_node(pair: Pair, installer: str) -> List[Step]:
     """From a running Corosync to a service that runs here, and a peer that has its programs."""
     spec, here, changes = pair.spec, pair.here, pair.changes
     start = Step(f"Start zcsmgr on {here.name}",
                  [*daemon.start(changes, here), daemon.await_node(here, here.name)])
     if spec.service != "zimbra":
-        start.actions.extend(changes.each_once([daemon.command(here, "start", spec.service)]))
+        start.actions.extend(changes.each_once([_await_example(pair)]))
         return [*new_disk.steps(pair), examples.step(pair), start]
     standby = zimbra.Standby(pair.review, changes, here, pair.peer, installer).step()
     if spec.adoption:
