@@ -58,6 +58,12 @@ def named(items: List[Json], name: str, kind: str = "service") -> Json:
     raise Refusal(f"there is no {kind} {name}; choose from: {names}", f"UNKNOWN_{kind.upper()}")
 
 
+def find_service(host: Host, name: str) -> Json:
+    """Empty if no daemon answers."""
+    found = find_status(host)
+    return named(found["services"], name) if found else {}
+
+
 def service(host: Host, name: str) -> Json:
     return named(status(host)["services"], name)
 

@@ -78,8 +78,7 @@ def await_start(console: Console, host: Host, name: str) -> None:
     """Unlike `zcsmgr start`, this ends at the first failure, and does not sit out the restarts."""
     began = progressed = time.monotonic()
     while time.monotonic() < began + cluster.COMMAND_S:
-        status = cluster.find_status(host)
-        service = cluster.named(status["services"], name) if status else {}
+        service = cluster.find_service(host, name)
         if service.get("phase") == "active":
             return
         if service.get("failures"):
@@ -97,8 +96,8 @@ def await_start(console: Console, host: Host, name: str) -> None:
 def await_readiness(host: Host, service: str, kind: str) -> Action:
     """kind: "failover" or "switchover"."""
     def is_ready() -> bool:
-        status = cluster.find_status(host)
-        return bool(status and cluster.named(status["services"], service)[kind]["ready"])
+        found = cluster.find_service(host, service)
+        return bool(found and found[kind]["ready"])
     return wait(host, f"readiness for a {kind}", is_ready, "See `zcsmgr status`")
 
 

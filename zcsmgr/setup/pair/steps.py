@@ -92,8 +92,7 @@ def failover_test(pair: Pair) -> Step:
     spec, here, console = pair.spec, pair.here, pair.changes.console
 
     def is_on_peer() -> bool:
-        status = cluster.find_status(here)
-        service = cluster.named(status["services"], spec.service) if status else {}
+        service = cluster.find_service(here, spec.service)
         return (service.get("holder"), service.get("phase")) == (pair.peer.name, "active")
 
     actions: List[Action] = [replica.await_resync(pair.changes, here, spec.volume(spec.nodes[0])),
