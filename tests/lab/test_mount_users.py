@@ -273,6 +273,15 @@ def test_it_is_unmounted_in_a_mount_namespace_without_a_process(ext4, kept):
 
 # ---- users within the kernel --------------------------------------------------------------------
 
+def loops_on(disk):
+    """The loop devices on the disk or on its files. A name identifies none of them: a test that runs in
+    parallel may get the same one as soon as it is free."""
+    number = os.stat(disk.device).st_rdev
+    wanted = {disk.device, f"{os.major(number)}:{os.minor(number)}"}
+    lines = command("losetup", "--list", "--noheadings", "--output", "NAME,BACK-MAJ:MIN,BACK-FILE")
+    return [line.split()[0] for line in lines.splitlines() if wanted & set(line.split()[1:])]
+
+
 @pytest.mark.parametrize("mounted", [False, True])
 def test_a_loop_device_on_it_is_detached(ext4, mounted):
     driver = ext4.up()
@@ -284,9 +293,24 @@ def test_a_loop_device_on_it_is_detached(ext4, mounted):
         os.mkdir(place)
         ext4.host.run("mount", loop, place)
     told = f"{loop} on {place}, loop device {loop}" if mounted else f"loop device {loop}"
+    assert loops_on(ext4.disk) == [loop]
     assert stop(driver) == ("ok", f"also removed (restore manually): {told}")
     assert ext4.disk.is_free()
-    assert loop not in command("losetup", "--list", "--noheadings", "--output", "NAME").split()
+    assert loops_on(ext4.disk) == []
+
+
+def test_an_image_that_was_mounted_with_the_loop_option_is_reported(ext4):
+    """The kernel frees such a loop device at the unmount."""
+    driver = ext4.up()
+    image, place = f"{ext4.directory}/image", f"{ext4.folder}/place"
+    ext4.host.run("truncate", "-s", "1M", image)
+    ext4.host.run("mkfs.ext4", "-q", image)
+    os.mkdir(place)
+    ext4.host.run("mount", "-o", "loop", image, place)
+    loop, = loops_on(ext4.disk)
+    assert stop(driver) == ("ok", f"also removed (restore manually): {loop} on {place}, loop device {loop}")
+    assert ext4.disk.is_free()
+    assert loops_on(ext4.disk) == []
 
 
 def test_a_loop_device_in_use_is_named(ext4):
@@ -307,8 +331,10 @@ def test_a_loop_device_on_its_disk_is_detached(ext4):
     """It would keep a DRBD device from becoming Secondary."""
     driver = ext4.up()
     loop = ext4.host.run("losetup", "--find", "--show", ext4.disk.device).strip()
+    assert loops_on(ext4.disk) == [loop]
     assert driver.outcome("stop") == ("ok", f"also removed (restore manually): loop device {loop}")
-    assert loop not in command("losetup", "--list", "--noheadings", "--output", "NAME").split()
+    # The kernel detaches at the last close, and each listing of loop devices opens all of them.
+    until(lambda: not loops_on(ext4.disk), "the loop device is detached")
 
 
 def test_a_swap_file_on_it_is_named(ext4):

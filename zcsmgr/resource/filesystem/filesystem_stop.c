@@ -96,12 +96,17 @@ static void detach_loops_of(struct stop *stop, dev_t device)
 
 	for (unsigned i = 0; i < count; i++) {
 		struct filesystem_unmount loop = {.device = loops[i].device};
+		/* After `mount -o loop`, the unmount would free the number for any other file. */
+		int fd = mount_users_loop_open(&loops[i], device);
 
-		if (filesystem_unmount(&loop) != 0 || mount_users_loop_detach(&loops[i]) != 0)
+		if (fd < 0)
 			continue;
-		text_join(loop.removed, sizeof(loop.removed), ", ", "loop device %s",
-			  loops[i].path);
-		text_join(ours->removed, sizeof(ours->removed), ", ", "%s", loop.removed);
+		if (filesystem_unmount(&loop) == 0 && mount_users_loop_detach(&loops[i]) == 0)
+			text_join(loop.removed, sizeof(loop.removed), ", ", "loop device %s",
+				  loops[i].path);
+		close(fd);
+		if (loop.removed[0] != '\0')
+			text_join(ours->removed, sizeof(ours->removed), ", ", "%s", loop.removed);
 	}
 }
 

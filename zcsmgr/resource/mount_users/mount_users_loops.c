@@ -19,19 +19,31 @@ static bool is_attached(const char *name)
 	return access(path, F_OK) == 0;
 }
 
+int mount_users_loop_open(const struct mount_users_loop *loop, dev_t device)
+{
+	int fd = open(loop->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	struct loop_info64 info = {0};
+
+	if (fd < 0)
+		return -1;
+	if (ioctl(fd, LOOP_GET_STATUS64, &info) == 0 &&
+	    ((dev_t)info.lo_device == device || (dev_t)info.lo_rdevice == device))
+		return fd;
+	close(fd);
+	return -1;
+}
+
 static bool is_backed_by(const char *name, dev_t device, struct mount_users_loop *loop)
 {
-	struct loop_info64 info = {0};
 	struct stat file;
 	bool found;
 	int fd;
 
 	snprintf(loop->path, sizeof(loop->path), "/dev/%.20s", name);
-	fd = open(loop->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	fd = mount_users_loop_open(loop, device);
 	if (fd < 0)
 		return false;
-	found = ioctl(fd, LOOP_GET_STATUS64, &info) == 0 && fstat(fd, &file) == 0 &&
-		((dev_t)info.lo_device == device || (dev_t)info.lo_rdevice == device);
+	found = fstat(fd, &file) == 0;
 	close(fd);
 	if (found)
 		loop->device = file.st_rdev;

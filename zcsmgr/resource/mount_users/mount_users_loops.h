@@ -17,7 +17,11 @@ struct mount_users_loop {
    backing file's file system and the backing block device. */
 unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USERS_LOOPS]);
 
-/* Detaches a loop device that nothing uses. Returns 0, or -1 with errno. */
+/* Returns a descriptor, or -1 if the loop device is no longer backed by device. While the
+   descriptor is open, the kernel cannot give the loop device's number to another file. */
+int mount_users_loop_open(const struct mount_users_loop *loop, dev_t device);
+
+/* Detaches a loop device that nothing uses, at its last close. Returns 0, or -1 with errno. */
 int mount_users_loop_detach(const struct mount_users_loop *loop);
 
 #endif
