@@ -5,10 +5,10 @@ import time
 
 import pytest
 
-from bare import NEW_PAIR, bare_machines, qnetd
+from bare import NEW_PAIR, THIRD, bare_machines
 from stage import audited, counted
 
-COMMAND = f"{NEW_PAIR} --disk /dev/vdb --qdevice {qnetd.ADDRESS}"
+COMMAND = f"{NEW_PAIR} --disk /dev/vdb --qdevice volantis"
 # The line of progress, the seconds after it, and the nodes that lose power.
 CUTS = [("\n  braavos: useradd", 0.2, [2]),
         ("\n  astapor: (write /etc/zcsmgr/zcsmgr.conf)", 0, [1]),
@@ -25,11 +25,25 @@ CUTS = [("\n  braavos: useradd", 0.2, [2]),
 @pytest.fixture(scope="module")
 def built():
     with bare_machines() as lab:
+        lab.boot_third_machine()
         yield lab
+
+
+def cut_the_installation_of_the_quorum_server(lab):
+    """Leaves a half-configured package, and a database that lacks the server's certificate."""
+    session = lab.type(COMMAND)
+    session.wait_for("\n  volantis: ")
+    lab.shell(THIRD, """
+        until [ -e /etc/corosync/qnetd/nssdb/cert9.db ]; do sleep 0.1; done
+        pkill -STOP -f 'corosync-qnetd-[c]ertutil'; sync""")
+    lab.power_cycle(THIRD)
+    assert "repeat the command" in session.finish(2)
+    assert "corosync-qnetd" in lab.shell(THIRD, "dpkg --audit || true")
 
 
 def test_the_same_command_continues_after_a_power_cut_in_each_step(built):
     built.shell(2, "dd if=/dev/urandom of=/dev/vdb bs=1M seek=100 count=8 conv=fsync")  # an erased disk
+    cut_the_installation_of_the_quorum_server(built)
     with audited(built):
         for line, delay_s, nodes in CUTS:
             session = built.type(COMMAND)
@@ -44,6 +58,7 @@ def test_the_same_command_continues_after_a_power_cut_in_each_step(built):
         built.wait_sync(seconds=300)
         with counted(built, "after the power cuts", built.MAILS_A_SECOND):
             built.zcsmgr(1, "move", "zimbra", timeout=600)
+    assert built.shell(THIRD, "dpkg --audit") == ""
     old_content = "dd if=/dev/vdb bs=1M skip=100 count=8 iflag=direct | md5sum"
     built.zcsmgr(1, "stop", "zimbra", timeout=600)
     assert built.shell(1, old_content) == built.shell(2, old_content)

@@ -3,18 +3,22 @@
 from functools import partial
 from typing import List
 
-from base.changes import wait
-from base.host import Host
+from base.changes import SLOW_COMMAND_S, wait
+from base.host import Host, quote
 from base.outcome import Failure, Interrupted, Refusal
 from base.plan import Action, Step
+from base.record import Record
 from base.ssh import Remote
 from node import network, systemd
 from node.corosync import QNETD_PORT
 from pair.spec import Pair
 
 QNETD = "corosync-qnetd"  # the package, the program and the unit
-INSTALL = {"apt-get": ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "-y",
-                       "--no-install-recommends", QNETD],
+CERTIFICATES = "/etc/corosync/qnetd/nssdb"
+INSTALLING = "the quorum server had no certificates, and its installation has not finished"
+NO_QUESTIONS = ["env", "DEBIAN_FRONTEND=noninteractive"]
+INSTALL = {"apt-get": [*NO_QUESTIONS, "apt-get", "install", "-y", "--reinstall", "--no-install-recommends",
+                       QNETD],
            "dnf": ["dnf", "install", "-y", QNETD]}
 
 
@@ -27,16 +31,48 @@ def _connect(pair: Pair) -> Host:
         raise Refusal(f"no quorum server answers on {pair.spec.qdevice}, and it cannot be set up: {failure}")
 
 
+def _clean_up(host: Host) -> None:
+    """After an interrupted installation, apt refuses to work, and incomplete certificates are not made
+    again."""
+    if host.exists(CERTIFICATES):
+        host.run("mv", "--no-target-directory", "--backup=numbered", CERTIFICATES, f"{CERTIFICATES}.old")
+    if host.which("dpkg"):
+        # This fails for a half-unpacked package, which the installation then replaces.
+        host.attempt(*NO_QUESTIONS, "dpkg", "--configure", "--pending", timeout_s=SLOW_COMMAND_S)
+
+
+def _install(record: Record, host: Host, argv: List[str]) -> Action:
+    """The server does not start without its certificates, even if no client uses TLS."""
+    make_certificates = [f"{QNETD}-certutil", "-i"]
+
+    def has_certificates() -> bool:
+        return bool(host.matches(f"{CERTIFICATES}/cert*.db"))
+
+    def is_installed() -> bool:
+        return bool(host.which(QNETD)) and has_certificates() and not record.has(INSTALLING)
+
+    def apply() -> None:
+        if record.has(INSTALLING):
+            _clean_up(host)
+        elif not has_certificates():
+            record.mark(INSTALLING)
+        host.run(*argv, timeout_s=SLOW_COMMAND_S)
+        if not has_certificates():  # Only Debian's package makes them.
+            host.run(*make_certificates)
+        host.flush()
+        record.unmark(INSTALLING)
+    return Action(host, f"{quote(argv)}\n{quote(make_certificates)} (if it has no certificates)",
+                  is_installed, apply)
+
+
 def _server_actions(pair: Pair) -> List[Action]:
-    host, command = _connect(pair), pair.changes.command
+    host = _connect(pair)
     install = next((argv for tool, argv in INSTALL.items() if host.which(tool)), None)
     if not host.exists("/run/systemd/system") or not install:
         raise Refusal(f"{host.name} lacks systemd, or apt and dnf. Install and start {QNETD} there yourself")
-    return [command(host, install, lambda: host.which(QNETD)),
-            # The server does not start without its certificates, even if no client uses TLS.
-            command(host, [f"{QNETD}-certutil", "-i"],
-                    lambda: host.matches("/etc/corosync/qnetd/nssdb/cert*.db")),
-            command(host, ["systemctl", "enable", "--now", QNETD], lambda: all(systemd.look(host, QNETD)))]
+    return [_install(pair.changes.record, host, install),
+            pair.changes.command(host, ["systemctl", "enable", "--now", QNETD],
+                                 lambda: all(systemd.look(host, QNETD)))]
 
 
 def _actions(pair: Pair) -> List[Action]:
