@@ -6,6 +6,7 @@ import json
 import pytest
 
 from alarms import Watch
+from netfs_util import command
 from stage import audited, counted, reset
 from telling import telling
 from watched import NAMES, until
@@ -102,6 +103,8 @@ def test_what_would_be_lost_is_shown_and_only_then_discarded(parted, told, tmp_p
     assert refused.returncode == 1
     assert "zcsmgr stop zimbra" in refused.stderr
 
+    list_loops = ("losetup", "--associated", lab.node_path(2, "disk", "optzimbra.img"))
+    loops = command(*list_loops)
     shown = recover(lab, 1, "--discard", NAMES[1], check=False)
     assert shown.returncode == 1 and "--yes" in shown.stderr
     subjects = [line.strip() for line in shown.stdout.splitlines() if line.startswith("    ")][::2]
@@ -111,7 +114,7 @@ def test_what_would_be_lost_is_shown_and_only_then_discarded(parted, told, tmp_p
     assert "/opt/zimbra/store/0/7/msg/0/1-1.msg" in shown.stdout
     listed = lab.exec(2, "cat", "/var/lib/zcsmgr/lost-zimbra.txt").stdout
     assert listed.count("\tcustomer@got.com\t") == LOST
-    assert not lab.exec(2, "losetup", "--list", "--noheadings").stdout.count("optzimbra.img (")
+    lab.until("the examination's loop device is gone", lambda: command(*list_loops) == loops)
     assert any(side["split_brain"] for side in storages(lab, 1))
 
     answer = json.loads(recover(lab, 2, "--discard", NAMES[1], "--yes", "--json").stdout)
