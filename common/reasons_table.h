@@ -286,13 +286,13 @@
 
 /*
  * Most events are logged only by the node that acts. These are logged by every node. The last
- * three come from the daemon, not from the core.
+ * four come from the daemon, not from the core.
  */
 #define REASONS_OF_ALL_NODES                                                                       \
 	"VIEW", "QUORATE", "INQUORATE", "ELECTED", "ACQUIRED", "ACTIVE_UNTIL", "ACTIVE",           \
 		"RELEASED", "CLEANED_UP", "CONFIG_STAGED", "CONFIG_SWITCHED", "DISK_CONNECTED",    \
-		"DISK_DISCONNECTED", "DISK_SPLIT_BRAIN", "TAKEOVER_IN_DOUBT", "PROBLEM",           \
-		"PROBLEM_ENDED"
+		"DISK_DISCONNECTED", "DISK_SPLIT_BRAIN", "TAKEOVER_IN_DOUBT",                      \
+		"DURABILITY_IN_DOUBT", "PROBLEM", "PROBLEM_ENDED"
 /* Logged by every node except the one that the event is about. */
 #define REASONS_OF_OTHER_NODES                                                                     \
 	"NODE_JOINED", "NODE_LEFT", "NODE_PROCDOWN", "NODE_LOST", "NODE_SILENT", "NODE_HEARD",     \

@@ -5,6 +5,8 @@
 #include <jansson.h>
 
 #include "comparison.h"
+#include "comparison_findings.h"
+#include "field.h"
 
 static const char own_host[] =
 	"{\"facts\":{\"user.zimbra\":\"998:998\"},\"findings\":[{\"finding\":\"ok\",\"object\":"
@@ -215,6 +217,50 @@ static void it_looks_after_a_join_and_then_once_a_day(void **state)
 	assert_int_equal(next_in_minutes(), 5);
 }
 
+static void a_start_of_the_service_is_followed_by_a_comparison(void **state)
+{
+	const struct reason active = {.code = REASON_ACTIVE, .resource = CORE_NONE, .node = 1};
+
+	(void)state;
+	begin_to_compare();
+	end_look(own_host, OUTCOME_OK, "");
+	json_decref(next_line());
+	assert_int_equal(next_in_minutes(), 24 * 60);
+	records_add(daemon_, &active);
+	assert_int_equal(next_in_minutes(), 5);
+}
+
+/* Whether this finding, from the active node, keeps the standby from being ready. */
+static bool stops_all_nodes(const char *level, const char *risk, const char *code)
+{
+	json_auto_t *finding =
+		json_pack("{s:s, s:s, s:s, s:s, s:s}", "finding", level, "object", "zimbra/zimbra",
+			  "text", "x", "risk", risk, "node", "astapor");
+	json_auto_t *problem = comparison_problem(finding);
+
+	assert_string_equal(field_text(problem, "code"), code);
+	return field_true(problem, "stops_all_nodes");
+}
+
+static void a_risk_is_passed_on_and_shown_in_the_status(void **state)
+{
+	json_auto_t *answer = NULL;
+
+	(void)state;
+	begin_to_compare();
+	hear(2, "{\"tell\":{\"findings\":[{\"finding\":\"warning\",\"object\":\"zimbra/zimbra\","
+		"\"text\":\"a.crt expires soon. Renew it\",\"risk\":\"start\"}]}}");
+	end_look(own_host, OUTCOME_OK, "");
+	answer = next_line();
+	assert_string_equal(field_text(find(answer, "zimbra/zimbra", "Renew it"), "risk"), "start");
+	assert_true(attention_has("zimbra/zimbra: a.crt expires soon. Run `zcsmgr check`"));
+
+	assert_false(stops_all_nodes("error", "durability", "DURABILITY_IN_DOUBT"));
+	assert_false(stops_all_nodes("warning", "start", "TAKEOVER_IN_DOUBT"));
+	assert_true(stops_all_nodes("error", "start", "TAKEOVER_IN_DOUBT"));
+	assert_true(stops_all_nodes("error", "local-data", "TAKEOVER_IN_DOUBT"));
+}
+
 /* What is found then may be gone in a moment. */
 static void a_look_during_a_start_leaves_nothing_in_the_status(void **state)
 {
@@ -276,6 +322,8 @@ int main(void)
 		TEST(what_was_told_in_part_is_no_answer),
 		TEST(one_look_serves_all_who_ask),
 		TEST(it_looks_after_a_join_and_then_once_a_day),
+		TEST(a_start_of_the_service_is_followed_by_a_comparison),
+		TEST(a_risk_is_passed_on_and_shown_in_the_status),
 		TEST(a_look_during_a_start_leaves_nothing_in_the_status),
 		TEST(a_lost_quorum_device_is_looked_at_again_at_once),
 		TEST(nonsense_from_the_group_changes_nothing),

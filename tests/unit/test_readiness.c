@@ -101,8 +101,9 @@ static void hear(uint32_t nodeid, const char *text)
 
 static void check_finds(const char *node, const char *object)
 {
-	json_array_append_new(findings, json_pack("{s:s, s:s, s:s*}", "text", object, "object",
-						  object, "node", node));
+	json_array_append_new(findings,
+			      json_pack("{s:s, s:s, s:s, s:s*}", "code", "TAKEOVER_IN_DOUBT",
+					"text", object, "object", object, "node", node));
 }
 
 /* The code of the first reason, or "ready". */
@@ -319,6 +320,25 @@ static void a_service_is_not_stopped_for_a_node_that_cannot_start_it(void **stat
 	assert_int_equal(run_command(CORE_VERB_STANDBY, ASTAPOR, true), REASON_NONE);
 }
 
+static void check_finds_risk(const char *object, bool stops_all_nodes)
+{
+	check_finds(NULL, object);
+	json_object_set_new(json_array_get(findings, json_array_size(findings) - 1),
+			    "stops_all_nodes", json_boolean(stops_all_nodes));
+}
+
+static void a_risk_to_the_data_applies_to_every_standby_of_that_service(void **state)
+{
+	(void)state;
+	check_finds_risk("zimbra/zimbra", false);
+	check_finds_risk("zimbra2/zimbra", true);
+	expect("ready", "ready");
+	assert_int_equal(run_command(CORE_VERB_MOVE, BRAAVOS, false), REASON_NONE);
+	check_finds_risk("zimbra/zimbra", true);
+	expect("TAKEOVER_IN_DOUBT", "TAKEOVER_IN_DOUBT");
+	assert_int_equal(run_command(CORE_VERB_MOVE, BRAAVOS, false), REASON_REFUSED_NOT_ELIGIBLE);
+}
+
 static void a_move_goes_to_the_standby_that_is_ready(void **state)
 {
 	(void)state;
@@ -346,6 +366,7 @@ int main(void)
 		TEST(findings_count_only_where_they_apply),
 		TEST(leftovers_and_the_state_directory_of_the_standby_count),
 		TEST(a_service_is_not_stopped_for_a_node_that_cannot_start_it),
+		TEST(a_risk_to_the_data_applies_to_every_standby_of_that_service),
 		TEST(a_move_goes_to_the_standby_that_is_ready),
 	};
 

@@ -27,8 +27,8 @@ static void receive_records(struct process *process, struct pending *pending)
 			pending->outcome = record.value;
 		else if (record.kind == PROCESS_FINDING && record.value >= FINDING_OK &&
 			 record.value <= FINDING_ERROR)
-			check_report_add(pending->check, (enum finding)record.value,
-					 pending->object, "%s", record.text);
+			check_report_risk(pending->check, (enum finding)record.value, record.risk,
+					  pending->object, record.text);
 	}
 }
 

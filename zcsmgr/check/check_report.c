@@ -24,18 +24,27 @@ void check_report_take(struct check *check, json_t *finding)
 	json_array_append_new(check->findings, finding);
 }
 
+void check_report_risk(struct check *check, enum finding finding, enum risk risk,
+		       const char *object, const char *text)
+{
+	static const char *const names[] = {"ok", "warning", "error"};
+	const char *node = check->node[0] ? check->node : NULL;
+
+	check_report_take(
+		check,
+		host_with_risk(host_finding(node, names[finding], object, "%s", text), risk));
+}
+
 void check_report_add(struct check *check, enum finding finding, const char *object,
 		      const char *format, ...)
 {
-	static const char *const names[] = {"ok", "warning", "error"};
 	char text[2048];
 	va_list arguments;
 
 	va_start(arguments, format);
 	vsnprintf(text, sizeof(text), format, arguments);
 	va_end(arguments);
-	check_report_take(check, host_finding(check->node[0] ? check->node : NULL, names[finding],
-					      object, "%s", text));
+	check_report_risk(check, finding, RISK_NONE, object, text);
 }
 
 void check_report_waiting(const struct check *check, const char *object, uint64_t left_ms)

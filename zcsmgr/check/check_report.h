@@ -45,6 +45,8 @@ struct check {
 
 void check_report_add(struct check *check, enum finding finding, const char *object,
 		      const char *format, ...) __attribute__((format(printf, 4, 5)));
+void check_report_risk(struct check *check, enum finding finding, enum risk risk,
+		       const char *object, const char *text);
 
 /* Adds an existing finding, which may be another node's. Takes the reference. */
 void check_report_take(struct check *check, json_t *finding);

@@ -23,7 +23,8 @@ struct child_report {
 
 static void send_finding(struct driver_report *report, enum finding finding, const char *text)
 {
-	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
+	struct process_record record = {
+		.kind = PROCESS_FINDING, .value = (int)finding, .risk = report->risk};
 	const struct child_report *child = (struct child_report *)report;
 
 	snprintf(record.text, sizeof(record.text), "%s", text);

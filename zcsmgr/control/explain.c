@@ -160,7 +160,7 @@ json_t *explain_finding(const json_t *finding)
 {
 	const char *node = field_text(finding, "node");
 
-	return json_pack("{s:s, s:s, s:s, s:s, s:s*}", "code", "TAKEOVER_IN_DOUBT", "level",
+	return json_pack("{s:s, s:s, s:s, s:s, s:s*}", "code", field_text(finding, "code"), "level",
 			 names_level(REASON_WARNING), "text", field_text(finding, "text"), "object",
 			 field_text(finding, "object"), "about", *node ? node : NULL);
 }

@@ -109,13 +109,16 @@ static bool begins(const char *text, const char *with)
 static bool prevents_start(const struct inquiry *inquiry, const json_t *finding, int node)
 {
 	const char *object = field_text(finding, "object"), *name = inquiry->config->name;
+	bool is_of_service = begins(object, name) && object[strlen(name)] == '/';
 
+	if (json_object_get(finding, "stops_all_nodes"))
+		return is_of_service && field_true(finding, "stops_all_nodes");
 	if (!*field_text(finding, "node"))
 		return true; /* the nodes differ */
 	if (!field_is(finding, "node", name_of(inquiry, node)) || begins(object, "fencing ") ||
 	    begins(object, "quorum device"))
 		return false;
-	return !strchr(object, '/') || (begins(object, name) && object[strlen(name)] == '/');
+	return !strchr(object, '/') || is_of_service;
 }
 
 /* A finding about one of several agents has a longer object. Whether the remaining agents are

@@ -38,8 +38,9 @@ struct situation {
 	/* What is wrong with the daemon itself; unused ones are NULL. */
 	const char *troubles[SITUATION_TROUBLES];
 	const char *edited; /* how zcsmgr.conf differs from what is in force; NULL: it does not */
-	/* Findings of the last comparison that may break a failover: [{"text", "object", "node"}],
-	   the last only if the finding is about one node. */
+	/* The problems that the last comparison has found: [{"code", "text", "object"}]. A problem
+	   that one node has reported also has "node". One with a risk (risk.h) has
+	   "stops_all_nodes" instead: whether no standby could run the service. */
 	const json_t *differences;
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */

@@ -111,19 +111,16 @@ static void update_problems(struct daemon *daemon, const json_t *findings)
 	size_t index;
 
 	json_array_foreach(findings, index, one) {
-		const char *node = field_text(one, "node");
-		char text[256];
+		json_auto_t *problem = comparison_problem(one);
+		const char *text = field_text(problem, "text");
 
-		if (json_array_size(troubles) >= COMPARISON_TROUBLES ||
-		    !comparison_breaks_takeover(one, text, sizeof(text)) ||
+		if (!problem || json_array_size(troubles) >= COMPARISON_TROUBLES ||
 		    is_known(troubles, text))
 			continue;
-		json_array_append_new(troubles, json_pack("{s:s, s:s, s:s*}", "text", text,
-							  "object", field_text(one, "object"),
-							  "node", *node ? node : NULL));
+		json_array_append(troubles, problem);
 		if (!is_known(daemon->comparison.troubles, text))
-			records_note(daemon, REASON_WARNING, "TAKEOVER_IN_DOUBT", NULL, text,
-				     json_string_value(json_object_get(one, "text")));
+			records_note(daemon, REASON_WARNING, field_text(problem, "code"), NULL,
+				     text, json_string_value(json_object_get(one, "text")));
 	}
 	json_decref(daemon->comparison.troubles);
 	daemon->comparison.troubles = troubles;
@@ -252,6 +249,14 @@ static void on_next(void *data)
 	schedule(daemon, soon_ms(comparison));
 }
 
+void comparison_soon(struct daemon *daemon)
+{
+	const struct comparison *comparison = &daemon->comparison;
+
+	if (!comparison->next.handle || comparison->next_ms > monotonic_ms() + SOON_MS + STAGGER_MS)
+		schedule(daemon, SOON_MS);
+}
+
 void comparison_joined(struct daemon *daemon)
 {
 	struct comparison *comparison = &daemon->comparison;
@@ -260,9 +265,8 @@ void comparison_joined(struct daemon *daemon)
 	/* A daemon that has just started must learn of the known problems. */
 	if (daemon->core && json_array_size(comparison->troubles) > 0)
 		schedule(daemon, LATE_MS);
-	else if (daemon->core && (!comparison->next.handle ||
-				  comparison->next_ms > monotonic_ms() + SOON_MS + STAGGER_MS))
-		schedule(daemon, SOON_MS);
+	else if (daemon->core)
+		comparison_soon(daemon);
 }
 
 void comparison_device(struct daemon *daemon)

@@ -2,9 +2,9 @@
 /*
  * Compares the nodes. A failover can fail because the nodes differ, or because of an unnoticed
  * problem on a standby. All nodes are therefore checked once a day, a few minutes after a node
- * joins, when the quorum device is lost, every five minutes while there is a problem, and for
- * `zcsmgr check`. Each node checks its host in a child and sends the result to the whole group, so
- * one request gives every node all results.
+ * joins, a service starts or its maintenance ends, when the quorum device is lost, every five
+ * minutes while there is a problem, and for `zcsmgr check`. Each node checks its host in a child
+ * and sends the result to the whole group, so one request gives every node all results.
  *
  * The messages decide nothing, and the core never sees them. Each is "ZCSH" and a JSON object:
  *
@@ -59,6 +59,8 @@ void comparison_ask(struct daemon *daemon, uint64_t client);
 void comparison_take(struct daemon *daemon, uint32_t sender, json_t *message);
 /* Sends an object to all nodes, this one too, and takes the reference to it. */
 void comparison_send(struct daemon *daemon, json_t *message);
+/* Schedules a comparison in a few minutes, unless one is due by then. */
+void comparison_soon(struct daemon *daemon);
 /* Call when a node has joined the group. */
 void comparison_joined(struct daemon *daemon);
 /* Call when the quorum device's vote was lost or restored. */

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "control.h"
 #include "field.h"
@@ -11,6 +12,9 @@
 
 /* Total size of the findings. The rest of the line is for the surrounding JSON. */
 enum { ANSWER_SIZE = CONTROL_LIST_SIZE - 16 * 1024 };
+
+/* A line of `zcsmgr status`, and the part of it that comes from a finding. */
+enum { PROBLEM_SIZE = 320, SENTENCE_SIZE = 220 };
 
 /* Findings, as many as fit into one answer. */
 struct found {
@@ -39,11 +43,14 @@ static void add_host(struct found *found, const char *node, const json_t *host)
 	if (*problem)
 		append(found, host_finding(node, "warning", "check", "%s", problem));
 	json_array_foreach(json_object_get(host, "findings"), index, one) {
+		const char *object = field_text(one, "object"), *text = field_text(one, "text");
+		enum risk risk = risk_find(field_text(one, "risk"));
+
 		for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++)
 			if (field_is(one, "finding", known[i]))
-				append(found,
-				       host_finding(node, known[i], field_text(one, "object"), "%s",
-						    field_text(one, "text")));
+				append(found, host_with_risk(host_finding(node, known[i], object,
+									  "%s", text),
+							     risk));
 	}
 }
 
@@ -148,26 +155,58 @@ static bool affects_failover(const json_t *finding)
 	return found && json_object_get(finding, "node") && field_is(finding, "finding", "error");
 }
 
-bool comparison_breaks_takeover(const json_t *finding, char *text, size_t size)
+/* Names the problem by the finding's first sentence, but no node: it is the same on each. */
+static void describe_risk(const json_t *finding, char text[PROBLEM_SIZE])
+{
+	const char *whole = field_text(finding, "text"), *end = strstr(whole, ". ");
+	size_t length = end ? (size_t)(end - whole) : strlen(whole);
+
+	snprintf(text, PROBLEM_SIZE, "%.64s: %.*s. Run `zcsmgr check` for the fix",
+		 field_text(finding, "object"), (int)MIN(length, SENTENCE_SIZE), whole);
+}
+
+static void describe_obstacle(const json_t *finding, char text[PROBLEM_SIZE])
 {
 	const char *node = field_text(finding, "node"), *object = field_text(finding, "object");
 
-	if (!affects_failover(finding))
-		return false;
 	if (begins(object, CHECK_ADDRESS))
-		snprintf(text, size,
+		snprintf(text, PROBLEM_SIZE,
 			 "%s cannot reach any other node: problem with %s. Run `zcsmgr check` on "
 			 "that node for the fix",
 			 node, object);
 	else if (*node)
-		snprintf(text, size,
+		snprintf(text, PROBLEM_SIZE,
 			 "failover may fail: problem with %s on %s. Run `zcsmgr check` for details",
 			 object, node);
 	else
 		snprintf(
-			text, size,
+			text, PROBLEM_SIZE,
 			"failover may fail: the nodes differ in %s. Run `zcsmgr check` for details",
 			object);
-	text_clean(text, size, text, strlen(text));
-	return true;
+}
+
+json_t *comparison_problem(const json_t *finding)
+{
+	enum risk risk = risk_find(field_text(finding, "risk"));
+	const char *node = field_text(finding, "node");
+	char text[PROBLEM_SIZE];
+	json_t *problem;
+
+	if (risk != RISK_NONE && !field_is(finding, "finding", "ok"))
+		describe_risk(finding, text);
+	else if (affects_failover(finding))
+		describe_obstacle(finding, text);
+	else
+		return NULL;
+	text_clean(text, sizeof(text), text, strlen(text));
+	problem = json_pack("{s:s, s:s, s:s, s:s*}", "code",
+			    risk == RISK_DURABILITY ? "DURABILITY_IN_DOUBT" : "TAKEOVER_IN_DOUBT",
+			    "text", text, "object", field_text(finding, "object"), "node",
+			    *node && risk == RISK_NONE ? node : NULL);
+	/* A planned move stops the service cleanly, and so loses nothing that was not synced. */
+	if (risk != RISK_NONE)
+		json_object_set_new(problem, "stops_all_nodes",
+				    json_boolean(risk != RISK_DURABILITY &&
+						 field_is(finding, "finding", "error")));
+	return problem;
 }

@@ -4,7 +4,7 @@
  * the differences between the hosts.
  *
  *   HOST: {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error",
- *          "object", "text"}], "clock": SECONDS by which that clock is ahead of ours}
+ *          "object", "text", "risk"}], "clock": SECONDS by which that clock is ahead of ours}
  *      or {"problem": why the checks did not run}
  */
 #ifndef ZCSMGR_COMPARISON_FINDINGS_H
@@ -12,7 +12,6 @@
 
 #include <jansson.h>
 #include <stdbool.h>
-#include <stddef.h>
 
 #include "config.h"
 #include "core.h"
@@ -28,7 +27,8 @@ bool comparison_is_asked(const struct core_node_status *node);
 json_t *comparison_findings(const json_t *hosts, const struct config *config,
 			    const struct core_settings *settings, const struct core_status *status);
 
-/* Whether this finding may break a failover. If so, text is a line for `zcsmgr status`. */
-bool comparison_breaks_takeover(const json_t *finding, char *text, size_t size);
+/* If the finding has a risk or may break a failover, returns a new entry for the "differences" of
+   situation.h, with a line for `zcsmgr status`. Otherwise NULL. */
+json_t *comparison_problem(const json_t *finding);
 
 #endif

@@ -94,6 +94,9 @@ void records_add(struct daemon *daemon, const struct reason *reason)
 		logged.number = membership_silence_ms(daemon, reason->node);
 	records_note_reason(daemon, &logged, detail_of(daemon, reason));
 	unfinished_fencing_note(daemon, reason);
+	/* The service may have been upgraded, which can put its default settings back. */
+	if (reason->code == REASON_ACTIVE || reason->code == REASON_MAINTENANCE_OFF)
+		comparison_soon(daemon);
 }
 
 void records_reply(struct daemon *daemon, const struct core_reply *reply)

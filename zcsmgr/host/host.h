@@ -14,6 +14,7 @@
 #include <stdbool.h>
 
 #include "config.h"
+#include "risk.h"
 
 enum {
 	CHECK_HOST_MS = 120 * 1000, /* to check one host, including its fence agents */
@@ -40,6 +41,9 @@ json_t *host_compare(const json_t *hosts);
    anywhere. node NULL: the finding is about several nodes. */
 json_t *host_finding(const char *node, const char *finding, const char *object, const char *format,
 		     ...) __attribute__((format(printf, 4, 5)));
+
+/* Adds the key "risk" to a finding, unless the risk is RISK_NONE. Returns the finding. */
+json_t *host_with_risk(json_t *finding, enum risk risk);
 
 /* Resolves a name or an IPv4 or IPv6 address into address; "" if that fails. Returns whether the
    result is a loopback address. */

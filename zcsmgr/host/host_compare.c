@@ -143,6 +143,13 @@ json_t *host_finding(const char *node, const char *finding, const char *object, 
 			 "node", node);
 }
 
+json_t *host_with_risk(json_t *finding, enum risk risk)
+{
+	if (risk_name(risk))
+		json_object_set_new(finding, "risk", json_string(risk_name(risk)));
+	return finding;
+}
+
 static const struct rule *find_rule(const char *key)
 {
 	for (unsigned i = 0; i < sizeof(rules) / sizeof(rules[0]); i++) {

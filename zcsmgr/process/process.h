@@ -13,6 +13,7 @@
 #include <sys/types.h>
 
 #include "cgroup.h"
+#include "risk.h"
 #include "storage.h"
 
 enum process_record_kind {
@@ -28,6 +29,7 @@ enum process_record_kind {
 struct process_record {
 	enum process_record_kind kind;
 	int value;
+	enum risk risk; /* of a PROCESS_FINDING */
 	struct storage storage;
 	char text[512];
 };

@@ -15,6 +15,7 @@
 
 #include "config.h"
 #include "operation.h"
+#include "risk.h"
 #include "storage.h"
 
 /* Each OCF resource has a cgroup with this prefix below the payload's. The rest is Zimbra's. */
@@ -69,6 +70,7 @@ enum finding { FINDING_OK, FINDING_WARNING, FINDING_ERROR };
 struct driver_report {
 	/* Called for every finding. text says what was checked, what is wrong, and the fix. */
 	void (*add)(struct driver_report *report, enum finding finding, const char *text);
+	enum risk risk; /* of the finding that add() is called for */
 };
 
 /* Sets context->text, or appends to it after a semicolon. Text that does not fit is truncated. */
@@ -80,6 +82,11 @@ void driver_say_more(struct driver_context *context, const char *format, ...)
 /* Adds a finding to a report. */
 void driver_report(struct driver_report *report, enum finding finding, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+
+/* The same for a finding with a risk. `zcsmgr status` shows its first sentence, so that sentence
+   must name the problem, and must not change from day to day. */
+void driver_report_risk(struct driver_report *report, enum finding finding, enum risk risk,
+			const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 struct resource_driver {
 	enum outcome (*probe)(struct driver_context *context);

@@ -41,3 +41,17 @@ void driver_report(struct driver_report *report, enum finding finding, const cha
 	va_end(arguments);
 	report->add(report, finding, text);
 }
+
+void driver_report_risk(struct driver_report *report, enum finding finding, enum risk risk,
+			const char *format, ...)
+{
+	char text[FINDING_SIZE];
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(text, sizeof(text), format, arguments);
+	va_end(arguments);
+	report->risk = risk;
+	report->add(report, finding, text);
+	report->risk = RISK_NONE;
+}

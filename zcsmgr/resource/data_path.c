@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "data_path.h"
+
+#include <errno.h>
+#include <libmount.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* The visible mount: the last one in the table that contains the path. */
+static struct libmnt_fs *mount_of(struct libmnt_table *table, const char *real)
+{
+	return mnt_table_find_mountpoint(table, real, MNT_ITER_BACKWARD);
+}
+
+static const struct resource_config *resource_of(const struct service_config *service,
+						 struct libmnt_table *table, const char *real)
+{
+	for (unsigned i = 0; i < service->resource_count; i++) {
+		const struct resource_config *resource = &service->resources[i];
+		char directory[PATH_MAX];
+
+		if (resource->type == RESOURCE_FILESYSTEM &&
+		    realpath(resource->filesystem.directory, directory) &&
+		    config_lies_in(real, directory) &&
+		    mount_of(table, directory) == mount_of(table, real))
+			return resource;
+	}
+	return NULL;
+}
+
+static void describe_mount(struct libmnt_fs *mount, struct data_path *found)
+{
+	const char *options = mnt_fs_get_options(mount) ?: "";
+
+	snprintf(found->mount_point, sizeof(found->mount_point), "%s", mnt_fs_get_target(mount));
+	snprintf(found->fstype, sizeof(found->fstype), "%s", mnt_fs_get_fstype(mount) ?: "");
+	found->device = mnt_fs_get_devno(mount);
+	found->is_remote =
+		mnt_fs_is_netfs(mount) || mnt_fs_match_fstype(mount, "ceph,fuse.glusterfs");
+	found->syncs_directories =
+		config_has_option(options, "dirsync") || config_has_option(options, "sync");
+}
+
+int data_path_find(const struct service_config *service, const char *path, struct data_path *found)
+{
+	struct libmnt_table *table;
+	struct libmnt_fs *mount;
+
+	if (!realpath(path, found->real))
+		return -1;
+	table = mnt_new_table_from_file("/proc/self/mountinfo");
+	mount = table ? mount_of(table, found->real) : NULL;
+	if (mount) {
+		describe_mount(mount, found);
+		found->resource = resource_of(service, table, found->real);
+	}
+	mnt_unref_table(table);
+	if (mount)
+		return 0;
+	errno = ENODEV;
+	return -1;
+}
+
+static bool has_filesystem(const struct service_config *service)
+{
+	for (unsigned i = 0; i < service->resource_count; i++)
+		if (service->resources[i].type == RESOURCE_FILESYSTEM)
+			return true;
+	return false;
+}
+
+bool data_path_validate(const struct driver_context *context, struct driver_report *report,
+			const char *what, const char *path)
+{
+	struct data_path found;
+
+	if (!has_filesystem(context->service))
+		return true;
+	if (data_path_find(context->service, path, &found) != 0)
+		driver_report_risk(report, FINDING_ERROR, RISK_LOCAL_DATA,
+				   "%.100s is not on this node: %.150s: %s. If it is on another "
+				   "node's own disk, copy it to a file system of the service",
+				   what, path, strerror(errno));
+	else if (found.resource)
+		return true;
+	else if (found.is_remote)
+		driver_report(
+			report, FINDING_WARNING,
+			"%.100s is on a file server that the service does not mount, so it "
+			"may be missing after a failover. Add %.150s as a filesystem resource",
+			what, found.mount_point);
+	else
+		driver_report_risk(report, FINDING_ERROR, RISK_LOCAL_DATA,
+				   "%.100s is in %.150s, which is not replicated. Stop the server "
+				   "and move that data to a file system of the service, or put it "
+				   "on a replicated disk and add that to the stack",
+				   what, found.real);
+	return false;
+}
