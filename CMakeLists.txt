@@ -99,6 +99,12 @@ target_link_libraries(zcsmgrd PRIVATE daemon this_version)
 add_executable(zcsmgr-check zcsmgr/check/main.c)
 target_link_libraries(zcsmgr-check PRIVATE check)
 add_dependencies(zcsmgrd zcsmgr-check)
+# What it asks Zimbra's own tools, and the fix that it names.
+set(zimbra_check ${PROJECT_SOURCE_DIR}/zcsmgr/resource/zimbra/check)
+file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+foreach(name zimbra-check zimbra-enable-sync)
+	file(CREATE_LINK ${zimbra_check}/${name} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} SYMBOLIC)
+endforeach()
 
 zcsmgr_folder(cli zcsmgr/cli resource common)
 add_executable(zcsmgr zcsmgr/cli/main.c)
@@ -118,7 +124,6 @@ add_dependencies(zcsmgr zcsmgr-simulate)
 
 # What `zcsmgr import` runs.
 file(GLOB import CONFIGURE_DEPENDS zcsmgr/import/*.py)
-file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/import ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/import SYMBOLIC)
 # What `zcsmgr setup`, `replace-node`, `grow` and `verify` run.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
@@ -142,6 +147,9 @@ install(TARGETS zcsmgrd RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
+install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
+	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
+install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${import} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/import)
 install(DIRECTORY zcsmgr/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
 	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)

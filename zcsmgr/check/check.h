@@ -30,4 +30,8 @@ int check_run(const char *config_path, const char *node, const char *socket, boo
    Returns CHECK_OK or CHECK_ERRORS. */
 int check_tell_host(const char *config_path, const char *node, FILE *out);
 
+/* Prints the findings about the data of a running Zimbra as JSON, as if its directory were on the
+   replicated disk. Returns the exit code. */
+int check_plain_zimbra(const char *directory, FILE *out);
+
 #endif

@@ -7,6 +7,7 @@
 #include "executor_work.h"
 #include "process.h"
 #include "redact.h"
+#include "zimbra_validate_data.h"
 
 #if ZCSMGR_SYSTEMD
 #include "systemd_needs.h"
@@ -48,17 +49,19 @@ static void validate(int fd, void *data)
 
 static void check_resource(struct check *check, const struct service_config *service, int index)
 {
+	bool is_zimbra = service->resources[index].type == RESOURCE_ZIMBRA;
+	uint64_t timeout_ms = VALIDATE_MS + (is_zimbra ? ZIMBRA_VALIDATE_DATA_MS : 0);
 	struct executor_work work = {
 		.node = check->node,
 		.service = service,
 		.config = check->config,
-		.order = {.resource = index, .deadline_ms = monotonic_ms() + VALIDATE_MS},
+		.order = {.resource = index, .deadline_ms = monotonic_ms() + timeout_ms},
 	};
 	char object[2 * CONFIG_NAME_SIZE + 2];
 	size_t before = json_array_size(check->findings);
 
 	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
-	check_child_run(check, object, validate, &work, VALIDATE_MS);
+	check_child_run(check, object, validate, &work, timeout_ms);
 	if (json_array_size(check->findings) == before)
 		check_report_add(check, FINDING_OK, object, "no problems found");
 }

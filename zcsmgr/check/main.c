@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * zcsmgr-check text|json|host CONFIG SOCKET [NODE]
+ * zcsmgr-check --zimbra DIRECTORY
  *
  * The helper program behind `zcsmgrd --check` and `zcsmgrd --tell-host`. After a package upgrade
  * the older daemon runs the newer helper until it is restarted, so these arguments must not change.
@@ -24,6 +25,8 @@ static int print_host(const char *config_path, const char *node)
 
 int main(int argc, char **argv)
 {
+	if (argc == 3 && strcmp(argv[1], "--zimbra") == 0)
+		return check_plain_zimbra(argv[2], stdout);
 	if (argc != 4 && argc != 5) {
 		fputs("zcsmgr-check is a helper program; run `zcsmgr check`\n", stderr);
 		return EX_USAGE;

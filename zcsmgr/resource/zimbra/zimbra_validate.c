@@ -8,6 +8,7 @@
 #include "zimbra_control.h"
 #include "zimbra_last_start.h"
 #include "zimbra_parallel.h"
+#include "zimbra_validate_data.h"
 
 #include <fcntl.h>
 #include <netdb.h>
@@ -188,8 +189,12 @@ void zimbra_validate(struct driver_context *context, struct driver_report *repor
 	validate_boot_service(report);
 	validate_directory(context, report);
 	validate_name(context, report);
-	if (!zimbra_control_exists(context, NULL, 0))
+	if (!zimbra_control_exists(context, NULL, 0)) {
 		zimbra_port_conflicts_validate(report);
-	else if (zimbra_parallel_is_wanted(context))
+		return;
+	}
+	if (zimbra_control_filesystem(context))
+		zimbra_validate_data(context, report);
+	if (zimbra_parallel_is_wanted(context))
 		validate_start(context, report);
 }
