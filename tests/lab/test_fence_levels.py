@@ -2,8 +2,10 @@
 """A node with a BMC, and with two power supplies on two switched sockets."""
 
 import os
+import re
 
 from cluster import until, write
+from reloading import reloaded
 
 # A silent BMC holds its agent for longer than any test waits.
 LAB = {"mode": "fencing", "token": 1000, "pdus": True, "silent_s": 0, "agent_timeout": 600}
@@ -39,3 +41,18 @@ def test_one_power_supply_that_stays_on_proves_nothing(lab):
     os.unlink(lab.path("bmc-fail"))
     lab.wait_active(2, seconds=90)
     wait_switched_on(lab)
+
+
+def test_an_outlet_that_is_off_does_not_overrule_a_bmc_that_reports_on(lab, mail):
+    """Level 2 lacks astapor's right power supply, on which it keeps running."""
+    incomplete, count = re.subn(r'  \{ node[^\n]*\n[^\n]*"astapor/right"[^\n]*\n', "",
+                                lab.zcsmgr_conf())
+    assert count == 1
+    with reloaded(lab, incomplete):
+        lab.set_fault(1, "left")
+        write(lab.path("bmc-fail"), "braavos braavos/left braavos/right")  # astapor loses the race
+        lab.cut("ring", "disk")
+        fenced = until("astapor is fenced", lambda: lab.news(2, "FENCED"), 120)
+        assert "astapor is on" not in fenced[0]["detail"]
+        lab.wait_active(2, seconds=90)
+        mail.flows()

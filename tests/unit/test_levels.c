@@ -95,6 +95,12 @@ static void add_option(struct fencing_config *fencing, const char *name, const c
 	strcpy(fencing->options[fencing->option_count++].value, value);
 }
 
+/* The status stays "on" until both supplies are off. Then it is silent. */
+static void feed_by_supplies(const char *name)
+{
+	write_file(name, ".status", "grep -q on left.power right.power || exec sleep 600\n");
+}
+
 static void add_bmc_before_supplies(void)
 {
 	add_agent("left", 2);
@@ -191,12 +197,45 @@ static void the_next_level_is_tried_after_a_failure(void **state)
 	assert_null(strstr(text, "left"));
 
 	write_file("log", "", "");
+	write_file("bmc", ".power", "on\n");
 	write_file("bmc", ".fails", "off\n");
+	feed_by_supplies("bmc");
 	assert_true(switch_off());
-	assert_string_equal(calls_of("bmc"), "status off");
+	assert_string_equal(calls_of("bmc"), "status off status");
 	assert_string_equal(calls_of("left"), "status off status");
 	assert_string_equal(calls_of("right"), "status off status");
 	assert_told("bmc off for braavos failed: bmc is tired");
+}
+
+/* The node has a second power supply that the configuration lacks. */
+static void a_power_off_proves_nothing_while_the_bmc_still_reports_on(void **state)
+{
+	(void)state;
+	add_agent("bmc", 1);
+	add_agent("left", 2);
+	write_file("bmc", ".fails", "off\n");
+	assert_false(switch_off());
+	assert_told("left: braavos is off");
+	assert_told("bmc still reports braavos as on");
+}
+
+static void a_known_bmc_in_a_higher_level_finishes_the_power_off(void **state)
+{
+	(void)state;
+	add_agent("left", 1);
+	add_agent("fence_ipmilan", 2);
+	assert_true(switch_off());
+	assert_string_equal(read_file("fence_ipmilan.power"), "off\n");
+}
+
+static void an_outlet_that_stays_on_does_not_contradict_a_known_bmc(void **state)
+{
+	(void)state;
+	add_agent("left", 1);
+	add_agent("fence_ipmilan", 2);
+	write_file("left", ".fails", "off\n");
+	assert_true(switch_off());
+	assert_int_equal(levels_ask(&config, "braavos", text, sizeof(text)), LEVELS_OFF);
 }
 
 static void supplies_do_not_wait_for_a_silent_bmc(void **state)
@@ -436,10 +475,57 @@ static void off_is_what_all_agents_of_one_level_say(void **state)
 	assert_int_equal(ask(), LEVELS_ON);
 	assert_null(strstr(read_file("log"), "off"));
 	write_file("right", ".power", "off\n");
-	assert_int_equal(ask(), LEVELS_OFF); /* whatever the BMC says: it may be fed by others */
+	write_file("bmc", ".fails", "status\n");
+	assert_int_equal(ask(), LEVELS_OFF);
 	write_file("left", ".power", "on\n");
+	write_file("bmc", ".fails", "");
 	write_file("bmc", ".power", "off\n");
 	assert_int_equal(ask(), LEVELS_OFF);
+}
+
+static void off_is_no_proof_while_a_lower_level_reports_on(void **state)
+{
+	(void)state;
+	add_agent("bmc", 1);
+	add_agent("left", 2);
+	write_file("left", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_ON);
+	assert_told("bmc: braavos is on");
+	assert_true(switch_off());
+	assert_string_equal(read_file("bmc.power"), "off\n");
+}
+
+static void a_lower_level_has_time_to_report_on(void **state)
+{
+	(void)state;
+	add_agent("bmc", 1);
+	add_agent("left", 2);
+	write_file("left", ".power", "off\n");
+	write_file("bmc", ".status",
+		   "until grep -q 'left off' log; do sleep 0.05; done; sleep 1\n");
+	assert_int_equal(ask(), LEVELS_ON);
+}
+
+static void a_known_bmc_contradicts_a_lower_level(void **state)
+{
+	(void)state;
+	add_agent("left", 1);
+	add_agent("fence_redfish", 2);
+	write_file("left", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_ON);
+}
+
+static void a_bmc_that_reports_off_waits_for_no_outlet(void **state)
+{
+	(void)state;
+	add_bmc_before_supplies();
+	write_file("bmc", ".power", "off\n");
+	silence("left", ".status");
+	write_file("bmc", ".status", "until [ -s silent ]; do sleep 0.05; done\n");
+	write_file("right", ".status", "sleep 4\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_no_timeout_was_awaited();
+	assert_null(strstr(text, "right: braavos is on"));
 }
 
 static void off_needs_a_successful_off(void **state)
@@ -564,6 +650,9 @@ int main(void)
 		STORY(all_agents_of_a_level_must_prove_it),
 		STORY(one_that_fails_does_not_keep_the_others_from_being_called),
 		STORY(the_next_level_is_tried_after_a_failure),
+		STORY(a_power_off_proves_nothing_while_the_bmc_still_reports_on),
+		STORY(a_known_bmc_in_a_higher_level_finishes_the_power_off),
+		STORY(an_outlet_that_stays_on_does_not_contradict_a_known_bmc),
 		STORY(supplies_do_not_wait_for_a_silent_bmc),
 		STORY(a_bmc_that_answers_after_the_supplies_is_still_preferred),
 		STORY(a_bmc_does_not_wait_for_silent_supplies),
@@ -582,6 +671,10 @@ int main(void)
 		STORY(an_agent_that_can_prove_off_is_not_told_to_reboot),
 		STORY(a_known_fabric_agent_is_not_even_called),
 		STORY(off_is_what_all_agents_of_one_level_say),
+		STORY(off_is_no_proof_while_a_lower_level_reports_on),
+		STORY(a_lower_level_has_time_to_report_on),
+		STORY(a_known_bmc_contradicts_a_lower_level),
+		STORY(a_bmc_that_reports_off_waits_for_no_outlet),
 		STORY(off_needs_a_successful_off),
 		STORY(the_answer_does_not_wait_for_a_silent_bmc),
 		STORY(an_off_that_hangs_does_not_hold_up_the_next_level),

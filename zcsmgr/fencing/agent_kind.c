@@ -39,15 +39,35 @@ static const struct {
 	{"fence_watchdog", "is only a placeholder for Pacemaker's own watchdog fencing"},
 };
 
-const char *agent_kind_flaw(const char *agent)
+/* The common agents for BMCs and hypervisors, by the beginning of their names. */
+static const char *const machine_agents[] = {
+	"fence_amt",   "fence_cisco_ucs", "fence_drac",	   "fence_idrac", "fence_ilo",
+	"fence_imm",   "fence_ipmilan",	  "fence_nutanix", "fence_pve",	  "fence_redfish",
+	"fence_rhevm", "fence_rsa",	  "fence_rsb",	   "fence_vbox",  "fence_virsh",
+	"fence_virt",  "fence_vmware",	  "fence_xenapi",  "fence_xvm",
+};
+
+static const char *name_of(const char *agent)
 {
 	const char *slash = strrchr(agent, '/');
-	const char *name = slash ? slash + 1 : agent;
 
+	return slash ? slash + 1 : agent;
+}
+
+const char *agent_kind_flaw(const char *agent)
+{
 	for (size_t i = 0; i < sizeof(flawed) / sizeof(flawed[0]); i++)
-		if (strcmp(name, flawed[i].agent) == 0)
+		if (strcmp(name_of(agent), flawed[i].agent) == 0)
 			return flawed[i].flaw;
 	return NULL;
+}
+
+bool agent_kind_sees_machine(const char *agent)
+{
+	for (size_t i = 0; i < sizeof(machine_agents) / sizeof(machine_agents[0]); i++)
+		if (strncmp(name_of(agent), machine_agents[i], strlen(machine_agents[i])) == 0)
+			return true;
+	return false;
 }
 
 struct agent_kind agent_kind_ask(const struct fencing_config *fencing)

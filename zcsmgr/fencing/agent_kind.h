@@ -27,6 +27,10 @@ const char *agent_kind_flaw(const char *agent);
 /* The same for an agent whose metadata marks it as a fabric agent, and for a missing agent. */
 extern const char agent_kind_fabric[], agent_kind_missing[];
 
+/* Whether an agent of this name is known to report the power of the machine itself. A PDU reports
+ * only its outlet, which is also on while the machine is off. */
+bool agent_kind_sees_machine(const char *agent);
+
 /* Runs `metadata`, which takes no options and needs no contact with the device. Blocks for up to
  * the agent's timeout, so run it in a child. */
 struct agent_kind agent_kind_ask(const struct fencing_config *fencing);

@@ -3,6 +3,10 @@
  * A BMC without power is silent for 20 to 60 s. Every call therefore starts with a parallel status
  * query to all agents of the node, and continues with the devices that answer.
  *
+ * A level's "off" is no proof while one of its objectors reports "on", or still has time to answer.
+ * The objectors are the agents of other levels that know the machine's state at least as well: see
+ * objectors(). So a level that lacks one of the power supplies cannot overrule the BMC.
+ *
  * A set of agents is a bit mask of their indexes in config->fencing.
  */
 #include "levels.h"
@@ -21,6 +25,7 @@ enum {
 	ANSWER_MS = 2000,      /* minimum wait for every device */
 	GRACE_MS = 1000,   /* further wait after the first answer, which is late on a busy node */
 	CONFIRM_MS = 5000, /* for the `off` of a level that reports off while another reports on */
+	OBJECTION_MS = 5000, /* for an objector's status; longer, because the proof rests on it */
 };
 
 _Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
@@ -34,7 +39,10 @@ struct switching {
 	uint64_t all;			   /* the node's agents that may be called */
 	uint64_t level[CONFIG_LEVELS + 1]; /* the same by level */
 	uint64_t reboots;		   /* agents with no better action than `reboot` */
-	uint64_t reported;		   /* their results go into the text */
+	uint64_t machines;		   /* agents that are known to see the machine itself */
+	uint64_t tried;			   /* agents that were called to power the node off */
+	const char *still_on; /* an agent that reported on after a power-off; or NULL */
+	uint64_t reported;    /* their results go into the text */
 };
 
 /* ---- sets of agents ------------------------------------------------------------------------- */
@@ -58,6 +66,18 @@ static uint64_t in_state(const struct switching *switching, uint64_t agents,
 static bool all_are(const struct switching *switching, uint64_t agents, enum agent_job_state state)
 {
 	return agents != 0 && in_state(switching, agents, state) == agents;
+}
+
+/* An outlet is also on while the machine is off, so not every "on" is an objection. That of a known
+   BMC or hypervisor always is. Among other agents, the lower level is taken to know better. */
+static uint64_t objectors(const struct switching *switching, unsigned level)
+{
+	uint64_t agents = switching->machines;
+
+	if ((switching->level[level] & switching->machines) == 0)
+		for (unsigned lower = 1; lower < level; lower++)
+			agents |= switching->level[lower];
+	return agents & ~switching->level[level] & ~switching->reboots;
 }
 
 static void query_status(struct switching *switching, uint64_t agents)
@@ -106,35 +126,74 @@ static bool run(struct switching *switching, uint64_t agents, enum agent_action 
 
 /* ---- off ------------------------------------------------------------------------------------ */
 
-/* Returns the agents of the lowest level that has not failed, or 0. A level that is still silent
-   is passed over, and sets *passed_over. */
-static uint64_t lowest_answering(const struct switching *switching, bool *passed_over)
+/* Returns the lowest level that has neither failed nor been tried, or 0. A level that is still
+   silent is passed over, and sets *passed_over. */
+static unsigned lowest_answering(const struct switching *switching, bool *passed_over)
 {
 	*passed_over = false;
 	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
 		uint64_t agents = switching->level[level];
 
-		if (agents == 0 || in_state(switching, agents, JOB_FAILED))
+		if ((agents & ~switching->tried) == 0 || in_state(switching, agents, JOB_FAILED))
 			continue;
 		if (!in_state(switching, agents, JOB_PENDING))
-			return agents;
+			return level;
 		*passed_over = true;
 	}
 	return 0;
 }
 
-/* Returns the agents of the level to try next, or 0 if none answers by until_ms. */
-static uint64_t choose_level(struct switching *switching, uint64_t until_ms)
+/* Returns the level to try next, or 0 if none answers by until_ms. */
+static unsigned choose_level(struct switching *switching, uint64_t until_ms)
 {
-	uint64_t end_ms = until_ms != 0 ? until_ms : NEVER, agents;
+	uint64_t end_ms = until_ms != 0 ? until_ms : NEVER;
+	unsigned level;
 	bool passed_over;
 
 	do {
-		agents = lowest_answering(switching, &passed_over);
-		if (agents != 0 && end_ms > grace_end_ms(switching))
+		level = lowest_answering(switching, &passed_over);
+		if (level != 0 && end_ms > grace_end_ms(switching))
 			end_ms = grace_end_ms(switching);
 	} while (passed_over && agent_jobs_wait(switching->jobs, end_ms));
-	return agents;
+	return level;
+}
+
+/* After a power-off, asks the agents for a fresh status. Separate jobs keep their earlier results
+   for the text. */
+static bool is_still_on(struct switching *switching, uint64_t agents)
+{
+	struct switching fresh = *switching;
+	uint64_t on;
+
+	if (agents == 0)
+		return false;
+	fresh.jobs = agent_jobs_open(switching->config, AGENT_JOBS_TEXT_SIZE);
+	if (!fresh.jobs)
+		return true;
+	query_status(&fresh, agents);
+	while (!in_state(&fresh, agents, JOB_IS_ON) &&
+	       agent_jobs_wait(fresh.jobs, fresh.queried_ms + OBJECTION_MS))
+		;
+	on = in_state(&fresh, agents, JOB_IS_ON);
+	agent_jobs_close(fresh.jobs);
+	if (on != 0)
+		switching->still_on = switching->config->fencing[__builtin_ctzll(on)].agent;
+	return on != 0;
+}
+
+/* The level has powered the node off. An objector that has reported on, or has failed to power the
+   node off, is asked again. After a reboot, "on" is no objection. */
+static bool is_contradicted(struct switching *switching, unsigned level)
+{
+	uint64_t agents = objectors(switching, level);
+
+	if (switching->level[level] & switching->reboots)
+		return false;
+	while (in_state(switching, agents, JOB_PENDING) &&
+	       agent_jobs_wait(switching->jobs, switching->queried_ms + OBJECTION_MS))
+		;
+	return is_still_on(switching,
+			   in_state(switching, agents, JOB_IS_ON) | (agents & switching->tried));
 }
 
 static bool has_one_level(const struct switching *switching)
@@ -147,17 +206,18 @@ static bool has_one_level(const struct switching *switching)
 
 static bool power_off(struct switching *switching, uint64_t until_ms)
 {
-	uint64_t agents;
+	unsigned used;
 	bool done = false;
 
 	if (!has_one_level(switching))
 		query_status(switching, switching->all & ~switching->reboots);
-	while (!done && (agents = choose_level(switching, until_ms)) != 0)
-		done = run(switching, agents, AGENT_OFF, until_ms);
+	while (!done && (used = choose_level(switching, until_ms)) != 0) {
+		switching->tried |= switching->level[used];
+		done = run(switching, switching->level[used], AGENT_OFF, until_ms) &&
+		       !is_contradicted(switching, used);
+	}
 	/* The failures explain why a higher level was used. */
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
-		if (switching->level[level] == agents && done)
-			break;
+	for (unsigned level = 1; level <= CONFIG_LEVELS && level != used; level++) {
 		stop(switching, switching->level[level]);
 		switching->reported |= in_state(switching, switching->level[level], JOB_FAILED);
 	}
@@ -208,32 +268,54 @@ static bool power_on(struct switching *switching)
 
 /* ---- status --------------------------------------------------------------------------------- */
 
+/* Whether a level has confirmed "off", and none of its objectors reports on. Sets *pending if only
+   an objector's time to answer is in the way. */
+static bool is_off(const struct switching *switching, bool *pending)
+{
+	*pending = false;
+	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
+		uint64_t others = objectors(switching, level);
+
+		if (!all_are(switching, switching->level[level] & ~switching->reboots, JOB_DONE) ||
+		    in_state(switching, others, JOB_IS_ON))
+			continue;
+		if (!in_state(switching, others & ~switching->tried, JOB_PENDING) ||
+		    monotonic_ms() >= switching->queried_ms + OBJECTION_MS)
+			return true;
+		*pending = true;
+	}
+	return false;
+}
+
 static enum levels_state find_state(struct switching *switching)
 {
 	uint64_t agents = switching->all & ~switching->reboots;
-	uint64_t grace_ms = NEVER, confirming = 0, confirm_ms = 0, end_ms = NEVER;
+	uint64_t grace_ms = NEVER, confirm_ms = 0, end_ms = NEVER;
+	bool pending;
 
 	query_status(switching, agents);
 	switching->reported = agents;
-	while (agent_jobs_wait(switching->jobs, end_ms)) {
+	while (agent_jobs_wait(switching->jobs, end_ms) && !is_off(switching, &pending)) {
 		for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
 			uint64_t these = switching->level[level] & agents;
 
-			if (all_are(switching, these, JOB_DONE))
-				return LEVELS_OFF;
 			if (!all_are(switching, these, JOB_IS_OFF))
 				continue;
 			start(switching, these, AGENT_CONFIRM_OFF, 0);
-			confirming |= these;
+			switching->tried |= these;
 			confirm_ms = monotonic_ms();
 		}
 		if (grace_ms == NEVER && in_state(switching, agents, JOB_IS_ON))
 			grace_ms = grace_end_ms(switching);
 		end_ms = grace_ms;
-		if (in_state(switching, confirming, JOB_PENDING) &&
+		if (in_state(switching, switching->tried, JOB_PENDING) &&
 		    end_ms < confirm_ms + CONFIRM_MS)
 			end_ms = confirm_ms + CONFIRM_MS;
+		if (pending)
+			end_ms = switching->queried_ms + OBJECTION_MS;
 	}
+	if (is_off(switching, &pending))
+		return LEVELS_OFF;
 	return in_state(switching, agents, JOB_IS_ON) ? LEVELS_ON : LEVELS_UNKNOWN;
 }
 
@@ -264,6 +346,8 @@ static bool begin(struct switching *switching, const struct config *config, cons
 		count++;
 		switching->all |= UINT64_C(1) << i;
 		switching->level[fencing->level] |= UINT64_C(1) << i;
+		if (agent_kind_sees_machine(fencing->agent))
+			switching->machines |= UINT64_C(1) << i;
 		if (only_reboots(fencing))
 			switching->reboots |= UINT64_C(1) << i;
 	}
@@ -297,6 +381,11 @@ bool levels_fence(const struct config *config, const char *node, bool on, uint64
 		return false;
 	done = on ? power_on(&switching) : power_off(&switching, until_ms);
 	end(&switching, text, text_size);
+	if (!done && switching.still_on)
+		text_join(text, text_size, "; ",
+			  "%s still reports %s as on: check that each level covers all its power "
+			  "supplies",
+			  switching.still_on, node);
 	if (text[0] == '\0') /* no agent was called */
 		snprintf(text, text_size, "%s",
 			 done ? "no power-on is needed: the fence agent rebooted the node"
