@@ -3,10 +3,12 @@
 the handler cannot answer in time, the daemon resumes once it knows."""
 
 import json
+import os
 import signal
 import time
 
-from cluster import NAMES, until
+from cluster import NAMES, until, write
+from reloading import exchange_heartbeats
 
 LAB = {"mode": "fencing"}
 ANSWER_S = 20  # after which the handler gives up
@@ -65,6 +67,25 @@ def test_without_a_daemon_it_stays_frozen_until_somebody_knows(lab, mail):
     mail.flows()
     assert not is_frozen(lab)
     assert codes(lab, 1).count("RESUMING") == resumed + 1
+
+
+def test_failover_works_while_a_call_from_before_a_reconnection_is_open(lab, mail):
+    write(lab.path("bmc-fail"), "")  # nobody is fenced during the partition
+    lab.cut("ring", "disk")
+    until("DRBD calls the handler", lambda: lab.news(1, "FENCE_PEER_ASKED"))
+    lab.cut("ring")
+    until("DRBD reconnects", lambda: all(lab.news(node, "DISK_CONNECTED") for node in (1, 2)))
+    lab.heal()
+    lab.wait_back(2)
+    exchange_heartbeats(lab)
+    lab.wait_sync()
+    os.unlink(lab.path("bmc-fail"))
+    lab.crash(1)
+    until("braavos has lost astapor", lambda: lab.news(2, "FENCED"), 60)
+    assert not lab.news(2, "OUTDATING")
+    lab.wait_active(2)
+    mail.flows()
+    lab.wait_back(1, 90)
 
 
 # What DRBD 9 shows once the tie-breaker, node 2, is lost.

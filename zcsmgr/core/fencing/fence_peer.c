@@ -212,8 +212,11 @@ static bool is_frozen(const struct service *service)
 
 bool fence_peer_asks(const struct core *core, const struct service *service)
 {
+	/* A call stays open when DRBD reconnects by itself, but nothing waits for its answer. */
+	bool calls = has_call(core, service) && service->replica.storage.link != STORAGE_CONNECTED;
+
 	/* Without an up-to-date replica here, do not ask the peer to outdate its own. */
-	return (has_call(core, service) || is_frozen(service)) && replica_current(core, service);
+	return (calls || is_frozen(service)) && replica_current(core, service);
 }
 
 static bool answer(struct core *core, uint64_t id, enum core_fence_peer code)
@@ -327,6 +330,14 @@ static bool is_unused(const struct core *core, const struct service *service)
 		(service->local.phase == PHASE_UNKNOWN && maintenance_is_on(service)));
 }
 
+/* A request from before the last connection of DRBD has ended, even if the peer's daemon has had
+   no time to report that. */
+static bool is_asked_by(const struct core *core, const struct service *service, int other)
+{
+	return view_heard(core, other) && service->reported.by[other].asks &&
+	       core->nodes[other].silence.heard_ms >= service->replica.connected_ms;
+}
+
 /* Whether the peer waits until the local replica is outdated. */
 static bool is_to_outdate(const struct core *core, const struct service *service)
 {
@@ -339,7 +350,7 @@ static bool is_to_outdate(const struct core *core, const struct service *service
 	    !is_unused(core, service))
 		return false;
 	other = disk_other_node(core, service, core->self);
-	return other != CORE_NONE && view_heard(core, other) && service->reported.by[other].asks;
+	return other != CORE_NONE && is_asked_by(core, service, other);
 }
 
 static void advance_disk(struct core *core, struct service *service)
