@@ -26,6 +26,7 @@
 #include "continue_alone.h"
 #include "disk.h"
 #include "drbd_op.h"
+#include "fence_agent.h"
 #include "last_active.h"
 #include "last_replica.h"
 #include "lost_lease.h"
@@ -338,7 +339,8 @@ static bool is_asked_by(const struct core *core, const struct service *service, 
 	       core->nodes[other].silence.heard_ms >= service->replica.connected_ms;
 }
 
-/* Whether the peer waits until the local replica is outdated. */
+/* Whether the peer waits until the local replica is outdated. A peer that may be about to lose its
+   power must not get the only usable replica. */
 static bool is_to_outdate(const struct core *core, const struct service *service)
 {
 	int other;
@@ -350,7 +352,8 @@ static bool is_to_outdate(const struct core *core, const struct service *service
 	    !is_unused(core, service))
 		return false;
 	other = disk_other_node(core, service, core->self);
-	return other != CORE_NONE && is_asked_by(core, service, other);
+	return other != CORE_NONE && is_asked_by(core, service, other) &&
+	       !fence_agent_any_awaits_off(core, other);
 }
 
 static void advance_disk(struct core *core, struct service *service)

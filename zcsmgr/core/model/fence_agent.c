@@ -90,8 +90,19 @@ bool fence_agent_is_powering_off(const struct core *core, int index)
 
 bool fence_agent_awaits_off(const struct core *core, int index)
 {
-	uint64_t sent_ms = core->nodes[index].agent.off_sent_ms;
+	const struct node *node = &core->nodes[index];
+	uint64_t until_ms = model_later(node->agent.off_sent_ms + model_delay_ms(core),
+					node->power.cancelled_ms + CONFIG_CUT_MS);
 
 	return fence_agent_is_powering_off(core, index) ||
-	       (sent_ms != 0 && core->now_ms < sent_ms + model_delay_ms(core));
+	       (node->agent.off_sent_ms != 0 && core->now_ms < until_ms);
+}
+
+bool fence_agent_any_awaits_off(const struct core *core, int index)
+{
+	node_each(core, i)
+		if (i != core->self && core->nodes[i].presence.present &&
+		    core->nodes[i].daemon.state.cuts == core->nodes[index].nodeid)
+			return true;
+	return fence_agent_awaits_off(core, index);
 }

@@ -19,7 +19,10 @@ void fence_agent_cancel(struct core *core, int node);
 void fence_agent_cancel_query(struct core *core, int node);
 /* Whether our agent is powering the node off. */
 bool fence_agent_is_powering_off(const struct core *core, int node);
-/* Whether the node's fence device may have our power-off request, and has not acted yet. */
+/* Whether the node's fence device may have our power-off request, and has not acted yet. Cancelling
+   the agent does not recall the request. */
 bool fence_agent_awaits_off(const struct core *core, int node);
+/* The same for the request of any node in the view. */
+bool fence_agent_any_awaits_off(const struct core *core, int node);
 
 #endif

@@ -70,7 +70,7 @@ static enum reason_code hard_obstacle(const struct core *core, const struct serv
 		return REASON_NODE_LOST;
 	if (candidate->silence.silent)
 		return REASON_NODE_SILENT;
-	if (fence_agent_is_powering_off(core, node))
+	if (fence_agent_awaits_off(core, node))
 		return REASON_FENCING;
 	if (!candidate->daemon.heard)
 		return REASON_WHY_STATE;
