@@ -12,7 +12,8 @@ const char *const mode_names[MODES] = {"two_node", "wait_for_all", "majority", "
 enum {
 	PATIENCE_MS = 2 * 60 * 1000, /* of users, if nobody helps */
 	BYSTANDERS = 8,		     /* one schedule in this many has faults of a bystander */
-	DEFAULTS = 3,		     /* one of this number has corosync's default token: */
+	LONG_WATCHDOGS = 5, /* one in this many has a watchdog timeout far beyond the lease */
+	DEFAULTS = 3,	    /* one of this number has corosync's default token: */
 	TOKEN_MS = 3000,
 };
 
@@ -45,6 +46,8 @@ static void add_watchdog(struct generator *generator)
 
 	config->watchdog_set = true;
 	config->watchdog_timeout_ms = generator_below(generator, 2) ? 10000 : 5000;
+	if (generator->scenario->seed % LONG_WATCHDOGS == 0)
+		config->watchdog_timeout_ms *= 6;
 	config->watchdog_lease_ms = 10000;
 	if (generator->scenario->cluster.quorum == SIM_QDEVICE &&
 	    generator_below(generator, 4) == 0) {
@@ -246,6 +249,8 @@ static void add_lonely_end(struct generator *generator, int dead)
 		statement = generator_add(generator, SIM_BOOT, at_ms + 5000);
 		statement->kind = STATEMENT_UNTIL;
 		statement->within_ms = PATIENCE_MS;
+		if (scenario->seed % LONG_WATCHDOGS == 0)
+			statement->within_ms += scenario->config->watchdog_timeout_ms;
 		statement->condition.what = WHAT_BACK;
 		statement->condition.service = i;
 		statement->condition.node = CORE_NONE;

@@ -10,10 +10,10 @@
 #include "core.h"
 
 /* The RTC when the monotonic clock shows now_ms and has lost lost_ms. */
-static bool jumped(struct clock_lead *lead, uint64_t now_ms, int64_t lost_ms)
+static uint64_t jumped(struct clock_lead *lead, uint64_t now_ms, int64_t lost_ms)
 {
-	return clock_lead_jumped(lead, (1700000000123 + (int64_t)now_ms + lost_ms) / 1000 * 1000,
-				 now_ms);
+	return clock_lead_lost_ms(lead, (1700000000123 + (int64_t)now_ms + lost_ms) / 1000 * 1000,
+				  now_ms);
 }
 
 static void whole_seconds_are_no_jump(void **state)
@@ -37,6 +37,15 @@ static void a_pause_is_noticed_at_once_and_only_once(void **state)
 			assert_false(jumped(&lead, now_ms + 700, CORE_JUMP_MS + 1));
 		}
 	}
+}
+
+static void an_rtc_that_runs_fast_never_jumps(void **state)
+{
+	struct clock_lead lead = {0};
+
+	(void)state;
+	for (uint64_t now_ms = 0; now_ms < 7 * 86400000; now_ms += 60137)
+		assert_false(jumped(&lead, now_ms, (int64_t)now_ms / 10000));
 }
 
 static void short_pauses_add_up(void **state)
@@ -65,10 +74,10 @@ static void the_clocks_of_this_machine_are_read(void **state)
 	struct clock_jump jump = {0};
 
 	(void)state;
-	assert_false(clock_jump_noticed(&jump));
+	assert_int_equal(clock_jump_lost_ms(&jump), 0);
 	assert_true(jump.wall.known);
 	jump.wall.least_ms -= 60000;
-	assert_true(clock_jump_noticed(&jump));
+	assert_in_range(clock_jump_lost_ms(&jump), 59000, 70000);
 }
 
 int main(void)
@@ -76,6 +85,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(whole_seconds_are_no_jump),
 		cmocka_unit_test(a_pause_is_noticed_at_once_and_only_once),
+		cmocka_unit_test(an_rtc_that_runs_fast_never_jumps),
 		cmocka_unit_test(short_pauses_add_up),
 		cmocka_unit_test(a_clock_that_was_set_back_hides_no_pause),
 		cmocka_unit_test(the_clocks_of_this_machine_are_read),

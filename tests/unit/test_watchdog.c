@@ -27,6 +27,7 @@ static struct watchdog *watchdog;
 static uint32_t told_ms, told_guard;
 static char told_problem[512];
 static unsigned told_times;
+static struct clock_jump clocks;
 
 int ioctl(int fd, unsigned long request, ...)
 {
@@ -110,7 +111,7 @@ static void it_is_fed_until_that_moment_and_not_longer(void **state)
 	char last;
 
 	(void)state;
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + TIMEOUT_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + TIMEOUT_MS, &clocks, 1);
 	wait_until_told(1);
 	assert_int_equal(told_ms, TIMEOUT_MS);
 	usleep(1500 * TIMEOUT_MS);
@@ -118,11 +119,27 @@ static void it_is_fed_until_that_moment_and_not_longer(void **state)
 	assert_in_range(count, 1, 4); /* three times in the time of its timeout, and at its end */
 	usleep(500 * TIMEOUT_MS);
 	assert_int_equal(written(&last), count);
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
 	usleep(500 * TIMEOUT_MS);
 	assert_true(written(&last) > count);
 	assert_int_equal(last, '\0');
 	assert_int_equal(told_times, 1);
+}
+
+static void a_pause_counts_against_the_deadline(void **state)
+{
+	struct clock_jump before_pause = {0};
+	char last;
+
+	(void)state;
+	clock_jump_lost_ms(&before_pause);
+	before_pause.wall.least_ms -= PATIENCE_MS;
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &before_pause, 1);
+	usleep(500 * TIMEOUT_MS);
+	assert_int_equal(written(&last), 0);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
+	wait_until_told(1);
+	assert_true(written(&last) > 0);
 }
 
 static void it_is_stopped_only_by_order(void **state)
@@ -130,14 +147,14 @@ static void it_is_stopped_only_by_order(void **state)
 	char last;
 
 	(void)state;
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
 	wait_until_told(1);
 	watchdog_close(watchdog);
 	assert_true(written(&last) > 0);
 	assert_int_equal(last, '\0');
 
 	watchdog = watchdog_open(loop, on_told, NULL);
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
 	wait_until_told(2);
 	watchdog_disarm(watchdog);
 	wait_until_told(3);
@@ -151,7 +168,7 @@ static void an_order_to_stop_it_is_carried_out_before_the_end(void **state)
 	char last;
 
 	(void)state;
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
 	wait_until_told(1);
 	watchdog_disarm(watchdog);
 	watchdog_close(watchdog);
@@ -166,7 +183,7 @@ static void what_is_no_watchdog_is_told_and_not_written_to(void **state)
 
 	(void)state;
 	is_watchdog = false;
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
 	wait_until_told(1);
 	assert_int_equal(told_ms, 0);
 	assert_non_null(strstr(told_problem, "is not a watchdog device. Set this machine's"));
@@ -180,7 +197,7 @@ static void what_resets_nothing_is_told_and_not_counted_on(void **state)
 
 	(void)state;
 	options = WDIOF_MAGICCLOSE | WDIOF_ALARMONLY;
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 1);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 1);
 	wait_until_told(1);
 	assert_int_equal(told_ms, 0);
 	assert_non_null(strstr(told_problem, "only raises an alarm"));
@@ -193,13 +210,13 @@ static void it_ends_with_the_program_unless_it_guards(void **state)
 	char last;
 
 	(void)state;
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 0);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 0);
 	wait_until_told(1);
 	assert_int_equal(told_ms, TIMEOUT_MS);
 	assert_int_equal(told_guard, 0);
 	written(&last);
 	assert_int_equal(last, 'V');
-	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, 7);
+	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &clocks, 7);
 	wait_until_told(2);
 	assert_int_equal(told_guard, 7); /* told after it is so */
 	written(&last);
@@ -212,6 +229,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		STORY(it_is_fed_until_that_moment_and_not_longer),
+		STORY(a_pause_counts_against_the_deadline),
 		STORY(it_is_stopped_only_by_order),
 		STORY(an_order_to_stop_it_is_carried_out_before_the_end),
 		STORY(it_ends_with_the_program_unless_it_guards),

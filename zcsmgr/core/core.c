@@ -76,6 +76,7 @@ static void apply_event(struct core *core, const struct core_event *event)
 		carrier_gateway(core, event->gateway.reached);
 		break;
 	case CORE_CLOCK_JUMP:
+		lease_clock_jumped(core, event->clock_jump.lost_ms);
 		continue_alone_clock_jumped(core);
 		break;
 	case CORE_FENCE:
@@ -136,7 +137,7 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 	core->now_ms = event->now_ms;
 	if (!core->steps.started)
 		begin(core);
-	silence_check_self(core);
+	silence_check_self(core, event->type == CORE_CLOCK_JUMP ? event->clock_jump.lost_ms : 0);
 	lease_check(core);
 	continue_alone_check(core);
 	apply_event(core, event);

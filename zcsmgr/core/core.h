@@ -157,6 +157,9 @@ struct core_event {
 			bool reached;
 		} gateway;
 		struct {
+			uint64_t lost_ms; /* by which CLOCK_MONOTONIC may have fallen behind */
+		} clock_jump;
+		struct {
 			uint32_t nodeid;
 			uint64_t id;
 			/* FENCE_ASK: the agent knows the power status. FENCE_OFF: it has seen the

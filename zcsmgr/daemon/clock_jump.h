@@ -19,11 +19,11 @@ struct clock_jump {
 	struct clock_lead rtc, wall;
 };
 
-/* Takes one reading of both clocks. True: the other clock has jumped ahead. */
-bool clock_lead_jumped(struct clock_lead *lead, int64_t other_ms, uint64_t now_ms);
+/* Takes one reading of both clocks. Returns how far the other clock has jumped ahead, or 0. */
+uint64_t clock_lead_lost_ms(struct clock_lead *lead, int64_t other_ms, uint64_t now_ms);
 
-/* Reads the clocks. True: CLOCK_MONOTONIC may have lost more than CORE_JUMP_MS since the last time
-   that this was true. */
-bool clock_jump_noticed(struct clock_jump *jump);
+/* Reads the clocks. Returns the time that CLOCK_MONOTONIC may have lost since the last jump, or 0
+   while that cannot be more than CORE_JUMP_MS. */
+uint64_t clock_jump_lost_ms(struct clock_jump *jump);
 
 #endif

@@ -154,11 +154,14 @@ static void step_core(struct daemon *daemon, const struct core_event *event)
 	}
 }
 
-/* With continue_alone_after, the core must learn of a pause before it handles any other event. */
+/* The core must learn of a pause before it handles any other event. */
 static void step(struct daemon *daemon, const struct core_event *event)
 {
-	if (daemon->config->continue_alone_ms != 0 && clock_jump_noticed(&daemon->clock_jump))
-		step_core(daemon, &(struct core_event){.type = CORE_CLOCK_JUMP});
+	struct core_event jump = {.type = CORE_CLOCK_JUMP};
+
+	jump.clock_jump.lost_ms = clock_jump_lost_ms(&daemon->clock_jump);
+	if (jump.clock_jump.lost_ms != 0)
+		step_core(daemon, &jump);
 	if (!daemon->left)
 		step_core(daemon, event);
 }

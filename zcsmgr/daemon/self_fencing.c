@@ -44,7 +44,7 @@ void self_fencing_watchdog(struct daemon *daemon)
 	else if (update->watchdog.order == CORE_WATCHDOG_FEED)
 		watchdog_feed(daemon->self_fencing.watchdog, config->watchdog_device,
 			      config->watchdog_timeout_ms, update->watchdog.until_ms,
-			      update->watchdog.guard);
+			      &daemon->clock_jump, update->watchdog.guard);
 }
 
 /* ---- self-fencing --------------------------------------------------------------------------- */

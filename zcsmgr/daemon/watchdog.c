@@ -21,7 +21,8 @@
 enum {
 	RETRY_MS = 5000,
 	CLOSE_MS = 2000,
-	FEEDS = 3, /* per timeout */
+	RECHECK_MS = 100, /* for a new deadline, once the old one has passed */
+	FEEDS = 3,	  /* per timeout */
 	PROBLEM_SIZE = 512,
 };
 
@@ -30,6 +31,7 @@ struct request {
 	char device[CONFIG_PATH_SIZE];
 	uint32_t timeout_ms;
 	uint64_t until_ms;
+	struct clock_jump clocks; /* as read when until_ms was set */
 	uint32_t guard;
 };
 
@@ -225,9 +227,11 @@ static void *run_feeder(void *data)
 	struct request request;
 
 	while (next_request(watchdog, &request)) {
-		uint32_t wait_ms = 0;
+		uint32_t wait_ms = RECHECK_MS;
 
-		if (!request.armed || monotonic_ms() < request.until_ms)
+		/* After a pause the main loop may hang, or run later than this thread. */
+		if (!request.armed ||
+		    clock_jump_lost_ms(&request.clocks) + monotonic_ms() < request.until_ms)
 			wait_ms = apply_request(watchdog, &request);
 		pthread_mutex_lock(&watchdog->mutex);
 		watchdog->next_ms = monotonic_ms() + wait_ms;
@@ -295,7 +299,7 @@ struct watchdog *watchdog_open(qb_loop_t *loop, watchdog_changed_fn *on_change, 
 /* A request comes with every heartbeat, so the thread is woken only if it would not wake in time by
  * itself. */
 void watchdog_feed(struct watchdog *watchdog, const char *device, uint32_t timeout_ms,
-		   uint64_t until_ms, uint32_t guard)
+		   uint64_t until_ms, const struct clock_jump *clocks, uint32_t guard)
 {
 	struct request *request = &watchdog->request;
 
@@ -310,6 +314,7 @@ void watchdog_feed(struct watchdog *watchdog, const char *device, uint32_t timeo
 	if (watchdog->fresh || watchdog->next_ms >= request->until_ms)
 		pthread_cond_broadcast(&watchdog->changed);
 	request->until_ms = until_ms;
+	request->clocks = *clocks;
 	pthread_mutex_unlock(&watchdog->mutex);
 	if (!watchdog->running)
 		start(watchdog);

@@ -51,7 +51,8 @@ void daemon_core_step(struct sim *sim, int node, struct core_event *event)
 	struct core_event jump = {.type = CORE_CLOCK_JUMP};
 	uint64_t life = machine->life;
 
-	if (machine->unnoticed_ms > CORE_JUMP_MS && machine->config->continue_alone_ms != 0) {
+	if (machine->unnoticed_ms > CORE_JUMP_MS) {
+		jump.clock_jump.lost_ms = machine->unnoticed_ms;
 		machine->unnoticed_ms = machine->renewed_ms = 0;
 		step(sim, node, &jump);
 	}

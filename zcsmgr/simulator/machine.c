@@ -165,13 +165,21 @@ void machine_thaw(struct sim *sim, int node)
 
 /* ---- the watchdog ---------------------------------------------------------------------------- */
 
+/* The feeding thread notices a clock jump by itself. */
+static uint64_t feed_end_ms(const struct machine *machine)
+{
+	uint64_t lost_ms = machine->unnoticed_ms > CORE_JUMP_MS ? machine->unnoticed_ms : 0;
+
+	return machine->feed_until_ms > lost_ms ? machine->feed_until_ms - lost_ms : 0;
+}
+
 static bool is_fed(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
 	return machine->core && !machine->frozen && !machine->paused &&
 	       (!machine->daemon_frozen || machine->main_loop_only) &&
-	       clock_of(sim, node) < machine->feed_until_ms;
+	       clock_of(sim, node) < feed_end_ms(machine);
 }
 
 /* The daemon feeds the watchdog until the time that the core has set; then it counts down. */
@@ -183,7 +191,7 @@ void machine_watch(struct sim *sim, int node)
 	if (machine->watchdog_ms == 0)
 		return;
 	if (is_fed(sim, node)) {
-		wait_ms = clock_wait(sim, node, machine->feed_until_ms);
+		wait_ms = clock_wait(sim, node, feed_end_ms(machine));
 		machine->fed_ms = sim->now_ms + wait_ms;
 	} else if (machine->fed_ms > sim->now_ms) {
 		machine->fed_ms = sim->now_ms;

@@ -9,8 +9,9 @@
  *
  *   - The peer is online, and reports that it has outdated its replica at our request.
  *   - The peer was fenced, exited cleanly, or was confirmed down by the operator.
- *   - With leases: the peer has been out of the majority for a whole lease, so it no longer
- *     trusts its replica, and we still have the majority after DRBD disconnected.
+ *   - With leases: the peer has been out of the majority for a whole lease, and for its
+ *     watchdog timeout, so it no longer trusts its replica, and we still have the majority after
+ * DRBD disconnected.
  *   - With continue_alone_after: the peer's replica has expired (continue_alone.c).
  *   - In manual mode, for a Primary: the peer's daemon is gone. Its replica is then not used
  *     without the operator's confirmation (replica.c).

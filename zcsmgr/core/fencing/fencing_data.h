@@ -102,9 +102,10 @@ struct core_lease {
 	uint64_t proved_since_ms; /* since when `proved` is true */
 	uint32_t shortest_ms;	  /* the shortest length that peers may count on */
 	uint64_t alone_ms;	  /* when we last held the only usable replica; 0: never */
-	uint64_t echo_ms;	  /* when the last delivered heartbeat was sent */
-	uint64_t proof_ms;	  /* when the last heartbeat that proved the majority was sent */
-	uint64_t adopted_ms;	  /* when we connected with inherited services; 0: we did not */
+	uint64_t doubt_ms;   /* after a clock jump, the node does not self-fence before this time */
+	uint64_t echo_ms;    /* when the last delivered heartbeat was sent */
+	uint64_t proof_ms;   /* when the last heartbeat that proved the majority was sent */
+	uint64_t adopted_ms; /* when we connected with inherited services; 0: we did not */
 	struct heartbeat heartbeats[LEASE_HEARTBEATS]; /* our most recent states */
 };
 

@@ -24,10 +24,11 @@
  * After a whole lease without the majority it no longer is, and a majority without this node may
  * write alone (fence_peer.c).
  *
- * A standby feeds its watchdog, too. If the whole machine is paused, its clock may pause with it,
- * and its replica would count as up to date for too long. If only the daemon exits, that memory is
- * lost with it, so the watchdog is disarmed and the node is not reset. Before any resource is
- * started, the watchdog is made to outlive the daemon.
+ * If the whole machine is paused, its clock may pause with it, and the lease would last too long.
+ * So the time that a clock jump reveals is taken off the lease. In case no clock reveals it, a
+ * standby feeds its watchdog, too, and the majority also waits for that to fire. If only the daemon
+ * exits, that memory is lost with it, so the watchdog is disarmed and the node is not reset. Before
+ * any resource is started, the watchdog is made to outlive the daemon.
  *
  * In maintenance there may be no watchdog. The memory then ends as soon as the majority may have
  * been elsewhere: other nodes formed a ring without this one, or it is alone with a quorum device.
@@ -182,6 +183,14 @@ static bool must_store_first(struct core *core)
 	       !update_is_due(core, core->store.began_ms + STORE_MS);
 }
 
+/* A clock jump has ended the lease, but somebody may only have set the clock. So an active node has
+   a moment to get a heartbeat acknowledged. That is safe, since its watchdog is not fed meanwhile.
+ */
+static bool is_in_doubt(const struct core *core)
+{
+	return core->now_ms < core->lease.doubt_ms;
+}
+
 void lease_check(struct core *core)
 {
 	if (!model_has_leases(core))
@@ -191,7 +200,7 @@ void lease_check(struct core *core)
 	if (core->now_ms < core->lease.until_ms)
 		return;
 	if ((core->lease.alone_ms == 0 || !is_granted(core)) && core->self_fence.at_ms == 0 &&
-	    !core->ending.detaching && holds(core) &&
+	    !is_in_doubt(core) && !core->ending.detaching && holds(core) &&
 	    !(core->watchdog.disarming &&
 	      (core->watchdog.disarmed || core->watchdog.timeout_ms == 0)) &&
 	    !must_store_first(core)) {
@@ -200,6 +209,29 @@ void lease_check(struct core *core)
 	}
 	if (core->lease.proved)
 		lapse(core);
+}
+
+static void bring_forward(uint64_t *at_ms, uint64_t by_ms)
+{
+	*at_ms = *at_ms > by_ms ? *at_ms - by_ms : 0;
+}
+
+void lease_clock_jumped(struct core *core, uint64_t lost_ms)
+{
+	bool ran = core->now_ms < core->lease.until_ms;
+
+	if (!model_has_leases(core))
+		return;
+	for (unsigned i = 0; i < LEASE_HEARTBEATS; i++)
+		bring_forward(&core->lease.heartbeats[i].lease_ms, lost_ms);
+	bring_forward(&core->lease.alone_ms, lost_ms);
+	bring_forward(&core->lease.until_ms, lost_ms);
+	if (ran && core->now_ms >= core->lease.until_ms) {
+		core->lease.doubt_ms =
+			core->now_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
+		update_record_node(core, REASON_CLOCK_JUMPED, core->self);
+	}
+	lease_check(core);
 }
 
 /* Whether an armed watchdog would have reset this node while the others formed a ring without it.
@@ -278,6 +310,10 @@ static bool renew(struct core *core, const struct heartbeat *heartbeat)
 	if (end_ms <= core->now_ms || (core->lease.proved && end_ms <= core->lease.until_ms))
 		return false;
 	core->lease.until_ms = end_ms;
+	if (!core->lease.proved)
+		core->lease.proved_since_ms = core->now_ms;
+	core->lease.proved = true;
+	core->lease.doubt_ms = 0;
 	return true;
 }
 
@@ -296,10 +332,6 @@ void lease_delivered(struct core *core, uint32_t sequence)
 		return;
 	if (view_quorate(core))
 		core->lease.proof_ms = core->lease.echo_ms;
-	if (core->lease.proved)
-		return;
-	core->lease.proved = true;
-	core->lease.proved_since_ms = core->now_ms;
 }
 
 void lease_acknowledged(struct core *core)
@@ -309,7 +341,8 @@ void lease_acknowledged(struct core *core)
 
 	/* If a node is missing, the majority may rest on a quorum device, which acknowledges
 	   nothing. */
-	if (!model_has_leases(core) || !core->lease.proved || view_size(core) < 2 ||
+	if (!model_has_leases(core) || !(core->lease.proved || is_in_doubt(core)) ||
+	    view_size(core) < 2 ||
 	    !(all_are_here(core) || (core->settings.device_ms == 0 && view_quorate(core))))
 		return;
 	node_each(core, i)
@@ -483,7 +516,7 @@ void lease_advance(struct core *core)
 	if (core->lease.alone_ms != 0 && is_granted(core)) {
 		update_wake(core, core->lease.alone_ms + length_ms(core));
 		feed(core, core->lease.alone_ms + length_ms(core));
-	} else if (core->lease.proved) {
+	} else if (core->lease.proved || !update_is_due(core, core->lease.doubt_ms)) {
 		feed(core, core->lease.until_ms);
 	}
 }

@@ -14,6 +14,8 @@ void lease_connected(struct core *core);
 void lease_missed(struct core *core);
 /* Checks whether the lease has expired. Runs before the event of a step. */
 void lease_check(struct core *core);
+/* The clock may have lost that much time. */
+void lease_clock_jumped(struct core *core, uint64_t lost_ms);
 void lease_advance(struct core *core);
 /* The daemon exits: disarms the watchdog, if that is allowed. */
 void lease_end(struct core *core);

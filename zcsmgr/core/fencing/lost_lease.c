@@ -97,17 +97,19 @@ bool lease_has_expired(const struct core *core, const struct service *service, i
 	return core->lease.proof_ms >= lease_expires_ms(core, service, index);
 }
 
-/* Never earlier than `since_ms`. */
+/* Never earlier than `since_ms`. A paused node may not notice that its clock has stopped, so its
+   watchdog must have had the time to fire, too. */
 static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 {
-	uint32_t lease_ms = core->nodes[index].daemon.state.lease_ms;
+	const struct node_state *state = &core->nodes[index].daemon.state;
+	uint64_t lease_ms = model_later(state->lease_ms, core->index.lease_ms);
+	uint64_t watchdog_ms = model_later(state->watchdog_ms, core->config->watchdog_timeout_ms);
 	uint64_t at_ms;
 
 	if (!may_conclude(core, index))
 		return UINT64_MAX;
-	if (lease_ms < core->index.lease_ms)
-		lease_ms = core->index.lease_ms;
-	at_ms = last_renewal_ms(core, index) + failover_expiry_ms(lease_ms, 0);
+	at_ms = last_renewal_ms(core, index) +
+		failover_expiry_ms((uint32_t)model_later(lease_ms, watchdog_ms), 0);
 	return at_ms < since_ms ? since_ms : at_ms;
 }
 

@@ -50,11 +50,11 @@ void silence_missed(struct core *core)
  * If this daemon has stalled, the peers may have declared it silent and continued without it, and
  * the messages that arrive now are stale. So the view is settled again only when a state sent from
  * now on is delivered. The peers count from our last message, which was sent before the stall, so
- * half of silence_ms() is enough.
+ * half of silence_ms() is enough. `lost_ms` is the length of a pause that the clock does not show.
  */
-void silence_check_self(struct core *core)
+void silence_check_self(struct core *core, uint64_t lost_ms)
 {
-	uint64_t passed_ms = core->now_ms - core->stall.stepped_ms;
+	uint64_t passed_ms = core->now_ms - core->stall.stepped_ms + lost_ms;
 	bool stalled = core->stall.stepped_ms != 0 && passed_ms >= silence_ms(core) / 2;
 
 	core->stall.stepped_ms = core->now_ms;

@@ -12,7 +12,7 @@ void silence_check(struct core *core);
    starting. */
 void silence_missed(struct core *core);
 /* Detects that this daemon itself has stalled. */
-void silence_check_self(struct core *core);
+void silence_check_self(struct core *core, uint64_t lost_ms);
 /* Whether the local Corosync hangs. */
 bool silence_is_ours(const struct core *core);
 /* A stall of this daemon or of Corosync has just ended, after at most `length_ms`. */
