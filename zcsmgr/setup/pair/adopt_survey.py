@@ -18,7 +18,7 @@ from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import cluster, disks, drbd, filesystems, lvm, network, processes, replica, system
 from node.zimbra import HOME
-from pair import plain_server
+from pair import mail_copy, plain_server
 from pair.cutover import HANDED_OVER
 from pair.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
 
@@ -59,8 +59,8 @@ def _detect_by_copy(pair: Pair, options: argparse.Namespace) -> None:
         raise Refusal(f"{HOME} is copied to a new disk, which has room for the metadata. Remove --meta-disk")
     if plain_server.fstab_row(here):
         raise Refusal(f"{HOME} is in /etc/fstab, but not mounted. Mount it, or remove the line")
-    if here.exists(HOME + OLD_SUFFIX):
-        raise Refusal(f"{HOME}{OLD_SUFFIX} exists. Move it away")
+    for path in filter(here.exists, (HOME + OLD_SUFFIX, mail_copy.FROZEN)):
+        raise Refusal(f"{path} exists. Move it away")
     pair.changes.console.line(f"Measuring {HOME} ...")
     used = here.attempt("du", "-sxB1", HOME, timeout_s=LONG_S).output.split()[0]  # Files vanish meanwhile.
     pair.spec.data_size = int(int(used) * COPY_HEADROOM)

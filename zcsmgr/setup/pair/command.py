@@ -116,8 +116,7 @@ def _set_up(pair: Pair, options: argparse.Namespace) -> str:
     console.confirm("Do you have a current backup, and may Zimbra be stopped? Apply this plan?"
                     if pair.spec.adoption else "Apply this plan?", options.yes)
     began = time.monotonic()
-    record.answers = pair.spec.to_json()
-    record.save()
+    pair.save_spec()
     plan.apply()
     for host in pair.hosts:
         host.flush()

@@ -83,12 +83,12 @@ def _start_daemon(pair: Pair) -> None:
 
 def _stages(pair: Pair) -> List[Tuple[str, Callable[[], None]]]:
     spec, here, resource = pair.spec, pair.here, pair.spec.resource
-    last_copy = (f"(copy the last changes, and rename {HOME} to {HOME}{OLD_SUFFIX})",
+    last_copy = (f"(rename {HOME}, copy the last changes, and keep it as {HOME}{OLD_SUFFIX})",
                  lambda: mail_copy.commit(pair))
     return [(f"(disable the boot service {UNIT}, and {HOME} in /etc/fstab)", lambda: _leave_boot(pair)),
             ("zmcontrol stop", lambda: plain_server.stop(here)),
             *([last_copy] if spec.adoption == BY_COPY else []),
-            (f"umount {HOME}", lambda: filesystems.unmount(here, HOME)),
+            (f"umount {HOME}", lambda: plain_server.unmount(here)),
             (quote(replica.metadata_command(spec.volume(spec.nodes[0]), spec.slots)),
              lambda: _create_metadata(pair)),
             (f"drbdadm up {resource} && drbdadm primary --force {resource} && drbdadm secondary {resource}",
@@ -109,7 +109,9 @@ def go_back(pair: Pair) -> None:
     is_ours = not node.meta_disk or replica.is_claimed(record, here, node.meta_disk)
     if is_ours and disks.has_metadata(here, node.meta_disk or node.disk):
         here.run("drbdadm", "--", "--force", "wipe-md", spec.resource)
-    if not mail_copy.is_pending(pair):
+    if mail_copy.is_pending(pair):
+        mail_copy.thaw(here)
+    else:
         plain_server.mount_from_fstab(here, spec)
     plain_server.add_address(here, spec)
     if record.has(STARTED_AT_BOOT):

@@ -1,27 +1,26 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """--adopt by copy: moves /opt/zimbra to a plain file system on the new disk, with room for DRBD behind it.
 
-Renaming the old directory is the commit. Before it only the old directory counts, and after it only the new
-disk, which is never again the target of a copy."""
+For the last pass the old directory is renamed to FROZEN. Local sendmail and Zimbra's cron jobs then find no
+program, as on a standby, so nothing is accepted that the pass would miss. The second renaming is the commit.
+Before it only the old directory counts, and after it only the new disk, which is never again the target of a
+copy."""
 import os
 import time
 from typing import List
 
-from base.host import LONG_S, quote
+from base.host import Host, quote
 from base.outcome import Failure
 from base.plan import Action, never
 from node import disks, drbd, filesystems, replica
 from node.filesystems import STAGING
 from node.zimbra import HOME
+from pair import copy_pass, plain_server
 from pair.spec import BY_COPY, OLD_SUFFIX, Pair
 
 COMMITTED = "the mail is on the new disk"
-# Zimbra has hard links, file capabilities, and a sparse file of 80 GiB. Times are compared in nanoseconds.
-RSYNC = ["rsync", "-aHAXSx", "--numeric-ids", "--delete", "--modify-window=-1", "--exclude=/lost+found",
-         f"{HOME}/", f"{STAGING}/"]
-FILES_VANISHED = 24  # exit code of rsync
+FROZEN = f"{HOME}.being-copied"
 PASSES, SHORT_PASS_S = 4, 60
-WRITEBACK_S = 600  # far longer than the kernel keeps a page dirty
 
 
 def is_pending(pair: Pair) -> bool:
@@ -36,26 +35,26 @@ def _format(pair: Pair) -> None:
     filesystems.create(here, disk, spec.uuid, size).apply()
 
 
+def thaw(host: Host) -> None:
+    """Undoes the renaming for a last pass that has failed, or was ended by a power failure."""
+    if host.exists(FROZEN):
+        # What root has written to the empty directory meanwhile is kept as /opt/zimbra.~1~.
+        backup = "numbered" if host.entries(HOME) else "none"
+        host.run("mv", "--no-target-directory", f"--backup={backup}", FROZEN, HOME)
+        host.run("sync", os.path.dirname(HOME))
+
+
 def _copy_while_serving(pair: Pair) -> None:
-    here, console = pair.here, pair.changes.console
+    here = pair.here
+    thaw(here)
     if not here.exists(f"{HOME}/bin/zmcontrol"):
         raise Failure(f"{HOME} no longer has Zimbra")
     pair.changes.remember(here, run=["umount", STAGING], when=["mountpoint", "-q", STAGING])
-    filesystems.mount_staging(here, pair.spec.nodes[0].disk, pair.spec.uuid)
     for _ in range(PASSES):
         began = time.monotonic()
-        progress = "--info=progress2" if os.isatty(console.fd) else "--info=stats1"
-        if here.run_attached("exec " + quote([*RSYNC, progress]), console.fd) not in (0, FILES_VANISHED):
-            raise Failure("rsync has failed; see its messages above")
+        copy_pass.while_serving(pair, HOME)
         if time.monotonic() - began < SHORT_PASS_S:
             break
-    # A write to a memory-mapped database need not change the file's time, so the last pass must not trust it.
-    databases = here.matches(f"{STAGING}/data", f"{STAGING}/db")
-    if databases:
-        here.run("find", *databases, "-type", "f", "-newermt", f"@{pair.spec.began - WRITEBACK_S:.0f}",
-                 "-delete",
-                 timeout_s=LONG_S)
-    here.run("sync", "--file-system", STAGING, timeout_s=LONG_S)
 
 
 def actions(pair: Pair) -> List[Action]:
@@ -63,18 +62,19 @@ def actions(pair: Pair) -> List[Action]:
     mkfs = filesystems.create(here, pair.spec.nodes[0].disk, pair.spec.uuid)
     return [*pair.changes.each_once([Action(here, f"{mkfs.text} (leaving room for DRBD's metadata)", never,
                                             lambda: _format(pair))]),
-            Action(here, f"{quote(RSYNC)} (up to {PASSES} times)", lambda: not is_pending(pair),
-                   lambda: _copy_while_serving(pair))]
+            Action(here, f"{quote(copy_pass.RSYNC)} {HOME}/ {STAGING}/ (up to {PASSES} times)",
+                   lambda: not is_pending(pair), lambda: _copy_while_serving(pair))]
 
 
 def commit(pair: Pair) -> None:
     """Zimbra is stopped."""
     here = pair.here
     if is_pending(pair):
-        filesystems.mount_staging(here, pair.spec.nodes[0].disk, pair.spec.uuid)
-        here.run(*RSYNC, timeout_s=LONG_S)
+        here.run("mv", "--no-target-directory", HOME, FROZEN)
+        plain_server.evict_users(here, FROZEN)
+        copy_pass.last(pair, FROZEN)
         filesystems.unmount(here, STAGING)
-        here.run("mv", "--no-target-directory", HOME, HOME + OLD_SUFFIX)
+        here.run("mv", "--no-target-directory", FROZEN, HOME + OLD_SUFFIX)
     here.run("mkdir", "-p", HOME)
     here.run("sync", os.path.dirname(HOME))
     pair.changes.record.mark(COMMITTED)

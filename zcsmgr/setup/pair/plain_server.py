@@ -6,12 +6,13 @@ from base import tagged_lines
 from base.changes import SLOW_COMMAND_S
 from base.host import Host, wait_until
 from base.outcome import Failure
-from node import disks, network, processes, systemd
+from node import disks, filesystems, network, processes, systemd
 from node.zimbra import HOME, UNIT, USER
 from pair.spec import Spec
 
 FSTAB = "/etc/fstab"
 LEFTOVERS_S = 30
+ROUNDS = 5  # cron may start another job at any time
 
 
 def zmcontrol(verb: str) -> List[str]:
@@ -26,16 +27,38 @@ def fstab_row(host: Host) -> List[str]:
     return next(filter(_mounts_home, map(tagged_lines.fields, host.text(FSTAB).splitlines())), [])
 
 
+def _end_present_users(host: Host, directory: str) -> bool:
+    """Returns whether there were any. Those of other accounts, such as a sendmail, get time to finish."""
+    present = processes.users_of(directory).keys()
+    if not present:
+        return False
+    host.attempt("pkill", "-TERM", "-u", USER)  # its cron jobs and collectors of statistics
+    if not wait_until(lambda: not present & processes.users_of(directory).keys(), LEFTOVERS_S, 0.2):
+        raise Failure(f"{HOME} is still used by {processes.describe(processes.users_of(directory))}")
+    return True
+
+
 def stop(host: Host) -> None:
-    """zmcontrol's exit code proves nothing, so the proof is that no process uses the directory."""
+    """zmcontrol's exit code proves nothing, so the proof is that the users of the directory have ended."""
     if systemd.look(host, UNIT).is_active:  # Otherwise systemd would stop Zimbra again at shutdown.
         host.attempt("systemctl", "stop", UNIT, timeout_s=SLOW_COMMAND_S)
     elif processes.users_of(HOME):
         host.attempt(*zmcontrol("stop"), timeout_s=SLOW_COMMAND_S)
-    if processes.users_of(HOME):
-        host.attempt("pkill", "-TERM", "-u", USER)  # its cron jobs and collectors of statistics
-    if not wait_until(lambda: not processes.users_of(HOME), LEFTOVERS_S, 0.5):
-        raise Failure(f"{HOME} is still used by {processes.describe(processes.users_of(HOME))}")
+    _end_present_users(host, HOME)
+
+
+def evict_users(host: Host, directory: str) -> None:
+    """Ends the processes that have started since stop()."""
+    if all(_end_present_users(host, directory) for _ in range(ROUNDS)):
+        raise Failure(f"new processes keep using {HOME}. Find what starts them with `fuser -vm {HOME}`")
+
+
+def unmount(host: Host) -> None:
+    for _ in range(ROUNDS):
+        if not disks.mount_at(host, HOME) or host.attempt("umount", HOME, timeout_s=SLOW_COMMAND_S).code == 0:
+            return
+        _end_present_users(host, HOME)
+    filesystems.unmount(host, HOME)
 
 
 def start(host: Host) -> None:

@@ -49,6 +49,8 @@ class Spec:
         self.data_size = 0  # what the adopted file system needs, in bytes
         self.checks: List[str] = []  # of Zimbra; empty for the default
         self.began = 0.0  # seconds since 1970
+        self.copy_began = self.copy_synced = 0.0  # of the latest complete pass of a copy; 0 before the first
+        self.copy_is_suspect = False  # what was copied since may not have reached the disk
         self.given: List[str] = []  # the options of the first run
 
     @property
@@ -102,3 +104,7 @@ class Pair(NamedTuple):
     @property
     def members(self) -> List[Tuple[Host, Node]]:
         return list(zip(self.hosts, self.spec.nodes))
+
+    def save_spec(self) -> None:
+        self.changes.record.answers = self.spec.to_json()
+        self.changes.record.save()

@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""setup_steps.py DISK STEP: applies one step of an adoption by copy to this machine, as a run of
+`zcsmgr setup` would, with the record of earlier calls. See setup_server.py."""
+
+import argparse
+import os
+import sys
+import time
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../zcsmgr/setup"))
+from base.changes import Changes  # noqa: E402
+from base.console import Console  # noqa: E402
+from base.host import Host  # noqa: E402
+from base.outcome import Failure  # noqa: E402
+from base.plan import Plan, Step  # noqa: E402
+from base.record import Record  # noqa: E402
+from base.review import Review  # noqa: E402
+from pair import cutover, mail_copy, undo  # noqa: E402
+from pair.spec import BY_COPY, Node, Pair, Spec  # noqa: E402
+
+
+def open_pair(disk):
+    here, console = Host("zcsmgr"), Console(False)
+    record = Record(here, "setup")
+    if not record.resumed:
+        spec = Spec([Node(here.name, here.uname)])
+        vars(spec.nodes[0]).update(disk=disk, interface="lo")
+        vars(spec).update(adoption=BY_COPY, uuid="0a0b0c0d-0000-4000-8000-000000000001", began=time.time(),
+                          vip="172.17.18.190", network="172.17.18.0/24")
+        record.answers = spec.to_json()
+        record.save()
+    changes = Changes(console, record, None)
+    return Pair(Spec.from_json(record.answers), here, here, Review(console), changes, {})
+
+
+def main(disk, step):
+    pair = open_pair(disk)
+    if step == "undo":
+        undo.run(pair, argparse.Namespace(dry_run=False, yes=True))
+        return
+    actions = mail_copy.actions(pair) if step == "copy" else [cutover.action(pair)]
+    Plan(pair.changes.console, [Step(step, actions)]).apply()
+
+
+if __name__ == "__main__":
+    try:
+        main(*sys.argv[1:])
+    except Failure as failure:
+        print(f"{failure.code}: {failure}")
+        sys.exit(failure.exit_code)
+    finally:
+        with open("/proc/self/io") as counters:  # They include the children, and a hole counts as read.
+            print(counters.readline(), end="")
