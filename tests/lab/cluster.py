@@ -305,11 +305,14 @@ class Cluster(Watched, Faults):
         """The command that installs Zimbra's stand-in on a new file system."""
         return [os.path.join(HERE, "mail", "mkfs_content"), directory, BUILD]
 
+    def _format(self, image):
+        run(["mkfs.ext4", "-q", "-F", "-b", "4096", "-E", "lazy_itable_init=0", image])
+
     def _make_disk(self, resource):
         template = self.path(resource + ".img")
         with open(template, "w", encoding="ascii") as file:
             file.truncate(self.DISK_MB * 1024 * 1024)
-        run(["mkfs.ext4", "-q", "-F", "-b", "4096", "-E", "lazy_itable_init=0", template])
+        self._format(template)
         fill = self._fill_command(self.path("mnt")) if resource == "optzimbra" else ["true"]
         run(["unshare", "--mount", "sh", "-ec",
              'mount --make-rprivate /; mkdir -p "$2"; mount -o loop "$1" "$2"; (shift 2; "$@"); '
