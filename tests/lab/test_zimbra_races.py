@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What goes wrong when Zimbra's servers start in the wrong order. Each danger is provoked by hand, to
-show that the stand-in would punish a driver that ignored it."""
+show that the stand-in would punish a driver that ignored it. Likewise for its volumes, its
+certificate and its settings."""
 
 import contextlib
+import imaplib
+import re
 import subprocess
 
 import pytest
 
-from zimbra_clients import NO_ANSWER, MailLoad, connect, imap_login, queued, send_mail, smtp_auth, web
+from zimbra_clients import (NO_ANSWER, Imap, MailLoad, connect, deliver, imap_login, queued, read_mailbox,
+                            send_mail, smtp_auth, web)
 from zimbra_cluster import EACH_ONCE, ZimbraCluster
 
 
@@ -67,6 +71,7 @@ def lab(admin):
     if admin.lab.instances(1) != EACH_ONCE:
         admin.run("zmcontrol startup")
     admin.wait_clamd()
+    admin.wait("nc -z 127.0.0.1 7073")
     admin.lab.clear_events()
     return admin.lab
 
@@ -220,6 +225,75 @@ def test_clamd_and_mailboxd_compete_for_a_processor(lab, admin):
     end = max(lab.wait_event(1, "loaded", server).time for server in ("clamd", "mailboxd"))
     lab.set_profile("quick")
     assert end - lab.events(1, "launch")[0].time > 0.9
+
+
+def test_zmmailboxdctl_returns_before_mailboxd_has_loaded(lab, admin):
+    def open_ports():
+        return [port for port in (7025, 7071, 7073, 8080) if admin.succeeds(f"nc -z 127.0.0.1 {port}")]
+
+    with lab.knob("hold-mailboxd"):
+        admin.run("zmmailboxdctl restart norewrite")
+        lab.wait_event(1, "held", "mailboxd")
+        assert open_ports() == [7025, 7071, 8080]
+    lab.wait_event(1, "loaded", "mailboxd")
+    assert open_ports() == [7025, 7071, 7073, 8080]
+
+
+def test_a_new_account_finds_reads_and_deletes_its_own_mail(lab, admin):
+    assert deliver(lab, "early", "cat@got.com") == 550 and not admin.succeeds("zmprov ga cat@got.com")
+    admin.run("""zmprov ca cat@got.com 'a "b" 100%'; zmprov ga cat@got.com""")
+    assert [deliver(lab, name, "cat@got.com") for name in ("one", "two", "three")] == [250] * 3
+    with pytest.raises(imaplib.IMAP4.error, match="LOGIN failed"):
+        Imap(lab, "cat@got.com", port=7143)
+    with Imap(lab, "cat@got.com", 'a "b" 100%') as imap:
+        assert imap.list()[1][0].endswith(b'"INBOX"') and imap.select()[1] == [b"3"]
+        assert imap.uid("SEARCH", "SUBJECT", '"t"')[1] == [b"258 259"]
+        assert imap.uid("SEARCH", '(HEADER X-Name "two")')[1] == [b"258"]
+        _, parts = imap.uid("FETCH", "258", "(BODY.PEEK[HEADER.FIELDS (X-Name)])")
+        assert parts[0][1] == b"X-Name: two\r\n\r\n"
+        imap.uid("STORE", "257:258", "+FLAGS", r"(\Deleted)")
+        imap.uid("EXPUNGE", "258")
+        assert imap.select()[1] == [b"2"]
+        imap.expunge()
+        assert imap.fetch("1:*", "(BODY[])")[1][0][1].endswith(b"X-Name: three\r\n\r\nHello\r\n")
+    assert read_mailbox(lab, "ann@got.com") == []
+
+
+def test_without_its_volume_mail_is_unreadable_and_refused(lab, admin):
+    lab.exec(1, "install", "-d", "-o", "zimbra", "/srv/store2")
+    admin.run("zmvolume -a -n second -t primaryMessage -p /srv/store2; zmvolume -sc -id 3")
+    assert deliver(lab, "local", "ann@got.com") == 250 and len(read_mailbox(lab, "ann@got.com")) == 1
+    lab.exec(1, "rm", "-r", "/srv/store2")
+    assert deliver(lab, "next", "ann@got.com") == 421 and read_mailbox(lab, "ann@got.com") == []
+    admin.run("zmvolume -sc -id 1; zmvolume -d -id 3")
+
+
+def test_zmcontrol_fails_with_an_expired_certificate(lab, admin):
+    lab.replace_certificate(1, -1)
+    status, start = (lab.as_zimbra(1, f"zmcontrol {verb}", check=False) for verb in ("status", "startup"))
+    assert imap_login(lab)
+    lab.replace_certificate(1, 365)
+    assert (status.returncode, status.stdout) == (1, "Cannot determine services - exiting\n")
+    assert start.returncode == 1 and "Unable to start TLS" in start.stderr
+    admin.run("zmcontrol status")
+
+
+def test_zmconfigd_takes_slapds_flags_from_localconfig(lab, admin):
+    def flags():
+        return admin.run("ldapsearch -xLLL -H ldapi:/// -D cn=config -b 'olcDatabase={2}mdb,cn=config' "
+                         '-w "$(zmlocalconfig -s -m nokey ldap_root_password)" | grep EnvFlags').split()[1:]
+
+    assert flags() == ["writemap", "nometasync"]
+    admin.run("zmlocalconfig -e ldap_db_envflags=writemap")
+    admin.wake_zmconfigd()
+    assert flags() == ["writemap"]
+    admin.run("zmlocalconfig -u ldap_db_envflags; zmconfigdctl restart")
+    assert flags() == ["writemap", "nometasync"]
+
+
+def test_asking_mysqld_for_its_settings_launches_nothing(lab, admin):
+    shown = admin.run("mysqld --defaults-file=$HOME/conf/my.cnf --help --verbose")
+    assert re.search(r"^innodb-flush-log-at-trx-commit +0$", shown, re.M) and not lab.events(1, "launch")
 
 
 def test_the_stop_launches_10_jvms_and_begins_with_the_mail_store(lab, admin):

@@ -5,12 +5,15 @@ import base64
 import concurrent.futures
 import contextlib
 import ctypes
+import email
+import imaplib
 import json
+import smtplib
 import socket
 import ssl
 import threading
 import uuid
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from watched import VIP, LabError
 from zimbra_cluster import ZimbraCluster
@@ -65,6 +68,18 @@ def send_mail(lab: ZimbraCluster, name: str = "probe", body: str = "Hello", seco
     return smtp(lab, ["MAIL FROM:<ann@got.com>", "RCPT TO:<bob@got.com>", "DATA", text], seconds)
 
 
+def deliver(lab: ZimbraCluster, name: str, user: str = "bob@got.com") -> int:
+    """Hands a mail to mailboxd by LMTP. After a 250, Postfix would delete its copy."""
+    lmtp = smtplib.LMTP(local_hostname="client.got.com")
+    with contextlib.closing(lmtp):
+        lmtp.sock = connect(lab, 7025, 60)
+        lmtp.getreply()
+        lmtp.ehlo()
+        lmtp.mail("ann@got.com")
+        code, _ = lmtp.rcpt(user)
+        return lmtp.data(f"Subject: {name}\r\nX-Name: {name}\r\n\r\nHello\r\n")[0] if code == 250 else code
+
+
 def smtp_auth(lab: ZimbraCluster, password: str = PASSWORD, seconds: float = 60) -> int:
     """235 means success. After 535, a mail client asks its user for the password."""
     return smtp(lab, ["AUTH PLAIN " + base64.b64encode(f"\0bob\0{password}".encode()).decode()], seconds)
@@ -78,6 +93,31 @@ def imap_login(lab: ZimbraCluster, seconds: float = 60) -> bool:
             return replies.readline().startswith(b"a OK")
     except OSError:
         return False
+
+
+class Imap(imaplib.IMAP4):
+    """A session of that user. Port 7143 is mailboxd's own, and 143 is nginx."""
+
+    def __init__(self, lab: ZimbraCluster, user: str = "bob@got.com", password: str = PASSWORD,
+                 port: int = 143) -> None:
+        self.lab = lab
+        super().__init__(VIP, port)
+        self.login(user, password)
+
+    def _create_socket(self, timeout: Optional[float]) -> socket.socket:
+        return connect(self.lab, self.port, 60)
+
+
+def read_mailbox(lab: ZimbraCluster, user: str = "bob@got.com") -> list[dict[str, str]]:
+    """The headers of each mail that the user can read. It waits for mailboxd, and needs no nginx."""
+    def read() -> Optional[list[Any]]:
+        with contextlib.suppress(OSError, imaplib.IMAP4.error), Imap(lab, user, port=7143) as imap:
+            imap.select("INBOX", readonly=True)
+            return imap.uid("FETCH", "1:*", "(BODY.PEEK[HEADER])")[1]
+        return None
+
+    parts = lab.until(f"the mailbox of {user} can be opened", read, 300, 0.2)
+    return [dict(email.message_from_bytes(part[1])) for part in parts if isinstance(part, tuple)]
 
 
 def web(lab: ZimbraCluster, seconds: float = 60) -> int:
@@ -150,12 +190,8 @@ class MailLoad:
         before = len(self.acknowledged)
         self.lab.until("mail is accepted", lambda: len(self.acknowledged) > before, seconds)
 
-    def _stored(self, node: int) -> list[dict[str, str]]:
-        mails = []
-        for line in self.lab.exec(node, "cat", "/opt/zimbra/store/mails").stdout.splitlines():
-            with contextlib.suppress(ValueError):  # torn by a power cut, so never acknowledged
-                mails.append(json.loads(line))
-        return [mail for mail in mails if mail.get("X-Name") in self.has_virus]
+    def _stored(self) -> list[dict[str, str]]:
+        return [mail for mail in read_mailbox(self.lab) if mail.get("X-Name") in self.has_virus]
 
     def _verdict(self, mail: dict[str, str]) -> Optional[bool]:
         """Whether clamd found a virus; None if it was not asked."""
@@ -168,8 +204,8 @@ class MailLoad:
         expected = set(self.acknowledged)
         with contextlib.suppress(LabError):
             self.lab.until("all mail is delivered", lambda: expected <= {
-                mail["X-Name"] for mail in self._stored(node)}, seconds, 0.3)
-        verdicts = [(mail["X-Name"], self._verdict(mail)) for mail in self._stored(node)]
+                mail["X-Name"] for mail in self._stored()}, seconds, 0.3)
+        verdicts = [(mail["X-Name"], self._verdict(mail)) for mail in self._stored()]
         missing = expected - {name for name, _ in verdicts}
         return Count(acknowledged=len(expected), delivered=len(expected - missing),
                      queued=len(queued(self.lab, node)), lost=len(missing),

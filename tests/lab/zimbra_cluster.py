@@ -9,11 +9,12 @@ import subprocess
 from typing import Any, Iterator, NamedTuple, Optional
 
 from cgroups import read
-from cluster import HERE, PACKAGES, Cluster, require_programs, write
+from cluster import BUILD, HERE, PACKAGES, Cluster, require_programs, run, write
 from reloading import distribute, exchange_heartbeats
 
 STAND_IN = os.path.join(HERE, "zimbra")
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
+STORE2 = "/opt/zimbra/store2"
 WAYS = ("zmcontrol", "parallel")
 SETTINGS = 'checks = [ "smtp", "imap", "https" ]; monitor_interval = 3600;'
 
@@ -53,14 +54,23 @@ class Event(NamedTuple):
 
 
 class ZimbraCluster(Cluster):
-    DISK_MB = 192
+    DISK_MB = 300  # the smallest XFS
+    store2: Optional[str] = None
 
     def up(self, start: str = "zmcontrol", profile: str = "quick", overlay: Optional[str] = None,
-           settings: str = SETTINGS, **options: Any) -> None:
-        """overlay: a directory that is copied over /opt/zimbra; settings: of the resource zimbra."""
+           settings: str = SETTINGS, fstype: str = "ext4", store2: Optional[str] = None,
+           **options: Any) -> None:
+        """Zimbra has its default settings; see enable_sync(). overlay: a directory that is copied over
+        /opt/zimbra; settings: of the resource zimbra; store2: the mount options of an empty second DRBD
+        resource at STORE2, which belongs to root."""
         require_programs("zimbra-servers")
         self.start, self.settings, self.first_profile, self.overlay = start, settings, profile, overlay
+        self.fstype, self.store2 = fstype, store2
         super().up(**options)
+
+    @property
+    def resources(self) -> list[str]:
+        return super().resources if self.store2 is None else ["optzimbra", "files"]
 
     def zimbra_resource(self) -> str:
         start = "" if self.start == "zmcontrol" else f'start = "{self.start}"; '
@@ -68,12 +78,25 @@ class ZimbraCluster(Cluster):
 
     def zcsmgr_conf(self) -> str:
         """The servers keep the machine busy, so the resources below Zimbra get more time."""
-        return re.sub(r"start_timeout = 1[05]; stop_timeout = 10;",
-                      "start_timeout = 60; stop_timeout = 60;", super().zcsmgr_conf(), count=3)
+        timeouts = "start_timeout = 60; stop_timeout = 60;"
+        text = re.sub(r"start_timeout = 1[05]; stop_timeout = 10;", timeouts, super().zcsmgr_conf(), count=3)
+        if self.store2 is not None:
+            mount = (f'{{ type = "filesystem"; name = "store2"; device = "/dev/drbd1"; '
+                     f'directory = "{STORE2}"; fstype = "ext4"; options = "{self.store2}"; '
+                     f'{timeouts} }},\n    ')
+            text = text.replace('{ type = "address";', mount + '{ type = "address";', 1)
+            text = text.replace('resource = "optzimbra"', 'resource = [ "optzimbra", "files" ]')
+        return text.replace('"ext4"', f'"{self.fstype}"')
 
     def drbd_res(self, resource: str) -> str:
         """Likewise, a busy peer must not count as dead."""
         return super().drbd_res(resource).replace("ping-timeout 5;", "ping-timeout 30;")
+
+    def _format(self, image: str) -> None:
+        if self.fstype == "xfs":
+            run(["mkfs.xfs", "-q", image])
+        else:
+            super()._format(image)
 
     def _fill_command(self, directory: str) -> list[str]:
         return [os.path.join(STAND_IN, "mkfs_content"), directory, PACKAGES, self.overlay or ""]
@@ -150,6 +173,17 @@ class ZimbraCluster(Cluster):
     def set_attribute(self, node: int, name: str, value: str) -> None:
         """Changes the server's entry in LDAP. +NAME adds a value, and -NAME removes one."""
         self.as_zimbra(node, f"zmprov -l ms zcs-ha.got.com {name} '{value}'")
+
+    def enable_sync(self, node: int) -> None:
+        """Runs the product's fix on the active node. Until then, a power cut loses mail and accounts."""
+        self.exec(node, os.path.join(BUILD, "bin", "zimbra-enable-sync"), timeout=300)
+
+    def replace_certificate(self, node: int, days: int) -> None:
+        """Gives the running slapd a certificate with so many days left; -1 is an expired one."""
+        change = ("dn: cn=config\\nchangetype: modify\\nreplace: olcTLSCertificateFile\\n"
+                  "olcTLSCertificateFile: /opt/zimbra/conf/slapd.crt\\n")
+        self.as_zimbra(node, f"cd && lab/certify {days} slapd && printf '{change}' | "
+                       "ldapmodify -x -H ldapi:/// -D cn=config -w lab-ldap-root-password")
 
     # ---- observations ---------------------------------------------------------------------
 

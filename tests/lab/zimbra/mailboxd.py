@@ -1,59 +1,68 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The mail store: LMTP, IMAP logins, nginx's route lookup, saslauthd's password check, and a web page."""
+"""The mail store: LMTP, IMAP, nginx's route lookup, saslauthd's password check, and a web page."""
 
-import json
 import os
 import signal
 import socket
 import ssl
+from typing import Optional
+from urllib.parse import unquote
 
+import imap
+import store
 from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, read_headers, record, send, serve
 
-PASSWORD = "secret"
+
+def read_data(stream: Stream) -> Optional[bytes]:
+    lines: list[bytes] = []
+    for line in stream:
+        if line == b".\r\n":
+            return b"".join(lines)
+        lines.append(line.removeprefix(b"."))
+    return None
 
 
-def store(headers: dict[str, str]) -> None:
-    with open(f"{ROOT}/store/mails", "ab", buffering=0) as file:
-        file.write(b"\n" + json.dumps(headers).encode())  # the newline ends a torn record
-        os.fsync(file.fileno())
-
-
-def lmtp(stream: Stream) -> None:
-    send(stream, b"220 LMTP ready\r\n")
-    recipients = 0
+def converse(stream: Stream) -> None:
+    recipients: list[store.Account] = []
     for line in stream:
         verb = line[:4].upper()
         if verb == b"QUIT":
             send(stream, b"221 bye\r\n")
             return
-        if verb != b"DATA":
-            recipients = recipients + 1 if verb == b"RCPT" else 0
+        if verb == b"RCPT":
+            account = store.find_account(line.decode().partition("<")[2].partition(">")[0])
+            recipients += [account] if account else []
+            send(stream, b"250 ok\r\n" if account else b"550 5.1.1 No such user here\r\n")
+        elif verb == b"DATA":
+            send(stream, b"354 go on\r\n")
+            if (text := read_data(stream)) is None:
+                return
+            for account in recipients:
+                store.Mailbox(account).deliver(text)
+                send(stream, b"250 stored\r\n")
+        else:
+            recipients = []
             send(stream, b"250 ok\r\n")
-            continue
-        send(stream, b"354 go on\r\n")
-        headers = read_headers(stream)
-        if any(text == b".\r\n" for text in stream):
-            store(headers)
-            send(stream, b"250 stored\r\n" * recipients)
 
 
-def imap(stream: Stream) -> None:
-    send(stream, b"* OK IMAP ready\r\n")
-    for line in stream:
-        tag, _, command = line.partition(b" ")
-        while line.endswith(b"}\r\n"):  # nginx sends the user and the password as literals
-            send(stream, b"+ go on\r\n")
-            line = stream.readline()
-        is_refused = command.upper().startswith(b"LOGIN") and PASSWORD.encode() not in line
-        send(stream, tag + (b" NO refused\r\n" if is_refused else b" OK done\r\n"))
-        if command.upper().startswith(b"LOGOUT"):
-            return
+def lmtp(stream: Stream) -> None:
+    send(stream, b"220 LMTP ready\r\n")
+    try:
+        converse(stream)
+    except store.Failure as error:
+        print(f"LMTP: {error}", flush=True)
+        send(stream, b"421 4.3.2 Service not available\r\n")
 
 
 def http(stream: Stream) -> None:
-    verdict = "OK" if read_headers(stream).get("Auth-Pass") == PASSWORD else "refused"
-    send(stream, f"HTTP/1.0 200 OK\r\nAuth-Status: {verdict}\r\nAuth-Server: 127.0.0.1\r\n"
-         "Auth-Port: 7143\r\nContent-Length: 0\r\n\r\n".encode())
+    headers = read_headers(stream)
+    account = store.authenticate(*(unquote(headers.get(name, "")) for name in ("Auth-User", "Auth-Pass")))
+    send(stream, f"HTTP/1.0 200 OK\r\nAuth-Status: {'OK' if account else 'LOGIN failed'}\r\n"
+         "Auth-Server: 127.0.0.1\r\nAuth-Port: 7143\r\nContent-Length: 0\r\n\r\n".encode())
+
+
+def bind(*ports: int) -> dict[int, socket.socket]:
+    return {port: socket.create_server(("", port), backlog=4096) for port in ports}
 
 
 def wait_for(host: str, port: int) -> None:
@@ -74,23 +83,27 @@ def main() -> None:
     signal.signal(signal.SIGTERM, end)
     record("jvm", "mailboxd")
     record("launch", "mailboxd")
-    listeners = {port: socket.create_server(("", port), backlog=4096)
-                 for port in (7025, 7143, 7073, 7072, 8443)}
+    # Zimbra 10.1.3 opened 7025 after 17 s, 8080 and 7071 after 21 s, and 7073 after 48 s.
+    burn("mailboxd", 0, 17 / 48)
+    listeners = bind(7025, 7143)
+    burn("mailboxd", 0, 21 / 48)
+    listeners |= bind(8080, 8443, 7071)  # zmmailboxdctl waits only for 8080
     wait_for(HOST, 389)
     wait_for("127.0.0.1", 7306)
     burn("mailboxd", 0, 0.9)
     obey_knobs("mailboxd")
     serve(listeners.pop(7025), lmtp)
-    serve(listeners.pop(7143), imap)
+    serve(listeners.pop(7143), imap.talk)
 
     burn("mailboxd", 0)
     obey_knobs("mailboxd-tls")
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(f"{ROOT}/conf/server.crt", f"{ROOT}/conf/server.key")
+    listeners |= bind(7072, 7073)
     record("loaded", "mailboxd")
+    serve(listeners.pop(8080), http)
     for listener in listeners.values():
         serve(listener, http, lambda plain: tls.wrap_socket(plain, server_side=True))
-    serve(socket.create_server(("", 8080)), http)  # zmmailboxdctl waits for this port
     signal.pause()
 
 

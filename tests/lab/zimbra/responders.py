@@ -8,6 +8,7 @@ import socket
 import ssl
 import struct
 import sys
+from urllib.parse import quote
 
 from standin import ROOT, Stream, read_headers, send, serve
 
@@ -18,12 +19,13 @@ def read_counted(stream: Stream, length_bytes: int) -> bytes:
     return stream.read(int.from_bytes(stream.read(length_bytes), "big"))
 
 
-def mailboxd_accepts(password: bytes) -> bool:
+def mailboxd_accepts(user: bytes, password: bytes) -> bool:
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
     try:
         with tls.wrap_socket(socket.create_connection(("127.0.0.1", 7073), 8)) as connection:
-            connection.sendall(b"GET / HTTP/1.0\r\nAuth-Pass: " + password + b"\r\n\r\n")
+            connection.sendall(f"GET / HTTP/1.0\r\nAuth-User: {quote(user)}\r\n"
+                               f"Auth-Pass: {quote(password)}\r\n\r\n".encode())
             return b"Auth-Status: OK" in connection.recv(4096)
     except OSError:
         return False  # saslauthd's protocol has no temporary failure
@@ -31,7 +33,7 @@ def mailboxd_accepts(password: bytes) -> bool:
 
 def saslauthd(stream: Stream) -> None:
     user, password, _service, _realm = (read_counted(stream, 2) for _ in range(4))
-    send(stream, b"\0\2OK" if user and mailboxd_accepts(password) else b"\0\2NO")
+    send(stream, b"\0\2OK" if mailboxd_accepts(user, password) else b"\0\2NO")
 
 
 def cbpolicyd(stream: Stream) -> None:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zmconfigd.py [SECTION...]: writes the servers' configuration from templates and LDAP.
+"""zmconfigd.py [SECTION...]: writes configuration from templates, LDAP and localconfig.xml.
 
 With sections it writes those and exits. Otherwise it writes all, opens its port, and then looks for
 changed values and a dead clamd at each interval, or on SIGHUP."""
@@ -12,6 +12,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import localconfig
 from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, profile, record, send, serve, used_ms
 
 Values = dict[str, str]
@@ -27,7 +28,7 @@ def read_ldap() -> Values:
         pause(60)
     values = dict(re.findall(r"(\w+): (.*)", entry))
     has_policy = "zimbraServiceEnabled: cbpolicyd" in entry
-    return {**values, "address": socket.gethostbyname(HOST),
+    return {**localconfig.read(), **values, "address": socket.gethostbyname(HOST),
             "policy": "check_policy_service inet:127.0.0.1:10031" if has_policy else "",
             "milter": "inet:127.0.0.1:7026" if values["zimbraMilterServerEnabled"] == "TRUE" else ""}
 
@@ -77,12 +78,26 @@ def edit_main_cf(path: Path, text: str) -> None:
     obey_knobs("postconf", lambda: postconf(lines[0]))
 
 
+def set_ldap_flags(values: Values) -> None:
+    """As in Zimbra, it compares only the attribute's first value, and writes all flags as one value."""
+    entry, flags = "olcDatabase={2}mdb,cn=config", values["ldap_db_envflags"]
+    login = ["-x", "-H", "ldapi:///", "-D", "cn=config", "-w", values["ldap_root_password"]]
+    found = subprocess.run(["ldapsearch", *login, "-LLL", "-b", entry, "olcDbEnvFlags"],
+                           capture_output=True, text=True).stdout
+    if re.findall(r"olcDbEnvFlags: (.*)", found)[:1] != [flags]:
+        change = f"dn: {entry}\nchangetype: modify\nreplace: olcDbEnvFlags\n"
+        subprocess.run(["ldapmodify", *login], input=change + (flags and f"olcDbEnvFlags: {flags}\n"),
+                       text=True)
+
+
 def rewrite(names: list[str], values: Values) -> None:
     record("pass", "begin")
     for name, rules in read_sections().items():
         if name in names:
             for path, text in render(rules, values).items():
                 (edit_main_cf if path.endswith("/main.cf") else replace)(Path(path), text)
+    if "ldap" in names:
+        set_ldap_flags(values)
     record("pass", "end")
 
 
@@ -109,6 +124,8 @@ def watch(values: Values) -> None:
                 rewrite([name], values)
                 if name in PROGRAMS:
                     control(PROGRAMS[name], "reload")
+        if old["ldap_db_envflags"] != values["ldap_db_envflags"]:
+            rewrite(["ldap"], values)
         if control("zmclamdctl", "status"):
             has_seen_clamd = True
         elif has_seen_clamd:
