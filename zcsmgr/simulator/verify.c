@@ -178,6 +178,11 @@ static bool is_well(const struct sim *sim, int node)
 	for (unsigned i = 0; i < SIM_CHILDREN; i++)
 		if (machine->children[i].used && machine->children[i].stuck)
 			return false;
+	/* No replica is outdated for a node that is being powered off. */
+	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++)
+		if (sim->agents[i].used && sim->agents[i].target == node &&
+		    sim->agents[i].action == FENCE_OFF)
+			return false;
 	return !machine_is_stalled(machine) && !machine->daemon_frozen && machine->connected &&
 	       !machine->corosync_frozen && machine->quorate && machine->lose == 0 &&
 	       machine->wild == 0 && machine->throttle_ms == 0 && !machine->store_fails;
