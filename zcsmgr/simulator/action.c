@@ -62,6 +62,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_AGENT_SLOW] = action_agent_slow,
 	[SIM_BOARD] = action_board,
 	[SIM_RESET_FAILS] = action_reset_fails,
+	[SIM_NO_RTC] = action_no_rtc,
 	[SIM_STORE_FAILS] = action_store_fails,
 	[SIM_STORE_LOST] = action_change_store,
 	[SIM_STORE_STALE] = action_change_store,

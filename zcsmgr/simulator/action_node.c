@@ -277,6 +277,12 @@ bool action_board(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_no_rtc(struct sim *sim, const struct sim_action *action)
+{
+	machine_of(sim, action)->no_rtc = true;
+	return true;
+}
+
 bool action_reset_fails(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->reset_fails = action->flag;

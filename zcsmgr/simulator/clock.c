@@ -51,7 +51,8 @@ void clock_stop(struct sim *sim, int node)
 
 void clock_go(struct sim *sim, int node)
 {
-	sim->machines[node].unnoticed_ms += sim->now_ms - sim->machines[node].clock_at_ms;
+	if (!sim->machines[node].no_rtc)
+		sim->machines[node].unnoticed_ms += sim->now_ms - sim->machines[node].clock_at_ms;
 	sim->machines[node].clock_at_ms = sim->now_ms;
 	sim->machines[node].paused = false;
 	sim->machines[node].woken_ms = sim->now_ms;

@@ -43,6 +43,7 @@ struct machine {
 	bool frozen;	       /* the whole node hangs, but its clock runs */
 	bool paused;	       /* the clock is stopped too */
 	uint64_t woken_ms;     /* when it last went on */
+	bool no_rtc;	       /* no other clock shows its pauses */
 	uint64_t unnoticed_ms; /* its clock has lost so much, and its daemon does not know */
 	bool daemon_frozen;
 	bool main_loop_only; /* of a frozen daemon: the thread that feeds the watchdog goes on */
