@@ -12,7 +12,7 @@
  * watch-leftover: {"verdict": "ok", "text": LINE} for each line, until killed
  * probe, start, stop, detect, outdate, discard, reconnect: {"outcome": "up", "text": "..."}
  * monitor: {"verdict": "ok", "text": "..."}
- * validate: {"finding": "error", "text": "..."} for each
+ * validate: {"finding": "error", "text": "..."} for each, with "risk" if it has one
  * watch: {"verdict": ..., "text": ...} and {"storage": {...}} as they come, until killed
  *
  * Exit code: 0 whatever the outcome, 2 for wrong usage or configuration. Only its own process is
@@ -112,8 +112,8 @@ static void add_finding(struct driver_report *report, enum finding finding, cons
 	static const char *const names[] = {
 		[FINDING_OK] = "ok", [FINDING_WARNING] = "warning", [FINDING_ERROR] = "error"};
 
-	(void)report;
-	print(json_pack("{s:s, s:s}", "finding", names[finding], "text", text));
+	print(json_pack("{s:s, s:s, s:s*}", "finding", names[finding], "text", text, "risk",
+			risk_name(report->risk)));
 }
 
 static const struct resource_config *find_resource(const struct service_config *service,
