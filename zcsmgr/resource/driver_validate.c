@@ -3,6 +3,7 @@
 #include "address.h"
 #include "drbd.h"
 #include "driver.h"
+#include "durability.h"
 #include "filesystem.h"
 #include "health_validate.h"
 #include "lvm.h"
@@ -28,5 +29,7 @@ void driver_validate(struct driver_context *context, struct driver_report *repor
 	};
 
 	validators[context->resource->type](context, report);
+	if (context->resource->type == RESOURCE_OCF)
+		durability_validate_agent(context, report);
 	health_validate(context, report);
 }

@@ -8,6 +8,7 @@
 
 #include "boot_unit.h"
 #include "clocks.h"
+#include "durability.h"
 #include "systemd_order.h"
 #include "systemd_unit.h"
 #include "systemd_walk.h"
@@ -288,6 +289,29 @@ check_related(struct check *check, const struct systemd_unit *unit, const char *
 	sd_bus_message_unref(others);
 }
 
+/* Comes last, since a server that hangs uses up the time. */
+static void check_durability(struct check *check, const struct systemd_unit *unit)
+{
+	sd_bus_message *reply = NULL;
+	uint32_t pid = 0;
+
+	if (!durability_knows_unit(unit->name))
+		return;
+	if (unit->state == SYSTEMD_UP)
+		reply = systemd_bus_get(&check->bus, unit->name, SYSTEMD_SERVICE, "MainPID", "u");
+	if (reply)
+		sd_bus_message_read(reply, "u", &pid);
+	if (unit->state == SYSTEMD_UP && !reply)
+		driver_report_risk(check->report, FINDING_WARNING, RISK_DURABILITY,
+				   "the durability of %s could not be checked. systemd does not "
+				   "respond: %s; see `systemctl status dbus`",
+				   unit->name, check->bus.error);
+	else
+		durability_validate_unit(check->context, check->report, unit->name,
+					 unit->state == SYSTEMD_UP, (pid_t)pid);
+	sd_bus_message_unref(reply);
+}
+
 static void check_unit(struct check *check)
 {
 	const struct systemd_unit *unit = &check->units.of[0];
@@ -317,6 +341,8 @@ static void check_unit(struct check *check)
 	}
 	driver_report(check->report, FINDING_OK, "%s and %u dependent units checked", unit->name,
 		      check->units.count - 1);
+	for (unsigned i = 0; i < check->units.count; i++)
+		check_durability(check, &check->units.of[i]);
 }
 
 void systemd_validate(struct driver_context *context, struct driver_report *report)
