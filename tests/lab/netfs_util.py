@@ -4,6 +4,7 @@
 Everything lives in namespaces that a sleeping process holds, and ends with it: nothing of the
 machine's own network or mounts is touched.
 """
+import contextlib
 import json
 import os
 import queue
@@ -228,6 +229,21 @@ class Disk:
     def close(self):
         command("losetup", "--detach", self.device)
         os.unlink(self.image)
+
+
+@contextlib.contextmanager
+def write_cache(device, mode):
+    """Sets what the kernel assumes of a loop device's cache. That would outlast the device's use."""
+    def set_mode(text):
+        with open(path, "w", encoding="ascii") as file:
+            file.write(text)
+
+    path = f"/sys/block/{os.path.basename(device)}/queue/write_cache"
+    set_mode(mode)
+    try:
+        yield
+    finally:
+        set_mode("write back")
 
 
 # ---- what runs inside a namespace, as a program of its own --------------------------------------

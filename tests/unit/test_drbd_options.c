@@ -141,6 +141,18 @@ static void test_an_option_without_a_value_is_yes(void **state)
 	       "allow-two-primaries", "yes", NULL);
 }
 
+static void test_an_option_of_one_volume_is_found(void **state)
+{
+	static const char dump[] =
+		"resource r0 {\n on astapor {\n  volume 1 {\n   disk {\n"
+		"    disk-flushes    \tno;\n    md-flushes yes;\n   }\n  }\n }\n}\n";
+
+	(void)state;
+	assert_true(drbd_options_have(dump, "disk-flushes", "no"));
+	assert_false(drbd_options_have(dump, "md-flushes", "no"));
+	assert_false(drbd_options_have(dump, "disk", "no"));
+}
+
 static void test_nonsense_ends(void **state)
 {
 	static const char *const dumps[] = {
@@ -161,6 +173,7 @@ int main(void)
 		cmocka_unit_test(test_what_is_not_set_is_as_by_default),
 		cmocka_unit_test(test_a_place_without_the_section_counts),
 		cmocka_unit_test(test_an_option_without_a_value_is_yes),
+		cmocka_unit_test(test_an_option_of_one_volume_is_found),
 		cmocka_unit_test(test_nonsense_ends),
 	};
 

@@ -2,6 +2,7 @@
 """The drbd driver against the stand-in, and against tools that hang, lie or are missing."""
 
 import json
+import os
 import re
 import signal
 import subprocess
@@ -11,6 +12,7 @@ import pytest
 
 import nodes
 from driver import Driver, discard
+from netfs_util import Disk, write_cache
 from nodes import wait_for
 
 
@@ -292,6 +294,38 @@ def test_dangerous_options_are_found(pair, a, line, level, text):
 def test_what_keeps_our_handler_from_being_asked_is_found(pair, a, text, said):
     (found,) = findings(a, "error", path=dump_of(pair.a, text))
     assert said in found
+
+
+def risks(driver, path):
+    return [(found["finding"], found["risk"]) for found in driver.call("validate", path=path)
+            if "risk" in found]
+
+
+@pytest.mark.parametrize("text, expected", [
+    (FENCED + "net { protocol B; }", [("error", "durability")]),
+    (FENCED.replace("resource-and-stonith", "dont-care"), [("error", "durability")]),
+    (FENCED + "net { allow-two-primaries; } disk { al-updates no; }", []),
+])
+def test_options_that_lose_writes_in_a_failover_have_that_risk(pair, a, text, expected):
+    assert risks(a, dump_of(pair.a, text)) == expected
+
+
+@pytest.mark.parametrize("option", ["disk-flushes", "md-flushes"])
+def test_flushes_are_needed_only_with_a_volatile_cache(pair, a, tmp_path, option):
+    disk = Disk(tmp_path, "ext4", 16)
+    try:
+        node = pair.a.dir / "backing"
+        os.mknod(node, 0o60600, os.stat(disk.device).st_rdev)
+        path = dump_of(pair.a, f"{FENCED} disk {{ {option} no; }}")
+        tool = pair.a.dir / "fake" / "drbdadm"
+        tool.write_text(tool.read_text().replace("\n", f"\n[ $1 = sh-ll-dev ] && exec echo {node}\n", 1))
+        with write_cache(disk.device, "write back"):
+            assert risks(a, path) == [("warning", "durability")]
+            assert f"Set `disk {{ {option} yes; }}`" in findings(a, "warning", path=path)[0]
+        with write_cache(disk.device, "write through"):
+            assert risks(a, path) == []
+    finally:
+        disk.close()
 
 
 def test_with_drbd_9_the_policy_is_set_elsewhere(pair, a):

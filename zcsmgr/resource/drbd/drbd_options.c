@@ -119,6 +119,21 @@ bool drbd_option(const char *dump, const char *section, const char *key, unsigne
 	return false;
 }
 
+bool drbd_options_have(const char *dump, const char *key, const char *value)
+{
+	struct lines lines = {.at = dump};
+	struct line line;
+
+	while (next_line(&lines, &line)) {
+		char found[64] = "";
+
+		take_value(&line, key, found, sizeof(found));
+		if (strcmp(found, value) == 0)
+			return true;
+	}
+	return false;
+}
+
 /* Finds the next connection section. Returns its start, and sets *fit to how well its name matches
    node. lines->at is left at its end. */
 static const char *next_connection(struct lines *lines, const char *node, int *fit)

@@ -18,6 +18,10 @@
 bool drbd_option(const char *dump, const char *section, const char *key, unsigned place,
 		 char *value, size_t size);
 
+/* Whether any section sets the option to that value: for the disk options, which each volume has.
+ */
+bool drbd_options_have(const char *dump, const char *key, const char *value);
+
 /*
  * Blanks all connections except the one whose name matches node, so that only its options are
  * found. Also works on the output of `drbdsetup show`. Returns false, and changes nothing, if there

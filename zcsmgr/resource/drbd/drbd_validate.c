@@ -18,6 +18,7 @@
 #include "drbd_validate.h"
 #include "drbd_volumes.h"
 #include "program.h"
+#include "write_cache.h"
 
 enum {
 	PING_S = 10, /* DRBD's default */
@@ -28,6 +29,7 @@ struct check {
 	const char *name;
 	const char *near_node; /* the service's other node, or NULL */
 	struct driver_report *report;
+	enum risk risk; /* of the findings that are added now */
 	int version;
 	bool is_up;
 	struct drbd_result result;   /* the dump of the resource file, until check_devices() */
@@ -43,7 +45,7 @@ __attribute__((format(printf, 3, 4))) static void add(struct check *check, enum 
 	va_start(arguments, format);
 	vsnprintf(text, sizeof(text), format, arguments);
 	va_end(arguments);
-	driver_report(check->report, finding, "drbd %s: %s", check->name, text);
+	driver_report_risk(check->report, finding, check->risk, "drbd %s: %s", check->name, text);
 }
 
 /* Reports a failed call of drbdadm or drbdsetup. */
@@ -133,6 +135,18 @@ static bool check_option(struct check *check, enum finding finding, const char *
 	return false;
 }
 
+/* check_option() for an option that a failover needs to keep acknowledged writes. */
+static bool check_durable(struct check *check, const char *section, const char *key,
+			  const char *good, const char *danger)
+{
+	bool is_correct;
+
+	check->risk = RISK_DURABILITY;
+	is_correct = check_option(check, FINDING_ERROR, section, key, good, danger);
+	check->risk = RISK_NONE;
+	return is_correct;
+}
+
 static void read_options_in_force(struct check *check)
 {
 	check->is_up = drbd_tool_call("drbdsetup", "show", check->name, DRBD_QUERY_MS,
@@ -191,17 +205,17 @@ static void check_options(struct check *check)
 {
 	static const char *const policies[] = {"after-sb-0pri", "after-sb-1pri", "after-sb-2pri"};
 
-	if (check_option(check, FINDING_ERROR, "net", "protocol", "C,default",
-			 "acknowledges writes before they are on the peer's disk, so a failover "
-			 "can lose them"))
+	if (check_durable(check, "net", "protocol", "C,default",
+			  "acknowledges writes before they are on the peer's disk, so a failover "
+			  "can lose them"))
 		add(check, FINDING_OK, "protocol C");
 	check_option(check, FINDING_ERROR, "net", "allow-two-primaries", "no,off,default",
 		     "lets both nodes write at once");
 	/* Without this policy, a Primary that has lost its peer keeps writing before it is certain
 	   that the peer's replica is not in use. */
-	check_option(check, FINDING_ERROR, check->version == 8 ? "disk" : "net", "fencing",
-		     "resource-and-stonith",
-		     "allows writes while the peer's replica may be in use");
+	check_durable(check, check->version == 8 ? "disk" : "net", "fencing",
+		      "resource-and-stonith",
+		      "allows writes while the peer's replica may be in use");
 	for (size_t i = 0; i < sizeof(policies) / sizeof(*policies); i++)
 		check_option(check, FINDING_WARNING, "net", policies[i],
 			     "disconnect,default,discard-zero-changes,consensus",
@@ -211,6 +225,35 @@ static void check_options(struct check *check)
 	check_option(check, FINDING_ERROR, "options", "auto-promote", "no",
 		     "promotes any node on which a program opens the device");
 	check_option(check, FINDING_ERROR, "options", "quorum", "off,no,default", NULL);
+}
+
+static bool has_volatile_cache(const struct check *check)
+{
+	char disk[CONFIG_PATH_SIZE];
+	struct drbd_result result;
+
+	if (drbd_tool_call("drbdadm", "sh-ll-dev", check->name, DRBD_QUERY_MS, &result) != 0)
+		return false;
+	for (unsigned i = 0; drbd_volumes_get(result.output, i, disk, sizeof(disk)); i++)
+		if (write_cache_is_volatile(disk))
+			return true;
+	return false;
+}
+
+/* Only the kernel's options are this node's alone. No error: some battery-backed caches look like
+   volatile ones to the kernel. */
+static void check_flushes(struct check *check)
+{
+	static const char *const keys[] = {"disk-flushes", "md-flushes"};
+	const char *options = check->is_up ? check->in_force.output : check->result.output;
+
+	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++)
+		if (drbd_options_have(options, keys[i], "no") && has_volatile_cache(check))
+			driver_report_risk(check->report, FINDING_WARNING, RISK_DURABILITY,
+					   "drbd %s: %s is off on a disk with a write cache, so a "
+					   "power loss can lose synced writes. Set `disk { %s yes; "
+					   "}`, and run `drbdadm adjust %s`",
+					   check->name, keys[i], keys[i], check->name);
 }
 
 /* Runs a check of drbd_validate.h. ok: the text to report if it passes, or NULL. */
@@ -364,6 +407,7 @@ static void check_resource(const char *name, const char *near_node, struct drive
 	if (!check_third(&check))
 		return;
 	check_options(&check);
+	check_flushes(&check);
 	check_part(&check, NULL, drbd_validate_quorum);
 	check_part(&check, "fence-peer handler", drbd_validate_handler);
 	check_ping(&check);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "filesystem_sysfs.h"
 
+#include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
 #include <stdio.h>
@@ -80,6 +81,31 @@ unsigned filesystem_errors(dev_t device)
 		return 0;
 	proc_kernel_line(count, sizeof(count), "/sys/fs/ext4/%s/errors_count", name);
 	return (unsigned)strtoul(count, NULL, 10);
+}
+
+bool filesystem_ext4_lacks_journal(dev_t device)
+{
+	char name[CONFIG_NAME_SIZE], task[16];
+
+	return find_name(device, name) == 0 &&
+	       proc_kernel_line(task, sizeof(task), "/sys/fs/ext4/%s/journal_task", name) &&
+	       strcmp(task, "<none>") == 0;
+}
+
+static bool is_nobarrier(const char *line, void *data)
+{
+	(void)data;
+	return strncmp(line, "nobarrier", strlen("nobarrier")) == 0;
+}
+
+bool filesystem_ext4_lacks_barriers(dev_t device)
+{
+	char name[CONFIG_NAME_SIZE], path[CONFIG_NAME_SIZE + 32];
+
+	if (find_name(device, name) != 0)
+		return false;
+	snprintf(path, sizeof(path), "/proc/fs/ext4/%s/options", name);
+	return proc_has_line_at(AT_FDCWD, path, is_nobarrier, NULL);
 }
 
 bool filesystem_device_is_read_only(dev_t device)

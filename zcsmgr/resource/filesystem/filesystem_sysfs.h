@@ -17,6 +17,11 @@ bool filesystem_btrfs_has_both(dev_t one, dev_t other);
    systems. */
 unsigned filesystem_errors(dev_t device);
 
+/* Both are false unless ext4's driver has the device mounted. The superblock has a say in both, so
+   the mount table does not show them. */
+bool filesystem_ext4_lacks_journal(dev_t device);
+bool filesystem_ext4_lacks_barriers(dev_t device);
+
 /* Whether the block device is read-only. */
 bool filesystem_device_is_read_only(dev_t device);
 

@@ -266,6 +266,7 @@ void filesystem_validate(struct driver_context *context, struct driver_report *r
 	check_mounted(context, &state, report);
 	filesystem_validate_options(config, has_zimbra(context->service, config->directory),
 				    report);
+	filesystem_validate_durability(config, &state, report);
 	if (!state.mounted)
 		filesystem_validate_subvolume(config, report);
 	check_fstab(context, state.directory, report);
