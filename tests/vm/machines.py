@@ -56,6 +56,7 @@ class Machines(cluster.Cluster):
     # For a machine that can have one processor only, QEMU before 9.0 leaves out memory barriers: a
     # notice to a device was lost, and its network stood still.
     PROCESSORS = "1,maxcpus=2"
+    CACHES = {"root": "unsafe", "opt": "unsafe"}  # QEMU's modes; this one ignores flushes
 
     def __init__(self, base=BASE):
         super().__init__(base)
@@ -240,7 +241,7 @@ class Machines(cluster.Cluster):
             arguments += wdat.arguments(self.node_path(node, "wdat"))
         for disk in DISKS:
             arguments += ["-drive", f"file={self.node_path(node, disk)}.qcow2,format=qcow2,"
-                          f"if=virtio,cache=unsafe,id={disk}"]
+                          f"if=virtio,cache={self.CACHES[disk]},id={disk}"]
         for name, port in (("agent", "org.qemu.guest_agent.0"), ("observer", "observer")):
             arguments += ["-chardev", f"socket,id={name},path={self.node_path(node, name)},"
                           "server=on,wait=off",
