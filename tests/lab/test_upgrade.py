@@ -13,7 +13,7 @@ from reloading import distribute, exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing"}
 # Commits and their wire protocols. The source comes from the project's history.
-RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5}
+RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6}
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
 DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
 DAEMON = os.path.join(BUILD, "bin", "zcsmgrd")
@@ -150,18 +150,20 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
     if protocol < 4:
         assert "astapor was not checked: its zcsmgr is too old" in checked
     newest = lab.status(2)["nodes"][1]["protocol"]
-    assert lab.status(2)["protocol"] == protocol < newest
-    assert [node["version"] for node in lab.status(2)["nodes"]] == ["0.1.0", "0.2.0"]
+    assert (lab.status(2)["protocol"], newest) == (protocol, 6)
+    old_version = "0.1.0" if protocol < 6 else "0.2.0"
+    assert [node["version"] for node in lab.status(2)["nodes"]] == [old_version, "0.2.0"]
     if protocol < 5:
         ninth_is_refused(lab)
-    new_settings_are_refused(lab)
+    if protocol < 6:
+        new_settings_are_refused(lab)
     mail.flows()
     lab.zcsmgr(2, "online", "braavos")
     lab.zcsmgr(2, "move", "zimbra", "braavos")  # the old one gives, the new one takes
     mail.flows()
     lab.zcsmgr(1, "move", "zimbra", "astapor")
     mail.flows()
-    if protocol == 5:
+    if protocol >= 5:
         released_active_node_survives_a_partition(lab, mail)
 
     suite = lab.suite(1)
