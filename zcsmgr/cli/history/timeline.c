@@ -148,9 +148,10 @@ static bool is_earlier_sign(const struct timeline *timeline, size_t at)
 		return false;
 	if (role == SYMPTOM && next != FAILURE && next != SYMPTOM)
 		return false;
-	/* The operator may take any time to fence a lost node. */
-	if (field_is(record, "code", "NODE_LOST") && field_is(first, "code", "OPERATOR_FENCE") &&
-	    is_about_same_node(record, first))
+	/* A lost node that has not come back stays the cause: the operator may take any time to
+	   fence it, and a fence agent to return. */
+	if ((field_is(record, "code", "NODE_LOST") || field_is(record, "code", "NODE_SILENT")) &&
+	    next == FAILURE && is_about_same_node(record, first))
 		return true;
 	return seconds_between(record, first) <= same_cause_s;
 }
@@ -172,24 +173,31 @@ static void find_first(struct timeline *timeline)
 	}
 }
 
-/* Corosync needs seconds to declare a node lost, and DRBD may notice first. The outage began with
-   the node's last heartbeat. */
-static void find_silence(struct timeline *timeline)
+void timeline_begin_at_heartbeat(struct timeline *timeline, const char *node)
 {
+	timeline->silence_s = 0;
 	for (size_t i = timeline->first; i < timeline->acquired; i++) {
 		const json_t *record = json_array_get(timeline->records, i);
-		double silence_s;
 
-		if (!field_is(record, "code", "NODE_LOST") &&
-		    !field_is(record, "code", "NODE_SILENT"))
+		if ((!field_is(record, "code", "NODE_LOST") &&
+		     !field_is(record, "code", "NODE_SILENT")) ||
+		    (node && !field_is(record, "about", node)))
 			continue;
-		silence_s = field_number(record, "number") / 1000 - timeline_seconds(timeline, i);
-		if (silence_s > 0) {
-			timeline->silence_s = silence_s;
-			timeline->silent_node = field_known(record, "about");
-		}
+		if (field_number(record, "number") > 0)
+			timeline->silence_s = field_number(record, "number") / 1000 -
+					      timeline_seconds(timeline, i);
+		timeline->silent_node = field_known(record, "about");
 		return;
 	}
+}
+
+/* Corosync needs seconds to declare a node lost, and DRBD may notice first. The outage began with
+   the node's last heartbeat, unless there was an earlier sign. */
+static void find_silence(struct timeline *timeline)
+{
+	timeline_begin_at_heartbeat(timeline, NULL);
+	if (timeline->silence_s < 0)
+		timeline->silence_s = 0;
 }
 
 bool timeline_find(const json_t *records, const char *service, struct timeline *timeline)

@@ -24,6 +24,10 @@ struct timeline {
 /* Finds the last timeline of that service, or of any if it is NULL. False: there is none. */
 bool timeline_find(const json_t *records, const char *service, struct timeline *timeline);
 
+/* Counts from the last heartbeat of that node (NULL: of any), if the timeline has its loss. Events
+ * before the heartbeat get negative times. */
+void timeline_begin_at_heartbeat(struct timeline *timeline, const char *node);
+
 /* Returns all its events, hidden ones too, for scripts; an empty array if there is none. */
 json_t *timeline_records(const json_t *records, const char *service);
 
