@@ -250,7 +250,8 @@ def test_nonsense_is_survived(server, nonsense):
     ["history", "--since", "yesterday-ish"], ["history", "--all", "--last", "3"],
     ["status", "--json=yes"], ["help", "fly"], ["start", "zimbra", "--on", "braavos"],
     ["start", "zimbra", "--until"], ["stop", "zimbra", "--until", "drbd"],
-    ["online", "--force"], ["crash-test", "--force"],
+    ["online", "--force"], ["crash-test", "--accept-loss"],
+    ["crash-test", "--yes", "--mailbox", "test@got.com"], ["crash-test", "--yes", "--password-file", "file"],
 ])
 def test_wrong_usage_exits_3_and_names_the_cure(arguments):
     result = run("--socket", "/nonexistent", *arguments)
@@ -1093,7 +1094,7 @@ def complete(server, *words):
     (["zcsmgr", "maintenance", ""], ["on", "off"]),
     (["zcsmgr", "status", "--color", "a"], ["auto", "always"]),
     (["zcsmgr", "confirm-down", "--a"], ["--accept-loss"]),
-    (["zcsmgr", "crash-test", "--m"], ["--move"]),
+    (["zcsmgr", "crash-test", "--m"], ["--mailbox", "--move"]),
     (["zcsmgr", "recover-split-brain", "--d"], ["--discard"]),
     (["zcsmgr", "start", "zimbra", "--u"], ["--until"]),
     (["zcsmgr", "start", "zimbra", "--until", "a"], ["address"]),

@@ -19,7 +19,26 @@ def before(**more):
     status = situations.healthy() | {"node": "braavos"} | more
     status["config"] = status["config"] | {"path": str(EXAMPLE)}
     status["nodes"][0]["self"], status["nodes"][1]["self"] = False, True
+    del status["services"][0]["resources"][2]["address"]  # so that nothing is probed
     return status
+
+
+def finding(level="ok", about="zimbra/zimbra", text="installed", node="astapor", **more):
+    return {"finding": level, "object": about, "text": text, "node": node} | more
+
+
+def checked(server, status, findings=None, earlier=None):
+    """The command reads the status, has the nodes compared, and reads the status again."""
+    server.answers(answer_with(earlier or status))
+    server.answers(OK | {"findings": [finding()] if findings is None else findings})
+    server.answers(answer_with(status))
+
+
+def verbs(server):
+    return [request["verb"] for request in server.requests]
+
+
+CHECKS = ["status", "compare", "status"]
 
 
 def lost():
@@ -57,7 +76,7 @@ def crash():
         record("FENCING", "fencing astapor", -5, about="astapor"),
         record("POWER_CUT", "astapor was powered off for the test", 0, about="astapor"),
         record("DISK_DISCONNECTED", "zimbra: DRBD is disconnected", 3, **service),
-        record("NODE_LOST", "astapor is unreachable", 7.1, about="astapor"),
+        record("NODE_LOST", "astapor is unreachable", 7.1, about="astapor", number=7100),
         record("FENCING", "fencing astapor", 12.1, about="astapor"),
         record("FENCED", "astapor was fenced and is powered off", 14, about="astapor"),
         record("ACQUIRED", "braavos has acquired zimbra, epoch 8", 14.01, **service,
@@ -89,11 +108,11 @@ nodelist.node.1.nodeid (u32) = 2
 
 # ---- a passed test ---------------------------------------------------------------------------
 
-def pass_it(server):
-    server.answers(answer_with(before()))
+def pass_it(server, records=None, **checks):
+    checked(server, before(), **checks)
     server.answers(OK)
     looks(server, lost(), taken_over())
-    server.answers(OK | {"records": crash()})
+    server.answers(OK | {"records": records or crash()})
     looks(server, back())
 
 
@@ -101,7 +120,7 @@ def test_it_tells_what_took_how_long_and_what_would_be_faster(server, tmp_path):
     pass_it(server)
     result = order(server, environment=paper_corosync(tmp_path, NODES + "totem.token (u32) = 3000\n"))
     assert result.returncode == DONE, result.stderr
-    assert server.requests[1] == {"verb": "crash-test", "node": "astapor"}
+    assert server.requests[3] == {"verb": "crash-test", "node": "astapor"}
     golden = pathlib.Path(__file__).parent / "golden" / "crash_test.txt"
     assert re.sub(r"after [0-9.]+ s", "after 2 s", result.stdout) == golden.read_text()
 
@@ -118,6 +137,32 @@ def test_the_parts_of_the_outage_are_its_whole(server, tmp_path):
         ("notice", None), ("delay", None), ("fence", None), ("start", "drbd"), ("start", "zimbra")]
     assert sum(part["seconds"] for part in outage["parts"]) == pytest.approx(45.41, abs=0.05)
     assert "sets no `token`" in outage["parts"][0]["advice"]
+
+
+def test_downtime_counts_from_the_last_heartbeat_although_the_agent_returns_late(server):
+    records = [one for one in crash() if one["code"] not in ("POWER_CUT", "DISK_DISCONNECTED")]
+    records.insert(5, record("POWER_CUT", "astapor was powered off", 10, about="astapor"))
+    pass_it(server, records)
+    outage, = json.loads(order(server, "--json").stdout)["outages"]
+    assert outage["seconds"] == pytest.approx(45.41)
+    assert [(part["part"], round(part["seconds"], 1)) for part in outage["parts"][:4]] == [
+        ("notice", 7.1), ("fence", 2.9), ("delay", 2.1), ("fence", 1.9)]
+
+
+def test_history_counts_from_the_last_heartbeat_however_late_the_agent_returns(server):
+    zimbra = {"service": "zimbra", "about": "braavos"}
+    server.answers(OK | {"records": [
+        record("NODE_LOST", "astapor is unreachable", 5, about="astapor", number=5000),
+        record("POWER_CUT", "astapor was powered off", 70, about="astapor"),
+        record("ACQUIRED", "acquired", 75, **zimbra), record("ACTIVE", "active", 80, **zimbra)]})
+    assert "active on braavos after 1 min 20 s" in run("--socket", server.path, "history").stdout
+
+
+def test_without_a_mailbox_it_needs_no_python_and_says_that_mail_was_not_counted(server, tmp_path):
+    pass_it(server)
+    answer = json.loads(order(server, "--json", environment={"PATH": str(tmp_path)}).stdout)
+    assert (answer["result"], answer["mail"]) == ("done", None)
+    assert "Mail was not counted" in answer["text"]
 
 
 @pytest.mark.parametrize("corosync", [
@@ -140,7 +185,7 @@ def test_a_fence_device_that_is_too_slow_for_the_delay_fails_it(server, two_node
     status, records = before(), crash()
     status["fencing"]["two_node"] = two_node
     records[3] = record("FENCING", "fencing astapor", -took_s, about="astapor")
-    server.answers(answer_with(status))
+    checked(server, status)
     server.answers(OK)
     looks(server, taken_over())
     server.answers(OK | {"records": records})
@@ -151,7 +196,7 @@ def test_a_fence_device_that_is_too_slow_for_the_delay_fails_it(server, two_node
 
 
 def test_what_the_journal_records_is_shown_while_it_waits(server):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers(OK)
     news = record("NODE_LOST", "astapor is unreachable", 0) | {"boot_ms": 10**15}
     looks(server, lost(), taken_over(), records=[news])
@@ -168,7 +213,7 @@ def test_it_says_what_stops_and_asks(server, terminal):
     status = before()
     status["services"].append(status["services"][0] | {"name": "files"})
     status["services"].append(status["services"][0] | {"name": "wiki", "holder": "braavos"})
-    server.answers(answer_with(status))
+    checked(server, status)
     screen = terminal("--socket", server.path, "crash-test", "zimbra")
     screen.expect("[y/N]")
     assert "astapor will be powered off" in screen.seen
@@ -177,11 +222,11 @@ def test_it_says_what_stops_and_asks(server, terminal):
     screen.type("\n")
     assert screen.end() == REFUSED
     assert "nothing was changed" in screen.seen
-    assert len(server.requests) == 1
+    assert verbs(server) == CHECKS
 
 
 def test_it_looks_again_after_the_answer(server, terminal):
-    server.answers(answer_with(before()))
+    checked(server, before())
     screen = terminal("--socket", server.path, "crash-test")
     screen.expect("[y/N]")
     status = before()
@@ -190,7 +235,7 @@ def test_it_looks_again_after_the_answer(server, terminal):
     screen.type("y\n")
     assert screen.end() == REFUSED
     assert "braavos is in standby" in " ".join(screen.seen.split())
-    assert [request["verb"] for request in server.requests] == ["status", "status"]
+    assert verbs(server) == [*CHECKS, "status"]
 
 
 def test_without_a_terminal_it_needs_yes(server):
@@ -203,7 +248,7 @@ def test_without_a_terminal_it_needs_yes(server):
 def test_of_several_services_one_must_be_named(server):
     status = before()
     status["services"].append(status["services"][0] | {"name": "wiki"})
-    server.answers(answer_with(status))
+    checked(server, status)
     assert order(server).returncode == USAGE
 
 
@@ -234,11 +279,11 @@ def old_daemon(status):
 def test_what_would_be_an_outage_is_refused_with_its_cure(server, change, cure):
     status = before()
     change(status)
-    server.answers(answer_with(status))
+    checked(server, status)
     result = order(server)
     assert result.returncode == REFUSED
     assert cure in result.stderr
-    assert len(server.requests) == 1
+    assert verbs(server) == CHECKS
 
 
 def test_a_node_without_an_agent_is_refused(server, tmp_path):
@@ -248,25 +293,94 @@ def test_a_node_without_an_agent_is_refused(server, tmp_path):
                                'nodes = [ "astapor", "braavos", "volantis" ]'))
     status = before(mode="third-vote")
     status["config"]["path"] = str(config)
-    server.answers(answer_with(status))
+    checked(server, status)
     result = order(server)
     assert result.returncode == REFUSED
     assert "astapor has no fence agent" in result.stderr
 
 
 def test_a_refusal_of_the_daemon_is_passed_on(server):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers({"result": "failed", "code": "FAILED_FENCE", "text": "astapor is still on"})
     result = order(server)
     assert result.returncode == FAILED
     assert "astapor is still on" in result.stderr
 
 
+UNSYNCED = finding("error", text="MariaDB does not sync. Run `zimbra-enable-sync`", risk="durability")
+DOUBTS = [
+    ([finding(), UNSYNCED], "Run `zimbra-enable-sync`"),
+    ([finding("warning", text="cannot ask slapd", risk="durability"), UNSYNCED], "shows 1 more"),
+    ([finding(), UNSYNCED | {"node": "braavos", "object": "zimbra/drbd"}], "zimbra/drbd"),
+    ([finding("warning", "check", "astapor was not checked: no answer")], "no answer). Run `zcsmgr check`"),
+    ([finding(node="braavos")], "the settings on astapor are unknown"),
+]
+
+
+@pytest.mark.parametrize("findings, text", DOUBTS)
+def test_the_power_stays_on_while_durability_is_in_doubt(server, findings, text):
+    checked(server, before(), findings)
+    result = order(server, "--json")
+    answer = json.loads(result.stdout)
+    assert (result.returncode, answer["code"]) == (REFUSED, "DURABILITY_IN_DOUBT")
+    assert text in answer["text"] and "--force" in answer["text"]
+    assert verbs(server) == CHECKS
+
+
+def test_a_refused_comparison_leaves_durability_in_doubt(server):
+    server.answers(answer_with(before()))
+    server.answers({"result": "refused", "code": "TOO_MANY_CLIENTS", "text": "too many checks"})
+    server.answers(answer_with(before()))
+    result = order(server)
+    assert result.returncode == REFUSED and "unknown (too many checks)" in result.stderr
+
+
+def test_another_release_on_the_active_node_leaves_durability_in_doubt(server):
+    status = before()
+    status["nodes"][0]["version"] = "0.0.9"
+    checked(server, status)
+    result = order(server)
+    assert result.returncode == REFUSED and "another release" in result.stderr
+
+
+def test_the_durability_of_a_service_on_another_node_does_not_matter(server):
+    status = before()
+    status["services"].append(status["services"][0] | {"name": "zimbra2", "holder": "braavos"})
+    checked(server, status, [finding(), UNSYNCED | {"object": "zimbra2/zimbra", "node": "braavos"}])
+    server.answers({"result": "failed", "code": "FAILED_FENCE", "text": "astapor is still on"})
+    order(server, "zimbra")
+    assert verbs(server) == [*CHECKS, "crash-test"]
+
+
+def test_force_accepts_the_doubt_about_durability(server):
+    pass_it(server, findings=[UNSYNCED])
+    result = order(server, "--force")
+    assert result.returncode == DONE and "may lose acknowledged writes" in result.stderr
+    assert server.requests[3] == {"verb": "crash-test", "node": "astapor"}
+
+
+@pytest.mark.parametrize("options", [[], ["--move"], ["--force"]])
+def test_readiness_is_judged_after_the_comparison(server, options):
+    status = before()
+    status["services"][0] |= situations.answers("the store is on a local disk")
+    checked(server, status, earlier=before())
+    result = order(server, *options)
+    assert result.returncode == REFUSED and "on a local disk" in result.stderr
+    assert verbs(server) == CHECKS
+
+
+def test_an_obstacle_that_was_fixed_does_not_refuse_the_test(server):
+    stale = before()
+    stale["services"][0] |= situations.answers("the store is on a local disk")
+    pass_it(server, earlier=stale)
+    assert order(server).returncode == DONE
+
+
 # ---- a test that fails -------------------------------------------------------------------------
 
 @pytest.mark.parametrize("booted", [False, True])
 def test_a_takeover_that_does_not_come_is_told_with_its_reason(server, booted):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers(OK)
     status = lost()
     status["nodes"][0]["present"] = booted  # it may be back before a slow Zimbra is up elsewhere
@@ -277,7 +391,7 @@ def test_a_takeover_that_does_not_come_is_told_with_its_reason(server, booted):
 
 
 def test_an_agent_that_cuts_another_machine_is_told(server):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers(OK)
     looks(server, *[before()] * 20)
     result = order(server, "--timeout", "2")
@@ -286,11 +400,12 @@ def test_an_agent_that_cuts_another_machine_is_told(server):
 
 
 def test_a_service_that_comes_back_where_it_was_has_failed_the_test(server):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers(OK)
     again = before()
     again["services"][0]["epoch"] += 1
     looks(server, lost(), again)
+    server.answers(OK | {"records": []})
     result = order(server, "--json")
     assert result.returncode == FAILED
     answer = json.loads(result.stdout)
@@ -298,8 +413,49 @@ def test_a_service_that_comes_back_where_it_was_has_failed_the_test(server):
     assert "restarted on astapor" in answer["text"]
 
 
+def with_events(*events):
+    return sorted([*crash(), *events], key=lambda event: event["boot_ms"])
+
+
+def joined(seconds):
+    return record("NODE_JOINED", "astapor joined the cluster", seconds, about="astapor")
+
+
+def start_failed(seconds, resource):
+    return record("START_FAILED", f"zimbra: resource {resource} failed to start", seconds, service="zimbra",
+                  resource=resource, detail="refusing to be Primary")
+
+
+@pytest.mark.parametrize("events, code, text", [
+    ([joined(14.2)], FAILED, "DRBD was promoted only after astapor was back"),
+    ([record("DISK_CONNECTED", "connected", 14.2, service="zimbra")], FAILED, "fence-peer handler"),
+    ([joined(13)], FAILED, "acquired only after astapor was back"),
+    ([start_failed(20, "zimbra"), joined(30)], FAILED, "did not start while astapor was off"),
+    ([joined(20)], DONE, "test passed"),
+    ([start_failed(14.1, "drbd"), joined(20)], DONE, "test passed"),
+], ids=["joined", "connected", "acquired", "failed start", "fast boot", "second attempt"])
+def test_a_failover_must_not_depend_on_the_return_of_the_node(server, events, code, text):
+    pass_it(server, with_events(*events))
+    result = order(server, "--json")
+    assert result.returncode == code
+    assert text in json.loads(result.stdout)["text"]
+
+
+def test_with_a_slow_boot_the_failed_start_is_named(server):
+    checked(server, before())
+    server.answers(OK)
+    again = before()
+    again["services"][0]["epoch"] += 2
+    looks(server, lost(), again)
+    server.answers(OK | {"records": [*crash()[:10], start_failed(30, "drbd"), joined(200)]})
+    result = order(server, "--json")
+    assert result.returncode == FAILED
+    for text in ("did not start while astapor was off", "refusing to be Primary", "fence-peer handler"):
+        assert text in json.loads(result.stdout)["text"]
+
+
 def test_a_node_that_does_not_come_back_is_told(server):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers(OK)
     looks(server, taken_over())
     server.answers(OK | {"records": crash()})
@@ -312,7 +468,7 @@ def test_a_node_that_does_not_come_back_is_told(server):
 
 
 def test_an_interrupt_ends_only_the_waiting(server, terminal):
-    server.answers(answer_with(before()))
+    checked(server, before())
     server.answers("hold")
     screen = terminal("--socket", server.path, "crash-test", "--yes")
     screen.expect("waiting, 2.0 s")
@@ -340,7 +496,7 @@ def move(there, back_again=None):
 
 
 def test_a_planned_move_goes_there_and_back(server):
-    server.answers(answer_with(situations.healthy()))
+    checked(server, before(node="astapor"))
     server.answers(OK)
     server.answers(move("braavos"))
     server.answers(OK)
@@ -355,7 +511,7 @@ def test_a_planned_move_goes_there_and_back(server):
 
 
 def test_the_way_back_is_asked_for(server, terminal):
-    server.answers(answer_with(situations.healthy()))
+    checked(server, before(node="astapor"))
     server.answers(OK)
     server.answers(move("braavos"))
     screen = terminal("--socket", server.path, "crash-test", "--move")
@@ -365,4 +521,4 @@ def test_the_way_back_is_asked_for(server, terminal):
     screen.type("n\n")
     assert screen.end() == DONE
     assert "downtime of at most 40 s" in screen.seen
-    assert len(server.requests) == 3
+    assert verbs(server) == [*CHECKS, "move", "history"]

@@ -5,6 +5,7 @@ import collections
 import contextlib
 import ctypes
 import json
+import os
 import re
 import shutil
 import socket
@@ -16,8 +17,8 @@ import time
 import pytest
 
 from conftest import DEADLINE_S
-from test_cli import FAILED, OK, answer_with, record
-from test_crash_test import back, before, looks, order, taken_over
+from test_cli import DONE, FAILED, OK, REFUSED, record
+from test_crash_test import CHECKS, back, before, checked, looks, order, taken_over, verbs
 
 CLONE_NEWNET = 0x40000000
 UP = {25: b"220-mail\r\n220 mail\r\n", 143: b"* OK\r\n", 7143: b"* OK\r\n",
@@ -52,6 +53,11 @@ class Zimbra:
         connection.shutdown(socket.SHUT_WR)
         self.received.append(connection.recv(4096))
 
+    def close(self, port):
+        listener = self.listeners.pop(port)
+        listener.shutdown(socket.SHUT_RDWR)
+        listener.close()
+
     def become(self, changes):
         """Returns when every probe has seen it. That of IMAP may ask the web server too."""
         self.replies = UP | changes
@@ -63,12 +69,12 @@ class Zimbra:
                 return
             time.sleep(0.02)
 
-    def log(self, code, text=""):
-        self.events.append(record(code, text, 0, service="zimbra", about="braavos",
+    def log(self, code, text="", about="braavos"):
+        self.events.append(record(code, text, 0, service="zimbra", about=about,
                                   boot_ms=int(time.monotonic() * 1000)))
 
     def outage(self, cause, *stages):
-        self.log(cause)
+        self.log(cause, about="astapor")
         self.log("ACQUIRED")
         self.log("START_NOTE", "using zmcontrol's order")
         for changes in stages:
@@ -88,36 +94,59 @@ def network():
             pytest.skip("needs root")
         try:
             subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-            yield
+            yield f"/proc/{os.getpid()}/task/{threading.get_native_id()}/ns/net"
         finally:
             assert libc.setns(original.fileno(), CLONE_NEWNET) == 0
 
 
 @pytest.fixture
-def zimbra(network, tmp_path):
+def tls(tmp_path):
     if not shutil.which("curl") or not shutil.which("openssl"):
         pytest.skip("needs curl and openssl")
     subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail "
                    "-keyout key -out certificate".split(), cwd=tmp_path, check=True, capture_output=True)
-    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    tls.load_cert_chain(tmp_path / "certificate", tmp_path / "key")
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(tmp_path / "certificate", tmp_path / "key")
+    return context
+
+
+@pytest.fixture
+def zimbra(network, tls):
     mock = Zimbra(tls)
     yield mock
-    for listener in mock.listeners.values():
-        listener.shutdown(socket.SHUT_RDWR)
-        listener.close()
+    for port in list(mock.listeners):
+        mock.close(port)
 
 
-def begin(server):
+def configure(tmp_path, resource):
+    """Returns the path of a zcsmgr.conf whose service has that resource."""
+    path = tmp_path / "zcsmgr.conf"
+    path.write_text(f"""
+        services = ({{ name = "zimbra"; nodes = ["astapor", "braavos"]; stack = (
+            {{ type = "drbd"; resource = "optzimbra"; }},
+            {{ type = "filesystem"; device = "/dev/drbd0"; directory = "{tmp_path}"; fstype = "ext4"; }},
+            {resource}); }});
+        fencing = ({{ node = "astapor"; agent = "fence_dummy"; }},
+                   {{ node = "braavos"; agent = "fence_dummy"; }});""")
+    return str(path)
+
+
+def with_checks(tmp_path, *checks):
+    return configure(tmp_path, f'{{ type = "zimbra"; directory = "{tmp_path}"; user = "root"; '
+                               f'checks = {json.dumps(checks)}; }}')
+
+
+def begin(server, config=None):
     status = before()
+    status["config"]["path"] = config or status["config"]["path"]
     status["services"][0]["resources"][2]["address"] = "127.0.0.1/8"
     status["services"][0]["resources"][3]["start"] = "parallel"
-    server.answers(answer_with(status))
+    checked(server, status)
 
 
-def crash(server, zimbra, *stages):
-    begin(server)
-    server.answers(lambda: zimbra.outage("POWER_CUT", *stages))
+def crash(server, zimbra, *stages, config=None):
+    begin(server, config)
+    server.answers(lambda: zimbra.outage("OPERATOR_CRASH_TEST", *stages))
     looks(server, taken_over())
     server.answers(zimbra.history)
     looks(server, back())
@@ -159,7 +188,76 @@ def test_what_does_not_come_back_fails_the_test(server, zimbra):
 
 def test_what_cannot_be_measured_is_named(server, zimbra, tmp_path):
     zimbra.replies = UP | NO_SMTP | NO_MAILBOXD
-    crash(server, zimbra)
+    crash(server, zimbra, config=with_checks(tmp_path, "imap"))
     shown = order(server, environment={"PATH": str(tmp_path)}).stdout
     for text in ("not measured (port 25 did not greet", "logins may work only later", "install curl"):
         assert text in shown
+
+
+# ---- the ports of the checks ---------------------------------------------------------------------
+
+def block(network, port, action="add"):
+    """As a firewall that drops the server's packets. The mock daemon's thread is outside the namespace."""
+    rule = ["nsenter", f"--net={network}", "ip", "rule"]
+    if action == "add":
+        subprocess.run([*rule, "add", "pref", "20", "lookup", "local"], check=True)
+        subprocess.run([*rule, "del", "pref", "0"], check=True)
+    subprocess.run([*rule, action, "pref", "10", "ipproto", "tcp", "sport", str(port), "blackhole"],
+                   check=True)
+
+
+def refusal(server, *options):
+    result = order(server, "--json", *options)
+    answer = json.loads(result.stdout)
+    assert (result.returncode, answer["code"], verbs(server)) == (REFUSED, "PORT_UNREACHABLE", CHECKS)
+    return answer["text"]
+
+
+def test_a_port_behind_a_firewall_refuses_the_test_even_with_force(server, zimbra, network):
+    block(network, 143)
+    begin(server)
+    assert "at port 143 (Connection timed out). Check the firewall of astapor" in refusal(server, "--force")
+
+
+def test_a_checked_port_must_be_open_and_greet(server, zimbra, tmp_path):
+    zimbra.replies = UP | NO_SMTP
+    zimbra.close(443)
+    begin(server, with_checks(tmp_path, "smtp", "imap", "https"))
+    assert "at port 25 (no greeting), port 443 (Connection refused)." in refusal(server, "--move")
+
+
+def test_a_service_without_any_open_port_is_refused(server, network):
+    begin(server)
+    assert "port 25 (Connection refused)" in refusal(server)
+
+
+def test_internal_ports_and_the_proxy_may_be_absent(server, zimbra, tmp_path):
+    zimbra.close(143)
+    crash(server, zimbra, config=with_checks(tmp_path, "smtp", "lmtp", "imap", "ldap", "mysql"))
+    result = order(server)
+    assert result.returncode == DONE, result.stderr
+    assert "not tested: port 7025" in result.stderr
+
+
+def test_a_port_that_only_one_node_refuses_fails_the_test(server, zimbra):
+    with socket.socket() as ldap:
+        ldap.bind(("127.0.0.1", 389))
+        begin(server)
+        server.answers(lambda: ldap.listen() or zimbra.outage("OPERATOR_CRASH_TEST"))
+        looks(server, taken_over())
+        server.answers(zimbra.history)
+        looks(server, back())
+        result = order(server, "--json")
+    assert result.returncode == FAILED
+    assert "port 389 on braavos, but was not before" in json.loads(result.stdout)["text"]
+
+
+def test_a_move_to_a_node_that_hides_a_port_fails_and_moves_back(server, zimbra, network, tmp_path):
+    begin(server, configure(tmp_path, """{ type = "ocf"; agent = "heartbeat:Dummy"; checks = (
+        { type = "tcp"; port = 7143; }, { type = "tcp"; port = 9; ip = "::1"; }); }"""))
+    for action in ("add", "del"):
+        server.answers(lambda action=action: block(network, 7143, action) or zimbra.outage("OPERATOR_MOVE"))
+        server.answers(zimbra.history)
+    result = order(server, "--move", "--json", "--timeout", "2")
+    assert result.returncode == FAILED and verbs(server).count("move") == 2
+    assert "on braavos cannot be reached through its VIP at port 7143" in json.loads(result.stdout)["text"]

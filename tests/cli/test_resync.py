@@ -8,7 +8,7 @@ import pytest
 import situations
 from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
 from test_cli import OK, answer_with
-from test_crash_test import before
+from test_crash_test import before, checked
 
 DRBD_8 = """version: 8.4.11 (api:1/proto:86-101)
  0: cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent C r-----
@@ -77,7 +77,7 @@ def test_drbd_8_tells_it_in_proc(server, tmp_path):
 
 
 def test_a_crash_test_warns_that_it_interrupts_a_renewal(server, drbd_9):
-    server.answers(answer_with(renewed(0, before())))
+    checked(server, renewed(0, before()))
     server.answers(OK | {"result": "refused", "code": "REFUSED", "text": "no more than a test"})
     result = run("--socket", server.path, "crash-test", "--yes", environment=drbd_9(7985))
     assert "the replica on astapor is not up to date yet, resync 41 %, 2 h 13 min left" in " ".join(

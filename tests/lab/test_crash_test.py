@@ -4,6 +4,7 @@
 import contextlib
 import json
 import os
+import pty
 import signal
 import subprocess
 
@@ -46,12 +47,20 @@ def test_it_is_refused_where_the_power_would_be_cut(lab, mail):
 
 
 def test_a_power_switch_that_refuses_fails_the_test_and_interrupts_nobody(lab, mail):
-    open(lab.path("bmc-fail"), "w", encoding="ascii").close()
+    """It fails at the prompt, after the command has checked the nodes."""
     failures = mail.failures()
-    failed = lab.zcsmgr(2, "crash-test", "zimbra", "--yes", check=False)
+    keyboard, terminal = pty.openpty()
+    with subprocess.Popen(lab.command(2, ["zcsmgr", "crash-test", "zimbra"]), stdin=terminal,
+                          stderr=subprocess.PIPE, text=True) as command:
+        assert any("will be powered off" in line for line in command.stderr)
+        open(lab.path("bmc-fail"), "w", encoding="ascii").close()
+        os.write(keyboard, b"y\n")
+        shown = command.stderr.read()
+    os.close(keyboard)
+    os.close(terminal)
     os.unlink(lab.path("bmc-fail"))
-    assert failed.returncode == 2
-    assert "failed to power off astapor" in " ".join(failed.stderr.split())
+    assert command.returncode == 2
+    assert "failed to power off astapor" in " ".join(shown.split())
     mail.flows()
     assert mail.failures() == failures
     lab.wait_active(1)
@@ -68,3 +77,33 @@ def test_a_planned_move_goes_there_and_back(lab, mail):
                    for one in answer["outages"])
     mail.flows()
     lab.wait_active(1)
+
+
+def test_a_firewall_on_the_active_node_refuses_it(lab):
+    rule = ["pref", "10", "ipproto", "tcp", "sport", "25", "blackhole"]
+    lab.exec(1, "ip", "rule", "add", *rule)
+    try:
+        refused = lab.zcsmgr(2, "crash-test", "zimbra", "--yes", check=False)
+    finally:
+        lab.exec(1, "ip", "rule", "del", *rule, check=False)
+    assert refused.returncode == 1, refused.stdout
+    assert "at port 25 (Connection timed out). Check the firewall of astapor" in refused.stderr
+    assert not lab.news(2, "OPERATOR_CRASH_TEST")
+
+
+def test_it_fails_if_the_standby_is_promoted_only_once_its_peer_is_back(lab):
+    """The handler cannot reach the daemon, as under SELinux. This spoils the cluster, so it comes last."""
+    for node in lab.nodes:
+        lab.exec(node, "sh", "-c", "sed -i 's|drbd-fence-peer|--socket /run/denied &|' /etc/drbd.d/*.res")
+    lab.zcsmgr(1, "stop", "files")
+    lab.zcsmgr(1, "stop", "zimbra")
+    lab.crash(2)  # The stand-in for DRBD reads its configuration at boot.
+    lab.until("it is fenced and switched on again", lambda: lab.news(1, "POWERED_ON"), 90)
+    lab.wait_back(2)
+    lab.zcsmgr(1, "start", "zimbra")
+    lab.wait_active(1)
+    lab.wait_sync()
+    lab.zcsmgr(1, "start", "files")
+    failed = lab.zcsmgr(2, "--json", "crash-test", "zimbra", "--yes", check=False, timeout=240)
+    assert failed.returncode == 2, failed.stdout + failed.stderr
+    assert "fence-peer handler must reach zcsmgrd" in json.loads(failed.stdout)["text"]

@@ -50,6 +50,8 @@ static const struct row {
 	{"on", TEXT, offsetof(struct cli_options, on)},
 	{"move", FLAG, offsetof(struct cli_options, move)},
 	{"force", FLAG, offsetof(struct cli_options, force)},
+	{"mailbox", TEXT, offsetof(struct cli_options, mailbox)},
+	{"password-file", TEXT, offsetof(struct cli_options, password_file)},
 };
 
 enum { ROWS = sizeof(rows) / sizeof(rows[0]) };
@@ -305,22 +307,22 @@ static void refuse_verb(const char *name)
 		output_error("unknown verb %s; see `zcsmgr --help`", name);
 }
 
-/*
- * The daemon kills the users of a file system to unmount it. A command that is run from there
- * leaves it and ignores SIGHUP, so it gets its answer even though its shell is killed. The excepted
- * verbs take relative paths, or must end with their terminal.
- */
-static void leave_directory(const struct cli_options *options, const struct cli_verb *verb)
+void cli_leave_directory(const struct cli_options *options, int first_fd)
 {
-	if (verb->run == check_verb || verb->run == simulate_verb || verb->run == monitor_verb ||
-	    verb->run == copy_config_verb || verb->run == import_verb ||
-	    verb->run == alert_test_verb || verb->run == report_verb ||
-	    (options->socket && options->socket[0] != '/'))
+	if (options->socket && options->socket[0] != '/')
 		return;
 	signal(SIGHUP, SIG_IGN);
-	proc_close_from(STDERR_FILENO + 1);
+	proc_close_from(first_fd);
 	if (chdir("/") != 0)
 		return; /* harmless: the working directory stays */
+}
+
+/* These take relative paths, or must end with their terminal. */
+static bool needs_directory(const struct cli_options *options, const struct cli_verb *verb)
+{
+	return verb->run == check_verb || verb->run == simulate_verb || verb->run == monitor_verb ||
+	       verb->run == copy_config_verb || verb->run == import_verb ||
+	       verb->run == alert_test_verb || verb->run == report_verb || options->password_file;
 }
 
 static enum cli_exit run_verb(const struct cli_options *options, unsigned given, int count,
@@ -346,7 +348,8 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 		return CLI_USAGE;
 	for (int i = 0; i < count && i < ARGUMENTS - 1; i++)
 		arguments[i] = words[i];
-	leave_directory(options, verb);
+	if (!needs_directory(options, verb))
+		cli_leave_directory(options, STDERR_FILENO + 1);
 	return verb->run(options, arguments);
 }
 

@@ -212,13 +212,19 @@ const struct cli_verb cli_verbs[] = {
 	 "Powers off the active node through its fence agent, and waits until the service\n"
 	 "has failed over and that node is back. Then shows the downtime, the duration of\n"
 	 "each step, and the settings that would shorten it. The command first shows what\n"
-	 "will stop, and asks for confirmation. It is refused if no node could take over.\n"
-	 "Run it on a node other than the active node.\n\n"
+	 "will stop, and asks for confirmation. It is refused if no node could take over,\n"
+	 "if a checked port cannot be reached through the VIP, or if the power-off could\n"
+	 "lose acknowledged writes. Run it on a node other than the active node.\n\n"
 	 "Options\n"
 	 "  --move             test a switchover instead: move the service away and back\n"
+	 "  --mailbox ADDRESS  send mails to it during the test, and count the lost ones\n"
+	 "  --password-file FILE\n"
+	 "                     the mailbox's IMAP password\n"
+	 "  --force            power off even if acknowledged writes could be lost\n"
 	 "  --yes              do not ask for confirmation\n\n"
 	 "Example\n"
-	 "  zcsmgr crash-test --move && zcsmgr crash-test\n",
+	 "  zcsmgr crash-test --move\n"
+	 "  zcsmgr crash-test --mailbox test@example.com --password-file /root/password\n",
 	 crash_test_verb},
 	{"recover-split-brain", "[SERVICE] --discard NODE", 0, 1, CLI_GROUP_RECOVERY,
 	 "resolve a split brain: discard one node's changes",

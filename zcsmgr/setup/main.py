@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """main.py ZCSMGR VERB ARGUMENT...: the program behind `zcsmgr setup`, `replace-node`, `grow` and `verify`.
 
+With the verb crash-test it is the helper that sends and counts mails.
 ZCSMGR is the path of the calling command. README.md has a map of the files."""
 import argparse
 import importlib
@@ -49,6 +50,8 @@ def interrupt(number: int, frame: object) -> NoReturn:
 
 
 def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
+    if verb == "crash-test":
+        return int(importlib.import_module("mailtest.command").main(arguments))
     console = Console(as_json="--json" in arguments)
     answer: Dict[str, Any] = {"result": "done", "code": "DONE"}
     exit_code = 0

@@ -14,21 +14,38 @@ enum {
 	EVENTS = 64,	/* events that are read at each poll */
 };
 
+static volatile sig_atomic_t operation_runs;
+static void (*clean_up)(void);
+
 static void on_interrupt(int number)
 {
 	static const char text[] =
 		"\nzcsmgr: interrupted; the operation continues. Follow it with `zcsmgr monitor`\n";
-	ssize_t written = write(STDERR_FILENO, text, sizeof(text) - 1);
+	ssize_t written = operation_runs ? write(STDERR_FILENO, text, sizeof(text) - 1) : 0;
 
 	(void)written;
+	if (clean_up)
+		clean_up();
 	raise(number); /* now with the default action */
 }
 
-void await_begin(struct await *await, const struct cli_options *options)
+static void catch_interrupt(void)
 {
 	struct sigaction action = {.sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND};
 
 	sigaction(SIGINT, &action, NULL);
+}
+
+void await_at_interrupt(void (*function)(void))
+{
+	clean_up = function;
+	catch_interrupt();
+}
+
+void await_begin(struct await *await, const struct cli_options *options)
+{
+	operation_runs = true;
+	catch_interrupt();
 	await->options = options;
 	progress_begin(&await->progress);
 	await->shown_ms = await->progress.begin_ms;

@@ -25,6 +25,9 @@ typedef enum await_result await_check_fn(const void *data, const json_t *status,
 /* From this call on, Ctrl-C ends the command with a note that the operation continues. */
 void await_begin(struct await *await, const struct cli_options *options);
 
+/* Ctrl-C calls the function before it ends the command. It runs in a signal handler. */
+void await_at_interrupt(void (*function)(void));
+
 /*
  * CLI_DONE: the condition holds. CLI_FAILED: it never will. CLI_TIMEOUT: not within --timeout, or
  * usual_ms without that option. Then text says what is missing; if it is empty, an error was

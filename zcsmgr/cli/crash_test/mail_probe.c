@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "mail_probe.h"
 
+#include <errno.h>
 #include <netdb.h>
 #include <poll.h>
 #include <stdio.h>
@@ -23,7 +24,7 @@ static const struct dialogue {
 } smtp = {"25", "\n220 ", "QUIT\r\n"}, imap = {"143", "\n* OK", "a LOGOUT\r\n"},
   store = {"7143", "\n* OK", "a LOGOUT\r\n"};
 
-/* Returns a socket, or -1. */
+/* Returns a socket, or -1 with errno. */
 static int connect_to(const char *ip, const char *port)
 {
 	const struct addrinfo hints = {.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV,
@@ -32,13 +33,19 @@ static int connect_to(const char *ip, const char *port)
 	struct addrinfo *address;
 	int fd;
 
-	if (getaddrinfo(ip, port, &hints, &address) != 0)
+	if (getaddrinfo(ip, port, &hints, &address) != 0) {
+		errno = EINVAL;
 		return -1;
+	}
 	fd = socket(address->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	if (fd >= 0 && (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof(timeout)) != 0 ||
 			connect(fd, address->ai_addr, address->ai_addrlen) != 0)) {
+		int error = errno == EINPROGRESS ? ETIMEDOUT : errno;
+
 		close(fd);
-		fd = -1;
+		freeaddrinfo(address);
+		errno = error;
+		return -1;
 	}
 	freeaddrinfo(address);
 	return fd;
@@ -66,18 +73,35 @@ static bool read_greeting(int fd, const char *greeting)
 	return true;
 }
 
-static bool greets(const char *ip, const struct dialogue *dialogue)
+/* Returns 0 or an errno. dialogue NULL: a connection is enough. */
+static int converse(const char *ip, const char *port, const struct dialogue *dialogue)
 {
-	int fd = connect_to(ip, dialogue->port);
-	bool greeted;
+	int fd = connect_to(ip, port), error = 0;
 
 	if (fd < 0)
-		return false;
-	greeted = read_greeting(fd, dialogue->greeting);
-	if (greeted)
+		return errno;
+	if (dialogue && read_greeting(fd, dialogue->greeting))
 		send(fd, dialogue->goodbye, strlen(dialogue->goodbye), MSG_NOSIGNAL);
+	else if (dialogue)
+		error = EPROTO;
 	close(fd);
-	return greeted;
+	return error;
+}
+
+static bool greets(const char *ip, const struct dialogue *dialogue)
+{
+	return converse(ip, dialogue->port, dialogue) == 0;
+}
+
+int mail_probe_port(const char *ip, unsigned port, enum health_type type)
+{
+	char number[16];
+
+	snprintf(number, sizeof(number), "%u", port);
+	return converse(ip, number,
+			type == HEALTH_SMTP || type == HEALTH_LMTP ? &smtp
+			: type == HEALTH_IMAP			   ? &imap
+								   : NULL);
 }
 
 /*

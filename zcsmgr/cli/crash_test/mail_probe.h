@@ -6,6 +6,8 @@
 #include <netinet/in.h>
 #include <stdbool.h>
 
+#include "config_checks.h"
+
 enum mail_protocol { MAIL_SMTP, MAIL_IMAP, MAIL_WEB, MAIL_PROTOCOLS };
 
 struct mail_probe {
@@ -19,6 +21,10 @@ void mail_probe_prepare(struct mail_probe *probe, const char *vip);
 
 /* Blocks for some seconds at most. */
 bool mail_probe_answers(const struct mail_probe *probe, enum mail_protocol protocol);
+
+/* Connects to any port, and waits for the greeting of SMTP, LMTP and IMAP. Returns 0, the errno of
+ * the connection, or EPROTO without a greeting. */
+int mail_probe_port(const char *ip, unsigned port, enum health_type type);
 
 /* What counts as an answer, in words. */
 const char *mail_probe_method(const struct mail_probe *probe, enum mail_protocol protocol);

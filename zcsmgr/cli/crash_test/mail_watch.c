@@ -49,6 +49,7 @@ struct mail_watch *mail_watch_open(const struct mail_probe *probe, enum mail_pro
 		return NULL;
 	child = fork();
 	if (child == 0) {
+		signal(SIGINT, SIG_DFL);
 		if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent)
 			_exit(1);
 		run(watch, probe, protocol);

@@ -92,6 +92,8 @@ static void add_record(struct parts *parts, const json_t *record, double until_s
 		add(parts, "stop", NULL, "the service stops", until_s);
 	else if (field_is(record, "code", "ACTIVE"))
 		add(parts, "start", NULL, "the service starts", until_s);
+	else if (field_is(record, "code", "POWER_CUT") && parts->reached >= NOTICE)
+		add(parts, "fence", NULL, "the fence agent finishes the test's power-off", until_s);
 	else
 		add_mark(parts, record, until_s);
 }
@@ -123,7 +125,7 @@ bool outage_find(const json_t *records, const char *service, const struct outage
 	for (size_t i = timeline->acquired; i-- > 0;)
 		if (field_is(json_array_get(records, i), "code", cause->code)) {
 			timeline->first = i;
-			timeline->silence_s = 0;
+			timeline_begin_at_heartbeat(timeline, cause->from);
 			return true;
 		}
 	return false;

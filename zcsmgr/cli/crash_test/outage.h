@@ -9,7 +9,7 @@
 #include "tuning.h"
 
 struct outage_cause {
-	const char *code; /* of the event with which the downtime begins */
+	const char *code; /* of the event that logs the operator's request */
 	const char *from; /* the previously active node */
 };
 
@@ -19,7 +19,8 @@ bool outage_find(const json_t *records, const char *service, const struct outage
 
 /*
  * OUTAGE: {"service", "from", "to", "journal": the node whose event log was read,
- *          "seconds": 10.6, from that event until the service was active elsewhere,
+ *          "seconds": 10.6, from that event, or from the last heartbeat of a node that was lost,
+ *                     until the service was active elsewhere,
  *          "parts": [{"part": "notice", "seconds": 2.3, "text", "advice" if there is any}]}
  * Parts too short to matter are left out.
  */
