@@ -94,12 +94,16 @@ is_unsynced_flag() {
 
 # ldap_unsynced LDIF: a line "ATTRIBUTE VALUE DN" for each value that prevents a sync.
 ldap_unsynced() {
-	local attribute value dn
+	local attribute value dn flag
 	while read -r attribute value; do
 		case $attribute in
 		dn:) dn=$value ;;
 		olcDbNoSync:) [ "$value" = FALSE ] || echo "olcDbNoSync $value $dn" ;;
-		olcDbEnvFlags:) ! is_unsynced_flag "$value" || echo "olcDbEnvFlags $value $dn" ;;
+		olcDbEnvFlags:) # zmconfigd writes all flags as one value
+			for flag in $value; do
+				! is_unsynced_flag "$flag" || echo "olcDbEnvFlags $flag $dn"
+			done
+			;;
 		esac
 	done <<<"$1"
 }
