@@ -173,3 +173,22 @@ def test_a_second_run_at_the_same_time_is_refused(hosts):
 def test_a_failed_login_is_explained(hosts, script, code):
     hosts.tool("ssh", script)
     assert hosts.setup(hosts.answers, 2)["code"] == code
+
+
+def test_a_store_outside_zimbras_directory_is_an_obstacle_to_adoption(hosts):
+    def obstacles():
+        answer = hosts.setup(f"{hosts.answers} --adopt {EVERY_WAIVER} --yes", 1)
+        return [one["text"] for one in answer["obstacles"] if "not replicated" in one["text"]]
+
+    hosts.here.shell("mkdir -p /opt/zimbra/bin /opt/store; install /bin/true /opt/zimbra/bin/zmcontrol; "
+                     "ln -s /opt/store /opt/zimbra/store")
+    text, = obstacles()
+    assert "store directory is in /opt/store" in text
+    hosts.here.shell("rm /opt/zimbra/store; mv /opt/store /opt/zimbra")
+    assert obstacles() == []
+
+
+def test_the_plan_makes_zimbra_sync_before_the_last_check(hosts):
+    *_, sync, check = hosts.setup(f"{hosts.answers} --dry-run", 0)["steps"][-1]["actions"]
+    assert check["text"] == "zcsmgr check"
+    assert "Usage: zimbra-enable-sync" in hosts.here.shell(sync["text"].split()[0] + " --help")

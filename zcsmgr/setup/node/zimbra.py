@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Zimbra's users, installer, packages, and its files outside the replicated disk."""
+import json
 import os
 import re
 import shlex
-from typing import Dict, List
+import sys
+from typing import Dict, List, Sequence
 
 from base.changes import Changes
 from base.host import LONG_S, Host, absolute, quote
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step, never
 from base.review import Review
-from node import daemon, disks, system, systemd
+from node import cluster, daemon, disks, system, systemd
 from node.accounts import Accounts
 from node.replica import HAS_DATA
 
@@ -25,6 +27,30 @@ LOGS = ("/var/log/zimbra.log", "/var/log/zimbra-stats.log")
 def installer_directory(path: str) -> str:
     """For --installer, which may also name install.sh itself."""
     return absolute(os.path.dirname(path) if os.path.basename(path) == "install.sh" else path)
+
+
+def _helper(name: str) -> str:
+    """A program in the folder that also holds setup/main.py."""
+    return os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(sys.argv[0]))), name)
+
+
+def data_findings(host: Host) -> List[cluster.Json]:
+    """What `zcsmgr check` would say of this server's data, if HOME were on the replicated disk."""
+    result = host.attempt(_helper("zcsmgr-check"), "--zimbra", HOME, timeout_s=LONG_S)
+    try:
+        return list(json.loads(result.output))
+    except ValueError:
+        raise Refusal(f"Zimbra's data could not be checked: {result.message}") from None
+
+
+def enable_sync(hosts: Sequence[Host]) -> Action:
+    """When setup is repeated, Zimbra may run on any of the hosts."""
+    script = _helper("zimbra-enable-sync")
+
+    def apply() -> None:
+        active = next((host for host in hosts if host.exists(f"{HOME}/bin/zmcontrol")), hosts[0])
+        active.run(script, timeout_s=LONG_S)
+    return Action(hosts[0], f"{script}  # MariaDB and OpenLDAP sync each commit", never, apply)
 
 
 def add_accounts(accounts: Accounts) -> None:

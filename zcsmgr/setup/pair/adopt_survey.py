@@ -17,7 +17,7 @@ from base.host import LONG_S
 from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import cluster, disks, drbd, filesystems, lvm, network, processes, replica, system
-from node.zimbra import HOME
+from node.zimbra import HOME, data_findings
 from pair import mail_copy, plain_server
 from pair.cutover import HANDED_OVER
 from pair.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
@@ -162,12 +162,25 @@ def _check_users(pair: Pair) -> None:
                              "directory there")
 
 
+def _check_data(pair: Pair) -> None:
+    """Data that would not fail over, and whatever would fail the start after the cutover. An interrupted
+    cutover leaves Zimbra stopped, so only a first run insists on an answer about the volumes."""
+    refused = {("local-data", "error"), ("start", "error")}
+    if not pair.changes.record.resumed:
+        refused.add(("local-data", "warning"))
+    with pair.review.collecting("adopt", pair.here):
+        for finding in data_findings(pair.here):
+            if (finding.get("risk"), finding["finding"]) in refused:
+                pair.review.obstacle("adopt", pair.here, finding["text"])
+
+
 def check(pair: Pair) -> None:
     if pair.changes.record.has(HANDED_OVER):
         return
     if pair.spec.vip:
         _check_address(pair)
     _check_users(pair)
+    _check_data(pair)
     if pair.spec.adoption == IN_PLACE and pair.spec.nodes[0].disk:
         with pair.review.collecting("disk", pair.here):
             _require_room_for_metadata(pair)

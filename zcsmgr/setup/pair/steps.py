@@ -77,13 +77,14 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
 
 def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
     changes, here, peer = pair.changes, pair.here, pair.peer
+    sync = [zimbra.enable_sync(pair.hosts)] if pair.spec.service == "zimbra" else []
     return [_prepare(pair, users), _configure(pair), _start_corosync(pair),
             *_start_first_node(pair, installer),
             Step(f"Start zcsmgr on {peer.name}", [
                 *daemon.start(changes, peer, is_checked=bool(pair.spec.adoption)),
                 daemon.await_node(here, peer.name),
                 *(systemd.enable(changes, host, daemon.VERIFY_TIMER) for host in pair.hosts)]),
-            Step("Check the pair", [daemon.command(here, "start", pair.spec.service),
+            Step("Check the pair", [daemon.command(here, "start", pair.spec.service), *sync,
                                     daemon.check(changes.console, here)])]
 
 
