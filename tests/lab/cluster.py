@@ -103,7 +103,7 @@ class Cluster(Watched, Faults):
     def resources(self):
         if self.options.get("systemd"):
             return EXAMPLES
-        return list(RESOURCES)[: self.options.get("services", 1)]
+        return self.options.get("resources") or list(RESOURCES)[: self.options.get("services", 1)]
 
     # ---- processes ------------------------------------------------------------------------
 

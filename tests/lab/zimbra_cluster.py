@@ -2,6 +2,7 @@
 """A cluster that runs the full stand-in for Zimbra; see zimbra/README.md."""
 
 import contextlib
+import json
 import os
 import re
 import shutil
@@ -68,9 +69,11 @@ class ZimbraCluster(Cluster):
         self.fstype, self.store2 = fstype, store2
         super().up(**options)
 
-    @property
-    def resources(self) -> list[str]:
-        return super().resources if self.store2 is None else ["optzimbra", "files"]
+    def _build(self, boot: bool) -> None:
+        if self.store2 is not None:  # in the file too, from which the BMCs boot a node
+            self.options["resources"] = ["optzimbra", "files"]
+            write(self.path("lab.json"), json.dumps(self.options))
+        super()._build(boot)
 
     def zimbra_resource(self) -> str:
         start = "" if self.start == "zmcontrol" else f'start = "{self.start}"; '
