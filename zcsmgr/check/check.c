@@ -69,6 +69,7 @@ static void check_all(struct check *check)
 	check_services(check);
 	check_verification(check);
 	check_managers(check);
+	check_packages(check);
 	check_corosync(check);
 	check_address(check);
 	check_watchdog(check);

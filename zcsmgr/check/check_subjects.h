@@ -23,6 +23,9 @@ void check_corosync(struct check *check);
 /* Whether another cluster manager would start the same resources. */
 void check_managers(struct check *check);
 
+/* Whether Zimbra's packages are held, and completely installed. */
+void check_packages(struct check *check);
+
 /* Whether other nodes can reach corosync. Sets the links, which check_gateway() needs. */
 void check_address(struct check *check);
 

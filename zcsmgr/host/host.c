@@ -35,6 +35,13 @@ const struct resource_config *host_find(const struct host *host, enum resource_t
 	return NULL;
 }
 
+bool host_runs_zimbra(const struct config *config, const char *node)
+{
+	const struct host host = {.config = config, .node = node};
+
+	return host_find(&host, RESOURCE_ZIMBRA) != NULL;
+}
+
 void host_run(const char *const *argv, char *output, size_t size)
 {
 	if (program_read(argv, HOST_COMMAND_MS, output, size) != 0)

@@ -30,6 +30,9 @@ enum {
    disks or name service hang. The facts reveal no file contents. */
 json_t *host_facts(const struct config *config, const char *node);
 
+/* Whether a service that the node may run has a Zimbra resource. */
+bool host_runs_zimbra(const struct config *config, const char *node);
+
 /*
  * hosts is {"astapor": {"facts": FACTS, "clock": SECONDS}, ...}, with all clocks read at the same
  * time. Returns a new array of {"finding": "warning" | "error", "object", "text"}, with "breaks":

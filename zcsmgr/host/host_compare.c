@@ -186,7 +186,7 @@ static void compare_fact(json_t *findings, const json_t *hosts, const char *key,
 /* Makes one finding of all packages, because most of them differ after an upgrade of one node. */
 static void compare_packages(json_t *findings, const json_t *hosts, const json_t *keys)
 {
-	char list[TEXT_SIZE] = "", text[TEXT_SIZE];
+	char list[PACKAGES_NAMED * TEXT_SIZE] = "", text[TEXT_SIZE];
 	unsigned count = 0;
 	const char *key;
 	json_t *unused;

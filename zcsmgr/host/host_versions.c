@@ -4,8 +4,7 @@
 #include <string.h>
 
 #include "host_internal.h"
-
-enum { OUTPUT_SIZE = 64 * 1024 };
+#include "host_packages.h"
 
 /* Reads "Corosync Cluster Engine, version '3.1.7'". */
 static void add_corosync(struct host *host)
@@ -41,24 +40,16 @@ static void add_system(struct host *host)
 	host_add(host, "version", "system", text);
 }
 
-/* Reads lines of "ii NAME VERSION". */
+/* If the query fails, no fact is added, so that the packages do not count as missing. */
 static void add_packages(struct host *host)
 {
-	static const char *const dpkg[] = {
-		"dpkg-query", "-W", "-f", "${db:Status-Abbrev}${Package} ${Version}\\n",
-		"zimbra-*",   NULL};
-	static const char *const rpm[] = {
-		"rpm", "-qa", "--qf", "ii %{NAME} %{VERSION}-%{RELEASE}\\n", "zimbra-*", NULL};
-	static char output[OUTPUT_SIZE];
-	char *rest = output, *line, name[64], version[64];
+	static struct host_packages packages;
 
-	host_run(dpkg, output, sizeof(output));
-	if (!output[0])
-		host_run(rpm, output, sizeof(output));
+	if (!host_packages_read(&packages))
+		return;
 	host_add(host, "package", "zimbra-core", "");
-	while ((line = strsep(&rest, "\n")) != NULL)
-		if (sscanf(line, "ii %63s %63s", name, version) == 2)
-			host_add(host, "package", name, version);
+	for (unsigned i = 0; i < packages.count; i++)
+		host_add(host, "package", packages.all[i].name, packages.all[i].version);
 }
 
 void host_versions(struct host *host)
