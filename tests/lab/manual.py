@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Extracts the commands of docs/zimbra.md, so that tests run what an administrator would type."""
+
+import pathlib
+import re
+from typing import NamedTuple
+
+from cluster import SOURCE
+from watched import NAMES
+
+PAGE = pathlib.Path(SOURCE, "docs", "zimbra.md")
+# The node for the following commands; a reference to another section; or an indented command.
+TOKEN = re.compile(r"On `(?P<node>\w+)`|Run \[[^]]+\]\(#(?P<anchor>[\w-]+)\)|^ {4,}(?P<line>\S.*)$", re.M)
+
+
+class Command(NamedTuple):
+    node: int
+    line: str
+
+
+def section(anchor: str) -> str:
+    parts = [part.partition("\n") for part in PAGE.read_text(encoding="utf-8").split("\n## ")]
+    return {title.lower().replace(" ", "-"): text for title, _, text in parts}[anchor]
+
+
+def commands(text: str) -> list[Command]:
+    found, node = [], None
+    for token in TOKEN.finditer(text):
+        if token["node"]:
+            node = NAMES.index(token["node"]) + 1
+        elif token["anchor"]:
+            found += commands(section(token["anchor"]))
+        else:
+            assert node, f"the manual does not say on which node to run: {token['line']}"
+            found.append(Command(node, token["line"]))
+    assert found, f"no commands in: {text}"
+    return found
+
+
+def steps(anchor: str, first: int = 1, last: int = 99) -> list[Command]:
+    """The commands of a section's numbered steps from first to last."""
+    texts = re.split(r"^\d+\. ", section(anchor), flags=re.M)
+    return [command for text in texts[first:last + 1] for command in commands(text)]
+
+
+def quoted(anchor: str, beginning: str) -> str:
+    """A command that a section has in its prose or in a table."""
+    return next(text for text in re.findall(r"`([^`]+)`", section(anchor)) if text.startswith(beginning))

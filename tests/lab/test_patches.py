@@ -1,0 +1,252 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The procedures of docs/zimbra.md for patches and upgrades, run as printed there."""
+
+import json
+import re
+
+import pytest
+
+import manual
+from cluster import run, write
+from manual import steps
+from package_cluster import PackageCluster
+from stage import counted, reset
+from watched import NAMES
+
+PATCH, UPGRADE, FAILURES = "patches", "upgrading-zimbra", "if-a-step-fails"
+PACKAGES = "Zimbra's packages"
+HOLD, UNHOLD = (manual.quoted("holding-the-packages", f"apt-mark {verb}") for verb in ("hold", "unhold"))
+
+
+@pytest.fixture(scope="module")
+def kind():
+    return PackageCluster
+
+
+@pytest.fixture(scope="module", autouse=True)
+def installed(built):
+    reset(built, home=True)
+    built.baseline = findings(built)  # such as the lab's lack of fencing
+    built.publish_release()
+    follow(built, steps("installing", 4, 6))
+    for node in built.nodes:
+        built.type(node, "apt-get install tool")
+
+
+@pytest.fixture
+def mail(lab, request):
+    with counted(lab, request.node.name, 5) as mails:
+        yield mails
+
+
+def findings(lab):
+    return [one for one in json.loads(lab.zcsmgr(1, "--json", "check", check=False).stdout)
+            if one["finding"] != "ok"]
+
+
+def problems(lab):
+    """{(node, object): text}, without what `check` says about any lab. A difference has no node."""
+    return {(one.get("node"), one["object"]): one["text"]
+            for one in findings(lab) if one not in lab.baseline}
+
+
+def follow(lab, commands):
+    for node, line in commands:
+        if line == "zcsmgr check":
+            assert problems(lab) == {}
+        else:
+            lab.type(node, line)
+
+
+def on_braavos(commands):
+    return [(2, line.replace("astapor", "braavos")) for _, line in commands]
+
+
+def split(commands, text):
+    """The commands before the first that has the text, that one, and those after it."""
+    index = next(index for index, (_, line) in enumerate(commands) if text in line)
+    return commands[:index], commands[index], commands[index + 1:]
+
+
+def database(lab, node):
+    """{package: "hold installed VERSION"} for Zimbra's packages."""
+    listing = lab.exec(node, "dpkg-query", "-Wf",
+                       "${Package} ${db:Status-Want} ${db:Status-Status} ${Version}\n", "zimbra-*").stdout
+    return dict(line.split(" ", 1) for line in listing.splitlines() if "not-installed" not in line)
+
+
+def assert_patched(lab, version):
+    """Both nodes have the version and hold it, and Zimbra runs with its files after a move."""
+    packages = database(lab, 1)
+    assert packages == database(lab, 2)
+    assert all(state.startswith("hold installed ") for state in packages.values())
+    assert "zimbra-dnscache" not in packages
+    for name in ("zimbra-patch", "zimbra-openssl", f"zimbra-zimlet-{version}"):
+        assert packages[name] == f"hold installed {version}"
+    assert problems(lab) == {}
+    standby = 3 - lab.wait_holder()
+    assert lab.type(standby, "ls -A /opt/zimbra") == ""
+    lab.wait_sync()
+    lab.zcsmgr(1, "move", "zimbra", NAMES[standby - 1])
+    assert lab.facts(standby)["mail"]
+    for path in ("lib/patch-level", "common/lib/libssl"):
+        assert lab.type(standby, f"cat /opt/zimbra/{path}") == version
+
+
+def cut_power_during(lab, command):
+    lab.put(command.node, "/run/lab/postinst-hang", "")
+    with lab.typing(*command):
+        lab.until("the patch's script runs", lambda: lab.exec(
+            command.node, "test", "-e", "/run/lab/postinst-hangs", check=False).returncode == 0, 120, 0.2)
+        lab.crash(command.node)
+
+
+def run_cron_job(lab, node):
+    """As cron does: with the variables that precede the job in the crontab. Output would be mailed."""
+    before, job = lab.type(node, "crontab -u zimbra -l").split("*/10 * * * * ")
+    variables = dict(re.findall(r"^(\w+)=(.*)$", before, re.M))
+    result = lab.exec(node, "setpriv", "--reuid=zimbra", "--regid=zimbra", "--init-groups", "env", "-i",
+                      "PATH=/usr/bin:/bin", *(f"{name}={value}" for name, value in variables.items()),
+                      variables["SHELL"], "-c", job.splitlines()[0], check=False)
+    return result.stdout + result.stderr
+
+
+def test_check_names_the_command_that_holds_the_packages(lab):
+    assert problems(lab) == {}
+    lab.type(2, "apt-mark unhold zimbra-patch")
+    found = problems(lab)
+    assert list(found) == [("braavos", PACKAGES)]
+    assert re.match(r"1 of \d+ not held, such as zimbra-patch", found["braavos", PACKAGES])
+    assert re.findall("`(.*)`", found["braavos", PACKAGES]) == [HOLD]
+    lab.type(2, HOLD)
+    assert problems(lab) == {}
+
+
+def test_a_system_upgrade_leaves_zimbra_alone_and_the_procedure_patches_it(lab, mail):
+    before, version = database(lab, 1), lab.publish_patch()
+    for node in lab.nodes:
+        lab.type(node, "apt update && apt upgrade && apt full-upgrade && apt autoremove")
+        assert lab.type(node, "dpkg-query -Wf '${Version}' tool") == version
+        assert database(lab, node) == before
+    assert lab.type(2, "ls -A /opt/zimbra") == ""
+
+    follow(lab, steps(PATCH, 1, 3))
+    found = problems(lab)
+    assert list(found) == [(None, PACKAGES)], "held packages are compared"
+    assert f"zimbra-patch ({version} on astapor, {int(version) - 1} on braavos)" in found[None, PACKAGES]
+
+    mail.flows()
+    servers = lab.suite(1)
+    follow(lab, steps(PATCH, 4))
+    assert lab.suite(1) == servers, "patching the standby causes no downtime"
+    assert_patched(lab, version)
+
+
+def test_an_upgrade_breaks_on_a_hold_and_succeeds_as_described(lab, mail):
+    version = lab.publish_release()
+    before, installer, _ = split(steps(UPGRADE, 1, 2), "./install.sh")
+    follow(lab, [command for command in before if command.line != UNHOLD])
+    assert "Held packages were changed" in lab.type(*installer, exit_code=1)
+    lab.type(1, "test ! -e /opt/zimbra/jetty/webapps/service")
+    assert not lab.facts(1)["mail"]
+
+    follow(lab, steps(UPGRADE, 2, 4))
+    assert set(problems(lab)) == {(None, "/etc/logrotate.d/zimbra"), (None, "Zimbra's crontab")}
+    follow(lab, steps(UPGRADE, 5))
+    assert "installer" not in lab.type(1, "cat /etc/hosts")
+    assert run_cron_job(lab, 2) == ""
+    assert database(lab, 2)["zimbra-core"] == f"hold installed {version}"
+    assert_patched(lab, version)
+    assert lab.type(2, "cat /opt/zimbra/jetty/webapps/service/version") == version
+
+
+def test_cron_jobs_run_on_the_active_node_and_are_silent_on_the_standby(lab):
+    assert run_cron_job(lab, 1) == "the job ran\n"
+    assert run_cron_job(lab, 2) == ""
+    lab.type(2, "crontab -u zimbra -l | grep -v ^BASH_ENV= | crontab -u zimbra -")
+    assert "No such file or directory" in run_cron_job(lab, 2)
+    follow(lab, manual.commands(manual.section("cron-and-logrotate")))
+    assert run_cron_job(lab, 2) == ""
+
+
+def test_the_active_node_is_lost_during_a_patch_and_stays_down(lab, mail):
+    version = lab.publish_patch()
+    before, install, _ = split(steps(PATCH, 1, 2), "--only-upgrade")
+    follow(lab, before)
+    cut_power_during(lab, install)
+    lab.until("the loss is noticed", lambda: lab.news(2, "NODE_LOST"))
+    lab.zcsmgr(2, "confirm-down", "astapor", "--yes", "--accept-loss")
+    assert "WHY_UNTIL" in lab.why(2) and not lab.facts(2)["primary"]
+    lab.type(2, manual.quoted(FAILURES, "zcsmgr start"))
+    follow(lab, on_braavos(steps(PATCH, 2, 3)))
+    assert lab.type(2, "cat /opt/zimbra/lib/patch-level") == version
+    mail.flows()
+
+    lab.boot(1)
+    lab.wait_back(1)
+    lab.wait_sync()
+    assert any("is unfinished" in one["text"] for one in findings(lab) if one.get("node") == "astapor")
+    follow(lab, [*steps(PATCH, 1, 1), (1, manual.quoted(FAILURES, "dpkg")), *steps(PATCH, 2, 3)])
+    assert_patched(lab, version)
+
+
+def test_the_standby_is_lost_during_a_patch(lab):
+    version = lab.publish_patch()
+    follow(lab, steps(PATCH, 1, 3))
+    before, install, _ = split(steps(PATCH, 4), "--only-upgrade")
+    follow(lab, before)
+    cut_power_during(lab, install)
+    lab.boot(2)
+    lab.wait_back(2)
+    lab.wait_sync()
+    assert lab.status(2)["nodes"][1]["standby"] and lab.facts(1)["mail"]
+    *_, rest = split(steps(PATCH, 4), "mv ")
+    follow(lab, [(2, manual.quoted(FAILURES, "dpkg")), *rest])
+    assert_patched(lab, version)
+
+
+def test_a_script_that_needs_a_running_zimbra_is_finished_on_the_active_node(lab):
+    version = lab.publish_patch()
+    lab.put(2, "/run/lab/postinst-needs-zimbra", "")
+    before, install, rest = split(steps(PATCH, 4, 4), "--only-upgrade")
+    follow(lab, steps(PATCH, 1, 3) + before)
+    lab.type(*install, exit_code=100)
+    follow(lab, rest)
+    found = problems(lab)
+    assert list(found) == [("braavos", PACKAGES)]
+    assert "zimbra-patch is unfinished" in found["braavos", PACKAGES]
+    follow(lab, on_braavos(steps(PATCH, 1, 3)))
+    lab.type(2, "rm /run/lab/postinst-needs-zimbra")
+    assert_patched(lab, version)
+
+
+@pytest.fixture
+def status_file(lab):
+    """Replaces dpkg's database on braavos for one test."""
+    saved = lab.type(2, "cat /var/lib/dpkg/status")
+    yield lambda text: lab.put(2, "/var/lib/dpkg/status", text)
+    lab.put(2, "/var/lib/dpkg/status", saved)
+
+
+def test_a_damaged_database_is_reported_and_not_compared(lab, status_file):
+    status_file("damaged\n")
+    found = problems(lab)
+    assert list(found) == [("braavos", PACKAGES)]
+    assert found["braavos", PACKAGES].startswith("not checked or compared")
+
+
+def test_an_rpm_is_held_by_a_version_lock_of_the_installed_version(lab, status_file, tmp_path):
+    write(f"{tmp_path}/spec", "Name: zimbra-core\nVersion: 10.1.0\nRelease: 1.el9\nSummary: a dummy\n"
+          "License: none\nBuildArch: noarch\n%description\n%files\n")
+    run(["rpmbuild", "-bb", "-D", f"_topdir {tmp_path}", "-D", f"_dbpath {tmp_path}/db",
+         "-D", f"_rpmdir {lab.path('release')}", f"{tmp_path}/spec"])
+    status_file("")
+    lab.type(2, "rpm -i noarch/*.rpm && mkdir -p /etc/dnf/plugins")
+    locks = "/etc/dnf/plugins/versionlock.list"
+    lab.put(2, locks, "# zimbra-core-0:10.1.0-1.el9.*\nzimbra-core-0:10.1.1-1.el9.*\n")
+    found = problems(lab)
+    assert manual.quoted("holding-the-packages", "dnf versionlock add") in found["braavos", PACKAGES]
+    assert "10.1.0-1.el9 on braavos" in found[None, PACKAGES]
+    lab.put(2, locks, "\r\n# a comment\r\nzimbra-core-0:10.1.0-1.el9.*")
+    assert list(problems(lab)) == [(None, PACKAGES)]
+    lab.type(2, "rpm -e zimbra-core")
