@@ -46,26 +46,6 @@ def test_it_is_refused_where_the_power_would_be_cut(lab, mail):
     assert mail.failures() == failures
 
 
-def test_a_power_switch_that_refuses_fails_the_test_and_interrupts_nobody(lab, mail):
-    """It fails at the prompt, after the command has checked the nodes."""
-    failures = mail.failures()
-    keyboard, terminal = pty.openpty()
-    with subprocess.Popen(lab.command(2, ["zcsmgr", "crash-test", "zimbra"]), stdin=terminal,
-                          stderr=subprocess.PIPE, text=True) as command:
-        assert any("will be powered off" in line for line in command.stderr)
-        open(lab.path("bmc-fail"), "w", encoding="ascii").close()
-        os.write(keyboard, b"y\n")
-        shown = command.stderr.read()
-    os.close(keyboard)
-    os.close(terminal)
-    os.unlink(lab.path("bmc-fail"))
-    assert command.returncode == 2
-    assert "failed to power off astapor" in " ".join(shown.split())
-    mail.flows()
-    assert mail.failures() == failures
-    lab.wait_active(1)
-
-
 def test_a_planned_move_goes_there_and_back(lab, mail):
     for at in (1, 2):
         answer = json.loads(lab.zcsmgr(at, "--json", "crash-test", "zimbra", "--move",
@@ -107,3 +87,24 @@ def test_it_fails_if_the_standby_is_promoted_only_once_its_peer_is_back(lab):
     failed = lab.zcsmgr(2, "--json", "crash-test", "zimbra", "--yes", check=False, timeout=240)
     assert failed.returncode == 2, failed.stdout + failed.stderr
     assert "fence-peer handler must reach zcsmgrd" in json.loads(failed.stdout)["text"]
+
+
+def test_a_power_switch_that_refuses_fails_the_test_and_interrupts_nobody(lab, mail):
+    """It fails at the prompt, after the command has checked the nodes. This is the last test: a failed
+    power-off may still act, so for a while no service moves to that node."""
+    failures = mail.failures()
+    keyboard, terminal = pty.openpty()
+    with subprocess.Popen(lab.command(2, ["zcsmgr", "crash-test", "zimbra"]), stdin=terminal,
+                          stderr=subprocess.PIPE, text=True) as command:
+        assert any("will be powered off" in line for line in command.stderr)
+        open(lab.path("bmc-fail"), "w", encoding="ascii").close()
+        os.write(keyboard, b"y\n")
+        shown = command.stderr.read()
+    os.close(keyboard)
+    os.close(terminal)
+    os.unlink(lab.path("bmc-fail"))
+    assert command.returncode == 2
+    assert "failed to power off astapor" in " ".join(shown.split())
+    mail.flows()
+    assert mail.failures() == failures
+    lab.wait_active(1)
