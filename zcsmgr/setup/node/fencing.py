@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Fence devices: their options on the command line, their passwords, and a test from the peer."""
 import argparse
-import codecs
 import re
 from typing import Dict, NamedTuple, Tuple
 
 from base.console import Console
 from base.host import Host
 from base.outcome import Refusal, Timeout, UsageError
+from base.password import read as read_password_file
 from base.review import Review
 
 SECRET = re.compile(r"(pass|pwd|secret|token|community|api.?key|_kg)(?!.*[_-](script|file|path)$)", re.I)
@@ -71,18 +71,7 @@ def _checked(password: str, source: str) -> str:
 
 
 def read_password(path: str) -> str:
-    try:
-        with open(path, "rb") as file:
-            data = file.read(8 * VALUE_SIZE)
-        text = data.decode("utf-16"
-                           if data[:2] in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig")
-    except OSError as error:
-        raise UsageError(f"--password-file {path}: {error.strerror}") from None
-    except UnicodeError:
-        raise UsageError(f"--password-file {path}: save the file as UTF-8") from None
-    if not text.strip():
-        raise UsageError(f"--password-file {path}: the file is empty")
-    return _checked(text.strip("\r\n"), f"the password in {path}")
+    return _checked(read_password_file(path), f"the password in {path}")
 
 
 def ask_password(console: Console, node: str) -> str:
