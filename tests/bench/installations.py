@@ -181,7 +181,8 @@ class Installation:
               "ds:UpToDate/UpToDate" in lab.observed(1)["/proc/drbd"], 120, 1)
         # Once its services run, zcsmgr tries the fence devices. That is not part of idling.
         until("zcsmgr has tried the fence devices",
-              lambda: not any(lab.pids(node, "zcsmgr-operate") for node in lab.nodes), 180, 1)
+              lambda: not any(lab.pids(node, name) for node in lab.nodes
+                              for name in ("zcsmgr-operate", "zcsmgr-search")), 180, 1)
         lab.save(self.snapshot)
         write(lab.path("saved", self.snapshot), "")
 

@@ -13,6 +13,7 @@
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -104,21 +105,20 @@ static void it_is_unmounted_in_other_mount_namespaces_once_it_is_unmounted_here(
 	assert_int_equal(end(&other), SIGKILL);
 }
 
-static void only_roots_corosync_is_spared(void **state)
+static void only_roots_corosync_and_searches_are_spared(void **state)
 {
 	static const struct {
 		const char *name;
 		uid_t user;
 		int ended_by;
 	} others[] = {
-		{"corosync", 0, SIGKILL},
-		{"corosync-qdevic", 0, SIGKILL},
-		{"corosync", 65534, SIGTERM},
-		{"corosync\nmine", 65534, SIGTERM},
+		{"corosync", 0, SIGKILL},	   {"corosync-qdevic", 0, SIGKILL},
+		{"corosync", 65534, SIGTERM},	   {"corosync\nmine", 65534, SIGTERM},
+		{"zcsmgr-search", 65534, SIGTERM}, {"zcsmgr-watch", 0, SIGTERM},
 	};
 
 	(void)state;
-	for (unsigned i = 0; i < 4; i++) {
+	for (unsigned i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
 		struct other other = begin(others[i].name, others[i].user, true);
 		struct mount_users users = {0};
 
@@ -128,6 +128,89 @@ static void only_roots_corosync_is_spared(void **state)
 		assert_int_equal(end(&other), others[i].ended_by);
 	}
 }
+
+/* ---- two searches at once ------------------------------------------------------------------- */
+
+static const struct stat *pause_at; /* NULL: nowhere */
+
+/* Replaces libc's close(), to pause a search while it has a certain file open. */
+int close(int fd)
+{
+	struct stat file;
+
+	if (pause_at && fstat(fd, &file) == 0 && file.st_dev == pause_at->st_dev &&
+	    file.st_ino == pause_at->st_ino) {
+		pause_at = NULL;
+		raise(SIGSTOP);
+	}
+	return (int)syscall(SYS_close, fd);
+}
+
+/* Starts a search for the users of an unrelated mount. Returns when the search has opened that
+   entry of the user's /proc/PID. */
+static pid_t begin_search(const struct other *user, const char *entry)
+{
+	int unrelated = INT32_MAX, status;
+	const struct mount_users_place at = {.mounts = &unrelated, .mount_count = 1};
+	struct mount_users users = {0};
+	struct stat file;
+	char path[64];
+	pid_t pid;
+
+	snprintf(path, sizeof(path), "/proc/%d/%s", user->pid, entry);
+	assert_int_equal(stat(path, &file), 0);
+	pid = fork();
+	if (pid == 0) {
+		prctl(PR_SET_NAME, "zcsmgr-operate");
+		pause_at = &file;
+		_exit(mount_users_signal(&at, true, 0, &users) != 0);
+	}
+	assert_int_equal(waitpid(pid, &status, WUNTRACED), pid);
+	assert_true(WIFSTOPPED(status));
+	return pid;
+}
+
+static void assert_search_finishes(pid_t search)
+{
+	int status;
+
+	kill(search, SIGCONT);
+	assert_int_equal(waitpid(search, &status, 0), search);
+	assert_int_equal(status, 0);
+}
+
+static void the_stop_of_another_file_system_is_not_killed_for_examining_a_file(void **state)
+{
+	struct other user = begin("sleep", 0, true);
+	pid_t search = begin_search(&user, "cwd");
+	struct mount_users users = {0};
+	char killed[64];
+
+	(void)state;
+	assert_int_equal(mount_users_signal(&user.at, false, SIGTERM, &users), 0);
+	assert_int_equal(end(&user), SIGTERM);
+	assert_search_finishes(search);
+	assert_int_equal(users.count, 2);
+	snprintf(killed, sizeof(killed), "sleep (%d, root)", user.pid);
+	assert_string_equal(users.killed.others, killed);
+}
+
+static void the_stop_of_another_file_system_is_not_killed_for_examining_a_namespace(void **state)
+{
+	struct other user = begin("sleep", 0, false);
+	pid_t search = begin_search(&user, "ns/mnt");
+	struct mount_users users = {0};
+
+	(void)state;
+	end(&user); /* now only the search keeps the namespace */
+	assert_int_equal(mount_users_signal(&user.at, true, 0, &users), 0);
+	assert_search_finishes(search);
+	assert_int_equal(users.count, 1);
+	assert_int_equal(users.list[0].process.facts.pid, search);
+	assert_true(users.list[0].spared);
+}
+
+/* ---- parsing -------------------------------------------------------------------------------- */
 
 static void only_what_root_started_and_runs_counts_as_root(void **state)
 {
@@ -174,7 +257,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			it_is_unmounted_in_other_mount_namespaces_once_it_is_unmounted_here),
-		cmocka_unit_test(only_roots_corosync_is_spared),
+		cmocka_unit_test(only_roots_corosync_and_searches_are_spared),
+		cmocka_unit_test(
+			the_stop_of_another_file_system_is_not_killed_for_examining_a_file),
+		cmocka_unit_test(
+			the_stop_of_another_file_system_is_not_killed_for_examining_a_namespace),
 		cmocka_unit_test(only_what_root_started_and_runs_counts_as_root),
 		cmocka_unit_test(only_services_of_the_host_are_named),
 	};

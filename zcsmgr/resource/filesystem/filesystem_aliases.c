@@ -16,6 +16,7 @@
 #include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_shared.h"
+#include "mount_users_process.h"
 #include "proc.h"
 
 enum {
@@ -145,9 +146,12 @@ static void go_home(const struct home *home)
 /* Returns false if the process has exited, or if path is not a mount namespace. */
 static bool enter(const char *path)
 {
-	int namespace = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-	bool entered = namespace >= 0 && setns(namespace, CLONE_NEWNS) == 0;
+	int namespace;
+	bool entered;
 
+	mount_users_process_mark_search();
+	namespace = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	entered = namespace >= 0 && setns(namespace, CLONE_NEWNS) == 0;
 	if (namespace >= 0)
 		close(namespace);
 	return entered;

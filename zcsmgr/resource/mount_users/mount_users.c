@@ -127,7 +127,8 @@ static bool visit(struct scan *scan, pid_t pid, int folder)
 	if (user.ways & MOUNT_USERS_FREED)
 		add(scan->found->freed, &user.process);
 	user.ways &= ~(unsigned)MOUNT_USERS_FREED;
-	if (user.ways == 0)
+	/* Read the name again: the process may have begun a search of its own meanwhile. */
+	if (user.ways == 0 || !proc_facts(pid, &user.process.facts))
 		return false;
 	user.spared = mount_users_process_spared(&user.process, &scan->family);
 	if (scan->found->count++ >= MOUNT_USERS_MAX)
@@ -166,6 +167,7 @@ static int visit_all(struct scan *scan)
 	scan->found->count = 0;
 	if (!proc)
 		return -1;
+	mount_users_process_mark_search();
 	mount_users_process_family(&scan->family);
 	proc_each_in(pid, proc) {
 		folder = proc_open(pid);

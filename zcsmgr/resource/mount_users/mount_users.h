@@ -46,8 +46,9 @@ struct mount_users {
 
 /*
  * Finds the processes that use the file system, and sends each of them the signal, or none if it is
- * 0. Never signals this process and its ancestors, process 1, root's corosync, and kernel threads.
- * Returns 0, or -1 with errno if /proc cannot be read.
+ * 0. Never signals this process and its ancestors, process 1, root's corosync, kernel threads, and
+ * other searches (mount_users_process_mark_search()). Returns 0, or -1 with errno if /proc cannot
+ * be read.
  *
  * SIGTERM is sent once to each process. One that has only its current directory or a mount there,
  * such as a shell, has nothing to save, and gets SIGKILL after a second.

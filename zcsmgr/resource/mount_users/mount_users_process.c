@@ -5,7 +5,10 @@
 #include <pwd.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
+
+static const char search_name[] = "zcsmgr-search";
 
 /* ---- parsing -------------------------------------------------------------------------------- */
 
@@ -87,6 +90,11 @@ void mount_users_process_family(struct mount_users_family *family)
 
 /* ---- protecting and describing -------------------------------------------------------------- */
 
+void mount_users_process_mark_search(void)
+{
+	prctl(PR_SET_NAME, search_name);
+}
+
 bool mount_users_process_spared(const struct mount_users_process *process,
 				const struct mount_users_family *family)
 {
@@ -95,6 +103,8 @@ bool mount_users_process_spared(const struct mount_users_process *process,
 	/* Without corosync this node would be fenced, and helpers such as corosync-qdevice provide
 	   a vote. Only root's count, because any user may give a program that name. */
 	if (process->root && strncmp(process->facts.name, "corosync", strlen("corosync")) == 0)
+		return true;
+	if (process->root && strcmp(process->facts.name, search_name) == 0)
 		return true;
 	for (unsigned i = 0; i < family->count; i++)
 		if (family->pids[i] == process->facts.pid)

@@ -33,6 +33,14 @@ void mount_users_process_identify(int folder, struct mount_users_process *proces
 /* Finds this process and its ancestors. */
 void mount_users_process_family(struct mount_users_family *family);
 
+/*
+ * Call this before opening the files, sockets or mount namespaces of other processes. That makes
+ * this process a user of their file systems for a moment, and a concurrent stop of one of them
+ * would kill it. The mark is the process name, which children inherit until they execute a program.
+ * It is never removed, because the other stop reads it some time after it has seen the use.
+ */
+void mount_users_process_mark_search(void);
+
 /* Whether the process must not be signalled. */
 bool mount_users_process_spared(const struct mount_users_process *process,
 				const struct mount_users_family *family);
