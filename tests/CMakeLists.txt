@@ -17,6 +17,15 @@ ProcessorCount(processors)
 math(EXPR all_but_one "${processors} + 2")
 set(quiet RESOURCE_LOCK processors PROCESSORS ${all_but_one} COST 1000)
 
+# These search all processes for the users of a file system. Each gets its own pid namespace.
+set(searching "^(test_|lab\\.)(filesystem|lvm|mounts|mount_.*)$")
+function(isolation_of name variable)
+	set(${variable} "" PARENT_SCOPE)
+	if(name MATCHES "${searching}")
+		set(${variable} ${CMAKE_CURRENT_SOURCE_DIR}/lab/isolated PARENT_SCOPE)
+	endif()
+endfunction()
+
 # Unit tests: one program a file, cmocka, everything but main() linked in. What is labelled "sanitized"
 # is also run with the sanitizers, see tests/run.
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
@@ -37,7 +46,8 @@ foreach(source ${unit_tests})
 	add_executable(${name} ${source})
 	target_link_libraries(${name} PRIVATE daemon check cli ${web} PkgConfig::CMOCKA)
 	target_compile_definitions(${name} PRIVATE SOURCE_DIRECTORY="${PROJECT_SOURCE_DIR}")
-	add_test(NAME unit.${name} COMMAND ${name})
+	isolation_of(${name} isolated)
+	add_test(NAME unit.${name} COMMAND ${isolated} $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.${name} PROPERTIES TIMEOUT 300 LABELS "unit;sanitized")
 endforeach()
 set_tests_properties(unit.test_executor PROPERTIES ${long}) # a minute, mostly of waiting
@@ -94,7 +104,9 @@ add_executable(enter lab/enter.c)
 set_target_properties(zmmtactl old_kernel enter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${LAB_BIN})
 # What makes and ends processes, once more with the system calls of Linux 4.18.
 foreach(name test_cgroup_tree test_mount_users test_program test_zimbra_process)
-	add_test(NAME unit.old_kernel.${name} COMMAND old_kernel $<TARGET_FILE:${name}>)
+	isolation_of(${name} isolated)
+	add_test(NAME unit.old_kernel.${name}
+		COMMAND ${isolated} $<TARGET_FILE:old_kernel> $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.old_kernel.${name} PROPERTIES TIMEOUT 120
 		LABELS "unit;sanitized")
 endforeach()
@@ -129,7 +141,8 @@ add_custom_command(TARGET drbdadm POST_BUILD
 	COMMAND ${CMAKE_COMMAND} -E create_symlink drbdadm ${CMAKE_BINARY_DIR}/lab/drbdsetup)
 
 function(add_pytest name label directory)
-	add_test(NAME ${name} COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider
+	isolation_of(${name} isolated)
+	add_test(NAME ${name} COMMAND ${isolated} /usr/bin/python3 -m pytest -q -p no:cacheprovider
 		--durations=5 ${ARGN}
 		WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/${directory})
 	set_tests_properties(${name} PROPERTIES TIMEOUT 1800 LABELS ${label}

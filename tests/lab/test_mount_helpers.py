@@ -6,6 +6,7 @@ import json
 import os
 import signal
 import sys
+import uuid
 from pathlib import Path
 from typing import Iterator, List, Tuple
 
@@ -25,7 +26,7 @@ class Node(Stack):
     def __init__(self, folder: Path) -> None:
         super().__init__(folder)
         self.files = folder
-        self.cgroup = Path(cgroup_root(), f"zcsmgr-test-helpers-{os.getpid()}")
+        self.cgroup = Path(cgroup_root(), f"zcsmgr-test-helpers-{uuid.uuid4().hex}")
         for name in ("payload", "operation"):
             (self.cgroup / name).mkdir(parents=True)
         (folder / "sbin").mkdir()
