@@ -17,6 +17,17 @@
    with. */
 #define INITIAL_PID_NAMESPACE "pid:[4026531836]"
 
+enum place { PLACE_UNKNOWN, PLACE_MACHINE, PLACE_CONTAINER };
+
+static enum place find_place(void)
+{
+	char name[64] = "";
+
+	if (readlink("/proc/self/ns/pid", name, sizeof(name) - 1) < 0)
+		return PLACE_UNKNOWN;
+	return strcmp(name, INITIAL_PID_NAMESPACE) == 0 ? PLACE_MACHINE : PLACE_CONTAINER;
+}
+
 /* ---- sync ----------------------------------------------------------------------------------- */
 
 static void *run_sync(void *done)
@@ -29,9 +40,12 @@ static void *run_sync(void *done)
 /* The descriptor stays open, because the thread may still use it afterwards. */
 void self_reset_sync(uint32_t patience_ms)
 {
-	struct pollfd done = {.fd = eventfd(0, EFD_CLOEXEC), .events = POLLIN};
+	struct pollfd done = {.events = POLLIN};
 	pthread_t thread;
 
+	if (find_place() == PLACE_CONTAINER)
+		return;
+	done.fd = eventfd(0, EFD_CLOEXEC);
 	if (thread_start(&thread, run_sync, (void *)(intptr_t)done.fd) != 0)
 		return;
 	pthread_detach(thread);
@@ -40,22 +54,13 @@ void self_reset_sync(uint32_t patience_ms)
 
 /* ---- reset ---------------------------------------------------------------------------------- */
 
-/* Returns false in doubt: sysrq would reboot the host of a container. */
-static bool is_whole_machine(void)
-{
-	char name[64];
-	ssize_t length = readlink("/proc/self/ns/pid", name, sizeof(name));
-
-	return length == (ssize_t)strlen(INITIAL_PID_NAMESPACE) &&
-	       memcmp(name, INITIAL_PID_NAMESPACE, (size_t)length) == 0;
-}
-
 /* Reboots at once: the kernel stops nothing and calls no driver. */
 static void by_sysrq(char *text, size_t size)
 {
 	int fd, error;
 
-	if (!is_whole_machine()) {
+	/* Not in doubt either: sysrq would reboot the host of a container. */
+	if (find_place() != PLACE_MACHINE) {
 		snprintf(text, size, "not in the initial pid namespace");
 		return;
 	}

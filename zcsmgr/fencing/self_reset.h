@@ -11,8 +11,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Flushes cached data to all disks, and waits at most patience_ms. A hung sync continues in its own
- * thread. */
+/*
+ * Flushes cached data to all disks, and waits at most patience_ms. A hung sync continues in its own
+ * thread.
+ *
+ * Does nothing in a container. The kernel's cache outlives the container, and the container could
+ * not end while that thread waits for any disk of the host.
+ */
 void self_reset_sync(uint32_t patience_ms);
 
 /* Returns only on failure. text has the error of each method. */

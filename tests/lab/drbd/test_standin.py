@@ -104,7 +104,7 @@ def test_a_mounted_device_is_not_demoted(pair):
     assert "State change failed: (-12) Device is held open by someone" in refused.err
     down = pair.a.adm("down", check=False)
     assert down.code == 11 and "failed to demote" in down.err
-    pair.a.run("sh", "-c", "echo still writable > /mnt/x && sync", check=True)
+    pair.a.run("sh", "-c", "echo still writable > /mnt/x && sync --file-system /mnt/x", check=True)
     pair.a.run("umount", "/mnt", check=True)
     pair.a.adm("secondary")
 
