@@ -24,6 +24,7 @@ class Changes:
         """Adds to the record's undo list. An entry has one of
           run: a command, which is skipped unless the command `when` succeeds
           restore, remove, revert: the path of a file that was replaced, created, or edited with tags
+          go_back, release: see pair/undo.py
         and perhaps `unless`: a mark that cancels the entry."""
         entry["node"] = host.name
         if entry not in self.record.undo:

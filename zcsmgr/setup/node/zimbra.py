@@ -60,10 +60,14 @@ def add_accounts(accounts: Accounts) -> None:
     accounts.add_user("postfix", "postfix", f"{HOME}/postfix", "/usr/sbin/nologin")
 
 
+def has_dpkg(host: Host) -> bool:
+    return bool(host.which("dpkg-query"))
+
+
 def packages(host: Host) -> Dict[str, str]:
     """The version of each installed package."""
     query = (["dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n"]
-             if host.which("dpkg-query") else
+             if has_dpkg(host) else
              ["rpm", "-qa", "--qf", "installed %{NAME} %{VERSION}-%{RELEASE}\n"])
     return dict(re.findall(r"^installed (\S+) (\S+)$", host.attempt(*query, "zimbra-*").output, re.M))
 

@@ -6,7 +6,7 @@ this node has the only data that counts."""
 from typing import List
 
 from base.plan import Action, Step, never
-from node import cluster, corosync, daemon, lvm, network, replica, systemd, zimbra
+from node import cluster, corosync, daemon, holds, lvm, network, replica, systemd, zimbra
 from node.accounts import Accounts
 from pair import adopt, examples, files, new_disk, new_zimbra
 from pair.spec import Pair
@@ -70,9 +70,10 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
         start.actions.extend(changes.each_once([_await_example(pair)]))
         return [*new_disk.steps(pair), examples.step(pair), start]
     standby = zimbra.Standby(pair.review, changes, here, pair.peer, installer).step()
+    hold = holds.step(changes, pair.hosts)
     if spec.adoption:
-        return [standby, *adopt.steps(pair)]
-    return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), standby]
+        return [standby, hold, *adopt.steps(pair)]
+    return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), standby, hold]
 
 
 def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:

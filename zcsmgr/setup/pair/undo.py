@@ -6,7 +6,7 @@ from typing import Any, Dict
 from base.changes import undo_action
 from base.outcome import Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
-from node import cluster, daemon, drbd, replica
+from node import cluster, daemon, drbd, holds, replica
 from pair import cutover
 from pair.spec import Pair
 
@@ -37,9 +37,13 @@ def _stop_service(pair: Pair) -> None:
 
 def _action(pair: Pair, entry: Dict[str, Any]) -> Action:
     record, host = pair.changes.record, pair.here if entry["node"] == pair.here.name else pair.peer
-    action = (Action(host, "(remove DRBD below Zimbra, mount the disk from /etc/fstab, and start Zimbra)",
-                     never,
-                     lambda: cutover.go_back(pair)) if "go_back" in entry else undo_action(host, entry))
+    if "go_back" in entry:
+        action = Action(host, "(remove DRBD below Zimbra, mount the disk from /etc/fstab, and start Zimbra)",
+                        never, lambda: cutover.go_back(pair))
+    elif "release" in entry:
+        action = holds.release(host, entry["release"])
+    else:
+        action = undo_action(host, entry)
 
     def apply() -> None:
         record.mark(BEGUN)

@@ -5,7 +5,7 @@ from typing import Dict, List
 from base import tagged_lines
 from base.outcome import Refusal
 from base.plan import Action, Step
-from node import cluster, corosync, daemon, fencing, network, system, systemd, zimbra
+from node import cluster, corosync, daemon, fencing, holds, network, system, systemd, zimbra
 from node.accounts import Accounts
 from replace import edits
 from replace.job import Job
@@ -130,6 +130,7 @@ class Machine:
         standby = zimbra.Standby(job.review, job.changes, job.here, job.new, job.options.installer or "")
         # A reload fails while a member of Corosync has no daemon. Later edits are reloaded after the join.
         reload = daemon.command(job.here, "reload")._replace(is_done=lambda: len(corosync.nodes(job.new)) > 1)
-        return [self._prepare(), *([standby.step()] if self._has_zimbra else []),
+        packages = [standby.step(), holds.step(job.changes, [job.here, job.new])] if self._has_zimbra else []
+        return [self._prepare(), *packages,
                 Step("Copy the configuration", [*self._fence_edits, reload, *copies]),
                 self._replicas.metadata_step(), self._join(), self._replicas.connect_step()]
