@@ -45,7 +45,7 @@ def test_one_command_leads_from_blank_disks_to_a_passed_crash_test(built):
     boot = built.boot_id(2)
     with audited(built):
         output = built.type(COMMAND).finish()
-    assert "The failover test has passed" in output
+    assert "The failover test has passed. Mail was not counted" in output
     assert built.boot_id(2) != boot
     assert built.service(1)["holder"] == "astapor"
     assert "zcs-ha.got.com" in built.shell(THIRD, "corosync-qnetd-tool -l")

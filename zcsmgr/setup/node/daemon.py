@@ -15,6 +15,7 @@ from node import cluster, systemd
 
 UNIT, VERIFY_TIMER = "zcsmgr", "zcsmgr-verify.timer"
 WATCHDOG = "/dev/watchdog"
+MAIL_NOT_COUNTED = " Mail was not counted; `zcsmgr crash-test --mailbox` does that."
 
 
 def start_mark(host: Host) -> str:

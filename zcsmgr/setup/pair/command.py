@@ -99,7 +99,8 @@ def _offer_test(pair: Pair, options: argparse.Namespace, may_ask: bool) -> str:
             f"\n{step.title}? This interrupts the service twice.")):
         Plan(console, [step]).apply()
         record.mark(TESTED)
-        return "The failover test has passed." if pair.spec.has_agents else "The switchover test has passed."
+        return (f"The {'failover' if pair.spec.has_agents else 'switchover'} test has passed."
+                + (daemon.MAIL_NOT_COUNTED if pair.spec.service in ("zimbra", "mail") else ""))
     resync = "" if is_synced else "No failover is possible until the initial resync has finished. "
     return f"{resync}Failover is untested: run `zcsmgr setup {pair.spec.peer} --crash-test`."
 

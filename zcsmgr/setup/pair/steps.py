@@ -5,6 +5,7 @@ The peer's daemon starts last. Until then the service cannot move, the peer's re
 this node has the only data that counts."""
 from typing import List
 
+from base.outcome import Failure, Interrupted
 from base.plan import Action, Step, never
 from node import cluster, corosync, daemon, holds, lvm, network, replica, systemd, zimbra
 from node.accounts import Accounts
@@ -90,12 +91,24 @@ def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
 
 
 def failover_test(pair: Pair) -> Step:
-    """A crash test powers the active node off, so the service first moves away from this node."""
+    """A crash test powers the active node off, so the service first moves away from this node. crash-test
+    refuses if it cannot reach the service there, and the service must not stay where clients are shut out."""
     spec, here, console = pair.spec, pair.here, pair.changes.console
 
     def is_on_peer() -> bool:
         service = cluster.find_service(here, spec.service)
         return (service.get("holder"), service.get("phase")) == (pair.peer.name, "active")
+
+    def or_move_back(action: Action) -> Action:
+        def apply() -> None:
+            try:
+                action.apply()
+            except Failure as failure:
+                if not isinstance(failure, Interrupted) and is_on_peer():
+                    console.line(f"  Failed: {failure}\n  Moving {spec.service} back to {here.name} ...")
+                    cluster.command(here, "move", spec.service, here.name)
+                raise
+        return action._replace(apply=apply)
 
     actions: List[Action] = [replica.await_resync(pair.changes, here, spec.volume(spec.nodes[0])),
                              daemon.await_readiness(here, spec.service, "switchover")]
@@ -103,5 +116,5 @@ def failover_test(pair: Pair) -> Step:
         return Step("Test a switchover", [*actions, daemon.crash_test(console, here, "--move", spec.service)])
     return Step(f"Test a switchover to {pair.peer.name}, and a failover by powering it off", [
         *actions, daemon.command(here, "move", spec.service, pair.peer.name)._replace(is_done=is_on_peer),
-        daemon.await_readiness(here, spec.service, "failover"),
-        daemon.crash_test(console, here, spec.service)])
+        or_move_back(daemon.await_readiness(here, spec.service, "failover")),
+        or_move_back(daemon.crash_test(console, here, spec.service))])

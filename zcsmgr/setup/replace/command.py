@@ -91,7 +91,8 @@ def _offer_test(job: Job) -> str:
     Plan(console, [Step(f"Test a switchover of {name}", [daemon.await_readiness(here, name, "switchover"),
                                                          daemon.crash_test(console, here, "--move", name)])
                    for name in (service["name"] for service in job.services)]).apply()
-    return "The switchover test has passed."
+    has_mail = cluster.resources(job.services, "zimbra")
+    return "The switchover test has passed." + (daemon.MAIL_NOT_COUNTED if has_mail else "")
 
 
 def _open_record(record: Record, new: Host, disk_only: bool) -> None:
