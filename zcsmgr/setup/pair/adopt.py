@@ -1,14 +1,27 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps of --adopt. Whatever can fail while mail is still served comes before the cutover."""
+import re
 from functools import partial
 from typing import List
 
 from base.changes import wait
 from base.outcome import Refusal
-from base.plan import Action, Step
+from base.plan import Action, Step, never
 from node import cluster, daemon, drbd, lvm, network, replica, systemd
 from pair import cutover, mail_copy
 from pair.spec import BY_COPY, Pair
+
+# What `check` says of a Zimbra that still runs without DRBD, and what the cutover or a later step changes.
+EXPECTED = re.compile("|".join((
+    "only partly running on this node", "does not exist yet", "is already mounted on",
+    "mount point .* is (not empty|missing)", "/etc/fstab mounts .* even on a standby",
+    "but zcsmgr did not add it", "Zimbra is enabled at boot", "which Zimbra needs to start on this node",
+    "zimbra-enable-sync")))
+
+
+def is_expected(finding: cluster.Json) -> bool:
+    """Any other error is cheaper to fix now than with mail down, or with the file system on DRBD."""
+    return str(finding["object"]).partition("/")[0] == "zimbra" and bool(EXPECTED.search(finding["text"]))
 
 
 def _new_replica(pair: Pair) -> Action:
@@ -29,9 +42,6 @@ def steps(pair: Pair) -> List[Step]:
     spec, changes, here, peer = pair.spec, pair.changes, pair.here, pair.peer
     own, other = spec.nodes
 
-    def is_about_running_server(finding: cluster.Json) -> bool:
-        return str(finding["object"]).partition("/")[0] == spec.service
-
     def before_cutover(action: Action) -> Action:
         return action._replace(is_done=lambda: cutover.has_daemon(pair))
 
@@ -43,10 +53,12 @@ def steps(pair: Pair) -> List[Step]:
     port = wait(here, f"DRBD's port on {peer.name}",
                 partial(network.reaches, here, other.drbd_address, spec.port),
                 f"Allow TCP port {spec.port} between the nodes")
+    # `check` only looks the module up. Secure Boot may still refuse to load it.
+    module = changes.command(here, ["modprobe", "drbd"], never)
     return [room,
             Step(f"Start an empty replica on {peer.name}", [
                 before_cutover(_new_replica(pair)), replica.bring_up(changes, peer, spec.volume(other)),
                 before_cutover(port), before_cutover(daemon.check(changes.console, peer)),
-                before_cutover(daemon.check(changes.console, here, is_about_running_server))]),
+                before_cutover(module), before_cutover(daemon.check(changes.console, here, is_expected))]),
             Step("Put DRBD below Zimbra (mail is down during this step)", [
                 cutover.action(pair), systemd.enable(changes, here, daemon.UNIT)])]
