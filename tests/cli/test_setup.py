@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The parts of the setup program that need no machine: its options and its files."""
+import argparse
 import json
 import pathlib
 import re
 import sys
+from unittest import mock
 
 import pytest
 
@@ -12,10 +14,13 @@ from conftest import run
 SOURCE = pathlib.Path(__file__).parents[2]
 sys.path.append(str(SOURCE / "zcsmgr" / "setup"))
 from base import tagged_lines  # noqa: E402
-from base.outcome import UsageError  # noqa: E402
-from node import drbd, fencing, network  # noqa: E402
-from pair import files  # noqa: E402
-from pair.spec import Node, Spec  # noqa: E402
+from base.changes import Changes  # noqa: E402
+from base.console import Console  # noqa: E402
+from base.host import Host  # noqa: E402
+from base.outcome import Failure, UsageError  # noqa: E402
+from node import drbd, fencing, holds, network  # noqa: E402
+from pair import command as setup, files  # noqa: E402
+from pair.spec import Node, Pair, Spec  # noqa: E402
 from replace import edits  # noqa: E402
 
 
@@ -130,3 +135,46 @@ def test_only_the_replaced_nodes_fence_device_is_edited():
     assert edits.with_fence_device(old, "b", fencing.Device("z", {"plug": '"2'})) == old.replace(
         '"y"', '"z"').replace('ip = "1"', r'plug = "\"2"')
     assert edits.with_fence_device(old + old, "b", fencing.Device("z", {})) is None
+
+
+def test_dnf_gets_its_plugin_and_the_names_that_are_not_locked():
+    host = mock.Mock(**{"which.return_value": "", "succeeds.return_value": False})
+    host.attempt.return_value.output = "installed zimbra-core 10.1-1\ninstalled zimbra-mta-patch 3-1\n"
+    host.text.return_value = "# Added lock on Monday 10:00\nzimbra-mta-patch-0:3-1.*\n"
+    for action in holds.step(Changes(None, mock.Mock(undo=[]), None), [host]).actions:
+        action.apply()
+    assert [" ".join(call.args) for call in host.run.call_args_list] == [
+        "dnf install -y python3-dnf-plugin-versionlock", "dnf versionlock add zimbra-core"]
+
+
+# A cluster whose service moves at once, and whose crash-test ends with the code in the file "code".
+ZCSMGR = """#!/bin/sh
+cd "${0%/*}"
+case $1:$2 in
+crash-test:*) exit "$(cat code)" ;;
+*:move) echo "$4" >holder; echo '{"result": "done"}' ;;
+*:status) echo '{"services": [{"name": "zimbra", "phase": "active", "holder": "'"$(cat holder)"'",
+    "failover": {"ready": true}, "switchover": {"ready": true}}]}' ;;
+esac
+"""
+
+
+def failover_test(folder, code):
+    for name, text in (("zcsmgr", ZCSMGR), ("holder", "astapor"), ("code", str(code))):
+        (folder / name).write_text(text)
+    (folder / "zcsmgr").chmod(0o755)
+    here, peer = (Host(str(folder / "zcsmgr")) for _ in range(2))
+    here.uname, peer.uname = "astapor", "braavos"
+    pair = Pair(example_pair(), here, peer, None, Changes(Console(False), mock.Mock(), None), {})
+    with mock.patch.object(drbd, "state"):
+        return setup._offer_test(pair, argparse.Namespace(crash_test=True), False)
+
+
+def test_a_passed_failover_test_says_that_mail_was_not_counted(tmp_path):
+    assert "Mail was not counted; `zcsmgr crash-test --mailbox`" in failover_test(tmp_path, 0)
+
+
+def test_the_service_moves_back_if_crash_test_refuses_the_peer(tmp_path):
+    with pytest.raises(Failure, match="has not passed"):
+        failover_test(tmp_path, 1)
+    assert (tmp_path / "holder").read_text() == "astapor\n"

@@ -16,6 +16,7 @@ from base.outcome import Failure  # noqa: E402
 from base.plan import Plan, Step  # noqa: E402
 from base.record import Record  # noqa: E402
 from base.review import Review  # noqa: E402
+from node import holds  # noqa: E402
 from pair import cutover, mail_copy, undo  # noqa: E402
 from pair.spec import BY_COPY, Node, Pair, Spec  # noqa: E402
 
@@ -39,7 +40,8 @@ def main(disk, step):
     if step == "undo":
         undo.run(pair, argparse.Namespace(dry_run=False, yes=True))
         return
-    actions = mail_copy.actions(pair) if step == "copy" else [cutover.action(pair)]
+    actions = {"copy": lambda: mail_copy.actions(pair), "cutover": lambda: [cutover.action(pair)],
+               "hold": lambda: holds.step(pair.changes, [pair.here]).actions}[step]()
     Plan(pair.changes.console, [Step(step, actions)]).apply()
 
 

@@ -3,13 +3,17 @@
 
 import glob
 import json
+import sys
 
 import pexpect
 import pytest
 
-from cluster import PACKAGES, require_programs
+from cluster import HERE, PACKAGES, require_programs, write
 from setup_hosts import PASSWORD, TOOLS, ZCSMGR, Hosts
 from test_lvm import lvm_command
+
+sys.path.append(f"{HERE}/../../zcsmgr/setup")
+from pair import adopt  # noqa: E402
 
 EVERY_WAIVER = " ".join(f"--waive {check}" for check in
                         ("address-in-use", "boot-address", "clock", "mtu", "system", "zimbra-packages"))
@@ -192,3 +196,50 @@ def test_the_plan_makes_zimbra_sync_before_the_last_check(hosts):
     *_, sync, check = hosts.setup(f"{hosts.answers} --dry-run", 0)["steps"][-1]["actions"]
     assert check["text"] == "zcsmgr check"
     assert "Usage: zimbra-enable-sync" in hosts.here.shell(sync["text"].split()[0] + " --help")
+
+
+def test_the_plan_holds_the_packages_of_both_nodes_after_the_installers(hosts):
+    steps = hosts.setup(f"{hosts.answers} --dry-run", 0)["steps"]
+    after = steps[[step["title"] for step in steps].index("Install Zimbra's packages on braavos") + 1]
+    assert [(one["node"], one["text"].split()[:2], one["done"]) for one in after["actions"]] == [
+        (node, ["apt-mark", "hold"], False) for node in ("astapor", "braavos")]
+
+
+def test_undo_releases_only_the_holds_that_setup_has_set(hosts):
+    def apply(step):
+        return hosts.here.shell(f"PATH={hosts.environment['PATH']} {sys.executable} {HERE}/setup_steps.py "
+                                f"none {step} >&2; apt-mark showhold").split()
+
+    write(hosts.folder / "status", "".join(
+        f"Package: {name}\nStatus: install ok installed\nVersion: 1\nArchitecture: all\nMaintainer: none\n"
+        "Description: none\n\n" for name in ("other", "zimbra-core", "zimbra-mta", "zimbra-store")))
+    hosts.here.shell(f"mkdir -p /var/lib/dpkg/updates; cp {hosts.folder}/status /var/lib/dpkg\n"
+                     "mount -t tmpfs none /var/cache; apt-mark hold zimbra-mta")
+    assert apply("hold") == apply("hold") == ["zimbra-core", "zimbra-mta", "zimbra-store"]
+    hosts.here.shell("sed -i '/^Package: zimbra-store/,/^$/d' /var/lib/dpkg/status")
+    assert apply("undo") == ["zimbra-mta"]
+
+
+def test_before_the_cutover_only_what_the_adoption_fixes_is_ignored(hosts):
+    def errors():
+        findings = json.loads(hosts.here.shell(
+            f"PATH={hosts.environment['PATH']} {ZCSMGR} check --json --config {config} || true"))
+        found = [one for one in findings if one["finding"] == "error"
+                 and one["object"].startswith("zimbra") and one["object"] != "zimbra/drbd"]
+        assert any(adopt.is_expected(one) for one in found)
+        return [one["text"] for one in found if not adopt.is_expected(one)]
+
+    hosts.setup(f"{hosts.answers} --write {hosts.folder}/out", 0)
+    config, disk = hosts.folder / "out" / "zcsmgr.conf", hosts.here.disk
+    hosts.peer.shell("ip address add 172.17.18.1/24 dev eth0")  # the gateway
+    hosts.here.shell(f"""
+        mkfs.ext4 -q {disk}; mkdir /opt/zimbra; mount {disk} /opt/zimbra
+        echo '{disk} /opt/zimbra ext4 defaults' >/etc/fstab; echo zimbra:x:7100:7100::/:/bin/sh >>/etc/passwd
+        install -D /bin/true /opt/zimbra/bin/zmcontrol; ip address add 172.17.18.190/24 dev eth0
+        mkdir -p /etc/rc3.d; install /bin/true /etc/rc3.d/S01zimbra""")
+    assert errors() == []
+    hosts.here.shell("umount /opt/zimbra; rmdir /opt/zimbra")  # as after a power cut in the last pass
+    assert errors() == []
+    config.write_text(config.read_text().replace('fstype = "ext4";', 'fstype = "ext4"; options = "noload";'))
+    text, = errors()
+    assert "without its journal" in text
