@@ -21,6 +21,20 @@ SPECIAL_FILES = """
     cd /opt/zimbra; truncate -s 200M data/sparse; ln conf/main.cf store/hard-link
     cp /bin/true bin/capable; setcap cap_net_bind_service=ep bin/capable"""
 
+# Zimbra's tools for MariaDB, its default of not syncing, and a second volume on the node's own disk.
+MARIADB = """
+    cd /opt/zimbra; mkdir -p common/bin common/sbin /srv/store2; chown zimbra conf conf/my.cnf
+    ln -s /usr/bin/mariadb common/bin/mysql; ln -s /usr/sbin/mariadbd common/sbin/mysqld
+    echo 'zmsetvars() { export zimbra_server_hostname=zcs-ha.got.com mysql_mycnf=/opt/zimbra/conf/my.cnf \
+        mysql_socket=/opt/zimbra/data/tmp/mysql/mysql.sock \\
+        zimbra_mysql_{user,password}=zimbra; }' >bin/zmshutil
+    echo 'innodb_flush_log_at_trx_commit = 0' >>conf/my.cnf"""
+SCHEMA = """
+    SET GLOBAL innodb_flush_log_at_trx_commit = 0;
+    GRANT ALL ON *.* TO zimbra@localhost IDENTIFIED BY 'zimbra';
+    CREATE TABLE zimbra.volume (type INT, name TEXT, path TEXT);
+    INSERT INTO zimbra.volume VALUES (1, 'message1', 'store'), (1, 'message2', '/srv/store2')"""
+
 
 @pytest.fixture
 def built():
@@ -35,6 +49,19 @@ def install(lab, mkfs=""):
     lab.shell(1, SPECIAL_FILES + "; chmod +x libexec/zminventoryctl; sed -i '1i inventory' conf/services")
     for node in lab.nodes:
         lab.shell(node, "install -m 4755 /usr/bin/find /usr/local/bin/find-as-root; sync")
+
+
+def sql(lab, node, statement):
+    return lab.exec(node, "mariadb", "--socket=/opt/zimbra/data/tmp/mysql/mysql.sock", "--skip-column-names",
+                    f"--execute={statement}").stdout.strip()
+
+
+def assert_durable_and_held(lab, active):
+    findings = json.loads(lab.shell(active, "zcsmgr check --json || [ $? = 1 ]"))  # 1: warnings
+    assert any(one["text"] == "MariaDB syncs each commit" for one in findings), findings
+    assert [one for one in findings if one.get("risk") == "durability"] == []
+    assert sql(lab, active, "SELECT @@innodb_flush_log_at_trx_commit") == "1"
+    assert [lab.shell(node, "apt-mark showhold") for node in lab.nodes] == ["zimbra-core\n"] * 2
 
 
 def assert_files_equal(lab, stopped_on, started_on):
@@ -84,6 +111,11 @@ def test_a_logical_volume_is_adopted_after_a_failed_attempt_and_released_again(b
 def test_a_directory_is_adopted_by_copy_even_if_the_terminal_closes(built):
     install(built)
     command = f"{ADOPT} --volume-group vg0 --size 400M"
+    built.shell(1, MARIADB)
+    sql(built, 1, SCHEMA)
+    obstacle, = json.loads(built.type(f"{command} --json 2>/dev/null").finish(1))["obstacles"]
+    assert "message2 is in /srv/store2, which is not replicated" in obstacle["text"]
+    sql(built, 1, "DELETE FROM zimbra.volume WHERE name = 'message2'")
     with audited(built), counted(built, "adoption by copy", built.MAILS_A_SECOND):
         session = built.type(command)
         session.wait_for("\n  astapor: zmcontrol stop")
@@ -91,7 +123,13 @@ def test_a_directory_is_adopted_by_copy_even_if_the_terminal_closes(built):
         session.finish()
         assert built.shell(1, "cat /var/tmp/calls").split() == ["stop", "start"]
         assert_files_equal(built, 1, 1)
+        assert_durable_and_held(built, 1)
         move_to_peer(built)
+        assert_durable_and_held(built, 2)
+
+        built.shell(2, "ip rule add ipproto tcp sport 143 to 172.17.18.191 blackhole")  # as a firewall
+        assert "cannot be reached" in built.type("zcsmgr setup braavos --crash-test --yes").finish(2)
+        assert built.service(1)["holder"] == "astapor"
 
 
 def test_xfs_with_external_metadata_is_adopted_in_spite_of_power_cuts(built):
