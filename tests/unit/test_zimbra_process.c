@@ -372,6 +372,76 @@ static void a_pid_file_is_stale_unless_its_pid_is_a_server(void **state)
 	assert_int_equal(remove_stale(), 2);
 }
 
+#define PID_LIST "suite/onlyoffice/bin/process_id.json"
+
+static void write_pid_list(const char *text)
+{
+	make_directory("suite/onlyoffice/bin");
+	write_file(path_of(PID_LIST), text);
+	assert_int_equal(chown(path_of(PID_LIST), ZIMBRA_UID, ZIMBRA_UID), 0);
+}
+
+static void expect_content(const char *name, const char *expected)
+{
+	char text[256] = "";
+	int fd = open(path_of(name), O_RDONLY | O_CLOEXEC);
+
+	assert_true(read(fd, text, sizeof(text) - 1) >= 0);
+	close(fd);
+	assert_string_equal(text, expected);
+}
+
+static void stale_pids_of_onlyoffice_are_reset(void **state)
+{
+	pid_t server = spawn((struct how){.uid = ZIMBRA_UID, .where = "suite"});
+	pid_t stranger = spawn((struct how){.uid = OTHER_UID});
+	char text[128];
+
+	(void)state;
+	snprintf(text, sizeof(text), "{\n  \"converter\": %d,\n  \"docservice\": %d, \"x\": 7\n}\n",
+		 stranger, server);
+	write_pid_list(text);
+	assert_int_equal(remove_stale(), 1);
+	snprintf(text, sizeof(text), "{\"converter\": -1, \"docservice\": %d, \"x\": 7}", server);
+	expect_content(PID_LIST, text);
+	assert_int_equal(remove_stale(), 0);
+	end(server);
+	assert_int_equal(remove_stale(), 1);
+	expect_content(PID_LIST, "{\"converter\": -1, \"docservice\": -1, \"x\": 7}");
+}
+
+/* zmonlyofficectl truncates the file and does not sync it. It cannot refill an empty one. */
+static void a_damaged_pid_list_of_onlyoffice_is_written_anew(void **state)
+{
+	static const char *const damaged[] = {"", "\n", "{\"converter\": 12", "[]"};
+
+	(void)state;
+	for (unsigned i = 0; i < sizeof(damaged) / sizeof(damaged[0]); i++) {
+		write_pid_list(damaged[i]);
+		assert_int_equal(remove_stale(), 1);
+		expect_content(PID_LIST, "{\"converter\": -1, \"docservice\": -1}");
+	}
+}
+
+static void no_other_file_is_overwritten_as_a_pid_list(void **state)
+{
+	int (*const links[])(const char *, const char *) = {symlink, link};
+	char victim[256];
+
+	(void)state;
+	snprintf(victim, sizeof(victim), "%s", path_of("suite/roots"));
+	write_file(victim, "precious");
+	write_pid_list("");
+	assert_int_equal(chown(path_of("suite/onlyoffice/bin"), ZIMBRA_UID, ZIMBRA_UID), 0);
+	for (unsigned i = 0; i < 2; i++) {
+		assert_int_equal(unlink(path_of(PID_LIST)), 0);
+		assert_int_equal(links[i](victim, path_of(PID_LIST)), 0);
+		assert_int_equal(remove_stale(), 0);
+		expect_content("suite/roots", "precious");
+	}
+	assert_int_equal(unlink(path_of(PID_LIST)), 0);
+}
+
 static void a_zimbra_program_that_root_runs_keeps_its_pid_file(void **state)
 {
 	pid_t manager;
@@ -690,6 +760,9 @@ static int run(void)
 		OF_THE_SUITE(a_process_with_an_open_file_there_belongs_to_it),
 		OF_THE_SUITE(a_process_below_the_mount_point_does_not_belong_to_it),
 		OF_THE_SUITE(a_pid_file_is_stale_unless_its_pid_is_a_server),
+		OF_THE_SUITE(stale_pids_of_onlyoffice_are_reset),
+		OF_THE_SUITE(a_damaged_pid_list_of_onlyoffice_is_written_anew),
+		OF_THE_SUITE(no_other_file_is_overwritten_as_a_pid_list),
 		OF_THE_SUITE(a_zimbra_program_that_root_runs_keeps_its_pid_file),
 		OF_THE_SUITE(servers_of_other_users_belong_to_it),
 		OF_THE_SUITE(a_zimbra_script_that_root_runs_belongs_to_it),

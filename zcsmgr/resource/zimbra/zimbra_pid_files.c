@@ -2,12 +2,15 @@
 #include "zimbra_pid_files.h"
 
 #include "user_file.h"
+#include "zimbra_installed.h"
 #include "zimbra_process.h"
 
 #include <dirent.h>
 #include <fcntl.h>
 #include <fnmatch.h>
+#include <jansson.h>
 #include <limits.h>
+#include <pwd.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -80,6 +83,70 @@ static unsigned remove_matching(const struct zimbra_processes *processes, int fd
 	return count;
 }
 
+/* ---- onlyoffice ----------------------------------------------------------------------------- */
+
+/* zmonlyofficectl keeps two pids in one JSON object. -1 means "not running". */
+#define PID_LIST "onlyoffice/bin/process_id.json"
+
+enum { PID_LIST_SIZE = 4096, NOT_RUNNING = -1 };
+
+/* Returns whether the list has changed. */
+static bool reset_stale_pids(const struct zimbra_processes *processes, json_t *list)
+{
+	static const char *const keys[] = {"converter", "docservice"};
+	bool changed = false;
+
+	for (unsigned i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		json_int_t pid = json_integer_value(json_object_get(list, keys[i]));
+
+		if (pid == NOT_RUNNING ||
+		    (pid > 0 && pid <= INT_MAX && zimbra_process_is_found(processes, (pid_t)pid)))
+			continue;
+		json_object_set_new(list, keys[i], json_integer(NOT_RUNNING));
+		changed = true;
+	}
+	return changed;
+}
+
+/* The script needs the file, and a power cut may have left it empty. So it is repaired in place,
+   which also keeps its owner and mode. */
+static bool repair_pid_list(const struct zimbra_processes *processes, int fd)
+{
+	char text[PID_LIST_SIZE];
+	ssize_t length = read(fd, text, sizeof(text));
+	json_auto_t *found = length > 0 ? json_loadb(text, (size_t)length, 0, NULL) : NULL;
+	json_auto_t *list = json_is_object(found) ? json_incref(found) : json_object();
+	size_t size;
+
+	if (length < 0 || !reset_stale_pids(processes, list))
+		return false;
+	size = json_dumpb(list, text, sizeof(text), 0);
+	if (size > 0 && size <= sizeof(text) && pwrite(fd, text, size, 0) == (ssize_t)size &&
+	    ftruncate(fd, (off_t)size) == 0)
+		return true;
+	fprintf(stderr, "cannot write " PID_LIST ": %m\n");
+	return false;
+}
+
+/* Only a file of the Zimbra user is written: any other may be a hard link that this user made. */
+static bool clean_onlyoffice(const struct driver_context *context,
+			     const struct zimbra_processes *processes)
+{
+	const struct passwd *user = getpwnam(context->resource->zimbra.user);
+	int fd = zimbra_installed_open(context, PID_LIST, O_RDWR);
+	struct stat facts;
+	bool repaired;
+
+	if (fd < 0)
+		return false;
+	repaired = user && fstat(fd, &facts) == 0 && facts.st_uid == user->pw_uid &&
+		   repair_pid_list(processes, fd);
+	close(fd);
+	return repaired;
+}
+
+/* ---- all of them ---------------------------------------------------------------------------- */
+
 unsigned zimbra_pid_files_remove_stale(const struct driver_context *context)
 {
 	const struct zimbra_processes *processes = zimbra_process_find(context);
@@ -95,5 +162,5 @@ unsigned zimbra_pid_files_remove_stale(const struct driver_context *context)
 		if (fd >= 0)
 			count += remove_matching(processes, fd, stale[i].pattern);
 	}
-	return count;
+	return count + clean_onlyoffice(context, processes);
 }
