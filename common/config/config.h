@@ -101,8 +101,11 @@ struct zimbra_config {
 	char directory[CONFIG_PATH_SIZE]; /* /opt/zimbra */
 	char user[CONFIG_NAME_SIZE];	  /* zimbra */
 	bool checks[ZIMBRA_CHECKS];	  /* default: all */
-	uint32_t check_interval_ms;	  /* default 5 s */
-	char start[CONFIG_NAME_SIZE];	  /* "zmcontrol" or "parallel" */
+	/* False: the driver leaves out the checks for roles that the server lacks. Not a part of
+	   the digest, which must match that of older versions. */
+	bool checks_set;
+	uint32_t check_interval_ms;   /* default 5 s */
+	char start[CONFIG_NAME_SIZE]; /* "zmcontrol" or "parallel" */
 };
 
 struct systemd_config {

@@ -68,6 +68,8 @@ static int read_resource(struct reader *reader, const config_setting_t *group,
 	config_values_read(reader, group, settings->rows + SETTINGS_OF_EVERY_RESOURCE, resource);
 	if (resource->type == RESOURCE_SYSTEMD || resource->type == RESOURCE_OCF)
 		config_checks_read(reader, group, &resource->checks, &resource->fall);
+	if (resource->type == RESOURCE_ZIMBRA)
+		resource->zimbra.checks_set = config_setting_get_member(group, "checks") != NULL;
 	return 0;
 }
 

@@ -66,6 +66,7 @@ static void the_stack_is_read_in_its_order(void **state)
 	assert_string_equal(resource(3)->zimbra.user, "zimbra");
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
 		assert_true(resource(3)->zimbra.checks[i]);
+	assert_false(resource(3)->zimbra.checks_set);
 	assert_int_equal(resource(3)->zimbra.check_interval_ms, 5000);
 }
 
@@ -115,6 +116,7 @@ static void every_option_of_a_resource_is_read(void **state)
 	assert_string_equal(resource(3)->zimbra.directory, "/srv/z");
 	assert_string_equal(resource(3)->zimbra.user, "mail");
 	assert_int_equal(resource(3)->zimbra.check_interval_ms, 7000);
+	assert_true(resource(3)->zimbra.checks_set);
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
 		assert_int_equal(resource(3)->zimbra.checks[i],
 				 i == ZIMBRA_CHECK_SMTP || i == ZIMBRA_CHECK_IMAP);

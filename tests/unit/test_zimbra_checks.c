@@ -67,6 +67,7 @@ static void configure(bool (*is_asked)(enum zimbra_check check), uint32_t time_m
 	service.resources[3].type = RESOURCE_ZIMBRA;
 	service.resource_count = 4;
 	snprintf(zimbra->directory, sizeof(zimbra->directory), "%s", folder);
+	zimbra->checks_set = true;
 	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
 		zimbra->checks[i] = is_asked((enum zimbra_check)i);
 	context = (struct driver_context){.service = &service,

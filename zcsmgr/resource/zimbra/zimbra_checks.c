@@ -7,7 +7,9 @@
 #include "health_round.h"
 #include "text.h"
 #include "zimbra_client_port.h"
+#include "zimbra_installed.h"
 #include "zimbra_process.h"
+#include "zimbra_servers.h"
 
 #include <ifaddrs.h>
 #include <stdbool.h>
@@ -42,11 +44,53 @@ static const struct {
 	[ZIMBRA_CHECK_HTTPS] = {.type = HEALTH_TLS, .ports = {443, 8443}, .logs = true},
 };
 
+/* The servers that answer each check. */
+static const uint32_t answered_by[ZIMBRA_CHECKS] = {
+	[ZIMBRA_CHECK_SMTP] = ZIMBRA_BIT(ZIMBRA_POSTFIX),
+	[ZIMBRA_CHECK_LMTP] = ZIMBRA_BIT(ZIMBRA_MAILBOXD),
+	[ZIMBRA_CHECK_IMAP] = ZIMBRA_BIT(ZIMBRA_MAILBOXD) | ZIMBRA_BIT(ZIMBRA_NGINX),
+	[ZIMBRA_CHECK_LDAP] = ZIMBRA_BIT(ZIMBRA_LDAP),
+	[ZIMBRA_CHECK_MYSQL] = ZIMBRA_BIT(ZIMBRA_MYSQL),
+	[ZIMBRA_CHECK_HTTPS] = ZIMBRA_BIT(ZIMBRA_MAILBOXD) | ZIMBRA_BIT(ZIMBRA_NGINX),
+};
+
 _Static_assert((int)ZIMBRA_CHECKS <= (int)HEALTH_PARTS, "a round has room for all servers");
 
 static enum zimbra_check check_of(const struct health_part *part)
 {
 	return (enum zimbra_check)part->index;
+}
+
+/* ---- which checks to run -------------------------------------------------------------------- */
+
+void zimbra_checks_read_roles(const struct driver_context *context,
+			      struct zimbra_checks_memory *memory)
+{
+	uint32_t servers =
+		context->resource->zimbra.checks_set ? 0 : zimbra_installed_servers(context);
+
+	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++)
+		if (servers & answered_by[i])
+			memory->servers = servers;
+}
+
+/* Returns the enabled servers, or 0 if the roles are not known or do not matter. */
+static uint32_t enabled_servers(const struct driver_context *context,
+				struct zimbra_checks_memory *memory)
+{
+	struct zimbra_checks_memory none = {0};
+
+	if (!memory)
+		memory = &none;
+	if (memory->servers == 0)
+		zimbra_checks_read_roles(context, memory);
+	return memory->servers;
+}
+
+static bool is_wanted(const struct driver_context *context, uint32_t servers, unsigned check)
+{
+	return servers ? (servers & answered_by[check]) != 0
+		       : context->resource->zimbra.checks[check];
 }
 
 /* ---- where to connect ----------------------------------------------------------------------- */
@@ -178,7 +222,7 @@ static void detect_busy(struct health_round *round, struct zimbra_checks_memory 
 }
 
 static void check_all(const struct driver_context *context, struct health_round *round,
-		      const struct zimbra_checks_memory *memory)
+		      uint32_t servers, const struct zimbra_checks_memory *memory)
 {
 	uint64_t end_ms = context->deadline_ms > RESERVE_MS ? context->deadline_ms - RESERVE_MS : 0;
 	struct ifaddrs *own = NULL;
@@ -192,7 +236,7 @@ static void check_all(const struct driver_context *context, struct health_round 
 		part->index = i;
 		part->type = parts[i].type;
 		find_endpoints(context, own, part);
-		part->answered = !context->resource->zimbra.checks[i] ||
+		part->answered = !is_wanted(context, servers, i) ||
 				 (memory && parts[i].logs && has_answered(part, memory));
 	}
 	freeifaddrs(own);
@@ -257,12 +301,13 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 {
 	/* Static, because it is too large for the stack. A driver has only one thread. */
 	static struct health_round round;
+	uint32_t servers = enabled_servers(context, memory);
 	unsigned failing;
 
-	check_all(context, &round, memory);
+	check_all(context, &round, servers, memory);
 	if (settings_have_changed(context, &round)) {
 		hang_up(&round);
-		check_all(context, &round, NULL);
+		check_all(context, &round, servers, NULL);
 	}
 	note_clients(context, &round);
 	if (memory) {
@@ -272,6 +317,9 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 	failing = report(&round, text, late);
 	if (failing == 0)
 		report_busy(&round, text);
+	else if (servers == 0 && !context->resource->zimbra.checks_set)
+		text_append(text, ZIMBRA_CHECKS_TEXT_SIZE,
+			    "; all are checked: no role in " ZIMBRA_SERVICES_FILE);
 	hang_up(&round);
 	return failing;
 }

@@ -12,6 +12,9 @@
  * answering there: the mail store's own ports are of no use to clients if the proxy is dead. And
  * the database is checked only at its UNIX socket and the loopback addresses, because it blocks
  * other addresses after a few connections like ours.
+ *
+ * Without the setting `checks`, only the servers of this host's roles are checked. While no role is
+ * known, all are.
  */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_CHECKS_H
 #define ZCSMGR_RESOURCE_ZIMBRA_CHECKS_H
@@ -31,7 +34,16 @@ enum {
 struct zimbra_checks_memory {
 	uint64_t answered[ZIMBRA_CHECKS]; /* digest of the listening sockets at that time */
 	struct health_sockets silent[ZIMBRA_CHECKS]; /* of the servers that timed out */
+	uint32_t servers; /* the enabled ones (zimbra_servers.h); 0: not known */
 };
+
+/*
+ * Updates memory->servers. zmcontrol truncates its list of services whenever it runs, and on a full
+ * disk the list stays empty; then the known roles are kept. Periodic checks do not read the list
+ * again, because that may hang while disk I/O is suspended.
+ */
+void zimbra_checks_read_roles(const struct driver_context *context,
+			      struct zimbra_checks_memory *memory);
 
 /*
  * Checks all configured servers. Returns how many fail, and names them in text: "smtp (refused),

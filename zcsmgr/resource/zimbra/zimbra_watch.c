@@ -190,8 +190,11 @@ static int check(struct watching *watching)
 
 	/* Helper processes may have kept a dead server's sockets. */
 	if (watching->recheck_ms != 0)
-		watching->memory = (struct zimbra_checks_memory){0};
+		watching->memory =
+			(struct zimbra_checks_memory){.servers = watching->memory.servers};
 	watching->last = zimbra_watch_check(watching->context, &watching->memory);
+	if (watching->last == VERDICT_FAILED) /* an administrator may have removed a role */
+		zimbra_checks_read_roles(watching->context, &watching->memory);
 	watching->last = tolerate_operator(watching, watching->last);
 	watching->last = tolerate_timeout(watching, watching->last, begun_ms);
 	append_status(watching);
@@ -267,6 +270,8 @@ static int status_ended(struct watching *watching)
 		;
 	if (!whole)
 		return 0; /* it was killed, and will run again later */
+	if (result.code != PROGRAM_TIMEOUT)
+		zimbra_checks_read_roles(context, &watching->memory);
 	result.text[sizeof(result.text) - 1] = '\0';
 	memcpy(watching->status_text, result.text, sizeof(watching->status_text));
 	if (watching->last != VERDICT_OK && result.code != PROGRAM_TIMEOUT)
