@@ -199,7 +199,7 @@ static void serve(struct run *run)
 		if (run->timed_out || wait_ms > 1000)
 			wait_ms = 1000;
 		if (run->program->tick) {
-			run->program->tick(run->program->tick_data);
+			run->deadline_ms += run->program->tick(run->program->tick_data);
 			wait_ms = wait_ms < TICK_MS ? wait_ms : TICK_MS;
 		}
 		poll(fds, 3, (int)wait_ms);

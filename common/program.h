@@ -21,8 +21,9 @@ struct program {
 	char *output; /* receives stdout and stderr, cut at output_size - 1; or NULL */
 	size_t output_size;
 	bool keep_end; /* of output that is too long, keep the end, not the beginning */
-	/* Called in the caller about ten times a second while the program runs; or NULL. */
-	void (*tick)(void *data);
+	/* Called in the caller about ten times a second while the program runs; or NULL. Returns
+	   how many milliseconds to add to the timeout. */
+	uint32_t (*tick)(void *data);
 	void *tick_data;
 };
 

@@ -18,6 +18,14 @@ const char *config_zimbra_check_name(enum zimbra_check check)
 	return check_names[check];
 }
 
+uint32_t config_longest_start_ms(const struct resource_config *resource)
+{
+	enum { RECOVERY_FACTOR = 10 }; /* an hour with the default start_timeout */
+
+	return resource->start_timeout_ms *
+	       (resource->type == RESOURCE_ZIMBRA ? RECOVERY_FACTOR : 1);
+}
+
 int config_find_service(const struct config *config, const char *name)
 {
 	for (unsigned i = 0; i < config->service_count; i++)

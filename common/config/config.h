@@ -239,6 +239,9 @@ uint32_t config_next_level(const struct config *config, const char *node, uint32
    since they can change while the service runs. */
 bool config_same_resource(const struct resource_config *a, const struct resource_config *b);
 
+/* The hard limit of a start. Zimbra's may outlast start_timeout during a crash recovery. */
+uint32_t config_longest_start_ms(const struct resource_config *resource);
+
 const char *config_resource_type_name(enum resource_type type);
 const char *config_zimbra_check_name(enum zimbra_check check);
 

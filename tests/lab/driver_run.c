@@ -145,6 +145,12 @@ static void set_alarm(uint32_t timeout_ms)
 	setitimer(ITIMER_REAL, &timer, NULL);
 }
 
+static int extend(struct driver_context *context, uint32_t more_ms)
+{
+	set_alarm((uint32_t)(context->deadline_ms + more_ms - monotonic_ms()));
+	return 0;
+}
+
 static enum outcome (*operation_of(const struct resource_driver *driver,
 				   const char *function))(struct driver_context *)
 {
@@ -258,6 +264,7 @@ int main(int argc, char **argv)
 	context.tell_verdict = tell_verdict;
 	context.tell_storage = tell_storage;
 	context.tell_line = tell_line;
+	context.extend = extend;
 	if (options.timeout_ms == 0)
 		options.timeout_ms = timeout_of(context.resource, function);
 	context.deadline_ms = monotonic_ms() + options.timeout_ms;

@@ -669,6 +669,36 @@ static void what_hangs_is_killed_at_its_deadline(void **state)
 	assert_true(is_idle());
 }
 
+static enum outcome extend_and_hang(struct driver_context *context)
+{
+	context->extend(context, 500);
+	context->extend(context, PATIENCE_MS);
+	return hang(context);
+}
+
+/* The request is read only after the first deadline, as by a daemon that has stalled. */
+static void a_start_of_zimbra_extends_its_deadline_up_to_a_limit(void **state)
+{
+	static struct service_config zimbra;
+	uint64_t before_ms = monotonic_ms();
+
+	(void)state;
+	zimbra = service;
+	zimbra.resources[0].type = RESOURCE_ZIMBRA;
+	zimbra.resources[0].start_timeout_ms = 200;
+	driver.start = driver.stop = extend_and_hang;
+	assert_int_equal(run(&zimbra, OPERATION_START, 200), 0);
+	assert_true(comes_without_loop(child_runs, PATIENCE_MS));
+	comes_without_loop(never, 250);
+	assert_true(comes(one_done, PATIENCE_MS));
+	assert_true(monotonic_ms() - before_ms >= 1999);
+	assert_string_equal(heard.text, "timed out after 2 s and was killed");
+
+	assert_int_equal(run(&zimbra, OPERATION_STOP, 200), 0);
+	assert_true(comes(two_done, PATIENCE_MS));
+	assert_string_equal(heard.text, "timed out after 0 s and was killed");
+}
+
 static void ignoring_signals_does_not_help_it(void **state)
 {
 	(void)state;
@@ -1653,6 +1683,7 @@ static int run_with_cgroups(void)
 		STORY(a_child_starts_with_nothing_of_the_daemons),
 		STORY(a_child_may_print_though_nobody_reads),
 		STORY(what_hangs_is_killed_at_its_deadline),
+		STORY(a_start_of_zimbra_extends_its_deadline_up_to_a_limit),
 		STORY(ignoring_signals_does_not_help_it),
 		STORY(what_a_child_started_is_killed_with_it),
 		STORY(what_a_child_leaves_behind_does_not_outlive_its_report),

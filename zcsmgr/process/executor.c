@@ -28,6 +28,7 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		 int service_index, uint32_t timeout_ms)
 {
 	struct executor_work work = {.service = service, .order = *order};
+	const struct resource_config *resource;
 	struct child child = {
 		.kind = CHILD_OPERATION,
 		.caller = caller,
@@ -41,11 +42,14 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		errno = EINVAL;
 		return -1;
 	}
+	resource = &service->resources[order->resource];
+	if (order->operation == OPERATION_START)
+		child.spare_ms = config_longest_start_ms(resource) - resource->start_timeout_ms;
 	work.order.deadline_ms = child.deadline_ms;
 	work.order.minor_known =
 		executor_watch_minor(executor, service_index, order->resource, &work.order.minor);
 	snprintf(child.name, sizeof(child.name), "%s of %s/%s", names_operation(order->operation),
-		 service->name, service->resources[order->resource].name);
+		 service->name, resource->name);
 	if (executor_child_hand_over(executor, &child, &work))
 		return 0;
 	return executor_child_start(executor, &child, &work) ? 0 : -1;

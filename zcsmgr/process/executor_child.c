@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -56,6 +57,15 @@ static void free_child(struct child *child)
 
 /* ---- reports from a child ------------------------------------------------------------------- */
 
+/* The timer still fires at the old deadline, and is then set again. */
+static void extend(struct child *child, uint32_t wanted_ms)
+{
+	uint32_t more_ms = child->killed_ms ? 0 : MIN(wanted_ms, child->spare_ms);
+
+	child->spare_ms -= more_ms;
+	child->deadline_ms += more_ms;
+}
+
 static void take_record(struct child *child, const struct process_record *record)
 {
 	if (child->kind == CHILD_WATCH) {
@@ -65,6 +75,8 @@ static void take_record(struct child *child, const struct process_record *record
 	}
 	if (record->kind == PROCESS_LINE && child->kind == CHILD_OPERATION && child->caller->line)
 		child->caller->line(child->executor->data, child->id, record->text);
+	if (record->kind == PROCESS_EXTEND)
+		extend(child, (uint32_t)record->value);
 	if (record->kind != PROCESS_OUTCOME)
 		return;
 	/* A child cannot report itself as stuck: only this process can know that. */
@@ -223,11 +235,13 @@ static void check_child(void *data)
 	if (child->process.dead || child->killed_ms) {
 		kill_child(child, now_ms); /* with all its descendants */
 	} else if (now_ms >= child->deadline_ms) {
-		/* The child may have done its work in time, while this loop was late. */
+		/* The child may have done its work in time, or extended its deadline, while this
+		   loop was late. */
 		if (!child->has_outcome && read_outcome(child, EXECUTOR_CHILDREN))
 			return;
-		child->overdue = true;
-		kill_child(child, now_ms);
+		child->overdue = now_ms >= child->deadline_ms;
+		if (child->overdue)
+			kill_child(child, now_ms);
 	}
 	if (next_check_ms(child, now_ms) != UINT64_MAX)
 		check_at(child, next_check_ms(child, now_ms));
@@ -389,6 +403,7 @@ bool executor_child_hand_over(struct executor *executor, const struct child *nex
 	memcpy(child->name, next->name, sizeof(child->name));
 	child->started_ms = monotonic_ms();
 	child->deadline_ms = next->deadline_ms;
+	child->spare_ms = next->spare_ms;
 	child->has_outcome = false;
 	check_at(child, child->deadline_ms);
 	return true;

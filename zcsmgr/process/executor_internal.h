@@ -44,6 +44,7 @@ struct child {
 	char name[3 * CONFIG_NAME_SIZE]; /* for the log: "start of zimbra/drbd" */
 	struct process process;
 	uint64_t started_ms, deadline_ms;
+	uint32_t spare_ms;  /* by how much the child may still extend its deadline */
 	uint64_t killed_ms; /* 0: not killed */
 	bool overdue;	    /* killed by this process, at its deadline or before */
 	bool cancelled;

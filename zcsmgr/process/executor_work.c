@@ -48,6 +48,13 @@ static int send_line(struct driver_context *context, const char *line)
 	return process_send(context->fd, &record);
 }
 
+static int send_extend(struct driver_context *context, uint32_t more_ms)
+{
+	struct process_record record = {.kind = PROCESS_EXTEND, .value = (int)more_ms};
+
+	return process_send(context->fd, &record);
+}
+
 struct driver_context executor_work_context(const struct executor_work *child, int fd)
 {
 	const struct executor_order *order = &child->order;
@@ -65,6 +72,7 @@ struct driver_context executor_work_context(const struct executor_work *child, i
 		.tell_verdict = send_verdict,
 		.tell_storage = send_storage,
 		.tell_line = send_line,
+		.extend = send_extend,
 		.fd = fd,
 	};
 }

@@ -22,6 +22,7 @@ enum process_record_kind {
 	PROCESS_STORAGE, /* storage; value: its minor, as in driver.h */
 	PROCESS_FINDING, /* value: enum finding */
 	PROCESS_LINE,	 /* text: a line of what an examination finds */
+	PROCESS_EXTEND,	 /* value: milliseconds to add to the deadline */
 	PROCESS_RECORD_KINDS,
 };
 

@@ -61,7 +61,13 @@ struct driver_context {
 	/* For examine(), watch_leftover() and start() (start_progress.h): reports one line, shorter
 	 * than DRIVER_LINE. */
 	int (*tell_line)(struct driver_context *context, const char *line);
-	int fd; /* used by tell_*() */
+	/*
+	 * For start(): asks the daemon to kill the child that much later; the caller then moves
+	 * deadline_ms. The daemon grants no more than config_longest_start_ms() in all. Returns -1
+	 * when the daemon is gone. NULL: the deadline is fixed.
+	 */
+	int (*extend)(struct driver_context *context, uint32_t more_ms);
+	int fd; /* used by tell_*() and extend() */
 };
 
 /* A finding of driver_validate(). */

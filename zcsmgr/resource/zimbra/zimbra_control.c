@@ -125,9 +125,14 @@ static const char startup[] =
 	"--service start </dev/null >/dev/null 2>&1 &\n"
 	"exit $code";
 
-static void probe_servers(void *progress)
+/* zmcontrol is killed with its children, so its timeout must grow with the start's. */
+static uint32_t probe_servers(void *data)
 {
+	struct zimbra_progress *progress = data;
+	uint32_t before_ms = progress->recovery.extended_ms;
+
 	zimbra_progress_probe(progress, ZIMBRA_PROBED);
+	return progress->recovery.extended_ms - before_ms;
 }
 
 int zimbra_control_run(const struct driver_context *context, enum zimbra_verb verb,

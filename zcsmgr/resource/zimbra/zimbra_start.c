@@ -125,6 +125,8 @@ static enum outcome wait_for_answers(struct zimbra_progress *progress, int code,
 		uint32_t pause_ms = MIN(MAX(spent_ms / 20, CHECK_MIN_MS), CHECK_MAX_MS);
 		bool is_over = zimbra_left_ms(context) < pause_ms + CHECK_TIME_MS;
 
+		if (zimbra_recovery_is_active(&progress->recovery))
+			rest = (struct rest){0}; /* on a slow disk it needs little processor time */
 		if (is_over ? ends_in_time(context) : zimbra_process_find(context)->count == 0)
 			return start_failed(context, "no Zimbra process is running", code, output);
 		if (is_over || (code != 0 && rested_ms(&rest, context) >= idle_ms)) {

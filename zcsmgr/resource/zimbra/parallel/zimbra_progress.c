@@ -36,7 +36,7 @@ static void end_probe(enum zimbra_server server)
 
 static void send_line(const struct zimbra_progress *progress, const char *line)
 {
-	if (!progress->quiet && progress->context->tell_line)
+	if (progress->context->tell_line)
 		progress->context->tell_line(progress->context, line);
 }
 
@@ -63,7 +63,8 @@ void zimbra_progress_set(struct zimbra_progress *progress, uint32_t set, enum se
 			end_probe(server);
 		snprintf(line, sizeof(line), START_PROGRESS_SERVER "%s %s",
 			 zimbra_servers[server].name, start_progress_state_name(state));
-		send_line(progress, line);
+		if (!progress->quiet)
+			send_line(progress, line);
 	}
 }
 
@@ -147,6 +148,7 @@ void zimbra_progress_probe(struct zimbra_progress *progress, uint32_t set)
 	zimbra_servers_each(server, silent)
 		if (part_of(server)->answered)
 			zimbra_progress_set(progress, ZIMBRA_BIT(server), SERVER_UP);
+	zimbra_recovery_follow(progress);
 }
 
 bool zimbra_progress_await(struct zimbra_progress *progress, uint32_t set, uint64_t end_ms)

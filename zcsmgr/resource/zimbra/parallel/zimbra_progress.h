@@ -8,14 +8,16 @@
 
 #include "driver.h"
 #include "start_progress.h"
+#include "zimbra_recovery.h"
 #include "zimbra_servers.h"
 
 struct zimbra_progress {
 	struct driver_context *context;
 	uint32_t enabled;
-	bool quiet;
+	bool quiet;			  /* the states of the servers are not reported */
 	uint32_t in_state[SERVER_STATES]; /* the set of servers in each state */
 	uint64_t probed_ms[ZIMBRA_SERVERS];
+	struct zimbra_recovery recovery;
 };
 
 /* Reports the enabled servers as waiting. There is one progress at a time. */
@@ -28,7 +30,8 @@ void zimbra_progress_catch_up(struct zimbra_progress *progress);
 
 void zimbra_progress_set(struct zimbra_progress *progress, uint32_t set, enum server_state state);
 
-/* Takes a few milliseconds. The servers of the set that answer become SERVER_UP. */
+/* Takes a few milliseconds. The servers of the set that answer become SERVER_UP. During a crash
+   recovery it moves the deadline (zimbra_recovery.h). */
 void zimbra_progress_probe(struct zimbra_progress *progress, uint32_t set);
 
 /* Probes until all enabled servers of the set are up, or until end_ms. Returns whether they are. */

@@ -100,6 +100,15 @@ void zimbra_schedule_flush(const struct zimbra_scripts *scripts,
 				   end_ms);
 }
 
+/* The time of a crash recovery does not count here either. */
+static void probe(struct start *start)
+{
+	uint32_t before_ms = start->progress->recovery.extended_ms;
+
+	zimbra_progress_probe(start->progress, in_state(start, SERVER_STARTING));
+	start->end_ms += start->progress->recovery.extended_ms - before_ms;
+}
+
 bool zimbra_schedule_start(const struct zimbra_scripts *scripts, struct zimbra_progress *progress,
 			   uint32_t set, uint64_t end_ms, char why[ZIMBRA_WHY_SIZE])
 {
@@ -110,16 +119,16 @@ bool zimbra_schedule_start(const struct zimbra_scripts *scripts, struct zimbra_p
 	begin_ready(&start);
 	while (in_state(&start, SERVER_STARTING)) {
 		driver_sleep_ms(ZIMBRA_POLL_MS);
-		zimbra_progress_probe(progress, in_state(&start, SERVER_STARTING));
-		if (monotonic_ms() >= MIN(check_ms, end_ms)) {
+		probe(&start);
+		if (monotonic_ms() >= MIN(check_ms, start.end_ms)) {
 			find_failures(&start);
 			check_ms = monotonic_ms() + FAILURE_CHECK_MS;
 		}
 		begin_ready(&start);
 	}
-	zimbra_schedule_flush(scripts, progress, end_ms);
+	zimbra_schedule_flush(scripts, progress, start.end_ms);
 	/* zmcontrol calls the scripts again, and mysql.server fails beside another one. */
-	end_ms = MIN(end_ms, monotonic_ms() + zimbra_grace_ms(scripts->context));
+	end_ms = MIN(start.end_ms, monotonic_ms() + zimbra_grace_ms(scripts->context));
 	zimbra_servers_each(server, set)
 		zimbra_scripts_wait(&start.running[server], end_ms);
 	return in_state(&start, SERVER_UP) == set;

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Extends a start's deadline by the time in which a crash recovery makes progress. A recovery takes
+ * longer the more data there is, and a restart would begin it again.
+ *
+ * Only a server that does not answer yet can be recovering. The evidence of progress:
+ * - the database has its system tablespace open, and reads or writes megabytes;
+ * - mailboxd's read position in redolog/redo.log advances.
+ *
+ * Processor time is no evidence: a JVM that is out of memory has plenty. And only the first process
+ * of each server counts, so that a restart loop gains nothing.
+ */
+#ifndef ZCSMGR_RESOURCE_ZIMBRA_RECOVERY_H
+#define ZCSMGR_RESOURCE_ZIMBRA_RECOVERY_H
+
+#include <stdint.h>
+
+#include "proc.h"
+
+struct zimbra_progress;
+
+enum { ZIMBRA_RECOVERING_SERVERS = 2 };
+
+/* All 0 when a start begins. */
+struct zimbra_recovery {
+	struct zimbra_recovering {
+		struct proc_facts process; /* pid 0: not found yet */
+		uint64_t bytes;		   /* its work until the last progress */
+		uint64_t progress_ms;	   /* of the last progress; 0: none lately */
+		bool announced;
+	} servers[ZIMBRA_RECOVERING_SERVERS];
+	uint64_t sampled_ms;
+	uint64_t counted_ms;  /* the last progress of any server; 0: none lately */
+	uint64_t pending_ms;  /* time with progress that is not added to the deadline yet */
+	uint32_t extended_ms; /* what was added */
+};
+
+/* Call often during a start. May move progress->context->deadline_ms, and writes notes. */
+void zimbra_recovery_follow(struct zimbra_progress *progress);
+
+/* Whether a recovery has made progress within zimbra_grace_ms(). */
+static inline bool zimbra_recovery_is_active(const struct zimbra_recovery *recovery)
+{
+	return recovery->counted_ms != 0;
+}
+
+#endif
