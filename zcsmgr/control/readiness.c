@@ -8,6 +8,7 @@
 #include "field.h"
 #include "names.h"
 #include "node_report.h"
+#include "operation.h"
 #include "resource_complaints.h"
 
 enum { ANSWER_REASONS = 4 }; /* the status has an answer for each service on each node */
@@ -187,6 +188,21 @@ static void check_replica(struct inquiry *inquiry, int node)
 		add(inquiry, REASON_WHY_UNLINKED, node);
 }
 
+/* A monitor on the active node may know that the service could not start anywhere. */
+static void check_monitors(struct inquiry *inquiry)
+{
+	json_auto_t *complaints =
+		complaints_of(inquiry->situation, inquiry->status, (unsigned)inquiry->active);
+	json_t *line;
+	size_t i;
+
+	json_array_foreach(complaints, i, line) {
+		if (field_is(line, "service", inquiry->config->name) &&
+		    strstr(field_text(line, "text"), VERDICT_CANNOT_START))
+			add_line(inquiry, json_incref(line));
+	}
+}
+
 /* Obstacles on the host that the core does not know about. */
 static void check_host(struct inquiry *inquiry, int node)
 {
@@ -198,6 +214,7 @@ static void check_host(struct inquiry *inquiry, int node)
 	add_line(inquiry,
 		 node_report_state_line(inquiry->situation, inquiry->status, (unsigned)node));
 	check_findings(inquiry, node, prevents_start);
+	check_monitors(inquiry);
 	json_array_foreach(complaints, i, line) {
 		if (field_is(line, "service", inquiry->config->name) &&
 		    field_is(line, "code", names_reason_code(REASON_WHY_LEFTOVER)))

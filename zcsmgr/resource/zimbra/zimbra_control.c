@@ -194,6 +194,16 @@ const char *zimbra_control_last_line(char *output)
 	return last ? last + strspn(last, " \t") : "no output";
 }
 
+const char *zimbra_control_why_no_services(char *output)
+{
+	char *found = strstr(output, "Cannot determine services");
+
+	if (!found)
+		return NULL;
+	*found = '\0';
+	return zimbra_control_last_line(output);
+}
+
 /* It prints "\tStarting NAME...Failed." */
 bool zimbra_control_has_failed(const char *output, const char *part)
 {

@@ -32,12 +32,13 @@ enum {
 	   are repeated after this time, twice this time, and so on, up to the normal interval. */
 	RECHECK_MS = 500,
 	FIND_SERVERS_MS = 60 * 1000, /* to find and gather servers that were restarted manually */
+	STATUS_TEXT_SIZE = 240,
 };
 
 /* The result of `zmcontrol status`. It is written to a pipe in one piece. */
 struct status_result {
 	int code;
-	char text[160];
+	char text[STATUS_TEXT_SIZE];
 };
 
 struct watching {
@@ -51,7 +52,7 @@ struct watching {
 	pid_t status_pid;
 	int status; /* the pipe; -1: zmcontrol does not run */
 	uint64_t status_due_ms;
-	char status_text[160]; /* empty: nothing is stopped, or not known yet */
+	char status_text[STATUS_TEXT_SIZE]; /* empty: nothing is stopped, or not known yet */
 
 	uint64_t check_due_ms;
 	struct zimbra_checks_memory memory;
@@ -212,6 +213,7 @@ static int check(struct watching *watching)
 
 static void describe_status(int code, char *output, struct status_result *result)
 {
+	const char *why;
 	char names[96];
 
 	result->code = code;
@@ -219,6 +221,11 @@ static void describe_status(int code, char *output, struct status_result *result
 		return;
 	if (code == PROGRAM_TIMEOUT)
 		snprintf(result->text, sizeof(result->text), "zmcontrol status timed out");
+	else if ((why = zimbra_control_why_no_services(output)))
+		snprintf(result->text, sizeof(result->text),
+			 VERDICT_CANNOT_START
+			 ": zmcontrol status: \"%.160s\"; check LDAP's certificate",
+			 why);
 	else if (zimbra_control_stopped(output, names, sizeof(names)) > 0)
 		snprintf(result->text, sizeof(result->text), "zmcontrol status: stopped: %s",
 			 names);
@@ -273,7 +280,9 @@ static int status_ended(struct watching *watching)
 	if (result.code != PROGRAM_TIMEOUT)
 		zimbra_checks_read_roles(context, &watching->memory);
 	result.text[sizeof(result.text) - 1] = '\0';
-	memcpy(watching->status_text, result.text, sizeof(watching->status_text));
+	/* A timeout does not show that Zimbra could start again. */
+	if (result.code != PROGRAM_TIMEOUT || !strstr(watching->status_text, VERDICT_CANNOT_START))
+		memcpy(watching->status_text, result.text, sizeof(watching->status_text));
 	if (watching->last != VERDICT_OK && result.code != PROGRAM_TIMEOUT)
 		return 0; /* the checks have reported the failure, and will add this text */
 	context->text[0] = '\0';
