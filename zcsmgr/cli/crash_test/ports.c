@@ -63,7 +63,7 @@ static void add_zimbra(struct ports *ports, const struct zimbra_config *zimbra)
 		struct port port = zimbra_ports[i];
 
 		port.ip = "";
-		port.may_be_closed |= !zimbra;
+		port.may_be_closed |= !zimbra || !zimbra->checks_set;
 		if (!zimbra || zimbra->checks[i])
 			add(ports, port);
 	}
