@@ -44,7 +44,8 @@ uint64_t command_timeout_ms(const struct service *service)
 		return sum_ms;
 	resources = service->config->resources;
 	for (unsigned i = 0; i < service->config->resource_count; i++)
-		sum_ms += (uint64_t)resources[i].start_timeout_ms + resources[i].stop_timeout_ms;
+		sum_ms += (uint64_t)config_longest_start_ms(&resources[i]) +
+			  resources[i].stop_timeout_ms;
 	return sum_ms;
 }
 
