@@ -419,9 +419,11 @@ static void a_foreign_server_on_zimbras_ports_is_an_error(void **state)
 {
 	const int fds[] = {listen_on(AF_INET, 25), listen_on(AF_INET6, 25), listen_on(AF_INET, 993),
 			   listen_on(AF_INET, 2525)};
+	bool *checks_smtp = &service.resources[0].zimbra.checks[ZIMBRA_CHECK_SMTP];
 	char words[128];
 
 	(void)state;
+	*checks_smtp = true;
 	validate(); /* where Zimbra runs, the ports are its own */
 	assert_no_error();
 	assert_int_equal(umount(path_of("suite")), 0);
@@ -430,6 +432,9 @@ static void a_foreign_server_on_zimbras_ports_is_an_error(void **state)
 		 "error: test_zimbra (process %d) listens on ports 25, 993, which Zimbra needs",
 		 getpid());
 	assert_found(words);
+	*checks_smtp = false; /* a server without an MTA */
+	validate();
+	assert_found("listens on port 993, which Zimbra needs");
 	for (unsigned i = 0; i < sizeof(fds) / sizeof(fds[0]); i++)
 		if (fds[i] >= 0)
 			close(fds[i]);

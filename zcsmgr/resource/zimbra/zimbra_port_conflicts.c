@@ -32,6 +32,7 @@ struct listener {
 };
 
 struct listeners {
+	bool has_mta; /* whether Zimbra needs the ports of SMTP */
 	unsigned count;
 	struct listener list[LISTENERS];
 };
@@ -46,11 +47,17 @@ static bool is_zimbra_port(unsigned port)
 	return false;
 }
 
+static bool is_smtp_port(unsigned port)
+{
+	return port == 25 || port == 465 || port == 587;
+}
+
 static void add_listener(const struct health_socket *socket, void *data)
 {
 	struct listeners *found = data;
 
-	if (found->count < LISTENERS && is_zimbra_port(socket->port))
+	if (found->count < LISTENERS && is_zimbra_port(socket->port) &&
+	    (found->has_mta || !is_smtp_port(socket->port)))
 		found->list[found->count++] =
 			(struct listener){.port = socket->port, .inode = socket->inode};
 }
@@ -177,9 +184,11 @@ static void report_owners(struct driver_report *report, struct listeners *listen
 			report_owner(report, listeners, pid);
 }
 
-void zimbra_port_conflicts_validate(struct driver_report *report)
+void zimbra_port_conflicts_validate(const struct zimbra_config *zimbra,
+				    struct driver_report *report)
 {
-	struct listeners listeners = {0};
+	/* The roles are on the replicated disk, so here only the setting `checks` can tell. */
+	struct listeners listeners = {.has_mta = zimbra->checks[ZIMBRA_CHECK_SMTP]};
 
 	health_listeners_each(false, add_listener, &listeners);
 	if (listeners.count == 0) {

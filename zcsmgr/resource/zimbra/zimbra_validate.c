@@ -190,7 +190,7 @@ void zimbra_validate(struct driver_context *context, struct driver_report *repor
 	validate_directory(context, report);
 	validate_name(context, report);
 	if (!zimbra_control_exists(context, NULL, 0)) {
-		zimbra_port_conflicts_validate(report);
+		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
 		return;
 	}
 	if (zimbra_control_filesystem(context))

@@ -11,8 +11,9 @@
 void zimbra_validate(struct driver_context *context, struct driver_report *report);
 
 /* Reports other servers that listen on Zimbra's ports. Call it only while Zimbra is not running on
-   this node. */
-void zimbra_port_conflicts_validate(struct driver_report *report);
+   this node. If `checks` leaves out smtp, the node may have a mail server of its own. */
+void zimbra_port_conflicts_validate(const struct zimbra_config *zimbra,
+				    struct driver_report *report);
 
 /* ---- for unit tests ---- */
 
