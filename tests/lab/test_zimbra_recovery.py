@@ -60,10 +60,12 @@ def test_the_timeout_runs_again_when_the_recovery_hangs_or_begins_again(host, th
     assert len(notes) == 2 and notes[1].startswith("mailboxd shows no more progress")
 
 
-def test_an_endless_recovery_fails_at_ten_times_the_timeout(host):
+def test_an_endless_recovery_gains_at_most_nine_times_the_timeout(host):
+    """The first deadline is later than start_timeout, so that the servers have time to begin."""
     install(host, "mailbox")
     arrange(host, mailboxd="recover 600")
     began = time.monotonic()
-    outcome, _, notes = start(Suite(host, options='checks = [ "lmtp" ]; start_timeout = 4;'))
-    assert outcome == "failed" and 36 < time.monotonic() - began < 42
-    assert "limit of 40 s" in notes[-1] and "raise start_timeout" in notes[-1]
+    outcome, _, notes = start(Suite(host, options='checks = [ "lmtp" ]; start_timeout = 1;'),
+                              "--timeout", f"{TIMEOUT_S}000")
+    assert outcome == "failed" and TIMEOUT_S + 9 - 3 < time.monotonic() - began < TIMEOUT_S + 9 + 2
+    assert "limit of 10 s" in notes[-1] and "raise start_timeout" in notes[-1]

@@ -19,13 +19,8 @@ elif [ ! -e $pid_file ]; then
 fi
 """
 # While /run/lab/wait exists, it waits for mailboxd, as the real one does for some minutes.
-# /run/lab/status is the output of a status that fails.
 ZMCONTROL = """#!/bin/bash
 cd /opt/zimbra
-if [ "$1" = status ] && [ -e /run/lab/status ]; then
-    cat /run/lab/status
-    exit 1
-fi
 [ -e /run/lab/disk-full ] && : >log/.zmcontrol.cache || cat conf/roles >log/.zmcontrol.cache
 case $1 in
 startup)
@@ -69,8 +64,8 @@ def kill(host, server):
     host.run("bash", "-c", f"kill -KILL $(</opt/zimbra/log/{server}.pid)")
 
 
-def start(suite):
+def start(suite, *options):
     """Returns the outcome, its text, and the notes for the event log."""
-    *lines, last = suite.call("start")
+    *lines, last = suite.call("start", *options)
     notes = [line["text"].removeprefix("note ") for line in lines if line["text"].startswith("note ")]
     return last["outcome"], last["text"], notes
