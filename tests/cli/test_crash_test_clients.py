@@ -239,6 +239,14 @@ def test_internal_ports_and_the_proxy_may_be_absent(server, zimbra, tmp_path):
     assert "not tested: port 7025" in result.stderr
 
 
+def test_without_checks_the_server_may_lack_an_mta(server, zimbra, tmp_path):
+    zimbra.close(25)
+    crash(server, zimbra, config=configure(tmp_path, f'{{ type = "zimbra"; directory = "{tmp_path}"; }}'))
+    result = order(server)
+    assert result.returncode == DONE, result.stderr
+    assert "not tested: port 25" in result.stderr
+
+
 def test_a_port_that_only_one_node_refuses_fails_the_test(server, zimbra):
     with socket.socket() as ldap:
         ldap.bind(("127.0.0.1", 389))
