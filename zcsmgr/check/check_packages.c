@@ -11,8 +11,11 @@
 #define OBJECT	 "Zimbra's packages"
 #define PATTERN	 "'" HOST_PACKAGES_PATTERN "'"
 #define APT_HOLD "apt-mark hold " PATTERN
-#define DNF_HOLD "dnf install python3-dnf-plugin-versionlock && dnf versionlock add " PATTERN
 #define MANUAL	 ZCSMGR_DOC_DIR "/zimbra.md"
+/* dnf adds no lock if one already matches the pattern. */
+#define DNF_HOLD                                                                                   \
+	"dnf install python3-dnf-plugin-versionlock; dnf versionlock delete " PATTERN              \
+	"; dnf versionlock add " PATTERN
 
 static void check_holds(struct check *check, const struct host_packages *packages)
 {
