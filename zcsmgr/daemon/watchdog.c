@@ -22,7 +22,7 @@ enum {
 	RETRY_MS = 5000,
 	CLOSE_MS = 2000,
 	RECHECK_MS = 100, /* for a new deadline, once the old one has passed */
-	FEEDS = 3,	  /* per timeout */
+	FEED_MS = 1000,	  /* a stall may last for the timeout less this time */
 	PROBLEM_SIZE = 512,
 };
 
@@ -191,7 +191,7 @@ static uint32_t apply_request(struct watchdog *watchdog, const struct request *r
 		return RETRY_MS;
 	feed(watchdog, request->guard == 0);
 	publish_state(watchdog, watchdog->armed_ms, request->guard, "");
-	return watchdog->armed_ms / FEEDS;
+	return watchdog->armed_ms < 3 * FEED_MS ? watchdog->armed_ms / 3 : FEED_MS;
 }
 
 /* ---- the thread ------------------------------------------------------------------------------ */
