@@ -12,7 +12,15 @@ uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms)
 {
 	uint64_t least_ms = (uint64_t)token_ms + REQUEST_MS + CONFIG_CUT_MS;
 
+	if (config->stall_grace_ms > least_ms)
+		least_ms = config->stall_grace_ms;
 	return config->fencing_delay_ms > least_ms ? config->fencing_delay_ms : least_ms;
+}
+
+/* The winner of that tie-break fences at once, but a stalled node also fails to answer probes. */
+bool failover_gateway_breaks_ties(const struct config *config)
+{
+	return config->gateway[0] != '\0' && config->stall_grace_ms == 0;
 }
 
 /* The node that goes first may notice the loss later by the token, and asks for the power status

@@ -4,12 +4,16 @@
 #ifndef ZCSMGR_FAILOVER_TIMES_H
 #define ZCSMGR_FAILOVER_TIMES_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "config.h"
 
-/* The fencing delay D: `fencing_delay`, but at least Corosync's token and 20 s. */
+/* The fencing delay D: the longest of `fencing_delay`, `stall_grace`, and the token plus 20 s. */
 uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms);
+
+/* Whether two nodes without a third vote probe the gateway to decide which one fences. */
+bool failover_gateway_breaks_ties(const struct config *config);
 
 /* The fencing delay needed by a fence device that takes power_off_ms from the start of its agent
  * until the node is proved off. */

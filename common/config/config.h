@@ -190,6 +190,7 @@ struct config {
 	unsigned fencing_count;
 	struct fencing_config fencing[CONFIG_FENCING];
 	uint32_t fencing_delay_ms;	/* at least; see failover_delay_ms() */
+	uint32_t stall_grace_ms;	/* for a lost active node that has power; 0: none */
 	uint32_t corosync_grace_ms;	/* default 20 s */
 	uint32_t silence_ms;		/* default 30 s */
 	uint32_t state_interval_ms;	/* between two messages of a node; default 1 s */

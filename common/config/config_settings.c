@@ -105,6 +105,7 @@ const struct settings config_root_settings = {"the file", {
 	OWN("alerts"),
 	SETTING(HOST, "gateway", config, gateway, .later = true),
 	NUMBER(SECONDS, "continue_alone_after", config, continue_alone_ms, 2 * CONFIG_DELAY_MIN_S, 3600, 0, .later = true),
+	NUMBER(SECONDS, "stall_grace", config, stall_grace_ms, 3, CONFIG_DELAY_MAX_S, 0, .later = true),
 }};
 
 const struct settings config_alert_settings = {"an alert", {

@@ -240,6 +240,8 @@ class Cluster(Watched, Faults):
             text += f'gateway = "{GATEWAY}";\n'
         if self.options.get("continue_alone_after"):
             text += f'continue_alone_after = {self.options["continue_alone_after"]};\n'
+        if self.options.get("stall_grace"):
+            text += f'stall_grace = {self.options["stall_grace"]};\n'
         if self.options.get("watchdog"):
             text += (f'watchdog = {{ device = "/dev/watchdog"; timeout = {self.options["watchdog"]}; '
                      f'lease = {self.options["lease"]}; }};\n')
@@ -557,7 +559,7 @@ class Cluster(Watched, Faults):
     def up(self, nodes=2, mode="manual", services=1, token=TOKEN_MS, boot=True, drbd="8.4.11",
            old=(), lease=None, qdevice=None, board_s=BOARD_S, silent_s=None, agent_timeout=None,
            pdus=False, watchdog=None, gateway=False, continue_alone_after=None, pinned=None,
-           systemd=False):
+           stall_grace=None, systemd=False):
         """mode: manual, fencing or third-vote; drbd: the version that the stand-in plays; old: the
         nodes that have the system calls of Linux 4.18 alone; lease: None is one that suits the
         token; qdevice: see qnetd.device(); board_s: see bmc.py; silent_s: see answer_timeout in
@@ -576,7 +578,7 @@ class Cluster(Watched, Faults):
                         "agent_timeout": agent_timeout, "pdus": pdus, "gateway": gateway,
                         "watchdog": watchdog or (3 if mode == "third-vote" else None),
                         "continue_alone_after": continue_alone_after, "pinned": pinned,
-                        "systemd": systemd, "loops": loops.take()}
+                        "stall_grace": stall_grace, "systemd": systemd, "loops": loops.take()}
         write(self.path("lab.json"), json.dumps(self.options))
         try:
             self._build(boot)

@@ -124,6 +124,20 @@ static void make_cluster(struct generator *generator, enum mode mode)
 		stacks_configure(generator);
 }
 
+/* Sets `stall_grace`, and draws the watchdog's timeout and a longer lease. */
+static void draw_times(struct generator *generator)
+{
+	struct config *config = generator->scenario->config;
+
+	config->stall_grace_ms = generator_below(generator, 2)
+					 ? 30000
+					 : 1000 * (3 + generator_below(generator, 118));
+	if (!config->watchdog_set)
+		return;
+	config->watchdog_timeout_ms = 1000 * (3 + generator_below(generator, 60));
+	config->watchdog_lease_ms += 1000 * generator_below(generator, 150);
+}
+
 static void add_boots(struct generator *generator)
 {
 	bool together = generator_below(generator, 4) != 0;
@@ -332,6 +346,8 @@ struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 		return NULL;
 	generator.scenario->seed = seed;
 	make_cluster(&generator, mode);
+	if (variety.patient)
+		draw_times(&generator);
 	if (bystander)
 		bystander_suffers(&generator);
 	else

@@ -31,8 +31,8 @@ static const char usage[] =
 	"  --scenario      runs scenario files; --story prints what happens in them\n"
 	"  --lucks N       runs each scenario with the seeds 1 to N instead of its own, and "
 	"prints\n"
-	"                  the seeds with which something is not as expected, and how long its\n"
-	"                  last `until` took\n"
+	"                  the seeds with which something is not as expected, how long its last\n"
+	"                  `until` took, and the first service's downtime and restarts\n"
 	"  --mode MODE     two_node, wait_for_all, majority, qdevice, split_brain; default: all\n"
 	"  --lonely        at the end the operator only undoes commands and helps no further, "
 	"and\n"
@@ -40,6 +40,7 @@ static const char usage[] =
 	"then\n"
 	"  --focused       each schedule repeats a few kinds of faults, so that rare ones meet\n"
 	"  --stacks        adds optional resources, needed units, and reloads that change a stack\n"
+	"  --patient       sets stall_grace, and draws long leases and watchdog timeouts\n"
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
@@ -249,6 +250,7 @@ static bool run_with_seeds(const struct options *options, const char *path,
 			   struct scenario *scenario, struct report *report)
 {
 	struct scenario_error error;
+	const struct sim_numbers before = report->numbers;
 	uint64_t failed = 0;
 	double *waited = calloc(options->lucks, sizeof(*waited));
 
@@ -267,6 +269,9 @@ static bool run_with_seeds(const struct options *options, const char *path,
 	printf("%s: the last `until` took %.1f s (median), %.1f s at most\n", path,
 	       waited[options->lucks / 2], waited[options->lucks - 1]);
 	free(waited);
+	printf("%s: on average %.2f s of downtime, and %.3f restarts\n", path,
+	       (double)(report->numbers.down_ms - before.down_ms) / 1000 / (double)options->lucks,
+	       (double)(report->numbers.restarts - before.restarts) / (double)options->lucks);
 	printf("%s: not as expected with %llu of %llu seeds\n", path, (unsigned long long)failed,
 	       (unsigned long long)options->lucks);
 	return failed == 0;
@@ -363,14 +368,23 @@ static int find_mode(const char *text)
 static void parse(struct options *options, int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{"seeds", required_argument, NULL, 'S'}, {"seed", required_argument, NULL, 's'},
-		{"scenario", no_argument, NULL, 'f'},	 {"mode", required_argument, NULL, 'm'},
-		{"jobs", required_argument, NULL, 'j'},	 {"coverage", no_argument, NULL, 'c'},
-		{"all", no_argument, NULL, 'a'},	 {"print", no_argument, NULL, 'p'},
-		{"story", no_argument, NULL, 't'},	 {"save", required_argument, NULL, 'o'},
-		{"lucks", required_argument, NULL, 'l'}, {"help", no_argument, NULL, 'h'},
-		{"lonely", no_argument, NULL, 'L'},	 {"focused", no_argument, NULL, 'F'},
-		{"stacks", no_argument, NULL, 'K'},	 {0},
+		{"seeds", required_argument, NULL, 'S'},
+		{"seed", required_argument, NULL, 's'},
+		{"scenario", no_argument, NULL, 'f'},
+		{"mode", required_argument, NULL, 'm'},
+		{"jobs", required_argument, NULL, 'j'},
+		{"coverage", no_argument, NULL, 'c'},
+		{"all", no_argument, NULL, 'a'},
+		{"print", no_argument, NULL, 'p'},
+		{"story", no_argument, NULL, 't'},
+		{"save", required_argument, NULL, 'o'},
+		{"lucks", required_argument, NULL, 'l'},
+		{"help", no_argument, NULL, 'h'},
+		{"lonely", no_argument, NULL, 'L'},
+		{"focused", no_argument, NULL, 'F'},
+		{"stacks", no_argument, NULL, 'K'},
+		{"patient", no_argument, NULL, 'T'},
+		{0},
 	};
 	int letter;
 	char *end;
@@ -416,6 +430,9 @@ static void parse(struct options *options, int argc, char **argv)
 			break;
 		case 'K':
 			options->variety.stacks = true;
+			break;
+		case 'T':
+			options->variety.patient = true;
 			break;
 		case 'l':
 			options->lucks = parse_number(optarg, &end);

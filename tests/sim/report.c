@@ -36,6 +36,8 @@ void report_add(struct report *report, const struct sim_numbers *numbers)
 	report->numbers.commands += numbers->commands;
 	report->numbers.passed_ms += numbers->passed_ms;
 	report->numbers.moves += numbers->moves;
+	report->numbers.down_ms += numbers->down_ms;
+	report->numbers.restarts += numbers->restarts;
 	report->numbers.written += numbers->written;
 	report->numbers.acknowledged += numbers->acknowledged;
 	for (int i = 0; i < EXCUSES; i++)

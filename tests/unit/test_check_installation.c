@@ -114,6 +114,23 @@ static void continue_alone_after_needs_two_node_agents_and_drbd(void **state)
 	expect(check_power_loss, CHECK_WARNINGS, "no service has a DRBD resource");
 }
 
+static void watchdog_and_lease_must_outlast_stall_grace(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD,
+	      BMCS "stall_grace = 30; watchdog = { timeout = 45; lease = 45; };");
+	expect(check_stall_grace, CHECK_OK, "gets 30 s to come back");
+	given(QUORUM_DEVICE, DRBD,
+	      BMCS "stall_grace = 30; watchdog = { timeout = 5; lease = 45; };");
+	expect(check_stall_grace, CHECK_WARNINGS, "timeout to 32 or more");
+	given(QUORUM_DEVICE, DRBD, BMCS "stall_grace = 30; watchdog = { timeout = 32; };");
+	expect(check_stall_grace, CHECK_WARNINGS, "lease to 41 or more");
+	given(TWO_NODE, DRBD, BMCS "stall_grace = 30; watchdog = { timeout = 32; };");
+	expect(check_stall_grace, CHECK_OK, "gets 30 s to come back");
+	given(TWO_NODE, DRBD, "stall_grace = 30;");
+	expect(check_stall_grace, CHECK_WARNINGS, "has no effect");
+}
+
 static void pdus_count_only_as_a_level_of_their_own(void **state)
 {
 	(void)state;
@@ -183,6 +200,9 @@ static void without_two_node_the_gateway_only_moves_services(void **state)
 	given(QUORUM_DEVICE, VIP, BMCS GATEWAY);
 	check.own_links.count = 1;
 	expect(check_gateway, CHECK_OK, "used only to move a service");
+	given(TWO_NODE, VIP, BMCS GATEWAY "stall_grace = 30;");
+	check.own_links.count = 1;
+	expect(check_gateway, CHECK_OK, "used only to move a service");
 	given(QUORUM_DEVICE, DRBD, BMCS GATEWAY);
 	expect(check_gateway, CHECK_WARNINGS, "gateway: has no effect");
 }
@@ -195,6 +215,7 @@ int main(void)
 		cmocka_unit_test(two_nodes_with_only_bmcs_get_a_warning_with_the_fixes),
 		cmocka_unit_test(continue_alone_after_ends_the_warning_and_has_a_price),
 		cmocka_unit_test(continue_alone_after_needs_two_node_agents_and_drbd),
+		cmocka_unit_test(watchdog_and_lease_must_outlast_stall_grace),
 		cmocka_unit_test(pdus_count_only_as_a_level_of_their_own),
 		cmocka_unit_test(a_quorum_device_helps_only_with_a_watchdog),
 		ON_NETWORK(the_gateway_must_be_attached_and_answer),

@@ -137,6 +137,9 @@ static void every_option_of_the_whole_is_read(void **state)
 	assert_int_equal(config->state_interval_ms, 500);
 	assert_string_equal(config->gateway, "");
 	assert_int_equal(config->continue_alone_ms, 0);
+	assert_int_equal(config->stall_grace_ms, 0);
+	accept_with(ROOT, "stall_grace = 30;", NULL);
+	assert_int_equal(config->stall_grace_ms, 30000);
 	accept_with(ROOT, "gateway = \"172.17.18.1\"; continue_alone_after = 40;", NULL);
 	assert_string_equal(config->gateway, "172.17.18.1");
 	assert_int_equal(config->continue_alone_ms, 40000);
@@ -382,6 +385,7 @@ static void the_digest_tells_every_other_file(void **state)
 		{ROOT, "gateway = \"172.17.18.1\";"},
 		{ROOT, "gateway = \"172.17.18.2\";"},
 		{ROOT, "continue_alone_after = 60;"},
+		{ROOT, "stall_grace = 30;"},
 		{ROOT, "alerts = ( { command = \"/bin/true\"; } );"},
 		{ROOT, "alerts = ( { command = \"/bin/true\"; level = \"error\"; } );"},
 		{ADDRESS,

@@ -9,6 +9,7 @@
 
 #include "address_probe.h"
 #include "check_subjects.h"
+#include "failover_times.h"
 #include "process.h"
 
 #define OBJECT "gateway"
@@ -211,13 +212,13 @@ static bool has_vip(const struct config *config)
 void check_gateway(struct check *check)
 {
 	static const char needs[] = "fencing uses it only with quorum.two_node and a fence agent "
-				    "for both nodes";
+				    "for both nodes, and without stall_grace";
 	struct probe probe = {.check = check};
 
 	if (!check->config->gateway[0])
 		return;
-	probe.fences =
-		check->corosync.two_node && check_core_mode(check->config, true) == MODE_FENCING;
+	probe.fences = failover_gateway_breaks_ties(check->config) && check->corosync.two_node &&
+		       check_core_mode(check->config, true) == MODE_FENCING;
 	check_child_run(check, OBJECT, run, &probe, PROBE_MS);
 	if (probe.fences || check->corosync.node_count == 0)
 		return;

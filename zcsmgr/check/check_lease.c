@@ -54,6 +54,13 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 		 why);
 }
 
+uint64_t check_lease_renewal_ms(const struct config *config, const struct cluster_info *info)
+{
+	struct corosync_times times = times_of(info);
+
+	return failover_lease_after_cut_ms(config, &times);
+}
+
 uint64_t check_lease_failover_ms(const struct config *config, const struct cluster_info *info)
 {
 	struct corosync_times times = times_of(info);

@@ -11,6 +11,7 @@
 #include "clocks.h"
 #include "comparison_findings.h"
 #include "daemon.h"
+#include "failover_times.h"
 #include "field.h"
 #include "json_message.h"
 #include "netlink.h"
@@ -32,7 +33,8 @@ static bool is_set(const struct daemon *daemon)
 
 static bool probes_peer(const struct daemon *daemon)
 {
-	return is_set(daemon) && daemon->settings.two_node && daemon->settings.node_count == 2;
+	return failover_gateway_breaks_ties(daemon->config) && daemon->settings.two_node &&
+	       daemon->settings.node_count == 2;
 }
 
 /* ---- the network ---------------------------------------------------------------------------- */

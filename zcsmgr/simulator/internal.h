@@ -39,6 +39,7 @@ struct writer {
 	   yet. */
 	unsigned hanging; /* its number + 1; 0: none */
 	int hanging_at;
+	bool was_served;
 };
 
 /* The next operations of this kind will end in that way. */
@@ -161,6 +162,8 @@ bool operator_command(struct sim *sim, const struct sim_action *action);
 
 /* ---- writer.c, verify.c ---------------------------------------------------------------------- */
 
+/* Adds the time from now until then to the first service's downtime, if clients cannot write. */
+void writer_count_downtime(struct sim *sim, uint64_t until_ms);
 void writer_write(struct sim *sim, int service);
 void writer_unfrozen(struct sim *sim, int service, int node);
 void writer_lost(struct sim *sim, int service, int node); /* the write that hangs there is lost */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The client network, as seen by the daemon's probes for the gateway and for a lost peer. */
+#include "failover_times.h"
 #include "internal.h"
 
 enum {
@@ -38,7 +39,7 @@ enum core_probe lan_probe(const struct sim *sim, int node, int peer)
 {
 	const struct machine *ours = &sim->machines[node], *theirs = &sim->machines[peer];
 
-	if (!has_gateway(ours))
+	if (!failover_gateway_breaks_ties(ours->config))
 		return PROBE_UNKNOWN;
 	if (!ours->unplugged && !sim->lan_split && !theirs->unplugged && theirs->booted &&
 	    !machine_is_stalled(theirs))

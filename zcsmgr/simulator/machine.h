@@ -156,6 +156,7 @@ struct machine {
 /* ---- machine.c ------------------------------------------------------------------------------- */
 
 void machine_boot(struct sim *sim, int node);
+uint64_t machine_boot_ms(const struct sim *sim);
 void machine_powered(struct sim *sim, int node, uint64_t boots);
 void machine_keep_given_up_off(struct sim *sim);
 void machine_crash(struct sim *sim, int node, const char *why);

@@ -82,9 +82,10 @@ void sim_mend(struct sim *sim, int dead)
 uint64_t sim_patience_ms(const struct sim *sim)
 {
 	const struct config *config = sim->config;
-	uint64_t wait_ms = BOOT_MS + 60000 + 20000 + sim->cluster.sync_timeout_ms;
+	uint64_t wait_ms = machine_boot_ms(sim) + 60000 + 20000 + sim->cluster.sync_timeout_ms;
 
 	wait_ms += 2ull * config->fencing_delay_ms + config->corosync_grace_ms + config->silence_ms;
+	wait_ms += 2ull * config->stall_grace_ms;
 	if (config->watchdog_set)
 		wait_ms += 2ull * (config->watchdog_timeout_ms + config->watchdog_lease_ms);
 	for (unsigned i = 0; i < config->service_count; i++)

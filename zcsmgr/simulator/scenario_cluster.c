@@ -143,6 +143,11 @@ static void read_continue_alone(struct reader *reader)
 	reader->scenario->config->continue_alone_ms = (uint32_t)reader_time(reader);
 }
 
+static void read_stall_grace(struct reader *reader)
+{
+	reader->scenario->config->stall_grace_ms = (uint32_t)reader_time(reader);
+}
+
 static void read_corosync_grace(struct reader *reader)
 {
 	reader->scenario->config->corosync_grace_ms = (uint32_t)reader_time(reader);
@@ -184,6 +189,13 @@ static void read_drbd_timeout(struct reader *reader)
 	reader->scenario->cluster.drbd_timeout_ms = (uint32_t)reader_time(reader);
 	if (reader->scenario->cluster.drbd_timeout_ms < 500)
 		reader_refuse(reader, "the time must be at least 500ms");
+}
+
+static void read_boot_time(struct reader *reader)
+{
+	reader->scenario->cluster.boot_ms = (uint32_t)reader_time(reader);
+	if (reader->scenario->cluster.boot_ms < 1000)
+		reader_refuse(reader, "the time must be at least 1s");
 }
 
 static void read_token(struct reader *reader)
@@ -242,6 +254,7 @@ bool scenario_read_cluster(struct reader *reader)
 		{"quorum", read_quorum, false},
 		{"drbd", read_drbd, false},
 		{"drbd-timeout", read_drbd_timeout, false},
+		{"boot-time", read_boot_time, false},
 		{"token", read_token, false},
 		{"device-timeout", read_device_timeout, false},
 		{"sync-timeout", read_sync_timeout, false},
@@ -251,6 +264,7 @@ bool scenario_read_cluster(struct reader *reader)
 		{"fencing-delay", read_fencing_delay, true},
 		{"gateway", read_gateway, true},
 		{"continue-alone-after", read_continue_alone, true},
+		{"stall-grace", read_stall_grace, true},
 		{"corosync-grace", read_corosync_grace, true},
 		{"watchdog", read_watchdog, true},
 	};

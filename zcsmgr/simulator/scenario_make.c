@@ -159,6 +159,8 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 		cluster->drbd_fencing == SIM_DRBD_STONITH ? "stonith" : "dont-care",
 		cluster->drbd == SIM_DRBD_9 ? " 9" : "",
 		cluster->tie_breaker ? " tie-breaker" : "");
+	if (cluster->boot_ms != 0)
+		fprintf(file, "boot-time %ums\n", cluster->boot_ms);
 	fprintf(file, "token %ums\n", cluster->token_ms);
 	if (cluster->quorum == SIM_QDEVICE)
 		fprintf(file, "device-timeout %ums\nsync-timeout %ums\n",
@@ -171,6 +173,8 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 		fprintf(file, "gateway\n");
 	if (config->continue_alone_ms != 0)
 		fprintf(file, "continue-alone-after %ums\n", config->continue_alone_ms);
+	if (config->stall_grace_ms != 0)
+		fprintf(file, "stall-grace %ums\n", config->stall_grace_ms);
 	if (config->fencing_count != 0 && config->fencing_delay_ms == 0)
 		fprintf(file, "fencing-delay auto\n");
 	if (config->watchdog_set)

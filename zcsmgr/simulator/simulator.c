@@ -238,6 +238,7 @@ void sim_run(struct sim *sim, uint64_t until_ms)
 		next_ms = next_tick(sim, event ? event->at_ms : UINT64_MAX, &node);
 		if (next_ms > until_ms || (node == CORE_NONE && !event))
 			break;
+		writer_count_downtime(sim, next_ms);
 		sim->now_ms = next_ms;
 		if (node != CORE_NONE) {
 			daemon_tick(sim, node);
@@ -256,8 +257,10 @@ void sim_run(struct sim *sim, uint64_t until_ms)
 			       name_of(sim, node));
 		verify(sim);
 	}
-	if (!sim->violation.found && sim->now_ms < until_ms)
+	if (!sim->violation.found && sim->now_ms < until_ms) {
+		writer_count_downtime(sim, until_ms);
 		sim->now_ms = until_ms;
+	}
 }
 
 /* ---- what is seen ---------------------------------------------------------------------------- */
@@ -274,7 +277,11 @@ const struct sim_violation *sim_violation(const struct sim *sim)
 
 void sim_numbers(const struct sim *sim, struct sim_numbers *numbers)
 {
+	unsigned starts =
+		sim_starts(sim, CORE_NONE, 0, (int)sim->config->services[0].resource_count - 1);
+
 	*numbers = sim->numbers;
+	numbers->restarts = starts > 0 ? starts - 1 : 0;
 	numbers->passed_ms = sim->now_ms;
 }
 

@@ -36,6 +36,7 @@ struct sim_cluster {
 	} drbd_fencing;
 	enum sim_drbd { SIM_DRBD_8, SIM_DRBD_9 } drbd; /* the kernel module: 8.4 or 9 */
 	uint32_t drbd_timeout_ms; /* DRBD notices a dead connection within this time */
+	uint32_t boot_ms;	  /* from power on until the daemon starts; 0: the default */
 	bool tie_breaker; /* DRBD 9: the third node is a peer of every disk without having one */
 };
 
@@ -127,6 +128,9 @@ struct sim_numbers {
 	uint64_t one_dead[EXCUSES];
 	uint64_t both_off[BOTH_OFF_CLASSES];
 	uint64_t waited_ms; /* in the last `until` of a scenario */
+	/* Of the first service, since it first served: the time in which clients could not write,
+	   and the further starts of its topmost resource. */
+	uint64_t down_ms, restarts;
 };
 
 /* Every node has this configuration, which must outlive the simulation. NULL: no memory. */

@@ -78,7 +78,8 @@ static enum sim_both_off class_of(const struct sim *sim)
 	for (unsigned i = 0; i < sim->cluster.node_count; i++)
 		if (class_of_node(sim, &sim->machines[i]) != BOTH_OFF_CLASSES)
 			return class_of_node(sim, &sim->machines[i]);
-	if (lan_was_split(sim) && sim->config->gateway[0] && sim->cluster.quorum == SIM_TWO_NODE)
+	if (lan_was_split(sim) && failover_gateway_breaks_ties(sim->config) &&
+	    sim->cluster.quorum == SIM_TWO_NODE)
 		return BOTH_OFF_SPLIT_LAN;
 	if (a_ms != 0 && b_ms != 0 && sim->cluster.quorum == SIM_QDEVICE)
 		return BOTH_OFF_VOTE_MOVED;

@@ -102,6 +102,19 @@ bool sim_is_writable(const struct sim *sim, int service)
 	return !side->suspended && (side->link != STORAGE_CONNECTED || link_works(sim, service));
 }
 
+void writer_count_downtime(struct sim *sim, uint64_t until_ms)
+{
+	int node;
+
+	if (until_ms == sim->now_ms)
+		return;
+	node = find_server(sim, 0);
+	if (node != CORE_NONE && !sim->machines[node].unplugged && sim_is_writable(sim, 0))
+		sim->writers[0].was_served = true;
+	else if (sim->writers[0].was_served)
+		sim->numbers.down_ms += until_ms - sim->now_ms;
+}
+
 void writer_write(struct sim *sim, int service)
 {
 	struct writer *writer = &sim->writers[service];

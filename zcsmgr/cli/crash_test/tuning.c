@@ -53,7 +53,12 @@ static void notice(const struct tuning *tuning, double seconds, char text[TUNING
 
 static void delay(const struct config *config, char text[TUNING_SIZE])
 {
-	if (config && config->fencing_delay_ms != 0)
+	if (config && config->stall_grace_ms != 0)
+		snprintf(text, TUNING_SIZE,
+			 "zcsmgr.conf has `stall_grace = %g`, so that a stall of the active node "
+			 "causes no failover.",
+			 (double)config->stall_grace_ms / 1000);
+	else if (config && config->fencing_delay_ms != 0)
 		snprintf(text, TUNING_SIZE,
 			 "zcsmgr.conf has `fencing_delay = %g`. A standby can skip the delay with "
 			 "the vote of a quorum device, or with a `gateway` to probe.",

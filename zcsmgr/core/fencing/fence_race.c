@@ -6,7 +6,7 @@
  *
  *   1. A node that has quorum by a real majority fences at once.
  *   2. With two_node and `gateway`: a node that reaches the gateway, and not its peer, fences at
- *      once. A node that reaches neither fences nobody.
+ *      once. A node that reaches neither fences nobody. `stall_grace` switches this rule off.
  *   3. Otherwise a node waits D for each rank. The active node has rank 0, the standby rank 1. A
  *      node that is not sure that its peer ranks by the same facts has rank 2 or 3, by nodeid.
  *   4. A node that was itself cut off since the loss counts from the end of that, and waits longer:
@@ -18,6 +18,7 @@
 #include "fence_race.h"
 
 #include "carrier.h"
+#include "failover_times.h"
 #include "fence_agent.h"
 #include "fencer.h"
 #include "message.h"
@@ -83,7 +84,8 @@ bool fence_race_is_cut_off(const struct core *core, int peer)
 	if (!core->settings.two_node)
 		return view_matched(core) && !core->cluster.quorate;
 	return carrier_is_lost(core) ||
-	       (core->gateway.state == CARRIER_LOST && core->nodes[peer].race.probe != PROBE_PEER);
+	       (failover_gateway_breaks_ties(core->config) && core->gateway.state == CARRIER_LOST &&
+		core->nodes[peer].race.probe != PROBE_PEER);
 }
 
 /* Maintenance counts as being cut off; an operator's `fence` waits for the end of neither.

@@ -61,6 +61,16 @@ static void power_off(struct core *core, int index, uint64_t deadline_ms)
 	update_record_node(core, REASON_FENCING, index);
 }
 
+/* How long a lost node that has power gets to come back. With two_node the standby's delay already
+   covers `stall_grace`, and a second wait could reverse the order of the ranks. */
+static uint64_t grace_ms(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (service->claim.node == index && !core->settings.two_node)
+			return model_later(core->config->stall_grace_ms, PAUSED_MS);
+	return PAUSED_MS;
+}
+
 /* When the node may be powered off, if its agent still answers then. If only a reboot of the node
    can help, or we have not met it, it may have been booting since the end of our own outage. */
 static uint64_t may_power_off_ms(const struct core *core, int index, uint64_t due)
@@ -76,7 +86,7 @@ static uint64_t may_power_off_ms(const struct core *core, int index, uint64_t du
 	if (node->race.cut_off_ms != 0 &&
 	    (!fencer_has_met(core, index) || !fencing_could_serve(core, index)))
 		at_ms = model_later(at_ms, node->race.cut_off_ms + BOOT_MS);
-	return model_later(at_ms, node->race.out_ms + PAUSED_MS);
+	return model_later(at_ms, node->race.out_ms + grace_ms(core, index));
 }
 
 /* The pause after a failure is short while clients wait for the fencing. */
