@@ -89,7 +89,7 @@ static void report_third_vote(struct check *check, const char *unfenced, const c
 	if (check->corosync.qdevice)
 		snprintf(late, sizeof(late),
 			 ", or up to %u s later if the quorum device votes late",
-			 (check->corosync.qdevice_sync_ms + 999) / 1000);
+			 check_seconds(check->corosync.qdevice_sync_ms));
 	check_report_add(
 		check, works && !caveat[0] ? FINDING_OK : FINDING_WARNING, "mode",
 		"third vote: a node without quorum self-fences when its lease expires; its "

@@ -54,17 +54,12 @@ static bool has_drbd(const struct config *config)
 	return false;
 }
 
-static unsigned seconds(uint64_t ms)
-{
-	return (unsigned)((ms + 999) / 1000);
-}
-
 static void report_lease(struct check *check)
 {
 	check_report_add(check, check->watchdog_works ? FINDING_OK : FINDING_WARNING, OBJECT,
 			 "if a node and its fence device lose all power, its services fail over "
 			 "after %u s, when its lease and watchdog have expired%s",
-			 seconds(check_lease_failover_ms(check->config, &check->corosync)),
+			 check_seconds(check_lease_failover_ms(check->config, &check->corosync)),
 			 check->watchdog_works
 				 ? ""
 				 : "; but not from this node until its watchdog is fixed");
@@ -100,7 +95,7 @@ static void report_agents(struct check *check, const char *bmcs)
 		text_append(text, sizeof(text),
 			    " (with --accept-loss after %u s); if the standby did, DRBD suspends "
 			    "writes for a little longer than that",
-			    seconds(alone_ms));
+			    check_seconds(alone_ms));
 	text_append(text, sizeof(text), ". To cover this, add %s%s",
 		    two_node ? "a quorum device and a watchdog" : "a watchdog",
 		    bmcs[0] ? ", or PDUs as fencing level 2" : "");
@@ -152,7 +147,7 @@ static void report_continue_alone(struct check *check, bool fencing)
 				 "%g s is less than twice the fencing delay, so %g s is used; set "
 				 "continue_alone_after = %u on both nodes",
 				 config->continue_alone_ms / 1000.0, (double)alone_ms / 1000,
-				 seconds(alone_ms));
+				 check_seconds(alone_ms));
 	else
 		check_report_add(check, FINDING_OK, object, "%g s", (double)alone_ms / 1000);
 	if (fencing && check->corosync.two_node && !check->has_rtc)

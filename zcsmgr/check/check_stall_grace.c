@@ -6,11 +6,6 @@
 
 enum { FEED_MARGIN_MS = 2000 }; /* the last feed before the stall, and the first after it */
 
-static unsigned seconds(uint64_t ms)
-{
-	return (unsigned)((ms + 999) / 1000);
-}
-
 void check_stall_grace(struct check *check)
 {
 	const struct config *config = check->config;
@@ -30,12 +25,12 @@ void check_stall_grace(struct check *check)
 		check_report_add(check, FINDING_WARNING, OBJECT,
 				 "the watchdog reboots a stalled node before the %g s are over. "
 				 "Set the watchdog's timeout to %u or more",
-				 grace_s, seconds(timeout_ms));
+				 grace_s, check_seconds(timeout_ms));
 	else if (config->watchdog_set && !two_node && config->watchdog_lease_ms < lease_ms)
 		check_report_add(check, FINDING_WARNING, OBJECT,
 				 "after a stall of %g s, the active node self-fences before it has "
 				 "renewed its lease. Set the watchdog's lease to %u or more",
-				 grace_s, seconds(lease_ms));
+				 grace_s, check_seconds(lease_ms));
 	else
 		check_report_add(check, FINDING_OK, OBJECT,
 				 "a lost active node that has power gets %g s to come back",

@@ -83,4 +83,10 @@ uint64_t check_lease_failover_ms(const struct config *config, const struct clust
 /* How long a node may need to renew its lease after it was cut off. */
 uint64_t check_lease_renewal_ms(const struct config *config, const struct cluster_info *info);
 
+/* Rounds up, so that a finding never names too short a time. */
+static inline unsigned check_seconds(uint64_t ms)
+{
+	return (unsigned)((ms + 999) / 1000);
+}
+
 #endif
