@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A real systemd for the driver for units: see `systemd` in this folder."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -33,8 +34,10 @@ class Box:
     def find_init(self):
         children = pathlib.Path(f"/proc/{self.outside.pid}/task/{self.outside.pid}/children")
         pids = children.read_text().split()
-        if pids and b"--unit=lab.target" in pathlib.Path(f"/proc/{pids[0]}/cmdline").read_bytes():
-            return pids[0]
+        # The script's first child is a short-lived readlink.
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            if pids and b"--unit=lab.target" in pathlib.Path(f"/proc/{pids[0]}/cmdline").read_bytes():
+                return pids[0]
         return None
 
     def command(self, *command):
