@@ -13,7 +13,9 @@ endforeach()
 
 install(FILES ${CMAKE_BINARY_DIR}/init/zcsmgr.service init/zcsmgr-watchdog@.service
 	${CMAKE_BINARY_DIR}/init/zcsmgr-verify.service init/zcsmgr-verify.timer
-	DESTINATION ${systemd}/systemd/system)
+	init/zcsmgr-qdevice.service DESTINATION ${systemd}/systemd/system)
+install(FILES init/corosync.drop-in DESTINATION ${systemd}/systemd/system/corosync.service.d
+	RENAME zcsmgr.conf)
 install(PROGRAMS ${CMAKE_BINARY_DIR}/init/zcsmgr-stop
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 if(ZCSMGR_SYSV)
