@@ -59,7 +59,8 @@ static struct core_durable sample(uint64_t epoch)
 	state_slot.services[1].noted_watchdog_ms = 5000;
 	state_slot.nodes[3].nodeid = 7;
 	state_slot.nodes[3].standby = (struct core_intent){.sequence = 9, .value = 1};
-	state_slot.nodes[3].met = true;
+	state_slot.nodes[3].met = CORE_MET_LEFT;
+	state_slot.nodes[3].lost_cleanly = true;
 	state_slot.nodes[3].lost_ms = 123456;
 	state_slot.nodes[3].lost_ring = 88;
 	return state_slot;

@@ -274,9 +274,14 @@ struct core_durable {
 		uint32_t nodeid; /* 0: unused */
 		struct core_intent standby;
 		/* Valid in this boot only: */
-		bool met;	    /* a daemon on this node has met that node */
+		enum core_met {
+			CORE_NOT_MET,
+			CORE_MET,      /* by a daemon on this node */
+			CORE_MET_LEFT, /* and its last message was a goodbye */
+		} met;
 		uint64_t lost_ms;   /* when it was lost; 0: not lost, or unknown */
 		uint64_t lost_ring; /* the first ring without it; see replica_lost() */
+		bool lost_cleanly;  /* its goodbye was valid when it left the ring */
 	} nodes[CORE_NODES];
 	/* The shortest lease that a peer may rely on for the claims above; 0: none. */
 	uint32_t lease_ms;

@@ -243,7 +243,7 @@ static void clear_if_rebooted(struct state_file *state_file, const uint8_t *boot
 		state_file->newest.core.services[i].paired_epoch = 0;
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
-		state_file->newest.core.nodes[i].met = false;
+		state_file->newest.core.nodes[i].met = CORE_NOT_MET;
 		state_file->newest.core.nodes[i].lost_ms = 0;
 	}
 }

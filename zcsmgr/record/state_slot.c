@@ -143,6 +143,13 @@ static void pass_body(struct pass *pass, struct state_slot *state_slot)
 	}
 }
 
+static enum core_met pass_met(struct pass *pass, enum core_met met)
+{
+	uint64_t value = pass_number(pass, met, 1);
+
+	return value <= CORE_MET_LEFT ? (enum core_met)value : CORE_MET;
+}
+
 /* The extension after the body. If an older version wrote a shorter one, the missing fields are
  * zero. */
 static void pass_rest(struct pass *pass, struct core_durable *core)
@@ -155,7 +162,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		pass_intent(pass, &(struct core_intent){0}); /* protocol 5: a power-off time */
-		core->nodes[i].met = pass_number(pass, core->nodes[i].met, 1) != 0;
+		core->nodes[i].met = pass_met(pass, core->nodes[i].met);
 	}
 	for (unsigned i = 0; i < core->service_count; i++) {
 		struct core_durable_service *service = &core->services[i];
@@ -178,6 +185,9 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 		core->services[i].paired_epoch =
 			pass_number(pass, core->services[i].paired_epoch, 8);
 	core->lease_ms = (uint32_t)pass_number(pass, core->lease_ms, 4);
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		core->nodes[i].lost_cleanly =
+			pass_number(pass, core->nodes[i].lost_cleanly, 1) != 0;
 }
 
 /* ---- a slot --------------------------------------------------------------------------------- */
@@ -185,7 +195,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
 			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 33 +
-			       CORE_NODES * 33 + 4 <=
+			       CORE_NODES * 34 + 4 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");
 

@@ -147,8 +147,7 @@ static void receive_state(struct core *core, int index, const struct message *me
 	}
 	node->daemon.heard = index != core->self ||
 			     (int32_t)(message->state.sequence - core->stall.sequence) > 0;
-	if (!node->daemon.seen)
-		fencer_note_met(core, index);
+	fencer_note_met(core, index, message->leaving);
 	node->daemon.seen = true;
 	node->daemon.unheard = false;
 	node->daemon.state = message->state;
@@ -209,8 +208,7 @@ static void receive_other_version(struct core *core, int index, const struct mes
 
 	if (message->view != core->cluster.view)
 		return;
-	if (!node->daemon.seen)
-		fencer_note_met(core, index);
+	fencer_note_met(core, index, message->leaving);
 	node->daemon.heard = node->daemon.seen = true;
 	node->daemon.goodbye = node->daemon.goodbye || message->leaving;
 	node->daemon.state = (struct node_state){0};

@@ -41,13 +41,14 @@ void fencer_met(struct node *node, uint32_t nodeid)
 		node->fencer.met[i] = nodeid;
 }
 
-void fencer_note_met(struct core *core, int index)
+void fencer_note_met(struct core *core, int index, bool leaving)
 {
 	struct core_durable_node *node = intent_node(core, core->nodes[index].nodeid);
+	enum core_met met = leaving ? CORE_MET_LEFT : CORE_MET;
 
-	if (!node || node->met || index == core->self)
+	if (!node || node->met == met || index == core->self)
 		return;
-	node->met = true;
+	node->met = met;
 	storing_begin(core);
 }
 
@@ -55,7 +56,14 @@ bool fencer_has_met(const struct core *core, int index)
 {
 	const struct core_durable_node *node = model_remembered(core, index);
 
-	return core->nodes[index].daemon.seen || (node && node->met);
+	return core->nodes[index].daemon.seen || (node && node->met != CORE_NOT_MET);
+}
+
+bool fencer_saw_leave(const struct core *core, int index)
+{
+	const struct core_durable_node *node = model_remembered(core, index);
+
+	return node && node->met == CORE_MET_LEFT;
 }
 
 static bool has_met(const struct node *node, uint32_t nodeid)

@@ -6,6 +6,10 @@
  * unless it knows that its own replica is the newest. The node must have quorum. With two_node that
  * is not always required, because Corosync waits for the peer after each start.
  *
+ * A goodbye is no longer proof once we may have missed the node's return, as during a restart of
+ * Corosync here. But the node is probably down for maintenance, so it is fenced only if a service
+ * waits for that.
+ *
  * While DRBD is still connected, the lost node's kernel is alive and its Corosync may only be
  * restarting, so corosync_grace passes first. If its Corosync is alive and only the daemon is gone
  * or hung, the node is fenced after `silence`, and only in two cases: it claims a service whose
@@ -20,6 +24,7 @@
 #include "fence_race.h"
 #include "fencer.h"
 #include "intent.h"
+#include "last_active.h"
 #include "last_replica.h"
 #include "maintenance.h"
 #include "peer_state.h"
@@ -66,6 +71,17 @@ static bool is_frozen_for(const struct core *core, int index)
 			return true;
 	}
 	return false;
+}
+
+/* Whether a service on this node cannot write or start without proof against that node. */
+static bool is_awaited(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (model_lists(service, index) && model_lists(service, core->self) &&
+		    intent_wants_up(service) && service->local.phase == PHASE_STOPPED &&
+		    service->claim.node == CORE_NONE && !last_active_names_us(core, service))
+			return true;
+	return is_frozen_for(core, index);
 }
 
 uint64_t fencing_lost_ms(const struct core *core, int index)
@@ -151,6 +167,8 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 			       : 0;
 	case PEER_STATE_LOST:
 		if (!met && !may_serve_alone(core, index))
+			return 0;
+		if (fencer_saw_leave(core, index) && !is_awaited(core, index))
 			return 0;
 		return fencing_could_serve(core, index) || power_cycle_is_due(core, index)
 			       ? fencing_lost_ms(core, index)

@@ -50,6 +50,11 @@ void reports_forget_goodbye(struct node *node)
 	node->daemon.goodbye = false;
 }
 
+void reports_recall_goodbye(struct node *node)
+{
+	node->daemon.goodbye = true;
+}
+
 void reports_forget_watchdogs(struct core *core)
 {
 	node_each(core, i)

@@ -17,6 +17,8 @@ void reports_daemon_joined(struct core *core, int node, bool away);
 void reports_daemon_left(struct node *node);
 /* The node's clean exit no longer proves that it runs nothing. */
 void reports_forget_goodbye(struct node *node);
+/* An earlier daemon has received the node's goodbye, and the node has not been back since. */
+void reports_recall_goodbye(struct node *node);
 /* No node's watchdog counts as armed until that node reports it again. */
 void reports_forget_watchdogs(struct core *core);
 /* Forgets what all nodes have reported about the service. */

@@ -35,6 +35,7 @@
 #include "last_replica.h"
 #include "phase.h"
 #include "pledge.h"
+#include "reports.h"
 #include "storing.h"
 #include "update.h"
 #include "view.h"
@@ -122,6 +123,7 @@ void replica_remember(struct core *core, int index)
 		return;
 	durable->lost_ms = lost_ms;
 	durable->lost_ring = core->expiry.at_ms == UINT64_MAX ? core->cluster.ring.seq : 0;
+	durable->lost_cleanly = node->daemon.goodbye;
 	storing_begin(core);
 }
 
@@ -130,11 +132,13 @@ void replica_recall(struct core *core, int node)
 {
 	const struct core_durable_node *durable = model_remembered(core, node);
 
-	if (!outlives_daemon(core) || !durable || durable->lost_ms == 0 ||
-	    durable->lost_ring != core->cluster.ring.seq)
+	if (!durable || durable->lost_ms == 0 || durable->lost_ring != core->cluster.ring.seq)
 		return;
+	if (durable->lost_cleanly)
+		reports_recall_goodbye(&core->nodes[node]);
 	service_each(core, service) {
-		if (!model_is_other(core, service, node) || service->durable->paired_epoch == 0)
+		if (!outlives_daemon(core) || !model_is_other(core, service, node) ||
+		    service->durable->paired_epoch == 0)
 			continue;
 		service->replica.paired = true;
 		service->replica.paired_epoch = service->durable->paired_epoch;
