@@ -70,8 +70,8 @@ static int tell_verdict(struct driver_context *context, enum verdict verdict)
 
 static int tell_line(struct driver_context *context, const char *line)
 {
-	driver_say(context, "%s", line);
-	return tell_verdict(context, VERDICT_OK);
+	(void)context; /* Its text may be that of the outcome already. */
+	return print(json_pack("{s:s, s:s}", "verdict", names_verdict(VERDICT_OK), "text", line));
 }
 
 static json_t *hexadecimal(uint64_t value)
