@@ -2,13 +2,19 @@
 """The loop devices of each lab: numbers of its own, however many run side by side.
 
 The kernel keeps the list of who has which. A range is taken by adding its first device, which
-nobody uses and which cannot be added twice; that holds between namespaces, too."""
+nobody uses and which cannot be added twice; that holds between namespaces, too.
 
+`mount -o loop` and `losetup --find` get the lowest device that exists and is unused. That must never
+be one of a lab, whose node could then not promote its disk, or which might remove the device at that
+moment. So enough devices with low numbers are added first."""
+
+import contextlib
 import fcntl
 import os
 
 FIRST = 200  # far from what others take
 RANGE = 40
+SPARE = 96
 LOOP_CTL_ADD = 0x4C80
 LOOP_CTL_REMOVE = 0x4C81
 
@@ -23,6 +29,9 @@ def _control(order, number):
 
 def take():
     """The first number of a free range."""
+    for number in range(SPARE):
+        with contextlib.suppress(FileExistsError):
+            _control(LOOP_CTL_ADD, number)
     number = FIRST
     while True:
         try:

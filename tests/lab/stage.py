@@ -118,8 +118,7 @@ def burst(lab, request):
 def told_by(lab, node):
     """What an administrator would look at first."""
     if not lab.is_on(node):
-        logs = (lab.path("bmc.log"), lab.node_path(node, "console.log"))
-        return "it has no power\n" + "\n".join(f"{log}:\n{read(log, '')[-2000:]}" for log in logs)
+        return "it has no power\n" + read(lab.node_path(node, "console.log"), "")[-2000:]
     try:
         said = [lab.zcsmgr(node, *command, check=False, timeout=20)
                 for command in (("status",), ("history", "--last", "60"))]
@@ -134,6 +133,7 @@ def pytest_runtest_makereport(item, call):
     report = (yield).get_result()
     lab = item.funcargs.get("built") if hasattr(item, "funcargs") else None
     if report.failed and lab and call.when == "call":
+        report.sections.append(("what the BMCs did", read(lab.path("bmc.log"), "")[-2000:]))
         for node in lab.nodes:
             report.sections.append((f"what {NAMES[node - 1]} says", told_by(lab, node)))
 
