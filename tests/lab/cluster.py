@@ -174,6 +174,16 @@ class Cluster(Watched, Faults):
         self.exec(node, "sh", "-c",
                   f"setsid supervise /run/lab/zcsmgrd.pid zcsmgrd >>{log} 2>&1 </dev/null &")
 
+    def replace_daemon(self, node, program):
+        """Restarts zcsmgrd as another program; None: as the build's own again."""
+        own = os.path.join(BUILD, "bin", "zcsmgrd")
+        self.exec(node, "touch", "/run/lab/no-restart")
+        self.kill(node, "zcsmgrd")
+        until("zcsmgrd has ended", lambda: not self.pids(node, "zcsmgrd"))
+        self.exec(node, *(["mount", "--bind", program] if program else ["umount", "--lazy"]), own)
+        self.exec(node, "rm", "/run/lab/no-restart")
+        self.wait_back(node)
+
     def pids(self, node, program):
         """Host pids of a program in the node, found by its name."""
         return pids_in(self.cgroup(node), program)

@@ -16,7 +16,6 @@ LAB = {"mode": "fencing"}
 RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6}
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
 DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
-DAEMON = os.path.join(BUILD, "bin", "zcsmgrd")
 MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "address"; ip = "172.17.18.{100 + number}/24"; interface = "eth0"; }} ); }},
 """ for number in range(8))
@@ -46,27 +45,17 @@ def released(commit):
     return os.path.join(folder, "bin")
 
 
-def replace(lab, node, *command):
-    """Restarts the daemon; in between its program becomes another one."""
-    lab.exec(node, "touch", "/run/lab/no-restart")
-    lab.kill(node, "zcsmgrd")
-    until("it has ended", lambda: not lab.pids(node, "zcsmgrd"))
-    lab.exec(node, *command)
-    lab.exec(node, "rm", "/run/lab/no-restart")
-    lab.wait_back(node)
-
-
 @pytest.fixture
 def cluster(lab, released):
     """Both nodes run the released version."""
     for node in lab.nodes:
-        replace(lab, node, "mount", "--bind", os.path.join(released, "zcsmgrd"), DAEMON)
+        lab.replace_daemon(node, os.path.join(released, "zcsmgrd"))
     lab.wait_settled()
     return lab
 
 
 def upgrade(lab, node):
-    replace(lab, node, "umount", "--lazy", DAEMON)
+    lab.replace_daemon(node, None)
 
 
 def configure(lab, more=""):
