@@ -9,6 +9,9 @@
 
 #include "config.h"
 
+/* Without `stall_grace`, a lost node that has power gets this long to come back. */
+enum { FAILOVER_PAUSED_MS = 2000 };
+
 /* The fencing delay D: the longest of `fencing_delay`, `stall_grace`, and the token plus 20 s. */
 uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms);
 

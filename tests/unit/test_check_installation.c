@@ -119,16 +119,40 @@ static void watchdog_and_lease_must_outlast_stall_grace(void **state)
 	(void)state;
 	given(QUORUM_DEVICE, DRBD,
 	      BMCS "stall_grace = 30; watchdog = { timeout = 45; lease = 45; };");
-	expect(check_stall_grace, CHECK_OK, "gets 30 s to come back");
+	expect(check_stalls, CHECK_OK, "gets 30 s to come back");
 	given(QUORUM_DEVICE, DRBD,
 	      BMCS "stall_grace = 30; watchdog = { timeout = 5; lease = 45; };");
-	expect(check_stall_grace, CHECK_WARNINGS, "timeout to 32 or more");
+	expect(check_stalls, CHECK_WARNINGS, "timeout to 32 or more");
 	given(QUORUM_DEVICE, DRBD, BMCS "stall_grace = 30; watchdog = { timeout = 32; };");
-	expect(check_stall_grace, CHECK_WARNINGS, "lease to 41 or more");
+	expect(check_stalls, CHECK_WARNINGS, "lease to 41 or more");
 	given(TWO_NODE, DRBD, BMCS "stall_grace = 30; watchdog = { timeout = 32; };");
-	expect(check_stall_grace, CHECK_OK, "gets 30 s to come back");
+	expect(check_stalls, CHECK_OK, "gets 30 s to come back");
 	given(TWO_NODE, DRBD, "stall_grace = 30;");
-	expect(check_stall_grace, CHECK_WARNINGS, "has no effect");
+	expect(check_stalls, CHECK_WARNINGS, "has no effect");
+}
+
+static void the_longest_stall_and_outage_are_stated(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD,
+	      BMCS "stall_grace = 30; watchdog = { timeout = 35; lease = 45; };");
+	expect(check_stalls, CHECK_OK, "a stall of 30 s, and at least 34 s without any network");
+	given(QUORUM_DEVICE, DRBD, BMCS "watchdog = { timeout = 5; };");
+	expect(check_stalls, CHECK_OK, "a stall of 3 s, and at least 1 s without any network");
+	given(QUORUM_DEVICE, DRBD, "watchdog = { timeout = 35; lease = 75; };");
+	expect(check_stalls, CHECK_OK, "a stall of 33 s, and at least 64 s without any network");
+	given(TWO_NODE, DRBD, BMCS);
+	expect(check_stalls, CHECK_OK, "a stall of 21 s\n");
+	given(TWO_NODE, DRBD, BMCS "gateway = \"192.0.2.1\";");
+	expect(check_stalls, CHECK_OK, "a stall of 3 s\n");
+}
+
+static void a_token_that_outlasts_the_watchdog_is_objected_to(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD, BMCS "watchdog = { timeout = 5; };");
+	check.corosync.token_ms = 10000;
+	expect(check_stalls, CHECK_WARNINGS, "timeout to 12 or more");
 }
 
 static void pdus_count_only_as_a_level_of_their_own(void **state)
@@ -216,6 +240,8 @@ int main(void)
 		cmocka_unit_test(continue_alone_after_ends_the_warning_and_has_a_price),
 		cmocka_unit_test(continue_alone_after_needs_two_node_agents_and_drbd),
 		cmocka_unit_test(watchdog_and_lease_must_outlast_stall_grace),
+		cmocka_unit_test(the_longest_stall_and_outage_are_stated),
+		cmocka_unit_test(a_token_that_outlasts_the_watchdog_is_objected_to),
 		cmocka_unit_test(pdus_count_only_as_a_level_of_their_own),
 		cmocka_unit_test(a_quorum_device_helps_only_with_a_watchdog),
 		ON_NETWORK(the_gateway_must_be_attached_and_answer),

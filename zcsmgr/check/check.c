@@ -75,7 +75,7 @@ static void check_all(struct check *check)
 	check_watchdog(check);
 	check_fencing(check);
 	check_power_loss(check);
-	check_stall_grace(check);
+	check_stalls(check);
 	check_gateway(check);
 	check_alerts(check);
 	check_cgroups(check);

@@ -61,6 +61,13 @@ uint64_t check_lease_renewal_ms(const struct config *config, const struct cluste
 	return failover_lease_after_cut_ms(config, &times);
 }
 
+uint64_t check_lease_spare_ms(const struct config *config, const struct cluster_info *info)
+{
+	struct corosync_times times = times_of(info);
+
+	return failover_lease_ms(config, &times) - failover_lease_after_cut_ms(config, &times);
+}
+
 uint64_t check_lease_failover_ms(const struct config *config, const struct cluster_info *info)
 {
 	struct corosync_times times = times_of(info);

@@ -43,8 +43,8 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 void check_mode(struct check *check, bool all_agents_answer);
 /* What happens when a node loses all power, and whether continue_alone_after has an effect. */
 void check_power_loss(struct check *check);
-/* Whether the other timers leave room for stall_grace. */
-void check_stall_grace(struct check *check);
+/* The longest stall that causes no restart, and whether the timers leave room for stall_grace. */
+void check_stalls(struct check *check);
 /* Whether the gateway and the peer can be probed. */
 void check_gateway(struct check *check);
 /* Whether the alert commands can be run. */
@@ -82,6 +82,8 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 uint64_t check_lease_failover_ms(const struct config *config, const struct cluster_info *info);
 /* How long a node may need to renew its lease after it was cut off. */
 uint64_t check_lease_renewal_ms(const struct config *config, const struct cluster_info *info);
+/* By how much the lease is longer than that. */
+uint64_t check_lease_spare_ms(const struct config *config, const struct cluster_info *info);
 
 /* Rounds up, so that a finding never names too short a time. */
 static inline unsigned check_seconds(uint64_t ms)

@@ -16,6 +16,7 @@
 #include "fencing.h"
 
 #include "disk.h"
+#include "failover_times.h"
 #include "fence_agent.h"
 #include "fence_race.h"
 #include "fencer.h"
@@ -33,8 +34,8 @@ enum {
 	/* After a crash test the node stays off this long, unless it is fenced earlier. That leaves
 	   time for a failover after its lease has expired. */
 	CRASH_TEST_MS = 120000,
-	BOOT_MS = 120000,	   /* for a machine that boots more slowly than this one */
-	PAUSED_MS = 2000,	   /* a briefly paused machine is back within this time */
+	BOOT_MS = 120000, /* for a machine that boots more slowly than this one */
+	PAUSED_MS = FAILOVER_PAUSED_MS,
 	FRESH_MS = 1000,	   /* how long a power status is valid */
 	QUERY_SOON_MS = 1000,	   /* between queries while a BMC may be about to act */
 	QUERY_INTERVAL_MS = 10000, /* between queries during a delay */
