@@ -24,11 +24,12 @@ static void write_agent(const char *name, const char *script)
 }
 
 static uint32_t fencing_delay_ms;
+static struct cluster_info corosync;
 
 /* entry: of fencing for braavos, after its node and agent. */
 static enum check_agent check_entry(const char *agent, const char *entry)
 {
-	struct check check = {.node = "astapor"};
+	struct check check = {.node = "astapor", .corosync = corosync};
 	struct config_error error;
 	struct config *config;
 	enum check_agent found;
@@ -152,11 +153,16 @@ static void a_slow_agent_is_told_the_delay_that_it_needs(void **state)
 	fencing_delay_ms += 20000; /* a busy machine may be slower the second time */
 	check_entry("fence_ilo", "");
 	assert_says("OK       fencing braavos: ");
+	fencing_delay_ms = 0;
+	corosync = (struct cluster_info){.node_count = 2, .qdevice = true};
+	check_entry("fence_ilo", ""); /* with a third vote there is no fence race */
+	assert_says("OK       fencing braavos: ");
 }
 
 static int set_up(void **state)
 {
 	(void)state;
+	corosync = (struct cluster_info){0};
 	fencing_delay_ms = 0;
 	folder_make(folder);
 	return 0;

@@ -117,6 +117,7 @@ struct query {
 	const struct fencing_config *fencing;
 	uint32_t token_ms;
 	uint64_t delay_ms; /* the fencing delay in effect */
+	bool may_race;	   /* with a third vote, only the majority fences */
 };
 
 __attribute__((format(printf, 3, 4))) static void send_finding(int fd, enum finding finding,
@@ -138,15 +139,17 @@ static uint64_t delay_needed_ms(const struct query *query, uint64_t answer_ms)
 	return failover_delay_needed_ms(query->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
 }
 
-/* The suggested delay has a margin, in case the agent is a little slower next time. */
+/* The suggested delay is rounded up generously, so that it holds if the agent is a little slower
+   next time, and the other node's check names the same value. */
 static void report_power_on(int fd, const struct query *query, uint64_t answer_ms)
 {
 	const struct fencing_config *fencing = query->fencing;
 	uint64_t needed_ms = delay_needed_ms(query, answer_ms);
-	uint64_t delay_s = (needed_ms + answer_ms) / 1000 + 1;
+	uint64_t delay_s = ((needed_ms + answer_ms) / 15000 + 1) * 15;
 	double seconds = (double)answer_ms / 1000;
 
-	if (needed_ms <= query->delay_ms || strcmp(fencing->node, query->node) == 0)
+	if (!query->may_race || needed_ms <= query->delay_ms ||
+	    strcmp(fencing->node, query->node) == 0)
 		send_finding(fd, FINDING_OK, "%s reports power on (answered in %.1f s)",
 			     fencing->agent, seconds);
 	else if (delay_s > CONFIG_DELAY_MAX_S)
@@ -256,6 +259,7 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 		.fencing = fencing,
 		.token_ms = check->corosync.token_ms,
 		.delay_ms = failover_delay_ms(check->config, check->corosync.token_ms),
+		.may_race = check->corosync.two_node || check->corosync.node_count == 0,
 	};
 	const uint64_t limit_ms = fencing->timeout_ms + AGENT_STATUS_SLACK_MS;
 	const char *flaw = agent_kind_flaw(fencing->agent);
