@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The recommended installation with the manual's times for riding out a stall."""
 
+import os
 import time
 
-from cluster import until
+from cgroups import read
+from cluster import BUILD, until
+from pressure import squeezable_copy
 
 LAB = {"mode": "fencing", "qdevice": {"algorithm": "ffsplit"}, "token": 1000, "stall_grace": 30,
-       "watchdog": 45, "lease": 45}
+       "watchdog": 35, "lease": 45}
 STALL_S = 20  # A busy host adds some seconds.
 
 
@@ -25,6 +28,27 @@ def test_a_stall_of_the_active_node_restarts_nothing(lab, mail):
     lab.wait_sync()
     assert lab.pids(1, "master") == before
     assert not lab.news(1, "FENCED") and not lab.news(2, "FENCED")
+
+
+def pages_read_from_disk(pid):
+    """The major faults of the main thread."""
+    return int(read(f"/proc/{pid}/task/{pid}/stat").rpartition(")")[2].split()[9])
+
+
+def test_memory_pressure_does_not_page_the_daemon_out(lab):
+    copy = os.path.join(BUILD, f"zcsmgrd-{os.getpid()}")
+    with squeezable_copy(os.path.join(BUILD, "bin", "zcsmgrd"), copy) as squeeze:
+        lab.replace_daemon(1, copy)
+        try:
+            pid, = lab.pids(1, "zcsmgrd")
+            before = pages_read_from_disk(pid)
+            squeeze()
+            lab.zcsmgr(1, "standby", "braavos")  # code that has not run yet
+            squeeze()
+            lab.zcsmgr(1, "online", "braavos")
+            assert pages_read_from_disk(pid) == before
+        finally:
+            lab.replace_daemon(1, None)
 
 
 def test_a_hung_active_node_is_still_fenced(lab, mail):

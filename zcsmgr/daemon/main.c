@@ -2,10 +2,6 @@
 /*
  * zcsmgrd. It always runs in the foreground, as service managers expect. The SysV init script puts
  * it into the background.
- *
- * Its memory is not locked. Locking would keep unused pages resident, and the main loop's pages
- * stay resident anyway because they are used every second. Instead, the daemon is protected from
- * the OOM killer.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -26,8 +22,8 @@
 #include "helper_program.h"
 #include "lock.h"
 #include "log.h"
+#include "memory_lock.h"
 #include "notify.h"
-#include "resident.h"
 #include "version.h"
 
 #define CHECK_PROGRAM "zcsmgr-check"
@@ -291,6 +287,17 @@ static void tune_malloc(void)
 	mallopt(M_ARENA_MAX, 1);
 }
 
+static void lock_memory(void)
+{
+	int error = memory_lock();
+
+	if (error != 0)
+		fprintf(stderr,
+			"zcsmgrd: cannot lock its memory: %s. Under memory pressure the daemon may "
+			"stall. Give it CAP_IPC_LOCK, or no limit on locked memory\n",
+			strerror(error));
+}
+
 static int run(const struct daemon_options *options)
 {
 	char text[2048] = "";
@@ -301,7 +308,7 @@ static int run(const struct daemon_options *options)
 	log_open();
 	daemon = daemon_open(options, text, sizeof(text));
 	if (daemon) {
-		resident_shrink();
+		lock_memory();
 		daemon_run(daemon);
 		daemon_close(daemon);
 	} else {
