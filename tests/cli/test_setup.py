@@ -56,6 +56,17 @@ def test_the_generated_files_have_the_settings_of_the_examples(name, changes):
     assert "change-me" not in file.shown
 
 
+@pytest.mark.parametrize("changes, times", [
+    ({"link": ""}, "carrier_grace = 60; stall_grace = 30; timeout = 35; lease = 150;"),
+    ({"link": "", "fence": ""}, "carrier_grace = 60; timeout = 35; lease = 75;"),
+    ({"timing": "fast"}, "timeout = 5;"), ({"timing": "tolerant"}, "timeout = 10;")])
+def test_the_times_follow_the_timing_the_links_and_the_agents(changes, times):
+    spec = example_pair(**changes)
+    for node in spec.nodes:
+        node.fence = changes.get("fence", node.fence)
+    assert " ".join(re.findall(r"\w+ = \d+;", files.zcsmgr_conf(spec, {}))) == times
+
+
 @pytest.mark.parametrize("command, message", [
     ("setup", "PEER"), ("setup -- -oProxyCommand=x", "not a host name"), ("setup b --force", "does not take"),
     ("setup b --waive disk", "invalid choice"), ("setup b --password=hunter2", "does not take --password;"),

@@ -82,11 +82,17 @@ def ask_password(console: Console, node: str) -> str:
                     "a password")
 
 
+def hypervisor(host: Host) -> str:
+    """Its name, or nothing on hardware."""
+    found = host.attempt("systemd-detect-virt", "--vm")
+    return found.output.strip() if found.code == 0 else ""
+
+
 def suggestion(host: Host) -> str:
     """What the machine reveals of its own fence device."""
-    hypervisor = host.attempt("systemd-detect-virt", "--vm")
-    if hypervisor.code == 0:
-        return f"{host.name} is a virtual machine ({hypervisor.output.strip()}): use its hypervisor's agent."
+    name = hypervisor(host)
+    if name:
+        return f"{host.name} is a virtual machine ({name}): use its hypervisor's agent."
     settings = host.attempt("ipmitool", "lan", "print").output if host.exists("/dev/ipmi0") else ""
     address = re.search(r"^IP Address +: (\S+)", settings, re.M)
     return f"{host.name} has a BMC at {address[1]}." if address else ""

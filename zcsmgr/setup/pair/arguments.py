@@ -11,6 +11,7 @@ from base.outcome import Refusal, UsageError
 from base.review import WAIVABLE
 from base.units import MIB, parse_size
 from node import disks, fencing, zimbra
+from pair.files import TIMINGS
 from pair.spec import IN_PLACE, SERVICES, Node, Spec
 
 # These describe the pair, and cannot change once setup has begun.
@@ -86,7 +87,7 @@ def add(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--password-file", type=node_file, action="append", default=[])
     parser.add_argument("--qdevice", type=machine)
     parser.add_argument("--watchdog", type=word)
-    parser.add_argument("--timing", choices=("fast", "tolerant"))
+    parser.add_argument("--timing", choices=TIMINGS)
     parser.add_argument("--installer", type=zimbra.installer_directory)
     parser.add_argument("--write", type=absolute)
     parser.add_argument("--waive", choices=WAIVABLE, action="append", default=[])

@@ -2,7 +2,7 @@
 """The configuration files of the pair. Their settings are those of the examples in conf/, which explain
 them; tests/cli/test_setup.py compares the two."""
 import os
-from typing import Dict, List, NamedTuple
+from typing import Dict, List, NamedTuple, Optional
 
 from base import agent
 from node import cluster, corosync, daemon, drbd, fencing
@@ -18,9 +18,25 @@ class Timing(NamedTuple):
     qdevice_ms: int
     qdevice_sync_ms: int
     watchdog_s: int
+    # None: the setting is left out.
+    stall_grace_s: Optional[int] = None
+    carrier_grace_s: Optional[int] = None
+    lease_s: Optional[int] = None
+    # With one Corosync link, the lease must outlast a restart of the switch. Without fence agents every
+    # failover waits for the lease, so it is shorter there.
+    one_link_lease_s: Optional[int] = None
+    one_link_unfenced_lease_s: Optional[int] = None
+
+    def lease_for(self, has_second_link: bool, has_agents: bool) -> Optional[int]:
+        if has_second_link:
+            return self.lease_s
+        return self.one_link_lease_s if has_agents else self.one_link_unfenced_lease_s
 
 
-TIMINGS = {"fast": Timing(1000, 3000, 6000, 5), "tolerant": Timing(3000, 10000, 30000, 10)}
+TIMINGS = {"patient": Timing(1000, 3000, 6000, 35, stall_grace_s=30, carrier_grace_s=60, lease_s=45,
+                             one_link_lease_s=150, one_link_unfenced_lease_s=75),
+           "fast": Timing(1000, 3000, 6000, 5),
+           "tolerant": Timing(3000, 10000, 30000, 10)}
 
 
 class File(NamedTuple):
@@ -114,18 +130,25 @@ def _stack(spec: Spec) -> List[str]:
             f'fstype = "{spec.fstype}";{options}', *above_storage[spec.service]]
 
 
+def _setting(name: str, value: Optional[int], before: str = "", after: str = "\n") -> str:
+    return "" if value is None else f"{before}{name} = {value};{after}"
+
+
 def zcsmgr_conf(spec: Spec, passwords: Dict[str, str]) -> str:
+    timing = TIMINGS[spec.timing]
     stack = ",\n".join(f"      {{ {resource} }}" for resource in _stack(spec))
     text = (f'{HEAD}services = (\n  {{\n    name = "{spec.service}";\n'
             f"    nodes = {_names([node.name for node in spec.nodes])};\n"
-            f"    stack = (\n{stack}\n    );\n  }}\n);\n")
+            f"    stack = (\n{stack}\n    );\n"
+            f"{_setting('carrier_grace', timing.carrier_grace_s, '    ')}  }}\n);\n")
     entries = [fencing.config_entry(node.name, node.fence_device.with_password(
         passwords.get(node.name, fencing.HIDDEN))) for node in spec.nodes if node.fence_device]
     if entries:
         text += "fencing = (\n  " + ",\n  ".join(entries) + "\n);\n"
+        text += _setting("stall_grace", timing.stall_grace_s)
     if spec.qdevice:
-        timeout_s = TIMINGS[spec.timing].watchdog_s
-        text += f'watchdog = {{ device = "{daemon.WATCHDOG}"; timeout = {timeout_s}; }};\n'
+        lease = _setting("lease", timing.lease_for(bool(spec.link), spec.has_agents), after=" ")
+        text += f'watchdog = {{ device = "{daemon.WATCHDOG}"; timeout = {timing.watchdog_s}; {lease}}};\n'
     elif entries:
         # With one link, two nodes that lose each other and reach the gateway would power each other off.
         text += f'gateway = "{spec.gateway}";\n' if spec.gateway and spec.link else ""

@@ -41,7 +41,7 @@ class Spec:
         self.name = self.vip = self.network = self.link = self.gateway = ""
         self.volume_group, self.size = "", 0
         self.qdevice = self.qdevice_address = self.watchdog = ""
-        self.timing = "fast"
+        self.timing = "patient"
         self.minor, self.port, self.slots = 0, 7788, 1
         self.handler = ""
         self.fstype, self.mount_options, self.uuid = "ext4", "", ""

@@ -104,6 +104,13 @@ def _check_service(pair: Pair) -> None:
         system.check_smtp_port(pair.review, pair.here)
 
 
+def _note_timing(pair: Pair) -> None:
+    if pair.spec.timing != "patient" and any(map(fencing.hypervisor, pair.hosts)):
+        pair.review.note(f"With --timing {pair.spec.timing}, a snapshot or migration that stalls a virtual "
+                         "machine for a few seconds causes a failover. The default, --timing patient, "
+                         "rides out 30 s.")
+
+
 def _check_generated(pair: Pair) -> None:
     """zcsmgr.conf has further rules for names and values, and its parser knows them."""
     with tempfile.NamedTemporaryFile(prefix="zcsmgr.conf.") as file, pair.review.collecting("answer"):
@@ -121,6 +128,7 @@ def _check_before_first_change(pair: Pair) -> None:
     _check_names(pair)
     _check_network(pair)
     _check_service(pair)
+    _note_timing(pair)
 
 
 def check(pair: Pair) -> None:
