@@ -49,12 +49,7 @@ void machine_boot(struct sim *sim, int node)
 		machine->durable.nodes[i].lost_ms = 0;
 	}
 	story(sim, node, "is powered on");
-	queue_add(sim, machine_boot_ms(sim), EVENT_POWERED, node)->number = machine->boots;
-}
-
-uint64_t machine_boot_ms(const struct sim *sim)
-{
-	return sim->cluster.boot_ms != 0 ? sim->cluster.boot_ms : BOOT_MS;
+	queue_add(sim, sim->cluster.boot_ms, EVENT_POWERED, node)->number = machine->boots;
 }
 
 void machine_powered(struct sim *sim, int node, uint64_t boots)

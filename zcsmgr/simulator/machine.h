@@ -10,7 +10,6 @@ enum {
 	HELD_PARCELS = 64, /* messages that corosync accepts while it forms a ring, */
 	HELD_CONTROLS = 8, /* and announcements that a daemon joins or leaves */
 
-	BOOT_MS = 20000,     /* from power on until the daemon starts */
 	RESTART_MS = 300,    /* until the service manager has restarted a daemon */
 	RECONNECT_MS = 1000, /* between two tries of a daemon to reach corosync */
 	CARRIER_MS = 500,    /* until the daemon notices a change of the carrier */
@@ -156,7 +155,6 @@ struct machine {
 /* ---- machine.c ------------------------------------------------------------------------------- */
 
 void machine_boot(struct sim *sim, int node);
-uint64_t machine_boot_ms(const struct sim *sim);
 void machine_powered(struct sim *sim, int node, uint64_t boots);
 void machine_keep_given_up_off(struct sim *sim);
 void machine_crash(struct sim *sim, int node, const char *why);

@@ -82,7 +82,7 @@ void sim_mend(struct sim *sim, int dead)
 uint64_t sim_patience_ms(const struct sim *sim)
 {
 	const struct config *config = sim->config;
-	uint64_t wait_ms = machine_boot_ms(sim) + 60000 + 20000 + sim->cluster.sync_timeout_ms;
+	uint64_t wait_ms = sim->cluster.boot_ms + 60000ull + 20000 + sim->cluster.sync_timeout_ms;
 
 	wait_ms += 2ull * config->fencing_delay_ms + config->corosync_grace_ms + config->silence_ms;
 	wait_ms += 2ull * config->stall_grace_ms;

@@ -91,6 +91,7 @@ struct scenario *scenario_new(void)
 	scenario->cluster.device_timeout_ms = 3000;
 	scenario->cluster.sync_timeout_ms = 5000;
 	scenario->cluster.drbd_timeout_ms = 6500;
+	scenario->cluster.boot_ms = 20000;
 	config->corosync_grace_ms = 20000;
 	config->silence_ms = 30000;
 	config->state_interval_ms = 1000;
@@ -159,8 +160,7 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 		cluster->drbd_fencing == SIM_DRBD_STONITH ? "stonith" : "dont-care",
 		cluster->drbd == SIM_DRBD_9 ? " 9" : "",
 		cluster->tie_breaker ? " tie-breaker" : "");
-	if (cluster->boot_ms != 0)
-		fprintf(file, "boot-time %ums\n", cluster->boot_ms);
+	fprintf(file, "boot-time %ums\n", cluster->boot_ms);
 	fprintf(file, "token %ums\n", cluster->token_ms);
 	if (cluster->quorum == SIM_QDEVICE)
 		fprintf(file, "device-timeout %ums\nsync-timeout %ums\n",

@@ -36,7 +36,7 @@ struct sim_cluster {
 	} drbd_fencing;
 	enum sim_drbd { SIM_DRBD_8, SIM_DRBD_9 } drbd; /* the kernel module: 8.4 or 9 */
 	uint32_t drbd_timeout_ms; /* DRBD notices a dead connection within this time */
-	uint32_t boot_ms;	  /* from power on until the daemon starts; 0: the default */
+	uint32_t boot_ms;	  /* from power on until the daemon starts */
 	bool tie_breaker; /* DRBD 9: the third node is a peer of every disk without having one */
 };
 
