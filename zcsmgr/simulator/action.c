@@ -63,6 +63,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_BOARD] = action_board,
 	[SIM_RESET_FAILS] = action_reset_fails,
 	[SIM_NO_RTC] = action_no_rtc,
+	[SIM_SOFT_WATCHDOG] = action_soft_watchdog,
 	[SIM_STORE_FAILS] = action_store_fails,
 	[SIM_STORE_LOST] = action_change_store,
 	[SIM_STORE_STALE] = action_change_store,

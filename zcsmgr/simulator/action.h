@@ -14,8 +14,8 @@ action_fn action_boot, action_crash, action_die, action_outage, action_reboot, a
 	action_start_corosync, action_freeze_corosync, action_kill_daemon, action_detach,
 	action_stop_daemon, action_start_daemon, action_freeze_daemon, action_lose, action_wild,
 	action_throttle, action_ghost, action_fence_fails, action_fence_blind, action_fence_slow,
-	action_agent_slow, action_board, action_reset_fails, action_no_rtc, action_store_fails,
-	action_change_store, action_config;
+	action_agent_slow, action_board, action_reset_fails, action_no_rtc, action_soft_watchdog,
+	action_store_fails, action_change_store, action_config;
 
 /* action_link.c */
 action_fn action_cut, action_heal, action_cut_disks, action_unplug, action_cut_uplink,

@@ -283,6 +283,14 @@ bool action_no_rtc(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_soft_watchdog(struct sim *sim, const struct sim_action *action)
+{
+	if (machine_of(sim, action)->paused)
+		return false;
+	machine_of(sim, action)->soft_watchdog = true;
+	return true;
+}
+
 bool action_reset_fails(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->reset_fails = action->flag;

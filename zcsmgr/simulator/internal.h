@@ -35,10 +35,9 @@ struct writer {
 	uint64_t acknowledged[SIM_WRITES / 64];
 	unsigned acknowledged_count;
 	uint64_t forgiven[SIM_WRITES / 64]; /* the operator has accepted the loss of these */
-	/* A write that blocks on suspended I/O, or on a connection whose loss is not noticed
-	   yet. */
-	unsigned hanging; /* its number + 1; 0: none */
-	int hanging_at;
+	/* On each node, a write that blocks on suspended I/O, or on a connection whose loss is not
+	   noticed yet. Its number + 1; 0: none. */
+	unsigned hanging[SIM_NODES];
 	bool was_served;
 };
 
@@ -165,6 +164,7 @@ bool operator_command(struct sim *sim, const struct sim_action *action);
 /* Adds the time from now until then to the first service's downtime, if clients cannot write. */
 void writer_count_downtime(struct sim *sim, uint64_t until_ms);
 void writer_write(struct sim *sim, int service);
+/* I/O resumes on the node: S3 is judged, and the write that hangs there goes on. */
 void writer_unfrozen(struct sim *sim, int service, int node);
 void writer_lost(struct sim *sim, int service, int node); /* the write that hangs there is lost */
 unsigned writer_lacks(const struct sim *sim, int service, const struct side *side);

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+enum { FEED_MS = 1000 }; /* as in daemon/watchdog.c */
+
 /* ---- power ----------------------------------------------------------------------------------- */
 
 /* The peer is not there to resync this node's replica, or cannot reach this node. */
@@ -96,6 +98,7 @@ static void lose_power(struct sim *sim, int node)
 		clock_go(sim, node);
 	machine->boots++;
 	machine->watchdog_ms = 0;
+	machine->zombie = false;
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++)
 		writer_lost(sim, (int)i, node);
 	memset(machine->up, 0, sizeof(machine->up));
@@ -152,6 +155,8 @@ void machine_thaw(struct sim *sim, int node)
 	struct machine *machine = &sim->machines[node];
 
 	if (machine->paused) {
+		if (machine->soft_watchdog)
+			machine->watchdog_lag_ms += sim->now_ms - machine->clock_at_ms;
 		clock_go(sim, node);
 		machine->last_delivery_ms = sim->now_ms; /* for it no time has passed */
 	}
@@ -182,6 +187,30 @@ static bool is_fed(const struct sim *sim, int node)
 	       clock_of(sim, node) < feed_end_ms(machine);
 }
 
+/* When a watchdog that is never paused fires. It counts from the last feed, which may have been a
+   whole interval before the feeding ended. */
+static uint64_t due_ms(const struct machine *machine)
+{
+	uint64_t interval_ms =
+		machine->watchdog_ms < 3 * FEED_MS ? machine->watchdog_ms / 3 + 1 : FEED_MS;
+
+	return machine->fed_ms - (machine->fed_ms - machine->fed_from_ms) % interval_ms +
+	       machine->watchdog_ms;
+}
+
+static bool is_watchdog_paused(const struct machine *machine)
+{
+	return machine->paused && machine->soft_watchdog;
+}
+
+bool machine_is_overdue(const struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	return machine->soft_watchdog && machine->watchdog_ms != 0 &&
+	       sim->now_ms >= due_ms(machine);
+}
+
 /* The daemon feeds the watchdog until the time that the core has set; then it counts down. */
 void machine_watch(struct sim *sim, int node)
 {
@@ -192,11 +221,16 @@ void machine_watch(struct sim *sim, int node)
 		return;
 	if (is_fed(sim, node)) {
 		wait_ms = clock_wait(sim, node, feed_end_ms(machine));
+		if (machine->fed_ms < sim->now_ms)
+			machine->fed_from_ms = sim->now_ms;
 		machine->fed_ms = sim->now_ms + wait_ms;
+		machine->watchdog_lag_ms = 0;
 	} else if (machine->fed_ms > sim->now_ms) {
 		machine->fed_ms = sim->now_ms;
 	}
-	fires_ms = machine->fed_ms + machine->watchdog_ms;
+	if (is_watchdog_paused(machine))
+		return;
+	fires_ms = due_ms(machine) + machine->watchdog_lag_ms;
 	if (machine->watchdog_at_ms > sim->now_ms && machine->watchdog_at_ms <= fires_ms)
 		return; /* an earlier event will look at it again */
 	machine->watchdog_at_ms = fires_ms;
@@ -207,9 +241,9 @@ void machine_watchdog(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
-	if (!machine->power || machine->watchdog_ms == 0)
+	if (!machine->power || machine->watchdog_ms == 0 || is_watchdog_paused(machine))
 		return;
-	if (sim->now_ms < machine->fed_ms + machine->watchdog_ms) {
+	if (sim->now_ms < due_ms(machine) + machine->watchdog_lag_ms) {
 		machine_watch(sim, node);
 		return;
 	}
@@ -278,7 +312,8 @@ void machine_set_watchdog(struct sim *sim, int node, enum core_watchdog order, u
 	}
 	if (opens) {
 		machine->watchdog_life = machine->life;
-		machine->fed_ms = sim->now_ms;
+		machine->fed_from_ms = machine->fed_ms = sim->now_ms;
+		machine->watchdog_lag_ms = 0;
 		machine->watchdog_ms = timeout_ms;
 	}
 	if (opens || changes)

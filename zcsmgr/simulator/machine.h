@@ -113,15 +113,19 @@ struct machine {
 	bool uplink_cut;
 
 	/* the watchdog */
-	uint32_t watchdog_ms;	 /* 0: not armed */
-	uint32_t guard;		 /* not 0: the watchdog stays armed if the daemon dies */
-	uint64_t guard_ms;	 /* when the last change of guard takes effect */
-	uint32_t guard_was;	 /* what guard was before that change */
-	uint64_t watchdog_life;	 /* of the daemon that opened the device */
-	uint64_t feed_until_ms;	 /* by the node's clock */
-	uint64_t fed_ms;	 /* when it was fed last, or will be; by the world's clock */
-	uint64_t watchdog_at_ms; /* when the next EVENT_WATCHDOG is due */
+	uint32_t watchdog_ms;	  /* 0: not armed */
+	uint32_t guard;		  /* not 0: the watchdog stays armed if the daemon dies */
+	uint64_t guard_ms;	  /* when the last change of guard takes effect */
+	uint32_t guard_was;	  /* what guard was before that change */
+	uint64_t watchdog_life;	  /* of the daemon that opened the device */
+	uint64_t feed_until_ms;	  /* by the node's clock */
+	uint64_t fed_from_ms;	  /* when the regular feeding began, */
+	uint64_t fed_ms;	  /* and when it ended, or will end; by the world's clock */
+	bool soft_watchdog;	  /* it is paused together with the node, as softdog is */
+	uint64_t watchdog_lag_ms; /* how long it has been paused since it was fed */
+	uint64_t watchdog_at_ms;  /* when the next EVENT_WATCHDOG is due */
 	bool reset_fails;
+	bool zombie; /* it was replaced while its watchdog was overdue; see verify.c */
 
 	/* resources */
 	enum condition up[CONFIG_SERVICES][CONFIG_RESOURCES];
@@ -162,6 +166,8 @@ void machine_die(struct sim *sim, int node);
 void machine_reset(struct sim *sim, int node, const char *why); /* a crash, and a boot */
 void machine_watch(struct sim *sim, int node);
 void machine_watchdog(struct sim *sim, int node);
+/* The node would have been reset by now, if its watchdog had not been paused with it. */
+bool machine_is_overdue(const struct sim *sim, int node);
 bool machine_is_guarded(const struct sim *sim, int node);
 void machine_set_watchdog(struct sim *sim, int node, enum core_watchdog order, uint64_t until_ms,
 			  uint32_t guard);

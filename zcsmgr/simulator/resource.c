@@ -95,14 +95,15 @@ bool resource_is_frozen(struct sim *sim, int node, int service, int resource)
 	       resource_type_of(sim, service, resource) != RESOURCE_ADDRESS && resource > 0;
 }
 
-/* The client network is separate from the cluster links: every running node answers there. */
+/* The client network is separate from the cluster links: every running node with a carrier answers
+ * there. */
 bool resource_answers_elsewhere(const struct sim *sim, int node, int service, int resource)
 {
 	if (sim->foreign[service])
 		return true;
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if (i != node && sim_is_up(sim, i, service, resource) && !sim->machines[i].frozen &&
-		    !sim->machines[i].paused)
+		if (i != node && sim_is_up(sim, i, service, resource) &&
+		    !machine_is_stalled(&sim->machines[i]) && !sim->machines[i].unplugged)
 			return true;
 	return false;
 }

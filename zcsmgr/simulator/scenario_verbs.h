@@ -79,6 +79,7 @@ SIM_VERB(AGENT_SLOW, "agent-slow", "n t",
 SIM_VERB(BOARD, "board", "n t", "the node's BMC executes a request only after that time")
 SIM_VERB(RESET_FAILS, "reset-fails", "n b", "the node cannot reboot itself; only its watchdog can")
 SIM_VERB(NO_RTC, "no-rtc", "n", "from now on, no clock shows the node that it was paused")
+SIM_VERB(SOFT_WATCHDOG, "soft-watchdog", "n", "from now on, `pause` also pauses its watchdog")
 SIM_VERB(STORE_FAILS, "store-fails", "n b", "its state file cannot be written")
 SIM_VERB(STORE_LOST, "store-lost", "n", "its state file is gone when the daemon starts next")
 SIM_VERB(STORE_STALE, "store-stale", "n",

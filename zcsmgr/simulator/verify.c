@@ -30,13 +30,23 @@ static bool runs_any(const struct sim *sim, int node, int service)
 	return runs_from(sim, node, service, 0);
 }
 
+/* S1 and S4 assume that the watchdog of an active node is not paused with it. Once a failover has
+   relied on such a watchdog, they are not judged for that node. Its writes still are. */
+static void note_zombies(struct sim *sim, int node, int service)
+{
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (i != node && has_leases(sim) && machine_is_overdue(sim, i) &&
+		    runs_any(sim, i, service))
+			sim->machines[i].zombie = true;
+}
+
 /* S1: never two. */
 static void verify_never_two(struct sim *sim, int service)
 {
 	int first = CORE_NONE;
 
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
-		if (!runs_any(sim, i, service))
+		if (!runs_any(sim, i, service) || sim->machines[i].zombie)
 			continue;
 		if (first != CORE_NONE)
 			broken(sim, "S1", "%s runs on %s and on %s",
@@ -411,8 +421,9 @@ static bool is_promoted_in_vain(const struct sim *sim, int node, int service)
  */
 void verify_start(struct sim *sim, int node, int service)
 {
+	note_zombies(sim, node, service);
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
-		if (i == node || is_promoted_in_vain(sim, node, service))
+		if (i == node || sim->machines[i].zombie || is_promoted_in_vain(sim, node, service))
 			continue;
 		if ((runs_any(sim, i, service) && !is_only_primary(sim, i, service)) ||
 		    (starts_any(sim, i, service) && sim->volumes[service].nodes[0] == CORE_NONE))

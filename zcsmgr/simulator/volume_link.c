@@ -240,6 +240,38 @@ static void give_up(struct sim *sim, int service)
 	volume_changed(sim, service);
 }
 
+/* DRBD 8.4 resends frozen writes only to a peer that has not rebooted. */
+static bool cannot_resend(const struct sim *sim, const struct side *side, const struct side *other)
+{
+	return sim->cluster.drbd == SIM_DRBD_8 && side->suspended &&
+	       side->disk == STORAGE_UPTODATE && side->bitmap == 0 &&
+	       other->disk == STORAGE_CONSISTENT;
+}
+
+/*
+ * So the frozen Primary aborts the handshake, begins a new data generation and resumes I/O alone,
+ * without an answer from the handler (receive_state() in drbd_receiver.c). The peer may have
+ * completed its half of the handshake, and is then UpToDate. The next handshake starts a resync.
+ */
+static void thaw_alone(struct sim *sim, int service, int index)
+{
+	struct volume *volume = &sim->volumes[service];
+	struct side *other = &volume->sides[1 - index];
+
+	story(sim, volume->nodes[index], "DRBD rejects its rebooted peer, and resumes I/O alone");
+	volume_new_generation(sim, &volume->sides[index]);
+	volume_thaw(sim, service, index, FOR_PEER);
+	if (random_one_in(sim, 2)) {
+		other->link = STORAGE_CONNECTED;
+		other->heard_role = STORAGE_PRIMARY;
+		other->disk = other->peer_disk = other->heard_disk = STORAGE_UPTODATE;
+	}
+	volume_changed(sim, service);
+	look_later(sim, service,
+		   other->link == STORAGE_CONNECTED ? random_between(sim, 1, 20)
+						    : random_between(sim, 200, 3000));
+}
+
 static bool gives_way(const struct side *side)
 {
 	return side->discard || side->gives_way;
@@ -279,6 +311,10 @@ static void shake_hands(struct sim *sim, int service)
 		stand_alone(sim, service);
 		return;
 	}
+	if (source == CORE_NONE && (cannot_resend(sim, a, b) || cannot_resend(sim, b, a))) {
+		thaw_alone(sim, service, a->suspended ? 0 : 1);
+		return;
+	}
 	connect_sides(sim, service);
 	if (source != CORE_NONE && can_be_source(&volume->sides[source]))
 		start_sync(sim, service, source);
@@ -294,10 +330,10 @@ static void shake_hands(struct sim *sim, int service)
    has DRBD's `timeout`; an idle one only asks now and then. */
 static int first_to_notice(struct sim *sim, int service)
 {
-	const struct writer *writer = &sim->writers[service];
-	int waits = writer->hanging ? volume_side(sim, writer->hanging_at, service) : CORE_NONE;
-
-	return waits != CORE_NONE ? waits : (int)(random_next(sim) % 2);
+	for (int i = 0; i < 2; i++)
+		if (sim->writers[service].hanging[sim->volumes[service].nodes[i]] != 0)
+			return i;
+	return (int)(random_next(sim) % 2);
 }
 
 void link_check(struct sim *sim, int service, uint64_t id)
@@ -308,8 +344,12 @@ void link_check(struct sim *sim, int service, uint64_t id)
 
 	if (id != volume->link_id)
 		return;
-	if (connected && link_works(sim, service))
+	if (connected && link_works(sim, service)) {
+		/* The link may have been away too briefly for DRBD to notice. */
+		for (int i = 0; i < 2; i++)
+			writer_unfrozen(sim, service, volume->nodes[i]);
 		return;
+	}
 	if (a->link == STORAGE_CONNECTED || b->link == STORAGE_CONNECTED) {
 		int first = first_to_notice(sim, service);
 

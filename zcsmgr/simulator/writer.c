@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The users of a service: they write to it, number their writes, and remember which ones the
- * service has acknowledged.
+ * service has acknowledged. A write that hangs on one node does not keep them from another.
  */
 #include "internal.h"
 
@@ -48,8 +48,7 @@ void writer_forgive(struct sim *sim, int service, int node)
 
 static void hang(struct writer *writer, unsigned number, int node)
 {
-	writer->hanging = number + 1;
-	writer->hanging_at = node;
+	writer->hanging[node] = number + 1;
 }
 
 /* Writes to the node's disk. True: the service may acknowledge the write. */
@@ -81,71 +80,75 @@ static bool write_at(struct sim *sim, int service, int node, unsigned number)
 	return true;
 }
 
-static int find_server(const struct sim *sim, int service)
+static bool serves(const struct sim *sim, int node, int service)
 {
-	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if (resource_serves(sim, i, service) && !sim->machines[i].frozen &&
-		    !sim->machines[i].paused)
-			return i;
-	return CORE_NONE;
+	return !machine_is_stalled(&sim->machines[node]) && resource_serves(sim, node, service);
 }
 
-bool sim_is_writable(const struct sim *sim, int service)
+static bool is_writable_at(const struct sim *sim, int node, int service)
 {
-	int node = find_server(sim, service);
-	int index = node == CORE_NONE ? CORE_NONE : volume_side(sim, node, service);
+	int index = volume_side(sim, node, service);
 	const struct side *side;
 
+	if (!serves(sim, node, service))
+		return false;
 	if (index == CORE_NONE)
-		return node != CORE_NONE;
+		return true;
 	side = &sim->volumes[service].sides[index];
 	return !side->suspended && (side->link != STORAGE_CONNECTED || link_works(sim, service));
 }
 
+bool sim_is_writable(const struct sim *sim, int service)
+{
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (is_writable_at(sim, i, service))
+			return true;
+	return false;
+}
+
 void writer_count_downtime(struct sim *sim, uint64_t until_ms)
 {
-	int node;
-
 	if (until_ms == sim->now_ms)
 		return;
-	node = find_server(sim, 0);
-	if (node != CORE_NONE && !sim->machines[node].unplugged && sim_is_writable(sim, 0))
-		sim->writers[0].was_served = true;
-	else if (sim->writers[0].was_served)
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (!sim->machines[i].unplugged && is_writable_at(sim, i, 0)) {
+			sim->writers[0].was_served = true;
+			return;
+		}
+	if (sim->writers[0].was_served)
 		sim->numbers.down_ms += until_ms - sim->now_ms;
 }
 
 void writer_write(struct sim *sim, int service)
 {
 	struct writer *writer = &sim->writers[service];
-	int node = find_server(sim, service);
+	const int *nodes = sim->volumes[service].nodes;
 	struct event *event =
 		queue_add(sim, random_between(sim, WRITE_MS / 2, WRITE_MS * 2), EVENT_WRITE, 0);
 
 	event->service = service;
-	if (node == CORE_NONE || writer->hanging != 0 || writer->written == SIM_WRITES ||
-	    sim->volumes[service].nodes[0] == CORE_NONE)
-		return;
-	sim->numbers.written++;
-	if (write_at(sim, service, node, writer->written))
-		acknowledge(sim, service, writer->written);
-	writer->written++;
+	for (int i = 0; i < 2 && nodes[0] != CORE_NONE && writer->written < SIM_WRITES; i++) {
+		if (!serves(sim, nodes[i], service) || writer->hanging[nodes[i]] != 0)
+			continue;
+		sim->numbers.written++;
+		if (write_at(sim, service, nodes[i], writer->written))
+			acknowledge(sim, service, writer->written);
+		writer->written++;
+	}
 }
 
 void writer_unfrozen(struct sim *sim, int service, int node)
 {
-	struct writer *writer = &sim->writers[service];
-	unsigned number = writer->hanging - 1;
+	unsigned hanging = sim->writers[service].hanging[node];
 
-	if (writer->hanging == 0 || writer->hanging_at != node)
-		return;
-	writer->hanging = 0;
-	if (write_at(sim, service, node, number))
-		acknowledge(sim, service, number);
+	if (resource_serves(sim, node, service))
+		verify_serving(sim, node, service);
+	sim->writers[service].hanging[node] = 0;
+	if (hanging != 0 && write_at(sim, service, node, hanging - 1))
+		acknowledge(sim, service, hanging - 1);
 }
 
 void writer_lost(struct sim *sim, int service, int node)
 {
-	if (sim->writers[service].hanging_at == node)
-		sim->writers[service].hanging = 0;
+	sim->writers[service].hanging[node] = 0;
 }
