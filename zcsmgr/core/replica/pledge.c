@@ -96,8 +96,8 @@ static void end(struct core *core, struct service *service)
 	service->pledge.sequence = core->state.sequence + 1;
 }
 
-/* Whether the pledge could not be kept, or no longer proves anything. If the peer is lost, the
-   pledge stands until we want to write alone. */
+/* Whether the pledge could not be kept, or no longer proves anything. It cannot be kept while DRBD
+   is disconnected: 8.4 resumes I/O by itself, and alone, when it meets a peer that has rebooted. */
 static bool must_end(const struct core *core, const struct service *service, int other,
 		     bool witnessed)
 {
@@ -106,8 +106,7 @@ static bool must_end(const struct core *core, const struct service *service, int
 		return true;
 	if (model_has_leases(core) && core->nodes[core->self].daemon.state.watchdog_ms == 0)
 		return true;
-	return service->replica.storage.link == STORAGE_CONNECTED &&
-	       (!disk_is_in_sync(service) || (is_here(core, other) && !witnessed));
+	return !disk_is_in_sync(service) || (is_here(core, other) && !witnessed);
 }
 
 static void consider(struct core *core, struct service *service)
