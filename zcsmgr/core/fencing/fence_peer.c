@@ -30,6 +30,7 @@
 #include "fence_agent.h"
 #include "last_active.h"
 #include "last_replica.h"
+#include "lease.h"
 #include "lost_lease.h"
 #include "maintenance.h"
 #include "peer_state.h"
@@ -164,6 +165,9 @@ static enum core_fence_peer answer_for(const struct core *core, const struct ser
 	/* If this daemon has stalled since the call, it does not know yet what the peers have done
 	   meanwhile. */
 	if (core->self == CORE_NONE || !core->nodes[core->self].daemon.heard)
+		return FENCE_PEER_UNKNOWN;
+	/* A watchdog that was paused with this node has not kept the peer from taking over. */
+	if (lease_is_in_doubt(core))
 		return FENCE_PEER_UNKNOWN;
 	if (promoting && !replica_current(core, service))
 		return FENCE_PEER_UNKNOWN;

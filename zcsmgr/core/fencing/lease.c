@@ -186,7 +186,7 @@ static bool must_store_first(struct core *core)
 /* A clock jump has ended the lease, but somebody may only have set the clock. So an active node has
    a moment to get a heartbeat acknowledged. That is safe, since its watchdog is not fed meanwhile.
  */
-static bool is_in_doubt(const struct core *core)
+bool lease_is_in_doubt(const struct core *core)
 {
 	return core->now_ms < core->lease.doubt_ms;
 }
@@ -200,7 +200,7 @@ void lease_check(struct core *core)
 	if (core->now_ms < core->lease.until_ms)
 		return;
 	if ((core->lease.alone_ms == 0 || !is_granted(core)) && core->self_fence.at_ms == 0 &&
-	    !is_in_doubt(core) && !core->ending.detaching && holds(core) &&
+	    !lease_is_in_doubt(core) && !core->ending.detaching && holds(core) &&
 	    !(core->watchdog.disarming &&
 	      (core->watchdog.disarmed || core->watchdog.timeout_ms == 0)) &&
 	    !must_store_first(core)) {
@@ -341,7 +341,7 @@ void lease_acknowledged(struct core *core)
 
 	/* If a node is missing, the majority may rest on a quorum device, which acknowledges
 	   nothing. */
-	if (!model_has_leases(core) || !(core->lease.proved || is_in_doubt(core)) ||
+	if (!model_has_leases(core) || !(core->lease.proved || lease_is_in_doubt(core)) ||
 	    view_size(core) < 2 ||
 	    !(all_are_here(core) || (core->settings.device_ms == 0 && view_quorate(core))))
 		return;

@@ -16,6 +16,8 @@ void lease_missed(struct core *core);
 void lease_check(struct core *core);
 /* The clock may have lost that much time. */
 void lease_clock_jumped(struct core *core, uint64_t lost_ms);
+/* A clock jump has just ended the lease: this node renews it in a moment, or self-fences. */
+bool lease_is_in_doubt(const struct core *core);
 void lease_advance(struct core *core);
 /* The daemon exits: disarms the watchdog, if that is allowed. */
 void lease_end(struct core *core);
