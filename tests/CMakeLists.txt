@@ -86,10 +86,7 @@ add_test(NAME sim.focused
 	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --focused)
 add_test(NAME sim.stacks
 	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --stacks)
-add_test(NAME sim.patient
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..400 --patient)
-set_tests_properties(sim.lonely sim.focused sim.stacks sim.patient
-	PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+set_tests_properties(sim.lonely sim.focused sim.stacks PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 add_test(NAME sim.mutants COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
 add_test(NAME sim.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)

@@ -12,7 +12,7 @@ const char *const mode_names[MODES] = {"two_node", "wait_for_all", "majority", "
 enum {
 	PATIENCE_MS = 2 * 60 * 1000, /* of users, if nobody helps */
 	BYSTANDERS = 8,		     /* one schedule in this many has faults of a bystander */
-	LONG_WATCHDOGS = 5, /* one in this many has a watchdog timeout far beyond the lease */
+	SOFT_WATCHDOGS = 5, /* one in this many has watchdogs that are paused with their nodes */
 	DEFAULTS = 3,	    /* one of this number has corosync's default token: */
 	TOKEN_MS = 3000,
 };
@@ -46,8 +46,6 @@ static void add_watchdog(struct generator *generator)
 
 	config->watchdog_set = true;
 	config->watchdog_timeout_ms = generator_below(generator, 2) ? 10000 : 5000;
-	if (generator->scenario->seed % LONG_WATCHDOGS == 0)
-		config->watchdog_timeout_ms *= 6;
 	config->watchdog_lease_ms = 10000;
 	if (generator->scenario->cluster.quorum == SIM_QDEVICE &&
 	    generator_below(generator, 4) == 0) {
@@ -124,18 +122,37 @@ static void make_cluster(struct generator *generator, enum mode mode)
 		stacks_configure(generator);
 }
 
-/* Sets `stall_grace`, and draws the watchdog's timeout and a longer lease. */
-static void draw_times(struct generator *generator)
+/* Seven has no factor in common with the other shares, so all combinations occur. */
+static enum timers timers_of(uint64_t seed)
 {
-	struct config *config = generator->scenario->config;
+	static const enum timers shares[7] = {TIMERS_FAST,    TIMERS_DRAWN, TIMERS_FAST,
+					      TIMERS_PATIENT, TIMERS_FAST,  TIMERS_DRAWN,
+					      TIMERS_PATIENT};
 
-	config->stall_grace_ms = generator_below(generator, 2)
-					 ? 30000
-					 : 1000 * (3 + generator_below(generator, 118));
-	if (!config->watchdog_set)
-		return;
-	config->watchdog_timeout_ms = 1000 * (3 + generator_below(generator, 60));
-	config->watchdog_lease_ms += 1000 * generator_below(generator, 150);
+	return shares[seed % 7];
+}
+
+/* The faults were timed for a short boot. So all but the first power-ons are delayed. */
+static void wait_for_first_boots(struct generator *generator)
+{
+	struct scenario *scenario = generator->scenario;
+	uint32_t booted = 0;
+
+	for (unsigned i = 0; i < scenario->count; i++) {
+		struct scenario_statement *statement = &scenario->statements[i];
+
+		if (statement->kind == STATEMENT_ACT && statement->action.verb == SIM_BOOT &&
+		    !(booted >> statement->action.node & 1))
+			booted |= 1u << statement->action.node;
+		else
+			statement->at_ms += generator->slower_boot_ms;
+	}
+}
+
+static void add_soft_watchdogs(struct generator *generator)
+{
+	for (int i = 0; i < (int)generator->scenario->cluster.node_count; i++)
+		generator_add_to(generator, SIM_SOFT_WATCHDOG, 1000, i);
 }
 
 static void add_boots(struct generator *generator)
@@ -170,11 +187,12 @@ static void add_end(struct generator *generator, enum mode mode, uint64_t patien
 	struct scenario_statement *statement = generator_add(generator, SIM_BOOT, at_ms);
 
 	statement->kind = STATEMENT_MEND;
-	at_ms += 120000;
+	at_ms += 120000 + generator->slower_boot_ms + generator->longer_wait_ms;
 	/* A fenced node stays off if its fencer died before it powered it on again. */
 	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
 		generator_add_to(generator, SIM_BOOT, at_ms, i);
-	at_ms += 30000; /* a command counts only where there is quorum */
+	/* A command counts only where there is quorum. */
+	at_ms += 30000 + generator->slower_boot_ms;
 	for (unsigned i = 0; i < scenario->config->service_count; i++) {
 		for (int j = 0; j < 2 && mode != MODE_OF_SPLIT_BRAIN; j++) {
 			statement = generator_add(generator, SIM_DISCARD, at_ms);
@@ -245,7 +263,7 @@ static void add_lonely_end(struct generator *generator, int dead)
 
 	statement->kind = STATEMENT_MEND;
 	statement->action.node = dead;
-	at_ms += 120000;
+	at_ms += 120000 + generator->slower_boot_ms + generator->longer_wait_ms;
 	if (changed)
 		generator_add(generator, SIM_RELOAD, at_ms);
 	for (int i = 0; i < (int)scenario->config->service_count; i++) {
@@ -262,9 +280,7 @@ static void add_lonely_end(struct generator *generator, int dead)
 	for (int i = 0; i < (int)scenario->config->service_count; i++) {
 		statement = generator_add(generator, SIM_BOOT, at_ms + 5000);
 		statement->kind = STATEMENT_UNTIL;
-		statement->within_ms = PATIENCE_MS;
-		if (scenario->seed % LONG_WATCHDOGS == 0)
-			statement->within_ms += scenario->config->watchdog_timeout_ms;
+		statement->within_ms = PATIENCE_MS + generator->longer_wait_ms;
 		statement->condition.what = WHAT_BACK;
 		statement->condition.service = i;
 		statement->condition.node = CORE_NONE;
@@ -346,8 +362,7 @@ struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 		return NULL;
 	generator.scenario->seed = seed;
 	make_cluster(&generator, mode);
-	if (variety.patient)
-		draw_times(&generator);
+	timers_choose(&generator, timers_of(seed));
 	if (bystander)
 		bystander_suffers(&generator);
 	else
@@ -359,5 +374,8 @@ struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 		generator.scenario->cluster.tie_breaker = generator_below(&generator, 2);
 	if (generator_below(&generator, 8) == 0 && !variety.lonely && !bystander)
 		incident_installation(&generator);
+	if (seed % SOFT_WATCHDOGS == 0 && generator.scenario->config->watchdog_set)
+		add_soft_watchdogs(&generator);
+	wait_for_first_boots(&generator);
 	return generator.scenario;
 }

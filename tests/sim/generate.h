@@ -19,7 +19,6 @@ extern const char *const mode_names[MODES];
 struct variety {
 	bool lonely;  /* no operator helps at the end */
 	bool focused; /* a few kinds of faults come again and again, so that rare ones meet */
-	bool patient; /* with `stall_grace`, and long leases and watchdog timeouts */
 	bool stacks;  /* with optional resources, needed units, and reloads that change a stack */
 };
 

@@ -253,6 +253,8 @@ uint64_t generator_pause_ms(struct generator *generator)
 {
 	static const uint64_t limits[] = {50, 500, 3000, 10000, 30000, 60000};
 
+	if (generator->timers != TIMERS_FAST && generator_below(generator, 4) == 0)
+		return timers_near_one_ms(generator);
 	return generator_between(
 		generator, 1,
 		limits[generator_below(generator, sizeof(limits) / sizeof(limits[0]))]);

@@ -5,18 +5,27 @@
 
 #include "scenario.h"
 
+enum timers {
+	TIMERS_FAST,	/* the settings' defaults, short watchdog timeouts and short boots */
+	TIMERS_PATIENT, /* what setup writes */
+	TIMERS_DRAWN,	/* any that the configuration accepts */
+};
+
 struct generator {
 	struct scenario *scenario;
 	uint64_t random;
 	uint64_t now_ms;
 	bool focused, stacks;
+	enum timers timers;
+	/* The times of a schedule suit TIMERS_FAST. Other timers need so much more. */
+	uint64_t slower_boot_ms, longer_wait_ms;
 	bool shortened; /* the files lack the top resource of the first service */
 };
 
 /* 0 to limit - 1. */
 unsigned generator_below(struct generator *generator, unsigned limit);
 uint64_t generator_between(struct generator *generator, uint64_t low, uint64_t high);
-/* Mostly short, at most a minute. */
+/* Mostly short. Only one that aims at a timer is longer than a minute. */
 uint64_t generator_pause_ms(struct generator *generator);
 
 /* Adds a statement, still without arguments. NULL: the scenario is full. */
@@ -31,6 +40,11 @@ void generator_when(struct scenario_statement *statement, enum reason_code code,
 void generator_fill(struct generator *generator, struct sim_action *action);
 /* Adds a fault or a command after a pause, and mostly what ends it. */
 void generator_fault(struct generator *generator);
+
+/* Sets the timers and the boot time of a cluster that is otherwise complete. */
+void timers_choose(struct generator *generator, enum timers timers);
+/* About as long as one of the cluster's timers. */
+uint64_t timers_near_one_ms(struct generator *generator);
 
 /* A whole schedule: a node that does not run "mail" has faults, and "mail" must keep running. */
 void bystander_suffers(struct generator *generator);

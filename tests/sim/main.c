@@ -40,7 +40,6 @@ static const char usage[] =
 	"then\n"
 	"  --focused       each schedule repeats a few kinds of faults, so that rare ones meet\n"
 	"  --stacks        adds optional resources, needed units, and reloads that change a stack\n"
-	"  --patient       sets stall_grace, and draws long leases and watchdog timeouts\n"
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
@@ -368,23 +367,14 @@ static int find_mode(const char *text)
 static void parse(struct options *options, int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{"seeds", required_argument, NULL, 'S'},
-		{"seed", required_argument, NULL, 's'},
-		{"scenario", no_argument, NULL, 'f'},
-		{"mode", required_argument, NULL, 'm'},
-		{"jobs", required_argument, NULL, 'j'},
-		{"coverage", no_argument, NULL, 'c'},
-		{"all", no_argument, NULL, 'a'},
-		{"print", no_argument, NULL, 'p'},
-		{"story", no_argument, NULL, 't'},
-		{"save", required_argument, NULL, 'o'},
-		{"lucks", required_argument, NULL, 'l'},
-		{"help", no_argument, NULL, 'h'},
-		{"lonely", no_argument, NULL, 'L'},
-		{"focused", no_argument, NULL, 'F'},
-		{"stacks", no_argument, NULL, 'K'},
-		{"patient", no_argument, NULL, 'T'},
-		{0},
+		{"seeds", required_argument, NULL, 'S'}, {"seed", required_argument, NULL, 's'},
+		{"scenario", no_argument, NULL, 'f'},	 {"mode", required_argument, NULL, 'm'},
+		{"jobs", required_argument, NULL, 'j'},	 {"coverage", no_argument, NULL, 'c'},
+		{"all", no_argument, NULL, 'a'},	 {"print", no_argument, NULL, 'p'},
+		{"story", no_argument, NULL, 't'},	 {"save", required_argument, NULL, 'o'},
+		{"lucks", required_argument, NULL, 'l'}, {"help", no_argument, NULL, 'h'},
+		{"lonely", no_argument, NULL, 'L'},	 {"focused", no_argument, NULL, 'F'},
+		{"stacks", no_argument, NULL, 'K'},	 {0},
 	};
 	int letter;
 	char *end;
@@ -430,9 +420,6 @@ static void parse(struct options *options, int argc, char **argv)
 			break;
 		case 'K':
 			options->variety.stacks = true;
-			break;
-		case 'T':
-			options->variety.patient = true;
 			break;
 		case 'l':
 			options->lucks = parse_number(optarg, &end);

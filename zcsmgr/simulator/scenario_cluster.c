@@ -71,6 +71,8 @@ static void read_service_line(struct reader *reader)
 			service->failback = true;
 		} else if (reader_take(reader, "restarts")) {
 			service->restart_limit = (uint32_t)reader_number(reader, "number", 100);
+		} else if (reader_take(reader, "carrier-grace")) {
+			service->carrier_grace_ms = (uint32_t)reader_time(reader);
 		} else if (reader_take(reader, "units")) {
 			uint64_t count = reader_number(reader, "number of units",
 						       CONFIG_RESOURCES - service->resource_count);
@@ -103,7 +105,7 @@ static void read_service_line(struct reader *reader)
 			reader_refuse(reader,
 				      "unknown service option '%s'; allowed: nodes, without "
 				      "RESOURCE, units N, optional RESOURCE, needs UNIT, restarts "
-				      "N, failback",
+				      "N, carrier-grace TIME, failback",
 				      reader_peek(reader));
 		}
 	}
@@ -151,6 +153,20 @@ static void read_stall_grace(struct reader *reader)
 static void read_corosync_grace(struct reader *reader)
 {
 	reader->scenario->config->corosync_grace_ms = (uint32_t)reader_time(reader);
+}
+
+static void read_silence(struct reader *reader)
+{
+	reader->scenario->config->silence_ms = (uint32_t)reader_time(reader);
+	if (reader->scenario->config->silence_ms < 1000)
+		reader_refuse(reader, "the time must be at least 1s");
+}
+
+static void read_state_interval(struct reader *reader)
+{
+	reader->scenario->config->state_interval_ms = (uint32_t)reader_time(reader);
+	if (reader->scenario->config->state_interval_ms < 200)
+		reader_refuse(reader, "the time must be at least 200ms");
 }
 
 static void read_watchdog(struct reader *reader)
@@ -266,6 +282,8 @@ bool scenario_read_cluster(struct reader *reader)
 		{"continue-alone-after", read_continue_alone, true},
 		{"stall-grace", read_stall_grace, true},
 		{"corosync-grace", read_corosync_grace, true},
+		{"silence", read_silence, true},
+		{"state-interval", read_state_interval, true},
 		{"watchdog", read_watchdog, true},
 	};
 

@@ -143,7 +143,24 @@ static void print_service(FILE *file, const struct service_config *service)
 	print_stack_options(file, service);
 	if (service->restart_limit != 1)
 		fprintf(file, " restarts %u", service->restart_limit);
+	if (service->carrier_grace_ms != CONFIG_CARRIER_GRACE_MS)
+		fprintf(file, " carrier-grace %ums", service->carrier_grace_ms);
 	fprintf(file, "%s\n", service->failback ? " failback" : "");
+}
+
+static void print_timers(FILE *file, const struct config *config)
+{
+	if (config->continue_alone_ms != 0)
+		fprintf(file, "continue-alone-after %ums\n", config->continue_alone_ms);
+	if (config->stall_grace_ms != 0)
+		fprintf(file, "stall-grace %ums\n", config->stall_grace_ms);
+	if (config->fencing_delay_ms != 0)
+		fprintf(file, "fencing-delay %ums\n", config->fencing_delay_ms);
+	fprintf(file, "corosync-grace %ums\nsilence %ums\nstate-interval %ums\n",
+		config->corosync_grace_ms, config->silence_ms, config->state_interval_ms);
+	if (config->watchdog_set)
+		fprintf(file, "watchdog %ums lease %ums\n", config->watchdog_timeout_ms,
+			config->watchdog_lease_ms);
 }
 
 static void print_cluster(FILE *file, const struct scenario *scenario)
@@ -160,6 +177,7 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 		cluster->drbd_fencing == SIM_DRBD_STONITH ? "stonith" : "dont-care",
 		cluster->drbd == SIM_DRBD_9 ? " 9" : "",
 		cluster->tie_breaker ? " tie-breaker" : "");
+	fprintf(file, "drbd-timeout %ums\n", cluster->drbd_timeout_ms);
 	fprintf(file, "boot-time %ums\n", cluster->boot_ms);
 	fprintf(file, "token %ums\n", cluster->token_ms);
 	if (cluster->quorum == SIM_QDEVICE)
@@ -171,15 +189,7 @@ static void print_cluster(FILE *file, const struct scenario *scenario)
 		config->fencing_count > cluster->node_count ? " pdu" : "");
 	if (config->gateway[0])
 		fprintf(file, "gateway\n");
-	if (config->continue_alone_ms != 0)
-		fprintf(file, "continue-alone-after %ums\n", config->continue_alone_ms);
-	if (config->stall_grace_ms != 0)
-		fprintf(file, "stall-grace %ums\n", config->stall_grace_ms);
-	if (config->fencing_count != 0 && config->fencing_delay_ms == 0)
-		fprintf(file, "fencing-delay auto\n");
-	if (config->watchdog_set)
-		fprintf(file, "watchdog %ums lease %ums\n", config->watchdog_timeout_ms,
-			config->watchdog_lease_ms);
+	print_timers(file, config);
 	for (unsigned i = 0; i < config->service_count; i++)
 		print_service(file, &config->services[i]);
 	fprintf(file, "seed %llu\n\n", (unsigned long long)scenario->seed);
