@@ -448,6 +448,19 @@ def test_a_watch_tells_roles_at_once(pair, a, b, watch):
     other.storage(peer_role="Secondary")
 
 
+def test_a_watch_reports_the_end_of_suspended_io_at_once(pair, a, watch):
+    watching = watch(a)
+    pair.a.adm("primary")
+    watching.verdict("ok")
+    pair.a.adm("suspend-io")
+    watching.storage(suspended=True)
+    watching.verdict("ok", text="suspended")
+    pair.a.adm("resume-io")
+    watching.storage(suspended=False)
+    pair.a.adm("secondary")  # long before the next keepalive
+    assert watching.verdict("ok")["text"] == ""
+
+
 def test_a_lost_peer_makes_a_new_generation_and_a_resync(pair, a, b, watch):
     watching, other = watch(a), watch(b)
     pair.a.adm("primary")

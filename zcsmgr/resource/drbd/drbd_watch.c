@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "clocks.h"
+#include "digest.h"
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
@@ -109,6 +110,7 @@ struct watch {
 	int minor;		/* as reported last */
 	bool reported;
 	enum verdict verdict; /* as reported last */
+	uint64_t text_digest; /* of that verdict's text */
 	bool verdict_reported;
 	bool was_up;
 	uint64_t dump_ms;	    /* deadline of the initial dump */
@@ -174,9 +176,15 @@ static uint32_t keepalive_interval_ms(const struct watch *watch)
 	return driver_sign_of_life_ms(watch->context->resource);
 }
 
+static uint64_t text_digest(const struct watch *watch)
+{
+	return digest_add(DIGEST_OF_NOTHING, watch->context->text, strlen(watch->context->text));
+}
+
 static int report_verdict(struct watch *watch, enum verdict verdict)
 {
 	watch->verdict = verdict;
+	watch->text_digest = text_digest(watch);
 	watch->verdict_reported = true;
 	watch->keepalive_ms = monotonic_ms() + keepalive_interval_ms(watch);
 	return watch->context->tell_verdict(watch->context, verdict);
@@ -194,12 +202,14 @@ static bool same_state(const struct storage *a, const struct storage *b)
 	       a->history[1] == b->history[1];
 }
 
-/* Reports a verdict only when it changes, so that a stopped service is not reported repeatedly. */
+/* Reports a verdict only when it changes, so that a stopped service is not reported repeatedly.
+   The text of VERDICT_OK is a warning, which must end with its cause. */
 static int report_verdict_change(struct watch *watch)
 {
 	enum verdict verdict = check_disk(watch->context, &watch->disk);
 
-	if (watch->verdict_reported && verdict == watch->verdict)
+	if (watch->verdict_reported && verdict == watch->verdict &&
+	    (verdict != VERDICT_OK || text_digest(watch) == watch->text_digest))
 		return 0;
 	return report_verdict(watch, verdict);
 }
