@@ -151,10 +151,11 @@
 	REASON(WHY_UNTIL, NOTICE, "{service}: started by the operator only up to resource {resource}, and only on {node}. To start the rest, run `zcsmgr start {service}`") \
 	REASON(WHY_MAINTENANCE, NOTICE, "{service}: in maintenance mode. To end it, run `zcsmgr maintenance off {service}`") \
 	REASON(WHY_CLEARANCE, NOTICE, "{service}: may still be running on {node}; there is no proof yet that it has stopped") \
-	REASON(WHY_CLEARANCE_FENCING, WARNING, "{service}: failover waits for the fencing of {node} to finish") \
-	REASON(WHY_CLEARANCE_DELAY, WARNING, "{service}: failover waits: {node} will be fenced in {s} s") \
+	REASON(WHY_CLEARANCE_FENCING, WARNING, "{service}: failover waits for the fencing of {node} to finish[; its fence agent has been running for {s} s]") \
+	REASON(WHY_CLEARANCE_DELAY, WARNING, "{service}: failover waits: {node} will be fenced in {s} s unless it comes back") \
 	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{service}: failover is blocked: this node is cut off from the client network, so it does not fence {node}. Check its cable and the gateway. Only if {node} is powered off, run `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: failover is blocked: fencing of {node} failed; retrying in {s} s. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: fencing of {node} failed; retrying[ in {s} s]") \
+	REASON(WHY_CLEARANCE_BLOCKED, ERROR, "{service}: failover is blocked: {node} cannot be fenced. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_MANUAL, WARNING, "{service}: failover is blocked: {node} may still run it, and has no fence agent. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{service}: start is blocked: {node} has not been seen since zcsmgrd started. Start {node}, or make sure that it is powered off and run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{service}: failover waits for {node} to self-fence: its lease or watchdog expires within {s} s") \
@@ -179,6 +180,9 @@
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
 	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks. Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \
 	REASON(WHY_SUSPENDED, WARNING, "{service}: DRBD on {node} has suspended I/O until the peer's state is known") \
+	REASON(WHY_SUSPENDED_FENCING, WARNING, "{service}: writes resume when the fencing of {node} has finished[; its fence agent has been running for {s} s]") \
+	REASON(WHY_SUSPENDED_DELAY, WARNING, "{service}: writes resume when {node} comes back or is fenced; it will be fenced in {s} s") \
+	REASON(WHY_SUSPENDED_LEASE, WARNING, "{service}: writes resume without {node} within {s} s, when its lease has expired") \
 	REASON(WHY_CONTINUE_ALONE, WARNING, "{service}: writes resume without {node} within {s} s (continue_alone_after)") \
 	REASON(WHY_PLEDGE, WARNING, "{service}: waiting for {node} to store on disk that this node continues without the peer's replica. Make sure that zcsmgrd is running on {node}") \
 	REASON(WHY_SUSPENDED_ABSENT, WARNING, "{service}: DRBD I/O is suspended until the state of {node} is known. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \

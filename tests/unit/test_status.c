@@ -227,9 +227,9 @@ static void what_is_out_of_sight_is_not_said_to_be_down(void **state)
 	status.services[0].phase = PHASE_STOPPED;
 	status.services[0].why_count = 0;
 	because(REASON_WHY_CLEARANCE, BRAAVOS, -1);
-	because(REASON_WHY_CLEARANCE_FENCE_FAILED, BRAAVOS, -1);
-	expect("error", "zimbra: not running on any reachable node; failover is blocked: fencing "
-			"of braavos failed");
+	because(REASON_WHY_CLEARANCE_BLOCKED, BRAAVOS, -1);
+	expect("error", "zimbra: not running on any reachable node; failover is blocked: braavos "
+			"cannot be fenced");
 	assert_int_equal(users_state_now(&situation, &status, 0), USERS_UNKNOWN);
 	status.services[0].why[1].code = REASON_WHY_CLEARANCE_FENCING;
 	expect("error", "any reachable node; failover waits for the fencing of braavos");

@@ -207,10 +207,14 @@ static void about_not_running(struct list *list, unsigned index)
 				.resource = CORE_NONE};
 	const char *name = list->situation->config->services[index].name;
 	char why[512];
+	json_t *line;
 
 	situation_sentence(list->situation, first_why(service), why, sizeof(why));
-	add_summary(list, situation_line(list->situation, &reason, "; %s",
-					 situation_without_service(why, name)));
+	line = situation_line(list->situation, &reason, "; %s",
+			      situation_without_service(why, name));
+	json_object_set_new(line, "cause",
+			    json_string(names_reason_code(first_why(service)->code)));
+	add_summary(list, line);
 }
 
 /* The last message of the driver or fence agent, if the reason concerns its resource or node. */

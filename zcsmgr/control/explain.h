@@ -11,8 +11,9 @@
 
 #include "situation.h"
 
-/* A new array of lines as of situation_line(), some with a "detail". status is all zero if there is
-   no core. */
+/* A new array of lines as of situation_line(), some with a "detail". The line that a service is
+   not running has the code of its main reason as "cause". status is all zero if there is no core.
+ */
 json_t *explain(const struct situation *situation, const struct core_status *status);
 
 /* A new array of {"code", "level", "text", "detail"}. */

@@ -31,6 +31,7 @@ struct problem {
 	uint64_t key;
 	json_t *line; /* as it was reported; before that, as it was last seen */
 	uint64_t since_ms, seen_ms;
+	uint64_t cause_ms;	    /* when it last had the cause that was reported */
 	enum reason_level reported; /* REASON_INFO: not yet */
 };
 
@@ -133,6 +134,20 @@ static bool is_logged(const struct daemon *daemon, const struct problem *problem
 	return false;
 }
 
+/* Repeats neither the cause nor the advice, which follow the first sentence of a problem. */
+static void describe_end(const json_t *line, char *text, size_t size)
+{
+	const char *problem = field_text(line, "text");
+	const char *end = strstr(problem, *field_text(line, "cause") ? "; " : ". ");
+
+	if (topic_of(line).kind == TOPIC_WAIT)
+		snprintf(text, size, "resolved: %s: no longer waiting for %s",
+			 field_text(line, "service"), field_text(line, "about"));
+	else
+		snprintf(text, size, "resolved: %.*s",
+			 (int)(end ? (size_t)(end - problem) : strlen(problem)), problem);
+}
+
 static void log_event(struct daemon *daemon, const struct problem *problem, bool ended)
 {
 	const json_t *line = problem->line;
@@ -148,7 +163,10 @@ static void log_event(struct daemon *daemon, const struct problem *problem, bool
 		.text = text,
 	};
 
-	snprintf(text, sizeof(text), "%s%s", ended ? "resolved: " : "", field_text(line, "text"));
+	if (ended)
+		describe_end(line, text, sizeof(text));
+	else
+		snprintf(text, sizeof(text), "%s", field_text(line, "text"));
 	records_note_entry(daemon, &entry);
 }
 
@@ -179,6 +197,26 @@ static struct problem *find_or_add(struct problems *problems, uint64_t key, uint
 	return *at;
 }
 
+/* Empty: the problem has no cause that could change. */
+static const char *cause_of(const json_t *line)
+{
+	return field_text(line, topic_of(line).kind == TOPIC_WAIT ? "code" : "cause");
+}
+
+/* A service may first wait for fencing, then for a lease, or become blocked. */
+static void track_cause(struct daemon *daemon, struct problem *problem, json_t *line,
+			uint64_t now_ms)
+{
+	if (strcmp(cause_of(problem->line), cause_of(line)) == 0)
+		problem->cause_ms = now_ms;
+	if (now_ms < problem->cause_ms + PROBLEMS_HOLD_MS)
+		return;
+	json_decref(problem->line);
+	problem->line = json_incref(line);
+	problem->cause_ms = now_ms;
+	log_event(daemon, problem, false);
+}
+
 static void track(struct daemon *daemon, json_t *line, uint64_t now_ms)
 {
 	struct problems *problems = &daemon->problems;
@@ -189,8 +227,11 @@ static void track(struct daemon *daemon, json_t *line, uint64_t now_ms)
 	if (!problem)
 		return;
 	problem->seen_ms = now_ms;
-	if (level <= problem->reported)
+	if (level <= problem->reported) {
+		track_cause(daemon, problem, line, now_ms);
 		return;
+	}
+	problem->cause_ms = now_ms;
 	json_decref(problem->line);
 	problem->line = json_incref(line);
 	if (now_ms < problem->since_ms + PROBLEMS_HOLD_MS)
@@ -230,7 +271,8 @@ static void end_resolved(struct daemon *daemon, const struct core_status *status
 		struct problem *problem = *at;
 		bool reported = problem->reported != REASON_INFO;
 
-		if (reported && is_node_unreachable(daemon, status, problem))
+		if (reported && topic_of(problem->line).kind != TOPIC_WAIT &&
+		    is_node_unreachable(daemon, status, problem))
 			problem->seen_ms = now_ms;
 		if (now_ms < problem->seen_ms + (reported ? PROBLEMS_HOLD_MS : 1)) {
 			at = &problem->next;

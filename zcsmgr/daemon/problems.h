@@ -3,7 +3,8 @@
  * Every warning and error of `zcsmgr status` is an event when it begins (PROBLEM) and when it ends
  * (PROBLEM_ENDED), so that alerts report it. The list is compared about once a second, during steps
  * that the daemon makes anyway. A change counts when it has lasted PROBLEMS_HOLD_MS. There is no
- * PROBLEM event if another event has already reported the same topic (topics.h).
+ * PROBLEM event if another event has already reported the same topic (topics.h). While a
+ * service is not running or frozen, each new cause is another PROBLEM event.
  *
  * Planned work is no alarm. After a node has left cleanly, or has announced a restart of its
  * daemon, what its absence causes is logged as a notice; so is every problem while this daemon is

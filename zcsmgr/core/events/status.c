@@ -7,11 +7,13 @@
 #include "fence_agent.h"
 #include "fence_peer.h"
 #include "fence_race.h"
+#include "fencing_due.h"
 #include "intent.h"
 #include "last_replica.h"
 #include "lost_lease.h"
 #include "maintenance.h"
 #include "model.h"
+#include "peer_state.h"
 #include "phase.h"
 #include "pledge.h"
 #include "silence.h"
@@ -50,15 +52,97 @@ static uint64_t until(uint64_t at_ms, uint64_t now_ms)
 	return at_ms > now_ms ? at_ms - now_ms : 0;
 }
 
-/* Once the lease has expired, only a machine that answers for the VIP can block the start. */
-static void why_leased(const struct core *core, struct core_service_status *status,
+/* Gives the fencing that is planned or running, unless it has failed. Returns whether there is one.
+   A status query during the delay does not end the countdown. */
+static bool why_fencing(const struct core *core, struct core_service_status *status,
+			const struct service *service, int node, bool frozen)
+{
+	const struct node *other = &core->nodes[node];
+	bool off = fence_agent_is_powering_off(core, node);
+	bool running = off || other->agent.phase == FENCING_QUERYING;
+
+	if (other->retry.failures != 0)
+		return false;
+	if (!off && other->fencing.planned_ms > core->now_ms)
+		because_of(core, status, service,
+			   frozen ? REASON_WHY_SUSPENDED_DELAY : REASON_WHY_CLEARANCE_DELAY,
+			   CORE_NONE, node, other->fencing.planned_ms - core->now_ms);
+	else if (running ||
+		 (fencing_due_ms(core, node) != 0 && !fencing_may_hit_server(core, node)))
+		because_of(core, status, service,
+			   frozen ? REASON_WHY_SUSPENDED_FENCING : REASON_WHY_CLEARANCE_FENCING,
+			   CORE_NONE, node, running ? core->now_ms - other->agent.began_ms : 0);
+	else
+		return false;
+	return true;
+}
+
+static bool has_fencing_failed(const struct node *node)
+{
+	return node->fencing.planned_ms != 0 && node->retry.failures != 0;
+}
+
+static void why_fencing_failed(const struct core *core, struct core_service_status *status,
+			       const struct service *service, int node)
+{
+	if (has_fencing_failed(&core->nodes[node]))
+		because_of(core, status, service, REASON_WHY_CLEARANCE_FENCE_FAILED, CORE_NONE,
+			   node, until(core->nodes[node].fencing.planned_ms, core->now_ms));
+}
+
+/* Returns whether the node's lease will clear it. Once the lease has expired, only a machine that
+   answers for the VIP can block the start. */
+static bool why_leased(const struct core *core, struct core_service_status *status,
 		       const struct service *service, int node)
 {
-	if (!clearance_by_expiry(core, service))
-		because(core, status, service, REASON_WHY_CLEARANCE_ALONE, node);
-	else if (!lease_has_expired(core, service, node))
+	uint64_t expires_ms = lease_expires_ms(core, service, node);
+
+	if (expires_ms == UINT64_MAX || !clearance_by_expiry(core, service))
+		return false;
+	if (!lease_has_expired(core, service, node))
 		because_of(core, status, service, REASON_WHY_CLEARANCE_EXPIRES, CORE_NONE, node,
-			   until(lease_expires_ms(core, service, node), core->now_ms));
+			   until(expires_ms, core->now_ms));
+	return true;
+}
+
+/* Why the failover needs the operator. Until Corosync has counted the votes, the lease may yet
+   apply. */
+static void why_blocked(const struct core *core, struct core_service_status *status,
+			const struct service *service, int node)
+{
+	const struct node *other = &core->nodes[node];
+
+	if (model_has_leases(core) && !view_matched(core))
+		return;
+	if (has_fencing_failed(other))
+		because(core, status, service, REASON_WHY_CLEARANCE_BLOCKED, node);
+	else if (lease_expires_ms(core, service, node) != UINT64_MAX)
+		because(core, status, service, REASON_WHY_CLEARANCE_ALONE, node);
+	else if (model_mode(core) == MODE_THIRD_VOTE && !other->presence.in_ring)
+		because(core, status, service, REASON_WHY_CLEARANCE_UNARMED, node);
+	else if (model_mode(core) == MODE_MANUAL)
+		because(core, status, service, REASON_WHY_CLEARANCE_MANUAL, node);
+	else if (!other->daemon.seen)
+		because(core, status, service, REASON_WHY_CLEARANCE_BOOT, node);
+}
+
+/* What will prove that a lost node has stopped. A command is advised only if nothing will. */
+static void why_lost(const struct core *core, struct core_service_status *status,
+		     const struct service *service, int node)
+{
+	const struct node *other = &core->nodes[node];
+	bool fencing, leased;
+
+	if (other->fencing.planned_ms != 0 && !other->presence.in_ring &&
+	    fence_race_is_cut_off(core, node)) {
+		because(core, status, service, REASON_WHY_CLEARANCE_CUT_OFF, node);
+		return;
+	}
+	fencing = why_fencing(core, status, service, node, false);
+	leased = why_leased(core, status, service, node);
+	if (!fencing && !leased)
+		why_blocked(core, status, service, node);
+	why_fencing_failed(core, status, service, node);
 }
 
 static void why_not_cleared(const struct core *core, struct core_service_status *status,
@@ -83,27 +167,7 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 		return;
 	}
 	because(core, status, service, REASON_WHY_CLEARANCE, node);
-	if (other->fencing.planned_ms != 0 && !other->presence.in_ring &&
-	    fence_race_is_cut_off(core, node))
-		because(core, status, service, REASON_WHY_CLEARANCE_CUT_OFF, node);
-	else if ((fence_agent_is_powering_off(core, node) ||
-		  other->agent.phase == FENCING_QUERYING) &&
-		 other->retry.failures == 0)
-		because(core, status, service, REASON_WHY_CLEARANCE_FENCING, node);
-	else if (other->fencing.planned_ms != 0 && other->retry.failures != 0)
-		because_of(core, status, service, REASON_WHY_CLEARANCE_FENCE_FAILED, CORE_NONE,
-			   node, until(other->fencing.planned_ms, core->now_ms));
-	else if (other->fencing.planned_ms != 0)
-		because_of(core, status, service, REASON_WHY_CLEARANCE_DELAY, CORE_NONE, node,
-			   until(other->fencing.planned_ms, core->now_ms));
-	else if (lease_expires_ms(core, service, node) != UINT64_MAX)
-		why_leased(core, status, service, node);
-	else if (model_mode(core) == MODE_THIRD_VOTE && !other->presence.in_ring)
-		because(core, status, service, REASON_WHY_CLEARANCE_UNARMED, node);
-	else if (model_mode(core) == MODE_MANUAL)
-		because(core, status, service, REASON_WHY_CLEARANCE_MANUAL, node);
-	else if (!other->daemon.seen)
-		because(core, status, service, REASON_WHY_CLEARANCE_BOOT, node);
+	why_lost(core, status, service, node);
 }
 
 static void why_cluster(const struct core *core, struct core_service_status *status,
@@ -266,17 +330,34 @@ static void why_waiting(const struct core *core, struct core_service_status *sta
 		because(core, status, service, REASON_WHY_ELECTED, winner);
 }
 
+/* What will let the node write without its peer. A command is advised only if nothing will. */
 static void why_frozen(const struct core *core, struct core_service_status *status,
 		       const struct service *service, int node)
 {
 	int other = disk_other_node(core, service, node);
+	uint64_t alone_ms = node == core->self ? fence_peer_alone_ms(core, service) : UINT64_MAX;
+	uint64_t lapses_ms;
+	enum peer_state state;
+	bool fencing;
 
 	because(core, status, service, REASON_WHY_SUSPENDED, node);
-	if (node == core->self && fence_peer_alone_ms(core, service) != UINT64_MAX)
+	if (other == CORE_NONE || other == core->self)
+		return;
+	state = peer_state_of(core, other);
+	if (state != PEER_STATE_LOST && state != PEER_STATE_DESERTED && state != PEER_STATE_SILENT)
+		return;
+	fencing = why_fencing(core, status, service, other, true);
+	lapses_ms = lease_lapses_ms(core, other);
+	if (lapses_ms != UINT64_MAX)
+		because_of(core, status, service, REASON_WHY_SUSPENDED_LEASE, CORE_NONE, other,
+			   until(lapses_ms, core->now_ms));
+	if (alone_ms != UINT64_MAX)
 		because_of(core, status, service, REASON_WHY_CONTINUE_ALONE, CORE_NONE, other,
-			   until(fence_peer_alone_ms(core, service), core->now_ms));
+			   until(alone_ms, core->now_ms));
+	why_fencing_failed(core, status, service, other);
 	/* A node that is online cannot be confirmed down. */
-	if (other != CORE_NONE && other != core->self && !core->nodes[other].presence.present)
+	if (!fencing && lapses_ms == UINT64_MAX && alone_ms == UINT64_MAX &&
+	    state != PEER_STATE_SILENT && view_matched(core))
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
 }
 

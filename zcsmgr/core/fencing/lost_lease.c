@@ -113,6 +113,11 @@ static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 	return at_ms < since_ms ? since_ms : at_ms;
 }
 
+uint64_t lease_lapses_ms(const struct core *core, int index)
+{
+	return lapses_ms(core, index, 0);
+}
+
 bool lease_has_lapsed(const struct core *core, int index, uint64_t since_ms)
 {
 	return core->lease.proof_ms >= lapses_ms(core, index, since_ms);
