@@ -11,7 +11,7 @@
  * -DMODE=MANUAL|FENCING|THIRD_VOTE, -DFAULTS=N, and at most one of the variants that break a rule,
  * each of which must fail somewhere (tests/model/check): QUORUM_ALONE, NO_SECOND_LOOK, OLD_VIEWS,
  * CLEAR_ON_PROCDOWN, TRUST_REJOIN, EVIDENCE_SURVIVES, NO_PROOF, SHORT_WAIT, EPOCH_OF_MEMORY,
- * START_IN_LATER_VIEW, LOOK_IN_LATER_VIEW.
+ * START_IN_LATER_VIEW, LOOK_IN_LATER_VIEW, GONE_SURVIVES, EXPIRY_UNHEARD.
  *
  * "Core:" names the functions of zcsmgr/core that a step stands for.
  */
@@ -70,6 +70,8 @@ bool quorum_told[2];   /* for this ring */
 bool quorate[2];
 bool proof[2];         /* the absent other was fenced or confirmed to be off */
 bool expired[2];
+bool knows[2];         /* the other has reported its lease to this daemon */
+bool gone[2];          /* the absent other has exited cleanly, or was found off */
 bool agent[2];         /* a fence agent of this node is under way */
 
 byte epoch[2];         /* durable */
@@ -102,6 +104,13 @@ bool by_interlock[2];
 #define PROVED(n) true
 #else
 #define PROVED(n) (majority == n)
+#endif
+
+/* Core: lease_expires_ms */
+#ifdef EXPIRY_UNHEARD
+#define KNOWS(n) true
+#else
+#define KNOWS(n) knows[n]
 #endif
 
 /* Of the step under way. */
@@ -169,6 +178,7 @@ inline forget(n) {
 	in_view[n] = false; present[n] = false; in_ring[n] = false; silent[n] = false;
 	heard[n] = false; heard_self[n] = false; told[n] = UNKNOWN;
 	quorum_told[n] = false; quorate[n] = false; proof[n] = false; expired[n] = false;
+	knows[n] = false; gone[n] = false;
 	agent[n] = false; claim[n] = NOBODY; claim_epoch[n] = 0; claim_of_view[n] = false;
 	view_epoch[n] = 0;
 	own_epoch[n] = 0; own_of_view[n] = false; by_interlock[n] = false;
@@ -199,6 +209,9 @@ inline new_view(n, other_present) {
 		heard_self[n] = false; silent[n] = false; expired[n] = false;
 		present[n] = other_present; in_ring[n] = with[n];
 		claim_of_view[n] = false; own_of_view[n] = false; view_epoch[n] = 0;
+#ifndef GONE_SURVIVES
+		gone[n] = (gone[n] && !other_present);
+#endif
 #ifndef EVIDENCE_SURVIVES
 		if
 		:: other_present -> proof[n] = false
@@ -300,7 +313,9 @@ inline receive_state(n) {
 	:: else ->
 		if
 		:: from == n -> heard_self[n] = true
-		:: else -> heard[n] = true; told[n] = sent_phase
+		:: else -> heard[n] = true; told[n] = sent_phase;
+			/* Only a member of the group receives the states of another. */
+			knows[n] = (MODE == THIRD_VOTE && (knows[n] || present[n]))
 		fi;
 		see_epoch(n);
 		if
@@ -444,14 +459,19 @@ active [2] proctype node()
 	 * reset by its lease or its watchdog if it held anything. Core: lease_has_expired, lease_check, lease_advance
 	 */
 	:: atomic { AWAKE(n) && SETTLED(n) && quorate[n] && !present[n] && !in_ring[n] &&
-		    !expired[n] && PROVED(n) ->
+		    !expired[n] && PROVED(n) && KNOWS(n) ->
 #ifndef SHORT_WAIT
 		if
-		:: majority != OTHER(n) && power[OTHER(n)] && !IDLE(OTHER(n)) -> crash(OTHER(n))
+		:: majority != OTHER(n) && power[OTHER(n)] && !IDLE(OTHER(n)) && !gone[OTHER(n)] ->
+			crash(OTHER(n))
 		:: else -> quorate[OTHER(n)] = false
 		fi;
 #endif
 		expired[n] = true
+	}
+	/* No daemon runs there, as a goodbye or the BMC shows. Core: is_forgotten_by_all */
+	:: atomic { AWAKE(n) && in_view[n] && !present[n] && !daemon[OTHER(n)] && !gone[n] ->
+		gone[n] = true
 	}
 #endif
 

@@ -28,6 +28,7 @@
 #include "last_replica.h"
 #include "maintenance.h"
 #include "peer_state.h"
+#include "phase.h"
 #include "pledge.h"
 #include "power_cycle.h"
 #include "replica.h"
@@ -128,12 +129,23 @@ static bool needs_no_quorum(const struct core *core, int index)
 	       (fencer_has_met(core, index) || may_serve_alone(core, index));
 }
 
+/* An active node without quorum is about to self-fence, unless the lost node is off (lease.c). So
+   it queries the power status. It powers no node off, because it counts as cut off (fence_race.c).
+ */
+static bool may_query(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (phase_claims(service->local.phase))
+			return model_has_leases(core) && !core->nodes[index].presence.in_ring;
+	return false;
+}
+
 /* If the local Corosync hangs, this node knows nothing about its peers. An exiting daemon only
    checks whether a power-off that it has requested has happened. */
 static bool may_fence(const struct core *core, int index)
 {
 	return model_mode(core) == MODE_FENCING && view_settled(core) &&
-	       (core->cluster.quorate || needs_no_quorum(core, index)) &&
+	       (core->cluster.quorate || needs_no_quorum(core, index) || may_query(core, index)) &&
 	       (!core->ending.shutdown || fence_agent_awaits_off(core, index)) &&
 	       !core->ending.detaching && core->self_fence.at_ms == 0 && !silence_is_ours(core);
 }

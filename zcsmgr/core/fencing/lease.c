@@ -36,6 +36,10 @@
  * An active node with the only usable replica needs no lease (last_replica.c), because no other
  * node could run the service. Its lease applies again once DRBD reconnects.
  *
+ * Only a daemon that has received our states waits for our lease and our watchdog. So neither is
+ * needed while all other nodes have exited cleanly or are proved off. A new daemon there knows
+ * nothing of them until it joins us, and our lease applies again from then on.
+ *
  * With two_node, both sides of a partition have quorum, so quorum proves nothing and there is no
  * lease. The watchdog then only guards against a hung daemon.
  */
@@ -44,6 +48,7 @@
 #include "disk.h"
 #include "last_replica.h"
 #include "maintenance.h"
+#include "peer_state.h"
 #include "phase.h"
 #include "replica.h"
 #include "reports.h"
@@ -73,9 +78,39 @@ static bool holds(const struct core *core)
 	return false;
 }
 
-/* Whether no other node could take over our services, so that none waits for our lease. */
+/* Whether the last daemon that has heard from us on that node is gone, with all that it knew. */
+static bool has_forgotten_us(const struct core *core, int index)
+{
+	enum peer_state state = peer_state_of(core, index);
+
+	return state == PEER_STATE_LEFT || state == PEER_STATE_OFF || state == PEER_STATE_CONFIRMED;
+}
+
+/* Other nodes may have noted our lease and our watchdog in their state files. */
+static bool has_pledged(const struct core *core)
+{
+	service_each(core, service)
+		if (phase_claims(service->local.phase) && service->durable->bound)
+			return true;
+	return false;
+}
+
+/* After a pause that has ended the lease, the lost node may have replaced us before it went off. */
+static bool is_forgotten_by_all(const struct core *core)
+{
+	if (core->lease.doubt_ms != 0)
+		return false;
+	node_each(core, i)
+		if (i != core->self && !has_forgotten_us(core, i))
+			return false;
+	return !has_pledged(core);
+}
+
+/* Whether no other node could take over our services by waiting for our lease. */
 static bool goes_on_alone(const struct core *core)
 {
+	if (is_forgotten_by_all(core))
+		return true;
 	service_each(core, service) {
 		if ((phase_claims(service->local.phase) && !last_replica_goes_on(service)) ||
 		    disk_may_be_held(service))
@@ -132,8 +167,8 @@ uint32_t lease_report_ms(const struct core *core)
 	return runs && longest_ms > core->index.lease_ms ? longest_ms : core->index.lease_ms;
 }
 
-/* DRBD has reconnected for a service that wrote alone, so a peer can soon use its replica. From
-   then on the peers wait for a whole lease, as if ours had just been renewed. */
+/* This node needed no lease until DRBD reconnected, or a new daemon joined. From then on the peers
+   wait for a whole lease, as if ours had just been renewed. */
 static bool is_granted(const struct core *core)
 {
 	return core->now_ms < core->lease.alone_ms + length_ms(core);
@@ -420,16 +455,12 @@ static bool wants_disarmed(const struct core *core)
 
 static bool everybody_knows(const struct core *core)
 {
-	if (core->watchdog.disarm_sequence == 0)
+	if (core->watchdog.disarm_sequence == 0 || has_pledged(core))
 		return false;
-	service_each(core, service)
-		/* Other nodes may have noted in a pledge that it is armed. */
-		if (phase_claims(service->local.phase) && service->durable->bound)
-			return false;
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
-		if (i == core->self || !model_may_serve(core, i))
+		if (i == core->self || !model_may_serve(core, i) || has_forgotten_us(core, i))
 			continue;
 		if (!view_counts(core, i) || !node->daemon.heard ||
 		    !model_reached(node->daemon.acknowledged, core->watchdog.disarm_sequence))
