@@ -284,6 +284,7 @@
 	REASON(FAILED_STANDBY_KEPT, ERROR, "{service}: stays on {node} because of maintenance mode. {node} is in standby, and hands it over when maintenance ends") \
 	REASON(FAILED_CLEANUP, ERROR, "{service}: still banned from {node}, which is unreachable. Repeat the command when {node} is back") \
 	REASON(FAILED_RELOAD, ERROR, "{node} has not applied the new configuration. Check `zcsmgr status`, then repeat the command") \
+	REASON(FAILED_RELOAD_START, ERROR, "{service}: the added resource {resource} failed to start on {node}; the other resources keep running. For the reason, run `zcsmgr why {service}`. To correct its settings, remove it from the configuration and reload, then add it again") \
 	REASON(FAILED_FENCE, ERROR, "failed to power off {node}. See `zcsmgr history --last 20`, and test the fence agent with `zcsmgr check`") \
 	REASON(FAILED_MOVE, ERROR, "{service}: failed to move to {node}. For the reason, run `zcsmgr why {service}`")
 /* clang-format on */

@@ -53,6 +53,7 @@ static struct core_durable sample(uint64_t epoch)
 	state_slot.services[1].maintenance =
 		(struct core_intent){.sequence = UINT64_MAX, .value = UINT32_MAX};
 	state_slot.services[1].barred = true;
+	state_slot.services[1].trial_from = 4;
 	strcpy(state_slot.services[1].name, "archive");
 	state_slot.services[1].bound = state_slot.services[1].noted = true;
 	state_slot.services[1].noted_lease_ms = 11000;

@@ -253,6 +253,9 @@ struct core_durable_service {
 	bool barred;			/* banned: this node has used up its restarts */
 	uint64_t last_epoch;  /* of the last claim with which this node has used its disk */
 	uint64_t alone_epoch; /* in which DRBD wrote without the peer's replica; 0: none */
+	/* A reload has added the resources from this index on, and they have not all been up yet
+	   (optional.c); 0: there are none. */
+	uint8_t trial_from;
 	/* The active node's pledge (pledge.c). bound: this node must not simply write alone. noted:
 	   both replicas are equal, and the active node has that lease and watchdog timeout. */
 	bool bound, noted;

@@ -188,13 +188,16 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 	for (unsigned i = 0; i < CORE_NODES; i++)
 		core->nodes[i].lost_cleanly =
 			pass_number(pass, core->nodes[i].lost_cleanly, 1) != 0;
+	for (unsigned i = 0; i < core->service_count; i++)
+		core->services[i].trial_from =
+			(uint8_t)pass_number(pass, core->services[i].trial_from, 1);
 }
 
 /* ---- a slot --------------------------------------------------------------------------------- */
 
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
-			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 33 +
+			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 34 +
 			       CORE_NODES * 34 + 4 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");

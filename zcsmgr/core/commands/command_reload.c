@@ -5,6 +5,7 @@
 #include "command_wait.h"
 #include "reload.h"
 #include "send.h"
+#include "update.h"
 #include "view.h"
 
 enum reason_code reload_refusal(struct core *core, struct command *about)
@@ -81,7 +82,27 @@ static bool stage_verdict(const struct core *core, const struct command *waiting
 	return all_reported;
 }
 
-/* The reload is done when every node reports the digest of the new configuration. */
+/* Waits until the resources that were added to the running stack are up, or one has failed. */
+static void await_added(struct core *core, struct command *waiting, struct service *service)
+{
+	int holder = service->claim.node;
+	const struct service_state report =
+		holder == CORE_NONE ? (struct service_state){0} : service->reported.by[holder];
+
+	if (!(waiting->held & 1U << service->index))
+		waiting->deadline_ms += command_timeout_ms(service);
+	waiting->held |= 1U << service->index;
+	if (report.phase == PHASE_ACTIVE && report.step != CORE_NONE && !report.stuck)
+		command_answer(core, waiting, CORE_UNSUCCESSFUL,
+			       update_reason(core, REASON_FAILED_RELOAD_START, service, report.step,
+					     holder, 0));
+	else if (command_has_timed_out(core, waiting, report.phase == PHASE_STARTING))
+		command_answer(
+			core, waiting, CORE_UNSUCCESSFUL,
+			update_reason(core, REASON_FAILED_START, service, CORE_NONE, CORE_NONE, 0));
+}
+
+/* The new configuration is in force when every node reports its digest. */
 static void finish_reload(struct core *core, struct command *waiting)
 {
 	int missing = command_unheard_by(core, NULL, 0);
@@ -90,10 +111,19 @@ static void finish_reload(struct core *core, struct command *waiting)
 		if (view_counts(core, i) && (!core->nodes[i].daemon.heard ||
 					     core->nodes[i].daemon.state.digest != waiting->digest))
 			missing = i;
-	if (missing == CORE_NONE)
-		command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
-	else if (command_has_timed_out(core, waiting, false))
-		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RELOAD, missing);
+	if (missing != CORE_NONE) {
+		if (command_has_timed_out(core, waiting, false))
+			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RELOAD,
+				       missing);
+		return;
+	}
+	service_each(core, service) {
+		if (service->durable->trial_from != 0) {
+			await_added(core, waiting, service);
+			return;
+		}
+	}
+	command_finish(core, waiting, CORE_DONE, REASON_DONE, CORE_NONE);
 }
 
 /* *node reports a service that blocks the reload. If the new file drops a node of that service, the

@@ -26,13 +26,19 @@ enum {
 	NO_PROGRESS_MS = 10000,	  /* how long a command waits without progress */
 };
 
-void command_finish(struct core *core, struct command *waiting, enum core_result result,
-		    enum reason_code code, int node)
+void command_answer(struct core *core, struct command *waiting, enum core_result result,
+		    struct reason reason)
 {
 	assert(waiting->used);
 	waiting->used = false;
-	update_answer(core, waiting->command.request, result,
-		      update_reason(core, code, waiting->service, CORE_NONE, node, 0));
+	update_answer(core, waiting->command.request, result, reason);
+}
+
+void command_finish(struct core *core, struct command *waiting, enum core_result result,
+		    enum reason_code code, int node)
+{
+	command_answer(core, waiting, result,
+		       update_reason(core, code, waiting->service, CORE_NONE, node, 0));
 }
 
 uint64_t command_timeout_ms(const struct service *service)

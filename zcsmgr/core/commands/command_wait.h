@@ -7,6 +7,9 @@
 enum { DELIVERY_MS = 10000 }; /* for the delivery of a command's message */
 
 /* Answers a command, and forgets it. */
+void command_answer(struct core *core, struct command *waiting, enum core_result result,
+		    struct reason reason);
+/* The same, with a reason about the command's service. */
 void command_finish(struct core *core, struct command *waiting, enum core_result result,
 		    enum reason_code code, int node);
 /* How long a command waits for the operations of the service; NULL: for no service. */

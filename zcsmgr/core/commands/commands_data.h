@@ -26,7 +26,7 @@ struct command {
 	bool delivered;	   /* that message was delivered */
 	uint64_t intent;   /* reload: id of the request to read the file */
 	uint64_t digest;   /* reload: of the configuration to be put in force */
-	uint32_t held;	   /* standby: bits of the services that the node held */
+	uint32_t held;	   /* bits of services. standby: the node held them; reload: awaited */
 	uint32_t before;   /* move: the previous target */
 };
 

@@ -51,8 +51,14 @@ static bool is_steady(const struct service *service)
 	       !service->shrink.failed;
 }
 
-/* Whether a service that may be running can take that stack. DRBD is never added or removed: a
-   replica is judged before the start. Nor is Zimbra, without which there is no service. */
+/* DRBD is never added to a running stack or removed from it: a replica is judged before the start.
+   Nor is Zimbra, without which there is no service. */
+static bool may_come_and_go(const struct resource_config *resource)
+{
+	return resource->type != RESOURCE_DRBD && resource->type != RESOURCE_ZIMBRA;
+}
+
+/* Whether a service that may be running can take that stack. */
 static bool may_take(const struct service *service, const struct service_config *new)
 {
 	bool grows = new->resource_count > service->config->resource_count;
@@ -64,8 +70,7 @@ static bool may_take(const struct service *service, const struct service_config 
 
 		if (i < shorter->resource_count
 			    ? !config_same_resource(resource, &shorter->resources[i])
-			    : !is_steady(service) || resource->type == RESOURCE_DRBD ||
-				      resource->type == RESOURCE_ZIMBRA)
+			    : !is_steady(service) || !may_come_and_go(resource))
 			return false;
 	}
 	return true;
@@ -188,6 +193,26 @@ static void remap_services(struct core *core, const struct config *config)
 	}
 }
 
+/* Runs before the switch. Only what is added to a running stack is put on trial (optional.c). */
+static void begin_trials(struct core *core)
+{
+	service_each(core, service) {
+		if (service->claim.node == CORE_NONE)
+			service->durable->trial_from = 0;
+		else if (service->durable->trial_from == 0)
+			service->durable->trial_from = (uint8_t)service->config->resource_count;
+	}
+}
+
+/* Whether the stack has resources from that index on, and a reload may have added them all. */
+static bool may_be_added(const struct service_config *service, unsigned from)
+{
+	for (unsigned i = from; i < service->resource_count; i++)
+		if (!may_come_and_go(&service->resources[i]))
+			return false;
+	return from < service->resource_count;
+}
+
 void reload_durable(struct core *core)
 {
 	struct core_durable old = core->durable;
@@ -201,6 +226,8 @@ void reload_durable(struct core *core)
 			if (strcmp(old.services[j].name, core->config->services[i].name) == 0)
 				*durable = old.services[j];
 		memcpy(durable->name, core->config->services[i].name, sizeof(durable->name));
+		if (!may_be_added(&core->config->services[i], durable->trial_from))
+			durable->trial_from = 0;
 	}
 }
 
@@ -328,6 +355,7 @@ void reload_commit(struct core *core, uint64_t digest)
 	if (strcmp(core->config->gateway, core->reload.staged->gateway) != 0)
 		carrier_forget_gateway(core);
 	fence_peer_switch(core);
+	begin_trials(core);
 	remap_services(core, core->reload.staged);
 	core->reload.staged = NULL;
 	core->reload.result = STAGE_NONE;

@@ -115,6 +115,7 @@ static void receive_services(struct core *core, int node, const struct message *
 		lease_disk_reported(core, service, node, before[service->index].connected);
 		hear_unsure(core, service, node);
 		last_active_heard(core, service, node);
+		optional_heard(core, service, node);
 		if (node != core->self)
 			replica_peer_state(core, service, node);
 	}

@@ -10,6 +10,7 @@
 #include "lease.h"
 #include "message.h"
 #include "needs.h"
+#include "optional.h"
 #include "phase.h"
 #include "pledge.h"
 #include "replica.h"
@@ -29,6 +30,9 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	if (service->local.phase == PHASE_STOPPING && service->op.resource == CORE_NONE &&
 	    service->stack.up > 0)
 		state.step = (int)service->stack.up - 1;
+	state.trial = service->durable->trial_from != 0;
+	if (state.trial && service->local.phase == PHASE_ACTIVE && !service->child.stuck)
+		state.step = optional_failed_trial(service);
 	state.epoch =
 		phase_claims(service->local.phase) ? service->stack.epoch : service->durable->epoch;
 	state.last_epoch = service->stack.last_epoch;

@@ -123,7 +123,7 @@ static void codec_service(struct cursor *cursor, struct message_service *service
 	CODEC(cursor, state->last_epoch, 8);
 	CODEC(cursor, state->failures, 1);
 	CODEC_FLAGS(cursor, &state->barred, &state->retrying, &state->current, &state->foreign,
-		    &state->stop_failed, &state->stuck, &state->asks);
+		    &state->stop_failed, &state->stuck, &state->asks, &state->trial);
 	codec_storage(cursor, &state->storage);
 	codec_intent(cursor, &service->target);
 	codec_intent(cursor, &service->stopped);

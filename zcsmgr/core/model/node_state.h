@@ -50,6 +50,7 @@ struct service_state {
 	bool stop_failed; /* resource `step` failed to stop, and the stop is retried */
 	bool stuck;	  /* the child process for resource `step` cannot be killed */
 	bool asks;	  /* the node's disk is frozen until the peer's replica is outdated */
+	bool trial;	  /* added resources are not all up; if active, `step` is one that failed */
 	struct storage storage;
 	enum discard discard;
 	uint64_t discard_order; /* the request that `discard` is about */

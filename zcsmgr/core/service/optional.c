@@ -4,12 +4,17 @@
  * growing pauses and without end. The service stays active, the resources above keep running, and
  * nothing counts towards `restart.limit`. Meanwhile the resource counts as up in `stack.up`, so it
  * must stop with the stack like any other.
+ *
+ * Resources that a reload adds to a running stack are on trial: they count as optional, on all
+ * nodes, until they have all been up once. So a mistake in them does not cost the service. But none
+ * of them is started above a required one that has failed.
  */
 #include "optional.h"
 
 #include "disk.h"
 #include "intent.h"
 #include "steps.h"
+#include "storing.h"
 #include "update.h"
 
 #include <string.h>
@@ -24,9 +29,15 @@ enum {
 	IDLE_MS = 1000,
 };
 
+bool optional_is_on_trial(const struct service *service, int resource)
+{
+	return service->durable->trial_from != 0 && resource >= service->durable->trial_from;
+}
+
 bool optional_is(const struct service *service, int resource)
 {
-	return service->config->resources[resource].optional;
+	return service->config->resources[resource].optional ||
+	       optional_is_on_trial(service, resource);
 }
 
 static bool has_failed(const struct service *service, int resource)
@@ -54,6 +65,42 @@ void optional_failed(struct core *core, struct service *service, int resource)
 	if (core->now_ms >= service->optional.due_ms[resource] + STEADY_MS)
 		service->optional.retries[resource] = 0;
 	schedule(core, service, resource);
+}
+
+unsigned optional_start_failed(struct core *core, struct service *service, int resource)
+{
+	unsigned height = (unsigned)resource + 1;
+
+	optional_failed(core, service, resource);
+	if (service->config->resources[resource].optional)
+		return height;
+	for (; height < intent_height(core, service); height++)
+		service->optional.failed |= 1U << height;
+	return height;
+}
+
+int optional_failed_trial(const struct service *service)
+{
+	for (int i = 0; i < (int)service->stack.up; i++)
+		if (optional_is_on_trial(service, i) && has_failed(service, i))
+			return i;
+	return CORE_NONE;
+}
+
+static void end_trial(struct core *core, struct service *service)
+{
+	service->durable->trial_from = 0;
+	storing_begin(core);
+	model_announce(core);
+}
+
+void optional_heard(struct core *core, struct service *service, int node)
+{
+	const struct service_state *report = &service->reported.by[node];
+
+	if (service->durable->trial_from != 0 && report->phase == PHASE_ACTIVE && !report->trial &&
+	    core->nodes[node].daemon.state.digest == model_digest(core->config))
+		end_trial(core, service);
 }
 
 void optional_settled(struct service *service, int resource)
@@ -96,9 +143,14 @@ static int next_due(const struct service *service)
 	const uint64_t *due_ms = service->optional.due_ms;
 	int next = CORE_NONE;
 
-	for (int i = 0; i < (int)service->stack.up; i++)
-		if (has_failed(service, i) && (next == CORE_NONE || due_ms[i] < due_ms[next]))
+	for (int i = 0; i < (int)service->stack.up; i++) {
+		if (!has_failed(service, i))
+			continue;
+		if (next == CORE_NONE || due_ms[i] < due_ms[next])
 			next = i;
+		if (!service->config->resources[i].optional)
+			break;
+	}
 	return next;
 }
 
@@ -107,6 +159,9 @@ void optional_advance(struct core *core, struct service *service)
 	int next;
 	bool stopped;
 
+	if (service->durable->trial_from != 0 && is_calm(core, service) &&
+	    !service->stack.left_above && optional_failed_trial(service) == CORE_NONE)
+		end_trial(core, service);
 	if (service->optional.failed == 0)
 		return;
 	if (!is_calm(core, service) || service->op.id != 0) {

@@ -4,8 +4,16 @@
 
 #include "model.h"
 
+/* Whether the resource is optional, by its configuration or because it is on trial. */
 bool optional_is(const struct service *service, int resource);
-/* The optional resource has failed, or has failed to start. Schedules its restart. */
+bool optional_is_on_trial(const struct service *service, int resource);
+/* The lowest resource on trial that has failed, or CORE_NONE. */
+int optional_failed_trial(const struct service *service);
+/* The state of that node was delivered, and may end the trial. */
+void optional_heard(struct core *core, struct service *service, int node);
+/* The resource has failed to start with the stack. Returns how many resources count as up now. */
+unsigned optional_start_failed(struct core *core, struct service *service, int resource);
+/* The optional resource has failed. Schedules its restart. */
 void optional_failed(struct core *core, struct service *service, int resource);
 /* The resource was started or stopped with the stack, so it needs no restart. */
 void optional_settled(struct service *service, int resource);

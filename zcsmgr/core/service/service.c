@@ -223,7 +223,7 @@ static void recover(struct core *core, struct service *service, const struct tri
 	}
 	if (service->local.phase == PHASE_STARTING && optional_is(service, trigger->resource)) {
 		note_up(service, trigger->resource); /* it counts as up from now on */
-		optional_failed(core, service, trigger->resource);
+		service->stack.up = optional_start_failed(core, service, trigger->resource);
 		end_start(core, service, trigger);
 		return;
 	}

@@ -58,6 +58,9 @@ void steps_start(struct core *core, struct service *service)
 
 	if (!start)
 		return;
+	/* Fencing has proved nothing about a VIP that a reload has added. */
+	if (service->durable->trial_from != 0)
+		start->peer_fenced = false;
 	if (service->stack.up == 0 && replica_forced(core, service))
 		start->generation = service->replica.storage.current;
 	update_record(core, REASON_STARTING, service, (int)service->stack.up, core->self, 0);
