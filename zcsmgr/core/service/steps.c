@@ -7,7 +7,11 @@
 
 #include <assert.h>
 
-enum { LEFTOVER_MS = 20000 }; /* to stop a leftover, which has no data to save */
+enum {
+	LEFTOVER_MS = 20000, /* to stop a leftover, which has no data to save */
+	OPTIONAL_MS =
+		10000, /* for an optional resource, while required ones wait for their start */
+};
 
 static uint32_t timeout_of(const struct resource_config *resource, enum operation operation)
 {
@@ -52,12 +56,26 @@ void steps_probe(struct core *core, struct service *service)
 	run(core, service, OPERATION_PROBE, service->monitor.probed);
 }
 
+/* Whether the next resource is optional, and a required one is above it. If it is slow, its restart
+   gets the whole start_timeout (optional.c). */
+static bool holds_up_others(const struct service *service)
+{
+	const struct resource_config *resources = service->config->resources;
+
+	for (unsigned i = service->stack.up; i < service->config->resource_count; i++)
+		if (!resources[i].optional)
+			return i > service->stack.up;
+	return false;
+}
+
 void steps_start(struct core *core, struct service *service)
 {
 	struct core_operation *start = run(core, service, OPERATION_START, service->stack.up);
 
 	if (!start)
 		return;
+	if (holds_up_others(service) && start->timeout_ms > OPTIONAL_MS)
+		start->timeout_ms = OPTIONAL_MS;
 	/* Fencing has proved nothing about a VIP that a reload has added. */
 	if (service->durable->trial_from != 0)
 		start->peer_fenced = false;
