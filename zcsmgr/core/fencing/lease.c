@@ -239,6 +239,8 @@ void lease_check(struct core *core)
 	    !(core->watchdog.disarming &&
 	      (core->watchdog.disarmed || core->watchdog.timeout_ms == 0)) &&
 	    !must_store_first(core)) {
+		if (core->cluster.quorate && core->lease.doubt_ms == 0)
+			update_record_node(core, REASON_LEASE_UNRENEWED, core->self);
 		self_fence_at_once(core, REASON_LEASE_ENDED, NULL, core->self);
 		return;
 	}
