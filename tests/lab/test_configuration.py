@@ -4,8 +4,10 @@
 import pytest
 
 from cluster import NAMES, Cluster, read, until, write
+from reloading import distribute
 
 FILE = ("etc", "upper", "zcsmgr", "zcsmgr.conf")
+TAKEN = "172.17.18.10"  # by the client
 
 
 @pytest.fixture
@@ -70,6 +72,46 @@ def test_a_refused_change_does_not_come_into_force_with_a_restart(lab: Cluster, 
     assert lab.pids(1, "master") == before
     lab.zcsmgr(1, "move", "zimbra", "braavos")
     assert (lab.facts(1)["addresses"], lab.facts(2)["addresses"]) == ([], addresses)
+
+
+def with_second_vip(file: str, settings: str) -> str:
+    end = " );\n  restart ="
+    assert file.count(end) == 1
+    return file.replace(end, f',\n    {{ type = "address"; name = "second"; {settings} }}{end}')
+
+
+def test_a_resource_that_a_reload_cannot_add_leaves_the_service_alone(lab: Cluster, file: str) -> None:
+    lab.zcsmgr(1, "move", "zimbra", "astapor")
+    before, addresses = lab.pids(1, "master"), lab.facts(1)["addresses"]
+    for settings, cause in (('ip = "172.17.18.197/24"; interface = "eth9";', "eth9"),
+                            (f'ip = "{TAKEN}/24"; interface = "eth0";', TAKEN)):
+        distribute(lab, with_second_vip(file, settings))
+        failed = lab.zcsmgr(2, "reload", check=False)
+        assert failed.returncode == 2
+        assert "resource second failed to start on astapor" in " ".join(failed.stderr.split())
+        until("`why` names the cause", lambda cause=cause: cause in lab.zcsmgr(1, "why", check=False).stdout)
+        assert "resource address" not in lab.zcsmgr(1, "why", check=False).stdout
+        assert "WHY_CARRIER" not in lab.why(1)
+        distribute(lab, file)
+        lab.zcsmgr(2, "reload")
+    assert lab.facts(1)["addresses"] == addresses
+
+    distribute(lab, with_second_vip(file, 'ip = "172.17.18.197/24"; interface = "eth0";'))
+    lab.zcsmgr(2, "reload")
+    assert "inet 172.17.18.197/" in lab.exec(1, "ip", "address").stdout
+    assert lab.pids(1, "master") == before
+
+
+def test_why_names_the_vip_that_is_in_use(lab: Cluster, file: str) -> None:
+    lab.zcsmgr(1, "stop", "zimbra")
+    distribute(lab, with_second_vip(file, f'ip = "{TAKEN}/24"; interface = "eth0";'))
+    lab.zcsmgr(1, "reload")
+    try:
+        lab.zcsmgr(1, "start", "zimbra", "--timeout", "1", check=False)
+        lab.wait_why(1, "WHY_FOREIGN")
+        assert "answers for the VIP (resource second)" in lab.zcsmgr(1, "why", check=False).stdout
+    finally:
+        lab.zcsmgr(1, "stop", "zimbra")
 
 
 def test_reload_of_a_bad_file_names_line_and_cure(lab, file):

@@ -467,6 +467,9 @@ struct core_status {
 /* Also sets the core's time to `now_ms`, so that what has expired without an event shows up. */
 void core_status(struct core *core, uint64_t now_ms, struct core_status *status);
 
+/* Whether the resource is optional, or counts as such because a reload has just added it. */
+bool core_is_optional(const struct core *core, int service, int resource);
+
 /* Whether the resource is left to the operator (`start --until`), so its state is ignored. */
 bool core_is_left_alone(const struct core *core, int service, int resource);
 

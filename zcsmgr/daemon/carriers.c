@@ -35,13 +35,14 @@ static bool has_carrier(int fd, const char *interface)
 	return request.ifr_flags & IFF_UP && request.ifr_flags & IFF_RUNNING;
 }
 
-static enum carrier service_carrier(int fd, const struct service_config *service)
+static enum carrier service_carrier(int fd, const struct daemon *daemon, unsigned index)
 {
+	const struct service_config *service = &daemon->config->services[index];
 	enum carrier fact = CARRIER_UNKNOWN;
 
 	for (unsigned i = 0; i < service->resource_count && fact != CARRIER_LOST; i++)
 		if (service->resources[i].type == RESOURCE_ADDRESS &&
-		    !service->resources[i].optional)
+		    !core_is_optional(daemon->core, (int)index, (int)i))
 			fact = has_carrier(fd, service->resources[i].address.interface)
 				       ? CARRIER_OK
 				       : CARRIER_LOST;
@@ -56,7 +57,7 @@ void carriers_look(struct daemon *daemon)
 	if (fd < 0)
 		return; /* keep the last known state */
 	for (unsigned i = 0; i < daemon->config->service_count; i++) {
-		enum carrier fact = service_carrier(fd, &daemon->config->services[i]);
+		enum carrier fact = service_carrier(fd, daemon, i);
 
 		if (fact == daemon->carriers[i] || fact == CARRIER_UNKNOWN)
 			continue;

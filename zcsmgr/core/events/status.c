@@ -8,6 +8,7 @@
 #include "fence_peer.h"
 #include "fence_race.h"
 #include "fencing_due.h"
+#include "foreign_address.h"
 #include "intent.h"
 #include "last_replica.h"
 #include "lost_lease.h"
@@ -213,14 +214,6 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 	}
 }
 
-static int address_of(const struct service *service)
-{
-	for (unsigned i = 0; i < service->config->resource_count; i++)
-		if (service->config->resources[i].type == RESOURCE_ADDRESS)
-			return (int)i;
-	return CORE_NONE;
-}
-
 static void why_failing(const struct core *core, struct core_service_status *status,
 			const struct service *service, const struct service_state *self)
 {
@@ -242,7 +235,7 @@ static void why_failing(const struct core *core, struct core_service_status *sta
 static void why_foreign(const struct core *core, struct core_service_status *status,
 			const struct service *service)
 {
-	int suspect = clearance_suspect(core, service), address = address_of(service);
+	int suspect = clearance_suspect(core, service), address = foreign_address_resource(service);
 
 	/* If our Corosync has stalled, we may not know yet which node has taken the service. We do
 	   once a heartbeat that was sent after the VIP answered is delivered. */

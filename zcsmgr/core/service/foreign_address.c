@@ -10,13 +10,32 @@
 #include "steps.h"
 #include "update.h"
 
+int foreign_address_resource(const struct service *service)
+{
+	int first = CORE_NONE;
+
+	for (int i = (int)service->config->resource_count - 1; i >= 0; i--) {
+		if (service->config->resources[i].type != RESOURCE_ADDRESS)
+			continue;
+		if (service->vip.foreign && i == service->vip.resource)
+			return i;
+		first = i;
+	}
+	return first;
+}
+
 void foreign_address_probe(struct core *core, struct service *service)
 {
+	int resource = foreign_address_resource(service);
+
+	if (resource == CORE_NONE)
+		return;
 	if (service->vip.detect_ms != 0 &&
 	    !update_is_due(core, service->vip.detect_ms + DETECT_INTERVAL_MS))
 		return;
-	if (steps_detect(core, service))
-		service->vip.detect_ms = core->now_ms;
+	steps_detect(core, service, resource);
+	service->vip.resource = resource;
+	service->vip.detect_ms = core->now_ms;
 }
 
 void foreign_address_probed(struct core *core, struct service *service, bool answered)
@@ -27,8 +46,9 @@ void foreign_address_probed(struct core *core, struct service *service, bool ans
 	service->vip.answered_ms = core->now_ms;
 }
 
-void foreign_address_met(struct core *core, struct service *service)
+void foreign_address_met(struct core *core, struct service *service, int resource)
 {
+	service->vip.resource = resource;
 	service->vip.foreign = true;
 	service->vip.detect_ms = service->vip.answered_ms = core->now_ms;
 }

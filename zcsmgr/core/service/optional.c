@@ -29,15 +29,19 @@ enum {
 	IDLE_MS = 1000,
 };
 
-bool optional_is_on_trial(const struct service *service, int resource)
+static bool is_on_trial(const struct service *service, int resource)
 {
 	return service->durable->trial_from != 0 && resource >= service->durable->trial_from;
 }
 
 bool optional_is(const struct service *service, int resource)
 {
-	return service->config->resources[resource].optional ||
-	       optional_is_on_trial(service, resource);
+	return service->config->resources[resource].optional || is_on_trial(service, resource);
+}
+
+bool core_is_optional(const struct core *core, int service, int resource)
+{
+	return optional_is(&core->services[service], resource);
 }
 
 static bool has_failed(const struct service *service, int resource)
@@ -82,7 +86,7 @@ unsigned optional_start_failed(struct core *core, struct service *service, int r
 int optional_failed_trial(const struct service *service)
 {
 	for (int i = 0; i < (int)service->stack.up; i++)
-		if (optional_is_on_trial(service, i) && has_failed(service, i))
+		if (is_on_trial(service, i) && has_failed(service, i))
 			return i;
 	return CORE_NONE;
 }

@@ -6,7 +6,6 @@
 
 /* Whether the resource is optional, by its configuration or because it is on trial. */
 bool optional_is(const struct service *service, int resource);
-bool optional_is_on_trial(const struct service *service, int resource);
 /* The lowest resource on trial that has failed, or CORE_NONE. */
 int optional_failed_trial(const struct service *service);
 /* The state of that node was delivered, and may end the trial. */

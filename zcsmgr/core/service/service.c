@@ -239,7 +239,7 @@ static void recover(struct core *core, struct service *service, const struct tri
 	}
 	update_record(core, failure_reason(trigger), service, trigger->resource, core->self, 0);
 	if (trigger->outcome == OUTCOME_FOREIGN) {
-		foreign_address_met(core, service);
+		foreign_address_met(core, service, trigger->resource);
 	} else if (failures_restart_here(core, service, trigger->resource)) {
 		service_stop(core, service, resource, AFTER_RESTART);
 		return;

@@ -74,6 +74,7 @@ struct service_adoption {
    Owner: foreign_address.c */
 struct service_vip {
 	bool foreign;	      /* another machine answers for the VIP */
+	int resource;	      /* if foreign: which VIP, of several */
 	uint64_t detect_ms;   /* when the last probe of the VIP began */
 	uint64_t answered_ms; /* when the last result arrived */
 };

@@ -125,15 +125,9 @@ void steps_stop_leftover(struct core *core, struct service *service)
 		stop->timeout_ms = LEFTOVER_MS;
 }
 
-bool steps_detect(struct core *core, struct service *service)
+void steps_detect(struct core *core, struct service *service, int resource)
 {
-	for (unsigned i = 0; i < service->config->resource_count; i++) {
-		if (service->config->resources[i].type != RESOURCE_ADDRESS)
-			continue;
-		run(core, service, OPERATION_DETECT, i);
-		return true;
-	}
-	return false;
+	run(core, service, OPERATION_DETECT, (unsigned)resource);
 }
 
 void steps_cancel(struct core *core, struct service *service)
