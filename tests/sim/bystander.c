@@ -73,7 +73,7 @@ void bystander_suffers(struct generator *generator)
 		generator_add_to(generator, SIM_BOOT, (uint64_t)i, i);
 	generator->scenario->cluster.heuristics =
 		generator->scenario->cluster.quorum == SIM_QDEVICE;
-	generator->scenario->cluster.sync_timeout_ms = 1000; /* the device itself is well */
+	timers_answer_promptly(generator);
 	generator->now_ms = SERVES_MS;
 	for (unsigned i = 0; i < count; i++) {
 		const enum sim_verb *trouble = troubles[generator_below(

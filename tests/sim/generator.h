@@ -43,6 +43,8 @@ void generator_fault(struct generator *generator);
 
 /* Sets the timers and the boot time of a cluster that is otherwise complete. */
 void timers_choose(struct generator *generator, enum timers timers);
+/* The quorum device itself is well, and does not use up its sync_timeout. */
+void timers_answer_promptly(struct generator *generator);
 /* About as long as one of the cluster's timers. */
 uint64_t timers_near_one_ms(struct generator *generator);
 

@@ -149,6 +149,18 @@ void timers_choose(struct generator *generator, enum timers timers)
 	generator->longer_wait_ms = longest_wait_ms(generator->scenario);
 }
 
+/* The least lease follows from sync_timeout, and must still leave time for the vote to move. */
+void timers_answer_promptly(struct generator *generator)
+{
+	struct scenario *scenario = generator->scenario;
+	struct corosync_times times;
+
+	scenario->cluster.sync_timeout_ms = SIM_VOTE_MS;
+	times = corosync_times_of(&scenario->cluster);
+	scenario->config->watchdog_lease_ms = failover_lease_ms(scenario->config, &times);
+	scenario->cluster.sync_timeout_ms = 1000;
+}
+
 uint64_t timers_near_one_ms(struct generator *generator)
 {
 	const struct sim_cluster *cluster = &generator->scenario->cluster;

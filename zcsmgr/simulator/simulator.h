@@ -17,6 +17,8 @@
 
 enum { SIM_NODES = 8, SIM_TIE_BREAKER = 2 /* the index of that node, and DRBD's id of it */ };
 
+enum { SIM_VOTE_MS = 5000 }; /* until the quorum device votes for another partition, at most */
+
 struct sim;
 
 /* What is not in zcsmgr.conf: the nodes, corosync and DRBD. */

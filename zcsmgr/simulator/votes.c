@@ -6,8 +6,6 @@
  */
 #include "internal.h"
 
-enum { VOTE_MS = 5000 }; /* until the quorum device votes for another partition */
-
 static unsigned votes_of(uint32_t nodes)
 {
 	unsigned votes = 0;
@@ -177,7 +175,7 @@ void votes_qdevice(struct sim *sim)
 		else
 			count_later(sim, i,
 				    before != CORE_NONE && before != side
-					    ? random_between(sim, 1000, VOTE_MS)
+					    ? random_between(sim, 1000, SIM_VOTE_MS)
 					    : random_between(sim, 20, 500));
 	}
 }
