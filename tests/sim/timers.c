@@ -71,7 +71,9 @@ static void draw_settings(struct generator *generator)
 	vary(generator, &config->fencing_delay_ms, "fencing_delay", root);
 	vary(generator, &config->corosync_grace_ms, "corosync_grace", root);
 	vary(generator, &config->silence_ms, "silence", root);
-	vary(generator, &config->state_interval_ms, "state_interval", root);
+	/* Rarely, since the time to run a schedule grows with its heartbeats. */
+	if (generator_below(generator, 4) == 0)
+		vary(generator, &config->state_interval_ms, "state_interval", root);
 	if (config->continue_alone_ms != 0) {
 		do
 			config->continue_alone_ms =
