@@ -177,6 +177,17 @@ static void verify_why(struct sim *sim)
 	}
 }
 
+/* Corosync delivers nothing from the loss of any member until it has a new ring and its votes. */
+static bool has_a_ring(const struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if ((machine->ring_nodes & node_bit(i)) && !corosync_reaches(sim, node, i))
+			return false;
+	return !machine->forming && machine->quorate_ring.seq == machine->ring.seq;
+}
+
 /* Its daemon has all that it needs to decide, and does what it decides. */
 static bool is_well(const struct sim *sim, int node)
 {
@@ -194,8 +205,9 @@ static bool is_well(const struct sim *sim, int node)
 		    sim->agents[i].action == FENCE_OFF)
 			return false;
 	return !machine_is_stalled(machine) && !machine->daemon_frozen && machine->connected &&
-	       !machine->corosync_frozen && machine->quorate && machine->lose == 0 &&
-	       machine->wild == 0 && machine->throttle_ms == 0 && !machine->store_fails;
+	       !machine->corosync_frozen && machine->quorate && has_a_ring(sim, node) &&
+	       machine->lose == 0 && machine->wild == 0 && machine->throttle_ms == 0 &&
+	       !machine->store_fails;
 }
 
 /* The users wait for a disk that has lost its peer, though nothing else is wrong. */
