@@ -142,10 +142,8 @@ static void receive_state(struct core *core, int index, const struct message *me
 	}
 	if (index == core->self)
 		lease_delivered(core, message->state.sequence);
-	if (message->version >= 2) {
+	if (message->version >= 2)
 		hear_acknowledgement(core, index, message);
-		lease_acknowledged(core);
-	}
 	node->daemon.heard = index != core->self ||
 			     (int32_t)(message->state.sequence - core->stall.sequence) > 0;
 	fencer_note_met(core, index, message->leaving);
@@ -156,6 +154,8 @@ static void receive_state(struct core *core, int index, const struct message *me
 		core->peer_fencing.until_ms = core->now_ms + CONFIG_CUT_MS;
 	merge_intents(core, message);
 	receive_services(core, index, message);
+	if (message->version >= 2)
+		lease_acknowledged(core); /* once the sender's epochs are known */
 	pledge_heard(core);
 	if (message->leaving)
 		node->daemon.goodbye = true;

@@ -167,7 +167,7 @@ static enum core_fence_peer answer_for(const struct core *core, const struct ser
 	if (core->self == CORE_NONE || !core->nodes[core->self].daemon.heard)
 		return FENCE_PEER_UNKNOWN;
 	/* A watchdog that was paused with this node has not kept the peer from taking over. */
-	if (lease_is_in_doubt(core))
+	if (lease_is_in_doubt(core) || core->self_fence.urgent)
 		return FENCE_PEER_UNKNOWN;
 	if (promoting && !replica_current(core, service))
 		return FENCE_PEER_UNKNOWN;

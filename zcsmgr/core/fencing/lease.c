@@ -363,12 +363,22 @@ void lease_delivered(struct core *core, uint32_t sequence)
 	core->lease.echo_ms = heartbeat->sent_ms;
 	if (core->now_ms > core->lease.echo_ms + CONFIG_PROMPT_MS)
 		silence_stalled(core, core->now_ms - core->lease.echo_ms);
-	if (!model_has_leases(core) || !is_proof(core) ||
+	if (!model_has_leases(core) || lease_is_in_doubt(core) || !is_proof(core) ||
 	    !has_noticed(core, core->stall.ended_ms, core->lease.echo_ms) ||
 	    !renew(core, heartbeat))
 		return;
 	if (view_quorate(core))
 		core->lease.proof_ms = core->lease.echo_ms;
+}
+
+/* After a clock jump the peers may have replaced us, and have released the service again since. */
+static bool may_regain(const struct core *core)
+{
+	service_each(core, service)
+		if (phase_claims(service->local.phase) &&
+		    service->durable->epoch != service->stack.epoch)
+			return false;
+	return lease_is_in_doubt(core);
 }
 
 void lease_acknowledged(struct core *core)
@@ -378,7 +388,7 @@ void lease_acknowledged(struct core *core)
 
 	/* If a node is missing, the majority may rest on a quorum device, which acknowledges
 	   nothing. */
-	if (!model_has_leases(core) || !(core->lease.proved || lease_is_in_doubt(core)) ||
+	if (!model_has_leases(core) || !(core->lease.proved || may_regain(core)) ||
 	    view_size(core) < 2 ||
 	    !(all_are_here(core) || (core->settings.device_ms == 0 && view_quorate(core))))
 		return;
