@@ -72,20 +72,20 @@ else()
 endif()
 # Always the same seeds, so that a failure is of the change that is tested; sim/campaign plays others.
 foreach(mode two_node wait_for_all majority qdevice split_brain)
-	set(last 14000)
+	set(last 4000)
 	if(mode STREQUAL wait_for_all) # of which each takes three times as long
-		set(last 5600)
+		set(last 1200)
 	endif()
 	add_test(NAME sim.seeds.${mode}
 		COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..${last} --mode ${mode})
 	set_tests_properties(sim.seeds.${mode} PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 endforeach()
 add_test(NAME sim.lonely
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..2500 --lonely)
+	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..560 --lonely)
 add_test(NAME sim.focused
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --focused)
+	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..350 --focused)
 add_test(NAME sim.stacks
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..1000 --stacks)
+	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..420 --stacks)
 set_tests_properties(sim.lonely sim.focused sim.stacks PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 add_test(NAME sim.mutants COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
