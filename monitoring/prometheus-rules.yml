@@ -55,6 +55,13 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is unreachable from the other nodes"
           description: "Check the node's power and network, then run `systemctl status corosync`."
+      - alert: ZcsmgrLinkDown
+        expr: min by (cluster, link) (zcsmgr_corosync_link_up) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Corosync link {{ $labels.link }} is down"
+          description: "The nodes are still in contact by another link. Run `zcsmgr status` for the address."
       - alert: ZcsmgrDaemonDown
         expr: zcsmgr_up == 0 or up{job="zcsmgr"} == 0
         for: 5m

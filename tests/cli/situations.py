@@ -205,5 +205,14 @@ def installing():
     return status
 
 
+def measured() -> dict:
+    """The recommended installation, as a daemon reports it that measures votes and links."""
+    status = healthy() | {"votes": {"total": 3, "expected": 3, "needed": 2}}
+    for one in status["nodes"]:
+        one |= {"watchdog": 45.0, "fence_device": "answers", "quorum_device": "votes", "links": None}
+    status["nodes"][1]["links"] = [{"link": 0, "up": True}, {"link": 1, "up": True}]
+    return status
+
+
 ALL = {f.__name__: f for f in (healthy, holder_lost, starting, split, disconnected, many_nodes,
-                               installing, on_standby)}
+                               installing, on_standby, measured)}

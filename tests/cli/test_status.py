@@ -39,6 +39,36 @@ def many(count: int) -> dict:
     return status
 
 
+# ---- redundancy --------------------------------------------------------------------------------
+
+def redundancy(server: FakeServer, status: dict) -> list[str]:
+    return [line for line in show(server, status)[1] if line.startswith(("Quorum", "Links", "Fencing", "Watchdog"))]
+
+
+def test_lost_redundancy_is_shown(server: FakeServer) -> None:
+    status = situations.measured()
+    status["nodes"][1] |= {"quorum_device": "stopped", "fence_device": "fails", "watchdog": None}
+    status["nodes"][1]["links"][1]["up"] = False
+    assert redundancy(server, status) == [
+        "Quorum    3 of 3 votes, 2 needed; the quorum device does not vote for braavos",
+        "Links     to braavos: link 0 up, link 1 down",
+        "Fencing   astapor: device answers; braavos: device fails",
+        "Watchdog  astapor: armed, 45 s; braavos: not armed"]
+    metrics = show(server, status, "metrics")[1]
+    assert 'zcsmgr_corosync_link_up{node="braavos",link="1"} 0' in metrics
+    assert 'zcsmgr_quorum_device_votes{node="braavos"} 0' in metrics
+
+
+def test_what_was_not_measured_says_so(server: FakeServer) -> None:
+    status = situations.measured() | {"votes": None}
+    status["nodes"][1] |= {"quorum_device": None, "fence_device": None, "links": None, "present": False}
+    assert redundancy(server, status) == [
+        "Quorum    not measured",
+        "Links     to braavos: not measured",
+        "Fencing   astapor: device answers; braavos: not tested",
+        "Watchdog  astapor: armed, 45 s; braavos: unknown"]
+
+
 # ---- resources ---------------------------------------------------------------------------------
 
 @pytest.mark.parametrize("status", [situations.healthy(), situations.on_standby()])

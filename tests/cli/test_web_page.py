@@ -33,6 +33,14 @@ def banner(source: str) -> tuple[str, str]:
     return style, text
 
 
+def test_only_measured_redundancy_is_shown_as_good(daemon: Daemon, web: Web) -> None:  # noqa: F811
+    daemon.status = situations.measured()
+    daemon.status["nodes"][0]["fence_device"] = None
+    daemon.status["nodes"][1]["links"][0]["up"] = False
+    assert re.findall(r'<li class="(\w+)"><b>(\w+)', section(web.get("/"), "redundancy")) == [
+        ("good", "Quorum"), ("warning", "Links"), ("plain", "Fencing"), ("good", "Watchdog")]
+
+
 # ---- banner and title ----------------------------------------------------------------------------
 
 @pytest.mark.parametrize("name, count, style, text", [

@@ -149,10 +149,10 @@ static void reloaded(void *data, const struct cluster_info *info)
 	tell("reloaded", info_json(info));
 }
 
-static void device_changed(void *data)
+static void redundancy_changed(void *data, const struct cluster_redundancy *redundancy)
 {
 	(void)data;
-	tell("device", json_object());
+	tell("redundancy", json_pack("{s:i}", "votes", (int)redundancy->votes));
 }
 
 static const struct cluster_callbacks callbacks = {
@@ -163,7 +163,7 @@ static const struct cluster_callbacks callbacks = {
 	.quorum = quorum_changed,
 	.message = message_came,
 	.reloaded = reloaded,
-	.device = device_changed,
+	.redundancy = redundancy_changed,
 };
 
 /* ---- commands ------------------------------------------------------------------------------- */

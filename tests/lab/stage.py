@@ -37,6 +37,8 @@ def built(request, kind):
 def reset(lab, home):
     lab.restore()
     lab.wait_settled()
+    lab.until("no Corosync link is reported down",
+              lambda: not any(lab.is_told(node, "Corosync link") for node in lab.nodes), pause=0.2)
     commands = [f"zcsmgr {verb} {service}" for service in lab.services
                 for verb in ("maintenance off", "cleanup")]
     commands += [f"zcsmgr online {NAMES[node - 1]}" for node in lab.nodes]

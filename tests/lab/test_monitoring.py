@@ -65,7 +65,8 @@ def test_a_node_is_left_in_standby(lab, watch):
 
 def test_a_copy_is_left_behind(lab, watch):
     lab.cut("disk")
-    watch.sees("CopyNotCurrent", "NobodyWouldTakeOver", astapor=1, braavos=1)
+    lab.until("the link on that cable is down", lambda: lab.is_told(1, "Corosync link"))
+    watch.sees("CopyNotCurrent", "LinkDown", "NobodyWouldTakeOver", astapor=1, braavos=1)
 
 
 def test_clients_do_not_get_through(lab, watch):

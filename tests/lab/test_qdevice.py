@@ -2,11 +2,13 @@
 """Two nodes and a quorum device, without fence agents: the third vote decides who goes on."""
 
 import json
+import signal
 import time
 
 from cluster import until
 
 LAB = {"mode": "third-vote", "token": 1000, "lease": 12, "qdevice": {"algorithm": "ffsplit"}}
+NOTICED_S = 20  # 7 s, and time for a busy host
 
 
 def votes(lab, node):
@@ -25,12 +27,12 @@ def check(lab):
     """What it says of the votes, as {text: finding}."""
     result = lab.zcsmgr(1, "--json", "check", check=False)
     return {one["text"]: one["finding"] for one in json.loads(result.stdout)
-            if one["object"] in ("corosync", "quorum device")}
+            if one["object"].startswith(("corosync", "quorum device"))}
 
 
 def doubts(lab):
     """For each node: whether its status warns that the quorum device is lost."""
-    return [lab.is_told(node, "problem with quorum device") for node in lab.nodes]
+    return [lab.is_told(node, "quorum device") for node in lab.nodes]
 
 
 def test_a_holder_without_the_majority_is_reset_and_succeeded(lab, mail):
@@ -80,14 +82,53 @@ def test_users_do_not_notice_that_the_device_is_away_and_the_operator_does(lab, 
     before, failures = lab.pids(1, "master"), mail.failures()
     lab.stop_qnetd()
     wait_votes(lab, 2)
+    until("status warns of it on every node", lambda: doubts(lab) == [True, True], NOTICED_S, 0.5)
     time.sleep(LAB["lease"])  # longer than all its times
-    # Before `check`, which would bring the warning about by itself.
-    until("status warns of it on every node", lambda: doubts(lab) == [True, True], 120, 1)
     assert any("no vote: unreachable from this node" in text for text in check(lab))
     assert all(lab.status(node)["quorate"] for node in lab.nodes)
     lab.start_qnetd()
     wait_votes(lab, 3)
-    until("status is content again", lambda: doubts(lab) == [False, False], 120, 1)
+    until("status is content again", lambda: doubts(lab) == [False, False], NOTICED_S, 0.5)
     mail.flows()
     assert mail.failures() == failures
     assert lab.pids(1, "master") == before
+
+
+def test_a_dead_link_is_reported_until_it_is_back(lab):
+    def is_up():
+        return 'zcsmgr_corosync_link_up{node="braavos",link="0"} 1' in lab.zcsmgr(1, "metrics").stdout
+
+    def events(code):
+        return [one for one in lab.news(1, code) if one["problem"] == "WHY_LINK_DOWN"]
+
+    lab.unplug(2, "ring")
+    warning = "a Corosync link from astapor to braavos is down: link 0, to 10.77.1.2"
+    until("status names the link", lambda: lab.is_told(1, warning), NOTICED_S, 0.5)
+    metrics = lab.zcsmgr(1, "metrics").stdout
+    assert 'zcsmgr_corosync_link_up{node="braavos",link="0"} 0' in metrics
+    assert 'zcsmgr_corosync_link_up{node="braavos",link="1"} 1' in metrics
+    assert [finding for text, finding in check(lab).items() if "10.77.1.2" in text] == ["warning"]
+    until("it is an event", lambda: events("PROBLEM"))
+    lab.plug(2)
+    until("the link is back", is_up, NOTICED_S, 0.5)
+    until("that is an event too", lambda: events("PROBLEM_ENDED"))
+    text = " ".join(lab.zcsmgr(1, "status", check=False).stdout.split())
+    assert "Quorum 3 of 3 votes, 2 needed; the quorum device votes" in text
+    assert "Links to braavos: link 0 up, link 1 up" in text
+    assert "Watchdog astapor: armed" in text
+
+
+def test_why_names_the_quorum_device_if_the_standby_lacks_its_vote(lab):
+    wait_votes(lab, 3)
+    lab.kill(2, "corosync-qdevice", signal.SIGTERM)
+    warning = "corosync-qdevice is not running on braavos"
+    until("both nodes warn", lambda: all(lab.is_told(node, warning) for node in lab.nodes), NOTICED_S, 0.5)
+    assert [one["code"] for one in lab.service(1)["failover"]["reasons"]] == ["WHY_DEVICE_STOPPED"]
+    lab.crash(1)
+    lab.wait_why(2, "WHY_NO_QUORUM")
+    assert warning in " ".join(lab.zcsmgr(2, "why", check=False).stdout.split())
+    lab.exec(2, "corosync-qdevice")
+    lab.wait_active(2, seconds=90)
+    metrics = lab.zcsmgr(2, "metrics").stdout
+    assert 'zcsmgr_service_active{service="zimbra",node="astapor"} 0' in metrics
+    assert 'zcsmgr_service_active{service="zimbra",node="braavos"} 1' in metrics

@@ -277,19 +277,21 @@ static void a_look_during_a_start_leaves_nothing_in_the_status(void **state)
 	assert_int_equal(next_in_minutes(), 5);
 }
 
-/* The look that is under way may have come before that. */
-static void a_lost_quorum_device_is_looked_at_again_at_once(void **state)
+static void the_quorum_device_is_reported_without_a_comparison(void **state)
 {
+	struct cluster_redundancy redundancy = {
+		.known = true, .device_count = 1, .devices = {{1, CLUSTER_DEVICE_LOST}}};
+
 	(void)state;
 	begin_to_compare();
-	corosync.callbacks->device(corosync.data);
-	end_look(own_host, OUTCOME_OK, "");
+	corosync.callbacks->redundancy(corosync.data, &redundancy);
+	end_look("{\"findings\":[{\"finding\":\"error\",\"object\":\"quorum device\"}]}",
+		 OUTCOME_OK, "");
 	json_decref(next_line());
-	assert_int_equal(next_in_minutes(), 0);
-	hear(2, "{\"ask\":\"host\"}");
-	end_look(own_host, OUTCOME_OK, "");
-	pass(100);
-	assert_int_equal(next_in_minutes(), 24 * 60);
+	assert_true(attention_has("quorum device"));
+	redundancy.devices[0].state = CLUSTER_DEVICE_VOTES;
+	corosync.callbacks->redundancy(corosync.data, &redundancy);
+	assert_false(attention_has("quorum device"));
 }
 
 static void nonsense_from_the_group_changes_nothing(void **state)
@@ -325,7 +327,7 @@ int main(void)
 		TEST(a_start_of_the_service_is_followed_by_a_comparison),
 		TEST(a_risk_is_passed_on_and_shown_in_the_status),
 		TEST(a_look_during_a_start_leaves_nothing_in_the_status),
-		TEST(a_lost_quorum_device_is_looked_at_again_at_once),
+		TEST(the_quorum_device_is_reported_without_a_comparison),
 		TEST(nonsense_from_the_group_changes_nothing),
 	};
 

@@ -8,11 +8,13 @@
 #include <cmocka.h>
 #include <string.h>
 
+#include "cluster.h"
 #include "explain.h"
 #include "facts.h"
 #include "field.h"
 #include "node_report.h"
 #include "readiness.h"
+#include "redundancy.h"
 #include "resource_complaints.h"
 
 enum { ASTAPOR = 1, BRAAVOS, VOLANTIS };
@@ -26,6 +28,13 @@ static enum reason_code agents[CORE_NODES];
 static json_t *findings;
 static struct situation situation;
 static struct core_service_status *const zimbra = &status.services[0];
+static const struct cluster_redundancy no_vote_for_braavos = {
+	.known = true,
+	.device_count = 2,
+	.devices = {{ASTAPOR, CLUSTER_DEVICE_VOTES}, {BRAAVOS, CLUSTER_DEVICE_LOST}},
+	.link_count = 2,
+	.links = {{BRAAVOS, 0, true, ""}, {BRAAVOS, 1, false, "192.168.10.2"}},
+};
 
 static void add_node(const char *name)
 {
@@ -196,8 +205,8 @@ static void a_watchdog_replaces_the_fence_device_only_with_a_third_vote(void **s
 	expect("WHY_CANNOT_FENCE", "ready");
 	settings.two_node = false;
 	expect("ready", "ready");
-	check_finds("braavos", "quorum device");
-	expect("TAKEOVER_IN_DOUBT", "ready");
+	situation.redundancy = &no_vote_for_braavos;
+	expect("WHY_DEVICE_LOST", "ready");
 	status.mode = MODE_THIRD_VOTE;
 	config.fencing_count = 0;
 	status.nodes[0].watchdog_ms = 0;
@@ -349,6 +358,53 @@ static void a_move_goes_to_the_standby_that_is_ready(void **state)
 	assert_int_equal(chosen, VOLANTIS);
 }
 
+static void expect_fence_device(unsigned node, const char *expected)
+{
+	json_auto_t *state = redundancy_fence_device(&situation, &status, node);
+
+	assert_string_equal(json_is_null(state) ? "not tested" : json_string_value(state),
+			    expected);
+}
+
+static void a_fence_device_is_good_only_after_another_node_has_tested_it(void **state)
+{
+	bool answered[CORE_NODES] = {true, false};
+
+	(void)state;
+	situation.agents_answered = answered;
+	hear(BRAAVOS, "[{\"report\":{\"cannot_fence\":[]}}]"); /* as an older daemon does */
+	expect_fence_device(0, "not tested");
+	expect_fence_device(1, "not tested");
+	answered[1] = true;
+	expect_fence_device(1, "answers");
+	hear(BRAAVOS, "[{\"report\":{\"can_fence\":[1]}}]");
+	expect_fence_device(0, "answers");
+	hear(BRAAVOS, "[{\"report\":{\"cannot_fence\":[1]}}]");
+	expect_fence_device(0, "fails");
+	config.fencing_count = 0;
+	expect_fence_device(0, "none");
+}
+
+static size_t count_redundancy_warnings(void)
+{
+	json_auto_t *lines = json_array();
+
+	redundancy_explain(&situation, &status, lines);
+	return json_array_size(lines);
+}
+
+static void votes_and_links_are_unknown_when_the_measurement_is_out_of_date(void **state)
+{
+	(void)state;
+	situation.redundancy = &no_vote_for_braavos;
+	assert_int_equal(count_redundancy_warnings(), 2);
+	status.nodes[1].member = false;
+	assert_int_equal(count_redundancy_warnings(), 0);
+	assert_true(json_is_null(redundancy_links(&situation, &status, 1)));
+	status.nodes[0].silent = true;
+	assert_true(json_is_null(redundancy_votes(&situation, &status)));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -368,6 +424,8 @@ int main(void)
 		TEST(a_service_is_not_stopped_for_a_node_that_cannot_start_it),
 		TEST(a_risk_to_the_data_applies_to_every_standby_of_that_service),
 		TEST(a_move_goes_to_the_standby_that_is_ready),
+		TEST(a_fence_device_is_good_only_after_another_node_has_tested_it),
+		TEST(votes_and_links_are_unknown_when_the_measurement_is_out_of_date),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

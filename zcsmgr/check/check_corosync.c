@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Queries Corosync, and checks its node names, votes and quorum against zcsmgr.conf. */
+/* Queries Corosync, and checks its node names, votes, links and quorum against zcsmgr.conf. */
 #include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"
 #include "cmap_adapter.h"
+#include "links_adapter.h"
 #include "votes_adapter.h"
 
-enum { COROSYNC_MS = 5000 };
+enum { COROSYNC_MS = 5000 + LINKS_CONFIRM_MS };
 
 static bool has_node(const struct cluster_info *info, const char *name)
 {
@@ -64,6 +65,22 @@ static void report_votes(struct check *check, const struct cluster_info *info)
 				 of_device[info->device].text);
 }
 
+static void report_links(struct check *check, const struct cluster_node *node)
+{
+	for (unsigned i = 0; i < check->redundancy.link_count; i++) {
+		const struct cluster_link *link = &check->redundancy.links[i];
+
+		if (link->nodeid == node->nodeid && link->up)
+			check_report_add(check, FINDING_OK, "corosync", "link %u to %s is up",
+					 link->number, node->name);
+		else if (link->nodeid == node->nodeid)
+			check_report_add(check, FINDING_WARNING, "corosync",
+					 "link %u to %s (%s) is down. Check its cable, interfaces "
+					 "and firewall; `corosync-cfgtool -s` shows all links",
+					 link->number, node->name, link->address);
+	}
+}
+
 static void report_cluster(struct check *check, const struct cluster_info *info)
 {
 	char text[512];
@@ -75,6 +92,8 @@ static void report_cluster(struct check *check, const struct cluster_info *info)
 	good = check_quorum(check->config, info, text, sizeof(text));
 	check_report_add(check, good ? FINDING_OK : FINDING_WARNING, "corosync", "%s", text);
 	report_votes(check, info);
+	for (unsigned i = 0; i < info->node_count; i++)
+		report_links(check, &info->nodes[i]);
 	/* With two_node each half of the cluster has quorum, and no lease is used. */
 	if (!check->config->watchdog_set || info->two_node)
 		return;
@@ -84,24 +103,35 @@ static void report_cluster(struct check *check, const struct cluster_info *info)
 
 /* ---- the query ------------------------------------------------------------------------------- */
 
+static void query_links(const struct cluster_info *info, struct cluster_redundancy *redundancy)
+{
+	if (links_adapter_read(info, redundancy) != 0 || links_adapter_all_up(redundancy))
+		return;
+	driver_sleep_ms(LINKS_CONFIRM_MS);
+	links_adapter_read(info, redundancy);
+}
+
 /* Sets this node's name even if Corosync has no vote information yet. */
 static void query_corosync(int fd, void *data)
 {
 	struct process_record outcome = {.kind = PROCESS_OUTCOME};
 	struct cluster_info info = {0};
-	struct cluster_node self;
+	struct cluster_node self = {0};
 	struct check *check = data;
 	cmap_handle_t cmap;
 
 	if (cmap_initialize(&cmap) == CS_OK) {
 		if (cmap_adapter_read(cmap, &info) != 0)
 			check->without_nodes = true;
-		if (!check->node[0] && cmap_adapter_self(cmap, &self) == 0)
+		if (cmap_adapter_self(cmap, &self) == 0 && !check->node[0])
 			memcpy(check->node, self.name, sizeof(self.name));
 		cmap_finalize(cmap);
 	}
-	if (info.node_count > 0 && votes_adapter_read(&info) == 0)
+	info.local_nodeid = self.nodeid;
+	if (info.node_count > 0 && votes_adapter_read(&info) == 0) {
 		check->corosync = info;
+		query_links(&info, &check->redundancy);
+	}
 	process_send(fd, &outcome);
 }
 

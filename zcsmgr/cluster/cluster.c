@@ -10,6 +10,7 @@
 
 #include "cmap_adapter.h"
 #include "cpg_adapter.h"
+#include "links_adapter.h"
 #include "quorum_adapter.h"
 #include "timer.h"
 #include "votes_adapter.h"
@@ -20,7 +21,7 @@ enum {
 	RECONNECT_MS = 500,
 	RESEND_MS = 50, /* after Corosync refused a message because its buffers were full */
 	LEAVE_MS = 1000,
-	DEVICE_MS = 30000, /* interval for polling the quorum device */
+	POLL_MS = 5000, /* for votes and links, while none is missing */
 };
 
 struct queued {
@@ -43,16 +44,17 @@ struct cluster {
 	const struct cluster_callbacks *callbacks;
 	void *data;
 	struct worker *worker;
-	struct task connect, read, device, close;
+	struct task connect, read, poll, close;
 	struct connection_events events;
 	struct connection connection;
-	bool connected, reading, polling_device;
-	bool ending;	  /* a connection attempt in progress is no longer wanted */
-	bool read_again;  /* the configuration was reloaded once more while it was being read */
-	bool device_lost; /* as last reported */
+	bool connected, reading, polling;
+	bool ending;	 /* a connection attempt in progress is no longer wanted */
+	bool read_again; /* the configuration was reloaded once more while it was being read */
+	/* The worker writes `polled` while `polling` is set. */
+	struct cluster_redundancy polled, previous, reported;
 	char last_error[sizeof(
 		((struct connection *)0)->error)]; /* the last error logged, to avoid repeats */
-	struct timer reconnect_timer, resend_timer, read_timer, device_timer;
+	struct timer reconnect_timer, resend_timer, read_timer, poll_timer;
 	struct queued *first, **end;
 	unsigned queued;
 };
@@ -111,14 +113,18 @@ static void run_read(struct job *job)
 	connection_close(connection, false);
 }
 
-/* This repeats on an idle node, and every request to Corosync is a wake-up. An empty node list
- * limits the query to the quorum device. */
-static void run_device(struct job *job)
+/* The handles are not kept open, because each one maps 3 MiB. */
+static void run_poll(struct job *job)
 {
 	struct task *task = (struct task *)job;
+	struct cluster_redundancy *polled = &task->cluster->polled;
 
-	task->connection.info = (struct cluster_info){.qdevice = true};
-	task->ok = votes_adapter_read(&task->connection.info) == 0;
+	memset(polled, 0, sizeof(*polled));
+	if (votes_adapter_count(&task->connection.info, polled) == 0 &&
+	    links_adapter_read(&task->connection.info, polled) == 0)
+		polled->known = true;
+	else
+		memset(polled, 0, sizeof(*polled));
 }
 
 static void run_close(struct job *job)
@@ -155,7 +161,8 @@ static void close_connection(struct cluster *cluster, bool leave)
 	qb_loop_poll_del(cluster->loop, cluster->connection.cmap_fd);
 	timer_disarm(cluster->loop, &cluster->resend_timer);
 	timer_disarm(cluster->loop, &cluster->read_timer);
-	timer_disarm(cluster->loop, &cluster->device_timer);
+	timer_disarm(cluster->loop, &cluster->poll_timer);
+	cluster->previous = cluster->reported = (struct cluster_redundancy){0};
 	while (cluster->first)
 		drop_first(cluster);
 	cluster->close.connection = cluster->connection;
@@ -223,41 +230,60 @@ int cluster_send(struct cluster *cluster, const void *bytes, size_t size)
 	return 0;
 }
 
-/* ---- the quorum device ---------------------------------------------------------------------- */
+/* ---- votes and links ------------------------------------------------------------------------ */
 
-static void set_device_lost(struct cluster *cluster, bool lost)
-{
-	if (lost == cluster->device_lost)
-		return;
-	cluster->device_lost = lost;
-	cluster->callbacks->device(cluster->data);
-}
-
-/* Corosync does not report the loss of the device's vote, so poll for it. */
-static void poll_device(void *data)
+/* Corosync reports neither the loss of the quorum device's vote nor that of a link. */
+static void poll_now(void *data)
 {
 	struct cluster *cluster = data;
 
-	if (!cluster->connection.info.qdevice) {
-		set_device_lost(cluster, false);
-	} else if (!cluster->polling_device) {
-		cluster->polling_device = true;
-		submit(&cluster->device);
-	}
+	if (cluster->polling)
+		return;
+	cluster->polling = true;
+	cluster->poll.connection.info = cluster->connection.info;
+	submit(&cluster->poll);
 }
 
-static void device_done(struct job *job)
+static bool is_complete(const struct cluster_redundancy *redundancy)
 {
-	struct task *task = (struct task *)job;
-	struct cluster *cluster = task->cluster;
+	for (unsigned i = 0; i < redundancy->device_count; i++)
+		if (redundancy->devices[i].state != CLUSTER_DEVICE_VOTES)
+			return false;
+	return redundancy->known && links_adapter_all_up(redundancy);
+}
 
-	cluster->polling_device = false;
-	if (!cluster->connected || !cluster->connection.info.qdevice)
+static bool same_redundancy(const struct cluster_redundancy *a, const struct cluster_redundancy *b)
+{
+	if (a->known != b->known || a->votes != b->votes ||
+	    a->expected_votes != b->expected_votes || a->needed_votes != b->needed_votes ||
+	    a->device_count != b->device_count || a->link_count != b->link_count)
+		return false;
+	for (unsigned i = 0; i < a->device_count; i++)
+		if (a->devices[i].nodeid != b->devices[i].nodeid ||
+		    a->devices[i].state != b->devices[i].state)
+			return false;
+	for (unsigned i = 0; i < a->link_count; i++)
+		if (a->links[i].nodeid != b->links[i].nodeid ||
+		    a->links[i].number != b->links[i].number || a->links[i].up != b->links[i].up)
+			return false;
+	return true;
+}
+
+static void poll_done(struct job *job)
+{
+	struct cluster *cluster = ((struct task *)job)->cluster;
+	bool complete = is_complete(&cluster->polled);
+	bool confirmed = complete || same_redundancy(&cluster->polled, &cluster->previous);
+
+	cluster->polling = false;
+	if (!cluster->connected)
 		return;
-	start_timer(cluster, &cluster->device_timer, task->ok ? DEVICE_MS : RECONNECT_MS,
-		    poll_device);
-	if (task->ok)
-		set_device_lost(cluster, task->connection.info.device != CLUSTER_DEVICE_VOTES);
+	start_timer(cluster, &cluster->poll_timer, complete ? POLL_MS : LINKS_CONFIRM_MS, poll_now);
+	cluster->previous = cluster->polled;
+	if (!confirmed || same_redundancy(&cluster->polled, &cluster->reported))
+		return;
+	cluster->reported = cluster->polled;
+	cluster->callbacks->redundancy(cluster->data, &cluster->reported);
 }
 
 /* ---- reading the configuration again -------------------------------------------------------- */
@@ -309,7 +335,6 @@ static void read_done(struct job *job)
 		*info = *new;
 		cluster->callbacks->reloaded(cluster->data, info);
 	}
-	poll_device(cluster);
 }
 
 /* ---- callbacks from Corosync ---------------------------------------------------------------- */
@@ -338,8 +363,11 @@ static void on_quorum(void *data, bool quorate, struct cluster_ring ring)
 {
 	struct cluster *cluster = data;
 
-	if (cluster->connected)
-		cluster->callbacks->quorum(cluster->data, quorate, ring);
+	if (!cluster->connected)
+		return;
+	cluster->callbacks->quorum(cluster->data, quorate, ring);
+	cluster->previous.known = false; /* it confirms nothing about the new membership */
+	start_timer(cluster, &cluster->poll_timer, 0, poll_now);
 }
 
 static void on_message(void *data, uint32_t nodeid, uint32_t pid, const void *bytes, size_t size)
@@ -399,8 +427,6 @@ static void connected(struct cluster *cluster)
 	cluster->last_error[0] = '\0';
 	cluster->read_again = false;
 	cluster->callbacks->connected(cluster->data, &connection->info);
-	if (connection->info.qdevice) /* the device needs some time after a boot */
-		start_timer(cluster, &cluster->device_timer, DEVICE_MS, poll_device);
 	/* If one descriptor is not polled, its events are never seen. */
 	if (qb_loop_poll_add(cluster->loop, QB_LOOP_HIGH, connection->cpg_fd, POLLIN, cluster,
 			     dispatch_cpg) != 0 ||
@@ -455,7 +481,7 @@ struct cluster *cluster_open(qb_loop_t *loop, const struct cluster_callbacks *ca
 		.worker = worker_open(loop),
 		.connect = {.job = {.run = run_connect, .done = connect_done}, .cluster = cluster},
 		.read = {.job = {.run = run_read, .done = read_done}, .cluster = cluster},
-		.device = {.job = {.run = run_device, .done = device_done}, .cluster = cluster},
+		.poll = {.job = {.run = run_poll, .done = poll_done}, .cluster = cluster},
 		.close = {.job = {.run = run_close, .done = close_done}, .cluster = cluster},
 		.events = {.members = on_members,
 			   .ring = on_ring,

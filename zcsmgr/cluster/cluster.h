@@ -18,6 +18,7 @@
 
 enum {
 	CLUSTER_NODES = 32,
+	CLUSTER_LINKS = 64, /* from this node to all others */
 	CLUSTER_NAME_SIZE = 64,
 	CLUSTER_MESSAGE_SIZE = 64 * 1024, /* far below the 1 MiB where libcpg blocks */
 };
@@ -49,11 +50,11 @@ struct cluster_node {
 	bool absent; /* unreachable: its votes are missing now */
 };
 
-/* The current state of the quorum device, as seen by this node. */
+/* The current state of the quorum device, as seen by one node. */
 enum cluster_device {
 	CLUSTER_DEVICE_VOTES,
 	CLUSTER_DEVICE_LOST,	/* unreachable, or it votes for another partition */
-	CLUSTER_DEVICE_STOPPED, /* corosync-qdevice does not run here */
+	CLUSTER_DEVICE_STOPPED, /* corosync-qdevice does not run on the node */
 };
 
 /* Read on connect, and after Corosync reloads its configuration. Only votes_adapter.c fills in
@@ -79,6 +80,27 @@ struct cluster_info {
 	uint32_t expected_votes;
 };
 
+/* A Corosync link from this node to another one. */
+struct cluster_link {
+	uint32_t nodeid;
+	unsigned number;
+	bool up;
+	char address[CLUSTER_NAME_SIZE]; /* of that node; only if the link is down */
+};
+
+/* The votes and links, which can be lost without any change of membership or quorum. */
+struct cluster_redundancy {
+	bool known; /* false: not measured, and the rest is 0 */
+	uint32_t votes, expected_votes, needed_votes;
+	unsigned device_count; /* one for each member, if there is a quorum device */
+	struct {
+		uint32_t nodeid;
+		enum cluster_device state;
+	} devices[CLUSTER_NODES];
+	unsigned link_count; /* without the nodes that no link reaches; 0 unless knet is used */
+	struct cluster_link links[CLUSTER_LINKS];
+};
+
 /* All are called in the main loop. */
 struct cluster_callbacks {
 	/* Handles are ready and the group is joined; members, ring and quorum follow. */
@@ -95,8 +117,8 @@ struct cluster_callbacks {
 	void (*message)(void *data, uint32_t nodeid, uint32_t pid, const void *bytes, size_t size);
 	/* Corosync reloaded its configuration, and a value changed. */
 	void (*reloaded)(void *data, const struct cluster_info *info);
-	/* The quorum device's vote was lost or restored. */
-	void (*device)(void *data);
+	/* A vote or a link was lost or restored. After `disconnected`, nothing is known. */
+	void (*redundancy)(void *data, const struct cluster_redundancy *redundancy);
 };
 
 struct cluster;

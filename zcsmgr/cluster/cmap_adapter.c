@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { POSITIONS = 64 }; /* in the node list */
+
 static void get_text(cmap_handle_t cmap, const char *key, char *text, size_t size)
 {
 	char *value = NULL;
@@ -57,6 +59,20 @@ int cmap_adapter_self(cmap_handle_t cmap, struct cluster_node *node)
 	return read_node(cmap, position, node) ? 0 : -1;
 }
 
+void cmap_adapter_link_address(cmap_handle_t cmap, struct cluster_link *link)
+{
+	char key[CMAP_KEYNAME_MAXLEN];
+
+	for (unsigned position = 0; position < POSITIONS; position++) {
+		snprintf(key, sizeof(key), "nodelist.node.%u.nodeid", position);
+		if (get_u32(cmap, key, 0) != link->nodeid)
+			continue;
+		snprintf(key, sizeof(key), "nodelist.node.%u.ring%u_addr", position, link->number);
+		get_text(cmap, key, link->address, sizeof(link->address));
+		return;
+	}
+}
+
 /* Positions in the list may have gaps, and are not the node ids. */
 static void read_nodes(cmap_handle_t cmap, struct cluster_info *info)
 {
@@ -70,7 +86,7 @@ static void read_nodes(cmap_handle_t cmap, struct cluster_info *info)
 	while (cmap_iter_next(cmap, iterator, key, NULL, NULL) == CS_OK) {
 		unsigned position;
 
-		if (sscanf(key, "nodelist.node.%u.", &position) != 1 || position >= 64 ||
+		if (sscanf(key, "nodelist.node.%u.", &position) != 1 || position >= POSITIONS ||
 		    seen & 1ull << position || info->node_count == CLUSTER_NODES)
 			continue;
 		seen |= 1ull << position;

@@ -15,5 +15,7 @@ bool cmap_adapter_dispatch(struct connection *connection);
 int cmap_adapter_read(cmap_handle_t cmap, struct cluster_info *info);
 /* This node, as corosync's node list has it. */
 int cmap_adapter_self(cmap_handle_t cmap, struct cluster_node *node);
+/* Fills in the link's address, if the node list has it. */
+void cmap_adapter_link_address(cmap_handle_t cmap, struct cluster_link *link);
 
 #endif

@@ -34,3 +34,37 @@ int votes_adapter_read(struct cluster_info *info)
 	votequorum_finalize(votequorum);
 	return 0;
 }
+
+/* Votequorum sends each node's flags to the other nodes. */
+static void add_device(votequorum_handle_t votequorum, uint32_t nodeid,
+		       struct cluster_redundancy *redundancy)
+{
+	struct votequorum_info node;
+
+	if (votequorum_getinfo(votequorum, nodeid, &node) != CS_OK ||
+	    node.node_state != VOTEQUORUM_NODESTATE_MEMBER)
+		return;
+	redundancy->devices[redundancy->device_count].nodeid = nodeid;
+	redundancy->devices[redundancy->device_count++].state = device_vote(&node);
+}
+
+int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy)
+{
+	votequorum_callbacks_t callbacks = {0};
+	votequorum_handle_t votequorum;
+	struct votequorum_info here;
+
+	if (votequorum_initialize(&votequorum, &callbacks) != CS_OK)
+		return -1;
+	if (votequorum_getinfo(votequorum, 0, &here) != CS_OK) {
+		votequorum_finalize(votequorum);
+		return -1;
+	}
+	redundancy->votes = here.total_votes;
+	redundancy->expected_votes = here.highest_expected;
+	redundancy->needed_votes = here.quorum;
+	for (unsigned i = 0; info->qdevice && i < info->node_count; i++)
+		add_device(votequorum, info->nodes[i].nodeid, redundancy);
+	votequorum_finalize(votequorum);
+	return 0;
+}

@@ -9,4 +9,7 @@
  * unchanged. May block. */
 int votes_adapter_read(struct cluster_info *info);
 
+/* Fills in the votes, and the quorum device's state on each member. 0 or -1, as above. */
+int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy);
+
 #endif

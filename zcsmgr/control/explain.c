@@ -8,6 +8,7 @@
 #include "field.h"
 #include "names.h"
 #include "node_report.h"
+#include "redundancy.h"
 #include "resource_complaints.h"
 #include "users.h"
 
@@ -324,6 +325,7 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 
 	about_cluster(&list);
 	about_nodes(&list);
+	redundancy_explain(situation, status, list.lines);
 	for (unsigned i = 0; i < status->service_count; i++)
 		about_service(&list, i);
 	about_resources(&list);

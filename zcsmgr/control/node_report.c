@@ -12,14 +12,19 @@ enum { VERSION_PROTOCOL = 6 };
 
 json_t *node_report_build(const struct situation *situation)
 {
-	json_t *nodeids = json_array();
+	json_t *failing = json_array(), *answering = json_array();
 
-	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++)
+	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++) {
+		uint32_t nodeid = situation->settings->nodes[i].nodeid;
+
 		if (situation->agents[i] == REASON_AGENT_FAILS ||
 		    situation->agents[i] == REASON_AGENT_MISTAKEN)
-			json_array_append_new(nodeids,
-					      json_integer(situation->settings->nodes[i].nodeid));
-	return json_pack("{s:o, s:o, s:s, s:o*}", "cannot_fence", nodeids, "state_directory",
+			json_array_append_new(failing, json_integer(nodeid));
+		else if (situation->agents_answered && situation->agents_answered[i])
+			json_array_append_new(answering, json_integer(nodeid));
+	}
+	return json_pack("{s:o, s:o, s:o, s:s, s:o*}", "cannot_fence", failing, "can_fence",
+			 answering, "state_directory",
 			 situation_text(situation->facts->state_directory), "version",
 			 ZCSMGR_VERSION, "starts", start_report_build(situation));
 }
@@ -31,18 +36,30 @@ static json_t *report_of(const struct situation *situation, const struct core_st
 					: json_incref(complaints_report(situation, status, node));
 }
 
-bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
-			      unsigned node, unsigned target)
+static bool lists(const struct situation *situation, const struct core_status *status,
+		  unsigned node, const char *key, unsigned target)
 {
 	json_auto_t *report = report_of(situation, status, node);
 	const json_t *nodeid;
 	size_t i;
 
-	json_array_foreach(json_object_get(report, "cannot_fence"), i, nodeid) {
+	json_array_foreach(json_object_get(report, key), i, nodeid) {
 		if (json_integer_value(nodeid) == status->nodes[target].nodeid)
 			return true;
 	}
 	return false;
+}
+
+bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
+			      unsigned node, unsigned target)
+{
+	return lists(situation, status, node, "cannot_fence", target);
+}
+
+bool node_report_can_fence(const struct situation *situation, const struct core_status *status,
+			   unsigned node, unsigned target)
+{
+	return lists(situation, status, node, "can_fence", target);
 }
 
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,

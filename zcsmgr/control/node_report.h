@@ -3,8 +3,9 @@
  * Facts that decide a failover and that only one node can observe: whether that node can fence the
  * others, and whether it can write its state. With them goes its version. The core uses none.
  *
- *   REPORT: {"cannot_fence": [NODEID, ...], "state_directory": why it is not writable, or "",
- *            "version": "0.2.0", "starts": as in start_report.h, if there are any}
+ *   REPORT: {"cannot_fence": [NODEID, ...], "can_fence": those whose agents all answered,
+ *            "state_directory": why it is not writable, or "", "version": "0.2.0",
+ *            "starts": as in start_report.h, if there are any}
  *
  * A report travels with the complaints of its node (resource_complaints.h). Older daemons send
  * none, which counts as "nothing is wrong".
@@ -22,6 +23,9 @@ json_t *node_report_build(const struct situation *situation);
 /* The following take nodes by their index in the status. */
 bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
 			      unsigned node, unsigned target);
+/* Both are false before the first test. */
+bool node_report_can_fence(const struct situation *situation, const struct core_status *status,
+			   unsigned node, unsigned target);
 /* A new line as of situation_line(); NULL: the state directory of that node is writable. */
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node);

@@ -9,6 +9,7 @@
 #include "names.h"
 #include "node_report.h"
 #include "operation.h"
+#include "redundancy.h"
 #include "resource_complaints.h"
 
 enum { ANSWER_REASONS = 4 }; /* the status has an answer for each service on each node */
@@ -116,8 +117,7 @@ static bool prevents_start(const struct inquiry *inquiry, const json_t *finding,
 		return is_of_service && field_true(finding, "stops_all_nodes");
 	if (!*field_text(finding, "node"))
 		return true; /* the nodes differ */
-	if (!field_is(finding, "node", name_of(inquiry, node)) || begins(object, "fencing ") ||
-	    begins(object, "quorum device"))
+	if (!field_is(finding, "node", name_of(inquiry, node)) || begins(object, "fencing "))
 		return false;
 	return !strchr(object, '/') || is_of_service;
 }
@@ -130,12 +130,6 @@ static bool prevents_fencing(const struct inquiry *inquiry, const json_t *findin
 
 	return field_is(finding, "node", name_of(inquiry, node)) && begins(object, "fencing ") &&
 	       strcmp(object + strlen("fencing "), name_of(inquiry, inquiry->active)) == 0;
-}
-
-static bool prevents_quorum(const struct inquiry *inquiry, const json_t *finding, int node)
-{
-	return field_is(finding, "node", name_of(inquiry, node)) &&
-	       begins(field_text(finding, "object"), "quorum device");
 }
 
 static void check_findings(struct inquiry *inquiry, int node,
@@ -253,7 +247,7 @@ static void check_quorum(struct inquiry *inquiry, int node)
 		else if (!serves && !status->nodes[i].member)
 			add(inquiry, REASON_WHY_VOTE_MISSING, i);
 	}
-	check_findings(inquiry, node, prevents_quorum);
+	add_line(inquiry, redundancy_device_line(inquiry->situation, status, (unsigned)node));
 }
 
 /* With a third vote, an armed watchdog proves the active node off even if no fence agent works. */

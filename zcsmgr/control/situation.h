@@ -11,6 +11,7 @@
 #include "config.h"
 #include "core.h"
 
+struct cluster_redundancy;
 struct facts;
 struct complaints;
 struct users;
@@ -45,7 +46,9 @@ struct situation {
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */
 	const enum reason_code *agents;
-	const json_t *starts; /* as in start_report.h; NULL: none */
+	const bool *agents_answered; /* in the last test; indexed and NULL as `agents` */
+	const struct cluster_redundancy *redundancy; /* NULL: not known */
+	const json_t *starts;			     /* as in start_report.h; NULL: none */
 	uint64_t now_ms;
 	bool steady; /* leave out all times: then two texts differ only after a change */
 };

@@ -13,6 +13,7 @@
 #include "names.h"
 #include "node_report.h"
 #include "readiness.h"
+#include "redundancy.h"
 #include "start_report.h"
 #include "users.h"
 
@@ -70,6 +71,9 @@ static json_t *build_node(const struct situation *situation, const struct core_s
 	set(object, "protocol", number_or_null(node->protocol));
 	set(object, "version", node_report_version(situation, status, index));
 	set(object, "watchdog", node->watchdog_ms ? seconds(node->watchdog_ms) : json_null());
+	set(object, "fence_device", redundancy_fence_device(situation, status, index));
+	set(object, "quorum_device", redundancy_quorum_device(situation, status, index));
+	set(object, "links", redundancy_links(situation, status, index));
 	if (node->since_ms != 0)
 		set_since(situation, object, node->since_ms);
 	else if (!situation->steady)
@@ -282,6 +286,7 @@ static json_t *build(const struct situation *situation, const struct core_status
 		set(object, "time", json_real(wall_time()));
 	set(object, "connected", json_boolean(status->connected));
 	set(object, "quorate", json_boolean(status->quorate));
+	set(object, "votes", redundancy_votes(situation, status));
 	set(object, "settled", json_boolean(status->settled));
 	set(object, "ring", json_string(ring));
 	set(object, "mode", json_string(modes[status->mode]));

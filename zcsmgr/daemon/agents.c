@@ -125,6 +125,8 @@ static void on_result(void *data, uint64_t id, enum outcome outcome, const char 
 			2 * (uint64_t)(daemon->settings.token_ms + daemon->settings.consensus_ms);
 		return;
 	}
+	agents->answered[index] =
+		trouble == REASON_NONE && (outcome == OUTCOME_UP || outcome == OUTCOME_DOWN);
 	set_problem(daemon, index, trouble, text);
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
@@ -224,6 +226,7 @@ static void test_next_node(struct daemon *daemon)
 		if (agents->nodeids[index] != node->nodeid || timeout_ms == 0) {
 			agents->nodeids[index] = node->nodeid;
 			agents->troubles[index] = REASON_NONE;
+			agents->answered[index] = false;
 		}
 		if (timeout_ms == 0)
 			continue;

@@ -21,7 +21,7 @@ enum {
 	/* Delay after a node joins, or while there is a problem. By then a boot or a failover is
 	 * over, or the operator has acted. */
 	SOON_MS = 5 * 60 * 1000,
-	LATE_MS = 10 * 1000, /* replaces SOON_MS after a change of the quorum device */
+	LATE_MS = 10 * 1000, /* replaces SOON_MS if a node joins while there is a problem */
 	/* The nodes' timers are staggered, so that normally only the first node sends a request. */
 	STAGGER_MS = 60 * 1000,
 	DAY_MS = 24 * 60 * 60 * 1000,
@@ -151,11 +151,6 @@ static void schedule(struct daemon *daemon, uint64_t after_ms)
 	timer_arm(daemon->loop, QB_LOOP_LOW, &comparison->next, after_ms, on_next, daemon);
 }
 
-static uint64_t soon_ms(const struct comparison *comparison)
-{
-	return comparison->late ? LATE_MS : SOON_MS;
-}
-
 /* Whether an operator checks a zcsmgr.conf that is not in force yet. The findings are then for that
    operator alone: they change no status, and so send no alert. */
 static bool is_preview(const struct comparison *comparison)
@@ -185,10 +180,8 @@ static void conclude(void *data)
 	json_decref(comparison->hosts);
 	comparison->hosts = NULL;
 	comparison->quiet = comparison->quiet && cluster_is_idle(daemon);
-	if (comparison->quiet && !preview) {
+	if (comparison->quiet && !preview)
 		update_problems(daemon, findings);
-		comparison->late = false;
-	}
 	for (unsigned i = 0; i < COMPARISON_CLIENTS; i++) {
 		if (comparison->clients[i] != 0)
 			console_answer(daemon->console, comparison->clients[i], "findings",
@@ -200,7 +193,7 @@ static void conclude(void *data)
 		return; /* it does not replace the next scheduled comparison */
 	schedule(daemon, comparison->quiet && !preview && json_array_size(comparison->troubles) == 0
 				 ? DAY_MS
-				 : soon_ms(comparison));
+				 : SOON_MS);
 }
 
 static void begin(struct daemon *daemon)
@@ -246,7 +239,7 @@ static void on_next(void *data)
 	if (cluster_is_idle(daemon) && may_send(daemon))
 		comparison_send(daemon, json_pack("{s:s}", "ask", "host"));
 	/* If the request is delivered, conclude() sets this timer again. */
-	schedule(daemon, soon_ms(comparison));
+	schedule(daemon, SOON_MS);
 }
 
 void comparison_soon(struct daemon *daemon)
@@ -267,15 +260,6 @@ void comparison_joined(struct daemon *daemon)
 		schedule(daemon, LATE_MS);
 	else if (daemon->core)
 		comparison_soon(daemon);
-}
-
-void comparison_device(struct daemon *daemon)
-{
-	/* A running comparison may have checked before the change, so it does not count. */
-	daemon->comparison.quiet = false;
-	daemon->comparison.late = true;
-	if (daemon->core && !daemon->comparison.under_way)
-		schedule(daemon, 0);
 }
 
 /* ---- checking this host --------------------------------------------------------------------- */

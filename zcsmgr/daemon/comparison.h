@@ -2,9 +2,9 @@
 /*
  * Compares the nodes. A failover can fail because the nodes differ, or because of an unnoticed
  * problem on a standby. All nodes are therefore checked once a day, a few minutes after a node
- * joins, a service starts or its maintenance ends, when the quorum device is lost, every five
- * minutes while there is a problem, and for `zcsmgr check`. Each node checks its host in a child
- * and sends the result to the whole group, so one request gives every node all results.
+ * joins, a service starts or its maintenance ends, every five minutes while there is a problem, and
+ * for `zcsmgr check`. Each node checks its host in a child and sends the result to the whole group,
+ * so one request gives every node all results.
  *
  * The messages decide nothing, and the core never sees them. Each is "ZCSH" and a JSON object:
  *
@@ -39,7 +39,6 @@ struct daemon;
 struct comparison {
 	bool under_way;
 	bool quiet;	/* no service was starting or stopping when the comparison began */
-	bool late;	/* the quorum device changed after the last valid comparison */
 	bool scheduled; /* a timer asked for it, not only `zcsmgr check` */
 	json_t *hosts;	/* {"astapor": HOST, ...}, of those that have answered */
 	uint64_t clients[COMPARISON_CLIENTS]; /* waiting for the result; 0: unused */
@@ -63,8 +62,6 @@ void comparison_send(struct daemon *daemon, json_t *message);
 void comparison_soon(struct daemon *daemon);
 /* Call when a node has joined the group. */
 void comparison_joined(struct daemon *daemon);
-/* Call when the quorum device's vote was lost or restored. */
-void comparison_device(struct daemon *daemon);
 void comparison_close(struct daemon *daemon);
 
 #endif

@@ -140,11 +140,10 @@ static bool begins(const char *text, const char *with)
 }
 
 /* A difference that breaks failover, or an error in a resource or in something else that failover
- * needs. */
+ * needs. The quorum device is not among them: redundancy.h follows it. */
 static bool affects_failover(const json_t *finding)
 {
-	static const char *const needed[] = {"fencing ", "quorum device", CHECK_ADDRESS,
-					     CHECK_MANAGER};
+	static const char *const needed[] = {"fencing ", CHECK_ADDRESS, CHECK_MANAGER};
 	const char *object = field_text(finding, "object");
 	bool found = *object != '/' && strchr(object, '/');
 

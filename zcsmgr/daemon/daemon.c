@@ -212,6 +212,8 @@ void daemon_situation(const struct daemon *daemon, struct situation *situation)
 		situation->problem = daemon->membership.problem;
 	situation->differences = daemon->comparison.troubles;
 	situation->agents = daemon->agents.troubles;
+	situation->agents_answered = daemon->agents.answered;
+	situation->redundancy = &daemon->membership.redundancy;
 }
 
 static void update_observers(struct daemon *daemon)

@@ -187,6 +187,7 @@ static void on_disconnected(void *data, const char *why)
 
 	qb_log(LOG_WARNING, "disconnected from Corosync: %s", why);
 	membership->group = membership->ring = membership->quorum = (struct core_event){0};
+	membership->redundancy = (struct cluster_redundancy){0};
 	daemon_step(daemon, &event, NULL);
 }
 
@@ -339,10 +340,13 @@ static void on_reloaded(void *data, const struct cluster_info *info)
 	try_create_core(daemon);
 }
 
-/* The node comparison reports the consequences. */
-static void on_device(void *data)
+static void on_redundancy(void *data, const struct cluster_redundancy *redundancy)
 {
-	comparison_device(data);
+	struct daemon *daemon = data;
+
+	daemon->membership.redundancy = *redundancy;
+	if (daemon->core)
+		daemon_publish(daemon);
 }
 
 const struct cluster_callbacks membership_callbacks = {
@@ -353,7 +357,7 @@ const struct cluster_callbacks membership_callbacks = {
 	.quorum = on_quorum,
 	.message = on_message,
 	.reloaded = on_reloaded,
-	.device = on_device,
+	.redundancy = on_redundancy,
 };
 
 bool membership_has(const struct membership *membership, uint32_t nodeid)

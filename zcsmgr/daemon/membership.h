@@ -22,6 +22,7 @@ struct daemon;
 
 struct membership {
 	struct cluster_info info;
+	struct cluster_redundancy redundancy;
 	/* The latest notification of each kind, for a core that is created later; a tick if there
 	 * was none. */
 	struct core_event group, ring, quorum;

@@ -35,6 +35,20 @@ static void write_node(FILE *out, const json_t *status, const json_t *node)
 		   output_for(since, field_number(node, "since_s")));
 }
 
+static void write_redundancy(FILE *out, const json_t *status)
+{
+	struct describe_line lines[DESCRIBE_REDUNDANCY_LINES];
+	unsigned count = describe_redundancy_lines(status, lines);
+
+	if (count == 0)
+		return;
+	fputs("<section id=\"redundancy\"><h2>Redundancy</h2>\n<ul class=\"cards\">\n", out);
+	for (unsigned i = 0; i < count; i++)
+		html_write(out, "<li class=\"%s\"><b>%s</b> %s</li>\n", html_class(lines[i].style),
+			   lines[i].title, lines[i].text);
+	fputs("</ul></section>\n", out);
+}
+
 void page_nodes_write(FILE *out, const json_t *status)
 {
 	const json_t *nodes = json_object_get(status, "nodes"), *node;
@@ -46,6 +60,7 @@ void page_nodes_write(FILE *out, const json_t *status)
 	json_array_foreach(nodes, i, node)
 		write_node(out, status, node);
 	fputs("</ul></section>\n", out);
+	write_redundancy(out, status);
 }
 
 /* ---- links ---------------------------------------------------------------------------------- */

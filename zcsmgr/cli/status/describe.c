@@ -335,6 +335,7 @@ void describe_status(FILE *out, const json_t *status, const char *chosen)
 		print_cluster(out, status);
 		print_nodes(out, status);
 		fputc('\n', out);
+		describe_redundancy(out, status);
 	}
 	if (json_array_size(services) == 1)
 		print_service(out, status, json_array_get(services, 0), chosen != NULL);

@@ -37,6 +37,21 @@ void describe_servers(FILE *out, const json_t *service);
 const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE]);
 enum output_style describe_node_style(const json_t *node);
 
+enum { DESCRIBE_REDUNDANCY_LINES = 4 };
+
+struct describe_line {
+	const char *title;
+	enum output_style style;
+	char text[4 * DESCRIBE_SIZE];
+};
+
+/* Describes quorum, links, fence devices and watchdogs. Returns the number of lines: 0 if the
+   daemon is too old, or has not joined a cluster. */
+unsigned describe_redundancy_lines(const json_t *status,
+				   struct describe_line lines[DESCRIBE_REDUNDANCY_LINES]);
+/* Prints these lines, and an empty one. */
+void describe_redundancy(FILE *out, const json_t *status);
+
 /* A service is not available, or the status has a problem of level warning or worse. */
 bool describe_needs_attention(const json_t *status);
 

@@ -12,7 +12,7 @@
 
 /* What a sample is about. A service on a node has both, and the service's state on that node. */
 struct subject {
-	const json_t *status, *service, *node, *resource;
+	const json_t *status, *service, *node, *resource, *link;
 };
 
 /* ---- values that no key of the status has --------------------------------------------------- */
@@ -22,6 +22,14 @@ static double online(const struct subject *of, const char *unused)
 	(void)unused;
 	return field_true(of->node, "present") && field_true(of->node, "heard") &&
 	       !field_true(of->node, "silent");
+}
+
+static double device_votes(const struct subject *of, const char *unused)
+{
+	(void)unused;
+	if (!*field_text(of->node, "quorum_device"))
+		return NAN;
+	return field_is(of->node, "quorum_device", "votes");
 }
 
 static double failover_ready(const struct subject *of, const char *unused)
@@ -53,7 +61,7 @@ static double problems(const struct subject *of, const char *level)
 
 /* ---- the metrics ---------------------------------------------------------------------------- */
 
-enum each { CLUSTER, NODE, SERVICE, SERVICE_ON_NODE, RESOURCE };
+enum each { CLUSTER, NODE, LINK, SERVICE, SERVICE_ON_NODE, RESOURCE };
 
 static const struct metric {
 	const char *name, *help;
@@ -76,6 +84,10 @@ static const struct metric {
 	{"node_online", "The node's daemon is running and responding", NODE, .value = online},
 	{"node_standby", "The node is in standby and may not run services", NODE, .key = "standby"},
 	{"node_fenced", "The node was fenced (powered off)", NODE, .key = "fenced"},
+	{"quorum_device_votes", "The quorum device votes for the node", NODE,
+	 .value = device_votes},
+	{"corosync_link_up", "The Corosync link from this node to that one is connected", LINK,
+	 .key = "up"},
 	{"service_served", "The service is available to clients", SERVICE, .key = "state",
 	 .within = "users", .is = "served"},
 	{"service_in_doubt", "The service is running, but degraded", SERVICE, .key = "state",
@@ -126,10 +138,11 @@ static void write_label(FILE *out, char separator, const char *name, const char 
 
 static double find_value(const struct metric *metric, const struct subject *of)
 {
-	const json_t *object = of->resource  ? of->resource
-			       : of->node    ? of->node
-			       : of->service ? of->service
-					     : of->status;
+	const json_t *object = of->link	      ? of->link
+			       : of->resource ? of->resource
+			       : of->node     ? of->node
+			       : of->service  ? of->service
+					      : of->status;
 	const json_t *value;
 
 	if (metric->value)
@@ -155,6 +168,8 @@ static void write_sample(FILE *out, const struct metric *metric, const struct su
 		write_label(out, '{', "service", field_text(of->service, "name"));
 	if (of->node)
 		write_label(out, of->service ? ',' : '{', "node", field_text(of->node, "name"));
+	if (of->link)
+		fprintf(out, ",link=\"%.0f\"", field_number(of->link, "link"));
 	if (of->resource) {
 		write_label(out, ',', "resource", field_text(of->resource, "name"));
 		write_label(out, ',', "type", field_text(of->resource, "type"));
@@ -182,23 +197,35 @@ static void write_services(FILE *out, const struct metric *metric, struct subjec
 	}
 }
 
+static void write_nodes(FILE *out, const struct metric *metric, struct subject of)
+{
+	size_t i, j;
+
+	json_array_foreach(json_object_get(of.status, "nodes"), i, of.node) {
+		if (metric->each == NODE)
+			write_sample(out, metric, &of);
+		json_array_foreach(json_object_get(of.node, "links"), j, of.link) {
+			if (metric->each == LINK)
+				write_sample(out, metric, &of);
+		}
+		of.link = NULL;
+	}
+}
+
 static void write_metric(FILE *out, const struct metric *metric, const json_t *status,
 			 enum metrics_format format)
 {
 	const char *suffix = metric->counts && format == METRICS_PROMETHEUS ? "_total" : "";
 	struct subject of = {.status = status};
-	size_t i;
 
 	fprintf(out, "# TYPE zcsmgr_%s%s %s\n# HELP zcsmgr_%s%s %s.\n", metric->name, suffix,
 		metric->counts ? "counter" : "gauge", metric->name, suffix, metric->help);
-	if (metric->each == CLUSTER) {
+	if (metric->each == CLUSTER)
 		write_sample(out, metric, &of);
-	} else if (metric->each == NODE) {
-		json_array_foreach(json_object_get(status, "nodes"), i, of.node)
-			write_sample(out, metric, &of);
-	} else {
+	else if (metric->each == NODE || metric->each == LINK)
+		write_nodes(out, metric, of);
+	else
 		write_services(out, metric, of);
-	}
 }
 
 void metrics_write(FILE *out, const json_t *status, enum metrics_format format)
