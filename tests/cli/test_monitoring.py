@@ -40,6 +40,12 @@ def test_prometheus_reads_the_rules_and_what_the_dashboard_asks(tmp_path):
         assert result.returncode == 0, result.stdout + result.stderr
 
 
+def test_the_dashboard_combines_readiness_as_the_alert_does():
+    rules = (MONITORING / "prometheus-rules.yml").read_text()
+    pattern = r"(\w+ by \([^)]*\)) \(zcsmgr_service_takeover_ready"
+    assert set(re.findall(pattern, json.dumps(DASHBOARD))) == set(re.findall(pattern, rules)) != set()
+
+
 def test_promtool_finds_no_fault_in_the_metrics(daemon):  # noqa: F811
     metrics = run("--socket", daemon.path, "metrics").stdout
     result = subprocess.run([PROMTOOL, "check", "metrics"], input=metrics,

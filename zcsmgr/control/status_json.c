@@ -150,6 +150,19 @@ static json_t *build_storage(const struct storage *storage)
 	return object;
 }
 
+/* The last report of an absent node is out of date once that node is proved off. Another node
+   acquires the service only after such a proof. */
+static bool is_proved_stopped(const struct core_status *status,
+			      const struct core_service_status *service, unsigned index)
+{
+	const struct core_node_status *node = &status->nodes[index];
+
+	if (node->self || node->present || service->phase_of[index] == PHASE_UNKNOWN)
+		return false;
+	return node->fenced || node->confirmed ||
+	       situation_seen(status, service->holder) != CORE_NONE;
+}
+
 static json_t *build_service_nodes(const struct situation *situation,
 				   const struct core_status *status, unsigned index)
 {
@@ -160,14 +173,18 @@ static json_t *build_service_nodes(const struct situation *situation,
 	for (unsigned i = 0; i < status->node_count; i++) {
 		const char *name =
 			situation_node_name(situation->settings, status->nodes[i].nodeid);
+		bool stopped = is_proved_stopped(status, service, i);
 		json_t *object;
 
 		if (!name || !config_has_node(config, name))
 			continue;
 		object = json_object();
 		set(object, "name", json_string(name));
-		set(object, "phase", json_string(situation_phase_name(service->phase_of[i])));
-		set(object, "step", resource_name(config, service->step_of[i]));
+		set(object, "phase",
+		    json_string(
+			    situation_phase_name(stopped ? PHASE_STOPPED : service->phase_of[i])));
+		set(object, "step",
+		    resource_name(config, stopped ? CORE_NONE : service->step_of[i]));
 		set(object, "barred", json_boolean(service->barred[i]));
 		set(object, "current", json_boolean(service->current[i]));
 		if (service->storage_known[i])
