@@ -116,6 +116,8 @@ static void a_response_is_awaited_until_it_is_clear(void **state)
 		{HEALTH_POSTGRESQL, HEALTH_ANSWER_BUSY, WORDS(POSTGRESQL_ERROR("53300"))},
 		{HEALTH_POSTGRESQL, HEALTH_ANSWER_NOT_READY, WORDS(POSTGRESQL_ERROR("57P03"))},
 		{HEALTH_POSTGRESQL, HEALTH_ANSWER_BAD, WORDS("RF")},
+		{HEALTH_MYSQL, HEALTH_ANSWER_GOOD,
+		 WORDS("\x40\0\0\0\xff\x6a\x04")}, /* host not allowed */
 	};
 
 	(void)state;
@@ -181,6 +183,20 @@ static void a_server_with_too_many_clients_has_not_failed(struct driver_context 
 {
 	little_server_open(ANSWERS(POSTGRESQL_ERROR("53300")), "127.0.0.1", PORT);
 	expect(of_driver, VERDICT_OK, "too many clients for postgresql port 4000 (busy)");
+}
+
+static void a_refusal_that_is_no_overload_is_a_failure(struct driver_context *of_driver)
+{
+	little_server_open(SAYS("* BYE Auth process broken\r\n"), "127.0.0.1", 143);
+	little_server_open(SAYS("421 4.3.5 Server configuration error\r\n"), "127.0.0.1", 25);
+	little_server_open(SAYS("\x0b\0\0\0\xff\x1d\x04Shutdown"), "127.0.0.1", 3306);
+	resource->checks.count = 0;
+	add_check(HEALTH_IMAP, 143, "", "");
+	add_check(HEALTH_SMTP, 25, "", "");
+	add_check(HEALTH_MYSQL, 3306, "", "");
+	expect(of_driver, VERDICT_FAILED,
+	       "health check failed: imap port 143 (* BYE Auth process broken), smtp port 25 "
+	       "(421 4.3.5 Server configuration error), mysql port 3306 (Shutdown)");
 }
 
 #define REFUSED "health check failed: postgresql port 4000 (refused)"
@@ -389,6 +405,7 @@ int main(void)
 		WATCHED(a_hung_server_fails_after_monitor_timeout),
 		WATCHED(a_recovering_server_gets_start_timeout),
 		WATCHED(a_server_with_too_many_clients_has_not_failed),
+		WATCHED(a_refusal_that_is_no_overload_is_a_failure),
 		WATCHED(patience_after_a_restart_ends_with_the_first_pass),
 		WATCHED(patience_after_a_restart_ends_at_start_timeout),
 		WATCHED(what_the_driver_reports_is_passed_on),

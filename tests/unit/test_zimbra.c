@@ -247,10 +247,10 @@ static void a_good_answer_is_awaited_until_it_is_clear(void **state)
 static void a_server_that_sends_clients_away_is_busy(void **state)
 {
 	static const struct sample busy[] = {
-		SAMPLE(SMTP, 3, "421 4.3.2 All server ports are busy"),
-		SAMPLE(LMTP, 3, "421 too busy"),
-		SAMPLE(IMAP, 5, "* BYE"),
-		SAMPLE(MYSQL, 5, "\x4a\x00\x00\x00\xff\x10\x04Too many connections"),
+		SAMPLE(SMTP, 35, "421 4.3.2 All server ports are busy"),
+		SAMPLE(LMTP, 12, "421 too busy"),
+		SAMPLE(IMAP, 27, "* BYE Connection queue full"),
+		SAMPLE(MYSQL, 7, "\x4a\x00\x00\x00\xff\x10\x04Too many connections"),
 	};
 
 	(void)state;

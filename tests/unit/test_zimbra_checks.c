@@ -485,7 +485,8 @@ static void a_server_that_sends_clients_away_is_not_dead(void **state)
 	static const struct little_server busy[] = {
 		{GREETING("421 4.3.2 All server ports are busy\r\n")},
 		{GREETING("421 mail Zimbra LMTP server closing connection; service busy\r\n")},
-		{GREETING("* BYE mail Zimbra IMAP4rev1 server closing connection\r\n")},
+		{GREETING("* BYE mail.example.org Zimbra IMAP4rev1 server closing connection; "
+			  "service busy\r\n")},
 		{GREETING("\x17\x00\x00\x00\xff\x10\x04Too many connections")},
 	};
 

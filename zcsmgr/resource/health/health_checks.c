@@ -17,7 +17,7 @@
 enum {
 	REQUEST_SIZE = CONFIG_HEALTH_PATH_SIZE + 96,
 	OUTPUT_SIZE = 1024,
-	WHY_SIZE = 120,
+	WHY_SIZE = HEALTH_ANSWER_SIZE,
 };
 
 _Static_assert((int)CONFIG_HEALTH_CHECKS <= (int)HEALTH_PARTS, "a round has room for all checks");

@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "text.h"
+
 /* Basic encoding rules, and the messages of LDAP (RFC 4511). */
 enum {
 	BER_SEQUENCE = 0x30,
@@ -16,7 +18,12 @@ enum {
 enum {
 	MYSQL_HEADER_SIZE = 4, /* 3 bytes of length, 1 byte with the packet's number */
 	MYSQL_PROTOCOL = 10,
-	MYSQL_ERROR = 0xff, /* such as "too many connections" */
+	MYSQL_ERROR = 0xff, /* 2 bytes with the error's number follow, then its message */
+	MYSQL_MESSAGE_AT = MYSQL_HEADER_SIZE + 3,
+	MYSQL_TOO_MANY_CONNECTIONS = 1040,
+	MYSQL_HOST_BLOCKED = 1129,
+	MYSQL_HOST_NOT_ALLOWED = 1130,
+	MYSQL_NO_THREAD = 1135,
 };
 
 enum {
@@ -90,21 +97,49 @@ static bool begins_alike(const char *expected, const uint8_t *answer, size_t siz
 	return memcmp(answer, expected, size < length ? size : length) == 0;
 }
 
-/* Postfix says "421 All server ports are busy", the mail store "421" or "* BYE", and "service
-   busy". */
-static enum health_answer classify_text(const char *good, const char *busy, const uint8_t *answer,
-					size_t size)
-{
-	if (begins_alike(good, answer, size))
-		return size < strlen(good) ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_GOOD;
-	if (begins_alike(busy, answer, size))
-		return size < strlen(busy) ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_BUSY;
-	return HEALTH_ANSWER_BAD;
-}
-
 enum health_answer health_protocol_expect(const char *good, const uint8_t *answer, size_t size)
 {
-	return classify_text(good, good, answer, size);
+	if (!begins_alike(good, answer, size))
+		return HEALTH_ANSWER_BAD;
+	return size < strlen(good) ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_GOOD;
+}
+
+/* Neither SMTP nor IMAP has a code for overload. These are the words of Postfix, Dovecot and
+   Zimbra's mail store. */
+static bool names_overload(const char *line)
+{
+	static const char *const words[] = {"busy", "too many", "queue full", "maximum number",
+					    "no system resources"};
+
+	for (unsigned i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+		if (strcasestr(line, words[i]))
+			return true;
+	return false;
+}
+
+static void first_line(const uint8_t *answer, size_t size, char text[HEALTH_ANSWER_SIZE])
+{
+	size_t length = 0;
+
+	while (length < size && answer[length] != '\r' && answer[length] != '\n')
+		length++;
+	text_clean(text, HEALTH_ANSWER_SIZE, (const char *)answer, length);
+}
+
+static enum health_answer classify_text(const char *good, const char *refusal,
+					const uint8_t *answer, size_t size)
+{
+	char line[HEALTH_ANSWER_SIZE];
+
+	if (begins_alike(good, answer, size) || !begins_alike(refusal, answer, size))
+		return health_protocol_expect(good, answer, size);
+	first_line(answer, size, line);
+	if (names_overload(line))
+		return HEALTH_ANSWER_BUSY;
+	if (memchr(answer, '\n', size))
+		return HEALTH_ANSWER_REJECTED;
+	/* The reason of a very long line is unknown. A restart under load would do more harm. */
+	return size < HEALTH_ANSWER_SIZE ? HEALTH_ANSWER_MORE : HEALTH_ANSWER_BUSY;
 }
 
 /* Any response to the bind is a good answer, even if the server refuses anonymous binds. */
@@ -131,6 +166,23 @@ static enum health_answer classify_ldap(const uint8_t *answer, size_t size)
 	return HEALTH_ANSWER_GOOD;
 }
 
+/* A server that refuses only the address of this check works, and a restart would not help. */
+static enum health_answer classify_mysql_error(const uint8_t *answer, size_t size)
+{
+	if (size < MYSQL_MESSAGE_AT)
+		return HEALTH_ANSWER_MORE;
+	switch (answer[MYSQL_MESSAGE_AT - 2] | answer[MYSQL_MESSAGE_AT - 1] << 8) {
+	case MYSQL_TOO_MANY_CONNECTIONS:
+	case MYSQL_NO_THREAD:
+		return HEALTH_ANSWER_BUSY;
+	case MYSQL_HOST_BLOCKED:
+	case MYSQL_HOST_NOT_ALLOWED:
+		return HEALTH_ANSWER_GOOD;
+	default:
+		return HEALTH_ANSWER_REJECTED;
+	}
+}
+
 static enum health_answer classify_mysql(const uint8_t *answer, size_t size)
 {
 	if (size >= MYSQL_HEADER_SIZE && answer[MYSQL_HEADER_SIZE - 1] != 0)
@@ -138,7 +190,7 @@ static enum health_answer classify_mysql(const uint8_t *answer, size_t size)
 	if (size <= MYSQL_HEADER_SIZE)
 		return HEALTH_ANSWER_MORE;
 	if (answer[MYSQL_HEADER_SIZE] == MYSQL_ERROR)
-		return HEALTH_ANSWER_BUSY;
+		return classify_mysql_error(answer, size);
 	return answer[MYSQL_HEADER_SIZE] == MYSQL_PROTOCOL ? HEALTH_ANSWER_GOOD : HEALTH_ANSWER_BAD;
 }
 
@@ -231,4 +283,12 @@ enum health_answer health_protocol_classify(enum health_type type, const uint8_t
 		break;
 	}
 	return HEALTH_ANSWER_BAD;
+}
+
+void health_protocol_rejection(enum health_type type, const uint8_t *answer, size_t size,
+			       char text[HEALTH_ANSWER_SIZE])
+{
+	size_t at = type == HEALTH_MYSQL ? MYSQL_MESSAGE_AT : 0;
+
+	first_line(answer + at, size - at, text);
 }

@@ -9,13 +9,14 @@
 
 #include "config_checks.h"
 
-enum { HEALTH_ANSWER_SIZE = 64 }; /* enough bytes to classify any response */
+enum { HEALTH_ANSWER_SIZE = 128 }; /* enough for a refusal with the server's host name */
 
 enum health_answer {
 	HEALTH_ANSWER_MORE, /* good so far, but too short to be sure */
 	HEALTH_ANSWER_GOOD,
-	HEALTH_ANSWER_BUSY,	 /* the server works, but is rejecting clients */
+	HEALTH_ANSWER_BUSY,	 /* the server works, but has too many clients */
 	HEALTH_ANSWER_NOT_READY, /* it is starting, recovering or shutting down */
+	HEALTH_ANSWER_REJECTED,	 /* it sends the client away for another reason */
 	HEALTH_ANSWER_BAD,
 };
 
@@ -25,6 +26,10 @@ enum health_answer health_protocol_classify(enum health_type type, const uint8_t
 
 /* The same for a server whose response must begin with a given text. */
 enum health_answer health_protocol_expect(const char *good, const uint8_t *answer, size_t size);
+
+/* Writes the server's message in a response that is HEALTH_ANSWER_REJECTED, as harmless text. */
+void health_protocol_rejection(enum health_type type, const uint8_t *answer, size_t size,
+			       char text[HEALTH_ANSWER_SIZE]);
 
 /* The status code at the beginning of an HTTP response, or 0. */
 unsigned health_protocol_http_status(const uint8_t *answer, size_t size);

@@ -138,6 +138,10 @@ static void handle_response(struct health_part *part, struct health_endpoint *en
 	case HEALTH_ANSWER_NOT_READY:
 		part->not_ready = true;
 		break;
+	case HEALTH_ANSWER_REJECTED:
+		health_protocol_rejection(part->type, endpoint->answer, endpoint->size,
+					  part->rejection);
+		break;
 	case HEALTH_ANSWER_BAD:
 		break;
 	}
@@ -252,6 +256,6 @@ const char *health_round_failure(const struct health_part *part)
 	if (part->not_ready)
 		return "not ready";
 	if (part->wrong)
-		return "bad response";
+		return part->rejection[0] ? part->rejection : "bad response";
 	return health_round_timed_out(part) ? "timeout" : "refused";
 }

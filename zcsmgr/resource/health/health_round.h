@@ -59,6 +59,7 @@ struct health_part {
 	bool wrong;	 /* it sent an invalid response */
 	bool not_ready;	 /* the response was HEALTH_ANSWER_NOT_READY; wrong is set, too */
 	bool queue_full; /* its UNIX socket has no room for another waiting client */
+	char rejection[HEALTH_ANSWER_SIZE]; /* the server's message, if it sent the check away */
 };
 
 struct health_round {
@@ -79,7 +80,8 @@ void health_round_run(struct health_round *round, uint64_t deadline_ms);
    response. */
 bool health_round_timed_out(const struct health_part *part);
 
-/* Why the part has not answered, in a word or two: "refused", "timeout". */
+/* Why the part has not answered, in a word or two ("refused", "timeout"), or in the server's words.
+ */
 const char *health_round_failure(const struct health_part *part);
 
 /* Closes all connections to the part. */
