@@ -21,6 +21,7 @@ def test_a_hung_server_is_noticed_and_restarted(lab: Cluster, file: str) -> None
     lab.zcsmgr(1, "start", "zimbra")
     lab.wait_active(1)
     lab.exec(1, "bash", "-c", ": </dev/tcp/127.0.0.1/8000")
+    until("the standby warns", lambda: lab.is_told(2, "port 8000 is open on loopback, but not on the VIP"))
     lab.exec(1, "sh", "-c", "cp /run/web.pid /run/hung.pid && kill -STOP $(cat /run/web.pid)")
     until("the standby shows it",
           lambda: "health check failed" in lab.zcsmgr(2, "status", check=False).stdout,

@@ -137,7 +137,7 @@ static void servers_are_found_at_the_vip_an_address_and_a_socket(struct driver_c
 
 	little_server_open(SAYS("* OK\r\n"), "10.9.8.1", 143);
 	little_server_open_local(SAYS("220 lmtp\r\n"), in_folder("lmtp"));
-	little_server_open(SAYS(""), "::1", 22);
+	little_server_open(SAYS(""), "::", 22);
 	resource->checks.count = 0;
 	add_check(HEALTH_HTTP, PORT, "", "/health");
 	add_check(HEALTH_IMAP, 143, "10.9.8.1", "");
@@ -149,6 +149,25 @@ static void servers_are_found_at_the_vip_an_address_and_a_socket(struct driver_c
 	expect(of_driver, VERDICT_FAILED,
 	       "health check failed: http port 4000 (refused), imap port 143 (refused), "
 	       "lmtp lmtp (refused), tcp port 22 (refused)");
+}
+
+static void a_server_that_listens_only_on_loopback_is_a_warning(struct driver_context *of_driver)
+{
+	little_server_open(ANSWERS("R\0\0\0\x17"), "127.0.0.1", PORT);
+	little_server_open(ANSWERS("R\0\0\0\x17"), "::1", PORT);
+	little_server_open(ANSWERS("R\0\0\0\x17"), "10.9.8.1", PORT);
+	of_driver->tell_verdict(of_driver, VERDICT_OK);
+	assert_int_equal(reported, VERDICT_OK);
+	assert_non_null(strstr(context.text, "port 4000 is open on loopback, but not on the VIP"));
+
+	strcpy(resource->checks.of[0].place, "127.0.0.1"); /* it is meant to be local */
+	expect(of_driver, VERDICT_OK, "");
+	resource->checks.of[0].place[0] = '\0';
+	service.resources[0].type = RESOURCE_DRBD; /* the service has no VIP */
+	expect(of_driver, VERDICT_OK, "");
+	service.resources[0].type = RESOURCE_ADDRESS;
+	little_server_open(ANSWERS("R\0\0\0\x17"), VIP, PORT);
+	expect(of_driver, VERDICT_OK, "");
 }
 
 static void an_http_error_is_named_without_the_path(struct driver_context *of_driver)
@@ -214,7 +233,7 @@ static void restart(struct driver_context *of_driver)
 static void patience_after_a_restart_ends_with_the_first_pass(struct driver_context *of_driver)
 {
 	restart(of_driver);
-	little_server_open(ANSWERS("R\0\0\0\x17"), "127.0.0.1", PORT);
+	little_server_open(ANSWERS("R\0\0\0\x17"), "0.0.0.0", PORT);
 	expect(of_driver, VERDICT_OK, "");
 	little_server_close_all();
 	expect(of_driver, VERDICT_FAILED, REFUSED);
@@ -401,6 +420,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_response_is_awaited_until_it_is_clear),
 		WATCHED(servers_are_found_at_the_vip_an_address_and_a_socket),
+		WATCHED(a_server_that_listens_only_on_loopback_is_a_warning),
 		WATCHED(an_http_error_is_named_without_the_path),
 		WATCHED(a_hung_server_fails_after_monitor_timeout),
 		WATCHED(a_recovering_server_gets_start_timeout),

@@ -478,6 +478,24 @@ static void a_server_that_keeps_clients_waiting_is_asked_again(void **state)
 	close(server);
 }
 
+static void only_the_servers_for_clients_must_listen_on_a_vip(void **state)
+{
+	const struct zimbra_checks_memory nothing = {0};
+
+	(void)state;
+	configure(all, PLENTY_MS);
+	open_at(&lmtp_server, "127.0.0.1", 7025);
+	open_at(&ldap_server, "127.0.0.1", 389);
+	open_at(&mysql_server, "127.0.0.1", 7306);
+	open_at(&imap_server, "127.0.0.1", 7143);
+	open_at(&https_server, SERVICE_V6, 443);
+	assert_int_equal(zimbra_checks_local_port(&context, &nothing), 0);
+	open_at(&smtp_server, "127.0.0.1", 25);
+	assert_int_equal(zimbra_checks_local_port(&context, &nothing), 25);
+	configure(imap, PLENTY_MS);
+	assert_int_equal(zimbra_checks_local_port(&context, &nothing), 0);
+}
+
 /* ---- busy servers --------------------------------------------------------------------------- */
 
 static void a_server_that_sends_clients_away_is_not_dead(void **state)
@@ -689,6 +707,7 @@ int main(void)
 		STORY(a_server_that_logs_connections_is_asked_once),
 		STORY(a_new_server_at_the_port_is_asked_again),
 		STORY(a_server_that_keeps_clients_waiting_is_asked_again),
+		STORY(only_the_servers_for_clients_must_listen_on_a_vip),
 		STORY(a_server_that_sends_clients_away_is_not_dead),
 		STORY(a_silent_server_that_goes_on_accepting_is_busy),
 		STORY(a_silent_server_that_has_finished_with_another_is_busy),

@@ -3,6 +3,7 @@
 
 #include <netinet/tcp.h>
 #include <stdio.h>
+#include <string.h>
 
 /* The kernel keeps a closed connection for 60 s. If more than this is left (in 1/100 s), the
    connection was closed less than 20 s ago. */
@@ -17,14 +18,36 @@ static uint64_t digest_of(uint64_t number)
 
 /* ---- the kernel's table --------------------------------------------------------------------- */
 
+static struct in6_addr mapped(const void *ipv4)
+{
+	struct in6_addr address = {.s6_addr = {[10] = 0xff, 0xff}};
+
+	memcpy(&address.s6_addr[12], ipv4, sizeof(struct in_addr));
+	return address;
+}
+
+/* The kernel prints an address as one or four words in the host's byte order. */
+static struct in6_addr read_address(const char *digits)
+{
+	struct in6_addr address = {0};
+	uint32_t *words = address.s6_addr32;
+
+	if (sscanf(digits, "%8x%8x%8x%8x", &words[0], &words[1], &words[2], &words[3]) == 1)
+		return mapped(words);
+	return address;
+}
+
 static bool read_row(FILE *file, struct health_socket *socket)
 {
-	char line[256];
+	char line[256], digits[33];
 
-	return fgets(line, sizeof(line), file) &&
-	       sscanf(line, " %*u: %*[0-9A-F]:%x %*[0-9A-F]:%x %x %*x:%x %*x:%x %*x %*u %*u %lu",
-		      &socket->port, &socket->peer, &socket->state, &socket->waiting, &socket->left,
-		      &socket->inode) == 6;
+	if (!fgets(line, sizeof(line), file) ||
+	    sscanf(line, " %*u: %32[0-9A-F]:%x %*[0-9A-F]:%x %x %*x:%x %*x:%x %*x %*u %*u %lu",
+		   digits, &socket->port, &socket->peer, &socket->state, &socket->waiting,
+		   &socket->left, &socket->inode) != 7)
+		return false;
+	socket->address = read_address(digits);
+	return true;
 }
 
 void health_listeners_each(bool connections,
@@ -46,6 +69,44 @@ void health_listeners_each(bool connections,
 		if (file)
 			fclose(file);
 	}
+}
+
+/* ---- listen addresses ----------------------------------------------------------------------- */
+
+struct coverage {
+	const struct address_config *vip;
+	uint16_t port;
+	bool listens, on_vip;
+};
+
+/* The table does not show IPV6_V6ONLY, so "::" is taken to cover IPv4 too. */
+static void note_listener(const struct health_socket *socket, void *data)
+{
+	struct coverage *coverage = data;
+	struct in6_addr vip = mapped(coverage->vip->bytes), any = mapped(&(struct in_addr){0});
+
+	if (socket->port != coverage->port)
+		return;
+	if (coverage->vip->family == AF_INET6) {
+		memcpy(&vip, coverage->vip->bytes, sizeof(vip));
+		any = in6addr_any;
+	}
+	coverage->listens = true;
+	coverage->on_vip = coverage->on_vip || IN6_IS_ADDR_UNSPECIFIED(&socket->address) ||
+			   IN6_ARE_ADDR_EQUAL(&socket->address, &any) ||
+			   IN6_ARE_ADDR_EQUAL(&socket->address, &vip);
+}
+
+bool health_listeners_miss_vips(const struct service_config *service, uint16_t port)
+{
+	struct coverage coverage = {.port = port};
+
+	for (unsigned i = 0; i < service->resource_count && !coverage.on_vip; i++) {
+		coverage.vip = &service->resources[i].address;
+		if (service->resources[i].type == RESOURCE_ADDRESS)
+			health_listeners_each(false, note_listener, &coverage);
+	}
+	return coverage.listens && !coverage.on_vip;
 }
 
 /* ---- the sockets of a server ---------------------------------------------------------------- */

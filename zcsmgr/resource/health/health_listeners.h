@@ -12,8 +12,11 @@
 #ifndef ZCSMGR_RESOURCE_HEALTH_LISTENERS_H
 #define ZCSMGR_RESOURCE_HEALTH_LISTENERS_H
 
+#include <netinet/in.h>
 #include <stdbool.h>
 #include <stdint.h>
+
+#include "config.h"
 
 /* A TCP socket of this network namespace. */
 struct health_socket {
@@ -22,6 +25,7 @@ struct health_socket {
 	unsigned waiting;    /* if it listens: clients that have not been accepted yet */
 	unsigned left;	     /* time until its timer ends, in 1/100 s */
 	unsigned long inode;
+	struct in6_addr address; /* the server's; an IPv4 address is mapped */
 };
 
 /* Calls callback() for every socket that listens and, if connections, for those of clients, too. */
@@ -49,6 +53,9 @@ struct health_sockets health_listeners_scan(uint16_t port);
 
 /* Adds all sockets of the port. */
 void health_listeners_add(uint16_t port, struct health_sockets *sockets);
+
+/* Whether a server listens on the port, but on none of the service's VIPs. False without a VIP. */
+bool health_listeners_miss_vips(const struct service_config *service, uint16_t port);
 
 /* Whether the server has certainly served a client between two scans. */
 bool health_listeners_have_served(const struct health_sockets *before,

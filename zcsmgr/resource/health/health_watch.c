@@ -115,6 +115,28 @@ static enum verdict judge_failure(enum health_state state)
 									   : VERDICT_TIMEOUT;
 }
 
+/* A check passes at the loopback address, but clients use the VIP. A restart would not help, so
+   this is only a warning. With `ip` or `socket`, the administrator has said where the server is. */
+static void warn_of_local_server(struct driver_context *context)
+{
+	const struct health_config *checks = &context->resource->checks;
+
+	for (unsigned i = 0; i < checks->count; i++) {
+		const struct health_check_config *check = &checks->of[i];
+
+		if (check->port == 0 || check->place[0] ||
+		    !health_listeners_miss_vips(context->service, (uint16_t)check->port))
+			continue;
+		driver_say(
+			context,
+			"port %u is open on loopback, but not on the VIP, so clients are refused. "
+			"Correct the server's listen address, or set ip = \"127.0.0.1\" in the "
+			"check if the server is meant to be local",
+			check->port);
+		return;
+	}
+}
+
 static enum verdict check(void)
 {
 	uint64_t begun_ms = monotonic_ms();
@@ -122,6 +144,8 @@ static enum verdict check(void)
 	enum health_state state = health_checks_run(watching.context, &watching.memory,
 						    check_deadline_ms(begun_ms), text);
 
+	if (state == HEALTH_PASSED)
+		warn_of_local_server(watching.context);
 	if (state == HEALTH_BUSY)
 		driver_say(watching.context, "too many clients for %s", text);
 	if (state <= HEALTH_BUSY) {

@@ -323,3 +323,19 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 	hang_up(&round);
 	return failing;
 }
+
+uint16_t zimbra_checks_local_port(const struct driver_context *context,
+				  const struct zimbra_checks_memory *memory)
+{
+	static const enum zimbra_check for_clients[] = {ZIMBRA_CHECK_SMTP, ZIMBRA_CHECK_IMAP,
+							ZIMBRA_CHECK_HTTPS};
+
+	for (unsigned i = 0; i < sizeof(for_clients) / sizeof(for_clients[0]); i++) {
+		uint16_t port = parts[for_clients[i]].ports[0];
+
+		if (is_wanted(context, memory->servers, for_clients[i]) &&
+		    health_listeners_miss_vips(context->service, port))
+			return port;
+	}
+	return 0;
+}

@@ -58,4 +58,10 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 			       struct zimbra_checks_memory *memory,
 			       char text[ZIMBRA_CHECKS_TEXT_SIZE], bool *late);
 
+/* A port for clients (25, 143 or 443) of a checked server that does not listen on a VIP; 0: none.
+   Only Zimbra itself needs the other servers, which may be local. memory: as above, but not NULL.
+ */
+uint16_t zimbra_checks_local_port(const struct driver_context *context,
+				  const struct zimbra_checks_memory *memory);
+
 #endif

@@ -139,7 +139,16 @@ enum verdict zimbra_watch_check(struct driver_context *context, struct zimbra_ch
 
 	context->text[0] = '\0';
 	if (zimbra_checks_failing(context, memory, text, &late) == 0) {
-		if (text[0] != '\0')
+		uint16_t port = memory ? zimbra_checks_local_port(context, memory) : 0;
+
+		if (port != 0)
+			driver_say(
+				context,
+				"port %u is not open on the VIP, so clients are refused. Correct "
+				"the server's listen address, or leave the server out of 'checks' "
+				"if it is meant to be local",
+				port);
+		else if (text[0] != '\0')
 			driver_say(context, "too many clients for %s", text);
 		return VERDICT_OK;
 	}
