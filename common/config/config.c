@@ -113,3 +113,9 @@ uint32_t config_next_level(const struct config *config, const char *node, uint32
 	}
 	return next;
 }
+
+bool config_is_monitored(const struct resource_config *resource)
+{
+	return resource->type != RESOURCE_OCF || resource->monitor_interval_ms > 0 ||
+	       resource->checks.count > 0;
+}

@@ -218,6 +218,11 @@ bool config_has_node(const struct service_config *service, const char *node);
    invalid, to avoid a follow-up error. */
 bool config_serves(const struct config *config, const char *node);
 
+/* Whether a failure of the running resource would be noticed. Only OCF agents need polling for
+ * that.
+ */
+bool config_is_monitored(const struct resource_config *resource);
+
 /* Whether path is the directory itself, or below it. */
 bool config_lies_in(const char *path, const char *directory);
 

@@ -96,6 +96,16 @@ def test_the_standby_follows_the_active_node(server: FakeServer, users: str, ser
     assert resource_states(lines) == states
 
 
+def test_a_resource_without_a_monitor_is_marked(server: FakeServer) -> None:
+    status = situations.on_standby()
+    status["services"][0]["resources"][3]["monitored"] = False
+    code, lines = show(server, status)
+    assert resource_states(lines)[2:] == ["started on astapor", "started on astapor, not monitored"]
+    assert (code, lines[-1]) == (DONE, "zimbra: OK on astapor for 2 h 13 min (not fully monitored)")
+    status["services"].append(status["services"][0] | {"name": "other"})
+    assert "zimbra (not monitored)" in " ".join(" ".join(show(server, status)[1]).split())
+
+
 def test_a_leftover_on_the_standby_is_shown(server: FakeServer) -> None:
     status = situations.on_standby()
     status["services"][0]["resources"][1]["state"] = "up"

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A server that hangs while its OCF agent still finds the process."""
 
+import re
+
 from cluster import Cluster, require_programs, until
 from test_configuration import file  # noqa: F401
 
@@ -30,4 +32,11 @@ def test_a_hung_server_is_noticed_and_restarted(lab: Cluster, file: str) -> None
     assert "http port 8000 (timeout)" in str(failed)
     lab.wait_active(1)
     lab.exec(1, "sh", "-c", "! cmp /run/web.pid /run/hung.pid")
+
+    unmonitored = re.sub(r"checks = .*monitor_interval = 1;", "monitor_interval = 0;", WEB)
+    for node in lab.nodes:
+        lab.put(node, "/etc/zcsmgr/zcsmgr.conf", file.replace('{ type = "zimbra";', unmonitored))
+    lab.zcsmgr(1, "reload")
+    assert "started on astapor, not monitored" in lab.zcsmgr(2, "status", check=False).stdout
+    assert "zimbra/web: not monitored" in lab.zcsmgr(1, "check", check=False).stdout
     lab.zcsmgr(1, "stop", "zimbra")

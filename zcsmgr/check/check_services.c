@@ -62,6 +62,10 @@ static void check_resource(struct check *check, const struct service_config *ser
 
 	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
 	check_child_run(check, object, validate, &work, timeout_ms);
+	if (!config_is_monitored(&service->resources[index]))
+		check_report_add(check, FINDING_WARNING, object,
+				 "not monitored, so a failure goes unnoticed. Set monitor_interval "
+				 "above 0, or add 'checks'");
 	if (json_array_size(check->findings) == before)
 		check_report_add(check, FINDING_OK, object, "no problems found");
 }

@@ -127,6 +127,7 @@ static json_t *build_resources(const struct situation *situation,
 					 config->resources[i].address.prefix_length));
 		if (config->resources[i].type == RESOURCE_ZIMBRA)
 			set(object, "start", json_string(config->resources[i].zimbra.start));
+		set(object, "monitored", json_boolean(config_is_monitored(&config->resources[i])));
 		set(object, "state", json_string(facts_state_name(fact->state)));
 		set(object, "detail", situation_text(is_stale(fact, service) ? "" : fact->text));
 		json_array_append_new(array, object);

@@ -49,7 +49,7 @@ def unit_of(resource: Resource) -> str:
 
 def is_zimbra(resource: Resource) -> bool:
     """Zimbra has no standard agent. Its script and the known agents have one of these names."""
-    return unit_of(resource).lower() in ("zimbra.service", "zcs.service")
+    return unit_of(resource).lower() in ("zimbra.service", "zcs.service", "zimbractl.service")
 
 
 def is_cloned_unit(resource: Resource) -> bool:
@@ -101,4 +101,7 @@ def type_of(resource: Resource) -> Optional[str]:
     if text:
         say(resource.name, text)
         return None
+    if "zimbra" in name.lower() and not is_zimbra(resource):
+        todo(resource.name, f"'{name}' was imported as a resource of type {CLASSES[standard]}. If it starts Zimbra, "
+             'replace it with { type = "zimbra"; }, which has health checks for Zimbra\'s servers')
     return found or ("zimbra" if is_zimbra(resource) else CLASSES[standard])

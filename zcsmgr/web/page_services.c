@@ -13,9 +13,11 @@ enum { OPEN_MOST = 3 }; /* rows of the list that are open at first */
 
 const char *page_services_caveat(const json_t *status, const json_t *service)
 {
-	return verdict_find(status, service) == VERDICT_OK && failover_view_obstacle(service)
-		       ? " (no automatic failover)"
-		       : "";
+	if (verdict_find(status, service) != VERDICT_OK)
+		return "";
+	if (failover_view_obstacle(service))
+		return " (no automatic failover)";
+	return describe_has_unmonitored(service) ? " (not fully monitored)" : "";
 }
 
 enum output_style page_services_style(const json_t *status, const json_t *service)

@@ -21,6 +21,8 @@ void describe_why(FILE *out, const json_t *status, const json_t *service);
 /* Writes where the resource at that place in the stack runs: "started on astapor", "stopped". */
 enum output_style describe_resource_state(const json_t *status, const json_t *service, size_t place,
 					  char text[DESCRIBE_SIZE]);
+/* Whether a failure of one of the service's resources would go unnoticed. */
+bool describe_has_unmonitored(const json_t *service);
 /* Prints a row for each resource: where it runs, and its VIP. */
 void describe_resources(FILE *out, const json_t *status, const json_t *service);
 /* Prints a row for each service: its verdict, active node, VIPs and started resources. */

@@ -48,6 +48,24 @@ static enum state local_state(const json_t *resource)
 						       : UNKNOWN;
 }
 
+/* An older daemon does not report it. */
+static bool is_unmonitored(const json_t *resource)
+{
+	return json_is_false(json_object_get(resource, "monitored"));
+}
+
+bool describe_has_unmonitored(const json_t *service)
+{
+	const json_t *resource;
+	size_t i;
+
+	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+		if (is_unmonitored(resource))
+			return true;
+	}
+	return false;
+}
+
 /* Without contact with the active node, its phase is only the last one known. */
 static bool is_out_of_date(const json_t *status, const json_t *service)
 {
@@ -120,6 +138,11 @@ enum output_style describe_resource_state(const json_t *status, const json_t *se
 	snprintf(text, DESCRIBE_SIZE, "%s", state_words[state]);
 	if (state != UNKNOWN && state != STOPPED)
 		text_append(text, DESCRIBE_SIZE, " on %s", node_of(status, service));
+	if (state == STARTED &&
+	    is_unmonitored(json_array_get(json_object_get(service, "resources"), place))) {
+		text_append(text, DESCRIBE_SIZE, ", not monitored");
+		style = OUTPUT_WARNING;
+	}
 	/* The standby does not know which resource degrades the service. */
 	if (is_remote(status, service) && style == OUTPUT_GOOD &&
 	    verdict_find(NULL, service) != VERDICT_OK)
@@ -188,8 +211,9 @@ static void add_service(struct table *table, const json_t *status, const json_t 
 		if (*field_text(resource, "address"))
 			text_join(vips, sizeof(vips), ", ", "%s", field_text(resource, "address"));
 		if (*holder && state_of(status, service, i) == STARTED)
-			text_join(started, sizeof(started), ", ", "%s",
-				  field_text(resource, "name"));
+			text_join(started, sizeof(started), ", ", "%s%s",
+				  field_text(resource, "name"),
+				  is_unmonitored(resource) ? " (not monitored)" : "");
 	}
 	table_row(table);
 	table_cell(table, 0, OUTPUT_PLAIN, "%s", field_text(service, "name"));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "verdict.h"
 
+#include "describe.h"
 #include "failover_view.h"
 #include "field.h"
 #include "text.h"
@@ -116,6 +117,10 @@ void verdict_print_service(FILE *out, const json_t *status, const json_t *servic
 		add_duration(line, users, " ", "");
 	if (verdict > VERDICT_DEGRADED)
 		add_cause(line, verdict, service);
+	if (verdict == VERDICT_OK && describe_has_unmonitored(service)) {
+		text_append(line, sizeof(line), " (not fully monitored)");
+		style = OUTPUT_WARNING;
+	}
 	if (verdict == VERDICT_OK && failover_view_obstacle(service)) {
 		text_append(line, sizeof(line), " (no automatic failover)");
 		style = OUTPUT_WARNING;
