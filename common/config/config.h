@@ -25,6 +25,8 @@ enum {
 	CONFIG_FENCING = 2 * CONFIG_NODES, /* fence agents, of all nodes together */
 	CONFIG_LEVELS = 9,
 	CONFIG_NEEDS = 8,
+	CONFIG_SAME_FILES = 8,
+	CONFIG_PATTERN_SIZE = 120,
 	CONFIG_ALERTS = 4,
 	CONFIG_OPTIONS = 32,
 	CONFIG_OCF_OPTIONS_SIZE = 2048, /* all options of an OCF agent, see struct ocf_config */
@@ -156,6 +158,8 @@ struct service_config {
 	unsigned needs_count;
 	/* systemd services and targets, with their suffix, that must be active on the node */
 	char needs[CONFIG_NEEDS][CONFIG_PATH_SIZE];
+	/* For config_each(): glob(7) patterns of the files that must be equal on its nodes. */
+	char same_files[CONFIG_SAME_FILES * CONFIG_PATTERN_SIZE + 1];
 };
 
 /* One fence agent of a node, which may have several. */

@@ -118,10 +118,14 @@ static void add_service(uint64_t *digest, const struct service_config *service,
 	}
 	add_values(digest, config_restart_settings.rows, service, of);
 	add_values(digest, config_service_settings.rows, service, of);
-	/* No count is added, so that without 'needs' the digest matches older versions. */
+	/* No count is added, so that without these lists the digest matches older versions. */
 	for (unsigned i = 0; i < service->needs_count; i++) {
 		add_text(digest, "needs");
 		add_text(digest, service->needs[i]);
+	}
+	config_each(pattern, service->same_files) {
+		add_text(digest, "same_files");
+		add_text(digest, pattern);
 	}
 }
 

@@ -333,6 +333,20 @@ static void read_restart(struct reader *reader, const config_setting_t *group,
 	config_values_read(reader, restart, config_restart_settings.rows, service);
 }
 
+static void read_same_files(struct reader *reader, const config_setting_t *group,
+			    struct service_config *service)
+{
+	const config_setting_t *list =
+		reader_list(reader, config_setting_get_member(group, "same_files"),
+			    "same_files = [ \"/etc/postfix/*.cf\" ]", CONFIG_SAME_FILES);
+	char *end = service->same_files;
+
+	for (int i = 0; list && i < config_setting_length(list); i++)
+		if (reader_path(reader, config_setting_get_elem(list, (unsigned)i), end,
+				CONFIG_PATTERN_SIZE) == 0)
+			end += strlen(end) + 1;
+}
+
 void config_service_read(struct reader *reader, const config_setting_t *group,
 			 struct config *config)
 {
@@ -348,6 +362,7 @@ void config_service_read(struct reader *reader, const config_setting_t *group,
 	if (service->node_count > 0)
 		read_stack(reader, group, config, service);
 	config_needs_read(reader, group, config);
+	read_same_files(reader, group, service);
 	read_restart(reader, group, service);
 	config_values_read(reader, group, config_service_settings.rows, service);
 }

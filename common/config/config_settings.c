@@ -127,6 +127,7 @@ const struct settings config_service_settings = {"a service", {
 	BOOL("failback", service_config, failback, false),
 	NUMBER(SECONDS, "carrier_grace", service_config, carrier_grace_ms, 1, 3600, CONFIG_CARRIER_GRACE_MS / 1000, .later = true),
 	OWN("needs"),
+	OWN("same_files"),
 }};
 
 const struct settings config_restart_settings = {"restart", {

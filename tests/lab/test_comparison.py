@@ -125,6 +125,34 @@ def test_what_would_break_a_takeover_stands_in_the_status_until_it_is_mended(lab
         assert "differ" not in lab.zcsmgr(node, "status", check=False).stdout
 
 
+def test_the_files_of_a_service_are_compared(lab: Cluster, put: Callable[..., None]) -> None:
+    text = lab.exec(1, "cat", "/etc/zcsmgr/zcsmgr.conf").stdout
+    listed = 'same_files = [ "/etc/app/*.conf", "/etc/app/cert", "/etc/app/typo" ]; restart ='
+    for node in lab.nodes:
+        put(node, "/etc/corosync/authkey", KEY)
+        put(node, "/etc/app/main.conf", "password = hunter2\n")
+        put(node, "/etc/ssl/app.pem", "old")
+        lab.exec(node, "ln", "-s", "/etc/ssl/app.pem", "/etc/app/cert")
+        put(node, "/etc/zcsmgr/zcsmgr.conf", text.replace("restart =", listed))
+    try:
+        lab.zcsmgr(1, "reload")
+        assert differences(lab, 1) == {}
+        assert [one["text"].split(":")[0] for one in check(lab, 1) if one["finding"] == "warning" and
+                one["object"] == "zimbra/same_files"] == ["/etc/app/typo"] * 2
+        put(1, "/etc/ssl/app.pem", "new")
+        put(2, "/etc/app/more.conf", "")
+        assert set(differences(lab, 2)) == {"file /etc/app/*.conf", "file /etc/app/cert"}
+        assert all(lab.is_told(node, "the nodes differ in file /etc/app/cert") for node in lab.nodes)
+        assert lab.service(1)["switchover"]["ready"]
+        report = lab.exec(1, "zcsmgrd", "--tell-host", "--node", "astapor").stdout
+        assert "same./etc/app/*.conf" in report and "hunter2" not in report
+    finally:
+        for node in lab.nodes:
+            lab.put(node, "/etc/zcsmgr/zcsmgr.conf", text)
+        lab.zcsmgr(1, "reload")
+    assert differences(lab, 1) == {}
+
+
 def test_checking_an_edited_file_alerts_nobody(lab: Cluster, put: Callable[..., None]) -> None:
     def doubts() -> list[dict]:
         return [record for node in lab.nodes

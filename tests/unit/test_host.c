@@ -10,8 +10,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "folder.h"
 #include "host.h"
 #include "host_digest.h"
+#include "host_same_files.h"
 
 /* ---- digests -------------------------------------------------------------------------------- */
 
@@ -54,6 +56,29 @@ static void comments_and_white_space_do_not_count(void **state)
 	assert_string_not_equal(digest_of(file), digest_of(other));
 	assert_string_not_equal(digest_of(file), digest_of(twice));
 	assert_string_equal(digest_of(empty), "");
+}
+
+static void only_regular_files_are_read_and_secret_ones_only_with_a_key(void **state)
+{
+	const struct host_key secret = {.words = {1, 2}, .secret = true};
+	char folder[64], pattern[80], fifo[80];
+	struct host_same_files found;
+
+	(void)state;
+	folder_make(folder);
+	snprintf(pattern, sizeof(pattern), "%s/*", folder);
+	snprintf(fifo, sizeof(fifo), "%s/fifo", folder);
+	assert_int_equal(mkfifo(fifo, 0644), 0);
+	folder_write(folder, "public", 0644, "a\nb\n");
+	folder_write(folder, "private", 0600, "hunter2");
+	found = host_same_files_read(&key, pattern);
+	assert_int_equal(found.files.count, 1);
+	assert_int_equal(found.secret, 1);
+	found = host_same_files_read(&secret, pattern);
+	assert_int_equal(found.files.count, 2);
+	folder_write(folder, "public", 0644, "b\na\n"); /* in pg_hba.conf, the order matters */
+	assert_true(host_same_files_read(&secret, pattern).files.sum != found.files.sum);
+	folder_remove(folder);
 }
 
 /* ---- comparisons ---------------------------------------------------------------------------- */
@@ -198,6 +223,14 @@ static void a_volume_group_is_active_on_one_node_alone(void **state)
 	expect(0, "error volume group vgmail: active on astapor, braavos, but only one node");
 }
 
+static void an_older_node_is_left_out_of_same_files(void **state)
+{
+	(void)state;
+	compare("{'astapor': {'facts': {'same./etc/a': 'aa'}}, 'braavos': {'facts': {}},"
+		" 'volantis': {'facts': {'same./etc/a': ''}}}");
+	expect(0, "warning file /etc/a: missing on volantis. ");
+}
+
 static void unknown_facts_are_ignored(void **state)
 {
 	(void)state;
@@ -230,6 +263,8 @@ int main(void)
 		cmocka_unit_test_teardown(all_packages_share_one_finding, forget),
 		cmocka_unit_test_teardown(a_clock_that_is_ahead_is_named, forget),
 		cmocka_unit_test_teardown(a_volume_group_is_active_on_one_node_alone, forget),
+		cmocka_unit_test(only_regular_files_are_read_and_secret_ones_only_with_a_key),
+		cmocka_unit_test_teardown(an_older_node_is_left_out_of_same_files, forget),
 		cmocka_unit_test_teardown(unknown_facts_are_ignored, forget),
 		cmocka_unit_test_teardown(control_characters_of_other_hosts_are_removed, forget),
 	};

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Whether each service can work on this host: its resources, and the units that it needs. */
+/* Whether each service can work on this host: its resources, and the units and files that it needs.
+ */
 #include <string.h>
 
 #include "check_subjects.h"
 #include "clocks.h"
 #include "executor_work.h"
+#include "host_same_files.h"
 #include "process.h"
 #include "redact.h"
+#include "text.h"
 #include "zimbra_validate_data.h"
 
 #if ZCSMGR_SYSTEMD
@@ -119,6 +122,48 @@ void check_needs(struct check *check, struct service_config *service)
 	check_child_run(check, object, query, service, NEEDS_MS);
 }
 
+/* ---- same_files ----------------------------------------------------------------------------- */
+
+/* Runs in the child. data is the pattern. A file that is missing on every node is equal, too, so
+   this says what takes part in the comparison. */
+static void count_files(int fd, void *data)
+{
+	struct process_record finding = {.kind = PROCESS_FINDING, .value = FINDING_OK};
+	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
+	const size_t size = sizeof(finding.text);
+	const char *pattern = data;
+	struct host_same_files found;
+	struct host_key key;
+
+	host_key_read(&key, HOST_KEY_FILE);
+	found = host_same_files_read(&key, pattern);
+	snprintf(finding.text, size, "%s: %u file%s to compare", pattern, found.files.count,
+		 found.files.count == 1 ? "" : "s");
+	if (found.secret > 0)
+		text_append(finding.text, size,
+			    "; %u not compared, because files that may hold secrets need %s",
+			    found.secret, HOST_KEY_FILE);
+	if (found.unreadable > 0) {
+		finding.value = FINDING_WARNING;
+		text_append(finding.text, size, "; %u cannot be read", found.unreadable);
+	} else if (found.files.count + found.secret == 0 && !strpbrk(pattern, "*?[")) {
+		finding.value = FINDING_WARNING;
+		text_append(finding.text, size,
+			    ". Correct the path; for the files of a directory, add \"/*\"");
+	}
+	process_send(fd, &finding);
+	process_send(fd, &outcome);
+}
+
+static void check_same_files(struct check *check, struct service_config *service)
+{
+	char object[CONFIG_NAME_SIZE + sizeof("/same_files")];
+
+	snprintf(object, sizeof(object), "%s/same_files", service->name);
+	for (char *pattern = service->same_files; *pattern; pattern += strlen(pattern) + 1)
+		check_child_run(check, object, count_files, pattern, VALIDATE_MS);
+}
+
 /* ---- all services --------------------------------------------------------------------------- */
 
 void check_services(struct check *check)
@@ -137,6 +182,7 @@ void check_services(struct check *check)
 		}
 		any = true;
 		check_needs(check, service);
+		check_same_files(check, service);
 		for (unsigned j = 0; j < service->resource_count; j++)
 			check_resource(check, service, (int)j);
 	}

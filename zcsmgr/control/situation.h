@@ -40,7 +40,7 @@ struct situation {
 	const char *troubles[SITUATION_TROUBLES];
 	const char *edited; /* how zcsmgr.conf differs from what is in force; NULL: it does not */
 	/* The problems that the last comparison has found: [{"code", "text", "object"}]. A problem
-	   that one node has reported also has "node". One with a risk (risk.h) has
+	   that one node has reported also has "node". One with a risk (risk.h) or a file has
 	   "stops_all_nodes" instead: whether no standby could run the service. */
 	const json_t *differences;
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not

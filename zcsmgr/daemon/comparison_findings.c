@@ -188,12 +188,13 @@ json_t *comparison_problem(const json_t *finding)
 {
 	enum risk risk = risk_find(field_text(finding, "risk"));
 	const char *node = field_text(finding, "node");
+	bool is_file = !*node && begins(field_text(finding, "object"), CHECK_SAME_FILE);
 	char text[PROBLEM_SIZE];
 	json_t *problem;
 
 	if (risk != RISK_NONE && !field_is(finding, "finding", "ok"))
 		describe_risk(finding, text);
-	else if (affects_failover(finding))
+	else if (is_file || affects_failover(finding))
 		describe_obstacle(finding, text);
 	else
 		return NULL;
@@ -207,5 +208,8 @@ json_t *comparison_problem(const json_t *finding)
 		json_object_set_new(problem, "stops_all_nodes",
 				    json_boolean(risk != RISK_DURABILITY &&
 						 field_is(finding, "finding", "error")));
+	/* A different file is not known to break the start, so it refuses no move. */
+	if (is_file)
+		json_object_set_new(problem, "stops_all_nodes", json_false());
 	return problem;
 }

@@ -83,7 +83,7 @@ json_t *host_facts(const struct config *config, const char *node)
 {
 	struct host host = {.config = config, .node = node, .facts = json_object()};
 
-	host_key_read(&host.key, "/etc/corosync/authkey");
+	host_key_read(&host.key, HOST_KEY_FILE);
 	host_users(&host);
 	host_files(&host);
 	host_versions(&host);

@@ -26,6 +26,9 @@ enum {
 #define CHECK_ADDRESS "corosync's address"
 #define CHECK_MANAGER "another cluster manager"
 
+/* The prefix of the object of a difference in `same_files`. */
+#define CHECK_SAME_FILE "file "
+
 /* Returns all facts of this host in a new object. This may take long, or never end if the host's
    disks or name service hang. The facts reveal no file contents. */
 json_t *host_facts(const struct config *config, const char *node);

@@ -45,6 +45,10 @@ static const struct rule {
 	{"drbd.", "DRBD resource ", "error", NEVER, true,
 	 "Copy the resource's file in /etc/drbd.d and global_common.conf to every node, then run "
 	 "`drbdadm adjust`"},
+	{"same.", CHECK_SAME_FILE, "warning", NEVER, true,
+	 "Copy the right version to every node, or change same_files in zcsmgr.conf if the "
+	 "difference "
+	 "is intended"},
 	{"file.corosync.conf", "/etc/corosync/corosync.conf", "error", NEVER, true,
 	 "Copy the file to every node, then run `corosync-cfgtool -R`"},
 	{"file.zcsmgr.conf", "zcsmgr.conf", "error", NEVER, true,

@@ -13,6 +13,8 @@
 
 enum { HOST_DIGEST_SIZE = 17 };
 
+#define HOST_KEY_FILE "/etc/corosync/authkey"
+
 struct host_key {
 	uint64_t words[2];
 	bool secret; /* false: there is no authkey, so texts with passwords must not be compared */

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "host_internal.h"
+#include "host_same_files.h"
 
 enum {
 	FILE_SIZE = 1024 * 1024, /* the rest of a larger file is ignored */
@@ -100,6 +101,17 @@ static void add_zimbra(struct host *host, const char *user)
 		add_files(host, "crontab", crontab, NULL, user);
 }
 
+static void add_same_files(struct host *host, const struct service_config *service)
+{
+	config_each(pattern, service->same_files) {
+		struct host_same_files found = host_same_files_read(&host->key, pattern);
+		char digest[HOST_DIGEST_SIZE];
+
+		host_lines_write(&found.files, digest);
+		host_add(host, "same", pattern, digest);
+	}
+}
+
 void host_files(struct host *host)
 {
 	static const char *const corosync[] = {"/etc/corosync/corosync.conf", NULL};
@@ -121,4 +133,7 @@ void host_files(struct host *host)
 	host_add(host, "file", "authkey", host->key.secret ? digest : "");
 	if (zimbra)
 		add_zimbra(host, zimbra->zimbra.user);
+	for (unsigned i = 0; i < host->config->service_count; i++)
+		if (config_has_node(&host->config->services[i], host->node))
+			add_same_files(host, &host->config->services[i]);
 }

@@ -130,6 +130,15 @@ def _stack(spec: Spec) -> List[str]:
             f'fstype = "{spec.fstype}";{options}', *above_storage[spec.service]]
 
 
+def _same_files(spec: Spec) -> str:
+    patterns = {
+        "mail": ["/etc/postfix/*.cf", "/etc/dovecot/*.conf", "/etc/dovecot/conf.d/*.conf",
+                 "/etc/dovecot/private/*"],
+        "postgresql": ["/etc/postgresql/15/main/*.conf", "/etc/postgresql/15/main/conf.d/*.conf"],
+        "nfs": ["/etc/exports", "/etc/exports.d/*.exports", "/etc/nfs.conf", "/etc/nfs.conf.d/*.conf"]}
+    return f"    same_files = {_names(patterns[spec.service])};\n" if spec.service in patterns else ""
+
+
 def _setting(name: str, value: Optional[int], before: str = "", after: str = "\n") -> str:
     return "" if value is None else f"{before}{name} = {value};{after}"
 
@@ -139,7 +148,7 @@ def zcsmgr_conf(spec: Spec, passwords: Dict[str, str]) -> str:
     stack = ",\n".join(f"      {{ {resource} }}" for resource in _stack(spec))
     text = (f'{HEAD}services = (\n  {{\n    name = "{spec.service}";\n'
             f"    nodes = {_names([node.name for node in spec.nodes])};\n"
-            f"    stack = (\n{stack}\n    );\n"
+            f"{_same_files(spec)}    stack = (\n{stack}\n    );\n"
             f"{_setting('carrier_grace', timing.carrier_grace_s, '    ')}  }}\n);\n")
     entries = [fencing.config_entry(node.name, node.fence_device.with_password(
         passwords.get(node.name, fencing.HIDDEN))) for node in spec.nodes if node.fence_device]
