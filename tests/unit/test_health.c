@@ -297,7 +297,7 @@ static void a_start_fails_if_the_checks_never_pass(void **state)
 	(void)state;
 	context.deadline_ms = monotonic_ms() + 2000;
 	assert_int_equal(health_watch_start(&driver, &context), OUTCOME_FAILED);
-	assert_non_null(strstr(context.text, "until start_timeout: postgresql port 4000"));
+	assert_non_null(strstr(context.text, "until the start timed out: postgresql port 4000"));
 }
 
 static void a_start_does_not_wait_for_a_resource_that_has_stopped(void **state)

@@ -73,7 +73,8 @@ int check_report_end(struct check *check)
 		json_dumpf(check->findings, check->out, JSON_INDENT(2));
 		fputc('\n', check->out);
 	} else if (errors + warnings == 0) {
-		fprintf(check->out, "All checks passed.\n");
+		fprintf(check->out,
+			"All checks passed. For the state of the services, run `zcsmgr status`.\n");
 	} else {
 		fprintf(check->out, "%u error%s, %u warning%s.\n", errors, errors == 1 ? "" : "s",
 			warnings, warnings == 1 ? "" : "s");

@@ -46,7 +46,8 @@ static enum outcome wait_for_checks(const struct resource_driver *driver,
 
 		pause_ms = MIN(MAX(pause_ms, PAUSE_MIN_MS), PAUSE_MAX_MS);
 		if (now_ms + pause_ms + CHECK_TIME_MS > end_ms) {
-			driver_say(context, "health check failed until start_timeout: %s", text);
+			driver_say(context, "health check failed until the start timed out: %s",
+				   text);
 			return OUTCOME_FAILED;
 		}
 		if (now_ms >= probe_ms) {
