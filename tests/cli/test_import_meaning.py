@@ -336,7 +336,8 @@ def test_the_limits_of_a_stack_and_of_all_stacks(convert: Convert) -> None:
 
 @pytest.mark.parametrize("agent, kind", [
     ("systemd:zimbra-backup", "systemd"), ("ocf:local:zimbra-dns", "ocf"), ("systemd:zimbra", "zimbra"),
-    ("lsb:/etc/init.d/zimbra", "zimbra"), ("ocf:local:zimbra", "zimbra"), ("ocf:heartbeat:zimbractl", "zimbra")])
+    ("lsb:/etc/init.d/zimbra", "zimbra"), ("ocf:local:zimbra", "zimbra"),
+    ("ocf:heartbeat:zimbractl", "zimbra")])
 def test_only_zimbra_is_zimbra(convert: Convert, agent: str, kind: str) -> None:
     todos = () if kind == "zimbra" else ("If it starts Zimbra",)
     assert types(convert(primitive("job", agent), todos=todos)) == [[kind]]

@@ -42,7 +42,8 @@ def many(count: int) -> dict:
 # ---- redundancy --------------------------------------------------------------------------------
 
 def redundancy(server: FakeServer, status: dict) -> list[str]:
-    return [line for line in show(server, status)[1] if line.startswith(("Quorum", "Links", "Fencing", "Watchdog"))]
+    return [line for line in show(server, status)[1]
+            if line.startswith(("Quorum", "Links", "Fencing", "Watchdog"))]
 
 
 def test_lost_redundancy_is_shown(server: FakeServer) -> None:

@@ -102,6 +102,6 @@ def type_of(resource: Resource) -> Optional[str]:
         say(resource.name, text)
         return None
     if "zimbra" in name.lower() and not is_zimbra(resource):
-        todo(resource.name, f"'{name}' was imported as a resource of type {CLASSES[standard]}. If it starts Zimbra, "
-             'replace it with { type = "zimbra"; }, which has health checks for Zimbra\'s servers')
+        todo(resource.name, f"'{name}' was imported as a resource of type {CLASSES[standard]}. If it "
+             'starts Zimbra, replace it with { type = "zimbra"; }, which has health checks for its servers')
     return found or ("zimbra" if is_zimbra(resource) else CLASSES[standard])

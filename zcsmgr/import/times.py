@@ -70,8 +70,8 @@ def polling_of(operations: Operations, kind: str) -> Dict[str, Optional[float]]:
 
     about, monitors = operations.resource.name, operations.monitors()
     if not monitors and kind == "ocf":
-        differs(about, "neither Pacemaker nor zcsmgr monitors the resource, and `zcsmgr check` warns of that. "
-                "To monitor it, remove 'monitor_interval'")
+        differs(about, "neither Pacemaker nor zcsmgr monitors the resource, and `zcsmgr check` warns of "
+                "that. To monitor it, remove 'monitor_interval'")
         return {"monitor_interval": 0}
     if not monitors:
         differs(about, "Pacemaker did not monitor the resource. zcsmgr restarts it when it fails")
