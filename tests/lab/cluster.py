@@ -41,6 +41,7 @@ TOKEN_MS = 3000  # corosync's default
 # From a management board's yes until the power is gone, or back. Many boards press the power
 # button, which must be held for so long; others take 0.5 to 8 s.
 BOARD_S = 4
+QUICK_DRBD_TIMES = {"ping-int": 1, "ping-timeout": 5, "timeout": 9, "connect-int": 1}
 
 
 def run(arguments, check=True, **options):
@@ -225,7 +226,9 @@ class Cluster(Watched, Faults):
     { type = "address"; ip = "172.17.18.190/24"; interface = "eth0";
       start_timeout = 10; stop_timeout = 10; },
     """ + self.zimbra_resource()
-        text = ('services = (\n{ name = "zimbra";\n  nodes = [ "astapor", "braavos" ];\n'
+        grace = self.options.get("carrier_grace")
+        text = ('services = (\n{ name = "zimbra";\n  nodes = [ "astapor", "braavos" ];\n' +
+                (f"  carrier_grace = {grace};\n" if grace else "") +
                 f"  stack = (\n{stack} );\n  restart = {{ limit = 1; window = 600; }};\n}}")
         if self.options["services"] > 1:
             text += """,
@@ -275,10 +278,10 @@ class Cluster(Watched, Faults):
         minor = RESOURCES[resource][0]
         is_9 = self.options["drbd"].startswith("9")
         fencing = "fencing resource-and-stonith;"
+        times = self.options.get("drbd_times") or QUICK_DRBD_TIMES
         text = (f"resource {resource} {{\n\tprotocol C;\n\tdevice /dev/drbd{minor} minor {minor};\n"
-                "\tmeta-disk internal;\n"
-                "\tnet {\n\t\tping-int 1;\n\t\tping-timeout 5;\n\t\ttimeout 9;\n"
-                "\t\tconnect-int 1;\n" +
+                "\tmeta-disk internal;\n\tnet {\n" +
+                "".join(f"\t\t{name} {value};\n" for name, value in times.items()) +
                 (f"\t\t{fencing}\n\t}}\n\toptions {{\n\t\tauto-promote no;\n\t}}\n"
                  if is_9 else f"\t}}\n\tdisk {{\n\t\t{fencing}\n\t}}\n") + "\thandlers {\n"
                 f"\t\tfence-peer \"{BUILD}/bin/zcsmgr drbd-fence-peer\";\n\t}}\n")
@@ -569,14 +572,14 @@ class Cluster(Watched, Faults):
     def up(self, nodes=2, mode="manual", services=1, token=TOKEN_MS, boot=True, drbd="8.4.11",
            old=(), lease=None, qdevice=None, board_s=BOARD_S, silent_s=None, agent_timeout=None,
            pdus=False, watchdog=None, gateway=False, continue_alone_after=None, pinned=None,
-           stall_grace=None, systemd=False):
+           stall_grace=None, carrier_grace=None, drbd_times=None, systemd=False):
         """mode: manual, fencing or third-vote; drbd: the version that the stand-in plays; old: the
         nodes that have the system calls of Linux 4.18 alone; lease: None is one that suits the
         token; qdevice: see qnetd.device(); board_s: see bmc.py; silent_s: see answer_timeout in
         fence_lab; agent_timeout: `timeout` of the fence agents; pdus: two outlets are each node's
         level 2; watchdog: its timeout, in any mode; gateway: there is one, and zcsmgr.conf names it
         (then cut() powers both nodes off); pinned: the only node of a further service, a VIP;
-        systemd: set by SystemdCluster."""
+        systemd: set by SystemdCluster. shipped.py has the options of what we ship."""
         if os.path.exists(self.base):
             raise LabError(f"a lab is up in {self.base}, or was left there; `lab down` first")
         require_programs("corosync", "postfix")
@@ -588,7 +591,8 @@ class Cluster(Watched, Faults):
                         "agent_timeout": agent_timeout, "pdus": pdus, "gateway": gateway,
                         "watchdog": watchdog or (3 if mode == "third-vote" else None),
                         "continue_alone_after": continue_alone_after, "pinned": pinned,
-                        "stall_grace": stall_grace, "systemd": systemd, "loops": loops.take()}
+                        "stall_grace": stall_grace, "carrier_grace": carrier_grace,
+                        "drbd_times": drbd_times, "systemd": systemd, "loops": loops.take()}
         write(self.path("lab.json"), json.dumps(self.options))
         try:
             self._build(boot)

@@ -5,15 +5,20 @@ Of two halves the one with the mounted mail gets the vote."""
 
 import os
 
+import shipped
+
 ADDRESS = "10.77.3.9"
 
 
-def device(algorithm="ffsplit", short=True):
-    """The part of the section `quorum`. Without TLS, which would need certificates. The times are
-    short ones, or the defaults of 10 s and 30 s."""
+def device(algorithm="ffsplit", short=True, heuristics_ms=1000):
+    """The part of the section `quorum`. Without TLS, which would need certificates. short: the times
+    of conf/, not Corosync's defaults of 10 s and 30 s; heuristics_ms: with those, None is the default."""
     votes = "\t\tvotes: 1\n" if algorithm == "ffsplit" else ""
-    times = "\t\ttimeout: 3000\n\t\tsync_timeout: 6000\n" if short else ""
-    heuristics = "\t\t\ttimeout: 1000\n\t\t\tsync_timeout: 1000\n" if short else ""
+    times = heuristics = ""
+    if short:
+        times = f"\t\ttimeout: {shipped.QDEVICE_MS}\n\t\tsync_timeout: {shipped.QDEVICE_SYNC_MS}\n"
+    if short and heuristics_ms:
+        heuristics = f"\t\t\ttimeout: {heuristics_ms}\n\t\t\tsync_timeout: {heuristics_ms}\n"
     return (f"\tdevice {{\n\t\tmodel: net\n{votes}{times}\t\tnet {{\n\t\t\ttls: off\n"
             f"\t\t\thost: {ADDRESS}\n\t\t\talgorithm: {algorithm}\n\t\t}}\n"
             f"\t\theuristics {{\n\t\t\tmode: sync\n{heuristics}"

@@ -7,9 +7,9 @@ import time
 from cgroups import read
 from cluster import BUILD, until
 from pressure import squeezable_copy
+from shipped import RECOMMENDED
 
-LAB = {"mode": "fencing", "qdevice": {"algorithm": "ffsplit"}, "token": 1000, "stall_grace": 30,
-       "watchdog": 35, "lease": 45}
+LAB = RECOMMENDED
 STALL_S = 20  # A busy host adds some seconds.
 
 
