@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A lab whose nodes run a real systemd, with Debian's Corosync, Postfix, Dovecot and PostgreSQL.
 
-The services are the examples of conf/, prepared by the commands of docs/examples.md. The network, the
-stand-in for DRBD and the BMCs are those of every lab. See systemd_layer and node_systemd."""
+It is the recommended installation: two Corosync links, fence agents, a quorum device and a watchdog. The
+services and all times are read from conf/, and prepared by the commands of docs/examples.md. The network, the
+quorum server, the BMCs and the stand-ins for DRBD and the watchdog are those of every lab. See systemd_layer
+and node_systemd."""
 
 import glob
 import os
@@ -10,6 +12,8 @@ import re
 import sys
 from typing import Any
 
+import qnetd
+import shipped
 from cluster import BUILD, HERE, RESOURCES, SOURCE, VIP_FILES, Cluster, read, run, write
 from watched import NAMES, VIP, LabError
 
@@ -23,14 +27,23 @@ MAIL = Example(0, "mail", "Postfix and Dovecot", RESOURCES["mail"][1])
 DATABASE = Example(1, "postgresql", "PostgreSQL", RESOURCES["postgresql"][1])
 MAIL.address, DATABASE.address = VIP, VIP_FILES  # which the audit looks for
 PASSWORD = "secret"
+POSTFIX, DOVECOT, POSTGRESQL = "postfix@-.service", "dovecot.service", "postgresql@15-main.service"
+UNITS = (POSTFIX, DOVECOT, POSTGRESQL)
 
-# Tells the lab that systemd accepts commands.
+# Tells the lab that systemd accepts commands, and waits for the watchdog that the lab then provides.
 BOOTED = """[Unit]
 After=dbus.service
+Before=zcsmgr.service
 [Service]
 Type=oneshot
 ExecStart=touch {}
+ExecStart=sh -c 'until mountpoint -q /dev/watchdog; do sleep 0.1; done'
+TimeoutStartSec=30
 """
+
+
+def example_file(name: str) -> str:
+    return (shipped.CONF / name).read_text(encoding="utf-8")
 
 
 def is_debian_12() -> bool:
@@ -44,7 +57,7 @@ class SystemdCluster(Cluster):
     def up(self) -> None:
         if not is_debian_12():
             raise LabError("nodes with systemd need Debian 12 on this host")
-        super().up(mode="fencing", systemd=True)
+        super().up(**shipped.RECOMMENDED, systemd=True)
 
     def shell(self, node: int, script: str, timeout: int = 120) -> str:
         return self.exec(node, "bash", "-ec", script, timeout=timeout).stdout
@@ -54,10 +67,14 @@ class SystemdCluster(Cluster):
         files = [glob.glob(self.path("layer", "archives", f"{name}_*.deb"))[0] for name in packages]
         self.exec(node, "DEBIAN_FRONTEND=noninteractive", "dpkg", "--install", *files, timeout=INSTALL_S)
 
-    def reboot(self, node: int) -> None:
-        """In a pid namespace, the reboot at the end of the shutdown ends process 1."""
-        self.exec(node, "systemctl", "--no-block", "start", "reboot.target")
+    def shut_down(self, node: int, target: str = "poweroff.target") -> None:
+        """In a pid namespace, the reboot(2) at the end of any shutdown ends process 1."""
+        self.exec(node, "systemctl", "--no-block", "start", target)
         self.until(f"{NAMES[node - 1]} has shut down", lambda: not self.is_on(node), 120)
+        self.crash(node)  # what the kernel has left of it
+
+    def reboot(self, node: int) -> None:
+        self.shut_down(node, "reboot.target")
         self.boot(node)
 
     def facts(self, node: int) -> dict[str, Any]:
@@ -65,18 +82,31 @@ class SystemdCluster(Cluster):
         return {**super().facts(node), "mail": False}
 
     def zcsmgr_conf(self) -> str:
-        """The services as they are shipped, with the lab's fence devices."""
+        """The services and settings as they are shipped, with the lab's fence devices."""
         services = []
         for example in (MAIL, DATABASE):
-            text = read(os.path.join(SOURCE, "conf", f"zcsmgr-{example.name}.conf"))
+            text = example_file(f"zcsmgr-{example.name}.conf")
             services.append(example.adapted(re.search(r"^services = \(\n(.*?)\n\);$", text, re.M | re.S)[1]))
+        settings = text.rpartition("\n);\n")[2]  # they follow the fence devices
         devices = [device for node in self.nodes for device in self.fence_devices(node)]
-        return "services = (\n" + ",\n".join(services) + "\n);\nfencing = (\n" + ",\n".join(devices) + " );\n"
+        return ("services = (\n" + ",\n".join(services) + "\n);\nfencing = (\n" + ",\n".join(devices) +
+                " );\n" + settings)
+
+    def corosync_conf(self) -> str:
+        """As it is shipped, with the lab's addresses and mount point."""
+        text = example_file("corosync.conf")
+        for theirs, own in (("addr: 172.17.18.19", "addr: 10.77.1."), ("addr: 192.168.10.", "addr: 10.77.2."),
+                            ("host: 172.17.18.9", f"host: {qnetd.ADDRESS}"), ("/opt/zimbra", MAIL.directory)):
+            if theirs not in text:
+                raise LabError(f"conf/corosync.conf no longer has '{theirs}'; adapt corosync_conf()")
+            text = text.replace(theirs, own)
+        return text
 
     def _build(self, boot: bool) -> None:
         commands = "".join(example.commands("both nodes") for example in (MAIL, DATABASE))
         run([os.path.join(HERE, "systemd_layer"), self.path("layer"), BUILD,
              commands.replace("disable --now", "disable") +  # nothing runs in the layer
+             "corosync-keygen\n"
              f"echo anna:{PASSWORD} | chpasswd; mkdir -p {MAIL.directory}"],
             timeout=INSTALL_S, preexec_fn=self.enter_cgroup("outside"))
         super()._build(boot)

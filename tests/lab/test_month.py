@@ -8,15 +8,14 @@ from collections.abc import Iterator
 import pytest
 
 from stage import audited
-from systemd_cluster import CONFIG, DATABASE, MAIL, SystemdCluster, is_debian_12
+from systemd_cluster import (CONFIG, DATABASE, DOVECOT, MAIL, POSTFIX, POSTGRESQL, UNITS, SystemdCluster,
+                             is_debian_12)
 from users import Users
 from watched import NAMES
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="the examples are for Debian 12")
 
 PACKAGES = ("postfix", "dovecot-core", "dovecot-imapd", "postgresql-15")
-POSTFIX, DOVECOT, POSTGRESQL = "postfix@-.service", "dovecot.service", "postgresql@15-main.service"
-UNITS = (POSTFIX, DOVECOT, POSTGRESQL)
 TROUBLE = {"RESOURCE_FAILED", "START_FAILED", "STOP_FAILED", "MOVE_FAILED_HERE", "FENCING", "RESET"}
 RENEW = """openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail.example.org \\
     -keyout /etc/ssl/private/ssl-cert-snakeoil.key -out /etc/ssl/certs/ssl-cert-snakeoil.pem
