@@ -153,7 +153,7 @@ function(add_pytest name label directory)
 endfunction()
 
 file(GLOB lab_tests CONFIGURE_DEPENDS lab/test_*.py lab/drbd/test_*.py)
-list(FILTER lab_tests EXCLUDE REGEX "/test_month\\.py$")
+list(FILTER lab_tests EXCLUDE REGEX "/test_(month|routine)\\.py$")
 foreach(source ${lab_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
@@ -166,6 +166,9 @@ set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.le
 # It needs no virtual machine, but installing and upgrading packages takes too long for --long.
 add_pytest(lab.month lab lab test_month.py)
 set_tests_properties(lab.month PROPERTIES LABELS vm TIMEOUT 3600 RESOURCE_LOCK processors)
+# It waits for the default timers, and takes 40 minutes.
+add_pytest(lab.routine lab lab test_routine.py)
+set_tests_properties(lab.routine PROPERTIES LABELS vm TIMEOUT 5400 RESOURCE_LOCK processors)
 
 # The same stories in the lab and on real kernels, where one of them is in every run. The machines
 # are booted once for all; what they boot from is made before that, beside other tests.
