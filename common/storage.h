@@ -44,6 +44,9 @@ struct storage {
 	/* Peers that never run a service: diskless tie-breakers and third replicas. One bit per
 	 * DRBD node id. No other field describes them. Not sent to other nodes. */
 	uint32_t diskless;
+	/* Frozen I/O resumes without the peer only by the handler's answer, as in DRBD 9. DRBD 8.4
+	 * also resumes it when it meets a peer that has rebooted. Not sent to other nodes. */
+	bool stays_frozen;
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */
 	uint64_t current;

@@ -9,7 +9,7 @@ import time
 
 from cluster import until
 
-LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": 7}
+LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": 7, "drbd": "9.2.16"}
 
 
 def test_status_tells_the_lease(lab):

@@ -71,6 +71,7 @@ static void the_dump_of_8_4_is_understood(void **state)
 	assert_int_equal(storage.peer_disk, STORAGE_UPTODATE);
 	assert_int_equal(storage.link, STORAGE_CONNECTED);
 	assert_int_equal(drbd_events_only_minor(&events), 3);
+	assert_false(storage.stays_frozen);
 }
 
 static void the_dump_of_9_is_understood(void **state)
@@ -85,6 +86,7 @@ static void the_dump_of_9_is_understood(void **state)
 	assert_int_equal(storage.peer_disk, STORAGE_UPTODATE);
 	assert_int_equal(storage.link, STORAGE_CONNECTED);
 	assert_int_equal(drbd_events_only_minor(&events), 0);
+	assert_true(storage.stays_frozen);
 }
 
 static void nothing_is_known_before_the_dump_is_complete(void **state)

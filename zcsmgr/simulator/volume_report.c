@@ -47,6 +47,7 @@ static void fill(const struct sim *sim, int service, int index, struct storage *
 	storage->suspended = side->suspended != 0;
 	if (tie_exists(sim, service))
 		storage->diskless = 1U << SIM_TIE_BREAKER;
+	storage->stays_frozen = sim->cluster.drbd == SIM_DRBD_9;
 	storage->split_brain = side->split;
 	storage->role = side->role;
 	storage->disk = side->disk;

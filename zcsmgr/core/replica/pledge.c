@@ -18,6 +18,9 @@
  * bound. It waits only if a pledge was given, so a node without zcsmgr, which cannot store a note,
  * delays nobody. If a daemon leaves, the active node ends its pledge while it still can.
  *
+ * Only DRBD 9 can keep a pledge. DRBD 8.4 writes alone, and asks nobody, when a frozen Primary
+ * meets its rebooted peer.
+ *
  * The state file has two slots, and the older one is used if the newer one is damaged. So a fact
  * that other nodes rely on is reported only when it is in both slots.
  *
@@ -96,13 +99,12 @@ static void end(struct core *core, struct service *service)
 	service->pledge.sequence = core->state.sequence + 1;
 }
 
-/* Whether the pledge could not be kept, or no longer proves anything. It cannot be kept while DRBD
-   is disconnected: 8.4 resumes I/O by itself, and alone, when it meets a peer that has rebooted. */
+/* Whether the pledge could not be kept, or no longer proves anything. */
 static bool must_end(const struct core *core, const struct service *service, int other,
 		     bool witnessed)
 {
 	if (!phase_claims(service->local.phase) || model_mode(core) == MODE_MANUAL ||
-	    core->nodes[other].daemon.goodbye)
+	    !service->replica.storage.stays_frozen || core->nodes[other].daemon.goodbye)
 		return true;
 	if (model_has_leases(core) && core->nodes[core->self].daemon.state.watchdog_ms == 0)
 		return true;

@@ -77,6 +77,7 @@ static void add(struct storage *sum, const struct storage *one)
 	sum->peer_disk = MIN(sum->peer_disk, one->peer_disk);
 	sum->link = MIN(sum->link, one->link);
 	sum->diskless |= one->diskless;
+	sum->stays_frozen = sum->stays_frozen && one->stays_frozen;
 }
 
 /* A bit mask, by node id, of the peers that are or may be the near peer. */

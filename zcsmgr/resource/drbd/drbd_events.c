@@ -293,8 +293,10 @@ static void on_peer_device(struct drbd_events *events, const struct line *line)
 	take_percent(device, line->keys);
 	if (find_key(line->keys, "peer-disk", &value))
 		device->disk = disk_of(value);
-	if (find_key(line->keys, "peer-client", &value))
+	if (find_key(line->keys, "peer-client", &value)) {
 		device->client = is(value, "yes");
+		peer->is_drbd_9 = true;
+	}
 	settle_split_brain(events, peer);
 }
 

@@ -41,6 +41,7 @@ struct drbd_events_peer {
 	int id;			     /* peer-node-id; always 0 with DRBD 8.4 */
 	char name[CONFIG_NAME_SIZE]; /* of the connection; empty if it is too long */
 	int connected, stand_alone;
+	bool is_drbd_9; /* our own module; only its events have "peer-client" */
 	enum storage_role role;
 	struct drbd_events_device devices[DRBD_EVENTS_VOLUMES];
 };

@@ -115,6 +115,7 @@ static void take_near_peer(const struct drbd_events_peer *peer, struct storage *
 			storage->peer_disk = device->disk;
 	}
 	storage->peer_role = peer->role;
+	storage->stays_frozen = peer->is_drbd_9;
 	if (peer->connected && devices > 0 && established == devices)
 		storage->link = STORAGE_CONNECTED;
 	else if (!peer->stand_alone)

@@ -197,9 +197,9 @@ static bool same_state(const struct storage *a, const struct storage *b)
 	       a->split_brain == b->split_brain && a->role == b->role &&
 	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
 	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
-	       a->generations_known == b->generations_known && a->current == b->current &&
-	       a->bitmap == b->bitmap && a->history[0] == b->history[0] &&
-	       a->history[1] == b->history[1];
+	       a->stays_frozen == b->stays_frozen && a->generations_known == b->generations_known &&
+	       a->current == b->current && a->bitmap == b->bitmap &&
+	       a->history[0] == b->history[0] && a->history[1] == b->history[1];
 }
 
 /* Reports a verdict only when it changes, so that a stopped service is not reported repeatedly.
