@@ -8,6 +8,7 @@
  *          confirm-down ("accept_loss": true|false), fence, crash-test, reload (act),
  *          start with "until" (a resource) and maybe "node" starts the stack only up to that
  *          resource,
+ *          restart ("resource": that one and those above it; default: all but DRBD; act),
  *          standby, fence and maintenance with "force": true even if no node could then run a
  *          service (otherwise REFUSED_LAST),
  *          move with "force": true also to a node on which `check` has found an error,

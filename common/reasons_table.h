@@ -119,6 +119,8 @@
 	REASON(OPERATOR_STOP, NOTICE, "{service}: the operator requested a stop") \
 	REASON(OPERATOR_START, NOTICE, "{service}: the operator requested a start") \
 	REASON(OPERATOR_UNTIL, NOTICE, "{service}: the operator requested a start up to resource {resource} on {node}") \
+	REASON(OPERATOR_RESTART, NOTICE, "{service}: the operator requested a restart of resource {resource} and the resources above it") \
+	REASON(OPERATOR_RESTART_ALONE, NOTICE, "{service}: the operator requested a restart of optional resource {resource}") \
 	REASON(OPERATOR_MOVE, NOTICE, "{service}: the operator requested a move to {node}") \
 	REASON(OPERATOR_FENCE, WARNING, "the operator requested fencing of {node} (power off, then on)") \
 	REASON(OPERATOR_CRASH_TEST, WARNING, "the operator requested a crash test: {node} will be powered off to test failover") \
@@ -251,6 +253,8 @@
 	REASON(REFUSED_ALREADY_THERE, INFO, "{service}: already on {node}") \
 	REASON(REFUSED_STOPPED, ERROR, "{service}: stopped by the operator. Run `zcsmgr start {service}` first") \
 	REASON(REFUSED_MAINTENANCE, ERROR, "{service}: in maintenance mode. Run `zcsmgr maintenance off {service}` first") \
+	REASON(REFUSED_NOT_UP, ERROR, "{service}: cannot be restarted now: it is not active, or lacks quorum, or its disk is frozen. For the reason, run `zcsmgr why {service}`") \
+	REASON(REFUSED_RESTART_DISK, ERROR, "{service}: a restart leaves DRBD Primary. To demote it, run `zcsmgr stop {service}`, then `zcsmgr start {service}`") \
 	REASON(REFUSED_DISCONNECTED, ERROR, "this node is not connected to the cluster, so it cannot coordinate the command with the other nodes") \
 	REASON(REFUSED_NO_OTHER, ERROR, "{service}: no other node can run it now. For the reason, run `zcsmgr why {service}`") \
 	REASON(REFUSED_LAST, ERROR, "{service}: no other node can run it now, so it would be down. Add --force to accept the downtime") \
@@ -278,6 +282,7 @@
 	REASON(DONE_UNSERVED, WARNING, "{service}: down, because {node} is in standby. It stays down until another node can run it, or you run `zcsmgr online {node}`") \
 	REASON(FAILED_START, ERROR, "{service}: failed to start. For the reason, run `zcsmgr why {service}`") \
 	REASON(FAILED_STOP, ERROR, "{service}: did not stop in time. For the reason, run `zcsmgr why {service}`") \
+	REASON(FAILED_RESTART, ERROR, "{service}: the restart on {node} did not complete. Run `zcsmgr why {service}`, and see `zcsmgr history --last 20` on {node}") \
 	REASON(FAILED_STANDBY, ERROR, "{node} is in standby, but still runs resources. For the reason, run `zcsmgr why`") \
 	REASON(FAILED_DELIVERY, ERROR, "the command could not be sent to the cluster. Try again when `zcsmgr status` shows this node online and the nodes have exchanged their states") \
 	REASON(FAILED_DISCARD, ERROR, "{service}: DRBD is still in split brain, and nothing was discarded. See `zcsmgr history --last 20` on {node}, then try again") \

@@ -76,6 +76,9 @@ def takeover():
     (["start", "zimbra", "--until", "address", "--on", "braavos"],
      {"verb": "start", "service": "zimbra", "until": "address", "node": "braavos"}),
     (["stop", "zimbra"], {"verb": "stop", "service": "zimbra"}),
+    (["restart", "zimbra"], {"verb": "restart", "service": "zimbra"}),
+    (["restart", "zimbra", "address"],
+     {"verb": "restart", "service": "zimbra", "resource": "address"}),
     (["move", "zimbra"], {"verb": "move", "service": "zimbra"}),
     (["move", "zimbra", "braavos"], {"verb": "move", "service": "zimbra", "node": "braavos"}),
     (["standby", "braavos"], {"verb": "standby", "node": "braavos"}),
@@ -1106,6 +1109,7 @@ def test_completion_of_words(server, words, offered):
 
 @pytest.mark.parametrize("words, offered", [
     (["move", ""], ["zimbra"]), (["move", "zimbra", "b"], ["braavos"]),
+    (["restart", ""], ["zimbra"]), (["restart", "zimbra", "f"], ["filesystem"]),
     (["standby", ""], ["astapor", "braavos"]), (["maintenance", "on", ""], ["zimbra"]),
     (["why", "z"], ["zimbra"]), (["crash-test", ""], ["zimbra"]),
     (["recover-split-brain", "--discard", "a"], ["astapor"])])

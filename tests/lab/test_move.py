@@ -32,6 +32,24 @@ def test_stop_and_start(lab):
     lab.wait_active(1)
 
 
+@pytest.mark.parametrize("at, resource, stopped", [
+    (2, ["zimbra"], ["zimbra"]), (1, [], ["zimbra", "address", "filesystem"])])
+def test_restart_stays_on_the_node_and_is_no_failure(lab, mail, at, resource, stopped):
+    suite = lab.suite(1)
+    lab.zcsmgr(at, "restart", "zimbra", *resource)
+    assert lab.suite(1) != suite
+    assert [event["resource"] for event in lab.news(1, "STOPPED_STEP")] == stopped
+    assert not lab.news(1, "RELEASED")
+    assert lab.status(1)["services"][0]["failures"] == 0
+    mail.flows()
+
+
+def test_restart_names_the_resources_if_one_is_unknown(lab):
+    refused = lab.zcsmgr(2, "restart", "zimbra", "postfix", check=False)
+    assert refused.returncode != 0
+    assert "drbd, filesystem, address, zimbra" in " ".join(refused.stderr.split())
+
+
 def test_standby_survives_a_reboot(lab):
     lab.zcsmgr(1, "standby", "braavos")
     lab.crash(2)

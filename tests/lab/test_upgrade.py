@@ -139,9 +139,11 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
     if protocol < 4:
         assert "astapor was not checked: its zcsmgr is too old" in checked
     newest = lab.status(2)["nodes"][1]["protocol"]
-    assert (lab.status(2)["protocol"], newest) == (protocol, 6)
+    assert (lab.status(2)["protocol"], newest) == (protocol, 7)
     old_version = "0.1.0" if protocol < 6 else "0.2.0"
     assert [node["version"] for node in lab.status(2)["nodes"]] == [old_version, "0.2.0"]
+    restart = lab.zcsmgr(2, "--json", "restart", "zimbra", check=False)
+    assert json.loads(restart.stdout)["code"] == "REFUSED_PROTOCOL"
     if protocol < 5:
         ninth_is_refused(lab)
     if protocol < 6:

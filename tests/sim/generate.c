@@ -349,6 +349,23 @@ static void add_troubles(struct generator *generator, enum mode mode, bool lonel
 		add_end(generator, mode, patience_ms);
 }
 
+/* The operator restarts resources just before one of the faults, or just after it. */
+static void add_restart(struct generator *generator)
+{
+	const struct scenario *scenario = generator->scenario;
+	struct scenario_statement *statement;
+	unsigned faults = 0;
+	uint64_t at_ms;
+
+	while (faults < scenario->count && scenario->statements[faults].kind != STATEMENT_MEND)
+		faults++;
+	at_ms = scenario->statements[generator_below(generator, faults)].at_ms +
+		generator_below(generator, 6000);
+	statement = generator_add(generator, SIM_RESTART, at_ms > 4000 ? at_ms - 4000 : at_ms);
+	if (statement)
+		generator_fill(generator, &statement->action);
+}
+
 struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 {
 	struct generator generator = {.scenario = scenario_new(),
@@ -376,6 +393,8 @@ struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 		incident_installation(&generator);
 	if (seed % SOFT_WATCHDOGS == 0 && generator.scenario->config->watchdog_set)
 		add_soft_watchdogs(&generator);
+	if (generator_below(&generator, 4) == 0 && !bystander)
+		add_restart(&generator);
 	wait_for_first_boots(&generator);
 	return generator.scenario;
 }

@@ -48,6 +48,8 @@ static void fill_state(struct message *message)
 		service->state.until = i % CONFIG_RESOURCES;
 		service->state.last_holder = 0xfedcba98 + i;
 		service->state.unmet = i % (CORE_NEEDS_UNKNOWN + 1);
+		service->state.restart = i % (RESTART_FAILED + 1);
+		service->state.restart_request = 0xfedcba9876543210 + i;
 		service->state.pledge = (struct pledge){
 			.given = i & 1, .bound = i & 2, .noted = i & 4, .forgotten = !(i & 4)};
 		service->target = (struct core_intent){.sequence = 9, .value = 2};
@@ -104,6 +106,8 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 		assert_int_equal(got->state.carrier, sent.services[i].state.carrier);
 		assert_int_equal(got->state.until, i % CONFIG_RESOURCES);
 		assert_int_equal(got->state.unmet, sent.services[i].state.unmet);
+		assert_int_equal(got->state.restart, sent.services[i].state.restart);
+		assert_true(got->state.restart_request == 0xfedcba9876543210 + i);
 		assert_int_equal(got->state.last_holder, 0xfedcba98 + i);
 		assert_memory_equal(&got->state.pledge, &sent.services[i].state.pledge,
 				    sizeof(struct pledge));
@@ -122,14 +126,15 @@ static void version_5_keeps_its_layout(void **state)
 {
 	struct message sent, received;
 	uint8_t bytes[CORE_MESSAGE_SIZE];
-	size_t newest, size;
+	size_t sixth, size;
 
 	(void)state;
 	fill_state(&sent);
-	newest = message_encode(&sent, bytes);
+	sent.version = 6;
+	sixth = message_encode(&sent, bytes);
 	sent.version = 5;
 	size = message_encode(&sent, bytes);
-	assert_int_equal(size, newest + CORE_NODES * (size_t)12 - 5 - CONFIG_SERVICES);
+	assert_int_equal(size, sixth + CORE_NODES * (size_t)12 - 5 - CONFIG_SERVICES);
 	assert_true(message_decode(&received, bytes, size, 5));
 	assert_int_equal(received.service_count, CONFIG_SERVICES);
 	assert_int_equal(received.state.gateway, CARRIER_UNKNOWN);

@@ -41,6 +41,8 @@ static void every_verb_of_the_protocol_is_understood(void **state)
 		{"{\"verb\":\"monitor\"}", REQUEST_MONITOR, 0},
 		{"{\"verb\":\"start\",\"service\":\"z\"}", REQUEST_ACT, CORE_VERB_START},
 		{"{\"verb\":\"stop\",\"service\":\"z\"}", REQUEST_ACT, CORE_VERB_STOP},
+		{"{\"verb\":\"restart\",\"service\":\"z\",\"resource\":\"r\"}", REQUEST_ACT,
+		 CORE_VERB_RESTART},
 		{"{\"verb\":\"move\",\"service\":\"z\"}", REQUEST_ACT, CORE_VERB_MOVE},
 		{"{\"verb\":\"move\",\"service\":\"z\",\"node\":\"n\"}", REQUEST_ACT,
 		 CORE_VERB_MOVE},

@@ -31,6 +31,15 @@ enum cli_exit start_verb(const struct cli_options *options, char **arguments)
 	return client_act(options, message);
 }
 
+enum cli_exit restart_verb(const struct cli_options *options, char **arguments)
+{
+	json_t *message = client_request(arguments[0], arguments[1], NULL);
+
+	if (arguments[2])
+		json_object_set_new(message, "resource", json_string(arguments[2]));
+	return client_act(options, message);
+}
+
 enum cli_exit maintenance_verb(const struct cli_options *options, char **arguments)
 {
 	bool on = strcmp(arguments[1], "on") == 0;

@@ -77,6 +77,7 @@ enum cli_exit why_verb(const struct cli_options *options, char **arguments);
 enum cli_exit history_verb(const struct cli_options *options, char **arguments);
 enum cli_exit metrics_verb(const struct cli_options *options, char **arguments);
 enum cli_exit start_verb(const struct cli_options *options, char **arguments);
+enum cli_exit restart_verb(const struct cli_options *options, char **arguments);
 enum cli_exit act_verb(const struct cli_options *options, char **arguments);
 enum cli_exit standby_verb(const struct cli_options *options, char **arguments);
 enum cli_exit maintenance_verb(const struct cli_options *options, char **arguments);

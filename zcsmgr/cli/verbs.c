@@ -71,6 +71,17 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr stop zimbra\n",
 	 act_verb},
+	{"restart", "SERVICE [RESOURCE]", 1, 2, CLI_GROUP_SERVICES,
+	 "restart a service or resource on its node",
+	 "Stops and starts RESOURCE and the resources above it, on the active node. An\n"
+	 "optional resource is restarted alone. Without RESOURCE, restarts all resources\n"
+	 "except DRBD, which stays Primary. Run it on any node.\n\n"
+	 "The restart does not count as a failure. A resource that then fails to stop or\n"
+	 "start does, and can cause a failover. If a file system is busy, the restart is\n"
+	 "cancelled, and what was stopped is started again.\n\n"
+	 "Example\n"
+	 "  zcsmgr restart zimbra zimbra\n",
+	 restart_verb},
 	{"move", "SERVICE [NODE]", 1, 2, CLI_GROUP_SERVICES,
 	 "move a service to another node (switchover)",
 	 "Moves a service to NODE, or to the best other node. The move leaves no\n"

@@ -45,6 +45,7 @@ static const struct verb {
 	{"monitor", REQUEST_MONITOR, 0, "", "service"},
 	{"start", REQUEST_ACT, CORE_VERB_START, "service", "node until"},
 	{"stop", REQUEST_ACT, CORE_VERB_STOP, "service", ""},
+	{"restart", REQUEST_ACT, CORE_VERB_RESTART, "service", "resource"},
 	{"move", REQUEST_ACT, CORE_VERB_MOVE, "service", "node force"},
 	{"standby", REQUEST_ACT, CORE_VERB_STANDBY, "node", "force"},
 	{"online", REQUEST_ACT, CORE_VERB_ONLINE, "node", ""},
@@ -216,12 +217,12 @@ void request_describe(const struct request *request, char *text, size_t size)
 				  : request->until[0]			  ? " --on "
 									  : " ";
 
-	snprintf(text, size, "%s%s%s%s%s%s%s%s%s%s", request->verb,
+	snprintf(text, size, "%s%s%s%s%s%s%s%s%s%s%s%s", request->verb,
 		 request->core_verb != CORE_VERB_MAINTENANCE || request->kind != REQUEST_ACT ? ""
 		 : request->on								     ? " on"
 			       : " off",
-		 request->service[0] ? " " : "", request->service,
-		 request->until[0] ? " --until " : "", request->until,
+		 request->service[0] ? " " : "", request->service, request->resource[0] ? " " : "",
+		 request->resource, request->until[0] ? " --until " : "", request->until,
 		 request->node[0] ? before_node : "", request->node,
 		 request->accept_loss ? " --accept-loss" : "", request->force ? " --force" : "");
 }

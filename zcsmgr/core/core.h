@@ -75,6 +75,7 @@ enum core_verb {
 	CORE_VERB_CRASH_TEST,	/* node: failover proceeds as after a power loss */
 	CORE_VERB_RELOAD,
 	CORE_VERB_DISCARD, /* service, node, seen: that node's replica, after a split brain */
+	CORE_VERB_RESTART, /* service, resource */
 	CORE_VERBS,
 };
 
@@ -90,6 +91,7 @@ struct core_command {
 	int service;	 /* index into config->services, or CORE_NONE */
 	uint32_t nodeid; /* 0: none */
 	unsigned until;	 /* how many resources of the stack; 0: all */
+	int resource;	 /* CORE_VERB_RESTART: index into the stack; CORE_NONE: all */
 	bool on;
 	bool accept_loss;
 	bool force;		      /* even if no node would run the service afterwards */

@@ -73,6 +73,22 @@ static unsigned find_until(const struct service_config *config, const char *name
 	return 0;
 }
 
+/* Returns the index of the named resource, or CORE_NONE. */
+static int find_resource(const struct service_config *config, const char *name,
+			 struct request_error *error)
+{
+	char names[CONFIG_RESOURCES * CONFIG_NAME_SIZE] = "";
+
+	for (unsigned i = 0; i < config->resource_count; i++) {
+		if (strcmp(config->resources[i].name, name) == 0)
+			return (int)i;
+		text_join(names, sizeof(names), ", ", "%s", config->resources[i].name);
+	}
+	refuse(error, "UNKNOWN_RESOURCE", "%s has no resource %s. Its resources are: %.300s",
+	       config->name, name, names);
+	return CORE_NONE;
+}
+
 /* Finds the service whose first resource contains this DRBD resource. The core tracks only that
  * disk. */
 static int find_disk(const struct config *config, const char *resource)
@@ -96,6 +112,7 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	*command = (struct core_command){
 		.verb = request->core_verb,
 		.service = CORE_NONE,
+		.resource = CORE_NONE,
 		.on = request->on,
 		.accept_loss = request->accept_loss,
 		.force = request->force,
@@ -119,9 +136,15 @@ static int resolve(void *data, const struct request *request, struct core_comman
 		if (command->until == 0)
 			return -1;
 	}
-	if (request->resource[0])
+	if (request->kind == REQUEST_ACT && request->resource[0]) {
+		command->resource = find_resource(&daemon->config->services[command->service],
+						  request->resource, error);
+		if (command->resource == CORE_NONE)
+			return -1;
+	}
+	if (request->kind == REQUEST_FENCE_PEER)
 		command->service = find_disk(daemon->config, request->resource);
-	if (request->resource[0] && command->service == CORE_NONE)
+	if (request->kind == REQUEST_FENCE_PEER && command->service == CORE_NONE)
 		return refuse(error, "UNKNOWN_RESOURCE",
 			      "DRBD resource %s is not the first resource of any service",
 			      request->resource);

@@ -41,6 +41,7 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 		[SIM_START] = CORE_VERB_START,
 		[SIM_START_UNTIL] = CORE_VERB_START,
 		[SIM_STOP] = CORE_VERB_STOP,
+		[SIM_RESTART] = CORE_VERB_RESTART,
 		[SIM_MOVE] = CORE_VERB_MOVE,
 		[SIM_STANDBY] = CORE_VERB_STANDBY,
 		[SIM_STANDBY_FORCE] = CORE_VERB_STANDBY,
@@ -58,6 +59,7 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 	struct core_command command = {
 		.verb = verbs[action->verb],
 		.service = action->service,
+		.resource = action->resource,
 		.nodeid = action->other == CORE_NONE ? 0 : (uint32_t)action->other + 1,
 		.on = action->flag,
 		.accept_loss = action->verb == SIM_ACCEPT_LOSS,

@@ -94,6 +94,7 @@ SIM_VERB(CONFIG, "config", "n N",
 SIM_VERB(START, "start", "s", "zcsmgr start")
 SIM_VERB(START_UNTIL, "start-until", "s r [m]", "zcsmgr start --until that resource, on that node")
 SIM_VERB(STOP, "stop", "s", "zcsmgr stop")
+SIM_VERB(RESTART, "restart", "s [r]", "zcsmgr restart")
 SIM_VERB(MOVE, "move", "s [m]", "zcsmgr move")
 SIM_VERB(STANDBY, "standby", "m", "zcsmgr standby")
 SIM_VERB(STANDBY_FORCE, "standby-force", "m", "zcsmgr standby --force")

@@ -50,8 +50,10 @@ static void append_argument(const struct sim_cluster *cluster, const struct conf
 		text_append(text, size, " %s", config->services[action->service].name);
 		break;
 	case 'r':
-		text_append(text, size, " %s",
-			    config->services[action->service].resources[action->resource].name);
+		if (action->resource != CORE_NONE)
+			text_append(
+				text, size, " %s",
+				config->services[action->service].resources[action->resource].name);
 		break;
 	case 'o':
 		text_append(text, size, " %s", names_operation(action->operation));

@@ -26,6 +26,7 @@ const struct verb verbs[] = {
 	[CORE_VERB_CRASH_TEST]   = {fence_refusal,        fence_begin,        INTENT_NONE, 0,        fence_advance},
 	[CORE_VERB_RELOAD]       = {reload_refusal,       reload_begin,       INTENT_NONE, 0,        reload_advance},
 	[CORE_VERB_DISCARD]      = {discard_refusal,      discard_begin,      INTENT_NONE, 0,        discard_advance},
+	[CORE_VERB_RESTART]      = {restart_refusal,      restart_begin,      INTENT_NONE, 0,        restart_advance},
 };
 /* clang-format on */
 _Static_assert(sizeof(verbs) / sizeof(verbs[0]) == CORE_VERBS, "each verb has its row");

@@ -8,6 +8,7 @@
 #include "availability.h"
 #include "clearance.h"
 #include "command_wait.h"
+#include "disk.h"
 #include "drbd_op.h"
 #include "election.h"
 #include "intent.h"
@@ -51,17 +52,17 @@ static bool may_be_out_of_contact(struct core *core, const struct service *servi
 	return false;
 }
 
-/* ---- start --until -------------------------------------------------------------------------- */
-
-/* A node whose version reads a partial stack as "stopped"; CORE_NONE: there is none. */
-static int too_old(const struct core *core)
+/* A node that speaks only an older protocol; CORE_NONE: there is none. */
+static int too_old(const struct core *core, unsigned protocol)
 {
 	node_each(core, i)
 		if (view_counts(core, i) && core->nodes[i].daemon.speaks != 0 &&
-		    core->nodes[i].daemon.speaks < UNTIL_PROTOCOL)
+		    core->nodes[i].daemon.speaks < protocol)
 			return i;
 	return CORE_NONE;
 }
+
+/* ---- start --until -------------------------------------------------------------------------- */
 
 /* A ban is no obstacle: the command lifts it. */
 static bool may_come(const struct core *core, const struct service *service, int node)
@@ -86,8 +87,8 @@ static enum reason_code refusal_of_part(struct core *core, const struct command 
 		*target = model_node(core, waiting->command.nodeid);
 	if (maintenance_is_on(service))
 		return REASON_REFUSED_MAINTENANCE;
-	if (too_old(core) != CORE_NONE) {
-		*target = too_old(core);
+	if (too_old(core, UNTIL_PROTOCOL) != CORE_NONE) { /* it would read this as "stopped" */
+		*target = too_old(core, UNTIL_PROTOCOL);
 		return REASON_REFUSED_PROTOCOL;
 	}
 	if (*target == CORE_NONE)
@@ -170,6 +171,71 @@ void stop_advance(struct core *core, struct command *waiting)
 		command_finish_if_heard(core, waiting, REASON_DONE, waiting->service);
 	else if (command_has_timed_out(core, waiting, true))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STOP, CORE_NONE);
+}
+
+/* ---- restart -------------------------------------------------------------------------------- */
+
+static enum reason_code refuse_for(struct core *core, struct command *about, enum reason_code code,
+				   int node)
+{
+	about->command.nodeid = core->nodes[node].nodeid;
+	return code;
+}
+
+enum reason_code restart_refusal(struct core *core, struct command *about)
+{
+	const struct service *service = about->service;
+	int holder = service->claim.node, resource = about->command.resource;
+
+	if (too_old(core, RESTART_PROTOCOL) != CORE_NONE)
+		return refuse_for(core, about, REASON_REFUSED_PROTOCOL,
+				  too_old(core, RESTART_PROTOCOL));
+	if (disk_is_replicated(service) && (resource == 0 || service->config->resource_count == 1))
+		return REASON_REFUSED_RESTART_DISK;
+	if (intent_is_stopped(service) || intent_until(service))
+		return REASON_REFUSED_STOPPED;
+	if (maintenance_is_on(service))
+		return REASON_REFUSED_MAINTENANCE;
+	if (!view_settled(core))
+		return REASON_REFUSED_UNSETTLED;
+	if (holder != CORE_NONE && view_counts(core, holder) &&
+	    service->reported.by[holder].restart == RESTART_UNDER_WAY)
+		return REASON_REFUSED_BUSY;
+	/* A stop would hang on a frozen disk. Without quorum, a stack that has no DRBD disk to keep
+	   could not be started again. */
+	if (!availability_is_active(core, service, holder) ||
+	    service->reported.by[holder].storage.suspended ||
+	    (!view_quorate(core) && !disk_is_replicated(service)))
+		return REASON_REFUSED_NOT_UP;
+	if (core->nodes[holder].daemon.state.digest != model_digest(core->config))
+		return refuse_for(core, about, REASON_WHY_CONFIG, holder);
+	return REASON_NONE;
+}
+
+bool restart_begin(struct core *core, struct command *waiting)
+{
+	waiting->command.nodeid = core->nodes[waiting->service->claim.node].nodeid;
+	waiting->id = model_next_id(core);
+	if (!send_restart(core, waiting->service, waiting->command.resource, waiting->id))
+		waiting->deadline_ms = core->now_ms;
+	return true;
+}
+
+/* The active node reports the result. */
+void restart_advance(struct core *core, struct command *waiting)
+{
+	int node = model_node(core, waiting->command.nodeid);
+	enum restart state = RESTART_NONE;
+
+	if (node != CORE_NONE && view_counts(core, node) &&
+	    waiting->service->reported.by[node].restart_request ==
+		    core->cluster.incarnation + waiting->id)
+		state = waiting->service->reported.by[node].restart;
+	if (state == RESTART_DONE)
+		command_finish(core, waiting, CORE_DONE, REASON_DONE, node);
+	else if (state == RESTART_FAILED ||
+		 command_has_timed_out(core, waiting, state == RESTART_UNDER_WAY))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RESTART, node);
 }
 
 /* ---- move ----------------------------------------------------------------------------------- */

@@ -31,10 +31,11 @@ extern const struct verb verbs[];
 advance_fn heard_advance; /* for commands that are done once all nodes know of them */
 
 /* command_service.c */
-refusal_fn start_refusal, discard_refusal;
+refusal_fn start_refusal, restart_refusal, discard_refusal;
 begin_fn start_begin, stop_begin, move_begin, maintenance_begin, cleanup_begin, discard_begin;
+begin_fn restart_begin;
 advance_fn start_advance, stop_advance, move_advance, maintenance_advance, cleanup_advance;
-advance_fn discard_advance;
+advance_fn restart_advance, discard_advance;
 
 /* command_node.c */
 refusal_fn standby_refusal, fence_refusal, confirm_down_refusal;

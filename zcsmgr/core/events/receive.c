@@ -25,6 +25,7 @@
 #include "reload.h"
 #include "replica.h"
 #include "reports.h"
+#include "restart.h"
 #include "service.h"
 #include "silence.h"
 #include "split_brain.h"
@@ -203,6 +204,17 @@ static void receive_discard(struct core *core, const struct message *message)
 				      message->incarnation + message->id);
 }
 
+/* The index of the resource means the same only in the same configuration. */
+static void receive_restart(struct core *core, const struct message *message)
+{
+	struct service *service = model_service(core, message->services[0].name);
+
+	if (message->view == core->cluster.view && service &&
+	    message->digest == model_digest(core->config))
+		restart_requested(core, service, message->resource,
+				  message->incarnation + message->id);
+}
+
 static void receive_other_version(struct core *core, int index, const struct message *message)
 {
 	struct node *node = &core->nodes[index];
@@ -240,6 +252,9 @@ static void receive(struct core *core, int index, const struct message *message)
 		break;
 	case MESSAGE_DISCARD:
 		receive_discard(core, message);
+		break;
+	case MESSAGE_RESTART:
+		receive_restart(core, message);
 		break;
 	}
 	if (index == core->self && message->type != MESSAGE_STATE)

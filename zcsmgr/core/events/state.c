@@ -48,6 +48,8 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	state.storage.split_brain = split_brain_is_known(core, service);
 	state.discard = service->discard.state;
 	state.discard_order = service->discard.request;
+	state.restart = service->restart.state;
+	state.restart_request = service->restart.request;
 	state.carrier = service->carrier.state;
 	state.unmet = needs_unmet(service);
 	if (service->local.phase == PHASE_ACTIVE && service->stack.left_above)

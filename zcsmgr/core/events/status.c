@@ -17,6 +17,7 @@
 #include "peer_state.h"
 #include "phase.h"
 #include "pledge.h"
+#include "restart.h"
 #include "silence.h"
 #include "state.h"
 #include "update.h"
@@ -490,8 +491,9 @@ static void service_status(const struct core *core, const struct service *servic
 	status->until = intent_until(service);
 	status->maintenance = maintenance_is_on(service);
 	status->failures = failures_count(core, service);
-	status->optional_failed =
-		service->local.phase == PHASE_ACTIVE ? service->optional.failed : 0;
+	status->optional_failed = service->local.phase == PHASE_ACTIVE
+					  ? service->optional.failed & ~restart_optional(service)
+					  : 0;
 	why_of_service(core, status, service, holder, &self);
 }
 

@@ -17,6 +17,7 @@
 #include "pledge.h"
 #include "power_cycle.h"
 #include "replica.h"
+#include "restart.h"
 #include "self_fence.h"
 #include "service.h"
 #include "shrink.h"
@@ -186,6 +187,7 @@ void advance_service(struct core *core, struct service *service)
 	replica_advance(core, service);
 	pledge_advance(core, service);
 	consider_stuck(core, service);
+	restart_note_end(core, service);
 	evacuation_consider(core, service);
 	failures_lift_ban(core, service);
 	/* In maintenance, an operation in progress finishes, and only probes begin. */

@@ -107,3 +107,16 @@ bool send_discard(struct core *core, struct service *service, int node,
 	message.seen = *seen;
 	return send_finish(core, &message);
 }
+
+bool send_restart(struct core *core, struct service *service, int resource, uint64_t id)
+{
+	struct message message;
+
+	send_begin(core, &message, MESSAGE_RESTART);
+	message.id = id;
+	message.service_count = 1;
+	message.services[0].name = service->name_digest;
+	message.digest = model_digest(core->config);
+	message.resource = resource;
+	return send_finish(core, &message);
+}

@@ -18,5 +18,6 @@ bool send_discard(struct core *core, struct service *service, int node,
 /* For any message: send_begin() fills the header, send_finish() encodes and sends it. */
 void send_begin(const struct core *core, struct message *message, enum message_type type);
 bool send_finish(struct core *core, struct message *message);
+bool send_restart(struct core *core, struct service *service, int resource, uint64_t id);
 
 #endif

@@ -158,8 +158,14 @@ static void codec_needs(struct cursor *cursor, struct service_state *state)
 	state->unmet = codec_below(cursor, state->unmet, CORE_NEEDS_UNKNOWN + 1);
 }
 
-/* The index of a service, or CORE_NONE. An index beyond the limit cannot be encoded, and is sent as
-   that of the first service. */
+static void codec_restart(struct cursor *cursor, struct service_state *state)
+{
+	state->restart = codec_below(cursor, state->restart, RESTART_FAILED + 1);
+	CODEC(cursor, state->restart_request, 8);
+}
+
+/* The index of a service or resource, or CORE_NONE. An index beyond the limit cannot be encoded,
+   and is sent as 0. */
 static int codec_index(struct cursor *cursor, int index, int limit)
 {
 	unsigned place = codec_below(cursor, (unsigned)((index < limit ? index : 0) + 1),
@@ -225,6 +231,8 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	CODEC(cursor, state->alone_after_ms, 4);
 	for (unsigned i = 0; i < few(message); i++)
 		codec_needs(cursor, &message->services[i].state);
+	for (unsigned i = 0; i < few(message) && message->version >= RESTART_PROTOCOL; i++)
+		codec_restart(cursor, &message->services[i].state);
 }
 
 /* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
@@ -250,6 +258,8 @@ static void codec_others(struct cursor *cursor, struct message *message)
 		codec_pledge(cursor, &service->state.pledge);
 		if (message->version >= STACK_PROTOCOL)
 			codec_needs(cursor, &service->state);
+		if (message->version >= RESTART_PROTOCOL)
+			codec_restart(cursor, &service->state);
 	}
 	message->state.stage_service =
 		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);
@@ -308,6 +318,11 @@ static void codec_body(struct cursor *cursor, struct message *message)
 		CODEC(cursor, message->nodeid, 4);
 		CODEC(cursor, message->seen.lost, 8);
 		CODEC(cursor, message->seen.kept, 8);
+		return;
+	case MESSAGE_RESTART:
+		need_service(cursor, message);
+		CODEC(cursor, message->digest, 8);
+		message->resource = codec_index(cursor, message->resource, CONFIG_RESOURCES);
 		return;
 	}
 	cursor->overrun = true; /* unknown type */

@@ -13,6 +13,7 @@
  * of a stack is up, and the last active node; it also implies the messages of the daemon's
  * comparison.h. Version 5 adds the node that is being powered off, and pledges. Version 6 adds the
  * gateway, continue_alone_after and `needs`, and drops the measured power-off times of version 5.
+ * Version 7 adds the operator's restart.
  *
  * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
  * every version, further services are appended at the end of a state, each with all the fields of
@@ -27,7 +28,7 @@
 #include "model.h"
 
 enum {
-	MESSAGE_VERSION = 6,
+	MESSAGE_VERSION = 7,
 	OLDEST_PROTOCOL = 3,  /* the oldest that a rolling upgrade supports */
 	CARRIER_PROTOCOL = 4, /* the first that reports carriers */
 	UNTIL_PROTOCOL = 4,   /* the first that supports `start --until` */
@@ -37,6 +38,7 @@ enum {
 	MANY_PROTOCOL = 5,    /* the first with more than FEW_SERVICES */
 	RACE_PROTOCOL = 6,    /* the first that follows fence_race.c and continue_alone.c */
 	STACK_PROTOCOL = 6,   /* the first with more than FEW_RESOURCES, `optional` and `needs` */
+	RESTART_PROTOCOL = 7, /* the first that supports `restart` */
 	FEW_SERVICES = 8,
 	FEW_RESOURCES = 8,
 };
@@ -49,6 +51,7 @@ enum message_type {
 	MESSAGE_STAGE,	 /* read the new configuration */
 	MESSAGE_COMMIT,	 /* activate it now, if all nodes have read it */
 	MESSAGE_DISCARD, /* discard a replica of services[0] after a split brain */
+	MESSAGE_RESTART, /* restart resources of services[0] on its active node */
 };
 
 struct message_service {
@@ -92,7 +95,8 @@ struct message {
 	uint32_t nodeid;	       /* MESSAGE_EVIDENCE, MESSAGE_DISCARD */
 	uint64_t against;	       /* incarnation of that node's daemon */
 	bool confirmed, loss_accepted; /* not confirmed: fenced */
-	uint64_t digest;	       /* MESSAGE_COMMIT */
+	uint64_t digest;	       /* MESSAGE_COMMIT, MESSAGE_RESTART */
+	int resource;		       /* MESSAGE_RESTART; CORE_NONE: all */
 	bool all;		       /* MESSAGE_CLEANUP: for all services */
 	struct core_generations seen;  /* MESSAGE_DISCARD */
 

@@ -84,6 +84,7 @@ struct service {
 	struct service_optional optional;
 	struct service_needs needs;
 	struct service_shrink shrink;
+	struct service_restart restart;
 	struct service_carrier carrier;
 
 	/* fencing_data.h */

@@ -24,6 +24,9 @@ enum carrier { CARRIER_UNKNOWN, CARRIER_LOST, CARRIER_OK };
 /* The progress of discarding a replica at the operator's request. */
 enum discard { DISCARD_NONE, DISCARD_UNDER_WAY, DISCARD_DONE, DISCARD_FAILED };
 
+/* The progress of a restart at the operator's request. */
+enum restart { RESTART_NONE, RESTART_UNDER_WAY, RESTART_DONE, RESTART_FAILED };
+
 /* The result of reading a new configuration file. RUNNING: a service would have to stop first. */
 enum stage_result { STAGE_NONE, STAGE_READY, STAGE_BAD, STAGE_RUNNING };
 
@@ -59,6 +62,8 @@ struct service_state {
 	uint32_t last_holder; /* nodeid of the last active node; 0: unknown */
 	struct pledge pledge;
 	unsigned unmet; /* the state of its `needs`; see CORE_NEEDS_MET */
+	enum restart restart;
+	uint64_t restart_request; /* the request that `restart` is about */
 };
 
 /* What a node reports about itself. In a message, its services follow. */

@@ -189,6 +189,13 @@ void optional_advance(struct core *core, struct service *service)
 		update_record(core, REASON_OPTIONAL_RETRY, service, next, core->self, 0);
 }
 
+void optional_restart(struct core *core, struct service *service, int resource)
+{
+	service->optional.failed |= 1U << resource;
+	service->optional.retries[resource] = 0;
+	service->optional.due_ms[resource] = core->now_ms;
+}
+
 void optional_forget(struct core *core, struct service *service)
 {
 	memset(service->optional.retries, 0, sizeof(service->optional.retries));

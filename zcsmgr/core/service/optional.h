@@ -21,6 +21,8 @@ bool optional_ended(struct core *core, struct service *service, enum operation o
 		    int resource, enum outcome outcome);
 /* Begins a restart that is due, or cancels one that holds up more urgent work. */
 void optional_advance(struct core *core, struct service *service);
+/* `zcsmgr restart`: restarts the optional resource now, as if it had failed. */
+void optional_restart(struct core *core, struct service *service, int resource);
 /* `zcsmgr cleanup`: the restarts are due now. */
 void optional_forget(struct core *core, struct service *service);
 

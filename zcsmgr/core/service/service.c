@@ -52,7 +52,7 @@ void service_stop(struct core *core, struct service *service, unsigned goal, enu
 		goal = (unsigned)service->monitor.lost;
 	service->stop.goal = goal;
 	service->stop.after = after;
-	service->stop.failed = service->stop.busy = false;
+	service->stop.failed = service->stop.busy = service->stop.cancelled = false;
 	steps_retry_at(service, 0);
 	service->monitor.checking = service->monitor.checking && after == AFTER_RESTART;
 	service->monitor.lost = CORE_NONE;
@@ -286,7 +286,15 @@ static bool is_planned_move(const struct core *core, const struct service *servi
 		election_failback(core, service) != CORE_NONE);
 }
 
-/* Restarts what was stopped, and withdraws the request. A planned move must not cost the
+/* Whether the stop is for `zcsmgr restart` only, and not for a failure as well. */
+static bool is_planned_restart(const struct service *service)
+{
+	return service->restart.state == RESTART_UNDER_WAY && !service->restart.alone &&
+	       service->stop.after == AFTER_RESTART && !service->stop.cancelled &&
+	       service->stop.goal == (unsigned)service->restart.lowest;
+}
+
+/* Restarts what was stopped, and withdraws the request. A planned move or restart must not cost the
    service. */
 static void cancel_move(struct core *core, struct service *service, int resource)
 {
@@ -297,6 +305,7 @@ static void cancel_move(struct core *core, struct service *service, int resource
 	if (intent_is_standby(core, core->self))
 		intent_set(core, intent_standby(core, core->settings.nodeid), 0);
 	service->stop.failed = false;
+	service->stop.cancelled = true;
 	steps_retry_at(service, 0);
 	if (service->stack.up < intent_height(core, service)) {
 		service->stop.goal = service->stack.up;
@@ -320,7 +329,7 @@ static void retry_stop(struct core *core, struct service *service, const struct 
 {
 	bool busy = trigger->outcome == OUTCOME_BUSY;
 
-	if (busy && (is_planned_move(core, service) ||
+	if (busy && (is_planned_move(core, service) || is_planned_restart(service) ||
 		     (service->stop.busy && intent_wants_up(service) && !core->ending.shutdown))) {
 		cancel_move(core, service, trigger->resource);
 		return;

@@ -30,8 +30,9 @@ struct service_stack {
 struct service_stop {
 	unsigned goal; /* the stop ends when this many resources are left up */
 	enum after_stop after;
-	bool failed; /* the last attempt to stop a resource failed */
-	bool busy;   /* it failed because a service that the operator stopped is in use */
+	bool failed;	/* the last attempt to stop a resource failed */
+	bool busy;	/* it failed because a service that the operator stopped is in use */
+	bool cancelled; /* a resource was busy, so the stop has ended before its goal */
 };
 
 /* The resource operation in progress.
@@ -118,6 +119,15 @@ struct service_shrink {
 	unsigned goal; /* the number of resources that stay; 0: none is being removed */
 	bool stopping; /* the operation in progress stops one of them */
 	bool failed;   /* one of them has failed to stop */
+};
+
+/* The last restart that the operator has requested.
+   Owner: restart.c */
+struct service_restart {
+	enum restart state;
+	uint64_t request;
+	int lowest; /* the lowest resource that is restarted */
+	bool alone; /* it is optional, so those above it keep running */
 };
 
 /* The link of the VIP's interface.
