@@ -33,7 +33,7 @@ def test_an_interrupt_ends_only_the_waiting(lab, mail):
     assert "interrupted; the operation continues" in told
     lab.wait_active(2)
     mail.flows()
-    lab.until("it is switched on again", lambda: lab.is_on(1))
+    lab.wait_powered_on(1)
     lab.wait_back(1)
 
 

@@ -12,7 +12,7 @@ LAB = {"mode": "fencing", "token": 1000, "pdus": True, "silent_s": 0, "agent_tim
 
 
 def wait_switched_on(lab):
-    until("astapor is switched on again", lambda: lab.is_on(1))
+    lab.wait_powered_on(1)
     lab.wait_back(1)
 
 

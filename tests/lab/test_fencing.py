@@ -57,7 +57,7 @@ def test_a_holder_that_lost_corosync_for_long_is_fenced_after_the_grace(lab, mai
         mail.flows()
         assert lab.news(2, "FENCED")
         assert GRACE_S + DELAY_S - 1 < waited_s(lab, 2) < GRACE_S + 2 * DELAY_S
-        until("astapor is powered on again", lambda: lab.is_on(1))
+        lab.wait_powered_on(1)
 
 
 def test_corosync_stopped_on_the_standby_for_12_s_gets_nobody_fenced(lab, mail):
@@ -82,7 +82,7 @@ def test_a_holder_that_cannot_stop_is_reset_and_succeeded_without_an_operator(la
     lab.wait_reset(1)
     lab.wait_active(2)
     mail.flows()
-    until("astapor is switched on again", lambda: lab.is_on(1))
+    lab.wait_powered_on(1)
     lab.wait_back(1)
     assert lab.service(2)["nodes"][0]["barred"]
 
@@ -140,7 +140,7 @@ def test_without_the_cluster_link_the_holder_goes_on(lab, mail, active, passive)
             assert GRACE_S - 1 < waited_s(lab, active) < GRACE_S + DELAY_S
             mail.flows()
             assert lab.pids(active, "master") == before
-            lab.until("it is switched on again", lambda: lab.is_on(passive))
+            lab.wait_powered_on(passive)
             lab.wait_back(passive)
     finally:
         give_corosync(lab, conf)

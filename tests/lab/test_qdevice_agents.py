@@ -11,7 +11,7 @@ def test_a_holder_without_the_majority_is_switched_off(lab, mail):
     lab.wait_active(2)
     mail.flows()
     assert lab.news(2, "CLEARED_FENCED")
-    until("astapor is switched on again", lambda: lab.is_on(1))
+    lab.wait_powered_on(1)
     lab.wait_back(1)
 
 

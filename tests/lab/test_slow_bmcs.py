@@ -63,7 +63,7 @@ def test_the_switch_behind_all_links_and_boards_restarts(lab, mail, active, pass
     lab.network_on()
     time.sleep(2 * lab.options["board_s"])  # what the boards accept at once is done by then
     assert lab.is_on(active), "the node that has the service was switched off"
-    lab.until("the passive node is on", lambda: lab.is_on(passive))
+    lab.wait_powered_on(passive)
     lab.wait_back(passive)
     mail.flows()
     assert lab.suite(active) == before

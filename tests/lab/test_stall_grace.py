@@ -56,5 +56,5 @@ def test_a_hung_active_node_is_still_fenced(lab, mail):
     lab.wait_active(2, seconds=90)
     mail.flows()
     assert lab.news(2, "CLEARED_FENCED")
-    until("astapor is powered on again", lambda: lab.is_on(1))
+    lab.wait_powered_on(1)
     lab.wait_back(1)

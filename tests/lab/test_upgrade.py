@@ -123,7 +123,7 @@ def failover_with_new_settings(lab, mail):
         lab.wait_active(2)
         mail.flows()
         assert lab.news(2, "FENCING")[0]["time"] - lab.news(2, "NODE_LOST")[0]["time"] < DELAY_S - 1
-        until("astapor is powered on again", lambda: lab.is_on(1))
+        lab.wait_powered_on(1)
 
 
 def test_node_by_node_from_the_released_version(cluster, mail, commit, released):
@@ -141,7 +141,7 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
     newest = lab.status(2)["nodes"][1]["protocol"]
     assert (lab.status(2)["protocol"], newest) == (protocol, 7)
     old_version = "0.1.0" if protocol < 6 else "0.2.0"
-    assert [node["version"] for node in lab.status(2)["nodes"]] == [old_version, "0.2.0"]
+    assert [node["version"] for node in lab.status(2)["nodes"]] == [old_version, "0.3.0"]
     restart = lab.zcsmgr(2, "--json", "restart", "zimbra", check=False)
     assert json.loads(restart.stdout)["code"] == "REFUSED_PROTOCOL"
     if protocol < 5:

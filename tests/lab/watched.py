@@ -81,6 +81,11 @@ class Watched:
         self.until(f"{NAMES[node - 1]} has reset itself", lambda: not self.is_on(node), seconds)
         self.crash(node)  # what the kernel has left of it
 
+    def wait_powered_on(self, node):
+        """Until a fenced node has booted. The deadline covers the peer's pause after the failover, the
+        fence agent, and the two steps of boot(), which may take 30 s each."""
+        self.until(f"{NAMES[node - 1]} is powered on again", lambda: self.is_on(node), 90)
+
     def wait_back(self, node, seconds=40):
         """Until its daemon is settled, together with all nodes that have power, and all have heard
         what runs there."""
