@@ -271,6 +271,31 @@ def test_a_mistyped_verb_is_recognised(typed, meant):
     assert f"did you mean `zcsmgr {meant}`?" in shown if meant else "did you mean" not in shown
 
 
+@pytest.mark.parametrize("typed, meant", [
+    ("unstandby", ["online [NODE]"]), ("unstanby", ["online [NODE]"]),
+    ("node unstandby astapor", ["online [NODE]"]), ("help unstandby", ["online [NODE]"]),
+    ("offline", ["standby [NODE]"]), ("node standby", ["standby"]), ("node", ["standby [NODE]"]),
+    ("resource restart zimbra", ["restart"]), ("resource fly", ["restart SERVICE"]),
+    ("resource disable zimbra", ["stop SERVICE"]), ("enable", ["start SERVICE"]),
+    ("migrate", ["move SERVICE [NODE]"]), ("ban", ["move SERVICE", "standby [NODE]"]),
+    ("clear", ["cleanup [SERVICE]"]), ("unmove", ["cleanup [SERVICE]"]),
+    ("refresh", ["cleanup [SERVICE]"]), ("unmanage", ["maintenance on [SERVICE]"]),
+    ("manage", ["maintenance off [SERVICE]"]), ("stonith disable", ["fence NODE", "check"]),
+    ("unfence", ["monitor"]), ("cluster stop", ["status"]), ("config", ["copy-config", "reload"])])
+def test_a_verb_of_pacemaker_gets_a_hint_by_meaning(typed, meant):
+    result = run(*typed.split())
+    assert result.returncode == USAGE
+    assert re.findall(r"`zcsmgr ([^`]+)`", " ".join(result.stderr.split())) == [*meant, "--help"]
+
+
+def test_the_migration_guide_has_the_advice_of_the_hints():
+    page = (HERE.parents[1] / "docs" / "from-pacemaker.md").read_text()
+    rows = re.findall(r"^\| `pcs ([^`]+)`.*?\| .*?`zcsmgr ([a-z-]+(?: on| off)?)\b", page, re.M)
+    assert len(rows) > 10
+    for typed, meant in rows:
+        assert f"`zcsmgr {meant}" in " ".join(run(*typed.split()).stderr.split()), typed
+
+
 def test_an_option_that_the_verb_does_not_take_is_named():
     assert "move does not take --accept-loss" in run("move", "zimbra", "--accept-loss").stderr
 

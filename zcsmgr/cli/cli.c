@@ -13,11 +13,10 @@
 
 #include "output.h"
 #include "proc.h"
-#include "text_nearest.h"
+#include "verb_hint.h"
 #include "version.h"
 
 enum {
-	VERBS = 32,
 	ARGUMENTS = 4, /* of a verb, with its name and a NULL at the end */
 	TIMEOUT_LIMIT_S =
 		7 * 86400, /* in milliseconds it still fits into an int, as poll() wants */
@@ -115,8 +114,7 @@ static void print_verb_help(const struct cli_verb *verb)
 	       exit_codes);
 }
 
-/* NULL: there is none. */
-static const struct cli_verb *find_verb(const char *name)
+const struct cli_verb *cli_find_verb(const char *name)
 {
 	for (const struct cli_verb *verb = cli_verbs; verb->name; verb++)
 		if (strcmp(verb->name, name) == 0)
@@ -283,30 +281,6 @@ static bool check_arguments(const struct cli_verb *verb, int count, unsigned giv
 	return true;
 }
 
-/* The verb with that prefix, or else the most similar one. NULL: none is similar. */
-static const char *nearest_verb(const char *name)
-{
-	const char *names[VERBS] = {NULL};
-
-	for (unsigned i = 0; i + 1 < VERBS && cli_verbs[i].name; i++) {
-		if (*name && strncmp(cli_verbs[i].name, name, strlen(name)) == 0)
-			return cli_verbs[i].name;
-		names[i] = cli_verbs[i].name;
-	}
-	return text_nearest(name, names);
-}
-
-static void refuse_verb(const char *name)
-{
-	const char *nearest = nearest_verb(name);
-
-	if (nearest)
-		output_error("unknown verb %s; did you mean `zcsmgr %s`? See `zcsmgr --help`", name,
-			     nearest);
-	else
-		output_error("unknown verb %s; see `zcsmgr --help`", name);
-}
-
 void cli_leave_directory(const struct cli_options *options, int first_fd)
 {
 	if (options->socket && options->socket[0] != '/')
@@ -329,7 +303,7 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 			      char **words)
 {
 	bool help = strcmp(words[0], "help") == 0 && count <= 2;
-	const struct cli_verb *verb = find_verb(words[help && count == 2]);
+	const struct cli_verb *verb = cli_find_verb(words[help && count == 2]);
 	char *arguments[ARGUMENTS] = {NULL};
 
 	if (help && count == 1) {
@@ -337,7 +311,7 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 		return CLI_DONE;
 	}
 	if (!verb) {
-		refuse_verb(words[help]);
+		verb_hint_refuse(words[help], !help && count > 1 ? words[1] : NULL);
 		return CLI_USAGE;
 	}
 	if (help || options->help) {
@@ -375,7 +349,7 @@ enum cli_exit cli_main(int argc, char **argv, const struct version *build)
 {
 	struct cli_options options = {.build = build};
 	int verb_index = find_verb_index(argc, argv);
-	const struct cli_verb *verb = verb_index < argc ? find_verb(argv[verb_index]) : NULL;
+	const struct cli_verb *verb = verb_index < argc ? cli_find_verb(argv[verb_index]) : NULL;
 	unsigned given = 0;
 	enum cli_exit result;
 

@@ -98,6 +98,9 @@ enum cli_exit version_verb(const struct cli_options *options, char **arguments);
 /* The table in verbs.c; the last entry has the name NULL. */
 extern const struct cli_verb cli_verbs[];
 
+/* NULL: there is none. */
+const struct cli_verb *cli_find_verb(const char *name);
+
 /* The value of --color, as an argument for a helper program. */
 const char *cli_color_name(const struct cli_options *options);
 
