@@ -105,6 +105,7 @@ def test_a_resource_without_a_monitor_is_marked(server: FakeServer) -> None:
     assert (code, lines[-1]) == (DONE, "zimbra: OK on astapor for 2 h 13 min (not fully monitored)")
     status["services"].append(status["services"][0] | {"name": "other"})
     assert "zimbra (not monitored)" in " ".join(" ".join(show(server, status)[1]).split())
+    assert show(server, status)[1][-1] == "services: OK (2 OK; 2 not fully monitored)"
 
 
 def test_a_leftover_on_the_standby_is_shown(server: FakeServer) -> None:

@@ -80,6 +80,14 @@ def test_nothing_is_green_without_failover(daemon: Daemon, web: Web, count: int,
     assert banner(web.get()) == ("warning", text)
 
 
+def test_the_banner_has_both_caveats_of_status(daemon: Daemon, web: Web) -> None:
+    daemon.status["services"][0] |= situations.answers("braavos is in standby")
+    daemon.status["services"][0]["resources"][3]["monitored"] = False
+    caveats = " (not fully monitored) (no automatic failover)"
+    assert banner(web.get()) == ("warning", "zimbra: OK on astapor" + caveats)
+    assert run("--socket", daemon.path, "status").stdout.endswith(caveats + "\n")
+
+
 def test_a_status_without_services_is_not_green(daemon: Daemon, web: Web) -> None:
     daemon.status["services"] = []
     assert banner(web.get()) == ("error", "services: UNKNOWN (the status lists no service)")

@@ -35,7 +35,7 @@ static const char *headline(const json_t *status, char text[HEADLINE_SIZE])
 
 	if (service) {
 		verdict_of_service(status, service, text);
-		text_append(text, HEADLINE_SIZE, "%s", page_services_caveat(status, service));
+		text_append(text, HEADLINE_SIZE, "%s", verdict_caveat(status, service));
 		return text;
 	}
 	memset(text, 0, HEADLINE_SIZE);

@@ -11,21 +11,11 @@
 
 enum { OPEN_MOST = 3 }; /* rows of the list that are open at first */
 
-const char *page_services_caveat(const json_t *status, const json_t *service)
-{
-	if (verdict_find(status, service) != VERDICT_OK)
-		return "";
-	if (failover_view_obstacle(service))
-		return " (no automatic failover)";
-	return describe_has_unmonitored(service) ? " (not fully monitored)" : "";
-}
-
 enum output_style page_services_style(const json_t *status, const json_t *service)
 {
 	char unused[VERDICT_SIZE];
 
-	return *page_services_caveat(status, service) ? OUTPUT_WARNING
-						      : verdict_of_service(status, service, unused);
+	return verdict_of_service(status, service, unused);
 }
 
 void page_services_write_vips(FILE *out, const json_t *service)
@@ -267,7 +257,7 @@ static void write_row(FILE *out, const json_t *status, const json_t *service, bo
 		   "<span>%s%s</span> <span>",
 		   name, open ? " open" : "", html_class(page_services_style(status, service)),
 		   name, verdict_word(verdict_find(status, service)),
-		   page_services_caveat(status, service), text,
+		   verdict_caveat(status, service), text,
 		   field_true(service, "maintenance") ? ", in maintenance" : "");
 	page_services_write_vips(out, service);
 	fputs("</span></summary><div>\n", out);

@@ -11,9 +11,6 @@
 /* The style of a service's verdict. A service that would not fail over is never good. */
 enum output_style page_services_style(const json_t *status, const json_t *service);
 
-/* " (no automatic failover)" for a service that is OK otherwise, or "". */
-const char *page_services_caveat(const json_t *status, const json_t *service);
-
 /* Writes "VIP 192.0.2.10/24", or nothing. */
 void page_services_write_vips(FILE *out, const json_t *service);
 

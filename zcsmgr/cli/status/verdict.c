@@ -54,6 +54,18 @@ static enum output_style style_of(enum verdict verdict, const json_t *service)
 									     : OUTPUT_ERROR;
 }
 
+const char *verdict_caveat(const json_t *status, const json_t *service)
+{
+	bool unmonitored = describe_has_unmonitored(service);
+
+	if (verdict_find(status, service) != VERDICT_OK)
+		return "";
+	if (failover_view_obstacle(service))
+		return unmonitored ? " (not fully monitored) (no automatic failover)"
+				   : " (no automatic failover)";
+	return unmonitored ? " (not fully monitored)" : "";
+}
+
 enum output_style verdict_of_service(const json_t *status, const json_t *service,
 				     char text[VERDICT_SIZE])
 {
@@ -62,7 +74,7 @@ enum output_style verdict_of_service(const json_t *status, const json_t *service
 	snprintf(text, VERDICT_SIZE, "%s: %s", field_text(service, "name"), verdict_word(verdict));
 	if (verdict <= VERDICT_DEGRADED)
 		text_append(text, VERDICT_SIZE, " on %s", field_known(service, "holder"));
-	return style_of(verdict, service);
+	return *verdict_caveat(status, service) ? OUTPUT_WARNING : style_of(verdict, service);
 }
 
 /* ---- the line of one service ---------------------------------------------------------------- */
@@ -117,14 +129,7 @@ void verdict_print_service(FILE *out, const json_t *status, const json_t *servic
 		add_duration(line, users, " ", "");
 	if (verdict > VERDICT_DEGRADED)
 		add_cause(line, verdict, service);
-	if (verdict == VERDICT_OK && describe_has_unmonitored(service)) {
-		text_append(line, sizeof(line), " (not fully monitored)");
-		style = OUTPUT_WARNING;
-	}
-	if (verdict == VERDICT_OK && failover_view_obstacle(service)) {
-		text_append(line, sizeof(line), " (no automatic failover)");
-		style = OUTPUT_WARNING;
-	}
+	text_append(line, sizeof(line), "%s", verdict_caveat(status, service));
 	print_line(out, style, line);
 }
 
@@ -132,7 +137,7 @@ void verdict_print_service(FILE *out, const json_t *status, const json_t *servic
 
 static void print_summary(FILE *out, const json_t *status)
 {
-	unsigned count[VERDICTS] = {0}, unprotected = 0;
+	unsigned count[VERDICTS] = {0}, unprotected = 0, unmonitored = 0;
 	enum output_style style = OUTPUT_GOOD;
 	char line[LINE_SIZE], parts[LINE_SIZE / 2] = "";
 	enum verdict worst = VERDICT_OK;
@@ -145,6 +150,7 @@ static void print_summary(FILE *out, const json_t *status)
 
 		count[verdict]++;
 		unprotected += failover_view_obstacle(service) != NULL;
+		unmonitored += describe_has_unmonitored(service);
 		if (style_of(verdict, service) > style)
 			style = style_of(verdict, service);
 		if (verdict > worst) {
@@ -159,6 +165,10 @@ static void print_summary(FILE *out, const json_t *status)
 		else if (count[verdict] > 0)
 			text_join(parts, sizeof(parts), ", ", "%u %s", count[verdict],
 				  verdict_word(verdict));
+	}
+	if (worst == VERDICT_OK && unmonitored > 0) {
+		text_append(parts, sizeof(parts), "; %u not fully monitored", unmonitored);
+		style = OUTPUT_WARNING;
 	}
 	if (worst == VERDICT_OK && unprotected > 0) {
 		text_append(parts, sizeof(parts), "; no automatic failover for %u", unprotected);

@@ -30,7 +30,11 @@ enum verdict verdict_find(const json_t *status, const json_t *service);
 /* "OK", "DEGRADED", "UNKNOWN" or "DOWN". */
 const char *verdict_word(enum verdict verdict);
 
-/* Writes "zimbra: OK on astapor" or "zimbra: DOWN", and returns its style. */
+/* What qualifies an OK, such as " (no automatic failover)"; otherwise "". */
+const char *verdict_caveat(const json_t *status, const json_t *service);
+
+/* Writes "zimbra: OK on astapor" or "zimbra: DOWN", and returns its style. An OK with a caveat is a
+   warning. */
 enum output_style verdict_of_service(const json_t *status, const json_t *service,
 				     char text[VERDICT_SIZE]);
 
