@@ -210,6 +210,7 @@
 	REASON(WHY_NO_ANSWER, WARNING, "{service}: resource {resource} on {node} does not respond") \
 	REASON(WHY_LEFTOVER, WARNING, "{service}: resource {resource} is running on {node}, which is not the active node") \
 	REASON(WHY_FAILURES, NOTICE, "{service}: failure count on {node} is {n} within restart.window. To clear it, run `zcsmgr cleanup {service}`") \
+	REASON(WHY_INSPECT, NOTICE, "{service}: to read its logs or delete files, mount its disk with `zcsmgr start {service} --until {resource} --on {node}`. After the fix, run `zcsmgr start {service}`") \
 	REASON(WHY_UNLINKED, WARNING, "{service}: DRBD on {node} is not connected") \
 	/* status: the cluster and its nodes */ \
 	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still exchanging their states") \

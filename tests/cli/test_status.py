@@ -108,6 +108,19 @@ def test_a_resource_without_a_monitor_is_marked(server: FakeServer) -> None:
     assert show(server, status)[1][-1] == "services: OK (2 OK; 2 not fully monitored)"
 
 
+def test_a_resource_that_has_failed_is_not_just_stopped(server: FakeServer) -> None:
+    status = changed(situations.on_standby(), "not served", phase="stopped", holder=None)
+    status["services"][0]["resources"][3]["failed_on"] = ["astapor", "braavos"]
+    assert resource_states(show(server, status)[1])[2:] == ["stopped", "stopped; failed on astapor, braavos"]
+
+
+def test_the_standby_shows_an_optional_resource_as_failed(server: FakeServer) -> None:
+    status = changed(situations.on_standby(), "in doubt")
+    status["services"][0]["resources"][2]["failed_on"] = ["astapor"]
+    status["services"][0]["resources"][3]["failed_on"] = ["braavos"]
+    assert resource_states(show(server, status)[1])[2:] == ["failed on astapor", "started on astapor"]
+
+
 def test_a_leftover_on_the_standby_is_shown(server: FakeServer) -> None:
     status = situations.on_standby()
     status["services"][0]["resources"][1]["state"] = "up"

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What an operator reads is true on every node: is the mail served, since when, what comes next?"""
 import json
+import re
 
 import pytest
 
@@ -52,6 +53,36 @@ def test_a_full_disk_is_told_everywhere_and_journaled_once(lab, mail_disk):
     lab.exec(1, "rm", mail_disk)
     until("all is well", lambda: all(FINE in text for text in ends(lab)))
     assert len(lab.news(1, "FILESYSTEM_FINE")) == 1
+
+
+def test_a_full_disk_stays_the_cause_of_failed_starts_and_the_advice_leads_out(lab):
+    big, knob = "/opt/zimbra/big", "/run/lab/zmcontrol-start-fail"
+    lab.exec(1, "sh", "-c", f"fallocate -l $(($(stat -f -c '%a * %S' /opt/zimbra))) {big}")
+    try:
+        for node in (1, 2):
+            lab.exec(node, "touch", knob)
+        lab.zcsmgr(1, "--timeout", "1", "restart", "zimbra", "zimbra", check=False)
+
+        def while_unmounted(verb):
+            text = " ".join(lab.zcsmgr(2, verb, check=False).stdout.split())
+            return text if "failed on every eligible node" in text and \
+                text.count("before it was stopped") == 2 else None
+        for verb in ("status", "why"):
+            text = until("the starts have failed on both nodes", lambda: while_unmounted(verb), 60)
+            for node in ("astapor", "braavos"):
+                assert f"resource zimbra failed to start on {node}" in text
+                assert f"filesystem on {node}, before it was stopped: /opt/zimbra is full" in text
+            assert text.count("zcsmgr cleanup") == 1
+            assert verb == "why" or "stopped; failed on astapor, braavos" in text
+        mount, start = re.search(r"`zcsmgr (start [^`]+)`. After the fix, run `zcsmgr ([^`]+)`", text).groups()
+        assert mount == "start zimbra --until address --on braavos"
+        lab.zcsmgr(2, *mount.split())
+        lab.exec(2, "rm", big)
+    finally:
+        for node in (1, 2):
+            lab.exec(node, "rm", "-f", knob, big)
+    lab.zcsmgr(2, *start.split())
+    until("all is well", lambda: all(text.startswith("zimbra: OK on braavos") for text in ends(lab)))
 
 
 def test_a_service_on_its_way_is_not_called_well(lab):

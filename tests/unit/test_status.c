@@ -10,6 +10,8 @@
 
 #include "explain.h"
 #include "facts.h"
+#include "failed_start.h"
+#include "field.h"
 #include "resource_complaints.h"
 #include "situation.h"
 #include "status_json.h"
@@ -328,6 +330,101 @@ static void why_a_start_failed_is_shown_though_all_was_stopped_after_it(void **s
 	expect("warning", "zimbra: resource mail failed to start on astapor: timed out");
 	facts_outcome(mail, OPERATION_START, OUTCOME_OK, "");
 	assert_int_equal(count(), 0);
+}
+
+static void stop(struct fact *fact)
+{
+	facts_stopping(fact);
+	facts_outcome(fact, OPERATION_STOP, OUTCOME_OK, "");
+}
+
+static void what_a_monitor_found_is_shown_until_the_failure_is_cleared(void **state)
+{
+	struct fact *disk = &facts.of[0][0], *mail = &facts.of[0][1];
+
+	(void)state;
+	facts_outcome(disk, OPERATION_START, OUTCOME_OK, "");
+	facts_outcome(mail, OPERATION_START, OUTCOME_OK, "");
+	facts_verdict(disk, VERDICT_OK, "it is full");
+	facts_verdict(mail, VERDICT_FAILED, "no answer from smtp");
+	stop(mail);
+	stop(disk);
+	assert_int_equal(count(), 0);
+	status.services[0].barred[0] = true; /* a ban outlasts the failure count */
+	expect("warning", "zimbra: resource drbd on astapor, before it was stopped: it is full");
+	expect("warning", "zimbra: resource mail failed on astapor: no answer from smtp");
+	facts_outcome(disk, OPERATION_START, OUTCOME_OK, "");
+	stop(disk);
+	assert_int_equal(count(), 1);
+}
+
+static void a_cancelled_start_does_not_replace_the_cause(void **state)
+{
+	struct fact *mail = &facts.of[0][1];
+
+	(void)state;
+	status.services[0].failures = 1;
+	facts_outcome(mail, OPERATION_START, OUTCOME_FAILED, "slapd says no");
+	stop(mail);
+	facts_start_cancelled(mail);
+	expect("warning", "zimbra: resource mail failed to start on astapor: slapd says no");
+}
+
+static void cleanup_is_advised_once(void **state)
+{
+	json_t *lines;
+	char *text;
+
+	(void)state;
+	because(REASON_WHY_BARRED, ASTAPOR, CORE_NONE);
+	because(REASON_WHY_BARRED, BRAAVOS, CORE_NONE);
+	because(REASON_WHY_FAILURES, ASTAPOR, CORE_NONE);
+	lines = attention();
+	text = json_dumps(lines, 0);
+	assert_int_equal(json_array_size(lines), 3);
+	assert_non_null(strstr(text, "cleanup"));
+	assert_null(strstr(strstr(text, "cleanup") + 1, "cleanup"));
+	free(text);
+	json_decref(lines);
+}
+
+/* The advice if that resource alone has failed; "": there is none. */
+static void expect_next_step(unsigned failed, const char *command)
+{
+	json_t *line;
+
+	memset(facts.of[0], 0, sizeof(facts.of[0]));
+	facts_outcome(&facts.of[0][failed], OPERATION_START, OUTCOME_FAILED, "no");
+	line = failed_start_advice(&situation, &status, 0);
+	if (*command)
+		assert_non_null(strstr(field_text(line, "text"), command));
+	else
+		assert_null(line);
+	json_decref(line);
+}
+
+static void the_next_step_starts_the_disk_and_no_server_above_it(void **state)
+{
+	struct core_service_status *service = &status.services[0];
+
+	(void)state;
+	config.services[0].resource_count = 1;
+	add_resource("disk", RESOURCE_FILESYSTEM);
+	add_resource("database", RESOURCE_OCF);
+	add_resource("vip", RESOURCE_ADDRESS);
+	add_resource("smtp", RESOURCE_OCF);
+	add_resource("imap", RESOURCE_OCF);
+	service->barred[0] = true;
+	expect_next_step(2, ""); /* it is active */
+	service->phase = PHASE_STOPPED;
+	service->holder = 0;
+	expect_next_step(0, "");
+	expect_next_step(1, "");
+	expect_next_step(2, "`zcsmgr start zimbra --until disk --on astapor`");
+	expect_next_step(3, "--until disk ");
+	expect_next_step(5, "--until vip ");
+	status.nodes[0].standby = true;
+	expect_next_step(5, "");
 }
 
 static void a_cause_is_not_shown_twice(void **state)
@@ -789,6 +886,10 @@ int main(void)
 		TEST(failures_are_shown_with_the_fix),
 		TEST(a_failed_resource_is_shown_in_the_words_of_its_driver),
 		TEST(why_a_start_failed_is_shown_though_all_was_stopped_after_it),
+		TEST(what_a_monitor_found_is_shown_until_the_failure_is_cleared),
+		TEST(a_cancelled_start_does_not_replace_the_cause),
+		TEST(cleanup_is_advised_once),
+		TEST(the_next_step_starts_the_disk_and_no_server_above_it),
 		TEST(a_cause_is_not_shown_twice),
 		TEST(why_has_all_that_is_shown_of_a_service),
 		TEST(why_does_not_repeat_that_a_service_runs_nowhere),

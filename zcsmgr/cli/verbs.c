@@ -56,8 +56,9 @@ const struct cli_verb cli_verbs[] = {
 	{"start", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "start a stopped service",
 	 "Starts a service that the operator has stopped. The cluster chooses the node.\n\n"
 	 "With --until, only the resources up to RESOURCE are started. The others are left\n"
-	 "to you, so that you can install or upgrade Zimbra. A running Zimbra is left\n"
-	 "running, and nothing that you or an installer do with it counts as a failure.\n"
+	 "to you, so that you can install or upgrade Zimbra, or reach the logs and files\n"
+	 "of a service that does not start. A running Zimbra is left running, and nothing\n"
+	 "that you or an installer do with it counts as a failure.\n"
 	 "There is no failover if the node is lost. `zcsmgr start SERVICE` starts the\n"
 	 "remaining resources, or adopts those that are running.\n\n"
 	 "Options\n"

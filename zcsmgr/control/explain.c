@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "facts.h"
+#include "failed_start.h"
 #include "field.h"
 #include "names.h"
 #include "node_report.h"
@@ -236,6 +237,29 @@ static bool has_current_holder(const struct core_status *status, int index)
 	return holder != CORE_NONE && status->services[index].current[holder];
 }
 
+static bool advises_cleanup(const struct reason *reason)
+{
+	return reason->code == REASON_WHY_BARRED || reason->code == REASON_WHY_FAILURES;
+}
+
+/* One `cleanup` serves all nodes, so only the first such reason of a service advises it. */
+static bool repeats_advice(const struct core_service_status *service, const struct reason *reason)
+{
+	for (const struct reason *earlier = service->why; earlier < reason; earlier++)
+		if (advises_cleanup(earlier))
+			return advises_cleanup(reason);
+	return false;
+}
+
+/* The advice follows the first sentence. */
+static void drop_advice(json_t *line)
+{
+	const char *text = field_text(line, "text"), *end = strstr(text, ". ");
+
+	if (end)
+		json_object_set_new(line, "text", json_stringn(text, (size_t)(end - text)));
+}
+
 /* Adds a reason of the core. A monitor may see a problem that the core does not; the text must not
    call the service healthy then. */
 static void about_why(struct list *list, const struct reason *reason, bool served)
@@ -260,6 +284,8 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	if (said.code == REASON_WHY_NOT_CURRENT)
 		json_object_set_new(line, "level",
 				    json_string(names_level(names_reason_level(reason->code))));
+	if (repeats_advice(&list->status->services[reason->service], reason))
+		drop_advice(line);
 	if (*detail)
 		json_object_set_new(line, "detail", situation_text(detail));
 	add_line(list, line);
@@ -329,6 +355,8 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 	for (unsigned i = 0; i < status->service_count; i++)
 		about_service(&list, i);
 	about_resources(&list);
+	for (unsigned i = 0; i < status->service_count; i++)
+		add_line(&list, failed_start_advice(situation, status, i));
 	about_reports(&list);
 	about_daemons(&list);
 	return list.lines;

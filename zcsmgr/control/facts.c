@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "text.h"
+
 const char *facts_state_name(enum fact_state state)
 {
 	static const char *const names[] = {"unknown", "up", "down", "failed"};
@@ -42,13 +44,25 @@ static void detected(struct fact *fact, const char *text)
 	snprintf(fact->text, sizeof(fact->text), "%s", text);
 }
 
-/* Kept apart from the text, which is overwritten by the stop that follows a failed start. */
-static void remember_failure(struct fact *fact, enum outcome outcome, const char *text)
+static void keep_trouble(struct fact *fact, enum fact_trouble trouble, const char *cause)
 {
-	if (outcome == OUTCOME_OK)
-		fact->failure[0] = '\0';
-	else
-		snprintf(fact->failure, sizeof(fact->failure), "%s", *text ? text : "timed out");
+	fact->trouble = trouble;
+	text_clean(fact->cause, sizeof(fact->cause), cause, strlen(cause));
+}
+
+void facts_stopping(struct fact *fact)
+{
+	if (fact->up && fact->complaint)
+		keep_trouble(fact,
+			     fact->state == FACT_UP ? FACT_MONITOR_WARNED : FACT_MONITOR_FAILED,
+			     fact->text);
+}
+
+void facts_start_cancelled(struct fact *fact)
+{
+	fact->state = FACT_UNKNOWN;
+	fact->up = fact->foreign = fact->complaint = false;
+	fact->text[0] = '\0';
 }
 
 void facts_outcome(struct fact *fact, enum operation operation, enum outcome outcome,
@@ -63,10 +77,12 @@ void facts_outcome(struct fact *fact, enum operation operation, enum outcome out
 		return;
 	snprintf(fact->text, sizeof(fact->text), "%s", text);
 	fact->foreign = fact->complaint = false;
-	if (operation == OPERATION_START)
-		remember_failure(fact, outcome, text);
 	fact->state = state_after(operation, outcome);
 	fact->up = fact->state == FACT_UP;
+	if (fact->up)
+		keep_trouble(fact, FACT_NO_TROUBLE, "");
+	else if (operation == OPERATION_START)
+		keep_trouble(fact, FACT_START_FAILED, *text ? text : "timed out");
 }
 
 /* Some monitors also run while their resource is down, and then report it as gone. That is

@@ -15,6 +15,13 @@ enum { FACTS_TEXT_SIZE = 256 };
 
 enum fact_state { FACT_UNKNOWN, FACT_UP, FACT_DOWN, FACT_FAILED };
 
+enum fact_trouble {
+	FACT_NO_TROUBLE,
+	FACT_START_FAILED,
+	FACT_MONITOR_FAILED,
+	FACT_MONITOR_WARNED,
+};
+
 struct fact {
 	bool up; /* after the last operation; `state` has the monitor's later findings */
 	enum fact_state state;
@@ -22,7 +29,10 @@ struct fact {
 	bool complaint; /* `text` is a monitor's warning; if not `up`: it is a leftover */
 	bool foreign;	/* `text` identifies another machine that answers for it */
 	char text[FACTS_TEXT_SIZE];
-	char failure[FACTS_TEXT_SIZE]; /* why its last start failed; empty: it did not */
+	/* What was wrong with its last start, or when it was last stopped. The stop that follows a
+	   failure overwrites `text` and ends the monitor, so this is kept until the next start. */
+	enum fact_trouble trouble;
+	char cause[FACTS_TEXT_SIZE];
 };
 
 struct facts {
@@ -39,6 +49,11 @@ const char *facts_state_name(enum fact_state state);
 void facts_outcome(struct fact *fact, enum operation operation, enum outcome outcome,
 		   const char *text);
 void facts_verdict(struct fact *fact, enum verdict verdict, const char *text);
+/* Call before a stop: keeps the monitor's complaint as the trouble. */
+void facts_stopping(struct fact *fact);
+/* Call instead of facts_outcome(). A cancelled start shows nothing, so the earlier trouble stays.
+ */
+void facts_start_cancelled(struct fact *fact);
 
 void facts_fence(struct facts *facts, uint32_t nodeid, const char *text);
 const char *facts_fence_text(const struct facts *facts, uint32_t nodeid); /* empty: there is none */

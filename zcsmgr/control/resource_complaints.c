@@ -6,6 +6,7 @@
 #include "facts.h"
 #include "field.h"
 #include "json_message.h"
+#include "names.h"
 #include "node_report.h"
 #include "situation.h"
 
@@ -28,7 +29,33 @@ static bool is_io_suspended(const struct situation *situation, const struct core
 	       service->storage[self].suspended;
 }
 
-/* What is wrong with a resource that should be up; NULL: nothing. */
+/* Whether a failure on this node still counts. Until then, its cause is shown. */
+static bool has_failed_here(const struct situation *situation, const struct core_status *status,
+			    unsigned index)
+{
+	int self = situation_seen(status, situation->settings->nodeid);
+	const struct core_service_status *service = &status->services[index];
+
+	return service->failures > 0 || (self != CORE_NONE && service->barred[self]);
+}
+
+/* Only a warning, since the service may be running well on another node. */
+static json_t *earlier_trouble(const struct situation *situation, const struct fact *fact,
+			       struct reason reason)
+{
+	bool warned = fact->trouble == FACT_MONITOR_WARNED;
+	json_t *line;
+
+	if (!warned)
+		reason.code = fact->trouble == FACT_START_FAILED ? REASON_WHY_NOT_STARTED
+								 : REASON_WHY_RESOURCE_FAILED;
+	line = situation_line(situation, &reason, "%s: %s", warned ? ", before it was stopped" : "",
+			      fact->cause);
+	json_object_set_new(line, "level", json_string(names_level(REASON_WARNING)));
+	return line;
+}
+
+/* What is wrong with a resource that should be up, or was when it last ran; NULL: nothing. */
 static json_t *complaint_about(const struct situation *situation, const struct core_status *status,
 			       unsigned index, unsigned resource)
 {
@@ -42,13 +69,12 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 
 	if (status->services[index].optional_failed & 1U << resource) {
 		reason.code = REASON_WHY_OPTIONAL_FAILED;
-		words = fact->failure[0] ? fact->failure : fact->text;
+		words = fact->trouble != FACT_NO_TROUBLE ? fact->cause : fact->text;
 	} else if (!fact->up && fact->complaint) {
 		reason.code = REASON_WHY_LEFTOVER;
-	} else if (fact->state != FACT_FAILED && fact->failure[0] &&
-		   status->services[index].failures > 0) {
-		reason.code = REASON_WHY_NOT_STARTED;
-		words = fact->failure;
+	} else if (fact->state != FACT_FAILED && fact->trouble != FACT_NO_TROUBLE &&
+		   has_failed_here(situation, status, index)) {
+		return earlier_trouble(situation, fact, reason);
 	} else if (fact->state == FACT_FAILED) {
 		reason.code = REASON_WHY_RESOURCE_FAILED;
 	} else if (!fact->up || (fact->state == FACT_UP && !fact->complaint) ||
@@ -84,6 +110,32 @@ json_t *complaints_of(const struct situation *situation, const struct core_statu
 		return NULL;
 	snprintf(key, sizeof(key), "%u", status->nodes[node].nodeid);
 	return json_incref(json_object_get(situation->complaints->others, key));
+}
+
+static bool is_failure(const json_t *line)
+{
+	return field_is(line, "code", names_reason_code(REASON_WHY_NOT_STARTED)) ||
+	       field_is(line, "code", names_reason_code(REASON_WHY_RESOURCE_FAILED)) ||
+	       field_is(line, "code", names_reason_code(REASON_WHY_OPTIONAL_FAILED));
+}
+
+uint32_t complaints_failed(const struct situation *situation, const struct core_status *status,
+			   unsigned index, unsigned node)
+{
+	const struct service_config *config = &situation->config->services[index];
+	json_auto_t *complaints = complaints_of(situation, status, node);
+	uint32_t failed = 0;
+	const json_t *line;
+	size_t i;
+
+	json_array_foreach(complaints, i, line) {
+		if (!field_is(line, "service", config->name) || !is_failure(line))
+			continue;
+		for (unsigned j = 0; j < config->resource_count; j++)
+			if (field_is(line, "resource", config->resources[j].name))
+				failed |= 1U << j;
+	}
+	return failed;
 }
 
 json_t *complaints_report(const struct situation *situation, const struct core_status *status,

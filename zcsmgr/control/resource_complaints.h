@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What is wrong with resources that are up, so that the core has no reason to act: a check fails,
- * an administrator is at work, a disk fills up. The daemons exchange these complaints, so that
- * every node's status shows them. The core never sees the messages. Each is "ZCST" and an array:
+ * an administrator is at work, a disk fills up. Also why a resource has failed. The daemons
+ * exchange these complaints, so that every node's status shows them. The core never sees the
+ * messages. Each is "ZCST" and an array:
  *
  *   [{"service": NAME, "level": "warning" | "error", "text": SENTENCE, "code": REASON},
  *    ..., {"report": REPORT}]
@@ -36,6 +37,10 @@ struct complaints {
    sent none, or is not here. */
 json_t *complaints_of(const struct situation *situation, const struct core_status *status,
 		      unsigned node);
+
+/* A bit mask of the resources of a service that have failed on the node. */
+uint32_t complaints_failed(const struct situation *situation, const struct core_status *status,
+			   unsigned index, unsigned node);
 
 /* The REPORT of another node, which belongs to the situation. NULL: as above. */
 json_t *complaints_report(const struct situation *situation, const struct core_status *status,

@@ -14,6 +14,7 @@
 #include "node_report.h"
 #include "readiness.h"
 #include "redundancy.h"
+#include "resource_complaints.h"
 #include "start_report.h"
 #include "users.h"
 
@@ -108,9 +109,27 @@ static bool is_stale(const struct fact *fact, const struct core_service_status *
 	return fact->foreign;
 }
 
-static json_t *build_resources(const struct situation *situation,
-			       const struct core_service_status *service, unsigned index)
+static void add_failures(const struct situation *situation, const struct core_status *status,
+			 unsigned index, json_t *resources)
 {
+	for (unsigned node = 0; node < status->node_count; node++) {
+		uint32_t failed = complaints_failed(situation, status, index, node);
+		json_t *resource;
+		size_t i;
+
+		json_array_foreach(resources, i, resource) {
+			if (failed & 1U << i)
+				json_array_append_new(
+					json_object_get(resource, "failed_on"),
+					node_name(situation, status->nodes[node].nodeid));
+		}
+	}
+}
+
+static json_t *build_resources(const struct situation *situation, const struct core_status *status,
+			       unsigned index)
+{
+	const struct core_service_status *service = &status->services[index];
 	const struct service_config *config = &situation->config->services[index];
 	json_t *array = json_array();
 
@@ -130,8 +149,10 @@ static json_t *build_resources(const struct situation *situation,
 		set(object, "monitored", json_boolean(config_is_monitored(&config->resources[i])));
 		set(object, "state", json_string(facts_state_name(fact->state)));
 		set(object, "detail", situation_text(is_stale(fact, service) ? "" : fact->text));
+		set(object, "failed_on", json_array());
 		json_array_append_new(array, object);
 	}
+	add_failures(situation, status, index, array);
 	return array;
 }
 
@@ -251,7 +272,7 @@ static json_t *build_service(const struct situation *situation, const struct cor
 	set(object, "failover", readiness_of_service(situation, status, index, READINESS_FAILOVER));
 	set(object, "switchover",
 	    readiness_of_service(situation, status, index, READINESS_SWITCHOVER));
-	set(object, "resources", build_resources(situation, service, index));
+	set(object, "resources", build_resources(situation, status, index));
 	set(object, "nodes", build_service_nodes(situation, status, index));
 	set(object, "why", explain_why(reasons, config->name));
 	return object;

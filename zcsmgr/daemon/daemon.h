@@ -143,6 +143,8 @@ void daemon_stop(struct daemon *daemon);
 
 /* Monitors the service's resources that are up, and those that are always monitored. */
 void watches_begin(struct daemon *daemon, int service);
+/* Call after a resource has started, with the driver's message. */
+void watches_after_start(struct daemon *daemon, int service, int resource, const char *text);
 /* Call before a resource is stopped. Ends its monitor, unless it is always monitored. */
 void watches_before_stop(struct daemon *daemon, int service, int resource);
 /* Ends all monitors. */

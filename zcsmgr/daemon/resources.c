@@ -228,6 +228,20 @@ static void watch_if_idle(struct daemon *daemon, const char *name)
 		watches_begin(daemon, service);
 }
 
+static void note_outcome(struct daemon *daemon, const struct flight *flight, int service,
+			 int resource, enum outcome outcome, const char *text)
+{
+	struct fact *fact = &daemon->facts.of[service][resource];
+	bool start = flight->operation.operation == OPERATION_START;
+
+	if (start && flight->cancelled && outcome != OUTCOME_OK && outcome != OUTCOME_STUCK)
+		facts_start_cancelled(fact);
+	else
+		facts_outcome(fact, flight->operation.operation, outcome, text);
+	if (start && outcome == OUTCOME_OK)
+		watches_after_start(daemon, service, resource, text);
+}
+
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct daemon *daemon = data;
@@ -241,8 +255,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	memcpy(name, flight->service, sizeof(name));
 	find_place(daemon, flight, &service, &resource);
 	if (resource != CORE_NONE)
-		facts_outcome(&daemon->facts.of[service][resource], flight->operation.operation,
-			      outcome, text);
+		note_outcome(daemon, flight, service, resource, outcome, text);
 	if (flight->operation.operation == OPERATION_START)
 		starts_end(daemon, name);
 	if (outcome != OUTCOME_STUCK) /* called again when the child has exited */
@@ -275,8 +288,7 @@ static void fail_at_once(struct daemon *daemon, struct flight *flight, enum outc
 	uint64_t id = flight->id;
 
 	daemon_set_occasion(&occasion, flight->operation.service, flight->operation.resource, text);
-	facts_outcome(&daemon->facts.of[occasion.service][occasion.resource],
-		      flight->operation.operation, outcome, text);
+	note_outcome(daemon, flight, occasion.service, occasion.resource, outcome, text);
 	flight->id = 0;
 	report_outcome(daemon, id, outcome, &occasion);
 }
@@ -328,9 +340,12 @@ void resources_cancel(struct daemon *daemon, uint64_t id)
 {
 	struct flight *flight = find_flight(daemon, id, false);
 
-	if (!flight) /* a fence agent, if anything */
+	if (!flight) { /* a fence agent, if anything */
 		executor_cancel(daemon->executor, &fence_caller, id);
-	else if (flight->held)
+		return;
+	}
+	flight->cancelled = true;
+	if (flight->held)
 		fail_at_once(daemon, flight, OUTCOME_TIMEOUT, "");
 	else
 		executor_cancel(daemon->executor, &operation_caller, id);

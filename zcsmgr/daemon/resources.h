@@ -24,6 +24,7 @@ struct resources {
 		bool fence;
 		uint32_t nodeid; /* the fencing target */
 		bool held;	 /* it waits until executor_sweep() has succeeded */
+		bool cancelled;
 		uint64_t began_ms;
 		struct core_operation operation;
 		char service[CONFIG_NAME_SIZE], resource[CONFIG_NAME_SIZE];

@@ -54,6 +54,7 @@ void watches_begin(struct daemon *daemon, int service)
 
 void watches_before_stop(struct daemon *daemon, int service, int resource)
 {
+	facts_stopping(&daemon->facts.of[service][resource]);
 	if (!is_always_watched(daemon, service, resource))
 		unwatch(daemon, service, resource);
 }
@@ -76,7 +77,7 @@ static void log_complaint(struct daemon *daemon, const struct service_config *co
 
 	if (!is_filesystem && config->resources[resource].type != RESOURCE_ADDRESS)
 		return;
-	if (*text && strcmp(fact->text, text) != 0)
+	if (*text && (!fact->complaint || strcmp(fact->text, text) != 0))
 		records_note(daemon, REASON_WARNING,
 			     is_filesystem ? "FILESYSTEM_TROUBLE" : "ADDRESS_TROUBLE", config->name,
 			     text, NULL);
@@ -86,6 +87,19 @@ static void log_complaint(struct daemon *daemon, const struct service_config *co
 		 config->resources[resource].name);
 	records_note(daemon, REASON_NOTICE, is_filesystem ? "FILESYSTEM_FINE" : "ADDRESS_FINE",
 		     config->name, over, NULL);
+}
+
+/* Monitors begin when the whole stack is up, which a full disk may prevent. So the message of a
+   successful mount, which is always a warning, stands in for the monitor's first. */
+void watches_after_start(struct daemon *daemon, int service, int resource, const char *text)
+{
+	const struct service_config *config = &daemon->config->services[service];
+	struct fact *fact = &daemon->facts.of[service][resource];
+
+	if (config->resources[resource].type != RESOURCE_FILESYSTEM)
+		return;
+	log_complaint(daemon, config, resource, fact, text);
+	facts_verdict(fact, VERDICT_OK, text);
 }
 
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text)

@@ -66,6 +66,25 @@ bool describe_has_unmonitored(const json_t *service)
 	return false;
 }
 
+/* The nodes on which the resource has failed. An older daemon does not report them. */
+static const json_t *failed_on(const json_t *service, size_t place)
+{
+	return json_object_get(json_array_get(json_object_get(service, "resources"), place),
+			       "failed_on");
+}
+
+static bool has_failed_on_active_node(const json_t *service, size_t place)
+{
+	const json_t *node;
+	size_t i;
+
+	json_array_foreach(failed_on(service, place), i, node) {
+		if (json_is_string(node) && field_is(service, "holder", json_string_value(node)))
+			return true;
+	}
+	return false;
+}
+
 /* Without contact with the active node, its phase is only the last one known. */
 static bool is_out_of_date(const json_t *status, const json_t *service)
 {
@@ -86,6 +105,8 @@ static enum state remote_state(const json_t *status, const json_t *service, size
 	/* In maintenance, the operator may have stopped any resource. */
 	if (field_true(service, "maintenance") && verdict_find(NULL, service) != VERDICT_OK)
 		return UNKNOWN;
+	if (field_is(service, "phase", "active") && has_failed_on_active_node(service, place))
+		return FAILED;
 	if (field_is(service, "phase", "active"))
 		return place <= place_of(service, "until") ? STARTED : UNKNOWN;
 	if (step == SIZE_MAX)
@@ -125,6 +146,23 @@ static enum state state_of(const json_t *status, const json_t *service, size_t p
 
 /* ---- one service: a row for each resource --------------------------------------------------- */
 
+/* Returns whether there are any. */
+static bool add_failures(const json_t *service, size_t place, char text[DESCRIBE_SIZE])
+{
+	const json_t *node;
+	bool any = false;
+	size_t i;
+
+	json_array_foreach(failed_on(service, place), i, node) {
+		if (!json_is_string(node))
+			continue;
+		text_append(text, DESCRIBE_SIZE, "%s%s", any ? ", " : "; failed on ",
+			    json_string_value(node));
+		any = true;
+	}
+	return any;
+}
+
 enum output_style describe_resource_state(const json_t *status, const json_t *service, size_t place,
 					  char text[DESCRIBE_SIZE])
 {
@@ -138,12 +176,14 @@ enum output_style describe_resource_state(const json_t *status, const json_t *se
 	snprintf(text, DESCRIBE_SIZE, "%s", state_words[state]);
 	if (state != UNKNOWN && state != STOPPED)
 		text_append(text, DESCRIBE_SIZE, " on %s", node_of(status, service));
+	if (state == STOPPED && add_failures(service, place, text))
+		style = OUTPUT_ERROR;
 	if (state == STARTED &&
 	    is_unmonitored(json_array_get(json_object_get(service, "resources"), place))) {
 		text_append(text, DESCRIBE_SIZE, ", not monitored");
 		style = OUTPUT_WARNING;
 	}
-	/* The standby does not know which resource degrades the service. */
+	/* The standby does not know which resource has a warning. */
 	if (is_remote(status, service) && style == OUTPUT_GOOD &&
 	    verdict_find(NULL, service) != VERDICT_OK)
 		style = OUTPUT_PLAIN;

@@ -205,8 +205,10 @@ static bool can_mount(struct driver_context *context, const struct filesystem_st
 static enum outcome filesystem_start(struct driver_context *context)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
+	enum filesystem_space space = SPACE_ENOUGH;
 	struct filesystem_state state;
 	enum outcome outcome;
+	struct statvfs now;
 
 	if (filesystem_is_shared(context))
 		return filesystem_shared_start(context);
@@ -223,6 +225,8 @@ static enum outcome filesystem_start(struct driver_context *context)
 	if (filesystem_check_mount(context, &state) != VERDICT_OK)
 		return OUTCOME_FAILED;
 	filesystem_report_errors(context, state.device);
+	if (!state.read_only && statvfs(config->directory, &now) == 0)
+		filesystem_report_space(context, &now, &space);
 	return OUTCOME_OK;
 }
 
