@@ -145,12 +145,18 @@ def test_what_is_old_or_frozen_is_not_green(daemon: Daemon, web: Web) -> None:
     assert '<li class="plain"><b>braavos</b> up to date (last known)' in source
 
 
-def test_a_disconnected_replica_is_not_green(daemon: Daemon, web: Web) -> None:
+def test_the_warning_is_on_the_replica_that_misses_writes(daemon: Daemon, web: Web) -> None:
     daemon.status, _ = web_clusters.degraded(1)
     source = web.get()
     assert items(source, "services")[-2:] == ["astapor no report as seen by its peer: Outdated",
                                               "braavos up to date Primary, UpToDate, Connecting"]
-    assert '<li class="warning"><b>braavos</b> up to date' in source
+    assert '<li class="warning"><b>astapor</b> no report' in source
+    assert '<li class="good"><b>braavos</b> up to date' in source
+
+
+def test_a_disconnected_secondary_is_not_green(daemon: Daemon, web: Web) -> None:
+    daemon.status["services"][0]["nodes"][1]["storage"]["link"] = "Connecting"
+    assert '<li class="warning"><b>braavos</b> up to date' in web.get()
 
 
 # ---- nodes ---------------------------------------------------------------------------------------

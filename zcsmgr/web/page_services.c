@@ -91,6 +91,12 @@ static void write_servers(FILE *out, const json_t *progress)
 
 /* ---- the replicas --------------------------------------------------------------------------- */
 
+/* A Primary has every write, whether it is connected or not. */
+static bool misses_writes(const json_t *storage)
+{
+	return !field_is(storage, "link", "Connected") && !field_is(storage, "role", "Primary");
+}
+
 static void write_replica(FILE *out, const json_t *status, const json_t *service,
 			  const json_t *side)
 {
@@ -106,7 +112,7 @@ static void write_replica(FILE *out, const json_t *status, const json_t *service
 
 	if (style == OUTPUT_GOOD && old)
 		style = OUTPUT_PLAIN;
-	else if (style == OUTPUT_GOOD && !field_is(storage, "link", "Connected"))
+	else if (!reported || (style == OUTPUT_GOOD && misses_writes(storage)))
 		style = OUTPUT_WARNING;
 	html_write(out, "<li class=\"%s\"><b>%s</b> %s%s<p>", html_class(style), name,
 		   reported ? text : "no report", old ? " (last known)" : "");
