@@ -574,7 +574,15 @@ def test_why_of_one_service_leaves_the_others_out(server):
 
 def test_why_of_an_unknown_service_is_refused(server):
     server.answers({"result": "refused", "code": "UNKNOWN_SERVICE", "text": "no service fly"})
-    assert run("--socket", server.path, "why", "fly").returncode == REFUSED
+    result = run("--socket", server.path, "why", "fly")
+    assert (result.returncode, result.stdout) == (REFUSED, "")
+
+
+def test_a_command_that_takes_long_does_not_blame_the_daemon(server):
+    server.answers("hold")
+    result = run("--socket", server.path, "--timeout", "0.2", "start", "zimbra")
+    assert result.returncode == TIMEOUT
+    assert "the command has not finished within 0.2 s" in result.stderr
 
 
 # ---- progress ----------------------------------------------------------------------------------

@@ -24,6 +24,7 @@ struct client {
 	struct progress progress;
 	uint64_t deadline_ms;
 	long timeout_ms;
+	bool acts; /* the daemon answers only when the command has taken effect */
 };
 
 /* ---- failures ------------------------------------------------------------------------------- */
@@ -110,6 +111,11 @@ static enum cli_exit fail_receive(const struct client *client, int error)
 {
 	switch (error) {
 	case ETIMEDOUT:
+		if (client->acts)
+			return client_fail(client->options, CLI_TIMEOUT, "TIMEOUT",
+					   "the command has not finished within %.4g s, and is not "
+					   "cancelled. To see what it waits for, run `zcsmgr why`",
+					   (double)client->timeout_ms / 1000);
 		return fail_timeout(client->options, client->timeout_ms);
 	case ECONNRESET:
 		return client_fail(
@@ -157,6 +163,7 @@ struct client *client_open(const struct cli_options *options, json_t *message, l
 
 	if (client) {
 		client->options = options;
+		client->acts = usual_ms == CLIENT_ACT_MS;
 		client->timeout_ms = options->timeout_ms ? options->timeout_ms : usual_ms;
 		progress_begin(&client->progress);
 		client_restart_timeout(client);
@@ -304,6 +311,13 @@ json_t *client_query(const struct cli_options *options, const char *verb, const 
 {
 	json_auto_t *answer =
 		client_run(options, client_request(verb, service, NULL), CLIENT_READ_MS, failure);
+
+	return client_status_in(options, answer, service, failure);
+}
+
+json_t *client_status_in(const struct cli_options *options, const json_t *answer,
+			 const char *service, enum cli_exit *failure)
+{
 	json_t *status = json_object_get(answer, "status");
 
 	if (json_is_object(status)) {

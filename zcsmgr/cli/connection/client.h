@@ -69,6 +69,9 @@ json_t *client_status(const struct cli_options *options, enum cli_exit *failure)
    unless that is NULL. */
 json_t *client_query(const struct cli_options *options, const char *verb, const char *service,
 		     enum cli_exit *failure);
+/* The same for an answer that was already received, or NULL. */
+json_t *client_status_in(const struct cli_options *options, const json_t *answer,
+			 const char *service, enum cli_exit *failure);
 
 /* Leaves only that service in the status, and the problems that are about it or about all. NULL:
    leaves everything. */

@@ -6,13 +6,24 @@
 #include "field.h"
 #include "verdict.h"
 
+/* Without a status, the state is UNKNOWN. A name that is no service has no state. */
+static json_t *query(const struct cli_options *options, const char *verb, const char *service,
+		     enum cli_exit *failure)
+{
+	json_auto_t *answer =
+		client_run(options, client_request(verb, service, NULL), CLIENT_READ_MS, failure);
+	json_t *status = client_status_in(options, answer, service, failure);
+
+	if (!status && !options->json && !field_is(answer, "code", "UNKNOWN_SERVICE"))
+		verdict_print_no_status(stdout, service);
+	return status;
+}
+
 enum cli_exit status_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;
-	json_auto_t *status = client_query(options, arguments[0], arguments[1], &failure);
+	json_auto_t *status = query(options, arguments[0], arguments[1], &failure);
 
-	if (!status && !options->json)
-		verdict_print_no_status(stdout, arguments[1]);
 	if (!status)
 		return failure;
 	if (options->json)
@@ -25,12 +36,10 @@ enum cli_exit status_verb(const struct cli_options *options, char **arguments)
 enum cli_exit why_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;
-	json_auto_t *status = client_query(options, arguments[0], arguments[1], &failure);
+	json_auto_t *status = query(options, arguments[0], arguments[1], &failure);
 	const json_t *services = json_object_get(status, "services"), *service;
 	size_t i;
 
-	if (!status && !options->json)
-		verdict_print_no_status(stdout, arguments[1]);
 	if (!status)
 		return failure;
 	if (options->json)
