@@ -178,7 +178,8 @@
 	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf. Make the files identical, then run `zcsmgr reload`") \
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
 	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`. Upgrade it") \
-	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared, or accept the loss of writes with `zcsmgr confirm-down NODE --accept-loss`") \
+	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down NODE --accept-loss` gives up any writes that only the peer has") \
+	REASON(WHY_WAS_ACTIVE, NOTICE, "{service}: {node} was the last known active node, so its replica lacks writes only if the peer has run the service since. {node} cannot rule that out by itself") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
 	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks. Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \
@@ -194,7 +195,7 @@
 	REASON(WHY_STOP_FAILED, ERROR, "{service}: resource {resource} failed to stop on {node}; retrying") \
 	REASON(WHY_RETRY, WARNING, "{service}: failed on every eligible node; retrying in {s} s") \
 	REASON(WHY_STORE, ERROR, "{node} cannot write its state file, so it will not take over any service") \
-	REASON(WHY_ELECTED, INFO, "{service}: waiting for {node}, which was elected to run it") \
+	REASON(WHY_ELECTED, INFO, "{service}: {node} is next in line to start it") \
 	REASON(WHY_PREFERRED, INFO, "{service}: waiting briefly for its preferred node, {node}, to become ready") \
 	REASON(WHY_HOLDER_ABSENT, NOTICE, "{service}: was active on {node} when contact was lost") \
 	/* status: whether a service is up */ \
@@ -236,7 +237,7 @@
 	REASON(WHY_MISSING, INFO, "{node} is offline, or zcsmgrd is not running there. Start the node, and zcsmgr on it") \
 	REASON(WHY_VOTE_MISSING, INFO, "{node} is offline, and its vote may be needed for quorum. Start the node") \
 	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent. Add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
-	REASON(WHY_NOT_CURRENT, INFO, "{service}: the replica on {node} may be outdated. For its state, run `zcsmgr status {service}`") \
+	REASON(WHY_NOT_CURRENT, INFO, "{service}: the replica on {node} may be outdated until DRBD has connected and resynced it") \
 	REASON(WHY_RESYNC, INFO, "{service}: the replica on {node} is resyncing[ ({n} % done)]. Wait until it is up to date") \
 	/* why a node was elected */ \
 	REASON(ELECT_TARGET, INFO, "{service}: {node} was chosen by the operator") \
@@ -281,7 +282,7 @@
 	REASON(DONE_ALREADY, INFO, "nothing to do: already in the requested state") \
 	REASON(DONE_NOT_UP, WARNING, "{service}: in maintenance mode, but not up. It will not be started until you run `zcsmgr maintenance off {service}`") \
 	REASON(DONE_UNSERVED, WARNING, "{service}: down, because {node} is in standby. It stays down until another node can run it, or you run `zcsmgr online {node}`") \
-	REASON(FAILED_START, ERROR, "{service}: failed to start. For the reason, run `zcsmgr why {service}`") \
+	REASON(FAILED_START, ERROR, "{service}: did not become active. For the reason, run `zcsmgr why {service}`") \
 	REASON(FAILED_STOP, ERROR, "{service}: did not stop in time. For the reason, run `zcsmgr why {service}`") \
 	REASON(FAILED_RESTART, ERROR, "{service}: the restart on {node} did not complete. Run `zcsmgr why {service}`, and see `zcsmgr history --last 20` on {node}") \
 	REASON(FAILED_STANDBY, ERROR, "{node} is in standby, but still runs resources. For the reason, run `zcsmgr why`") \

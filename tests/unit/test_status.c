@@ -166,12 +166,43 @@ static void accept_loss_is_not_advised_while_a_node_has_the_service(void **state
 	(void)state;
 	status.services[0].current[1] = false;
 	because(REASON_WHY_NO_CURRENT_COPY, BRAAVOS, CORE_NONE);
-	expect("warning", "zimbra: the replica on braavos may be outdated. For its state, run "
-			  "`zcsmgr status zimbra`");
+	expect("warning",
+	       "zimbra: the replica on braavos may be outdated until DRBD has connected");
 	assert_int_equal(count(), 1);
 	status.nodes[0].self = status.nodes[0].present = false;
 	status.nodes[1].self = true;
 	expect("error", "--accept-loss");
+}
+
+/* `confirm-down` would be refused. */
+static void accept_loss_is_not_advised_while_both_nodes_are_online(void **state)
+{
+	(void)state;
+	status.services[0].holder = 0;
+	status.services[0].why_count = 0;
+	because(REASON_WHY_NO_CURRENT_COPY, ASTAPOR, CORE_NONE);
+	expect("error",
+	       "any node; the replica on astapor may be outdated until DRBD has connected");
+}
+
+static void a_dead_replication_link_is_shown_with_what_to_check(void **state)
+{
+	(void)state;
+	status.services[0].storage[0].link = STORAGE_CONNECTING;
+	expect("warning", "Connecting. If this lasts, check the replication link; `drbdadm dump`");
+}
+
+static void a_banned_node_that_is_tried_again_is_explained(void **state)
+{
+	json_t *lines;
+
+	(void)state;
+	status.services[0].barred[1] = true;
+	because(REASON_WHY_ELECTED, BRAAVOS, CORE_NONE);
+	lines = explain(&situation, &status);
+	assert_true(
+		contains(lines, "info", "next in line to start it, because no node without a ban"));
+	json_decref(lines);
 }
 
 static void an_older_version_is_named_until_it_is_upgraded(void **state)
@@ -873,6 +904,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(nothing_is_said_when_all_is_as_it_should_be),
 		TEST(a_line_shows_which_service_it_is_about),
+		TEST(accept_loss_is_not_advised_while_both_nodes_are_online),
+		TEST(a_dead_replication_link_is_shown_with_what_to_check),
+		TEST(a_banned_node_that_is_tried_again_is_explained),
 		TEST(an_older_version_is_named_until_it_is_upgraded),
 		TEST(the_worst_comes_first),
 		TEST(a_service_that_runs_nowhere_is_an_error_with_its_first_obstacle),

@@ -200,6 +200,40 @@ static const struct reason *first_why(const struct core_service_status *service)
 	return &service->why[0];
 }
 
+/* Whether a node in contact has the service and an up-to-date replica. */
+static bool has_current_holder(const struct core_status *status, int index)
+{
+	int holder = situation_seen(status, status->services[index].holder);
+
+	return holder != CORE_NONE && status->services[index].current[holder];
+}
+
+static bool are_all_in_contact(const struct list *list, int index)
+{
+	for (unsigned i = 0; i < list->status->node_count; i++) {
+		uint32_t nodeid = list->status->nodes[i].nodeid;
+		const char *name = situation_node_name(list->situation->settings, nodeid);
+
+		if (name && config_has_node(&list->situation->config->services[index], name) &&
+		    situation_seen(list->status, nodeid) == CORE_NONE)
+			return false;
+	}
+	return true;
+}
+
+/* No loss has to be accepted while a node has an up-to-date replica in use. None can be while all
+   nodes are online. */
+static struct reason without_false_advice(const struct list *list, const struct reason *reason)
+{
+	struct reason said = *reason;
+
+	if (reason->code == REASON_WHY_NO_CURRENT_COPY &&
+	    (has_current_holder(list->status, reason->service) ||
+	     are_all_in_contact(list, reason->service)))
+		said.code = REASON_WHY_NOT_CURRENT;
+	return said;
+}
+
 static void about_not_running(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
@@ -208,10 +242,11 @@ static void about_not_running(struct list *list, unsigned index)
 				.service = (int)index,
 				.resource = CORE_NONE};
 	const char *name = list->situation->config->services[index].name;
+	const struct reason cause = without_false_advice(list, first_why(service));
 	char why[512];
 	json_t *line;
 
-	situation_sentence(list->situation, first_why(service), why, sizeof(why));
+	situation_sentence(list->situation, &cause, why, sizeof(why));
 	line = situation_line(list->situation, &reason, "; %s",
 			      situation_without_service(why, name));
 	json_object_set_new(line, "cause",
@@ -229,12 +264,11 @@ static const char *detail_of(const struct situation *situation, const struct rea
 	return situation->facts->of[reason->service][reason->resource].text;
 }
 
-/* Whether a node in contact has the service and an up-to-date replica. */
-static bool has_current_holder(const struct core_status *status, int index)
+static bool is_banned(const struct core_status *status, const struct reason *reason)
 {
-	int holder = situation_seen(status, status->services[index].holder);
+	int node = situation_seen(status, reason->node);
 
-	return holder != CORE_NONE && status->services[index].current[holder];
+	return node != CORE_NONE && status->services[reason->service].barred[node];
 }
 
 static bool advises_cleanup(const struct reason *reason)
@@ -265,21 +299,20 @@ static void drop_advice(json_t *line)
 static void about_why(struct list *list, const struct reason *reason, bool served)
 {
 	const char *detail = detail_of(list->situation, reason);
-	struct reason said = *reason;
-	char step[32] = "";
+	struct reason said = without_false_advice(list, reason);
+	char more[64] = "";
 	json_t *line;
 
 	if (reason->code == REASON_WHY_ACTIVE && !served)
 		said.code = REASON_WHY_IN_DOUBT;
-	if (reason->code == REASON_WHY_NO_CURRENT_COPY &&
-	    has_current_holder(list->status, reason->service))
-		said.code = REASON_WHY_NOT_CURRENT;	   /* no loss has to be accepted */
 	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
 		add_summary(list, situation_line(list->situation, reason, " (%s)", detail));
 	if (reason->code == REASON_WHY_STARTING)
-		snprintf(step, sizeof(step), ", step %d of %u", reason->resource + 1,
+		snprintf(more, sizeof(more), ", step %d of %u", reason->resource + 1,
 			 list->situation->config->services[reason->service].resource_count);
-	line = situation_line(list->situation, &said, "%s", step);
+	if (reason->code == REASON_WHY_ELECTED && is_banned(list->status, reason))
+		snprintf(more, sizeof(more), ", because no node without a ban can");
+	line = situation_line(list->situation, &said, "%s", more);
 	json_object_set_new(line, "code", json_string(names_reason_code(reason->code)));
 	if (said.code == REASON_WHY_NOT_CURRENT)
 		json_object_set_new(line, "level",
@@ -297,12 +330,17 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 	struct reason reason = {.service = (int)index,
 				.resource = CORE_NONE,
 				.node = list->status->nodes[node].nodeid};
+	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
+	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
+			  are_all_in_contact(list, (int)index);
+	const char *advice =
+		". If this lasts, check the replication link; `drbdadm dump` shows its addresses";
 	char resync[32] = "";
 
 	reason.code = REASON_WHY_UNLINKED;
 	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED)
-		add_line(list, situation_line(list->situation, &reason, ": %s",
-					      names_link(storage->link)));
+		add_line(list, situation_line(list->situation, &reason, ": %s%s",
+					      names_link(storage->link), link_fails ? advice : ""));
 	if (storage->syncing)
 		snprintf(resync, sizeof(resync), ", resync %u %% done",
 			 list->situation->steady ? 0 : storage->percent);

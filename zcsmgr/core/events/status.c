@@ -301,6 +301,20 @@ static void why_held(const struct core *core, struct core_service_status *status
 		because(core, status, service, REASON_MOVING, next);
 }
 
+/* Without its peer, a node that has rebooted cannot prove that its replica is up to date. The
+   operator may know that the peer has been off all the time. */
+static void why_last_active(const struct core *core, struct core_service_status *status,
+			    const struct service *service)
+{
+	const struct core_durable_service *durable = service->durable;
+	int other = disk_other_node(core, service, core->self);
+
+	if (durable->last_epoch != 0 && durable->last_epoch == durable->epoch &&
+	    other != CORE_NONE && !core->nodes[other].presence.present &&
+	    election_obstacle(core, service, core->self) == REASON_WHY_NO_CURRENT_COPY)
+		because(core, status, service, REASON_WHY_WAS_ACTIVE, core->self);
+}
+
 static void why_waiting(const struct core *core, struct core_service_status *status,
 			const struct service *service)
 {
@@ -400,6 +414,8 @@ static void why_of_service(const struct core *core, struct core_service_status *
 		why_waiting(core, status, service);
 	}
 	why_nodes(core, status, service);
+	if (!here && core->self != CORE_NONE)
+		why_last_active(core, status, service);
 	/* The peers can rely on the lease of a lost node only if its watchdog was armed. */
 	if (here && model_mode(core) == MODE_THIRD_VOTE && watchdog_ms(core, holder) == 0)
 		because(core, status, service, REASON_WHY_UNARMED, holder);
