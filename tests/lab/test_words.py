@@ -74,7 +74,7 @@ def test_a_full_disk_stays_the_cause_of_failed_starts_and_the_advice_leads_out(l
                 assert f"filesystem on {node}, before it was stopped: /opt/zimbra is full" in text
             assert text.count("zcsmgr cleanup") == 1
             assert verb == "why" or "stopped; failed on astapor, braavos" in text
-        mount, start = re.search(r"`zcsmgr (start [^`]+)`. After the fix, run `zcsmgr ([^`]+)`", text).groups()
+        mount, start = re.findall(r"`zcsmgr (start [^`]+)`", text)
         assert mount == "start zimbra --until address --on braavos"
         lab.zcsmgr(2, *mount.split())
         lab.exec(2, "rm", big)
