@@ -53,7 +53,7 @@ static void a_problem_is_logged_once_and_its_end_too(void **state)
 	(void)state;
 	begin_active();
 	daemon_->problems.starting.limit_ms = 0;
-	complain(0, "95 % full. Delete some files");
+	complain(0, "95 % full; see `df`. Delete some files");
 	complain(1, "a passing remark");
 	pass(1500);
 	complain(1, "");
@@ -64,7 +64,7 @@ static void a_problem_is_logged_once_and_its_end_too(void **state)
 	complain(0, "");
 	wait_until_logged(
 		"warning WHY_COMPLAINT: resolved: zimbra: resource filesystem on astapor");
-	assert_null(strstr(logged("PROBLEM_ENDED"), "Delete"));
+	assert_non_null(strstr(logged("PROBLEM_ENDED"), "95 % full\n"));
 	assert_false(has_logged("96 %"));
 	assert_false(has_logged("a passing remark"));
 }

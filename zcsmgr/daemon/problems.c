@@ -134,18 +134,19 @@ static bool is_logged(const struct daemon *daemon, const struct problem *problem
 	return false;
 }
 
-/* Repeats neither the cause nor the advice, which follow the first sentence of a problem. */
+/* Repeats neither the cause nor the advice, which follow the first clause of a problem. */
 static void describe_end(const json_t *line, char *text, size_t size)
 {
 	const char *problem = field_text(line, "text");
-	const char *end = strstr(problem, *field_text(line, "cause") ? "; " : ". ");
+	const char *end = problem;
 
+	while (*end && !(strchr(".;", end[0]) && end[1] == ' '))
+		end++;
 	if (topic_of(line).kind == TOPIC_WAIT)
 		snprintf(text, size, "resolved: %s: no longer waiting for %s",
 			 field_text(line, "service"), field_text(line, "about"));
 	else
-		snprintf(text, size, "resolved: %.*s",
-			 (int)(end ? (size_t)(end - problem) : strlen(problem)), problem);
+		snprintf(text, size, "resolved: %.*s", (int)(end - problem), problem);
 }
 
 static void log_event(struct daemon *daemon, const struct problem *problem, bool ended)
