@@ -32,7 +32,8 @@
  *            "code": "ACQUIRED", "service": "zimbra", "resource": "drbd", "about": "braavos",
  *            "number": 7, "text": "sentence", "detail": "what the driver said"}
  *           (service, resource, about, detail only where they apply; the codes PROBLEM and
- *           PROBLEM_ENDED add "problem", the code of a warning or error of the status)
+ *           PROBLEM_ENDED add "problem", the code of a warning or error of the status; OUTAGE*
+ *           may add "bound": "at least" | "at most")
  *
  * LOSSES:   {"seen": "8cd0c5ee6036105e:a1e6778831bd008a", "problem": why this is unknown,
  *            "since": SECONDS | null, "mails": 12, "others": 3, "all": true, "remark": TEXT | null,

@@ -41,6 +41,7 @@ def takeover():
         record("OPERATOR_MOVE", "zimbra: the operator requested a move to astapor", -7000, **service),
         record("ACQUIRED", "zimbra: acquired by astapor (epoch 6)", -6990, **service,
                about="astapor"),
+        record("ACTIVE", "zimbra: active on astapor", -6960, **service, about="astapor"),
         record("NODE_LOST", "astapor is unreachable", -500, level="warning",
                about="astapor"),
         record("NODE_JOINED", "astapor joined the cluster", -480, about="astapor"),
@@ -765,7 +766,7 @@ def test_history_tells_the_last_takeover_as_a_timeline(server):
 
 def test_the_timeline_begins_when_the_lost_node_was_last_heard(server):
     records = takeover()
-    records[4]["number"] = 6300
+    records[5]["number"] = 6300
     shown = " ".join(history(server, records=records).stdout.split())
     assert "0.0 s last heartbeat from astapor 6.3 s astapor is unreachable" in shown
     assert "zimbra: active on braavos after 40 s (9.5 s to acquire" in shown
@@ -809,7 +810,7 @@ def test_a_step_under_way_is_shown(server):
 def test_history_of_one_service(server):
     records = takeover() + [record("ACQUIRED", "wiki: acquired by astapor (epoch 2)", 70,
                                    service="wiki", about="astapor")]
-    assert "wiki: start on astapor" in history(server, records=records).stdout
+    assert "wiki: move to astapor" in history(server, records=records).stdout
     assert "zimbra: failover to braavos" in history(server, "zimbra", records=records).stdout
     assert server.requests[-1] == {"verb": "history", "service": "zimbra"}
 
@@ -847,7 +848,7 @@ def test_history_lines_have_date_node_and_sentence(server):
 
 @pytest.mark.parametrize("since, expected", [
     ("2025-11-26 03:10:00", 1), ("2025-11-26T03:10:00", 1), ("2025-11-26 03:10", 1),
-    ("2025-11-26", 16), ("2025-11-26 03:00:55", 14), ("2025-11-27", 0), ("0s", 0)])
+    ("2025-11-26", 17), ("2025-11-26 03:00:55", 14), ("2025-11-27", 0), ("0s", 0)])
 def test_history_since_a_time(server, since, expected):
     shown = json.loads(history(server, "--since", since, "--json").stdout)
     assert len(shown) == expected

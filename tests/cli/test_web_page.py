@@ -8,7 +8,7 @@ import pytest
 import situations
 import web_clusters
 from conftest import run
-from test_cli import record
+from test_cli import record, takeover
 from test_web import Daemon, Page, Web, daemon, web  # noqa: F401
 
 
@@ -203,3 +203,18 @@ def test_recent_events_are_listed_newest_first_without_steps_and_bookkeeping(dae
     assert listed[:2] == ["2025-11-26 03:10:18 resolved: the disk is full",
                           "2025-11-26 03:10:15 the disk is full (99 %)"]
     assert [item.split()[-1] for item in listed[2:]] == [str(i) for i in range(19, 9, -1)]
+
+
+def test_a_resolved_problem_is_good_news(daemon: Daemon, web: Web) -> None:
+    daemon.records = [record("PROBLEM_ENDED", "resolved: the disk is full", 63, level="error")]
+    assert re.search(r'<li class="good">.*resolved: the disk is full', web.get())
+
+
+def test_the_timeline_of_an_open_outage_does_not_end_in_green(daemon: Daemon, web: Web) -> None:
+    daemon.records = takeover() + [
+        record("DISK_SUSPENDED", "zimbra: DRBD suspended I/O", 500, service="zimbra"),
+        record("OUTAGE", "zimbra: not served", 500, service="zimbra", about="braavos", number=0)]
+    timeline = section(web.get(), "timeline")
+    assert "<h2>Current outage</h2>" in timeline
+    assert "DRBD suspended I/O" in timeline and 'class="good"' not in timeline
+    assert '<p class="error">zimbra: the outage is still open: not served for ' in timeline

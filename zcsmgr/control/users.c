@@ -74,6 +74,65 @@ enum users_state users_state_now(const struct situation *situation,
 	return is_in_doubt(situation, status, index, holder) ? USERS_IN_DOUBT : USERS_SERVED;
 }
 
+/* node 0: any. */
+static bool has_why(const struct core_service_status *service, enum reason_code code, uint32_t node)
+{
+	for (unsigned i = 0; i < service->why_count; i++)
+		if (service->why[i].code == code && (node == 0 || service->why[i].node == node))
+			return true;
+	return false;
+}
+
+/* Other complaints, such as little free space, can last for weeks while the service is served. */
+static bool is_failing(const struct situation *situation, const struct core_status *status,
+		       unsigned index, int holder)
+{
+	json_auto_t *complaints = complaints_of(situation, status, (unsigned)holder);
+	json_t *line;
+	size_t i;
+
+	json_array_foreach(complaints, i, line) {
+		if (field_is(line, "service", situation->config->services[index].name) &&
+		    (field_is(line, "code", "WHY_NO_ANSWER") ||
+		     field_is(line, "code", "WHY_RESOURCE_FAILED")))
+			return true;
+	}
+	return false;
+}
+
+/* No node in contact has the service. In maintenance mode, the core does not look for it. */
+static enum users_evidence evidence_unheld(const struct core_status *status,
+					   const struct core_service_status *service)
+{
+	if (!status->connected || (service->maintenance && service->holder == 0))
+		return EVIDENCE_NONE;
+	if (has_why(service, REASON_WHY_CLEARANCE, 0) || service->maintenance)
+		return EVIDENCE_LOST;
+	return may_run_unseen(service) || !status->settled ? EVIDENCE_NONE : EVIDENCE_DOWN;
+}
+
+enum users_evidence users_evidence_now(const struct situation *situation,
+				       const struct core_status *status, unsigned index)
+{
+	const struct core_service_status *service = &status->services[index];
+	enum users_state state = users_state_now(situation, status, index);
+	int holder = situation_seen(status, service->holder);
+
+	if (holder == CORE_NONE)
+		return evidence_unheld(status, service);
+	if (status->nodes[holder].silent && !status->nodes[holder].self)
+		return EVIDENCE_LOST;
+	if (state == USERS_UNKNOWN)
+		return service->until ? EVIDENCE_DOWN : EVIDENCE_NONE;
+	if (state == USERS_NOT_SERVED)
+		return service->phase == PHASE_ACTIVE ? EVIDENCE_FROZEN : EVIDENCE_DOWN;
+	if (has_why(service, REASON_WHY_CARRIER, service->holder))
+		return EVIDENCE_DOWN;
+	return state == USERS_IN_DOUBT && is_failing(situation, status, index, holder)
+		       ? EVIDENCE_FAILING
+		       : EVIDENCE_SERVED;
+}
+
 static void change_state(struct users *users, enum users_state state, struct users_since now)
 {
 	bool short_doubt = users->state == USERS_IN_DOUBT && state == USERS_SERVED &&

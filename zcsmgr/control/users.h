@@ -30,10 +30,24 @@ struct users {
 	enum core_phase phase;
 };
 
+/* What this node knows of a service, in the detail that the account of an outage needs. The order
+   matters: first served, then not served, then unknown. */
+enum users_evidence {
+	EVIDENCE_SERVED,
+	EVIDENCE_FAILING, /* active, but a resource has failed or does not respond */
+	EVIDENCE_DOWN,
+	EVIDENCE_FROZEN, /* active, but DRBD has suspended I/O */
+	EVIDENCE_NONE,	 /* for now: a heartbeat is late, or resources are being probed */
+	EVIDENCE_LOST,	 /* a node that is out of contact may be running it */
+};
+
 const char *users_state_name(enum users_state state);
 
 enum users_state users_state_now(const struct situation *situation,
 				 const struct core_status *status, unsigned service);
+
+enum users_evidence users_evidence_now(const struct situation *situation,
+				       const struct core_status *status, unsigned service);
 
 /* To be called whenever something has changed: times are measured from call to call. */
 void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation,

@@ -99,6 +99,7 @@ static void switch_config(struct daemon *daemon)
 	in_force_switched(daemon);
 	facts_carry(&daemon->facts, old, daemon->config);
 	users_carry(daemon->users, old, daemon->config);
+	outages_carry(daemon, old);
 	carriers_begin_again(daemon);
 	reach_begin_again(daemon, old);
 	gateway_begin_again(daemon, old);
@@ -224,6 +225,7 @@ static void update_observers(struct daemon *daemon)
 	daemon_situation(daemon, &situation);
 	core_status(daemon->core, situation.now_ms, &status);
 	users_follow(daemon->users, &situation, &status);
+	outages_follow(daemon, &situation, &status);
 	complaints_tell(&daemon->complaints, daemon->cluster, &situation, &status);
 	agents_follow(daemon, &status);
 	reach_follow(daemon, &status);

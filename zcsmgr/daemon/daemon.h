@@ -28,6 +28,7 @@
 #include "lifecycle.h"
 #include "losses.h"
 #include "membership.h"
+#include "outages.h"
 #include "problems.h"
 #include "reach.h"
 #include "resource_complaints.h"
@@ -111,6 +112,7 @@ struct daemon {
 	struct agents agents;
 	struct alerts alerts;
 	struct problems problems;
+	struct outages outages;
 	struct losses losses;
 	struct debug_log debug_log;
 };

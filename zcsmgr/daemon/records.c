@@ -90,8 +90,10 @@ void records_add(struct daemon *daemon, const struct reason *reason)
 	struct reason logged = *reason;
 
 	/* The outage began when the node fell silent, not when Corosync gave it up. */
-	if (reason->code == REASON_NODE_LOST)
+	if (reason->code == REASON_NODE_LOST) {
 		logged.number = membership_silence_ms(daemon, reason->node);
+		outages_node_lost(daemon, logged.number);
+	}
 	records_note_reason(daemon, &logged, detail_of(daemon, reason));
 	unfinished_fencing_note(daemon, reason);
 	/* The service may have been upgraded, which can put its default settings back. */

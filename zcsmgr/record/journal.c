@@ -34,6 +34,7 @@ struct record {
 	size_t size;
 	uint64_t kind;
 	double time;
+	bool exempt;   /* from the rate limit */
 	unsigned more; /* later similar events that were only counted */
 };
 
@@ -69,7 +70,10 @@ struct journal {
 
 static struct record begin_record(const json_t *event)
 {
+	const char *code = json_string_value(json_object_get(event, "code"));
+
 	return (struct record){
+		.exempt = code && strncmp(code, "OUTAGE", strlen("OUTAGE")) == 0,
 		.kind = journal_record_kind(event),
 		.time = json_number_value(json_object_get(event, "time")),
 	};
@@ -90,7 +94,7 @@ static bool is_rate_limited(struct journal *journal, const struct record *fresh)
 		if (count++ == 0)
 			newest = record;
 	}
-	if (count < ALIKE || fresh->time - newest->time >= ALIKE_PAUSE_S)
+	if (fresh->exempt || count < ALIKE || fresh->time - newest->time >= ALIKE_PAUSE_S)
 		return false;
 	newest->more++;
 	return true;
@@ -326,6 +330,11 @@ const char *journal_next(const struct journal *journal, uint64_t *number)
 	if (*number >= journal->end)
 		return NULL;
 	return journal->records[(*number)++ % JOURNAL_RECORDS].line;
+}
+
+uint64_t journal_count(const struct journal *journal)
+{
+	return journal->end;
 }
 
 const char *journal_trouble(struct journal *journal)

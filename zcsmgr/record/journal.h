@@ -28,6 +28,7 @@ struct journal_entry {
 	const char *problem; /* its code, if the event is the beginning or end of one */
 	const char *service, *resource, *about;
 	const char *server, *start; /* one of the resource's servers; its `start` setting */
+	const char *bound;	    /* "at least", "at most": the number is only a bound */
 	uint64_t number;
 	const char *text;
 	const char *detail;
@@ -47,7 +48,7 @@ void journal_set_node(struct journal *journal, const char *node);
  *
  * Events are similar if they differ only in numbers and addresses. After twenty similar events, at
  * most one is added every five minutes and the others are only counted, so that a flood cannot push
- * out important events.
+ * out important events. The events of an outage are exempt: a missing one would falsify it.
  */
 const json_t *journal_add(struct journal *journal, const struct journal_entry *entry);
 
@@ -62,6 +63,9 @@ json_t *journal_history(const struct journal *journal, const char *service, unsi
 /* Returns the line of the first event from *number on, and advances *number past it. NULL: no such
  * event yet. The events in memory are numbered from 0. */
 const char *journal_next(const struct journal *journal, uint64_t *number);
+
+/* The number that the next event will get. */
+uint64_t journal_count(const struct journal *journal);
 
 /* Describes why the file cannot be written; NULL if it can. */
 const char *journal_trouble(struct journal *journal);

@@ -61,6 +61,7 @@ json_t *journal_record_make(const struct journal_entry *entry, const char *node)
 	set_text(record, "about", entry->about);
 	set_text(record, "server", entry->server);
 	set_text(record, "start", entry->start);
+	set_text(record, "bound", entry->bound);
 	json_object_set_new(record, "number", json_integer((json_int_t)entry->number));
 	json_object_set_new(record, "text", text_value(entry->text));
 	set_text(record, "detail", detail);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "page_events.h"
 
+#include <sys/param.h>
+
 #include "field.h"
 #include "html.h"
 #include "timeline.h"
@@ -44,7 +46,7 @@ void page_events_write_recent(FILE *out, const json_t *recent)
 		char when[HTML_MOMENT_SIZE], text[2048];
 
 		html_write(out, "<li class=\"%s\"><time>%s</time> <span>%s</span></li>\n",
-			   html_class(output_level(field_text(record, "level"))),
+			   html_class(timeline_style(record)),
 			   html_moment(when, field_number(record, "time")),
 			   field_sentence(record, text, sizeof(text)));
 	}
@@ -53,25 +55,25 @@ void page_events_write_recent(FILE *out, const json_t *recent)
 	      out);
 }
 
-/* ---- the last failover ---------------------------------------------------------------------- */
+/* ---- the last outage ------------------------------------------------------------------------ */
 
 /* An event marks the end of a step, so its bar begins at the previous event. */
 static void write_event(FILE *out, const struct timeline *timeline, size_t at, double from_s)
 {
 	const json_t *record = json_array_get(timeline->records, at);
-	double to_s = timeline_seconds(timeline, at);
+	double at_s = timeline_seconds(timeline, at), to_s = MAX(at_s, from_s);
 	double all_s = timeline_seconds(timeline, timeline->last),
 	       unit = all_s > 0 ? 1000 / all_s : 0;
 	char text[2048], seconds[32], left[32], width[32];
 
-	snprintf(seconds, sizeof(seconds), "%.1f s", to_s);
+	snprintf(seconds, sizeof(seconds), "%.1f s", at_s);
 	snprintf(left, sizeof(left), "%.1f", from_s * unit);
 	snprintf(width, sizeof(width), "%.1f", (to_s - from_s) * unit + 5);
 	html_write(out,
 		   "<li class=\"%s\"><time>%s</time> <span>%s</span><svg viewBox=\"0 0 1005 1\" "
 		   "preserveAspectRatio=\"none\" aria-hidden=\"true\"><rect x=\"%s\" width=\"%s\" "
 		   "height=\"1\"/></svg></li>\n",
-		   html_class(output_level(field_text(record, "level"))), seconds,
+		   html_class(timeline_style(record)), seconds,
 		   field_sentence(record, text, sizeof(text)), left, width);
 }
 
@@ -85,8 +87,9 @@ void page_events_write_timeline(FILE *out, const json_t *records)
 	if (!timeline_find(records, NULL, &timeline))
 		return;
 	html_write(out,
-		   "<section id=\"timeline\"><h2>Last failover, move or start</h2>\n<p>%s</p>\n"
+		   "<section id=\"timeline\"><h2>%s</h2>\n<p>%s</p>\n"
 		   "<ol class=\"timeline\">\n",
+		   timeline.active ? "Last outage" : "Current outage",
 		   timeline_heading(&timeline, text));
 	if (timeline_opening(&timeline, text))
 		html_write(out, "<li><time>0.0 s</time> <span>%s</span></li>\n", text);
@@ -94,7 +97,7 @@ void page_events_write_timeline(FILE *out, const json_t *records)
 		if (!timeline_tells(&timeline, i))
 			continue;
 		write_event(out, &timeline, i, previous_s);
-		previous_s = timeline_seconds(&timeline, i);
+		previous_s = MAX(timeline_seconds(&timeline, i), 0);
 	}
 	style = timeline_sum(&timeline, text);
 	html_write(out, "</ol>\n<p class=\"%s\">%s</p></section>\n", html_class(style), text);

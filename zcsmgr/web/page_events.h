@@ -12,7 +12,7 @@ json_t *page_events_choose(const json_t *records);
 /* Lists the result of page_events_choose(). */
 void page_events_write_recent(FILE *out, const json_t *recent);
 
-/* Shows the last failover, move or start as a timeline, if there is one. */
+/* Shows the open or the last outage as a timeline, if there is one. */
 void page_events_write_timeline(FILE *out, const json_t *records);
 
 #endif

@@ -51,7 +51,7 @@ static double seconds_at(const struct timeline *timeline, uint64_t when_ms)
 {
 	const json_t *first = json_array_get(timeline->records, timeline->first);
 
-	return timeline->silence_s + ((double)when_ms - field_number(first, "boot_ms")) / 1000;
+	return timeline->lead_s + ((double)when_ms - field_number(first, "boot_ms")) / 1000;
 }
 
 static json_t *build_measured(const struct mail_watch *watch, const struct timeline *timeline)

@@ -120,7 +120,8 @@ json_t *outage_build(const struct timeline *timeline, const struct outage_cause 
 bool outage_find(const json_t *records, const char *service, const struct outage_cause *cause,
 		 struct timeline *timeline)
 {
-	if (!timeline_find(records, service, timeline) || !timeline->active)
+	if (!timeline_find(records, service, timeline) || !timeline->active ||
+	    timeline->acquired == TIMELINE_NONE)
 		return false;
 	for (size_t i = timeline->acquired; i-- > 0;)
 		if (field_is(json_array_get(records, i), "code", cause->code)) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The verb history: the last failover as a timeline, or a part of the event log. */
+/* The verb history: the last outage as a timeline, or a part of the event log. */
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -97,8 +97,8 @@ static void print_record(const json_t *record)
 	snprintf(prefix, sizeof(prefix), "%s.%03d  %-8.20s  ", date,
 		 milliseconds < 1000 ? milliseconds : 999, field_text(record, "node"));
 	output_text(stdout, OUTPUT_PLAIN, prefix);
-	output_wrap(stdout, output_level(field_text(record, "level")),
-		    field_sentence(record, text, sizeof(text)), output_columns(prefix), 27);
+	output_wrap(stdout, timeline_style(record), field_sentence(record, text, sizeof(text)),
+		    output_columns(prefix), 27);
 }
 
 /* Whether the selection reaches back beyond the events in the answer. */
@@ -146,7 +146,8 @@ static enum cli_exit show_timeline(const struct cli_options *options, const json
 	else if (timeline_find(records, service, &timeline))
 		timeline_print(stdout, &timeline);
 	else
-		puts("This node's event log has no failover, move or start.\n`zcsmgr history "
+		puts("This node's event log has no outage, failover, move or start.\n`zcsmgr "
+		     "history "
 		     "--all` shows every event.");
 	return CLI_DONE;
 }

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Logs each outage of a service, from its last moment of service until it is served again. Every
+ * node does so, whichever node was active. `zcsmgr history` builds its timeline on these events:
+ *
+ *   OUTAGE_POSSIBLE   the active node is out of contact, and may still be serving
+ *   OUTAGE            the service is not served
+ *   OUTAGE_STOPPED    the same, and the operator has stopped it
+ *   OUTAGE_ENDED      it is served again
+ *   OUTAGE_WITHDRAWN  follows OUTAGE_POSSIBLE: the same node has been active all the time
+ *
+ * Each has the milliseconds since the last moment of service as its number, so the newest one is
+ * enough for a reader, and for a daemon that starts during the outage.
+ */
+#ifndef ZCSMGR_OUTAGES_H
+#define ZCSMGR_OUTAGES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "config.h"
+#include "core.h"
+
+struct daemon;
+struct situation;
+
+/* In the order of the list above. */
+enum outage_event {
+	OUTAGE_POSSIBLE,
+	OUTAGE_DOWN,
+	OUTAGE_STOPPED,
+	OUTAGE_ENDED,
+	OUTAGE_WITHDRAWN,
+};
+
+/* How the logged length relates to the true one, if this node has not seen all of the outage. */
+enum outage_bound { OUTAGE_EXACT, OUTAGE_AT_LEAST, OUTAGE_AT_MOST };
+
+struct outages {
+	struct outage {
+		bool followed;
+		bool counting; /* the last moment of service is in the past; it is began_ms */
+		bool open;     /* `event` is logged, and no end yet */
+		bool unseen;   /* at the last call, this node could not see the service */
+		enum outage_event event;
+		enum outage_bound bound, logged_bound;
+		int64_t began_ms;  /* negative: before this boot */
+		int64_t ended_ms;  /* of the previous outage */
+		uint64_t position; /* of `event` in the event log */
+		uint32_t node;	   /* nodeid of the node that served last; 0: unknown */
+	} of[CONFIG_SERVICES];
+	uint64_t lost_heard_ms; /* the last message of the node that was lost last; 0: none */
+};
+
+/* To be called whenever something has changed. */
+void outages_follow(struct daemon *daemon, const struct situation *situation,
+		    const struct core_status *status);
+/* Corosync has lost a node, which has been silent for that long. */
+void outages_node_lost(struct daemon *daemon, uint64_t silence_ms);
+/* Call after a reload: maps each service to its new index by name. */
+void outages_carry(struct daemon *daemon, const struct config *old);
+
+#endif
