@@ -30,13 +30,18 @@ static bool runs_any(const struct sim *sim, int node, int service)
 	return runs_from(sim, node, service, 0);
 }
 
-/* S1 and S4 assume that the watchdog of an active node is not paused with it. Once a failover has
-   relied on such a watchdog, they are not judged for that node. Its writes still are. */
+/* The promises assume that the watchdog of an active node is not paused with it. */
+static bool is_reset_overdue(const struct sim *sim, int node)
+{
+	return has_leases(sim) && machine_is_overdue(sim, node);
+}
+
+/* Once a failover has relied on a paused watchdog, what runs on that node is not judged. Its writes
+   still are. */
 static void note_zombies(struct sim *sim, int node, int service)
 {
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if (i != node && has_leases(sim) && machine_is_overdue(sim, i) &&
-		    runs_any(sim, i, service))
+		if (i != node && is_reset_overdue(sim, i) && runs_any(sim, i, service))
 			sim->machines[i].zombie = true;
 }
 
@@ -340,10 +345,11 @@ void verify_done(struct sim *sim, const struct core_command *command)
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		for (int j = 0; j < (int)sim->cluster.node_count; j++) {
 			bool meant = command->service == CORE_NONE || command->service == i;
+			bool runs = runs_any(sim, j, i) && !is_reset_overdue(sim, j);
 
-			if ((command->verb == CORE_VERB_STOP && meant && runs_any(sim, j, i)) ||
+			if ((command->verb == CORE_VERB_STOP && meant && runs) ||
 			    (command->verb == CORE_VERB_STANDBY &&
-			     command->nodeid == (uint32_t)j + 1 && runs_any(sim, j, i)) ||
+			     command->nodeid == (uint32_t)j + 1 && runs) ||
 			    (command->verb == CORE_VERB_MAINTENANCE && meant &&
 			     has_not_heard(sim, j, i, command)))
 				broken(sim, "S6", "a command reported success, but %s still has %s",

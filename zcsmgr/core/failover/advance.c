@@ -193,6 +193,9 @@ void advance_service(struct core *core, struct service *service)
 	/* In maintenance, an operation in progress finishes, and only probes begin. */
 	if (maintenance_is_on(service) && service->local.phase != PHASE_UNKNOWN)
 		return;
+	/* The service may have failed over during a pause. A start would take its VIP back. */
+	if (lease_is_in_doubt(core))
+		return;
 	switch (service->local.phase) {
 	case PHASE_UNKNOWN:
 		adoption_advance(core, service);
