@@ -15,6 +15,7 @@ sys.path.append(os.path.join(TESTS, "vm"))
 from bmc import SESSION_S  # noqa: E402
 from cluster import BOARD_S, Cluster  # noqa: E402
 from machines import Machines  # noqa: E402
+from shipped import RECOMMENDED  # noqa: E402
 from watched import NAMES, VIP, Auditor, LabError  # noqa: E402
 from witness import Witness  # noqa: E402
 
@@ -59,12 +60,12 @@ class Screen:
 
 
 def all_well(lab):
-    """Every node is a member, the disks are equal, the service is active."""
+    """Every node is a member, the disks are equal, the service is active and can fail over."""
     status = lab.status(1)
     if not status or not all(node["present"] for node in status["nodes"]):
         return False
     service = status["services"][0]
-    return service["phase"] == "active" and all(
+    return service["phase"] == "active" and service["failover"]["ready"] and all(
         side.get("storage") and side["storage"]["link"] == "Connected" and
         side["storage"]["disk"] == "UpToDate" and not side["storage"]["syncing"]
         for side in service["nodes"])
@@ -75,10 +76,11 @@ def number(name):
 
 
 def start(screen, lab, boards):
-    screen.heading("Start a two-node cluster and send mail")
-    lab.up(mode="fencing")
+    screen.heading("Start the recommended installation and send mail")
+    lab.up(**({"mode": "recommended"} if isinstance(lab, Machines) else RECOMMENDED))
     screen.say("astapor and braavos are powered on; Corosync and zcsmgrd are starting")
-    screen.say(f"Corosync uses its default token of {lab.options['token'] // 1000} s; {boards}")
+    screen.say("they have fence agents, a quorum device and watchdogs, with the times of conf/")
+    screen.say(boards)
     lab.until("the service is active", lambda: all_well(lab), 60)
     screen.say("the service is active")
     screen.show(lab, 1, "status")
@@ -107,7 +109,7 @@ def lose_power(screen, lab, witness):
 
 def come_back(screen, lab, lost, holder):
     screen.heading(f"{NAMES[lost - 1]} rejoins")
-    lab.until("the fence agent switches it on", lambda: lab.is_on(lost))
+    lab.wait_powered_on(lost)
     screen.say(f"the fence agent powered {NAMES[lost - 1]} on")
     lab.until("it is back and in sync", lambda: all_well(lab), 60)
     screen.say(f"{NAMES[lost - 1]} is online and its replica is up to date; "
