@@ -170,7 +170,7 @@ set_tests_properties(lab.month PROPERTIES LABELS vm TIMEOUT 3600 RESOURCE_LOCK p
 add_pytest(lab.routine lab lab test_routine.py)
 set_tests_properties(lab.routine PROPERTIES LABELS vm TIMEOUT 5400 RESOURCE_LOCK processors)
 
-# The same stories in the lab and on real kernels, where one of them is in every run. The machines
+# The same stories in the lab and on real kernels. The machines
 # are booted once for all; what they boot from is made before that, beside other tests.
 add_test(NAME vm.image COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/image)
 add_test(NAME vm.up COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm up)
@@ -182,15 +182,17 @@ set_tests_properties(vm.image vm.up vm.down PROPERTIES LABELS vm
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 set_tests_properties(vm.up vm.down PROPERTIES ${quiet})
 
-set(first test_power.py::test_the_active_loses_its_power_in_a_burst_of_mail)
-add_pytest(vm.smoke smoke scenarios --machines ${first})
+# One failover of the recommended installation is in every run. It boots machines of its own.
+set(first test_recommended.py::test_the_active_node_loses_power_in_a_burst_of_mail)
+add_pytest(vm.smoke smoke vm ${first})
+set_tests_properties(vm.smoke PROPERTIES FIXTURES_REQUIRED image)
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/test_*.py)
 foreach(source ${scenarios})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(lab.scenarios.${theme} lab scenarios ${source})
 	if(NOT theme STREQUAL drbd_9) # which the machines' kernel does not have
-		add_pytest(vm.${theme} vm scenarios --machines -m "not lab" --deselect ${first} ${source})
+		add_pytest(vm.${theme} vm scenarios --machines -m "not lab" ${source})
 	endif()
 endforeach()
 set_tests_properties(lab.scenarios.power lab.scenarios.service PROPERTIES ${long})
@@ -198,7 +200,7 @@ file(GLOB vm_tests CONFIGURE_DEPENDS vm/test_*.py)
 foreach(source ${vm_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
-	add_pytest(vm.${theme} vm vm ${source})
+	add_pytest(vm.${theme} vm vm --deselect ${first} ${source})
 endforeach()
 # These boot machines of their own, several times.
 set_tests_properties(vm.setup vm.setup_power_cuts vm.setup_examples vm.adopt PROPERTIES TIMEOUT 5400)

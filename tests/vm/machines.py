@@ -18,6 +18,7 @@ import cluster  # noqa: E402
 import corosync_nodes  # noqa: E402
 import guest_agent  # noqa: E402
 import qnetd  # noqa: E402
+import shipped  # noqa: E402
 import wdat  # noqa: E402
 from cluster import NAMES, SMTP_PORT, SOURCE, VIP, LabError, read, run, until, write  # noqa: E402
 
@@ -91,6 +92,8 @@ class Machines(cluster.Cluster):
         votes = "" if witness else "\ttwo_node: 1\n"
         if self.options["mode"] == "third-vote":
             votes = qnetd.device(short=self.options["short"])
+        if self.options["mode"] == "recommended":
+            votes = qnetd.device(**shipped.QDEVICE)
         return text + ("}\nquorum {\n\tprovider: corosync_votequorum\n" + votes + "}\n"
                        "logging {\n\tto_syslog: yes\n\tto_stderr: no\n}\n")
 
@@ -109,7 +112,11 @@ class Machines(cluster.Cluster):
   restart = { limit = 1; window = 600; };
 } );
 """
-        if self.options["mode"] == "fencing":
+        if self.options["mode"] == "recommended":
+            text = text.replace("  stack =", f"  carrier_grace = {shipped.CARRIER_GRACE_S};\n  stack =")
+            text += (f"stall_grace = {shipped.STALL_GRACE_S};\n"
+                     f"watchdog = {{ timeout = {shipped.WATCHDOG_S}; lease = {shipped.LEASE_S}; }};\n")
+        if self.options["mode"] in ("fencing", "recommended"):
             entries = [f'  {{ node = "{NAMES[node - 1]}"; agent = "fence_ipmilan";\n'
                        f'    options = {{ ip = "10.77.3.10{node}"; username = "zcsmgr"; '
                        f'password = "{BMC_PASSWORD}"; lanplus = true; cipher = 3; }}; }}'
@@ -342,7 +349,10 @@ class Machines(cluster.Cluster):
 
     # ---- the whole ------------------------------------------------------------------------
 
-    def up(self, mode="fencing", token=3000, boot=True, kernel=("", "")):
+    def up(self, mode="fencing", token=None, boot=True, kernel=("", "")):
+        """mode: manual, fencing, or recommended, which has fence agents, a quorum device, watchdogs and
+        the times of conf/. The others have Corosync's default token."""
+        token = token or (shipped.TOKEN_MS if mode == "recommended" else cluster.TOKEN_MS)
         if os.path.exists(self.base):
             raise LabError(f"machines are up in {self.base}, or were left there; `vm down` first")
         subprocess.run([os.path.join(HERE, "image")], check=True, stdin=subprocess.DEVNULL)
@@ -355,6 +365,8 @@ class Machines(cluster.Cluster):
             for node in self.nodes:
                 self._make_machine(node)
                 self._start_bmc(node)
+            if mode == "recommended":
+                self.start_qnetd()
             if boot:
                 for node in self.nodes:
                     self.boot(node)
