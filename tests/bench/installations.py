@@ -28,8 +28,6 @@ WATCHDOG_S = 5
 # The shortest that sbd accepts: it distrusts a quorum device whose sync_timeout is longer.
 SBD_WATCHDOG_S = 6
 PRIORITY_DELAY_S = 15
-HANDLERS = """fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
-\t\tafter-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";"""
 # A fenced node stays off, since a reboot would make the failover wait for the power-on, too. An emulated
 # machine looks overloaded, and Pacemaker would run only one action at a time.
 PROPERTIES = "property stonith-enabled=true stonith-action=off load-threshold=1000%"
@@ -151,7 +149,7 @@ def pacemaker(lab: Servers, qdevice: bool) -> None:
     lab.exec(1, BY_HAND, "stop", timeout=180)
     for node in reversed(lab.nodes):
         lab.exec(node, "drbdadm", "down", "optzimbra")
-        lab.put(node, "/etc/drbd.d/optzimbra.res", re.sub("fence-peer .*", HANDLERS, lab.drbd_res()))
+        pacemaker_cluster.set_handlers(lab, node)
     if qdevice:
         # `systemctl enable` would reload systemd three times, which takes long in emulation.
         lab.both("sh", "-ec", "systemctl add-requires corosync.service sbd.service; "

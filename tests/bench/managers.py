@@ -128,7 +128,7 @@ class ByHand:
             lab.exec(node, "sh", "-ec", "systemctl stop zcsmgr; "
                      "rm /etc/systemd/system/multi-user.target.wants/zcsmgr.service", timeout=900)
         # Who types the commands has seen to it that a lost peer is off, and says so at once.
-        lab.both("sh", "-c", """sed -i 's/fence-peer .*/fence-peer "exit 7";/' /etc/drbd.d/*.res""")
+        lab.both("sh", "-c", """sed -i 's/fence-peer ".*/fence-peer "exit 7";/' /etc/drbd.d/*.res""")
         until("the disks are connected",
               lambda: "cs:Connected" in lab.observed(1)["/proc/drbd"], 60)
         for service in services or ["zimbra"]:

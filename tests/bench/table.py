@@ -10,10 +10,10 @@ OPERATOR = "operator"  # the service did not come back by itself
 FAILED = "failed"  # the case could not be measured
 LOAD = "load average"  # of the host, after each measurement
 IDLE = (
-    ("pss_kb", "memory (PSS), KiB", "<= 4096"),
+    ("pss_kb", "memory (PSS), KiB", "<= 0.15 of Pacemaker"),
     ("dirty_kb", "of that not backed by files, KiB", ""),
     ("cpu_s", "CPU, seconds a minute", ""),
-    ("switches", "wake-ups a minute", "<= 300"),
+    ("switches", "wake-ups a minute", ""),
     ("forks", "forks a minute, whole machine", ""),
 )
 

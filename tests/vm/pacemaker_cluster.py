@@ -9,6 +9,16 @@ from watched import NAMES, until
 
 GUEST = os.path.join(SOURCE, "tests", "bench", "guest")
 AGENTS = "/usr/lib/ocf/resource.d/btactic"
+HANDLERS = """\t\tfence-peer "/usr/lib/drbd/crm-fence-peer.sh";
+\t\tafter-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";"""
+
+
+def set_handlers(lab, node):
+    """Replaces zcsmgr's fence-peer handler by Pacemaker's. Fails at once if DRBD refuses the file."""
+    text, count = re.subn(r"(?m)^\t+fence-peer .*", HANDLERS, lab.drbd_res())
+    assert count == 1, "conf/optzimbra.res must have one fence-peer handler"
+    lab.put(node, "/etc/drbd.d/optzimbra.res", text)
+    lab.exec(node, "drbdadm", "dump", "optzimbra")
 
 
 def begin(lab, patience_s=None, text=None, at_boot=True):

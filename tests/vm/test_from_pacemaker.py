@@ -17,8 +17,6 @@ BLOCK = re.compile(r"\bOn (both nodes|one node):\n\n((?: {4}.*\n)+)", re.M)
 MAILS_A_SECOND = 0.5  # Pacemaker takes much of an emulated machine
 CHECKS = 'checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ];'
 RESOURCE = "/etc/drbd.d/optzimbra.res"
-HANDLERS = '''fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
-\t\tafter-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";'''
 
 
 def blocks(begin, end):
@@ -59,7 +57,7 @@ def prepare(lab):
         lab.exec(node, "sh", "-ec", "systemctl disable --now zcsmgr; "
                  "rm -r /etc/zcsmgr/zcsmgr.conf /var/lib/zcsmgr/*; drbdadm down optzimbra; "
                  "ip route replace default via 172.17.18.10", timeout=240)
-        lab.put(node, RESOURCE, re.sub("fence-peer .*", HANDLERS, lab.drbd_res()))
+        pacemaker_cluster.set_handlers(lab, node)
     # A busy host makes emulated machines slow, and whoever is late with a stop is fenced.
     pacemaker_cluster.begin(lab, patience_s=600)
 
