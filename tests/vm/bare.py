@@ -18,9 +18,8 @@ DISK_MB = 1500
 THIRD = 3  # the machine for the quorum device
 SETUP_S = 1500
 FENCE = {node: f"fence_ipmilan,ip=10.77.3.10{node},username=zcsmgr,lanplus=1,cipher=3" for node in (1, 2)}
-# Emulated machines stall for seconds.
 OPTIONS = (f"--link 10.77.2.0/24 --fence astapor={FENCE[1]} --fence braavos={FENCE[2]} "
-           "--password-file /root/bmc --timing tolerant --installer /root/zcs --yes")
+           "--password-file /root/bmc --installer /root/zcs --yes")
 NEW_PAIR = f"zcsmgr setup braavos --name zcs-ha.got.com --address 172.17.18.190 {OPTIONS}"
 ADOPT = f"zcsmgr setup braavos --adopt --qdevice {qnetd.ADDRESS} {OPTIONS}"
 CONTROL = "Package: zimbra-core\nVersion: 10.1\nArchitecture: all\nMaintainer: none\nDescription: stand-in\n"

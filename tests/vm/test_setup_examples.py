@@ -35,7 +35,7 @@ def test_an_example_is_set_up_moves_and_is_undone(built, service):
     options, store, find = EXAMPLES[service]
     before = [built.shell(node, FILES) for node in built.nodes]
     command = (f"zcsmgr setup braavos --service {service} --name service.got.com --address 172.17.18.190/24 "
-               f"--link 10.77.2.0/24 --volume-group vg0 --size 200M --timing tolerant {options} --yes")
+               f"--link 10.77.2.0/24 --volume-group vg0 --size 200M {options} --yes")
     with audited(built):
         built.type(command).finish()
         built.shell(1, store)
