@@ -33,9 +33,8 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr monitor\n",
 	 monitor_verb},
-	{"history", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT,
-	 "show the last failover or move, or the event log",
-	 "Shows the last failover, move or start as a timeline: its cause, the proof that\n"
+	{"history", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "show the last outage, or the event log",
+	 "Shows the open or the last outage as a timeline: its cause, the proof that\n"
 	 "no other node was running the service, and the duration of each step. The source\n"
 	 "is this node's event log. With SERVICE, events of other services are left out.\n"
 	 "The timeline hides the daemon's internal events; the options below show them.\n\n"
