@@ -122,10 +122,7 @@ target_link_libraries(zcsmgr-simulate PRIVATE cli simulator)
 target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
 add_dependencies(zcsmgr zcsmgr-simulate)
 
-# What `zcsmgr import` runs.
-file(GLOB import CONFIGURE_DEPENDS zcsmgr/import/*.py)
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/import ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/import SYMBOLIC)
-# What `zcsmgr setup`, `replace-node`, `grow` and `verify` run.
+# What `zcsmgr setup`, `replace-node`, `grow`, `verify` and `import` run.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
 
 # The status for browsers and Prometheus, as a program and a package of its own.
@@ -150,7 +147,6 @@ install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-install(FILES ${import} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/import)
 install(DIRECTORY zcsmgr/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
 	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
 

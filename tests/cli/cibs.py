@@ -6,10 +6,10 @@ from typing import Any, Dict, List, NamedTuple, Sequence
 
 from conftest import run
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr" / "import"))
-from main import convert, text_of  # noqa: E402
-from notes import taken  # noqa: E402
-from source import Refusal  # noqa: E402,F401
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr" / "setup"))
+from importer.command import convert, text_of  # noqa: E402
+from importer.notes import taken  # noqa: E402
+from importer.source import Refusal  # noqa: E402,F401
 
 NODES = ("lys", "myr")
 

@@ -12,7 +12,6 @@
 #include "program.h"
 
 #define DAEMON	  "zcsmgrd"
-#define IMPORTER  "import/main.py"
 #define SETUP	  "setup/main.py"
 #define SIMULATOR "zcsmgr-simulate"
 #define CONFIG	  "/etc/zcsmgr/zcsmgr.conf"
@@ -48,22 +47,24 @@ enum cli_exit check_verb(const struct cli_options *options, char **arguments)
 	return CLI_FAILED;
 }
 
-/* Executes a Python program with `first` and then `rest`, which ends with NULL, as arguments. */
-static enum cli_exit run_python(const char *verb, const char *program, const char *first,
-				const char *const *rest)
+/* Executes the Python program in zcsmgr/setup/, which calls this command in turn. `arguments`
+   begins with the verb, and ends with NULL. */
+static enum cli_exit run_python(const char *const *arguments)
 {
-	char path[PATH_MAX];
+	const char *verb = arguments[0];
+	char path[PATH_MAX], self[PATH_MAX];
 	/* -B: it leaves no compiled files behind, which no package would remove. */
-	const char *argv[PYTHON_ARGUMENTS] = {"python3", "-EsB", path, first};
+	const char *argv[PYTHON_ARGUMENTS] = {"python3", "-EsB", path, self};
 
-	for (unsigned count = 4; *rest; rest++) {
+	for (unsigned count = 4; *arguments; arguments++) {
 		if (count == PYTHON_ARGUMENTS - 1) {
 			output_error("too many arguments; see `zcsmgr %s --help`", verb);
 			return CLI_USAGE;
 		}
-		argv[count++] = *rest;
+		argv[count++] = *arguments;
 	}
-	helper_program_path(program, R_OK, path);
+	program_beside("zcsmgr", self, sizeof(self));
+	helper_program_path(SETUP, R_OK, path);
 	if (access(path, R_OK) != 0) {
 		output_error("%s is missing; reinstall the package zcsmgr", path);
 		return CLI_FAILED;
@@ -74,25 +75,22 @@ static enum cli_exit run_python(const char *verb, const char *program, const cha
 	return CLI_FAILED;
 }
 
-/* Runs the Python program in zcsmgr/import/. */
 enum cli_exit import_verb(const struct cli_options *options, char **arguments)
 {
 	char timeout[32];
-	const char *rest[] = {timeout, options->json ? "json" : "text", arguments[1], NULL};
+	const char *form = options->json ? "json" : "text";
+	const char *parsed[] = {arguments[0], cli_color_name(options), timeout, form, arguments[1],
+				NULL};
 
 	snprintf(timeout, sizeof(timeout), "%.3f",
 		 (double)(options->timeout_ms ? options->timeout_ms : IMPORT_MS) / 1000);
-	return run_python(arguments[0], IMPORTER, cli_color_name(options), rest);
+	return run_python(parsed);
 }
 
-/* Runs the Python program in zcsmgr/setup/, which calls this command in turn. */
 enum cli_exit setup_program_verb(const struct cli_options *options, char **arguments)
 {
-	char self[PATH_MAX];
-
 	(void)options;
-	program_beside("zcsmgr", self, sizeof(self));
-	return run_python(arguments[0], SETUP, self, (const char *const *)arguments);
+	return run_python((const char *const *)arguments);
 }
 
 /* Runs the program in zcsmgr/simulate/. DRBD runs zcsmgr as its fence-peer handler, so the

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """main.py ZCSMGR VERB ARGUMENT...: the program behind `zcsmgr setup`, `replace-node`, `grow` and `verify`.
 
-With the verb crash-test it is the helper that sends and counts mails.
+With the verb import it converts a CIB, and with crash-test it is the helper that sends and counts mails.
+These two have their own arguments and output, and need no root.
 ZCSMGR is the path of the calling command. README.md has a map of the files."""
 import argparse
 import importlib
@@ -50,6 +51,8 @@ def interrupt(number: int, frame: object) -> NoReturn:
 
 
 def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
+    if verb == "import":
+        return int(importlib.import_module("importer.command").main(*arguments))
     if verb == "crash-test":
         return int(importlib.import_module("mailtest.command").main(arguments))
     console = Console(as_json="--json" in arguments)

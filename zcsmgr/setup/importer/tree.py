@@ -3,7 +3,7 @@
 attribute or a value that the converter does not know cannot be lost silently."""
 from typing import Callable, Dict, Iterator, List, Optional, Set, TypeVar
 
-from notes import todo
+from importer.notes import todo
 
 T = TypeVar("T")
 WITHOUT_EFFECT = ("id", "description")

@@ -2,10 +2,10 @@
 """Converts the operations of a resource to its timeouts and its monitor."""
 from typing import Dict, List, Optional
 
-from conf import Group
-from notes import differs, todo
-from pacemaker import Pacemaker, Resource, Settings
-from values import STOPPED, flag_of, role_of, score_of, seconds_of
+from importer.conf import Group
+from importer.notes import differs, todo
+from importer.pacemaker import Pacemaker, Resource, Settings
+from importer.values import STOPPED, flag_of, role_of, score_of, seconds_of
 
 LONGEST = {"start_timeout": 7200, "stop_timeout": 7200, "monitor_interval": 86400, "monitor_timeout": 600}
 DEFAULTS = {"drbd": (240, 100, 0, 20), "lvm": (60, 60, 0, 20), "filesystem": (60, 60, 0, 20),

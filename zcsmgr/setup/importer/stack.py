@@ -5,14 +5,14 @@ import re
 from itertools import chain, count
 from typing import Callable, Dict, List, NamedTuple, Optional
 
-from conf import OCF_OPTIONS_SIZE, Group, is_host, is_instance, is_key, is_name, is_path, is_value
-from conflicts import values_of
-from kinds import TYPES, unit_of
-from networks import network_of
-from notes import differs, todo
-from pacemaker import Pacemaker, Resource
-from times import DEFAULTS, LONGEST, times_of
-from values import flag_of
+from importer.conf import OCF_OPTIONS_SIZE, Group, is_host, is_instance, is_key, is_name, is_path, is_value
+from importer.conflicts import values_of
+from importer.kinds import TYPES, unit_of
+from importer.networks import network_of
+from importer.notes import differs, todo
+from importer.pacemaker import Pacemaker, Resource
+from importer.times import DEFAULTS, LONGEST, times_of
+from importer.values import flag_of
 
 
 def plain_path(text: str) -> str:

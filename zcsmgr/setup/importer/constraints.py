@@ -4,11 +4,11 @@ import re
 from itertools import product
 from typing import Dict, List, NamedTuple, Optional
 
-from notes import differs, todo
-from pacemaker import ALL_NODES, Colocation, Connectivity, Location, Nodes, Order, Pacemaker
-from rules import Rules
-from tree import Element
-from values import INFINITY, PROMOTED, STARTED, STOPPED, flag_of, role_of, score_of
+from importer.notes import differs, todo
+from importer.pacemaker import ALL_NODES, Colocation, Connectivity, Location, Nodes, Order, Pacemaker
+from importer.rules import Rules
+from importer.tree import Element
+from importer.values import INFINITY, PROMOTED, STARTED, STOPPED, flag_of, role_of, score_of
 
 ACTIONS = ("start", "promote", "stop", "demote")
 STARTS, STOPS = set(ACTIONS[:2]), set(ACTIONS[2:])

@@ -3,10 +3,10 @@
 from itertools import combinations
 from typing import Dict, List, Set
 
-from notes import todo
-from pacemaker import Location, Pacemaker
-from parts import Part
-from values import INFINITY, flag_of, score_of, sum_of
+from importer.notes import todo
+from importer.pacemaker import Location, Pacemaker
+from importer.parts import Part
+from importer.values import INFINITY, flag_of, score_of, sum_of
 
 
 class Placement:

@@ -4,12 +4,12 @@ checked against the result, and is a to-do unless the result satisfies it."""
 from itertools import product
 from typing import Dict, List, Set, Tuple, Union
 
-from conf import ALL_RESOURCES
-from conflicts import is_volume, lies_in
-from kinds import TYPES, is_cloned_unit, type_of
-from notes import differs, todo
-from pacemaker import Colocation, Order, Pacemaker, Resource
-from values import INFINITY, PROMOTED, STARTED, UNPROMOTED
+from importer.conf import ALL_RESOURCES
+from importer.conflicts import is_volume, lies_in
+from importer.kinds import TYPES, is_cloned_unit, type_of
+from importer.notes import differs, todo
+from importer.pacemaker import Colocation, Order, Pacemaker, Resource
+from importer.values import INFINITY, PROMOTED, STARTED, UNPROMOTED
 
 
 class Part:

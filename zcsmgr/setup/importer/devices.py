@@ -3,12 +3,12 @@
 import re
 from typing import Dict, NamedTuple, Optional
 
-from conf import OPTIONS, Group, is_key, is_name, is_value
-from notes import differs, todo
-from pacemaker import ALL_NODES, Nodes, Pacemaker, Resource
-from services import ignore_recovery
-from stack import META
-from values import score_of, seconds_of
+from importer.conf import OPTIONS, Group, is_key, is_name, is_value
+from importer.notes import differs, todo
+from importer.pacemaker import ALL_NODES, Nodes, Pacemaker, Resource
+from importer.services import ignore_recovery
+from importer.stack import META
+from importer.values import score_of, seconds_of
 
 # A cluster-glue plugin that fence_ipmilan replaces, and the agent's name for each option ("": none).
 IPMI_PLUGIN = "external/ipmi"

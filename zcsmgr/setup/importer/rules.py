@@ -5,9 +5,9 @@ import re
 from functools import reduce
 from typing import Any, Callable, Dict, List, Optional, Tuple
 
-from notes import todo
-from pacemaker import ALL_NODES, Node, Nodes
-from tree import Element
+from importer.notes import todo
+from importer.pacemaker import ALL_NODES, Node, Nodes
+from importer.tree import Element
 
 COMPARISONS: Dict[str, Callable[[Any, Any], bool]] = {
     "eq": operator.eq, "ne": operator.ne, "lt": operator.lt, "gt": operator.gt, "lte": operator.le,

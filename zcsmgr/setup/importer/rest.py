@@ -4,9 +4,9 @@ the tables here know that the setting or its value has no effect, or that the di
 import re
 from typing import Dict, Optional, Tuple
 
-from notes import Say, differs, todo
-from pacemaker import Pacemaker, Settings
-from values import flag_of, seconds_of
+from importer.notes import Say, differs, todo
+from importer.pacemaker import Pacemaker, Settings
+from importer.values import flag_of, seconds_of
 
 Meanings = Dict[str, Tuple[Optional[str], Optional[Say], str]]
 

@@ -3,9 +3,9 @@
 import re
 from typing import Dict, Optional, Tuple
 
-from conf import is_agent, is_unit
-from notes import Say, differs, todo
-from pacemaker import Resource
+from importer.conf import is_agent, is_unit
+from importer.notes import Say, differs, todo
+from importer.pacemaker import Resource
 
 # In default start order. "source" is not a resource, but a setting of a VIP.
 TYPES = ("drbd", "lvm", "filesystem", "address", "systemd", "ocf", "zimbra", "source")

@@ -3,14 +3,14 @@
 import re
 from typing import Callable, List, Optional, Set, TypeVar
 
-from conf import ALL_RESOURCES, DISKS, NODES, RESOURCES, SERVICES, Group, is_name
-from conflicts import conflict, lacks_disk, values_of
-from notes import differs, todo
-from pacemaker import Pacemaker, Resource
-from parts import Part, divide
-from placement import Placement
-from stack import Entry, add_to_disk, add_to_stack
-from values import INFINITY, PROMOTED, STARTED, flag_of, role_of, score_of, seconds_of
+from importer.conf import ALL_RESOURCES, DISKS, NODES, RESOURCES, SERVICES, Group, is_name
+from importer.conflicts import conflict, lacks_disk, values_of
+from importer.notes import differs, todo
+from importer.pacemaker import Pacemaker, Resource
+from importer.parts import Part, divide
+from importer.placement import Placement
+from importer.stack import Entry, add_to_disk, add_to_stack
+from importer.values import INFINITY, PROMOTED, STARTED, flag_of, role_of, score_of, seconds_of
 
 T = TypeVar("T")
 DAY = 86400

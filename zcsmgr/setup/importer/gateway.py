@@ -3,10 +3,10 @@
 import ipaddress
 from typing import List, Optional
 
-from conf import is_host
-from notes import differs, todo
-from pacemaker import Connectivity, Pacemaker, Resource
-from services import Service, dismiss_clone_settings
+from importer.conf import is_host
+from importer.notes import differs, todo
+from importer.pacemaker import Connectivity, Pacemaker, Resource
+from importer.services import Service, dismiss_clone_settings
 
 
 def vips_of(service: Service) -> List[str]:

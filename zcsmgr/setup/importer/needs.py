@@ -2,11 +2,11 @@
 """Converts anonymous clones of units to 'needs' of the services that depend on them."""
 from typing import List
 
-from conf import NEEDS
-from kinds import is_cloned_unit, unit_of
-from notes import todo
-from pacemaker import Pacemaker
-from services import Service, dismiss_clone_settings
+from importer.conf import NEEDS
+from importer.kinds import is_cloned_unit, unit_of
+from importer.notes import todo
+from importer.pacemaker import Pacemaker
+from importer.services import Service, dismiss_clone_settings
 
 
 def write_needs(pacemaker: Pacemaker, services: List[Service]) -> None:

@@ -3,11 +3,11 @@
 all, since one of two power supplies does not prove a node off."""
 from typing import Dict, List, NamedTuple, Optional, Set, Tuple
 
-from conf import ENTRIES, LEVELS, Group
-from devices import Device, read_device, write_device
-from notes import differs, todo
-from pacemaker import Level, Pacemaker
-from values import flag_of, seconds_of
+from importer.conf import ENTRIES, LEVELS, Group
+from importer.devices import Device, read_device, write_device
+from importer.notes import differs, todo
+from importer.pacemaker import Level, Pacemaker
+from importer.values import flag_of, seconds_of
 
 ACTIONS = ("off", "poweroff", "reboot")
 Identity = Tuple[str, Tuple[Tuple[str, str], ...]]

@@ -3,8 +3,8 @@
 evaluated for each node."""
 from typing import Callable, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Set, Tuple, TypeVar
 
-from networks import Network
-from values import flag_of
+from importer.networks import Network
+from importer.values import flag_of
 
 T = TypeVar("T")
 Nodes = FrozenSet[int]  # indexes into Pacemaker.nodes

@@ -3,13 +3,13 @@
 import re
 from typing import Dict, List, Optional
 
-from constraints import Constraints
-from notes import todo
-from pacemaker import ALL_NODES, Agent, Level, Node, Operation, Pacemaker, Resource, Settings
-from rules import Rules
-from source import EXPORT_HINT, Refusal
-from tree import Element
-from values import role_of, score_of
+from importer.constraints import Constraints
+from importer.notes import todo
+from importer.pacemaker import ALL_NODES, Agent, Level, Node, Operation, Pacemaker, Resource, Settings
+from importer.rules import Rules
+from importer.source import EXPORT_HINT, Refusal
+from importer.tree import Element
+from importer.values import role_of, score_of
 
 MEMBERS = {"resources": ("primitive", "group", "clone", "master", "bundle"), "group": ("primitive",),
            "clone": ("primitive", "group"), "master": ("primitive", "group"), "bundle": ("primitive",)}

@@ -14,7 +14,7 @@ from typing import Any, Callable, Dict, List, Optional, Tuple
 from xml.etree.ElementTree import ParseError, XMLParser
 from xml.parsers import expat
 
-from tree import Element
+from importer.tree import Element
 
 SIZE = 16 << 20
 ELEMENTS, DEPTH = 20000, 32  # a cluster of 8 services has some hundred elements

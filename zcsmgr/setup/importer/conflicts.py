@@ -3,7 +3,7 @@
 import re
 from typing import Iterator, List, Optional, Set, Tuple
 
-from conf import Group, is_path
+from importer.conf import Group, is_path
 
 UNIQUE = {"drbd": ["resource"], "lvm": ["group"], "filesystem": ["device", "directory"], "address": ["ip"],
           "systemd": ["unit"], "ocf": ["instance"], "zimbra": ["directory"]}
