@@ -3,8 +3,8 @@
 
 source.py loads the CIB, and reader.py converts it to the model in pacemaker.py. parts.py groups the
 resources into services, and placement.py finds their nodes. services.py, stack.py, needs.py, gateway.py and
-fencing.py write zcsmgr.conf, within the rules in conf.py and conflicts.py. notes.py collects what it cannot
-express.
+fencing.py write zcsmgr.conf, within the rules in limits.py and conflicts.py. notes.py collects what it
+cannot express.
 
 Nothing is dropped by default. tree.py reports each element and attribute that was not read, rest.py each
 setting that was not taken, and parts.py each order and colocation that the finished stacks do not satisfy."""
@@ -17,9 +17,10 @@ import textwrap
 from contextlib import suppress
 from typing import Any, List, Optional
 
-from importer.conf import FILE_SETTINGS, FILE_SIZE, Group, write
+from base.conf import Group, document
 from importer.fencing import has_watchdog, write_fencing
 from importer.gateway import write_gateway
+from importer.limits import FILE_SETTINGS, FILE_SIZE
 from importer.needs import write_needs
 from importer.networks import read_networks
 from importer.notes import Note, taken
@@ -67,7 +68,7 @@ def convert(file: Optional[str]) -> Group:
 
 
 def text_of(conf: Group) -> str:
-    text = "".join(f"\n{write(value, f'{key} = ')};\n" for key, value in conf.items())
+    text = document(conf)
     text = HEAD + (SECRETS if SECRET.search(text) else "") + text
     if len(text.encode()) >= FILE_SIZE or text.count("=") + text.count(":") > FILE_SETTINGS:
         raise Refusal("the result exceeds the size limit of zcsmgr.conf. Check that this is the right file")

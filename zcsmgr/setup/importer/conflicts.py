@@ -3,7 +3,8 @@
 import re
 from typing import Iterator, List, Optional, Set, Tuple
 
-from importer.conf import Group, is_path
+from base.conf import Group
+from importer.limits import is_path
 
 UNIQUE = {"drbd": ["resource"], "lvm": ["group"], "filesystem": ["device", "directory"], "address": ["ip"],
           "systemd": ["unit"], "ocf": ["instance"], "zimbra": ["directory"]}

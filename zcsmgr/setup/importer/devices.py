@@ -3,7 +3,8 @@
 import re
 from typing import Dict, NamedTuple, Optional
 
-from importer.conf import OPTIONS, Group, is_key, is_name, is_value
+from base.conf import Group
+from importer.limits import OPTIONS, is_key, is_name, is_value
 from importer.notes import differs, todo
 from importer.pacemaker import ALL_NODES, Nodes, Pacemaker, Resource
 from importer.services import ignore_recovery

@@ -3,8 +3,9 @@
 all, since one of two power supplies does not prove a node off."""
 from typing import Dict, List, NamedTuple, Optional, Set, Tuple
 
-from importer.conf import ENTRIES, LEVELS, Group
+from base.conf import Group
 from importer.devices import Device, read_device, write_device
+from importer.limits import ENTRIES, LEVELS
 from importer.notes import differs, todo
 from importer.pacemaker import Level, Pacemaker
 from importer.values import flag_of, seconds_of

@@ -3,7 +3,7 @@
 import ipaddress
 from typing import List, Optional
 
-from importer.conf import is_host
+from importer.limits import is_host
 from importer.notes import differs, todo
 from importer.pacemaker import Connectivity, Pacemaker, Resource
 from importer.services import Service, dismiss_clone_settings

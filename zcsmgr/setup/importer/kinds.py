@@ -3,7 +3,7 @@
 import re
 from typing import Dict, Optional, Tuple
 
-from importer.conf import is_agent, is_unit
+from importer.limits import is_agent, is_unit
 from importer.notes import Say, differs, todo
 from importer.pacemaker import Resource
 

@@ -2,8 +2,8 @@
 """Converts anonymous clones of units to 'needs' of the services that depend on them."""
 from typing import List
 
-from importer.conf import NEEDS
 from importer.kinds import is_cloned_unit, unit_of
+from importer.limits import NEEDS
 from importer.notes import todo
 from importer.pacemaker import Pacemaker
 from importer.services import Service, dismiss_clone_settings

@@ -4,9 +4,9 @@ checked against the result, and is a to-do unless the result satisfies it."""
 from itertools import product
 from typing import Dict, List, Set, Tuple, Union
 
-from importer.conf import ALL_RESOURCES
 from importer.conflicts import is_volume, lies_in
 from importer.kinds import TYPES, is_cloned_unit, type_of
+from importer.limits import ALL_RESOURCES
 from importer.notes import differs, todo
 from importer.pacemaker import Colocation, Order, Pacemaker, Resource
 from importer.values import INFINITY, PROMOTED, STARTED, UNPROMOTED

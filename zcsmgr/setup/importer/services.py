@@ -3,8 +3,9 @@
 import re
 from typing import Callable, List, Optional, Set, TypeVar
 
-from importer.conf import ALL_RESOURCES, DISKS, NODES, RESOURCES, SERVICES, Group, is_name
+from base.conf import Group
 from importer.conflicts import conflict, lacks_disk, values_of
+from importer.limits import ALL_RESOURCES, DISKS, NODES, RESOURCES, SERVICES, is_name
 from importer.notes import differs, todo
 from importer.pacemaker import Pacemaker, Resource
 from importer.parts import Part, divide

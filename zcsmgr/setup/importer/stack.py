@@ -5,9 +5,10 @@ import re
 from itertools import chain, count
 from typing import Callable, Dict, List, NamedTuple, Optional
 
-from importer.conf import OCF_OPTIONS_SIZE, Group, is_host, is_instance, is_key, is_name, is_path, is_value
+from base.conf import Group
 from importer.conflicts import values_of
 from importer.kinds import TYPES, unit_of
+from importer.limits import OCF_OPTIONS_SIZE, is_host, is_instance, is_key, is_name, is_path, is_value
 from importer.networks import network_of
 from importer.notes import differs, todo
 from importer.pacemaker import Pacemaker, Resource

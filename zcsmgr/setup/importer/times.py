@@ -2,7 +2,7 @@
 """Converts the operations of a resource to its timeouts and its monitor."""
 from typing import Dict, List, Optional
 
-from importer.conf import Group
+from base.conf import Group
 from importer.notes import differs, todo
 from importer.pacemaker import Pacemaker, Resource, Settings
 from importer.values import STOPPED, flag_of, role_of, score_of, seconds_of

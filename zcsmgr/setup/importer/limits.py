@@ -1,20 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The limits and syntax of zcsmgr.conf. A group is a dictionary; a list of groups or of names is a list."""
+"""The limits of zcsmgr.conf, and the names and values that it allows."""
 import ipaddress
 import re
-from typing import Any, Dict
+
+from base.conf import CONTROLS
 
 SERVICES, NODES, RESOURCES, DISKS, ENTRIES, LEVELS, OPTIONS = 32, 8, 32, 8, 16, 9, 32  # at most
 ALL_RESOURCES = 256  # of all services together
 NEEDS = 8  # units of a service
 OCF_OPTIONS_SIZE, FILE_SIZE = 2048, 256 << 10  # in bytes
 FILE_SETTINGS = 8192  # counted by each = and :
-WIDTH = 98
-CONTROLS = [*range(32), *range(127, 160)]
-ESCAPES = {code: "".join(f"\\x{byte:02x}" for byte in chr(code).encode()) for code in CONTROLS}
-ESCAPES.update({ord('"'): '\\"', ord("\\"): "\\\\"})
-
-Group = Dict[str, Any]
 
 
 def is_key(text: str) -> bool:
@@ -59,22 +54,3 @@ def is_host(text: str) -> bool:
         is_valid = ip.packed[0] not in (0, 127) and ip.packed[0] < 224 and (
             network.prefixlen > 30 or ip not in (network.network_address, network.broadcast_address))
     return is_valid and network.prefixlen > 0
-
-
-def write(value: Any, before: str = "", width: int = WIDTH) -> str:
-    """Formats a value on one line if it fits. In a list of groups, each group starts a new line."""
-    if isinstance(value, str):
-        return f'{before}"{value.translate(ESCAPES)}"'
-    if isinstance(value, (bool, int, float)):
-        return before + (str(value).lower() if isinstance(value, bool) else f"{value:.10g}")
-    if isinstance(value, dict):
-        ends = "{}"
-        parts = [write(one, f"{key} = ", width - 2) + ";" for key, one in value.items()]
-    else:
-        ends = "()" if isinstance(value[0], dict) else "[]"
-        parts = [write(one, "", width - 2) + "," for one in value]
-        parts[-1] = parts[-1][:-1]
-    lines = [before + ends[0], *parts, ends[1]]
-    if ends != "()" and len(" ".join(lines)) <= width and "\n" not in "".join(parts):
-        return " ".join(lines)
-    return "\n  ".join(line.replace("\n", "\n  ") for line in lines[:-1]) + "\n" + ends[1]
