@@ -59,6 +59,8 @@ class Machine:
 
 
 class Hosts:
+    target = "braavos"
+
     def __init__(self, folder):
         self.folder = folder
         self.here, self.peer = self.both = [Machine(folder, name) for name in ("astapor", "braavos")]
@@ -68,7 +70,7 @@ class Hosts:
             self.tool(name, script)
         write(folder / "password", PASSWORD + "\n")
         for link in ("eth0", "eth1"):
-            self.here.shell(f"ip link add {link} type veth peer name {link} netns {self.peer.pid}")
+            self._add_link(link)
         for number, machine in enumerate(self.both, 1):
             machine.shell(f"""
                 ip address add 172.17.18.19{number}/24 dev eth0
@@ -77,6 +79,9 @@ class Hosts:
                 echo 30 >/proc/sys/net/ipv4/neigh/eth0/retrans_time_ms""")
         self.answers = (f"--name zcs-ha.got.com --address 172.17.18.190 --disk astapor={self.here.disk} "
                         f"--disk braavos={self.peer.disk} {FENCING} --password-file {folder}/password")
+
+    def _add_link(self, link):
+        self.here.shell(f"ip link add {link} type veth peer name {link} netns {self.peer.pid}")
 
     def tool(self, name, script):
         write(self.folder / "tools" / name, f'#!/bin/sh\necho {name} "$@" >>{self.folder}/calls\n{script}\n',
@@ -87,7 +92,7 @@ class Hosts:
         return (self.folder / "calls").read_text()
 
     def command(self, options):
-        return self.here.namespace.words(ZCSMGR, "setup", "braavos", *options.split())
+        return self.here.namespace.words(ZCSMGR, "setup", self.target, *options.split())
 
     def setup(self, options, code):
         """The JSON answer, with the text for people as "log"."""

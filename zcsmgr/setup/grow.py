@@ -52,6 +52,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("service", metavar="SERVICE")
     parser.add_argument("--to", type=parse_size, required=True)
     parser.add_argument("--directory")
+    peers.add_login_argument(parser)
 
 
 def _find_filesystem(here: Host, service: cluster.Json, directory: str) -> Tuple[cluster.Json, drbd.Volume]:
@@ -80,7 +81,7 @@ class Growth:
         self._replicas: List[Replica] = []
         own_name = cluster.status(here)["node"]
         for node in service["nodes"]:
-            host = here if node == own_name else peers.connect(console, here, node)
+            host = here if node == own_name else peers.connect(console, here, node, options.login)
             if host is not here:
                 host.lock(here.name)
             self._replicas += [Replica(host, volume)

@@ -89,6 +89,10 @@ class Host:
         """A local command that runs the script on this host."""
         return ["sh", "-c", script]
 
+    def run_with_input_from(self, local_script: str, script: str) -> None:
+        """Pipes the output of a script on the node where the command was typed into one on this host."""
+        self.run("bash", "-o", "pipefail", "-c", f"{local_script} | {script}", timeout_s=LONG_S)
+
     def run_attached(self, script: str, output_fd: int) -> int:
         """Runs a script with the administrator's input and output, and returns its exit code."""
         try:

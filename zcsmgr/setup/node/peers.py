@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """ssh to another node of a running cluster, by its address in corosync.conf, as `zcsmgr copy-config` does."""
+import argparse
 import os
 import tempfile
 from typing import List, Tuple
 
+from base import ssh
 from base.console import Console
 from base.host import Host
 from base.outcome import Failure, Refusal
@@ -25,8 +27,13 @@ def _options(here: Host, node: str) -> List[str]:
     return [f"HostName={address}", f"BindAddress={own}"] + [f"HostKeyAlias={node}"] * by_name
 
 
-def connect(console: Console, here: Host, node: str) -> Remote:
-    return Remote(here, node, console.interactive, _options(here, node))
+def add_login_argument(parser: argparse.ArgumentParser) -> None:
+    """For a verb that names no node."""
+    parser.add_argument("--login", type=ssh.parse_user, default=ssh.ROOT)
+
+
+def connect(console: Console, here: Host, node: str, login: str = ssh.ROOT) -> Remote:
+    return Remote(here, f"{login}@{node}", console.interactive, _options(here, node), "--login USER")
 
 
 def _store_key(here: Host, node: str, line: str) -> None:
@@ -36,12 +43,13 @@ def _store_key(here: Host, node: str, line: str) -> None:
     here.write(path, "\n".join([*here.text(path).splitlines(), line]), 0o600)
 
 
-def connect_to_new(console: Console, here: Host, node: str, expected: str) -> Tuple[Remote, List[Action]]:
+def connect_to_new(console: Console, here: Host, target: str, expected: str) -> Tuple[Remote, List[Action]]:
     """A reinstalled machine has a new host key. It is trusted if it has the expected fingerprint, or if the
     administrator confirms it. The action stores it."""
+    node = ssh.host_of(target)
     options = _options(here, node)
     try:
-        return Remote(here, node, console.interactive, [*options, "StrictHostKeyChecking=yes"]), []
+        return Remote(here, target, console.interactive, [*options, "StrictHostKeyChecking=yes"]), []
     except Failure as failure:
         if failure.code != "SSH_HOST_KEY":
             raise
@@ -57,6 +65,6 @@ def connect_to_new(console: Console, here: Host, node: str, expected: str) -> Tu
         if expected != fingerprint and (expected or not console.agrees(f"{text}.\nIs it the same?")):
             raise Refusal(f"{text}, and give it as --host-key", "SSH_HOST_KEY")
         line = here.text(file.name)
-        return Remote(here, node, console.interactive, [*options, "StrictHostKeyChecking=yes"]), [
+        return Remote(here, target, console.interactive, [*options, "StrictHostKeyChecking=yes"]), [
             Action(here, f"(replace {node}'s key in {KNOWN_HOSTS})", never,
                    lambda: _store_key(here, node, line))]

@@ -139,9 +139,8 @@ class Standby:
             raise Refusal(f"run `./install.sh -s` of the same Zimbra release on {host.name}, then repeat the "
                           "command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
         host.run("mkdir", "-p", INSTALLER_COPY)
-        unpack = host.shell_command(f"tar -x --no-same-owner -C {INSTALLER_COPY}")
-        self._active.run("bash", "-o", "pipefail", "-c",
-                         f"tar -c -C {shlex.quote(self._installer)} . | {quote(unpack)}", timeout_s=LONG_S)
+        host.run_with_input_from(f"tar -c -C {shlex.quote(self._installer)} .",
+                                 f"tar -x --no-same-owner -C {INSTALLER_COPY}")
         if host.run_attached(installer_script(INSTALLER_COPY, "-s"),
                              console.fd) != 0 or not self._is_installed():
             raise Failure(f"Zimbra's installer has not finished on {host.name}")

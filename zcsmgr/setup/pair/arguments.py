@@ -5,7 +5,7 @@ import ipaddress
 import re
 from typing import Any, List, Optional, Sequence, Tuple, TypeVar
 
-from base import plan
+from base import plan, ssh
 from base.host import absolute, quote
 from base.outcome import Refusal, UsageError
 from base.review import WAIVABLE
@@ -29,7 +29,7 @@ def _matching(text: str, pattern: str, what: str) -> str:
 
 
 def machine(text: str) -> str:
-    return _matching(re.sub("^root@", "", text), r"[\w:][\w.:-]*", "a host name or an IP address")
+    return ssh.parse_target(text)
 
 
 def word(text: str) -> str:

@@ -11,7 +11,7 @@ from base.outcome import Refusal
 from base.plan import DRY_RUN, Plan
 from base.record import Record
 from base.review import Review
-from base.ssh import Remote
+from base.ssh import Remote, host_of
 from base.units import format_duration
 from node import cluster, daemon, drbd, zimbra
 from pair import arguments, files, qdevice, questions, steps, survey, undo
@@ -29,7 +29,8 @@ def _is_set_up_otherwise(options: argparse.Namespace, here: Host) -> bool:
     peers = [node["name"] for node in status["nodes"] if not node["self"]]
     vips = [resource.get("address", "").partition("/")[0] for service in status["services"]
             if options.service in (None, service["name"]) for resource in service["resources"]]
-    if options.peer.partition(".")[0] not in peers or (options.address or "").partition("/")[0] not in vips:
+    if (host_of(options.peer).partition(".")[0] not in peers
+            or (options.address or "").partition("/")[0] not in vips):
         raise Refusal(f"{here.name} is already a node of another cluster than the one described. To add a "
                       "service, edit zcsmgr.conf. For a new peer, use `zcsmgr replace-node`")
     return True

@@ -10,6 +10,7 @@ import uuid
 from typing import Callable, List, Optional, TypeVar
 
 from base.host import Host
+from base.ssh import host_of
 from base.units import MIB, parse_size, round_up
 from node import disks, drbd, fencing, lvm, network
 from pair import adopt_survey, arguments
@@ -176,6 +177,6 @@ class Interview:
         self._drbd_numbers()
         if spec.qdevice:
             try:
-                spec.qdevice_address = str(ipaddress.ip_address(spec.qdevice))
+                spec.qdevice_address = str(ipaddress.ip_address(host_of(spec.qdevice)))
             except ValueError:  # Quorum must not depend on a name server.
-                spec.qdevice_address = network.resolve(here, spec.qdevice)
+                spec.qdevice_address = network.resolve(here, host_of(spec.qdevice))

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""`zcsmgr replace-node NODE`, typed on the surviving node. The services keep running."""
+"""`zcsmgr replace-node [USER@]NODE`, typed on the surviving node. The services keep running."""
 import argparse
 from typing import List
 
-from base import plan
+from base import plan, ssh
 from base.changes import Changes
 from base.console import Console
 from base.host import Host, absolute
@@ -19,7 +19,7 @@ from replace.replicas import Replicas
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     plan.add_arguments(parser)
-    parser.add_argument("node", metavar="NODE")
+    parser.add_argument("node", metavar="NODE", type=ssh.parse_target)
     parser.add_argument("--disk", type=disks.parse_path)
     parser.add_argument("--disk-only", action="store_true")
     parser.add_argument("--fence", type=fencing.parse_device)
@@ -107,7 +107,7 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
     if (options.password_file and not options.fence) or (options.disk_only and options.fence):
         raise UsageError("--password-file needs --fence, and --disk-only excludes both")
     here.lock()
-    status, layout, name = cluster.status(here), cluster.layout(here), options.node
+    status, layout, name = cluster.status(here), cluster.layout(here), ssh.host_of(options.node)
     node = cluster.named(status["nodes"], name, "node")
     services = [service for service in layout["services"] if name in service["nodes"]]
     if node["self"] or not services or any(status["node"] not in service["nodes"] for service in services):
@@ -123,7 +123,7 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
             raise Refusal(f"{name} is in the cluster. Shut it down first, or add --disk-only",
                           "REFUSED_PRESENT")
     console.line(f"Looking at {name} ...")
-    new, host_key = peers.connect_to_new(console, here, name, options.host_key)
+    new, host_key = peers.connect_to_new(console, here, options.node, options.host_key)
     new.lock(here.name)
     _open_record(record, new, options.disk_only)
     job = Job(options, name, here, new, layout, services, Review(console, options.waive),
