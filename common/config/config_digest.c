@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "config_guard.h"
 #include "config_value.h"
 #include "digest.h"
 
@@ -31,13 +30,27 @@ static bool is_default(const struct setting *row, const void *value)
 	return strcmp(value, row->default_text ? row->default_text : "") == 0;
 }
 
+/* Nodes of different versions compare the digest, so this list must not follow harmless_never(). */
+static bool is_left_out(const char *option)
+{
+	static const char *const parts[] = {
+		"pass", "pwd",	"secret", "token",     "key",	  "kg",
+		"pin",	"cred", "auth",	  "community", "private",
+	};
+
+	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+		if (strcasestr(option, parts[i]))
+			return true;
+	return false;
+}
+
 /* "name=value" of an OCF agent. */
 static void add_option(uint64_t *digest, const char *option, enum config_digest_of of)
 {
 	char name[CONFIG_NAME_SIZE];
 
 	snprintf(name, sizeof(name), "%.*s", (int)strcspn(option, "="), option);
-	add_text(digest, of == CONFIG_DIGEST_SHOWN && config_guard_is_secret(name) ? name : option);
+	add_text(digest, of == CONFIG_DIGEST_SHOWN && is_left_out(name) ? name : option);
 }
 
 static void add_value(uint64_t *digest, const struct setting *row, const void *value,

@@ -8,21 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "harmless.h"
 #include "redact.h"
-
-bool config_guard_is_secret(const char *option)
-{
-	/* "kg" is the key of a BMC, as in hexadecimal_kg; a "community" is a password of SNMP. */
-	static const char *const parts[] = {
-		"pass", "pwd",	"secret", "token",     "key",	  "kg",
-		"pin",	"cred", "auth",	  "community", "private",
-	};
-
-	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
-		if (strcasestr(option, parts[i]))
-			return true;
-	return false;
-}
 
 /* Not `credentials=FILE`, which is the way to keep the password out of this file. */
 static bool has_mount_password(const char *options)
@@ -44,13 +31,13 @@ static bool has_secret_options(const struct resource_config *resource)
 		return false;
 	config_each(option, resource->ocf.options) {
 		snprintf(name, sizeof(name), "%.*s", (int)strcspn(option, "="), option);
-		if (config_guard_is_secret(name) || redact_finds_password(option))
+		if (harmless_never(name) || redact_finds_password(option))
 			return true;
 	}
 	return false;
 }
 
-static bool has_secrets(const struct config *config)
+bool config_guard_has_secrets(const struct config *config)
 {
 	for (unsigned i = 0; i < config->service_count; i++)
 		for (unsigned j = 0; j < config->services[i].resource_count; j++)
@@ -58,7 +45,7 @@ static bool has_secrets(const struct config *config)
 				return true;
 	for (unsigned i = 0; i < config->fencing_count; i++)
 		for (unsigned j = 0; j < config->fencing[i].option_count; j++)
-			if (config_guard_is_secret(config->fencing[i].options[j].name) ||
+			if (harmless_never(config->fencing[i].options[j].name) ||
 			    redact_finds_password(config->fencing[i].options[j].value))
 				return true;
 	return false;
@@ -144,7 +131,7 @@ enum config_exposure config_guard_file(const struct config *config, char *text, 
 			 place, place, place);
 		return CONFIG_WRITABLE;
 	}
-	if ((config->mode & (S_IRGRP | S_IROTH)) && has_secrets(config)) {
+	if ((config->mode & (S_IRGRP | S_IROTH)) && config_guard_has_secrets(config)) {
 		snprintf(text, size,
 			 "the file contains passwords and is readable by non-root users (mode "
 			 "%03o). Run `chmod 600 %s`",

@@ -24,10 +24,7 @@ bool config_guard_path(const char *path, char *place, size_t size);
 /* The same for a program that is found as execvp() finds it; true if there is none. */
 bool config_guard_program(const char *name, char *place, size_t size);
 
-/*
- * Whether an option is a password or a key, judged by its name. The shown digest depends on the
- * answer, so the list of names must not change. To decide what may be shown, use harmless.h.
- */
-bool config_guard_is_secret(const char *option);
+/* Whether the configuration has a password or a key in it. */
+bool config_guard_has_secrets(const struct config *config);
 
 #endif

@@ -169,11 +169,25 @@ static void test_a_readable_file_with_a_password_inside_a_value_is_exposed(void 
 	assert_int_equal(config_guard_file(&config, text, sizeof(text)), CONFIG_READABLE);
 }
 
+static void test_a_readable_file_is_exposed_by_the_names_that_messages_hide(void **state)
+{
+	static struct config config = {.path = "/none", .mode = 0644, .fencing_count = 1};
+	char text[512];
+
+	(void)state;
+	config.fencing[0].option_count = 1;
+	strcpy(config.fencing[0].options[0].name, "psk");
+	assert_int_equal(config_guard_file(&config, text, sizeof(text)), CONFIG_READABLE);
+	strcpy(config.fencing[0].options[0].name, "ping_count");
+	assert_int_equal(config_guard_file(&config, text, sizeof(text)), CONFIG_GUARDED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_what_has_the_form_of_a_secret_is_hidden),
 		cmocka_unit_test(test_ordinary_messages_stay),
+		cmocka_unit_test(test_a_readable_file_is_exposed_by_the_names_that_messages_hide),
 		cmocka_unit_test(test_options_of_an_ocf_agent_and_their_parts_are_hidden),
 		cmocka_unit_test(test_a_misspelt_mount_option_is_named_but_no_password),
 		cmocka_unit_test(test_options_of_a_fence_agent_are_hidden),

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "config_guard.h"
+#include "harmless.h"
 #include "ocf_agent.h"
 #include "ocf_metadata.h"
 #include "program.h"
@@ -72,7 +73,7 @@ static bool has_type(const struct ocf_parameter *parameter, const char *value,
 		wanted = "an integer";
 	if (strcmp(parameter->type, "boolean") == 0 && !is_boolean(value))
 		wanted = "true or false";
-	if (wanted && config_guard_is_secret(parameter->name))
+	if (wanted && harmless_never(parameter->name))
 		value = "...";
 	if (wanted)
 		driver_report(report, FINDING_ERROR, "option '%s' is '%s', but must be %s",
