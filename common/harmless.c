@@ -75,6 +75,17 @@ bool harmless_never(const char *name)
 	return has_word(name, "pw rootpw bindpw pin kg psk private cookie signature");
 }
 
+bool harmless_takes_secret(const char *name)
+{
+	const char *last = name + strlen(name);
+
+	while (last > name && !strchr("_-", last[-1]))
+		last--;
+	return harmless_never(name) && strcasecmp(name, "auth") != 0 &&
+	       !harmless_listed("script file path url profile plugin prot type timeout", last,
+				strlen(last));
+}
+
 bool harmless_form(const char *value)
 {
 	for (const char *at = value; *at; at++)

@@ -24,6 +24,10 @@ bool harmless_anywhere(const char *value);
 /* Whether a name says that its value is a secret: "password", "API_KEY", but not "ping-int". */
 bool harmless_never(const char *name);
 
+/* The same, without the options of fence agents that only say where a secret is or how it is used:
+   "password_script", "snmp_auth_prot". Their values are hidden, but may be on a command line. */
+bool harmless_takes_secret(const char *name);
+
 /* Whether the word is in a list of words that are separated by single spaces. */
 bool harmless_listed(const char *list, const char *word, size_t length);
 

@@ -117,6 +117,7 @@ struct query {
 	const struct fencing_config *fencing;
 	uint32_t token_ms;
 	uint64_t delay_ms; /* the fencing delay in effect */
+	bool is_running;   /* the fenced node is known to run */
 	bool may_race;	   /* with a third vote, only the majority fences */
 };
 
@@ -184,12 +185,12 @@ static void query_status(int fd, void *data)
 		answer.value = AGENT_FAILS;
 	} else if (status == 1) {
 		report_power_on(fd, query, answer_ms);
-	} else if (strcmp(fencing->node, query->node) == 0) {
+	} else if (query->is_running) {
 		send_finding(fd, FINDING_ERROR,
-			     "%s reports that this node is powered off, so it controls the wrong "
-			     "machine. "
+			     "%s reports that %s is powered off, so it controls the wrong machine. "
 			     "Correct the address, plug or port in its options",
-			     fencing->agent);
+			     fencing->agent,
+			     strcmp(fencing->node, query->node) == 0 ? "this node" : fencing->node);
 	} else {
 		send_finding(
 			fd, FINDING_WARNING,
@@ -259,6 +260,7 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 		.fencing = fencing,
 		.token_ms = check->corosync.token_ms,
 		.delay_ms = failover_delay_ms(check->config, check->corosync.token_ms),
+		.is_running = check->all_nodes_run || strcmp(fencing->node, check->node) == 0,
 		.may_race = check->corosync.two_node || check->corosync.node_count == 0,
 	};
 	const uint64_t limit_ms = fencing->timeout_ms + AGENT_STATUS_SLACK_MS;

@@ -33,6 +33,7 @@ struct check {
 	FILE *out;
 	bool json;	    /* all findings are printed at the end, not each at once as a line */
 	bool for_daemon;    /* the daemon runs the checks, for its comparison of the nodes */
+	bool all_nodes_run; /* so a fence device that reports power off has the wrong machine */
 	json_t *findings;   /* as host_finding() makes them */
 	bool without_nodes; /* corosync's configuration has no node list */
 	struct cluster_info corosync;	      /* node_count 0: Corosync did not answer */

@@ -2,6 +2,7 @@
 /*
  * zcsmgr-check text|json|host CONFIG SOCKET [NODE]
  * zcsmgr-check --zimbra DIRECTORY
+ * zcsmgr-check --query SUBJECT ARGUMENT...
  *
  * The helper program behind `zcsmgrd --check` and `zcsmgrd --tell-host`. After a package upgrade
  * the older daemon runs the newer helper until it is restarted, so these arguments must not change.
@@ -12,6 +13,7 @@
 #include <unistd.h>
 
 #include "check.h"
+#include "query.h"
 
 /* Messages of libraries and tools must not get into the answer. */
 static int print_host(const char *config_path, const char *node)
@@ -27,6 +29,8 @@ int main(int argc, char **argv)
 {
 	if (argc == 3 && strcmp(argv[1], "--zimbra") == 0)
 		return check_plain_zimbra(argv[2], stdout);
+	if (argc >= 2 && strcmp(argv[1], "--query") == 0)
+		return query_run(argc - 2, &argv[2]);
 	if (argc != 4 && argc != 5) {
 		fputs("zcsmgr-check is a helper program; run `zcsmgr check`\n", stderr);
 		return EX_USAGE;

@@ -95,6 +95,9 @@ enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
 enum cli_exit setup_program_verb(const struct cli_options *options, char **arguments);
 enum cli_exit version_verb(const struct cli_options *options, char **arguments);
 
+/* The hidden verb of check/query.h. argv: that of main(); it is changed. */
+enum cli_exit internal_query(char **argv);
+
 /* The table in verbs.c; the last entry has the name NULL. */
 extern const struct cli_verb cli_verbs[];
 

@@ -112,3 +112,15 @@ enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
 		     strerror(errno));
 	return CLI_FAILED;
 }
+
+enum cli_exit internal_query(char **argv)
+{
+	static char option[] = "--query", path[PATH_MAX];
+
+	helper_program_path("zcsmgr-check", X_OK, path);
+	argv[0] = path;
+	argv[1] = option;
+	execv(path, argv);
+	output_error("cannot run %s: %s; reinstall the package zcsmgr", path, strerror(errno));
+	return CLI_FAILED;
+}

@@ -19,5 +19,7 @@ int main(int argc, char **argv)
 		return config_files_serve();
 	if (argc == 3 && strcmp(argv[1], "config-layout") == 0)
 		return config_layout_print(argv[2]);
+	if (argc > 2 && strcmp(argv[1], "internal-query") == 0)
+		return (int)internal_query(argv);
 	return (int)cli_main(argc, argv, &this_version);
 }

@@ -57,8 +57,10 @@ static json_t *describe_fencing(const struct fencing_config *fencing)
 
 	for (unsigned i = 0; i < fencing->option_count; i++)
 		set_text(options, fencing->options[i].name, fencing->options[i].value);
-	return json_pack("{s:s, s:s, s:o}", "node", fencing->node, "agent", fencing->agent,
-			 "options", options);
+	return json_pack("{s:s, s:s, s:o, s:s, s:f}", "node", fencing->node, "agent",
+			 fencing->agent, "options", options, "action",
+			 fencing->reboot ? "reboot" : "off", "timeout",
+			 fencing->timeout_ms / 1000.0);
 }
 
 static json_t *describe_config(const struct config *config, json_t *files)

@@ -4,7 +4,8 @@
  * zcsmgr.conf, so that the file has only one parser. This is no interface for users.
  *
  * {"services": [{"name", "nodes": [NAME...], "stack": [RESOURCE...]}...],
- *  "fencing": [{"node", "agent", "options": {NAME: VALUE}, with passwords}...],
+ *  "fencing": [{"node", "agent", "options": {NAME: VALUE}, with passwords, "action",
+ *               "timeout"}...],
  *  "watchdog": its device, or "",
  *  "files": the paths that `zcsmgr copy-config` copies}
  *

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "query.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sysexits.h>
+
+#include "agent_input.h"
+#include "agent_kind.h"
+#include "check_subjects.h"
+#include "config_guard.h"
+#include "config_load.h"
+#include "field.h"
+#include "harmless.h"
+
+static json_t *describe_agent(const char *agent, char **names)
+{
+	json_t *options = json_object();
+
+	for (; *names; names++)
+		json_object_set_new(options, *names,
+				    json_pack("{s:s?, s:b}", "withheld",
+					      agent_input_withheld(*names), "secret",
+					      harmless_takes_secret(*names)));
+	return json_pack("{s:s?, s:o}", "flaw", agent_kind_flaw(agent), "options", options);
+}
+
+static struct config *read_config(struct config_error *error)
+{
+	static char text[CONFIG_FILE_SIZE + 1];
+	size_t size = fread(text, 1, sizeof(text), stdin);
+
+	if (size <= CONFIG_FILE_SIZE)
+		return config_parse("zcsmgr.conf", text, size, NULL, error);
+	snprintf(error->text, sizeof(error->text), "zcsmgr.conf is larger than the limit of %d KiB",
+		 CONFIG_FILE_SIZE / 1024);
+	return NULL;
+}
+
+static json_t *check_config(const char *node)
+{
+	struct config_error error;
+	struct check check = {
+		.config = read_config(&error),
+		.out = stdout,
+		.json = true,
+		.all_nodes_run = true,
+		.findings = json_array(),
+	};
+	bool has_secrets = check.config && config_guard_has_secrets(check.config);
+	json_t *errors = json_array(), *finding;
+	size_t index;
+
+	if (!check.config)
+		check_report_add(&check, FINDING_ERROR, "zcsmgr.conf", "%s", error.text);
+	for (unsigned i = 0; check.config && node && i < check.config->fencing_count; i++)
+		if (strcmp(check.config->fencing[i].node, node) == 0)
+			check_agent(&check, &check.config->fencing[i]);
+	json_array_foreach(check.findings, index, finding)
+		if (field_is(finding, "finding", "error"))
+			json_array_append(errors, json_object_get(finding, "text"));
+	json_decref(check.findings);
+	free(check.config);
+	return json_pack("{s:o, s:b}", "errors", errors, "has_secrets", has_secrets);
+}
+
+int query_run(int count, char **arguments)
+{
+	json_auto_t *answer = NULL;
+
+	if (count >= 2 && strcmp(arguments[0], "fence-agent") == 0) {
+		answer = describe_agent(arguments[1], &arguments[2]);
+	} else if ((count == 1 || count == 2) && strcmp(arguments[0], "config") == 0) {
+		answer = check_config(arguments[1]);
+	} else {
+		fputs("unknown query; install the same version of zcsmgr on all nodes\n", stderr);
+		return EX_USAGE;
+	}
+	if (answer)
+		field_print(stdout, answer, false);
+	return answer ? EX_OK : EX_UNAVAILABLE;
+}

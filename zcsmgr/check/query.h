@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * `zcsmgr internal-query SUBJECT ARGUMENT...`: applies the daemon's rules for the program in
+ * zcsmgr/setup/, which has no copy of them. It needs no daemon, changes nothing, and prints one
+ * JSON object. This is no interface for users, but the caller may be another node with another
+ * version.
+ *
+ * fence-agent AGENT OPTION...
+ *     {"flaw": what the agent does instead of a power-off, or null,
+ *      "options": {OPTION: {"withheld": as agent_input_withheld(), "secret": BOOLEAN}...}}
+ *
+ * config [NODE], with a zcsmgr.conf on standard input
+ *     {"errors": [TEXT...], "has_secrets": BOOLEAN}
+ *     With NODE, which must be running, its fence agents are tested from this host.
+ */
+#ifndef ZCSMGR_QUERY_H
+#define ZCSMGR_QUERY_H
+
+/* arguments: the subject and its arguments. Returns the exit code; stderr explains a failure. */
+int query_run(int count, char **arguments);
+
+#endif
