@@ -4,18 +4,17 @@ import argparse
 import re
 from typing import Dict, NamedTuple, Tuple
 
+from base import conf
 from base.console import Console
 from base.host import Host
-from base.outcome import Refusal, Timeout, UsageError
+from base.outcome import UsageError
 from base.password import read as read_password_file
 from base.review import Review
+from node import query
 
-SECRET = re.compile(r"(pass|pwd|secret|token|community|api.?key|_kg)(?!.*[_-](script|file|path)$)", re.I)
 FROM_FILE = "-"  # the value of the option that takes the password
 HIDDEN = "***"
 VALUE_SIZE = 255
-AGENT_S = 60
-POWER_OFF = 2  # exit code of the action `status`
 
 
 class Device(NamedTuple):
@@ -34,24 +33,28 @@ class Device(NamedTuple):
                                    for name, value in self.options.items()})
 
     def argument(self) -> str:
-        return ",".join([self.agent, *(f"{name}={value}" for name, value in self.options.items())])
+        return ",".join([self.agent, *(f"{name}={value.replace(',', ',,')}"
+                                       for name, value in self.options.items())])
+
+    def entry(self, node: str) -> conf.Group:
+        """For `fencing` in zcsmgr.conf."""
+        return {"node": node, "agent": self.agent, "options": self.options}
 
 
 def parse_device(text: str) -> Device:
-    """AGENT,OPTION=VALUE,... An error does not repeat the text, which may contain a password."""
-    agent, *pairs = (part.strip() for part in text.split(","))
+    """AGENT,OPTION=VALUE,... A comma within a value is doubled. An error does not repeat the text, which may
+    contain a password."""
+    parts = re.sub(",,?", lambda comma: "," if comma[0] == ",," else "\0", text).split("\0")
+    agent, *pairs = (part.strip() for part in parts)
     options = {name: value for name, _, value in (pair.partition("=") for pair in pairs)}
+    if any(pair and "=" not in pair for pair in pairs[1:]):
+        raise argparse.ArgumentTypeError("a comma is not followed by OPTION=VALUE. If it is part of a value, "
+                                         "write it twice: plug=1,,2. A switch needs a value: lanplus=1")
     if not re.fullmatch(r"[\w/][\w/.-]*", agent, re.A) or not all(
             re.fullmatch(r"[A-Za-z][\w-]*", name, re.A) and value and value.isprintable()
             for name, value in options.items()):
         raise argparse.ArgumentTypeError("write the device as AGENT,OPTION=VALUE,... For example: "
                                          "fence_ipmilan,ip=192.0.2.1,username=admin,lanplus=1")
-    for name, value in options.items():
-        if name.lower() in ("action", "option"):
-            raise argparse.ArgumentTypeError(f"remove the option {name}: zcsmgr chooses the action")
-        if SECRET.search(name) and value != FROM_FILE:
-            raise argparse.ArgumentTypeError("other users can read a command line. Write "
-                                             f"{name}={FROM_FILE}, and give the value with --password-file")
     return Device(agent, options)
 
 
@@ -112,32 +115,10 @@ def config_entry(node: str, device: Device) -> str:
             f"    options = {config_options(device)}; }}")
 
 
-def _require_power_on(caller: Host, node: str, device: Device, password: str) -> None:
-    if device.needs_password and not password:
-        raise Refusal(f"give the password of {node}'s fence device with --password-file")
-    if not caller.which(device.agent):
-        raise Refusal(f"{device.agent} is not installed. It is in the package fence-agents")
-    options = {name: value
-               for name, value in device.with_password(password).options.items() if name != "option"}
-    lines = "".join(f"{name}={value}\n" for name, value in {**options, "action": "status"}.items())
-    try:
-        result = caller.attempt(device.agent, stdin=lines, timeout_s=AGENT_S)
-    except Timeout:
-        raise Refusal(f"the fence device of {node} has not answered within {AGENT_S} s. Check its "
-                      "address") from None
-    message = result.message
-    for secret in filter(None,
-                         [password, *(value for name, value in options.items() if SECRET.search(name))]):
-        message = message.replace(secret, HIDDEN)
-    if result.code == POWER_OFF and re.search(r"\boff\b", result.output, re.I):
-        raise Refusal(f"{device.agent} reports {node} as powered off, so its options name another machine. "
-                      "Correct them with --fence")
-    if result.code != 0:
-        raise Refusal(f"{device.agent} cannot read the power status of {node}: {message}. Check --fence and "
-                      "the password")
-
-
 def check(review: Review, caller: Host, node: str, device: Device, password: str = "") -> None:
-    """Only asks for the status."""
-    with review.collecting("fencing", caller):
-        _require_power_on(caller, node, device, password)
+    """Tests a device that --fence describes. It switches nothing."""
+    if device.needs_password and not password:
+        review.obstacle("fencing", caller, f"give the password of {node}'s fence device with --password-file")
+    else:
+        query.check_fence_entry(review, caller, device.with_password(password).entry(node),
+                                ". Check --fence and the password")

@@ -13,7 +13,7 @@ from base.record import Record
 from base.review import Review
 from base.ssh import Remote, host_of
 from base.units import format_duration
-from node import cluster, daemon, drbd, zimbra
+from node import cluster, daemon, drbd, fence_secrets, zimbra
 from pair import arguments, files, qdevice, questions, steps, survey, undo
 from pair.spec import Node, Pair, Spec
 
@@ -129,6 +129,7 @@ def _set_up(pair: Pair, options: argparse.Namespace) -> str:
 
 
 def run(options: argparse.Namespace, console: Console, here: Host) -> str:
+    fence_secrets.require_none(here, (device for _, device in options.fence))
     arguments.check_combination(options)
     here.lock()
     record = Record(here, "setup")

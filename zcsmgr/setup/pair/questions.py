@@ -12,7 +12,7 @@ from typing import Callable, List, Optional, TypeVar
 from base.host import Host
 from base.ssh import host_of
 from base.units import MIB, parse_size, round_up
-from node import disks, drbd, fencing, lvm, network
+from node import disks, drbd, fence_secrets, fencing, lvm, network
 from pair import adopt_survey, arguments
 from pair.spec import IN_PLACE, Node, Pair
 
@@ -122,7 +122,8 @@ class Interview:
         device = arguments.for_node("--fence", self._options.fence, self._spec, node)
         if not device and may_ask and self._console.interactive:
             device = self._ask(f"The fence device that powers off {host.name} (Enter for none):",
-                               fencing.parse_device, fencing.suggestion(host))
+                               lambda text: fence_secrets.parse_answer(self._pair.here, text),
+                               fencing.suggestion(host))
         if device:
             password = self._pair.passwords.get(node.name) or fencing.ask_password(self._console, node.name)
             self._pair.passwords[node.name] = password

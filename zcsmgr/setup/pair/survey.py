@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Looks for obstacles on both machines. A repeated run skips the checks that its own work would fail."""
-import tempfile
-
 from base.host import Host
 from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import cluster, daemon, disks, drbd, fencing, lvm, network, replica, system, zimbra
-from pair import adopt_survey, examples, files
+from pair import adopt_survey, examples, files, generated
 from pair.spec import IN_PLACE, Node, Pair
 
 SMALLEST_DATA = 16 * MIB
@@ -111,14 +109,6 @@ def _note_timing(pair: Pair) -> None:
                          "rides out 30 s.")
 
 
-def _check_generated(pair: Pair) -> None:
-    """zcsmgr.conf has further rules for names and values, and its parser knows them."""
-    with tempfile.NamedTemporaryFile(prefix="zcsmgr.conf.") as file, pair.review.collecting("answer"):
-        file.write(files.zcsmgr_conf(pair.spec, {}).encode())
-        file.flush()
-        cluster.layout(pair.here, file.name)
-
-
 def _check_before_first_change(pair: Pair) -> None:
     for host in pair.hosts:
         system.check_machine(pair.review, host, bool(pair.spec.qdevice))
@@ -143,6 +133,6 @@ def check(pair: Pair) -> None:
     if not record.has(files.written_mark(cluster.CONFIG)):
         _check_fencing(pair)
     if not pair.review.obstacles:
-        _check_generated(pair)
+        generated.check(pair)
         if not (spec.has_agents and spec.qdevice):
             pair.review.note(LIMITS[spec.has_agents, bool(spec.qdevice)])

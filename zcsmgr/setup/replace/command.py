@@ -11,7 +11,7 @@ from base.outcome import Refusal, UsageError
 from base.plan import Action, Plan, Step
 from base.record import Record
 from base.review import WAIVABLE, Review
-from node import cluster, daemon, disks, drbd, fencing, peers, zimbra
+from node import cluster, daemon, disks, drbd, fence_secrets, fencing, peers, zimbra
 from replace.job import Job
 from replace.machine import Machine
 from replace.replicas import Replicas
@@ -106,6 +106,7 @@ def _open_record(record: Record, new: Host, disk_only: bool) -> None:
 def run(options: argparse.Namespace, console: Console, here: Host) -> str:
     if (options.password_file and not options.fence) or (options.disk_only and options.fence):
         raise UsageError("--password-file needs --fence, and --disk-only excludes both")
+    fence_secrets.require_none(here, [options.fence])
     here.lock()
     status, layout, name = cluster.status(here), cluster.layout(here), ssh.host_of(options.node)
     node = cluster.named(status["nodes"], name, "node")

@@ -5,7 +5,7 @@ from typing import Dict, List
 from base import tagged_lines
 from base.outcome import Refusal
 from base.plan import Action, Step
-from node import cluster, corosync, daemon, fencing, holds, network, system, systemd, zimbra
+from node import cluster, corosync, daemon, fencing, holds, network, query, system, systemd, zimbra
 from node.accounts import Accounts
 from replace import edits
 from replace.job import Job
@@ -57,8 +57,7 @@ class Machine:
                 self._change_fence_device()
         for entry in job.layout["fencing"]:
             if entry["node"] != job.node or not job.options.fence:
-                fencing.check(job.review, job.here if entry["node"] == job.node else job.new, entry["node"],
-                              fencing.Device(entry["agent"], entry["options"]))
+                query.check_fence_entry(job.review, job.here if entry["node"] == job.node else job.new, entry)
 
     def _check_services(self) -> None:
         job = self._job
