@@ -124,6 +124,14 @@ def test_a_difference_is_a_warning_until_it_is_repaired(node, version):
     assert "nothing to repair" in verify(0, *REPAIR)["text"]
 
 
+def test_a_third_replica_that_is_listed_first_does_not_hide_the_standby(node):
+    node.has(volume(FLIPPED), version="9.2.14", third_replicas=["backup"])
+    assert verify(1)["code"] == "REPLICAS_DIFFER"
+    assert "resynced 4 KiB from astapor to braavos" in verify(0, *REPAIR)["text"]
+    node.has(volume(), version="9.2.14", third_replicas=["backup"], connection="Connecting")
+    assert "both replicas must be connected" in verify(1)["text"]
+
+
 @pytest.mark.parametrize("runs", [[FLIPPED, {}], [FLIPPED, FLIPPED, {}]])
 def test_a_block_that_becomes_equal_does_not_count_though_it_stays_marked(node, runs):
     node.has(volume(*runs))

@@ -39,7 +39,12 @@ def chosen():
 def events():
     head = f"name:{words[-1]}"
     print(f"exists resource {head} role:Primary")
-    print(f"exists connection {head} peer-node-id:0 connection:{drbd['connection']}")
+    for name in drbd.get("third_replicas", []):
+        third = f"{head} peer-node-id:2 conn-name:{name}"
+        print(f"exists connection {third} connection:Connected")
+        print(f"exists peer-device {third} volume:0 peer-disk:UpToDate replication:Established out-of-sync:0")
+    print(f"exists connection {head} peer-node-id:0 conn-name:{'peer' if IS_8 else 'braavos'} "
+          f"connection:{drbd['connection']}")
     for one in chosen():
         print(f"exists device {head} volume:{one['number']} disk:UpToDate size:{BLOCKS * 4}")
         print(f"exists peer-device {head} peer-node-id:0 volume:{one['number']} peer-disk:UpToDate "

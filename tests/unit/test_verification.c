@@ -15,9 +15,16 @@
 #include "field.h"
 #include "verification.h"
 
-#define PEER(keys) "exists peer-device name:r0 " keys " pending:0\n"
-#define CLEAN	   PEER("peer-disk:UpToDate out-of-sync:0")
-#define END	   "exists -\n"
+#define DEVICE(volume) "exists device name:r0 volume:" #volume " disk:UpToDate\n"
+#define PEER(id, name, volume, keys)                                                               \
+	"exists connection name:r0 peer-node-id:" #id " conn-name:" name                           \
+	"\nexists peer-device name:r0 peer-node-id:" #id " volume:" #volume " " keys               \
+	" pending:0\n"
+#define NEAR(volume, keys) DEVICE(volume) PEER(1, "braavos", volume, keys)
+#define EQUAL		   "peer-disk:UpToDate out-of-sync:0"
+#define MARKED		   "peer-disk:UpToDate out-of-sync:4"
+#define CLEAN		   NEAR(0, EQUAL)
+#define END		   "exists -\n"
 
 static char directory[] = "/tmp/test_verification-XXXXXX";
 
@@ -71,24 +78,33 @@ static void only_the_record_that_was_seen_becomes_resynced(void **state)
 	assert_int_equal(json_integer_value(json_object_get(after, "time")), 2);
 }
 
-static bool in_sync(const char *events)
+static bool in_sync(const char *dump)
 {
-	char text[512];
+	struct drbd_events events;
 
-	snprintf(text, sizeof(text), "%s", events);
-	return check_verification_in_sync(text);
+	drbd_events_init(&events, "r0");
+	events.near_node = "braavos";
+	return check_verification_in_sync(&events, dump);
 }
 
 static void in_sync_needs_proof_for_every_volume(void **state)
 {
 	(void)state;
-	assert_true(in_sync(CLEAN CLEAN END));
-	assert_true(in_sync(CLEAN PEER("peer-disk:Diskless peer-client:yes") END));
-	assert_false(in_sync(CLEAN PEER("peer-disk:UpToDate out-of-sync:4") END));
-	assert_false(in_sync(PEER("peer-disk:DUnknown out-of-sync:0") END));
-	assert_false(in_sync(PEER("peer-disk:UpToDate") END));
+	assert_true(in_sync(CLEAN NEAR(1, EQUAL) END));
+	assert_true(in_sync(CLEAN PEER(2, "tie", 0, "peer-disk:Diskless peer-client:yes") END));
+	assert_false(in_sync(CLEAN NEAR(1, MARKED) END));
+	assert_false(in_sync(CLEAN DEVICE(1) END));
+	assert_false(in_sync(NEAR(0, "peer-disk:DUnknown out-of-sync:0") END));
+	assert_false(in_sync(NEAR(0, "peer-disk:UpToDate") END));
 	assert_false(in_sync(CLEAN));
 	assert_false(in_sync(END));
+}
+
+static void only_the_near_peer_counts(void **state)
+{
+	(void)state;
+	assert_true(in_sync(PEER(0, "backup", 0, MARKED) CLEAN END));
+	assert_false(in_sync(PEER(0, "backup", 0, EQUAL) NEAR(0, MARKED) END));
 }
 
 int main(void)
@@ -97,6 +113,7 @@ int main(void)
 		cmocka_unit_test(a_damaged_record_has_no_result),
 		cmocka_unit_test(only_the_record_that_was_seen_becomes_resynced),
 		cmocka_unit_test(in_sync_needs_proof_for_every_volume),
+		cmocka_unit_test(only_the_near_peer_counts),
 	};
 
 	return cmocka_run_group_tests(tests, enter_directory, remove_directory);

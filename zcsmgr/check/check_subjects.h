@@ -5,6 +5,7 @@
 
 #include "check_report.h"
 #include "core.h"
+#include "drbd_events.h"
 #include "process.h"
 
 void check_services(struct check *check);
@@ -13,8 +14,8 @@ void check_needs(struct check *check, struct service_config *service);
 /* Whether `zcsmgr verify` has found differences that are not repaired yet. */
 void check_verification(struct check *check);
 /* Whether this output of `drbdsetup events2 --now --statistics` proves that no block is marked as
-   out of sync. Overwrites the text. */
-bool check_verification_in_sync(char *events);
+   out of sync with the near peer. events: initialised for the resource, and still empty. */
+bool check_verification_in_sync(struct drbd_events *events, const char *dump);
 
 /* Sets check->corosync, which later checks need, and check->node if it is empty. */
 void check_corosync_query(struct check *check);

@@ -6,48 +6,62 @@
 #include <string.h>
 
 #include "check_subjects.h"
+#include "drbd_near.h"
 #include "field.h"
 #include "program.h"
 #include "verification.h"
 
 enum { QUERY_MS = 10 * 1000, EVENTS_SIZE = 32 * 1024 };
 
-bool check_verification_in_sync(char *events)
+static bool has_no_marks(const struct drbd_events *events, const char *dump, unsigned volume)
 {
-	bool has_peer = false;
+	int near = drbd_events_near_peer(events);
+	const struct drbd_events_place disk = {"peer-device", near, (int)volume, "peer-disk"};
+	const struct drbd_events_place marks = {"peer-device", near, (int)volume, "out-of-sync"};
+	char state[16], kib[16];
 
-	for (const char *line; (line = strsep(&events, "\n")) != NULL;) {
-		if (strcmp(line, "exists -") == 0)
-			return has_peer;
-		if (!strstr(line, " peer-device ") || strstr(line, " peer-client:yes"))
-			continue;
-		if (!strstr(line, " peer-disk:UpToDate") || !strstr(line, " out-of-sync:0"))
-			return false;
-		has_peer = true;
-	}
-	return false;
+	drbd_events_find(dump, events->resource, &disk, state, sizeof(state));
+	drbd_events_find(dump, events->resource, &marks, kib, sizeof(kib));
+	return strcmp(state, "UpToDate") == 0 && strcmp(kib, "0") == 0;
 }
 
-static bool is_in_sync(const struct drbd_config *drbd)
+bool check_verification_in_sync(struct drbd_events *events, const char *dump)
 {
-	static char events[EVENTS_SIZE];
+	const struct drbd_events_device *device = NULL;
+
+	if (!drbd_events_feed(events, dump, strlen(dump)) || !events->complete || events->overflow)
+		return false;
+	while ((device = drbd_events_next_volume(events, device)) != NULL)
+		if (!has_no_marks(events, dump, device->volume))
+			return false;
+	return drbd_events_next_volume(events, NULL) != NULL;
+}
+
+static bool is_in_sync(const struct driver_context *context, const struct drbd_config *drbd)
+{
+	static char dump[EVENTS_SIZE];
+	struct drbd_events events;
 
 	config_each(name, drbd->resources) {
 		const char *const argv[] = {"drbdsetup",    "events2", "--now",
 					    "--statistics", name,      NULL};
 
-		if (program_read(argv, QUERY_MS, events, sizeof(events)) != 0 ||
-		    !check_verification_in_sync(events))
+		drbd_events_init(&events, name);
+		drbd_near_expect(context, &events);
+		if (program_read(argv, QUERY_MS, dump, sizeof(dump)) != 0 ||
+		    !check_verification_in_sync(&events, dump))
 			return false;
 	}
 	return true;
 }
 
-static bool is_resynced(const struct service_config *service)
+static bool is_resynced(const struct service_config *service, const char *node)
 {
+	const struct driver_context context = {.service = service, .node = node};
+
 	for (unsigned i = 0; i < service->resource_count; i++)
 		if (service->resources[i].type == RESOURCE_DRBD &&
-		    !is_in_sync(&service->resources[i].drbd))
+		    !is_in_sync(&context, &service->resources[i].drbd))
 			return false;
 	return true;
 }
@@ -72,7 +86,7 @@ void check_verification(struct check *check)
 		if (!field_is(record, "result", "different") ||
 		    !config_has_node(service, check->node))
 			continue;
-		if (!is_resynced(service))
+		if (!is_resynced(service, check->node))
 			report_difference(check, service->name, record);
 		else if (check->for_daemon) /* if it fails, the next comparison tries again */
 			verification_set_resynced(VERIFICATION_DIRECTORY, service->name, record);

@@ -12,6 +12,7 @@
 #include "config_load.h"
 #include "field.h"
 #include "harmless.h"
+#include "query_drbd.h"
 
 static json_t *describe_agent(const char *agent, char **names)
 {
@@ -72,6 +73,9 @@ int query_run(int count, char **arguments)
 		answer = describe_agent(arguments[1], &arguments[2]);
 	} else if ((count == 1 || count == 2) && strcmp(arguments[0], "config") == 0) {
 		answer = check_config(arguments[1]);
+	} else if (count == 4 && strcmp(arguments[0], "drbd") == 0) {
+		answer =
+			query_drbd(arguments[1], (int)strtol(arguments[2], NULL, 10), arguments[3]);
 	} else {
 		fputs("unknown query; install the same version of zcsmgr on all nodes\n", stderr);
 		return EX_USAGE;

@@ -12,6 +12,12 @@
  * config [NODE], with a zcsmgr.conf on standard input
  *     {"errors": [TEXT...], "has_secrets": BOOLEAN}
  *     With NODE, which must be running, its fence agents are tested from this host.
+ *
+ * drbd RESOURCE VOLUME CONFIG
+ *     {"role", "disk", "size_kib", and for the near peer "connection", "replication", "peer_disk",
+ *      "out_of_sync_kib": each a text as DRBD prints it, or "" if DRBD has no such object,
+ *      "ambiguous": whether there are several peers with a disk, and the near one is unidentified}
+ *     CONFIG is the path of zcsmgr.conf, which names the near peer. The file need not exist.
  */
 #ifndef ZCSMGR_QUERY_H
 #define ZCSMGR_QUERY_H

@@ -2,6 +2,7 @@
 #include "drbd_events.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -340,14 +341,24 @@ static int known_action(struct word action)
 	       is(action, "destroy") || is(action, "call") || is(action, "response");
 }
 
-/* Reads one line without its line break. Returns false if it says that events were lost. */
-static bool take_line(struct drbd_events *events, const char *text)
+static struct line parse_line(const char *text)
 {
-	struct line line;
+	struct line line = {.name = {"", 0}};
 
 	line.action = next_word(&text);
 	line.object = next_word(&text);
 	line.keys = text;
+	find_key(line.keys, "name", &line.name);
+	line.peer = number(line.keys, "peer-node-id", 0);
+	line.volume = number(line.keys, "volume", -1);
+	return line;
+}
+
+/* Reads one line without its line break. Returns false if it says that events were lost. */
+static bool take_line(struct drbd_events *events, const char *text)
+{
+	struct line line = parse_line(text);
+
 	/* "- skipped 3": the kernel's event queue was full. */
 	if (is(line.action, "-") && is(line.object, "skipped"))
 		return false;
@@ -357,11 +368,8 @@ static bool take_line(struct drbd_events *events, const char *text)
 		events->complete = 1;
 		return true;
 	}
-	if (!find_key(line.keys, "name", &line.name) || !is(line.name, events->resource))
-		return true;
-	line.peer = number(line.keys, "peer-node-id", 0);
-	line.volume = number(line.keys, "volume", -1);
-	dispatch(events, &line);
+	if (is(line.name, events->resource))
+		dispatch(events, &line);
 	return true;
 }
 
@@ -384,4 +392,22 @@ bool drbd_events_feed(struct drbd_events *events, const char *data, size_t size)
 		events->line_too_long = 0;
 	}
 	return whole;
+}
+
+void drbd_events_find(const char *dump, const char *resource, const struct drbd_events_place *place,
+		      char *value, size_t size)
+{
+	value[0] = '\0';
+	for (const char *end; (end = strchr(dump, '\n')) != NULL; dump = end + 1) {
+		char text[DRBD_EVENTS_LINE];
+		struct line line;
+		struct word found;
+
+		snprintf(text, sizeof(text), "%.*s", (int)(end - dump), dump);
+		line = parse_line(text);
+		if (is(line.object, place->object) && is(line.name, resource) &&
+		    line.peer == place->peer && line.volume == place->volume &&
+		    find_key(line.keys, place->key, &found))
+			snprintf(value, size, "%.*s", (int)found.length, found.text);
+	}
 }

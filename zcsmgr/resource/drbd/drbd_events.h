@@ -73,6 +73,18 @@ void drbd_events_init(struct drbd_events *events, const char *resource);
  */
 bool drbd_events_feed(struct drbd_events *events, const char *data, size_t size);
 
+/* A value in the output of `drbdsetup events2 --now`. */
+struct drbd_events_place {
+	const char *object; /* such as "peer-device" */
+	int peer;	    /* 0 for an object of this node */
+	int volume;	    /* -1 for an object without one */
+	const char *key;
+};
+
+/* Copies a value as DRBD has printed it; "" if there is none. */
+void drbd_events_find(const char *dump, const char *resource, const struct drbd_events_place *place,
+		      char *value, size_t size);
+
 /* Replaces the state with the result of a new query, because the stream may have missed events. The
    split-brain flags are kept, since a query does not show them. */
 void drbd_events_correct(struct drbd_events *events, const struct drbd_events *current);

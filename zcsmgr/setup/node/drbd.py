@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """DRBD's configuration and state, the same way for 8.4 and 9."""
 import re
-from typing import Dict, List, NamedTuple, Optional
+from typing import List, NamedTuple
 from xml.etree import ElementTree
 
 from base.host import Host
 from base.outcome import Refusal
 from base.units import KIB, round_up
+from node import cluster, query
 
 PEER_SLOTS = 2  # for DRBD 9: one is spare, since more slots need new metadata
 BYTES_PER_BITMAP_BYTE = 8 * 4 * KIB
@@ -117,21 +118,13 @@ def section(host: Host, resource: str, node: str) -> Section:
     raise Refusal(f"the DRBD resource {resource} has no section `on {node}`", "BAD_CONFIG")
 
 
-def state(host: Host, resource: str, volume: int = 0) -> State:
-    """The peer is the one with a disk, not a tie-breaker."""
-    objects: Dict[str, List[Dict[str, str]]] = {}
-    for line in host.attempt("drbdsetup", "events2", "--now", "--statistics", resource).output.splitlines():
-        words = line.split()
-        fields = {key: value for key, _, value in (word.partition(":") for word in words[2:])}
-        if (fields.get("name") == resource and fields.get("volume", str(volume)) == str(volume)
-                and fields.get("peer-client") != "yes"):
-            objects.setdefault(words[1], []).append(fields)
-
-    def first(kind: str, peer_id: Optional[str] = None) -> Dict[str, str]:
-        return next((one for one in objects.get(kind, []) if peer_id in (None, one.get("peer-node-id"))), {})
-
-    device, peer = first("device"), first("peer-device")
-    return State(first("resource").get("role", ""), device.get("disk", ""),
-                 first("connection", peer.get("peer-node-id")).get("connection", ""),
-                 peer.get("replication", ""), peer.get("peer-disk", ""),
-                 int(device.get("size", "0")) * KIB, int(peer.get("out-of-sync", "0")) * KIB)
+def state(host: Host, resource: str, volume: int = 0, config: str = cluster.CONFIG) -> State:
+    """The peer is the one that the daemon looks at, not a tie-breaker or a third replica. config need not
+    exist while there is only one peer with a disk."""
+    found = query.ask(host, "drbd", resource, str(volume), config)
+    if found["ambiguous"]:
+        raise Refusal(f"{resource} has a third replica, which is not supported, and {host.name} cannot "
+                      "identify which DRBD peer is the service's other node. Remove the third replica; see "
+                      "`zcsmgr check`", "BAD_CONFIG")
+    return State(found["role"], found["disk"], found["connection"], found["replication"], found["peer_disk"],
+                 int(found["size_kib"] or 0) * KIB, int(found["out_of_sync_kib"] or 0) * KIB)

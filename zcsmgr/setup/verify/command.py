@@ -67,11 +67,11 @@ def report(console: Console, service: str, found: Comparison) -> None:
         console.line(f"  DRBD skipped {format_size(found.skipped_bytes)} because of concurrent writes")
 
 
-def verify(host: Host, console: Console, service: Json, here: str, deadline: float) -> str:
+def verify(host: Host, console: Console, service: Json, status: Json, deadline: float) -> str:
     name = service["name"]
     differing = skipped = 0
     record.update(host, name, unfinished=int(time.time()))
-    for volume in volumes.find_idle(host, service, here):
+    for volume in volumes.find_idle(host, service, status["node"], status["config"]["path"]):
         found = compare(host, console, volume, deadline)
         report(console, name, found)
         differing += found.differing_bytes
@@ -95,7 +95,7 @@ def verify_all(host: Host, console: Console, services: List[Json], status: Json,
     for service in services:
         try:
             with record.locked():
-                texts.append(verify(host, console, service, here, deadline))
+                texts.append(verify(host, console, service, status, deadline))
         except Interrupted:
             failures.append(Interrupted("the verification was interrupted. Repeat the command to start over"))
         except Failure as failure:
@@ -118,6 +118,7 @@ def run(options: argparse.Namespace, console: Console, host: Host) -> str:
     if not options.repair:
         return verify_all(host, console, services, status, deadline)
     with record.locked():
-        text = repair(host, console, services[0], options.source, options.yes, deadline)
+        text = repair(host, console, services[0], options.source, status["config"]["path"], options.yes,
+                      deadline)
     publish(host, console, services[0]["name"], status)
     return text

@@ -94,11 +94,11 @@ def find_marked(host: Host, idle: List[Volume]) -> List[List[Volume]]:
     return groups
 
 
-def repair(host: Host, console: Console, service: cluster.Json, source: str, yes: bool,
+def repair(host: Host, console: Console, service: cluster.Json, source: str, config: str, yes: bool,
            deadline: float) -> str:
     name = service["name"]
     require_source(host, name, source)
-    groups = find_marked(host, volumes.find_idle(host, service, source))
+    groups = find_marked(host, volumes.find_idle(host, service, source, config))
     if not groups:
         return f"{name}: nothing to repair; no block is marked as out of sync."
     size = format_size(sum(volume.state.out_of_sync for group in groups for volume in group))

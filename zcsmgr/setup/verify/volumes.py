@@ -17,6 +17,7 @@ class Volume(NamedTuple):
     minor: int
     peer: str  # the name of its `on` section; only for DRBD 9
     is_drbd_8: bool
+    config: str  # the path of the daemon's zcsmgr.conf
     state: drbd.State
 
     @property
@@ -39,7 +40,7 @@ class Volume(NamedTuple):
 
 
 def refresh(host: Host, volume: Volume) -> Volume:
-    return volume._replace(state=drbd.state(host, volume.resource, volume.number))
+    return volume._replace(state=drbd.state(host, volume.resource, volume.number, volume.config))
 
 
 def require_idle(volume: Volume) -> None:
@@ -50,7 +51,7 @@ def require_idle(volume: Volume) -> None:
         raise Refusal(f"{volume.name}: both replicas must be connected and up to date. See `zcsmgr status`")
 
 
-def find_idle(host: Host, service: cluster.Json, here: str) -> List[Volume]:
+def find_idle(host: Host, service: cluster.Json, here: str, config: str) -> List[Volume]:
     """Refuses unless all volumes are ready for a verification or a repair."""
     peers = [node for node in service["nodes"] if node != here]
     if len(peers) != 1:
@@ -63,8 +64,8 @@ def find_idle(host: Host, service: cluster.Json, here: str) -> List[Volume]:
         if not configured:
             raise Refusal(f"{resource} has no volume on this node. See `zcsmgr check`", "BAD_CONFIG")
         for one in configured:
-            state = drbd.state(host, resource, one.number)
-            found.append(Volume(resource, one.number, one.minor, peer, is_drbd_8, state))
+            state = drbd.state(host, resource, one.number, config)
+            found.append(Volume(resource, one.number, one.minor, peer, is_drbd_8, config, state))
             require_idle(found[-1])
     return found
 
