@@ -192,7 +192,7 @@ def test_two_devices_alike_are_one_entry(convert: Convert) -> None:
 
 @pytest.mark.parametrize("second, todos", [
     ("a,c", ("also in a lower level",)),
-    ("c,dump", ("a device of the level was not imported", "fence_kdump")),
+    ("c,dump", ("fencing levels are dropped too: 'lys2', 'myr2'",)),
 ])
 def test_a_level_is_imported_whole_or_not_at_all(convert: Convert, second: str, todos: Tuple[str]) -> None:
     devices = "".join(primitive(name, "stonith:fence_kdump" if name == "dump" else "stonith:fence_apc",
@@ -337,10 +337,10 @@ def test_the_limits_of_a_stack_and_of_all_stacks(convert: Convert) -> None:
 @pytest.mark.parametrize("agent, kind", [
     ("systemd:zimbra-backup", "systemd"), ("ocf:local:zimbra-dns", "ocf"), ("systemd:zimbra", "zimbra"),
     ("lsb:/etc/init.d/zimbra", "zimbra"), ("ocf:local:zimbra", "zimbra"),
-    ("ocf:heartbeat:zimbractl", "zimbra")])
+    ("ocf:heartbeat:zimbractl", "zimbra"), ("ocf:zimbra:server", "ocf"), ("ocf:local:zmcontrol", "ocf")])
 def test_only_zimbra_is_zimbra(convert: Convert, agent: str, kind: str) -> None:
     todos = () if kind == "zimbra" else ("If it starts Zimbra",)
-    assert types(convert(primitive("job", agent), todos=todos)) == [[kind]]
+    assert types(convert(primitive("job", agent, op("monitor", interval=120)), todos=todos)) == [[kind]]
 
 
 @pytest.mark.parametrize("agent, parameter",

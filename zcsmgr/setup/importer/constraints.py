@@ -4,7 +4,7 @@ import re
 from itertools import product
 from typing import Dict, List, NamedTuple, Optional
 
-from importer.notes import differs, todo
+from importer.notes import add_consequence, differs, todo
 from importer.pacemaker import ALL_NODES, Colocation, Connectivity, Location, Nodes, Order, Pacemaker
 from importer.rules import Rules
 from importer.tree import Element
@@ -64,9 +64,10 @@ class Constraints:
         return Side(members if mode else [], False, mode or "")
 
     def read_ticket(self, element: Element, name: str) -> None:
-        todo(name, "tickets are not supported: zcsmgr cannot keep "
-             f"'{element.get('rsc', 'a set of resources')}' from running in several clusters at once. "
-             "Stop the service where it must not run (`zcsmgr stop`), or join all nodes into one cluster")
+        todo(name, "tickets are not supported: zcsmgr cannot keep a service from running in several clusters "
+             "at once. Stop it where it must not run (`zcsmgr stop`), or join all nodes into one cluster")
+        if element.has("rsc"):
+            add_consequence([name], "This applies to {}", element.get("rsc"))
         element.dismiss()
 
     # ---- location ------------------------------------------------------------------------------

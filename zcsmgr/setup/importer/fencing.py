@@ -6,11 +6,15 @@ from typing import Dict, List, NamedTuple, Optional, Set, Tuple
 from base.conf import Group
 from importer.devices import Device, read_device, write_device
 from importer.limits import ENTRIES, LEVELS
-from importer.notes import differs, todo
+from importer.notes import add_consequence, differs, todo
 from importer.pacemaker import Level, Pacemaker
 from importer.values import flag_of, seconds_of
 
 ACTIONS = ("off", "poweroff", "reboot")
+SBD_AGENTS = ("external/sbd", "fence_sbd")
+SBD = ("zcsmgr replaces SBD with its own self-fencing (watchdog), which needs a third vote "
+       "(docs/third-vote.md). Only one program can open the watchdog, and sbd stops only with Corosync. "
+       "After stopping Pacemaker on all nodes, run `systemctl disable sbd` and `systemctl restart corosync`")
 Identity = Tuple[str, Tuple[Tuple[str, str], ...]]
 
 
@@ -26,12 +30,20 @@ def identity_of(entry: Group) -> Identity:
     return entry["agent"], tuple(sorted(options))
 
 
+def uses_sbd(pacemaker: Pacemaker) -> bool:
+    timeout = pacemaker.properties.take("fencing-watchdog-timeout")
+    return seconds_of(timeout or "0") != 0 or any(one.agent.type in SBD_AGENTS for one in pacemaker.resources)
+
+
 class Fencing:
     def __init__(self, pacemaker: Pacemaker) -> None:
         self.pacemaker = pacemaker
         self.devices: Dict[str, Device] = {}
         for resource in pacemaker.resources:
-            if resource.kind == "primitive" and resource.agent.standard == "stonith":
+            if resource.agent.type in SBD_AGENTS:
+                todo(resource.name, SBD)
+                resource.dismiss()
+            elif resource.kind == "primitive" and resource.agent.standard == "stonith":
                 device = read_device(pacemaker, resource)
                 if device:
                     self.devices[resource.name] = device
@@ -87,6 +99,9 @@ class Fencing:
             entries = {identity_of(entry): entry
                        for entry in (write_device(self.pacemaker, device, node) for device in devices)}
             step = Step(list(entries.values()), bool(devices) and self.leaves_off(devices))
+            omitted = [name for name in level.devices if name not in self.devices]
+            if add_consequence(omitted, "These fencing levels are dropped too: {}", level.name):
+                continue
             if len(devices) < len(level.devices):
                 why: Optional[str] = "a device of the level was not imported, or does not fence this node"
             elif any(set(entries) == set(map(identity_of, other.entries)) for other in steps):
@@ -105,7 +120,7 @@ class Fencing:
     def add_node(self, node: int) -> None:
         name, steps = self.pacemaker.nodes[node].name, self.steps_of(node)
         off = [step.leaves_off for step in steps]
-        if not steps:
+        if not steps and not uses_sbd(self.pacemaker):  # SBD has a to-do with the same advice
             todo(name, "no usable fence device. If the node fails, failover waits until you check that it is "
                  "powered off and run `zcsmgr confirm-down`. Add a 'fencing' entry, or a third vote "
                  "(docs/third-vote.md)")
@@ -141,12 +156,6 @@ def write_fencing(pacemaker: Pacemaker, served: Set[str]) -> List[Group]:
 
 def has_watchdog(pacemaker: Pacemaker) -> bool:
     """Whether the cluster uses SBD, which self-fences by watchdog as zcsmgr does with a third vote."""
-    timeout = pacemaker.properties.take("fencing-watchdog-timeout")
-    has_sbd = any(one.agent.type in ("external/sbd", "fence_sbd") for one in pacemaker.resources)
-    if not has_sbd and seconds_of(timeout or "0") == 0:
-        return False
-    todo("SBD", "zcsmgr replaces SBD with its own self-fencing (watchdog), which needs a third vote "
-         "(docs/third-vote.md). Only one program can open the watchdog, and sbd stops only with Corosync. "
-         "After stopping Pacemaker on all nodes, run `systemctl disable sbd` and `systemctl restart "
-         "corosync`")
-    return True
+    if uses_sbd(pacemaker):
+        todo("SBD", SBD)
+    return uses_sbd(pacemaker)

@@ -4,7 +4,7 @@ import ipaddress
 from typing import List, Optional
 
 from importer.limits import is_host
-from importer.notes import differs, todo
+from importer.notes import add_consequence, differs, todo
 from importer.pacemaker import Connectivity, Pacemaker, Resource
 from importer.services import Service, dismiss_clone_settings
 
@@ -28,8 +28,13 @@ def obstacle(rule: Connectivity, service: Service, services: List[Service], gate
         return "the cluster has only one gateway"
     if any(vip.partition("/")[0] == host for other in services for vip in vips_of(other)):
         return "the pinged address is a VIP"
-    if not any(ipaddress.ip_address(host) in ipaddress.ip_interface(vip).network for vip in vips_of(service)):
-        return f"'{service.name}' has no VIP in the network of the pinged address"
+    address, networks = ipaddress.ip_address(host), [ipaddress.ip_interface(vip).network
+                                                     for vip in vips_of(service)]
+    if not any(address in network for network in networks):
+        single = [one for one in networks if one.num_addresses == 1 and one.version == address.version]
+        return (f"the VIP {single[0]} has no network that could contain the pinged address. Give it the "
+                "prefix length of its interface's network" if single else
+                f"'{service.name}' has no VIP in the network of the pinged address")
     if not service.placement.follows(rule.score):
         return "its score does not outweigh stickiness and the other location scores"
     return None
@@ -41,6 +46,10 @@ def write_gateway(pacemaker: Pacemaker, services: List[Service]) -> str:
     for rule in pacemaker.connectivity:
         ruled = [service for service in services
                  if any(part.resource.is_within(rule.resource) for part in service.parts)]
+        omitted = (outer.name for one in pacemaker.resources
+                   if one.is_dismissed and one.is_within(rule.resource) for outer in one.lineage)
+        if not ruled and add_consequence(omitted, "The ping rule {} is dropped too", rule.name):
+            continue
         why = obstacle(rule, ruled[0], services, gateway) if ruled else f"'{rule.resource}' is in no stack"
         if why:
             todo(rule.name, f"the ping rule is not imported: {why}. To move services away from a node that "

@@ -14,6 +14,10 @@ AGENTS = {"drbd": "drbd", "LVM": "lvm", "LVM-activate": "lvm", "Filesystem": "fi
 PLAIN = {"primitive", "group"}  # the kinds that run on one node
 CLASSES = {"ocf": "ocf", "systemd": "systemd", "lsb": "systemd", "service": "systemd", "upstart": "systemd"}
 
+REMOTE_NODE = ("remote nodes are not supported. Make the machine a Corosync node, or run its services "
+               "outside the cluster")
+CLUSTER_STORAGE = ("not imported: zcsmgr mounts a disk on one node only, and does not support cluster file "
+                   "systems. Use ext4 or xfs. Mount a network share that every node needs from /etc/fstab")
 OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that serve Pacemaker, or do not work without it
     **dict.fromkeys(("ping", "pingd"), (
         todo, "not imported: only a clone of ocf:pacemaker:ping becomes 'gateway'. To move services away "
@@ -25,13 +29,10 @@ OTHERS: Dict[str, Tuple[Say, str]] = {  # agents that serve Pacemaker, or do not
                      "openstack-virtual-ip", "rabbitmq-cluster"), (
         todo, "not imported: the agent needs Pacemaker's tools. Replace it with a systemd unit in the "
         "stack")),
-    **dict.fromkeys(("controld", "o2cb", "clvm", "lvmlockd"), (
-        todo, "not imported: zcsmgr mounts a disk on one node only, and does not support cluster file "
-        "systems. Use ext4 or xfs")),
+    **dict.fromkeys(("controld", "o2cb", "clvm", "lvmlockd"), (todo, CLUSTER_STORAGE)),
     "ClusterMon": (todo, "ClusterMon is not imported. To act on events, pipe `zcsmgr monitor --json` into "
                    "your program"),
-    "remote": (todo, "not imported: zcsmgr has no remote nodes. Make the machine a Corosync node, or run its "
-               "services outside the cluster"),
+    "remote": (todo, REMOTE_NODE),
 }
 SPREAD = {  # resources that run on several nodes
     "master": "promotable clones are supported only for DRBD. Put the data on DRBD and run the resource in "
@@ -39,6 +40,10 @@ SPREAD = {  # resources that run on several nodes
     "clone": "only anonymous clones of systemd units are supported. Start the resource from a unit on each "
              "node (`systemctl enable`), and list the unit in 'needs' of the services that depend on it",
 }
+CLONED = {  # types that a unit on each node must not replace
+    "address": "a cloned IP address is not supported: only one node may have it. Make it a VIP: add an "
+               "address resource to the stack of the service that uses it",
+    "filesystem": CLUSTER_STORAGE, "lvm": CLUSTER_STORAGE}
 
 
 def unit_of(resource: Resource) -> str:
@@ -63,11 +68,18 @@ def is_drbddisk(resource: Resource) -> bool:
     return resource.agent.type == "drbddisk" and resource.lineage[-1].kind in PLAIN
 
 
+def driver_of(resource: Resource) -> Optional[str]:
+    """The type that replaces a standard OCF agent."""
+    standard, provider, name = resource.agent
+    return AGENTS.get(name) if standard == "ocf" and provider in ("heartbeat", "linbit") else None
+
+
 def obstacle(resource: Resource) -> Optional[str]:
     """Why the resource cannot be in a stack."""
     standard, provider, name = resource.agent
     if resource.lineage[-1].kind not in PLAIN:
-        return SPREAD["master" if resource.is_promotable() else "clone"]
+        usual = SPREAD["master" if resource.is_promotable() else "clone"]
+        return CLONED.get(driver_of(resource) or "", usual)
     if standard not in CLASSES or not name:
         return f"resource class '{standard}' is not supported. Write a systemd unit, and add it to the stack"
     if standard == "ocf":
@@ -89,7 +101,7 @@ def unit_obstacle(resource: Resource) -> Optional[str]:
 def type_of(resource: Resource) -> Optional[str]:
     """Returns None, and adds a note, if the resource cannot be in a stack."""
     standard, provider, name = resource.agent
-    found = AGENTS.get(name) if standard == "ocf" and provider in ("heartbeat", "linbit") else None
+    found = driver_of(resource)
     if resource.lineage[-1].kind == "bundle":  # which has a to-do
         return None
     if found == "drbd" and not resource.is_promotable():
@@ -101,7 +113,7 @@ def type_of(resource: Resource) -> Optional[str]:
     if text:
         say(resource.name, text)
         return None
-    if "zimbra" in name.lower() and not is_zimbra(resource):
+    if re.search("zimbra|zmcontrol", f"{provider}:{name}", re.I) and not is_zimbra(resource):
         todo(resource.name, f"'{name}' was imported as a resource of type {CLASSES[standard]}. If it "
              'starts Zimbra, replace it with { type = "zimbra"; }, which has health checks for its servers')
     return found or ("zimbra" if is_zimbra(resource) else CLASSES[standard])

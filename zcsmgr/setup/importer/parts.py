@@ -7,9 +7,11 @@ from typing import Dict, List, Set, Tuple, Union
 from importer.conflicts import is_volume, lies_in
 from importer.kinds import TYPES, is_cloned_unit, type_of
 from importer.limits import ALL_RESOURCES
-from importer.notes import differs, todo
+from importer.notes import add_consequence, differs, todo
 from importer.pacemaker import Colocation, Order, Pacemaker, Resource
 from importer.values import INFINITY, PROMOTED, STARTED, UNPROMOTED
+
+DROPPED = "Constraints with {} are dropped too: check that each of these still works"
 
 
 class Part:
@@ -21,6 +23,7 @@ class Part:
         self.after: Set[Part] = set()
         self.primaries: Set[Part] = set()  # it runs only where these run
         self.needs: List[Resource] = []  # and these cloned units
+        self.is_stacked = False  # a DRBD resource on top of another
 
     def parameter(self, name: str) -> str:
         return self.resource.parameters.peek(name) or ""
@@ -68,6 +71,7 @@ class Parts:
         self.within: Dict[str, List[Part]] = {}  # by the id of the resource, and of each of its parents
         self.pings: Set[str] = set()  # the ids of ping resources and their clones
         self.clones: Dict[str, List[Resource]] = {}  # cloned units, by id as in within
+        self.omitted: Dict[str, List[Resource]] = {}  # resources that are not imported, likewise
         for resource in pacemaker.resources:
             if resource.is_ping():
                 self.pings.update(one.name for one in resource.lineage)
@@ -85,6 +89,8 @@ class Parts:
             kind = None
         if kind is None:
             resource.dismiss()
+            for outer in resource.lineage:
+                self.omitted.setdefault(outer.name, []).append(resource)
             return
         part = Part(resource, kind, len(self.parts))
         # A group is on one node, and starts from its first to its last member.
@@ -107,10 +113,7 @@ class Parts:
 
     def pairs(self, relation: Union[Order, Colocation]) -> List[Tuple[Part, Part]]:
         """Each part of the constraint's first side with each of its second."""
-        there, missing = relation.then, relation.first
-        if missing in self.within:
-            there, missing = missing, there
-        if missing in self.within:
+        if relation.first in self.within and relation.then in self.within:
             pairs = product(self.within[relation.first], self.within[relation.then])
             return [(first, then) for first, then in pairs if first is not then]
         if relation.first in self.pings and relation.then in self.within and (
@@ -120,9 +123,28 @@ class Parts:
             for part in self.within[relation.then]:
                 part.needs += self.clones[relation.first]
         else:
-            todo(relation.name, f"the constraint ties '{there}' to '{missing}', which is in no stack. "
-                 f"Check that '{there}' works without '{missing}'")
+            self.drop(relation.first, relation.then)
         return []
+
+    def drop(self, first: str, then: str) -> None:
+        """A constraint with a resource that is in no stack becomes a part of that resource's to-do."""
+        for missing, other in (first, then), (then, first):
+            causes = (outer.name for one in self.omitted.get(missing, []) for outer in one.lineage)
+            is_imported = other in self.within or other in self.clones
+            if missing not in self.within and add_consequence(causes, DROPPED, *[other] * is_imported):
+                return
+        missing, other = (then, first) if first in self.within else (first, then)
+        todo(missing, f"'{missing}' is in no stack")
+        add_consequence([missing], DROPPED, other)
+
+    def note_stacked(self, colocation: Colocation, first: Part, then: Part) -> None:
+        """A stacked DRBD resource can start only where the lower one is promoted."""
+        if (first.type, then.type, colocation.score) == ("drbd", "drbd", INFINITY) and (
+                colocation.first_role, colocation.then_role) == (PROMOTED, STARTED):
+            then.is_stacked = True
+            todo(then.resource.name, f"this DRBD resource is stacked on '{first.resource.name}', which "
+                 "zcsmgr does not support: it replicates between two nodes only. Keep Pacemaker, or remove "
+                 "the stacked resource from the cluster and import again")
 
     def join_disk(self, name: str, first: Part, then: Part) -> None:
         """A resource cannot use a DRBD disk on another node, whatever the constraint allowed."""
@@ -183,7 +205,9 @@ def divide(pacemaker: Pacemaker) -> List[List[Part]]:
     colocations = [(one, first, then) for one in pacemaker.colocations for first, then in parts.pairs(one)]
     orders = [(one, first, then) for one in pacemaker.orders for first, then in parts.pairs(one)]
     for colocation, first, then in colocations:
-        if colocation.score == INFINITY and is_between_active(colocation, first, then):
+        parts.note_stacked(colocation, first, then)
+    for colocation, first, then in colocations:
+        if colocation.score == INFINITY and (then.is_stacked or is_between_active(colocation, first, then)):
             parts.join(first, then)
             then.primaries.add(first)
     for colocation, first, then in colocations:
@@ -203,7 +227,9 @@ def divide(pacemaker: Pacemaker) -> List[List[Part]]:
     stacks = [in_order(service) for _, service in sorted(services.items())]
     place = {part: index for stack in stacks for index, part in enumerate(stack)}
     for colocation, first, then in colocations:
-        check_colocation(colocation, first, then)
+        if not then.is_stacked:
+            check_colocation(colocation, first, then)
     for order, first, then in members + orders:
-        check_order(order, first, then, place)
+        if not then.is_stacked:
+            check_order(order, first, then, place)
     return stacks

@@ -3,10 +3,14 @@
 from itertools import combinations
 from typing import Dict, List, Set
 
-from importer.notes import todo
+from importer.notes import quoted, todo
 from importer.pacemaker import Location, Pacemaker
 from importer.parts import Part
 from importer.values import INFINITY, flag_of, score_of, sum_of
+
+
+def is_conflict(leads: Dict[Part, int]) -> bool:
+    return min(leads.values()) < 0 < max(leads.values())
 
 
 class Placement:
@@ -75,18 +79,27 @@ class Placement:
                      f"ran the rest of '{self.service}' without it. zcsmgr runs the whole stack there. "
                      "Remove the node from 'nodes', or the resource from the stack")
             instances = self.pacemaker.meta(part.resource, "clone-max", score_of)
-            if part.resource.is_promotable() and instances is not None and instances < len(nodes):
+            is_too_few = instances is not None and instances < len(nodes)
+            if part.resource.is_promotable() and is_too_few and not part.is_stacked:
                 todo(part.resource.name, f"clone-max is {instances}, but '{self.service}' has {len(nodes)} "
                      "nodes. Remove the nodes without a replica from 'nodes'")
-        if not all(self.adds_up(*pair) for pair in combinations(nodes - partial, 2)):
-            todo(self.service, "the location scores of the service's resources conflict, or Pacemaker may "
-                 "not have applied them to the whole service. Check the order of 'nodes', and 'failback'")
+        unclear = [self.leads(*pair) for pair in combinations(nodes - partial, 2) if not self.adds_up(*pair)]
+        if unclear:
+            names = quoted(part.resource.name for part in unclear[0])
+            why = (f"the location scores of {names} conflict" if is_conflict(unclear[0]) else
+                   f"zcsmgr applies the location score of {names} to the whole service, which Pacemaker may "
+                   "not have done")
+            todo(self.service, f"{why}. Check the order of 'nodes', and 'failback'")
         return sorted(nodes, key=lambda node: (node in partial, -self.totals[node], node))
+
+    def leads(self, one: int, other: int) -> Dict[Part, int]:
+        """By how much each resource prefers the one node to the other, if it has a preference."""
+        return {part: scores[one] - scores[other] for part, scores in self.scores.items()
+                if scores[one] != scores[other]}
 
     def adds_up(self, one: int, other: int) -> bool:
         """Whether the sum of the scores tells which of two nodes Pacemaker chose."""
-        leads = {part: scores[one] - scores[other] for part, scores in self.scores.items()
-                 if scores[one] != scores[other]}
+        leads = self.leads(one, other)
         if not leads:
             return True
         disks = {part for part in self.parts if part.resource.is_promotable()}
@@ -97,7 +110,7 @@ class Placement:
         is_indirect = any(part not in disks and part.primaries and not part.primaries & disks
                           for part in leads)
         is_close = self.stickiness < abs(sum(leads.values())) <= self.stickiness * (len(self.all) + 1)
-        return not (min(leads.values()) < 0 < max(leads.values()) or len(independent) > 1
+        return not (is_conflict(leads) or len(independent) > 1
                     or disks and is_indirect or disks.intersection(leads) and is_close)
 
     def has_failback(self) -> bool:

@@ -4,6 +4,7 @@ import re
 from typing import Dict, List, Optional
 
 from importer.constraints import Constraints
+from importer.kinds import REMOTE_NODE
 from importer.notes import todo
 from importer.pacemaker import ALL_NODES, Agent, Level, Node, Operation, Pacemaker, Resource, Settings
 from importer.rules import Rules
@@ -83,8 +84,7 @@ class Reader:
     def read_node(self, element: Element) -> None:
         name = element.get("uname", element.id)
         if element.choice("type", "member", "normal", "remote") == "remote":
-            todo(name, "remote nodes are not supported. Make the machine a Corosync node, or run its "
-                 "services outside the cluster")
+            todo(name, REMOTE_NODE)
             element.dismiss()
         elif len(self.pacemaker.nodes) == len(ALL_NODES):
             raise Refusal(f"the CIB has more than {len(ALL_NODES)} nodes, too many for a zcsmgr cluster")

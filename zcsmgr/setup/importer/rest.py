@@ -27,12 +27,16 @@ REQUIRES = mean("requires=fencing", differs, "is ignored. zcsmgr starts a servic
 PROPERTIES: Meanings = {
     **mean("cluster-infrastructure cluster-name dc-version have-watchdog last-lrm-refresh "
            "concurrent-fencing"),
+    # These have an effect only with node-health-strategy.
+    **mean("node-health-base node-health-green node-health-red node-health-yellow"),
     **mean("enable-startup-probes=true", todo, UNKNOWN),
     **mean("batch-limit cluster-delay cluster-ipc-limit cluster-recheck-interval crmd-transition-delay "
            "dc-deadtime election-timeout expected-quorum-votes fencing-reaction=stop load-threshold "
            "migration-limit node-action-limit pe-error-series-max pe-input-series-max pe-warn-series-max "
            "remove-after-stop shutdown-escalation stop-orphan-actions=true stop-orphan-resources=true "
-           "transition-delay", differs, INNER),
+           "transition-delay join-finalization-timeout join-integration-timeout", differs, INNER),
+    **mean("crmd-finalization-timeout crmd-integration-timeout network-delay transition-idle-timeout "
+           "transition_timeout", differs, INNER),  # of earlier versions
     **mean("no-quorum-policy=stop", differs, "is ignored. zcsmgr starts a service only with quorum and with "
            "proof that no other node runs it. A two-node cluster needs two_node in corosync.conf"),
     **mean("maintenance-mode=false", todo, "is not imported. To stay in maintenance mode, run `zcsmgr "
@@ -95,17 +99,21 @@ OPERATIONS: Meanings = {
     **mean("OCF_CHECK_LEVEL=0", differs, "is ignored. zcsmgr has built-in checks for this resource type"),
 }
 PARAMETERS: Meanings = {  # of agents for which zcsmgr has a driver
-    **mean("broadcast", differs, "is ignored. The broadcast address follows from the prefix length"),
-    **mean("iflabel", differs, "is ignored. The VIP has no label; `ip address` shows it"),
+    **mean("broadcast", todo, "is not imported: the broadcast address follows from the prefix length, and "
+           "will be another one. Check 'ip'"),
     **mean("lvs_support=false clusterip_hash", todo, "is not supported: the VIP is on one node only"),
     **mean("drbdconf=/etc/drbd.conf", todo, "is not supported: zcsmgr always uses /etc/drbd.conf"),
-    **mean("lvname", differs, "is ignored. zcsmgr activates the whole volume group"),
+    **mean("lvname", todo, "is not supported: zcsmgr activates the whole volume group. Check that no other "
+           "service or node uses a volume of it"),
     **mean("vg_access_mode=system_id", todo, "is not supported: zcsmgr protects a volume group by its "
            "system id, not by tags or locks. Convert the group: see 'lvm' in `man zcsmgr.conf`"),
     **mean("activation_mode=exclusive exclusive=true", todo, "is not supported: zcsmgr activates the volume "
            "group on one node only. Check that no other node uses it"),
-    **mean("run_fsck force_unmount fast_stop", differs, "is ignored. zcsmgr has its own mount and unmount "
-           "procedure"),
+    **mean("fast_stop", differs, "is ignored. zcsmgr has its own unmount procedure"),
+    **mean("run_fsck", todo, "is not supported: zcsmgr runs no fsck. Check that the file system has a "
+           "journal"),
+    **mean("force_unmount", todo, "is not supported: zcsmgr ends the processes that keep it from unmounting "
+           "the file system. Check that they may be killed"),
 }
 
 
@@ -132,7 +140,10 @@ def note_nodes(pacemaker: Pacemaker) -> None:
             todo(name, "the node was in maintenance mode. zcsmgr has maintenance mode for services, not "
                  "nodes: `zcsmgr maintenance on`")
         for attribute in (one for one in attributes.values if one not in attributes.taken):
-            if re.match("(master|promoted)-|terminate$|resource-discovery-enabled$", attribute):
+            if re.match("(master|promoted)-", attribute):
+                todo(name, "a permanent promotion score (node attribute master-*) is not imported. Check the "
+                     "order of 'nodes'")
+            elif attribute in ("terminate", "resource-discovery-enabled"):
                 todo(name, f"node attribute '{attribute}' {UNKNOWN}")
             else:
                 differs(name, f"node attribute '{attribute}' is ignored: only Pacemaker's rules and agents "
@@ -141,6 +152,8 @@ def note_nodes(pacemaker: Pacemaker) -> None:
 
 def note_rest(pacemaker: Pacemaker) -> None:
     """Notes all settings that were not taken."""
+    # The agents of replicating databases keep their state there. Such a resource has a to-do.
+    pacemaker.properties.ignore(*(one for one in pacemaker.properties.values if one.endswith("_REPL_INFO")))
     note_settings(pacemaker.properties, PROPERTIES, "cluster", "property")
     note_settings(pacemaker.resource_defaults, METAS, "rsc_defaults", "default")
     note_settings(pacemaker.operation_defaults, OPERATIONS, "op_defaults", "default")

@@ -15,6 +15,7 @@ from importer.values import INFINITY, PROMOTED, STARTED, flag_of, role_of, score
 
 T = TypeVar("T")
 DAY = 86400
+MARKERS = ("Dummy", "MailTo", "Delay")  # agents that only mark, announce or delay a start
 NO_SOURCE = ("not imported: the source address is not a VIP of the same service. Set source = true in the "
              "stack that has this VIP")
 
@@ -40,9 +41,11 @@ def dismiss_clone_settings(pacemaker: Pacemaker, resource: Resource) -> None:
 
 
 def choose_name(parts: List[Part], taken: Set[str]) -> str:
-    """A Zimbra service is "zimbra". Others are named after their group, or their last resource."""
-    lineage = parts[-1].resource.lineage
-    name = next((one.name for one in lineage[1:2] if one.kind == "group"), lineage[0].name)
+    """A Zimbra service is "zimbra". Others are named after their last group, or else the last resource
+    that serves something."""
+    resources = [part.resource for part in parts]
+    groups = [one.lineage[-1] for one in resources if one.lineage[-1].kind == "group"]
+    name = (groups or [one for one in resources if one.agent.type not in MARKERS] or resources)[-1].name
     if any(part.type == "zimbra" for part in parts):
         name = "zimbra"
     if not is_name(name) or not is_name(f"{name}10"):
@@ -118,23 +121,16 @@ class Service:
                 part.resource.dismiss()
 
     def add_source(self, part: Part) -> None:
-        """Sets the source of outgoing connections: the VIP that IPsrcaddr names, or for Zimbra the first
-        IPv4 VIP."""
-        wanted = None
-        if part.type == "source":
-            wanted = part.resource.parameters.take("ipaddress") or "none"
-            part.resource.parameters.ignore("cidr_netmask")
-            part.resource.operations.clear()  # it becomes a part of the VIP's own operations
+        """Sets the source of outgoing connections: the VIP that IPsrcaddr names."""
+        wanted = part.resource.parameters.take("ipaddress")
+        part.resource.parameters.ignore("cidr_netmask")
+        part.resource.operations.clear()  # it becomes a part of the VIP's own operations
         for entry in self.conf["stack"]:
             own = entry.get("ip", ":").partition("/")[0]
-            if ":" not in own and wanted in (None, own):
+            if ":" not in own and wanted == own:
                 entry["source"] = True
-                if part.type == "zimbra":
-                    differs(self.name, "outgoing connections use the first IPv4 VIP (source = true), so that "
-                            "other mail servers see the address in your SPF and PTR records")
                 return
-        if wanted:
-            todo(part.resource.name, NO_SOURCE)
+        todo(part.resource.name, NO_SOURCE)
 
     def add_restart(self) -> None:
         thresholds = {one for one in self.metas("migration-threshold", score_of) if one > 0}
@@ -160,21 +156,26 @@ class Service:
                 differs(self.name, "failure-timeout was changed to fit restart.window (10 s to one day)")
 
     def note_stopped_and_unmanaged(self, resource: Resource) -> None:
+        def service(*names: str) -> str:
+            """A default is one cause, so its to-do has the same text for all services."""
+            is_own = any(name in one.meta.values for one in resource.lineage for name in names)
+            return self.name if is_own else "SERVICE"
+
         metas = self.pacemaker.metas
         is_managed = all(metas(resource, "is-managed", flag_of))
         if any(metas(resource, "maintenance", flag_of)) or not is_managed:
             todo(resource.name, "the resource was unmanaged (is-managed, maintenance). zcsmgr has "
-                 f"maintenance mode only for a whole service: `zcsmgr maintenance on {self.name}`")
+                 "maintenance mode only for a whole service: "
+                 f"`zcsmgr maintenance on {service('is-managed', 'maintenance')}`")
         if set(metas(resource, "target-role", role_of)) - {STARTED, PROMOTED}:
             todo(resource.name, "the resource was stopped or unpromoted (target-role), but zcsmgr will start "
-                 f"it with its service. Remove it from the stack, or run `zcsmgr stop {self.name}` as soon "
-                 "as the daemons are up")
+                 "it with its service. Remove it from the stack, or run "
+                 f"`zcsmgr stop {service('target-role')}` as soon as the daemons are up")
 
     def write(self) -> None:
         self.add_stack(self.add_nodes())
-        has_source = any(part.type == "source" for part in self.parts)
         for part in self.parts:
-            if part.type == ("source" if has_source else "zimbra"):
+            if part.type == "source":
                 self.add_source(part)
         self.add_restart()
         if self.placement.has_failback():

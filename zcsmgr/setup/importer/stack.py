@@ -74,6 +74,9 @@ class Entry:
             self.add_unit()
         elif kind == "ocf":
             self.add_agent()
+        elif kind == "filesystem":  # the values that mean what zcsmgr does
+            resource.parameters.choice("run_fsck", "auto", "no")
+            resource.parameters.read("force_unmount", lambda text: text == "safe" or flag_of(text) or None)
         self.add_settings()
         if kind == "lvm" and resource.parameters.read("majority_pvs", flag_of):
             self.conf["majority_pvs"] = True
@@ -124,9 +127,17 @@ class Entry:
         guesses = [length, "64" if ":" in address else "24", "32"]
         valid: Optional[str] = next((one for one in guesses if is_host(f"{address}/{one}")), None)
         if valid is None:
-            self.add_placeholder("ip", "192.0.2.1/24")
+            # Two equal placeholders would conflict.
+            self.conf["ip"] = f"192.0.2.{self.pacemaker.resources.index(self.resource) % 254 + 1}/24"
+            todo(self.resource.name, "the CIB has no usable value for 'ip'. Replace the placeholder, an "
+                 "address in 192.0.2.0/24")
             return
-        self.conf["ip"] = ipaddress.ip_interface(f"{address}/{valid}").with_prefixlen
+        vip = ipaddress.ip_interface(f"{address}/{valid}")
+        self.conf["ip"] = vip.with_prefixlen
+        parameters.choice("broadcast", str(vip.network.broadcast_address), "+")
+        if parameters.take("iflabel") or ":" in (parameters.peek("nic") or ""):
+            todo(self.resource.name, "zcsmgr adds the VIP without a label such as eth0:1, so `ifconfig` will "
+                 "not list it. Check that no script or server looks for the label")
         if valid != length:
             todo(self.resource.name, "the CIB has no valid prefix length for the VIP. Look it up with `ip "
                  "address` on a node, and correct 'ip'")

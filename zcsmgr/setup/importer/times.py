@@ -73,12 +73,20 @@ def polling_of(operations: Operations, kind: str) -> Dict[str, Optional[float]]:
         differs(about, "neither Pacemaker nor zcsmgr monitors the resource, and `zcsmgr check` warns of "
                 "that. To monitor it, remove 'monitor_interval'")
         return {"monitor_interval": 0}
+    if not monitors and kind == "zimbra":
+        todo(about, "Pacemaker did not monitor Zimbra. zcsmgr does, and restarts it when it fails. Run "
+             "`zcsmgr maintenance on` before you or a script stop Zimbra, as for a backup or an upgrade")
+        return {}
     if not monitors:
         differs(about, "Pacemaker did not monitor the resource. zcsmgr restarts it when it fails")
         return {}
     if kind not in ("ocf", "zimbra"):
-        differs(about, "the monitor operation is not needed. zcsmgr is notified when the resource changes "
-                "state")
+        if kind == "systemd" and operations.resource.agent.standard != "systemd":
+            todo(about, "Pacemaker asked the init script for its status, but systemd may not notice that "
+                 "the script's server has exited. Add 'checks' to the resource, or name a native unit")
+        else:
+            differs(about, "the monitor operation is not needed. zcsmgr is notified when the resource "
+                    "changes state")
         for settings in monitors:
             settings.ignore("start-delay")
         return {}
