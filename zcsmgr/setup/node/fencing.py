@@ -101,18 +101,8 @@ def suggestion(host: Host) -> str:
     return f"{host.name} has a BMC at {address[1]}." if address else ""
 
 
-def literal(text: str) -> str:
-    """A string of zcsmgr.conf."""
-    return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
-
-
-def config_options(device: Device) -> str:
-    return "{ " + "".join(f"{name} = {literal(value)}; " for name, value in device.options.items()) + "}"
-
-
 def config_entry(node: str, device: Device) -> str:
-    return (f"{{ node = {literal(node)}; agent = {literal(device.agent)};\n"
-            f"    options = {config_options(device)}; }}")
+    return conf.write(device.entry(node))
 
 
 def check(review: Review, caller: Host, node: str, device: Device, password: str = "") -> None:

@@ -4,7 +4,7 @@ them; tests/cli/test_setup.py compares the two."""
 import os
 from typing import Dict, List, NamedTuple, Optional
 
-from base import agent
+from base import agent, conf
 from node import cluster, corosync, daemon, drbd, fencing
 from pair.spec import Node, Spec
 
@@ -93,76 +93,66 @@ def drbd_resource(spec: Spec) -> str:
         *(_on_section(spec, number, node) for number, node in enumerate(spec.nodes))) + "\n"
 
 
-def _names(names: List[str]) -> str:
-    return f"[ {', '.join(map(fencing.literal, names))} ]"
+def _present(**settings: object) -> conf.Group:
+    """Leaves out the settings without a value."""
+    return {name: value for name, value in settings.items() if value}
 
 
-def _address(spec: Spec, is_source: bool) -> str:
-    interface = fencing.literal(spec.nodes[0].interface)
-    if spec.nodes[0].interface != spec.nodes[1].interface:
-        interface = "{ " + "".join(f"{node.name} = {fencing.literal(node.interface)}; "
-                                   for node in spec.nodes) + "}"
-    source = " source = true;" if is_source and ":" not in spec.vip else ""
-    return f'type = "address"; ip = "{spec.vip_with_prefix}"; interface = {interface};{source}'
+def _address(spec: Spec, is_source: bool) -> conf.Group:
+    interfaces = {node.name: node.interface for node in spec.nodes}
+    return _present(type="address", ip=spec.vip_with_prefix,
+                    interface=interfaces if len(set(interfaces.values())) > 1 else spec.nodes[0].interface,
+                    source=is_source and ":" not in spec.vip)
 
 
-def _bind(spec: Spec, name: str, directory: str) -> str:
-    return (f'type = "filesystem"; name = "{name}"; device = "{spec.directory}/{name}";\n'
-            f'        directory = "{directory}"; fstype = "none"; options = "bind";')
+def _bind(spec: Spec, name: str, directory: str) -> conf.Group:
+    return dict(type="filesystem", name=name, device=f"{spec.directory}/{name}", directory=directory,
+                fstype="none", options="bind")
 
 
-def _stack(spec: Spec) -> List[str]:
-    options = f" options = {fencing.literal(spec.mount_options)};" if spec.mount_options else ""
-    checks = f" checks = {_names(spec.checks)};" if spec.checks else ""
-    above_storage = {
+def _stack(spec: Spec) -> List[conf.Group]:
+    above_storage: Dict[str, List[conf.Group]] = {
         "zimbra": [_address(spec, True),
-                   f'type = "zimbra"; directory = "{spec.directory}"; user = "zimbra";{checks}'],
+                   _present(type="zimbra", directory=spec.directory, user="zimbra", checks=spec.checks)],
         "mail": [_bind(spec, "queue", "/var/spool/postfix"), _address(spec, True),
-                 'type = "systemd"; name = "dovecot"; unit = "dovecot.service"; checks = [ "imap" ];',
-                 'type = "systemd"; name = "postfix"; unit = "postfix@-.service"; checks = [ "smtp" ];'],
-        "postgresql": [_address(spec, False), 'type = "systemd"; unit = "postgresql@15-main.service"; '
-                       'checks = [ "postgresql" ]; start_timeout = 600;'],
+                 dict(type="systemd", name="dovecot", unit="dovecot.service", checks=["imap"]),
+                 dict(type="systemd", name="postfix", unit="postfix@-.service", checks=["smtp"])],
+        "postgresql": [_address(spec, False),
+                       dict(type="systemd", unit="postgresql@15-main.service",
+                            checks=["postgresql"], start_timeout=600)],
         "nfs": [_bind(spec, "clients", "/var/lib/nfs/nfsdcld"),
-                'type = "systemd"; name = "server"; unit = "nfs-server.service";',
-                'type = "systemd"; name = "nfsdcld"; unit = "nfsdcld.service";', _address(spec, False)]}
-    return [f'type = "drbd"; resource = "{spec.resource}";',
-            f'type = "filesystem"; device = "{spec.device}"; directory = "{spec.directory}"; '
-            f'fstype = "{spec.fstype}";{options}', *above_storage[spec.service]]
+                dict(type="systemd", name="server", unit="nfs-server.service"),
+                dict(type="systemd", name="nfsdcld", unit="nfsdcld.service"), _address(spec, False)]}
+    return [dict(type="drbd", resource=spec.resource),
+            _present(type="filesystem", device=spec.device, directory=spec.directory, fstype=spec.fstype,
+                     options=spec.mount_options), *above_storage[spec.service]]
 
 
-def _same_files(spec: Spec) -> str:
+def _same_files(spec: Spec) -> List[str]:
     patterns = {
         "mail": ["/etc/postfix/*.cf", "/etc/dovecot/*.conf", "/etc/dovecot/conf.d/*.conf",
                  "/etc/dovecot/private/*"],
         "postgresql": ["/etc/postgresql/15/main/*.conf", "/etc/postgresql/15/main/conf.d/*.conf"],
         "nfs": ["/etc/exports", "/etc/exports.d/*.exports", "/etc/nfs.conf", "/etc/nfs.conf.d/*.conf"]}
-    return f"    same_files = {_names(patterns[spec.service])};\n" if spec.service in patterns else ""
-
-
-def _setting(name: str, value: Optional[int], before: str = "", after: str = "\n") -> str:
-    return "" if value is None else f"{before}{name} = {value};{after}"
+    return patterns.get(spec.service, [])
 
 
 def zcsmgr_conf(spec: Spec, passwords: Dict[str, str]) -> str:
     timing = TIMINGS[spec.timing]
-    stack = ",\n".join(f"      {{ {resource} }}" for resource in _stack(spec))
-    text = (f'{HEAD}services = (\n  {{\n    name = "{spec.service}";\n'
-            f"    nodes = {_names([node.name for node in spec.nodes])};\n"
-            f"{_same_files(spec)}    stack = (\n{stack}\n    );\n"
-            f"{_setting('carrier_grace', timing.carrier_grace_s, '    ')}  }}\n);\n")
-    entries = [fencing.config_entry(node.name, node.fence_device.with_password(
-        passwords.get(node.name, fencing.HIDDEN))) for node in spec.nodes if node.fence_device]
+    settings: conf.Group = {"services": [_present(
+        name=spec.service, nodes=[node.name for node in spec.nodes], same_files=_same_files(spec),
+        stack=_stack(spec), carrier_grace=timing.carrier_grace_s)]}
+    entries = [node.fence_device.with_password(passwords.get(node.name, fencing.HIDDEN)).entry(node.name)
+               for node in spec.nodes if node.fence_device]
     if entries:
-        text += "fencing = (\n  " + ",\n  ".join(entries) + "\n);\n"
-        text += _setting("stall_grace", timing.stall_grace_s)
+        settings.update(_present(fencing=entries, stall_grace=timing.stall_grace_s))
     if spec.qdevice:
-        lease = _setting("lease", timing.lease_for(bool(spec.link), spec.has_agents), after=" ")
-        text += f'watchdog = {{ device = "{daemon.WATCHDOG}"; timeout = {timing.watchdog_s}; {lease}}};\n'
+        settings["watchdog"] = _present(device=daemon.WATCHDOG, timeout=timing.watchdog_s,
+                                        lease=timing.lease_for(bool(spec.link), spec.has_agents))
     elif entries:
         # With one link, two nodes that lose each other and reach the gateway would power each other off.
-        text += f'gateway = "{spec.gateway}";\n' if spec.gateway and spec.link else ""
-        text += f"continue_alone_after = {CONTINUE_ALONE_S};\n"
-    return text
+        settings.update(_present(gateway=spec.link and spec.gateway, continue_alone_after=CONTINUE_ALONE_S))
+    return HEAD + conf.document(settings)
 
 
 def resource_path(spec: Spec) -> str:

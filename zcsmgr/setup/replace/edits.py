@@ -3,6 +3,7 @@
 import re
 from typing import Iterator, List, Optional, Tuple
 
+from base import conf
 from node import drbd, fencing
 
 TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|#[^\n]*|(?<![\w/])//[^\n]*|/\*.*?\*/|[{}]', re.S)
@@ -21,6 +22,11 @@ def _groups(text: str) -> Iterator[Tuple[int, int, int]]:
             opened.append(token.start())
         elif token[0] == "}" and opened:
             yield opened.pop(), token.end(), len(opened)
+
+
+def _indentation(text: str, position: int) -> str:
+    line = text[text.rfind("\n", 0, position) + 1:position]
+    return line[:len(line) - len(line.lstrip())]
 
 
 def with_disk(text: str, uname: str, old: str, new: str) -> Optional[str]:
@@ -44,8 +50,8 @@ def with_fence_device(text: str, node: str, device: fencing.Device) -> Optional[
             outside = " " * start + plain[start:left] + " " * (right - left) + plain[right:end]
             agent = re.search(r'\bagent\s*[=:]\s*("[^"]*")', outside)
             if agent and re.search(rf'\bnode\s*[=:]\s*"{re.escape(node)}"', outside):
-                found.append({agent.span(1): fencing.literal(device.agent),
-                              (left, right): fencing.config_options(device)})
+                options = conf.write(device.options).replace("\n", "\n" + _indentation(text, left))
+                found.append({agent.span(1): conf.write(device.agent), (left, right): options})
     if len(found) != 1:
         return None
     for (start, end), new in sorted(found[0].items(), reverse=True):
