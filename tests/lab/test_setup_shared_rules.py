@@ -56,7 +56,7 @@ def test_an_option_that_the_daemon_withholds_is_refused_and_not_passed(hosts):
     found = obstacles(hosts, hosts.answers.replace("20.1,", "20.1,missing_as_off=1,").replace(
         "20.2,", "20.2,action=off,"))
     assert "does not receive the option 'missing_as_off'" in found["braavos"]
-    assert "'action' is set by zcsmgr itself" in found["astapor"]
+    assert "of braavos: 'action' is set by zcsmgr itself" in found["astapor"]
     assert "missing_as_off" not in hosts.calls and "action=off" not in hosts.calls
 
 
@@ -85,3 +85,13 @@ def test_a_peer_with_a_released_zcsmgr_gives_one_obstacle(hosts):
     hosts.peer.shell(f"mount --bind {hosts.folder}/tools/old {ZCSMGR}")
     obstacle, = hosts.setup(f"{hosts.answers} --yes", 1)["obstacles"]
     assert (obstacle["check"], obstacle["node"]) == ("version", "braavos")
+
+
+def test_a_record_of_0_2_0_is_continued_and_undone(hosts):
+    """It has no version of PostgreSQL, and may have an option that is now refused as a secret."""
+    before, path = hosts.state(), "/var/lib/zcsmgr/setup.json"
+    hosts.setup(f"{hosts.answers} --yes", 2)
+    hosts.here.shell(f"sed -i '/postgresql_version/d; s/lanplus=1/&,access_key=A/' {path}")
+    assert "no DRBD here" in hosts.setup("--yes", 2)["text"]
+    hosts.setup("--undo --yes", 0)
+    assert hosts.state() == before

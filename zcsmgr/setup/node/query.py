@@ -3,6 +3,7 @@
 
 zcsmgr/check/query.h describes the queries."""
 import json
+import re
 from typing import Any, Dict, Iterable, List, NamedTuple, Optional
 
 from base import agent, conf
@@ -55,7 +56,9 @@ def fence_agent(host: Host, name: str, options: Iterable[str] = ()) -> FenceAgen
 def config(host: Host, text: str, *node: str) -> Config:
     """Checks a zcsmgr.conf. With a node, which must be running, also tests its fence devices from host."""
     answer = ask(host, "config", *node, stdin=text, timeout_s=AGENTS_S)
-    return Config(answer["errors"], answer["has_secrets"])
+    # Nobody has seen this text, so its line numbers would mislead.
+    errors = [re.sub(r"zcsmgr\.conf:\d+: ", "", error) for error in answer["errors"]]
+    return Config(errors, answer["has_secrets"])
 
 
 def check_fence_entry(review: Review, caller: Host, entry: conf.Group, advice: str = "") -> None:
