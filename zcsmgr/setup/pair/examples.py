@@ -5,13 +5,13 @@ from typing import Dict, List, NamedTuple
 
 from base.host import LONG_S, Host, quote
 from base.plan import Action, Step, never
-from node import disks, filesystems, replica, system, systemd
+from node import disks, filesystems, postgresql, replica, system, systemd
 from node.accounts import Accounts
 from node.filesystems import STAGING
-from pair.spec import OLD_SUFFIX, Pair
+from pair.spec import OLD_SUFFIX, Pair, Spec
 
 RELEASE = "debian 12"
-QUEUE, DATABASES, POSTGRESQL_ETC = "/var/spool/postfix", "/var/lib/postgresql", "/etc/postgresql/15/main"
+QUEUE, DATABASES = "/var/spool/postfix", postgresql.DATA
 FIRST_USER_OID = 16384  # PostgreSQL names a database's directory by its OID
 
 
@@ -21,13 +21,26 @@ class Example(NamedTuple):
     fill: List[str]  # the command that fills the new file system
 
 
-EXAMPLES = {
-    "mail": Example({"postconf": "postfix", "/usr/lib/dovecot/imap": "dovecot-imapd"},
-                    ["postfix", "dovecot", "postfix@-"], ["cp", "-afT", QUEUE, f"{STAGING}/queue"]),
-    "postgresql": Example({"/usr/lib/postgresql/15/bin/postgres": "postgresql-15"},
-                          ["postgresql", "postgresql@15-main"], ["cp", "-afT", DATABASES, STAGING]),
-    "nfs": Example({"rpc.nfsd": "nfs-kernel-server"}, ["nfs-server", "nfsdcld"],
-                   ["mkdir", "-p", f"{STAGING}/data", f"{STAGING}/clients"])}
+def _example(spec: Spec) -> Example:
+    return {
+        "mail": Example({"postconf": "postfix", "/usr/lib/dovecot/imap": "dovecot-imapd"},
+                        ["postfix", "dovecot", "postfix@-"], ["cp", "-afT", QUEUE, f"{STAGING}/queue"]),
+        "postgresql": Example({}, ["postgresql", postgresql.unit(spec.postgresql_version)],
+                              ["cp", "-afT", DATABASES, STAGING]),
+        "nfs": Example({"rpc.nfsd": "nfs-kernel-server"}, ["nfs-server", "nfsdcld"],
+                       ["mkdir", "-p", f"{STAGING}/data", f"{STAGING}/clients"])}[spec.service]
+
+
+def _detect_postgresql(pair: Pair) -> None:
+    versions = []
+    for host in pair.hosts:
+        with pair.review.collecting("programs", host):
+            versions.append(postgresql.find_version(host))
+    if versions:
+        pair.spec.postgresql_version = versions[0]
+    if len(set(versions)) > 1:
+        pair.review.obstacle("programs", pair.peer, f"it has PostgreSQL {versions[1]}, and {pair.here.name} "
+                             f"has {versions[0]}. Install the same major version on both")
 
 
 def _data_in_the_way(pair: Pair, host: Host) -> str:
@@ -36,7 +49,8 @@ def _data_in_the_way(pair: Pair, host: Host) -> str:
     if disks.mount_at(host, directory):
         return f"a file system is mounted on {directory}"
     if service == "postgresql":
-        oids = [int(name) for name in host.entries(f"{DATABASES}/15/main/base") if name.isdigit()]
+        databases = f"{postgresql.data_directory(pair.spec.postgresql_version)}/base"
+        oids = [int(name) for name in host.entries(databases) if name.isdigit()]
         if host.exists(directory + OLD_SUFFIX):
             return f"{directory}{OLD_SUFFIX} exists"
         has_databases = any(oid >= FIRST_USER_OID for oid in oids)
@@ -51,8 +65,10 @@ def check(pair: Pair) -> None:
     if system.release(pair.here) != RELEASE:
         pair.review.obstacle("system", pair.here, f"--service {service} has the units and paths of Debian "
                              "12. Follow examples.md in the manual instead")
+    if service == "postgresql":
+        _detect_postgresql(pair)
     for host in pair.hosts:
-        system.check_programs(pair.review, host, EXAMPLES[service].packages)
+        system.check_programs(pair.review, host, _example(pair.spec).packages)
         found = _data_in_the_way(pair, host)
         if found:
             pair.review.obstacle("data", host, f"{found}. Move that data away")
@@ -81,8 +97,9 @@ def _settings(pair: Pair, host: Host) -> List[Action]:
                       "home_mailbox=Maildir/"),
                 write("/etc/dovecot/conf.d/99-zcsmgr.conf", "mail_location = maildir:~/Maildir\n")]
     if spec.service == "postgresql":
-        access, line = f"{POSTGRESQL_ETC}/pg_hba.conf", f"host all all {spec.network} scram-sha-256"
-        return [write(f"{POSTGRESQL_ETC}/conf.d/zcsmgr.conf", "listen_addresses = '*'\n"),
+        directory = postgresql.settings_directory(spec.postgresql_version)
+        access, line = f"{directory}/pg_hba.conf", f"host all all {spec.network} scram-sha-256"
+        return [write(f"{directory}/conf.d/zcsmgr.conf", "listen_addresses = '*'\n"),
                 _edit(pair, host, access, "sed", "-i", f"$a {line}", access),
                 write("/etc/systemd/system/postgresql@.service.d/zcsmgr.conf",
                       "[Service]\nTimeoutStopSec=90\n")]
@@ -95,7 +112,7 @@ def _settings(pair: Pair, host: Host) -> List[Action]:
 
 
 def _stop_units(pair: Pair, host: Host) -> None:
-    for unit in EXAMPLES[pair.spec.service].units:
+    for unit in _example(pair.spec).units:
         if systemd.is_wanted(host, unit):
             host.run("systemctl", "disable", "--now", unit, timeout_s=LONG_S)
 
@@ -105,7 +122,7 @@ def _fill(pair: Pair) -> None:
     _stop_units(pair, here)  # They may have been started again since an interrupted run.
     here.run("drbdadm", "primary", spec.resource)
     filesystems.mount_staging(here, spec.device, spec.uuid)
-    here.run(*EXAMPLES[spec.service].fill, timeout_s=LONG_S)
+    here.run(*_example(spec).fill, timeout_s=LONG_S)
     filesystems.unmount(here, STAGING)
     replica.demote(here, spec.resource)
 
@@ -117,7 +134,7 @@ def _set_aside(host: Host, directory: str) -> None:
 
 
 def step(pair: Pair) -> Step:
-    spec, example, actions = pair.spec, EXAMPLES[pair.spec.service], []
+    spec, example, actions = pair.spec, _example(pair.spec), []
     for host in pair.hosts:
         actions += [Action(host, f"systemctl disable --now {' '.join(example.units)}", never,
                            partial(_stop_units, pair, host)),

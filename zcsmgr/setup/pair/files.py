@@ -5,7 +5,7 @@ import os
 from typing import Dict, List, NamedTuple, Optional
 
 from base import agent, conf
-from node import cluster, corosync, daemon, drbd, fencing
+from node import cluster, corosync, daemon, drbd, fencing, postgresql
 from pair.spec import Node, Spec
 
 HEAD = "# Written by `zcsmgr setup`. After a change, run `zcsmgr check` and `zcsmgr copy-config`.\n"
@@ -118,7 +118,7 @@ def _stack(spec: Spec) -> List[conf.Group]:
                  dict(type="systemd", name="dovecot", unit="dovecot.service", checks=["imap"]),
                  dict(type="systemd", name="postfix", unit="postfix@-.service", checks=["smtp"])],
         "postgresql": [_address(spec, False),
-                       dict(type="systemd", unit="postgresql@15-main.service",
+                       dict(type="systemd", unit=f"{postgresql.unit(spec.postgresql_version)}.service",
                             checks=["postgresql"], start_timeout=600)],
         "nfs": [_bind(spec, "clients", "/var/lib/nfs/nfsdcld"),
                 dict(type="systemd", name="server", unit="nfs-server.service"),
@@ -132,7 +132,8 @@ def _same_files(spec: Spec) -> List[str]:
     patterns = {
         "mail": ["/etc/postfix/*.cf", "/etc/dovecot/*.conf", "/etc/dovecot/conf.d/*.conf",
                  "/etc/dovecot/private/*"],
-        "postgresql": ["/etc/postgresql/15/main/*.conf", "/etc/postgresql/15/main/conf.d/*.conf"],
+        "postgresql": [f"{postgresql.settings_directory(spec.postgresql_version)}/{pattern}"
+                       for pattern in ("*.conf", "conf.d/*.conf")],
         "nfs": ["/etc/exports", "/etc/exports.d/*.exports", "/etc/nfs.conf", "/etc/nfs.conf.d/*.conf"]}
     return patterns.get(spec.service, [])
 

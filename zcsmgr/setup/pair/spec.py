@@ -6,7 +6,7 @@ from typing import Any, Dict, List, NamedTuple, Optional, Tuple
 from base.changes import Changes
 from base.host import Host
 from base.review import Review
-from node import drbd, fencing, zimbra
+from node import drbd, fencing, postgresql, zimbra
 
 # The DRBD resource and the mount point of each service, as in the examples.
 SERVICES = {"zimbra": ("optzimbra", zimbra.HOME), "mail": ("mail", "/srv/mail"),
@@ -38,6 +38,7 @@ class Spec:
         self.nodes = nodes  # this node, then its peer
         self.peer = ""  # for ssh
         self.service = "zimbra"
+        self.postgresql_version = postgresql.FORMER_VERSION
         self.name = self.vip = self.network = self.link = self.gateway = ""
         self.volume_group, self.size = "", 0
         self.qdevice = self.qdevice_address = self.watchdog = ""
