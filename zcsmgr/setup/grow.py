@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import List, NamedTuple, Tuple
 
-from base import plan
+from base import plan, ssh
 from base.changes import Changes, wait
 from base.console import Console
 from base.host import LONG_S, Host
@@ -52,7 +52,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("service", metavar="SERVICE")
     parser.add_argument("--to", type=parse_size, required=True)
     parser.add_argument("--directory")
-    peers.add_login_argument(parser)
+    parser.add_argument("--login", type=ssh.parse_user, default=ssh.ROOT)
 
 
 def _find_filesystem(here: Host, service: cluster.Json, directory: str) -> Tuple[cluster.Json, drbd.Volume]:

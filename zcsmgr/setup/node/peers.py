@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """ssh to another node of a running cluster, by its address in corosync.conf, as `zcsmgr copy-config` does."""
-import argparse
 import os
 import tempfile
 from typing import List, Tuple
@@ -25,11 +24,6 @@ def _options(here: Host, node: str) -> List[str]:
     by_name = not here.succeeds("ssh-keygen", "-F", address) and here.succeeds("ssh-keygen", "-F", node)
     # The default source address may be a VIP, which can move.
     return [f"HostName={address}", f"BindAddress={own}"] + [f"HostKeyAlias={node}"] * by_name
-
-
-def add_login_argument(parser: argparse.ArgumentParser) -> None:
-    """For a verb that names no node."""
-    parser.add_argument("--login", type=ssh.parse_user, default=ssh.ROOT)
 
 
 def connect(console: Console, here: Host, node: str, login: str = ssh.ROOT) -> Remote:
