@@ -4,14 +4,21 @@ import pathlib
 import sys
 from typing import Any, Dict, List, NamedTuple, Sequence
 
-from conftest import run
+from conftest import ZCSMGR, run
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr" / "setup"))
-from importer.command import convert, text_of  # noqa: E402
+from importer import command  # noqa: E402
+from importer.command import text_of  # noqa: E402
+from importer.daemon_rules import DaemonRules  # noqa: E402
 from importer.notes import taken  # noqa: E402
 from importer.source import Refusal  # noqa: E402,F401
 
 NODES = ("lys", "myr")
+RULES = DaemonRules(str(ZCSMGR))
+
+
+def convert(path: str) -> Dict[str, Any]:
+    return command.convert(RULES, path)
 
 
 def tag(name: str, content: str = "", /, **attributes: object) -> str:

@@ -52,7 +52,7 @@ def interrupt(number: int, frame: object) -> NoReturn:
 
 def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
     if verb == "import":
-        return int(importlib.import_module("importer.command").main(*arguments))
+        return int(importlib.import_module("importer.command").main(zcsmgr, *arguments))
     if verb == "crash-test":
         return int(importlib.import_module("mailtest.command").main(arguments))
     console = Console(as_json="--json" in arguments)

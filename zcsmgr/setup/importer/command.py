@@ -3,27 +3,28 @@
 
 source.py loads the CIB, and reader.py converts it to the model in pacemaker.py. parts.py groups the
 resources into services, and placement.py finds their nodes. services.py, stack.py, needs.py, gateway.py and
-fencing.py write zcsmgr.conf, within the rules in limits.py and conflicts.py. notes.py collects what it
-cannot express.
+fencing.py write zcsmgr.conf, within the rules in limits.py, conflicts.py and daemon_rules.py. notes.py
+collects what it cannot express.
 
 Nothing is dropped by default. tree.py reports each element and attribute that was not read, rest.py each
 setting that was not taken, and parts.py each order and colocation that the finished stacks do not satisfy."""
 import json
 import os
 import re
-import resource
 import signal
 import textwrap
 from contextlib import suppress
 from typing import Any, List, Optional
 
 from base.conf import Group, document
+from base.outcome import Failure
+from importer.daemon_rules import DaemonRules, limit_memory
 from importer.fencing import has_watchdog, write_fencing
 from importer.gateway import write_gateway
 from importer.limits import FILE_SETTINGS, FILE_SIZE
 from importer.needs import write_needs
 from importer.networks import read_networks
-from importer.notes import Note, taken
+from importer.notes import Note, taken, todo
 from importer.reader import read_configuration
 from importer.rest import note_rest
 from importer.services import write_services
@@ -37,15 +38,13 @@ SECRETS = """\
 #
 # This file contains passwords. Make it readable only by root: chmod 600.
 """
-# Matches the names of secret settings, also within a string such as the mount options.
-SECRET = re.compile(r"pass\w*=|(pass|pwd|secret|token|key|kg|pin|cred|auth|community|private)[\w-]* = ", re.I)
 TITLES = {True: "To do (review these before you start zcsmgr):",
           False: "For information (zcsmgr works differently, no action needed):"}
-MEMORY = 512 << 20  # references can expand a small file enormously
+TOO_LARGE = "the CIB is too large to convert (out of time or memory). Check that this is the right file"
 BOLD, YELLOW, PLAIN = "\033[1m", "\033[33m", "\033[0m"
 
 
-def convert(file: Optional[str]) -> Group:
+def convert(rules: DaemonRules, file: Optional[str]) -> Group:
     """Returns the settings of zcsmgr.conf. What it cannot express goes to the notes."""
     pacemaker = read_configuration(read(file))
     if file is None and "CIB_file" not in os.environ:
@@ -56,7 +55,8 @@ def convert(file: Optional[str]) -> Group:
     gateway = write_gateway(pacemaker, services)
     if not services:
         raise Refusal("the CIB has no resource that zcsmgr can run. Check that this is the right cluster")
-    fencing = write_fencing(pacemaker, {node for service in conf["services"] for node in service["nodes"]})
+    served = {node for service in conf["services"] for node in service["nodes"]}
+    fencing = write_fencing(pacemaker, rules, served)
     if fencing:
         conf["fencing"] = fencing
     if gateway:
@@ -69,10 +69,18 @@ def convert(file: Optional[str]) -> Group:
 
 def text_of(conf: Group) -> str:
     text = document(conf)
-    text = HEAD + (SECRETS if SECRET.search(text) else "") + text
-    if len(text.encode()) >= FILE_SIZE or text.count("=") + text.count(":") > FILE_SETTINGS:
+    size = len((HEAD + SECRETS + text).encode())
+    if size >= FILE_SIZE or text.count("=") + text.count(":") > FILE_SETTINGS:
         raise Refusal("the result exceeds the size limit of zcsmgr.conf. Check that this is the right file")
     return text
+
+
+def with_head(rules: DaemonRules, text: str) -> str:
+    """A file that zcsmgr rejects, as a build without systemd may, is assumed to contain secrets."""
+    errors, has_secrets = rules.config(HEAD + text)
+    for error in errors:
+        todo("zcsmgr.conf", f"this build of zcsmgr rejects the result: {error}")
+    return HEAD + (SECRETS if has_secrets or errors else "") + text
 
 
 def printable(text: str) -> str:
@@ -108,21 +116,22 @@ def interrupt(*_: Any) -> None:
     raise TimeoutError
 
 
-def main(color: str, seconds: str, form: str, file: Optional[str] = None) -> int:
-    with suppress(ValueError):  # if there is a lower limit already
-        resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
+def main(zcsmgr: str, color: str, seconds: str, form: str, file: Optional[str] = None) -> int:
+    limit_memory()
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     signal.signal(signal.SIGALRM, interrupt)
     signal.setitimer(signal.ITIMER_REAL, float(seconds))
     conf, refusal, notes = "", None, []
     try:
-        conf = text_of(convert(file))
+        rules = DaemonRules(zcsmgr)
+        conf = with_head(rules, text_of(convert(rules, file)))
         notes = taken()
     except Refusal as why:
         refusal, notes = why, taken()
     except (TimeoutError, MemoryError):
-        refusal = Refusal("the CIB is too large to convert (out of time or memory). Check that this is the "
-                          "right file")
+        refusal = Refusal(TOO_LARGE)
+    except Failure as failure:  # A query has failed, or the timer has ended it.
+        refusal = Refusal(str(failure) if signal.getitimer(signal.ITIMER_REAL)[0] else TOO_LARGE)
     signal.setitimer(signal.ITIMER_REAL, 0)
     if refusal:
         name = {None: "cibadmin --query", "-": "standard input"}.get(file, file)

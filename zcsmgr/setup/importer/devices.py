@@ -4,6 +4,7 @@ import re
 from typing import Dict, NamedTuple, Optional
 
 from base.conf import Group
+from importer.daemon_rules import DaemonRules
 from importer.limits import OPTIONS, is_key, is_name, is_value
 from importer.notes import differs, todo
 from importer.pacemaker import ALL_NODES, Nodes, Pacemaker, Resource
@@ -18,23 +19,15 @@ IPMI_OPTIONS = {"hostname": "", "ipaddr": "ip", "userid": "username", "passwd": 
 # Agents for a BMC, which fences one machine and takes no plug.
 BMC_AGENT = re.compile("fence_(ipmilan|ilo(?!_moonshot)|idrac|imm|drac|rsa|rsb|amt|redfish)")
 HOST_LISTS, PLUGIN_HOST_LISTS = ("pcmk_host_map", "pcmk_host_list"), ("hostlist", "hostname")
-NOT_PASSED = ("action", "option", "missing_as_off", "network_fencing")  # by zcsmgr, to the agent
 # These agents are not built on fencing.py of the package fence-agents, and lack disable_timeout.
 OWN_TIMEOUTS = {"fence_virt", "fence_xvm"}
-FLAWS = {  # agents that do not power a node off
-    **dict.fromkeys(("external/sbd", "fence_sbd"), "only writes a message for the node to a shared disk"),
-    **dict.fromkeys(("fence_aws_vpc_net", "fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_mpath",
-                     "fence_sanbox2", "fence_scsi"),
-                    "only disconnects the node from its storage or network"),
-    **dict.fromkeys(("fence_compute", "fence_crosslink", "fence_dummy", "fence_evacuate",
-                     "fence_heuristics_ping", "fence_kdump", "fence_watchdog"),
-                    "does not power the node off")}
 
 
 class Device(NamedTuple):
     resource: Resource
     agent: str
     nodes: Nodes
+    withheld: Dict[str, str]  # the options that zcsmgr would not pass to the agent, and why
 
     def take(self, name: str) -> str:
         return self.resource.parameters.take(name) or ""
@@ -84,18 +77,20 @@ def find_nodes(pacemaker: Pacemaker, resource: Resource, agent: str) -> Nodes:
     return guess_node(pacemaker, resource) if BMC_AGENT.match(agent) or fixed_plug(resource) else ALL_NODES
 
 
-def read_device(pacemaker: Pacemaker, resource: Resource) -> Optional[Device]:
+def read_device(pacemaker: Pacemaker, rules: DaemonRules, resource: Resource) -> Optional[Device]:
     """Returns None, and adds a note, if zcsmgr cannot use the device."""
     agent = "fence_ipmilan" if resource.agent.type == IPMI_PLUGIN else resource.agent.type
-    if agent in FLAWS:
-        todo(resource.name, f"not imported: {agent} {FLAWS[agent]}. Use a power fence agent, or a third vote "
-             "with a watchdog (docs/third-vote.md)")
-        return None
     if not is_name(agent) or not agent.startswith("fence_") or agent == "fence_legacy":
         todo(resource.name, "not imported: zcsmgr runs only agents from the package fence-agents, not the "
              f"plugin {agent}. Add a 'fencing' entry with the agent for this hardware")
         return None
-    device = Device(resource, agent, find_nodes(pacemaker, resource, agent))
+    flaw = rules.flaw(agent)
+    if flaw:
+        todo(resource.name, f"not imported: {agent} {flaw}. Use a power fence agent, or a third vote with a "
+             "watchdog (docs/third-vote.md)")
+        return None
+    withheld = rules.withheld(agent, filter(is_key, resource.parameters.values))
+    device = Device(resource, agent, find_nodes(pacemaker, resource, agent), withheld)
     if not device.nodes:
         todo(resource.name, "not imported: the CIB does not say which node of this cluster the device "
              "fences. Add a 'fencing' entry if you need the device")
@@ -127,7 +122,13 @@ def copy_options(device: Device, node: int) -> Group:
         elif re.fullmatch("pcmk_(action_limit|.*_retries|(list|monitor|status|on)_timeout)", name):
             parameters.ignore(parameter)
             differs(about, f"option '{name}' is ignored: only Pacemaker uses it")
-        elif name and not name.startswith("pcmk_") and name not in NOT_PASSED and not META.fullmatch(name):
+        elif not name or name == "action" or name.startswith("pcmk_") or META.fullmatch(name):
+            continue
+        elif name in device.withheld:
+            parameters.ignore(parameter)
+            todo(about, f"option '{name}' is not imported: {device.withheld[name]}. Check that the device "
+                 "works without it")
+        else:
             value = parameters.take_for(parameter, node)
             if value and is_key(name) and is_value(value) and len(options) < OPTIONS - 3:
                 options[name] = value

@@ -4,6 +4,7 @@ all, since one of two power supplies does not prove a node off."""
 from typing import Dict, List, NamedTuple, Optional, Set, Tuple
 
 from base.conf import Group
+from importer.daemon_rules import DaemonRules
 from importer.devices import Device, read_device, write_device
 from importer.limits import ENTRIES, LEVELS
 from importer.notes import add_consequence, differs, todo
@@ -36,7 +37,7 @@ def uses_sbd(pacemaker: Pacemaker) -> bool:
 
 
 class Fencing:
-    def __init__(self, pacemaker: Pacemaker) -> None:
+    def __init__(self, pacemaker: Pacemaker, rules: DaemonRules) -> None:
         self.pacemaker = pacemaker
         self.devices: Dict[str, Device] = {}
         for resource in pacemaker.resources:
@@ -44,7 +45,7 @@ class Fencing:
                 todo(resource.name, SBD)
                 resource.dismiss()
             elif resource.kind == "primitive" and resource.agent.standard == "stonith":
-                device = read_device(pacemaker, resource)
+                device = read_device(pacemaker, rules, resource)
                 if device:
                     self.devices[resource.name] = device
                 else:
@@ -134,9 +135,9 @@ class Fencing:
                     self.entries[-1]["power_on"] = False
 
 
-def write_fencing(pacemaker: Pacemaker, served: Set[str]) -> List[Group]:
+def write_fencing(pacemaker: Pacemaker, rules: DaemonRules, served: Set[str]) -> List[Group]:
     """Returns the fencing entries for the nodes that run a service."""
-    fencing = Fencing(pacemaker)
+    fencing = Fencing(pacemaker, rules)
     for index, node in enumerate(pacemaker.nodes):
         if node.name in served:
             fencing.add_node(index)
