@@ -6,11 +6,13 @@ from base.changes import Changes
 from base.host import Host
 from base.plan import Action
 from base.review import Review
+from node import daemon, systemd
 from node.replica import HAS_DATA
 
 FIRST_ID = 7100  # above those that packages and `adduser` choose
 ID, GROUP_ID, MEMBERS, HOME, SHELL = 2, 3, 3, 5, 6  # columns of getent's output
 TOOLS = {"group": ("group", "-g"), "passwd": ("user", "-u")}
+OWN_GROUPS = ("zcsadm", "zcsview")  # They own no files, and zcsmgrd looks them up when it starts.
 Table = Dict[str, List[str]]
 
 
@@ -38,6 +40,13 @@ class Accounts:
         return self._changes.command(host, [f"{kind}add", *options, name], lambda: host.succeeds(*lookup),
                                      run=[f"{kind}del", name], when=lookup, unless=HAS_DATA)
 
+    def _renumber(self, host: Host, name: str, old: str) -> Action:
+        """zcsmgr's package takes the next system ids, which Zimbra's has taken on the other node."""
+        new = self._chosen["group"][f"{host.name}:{name}"] = self._free_id("group")
+        return self._changes.command(host, ["groupmod", "-g", new, name],
+                                     lambda: table(host, "group")[name][ID] != old,
+                                     run=["groupmod", "-g", old, name], unless=HAS_DATA)
+
     def _add(self, database: str, name: str, options: Sequence[str]) -> None:
         if name in self._chosen[database]:
             return
@@ -48,6 +57,9 @@ class Accounts:
             owner = next((other for other, row in rows.items() if row[ID] == wanted), "")
             if name in rows and rows[name][ID] == wanted:
                 continue
+            if database == "group" and owner in OWN_GROUPS and not systemd.look(host, daemon.UNIT).is_active:
+                self.actions.append(self._renumber(host, owner, wanted))
+                owner = ""
             if owner:
                 self._review.obstacle("ids", host, f"the {kind} {name} needs the id {wanted} as on the peer, "
                                       f"but {owner} has that id. Run `{kind}mod {flag} NEW-ID {owner}`, and "
