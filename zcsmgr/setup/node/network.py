@@ -82,10 +82,11 @@ def hosts_with(text: str, entries: Dict[str, List[str]]) -> str:
     def conflicts(row: List[str]) -> bool:
         return row[0] in entries or any(name.lower() in names for name in row[1:])
 
-    for row in map(tagged_lines.fields, tagged_lines.revert(text).splitlines()):
+    for row in map(tagged_lines.host_fields, tagged_lines.revert(text).splitlines()):
         if row and conflicts(row):
             lines.setdefault(row[0], []).extend(name for name in row[1:] if name.lower() not in names)
-    return tagged_lines.edit(text, conflicts, [f"{ip} {' '.join(row)}" for ip, row in lines.items() if row])
+    added = [f"{ip} {' '.join(row)}" for ip, row in lines.items() if row]
+    return tagged_lines.edit(text, conflicts, added, tagged_lines.host_fields)
 
 
 def edit_hosts(changes: Changes, host: Host, entries: Dict[str, List[str]]) -> Action:
@@ -93,4 +94,4 @@ def edit_hosts(changes: Changes, host: Host, entries: Dict[str, List[str]]) -> A
         changes.remember(host, revert=HOSTS)
         host.write(HOSTS, hosts_with(host.text(HOSTS), entries))
     return Action(host, f"(edit {HOSTS})", lambda: host.text(HOSTS) == hosts_with(host.text(HOSTS), entries),
-                  apply, "".join(f"{ip} {' '.join(names)}\n" for ip, names in entries.items()))
+                  apply, tagged_lines.edited_lines(hosts_with(host.text(HOSTS), entries)))
