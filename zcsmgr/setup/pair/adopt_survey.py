@@ -13,10 +13,10 @@ import tempfile
 from typing import List
 
 from base.changes import SLOW_COMMAND_S
-from base.host import LONG_S
+from base.host import LONG_S, Host
 from base.outcome import Refusal
 from base.units import MIB, format_size
-from node import cluster, disks, drbd, filesystems, lvm, network, processes, replica, system
+from node import cluster, disks, drbd, filesystems, lvm, network, network_manager, processes, replica, system
 from node.zimbra import HOME, data_findings
 from pair import mail_copy, plain_server
 from pair.cutover import HANDED_OVER
@@ -25,8 +25,8 @@ from pair.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
 CHECKED_PORTS = {"smtp": {25}, "lmtp": {7025}, "imap": {143, 7143}, "ldap": {389}, "mysql": {7306},
                  "https": {443, 8443}}
 NETWORK_FILES = ("/etc/network/interfaces", "/etc/network/interfaces.d/*", "/etc/netplan/*.yaml",
-                 "/etc/systemd/network/*.network", "/etc/sysconfig/network-scripts/ifcfg-*",
-                 "/etc/NetworkManager/system-connections/*")
+                 "/etc/systemd/network/*.network", "/etc/systemd/network/*.network.d/*.conf",
+                 "/etc/sysconfig/network-scripts/ifcfg-*", "/etc/NetworkManager/system-connections/*")
 BOOT_OPTIONS = re.compile(r"defaults|(no)?auto|nofail|_netdev|x-.*|comment=.*")
 SHELLS = ("bash", "sh", "dash", "zsh", "fish", "less", "tail", "vi", "vim", "nano")
 COPY_HEADROOM = 1.2  # for ext4's own structures, and for mail that arrives meanwhile
@@ -129,16 +129,31 @@ def _require_room_for_metadata(pair: Pair) -> None:
             raise Refusal(f"{node.meta_disk} is too small: DRBD's metadata needs {format_size(needed)}")
 
 
+def _files_with(host: Host, ip: str) -> List[str]:
+    pattern = re.compile(rf"^[^#\n]*(?<![\w.:]){re.escape(ip)}(?![\w.:])", re.M)
+    return [path for path in host.matches(*NETWORK_FILES) if pattern.search(host.text(path))]
+
+
+def _check_own_address(pair: Pair) -> None:
+    """The cutover makes a network manager load its files."""
+    here, node = pair.here, pair.spec.nodes[0]
+    is_static = any(one.ip == node.address and not one.is_dynamic for one in network.addresses(here))
+    if is_static and network_manager.reload_commands(here, node.interface) and not _files_with(
+            here, node.address):
+        pair.review.obstacle("boot-address", here, f"its own address {node.address} is not in the network "
+                             f"configuration. Add it there for {node.interface}, in place of {pair.spec.vip}")
+
+
 def _check_address(pair: Pair) -> None:
     vip, here = pair.spec.vip, pair.here
-    pattern = re.compile(rf"^[^#\n]*(?<![\w.:]){re.escape(vip)}(?![\w.:])", re.M)
     own = [one for one in network.addresses(here) if one.ip == vip]
-    sources = [path for path in here.matches(*NETWORK_FILES) if pattern.search(here.text(path))]
+    sources = _files_with(here, vip)
     sources += ["DHCP" for one in own if one.is_dynamic]
     if sources:
         pair.review.obstacle("boot-address", here, f"{vip} becomes the VIP, but this machine still gets it "
                              f"from {', '.join(sources)}. Remove it there, and leave it on the running "
                              "interface")
+    _check_own_address(pair)
     if not own and not pair.changes.record.resumed:
         pair.review.obstacle("adopt", here, f"{vip} is not an address of this server. Give --address the one "
                              "that clients use")

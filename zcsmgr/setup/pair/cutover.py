@@ -3,6 +3,7 @@
 
 Until the mark HANDED_OVER, this node's backing disk has the only data that counts, and may have been mounted
 without DRBD in between. So each attempt makes new metadata on both nodes, and the resync is complete."""
+import ipaddress
 import signal
 import time
 from contextlib import contextmanager
@@ -14,7 +15,7 @@ from base.host import LONG_S, quote
 from base.outcome import Failure
 from base.plan import Action
 from base.units import format_duration
-from node import cluster, daemon, disks, drbd, filesystems, replica, systemd
+from node import cluster, daemon, disks, drbd, filesystems, network, network_manager, replica, systemd
 from node.zimbra import HOME, UNIT
 from pair import mail_copy, plain_server
 from pair.spec import BY_COPY, OLD_SUFFIX, Pair
@@ -74,6 +75,14 @@ def _become_sync_source(pair: Pair) -> None:
     replica.demote(here, spec.resource)
 
 
+def _forget_address(pair: Pair) -> None:
+    spec, here, node = pair.spec, pair.here, pair.spec.nodes[0]
+    own = network.Address(node.interface, node.address, ipaddress.ip_network(spec.network), False)
+    gateway = network.gateway(here, own)
+    plain_server.remove_address(here, spec)
+    network_manager.reload(here, own, gateway, spec.vip)
+
+
 def _start_daemon(pair: Pair) -> None:
     """It is not enabled yet: after a power failure, the next attempt begins from the top."""
     pair.changes.record.mark(daemon.start_mark(pair.here))
@@ -85,8 +94,10 @@ def _stages(pair: Pair) -> List[Tuple[str, Callable[[], None]]]:
     spec, here, resource = pair.spec, pair.here, pair.spec.resource
     last_copy = (f"(rename {HOME}, copy the last changes, and keep it as {HOME}{OLD_SUFFIX})",
                  lambda: mail_copy.commit(pair))
+    reload = " && ".join(map(quote, network_manager.reload_commands(here, spec.nodes[0].interface)))
     return [(f"(disable the boot service {UNIT}, and {HOME} in /etc/fstab)", lambda: _leave_boot(pair)),
             ("zmcontrol stop", lambda: plain_server.stop(here)),
+            *([(f"{reload}  # to forget {spec.vip}", lambda: _forget_address(pair))] if reload else []),
             *([last_copy] if spec.adoption == BY_COPY else []),
             (f"umount {HOME}", lambda: plain_server.unmount(here)),
             (quote(replica.metadata_command(spec.volume(spec.nodes[0]), spec.slots)),
