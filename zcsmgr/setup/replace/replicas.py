@@ -6,7 +6,7 @@ from base.outcome import Refusal
 from base.plan import Action, Step
 from base.units import format_size
 from node import cluster, disks, drbd, replica
-from replace import edits
+from replace import edits, missing_disk
 from replace.job import Job
 
 
@@ -46,8 +46,7 @@ class Replicas:
     def _require_fit(self, volume: drbd.Volume) -> None:
         new = self._job.new
         if not disks.number(new, volume.disk):
-            raise Refusal(f"{volume.disk} does not exist. Create it, or give another with --disk. Empty "
-                          f"disks: {', '.join(disks.list_empty(new)) or 'none'}")
+            raise missing_disk.refusal(new, volume, self._data_size(volume))
         disks.require_empty(new, volume.disk)
         if volume.meta_disk:
             disks.require_empty(new, volume.meta_disk, "" if self._job.options.disk_only else None)
