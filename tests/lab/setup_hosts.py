@@ -28,13 +28,13 @@ TOOLS = {
                      'printf %s "$input" | grep -qxF "password=$PASSWORD" || { echo $input >&2; exit 1; }',
     "drbdadm": "[ $1 != create-md ] || { echo 'no DRBD here' >&2; exit 1; }",
     "systemd-detect-virt": "exit 1",
-    **dict.fromkeys(("corosync", "corosync-qdevice", "drbdsetup", "modprobe", "sync", "nft", "iptables-save",
-                     "lsblk", "vgs"), "")}
+    "getenforce": "echo Disabled",
+    **dict.fromkeys(("corosync", "corosync-qdevice", "drbdsetup", "modprobe", "sync", "lsblk", "vgs"), "")}
 BOOT = """
     mkdir $1; mount -t tmpfs none $1; mkdir $1/upper $1/work
     mount -t overlay -o lowerdir=/etc,upperdir=$1/upper,workdir=$1/work none /etc
     for directory in /opt /run /var/lib /var/log /sys/module; do mount -t tmpfs none $directory; done
-    rm -rf /etc/corosync /etc/zcsmgr /etc/drbd.d; mkdir -p /run/systemd/system
+    rm -rf /etc/corosync /etc/zcsmgr /etc/drbd.d /etc/cloud; mkdir -p /run/systemd/system
     sed -i -E '/^(zimbra|postfix|postdrop):/d' /etc/passwd /etc/shadow /etc/group /etc/gshadow
     printf '127.0.0.1 localhost\\n127.0.1.1 %s\\n' $2 >/etc/hosts; : >/etc/fstab
     sed -i 's/^hosts:.*/hosts: files/' /etc/nsswitch.conf

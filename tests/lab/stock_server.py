@@ -34,6 +34,7 @@ UFW = """
     done; done
     cp /usr/share/ufw/iptables/*.rules /usr/share/ufw/ufw.conf /etc/ufw
     sed -i -E 's/^(IPT_SYSCTL|IPT_MODULES)=.*//; s/^IPV6=.*/IPV6=no/' /etc/default/ufw
+    sed -i '/^DEFAULT_FORWARD_POLICY/s/DROP/ACCEPT/' /etc/default/ufw  # The third machine is the switch.
     sed -i 's/^LOGLEVEL=.*/LOGLEVEL=off/' /etc/ufw/ufw.conf
     ufw allow 22/tcp; ufw --force enable"""
 
@@ -46,8 +47,7 @@ class StockHosts(Hosts):
         self.third = Machine(folder, "volantis")
         self.third.shell(f"ip link add lan up type bridge; ip address add {QUORUM}/24 dev lan")
         super().__init__(folder)
-        for name in ("ssh", "nft", "iptables-save"):
-            (folder / "tools" / name).unlink()
+        (folder / "tools" / "ssh").unlink()
         self.tool("fence_ipmilan", "cat >/dev/null")
         for machine in (*self.both, self.third):
             machine.shell(f"own={folder}/$(hostname) tools={folder}/tools\n{INSTALL}")
@@ -86,11 +86,11 @@ class StockHosts(Hosts):
 
     @staticmethod
     def start_firewalld(machine):
-        machine.shell("mkdir -p /run/dbus")
+        machine.shell("mkdir -p /run/dbus; rm -rf /usr/share/dbus-1/system-services/*")  # It starts nothing.
         machine.namespace.start("dbus-daemon", "--system", "--nofork", "--nopidfile", "--nosyslog")
         until(lambda: machine.shell("ls /run/dbus"), "D-Bus listens", 60)
         machine.namespace.start("/usr/sbin/firewalld", "--nofork", "--nopid")
-        until(lambda: machine.shell("firewall-cmd --state || true") == "running\n", "firewalld runs", 60)
+        until(lambda: machine.shell("firewall-cmd -q --state && echo yes || true"), "firewalld runs", 60)
 
     def terminal(self, *words):
         program, *arguments = words

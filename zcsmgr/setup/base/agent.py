@@ -9,6 +9,7 @@ import fcntl
 import glob
 import json
 import os
+import select
 import signal
 import socket
 import stat
@@ -16,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Any, Callable, Dict, List, Optional
 
@@ -24,6 +26,7 @@ LOCK = "/run/zcsmgr-setup.lock"
 LOCK_WAIT_S = 20
 ENDING_SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
 NOT_FOUND = 127
+PROBE, PROBE_S = b"zcsmgr-setup-probe", 3
 SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
@@ -157,6 +160,76 @@ def connect(address: str, port: int) -> str:
     return ""
 
 
+def _socket(protocol: str, address: str) -> socket.socket:
+    return socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET,
+                         socket.SOCK_STREAM if protocol == "tcp" else socket.SOCK_DGRAM)
+
+
+def _listen(protocol: str, address: str, number: int) -> Optional[socket.socket]:
+    """None if a server has the port. The address may be one that a router translates."""
+    listener = _socket(protocol, address)
+    listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, protocol == "tcp")
+    for own in (address, ""):
+        try:
+            listener.bind((own, number))
+            if protocol == "tcp":
+                listener.listen()
+            return listener
+        except OSError as error:
+            if error.errno != errno.EADDRNOTAVAIL:
+                break
+    listener.close()
+    return None
+
+
+_listeners: List[Optional[socket.socket]] = []
+
+
+def open_ports(ports: List[List[Any]]) -> None:
+    """Listens until close_ports(). Each port is [PROTOCOL, ADDRESS, NUMBER, SOURCE ADDRESS or ""]."""
+    _listeners[:] = [_listen(*port[:3]) for port in ports]
+
+
+def _send_probe(port: List[Any]) -> bool:
+    protocol, address, number, source = port
+    with suppress(OSError), _socket(protocol, address) as sender:
+        sender.settimeout(PROBE_S)
+        sender.bind((source, 0))
+        if protocol == "tcp":
+            sender.connect((address, number))
+        else:
+            for _ in range(3):  # One may get lost.
+                sender.sendto(PROBE, (address, number))
+        return True
+    return False
+
+
+def send_probes(ports: List[List[Any]]) -> List[bool]:
+    """Whether each TCP connection was made, and each datagram sent."""
+    with ThreadPoolExecutor(len(ports) or 1) as pool:
+        return list(pool.map(_send_probe, ports))
+
+
+def _has_probe(listener: socket.socket, deadline: float) -> bool:
+    while select.select([listener], [], [], max(deadline - time.monotonic(), 0))[0]:
+        if listener.recv(len(PROBE)) == PROBE:  # A running Corosync sends here too.
+            return True
+    return False
+
+
+def close_ports() -> List[bool]:
+    """False for each UDP port at which no probe has arrived."""
+    deadline = time.monotonic() + PROBE_S
+    datagram_sockets = [one if one and one.type == socket.SOCK_DGRAM else None for one in _listeners]
+    for listener in _listeners:  # first, since a running DRBD may connect
+        if listener and listener not in datagram_sockets:
+            listener.close()
+    arrived = [not one or _has_probe(one, deadline) for one in datagram_sockets]
+    for listener in filter(None, datagram_sockets):
+        listener.close()
+    return arrived
+
+
 def lock(caller: str) -> bool:
     """Takes this machine's lock until the process ends. caller is the node that has logged in by ssh, or
     empty. That node holds its own lock, so an earlier agent of the same caller is stale: it is still waiting
@@ -180,7 +253,8 @@ def lock(caller: str) -> bool:
 
 
 FUNCTIONS: List[Callable[..., Any]] = [prepare, run, read, write, remove, describe, entries, matches, which,
-                                       is_busy, read_blocks, connect, lock, time.time, os.getenv, os.uname]
+                                       is_busy, read_blocks, connect, open_ports, send_probes, close_ports,
+                                       lock, time.time, os.getenv, os.uname]
 OPERATIONS = {function.__name__: function for function in FUNCTIONS}
 
 

@@ -8,7 +8,7 @@ from base.host import Host
 from base.outcome import Refusal
 
 # No check that protects data is among these.
-WAIVABLE = ("address-in-use", "boot-address", "clock", "mtu", "system", "zimbra-packages")
+WAIVABLE = ("address-in-use", "boot-address", "clock", "mtu", "selinux", "system", "zimbra-packages")
 
 
 class Review:

@@ -2,15 +2,23 @@
 """What a machine needs to become a node."""
 import re
 import time
-from typing import Dict, Iterable
+from typing import Dict
 
+from base import tagged_lines
 from base.host import Host
 from base.review import Review
 from node import corosync, cluster, drbd, network, systemd
 
 CLOCK_TOLERANCE_S = 5
-PACKAGES = {"corosync": "corosync", "drbdadm": "drbd-utils", "mkfs.ext4": "e2fsprogs"}
+PACKAGES = {"corosync": "corosync", "drbdadm": "drbd-utils", "mkfs.ext4": "e2fsprogs", "modprobe": "kmod"}
 SMTP_PORT = 25
+# The keys with which ELRepo, Ubuntu's DKMS and Debian's DKMS sign modules.
+MODULE_KEYS = ("/etc/pki/elrepo/SECURE-BOOT-KEY-*.der", "/var/lib/shim-signed/mok/MOK.der",
+               "/var/lib/dkms/mok.pub")
+SELINUX_CONFIG = "/etc/selinux/config"
+CLOUD_CONFIG = "/etc/cloud/cloud.cfg"
+CLOUD_OVERRIDES = (f"{CLOUD_CONFIG}.d/*.cfg", "/var/lib/cloud/instance/vendor-cloud-config.txt",
+                   "/var/lib/cloud/instance/cloud-config.txt")  # The last one counts.
 
 
 def release(host: Host) -> str:
@@ -26,15 +34,71 @@ def check_programs(review: Review, host: Host, packages: Dict[str, str]) -> None
         review.obstacle("programs", host, f"install these packages: {' '.join(missing)}")
 
 
+def _module_package(host: Host) -> str:
+    name, _, version = release(host).partition(" ")
+    if name == "ubuntu":
+        return ("The virtual kernel lacks it: `apt install linux-modules-extra-$(uname -r)`, and "
+                "`apt install linux-image-extra-virtual` for later kernels")
+    if host.which("dnf") and not host.which("apt-get"):
+        return f"With ELRepo: `dnf install {'kmod-drbd90' if version == '8' else 'kmod-drbd9x'}`"
+    return "drbd.md in the manual names the package"
+
+
+def _check_module(review: Review, host: Host) -> None:
+    """Only loading it shows whether the kernel accepts it. It is unloaded again, since it would keep another
+    version from being used."""
+    if not drbd.module_version(host):
+        review.obstacle("drbd", host, f"the kernel has no DRBD module. {_module_package(host)}")
+        return
+    if host.exists("/sys/module/drbd"):
+        return
+    result = host.attempt("modprobe", "drbd")
+    if result.code == 0:
+        host.attempt("modprobe", "-r", "drbd")
+    elif re.search("Key was rejected|Required key not available", result.errors):
+        keys = " ".join(host.matches(*MODULE_KEYS)) or "KEY-OF-THE-MODULE"
+        review.obstacle("drbd", host, f"Secure Boot refuses DRBD's module ({result.message}). Run "
+                        f"`mokutil --import {keys}`, reboot, and enroll the key at the console")
+    else:
+        review.obstacle("drbd", host, f"DRBD's module does not load ({result.message}). `dmesg` says why; it "
+                        "may be unsigned under Secure Boot, or built for another kernel")
+
+
+def _check_selinux(review: Review, host: Host) -> None:
+    """A fenced node reboots into the configured mode."""
+    mode = host.attempt("getenforce").output.strip()
+    at_boot = re.search(r"^SELINUX=\W?enforcing", host.text(SELINUX_CONFIG), re.M)
+    if mode == "Enforcing" or (mode == "Permissive" and at_boot):
+        review.obstacle("selinux", host, "SELinux is enforcing, or will be after a reboot. It may keep "
+                        "DRBD's fence-peer handler from reaching zcsmgr, and so prevent a failover. Run "
+                        f"`setenforce 0; sed -i 's/^SELINUX=.*/SELINUX=permissive/' {SELINUX_CONFIG}`. "
+                        "requirements.md in the manual has the way back to enforcing")
+
+
+def _check_cloud_init(review: Review, host: Host) -> None:
+    """The hypervisor's user data overrides /etc/cloud, so the fix is to take the module out."""
+    if host.exists("/etc/cloud/cloud-init.disabled") or not re.search(
+            r"^ *- *update[-_]etc[-_]hosts", host.text(CLOUD_CONFIG), re.M):
+        return
+    settings = [value.lower() for path in host.matches(CLOUD_CONFIG, *CLOUD_OVERRIDES)
+                for value in re.findall(r"^manage_etc_hosts: *\W?(\w+)", host.text(path), re.M)]
+    has_header = "manage_etc_hosts" in host.text(network.HOSTS)
+    if (settings[-1] not in ("false", "no", "off")) if settings else has_header:
+        review.obstacle("cloud-init", host, f"cloud-init rewrites {network.HOSTS} at each boot "
+                        "(manage_etc_hosts), and would drop the names of the service and the nodes. Run "
+                        f"`sed -i '/^ *- *update.etc.hosts/s/^/#/' {CLOUD_CONFIG}`")
+
+
 def check_machine(review: Review, host: Host, has_qdevice: bool) -> None:
     qdevice = {corosync.QDEVICE: corosync.QDEVICE} if has_qdevice else {}
     check_programs(review, host, {"zcsmgr": "zcsmgr", **PACKAGES, **qdevice})
     if not host.exists("/run/systemd/system"):
         review.obstacle("systemd", host,
                         "systemd is not running. Follow manual-setup.md in the manual instead")
-    if not drbd.module_version(host):
-        review.obstacle("drbd", host,
-                        "the kernel has no DRBD module. drbd.md in the manual names the package")
+    if host.which("modprobe"):
+        _check_module(review, host)
+    _check_selinux(review, host)
+    _check_cloud_init(review, host)
     if systemd.is_wanted(host, "pacemaker"):
         review.obstacle("pacemaker", host, "Pacemaker is running or enabled. To migrate its cluster, use "
                         "`zcsmgr import`. If it manages nothing: `systemctl disable --now pacemaker`")
@@ -77,9 +141,11 @@ def check_smtp_port(review: Review, host: Host) -> None:
                         "with `ss -ltnp sport = :25`, and remove its package")
 
 
-def note_firewall(review: Review, host: Host, drbd_ports: Iterable[int]) -> None:
-    rules = host.attempt("nft", "list", "ruleset").output + host.attempt("iptables-save").output
-    if re.search(r"\b(drop|reject)\b", rules, re.I):
-        review.note(f"{host.name} has a firewall, which is left as it is. It must allow UDP 5405 and 5406 "
-                    f"and TCP {', '.join(map(str, drbd_ports))} from the peer, and the service's ports from "
-                    "clients.")
+def check_fstab(review: Review, host: Host, directory: str) -> None:
+    for line in host.text("/etc/fstab").splitlines():
+        row = tagged_lines.fields(line)
+        options = "".join(row[3:4]).split(",")
+        if row[1:] and row[1].rstrip("/") == directory and (
+                "noauto" not in options or "x-systemd.automount" in options):
+            review.obstacle("fstab", host, f"/etc/fstab mounts {row[0]} on {directory}, where only zcsmgr "
+                            "may mount. Remove that line, and run `systemctl daemon-reload`")

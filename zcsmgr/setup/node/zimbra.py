@@ -18,6 +18,7 @@ from node.replica import HAS_DATA
 
 HOME, USER, UNIT = "/opt/zimbra", "zimbra", "zimbra"
 PACKAGE_FILES = f"{HOME}.packages"  # on the standby; an upgrade of the packages needs them
+DNS_CACHE = "zimbra-dnscache"  # A node must not have it.
 INSTALLER_COPY = "/var/cache/zcsmgr-zimbra-installer"
 # zmsyslogsetup edits these files. It cannot run on the standby, which lacks /opt/zimbra.
 SYSLOG_FILES = ("/etc/rsyslog.conf", "/etc/rsyslog.d/*.conf", "/etc/logrotate.d/zimbra")
@@ -72,6 +73,10 @@ def packages(host: Host) -> Dict[str, str]:
     return dict(re.findall(r"^installed (\S+) (\S+)$", host.attempt(*query, "zimbra-*").output, re.M))
 
 
+def _order(version: str) -> List[int]:
+    return [int(number) for number in re.findall(r"\d+", version)]
+
+
 def is_configured(host: Host) -> bool:
     return "CONFIG SESSION COMPLETE" in host.text(f"{HOME}/.install_history")
 
@@ -116,10 +121,9 @@ class Standby:
         self._changes, self._active, self._host, self._installer = changes, active, host, installer
         self._any_version = "zimbra-packages" in review.waived
 
-    def _differences(self) -> List[str]:
-        wanted, present = packages(self._active), packages(self._host)
-        return [f"{name}={version}"
-                for name, version in sorted(wanted.items()) if present.get(name) != version]
+    def _wanted(self) -> Dict[str, str]:
+        return {name: version for name, version in sorted(packages(self._active).items())
+                if not name.startswith(DNS_CACHE)}
 
     def _is_installed(self) -> bool:
         history = self._host.text(f"{HOME}/.install_history") or self._host.text(
@@ -134,7 +138,7 @@ class Standby:
             raise Refusal(f"zcsmgr could mount the mail below the installer. Disable it on {host.name}")
         self._changes.record.mark(HAS_DATA)
         console.paragraph(f"Choose the same packages as on {self._active.name}: "
-                          f"{' '.join(sorted(packages(self._active)))}", "    ")
+                          f"{' '.join(self._wanted())}", "    ")
         if not self._installer:
             raise Refusal(f"run `./install.sh -s` of the same Zimbra release on {host.name}, then repeat the "
                           "command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
@@ -147,10 +151,21 @@ class Standby:
         host.run("rm", "-rf", INSTALLER_COPY)
 
     def _compare(self) -> None:
-        if not self._any_version and self._differences():
-            raise Refusal(f"{self._host.name} lacks these packages of {self._active.name}: "
-                          f"{' '.join(self._differences())}. Install them, or add `--waive zimbra-packages`, "
-                          "and repeat the command")
+        """Only one node's files are on the replicated disk, so a version may differ. But a package brings
+        users, sudo rules and libraries of the system, so it may not be missing."""
+        wanted, present = self._wanted(), packages(self._host)
+        name, source = self._host.name, self._active.name
+        missing = [f"{one}={version}" for one, version in wanted.items() if one not in present]
+        if missing:
+            raise Refusal(f"{name} lacks these packages of {source}: {' '.join(missing)}. Install them "
+                          "there, and repeat the command")
+        different = [one for one, version in wanted.items() if present[one] != version]
+        if different and not self._any_version:
+            versions = ", ".join(f"{one} {present[one]} instead of {wanted[one]}" for one in different)
+            is_newer = all(_order(present[one]) > _order(wanted[one]) for one in different)
+            raise Refusal(f"{name} has {'newer' if is_newer else 'other'} packages than {source}: "
+                          f"{versions}. Patch {source if is_newer else 'the node with the older ones'}, or "
+                          "add `--waive zimbra-packages`, and repeat the command")
 
     def _clear_mount_point(self) -> None:
         _require_no_mail(self._host)
@@ -165,7 +180,7 @@ class Standby:
 
     def _copy_syslog_rules(self) -> None:
         for path in self._active.matches(*SYSLOG_FILES):
-            if USER in self._active.text(path):
+            if re.search(rf"{USER}|local0\.none", self._active.text(path)):  # its rules, or its exceptions
                 self._changes.copy(self._active, self._host, path).apply()
         for path in self._active.matches(*LOGS):  # rsyslog may lack the right to create them
             owner, group, mode = self._active.run("stat", "-c", "%U %G %a", path).split()

@@ -87,6 +87,7 @@ def _plan(pair: Pair, options: argparse.Namespace) -> Plan:
     if not pair.changes.record.has(daemon.start_mark(pair.peer)):
         zimbra.check_installer(pair.review, pair.here, installer)
     third_machine, users = qdevice.step(pair), steps.accounts(pair)
+    survey.check_installer_needs(pair, installer)
     survey.check(pair)
     pair.review.conclude()
     _show_command(pair, options)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The third machine, which runs corosync-qnetd. --undo leaves it alone: other clusters may use it."""
+import re
 from functools import partial
 from typing import List
 
@@ -8,8 +9,8 @@ from base.host import Host, quote
 from base.outcome import Failure, Interrupted, Refusal
 from base.plan import Action, Step
 from base.record import Record
-from base.ssh import Remote
-from node import network, systemd
+from base.ssh import Remote, host_of
+from node import network, ports, systemd
 from node.corosync import QNETD_PORT
 from pair.spec import Pair
 
@@ -20,6 +21,7 @@ NO_QUESTIONS = ["env", "DEBIAN_FRONTEND=noninteractive"]
 INSTALL = {"apt-get": [*NO_QUESTIONS, "apt-get", "install", "-y", "--reinstall", "--no-install-recommends",
                        QNETD],
            "dnf": ["dnf", "install", "-y", QNETD]}
+HIGH_AVAILABILITY = re.compile(r"^(ha|highavailability|rhel-\d+-for-[^-\s]+-highavailability-rpms)\s", re.M)
 
 
 def _connect(pair: Pair) -> Host:
@@ -28,7 +30,8 @@ def _connect(pair: Pair) -> Host:
     except Interrupted:
         raise
     except Failure as failure:
-        raise Refusal(f"no quorum server answers on {pair.spec.qdevice}, and it cannot be set up: {failure}")
+        raise Refusal(f"no quorum server answers on {host_of(pair.spec.qdevice)}, TCP port {QNETD_PORT}, and "
+                      f"it cannot be set up: {failure}")
 
 
 def _clean_up(host: Host) -> None:
@@ -65,12 +68,29 @@ def _install(record: Record, host: Host, argv: List[str]) -> Action:
                   is_installed, apply)
 
 
+def _check_port(pair: Pair, host: Host) -> None:
+    """The rule names no source: a node may also connect from the VIP."""
+    port = ports.Port("tcp", pair.spec.qdevice_address, QNETD_PORT)
+    shut_out = [sender.name for sender in pair.hosts if ports.closed(sender, host, [port])]
+    if shut_out:
+        pair.review.obstacle("firewall", host, f"{' and '.join(shut_out)} cannot reach {port} at "
+                             f"{port.address}. {ports.advice(host, [port])}")
+
+
 def _server_actions(pair: Pair) -> List[Action]:
     host = _connect(pair)
+    _check_port(pair, host)
     install = next((argv for tool, argv in INSTALL.items() if host.which(tool)), None)
     if not host.exists("/run/systemd/system") or not install:
         raise Refusal(f"{host.name} lacks systemd, or apt and dnf. Install and start {QNETD} there yourself")
-    return [_install(pair.changes.record, host, install),
+    refresh = []
+    if install[0] == "dnf":  # The package's repository is disabled by default.
+        repositories = HIGH_AVAILABILITY.findall(host.attempt("dnf", "repolist", "--all").output)
+        install = install + [f"--enablerepo={name}" for name in repositories]
+    else:  # A cloud image has no package lists.
+        refresh = [pair.changes.command(host, ["apt-get", "update"],
+                                        lambda: host.succeeds("apt-cache", "show", QNETD))]
+    return [*refresh, _install(pair.changes.record, host, install),
             pair.changes.command(host, ["systemctl", "enable", "--now", QNETD],
                                  lambda: all(systemd.look(host, QNETD)))]
 
@@ -84,11 +104,11 @@ def _actions(pair: Pair) -> List[Action]:
     waits = [wait(host, f"the quorum server at {address}",
                   partial(network.reaches, host, address, QNETD_PORT),
                   f"Allow TCP port {QNETD_PORT} on that machine") for host in pair.hosts]
-    return waits if waits[0].is_done() else _server_actions(pair) + waits
+    return waits if all(one.is_done() for one in waits) else _server_actions(pair) + waits
 
 
 def step(pair: Pair) -> Step:
-    """Logs in only if no server answers yet."""
+    """Logs in only if a node gets no answer from the server yet."""
     actions: List[Action] = []
     with pair.review.collecting("qdevice"):
         actions += _actions(pair) if pair.spec.qdevice else []

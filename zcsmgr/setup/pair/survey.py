@@ -3,7 +3,8 @@
 from base.host import Host
 from base.outcome import Refusal
 from base.units import MIB, format_size
-from node import cluster, daemon, disks, drbd, fencing, lvm, network, replica, system, zimbra
+from node import (cluster, corosync, daemon, disks, drbd, fencing, lvm, network, ports, replica, system,
+                  zimbra, zimbra_needs)
 from pair import adopt_survey, examples, files, generated
 from pair.spec import IN_PLACE, Node, Pair
 
@@ -28,7 +29,8 @@ def _require_disk(pair: Pair, host: Host, node: Node) -> None:
         disks.require_empty(host, node.disk)
         size = disks.size(host, node.disk)
     needed = drbd.disk_size_for(max(spec.data_size, SMALLEST_DATA), spec.slots)
-    if 0 < size < needed:
+    is_guessed = node.new_volume and spec.adoption == IN_PLACE and not spec.data_size  # after an obstacle
+    if 0 < size < needed and not is_guessed:
         raise Refusal(f"{node.disk} has {format_size(size)}, which is {format_size(needed - size)} too small "
                       "for the data and DRBD's metadata. Choose a larger disk")
 
@@ -74,6 +76,32 @@ def _check_network(pair: Pair) -> None:
                     "node may be fenced. Add a direct cable, and give its network with --link.")
 
 
+def _check_ports(pair: Pair) -> None:
+    spec = pair.spec
+    service_ports = ports.served(pair.peer, spec.vip) if spec.adoption else ports.SERVICE_PORTS[spec.service]
+    for (sender, source), (host, node) in zip(reversed(pair.members), pair.members):
+        links = [(node.address, source.address), (node.link_address, source.link_address)]
+        ports.check(pair.review, sender, host, [
+            *(ports.Port("udp", address, corosync.FIRST_PORT + link, origin)
+              for link, (address, origin) in enumerate(links) if address),
+            ports.Port("tcp", node.drbd_address, spec.port, source.drbd_address)])
+        if not (spec.adoption and host is pair.here):
+            ports.note_clients(pair.review, sender, host, node.address, service_ports)
+
+
+def check_installer_needs(pair: Pair, installer: str) -> None:
+    spec, here, disk = pair.spec, pair.here, pair.spec.nodes[0].disk
+    if spec.service != "zimbra" or pair.changes.record.resumed:
+        return
+    wanted = list(zimbra.packages(here)) if spec.adoption else zimbra_needs.offered(installer)
+    zimbra_needs.check(pair.review, pair.peer, wanted)
+    if spec.adoption:
+        zimbra_needs.check_original(pair.review, here)
+    else:
+        size = disks.size(here, disk) if disk and disks.number(here, disk) else spec.size
+        zimbra_needs.check(pair.review, here, wanted, size)
+
+
 def _check_names(pair: Pair) -> None:
     spec = pair.spec
     for host in pair.hosts:
@@ -113,10 +141,13 @@ def _check_before_first_change(pair: Pair) -> None:
     for host in pair.hosts:
         system.check_machine(pair.review, host, bool(pair.spec.qdevice))
         system.check_unconfigured(pair.review, host)
-        system.note_firewall(pair.review, host, [pair.spec.port])
+        if not (pair.spec.adoption and host is pair.here):
+            system.check_fstab(pair.review, host, pair.spec.directory)
     system.check_alike(pair.review, pair.here, pair.peer)
     _check_names(pair)
     _check_network(pair)
+    if all(node.address for node in pair.spec.nodes):
+        _check_ports(pair)
     _check_service(pair)
     _note_timing(pair)
 

@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Makes a freshly installed machine equal to the surviving node, and lets it join."""
+import re
 from typing import Dict, List
 
 from base import tagged_lines
 from base.outcome import Refusal
 from base.plan import Action, Step
-from node import cluster, corosync, daemon, fencing, holds, network, query, system, systemd, zimbra
+from node import (cluster, corosync, daemon, drbd, fencing, holds, network, ports, query, system, systemd,
+                  zimbra, zimbra_needs)
 from node.accounts import Accounts
 from replace import edits
 from replace.job import Job
@@ -34,6 +36,28 @@ class Machine:
         for address in sorted(wanted - present - {""}):
             if network.resolve(job.here, address) not in present:
                 job.review.obstacle("network", job.new, f"give it the old node's address {address}")
+
+    def _check_ports(self) -> None:
+        """This node has admitted the same addresses before."""
+        job, own = self._job, self._members[cluster.status(self._job.here)["node"]].addresses
+        present = {one.ip for one in network.addresses(job.new)}
+        settings = job.here.attempt("corosync-cmapctl", "totem.interface.", "quorum.device.net.").output
+        values = dict(re.findall(r"^(\S+) \(\w+\) = (.*)$", settings, re.M))
+        wanted = [ports.Port("udp", address, int(values.get(f"totem.interface.{link}.mcastport",
+                                                            corosync.FIRST_PORT + link)), own[link])
+                  for link, address in self._members[job.node].addresses.items()]
+        wanted += [ports.Port("tcp", section.address, section.port,
+                              drbd.section(job.here, resource, job.here.uname).address)
+                   for resource, section in self._replicas.sections.items()]
+        wanted = [port for port in wanted if port.address in present]
+        ports.check(job.review, job.here, job.new, wanted)
+        server, number = (values.get(f"quorum.device.net.{key}") for key in ("host", "port"))
+        if server and not network.reaches(job.new, server, int(number or corosync.QNETD_PORT)):
+            job.review.obstacle("firewall", job.new, f"it cannot reach the quorum server {server} at TCP "
+                                f"{number or corosync.QNETD_PORT}. Check its routes, and both firewalls")
+        for resource in cluster.resources(job.services, "address") if wanted else []:
+            ports.note_clients(job.review, job.here, job.new, wanted[0].address,
+                               ports.served(job.new, resource["ip"]))
 
     def _change_fence_device(self) -> None:
         job, path = self._job, self._job.options.password_file
@@ -64,6 +88,8 @@ class Machine:
         if self._has_zimbra:
             zimbra.check_standby(job.review, job.new)
             zimbra.check_installer(job.review, job.here, job.options.installer or "")
+            zimbra_needs.check(job.review, job.new, list(zimbra.packages(job.here)))
+            zimbra_needs.check_original(job.review, job.here)
         for unit in self._units:
             if not systemd.look(job.new, unit).exists or systemd.is_wanted(job.new, unit):
                 job.review.obstacle("programs", job.new, f"{unit} must be installed, stopped and disabled, "
@@ -78,8 +104,10 @@ class Machine:
             system.check_machine(job.review, job.new, self._has_qdevice)
             system.check_unconfigured(job.review, job.new)
             system.check_alike(job.review, job.here, job.new)
-            system.note_firewall(job.review, job.new, [one.port for one in self._replicas.sections.values()])
+            for directory in self._directories:
+                system.check_fstab(job.review, job.new, directory)
             self._check_identity()
+            self._check_ports()
             self._check_services()
         daemon.check_never_ran(job.review, job.changes.record, job.new)
         if not job.changes.record.has(daemon.start_mark(job.new)):
@@ -95,7 +123,7 @@ class Machine:
         ours = {resource["ip"] for resource in cluster.resources(self._job.services, "address")}
         ours.update(address for member in self._members.values() for address in member.addresses.values())
         names: Dict[str, List[str]] = {}
-        for row in map(tagged_lines.fields, self._job.here.text(network.HOSTS).splitlines()):
+        for row in map(tagged_lines.host_fields, self._job.here.text(network.HOSTS).splitlines()):
             if row and row[0] in ours:
                 names.setdefault(row[0], []).extend(row[1:])
         return names
@@ -114,11 +142,15 @@ class Machine:
         job, changes, here, new = self._job, self._job.changes, self._job.here, self._job.new
         member = self._members[job.node]
         has_timer = systemd.look(here, daemon.VERIFY_TIMER).is_enabled
+        # DRBD comes up in a later step.
+        check = daemon.check(changes.console, new, lambda finding: "does not exist yet" in finding["text"])
         return Step("Join the cluster", [
             *corosync.start(changes, new, self._has_qdevice),
             *(corosync.await_link(here, member.id, link) for link in member.addresses),
             *([corosync.await_third_vote(new)] if self._has_qdevice else []),
-            *daemon.start(changes, new), daemon.await_node(here, job.node), daemon.command(here, "reload"),
+            check._replace(is_done=lambda: changes.record.has(daemon.start_mark(new))),
+            *daemon.start(changes, new, is_checked=True), daemon.await_node(here, job.node),
+            daemon.command(here, "reload"),
             *([systemd.enable(changes, new, daemon.VERIFY_TIMER)] if has_timer else []),
             daemon.command(here, "online", job.node)])
 
