@@ -217,8 +217,8 @@ static const char *fix_for_errno(int number)
 	switch (number) {
 	case ENOENT:
 	case ENOTDIR:
-		return "correct the path, or start from the example " ZCSMGR_DOC_DIR
-		       "/examples/zcsmgr.conf";
+		return "correct the path, run `zcsmgr setup PEER` for a new pair, or start from "
+		       "the example " ZCSMGR_DOC_DIR "/examples/zcsmgr.conf";
 	case EACCES:
 	case EPERM:
 		return "run as root, or correct its permissions and those of its directory";

@@ -315,6 +315,7 @@ static bool read_files(struct daemon *daemon, char *text, size_t size)
 	daemon->config = in_force_load(daemon, NULL, &error);
 	if (daemon->config)
 		return true;
+	state_file_remove_if_new(daemon->state_file);
 	snprintf(text, size, "%s", error.text);
 	errno = EBADMSG;
 	return false;

@@ -32,6 +32,7 @@ enum {
 struct state_file {
 	char path[CONFIG_PATH_SIZE];
 	int fd;
+	bool is_new;	    /* state_file_open() has created it */
 	unsigned next_slot; /* not the slot with the newest valid state */
 	struct state_slot newest;
 	uint8_t boot[BOOT_SIZE];
@@ -224,6 +225,7 @@ static int open_file(struct state_file *state_file, const char *directory, char 
 	if (state_file->fd < 0 && errno == ENOENT) {
 		if (create(state_file, directory, text, size) != 0)
 			return -1;
+		state_file->is_new = true;
 		state_file->fd = open(state_file->path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
 	}
 	if (state_file->fd >= 0)
@@ -271,6 +273,12 @@ struct state_file *state_file_open(const char *directory, const uint8_t boot[BOO
 	 * the error. */
 	posix_fallocate(state_file->fd, 0, FILE_SIZE);
 	return state_file;
+}
+
+void state_file_remove_if_new(const struct state_file *state_file)
+{
+	if (state_file->is_new)
+		unlink(state_file->path);
 }
 
 const struct core_durable *state_file_loaded(const struct state_file *state_file)

@@ -23,6 +23,9 @@ struct state_file;
 struct state_file *state_file_open(const char *directory, const uint8_t boot[BOOT_SIZE], char *text,
 				   size_t text_size);
 
+/* For a daemon that refuses to start: `zcsmgr setup` takes the file as a sign that one has run. */
+void state_file_remove_if_new(const struct state_file *state_file);
+
 /* The state that was read; all zero if the file is new. Valid until state_file_close(). */
 const struct core_durable *state_file_loaded(const struct state_file *state_file);
 

@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "clocks.h"
 #include "control.h"
@@ -15,6 +16,8 @@
 #include "progress.h"
 #include "resync.h"
 #include "verification_view.h"
+
+#define CONFIG "/etc/zcsmgr/zcsmgr.conf"
 
 enum { SLICE_MS = 500 /* how often the elapsed time is updated */ };
 
@@ -83,6 +86,11 @@ static enum cli_exit fail_timeout(const struct cli_options *options, long timeou
 			   (double)timeout_ms / 1000);
 }
 
+static bool is_unconfigured(void)
+{
+	return access(CONFIG, F_OK) != 0 && errno == ENOENT;
+}
+
 static enum cli_exit fail_connect(const struct cli_options *options, int error, long timeout_ms)
 {
 	const char *path = options->socket ? options->socket : CONTROL_SOCKET;
@@ -90,6 +98,12 @@ static enum cli_exit fail_connect(const struct cli_options *options, int error, 
 	switch (error) {
 	case ENOENT:
 	case ECONNREFUSED:
+		if (!options->socket && is_unconfigured())
+			return client_fail(options, CLI_NO_DAEMON, "NO_DAEMON",
+					   "zcsmgrd is not listening on %s, and there is no " CONFIG
+					   ". To make a pair of this machine and PEER, run "
+					   "`zcsmgr setup PEER`",
+					   path);
 		return client_fail(options, CLI_NO_DAEMON, "NO_DAEMON",
 				   "zcsmgrd is not listening on %s; run `systemctl start zcsmgr`",
 				   path);
