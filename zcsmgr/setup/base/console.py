@@ -6,15 +6,17 @@ import os
 import re
 import sys
 import textwrap
+import threading
 import time
-from contextlib import suppress
-from typing import Any, Dict
+from contextlib import contextmanager, suppress
+from typing import Any, Dict, Iterator
 
 from base.outcome import Refusal
 
 STDIN, STDOUT, STDERR = 0, 1, 2
 WIDTH = 100
 PROGRESS_INTERVAL_S = 30  # without a terminal
+BUSY_INTERVAL_S = 5
 ERASE_LINE = "\r\033[K"
 
 
@@ -69,6 +71,23 @@ class Console:
         elif time.monotonic() >= self._next_progress:
             self._next_progress = time.monotonic() + PROGRESS_INTERVAL_S
             self.line(text)
+
+    @contextmanager
+    def busy(self, text: str) -> Iterator[None]:
+        """Shows the elapsed time of a command that prints nothing until it ends."""
+        began, ended = time.monotonic(), threading.Event()
+
+        def count() -> None:
+            while not ended.wait(BUSY_INTERVAL_S):
+                self.progress(f"{text} ({time.monotonic() - began:.0f} s)")
+
+        thread = threading.Thread(target=count, daemon=True)
+        thread.start()
+        try:
+            yield
+        finally:
+            ended.set()
+            thread.join()
 
     def ask(self, question: str, default: str = "") -> str:
         self._write(printable(f"{question} [{default}] " if default else f"{question} "))

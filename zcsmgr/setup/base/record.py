@@ -56,6 +56,11 @@ class Record:
             self._marks.append(mark)
             self.save()
 
+    def assume(self, mark: str) -> None:
+        """Like mark(), but saves nothing yet."""
+        if not self.has(mark):
+            self._marks.append(mark)
+
     def unmark(self, mark: str) -> None:
         if self.has(mark):
             self._marks.remove(mark)

@@ -8,16 +8,17 @@ from base.host import Host
 from base.outcome import Refusal
 
 # No check that protects data is among these.
-WAIVABLE = ("address-in-use", "boot-address", "clock", "mtu", "selinux", "system", "zimbra-packages")
+WAIVABLE = ("address-in-use", "boot-address", "clock", "edited", "mtu", "selinux", "system",
+            "zimbra-packages")
 
 
 class Review:
     def __init__(self, console: Console, waived: Sequence[str] = ()) -> None:
         self.waived = waived
         self.obstacles: List[Dict[str, Any]] = []
-        self._notes: List[str] = []
+        self.notes: List[str] = []
         self._console = console
-        console.details.update({"obstacles": self.obstacles, "notes": self._notes})
+        console.details.update({"obstacles": self.obstacles, "notes": self.notes})
 
     def obstacle(self, check: str, host: Optional[Host], text: str) -> None:
         if check in self.waived:
@@ -27,7 +28,7 @@ class Review:
                                    "waivable": check in WAIVABLE})
 
     def note(self, text: str) -> None:
-        self._notes.append(text)
+        self.notes.append(text)
 
     @contextmanager
     def collecting(self, check: str, host: Optional[Host] = None) -> Iterator[None]:
@@ -38,9 +39,9 @@ class Review:
             self.obstacle(check, host, str(refusal))
 
     def conclude(self) -> None:
-        if self._notes:
+        if self.notes:
             self._console.heading("\nNotes")
-        for text in self._notes:
+        for text in self.notes:
             self._console.paragraph(text, "  - ")
         if not self.obstacles:
             return

@@ -5,7 +5,7 @@ from typing import Dict, List, NamedTuple
 
 from base.changes import Changes, wait
 from base.host import Host
-from base.plan import Action
+from base.plan import Action, never
 from node import systemd
 
 CONFIG, AUTHKEY = "/etc/corosync/corosync.conf", "/etc/corosync/authkey"
@@ -47,6 +47,34 @@ def start(changes: Changes, host: Host, qdevice: bool) -> List[Action]:
     return [changes.command(host, ["systemctl", "restart", "corosync"], lambda: len(nodes(host)) > 1,
                             run=["systemctl", "stop", "corosync"]),
             *(systemd.enable(changes, host, unit) for unit in ["corosync"] + [QDEVICE] * qdevice)]
+
+
+def mask_qdevice(changes: Changes, host: Host) -> Action:
+    """Stops the quorum device's client, also beyond a reboot."""
+    def apply() -> None:
+        changes.remember(host, run=["systemctl", "unmask", QDEVICE])
+        host.run("systemctl", "mask", "--now", QDEVICE)
+        host.flush()
+    return Action(host, f"systemctl mask --now {QDEVICE}", never, apply)
+
+
+def restart_qdevice(changes: Changes, host: Host) -> Action:
+    """The client reads the server's address and its times only when it starts."""
+    def apply() -> None:
+        changes.remember(host, run=["systemctl", "disable", "--now", QDEVICE])
+        if not systemd.look(host, QDEVICE).is_enabled:  # A masked unit does not count as enabled.
+            host.run("systemctl", "unmask", QDEVICE)
+        if not systemd.look(host, QDEVICE).is_enabled:
+            host.run("systemctl", "enable", QDEVICE)
+        host.run("systemctl", "restart", QDEVICE)
+    return Action(host, f"(unmask, enable and restart {QDEVICE})", never, apply)
+
+
+def remove_qdevice(host: Host) -> Action:
+    def apply() -> None:
+        for verb in ("unmask", "disable"):
+            host.run("systemctl", verb, QDEVICE)
+    return Action(host, f"(unmask and disable {QDEVICE})", never, apply)
 
 
 def await_link(host: Host, peer_id: int, link: int) -> Action:

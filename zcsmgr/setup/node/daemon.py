@@ -40,7 +40,9 @@ def load_watchdog(changes: Changes, host: Host, module: str) -> List[Action]:
 def check(console: Console, host: Host, ignore: Callable[[cluster.Json], bool] = lambda _: False) -> Action:
     """Shows warnings, and fails on errors."""
     def apply() -> None:
-        findings = [one for one in cluster.ask(host, "check") if one["finding"] != "ok" and not ignore(one)]
+        with console.busy("    checking the configuration, the nodes and the fence devices"):
+            answer = cluster.ask(host, "check")
+        findings = [one for one in answer if one["finding"] != "ok" and not ignore(one)]
         console.details["findings"] = findings
         for one in findings:
             where = f" on {one['node']}" if one.get("node") else ""

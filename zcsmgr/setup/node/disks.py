@@ -4,7 +4,8 @@ import argparse
 import json
 import os
 import re
-from typing import List, NamedTuple, Optional
+import struct
+from typing import List, NamedTuple, Optional, Tuple
 
 from base import tagged_lines
 from base.host import Host, quote
@@ -14,6 +15,8 @@ from base.units import KIB, format_size
 SECTOR = 512
 # libblkid finds only internal DRBD metadata. External metadata has its magic number at this offset.
 DRBD_MAGIC_OFFSET, DRBD_MAGIC = 60, re.compile("8374026[a-d]")
+# The same in the formats 8 and 9: the size, the current UUID, other fields, the flags, the magic number.
+DRBD_SUPERBLOCK, DRBD_CONSISTENT, DRBD_WAS_PRIMARY = struct.Struct(">8xQ40xI4s"), 1, 1
 EXTERNAL_METADATA = "external DRBD metadata"
 SIGNATURE_NAMES = {"drbd": "DRBD metadata", "LVM2_member": "an LVM physical volume", "crypto_LUKS": "LUKS",
                    "dos": "a partition table", "gpt": "a partition table", "PMBR": "a partition table"}
@@ -73,6 +76,17 @@ def is_metadata(signature: Signature) -> bool:
 
 def has_metadata(host: Host, device: str) -> bool:
     return any(map(is_metadata, signatures(host, device)))
+
+
+def generation(host: Host, device: str) -> Tuple[str, bool]:
+    """The current generation identifier in internal DRBD metadata, and whether the replica is consistent.
+    drbdmeta would need the resource's configuration."""
+    offset = size(host, device) // (4 * KIB) * 4 * KIB - 4 * KIB
+    block, = host.call("read_blocks", device, [max(offset, 0)], DRBD_SUPERBLOCK.size)
+    uuid, flags, magic = DRBD_SUPERBLOCK.unpack(bytes.fromhex(block).ljust(DRBD_SUPERBLOCK.size, b"\0"))
+    if not DRBD_MAGIC.fullmatch(magic.hex()):
+        return "", False
+    return f"{uuid & ~DRBD_WAS_PRIMARY:016X}", bool(flags & DRBD_CONSISTENT)
 
 
 def has_filesystem(host: Host, device: str, uuid: str) -> bool:

@@ -5,7 +5,7 @@ from typing import List
 
 from base.changes import WAIT_S, Changes, wait
 from base.host import LONG_S, Host, quote, wait_until
-from base.outcome import Failure, Timeout
+from base.outcome import Failure, Refusal, Timeout
 from base.plan import Action, never
 from base.record import Record
 from base.units import format_duration, format_size
@@ -20,6 +20,22 @@ def _claim_mark(host: Host, device: str) -> str:
 
 def is_claimed(record: Record, host: Host, device: str) -> bool:
     return record.has(_claim_mark(host, device))
+
+
+def assume_claimed(record: Record, host: Host, device: str) -> None:
+    """For a disk that an earlier setup has claimed."""
+    record.assume(_claim_mark(host, device))
+
+
+def require_clean_volume(record: Record, host: Host, device: str) -> Action:
+    """A new logical volume may lie where a removed one was. That cannot be seen before it exists."""
+    def apply() -> None:
+        kinds = sorted({one.kind for one in disks.signatures(host, device)})
+        if kinds:
+            raise Refusal(f"the new volume {device} has what a removed volume left in its place: "
+                          f"{', '.join(kinds)}. If nobody needs that data, run `wipefs --all {device}` on "
+                          f"{host.name}, and repeat the command")
+    return Action(host, f"(check that {device} is empty)", lambda: is_claimed(record, host, device), apply)
 
 
 def claim(record: Record, host: Host, device: str, uuid: str = "") -> None:

@@ -12,7 +12,7 @@ from base.host import LONG_S, Host, absolute, quote
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step, never
 from base.review import Review
-from node import cluster, daemon, disks, system, systemd
+from node import cluster, daemon, disks, installer_state, system, systemd
 from node.accounts import Accounts
 from node.replica import HAS_DATA
 
@@ -98,9 +98,8 @@ def _require_no_mail(host: Host) -> None:
     """On a machine without the packages, the installer offers to delete /opt/zimbra."""
     if any(f"{mount.directory}/".startswith(f"{HOME}/") for mount in disks.mounts(host)):
         raise Refusal(f"a file system is mounted on or below {HOME}. Unmount it on {host.name}")
-    if host.entries(HOME) and not has_only_packages(host):
-        raise Refusal(f"{HOME} is not empty, and may hold mail. Only the node on which you type the command "
-                      f"may have data. If nobody needs the files, move them away on {host.name}")
+    if not has_only_packages(host):
+        installer_state.require_no_data(host, HOME)
 
 
 def check_standby(review: Review, host: Host) -> None:

@@ -14,11 +14,10 @@ from node import disks, fencing, zimbra
 from pair.files import TIMINGS
 from pair.spec import IN_PLACE, SERVICES, Node, Spec
 
-# These describe the pair, and cannot change once setup has begun.
+# These describe the pair. change_answers.py has those that can change on a finished pair.
 DEFINING = ("adopt", "service", "name", "address", "link", "disk", "volume_group", "size", "meta_disk",
-            "fence",
-            "qdevice", "watchdog", "manual", "timing")
-NO_LINK = "none"
+            "fence", "qdevice", "watchdog", "manual", "timing")
+NO_LINK = NO_QDEVICE = "none"
 Value = TypeVar("Value")
 
 
@@ -139,13 +138,15 @@ def given_flags(options: argparse.Namespace) -> List[str]:
 def equivalent_flags(spec: Spec) -> List[str]:
     """The options that give this pair without a question."""
     with_new_disk = spec.nodes[1:] if spec.adoption == IN_PLACE else spec.nodes
+    is_manual = not (spec.has_agents or spec.qdevice or "manual" in spec.unanswered)
     return _flags(adopt=bool(spec.adoption), service=spec.service, name=spec.name,
-                  address=spec.vip_with_prefix,
-                  link=spec.link or NO_LINK,
-                  disk=[(node.name, node.disk) for node in with_new_disk if not node.new_volume],
+                  address=spec.vip_with_prefix if spec.network else spec.vip,
+                  link="" if "link" in spec.unanswered else spec.link or NO_LINK,
+                  disk=[(node.name, node.disk) for node in with_new_disk
+                        if node.disk and not node.new_volume],
                   volume_group=spec.volume_group, size=spec.size, meta_disk=spec.nodes[0].meta_disk,
                   fence=[(node.name, node.fence) for node in spec.nodes if node.fence], qdevice=spec.qdevice,
-                  watchdog=spec.watchdog, manual=not (spec.has_agents or spec.qdevice), timing=spec.timing)
+                  watchdog=spec.watchdog, manual=is_manual, timing=spec.timing)
 
 
 def equivalent_command(spec: Spec, options: argparse.Namespace) -> List[str]:
@@ -153,15 +154,21 @@ def equivalent_command(spec: Spec, options: argparse.Namespace) -> List[str]:
     needs_password = any(node.fence_device and node.fence_device.needs_password for node in spec.nodes)
     return [f"zcsmgr setup {spec.peer}", *equivalent_flags(spec),
             *_flags(password_file=options.password_file or "FILE" * needs_password,
-                    installer=options.installer,
-                    waive=options.waive)]
+                    installer=spec.installer, waive=options.waive)]
+
+
+def changed_flags(spec: Spec, options: argparse.Namespace) -> List[str]:
+    same = spec.given + equivalent_flags(spec) + _flags(address=spec.vip)
+    same += _flags(fence=[(node.name, node.fence.replace(f",password={fencing.FROM_FILE}", ""))
+                          for node in spec.nodes], qdevice="" if spec.qdevice else NO_QDEVICE)
+    return [flag for flag in given_flags(options) if flag not in same]
 
 
 def require_same_pair(spec: Spec, options: argparse.Namespace) -> None:
-    """A repeated command may leave options out, but not change them."""
-    changed = [flag for flag in given_flags(options) if flag not in spec.given + equivalent_flags(spec)]
+    """Until the setup has finished, a repeated command may leave options out, but not change them."""
+    changed = changed_flags(spec, options)
     if changed:
         raise Refusal(f"this node's setup was begun with other answers than `{' '.join(changed)}`. Continue "
-                      f"it with `zcsmgr setup {spec.peer}`, or start over after "
-                      f"`zcsmgr setup {spec.peer} --undo`",
-                      "OTHER_ANSWERS")
+                      f"it with `zcsmgr setup {spec.peer}`; --timing, --fence and --qdevice can be changed "
+                      f"afterwards. Or start over after `zcsmgr setup {spec.peer} --undo`, which keeps the "
+                      "data", "OTHER_ANSWERS")

@@ -13,8 +13,10 @@ from base.record import Record
 from base.review import Review
 from base.ssh import Remote, host_of
 from base.units import format_duration
-from node import cluster, daemon, drbd, fence_secrets, zimbra
-from pair import arguments, files, qdevice, questions, steps, survey, undo
+from node import cluster, corosync, daemon, drbd, fence_secrets, zimbra
+from pair import (arguments, change_answers, files, former_replicas, new_zimbra, qdevice, questions, steps,
+                  summary, survey, undo)
+from pair.change import Change
 from pair.spec import Node, Pair, Spec
 
 FINISHED, TESTED = "finished", "the failover test has passed"
@@ -59,10 +61,10 @@ def _connect(options: argparse.Namespace, changes: Changes, here: Host) -> Pair:
     return pair
 
 
-def _show_command(pair: Pair, options: argparse.Namespace) -> None:
+def _show_command(pair: Pair, options: argparse.Namespace, title: str) -> None:
     console, parts = pair.changes.console, arguments.equivalent_command(pair.spec, options)
     console.details["command"] = " ".join(parts)
-    console.heading("\nThe same setup without questions")
+    console.heading(f"\n{title}")
     line = " "
     for part in parts:
         if len(line) + len(part) > WIDTH - 3:
@@ -83,14 +85,25 @@ def _write_files(pair: Pair, directory: str) -> str:
 
 
 def _plan(pair: Pair, options: argparse.Namespace) -> Plan:
-    installer = options.installer or ""
+    spec, record = pair.spec, pair.changes.record
+    installer = spec.installer = options.installer or (
+        spec.installer if spec.installer and pair.here.exists(spec.installer) else "")
+    if not record.resumed:
+        former_replicas.recognise(pair)
+        if spec.service == "zimbra" and not spec.adoption:
+            new_zimbra.check_not_installed(pair)
     if not pair.changes.record.has(daemon.start_mark(pair.peer)):
         zimbra.check_installer(pair.review, pair.here, installer)
     third_machine, users = qdevice.step(pair), steps.accounts(pair)
     survey.check_installer_needs(pair, installer)
     survey.check(pair)
-    pair.review.conclude()
-    _show_command(pair, options)
+    try:
+        pair.review.conclude()
+    except Refusal:
+        if pair.changes.console.interactive and not record.resumed:
+            _show_command(pair, options, "Your answers, for the next attempt")
+        raise
+    _show_command(pair, options, "The same setup without questions")
     return Plan(pair.changes.console, [third_machine, *steps.build(pair, users, installer)])
 
 
@@ -114,6 +127,7 @@ def _set_up(pair: Pair, options: argparse.Namespace) -> str:
     plan.show()
     if options.crash_test:
         console.line(f"Afterwards: {steps.failover_test(pair).title}.\n")
+    summary.show_setup(pair)
     if options.dry_run:
         return DRY_RUN
     console.confirm("Do you have a current backup, and may Zimbra be stopped? Apply this plan?"
@@ -124,9 +138,22 @@ def _set_up(pair: Pair, options: argparse.Namespace) -> str:
     for host in pair.hosts:
         host.flush()
     record.mark(FINISHED)
+    if any(node.former_replica for node in pair.spec.nodes):
+        former_replicas.forget(pair.here)
     tested = _offer_test(pair, options, not options.yes)
     console.line(f"\n{daemon.summary(pair.here)}")
     return f"The pair is set up, after {format_duration(time.monotonic() - began)}. {tested}"
+
+
+def _change(change: Change, options: argparse.Namespace) -> str:
+    """A failover that was tested with the old answers proves nothing for the new ones."""
+    text, pair = change.run(), change.new
+    if options.dry_run:
+        return text
+    pair.changes.record.unmark(TESTED)
+    if options.crash_test:
+        pair.changes.console.confirm(f"{steps.failover_test(pair).title}?", options.yes)
+    return f"{text} {_offer_test(pair, options, False)}"
 
 
 def run(options: argparse.Namespace, console: Console, here: Host) -> str:
@@ -139,12 +166,19 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
         return undo.run(_connect(options, changes, here), options) if record.resumed else (
             f"Nothing to undo: {here.name} has no record of a setup. It is on the node where setup was "
             "typed.")
-    if record.has(undo.BEGUN) or (record.resumed and options.write):
+    if record.has(undo.BEGUN):
         raise Refusal(f"first finish `zcsmgr setup {options.peer} --undo`", "OTHER_ANSWERS")
+    if record.resumed and options.write:
+        raise Refusal("--write is for machines on which no setup has begun. To see what the command would "
+                      "do here, use --dry-run", "OTHER_ANSWERS")
     if record.resumed:
-        arguments.require_same_pair(Spec.from_json(record.answers), options)
+        require = change_answers.require_changeable if record.has(FINISHED) else arguments.require_same_pair
+        require(Spec.from_json(record.answers), options)
     if record.has(FINISHED):
         pair = _connect(options, changes, here)
+        change = Change(pair, options)
+        if change.is_needed():
+            return _change(change, options)
         if options.crash_test and not record.has(TESTED) and not options.dry_run:
             console.confirm(f"{steps.failover_test(pair).title}?", options.yes)
             return _offer_test(pair, options, False)
@@ -152,4 +186,6 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
         return _set_up(_connect(options, changes, here), options)
     console.line(daemon.summary(here))
     console.details["code"] = "DONE_ALREADY"
-    return "The pair is already set up; nothing was changed."
+    elsewhere = (f" {here.name} has no record of a setup. To change an answer, type the command on the node "
+                 f"that has {record.path}, or edit {cluster.CONFIG} and {corosync.CONFIG}.")
+    return "The pair is already set up; nothing was changed." + elsewhere * (not record.resumed)

@@ -2,11 +2,23 @@
 """The steps around Zimbra's installer on the first node."""
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step
-from node import daemon, disks, network, systemd, zimbra
+from node import daemon, disks, installer_state, network, systemd, zimbra
 from pair import files
 from pair.spec import Pair
 
 INSTALLED = "Zimbra is installed"
+
+
+def check_not_installed(pair: Pair) -> None:
+    """Before the first change. With its packages but an empty directory, the installer attempts an upgrade,
+    and fails."""
+    here, names = pair.here, " ".join(sorted(zimbra.packages(pair.here)))
+    has_own_data = disks.mount_at(here, zimbra.HOME) or installer_state.entries(here, zimbra.HOME)
+    if names and not has_own_data and not pair.spec.nodes[0].former_replica:
+        remove = "dpkg --purge --force-hold" if zimbra.has_dpkg(here) else "rpm --erase"
+        pair.review.obstacle("installer", here, f"Zimbra's packages are installed, but {zimbra.HOME} is "
+                             "empty, so the installer would fail to upgrade them. Remove them: "
+                             f"`{remove} {names}`")
 
 
 def _run_installer(pair: Pair, installer: str) -> None:
@@ -17,11 +29,15 @@ def _run_installer(pair: Pair, installer: str) -> None:
     if zimbra.is_configured(here):
         return
     console.line("    Do not install zimbra-dnscache: it would rewrite the resolver of the active node.")
-    if not installer:
+    if installer_state.lacks_only_configuration(here, zimbra.HOME):
+        script = f"{zimbra.HOME}/{installer_state.CONFIGURE}"
+        console.line(f"    The packages are installed. Continuing with {script}")
+    elif installer:
+        script = zimbra.installer_script(installer)
+    else:
         raise Refusal(f"{here.name} is ready for Zimbra's installer. Run `./install.sh` here, then repeat "
                       "the command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
-    if here.run_attached(zimbra.installer_script(installer),
-                         console.fd) != 0 or not zimbra.is_configured(here):
+    if here.run_attached(script, console.fd) != 0 or not zimbra.is_configured(here):
         raise Failure("Zimbra's installer has not finished")
 
 
@@ -45,6 +61,8 @@ def step(pair: Pair, installer: str) -> Step:
               network.edit_hosts(changes, here, disguised)._replace(
                   text=f"(make {here.name} a name of the VIP in {network.HOSTS})", content="")]
     text = zimbra.installer_script(installer) if installer else "(pause, so that you can run `./install.sh`)"
+    if zimbra.is_configured(here):
+        text = f"sync --file-system {zimbra.HOME}  # the installer has finished"
     restore = network.edit_hosts(changes, here, names)._replace(text=f"(restore {network.HOSTS})", content="")
     disable = systemd.disable(changes, here, zimbra.UNIT)
     return Step(f"Install Zimbra on {here.name}", [

@@ -9,11 +9,13 @@ import time
 import uuid
 from typing import Callable, List, Optional, TypeVar
 
+from base.console import Console
 from base.host import Host
+from base.review import Review
 from base.ssh import host_of
 from base.units import MIB, parse_size, round_up
 from node import disks, drbd, fence_secrets, fencing, lvm, network
-from pair import adopt_survey, arguments
+from pair import adopt_survey, arguments, former_replicas
 from pair.spec import IN_PLACE, Node, Pair
 
 Answer = TypeVar("Answer")
@@ -26,6 +28,14 @@ def read_passwords(pair: Pair, options: argparse.Namespace) -> None:
         path = arguments.for_node("--password-file", options.password_file, pair.spec, node)
         if path:
             pair.passwords[node.name] = passwords[path]
+
+
+def qdevice_address(here: Host, name: str) -> str:
+    """Quorum must not depend on a name server."""
+    try:
+        return str(ipaddress.ip_address(host_of(name)))
+    except ValueError:
+        return network.resolve(here, host_of(name))
 
 
 class Interview:
@@ -88,6 +98,7 @@ class Interview:
             for node, own in zip(spec.nodes, common[link]):
                 node.link_address = own.ip
         elif link != arguments.NO_LINK:
+            spec.unanswered.append("link")
             self._missing(f"give the network for replication with --link: {choices}")
 
     def _disk(self, host: Host, node: Node) -> None:
@@ -97,6 +108,9 @@ class Interview:
         if not choice:
             found = (f"Empty disks: {', '.join(disks.list_empty(host)) or 'none'}. "
                      f"Volume groups: {', '.join(lvm.list_groups(host)) or 'none'}")
+            former = former_replicas.load(self._pair.here)
+            found += "".join(f". The setup that was undone has left its replica on {one.disk}"
+                             for one in (former.spec.nodes if former else []) if one.name == node.name)
             choice = self._ask(f"The disk or volume group on {host.name}:",
                                lambda text: disks.parse_path(text)
                                if "/" in text else arguments.word(text), f"{host.name}: {found}.") or ""
@@ -118,6 +132,20 @@ class Interview:
             if not spec.size:
                 self._missing("give the size of the new volume with --size")
 
+    def _ask_password(self, host: Host, node: Node, device: fencing.Device) -> str:
+        """A typed password is tried at once, so that a typo costs only this answer."""
+        caller = self._pair.peer if host is self._pair.here else self._pair.here
+        password = fencing.ask_password(self._console, node.name)
+        while password:
+            trial = Review(Console(as_json=False))
+            fencing.check(trial, caller, node.name, device.expecting_password(), password)
+            for obstacle in trial.obstacles:
+                self._console.paragraph(obstacle["text"], "  ")
+            if not trial.obstacles or not self._console.agrees("Type the password again?"):
+                break
+            password = fencing.ask_password(self._console, node.name)
+        return password
+
     def _fence_device(self, host: Host, node: Node, may_ask: bool) -> None:
         device = arguments.for_node("--fence", self._options.fence, self._spec, node)
         if not device and may_ask and self._console.interactive:
@@ -125,7 +153,7 @@ class Interview:
                                lambda text: fence_secrets.parse_answer(self._pair.here, text),
                                fencing.suggestion(host))
         if device:
-            password = self._pair.passwords.get(node.name) or fencing.ask_password(self._console, node.name)
+            password = self._pair.passwords.get(node.name) or self._ask_password(host, node, device)
             self._pair.passwords[node.name] = password
             node.fence = (device.expecting_password() if password else device).argument()
 
@@ -142,10 +170,14 @@ class Interview:
         spec.qdevice = options.qdevice or ""
         if is_open:
             spec.qdevice = self._ask("The quorum device's host (Enter for none):", arguments.machine) or ""
+        if spec.qdevice == arguments.NO_QDEVICE:
+            spec.qdevice = ""
         if any(node.fence for node in spec.nodes) and not spec.has_agents:
+            spec.unanswered.append("manual")
             self._missing("give --fence for each of the two nodes")
         elif not (spec.has_agents or spec.qdevice or options.manual or
                   self._console.agrees("Then every failover waits for an operator. Is that what you want?")):
+            spec.unanswered.append("manual")
             self._missing("say how a lost node is proved off: --fence for each node together with --qdevice "
                           "HOST (recommended), one of the two, or --manual")
         if options.watchdog and not spec.qdevice:
@@ -173,11 +205,10 @@ class Interview:
         self._service_address()
         if spec.network:
             self._link()
+        else:
+            spec.link, spec.unanswered = options.link or "", ["link"] * (not options.link)
         self._disks()
         self._fencing()
         self._drbd_numbers()
         if spec.qdevice:
-            try:
-                spec.qdevice_address = str(ipaddress.ip_address(host_of(spec.qdevice)))
-            except ValueError:  # Quorum must not depend on a name server.
-                spec.qdevice_address = network.resolve(here, host_of(spec.qdevice))
+            spec.qdevice_address = qdevice_address(here, spec.qdevice)

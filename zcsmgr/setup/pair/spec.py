@@ -22,6 +22,7 @@ class Node:
         self.link_address = ""
         self.disk = self.meta_disk = ""
         self.new_volume = False  # the disk is a logical volume that setup creates
+        self.former_replica = ""  # what becomes of the replica that --undo has left on the disk
         self.fence = ""  # as for --fence
 
     @property
@@ -53,6 +54,9 @@ class Spec:
         self.copy_began = self.copy_synced = 0.0  # of the latest complete pass of a copy; 0 before the first
         self.copy_is_suspect = False  # what was copied since may not have reached the disk
         self.given: List[str] = []  # the options of the first run
+        self.installer = ""  # the latest --installer
+        self.unanswered: List[str] = []  # options whose question has no answer yet
+        self.unfinished_changes: List[Dict[str, Any]] = []  # the Specs that pair/change.py has begun to apply
 
     @property
     def resource(self) -> str:

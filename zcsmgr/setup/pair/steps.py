@@ -9,7 +9,7 @@ from base.outcome import Failure, Interrupted
 from base.plan import Action, Step, never
 from node import cluster, corosync, daemon, holds, lvm, network, replica, systemd, zimbra
 from node.accounts import Accounts
-from pair import adopt, examples, files, new_disk, new_zimbra
+from pair import adopt, examples, files, former_replicas, new_disk, new_zimbra
 from pair.spec import Pair
 
 
@@ -29,7 +29,8 @@ def _prepare(pair: Pair, users: Accounts) -> Step:
                     changes.directory(host, spec.directory),
                     systemd.disable(changes, host, "drbd", run=["systemctl", "enable", "drbd"])]
         if node.new_volume:
-            actions.append(lvm.create(changes, host, spec.volume_group, spec.resource, spec.size))
+            actions += [lvm.create(changes, host, spec.volume_group, spec.resource, spec.size),
+                        replica.require_clean_volume(changes.record, host, node.disk)]
         if spec.qdevice:
             actions += daemon.load_watchdog(changes, host, spec.watchdog)
     return Step("Prepare both nodes", actions)
@@ -62,6 +63,14 @@ def _await_example(pair: Pair) -> Action:
     return Action(pair.here, f"(wait for {pair.spec.service} to start)", never, apply)
 
 
+def _prepare_example(pair: Pair) -> Step:
+    """The file system of a former replica must not be filled again."""
+    step = examples.step(pair)
+    if not pair.changes.record.has(former_replicas.FILLED):
+        return step
+    return step._replace(actions=[one for one in step.actions if pair.spec.device not in one.text])
+
+
 def _start_first_node(pair: Pair, installer: str) -> List[Step]:
     """From a running Corosync to a service that runs here, and a peer that has its programs."""
     spec, here, changes = pair.spec, pair.here, pair.changes
@@ -69,11 +78,13 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
                  [*daemon.start(changes, here), daemon.await_node(here, here.name)])
     if spec.service != "zimbra":
         start.actions.extend(changes.each_once([_await_example(pair)]))
-        return [*new_disk.steps(pair), examples.step(pair), start]
+        return [*new_disk.steps(pair), _prepare_example(pair), start]
     standby = zimbra.Standby(pair.review, changes, here, pair.peer, installer).step()
     hold = holds.step(changes, pair.hosts)
     if spec.adoption:
         return [standby, hold, *adopt.steps(pair)]
+    # An installer that has failed in an earlier setup leaves this enabled.
+    start.actions.insert(0, systemd.disable(changes, here, zimbra.UNIT))
     return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), standby, hold]
 
 

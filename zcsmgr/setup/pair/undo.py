@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr setup PEER --undo`: reverts the recorded changes, newest first. No file system is erased."""
 import argparse
+from contextlib import suppress
 from typing import Any, Dict
 
 from base.changes import undo_action
-from base.outcome import Refusal
+from base.outcome import Failure, Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
-from node import cluster, daemon, drbd, holds, replica
-from pair import cutover
+from node import cluster, daemon, drbd, fencing, holds, replica
+from pair import arguments, cutover, files, former_replicas
 from pair.spec import Pair
 
 BEGUN = "the undo has begun"
@@ -27,6 +28,15 @@ def _require_newest_data(pair: Pair) -> None:
     others = [one["name"] for one in cluster.status(here)["services"] if one["name"] != spec.service]
     if others:
         raise Refusal(f"the cluster also runs {', '.join(others)}. Remove that from zcsmgr.conf first")
+
+
+def _follow_replaced_disks(pair: Pair) -> None:
+    """`replace-node` may have put another disk in place of the recorded one, which then has old data."""
+    spec = pair.spec
+    for node in spec.nodes if pair.here.exists(files.resource_path(spec)) and not spec.adoption else []:
+        with suppress(Failure):
+            for volume in drbd.section(pair.here, spec.resource, node.uname).volumes[:1]:
+                node.new_volume, node.disk = node.new_volume and volume.disk == node.disk, volume.disk
 
 
 def _stop_service(pair: Pair) -> None:
@@ -64,6 +74,11 @@ def _remains(pair: Pair) -> str:
         text += f" The logical volumes {spec.volume_group}/{spec.resource} remain, if they were made."
     if spec.adoption:
         text += f" Put {spec.vip} back into this server's boot configuration."
+    elif pair.changes.record.has(former_replicas.FORMATTED):
+        command = " ".join([f"zcsmgr setup {spec.peer}", *arguments.equivalent_flags(spec)])
+        password = " --password-file FILE" * (f"={fencing.FROM_FILE}" in command)
+        text += (f" To read the data: `{former_replicas.look_command(spec.nodes[0])}`. A new setup on this "
+                 f"node takes both replicas back, with the data: `{command}{password}`")
     return text
 
 
@@ -79,9 +94,16 @@ def run(pair: Pair, options: argparse.Namespace) -> str:
                                  lambda: _stop_service(pair)))
     plan = Plan(console, [Step("Undo the setup", actions)])
     plan.show()
+    if record.has(former_replicas.FORMATTED) and not pair.spec.adoption:
+        console.paragraph(f"{pair.spec.service} stops, and stays down. Its data stays on both disks, and a "
+                          "new setup takes it back. --timing, --fence and --qdevice can be changed without "
+                          "an undo.")
     if options.dry_run:
         return DRY_RUN
     console.confirm("This dissolves the cluster. Apply this plan?", options.yes)
+    _follow_replaced_disks(pair)
+    pair.save_spec()
     plan.apply()
+    former_replicas.store(pair)
     record.remove()
     return _remains(pair)

@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What setup does with the leftovers of an installer, a removed logical volume, and an undone setup."""
+import subprocess
+from unittest import mock
+
+import pytest
+
+from test_setup import Changes, Host, Pair, example_pair
+from base.outcome import Refusal  # test_setup has set the path
+from node import disks, filesystems, replica, zimbra
+from pair import former_replicas, new_zimbra, steps
+
+
+@pytest.mark.parametrize("history, program", [
+    ("INSTALL SESSION START", "install.sh"),
+    ("INSTALL SESSION START\nINSTALL SESSION COMPLETE\nCONFIG SESSION START", "libexec/zmsetup.pl")])
+def test_an_installation_continues_with_the_program_that_has_not_finished(tmp_path, monkeypatch, history,
+                                                                          program):
+    (tmp_path / "libexec").mkdir()
+    (tmp_path / ".install_history").write_text(history)
+    for name in ("install.sh", "libexec/zmsetup.pl"):
+        (tmp_path / name).write_text(
+            f"#!/bin/sh\necho 'CONFIG SESSION COMPLETE by {name}' >>{tmp_path}/.install_history\n")
+        (tmp_path / name).chmod(0o755)
+    monkeypatch.setattr(zimbra, "HOME", str(tmp_path))
+    monkeypatch.setattr(disks, "mount_at", lambda *_: mock.Mock(block="147:0"))
+    monkeypatch.setattr(disks, "number", lambda *_: "147:0")
+    pair = Pair(example_pair(), Host("zcsmgr"), None, None, mock.Mock(**{"console.fd": 2}), {})
+    new_zimbra._run_installer(pair, str(tmp_path))
+    assert (tmp_path / ".install_history").read_text() == f"{history}CONFIG SESSION COMPLETE by {program}\n"
+
+
+def test_a_new_volume_with_old_content_names_a_fix_that_keeps_the_answers(tmp_path):
+    volume = tmp_path / "volume"
+    subprocess.run(["mkfs.ext4", "-q", volume, "8M"], check=True)
+    action = replica.require_clean_volume(mock.Mock(), Host("zcsmgr"), str(volume))
+    with pytest.raises(Refusal, match="a removed volume left in its place: ext4") as refusal:
+        action.apply()
+    subprocess.run(str(refusal.value).split("`")[1].split(), check=True)
+    action.apply()
+
+
+@pytest.mark.parametrize("service", ["mail", "postgresql", "nfs"])
+@pytest.mark.parametrize("marks", [[], [former_replicas.FILLED]])
+def test_the_former_replica_of_an_example_is_not_filled_again(service, marks):
+    changes, host = Changes(None, mock.Mock(has=marks.__contains__), None), Host("zcsmgr")
+    step = steps._prepare_example(Pair(example_pair(service=service), host, host, None, changes, {}))
+    assert any(filesystems.STAGING in action.text for action in step.actions) == (not marks)
