@@ -78,6 +78,14 @@ def test_each_refused_login_names_a_fix_that_leads_to_a_setup_through_sudo(hosts
     assert hosts.peer.shell("ls /etc/corosync") == "" and hosts.state()[0] == before[0]
 
 
+def test_the_manuals_command_installs_roots_key_through_sudo(hosts):
+    with open(f"{HERE}/../../docs/requirements.md") as page:
+        command, = (line for line in page if line.startswith("    ssh -t admin@"))
+    for machine in hosts.both:
+        machine.shell("mount --bind /run/root /root")
+    hosts.here.shell(f"{command}ssh -o BatchMode=yes braavos true")
+
+
 def test_sudo_passwords_are_typed_for_the_peer_and_the_quorum_host(hosts):
     for machine in (hosts.peer, hosts.third):
         hosts.require_sudo_password(machine)

@@ -139,7 +139,8 @@ static enum cli_exit fail_login(const struct ssh *ssh, const char *said, const c
 		return client_fail(
 			ssh->options, CLI_FAILED, "SSH_LOGIN",
 			"ssh cannot log in to %s (%s) as root: %s. Run this command on a terminal "
-			"to enter a password, or install a key: `ssh-copy-id %s`",
+			"to enter a password, or install a key: `ssh-copy-id %s`. If root's "
+			"password is forbidden, see \"Logging in\" in the manual's requirements.md",
 			name, address, message, address);
 	return client_fail(ssh->options, CLI_FAILED, "SSH_FAILED",
 			   "ssh cannot reach %s at %s, its ring0_addr in corosync.conf: %s", name,
