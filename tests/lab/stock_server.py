@@ -90,7 +90,8 @@ class StockHosts(Hosts):
         machine.namespace.start("dbus-daemon", "--system", "--nofork", "--nopidfile", "--nosyslog")
         until(lambda: machine.shell("ls /run/dbus"), "D-Bus listens", 60)
         machine.namespace.start("/usr/sbin/firewalld", "--nofork", "--nopid")
-        until(lambda: machine.shell("firewall-cmd -q --state && echo yes || true"), "firewalld runs", 60)
+        until(lambda: machine.shell("sleep 0.5; firewall-cmd -q --state && echo yes || true"),
+              "firewalld runs", 120)
 
     def terminal(self, *words):
         program, *arguments = words

@@ -145,8 +145,8 @@ def test_the_traits_of_a_stock_server_are_listed_before_the_first_change(hosts):
 
 
 def test_closed_ports_are_opened_by_the_printed_commands(stock):
+    stock.here.shell("""echo '<zone><interface name="eth1"/></zone>' >/etc/firewalld/zones/internal.xml""")
     stock.start_firewalld(stock.here)
-    stock.here.shell("firewall-cmd --permanent --zone=internal --add-interface=eth1; firewall-cmd --reload")
     for machine in (stock.peer, stock.third):
         stock.start_ufw(machine)
     stock.peer.shell("ufw allow 5406/udp")
@@ -203,6 +203,14 @@ def test_an_adoption_asks_to_patch_a_server_that_is_behind_the_repository(hosts)
     answer = hosts.setup(f"{hosts.answers} --adopt --yes", 1)
     assert "newer zimbra-core-components, which" in by_check(answer)["zimbra-packages", "astapor"]
     assert "zimbra-dnscache" in " ".join(answer["notes"])
+
+
+def test_a_refused_adoption_has_no_obstacle_about_a_size_that_is_unknown(hosts):
+    hosts.tool("vgs", "echo 1000000000")
+    hosts.here.shell(f"disk={hosts.here.disk}; mkfs.ext4 -q $disk; mount --mkdir $disk /opt/zimbra\n"
+                     "install -D /bin/true /opt/zimbra/bin/zmcontrol")
+    found = by_check(hosts.setup("--adopt --volume-group vg0 --yes", 1))
+    assert "not in /etc/fstab" in found["adopt", "astapor"] and ("disk", "braavos") not in found
 
 
 def test_networkd_forgets_the_vip_in_the_cutover(hosts):
