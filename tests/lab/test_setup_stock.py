@@ -35,6 +35,7 @@ NETWORKD = """case $1 in
     show) echo ActiveState=active ;;
     restart)
         [ ! -e /run/networkd.pid ] || { kill $(cat /run/networkd.pid); flock /run/networkd.lock true; }
+        : >/run/networkd.log
         flock -F /run/networkd.lock /lib/systemd/systemd-networkd >/run/networkd.log 2>&1 &
         echo $! >/run/networkd.pid
         until grep -q 'Enumeration completed' /run/networkd.log; do sleep 0.1; done
@@ -231,7 +232,7 @@ def test_networkd_forgets_the_vip_in_the_cutover(hosts):
     try:
         until(lambda: addresses() == ["172.17.18.190/24"], "the server has its old address", 60)
         hosts.here.shell("ip address add 172.17.18.191/24 dev eth0")
-        assert "lacks 172.17.18.191" in python(hosts, FORGET.format(3))
+        assert "lacks 172.17.18.191" in python(hosts, FORGET.format(5))
         assert "172.17.18.191/24" in addresses()
 
         configure(191)

@@ -9,13 +9,19 @@ from base.outcome import Failure
 from node import network, systemd
 
 NETWORKD = "systemd-networkd"
+RESTART = ["systemctl", "restart", NETWORKD]
+FINAL_STATES = ("configured", "failed", "unmanaged")
 NETPLAN_OUTPUT = ("/run/systemd/network/*netplan*", "/run/NetworkManager/system-connections/netplan-*")
 SETTLE_S = 30
 
 
-def _networkd_state(host: Host, interface: str) -> str:
+def _state_file(host: Host, interface: str) -> str:
     index = host.attempt("ip", "-oneline", "link", "show", "dev", interface).output.partition(":")[0]
-    return "".join(re.findall(r"^ADMIN_STATE=(\w+)", host.text(f"/run/systemd/netif/links/{index}"), re.M))
+    return f"/run/systemd/netif/links/{index}"
+
+
+def _networkd_state(host: Host, interface: str) -> str:
+    return "".join(re.findall(r"^ADMIN_STATE=(\w+)", host.text(_state_file(host, interface)), re.M))
 
 
 def _has_networkd(host: Host, interface: str) -> bool:
@@ -32,7 +38,7 @@ def reload_commands(host: Host, interface: str) -> List[List[str]]:
     """Empty if no such daemon manages the interface. A restart of networkd keeps the addresses that its
     files still have, and works in every release."""
     if _has_networkd(host, interface):
-        commands = [["systemctl", "restart", NETWORKD]]
+        commands = [RESTART]
     elif _has_network_manager(host, interface):
         commands = [["nmcli", "connection", "reload"], ["nmcli", "device", "reapply", interface]]
     else:
@@ -49,10 +55,13 @@ def reload(host: Host, own: network.Address, gateway: str, vip: str) -> None:
         return not gateway or bool(host.run("ip", f"-{own.network.version}", "route", "show", "default"))
 
     def is_settled() -> bool:
-        return (_networkd_state(host, own.interface) not in ("pending", "initialized", "configuring")
-                and own.ip in present() and has_router())
+        is_busy = RESTART in commands and _networkd_state(host, own.interface) not in FINAL_STATES
+        return not is_busy and own.ip in present() and has_router()
 
-    for argv in reload_commands(host, own.interface):
+    commands = reload_commands(host, own.interface)
+    for argv in commands:
+        if argv == RESTART:  # The new networkd is ready before it has replaced the old one's "configured".
+            host.remove(_state_file(host, own.interface))
         host.run(*argv)
     wait_until(is_settled, SETTLE_S, 0.2)
     if own.ip not in present() or not has_router():
