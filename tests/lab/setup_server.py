@@ -9,7 +9,7 @@ import shutil
 import subprocess
 import sys
 
-from cluster import HERE, PACKAGES, require_programs, run, write
+from cluster import BUILD, HERE, PACKAGES, require_programs, run, write
 from netfs_util import until
 
 HOME, STAGING = "/opt/zimbra", "/run/zcsmgr-staging"
@@ -48,7 +48,7 @@ class Server:
     def __init__(self, folder):
         require_programs("postfix")
         assert shutil.which("rsync"), "rsync is missing; run tests/install"
-        self.environment = {"PATH": f"{folder}/tools:{os.environ['PATH']}",
+        self.environment = {"PATH": f"{folder}/tools:{BUILD}/bin:{os.environ['PATH']}",
                             "LD_LIBRARY_PATH": f"{PACKAGES}/postfix/usr/lib/postfix"}
         for name, script in TOOLS.items():
             write(folder / "tools" / name, f"#!/bin/sh\n{script}\n", 0o755)
