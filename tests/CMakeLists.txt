@@ -170,8 +170,8 @@ set_tests_properties(lab.month PROPERTIES LABELS vm TIMEOUT 3600 RESOURCE_LOCK p
 add_pytest(lab.routine lab lab test_routine.py)
 set_tests_properties(lab.routine PROPERTIES LABELS vm TIMEOUT 5400 RESOURCE_LOCK processors)
 
-# The same stories in the lab and on real kernels. The machines
-# are booted once for all; what they boot from is made before that, beside other tests.
+# The same stories in the lab and on real kernels. The machines are booted once for all; what they boot
+# from is made before that, beside other tests.
 add_test(NAME vm.image COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/image)
 add_test(NAME vm.up COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm up)
 add_test(NAME vm.down COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm down)
@@ -182,10 +182,6 @@ set_tests_properties(vm.image vm.up vm.down PROPERTIES LABELS vm
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 set_tests_properties(vm.up vm.down PROPERTIES ${quiet})
 
-# One failover of the recommended installation is in every run. It boots machines of its own.
-set(first test_recommended.py::test_the_active_node_loses_power_in_a_burst_of_mail)
-add_pytest(vm.smoke smoke vm ${first})
-set_tests_properties(vm.smoke PROPERTIES FIXTURES_REQUIRED image)
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/test_*.py)
 foreach(source ${scenarios})
 	get_filename_component(name ${source} NAME_WE)
@@ -200,7 +196,7 @@ file(GLOB vm_tests CONFIGURE_DEPENDS vm/test_*.py)
 foreach(source ${vm_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
-	add_pytest(vm.${theme} vm vm --deselect ${first} ${source})
+	add_pytest(vm.${theme} vm vm ${source})
 endforeach()
 # These boot machines of their own, several times.
 set_tests_properties(vm.setup vm.setup_power_cuts vm.setup_examples vm.adopt PROPERTIES TIMEOUT 5400)
@@ -231,7 +227,7 @@ set_tests_properties(ocf PROPERTIES TIMEOUT 900 LABELS lab
 
 add_test(NAME init COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider ${without_web} .
 	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/init)
-set_tests_properties(init PROPERTIES TIMEOUT 900 LABELS init
+set_tests_properties(init PROPERTIES TIMEOUT 900 LABELS init ${long}
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 file(GLOB check_scripts CONFIGURE_DEPENDS checks/*)
@@ -244,6 +240,18 @@ endforeach()
 
 add_executable(cluster_probe lab/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
+
+# In every long run, on real kernels: the code that rewrites a server's disks. These two boot
+# machines of their own, and run side by side after all other tests.
+get_directory_property(before TESTS)
+add_pytest(vm.smoke.pair smoke vm
+	test_setup.py::test_one_command_leads_from_blank_disks_to_a_passed_crash_test
+	test_setup.py::test_the_disk_grows_while_mail_is_served
+	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
+add_pytest(vm.smoke.adopt smoke vm
+	test_adopt.py::test_a_logical_volume_is_adopted_after_a_failed_attempt_and_released_again)
+set_tests_properties(vm.smoke.pair vm.smoke.adopt PROPERTIES FIXTURES_REQUIRED image
+	RESOURCE_LOCK "" PROCESSORS 1 DEPENDS "${before}")
 
 # What tests/run does without an option: every layer once, within minutes. The rest is for --long.
 get_directory_property(short TESTS)

@@ -40,7 +40,9 @@ def released(commit):
             pytest.skip(f"the history here does not reach back to {commit}: {archive.stderr}")
         os.makedirs(source, exist_ok=True)
         run(["tar", "-x", "-C", source, "-f", folder + ".tar"], timeout=60)
-        run(["cmake", "-G", "Ninja", "-S", source, "-B", folder, "-DZCSMGR_TESTS=OFF"], timeout=60)
+        # Without optimisation, it builds in a fraction of the time.
+        run(["cmake", "-G", "Ninja", "-S", source, "-B", folder, "-DZCSMGR_TESTS=OFF",
+             "-DCMAKE_BUILD_TYPE=Debug"], timeout=60)
         run(["cmake", "--build", folder, "--target", *programs], timeout=600)
     return os.path.join(folder, "bin")
 
