@@ -159,7 +159,8 @@ foreach(source ${lab_tests})
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(lab.${theme} lab lab ${source})
 endforeach()
-set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches PROPERTIES ${long})
+set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
+	PROPERTIES ${long})
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
 	lab.zimbra_races PROPERTIES ${long})
