@@ -304,9 +304,11 @@ static bool same_info(const struct cluster_info *a, const struct cluster_info *b
 {
 	if (strcmp(a->cluster_name, b->cluster_name) != 0 || a->node_count != b->node_count ||
 	    a->token_ms != b->token_ms || a->consensus_ms != b->consensus_ms ||
-	    a->two_node != b->two_node || a->wait_for_all != b->wait_for_all ||
-	    a->qdevice != b->qdevice || a->qdevice_ms != b->qdevice_ms ||
-	    a->expected_votes != b->expected_votes)
+	    a->two_node != b->two_node || a->two_node_set != b->two_node_set ||
+	    a->tie_breaker != b->tie_breaker || a->wait_for_all != b->wait_for_all ||
+	    a->last_man_standing != b->last_man_standing || a->qdevice != b->qdevice ||
+	    a->qdevice_votes != b->qdevice_votes || a->qdevice_ms != b->qdevice_ms ||
+	    a->qdevice_sync_ms != b->qdevice_sync_ms || a->expected_votes != b->expected_votes)
 		return false;
 	for (unsigned i = 0; i < a->node_count; i++)
 		if (a->nodes[i].nodeid != b->nodes[i].nodeid ||
