@@ -43,4 +43,6 @@ def test_an_example_is_set_up_moves_and_is_undone(built, service):
         built.shell(2, find)
     built.type("zcsmgr setup braavos --undo --yes").finish()
     assert [built.shell(node, FILES) for node in built.nodes] == before
-    assert built.type(command).finish(1).count("holds DRBD metadata, ext4") == 2
+    for node in built.nodes:
+        built.shell(node, "rm -rf /var/lib/postgresql.before-zcsmgr")  # an obstacle to another setup
+    assert built.type(f"{command} --dry-run").finish().count("former replica is kept") == 2
