@@ -99,7 +99,7 @@ def test_a_node_is_replaced_while_mail_is_served(built, mail):
                "--installer /root/zcs --yes")
     assert key in built.type(command).finish(1)
     built.make_volume_group(2)
-    built.shell(2, "lvcreate -L 500M -n new vg0; lvcreate -L 400M -n small vg0")
+    built.shell(2, "lvcreate -L 500M -n new vg0; lvcreate -L 300M -n small vg0")
     command += f" --host-key {key}"
     answer = json.loads(built.type(f"{command} --disk /dev/vg0/small --json 2>/dev/null").finish(1))
     assert [obstacle["check"] for obstacle in answer["obstacles"]] == ["disk"]
