@@ -133,7 +133,8 @@ static void a_pause_counts_against_the_deadline(void **state)
 
 	(void)state;
 	clock_jump_lost_ms(&before_pause);
-	before_pause.wall.least_ms -= PATIENCE_MS;
+	/* Clearly longer than the deadline: the clocks are read in whole milliseconds. */
+	before_pause.wall.least_ms -= 2 * PATIENCE_MS;
 	watchdog_feed(watchdog, device, TIMEOUT_MS, loop_now_ms() + PATIENCE_MS, &before_pause, 1);
 	usleep(500 * TIMEOUT_MS);
 	assert_int_equal(written(&last), 0);
