@@ -5,6 +5,7 @@
  * its request may arrive late. A BMC without power is silent for 20 to 60 s; if there is a second
  * level, its PDU answers meanwhile.
  */
+#include "failover_times.h"
 #include "internal.h"
 
 #include <string.h>
@@ -136,9 +137,17 @@ static void end(struct sim *sim, struct agent *agent, bool ok)
 
 void fence_cancel(struct sim *sim, int node, uint64_t id)
 {
-	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++)
-		if (sim->agents[i].used && sim->agents[i].by == node && sim->agents[i].id == id)
-			sim->agents[i].cancelled = true;
+	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++) {
+		struct agent *agent = &sim->agents[i];
+
+		if (!agent->used || agent->by != node || agent->id != id)
+			continue;
+		agent->cancelled = true;
+		if (agent->action == FENCE_OFF)
+			sim->machines[agent->target].off_pending_ms =
+				agent->since_ms +
+				failover_delay_ms(sim->config, sim->cluster.token_ms);
+	}
 }
 
 static void order(struct sim *sim, struct agent *agent)

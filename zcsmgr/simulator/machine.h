@@ -143,12 +143,13 @@ struct machine {
 	bool bmc_dead;	  /* it has no power either */
 	bool outlet_off;  /* of the PDU, which is used only then */
 	uint64_t fence_slow_ms;
-	uint64_t session_ms;   /* of its agent with its BMC; 0: typical */
-	uint64_t bmc_delay_ms; /* how long it needs to act; 0: random */
-	uint64_t bmc_done_ms;  /* when it will have executed all requests */
-	enum shot cause;       /* of the last one */
-	enum shot shot;	       /* the BMC has powered the node off */
-	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
+	uint64_t session_ms;	 /* of its agent with its BMC; 0: typical */
+	uint64_t bmc_delay_ms;	 /* how long it needs to act; 0: random */
+	uint64_t bmc_done_ms;	 /* when it will have executed all requests */
+	uint64_t off_pending_ms; /* until then its peers allow for a cancelled power-off */
+	enum shot cause;	 /* of the last one */
+	enum shot shot;		 /* the BMC has powered the node off */
+	uint64_t power_off_ms;	 /* what the last power-off takes, from the start of its agent */
 	uint64_t cut_off_since_ms, cut_off_ms; /* see verify_race.c */
 	/* For each node, a bit for each unanswered command given here to power it off. */
 	uint64_t fence_requests[CORE_NODES];

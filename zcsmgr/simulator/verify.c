@@ -204,7 +204,11 @@ static bool is_well(const struct sim *sim, int node)
 	for (unsigned i = 0; i < SIM_CHILDREN; i++)
 		if (machine->children[i].used && machine->children[i].stuck)
 			return false;
-	/* No replica is outdated for a node that is being powered off. */
+	if (machine->zombie) /* its replica is stale, so its I/O must stay suspended */
+		return false;
+	/* No replica is outdated for a node that is being powered off, or may still be. */
+	if (sim->now_ms < machine->off_pending_ms)
+		return false;
 	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++)
 		if (sim->agents[i].used && sim->agents[i].target == node &&
 		    sim->agents[i].action == FENCE_OFF)
