@@ -75,12 +75,12 @@ def number(name):
     return NAMES.index(name) + 1
 
 
-def start(screen, lab, boards):
+def start(screen, lab, bmcs):
     screen.heading("Start the recommended installation and send mail")
     lab.up(**({"mode": "recommended"} if isinstance(lab, Machines) else RECOMMENDED))
     screen.say("astapor and braavos are powered on; Corosync and zcsmgrd are starting")
     screen.say("they have fence agents, a quorum device and watchdogs, with the times of conf/")
-    screen.say(boards)
+    screen.say(bmcs)
     lab.until("the service is active", lambda: all_well(lab), 60)
     screen.say("the service is active")
     screen.show(lab, 1, "status")
@@ -148,9 +148,9 @@ def add_up(screen, lab, witness, auditor, takeover, move):
     return not counted["lost"] and not doubles
 
 
-def demonstrate(screen, lab, boards):
+def demonstrate(screen, lab, bmcs):
     auditor = Auditor(lab)
-    witness = start(screen, lab, boards)
+    witness = start(screen, lab, bmcs)
     auditor.start()
     lost, holder, takeover = lose_power(screen, lab, witness)
     come_back(screen, lab, lost, holder)
@@ -183,7 +183,7 @@ def main():
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except OSError:
         sys.exit("tests/demo: another demo is running on this machine; wait until it has finished")
-    kind, command, look, boards = KINDS["--vm" in sys.argv[1:]]
+    kind, command, look, bmcs = KINDS["--vm" in sys.argv[1:]]
     command = os.path.relpath(os.path.join(TESTS, command))
     lab = kind()
     if lab.is_kept():
@@ -192,7 +192,7 @@ def main():
     lab.down()  # what an earlier one left when it was killed
     kept = False
     try:
-        good = demonstrate(Screen(), lab, boards)
+        good = demonstrate(Screen(), lab, bmcs)
         if "--keep" in sys.argv[1:]:
             lab.keep()
             keep(command, look)
