@@ -15,6 +15,10 @@
 
 #include "standin.h"
 
+/* Any `mount -o loop` on the host asks for the attributes of these files, and must not wait for a
+   paused node. Names are not cached, so each promotion looks the size up again. */
+enum { ATTRIBUTES_CACHED_S = 86400 };
+
 static struct fuse_session *session;
 
 /* The root is inode 1, the resources follow. */
@@ -45,7 +49,7 @@ static bool describe(fuse_ino_t inode, struct stat *attributes)
 
 static void on_lookup(fuse_req_t request, fuse_ino_t parent, const char *name)
 {
-	struct fuse_entry_param entry = {.ino = 0};
+	struct fuse_entry_param entry = {.attr_timeout = ATTRIBUTES_CACHED_S};
 
 	if (parent == FUSE_ROOT_ID)
 		for (fuse_ino_t i = 0; i < STANDIN_RESOURCES; i++)
@@ -64,7 +68,7 @@ static void on_getattr(fuse_req_t request, fuse_ino_t inode, struct fuse_file_in
 
 	(void)info;
 	if (describe(inode, &attributes))
-		fuse_reply_attr(request, &attributes, 0);
+		fuse_reply_attr(request, &attributes, ATTRIBUTES_CACHED_S);
 	else
 		fuse_reply_err(request, ENOENT);
 }

@@ -290,8 +290,20 @@ def test_a_dead_nodes_dirty_pages_do_not_reach_its_image(pair):
     pair.a.crash()
     before = pair.a.image().read_bytes()
     wait_for("the node's devices go", lambda: not pair.leftovers())
-    os.sync()
     assert pair.a.image().read_bytes() == before
+
+
+def test_a_paused_primary_blocks_no_loop_mount_of_another_lab(pair, tmp_path):
+    """`mount -o loop` asks every loop device of the host for its backing file."""
+    image = tmp_path / "other.img"
+    subprocess.run(["mkfs.ext4", "-q", image, "8M"], check=True)
+    pair.a.adm("primary")
+    pair.a.write(3, "hello")
+    pair.a.signal_kernel(signal.SIGSTOP)
+    try:
+        assert subprocess.Popen(["unshare", "--mount", "mount", "-o", "loop", image, "/mnt"]).wait(20) == 0
+    finally:
+        pair.a.signal_kernel(signal.SIGCONT)
 
 
 def test_nothing_is_left_of_a_killed_node(pair):
