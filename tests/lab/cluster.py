@@ -14,6 +14,7 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
 
 import cgroups
 import loops
@@ -698,17 +699,16 @@ class Cluster(Watched, Faults):
             if any(f"|-- {address}" in line and "/32 host LOCAL" in trie[index + 1]
                    for index, line in enumerate(trie[:-1])):
                 facts["addresses"].append(address)
-        facts["mail"] = _listens(pid, SMTP_PORT)
+        facts["mail"] = serves_mail(read(f"/proc/{pid}/net/tcp", "") or "", node)
         return facts
 
 
-def _listens(pid, port):
-    """Whether anything in that process' network accepts connections to the TCP port."""
-    for line in (read(f"/proc/{pid}/net/tcp", "") or "").splitlines()[1:]:
-        fields = line.split()
-        if fields[1].endswith(f":{port:04X}") and fields[3] == "0A":
-            return True
-    return False
+def serves_mail(sockets, node):
+    """Whether the node's /proc/net/tcp has an SMTP server. A socket on the node's own address is none:
+    the VIP does not lead there, and `zcsmgr setup` opens such a socket to test the firewall."""
+    own = int.from_bytes(bytes((172, 17, 18, 190 + node)), sys.byteorder)
+    listening = [fields[1] for fields in map(str.split, sockets.splitlines()[1:]) if fields[3] == "0A"]
+    return any(one.endswith(f":{SMTP_PORT:04X}") and not one.startswith(f"{own:08X}") for one in listening)
 
 
 def _loops_on(directory):

@@ -20,7 +20,7 @@ import guest_agent  # noqa: E402
 import qnetd  # noqa: E402
 import shipped  # noqa: E402
 import wdat  # noqa: E402
-from cluster import NAMES, SMTP_PORT, SOURCE, VIP, LabError, read, run, until, write  # noqa: E402
+from cluster import NAMES, SOURCE, VIP, LabError, read, run, until, write  # noqa: E402
 
 IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too
@@ -449,7 +449,5 @@ set_working_mc 0x20
         if any(f"|-- {VIP}" in line and "/32 host LOCAL" in trie[index + 1]
                for index, line in enumerate(trie[:-1])):
             facts["addresses"].append(VIP)
-        facts["mail"] = any(line.split()[1].endswith(f":{SMTP_PORT:04X}") and
-                            line.split()[3] == "0A"
-                            for line in files["/proc/net/tcp"].splitlines()[1:])
+        facts["mail"] = cluster.serves_mail(files["/proc/net/tcp"], node)
         return facts
