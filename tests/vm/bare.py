@@ -112,8 +112,7 @@ class BareMachines(machines.Machines):
             speed_up(root)
 
     def up(self):
-        # With fixed addresses QEMU can reuse its translations, and the TSC is its fastest clock.
-        super().up(kernel=["lab.bare norandmaps tsc=reliable"] * THIRD)
+        super().up(kernel=["lab.bare tsc=reliable"] * THIRD)  # the TSC is QEMU's fastest clock
         self.start_qnetd()
         self.client("sysctl", "-q", "net.ipv4.ip_forward=1")  # a router that refuses at once
         for node in self.nodes:

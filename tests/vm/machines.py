@@ -26,6 +26,12 @@ IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too
 MEMORY_MB = 1536
 NICE = -10
+# Newer models have AVX and byte-wise string instructions, which QEMU emulates slowly.
+CPU_MODEL = "Westmere"
+# Without the hardening and self-tests that are costly in emulation. With fixed addresses, QEMU can reuse
+# its translations.
+QUICK_KERNEL = ("mitigations=off init_on_alloc=0 randomize_kstack_offset=0 norandmaps audit=0 apparmor=0 "
+                "cryptomgr.notests loglevel=5")
 BMC_PASSWORD = "zcsmgr"
 DRBD_MAJOR = 147
 DRBD_9 = bool(os.environ.get("ZCSMGR_VM_DRBD9"))  # see tests/vm/image
@@ -233,11 +239,11 @@ class Machines(cluster.Cluster):
         arguments = ["nsenter", f"--net=/proc/{self.holder('switch')}/ns/net",
                      "qemu-system-x86_64", "-name", NAMES[node - 1], "-nodefaults",
                      "-no-user-config", "-display", "none", "-machine", "q35,usb=off",
-                     "-accel", "tcg,thread=multi,tb-size=256", "-cpu", "max",
+                     "-accel", "tcg,thread=multi,tb-size=256", "-cpu", CPU_MODEL,
                      "-m", str(MEMORY_MB), "-smp", self.PROCESSORS,
                      "-kernel", os.path.join(IMAGES, "vmlinuz"),
                      "-initrd", os.path.join(IMAGES, "initrd"),
-                     "-append", f"console=ttyS0 panic=1 mitigations=off net.ifnames=0 "
+                     "-append", f"console=ttyS0 panic=1 net.ifnames=0 {QUICK_KERNEL} "
                      f"systemd.hostname={NAMES[node - 1]} {self.options['kernel'][node - 1]}",
                      "-serial", f"file:{self.node_path(node, 'console.log')}",
                      "-device", "virtio-rng-pci", "-device", "virtio-serial-pci",
