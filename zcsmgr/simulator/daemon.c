@@ -190,12 +190,11 @@ static unsigned socket_of(const struct notice *notice)
 }
 
 /* The daemon monitors a resource only after it has taken the result of its start. The core relies
-   on that for optional resources. */
-static bool is_optional_verdict(const struct sim *sim, const struct core_event *event)
+   on that for optional resources, including those that a reload has just added. */
+static bool is_optional_verdict(const struct machine *machine, const struct core_event *event)
 {
-	return event->type == CORE_WATCH && sim->config->services[event->watch.service]
-						    .resources[event->watch.resource]
-						    .optional;
+	return event->type == CORE_WATCH && machine->core &&
+	       core_is_optional(machine->core, event->watch.service, event->watch.resource);
 }
 
 /* A daemon that was stalled finds all its sockets full. Each socket keeps its order, but the order
@@ -209,7 +208,8 @@ static struct event **choose_kept(struct sim *sim, struct machine *machine)
 	for (struct event **place = &machine->inbox; *place; place = &(*place)->next) {
 		if ((*place)->notice->event.type == CORE_DISCONNECTED)
 			break;
-		if (first == CORE_OPERATION && is_optional_verdict(sim, &(*place)->notice->event))
+		if (first == CORE_OPERATION &&
+		    is_optional_verdict(machine, &(*place)->notice->event))
 			break;
 		if (socket_of((*place)->notice) != first)
 			return place;
