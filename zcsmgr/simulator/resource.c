@@ -155,7 +155,9 @@ void resource_monitor(struct sim *sim, int node, int service, int resource)
 
 	if (verdict == VERDICT_OK || !sim_is_up(sim, node, service, resource))
 		return;
-	notify_verdict(sim, node, service, resource, verdict);
+	/* A monitor is a process, and stalls with its node. */
+	if (!machine_is_stalled(&sim->machines[node]))
+		notify_verdict(sim, node, service, resource, verdict);
 	event = queue_add(sim, MONITOR_MS, EVENT_MONITOR, node);
 	event->service = service;
 	event->number = (uint64_t)resource;
