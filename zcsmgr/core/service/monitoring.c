@@ -62,6 +62,8 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 		service->monitor.lost = CORE_NONE; /* it has returned by itself */
 	if (verdict != VERDICT_GONE && !is_monitored(service, resource))
 		verdict = VERDICT_OK; /* if it persists, the monitor reports it again */
+	if (verdict == VERDICT_TIMEOUT && service->optional.failed & 1U << resource)
+		return; /* its restart is scheduled, and each timeout would be logged */
 	if (!failures_are_enough(core, service, resource, verdict))
 		return;
 	if (optional_is(service, resource) && service->local.phase != PHASE_STOPPED)
