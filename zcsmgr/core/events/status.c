@@ -355,6 +355,10 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 	if (state != PEER_STATE_LOST && state != PEER_STATE_DESERTED && state != PEER_STATE_SILENT)
 		return;
 	fencing = why_fencing(core, status, service, other, true);
+	if (service->reported.by[node].storage.split_brain) {
+		why_fencing_failed(core, status, service, other);
+		return; /* no timer resumes I/O then, and confirm-down could lose writes */
+	}
 	lapses_ms = lease_lapses_ms(core, other);
 	if (lapses_ms != UINT64_MAX)
 		because_of(core, status, service, REASON_WHY_SUSPENDED_LEASE, CORE_NONE, other,

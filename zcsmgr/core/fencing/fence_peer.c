@@ -16,6 +16,8 @@
  *   - In manual mode, for a Primary: the peer's daemon is gone. Its replica is then not used
  *     without the operator's confirmation (replica.c).
  *
+ * The last three do not let a Primary begin to write alone once DRBD has reported a split brain.
+ *
  * DRBD 9 calls the handler for each lost peer. No service is ever started from a tie-breaker or a
  * third replica (storage.diskless).
  *
@@ -116,6 +118,10 @@ static bool waits_for_operator(const struct core *core, const struct service *se
 /* Whether the lost node runs nothing, and uses its replica only after a resync. */
 static bool is_out_of_use(const struct core *core, const struct service *service, int other)
 {
+	/* The peer may have replaced us while our watchdog was paused. Time does not undo that. */
+	if (is_primary(service) && service->replica.storage.split_brain &&
+	    !last_replica_goes_on(service))
+		return false;
 	if (is_primary(service))
 		return waits_for_operator(core, service, other) ||
 		       lease_has_lapsed(core, other, disconnected_ms(core, service)) ||
