@@ -137,12 +137,25 @@ bool action_leftover(struct sim *sim, const struct sim_action *action)
 	return resource_leave(sim, action->node, action->service, action->resource);
 }
 
+/* The node was replaced while its watchdog was paused, and cannot stop on its suspended disk. */
+static bool is_stale_primary(const struct sim *sim, const struct volume *volume, int index)
+{
+	return sim->machines[volume->nodes[index]].zombie && volume->sides[index].suspended;
+}
+
+/* As docs/promises.md advises, the operator resets a stale Primary, and keeps its peer's replica.
+ */
 bool action_discard(struct sim *sim, const struct sim_action *action)
 {
+	const struct volume *volume = &sim->volumes[action->service];
 	int index = volume_side(sim, action->node, action->service);
 
 	if (index == CORE_NONE || !sim_is_split(sim, action->service) ||
-	    sim->volumes[action->service].sides[index].role == STORAGE_PRIMARY)
+	    is_stale_primary(sim, volume, 1 - index))
+		return false;
+	if (is_stale_primary(sim, volume, index))
+		machine_reset(sim, action->node, "is reset by the operator");
+	else if (volume->sides[index].role == STORAGE_PRIMARY)
 		return false;
 	volume_discard(sim, action->node, action->service);
 	return true;

@@ -109,4 +109,6 @@ SIM_VERB(CRASH_TEST, "crash-test", "m", "zcsmgr crash-test")
 SIM_VERB(RELOAD, "reload", "", "zcsmgr reload")
 SIM_VERB(RECOVER, "recover-split-brain", "m s",
 	 "zcsmgr recover-split-brain --discard: that node's changes are discarded")
-SIM_VERB(DISCARD, "discard", "n s", "split brain by hand: that node's changes are discarded")
+SIM_VERB(DISCARD, "discard", "n s",
+	 "split brain by hand: that node's changes are discarded. A suspended Primary that was "
+	 "replaced while its watchdog was paused is reset first, and is never the one kept")
