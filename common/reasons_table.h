@@ -169,7 +169,7 @@
 	REASON(WHY_ANSWERED, WARNING, "{service}: a machine answers for the VIP (resource {resource}), possibly the unreachable {node}. Do not confirm {node} down while it is running") \
 	REASON(WHY_NOT_ELIGIBLE, INFO, "{service}: no online node can run it") \
 	REASON(WHY_STANDBY, INFO, "{node} is in standby. To end that, run `zcsmgr online {node}`") \
-	REASON(WHY_ABSENT, INFO, "{node} is unreachable, or zcsmgrd is not running there") \
+	REASON(WHY_ABSENT, INFO, "{node} is unreachable, or zcsmgrd is stopping or not running there") \
 	REASON(WHY_BARRED, WARNING, "{service}: banned from {node} after repeated failures. To lift the ban, run `zcsmgr cleanup {service}`") \
 	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier, so clients cannot reach it there. Check the cable and the switch") \
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there. Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
