@@ -51,18 +51,32 @@ __attribute__((format(printf, 3, 4))) static int refuse(struct request_error *er
 	return -1;
 }
 
+enum { NAMES_SIZE = CONFIG_RESOURCES * CONFIG_NAME_SIZE };
+
+/* Returns the index of the named resource among the lowest `count`. CORE_NONE: it is not among
+ * them, and `names` lists them. */
+static int search_stack(const struct service_config *config, unsigned count, const char *name,
+			char names[NAMES_SIZE])
+{
+	names[0] = '\0';
+	for (unsigned i = 0; i < count; i++) {
+		if (strcmp(config->resources[i].name, name) == 0)
+			return (int)i;
+		text_join(names, NAMES_SIZE, ", ", "%s", config->resources[i].name);
+	}
+	return CORE_NONE;
+}
+
 /* Returns the number of resources up to and including the named one. 0: the service has no such
  * resource, or it is the last one. */
 static unsigned find_until(const struct service_config *config, const char *name,
 			   struct request_error *error)
 {
-	char names[CONFIG_RESOURCES * CONFIG_NAME_SIZE] = "";
+	char names[NAMES_SIZE];
+	int index = search_stack(config, config->resource_count - 1, name, names);
 
-	for (unsigned i = 0; i + 1 < config->resource_count; i++) {
-		if (strcmp(config->resources[i].name, name) == 0)
-			return i + 1;
-		text_join(names, sizeof(names), ", ", "%s", config->resources[i].name);
-	}
+	if (index != CORE_NONE)
+		return (unsigned)index + 1;
 	if (names[0])
 		refuse(error, "UNKNOWN_RESOURCE",
 		       "--until must be one of: %.380s. Omit --until to start all of %s", names,
@@ -77,13 +91,11 @@ static unsigned find_until(const struct service_config *config, const char *name
 static int find_resource(const struct service_config *config, const char *name,
 			 struct request_error *error)
 {
-	char names[CONFIG_RESOURCES * CONFIG_NAME_SIZE] = "";
+	char names[NAMES_SIZE];
+	int index = search_stack(config, config->resource_count, name, names);
 
-	for (unsigned i = 0; i < config->resource_count; i++) {
-		if (strcmp(config->resources[i].name, name) == 0)
-			return (int)i;
-		text_join(names, sizeof(names), ", ", "%s", config->resources[i].name);
-	}
+	if (index != CORE_NONE)
+		return index;
 	refuse(error, "UNKNOWN_RESOURCE", "%s has no resource %s. Its resources are: %.300s",
 	       config->name, name, names);
 	return CORE_NONE;
