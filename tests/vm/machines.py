@@ -54,9 +54,9 @@ class Machines(cluster.Cluster):
     PATIENCE = 4
     PAUSE = 10  # looking costs the machine, too
     LONGEST_PAUSE_S = 5
-    MAILS_A_SECOND = 2  # emulation is slow, and a queue that grows would take all of it
-    # Two mails a second can take a whole emulated processor. After a burst, the same processor must
-    # also deliver the backlog, start the servers and run the fence agent.
+    # Two mails a second can take a whole emulated processor, which must also run the checks and the fence
+    # agent. After a burst, it must deliver the backlog and start the servers too.
+    MAILS_A_SECOND = 0.5
     MAILS_AFTER_BURST = 0.4
     MAIL_TIMEOUT = 6  # some take 2 s while nothing is wrong
     SUITE = ("master", "slapd", "mariadbd", "dovecot")
