@@ -39,6 +39,9 @@ def speed_up(root):
     """Each of these would take seconds in emulation: ssh's default key exchange, compiling Python, and the
     generators at every reload of systemd."""
     write(root / "etc/ssh/sshd_config.d/lab.conf", "KexAlgorithms curve25519-sha256\n")
+    # As in Machines.corosync_conf(). The circling token would take a quarter of each processor.
+    write(root / "etc/systemd/system/corosync.service.d/lab.conf",
+          "[Service]\nExecStartPost=-corosync-cmapctl -s totem.seqno_unchanged_const u32 3\n")
     run(["chroot", str(root), "python3", "-m", "compileall", "-q", "/usr/libexec/zcsmgr/setup"])
     for pattern in ("etc/init.d/*", "etc/rc?.d/*", "usr/lib/systemd/system-generators/*"):
         for path in root.glob(pattern):
