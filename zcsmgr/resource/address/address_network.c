@@ -8,41 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- addresses ------------------------------------------------------------------------------ */
-
-struct address_ip address_ip_parse(const char *text)
-{
-	struct address_ip ip = {.family = text && strchr(text, ':') ? AF_INET6 : AF_INET};
-
-	return text && inet_pton(ip.family, text, ip.bytes) == 1 ? ip : (struct address_ip){0};
-}
-
-const char *address_ip_text(const struct address_ip *ip, char text[ADDRESS_TEXT_SIZE])
-{
-	if (!inet_ntop(ip->family, ip->bytes, text, ADDRESS_TEXT_SIZE))
-		text[0] = '\0';
-	return text;
-}
-
-bool address_ip_equal(const struct address_ip *a, const struct address_ip *b)
-{
-	return a->family == b->family && memcmp(a->bytes, b->bytes, sizeof(a->bytes)) == 0;
-}
-
-static bool in_network(const struct address_ip *ip, const struct address_ip *member,
-		       unsigned prefix_length)
-{
-	for (unsigned bit = 0; bit < prefix_length; bit++)
-		if ((ip->bytes[bit / 8] ^ member->bytes[bit / 8]) & 0x80 >> bit % 8)
-			return false;
-	return ip->family == member->family;
-}
-
 static bool is_link_local(const struct address_ip *ip)
 {
 	static const struct address_ip prefix = {AF_INET6, {0xfe, 0x80}};
 
-	return in_network(ip, &prefix, 10);
+	return address_ip_is_in(ip, &prefix, 10);
 }
 
 /* ---- this host's addresses ------------------------------------------------------------------ */
@@ -89,7 +59,8 @@ static unsigned longest_network(const struct ifaddrs *all, const struct address_
 	for (const struct ifaddrs *entry = all; entry; entry = entry->ifa_next) {
 		const struct assigned one = read_assigned(entry);
 
-		if (one.prefix_length > longest && in_network(ip, &one.ip, one.prefix_length)) {
+		if (one.prefix_length > longest &&
+		    address_ip_is_in(ip, &one.ip, one.prefix_length)) {
 			longest = one.prefix_length;
 			memcpy(name, one.interface, CONFIG_NAME_SIZE);
 		}
@@ -154,8 +125,9 @@ static void choose_interface(struct address_network *network, const struct ifadd
 	for (unsigned i = 0; i < network->vip_count; i++) {
 		const struct address_vip *vip = &network->vips[i];
 
-		if (link_local ? vip->ip.family == AF_INET6
-			       : in_network(&network->gateway, &vip->ip, vip->prefix_length)) {
+		if (link_local
+			    ? vip->ip.family == AF_INET6
+			    : address_ip_is_in(&network->gateway, &vip->ip, vip->prefix_length)) {
 			memcpy(network->name, vip->interface, sizeof(network->name));
 			return;
 		}
@@ -188,7 +160,7 @@ static void take_addresses(struct address_network *network, const struct ifaddrs
 			network->attachment = ATTACHMENT_OWN_ADDRESS;
 		if (!mark_local(network, &one.ip) && here && one.ip.family == AF_INET &&
 		    network->ipv4.family == 0 &&
-		    in_network(&network->gateway, &one.ip, one.prefix_length))
+		    address_ip_is_in(&network->gateway, &one.ip, one.prefix_length))
 			network->ipv4 = one.ip;
 	}
 }

@@ -8,14 +8,7 @@
 
 #include "address_netlink.h"
 #include "config.h"
-
-enum { ADDRESS_TEXT_SIZE = 46 }; /* INET6_ADDRSTRLEN */
-
-/* All zero: no address. Unused bytes are zero. */
-struct address_ip {
-	int family;
-	uint8_t bytes[16];
-};
+#include "ip_address.h"
 
 enum address_attachment {
 	ATTACHMENT_NONE,	 /* neither a VIP nor an address of this node is in that network */
@@ -49,12 +42,6 @@ struct address_network *address_network_new(const struct config *config);
 /* Fills in the rest, once. May wait for the kernel's network lock, so the daemon calls it in a
    thread. Returns 0, or -1 with errno. */
 int address_network_find(struct address_network *network);
-
-/* Returns the all-zero address if text is NULL or not an IP address. */
-struct address_ip address_ip_parse(const char *text);
-/* Returns text. */
-const char *address_ip_text(const struct address_ip *ip, char text[ADDRESS_TEXT_SIZE]);
-bool address_ip_equal(const struct address_ip *a, const struct address_ip *b);
 
 /* The prefix length of this host's longest network that contains ip, and the name of its interface;
    0: there is none. May wait like address_network_find(). */
