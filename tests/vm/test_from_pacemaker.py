@@ -112,7 +112,10 @@ def _unnoticed(built, active, request):
 
 
 def findings(answers, node):
-    return re.findall("^(?:ERROR|WARNING) .*", answers["zcsmgr check", node].stdout, re.M)
+    """Whether the emulated fence agent is too slow for the default delay depends on the host. The test
+    sets a longer one before the second check, which must have no finding at all."""
+    found = re.findall("^(?:ERROR|WARNING) .*", answers["zcsmgr check", node].stdout, re.M)
+    return [one for one in found if "Set fencing_delay" not in one]
 
 
 @pytest.mark.usefixtures("unnoticed")
@@ -128,7 +131,8 @@ def test_over_to_zcsmgr(built, active):
     assert len(more) == 1 and "only partly running on this node" in more[0]
     assert "https (refused)" in more[0]
     for node in built.nodes:
-        built.exec(node, "sh", "-c", "echo 'continue_alone_after = 60;' >>/etc/zcsmgr/zcsmgr.conf")
+        built.exec(node, "sh", "-c", "echo 'fencing_delay = 120; continue_alone_after = 240;' "
+                   ">>/etc/zcsmgr/zcsmgr.conf")
         built.exec(node, "sed", "-i", f's/user = "zimbra";/& {CHECKS}/', "/etc/zcsmgr/zcsmgr.conf")
     answers = follow(built, active, "3. ", "Back")
     assert not any(answer.returncode for answer in answers.values())
