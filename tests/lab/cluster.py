@@ -390,8 +390,16 @@ class Cluster(Watched, Faults):
              f"ip addr add {address} dev {interface}; ip link set {interface} up; "
              "ip link set lo up"])
 
+    def _plug_node_in(self, node, pid):
+        for index, (bridge, interface) in enumerate(self.BRIDGES.items()):
+            address = f"172.17.18.19{node}/24" if bridge == "lan" else f"10.77.{index}.{node}/24"
+            self._plug_in(bridge, f"{bridge}{node}", pid, interface, address,
+                          lan_mac(node) if bridge == "lan" else None)
+
     def _build_network(self):
         self._hold_network("switch")
+        # The nodes inherit this. Otherwise each look of the audit walks the host's huge table of sockets.
+        self._switch("sysctl", "net.ipv4.tcp_child_ehash_entries=1024", check=False)  # since Linux 6.1
         for bridge in self.BRIDGES:
             self._switch("ip", "link", "add", bridge, "type", "bridge", "stp_state", "0",
                          "forward_delay", "0", "mcast_snooping", "0")
@@ -487,7 +495,8 @@ class Cluster(Watched, Faults):
                 os.unlink(self.node_path(node, name))
         log = open(self.node_path(node, "console.log"), "a", encoding="utf-8")
         init = "node_systemd" if self.options.get("systemd") else "node_init"
-        arguments = [*self._kernel(node), "unshare", "--net", "--mount", "--pid", "--uts", "--ipc",
+        arguments = ["nsenter", f"--net=/proc/{self.holder('switch')}/ns/net",
+                     *self._kernel(node), "unshare", "--net", "--mount", "--pid", "--uts", "--ipc",
                      "--cgroup", "--fork", "--kill-child=KILL", "bash",
                      os.path.join(HERE, init), self.node_path(node), NAMES[node - 1],
                      ",".join(map(str, self.loops(node))) if node <= 2 else ""]
@@ -510,10 +519,7 @@ class Cluster(Watched, Faults):
             until(f"{NAMES[node - 1]} boots", there)
         wait_for("ready")
         child = read(f"/proc/{process.pid}/task/{process.pid}/children").split()[0]
-        for index, (bridge, interface) in enumerate(self.BRIDGES.items()):
-            address = f"172.17.18.19{node}/24" if bridge == "lan" else f"10.77.{index}.{node}/24"
-            self._plug_in(bridge, f"{bridge}{node}", child, interface, address,
-                          lan_mac(node) if bridge == "lan" else None)
+        self._plug_node_in(node, child)
         self._isolate((read(self.path("isolated"), "") or "").split())
         if os.path.exists(self.path("network-off")):
             self.unplug(node)

@@ -58,9 +58,11 @@ def audited(lab):
     """Nothing may be on two nodes at any moment of it, as seen from outside."""
     auditor = Auditor(lab)
     auditor.start()
-    yield
-    lab.heal()
-    found = auditor.stop()
+    try:
+        yield
+        lab.heal()
+    finally:
+        found = auditor.stop()
     assert auditor.looks > 0
     assert found == [], "seen from outside at some moment"
     assert lab.violations() == []
