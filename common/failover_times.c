@@ -17,10 +17,12 @@ uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms)
 	return config->fencing_delay_ms > least_ms ? config->fencing_delay_ms : least_ms;
 }
 
-/* The winner of that tie-break fences at once, but a stalled node also fails to answer probes. */
+/* The winner of that tie-break fences at once, but a stalled node also fails to answer probes.
+   Nodes with different gateways cannot probe each other at all. */
 bool failover_gateway_breaks_ties(const struct config *config)
 {
-	return config->gateway[0] != '\0' && config->stall_grace_ms == 0;
+	return config->gateway[0] != '\0' && !config->gateway_by_node &&
+	       config->stall_grace_ms == 0;
 }
 
 /* The node that goes first may notice the loss later by the token, and asks for the power status

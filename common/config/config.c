@@ -51,6 +51,30 @@ bool config_serves(const struct config *config, const char *node)
 	return false;
 }
 
+const struct address_config *config_site_vip(const struct service_config *service)
+{
+	for (unsigned i = 0; i < service->resource_count; i++)
+		if (service->resources[i].type == RESOURCE_ADDRESS &&
+		    service->resources[i].address.by_node)
+			return &service->resources[i].address;
+	return NULL;
+}
+
+const char *config_ocf_option(const struct ocf_config *ocf, const char *name)
+{
+	size_t length = strlen(name);
+
+	config_each(option, ocf->options)
+		if (strncmp(option, name, length) == 0 && option[length] == '=')
+			return option + length + 1;
+	return NULL;
+}
+
+bool config_updates_dns(const struct resource_config *resource)
+{
+	return resource->type == RESOURCE_OCF && strcmp(resource->ocf.agent, CONFIG_DNS_AGENT) == 0;
+}
+
 bool config_lies_in(const char *path, const char *directory)
 {
 	size_t length = strlen(directory);

@@ -86,6 +86,11 @@ struct address_config {
 	unsigned prefix_length;
 	char interface[CONFIG_NAME_SIZE]; /* on this node */
 	bool source;			  /* use the VIP as source of outgoing connections */
+	bool by_node; /* `ip` differs between the nodes, as at sites that share no network */
+	struct node_vip {
+		char ip[48];
+		unsigned prefix_length;
+	} of_node[CONFIG_NODES]; /* in the order of the service's nodes */
 };
 
 /* The Zimbra components that the zimbra driver checks. */
@@ -113,6 +118,9 @@ struct zimbra_config {
 struct systemd_config {
 	char unit[CONFIG_PATH_SIZE]; /* with its suffix: "dovecot.service" */
 };
+
+/* The agent that makes a name follow the service. */
+#define CONFIG_DNS_AGENT "heartbeat:dnsupdate"
 
 /* What an OCF resource agent manages. */
 struct ocf_config {
@@ -200,6 +208,7 @@ struct config {
 	uint32_t state_interval_ms;	/* between two messages of a node; default 1 s */
 	uint32_t continue_alone_ms;	/* 0: off; see failover_continue_alone_ms() */
 	char gateway[CONFIG_NAME_SIZE]; /* IP address on the clients' network; empty: none */
+	bool gateway_by_node;		/* it differs between the nodes */
 	bool watchdog_set;
 	char watchdog_device[CONFIG_PATH_SIZE];
 	uint32_t watchdog_timeout_ms;
@@ -226,6 +235,15 @@ bool config_serves(const struct config *config, const char *node);
  * that.
  */
 bool config_is_monitored(const struct resource_config *resource);
+
+/* The service's first VIP that differs between its nodes, or NULL. */
+const struct address_config *config_site_vip(const struct service_config *service);
+
+/* The value of an OCF agent's option, or NULL. */
+const char *config_ocf_option(const struct ocf_config *ocf, const char *name);
+
+/* Whether the resource is CONFIG_DNS_AGENT. */
+bool config_updates_dns(const struct resource_config *resource);
 
 /* Whether path is the directory itself, or below it. */
 bool config_lies_in(const char *path, const char *directory);

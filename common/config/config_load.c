@@ -131,9 +131,27 @@ static void read_root(struct reader *reader, const config_setting_t *root, struc
 	read_watchdog(reader, root, config);
 	read_groups(reader, root, "alerts", "{ command = \"/etc/zcsmgr/alert-mail\"; }",
 		    CONFIG_ALERTS, config, read_alert);
+	reader->service = NULL;
+	reader->config = config;
 	config_values_read(reader, root, config_root_settings.rows, config);
 	check_gateway(reader, root, config);
 	check_continue_alone(reader, root, config);
+}
+
+/* theirs: the same service, as the node at that index of its nodes reads it. */
+static void add_vips_of(struct service_config *service, const struct service_config *theirs,
+			unsigned node)
+{
+	for (unsigned i = 0; i < service->resource_count; i++) {
+		struct address_config *own = &service->resources[i].address;
+		const struct address_config *vip = &theirs->resources[i].address;
+
+		if (service->resources[i].type != RESOURCE_ADDRESS)
+			continue;
+		strcpy(own->of_node[node].ip, vip->ip);
+		own->of_node[node].prefix_length = vip->prefix_length;
+		own->by_node |= strcmp(own->ip, vip->ip) != 0;
+	}
 }
 
 /*
@@ -159,6 +177,8 @@ static void read_for_all(struct reader *reader, const config_setting_t *root, st
 			read_root(reader, root, other);
 			if (reader->errors)
 				goto out;
+			add_vips_of(&config->services[i], &other->services[i], j);
+			config->gateway_by_node |= strcmp(config->gateway, other->gateway) != 0;
 			/* Keep the digest of older versions, which had a fixed default. */
 			if (other->fencing_delay_ms == 0)
 				other->fencing_delay_ms = 5000;

@@ -194,21 +194,34 @@ static const config_setting_t *member_of(const config_setting_t *group, const ch
 	return NULL;
 }
 
-static int check_nodes_named(struct reader *reader, const config_setting_t *group,
-			     const struct service_config *service)
+static int check_names_are_nodes(struct reader *reader, const config_setting_t *group)
 {
+	const struct service_config *service = reader->service;
 	int result = 0;
 
 	for (int i = 0; i < config_setting_length(group); i++) {
 		const config_setting_t *member = config_setting_get_elem(group, (unsigned)i);
 		const char *name = config_setting_name(member);
 
-		if (!config_has_node(service, name))
+		if (!service && !config_serves(reader->config, name))
+			result = reader_fail(
+				reader, member,
+				"'%.*s' is not a node of any service; use the names in 'nodes'",
+				SHOWN, name);
+		else if (service && !config_has_node(service, name))
 			result = reader_fail(reader, member,
 					     "'%.*s' is not a node of service '%s'; use the names "
 					     "in its 'nodes'",
 					     SHOWN, name, service->name);
 	}
+	return result;
+}
+
+static int check_nodes_named(struct reader *reader, const config_setting_t *group,
+			     const struct service_config *service)
+{
+	int result = 0;
+
 	for (unsigned i = 0; i < service->node_count; i++) {
 		const char *node = service->nodes[i];
 		/* Whether libconfig allows this name as a key. */
@@ -228,14 +241,30 @@ static int check_nodes_named(struct reader *reader, const config_setting_t *grou
 	return result;
 }
 
+static const config_setting_t *of_any_node(struct reader *reader, const config_setting_t *group)
+{
+	const struct config *config = reader->config;
+
+	if (reader->nodes_unknown || check_names_are_nodes(reader, group) != 0)
+		return NULL;
+	for (unsigned i = 0; i < config->service_count; i++)
+		if (check_nodes_named(reader, group, &config->services[i]) != 0)
+			return NULL;
+	return member_of(group, reader->node ? reader->node : config->services[0].nodes[0]);
+}
+
 const config_setting_t *reader_of_node(struct reader *reader, const config_setting_t *setting)
 {
 	const struct service_config *service = reader->service;
 	const char *node = reader->node;
+	int unknown;
 
 	if (!setting || !config_setting_is_group(setting))
 		return setting;
-	if (check_nodes_named(reader, setting, service) != 0)
+	if (!service)
+		return of_any_node(reader, setting);
+	unknown = check_names_are_nodes(reader, setting);
+	if (check_nodes_named(reader, setting, service) != 0 || unknown != 0)
 		return NULL;
 	if (!node || !config_has_node(service, node))
 		node = service->nodes[0];

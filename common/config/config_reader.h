@@ -10,7 +10,8 @@
 struct reader {
 	const char *file;
 	const char *node; /* whose values are taken; NULL: those of the first node */
-	const struct service_config *service; /* whose stack is read */
+	const struct service_config *service; /* whose stack is read; NULL at the top level */
+	const struct config *config;	      /* at the top level: with all its services */
 	/*
 	 * Set while fencing entries or OCF options are read. Non-root users may read the errors, so
 	 * these name keys but no values: after a missing quote, any value can contain a password.
@@ -60,7 +61,7 @@ int reader_text(struct reader *reader, const config_setting_t *setting, char *te
 /*
  * The setting itself, or its member for reader->node if it is a group with a value for each node of
  * reader->service, as in { astapor = "eth0"; braavos = "ens3"; }. NULL with an error, or if setting
- * is NULL.
+ * is NULL. At the top level the group has the nodes of all services, and any other node gets NULL.
  */
 const config_setting_t *reader_of_node(struct reader *reader, const config_setting_t *setting);
 

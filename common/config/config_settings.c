@@ -103,7 +103,7 @@ const struct settings config_root_settings = {"the file", {
 	NUMBER(SECONDS, "silence", config, silence_ms, 10, 600, 30),
 	NUMBER(SECONDS, "state_interval", config, state_interval_ms, 0.2, 5, 1),
 	OWN("alerts"),
-	SETTING(HOST, "gateway", config, gateway, .later = true),
+	SETTING(HOST, "gateway", config, gateway, .by_node = true, .later = true),
 	NUMBER(SECONDS, "continue_alone_after", config, continue_alone_ms, 2 * CONFIG_DELAY_MIN_S, 3600, 0, .later = true),
 	NUMBER(SECONDS, "stall_grace", config, stall_grace_ms, 3, CONFIG_DELAY_MAX_S, 0, .later = true),
 }};
@@ -174,7 +174,7 @@ const struct settings config_resource_settings[] = {
 }},
 [RESOURCE_ADDRESS] = {"an address", {
 	EVERY_RESOURCE(20, 20, 20, 0, 1),
-	SETTING(IP, "ip", resource_config, address, .fixed = true, .unique = true,
+	SETTING(IP, "ip", resource_config, address, .by_node = true, .fixed = true, .unique = true,
 		.needed = "address and prefix length, such as ip = \"172.17.18.190/24\""),
 	{.key = "interface", .type = SETTING_NAME, .place = offsetof(struct resource_config, address.interface),
 	 .size = IF_NAMESIZE, .by_node = true, .fixed = true, .needed = "interface = \"eth0\""},

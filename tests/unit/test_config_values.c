@@ -255,7 +255,7 @@ static const struct text texts[] = {
 	 255},
 	{{FILESYSTEM, IN_FILESYSTEM "fstype = %s; },", "fstype"}, false, 63},
 	{{FILESYSTEM, IN_FILESYSTEM "fstype = \"xfs\"; options = %s; },", "options"}, true, 255},
-	{{ADDRESS, "{ type = \"address\"; ip = %s; interface = \"eth0\"; },", "ip"}, false, 63},
+	{{ADDRESS, "{ type = \"address\"; ip = %s; interface = \"eth0\"; },", "ip"}, true, 63},
 	{{ADDRESS, "{ type = \"address\"; ip = \"10.0.0.9/24\"; interface = %s; },", "interface"},
 	 true,
 	 15},

@@ -212,7 +212,7 @@ static bool has_vip(const struct config *config)
 void check_gateway(struct check *check)
 {
 	static const char needs[] = "fencing uses it only with quorum.two_node and a fence agent "
-				    "for both nodes, and without stall_grace";
+				    "for both nodes, on one network, and without stall_grace";
 	struct probe probe = {.check = check};
 
 	if (!check->config->gateway[0])

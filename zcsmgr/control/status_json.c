@@ -126,10 +126,29 @@ static void add_failures(const struct situation *situation, const struct core_st
 	}
 }
 
+/* active: the name of the active node, or NULL. */
+static void add_vip(json_t *resource, const struct service_config *config,
+		    const struct address_config *vip, const char *active)
+{
+	json_t *by_node;
+
+	set(resource, "address", json_sprintf("%s/%u", vip->ip, vip->prefix_length));
+	if (!vip->by_node)
+		return;
+	by_node = json_object();
+	for (unsigned i = 0; i < config->node_count; i++)
+		set(by_node, config->nodes[i],
+		    json_sprintf("%s/%u", vip->of_node[i].ip, vip->of_node[i].prefix_length));
+	if (active && json_object_get(by_node, active))
+		json_object_set(resource, "address", json_object_get(by_node, active));
+	set(resource, "addresses", by_node);
+}
+
 static json_t *build_resources(const struct situation *situation, const struct core_status *status,
 			       unsigned index)
 {
 	const struct core_service_status *service = &status->services[index];
+	json_auto_t *active = node_name(situation, service->holder);
 	const struct service_config *config = &situation->config->services[index];
 	json_t *array = json_array();
 
@@ -141,9 +160,8 @@ static json_t *build_resources(const struct situation *situation, const struct c
 		set(object, "type",
 		    json_string(config_resource_type_name(config->resources[i].type)));
 		if (config->resources[i].type == RESOURCE_ADDRESS)
-			set(object, "address",
-			    json_sprintf("%s/%u", config->resources[i].address.ip,
-					 config->resources[i].address.prefix_length));
+			add_vip(object, config, &config->resources[i].address,
+				json_string_value(active));
 		if (config->resources[i].type == RESOURCE_ZIMBRA)
 			set(object, "start", json_string(config->resources[i].zimbra.start));
 		set(object, "monitored", json_boolean(config_is_monitored(&config->resources[i])));

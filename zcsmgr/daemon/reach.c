@@ -219,7 +219,8 @@ void reach_follow(struct daemon *daemon, const struct core_status *status)
 		for (unsigned j = 0; j < config->resource_count; j++)
 			if (config->resources[j].type == RESOURCE_ADDRESS)
 				follow_vip(daemon, (int)i, (int)j,
-					   is_served_elsewhere(daemon, status, i));
+					   is_served_elsewhere(daemon, status, i) &&
+						   !config->resources[j].address.by_node);
 	}
 }
 

@@ -7,7 +7,8 @@
  * answer they report to the active node. The active node probes its gateway, or other hosts on the
  * clients' network. If it reaches nobody either, the fault is on its side. It also detects a lost
  * gateway by itself. The result becomes a warning about the VIP in the status of all nodes. It
- * triggers no action.
+ * triggers no action. A standby cannot probe the VIP of another site, so there only the lost
+ * gateway is detected.
  *
  * The messages use the channel of comparison.h:
  *
