@@ -123,7 +123,11 @@ static bool is_down(int code)
 static enum outcome probe(struct driver_context *context)
 {
 	const struct place place = place_of(context);
-	int code = run_monitor(context, left_ms(context), 0);
+	/* dnsupdate answers every probe with "not running", because its record outlives a stop. A
+	   new daemon would take that for a failure. */
+	bool is_ours =
+		config_updates_dns(context->resource) && history_of(&place) != HISTORY_NEVER_UP;
+	int code = run_monitor(context, left_ms(context), is_ours ? 1 : 0);
 
 	if (ocf_agent_is_up(code)) {
 		remember_up(&place);
@@ -264,6 +268,7 @@ static bool holds_nothing(const struct ocf_config *ocf)
 		"heartbeat:AudibleAlarm", "heartbeat:Delay",	"heartbeat:Dummy",
 		"heartbeat:dummypy",	  "heartbeat:MailTo",	"heartbeat:SendArp",
 		"heartbeat:symlink",	  "heartbeat:WinPopup", "pacemaker:Dummy",
+		CONFIG_DNS_AGENT,
 	};
 
 	for (size_t i = 0; i < sizeof(agents) / sizeof(agents[0]); i++)

@@ -6,6 +6,7 @@
 #include "config_guard.h"
 #include "harmless.h"
 #include "ocf_agent.h"
+#include "ocf_dnsupdate.h"
 #include "ocf_metadata.h"
 #include "program.h"
 #include "text.h"
@@ -81,16 +82,6 @@ static bool has_type(const struct ocf_parameter *parameter, const char *value,
 	return !wanted;
 }
 
-static bool is_given(const struct ocf_config *ocf, const char *name)
-{
-	size_t length = strlen(name);
-
-	config_each(option, ocf->options)
-		if (strncmp(option, name, length) == 0 && option[length] == '=')
-			return true;
-	return false;
-}
-
 /* Returns whether all options are valid. */
 static bool check_options(const struct ocf_config *ocf, const struct ocf_metadata *metadata,
 			  struct driver_report *report)
@@ -112,7 +103,7 @@ static bool check_options(const struct ocf_config *ocf, const struct ocf_metadat
 	for (unsigned i = 0; i < metadata->parameter_count; i++) {
 		const char *needed = metadata->parameters[i].name;
 
-		if (!metadata->parameters[i].required || is_given(ocf, needed))
+		if (!metadata->parameters[i].required || config_ocf_option(ocf, needed))
 			continue;
 		driver_report(report, FINDING_ERROR, "%s requires option '%s'; add it to 'options'",
 			      ocf->agent, needed);
@@ -199,7 +190,9 @@ static const char *find_unmounted(const struct service_config *service)
 static void run_validate_all(struct driver_context *context, struct driver_report *report)
 {
 	const struct ocf_call call = {.action = "validate-all", .timeout_ms = VALIDATE_MS};
-	const char *unmounted = find_unmounted(context->service);
+	/* A standby without the key or nsupdate would be noticed only after a failover. */
+	const char *unmounted =
+		config_updates_dns(context->resource) ? NULL : find_unmounted(context->service);
 	char words[OCF_MESSAGE_SIZE];
 	int code = ocf_agent_run(context, &call, words);
 
@@ -255,6 +248,8 @@ void ocf_validate(struct driver_context *context, struct driver_report *report)
 	if (metadata.promotes && !can_serve(ocf->agent, report))
 		return;
 	check_timeouts(context->resource, &metadata, report);
+	if (config_updates_dns(context->resource))
+		ocf_dnsupdate_validate(context, report);
 	/* The agent would only complain of the same options. */
 	if (check_options(ocf, &metadata, report) && metadata.validates)
 		run_validate_all(context, report);
