@@ -158,6 +158,14 @@ def test_a_volume_on_the_nodes_own_disk_is_an_error_until_it_is_moved_as_the_man
     assert_clean(lab)
 
 
+def test_the_vip_of_a_second_site_must_be_in_the_trusted_networks(lab):
+    lab.put(1, "/run/sites.conf", lab.zcsmgr_conf().replace(
+        '"172.17.18.190/24"', '{ astapor = "172.17.18.190/24"; braavos = "172.17.19.190/24"; }'))
+    found = lab.zcsmgr(1, "--json", "check", "--config", "/run/sites.conf", check=False, timeout=PATIENCE_S)
+    assert "the MTA trusts the VIP of astapor" in found.stdout
+    assert "trusted networks do not list 172.17.19.190" in found.stdout
+
+
 def issue_certificate(lab, days, issuer_days):
     """A negative number of days gives a certificate that has expired."""
     lab.as_zimbra(1, f"""set -e; cd /opt/zimbra/conf; mkdir -p ca

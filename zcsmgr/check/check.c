@@ -77,6 +77,7 @@ static void check_all(struct check *check)
 	check_power_loss(check);
 	check_stalls(check);
 	check_gateway(check);
+	check_sites(check);
 	check_alerts(check);
 	check_cgroups(check);
 }

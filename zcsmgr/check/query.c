@@ -13,6 +13,7 @@
 #include "field.h"
 #include "harmless.h"
 #include "query_drbd.h"
+#include "round_trip.h"
 
 static json_t *describe_agent(const char *agent, char **names)
 {
@@ -65,6 +66,20 @@ static json_t *check_config(const char *node)
 	return json_pack("{s:o, s:b}", "errors", errors, "has_secrets", has_secrets);
 }
 
+static json_t *describe_round_trip(double ms)
+{
+	const struct round_trip_times times = round_trip_advised(ms);
+	char cost[ROUND_TRIP_TEXT_SIZE];
+
+	round_trip_describe(ms, cost);
+	return json_pack("{s:b, s:{s:i, s:i, s:i}, s:s, s:s, s:s, s:s}", "is_wan",
+			 ms >= ROUND_TRIP_WAN_MS, "times", "token_ms", (int)times.token_ms,
+			 "drbd_tenths", (int)times.drbd_tenths, "drbd_interval_s",
+			 (int)times.drbd_interval_s, "cost", cost, "privacy", round_trip_privacy,
+			 "third_site", round_trip_third_site, "no_third_vote",
+			 round_trip_no_third_vote);
+}
+
 int query_run(int count, char **arguments)
 {
 	json_auto_t *answer = NULL;
@@ -76,6 +91,8 @@ int query_run(int count, char **arguments)
 	} else if (count == 4 && strcmp(arguments[0], "drbd") == 0) {
 		answer =
 			query_drbd(arguments[1], (int)strtol(arguments[2], NULL, 10), arguments[3]);
+	} else if (count == 2 && strcmp(arguments[0], "round-trip") == 0) {
+		answer = describe_round_trip(strtod(arguments[1], NULL));
 	} else {
 		fputs("unknown query; install the same version of zcsmgr on all nodes\n", stderr);
 		return EX_USAGE;

@@ -18,6 +18,10 @@
  *      "out_of_sync_kib": each a text as DRBD prints it, or "" if DRBD has no such object,
  *      "ambiguous": whether there are several peers with a disk, and the near one is unidentified}
  *     CONFIG is the path of zcsmgr.conf, which names the near peer. The file need not exist.
+ *
+ * round-trip MILLISECONDS
+ *     {"is_wan": BOOLEAN, "times": the advised ones, as in struct round_trip_times,
+ *      "cost", "privacy", "third_site", "no_third_vote": the texts of round_trip.h}
  */
 #ifndef ZCSMGR_QUERY_H
 #define ZCSMGR_QUERY_H

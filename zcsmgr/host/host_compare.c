@@ -42,6 +42,9 @@ static const struct rule {
 	{"name.", "name of ", "warning", NEVER, false,
 	 "Zimbra reaches its own components by that name. Add it to DNS, or to /etc/hosts on every "
 	 "node"},
+	{"site.", "name of the VIP of ", "error", ALWAYS, false,
+	 "OpenLDAP binds to Zimbra's host name. In each node's /etc/hosts, make that the first "
+	 "name of the node's own VIP"},
 	{"drbd.", "DRBD resource ", "error", NEVER, true,
 	 "Copy the resource's file in /etc/drbd.d and global_common.conf to every node, then run "
 	 "`drbdadm adjust`"},

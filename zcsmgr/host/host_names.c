@@ -3,9 +3,11 @@
    /etc/hosts does not matter. */
 #include <netdb.h>
 #include <netinet/in.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "health_endpoints.h"
 #include "host_internal.h"
 
 static bool is_loopback(const struct sockaddr *address)
@@ -41,19 +43,59 @@ static void add_node(struct host *host, const char *name)
 		host_add(host, "address", name, address);
 }
 
-static void add_address(struct host *host, const char *ip)
+/* The name is empty if the address has none. */
+static void find_name(const char *ip, char name[NI_MAXHOST])
 {
 	const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICHOST};
 	struct addrinfo *found;
-	char text[NI_MAXHOST] = "";
 
+	name[0] = '\0';
 	if (getaddrinfo(ip, NULL, &hints, &found) != 0)
 		return;
-	if (getnameinfo(found->ai_addr, found->ai_addrlen, text, sizeof(text), NULL, 0,
+	if (getnameinfo(found->ai_addr, found->ai_addrlen, name, NI_MAXHOST, NULL, 0,
 			NI_NAMEREQD) != 0)
-		text[0] = '\0';
+		name[0] = '\0';
 	freeaddrinfo(found);
-	host_add(host, "name", ip, text);
+}
+
+static void add_vip(struct host *host, const char *ip)
+{
+	char name[NI_MAXHOST];
+
+	find_name(ip, name);
+	host_add(host, "name", ip, name);
+}
+
+static bool resolves_to(const char *name, const struct address_config *vip)
+{
+	const struct addrinfo hints = {.ai_family = vip->family, .ai_socktype = SOCK_STREAM};
+	struct addrinfo *found;
+	bool is_vip;
+
+	if (getaddrinfo(name, NULL, &hints, &found) != 0)
+		return false;
+	is_vip = health_endpoints_is_address(vip, found->ai_addr);
+	freeaddrinfo(found);
+	return is_vip;
+}
+
+/* slapd binds to Zimbra's name, so at each site that name must lead to the local VIP, wherever the
+   DNS points. The standby cannot read the name, but its VIP must have the same as the active
+   node's. The text for a missing name is never equal to another node's. */
+static void add_site_vip(struct host *host, const struct service_config *service)
+{
+	const struct address_config *vip = config_site_vip(service);
+	bool has_zimbra = false;
+	char name[NI_MAXHOST];
+
+	for (unsigned i = 0; i < service->resource_count; i++)
+		has_zimbra |= service->resources[i].type == RESOURCE_ZIMBRA;
+	if (!vip || !has_zimbra || !config_has_node(service, host->node))
+		return;
+	find_name(vip->ip, name);
+	if (!name[0] || !resolves_to(name, vip))
+		snprintf(name, sizeof(name), "no name that leads to %s", vip->ip);
+	host_add(host, "site", service->name, name);
 }
 
 void host_names(struct host *host)
@@ -65,6 +107,8 @@ void host_names(struct host *host)
 	for (unsigned i = 0; i < host->config->service_count; i++)
 		for (unsigned j = 0; j < host->config->services[i].node_count; j++)
 			add_node(host, host->config->services[i].nodes[j]);
-	if (address)
-		add_address(host, address->address.ip);
+	for (unsigned i = 0; i < host->config->service_count; i++)
+		add_site_vip(host, &host->config->services[i]);
+	if (address && !address->address.by_node)
+		add_vip(host, address->address.ip);
 }

@@ -176,6 +176,10 @@ static void validate_start(const struct driver_context *context, struct driver_r
 	if (!zimbra_installed_is_known(context, why))
 		driver_report(report, FINDING_WARNING, "start = \"parallel\" has no effect: %s",
 			      why);
+	else if (config_site_vip(context->service))
+		driver_report(report, FINDING_OK,
+			      "the first start at another site uses zmcontrol's order, because the "
+			      "VIP changes");
 	else if (!zimbra_last_start_is_current(context, why))
 		driver_report(report, FINDING_OK, "the next start will use zmcontrol's order: %s",
 			      why);

@@ -14,6 +14,7 @@
 #include "helper_program.h"
 #include "program.h"
 #include "zimbra_control.h"
+#include "zimbra_networks.h"
 
 enum {
 	OUTPUT_SIZE = 64 * 1024,
@@ -167,6 +168,8 @@ static void take_line(struct survey *survey, char *line)
 	for (enum finding level = FINDING_OK; level <= FINDING_ERROR; level++)
 		if (strcmp(kind, levels[level]) == 0)
 			driver_report_risk(survey->report, level, risk_find(about), "%s", line);
+	if (strcmp(kind, "networks") == 0)
+		zimbra_networks_validate(survey->context->service, line, survey->report);
 	if ((has_blobs || strcmp(kind, "data") == 0) && check_directory(survey, about, line) &&
 	    has_blobs)
 		check_directory_syncs(survey, about, line);
