@@ -22,6 +22,18 @@ bool field_is(const json_t *object, const char *key, const char *text)
 	return strcmp(field_text(object, key), text) == 0;
 }
 
+bool field_lists(const json_t *object, const char *key, const char *text)
+{
+	const json_t *element;
+	size_t i;
+
+	json_array_foreach(json_object_get(object, key), i, element) {
+		if (json_is_string(element) && strcmp(json_string_value(element), text) == 0)
+			return true;
+	}
+	return false;
+}
+
 bool field_true(const json_t *object, const char *key)
 {
 	return json_is_true(json_object_get(object, key));

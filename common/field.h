@@ -12,6 +12,8 @@ const char *field_text(const json_t *object, const char *key);
 /* "unknown" if there is none. */
 const char *field_known(const json_t *object, const char *key);
 bool field_is(const json_t *object, const char *key, const char *text);
+/* Whether the array with that key has the text. */
+bool field_lists(const json_t *object, const char *key, const char *text);
 bool field_true(const json_t *object, const char *key);
 /* An integer or a real number; 0 if there is none. */
 double field_number(const json_t *object, const char *key);

@@ -49,7 +49,10 @@ class MailServer:
         self.queue = None  # a list: mails are acknowledged, but wait there
         self.mails, self.accepted, self.logins = {}, 0, []  # mails by UID; logins: whether each had TLS
         self._uids, self._ids = itertools.count(1), set()
-        self.listeners = {port: socket.create_server(("127.0.0.1", port)) for port in ports}
+        self.listen("127.0.0.1", ports)
+
+    def listen(self, address, ports):
+        self.listeners = {port: socket.create_server((address, port)) for port in ports}
         for port, listener in self.listeners.items():
             threading.Thread(target=self._accept, args=(listener, port), daemon=True).start()
 

@@ -136,10 +136,10 @@ def with_checks(tmp_path, *checks):
                                f'checks = {json.dumps(checks)}; }}')
 
 
-def begin(server, config=None):
+def begin(server, config=None, **vip):
     status = before()
     status["config"]["path"] = config or status["config"]["path"]
-    status["services"][0]["resources"][2]["address"] = "127.0.0.1/8"
+    status["services"][0]["resources"][2].update(address="127.0.0.1/8", **vip)
     status["services"][0]["resources"][3]["start"] = "parallel"
     checked(server, status)
 

@@ -8,6 +8,7 @@ import ssl
 import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -23,7 +24,7 @@ PROMPT = "Power off astapor? [y/N]"
 class Stage:
     """The mailbox has two mails of its user, who has marked one as deleted."""
 
-    def __init__(self, server, mail, folder):
+    def __init__(self, server, mail, folder, **vip):
         self.server, self.mail, self.folder = server, mail, folder
         mail.store(b"Subject: keep\r\n\r\n")
         mail.store(b"Subject: undecided\r\n\r\n", deleted=True)
@@ -31,7 +32,7 @@ class Stage:
         self.file = folder / "password"
         self.file.write_text(mail.password + "\n")
         self.options = ["--mailbox", ADDRESS, "--password-file", self.file]
-        begin(server, with_checks(folder, "smtp"))
+        begin(server, with_checks(folder, "smtp"), **vip)
 
     def show_queue(self, *names):
         """Installs Zimbra's postqueue. It lists a mail in each of these queues, and a stranger's."""
@@ -101,6 +102,28 @@ def test_duplicates_and_spam_pass_and_only_the_test_mails_are_removed(stage):
     assert result.returncode == DONE, result.stderr
     assert f"Mail: {stage.mail.accepted - 1} acknowledged, 0 lost, 1 duplicated" in result.stdout
     assert "not counted" not in result.stdout and all(stage.mail.logins)
+    stage.assert_clean()
+
+
+def test_mails_are_counted_at_the_vip_of_the_other_site(server, network, tls, tmp_path):
+    def fail_over():
+        mail.close()
+        in_namespace.submit(mail.listen, "127.0.0.2", (25, 143, 993)).result()
+        return OK
+
+    in_namespace = ThreadPoolExecutor(1)  # The mock daemon's thread is older than the network namespace.
+    mail = in_namespace.submit(MailServer, tls).result()
+    stage = Stage(server, mail, tmp_path, addresses={"astapor": "127.0.0.1/8", "braavos": "127.0.0.2/8"})
+    server.answers(answer_with(before()))
+    server.answers(fail_over)
+    looks(server, taken_over())
+    server.answers(OK | {"records": crash()})
+    server.answers(answer_with(taken_over()))
+    looks(server, back())
+    result = stage.run()
+    mail.close()
+    assert result.returncode == DONE, result.stderr
+    assert f"Mail: {mail.accepted - 1} acknowledged, 0 lost" in result.stdout
     stage.assert_clean()
 
 

@@ -29,6 +29,33 @@ void crash_test_add_problem(struct test *test, const char *text)
 		text_join(test->problems, sizeof(test->problems), ". ", "%s", text);
 }
 
+static bool spans_sites(const json_t *service)
+{
+	return vips_of_sites(service).count > 1;
+}
+
+/* The test goes by address. Clients find the other site only through a resource, such as the DNS
+   update, which is optional and so does not fail the start. */
+static void check_redirection(struct test *test, const char *name, const char *node)
+{
+	enum cli_exit failure;
+	json_auto_t *status = client_status(test->options, &failure);
+	const json_t *service = field_find_name(json_object_get(status, "services"), name);
+	const json_t *resource;
+	char problem[PORTS_PROBLEM_SIZE];
+	size_t i;
+
+	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+		if (!field_lists(resource, "failed_on", node))
+			continue;
+		snprintf(problem, sizeof(problem),
+			 "resource %s has failed on %s, so clients may not find %s there; see "
+			 "`zcsmgr history` on that node",
+			 field_text(resource, "name"), node, name);
+		crash_test_add_problem(test, problem);
+	}
+}
+
 static void check_clients(struct test *test, size_t index, const struct timeline *timeline,
 			  json_t *outage)
 {
@@ -64,6 +91,8 @@ enum cli_exit crash_test_add_outage(struct test *test, const json_t *records, si
 	if (!test->options->json)
 		outage_print(outage);
 	check_clients(test, index, &timeline, outage);
+	if (spans_sites(json_array_get(test->services, index)))
+		check_redirection(test, service, timeline.node);
 	fflush(stdout);
 	return CLI_DONE;
 }
@@ -101,6 +130,10 @@ static void add_limits(const struct test *test, char text[PROBLEMS_SIZE])
 	if (has_mail && !test->count->total)
 		text_append(text, PROBLEMS_SIZE, ". Mail was not counted%s",
 			    test->options->mailbox ? "" : "; --mailbox does that");
+	if (spans_sites(test->service))
+		text_append(text, PROBLEMS_SIZE,
+			    ". The test went by the VIP of each site; clients that go by name wait "
+			    "for up to the DNS record's TTL longer");
 	if (!config_of(test, test->service))
 		text_append(
 			text, PROBLEMS_SIZE,

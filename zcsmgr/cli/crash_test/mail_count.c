@@ -14,7 +14,7 @@
 #include "control.h"
 #include "field.h"
 #include "output.h"
-#include "ports.h"
+#include "vips.h"
 
 enum {
 	HELPER_FD = STDERR_FILENO + 1,
@@ -105,17 +105,21 @@ enum cli_exit mail_count_open(struct mail_count *count, const struct cli_options
 
 enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service)
 {
-	char vip[PORTS_IP_SIZE];
+	const struct vips vips = vips_of_sites(service);
+	json_t *list;
 
 	if (!count->helper)
 		return CLI_DONE;
-	if (!ports_vip(service, 0, vip))
+	if (vips.count == 0)
 		return client_fail(count->options, CLI_REFUSED, "MAILBOX_UNUSABLE",
 				   "%s has no VIP to send mail to; omit --mailbox",
 				   field_text(service, "name"));
 	if (!count->options->json)
 		fprintf(stderr, "Sending one mail, and reading it back.\n");
-	return carry_out(count, json_pack("{s:s, s:s}", "verb", "prepare", "vip", vip));
+	list = json_array();
+	for (unsigned i = 0; i < vips.count; i++)
+		json_array_append_new(list, json_string(vips.of[i]));
+	return carry_out(count, json_pack("{s:s, s:o}", "verb", "prepare", "vips", list));
 }
 
 enum cli_exit mail_count_begin(struct mail_count *count)

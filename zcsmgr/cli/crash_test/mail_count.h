@@ -5,7 +5,7 @@
  *
  * It gets one JSON object a line, with a "verb":
  *   open ("timeout_s")              reads the password file
- *   prepare ("vip")                 one mail makes the round trip
+ *   prepare ("vips")                one mail makes the round trip
  *   start                           mails are sent from now on
  *   count ("postqueue", "user")     stops sending; the answer has "mail", as in docs/json.md
  *   end                             has no answer

@@ -17,17 +17,14 @@ static const struct {
 void mail_outage_prepare(struct mail_outage *mail, const json_t *service)
 {
 	const json_t *resource;
-	const char *vip = "";
 	size_t i;
 
 	json_array_foreach(json_object_get(service, "resources"), i, resource) {
-		if (!*vip)
-			vip = field_text(resource, "address");
 		if (field_is(resource, "type", "zimbra"))
 			mail->start = json_string_value(json_object_get(resource, "start"));
 	}
 	if (mail->start)
-		mail_probe_prepare(&mail->probe, vip);
+		mail_probe_prepare(&mail->probe, service);
 }
 
 void mail_outage_begin(struct mail_outage *mail)

@@ -134,36 +134,48 @@ static bool sees_mailboxd(const struct mail_probe *probe)
 }
 
 /* Either will do: a firewall may hide port 7143 once the service runs on another node. */
-static bool mailboxd_answers(const struct mail_probe *probe)
+static bool mailboxd_answers(const struct mail_probe *probe, const char *ip)
 {
-	return (probe->store_greets && greets(probe->ip, &store)) ||
-	       (!probe->problems[MAIL_WEB] && !web_problem(probe->ip));
+	return (probe->store_greets && greets(ip, &store)) ||
+	       (!probe->problems[MAIL_WEB] && !web_problem(ip));
 }
 
-void mail_probe_prepare(struct mail_probe *probe, const char *vip)
+void mail_probe_prepare(struct mail_probe *probe, const json_t *service)
 {
-	*probe = (struct mail_probe){0};
-	if (!*vip) {
+	const char *ip = probe->sites.of[0];
+
+	*probe = (struct mail_probe){.sites = vips_of_sites(service)};
+	if (probe->sites.count == 0) {
 		for (unsigned i = 0; i < MAIL_PROTOCOLS; i++)
 			probe->problems[i] = "the service has no VIP";
 		return;
 	}
-	snprintf(probe->ip, sizeof(probe->ip), "%.*s", (int)strcspn(vip, "/"), vip);
-	if (!greets(probe->ip, &smtp))
+	if (!greets(ip, &smtp))
 		probe->problems[MAIL_SMTP] = "port 25 did not greet before the test";
-	if (!greets(probe->ip, &imap))
+	if (!greets(ip, &imap))
 		probe->problems[MAIL_IMAP] = "port 143 did not greet before the test";
-	probe->problems[MAIL_WEB] = web_problem(probe->ip);
-	probe->store_greets = greets(probe->ip, &store);
+	probe->problems[MAIL_WEB] = web_problem(ip);
+	probe->store_greets = greets(ip, &store);
 }
 
-bool mail_probe_answers(const struct mail_probe *probe, enum mail_protocol protocol)
+static bool site_answers(const struct mail_probe *probe, const char *ip,
+			 enum mail_protocol protocol)
 {
 	if (protocol == MAIL_SMTP)
-		return greets(probe->ip, &smtp);
+		return greets(ip, &smtp);
 	if (protocol == MAIL_WEB)
-		return !web_problem(probe->ip);
-	return greets(probe->ip, &imap) && (!sees_mailboxd(probe) || mailboxd_answers(probe));
+		return !web_problem(ip);
+	return greets(ip, &imap) && (!sees_mailboxd(probe) || mailboxd_answers(probe, ip));
+}
+
+bool mail_probe_answers(struct mail_probe *probe, enum mail_protocol protocol)
+{
+	for (unsigned i = 0; i < probe->sites.count; i++) {
+		if (site_answers(probe, probe->sites.of[probe->site], protocol))
+			return true;
+		probe->site = (probe->site + 1) % probe->sites.count;
+	}
+	return false;
 }
 
 const char *mail_probe_method(const struct mail_probe *probe, enum mail_protocol protocol)

@@ -3,24 +3,25 @@
 #ifndef ZCSMGR_CLI_MAIL_PROBE_H
 #define ZCSMGR_CLI_MAIL_PROBE_H
 
-#include <netinet/in.h>
 #include <stdbool.h>
 
 #include "config_checks.h"
+#include "vips.h"
 
 enum mail_protocol { MAIL_SMTP, MAIL_IMAP, MAIL_WEB, MAIL_PROTOCOLS };
 
 struct mail_probe {
-	char ip[INET6_ADDRSTRLEN];
+	struct vips sites;
+	unsigned site;			      /* the one that has answered last */
 	const char *problems[MAIL_PROTOCOLS]; /* why it cannot be measured; NULL: it can */
 	bool store_greets;		      /* mailboxd's own IMAP port is reachable */
 };
 
-/* Finds out what the running service answers. vip: with its prefix length, or empty. */
-void mail_probe_prepare(struct mail_probe *probe, const char *vip);
+/* Finds out what the running service of the status answers. */
+void mail_probe_prepare(struct mail_probe *probe, const json_t *service);
 
-/* Blocks for some seconds at most. */
-bool mail_probe_answers(const struct mail_probe *probe, enum mail_protocol protocol);
+/* Whether any site answers. Blocks for some seconds at most. */
+bool mail_probe_answers(struct mail_probe *probe, enum mail_protocol protocol);
 
 /* Connects to any port, and waits for the greeting of SMTP, LMTP and IMAP. Returns 0, the errno of
  * the connection, or EPROTO without a greeting. */

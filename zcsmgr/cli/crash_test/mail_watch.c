@@ -23,8 +23,7 @@ static void note(struct mail_watch *watch, uint64_t asked_ms, bool answered)
 	watch->down = !answered;
 }
 
-static void run(struct mail_watch *watch, const struct mail_probe *probe,
-		enum mail_protocol protocol)
+static void run(struct mail_watch *watch, struct mail_probe *probe, enum mail_protocol protocol)
 {
 	for (;;) {
 		bool ending = watch->ending; /* an earlier answer may be the old node's */
@@ -39,7 +38,7 @@ static void run(struct mail_watch *watch, const struct mail_probe *probe,
 	}
 }
 
-struct mail_watch *mail_watch_open(const struct mail_probe *probe, enum mail_protocol protocol)
+struct mail_watch *mail_watch_open(struct mail_probe *probe, enum mail_protocol protocol)
 {
 	struct mail_watch *watch = mmap(NULL, sizeof(*watch), PROT_READ | PROT_WRITE,
 					MAP_SHARED | MAP_ANONYMOUS, -1, 0);

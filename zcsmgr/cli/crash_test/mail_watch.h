@@ -23,7 +23,7 @@ struct mail_watch {
 };
 
 /* NULL: there is no memory or no process. */
-struct mail_watch *mail_watch_open(const struct mail_probe *probe, enum mail_protocol protocol);
+struct mail_watch *mail_watch_open(struct mail_probe *probe, enum mail_protocol protocol);
 /* Lets the child exit at the next answer, or at the deadline. watch may be NULL, also below. */
 void mail_watch_end(struct mail_watch *watch, uint64_t deadline_ms);
 /* Waits for that. False: there is no valid measurement. */

@@ -10,6 +10,7 @@
 #include "mail_probe.h"
 #include "output.h"
 #include "text.h"
+#include "vips.h"
 
 enum { BEFORE_MS = 3000, PAUSE_MS = 200 };
 
@@ -24,30 +25,11 @@ static const struct port zimbra_ports[ZIMBRA_CHECKS] = {
 	[ZIMBRA_CHECK_HTTPS] = {.type = HEALTH_TLS, .number = 443, .fallback = 8443},
 };
 
-bool ports_vip(const json_t *service, unsigned index, char ip[PORTS_IP_SIZE])
-{
-	const json_t *resource;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
-		const char *address = field_text(resource, "address");
-
-		if (!*address || index-- > 0)
-			continue;
-		snprintf(ip, PORTS_IP_SIZE, "%.*s", (int)strcspn(address, "/"), address);
-		return true;
-	}
-	return false;
-}
-
 static bool is_vip(const json_t *service, const char *ip)
 {
-	char vip[PORTS_IP_SIZE];
+	const struct vips vips = vips_on_node(service, NULL);
 
-	for (unsigned i = 0; ports_vip(service, i, vip); i++)
-		if (!*ip || strcmp(ip, vip) == 0)
-			return true;
-	return false;
+	return *ip ? vips_have(&vips, ip) : vips.count > 0;
 }
 
 static void add(struct ports *ports, struct port port)
@@ -102,12 +84,12 @@ bool ports_have_smtp(const struct ports *ports)
 /* ---- probing -------------------------------------------------------------------------------- */
 
 /* As mail_probe_port(). One VIP is enough, since a server may listen on only one. */
-static int probe_once(const struct ports *ports, const struct port *port)
+static int probe_once(const struct vips *vips, const struct port *port)
 {
 	int result = ECONNREFUSED;
-	char vip[PORTS_IP_SIZE];
 
-	for (unsigned i = 0; result != 0 && ports_vip(ports->service, i, vip); i++) {
+	for (unsigned i = 0; result != 0 && i < vips->count; i++) {
+		const char *vip = vips->of[i];
 		int error;
 
 		if (*port->ip && strcmp(port->ip, vip) != 0)
@@ -121,13 +103,13 @@ static int probe_once(const struct ports *ports, const struct port *port)
 	return result;
 }
 
-static int probe(const struct ports *ports, const struct port *port, bool may_be_closed,
+static int probe(const struct vips *vips, const struct port *port, bool may_be_closed,
 		 uint64_t deadline_ms)
 {
 	const struct timespec pause = {.tv_nsec = PAUSE_MS * 1000000L};
 
 	for (;;) {
-		int error = probe_once(ports, port);
+		int error = probe_once(vips, port);
 
 		if (error == 0 || (error == ECONNREFUSED && may_be_closed) ||
 		    monotonic_ms() >= deadline_ms)
@@ -157,12 +139,13 @@ static bool conclude(const struct ports *ports, const char *node, const char *li
 
 bool ports_check_before(struct ports *ports, const char *node, char problem[PORTS_PROBLEM_SIZE])
 {
+	const struct vips vips = vips_on_node(ports->service, node);
 	char failed[PORTS_PROBLEM_SIZE] = "", closed[PORTS_PROBLEM_SIZE] = "";
 	bool any_open = false;
 
 	for (unsigned i = 0; i < ports->count; i++) {
 		struct port *port = &ports->of[i];
-		int error = probe(ports, port, port->may_be_closed, monotonic_ms() + BEFORE_MS);
+		int error = probe(&vips, port, port->may_be_closed, monotonic_ms() + BEFORE_MS);
 
 		port->is_closed = port->may_be_closed && error == ECONNREFUSED;
 		any_open |= error == 0;
@@ -179,11 +162,12 @@ bool ports_check_before(struct ports *ports, const char *node, char problem[PORT
 bool ports_check_after(const struct ports *ports, const char *node, uint64_t deadline_ms,
 		       char problem[PORTS_PROBLEM_SIZE])
 {
+	const struct vips vips = vips_on_node(ports->service, node);
 	char failed[PORTS_PROBLEM_SIZE] = "";
 
 	for (unsigned i = 0; i < ports->count; i++) {
 		const struct port *port = &ports->of[i];
-		int error = port->is_closed ? 0 : probe(ports, port, false, deadline_ms);
+		int error = port->is_closed ? 0 : probe(&vips, port, false, deadline_ms);
 
 		if (error != 0)
 			name_port(failed, port, error);
@@ -192,7 +176,7 @@ bool ports_check_after(const struct ports *ports, const char *node, uint64_t dea
 		return false;
 	/* A firewall can refuse connections too. Then the other node has the server. */
 	for (unsigned i = 0; i < ports->count; i++)
-		if (ports->of[i].is_closed && probe_once(ports, &ports->of[i]) == 0)
+		if (ports->of[i].is_closed && probe_once(&vips, &ports->of[i]) == 0)
 			text_join(failed, sizeof(failed), ", ", "port %u", ports->of[i].number);
 	if (*failed)
 		text_append(problem, PORTS_PROBLEM_SIZE,

@@ -9,7 +9,7 @@
 
 #include "config.h"
 
-enum { PORTS_MOST = 16, PORTS_IP_SIZE = INET6_ADDRSTRLEN, PORTS_PROBLEM_SIZE = 512 };
+enum { PORTS_MOST = 16, PORTS_PROBLEM_SIZE = 512 };
 
 struct ports {
 	const json_t *service; /* of the status */
@@ -23,9 +23,6 @@ struct ports {
 		bool is_closed;	    /* and so it was before the test */
 	} of[PORTS_MOST];
 };
-
-/* Writes that VIP of a service of the status, without its prefix length. False: it has fewer. */
-bool ports_vip(const json_t *service, unsigned index, char ip[PORTS_IP_SIZE]);
 
 /* Lists the ports. config is NULL if this user may not read it. Both must outlive ports. */
 void ports_list(struct ports *ports, const json_t *service, const struct service_config *config);

@@ -75,14 +75,8 @@ static const json_t *failed_on(const json_t *service, size_t place)
 
 static bool has_failed_on_active_node(const json_t *service, size_t place)
 {
-	const json_t *node;
-	size_t i;
-
-	json_array_foreach(failed_on(service, place), i, node) {
-		if (json_is_string(node) && field_is(service, "holder", json_string_value(node)))
-			return true;
-	}
-	return false;
+	return field_lists(json_array_get(json_object_get(service, "resources"), place),
+			   "failed_on", field_text(service, "holder"));
 }
 
 /* Without contact with the active node, its phase is only the last one known. */

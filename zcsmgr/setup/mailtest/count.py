@@ -21,16 +21,16 @@ LISTED = 20
 
 
 class Count:
-    def __init__(self, address: str, password: str, vip: str, console: Console,
+    def __init__(self, address: str, password: str, vips: List[str], console: Console,
                  pause: Callable[[float], None]) -> None:
         """pause(seconds) raises an exception if the test is interrupted."""
         self.series = Series(address)
-        self.mailbox = Mailbox(self.series, vip, password)
-        self.sender = Sender(self.series, vip)
+        self.mailbox = Mailbox(self.series, vips, password)
+        self.sender = Sender(self.series, vips)
         self.began = time.time()
         self.pause = pause
         self.has_mails = False  # The server may have test mails.
-        self._console, self._vip = console, vip
+        self._console, self._vip = console, " or ".join(vips)
         self._first = 1  # the number of the first mail that is neither counted nor removed
         self._per_second = 0.0
         self._error = ""  # why the last scan failed

@@ -13,6 +13,7 @@ from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Se
 
 from base.outcome import Refusal
 from mailtest.series import Copy, Series
+from mailtest.sites import serving
 
 TLS_PORTS = (993, 7993)
 PORTS = (993, 143, 7993, 7143)  # The last two are mailboxd's own, behind Zimbra's proxy.
@@ -81,12 +82,12 @@ def _ok(answer: Tuple[str, List[Any]]) -> List[Any]:
 
 
 class Mailbox:
-    def __init__(self, series: Series, vip: str, password: str) -> None:
-        self.port, self.has_tls = _choose_port(vip)
+    def __init__(self, series: Series, vips: List[str], password: str) -> None:
+        self.port, self.has_tls = _choose_port(vips[0])
         self.copies: Dict[Place, Copy] = {}  # the test mails that scan() has found
         self.unreadable: Set[Place] = set()  # new mails that are listed, but have no content
         self.only_flagged = False  # remove() could not expunge
-        self._series, self._vip, self._password = series, vip, password
+        self._series, self._vips, self._password = series, vips, password
         self._foreign: Set[Place] = set()
         self._first_uid: Dict[Tuple[str, int], int] = {}
 
@@ -117,7 +118,7 @@ class Mailbox:
     def _session(self) -> Iterator[imaplib.IMAP4]:
         """Ends without CLOSE, which would expunge the user's own deleted mails."""
         try:
-            imap = _connect(self._vip, self.port)
+            imap = _connect(serving(self._vips, self.port), self.port)
             try:
                 self._log_in(imap)
                 yield imap

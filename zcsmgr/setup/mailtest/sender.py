@@ -5,9 +5,10 @@ import socket
 import threading
 import time
 from contextlib import suppress
-from typing import Dict, Optional
+from typing import Dict, List, Optional
 
 from mailtest.series import Series
+from mailtest.sites import serving
 
 PORT = 25
 ANSWER_S = 15  # postscreen lets a new client wait for 6 s
@@ -27,10 +28,10 @@ def describe(error: OSError) -> str:
 
 
 class Sender:
-    def __init__(self, series: Series, vip: str) -> None:
+    def __init__(self, series: Series, vips: List[str]) -> None:
         self.error = ""  # why the last mail was not acknowledged; empty: it was
         self.last_number = 0
-        self._series, self._vip = series, vip
+        self._series, self._vips = series, vips
         self._acknowledged: Dict[int, float] = {}
         self._smtp: Optional[smtplib.SMTP] = None
         self._stopping = threading.Event()
@@ -44,7 +45,7 @@ class Sender:
         """A mail that failed is never repeated, so every duplicate is the server's."""
         try:
             if not self._smtp:
-                self._smtp = smtplib.SMTP(self._vip, PORT, socket.gethostname(), ANSWER_S)
+                self._smtp = smtplib.SMTP(serving(self._vips, PORT), PORT, socket.gethostname(), ANSWER_S)
             self.last_number += 1
             # The empty sender gets no bounce and no automatic reply.
             self._smtp.sendmail("", [self._series.address], self._series.mail(self.last_number))
