@@ -40,7 +40,7 @@ endforeach()
 add_custom_target(packaging_files ALL DEPENDS ${compressed} ${manual})
 install(FILES ${manual} DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES conf/corosync.conf conf/zcsmgr.conf conf/corosync-two-node.conf conf/zcsmgr-two-node.conf
-	conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
+	conf/zcsmgr-two-sites.conf conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
 	conf/zcsmgr-postgresql.conf conf/optzimbra.res conf/optzimbra-drbd9.res
 	DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 install(PROGRAMS conf/alerts/alert-mail conf/alerts/alert-webhook conf/alerts/alert-zabbix

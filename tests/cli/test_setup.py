@@ -48,6 +48,9 @@ def words(text):
 @pytest.mark.parametrize("name, changes", [
     ("corosync.conf", {}), ("corosync-two-node.conf", {"qdevice": ""}), ("optzimbra.res", {}),
     ("optzimbra-drbd9.res", {"slots": 2}), ("zcsmgr.conf", {}), ("zcsmgr-two-node.conf", {"qdevice": ""}),
+    ("zcsmgr-two-sites.conf", {"name": "zcs-ha.got.com", "link": "", "dns_server": "10.77.3.53",
+                               "peer_vip": "172.17.19.190", "peer_network": "172.17.19.0/24",
+                               "peer_gateway": "172.17.19.1"}),
     *((f"zcsmgr-{service}.conf", {"service": service}) for service in ("mail", "postgresql", "nfs"))])
 def test_the_generated_files_have_the_settings_of_the_examples(name, changes):
     generated = files.generate(example_pair(**changes), dict.fromkeys(("astapor", "braavos"), "change-me"))

@@ -64,7 +64,7 @@ members = {name: corosync.Member(number, {0: f"172.17.18.19{number}", 1: f"192.1
 machine.corosync.nodes, machine.cluster.status = lambda host: members, lambda host: {"node": "astapor"}
 drbd.section = lambda *arguments: mock.Mock(address="192.168.10.1")
 job = mock.Mock(here=here, new=Remote(here, "braavos", False), node="braavos", review=review,
-                services=[{"stack": [{"type": "address", "ip": "172.17.18.191"}]}])
+                services=[{"stack": [{"type": "address", "ips": dict.fromkeys(members, "172.17.18.191")}]}])
 replicas = mock.Mock(sections={"optzimbra": mock.Mock(address="192.168.10.2", port=7789)})
 here.call("open_ports", [["tcp", "172.17.18.191", 25]])
 machine.Machine(job, replicas)._check_ports()

@@ -15,7 +15,8 @@ static void set_text(json_t *object, const char *key, const char *text)
 	json_object_set_new(object, key, json_string(text));
 }
 
-static json_t *describe_resource(const struct resource_config *resource)
+static json_t *describe_resource(const struct service_config *service,
+				 const struct resource_config *resource)
 {
 	json_t *object = json_pack("{s:s}", "type", config_resource_type_name(resource->type));
 
@@ -30,7 +31,14 @@ static json_t *describe_resource(const struct resource_config *resource)
 		set_text(object, "directory", resource->filesystem.directory);
 		set_text(object, "fstype", resource->filesystem.fstype);
 	} else if (resource->type == RESOURCE_ADDRESS) {
+		json_t *ips = json_object();
+
+		for (unsigned i = 0; i < service->node_count; i++)
+			set_text(ips, service->nodes[i], resource->address.of_node[i].ip);
 		set_text(object, "ip", resource->address.ip);
+		json_object_set_new(object, "ips", ips);
+	} else if (config_updates_dns(resource) && config_ocf_option(&resource->ocf, "keyfile")) {
+		set_text(object, "keyfile", config_ocf_option(&resource->ocf, "keyfile"));
 	} else if (resource->type == RESOURCE_ZIMBRA) {
 		set_text(object, "directory", resource->zimbra.directory);
 		set_text(object, "user", resource->zimbra.user);
@@ -47,7 +55,7 @@ static json_t *describe_service(const struct service_config *service)
 	for (unsigned i = 0; i < service->node_count; i++)
 		json_array_append_new(nodes, json_string(service->nodes[i]));
 	for (unsigned i = 0; i < service->resource_count; i++)
-		json_array_append_new(stack, describe_resource(&service->resources[i]));
+		json_array_append_new(stack, describe_resource(service, &service->resources[i]));
 	return json_pack("{s:s, s:o, s:o}", "name", service->name, "nodes", nodes, "stack", stack);
 }
 

@@ -210,6 +210,17 @@ def send_probes(ports: List[List[Any]]) -> List[bool]:
         return list(pool.map(_send_probe, ports))
 
 
+def time_connections(port: List[Any], count: int) -> float:
+    """The shortest of so many TCP handshakes, in milliseconds; 0 if the first fails."""
+    times = []
+    for _ in range(count):
+        began = time.monotonic()
+        if not _send_probe(port):
+            break
+        times.append(1000 * (time.monotonic() - began))
+    return min(times, default=0.0)
+
+
 def _has_probe(listener: socket.socket, deadline: float) -> bool:
     while select.select([listener], [], [], max(deadline - time.monotonic(), 0))[0]:
         if listener.recv(len(PROBE)) == PROBE:  # A running Corosync sends here too.
@@ -254,7 +265,7 @@ def lock(caller: str) -> bool:
 
 FUNCTIONS: List[Callable[..., Any]] = [prepare, run, read, write, remove, describe, entries, matches, which,
                                        is_busy, read_blocks, connect, open_ports, send_probes, close_ports,
-                                       lock, time.time, os.getenv, os.uname]
+                                       time_connections, lock, time.time, os.getenv, os.uname]
 OPERATIONS = {function.__name__: function for function in FUNCTIONS}
 
 

@@ -10,6 +10,7 @@ from base.host import Host
 from base.review import Review
 from node import network
 
+HANDSHAKES = 30  # so that not all of them meet a busy processor
 MAIL_PORTS = (25, 110, 143, 443, 465, 587, 993, 995, 7071)
 # What the clients of a new service need at least.
 SERVICE_PORTS = {"zimbra": (25, 443, 587, 993), "mail": (25, 143), "postgresql": (5432,), "nfs": (2049,)}
@@ -37,6 +38,15 @@ def closed(sender: Host, target: Host, ports: Sequence[Port]) -> List[Port]:
     finally:
         arrived = target.call("close_ports")
     return [port for port, has_arrived in zip(ports, arrived) if port in failed or not has_arrived]
+
+
+def round_trip_ms(sender: Host, target: Host, port: Port) -> float:
+    """0 if the TCP port is closed."""
+    target.call("open_ports", [port])
+    try:
+        return float(sender.call("time_connections", port, HANDSHAKES))
+    finally:
+        target.call("close_ports")
 
 
 def _firewalld_option(port: Port) -> str:

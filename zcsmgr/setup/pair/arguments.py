@@ -16,7 +16,7 @@ from pair.spec import IN_PLACE, SERVICES, Node, Spec
 
 # These describe the pair. change_answers.py has those that can change on a finished pair.
 DEFINING = ("adopt", "service", "name", "address", "link", "disk", "volume_group", "size", "meta_disk",
-            "fence", "qdevice", "watchdog", "manual", "timing")
+            "fence", "qdevice", "watchdog", "manual", "timing", "peer_address", "dns_server", "dns_key")
 NO_LINK = NO_QDEVICE = "none"
 Value = TypeVar("Value")
 
@@ -45,6 +45,13 @@ def address(text: str) -> str:
         return str(ipaddress.ip_interface(text) if "/" in text else ipaddress.ip_address(text))
     except ValueError:
         raise argparse.ArgumentTypeError(f"'{text}' is not an address such as 192.0.2.10/24") from None
+
+
+def ip(text: str) -> str:
+    try:
+        return str(ipaddress.ip_address(text))
+    except ValueError:
+        raise argparse.ArgumentTypeError(f"'{text}' is not an IP address such as 192.0.2.53") from None
 
 
 def link(text: str) -> str:
@@ -77,6 +84,9 @@ def add(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--service", choices=SERVICES)
     parser.add_argument("--name", type=host_name)
     parser.add_argument("--address", type=address)
+    parser.add_argument("--peer-address", type=address)
+    parser.add_argument("--dns-server", type=ip)
+    parser.add_argument("--dns-key", type=absolute)
     parser.add_argument("--link", type=link)
     parser.add_argument("--disk", type=node_disk, action="append", default=[])
     parser.add_argument("--volume-group", type=word)
@@ -98,6 +108,7 @@ def check_combination(options: argparse.Namespace) -> None:
             (options.manual and (options.fence or options.qdevice),
              "--manual excludes --fence and --qdevice"),
             (options.size and not options.volume_group, "--size needs --volume-group"),
+            (bool(options.dns_server) != bool(options.dns_key), "--dns-server and --dns-key need each other"),
             (options.meta_disk and not options.adopt, "--meta-disk needs --adopt"),
             (other_service and (options.adopt or options.installer),
              "--adopt and --installer are for Zimbra"),
@@ -141,6 +152,7 @@ def equivalent_flags(spec: Spec) -> List[str]:
     is_manual = not (spec.has_agents or spec.qdevice or "manual" in spec.unanswered)
     return _flags(adopt=bool(spec.adoption), service=spec.service, name=spec.name,
                   address=spec.vip_with_prefix if spec.network else spec.vip,
+                  peer_address=spec.peer_vip, dns_server=spec.dns_server, dns_key=spec.dns_key,
                   link="" if "link" in spec.unanswered else spec.link or NO_LINK,
                   disk=[(node.name, node.disk) for node in with_new_disk
                         if node.disk and not node.new_volume],

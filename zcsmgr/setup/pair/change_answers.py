@@ -14,13 +14,15 @@ from pair.spec import Pair, Spec
 CHANGEABLE = ("--timing", "--fence", "--qdevice")
 REPLACE_DISK = "attach the new disk, and run `zcsmgr replace-node NODE --disk-only --disk DEVICE` on the peer"
 OTHER_SERVICE = f"add the service to `services` in {cluster.CONFIG}, as examples.md in the manual shows"
+OTHER_VIP = (f"run `zcsmgr stop SERVICE`, edit `ip` in {cluster.CONFIG}, the DNS, and /etc/hosts on both "
+             "nodes, and run `zcsmgr copy-config`, `zcsmgr reload` and `zcsmgr start SERVICE`")
+OTHER_DNS = f"edit the resource dns in {cluster.CONFIG}, or its key, as two-sites.md in the manual shows"
 BY_HAND = {
     "--adopt": "this pair's service is highly available already, so leave the option out",
     "--service": OTHER_SERVICE,
     "--name": "rename the service itself (for Zimbra, with zmsetservername), then edit the DNS, and "
               "/etc/hosts on both nodes",
-    "--address": f"run `zcsmgr stop SERVICE`, edit `ip` in {cluster.CONFIG}, the DNS, and /etc/hosts on both "
-                 "nodes, and run `zcsmgr copy-config`, `zcsmgr reload` and `zcsmgr start SERVICE`",
+    "--address": OTHER_VIP, "--peer-address": OTHER_VIP, "--dns-server": OTHER_DNS, "--dns-key": OTHER_DNS,
     "--link": f"edit ring1_addr in {corosync.CONFIG} and `address` in RESOURCE_FILE, as manual-setup.md in "
               "the manual describes",
     "--disk": REPLACE_DISK, "--volume-group": REPLACE_DISK, "--meta-disk": REPLACE_DISK,

@@ -29,8 +29,9 @@ def _is_set_up_otherwise(options: argparse.Namespace, here: Host) -> bool:
     if not status:
         return False
     peers = [node["name"] for node in status["nodes"] if not node["self"]]
-    vips = [resource.get("address", "").partition("/")[0] for service in status["services"]
-            if options.service in (None, service["name"]) for resource in service["resources"]]
+    vips = [address.partition("/")[0] for service in status["services"]
+            if options.service in (None, service["name"]) for resource in service["resources"]
+            for address in (resource.get("address", ""), *resource.get("addresses", {}).values())]
     if (host_of(options.peer).partition(".")[0] not in peers
             or (options.address or "").partition("/")[0] not in vips):
         raise Refusal(f"{here.name} is already a node of another cluster than the one described. To add a "
@@ -76,7 +77,7 @@ def _show_command(pair: Pair, options: argparse.Namespace, title: str) -> None:
 
 def _write_files(pair: Pair, directory: str) -> str:
     generated = {os.path.join(directory, os.path.basename(file.path)): file
-                 for file in files.generate(pair.spec, pair.passwords)}
+                 for file in files.of_pair(pair)}
     for path in filter(pair.here.exists, generated):
         raise Refusal(f"{path} exists. Give --write an empty directory", "NOT_WRITTEN")
     for path, file in generated.items():

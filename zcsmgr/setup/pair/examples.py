@@ -92,20 +92,22 @@ def _edit(pair: Pair, host: Host, path: str, *argv: str) -> Action:
 
 def _settings(pair: Pair, host: Host) -> List[Action]:
     spec, write = pair.spec, partial(pair.changes.write, host)
+    networks = list(dict.fromkeys(spec.site(node).network for node in spec.nodes))
     if spec.service == "mail":
         return [_edit(pair, host, "/etc/postfix/main.cf", "postconf", f"myhostname={spec.name}",
                       "home_mailbox=Maildir/"),
                 write("/etc/dovecot/conf.d/99-zcsmgr.conf", "mail_location = maildir:~/Maildir\n")]
     if spec.service == "postgresql":
         directory = postgresql.settings_directory(spec.postgresql_version)
-        access, line = f"{directory}/pg_hba.conf", f"host all all {spec.network} scram-sha-256"
+        access = f"{directory}/pg_hba.conf"
+        lines = "\\n".join(f"host all all {network} scram-sha-256" for network in networks)
         return [write(f"{directory}/conf.d/zcsmgr.conf", "listen_addresses = '*'\n"),
-                _edit(pair, host, access, "sed", "-i", f"$a {line}", access),
+                _edit(pair, host, access, "sed", "-i", f"$a {lines}", access),
                 write("/etc/systemd/system/postgresql@.service.d/zcsmgr.conf",
                       "[Service]\nTimeoutStopSec=90\n")]
+    clients = " ".join(f"{network}(rw,fsid=1,no_subtree_check)" for network in networks)
     return [pair.changes.directory(host, "/var/lib/nfs/nfsdcld"),
-            write("/etc/exports.d/zcsmgr.exports",
-                  f"{spec.directory}/data {spec.network}(rw,fsid=1,no_subtree_check)\n"),
+            write("/etc/exports.d/zcsmgr.exports", f"{spec.directory}/data {clients}\n"),
             write("/etc/nfs.conf.d/zcsmgr.conf", "[nfsd]\nvers3 = n\n"),
             write("/etc/systemd/system/nfs-server.service.d/zcsmgr.conf", "[Service]\nExecStart=\n"
                   f'ExecStart=unshare --uts sh -c "hostname {spec.name} && exec rpc.nfsd"\n')]

@@ -45,7 +45,7 @@ def step(pair: Pair, installer: str) -> Step:
     """The installer takes the server's name from `hostname --fqdn`. DRBD needs `uname -n` unchanged, so the
     node's names move to the VIP's line of /etc/hosts meanwhile."""
     spec, here, changes = pair.spec, pair.here, pair.changes
-    names = files.host_names(spec)
+    names = files.host_names(spec, spec.nodes[0])
     own = spec.nodes[0].address
     disguised = {**names, spec.vip: names[spec.vip] + names[own]}
     disguised[own] = []

@@ -10,13 +10,13 @@ import uuid
 from typing import Callable, List, Optional, TypeVar
 
 from base.console import Console
-from base.host import Host
+from base.host import Host, absolute
 from base.review import Review
 from base.ssh import host_of
 from base.units import MIB, parse_size, round_up
 from node import disks, drbd, fence_secrets, fencing, lvm, network
 from pair import adopt_survey, arguments, former_replicas
-from pair.spec import IN_PLACE, Node, Pair
+from pair.spec import IN_PLACE, Node, Pair, Site
 
 Answer = TypeVar("Answer")
 
@@ -72,16 +72,44 @@ class Interview:
             self._missing("give the service's virtual IP with --address")
             return
         spec.vip = address.partition("/")[0]
-        for (host, node), addresses in zip(self._pair.members, self._addresses):
-            own = network.address_beside(addresses, spec.vip)
-            if not own:
-                self._pair.review.obstacle("network", host, "it has no address of its own in the network of "
-                                           f"{spec.vip}. Add one to its network configuration")
-                continue
-            node.interface, node.address, spec.network = own.interface, own.ip, str(own.network)
-            spec.gateway = spec.gateway or network.gateway(host, own)
-        if "/" in address and spec.network and address != spec.vip_with_prefix:
-            self._missing(f"the nodes' network is {spec.network}; give --address {spec.vip_with_prefix}")
+        peer_address = self._options.peer_address or self._ask_peer_address()
+        own = self._site(0, address, "--address")
+        other = self._site(1, peer_address or spec.vip, "--peer-address")
+        if other.vip != own.vip:
+            spec.peer_vip, spec.peer_network, spec.peer_gateway = other
+            spec.network, spec.gateway = own.network, own.gateway
+        else:
+            spec.network, spec.gateway = own.network or other.network, own.gateway or other.gateway
+
+    def _ask_peer_address(self) -> str:
+        here_has_it, peer_has_it = (network.address_beside(own, self._spec.vip) for own in self._addresses)
+        if peer_has_it or not here_has_it:
+            return ""
+        return self._ask("If it is at another site, the VIP there (otherwise Enter):", arguments.address,
+                         f"{self._pair.peer.name} is not in the network of {self._spec.vip}.") or ""
+
+    def _site(self, index: int, address: str, flag: str) -> Site:
+        (host, node), vip = self._pair.members[index], address.partition("/")[0]
+        own = network.address_beside(self._addresses[index], vip)
+        if not own:
+            elsewhere = ". If it is at another site, give --peer-address a VIP of its network" * index
+            self._pair.review.obstacle("network", host, "it has no address of its own in the network of "
+                                       f"{vip}. Add one to its network configuration{elsewhere}")
+            return Site(vip, "", "")
+        node.interface, node.address = own.interface, own.ip
+        site = Site(vip, str(own.network), network.gateway(host, own))
+        if "/" in address and address != site.vip_with_prefix:
+            self._missing(f"the network of {host.name} is {site.network}; give {flag} {site.vip_with_prefix}")
+        return site
+
+    def _dns(self) -> None:
+        spec = self._spec
+        spec.dns_server, spec.dns_key = self._options.dns_server or "", self._options.dns_key or ""
+        if spec.peer_vip and not spec.dns_server and not self._options.peer_address:
+            spec.dns_server = self._ask(f"The DNS server that takes updates of {spec.name} (Enter for none):",
+                                        arguments.ip) or ""
+        while spec.dns_server and not spec.dns_key:
+            spec.dns_key = self._ask("The file with its TSIG key:", absolute) or ""
 
     def _link(self) -> None:
         spec = self._spec
@@ -203,6 +231,7 @@ class Interview:
         if options.adopt:
             adopt_survey.detect(self._pair, options)
         self._service_address()
+        self._dns()
         if spec.network:
             self._link()
         else:

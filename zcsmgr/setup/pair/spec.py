@@ -34,6 +34,17 @@ class Node:
         return fencing.parse_device(self.fence) if self.fence else None
 
 
+class Site(NamedTuple):
+    """The clients' network at a node."""
+    vip: str
+    network: str
+    gateway: str
+
+    @property
+    def vip_with_prefix(self) -> str:
+        return f"{self.vip}/{self.network.partition('/')[2]}"
+
+
 class Spec:
     def __init__(self, nodes: List[Node]) -> None:
         self.nodes = nodes  # this node, then its peer
@@ -41,6 +52,10 @@ class Spec:
         self.service = "zimbra"
         self.postgresql_version = postgresql.FORMER_VERSION
         self.name = self.vip = self.network = self.link = self.gateway = ""
+        self.peer_vip = self.peer_network = self.peer_gateway = ""  # if the peer is in another network
+        self.dns_server = self.dns_key = ""
+        self.round_trip_ms = 0.0
+        self.wan_times: Dict[str, int] = {}  # what the round trip demands; empty for a pair at one site
         self.volume_group, self.size = "", 0
         self.qdevice = self.qdevice_address = self.watchdog = ""
         self.timing = "patient"
@@ -72,11 +87,16 @@ class Spec:
 
     @property
     def vip_with_prefix(self) -> str:
-        return f"{self.vip}/{self.network.partition('/')[2]}"
+        return self.site(self.nodes[0]).vip_with_prefix
 
     @property
     def has_agents(self) -> bool:
         return all(node.fence for node in self.nodes)
+
+    def site(self, node: Node) -> Site:
+        if self.peer_vip and node.name == self.nodes[1].name:
+            return Site(self.peer_vip, self.peer_network, self.peer_gateway)
+        return Site(self.vip, self.network, self.gateway)
 
     def volume(self, node: Node) -> drbd.Volume:
         return drbd.Volume(self.resource, 0, self.minor, node.disk, node.meta_disk)

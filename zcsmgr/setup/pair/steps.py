@@ -25,7 +25,7 @@ def accounts(pair: Pair) -> Accounts:
 def _prepare(pair: Pair, users: Accounts) -> Step:
     spec, changes, actions = pair.spec, pair.changes, list(users.actions)
     for host, node in pair.members:
-        actions += [network.edit_hosts(changes, host, files.host_names(spec)),
+        actions += [network.edit_hosts(changes, host, files.host_names(spec, node)),
                     changes.directory(host, spec.directory),
                     systemd.disable(changes, host, "drbd", run=["systemctl", "enable", "drbd"])]
         if node.new_volume:
@@ -44,7 +44,7 @@ def _configure(pair: Pair) -> Step:
         return changes.and_copy(changes.once(files.written_mark(file.path), write), pair.peer, file.path)
 
     return Step("Write the configuration",
-                [action for file in files.generate(pair.spec, pair.passwords) for action in install(file)])
+                [action for file in files.of_pair(pair) for action in install(file)])
 
 
 def _start_corosync(pair: Pair) -> Step:

@@ -27,6 +27,13 @@ def _changeable(spec: Spec) -> Dict[str, str]:
     return rows
 
 
+def _second_site(spec: Spec) -> Dict[str, str]:
+    if not spec.peer_vip:
+        return {}
+    update = f"{spec.dns_server} points the name at the active site" if spec.dns_server else "no DNS update"
+    return {"second site": f"VIP {spec.peer_vip}, {spec.round_trip_ms:.1f} ms away; {update}"}
+
+
 def _show(pair: Pair, rows: Dict[str, str]) -> None:
     console, notes = pair.changes.console, pair.review.notes
     console.heading("Summary")
@@ -42,10 +49,12 @@ def _show(pair: Pair, rows: Dict[str, str]) -> None:
 
 def show_setup(pair: Pair) -> None:
     spec = pair.spec
+    path = spec.link or ("the route between the sites" if spec.peer_vip else spec.network)
     _show(pair, {
         "service": f"{spec.service} as {spec.name}, with the VIP {spec.vip_with_prefix}",
+        **_second_site(spec),
         **{f"disk {node.name}": _disk(spec, node) for node in spec.nodes},
-        "replication": f"over {spec.link or spec.network}, mounted on {spec.directory}",
+        "replication": f"over {path}, mounted on {spec.directory}",
         **_changeable(spec),
         **({"downtime": "one stop and start of Zimbra"} if spec.adoption else {})})
 

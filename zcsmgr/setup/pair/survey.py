@@ -5,7 +5,7 @@ from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import (cluster, corosync, daemon, disks, drbd, fencing, lvm, network, ports, replica, system,
                   zimbra, zimbra_needs)
-from pair import adopt_survey, examples, files, generated
+from pair import adopt_survey, dns, examples, files, generated, sites
 from pair.spec import IN_PLACE, Node, Pair
 
 SMALLEST_DATA = 16 * MIB
@@ -61,17 +61,19 @@ def _check_network(pair: Pair) -> None:
         for own in network.addresses(host):
             if own.ip == node.drbd_address:
                 mtus.append(network.mtu(host, own.interface))
-            if own.ip == spec.vip and not (spec.adoption and host is pair.here):
+            if own.ip == spec.site(node).vip and not (spec.adoption and host is pair.here):
                 review.obstacle("network", host,
-                                f"{spec.vip} is one of its own addresses. The VIP must be free")
+                                f"{own.ip} is one of its own addresses. The VIP must be free")
             if own.ip in (node.address, node.link_address) and own.is_dynamic:
                 review.note(f"{host.name} has {own.ip} from DHCP. The address must never change.")
     if len(set(mtus)) > 1:
         review.obstacle("mtu", None,
                         f"the replication link has the MTUs {' and '.join(mtus)}. Make them equal")
-    if spec.network and not spec.adoption and network.is_in_use(pair.here, spec.vip):
-        review.obstacle("address-in-use", None, f"another machine answers for {spec.vip}. Choose a free VIP")
-    if spec.network and not spec.link:
+    for host, vip, is_new in ((pair.here, spec.vip, spec.network and not spec.adoption),
+                              (pair.peer, spec.peer_vip, spec.peer_network)):
+        if is_new and network.is_in_use(host, vip):
+            review.obstacle("address-in-use", None, f"another machine answers for {vip}. Choose a free VIP")
+    if spec.network and not spec.link and not spec.peer_vip:
         review.note("The nodes have no second link. When the switch restarts, they lose each other, and a "
                     "node may be fenced. Add a direct cable, and give its network with --link.")
 
@@ -148,6 +150,8 @@ def _check_before_first_change(pair: Pair) -> None:
     _check_network(pair)
     if all(node.address for node in pair.spec.nodes):
         _check_ports(pair)
+        sites.measure(pair)
+        sites.check_third_vote(pair)
     _check_service(pair)
     _note_timing(pair)
 
@@ -163,6 +167,8 @@ def check(pair: Pair) -> None:
         adopt_survey.check(pair)
     if not record.has(files.written_mark(cluster.CONFIG)):
         _check_fencing(pair)
+    if spec.name and not record.has(files.written_mark(dns.KEY)):
+        dns.check(pair)
     if not pair.review.obstacles:
         generated.check(pair)
         if not (spec.has_agents and spec.qdevice):

@@ -72,7 +72,8 @@ def _plan(job: Job, status: cluster.Json, host_key: List[Action]) -> Plan:
     if machine:
         machine.check()
     job.review.conclude()
-    paths = [path for path in job.layout["files"] if here.exists(path) and (machine or "drbd" in path)]
+    keys = [one["keyfile"] for one in cluster.resources(job.services, "ocf") if "keyfile" in one]
+    paths = [path for path in job.layout["files"] + keys if here.exists(path) and (machine or "drbd" in path)]
     copies = [*replicas.edits, *(job.changes.copy(here, job.new, path) for path in paths)]
     steps = (machine.steps(copies) if machine else
              [Step("Copy the configuration", copies), replicas.metadata_step(), replicas.connect_step()])

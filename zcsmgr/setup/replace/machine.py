@@ -23,6 +23,9 @@ class Machine:
         self._units = [resource["unit"] for resource in cluster.resources(job.services, "systemd")]
         self._directories = [resource["directory"]
                              for resource in cluster.resources(job.services, "filesystem")]
+        # Each VIP on the other nodes, and on the new one, which may be at another site.
+        self._vips = {ip: resource["ips"][job.node] for resource in cluster.resources(job.services, "address")
+                      for node, ip in resource["ips"].items() if node != job.node}
         self._accounts = Accounts(job.review, job.changes, [job.here, job.new])
         self._fence_edits: List[Action] = []
 
@@ -55,9 +58,8 @@ class Machine:
         if server and not network.reaches(job.new, server, int(number or corosync.QNETD_PORT)):
             job.review.obstacle("firewall", job.new, f"it cannot reach the quorum server {server} at TCP "
                                 f"{number or corosync.QNETD_PORT}. Check its routes, and both firewalls")
-        for resource in cluster.resources(job.services, "address") if wanted else []:
-            ports.note_clients(job.review, job.here, job.new, wanted[0].address,
-                               ports.served(job.new, resource["ip"]))
+        for vip in self._vips if wanted else []:
+            ports.note_clients(job.review, job.here, job.new, wanted[0].address, ports.served(job.new, vip))
 
     def _change_fence_device(self) -> None:
         job, path = self._job, self._job.options.password_file
@@ -120,12 +122,12 @@ class Machine:
 
     def _host_names(self) -> Dict[str, List[str]]:
         """This node's lines of /etc/hosts for the nodes and the VIPs."""
-        ours = {resource["ip"] for resource in cluster.resources(self._job.services, "address")}
+        ours = {*self._vips, *self._vips.values()}
         ours.update(address for member in self._members.values() for address in member.addresses.values())
         names: Dict[str, List[str]] = {}
         for row in map(tagged_lines.host_fields, self._job.here.text(network.HOSTS).splitlines()):
             if row and row[0] in ours:
-                names.setdefault(row[0], []).extend(row[1:])
+                names.setdefault(self._vips.get(row[0], row[0]), []).extend(row[1:])
         return names
 
     def _prepare(self) -> Step:

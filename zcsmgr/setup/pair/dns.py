@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The DNS update that makes the service's name follow it from site to site."""
+from typing import List
+
+from base import conf
+from base.host import Host
+from base.outcome import Refusal
+from pair.spec import Pair, Spec
+
+AGENT = "heartbeat:dnsupdate"
+AGENT_PATH = "/usr/lib/ocf/resource.d/heartbeat/dnsupdate"
+KEY = "/etc/zcsmgr/dns.key"
+TTL_S = 30
+# nsupdate reads its key only from a file. The commands are $1.
+UPDATE = """umask 077; key=$(mktemp -p /run) || exit; trap 'rm -f "$key"' EXIT; cat >"$key"
+printf '%s' "$1" | nsupdate -t 20 -k "$key\""""
+
+
+def resources(spec: Spec) -> List[conf.Group]:
+    if not spec.dns_server:
+        return []
+    options = dict(hostname=spec.name, ip={node.name: spec.site(node).vip for node in spec.nodes}, ttl=TTL_S,
+                   server=spec.dns_server, keyfile=KEY)
+    return [dict(type="ocf", name="dns", agent=AGENT, optional=True, options=options)]
+
+
+def key(pair: Pair) -> str:
+    """nsupdate cannot read a byte order mark."""
+    return pair.here.text(pair.spec.dns_key).lstrip("\ufeff")
+
+
+def _require_own_record(spec: Spec, host: Host) -> None:
+    answer = host.attempt("dig", "+short", f"@{spec.dns_server}", f"{spec.name}.", "A")
+    if answer.code != 0:
+        raise Refusal(f"the DNS server {spec.dns_server} does not answer. Check --dns-server, and the "
+                      "firewall for port 53")
+    foreign = sorted(set(answer.output.split()) - {spec.vip, spec.peer_vip})
+    if foreign:
+        raise Refusal(f"{spec.name} leads to {', '.join(foreign)}, which the update would replace with a "
+                      "VIP. Delete that record. If a router translates the VIPs, leave --dns-server and "
+                      "--dns-key out, and follow two-sites.md in the manual")
+
+
+def _require_update(pair: Pair, host: Host) -> None:
+    """Deletes a record that cannot exist. That tests the key and the zone's policy, and changes nothing."""
+    spec = pair.spec
+    commands = f"server {spec.dns_server}\nupdate delete {spec.name} A 0.0.0.0\nsend\n"
+    result = host.attempt("sh", "-c", UPDATE, "sh", commands, stdin=key(pair))
+    # Without a usable key, nsupdate sends the update unsigned, and its error may quote the key.
+    if "could not read key" in result.errors:
+        raise Refusal(f"{spec.dns_key} is not a key as `tsig-keygen` prints it")
+    if result.code != 0:
+        raise Refusal(f"{spec.dns_server} does not let it update {spec.name} ({result.message}). Add the key "
+                      "to the server, and grant it that name in the zone's update-policy")
+
+
+def check(pair: Pair) -> None:
+    """Before the key is installed."""
+    spec, review = pair.spec, pair.review
+    if not spec.dns_server:
+        if spec.peer_vip:
+            review.note(f"Nothing will lead clients to {spec.peer_vip} after a failover. Give --dns-server "
+                        "and --dns-key, or add your provider's agent, as two-sites.md in the manual shows.")
+    elif not spec.peer_vip or ":" in spec.vip + spec.peer_vip:
+        review.obstacle("dns", None, "--dns-server needs --peer-address, and both VIPs must be IPv4")
+    elif not key(pair):
+        review.obstacle("dns", pair.here, f"{spec.dns_key} is missing or empty. Save the output of "
+                        "`tsig-keygen` there")
+    else:
+        for host in pair.hosts:
+            with review.collecting("dns", host):
+                if not (host.exists(AGENT_PATH) and host.which("nsupdate") and host.which("dig")):
+                    raise Refusal("install resource-agents and bind9-dnsutils (on Enterprise Linux: "
+                                  f"bind-utils), for {AGENT_PATH}, dig and nsupdate")
+                _require_own_record(spec, host)
+                _require_update(pair, host)
