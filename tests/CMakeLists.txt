@@ -160,7 +160,7 @@ foreach(source ${lab_tests})
 	add_pytest(lab.${theme} lab lab ${source})
 endforeach()
 set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
-	PROPERTIES ${long})
+	lab.sites PROPERTIES ${long})
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
 	lab.zimbra_races PROPERTIES ${long})

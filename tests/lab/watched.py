@@ -35,6 +35,7 @@ class Watched:
     MAILS_A_SECOND = 20
     MAILS_AFTER_BURST = 20
     MAIL_TIMEOUT = 2  # seconds for each of the mail server's answers
+    MAIL_OPTIONS = ()  # of mail/witness
     SUITE = ("master", "zmconfigd")
 
     def until(self, what, condition, seconds=30.0, pause=0.05):

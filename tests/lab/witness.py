@@ -19,7 +19,7 @@ class Witness:
         self.process = subprocess.Popen(
             lab.client_command("/usr/bin/python3", WITNESS, "send", "--log", self.log,
                                "--rate", str(rate), "--timeout", str(lab.MAIL_TIMEOUT),
-                               "--calm-rate", str(lab.MAILS_AFTER_BURST)),
+                               "--calm-rate", str(lab.MAILS_AFTER_BURST), *lab.MAIL_OPTIONS),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             start_new_session=True, preexec_fn=lab.enter_cgroup("outside"))
 
@@ -74,7 +74,7 @@ class Witness:
         self.process.communicate(timeout=20)
 
     def count(self, node):
-        """What is in the mailboxes and the queue on that node; call it after stop()."""
+        """What is in the mailboxes and the queue on that node, of what was acknowledged so far."""
         result = self.lab.exec(node, "/usr/bin/python3", WITNESS, "verify", "--log", self.log,
                                "--wait", "20", check=False)
         return json.loads(result.stdout)
@@ -82,5 +82,5 @@ class Witness:
     def fetch(self):
         """What its owner finds in the mailbox over IMAP; call it after stop()."""
         result = self.lab.client("/usr/bin/python3", WITNESS, "fetch", "--log", self.log,
-                                 check=False, timeout=180)
+                                 *self.lab.MAIL_OPTIONS, check=False, timeout=180)
         return json.loads(result.stdout)

@@ -81,6 +81,7 @@ class Session:
 
 class BareMachines(machines.Machines):
     MAILS_A_SECOND = 0.2
+    KERNEL = "lab.bare tsc=reliable"  # the TSC is QEMU's fastest clock
 
     def _make_release(self, directory):
         write(self.path("package", "DEBIAN", "control"), CONTROL)
@@ -115,7 +116,7 @@ class BareMachines(machines.Machines):
             speed_up(root)
 
     def up(self):
-        super().up(kernel=["lab.bare tsc=reliable"] * THIRD)  # the TSC is QEMU's fastest clock
+        super().up(kernel=[self.KERNEL] * THIRD)
         self.start_qnetd()
         self.client("sysctl", "-q", "net.ipv4.ip_forward=1")  # a router that refuses at once
         for node in self.nodes:
@@ -189,8 +190,8 @@ class BareMachines(machines.Machines):
 
 
 @contextlib.contextmanager
-def bare_machines():
-    lab = BareMachines(f"{machines.BASE}-bare-{os.getpid()}")
+def bare_machines(kind=BareMachines):
+    lab = kind(f"{machines.BASE}-bare-{os.getpid()}")
     try:
         lab.up()
         yield lab

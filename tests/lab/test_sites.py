@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A pair at two sites that share no network, with a client that goes by name. tests/bench/sites has the
+other failures, and their downtime."""
+
+import contextlib
+import json
+import re
+
+import pytest
+
+import wan
+from sites_cluster import KEY, TTL_S, SitesCluster, hosts
+from wan import VIPS
+
+CONFIG = "/etc/zcsmgr/zcsmgr.conf"
+NO_DNS = f"to {wan.DNS}"  # for the nodes; the client is at the DNS server's site
+
+
+@pytest.fixture(scope="module")
+def kind():
+    return SitesCluster
+
+
+@contextlib.contextmanager
+def edited(lab, node, path, edit):
+    text = lab.exec(node, "cat", path).stdout
+    assert edit(text) != text
+    lab.put(node, path, edit(text))
+    try:
+        yield
+    finally:
+        lab.put(node, path, text)
+
+
+def problems(lab, node=1):
+    return "\n".join(f"{one['finding']} {one['object']}: {one['text']}" for one in lab.findings(node)
+                     if one["finding"] != "ok")
+
+
+def resource(lab, node, name):
+    return next(one for one in lab.service(node)["resources"] if one["name"] == name)
+
+
+def test_check_measures_the_round_trip_and_finds_no_problem(lab):
+    text = "\n".join(one["text"] for one in lab.findings(2) if one["object"] == "sites")
+    assert 7 < float(re.search(r"replicas is ([\d.]+) ms", text)[1]) < 20
+    assert "private link or a VPN" in text and "at neither site" in text
+    assert problems(lab) == ""
+
+
+def test_check_names_the_habits_of_one_site(lab):
+    def one_site(text):
+        text = re.sub(r'ip = { astapor = "172.17.18.190";.*?};', 'ip = "172.17.18.190";', text)
+        return re.sub(r"optional = true;|server = .*|watchdog = .*", "", text)
+
+    with edited(lab, 2, CONFIG, one_site), edited(
+            lab, 2, "/etc/drbd.d/optzimbra.res",
+            lambda text: re.sub(r"ping-timeout \d+", "ping-timeout 5", text)):
+        found = problems(lab, 2)
+    for advice in ("give 'ip' a value for each node", "set optional = true", "set option 'server'",
+                   "failover then waits for `zcsmgr confirm-down`", "Set `net { ping-timeout 1"):
+        assert advice in found
+
+
+def test_a_standby_with_the_active_nodes_hosts_file_or_without_the_key_is_reported(lab):
+    with edited(lab, 2, "/etc/hosts", lambda _: hosts(VIPS[1])):
+        lab.exec(2, "mv", KEY, "/etc/key")
+        found = problems(lab)
+        lab.exec(2, "mv", "/etc/key", KEY)
+        assert f"no name that leads to {VIPS[2]} on braavos" in found
+        assert "error zimbra/dns" in found
+        assert not lab.service(1)["failover"]["ready"]
+    assert problems(lab) == ""
+
+
+def test_a_restart_of_the_daemon_keeps_the_dns_resource(lab):
+    lab.kill(1, "zcsmgrd")
+    lab.wait_back(1)
+    lab.until("the resource is adopted", lambda: lab.news(1, "PROBED_UP"))
+    lab.zcsmgr(1, "start", "zimbra")
+    assert resource(lab, 1, "dns")["state"] == "up"
+    assert lab.news(1, "OPTIONAL_FAILED") == []
+
+
+def test_a_dns_server_that_is_away_degrades_the_service_and_stops_no_mail(lab, mail):
+    servers, failures = lab.suite(1), mail.failures()
+    with lab.dropping(NO_DNS):
+        lab.until("the failure is shown", lambda: resource(lab, 2, "dns")["failed_on"] == ["astapor"], 60, 1)
+        assert "DEGRADED" in lab.zcsmgr(2, "status", check=False).stdout
+    lab.until("the update is retried", lambda: lab.news(1, "OPTIONAL_RESTARTED"), 90, 1)
+    assert (lab.suite(1), mail.failures()) == (servers, failures)
+
+
+def test_crash_test_follows_the_vip_and_fails_if_the_name_does_not(lab):
+    def crash_test():
+        lab.wait_ready(2)
+        return json.loads(lab.zcsmgr(2, "--json", "crash-test", "--move", "--yes", check=False,
+                                     timeout=300).stdout)
+
+    passed = crash_test()
+    assert passed["result"] == "done" and "TTL" in passed["text"], passed
+    assert [outage["clients"]["smtp"]["state"] for outage in passed["outages"]] == ["back"] * 2
+    with lab.dropping(f"iif site2 {NO_DNS}"):
+        failed = crash_test()
+    assert failed["result"] == "failed" and "resource dns has failed on braavos" in failed["text"], failed
+
+
+def test_the_name_follows_the_service_from_a_dark_site_and_back(lab, mail):
+    lab.wait_ready(2)
+    lab.lose_power(1)
+    lab.wait_active(2, seconds=150)
+    assert lab.record() == VIPS[2]
+    mail.flows(TTL_S + 20)
+    lab.restore_power(1)
+    lab.wait_back(1, 90)
+    vip = resource(lab, 1, "address")
+    assert vip["address"] == f"{VIPS[2]}/24"
+    assert vip["addresses"] == {"astapor": f"{VIPS[1]}/24", "braavos": f"{VIPS[2]}/24"}
+    lab.wait_sync()
+    lab.wait_ready(2)
+    lab.zcsmgr(2, "move", "zimbra", "astapor")
+    assert lab.record() == VIPS[1]
