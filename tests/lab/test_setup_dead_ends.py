@@ -71,6 +71,12 @@ def only_obstacle(hosts, options):
     return obstacle["text"]
 
 
+def add_package(machine, name, status, provides="nothing"):
+    machine.shell("mkdir -p /var/lib/dpkg/updates /var/lib/dpkg/info\n"
+                  f"echo 'Package: {name}\nStatus: {status}\nProvides: {provides}\nVersion: 1\n"
+                  "Architecture: all\nMaintainer: none\nDescription: none\n' >>/var/lib/dpkg/status")
+
+
 def mount_writable(machine):
     machine.shell(f"mount -t ext4 {machine.disk} /mnt; touch /mnt/mail; umount /mnt")
 
@@ -200,6 +206,18 @@ def test_what_an_installer_has_left_is_accepted_or_named(hosts):
     hosts.here.shell("mkdir -p /var/lib/dpkg/updates /var/lib/dpkg/info\n"
                      f"cp {hosts.folder}/status /var/lib/dpkg")
     hosts.here.shell(only_obstacle(hosts, hosts.answers).split("`")[1])
+    hosts.setup(f"{hosts.answers} --dry-run", 0)
+
+
+def test_a_standby_has_the_packages_without_their_files(hosts):
+    add_package(hosts.peer, "zimbra-core", "hold ok installed")
+    hosts.peer.shell("mkdir /opt/zimbra.packages\n"
+                     "echo '1: INSTALL SESSION COMPLETE' >/opt/zimbra.packages/.install_history")
+    hosts.setup(f"{hosts.answers} --dry-run", 0)
+    hosts.peer.shell("rm -r /opt/zimbra.packages; mkdir -p /opt/zimbra/store")
+    assert "may hold mail" in only_obstacle(hosts, hosts.answers)
+    hosts.peer.shell("rmdir /opt/zimbra/store")
+    hosts.peer.shell(only_obstacle(hosts, hosts.answers).split("`")[1])
     hosts.setup(f"{hosts.answers} --dry-run", 0)
 
 

@@ -102,10 +102,26 @@ def _require_no_mail(host: Host) -> None:
         installer_state.require_no_data(host, HOME)
 
 
+def _standby_history(host: Host) -> str:
+    return host.text(f"{HOME}/.install_history") or host.text(f"{PACKAGE_FILES}/.install_history")
+
+
+def _check_package_files(review: Review, host: Host) -> None:
+    """With packages but no history, the installer attempts an upgrade, and writes the history of a configured
+    server. HOME would then look as if it held mail."""
+    names = sorted(packages(host))
+    if "zimbra-core" in names and not _standby_history(host):
+        remove = "dpkg --purge --force-hold" if has_dpkg(host) else "rpm --erase"
+        review.obstacle("installer", host, "Zimbra's packages are installed, but their files are neither in "
+                        f"{HOME} nor in {PACKAGE_FILES}, so the installer would attempt an upgrade. Remove "
+                        f"them: `{remove} {' '.join(names)}`")
+
+
 def check_standby(review: Review, host: Host) -> None:
     system.check_smtp_port(review, host)
     with review.collecting("data", host):
         _require_no_mail(host)
+        _check_package_files(review, host)  # Its advice is only for a machine without mail.
 
 
 def installer_script(installer: str, *options: str) -> str:
@@ -125,9 +141,7 @@ class Standby:
                 if not name.startswith(DNS_CACHE)}
 
     def _is_installed(self) -> bool:
-        history = self._host.text(f"{HOME}/.install_history") or self._host.text(
-            f"{PACKAGE_FILES}/.install_history")
-        is_complete = history.rpartition("INSTALL SESSION ")[2].startswith("COMPLETE")
+        is_complete = _standby_history(self._host).rpartition("INSTALL SESSION ")[2].startswith("COMPLETE")
         return is_complete and "zimbra-core" in packages(self._host)
 
     def _install(self) -> None:
