@@ -209,6 +209,20 @@ def test_what_an_installer_has_left_is_accepted_or_named(hosts):
     hosts.setup(f"{hosts.answers} --dry-run", 0)
 
 
+def test_a_link_a_user_and_a_broken_mail_server_that_the_installer_refuses(hosts):
+    for name in ("install.sh", "packages/zimbra-mta_10.1.deb"):
+        write(hosts.folder / "zcs" / name, "", 0o755)
+    options = f"{hosts.answers} --installer {hosts.folder}/zcs"
+    add_package(hosts.peer, "postfix", "install ok half-configured", "mail-transport-agent")
+    add_package(hosts.peer, "exim4", "deinstall ok config-files", "mail-transport-agent")
+    hosts.peer.shell("mkdir /opt/big; ln -s big /opt/zimbra; useradd -M -U -u 6995 -s /bin/bash zimbra")
+    link, user, server = (one["text"] for one in hosts.setup(f"{options} --yes", 1)["obstacles"])
+    assert "/opt/zimbra is a symbolic link" in link and "/home/zimbra" in user and "purge postfix`" in server
+    hosts.peer.shell("rm /opt/zimbra; dpkg --purge postfix; usermod -d /opt/zimbra -s /bin/sh zimbra")
+    hosts.peer.shell(only_obstacle(hosts, options).split("`")[1])
+    hosts.setup(f"{options} --dry-run", 0)
+
+
 def test_a_standby_has_the_packages_without_their_files(hosts):
     add_package(hosts.peer, "zimbra-core", "hold ok installed")
     hosts.peer.shell("mkdir /opt/zimbra.packages\n"

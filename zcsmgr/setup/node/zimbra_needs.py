@@ -9,7 +9,7 @@ from base import tagged_lines
 from base.host import Host
 from base.review import Review
 from base.units import GIB, MIB, format_size
-from node import network, system, zimbra
+from node import accounts, network, system, zimbra
 
 STORE_SIZE, TMP_SIZE = 5 * GIB, 100 * MIB  # free, as install.sh demands
 STORE_DISK_SIZE = 6 * GIB  # leaves STORE_SIZE after ext4's own structures and reserve
@@ -24,10 +24,10 @@ def _free(host: Host, path: str) -> int:
 
 
 def _mail_servers(host: Host) -> List[str]:
-    """The installer looks for them only with dpkg."""
+    """The installer looks for them only with dpkg, and also counts one whose installation has failed."""
     rows = host.attempt("dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Provides}\n").output
-    return [name for name in re.findall(r"^installed (\S+) .*mail-transport-agent", rows, re.M)
-            if name != MTA]
+    return [name for status, name in re.findall(r"^(\S+) (\S+) .*mail-transport-agent", rows, re.M)
+            if name != MTA and status not in ("not-installed", "config-files")]
 
 
 def _check_localhost(review: Review, host: Host) -> None:
@@ -38,6 +38,23 @@ def _check_localhost(review: Review, host: Host) -> None:
     if names and not names[0].startswith("localhost"):
         review.obstacle("installer", host, f"in {network.HOSTS}, Zimbra's installer needs localhost as the "
                         f"first name of 127.0.0.1. Move {names[0]} behind it")
+
+
+def _check_links(review: Review, host: Host) -> None:
+    """The installer refuses them only on systems with dpkg."""
+    for path in (os.path.dirname(zimbra.HOME), zimbra.HOME):
+        if host.succeeds("test", "-L", path) and zimbra.has_dpkg(host):
+            review.obstacle("installer", host, f"{path} is a symbolic link, which Zimbra's installer "
+                            "refuses. Replace it with a directory")
+
+
+def _check_user(review: Review, host: Host) -> None:
+    """Setup keeps a user that exists."""
+    row = accounts.table(host, "passwd").get(zimbra.USER)
+    if row and (row[accounts.HOME], os.path.basename(row[accounts.SHELL])) != (zimbra.HOME, "bash"):
+        review.obstacle("installer", host, f"Zimbra's installer refuses the user {zimbra.USER} with the home "
+                        f"{row[accounts.HOME]} and the shell {row[accounts.SHELL]}. If nobody logs in with "
+                        f"that name: `usermod -d {zimbra.HOME} -s /bin/bash {zimbra.USER}`")
 
 
 def offered(installer: str) -> List[str]:
@@ -59,6 +76,8 @@ def check(review: Review, host: Host, wanted: Collection[str], disk_size: Option
         return
     system.check_programs(review, host, {"/usr/bin/perl": "perl", "tar": "tar"})
     _check_localhost(review, host)
+    _check_links(review, host)
+    _check_user(review, host)
     if _free(host, "/tmp") < TMP_SIZE:
         review.obstacle("installer", host, f"Zimbra's installer needs {format_size(TMP_SIZE)} free in /tmp")
     if disk_size and disk_size < STORE_DISK_SIZE:
