@@ -177,7 +177,7 @@ def test_replace_node_probes_the_ports_of_the_running_cluster(hosts):
 def test_zcsmgrs_groups_give_their_ids_to_zimbras_and_etc_hosts_shows_what_is_disabled(hosts):
     for machine in hosts.both:
         machine.shell("sed -i -E '/^zcs(adm|view):/d' /etc/group /etc/gshadow")
-    hosts.here.shell("useradd -U -u 6995 zimbra; useradd -U -u 6994 postfix\n"
+    hosts.here.shell("useradd -U -u 6995 -d /opt/zimbra -s /bin/bash zimbra; useradd -U -u 6994 postfix\n"
                      "printf '10.0.0.9 zcs-ha#old\\n2001:db8::190 zcs-ha.got.com\\n' >>/etc/hosts")
     hosts.peer.shell("groupadd -g 6995 zcsadm; groupadd -g 6994 zcsview")
     before = hosts.state()
