@@ -13,7 +13,7 @@ enum {
 	TCP_PAUSES = 1 + 2 + 4,
 	RESERVE_PERCENT = 50,
 	/* Of a delivery to Zimbra's store; see `tests/bench/durability --round-trips`. */
-	MAIL_ROUND_TRIPS = 10,
+	MAIL_ROUND_TRIPS = 8,
 };
 
 const char round_trip_privacy[] = "DRBD sends the data unencrypted, so its traffic between the "
