@@ -216,9 +216,14 @@ set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 3000 LABELS platform C
 add_test(NAME fuzz COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 
-add_test(NAME cli COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider ${without_web} .
-	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli)
-set_tests_properties(cli PROPERTIES TIMEOUT 900 LABELS cli
+# In two parts that begin early: in one, it would outlast the rest of the short suite by minutes.
+file(GLOB crash_test_files CONFIGURE_DEPENDS cli/test_crash_test*.py)
+add_test(NAME cli COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider ${without_web}
+	--ignore-glob=*/test_crash_test*.py .)
+add_test(NAME cli.crash_test COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider
+	${crash_test_files})
+set_tests_properties(cli cli.crash_test PROPERTIES TIMEOUT 900 LABELS cli ${long}
+	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # Agents that need no server of their own; the others are tried by `tests/ocf/agents --all`.
@@ -257,6 +262,6 @@ set_tests_properties(vm.smoke.pair vm.smoke.adopt PROPERTIES FIXTURES_REQUIRED i
 # What tests/run does without an option: every layer once, within minutes. The rest is for --long.
 get_directory_property(short TESTS)
 list(FILTER short INCLUDE REGEX "^unit\\.")
-list(APPEND short sim.scenarios sim.lonely cli lab.cluster lab.move lab.scenarios.power
+list(APPEND short sim.scenarios sim.lonely cli cli.crash_test lab.cluster lab.move lab.scenarios.power
 	check.docs check.format check.layering check.ownership check.scripts)
 set_property(TEST ${short} APPEND PROPERTY LABELS short)
