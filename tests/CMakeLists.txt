@@ -93,8 +93,11 @@ add_test(NAME sim.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenar
 set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
+# Exploring the models takes minutes and runs no code of the product, so it is among the slow tests.
+add_test(NAME model.names COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/model/check --names)
+set_tests_properties(model.names PROPERTIES TIMEOUT 60 LABELS sim)
 add_test(NAME model COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/model/check)
-set_tests_properties(model PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+set_tests_properties(model PROPERTIES TIMEOUT 1800 LABELS vm ${busy})
 
 # The lab's own programs.
 set(LAB_BIN ${CMAKE_BINARY_DIR}/lab)
