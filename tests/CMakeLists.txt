@@ -212,9 +212,10 @@ add_test(NAME package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/package/check)
 set_tests_properties(package PROPERTIES TIMEOUT 900 LABELS smoke FIXTURES_REQUIRED image
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
-# The oldest release on which all of it can be tried. It waits for a mirror and for its own tests.
+# The oldest release on which all of it can be tried. It builds everything twice, so it is among the
+# slow tests.
 add_test(NAME platform.bullseye COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/platforms bullseye)
-set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 3000 LABELS platform COST 300)
+set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 3000 LABELS vm ${busy})
 
 add_test(NAME fuzz COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
@@ -250,17 +251,15 @@ endforeach()
 add_executable(cluster_probe lab/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
 
-# In every long run, on real kernels: the code that rewrites a server's disks. These two boot
-# machines of their own, and run side by side after all other tests.
+# In every long run, on real kernels: the code that rewrites a server's disks. It boots machines of
+# its own, after all other tests. vm.adopt does not fit beside it on two processors.
 get_directory_property(before TESTS)
 add_pytest(vm.smoke.pair smoke vm
 	test_setup.py::test_one_command_leads_from_blank_disks_to_a_passed_crash_test
 	test_setup.py::test_the_disk_grows_while_mail_is_served
 	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
-add_pytest(vm.smoke.adopt smoke vm
-	test_adopt.py::test_a_logical_volume_is_adopted_after_a_failed_attempt_and_released_again)
-set_tests_properties(vm.smoke.pair vm.smoke.adopt PROPERTIES FIXTURES_REQUIRED image
-	RESOURCE_LOCK "" PROCESSORS 1 DEPENDS "${before}")
+set_tests_properties(vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image
+	TIMEOUT 2400 RESOURCE_LOCK "" PROCESSORS 1 DEPENDS "${before}")
 
 # What tests/run does without an option: every layer once, within minutes. The rest is for --long.
 get_directory_property(short TESTS)
