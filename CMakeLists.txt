@@ -59,30 +59,26 @@ set_source_files_properties(common/helper_program.c PROPERTIES
 zcsmgr_folder(core zcsmgr/core)
 target_include_directories(core PRIVATE common common/config)
 # A cluster in virtual time around the very core of the daemon.
-zcsmgr_folder(simulator zcsmgr/simulator core common)
+zcsmgr_folder(simulator zcsmgr/tools/simulator core common)
 # Timers of the main loop, and a thread for what would block it.
-zcsmgr_folder(loop zcsmgr/loop common PkgConfig::QB pthread)
-zcsmgr_folder(cluster zcsmgr/cluster loop PkgConfig::COROSYNC PkgConfig::QB pthread)
-zcsmgr_folder(resource zcsmgr/resource common PkgConfig::MOUNT PkgConfig::MNL PkgConfig::EXPAT)
-set_source_files_properties(zcsmgr/resource/drbd/drbd_validate_handler.c PROPERTIES
+zcsmgr_folder(loop zcsmgr/lib/loop common PkgConfig::QB pthread)
+zcsmgr_folder(cluster zcsmgr/lib/cluster loop PkgConfig::COROSYNC PkgConfig::QB pthread)
+zcsmgr_folder(resource zcsmgr/lib/resource common PkgConfig::MOUNT PkgConfig::MNL PkgConfig::EXPAT)
+set_source_files_properties(zcsmgr/lib/resource/drbd/drbd_validate_handler.c PROPERTIES
 	COMPILE_DEFINITIONS ZCSMGR_SBIN_DIR="${CMAKE_INSTALL_FULL_SBINDIR}")
 if(has_systemd)
 	target_link_libraries(resource PUBLIC PkgConfig::SYSTEMD)
 endif()
-zcsmgr_folder(fencing zcsmgr/fencing loop common pthread)
+zcsmgr_folder(fencing zcsmgr/lib/fencing loop common pthread)
 # What must be alike on every node.
-zcsmgr_folder(host zcsmgr/host resource common)
+zcsmgr_folder(host zcsmgr/lib/host resource common)
 # How children are made, held and killed.
-zcsmgr_folder(process zcsmgr/process loop resource fencing common PkgConfig::QB pthread)
-# What is written to disk: the journal, the state file.
-zcsmgr_folder(record zcsmgr/record process loop core common PkgConfig::QB pthread)
-# What people and other nodes ask and are told.
-zcsmgr_folder(control zcsmgr/control record core cluster loop common PkgConfig::QB)
+zcsmgr_folder(process zcsmgr/lib/process loop resource fencing common PkgConfig::QB pthread)
 # What `zcsmgr check` looks at.
-zcsmgr_folder(check zcsmgr/check process core cluster resource host fencing common)
+zcsmgr_folder(check zcsmgr/tools/check process core cluster resource host fencing common)
 # The glue between the core, corosync and all of these.
-zcsmgr_folder(daemon zcsmgr/daemon control record process core cluster loop resource host
-	fencing common PkgConfig::QB pthread)
+zcsmgr_folder(daemon zcsmgr/daemon process core cluster loop resource host fencing common
+	PkgConfig::QB pthread)
 
 # Version, wire protocol and commit, for --version.
 set(version_source ${CMAKE_BINARY_DIR}/this_version.c)
@@ -96,11 +92,11 @@ add_dependencies(this_version find_commit)
 add_executable(zcsmgrd zcsmgr/daemon/main.c)
 target_link_libraries(zcsmgrd PRIVATE daemon this_version)
 # What `zcsmgrd --check` runs.
-add_executable(zcsmgr-check zcsmgr/check/main.c)
+add_executable(zcsmgr-check zcsmgr/tools/check/main.c)
 target_link_libraries(zcsmgr-check PRIVATE check)
 add_dependencies(zcsmgrd zcsmgr-check)
 # What it asks Zimbra's own tools, and the fix that it names.
-set(zimbra_check ${PROJECT_SOURCE_DIR}/zcsmgr/resource/zimbra/check)
+set(zimbra_check ${PROJECT_SOURCE_DIR}/zcsmgr/lib/resource/zimbra/check)
 file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 foreach(name zimbra-check zimbra-enable-sync)
 	file(CREATE_LINK ${zimbra_check}/${name} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} SYMBOLIC)
@@ -112,27 +108,27 @@ target_link_libraries(zcsmgr PRIVATE cli this_version)
 # Of the resources it only asks DRBD, and needs none of their libraries.
 target_link_options(zcsmgr PRIVATE LINKER:--as-needed)
 # What a package asks before it is removed.
-add_executable(zcsmgr-removable zcsmgr/removal/main.c)
+add_executable(zcsmgr-removable zcsmgr/tools/removable/main.c)
 target_link_libraries(zcsmgr-removable PRIVATE cli)
 target_link_options(zcsmgr-removable PRIVATE LINKER:--as-needed)
 
 # What `zcsmgr simulate` runs.
-add_executable(zcsmgr-simulate zcsmgr/simulate/main.c)
+add_executable(zcsmgr-simulate zcsmgr/tools/simulator/main.c)
 target_link_libraries(zcsmgr-simulate PRIVATE cli simulator)
 target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
 add_dependencies(zcsmgr zcsmgr-simulate)
 
 # What `zcsmgr setup`, `replace-node`, `grow`, `verify` and `import` run.
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
 
 # The status for browsers and Prometheus, as a program and a package of its own.
 if(has_web)
 	include(cmake/embed.cmake)
-	zcsmgr_folder(web zcsmgr/web cli common PkgConfig::MICROHTTPD)
-	zcsmgr_embed(${CMAKE_BINARY_DIR}/web/assets.h ${PROJECT_SOURCE_DIR}/zcsmgr/web/style.css
-		${PROJECT_SOURCE_DIR}/zcsmgr/web/renew.js)
+	zcsmgr_folder(web zcsmgr/tools/web cli common PkgConfig::MICROHTTPD)
+	zcsmgr_embed(${CMAKE_BINARY_DIR}/web/assets.h ${PROJECT_SOURCE_DIR}/zcsmgr/tools/web/style.css
+		${PROJECT_SOURCE_DIR}/zcsmgr/tools/web/renew.js)
 	target_include_directories(web PRIVATE ${CMAKE_BINARY_DIR}/web)
-	add_executable(zcsmgr-web zcsmgr/web/main.c)
+	add_executable(zcsmgr-web zcsmgr/tools/web/main.c)
 	target_link_libraries(zcsmgr-web PRIVATE web this_version)
 	target_link_options(zcsmgr-web PRIVATE LINKER:--as-needed)
 endif()
@@ -147,7 +143,7 @@ install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-install(DIRECTORY zcsmgr/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
+install(DIRECTORY zcsmgr/tools/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
 	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
 
 # What service managers need. Generated, since it names where the programs are.

@@ -10,7 +10,7 @@ import tempfile
 from typing import NamedTuple
 
 SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path.append(os.path.join(SOURCE, "zcsmgr", "setup"))
+sys.path.append(os.path.join(SOURCE, "zcsmgr", "tools", "setup"))
 from pair.files import TIMINGS  # noqa: E402
 
 ZCSIM = os.path.join(os.environ.get("ZCSMGR_BUILD", os.path.join(SOURCE, "build")), "bin", "zcsim")

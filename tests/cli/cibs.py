@@ -6,7 +6,7 @@ from typing import Any, Dict, List, NamedTuple, Sequence
 
 from conftest import ZCSMGR, run
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr" / "setup"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/tools/setup"))
 from importer import command  # noqa: E402
 from importer.command import text_of  # noqa: E402
 from importer.daemon_rules import DaemonRules  # noqa: E402

@@ -9,7 +9,7 @@ import pytest
 
 SOURCE = pathlib.Path(__file__).parents[2]
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(SOURCE / "zcsmgr/setup"))
+sys.path.insert(0, str(SOURCE / "zcsmgr/tools/setup"))
 from importer import limits  # noqa: E402
 
 

@@ -12,7 +12,7 @@ import pytest
 from conftest import run
 
 SOURCE = pathlib.Path(__file__).parents[2]
-sys.path.append(str(SOURCE / "zcsmgr" / "setup"))
+sys.path.append(str(SOURCE / "zcsmgr/tools/setup"))
 from base import tagged_lines  # noqa: E402
 from base.changes import Changes  # noqa: E402
 from base.console import Console  # noqa: E402
@@ -92,7 +92,7 @@ def test_a_wrong_command_line_is_explained(command, message):
                           ("grow", "grow.py")])
 def test_the_help_lists_exactly_the_options(verb, path):
     listed = re.findall(r"^  (--[\w-]+)", run(verb, "-h").stdout.partition("Options of every")[0], re.M)
-    source = (SOURCE / "zcsmgr" / "setup" / path).read_text()
+    source = (SOURCE / "zcsmgr/tools/setup" / path).read_text()
     parsed = re.findall(r'"(--[\w-]+)"', source.partition("plan.add_arguments")[2].partition("\n\n")[0])
     assert sorted(listed) == sorted(parsed + ["--dry-run", "--yes"])
 

@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/setup"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/tools/setup"))
 from base.outcome import Refusal  # noqa: E402
 from base.units import MIB  # noqa: E402
 from node import drbd, zimbra  # noqa: E402

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Shows what zcsmgr/cluster/ tells: every callback as one JSON object a line on standard output,
+ * Shows what lib/cluster/ reports: every callback as one JSON object a line on standard output,
  * what it logs on standard error. Commands on standard input, one a line:
  *   send TEXT    one message
  *   burst N      messages 0 to N - 1 at once, from one callback

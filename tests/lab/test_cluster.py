@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""zcsmgr/cluster/ against real corosync on two nodes: what it tells, and when."""
+"""zcsmgr/lib/cluster/ against real corosync on two nodes: what it tells, and when."""
 import errno
 import json
 import os

@@ -14,7 +14,7 @@ from setup_hosts import TOOLS, Hosts
 from stock_server import StockHosts
 
 PRELUDE = f"""
-import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{HERE}/../../zcsmgr/setup")
+import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{HERE}/../../zcsmgr/tools/setup")
 from base.console import Console
 from base.host import Host
 from base.outcome import Failure

@@ -12,7 +12,7 @@ from cluster import SOURCE, read, run
 
 
 def client_hello():
-    source = read(os.path.join(SOURCE, "zcsmgr", "resource", "health", "health_protocol.c"))
+    source = read(os.path.join(SOURCE, "zcsmgr", "lib", "resource", "health", "health_protocol.c"))
     strings = re.findall(r'"(.*)"', source.partition("client_hello[] =")[2].partition(";")[0])
     return "".join(strings).encode().decode("unicode_escape").encode("latin-1")
 

@@ -100,7 +100,7 @@ def test_start_does_not_insist_without_up_to_date_data(pair, a):
 
 
 def test_only_a_loss_that_was_accepted_is_forced(pair):
-    resource = nodes.ROOT / "zcsmgr" / "resource" / "drbd"
+    resource = nodes.ROOT / "zcsmgr/lib/resource/drbd"
     text = "".join(source.read_text() for source in resource.glob("drbd*.[ch]"))
     text = re.sub(r"/\*.*?\*/", "", text, flags=re.S)  # comments may name the option
     assert text.count("--force") == 1

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `zcsmgr config-layout FILE`: prints what the program in zcsmgr/setup/ needs to know of a
+ * `zcsmgr config-layout FILE`: prints what the program in zcsmgr/tools/setup/ needs to know of a
  * zcsmgr.conf, so that the file has only one parser. This is no interface for users.
  *
  * {"services": [{"name", "nodes": [NAME...], "stack": [RESOURCE...]}...],

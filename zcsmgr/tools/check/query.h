@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * `zcsmgr internal-query SUBJECT ARGUMENT...`: applies the daemon's rules for the program in
- * zcsmgr/setup/, which has no copy of them. It needs no daemon, changes nothing, and prints one
- * JSON object. This is no interface for users, but the caller may be another node with another
+ * zcsmgr/tools/setup/, which has no copy of them. It needs no daemon, changes nothing, and prints
+ * one JSON object. This is no interface for users, but the caller may be another node with another
  * version.
  *
  * fence-agent AGENT OPTION...

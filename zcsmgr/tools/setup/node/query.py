@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Asks zcsmgr for the daemon's rules, so that they are written only once. No daemon needs to run.
 
-zcsmgr/check/query.h describes the queries."""
+zcsmgr/tools/check/query.h describes the queries."""
 import json
 import re
 from typing import Any, Dict, Iterable, List, NamedTuple, Optional

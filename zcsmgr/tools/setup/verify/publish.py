@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Brings a changed result into the status of all nodes. `zcsmgr check` makes the daemons exchange their
-findings, and zcsmgr/check/check_verification.c makes a finding of the record."""
+findings, and zcsmgr/tools/check/check_verification.c makes a finding of the record."""
 from typing import Set
 
 from base.console import Console
