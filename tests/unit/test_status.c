@@ -613,6 +613,16 @@ static void nobody_is_served_from_a_frozen_disk(void **state)
 	assert_int_equal(users(), USERS_NOT_SERVED);
 }
 
+static void an_outage_does_not_end_before_the_state_of_drbd_is_known(void **state)
+{
+	(void)state;
+	assert_int_equal(users_evidence_now(&situation, &status, 0), EVIDENCE_SERVED);
+	status.services[0].storage_known[0] = false;
+	assert_int_equal(users_evidence_now(&situation, &status, 0), EVIDENCE_NONE);
+	config.services[0].resources[0].type = RESOURCE_FILESYSTEM;
+	assert_int_equal(users_evidence_now(&situation, &status, 0), EVIDENCE_SERVED);
+}
+
 static void how_long_it_lasts_is_counted_from_the_first_observation(void **state)
 {
 	struct users followed[CONFIG_SERVICES] = {{0}};
@@ -931,6 +941,7 @@ int main(void)
 		TEST(what_a_monitor_says_of_what_is_up_is_shown),
 		TEST(what_the_active_node_reports_is_known_here),
 		TEST(nobody_is_served_from_a_frozen_disk),
+		TEST(an_outage_does_not_end_before_the_state_of_drbd_is_known),
 		TEST(a_late_answer_does_not_begin_the_time_anew),
 		TEST(how_long_it_lasts_is_counted_from_the_first_observation),
 		TEST(disks_that_are_not_right_are_shown),

@@ -128,6 +128,10 @@ enum users_evidence users_evidence_now(const struct situation *situation,
 		return service->phase == PHASE_ACTIVE ? EVIDENCE_FROZEN : EVIDENCE_DOWN;
 	if (has_why(service, REASON_WHY_CARRIER, service->holder))
 		return EVIDENCE_DOWN;
+	/* A new daemon adopts a service before DRBD's monitor reports whether I/O is suspended. */
+	if (situation->config->services[index].resources[0].type == RESOURCE_DRBD &&
+	    !service->storage_known[holder])
+		return EVIDENCE_NONE;
 	return state == USERS_IN_DOUBT && is_failing(situation, status, index, holder)
 		       ? EVIDENCE_FAILING
 		       : EVIDENCE_SERVED;
