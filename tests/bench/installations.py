@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The installations that tests/bench/pacemaker compares: zcsmgr and Pacemaker, each on two nodes alone and
-with a quorum device. All have the same machines, Corosync times, BMCs and fence agent."""
+with a quorum device. All have the same machines, Corosync times, BMCs and fence agent. zcsmgr has the times
+of conf/, and Pacemaker gives a stalled active node as long to come back."""
 
 import json
 import os
@@ -17,22 +18,19 @@ import machines  # noqa: E402
 import cluster  # noqa: E402
 import pacemaker_cluster  # noqa: E402
 import qnetd  # noqa: E402
+import shipped  # noqa: E402
 from cluster import NAMES, read, run, until, write  # noqa: E402
 from managers import BY_HAND, ByHand, Stage, Zcsmgr  # noqa: E402
 from on_machines import say  # noqa: E402
 
 BMC_S = 4  # from the request until the power is off
 GATEWAY = "172.17.18.10"  # the client's host stands in for the router
-CONTINUE_ALONE_S = 60
-WATCHDOG_S = 5
-# The shortest that sbd accepts: it distrusts a quorum device whose sync_timeout is longer.
-SBD_WATCHDOG_S = 6
-PRIORITY_DELAY_S = 15
 # A fenced node stays off, since a reboot would make the failover wait for the power-on, too. An emulated
 # machine looks overloaded, and Pacemaker would run only one action at a time.
-PROPERTIES = "property stonith-enabled=true stonith-action=off load-threshold=1000%"
-TWO_NODES_CRM = f"{PROPERTIES} priority-fencing-delay={PRIORITY_DELAY_S}s\n"
-QDEVICE_CRM = f"""{PROPERTIES} stonith-watchdog-timeout={2 * SBD_WATCHDOG_S}s
+PROPERTIES = ("property stonith-enabled=true stonith-action=off load-threshold=1000% "
+              f"priority-fencing-delay={shipped.STALL_GRACE_S}s")
+TWO_NODES_CRM = f"{PROPERTIES}\n"
+QDEVICE_CRM = f"""{PROPERTIES} stonith-watchdog-timeout={2 * shipped.WATCHDOG_S}s
 primitive watchdog stonith:fence_watchdog
 fencing_topology astapor: fence_astapor watchdog braavos: fence_braavos watchdog
 """
@@ -45,17 +43,18 @@ class Servers(Stage):
 
     def _service_and_fencing(self) -> str:
         """With the default time limits, which Pacemaker has, too."""
-        return re.sub(r"\s*(start|stop)_timeout = \d+;", "", super().zcsmgr_conf())
+        return (re.sub(r"\s*(start|stop)_timeout = \d+;", "", super().zcsmgr_conf()) +
+                f"stall_grace = {shipped.STALL_GRACE_S};\n")
 
     def zcsmgr_conf(self) -> str:
         return (self._service_and_fencing() + f'gateway = "{GATEWAY}";\n'
-                f"continue_alone_after = {CONTINUE_ALONE_S};\n")
+                f"continue_alone_after = {shipped.CONTINUE_ALONE_S};\n")
 
     def qdevice_files(self) -> dict[str, str]:
         return {"/etc/corosync/corosync.conf":
                 self.corosync_conf().replace("\ttwo_node: 1\n", qnetd.device(short=True)),
                 "/etc/zcsmgr/zcsmgr.conf": self._service_and_fencing() +
-                f'watchdog = {{ device = "/dev/watchdog"; timeout = {WATCHDOG_S}; }};\n'}
+                f"watchdog = {{ timeout = {shipped.WATCHDOG_S}; lease = {shipped.LEASE_S}; }};\n"}
 
     def _make_disks(self) -> None:
         super()._make_disks()
@@ -66,9 +65,7 @@ class Servers(Stage):
         self._replace_on_opt("/conf/main.cf", self.path("main.cf"))
 
     def begin(self) -> None:
-        # With programs at fixed addresses the emulator starts them a third faster. Pacemaker's agents
-        # start hundreds.
-        self.up(token=1000, kernel=("norandmaps", "norandmaps"))
+        self.up(token=shipped.TOKEN_MS)
         self.options.update(bmc_s=BMC_S, slow_boot=True)
         write(self.path("lab.json"), json.dumps(self.options))
         for node in self.nodes:
@@ -153,7 +150,7 @@ def pacemaker(lab: Servers, qdevice: bool) -> None:
     if qdevice:
         # `systemctl enable` would reload systemd three times, which takes long in emulation.
         lab.both("sh", "-ec", "systemctl add-requires corosync.service sbd.service; "
-                 f"sed -i '/^SBD_WATCHDOG_TIMEOUT=/s/=.*/={SBD_WATCHDOG_S}/' /etc/default/sbd")
+                 f"sed -i '/^SBD_WATCHDOG_TIMEOUT=/s/=.*/={shipped.WATCHDOG_S}/' /etc/default/sbd")
         lab.add_qdevice()
     text = read(os.path.join(HERE, "guest", "pacemaker-tuned.crm"))
     pacemaker_cluster.begin(lab, text=text + (QDEVICE_CRM if qdevice else TWO_NODES_CRM), at_boot=False)
