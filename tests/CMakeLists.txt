@@ -252,14 +252,15 @@ add_executable(cluster_probe lab/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
 
 # In every long run, on real kernels: the code that rewrites a server's disks. It boots machines of
-# its own, after all other tests. vm.adopt does not fit beside it on two processors.
+# its own, after all other tests.
 get_directory_property(before TESTS)
 add_pytest(vm.smoke.pair smoke vm
+	test_setup.py::test_a_server_is_adopted_and_rolled_back_while_mail_is_served
 	test_setup.py::test_one_command_leads_from_blank_disks_to_a_passed_crash_test
 	test_setup.py::test_the_disk_grows_while_mail_is_served
 	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
 set_tests_properties(vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image
-	TIMEOUT 2400 RESOURCE_LOCK "" PROCESSORS 1 DEPENDS "${before}")
+	TIMEOUT 3000 RESOURCE_LOCK "" PROCESSORS 1 DEPENDS "${before}")
 
 # What tests/run does without an option: every layer once, within minutes. The rest is for --long.
 get_directory_property(short TESTS)

@@ -22,6 +22,7 @@ OPTIONS = (f"--link 10.77.2.0/24 --fence astapor={FENCE[1]} --fence braavos={FEN
            "--password-file /root/bmc --installer /root/zcs --yes")
 NEW_PAIR = f"zcsmgr setup braavos --name zcs-ha.got.com --address 172.17.18.190 {OPTIONS}"
 ADOPT = f"zcsmgr setup braavos --adopt --qdevice {qnetd.ADDRESS} {OPTIONS}"
+PLAIN_SERVER = "cat /etc/fstab; findmnt /opt/zimbra; ls /etc/rc3.d/*zimbra"  # what a rollback restores
 CONTROL = "Package: zimbra-core\nVersion: 10.1\nArchitecture: all\nMaintainer: none\nDescription: stand-in\n"
 
 
@@ -119,9 +120,21 @@ class BareMachines(machines.Machines):
         super().up(kernel=[self.KERNEL] * THIRD)
         self.start_qnetd()
         self.client("sysctl", "-q", "net.ipv4.ip_forward=1")  # a router that refuses at once
+        self._finish_first_boot()
+
+    def _finish_first_boot(self):
         for node in self.nodes:
             self.wait_up(node)
         self.shell(2, "userdel zimbra; sync")
+
+    def reset(self):
+        """Both nodes return to the disks that they first booted from."""
+        for node in self.nodes:
+            self.crash(node)
+        for node in self.nodes:
+            self._make_machine(node)
+            self.boot(node)
+        self._finish_first_boot()
 
     def wait_up(self, node, seconds=300):
         super().wait_up(node, seconds)

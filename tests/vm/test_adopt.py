@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from bare import ADOPT, Session, bare_machines
+from bare import ADOPT, PLAIN_SERVER, Session, bare_machines
 from machines import VIP
 from stage import audited, counted
 
@@ -81,8 +81,7 @@ def move_to_peer(lab):
 def test_a_logical_volume_is_adopted_after_a_failed_attempt_and_released_again(built):
     install(built, "mkfs.ext4 -q")
     command = f"{ADOPT} --volume-group vg0"
-    plain = "cat /etc/fstab; findmnt /opt/zimbra; ls /etc/rc3.d/*zimbra"
-    before = built.shell(1, plain)
+    before = built.shell(1, PLAIN_SERVER)
     with audited(built), counted(built, "adoption in place", built.MAILS_A_SECOND) as mail:
         built.shell(1, f"mkdir -p /etc/network; echo 'address {VIP}/24' >/etc/network/interfaces")
         answer = json.loads(Session(built, VIP,
@@ -92,7 +91,7 @@ def test_a_logical_volume_is_adopted_after_a_failed_attempt_and_released_again(b
         built.shell(1, "rm /etc/network/interfaces; touch /var/tmp/fail-on-drbd\n"
                     f"sed -i '2i {FAIL_ON_DRBD}' /opt/zimbra/libexec/zmldapctl")
         assert "running without DRBD again" in built.type(command).finish(2)
-        assert built.shell(1, plain) == before
+        assert built.shell(1, PLAIN_SERVER) == before
         mail.flows()
 
         built.shell(1, "rm /var/tmp/fail-on-drbd /var/tmp/calls")
@@ -105,7 +104,7 @@ def test_a_logical_volume_is_adopted_after_a_failed_attempt_and_released_again(b
 
         built.type("zcsmgr setup braavos --undo --yes").finish()
         assert_files_equal(built, 2, 1)
-        assert built.shell(1, plain) == before
+        assert built.shell(1, PLAIN_SERVER) == before
 
 
 def test_a_directory_is_adopted_by_copy_even_if_the_terminal_closes(built):

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The life of a pair: set up with one command, grown, and given a new node and a new disk. In this order."""
+"""An adoption and its rollback. Then the life of a new pair on the same machines: set up with one command,
+grown, and given a new node and a new disk. In this order."""
 
 import json
 
 import pytest
 
-from bare import FENCE, NEW_PAIR, THIRD, bare_machines
+from bare import ADOPT, FENCE, NEW_PAIR, PLAIN_SERVER, THIRD, bare_machines
 from stage import audited, counted
 
 COMMAND = f"{NEW_PAIR} --volume-group vg0 --size 300M --qdevice volantis --crash-test"
@@ -27,12 +28,30 @@ def mail(built, request):
         yield mails
 
 
+@pytest.fixture
+def single_server(built):
+    built.install_single_server("mkfs.ext4 -q")
+    yield
+    built.reset()
+    built.make_volume_group(1, 2)
+
+
 def traces(lab):
     return [lab.shell(node, TRACES) for node in lab.nodes]
 
 
 def filesystem_mb(lab):
     return int(lab.shell(lab.wait_holder(), "df -m --output=size /opt/zimbra").split()[1])
+
+
+def test_a_server_is_adopted_and_rolled_back_while_mail_is_served(built, single_server, mail):
+    before = built.shell(1, PLAIN_SERVER)
+    built.type(f"{ADOPT} --volume-group vg0").finish()
+    assert built.shell(1, "findmnt -no SOURCE /opt/zimbra") == "/dev/drbd0\n"
+    built.wait_sync(seconds=300)
+    mail.flows()
+    built.type("zcsmgr setup braavos --undo --yes").finish()
+    assert built.shell(1, PLAIN_SERVER) == before
 
 
 def test_a_dry_run_changes_nothing(built):
