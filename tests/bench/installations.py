@@ -43,8 +43,7 @@ class Servers(Stage):
 
     def _service_and_fencing(self) -> str:
         """With the default time limits, which Pacemaker has, too."""
-        return (re.sub(r"\s*(start|stop)_timeout = \d+;", "", super().zcsmgr_conf()) +
-                f"stall_grace = {shipped.STALL_GRACE_S};\n")
+        return re.sub(r"\s*(start|stop)_timeout = \d+;", "", super().zcsmgr_conf())
 
     def zcsmgr_conf(self) -> str:
         return (self._service_and_fencing() + f'gateway = "{GATEWAY}";\n'

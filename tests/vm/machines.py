@@ -120,9 +120,9 @@ class Machines(cluster.Cluster):
 """
         if self.options["mode"] == "recommended":
             text = text.replace("  stack =", f"  carrier_grace = {shipped.CARRIER_GRACE_S};\n  stack =")
-            text += (f"stall_grace = {shipped.STALL_GRACE_S};\n"
-                     f"watchdog = {{ timeout = {shipped.WATCHDOG_S}; lease = {shipped.LEASE_S}; }};\n")
+            text += f"watchdog = {{ timeout = {shipped.WATCHDOG_S}; lease = {shipped.LEASE_S}; }};\n"
         if self.options["mode"] in ("fencing", "recommended"):
+            text += f"stall_grace = {shipped.STALL_GRACE_S};\n"
             entries = [f'  {{ node = "{NAMES[node - 1]}"; agent = "fence_ipmilan";\n'
                        f'    options = {{ ip = "10.77.3.10{node}"; username = "zcsmgr"; '
                        f'password = "{BMC_PASSWORD}"; lanplus = true; cipher = 3; }}; }}'
