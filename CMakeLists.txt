@@ -120,6 +120,8 @@ add_dependencies(zcsmgr zcsmgr-simulate)
 
 # What `zcsmgr setup`, `replace-node`, `grow`, `verify` and `import` run.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
+# What zcsmgrd runs for `zcsmgr recover-split-brain`.
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/lost_mail ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/lost_mail SYMBOLIC)
 
 # The status for browsers and Prometheus, as a program and a package of its own.
 if(has_web)
@@ -143,7 +145,7 @@ install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-install(DIRECTORY zcsmgr/tools/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
+install(DIRECTORY zcsmgr/tools/lost_mail zcsmgr/tools/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
 	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
 
 # What service managers need. Generated, since it names where the programs are.

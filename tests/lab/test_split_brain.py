@@ -6,6 +6,7 @@ import json
 import pytest
 
 from alarms import Watch
+from cluster import BUILD
 from netfs_util import command
 from stage import audited, counted, reset
 from telling import telling
@@ -128,4 +129,19 @@ def test_what_would_be_lost_is_shown_and_only_then_discarded(parted, told, tmp_p
     mail.flows()
     assert lab.pids(1, "master") == suite
     lab.zcsmgr(1, "move", "zimbra", NAMES[1])
+    mail.flows()
+
+
+def test_a_node_without_python_names_the_fix_and_still_recovers(parted):
+    lab, mail = parted
+    # The lab needs Python itself, so only the helper gets the exit code of a missing program.
+    helper = f"{BUILD}/bin/lost_mail/main.py"
+    lab.exec(2, "sh", "-ec", f"echo 'exit(127)' >/run/lab/missing; mount --bind /run/lab/missing {helper}")
+    try:
+        shown = " ".join(recover(lab, 1, "--discard", NAMES[1], "--yes").stdout.split())
+    finally:
+        lab.exec(2, "umount", helper)
+    assert f"Cannot list the changes: {NAMES[1]} has no python3; install the package python3" in shown
+    until("the replicas are in sync", lambda: all(
+        side["link"] == "Connected" and side["disk"] == "UpToDate" for side in storages(lab, 1)))
     mail.flows()
