@@ -29,7 +29,14 @@
 #include "steps.h"
 #include "storing.h"
 
+#include <assert.h>
 #include <string.h>
+
+static struct service *service_at(struct core *core, int index)
+{
+	assert(model_is_service(core, index));
+	return &core->services[index];
+}
 
 static void apply_event(struct core *core, const struct core_event *event)
 {
@@ -59,18 +66,18 @@ static void apply_event(struct core *core, const struct core_event *event)
 		outcome_take(core, event->operation.id, event->operation.outcome);
 		break;
 	case CORE_WATCH:
-		monitoring_take(core, &core->services[event->watch.service], event->watch.resource,
+		monitoring_take(core, service_at(core, event->watch.service), event->watch.resource,
 				event->watch.verdict);
 		break;
 	case CORE_STORAGE:
-		replica_storage(core, &core->services[event->storage.service],
+		replica_storage(core, service_at(core, event->storage.service),
 				&event->storage.storage);
 		break;
 	case CORE_CARRIER:
-		carrier_take(core, &core->services[event->carrier.service], event->carrier.ok);
+		carrier_take(core, service_at(core, event->carrier.service), event->carrier.ok);
 		break;
 	case CORE_NEEDS:
-		needs_take(core, &core->services[event->needs.service], event->needs.unmet);
+		needs_take(core, service_at(core, event->needs.service), event->needs.unmet);
 		break;
 	case CORE_GATEWAY:
 		carrier_gateway(core, event->gateway.reached);
@@ -124,6 +131,9 @@ static void begin(struct core *core)
  */
 void core_step(struct core *core, const struct core_event *event, struct core_update *update)
 {
+	assert(core->update == NULL); /* no step within a step */
+	assert(event->type <= CORE_DETACH);
+	assert(event->type != CORE_STAGED || !event->staged.ok || event->staged.config);
 	update->message_count = update->operation_count = update->cancel_count = 0;
 	update->fence_count = update->reply_count = update->record_count = 0;
 	update->records_dropped = 0;
@@ -180,6 +190,7 @@ void core_settings(struct core *core, const struct core_settings *settings)
 	int new_index[CORE_NODES];
 	unsigned count = core->settings.node_count;
 
+	assert(core->update == NULL && settings->node_count <= CORE_NODES);
 	memcpy(nodes, core->nodes, sizeof(nodes));
 	memset(core->nodes, 0, sizeof(core->nodes));
 	core->settings = *settings;

@@ -11,6 +11,8 @@
 #include "verbs.h"
 #include "view.h"
 
+#include <assert.h>
+
 /* clang-format off */
 const struct verb verbs[] = {
 	/*                          refusal               begin               intent and its value   advance */
@@ -71,6 +73,8 @@ void command_accept(struct core *core, const struct core_command *command)
 	struct command about = waiting; /* what a refusal is about */
 	enum reason_code refusal;
 
+	assert(command->verb < CORE_VERBS);
+	assert(command->service == CORE_NONE || model_is_service(core, command->service));
 	if (core->ending.shutdown || core->ending.detaching) {
 		refuse(core, &about, REASON_REFUSED_SHUTDOWN, core->self);
 		return;

@@ -16,6 +16,8 @@
 #include "update.h"
 #include "view.h"
 
+#include <assert.h>
+
 enum {
 	RESEND_MS = 2000,      /* an acquire that was not delivered by then is sent again */
 	AWAIT_FIRST_MS = 3000, /* for a preferred node to get ready */
@@ -40,6 +42,8 @@ static void record_clearance(struct core *core, struct service *service, const u
 
 static void try_to_acquire(struct core *core, struct service *service, const uint8_t *cleared)
 {
+	assert(service->local.phase == PHASE_STOPPED && service->op.id == 0);
+	assert(view_settled(core) && view_quorate(core));
 	if (service->acquire.sent_ms != 0 &&
 	    !update_is_due(core, service->acquire.sent_ms + RESEND_MS))
 		return;

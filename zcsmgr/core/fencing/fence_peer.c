@@ -42,6 +42,8 @@
 #include "update.h"
 #include "view.h"
 
+#include <assert.h>
+
 /* Whether our own promotion is in progress. */
 static bool is_promoting(const struct service *service)
 {
@@ -259,6 +261,7 @@ void fence_peer_called(struct core *core, const struct core_event *event)
 				    .asked_ms = core->now_ms,
 				    .deadline_ms = event->fence_peer.deadline_ms};
 
+	assert(model_is_service(core, event->fence_peer.service));
 	log_call(core, &call, REASON_FENCE_PEER_ASKED, 0);
 	for (unsigned i = 0; i < HANDLER_CALLS; i++) {
 		if (core->handler_calls.slots[i].used)

@@ -45,6 +45,8 @@ bool fence_agent_call(struct core *core, int index, enum core_fence_action actio
 	struct node *node = &core->nodes[index];
 	struct core_fence *fence;
 
+	assert(index >= 0 && (unsigned)index < core->settings.node_count);
+	assert(action != FENCE_OFF || index != core->self);
 	assert(node->agent.id == 0);
 	if (core->update->fence_count == CORE_FENCES) {
 		core->update->again = true;

@@ -24,6 +24,11 @@ int model_node_named(const struct core *core, const char *name)
 	return CORE_NONE;
 }
 
+bool model_is_service(const struct core *core, int index)
+{
+	return index >= 0 && (unsigned)index < core->services_used;
+}
+
 bool model_lists(const struct service *service, int node)
 {
 	assert(node >= 0 && node < CORE_NODES);

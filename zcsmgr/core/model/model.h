@@ -210,4 +210,7 @@ static inline uint64_t model_later(uint64_t a_ms, uint64_t b_ms)
 	return a_ms > b_ms ? a_ms : b_ms;
 }
 
+/* Whether an event may name that index. An event may outlive a service that a reload removes. */
+bool model_is_service(const struct core *core, int index);
+
 #endif

@@ -21,6 +21,7 @@ bool update_is_due(struct core *core, uint64_t at_ms)
 struct reason update_reason(const struct core *core, enum reason_code code,
 			    const struct service *service, int resource, int node, uint64_t number)
 {
+	assert(node >= CORE_NONE && node < CORE_NODES);
 	return (struct reason){
 		.code = code,
 		.service = service ? service->index : CORE_NONE,

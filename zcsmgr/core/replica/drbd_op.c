@@ -2,6 +2,7 @@
 /* DRBD operations such as outdate and resume: one at a time, beside the resource operations. */
 #include "drbd_op.h"
 
+#include "phase.h"
 #include "update.h"
 
 #include <assert.h>
@@ -18,6 +19,11 @@ bool drbd_op_begin(struct core *core, struct service *service, enum operation op
 {
 	struct core_operation *wanted;
 
+	/* Only a replica that is not in use may lose its data or its right to be promoted. */
+	assert((operation != OPERATION_DISCARD && operation != OPERATION_OUTDATE) ||
+	       service->replica.storage.role == STORAGE_SECONDARY);
+	assert(operation != OPERATION_DISCARD || phase_is_idle(service));
+	assert(operation != OPERATION_RESUME || phase_claims(service->local.phase));
 	assert(service->drbd_op.id == 0);
 	if (!update_is_due(core, service->drbd_op.next_ms))
 		return false;

@@ -14,6 +14,8 @@
 #include "shrink.h"
 #include "steps.h"
 
+#include <assert.h>
+
 /* Above a frozen disk no resource answers until the peer is back. That is not a failure. */
 static bool is_monitored(const struct service *service, int resource)
 {
@@ -51,6 +53,7 @@ void monitoring_take(struct core *core, struct service *service, int resource, e
 {
 	bool repairable = failures_repairable(service, resource);
 
+	assert(resource >= 0 && resource < CONFIG_RESOURCES);
 	if (core_is_left_alone(core, service->index, resource) ||
 	    shrink_has_taken(service, resource))
 		return;

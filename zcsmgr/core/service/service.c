@@ -20,6 +20,8 @@
 #include "service_table.h"
 #include "silence.h"
 
+#include <assert.h>
+
 enum { STOP_RETRY_MS = 5000 };
 
 struct trigger {
@@ -41,6 +43,7 @@ void service_hold(struct core *core, struct service *service, uint64_t epoch)
 
 void service_stop(struct core *core, struct service *service, unsigned goal, enum after_stop after)
 {
+	assert(after != AFTER_RELEASE || goal == 0);
 	if (service->local.phase == PHASE_ACTIVE) /* a restart's downtime begins now */
 		service->stack.started_ms = core->now_ms;
 	/* The operator may have started the higher resources, so they are stopped, too. */
@@ -61,6 +64,8 @@ void service_stop(struct core *core, struct service *service, unsigned goal, enu
 
 void service_release(struct core *core, struct service *service)
 {
+	/* A peer may start the service as soon as the release is delivered. */
+	assert(phase_claims(service->local.phase) && !phase_is_at_work(service));
 	service->stack.superseded = false;
 	service->start.by_interlock = false;
 	service->durable->held_epoch = 0;
@@ -80,6 +85,7 @@ void service_lower(struct core *core, struct service *service)
 {
 	int resource = (int)--service->stack.up;
 
+	assert(resource >= 0);
 	optional_settled(service, resource);
 	update_record(core, REASON_STOPPED_STEP, service, resource, core->self,
 		      core->now_ms - service->op.since_ms);
@@ -371,6 +377,7 @@ void service_event(struct core *core, struct service *service, enum service_even
 	enum core_phase phase = service->local.phase;
 	struct trigger trigger = {.event = event, .resource = resource, .outcome = outcome};
 
+	assert(phase <= PHASE_STOPPING && event < SERVICE_EVENTS);
 	if (core->update->cell_count < CORE_CELLS) {
 		core->update->cells[core->update->cell_count].phase = (uint8_t)phase;
 		core->update->cells[core->update->cell_count++].event = (uint8_t)event;

@@ -27,6 +27,8 @@ static struct core_operation *run(struct core *core, struct service *service,
 {
 	struct core_operation *wanted;
 
+	assert(operation != OPERATION_START || service->local.phase == PHASE_STARTING ||
+	       service->local.phase == PHASE_ACTIVE);
 	assert(service->op.id == 0);
 	assert(resource < service->config->resource_count);
 	if (core->update->operation_count == CORE_OPERATIONS) {
@@ -72,6 +74,7 @@ void steps_start(struct core *core, struct service *service)
 {
 	struct core_operation *start = run(core, service, OPERATION_START, service->stack.up);
 
+	assert(service->local.phase == PHASE_STARTING);
 	if (!start)
 		return;
 	if (holds_up_others(service) && start->timeout_ms > OPTIONAL_MS)
@@ -88,6 +91,7 @@ void steps_repair(struct core *core, struct service *service, int resource)
 {
 	struct core_operation *start = run(core, service, OPERATION_START, (unsigned)resource);
 
+	assert(service->local.phase == PHASE_ACTIVE);
 	if (!start)
 		return;
 	service->op.repairing = true;
@@ -107,6 +111,7 @@ bool steps_in_place(struct core *core, struct service *service, enum operation o
 
 void steps_stop(struct core *core, struct service *service)
 {
+	assert(service->local.phase == PHASE_STOPPING && service->stack.up > service->stop.goal);
 	if (!run(core, service, OPERATION_STOP, service->stack.up - 1) || service->stop.failed)
 		return;
 	service->op.stop_since_ms = core->now_ms;
@@ -118,6 +123,7 @@ void steps_stop_leftover(struct core *core, struct service *service)
 	struct core_operation *stop;
 	unsigned top = CONFIG_RESOURCES - 1;
 
+	assert(service->local.phase == PHASE_UNKNOWN && service->adoption.leftovers != 0);
 	while (!(service->adoption.leftovers & 1U << top))
 		top--;
 	stop = run(core, service, OPERATION_STOP, top);
