@@ -8,52 +8,78 @@
 
 static const char *pick(const char *const *names, size_t count, unsigned value)
 {
-	return value < count ? names[value] : "?";
+	return value < count && names[value] ? names[value] : "?";
 }
 
 #define PICK(names, value) pick(names, sizeof(names) / sizeof((names)[0]), (unsigned)(value))
 
 const char *names_operation(enum operation operation)
 {
-	static const char *const names[] = {"probe",  "start",	 "stop",      "detect", "outdate",
-					    "resume", "discard", "reconnect", "examine"};
+	static const char *const names[] = {
+		[OPERATION_PROBE] = "probe",	 [OPERATION_START] = "start",
+		[OPERATION_STOP] = "stop",	 [OPERATION_DETECT] = "detect",
+		[OPERATION_OUTDATE] = "outdate", [OPERATION_RESUME] = "resume",
+		[OPERATION_DISCARD] = "discard", [OPERATION_RECONNECT] = "reconnect",
+		[OPERATION_EXAMINE] = "examine",
+	};
 
 	return PICK(names, operation);
 }
 
 const char *names_outcome(enum outcome outcome)
 {
-	static const char *const names[] = {"ok",     "up",   "down",	 "partial", "foreign",
-					    "failed", "busy", "timeout", "stuck"};
+	static const char *const names[] = {
+		[OUTCOME_OK] = "ok",	       [OUTCOME_UP] = "up",
+		[OUTCOME_DOWN] = "down",       [OUTCOME_PARTIAL] = "partial",
+		[OUTCOME_FOREIGN] = "foreign", [OUTCOME_FAILED] = "failed",
+		[OUTCOME_BUSY] = "busy",       [OUTCOME_TIMEOUT] = "timeout",
+		[OUTCOME_STUCK] = "stuck",
+	};
 
 	return PICK(names, outcome);
 }
 
 const char *names_verdict(enum verdict verdict)
 {
-	static const char *const names[] = {"ok", "failed", "timeout", "gone", "stopped"};
+	static const char *const names[] = {
+		[VERDICT_OK] = "ok",	       [VERDICT_FAILED] = "failed",
+		[VERDICT_TIMEOUT] = "timeout", [VERDICT_GONE] = "gone",
+		[VERDICT_STOPPED] = "stopped",
+	};
 
 	return PICK(names, verdict);
 }
 
 const char *names_role(enum storage_role role)
 {
-	static const char *const names[] = {"Unknown", "Secondary", "Primary"};
+	static const char *const names[] = {
+		[STORAGE_ROLE_UNKNOWN] = "Unknown",
+		[STORAGE_SECONDARY] = "Secondary",
+		[STORAGE_PRIMARY] = "Primary",
+	};
 
 	return PICK(names, role);
 }
 
 const char *names_disk(enum storage_disk disk)
 {
-	static const char *const names[] = {"DUnknown", "Diskless",   "Inconsistent",
-					    "Outdated", "Consistent", "UpToDate"};
+	static const char *const names[] = {
+		[STORAGE_DISK_UNKNOWN] = "DUnknown",	 [STORAGE_DISKLESS] = "Diskless",
+		[STORAGE_INCONSISTENT] = "Inconsistent", [STORAGE_OUTDATED] = "Outdated",
+		[STORAGE_CONSISTENT] = "Consistent",	 [STORAGE_UPTODATE] = "UpToDate",
+	};
 
 	return PICK(names, disk);
 }
 
 const char *names_link(enum storage_link link)
 {
-	static const char *const names[] = {"Unknown", "StandAlone", "Connecting", "Connected"};
+	static const char *const names[] = {
+		[STORAGE_LINK_UNKNOWN] = "Unknown",
+		[STORAGE_STANDALONE] = "StandAlone",
+		[STORAGE_CONNECTING] = "Connecting",
+		[STORAGE_CONNECTED] = "Connected",
+	};
 
 	return PICK(names, link);
 }
@@ -82,7 +108,12 @@ enum reason_level names_reason_level(enum reason_code code)
 
 const char *names_level(enum reason_level level)
 {
-	static const char *const names[] = {"info", "notice", "warning", "error"};
+	static const char *const names[] = {
+		[REASON_INFO] = "info",
+		[REASON_NOTICE] = "notice",
+		[REASON_WARNING] = "warning",
+		[REASON_ERROR] = "error",
+	};
 
 	return PICK(names, level);
 }
