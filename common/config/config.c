@@ -53,10 +53,9 @@ bool config_serves(const struct config *config, const char *node)
 
 const struct address_config *config_site_vip(const struct service_config *service)
 {
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_ADDRESS &&
-		    service->resources[i].address.by_node)
-			return &service->resources[i].address;
+	config_each_resource(resource, service, RESOURCE_ADDRESS)
+		if (resource->address.by_node)
+			return &resource->address;
 	return NULL;
 }
 
@@ -142,4 +141,31 @@ bool config_is_monitored(const struct resource_config *resource)
 {
 	return resource->type != RESOURCE_OCF || resource->monitor_interval_ms > 0 ||
 	       resource->checks.count > 0;
+}
+
+const struct resource_config *config_next_resource(const struct service_config *service,
+						   enum resource_type type,
+						   const struct resource_config *after)
+{
+	for (const struct resource_config *next = after ? after + 1 : service->resources;
+	     next < service->resources + service->resource_count; next++)
+		if (next->type == type)
+			return next;
+	return NULL;
+}
+
+bool config_has_type(const struct config *config, enum resource_type type)
+{
+	for (unsigned i = 0; i < config->service_count; i++)
+		if (config_next_resource(&config->services[i], type, NULL))
+			return true;
+	return false;
+}
+
+bool config_is_on_storage(const struct service_config *service, const char *path)
+{
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM)
+		if (config_lies_in(path, resource->filesystem.directory))
+			return true;
+	return false;
 }

@@ -273,4 +273,20 @@ uint32_t config_longest_start_ms(const struct resource_config *resource);
 const char *config_resource_type_name(enum resource_type type);
 const char *config_zimbra_check_name(enum zimbra_check check);
 
+/* Loops over the resources of one type in a service's stack. */
+#define config_each_resource(resource, service, type)                                              \
+	for (const struct resource_config *resource = NULL;                                        \
+	     ((resource) = config_next_resource(service, type, resource)) != NULL;)
+
+/* The next resource of that type, or NULL. after NULL: the first one. */
+const struct resource_config *config_next_resource(const struct service_config *service,
+						   enum resource_type type,
+						   const struct resource_config *after);
+
+/* Whether any service has a resource of that type. */
+bool config_has_type(const struct config *config, enum resource_type type);
+
+/* Whether path is on one of the service's file systems, judged by its name alone. */
+bool config_is_on_storage(const struct service_config *service, const char *path);
+
 #endif

@@ -76,16 +76,12 @@ static void check_gateway(struct reader *reader, const config_setting_t *root,
 			  const struct config *config)
 {
 	for (unsigned i = 0; config->gateway[0] && i < config->service_count; i++)
-		for (unsigned j = 0; j < config->services[i].resource_count; j++) {
-			const struct resource_config *resource = &config->services[i].resources[j];
-
-			if (resource->type == RESOURCE_ADDRESS &&
-			    strcmp(resource->address.ip, config->gateway) == 0)
+		config_each_resource(resource, &config->services[i], RESOURCE_ADDRESS)
+			if (strcmp(resource->address.ip, config->gateway) == 0)
 				reader_fail(reader, config_setting_get_member(root, "gateway"),
 					    "'gateway' is '%s', a VIP of service '%s'; give the "
 					    "address of the router on the clients' network",
 					    config->gateway, config->services[i].name);
-		}
 }
 
 /* The exact minimum depends on Corosync's token: see failover_continue_alone_ms(). */

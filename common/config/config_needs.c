@@ -37,17 +37,13 @@ static void check_not_managed(struct reader *reader, const config_setting_t *set
 	if (!reader->node || !config_has_node(service, reader->node) ||
 	    !config_has_node(manager, reader->node))
 		return;
-	for (unsigned i = 0; i < manager->resource_count; i++) {
-		const struct resource_config *resource = &manager->resources[i];
-
-		if (resource->type == RESOURCE_SYSTEMD &&
-		    is_needed(service, resource->systemd.unit))
+	config_each_resource(resource, manager, RESOURCE_SYSTEMD)
+		if (is_needed(service, resource->systemd.unit))
 			reader_fail(
 				reader, setting,
 				"service '%s' needs '%s' on every node, but the stack of '%s' runs "
 				"it on one node only; remove it from 'needs' or from the stack",
 				service->name, resource->systemd.unit, manager->name);
-	}
 }
 
 void config_needs_read(struct reader *reader, const config_setting_t *group, struct config *config)

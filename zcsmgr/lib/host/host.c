@@ -23,15 +23,10 @@ void host_add(struct host *host, const char *kind, const char *name, const char 
 
 const struct resource_config *host_find(const struct host *host, enum resource_type type)
 {
-	for (unsigned i = 0; i < host->config->service_count; i++) {
-		const struct service_config *service = &host->config->services[i];
-
-		if (!config_has_node(service, host->node))
-			continue;
-		for (unsigned j = 0; j < service->resource_count; j++)
-			if (service->resources[j].type == type)
-				return &service->resources[j];
-	}
+	for (unsigned i = 0; i < host->config->service_count; i++)
+		config_each_resource(resource, &host->config->services[i], type)
+			if (config_has_node(&host->config->services[i], host->node))
+				return resource;
 	return NULL;
 }
 
@@ -66,17 +61,10 @@ static void add_boot(struct host *host)
 /* Which volume groups of the services are active here. */
 static void add_volumes(struct host *host)
 {
-	for (unsigned i = 0; i < host->config->service_count; i++) {
-		const struct service_config *service = &host->config->services[i];
-
-		for (unsigned j = 0; j < service->resource_count; j++) {
-			const struct lvm_config *lvm = &service->resources[j].lvm;
-
-			if (service->resources[j].type == RESOURCE_LVM &&
-			    lvm_volumes(lvm->group, NULL) > 0)
-				host_add(host, HOST_ACTIVE_GROUP, lvm->group, "active");
-		}
-	}
+	for (unsigned i = 0; i < host->config->service_count; i++)
+		config_each_resource(resource, &host->config->services[i], RESOURCE_LVM)
+			if (lvm_volumes(resource->lvm.group, NULL) > 0)
+				host_add(host, HOST_ACTIVE_GROUP, resource->lvm.group, "active");
 }
 
 json_t *host_facts(const struct config *config, const char *node)

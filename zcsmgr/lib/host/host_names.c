@@ -85,12 +85,10 @@ static bool resolves_to(const char *name, const struct address_config *vip)
 static void add_site_vip(struct host *host, const struct service_config *service)
 {
 	const struct address_config *vip = config_site_vip(service);
-	bool has_zimbra = false;
 	char name[NI_MAXHOST];
 
-	for (unsigned i = 0; i < service->resource_count; i++)
-		has_zimbra |= service->resources[i].type == RESOURCE_ZIMBRA;
-	if (!vip || !has_zimbra || !config_has_node(service, host->node))
+	if (!vip || !config_next_resource(service, RESOURCE_ZIMBRA, NULL) ||
+	    !config_has_node(service, host->node))
 		return;
 	find_name(vip->ip, name);
 	if (!name[0] || !resolves_to(name, vip))

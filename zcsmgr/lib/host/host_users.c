@@ -75,14 +75,9 @@ static void add_zimbra(struct host *host)
 
 static bool is_on_shared_disk(const struct host *host, const char *home)
 {
-	for (unsigned i = 0; i < host->config->service_count; i++) {
-		const struct service_config *service = &host->config->services[i];
-
-		for (unsigned j = 0; j < service->resource_count; j++)
-			if (service->resources[j].type == RESOURCE_FILESYSTEM &&
-			    config_lies_in(home, service->resources[j].filesystem.directory))
-				return true;
-	}
+	for (unsigned i = 0; i < host->config->service_count; i++)
+		if (config_is_on_storage(&host->config->services[i], home))
+			return true;
 	return false;
 }
 

@@ -16,12 +16,10 @@ static struct libmnt_fs *mount_of(struct libmnt_table *table, const char *real)
 static const struct resource_config *resource_of(const struct service_config *service,
 						 struct libmnt_table *table, const char *real)
 {
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const struct resource_config *resource = &service->resources[i];
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
 		char directory[PATH_MAX];
 
-		if (resource->type == RESOURCE_FILESYSTEM &&
-		    realpath(resource->filesystem.directory, directory) &&
+		if (realpath(resource->filesystem.directory, directory) &&
 		    config_lies_in(real, directory) &&
 		    mount_of(table, directory) == mount_of(table, real))
 			return resource;
@@ -62,20 +60,12 @@ int data_path_find(const struct service_config *service, const char *path, struc
 	return -1;
 }
 
-static bool has_filesystem(const struct service_config *service)
-{
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_FILESYSTEM)
-			return true;
-	return false;
-}
-
 bool data_path_validate(const struct driver_context *context, struct driver_report *report,
 			const char *what, const char *path)
 {
 	struct data_path found;
 
-	if (!has_filesystem(context->service))
+	if (!config_next_resource(context->service, RESOURCE_FILESYSTEM, NULL))
 		return true;
 	if (data_path_find(context->service, path, &found) != 0)
 		driver_report_risk(report, FINDING_ERROR, RISK_LOCAL_DATA,

@@ -200,15 +200,6 @@ static void run(int fd, void *data)
 
 /* ---- the setting ---------------------------------------------------------------------------- */
 
-static bool has_vip(const struct config *config)
-{
-	for (unsigned i = 0; i < config->service_count; i++)
-		for (unsigned j = 0; j < config->services[i].resource_count; j++)
-			if (config->services[i].resources[j].type == RESOURCE_ADDRESS)
-				return true;
-	return false;
-}
-
 void check_gateway(struct check *check)
 {
 	static const char needs[] = "fencing uses it only with quorum.two_node and a fence agent "
@@ -222,7 +213,7 @@ void check_gateway(struct check *check)
 	check_child_run(check, OBJECT, run, &probe, PROBE_MS);
 	if (probe.fences || check->corosync.node_count == 0)
 		return;
-	if (has_vip(check->config))
+	if (config_has_type(check->config, RESOURCE_ADDRESS))
 		check_report_add(
 			check, FINDING_OK, OBJECT,
 			"used only to move a service off a node that cannot reach the gateway; %s",

@@ -45,15 +45,6 @@ static bool depends_on_bmc(const struct config *config, const char *node)
 	return true;
 }
 
-static bool has_drbd(const struct config *config)
-{
-	for (unsigned i = 0; i < config->service_count; i++)
-		for (unsigned j = 0; j < config->services[i].resource_count; j++)
-			if (config->services[i].resources[j].type == RESOURCE_DRBD)
-				return true;
-	return false;
-}
-
 static void report_lease(struct check *check)
 {
 	check_report_add(check, check->watchdog_works ? FINDING_OK : FINDING_WARNING, OBJECT,
@@ -70,7 +61,8 @@ static void report_lease(struct check *check)
  */
 static void report_agents(struct check *check, const char *bmcs)
 {
-	const bool two_node = check->corosync.two_node, drbd = has_drbd(check->config);
+	const bool two_node = check->corosync.two_node,
+		   drbd = config_has_type(check->config, RESOURCE_DRBD);
 	const uint64_t alone_ms =
 		two_node ? failover_continue_alone_ms(check->config, check->corosync.token_ms) : 0;
 	const bool freezes = drbd && alone_ms == 0;
@@ -138,7 +130,7 @@ static void report_continue_alone(struct check *check, bool fencing)
 		check_report_add(check, FINDING_WARNING, object,
 				 "has no effect: it applies only with quorum.two_node and a fence "
 				 "agent for both nodes. Remove the setting");
-	else if (!has_drbd(config))
+	else if (!config_has_type(config, RESOURCE_DRBD))
 		check_report_add(
 			check, FINDING_WARNING, object,
 			"has no effect: no service has a DRBD resource. Remove the setting");

@@ -59,9 +59,8 @@ static bool is_resynced(const struct service_config *service, const char *node)
 {
 	const struct driver_context context = {.service = service, .node = node};
 
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_DRBD &&
-		    !is_in_sync(&context, &service->resources[i].drbd))
+	config_each_resource(resource, service, RESOURCE_DRBD)
+		if (!is_in_sync(&context, &resource->drbd))
 			return false;
 	return true;
 }

@@ -15,13 +15,10 @@ enum { QUERY_MS = 60 * 1000, DUMP_SIZE = 64 * 1024, VALUE_SIZE = 32 };
 
 static bool uses(const struct service_config *service, const char *resource)
 {
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		if (service->resources[i].type != RESOURCE_DRBD)
-			continue;
-		config_each(name, service->resources[i].drbd.resources)
+	config_each_resource(each, service, RESOURCE_DRBD)
+		config_each(name, each->drbd.resources)
 			if (strcmp(name, resource) == 0)
 				return true;
-	}
 	return false;
 }
 

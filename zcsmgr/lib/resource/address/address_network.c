@@ -88,11 +88,7 @@ static unsigned list_vips(const struct config *config, struct address_vip *vips)
 	unsigned count = 0;
 
 	for (unsigned i = 0; i < config->service_count; i++)
-		for (unsigned j = 0; j < config->services[i].resource_count; j++) {
-			const struct resource_config *resource = &config->services[i].resources[j];
-
-			if (resource->type != RESOURCE_ADDRESS)
-				continue;
+		config_each_resource(resource, &config->services[i], RESOURCE_ADDRESS) {
 			if (vips) {
 				vips[count].ip = address_ip_parse(resource->address.ip);
 				vips[count].prefix_length = resource->address.prefix_length;

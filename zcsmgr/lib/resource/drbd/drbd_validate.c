@@ -446,16 +446,15 @@ static void check_filesystems(const struct driver_context *context, struct drive
 {
 	const struct service_config *service = context->service;
 
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const char *device = service->resources[i].filesystem.device;
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
+		const char *device = resource->filesystem.device;
 
-		if (service->resources[i].type == RESOURCE_FILESYSTEM && is_known(device) &&
-		    !is_ours(context, device))
+		if (is_known(device) && !is_ours(context, device))
 			driver_report(report, FINDING_ERROR,
 				      "drbd %s: file system '%s' is on %.128s, which belongs to "
 				      "another DRBD resource; list both, as in resource = [ "
 				      "\"r0\", \"r1\" ], or correct 'device'",
-				      drbd_name(context), service->resources[i].name, device);
+				      drbd_name(context), resource->name, device);
 	}
 }
 

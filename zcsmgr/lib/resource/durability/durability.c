@@ -132,12 +132,11 @@ static bool has_disks(const struct service_config *service)
 {
 	bool any = false;
 
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const struct filesystem_config *config = &service->resources[i].filesystem;
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
+		const struct filesystem_config *config = &resource->filesystem;
 		struct data_path found;
 
-		if (service->resources[i].type != RESOURCE_FILESYSTEM ||
-		    config_has_option(config->options, "nofail"))
+		if (config_has_option(config->options, "nofail"))
 			continue;
 		if (data_path_find(service, config->directory, &found) != 0 ||
 		    strcmp(found.mount_point, found.real) != 0)

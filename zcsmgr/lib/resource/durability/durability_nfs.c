@@ -25,11 +25,10 @@ static bool needs_no_replica(const struct durability_server *server, const char 
 		const struct service_config *service = &config->services[i];
 		bool is_other = strcmp(service->name, server->context->service->name) != 0;
 
-		for (unsigned j = 0; j < service->resource_count; j++) {
-			const char *directory = service->resources[j].filesystem.directory;
+		config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
+			const char *directory = resource->filesystem.directory;
 
-			if (service->resources[j].type == RESOURCE_FILESYSTEM &&
-			    ((is_other && config_lies_in(path, directory)) ||
+			if (((is_other && config_lies_in(path, directory)) ||
 			     (is_root && config_lies_in(directory, path))))
 				return true;
 		}

@@ -125,14 +125,11 @@ static bool is_watched_itself(const struct driver_context *context)
 
 	if (config_filesystem_source(config) == FILESYSTEM_NAMED)
 		return true;
-	for (unsigned i = 0; i < context->service->resource_count; i++) {
-		const struct resource_config *other = &context->service->resources[i];
-
-		if (other != context->resource && other->type == RESOURCE_FILESYSTEM &&
+	config_each_resource(other, context->service, RESOURCE_FILESYSTEM)
+		if (other != context->resource &&
 		    (config_lies_in(config->device, other->filesystem.directory) ||
 		     strcmp(config->device, other->filesystem.device) == 0))
 			return false;
-	}
 	return true;
 }
 

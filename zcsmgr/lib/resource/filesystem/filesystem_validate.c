@@ -40,15 +40,12 @@ static bool is_out_of_reach(const struct driver_context *context, const char *pa
 {
 	struct filesystem_state state;
 
-	for (unsigned i = 0; i < context->service->resource_count; i++) {
-		const struct resource_config *other = &context->service->resources[i];
-
-		if (other != context->resource && other->type == RESOURCE_FILESYSTEM &&
-		    find_other(context, other, &state) && !state.mounted &&
+	config_each_resource(other, context->service, RESOURCE_FILESYSTEM)
+		if (other != context->resource && find_other(context, other, &state) &&
+		    !state.mounted &&
 		    (config_lies_in(path, other->filesystem.directory) ||
 		     config_lies_in(path, state.directory)))
 			return true;
-	}
 	return false;
 }
 
@@ -57,15 +54,11 @@ static bool is_in_stack(const struct driver_context *context, const char *direct
 {
 	struct filesystem_state state;
 
-	for (unsigned i = 0; i < context->service->resource_count; i++) {
-		const struct resource_config *each = &context->service->resources[i];
-
-		if (each->type == RESOURCE_FILESYSTEM &&
-		    (strcmp(each->filesystem.directory, directory) == 0 ||
+	config_each_resource(each, context->service, RESOURCE_FILESYSTEM)
+		if ((strcmp(each->filesystem.directory, directory) == 0 ||
 		     (find_other(context, each, &state) &&
 		      strcmp(state.directory, directory) == 0)))
 			return true;
-	}
 	return false;
 }
 
@@ -184,9 +177,8 @@ static void check_mounted(const struct driver_context *context,
 /* Whether Zimbra is installed on this file system. */
 static bool has_zimbra(const struct service_config *service, const char *directory)
 {
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_ZIMBRA &&
-		    config_lies_in(service->resources[i].zimbra.directory, directory))
+	config_each_resource(resource, service, RESOURCE_ZIMBRA)
+		if (config_lies_in(resource->zimbra.directory, directory))
 			return true;
 	return false;
 }

@@ -81,10 +81,10 @@ static bool has(const struct ifaddrs *own, const struct address_config *config)
 void health_endpoints_add_vips(struct health_part *part, const struct service_config *service,
 			       const struct ifaddrs *own, uint16_t port)
 {
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const struct address_config *vip = &service->resources[i].address;
+	config_each_resource(resource, service, RESOURCE_ADDRESS) {
+		const struct address_config *vip = &resource->address;
 
-		if (service->resources[i].type == RESOURCE_ADDRESS && has(own, vip))
+		if (has(own, vip))
 			add_address(part, vip->family, vip->bytes, port)->own = true;
 	}
 }

@@ -53,10 +53,9 @@ static void validate_command(const struct driver_context *context, const char *p
 
 static const struct resource_config *find_vip(const struct service_config *service, const char *ip)
 {
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_ADDRESS &&
-		    strcmp(service->resources[i].address.ip, ip) == 0)
-			return &service->resources[i];
+	config_each_resource(resource, service, RESOURCE_ADDRESS)
+		if (strcmp(resource->address.ip, ip) == 0)
+			return resource;
 	return NULL;
 }
 

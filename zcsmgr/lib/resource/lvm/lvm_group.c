@@ -46,9 +46,8 @@ static bool may_be_physical_volume(const struct service_config *service, const c
 
 	if (stat(device, &volume) != 0 || !S_ISBLK(volume.st_mode))
 		return false;
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_FILESYSTEM &&
-		    stat(service->resources[i].filesystem.device, &mounted) == 0 &&
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM)
+		if (stat(resource->filesystem.device, &mounted) == 0 &&
 		    mounted.st_rdev == volume.st_rdev)
 			return false;
 	return true;

@@ -177,11 +177,10 @@ static bool can_serve(const char *agent, struct driver_report *report)
 /* The first mount point of the stack where nothing is mounted; NULL: there is none. */
 static const char *find_unmounted(const struct service_config *service)
 {
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const char *directory = service->resources[i].filesystem.directory;
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
+		const char *directory = resource->filesystem.directory;
 
-		if (service->resources[i].type == RESOURCE_FILESYSTEM &&
-		    driver_hidden_by_mount(directory) == 0)
+		if (driver_hidden_by_mount(directory) == 0)
 			return directory;
 	}
 	return NULL;

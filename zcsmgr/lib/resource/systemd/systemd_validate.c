@@ -28,9 +28,8 @@ struct check {
 
 static bool is_listed(const struct service_config *service, const char *unit)
 {
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_SYSTEMD &&
-		    strcmp(service->resources[i].systemd.unit, unit) == 0)
+	config_each_resource(resource, service, RESOURCE_SYSTEMD)
+		if (strcmp(resource->systemd.unit, unit) == 0)
 			return true;
 	return false;
 }

@@ -29,12 +29,10 @@ const struct filesystem_config *zimbra_control_filesystem(const struct driver_co
 	/* Not realpath(): on a standby, the target of a symbolic link does not exist. */
 	if (readlink(directory, target, sizeof(target) - 1) < 0)
 		target[0] = '\0';
-	for (unsigned i = 0; i < context->service->resource_count; i++) {
-		const struct resource_config *resource = &context->service->resources[i];
+	config_each_resource(resource, context->service, RESOURCE_FILESYSTEM) {
 		const struct filesystem_config *filesystem = &resource->filesystem;
 
-		if (resource->type == RESOURCE_FILESYSTEM &&
-		    (config_lies_in(directory, filesystem->directory) ||
+		if ((config_lies_in(directory, filesystem->directory) ||
 		     config_lies_in(target, filesystem->directory)))
 			found = filesystem; /* a later one is mounted below those before it */
 	}

@@ -122,17 +122,8 @@ static int read_server_name(const struct driver_context *context, char *name, si
 
 static bool is_of_service(const struct service_config *service, const struct sockaddr *address)
 {
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_ADDRESS &&
-		    health_endpoints_is_address(&service->resources[i].address, address))
-			return true;
-	return false;
-}
-
-static bool has_address(const struct service_config *service)
-{
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_ADDRESS)
+	config_each_resource(resource, service, RESOURCE_ADDRESS)
+		if (health_endpoints_is_address(&resource->address, address))
 			return true;
 	return false;
 }
@@ -156,7 +147,8 @@ static void validate_name(const struct driver_context *context, struct driver_re
 {
 	char name[NAME_SIZE];
 
-	if (!has_address(context->service) || read_server_name(context, name, sizeof(name)) != 0)
+	if (!config_next_resource(context->service, RESOURCE_ADDRESS, NULL) ||
+	    read_server_name(context, name, sizeof(name)) != 0)
 		return;
 	if (resolves_to_service(context, name)) {
 		driver_report(report, FINDING_OK,

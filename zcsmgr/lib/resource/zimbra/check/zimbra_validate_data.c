@@ -75,13 +75,8 @@ static void check_entries(struct survey *survey, const char *what, const char *d
 /* Whether the path begins on the service's file systems, and not with a link of this node. */
 static bool is_named_alike_on_all_nodes(const struct survey *survey, const char *path)
 {
-	const struct service_config *service = survey->context->service;
-
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (service->resources[i].type == RESOURCE_FILESYSTEM &&
-		    config_lies_in(path, service->resources[i].filesystem.directory))
-			return true;
-	return config_lies_in(path, survey->root);
+	return config_is_on_storage(survey->context->service, path) ||
+	       config_lies_in(path, survey->root);
 }
 
 static bool check_directory(struct survey *survey, const char *what, const char *path)

@@ -19,11 +19,10 @@ static void describe_vips(const struct service_config *service, char line[ZIMBRA
 {
 	uint64_t sum = 0;
 
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const struct address_config *address = &service->resources[i].address;
+	config_each_resource(resource, service, RESOURCE_ADDRESS) {
+		const struct address_config *address = &resource->address;
 
-		if (service->resources[i].type == RESOURCE_ADDRESS)
-			sum += digest_add(DIGEST_OF_NOTHING, address->ip, strlen(address->ip));
+		sum += digest_add(DIGEST_OF_NOTHING, address->ip, strlen(address->ip));
 	}
 	snprintf(line, ZIMBRA_LINE_SIZE, "vips %016" PRIx64, sum);
 }
