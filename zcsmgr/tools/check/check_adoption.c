@@ -38,24 +38,6 @@ static enum outcome probe(const struct target *target, const struct resource_con
 	return outcome;
 }
 
-static void send_finding(int fd, const struct target *target, const struct tally *tally)
-{
-	struct process_record record = {.kind = PROCESS_FINDING, .value = FINDING_OK};
-
-	if (tally->up == target->service->resource_count) {
-		snprintf(record.text, sizeof(record.text),
-			 "already running on this node; when zcsmgr starts, it adopts the service "
-			 "without a restart");
-	} else {
-		record.value = FINDING_ERROR;
-		snprintf(record.text, sizeof(record.text),
-			 "only partly running on this node, so zcsmgr will stop the service when "
-			 "it starts: %s",
-			 tally->missing);
-	}
-	process_send(fd, &record);
-}
-
 static void probe_service(int fd, void *data)
 {
 	const struct process_record end = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
@@ -68,8 +50,15 @@ static void probe_service(int fd, void *data)
 		tally.up += outcome == OUTCOME_UP;
 		tally.down += outcome == OUTCOME_DOWN;
 	}
-	if (tally.down < target->service->resource_count)
-		send_finding(fd, target, &tally);
+	if (tally.up == target->service->resource_count)
+		check_child_report(fd, FINDING_OK,
+				   "already running on this node; when zcsmgr starts, it adopts "
+				   "the service without a restart");
+	else if (tally.down < target->service->resource_count)
+		check_child_report(fd, FINDING_ERROR,
+				   "only partly running on this node, so zcsmgr will stop the "
+				   "service when it starts: %s",
+				   tally.missing);
 	process_send(fd, &end);
 }
 

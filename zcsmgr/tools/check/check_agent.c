@@ -121,18 +121,6 @@ struct query {
 	bool may_race;	   /* with a third vote, only the majority fences */
 };
 
-__attribute__((format(printf, 3, 4))) static void send_finding(int fd, enum finding finding,
-							       const char *format, ...)
-{
-	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(record.text, sizeof(record.text), format, arguments);
-	va_end(arguments);
-	process_send(fd, &record);
-}
-
 /* Estimates a power-off from one status request. The BMC is contacted four times: for the status,
    by the agent's own check before it acts, for the command, and for the proof. */
 static uint64_t delay_needed_ms(const struct query *query, uint64_t answer_ms)
@@ -151,21 +139,22 @@ static void report_power_on(int fd, const struct query *query, uint64_t answer_m
 
 	if (!query->may_race || needed_ms <= query->delay_ms ||
 	    strcmp(fencing->node, query->node) == 0)
-		send_finding(fd, FINDING_OK, "%s reports power on (answered in %.1f s)",
-			     fencing->agent, seconds);
+		check_child_report(fd, FINDING_OK, "%s reports power on (answered in %.1f s)",
+				   fencing->agent, seconds);
 	else if (delay_s > CONFIG_DELAY_MAX_S)
-		send_finding(fd, FINDING_WARNING,
-			     "%s reports power on, but took %.1f s to answer, too slow for any "
-			     "fencing_delay. Check the fence device and the network path to it",
-			     fencing->agent, seconds);
+		check_child_report(
+			fd, FINDING_WARNING,
+			"%s reports power on, but took %.1f s to answer, too slow for any "
+			"fencing_delay. Check the fence device and the network path to it",
+			fencing->agent, seconds);
 	else
-		send_finding(fd, FINDING_WARNING,
-			     "%s reports power on, but took %.1f s to answer. In a network "
-			     "partition the "
-			     "active node may lose the fence race and be powered off. Set "
-			     "fencing_delay = "
-			     "%u on all nodes",
-			     fencing->agent, seconds, (unsigned)delay_s);
+		check_child_report(fd, FINDING_WARNING,
+				   "%s reports power on, but took %.1f s to answer. In a network "
+				   "partition the "
+				   "active node may lose the fence race and be powered off. Set "
+				   "fencing_delay = "
+				   "%u on all nodes",
+				   fencing->agent, seconds, (unsigned)delay_s);
 }
 
 static void query_status(int fd, void *data)
@@ -180,19 +169,21 @@ static void query_status(int fd, void *data)
 
 	if (status < 0) {
 		agent_input_command(fencing, "status", command, sizeof(command));
-		send_finding(fd, FINDING_ERROR, "%s%s%s%s", text,
-			     *command ? "; to debug, run `" : "", command, *command ? "`" : "");
+		check_child_report(fd, FINDING_ERROR, "%s%s%s%s", text,
+				   *command ? "; to debug, run `" : "", command,
+				   *command ? "`" : "");
 		answer.value = AGENT_FAILS;
 	} else if (status == 1) {
 		report_power_on(fd, query, answer_ms);
 	} else if (query->is_running) {
-		send_finding(fd, FINDING_ERROR,
-			     "%s reports that %s is powered off, so it controls the wrong machine. "
-			     "Correct the address, plug or port in its options",
-			     fencing->agent,
-			     strcmp(fencing->node, query->node) == 0 ? "this node" : fencing->node);
+		check_child_report(
+			fd, FINDING_ERROR,
+			"%s reports that %s is powered off, so it controls the wrong machine. "
+			"Correct the address, plug or port in its options",
+			fencing->agent,
+			strcmp(fencing->node, query->node) == 0 ? "this node" : fencing->node);
 	} else {
-		send_finding(
+		check_child_report(
 			fd, FINDING_WARNING,
 			"%s reports power off (answered in %.1f s). If %s is running, the agent "
 			"controls the wrong machine: correct the address, plug or port in its "
@@ -210,10 +201,10 @@ static void query_kind(int fd, void *data)
 	struct process_record answer = {.kind = PROCESS_OUTCOME, .value = AGENT_ANSWERS};
 
 	if (problem)
-		send_finding(fd, FINDING_ERROR, "%s %s%s", fencing->agent, problem,
-			     kind.fabric ? PROVES_NOTHING : "");
+		check_child_report(fd, FINDING_ERROR, "%s %s%s", fencing->agent, problem,
+				   kind.fabric ? PROVES_NOTHING : "");
 	else if (fencing->reboot && kind.answer == AGENT_TELLS && !agent_kind_only_reboots(&kind))
-		send_finding(
+		check_child_report(
 			fd, FINDING_ERROR,
 			"`reboot` may report success before the power is off. %s supports `off` "
 			"and "
@@ -225,7 +216,7 @@ static void query_kind(int fd, void *data)
 	else if (kind.status)
 		answer.value = HAS_STATUS;
 	else
-		send_finding(
+		check_child_report(
 			fd, FINDING_OK,
 			"%s has no `status` action, so it was not tested. To test it, run `zcsmgr "
 			"fence %s` (this reboots the node)",

@@ -2,6 +2,8 @@
 /* Runs checks that may hang in a child process with a deadline. */
 #include <errno.h>
 #include <poll.h>
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"
@@ -101,4 +103,15 @@ int check_child_run(struct check *check, const char *object, void (*run)(int fd,
 	report_failure(&process, &pending, gone, timeout_ms);
 	process_close(&process);
 	return pending.outcome;
+}
+
+void check_child_report(int fd, enum finding finding, const char *format, ...)
+{
+	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(record.text, sizeof(record.text), format, arguments);
+	va_end(arguments);
+	process_send(fd, &record);
 }

@@ -25,50 +25,40 @@ struct probe {
 	struct address_answer gateway;
 };
 
-__attribute__((format(printf, 3, 4))) static void
-send_finding(const struct probe *probe, enum finding finding, const char *format, ...)
-{
-	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
-	va_list arguments;
-
-	va_start(arguments, format);
-	vsnprintf(record.text, sizeof(record.text), format, arguments);
-	va_end(arguments);
-	process_send(probe->fd, &record);
-}
-
 static bool is_attached(const struct probe *probe)
 {
 	const char *ip = probe->check->config->gateway, *interface = probe->network->name;
 
 	switch (probe->network->attachment) {
 	case ATTACHMENT_NONE:
-		send_finding(
-			probe, FINDING_ERROR,
+		check_child_report(
+			probe->fd, FINDING_ERROR,
 			"%s is not on a directly attached network, so the setting has no effect on "
 			"this node. Set `gateway` to the router on the clients' network (see `ip "
 			"route`)",
 			ip);
 		break;
 	case ATTACHMENT_OWN_ADDRESS:
-		send_finding(probe, FINDING_ERROR,
-			     "%s is an address of this node. Set `gateway` to the router on the "
-			     "clients' "
-			     "network",
-			     ip);
+		check_child_report(
+			probe->fd, FINDING_ERROR,
+			"%s is an address of this node. Set `gateway` to the router on the "
+			"clients' "
+			"network",
+			ip);
 		break;
 	case ATTACHMENT_NOT_ETHERNET:
-		send_finding(
-			probe, FINDING_ERROR,
+		check_child_report(
+			probe->fd, FINDING_ERROR,
 			"%s is on %s, which has no ARP or neighbour discovery; remove `gateway`",
 			ip, interface);
 		break;
 	case ATTACHMENT_NO_INTERFACE:
-		send_finding(probe, FINDING_ERROR,
-			     "%s is on %s, which does not exist here; set the VIP's 'interface' "
-			     "for this "
-			     "node",
-			     ip, interface);
+		check_child_report(
+			probe->fd, FINDING_ERROR,
+			"%s is on %s, which does not exist here; set the VIP's 'interface' "
+			"for this "
+			"node",
+			ip, interface);
 		break;
 	case ATTACHMENT_OK:
 		return true;
@@ -84,19 +74,19 @@ static bool gateway_answers(struct probe *probe)
 	bool sourceless = network->gateway.family == AF_INET && network->ipv4.family == 0;
 
 	if (rc == 1)
-		send_finding(probe, FINDING_OK, "%s answers on %s", ip, network->name);
+		check_child_report(probe->fd, FINDING_OK, "%s answers on %s", ip, network->name);
 	else if (rc < 0 && errno == EPERM)
-		send_finding(probe, FINDING_WARNING, "%s was not probed; run the check as root",
-			     ip);
+		check_child_report(probe->fd, FINDING_WARNING,
+				   "%s was not probed; run the check as root", ip);
 	else if (rc < 0)
-		send_finding(probe, FINDING_ERROR,
-			     "%s cannot be probed on %s (%s); bring that interface up%s", ip,
-			     network->name, strerror(errno),
-			     network->gateway.family == AF_INET6 ? ", with a link-local address"
-								 : "");
+		check_child_report(
+			probe->fd, FINDING_ERROR,
+			"%s cannot be probed on %s (%s); bring that interface up%s", ip,
+			network->name, strerror(errno),
+			network->gateway.family == AF_INET6 ? ", with a link-local address" : "");
 	else
-		send_finding(
-			probe, FINDING_ERROR,
+		check_child_report(
+			probe->fd, FINDING_ERROR,
 			"%s does not answer on %s%s; correct `gateway`, or check the cable and the "
 			"VLAN%s",
 			ip, network->name,
@@ -126,8 +116,8 @@ static void check_link_networks(const struct probe *probe)
 		if (strcmp(interface_of(links->addresses[0], first),
 			   interface_of(links->addresses[i], other)) != 0)
 			return;
-	send_finding(
-		probe, FINDING_WARNING,
+	check_child_report(
+		probe->fd, FINDING_WARNING,
 		"Corosync does not have two links on different networks: if the link fails and "
 		"both "
 		"nodes still reach the gateway, they fence each other at once and both are powered "
@@ -141,11 +131,11 @@ static void check_own_address(const struct probe *probe)
 	char ip[ADDRESS_TEXT_SIZE];
 
 	if (own->family != 0)
-		send_finding(probe, FINDING_OK, "the peer probes this node at %s",
-			     address_ip_text(own, ip));
+		check_child_report(probe->fd, FINDING_OK, "the peer probes this node at %s",
+				   address_ip_text(own, ip));
 	else
-		send_finding(
-			probe, FINDING_WARNING,
+		check_child_report(
+			probe->fd, FINDING_WARNING,
 			"this node has no address of its own on %s, so the nodes cannot probe each "
 			"other and a standby waits for the fencing delay; add one, or enable IPv6 "
 			"there",
@@ -166,11 +156,11 @@ static void check_peer(const struct probe *probe)
 			continue;
 		if (address_probe_wait(probe->network, &ip, &answer) == 1 &&
 		    memcmp(answer.mac, probe->gateway.mac, sizeof(answer.mac)) != 0)
-			send_finding(probe, FINDING_OK, "the peer answers at %s",
-				     links->addresses[i]);
+			check_child_report(probe->fd, FINDING_OK, "the peer answers at %s",
+					   links->addresses[i]);
 		else
-			send_finding(
-				probe, FINDING_WARNING,
+			check_child_report(
+				probe->fd, FINDING_WARNING,
 				"the peer itself does not answer at %s, so a standby waits for the "
 				"fencing delay. Check the peer's link, and the switch for port "
 				"isolation or proxy ARP",
@@ -187,8 +177,8 @@ static void run(int fd, void *data)
 	probe->fd = fd;
 	probe->network = address_network_new(probe->check->config);
 	if (!probe->network || address_network_find(probe->network) != 0) {
-		send_finding(probe, FINDING_ERROR, "cannot list the interfaces: %s",
-			     strerror(errno));
+		check_child_report(probe->fd, FINDING_ERROR, "cannot list the interfaces: %s",
+				   strerror(errno));
 	} else if (is_attached(probe) && gateway_answers(probe) && probe->fences) {
 		check_own_address(probe);
 		check_peer(probe);

@@ -89,26 +89,24 @@ static void query(int fd, void *data)
 {
 	static const char no_answer[] = "?"; /* not the name of a unit */
 	struct driver_context context = {.service = data, .tell_line = take_report, .fd = fd};
-	struct process_record finding = {.kind = PROCESS_FINDING, .value = FINDING_WARNING};
 	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
 
 	take_report(&context, no_answer);
 #if ZCSMGR_SYSTEMD
 	systemd_watch_needs(&context);
 #endif
-	if (!context.text[0]) {
-		finding.value = FINDING_OK;
-		snprintf(finding.text, sizeof(finding.text), "all units are active");
-	} else if (strcmp(context.text, no_answer) == 0) {
-		snprintf(finding.text, sizeof(finding.text),
-			 "not checked: systemd does not answer. See `systemctl status dbus`");
-	} else {
-		snprintf(finding.text, sizeof(finding.text),
-			 "%.128s is not active, so this node is not eligible for the service. "
-			 "Correct the name, or run `systemctl enable --now '%.128s'`",
-			 context.text, context.text);
-	}
-	process_send(fd, &finding);
+	if (!context.text[0])
+		check_child_report(fd, FINDING_OK, "all units are active");
+	else if (strcmp(context.text, no_answer) == 0)
+		check_child_report(
+			fd, FINDING_WARNING,
+			"not checked: systemd does not answer. See `systemctl status dbus`");
+	else
+		check_child_report(
+			fd, FINDING_WARNING,
+			"%.128s is not active, so this node is not eligible for the service. "
+			"Correct the name, or run `systemctl enable --now '%.128s'`",
+			context.text, context.text);
 	process_send(fd, &outcome);
 }
 

@@ -68,6 +68,9 @@ void check_nodes(struct check *check, const char *socket);
  */
 int check_child_run(struct check *check, const char *object, void (*run)(int fd, void *data),
 		    void *data, uint64_t timeout_ms);
+/* Sends a finding from that child. */
+void check_child_report(int fd, enum finding finding, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
 
 /* The failover mode that the daemon would use, as the core itself computes it. two_node: whether
    that is in effect in Corosync. */
