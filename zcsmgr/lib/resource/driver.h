@@ -85,6 +85,13 @@ void driver_say(struct driver_context *context, const char *format, ...)
 void driver_say_more(struct driver_context *context, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
+/* As driver_say(). Returns OUTCOME_FAILED. */
+enum outcome driver_fail(struct driver_context *context, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+
+/* Creates an empty file, whose existence records a fact for later children. Logs a failure. */
+void driver_mark(const char *path);
+
 /* Adds a finding to a report. */
 void driver_report(struct driver_report *report, enum finding finding, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What all drivers share: the run directory, the text of a result, and the findings of `check`.
    Not in driver.c, which tests replace with their own drivers. */
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "driver.h"
 #include "text.h"
@@ -18,6 +20,16 @@ void driver_say(struct driver_context *context, const char *format, ...)
 	va_start(arguments, format);
 	vsnprintf(context->text, sizeof(context->text), format, arguments);
 	va_end(arguments);
+}
+
+enum outcome driver_fail(struct driver_context *context, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(context->text, sizeof(context->text), format, arguments);
+	va_end(arguments);
+	return OUTCOME_FAILED;
 }
 
 void driver_say_more(struct driver_context *context, const char *format, ...)
@@ -54,4 +66,14 @@ void driver_report_risk(struct driver_report *report, enum finding finding, enum
 	report->risk = risk;
 	report->add(report, finding, text);
 	report->risk = RISK_NONE;
+}
+
+void driver_mark(const char *path)
+{
+	int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+
+	if (fd < 0)
+		fprintf(stderr, "%s: %m\n", path);
+	else
+		close(fd);
 }

@@ -34,14 +34,9 @@ static bool is_new_stack(const struct driver_context *context)
 static void begin_new_stack(const struct service_config *service)
 {
 	char path[CONFIG_PATH_SIZE];
-	int fd;
 
 	marker_path(service, path);
-	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	if (fd < 0)
-		fprintf(stderr, "%s: %m\n", path);
-	else
-		close(fd);
+	driver_mark(path);
 }
 
 void leftovers_end_new_stack(const struct service_config *service)

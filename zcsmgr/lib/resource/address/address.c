@@ -32,8 +32,8 @@ static enum outcome fail(struct driver_context *context, const char *what, const
 {
 	const struct address_config *config = &context->resource->address;
 
-	driver_say(context, "%s VIP %s on %s: %s", what, config->ip, config->interface, why);
-	return OUTCOME_FAILED;
+	return driver_fail(context, "%s VIP %s on %s: %s", what, config->ip, config->interface,
+			   why);
 }
 
 void address_explain(struct driver_context *context, const struct address_interface *interface)

@@ -121,12 +121,9 @@ static bool call_up(struct driver_context *context, const char *verb)
 {
 	char path[DRBD_PATH_SIZE];
 	bool done;
-	int fd;
 
 	mark_path(drbd_name(context), path);
-	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	if (fd >= 0)
-		close(fd);
+	driver_mark(path);
 	done = drbd_call(context, verb);
 	if (done)
 		unlink(path);
@@ -300,13 +297,11 @@ static enum outcome promote_by_force(struct driver_context *context)
 	drbd_events_storage(&events, &storage);
 	if (storage.disk != STORAGE_OUTDATED)
 		return promote(context, &events);
-	if (has_connected_replica(&events)) {
-		driver_say(
+	if (has_connected_replica(&events))
+		return driver_fail(
 			context,
 			"forced promotion of %s cancelled: a peer with a disk is connected again",
 			drbd_name(context));
-		return OUTCOME_FAILED;
-	}
 	if (drbd_tool_force_primary(drbd_name(context), drbd_left_ms(context), &result) != 0) {
 		drbd_explain(context, &result);
 		return OUTCOME_FAILED;

@@ -112,11 +112,9 @@ enum outcome drbd_examine(struct driver_context *context)
 
 	drbd_begin(context);
 	helper_program_path("lost_mail/main.py", R_OK, helper);
-	if (access(helper, R_OK) != 0) {
-		driver_say(context, "%s is missing on %s; reinstall the package zcsmgr", helper,
-			   context->node);
-		return OUTCOME_FAILED;
-	}
+	if (access(helper, R_OK) != 0)
+		return driver_fail(context, "%s is missing on %s; reinstall the package zcsmgr",
+				   helper, context->node);
 	if (!add_filesystems(context, disks, argv + FIXED_ARGUMENTS))
 		return OUTCOME_FAILED;
 	snprintf(root, sizeof(root), "%s/examined", driver_run_directory);

@@ -38,16 +38,13 @@ void drbd_near_expect(const struct driver_context *context, struct drbd_events *
 void drbd_near_remember(struct drbd_events *events)
 {
 	char path[DRBD_PATH_SIZE + CONFIG_NAME_SIZE];
-	int fd;
 
 	if (events->by_name_only || !drbd_events_has_third(events) ||
 	    drbd_events_near_peer(events) < 0)
 		return;
 	events->by_name_only = true;
 	path_of_mark(events, path, sizeof(path));
-	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	if (fd >= 0)
-		close(fd);
+	driver_mark(path);
 }
 
 bool drbd_near_is_identified(struct driver_context *context, const struct drbd_events *events)

@@ -64,10 +64,8 @@ static enum outcome outdate(struct driver_context *context)
 	drbd_begin(context);
 	if (!drbd_query(context, &events))
 		return OUTCOME_FAILED;
-	if (!events.configured) {
-		driver_say(context, "%s is not configured", drbd_name(context));
-		return OUTCOME_FAILED;
-	}
+	if (!events.configured)
+		return driver_fail(context, "%s is not configured", drbd_name(context));
 	/* DRBD 9 would outdate a connected replica, which would stay Outdated until the next
 	   handshake. */
 	if (is_connected(&events))

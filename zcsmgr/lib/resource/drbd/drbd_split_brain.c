@@ -52,10 +52,9 @@ static enum outcome connect_with_retries(struct driver_context *context, bool di
 		    !drbd_near_connect(context, &events, discard_my_data))
 			return OUTCOME_FAILED;
 	} while (drbd_pause(context, POLL_MS));
-	driver_say(context,
-		   "%s timed out waiting for the peer to connect; check the replication link",
-		   drbd_name(context));
-	return OUTCOME_FAILED;
+	return driver_fail(
+		context, "%s timed out waiting for the peer to connect; check the replication link",
+		drbd_name(context));
 }
 
 static enum outcome reconnect(struct driver_context *context)

@@ -169,8 +169,8 @@ static enum outcome mount_it(struct driver_context *context)
 
 	if (filesystem_mount(config, false, text, sizeof(text)) == 0)
 		return OUTCOME_OK;
-	driver_say(context, "cannot mount %s on %s: %s", config->device, config->directory, text);
-	return OUTCOME_FAILED;
+	return driver_fail(context, "cannot mount %s on %s: %s", config->device, config->directory,
+			   text);
 }
 
 /* Whether nothing prevents mounting; if something does, context->text says what. */

@@ -162,11 +162,9 @@ static enum outcome give_up(struct stop *stop)
 {
 	char names[FILESYSTEM_USERS_SIZE];
 
-	if (stop->error != EBUSY) {
-		driver_say(stop->context, "cannot unmount %s: %s", stop->directory,
-			   strerror(stop->error));
-		return OUTCOME_FAILED;
-	}
+	if (stop->error != EBUSY)
+		return driver_fail(stop->context, "cannot unmount %s: %s", stop->directory,
+				   strerror(stop->error));
 	filesystem_describe_users(
 		&stop->users,
 		stop->users.count > 0 ? ""
@@ -225,13 +223,12 @@ static enum outcome end_helpers(struct stop *stop)
 
 	if (!filesystem_helpers_end(stop->context, now_ms + EXIT_MS,
 				    stop->dead ? now_ms : now_ms + left_ms / 2,
-				    now_ms + left_ms - MIN(left_ms / 4, REPORT_MS))) {
-		driver_say(stop->context,
-			   "process %d of the mount helper for %s is still running after SIGKILL; "
-			   "see dmesg",
-			   filesystem_helpers_first(stop->context), stop->directory);
-		return OUTCOME_FAILED;
-	}
+				    now_ms + left_ms - MIN(left_ms / 4, REPORT_MS)))
+		return driver_fail(
+			stop->context,
+			"process %d of the mount helper for %s is still running after SIGKILL; "
+			"see dmesg",
+			filesystem_helpers_first(stop->context), stop->directory);
 	stop->progress_ms = monotonic_ms();
 	return release(stop);
 }
@@ -262,10 +259,8 @@ enum outcome filesystem_shared_stop(struct driver_context *context)
 	if (filesystem_shared_find(context, &found) != 0)
 		return OUTCOME_FAILED;
 	stop.aliases = filesystem_aliases_new();
-	if (!stop.aliases) {
-		driver_say(context, "out of memory");
-		return OUTCOME_FAILED;
-	}
+	if (!stop.aliases)
+		return driver_fail(context, "out of memory");
 	begin(&stop, &found);
 	outcome = release(&stop);
 	if (outcome == OUTCOME_OK && has_helpers)

@@ -45,17 +45,14 @@ static enum outcome wait_for_checks(const struct resource_driver *driver,
 		uint64_t pause_ms = (now_ms - begin_ms) / PAUSE_SHARE;
 
 		pause_ms = MIN(MAX(pause_ms, PAUSE_MIN_MS), PAUSE_MAX_MS);
-		if (now_ms + pause_ms + CHECK_TIME_MS > end_ms) {
-			driver_say(context, "health check failed until the start timed out: %s",
-				   text);
-			return OUTCOME_FAILED;
-		}
+		if (now_ms + pause_ms + CHECK_TIME_MS > end_ms)
+			return driver_fail(
+				context, "health check failed until the start timed out: %s", text);
 		if (now_ms >= probe_ms) {
-			if (has_stopped(driver, context, end_ms - CHECK_TIME_MS / 2)) {
-				driver_say(context, "stopped before its health checks passed: %s",
-					   text);
-				return OUTCOME_FAILED;
-			}
+			if (has_stopped(driver, context, end_ms - CHECK_TIME_MS / 2))
+				return driver_fail(context,
+						   "stopped before its health checks passed: %s",
+						   text);
 			probe_ms = monotonic_ms() + PROBE_MS;
 		}
 		driver_sleep_ms(pause_ms);

@@ -79,8 +79,8 @@ static enum outcome fail(struct driver_context *context, const char *what, int c
 	char message[200];
 
 	lvm_error_message(code, output, message, sizeof(message));
-	driver_say(context, "cannot %s volume group %s: %s", what, group_of(context), message);
-	return OUTCOME_FAILED;
+	return driver_fail(context, "cannot %s volume group %s: %s", what, group_of(context),
+			   message);
 }
 
 /* Returns whether another host owns the volume group. ours is "" if this host has no system ID. */
@@ -134,13 +134,12 @@ static enum outcome take_over(const struct lvm_group *group, const char *owner, 
 	unsigned missing, total;
 	int code;
 
-	if (!ours[0]) {
-		driver_say(group->context,
-			   "volume group %s is owned by host '%s', and this host has no LVM system "
-			   "ID; set system_id_source = \"uname\" in /etc/lvm/lvm.conf",
-			   group->name, owner);
-		return OUTCOME_FAILED;
-	}
+	if (!ours[0])
+		return driver_fail(
+			group->context,
+			"volume group %s is owned by host '%s', and this host has no LVM system "
+			"ID; set system_id_source = \"uname\" in /etc/lvm/lvm.conf",
+			group->name, owner);
 	code = change_owner(group, owner, ours, false, output);
 	if (code == 0)
 		return OUTCOME_OK;
@@ -168,11 +167,11 @@ static enum outcome lvm_start(struct driver_context *context)
 		return fail(context, "activate", code, output);
 	if (lvm_volumes(group_of(context), NULL) > 0)
 		return OUTCOME_OK;
-	driver_say(context,
-		   "no logical volume in %s was activated; list them with `lvs %s`, and check "
-		   "whether volume_list in lvm.conf excludes them",
-		   group_of(context), group_of(context));
-	return OUTCOME_FAILED;
+	return driver_fail(
+		context,
+		"no logical volume in %s was activated; list them with `lvs %s`, and check "
+		"whether volume_list in lvm.conf excludes them",
+		group_of(context), group_of(context));
 }
 
 /* ---- stop ----------------------------------------------------------------------------------- */

@@ -59,16 +59,6 @@ static struct place place_of(const struct driver_context *context)
 	return place;
 }
 
-static void remember_started(const struct place *place)
-{
-	int fd = open(place->started, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-
-	if (fd < 0)
-		fprintf(stderr, "%s: %s\n", place->started, strerror(errno));
-	else
-		close(fd);
-}
-
 static enum history history_of(const struct place *place)
 {
 	struct stat marker;
@@ -83,7 +73,7 @@ static void remember_up(const struct place *place)
 	bool has_processes = place->cgroup[0] && cgroup_first(place->cgroup) > 0;
 	enum history history = has_processes ? HISTORY_UP_IN_CGROUP : HISTORY_UP;
 
-	remember_started(place);
+	driver_mark(place->started);
 	if (history > history_of(place) && truncate(place->started, history) != 0)
 		fprintf(stderr, "%s: %s\n", place->started, strerror(errno));
 }
@@ -203,7 +193,7 @@ static enum outcome start(struct driver_context *context)
 
 	if (place.cgroup[0] && (mkdir(place.cgroup, 0755) == 0 || errno == EEXIST))
 		call.cgroup = place.cgroup;
-	remember_started(&place);
+	driver_mark(place.started);
 	call.timeout_ms = left_ms(context);
 	code = ocf_agent_run(context, &call, message);
 	if (has_succeeded(code)) {

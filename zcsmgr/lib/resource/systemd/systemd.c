@@ -266,9 +266,8 @@ static enum outcome stop(struct work *work)
 			terminated = true;
 		}
 	} while (wait_for_change(work, up ? POLL_MS : EXIT_POLL_MS));
-	driver_say(work->context, "%s did not stop; see `systemctl status '%s'`", rest->name,
-		   rest->name);
-	return OUTCOME_FAILED;
+	return driver_fail(work->context, "%s did not stop; see `systemctl status '%s'`",
+			   rest->name, rest->name);
 }
 
 static enum outcome systemd_stop(struct driver_context *context)
@@ -315,16 +314,14 @@ static enum outcome start(struct work *work)
 	if (unit->state == SYSTEMD_UP && stop(work) != OUTCOME_OK)
 		return OUTCOME_FAILED;
 	reset_failed(work);
-	if (queue_job(work, "StartUnit", unit->name, "replace") != 0) {
-		driver_say(context, "the request to start %s failed: %s", unit->name,
-			   work->bus.error);
-		return OUTCOME_FAILED;
-	}
+	if (queue_job(work, "StartUnit", unit->name, "replace") != 0)
+		return driver_fail(context, "the request to start %s failed: %s", unit->name,
+				   work->bus.error);
 	do
 		if (!wait_for_change(work, POLL_MS)) {
-			driver_say(context, "%s is still %s (%s); see `systemctl status '%s'`",
-				   unit->name, unit->active, unit->sub, unit->name);
-			return OUTCOME_FAILED;
+			return driver_fail(context,
+					   "%s is still %s (%s); see `systemctl status '%s'`",
+					   unit->name, unit->active, unit->sub, unit->name);
 		} else if (query_units(work) != 0) {
 			return OUTCOME_FAILED;
 		}

@@ -47,14 +47,10 @@ static const char *unfinished_mark(const struct driver_context *context)
 
 void zimbra_mark_unfinished(const struct driver_context *context, bool unfinished)
 {
-	int fd = -1;
-
 	if (unfinished)
-		fd = open(unfinished_mark(context), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+		driver_mark(unfinished_mark(context));
 	else
 		unlink(unfinished_mark(context));
-	if (fd >= 0)
-		close(fd);
 }
 
 enum outcome zimbra_probe(struct driver_context *context)

@@ -25,12 +25,9 @@ bool zimbra_client_port_was_served(const struct driver_context *context, enum zi
 void zimbra_client_port_remember(const struct driver_context *context, enum zimbra_check check)
 {
 	char path[MARK_SIZE];
-	int fd;
 
 	mark_path(context, check, path);
-	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	if (fd >= 0)
-		close(fd);
+	driver_mark(path);
 }
 
 void zimbra_client_port_forget(const struct driver_context *context, enum zimbra_check check)

@@ -66,9 +66,9 @@ static void chown_redo_log(const struct driver_context *context)
 static enum outcome start_failed(struct driver_context *context, const char *what, int code,
 				 char *output)
 {
-	driver_say(context, "%.118s; zmcontrol startup %s: %.*s", what, zimbra_control_ended(code),
-		   ZIMBRA_LAST_LINE_SIZE, zimbra_control_last_line(output));
-	return OUTCOME_FAILED;
+	return driver_fail(context, "%.118s; zmcontrol startup %s: %.*s", what,
+			   zimbra_control_ended(code), ZIMBRA_LAST_LINE_SIZE,
+			   zimbra_control_last_line(output));
 }
 
 /* State between two calls of rested_ms(); all 0 at first. */

@@ -101,11 +101,10 @@ static enum outcome kill_rest(struct driver_context *context, const char *shutdo
 	}
 	left = zimbra_process_find(context);
 	zimbra_process_describe(left, names, sizeof(names));
-	driver_say(context,
-		   "cannot kill %u processes: %s; they are hung in the kernel, probably on "
-		   "suspended disk I/O",
-		   left->count, names);
-	return OUTCOME_FAILED;
+	return driver_fail(context,
+			   "cannot kill %u processes: %s; they are hung in the kernel, probably on "
+			   "suspended disk I/O",
+			   left->count, names);
 }
 
 static enum outcome end_all(struct driver_context *context)
