@@ -12,9 +12,11 @@
 
 enum { DEPTH = 8 }; /* of the cgroups that a service may create below its own */
 
-static int join(char *path, const char *directory, const char *name)
+int cgroup_join(char *path, size_t size, const char *directory, const char *name)
 {
-	if (snprintf(path, CGROUP_PATH_SIZE, "%s/%s", directory, name) < CGROUP_PATH_SIZE)
+	int length = snprintf(path, size, "%s/%s", directory, name);
+
+	if (length > 0 && (size_t)length < size)
 		return 0;
 	errno = ENAMETOOLONG;
 	return -1;
@@ -26,7 +28,7 @@ int cgroup_enter(const char *path)
 	ssize_t written;
 	int fd, error;
 
-	if (join(procs, path, "cgroup.procs") != 0)
+	if (cgroup_join(procs, sizeof(procs), path, "cgroup.procs") != 0)
 		return -1;
 	fd = open(procs, O_WRONLY | O_CLOEXEC);
 	if (fd < 0)
@@ -50,7 +52,7 @@ static int visit_members(const char *path, bool (*visit)(pid_t pid, void *data),
 	int result = 0;
 	FILE *file;
 
-	if (join(procs, path, "cgroup.procs") != 0)
+	if (cgroup_join(procs, sizeof(procs), path, "cgroup.procs") != 0)
 		return -1;
 	file = fopen(procs, "re");
 	if (!file)
@@ -88,7 +90,7 @@ static int visit_tree(const char *path, const char *except, unsigned depth,
 		return unless_gone();
 	while (result == 0 && (entry = readdir(directory)) != NULL)
 		if (is_visited(entry, except))
-			result = join(below, path, entry->d_name) != 0
+			result = cgroup_join(below, sizeof(below), path, entry->d_name) != 0
 					 ? -1
 					 : visit_tree(below, NULL, depth - 1, visit, data);
 	closedir(directory);

@@ -39,4 +39,7 @@ int cgroup_each_except(const char *path, const char *prefix, bool (*visit)(pid_t
 		       void *data);
 void cgroup_kill_except(const char *path, const char *prefix);
 
+/* Writes DIRECTORY/NAME. Returns 0, or -1 with errno if that does not fit. */
+int cgroup_join(char *path, size_t size, const char *directory, const char *name);
+
 #endif

@@ -10,4 +10,7 @@ uint64_t monotonic_ms(void);
 /* Seconds since 1970, in whole milliseconds: for people, and to compare the nodes' clocks. */
 double wall_time(void);
 
+/* The time left until at_ms; 0 if that has passed. */
+uint64_t monotonic_left_ms(uint64_t at_ms);
+
 #endif

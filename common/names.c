@@ -167,8 +167,7 @@ static const char *unit_of(const struct reason *reason, const struct config *con
 	return service->needs[reason->number - 1];
 }
 
-/* The meaning of an exit code of DRBD's fence-peer handler. */
-static const char *fence_peer_meaning(uint64_t code)
+const char *names_fence_peer(uint64_t code)
 {
 	static const char *const meanings[] = {
 		[3] = "peer's disk is inconsistent",
@@ -198,7 +197,7 @@ static void append_placeholder(char *text, size_t size, const char *name, size_t
 	else if (length == 4 && memcmp(name, "unit", 4) == 0)
 		text_append(text, size, "%s", unit_of(reason, config));
 	else if (length == 7 && memcmp(name, "meaning", 7) == 0)
-		text_append(text, size, "%s", fence_peer_meaning(reason->number));
+		text_append(text, size, "%s", names_fence_peer(reason->number));
 	else if (length == 1 && name[0] == 'n')
 		text_append(text, size, "%llu", (unsigned long long)reason->number);
 	else if (length == 1 && name[0] == 's')

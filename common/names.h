@@ -29,4 +29,7 @@ typedef const char *names_node_fn(void *data, uint32_t nodeid);
 void names_reason(char *text, size_t size, const struct reason *reason, const struct config *config,
 		  names_node_fn *node, void *data);
 
+/* The meaning of an exit code of DRBD's fence-peer handler. */
+const char *names_fence_peer(uint64_t code);
+
 #endif

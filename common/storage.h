@@ -54,4 +54,16 @@ struct storage {
 	uint64_t history[2];
 };
 
+static inline bool storage_equal(const struct storage *a, const struct storage *b)
+{
+	return a->known == b->known && a->configured == b->configured &&
+	       a->suspended == b->suspended && a->syncing == b->syncing &&
+	       a->split_brain == b->split_brain && a->role == b->role &&
+	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
+	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
+	       a->stays_frozen == b->stays_frozen && a->generations_known == b->generations_known &&
+	       a->current == b->current && a->bitmap == b->bitmap &&
+	       a->history[0] == b->history[0] && a->history[1] == b->history[1];
+}
+
 #endif

@@ -99,3 +99,10 @@ void text_join(char *text, size_t size, const char *separator, const char *forma
 	vsnprintf(text + used, size - used, format, arguments);
 	va_end(arguments);
 }
+
+const char *text_after(const char *text, const char *key)
+{
+	const char *at = strstr(text, key);
+
+	return at ? at + strlen(key) : "";
+}

@@ -23,4 +23,7 @@ void text_append(char *text, size_t size, const char *format, ...)
 void text_join(char *text, size_t size, const char *separator, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
+/* What follows the first occurrence of key; "" if there is none. */
+const char *text_after(const char *text, const char *key);
+
 #endif

@@ -15,6 +15,7 @@
 #include "control.h"
 #include "drbd_tool.h"
 #include "field.h"
+#include "names.h"
 
 enum {
 	/* The daemon answers within CONTROL_FENCE_PEER_MS; this is a little more. */
@@ -153,16 +154,6 @@ static int ask_daemon(const char *socket, const char *resource, int peer)
 	return UNKNOWN;
 }
 
-static const char *meaning_of(int code)
-{
-	static const char *const meanings[MOST + 1] = {
-		[3] = "peer is inconsistent", [4] = "peer is outdated", [5] = "peer is down",
-		[6] = "peer is Primary",      [7] = "peer was fenced",
-	};
-
-	return code >= LEAST && code <= MOST ? meanings[code] : "peer state is unknown";
-}
-
 int drbd_handler_fence_peer(const char *socket)
 {
 	const char *resource = getenv("DRBD_RESOURCE");
@@ -182,6 +173,6 @@ int drbd_handler_fence_peer(const char *socket)
 	if (code == UNKNOWN && is_diskless(resource, peer))
 		code = OUTDATED;
 	syslog(LOG_NOTICE, "%s: DRBD fence-peer handler returned %d (%s)", resource, code,
-	       meaning_of(code));
+	       names_fence_peer((uint64_t)code));
 	return code;
 }

@@ -47,17 +47,10 @@ static const char *const machine_agents[] = {
 	"fence_virt",  "fence_vmware",	  "fence_xenapi",  "fence_xvm",
 };
 
-static const char *name_of(const char *agent)
-{
-	const char *slash = strrchr(agent, '/');
-
-	return slash ? slash + 1 : agent;
-}
-
 const char *agent_kind_flaw(const char *agent)
 {
 	for (size_t i = 0; i < sizeof(flawed) / sizeof(flawed[0]); i++)
-		if (strcmp(name_of(agent), flawed[i].agent) == 0)
+		if (strcmp(basename(agent), flawed[i].agent) == 0)
 			return flawed[i].flaw;
 	return NULL;
 }
@@ -65,7 +58,7 @@ const char *agent_kind_flaw(const char *agent)
 bool agent_kind_sees_machine(const char *agent)
 {
 	for (size_t i = 0; i < sizeof(machine_agents) / sizeof(machine_agents[0]); i++)
-		if (strncmp(name_of(agent), machine_agents[i], strlen(machine_agents[i])) == 0)
+		if (strncmp(basename(agent), machine_agents[i], strlen(machine_agents[i])) == 0)
 			return true;
 	return false;
 }

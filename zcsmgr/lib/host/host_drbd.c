@@ -6,16 +6,14 @@
 #include "drbd_tool.h"
 #include "host_internal.h"
 #include "proc.h"
+#include "text.h"
 
 /* Finds the value after a key, up to the end of its line; "" if there is none. */
 static void get_value(const char *output, const char *key, char *value, size_t size)
 {
-	const char *at = strstr(output, key);
+	const char *at = text_after(output, key);
 
-	value[0] = '\0';
-	if (at)
-		snprintf(value, size, "%.*s", (int)strcspn(at + strlen(key), "\r\n"),
-			 at + strlen(key));
+	snprintf(value, size, "%.*s", (int)strcspn(at, "\r\n"), at);
 }
 
 /* Reports the version of the loaded module, or of the one that would be loaded. */

@@ -78,7 +78,5 @@ void timer_arm_lazy(qb_loop_t *loop, enum qb_loop_priority priority, struct time
 
 uint64_t timer_until(uint64_t at_ms)
 {
-	uint64_t now_ms = monotonic_ms();
-
-	return at_ms > now_ms ? at_ms - now_ms : 0;
+	return monotonic_left_ms(at_ms);
 }

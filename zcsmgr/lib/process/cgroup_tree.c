@@ -24,16 +24,6 @@ static const struct hierarchy {
 	[CGROUP_OF_SYSTEMD] = {"cgroup name=systemd", "cgroup", "name=systemd", "name=systemd"},
 };
 
-static int join(char *path, size_t size, const char *directory, const char *name)
-{
-	int length = snprintf(path, size, "%s/%s", directory, name);
-
-	if (length > 0 && (size_t)length < size)
-		return 0;
-	errno = ENAMETOOLONG;
-	return -1;
-}
-
 /* ---- finding BASE --------------------------------------------------------------------------- */
 
 /* The path of the line "NUMBER:CONTROLLER:/PATH". */
@@ -53,7 +43,7 @@ static int own_path(const char *self, const char *controller, char *path, size_t
 		if (!end || !rest || *rest != '/' || strcmp(name, controller) != 0)
 			continue;
 		*end = '\0';
-		found = join(path, size, "", rest + 1);
+		found = cgroup_join(path, size, "", rest + 1);
 	}
 	fclose(file);
 	return found;
@@ -239,11 +229,11 @@ int cgroup_tree_make(char *path, size_t path_size, const char *base, const char 
 {
 	char above[CGROUP_PATH_SIZE];
 
-	if (join(above, sizeof(above), base, a) != 0 || make(above) != 0)
+	if (cgroup_join(above, sizeof(above), base, a) != 0 || make(above) != 0)
 		return -1;
 	if (!b)
 		return snprintf(path, path_size, "%s", above) < (int)path_size ? 0 : -1;
-	return join(path, path_size, above, b) == 0 && make(path) == 0 ? 0 : -1;
+	return cgroup_join(path, path_size, above, b) == 0 && make(path) == 0 ? 0 : -1;
 }
 
 int cgroup_tree_make_new(char *path, size_t path_size, const char *parent)
@@ -253,7 +243,7 @@ int cgroup_tree_make_new(char *path, size_t path_size, const char *parent)
 	snprintf(above, sizeof(above), "%s", parent); /* path may be the same */
 	for (unsigned i = 1; i <= NEW_TRIES; i++) {
 		snprintf(name, sizeof(name), "%u", i);
-		if (join(path, path_size, above, name) != 0)
+		if (cgroup_join(path, path_size, above, name) != 0)
 			return -1;
 		if (mkdir(path, 0755) == 0)
 			return 0;
@@ -278,7 +268,8 @@ bool cgroup_tree_sweep(const char *path, bool (*keep)(const char *cgroup, void *
 
 	while (directory && (entry = readdir(directory)) != NULL) {
 		if (entry->d_type != DT_DIR || entry->d_name[0] == '.' ||
-		    join(below, sizeof(below), path, entry->d_name) != 0 || keep(below, data))
+		    cgroup_join(below, sizeof(below), path, entry->d_name) != 0 ||
+		    keep(below, data))
 			continue;
 		if (cgroup_tree_remove(below))
 			continue;

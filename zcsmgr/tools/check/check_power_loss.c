@@ -18,7 +18,7 @@ static bool is_bmc(const char *agent)
 		"fence_ilo",	 "fence_imm", "fence_ipmi", "fence_irmc",
 		"fence_redfish", "fence_rsa", "fence_rsb",
 	};
-	const char *slash = strrchr(agent, '/'), *name = slash ? slash + 1 : agent;
+	const char *name = basename(agent);
 
 	for (unsigned i = 0; i < sizeof(prefixes) / sizeof(prefixes[0]); i++)
 		if (strncmp(name, prefixes[i], strlen(prefixes[i])) == 0)

@@ -10,6 +10,7 @@
 #include "ip_address.h"
 #include "program.h"
 #include "round_trip.h"
+#include "text.h"
 
 #define OBJECT "sites"
 
@@ -22,22 +23,15 @@ enum {
 
 /* ---- the round trip ------------------------------------------------------------------------- */
 
-static double number_after(const char *line, const char *label)
-{
-	const char *at = strstr(line, label);
-
-	return at ? strtod(at + strlen(label), NULL) : 0;
-}
-
 double check_sites_round_trip_ms(char *sockets, unsigned samples)
 {
 	double shortest_ms = 0;
 	const char *line;
 
 	while ((line = strsep(&sockets, "\n"))) {
-		double ms = number_after(line, " minrtt:");
+		double ms = strtod(text_after(line, " minrtt:"), NULL);
 
-		if (ms > 0 && number_after(line, " data_segs_out:") >= samples &&
+		if (ms > 0 && strtod(text_after(line, " data_segs_out:"), NULL) >= samples &&
 		    (shortest_ms == 0 || ms < shortest_ms))
 			shortest_ms = ms;
 	}

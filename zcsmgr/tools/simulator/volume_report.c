@@ -68,18 +68,6 @@ static void fill(const struct sim *sim, int service, int index, struct storage *
 	storage->syncing = volume->syncing;
 }
 
-static bool are_same(const struct storage *a, const struct storage *b)
-{
-	return a->known == b->known && a->configured == b->configured &&
-	       a->suspended == b->suspended && a->syncing == b->syncing &&
-	       a->split_brain == b->split_brain && a->role == b->role &&
-	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
-	       a->link == b->link && a->percent == b->percent &&
-	       a->generations_known == b->generations_known && a->current == b->current &&
-	       a->bitmap == b->bitmap && a->history[0] == b->history[0] &&
-	       a->history[1] == b->history[1];
-}
-
 /*
  * The daemon's monitor of a disk reports promotions and demotions. It reads the generations first,
  * so on a busy host its report may come late: that of a demotion even after the next promotion has
@@ -112,7 +100,7 @@ void volume_notify(struct sim *sim, int node)
 		event.storage.service = i;
 		hear_peers(sim, i);
 		fill(sim, i, index, &event.storage.storage);
-		if (are_same(&event.storage.storage, &machine->told[i]))
+		if (storage_equal(&event.storage.storage, &machine->told[i]))
 			continue;
 		if (event.storage.storage.role != machine->told[i].role)
 			notify_verdict(sim, node, i, event.storage.storage.role);

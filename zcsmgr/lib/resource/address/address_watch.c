@@ -252,12 +252,11 @@ static int handle_changes(struct watch *watch)
 
 static int time_left(const struct watch *watch)
 {
-	uint64_t now_ms = monotonic_ms();
 	uint64_t next_ms = watch->check_ms;
 
 	if (watch->usable)
 		next_ms = MIN(next_ms, MIN(watch->announce_ms, watch->probe_ms));
-	return next_ms > now_ms ? (int)(next_ms - now_ms) : 0;
+	return (int)monotonic_left_ms(next_ms);
 }
 
 static void loop(struct watch *watch, int changes)

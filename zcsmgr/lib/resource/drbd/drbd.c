@@ -38,9 +38,7 @@ void drbd_begin(struct driver_context *context)
 
 uint32_t drbd_left_ms(const struct driver_context *context)
 {
-	uint64_t now_ms = monotonic_ms();
-
-	return (uint32_t)MIN(MAX(context->deadline_ms, now_ms) - now_ms, UINT32_MAX);
+	return (uint32_t)MIN(monotonic_left_ms(context->deadline_ms), UINT32_MAX);
 }
 
 bool drbd_pause(const struct driver_context *context, uint32_t duration_ms)

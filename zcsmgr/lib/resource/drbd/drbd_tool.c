@@ -10,14 +10,13 @@
 
 #include "proc.h"
 #include "program.h"
+#include "text.h"
 
 /* Finds the number in "State change failed: (-12) Device is held open by someone". The texts differ
    between versions, the numbers do not. */
 static int refusal_of(const char *output)
 {
-	const char *at = strstr(output, "State change failed: (");
-
-	return at ? (int)strtol(at + strlen("State change failed: ("), NULL, 10) : 0;
+	return (int)strtol(text_after(output, "State change failed: ("), NULL, 10);
 }
 
 int drbd_tool_run(const char *const *argv, uint32_t timeout_ms, struct drbd_result *result)
@@ -58,18 +57,10 @@ static int loaded_version(void)
 	return (int)strtol(text, NULL, 10);
 }
 
-/* Returns the number after a key, or 0. */
-static unsigned long number_of(const char *output, const char *key)
-{
-	const char *at = strstr(output, key);
-
-	return at ? strtoul(at + strlen(key), NULL, 0) : 0;
-}
-
 /* Reads "DRBD_KERNEL_VERSION_CODE=0x08040b"; 0 while no module is loaded. */
 static int kernel_version(const char *output)
 {
-	return (int)(number_of(output, "DRBD_KERNEL_VERSION_CODE=") >> 16);
+	return (int)(strtoul(text_after(output, "DRBD_KERNEL_VERSION_CODE="), NULL, 0) >> 16);
 }
 
 int drbd_tool_version(uint32_t timeout_ms, struct drbd_result *result)
@@ -89,9 +80,9 @@ int drbd_tool_version(uint32_t timeout_ms, struct drbd_result *result)
 	 * variant reports the version of its package, which may be 9, so check the API version
 	 * first.
 	 */
-	if (number_of(result->output, "DRBDADM_API_VERSION=") == 1)
+	if (strtoul(text_after(result->output, "DRBDADM_API_VERSION="), NULL, 0) == 1)
 		return 8;
-	return (int)(number_of(result->output, "DRBDADM_VERSION_CODE=") >> 16);
+	return (int)(strtoul(text_after(result->output, "DRBDADM_VERSION_CODE="), NULL, 0) >> 16);
 }
 
 static bool exists(const char *path)

@@ -190,18 +190,6 @@ static int report_verdict(struct watch *watch, enum verdict verdict)
 	return watch->context->tell_verdict(watch->context, verdict);
 }
 
-static bool same_state(const struct storage *a, const struct storage *b)
-{
-	return a->known == b->known && a->configured == b->configured &&
-	       a->suspended == b->suspended && a->syncing == b->syncing &&
-	       a->split_brain == b->split_brain && a->role == b->role &&
-	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
-	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
-	       a->stays_frozen == b->stays_frozen && a->generations_known == b->generations_known &&
-	       a->current == b->current && a->bitmap == b->bitmap &&
-	       a->history[0] == b->history[0] && a->history[1] == b->history[1];
-}
-
 /* Reports a verdict only when it changes, so that a stopped service is not reported repeatedly.
    The text of VERDICT_OK is a warning, which must end with its cause. */
 static int report_verdict_change(struct watch *watch)
@@ -246,7 +234,7 @@ static int report_state(struct watch *watch, enum generations generations)
 		drbd_events_copy_generations(&storage, &watch->storage);
 	if (storage.syncing && storage.percent == 0)
 		storage.percent = watch->storage.syncing ? watch->storage.percent : 0;
-	if (watch->reported && minor == watch->minor && same_state(&storage, &watch->storage))
+	if (watch->reported && minor == watch->minor && storage_equal(&storage, &watch->storage))
 		return 0;
 	watch->storage = storage;
 	watch->minor = minor;
@@ -307,7 +295,7 @@ static bool keeps_generations(const struct watch *watch)
 		now.peer_disk = watch->storage.peer_disk;
 	}
 	drbd_events_copy_generations(&now, &watch->storage);
-	return watch->reported && same_state(&now, &watch->storage);
+	return watch->reported && storage_equal(&now, &watch->storage);
 }
 
 /* Without a peer nobody needs the new generation soon: the peer asks for it when it returns. */

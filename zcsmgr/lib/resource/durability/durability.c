@@ -38,15 +38,10 @@ static const struct kind {
 const char *durability_option(const struct durability_server *server, const char *name,
 			      const char *otherwise)
 {
-	size_t length = strlen(name);
+	const char *value =
+		server->unit ? NULL : config_ocf_option(&server->context->resource->ocf, name);
 
-	if (server->unit)
-		return otherwise;
-	config_each(option, server->context->resource->ocf.options)
-		if (strncmp(option, name, length) == 0 && option[length] == '=' &&
-		    option[length + 1])
-			return option + length + 1;
-	return otherwise;
+	return value && *value ? value : otherwise;
 }
 
 /* Runs in the child. */

@@ -277,7 +277,7 @@ static bool can_mount(const struct driver_context *context, const struct filesys
 
 static uint32_t limit_of(const struct driver_context *context, bool needed)
 {
-	uint64_t now_ms = monotonic_ms(), left_ms = MAX(context->deadline_ms, now_ms) - now_ms;
+	uint64_t left_ms = monotonic_left_ms(context->deadline_ms);
 
 	left_ms -= MIN(left_ms / 5, MARGIN_MS);
 	return (uint32_t)(needed ? left_ms : MIN(left_ms, NOFAIL_MS));

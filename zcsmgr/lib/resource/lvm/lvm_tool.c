@@ -18,7 +18,7 @@ enum {
 
 int lvm_run(const struct driver_context *context, const char *const *argv, char output[LVM_OUTPUT])
 {
-	uint64_t now_ms = monotonic_ms(), left_ms = MAX(context->deadline_ms, now_ms) - now_ms;
+	uint64_t left_ms = monotonic_left_ms(context->deadline_ms);
 
 	left_ms -= MIN(left_ms / 5, MARGIN_MS);
 	return program_read(argv, (uint32_t)left_ms, output, LVM_OUTPUT);

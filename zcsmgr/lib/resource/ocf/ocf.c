@@ -80,11 +80,8 @@ static void remember_up(const struct place *place)
 
 static uint32_t left_ms(const struct driver_context *context)
 {
-	uint64_t now_ms = monotonic_ms(), left;
+	uint64_t left = monotonic_left_ms(context->deadline_ms);
 
-	if (now_ms >= context->deadline_ms)
-		return 0;
-	left = context->deadline_ms - now_ms;
 	return (uint32_t)(left - MIN(left / RESERVE_SHARE, RESERVE_MS));
 }
 

@@ -55,12 +55,7 @@ static bool refuse_name(const struct ocf_config *ocf, const struct ocf_metadata 
 
 static bool is_boolean(const char *value)
 {
-	static const char *const words[] = {"true", "false", "yes", "no", "on", "off", "1", "0"};
-
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
-		if (strcasecmp(value, words[i]) == 0)
-			return true;
-	return false;
+	return harmless_listed("true false yes no on off 1 0", value, strlen(value));
 }
 
 static bool has_type(const struct ocf_parameter *parameter, const char *value,

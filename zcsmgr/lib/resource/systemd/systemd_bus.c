@@ -24,9 +24,7 @@ void systemd_bus_close(struct systemd_bus *bus)
 
 static uint64_t left_us(uint64_t until_ms)
 {
-	uint64_t now_ms = monotonic_ms();
-
-	return until_ms > now_ms ? (until_ms - now_ms) * 1000 : 0;
+	return monotonic_left_ms(until_ms) * 1000;
 }
 
 /* ---- the connection ------------------------------------------------------------------------- */

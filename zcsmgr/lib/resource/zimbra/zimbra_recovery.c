@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "clocks.h"
+#include "text.h"
 #include "zimbra.h"
 #include "zimbra_process.h"
 #include "zimbra_progress.h"
@@ -21,14 +22,6 @@ enum {
 };
 
 /* ---- the evidence --------------------------------------------------------------------------- */
-
-/* Reads "KEY: NUMBER" from a file of /proc. 0: there is no such line. */
-static uint64_t number_after(const char *text, const char *key)
-{
-	const char *found = strstr(text, key);
-
-	return found ? strtoull(found + strlen(key), NULL, 10) : 0;
-}
 
 /* Only the end of the path is compared, because directories may be links to other file systems. */
 static bool is_open_as(pid_t pid, int fd, const char *name)
@@ -51,8 +44,10 @@ static uint64_t transferred_bytes(pid_t pid, const char *name)
 	(void)name;
 	if (proc_read(pid, "io", io, sizeof(io)) <= 0)
 		return 0;
-	return number_after(io, "rchar:") + number_after(io, "wchar:") +
-	       number_after(io, "\nread_bytes:") + number_after(io, "\nwrite_bytes:");
+	return strtoull(text_after(io, "rchar:"), NULL, 10) +
+	       strtoull(text_after(io, "wchar:"), NULL, 10) +
+	       strtoull(text_after(io, "\nread_bytes:"), NULL, 10) +
+	       strtoull(text_after(io, "\nwrite_bytes:"), NULL, 10);
 }
 
 /* A position at the end is the writer's, which moves with every delivery. The size is read first,
@@ -69,8 +64,9 @@ static uint64_t read_position(pid_t pid, const char *name)
 		if (!is_open_as(pid, fd, name) || stat(path, &file) != 0)
 			continue;
 		snprintf(path, sizeof(path), "fdinfo/%d", fd);
-		position = proc_read(pid, path, info, sizeof(info)) > 0 ? number_after(info, "pos:")
-									: 0;
+		position = proc_read(pid, path, info, sizeof(info)) > 0
+				   ? strtoull(text_after(info, "pos:"), NULL, 10)
+				   : 0;
 		if (position < (uint64_t)file.st_size)
 			furthest = MAX(furthest, position);
 	}

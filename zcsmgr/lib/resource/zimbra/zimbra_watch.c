@@ -310,11 +310,10 @@ static bool status_is_scheduled(const struct watching *watching)
 static int next_wait_ms(const struct watching *watching)
 {
 	uint64_t due_ms = MIN(watching->check_due_ms, watching->find_due_ms);
-	uint64_t now_ms = monotonic_ms();
 
 	if (status_is_scheduled(watching))
 		due_ms = MIN(due_ms, watching->status_due_ms);
-	return due_ms > now_ms ? (int)(due_ms - now_ms) : 0;
+	return (int)monotonic_left_ms(due_ms);
 }
 
 /* Waits until something happens or the next task is due. Returns -1 if the daemon is gone. */

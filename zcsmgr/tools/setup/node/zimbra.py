@@ -106,15 +106,18 @@ def _standby_history(host: Host) -> str:
     return host.text(f"{HOME}/.install_history") or host.text(f"{PACKAGE_FILES}/.install_history")
 
 
+def purge_command(host: Host) -> str:
+    remove = "dpkg --purge --force-hold" if has_dpkg(host) else "rpm --erase"
+    return " ".join([remove, *sorted(packages(host))])
+
+
 def _check_package_files(review: Review, host: Host) -> None:
     """With packages but no history, the installer attempts an upgrade, and writes the history of a configured
     server. HOME would then look as if it held mail."""
-    names = sorted(packages(host))
-    if "zimbra-core" in names and not _standby_history(host):
-        remove = "dpkg --purge --force-hold" if has_dpkg(host) else "rpm --erase"
+    if "zimbra-core" in packages(host) and not _standby_history(host):
         review.obstacle("installer", host, "Zimbra's packages are installed, but their files are neither in "
                         f"{HOME} nor in {PACKAGE_FILES}, so the installer would attempt an upgrade. Remove "
-                        f"them: `{remove} {' '.join(names)}`")
+                        f"them: `{purge_command(host)}`")
 
 
 def check_standby(review: Review, host: Host) -> None:

@@ -12,13 +12,12 @@ INSTALLED = "Zimbra is installed"
 def check_not_installed(pair: Pair) -> None:
     """Before the first change. With its packages but an empty directory, the installer attempts an upgrade,
     and fails."""
-    here, names = pair.here, " ".join(sorted(zimbra.packages(pair.here)))
+    here = pair.here
     has_own_data = disks.mount_at(here, zimbra.HOME) or installer_state.entries(here, zimbra.HOME)
-    if names and not has_own_data and not pair.spec.nodes[0].former_replica:
-        remove = "dpkg --purge --force-hold" if zimbra.has_dpkg(here) else "rpm --erase"
+    if zimbra.packages(here) and not has_own_data and not pair.spec.nodes[0].former_replica:
         pair.review.obstacle("installer", here, f"Zimbra's packages are installed, but {zimbra.HOME} is "
                              "empty, so the installer would fail to upgrade them. Remove them: "
-                             f"`{remove} {names}`")
+                             f"`{zimbra.purge_command(here)}`")
 
 
 def _run_installer(pair: Pair, installer: str) -> None:
