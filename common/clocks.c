@@ -18,10 +18,3 @@ double wall_time(void)
 	clock_gettime(CLOCK_REALTIME, &now);
 	return (double)now.tv_sec + (double)(now.tv_nsec / 1000000) / 1000;
 }
-
-uint64_t monotonic_left_ms(uint64_t at_ms)
-{
-	uint64_t now_ms = monotonic_ms();
-
-	return at_ms > now_ms ? at_ms - now_ms : 0;
-}

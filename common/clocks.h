@@ -11,6 +11,11 @@ uint64_t monotonic_ms(void);
 double wall_time(void);
 
 /* The time left until at_ms; 0 if that has passed. */
-uint64_t monotonic_left_ms(uint64_t at_ms);
+static inline uint64_t monotonic_left_ms(uint64_t at_ms)
+{
+	uint64_t now_ms = monotonic_ms();
+
+	return at_ms > now_ms ? at_ms - now_ms : 0;
+}
 
 #endif

@@ -57,24 +57,13 @@ static const char *same_name(void *name, uint32_t nodeid)
 	return name;
 }
 
-void client_reason(char *text, size_t size, enum reason_code code, const char *service,
-		   const char *node)
-{
-	const struct reason reason = {.code = code, .resource = -1, .node = 1};
-	/* Too large for the stack, and with an initialiser too large for the program file. */
-	static struct config config;
-
-	config.service_count = 1;
-	snprintf(config.services[0].name, sizeof(config.services[0].name), "%s", service);
-	names_reason(text, size, &reason, &config, same_name, (void *)(uintptr_t)node);
-}
-
 enum cli_exit client_refuse(const struct cli_options *options, enum reason_code code,
 			    const char *node)
 {
+	const struct reason reason = {.code = code, .service = -1, .resource = -1, .node = 1};
 	char text[512];
 
-	client_reason(text, sizeof(text), code, "", node);
+	names_reason(text, sizeof(text), &reason, NULL, same_name, (void *)(uintptr_t)node);
 	return client_fail(options, CLI_REFUSED, names_reason_code(code), "%s", text);
 }
 

@@ -56,11 +56,9 @@ enum cli_exit client_conclude(const struct cli_options *options, const json_t *a
 enum cli_exit client_fail(const struct cli_options *options, enum cli_exit result, const char *code,
 			  const char *format, ...) __attribute__((format(printf, 4, 5)));
 
-/* Print a refusal, or write a reason to text, in the daemon's own words (reasons_table.h). */
+/* Prints a refusal about a node in the daemon's own words (reasons_table.h). */
 enum cli_exit client_refuse(const struct cli_options *options, enum reason_code code,
 			    const char *node);
-void client_reason(char *text, size_t size, enum reason_code code, const char *service,
-		   const char *node);
 
 /* Requests the status (STATUS in control.h) and returns a new reference. NULL: as client_open(). */
 json_t *client_status(const struct cli_options *options, enum cli_exit *failure);

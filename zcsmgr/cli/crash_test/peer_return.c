@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "peer_return.h"
 
-#include <string.h>
-
 #include "field.h"
 #include "text.h"
 

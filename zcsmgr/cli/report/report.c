@@ -14,7 +14,6 @@
 #include "config_files.h"
 #include "config_list.h"
 #include "corosync_nodes.h"
-#include "field.h"
 #include "output.h"
 #include "program.h"
 #include "report_parts.h"

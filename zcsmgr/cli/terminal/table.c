@@ -2,7 +2,6 @@
 #include "table.h"
 
 #include <stdarg.h>
-#include <string.h>
 
 enum { GAP = 2 };
 

@@ -3,7 +3,6 @@
 
 #include <assert.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 

@@ -7,7 +7,6 @@
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <syslog.h>
 #include <unistd.h>
 

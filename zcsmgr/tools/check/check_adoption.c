@@ -4,7 +4,6 @@
  * core/service/adoption.c): it adopts a fully running service, and stops a partly running one. An
  * administrator who migrates to zcsmgr needs to know that in advance.
  */
-#include <stdio.h>
 
 #include "check_subjects.h"
 #include "clocks.h"

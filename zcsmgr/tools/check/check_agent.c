@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Checks one fence agent: its kind, its actions, its options, and its answer to `status`. */
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -152,8 +151,7 @@ static void report_power_on(int fd, const struct query *query, uint64_t answer_m
 				   "%s reports power on, but took %.1f s to answer. In a network "
 				   "partition the "
 				   "active node may lose the fence race and be powered off. Set "
-				   "fencing_delay = "
-				   "%u on all nodes",
+				   "fencing_delay = %u on all nodes",
 				   fencing->agent, seconds, (unsigned)delay_s);
 }
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Queries Corosync, and checks its node names, votes, links and quorum against zcsmgr.conf. */
-#include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"

@@ -2,7 +2,6 @@
 /* Whether `gateway` can do its two jobs: to move a service off a node that has lost the clients'
    network, and with two_node, to let a node fence without the delay. */
 #include <errno.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -39,12 +38,10 @@ static bool is_attached(const struct probe *probe)
 			ip);
 		break;
 	case ATTACHMENT_OWN_ADDRESS:
-		check_child_report(
-			probe->fd, FINDING_ERROR,
-			"%s is an address of this node. Set `gateway` to the router on the "
-			"clients' "
-			"network",
-			ip);
+		check_child_report(probe->fd, FINDING_ERROR,
+				   "%s is an address of this node. Set `gateway` to the router on "
+				   "the clients' network",
+				   ip);
 		break;
 	case ATTACHMENT_NOT_ETHERNET:
 		check_child_report(
@@ -53,12 +50,10 @@ static bool is_attached(const struct probe *probe)
 			ip, interface);
 		break;
 	case ATTACHMENT_NO_INTERFACE:
-		check_child_report(
-			probe->fd, FINDING_ERROR,
-			"%s is on %s, which does not exist here; set the VIP's 'interface' "
-			"for this "
-			"node",
-			ip, interface);
+		check_child_report(probe->fd, FINDING_ERROR,
+				   "%s is on %s, which does not exist here; set the VIP's "
+				   "'interface' for this node",
+				   ip, interface);
 		break;
 	case ATTACHMENT_OK:
 		return true;

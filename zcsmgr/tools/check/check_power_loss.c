@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Reports what happens when a server loses all power. Its BMC does too, so fencing fails. */
-#include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"
@@ -61,8 +60,8 @@ static void report_lease(struct check *check)
  */
 static void report_agents(struct check *check, const char *bmcs)
 {
-	const bool two_node = check->corosync.two_node,
-		   drbd = config_has_type(check->config, RESOURCE_DRBD);
+	const bool two_node = check->corosync.two_node;
+	const bool drbd = config_has_type(check->config, RESOURCE_DRBD);
 	const uint64_t alone_ms =
 		two_node ? failover_continue_alone_ms(check->config, check->corosync.token_ms) : 0;
 	const bool freezes = drbd && alone_ms == 0;

@@ -2,10 +2,7 @@
 /* Runs a scenario, and checks its expectations and the promises. */
 #include "scenario.h"
 
-#include "names.h"
-
 #include <stdio.h>
-#include <string.h>
 
 enum { LOOK_MS = 100 }; /* how often `until` checks its condition */
 

@@ -9,7 +9,6 @@
  */
 #include "drbd.h"
 
-#include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <sys/param.h>

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "drbd_disk.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 

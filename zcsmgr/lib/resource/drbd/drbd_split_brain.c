@@ -10,7 +10,6 @@
  * holds a lock on the file. If the file exists and is not locked, that process was killed, and the
  * monitor withdraws the flag.
  */
-#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/file.h>

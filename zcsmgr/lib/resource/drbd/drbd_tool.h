@@ -14,7 +14,6 @@ enum {
 	/* Exit codes of drbdsetup. */
 	DRBD_TOOL_WORSE = 5,	  /* outdate: the disk is Outdated or worse already */
 	DRBD_TOOL_REFUSED = 11,	  /* the kernel refused a state change; see struct drbd_result */
-	DRBD_TOOL_NO_DATA = 17,	  /* no access to UpToDate data */
 	DRBD_TOOL_NO_MODULE = 20, /* or another error */
 	/* Not an exit code: drbdsetup succeeded, but the resource is larger than drbd_events.h
 	   allows. */

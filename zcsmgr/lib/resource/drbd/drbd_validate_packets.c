@@ -7,7 +7,6 @@
  * The peer's kernel or firewall answers a datagram to a closed port with an ICMP error. If a small
  * datagram gets no answer either, the test is inconclusive.
  */
-#include <errno.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <poll.h>

@@ -28,8 +28,8 @@ static bool needs_no_replica(const struct durability_server *server, const char 
 		config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
 			const char *directory = resource->filesystem.directory;
 
-			if (((is_other && config_lies_in(path, directory)) ||
-			     (is_root && config_lies_in(directory, path))))
+			if ((is_other && config_lies_in(path, directory)) ||
+			    (is_root && config_lies_in(directory, path)))
 				return true;
 		}
 	}

@@ -55,9 +55,8 @@ static bool is_in_stack(const struct driver_context *context, const char *direct
 	struct filesystem_state state;
 
 	config_each_resource(each, context->service, RESOURCE_FILESYSTEM)
-		if ((strcmp(each->filesystem.directory, directory) == 0 ||
-		     (find_other(context, each, &state) &&
-		      strcmp(state.directory, directory) == 0)))
+		if (strcmp(each->filesystem.directory, directory) == 0 ||
+		    (find_other(context, each, &state) && strcmp(state.directory, directory) == 0))
 			return true;
 	return false;
 }

@@ -11,7 +11,6 @@
  * marker's size is an enum history.
  */
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>

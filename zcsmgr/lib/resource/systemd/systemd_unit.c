@@ -2,7 +2,6 @@
 #include "systemd_unit.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 static bool is_one_of(const char *word, const char *const *words)

@@ -12,7 +12,6 @@
 #include "zimbra_process.h"
 #include "zimbra_watch.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <sys/param.h>
 #include <unistd.h>

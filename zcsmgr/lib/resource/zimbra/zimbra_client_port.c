@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "zimbra_client_port.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <unistd.h>
 

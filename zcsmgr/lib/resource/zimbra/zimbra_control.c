@@ -5,7 +5,6 @@
 #include "text.h"
 #include "zimbra_pid_files.h"
 
-#include <fcntl.h>
 #include <grp.h>
 #include <pwd.h>
 #include <regex.h>
@@ -32,8 +31,8 @@ const struct filesystem_config *zimbra_control_filesystem(const struct driver_co
 	config_each_resource(resource, context->service, RESOURCE_FILESYSTEM) {
 		const struct filesystem_config *filesystem = &resource->filesystem;
 
-		if ((config_lies_in(directory, filesystem->directory) ||
-		     config_lies_in(target, filesystem->directory)))
+		if (config_lies_in(directory, filesystem->directory) ||
+		    config_lies_in(target, filesystem->directory))
 			found = filesystem; /* a later one is mounted below those before it */
 	}
 	return found;
