@@ -103,9 +103,10 @@ def test_the_help_names_a_page_that_is_there(root):
 
 def test_the_manual_is_installed_with_working_links(root: pathlib.Path) -> None:
     folder = in_root(root, "/usr/local/share/doc/zcsmgr")
-    assert "](install.md" in (folder / "README.md").read_text()
+    assert "](setup.md" in (folder / "README.md").read_text()
     for page in folder.glob("*.md"):
-        for target in re.findall(r"\]\((?:docs/|\.\./)?([a-z-]+\.md|README\.md)", page.read_text()):
+        text = page.read_text()
+        for target in re.findall(r"\]\(((?:docs/|dev/|\.\./)*(?:[a-z-]+|README|SECURITY)\.md)", text):
             assert (folder / target).is_file(), f"{page.name} links to {target}"
 
 
