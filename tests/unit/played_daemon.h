@@ -21,7 +21,9 @@
 #include "folder.h"
 #include "notify.h"
 #include "played.h"
+#include "records.h"
 #include "state_slot.h"
+#include "step.h"
 
 enum { WAIT_MS = 20000 };
 
@@ -134,15 +136,15 @@ static inline bool is_phase(void *data)
 {
 	struct core_status status;
 
-	if (!daemon_->core)
+	if (!daemon_->context.core)
 		return false;
-	core_status(daemon_->core, loop_now_ms(), &status);
+	core_status(daemon_->context.core, loop_now_ms(), &status);
 	return status.services[0].phase == *(enum core_phase *)data;
 }
 
 static inline void wait_for_phase(enum core_phase phase)
 {
-	if (!loop_until(daemon_->loop, is_phase, &phase, WAIT_MS))
+	if (!loop_until(daemon_->context.loop, is_phase, &phase, WAIT_MS))
 		fail_msg("phase %d was not reached", phase);
 }
 
@@ -153,7 +155,7 @@ static inline bool has_done(void *data)
 
 static inline void wait_for(const char *what)
 {
-	if (!loop_until(daemon_->loop, has_done, (void *)what, WAIT_MS))
+	if (!loop_until(daemon_->context.loop, has_done, (void *)what, WAIT_MS))
 		fail_msg("%s was not done", what);
 }
 
@@ -165,7 +167,7 @@ static inline bool never(void *data)
 
 static inline void pass(uint32_t for_ms)
 {
-	loop_until(daemon_->loop, never, NULL, for_ms);
+	loop_until(daemon_->context.loop, never, NULL, for_ms);
 }
 
 static json_t *answer_line;
@@ -179,7 +181,7 @@ static inline bool has_line(void *data)
 
 static inline json_t *next_line(void)
 {
-	assert_true(loop_until(daemon_->loop, has_line, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, has_line, NULL, WAIT_MS));
 	return answer_line;
 }
 

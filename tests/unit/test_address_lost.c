@@ -53,7 +53,7 @@ static void hear(const char *unreached)
 
 static bool has_looked(void *data)
 {
-	return looks > *(unsigned *)data && !daemon_->reach.question;
+	return looks > *(unsigned *)data && !daemon_->reach.probe;
 }
 
 static void check_the_address(void)
@@ -67,7 +67,7 @@ static void hear_and_look(const char *unreached)
 	unsigned before = looks;
 
 	hear(unreached);
-	assert_true(loop_until(daemon_->loop, has_looked, &before, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, has_looked, &before, WAIT_MS));
 	check_the_address();
 }
 
@@ -111,9 +111,9 @@ static void a_gateway_that_is_lost_needs_no_other_node(void **state)
 	(void)state;
 	reaches_others = 1;
 	begin_as_holder();
-	assert_true(loop_until(daemon_->loop, has_met, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, has_met, NULL, WAIT_MS));
 	reaches_others = 0;
-	assert_true(loop_until(daemon_->loop, is_alone, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_alone, NULL, WAIT_MS));
 	check_the_address();
 	assert_false(attention_has("gateway")); /* it may be restarting */
 	daemon_->reach.of[0][0].alone_ms -= 60000;

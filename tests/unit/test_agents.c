@@ -29,7 +29,7 @@ static bool are_asked(void *data)
 /* Waits until the agent of that node is asked, and has it answer. */
 static void answer(unsigned node, enum outcome outcome, const char *text)
 {
-	if (!loop_until(daemon_->loop, are_asked, &node, WAIT_MS))
+	if (!loop_until(daemon_->context.loop, are_asked, &node, WAIT_MS))
 		fail_msg("the agent of node %u was not asked", node);
 	played.calling = false;
 	played.caller->done(played.data, played.call, outcome, text);
@@ -93,7 +93,7 @@ static void one_that_failed_is_asked_again_when_a_node_joins(void **state)
 	begin_at_rest();
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_FAILED, "fence_b: no route to host");
-	comparison_joined(daemon_);
+	comparison_joined(&daemon_->comparison);
 	answer(ASTAPOR, OUTCOME_UP, "");
 	answer(BRAAVOS, OUTCOME_UP, "");
 	assert_false(attention_has("fence agent"));
@@ -145,9 +145,9 @@ static void it_gives_way_to_a_fencing_and_begins_again(void **state)
 
 	(void)state;
 	begin_at_rest();
-	assert_true(loop_until(daemon_->loop, are_asked, &first, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, are_asked, &first, WAIT_MS));
 	given_up = played.call;
-	agents_ask_again(daemon_);
+	agents_retest(&daemon_->agents);
 	assert_int_equal(played.cancelled, given_up);
 	played.caller->done(played.data, given_up, OUTCOME_TIMEOUT, "killed");
 	played.calling = false;
@@ -157,9 +157,9 @@ static void it_gives_way_to_a_fencing_and_begins_again(void **state)
 
 static bool is_fencing(void *id)
 {
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
-		if (daemon_->resources.flights[i].id != 0 && daemon_->resources.flights[i].fence)
-			*(uint64_t *)id = daemon_->resources.flights[i].id;
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)
+		if (daemon_->resources.actions[i].id != 0 && daemon_->resources.actions[i].fence)
+			*(uint64_t *)id = daemon_->resources.actions[i].id;
 	return *(uint64_t *)id != 0;
 }
 
@@ -174,7 +174,7 @@ static void all_are_asked_again_after_a_fencing(void **state)
 	answer(BRAAVOS, OUTCOME_UP, "");
 	assert_int_equal(next_in_minutes(), 60);
 	send_request(json_pack("{s:s, s:s}", "verb", "fence", "node", "braavos"));
-	assert_true(loop_until(daemon_->loop, is_fencing, &id, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_fencing, &id, WAIT_MS));
 	pass(50);
 	assert_false(played.calling); /* not while it is under way */
 	played.caller->done(played.data, id, OUTCOME_FAILED, "left: off; right: no route to host");

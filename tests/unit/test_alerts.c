@@ -68,7 +68,7 @@ static void begin_as(uint32_t nodeid)
 {
 	begin();
 	connect_as(nodeid);
-	assert_non_null(daemon_->core);
+	assert_non_null(daemon_->context.core);
 	played.calling = false;
 }
 
@@ -97,7 +97,7 @@ static int tear_down_alerts(void **state)
 
 static void note(enum reason_level level, const char *code)
 {
-	records_note(daemon_, level, code, NULL, "something has happened", NULL);
+	records_note(&daemon_->context, level, code, NULL, "something has happened", NULL);
 }
 
 static bool has_expired(void *data)
@@ -113,9 +113,9 @@ static bool let_it_tell(void)
 
 	if (!timer->handle)
 		return false;
-	timer_arm(daemon_->loop, QB_LOOP_LOW, timer, 1, timer->expired, timer->data);
+	timer_arm(daemon_->context.loop, QB_LOOP_LOW, timer, 1, timer->expired, timer->data);
 	handle = timer->handle;
-	assert_true(loop_until(daemon_->loop, has_expired, &handle, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, has_expired, &handle, WAIT_MS));
 	return daemon_->alerts.of[0].call != 0;
 }
 
@@ -126,7 +126,7 @@ static void let_it_end(void)
 	struct process_record record;
 
 	assert_int_equal(process_receive(&child, &record), 1);
-	played.caller->done(daemon_, played.call, (enum outcome)record.value, record.text);
+	played.caller->done(played.data, played.call, (enum outcome)record.value, record.text);
 }
 
 /* All that is due is told. Then no timer runs. */
@@ -229,7 +229,7 @@ static void a_failure_is_repeated_and_told_once(void **state)
 	}
 	assert_string_equal(detail_of("ALERT_FAILED"), "exit code 3");
 	assert_true(attention_has("alert command"));
-	alerts_begin(daemon_); /* as after a reload */
+	alerts_begin(&daemon_->alerts); /* as after a reload */
 	assert_true(attention_has("alert command"));
 	got();
 	write_fails(0);
@@ -246,13 +246,14 @@ static void a_command_that_cannot_be_killed_is_told_at_once(void **state)
 	let_it_finish();
 	note(REASON_ERROR, "TROUBLE");
 	assert_true(let_it_tell());
-	played.caller->done(daemon_, played.call, OUTCOME_STUCK, "still running after SIGKILL");
+	played.caller->done(played.data, played.call, OUTCOME_STUCK, "still running after SIGKILL");
 	assert_true(attention_has("alert command"));
 	assert_string_equal(detail_of("ALERT_FAILED"), "still running after SIGKILL");
 	calls = played.call_count;
 	let_it_tell();
 	assert_int_equal(played.call_count, calls); /* there is no second child */
-	played.caller->done(daemon_, played.call, OUTCOME_TIMEOUT, "killed, and finally exited");
+	played.caller->done(played.data, played.call, OUTCOME_TIMEOUT,
+			    "killed, and finally exited");
 	assert_int_equal(daemon_->alerts.of[0].call, 0);
 	assert_int_not_equal(daemon_->alerts.timer.handle, 0);
 }
@@ -273,7 +274,9 @@ static void wait_for_astapor(void)
 
 static void astapor_says(json_t *message)
 {
-	comparison_take(daemon_, 1, message);
+	char bytes[512] = "ZCSH";
+
+	corosync_tell(1, bytes, 4 + json_dumpb(message, bytes + 4, sizeof(bytes) - 4, 0));
 	json_decref(message);
 }
 
@@ -305,7 +308,7 @@ static bool is_calling(void *data)
 
 static void expect_delivery_here(void)
 {
-	assert_true(loop_until(daemon_->loop, is_calling, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_calling, NULL, WAIT_MS));
 	assert_non_null(strstr(got(), "\"code\":\"INQUORATE\""));
 }
 
@@ -363,7 +366,7 @@ static void a_node_does_not_tell_its_own_loss(void **state)
 	begin_as(2);
 	let_it_finish();
 	got();
-	records_note_reason(daemon_, &lost, NULL);
+	records_note_reason(&daemon_->context, &lost, NULL);
 	let_it_finish();
 	assert_int_equal(strncmp(got(), "NODE_LEAPS of 1\n", 16), 0);
 }

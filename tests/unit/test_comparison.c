@@ -47,7 +47,7 @@ static void begin_to_compare(void)
 	corosync_connect();
 	wait_for_phase(PHASE_ACTIVE);
 	send_request(json_pack("{s:s}", "verb", "compare"));
-	assert_true(loop_until(daemon_->loop, looks, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, looks, NULL, WAIT_MS));
 }
 
 static const json_t *find(const json_t *answer, const char *object, const char *part)
@@ -89,7 +89,7 @@ static void differences_are_told_and_stay_in_the_status(void **state)
 
 	/* Until it is mended, and looked at again. */
 	send_request(json_pack("{s:s}", "verb", "compare"));
-	assert_true(loop_until(daemon_->loop, looks, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, looks, NULL, WAIT_MS));
 	hear(2, "{\"tell\":{\"facts\":{\"user.zimbra\":\"998:998\"}}}");
 	end_look(own_host, OUTCOME_OK, "");
 	answer = next_line();
@@ -213,7 +213,7 @@ static void it_looks_after_a_join_and_then_once_a_day(void **state)
 	end_look(own_host, OUTCOME_OK, "");
 	pass(100);
 	assert_int_equal(next_in_minutes(), 24 * 60);
-	comparison_joined(daemon_);
+	comparison_joined(&daemon_->comparison);
 	assert_int_equal(next_in_minutes(), 5);
 }
 
@@ -226,7 +226,7 @@ static void a_start_of_the_service_is_followed_by_a_comparison(void **state)
 	end_look(own_host, OUTCOME_OK, "");
 	json_decref(next_line());
 	assert_int_equal(next_in_minutes(), 24 * 60);
-	records_add(daemon_, &active);
+	step_log_decision(daemon_, &active);
 	assert_int_equal(next_in_minutes(), 5);
 }
 

@@ -100,7 +100,7 @@ static void a_node_that_corosync_lacks_is_shown_and_all_goes_on_once_it_is_there
 	begin();
 	corosync_connect();
 	pass(50);
-	assert_null(daemon_->core);
+	assert_null(daemon_->context.core);
 	assert_true(attention_has(
 		"refers to node astapor, which is not in Corosync's node list (meereen, braavos)"));
 	corosync_name_nodes(names, 2);
@@ -118,7 +118,7 @@ static void a_corrected_file_is_found_without_a_restart(void **state)
 		"\"drbd\"; resource = \"r\"; } ); } );\n");
 	corosync_connect();
 	pass(50);
-	assert_null(daemon_->core);
+	assert_null(daemon_->context.core);
 	assert_true(attention_has("qarth"));
 	write_config(one_service);
 	wait_for_phase(PHASE_ACTIVE);
@@ -131,7 +131,7 @@ static void this_node_missing_in_the_list_is_shown(void **state)
 	begin();
 	corosync_connect();
 	pass(50);
-	assert_null(daemon_->core);
+	assert_null(daemon_->context.core);
 	assert_true(attention_has("this node (id 9) is not in Corosync's node list"));
 }
 
@@ -277,13 +277,13 @@ static void what_cannot_be_stopped_resets_the_machine_once_its_reason_is_written
 	wait_for_phase(PHASE_ACTIVE);
 	played.next[OPERATION_STOP] = (struct played_end){OUTCOME_TIMEOUT, "it hangs"};
 	kill(getpid(), SIGTERM);
-	assert_true(loop_until(daemon_->loop, is_reset_twice, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_reset_twice, NULL, WAIT_MS));
 	/* It failed here: told once, tried again, and nothing was given up meanwhile. */
 	assert_int_equal(machine.syncs, 1);
 	assert_int_equal(count_written("RESET_FAILED"), 1);
 	assert_true(
 		attention_has("but cannot reboot (sysrq: none; reboot: Operation not permitted)"));
-	assert_false(daemon_->left);
+	assert_false(daemon_->context.left);
 }
 
 /* ---- ending ---------------------------------------------------------------------------------- */
@@ -294,7 +294,7 @@ static void run_to_the_end(void)
 	alarm(WAIT_MS / 1000);
 	daemon_run(daemon_);
 	alarm(0);
-	assert_true(daemon_->left);
+	assert_true(daemon_->context.left);
 }
 
 static void asked_to_end_it_stops_its_service_and_says_goodbye(void **state)
@@ -387,7 +387,7 @@ static void who_was_being_fenced_by_the_last_daemon_is_switched_on(void **state)
 	assert_int_equal(fclose(file), 0);
 	begin();
 	corosync_connect();
-	assert_true(loop_until(daemon_->loop, is_switched_on, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_switched_on, NULL, WAIT_MS));
 }
 
 static void a_hand_over_that_takes_long_asks_for_patience_and_may_be_ended(void **state)
@@ -400,7 +400,7 @@ static void a_hand_over_that_takes_long_asks_for_patience_and_may_be_ended(void 
 	kill(getpid(), SIGTERM);
 	wait_for("stop zimbra/zimbra");
 	pass(1500);
-	assert_false(daemon_->left);
+	assert_false(daemon_->context.left);
 	kill(getpid(), SIGUSR1);
 	run_to_the_end();
 }
@@ -419,7 +419,7 @@ static void a_boot_without_corosync_is_not_held_up(void **state)
 	begin();
 	notified();
 	daemon_->lifecycle.started_ms -= 9500; /* READY_MS is 10 s */
-	assert_true(loop_until(daemon_->loop, is_ready_told, NULL, 5000));
+	assert_true(loop_until(daemon_->context.loop, is_ready_told, NULL, 5000));
 }
 
 int main(void)

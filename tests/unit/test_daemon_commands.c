@@ -126,7 +126,7 @@ static void a_bad_new_configuration_is_refused_in_words_and_the_old_one_stays(vo
 		    "REFUSED_RELOAD_BAD");
 	assert_non_null(strstr(progress, "qarth"));
 	wait_for_phase(PHASE_ACTIVE);
-	assert_string_equal(daemon_->config->services[0].nodes[0], "astapor");
+	assert_string_equal(daemon_->context.config->services[0].nodes[0], "astapor");
 }
 
 /* What the released version left open must not cost a service its manager at the upgrade. */
@@ -147,7 +147,7 @@ static void a_file_that_others_may_write_is_served_loudly_and_not_taken_anew(voi
 		    "REFUSED_RELOAD_BAD");
 	assert_non_null(strstr(progress, "writable by non-root users"));
 	wait_for_phase(PHASE_ACTIVE);
-	assert_int_equal(daemon_->config->service_count, 1);
+	assert_int_equal(daemon_->context.config->service_count, 1);
 	assert_int_equal(chmod(config_path, 0600), 0);
 	write_config(one_service);
 	expect_code(ask(json_pack("{s:s}", "verb", "reload"), NULL, 0), "DONE");

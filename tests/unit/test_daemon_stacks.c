@@ -78,7 +78,7 @@ static void a_failed_optional_resource_degrades_the_service_until_it_runs_again(
 	assert_true(attention_has(retried));
 	assert_int_equal(daemon_->users[0].state, USERS_IN_DOUBT);
 	command("cleanup", "DONE");
-	assert_true(loop_until(daemon_->loop, is_served, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_served, NULL, WAIT_MS));
 	assert_true(played_did("stop mail/spam") && played.is_up[0][1] && played.watched[0][1]);
 	assert_false(played_did("stop mail/imap"));
 	assert_false(attention_has("optional"));
@@ -251,7 +251,7 @@ static void a_new_daemon_takes_a_file_that_disturbs_nothing(void **state)
 	write_config(MAIL(MOUNT("") AGENT("smtp", ""), "failback = true;"));
 	restart();
 	wait_for_phase(PHASE_ACTIVE);
-	assert_true(daemon_->config->services[0].failback);
+	assert_true(daemon_->context.config->services[0].failback);
 	command("stop", "DONE");
 	write_config(with_imap);
 	restart();
@@ -262,7 +262,7 @@ static void a_new_daemon_takes_a_file_that_disturbs_nothing(void **state)
 static bool has_left(void *data)
 {
 	(void)data;
-	return daemon_->left;
+	return daemon_->context.left;
 }
 
 static void after_a_shutdown_the_file_counts(void **state)
@@ -271,8 +271,8 @@ static void after_a_shutdown_the_file_counts(void **state)
 	serve(with_smtp);
 	write_config(with_imap);
 	kill(getpid(), SIGTERM);
-	loop_until(daemon_->loop, has_left, NULL, WAIT_MS);
-	assert_true(daemon_->left && played_did("stop mail/smtp"));
+	loop_until(daemon_->context.loop, has_left, NULL, WAIT_MS);
+	assert_true(daemon_->context.left && played_did("stop mail/smtp"));
 	restart();
 	wait_for("start mail/imap");
 }

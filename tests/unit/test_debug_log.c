@@ -78,7 +78,7 @@ static bool is_logged(void *part)
 
 static void wait_for_line(const char *part)
 {
-	if (!loop_until(daemon_->loop, is_logged, (void *)part, WAIT_MS))
+	if (!loop_until(daemon_->context.loop, is_logged, (void *)part, WAIT_MS))
 		fail_msg("not logged: %s", part);
 }
 
@@ -167,7 +167,7 @@ static bool has_sent(void *count)
 static void wait_for_heartbeats(unsigned count)
 {
 	count += corosync.sent_count;
-	assert_true(loop_until(daemon_->loop, has_sent, &count, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, has_sent, &count, WAIT_MS));
 }
 
 static void heartbeats_and_good_monitor_results_are_left_out(void **state)
@@ -176,10 +176,10 @@ static void heartbeats_and_good_monitor_results_are_left_out(void **state)
 	serve(true);
 	wait_for_heartbeats(1);
 	skip_log();
-	watches_verdict(daemon_, 0, 0, VERDICT_OK, "");
+	watches_verdict(played.data, 0, 0, VERDICT_OK, "");
 	wait_for_heartbeats(2);
 	expect_none("<7>");
-	watches_verdict(daemon_, 0, 0, VERDICT_GONE, "unmounted");
+	watches_verdict(played.data, 0, 0, VERDICT_GONE, "unmounted");
 	expect_in_order((const char *[]){DEBUG "event: zimbra: filesystem monitor: gone\n",
 					 DEBUG "decision: ", NULL});
 }
@@ -198,9 +198,9 @@ static void a_fence_call_is_logged_without_its_options(void **state)
 	wait_for_line("WHY_CLEARANCE: ");
 	send_request(json_pack("{s:s, s:s}", "verb", "fence", "node", "braavos"));
 	wait_for_line(DEBUG "action: braavos: power ");
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
-		if (daemon_->resources.flights[i].id != 0 && daemon_->resources.flights[i].fence) {
-			played.caller->done(played.data, daemon_->resources.flights[i].id,
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)
+		if (daemon_->resources.actions[i].id != 0 && daemon_->resources.actions[i].fence) {
+			played.caller->done(played.data, daemon_->resources.actions[i].id,
 					    OUTCOME_FAILED, "no route to the BMC");
 			break;
 		}

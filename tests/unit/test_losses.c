@@ -35,7 +35,7 @@ static void begin_to_look(void)
 	wait_for("probe zimbra/filesystem");
 	played.never_ends = true; /* but as the test has it end */
 	corosync_tell(2, question, sizeof(question) - 1);
-	assert_true(daemon_->losses.look.under_way);
+	assert_true(daemon_->losses.examination.under_way);
 }
 
 static bool nothing_runs(void *data)
@@ -50,14 +50,14 @@ static void expect_problem(const char *problem)
 	assert_string_equal(json_string_value(json_object_get(answered, "problem")), problem);
 	json_decref(answered);
 	answered = NULL;
-	assert_true(loop_until(daemon_->loop, nothing_runs, NULL, 5000));
+	assert_true(loop_until(daemon_->context.loop, nothing_runs, NULL, 5000));
 }
 
 static void a_failure_is_told_whatever_its_bytes(void **state)
 {
 	(void)state;
 	begin_to_look();
-	played.caller->done(daemon_, 0, OUTCOME_FAILED, "kaputt: gr\xfc\xdf");
+	played.caller->done(played.data, 0, OUTCOME_FAILED, "kaputt: gr\xfc\xdf");
 	expect_problem("kaputt: gr??");
 }
 
@@ -66,8 +66,8 @@ static void a_look_without_a_result_is_no_answer(void **state)
 {
 	(void)state;
 	begin_to_look();
-	played.caller->line(daemon_, 0, "{\"subject\":\"hello\"}");
-	played.caller->done(daemon_, 0, OUTCOME_OK, "");
+	played.caller->line(played.data, 0, "{\"subject\":\"hello\"}");
+	played.caller->done(played.data, 0, OUTCOME_OK, "");
 	expect_problem("the node with that replica returned no result; try again");
 }
 

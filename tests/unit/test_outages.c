@@ -9,7 +9,7 @@
 static json_t *newest(void)
 {
 	json_auto_t *events =
-		journal_history(daemon_->journal, NULL, JOURNAL_RECORDS, SIZE_MAX, NULL);
+		journal_history(daemon_->context.journal, NULL, JOURNAL_RECORDS, SIZE_MAX, NULL);
 
 	for (size_t i = json_array_size(events); i-- > 0;)
 		if (strstr(field_text(json_array_get(events, i), "code"), "OUTAGE"))
@@ -29,7 +29,7 @@ static uint64_t began_ms(const char *code, const char *bound)
 {
 	json_auto_t *event = NULL;
 
-	if (!loop_until(daemon_->loop, is_newest, (void *)code, WAIT_MS))
+	if (!loop_until(daemon_->context.loop, is_newest, (void *)code, WAIT_MS))
 		fail_msg("%s is not logged", code);
 	event = newest();
 	assert_string_equal(field_text(event, "bound"), bound);
@@ -73,7 +73,7 @@ static void writes_hang_from_the_last_heartbeat_of_a_peer_that_died(void **state
 	begin_served();
 	pass(500);
 	heard_ms = monotonic_ms() - 400;
-	outages_node_lost(daemon_, 400);
+	outages_node_lost(&daemon_->outages, 400);
 	suspend(true);
 	assert_in_range(began_ms("OUTAGE", ""), heard_ms, heard_ms + 200);
 }
@@ -102,7 +102,7 @@ static void an_open_outage_is_not_pushed_out_of_memory(void **state)
 	began = began_ms("OUTAGE", "");
 	for (unsigned i = 0; i <= JOURNAL_RECORDS; i++) {
 		snprintf(code, sizeof(code), "EVENT_%u", i);
-		records_note(daemon_, REASON_INFO, code, NULL, "an event", NULL);
+		records_note(&daemon_->context, REASON_INFO, code, NULL, "an event", NULL);
 	}
 	assert_in_range(began_ms("OUTAGE", ""), began - 200, began + 200);
 }

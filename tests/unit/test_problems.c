@@ -9,7 +9,7 @@ static const char *logged(const char *code)
 {
 	static char text[4096];
 	json_auto_t *events =
-		journal_history(daemon_->journal, NULL, JOURNAL_RECORDS, SIZE_MAX, NULL);
+		journal_history(daemon_->context.journal, NULL, JOURNAL_RECORDS, SIZE_MAX, NULL);
 	FILE *lines = fmemopen(text, sizeof(text), "w");
 	const json_t *event;
 	size_t i;
@@ -31,7 +31,7 @@ static bool has_logged(void *part)
 
 static void wait_until_logged(const char *part)
 {
-	if (!loop_until(daemon_->loop, has_logged, (void *)part, WAIT_MS))
+	if (!loop_until(daemon_->context.loop, has_logged, (void *)part, WAIT_MS))
 		fail_msg("\"%s\" is not logged: %s", part, logged("PROBLEM"));
 }
 
@@ -74,7 +74,7 @@ static void what_another_event_has_reported_is_not_repeated(void **state)
 	(void)state;
 	begin_active();
 	records_note_reason(
-		daemon_,
+		&daemon_->context,
 		&(struct reason){.code = REASON_NODE_LOST, .service = CORE_NONE, .node = 2}, NULL);
 	pass(1000);
 	complain(0, "later");
@@ -88,12 +88,14 @@ static void a_planned_absence_is_a_notice_until_it_lasts_too_long(void **state)
 	(void)state;
 	begin_active();
 	daemon_->problems.starting.limit_ms = 0;
-	records_note(daemon_, REASON_NOTICE, "NODE_LEFT", NULL, "braavos has left", NULL);
-	records_note(daemon_, REASON_WARNING, "DISK_DISCONNECTED", "zimbra", "planned", NULL);
+	records_note(&daemon_->context, REASON_NOTICE, "NODE_LEFT", NULL, "braavos has left", NULL);
+	records_note(&daemon_->context, REASON_WARNING, "DISK_DISCONNECTED", "zimbra", "planned",
+		     NULL);
 	wait_until_logged("notice WHY_OUT_WITNESS: braavos");
 	daemon_->problems.absence.limit_ms = loop_now_ms();
 	wait_until_logged("warning WHY_OUT_WITNESS: braavos");
-	records_note(daemon_, REASON_WARNING, "DISK_DISCONNECTED", "zimbra", "a fault", NULL);
+	records_note(&daemon_->context, REASON_WARNING, "DISK_DISCONNECTED", "zimbra", "a fault",
+		     NULL);
 	assert_string_equal(logged("DISK_DISCONNECTED"), "notice : planned\nwarning : a fault\n");
 }
 
@@ -101,7 +103,7 @@ static void the_output_of_a_tool_is_logged_without_passwords(void **state)
 {
 	(void)state;
 	begin_active();
-	records_note(daemon_, REASON_ERROR, "TOOL", NULL, "a tool fails",
+	records_note(&daemon_->context, REASON_ERROR, "TOOL", NULL, "a tool fails",
 		     "cannot reach admin:hunter22@bmc.example");
 	assert_non_null(strstr(detail_of("TOOL"), "cannot reach"));
 	assert_null(strstr(detail_of("TOOL"), "hunter22"));

@@ -102,10 +102,15 @@ static int tear_down(void **state)
 
 static void hear(uint32_t nodeid, const char *text)
 {
-	json_auto_t *message = json_loads(text, 0, NULL);
+	struct peer_message message;
+	char bytes[1024];
 
-	assert_non_null(message);
-	complaints_take(&complaints, nodeid, message);
+	snprintf(bytes, sizeof(bytes), "ZCST%s", text);
+	assert_true(peer_message_decode(bytes, strlen(bytes), &message));
+	assert_true(message.status.report || json_array_size(message.status.complaints) > 0 ||
+		    strcmp(text, "[]") == 0);
+	complaints_take(&complaints, nodeid, &message.status);
+	json_decref(message.storage);
 }
 
 static void check_finds(const char *node, const char *object)
@@ -148,21 +153,24 @@ static void a_peer_that_reports_nothing_is_ready(void **state)
 
 static void expect_version(unsigned node, const char *expected)
 {
-	json_auto_t *version = node_report_version(&situation, &status, node);
+	json_auto_t *shown = json_object();
+	const json_t *version;
 
+	node_report_show(&situation, &status, node, shown);
+	version = json_object_get(shown, "version");
 	assert_string_equal(json_is_null(version) ? "unknown" : json_string_value(version),
 			    expected);
 }
 
 static void a_peer_has_the_version_that_it_reports(void **state)
 {
-	json_auto_t *own = json_pack("[{s:o}]", "report", node_report_build(&situation));
+	json_auto_t *own = node_report_build(&situation);
 
 	(void)state;
 	status.nodes[1].protocol = 6;
 	expect_version(0, ZCSMGR_VERSION);
 	expect_version(1, "unknown");
-	complaints_take(&complaints, BRAAVOS, own);
+	complaints_take(&complaints, BRAAVOS, &(struct peer_status){.report = own});
 	expect_version(1, ZCSMGR_VERSION);
 	hear(BRAAVOS, "[{\"report\":{\"version\":7}}]");
 	expect_version(1, "unknown");

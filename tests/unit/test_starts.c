@@ -36,7 +36,7 @@ static void peer_reports(unsigned id, const char *setting, const char *state, un
 	char text[512];
 
 	snprintf(text, sizeof(text),
-		 COMPLAINTS_MARK
+		 "ZCST"
 		 "[{\"report\": {\"starts\": [7, {\"id\": %u, \"service\": \"zimbra\", "
 		 "\"resource\": \"zimbra\", \"start\": \"%s\", \"servers\": [null, {\"name\": "
 		 "\"ldap\", "
@@ -103,7 +103,7 @@ static void progress_is_logged_and_ends_with_the_start(void **state)
 	played.held_caller->done(played.data, played.held, OUTCOME_OK, "");
 	wait_for_phase(PHASE_ACTIVE);
 	assert_true(shown("progress") == json_null());
-	assert_null(daemon_->starts);
+	assert_null(daemon_->starts.list);
 }
 
 static void bad_lines_and_too_many_servers_are_ignored(void **state)
@@ -142,7 +142,7 @@ static void the_peers_times_count_until_there_are_own_ones(void **state)
 	assert_int_equal(ldap_ms("usual_s"), 70000);
 	own_ms = ldap_ms("after_s");
 
-	journal_flush(daemon_->journal, WAIT_MS);
+	journal_flush(daemon_->context.journal, WAIT_MS);
 	end();
 	begin_starting();
 	driver_reports("server ldap waiting");

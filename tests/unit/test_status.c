@@ -590,8 +590,8 @@ static void what_the_active_node_reports_is_known_here(void **state)
 	situation.complaints = &complaints;
 	status.services[0].holder = BRAAVOS;
 	assert_int_equal(users(), USERS_SERVED);
-	assert_true(complaints_take(&complaints, BRAAVOS, told));
-	assert_false(complaints_take(&complaints, BRAAVOS, told));
+	assert_true(complaints_take(&complaints, BRAAVOS, &(struct peer_status){told, NULL}));
+	assert_false(complaints_take(&complaints, BRAAVOS, &(struct peer_status){told, NULL}));
 	json_decref(told);
 	expect("warning", "zimbra: resource filesystem on braavos: /opt/zimbra is full");
 	assert_int_equal(users(), USERS_IN_DOUBT);
@@ -790,7 +790,7 @@ static void facts_follow_their_resource_by_name_into_a_new_configuration(void **
 	next.services[1].resources[0] = config.services[0].resources[1];
 	next.services[1].resources[1] = config.services[0].resources[0];
 	facts.of[0][0] = (struct fact){.state = FACT_UP, .up = true, .watched = true};
-	facts_carry(&facts, &config, &next);
+	facts_remap(&facts, &config, &next);
 	assert_int_equal(facts.of[0][0].state, FACT_UNKNOWN);
 	assert_int_equal(facts.of[1][1].state, FACT_UP);
 	assert_true(facts.of[1][1].up);

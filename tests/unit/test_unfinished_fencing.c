@@ -58,7 +58,7 @@ static void tell(enum reason_code code, uint32_t nodeid)
 	const struct reason reason = {
 		.code = code, .service = CORE_NONE, .resource = CORE_NONE, .node = nodeid};
 
-	records_add(daemon_, &reason);
+	step_log_decision(daemon_, &reason);
 }
 
 static bool is_switched_on(void *data)
@@ -89,7 +89,7 @@ static void kill_and_begin_again(void)
 {
 	char path[128];
 
-	assert_true(loop_until(daemon_->loop, is_idle, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_idle, NULL, WAIT_MS));
 	end();
 	snprintf(path, sizeof(path), "%s/journal.jsonl", folder);
 	assert_int_equal(truncate(path, 0), 0);
@@ -104,7 +104,7 @@ static void it_is_remembered_whatever_else_is_written(void **state)
 	tell(REASON_FENCING, 2);
 	tell(REASON_FENCED, 2);
 	kill_and_begin_again();
-	assert_true(loop_until(daemon_->loop, is_switched_on, NULL, WAIT_MS));
+	assert_true(loop_until(daemon_->context.loop, is_switched_on, NULL, WAIT_MS));
 }
 
 static void what_is_over_is_over(void **state)
@@ -114,7 +114,7 @@ static void what_is_over_is_over(void **state)
 	tell(REASON_FENCING, 2);
 	tell(REASON_FENCE_FAILED, 2);
 	kill_and_begin_again();
-	assert_false(loop_until(daemon_->loop, is_switched_on, NULL, 2000));
+	assert_false(loop_until(daemon_->context.loop, is_switched_on, NULL, 2000));
 }
 
 int main(void)

@@ -1,300 +1,288 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "daemon.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <grp.h>
-#include <qb/qblog.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
-#include "clocks.h"
+#include "config_guard.h"
+#include "node_list.h"
+#include "records.h"
+#include "step.h"
+#include "unfinished_fencing.h"
 #include "unshared.h"
 
-enum {
-	ROUNDS = 64, /* steps in a row that the core may request with `again` */
-	AGAIN_MS = 1,
-};
+/* ---- creating the core ---------------------------------------------------------------------- */
 
-/* ---- time ----------------------------------------------------------------------------------- */
-
-static void on_alarm(void *data)
+static void take_settings(struct daemon *daemon)
 {
-	struct daemon *daemon = data;
-	struct core_event event = {.type = CORE_TICK};
+	const struct cluster_info *info = &daemon->membership.info;
+	struct core_settings *settings = &daemon->context.settings;
+	struct corosync_times times = {info->token_ms, info->consensus_ms, info->qdevice_ms,
+				       info->qdevice_sync_ms};
 
-	carriers_look(daemon);
-	gateway_tick(daemon);
-	daemon_step(daemon, &event, NULL);
-}
-
-static void set_alarm(struct daemon *daemon)
-{
-	uint64_t deadline_ms = daemon->update.again ? 0 : daemon->update.deadline_ms;
-
-	if (deadline_ms == UINT64_MAX)
-		timer_disarm(daemon->loop, &daemon->alarm);
-	else
-		timer_arm(daemon->loop, QB_LOOP_HIGH, &daemon->alarm,
-			  MAX(timer_until(deadline_ms), AGAIN_MS), on_alarm, daemon);
-}
-
-/* ---- updates -------------------------------------------------------------------------------- */
-
-/* Unsent messages are dropped: the core repeats its state, and relies only on delivered
- * messages. */
-static void send_messages(struct daemon *daemon)
-{
-	const struct core_update *update = &daemon->update;
-
-	for (unsigned i = 0; i < update->message_count; i++)
-		if (cluster_send(daemon->cluster, update->messages[i].bytes,
-				 update->messages[i].size) != 0 &&
-		    errno != ENOTCONN)
-			qb_log(LOG_WARNING, "cannot send a message to the cluster: %s",
-			       strerror(errno));
-}
-
-static void store(struct daemon *daemon)
-{
-	struct core_event event = {.type = CORE_STORED};
-
-	if (daemon->update.store == 0 ||
-	    state_file_write(daemon->state_file, core_durable(daemon->core),
-			     daemon->update.store) == 0)
-		return;
-	qb_log(LOG_ERR, "cannot write the state file: %s", strerror(errno));
-	event.stored.sequence = daemon->update.store;
-	daemon_step(daemon, &event, NULL);
-}
-
-/* Events go out before replies, because the reply is the last line that the operator gets. */
-static void publish_update(struct daemon *daemon)
-{
-	const struct core_update *update = &daemon->update;
-
-	for (unsigned i = 0; i < update->record_count; i++)
-		records_add(daemon, &update->records[i]);
-	if (update->records_dropped > 0)
-		qb_log(LOG_WARNING, "too many events at once: %u were not written to the event log",
-		       update->records_dropped);
-	for (unsigned i = 0; i < update->reply_count; i++)
-		records_reply(daemon, &update->replies[i]);
-	for (unsigned i = 0; i < update->answer_count; i++)
-		console_answer(daemon->console, update->answers[i].id, "answer",
-			       json_integer(update->answers[i].answer));
-}
-
-/* Activates the staged configuration. Service indexes may change. */
-static void switch_config(struct daemon *daemon)
-{
-	struct config *old = daemon->config;
-
-	watches_end(daemon);
-	executor_configuration_ends(daemon->executor);
-	daemon->config = daemon->staged;
-	daemon->staged = NULL;
-	in_force_switched(daemon);
-	facts_carry(&daemon->facts, old, daemon->config);
-	users_carry(daemon->users, old, daemon->config);
-	outages_carry(daemon, old);
-	carriers_begin_again(daemon);
-	reach_begin_again(daemon, old);
-	gateway_begin_again(daemon, old);
-	resources_carry(daemon, old);
-	agents_ask_again(daemon);
-	alerts_begin(daemon);
-	free(old);
-}
-
-static void apply_update(struct daemon *daemon)
-{
-	const struct core_update *update = &daemon->update;
-
-	if (update->switched)
-		switch_config(daemon);
-	debug_log_update(daemon);
-	send_messages(daemon);
-	for (unsigned i = 0; i < update->cancel_count; i++)
-		resources_cancel(daemon, update->cancels[i]);
-	for (unsigned i = 0; i < update->operation_count; i++)
-		resources_run(daemon, &update->operations[i]);
-	if (update->fence_count > 0)
-		agents_ask_again(daemon); /* retest afterwards: an outlet may be left off */
-	for (unsigned i = 0; i < update->fence_count; i++)
-		resources_fence(daemon, &update->fences[i]);
-	self_fencing_watchdog(daemon);
-	store(daemon);
-	if (update->stage)
-		staging_begin(daemon);
-	publish_update(daemon);
-	if (update->reset)
-		self_fencing_reset(daemon);
-	if (update->left)
-		daemon_stop(daemon);
-}
-
-/* ---- events --------------------------------------------------------------------------------- */
-
-static void step_core(struct daemon *daemon, const struct core_event *event)
-{
-	struct core_event tick = {.type = CORE_TICK};
-	struct core_event now = *event;
-
-	now.now_ms = monotonic_ms();
-	core_step(daemon->core, &now, &daemon->update);
-	debug_log_event(daemon, &now);
-	apply_update(daemon);
-	for (unsigned i = 0; daemon->update.again && i < ROUNDS && !daemon->left; i++) {
-		tick.now_ms = monotonic_ms();
-		core_step(daemon->core, &tick, &daemon->update);
-		debug_log_event(daemon, &tick);
-		apply_update(daemon);
+	*settings = core_settings_of(info->local_nodeid, info->two_node, times);
+	settings->node_count = info->node_count < CORE_NODES ? info->node_count : CORE_NODES;
+	for (unsigned i = 0; i < settings->node_count; i++) {
+		settings->nodes[i].nodeid = info->nodes[i].nodeid;
+		snprintf(settings->nodes[i].name, sizeof(settings->nodes[i].name), "%s",
+			 info->nodes[i].name);
 	}
 }
 
-/* The core must learn of a pause before it handles any other event. */
-static void step(struct daemon *daemon, const struct core_event *event)
+/* Rereads the configuration, now that this node's name is known. On failure, returns NULL and fills
+ * in problem. */
+static struct config *read_config(struct daemon *daemon, char *problem, size_t size)
 {
-	struct core_event jump = {.type = CORE_CLOCK_JUMP};
+	struct config_error error;
+	struct config *config;
 
-	jump.clock_jump.lost_ms = clock_jump_lost_ms(&daemon->clock_jump);
-	if (jump.clock_jump.lost_ms != 0)
-		step_core(daemon, &jump);
-	if (!daemon->left)
-		step_core(daemon, event);
+	if (!node_list_is_usable(&daemon->membership.info, problem, size))
+		return NULL;
+	config = in_force_load(&daemon->in_force, node_list_self(&daemon->membership.info)->name,
+			       &error);
+	if (!config)
+		snprintf(problem, size, "%s", error.text);
+	return config;
 }
 
-static void post(struct daemon *daemon, const struct core_event *event,
-		 const struct occasion *occasion)
+/* A configuration that non-root users can write is only logged: an upgrade must not leave running
+ * services without a daemon. `zcsmgr reload` refuses such a file. */
+static void log_exposure(struct daemon *daemon)
 {
-	struct posted *posted = &daemon->posted[daemon->posted_count];
+	char exposed[3 * CONFIG_PATH_SIZE], text[4 * CONFIG_PATH_SIZE + 8];
+	enum config_exposure exposure =
+		config_guard_file(daemon->context.config, exposed, sizeof(exposed));
 
-	/* These events point to memory that may be gone when the step ends. */
-	assert(event->type != CORE_MEMBERS && event->type != CORE_RING &&
-	       event->type != CORE_MESSAGE);
-	if (daemon->posted_count == DAEMON_POSTED) {
-		qb_log(LOG_CRIT, "internal event queue is full: dropped an event of type %d",
-		       event->type);
+	if (exposure == CONFIG_GUARDED)
 		return;
-	}
-	posted->event = *event;
-	posted->occasion = *occasion;
-	daemon->posted_count++;
+	snprintf(text, sizeof(text), "%s: %s", daemon->context.config->path, exposed);
+	records_note(&daemon->context, exposure == CONFIG_WRITABLE ? REASON_ERROR : REASON_WARNING,
+		     "CONFIG_EXPOSED", NULL, text, NULL);
 }
 
-static bool take_posted(struct daemon *daemon, struct posted *posted)
+static bool load_config(struct daemon *daemon)
 {
-	if (daemon->posted_count == 0)
+	char problem[sizeof(daemon->membership.problem)];
+	struct config *config = read_config(daemon, problem, sizeof(problem));
+
+	if (!config) {
+		membership_set_problem(&daemon->membership, problem);
 		return false;
-	*posted = daemon->posted[0];
-	daemon->posted_count--;
-	memmove(daemon->posted, daemon->posted + 1, daemon->posted_count * sizeof(*posted));
+	}
+	free(daemon->context.config);
+	daemon->context.config = config;
+	snprintf(daemon->context.node, sizeof(daemon->context.node), "%s",
+		 node_list_self(&daemon->membership.info)->name);
+	log_exposure(daemon);
 	return true;
 }
 
-void daemon_situation(const struct daemon *daemon, struct situation *situation)
+static bool open_executor(struct daemon *daemon)
 {
-	*situation = (struct situation){
-		.core = daemon->core,
-		.config = daemon->config,
-		.settings = &daemon->settings,
-		.facts = &daemon->facts,
-		.users = daemon->users,
-		.complaints = &daemon->complaints,
-		.starts = daemon->starts,
-		.node = daemon->node,
-		.cluster = daemon->membership.info.cluster_name,
-		.now_ms = monotonic_ms(),
+	static const struct executor_callbacks callbacks = {
+		.verdict = watches_verdict,
+		.storage = watches_storage,
 	};
-	if (daemon->membership.problem[0])
-		situation->problem = daemon->membership.problem;
-	situation->differences = daemon->comparison.troubles;
-	situation->agents = daemon->agents.troubles;
-	situation->agents_answered = daemon->agents.answered;
-	situation->redundancy = &daemon->membership.redundancy;
+
+	driver_run_directory = daemon->context.options.run_directory;
+	daemon->context.executor = executor_open(daemon->context.loop, daemon->context.node,
+						 &callbacks, &daemon->child_owners);
+	return daemon->context.executor != NULL;
 }
 
-static void update_observers(struct daemon *daemon)
+static bool create_core(struct daemon *daemon)
 {
-	struct core_status status;
-	struct situation situation;
+	void *memory;
 
-	daemon_situation(daemon, &situation);
-	core_status(daemon->core, situation.now_ms, &status);
-	users_follow(daemon->users, &situation, &status);
-	outages_follow(daemon, &situation, &status);
-	complaints_tell(&daemon->complaints, daemon->cluster, &situation, &status);
-	agents_follow(daemon, &status);
-	reach_follow(daemon, &status);
-	gateway_follow(daemon, &status);
-}
-
-void daemon_publish(struct daemon *daemon)
-{
-	if (daemon->left || daemon->stepping)
-		return;
-	update_observers(daemon);
-	console_changed(daemon->console);
-}
-
-void daemon_step(struct daemon *daemon, const struct core_event *event,
-		 const struct occasion *occasion)
-{
-	static const struct occasion nothing = {.service = CORE_NONE, .resource = CORE_NONE};
-	struct posted posted;
-
-	if (!daemon->core || daemon->left)
-		return;
-	if (!occasion)
-		occasion = &nothing;
-	if (daemon->stepping) {
-		post(daemon, event, occasion);
-		return;
+	if (!load_config(daemon))
+		return false;
+	take_settings(daemon);
+	memory = unshared_new(core_size());
+	if (memory)
+		daemon->context.core =
+			core_init(memory, daemon->context.config, &daemon->context.settings,
+				  state_file_loaded(daemon->state_file));
+	if (!memory || !open_executor(daemon)) {
+		unshared_free(memory, core_size());
+		daemon->context.core = NULL;
+		membership_set_problem(&daemon->membership, "out of memory");
+		return false;
 	}
-	daemon->stepping = true;
-	daemon->occasion = *occasion;
-	step(daemon, event);
-	while (!daemon->left && take_posted(daemon, &posted)) {
-		daemon->occasion = posted.occasion;
-		step(daemon, &posted.event);
-	}
-	daemon->stepping = false;
-	if (daemon->left)
-		return;
-	set_alarm(daemon);
-	update_observers(daemon);
-	debug_log_why(daemon);
-	lifecycle_tell(daemon);
-	console_changed(daemon->console);
+	resources_begin(&daemon->resources);
+	membership_set_problem(&daemon->membership, "");
+	journal_set_node(daemon->context.journal, daemon->context.node);
+	unfinished_fencing_recall(&daemon->context);
+	alerts_begin(&daemon->alerts);
+	return true;
 }
 
-void daemon_set_occasion(struct occasion *occasion, int service, int resource, const char *text)
+/* ---- reports from Corosync ------------------------------------------------------------------ */
+
+static void on_node_list(struct daemon *daemon)
 {
-	*occasion = (struct occasion){.service = service, .resource = resource};
-	snprintf(occasion->text, sizeof(occasion->text), "%s", text);
+	take_settings(daemon);
+	core_settings(daemon->context.core, &daemon->context.settings);
+	agents_retest(&daemon->agents);
+}
+
+static void on_joined(struct daemon *daemon)
+{
+	comparison_joined(&daemon->comparison);
+}
+
+static void receive_status(struct daemon *daemon, uint32_t sender, const struct peer_status *status)
+{
+	const struct core_event tick = {.type = CORE_TICK};
+
+	if (sender == daemon->context.settings.nodeid ||
+	    !complaints_take(&daemon->complaints, sender, status))
+		return;
+	starts_receive(&daemon->starts, sender, status->report);
+	step_run(daemon, &tick, NULL); /* the service's availability may have changed */
+}
+
+static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_message *message)
+{
+	switch (message->kind) {
+	case PEER_CHECK_REQUEST:
+		comparison_receive_request(&daemon->comparison, message->check.for_client);
+		break;
+	case PEER_CHECK_RESULT:
+		comparison_receive_result(&daemon->comparison, sender, message->check.host);
+		break;
+	case PEER_RESTART:
+		lifecycle_receive_restart(&daemon->lifecycle, sender);
+		break;
+	case PEER_ALERT_CLAIM:
+		alert_claims_receive(&daemon->alerts.claims, sender, &message->alert);
+		break;
+	case PEER_ALERT_RESULT:
+		alert_claims_receive_result(&daemon->alerts.claims, sender, &message->alert);
+		break;
+	case PEER_ADDRESSES:
+		gateway_receive(&daemon->gateway, sender, &message->addresses);
+		break;
+	case PEER_VIP_REACH:
+		reach_receive(&daemon->reach, sender, &message->vip);
+		break;
+	case PEER_LOSSES_REQUEST:
+		losses_receive_request(&daemon->losses, sender, &message->losses);
+		break;
+	case PEER_LOSSES_RESULT:
+		losses_receive_result(&daemon->losses, &message->losses);
+		break;
+	case PEER_STATUS:
+		receive_status(daemon, sender, &message->status);
+		break;
+	case PEER_UNKNOWN:
+		break;
+	}
+}
+
+/* ---- wiring --------------------------------------------------------------------------------- */
+
+static void wire_callbacks(struct daemon *daemon)
+{
+	static const struct membership_hooks hooks = {.create_core = create_core,
+						      .node_list_changed = on_node_list,
+						      .joined = on_joined,
+						      .message = dispatch};
+
+	daemon->membership.hooks = &hooks;
+	daemon->context.daemon = daemon;
+	daemon->context.step = step_run;
+	daemon->context.log = step_log;
+	daemon->context.publish = step_publish;
+	daemon->context.stop = step_stop;
+	daemon->child_owners.resources = &daemon->resources;
+	daemon->child_owners.watches = &daemon->watches;
+	daemon->child_owners.leftovers = &daemon->watches_leftovers;
+	daemon->child_owners.needs = &daemon->watches_needs;
+	daemon->child_owners.alerts = &daemon->alerts;
+	daemon->child_owners.agents = &daemon->agents;
+	daemon->child_owners.comparison = &daemon->comparison;
+	daemon->child_owners.losses = &daemon->losses;
+}
+
+/* Field by field: assigning a whole part would touch its unused pages, which then take memory. */
+static void wire_lower_floors(struct daemon *daemon, const struct context *context)
+{
+	daemon->membership.context = context;
+	daemon->in_force.context = context;
+	daemon->in_force.membership = &daemon->membership;
+	daemon->staging.context = context;
+	daemon->staging.membership = &daemon->membership;
+	daemon->staging.in_force = &daemon->in_force;
+	daemon->gateway.context = context;
+	daemon->carriers.context = context;
+	daemon->reach.context = context;
+	daemon->reach.carriers = &daemon->carriers;
+	daemon->self_fencing.context = context;
+	daemon->watches_needs.context = context;
+	daemon->watches_leftovers.context = context;
+	daemon->watches_leftovers.facts = &daemon->facts;
+	daemon->watches.context = context;
+	daemon->watches.facts = &daemon->facts;
+	daemon->watches.reach = &daemon->reach;
+	daemon->watches.needs = &daemon->watches_needs;
+	daemon->watches.leftovers = &daemon->watches_leftovers;
+	daemon->starts.context = context;
+	daemon->resources.context = context;
+	daemon->resources.facts = &daemon->facts;
+	daemon->resources.gateway = &daemon->gateway;
+	daemon->resources.watches = &daemon->watches;
+	daemon->resources.starts = &daemon->starts;
+}
+
+static void wire_upper_floors(struct daemon *daemon, const struct context *context)
+{
+	daemon->outages.context = context;
+	daemon->outages.membership = &daemon->membership;
+	daemon->alerts.claims.context = context;
+	daemon->alerts.context = context;
+	daemon->losses.context = context;
+	daemon->losses.resources = &daemon->resources;
+	daemon->agents.context = context;
+	daemon->agents.membership = &daemon->membership;
+	daemon->agents.resources = &daemon->resources;
+	daemon->comparison.context = context;
+	daemon->comparison.agents = &daemon->agents;
+	daemon->overview.context = context;
+	daemon->overview.facts = &daemon->facts;
+	daemon->overview.in_force = &daemon->in_force;
+	daemon->overview.users = daemon->users;
+	daemon->overview.complaints = &daemon->complaints;
+	daemon->overview.starts = &daemon->starts;
+	daemon->overview.membership = &daemon->membership;
+	daemon->overview.comparison = &daemon->comparison;
+	daemon->overview.agents = &daemon->agents;
+	daemon->overview.alerts = &daemon->alerts;
+	daemon->overview.self_fencing = &daemon->self_fencing;
+	daemon->problems.context = context;
+	daemon->problems.overview = &daemon->overview;
+	daemon->problems.update = &daemon->update;
+	daemon->debug_log.context = context;
+	daemon->debug_log.overview = &daemon->overview;
+	daemon->debug_log.self_fencing = &daemon->self_fencing;
+	daemon->debug_log.update = &daemon->update;
+	daemon->debug_log.cause = &daemon->cause;
+	daemon->commands.context = context;
+	daemon->commands.overview = &daemon->overview;
+	daemon->commands.membership = &daemon->membership;
+	daemon->commands.comparison = &daemon->comparison;
+	daemon->commands.losses = &daemon->losses;
+	daemon->lifecycle.context = context;
+	daemon->lifecycle.overview = &daemon->overview;
+	daemon->lifecycle.update = &daemon->update;
+	daemon->lifecycle.problems = &daemon->problems;
+	daemon->lifecycle.debug_log = &daemon->debug_log;
+	daemon->lifecycle.commands = &daemon->commands;
 }
 
 /* ---- startup and shutdown ------------------------------------------------------------------- */
-
-static void on_stored(void *data, uint64_t sequence, bool ok)
-{
-	struct daemon *daemon = data;
-	struct core_event event = {.type = CORE_STORED};
-
-	event.stored.sequence = sequence;
-	event.stored.ok = ok;
-	if (!daemon->left) {
-		daemon_step(daemon, &event, NULL);
-		return;
-	}
-	/* The last state change may have been waiting for this write. */
-	event.now_ms = monotonic_ms();
-	core_step(daemon->core, &event, &daemon->update);
-	store(daemon);
-}
 
 static bool failed(char *text, size_t size, const char *what)
 {
@@ -307,13 +295,15 @@ static bool read_files(struct daemon *daemon, char *text, size_t size)
 	struct config_error error = {""};
 	uint8_t boot[BOOT_SIZE];
 
-	if (boot_identify(daemon->options.run_directory, boot, text, size) != 0)
+	if (boot_identify(daemon->context.options.run_directory, boot, text, size) != 0)
 		return false;
-	daemon->state_file = state_file_open(daemon->options.state_directory, boot, text, size);
+	daemon->state_file =
+		state_file_open(daemon->context.options.state_directory, boot, text, size);
 	if (!daemon->state_file)
 		return false;
-	daemon->config = in_force_load(daemon, NULL, &error);
-	if (daemon->config)
+	daemon->in_force.state_file = daemon->overview.state_file = daemon->state_file;
+	daemon->context.config = in_force_load(&daemon->in_force, NULL, &error);
+	if (daemon->context.config)
 		return true;
 	state_file_remove_if_new(daemon->state_file);
 	snprintf(text, size, "%s", error.text);
@@ -338,32 +328,35 @@ static bool open_console(struct daemon *daemon, char *text, size_t size)
 		.read_group = group_id("zcsview"),
 	};
 
-	snprintf(path, sizeof(path), "%s/zcsmgr.sock", daemon->options.run_directory);
-	daemon->console = console_open(daemon->loop, &options, &commands_backend, daemon);
-	return daemon->console || failed(text, size, path);
+	snprintf(path, sizeof(path), "%s/zcsmgr.sock", daemon->context.options.run_directory);
+	daemon->context.console =
+		console_open(daemon->context.loop, &options, &commands_backend, &daemon->commands);
+	return daemon->context.console || failed(text, size, path);
 }
 
 static bool open_parts(struct daemon *daemon, char *text, size_t size)
 {
-	daemon->loop = qb_loop_create();
-	if (!daemon->loop)
+	daemon->context.loop = qb_loop_create();
+	if (!daemon->context.loop)
 		return failed(text, size, "cannot create the main loop");
-	daemon->journal = journal_open(daemon->loop, daemon->options.state_directory);
-	if (!daemon->journal)
+	daemon->context.journal =
+		journal_open(daemon->context.loop, daemon->context.options.state_directory);
+	if (!daemon->context.journal)
 		return failed(text, size, "cannot open the event log");
-	if (state_file_start(daemon->state_file, daemon->loop, on_stored, daemon) != 0)
+	if (state_file_start(daemon->state_file, daemon->context.loop, step_stored, daemon) != 0)
 		return failed(text, size, "cannot start the state file thread");
-	daemon->worker = worker_open(daemon->loop);
-	if (!daemon->worker)
+	daemon->context.worker = worker_open(daemon->context.loop);
+	if (!daemon->context.worker)
 		return failed(text, size, "cannot start the worker thread");
 	if (!open_console(daemon, text, size))
 		return false;
-	if (self_fencing_open(daemon) != 0)
+	if (self_fencing_open(&daemon->self_fencing) != 0)
 		return failed(text, size, "cannot set up the watchdog");
-	if (lifecycle_open(daemon) != 0)
+	if (lifecycle_open(&daemon->lifecycle) != 0)
 		return failed(text, size, "cannot install the signal handlers");
-	daemon->cluster = cluster_open(daemon->loop, &membership_callbacks, daemon);
-	return daemon->cluster || failed(text, size, "cannot start the Corosync thread");
+	daemon->context.cluster =
+		cluster_open(daemon->context.loop, &membership_callbacks, &daemon->membership);
+	return daemon->context.cluster || failed(text, size, "cannot start the Corosync thread");
 }
 
 struct daemon *daemon_open(const struct daemon_options *options, char *text, size_t text_size)
@@ -375,9 +368,12 @@ struct daemon *daemon_open(const struct daemon_options *options, char *text, siz
 		failed(text, text_size, "cannot allocate memory");
 		return NULL;
 	}
-	daemon->options = *options;
+	daemon->context.options = *options;
+	wire_callbacks(daemon);
+	wire_lower_floors(daemon, &daemon->context);
+	wire_upper_floors(daemon, &daemon->context);
 	if (options->debug)
-		debug_log_switch(daemon, true);
+		debug_log_switch(&daemon->debug_log, true);
 	if (read_files(daemon, text, text_size) && open_parts(daemon, text, text_size))
 		return daemon;
 	error = errno;
@@ -388,43 +384,39 @@ struct daemon *daemon_open(const struct daemon_options *options, char *text, siz
 
 void daemon_run(struct daemon *daemon)
 {
-	if (!daemon->left)
-		qb_loop_run(daemon->loop);
-}
-
-void daemon_stop(struct daemon *daemon)
-{
-	daemon->left = true;
-	qb_loop_stop(daemon->loop);
+	if (!daemon->context.left)
+		qb_loop_run(daemon->context.loop);
 }
 
 /* Closes all parts in reverse order; those that were not opened are NULL. */
 void daemon_close(struct daemon *daemon)
 {
-	daemon->left = true;
-	membership_close(daemon);
-	in_force_close(daemon);
-	lifecycle_close(daemon);
-	problems_close(daemon);
-	self_fencing_close(daemon);
-	console_close(daemon->console);
-	resources_close(daemon);
-	starts_close(daemon);
-	losses_close(daemon);
+	daemon->context.left = true;
+	membership_close(&daemon->membership);
+	in_force_close(&daemon->in_force, daemon->lifecycle.hands_over);
+	lifecycle_close(&daemon->lifecycle);
+	problems_close(&daemon->problems);
+	self_fencing_close(&daemon->self_fencing);
+	console_close(daemon->context.console);
+	resources_close(&daemon->resources);
+	if (daemon->context.executor)
+		executor_close(daemon->context.executor);
+	starts_close(&daemon->starts);
+	losses_close(&daemon->losses);
 	complaints_close(&daemon->complaints);
-	comparison_close(daemon);
-	reach_close(daemon);
-	gateway_close(daemon);
-	timer_disarm(daemon->loop, &daemon->alerts.timer);
-	timer_disarm(daemon->loop, &daemon->alarm);
-	if (!worker_close(daemon->worker, 1000))
+	comparison_close(&daemon->comparison);
+	reach_close(&daemon->reach);
+	gateway_close(&daemon->gateway);
+	timer_disarm(daemon->context.loop, &daemon->alerts.timer);
+	timer_disarm(daemon->context.loop, &daemon->alarm);
+	if (!worker_close(daemon->context.worker, 1000))
 		return; /* hung disk: the rest is freed when the process exits */
 	state_file_close(daemon->state_file);
-	journal_close(daemon->journal);
-	unshared_free(daemon->core, core_size());
-	free(daemon->staged);
-	free(daemon->config);
-	if (daemon->loop)
-		qb_loop_destroy(daemon->loop);
+	journal_close(daemon->context.journal);
+	unshared_free(daemon->context.core, core_size());
+	free(staging_take(&daemon->staging));
+	free(daemon->context.config);
+	if (daemon->context.loop)
+		qb_loop_destroy(daemon->context.loop);
 	unshared_free(daemon, sizeof(*daemon));
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "control.h"
 #include "failover_view.h"
 #include "field.h"
 #include "output.h"
@@ -70,7 +71,7 @@ static void print_nodes(FILE *out, const json_t *status)
 	table_cell(&table, 1, OUTPUT_BOLD, "For");
 	table_cell(&table, 2, OUTPUT_BOLD, "State");
 	json_array_foreach(json_object_get(status, "nodes"), i, node) {
-		const char *version = field_text(node, "version");
+		const char *version = field_text(node, STATUS_NODE_VERSION);
 		char text[DESCRIBE_SIZE], since[OUTPUT_DURATION_SIZE];
 
 		describe_node(node, text);

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "control.h"
 #include "field.h"
 #include "table.h"
 #include "text.h"
@@ -74,15 +75,15 @@ static void add_links(struct describe_line *line, const json_t *node)
 
 static void add_fence_device(struct describe_line *line, const json_t *node)
 {
-	if (field_is(node, "fence_device", "answers"))
+	if (field_is(node, STATUS_NODE_FENCE_DEVICE, "answers"))
 		add(line, OUTPUT_GOOD, "", node, "device answers");
-	else if (field_is(node, "fence_device", "degraded"))
+	else if (field_is(node, STATUS_NODE_FENCE_DEVICE, "degraded"))
 		add(line, OUTPUT_WARNING, "", node, "one of its devices fails");
-	else if (field_is(node, "fence_device", "fails"))
+	else if (field_is(node, STATUS_NODE_FENCE_DEVICE, "fails"))
 		add(line, OUTPUT_WARNING, "", node, "device fails");
 	else
 		add(line, OUTPUT_PLAIN, "", node,
-		    field_is(node, "fence_device", "none") ? "no device" : "not tested");
+		    field_is(node, STATUS_NODE_FENCE_DEVICE, "none") ? "no device" : "not tested");
 }
 
 /* Of a node without a daemon, the status has only the last known state. */

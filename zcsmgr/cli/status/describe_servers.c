@@ -2,6 +2,7 @@
 /* Shows the servers of a resource that is starting: a service's "progress" in the status. */
 #include "describe.h"
 
+#include "control.h"
 #include "field.h"
 #include "table.h"
 #include "text.h"
@@ -49,7 +50,7 @@ static void print_table(FILE *out, const json_t *progress)
 
 void describe_servers(FILE *out, const json_t *service)
 {
-	const json_t *progress = json_object_get(service, "progress");
+	const json_t *progress = json_object_get(service, STATUS_SERVICE_PROGRESS);
 
 	if (json_array_size(json_object_get(progress, "servers")) > 0)
 		print_table(out, progress);

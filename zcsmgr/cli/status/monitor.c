@@ -8,6 +8,7 @@
 #include "await.h"
 #include "cli.h"
 #include "client.h"
+#include "control.h"
 #include "describe.h"
 #include "field.h"
 #include "output.h"
@@ -106,7 +107,7 @@ static void add_step(const struct view *view, const json_t *service, const json_
 /* On a small terminal, the servers that are up share one row. */
 static void add_servers(const struct view *view, const json_t *service, bool detailed)
 {
-	const json_t *progress = json_object_get(service, "progress"), *server;
+	const json_t *progress = json_object_get(service, STATUS_SERVICE_PROGRESS), *server;
 	const char *name = field_text(service, "name");
 	char up[2 * DESCRIBE_SIZE] = "";
 	size_t i;

@@ -8,121 +8,112 @@
 #include <string.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "driver.h"
 #include "levels.h"
 #include "process.h"
 
 enum {
-	SWEEP_MS = 1000,
+	ORPHANS_MS = 1000,
 	PROBE_MS = 3000, /* how long an agent's outcome waits for a clear result of the probe */
 };
 
 /* ---- operations in progress ----------------------------------------------------------------- */
 
-static struct flight *find_flight(struct daemon *daemon, uint64_t id, bool fence)
+static struct pending_action *find_action(struct resources *resources, uint64_t id, bool fence)
 {
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
-		if (daemon->resources.flights[i].id == id &&
-		    daemon->resources.flights[i].fence == fence)
-			return &daemon->resources.flights[i];
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)
+		if (resources->actions[i].id == id && resources->actions[i].fence == fence)
+			return &resources->actions[i];
 	return NULL;
 }
 
 /* A slot is always free: a service has at most one resource operation and one disk operation at a
  * time, and a node has one fence agent. */
-static struct flight *new_flight(struct daemon *daemon)
+static struct pending_action *new_action(struct resources *resources)
 {
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
-		if (daemon->resources.flights[i].id == 0)
-			return &daemon->resources.flights[i];
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)
+		if (resources->actions[i].id == 0)
+			return &resources->actions[i];
 	qb_log(LOG_CRIT, "too many operations are in progress");
 	return NULL;
 }
 
 /* Finds the resource by its name, since a reload may have changed the indices. CORE_NONE: it is
    no longer there. */
-static void find_place(const struct daemon *daemon, const struct flight *flight, int *service,
-		       int *resource)
+static void find_indexes(const struct context *context, const struct pending_action *action,
+			 int *service, int *resource)
 {
-	const struct service_config *config;
-
-	*resource = CORE_NONE;
-	*service = config_find_service(daemon->config, flight->service);
-	if (*service < 0)
-		return;
-	config = &daemon->config->services[*service];
-	for (unsigned i = 0; i < config->resource_count; i++)
-		if (strcmp(config->resources[i].name, flight->resource) == 0)
-			*resource = (int)i;
+	*service = config_find_service(context->config, action->service);
+	*resource = context_find_resource(context, *service, action->resource);
 }
 
 /* ---- fencing -------------------------------------------------------------------------------- */
 
-static void report_fence_result(struct daemon *daemon, uint64_t id, uint32_t nodeid, bool ok,
+static void report_fence_result(struct resources *resources, uint64_t id, uint32_t nodeid, bool ok,
 				bool off, enum core_probe probe, const char *text)
 {
 	struct core_event event = {.type = CORE_FENCE};
-	struct occasion occasion;
+	struct step_cause cause;
 
-	facts_fence(&daemon->facts, nodeid, text);
-	daemon_set_occasion(&occasion, CORE_NONE, CORE_NONE, text);
-	occasion.fenced = nodeid;
+	facts_fence(resources->facts, nodeid, text);
+	context_set_cause(&cause, CORE_NONE, CORE_NONE, text);
+	cause.fenced = nodeid;
 	event.fence.id = id;
 	event.fence.nodeid = nodeid;
 	event.fence.ok = ok;
 	event.fence.off = off;
 	event.fence.probe = probe;
-	daemon_step(daemon, &event, &occasion);
+	context_step(resources->context, &event, &cause);
 }
 
-static void end_fence(struct daemon *daemon, uint64_t id, enum outcome outcome,
+static void end_fence(struct resources *resources, uint64_t id, enum outcome outcome,
 		      enum core_probe probe, const char *text)
 {
-	struct flight *flight = find_flight(daemon, id, true);
+	struct pending_action *action = find_action(resources, id, true);
 
-	if (!flight)
+	if (!action)
 		return;
-	flight->id = 0;
-	report_fence_result(daemon, id, flight->nodeid,
+	action->id = 0;
+	report_fence_result(resources, id, action->nodeid,
 			    outcome == OUTCOME_OK || outcome == OUTCOME_UP ||
 				    outcome == OUTCOME_DOWN,
 			    outcome == OUTCOME_DOWN, probe, text);
 }
 
 /* A node that is off needs no probe, so its failover does not wait for one. */
-static void end_probed(struct daemon *daemon)
+static void end_probed(void *data)
 {
-	const struct probed probed = daemon->resources.probed; /* the core may begin the next one */
+	struct resources *resources = data;
+	const struct probed probed = resources->probed; /* the core may begin the next one */
 	enum core_probe result;
 
 	if (!probed.ended)
 		return;
-	if (!gateway_result(daemon, &result) && probed.outcome != OUTCOME_DOWN &&
+	if (!gateway_result(resources->gateway, &result) && probed.outcome != OUTCOME_DOWN &&
 	    monotonic_ms() < probed.deadline_ms)
 		return;
-	gateway_end_round(daemon);
-	daemon->resources.probed = (struct probed){0};
-	end_fence(daemon, probed.id, probed.outcome, result, probed.text);
+	gateway_end_round(resources->gateway);
+	resources->probed = (struct probed){0};
+	end_fence(resources, probed.id, probed.outcome, result, probed.text);
 }
 
 /* A fence agent has finished a power-on, a power-off or a status query. */
 static void on_fenced(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
-	struct probed *probed = &daemon->resources.probed;
+	struct resources *resources = ((struct child_owners *)data)->resources;
+	struct probed *probed = &resources->probed;
 
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
 	if (id != probed->id) {
-		end_fence(daemon, id, outcome, PROBE_UNKNOWN, text);
+		end_fence(resources, id, outcome, PROBE_UNKNOWN, text);
 		return;
 	}
 	probed->ended = true;
 	probed->deadline_ms = monotonic_ms() + PROBE_MS;
 	probed->outcome = outcome;
 	snprintf(probed->text, sizeof(probed->text), "%s", text);
-	end_probed(daemon);
+	end_probed(resources);
 }
 
 static const struct executor_caller fence_caller = {.done = on_fenced};
@@ -156,148 +147,154 @@ static void run_power_query(int fd, void *data)
 	process_send(fd, &record);
 }
 
-static int start_power_query(struct daemon *daemon, uint64_t id, const char *name)
+static int start_power_query(struct resources *resources, uint64_t id, const char *name)
 {
-	struct power_query power_query = {.config = daemon->config};
+	struct power_query power_query = {.config = resources->context->config};
 
 	snprintf(power_query.node, sizeof(power_query.node), "%s", name);
-	if (executor_call(daemon->executor, &fence_caller, id, "fence status", run_power_query,
-			  &power_query, (uint32_t)levels_ms(daemon->config, name)) != 0)
+	if (executor_call(resources->context->executor, &fence_caller, id, "fence status",
+			  run_power_query, &power_query,
+			  (uint32_t)levels_ms(resources->context->config, name)) != 0)
 		return -1;
-	if (daemon->resources.probed.id == 0 && gateway_begin_round(daemon, end_probed))
-		daemon->resources.probed.id = id;
+	if (resources->probed.id == 0 &&
+	    gateway_begin_round(resources->gateway, end_probed, resources))
+		resources->probed.id = id;
 	return 0;
 }
 
 bool resources_are_fencing(const struct resources *resources)
 {
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++)
-		if (resources->flights[i].id != 0 && resources->flights[i].fence)
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)
+		if (resources->actions[i].id != 0 && resources->actions[i].fence)
 			return true;
 	return false;
 }
 
-static int start_fence(struct daemon *daemon, const struct core_fence *fence, const char *name)
+static int start_fence(struct resources *resources, const struct core_fence *fence,
+		       const char *name)
 {
 	if (fence->action == FENCE_ASK)
-		return start_power_query(daemon, fence->id, name);
-	return executor_fence(daemon->executor, &fence_caller, fence->id, daemon->config, name,
-			      fence->action == FENCE_ON, fence->until_ms);
+		return start_power_query(resources, fence->id, name);
+	return executor_fence(resources->context->executor, &fence_caller, fence->id,
+			      resources->context->config, name, fence->action == FENCE_ON,
+			      fence->until_ms);
 }
 
-void resources_fence(struct daemon *daemon, const struct core_fence *fence)
+void resources_fence(struct resources *resources, const struct core_fence *fence)
 {
-	const char *name = situation_node_name(&daemon->settings, fence->nodeid);
-	struct flight *flight = new_flight(daemon);
+	const char *name = situation_node_name(&resources->context->settings, fence->nodeid);
+	struct pending_action *action = new_action(resources);
 	char text[128] = "no fence agent is configured for this node";
 
-	if (name && config_find_fencing(daemon->config, name) && flight) {
-		*flight = (struct flight){.id = fence->id, .fence = true, .nodeid = fence->nodeid};
-		if (start_fence(daemon, fence, name) == 0)
+	if (name && config_find_fencing(resources->context->config, name) && action) {
+		*action = (struct pending_action){
+			.id = fence->id, .fence = true, .nodeid = fence->nodeid};
+		if (start_fence(resources, fence, name) == 0)
 			return;
 		snprintf(text, sizeof(text), "cannot start a process: %s", strerror(errno));
-		flight->id = 0;
+		action->id = 0;
 	}
-	report_fence_result(daemon, fence->id, fence->nodeid, false, false, PROBE_UNKNOWN, text);
+	report_fence_result(resources, fence->id, fence->nodeid, false, false, PROBE_UNKNOWN, text);
 }
 
 /* ---- operations ----------------------------------------------------------------------------- */
 
-static void report_outcome(struct daemon *daemon, uint64_t id, enum outcome outcome,
-			   const struct occasion *occasion)
+static void report_outcome(const struct context *context, uint64_t id, enum outcome outcome,
+			   const struct step_cause *cause)
 {
 	struct core_event event = {.type = CORE_OPERATION};
 
 	event.operation.id = id;
 	event.operation.outcome = outcome;
-	daemon_step(daemon, &event, occasion);
+	context_step(context, &event, cause);
 }
 
 /* Monitors start only when the service is idle, so that they do not delay its start. */
-static void watch_if_idle(struct daemon *daemon, const char *name)
+static void watch_if_idle(struct resources *resources, const char *name)
 {
-	int service = config_find_service(daemon->config, name);
+	int service = config_find_service(resources->context->config, name);
 
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++) {
-		const struct flight *flight = &daemon->resources.flights[i];
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
+		const struct pending_action *action = &resources->actions[i];
 
-		if (flight->id != 0 && !flight->fence && strcmp(flight->service, name) == 0)
+		if (action->id != 0 && !action->fence && strcmp(action->service, name) == 0)
 			return;
 	}
 	if (service >= 0)
-		watches_begin(daemon, service);
+		watches_begin(resources->watches, service);
 }
 
-static void note_outcome(struct daemon *daemon, const struct flight *flight, int service,
-			 int resource, enum outcome outcome, const char *text)
+static void note_outcome(struct resources *resources, const struct pending_action *action,
+			 int service, int resource, enum outcome outcome, const char *text)
 {
-	struct fact *fact = &daemon->facts.of[service][resource];
-	bool start = flight->operation.operation == OPERATION_START;
+	struct fact *fact = &resources->facts->of[service][resource];
+	bool start = action->operation.operation == OPERATION_START;
 
-	if (start && flight->cancelled && outcome != OUTCOME_OK && outcome != OUTCOME_STUCK)
+	if (start && action->cancelled && outcome != OUTCOME_OK && outcome != OUTCOME_STUCK)
 		facts_start_cancelled(fact);
 	else
-		facts_outcome(fact, flight->operation.operation, outcome, text);
+		facts_outcome(fact, action->operation.operation, outcome, text);
 	if (start && outcome == OUTCOME_OK)
-		watches_after_start(daemon, service, resource, text);
+		watches_after_start(resources->watches, service, resource, text);
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
-	struct flight *flight = find_flight(daemon, id, false);
+	struct resources *resources = ((struct child_owners *)data)->resources;
+	struct pending_action *action = find_action(resources, id, false);
 	char name[CONFIG_NAME_SIZE];
-	struct occasion occasion;
+	struct step_cause cause;
 	int service, resource;
 
-	if (!flight)
+	if (!action)
 		return;
-	memcpy(name, flight->service, sizeof(name));
-	find_place(daemon, flight, &service, &resource);
+	memcpy(name, action->service, sizeof(name));
+	find_indexes(resources->context, action, &service, &resource);
 	if (resource != CORE_NONE)
-		note_outcome(daemon, flight, service, resource, outcome, text);
-	if (flight->operation.operation == OPERATION_START)
-		starts_end(daemon, name);
+		note_outcome(resources, action, service, resource, outcome, text);
+	if (action->operation.operation == OPERATION_START)
+		starts_end(resources->starts, name);
 	if (outcome != OUTCOME_STUCK) /* called again when the child has exited */
-		flight->id = 0;
-	daemon_set_occasion(&occasion, service, resource, text);
-	report_outcome(daemon, id, outcome, &occasion);
-	watch_if_idle(daemon, name);
+		action->id = 0;
+	context_set_cause(&cause, service, resource, text);
+	report_outcome(resources->context, id, outcome, &cause);
+	watch_if_idle(resources, name);
 }
 
 static void on_line(void *data, uint64_t id, const char *line)
 {
-	struct daemon *daemon = data;
-	const struct flight *flight = find_flight(daemon, id, false);
+	struct resources *resources = ((struct child_owners *)data)->resources;
+	const struct pending_action *action = find_action(resources, id, false);
 	int service, resource;
 
-	if (!flight || flight->operation.operation != OPERATION_START)
+	if (!action || action->operation.operation != OPERATION_START)
 		return;
-	find_place(daemon, flight, &service, &resource);
+	find_indexes(resources->context, action, &service, &resource);
 	if (resource != CORE_NONE)
-		starts_take_line(daemon, flight,
-				 &daemon->config->services[service].resources[resource], line);
+		starts_take_line(resources->starts, action->id, action->began_ms, action->service,
+				 &resources->context->config->services[service].resources[resource],
+				 line);
 }
 
 static const struct executor_caller operation_caller = {.done = on_done, .line = on_line};
 
-static void fail_at_once(struct daemon *daemon, struct flight *flight, enum outcome outcome,
-			 const char *text)
+static void fail_at_once(struct resources *resources, struct pending_action *action,
+			 enum outcome outcome, const char *text)
 {
-	struct occasion occasion;
-	uint64_t id = flight->id;
+	struct step_cause cause;
+	uint64_t id = action->id;
 
-	daemon_set_occasion(&occasion, flight->operation.service, flight->operation.resource, text);
-	note_outcome(daemon, flight, occasion.service, occasion.resource, outcome, text);
-	flight->id = 0;
-	report_outcome(daemon, id, outcome, &occasion);
+	context_set_cause(&cause, action->operation.service, action->operation.resource, text);
+	note_outcome(resources, action, cause.service, cause.resource, outcome, text);
+	action->id = 0;
+	report_outcome(resources->context, id, outcome, &cause);
 }
 
-static void launch(struct daemon *daemon, struct flight *flight)
+static void launch(struct resources *resources, struct pending_action *action)
 {
-	const struct core_operation *operation = &flight->operation;
+	const struct core_operation *operation = &action->operation;
 	int service = operation->service, resource = operation->resource;
-	const struct service_config *config = &daemon->config->services[service];
+	const struct service_config *config = &resources->context->config->services[service];
 	const struct executor_order order = {
 		.operation = operation->operation,
 		.resource = resource,
@@ -306,145 +303,136 @@ static void launch(struct daemon *daemon, struct flight *flight)
 	};
 	char text[128];
 
-	flight->held = false;
-	flight->began_ms = monotonic_ms();
-	if (operation->operation == OPERATION_START)
-		daemon->facts.of[service][resource].text[0] = '\0'; /* the text of the last stop */
+	action->held = false;
+	action->began_ms = monotonic_ms();
+	if (operation->operation == OPERATION_START) /* drop the text of the last stop */
+		resources->facts->of[service][resource].text[0] = '\0';
 	if (operation->operation == OPERATION_STOP)
-		watches_before_stop(daemon, service, resource);
-	if (executor_run(daemon->executor, &operation_caller, operation->id, &order, config,
-			 service, operation->timeout_ms) == 0)
+		watches_before_stop(resources->watches, service, resource);
+	if (executor_run(resources->context->executor, &operation_caller, operation->id, &order,
+			 config, service, operation->timeout_ms) == 0)
 		return;
 	snprintf(text, sizeof(text), "cannot start a process: %s", strerror(errno));
-	fail_at_once(daemon, flight, OUTCOME_FAILED, text);
+	fail_at_once(resources, action, OUTCOME_FAILED, text);
 }
 
-void resources_run(struct daemon *daemon, const struct core_operation *operation)
+void resources_run(struct resources *resources, const struct core_operation *operation)
 {
-	const struct service_config *service = &daemon->config->services[operation->service];
-	struct flight *flight = new_flight(daemon);
+	const struct service_config *service =
+		&resources->context->config->services[operation->service];
+	struct pending_action *action = new_action(resources);
 
-	if (!flight)
+	if (!action)
 		return;
-	*flight = (struct flight){.id = operation->id, .operation = *operation};
-	memcpy(flight->service, service->name, sizeof(flight->service));
-	memcpy(flight->resource, service->resources[operation->resource].name,
-	       sizeof(flight->resource));
-	if (daemon->resources.swept[operation->service])
-		launch(daemon, flight);
+	*action = (struct pending_action){.id = operation->id, .operation = *operation};
+	memcpy(action->service, service->name, sizeof(action->service));
+	memcpy(action->resource, service->resources[operation->resource].name,
+	       sizeof(action->resource));
+	if (resources->orphan_free[operation->service])
+		launch(resources, action);
 	else
-		flight->held = true;
+		action->held = true;
 }
 
-void resources_cancel(struct daemon *daemon, uint64_t id)
+void resources_cancel(struct resources *resources, uint64_t id)
 {
-	struct flight *flight = find_flight(daemon, id, false);
+	struct pending_action *action = find_action(resources, id, false);
 
-	if (!flight) { /* a fence agent, if anything */
-		executor_cancel(daemon->executor, &fence_caller, id);
+	if (!action) { /* a fence agent, if anything */
+		executor_cancel(resources->context->executor, &fence_caller, id);
 		return;
 	}
-	flight->cancelled = true;
-	if (flight->held)
-		fail_at_once(daemon, flight, OUTCOME_TIMEOUT, "");
+	action->cancelled = true;
+	if (action->held)
+		fail_at_once(resources, action, OUTCOME_TIMEOUT, "");
 	else
-		executor_cancel(daemon->executor, &operation_caller, id);
+		executor_cancel(resources->context->executor, &operation_caller, id);
 }
 
 /* ---- processes left by an earlier daemon ---------------------------------------------------- */
 
-static void launch_held(struct daemon *daemon, int service)
+static void launch_held(struct resources *resources, int service)
 {
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++) {
-		struct flight *flight = &daemon->resources.flights[i];
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
+		struct pending_action *action = &resources->actions[i];
 
-		if (flight->id != 0 && flight->held && flight->operation.service == service)
-			launch(daemon, flight);
+		if (action->id != 0 && action->held && action->operation.service == service)
+			launch(resources, action);
 	}
 }
 
 /* Kills what an earlier daemon's children left running. No operation of a service is started
    while such a child may still work on it. */
-static void sweep(void *data)
+static void kill_orphans(void *data)
 {
-	struct daemon *daemon = data;
+	struct resources *resources = data;
 	bool all = true;
 
-	for (unsigned i = 0; i < daemon->config->service_count; i++) {
-		if (daemon->resources.swept[i])
+	for (unsigned i = 0; i < resources->context->config->service_count; i++) {
+		if (resources->orphan_free[i])
 			continue;
-		daemon->resources.swept[i] =
-			executor_sweep(daemon->executor, &daemon->config->services[i]);
-		all = all && daemon->resources.swept[i];
-		if (!daemon->resources.swept[i])
+		resources->orphan_free[i] = executor_sweep(
+			resources->context->executor, &resources->context->config->services[i]);
+		all = all && resources->orphan_free[i];
+		if (!resources->orphan_free[i])
 			continue;
-		watches_begin(daemon, (int)i);
-		launch_held(daemon, (int)i);
+		watches_begin(resources->watches, (int)i);
+		launch_held(resources, (int)i);
 	}
-	if (!all && !daemon->resources.sweep.handle)
-		timer_arm(daemon->loop, QB_LOOP_MED, &daemon->resources.sweep, SWEEP_MS, sweep,
-			  daemon);
+	if (!all && !resources->retry.handle)
+		timer_arm(resources->context->loop, QB_LOOP_MED, &resources->retry, ORPHANS_MS,
+			  kill_orphans, resources);
 }
 
 /* ---- reload --------------------------------------------------------------------------------- */
 
-static void carry_swept(struct daemon *daemon, const struct config *from, const struct config *to)
+static void remap_orphan_free(struct resources *resources, const struct config *from,
+			      const struct config *to)
 {
 	bool old[CONFIG_SERVICES];
 
-	memcpy(old, daemon->resources.swept, sizeof(old));
+	memcpy(old, resources->orphan_free, sizeof(old));
 	for (unsigned i = 0; i < to->service_count; i++) {
 		int index = config_find_service(from, to->services[i].name);
 
-		daemon->resources.swept[i] = index >= 0 && old[index];
+		resources->orphan_free[i] = index >= 0 && old[index];
 	}
 }
 
 /* Gives operations that have not been started yet their new indices. Those of removed resources
    are forgotten, as the core has forgotten them. */
-static void carry_held(struct daemon *daemon)
+static void remap_held(struct resources *resources)
 {
-	for (unsigned i = 0; i < RESOURCES_FLIGHTS; i++) {
-		struct flight *flight = &daemon->resources.flights[i];
+	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
+		struct pending_action *action = &resources->actions[i];
 
-		if (flight->id == 0 || !flight->held)
+		if (action->id == 0 || !action->held)
 			continue;
-		find_place(daemon, flight, &flight->operation.service, &flight->operation.resource);
-		if (flight->operation.resource == CORE_NONE)
-			flight->id = 0;
+		find_indexes(resources->context, action, &action->operation.service,
+			     &action->operation.resource);
+		if (action->operation.resource == CORE_NONE)
+			action->id = 0;
 	}
 }
 
-void resources_carry(struct daemon *daemon, const struct config *from)
+void resources_reloaded(struct resources *resources, const struct config *from)
 {
-	carry_swept(daemon, from, daemon->config);
-	carry_held(daemon);
-	for (unsigned i = 0; i < daemon->config->service_count; i++)
-		if (daemon->resources.swept[i])
-			watches_begin(daemon, (int)i);
-	sweep(daemon);
+	remap_orphan_free(resources, from, resources->context->config);
+	remap_held(resources);
+	for (unsigned i = 0; i < resources->context->config->service_count; i++)
+		if (resources->orphan_free[i])
+			watches_begin(resources->watches, (int)i);
+	kill_orphans(resources);
 }
 
 /* ---- startup and shutdown ------------------------------------------------------------------- */
 
-int resources_open(struct daemon *daemon)
+void resources_begin(struct resources *resources)
 {
-	static const struct executor_callbacks callbacks = {
-		.verdict = watches_verdict,
-		.storage = watches_storage,
-	};
-
-	driver_run_directory = daemon->options.run_directory;
-	daemon->executor = executor_open(daemon->loop, daemon->node, &callbacks, daemon);
-	if (!daemon->executor)
-		return -1;
-	sweep(daemon);
-	return 0;
+	kill_orphans(resources);
 }
 
-void resources_close(struct daemon *daemon)
+void resources_close(struct resources *resources)
 {
-	timer_disarm(daemon->loop, &daemon->resources.sweep);
-	if (daemon->executor)
-		executor_close(daemon->executor);
+	timer_disarm(resources->context->loop, &resources->retry);
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "field.h"
 #include "records.h"
 #include "start_progress.h"
@@ -27,11 +26,11 @@ static void set_number(json_t *object, const char *key, uint64_t number)
 /* ---- events --------------------------------------------------------------------------------- */
 
 /* server NULL: the event is about the whole start. */
-static struct journal_entry entry_of(const struct daemon *daemon, const json_t *start,
+static struct journal_entry entry_of(const struct context *context, const json_t *start,
 				     const json_t *server)
 {
 	const char *node =
-		situation_node_name(&daemon->settings, (uint32_t)get_number(start, "node"));
+		situation_node_name(&context->settings, (uint32_t)get_number(start, "node"));
 
 	return (struct journal_entry){
 		.level = REASON_INFO,
@@ -45,20 +44,20 @@ static struct journal_entry entry_of(const struct daemon *daemon, const json_t *
 	};
 }
 
-static void log_note(struct daemon *daemon, const json_t *start)
+static void log_note(const struct context *context, const json_t *start)
 {
-	struct journal_entry entry = entry_of(daemon, start, NULL);
+	struct journal_entry entry = entry_of(context, start, NULL);
 	char text[TEXT_SIZE] = "";
 
 	text_append(text, sizeof(text), "%s: starting on %s: %s", entry.service, entry.about,
 		    field_text(start, "note"));
 	entry.text = text;
-	records_note_entry(daemon, &entry);
+	records_note_entry(context, &entry);
 }
 
-static void log_server(struct daemon *daemon, const json_t *start, const json_t *server)
+static void log_server(const struct context *context, const json_t *start, const json_t *server)
 {
-	struct journal_entry entry = entry_of(daemon, start, server);
+	struct journal_entry entry = entry_of(context, start, server);
 	bool failed = field_is(server, "state", "failed"), again = get_number(server, "ups") > 1;
 	char text[TEXT_SIZE] = "";
 
@@ -75,55 +74,55 @@ static void log_server(struct daemon *daemon, const json_t *start, const json_t 
 		text_append(text, sizeof(text), ", usually %.1f s",
 			    field_number(server, "usual_ms") / 1000);
 	/* One alert is enough. */
-	if (failed && get_number(start, "node") == daemon->settings.nodeid)
+	if (failed && get_number(start, "node") == context->settings.nodeid)
 		entry.level = REASON_WARNING;
 	entry.text = text;
-	records_note_entry(daemon, &entry);
+	records_note_entry(context, &entry);
 }
 
 /* ---- the array ------------------------------------------------------------------------------ */
 
-static void keep(struct daemon *daemon, json_t *start)
+static void keep(struct starts *starts, json_t *start)
 {
-	if (!daemon->starts)
-		daemon->starts = json_array();
-	json_array_append(daemon->starts, start);
+	if (!starts->list)
+		starts->list = json_array();
+	json_array_append(starts->list, start);
 }
 
 /* service NULL: all starts of the node. */
-static void forget(struct daemon *daemon, uint32_t nodeid, const char *service)
+static void forget(struct starts *starts, uint32_t nodeid, const char *service)
 {
-	for (size_t i = json_array_size(daemon->starts); i-- > 0;) {
-		const json_t *start = json_array_get(daemon->starts, i);
+	for (size_t i = json_array_size(starts->list); i-- > 0;) {
+		const json_t *start = json_array_get(starts->list, i);
 
 		if (get_number(start, "node") == nodeid &&
 		    (!service || field_is(start, "service", service)))
-			json_array_remove(daemon->starts, i);
+			json_array_remove(starts->list, i);
 	}
-	if (json_array_size(daemon->starts) == 0)
-		starts_close(daemon);
+	if (json_array_size(starts->list) == 0)
+		starts_close(starts);
 }
 
-void starts_close(struct daemon *daemon)
+void starts_close(struct starts *starts)
 {
-	json_decref(daemon->starts);
-	daemon->starts = NULL;
+	json_decref(starts->list);
+	starts->list = NULL;
 }
 
 /* ---- on this node --------------------------------------------------------------------------- */
 
 /* NULL: there are too many. */
-static json_t *add_server(const struct daemon *daemon, json_t *start, const char *name)
+static json_t *add_server(const struct context *context, json_t *start, const char *name)
 {
 	json_auto_t *server = json_pack("{s:s}", "name", name);
-	const struct journal_entry like = entry_of(daemon, start, server);
+	const struct journal_entry like = entry_of(context, start, server);
 	json_t *servers = json_object_get(start, "servers");
 	json_int_t usual_ms;
 
 	if (json_array_size(servers) == START_PROGRESS_SERVERS ||
 	    json_array_append(servers, server) != 0)
 		return NULL;
-	if (usual_time_find(daemon->journal, &like, &usual_ms))
+	if (usual_time_find(context->journal, &like, &usual_ms))
 		set_number(server, "usual_ms", (uint64_t)usual_ms);
 	return field_find_name(servers, name);
 }
@@ -143,7 +142,7 @@ static enum server_state parse_server(const char *words, char name[START_PROGRES
 	return state;
 }
 
-static void take_server(struct daemon *daemon, json_t *start, const char *words)
+static void take_server(const struct context *context, json_t *start, const char *words)
 {
 	char name[START_PROGRESS_NAME_SIZE];
 	enum server_state state = parse_server(words, name);
@@ -153,74 +152,75 @@ static void take_server(struct daemon *daemon, json_t *start, const char *words)
 		return;
 	server = field_find_name(json_object_get(start, "servers"), name);
 	if (!server)
-		server = add_server(daemon, start, name);
+		server = add_server(context, start, name);
 	if (!server || field_is(server, "state", start_progress_state_name(state)))
 		return;
 	json_object_set_new(server, "state", json_string(start_progress_state_name(state)));
 	set_number(server, "changed_ms", get_number(start, "changed_ms"));
 	set_number(server, "ups", get_number(server, "ups") + (state == SERVER_UP));
-	log_server(daemon, start, server);
+	log_server(context, start, server);
 }
 
-void starts_take_line(struct daemon *daemon, const struct flight *flight,
+void starts_take_line(struct starts *starts, uint64_t id, uint64_t began_ms, const char *service,
 		      const struct resource_config *resource, const char *line)
 {
-	uint32_t self = daemon->settings.nodeid;
-	json_auto_t *start = json_incref(start_report_find(daemon->starts, self, flight->service));
+	uint32_t self = starts->context->settings.nodeid;
+	json_auto_t *start = json_incref(start_report_find(starts->list, self, service));
 
 	if (!start) {
-		start = json_pack("{s:s, s:s, s:s, s:[]}", "service", flight->service, "resource",
-				  flight->resource, "start",
+		start = json_pack("{s:s, s:s, s:s, s:[]}", "service", service, "resource",
+				  resource->name, "start",
 				  resource->type == RESOURCE_ZIMBRA ? resource->zimbra.start : "",
 				  "servers");
 		set_number(start, "node", self);
-		set_number(start, "id", flight->id);
-		set_number(start, "began_ms", flight->began_ms);
-		keep(daemon, start);
+		set_number(start, "id", id);
+		set_number(start, "began_ms", began_ms);
+		keep(starts, start);
 	}
-	set_number(start, "changed_ms", monotonic_ms() - flight->began_ms);
+	set_number(start, "changed_ms", monotonic_ms() - began_ms);
 	if (strncmp(line, START_PROGRESS_SERVER, strlen(START_PROGRESS_SERVER)) == 0) {
-		take_server(daemon, start, line + strlen(START_PROGRESS_SERVER));
+		take_server(starts->context, start, line + strlen(START_PROGRESS_SERVER));
 	} else if (strncmp(line, START_PROGRESS_NOTE, strlen(START_PROGRESS_NOTE)) == 0) {
 		json_object_set_new(start, "note",
 				    situation_text(line + strlen(START_PROGRESS_NOTE)));
-		log_note(daemon, start);
+		log_note(starts->context, start);
 	}
-	daemon_publish(daemon);
+	starts->context->publish(starts->context->daemon);
 }
 
-void starts_end(struct daemon *daemon, const char *service)
+void starts_end(struct starts *starts, const char *service)
 {
-	forget(daemon, daemon->settings.nodeid, service);
+	forget(starts, starts->context->settings.nodeid, service);
 }
 
 /* ---- on other nodes ------------------------------------------------------------------------- */
 
 /* old NULL: the start is new to this node. */
-static void log_changes(struct daemon *daemon, const json_t *old, const json_t *start)
+static void log_changes(const struct context *context, const json_t *old, const json_t *start)
 {
 	const json_t *servers = json_object_get(start, "servers");
 
 	if (strcmp(field_text(old, "note"), field_text(start, "note")) != 0)
-		log_note(daemon, start);
+		log_note(context, start);
 	for (size_t i = 0; i < json_array_size(servers); i++)
 		if (!json_equal(json_array_get(servers, i),
 				json_array_get(json_object_get(old, "servers"), i)))
-			log_server(daemon, start, json_array_get(servers, i));
+			log_server(context, start, json_array_get(servers, i));
 }
 
-void starts_take_report(struct daemon *daemon, uint32_t sender, const json_t *report)
+void starts_receive(struct starts *starts, uint32_t sender, const json_t *report)
 {
-	const json_t *starts = json_object_get(report, "starts");
-	json_auto_t *before = json_copy(daemon->starts);
+	const json_t *reported = json_object_get(report, START_REPORT_KEY);
+	json_auto_t *before = json_copy(starts->list);
 
-	forget(daemon, sender, NULL);
-	for (size_t i = 0; i < json_array_size(starts) && i < START_REPORT_STARTS; i++) {
-		json_auto_t *start = json_copy(json_array_get(starts, i));
-		const json_t *old = start_report_find(before, sender, field_text(start, "service"));
+	forget(starts, sender, NULL);
+	for (size_t i = 0; i < json_array_size(reported) && i < START_REPORT_STARTS; i++) {
+		json_auto_t *start = json_copy(json_array_get(reported, i));
+		const char *service = field_text(start, "service");
+		const json_t *old = start_report_find(before, sender, service);
 		uint64_t began_ms = monotonic_ms() - get_number(start, "changed_ms");
 
-		if (config_find_service(daemon->config, field_text(start, "service")) < 0 ||
+		if (config_find_service(starts->context->config, service) < 0 ||
 		    json_array_size(json_object_get(start, "servers")) > START_PROGRESS_SERVERS)
 			continue;
 		if (get_number(old, "id") != get_number(start, "id"))
@@ -230,7 +230,7 @@ void starts_take_report(struct daemon *daemon, uint32_t sender, const json_t *re
 			began_ms = get_number(old, "began_ms");
 		set_number(start, "node", sender);
 		set_number(start, "began_ms", began_ms);
-		keep(daemon, start);
-		log_changes(daemon, old, start);
+		keep(starts, start);
+		log_changes(starts->context, old, start);
 	}
 }

@@ -7,20 +7,21 @@
 #ifndef ZCSMGR_STARTS_H
 #define ZCSMGR_STARTS_H
 
-#include <jansson.h>
-#include <stdint.h>
+#include "context.h"
 
-struct daemon;
-struct flight;
-struct resource_config;
+struct starts {
+	const struct context *context;
+	json_t *list; /* as in start_report.h; NULL: none */
+};
 
-/* Takes a line from the driver of a start on this node. Malformed lines are ignored. */
-void starts_take_line(struct daemon *daemon, const struct flight *flight,
+/* Takes a line from the driver of the start operation `id` on this node. Malformed lines are
+ * ignored. */
+void starts_take_line(struct starts *starts, uint64_t id, uint64_t began_ms, const char *service,
 		      const struct resource_config *resource, const char *line);
 /* Call when the start of one of the service's resources has ended on this node. */
-void starts_end(struct daemon *daemon, const char *service);
+void starts_end(struct starts *starts, const char *service);
 /* Takes the REPORT (node_report.h) of another node; it may be NULL. */
-void starts_take_report(struct daemon *daemon, uint32_t sender, const json_t *report);
-void starts_close(struct daemon *daemon);
+void starts_receive(struct starts *starts, uint32_t sender, const json_t *report);
+void starts_close(struct starts *starts);
 
 #endif

@@ -6,7 +6,6 @@
 #include <sys/stat.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "names.h"
 #include "stamp.h"
 
@@ -42,12 +41,12 @@ bool unfinished_fencing_in(const json_t *records, const char *node, double since
 
 /* ---- the files ------------------------------------------------------------------------------- */
 
-static void get_path(const struct daemon *daemon, uint32_t nodeid, char *path, size_t size)
+static void get_path(const struct context *context, uint32_t nodeid, char *path, size_t size)
 {
-	snprintf(path, size, "%s/fencing.%u", daemon->options.state_directory, nodeid);
+	snprintf(path, size, "%s/fencing.%u", context->options.state_directory, nodeid);
 }
 
-void unfinished_fencing_note(struct daemon *daemon, const struct reason *reason)
+void unfinished_fencing_note(const struct context *context, const struct reason *reason)
 {
 	bool left_off = core_leaves_off(reason->code, false);
 	char path[STAMP_PATH_SIZE];
@@ -55,8 +54,8 @@ void unfinished_fencing_note(struct daemon *daemon, const struct reason *reason)
 	/* Other events change nothing. */
 	if (reason->node == 0 || left_off != core_leaves_off(reason->code, true))
 		return;
-	get_path(daemon, reason->node, path, sizeof(path));
-	stamp_write(daemon->worker, path, left_off ? wall_time() : 0);
+	get_path(context, reason->node, path, sizeof(path));
+	stamp_write(context->worker, path, left_off ? wall_time() : 0);
 }
 
 static double seconds(const struct timespec *time)
@@ -64,25 +63,25 @@ static double seconds(const struct timespec *time)
 	return (double)time->tv_sec + (double)time->tv_nsec / 1e9;
 }
 
-void unfinished_fencing_recall(struct daemon *daemon)
+void unfinished_fencing_recall(const struct context *context)
 {
-	json_t *records = journal_history(daemon->journal, NULL, JOURNAL_RECORDS,
+	json_t *records = journal_history(context->journal, NULL, JOURNAL_RECORDS,
 					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
 
-	for (unsigned i = 0; i < daemon->settings.node_count; i++) {
-		const struct core_node *node = &daemon->settings.nodes[i];
+	for (unsigned i = 0; i < context->settings.node_count; i++) {
+		const struct core_node *node = &context->settings.nodes[i];
 		double since = wall_time() - REMEMBERED_S;
 		char path[STAMP_PATH_SIZE];
 		struct stat status;
 		bool left_off = false;
 
-		get_path(daemon, node->nodeid, path, sizeof(path));
+		get_path(context, node->nodeid, path, sizeof(path));
 		if (stat(path, &status) == 0 && seconds(&status.st_ctim) >= since) {
 			left_off = seconds(&status.st_mtim) >= since;
 			since = seconds(&status.st_ctim);
 		}
 		if (unfinished_fencing_in(records, node->name, since, left_off))
-			core_left_off(daemon->core, node->nodeid);
+			core_left_off(context->core, node->nodeid);
 	}
 	json_decref(records);
 }

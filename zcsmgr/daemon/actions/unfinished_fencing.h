@@ -10,21 +10,17 @@
 #ifndef ZCSMGR_UNFINISHED_FENCING_H
 #define ZCSMGR_UNFINISHED_FENCING_H
 
-#include <jansson.h>
-#include <stdbool.h>
-
-struct daemon;
-struct reason;
+#include "context.h"
 
 /* Replays the events, oldest first, and returns whether the node is left powered off. left_off is
  * the state at the time `since`; older events are ignored. */
 bool unfinished_fencing_in(const json_t *records, const char *node, double since, bool left_off);
 
 /* Notes what an event from the core implies for a node's power state. */
-void unfinished_fencing_note(struct daemon *daemon, const struct reason *reason);
+void unfinished_fencing_note(const struct context *context, const struct reason *reason);
 
 /* Reports to a new core all nodes that may still be powered off. Entries older than an hour are
  * dropped: by then an operator has dealt with the node. */
-void unfinished_fencing_recall(struct daemon *daemon);
+void unfinished_fencing_recall(const struct context *context);
 
 #endif

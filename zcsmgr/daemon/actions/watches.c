@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Decides which resources are monitored, and passes the monitors' results to the core. */
-#include "daemon.h"
+#include "watches.h"
 
 #include <errno.h>
 #include <qb/qblog.h>
@@ -9,68 +8,70 @@
 
 #include "driver.h"
 #include "leftovers.h"
+#include "records.h"
 
-static bool is_always_watched(const struct daemon *daemon, int service, int resource)
+static bool is_always_watched(const struct context *context, int service, int resource)
 {
 	const struct resource_driver *driver =
-		driver_find(daemon->config->services[service].resources[resource].type);
+		driver_find(context->config->services[service].resources[resource].type);
 
 	return driver && driver->watch_always;
 }
 
-static void watch(struct daemon *daemon, int service, int resource)
+static void watch(struct watches *watches, int service, int resource)
 {
-	struct fact *fact = &daemon->facts.of[service][resource];
-	const struct service_config *config = &daemon->config->services[service];
+	struct fact *fact = &watches->facts->of[service][resource];
+	const struct service_config *config = &watches->context->config->services[service];
 
 	if (fact->watched)
 		return;
-	fact->watched = executor_watch(daemon->executor, config, service, resource) == 0;
+	fact->watched = executor_watch(watches->context->executor, config, service, resource) == 0;
 	if (!fact->watched)
 		qb_log(LOG_ERR, "%s: cannot monitor resource %s: %s", config->name,
 		       config->resources[resource].name, strerror(errno));
 }
 
-static void unwatch(struct daemon *daemon, int service, int resource)
+static void unwatch(struct watches *watches, int service, int resource)
 {
-	struct fact *fact = &daemon->facts.of[service][resource];
+	struct fact *fact = &watches->facts->of[service][resource];
 
-	watches_leftovers_end(daemon, service, resource);
+	watches_leftovers_end(watches->leftovers, service, resource);
 	if (fact->watched)
-		executor_unwatch(daemon->executor, service, resource);
+		executor_unwatch(watches->context->executor, service, resource);
 	fact->watched = false;
 }
 
-void watches_begin(struct daemon *daemon, int service)
+void watches_begin(struct watches *watches, int service)
 {
-	leftovers_end_new_stack(&daemon->config->services[service]);
-	watches_needs_begin(daemon, service);
-	for (unsigned i = 0; i < daemon->config->services[service].resource_count; i++) {
-		watches_leftovers_renew(daemon, service, (int)i);
-		if (daemon->facts.of[service][i].up || is_always_watched(daemon, service, (int)i))
-			watch(daemon, service, (int)i);
+	leftovers_end_new_stack(&watches->context->config->services[service]);
+	watches_needs_begin(watches->needs, service);
+	for (unsigned i = 0; i < watches->context->config->services[service].resource_count; i++) {
+		watches_leftovers_restart(watches->leftovers, service, (int)i);
+		if (watches->facts->of[service][i].up ||
+		    is_always_watched(watches->context, service, (int)i))
+			watch(watches, service, (int)i);
 	}
 }
 
-void watches_before_stop(struct daemon *daemon, int service, int resource)
+void watches_before_stop(struct watches *watches, int service, int resource)
 {
-	facts_stopping(&daemon->facts.of[service][resource]);
-	if (!is_always_watched(daemon, service, resource))
-		unwatch(daemon, service, resource);
+	facts_stopping(&watches->facts->of[service][resource]);
+	if (!is_always_watched(watches->context, service, resource))
+		unwatch(watches, service, resource);
 }
 
-void watches_end(struct daemon *daemon)
+void watches_end(struct watches *watches)
 {
-	for (unsigned i = 0; i < daemon->config->service_count; i++) {
-		watches_needs_end(daemon, (int)i);
-		for (unsigned j = 0; j < daemon->config->services[i].resource_count; j++)
-			unwatch(daemon, (int)i, (int)j);
+	for (unsigned i = 0; i < watches->context->config->service_count; i++) {
+		watches_needs_end(watches->needs, (int)i);
+		for (unsigned j = 0; j < watches->context->config->services[i].resource_count; j++)
+			unwatch(watches, (int)i, (int)j);
 	}
 }
 
 /* Logs a warning about a running resource when it begins, changes and ends. */
-static void log_complaint(struct daemon *daemon, const struct service_config *config, int resource,
-			  const struct fact *fact, const char *text)
+static void log_complaint(const struct context *context, const struct service_config *config,
+			  int resource, const struct fact *fact, const char *text)
 {
 	bool is_filesystem = config->resources[resource].type == RESOURCE_FILESYSTEM;
 	char over[CONFIG_NAME_SIZE * 2 + 48];
@@ -78,64 +79,65 @@ static void log_complaint(struct daemon *daemon, const struct service_config *co
 	if (!is_filesystem && config->resources[resource].type != RESOURCE_ADDRESS)
 		return;
 	if (*text && (!fact->complaint || strcmp(fact->text, text) != 0))
-		records_note(daemon, REASON_WARNING,
+		records_note(context, REASON_WARNING,
 			     is_filesystem ? "FILESYSTEM_TROUBLE" : "ADDRESS_TROUBLE", config->name,
 			     text, NULL);
 	if (*text || !fact->complaint)
 		return;
 	snprintf(over, sizeof(over), "%s: resource %s is healthy again", config->name,
 		 config->resources[resource].name);
-	records_note(daemon, REASON_NOTICE, is_filesystem ? "FILESYSTEM_FINE" : "ADDRESS_FINE",
+	records_note(context, REASON_NOTICE, is_filesystem ? "FILESYSTEM_FINE" : "ADDRESS_FINE",
 		     config->name, over, NULL);
 }
 
 /* Monitors begin when the whole stack is up, which a full disk may prevent. So the message of a
    successful mount, which is always a warning, stands in for the monitor's first. */
-void watches_after_start(struct daemon *daemon, int service, int resource, const char *text)
+void watches_after_start(struct watches *watches, int service, int resource, const char *text)
 {
-	const struct service_config *config = &daemon->config->services[service];
-	struct fact *fact = &daemon->facts.of[service][resource];
+	const struct service_config *config = &watches->context->config->services[service];
+	struct fact *fact = &watches->facts->of[service][resource];
 
 	if (config->resources[resource].type != RESOURCE_FILESYSTEM)
 		return;
-	log_complaint(daemon, config, resource, fact, text);
+	log_complaint(watches->context, config, resource, fact, text);
 	facts_verdict(fact, VERDICT_OK, text);
 }
 
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text)
 {
 	struct core_event event = {.type = CORE_WATCH};
-	struct daemon *daemon = data;
-	const struct service_config *config = &daemon->config->services[service];
-	struct fact *fact = &daemon->facts.of[service][resource];
-	struct occasion occasion;
+	struct watches *watches = ((struct child_owners *)data)->watches;
+	const struct service_config *config = &watches->context->config->services[service];
+	struct fact *fact = &watches->facts->of[service][resource];
+	struct step_cause cause;
 	char lost[FACTS_TEXT_SIZE];
 
-	if (daemon->core && core_is_left_alone(daemon->core, service, resource)) {
-		unwatch(daemon, service, resource);
+	if (watches->context->core &&
+	    core_is_left_alone(watches->context->core, service, resource)) {
+		unwatch(watches, service, resource);
 		*fact = (struct fact){0};
 		return;
 	}
 	if (verdict == VERDICT_OK && !*text &&
-	    reach_is_lost(daemon, service, resource, lost, sizeof(lost)))
+	    reach_is_lost(watches->reach, service, resource, lost, sizeof(lost)))
 		text = lost;
 	if (fact->up && verdict == VERDICT_OK)
-		log_complaint(daemon, config, resource, fact, text);
+		log_complaint(watches->context, config, resource, fact, text);
 	facts_verdict(fact, verdict, text);
-	daemon_set_occasion(&occasion, service, resource, text);
+	context_set_cause(&cause, service, resource, text);
 	event.watch.service = service;
 	event.watch.resource = resource;
 	event.watch.verdict = verdict;
-	daemon_step(daemon, &event, &occasion);
+	context_step(watches->context, &event, &cause);
 }
 
 /* The core wants the facts of the first DRBD resource of a stack only. */
 void watches_storage(void *data, int service, int resource, const struct storage *storage)
 {
 	struct core_event event = {.type = CORE_STORAGE};
-	struct daemon *daemon = data;
-	const struct service_config *config = &daemon->config->services[service];
-	struct fact *fact = &daemon->facts.of[service][resource];
+	struct watches *watches = ((struct child_owners *)data)->watches;
+	const struct service_config *config = &watches->context->config->services[service];
+	struct fact *fact = &watches->facts->of[service][resource];
 
 	/* The text of an earlier probe ("not configured") is outdated by these facts. */
 	if (!fact->up)
@@ -145,5 +147,5 @@ void watches_storage(void *data, int service, int resource, const struct storage
 			return;
 	event.storage.service = service;
 	event.storage.storage = *storage;
-	daemon_step(daemon, &event, NULL);
+	context_step(watches->context, &event, NULL);
 }

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Monitors the resources of a service that is stopped on this node, in case somebody starts one.
- * Such a leftover is a complaint about a resource that is not up (facts.h), and is written to the
- * event log. The core does not learn of it: the next start of the service stops it (leftovers.h).
- */
+#include "watches_leftovers.h"
+
 #include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
@@ -11,9 +8,9 @@
 #include <unistd.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "driver.h"
 #include "process.h"
+#include "records.h"
 
 enum {
 	RESTART_PAUSE_MS = 5000,
@@ -38,27 +35,27 @@ static uint64_t id_of(int service, int resource)
 	return (uint64_t)service * CONFIG_RESOURCES + (uint64_t)resource;
 }
 
-static bool has_watch(const struct daemon *daemon, int service, int resource)
+static bool has_watch(const struct context *context, int service, int resource)
 {
-	const struct service_config *config = &daemon->config->services[service];
+	const struct service_config *config = &context->config->services[service];
 	const struct resource_driver *driver;
 
-	if ((unsigned)service >= daemon->config->service_count ||
+	if ((unsigned)service >= context->config->service_count ||
 	    (unsigned)resource >= config->resource_count)
 		return false;
 	driver = driver_find(config->resources[resource].type);
 	return driver && driver->watch_leftover;
 }
 
-static bool should_be_down(const struct daemon *daemon, int service, int resource)
+static bool should_be_down(const struct watches_leftovers *leftovers, int service, int resource)
 {
 	struct core_status status;
 	int self;
 
-	if (!daemon->core || daemon->facts.of[service][resource].up)
+	if (!leftovers->context->core || leftovers->facts->of[service][resource].up)
 		return false;
-	core_status(daemon->core, monotonic_ms(), &status);
-	self = situation_seen(&status, daemon->settings.nodeid);
+	core_status(leftovers->context->core, monotonic_ms(), &status);
+	self = situation_seen(&status, leftovers->context->settings.nodeid);
 	return self != CORE_NONE && status.services[service].phase_of[self] == PHASE_STOPPED;
 }
 
@@ -86,18 +83,19 @@ static void watch(int fd, void *data)
 	driver_find(context.resource->type)->watch_leftover(&context);
 }
 
-static void begin(struct daemon *daemon, int service, int resource, uint32_t pause_ms)
+static void begin(struct watches_leftovers *leftovers, int service, int resource, uint32_t pause_ms)
 {
-	const struct service_config *config = &daemon->config->services[service];
+	const struct service_config *config = &leftovers->context->config->services[service];
 	struct task task = {.service = config, .resource = resource, .pause_ms = pause_ms};
 	char name[2 * CONFIG_NAME_SIZE + 32];
 
-	if (!has_watch(daemon, service, resource) || !should_be_down(daemon, service, resource))
+	if (!has_watch(leftovers->context, service, resource) ||
+	    !should_be_down(leftovers, service, resource))
 		return;
 	snprintf(name, sizeof(name), "leftover monitor of %s/%s", config->name,
 		 config->resources[resource].name);
-	if (executor_call(daemon->executor, &caller, id_of(service, resource), name, watch, &task,
-			  UINT32_MAX) != 0)
+	if (executor_call(leftovers->context->executor, &caller, id_of(service, resource), name,
+			  watch, &task, UINT32_MAX) != 0)
 		qb_log(LOG_ERR, "cannot start the %s: %s", name, strerror(errno));
 }
 
@@ -106,50 +104,52 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	if (outcome == OUTCOME_TIMEOUT || outcome == OUTCOME_STUCK)
 		return;
 	qb_log(LOG_WARNING, "restarting a leftover monitor that exited: %s", text);
-	begin(data, (int)(id / CONFIG_RESOURCES), (int)(id % CONFIG_RESOURCES), RESTART_PAUSE_MS);
+	begin(((struct child_owners *)data)->leftovers, (int)(id / CONFIG_RESOURCES),
+	      (int)(id % CONFIG_RESOURCES), RESTART_PAUSE_MS);
 }
 
-static void log_change(struct daemon *daemon, const struct service_config *config, int resource,
-		       const char *line)
+static void log_change(const struct context *context, const struct service_config *config,
+		       int resource, const char *line)
 {
 	char text[3 * CONFIG_NAME_SIZE + 64];
 
 	snprintf(text, sizeof(text), "%s: %s is %s on the standby %s", config->name,
 		 config->resources[resource].name, *line ? "running" : "no longer running",
-		 daemon->node);
+		 context->node);
 	if (*line)
-		records_note(daemon, REASON_WARNING, "LEFTOVER_RUNNING", config->name, text, line);
+		records_note(context, REASON_WARNING, "LEFTOVER_RUNNING", config->name, text, line);
 	else
-		records_note(daemon, REASON_NOTICE, "LEFTOVER_GONE", config->name, text, NULL);
+		records_note(context, REASON_NOTICE, "LEFTOVER_GONE", config->name, text, NULL);
 }
 
 static void on_line(void *data, uint64_t id, const char *line)
 {
 	int service = (int)(id / CONFIG_RESOURCES), resource = (int)(id % CONFIG_RESOURCES);
-	struct daemon *daemon = data;
-	struct fact *fact = &daemon->facts.of[service][resource];
+	struct watches_leftovers *leftovers = ((struct child_owners *)data)->leftovers;
+	struct fact *fact = &leftovers->facts->of[service][resource];
 	bool runs = *line != '\0';
 
-	if (!has_watch(daemon, service, resource) || fact->up)
+	if (!has_watch(leftovers->context, service, resource) || fact->up)
 		return;
-	if (runs ? !should_be_down(daemon, service, resource) : !fact->complaint)
+	if (runs ? !should_be_down(leftovers, service, resource) : !fact->complaint)
 		return;
 	if (runs != fact->complaint)
-		log_change(daemon, &daemon->config->services[service], resource, line);
+		log_change(leftovers->context, &leftovers->context->config->services[service],
+			   resource, line);
 	fact->complaint = runs;
 	snprintf(fact->text, sizeof(fact->text), "%s", line);
 	/* After a step, status is updated and complaints are sent to the other nodes. */
-	daemon_step(daemon, &(struct core_event){.type = CORE_TICK}, NULL);
+	context_step(leftovers->context, &(struct core_event){.type = CORE_TICK}, NULL);
 }
 
-void watches_leftovers_end(struct daemon *daemon, int service, int resource)
+void watches_leftovers_end(struct watches_leftovers *leftovers, int service, int resource)
 {
-	if (has_watch(daemon, service, resource))
-		executor_cancel(daemon->executor, &caller, id_of(service, resource));
+	if (has_watch(leftovers->context, service, resource))
+		executor_cancel(leftovers->context->executor, &caller, id_of(service, resource));
 }
 
-void watches_leftovers_renew(struct daemon *daemon, int service, int resource)
+void watches_leftovers_restart(struct watches_leftovers *leftovers, int service, int resource)
 {
-	watches_leftovers_end(daemon, service, resource);
-	begin(daemon, service, resource, 0);
+	watches_leftovers_end(leftovers, service, resource);
+	begin(leftovers, service, resource, 0);
 }

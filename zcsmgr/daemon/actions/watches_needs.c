@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Monitors the units that a service needs, on each of its nodes, and passes their state to the
- * core. One child per service waits for systemd's signals.
- */
+#include "watches_needs.h"
+
 #include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "daemon.h"
 #include "driver.h"
 #include "process.h"
 #include "systemd_needs.h"
@@ -53,18 +50,17 @@ static void watch(int fd, void *data)
 #endif
 }
 
-static void begin(struct daemon *daemon, int service, uint32_t pause_ms)
+static void begin(struct watches_needs *needs, int service, uint32_t pause_ms)
 {
-	const struct service_config *config = &daemon->config->services[service];
-	struct watches_needs *needs = &daemon->watches_needs;
+	const struct service_config *config = &needs->context->config->services[service];
 	struct task task = {.service = config, .pause_ms = pause_ms};
 	char name[CONFIG_NAME_SIZE + 32];
 
-	if (config->needs_count == 0 || !config_has_node(config, daemon->node) ||
+	if (config->needs_count == 0 || !config_has_node(config, needs->context->node) ||
 	    needs->ids[service] != 0)
 		return;
 	snprintf(name, sizeof(name), "monitor of the needs of %s", config->name);
-	if (executor_call(daemon->executor, &caller, ++needs->last_id, name, watch, &task,
+	if (executor_call(needs->context->executor, &caller, ++needs->last_id, name, watch, &task,
 			  UINT32_MAX) == 0)
 		needs->ids[service] = needs->last_id;
 	else
@@ -72,61 +68,61 @@ static void begin(struct daemon *daemon, int service, uint32_t pause_ms)
 }
 
 /* CORE_NONE: that monitor was ended. */
-static int service_of(const struct daemon *daemon, uint64_t id)
+static int service_of(const struct watches_needs *needs, uint64_t id)
 {
-	for (unsigned i = 0; i < daemon->config->service_count; i++)
-		if (daemon->watches_needs.ids[i] == id)
+	for (unsigned i = 0; i < needs->context->config->service_count; i++)
+		if (needs->ids[i] == id)
 			return (int)i;
 	return CORE_NONE;
 }
 
-static void report(struct daemon *daemon, int service, unsigned unmet)
+static void report(const struct context *context, int service, unsigned unmet)
 {
 	const struct core_event event = {.type = CORE_NEEDS,
 					 .needs = {.service = service, .unmet = unmet}};
 
-	daemon_step(daemon, &event, NULL);
+	context_step(context, &event, NULL);
 }
 
 /* line: the first unit that is not active; empty: all are. */
 static void on_line(void *data, uint64_t id, const char *line)
 {
-	struct daemon *daemon = data;
-	int service = service_of(daemon, id);
+	struct watches_needs *needs = ((struct child_owners *)data)->needs;
+	int service = service_of(needs, id);
 	unsigned unmet = *line ? CORE_NEEDS_UNKNOWN : CORE_NEEDS_MET;
 
 	if (service == CORE_NONE)
 		return;
-	for (unsigned i = 0; i < daemon->config->services[service].needs_count; i++)
-		if (strcmp(daemon->config->services[service].needs[i], line) == 0)
+	for (unsigned i = 0; i < needs->context->config->services[service].needs_count; i++)
+		if (strcmp(needs->context->config->services[service].needs[i], line) == 0)
 			unmet = i + 1;
-	report(daemon, service, unmet);
+	report(needs->context, service, unmet);
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
-	int service = service_of(daemon, id);
+	struct watches_needs *needs = ((struct child_owners *)data)->needs;
+	int service = service_of(needs, id);
 
 	if (service == CORE_NONE || outcome == OUTCOME_STUCK)
 		return;
 	qb_log(LOG_WARNING, "%s: restarting the monitor of its needed units, which exited: %s",
-	       daemon->config->services[service].name, text);
-	daemon->watches_needs.ids[service] = 0;
-	begin(daemon, service, RESTART_PAUSE_MS);
-	report(daemon, service, CORE_NEEDS_UNKNOWN);
+	       needs->context->config->services[service].name, text);
+	needs->ids[service] = 0;
+	begin(needs, service, RESTART_PAUSE_MS);
+	report(needs->context, service, CORE_NEEDS_UNKNOWN);
 }
 
-void watches_needs_begin(struct daemon *daemon, int service)
+void watches_needs_begin(struct watches_needs *needs, int service)
 {
-	begin(daemon, service, 0);
+	begin(needs, service, 0);
 }
 
-void watches_needs_end(struct daemon *daemon, int service)
+void watches_needs_end(struct watches_needs *needs, int service)
 {
-	uint64_t id = daemon->watches_needs.ids[service];
+	uint64_t id = needs->ids[service];
 
-	daemon->watches_needs.ids[service] = 0;
+	needs->ids[service] = 0;
 	if (id != 0)
-		executor_cancel(daemon->executor, &caller, id);
+		executor_cancel(needs->context->executor, &caller, id);
 }

@@ -7,9 +7,9 @@
 #include "agent.h"
 #include "agent_kind.h"
 #include "clocks.h"
-#include "daemon.h"
 #include "driver.h"
 #include "process.h"
+#include "records.h"
 
 enum {
 	BUSY_MS = 1000, /* retry interval while the cluster is busy */
@@ -74,24 +74,23 @@ static void test_agents(int fd, void *data)
 
 /* ---- results -------------------------------------------------------------------------------- */
 
-static enum reason_code problem_of(const struct daemon *daemon, uint32_t nodeid,
+static enum reason_code problem_of(const struct agents *agents, uint32_t nodeid,
 				   enum outcome outcome)
 {
 	if (outcome == OUTCOME_UP)
 		return REASON_NONE;
 	if (outcome == OUTCOME_DOWN)
-		return membership_has(&daemon->membership, nodeid) ? REASON_AGENT_MISTAKEN
-								   : REASON_NONE;
+		return membership_has(agents->membership, nodeid) ? REASON_AGENT_MISTAKEN
+								  : REASON_NONE;
 	/* Some BMCs are unreachable from their own host, which never needs them. */
-	if (nodeid == daemon->settings.nodeid)
+	if (nodeid == agents->context->settings.nodeid)
 		return REASON_NONE;
 	return outcome == OUTCOME_PARTIAL ? REASON_AGENT_DEGRADED : REASON_AGENT_FAILS;
 }
 
-static void set_problem(struct daemon *daemon, unsigned index, enum reason_code trouble,
+static void set_problem(struct agents *agents, unsigned index, enum reason_code trouble,
 			const char *text)
 {
-	struct agents *agents = &daemon->agents;
 	struct reason reason = {
 		.code = trouble != REASON_NONE ? trouble : REASON_AGENT_WORKS,
 		.service = CORE_NONE,
@@ -102,37 +101,36 @@ static void set_problem(struct daemon *daemon, unsigned index, enum reason_code 
 	if (agents->troubles[index] == trouble)
 		return;
 	agents->troubles[index] = trouble;
-	records_note_reason(daemon, &reason, text);
+	records_note_reason(agents->context, &reason, text);
 }
 
 static void on_result(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
-	struct agents *agents = &daemon->agents;
+	struct agents *agents = ((struct child_owners *)data)->agents;
 	struct core_event tick = {.type = CORE_TICK};
 	unsigned index = agents->index;
 	enum reason_code trouble;
 
 	if (id != agents->id)
 		return; /* cancelled */
-	trouble = problem_of(daemon, agents->nodeids[index], outcome);
+	trouble = problem_of(agents, agents->nodeids[index], outcome);
 	/* The node may have just lost power. Retest when Corosync must have noticed. */
 	agents->doubted = trouble == REASON_AGENT_MISTAKEN && !agents->doubted;
 	if (agents->doubted) {
 		agents->id = 0;
-		agents->next_ms =
-			monotonic_ms() + BUSY_MS +
-			2 * (uint64_t)(daemon->settings.token_ms + daemon->settings.consensus_ms);
+		agents->next_ms = monotonic_ms() + BUSY_MS +
+				  2 * (uint64_t)(agents->context->settings.token_ms +
+						 agents->context->settings.consensus_ms);
 		return;
 	}
 	agents->answered[index] =
 		trouble == REASON_NONE && (outcome == OUTCOME_UP || outcome == OUTCOME_DOWN);
-	set_problem(daemon, index, trouble, text);
+	set_problem(agents, index, trouble, text);
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
 	agents->id = 0;
 	agents->asked++;
-	daemon_step(daemon, &tick, NULL); /* starts the next test */
+	context_step(agents->context, &tick, NULL); /* starts the next test */
 }
 
 static const struct executor_caller caller = {.done = on_result};
@@ -151,9 +149,9 @@ static bool service_is_idle(const struct core_status *status,
 }
 
 /* Also false in the first moments of a failover, before any action has started. */
-static bool cluster_is_idle(const struct daemon *daemon, const struct core_status *status)
+static bool cluster_is_idle(const struct agents *agents, const struct core_status *status)
 {
-	if (resources_are_fencing(&daemon->resources))
+	if (resources_are_fencing(agents->resources))
 		return false;
 	for (unsigned i = 0; i < status->service_count; i++)
 		if (!service_is_idle(status, &status->services[i]))
@@ -172,19 +170,19 @@ static uint32_t limit_ms(const struct config *config, const char *node)
 	return sum_ms;
 }
 
-static bool start_test(struct daemon *daemon, unsigned index, uint32_t timeout_ms)
+static bool start_test(struct agents *agents, unsigned index, uint32_t timeout_ms)
 {
 	struct agent_test agent_test = {
-		.config = daemon->config,
-		.in_contact =
-			membership_has(&daemon->membership, daemon->settings.nodes[index].nodeid),
+		.config = agents->context->config,
+		.in_contact = membership_has(agents->membership,
+					     agents->context->settings.nodes[index].nodeid),
 	};
-	struct agents *agents = &daemon->agents;
 	uint64_t id = ++agents->last_id;
 
-	memcpy(agent_test.node, daemon->settings.nodes[index].name, sizeof(agent_test.node));
-	if (executor_call(daemon->executor, &caller, id, "fence status", test_agents, &agent_test,
-			  timeout_ms) != 0)
+	memcpy(agent_test.node, agents->context->settings.nodes[index].name,
+	       sizeof(agent_test.node));
+	if (executor_call(agents->context->executor, &caller, id, "fence status", test_agents,
+			  &agent_test, timeout_ms) != 0)
 		return false;
 	agents->id = id;
 	agents->index = index;
@@ -192,10 +190,10 @@ static bool start_test(struct daemon *daemon, unsigned index, uint32_t timeout_m
 }
 
 /* The pause between two rounds. */
-static uint64_t pause_ms(const struct daemon *daemon)
+static uint64_t pause_ms(const struct agents *agents)
 {
-	for (unsigned i = 0; i < daemon->settings.node_count; i++)
-		if (daemon->agents.troubles[i] != REASON_NONE)
+	for (unsigned i = 0; i < agents->context->settings.node_count; i++)
+		if (agents->troubles[i] != REASON_NONE)
 			return FAILED_MS;
 	return HOUR_MS;
 }
@@ -203,25 +201,22 @@ static uint64_t pause_ms(const struct daemon *daemon)
 /* Returns an index in the node list. Each daemon starts with its own node, so that daemons that
  * test at the same time, as after a reload, query different BMCs. Some BMCs allow only one
  * session. */
-static unsigned node_in_turn(const struct daemon *daemon)
+static unsigned node_in_turn(const struct agents *agents)
 {
-	const struct core_settings *settings = &daemon->settings;
-	unsigned self = 0;
+	const struct core_settings *settings = &agents->context->settings;
+	int self = context_node_index(agents->context, settings->nodeid);
 
-	while (self < settings->node_count && settings->nodes[self].nodeid != settings->nodeid)
-		self++;
-	return (self + daemon->agents.asked) % settings->node_count;
+	return ((self != CORE_NONE ? (unsigned)self : 0) + agents->asked) % settings->node_count;
 }
 
-static void test_next_node(struct daemon *daemon)
+static void test_next_node(struct agents *agents)
 {
-	const struct core_settings *settings = &daemon->settings;
-	struct agents *agents = &daemon->agents;
+	const struct core_settings *settings = &agents->context->settings;
 
 	for (; agents->asked < settings->node_count; agents->asked++) {
-		unsigned index = node_in_turn(daemon);
+		unsigned index = node_in_turn(agents);
 		const struct core_node *node = &settings->nodes[index];
-		uint32_t timeout_ms = limit_ms(daemon->config, node->name);
+		uint32_t timeout_ms = limit_ms(agents->context->config, node->name);
 
 		if (agents->nodeids[index] != node->nodeid || timeout_ms == 0) {
 			agents->nodeids[index] = node->nodeid;
@@ -230,39 +225,37 @@ static void test_next_node(struct daemon *daemon)
 		}
 		if (timeout_ms == 0)
 			continue;
-		if (!start_test(daemon, index, timeout_ms))
+		if (!start_test(agents, index, timeout_ms))
 			agents->next_ms = monotonic_ms() + FAILED_MS;
 		return;
 	}
 	agents->asked = 0;
-	agents->next_ms = monotonic_ms() + pause_ms(daemon);
+	agents->next_ms = monotonic_ms() + pause_ms(agents);
 }
 
-void agents_follow(struct daemon *daemon, const struct core_status *status)
+void agents_follow(struct agents *agents, const struct core_status *status)
 {
-	struct agents *agents = &daemon->agents;
 	uint64_t now_ms = monotonic_ms();
 
 	if (agents->id != 0 || now_ms < agents->next_ms)
 		return;
-	if (cluster_is_idle(daemon, status))
-		test_next_node(daemon);
+	if (cluster_is_idle(agents, status))
+		test_next_node(agents);
 	else
 		agents->next_ms = now_ms + BUSY_MS;
 }
 
-void agents_verify(struct daemon *daemon, bool suspected)
+void agents_verify(struct agents *agents, bool suspected)
 {
-	if (daemon->agents.id == 0 && !daemon->agents.doubted &&
-	    (suspected || pause_ms(daemon) == FAILED_MS))
-		agents_ask_again(daemon);
+	if (agents->id == 0 && !agents->doubted && (suspected || pause_ms(agents) == FAILED_MS))
+		agents_retest(agents);
 }
 
-void agents_ask_again(struct daemon *daemon)
+void agents_retest(struct agents *agents)
 {
-	if (daemon->agents.id != 0)
-		executor_cancel(daemon->executor, &caller, daemon->agents.id);
-	daemon->agents.id = 0; /* its result is ignored */
-	daemon->agents.asked = 0;
-	daemon->agents.next_ms = 0;
+	if (agents->id != 0)
+		executor_cancel(agents->context->executor, &caller, agents->id);
+	agents->id = 0; /* its result is ignored */
+	agents->asked = 0;
+	agents->next_ms = 0;
 }

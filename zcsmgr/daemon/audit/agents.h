@@ -10,14 +10,13 @@
 #ifndef ZCSMGR_AGENTS_H
 #define ZCSMGR_AGENTS_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "core.h"
-
-struct daemon;
+#include "membership.h"
+#include "resources.h"
 
 struct agents {
+	const struct context *context;
+	const struct membership *membership;
+	const struct resources *resources;
 	uint64_t next_ms; /* earliest time of the next test */
 	unsigned asked;	  /* nodes whose agents were tested in this round */
 	uint64_t id;	  /* of the child that runs the test; 0: none */
@@ -31,13 +30,13 @@ struct agents {
 };
 
 /* Call after each step. Starts the next test if it is due. */
-void agents_follow(struct daemon *daemon, const struct core_status *status);
+void agents_follow(struct agents *agents, const struct core_status *status);
 /* Cancels the round. A new one starts as soon as the cluster is idle. Call before a node is powered
  * off or on, and when the configuration or the node list has changed. */
-void agents_ask_again(struct daemon *daemon);
+void agents_retest(struct agents *agents);
 /* Retests if an agent has failed here, or is suspected because it failed in the node comparison.
  * Call when a node has joined, and after a comparison, so that `zcsmgr check` and the status
  * agree. */
-void agents_verify(struct daemon *daemon, bool suspected);
+void agents_verify(struct agents *agents, bool suspected);
 
 #endif

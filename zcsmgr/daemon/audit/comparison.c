@@ -8,13 +8,12 @@
 #include "clocks.h"
 #include "comparison_findings.h"
 #include "config_digest.h"
-#include "daemon.h"
 #include "driver.h"
 #include "field.h"
-#include "json_message.h"
 #include "operation.h"
 #include "process.h"
 #include "program.h"
+#include "records.h"
 #include "text.h"
 
 enum {
@@ -29,52 +28,34 @@ enum {
 
 /* ---- the nodes ------------------------------------------------------------------------------- */
 
-static struct core_status *get_status(const struct daemon *daemon)
-{
-	struct core_status *status = calloc(1, sizeof(*status));
-
-	if (status)
-		core_status(daemon->core, monotonic_ms(), status);
-	return status;
-}
-
-/* Whether all nodes know these messages. */
-static bool may_send(const struct daemon *daemon)
-{
-	struct core_status *status = get_status(daemon);
-	bool may = status && status->connected && status->protocol >= COMPARISON_PROTOCOL;
-
-	free(status);
-	return may;
-}
-
 /* False while a service is starting or stopping: a comparison would slow that down, and find
  * transient problems. */
-static bool cluster_is_idle(const struct daemon *daemon)
+static bool cluster_is_idle(const struct context *context)
 {
-	struct core_status *status = get_status(daemon);
-	bool quiet = status && status->settled;
+	struct core_status status;
 
-	for (unsigned i = 0; quiet && i < status->service_count; i++)
-		quiet = status->services[i].phase != PHASE_STARTING &&
-			status->services[i].phase != PHASE_STOPPING;
-	free(status);
-	return quiet;
+	core_status(context->core, monotonic_ms(), &status);
+	for (unsigned i = 0; i < status.service_count; i++)
+		if (status.services[i].phase == PHASE_STARTING ||
+		    status.services[i].phase == PHASE_STOPPING)
+			return false;
+	return status.settled;
 }
 
-static bool all_have_reported(const struct daemon *daemon)
+static bool all_have_reported(const struct comparison *comparison)
 {
-	struct core_status *status = get_status(daemon);
-	bool all = status != NULL;
+	struct core_status status;
 
-	for (unsigned i = 0; all && i < status->node_count; i++) {
-		const char *name = situation_node_name(&daemon->settings, status->nodes[i].nodeid);
+	core_status(comparison->context->core, monotonic_ms(), &status);
+	for (unsigned i = 0; i < status.node_count; i++) {
+		const char *name =
+			situation_node_name(&comparison->context->settings, status.nodes[i].nodeid);
 
-		all = !comparison_is_asked(&status->nodes[i]) || !name ||
-		      json_object_get(daemon->comparison.hosts, name);
+		if (comparison_is_asked(&status.nodes[i]) && name &&
+		    !json_object_get(comparison->hosts, name))
+			return false;
 	}
-	free(status);
-	return all;
+	return true;
 }
 
 /* ---- what status shows ----------------------------------------------------------------------- */
@@ -105,7 +86,7 @@ static bool is_about_fencing(const json_t *troubles)
 
 /* Keeps the problems that `zcsmgr status` shows. Their texts omit the fix, which is in `zcsmgr
  * check` and in the event that is logged for each new problem. */
-static void update_problems(struct daemon *daemon, const json_t *findings)
+static void update_problems(struct comparison *comparison, const json_t *findings)
 {
 	json_t *troubles = json_array(), *one;
 	size_t index;
@@ -118,37 +99,30 @@ static void update_problems(struct daemon *daemon, const json_t *findings)
 		    is_known(troubles, text))
 			continue;
 		json_array_append(troubles, problem);
-		if (!is_known(daemon->comparison.troubles, text))
-			records_note(daemon, REASON_WARNING, field_text(problem, "code"), NULL,
-				     text, json_string_value(json_object_get(one, "text")));
+		if (!is_known(comparison->troubles, text))
+			records_note(comparison->context, REASON_WARNING,
+				     field_text(problem, "code"), NULL, text,
+				     json_string_value(json_object_get(one, "text")));
 	}
-	json_decref(daemon->comparison.troubles);
-	daemon->comparison.troubles = troubles;
-	agents_verify(daemon, is_about_fencing(troubles));
-	console_changed(daemon->console);
+	json_decref(comparison->troubles);
+	comparison->troubles = troubles;
+	agents_verify(comparison->agents, is_about_fencing(troubles));
+	console_changed(comparison->context->console);
 }
 
 /* ---- requests ------------------------------------------------------------------------------- */
 
-void comparison_send(struct daemon *daemon, json_t *message)
-{
-	/* If the message is not sent, the other nodes report a timeout for this node. */
-	if (may_send(daemon))
-		json_message_send(daemon->cluster, COMPARISON_MARK, message, CLUSTER_MESSAGE_SIZE);
-	json_decref(message);
-}
-
 static void on_next(void *data);
 
-static void schedule(struct daemon *daemon, uint64_t after_ms)
+static void schedule(struct comparison *comparison, uint64_t after_ms)
 {
-	struct comparison *comparison = &daemon->comparison;
+	int self = context_node_index(comparison->context, comparison->context->settings.nodeid);
 
-	for (unsigned i = 0; i < daemon->settings.node_count; i++)
-		if (daemon->settings.nodes[i].nodeid == daemon->settings.nodeid)
-			after_ms += (uint64_t)i * STAGGER_MS;
+	if (self != CORE_NONE)
+		after_ms += (uint64_t)self * STAGGER_MS;
 	comparison->next_ms = monotonic_ms() + after_ms;
-	timer_arm(daemon->loop, QB_LOOP_LOW, &comparison->next, after_ms, on_next, daemon);
+	timer_arm(comparison->context->loop, QB_LOOP_LOW, &comparison->next, after_ms, on_next,
+		  comparison);
 }
 
 /* Whether an operator checks a zcsmgr.conf that is not in force yet. The findings are then for that
@@ -167,99 +141,96 @@ static bool is_preview(const struct comparison *comparison)
 
 static void conclude(void *data)
 {
-	struct daemon *daemon = data;
-	struct comparison *comparison = &daemon->comparison;
+	struct comparison *comparison = data;
 	bool preview = is_preview(comparison);
-	struct core_status *status = get_status(daemon);
-	json_t *findings =
-		comparison_findings(comparison->hosts, daemon->config, &daemon->settings, status);
+	json_t *findings;
+	struct core_status status;
 
-	free(status);
-	timer_disarm(daemon->loop, &comparison->ending);
+	core_status(comparison->context->core, monotonic_ms(), &status);
+	findings = comparison_findings(comparison->hosts, comparison->context->config,
+				       &comparison->context->settings, &status);
+	timer_disarm(comparison->context->loop, &comparison->ending);
 	comparison->under_way = false;
 	json_decref(comparison->hosts);
 	comparison->hosts = NULL;
-	comparison->quiet = comparison->quiet && cluster_is_idle(daemon);
+	comparison->quiet = comparison->quiet && cluster_is_idle(comparison->context);
 	if (comparison->quiet && !preview)
-		update_problems(daemon, findings);
+		update_problems(comparison, findings);
 	for (unsigned i = 0; i < COMPARISON_CLIENTS; i++) {
 		if (comparison->clients[i] != 0)
-			console_answer(daemon->console, comparison->clients[i], "findings",
-				       json_incref(findings));
+			console_answer(comparison->context->console, comparison->clients[i],
+				       "findings", json_incref(findings));
 		comparison->clients[i] = 0;
 	}
 	json_decref(findings);
 	if (preview && comparison->next_ms > monotonic_ms())
 		return; /* it does not replace the next scheduled comparison */
-	schedule(daemon, comparison->quiet && !preview && json_array_size(comparison->troubles) == 0
-				 ? DAY_MS
-				 : SOON_MS);
+	schedule(comparison,
+		 comparison->quiet && !preview && json_array_size(comparison->troubles) == 0
+			 ? DAY_MS
+			 : SOON_MS);
 }
 
-static void begin(struct daemon *daemon)
+static void begin(struct comparison *comparison)
 {
-	struct comparison *comparison = &daemon->comparison;
-
 	if (comparison->under_way)
 		return;
 	comparison->under_way = true;
 	comparison->scheduled = false;
-	comparison->quiet = cluster_is_idle(daemon);
+	comparison->quiet = cluster_is_idle(comparison->context);
 	comparison->hosts = json_object();
-	timer_arm(daemon->loop, QB_LOOP_LOW, &comparison->ending, COMPARISON_MS, conclude, daemon);
+	timer_arm(comparison->context->loop, QB_LOOP_LOW, &comparison->ending, COMPARISON_MS,
+		  conclude, comparison);
 }
 
-void comparison_ask(struct daemon *daemon, uint64_t client)
+void comparison_ask(struct comparison *comparison, uint64_t client)
 {
-	struct comparison *comparison = &daemon->comparison;
 	unsigned place = 0;
 
 	while (place < COMPARISON_CLIENTS && comparison->clients[place] != 0)
 		place++;
 	if (place == COMPARISON_CLIENTS) {
-		console_reply(daemon->console, client, CORE_REFUSED, "TOO_MANY_CLIENTS",
+		console_reply(comparison->context->console, client, CORE_REFUSED,
+			      "TOO_MANY_CLIENTS",
 			      "too many checks are already waiting. Try again in a moment");
 		return;
 	}
 	comparison->clients[place] = client;
-	begin(daemon);
-	if (may_send(daemon))
-		comparison_send(daemon, json_pack("{s:s, s:b}", "ask", "host", "client", true));
+	begin(comparison);
+	if (context_may_send(comparison->context))
+		context_send(comparison->context,
+			     (struct peer_message){PEER_CHECK_REQUEST, .check.for_client = true});
 	else
-		conclude(daemon);
+		conclude(comparison);
 }
 
 static void on_next(void *data)
 {
-	struct daemon *daemon = data;
-	struct comparison *comparison = &daemon->comparison;
+	struct comparison *comparison = data;
 
-	if (daemon->left || comparison->under_way)
+	if (comparison->context->left || comparison->under_way)
 		return; /* conclude() sets the timer again */
-	if (cluster_is_idle(daemon) && may_send(daemon))
-		comparison_send(daemon, json_pack("{s:s}", "ask", "host"));
+	if (cluster_is_idle(comparison->context))
+		context_send(comparison->context,
+			     (struct peer_message){.kind = PEER_CHECK_REQUEST});
 	/* If the request is delivered, conclude() sets this timer again. */
-	schedule(daemon, SOON_MS);
+	schedule(comparison, SOON_MS);
 }
 
-void comparison_soon(struct daemon *daemon)
+void comparison_soon(struct comparison *comparison)
 {
-	const struct comparison *comparison = &daemon->comparison;
-
 	if (!comparison->next.handle || comparison->next_ms > monotonic_ms() + SOON_MS + STAGGER_MS)
-		schedule(daemon, SOON_MS);
+		schedule(comparison, SOON_MS);
 }
 
-void comparison_joined(struct daemon *daemon)
+void comparison_joined(struct comparison *comparison)
 {
-	struct comparison *comparison = &daemon->comparison;
-
-	agents_verify(daemon, false); /* its BMC may have come back with it */
+	agents_verify(comparison->agents, false); /* its BMC may have come back with it */
 	/* A daemon that has just started must learn of the known problems. */
-	if (daemon->core && json_array_size(comparison->troubles) > 0)
-		schedule(daemon, LATE_MS);
-	else if (daemon->core)
-		comparison_soon(daemon);
+	if (comparison->context->core && json_array_size(comparison->troubles) > 0)
+		schedule(comparison, LATE_MS);
+	else if (comparison->context->core)
+		comparison_soon(comparison);
 }
 
 /* ---- checking this host --------------------------------------------------------------------- */
@@ -298,34 +269,36 @@ static void check_host_run(int fd, void *data)
 	process_send(fd, &outcome);
 }
 
-static void send_report(struct daemon *daemon, json_t *host)
+/* If the message is not sent, the other nodes report a timeout for this node. */
+static void send_report(const struct context *context, json_t *host)
 {
-	comparison_send(daemon, json_pack("{s:o}", "tell", host));
+	context_send(context, (struct peer_message){PEER_CHECK_RESULT, .check.host = host});
+	json_decref(host);
 }
 
 static void on_line(void *data, uint64_t id, const char *line)
 {
-	struct comparison *comparison = &((struct daemon *)data)->comparison;
+	struct comparison *comparison = ((struct child_owners *)data)->comparison;
 	size_t length = strlen(line);
 	char *text;
 
 	(void)id;
-	if (comparison->look.size + length > CLUSTER_MESSAGE_SIZE)
+	if (comparison->child.size + length > CLUSTER_MESSAGE_SIZE)
 		return;
-	text = realloc(comparison->look.text, comparison->look.size + length + 1);
+	text = realloc(comparison->child.text, comparison->child.size + length + 1);
 	if (!text)
 		return;
-	memcpy(text + comparison->look.size, line, length + 1);
-	comparison->look.text = text;
-	comparison->look.size += length;
+	memcpy(text + comparison->child.size, line, length + 1);
+	comparison->child.text = text;
+	comparison->child.size += length;
 }
 
 /* Replaces the digest of the file that was checked by whether it differs from the one in force. */
-static void mark_edited(const struct daemon *daemon, json_t *host)
+static void mark_edited(const struct context *context, json_t *host)
 {
 	char in_force[CONFIG_DIGEST_TEXT_SIZE];
 
-	config_digest_text(daemon->config, in_force);
+	config_digest_text(context->config, in_force);
 	if (json_object_get(host, "digest") && !field_is(host, "digest", in_force))
 		json_object_set_new(host, "edited", json_true());
 	json_object_del(host, "digest");
@@ -333,17 +306,16 @@ static void mark_edited(const struct daemon *daemon, json_t *host)
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
-	struct comparison *comparison = &daemon->comparison;
+	struct comparison *comparison = ((struct child_owners *)data)->comparison;
 	json_t *host = NULL;
 
 	(void)id;
 	if (outcome == OUTCOME_OK)
-		host = json_loadb(comparison->look.text ? comparison->look.text : "",
-				  comparison->look.size, 0, NULL);
+		host = json_loadb(comparison->child.text ? comparison->child.text : "",
+				  comparison->child.size, 0, NULL);
 	if (json_is_object(host)) {
 		json_object_set_new(host, "clock", json_real(wall_time()));
-		mark_edited(daemon, host);
+		mark_edited(comparison->context, host);
 	} else {
 		char problem[320];
 
@@ -353,31 +325,31 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		text_clean(problem, sizeof(problem), problem, strlen(problem));
 		host = json_pack("{s:s}", "problem", problem);
 	}
-	send_report(daemon, host);
+	send_report(comparison->context, host);
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
-	free(comparison->look.text);
-	comparison->look.text = NULL;
-	comparison->look.under_way = false;
+	free(comparison->child.text);
+	comparison->child.text = NULL;
+	comparison->child.under_way = false;
 }
 
 /* Only one child checks this host at a time, even if several nodes ask. */
-static void start_host_check(struct daemon *daemon)
+static void start_host_check(struct comparison *comparison)
 {
 	static const struct executor_caller caller = {.done = on_done, .line = on_line};
-	struct comparison *comparison = &daemon->comparison;
-	struct check_host work = {.config_path = daemon->options.config_path};
+	struct check_host work = {.config_path = comparison->context->options.config_path};
 
-	if (comparison->look.under_way)
+	if (comparison->child.under_way)
 		return;
-	memcpy(work.node, daemon->node, sizeof(work.node));
-	comparison->look.size = 0;
-	comparison->look.under_way =
-		daemon->executor && executor_call(daemon->executor, &caller, 0, "host check",
-						  check_host_run, &work, CHECK_HOST_MS) == 0;
-	if (!comparison->look.under_way)
+	memcpy(work.node, comparison->context->node, sizeof(work.node));
+	comparison->child.size = 0;
+	comparison->child.under_way =
+		comparison->context->executor &&
+		executor_call(comparison->context->executor, &caller, 0, "host check",
+			      check_host_run, &work, CHECK_HOST_MS) == 0;
+	if (!comparison->child.under_way)
 		send_report(
-			daemon,
+			comparison->context,
 			json_pack("{s:s}", "problem",
 				  "the checks did not run on this node: cannot start a process"));
 }
@@ -386,10 +358,9 @@ static void start_host_check(struct daemon *daemon)
 
 /* All nodes receive a message at the same moment, so its clock is compared with the local clock
  * now. */
-static void take_host(struct daemon *daemon, uint32_t sender, json_t *host)
+void comparison_receive_result(struct comparison *comparison, uint32_t sender, json_t *host)
 {
-	struct comparison *comparison = &daemon->comparison;
-	const char *name = situation_node_name(&daemon->settings, sender);
+	const char *name = situation_node_name(&comparison->context->settings, sender);
 	const json_t *clock = json_object_get(host, "clock");
 
 	if (!comparison->under_way || !name || !json_is_object(host))
@@ -398,34 +369,22 @@ static void take_host(struct daemon *daemon, uint32_t sender, json_t *host)
 		json_object_set_new(host, "clock",
 				    json_real(json_number_value(clock) - wall_time()));
 	json_object_set(comparison->hosts, name, host);
-	if (all_have_reported(daemon))
-		conclude(daemon);
+	if (all_have_reported(comparison))
+		conclude(comparison);
 }
 
-void comparison_take(struct daemon *daemon, uint32_t sender, json_t *message)
+void comparison_receive_request(struct comparison *comparison, bool for_client)
 {
-	if (json_object_get(message, "ask")) {
-		begin(daemon);
-		daemon->comparison.scheduled |= !field_true(message, "client");
-		start_host_check(daemon);
-	} else if (json_object_get(message, "restart")) {
-		lifecycle_take_restart(daemon, sender);
-	} else if (json_object_get(message, "alert")) {
-		alert_claims_take(daemon, sender, message);
-	} else if (json_object_get(message, "unreached")) {
-		reach_take(daemon, sender, message);
-	} else {
-		take_host(daemon, sender, json_object_get(message, "tell"));
-	}
+	begin(comparison);
+	comparison->scheduled |= !for_client;
+	start_host_check(comparison);
 }
 
-void comparison_close(struct daemon *daemon)
+void comparison_close(struct comparison *comparison)
 {
-	struct comparison *comparison = &daemon->comparison;
-
-	timer_disarm(daemon->loop, &comparison->ending);
-	timer_disarm(daemon->loop, &comparison->next);
+	timer_disarm(comparison->context->loop, &comparison->ending);
+	timer_disarm(comparison->context->loop, &comparison->next);
 	json_decref(comparison->hosts);
 	json_decref(comparison->troubles);
-	free(comparison->look.text);
+	free(comparison->child.text);
 }

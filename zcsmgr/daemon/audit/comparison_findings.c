@@ -8,6 +8,7 @@
 #include "control.h"
 #include "field.h"
 #include "host.h"
+#include "peer_message.h"
 #include "text.h"
 
 /* Total size of the findings. The rest of the line is for the surrounding JSON. */
@@ -64,14 +65,14 @@ static void add_unchecked(struct found *found, const struct core_status *status,
 {
 	char text[160];
 
-	if (node->present && node->protocol != 0 && node->protocol < COMPARISON_PROTOCOL)
+	if (node->present && node->protocol != 0 && node->protocol < PEER_PROTOCOL)
 		snprintf(text, sizeof(text), "%s was not checked: its zcsmgr is too old", name);
 	else if (!comparison_is_asked(node))
 		snprintf(
 			text, sizeof(text),
 			"%s was not checked: the node is unreachable, or its zcsmgr is not running",
 			name);
-	else if (status->protocol < COMPARISON_PROTOCOL)
+	else if (status->protocol < PEER_PROTOCOL)
 		snprintf(text, sizeof(text),
 			 "%s was not checked: upgrade zcsmgr on every node first", name);
 	else
@@ -120,7 +121,7 @@ json_t *comparison_findings(const json_t *hosts, const struct config *config,
 
 	add_differences(&found, hosts, settings);
 	/* The core's status has the nodes of these settings, in their order. */
-	for (unsigned i = 0; status && i < settings->node_count; i++) {
+	for (unsigned i = 0; i < settings->node_count; i++) {
 		const char *name = settings->nodes[i].name;
 		const json_t *host = json_object_get(hosts, name);
 

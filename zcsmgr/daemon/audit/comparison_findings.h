@@ -17,8 +17,6 @@
 #include "core.h"
 #include "host.h"
 
-enum { COMPARISON_PROTOCOL = 4 }; /* the first protocol with comparison messages */
-
 /* Whether a node is expected to answer. */
 bool comparison_is_asked(const struct core_node_status *node);
 

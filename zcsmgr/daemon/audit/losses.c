@@ -8,9 +8,8 @@
 
 #include "clocks.h"
 #include "control.h"
-#include "daemon.h"
 #include "driver.h"
-#include "json_message.h"
+#include "field.h"
 #include "text.h"
 
 enum {
@@ -22,11 +21,12 @@ enum {
 	NOTICED_LATE_S = 6,
 };
 
-static void send_message(struct daemon *daemon, json_t *message)
+static void send_message(const struct context *context, enum peer_kind kind,
+			 struct peer_losses body)
 {
 	/* If the message is not sent, the requester times out. */
-	json_message_send(daemon->cluster, LOSSES_MARK, message, CLUSTER_MESSAGE_SIZE);
-	json_decref(message);
+	peer_message_send(context->cluster, &(struct peer_message){kind, .losses = body});
+	json_decref(body.result);
 }
 
 /* The text may quote a tool's output, so it may contain any bytes. */
@@ -41,192 +41,185 @@ static json_t *problem_of(const char *text)
 /* ---- requesting ----------------------------------------------------------------------------- */
 
 /* An answer without "losses" would mean that the replica was discarded. */
-static void reply_to_client(struct daemon *daemon, uint64_t client, json_t *losses,
+static void reply_to_client(const struct context *context, uint64_t client, json_t *result,
 			    const struct core_generations *seen)
 {
-	if (!losses) {
-		console_reply(daemon->console, client, CORE_UNSUCCESSFUL, "FAILED",
+	if (!result) {
+		console_reply(context->console, client, CORE_UNSUCCESSFUL, "FAILED",
 			      "out of memory; nothing was discarded");
 		return;
 	}
-	json_object_set_new(losses, "seen",
+	json_object_set_new(result, "seen",
 			    json_sprintf("%016" PRIx64 ":%016" PRIx64, seen->lost, seen->kept));
-	console_answer(daemon->console, client, "losses", losses);
+	console_answer(context->console, client, "losses", result);
 }
 
-static void conclude(struct losses_ask *ask, json_t *losses)
+static void conclude(struct losses_ask *ask, json_t *result)
 {
 	struct losses_ask ended = *ask;
 
-	timer_disarm(ended.daemon->loop, &ended.timer);
+	timer_disarm(ended.losses->context->loop, &ended.timer);
 	*ask = (struct losses_ask){0};
-	reply_to_client(ended.daemon, ended.client, losses, &ended.seen);
+	reply_to_client(ended.losses->context, ended.client, result, &ended.seen);
 }
 
 static void on_timeout(void *data)
 {
-	conclude(data, json_pack("{s:s}", "problem", "the node with that replica did not answer"));
+	conclude(data, problem_of("the node with that replica did not answer"));
 }
 
-static struct losses_ask *find_ask(struct daemon *daemon, uint64_t number)
+static struct losses_ask *find_ask(struct losses *losses, uint64_t number)
 {
 	for (unsigned i = 0; i < LOSSES_ASKS; i++)
-		if (daemon->losses.asks[i].number == number)
-			return &daemon->losses.asks[i];
+		if (losses->asks[i].number == number)
+			return &losses->asks[i];
 	return NULL;
 }
 
-void losses_ask(struct daemon *daemon, const struct core_command *command,
+void losses_ask(struct losses *losses, const struct core_command *command,
 		const struct core_generations *seen)
 {
-	struct losses_ask *ask = find_ask(daemon, 0);
+	const char *service = losses->context->config->services[command->service].name;
+	struct losses_ask *ask = find_ask(losses, 0);
 
 	if (!ask) {
 		reply_to_client(
-			daemon, command->request,
-			json_pack("{s:s}", "problem",
-				  "too many requests are already waiting; try again in a moment"),
+			losses->context, command->request,
+			problem_of("too many requests are already waiting; try again in a moment"),
 			seen);
 		return;
 	}
 	*ask = (struct losses_ask){
 		.client = command->request,
-		.number = monotonic_ms() * LOSSES_ASKS + (uint64_t)(ask - daemon->losses.asks),
+		.number = monotonic_ms() * LOSSES_ASKS + (uint64_t)(ask - losses->asks),
 		.seen = *seen,
-		.daemon = daemon,
+		.losses = losses,
 	};
-	timer_arm(daemon->loop, QB_LOOP_LOW, &ask->timer, ANSWER_MS, on_timeout, ask);
-	send_message(daemon, json_pack("{s:I, s:I, s:s}", "ask", (json_int_t)ask->number, "node",
-				       (json_int_t)command->nodeid, "service",
-				       daemon->config->services[command->service].name));
+	timer_arm(losses->context->loop, QB_LOOP_LOW, &ask->timer, ANSWER_MS, on_timeout, ask);
+	send_message(losses->context, PEER_LOSSES_REQUEST,
+		     (struct peer_losses){ask->number, command->nodeid, .service = service});
 }
 
 /* ---- examining the local replica ------------------------------------------------------------ */
 
-static void answer(struct daemon *daemon, uint64_t number, uint32_t asker, json_t *losses)
+static void answer(const struct context *context, uint64_t number, uint32_t asker, json_t *result)
 {
-	send_message(daemon, json_pack("{s:I, s:I, s:o}", "answer", (json_int_t)number, "node",
-				       (json_int_t)asker, "losses", losses));
+	send_message(context, PEER_LOSSES_RESULT,
+		     (struct peer_losses){number, asker, .result = result});
 }
 
 static void on_line(void *data, uint64_t id, const char *line)
 {
-	struct losses_look *look = &((struct daemon *)data)->losses.look;
+	struct losses *losses = ((struct child_owners *)data)->losses;
+	struct losses_examination *examination = &losses->examination;
 	json_t *json = json_loads(line, 0, NULL);
 
 	(void)id;
 	if (json_object_get(json, "mails")) {
-		json_decref(look->whole);
-		look->whole = json_incref(json);
+		json_decref(examination->whole);
+		examination->whole = json_incref(json);
 	} else if (json) {
-		look->size += strlen(line) + 1;
-		if (look->size < LIST_SIZE)
-			json_array_append(look->list, json);
+		examination->size += strlen(line) + 1;
+		if (examination->size < LIST_SIZE)
+			json_array_append(examination->list, json);
 	}
 	json_decref(json);
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
-	struct losses_look ended = daemon->losses.look;
+	struct losses *losses = ((struct child_owners *)data)->losses;
+	struct losses_examination ended = losses->examination;
 
 	(void)id;
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
-	daemon->losses.look = (struct losses_look){0};
+	losses->examination = (struct losses_examination){0};
 	if (!ended.whole)
 		ended.whole = problem_of(
 			outcome != OUTCOME_OK && *text
 				? text
 				: "the node with that replica returned no result; try again");
 	json_object_set_new(ended.whole, "list", ended.list);
-	answer(daemon, ended.number, ended.asker, ended.whole);
+	answer(losses->context, ended.number, ended.asker, ended.whole);
 }
 
 /* When this node lost the DRBD connection, according to its event log; 0: never. */
-static uint64_t disconnected_since(const struct daemon *daemon, const char *service)
+static uint64_t disconnected_since(const struct context *context, const char *service)
 {
-	json_t *records = journal_history(daemon->journal, service, JOURNAL_RECORDS,
+	json_t *records = journal_history(context->journal, service, JOURNAL_RECORDS,
 					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
 	double since = 0;
 	json_t *record;
 	size_t i;
 
 	json_array_foreach(records, i, record) {
-		const char *code = json_string_value(json_object_get(record, "code"));
-
-		if (code && strcmp(code, "DISK_CONNECTED") == 0)
+		if (field_is(record, "code", "DISK_CONNECTED"))
 			since = 0;
-		else if (code && strcmp(code, "DISK_DISCONNECTED") == 0 && since == 0)
-			since = json_number_value(json_object_get(record, "time"));
+		else if (field_is(record, "code", "DISK_DISCONNECTED") && since == 0)
+			since = field_number(record, "time");
 	}
 	json_decref(records);
 	return since > (double)NOTICED_LATE_S ? (uint64_t)since - NOTICED_LATE_S : 0;
 }
 
-static bool start_examination(struct daemon *daemon, int service)
+static int start_examination(const struct context *context, int service)
 {
 	static const struct executor_caller caller = {.done = on_done, .line = on_line};
-	const struct service_config *config = &daemon->config->services[service];
+	const struct service_config *config = &context->config->services[service];
 
 	const struct executor_order order = {
 		.operation = OPERATION_EXAMINE,
-		.number = disconnected_since(daemon, config->name),
-		.directory = daemon->options.state_directory,
+		.number = disconnected_since(context, config->name),
+		.directory = context->options.state_directory,
 	};
 
-	return executor_run(daemon->executor, &caller, 0, &order, config, service, EXAMINE_MS) == 0;
+	return executor_run(context->executor, &caller, 0, &order, config, service, EXAMINE_MS);
 }
 
-static void examine_replica(struct daemon *daemon, uint64_t number, uint32_t asker,
+static void examine_replica(struct losses *losses, uint64_t number, uint32_t asker,
 			    const char *name)
 {
-	struct losses_look *look = &daemon->losses.look;
-	int service = config_find_service(daemon->config, name);
+	struct losses_examination *examination = &losses->examination;
+	int service = config_find_service(losses->context->config, name);
 	const char *problem = "the node with that replica cannot start a process";
 
-	if (look->under_way) {
+	if (examination->under_way) {
 		problem = "the node with that replica is busy with another examination; try again "
 			  "in a moment";
-	} else if (service < 0 || !daemon->executor || !daemon->resources.swept[service]) {
+	} else if (service < 0 || !losses->context->executor ||
+		   !losses->resources->orphan_free[service]) {
 		problem = "the node with that replica does not have this service, or is not ready";
-	} else if (start_examination(daemon, service)) {
-		*look = (struct losses_look){
+	} else if (start_examination(losses->context, service) == 0) {
+		*examination = (struct losses_examination){
 			.under_way = true, .number = number, .asker = asker, .list = json_array()};
 		return;
 	}
-	answer(daemon, number, asker, json_pack("{s:s}", "problem", problem));
+	answer(losses->context, number, asker, problem_of(problem));
 }
 
 /* ---- messages ------------------------------------------------------------------------------- */
 
-static uint64_t number_of(const json_t *message, const char *key)
+void losses_receive_request(struct losses *losses, uint32_t sender,
+			    const struct peer_losses *request)
 {
-	return (uint64_t)json_integer_value(json_object_get(message, key));
+	if (request->to_nodeid == losses->context->settings.nodeid && *request->service)
+		examine_replica(losses, request->id, sender, request->service);
 }
 
-void losses_take(struct daemon *daemon, uint32_t sender, json_t *message)
+void losses_receive_result(struct losses *losses, const struct peer_losses *reply)
 {
-	const char *service = json_string_value(json_object_get(message, "service"));
-	json_t *losses = json_object_get(message, "losses");
-	struct losses_ask *ask;
+	struct losses_ask *ask = reply->id != 0 ? find_ask(losses, reply->id) : NULL;
 
-	if (number_of(message, "node") != daemon->settings.nodeid)
-		return;
-	if (service)
-		examine_replica(daemon, number_of(message, "ask"), sender, service);
-	ask = number_of(message, "answer") ? find_ask(daemon, number_of(message, "answer")) : NULL;
-	if (ask && json_is_object(losses))
-		conclude(ask, json_incref(losses));
+	if (ask && reply->to_nodeid == losses->context->settings.nodeid &&
+	    json_is_object(reply->result))
+		conclude(ask, json_incref(reply->result));
 }
 
-void losses_close(struct daemon *daemon)
+void losses_close(struct losses *losses)
 {
-	struct losses *losses = &daemon->losses;
-
 	for (unsigned i = 0; i < LOSSES_ASKS; i++)
-		timer_disarm(daemon->loop, &losses->asks[i].timer);
-	json_decref(losses->look.list);
-	json_decref(losses->look.whole);
+		timer_disarm(losses->context->loop, &losses->asks[i].timer);
+	json_decref(losses->examination.list);
+	json_decref(losses->examination.whole);
 }

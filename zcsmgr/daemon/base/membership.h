@@ -9,18 +9,20 @@
 #ifndef ZCSMGR_MEMBERSHIP_H
 #define ZCSMGR_MEMBERSHIP_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "cluster.h"
-#include "core.h"
-#include "timer.h"
+#include "context.h"
 
 enum { MEMBERSHIP_GROUP = 64 }; /* members of the group: there may be more than nodes */
 
-struct daemon;
+struct membership_hooks {
+	bool (*create_core)(struct daemon *);	    /* false: called again in a few seconds */
+	void (*node_list_changed)(struct daemon *); /* only while there is a core */
+	void (*joined)(struct daemon *);
+	void (*message)(struct daemon *, uint32_t sender, const struct peer_message *);
+};
 
 struct membership {
+	const struct context *context;
+	const struct membership_hooks *hooks;
 	struct cluster_info info;
 	struct cluster_redundancy redundancy;
 	/* The latest notification of each kind, for a core that is created later; a tick if there
@@ -35,10 +37,12 @@ struct membership {
 
 extern const struct cluster_callbacks membership_callbacks;
 
+/* Logs a problem once, not at every attempt. "": there is none. */
+void membership_set_problem(struct membership *membership, const char *problem);
 /* Whether the node is in Corosync's ring. */
 bool membership_has(const struct membership *membership, uint32_t nodeid);
 /* Time since the node's last message; 0: there was none. */
-uint64_t membership_silence_ms(const struct daemon *daemon, uint32_t nodeid);
-void membership_close(struct daemon *daemon);
+uint64_t membership_silence_ms(const struct membership *membership, uint32_t nodeid);
+void membership_close(struct membership *membership);
 
 #endif

@@ -134,7 +134,7 @@ static const struct fact *find(const struct facts *facts, const struct config *c
 	return NULL;
 }
 
-void facts_carry(struct facts *facts, const struct config *from, const struct config *to)
+void facts_remap(struct facts *facts, const struct config *from, const struct config *to)
 {
 	struct facts old;
 

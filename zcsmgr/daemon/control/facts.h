@@ -60,6 +60,6 @@ const char *facts_fence_text(const struct facts *facts, uint32_t nodeid); /* emp
 
 /* Call after a reload: maps each service and resource to its new index by name. Their monitors must
    be restarted. */
-void facts_carry(struct facts *facts, const struct config *from, const struct config *to);
+void facts_remap(struct facts *facts, const struct config *from, const struct config *to);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "node_report.h"
 
+#include "control.h"
 #include "facts.h"
 #include "field.h"
 #include "resource_complaints.h"
@@ -10,9 +11,37 @@
 enum { VERSION_PROTOCOL = 6 };
 #define VERSION_BEFORE "0.1.0"
 
+#define KEY_CANNOT_FENCE    "cannot_fence"
+#define KEY_CAN_FENCE	    "can_fence"
+#define KEY_STATE_DIRECTORY "state_directory"
+
+static json_t *own_version(const struct situation *situation)
+{
+	(void)situation;
+	return json_string(ZCSMGR_VERSION);
+}
+
+static json_t *peer_version(const struct core_node_status *peer, const json_t *reported)
+{
+	if (peer->present && peer->protocol != 0 && peer->protocol < VERSION_PROTOCOL)
+		return json_string(VERSION_BEFORE);
+	return json_string_length(reported) > 0 ? situation_text(json_string_value(reported))
+						: json_null();
+}
+
+/* The fields that a node reports, and that every status shows for that node under the same key. */
+static const struct {
+	const char *key;
+	json_t *(*own)(const struct situation *situation);
+	/* Validates a peer's value, which is NULL if the peer is absent or too old. */
+	json_t *(*of_peer)(const struct core_node_status *peer, const json_t *reported);
+} fields[] = {
+	{STATUS_NODE_VERSION, own_version, peer_version},
+};
+
 json_t *node_report_build(const struct situation *situation)
 {
-	json_t *failing = json_array(), *answering = json_array();
+	json_t *failing = json_array(), *answering = json_array(), *report;
 
 	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++) {
 		uint32_t nodeid = situation->settings->nodes[i].nodeid;
@@ -23,10 +52,12 @@ json_t *node_report_build(const struct situation *situation)
 		else if (situation->agents_answered && situation->agents_answered[i])
 			json_array_append_new(answering, json_integer(nodeid));
 	}
-	return json_pack("{s:o, s:o, s:o, s:s, s:o*}", "cannot_fence", failing, "can_fence",
-			 answering, "state_directory",
-			 situation_text(situation->facts->state_directory), "version",
-			 ZCSMGR_VERSION, "starts", start_report_build(situation));
+	report = json_pack("{s:o, s:o, s:o}", KEY_CANNOT_FENCE, failing, KEY_CAN_FENCE, answering,
+			   KEY_STATE_DIRECTORY, situation_text(situation->facts->state_directory));
+	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
+		json_object_set_new(report, fields[i].key, fields[i].own(situation));
+	json_object_set_new(report, START_REPORT_KEY, start_report_build(situation));
+	return report;
 }
 
 static json_t *report_of(const struct situation *situation, const struct core_status *status,
@@ -53,20 +84,20 @@ static bool lists(const struct situation *situation, const struct core_status *s
 bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
 			      unsigned node, unsigned target)
 {
-	return lists(situation, status, node, "cannot_fence", target);
+	return lists(situation, status, node, KEY_CANNOT_FENCE, target);
 }
 
 bool node_report_can_fence(const struct situation *situation, const struct core_status *status,
 			   unsigned node, unsigned target)
 {
-	return lists(situation, status, node, "can_fence", target);
+	return lists(situation, status, node, KEY_CAN_FENCE, target);
 }
 
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node)
 {
 	json_auto_t *report = report_of(situation, status, node);
-	const char *trouble = field_text(report, "state_directory");
+	const char *trouble = field_text(report, KEY_STATE_DIRECTORY);
 	const struct reason reason = {.code = REASON_WHY_STATE_DIRECTORY,
 				      .service = CORE_NONE,
 				      .node = status->nodes[node].nodeid};
@@ -74,15 +105,17 @@ json_t *node_report_state_line(const struct situation *situation, const struct c
 	return *trouble ? situation_line(situation, &reason, ": %s", trouble) : NULL;
 }
 
-json_t *node_report_version(const struct situation *situation, const struct core_status *status,
-			    unsigned node)
+void node_report_show(const struct situation *situation, const struct core_status *status,
+		      unsigned node, json_t *object)
 {
 	const struct core_node_status *peer = &status->nodes[node];
-	const char *version = field_text(complaints_report(situation, status, node), "version");
+	const json_t *report = complaints_report(situation, status, node);
 
-	if (peer->self)
-		return json_string(ZCSMGR_VERSION);
-	if (peer->present && peer->protocol != 0 && peer->protocol < VERSION_PROTOCOL)
-		return json_string(VERSION_BEFORE);
-	return *version ? situation_text(version) : json_null();
+	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+		const json_t *reported = json_object_get(report, fields[i].key);
+
+		json_object_set_new(object, fields[i].key,
+				    peer->self ? fields[i].own(situation)
+					       : fields[i].of_peer(peer, reported));
+	}
 }

@@ -7,8 +7,7 @@
  *            "state_directory": why it is not writable, or "", "version": "0.2.0",
  *            "starts": as in start_report.h, if there are any}
  *
- * A report travels with the complaints of its node (resource_complaints.h). Older daemons send
- * none, which counts as "nothing is wrong".
+ * A report is sent in PEER_STATUS. Older daemons send none, which counts as "nothing is wrong".
  */
 #ifndef ZCSMGR_NODE_REPORT_H
 #define ZCSMGR_NODE_REPORT_H
@@ -29,8 +28,8 @@ bool node_report_can_fence(const struct situation *situation, const struct core_
 /* A new line as of situation_line(); NULL: the state directory of that node is writable. */
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node);
-/* A new string; JSON's null: its daemon does not run, or has not reported yet. */
-json_t *node_report_version(const struct situation *situation, const struct core_status *status,
-			    unsigned node);
+/* Adds the reported fields to the node's object in the status. An unknown value is null. */
+void node_report_show(const struct situation *situation, const struct core_status *status,
+		      unsigned node, json_t *object);
 
 #endif

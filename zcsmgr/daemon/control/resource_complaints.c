@@ -5,17 +5,10 @@
 
 #include "facts.h"
 #include "field.h"
-#include "json_message.h"
 #include "names.h"
-#include "node_report.h"
 #include "situation.h"
 
-enum {
-	MESSAGE_SIZE = 16 * 1024,
-	PROTOCOL = 4, /* the first version whose daemons know these messages */
-	LINES = 16,   /* taken from one node at most */
-	KEY_SIZE = 16,
-};
+enum { KEY_SIZE = 16 };
 
 /* ---- here ----------------------------------------------------------------------------------- */
 
@@ -143,7 +136,8 @@ json_t *complaints_report(const struct situation *situation, const struct core_s
 {
 	char key[KEY_SIZE];
 
-	if (!situation->complaints || !status->nodes[node].present || status->protocol < PROTOCOL)
+	if (!situation->complaints || !status->nodes[node].present ||
+	    status->protocol < PEER_PROTOCOL)
 		return NULL;
 	snprintf(key, sizeof(key), "%u", status->nodes[node].nodeid);
 	return json_object_get(situation->complaints->reports, key);
@@ -159,30 +153,28 @@ static uint64_t view_of(const struct core_status *status)
 	return view;
 }
 
-void complaints_tell(struct complaints *complaints, struct cluster *cluster,
-		     const struct situation *situation, const struct core_status *status)
+void complaints_send(struct complaints *complaints, struct cluster *cluster,
+		     const struct situation *situation, const struct core_status *status,
+		     json_t *report)
 {
-	json_auto_t *list = complaints_here(situation, status);
+	json_auto_t *list = complaints_here(situation, status), *own = report;
+	const struct peer_message message = {PEER_STATUS, .status = {list, own}};
 	uint64_t view = view_of(status);
 
 	/* The other nodes take no more, and all complaints of a long stack would not fit. */
-	while (json_array_size(list) > LINES)
-		json_array_remove(list, LINES);
-	json_array_append_new(list, json_pack("{s:o}", "report", node_report_build(situation)));
-	if (!status->settled || status->protocol < PROTOCOL ||
-	    (view == complaints->view && json_equal(list, complaints->sent)))
+	while (json_array_size(list) > PEER_COMPLAINTS)
+		json_array_remove(list, PEER_COMPLAINTS);
+	if (!status->settled || status->protocol < PEER_PROTOCOL ||
+	    (view == complaints->view && json_equal(list, complaints->sent) &&
+	     json_equal(own, complaints->sent_report)))
 		return;
-	if (json_message_send(cluster, COMPLAINTS_MARK, list, MESSAGE_SIZE) != 0)
+	if (peer_message_send(cluster, &message) != 0)
 		return; /* it will be sent with the next event */
 	json_decref(complaints->sent);
+	json_decref(complaints->sent_report);
 	complaints->sent = json_incref(list);
+	complaints->sent_report = json_incref(own);
 	complaints->view = view;
-}
-
-static bool is_line(const json_t *line)
-{
-	return *field_text(line, "service") && *field_text(line, "level") &&
-	       *field_text(line, "text");
 }
 
 /* value NULL: the key is removed. False: nothing has changed. */
@@ -198,28 +190,21 @@ static bool replace(json_t **object, const char *key, json_t *value)
 	return true;
 }
 
-json_t *complaints_report_in(const json_t *message)
+bool complaints_take(struct complaints *complaints, uint32_t sender,
+		     const struct peer_status *message)
 {
-	return json_object_get(json_array_get(message, json_array_size(message) - 1), "report");
-}
-
-bool complaints_take(struct complaints *complaints, uint32_t sender, const json_t *message)
-{
-	json_auto_t *list = json_array();
 	char key[KEY_SIZE];
 	bool changed;
 
-	for (size_t i = 0; i < json_array_size(message) && i < LINES; i++)
-		if (is_line(json_array_get(message, i)))
-			json_array_append(list, json_array_get(message, i));
 	snprintf(key, sizeof(key), "%u", sender);
-	changed = replace(&complaints->reports, key, complaints_report_in(message));
-	return replace(&complaints->others, key, list) || changed;
+	changed = replace(&complaints->reports, key, message->report);
+	return replace(&complaints->others, key, message->complaints) || changed;
 }
 
 void complaints_close(struct complaints *complaints)
 {
 	json_decref(complaints->sent);
+	json_decref(complaints->sent_report);
 	json_decref(complaints->others);
 	json_decref(complaints->reports);
 }

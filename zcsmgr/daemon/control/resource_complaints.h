@@ -2,14 +2,7 @@
 /*
  * What is wrong with resources that are up, so that the core has no reason to act: a check fails,
  * an administrator is at work, a disk fills up. Also why a resource has failed. The daemons
- * exchange these complaints, so that every node's status shows them. The core never sees the
- * messages. Each is "ZCST" and an array:
- *
- *   [{"service": NAME, "level": "warning" | "error", "text": SENTENCE, "code": REASON},
- *    ..., {"report": REPORT}]
- *
- * The last element is that of node_report.h; older daemons skip it, since it has no "service".
- * It is sent when it has changed, and when a node has joined.
+ * exchange these complaints, so that every node's status shows them.
  */
 #ifndef ZCSMGR_RESOURCE_COMPLAINTS_H
 #define ZCSMGR_RESOURCE_COMPLAINTS_H
@@ -20,15 +13,13 @@
 #include <stdint.h>
 
 #include "core.h"
+#include "peer_message.h"
 
-struct cluster;
 struct situation;
 
-#define COMPLAINTS_MARK "ZCST"
-
 struct complaints {
-	json_t *sent;
-	uint64_t view;	 /* the view in which it was sent */
+	json_t *sent, *sent_report;
+	uint64_t view;	 /* the view in which they were sent */
 	json_t *others;	 /* {NODEID: what that node has sent} */
 	json_t *reports; /* {NODEID: its REPORT} */
 };
@@ -46,14 +37,14 @@ uint32_t complaints_failed(const struct situation *situation, const struct core_
 json_t *complaints_report(const struct situation *situation, const struct core_status *status,
 			  unsigned node);
 
-/* Sends this node's complaints if they have changed, or if a node has joined; not while a node is
-   too old to know such messages. */
-void complaints_tell(struct complaints *complaints, struct cluster *cluster,
-		     const struct situation *situation, const struct core_status *status);
-/* The REPORT in a message, or NULL. */
-json_t *complaints_report_in(const json_t *message);
+/* Sends this node's complaints and report if they have changed, or if a node has joined; not while
+   a node is too old to know such messages. Takes the reference to the report. */
+void complaints_send(struct complaints *complaints, struct cluster *cluster,
+		     const struct situation *situation, const struct core_status *status,
+		     json_t *report);
 /* Takes a message of another node. False: its complaints are the same as before. */
-bool complaints_take(struct complaints *complaints, uint32_t sender, const json_t *message);
+bool complaints_take(struct complaints *complaints, uint32_t sender,
+		     const struct peer_status *message);
 void complaints_close(struct complaints *complaints);
 
 #endif

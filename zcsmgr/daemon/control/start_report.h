@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The starts in progress whose drivers report on their servers (start_progress.h), as the status
- * and the other nodes get them. daemon/starts.c keeps the array.
+ * and the other nodes get them. starts.c keeps the array.
  *
  *   START:  {"node": NODEID, "id": of the operation, "service", "resource", "start": the setting,
  *            "began_ms": on this node's clock, "changed_ms", "note": the newest one,
@@ -14,6 +14,8 @@
 #define ZCSMGR_START_REPORT_H
 
 #include "situation.h"
+
+#define START_REPORT_KEY "starts" /* in the REPORT of node_report.h */
 
 enum { START_REPORT_STARTS = 4 }; /* in one report, so that its message stays small enough */
 

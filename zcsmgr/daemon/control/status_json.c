@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "clocks.h"
+#include "control.h"
 #include "explain.h"
 #include "facts.h"
 #include "failover_times.h"
@@ -70,9 +71,9 @@ static json_t *build_node(const struct situation *situation, const struct core_s
 	set(object, "confirmed", json_boolean(node->confirmed));
 	set(object, "same_config", json_boolean(node->same_config));
 	set(object, "protocol", number_or_null(node->protocol));
-	set(object, "version", node_report_version(situation, status, index));
+	node_report_show(situation, status, index, object);
 	set(object, "watchdog", node->watchdog_ms ? seconds(node->watchdog_ms) : json_null());
-	set(object, "fence_device", redundancy_fence_device(situation, status, index));
+	set(object, STATUS_NODE_FENCE_DEVICE, redundancy_fence_device(situation, status, index));
 	set(object, "quorum_device", redundancy_quorum_device(situation, status, index));
 	set(object, "links", redundancy_links(situation, status, index));
 	if (node->since_ms != 0)
@@ -280,7 +281,7 @@ static json_t *build_service(const struct situation *situation, const struct cor
 	set(object, "epoch", json_integer((json_int_t)service->epoch));
 	set(object, "step", resource_name(config, situation->core ? service->step : CORE_NONE));
 	set_since(situation, object, phase_since_ms(situation, service, index));
-	set(object, "progress", start_report_progress(situation, status, index));
+	set(object, STATUS_SERVICE_PROGRESS, start_report_progress(situation, status, index));
 	set(object, "target", node_name(situation, service->target));
 	set(object, "stopped", json_boolean(service->stopped_by_operator));
 	set(object, "until", resource_name(config, (int)service->until - 1));

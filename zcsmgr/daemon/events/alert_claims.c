@@ -6,7 +6,6 @@
 
 #include "alert.h"
 #include "clocks.h"
-#include "daemon.h"
 #include "digest.h"
 #include "field.h"
 #include "topics.h"
@@ -85,28 +84,28 @@ void alert_claims_add_keys(json_t *keys, const char *command, const json_t *even
 /* ---- which node delivers -------------------------------------------------------------------- */
 
 /* How many nodes with a lower id are in contact, and probably have the event, too. */
-static unsigned rank_of(const struct daemon *daemon, const struct core_status *status,
+static unsigned rank_of(const struct context *context, const struct core_status *status,
 			const json_t *event)
 {
 	unsigned rank = 0;
 
 	for (unsigned i = 0; i < status->node_count; i++) {
 		const struct core_node_status *node = &status->nodes[i];
-		const char *name = situation_node_name(&daemon->settings, node->nodeid);
+		const char *name = situation_node_name(&context->settings, node->nodeid);
 
-		rank += node->nodeid < daemon->settings.nodeid && node->present && !node->silent &&
+		rank += node->nodeid < context->settings.nodeid && node->present && !node->silent &&
 			!(has_code(event, of_others) && field_is(event, "about", name));
 	}
 	return rank;
 }
 
-enum alert_duty alert_claims_duty(const struct daemon *daemon, const struct core_status *status,
-				  const char *command, const json_t *event)
+enum alert_duty alert_claims_duty(const struct alert_claims *claims,
+				  const struct core_status *status, const char *command,
+				  const json_t *event)
 {
-	const struct alert_claims *claims = &daemon->alerts.claims;
 	const json_int_t key = key_of(command, event);
 	const double now = wall_time(), time = field_number(event, "time");
-	const unsigned rank = rank_of(daemon, status, event);
+	const unsigned rank = rank_of(claims->context, status, event);
 	bool waits = rank > 0 && now >= time - 1 &&
 		     now < time + ALERT_GATHER_MS / 1000.0 + rank * RANK_S;
 
@@ -126,38 +125,29 @@ enum alert_duty alert_claims_duty(const struct daemon *daemon, const struct core
 
 /* ---- messages -------------------------------------------------------------------------------- */
 
-void alert_claims_begin(struct daemon *daemon, uint64_t call, json_t *keys, bool retry)
+void alert_claims_receive(struct alert_claims *claims, uint32_t sender,
+			  const struct peer_alert *alert)
 {
-	comparison_send(daemon, json_pack("{s:I, s:O, s:b}", "alert", (json_int_t)call, "keys",
-					  keys, "retry", retry));
-}
-
-void alert_claims_end(struct daemon *daemon, uint64_t call, bool delivered)
-{
-	comparison_send(daemon,
-			json_pack("{s:I, s:b}", "alert", (json_int_t)call, "delivered", delivered));
-}
-
-void alert_claims_take(struct daemon *daemon, uint32_t sender, const json_t *message)
-{
-	struct alert_claims *claims = &daemon->alerts.claims;
-	const json_int_t call = json_integer_value(json_object_get(message, "alert"));
-	const json_t *delivered = json_object_get(message, "delivered"), *key;
+	const json_t *key;
 	size_t i;
 
-	if (sender == daemon->settings.nodeid)
+	if (sender == claims->context->settings.nodeid)
 		return;
-	json_array_foreach(json_object_get(message, "keys"), i, key) {
+	json_array_foreach(alert->keys, i, key) {
 		claims->ring[claims->count++ % ALERT_CLAIMS] = (struct alert_claim){
 			.key = json_integer_value(key),
-			.call = call,
+			.call = alert->call,
 			.time = wall_time(),
 			.nodeid = sender,
-			.state = field_true(message, "retry") ? CLAIM_VOID : CLAIM_RUNNING,
+			.state = alert->retry ? CLAIM_VOID : CLAIM_RUNNING,
 		};
 	}
-	for (i = 0; delivered && i < MIN(claims->count, ALERT_CLAIMS); i++)
-		if (claims->ring[i].nodeid == sender && claims->ring[i].call == call)
-			claims->ring[i].state =
-				json_is_true(delivered) ? CLAIM_DELIVERED : CLAIM_VOID;
+}
+
+void alert_claims_receive_result(struct alert_claims *claims, uint32_t sender,
+				 const struct peer_alert *alert)
+{
+	for (unsigned i = 0; i < MIN(claims->count, ALERT_CLAIMS); i++)
+		if (claims->ring[i].nodeid == sender && claims->ring[i].call == alert->call)
+			claims->ring[i].state = alert->delivered ? CLAIM_DELIVERED : CLAIM_VOID;
 }

@@ -5,21 +5,12 @@
  * order of their node ids, and deliver them if no claim comes, if the hook fails, or if its node is
  * lost. In doubt an event is delivered twice.
  *
- * The messages are those of comparison.h, which older daemons ignore:
- *
- *   {"alert": CALL, "keys": [KEY, ...], "retry": false}
- *   {"alert": CALL, "delivered": true}
- *
- * A KEY is a digest of the hook's path and of what the event is about.
+ * An event's key is a digest of the hook's path and of what the event is about.
  */
 #ifndef ZCSMGR_ALERT_CLAIMS_H
 #define ZCSMGR_ALERT_CLAIMS_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "core.h"
+#include "context.h"
 
 enum {
 	ALERT_CLAIMS = 256, /* the newest are kept */
@@ -27,11 +18,11 @@ enum {
 		5000, /* delay after an event, so that related events go into the same call */
 };
 
-struct daemon;
-
 struct alert_claims {
+	const struct context *context;
 	struct alert_claim {
-		json_int_t key, call;
+		json_int_t key;
+		uint64_t call;
 		double time; /* arrival time, on the event log's clock */
 		uint32_t nodeid;
 		enum { CLAIM_VOID, CLAIM_RUNNING, CLAIM_DELIVERED } state;
@@ -44,14 +35,16 @@ enum alert_duty { ALERT_DELIVER, ALERT_WAIT, ALERT_DONE_ELSEWHERE };
 /* Whether other nodes log that event, too. */
 bool alert_claims_is_shared(const json_t *event);
 /* What this node has to do now about a shared event and that hook. */
-enum alert_duty alert_claims_duty(const struct daemon *daemon, const struct core_status *status,
-				  const char *command, const json_t *event);
+enum alert_duty alert_claims_duty(const struct alert_claims *claims,
+				  const struct core_status *status, const char *command,
+				  const json_t *event);
 
 /* Adds the keys of an event to an array. */
 void alert_claims_add_keys(json_t *keys, const char *command, const json_t *event);
-/* retry: the hook has failed before, so no node should wait for it. */
-void alert_claims_begin(struct daemon *daemon, uint64_t call, json_t *keys, bool retry);
-void alert_claims_end(struct daemon *daemon, uint64_t call, bool delivered);
-void alert_claims_take(struct daemon *daemon, uint32_t sender, const json_t *message);
+/* Handle PEER_ALERT_CLAIM and PEER_ALERT_RESULT. */
+void alert_claims_receive(struct alert_claims *claims, uint32_t sender,
+			  const struct peer_alert *alert);
+void alert_claims_receive_result(struct alert_claims *claims, uint32_t sender,
+				 const struct peer_alert *alert);
 
 #endif

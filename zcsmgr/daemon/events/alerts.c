@@ -10,11 +10,11 @@
 
 #include "alert.h"
 #include "clocks.h"
-#include "daemon.h"
 #include "digest.h"
 #include "field.h"
 #include "names.h"
 #include "process.h"
+#include "records.h"
 #include "stamp.h"
 
 enum {
@@ -27,31 +27,31 @@ enum {
 
 /* ---- the event log as a queue --------------------------------------------------------------- */
 
-static void get_path(const struct daemon *daemon, const char *command, char *path, size_t size)
+static void get_path(const struct context *context, const char *command, char *path, size_t size)
 {
 	uint64_t digest = digest_add(DIGEST_OF_NOTHING, command, strlen(command));
 
-	snprintf(path, size, "%s/alerts.%016llx", daemon->options.state_directory,
+	snprintf(path, size, "%s/alerts.%016llx", context->options.state_directory,
 		 (unsigned long long)digest);
 }
 
 /* Returns the number of the first event not yet delivered to the command. A new command gets only
  * future events. */
-static uint64_t find_next(struct daemon *daemon, const char *command)
+static uint64_t find_next(struct alerts *alerts, const char *command)
 {
 	uint64_t number = 0, next = 0;
 	char path[STAMP_PATH_SIZE];
 	const char *line;
 	double delivered = 0;
 
-	get_path(daemon, command, path, sizeof(path));
-	if (!daemon->alerts.begun) /* only at startup: a hung disk must not block the loop */
+	get_path(alerts->context, command, path, sizeof(path));
+	if (!alerts->begun) /* only at startup: a hung disk must not block the loop */
 		delivered = stamp_read(path);
 	if (delivered == 0) {
 		delivered = wall_time();
-		stamp_write(daemon->worker, path, delivered);
+		stamp_write(alerts->context->worker, path, delivered);
 	}
-	while ((line = journal_next(daemon->journal, &number)) != NULL) {
+	while ((line = journal_next(alerts->context->journal, &number)) != NULL) {
 		json_auto_t *record = json_loads(line, 0, NULL);
 
 		if (field_number(record, "time") < delivered + 0.0005) /* half of its precision */
@@ -62,7 +62,7 @@ static uint64_t find_next(struct daemon *daemon, const char *command)
 
 /* The state of one pass over the event log. */
 struct gathering {
-	const struct daemon *daemon;
+	const struct alert_claims *claims;
 	const struct core_status *status;
 	struct alerts_progress *progress;
 	bool waits; /* a shared event waits for another node, and so do those after it */
@@ -80,7 +80,7 @@ static bool is_due(struct gathering *gathering, const json_t *event, uint64_t nu
 	if (progress->failures > 0)
 		return true;
 	duty = gathering->waits ? ALERT_WAIT
-				: alert_claims_duty(gathering->daemon, gathering->status,
+				: alert_claims_duty(gathering->claims, gathering->status,
 						    progress->command, event);
 	gathering->waits = duty == ALERT_WAIT;
 	return duty == ALERT_DELIVER;
@@ -88,22 +88,23 @@ static bool is_due(struct gathering *gathering, const json_t *event, uint64_t nu
 
 /* Returns the lines to deliver now, to be freed; "": none. Sets after_call, and adds the events'
  * keys. */
-static char *gather(struct daemon *daemon, struct alerts_progress *progress, const char *level,
+static char *gather(struct alerts *alerts, struct alerts_progress *progress, const char *level,
 		    json_t *keys)
 {
 	struct alerts_cursor *after = &progress->after_call;
 	double since = wall_time() - DAY_S;
 	struct core_status status;
-	struct gathering gathering = {.daemon = daemon, .status = &status, .progress = progress};
+	struct gathering gathering = {
+		.claims = &alerts->claims, .status = &status, .progress = progress};
 	char *text = NULL;
 	size_t size;
 	FILE *lines = open_memstream(&text, &size);
 	const char *line;
 
-	core_status(daemon->core, monotonic_ms(), &status);
+	core_status(alerts->context->core, monotonic_ms(), &status);
 	*after = progress->next;
 	after->own = after->shared;
-	while (lines && (line = journal_next(daemon->journal, &after->own)) != NULL) {
+	while (lines && (line = journal_next(alerts->context->journal, &after->own)) != NULL) {
 		json_auto_t *event = json_loads(line, 0, NULL);
 
 		after->time = field_number(event, "time");
@@ -140,9 +141,9 @@ static void run_command(int fd, void *data)
 	process_send(fd, &record);
 }
 
-static void schedule(struct daemon *daemon, uint64_t after_ms);
+static void schedule(struct alerts *alerts, uint64_t after_ms);
 
-static void delivery_failed(struct daemon *daemon, struct alerts_progress *progress,
+static void delivery_failed(const struct context *context, struct alerts_progress *progress,
 			    const char *output)
 {
 	uint64_t pause_ms = (uint64_t)AGAIN_MS << MIN(progress->failures, 16);
@@ -156,30 +157,30 @@ static void delivery_failed(struct daemon *daemon, struct alerts_progress *progr
 		 "alert command %s keeps failing. Undelivered events are kept for a day. Run "
 		 "`zcsmgr alert-test` to see why",
 		 progress->command);
-	records_note(daemon, REASON_WARNING, "ALERT_FAILED", NULL, text, output);
+	records_note(context, REASON_WARNING, "ALERT_FAILED", NULL, text, output);
 }
 
-static void delivery_succeeded(struct daemon *daemon, struct alerts_progress *progress)
+static void delivery_succeeded(const struct context *context, struct alerts_progress *progress)
 {
 	char path[STAMP_PATH_SIZE];
 
 	if (progress->next.own != progress->after_call.own) {
-		get_path(daemon, progress->command, path, sizeof(path));
-		stamp_write(daemon->worker, path, progress->after_call.time);
+		get_path(context, progress->command, path, sizeof(path));
+		stamp_write(context->worker, path, progress->after_call.time);
 	}
 	progress->next = progress->after_call;
 	progress->failures = 0;
 	progress->again_ms = 0;
 }
 
-static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
+static void end_call(struct alerts *alerts, uint64_t id, enum outcome outcome, const char *text)
 {
-	struct daemon *daemon = data;
+	const struct peer_alert result = {.call = id, .delivered = outcome == OUTCOME_OK};
 
-	alert_claims_end(daemon, id, outcome == OUTCOME_OK);
+	context_send(alerts->context, (struct peer_message){PEER_ALERT_RESULT, .alert = result});
 	/* The configuration may have been reloaded since the call started. */
-	for (unsigned i = 0; i < daemon->config->alert_count; i++) {
-		struct alerts_progress *progress = &daemon->alerts.of[i];
+	for (unsigned i = 0; i < alerts->context->config->alert_count; i++) {
+		struct alerts_progress *progress = &alerts->of[i];
 
 		if (progress->call != id)
 			continue;
@@ -190,34 +191,40 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 		else
 			progress->call = 0;
 		if (outcome == OUTCOME_OK)
-			delivery_succeeded(daemon, progress);
+			delivery_succeeded(alerts->context, progress);
 		else
-			delivery_failed(daemon, progress, text);
+			delivery_failed(alerts->context, progress, text);
 	}
-	schedule(daemon, ALERT_GATHER_MS);
+	schedule(alerts, ALERT_GATHER_MS);
 }
 
-static void deliver(struct daemon *daemon, struct alerts_progress *progress,
+static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
+{
+	end_call(((struct child_owners *)data)->alerts, id, outcome, text);
+}
+
+static void deliver(struct alerts *alerts, struct alerts_progress *progress,
 		    const struct alert_config *alert)
 {
 	static const struct executor_caller caller = {.done = on_done};
-	struct alerts *alerts = &daemon->alerts;
 	json_auto_t *keys = json_array();
-	char *lines = gather(daemon, progress, alert->level, keys);
+	char *lines = gather(alerts, progress, alert->level, keys);
 	/* The child does not have the memory of *progress. */
 	struct delivery delivery = {.command = alert->command, .lines = lines};
+	struct peer_alert claim = {.keys = keys, .retry = progress->failures > 0};
 
 	if (lines && *lines) {
 		/* The id must differ from those of an earlier daemon, which other nodes
 		 * remember. */
 		alerts->last_call = MAX(alerts->last_call + 1, monotonic_ms());
-		progress->call = alerts->last_call;
-		alert_claims_begin(daemon, progress->call, keys, progress->failures > 0);
-		if (executor_call(daemon->executor, &caller, progress->call, "alert", run_command,
-				  &delivery, ALERT_TIMEOUT_MS + 2000) != 0)
-			on_done(daemon, progress->call, OUTCOME_FAILED, strerror(errno));
+		claim.call = progress->call = alerts->last_call;
+		context_send(alerts->context,
+			     (struct peer_message){PEER_ALERT_CLAIM, .alert = claim});
+		if (executor_call(alerts->context->executor, &caller, progress->call, "alert",
+				  run_command, &delivery, ALERT_TIMEOUT_MS + 2000) != 0)
+			end_call(alerts, progress->call, OUTCOME_FAILED, strerror(errno));
 	} else if (lines) {
-		delivery_succeeded(daemon, progress);
+		delivery_succeeded(alerts->context, progress);
 	}
 	free(lines);
 }
@@ -226,46 +233,44 @@ static void deliver(struct daemon *daemon, struct alerts_progress *progress,
 
 static void on_timer(void *data)
 {
-	struct daemon *daemon = data;
+	struct alerts *alerts = data;
 
-	for (unsigned i = 0; i < daemon->config->alert_count; i++) {
-		struct alerts_progress *progress = &daemon->alerts.of[i];
+	for (unsigned i = 0; i < alerts->context->config->alert_count; i++) {
+		struct alerts_progress *progress = &alerts->of[i];
 
 		if (progress->call == 0 && monotonic_ms() >= progress->again_ms)
-			deliver(daemon, progress, &daemon->config->alerts[i]);
+			deliver(alerts, progress, &alerts->context->config->alerts[i]);
 		if (progress->call != 0)
-			continue; /* on_done() sets the timer */
+			continue; /* end_call() sets the timer */
 		if (progress->again_ms != 0)
-			schedule(daemon, timer_until(progress->again_ms));
+			schedule(alerts, timer_until(progress->again_ms));
 		else if (progress->next.shared != progress->next.own)
-			schedule(daemon, WAIT_MS);
+			schedule(alerts, WAIT_MS);
 	}
 }
 
-static void schedule(struct daemon *daemon, uint64_t after_ms)
+static void schedule(struct alerts *alerts, uint64_t after_ms)
 {
-	struct alerts *alerts = &daemon->alerts;
 	uint64_t at_ms = monotonic_ms() + after_ms;
 
 	if (alerts->timer.handle && alerts->timer_ms <= at_ms)
 		return;
 	alerts->timer_ms = at_ms;
-	timer_arm(daemon->loop, QB_LOOP_LOW, &alerts->timer, after_ms, on_timer, daemon);
+	timer_arm(alerts->context->loop, QB_LOOP_LOW, &alerts->timer, after_ms, on_timer, alerts);
 }
 
-void alerts_note(struct daemon *daemon, enum reason_level level)
+void alerts_note(struct alerts *alerts, enum reason_level level)
 {
-	const struct config *config = daemon->config;
+	const struct config *config = alerts->context->config;
 
-	for (unsigned i = 0; daemon->alerts.begun && i < config->alert_count; i++)
+	for (unsigned i = 0; alerts->begun && i < config->alert_count; i++)
 		if ((int)level >= names_find_level(config->alerts[i].level))
-			schedule(daemon, ALERT_GATHER_MS);
+			schedule(alerts, ALERT_GATHER_MS);
 }
 
-void alerts_begin(struct daemon *daemon)
+void alerts_begin(struct alerts *alerts)
 {
-	const struct config *config = daemon->config;
-	struct alerts *alerts = &daemon->alerts;
+	const struct config *config = alerts->context->config;
 	struct alerts_progress before[CONFIG_ALERTS];
 
 	memcpy(before, alerts->of, sizeof(before));
@@ -282,21 +287,21 @@ void alerts_begin(struct daemon *daemon)
 			progress->again_ms = 0; /* the operator may have repaired it */
 		} else {
 			strcpy(progress->command, command);
-			progress->next.own = progress->next.shared = find_next(daemon, command);
+			progress->next.own = progress->next.shared = find_next(alerts, command);
 		}
-		schedule(daemon, ALERT_GATHER_MS);
+		schedule(alerts, ALERT_GATHER_MS);
 	}
 	alerts->begun = true;
 }
 
-const char *alerts_trouble(const struct daemon *daemon, char *text, size_t size)
+const char *alerts_trouble(const struct alerts *alerts, char *text, size_t size)
 {
 	for (unsigned i = 0; i < CONFIG_ALERTS; i++)
-		if (daemon->alerts.of[i].failures >= FAILURES) {
+		if (alerts->of[i].failures >= FAILURES) {
 			snprintf(text, size,
 				 "alert command %s keeps failing, so its alerts are not delivered. "
 				 "Run `zcsmgr alert-test` to see why",
-				 daemon->alerts.of[i].command);
+				 alerts->of[i].command);
 			return text;
 		}
 	return NULL;

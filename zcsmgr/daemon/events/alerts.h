@@ -11,18 +11,11 @@
 #ifndef ZCSMGR_ALERTS_H
 #define ZCSMGR_ALERTS_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
 #include "alert_claims.h"
-#include "config.h"
-#include "reasons.h"
-#include "timer.h"
-
-struct daemon;
+#include "context.h"
 
 struct alerts {
+	const struct context *context;
 	bool begun;
 	struct alerts_progress {
 		char command[CONFIG_PATH_SIZE];
@@ -43,10 +36,10 @@ struct alerts {
 };
 
 /* Call when the core was created, and after a reload. */
-void alerts_begin(struct daemon *daemon);
+void alerts_begin(struct alerts *alerts);
 /* Call after each event is logged. */
-void alerts_note(struct daemon *daemon, enum reason_level level);
+void alerts_note(struct alerts *alerts, enum reason_level level);
 /* Describes a failing command in text. NULL: none fails. */
-const char *alerts_trouble(const struct daemon *daemon, char *text, size_t size);
+const char *alerts_trouble(const struct alerts *alerts, char *text, size_t size);
 
 #endif

@@ -6,9 +6,9 @@
 #include <sys/param.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "field.h"
 #include "records.h"
+#include "users.h"
 
 enum {
 	/* An open outage is logged again after so many events, so that it stays in memory. */
@@ -35,7 +35,7 @@ static const char *const bounds[] = {
 
 /* ---- the event log -------------------------------------------------------------------------- */
 
-static void log_event(struct daemon *daemon, struct outage *outage, const char *service,
+static void log_event(const struct context *context, struct outage *outage, const char *service,
 		      enum outage_event event)
 {
 	int64_t length_ms = MAX((int64_t)monotonic_ms() - outage->began_ms, 0);
@@ -45,7 +45,7 @@ static void log_event(struct daemon *daemon, struct outage *outage, const char *
 		.level = REASON_INFO,
 		.code = events[event].code,
 		.service = service,
-		.about = situation_node_name(&daemon->settings, outage->node),
+		.about = situation_node_name(&context->settings, outage->node),
 		.bound = bound,
 		.number = (uint64_t)length_ms,
 		.text = text,
@@ -56,8 +56,8 @@ static void log_event(struct daemon *daemon, struct outage *outage, const char *
 	outage->event = event;
 	outage->open = event < OUTAGE_ENDED;
 	outage->logged_bound = outage->bound;
-	outage->position = journal_count(daemon->journal);
-	records_note_entry(daemon, &entry);
+	outage->position = journal_count(context->journal);
+	records_note_entry(context, &entry);
 }
 
 static uint32_t nodeid_of(const struct core_settings *settings, const char *name)
@@ -70,14 +70,14 @@ static uint32_t nodeid_of(const struct core_settings *settings, const char *name
 
 /* Another node may have served while no daemon ran here, so the length becomes an upper bound. If
    it was a lower bound, it is neither, and the count starts again. */
-static void resume(const struct daemon *daemon, struct outage *outage, const json_t *record,
+static void resume(const struct context *context, struct outage *outage, const json_t *record,
 		   enum outage_event event)
 {
 	double ago_s = MAX(wall_time() - field_number(record, "time"), 0);
 
 	outage->event = event;
 	outage->open = true;
-	outage->node = nodeid_of(&daemon->settings, field_text(record, "about"));
+	outage->node = nodeid_of(&context->settings, field_text(record, "about"));
 	if (field_is(record, "bound", bounds[OUTAGE_AT_LEAST]))
 		return;
 	outage->began_ms -= (int64_t)(ago_s * 1000 + field_number(record, "number"));
@@ -85,7 +85,7 @@ static void resume(const struct daemon *daemon, struct outage *outage, const jso
 }
 
 /* Takes up the outage that an earlier daemon has left open, if any. */
-static void recall(const struct daemon *daemon, struct outage *outage, const json_t *records,
+static void recall(const struct context *context, struct outage *outage, const json_t *records,
 		   const char *service)
 {
 	*outage = (struct outage){
@@ -104,7 +104,7 @@ static void recall(const struct daemon *daemon, struct outage *outage, const jso
 			if (!field_is(record, "code", events[event].code))
 				continue;
 			if (event < OUTAGE_ENDED)
-				resume(daemon, outage, record, event);
+				resume(context, outage, record, event);
 			return;
 		}
 	}
@@ -113,27 +113,28 @@ static void recall(const struct daemon *daemon, struct outage *outage, const jso
 /* ---- the beginning and the end -------------------------------------------------------------- */
 
 /* How long writes had been hanging when DRBD suspended them. */
-static uint64_t hanging_ms(const struct daemon *daemon, const struct core_status *status,
+static uint64_t hanging_ms(const struct outages *outages, const struct core_status *status,
 			   uint64_t now_ms)
 {
-	uint64_t lost_ms = daemon->outages.lost_heard_ms;
+	uint64_t lost_ms = outages->lost_heard_ms;
 	uint64_t silence_ms = lost_ms != 0 && lost_ms < now_ms ? now_ms - lost_ms : 0;
 
 	for (unsigned i = 0; i < status->node_count; i++)
 		if (status->nodes[i].quiet)
-			silence_ms = membership_silence_ms(daemon, status->nodes[i].nodeid);
+			silence_ms =
+				membership_silence_ms(outages->membership, status->nodes[i].nodeid);
 	return silence_ms <= DRBD_NOTICES_MS ? silence_ms : 0;
 }
 
-static void begin_counting(const struct daemon *daemon, struct outage *outage,
+static void begin_counting(const struct outages *outages, struct outage *outage,
 			   const struct core_status *status, enum users_evidence evidence)
 {
 	uint64_t now_ms = monotonic_ms(), ago_ms = 0;
 
 	if (evidence == EVIDENCE_FROZEN)
-		ago_ms = hanging_ms(daemon, status, now_ms);
-	else if (evidence >= EVIDENCE_NONE && outage->node != daemon->settings.nodeid)
-		ago_ms = membership_silence_ms(daemon, outage->node);
+		ago_ms = hanging_ms(outages, status, now_ms);
+	else if (evidence >= EVIDENCE_NONE && outage->node != outages->context->settings.nodeid)
+		ago_ms = membership_silence_ms(outages->membership, outage->node);
 	outage->counting = true;
 	outage->bound = OUTAGE_EXACT;
 	outage->began_ms = MAX((int64_t)now_ms - (int64_t)ago_ms, outage->ended_ms);
@@ -145,7 +146,7 @@ static void widen(struct outage *outage)
 		outage->bound = OUTAGE_AT_MOST;
 }
 
-static void note_served(struct daemon *daemon, struct outage *outage, const char *service,
+static void note_served(const struct context *context, struct outage *outage, const char *service,
 			uint32_t holder)
 {
 	bool never_left =
@@ -154,26 +155,26 @@ static void note_served(struct daemon *daemon, struct outage *outage, const char
 	outage->node = holder;
 	if (!outage->open)
 		return;
-	/* It ended while this node was not looking. */
+	/* It ended while this node could not see the service. */
 	if (outage->unseen && !never_left)
 		widen(outage);
-	log_event(daemon, outage, service, never_left ? OUTAGE_WITHDRAWN : OUTAGE_ENDED);
+	log_event(context, outage, service, never_left ? OUTAGE_WITHDRAWN : OUTAGE_ENDED);
 	outage->ended_ms = (int64_t)monotonic_ms();
 	outage->counting = false;
 }
 
-static void note_not_served(struct daemon *daemon, struct outage *outage, const char *service,
-			    enum outage_event event)
+static void note_not_served(const struct context *context, struct outage *outage,
+			    const char *service, enum outage_event event)
 {
 	bool stale = outage->bound != outage->logged_bound ||
-		     journal_count(daemon->journal) >= outage->position + REPEAT_EVENTS;
+		     journal_count(context->journal) >= outage->position + REPEAT_EVENTS;
 
 	/* An outage that is certain stays so. */
 	if (outage->open && event == OUTAGE_POSSIBLE)
 		event = outage->event;
 	/* A service may stay stopped for months, and is no news. */
 	if (!outage->open || event != outage->event || (stale && event != OUTAGE_STOPPED))
-		log_event(daemon, outage, service, event);
+		log_event(context, outage, service, event);
 }
 
 /* Without its daemon, or unseen by this node, the active node may serve for any length of time. */
@@ -185,64 +186,65 @@ static bool may_serve_unseen(const struct core_status *status, uint32_t nodeid)
 	return !status->connected;
 }
 
-static void follow(struct daemon *daemon, const struct situation *situation,
+static void follow(struct outages *outages, const struct situation *situation,
 		   const struct core_status *status, unsigned index)
 {
 	const struct core_service_status *service = &status->services[index];
 	enum users_evidence evidence = users_evidence_now(situation, status, index);
-	const char *name = daemon->config->services[index].name;
-	struct outage *outage = &daemon->outages.of[index];
+	const char *name = outages->context->config->services[index].name;
+	struct outage *outage = &outages->of[index];
 
 	if (evidence <= EVIDENCE_FAILING)
-		note_served(daemon, outage, name, service->holder);
+		note_served(outages->context, outage, name, service->holder);
 	if (evidence == EVIDENCE_SERVED)
 		outage->counting = false;
 	else if (!outage->counting)
-		begin_counting(daemon, outage, status, evidence);
+		begin_counting(outages, outage, status, evidence);
 	outage->unseen = evidence >= EVIDENCE_NONE;
 	if (outage->unseen && may_serve_unseen(status, outage->node))
 		widen(outage);
 	if (evidence == EVIDENCE_LOST)
-		note_not_served(daemon, outage, name, OUTAGE_POSSIBLE);
+		note_not_served(outages->context, outage, name, OUTAGE_POSSIBLE);
 	else if (evidence == EVIDENCE_DOWN || evidence == EVIDENCE_FROZEN)
-		note_not_served(daemon, outage, name,
+		note_not_served(outages->context, outage, name,
 				service->stopped_by_operator ? OUTAGE_STOPPED : OUTAGE_DOWN);
 }
 
-void outages_follow(struct daemon *daemon, const struct situation *situation,
+void outages_follow(struct outages *outages, const struct situation *situation,
 		    const struct core_status *status)
 {
 	json_auto_t *records = NULL;
 
 	for (unsigned i = 0; i < status->service_count; i++) {
-		struct outage *outage = &daemon->outages.of[i];
+		struct outage *outage = &outages->of[i];
 
 		if (!outage->followed && !records)
-			records = journal_history(daemon->journal, NULL, JOURNAL_RECORDS, SIZE_MAX,
-						  NULL);
+			records = journal_history(outages->context->journal, NULL, JOURNAL_RECORDS,
+						  SIZE_MAX, NULL);
 		if (!outage->followed)
-			recall(daemon, outage, records, daemon->config->services[i].name);
-		follow(daemon, situation, status, i);
+			recall(outages->context, outage, records,
+			       outages->context->config->services[i].name);
+		follow(outages, situation, status, i);
 	}
 }
 
-void outages_node_lost(struct daemon *daemon, uint64_t silence_ms)
+void outages_node_lost(struct outages *outages, uint64_t silence_ms)
 {
-	daemon->outages.lost_heard_ms = monotonic_ms() - silence_ms;
+	outages->lost_heard_ms = monotonic_ms() - silence_ms;
 }
 
-void outages_carry(struct daemon *daemon, const struct config *old)
+void outages_reloaded(struct outages *outages, const struct config *old)
 {
-	struct outages before = daemon->outages;
+	struct outages before = *outages;
 
-	memset(daemon->outages.of, 0, sizeof(daemon->outages.of));
+	memset(outages->of, 0, sizeof(outages->of));
 	for (unsigned i = 0; i < old->service_count; i++) {
-		int index = config_find_service(daemon->config, old->services[i].name);
+		int index = config_find_service(outages->context->config, old->services[i].name);
 
 		if (index >= 0)
-			daemon->outages.of[index] = before.of[i];
+			outages->of[index] = before.of[i];
 		else if (before.of[i].open) /* nobody waits for a service that was removed */
-			note_not_served(daemon, &before.of[i], old->services[i].name,
+			note_not_served(outages->context, &before.of[i], old->services[i].name,
 					OUTAGE_STOPPED);
 	}
 }

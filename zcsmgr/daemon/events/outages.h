@@ -15,14 +15,7 @@
 #ifndef ZCSMGR_OUTAGES_H
 #define ZCSMGR_OUTAGES_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "config.h"
-#include "core.h"
-
-struct daemon;
-struct situation;
+#include "membership.h"
 
 /* In the order of the list above. */
 enum outage_event {
@@ -37,6 +30,8 @@ enum outage_event {
 enum outage_bound { OUTAGE_EXACT, OUTAGE_AT_LEAST, OUTAGE_AT_MOST };
 
 struct outages {
+	const struct context *context;
+	const struct membership *membership;
 	struct outage {
 		bool followed;
 		bool counting; /* the last moment of service is in the past; it is began_ms */
@@ -53,11 +48,11 @@ struct outages {
 };
 
 /* To be called whenever something has changed. */
-void outages_follow(struct daemon *daemon, const struct situation *situation,
+void outages_follow(struct outages *outages, const struct situation *situation,
 		    const struct core_status *status);
 /* Corosync has lost a node, which has been silent for that long. */
-void outages_node_lost(struct daemon *daemon, uint64_t silence_ms);
+void outages_node_lost(struct outages *outages, uint64_t silence_ms);
 /* Call after a reload: maps each service to its new index by name. */
-void outages_carry(struct daemon *daemon, const struct config *old);
+void outages_reloaded(struct outages *outages, const struct config *old);
 
 #endif

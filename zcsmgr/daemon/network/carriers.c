@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Checks whether the interface of each VIP has a carrier on this node, also while the service runs
- * elsewhere. Polled on the core's timer, once a second: the system call is cheap, and unlike
- * netlink it does not wait for the kernel's network lock.
- */
-#include "daemon.h"
+#include "carriers.h"
 
 #include <net/if.h>
 #include <stdio.h>
@@ -35,41 +30,41 @@ static bool has_carrier(int fd, const char *interface)
 	return request.ifr_flags & IFF_UP && request.ifr_flags & IFF_RUNNING;
 }
 
-static enum carrier service_carrier(int fd, const struct daemon *daemon, unsigned index)
+static enum carrier service_carrier(int fd, const struct carriers *carriers, unsigned index)
 {
-	const struct service_config *service = &daemon->config->services[index];
+	const struct service_config *service = &carriers->context->config->services[index];
 	enum carrier fact = CARRIER_UNKNOWN;
 
 	for (unsigned i = 0; i < service->resource_count && fact != CARRIER_LOST; i++)
 		if (service->resources[i].type == RESOURCE_ADDRESS &&
-		    !core_is_optional(daemon->core, (int)index, (int)i))
+		    !core_is_optional(carriers->context->core, (int)index, (int)i))
 			fact = has_carrier(fd, service->resources[i].address.interface)
 				       ? CARRIER_OK
 				       : CARRIER_LOST;
 	return fact;
 }
 
-void carriers_look(struct daemon *daemon)
+void carriers_poll(struct carriers *carriers)
 {
 	struct core_event event = {.type = CORE_CARRIER};
 	int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 
 	if (fd < 0)
 		return; /* keep the last known state */
-	for (unsigned i = 0; i < daemon->config->service_count; i++) {
-		enum carrier fact = service_carrier(fd, daemon, i);
+	for (unsigned i = 0; i < carriers->context->config->service_count; i++) {
+		enum carrier fact = service_carrier(fd, carriers, i);
 
-		if (fact == daemon->carriers[i] || fact == CARRIER_UNKNOWN)
+		if (fact == carriers->of[i] || fact == CARRIER_UNKNOWN)
 			continue;
-		daemon->carriers[i] = fact;
+		carriers->of[i] = fact;
 		event.carrier.service = (int)i;
 		event.carrier.ok = fact == CARRIER_OK;
-		daemon_step(daemon, &event, NULL);
+		context_step(carriers->context, &event, NULL);
 	}
 	close(fd);
 }
 
-void carriers_begin_again(struct daemon *daemon)
+void carriers_reloaded(struct carriers *carriers)
 {
-	memset(daemon->carriers, 0, sizeof(daemon->carriers));
+	memset(carriers->of, 0, sizeof(carriers->of));
 }

@@ -9,32 +9,29 @@
 #include <unistd.h>
 
 #include "clocks.h"
-#include "comparison_findings.h"
-#include "daemon.h"
 #include "failover_times.h"
-#include "field.h"
-#include "json_message.h"
 #include "netlink.h"
+#include "records.h"
 
 enum { CLOSE_TIMEOUT_MS = 500 };
 
 struct gateway_lookup {
 	struct job job;
-	struct daemon *daemon;
+	struct gateway *gateway;
 	struct address_network *network;
 	bool found;
 	bool outdated; /* by a reload; the thread does not use this */
 };
 
-static bool is_set(const struct daemon *daemon)
+static bool is_set(const struct context *context)
 {
-	return daemon->config->gateway[0] != '\0';
+	return context->config->gateway[0] != '\0';
 }
 
-static bool probes_peer(const struct daemon *daemon)
+static bool probes_peer(const struct context *context)
 {
-	return failover_gateway_breaks_ties(daemon->config) && daemon->settings.two_node &&
-	       daemon->settings.node_count == 2;
+	return failover_gateway_breaks_ties(context->config) && context->settings.two_node &&
+	       context->settings.node_count == 2;
 }
 
 /* ---- the network ---------------------------------------------------------------------------- */
@@ -55,7 +52,7 @@ static bool same_addresses(const struct address_network *a, const struct address
 static void lookup_done(struct job *job)
 {
 	struct gateway_lookup *lookup = (struct gateway_lookup *)job;
-	struct gateway *gateway = &lookup->daemon->gateway;
+	struct gateway *gateway = lookup->gateway;
 
 	gateway->lookup = NULL;
 	gateway->looked_up = lookup->found && !lookup->outdated;
@@ -87,22 +84,22 @@ static bool has_changed(struct gateway *gateway)
 }
 
 /* What fails here is tried again at the next call. */
-static void look_up(struct daemon *daemon)
+static void look_up(struct gateway *gateway)
 {
-	struct gateway *gateway = &daemon->gateway;
 	struct gateway_lookup *lookup;
 
-	if (!is_set(daemon) || gateway->lookup || (!has_changed(gateway) && gateway->looked_up))
+	if (!is_set(gateway->context) || gateway->lookup ||
+	    (!has_changed(gateway) && gateway->looked_up))
 		return;
 	gateway->looked_up = false;
 	if (!gateway->worker)
-		gateway->worker = worker_open(daemon->loop);
+		gateway->worker = worker_open(gateway->context->loop);
 	lookup = gateway->worker ? calloc(1, sizeof(*lookup)) : NULL;
 	if (!lookup)
 		return;
 	lookup->job = (struct job){.run = run_lookup, .done = lookup_done};
-	lookup->daemon = daemon;
-	lookup->network = address_network_new(daemon->config);
+	lookup->gateway = gateway;
+	lookup->network = address_network_new(gateway->context->config);
 	if (!lookup->network) {
 		free(lookup);
 		return;
@@ -114,40 +111,37 @@ static void look_up(struct daemon *daemon)
 
 /* ---- the peer's address --------------------------------------------------------------------- */
 
-static void announce(struct daemon *daemon)
+static void announce(struct gateway *gateway)
 {
-	struct gateway *gateway = &daemon->gateway;
 	const struct address_network *network = gateway->probe.network;
 	char ipv4[ADDRESS_TEXT_SIZE], link_local[ADDRESS_TEXT_SIZE];
-	json_t *message =
-		json_pack("{s:b, s:s, s:s, s:s, s:b}", "unreached", false, "gateway",
-			  daemon->config->gateway, "ipv4", address_ip_text(&network->ipv4, ipv4),
-			  "link_local", address_ip_text(&network->link_local, link_local), "reply",
-			  !gateway->peer_announced);
+	const struct peer_message message = {
+		.kind = PEER_ADDRESSES,
+		.addresses.gateway = gateway->context->config->gateway,
+		.addresses.ipv4 = address_ip_text(&network->ipv4, ipv4),
+		.addresses.link_local = address_ip_text(&network->link_local, link_local),
+		.addresses.wants_reply = !gateway->peer_announced,
+	};
 
-	gateway->announced = message && json_message_send(daemon->cluster, COMPARISON_MARK, message,
-							  CLUSTER_MESSAGE_SIZE) == 0;
-	json_decref(message);
+	gateway->announced = peer_message_send(gateway->context->cluster, &message) == 0;
 }
 
-static struct address_ip announced_ip(const json_t *message, const char *key, int family)
+static struct address_ip announced_ip(const char *text, int family)
 {
-	const struct address_ip ip = address_ip_parse(field_text(message, key));
+	const struct address_ip ip = address_ip_parse(text);
 
 	return ip.family == family ? ip : (struct address_ip){0};
 }
 
-void gateway_take(struct daemon *daemon, uint32_t sender, const json_t *message)
+void gateway_receive(struct gateway *gateway, uint32_t sender, const struct peer_addresses *peer)
 {
-	struct gateway *gateway = &daemon->gateway;
-
-	if (!probes_peer(daemon) || sender == daemon->settings.nodeid ||
-	    !field_is(message, "gateway", daemon->config->gateway))
+	if (!probes_peer(gateway->context) || sender == gateway->context->settings.nodeid ||
+	    strcmp(peer->gateway, gateway->context->config->gateway) != 0)
 		return;
-	gateway_probe_set_peer(&gateway->probe, announced_ip(message, "ipv4", AF_INET),
-			       announced_ip(message, "link_local", AF_INET6));
+	gateway_probe_set_peer(&gateway->probe, announced_ip(peer->ipv4, AF_INET),
+			       announced_ip(peer->link_local, AF_INET6));
 	gateway->peer_announced = true;
-	if (field_true(message, "reply"))
+	if (peer->wants_reply)
 		gateway->announced = false;
 }
 
@@ -157,12 +151,11 @@ static void forget_peer(struct gateway *gateway)
 	gateway->peer_announced = gateway->announced = false;
 }
 
-void gateway_follow(struct daemon *daemon, const struct core_status *status)
+void gateway_follow(struct gateway *gateway, const struct core_status *status)
 {
-	struct gateway *gateway = &daemon->gateway;
 	const struct core_node_status *peer;
 
-	if (!probes_peer(daemon)) {
+	if (!probes_peer(gateway->context)) {
 		forget_peer(gateway);
 		return;
 	}
@@ -174,16 +167,15 @@ void gateway_follow(struct daemon *daemon, const struct core_status *status)
 	gateway->peer_present = peer->present;
 	gateway->peer_alive = peer->present && !peer->quiet && !peer->silent;
 	if (!gateway->announced && gateway->probe.network && status->connected && peer->present &&
-	    peer->heard && status->protocol >= COMPARISON_PROTOCOL)
-		announce(daemon);
+	    peer->heard && status->protocol >= PEER_PROTOCOL)
+		announce(gateway);
 }
 
 /* ---- results -------------------------------------------------------------------------------- */
 
-static void log_peer(struct daemon *daemon)
+static void log_peer(struct gateway *gateway)
 {
-	const struct core_settings *settings = &daemon->settings;
-	struct gateway *gateway = &daemon->gateway;
+	const struct core_settings *settings = &gateway->context->settings;
 	const struct gateway_probe *probe = &gateway->probe;
 	const char *peer = settings->nodes[settings->nodes[0].nodeid == settings->nodeid].name;
 	char ip[ADDRESS_TEXT_SIZE], text[400];
@@ -195,7 +187,7 @@ static void log_peer(struct daemon *daemon)
 	if (probe->peer == GATEWAY_ANSWERS) {
 		snprintf(text, sizeof(text), "%s answers probes at %s on the gateway's network",
 			 peer, ip);
-		records_note(daemon, REASON_INFO, "PEER_PROBE_OK", NULL, text, NULL);
+		records_note(gateway->context, REASON_INFO, "PEER_PROBE_OK", NULL, text, NULL);
 		return;
 	}
 	snprintf(text, sizeof(text),
@@ -203,31 +195,28 @@ static void log_peer(struct daemon *daemon)
 		 "speed up fencing. Check its link, and check the switch for port isolation or "
 		 "proxy ARP",
 		 peer, ip, probe->network->name);
-	records_note(daemon, REASON_WARNING, "PEER_PROBE_FAILED", NULL, text, NULL);
+	records_note(gateway->context, REASON_WARNING, "PEER_PROBE_FAILED", NULL, text, NULL);
 }
 
-static void report(struct daemon *daemon)
+static void report(struct gateway *gateway)
 {
-	struct gateway *gateway = &daemon->gateway;
 	struct core_event event = {.type = CORE_GATEWAY};
 
-	log_peer(daemon);
+	log_peer(gateway);
 	if (gateway->probe.gateway == gateway->reported)
 		return;
 	gateway->reported = gateway->probe.gateway;
 	event.gateway.reached = gateway->reported == GATEWAY_ANSWERS;
-	daemon_step(daemon, &event, NULL);
+	context_step(gateway->context, &event, NULL);
 }
 
-void gateway_tick(struct daemon *daemon)
+void gateway_tick(struct gateway *gateway)
 {
-	struct gateway *gateway = &daemon->gateway;
-
-	if (!is_set(daemon) || gateway->sampled)
+	if (!is_set(gateway->context) || gateway->sampled)
 		return;
-	look_up(daemon);
+	look_up(gateway);
 	gateway_probe_tick(&gateway->probe, monotonic_ms(), gateway->peer_alive);
-	report(daemon);
+	report(gateway);
 }
 
 /* ---- rounds --------------------------------------------------------------------------------- */
@@ -235,43 +224,41 @@ void gateway_tick(struct daemon *daemon)
 /* The core learns that the gateway is back before it gets a result that rests on that. */
 static void on_sample(void *data)
 {
-	struct daemon *daemon = data;
-	struct gateway *gateway = &daemon->gateway;
+	struct gateway *gateway = data;
 
-	timer_arm(daemon->loop, QB_LOOP_HIGH, &gateway->round, GATEWAY_SAMPLE_MS, on_sample,
-		  daemon);
-	look_up(daemon);
+	timer_arm(gateway->context->loop, QB_LOOP_HIGH, &gateway->round, GATEWAY_SAMPLE_MS,
+		  on_sample, gateway);
+	look_up(gateway);
 	gateway_probe_sample(&gateway->probe, monotonic_ms());
-	report(daemon);
+	report(gateway);
 	if (gateway->sampled)
-		gateway->sampled(daemon);
+		gateway->sampled(gateway->sampled_data);
 }
 
-bool gateway_begin_round(struct daemon *daemon, void (*sampled)(struct daemon *daemon))
+bool gateway_begin_round(struct gateway *gateway, void (*sampled)(void *data), void *data)
 {
-	struct gateway *gateway = &daemon->gateway;
-
-	if (!probes_peer(daemon))
+	if (!probes_peer(gateway->context))
 		return false;
 	gateway->sampled = sampled;
-	look_up(daemon);
+	gateway->sampled_data = data;
+	look_up(gateway);
 	gateway_probe_begin(&gateway->probe, monotonic_ms());
-	timer_arm(daemon->loop, QB_LOOP_HIGH, &gateway->round, GATEWAY_SAMPLE_MS, on_sample,
-		  daemon);
+	timer_arm(gateway->context->loop, QB_LOOP_HIGH, &gateway->round, GATEWAY_SAMPLE_MS,
+		  on_sample, gateway);
 	return true;
 }
 
-bool gateway_result(struct daemon *daemon, enum core_probe *result)
+bool gateway_result(struct gateway *gateway, enum core_probe *result)
 {
 	*result = PROBE_UNKNOWN;
-	return !probes_peer(daemon) ||
-	       gateway_probe_result(&daemon->gateway.probe, monotonic_ms(), result);
+	return !probes_peer(gateway->context) ||
+	       gateway_probe_result(&gateway->probe, monotonic_ms(), result);
 }
 
-void gateway_end_round(struct daemon *daemon)
+void gateway_end_round(struct gateway *gateway)
 {
-	timer_disarm(daemon->loop, &daemon->gateway.round);
-	daemon->gateway.sampled = NULL;
+	timer_disarm(gateway->context->loop, &gateway->round);
+	gateway->sampled = NULL;
 }
 
 /* ---- reload and shutdown -------------------------------------------------------------------- */
@@ -286,11 +273,9 @@ static void forget_network(struct gateway *gateway)
 	gateway->subscribed = false;
 }
 
-void gateway_begin_again(struct daemon *daemon, const struct config *from)
+void gateway_reloaded(struct gateway *gateway, const struct config *from)
 {
-	struct gateway *gateway = &daemon->gateway;
-
-	if (strcmp(from->gateway, daemon->config->gateway) != 0)
+	if (strcmp(from->gateway, gateway->context->config->gateway) != 0)
 		forget_network(gateway);
 	gateway->reported = GATEWAY_UNKNOWN;
 	gateway->looked_up = false; /* the VIPs may have changed */
@@ -298,9 +283,9 @@ void gateway_begin_again(struct daemon *daemon, const struct config *from)
 		gateway->lookup->outdated = true;
 }
 
-void gateway_close(struct daemon *daemon)
+void gateway_close(struct gateway *gateway)
 {
-	gateway_end_round(daemon);
-	worker_close(daemon->gateway.worker, CLOSE_TIMEOUT_MS);
-	forget_network(&daemon->gateway);
+	gateway_end_round(gateway);
+	worker_close(gateway->worker, CLOSE_TIMEOUT_MS);
+	forget_network(gateway);
 }

@@ -6,24 +6,16 @@
  * An idle daemon does all this on the core's timer. No descriptor is polled: answers and the
  * kernel's reports wait in their sockets until the next tick.
  *
- * The nodes of a pair announce their addresses on that network to each other, in a message of
- * reach.h. It names no service, so daemons that do not know it ignore it:
- *
- *   {"unreached": false, "gateway": IP, "ipv4": IP | "", "link_local": IP | "", "reply": BOOL}
- *
- * "reply": the sender lacks the receiver's announcement.
+ * The nodes of a pair announce their addresses on that network to each other (PEER_ADDRESSES).
  */
 #ifndef ZCSMGR_GATEWAY_H
 #define ZCSMGR_GATEWAY_H
 
-#include <jansson.h>
-
+#include "context.h"
 #include "gateway_probe.h"
-#include "timer.h"
-
-struct daemon;
 
 struct gateway {
+	const struct context *context;
 	struct gateway_probe probe;
 	enum gateway_state reported; /* to the core */
 	enum gateway_state peer_logged;
@@ -40,24 +32,25 @@ struct gateway {
 	bool announced; /* this node's present addresses */
 
 	struct timer round;
-	void (*sampled)(struct daemon *daemon); /* NULL: no round is running */
+	void (*sampled)(void *data); /* NULL: no round is running */
+	void *sampled_data;
 };
 
 /* To be called about once a second, outside a step of the core. */
-void gateway_tick(struct daemon *daemon);
+void gateway_tick(struct gateway *gateway);
 /* To be called after each step. */
-void gateway_follow(struct daemon *daemon, const struct core_status *status);
-void gateway_take(struct daemon *daemon, uint32_t sender, const json_t *message);
+void gateway_follow(struct gateway *gateway, const struct core_status *status);
+void gateway_receive(struct gateway *gateway, uint32_t sender, const struct peer_addresses *peer);
 
 /* Probes gateway and peer until gateway_end_round(), and calls sampled() whenever the result may
    have changed. False: nothing is probed, for lack of `gateway` or two_node. */
-bool gateway_begin_round(struct daemon *daemon, void (*sampled)(struct daemon *daemon));
+bool gateway_begin_round(struct gateway *gateway, void (*sampled)(void *data), void *data);
 /* As gateway_probe_result(). */
-bool gateway_result(struct daemon *daemon, enum core_probe *result);
-void gateway_end_round(struct daemon *daemon);
+bool gateway_result(struct gateway *gateway, enum core_probe *result);
+void gateway_end_round(struct gateway *gateway);
 
 /* Call after a reload. */
-void gateway_begin_again(struct daemon *daemon, const struct config *from);
-void gateway_close(struct daemon *daemon);
+void gateway_reloaded(struct gateway *gateway, const struct config *from);
+void gateway_close(struct gateway *gateway);
 
 #endif

@@ -7,7 +7,6 @@
 #include <sys/param.h>
 
 #include "clocks.h"
-#include "daemon.h"
 
 enum {
 	PROBE_MS = 15 * 1000,
@@ -22,9 +21,9 @@ enum {
 
 /* Network queries to the kernel may block, so a probe runs in a thread. The thread uses none of the
  * daemon's state. */
-struct reach_question {
+struct reach_probe {
 	struct job job;
-	struct daemon *daemon;
+	struct reach *reach;
 	int service, resource; /* service CORE_NONE: the result is obsolete */
 	bool about_others;     /* probes other hosts, not the VIP */
 	struct address_config address;
@@ -35,14 +34,14 @@ struct reach_question {
 /* ---- on the standbys ------------------------------------------------------------------------ */
 
 /* Silence means nothing while the service is in transition, or an operator is working on it. */
-static bool is_served_elsewhere(const struct daemon *daemon, const struct core_status *status,
+static bool is_served_elsewhere(const struct reach *reach, const struct core_status *status,
 				unsigned index)
 {
 	const struct core_service_status *service = &status->services[index];
 
 	if (!status->settled || service->phase != PHASE_ACTIVE || service->maintenance ||
 	    service->until != 0 || service->stopped_by_operator ||
-	    daemon->carriers[index] != CARRIER_OK)
+	    reach->carriers->of[index] != CARRIER_OK)
 		return false;
 	for (unsigned i = 0; i < status->node_count; i++)
 		if (status->nodes[i].nodeid == service->holder)
@@ -51,80 +50,70 @@ static bool is_served_elsewhere(const struct daemon *daemon, const struct core_s
 	return false;
 }
 
-static void send_report(struct daemon *daemon, int service, int resource, bool unreached)
+static void send_report(struct reach *reach, int service, int resource, bool unreached)
 {
-	const struct service_config *config = &daemon->config->services[service];
+	const struct service_config *config = &reach->context->config->services[service];
+	const struct peer_vip vip = {config->name, config->resources[resource].name, unreached};
 
-	daemon->reach.of[service][resource].told = unreached;
-	comparison_send(daemon,
-			json_pack("{s:b, s:s, s:s}", "unreached", unreached, "service",
-				  config->name, "resource", config->resources[resource].name));
+	reach->of[service][resource].reported = unreached;
+	context_send(reach->context, (struct peer_message){PEER_VIP_REACH, .vip = vip});
 }
 
-static void take_answer(struct daemon *daemon, int service, int resource, bool answered)
+static void take_answer(struct reach *reach, int service, int resource, bool answered)
 {
-	struct reach_address *address = &daemon->reach.of[service][resource];
+	struct reach_address *address = &reach->of[service][resource];
 	uint64_t now_ms = monotonic_ms();
 
-	address->ask_ms = now_ms + (answered ? PROBE_MS : PROBE_SILENT_MS);
+	address->probe_ms = now_ms + (answered ? PROBE_MS : PROBE_SILENT_MS);
 	if (answered)
 		address->silent_ms = 0;
 	else if (address->silent_ms == 0)
 		address->silent_ms = now_ms;
-	if (answered ? address->told : now_ms >= address->silent_ms + LOST_MS)
-		send_report(daemon, service, resource, !answered);
+	if (answered ? address->reported : now_ms >= address->silent_ms + LOST_MS)
+		send_report(reach, service, resource, !answered);
 }
 
 /* ---- on the active node --------------------------------------------------------------------- */
 
-void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message)
+void reach_receive(struct reach *reach, uint32_t sender, const struct peer_vip *vip)
 {
-	const char *name = json_string_value(json_object_get(message, "resource"));
-	const char *service = json_string_value(json_object_get(message, "service"));
-	int index = service ? config_find_service(daemon->config, service) : CORE_NONE;
-	bool unreached = json_is_true(json_object_get(message, "unreached"));
+	int service = config_find_service(reach->context->config, vip->service);
+	int resource = context_find_resource(reach->context, service, vip->resource);
+	struct reach_address *address;
 
-	if (json_object_get(message, "gateway"))
-		gateway_take(daemon, sender, message);
-	for (unsigned i = 0; name && index >= 0; i++) {
-		const struct service_config *config = &daemon->config->services[index];
-		struct reach_address *address = &daemon->reach.of[index][i];
-
-		if (i >= config->resource_count)
-			return;
-		if (strcmp(config->resources[i].name, name) != 0)
-			continue;
-		/* If several nodes cannot reach the VIP, only one is named. */
-		if (unreached || address->asker == sender) {
-			address->unreached_ms = unreached ? monotonic_ms() + REPORT_VALID_MS : 0;
-			address->asker = sender;
-			address->ask_ms = 0;
-		}
+	if (resource == CORE_NONE)
+		return;
+	address = &reach->of[service][resource];
+	/* If several nodes cannot reach the VIP, only one is named. */
+	if (vip->unreachable || address->reporter == sender) {
+		address->unreached_ms = vip->unreachable ? monotonic_ms() + REPORT_VALID_MS : 0;
+		address->reporter = sender;
+		address->probe_ms = 0;
 	}
 }
 
-bool reach_is_lost(const struct daemon *daemon, int service, int resource, char *text, size_t size)
+bool reach_is_lost(const struct reach *reach, int service, int resource, char *text, size_t size)
 {
 	static const char hint[] = "Check the bridge, VLAN or uplink behind";
-	const struct reach_address *address = &daemon->reach.of[service][resource];
+	const struct reach_address *address = &reach->of[service][resource];
 	const struct address_config *config =
-		&daemon->config->services[service].resources[resource].address;
-	const char *asker = situation_node_name(&daemon->settings, address->asker);
+		&reach->context->config->services[service].resources[resource].address;
+	const char *reporter = situation_node_name(&reach->context->settings, address->reporter);
 	uint64_t now_ms = monotonic_ms();
 
 	if (address->alone_ms == 0)
 		return false;
-	if (asker && now_ms < address->unreached_ms)
+	if (reporter && now_ms < address->unreached_ms)
 		snprintf(text, size,
 			 "clients cannot reach the VIP: %s gets no answer from %s, and %s reaches "
 			 "no host on that network. %s %s",
-			 asker, config->ip, daemon->node, hint, config->interface);
+			 reporter, config->ip, reach->context->node, hint, config->interface);
 	else if (address->met && address->neighbours.count == 0 &&
 		 now_ms >= address->alone_ms + LOST_MS)
 		snprintf(text, size,
 			 "the gateway no longer answers %s, so clients beyond it cannot reach the "
 			 "VIP. %s %s, and the gateway",
-			 daemon->node, hint, config->interface);
+			 reach->context->node, hint, config->interface);
 	else
 		return false;
 	return true;
@@ -132,111 +121,108 @@ bool reach_is_lost(const struct daemon *daemon, int service, int resource, char 
 
 /* ---- probing -------------------------------------------------------------------------------- */
 
-static void run_question(struct job *job)
+static void run_probe(struct job *job)
 {
-	struct reach_question *question = (struct reach_question *)job;
+	struct reach_probe *probe = (struct reach_probe *)job;
 
-	question->answer = question->about_others
-				   ? address_reach_others(&question->address, &question->neighbours)
-				   : address_reach_answers(&question->address);
+	probe->answer = probe->about_others
+				? address_reach_others(&probe->address, &probe->neighbours)
+				: address_reach_answers(&probe->address);
 }
 
-static void take_neighbours(struct daemon *daemon, const struct reach_question *question)
+static void take_neighbours(struct reach *reach, const struct reach_probe *probe)
 {
-	struct reach_address *address = &daemon->reach.of[question->service][question->resource];
-	unsigned asked = question->neighbours.count;
+	struct reach_address *address = &reach->of[probe->service][probe->resource];
+	unsigned asked = probe->neighbours.count;
 	uint64_t now_ms = monotonic_ms();
 	/* Without a gateway, the neighbours were probed. If these are only the other nodes, their
 	 * own links may be down. */
-	bool alone = question->answer == 0 && (asked == 0 || asked >= daemon->settings.node_count);
+	bool alone =
+		probe->answer == 0 && (asked == 0 || asked >= reach->context->settings.node_count);
 
-	address->neighbours = question->neighbours;
-	address->met = address->met || question->answer == 1;
+	address->neighbours = probe->neighbours;
+	address->met = address->met || probe->answer == 1;
 	address->pause_ms = MIN(2 * address->pause_ms + FIRST_PAUSE_MS, PROBE_MS);
-	address->look_ms = now_ms + (question->answer < 0 ? 2 * address->pause_ms : NEIGHBOURS_MS);
-	address->ask_ms = now_ms + (alone ? PROBE_SILENT_MS : address->pause_ms);
+	address->hosts_ms = now_ms + (probe->answer < 0 ? 2 * address->pause_ms : NEIGHBOURS_MS);
+	address->probe_ms = now_ms + (alone ? PROBE_SILENT_MS : address->pause_ms);
 	if (!alone)
 		address->alone_ms = 0;
 	else if (address->alone_ms == 0)
 		address->alone_ms = now_ms;
 }
 
-static void question_done(struct job *job)
+static void probe_done(struct job *job)
 {
-	struct reach_question *question = (struct reach_question *)job;
-	struct daemon *daemon = question->daemon;
-	bool counts = !daemon->left && question->service != CORE_NONE;
+	struct reach_probe *probe = (struct reach_probe *)job;
+	struct reach *reach = probe->reach;
+	bool counts = !reach->context->left && probe->service != CORE_NONE;
 
-	daemon->reach.question = NULL;
-	if (counts && question->about_others)
-		take_neighbours(daemon, question);
+	reach->probe = NULL;
+	if (counts && probe->about_others)
+		take_neighbours(reach, probe);
 	else if (counts)
-		take_answer(daemon, question->service, question->resource, question->answer != 0);
-	free(question);
+		take_answer(reach, probe->service, probe->resource, probe->answer != 0);
+	free(probe);
 }
 
-static void start_probe(struct daemon *daemon, int service, int resource, bool about_others)
+static void start_probe(struct reach *reach, int service, int resource, bool about_others)
 {
-	struct reach *reach = &daemon->reach;
-	struct reach_question *question = calloc(1, sizeof(*question));
+	struct reach_probe *probe = calloc(1, sizeof(*probe));
 
 	if (!reach->worker)
-		reach->worker = worker_open(daemon->loop);
-	if (!question || !reach->worker) {
-		free(question);
+		reach->worker = worker_open(reach->context->loop);
+	if (!probe || !reach->worker) {
+		free(probe);
 		return;
 	}
-	question->job = (struct job){.run = run_question, .done = question_done};
-	question->daemon = daemon;
-	question->service = service;
-	question->resource = resource;
-	question->about_others = about_others;
-	question->address = daemon->config->services[service].resources[resource].address;
-	question->neighbours = reach->of[service][resource].neighbours;
-	reach->question = question;
-	worker_submit(reach->worker,
-		      &question->job); /* the only job, so the queue cannot be full */
+	probe->job = (struct job){.run = run_probe, .done = probe_done};
+	probe->reach = reach;
+	probe->service = service;
+	probe->resource = resource;
+	probe->about_others = about_others;
+	probe->address = reach->context->config->services[service].resources[resource].address;
+	probe->neighbours = reach->of[service][resource].neighbours;
+	reach->probe = probe;
+	worker_submit(reach->worker, &probe->job); /* the only job, so the queue cannot be full */
 }
 
-static void follow_vip(struct daemon *daemon, int service, int resource, bool elsewhere)
+static void follow_vip(struct reach *reach, int service, int resource, bool elsewhere)
 {
-	struct reach_address *address = &daemon->reach.of[service][resource];
+	struct reach_address *address = &reach->of[service][resource];
 	uint64_t now_ms = monotonic_ms();
 
 	if (!elsewhere)
 		address->silent_ms = 0;
-	if (!elsewhere && address->told)
-		send_report(daemon, service, resource, false);
-	if (!daemon->reach.question && now_ms >= address->ask_ms)
-		start_probe(daemon, service, resource, !elsewhere || now_ms >= address->look_ms);
+	if (!elsewhere && address->reported)
+		send_report(reach, service, resource, false);
+	if (!reach->probe && now_ms >= address->probe_ms)
+		start_probe(reach, service, resource, !elsewhere || now_ms >= address->hosts_ms);
 }
 
-void reach_follow(struct daemon *daemon, const struct core_status *status)
+void reach_follow(struct reach *reach, const struct core_status *status)
 {
 	for (unsigned i = 0; i < status->service_count; i++) {
-		const struct service_config *config = &daemon->config->services[i];
+		const struct service_config *config = &reach->context->config->services[i];
 
 		for (unsigned j = 0; j < config->resource_count; j++)
 			if (config->resources[j].type == RESOURCE_ADDRESS)
-				follow_vip(daemon, (int)i, (int)j,
-					   is_served_elsewhere(daemon, status, i) &&
+				follow_vip(reach, (int)i, (int)j,
+					   is_served_elsewhere(reach, status, i) &&
 						   !config->resources[j].address.by_node);
 	}
 }
 
 /* ---- reload and shutdown -------------------------------------------------------------------- */
 
-void reach_begin_again(struct daemon *daemon, const struct config *from)
+void reach_reloaded(struct reach *reach, const struct config *from)
 {
-	struct reach *reach = &daemon->reach;
-
 	for (unsigned i = 0; i < from->service_count; i++) /* indices have changed */
 		memset(reach->of[i], 0, from->services[i].resource_count * sizeof(reach->of[i][0]));
-	if (reach->question)
-		reach->question->service = CORE_NONE;
+	if (reach->probe)
+		reach->probe->service = CORE_NONE;
 }
 
-void reach_close(struct daemon *daemon)
+void reach_close(struct reach *reach)
 {
-	worker_close(daemon->reach.worker, CLOSE_TIMEOUT_MS);
+	worker_close(reach->worker, CLOSE_TIMEOUT_MS);
 }

@@ -9,55 +9,43 @@
  * gateway by itself. The result becomes a warning about the VIP in the status of all nodes. It
  * triggers no action. A standby cannot probe the VIP of another site, so there only the lost
  * gateway is detected.
- *
- * The messages use the channel of comparison.h:
- *
- *   {"unreached": true | false, "service": NAME, "resource": NAME}
- *
- * Messages with "gateway" are passed on to gateway.c.
  */
 #ifndef ZCSMGR_REACH_H
 #define ZCSMGR_REACH_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
 #include "address_reach.h"
-#include "config.h"
-#include "core.h"
-
-struct daemon;
+#include "carriers.h"
 
 struct reach {
-	struct worker *worker;		 /* NULL until the first probe */
-	struct reach_question *question; /* in progress, or NULL */
+	const struct context *context;
+	const struct carriers *carriers;
+	struct worker *worker;	   /* NULL until the first probe */
+	struct reach_probe *probe; /* in progress, or NULL */
 	struct reach_address {
-		uint64_t ask_ms; /* time of the next probe */
+		uint64_t probe_ms; /* time of the next probe */
 		/* Probes of the VIP while it runs on another node. */
 		uint64_t silent_ms; /* unanswered since; 0: it answers */
-		bool told;	    /* reported as unreachable */
+		bool reported;	    /* reported as unreachable */
 		/* Probes of the gateway or other hosts. */
-		uint64_t look_ms;  /* time of the next one while the service is elsewhere */
+		uint64_t hosts_ms; /* time of the next one while the service is elsewhere */
 		uint32_t pause_ms; /* between two of them; short at first */
 		uint64_t alone_ms; /* no host reachable since; 0: one is */
 		bool met;	   /* a host has answered at least once */
 		struct address_neighbours neighbours;
 		/* Reports from other nodes about this node's VIP. */
 		uint64_t unreached_ms; /* counts as unreachable until this time */
-		uint32_t asker;
+		uint32_t reporter;
 	} of[CONFIG_SERVICES][CONFIG_RESOURCES];
 };
 
 /* Call after any change, and at least once a second. */
-void reach_follow(struct daemon *daemon, const struct core_status *status);
-void reach_take(struct daemon *daemon, uint32_t sender, const json_t *message);
+void reach_follow(struct reach *reach, const struct core_status *status);
+void reach_receive(struct reach *reach, uint32_t sender, const struct peer_vip *vip);
 /* Whether clients cannot reach this VIP on this node. If so, text has the evidence and what to
  * check. */
-bool reach_is_lost(const struct daemon *daemon, int service, int resource, char *text, size_t size);
+bool reach_is_lost(const struct reach *reach, int service, int resource, char *text, size_t size);
 /* Call after a reload. */
-void reach_begin_again(struct daemon *daemon, const struct config *from);
-void reach_close(struct daemon *daemon);
+void reach_reloaded(struct reach *reach, const struct config *from);
+void reach_close(struct reach *reach);
 
 #endif

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Answers requests of the control socket, or passes them on to the core. */
-#include "daemon.h"
+#include "commands.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -11,9 +10,9 @@
 #include "control.h"
 #include "names.h"
 #include "readiness.h"
+#include "records.h"
 #include "status_json.h"
 #include "text.h"
-#include "troubles.h"
 
 #define OWN_REQUEST UINT64_MAX /* not the id of any client */
 
@@ -21,10 +20,11 @@
 
 static json_t *get_status(void *data, bool steady)
 {
+	const struct commands *commands = data;
 	struct situation situation;
 	struct troubles troubles;
 
-	troubles_situation(data, &situation, &troubles);
+	overview_with_troubles(commands->overview, &situation, &troubles);
 	situation.steady = steady;
 	return status_json_build(&situation);
 }
@@ -32,9 +32,9 @@ static json_t *get_status(void *data, bool steady)
 static json_t *get_history(void *data, const char *service, unsigned limit, size_t size,
 			   const char **older)
 {
-	const struct daemon *daemon = data;
+	const struct commands *commands = data;
 
-	return journal_history(daemon->journal, service, limit, size, older);
+	return journal_history(commands->context->journal, service, limit, size, older);
 }
 
 /* ---- commands ------------------------------------------------------------------------------- */
@@ -119,7 +119,7 @@ static int find_disk(const struct config *config, const char *resource)
 static int resolve(void *data, const struct request *request, struct core_command *command,
 		   struct request_error *error)
 {
-	const struct daemon *daemon = data;
+	const struct commands *commands = data;
 
 	*command = (struct core_command){
 		.verb = request->core_verb,
@@ -131,38 +131,39 @@ static int resolve(void *data, const struct request *request, struct core_comman
 		.seen = request->seen,
 	};
 	if (request->service[0])
-		command->service = config_find_service(daemon->config, request->service);
+		command->service = config_find_service(commands->context->config, request->service);
 	if (request->service[0] && command->service == CORE_NONE)
 		return refuse(error, "UNKNOWN_SERVICE",
 			      "unknown service %s. `zcsmgr status` lists the services",
 			      request->service);
-	if (request->kind >= REQUEST_ACT && !daemon->core)
+	if (request->kind >= REQUEST_ACT && !commands->context->core)
 		return refuse(error, "NOT_READY", "%s",
-			      daemon->membership.problem[0]
-				      ? daemon->membership.problem
+			      commands->membership->problem[0]
+				      ? commands->membership->problem
 				      : "this node has not connected to Corosync yet. Run: "
 					"systemctl start corosync");
 	if (request->until[0]) {
-		command->until = find_until(&daemon->config->services[command->service],
+		command->until = find_until(&commands->context->config->services[command->service],
 					    request->until, error);
 		if (command->until == 0)
 			return -1;
 	}
 	if (request->kind == REQUEST_ACT && request->resource[0]) {
-		command->resource = find_resource(&daemon->config->services[command->service],
-						  request->resource, error);
+		command->resource =
+			find_resource(&commands->context->config->services[command->service],
+				      request->resource, error);
 		if (command->resource == CORE_NONE)
 			return -1;
 	}
 	if (request->kind == REQUEST_FENCE_PEER)
-		command->service = find_disk(daemon->config, request->resource);
+		command->service = find_disk(commands->context->config, request->resource);
 	if (request->kind == REQUEST_FENCE_PEER && command->service == CORE_NONE)
 		return refuse(error, "UNKNOWN_RESOURCE",
 			      "DRBD resource %s is not the first resource of any service",
 			      request->resource);
-	for (unsigned i = 0; request->node[0] && i < daemon->settings.node_count; i++)
-		if (strcmp(daemon->settings.nodes[i].name, request->node) == 0)
-			command->nodeid = daemon->settings.nodes[i].nodeid;
+	for (unsigned i = 0; request->node[0] && i < commands->context->settings.node_count; i++)
+		if (strcmp(commands->context->settings.nodes[i].name, request->node) == 0)
+			command->nodeid = commands->context->settings.nodes[i].nodeid;
 	if (request->node[0] && command->nodeid == 0)
 		return refuse(error, "UNKNOWN_NODE",
 			      "unknown node %s: not in Corosync's node list. `zcsmgr status` lists "
@@ -172,54 +173,56 @@ static int resolve(void *data, const struct request *request, struct core_comman
 }
 
 /* False: the command was refused, because it would stop a service that cannot start elsewhere. */
-static bool admit(struct daemon *daemon, struct core_command *command)
+static bool admit(struct commands *commands, struct core_command *command)
 {
 	char sentence[1024], text[sizeof(sentence) + 32];
 	struct core_status status;
 	struct situation situation;
 	enum reason_code code;
 
-	daemon_situation(daemon, &situation);
-	core_status(daemon->core, situation.now_ms, &status);
+	overview_situation(commands->overview, &situation);
+	core_status(commands->context->core, situation.now_ms, &status);
 	code = readiness_refusal(&situation, &status, command, sentence, sizeof(sentence));
 	if (code == REASON_NONE)
 		return true;
-	console_reply(daemon->console, command->request, CORE_REFUSED, names_reason_code(code),
-		      sentence);
+	console_reply(commands->context->console, command->request, CORE_REFUSED,
+		      names_reason_code(code), sentence);
 	snprintf(text, sizeof(text), "command refused: %s", sentence);
-	records_note(daemon, REASON_INFO, "ANSWERED", NULL, text, NULL);
+	records_note(commands->context, REASON_INFO, "ANSWERED", NULL, text, NULL);
 	return false;
 }
 
-static void run_command(struct daemon *daemon, const struct core_command *command, const char *who,
-			const char *what)
+static void run_command(struct commands *commands, const struct core_command *command,
+			const char *who, const char *what)
 {
 	struct core_event event = {.type = CORE_COMMAND, .command = *command};
 	char text[512];
 
 	snprintf(text, sizeof(text), "`zcsmgr %s` requested by %s", what, who);
-	records_note(daemon, REASON_NOTICE, "COMMAND",
+	records_note(commands->context, REASON_NOTICE, "COMMAND",
 		     command->service == CORE_NONE
 			     ? NULL
-			     : daemon->config->services[command->service].name,
+			     : commands->context->config->services[command->service].name,
 		     text, NULL);
-	if (admit(daemon, &event.command))
-		daemon_step(daemon, &event, NULL);
+	if (admit(commands, &event.command))
+		context_step(commands->context, &event, NULL);
 }
 
-static void examine(struct daemon *daemon, const struct core_command *command)
+static void examine(struct commands *commands, const struct core_command *command)
 {
 	struct core_reply reply = {.request = command->request, .result = CORE_REFUSED};
 	struct core_generations seen;
 
-	if (core_may_discard(daemon->core, command->service, command->nodeid, &seen, &reply.reason))
-		losses_ask(daemon, command, &seen);
+	if (core_may_discard(commands->context->core, command->service, command->nodeid, &seen,
+			     &reply.reason))
+		losses_ask(commands->losses, command, &seen);
 	else
-		records_reply(daemon, &reply);
+		records_reply(commands->context, &reply);
 }
 
 /* DRBD has started its fence-peer handler, which asks for the state of a lost peer. */
-static void ask_fence_peer(struct daemon *daemon, const struct core_command *command, int peer)
+static void ask_fence_peer(const struct context *context, const struct core_command *command,
+			   int peer)
 {
 	struct core_event event = {.type = CORE_FENCE_PEER};
 
@@ -227,23 +230,24 @@ static void ask_fence_peer(struct daemon *daemon, const struct core_command *com
 	event.fence_peer.id = command->request;
 	event.fence_peer.peer = peer;
 	event.fence_peer.deadline_ms = monotonic_ms() + CONTROL_FENCE_PEER_MS;
-	daemon_step(daemon, &event, NULL);
+	context_step(context, &event, NULL);
 }
 
 static void act(void *data, const struct request *request, const struct core_command *command,
 		const char *who)
 {
+	struct commands *commands = data;
 	char what[256];
 
 	if (request->kind == REQUEST_EXAMINE) {
-		examine(data, command);
+		examine(commands, command);
 	} else if (request->kind == REQUEST_COMPARE) {
-		comparison_ask(data, command->request);
+		comparison_ask(commands->comparison, command->request);
 	} else if (request->kind == REQUEST_FENCE_PEER) {
-		ask_fence_peer(data, command, request->peer);
+		ask_fence_peer(commands->context, command, request->peer);
 	} else {
 		request_describe(request, what, sizeof(what));
-		run_command(data, command, who, what);
+		run_command(commands, command, who, what);
 	}
 }
 
@@ -254,10 +258,10 @@ const struct console_backend commands_backend = {
 	.act = act,
 };
 
-void commands_reload(struct daemon *daemon)
+void commands_reload(struct commands *commands)
 {
 	struct core_command command = {
 		.request = OWN_REQUEST, .verb = CORE_VERB_RELOAD, .service = CORE_NONE};
 
-	run_command(daemon, &command, "SIGHUP", "reload");
+	run_command(commands, &command, "SIGHUP", "reload");
 }

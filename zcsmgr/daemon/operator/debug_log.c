@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "daemon.h"
 #include "digest.h"
 #include "explain.h"
 #include "field.h"
@@ -22,9 +21,9 @@ struct name {
 	char text[2 * CONFIG_NAME_SIZE + 2];
 };
 
-static struct name node_name(const struct daemon *daemon, uint32_t nodeid)
+static struct name node_name(const struct context *context, uint32_t nodeid)
 {
-	const char *known = situation_node_name(&daemon->settings, nodeid);
+	const char *known = situation_node_name(&context->settings, nodeid);
 	struct name name;
 
 	if (known)
@@ -35,22 +34,22 @@ static struct name node_name(const struct daemon *daemon, uint32_t nodeid)
 }
 
 /* A reload may have removed the service since the event was queued. */
-static const char *service_name(const struct daemon *daemon, int service)
+static const char *service_name(const struct context *context, int service)
 {
-	if (service < 0 || (unsigned)service >= daemon->config->service_count)
+	if (service < 0 || (unsigned)service >= context->config->service_count)
 		return "(removed)";
-	return daemon->config->services[service].name;
+	return context->config->services[service].name;
 }
 
 /* "zimbra: filesystem" */
-static struct name resource_name(const struct daemon *daemon, int service, int resource)
+static struct name resource_name(const struct context *context, int service, int resource)
 {
-	const struct config *config = daemon->config;
+	const struct config *config = context->config;
 	bool known = service >= 0 && (unsigned)service < config->service_count && resource >= 0 &&
 		     (unsigned)resource < config->services[service].resource_count;
 	struct name name;
 
-	snprintf(name.text, sizeof(name.text), "%s: %s", service_name(daemon, service),
+	snprintf(name.text, sizeof(name.text), "%s: %s", service_name(context, service),
 		 known ? config->services[service].resources[resource].name : "(removed)");
 	return name;
 }
@@ -62,7 +61,7 @@ static uint64_t digest_text(uint64_t digest, const char *text)
 
 /* ---- events --------------------------------------------------------------------------------- */
 
-static void log_members(const struct daemon *daemon, const struct core_event *event)
+static void log_members(const struct context *context, const struct core_event *event)
 {
 	static const char *const causes[] = {
 		[CORE_LEAVE] = "clean exit",
@@ -73,36 +72,37 @@ static void log_members(const struct daemon *daemon, const struct core_event *ev
 
 	for (unsigned i = 0; i < event->members.member_count; i++)
 		text_join(list, sizeof(list), ", ", "%s",
-			  node_name(daemon, event->members.members[i].nodeid).text);
+			  node_name(context, event->members.members[i].nodeid).text);
 	for (unsigned i = 0; i < event->members.joined_count; i++)
 		text_append(list, sizeof(list), "; %s joined",
-			    node_name(daemon, event->members.joined[i].nodeid).text);
+			    node_name(context, event->members.joined[i].nodeid).text);
 	for (unsigned i = 0; i < event->members.left_count; i++)
 		text_append(list, sizeof(list), "; %s left (%s)",
-			    node_name(daemon, event->members.left[i].nodeid).text,
+			    node_name(context, event->members.left[i].nodeid).text,
 			    causes[event->members.left[i].reason]);
 	log_debug("event: process group: %s", list);
 }
 
-static void log_ring(const struct daemon *daemon, const struct core_event *event)
+static void log_ring(const struct context *context, const struct core_event *event)
 {
 	char list[QB_LOG_MAX_LEN] = "";
 
 	for (unsigned i = 0; i < event->ring.nodeid_count; i++)
 		text_join(list, sizeof(list), ", ", "%s",
-			  node_name(daemon, event->ring.nodeids[i]).text);
+			  node_name(context, event->ring.nodeids[i]).text);
 	log_debug("event: ring %" PRIu32 ".%" PRIx64 ": %s", event->ring.ring.nodeid,
 		  event->ring.ring.seq, list);
 }
 
 /* Without the percentage of a resync, which would repeat the line a hundred times. */
-static void log_replica(struct daemon *daemon, const struct core_event *event, bool always)
+static void log_replica(struct debug_log *debug, const struct core_event *event, bool always)
 {
 	const struct storage *storage = &event->storage.storage;
-	uint64_t *logged = &daemon->debug_log.replica[event->storage.service], digest;
+	uint64_t *logged = &debug->replica[event->storage.service], digest;
 	char line[256];
 
-	snprintf(line, sizeof(line), "%s: replica ", service_name(daemon, event->storage.service));
+	snprintf(line, sizeof(line), "%s: replica ",
+		 service_name(debug->context, event->storage.service));
 	if (!storage->known || !storage->configured)
 		text_append(line, sizeof(line), "%s", storage->known ? "down" : "unknown");
 	else
@@ -118,7 +118,7 @@ static void log_replica(struct daemon *daemon, const struct core_event *event, b
 	*logged = digest;
 }
 
-static void log_fence_result(const struct daemon *daemon, const struct core_event *event)
+static void log_fence_result(const struct context *context, const struct core_event *event)
 {
 	static const char *const probes[] = {
 		[PROBE_UNKNOWN] = "",
@@ -128,12 +128,12 @@ static void log_fence_result(const struct daemon *daemon, const struct core_even
 	};
 
 	log_debug("event: %s: fence call %" PRIu64 " ended: %s%s%s",
-		  node_name(daemon, event->fence.nodeid).text, event->fence.id,
+		  node_name(context, event->fence.nodeid).text, event->fence.id,
 		  event->fence.ok ? "ok" : "failed", event->fence.off ? ", power is off" : "",
 		  probes[event->fence.probe]);
 }
 
-static void log_command(const struct daemon *daemon, const struct core_command *command)
+static void log_command(const struct context *context, const struct core_command *command)
 {
 	char line[256];
 
@@ -141,9 +141,9 @@ static void log_command(const struct daemon *daemon, const struct core_command *
 	if (command->verb == CORE_VERB_MAINTENANCE)
 		text_append(line, sizeof(line), " %s", command->on ? "on" : "off");
 	if (command->service != CORE_NONE)
-		text_append(line, sizeof(line), " %s", service_name(daemon, command->service));
+		text_append(line, sizeof(line), " %s", service_name(context, command->service));
 	if (command->nodeid != 0)
-		text_append(line, sizeof(line), " %s", node_name(daemon, command->nodeid).text);
+		text_append(line, sizeof(line), " %s", node_name(context, command->nodeid).text);
 	if (command->until != 0)
 		text_append(line, sizeof(line), " up to resource %u", command->until);
 	log_debug("event: command: %s%s%s", line, command->force ? " --force" : "",
@@ -151,18 +151,18 @@ static void log_command(const struct daemon *daemon, const struct core_command *
 }
 
 /* If a self-fence fails, the core keeps asking for it. */
-static bool begins_self_fence(const struct daemon *daemon)
+static bool begins_self_fence(const struct debug_log *debug)
 {
-	return daemon->update.reset && !daemon->self_fencing.again.handle;
+	return debug->update->reset && !debug->self_fencing->again.handle;
 }
 
-static bool has_effect(const struct daemon *daemon)
+static bool has_effect(const struct debug_log *debug)
 {
-	const struct core_update *update = &daemon->update;
+	const struct core_update *update = debug->update;
 
 	return update->record_count > 0 || update->cancel_count > 0 ||
 	       update->operation_count > 0 || update->fence_count > 0 || update->answer_count > 0 ||
-	       update->stage || update->switched || update->left || begins_self_fence(daemon);
+	       update->stage || update->switched || update->left || begins_self_fence(debug);
 }
 
 static bool is_routine(const struct core_event *event)
@@ -172,11 +172,11 @@ static bool is_routine(const struct core_event *event)
 	       (event->type == CORE_STORED && event->stored.ok);
 }
 
-void debug_log_event(struct daemon *daemon, const struct core_event *event)
+void debug_log_event(struct debug_log *debug, const struct core_event *event)
 {
-	const struct occasion *occasion = &daemon->occasion;
+	const struct step_cause *cause = debug->cause;
 
-	if (!daemon->debug_log.on || (is_routine(event) && !has_effect(daemon)))
+	if (!debug->on || (is_routine(event) && !has_effect(debug)))
 		return;
 	switch (event->type) {
 	case CORE_TICK:
@@ -189,10 +189,10 @@ void debug_log_event(struct daemon *daemon, const struct core_event *event)
 		log_debug("event: disconnected from Corosync");
 		break;
 	case CORE_MEMBERS:
-		log_members(daemon, event);
+		log_members(debug->context, event);
 		break;
 	case CORE_RING:
-		log_ring(daemon, event);
+		log_ring(debug->context, event);
 		break;
 	case CORE_QUORUM:
 		log_debug("event: ring %" PRIu32 ".%" PRIx64 " is %s", event->quorum.ring.nodeid,
@@ -200,29 +200,31 @@ void debug_log_event(struct daemon *daemon, const struct core_event *event)
 			  event->quorum.quorate ? "quorate" : "not quorate");
 		break;
 	case CORE_MESSAGE:
-		log_debug("event: message from %s", node_name(daemon, event->message.nodeid).text);
+		log_debug("event: message from %s",
+			  node_name(debug->context, event->message.nodeid).text);
 		break;
 	case CORE_OPERATION:
 		log_debug("event: %s operation %" PRIu64 " ended: %s",
-			  resource_name(daemon, occasion->service, occasion->resource).text,
+			  resource_name(debug->context, cause->service, cause->resource).text,
 			  event->operation.id, names_outcome(event->operation.outcome));
 		break;
 	case CORE_WATCH:
 		log_debug("event: %s monitor: %s",
-			  resource_name(daemon, event->watch.service, event->watch.resource).text,
+			  resource_name(debug->context, event->watch.service, event->watch.resource)
+				  .text,
 			  names_verdict(event->watch.verdict));
 		break;
 	case CORE_STORAGE:
-		log_replica(daemon, event, has_effect(daemon));
+		log_replica(debug, event, has_effect(debug));
 		break;
 	case CORE_CARRIER:
 		log_debug("event: %s: the VIP's interface has %s carrier",
-			  service_name(daemon, event->carrier.service),
+			  service_name(debug->context, event->carrier.service),
 			  event->carrier.ok ? "a" : "no");
 		break;
 	case CORE_NEEDS:
 		log_debug("event: %s: first needed unit that is not active: %u (0: none)",
-			  service_name(daemon, event->needs.service), event->needs.unmet);
+			  service_name(debug->context, event->needs.service), event->needs.unmet);
 		break;
 	case CORE_GATEWAY:
 		log_debug("event: gateway %s",
@@ -232,20 +234,21 @@ void debug_log_event(struct daemon *daemon, const struct core_event *event)
 		log_debug("event: this node was paused");
 		break;
 	case CORE_FENCE:
-		log_fence_result(daemon, event);
+		log_fence_result(debug->context, event);
 		break;
 	case CORE_STORED:
 		log_debug("event: state file %s", event->stored.ok ? "written" : "not written");
 		break;
 	case CORE_COMMAND:
-		log_command(daemon, &event->command);
+		log_command(debug->context, &event->command);
 		break;
 	case CORE_WATCHDOG:
 		log_debug("event: watchdog %s", event->watchdog.timeout_ms ? "armed" : "not armed");
 		break;
 	case CORE_FENCE_PEER:
 		log_debug("event: %s: DRBD fence-peer request %" PRIu64,
-			  service_name(daemon, event->fence_peer.service), event->fence_peer.id);
+			  service_name(debug->context, event->fence_peer.service),
+			  event->fence_peer.id);
 		break;
 	case CORE_STAGED:
 		log_debug("event: new configuration %s", event->staged.ok ? "read" : "rejected");
@@ -262,27 +265,27 @@ void debug_log_event(struct daemon *daemon, const struct core_event *event)
 /* ---- decisions and actions ------------------------------------------------------------------ */
 
 /* The event log has these too, but it leaves out repeats, and the daemon's log has no codes. */
-static void log_decisions(const struct daemon *daemon)
+static void log_decisions(const struct debug_log *debug)
 {
-	const struct core_update *update = &daemon->update;
+	const struct core_update *update = debug->update;
 	struct situation situation;
 	char text[QB_LOG_MAX_LEN];
 
-	daemon_situation(daemon, &situation);
+	overview_situation(debug->overview, &situation);
 	for (unsigned i = 0; i < update->record_count; i++) {
 		situation_sentence(&situation, &update->records[i], text, sizeof(text));
 		log_debug("decision: %s: %s", names_reason_code(update->records[i].code), text);
 	}
 }
 
-static void log_operation(const struct daemon *daemon, const struct core_operation *operation)
+static void log_operation(const struct context *context, const struct core_operation *operation)
 {
 	log_debug("action: %s %s (operation %" PRIu64 ", timeout %" PRIu32 " ms)",
-		  resource_name(daemon, operation->service, operation->resource).text,
+		  resource_name(context, operation->service, operation->resource).text,
 		  names_operation(operation->operation), operation->id, operation->timeout_ms);
 }
 
-static void log_fence_call(const struct daemon *daemon, const struct core_fence *fence)
+static void log_fence_call(const struct context *context, const struct core_fence *fence)
 {
 	static const char *const actions[] = {
 		[FENCE_ASK] = "power status",
@@ -290,31 +293,31 @@ static void log_fence_call(const struct daemon *daemon, const struct core_fence 
 		[FENCE_ON] = "power on",
 	};
 
-	log_debug("action: %s: %s (fence call %" PRIu64 ")", node_name(daemon, fence->nodeid).text,
+	log_debug("action: %s: %s (fence call %" PRIu64 ")", node_name(context, fence->nodeid).text,
 		  actions[fence->action], fence->id);
 }
 
-void debug_log_update(const struct daemon *daemon)
+void debug_log_update(const struct debug_log *debug)
 {
-	const struct core_update *update = &daemon->update;
+	const struct core_update *update = debug->update;
 
-	if (!daemon->debug_log.on)
+	if (!debug->on)
 		return;
-	log_decisions(daemon);
+	log_decisions(debug);
 	if (update->switched)
 		log_debug("action: apply the new configuration");
 	for (unsigned i = 0; i < update->cancel_count; i++)
 		log_debug("action: cancel operation or fence call %" PRIu64, update->cancels[i]);
 	for (unsigned i = 0; i < update->operation_count; i++)
-		log_operation(daemon, &update->operations[i]);
+		log_operation(debug->context, &update->operations[i]);
 	for (unsigned i = 0; i < update->fence_count; i++)
-		log_fence_call(daemon, &update->fences[i]);
+		log_fence_call(debug->context, &update->fences[i]);
 	if (update->stage)
 		log_debug("action: read the configuration file");
 	for (unsigned i = 0; i < update->answer_count; i++)
 		log_debug("action: return %d to DRBD fence-peer request %" PRIu64,
 			  (int)update->answers[i].answer, update->answers[i].id);
-	if (begins_self_fence(daemon))
+	if (begins_self_fence(debug))
 		log_debug("action: self-fence");
 	if (update->left)
 		log_debug("action: exit");
@@ -350,42 +353,44 @@ static void log_why(const json_t *lines, const char *service)
 	}
 }
 
-static void log_changed_whys(struct daemon *daemon)
+static void log_changed_whys(struct debug_log *debug)
 {
 	json_auto_t *steady = NULL, *lines = NULL;
 	struct situation situation;
 	struct core_status status;
 
-	daemon_situation(daemon, &situation);
-	core_status(daemon->core, situation.now_ms, &status);
+	overview_situation(debug->overview, &situation);
+	core_status(debug->context->core, situation.now_ms, &status);
 	situation.steady = true;
 	steady = explain(&situation, &status);
 	situation.steady = false;
 	for (unsigned i = 0; i < status.service_count; i++) {
-		const char *service = daemon->config->services[i].name;
+		const char *service = debug->context->config->services[i].name;
 		uint64_t digest = digest_why(steady, service, status.services[i].failures);
 
-		if (digest == daemon->debug_log.why[i])
+		if (digest == debug->why[i])
 			continue;
-		daemon->debug_log.why[i] = digest;
+		debug->why[i] = digest;
 		if (!lines)
 			lines = explain(&situation, &status);
 		log_why(lines, service);
 	}
 }
 
-void debug_log_why(struct daemon *daemon)
+void debug_log_why(struct debug_log *debug)
 {
-	if (daemon->debug_log.on && daemon->core)
-		log_changed_whys(daemon);
+	if (debug->on && debug->context->core)
+		log_changed_whys(debug);
 }
 
 /* ---- the switch ----------------------------------------------------------------------------- */
 
-void debug_log_switch(struct daemon *daemon, bool on)
+void debug_log_switch(struct debug_log *debug, bool on)
 {
-	daemon->debug_log = (struct debug_log){.on = on};
+	debug->on = on;
+	memset(debug->why, 0, sizeof(debug->why));
+	memset(debug->replica, 0, sizeof(debug->replica));
 	qb_log(LOG_NOTICE, "debug log is %s; SIGUSR2 switches it %s", on ? "on" : "off",
 	       on ? "off" : "on");
-	debug_log_why(daemon);
+	debug_log_why(debug);
 }

@@ -9,15 +9,15 @@
 #ifndef ZCSMGR_DEBUG_LOG_H
 #define ZCSMGR_DEBUG_LOG_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "config.h"
-#include "core.h"
-
-struct daemon;
+#include "overview.h"
+#include "self_fencing.h"
 
 struct debug_log {
+	const struct context *context;
+	const struct overview *overview;
+	const struct self_fencing *self_fencing;
+	const struct core_update *update;
+	const struct step_cause *cause;
 	bool on;
 	/* Digests of what was last logged for each service, to log only changes. */
 	uint64_t why[CONFIG_SERVICES];
@@ -25,13 +25,13 @@ struct debug_log {
 };
 
 /* Switching it on also logs the current reasons of every service. */
-void debug_log_switch(struct daemon *daemon, bool on);
+void debug_log_switch(struct debug_log *debug, bool on);
 /* Call after core_step(): a routine event, such as a heartbeat, is logged only if it has led to an
    action or a decision. */
-void debug_log_event(struct daemon *daemon, const struct core_event *event);
-/* Logs daemon->update. Call after a switch of the configuration, which its indices refer to. */
-void debug_log_update(const struct daemon *daemon);
+void debug_log_event(struct debug_log *debug, const struct core_event *event);
+/* Logs the core's update. Call after a switch of the configuration, which its indices refer to. */
+void debug_log_update(const struct debug_log *debug);
 /* Logs the lines of `zcsmgr why` for each service whose reasons have changed. */
-void debug_log_why(struct daemon *daemon);
+void debug_log_why(struct debug_log *debug);
 
 #endif

@@ -4,7 +4,6 @@
 #include <signal.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "notify.h"
 #include "situation.h"
 #include "text.h"
@@ -33,34 +32,34 @@ static bool is_probed(const struct core_status *status)
 	return true;
 }
 
-static void consider_ready(struct daemon *daemon)
+static void consider_ready(struct lifecycle *lifecycle)
 {
 	struct core_status status;
 	bool probed = false;
 
-	if (daemon->lifecycle.ready)
+	if (lifecycle->ready)
 		return;
-	if (daemon->core) {
-		core_status(daemon->core, monotonic_ms(), &status);
+	if (lifecycle->context->core) {
+		core_status(lifecycle->context->core, monotonic_ms(), &status);
 		probed = is_probed(&status);
 	}
-	if (!probed && monotonic_ms() < daemon->lifecycle.started_ms + READY_MS)
+	if (!probed && monotonic_ms() < lifecycle->started_ms + READY_MS)
 		return;
-	daemon->lifecycle.ready = true;
+	lifecycle->ready = true;
 	notify("READY=1");
 }
 
 /* "zimbra: active on astapor" */
-static void format_status(struct daemon *daemon, char *text, size_t size)
+static void format_status(struct lifecycle *lifecycle, char *text, size_t size)
 {
 	struct core_status status;
 	struct situation situation;
 
-	daemon_situation(daemon, &situation);
+	overview_situation(lifecycle->overview, &situation);
 	status.connected = false;
 	status.service_count = 0;
-	if (daemon->core)
-		core_status(daemon->core, situation.now_ms, &status);
+	if (lifecycle->context->core)
+		core_status(lifecycle->context->core, situation.now_ms, &status);
 	text[0] = '\0';
 	if (!status.connected)
 		text_append(text, size, "%s",
@@ -75,44 +74,44 @@ static void format_status(struct daemon *daemon, char *text, size_t size)
 	}
 }
 
-void lifecycle_tell(struct daemon *daemon)
+void lifecycle_notify(struct lifecycle *lifecycle)
 {
 	char line[256];
 
-	consider_ready(daemon);
-	problems_follow(daemon);
-	if (daemon->core && daemon->update.record_count == 0)
+	consider_ready(lifecycle);
+	problems_follow(lifecycle->problems);
+	if (lifecycle->context->core && lifecycle->update->record_count == 0)
 		return; /* the status line is unchanged */
-	format_status(daemon, line, sizeof(line));
+	format_status(lifecycle, line, sizeof(line));
 	notify_status(line);
 }
 
 /* ---- the pulse ------------------------------------------------------------------------------ */
 
-static void set_pulse(struct daemon *daemon);
+static void set_pulse(struct lifecycle *lifecycle);
 
 /* Runs in the main loop. If the loop hangs, the service manager gets no WATCHDOG=1 and restarts the
  * daemon. */
 static void on_pulse(void *data)
 {
-	struct daemon *daemon = data;
+	struct lifecycle *lifecycle = data;
 
 	notify("WATCHDOG=1");
-	lifecycle_tell(daemon);
-	if (monotonic_ms() < daemon->lifecycle.ending_until_ms)
+	lifecycle_notify(lifecycle);
+	if (monotonic_ms() < lifecycle->ending_until_ms)
 		notify(MORE_TIME);
-	set_pulse(daemon);
+	set_pulse(lifecycle);
 }
 
-static void set_pulse(struct daemon *daemon)
+static void set_pulse(struct lifecycle *lifecycle)
 {
 	uint64_t wait_ms = notify_watchdog_ms() / 3;
 
-	if (!daemon->lifecycle.ready || daemon->lifecycle.ending_until_ms != 0)
+	if (!lifecycle->ready || lifecycle->ending_until_ms != 0)
 		wait_ms = BUSY_PULSE_MS;
-	if (wait_ms != 0 && !daemon->lifecycle.pulse.handle)
-		timer_arm(daemon->loop, QB_LOOP_MED, &daemon->lifecycle.pulse, wait_ms, on_pulse,
-			  daemon);
+	if (wait_ms != 0 && !lifecycle->pulse.handle)
+		timer_arm(lifecycle->context->loop, QB_LOOP_MED, &lifecycle->pulse, wait_ms,
+			  on_pulse, lifecycle);
 }
 
 /* ---- signals -------------------------------------------------------------------------------- */
@@ -131,70 +130,72 @@ static uint64_t shutdown_timeout_ms(const struct config *config)
 static void detach(void *data)
 {
 	const struct core_event event = {.type = CORE_DETACH};
-	struct daemon *daemon = data;
+	struct lifecycle *lifecycle = data;
 
-	timer_disarm(daemon->loop, &daemon->lifecycle.announcing);
-	daemon_step(daemon, &event, NULL);
+	timer_disarm(lifecycle->context->loop, &lifecycle->announcing);
+	context_step(lifecycle->context, &event, NULL);
 }
 
 /* To the other nodes a restart looks like a crash, and would raise an alert. The core may end this
    daemon at once, so the announcement has to be delivered first. */
-static void announce_restart(struct daemon *daemon)
+static void announce_restart(struct lifecycle *lifecycle)
 {
-	comparison_send(daemon, json_pack("{s:b}", "restart", true));
-	timer_arm(daemon->loop, QB_LOOP_HIGH, &daemon->lifecycle.announcing, ANNOUNCE_MS, detach,
-		  daemon);
+	context_send(lifecycle->context, (struct peer_message){.kind = PEER_RESTART});
+	timer_arm(lifecycle->context->loop, QB_LOOP_HIGH, &lifecycle->announcing, ANNOUNCE_MS,
+		  detach, lifecycle);
 }
 
-void lifecycle_take_restart(struct daemon *daemon, uint32_t sender)
+void lifecycle_receive_restart(struct lifecycle *lifecycle, uint32_t sender)
 {
-	if (sender != daemon->settings.nodeid)
-		problems_expect_restart(daemon);
-	else if (daemon->lifecycle.announcing.handle)
-		detach(daemon);
+	if (sender != lifecycle->context->settings.nodeid)
+		problems_expect_restart(lifecycle->problems);
+	else if (lifecycle->announcing.handle)
+		detach(lifecycle);
 }
 
-static void begin_shutdown(struct daemon *daemon, enum core_event_type type)
+static void begin_shutdown(struct lifecycle *lifecycle, enum core_event_type type)
 {
 	struct core_event event = {.type = type};
 
 	notify("STOPPING=1");
-	daemon->lifecycle.hands_over = type == CORE_SHUTDOWN;
-	daemon->lifecycle.ending_until_ms = monotonic_ms() + shutdown_timeout_ms(daemon->config);
+	lifecycle->hands_over = type == CORE_SHUTDOWN;
+	lifecycle->ending_until_ms =
+		monotonic_ms() + shutdown_timeout_ms(lifecycle->context->config);
+	problems_expect_shutdown(lifecycle->problems);
 	notify(MORE_TIME);
-	if (!daemon->core) {
-		daemon_stop(daemon);
+	if (!lifecycle->context->core) {
+		lifecycle->context->stop(lifecycle->context->daemon);
 		return;
 	}
-	if (type == CORE_DETACH && cluster_connected(daemon->cluster))
-		announce_restart(daemon);
+	if (type == CORE_DETACH && cluster_connected(lifecycle->context->cluster))
+		announce_restart(lifecycle);
 	else
-		daemon_step(daemon, &event, NULL);
-	timer_disarm(daemon->loop, &daemon->lifecycle.pulse);
-	set_pulse(daemon);
+		context_step(lifecycle->context, &event, NULL);
+	timer_disarm(lifecycle->context->loop, &lifecycle->pulse);
+	set_pulse(lifecycle);
 }
 
 static int32_t on_signal(int32_t number, void *data)
 {
-	struct daemon *daemon = data;
+	struct lifecycle *lifecycle = data;
 
-	if (daemon->left)
+	if (lifecycle->context->left)
 		return 0;
 	switch (number) {
 	case SIGTERM:
 	case SIGINT:
-		if (daemon->lifecycle.ending_until_ms == 0)
-			begin_shutdown(daemon, CORE_SHUTDOWN);
+		if (lifecycle->ending_until_ms == 0)
+			begin_shutdown(lifecycle, CORE_SHUTDOWN);
 		break;
 	case SIGUSR1:
-		begin_shutdown(daemon, CORE_DETACH);
+		begin_shutdown(lifecycle, CORE_DETACH);
 		break;
 	case SIGUSR2:
-		debug_log_switch(daemon, !daemon->debug_log.on);
+		debug_log_switch(lifecycle->debug_log, !lifecycle->debug_log->on);
 		break;
 	case SIGHUP:
-		if (daemon->core)
-			commands_reload(daemon);
+		if (lifecycle->context->core)
+			commands_reload(lifecycle->commands);
 		break;
 	}
 	return 0;
@@ -202,21 +203,21 @@ static int32_t on_signal(int32_t number, void *data)
 
 /* ---- startup and shutdown ------------------------------------------------------------------- */
 
-int lifecycle_open(struct daemon *daemon)
+int lifecycle_open(struct lifecycle *lifecycle)
 {
 	static const int numbers[] = {SIGTERM, SIGINT, SIGUSR1, SIGUSR2, SIGHUP};
 
-	daemon->lifecycle.started_ms = monotonic_ms();
+	lifecycle->started_ms = monotonic_ms();
 	for (unsigned i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++)
-		if (qb_loop_signal_add(daemon->loop, QB_LOOP_HIGH, numbers[i], daemon, on_signal,
-				       NULL) != 0)
+		if (qb_loop_signal_add(lifecycle->context->loop, QB_LOOP_HIGH, numbers[i],
+				       lifecycle, on_signal, NULL) != 0)
 			return -1;
-	set_pulse(daemon);
+	set_pulse(lifecycle);
 	return 0;
 }
 
-void lifecycle_close(struct daemon *daemon)
+void lifecycle_close(struct lifecycle *lifecycle)
 {
-	timer_disarm(daemon->loop, &daemon->lifecycle.pulse);
-	timer_disarm(daemon->loop, &daemon->lifecycle.announcing);
+	timer_disarm(lifecycle->context->loop, &lifecycle->pulse);
+	timer_disarm(lifecycle->context->loop, &lifecycle->announcing);
 }

@@ -15,14 +15,18 @@
 #ifndef ZCSMGR_LIFECYCLE_H
 #define ZCSMGR_LIFECYCLE_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "timer.h"
-
-struct daemon;
+#include "commands.h"
+#include "debug_log.h"
+#include "overview.h"
+#include "problems.h"
 
 struct lifecycle {
+	const struct context *context;
+	const struct overview *overview;
+	const struct core_update *update;
+	struct problems *problems;
+	struct debug_log *debug_log;
+	struct commands *commands;
 	bool ready;
 	bool hands_over; /* the daemon is being stopped, not restarted */
 	uint64_t started_ms;
@@ -32,12 +36,11 @@ struct lifecycle {
 	struct timer pulse;
 };
 
-int lifecycle_open(struct daemon *daemon);
+int lifecycle_open(struct lifecycle *lifecycle);
 /* Call after any change. Updates the service manager's status. */
-void lifecycle_tell(struct daemon *daemon);
-/* Handles the message {"restart": true} of comparison.h: the sender is about to exit and leaves its
- * services running. */
-void lifecycle_take_restart(struct daemon *daemon, uint32_t sender);
-void lifecycle_close(struct daemon *daemon);
+void lifecycle_notify(struct lifecycle *lifecycle);
+/* Handles PEER_RESTART. */
+void lifecycle_receive_restart(struct lifecycle *lifecycle, uint32_t sender);
+void lifecycle_close(struct lifecycle *lifecycle);
 
 #endif

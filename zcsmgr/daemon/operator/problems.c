@@ -6,14 +6,12 @@
 #include <string.h>
 
 #include "clocks.h"
-#include "daemon.h"
 #include "digest.h"
 #include "explain.h"
 #include "field.h"
 #include "names.h"
 #include "records.h"
 #include "topics.h"
-#include "troubles.h"
 
 enum {
 	SCAN_MS = 900,		     /* a little less than the core's usual tick */
@@ -76,14 +74,19 @@ static bool is_planned(struct problems *problems, enum topic_kind kind, uint64_t
 	return grace_covers(&problems->starting, now_ms) || absent;
 }
 
-void problems_expect_restart(struct daemon *daemon)
+void problems_expect_restart(struct problems *problems)
 {
-	daemon->problems.restart_ms = monotonic_ms();
+	problems->restart_ms = monotonic_ms();
 }
 
-enum reason_level problems_weigh(struct daemon *daemon, const char *code, enum reason_level level)
+void problems_expect_shutdown(struct problems *problems)
 {
-	struct problems *problems = &daemon->problems;
+	problems->shutting_down = true;
+}
+
+enum reason_level problems_weigh(struct problems *problems, const char *code,
+				 enum reason_level level)
+{
 	enum topic_kind kind = topics_find(code).kind;
 	uint64_t now_ms = monotonic_ms();
 
@@ -99,7 +102,7 @@ enum reason_level problems_weigh(struct daemon *daemon, const char *code, enum r
 		problems->starting.limit_ms = problems->absence.limit_ms = 0;
 	if (kind != TOPIC_REBOOT || level != REASON_WARNING)
 		return level;
-	return problems->scanned_ms == 0 || daemon->lifecycle.ending_until_ms != 0 ||
+	return problems->scanned_ms == 0 || problems->shutting_down ||
 			       is_planned(problems, kind, now_ms)
 		       ? REASON_NOTICE
 		       : level;
@@ -115,10 +118,10 @@ static bool may_match(const json_t *event, const json_t *line, const char *key)
 
 /* Whether another event has reported the beginning of the problem, at that level or a higher one.
  */
-static bool is_logged(const struct daemon *daemon, const struct problem *problem,
+static bool is_logged(const struct context *context, const struct problem *problem,
 		      enum reason_level level, uint64_t now_ms)
 {
-	json_auto_t *events = journal_history(daemon->journal, NULL, EVENTS, SIZE_MAX, NULL);
+	json_auto_t *events = journal_history(context->journal, NULL, EVENTS, SIZE_MAX, NULL);
 	double from = wall_time() - (double)(now_ms - problem->since_ms) / 1000 - EARLIER_S;
 	const json_t *event;
 	size_t i;
@@ -149,7 +152,7 @@ static void describe_end(const json_t *line, char *text, size_t size)
 		snprintf(text, size, "resolved: %.*s", (int)(end - problem), problem);
 }
 
-static void log_event(struct daemon *daemon, const struct problem *problem, bool ended)
+static void log_event(const struct context *context, const struct problem *problem, bool ended)
 {
 	const json_t *line = problem->line;
 	const char *service = field_text(line, "service");
@@ -168,7 +171,7 @@ static void log_event(struct daemon *daemon, const struct problem *problem, bool
 		describe_end(line, text, sizeof(text));
 	else
 		snprintf(text, sizeof(text), "%s", field_text(line, "text"));
-	records_note_entry(daemon, &entry);
+	records_note_entry(context, &entry);
 }
 
 /* ---- the list ------------------------------------------------------------------------------- */
@@ -205,7 +208,7 @@ static const char *cause_of(const json_t *line)
 }
 
 /* A service may first wait for fencing, then for a lease, or become blocked. */
-static void track_cause(struct daemon *daemon, struct problem *problem, json_t *line,
+static void track_cause(const struct context *context, struct problem *problem, json_t *line,
 			uint64_t now_ms)
 {
 	if (strcmp(cause_of(problem->line), cause_of(line)) == 0)
@@ -215,12 +218,11 @@ static void track_cause(struct daemon *daemon, struct problem *problem, json_t *
 	json_decref(problem->line);
 	problem->line = json_incref(line);
 	problem->cause_ms = now_ms;
-	log_event(daemon, problem, false);
+	log_event(context, problem, false);
 }
 
-static void track(struct daemon *daemon, json_t *line, uint64_t now_ms)
+static void track(struct problems *problems, json_t *line, uint64_t now_ms)
 {
-	struct problems *problems = &daemon->problems;
 	struct problem *problem = find_or_add(problems, key_of(line), now_ms);
 	enum reason_level level =
 		is_planned(problems, topic_of(line).kind, now_ms) ? REASON_NOTICE : level_of(line);
@@ -229,7 +231,7 @@ static void track(struct daemon *daemon, json_t *line, uint64_t now_ms)
 		return;
 	problem->seen_ms = now_ms;
 	if (level <= problem->reported) {
-		track_cause(daemon, problem, line, now_ms);
+		track_cause(problems->context, problem, line, now_ms);
 		return;
 	}
 	problem->cause_ms = now_ms;
@@ -238,20 +240,20 @@ static void track(struct daemon *daemon, json_t *line, uint64_t now_ms)
 	if (now_ms < problem->since_ms + PROBLEMS_HOLD_MS)
 		return;
 	problem->reported = level;
-	if (!is_logged(daemon, problem, level, now_ms))
-		log_event(daemon, problem, false);
+	if (!is_logged(problems->context, problem, level, now_ms))
+		log_event(problems->context, problem, false);
 }
 
 /* A problem of another node is not resolved just because that node has become unreachable. */
-static bool is_node_unreachable(const struct daemon *daemon, const struct core_status *status,
+static bool is_node_unreachable(const struct context *context, const struct core_status *status,
 				const struct problem *problem)
 {
 	for (unsigned i = 0; i < status->node_count; i++) {
 		const struct core_node_status *node = &status->nodes[i];
-		const char *name = situation_node_name(&daemon->settings, node->nodeid);
+		const char *name = situation_node_name(&context->settings, node->nodeid);
 
 		if (name && field_is(problem->line, "about", name) && !node->self)
-			return !status->connected || (config_serves(daemon->config, name) &&
+			return !status->connected || (config_serves(context->config, name) &&
 						      !(node->present && node->heard));
 	}
 	return false;
@@ -266,28 +268,28 @@ static void forget(struct problem **at)
 	free(problem);
 }
 
-static void end_resolved(struct daemon *daemon, const struct core_status *status, uint64_t now_ms)
+static void end_resolved(struct problems *problems, const struct core_status *status,
+			 uint64_t now_ms)
 {
-	for (struct problem **at = &daemon->problems.open; *at;) {
+	for (struct problem **at = &problems->open; *at;) {
 		struct problem *problem = *at;
 		bool reported = problem->reported != REASON_INFO;
 
 		if (reported && topic_of(problem->line).kind != TOPIC_WAIT &&
-		    is_node_unreachable(daemon, status, problem))
+		    is_node_unreachable(problems->context, status, problem))
 			problem->seen_ms = now_ms;
 		if (now_ms < problem->seen_ms + (reported ? PROBLEMS_HOLD_MS : 1)) {
 			at = &problem->next;
 			continue;
 		}
 		if (reported)
-			log_event(daemon, problem, true);
+			log_event(problems->context, problem, true);
 		forget(at);
 	}
 }
 
-static void scan(struct daemon *daemon, uint64_t now_ms)
+static void scan(struct problems *problems, uint64_t now_ms)
 {
-	struct problems *problems = &daemon->problems;
 	json_auto_t *lines = NULL, *shown = NULL;
 	struct situation situation;
 	struct core_status status;
@@ -298,15 +300,15 @@ static void scan(struct daemon *daemon, uint64_t now_ms)
 	if (problems->scanned_ms == 0)
 		grace_begin(&problems->starting, now_ms, STARTING_MS);
 	problems->scanned_ms = now_ms;
-	troubles_situation(daemon, &situation, &troubles);
-	core_status(daemon->core, situation.now_ms, &status);
+	overview_with_troubles(problems->overview, &situation, &troubles);
+	core_status(problems->context->core, situation.now_ms, &status);
 	lines = explain(&situation, &status);
 	shown = explain_problems(lines);
 	json_array_foreach(shown, i, line) {
 		if (level_of(line) >= REASON_WARNING && topic_of(line).kind != TOPIC_PROGRESS)
-			track(daemon, line, now_ms);
+			track(problems, line, now_ms);
 	}
-	end_resolved(daemon, &status, now_ms);
+	end_resolved(problems, &status, now_ms);
 	grace_expire(&problems->starting, now_ms);
 	grace_expire(&problems->absence, now_ms);
 }
@@ -318,25 +320,26 @@ static void on_timer(void *data)
 	problems_follow(data);
 }
 
-void problems_follow(struct daemon *daemon)
+void problems_follow(struct problems *problems)
 {
-	struct problems *problems = &daemon->problems;
 	uint64_t now_ms = monotonic_ms();
 	bool due = now_ms >= problems->scanned_ms + SCAN_MS;
 
-	if (!daemon->core || daemon->left || daemon->lifecycle.ending_until_ms != 0)
+	if (!problems->context->core || problems->context->left || problems->shutting_down)
 		return;
 	if (due)
-		scan(daemon, now_ms);
+		scan(problems, now_ms);
 	/* Without Corosync, the core may not ask for another step. */
-	if (daemon->update.deadline_ms > now_ms + daemon->config->state_interval_ms + SCAN_MS &&
+	if (problems->update->deadline_ms >
+		    now_ms + problems->context->config->state_interval_ms + SCAN_MS &&
 	    (!due || problems->open) && !problems->timer.handle)
-		timer_arm(daemon->loop, QB_LOOP_LOW, &problems->timer, SCAN_MS, on_timer, daemon);
+		timer_arm(problems->context->loop, QB_LOOP_LOW, &problems->timer, SCAN_MS, on_timer,
+			  problems);
 }
 
-void problems_close(struct daemon *daemon)
+void problems_close(struct problems *problems)
 {
-	timer_disarm(daemon->loop, &daemon->problems.timer);
-	while (daemon->problems.open)
-		forget(&daemon->problems.open);
+	timer_disarm(problems->context->loop, &problems->timer);
+	while (problems->open)
+		forget(&problems->open);
 }

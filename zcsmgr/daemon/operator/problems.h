@@ -14,17 +14,14 @@
 #ifndef ZCSMGR_PROBLEMS_H
 #define ZCSMGR_PROBLEMS_H
 
-#include <jansson.h>
-#include <stdint.h>
-
-#include "reasons.h"
-#include "timer.h"
+#include "overview.h"
 
 enum { PROBLEMS_HOLD_MS = 5000 };
 
-struct daemon;
-
 struct problems {
+	const struct context *context;
+	struct overview *overview;
+	const struct core_update *update;
 	struct problem *open; /* a list */
 	uint64_t scanned_ms;  /* 0: never */
 	struct grace {
@@ -32,15 +29,19 @@ struct problems {
 		uint64_t needed_ms; /* when it last covered a problem */
 	} starting, absence;
 	uint64_t restart_ms; /* when another daemon announced its restart; 0: none is due */
-	struct timer timer;  /* runs only while the daemon makes no steps */
+	bool shutting_down;
+	struct timer timer; /* runs only while the daemon makes no steps */
 };
 
 /* To be called after each step. */
-void problems_follow(struct daemon *daemon);
+void problems_follow(struct problems *problems);
 /* To be called before each event is logged. Returns the level to log it with. */
-enum reason_level problems_weigh(struct daemon *daemon, const char *code, enum reason_level level);
+enum reason_level problems_weigh(struct problems *problems, const char *code,
+				 enum reason_level level);
 /* Another daemon has announced its restart. */
-void problems_expect_restart(struct daemon *daemon);
-void problems_close(struct daemon *daemon);
+void problems_expect_restart(struct problems *problems);
+/* This daemon has begun to shut down. */
+void problems_expect_shutdown(struct problems *problems);
+void problems_close(struct problems *problems);
 
 #endif

@@ -7,7 +7,22 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "journal.h"
+#include "reasons.h"
+
+enum { JOURNAL_LINE_SIZE = 4096 };
+
+/* Fields that do not apply are NULL. The texts are copied, and invalid UTF-8 is replaced. */
+struct journal_entry {
+	enum reason_level level;
+	const char *code;
+	const char *problem; /* its code, if the event is the beginning or end of one */
+	const char *service, *resource, *about;
+	const char *server, *start; /* one of the resource's servers; its `start` setting */
+	const char *bound;	    /* "at least", "at most": the number is only a bound */
+	uint64_t number;
+	const char *text;
+	const char *detail;
+};
 
 json_t *journal_record_make(const struct journal_entry *entry, const char *node);
 

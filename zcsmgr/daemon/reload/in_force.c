@@ -11,8 +11,8 @@
 
 #include "all_bytes.h"
 #include "config_load.h"
-#include "daemon.h"
 #include "node_list.h"
+#include "records.h"
 
 enum { STOPPED_BY_OPERATOR = 1 }; /* the value of the intent `stopped` */
 
@@ -60,9 +60,10 @@ static bool is_source_of(const struct file_version *version, const struct config
 	return version->valid && memcmp(version->digest, config->digest, CONFIG_DIGEST_SIZE) == 0;
 }
 
-static void copy_path(const struct daemon *daemon, const char *suffix, char path[CONFIG_PATH_SIZE])
+static void copy_path(const struct context *context, const char *suffix,
+		      char path[CONFIG_PATH_SIZE])
 {
-	snprintf(path, CONFIG_PATH_SIZE, "%s/in-force.conf%s", daemon->options.run_directory,
+	snprintf(path, CONFIG_PATH_SIZE, "%s/in-force.conf%s", context->options.run_directory,
 		 suffix);
 }
 
@@ -82,14 +83,14 @@ static int write_private(const char *path, const struct file_version *version)
 
 /* The run directory is in memory, so this does not block. No copy is better than an outdated
    one. */
-static void save(const struct daemon *daemon, const struct file_version *version,
+static void save(const struct context *context, const struct file_version *version,
 		 const struct config *config)
 {
 	char path[CONFIG_PATH_SIZE], temporary[CONFIG_PATH_SIZE];
 	int error = EAGAIN; /* the file was changed while it was read */
 
-	copy_path(daemon, "", path);
-	copy_path(daemon, ".new", temporary);
+	copy_path(context, "", path);
+	copy_path(context, ".new", temporary);
 	if (version->text && is_source_of(version, config))
 		error = write_private(temporary, version);
 	if (error == 0 && rename(temporary, path) == 0)
@@ -133,10 +134,10 @@ static bool disturbs(const struct core_durable_service *service, const struct co
 }
 
 /* file NULL: it is not usable. */
-static bool must_keep(const struct daemon *daemon, const struct config *kept,
+static bool must_keep(const struct in_force *in_force, const struct config *kept,
 		      const struct config *file, const char *node)
 {
-	const struct core_durable *durable = state_file_loaded(daemon->state_file);
+	const struct core_durable *durable = state_file_loaded(in_force->state_file);
 
 	if (!file)
 		return holds_any(durable);
@@ -147,56 +148,58 @@ static bool must_keep(const struct daemon *daemon, const struct config *kept,
 }
 
 /* Frees a configuration that does not fit Corosync's node list, and returns NULL for it. */
-static struct config *if_it_fits(const struct daemon *daemon, struct config *config,
+static struct config *if_it_fits(const struct in_force *in_force, struct config *config,
 				 const char *node, struct config_error *error)
 {
 	if (!config || !node ||
-	    node_list_fits(&daemon->membership.info, config, error->text, sizeof(error->text)))
+	    node_list_fits(&in_force->membership->info, config, error->text, sizeof(error->text)))
 		return config;
 	free(config);
 	return NULL;
 }
 
-static struct config *load_copy(const struct daemon *daemon, const char *node)
+static struct config *load_copy(const struct in_force *in_force, const char *node)
 {
 	char path[CONFIG_PATH_SIZE];
 	struct config_error error;
 	struct config *config;
 
-	copy_path(daemon, "", path);
-	config = if_it_fits(daemon, config_load(path, node, &error), node, &error);
+	copy_path(in_force->context, "", path);
+	config = if_it_fits(in_force, config_load(path, node, &error), node, &error);
 	if (config)
-		snprintf(config->path, sizeof(config->path), "%s", daemon->options.config_path);
+		snprintf(config->path, sizeof(config->path), "%s",
+			 in_force->context->options.config_path);
 	return config;
 }
 
-static void log_kept(struct daemon *daemon, const char *problem)
+static void log_kept(const struct context *context, const char *problem)
 {
 	char text[2 * CONFIG_PATH_SIZE];
 
 	snprintf(
 		text, sizeof(text),
 		"%s %s, so the previous configuration stays in force. %s, then run `zcsmgr reload`",
-		daemon->options.config_path,
+		context->options.config_path,
 		problem ? "is not usable" : "changes a service that may be running",
 		problem ? "Correct the file" : "Undo the change or stop the service");
-	records_note(daemon, REASON_WARNING, "CONFIG_KEPT", NULL, text, problem);
+	records_note(context, REASON_WARNING, "CONFIG_KEPT", NULL, text, problem);
 }
 
-struct config *in_force_load(struct daemon *daemon, const char *node, struct config_error *error)
+struct config *in_force_load(struct in_force *in_force, const char *node,
+			     struct config_error *error)
 {
-	const char *path = daemon->options.config_path;
-	struct config *file = if_it_fits(daemon, config_load(path, node, error), node, error);
-	struct config *kept = load_copy(daemon, node);
-	bool keeps = kept && must_keep(daemon, kept, file, node);
+	const char *path = in_force->context->options.config_path;
+	struct config *file = if_it_fits(in_force, config_load(path, node, error), node, error);
+	struct config *kept = load_copy(in_force, node);
+	bool keeps = kept && must_keep(in_force, kept, file, node);
 
 	if (node && (keeps || file)) {
-		in_force_read(path, &daemon->in_force.file);
+		in_force_read(path, &in_force->file);
 		if (keeps)
-			log_kept(daemon, file ? NULL : error->text);
+			log_kept(in_force->context, file ? NULL : error->text);
 		else
-			save(daemon, &daemon->in_force.file, file);
-		drop_text(&daemon->in_force.file);
+			save(in_force->context, &in_force->file, file);
+		drop_text(&in_force->file);
 	}
 	free(keeps ? file : kept);
 	return keeps ? kept : file;
@@ -204,25 +207,25 @@ struct config *in_force_load(struct daemon *daemon, const char *node, struct con
 
 /* ---- reload --------------------------------------------------------------------------------- */
 
-void in_force_staged(struct daemon *daemon, struct file_version *version)
+void in_force_staged(struct in_force *in_force, struct file_version *version)
 {
-	drop_text(&daemon->in_force.staged);
-	daemon->in_force.staged = *version;
+	drop_text(&in_force->staged);
+	in_force->staged = *version;
 	version->text = NULL;
-	daemon->in_force.file = *version;
+	in_force->file = *version;
 }
 
-void in_force_switched(struct daemon *daemon)
+void in_force_switched(struct in_force *in_force)
 {
-	save(daemon, &daemon->in_force.staged, daemon->config);
-	drop_text(&daemon->in_force.staged);
+	save(in_force->context, &in_force->staged, in_force->context->config);
+	drop_text(&in_force->staged);
 }
 
 /* ---- the file ------------------------------------------------------------------------------- */
 
 struct reading {
 	struct job job;
-	struct daemon *daemon;
+	struct in_force *in_force;
 	char path[CONFIG_PATH_SIZE];
 	struct file_version version;
 };
@@ -238,27 +241,28 @@ static void run_reading(struct job *job)
 static void reading_done(struct job *job)
 {
 	struct reading *reading = (struct reading *)job;
-	struct daemon *daemon = reading->daemon;
+	struct in_force *in_force = reading->in_force;
 
-	daemon->in_force.file = reading->version;
-	daemon->in_force.reading = false;
+	in_force->file = reading->version;
+	in_force->reading = false;
 	free(reading);
-	if (!daemon->left)
-		console_changed(daemon->console);
+	if (!in_force->context->left)
+		console_changed(in_force->context->console);
 }
 
 /* If this fails, the next call tries again. */
-static void begin_reading(struct daemon *daemon)
+static void begin_reading(struct in_force *in_force)
 {
-	struct reading *reading = daemon->in_force.reading ? NULL : calloc(1, sizeof(*reading));
+	struct reading *reading = in_force->reading ? NULL : calloc(1, sizeof(*reading));
 
 	if (!reading)
 		return;
 	reading->job = (struct job){.run = run_reading, .done = reading_done};
-	reading->daemon = daemon;
-	snprintf(reading->path, sizeof(reading->path), "%s", daemon->options.config_path);
-	daemon->in_force.reading = worker_submit(daemon->worker, &reading->job) == 0;
-	if (!daemon->in_force.reading)
+	reading->in_force = in_force;
+	snprintf(reading->path, sizeof(reading->path), "%s",
+		 in_force->context->options.config_path);
+	in_force->reading = worker_submit(in_force->context->worker, &reading->job) == 0;
+	if (!in_force->reading)
 		free(reading);
 }
 
@@ -274,35 +278,35 @@ static bool has_changed(const char *path, const struct stat *before)
 	       now.st_ctim.tv_nsec != before->st_ctim.tv_nsec;
 }
 
-const char *in_force_difference(struct daemon *daemon, char *text, size_t size)
+const char *in_force_difference(struct in_force *in_force, char *text, size_t size)
 {
-	const struct file_version *file = &daemon->in_force.file;
-	const char *path = daemon->options.config_path;
+	const struct file_version *file = &in_force->file;
+	const char *path = in_force->context->options.config_path;
 
-	if (!daemon->core || daemon->left)
+	if (!in_force->context->core || in_force->context->left)
 		return NULL;
 	if (has_changed(path, &file->facts)) {
-		begin_reading(daemon);
+		begin_reading(in_force);
 		return NULL;
 	}
-	if (is_source_of(file, daemon->config))
+	if (is_source_of(file, in_force->context->config))
 		return NULL;
 	snprintf(text, size, "%s on %s differs from the configuration in force%s", path,
-		 daemon->node,
+		 in_force->context->node,
 		 file->valid ? ". To apply it, run `zcsmgr reload`"
 			     : ", and is invalid or missing. For the error, run `zcsmgr check`");
 	return text;
 }
 
-void in_force_close(struct daemon *daemon)
+void in_force_close(struct in_force *in_force, bool hands_over)
 {
 	char path[CONFIG_PATH_SIZE];
 
-	drop_text(&daemon->in_force.staged);
-	if (!daemon->lifecycle.hands_over ||
-	    holds_any(daemon->core ? core_durable(daemon->core)
-				   : state_file_loaded(daemon->state_file)))
+	drop_text(&in_force->staged);
+	if (!hands_over ||
+	    holds_any(in_force->context->core ? core_durable(in_force->context->core)
+					      : state_file_loaded(in_force->state_file)))
 		return;
-	copy_path(daemon, "", path);
+	copy_path(in_force->context, "", path);
 	unlink(path);
 }

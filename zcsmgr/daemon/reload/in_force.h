@@ -10,13 +10,10 @@
 #ifndef ZCSMGR_IN_FORCE_H
 #define ZCSMGR_IN_FORCE_H
 
-#include <stdbool.h>
-#include <stdint.h>
 #include <sys/stat.h>
 
-#include "config.h"
-
-struct daemon;
+#include "membership.h"
+#include "state_file.h"
 
 /* A configuration file, as it was at one time. */
 struct file_version {
@@ -28,6 +25,9 @@ struct file_version {
 };
 
 struct in_force {
+	const struct context *context;
+	const struct membership *membership;
+	struct state_file *state_file;
 	struct file_version file;   /* zcsmgr.conf, when it was last read; without the text */
 	struct file_version staged; /* the source of the staged configuration */
 	bool reading;		    /* the worker is reading the file */
@@ -38,16 +38,18 @@ void in_force_read(const char *path, struct file_version *version);
 
 /* The configuration that a new daemon uses. node NULL: its name is not known yet; otherwise the
    choice is final, and is saved. On failure, returns NULL and fills in the error. */
-struct config *in_force_load(struct daemon *daemon, const char *node, struct config_error *error);
+struct config *in_force_load(struct in_force *in_force, const char *node,
+			     struct config_error *error);
 
 /* A reload has read this version of the file. Takes its text. */
-void in_force_staged(struct daemon *daemon, struct file_version *version);
+void in_force_staged(struct in_force *in_force, struct file_version *version);
 /* The staged configuration is in force now. */
-void in_force_switched(struct daemon *daemon);
+void in_force_switched(struct in_force *in_force);
 
 /* Returns text, which says how the file differs; NULL: it does not, or is being read. */
-const char *in_force_difference(struct daemon *daemon, char *text, size_t size);
+const char *in_force_difference(struct in_force *in_force, char *text, size_t size);
 
-void in_force_close(struct daemon *daemon);
+/* hands_over: the daemon is being stopped, not restarted. */
+void in_force_close(struct in_force *in_force, bool hands_over);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <limits.h>
 
+#include "control.h"
 #include "describe.h"
 #include "failover_view.h"
 #include "field.h"
@@ -201,7 +202,7 @@ static void write_service(FILE *out, const json_t *status, const json_t *service
 	write_roles(out, service);
 	write_readiness(out, service);
 	write_stack(out, status, service);
-	write_servers(out, json_object_get(service, "progress"));
+	write_servers(out, json_object_get(service, STATUS_SERVICE_PROGRESS));
 	write_replicas(out, status, service);
 }
 
