@@ -26,6 +26,8 @@ function(isolation_of name variable)
 	endif()
 endfunction()
 
+include(needs.cmake)
+
 # Unit tests: one program a file, cmocka, everything but main() linked in. What is labelled "sanitized"
 # is also run with the sanitizers, see tests/run.
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
@@ -47,7 +49,7 @@ foreach(source ${unit_tests})
 	target_link_libraries(${name} PRIVATE daemon check cli ${web} PkgConfig::CMOCKA)
 	target_compile_definitions(${name} PRIVATE SOURCE_DIRECTORY="${PROJECT_SOURCE_DIR}")
 	isolation_of(${name} isolated)
-	add_test(NAME unit.${name} COMMAND ${isolated} $<TARGET_FILE:${name}>)
+	zcsmgr_test(unit.${name} ${isolated} $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.${name} PROPERTIES TIMEOUT 300 LABELS "unit;sanitized")
 endforeach()
 set_tests_properties(unit.test_executor PROPERTIES ${long}) # a minute, mostly of waiting
@@ -76,27 +78,27 @@ foreach(mode two_node wait_for_all majority qdevice split_brain)
 	if(mode STREQUAL wait_for_all) # of which each takes three times as long
 		set(last 1200)
 	endif()
-	add_test(NAME sim.seeds.${mode}
-		COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..${last} --mode ${mode})
+	zcsmgr_test(sim.seeds.${mode}
+		${give_way} $<TARGET_FILE:zcsim> --seeds 1..${last} --mode ${mode})
 	set_tests_properties(sim.seeds.${mode} PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 endforeach()
-add_test(NAME sim.lonely
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..560 --lonely)
-add_test(NAME sim.focused
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..350 --focused)
-add_test(NAME sim.stacks
-	COMMAND ${give_way} $<TARGET_FILE:zcsim> --seeds 1..420 --stacks)
+zcsmgr_test(sim.lonely
+	${give_way} $<TARGET_FILE:zcsim> --seeds 1..560 --lonely)
+zcsmgr_test(sim.focused
+	${give_way} $<TARGET_FILE:zcsim> --seeds 1..350 --focused)
+zcsmgr_test(sim.stacks
+	${give_way} $<TARGET_FILE:zcsim> --seeds 1..420 --stacks)
 set_tests_properties(sim.lonely sim.focused sim.stacks PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
-add_test(NAME sim.mutants COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
+zcsmgr_test(sim.mutants ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
-add_test(NAME sim.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
+zcsmgr_test(sim.scenarios ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
 set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # Exploring the models takes minutes and runs no code of the product, so it is among the slow tests.
-add_test(NAME model.names COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/model/check --names)
+zcsmgr_test(model.names ${CMAKE_CURRENT_SOURCE_DIR}/model/check --names)
 set_tests_properties(model.names PROPERTIES TIMEOUT 60 LABELS sim)
-add_test(NAME model COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/model/check)
+zcsmgr_test(model ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/model/check)
 set_tests_properties(model PROPERTIES TIMEOUT 1800 LABELS vm ${busy})
 
 # The lab's own programs.
@@ -108,8 +110,8 @@ set_target_properties(zmmtactl old_kernel enter PROPERTIES RUNTIME_OUTPUT_DIRECT
 # What makes and ends processes, once more with the system calls of Linux 4.18.
 foreach(name test_cgroup_tree test_mount_users test_program test_zimbra_process)
 	isolation_of(${name} isolated)
-	add_test(NAME unit.old_kernel.${name}
-		COMMAND ${isolated} $<TARGET_FILE:old_kernel> $<TARGET_FILE:${name}>)
+	zcsmgr_test(unit.old_kernel.${name}
+		${isolated} $<TARGET_FILE:old_kernel> $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.old_kernel.${name} PROPERTIES TIMEOUT 120
 		LABELS "unit;sanitized")
 endforeach()
@@ -143,10 +145,11 @@ set_target_properties(drbd_kernel drbdadm driver_run watchdog_lab PROPERTIES
 add_custom_command(TARGET drbdadm POST_BUILD
 	COMMAND ${CMAKE_COMMAND} -E create_symlink drbdadm ${CMAKE_BINARY_DIR}/lab/drbdsetup)
 
+# -rs is for tests/skipped.
+set(pytest /usr/bin/python3 -m pytest -q -rfEs --color=no -p no:cacheprovider)
 function(add_pytest name label directory)
 	isolation_of(${name} isolated)
-	add_test(NAME ${name} COMMAND ${isolated} /usr/bin/python3 -m pytest -q -p no:cacheprovider
-		--durations=5 ${ARGN}
+	zcsmgr_test(${name} ${isolated} ${pytest} --durations=5 ${ARGN}
 		WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/${directory})
 	set_tests_properties(${name} PROPERTIES TIMEOUT 1800 LABELS ${label}
 		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
@@ -176,9 +179,9 @@ set_tests_properties(lab.routine PROPERTIES LABELS vm TIMEOUT 5400 RESOURCE_LOCK
 
 # The same stories in the lab and on real kernels. The machines are booted once for all; what they boot
 # from is made before that, beside other tests.
-add_test(NAME vm.image COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/image)
-add_test(NAME vm.up COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm up)
-add_test(NAME vm.down COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm down)
+zcsmgr_test(vm.image ${CMAKE_CURRENT_SOURCE_DIR}/vm/image)
+zcsmgr_test(vm.up ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm up)
+zcsmgr_test(vm.down ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm down)
 set_tests_properties(vm.image PROPERTIES FIXTURES_SETUP image TIMEOUT 1800)
 set_tests_properties(vm.up PROPERTIES FIXTURES_REQUIRED image FIXTURES_SETUP machines TIMEOUT 1200)
 set_tests_properties(vm.down PROPERTIES FIXTURES_CLEANUP machines)
@@ -208,34 +211,33 @@ set_tests_properties(vm.watchdog PROPERTIES TIMEOUT 3600) # each takeover waits 
 set_tests_properties(vm.examples PROPERTIES TIMEOUT 3600) # what starts a unit is slow in emulation
 set_tests_properties(vm.from_pacemaker PROPERTIES TIMEOUT 3600) # Pacemaker is slow in emulation
 
-add_test(NAME package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/package/check)
+zcsmgr_test(package ${CMAKE_CURRENT_SOURCE_DIR}/package/check)
 set_tests_properties(package PROPERTIES TIMEOUT 900 LABELS smoke FIXTURES_REQUIRED image
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # The oldest release on which all of it can be tried. It builds everything twice, so it is among the
 # slow tests.
-add_test(NAME platform.bullseye COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/platforms bullseye)
+zcsmgr_test(platform.bullseye ${CMAKE_CURRENT_SOURCE_DIR}/platforms bullseye)
 set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 3000 LABELS vm ${busy})
 
-add_test(NAME fuzz COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
+zcsmgr_test(fuzz ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 
 # In two parts that begin early: in one, it would outlast the rest of the short suite by minutes.
 file(GLOB crash_test_files CONFIGURE_DEPENDS cli/test_crash_test*.py)
-add_test(NAME cli COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider ${without_web}
+zcsmgr_test(cli ${pytest} ${without_web}
 	--ignore-glob=*/test_crash_test*.py .)
-add_test(NAME cli.crash_test COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider
-	${crash_test_files})
+zcsmgr_test(cli.crash_test ${pytest} ${crash_test_files})
 set_tests_properties(cli cli.crash_test PROPERTIES TIMEOUT 900 LABELS cli ${long}
 	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # Agents that need no server of their own; the others are tried by `tests/ocf/agents --all`.
-add_test(NAME ocf COMMAND ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/ocf/agents)
+zcsmgr_test(ocf ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/ocf/agents)
 set_tests_properties(ocf PROPERTIES TIMEOUT 900 LABELS lab
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
-add_test(NAME init COMMAND /usr/bin/python3 -m pytest -q -p no:cacheprovider ${without_web} .
+zcsmgr_test(init ${pytest} ${without_web} .
 	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/init)
 set_tests_properties(init PROPERTIES TIMEOUT 900 LABELS init ${long}
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
@@ -243,7 +245,7 @@ set_tests_properties(init PROPERTIES TIMEOUT 900 LABELS init ${long}
 file(GLOB check_scripts CONFIGURE_DEPENDS checks/*)
 foreach(source ${check_scripts})
 	get_filename_component(name ${source} NAME)
-	add_test(NAME check.${name} COMMAND ${give_way} ${source}
+	zcsmgr_test(check.${name} ${give_way} ${source}
 		WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 	set_tests_properties(check.${name} PROPERTIES TIMEOUT 1800 LABELS check ${busy})
 endforeach()

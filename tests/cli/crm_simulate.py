@@ -6,6 +6,8 @@ import subprocess
 from typing import Dict, Iterable, Iterator, List, NamedTuple, Set, Tuple
 from xml.etree.ElementTree import Element, SubElement, fromstring, parse, tostring
 
+from machine import require
+
 ROOT = pathlib.Path(__file__).parents[2] / "build-packages" / "pacemaker-cli-utils"  # by tests/install
 ONLINE = {"in_ccm": "true", "crmd": "online", "join": "member", "expected": "member"}
 OFFLINE = {"in_ccm": "false", "crmd": "offline", "join": "down", "expected": "down"}
@@ -40,7 +42,7 @@ class Cluster:
         """Returns the CIB after one transition, the graph of the transition, and the cluster's status."""
         before, after, graph = (self.folder / f"{name}.xml" for name in ("before", "after", "graph"))
         before.write_bytes(tostring(cib))
-        assert ROOT.exists(), "Pacemaker's tools are missing; run tests/install"
+        require("unpacked:pacemaker-cli-utils")
         libraries = [*ROOT.glob("usr/lib/*-linux-*"), *ROOT.glob("lib/*-linux-*")]
         result = subprocess.run(
             [ROOT / "usr/sbin/crm_simulate", "-x", before, "-S", "-O", after, "-G", graph, "--output-as=xml"],

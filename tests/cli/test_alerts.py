@@ -13,6 +13,7 @@ import threading
 import pytest
 
 from conftest import run
+from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 ZABBIX = SOURCE / "build-packages" / "zabbix-agent" / "usr" / "bin"  # unpacked by tests/install
@@ -163,6 +164,7 @@ def test_the_webhook_is_called(alert_test, example, listen, status, code):
 
 
 def test_zabbix_gets_the_value(alert_test, example, listen, tmp_path):
+    require("unpacked:zabbix-agent")
     requests = []
 
     class Trapper(socketserver.StreamRequestHandler):

@@ -7,7 +7,6 @@ import ctypes
 import json
 import os
 import re
-import shutil
 import socket
 import ssl
 import subprocess
@@ -17,6 +16,7 @@ import time
 import pytest
 
 from conftest import DEADLINE_S
+from machine import require
 from test_cli import DONE, FAILED, OK, REFUSED, record
 from test_crash_test import CHECKS, back, before, checked, looks, order, taken_over, verbs
 
@@ -88,10 +88,10 @@ class Zimbra:
 
 @pytest.fixture
 def network():
+    require("bridges")
     libc = ctypes.CDLL(None)
     with open("/proc/thread-self/ns/net", "rb") as original:
-        if libc.unshare(CLONE_NEWNET) != 0:
-            pytest.skip("needs root")
+        assert libc.unshare(CLONE_NEWNET) == 0
         try:
             subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
             yield f"/proc/{os.getpid()}/task/{threading.get_native_id()}/ns/net"
@@ -101,8 +101,7 @@ def network():
 
 @pytest.fixture
 def tls(tmp_path):
-    if not shutil.which("curl") or not shutil.which("openssl"):
-        pytest.skip("needs curl and openssl")
+    require("program:curl", "program:openssl")
     subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail "
                    "-keyout key -out certificate".split(), cwd=tmp_path, check=True, capture_output=True)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

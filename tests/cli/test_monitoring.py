@@ -10,6 +10,7 @@ import pytest
 
 import situations
 from conftest import BUILD, DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from machine import require
 from test_web import SOURCE, daemon, spoil  # noqa: F401
 
 MONITORING = SOURCE / "monitoring"
@@ -30,6 +31,7 @@ def test_only_metrics_that_exist_are_named(daemon, file):  # noqa: F811
 
 
 def test_prometheus_reads_the_rules_and_what_the_dashboard_asks(tmp_path):
+    require("unpacked:prometheus")
     expressions = [target["expr"] for panel in DASHBOARD["panels"] for target in panel["targets"]]
     asked = tmp_path / "asked.yml"
     asked.write_text(json.dumps({"groups": [{"name": "dashboard", "rules": [
@@ -47,6 +49,7 @@ def test_the_dashboard_combines_readiness_as_the_alert_does():
 
 
 def test_promtool_finds_no_fault_in_the_metrics(daemon):  # noqa: F811
+    require("unpacked:prometheus")
     metrics = run("--socket", daemon.path, "metrics").stdout
     result = subprocess.run([PROMTOOL, "check", "metrics"], input=metrics,
                             capture_output=True, text=True, timeout=DEADLINE_S, check=False)

@@ -7,6 +7,7 @@ import pytest
 
 import situations
 from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from machine import require
 from test_cli import OK, answer_with
 from test_crash_test import before, checked
 
@@ -67,6 +68,7 @@ def test_a_renewal_that_stands_still_has_no_end(server, drbd_9):
 
 
 def test_drbd_8_tells_it_in_proc(server, tmp_path):
+    require("namespaces")
     server.answers(answer_with(renewed()))
     (tmp_path / "drbd").write_text(DRBD_8)
     shown = subprocess.run(

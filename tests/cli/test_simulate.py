@@ -60,7 +60,7 @@ def test_a_unit_of_systemd_moves_with_its_disk(simulate, tmp_path):
         '{ type = "systemd"; unit = "wiki"; } );', 1))
     result = simulate(NODES + WITNESS + TIMERS, STORY + "expect up wiki systemd 2\n")
     if "was built without libsystemd" in result.stderr:
-        pytest.skip("built without libsystemd")
+        pytest.skip("needs a build with libsystemd")
     assert result.returncode == 0, result.stdout + result.stderr
 
 
@@ -73,7 +73,7 @@ def test_each_example_takes_over(tmp_path, service, last):
     result = run("simulate", tmp_path / "story", "--config", CONF / f"zcsmgr-{service}.conf",
                  environment=paper_corosync(tmp_path, ""))
     if "was built without libsystemd" in result.stderr:
-        pytest.skip("built without libsystemd")
+        pytest.skip("needs a build with libsystemd")
     assert result.returncode == 0, result.stdout + result.stderr
 
 
@@ -143,7 +143,7 @@ def test_a_service_with_an_agent_of_pacemaker(tmp_path):
 
 def test_a_missing_helper_program_is_named(tmp_path: pathlib.Path) -> None:
     if list(pathlib.Path("/usr/local").glob("lib*/zcsmgr/zcsmgr-simulate")):
-        pytest.skip("the helper program is installed on this host")
+        pytest.skip("not applicable: the helper program is installed on this host")
     result = subprocess.run([shutil.copy(ZCSMGR, tmp_path), "simulate", "story"],
                             capture_output=True, text=True, timeout=60, check=False)
     assert (result.returncode, result.stdout) == (2, "")

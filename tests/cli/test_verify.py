@@ -12,6 +12,7 @@ import pytest
 import conftest
 import situations
 from conftest import DEADLINE_S, FakeServer, run
+from machine import require
 
 SERVICE = """{{ name = "{}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "drbd"; resource = {}; }} ); }}"""
@@ -81,6 +82,7 @@ class Node(FakeServer):
 
 @pytest.fixture
 def node(tmp_path, monkeypatch):
+    require("namespaces")
     made = Node(tmp_path)
     monkeypatch.setattr(conftest, "ZCSMGR", tmp_path / "zcsmgr")
     yield made

@@ -3,6 +3,7 @@
 folder; there is no network."""
 import conftest
 from conftest import run
+from machine import require
 
 COROSYNC = """totem {{
 	version: 2
@@ -45,6 +46,7 @@ printf '# resource %s on x: not ignored, not stacked\\n# defined at /etc/drbd.d/
 
 class Nodes:
     def __init__(self, folder, monkeypatch):
+        require("namespaces")
         self.folder = folder
         self.here, self.there = folder / "astapor", folder / "braavos"
         for etc in self.here, self.there:

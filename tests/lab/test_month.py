@@ -13,7 +13,7 @@ from systemd_cluster import (CONFIG, DATABASE, DOVECOT, MAIL, POSTFIX, POSTGRESQ
 from users import Users
 from watched import NAMES
 
-pytestmark = pytest.mark.skipif(not is_debian_12(), reason="the examples are for Debian 12")
+pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 
 PACKAGES = ("postfix", "dovecot-core", "dovecot-imapd", "postgresql-15")
 TROUBLE = {"RESOURCE_FAILED", "START_FAILED", "STOP_FAILED", "MOVE_FAILED_HERE", "FENCING", "RESET"}

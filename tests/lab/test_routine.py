@@ -17,7 +17,7 @@ from systemd_cluster import UNITS, SystemdCluster, is_debian_12
 from users import Users
 from watched import NAMES
 
-pytestmark = pytest.mark.skipif(not is_debian_12(), reason="the examples are for Debian 12")
+pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 
 ZCSMGR, COROSYNC, QDEVICE = "zcsmgr", "corosync", "corosync-qdevice"
 IN_ORDER = f"{ZCSMGR} {COROSYNC}"  # systemd stops zcsmgr first

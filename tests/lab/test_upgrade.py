@@ -37,12 +37,12 @@ def released(commit):
         archive = run(["git", "-c", "safe.directory=*", "-C", SOURCE, "archive", "--output",
                        folder + ".tar", commit], check=False, timeout=60)
         if archive.returncode != 0:
-            pytest.skip(f"the history here does not reach back to {commit}: {archive.stderr}")
+            pytest.skip(f"needs commit {commit}; run git fetch --unshallow ({archive.stderr.strip()})")
         os.makedirs(source, exist_ok=True)
         run(["tar", "-x", "-C", source, "-f", folder + ".tar"], timeout=60)
         # Without optimisation, it builds in a fraction of the time.
         run(["cmake", "-G", "Ninja", "-S", source, "-B", folder, "-DZCSMGR_TESTS=OFF",
-             "-DCMAKE_BUILD_TYPE=Debug"], timeout=60)
+             "-DCMAKE_BUILD_TYPE=Debug", "-DCMAKE_C_FLAGS_DEBUG=-g0"], timeout=60)
         run(["cmake", "--build", folder, "--target", *programs], timeout=600)
     return os.path.join(folder, "bin")
 

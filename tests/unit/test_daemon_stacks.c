@@ -3,6 +3,7 @@
 #include "played_daemon.h"
 
 #include "field.h"
+#include "skip.h"
 #include "text.h"
 
 #define MOUNT(more)                                                                                \
@@ -115,7 +116,7 @@ static void a_service_waits_for_its_needed_units_and_status_names_the_missing_on
 
 	(void)state;
 	if (!ZCSMGR_SYSTEMD)
-		skip();
+		skip_because("needs a build with libsystemd");
 	write_config(MAIL(MOUNT(""), "needs = [ \"rsyslog.service\", \"unbound.service\" ];"));
 	begin();
 	corosync_connect();

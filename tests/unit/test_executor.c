@@ -36,6 +36,7 @@
 #include "loop.h"
 #include "proc.h"
 #include "process.h"
+#include "skip.h"
 #include "unshared.h"
 
 /* For what surely comes, and for what is to succeed, however busy the machine is. */
@@ -1416,7 +1417,7 @@ static void a_fence_agent_goes_before_the_services(void **state)
 
 	(void)state;
 	if (setpriority(PRIO_PROCESS, 0, -10) != 0)
-		skip();
+		skip_because("needs the right to raise priorities (CAP_SYS_NICE)");
 	setpriority(PRIO_PROCESS, 0, before);
 	fd = mkstemp(path);
 	assert_true(dprintf(fd, "#!/bin/sh\necho \"nice $(nice)\"; exit 1\n") > 0);

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "filesystem.h"
+#include "skip.h"
 
 static char errors[4096];
 
@@ -81,7 +82,7 @@ static void options_that_the_file_system_does_not_know_are_errors(void **state)
 	(void)state;
 	assert_int_equal(uname(&kernel), 0);
 	if (strverscmp(kernel.release, "5.17") < 0)
-		skip(); /* before, ext4 told it only when it was mounted */
+		skip_because("not applicable: before Linux 5.17, ext4 checks options at mount");
 	check("noatme,errors=remount-ro", false);
 	assert_non_null(strstr(errors, "rejects the mount option 'noatme' ("));
 	check("noatime,data=disordered", false);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What others than root may have put there is not followed. */
+#include "skip.h"
 #include "user_file.h"
 
 #include <errno.h>
@@ -92,7 +93,7 @@ static void roots_links_are_followed(void **state)
 {
 	(void)state;
 	if (geteuid() != 0)
-		skip();
+		skip_because("needs root; use sudo");
 	assert_int_equal(opens("link/conf/file", O_RDONLY), 0);
 	assert_int_equal(opens("link/conf/link", O_RDONLY), ELOOP);
 	assert_int_equal(chmod("roots", 0775), 0);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the daemon does when a unit runs on a node where its service is stopped. */
 #include "played_daemon.h"
+#include "skip.h"
 
 static const char with_unit[] =
 	"services = ( { name = \"zimbra\"; nodes = [ \"astapor\" ];\n"
@@ -17,7 +18,7 @@ static void command(const char *verb, enum core_phase phase)
 static void begin_stopped(void)
 {
 	if (!ZCSMGR_SYSTEMD)
-		skip();
+		skip_because("needs a build with libsystemd");
 	write_config(with_unit);
 	begin();
 	corosync_connect();

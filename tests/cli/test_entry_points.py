@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""tests/run, tests/demo, .ci/run and packaging/build on machines that lack something. The scripts
+run in a small copy of the source, in which installing and building do nothing."""
+import os
+import pathlib
+import shutil
+import subprocess
+
+import pytest
+
+from conftest import BUILD
+from machine import require
+
+SOURCE = pathlib.Path(__file__).parents[2]
+COPIED = (".ci/run tests/run tests/demo tests/needs tests/skipped tests/lab/demo.scn conf/zcsmgr.conf "
+          "packaging/build packaging/dependencies.sh").split()
+
+
+class Project:
+    def __init__(self, top: pathlib.Path) -> None:
+        self.top = top
+        for name in COPIED:
+            (top / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(SOURCE / name, top / name)
+        self.script("tests/install", "exit 77")
+        self.script("tests/build", "")
+        (top / "build-simulator").symlink_to(BUILD)
+
+    def script(self, name: str, text: str) -> None:
+        """Those in tools/ come first in PATH."""
+        path = self.top / name
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(f"#!/bin/sh\n{text}\n")
+        path.chmod(0o755)
+
+    def has_tests(self, **scripts: str) -> None:
+        for name, text in scripts.items():
+            self.script(f"build/{name}", text)
+        (self.top / "build/CTestTestfile.cmake").write_text("".join(
+            f'add_test({name} "{self.top}/build/{name}")\n'
+            f"set_tests_properties({name} PROPERTIES LABELS short SKIP_RETURN_CODE 77)\n"
+            for name in scripts))
+
+    def run(self, command: str, code: int = 0) -> str:
+        result = subprocess.run(command.split(), cwd=self.top, stdout=subprocess.PIPE,
+                                stderr=subprocess.STDOUT, text=True, timeout=300, check=False,
+                                env={"PATH": f"{self.top}/tools:{os.environ['PATH']}"})
+        assert result.returncode == code, result.stdout
+        return result.stdout
+
+
+@pytest.fixture
+def project(tmp_path: pathlib.Path) -> Project:
+    return Project(tmp_path)
+
+
+@pytest.fixture
+def unprivileged(project: Project) -> Project:
+    project.script("tools/unshare", "exit 1")
+    project.script("tools/corosync-cmapctl", "exit 1")
+    return project
+
+
+def test_root_without_cap_sys_admin_has_no_cluster(project: Project) -> None:
+    require("namespaces")
+    assert "CAP_SYS_ADMIN" in project.run(
+        "setpriv --bounding-set -sys_admin --inh-caps -sys_admin tests/needs cluster", 77)
+
+
+def test_an_unknown_need_is_an_error_and_no_skip(project: Project) -> None:
+    assert "SKIPPED" not in project.run("tests/needs nmaespaces -- true", 2)
+
+
+def test_a_linter_runs_only_in_its_expected_version(project: Project) -> None:
+    command = "tests/needs linter:clang-format -- echo checked"
+    project.script("tools/clang-format", "echo clang-format version 14.0.6")
+    assert project.run(command) == "checked\n"
+    project.script("tools/clang-format", "echo clang-format version 19.1.7")
+    assert project.run(command, 77) == "SKIPPED: needs clang-format 14, as in Debian 12; this is 19.1.7\n"
+
+
+def test_without_privileges_the_demo_is_simulated(unprivileged: Project) -> None:
+    output = unprivileged.run("tests/demo")
+    assert output.startswith("A real cluster needs ")
+    assert "braavos" in output and "This was a simulation" in output
+    assert "--keep needs " in unprivileged.run("tests/demo --keep", 1)
+
+
+@pytest.mark.parametrize("other, code", [("true", 0), ("false", 8)])
+def test_without_privileges_the_other_tests_decide(unprivileged: Project, other: str, code: int) -> None:
+    unprivileged.has_tests(lab="exec ../tests/needs cluster -- false", other=other)
+    reason = unprivileged.run("tests/needs cluster", 77).strip()
+    assert f"Skipped, {reason}:\n    lab\n" in unprivileged.run("tests/run", code)
+
+
+def test_without_privileges_ci_fails_at_once(unprivileged: Project) -> None:
+    assert unprivileged.run(".ci/run", 1).startswith("tests/run: --no-skips, but a cluster needs ")
+
+
+@pytest.mark.parametrize("reason, code", [("needs git", 1), ("not applicable: DRBD 9", 0)])
+def test_ci_fails_on_a_skip_in_pytest_if_the_test_applies(project: Project, reason: str, code: int) -> None:
+    project.script("tests/needs", "")
+    project.has_tests(cli="exec /usr/bin/python3 -m pytest -q -rs")
+    (project.top / "build/test_one.py").write_text(f"import pytest\ndef test(): pytest.skip({reason!r})\n")
+    assert f"Skipped, {reason}:\n    cli/test_one.py\n" in project.run("tests/run --no-skips", code)
+
+
+@pytest.mark.parametrize("call, reason, code", [
+    ('skip_because("needs root")', "needs root", 1),
+    ('skip_because("not applicable: sanitizer")', "not applicable", 0),
+    ("skip()", "no reason given", 1)])
+def test_ci_fails_on_a_skip_in_cmocka_if_the_test_applies(project: Project, call: str, reason: str,
+                                                          code: int) -> None:
+    project.script("tests/needs", "")
+    project.has_tests(unit="exec ../unit")
+    (project.top / "unit.c").write_text(f"""#include "{SOURCE}/tests/unit/skip.h"
+        static void one(void **state) {{ {call}; }}
+        static const struct CMUnitTest tests[] = {{cmocka_unit_test(one)}};
+        int main(void) {{ return cmocka_run_group_tests(tests, NULL, NULL); }}""")
+    project.run("cc -o unit unit.c -lcmocka")
+    output = project.run("tests/run --no-skips", code)
+    assert f"Skipped, {reason}" in output and output.count("unit/one") == 1
+
+
+def test_packaging_names_the_missing_dependencies_to_a_plain_user(project: Project) -> None:
+    require("program:apt-get")
+    project.script("tools/id", "echo 1000")
+    project.script("tools/dpkg-query", "printf 'ii  %s\\n' \"$@\" | grep -v libqb-dev")
+    assert "sudo apt-get install --no-install-recommends libqb-dev\n" in project.run("packaging/build", 1)
+    assert project.run("packaging/build --help") == project.run("packaging/build --rpm", 2) != ""
