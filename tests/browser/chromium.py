@@ -26,8 +26,9 @@ class Browser:
         # It reads from descriptor 3 and writes to 4.
         self.process = subprocess.Popen(
             ["bash", "-c", f'exec 3<&{theirs_in} 4>&{theirs_out} "$@"', "bash", "chromium", "--headless=new",
-             "--no-sandbox", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--disable-quic",
+             "--disable-lcd-text", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--disable-quic",
              "--disable-background-networking", "--disable-component-update", "--disable-sync",
+             *(["--no-sandbox"] if os.geteuid() == 0 else []),
              "--remote-debugging-pipe", f"--user-data-dir={self.folder}", "about:blank"],
             pass_fds=(theirs_in, theirs_out), stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL, start_new_session=True)
