@@ -12,6 +12,15 @@ struct parsing {
 	struct ocf_parameter *parameter; /* the open element, or NULL */
 };
 
+static unsigned long long line_number(XML_Parser parser)
+{
+#if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209 /* deprecates the other function */
+	return XML_GetCurrentLineNumber64(parser);
+#else
+	return XML_GetCurrentLineNumber(parser);
+#endif
+}
+
 /* "" if there is no such attribute. */
 static const char *attribute(const XML_Char **attributes, const char *name)
 {
@@ -117,7 +126,7 @@ bool ocf_metadata_read(struct ocf_metadata *metadata, const char *xml, uint32_t 
 	XML_SetElementHandler(parser, begin, end);
 	good = XML_Parse(parser, text, (int)strlen(text), 1) == XML_STATUS_OK;
 	if (!good)
-		snprintf(why, size, "line %lu: %s", XML_GetCurrentLineNumber(parser),
+		snprintf(why, size, "line %llu: %s", line_number(parser),
 			 XML_ErrorString(XML_GetErrorCode(parser)));
 	XML_ParserFree(parser);
 	return good;
