@@ -61,6 +61,7 @@ if(CMAKE_BUILD_TYPE MATCHES "Rel" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
 	# The core and the simulator once more, optimised as a whole and harder: it is played for hours.
 	# And with their assertions.
 	file(GLOB_RECURSE played CONFIGURE_DEPENDS ../zcsmgr/core/*.c ../zcsmgr/tools/simulator/*.c)
+	list(FILTER played EXCLUDE REGEX "/main\\.c$")
 	target_sources(zcsim PRIVATE ${played})
 	target_include_directories(zcsim PRIVATE $<TARGET_PROPERTY:simulator,INCLUDE_DIRECTORIES>)
 	target_compile_options(zcsim PRIVATE -UNDEBUG -O3 -mtune=native -flto
