@@ -150,7 +150,7 @@ static void switch_config(struct daemon *daemon)
 	daemon->context.config = staging_take(&daemon->staging);
 	in_force_switched(&daemon->in_force);
 	facts_remap(&daemon->facts, old, daemon->context.config);
-	users_carry(daemon->users, old, daemon->context.config);
+	users_remap(daemon->users, old, daemon->context.config);
 	outages_reloaded(&daemon->outages, old);
 	carriers_reloaded(&daemon->carriers);
 	reach_reloaded(&daemon->reach, old);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "control.h"
 #include "field.h"
 #include "text.h"
 

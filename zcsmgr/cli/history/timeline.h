@@ -2,8 +2,8 @@
 /*
  * Finds the last outage of a service in the event log, and prints it as a timeline. An outage lasts
  * from the last moment of service until the service is served again, whatever happens in between.
- * The daemon logs both moments (daemon/outages.h). In the event log of an older daemon, they are
- * the first cause after the service was last active, and the next ACTIVE.
+ * The daemon logs both moments (daemon/events/outages.h). In the event log of an older daemon, they
+ * are the first cause after the service was last active, and the next ACTIVE.
  */
 #ifndef ZCSMGR_CLI_TIMELINE_H
 #define ZCSMGR_CLI_TIMELINE_H

@@ -171,7 +171,7 @@ void users_follow(struct users users[CONFIG_SERVICES], const struct situation *s
 		       situation->now_ms);
 }
 
-void users_carry(struct users users[CONFIG_SERVICES], const struct config *from,
+void users_remap(struct users users[CONFIG_SERVICES], const struct config *from,
 		 const struct config *to)
 {
 	struct users old[CONFIG_SERVICES];

@@ -54,7 +54,7 @@ void users_follow(struct users users[CONFIG_SERVICES], const struct situation *s
 		  const struct core_status *status);
 
 /* Call after a reload: maps each service to its new index by name. */
-void users_carry(struct users users[CONFIG_SERVICES], const struct config *from,
+void users_remap(struct users users[CONFIG_SERVICES], const struct config *from,
 		 const struct config *to);
 
 #endif

@@ -494,8 +494,8 @@ static void forget_pledges(struct core_durable *durable, unsigned protocol)
 		durable->services[i].bound = durable->services[i].noted = false;
 }
 
-/* As in daemon/in_force.c, a restart does not change the stack of a service that may be running.
-   Only the first service's stack differs between the files. */
+/* As in daemon/reload/in_force.c, a restart does not change the stack of a service that may be
+   running. Only the first service's stack differs between the files. */
 static bool keeps_config(const struct machine *machine, const struct config *file)
 {
 	const struct core_durable_service *service = &machine->durable.services[0];

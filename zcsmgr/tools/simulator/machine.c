@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-enum { FEED_MS = 1000 }; /* as in daemon/watchdog.c */
+enum { FEED_MS = 1000 }; /* as in daemon/actions/watchdog.c */
 
 /* ---- power ----------------------------------------------------------------------------------- */
 
