@@ -27,7 +27,7 @@ list(APPEND compressed ${output})
 install(FILES ${output} packaging/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 # The manual is installed in one folder, where messages name its pages. The links are adapted.
-file(GLOB pages CONFIGURE_DEPENDS README.md SECURITY.md docs/*.md)
+file(GLOB pages CONFIGURE_DEPENDS README.md SECURITY.md docs/*.md docs/dev/*.md)
 set(manual)
 foreach(page ${pages})
 	get_filename_component(name ${page} NAME)
@@ -38,7 +38,7 @@ foreach(page ${pages})
 	list(APPEND manual ${output})
 endforeach()
 add_custom_target(packaging_files ALL DEPENDS ${compressed} ${manual})
-install(FILES ${manual} DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES ${manual} docs/status-page.png DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES conf/corosync.conf conf/zcsmgr.conf conf/corosync-two-node.conf conf/zcsmgr-two-node.conf
 	conf/zcsmgr-two-sites.conf conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
 	conf/zcsmgr-postgresql.conf conf/optzimbra.res conf/optzimbra-drbd9.res

@@ -48,7 +48,7 @@ def test_a_holder_without_the_majority_is_reset_and_succeeded(lab, mail):
 
 
 def test_a_power_cut_costs_half_a_minute(lab, mail):
-    """With the times that docs/third-vote.md has; a busy machine gets some more."""
+    """With the times that docs/fencing.md has; a busy machine gets some more."""
     wait_votes(lab, 3)
     lab.crash(1)
     lab.wait_active(2, seconds=45)

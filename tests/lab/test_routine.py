@@ -66,7 +66,7 @@ TABLE = {
     # zcsmgr and Corosync are stopped there, and DRBD stays connected.
     "standby_daemons": [
         # Only before Corosync restarts. Afterwards the standby's clean exit is no proof, and the active node
-        # resets itself: see "Two votes are missing" in docs/promises.md.
+        # resets itself: see "Limits of a third vote" in docs/fencing.md.
         ("stop", QDEVICE, FREE),
         ("restart", ZCSMGR, FREE),
         ("restart", COROSYNC, FREE),

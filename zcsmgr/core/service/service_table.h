@@ -2,7 +2,7 @@
 /*
  * The state machine of a service on one node: the action for each phase and event.
  * A new daemon first probes the resources (adoption.c), and then enters one of these phases.
- * docs/service.md is made from this file by docs/make-service.
+ * A section of docs/dev/design.md is made from this file by docs/make-service.
  *
  * Events
  *   ACQUIRED         our acquire message was delivered, and the claim is valid

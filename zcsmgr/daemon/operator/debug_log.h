@@ -4,7 +4,7 @@
  * log. Nothing goes into the event log. While it is off, each hook returns at once.
  *
  * Lines contain names, numbers and the texts of `zcsmgr why`. Options of resources and fence agents
- * must stay out: see docs/secrets.md.
+ * must stay out: see SECURITY.md.
  */
 #ifndef ZCSMGR_DEBUG_LOG_H
 #define ZCSMGR_DEBUG_LOG_H

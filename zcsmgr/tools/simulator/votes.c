@@ -87,7 +87,7 @@ static void count_later(struct sim *sim, int node, uint64_t delay_ms)
 	queue_add(sim, delay_ms, EVENT_VOTES, node)->number = ++sim->machines[node].votes_id;
 }
 
-/* By docs/third-vote.md the device asks the nodes whether they have the file system mounted. */
+/* By conf/corosync.conf the device asks the nodes whether they have the file system mounted. */
 static int mounted_on(const struct sim *sim)
 {
 	for (int i = 0; sim->cluster.heuristics && i < (int)sim->cluster.node_count; i++)

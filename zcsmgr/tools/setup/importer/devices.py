@@ -87,7 +87,7 @@ def read_device(pacemaker: Pacemaker, rules: DaemonRules, resource: Resource) ->
     flaw = rules.flaw(agent)
     if flaw:
         todo(resource.name, f"not imported: {agent} {flaw}. Use a power fence agent, or a third vote with a "
-             "watchdog (docs/third-vote.md)")
+             "watchdog (docs/fencing.md)")
         return None
     withheld = rules.withheld(agent, filter(is_key, resource.parameters.values))
     device = Device(resource, agent, find_nodes(pacemaker, resource, agent), withheld)

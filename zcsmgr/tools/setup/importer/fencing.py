@@ -14,7 +14,7 @@ from importer.values import flag_of, seconds_of
 ACTIONS = ("off", "poweroff", "reboot")
 SBD_AGENTS = ("external/sbd", "fence_sbd")
 SBD = ("zcsmgr replaces SBD with its own self-fencing (watchdog), which needs a third vote "
-       "(docs/third-vote.md). Only one program can open the watchdog, and sbd stops only with Corosync. "
+       "(docs/fencing.md). Only one program can open the watchdog, and sbd stops only with Corosync. "
        "After stopping Pacemaker on all nodes, run `systemctl disable sbd` and `systemctl restart corosync`")
 Identity = Tuple[str, Tuple[Tuple[str, str], ...]]
 
@@ -124,7 +124,7 @@ class Fencing:
         if not steps and not uses_sbd(self.pacemaker):  # SBD has a to-do with the same advice
             todo(name, "no usable fence device. If the node fails, failover waits until you check that it is "
                  "powered off and run `zcsmgr confirm-down`. Add a 'fencing' entry, or a third vote "
-                 "(docs/third-vote.md)")
+                 "(docs/fencing.md)")
         if any(off) and not all(off):
             todo(name, "the node's fence devices mix the actions off and reboot. zcsmgr powers the node on "
                  "again after fencing. To leave it off, set power_on = false")

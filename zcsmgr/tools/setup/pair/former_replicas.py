@@ -132,7 +132,7 @@ def require_usable(pair: Pair, former: Former) -> None:
         raise Refusal(f"{node.disk} is not the replica that the undo has left on "
                       f"{former.spec.nodes[0].disk}: its generation identifier differs, so its data may be "
                       "older. Give that disk. If you have used it with DRBD since, follow \"Replicas without "
-                      "a record\" in two-nodes.md of the manual")
+                      "a record\" in setup.md of the manual")
     is_named = former.spec.service == "zimbra" and new_zimbra.INSTALLED in former.marks
     if spec.service != former.spec.service or (is_named and spec.name != former.spec.name):
         raise Refusal(f"{node.disk} holds the data of the setup that was undone. To keep it, give "
@@ -154,7 +154,7 @@ def _refuse_unknown_twins(pair: Pair) -> None:
                              f"identifier {first.generation}), but {pair.here.name} has no record of them. "
                              f"`{look_command(own)}` shows the data. If they are from `--undo`, type the "
                              "command on the same node. Otherwise follow \"Replicas without a record\" in "
-                             "two-nodes.md of the manual, or choose other disks")
+                             "setup.md of the manual, or choose other disks")
 
 
 def recognise(pair: Pair) -> None:
