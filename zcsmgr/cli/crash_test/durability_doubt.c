@@ -47,8 +47,8 @@ static void find_risks(const json_t *findings, const json_t *status, const char 
 static const char *why_unchecked(const json_t *comparison, const json_t *status, const char *node)
 {
 	const json_t *findings = json_object_get(comparison, "findings"), *finding;
-	const char *version =
-		field_text(field_find_name(json_object_get(status, "nodes"), node), "version");
+	const char *version = field_text(field_find_name(json_object_get(status, "nodes"), node),
+					 STATUS_NODE_VERSION);
 	bool has_reported = false;
 	size_t i;
 
