@@ -10,11 +10,22 @@ function(need)
 	endif()
 endfunction()
 
+# These send commands to a daemon, which accepts them from root.
+set(daemon_tests)
+file(GLOB sources unit/test_*.c)
+foreach(source ${sources})
+	file(STRINGS ${source} found REGEX "^#include \"played_daemon.h\"")
+	if(found)
+		get_filename_component(name ${source} NAME_WE)
+		list(APPEND daemon_tests ${name})
+	endif()
+endforeach()
+
 # zcsmgr_test(NAME COMMAND... [OPTION OF add_test...])
 function(zcsmgr_test name)
 	string(REGEX REPLACE "^unit\\.(old_kernel\\.)?" "" test ${name})
 	set(needs)
-	need(root FOR test_config_file test_control test_server)
+	need(root FOR test_config_file test_control test_server ${daemon_tests})
 	need(namespaces FOR test_cgroup_tree test_check test_executor test_filesystem_validate test_health
 		test_journal test_mount_users test_self_reset test_state_file test_watchdog_device
 		test_zimbra.*)

@@ -16,6 +16,7 @@ import pytest
 
 import situations
 from conftest import DEADLINE_S, ENVIRONMENT, ZCSMGR, run
+from machine import require
 
 HERE = pathlib.Path(__file__).parent
 DONE, REFUSED, FAILED, USAGE, NO_DAEMON, TIMEOUT = range(6)
@@ -177,6 +178,7 @@ def test_no_daemon_is_told_in_json_too(tmp_path):
 
 
 def test_without_permission_the_groups_are_named(server, tmp_path):
+    require("root")
     os.chmod(tmp_path, 0o755)
     os.chmod(server.path, 0o600)
     program = tmp_path / "zcsmgr"  # the build may lie where nobody may look
@@ -716,6 +718,7 @@ def test_monitor_keeps_rows_in_their_place_and_marks_what_changed(server, termin
     server.answers("hold")
     screen = terminal("--socket", server.path, "monitor")
     screen.expect("03:09:27")
+    screen.expect("[#####---------------]")  # a picture may arrive in parts
     healthy, starting = (one.splitlines() for one in pictures(screen))
     assert not any(row.startswith(">") for row in healthy)
     unchanged = "  braavos: online, for 2 h 13 min"

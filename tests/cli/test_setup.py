@@ -10,6 +10,7 @@ from unittest import mock
 import pytest
 
 from conftest import run
+from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 sys.path.append(str(SOURCE / "zcsmgr/tools/setup"))
@@ -81,6 +82,8 @@ def test_the_times_follow_the_timing_the_links_and_the_agents(changes, times):
     ("grow zimbra --to +10G", "absolute size"), ("grow zimbra --to 500", "absolute size"),
     ("replace-node b --fence fence_apc_snmp,community=hunter2", "community=-")])
 def test_a_wrong_command_line_is_explained(command, message):
+    if "=hunter2" in command:
+        require("root")  # fence options are checked after the permission
     result = run("--json", *command.split())
     answer = json.loads(result.stdout)
     assert (result.returncode, answer["code"]) == (3, "BAD_ARGUMENT")
