@@ -25,7 +25,10 @@ endforeach()
 function(zcsmgr_test name)
 	string(REGEX REPLACE "^unit\\.(old_kernel\\.)?" "" test ${name})
 	set(needs)
-	need(root FOR test_config_file test_control test_server ${daemon_tests})
+	if(name MATCHES old_kernel) # its seccomp filter needs CAP_SYS_ADMIN
+		set(needs namespaces)
+	endif()
+	need(root FOR test_config_file test_control test_ocf test_server ${daemon_tests})
 	need(namespaces FOR test_cgroup_tree test_check test_executor test_filesystem_validate test_health
 		test_journal test_mount_users test_self_reset test_state_file test_watchdog_device
 		test_zimbra.*)
