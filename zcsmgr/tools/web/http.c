@@ -264,6 +264,18 @@ static struct MHD_Daemon *start(const struct http_options *options, const struct
 				MHD_OPTION_ARRAY, items, MHD_OPTION_END);
 }
 
+/* The messages come first: libmicrohttpd 1.0 overwrites errno while it cleans up. */
+static const char *why_not_started(char *messages)
+{
+	size_t length = strlen(messages);
+
+	if (length == 0)
+		return strerror(errno);
+	if (messages[length - 1] == '\n')
+		messages[length - 1] = '\0';
+	return messages;
+}
+
 #define WITHOUT_OLD_TLS ":-VERS-SSL3.0:-VERS-TLS1.0:-VERS-TLS1.1"
 
 struct MHD_Daemon *http_open(const struct http_options *options)
@@ -284,7 +296,7 @@ struct MHD_Daemon *http_open(const struct http_options *options)
 			MHD_get_daemon_info(server, MHD_DAEMON_INFO_BIND_PORT)->port);
 	else
 		fprintf(stderr, "zcsmgr-web: cannot listen on %s, port %s: %s\n", options->address,
-			options->port, errno ? strerror(errno) : messages);
+			options->port, why_not_started(messages));
 	freeaddrinfo(address);
 	return server;
 }
