@@ -41,7 +41,7 @@ set(without_web)
 if(NOT has_web)
 	list(FILTER unit_tests EXCLUDE REGEX "/test_web[^/]*\\.c$")
 	set(web)
-	set(without_web --ignore-glob=*/test_web*)
+	set(without_web --ignore-glob=test_web*)
 endif()
 foreach(source ${unit_tests})
 	get_filename_component(name ${source} NAME_WE)
@@ -227,7 +227,7 @@ set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 # In two parts that begin early: in one, it would outlast the rest of the short suite by minutes.
 file(GLOB crash_test_files CONFIGURE_DEPENDS cli/test_crash_test*.py)
 zcsmgr_test(cli ${pytest} ${without_web}
-	--ignore-glob=*/test_crash_test*.py .)
+	--ignore-glob=test_crash_test*.py .)
 zcsmgr_test(cli.crash_test ${pytest} ${crash_test_files})
 set_tests_properties(cli cli.crash_test PROPERTIES TIMEOUT 900 LABELS cli ${long}
 	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
