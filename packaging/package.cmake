@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What is installed beside the programs, and the packages: with -DCMAKE_INSTALL_PREFIX=/usr and
-# -DZCSMGR_SYSV=OFF, cpack -G DEB or cpack -G RPM makes one in the build directory.
+# What is installed beside the programs, and the packages: with -C packaging/options.cmake,
+# cpack -G DEB or cpack -G RPM makes one in the build directory.
 set(ZCSMGR_MAINTAINER "zcsmgr developers <zcsmgr@example.org>" CACHE STRING
 	"Who is named as the packages' maintainer")
 

@@ -9,7 +9,7 @@ from machines import DRBD_9, Machines
 LAB = {"mode": "manual"}
 BLOCK = "bs=4096 count=1 status=none"
 
-pytestmark = pytest.mark.skipif(DRBD_9, reason="these are traits of DRBD 8.4")
+pytestmark = pytest.mark.skipif(DRBD_9, reason="not applicable: these are traits of DRBD 8.4")
 
 
 @pytest.fixture(scope="module")
