@@ -15,7 +15,7 @@ import pytest
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[2] / "build"))
 ZCSMGR = BUILD / "bin" / "zcsmgr"
-DEADLINE_S = 20
+DEADLINE_S = 60  # ends a test that hangs; a crash-test with mail takes 14 s on an idle host
 
 
 class FakeServer:

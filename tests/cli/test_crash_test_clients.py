@@ -33,12 +33,12 @@ class Zimbra:
         self.asked, self.received, self.events = collections.Counter(), [], []
         self.listeners = {port: socket.create_server(("127.0.0.1", port)) for port in UP}
         for port in UP:
-            threading.Thread(target=self.serve, args=(port,), daemon=True).start()
+            threading.Thread(target=self.serve, args=(port, self.listeners[port]), daemon=True).start()
 
-    def serve(self, port):
+    def serve(self, port, listener):
         with contextlib.suppress(OSError):
             while True:
-                connection, _ = self.listeners[port].accept()
+                connection, _ = listener.accept()
                 self.asked[port] += 1
                 with connection, contextlib.suppress(OSError):
                     self.converse(connection, port)
