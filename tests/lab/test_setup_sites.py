@@ -74,6 +74,19 @@ def test_mistakes_are_named_before_the_first_change(hosts):
     assert hosts.state() == before
 
 
+def test_a_long_ttl_is_lowered_by_the_printed_command(hosts):
+    def record():
+        return hosts.here.shell(f"dig +noall +answer @{wan.DNS} {wan.NAME}").split()
+
+    before = record()
+    hosts.here.shell(f"printf 'server {wan.DNS}\\nupdate add {wan.NAME} 3600 A {wan.VIPS[1]}\\nsend\\n' | "
+                     f"nsupdate -k {hosts.folder}/dns/key")
+    found, = obstacles(hosts, hosts.sites).splitlines()
+    assert "a TTL of 3600 s" in found and "3600" in record()
+    hosts.here.shell(found.split("`")[1])
+    assert record() == before
+
+
 @pytest.mark.parametrize("ms, times", [(2, [500, 15, 2]), (30, [1000, 18, 2]), (80, [2500, 24, 3])])
 def test_the_times_grow_with_the_round_trip(ms, times):
     answer = json.loads(run([ZCSMGR, "internal-query", "round-trip", str(ms)]).stdout)

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The DNS update that makes the service's name follow it from site to site."""
+import re
 from typing import List
 
 from base import conf
-from base.host import Host
+from base.host import Host, quote
 from base.outcome import Refusal
 from pair.spec import Pair, Spec
 
@@ -29,16 +30,24 @@ def key(pair: Pair) -> str:
     return pair.here.text(pair.spec.dns_key).lstrip("\ufeff")
 
 
-def _require_own_record(spec: Spec, host: Host) -> None:
-    answer = host.attempt("dig", "+short", f"@{spec.dns_server}", f"{spec.name}.", "A")
+def _require_own_record(pair: Pair, host: Host) -> None:
+    """The agent sets the TTL only when it changes the address, which is too late for the first failover."""
+    spec = pair.spec
+    answer = host.attempt("dig", "+noall", "+answer", f"@{spec.dns_server}", f"{spec.name}.", "A")
     if answer.code != 0:
         raise Refusal(f"the DNS server {spec.dns_server} does not answer. Check --dns-server, and the "
                       "firewall for port 53")
-    foreign = sorted(set(answer.output.split()) - {spec.vip, spec.peer_vip})
+    ttls = {value: int(ttl) for ttl, value in re.findall(r"\s(\d+)\s+IN\s+\w+\s+(\S+)", answer.output)}
+    foreign = sorted(set(ttls) - {spec.vip, spec.peer_vip})
     if foreign:
         raise Refusal(f"{spec.name} leads to {', '.join(foreign)}, which the update would replace with a "
                       "VIP. Delete that record. If a router translates the VIPs, leave --dns-server and "
                       "--dns-key out, and follow two-sites.md in the manual")
+    for vip in (vip for vip, ttl in ttls.items() if ttl > TTL_S and host is pair.here):
+        update = f"server {spec.dns_server}\\nupdate add {spec.name} {TTL_S} A {vip}\\nsend\\n"
+        raise Refusal(f"{spec.name} has a TTL of {ttls[vip]} s, so clients would need that long to follow "
+                      f"the first failover. Lower it to {TTL_S} s in the zone, or run "
+                      f"`printf '{update}' | {quote(['nsupdate', '-k', spec.dns_key])}`")
 
 
 def _require_update(pair: Pair, host: Host) -> None:
@@ -72,5 +81,5 @@ def check(pair: Pair) -> None:
                 if not (host.exists(AGENT_PATH) and host.which("nsupdate") and host.which("dig")):
                     raise Refusal("install resource-agents and bind9-dnsutils (on Enterprise Linux: "
                                   f"bind-utils), for {AGENT_PATH}, dig and nsupdate")
-                _require_own_record(spec, host)
+                _require_own_record(pair, host)
                 _require_update(pair, host)
