@@ -152,7 +152,14 @@ def test_only_the_replaced_nodes_fence_device_is_edited():
            '  { options = { ip = "1"; }; timeout = 9; /* } */ agent = "y"; node = "b"; } );')
     assert edits.with_fence_device(old, "b", fencing.Device("z", {"plug": '"2'})) == old.replace(
         '"y"', '"z"').replace('ip = "1"', r'plug = "\"2"')
-    assert edits.with_fence_device(old + old, "b", fencing.Device("z", {})) is None
+    for other in old.replace('node = "a"', 'node = "b"'), old.replace('options = { ip = "1"; };', ""), "":
+        assert edits.with_fence_device(other, "b", fencing.Device("z", {})) is None
+
+
+def test_a_replaced_fence_device_keeps_the_layout_of_the_file():
+    old = '\ufefffencing : ( {\r\n\tnode : "b", level : 2, agent : /* a */ "y"\r\n\toptions : { } } )'
+    new = edits.with_fence_device(old, "b", fencing.Device("z", {"ip": "1" * 99}))
+    assert new == old.replace('"y"', '"z"').replace("{ }", f'{{\n\t  ip = "{"1" * 99}";\n\t}}')
 
 
 def test_dnf_gets_its_plugin_and_the_names_that_are_not_locked():

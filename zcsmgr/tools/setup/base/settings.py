@@ -19,6 +19,8 @@ class Setting(NamedTuple):
     value: Any  # for comparisons; independent of layout and comments
     members: Optional[Dict[str, Any]] = None  # the Settings of a group, or the groups of a list by name
     closing: Optional[int] = None  # where a member can be added
+    items: Sequence[Any] = ()  # all Settings of a list
+    value_span: Tuple[int, int] = (0, 0)  # in zcsmgr.conf: without the name and the semicolon
 
 
 class Difference(NamedTuple):
@@ -54,7 +56,7 @@ class _Libconfig:
             self._take("[=:]")
             value = self._value()
             end = self._take(".").end() if self._next() in (";", ",") else value.end
-            found[name[0]] = value._replace(start=name.start(), end=end)
+            found[name[0]] = value._replace(start=name.start(), end=end, value_span=(value.start, value.end))
         return found
 
     def _list(self, opening: Match[str]) -> Setting:
@@ -68,7 +70,8 @@ class _Libconfig:
                  if isinstance(one.value, dict) and one.value.get("level", "1") == "1" else ""
                  for one in items]
         members = {name: one for name, one in zip(names, items) if name and names.count(name) == 1}
-        return Setting(opening.start(), self._take(".").end(), [one.value for one in items], members)
+        return Setting(opening.start(), self._take(".").end(), [one.value for one in items], members,
+                       items=items)
 
     def _value(self) -> Setting:
         first = last = self._take(r'[{(\[]|".+|[\w.+-]+')

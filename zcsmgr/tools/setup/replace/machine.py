@@ -68,7 +68,7 @@ class Machine:
         device = job.options.fence.expecting_password() if password else job.options.fence
         text = edits.with_fence_device(job.here.text(cluster.CONFIG), job.node,
                                        device.with_password(password))
-        if not text or sum(entry["node"] == job.node for entry in job.layout["fencing"]) != 1:
+        if not text:
             raise Refusal(f"--fence replaces a node's only fence device. Edit {cluster.CONFIG} on this node, "
                           "and repeat the command without --fence")
         fencing.check(job.review, job.here, job.node, device, password)
