@@ -371,6 +371,14 @@ void verify_promoted(struct sim *sim, int node, int service)
 		       name_of(sim, node), sim->config->services[service].name, lacks);
 }
 
+/* The local disk wrongly believes that it is connected. No write completes until DRBD notices that,
+   and calls the fence-peer handler. */
+static bool is_half_connected(const struct volume *volume, int side)
+{
+	return volume->sides[side].link == STORAGE_CONNECTED &&
+	       volume->sides[1 - side].link != STORAGE_CONNECTED;
+}
+
 /* S3: nothing acknowledged is lost. */
 void verify_serving(struct sim *sim, int node, int service)
 {
@@ -379,6 +387,9 @@ void verify_serving(struct sim *sim, int node, int service)
 
 	if (side != CORE_NONE && sim->volumes[service].sides[side].suspended)
 		return; /* I/O is suspended: it serves no one */
+	if (side != CORE_NONE && sim->machines[node].zombie &&
+	    is_half_connected(&sim->volumes[service], side))
+		return; /* a start that was under way when the node was paused */
 	if (lacks > 0)
 		broken(sim, "S3", "%s serves %s without %u acknowledged writes", name_of(sim, node),
 		       sim->config->services[service].name, lacks);
@@ -425,16 +436,14 @@ static bool is_only_primary(const struct sim *sim, int node, int service)
 	       volume->sides[1].link == STORAGE_CONNECTED;
 }
 
-/* The local disk wrongly believes that it is connected. Before it becomes Primary, DRBD notices
-   that and calls the fence-peer handler. */
+/* DRBD notices the lost connection before the disk becomes Primary. */
 static bool is_promoted_in_vain(const struct sim *sim, int node, int service)
 {
 	const struct volume *volume = &sim->volumes[service];
 	int side = volume_side(sim, node, service);
 
 	return side != CORE_NONE && volume->sides[side].role == STORAGE_SECONDARY &&
-	       volume->sides[side].link == STORAGE_CONNECTED &&
-	       volume->sides[1 - side].link != STORAGE_CONNECTED;
+	       is_half_connected(volume, side);
 }
 
 /*

@@ -191,16 +191,19 @@ static bool has_a_node(const struct sim *sim, const struct service_config *servi
 	return false;
 }
 
-/* A daemon that shuts down waits for its frozen disks, and so starts no other service either. */
+/* A daemon that shuts down waits for its frozen disks, and so starts no other service either. It
+   fences nobody, so only a lease ends that wait. */
 static bool ends_in_vain(const struct sim *sim)
 {
-	bool ending = false, unproved = false;
+	for (unsigned i = 0; i < sim->config->service_count; i++) {
+		const struct volume *volume = &sim->volumes[i];
 
-	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
-		ending = ending || (sim->machines[i].core && !sim->machines[i].wanted);
-		unproved = unproved || (!sim->machines[i].power && !can_be_proved_off(sim, i));
+		for (int j = 0; j < 2 && volume->nodes[0] != CORE_NONE; j++)
+			if (volume->sides[j].suspended && !sim->machines[volume->nodes[j]].wanted &&
+			    !sim->machines[volume->nodes[1 - j]].power)
+				return !has_leases(sim);
 	}
-	return ending && unproved;
+	return false;
 }
 
 enum sim_excuse sim_excuse(const struct sim *sim, int service)
