@@ -2,11 +2,9 @@
 """Another machine, reached through one ssh connection: as root, or as a user who becomes root by sudo.
 
 A target is HOST or USER@HOST. sudo's password is typed on the terminal, and sent on standard input."""
-import argparse
 import atexit
 import json
 import os
-import re
 import select
 import subprocess
 import tempfile
@@ -18,6 +16,7 @@ from base import agent
 from base.console import Console
 from base.host import LONG_S, Host, quote
 from base.outcome import Failure, Timeout
+from base.units import matching
 
 LOGIN_S = 150  # sshd gives two minutes for a password
 ANSWER_MARGIN_S = 30
@@ -31,15 +30,12 @@ SHOWN_LINES = 4
 
 
 def parse_target(text: str) -> str:
-    if not re.fullmatch(rf"({USER_PATTERN}@)?[\w:][\w.:-]*", text, re.A):
-        raise argparse.ArgumentTypeError(f"'{text}' is not a host name or an IP address, or USER@ and one")
+    matching(text, rf"({USER_PATTERN}@)?[\w:][\w.:-]*", "a host name or an IP address, or USER@ and one")
     return host_of(text) if user_of(text) == ROOT else text
 
 
 def parse_user(text: str) -> str:
-    if not re.fullmatch(USER_PATTERN, text, re.A):
-        raise argparse.ArgumentTypeError(f"'{text}' is not a user's name")
-    return text
+    return matching(text, USER_PATTERN, "a user's name")
 
 
 def host_of(target: str) -> str:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Sizes and durations, as people write them."""
+"""Sizes, durations and other values, as people write them."""
 import argparse
 import re
 from decimal import Decimal
@@ -10,6 +10,13 @@ UNITS = {"T": TIB, "G": GIB, "M": MIB, "K": KIB}
 
 def round_up(number: int, unit: int) -> int:
     return -(-number // unit) * unit
+
+
+def matching(text: str, pattern: str, what: str) -> str:
+    """For the value of an option."""
+    if not re.fullmatch(pattern, text, re.A):
+        raise argparse.ArgumentTypeError(f"'{text}' is not {what}")
+    return text
 
 
 def parse_size(text: str) -> int:

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Block devices, and the guard that nothing is written to a disk that may hold data."""
-import argparse
 import json
 import os
 import re
@@ -10,7 +9,7 @@ from typing import List, NamedTuple, Optional, Tuple
 from base import tagged_lines
 from base.host import Host, quote
 from base.outcome import Refusal
-from base.units import KIB, format_size
+from base.units import KIB, format_size, matching
 
 SECTOR = 512
 # libblkid finds only internal DRBD metadata. External metadata has its magic number at this offset.
@@ -21,6 +20,7 @@ EXTERNAL_METADATA = "external DRBD metadata"
 SIGNATURE_NAMES = {"drbd": "DRBD metadata", "LVM2_member": "an LVM physical volume", "crypto_LUKS": "LUKS",
                    "dos": "a partition table", "gpt": "a partition table", "PMBR": "a partition table"}
 SAMPLES = 512
+PLAIN_PATH = r"/[\w/.:+@-]+"
 
 
 class Signature(NamedTuple):
@@ -155,11 +155,8 @@ def stable_path(host: Host, device: str) -> str:
     if not block or (os.path.dirname(device) != "/dev" and not re.search("/by-(uuid|label)/", device)):
         return device
     links = host.matches("/dev/mapper/*", *(f"/dev/disk/by-{kind}/*" for kind in ("id", "partuuid", "path")))
-    return next((link for link in links if is_plain_path(link) and number(host, link) == block), device)
-
-
-def is_plain_path(path: str) -> bool:
-    return re.fullmatch(r"/[\w/.:+@-]+", path, re.A) is not None
+    return next((link for link in links
+                 if re.fullmatch(PLAIN_PATH, link, re.A) and number(host, link) == block), device)
 
 
 def looks_zeroed(host: Host, device: str, data_size: int) -> bool:
@@ -170,6 +167,4 @@ def looks_zeroed(host: Host, device: str, data_size: int) -> bool:
 
 def parse_path(text: str) -> str:
     """For options. The path must need no escapes in DRBD's configuration."""
-    if not is_plain_path(text):
-        raise argparse.ArgumentTypeError(f"'{text}' is not a device path such as /dev/vg0/mail")
-    return text
+    return matching(text, PLAIN_PATH, "a device path such as /dev/vg0/mail")

@@ -3,13 +3,14 @@
 import argparse
 import ipaddress
 import re
-from typing import Any, List, Optional, Sequence, Tuple, TypeVar
+from functools import partial
+from typing import Any, Callable, List, Optional, Sequence, Tuple, TypeVar
 
 from base import plan, ssh
 from base.host import absolute, quote
 from base.outcome import Refusal, UsageError
 from base.review import WAIVABLE
-from base.units import MIB, parse_size
+from base.units import MIB, matching, parse_size
 from node import disks, fencing, zimbra
 from pair.files import TIMINGS
 from pair.spec import IN_PLACE, SERVICES, Node, Spec
@@ -21,44 +22,34 @@ NO_LINK = NO_QDEVICE = "none"
 Value = TypeVar("Value")
 
 
-def _matching(text: str, pattern: str, what: str) -> str:
-    if not re.fullmatch(pattern, text, re.A):
-        raise argparse.ArgumentTypeError(f"'{text}' is not {what}")
-    return text
-
-
-def machine(text: str) -> str:
-    return ssh.parse_target(text)
+def _normalized(text: str, parse: Callable[[str], object], what: str) -> str:
+    try:
+        return str(parse(text))
+    except ValueError:
+        raise argparse.ArgumentTypeError(f"'{text}' is not {what}") from None
 
 
 def word(text: str) -> str:
-    return _matching(text, r"\w[\w.+-]*", "a name of letters, digits and . _ + -")
+    return matching(text, r"\w[\w.+-]*", "a name of letters, digits and . _ + -")
 
 
 def host_name(text: str) -> str:
     label = "[a-z0-9][a-z0-9-]{0,62}"
-    return _matching(text.lower().rstrip("."), rf"(?=.*[a-z]){label}(\.{label})*", "a host name")
+    return matching(text.lower().rstrip("."), rf"(?=.*[a-z]){label}(\.{label})*", "a host name")
 
 
 def address(text: str) -> str:
-    try:
-        return str(ipaddress.ip_interface(text) if "/" in text else ipaddress.ip_address(text))
-    except ValueError:
-        raise argparse.ArgumentTypeError(f"'{text}' is not an address such as 192.0.2.10/24") from None
+    parse = ipaddress.ip_interface if "/" in text else ipaddress.ip_address
+    return _normalized(text, parse, "an address such as 192.0.2.10/24")
 
 
 def ip(text: str) -> str:
-    try:
-        return str(ipaddress.ip_address(text))
-    except ValueError:
-        raise argparse.ArgumentTypeError(f"'{text}' is not an IP address such as 192.0.2.53") from None
+    return _normalized(text, ipaddress.ip_address, "an IP address such as 192.0.2.53")
 
 
 def link(text: str) -> str:
-    try:
-        return text if text == NO_LINK else str(ipaddress.ip_network(text, strict=False))
-    except ValueError:
-        raise argparse.ArgumentTypeError(f"'{text}' is not a network such as 192.168.10.0/24") from None
+    parse = partial(ipaddress.ip_network, strict=False)
+    return text if text == NO_LINK else _normalized(text, parse, "a network such as 192.168.10.0/24")
 
 
 def _split_node(text: str) -> Tuple[str, str]:
@@ -78,7 +69,7 @@ def node_file(text: str) -> Tuple[str, str]:
 
 def add(parser: argparse.ArgumentParser) -> None:
     plan.add_arguments(parser)
-    parser.add_argument("peer", metavar="PEER", type=machine)
+    parser.add_argument("peer", metavar="PEER", type=ssh.parse_target)
     for flag in ("--adopt", "--manual", "--crash-test", "--undo"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--service", choices=SERVICES)
@@ -94,7 +85,7 @@ def add(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--meta-disk", type=disks.parse_path)
     parser.add_argument("--fence", type=fencing.parse_node_device, action="append", default=[])
     parser.add_argument("--password-file", type=node_file, action="append", default=[])
-    parser.add_argument("--qdevice", type=machine)
+    parser.add_argument("--qdevice", type=ssh.parse_target)
     parser.add_argument("--watchdog", type=word)
     parser.add_argument("--timing", choices=TIMINGS)
     parser.add_argument("--installer", type=zimbra.installer_directory)

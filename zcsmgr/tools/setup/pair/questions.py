@@ -12,7 +12,7 @@ from typing import Callable, List, Optional, TypeVar
 from base.console import Console
 from base.host import Host, absolute
 from base.review import Review
-from base.ssh import host_of
+from base.ssh import host_of, parse_target
 from base.units import MIB, parse_size, round_up
 from node import disks, drbd, fence_secrets, fencing, lvm, network
 from pair import adopt_survey, arguments, former_replicas
@@ -197,7 +197,7 @@ class Interview:
             self._fence_device(host, node, is_open or bool(options.fence))
         spec.qdevice = options.qdevice or ""
         if is_open:
-            spec.qdevice = self._ask("The quorum device's host (Enter for none):", arguments.machine) or ""
+            spec.qdevice = self._ask("The quorum device's host (Enter for none):", parse_target) or ""
         if spec.qdevice == arguments.NO_QDEVICE:
             spec.qdevice = ""
         if any(node.fence for node in spec.nodes) and not spec.has_agents:
