@@ -18,14 +18,15 @@ class Member(NamedTuple):
     addresses: Dict[int, str]  # by link
 
 
-def _values(host: Host, *arguments: str) -> Dict[str, str]:
+def cmap(host: Host, *arguments: str) -> Dict[str, str]:
+    """Keys of the running Corosync, with their values."""
     return dict(re.findall(r"^(\S+) \(\w+\) = (.*)$", host.attempt("corosync-cmapctl", *arguments).output,
                            re.M))
 
 
 def nodes(host: Host) -> Dict[str, Member]:
     """The nodelist of the running Corosync, by name."""
-    values, found = _values(host, "nodelist.node."), {}
+    values, found = cmap(host, "nodelist.node."), {}
     for prefix in (key[:-len("nodeid")] for key in values if key.endswith(".nodeid")):
         links = {link: values[f"{prefix}ring{link}_addr"] for link in range(8)
                  if f"{prefix}ring{link}_addr" in values}
@@ -34,7 +35,7 @@ def nodes(host: Host) -> Dict[str, Member]:
 
 
 def has_qdevice(host: Host) -> bool:
-    return bool(_values(host, "quorum.device.model"))
+    return bool(cmap(host, "quorum.device.model"))
 
 
 def is_configured(host: Host) -> bool:
@@ -80,7 +81,7 @@ def remove_qdevice(host: Host) -> Action:
 def await_link(host: Host, peer_id: int, link: int) -> Action:
     key = f"stats.knet.node{peer_id}.link{link}.connected"
     return wait(host, f"Corosync's link {link}",
-                lambda: _values(host, "-m", "stats", "-g", key).get(key) == "1",
+                lambda: cmap(host, "-m", "stats", "-g", key).get(key) == "1",
                 f"Check the cable, and allow UDP port {FIRST_PORT + link} between the nodes")
 
 

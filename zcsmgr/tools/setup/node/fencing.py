@@ -101,10 +101,6 @@ def suggestion(host: Host) -> str:
     return f"{host.name} has a BMC at {address[1]}." if address else ""
 
 
-def config_entry(node: str, device: Device) -> str:
-    return conf.write(device.entry(node))
-
-
 def check(review: Review, caller: Host, node: str, device: Device, password: str = "") -> None:
     """Tests a device that --fence describes. It switches nothing."""
     if device.needs_password and not password:

@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Makes a freshly installed machine equal to the surviving node, and lets it join."""
-import re
 from typing import Dict, List
 
-from base import tagged_lines
+from base import conf, tagged_lines
 from base.outcome import Refusal
 from base.plan import Action, Step
 from node import (cluster, corosync, daemon, drbd, fencing, holds, network, ports, query, system, systemd,
@@ -44,8 +43,7 @@ class Machine:
         """This node has admitted the same addresses before."""
         job, own = self._job, self._members[cluster.status(self._job.here)["node"]].addresses
         present = {one.ip for one in network.addresses(job.new)}
-        settings = job.here.attempt("corosync-cmapctl", "totem.interface.", "quorum.device.net.").output
-        values = dict(re.findall(r"^(\S+) \(\w+\) = (.*)$", settings, re.M))
+        values = corosync.cmap(job.here, "totem.interface.", "quorum.device.net.")
         wanted = [ports.Port("udp", address, int(values.get(f"totem.interface.{link}.mcastport",
                                                             corosync.FIRST_PORT + link)), own[link])
                   for link, address in self._members[job.node].addresses.items()]
@@ -72,7 +70,7 @@ class Machine:
             raise Refusal(f"--fence replaces a node's only fence device. Edit {cluster.CONFIG} on this node, "
                           "and repeat the command without --fence")
         fencing.check(job.review, job.here, job.node, device, password)
-        shown = fencing.config_entry(job.node, device.with_password(fencing.HIDDEN))
+        shown = conf.write(device.with_password(fencing.HIDDEN).entry(job.node))
         self._fence_edits = [job.changes.rewrite(job.here, cluster.CONFIG, text, shown)]
 
     def _check_fencing(self) -> None:
