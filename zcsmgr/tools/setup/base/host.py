@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """This machine. ssh.py has the same interface for another one."""
+import json
 import os
 import shlex
 import subprocess
@@ -23,6 +24,13 @@ class Result(NamedTuple):
         """The last lines, where tools say why they failed."""
         lines = (self.errors.strip() or self.output.strip()).splitlines()[-4:]
         return "; ".join(line.strip() for line in lines if line.strip()) or f"exit code {self.code}"
+
+    def parsed(self, otherwise: Failure) -> Any:
+        """The output as JSON, whatever the exit code."""
+        try:
+            return json.loads(self.output)
+        except ValueError:
+            raise otherwise from None
 
 
 class File(NamedTuple):

@@ -13,10 +13,10 @@ import os
 import re
 import signal
 import textwrap
-from contextlib import suppress
 from typing import Any, List, Optional
 
 from base.conf import Group, document
+from base.console import STDERR, write
 from base.outcome import Failure
 from importer.daemon_rules import DaemonRules, limit_memory
 from importer.fencing import has_watchdog, write_fencing
@@ -90,8 +90,7 @@ def printable(text: str) -> str:
 
 def print_stderr(text: str) -> None:
     """Prints to standard error, which may be closed."""
-    with suppress(OSError):
-        os.write(2, f"{text}\n".encode("utf-8", "replace"))
+    write(STDERR, f"{text}\n")
 
 
 def print_notes(notes: List[Note], color: str) -> None:

@@ -17,10 +17,7 @@ NOT_YET = ("NOT_READY", "REFUSED_UNSETTLED", "REFUSED_DISCONNECTED", "REFUSED_BU
 def ask(host: Host, *arguments: str) -> Any:
     """The JSON output of a verb, whatever its exit code."""
     result = host.attempt(*host.zcsmgr, "--json", *arguments, timeout_s=COMMAND_S)
-    try:
-        return json.loads(result.output)
-    except ValueError:
-        raise Failure(f"{host.name}: `zcsmgr {arguments[0]}` failed: {result.message}") from None
+    return result.parsed(Failure(f"{host.name}: `zcsmgr {arguments[0]}` failed: {result.message}"))
 
 
 def command(host: Host, *arguments: str) -> None:

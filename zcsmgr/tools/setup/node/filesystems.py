@@ -51,6 +51,13 @@ def mount_staging(host: Host, device: str, uuid: str) -> None:
         raise Failure(f"{mounted.source} is mounted on {STAGING}; unmount it")
 
 
+def set_aside(host: Host, directory: str, new_name: str) -> None:
+    """Leaves an empty mount point."""
+    if host.entries(directory):
+        host.run("mv", "--no-target-directory", directory, new_name)
+    host.run("mkdir", "-p", directory)
+
+
 def unmount(host: Host, directory: str) -> None:
     if disks.mount_at(host, directory):
         host.run("umount", directory, timeout_s=1800)

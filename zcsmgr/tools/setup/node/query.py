@@ -2,7 +2,6 @@
 """Asks zcsmgr for the daemon's rules, so that they are written only once. No daemon needs to run.
 
 zcsmgr/tools/check/query.h describes the queries."""
-import json
 import re
 from typing import Any, Dict, Iterable, List, NamedTuple, Optional
 
@@ -40,10 +39,7 @@ def ask(host: Host, *arguments: str, stdin: str = "", timeout_s: float = COMMAND
         found = "no" if result.code == agent.NOT_FOUND else "another version of"
         raise OtherVersion(f"{host.name} has {found} zcsmgr. Install the same version on both nodes, and "
                            "repeat the command")
-    try:
-        return dict(json.loads(result.output))
-    except ValueError:
-        raise Failure(f"{host.name}: {result.message}") from None
+    return dict(result.parsed(Failure(f"{host.name}: {result.message}")))
 
 
 def fence_agent(host: Host, name: str, options: Iterable[str] = ()) -> FenceAgent:

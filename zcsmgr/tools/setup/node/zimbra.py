@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Zimbra's users, installer, packages, and its files outside the replicated disk."""
-import json
 import os
 import re
 import shlex
@@ -12,7 +11,7 @@ from base.host import LONG_S, Host, absolute, quote
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step, never
 from base.review import Review
-from node import cluster, daemon, disks, installer_state, system, systemd
+from node import cluster, daemon, disks, filesystems, installer_state, system, systemd
 from node.accounts import Accounts
 from node.replica import HAS_DATA
 
@@ -38,10 +37,7 @@ def _helper(name: str) -> str:
 def data_findings(host: Host) -> List[cluster.Json]:
     """What `zcsmgr check` would say of this server's data, if HOME were on the replicated disk."""
     result = host.attempt(_helper("zcsmgr-check"), "--zimbra", HOME, timeout_s=LONG_S)
-    try:
-        return list(json.loads(result.output))
-    except ValueError:
-        raise Refusal(f"Zimbra's data could not be checked: {result.message}") from None
+    return list(result.parsed(Refusal(f"Zimbra's data could not be checked: {result.message}")))
 
 
 def enable_sync(hosts: Sequence[Host]) -> Action:
@@ -185,9 +181,7 @@ class Standby:
 
     def _clear_mount_point(self) -> None:
         _require_no_mail(self._host)
-        if self._host.entries(HOME):
-            self._host.run("mv", "--no-target-directory", HOME, PACKAGE_FILES)
-        self._host.run("mkdir", "-p", HOME)
+        filesystems.set_aside(self._host, HOME, PACKAGE_FILES)
 
     def _copy_crontab(self) -> None:
         crontab = self._active.attempt("crontab", "-u", USER, "-l")

@@ -129,12 +129,6 @@ def _fill(pair: Pair) -> None:
     replica.demote(here, spec.resource)
 
 
-def _set_aside(host: Host, directory: str) -> None:
-    if host.entries(directory):
-        host.run("mv", "--no-target-directory", directory, directory + OLD_SUFFIX)
-    host.run("mkdir", "-p", directory)
-
-
 def step(pair: Pair) -> Step:
     spec, example, actions = pair.spec, _example(pair.spec), []
     for host in pair.hosts:
@@ -145,5 +139,6 @@ def step(pair: Pair) -> Step:
                           lambda: _fill(pair)))
     if spec.service == "postgresql":
         actions += [Action(host, f"mv {DATABASES} {DATABASES}{OLD_SUFFIX} && mkdir {DATABASES}", never,
-                           partial(_set_aside, host, DATABASES)) for host in pair.hosts]
+                           partial(filesystems.set_aside, host, DATABASES, DATABASES + OLD_SUFFIX))
+                    for host in pair.hosts]
     return Step(f"Prepare {spec.service}", pair.changes.each_once(actions))
