@@ -6,7 +6,6 @@ keeps the service from moving until then. If a node dies in between, `drbdadm ch
 at its last known position."""
 import argparse
 from contextlib import suppress
-from functools import partial
 from typing import List, NamedTuple, Tuple
 
 from base import plan, ssh
@@ -45,6 +44,13 @@ class Replica(NamedTuple):
                 self.host.run(*argv)
                 self.host.flush()
         return Action(self.host, " ".join(argv), never, apply)
+
+    def reattach(self) -> Action:
+        def apply() -> None:
+            self.host.attempt("drbdadm", "check-resize", self.volume.name, timeout_s=LONG_S)
+            self.host.run("drbdadm", "adjust", self.volume.resource)
+        text = f"drbdadm check-resize {self.volume.name}; drbdadm adjust {self.volume.resource}"
+        return Action(self.host, text, lambda: self.state.is_attached, apply)
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -135,22 +141,12 @@ class Growth:
             cluster.command(self._here, "maintenance", "off", self._service, "--force")
             self.record.unmark(IN_MAINTENANCE)
 
-    def _reattach(self, one: Replica) -> None:
-        one.host.attempt("drbdadm", "check-resize", one.volume.name, timeout_s=LONG_S)
-        one.host.run("drbdadm", "adjust", one.volume.resource)
-
     def _await_resync(self) -> Action:
         return replica.await_resync(self._changes, *self._replicas[-1])
 
     def _recovery(self) -> List[Action]:
         here = self._here
-
-        def is_attached(one: Replica) -> bool:
-            return one.state.is_attached
-
-        return [*(Action(one.host,
-                         f"drbdadm check-resize {one.volume.name}; drbdadm adjust {one.volume.resource}",
-                         partial(is_attached, one), partial(self._reattach, one)) for one in self._replicas),
+        return [*(one.reattach() for one in self._replicas),
                 Action(here, f"zcsmgr maintenance off {self._service}",
                        lambda: not self.record.has(IN_MAINTENANCE), self.release),
                 self._await_resync(),
