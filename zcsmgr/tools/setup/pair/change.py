@@ -21,7 +21,7 @@ from base.changes import wait
 from base.host import Host
 from base.outcome import Failure, Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
-from node import cluster, corosync, daemon, fencing, query, system
+from node import cluster, corosync, daemon, query, system
 from pair import change_answers, files, qdevice, sites, summary, survey
 from pair.spec import Pair, Spec
 
@@ -161,9 +161,7 @@ class Change:
         sites.check_third_vote(new)
         if self._switches_quorum and not (new.spec.has_agents and new.spec.qdevice):
             review.note(survey.LIMITS[new.spec.has_agents, bool(new.spec.qdevice)])
-        if new.spec.timing != "patient" and any(map(fencing.hypervisor, new.hosts)):
-            review.note(f"With --timing {new.spec.timing}, a stall of a few seconds, as by a snapshot of "
-                        "these virtual machines, causes a failover.")
+        survey.note_timing(new)
 
     # ---- the plan -----------------------------------------------------------------------------
 

@@ -132,7 +132,7 @@ def _check_service(pair: Pair) -> None:
         system.check_smtp_port(pair.review, pair.here)
 
 
-def _note_timing(pair: Pair) -> None:
+def note_timing(pair: Pair) -> None:
     if pair.spec.timing != "patient" and any(map(fencing.hypervisor, pair.hosts)):
         pair.review.note(f"With --timing {pair.spec.timing}, a snapshot or migration that stalls a virtual "
                          "machine for a few seconds causes a failover. The default, --timing patient, "
@@ -153,7 +153,7 @@ def _check_before_first_change(pair: Pair) -> None:
         sites.measure(pair)
         sites.check_third_vote(pair)
     _check_service(pair)
-    _note_timing(pair)
+    note_timing(pair)
 
 
 def check(pair: Pair) -> None:
