@@ -87,6 +87,16 @@ def test_a_long_ttl_is_lowered_by_the_printed_command(hosts):
     assert record() == before
 
 
+def test_an_adopted_server_has_its_vip_and_only_the_other_sites_must_be_free(hosts):
+    for machine, vip in zip(hosts.both, wan.VIPS.values()):
+        machine.shell(f"ip address add {vip}/24 dev eth0")
+    answer = hosts.setup(f"{hosts.sites} --adopt --dry-run", 1)
+    no_zimbra, taken = (one for one in answer["obstacles"] if one["check"] != "installer")
+    assert "has no Zimbra" in no_zimbra["text"]
+    assert taken["node"] == "braavos" and f"{wan.VIPS[2]} is one of its own addresses" in taken["text"]
+    assert f"Add {wan.VIPS[2]} to Zimbra's trusted networks" in "".join(answer["notes"])
+
+
 @pytest.mark.parametrize("ms, times", [(2, [500, 15, 2]), (30, [1000, 18, 2]), (80, [2500, 24, 3])])
 def test_the_times_grow_with_the_round_trip(ms, times):
     answer = json.loads(run([ZCSMGR, "internal-query", "round-trip", str(ms)]).stdout)
