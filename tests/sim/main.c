@@ -2,6 +2,7 @@
 /* zcsim: runs random schedules of faults, or scenario files, and checks the promises. */
 #include "generate.h"
 #include "report.h"
+#include "scenario_print.h"
 #include "shrink.h"
 
 #include <errno.h>

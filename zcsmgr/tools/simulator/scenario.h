@@ -72,7 +72,6 @@ struct scenario *scenario_parse(const char *name, const char *text, size_t size,
 				const struct config *config, struct scenario_error *error);
 struct scenario *scenario_new(void); /* empty, two nodes, one service */
 void scenario_free(struct scenario *scenario);
-void scenario_print(const struct scenario *scenario, void *file);
 
 /* Runs a scenario. True: everything happened as expected, and no promise was broken. */
 bool scenario_run(const struct scenario *scenario, void *story, bool all,
