@@ -17,6 +17,8 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "check_subjects.h"
+#include "field.h"
 #include "watchdog_device.h"
 
 static char text[512];
@@ -114,12 +116,40 @@ static void an_older_kernel_tells_only_whose_it_is(void **state)
 	assert_false(resets());
 }
 
+/* Leaves the text of the only finding, which must be OK, in `text`. */
+static void check_passes(void)
+{
+	static struct config config = {.watchdog_set = true, .watchdog_device = "/dev/watchdog"};
+	json_auto_t *findings = json_array();
+	struct check check = {.out = stdout, .config = &config, .findings = findings};
+
+	check_watchdog(&check);
+	assert_int_equal(json_array_size(findings), 1);
+	assert_string_equal(field_text(json_array_get(findings, 0), "finding"), "ok");
+	snprintf(text, sizeof(text), "%s", field_text(json_array_get(findings, 0), "text"));
+}
+
+static void check_says_that_softdog_pauses_with_a_virtual_machine(void **state)
+{
+	(void)state;
+	tell("options", NULL);
+	tell("nowayout", "0\n");
+	tell("identity", "iTCO_wdt\n");
+	check_passes();
+	assert_string_equal(text, "/dev/watchdog is available");
+	tell("identity", "Software Watchdog\n");
+	check_passes();
+	assert_non_null(strstr(text, "softdog, which pauses with a virtual machine"));
+	assert_non_null(strstr(text, "Prefer a hardware watchdog"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(who_has_it_open_is_found_by_either_of_its_numbers),
 		cmocka_unit_test(what_resets_nothing_is_refused_in_words),
 		cmocka_unit_test(an_older_kernel_tells_only_whose_it_is),
+		cmocka_unit_test(check_says_that_softdog_pauses_with_a_virtual_machine),
 	};
 
 	if (unshare(CLONE_NEWNS) != 0 || mount("", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||

@@ -100,6 +100,14 @@ bool watchdog_device_never_stops(const char *device)
 	return value[0] == '1';
 }
 
+bool watchdog_device_is_softdog(const char *device)
+{
+	char value[32];
+
+	read_attribute(device, "identity", value, sizeof(value));
+	return strcmp(value, "Software Watchdog") == 0;
+}
+
 uint32_t watchdog_device_options(const char *device)
 {
 	char value[32];

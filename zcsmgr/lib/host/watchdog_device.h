@@ -14,6 +14,9 @@ void watchdog_device_holder(const char *device, char *text, size_t size);
 /* Whether the watchdog cannot be disarmed (nowayout). */
 bool watchdog_device_never_stops(const char *device);
 
+/* Whether the watchdog is softdog, the kernel's own timer. False if sysfs does not show it. */
+bool watchdog_device_is_softdog(const char *device);
+
 /* Returns the option flags, as WDIOC_GETSUPPORT would. If sysfs does not show them, the watchdog is
    assumed to be suitable. */
 uint32_t watchdog_device_options(const char *device);
