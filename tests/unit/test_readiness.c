@@ -16,6 +16,7 @@
 #include "readiness.h"
 #include "redundancy.h"
 #include "resource_complaints.h"
+#include "text.h"
 
 enum { ASTAPOR = 1, BRAAVOS, VOLANTIS };
 
@@ -413,6 +414,64 @@ static void votes_and_links_are_unknown_when_the_measurement_is_out_of_date(void
 	assert_true(json_is_null(redundancy_votes(&situation, &status)));
 }
 
+/* The codes of the lines that warn of self-fencing, each followed by a space. */
+static void expect_self_fence_warnings(const char *expected)
+{
+	json_auto_t *lines = explain(&situation, &status);
+	char codes[128] = "";
+	const json_t *line;
+	size_t i;
+
+	json_array_foreach(lines, i, line) {
+		if (strstr(field_text(line, "text"), ". If another vote is lost, astapor may "
+						     "self-fence when its lease ends"))
+			text_append(codes, sizeof(codes), "%s ", field_text(line, "code"));
+	}
+	assert_string_equal(codes, expected);
+}
+
+static void given_two_of_three_votes(struct cluster_redundancy *votes, enum cluster_device device)
+{
+	*votes = (struct cluster_redundancy){.known = true,
+					     .votes = 2,
+					     .expected_votes = 3,
+					     .needed_votes = 2,
+					     .device_count = 2,
+					     .devices = {{ASTAPOR, device}, {BRAAVOS, device}}};
+	situation.redundancy = votes;
+	settings.two_node = false;
+	status.leased = true;
+}
+
+static void without_the_quorum_device_the_next_lost_vote_may_end_the_lease(void **state)
+{
+	struct cluster_redundancy votes;
+
+	(void)state;
+	given_two_of_three_votes(&votes, CLUSTER_DEVICE_LOST);
+	expect_self_fence_warnings("WHY_DEVICE_LOST ");
+	votes.votes = 3; /* one is to spare */
+	expect_self_fence_warnings("");
+	votes.votes = 2;
+	status.leased = false; /* no watchdog */
+	expect_self_fence_warnings("");
+}
+
+static void without_the_standby_the_next_lost_vote_may_end_the_lease(void **state)
+{
+	struct cluster_redundancy votes;
+
+	(void)state;
+	given_two_of_three_votes(&votes, CLUSTER_DEVICE_VOTES);
+	status.nodes[1].member = status.nodes[1].present = false;
+	expect_self_fence_warnings("WHY_OUT ");
+	zimbra->maintenance = true;
+	expect_self_fence_warnings("");
+	zimbra->maintenance = false;
+	zimbra->storage[0].link = STORAGE_CONNECTING; /* it has the only usable replica */
+	expect_self_fence_warnings("");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -434,6 +493,8 @@ int main(void)
 		TEST(a_move_goes_to_the_standby_that_is_ready),
 		TEST(a_fence_device_is_good_only_after_another_node_has_tested_it),
 		TEST(votes_and_links_are_unknown_when_the_measurement_is_out_of_date),
+		TEST(without_the_quorum_device_the_next_lost_vote_may_end_the_lease),
+		TEST(without_the_standby_the_next_lost_vote_may_end_the_lease),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

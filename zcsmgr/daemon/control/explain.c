@@ -92,6 +92,17 @@ static enum reason_code trouble_with(const struct core_node_status *node, bool s
 	return node->quiet ? REASON_WHY_QUIET : REASON_NONE;
 }
 
+/* The active node may need its lease while the standby is offline, but not proved off. */
+static void add_trouble(struct list *list, enum reason_code code, uint32_t nodeid)
+{
+	const struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+
+	if (code == REASON_WHY_OUT)
+		add_line(list, redundancy_vote_line(list->situation, list->status, &reason));
+	else
+		add_code(list, code, nodeid);
+}
+
 /* deaf: this node receives nothing from any other node. */
 static void about_node(struct list *list, const struct core_node_status *node, bool deaf)
 {
@@ -100,7 +111,7 @@ static void about_node(struct list *list, const struct core_node_status *node, b
 	enum reason_code trouble = trouble_with(node, config_serves(situation->config, name));
 
 	if (trouble != REASON_NONE && !node->self && !deaf)
-		add_code(list, trouble, node->nodeid);
+		add_trouble(list, trouble, node->nodeid);
 	if (!node->same_config)
 		add_code(list, node->mismatch != REASON_NONE ? node->mismatch : REASON_WHY_CONFIG,
 			 node->nodeid);

@@ -30,6 +30,43 @@ json_t *redundancy_votes(const struct situation *situation, const struct core_st
 			 (json_int_t)now->expected_votes, "needed", (json_int_t)now->needed_votes);
 }
 
+/* Maintenance disarms the watchdog, and a node that writes alone has the only usable replica. */
+static bool needs_lease(const struct core_service_status *service, int active)
+{
+	return !service->maintenance && (!service->storage_known[active] ||
+					 service->storage[active].link == STORAGE_CONNECTED);
+}
+
+/* The active node that may self-fence after the loss of one more vote; 0: none. */
+static uint32_t endangered_node(const struct situation *situation, const struct core_status *status)
+{
+	const struct cluster_redundancy *now = measured(situation, status);
+
+	if (!status->leased || !now->known || now->votes != now->needed_votes)
+		return 0;
+	for (unsigned i = 0; i < status->service_count; i++) {
+		int active = situation_seen(status, status->services[i].holder);
+
+		if (active != CORE_NONE && needs_lease(&status->services[i], active))
+			return status->services[i].holder;
+	}
+	return 0;
+}
+
+json_t *redundancy_vote_line(const struct situation *situation, const struct core_status *status,
+			     const struct reason *reason)
+{
+	uint32_t active = endangered_node(situation, status);
+	const char *name = situation_node_name(situation->settings, active);
+
+	/* The quorum device may withhold its vote from the standby only. */
+	if (!name || (reason->code != REASON_WHY_OUT && reason->node != active))
+		return situation_line(situation, reason, "%s", "");
+	return situation_line(situation, reason,
+			      ". If another vote is lost, %s may self-fence when its lease ends",
+			      name);
+}
+
 /* An enum cluster_device, or NO_DEVICE. */
 static int device_of(const struct situation *situation, const struct core_status *status,
 		     unsigned node)
@@ -66,7 +103,7 @@ static json_t *device_line(const struct situation *situation, const struct core_
 
 	if (device == NO_DEVICE || device == CLUSTER_DEVICE_VOTES)
 		return NULL;
-	return situation_line(situation, &reason, "%s", "");
+	return redundancy_vote_line(situation, status, &reason);
 }
 
 json_t *redundancy_device_line(const struct situation *situation, const struct core_status *status,

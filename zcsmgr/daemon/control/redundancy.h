@@ -14,6 +14,10 @@
    device. If this node lacks that vote and quorum, the line is also a reason of each service. */
 void redundancy_explain(const struct situation *situation, const struct core_status *status,
 			json_t *lines);
+/* A new line for a reason that costs a vote. If no vote is left to spare, and an active node
+   depends on its lease, the line also warns that the active node may self-fence. */
+json_t *redundancy_vote_line(const struct situation *situation, const struct core_status *status,
+			     const struct reason *reason);
 /* A new line; NULL: the quorum device is not known to withhold its vote from the node. */
 json_t *redundancy_device_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node);
