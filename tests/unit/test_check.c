@@ -1095,9 +1095,10 @@ static void it_says_what_becomes_of_what_runs_already(void **state)
 		    "the service without a restart\n");
 	check_before_the_start(OUTCOME_UP, OUTCOME_PARTIAL);
 	assert_says("ERROR    zimbra: only partly running on this node, so zcsmgr will stop the "
-		    "service when it starts: zimbra: no answer from https\n");
+		    "service when it starts: zimbra: no answer from https. To avoid that, start "
+		    "what is missing, or stop the rest, before you start zcsmgr\n");
 	check_before_the_start(OUTCOME_DOWN, OUTCOME_UP);
-	assert_says("when it starts: drbd is down\n");
+	assert_says("when it starts: drbd is down. ");
 }
 
 #define STORY(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

@@ -56,7 +56,8 @@ static void probe_service(int fd, void *data)
 	else if (tally.down < target->service->resource_count)
 		check_child_report(fd, FINDING_ERROR,
 				   "only partly running on this node, so zcsmgr will stop the "
-				   "service when it starts: %s",
+				   "service when it starts: %s. To avoid that, start what is "
+				   "missing, or stop the rest, before you start zcsmgr",
 				   tally.missing);
 	process_send(fd, &end);
 }
