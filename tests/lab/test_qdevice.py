@@ -84,6 +84,8 @@ def test_users_do_not_notice_that_the_device_is_away_and_the_operator_does(lab, 
     wait_votes(lab, 2)
     until("status warns of it on every node", lambda: doubts(lab) == [True, True], NOTICED_S, 0.5)
     time.sleep(LAB["lease"])  # longer than all its times
+    consequence = "If another vote is lost, astapor may self-fence when its lease ends"
+    assert all(lab.is_told(node, consequence) for node in lab.nodes)
     assert any("no vote: unreachable from this node" in text for text in check(lab))
     assert all(lab.status(node)["quorate"] for node in lab.nodes)
     lab.start_qnetd()
