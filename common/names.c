@@ -176,7 +176,8 @@ const char *names_fence_peer(uint64_t code)
 		[7] = "peer was fenced",
 	};
 
-	return code >= 3 && code <= 7 ? meanings[code] : "peer's state is unknown";
+	return code >= 3 && code <= 7 ? meanings[code]
+				      : "peer's state is unknown; harmless if DRBD has reconnected";
 }
 
 static void append_placeholder(char *text, size_t size, const char *name, size_t length,
