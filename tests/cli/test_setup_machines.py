@@ -10,7 +10,7 @@ from conftest import run
 from test_setup import SOURCE, Changes, Host, Pair, example_pair
 from base.host import quote  # test_setup has set the path
 from base.outcome import Failure
-from node import corosync, zimbra
+from node import corosync, daemon, zimbra
 from pair import cutover, dns, qdevice
 from replace import command as replace
 from replace.job import Job
@@ -130,3 +130,12 @@ def test_the_standby_gets_the_exceptions_in_ubuntus_syslog_rules():
     zimbra.Standby(mock.Mock(waived=()), changes(), active, standby, "")._copy_syslog_rules()
     assert {path: text for path, text in standby.files.items() if path.startswith("/etc/")} == edited
     assert standby.commands[-1] == "systemctl restart rsyslog"
+
+
+def test_the_progress_of_a_start_names_the_service_while_no_resource_is_being_started(monkeypatch):
+    states = [{"phase": "starting", "step": None}, {"phase": "starting", "step": "drbd"}, {"phase": "active"}]
+    monkeypatch.setattr(daemon.cluster, "find_service", lambda host, name: states.pop(0))
+    monkeypatch.setattr(daemon.time, "sleep", lambda seconds: None)
+    console = mock.Mock()
+    daemon.await_start(console, Machine("astapor"), "mail")
+    assert [call.args[0].split()[1] for call in console.progress.call_args_list] == ["mail", "drbd"]

@@ -89,7 +89,8 @@ def await_start(console: Console, host: Host, name: str) -> None:
             raise Failure("".join(f"{one['text']}: {one.get('detail', 'no details')}" for one in events[-1:]))
         if service.get("phase") == "starting":
             progressed = time.monotonic()
-            console.progress(f"    starting {service['step']} ({format_duration(progressed - began)})")
+            what = service["step"] or name
+            console.progress(f"    starting {what} ({format_duration(progressed - began)})")
         elif time.monotonic() > progressed + WAIT_S:
             break
         time.sleep(2)
