@@ -25,6 +25,7 @@ from cluster import NAMES, SOURCE, VIP, LabError, read, run, until, write  # noq
 IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too
 MEMORY_MB = 1536
+CODE_CACHE_MB = 1024  # a boot and a setup fill 256 MiB, and QEMU would then translate everything again
 NICE = -10
 # Newer models have AVX and byte-wise string instructions, which QEMU emulates slowly.
 CPU_MODEL = "Westmere"
@@ -239,7 +240,7 @@ class Machines(cluster.Cluster):
         arguments = ["nsenter", f"--net=/proc/{self.holder('switch')}/ns/net",
                      "qemu-system-x86_64", "-name", NAMES[node - 1], "-nodefaults",
                      "-no-user-config", "-display", "none", "-machine", "q35,usb=off",
-                     "-accel", "tcg,thread=multi,tb-size=256", "-cpu", CPU_MODEL,
+                     "-accel", f"tcg,thread=multi,tb-size={CODE_CACHE_MB}", "-cpu", CPU_MODEL,
                      "-m", str(MEMORY_MB), "-smp", self.PROCESSORS,
                      "-kernel", os.path.join(IMAGES, "vmlinuz"),
                      "-initrd", os.path.join(IMAGES, "initrd"),
