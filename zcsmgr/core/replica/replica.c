@@ -33,6 +33,7 @@
 #include "intent.h"
 #include "last_active.h"
 #include "last_replica.h"
+#include "peer_state.h"
 #include "phase.h"
 #include "pledge.h"
 #include "reports.h"
@@ -182,11 +183,28 @@ static bool denies(const struct core *core, const struct service *service, int n
 	       report->known && report->link != STORAGE_CONNECTED;
 }
 
+static bool shows_primary_peer(const struct storage *storage)
+{
+	return storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_PRIMARY;
+}
+
+/* A node that was off, or had left, can boot behind a partition and serve with the only usable
+   replica (last_replica.c). DRBD may then find it before Corosync does. */
+static void void_proof_against_peer(struct core *core, const struct service *service)
+{
+	int peer = disk_other_node(core, service, core->self);
+
+	if (peer != CORE_NONE && !core->nodes[peer].presence.in_ring)
+		peer_state_forget(&core->nodes[peer]);
+}
+
 void replica_storage(struct core *core, struct service *service, const struct storage *storage)
 {
 	struct storage before = service->replica.storage;
 
 	service->replica.storage = *storage;
+	if (shows_primary_peer(storage) && !shows_primary_peer(&before))
+		void_proof_against_peer(core, service);
 	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
 		service->replica.connected_ms = core->now_ms;
 		last_replica_end(core, service);
