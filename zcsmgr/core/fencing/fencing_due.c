@@ -85,12 +85,14 @@ static bool is_awaited(const struct core *core, int index)
 	return is_frozen_for(core, index);
 }
 
+/* When DRBD reconnects, this must not move far into the past: the delays of both nodes would then
+   end at the same moment. */
 uint64_t fencing_lost_ms(const struct core *core, int index)
 {
 	uint64_t lost_ms = core->nodes[index].race.out_ms;
 
 	if (fencing_disk_lives(core, index))
-		return lost_ms + fence_race_grace_ms(core, index);
+		lost_ms += fence_race_grace_ms(core, index);
 	service_each(core, service)
 		if (model_lists(service, index) && service->replica.lost_ms > lost_ms)
 			lost_ms = service->replica.lost_ms;
