@@ -349,8 +349,10 @@ void verify_done(struct sim *sim, const struct core_command *command)
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		for (int j = 0; j < (int)sim->cluster.node_count; j++) {
 			bool meant = command->service == CORE_NONE || command->service == i;
-			bool runs = runs_any(sim, j, i) && !is_reset_overdue(sim, j);
+			bool runs = runs_any(sim, j, i);
 
+			if (is_reset_overdue(sim, j))
+				continue;
 			if ((command->verb == CORE_VERB_STOP && meant && runs) ||
 			    (command->verb == CORE_VERB_STANDBY &&
 			     command->nodeid == (uint32_t)j + 1 && runs) ||
