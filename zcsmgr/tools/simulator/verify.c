@@ -472,13 +472,16 @@ void verify_start(struct sim *sim, int node, int service)
 		       name_of(sim, node), sim->config->services[service].name);
 }
 
-/* S5: a node self-fences only if it runs a service, or if a killed start may have left one. */
+/* S5: a node self-fences only if it runs a service, or if a killed start may have left one. Its
+   lease may also end in a pause between its claim and the first start. */
 void verify_reset(struct sim *sim, int node)
 {
-	bool runs = sim->machines[node].began;
+	const struct machine *machine = &sim->machines[node];
+	bool runs = machine->began;
 
 	for (int i = 0; i < (int)sim->config->service_count; i++)
-		runs = runs || runs_any(sim, node, i);
+		runs = runs || runs_any(sim, node, i) ||
+		       (machine->woken_ms != 0 && machine->durable.services[i].held_epoch != 0);
 	if (!runs)
 		broken(sim, "S5", "%s self-fences although it runs nothing", name_of(sim, node));
 }
