@@ -30,7 +30,9 @@ GATEWAY = "172.17.18.10"  # the client's host stands in for the router
 PROPERTIES = ("property stonith-enabled=true stonith-action=off load-threshold=1000% "
               f"priority-fencing-delay={shipped.STALL_GRACE_S}s")
 TWO_NODES_CRM = f"{PROPERTIES}\n"
-QDEVICE_CRM = f"""{PROPERTIES} stonith-watchdog-timeout={2 * shipped.WATCHDOG_S}s
+# stonith-timeout must cover the delay, the silent BMC and the wait for the watchdog, or fencing never ends.
+QDEVICE_CRM = f"""{PROPERTIES} stonith-watchdog-timeout={2 * shipped.WATCHDOG_S}s \
+stonith-timeout={shipped.STALL_GRACE_S + 60 + 2 * shipped.WATCHDOG_S}s
 primitive watchdog stonith:fence_watchdog
 fencing_topology astapor: fence_astapor watchdog braavos: fence_braavos watchdog
 """
