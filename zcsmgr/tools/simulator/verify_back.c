@@ -192,7 +192,7 @@ static bool has_a_node(const struct sim *sim, const struct service_config *servi
 }
 
 /* A daemon that shuts down waits for its frozen disks, and so starts no other service either. It
-   fences nobody, so only a lease ends that wait. */
+   fences nobody, so only a lease ends that wait, and only above a good disk. */
 static bool ends_in_vain(const struct sim *sim)
 {
 	for (unsigned i = 0; i < sim->config->service_count; i++) {
@@ -201,7 +201,8 @@ static bool ends_in_vain(const struct sim *sim)
 		for (int j = 0; j < 2 && volume->nodes[0] != CORE_NONE; j++)
 			if (volume->sides[j].suspended && !sim->machines[volume->nodes[j]].wanted &&
 			    !sim->machines[volume->nodes[1 - j]].power)
-				return !has_leases(sim);
+				return !has_leases(sim) ||
+				       volume->sides[j].disk != STORAGE_UPTODATE;
 	}
 	return false;
 }
