@@ -198,11 +198,14 @@ static bool ends_in_vain(const struct sim *sim)
 	for (unsigned i = 0; i < sim->config->service_count; i++) {
 		const struct volume *volume = &sim->volumes[i];
 
-		for (int j = 0; j < 2 && volume->nodes[0] != CORE_NONE; j++)
-			if (volume->sides[j].suspended && !sim->machines[volume->nodes[j]].wanted &&
-			    !sim->machines[volume->nodes[1 - j]].power)
-				return !has_leases(sim) ||
-				       volume->sides[j].disk != STORAGE_UPTODATE;
+		for (int j = 0; j < 2 && volume->nodes[0] != CORE_NONE; j++) {
+			const struct machine *machine = &sim->machines[volume->nodes[j]];
+
+			if (machine->core && !machine->wanted && volume->sides[j].suspended &&
+			    !sim->machines[volume->nodes[1 - j]].power &&
+			    (!has_leases(sim) || volume->sides[j].disk != STORAGE_UPTODATE))
+				return true;
+		}
 	}
 	return false;
 }
