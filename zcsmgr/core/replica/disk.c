@@ -48,11 +48,16 @@ bool disk_reaches(const struct core *core, const struct service *service, int no
 	return connected_to(core, service, node) != NULL;
 }
 
+bool disk_has_primary_peer(const struct storage *storage)
+{
+	return storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_PRIMARY;
+}
+
 bool disk_shows_primary(const struct core *core, const struct service *service, int node)
 {
 	const struct storage *storage = connected_to(core, service, node);
 
-	return storage && storage->peer_role == STORAGE_PRIMARY;
+	return storage && disk_has_primary_peer(storage);
 }
 
 bool disk_is_in_sync(const struct service *service)

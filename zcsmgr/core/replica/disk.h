@@ -10,6 +10,8 @@ bool disk_is_replicated(const struct service *service);
 int disk_other_node(const struct core *core, const struct service *service, int node);
 /* The same peer, whose DRBD reports on `node`, if it takes part in this view; else CORE_NONE. */
 int disk_partner(const struct core *core, const struct service *service, int node);
+/* Whether this report of DRBD shows a connection to a Primary. */
+bool disk_has_primary_peer(const struct storage *storage);
 /* Whether the partner's DRBD is connected to `node`; and whether it sees `node` as Primary. */
 bool disk_reaches(const struct core *core, const struct service *service, int node);
 bool disk_shows_primary(const struct core *core, const struct service *service, int node);

@@ -183,11 +183,6 @@ static bool denies(const struct core *core, const struct service *service, int n
 	       report->known && report->link != STORAGE_CONNECTED;
 }
 
-static bool shows_primary_peer(const struct storage *storage)
-{
-	return storage->link == STORAGE_CONNECTED && storage->peer_role == STORAGE_PRIMARY;
-}
-
 /* A node that was off, or had left, can boot behind a partition and serve with the only usable
    replica (last_replica.c). DRBD may then find it before Corosync does. */
 static void void_proof_against_peer(struct core *core, const struct service *service)
@@ -203,7 +198,7 @@ void replica_storage(struct core *core, struct service *service, const struct st
 	struct storage before = service->replica.storage;
 
 	service->replica.storage = *storage;
-	if (shows_primary_peer(storage) && !shows_primary_peer(&before))
+	if (disk_has_primary_peer(storage) && !disk_has_primary_peer(&before))
 		void_proof_against_peer(core, service);
 	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
 		service->replica.connected_ms = core->now_ms;
