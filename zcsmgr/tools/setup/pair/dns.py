@@ -43,7 +43,8 @@ def _require_own_record(pair: Pair, host: Host) -> None:
         raise Refusal(f"{spec.name} leads to {', '.join(foreign)}, which the update would replace with a "
                       "VIP. Delete that record. If a router translates the VIPs, leave --dns-server and "
                       "--dns-key out, and follow two-sites.md in the manual")
-    for vip in (vip for vip, ttl in ttls.items() if ttl > TTL_S and host is pair.here):
+    if host is pair.here and any(ttl > TTL_S for ttl in ttls.values()):
+        vip = max(ttls, key=lambda value: ttls[value])
         update = f"server {spec.dns_server}\\nupdate add {spec.name} {TTL_S} A {vip}\\nsend\\n"
         raise Refusal(f"{spec.name} has a TTL of {ttls[vip]} s, so clients would need that long to follow "
                       f"the first failover. Lower it to {TTL_S} s in the zone, or run "
