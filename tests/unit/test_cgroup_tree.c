@@ -177,6 +177,21 @@ static int make_place(void **state)
 	return cgroup_tree_make(place, sizeof(place), original, name, NULL);
 }
 
+static bool is_kept(const char *cgroup, void *kept)
+{
+	return kept && strcmp(cgroup, kept) == 0;
+}
+
+/* The kernel lists an exiting process no longer, but refuses rmdir() until the exit is complete. */
+static bool is_swept_away(const char *path, char *kept)
+{
+	for (int i = 0; i < 1000 && access(path, F_OK) == 0; i++) {
+		cgroup_tree_sweep(place, is_kept, kept);
+		usleep(5000);
+	}
+	return access(path, F_OK) != 0;
+}
+
 static int remove_place(void **state)
 {
 	char path[2 * CGROUP_PATH_SIZE];
@@ -189,7 +204,12 @@ static int remove_place(void **state)
 	rmdir(path);
 	snprintf(path, sizeof(path), "%s/service-zimbra", place);
 	rmdir(path);
-	return rmdir(place);
+	/* Processes that a failed test has left would keep CTest waiting for their output. */
+	for (int i = 0; i < 1000 && rmdir(place) != 0; i++) {
+		cgroup_tree_sweep(place, is_kept, NULL);
+		usleep(5000);
+	}
+	return access(place, F_OK) == 0 ? -1 : 0;
 }
 
 /* A process in path, that has forked one more. */
@@ -294,11 +314,6 @@ static void a_process_of_another_pid_namespace_is_left_alone(void **state)
 	rmdir(folder);
 }
 
-static bool is_kept(const char *cgroup, void *data)
-{
-	return strcmp(cgroup, data) == 0;
-}
-
 static void a_sweep_spares_what_is_kept(void **state)
 {
 	char kept[CGROUP_PATH_SIZE], other[CGROUP_PATH_SIZE];
@@ -310,9 +325,8 @@ static void a_sweep_spares_what_is_kept(void **state)
 	one = populate(kept);
 	two = populate(other);
 	assert_false(cgroup_tree_sweep(place, is_kept, kept));
-	for (int i = 0; i < 1000 && !cgroup_tree_sweep(place, is_kept, kept); i++)
-		usleep(5000);
-	assert_int_equal(access(other, F_OK), -1);
+	assert_true(is_swept_away(other, kept));
+	assert_true(cgroup_tree_sweep(place, is_kept, kept));
 	assert_int_not_equal(cgroup_first(kept), 0);
 	cgroup_kill(kept);
 	assert_true(becomes_empty(kept));

@@ -1664,9 +1664,10 @@ static int remove_own_cgroup(void)
 {
 	cgroup_enter(original);
 	cgroup_kill(own);
-	for (int i = 0; i < 1000 && cgroup_first(own) != 0; i++)
+	for (int i = 0; i < 1000 && access(own, F_OK) == 0; i++) {
+		remove_below(own);
 		usleep(5000);
-	remove_below(own);
+	}
 	return access(own, F_OK) != 0 ? 0 : -1;
 }
 
