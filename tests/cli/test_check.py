@@ -54,11 +54,14 @@ def test_json_names_the_node_but_where_several_differ(server, check):
     (b"", "WARNING  nodes: not compared: the daemon did not answer"),
     (b"nonsense\n", "WARNING  nodes: not compared: the daemon did not answer"),
 ])
-def test_a_daemon_that_cannot_ask_is_told_as_such(server, check, answer, told):
+def test_a_daemon_that_cannot_ask_is_told_as_such(server, check, tmp_path, answer, told):
+    # This host may have an error of its own, such as the loopback address in Debian's corosync.conf.
+    alone = check(path=tmp_path / "nobody")
     server.answers(answer)
     result = check()
     assert told in result.stdout
-    assert result.returncode == 1
+    assert result.stdout.count("ERROR ") == alone.stdout.count("ERROR ")
+    assert result.returncode == max(1, alone.returncode)
 
 
 def test_without_a_daemon_this_host_alone_is_checked(check, tmp_path):
