@@ -216,10 +216,11 @@ zcsmgr_test(package ${CMAKE_CURRENT_SOURCE_DIR}/package/check)
 set_tests_properties(package PROPERTIES TIMEOUT 900 LABELS smoke FIXTURES_REQUIRED image
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
-# The oldest release on which all of it can be tried. It builds everything twice, so it is among the
-# slow tests.
-zcsmgr_test(platform.bullseye ${CMAKE_CURRENT_SOURCE_DIR}/platforms bullseye)
-set_tests_properties(platform.bullseye PROPERTIES TIMEOUT 3000 LABELS vm ${busy})
+# Debian 11 and 13. Each builds everything twice, so they are among the slow tests.
+foreach(suite bullseye trixie)
+	zcsmgr_test(platform.${suite} ${CMAKE_CURRENT_SOURCE_DIR}/platforms ${suite})
+	set_tests_properties(platform.${suite} PROPERTIES TIMEOUT 3000 LABELS vm ${busy})
+endforeach()
 
 zcsmgr_test(fuzz ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
