@@ -10,6 +10,7 @@ import pytest
 import examples
 from examples import EXAMPLES, PATIENCE_S
 from machines import IMAGES
+from stage import reset
 
 SEND = """import smtplib, sys
 with smtplib.SMTP(sys.argv[1], timeout=10) as server:
@@ -134,9 +135,7 @@ class Files(Client):
 
 @pytest.fixture(scope="module")
 def built(built):
-    for node in built.nodes:
-        built.wait_up(node)
-    built.wait_settled()
+    reset(built, home=False)
     built.zcsmgr(1, "stop", "zimbra")
     examples.prepare(built)
     examples.configure(built, examples.configuration(built, EXAMPLES))

@@ -9,7 +9,7 @@ import time
 import pytest
 
 import pacemaker_cluster
-from stage import audited, counted
+from stage import audited, counted, reset
 from watched import NAMES
 
 PAGE = pathlib.Path(__file__).parents[2] / "docs" / "from-pacemaker.md"
@@ -50,8 +50,7 @@ def follow(lab, active, begin, end):
 
 def prepare(lab):
     """Pacemaker has the service; zcsmgr is installed, but never started. The clients' host is the router."""
-    lab.restore()
-    lab.wait_settled()
+    reset(lab, home=False)
     lab.zcsmgr(1, "stop", "zimbra")
     for node in lab.nodes:
         lab.exec(node, "sh", "-ec", "systemctl disable --now zcsmgr; "

@@ -16,6 +16,7 @@ import time
 import pytest
 
 import guest_agent
+from stage import reset
 
 ROUNDS = range(int(os.environ.get("ZCSMGR_ROUNDS", "1")))
 SHORT = len(ROUNDS) > 1
@@ -42,9 +43,7 @@ def configure(lab, mode):
 def built(built):
     before = built.options["mode"]
     built.start_qnetd()
-    for node in built.nodes:
-        built.wait_up(node)
-    built.wait_settled()
+    reset(built, home=False)
     configure(built, "third-vote")
     yield built
     built.restore()

@@ -3,6 +3,7 @@
 
 import pytest
 
+from stage import reset
 from test_watchdog import (configure, daemon_stands_still, gone_before_taken_over,
                            links_are_cut)
 
@@ -10,9 +11,7 @@ from test_watchdog import (configure, daemon_stands_still, gone_before_taken_ove
 @pytest.fixture(scope="module")
 def built(built):
     before = built.options["mode"]
-    for node in built.nodes:
-        built.wait_up(node)
-    built.wait_settled()
+    reset(built, home=False)
     configure(built, "witness")
     witness = built.start_witness()
     yield built
