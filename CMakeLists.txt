@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.18)
-project(zcsmgr VERSION 0.3.0 LANGUAGES C)
+project(zcsmgr VERSION 0.4.0 LANGUAGES C)
 
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
@@ -63,7 +63,8 @@ zcsmgr_folder(simulator zcsmgr/tools/simulator core common)
 # Timers of the main loop, and a thread for what would block it.
 zcsmgr_folder(loop zcsmgr/lib/loop common PkgConfig::QB pthread)
 zcsmgr_folder(cluster zcsmgr/lib/cluster loop PkgConfig::COROSYNC PkgConfig::QB pthread)
-zcsmgr_folder(resource zcsmgr/lib/resource common PkgConfig::MOUNT PkgConfig::MNL PkgConfig::EXPAT)
+zcsmgr_folder(network zcsmgr/lib/network common PkgConfig::MNL)
+zcsmgr_folder(resource zcsmgr/lib/resource network common PkgConfig::MOUNT PkgConfig::EXPAT)
 set_source_files_properties(zcsmgr/lib/resource/drbd/drbd_validate_handler.c PROPERTIES
 	COMPILE_DEFINITIONS ZCSMGR_SBIN_DIR="${CMAKE_INSTALL_FULL_SBINDIR}")
 if(has_systemd)
@@ -71,13 +72,16 @@ if(has_systemd)
 endif()
 zcsmgr_folder(fencing zcsmgr/lib/fencing loop common pthread)
 # What must be alike on every node.
-zcsmgr_folder(host zcsmgr/lib/host resource common)
+zcsmgr_folder(host zcsmgr/lib/host resource common resolv)
 # How children are made, held and killed.
-zcsmgr_folder(process zcsmgr/lib/process loop resource fencing common PkgConfig::QB pthread)
+zcsmgr_folder(process zcsmgr/lib/process loop fencing common PkgConfig::MOUNT PkgConfig::QB pthread)
 # What `zcsmgr check` looks at.
 zcsmgr_folder(check zcsmgr/tools/check process core cluster resource host fencing common)
-# The glue between the core, corosync and all of these.
-zcsmgr_folder(daemon zcsmgr/daemon process core cluster loop resource host fencing common
+# The daemon's two helper programs.
+zcsmgr_folder(resource_helper zcsmgr/tools/resource process resource common)
+zcsmgr_folder(call_helper zcsmgr/tools/call process fencing common)
+# The glue between the core, corosync and the helpers. It links no driver.
+zcsmgr_folder(daemon zcsmgr/daemon process core cluster loop network fencing common
 	PkgConfig::QB pthread)
 
 # Version, wire protocol and commit, for --version.
@@ -91,6 +95,14 @@ add_dependencies(this_version find_commit)
 
 add_executable(zcsmgrd zcsmgr/daemon/main.c)
 target_link_libraries(zcsmgrd PRIVATE daemon this_version)
+# tests/checks/size reads the map.
+target_link_options(zcsmgrd PRIVATE LINKER:--as-needed LINKER:-Map=${CMAKE_BINARY_DIR}/zcsmgrd.map)
+foreach(name resource call)
+	add_executable(zcsmgr-${name} zcsmgr/tools/${name}/main.c)
+	target_link_libraries(zcsmgr-${name} PRIVATE ${name}_helper this_version)
+	target_link_options(zcsmgr-${name} PRIVATE LINKER:--as-needed)
+	add_dependencies(zcsmgrd zcsmgr-${name})
+endforeach()
 # What `zcsmgrd --check` runs.
 add_executable(zcsmgr-check zcsmgr/tools/check/main.c)
 target_link_libraries(zcsmgr-check PRIVATE check)
@@ -118,7 +130,7 @@ target_link_libraries(zcsmgr-simulate PRIVATE cli simulator)
 target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
 add_dependencies(zcsmgr zcsmgr-simulate)
 
-# What `zcsmgr setup`, `replace-node`, `grow`, `verify` and `import` run.
+# What `zcsmgr setup` and the other verbs in Python run.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
 # What zcsmgrd runs for `zcsmgr recover-split-brain`.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/lost_mail ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/lost_mail SYMBOLIC)
@@ -140,7 +152,7 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME zcsmgr)
 include(cmake/prefix.cmake)
 install(TARGETS zcsmgrd RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(TARGETS zcsmgr-check zcsmgr-removable zcsmgr-simulate
+install(TARGETS zcsmgr-call zcsmgr-check zcsmgr-removable zcsmgr-resource zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)

@@ -22,15 +22,20 @@ int cgroup_join(char *path, size_t size, const char *directory, const char *name
 	return -1;
 }
 
-int cgroup_enter(const char *path)
+int cgroup_open_procs(const char *path)
 {
 	char procs[CGROUP_PATH_SIZE];
-	ssize_t written;
-	int fd, error;
 
 	if (cgroup_join(procs, sizeof(procs), path, "cgroup.procs") != 0)
 		return -1;
-	fd = open(procs, O_WRONLY | O_CLOEXEC);
+	return open(procs, O_WRONLY | O_CLOEXEC);
+}
+
+int cgroup_enter(const char *path)
+{
+	int fd = cgroup_open_procs(path), error;
+	ssize_t written;
+
 	if (fd < 0)
 		return -1;
 	written = write(fd, "0", 1);

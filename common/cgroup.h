@@ -18,6 +18,9 @@ enum { CGROUP_PATH_SIZE = 512 };
  */
 int cgroup_enter(const char *path);
 
+/* The file to which cgroup_enter() writes "0". Returns its descriptor, or -1 with errno. */
+int cgroup_open_procs(const char *path);
+
 /*
  * Calls visit for each process in the cgroup and below it, until visit returns false. Zombies and
  * processes of other pid namespaces are left out. Returns 0 if all were visited, also if the cgroup

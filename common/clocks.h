@@ -18,4 +18,6 @@ static inline uint64_t monotonic_left_ms(uint64_t at_ms)
 	return at_ms > now_ms ? at_ms - now_ms : 0;
 }
 
+void sleep_ms(uint64_t duration_ms);
+
 #endif

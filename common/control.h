@@ -12,6 +12,7 @@
  *          standby, fence and maintenance with "force": true even if no node could then run a
  *          service (otherwise REFUSED_LAST),
  *          move with "force": true also to a node on which `check` has found an error,
+ *          restart with "force": true even if the next start is known to fail,
  *          compare (all nodes check their hosts, which may take two minutes; act),
  *          recover-split-brain ("node": whose replica is discarded, "seen": as below; act),
  *          drbd-fence-peer ("resource": DRBD's name, "peer": DRBD's node id of the lost peer, if

@@ -53,15 +53,22 @@ uint64_t failover_renewal_ms(uint32_t token_ms, uint32_t device_ms, uint32_t sta
 	return (uint64_t)token_ms + device_ms + CONFIG_PROMPT_MS + state_interval_ms;
 }
 
+uint64_t failover_first_proof_ms(const struct corosync_times *times)
+{
+	uint64_t notice_ms = (uint64_t)times->token_ms + times->device_ms;
+
+	return times->sync_ms > notice_ms ? times->sync_ms : notice_ms;
+}
+
 /*
  * The sum of: the token timeout, to detect the loss; the consensus timeout for a new ring; the time
- * in which the quorum device must vote; and two heartbeat intervals, because the first heartbeat
- * may have been sent just before.
+ * until heartbeats are proof again; and two heartbeat intervals, because the first heartbeat may
+ * have been sent just before.
  */
 uint64_t failover_lease_after_cut_ms(const struct config *config,
 				     const struct corosync_times *times)
 {
-	return (uint64_t)times->token_ms + times->consensus_ms + times->sync_ms +
+	return (uint64_t)times->token_ms + times->consensus_ms + failover_first_proof_ms(times) +
 	       2 * (uint64_t)config->state_interval_ms;
 }
 
@@ -73,14 +80,34 @@ uint64_t failover_lease_after_hang_ms(const struct config *config,
 	       2 * (uint64_t)config->state_interval_ms;
 }
 
-uint32_t failover_lease_ms(const struct config *config, const struct corosync_times *times)
+static uint32_t shortest_lease_ms(const struct config *config, const struct corosync_times *times)
 {
 	uint64_t cut_ms = failover_lease_after_cut_ms(config, times);
 	uint64_t hang_ms = failover_lease_after_hang_ms(config, times);
-	uint64_t whole_ms = ((cut_ms > hang_ms ? cut_ms : hang_ms) / 1000 + 1) * 1000;
 
-	return config->watchdog_lease_ms > whole_ms ? config->watchdog_lease_ms
-						    : (uint32_t)whole_ms;
+	return (uint32_t)((cut_ms > hang_ms ? cut_ms : hang_ms) / 1000 + 1) * 1000;
+}
+
+uint32_t failover_lease_ms(const struct config *config, const struct corosync_times *times)
+{
+	uint32_t shortest_ms = shortest_lease_ms(config, times);
+
+	return config->watchdog_lease_ms > shortest_ms ? config->watchdog_lease_ms : shortest_ms;
+}
+
+uint32_t failover_replica_lease_ms(const struct config *config, const struct corosync_times *times)
+{
+	uint32_t shortest_ms = shortest_lease_ms(config, times);
+	bool gains = config->watchdog_lease_ms > shortest_ms + FAILOVER_JUMP_MS;
+
+	return config->watchdog_set && times->device_ms != 0 && gains ? shortest_ms : 0;
+}
+
+/* The standby counts from the sending of a heartbeat. So the heartbeat interval in
+   failover_renewal_ms() is the margin here. */
+uint64_t failover_replica_expiry_ms(uint32_t replica_lease_ms)
+{
+	return failover_expiry_ms(replica_lease_ms, 0) - EXPIRY_MARGIN_MS + FAILOVER_JUMP_MS;
 }
 
 /* Corosync sees the loss after the token, and has a new ring after the consensus. From then on the
@@ -90,4 +117,19 @@ uint64_t failover_without_agents_ms(const struct config *config, const struct co
 	return (uint64_t)times->token_ms + times->consensus_ms +
 	       failover_renewal_ms(times->token_ms, times->device_ms, config->state_interval_ms) +
 	       failover_expiry_ms(failover_lease_ms(config, times), config->watchdog_timeout_ms);
+}
+
+/* See lapses_ms() in core/fencing/lost_lease.c. */
+uint64_t failover_standby_loss_ms(const struct config *config, const struct corosync_times *times,
+				  bool has_replica_lease)
+{
+	uint32_t short_ms = has_replica_lease ? failover_replica_lease_ms(config, times) : 0;
+	uint32_t long_ms = failover_lease_ms(config, times);
+
+	if (config->watchdog_timeout_ms > long_ms)
+		long_ms = config->watchdog_timeout_ms;
+	return (uint64_t)times->token_ms + times->consensus_ms +
+	       failover_renewal_ms(times->token_ms, times->device_ms, config->state_interval_ms) +
+	       (short_ms != 0 ? failover_replica_expiry_ms(short_ms)
+			      : failover_expiry_ms(long_ms, 0));
 }

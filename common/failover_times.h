@@ -11,6 +11,8 @@
 
 /* Without `stall_grace`, a lost node that has power gets this long to come back. */
 enum { FAILOVER_PAUSED_MS = 2000 };
+/* A shorter pause of a machine's clock may go unnoticed. */
+enum { FAILOVER_JUMP_MS = 3000 };
 
 /* The fencing delay D: the longest of `fencing_delay`, `stall_grace`, and the token plus 20 s. */
 uint64_t failover_delay_ms(const struct config *config, uint32_t token_ms);
@@ -43,6 +45,9 @@ struct corosync_times {
 	uint32_t sync_ms;   /* quorum.device.sync_timeout */
 };
 
+/* From a new ring until heartbeats prove the majority. The quorum device must vote. And a heartbeat
+ * that was in flight arrives late, which looks like a stall of Corosync. */
+uint64_t failover_first_proof_ms(const struct corosync_times *times);
 /* How long a healthy node may need to renew its lease after a link failure. */
 uint64_t failover_lease_after_cut_ms(const struct config *config,
 				     const struct corosync_times *times);
@@ -51,6 +56,16 @@ uint64_t failover_lease_after_hang_ms(const struct config *config,
 				      const struct corosync_times *times);
 /* How long an active node may run without the majority. */
 uint32_t failover_lease_ms(const struct config *config, const struct corosync_times *times);
+/* How long the standby's replica stays current without the majority: the shortest lease that
+ * Corosync's times allow. 0: there is no quorum device, or the lease is hardly longer anyway. */
+uint32_t failover_replica_lease_ms(const struct config *config, const struct corosync_times *times);
+/* Time after which a replica with that lease has certainly expired, even after a short pause. */
+uint64_t failover_replica_expiry_ms(uint32_t replica_lease_ms);
+
+/* Time from the loss of a standby that cannot be fenced until writes resume, with a third vote and
+ * a watchdog. has_replica_lease: the cluster has two nodes, and the standby has an RTC. */
+uint64_t failover_standby_loss_ms(const struct config *config, const struct corosync_times *times,
+				  bool has_replica_lease);
 
 /* Time from the loss of a node to the failover, if only the third vote and the watchdog prove that
  * the node is off. */

@@ -9,13 +9,20 @@ enum operation {
 	OPERATION_STOP,
 	OPERATION_DETECT, /* does another machine use it? (address: duplicate detection) */
 	/* For a replicated disk, also while another operation is running: */
-	OPERATION_OUTDATE,   /* mark this replica outdated, because it will miss writes */
-	OPERATION_RESUME,    /* resume frozen I/O without the peer */
-	OPERATION_DISCARD,   /* after a split brain: discard this replica's changes */
-	OPERATION_RECONNECT, /* on the surviving node: reconnect to that replica */
+	OPERATION_OUTDATE,    /* mark this replica outdated, because it will miss writes */
+	OPERATION_RESUME,     /* resume frozen I/O without the peer */
+	OPERATION_DISCARD,    /* after a split brain: discard this replica's changes */
+	OPERATION_RECONNECT,  /* on the surviving node: reconnect to that replica */
+	OPERATION_HOLD,	      /* stop trying to connect to the peer; see storage.held */
+	OPERATION_CONNECT,    /* end that */
+	OPERATION_INVALIDATE, /* empty this replica for a full resync, and leave it held */
 	/* Used by the daemon, not the core: list what discarding this replica would lose. */
 	OPERATION_EXAMINE,
 };
+
+/* A file that exists while a stack is new (leftovers.h). Its arguments are the run directory and
+   the service's name. A start creates the file, and the daemon removes it. */
+#define OPERATION_NEW_STACK "%s/new-stack-%s"
 
 enum outcome {
 	OUTCOME_OK,	 /* start, stop: done; detect: no other machine uses it */

@@ -280,14 +280,3 @@ int program_read(const char *const *argv, uint32_t timeout_ms, char *output, siz
 
 	return program_run(&program);
 }
-
-void program_beside(const char *name, char *path, size_t size)
-{
-	ssize_t length = readlink("/proc/self/exe", path, size - 1);
-	char *slash;
-
-	path[length > 0 ? length : 0] = '\0';
-	slash = strrchr(path, '/');
-	if (slash)
-		snprintf(slash + 1, size - (size_t)(slash + 1 - path), "%s", name);
-}

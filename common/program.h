@@ -47,8 +47,4 @@ pid_t program_launch(const struct program *program, int output);
 /* program_run() for a program that needs nothing but arguments. */
 int program_read(const char *const *argv, uint32_t timeout_ms, char *output, size_t size);
 
-/* Writes the path of another program in the folder of the one that runs; "" if that is not known.
- */
-void program_beside(const char *name, char *path, size_t size);
-
 #endif

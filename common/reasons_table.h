@@ -63,7 +63,7 @@
 	REASON(OPTIONAL_FAILED_AGAIN, NOTICE, "{service}: optional resource {resource} failed again; restarting it alone in {s} s") \
 	REASON(OPTIONAL_RETRY, INFO, "{service}: restarting optional resource {resource}") \
 	REASON(OPTIONAL_RESTARTED, NOTICE, "{service}: optional resource {resource} is running again") \
-	REASON(CARRIER_LOST, WARNING, "{service}: the VIP's interface on {node} has no carrier. Check the cable and the switch") \
+	REASON(CARRIER_LOST, WARNING, "{service}: the VIP's interface on {node} has no carrier, or is missing. Check the cable, the switch and the interface's name") \
 	REASON(CARRIER_OK, NOTICE, "{service}: the VIP's interface on {node} has a carrier again") \
 	REASON(GATEWAY_LOST, WARNING, "{node} cannot reach the gateway. Check its uplink, and `gateway` in zcsmgr.conf") \
 	REASON(GATEWAY_OK, NOTICE, "{node} can reach the gateway again") \
@@ -79,8 +79,9 @@
 	REASON(LEASE_ENDED, ERROR, "lease expired: this node has had no proof of quorum for too long and still runs resources; self-fencing") \
 	REASON(LEASE_LAPSED, WARNING, "lease lapsed: this node may have been without quorum for too long, so its replicas must be proved up to date again") \
 	REASON(REPLICA_EXPIRED, ERROR, "{service}: the replica on {node} no longer counts as up to date: continue_alone_after has passed, so the peer may be writing alone") \
+	REASON(REPLICA_LEASE_ENDED, WARNING, "{service}: the replica on {node} no longer counts as up to date: {node} has been without quorum for longer than the replica lease, so the peer may be writing alone") \
 	REASON(CONTINUING_ALONE, WARNING, "{service}: resuming writes without the peer's replica: {node} could not be fenced within continue_alone_after") \
-	REASON(CLOCK_JUMPED, NOTICE, "the clock of {node} jumped, as after a pause of a virtual machine: its replicas count as up to date only while DRBD is connected or once the peer has answered") \
+	REASON(CLOCK_JUMPED, NOTICE, "the clock of {node} jumped, as after a pause of a virtual machine: it neither writes alone nor takes over until its peer has answered") \
 	REASON(RESET_STOP, ERROR, "{service}: resource {resource} cannot be stopped; this node will self-fence") \
 	REASON(RESET_SUPERSEDED, ERROR, "{service}: running on this node, but {node} has acquired it; self-fencing") \
 	REASON(RESET, ERROR, "self-fencing: this node reboots now") \
@@ -97,18 +98,28 @@
 	REASON(DISCARDED, NOTICE, "{service}: the local replica discarded its changes and resyncs from the peer") \
 	REASON(DISCARD_FAILED, ERROR, "{service}: failed to discard the changes of the local replica, which is unchanged") \
 	REASON(RECONNECT_FAILED, ERROR, "{service}: the local replica is kept, but the peer has not reconnected to it") \
+	REASON(NODE_ROLLED_BACK, ERROR, "{service}: {node} has gone back in time, as after a rollback to a snapshot or a restore from a backup. Its replica lacks the writes since then, and is kept away from its peer") \
+	REASON(RESET_ROLLED_BACK, ERROR, "{service}: this node was rolled back while it ran the service; self-fencing") \
+	REASON(INVALIDATING, NOTICE, "{service}: discarding the local replica, which was rolled back, for a full resync from {node}") \
+	REASON(INVALIDATE_FAILED, ERROR, "{service}: failed to prepare the local replica for a full resync") \
+	REASON(DISK_HELD, INFO, "{service}: DRBD stays StandAlone until zcsmgrd on {node} answers, in case that node is rolled back") \
+	REASON(HOLD_FAILED, ERROR, "{service}: failed to keep DRBD disconnected from the lost peer; retrying") \
+	REASON(CONNECT_FAILED, ERROR, "{service}: failed to let DRBD connect to the peer; retrying") \
 	REASON(MOVING, NOTICE, "{service}: moving to {node}") \
 	/* fencing and operator */ \
 	REASON(SLEPT, WARNING, "zcsmgrd was stalled or paused: its view of the other nodes may be out of date") \
 	REASON(REVIVING, WARNING, "{service}: the VIP does not answer, and only {node} has an up-to-date replica; {node} will be power-cycled") \
+	REASON(OUTDATE_OVERDUE, ERROR, "{node} has not marked its replica outdated, and DRBD cannot write until it does; its disk or DRBD may hang") \
 	REASON(FENCING, WARNING, "fencing {node}") \
 	REASON(FENCED, WARNING, "{node} was fenced and is powered off") \
 	REASON(FENCED_LATE, NOTICE, "fencing of {node} cancelled: the node came back before it was powered off") \
 	REASON(FENCE_FAILED, ERROR, "fencing of {node} failed[; retrying in {s} s]") \
+	REASON(FENCE_ABANDONED, ERROR, "the power-off of {node} did not act within {s} s, and was given up to avoid a fence race; it is retried later. Check the fence device; a virtual machine may be locked by a backup") \
 	REASON(POWERED_ON, NOTICE, "{node} was powered on again") \
 	REASON(POWER_ON_FAILED, WARNING, "failed to power {node} on again") \
+	REASON(LEFT_OFF, WARNING, "{node} stays off: zcsmgr starts only a virtual machine that it has powered off itself. Make sure that {node} is not suspended or running on another host, then start it") \
 	REASON(AGENT_FAILS, WARNING, "the fence agent for {node} does not respond, so {node} cannot be fenced if it fails. For details, run `zcsmgr check`") \
-	REASON(AGENT_MISTAKEN, WARNING, "a fence agent reports {node} as powered off, but {node} is online. Turn on the power supply that was left off, or correct the agent's address, plug or port if it points to another machine. Then run `zcsmgr check`") \
+	REASON(AGENT_MISTAKEN, WARNING, "a fence agent reports {node} as powered off, but {node} is online, so that agent cannot fence it. The node may have been migrated, a power supply left off, or the agent may point to another machine. For the fix, run `zcsmgr check`") \
 	REASON(AGENT_DEGRADED, WARNING, "a fence agent for {node} does not respond; another fencing level can still fence {node}. For details, run `zcsmgr check`") \
 	REASON(AGENT_WORKS, NOTICE, "the fence agent for {node} works again") \
 	REASON(CONFIRMED_DOWN, WARNING, "the operator confirmed that {node} is down") \
@@ -158,6 +169,7 @@
 	REASON(WHY_CLEARANCE_DELAY, WARNING, "{service}: failover waits: {node} will be fenced in {s} s unless it comes back") \
 	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{service}: failover is blocked: this node is cut off from the client network, so it does not fence {node}. Check its cable and the gateway. Only if {node} is powered off, run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: fencing of {node} failed; retrying[ in {s} s]") \
+	REASON(WHY_FENCE_ABANDONED, ERROR, "{service}: the last power-off of {node} did not act in time, and was given up. Check the fence device; a virtual machine may be locked by a backup. To end the wait, power {node} off yourself") \
 	REASON(WHY_CLEARANCE_BLOCKED, ERROR, "{service}: failover is blocked: {node} cannot be fenced. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_MANUAL, WARNING, "{service}: failover is blocked: {node} may still run it, and has no fence agent. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{service}: start is blocked: {node} has not been seen since zcsmgrd started. Start {node}, or make sure that it is powered off and run `zcsmgr confirm-down {node}`") \
@@ -171,7 +183,7 @@
 	REASON(WHY_STANDBY, INFO, "{node} is in standby. To end that, run `zcsmgr online {node}`") \
 	REASON(WHY_ABSENT, INFO, "{node} is unreachable, or zcsmgrd is stopping or not running there") \
 	REASON(WHY_BARRED, WARNING, "{service}: banned from {node} after repeated failures. To lift the ban, run `zcsmgr cleanup {service}`") \
-	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier, so clients cannot reach it there. Check the cable and the switch") \
+	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier or is missing, so clients cannot reach it there. Check the cable, the switch and the interface's name") \
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there. Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
 	REASON(WHY_NEEDS, WARNING, "{service}: needed unit {unit} is not active on {node}, so {node} is not eligible. Run `systemctl start {unit}` there") \
 	REASON(WHY_NEEDS_UNKNOWN, WARNING, "{service}: {node} is not eligible until systemd there reports the state of the units in `needs`") \
@@ -183,9 +195,16 @@
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
 	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks. Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \
+	REASON(WHY_UNRELATED_DATA, ERROR, "{service}: DRBD refuses to connect, because the replicas have no common data generation (unrelated data), as after a restore from an old backup. Choose the one to overwrite completely with `zcsmgr recover-split-brain {service} --discard NODE`") \
+	REASON(WHY_DISK_HELD, NOTICE, "{service}: DRBD connects only when zcsmgrd on {node} has answered. If it does not run there, start it: `systemctl start zcsmgr`") \
+	REASON(WHY_ROLLED_BACK, WARNING, "{service}: {node} was rolled back or restored. Its replica cannot be used before a full resync from its peer, which zcsmgr starts by itself") \
+	REASON(WHY_ROLLED_BACK_CHOICE, ERROR, "{service}: {node} was rolled back or restored, and neither replica is known to have every acknowledged write. To keep the peer's replica, run `zcsmgr recover-split-brain {service} --discard {node}`. To keep the rolled-back replica, name the peer instead") \
 	REASON(WHY_SUSPENDED, WARNING, "{service}: DRBD on {node} has suspended I/O until the peer's state is known") \
 	REASON(WHY_SUSPENDED_FENCING, WARNING, "{service}: writes resume when the fencing of {node} has finished[; its fence agent has been running for {s} s]") \
 	REASON(WHY_SUSPENDED_DELAY, WARNING, "{service}: writes resume when {node} comes back or is fenced; it will be fenced in {s} s") \
+	REASON(WHY_SUSPENDED_OUTDATE, WARNING, "{service}: DRBD waits until {node} has marked its replica outdated. If its disk or DRBD hangs, {node} will be fenced[ in {s} s]") \
+	REASON(WHY_SUSPENDED_HUNG, WARNING, "{service}: DRBD waits until {node} has marked its replica outdated. If this lasts, its disk or DRBD hangs: power {node} off, or reset it with `echo b >/proc/sysrq-trigger` there") \
+	REASON(WHY_SUSPENDED_JUMP, ERROR, "{service}: writes resume when {node} answers: this node may have been paused, and {node} may have run the service meanwhile. Start {node}. If it is lost for good, `zcsmgr confirm-down {node} --accept-loss` gives up any writes that only {node} has") \
 	REASON(WHY_SUSPENDED_LEASE, WARNING, "{service}: writes resume without {node} within {s} s, when its lease has expired") \
 	REASON(WHY_CONTINUE_ALONE, WARNING, "{service}: writes resume without {node} within {s} s (continue_alone_after)") \
 	REASON(WHY_PLEDGE, WARNING, "{service}: waiting for {node} to store on disk that this node continues without the peer's replica. Make sure that zcsmgrd is running on {node}") \
@@ -259,7 +278,7 @@
 	REASON(REFUSED_RESTART_DISK, ERROR, "{service}: a restart leaves DRBD Primary. To demote it, run `zcsmgr stop {service}`, then `zcsmgr start {service}`") \
 	REASON(REFUSED_DISCONNECTED, ERROR, "this node is not connected to the cluster, so it cannot coordinate the command with the other nodes") \
 	REASON(REFUSED_NO_OTHER, ERROR, "{service}: no other node can run it now. For the reason, run `zcsmgr why {service}`") \
-	REASON(REFUSED_LAST, ERROR, "{service}: no other node can run it now, so it would be down. Add --force to accept the downtime") \
+	REASON(REFUSED_LAST, ERROR, "{service}: no other node can run it now, so it would be down. Wait until `zcsmgr status` is OK, or add --force to accept the downtime") \
 	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running. Wait until it has finished") \
 	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one") \
@@ -287,7 +306,7 @@
 	REASON(FAILED_RESTART, ERROR, "{service}: the restart on {node} did not complete. Run `zcsmgr why {service}`, and see `zcsmgr history --last 20` on {node}") \
 	REASON(FAILED_STANDBY, ERROR, "{node} is in standby, but still runs resources. For the reason, run `zcsmgr why`") \
 	REASON(FAILED_DELIVERY, ERROR, "the command could not be sent to the cluster. Try again when `zcsmgr status` shows this node online and the nodes have exchanged their states") \
-	REASON(FAILED_DISCARD, ERROR, "{service}: DRBD is still in split brain, and nothing was discarded. See `zcsmgr history --last 20` on {node}, then try again") \
+	REASON(FAILED_DISCARD, ERROR, "{service}: the replica could not be discarded. See `zcsmgr history --last 20` on {node}, then try again") \
 	REASON(FAILED_UNHEARD, ERROR, "{node} is unreachable and has not received this command. Whatever runs there keeps running; {node} applies the command when it is back") \
 	REASON(FAILED_OVERRULED, ERROR, "a later command requested the opposite. See `zcsmgr history --last 20`") \
 	REASON(FAILED_STORE, ERROR, "{node} cannot write its state file: the command is in effect now, but may be lost when zcsmgrd exits") \
@@ -301,14 +320,15 @@
 /* clang-format on */
 
 /*
- * Most events are logged only by the node that acts. These are logged by every node. The last
- * four come from the daemon, not from the core.
+ * Most events are logged only by the node that acts. These are logged by every node. Those
+ * that are not in the table come from the daemon, not from the core.
  */
 #define REASONS_OF_ALL_NODES                                                                       \
 	"VIEW", "QUORATE", "INQUORATE", "ELECTED", "ACQUIRED", "ACTIVE_UNTIL", "ACTIVE",           \
 		"RELEASED", "CLEANED_UP", "CONFIG_STAGED", "CONFIG_SWITCHED", "DISK_CONNECTED",    \
 		"DISK_DISCONNECTED", "DISK_SPLIT_BRAIN", "TAKEOVER_IN_DOUBT",                      \
-		"DURABILITY_IN_DOUBT", "PROBLEM", "PROBLEM_ENDED"
+		"DURABILITY_IN_DOUBT", "DELIVERY_FAILS", "NODE_ROLLED_BACK", "PROBLEM",            \
+		"PROBLEM_ENDED"
 /* Logged by every node except the one that the event is about. */
 #define REASONS_OF_OTHER_NODES                                                                     \
 	"NODE_JOINED", "NODE_LEFT", "NODE_PROCDOWN", "NODE_LOST", "NODE_SILENT", "NODE_HEARD",     \

@@ -12,6 +12,7 @@ enum risk {
 	RISK_DURABILITY, /* a power failure may lose acknowledged writes */
 	RISK_LOCAL_DATA, /* data is on a node's own disk, not on the replica */
 	RISK_START,	 /* the next start will fail, or soon would */
+	RISK_DELIVERY,	 /* the running service refuses or bounces mail */
 	RISKS,
 };
 

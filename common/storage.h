@@ -47,6 +47,10 @@ struct storage {
 	/* Frozen I/O resumes without the peer only by the handler's answer, as in DRBD 9. DRBD 8.4
 	 * also resumes it when it meets a peer that has rebooted. Not sent to other nodes. */
 	bool stays_frozen;
+	/* Why the link is STORAGE_CONNECTING; with several resources, both may be true. Not sent to
+	 * other nodes. */
+	bool listening; /* DRBD connects as soon as it reaches the peer */
+	bool held;	/* DRBD is StandAlone until the core lets it connect */
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */
 	uint64_t current;
@@ -61,7 +65,8 @@ static inline bool storage_equal(const struct storage *a, const struct storage *
 	       a->split_brain == b->split_brain && a->role == b->role &&
 	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
 	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
-	       a->stays_frozen == b->stays_frozen && a->generations_known == b->generations_known &&
+	       a->stays_frozen == b->stays_frozen && a->listening == b->listening &&
+	       a->held == b->held && a->generations_known == b->generations_known &&
 	       a->current == b->current && a->bitmap == b->bitmap &&
 	       a->history[0] == b->history[0] && a->history[1] == b->history[1];
 }

@@ -106,3 +106,18 @@ const char *text_after(const char *text, const char *key)
 
 	return at ? at + strlen(key) : "";
 }
+
+const char *text_shell_word(const char *word)
+{
+	static const char plain[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+:@,=";
+	static char quoted[1024];
+
+	if (*word && word[strspn(word, plain)] == '\0')
+		return word;
+	snprintf(quoted, sizeof(quoted), "'");
+	for (; *word; word++)
+		text_append(quoted, sizeof(quoted), *word == '\'' ? "'\\'%c" : "%c", *word);
+	text_append(quoted, sizeof(quoted), "'");
+	return quoted;
+}

@@ -23,6 +23,9 @@ void text_append(char *text, size_t size, const char *format, ...)
 void text_join(char *text, size_t size, const char *separator, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
+/* A word as it must be typed in a shell. The result is valid until the next call. */
+const char *text_shell_word(const char *word);
+
 /* What follows the first occurrence of key; "" if there is none. */
 const char *text_after(const char *text, const char *key);
 

@@ -7,12 +7,16 @@ else()
 	set(systemd /etc)
 endif()
 
-foreach(file zcsmgr.service zcsmgr-verify.service zcsmgr.init zcsmgr-stop)
+foreach(file zcsmgr.service zcsmgr-verify.service zcsmgr-backup@.service zcsmgr-rehearse.service
+	zcsmgr-snapshot-cleanup.service zcsmgr.init zcsmgr-stop)
 	configure_file(init/${file}.in ${CMAKE_BINARY_DIR}/init/${file} @ONLY)
 endforeach()
 
 install(FILES ${CMAKE_BINARY_DIR}/init/zcsmgr.service init/zcsmgr-watchdog@.service
 	${CMAKE_BINARY_DIR}/init/zcsmgr-verify.service init/zcsmgr-verify.timer
+	${CMAKE_BINARY_DIR}/init/zcsmgr-backup@.service init/zcsmgr-backup@.timer
+	${CMAKE_BINARY_DIR}/init/zcsmgr-rehearse.service init/zcsmgr-rehearse.timer
+	${CMAKE_BINARY_DIR}/init/zcsmgr-snapshot-cleanup.service
 	init/zcsmgr-qdevice.service DESTINATION ${systemd}/systemd/system)
 install(FILES init/corosync.drop-in DESTINATION ${systemd}/systemd/system/corosync.service.d
 	RENAME zcsmgr.conf)

@@ -90,3 +90,17 @@ groups:
         annotations:
           summary: "{{ $labels.service }}: the replicas were last verified more than 45 days ago"
           description: "Run `journalctl -u zcsmgr-verify` on the active node, then `zcsmgr verify`."
+      - alert: ZcsmgrBackupFailed
+        expr: max by (cluster, service) (zcsmgr_backup_failed + zcsmgr_backup_overdue) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }}: the backup has failed, or is overdue"
+          description: "Run `zcsmgr status` for details."
+      - alert: ZcsmgrRehearsalFailed
+        expr: max by (cluster, service) (zcsmgr_rehearsal_failed + zcsmgr_rehearsal_overdue) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.service }}: the rehearsal has failed, or is overdue"
+          description: "Run `zcsmgr status` for details."

@@ -43,7 +43,7 @@ install(FILES conf/corosync.conf conf/zcsmgr.conf conf/corosync-two-node.conf co
 	conf/zcsmgr-two-sites.conf conf/zcsmgr-mail.conf conf/zcsmgr-nfs.conf
 	conf/zcsmgr-postgresql.conf conf/optzimbra.res conf/optzimbra-drbd9.res
 	DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
-install(PROGRAMS conf/alerts/alert-mail conf/alerts/alert-webhook conf/alerts/alert-zabbix
+install(PROGRAMS conf/alerts/alert-mail conf/alerts/alert-webhook conf/alerts/alert-zabbix conf/backup
 	DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 # Who needs one of these is told where it is.
 target_compile_definitions(common PUBLIC ZCSMGR_DOC_DIR="${CMAKE_INSTALL_FULL_DOCDIR}")
@@ -85,6 +85,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION admin)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "corosync (>= 3.1), drbd-utils, passwd")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "fence-agents, dmsetup, python3, curl, openssh-client")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "lvm2, systemd-container")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/packaging/deb/postinst
 	${PROJECT_SOURCE_DIR}/packaging/deb/prerm ${PROJECT_SOURCE_DIR}/packaging/deb/postrm)

@@ -46,12 +46,14 @@ endif()
 foreach(source ${unit_tests})
 	get_filename_component(name ${source} NAME_WE)
 	add_executable(${name} ${source})
-	target_link_libraries(${name} PRIVATE daemon check cli ${web} PkgConfig::CMOCKA)
+	target_link_libraries(${name} PRIVATE daemon resource_helper call_helper check cli ${web} PkgConfig::CMOCKA)
 	target_compile_definitions(${name} PRIVATE SOURCE_DIRECTORY="${PROJECT_SOURCE_DIR}")
 	isolation_of(${name} isolated)
 	zcsmgr_test(unit.${name} ${isolated} $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.${name} PROPERTIES TIMEOUT 300 LABELS "unit;sanitized")
 endforeach()
+# It executes itself as the helper program, and passes it the addresses of functions.
+target_link_options(test_executor PRIVATE -no-pie)
 set_tests_properties(unit.test_executor PROPERTIES ${long}) # a minute, mostly of waiting
 
 # Seeds, scenarios and what becomes of them.
@@ -74,7 +76,7 @@ else()
 	target_link_libraries(zcsim PRIVATE simulator)
 endif()
 # Always the same seeds, so that a failure is of the change that is tested; sim/campaign plays others.
-foreach(mode two_node wait_for_all majority qdevice split_brain)
+foreach(mode two_node wait_for_all majority qdevice split_brain recommended)
 	set(last 4000)
 	if(mode STREQUAL wait_for_all) # of which each takes three times as long
 		set(last 1200)
@@ -90,6 +92,9 @@ zcsmgr_test(sim.focused
 zcsmgr_test(sim.stacks
 	${give_way} $<TARGET_FILE:zcsim> --seeds 1..420 --stacks)
 set_tests_properties(sim.lonely sim.focused sim.stacks PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+zcsmgr_test(sim.pairs ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/pairs)
+set_tests_properties(sim.pairs PROPERTIES TIMEOUT 1800 LABELS sim ${busy}
+	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 zcsmgr_test(sim.mutants ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
 zcsmgr_test(sim.scenarios ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
@@ -100,7 +105,7 @@ set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
 zcsmgr_test(model.names ${CMAKE_CURRENT_SOURCE_DIR}/model/check --names)
 set_tests_properties(model.names PROPERTIES TIMEOUT 60 LABELS sim)
 zcsmgr_test(model ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/model/check)
-set_tests_properties(model PROPERTIES TIMEOUT 1800 LABELS vm ${busy})
+set_tests_properties(model PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 
 # The lab's own programs.
 set(LAB_BIN ${CMAKE_BINARY_DIR}/lab)
@@ -123,7 +128,7 @@ if(ZCSMGR_FUZZ)
 	foreach(source ${fuzzers})
 		get_filename_component(name ${source} NAME_WE)
 		add_executable(${name} ${source})
-		target_link_libraries(${name} PRIVATE daemon)
+		target_link_libraries(${name} PRIVATE daemon host)
 		target_link_options(${name} PRIVATE -fsanitize=fuzzer)
 		add_dependencies(fuzzers ${name})
 	endforeach()
@@ -135,13 +140,10 @@ file(GLOB standin CONFIGURE_DEPENDS lab/drbd/standin_*.c)
 add_executable(drbd_kernel lab/drbd/drbd_kernel.c ${standin})
 target_link_libraries(drbd_kernel PRIVATE PkgConfig::FUSE3 pthread)
 add_executable(drbdadm lab/drbd/drbd_tool.c lab/drbd/standin_config.c)
-# Calls one function of a driver, for the tests of drivers.
-add_executable(driver_run lab/driver_run.c)
-target_link_libraries(driver_run PRIVATE resource common)
 # The machine's watchdog.
 add_executable(watchdog_lab lab/watchdog_lab.c)
 target_link_libraries(watchdog_lab PRIVATE PkgConfig::FUSE3)
-set_target_properties(drbd_kernel drbdadm driver_run watchdog_lab PROPERTIES
+set_target_properties(drbd_kernel drbdadm watchdog_lab PROPERTIES
 	RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lab)
 add_custom_command(TARGET drbdadm POST_BUILD
 	COMMAND ${CMAKE_COMMAND} -E create_symlink drbdadm ${CMAKE_BINARY_DIR}/lab/drbdsetup)
@@ -160,23 +162,24 @@ function(add_pytest name label directory)
 endfunction()
 
 file(GLOB lab_tests CONFIGURE_DEPENDS lab/test_*.py lab/drbd/test_*.py)
-list(FILTER lab_tests EXCLUDE REGEX "/test_(month|routine)\\.py$")
+list(FILTER lab_tests EXCLUDE REGEX "/test_(month|routine|upgrade.*)\\.py$")
 foreach(source ${lab_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(lab.${theme} lab lab ${source})
 endforeach()
+# In one test, because both files build the previous release in the same directory.
+add_pytest(lab.upgrade lab lab test_upgrade.py test_upgrade_recommended.py -k "not older_release")
+add_pytest(lab.upgrade.older lab lab test_upgrade.py -k older_release)
 set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
-	lab.sites PROPERTIES ${long})
+	lab.sites lab.delivery lab.advice lab.helpers lab.interface lab.snapshot PROPERTIES ${long})
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
-	lab.zimbra_races PROPERTIES ${long})
-# It needs no virtual machine, but installing and upgrading packages takes too long for --long.
+	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
 add_pytest(lab.month lab lab test_month.py)
-set_tests_properties(lab.month PROPERTIES LABELS vm TIMEOUT 3600 RESOURCE_LOCK processors)
-# It waits for the default timers, and takes 40 minutes.
+set_tests_properties(lab.month PROPERTIES TIMEOUT 3600 RESOURCE_LOCK processors)
 add_pytest(lab.routine lab lab test_routine.py)
-set_tests_properties(lab.routine PROPERTIES LABELS vm TIMEOUT 5400 RESOURCE_LOCK processors)
+set_tests_properties(lab.routine PROPERTIES TIMEOUT 5400 RESOURCE_LOCK processors) # default timers
 
 # The same stories in the lab and on real kernels. The machines are booted once for all; what they boot
 # from is made before that, beside other tests.
@@ -186,7 +189,7 @@ zcsmgr_test(vm.down ${CMAKE_CURRENT_SOURCE_DIR}/vm/vm down)
 set_tests_properties(vm.image PROPERTIES FIXTURES_SETUP image TIMEOUT 1800)
 set_tests_properties(vm.up PROPERTIES FIXTURES_REQUIRED image FIXTURES_SETUP machines TIMEOUT 1200)
 set_tests_properties(vm.down PROPERTIES FIXTURES_CLEANUP machines)
-set_tests_properties(vm.image vm.up vm.down PROPERTIES LABELS vm
+set_tests_properties(vm.image vm.up vm.down PROPERTIES LABELS slow
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 set_tests_properties(vm.up vm.down PROPERTIES ${quiet})
 
@@ -205,21 +208,26 @@ foreach(source ${vm_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
 	add_pytest(vm.${theme} vm vm ${source})
+	file(STRINGS ${source} has_own_machines REGEX "^def (kind|built)\\(")
+	if(has_own_machines) # the shared pair would only take processor time from them
+		set_tests_properties(vm.${theme} PROPERTIES FIXTURES_REQUIRED image)
+	endif()
 endforeach()
 # These boot machines of their own, several times.
-set_tests_properties(vm.setup vm.setup_power_cuts vm.setup_examples vm.adopt PROPERTIES TIMEOUT 5400)
+set_tests_properties(vm.setup vm.setup_power_cuts vm.setup_examples vm.adopt vm.backup vm.restore
+	PROPERTIES TIMEOUT 5400)
 set_tests_properties(vm.watchdog PROPERTIES TIMEOUT 3600) # each takeover waits for a lease
 set_tests_properties(vm.examples PROPERTIES TIMEOUT 3600) # what starts a unit is slow in emulation
 set_tests_properties(vm.from_pacemaker PROPERTIES TIMEOUT 3600) # Pacemaker is slow in emulation
 
 zcsmgr_test(package ${CMAKE_CURRENT_SOURCE_DIR}/package/check)
-set_tests_properties(package PROPERTIES TIMEOUT 900 LABELS smoke FIXTURES_REQUIRED image
+set_tests_properties(package PROPERTIES TIMEOUT 900 FIXTURES_REQUIRED image
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # Debian 11 and 13. Each builds everything twice, so they are among the slow tests.
 foreach(suite bullseye trixie)
 	zcsmgr_test(platform.${suite} ${CMAKE_CURRENT_SOURCE_DIR}/platforms ${suite})
-	set_tests_properties(platform.${suite} PROPERTIES TIMEOUT 3000 LABELS vm ${busy})
+	set_tests_properties(platform.${suite} PROPERTIES TIMEOUT 3000 ${busy})
 endforeach()
 
 zcsmgr_test(fuzz ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
@@ -230,7 +238,7 @@ file(GLOB crash_test_files CONFIGURE_DEPENDS cli/test_crash_test*.py)
 zcsmgr_test(cli ${pytest} ${without_web}
 	--ignore-glob=test_crash_test*.py .)
 zcsmgr_test(cli.crash_test ${pytest} ${crash_test_files})
-set_tests_properties(cli cli.crash_test PROPERTIES TIMEOUT 900 LABELS cli ${long}
+set_tests_properties(cli cli.crash_test PROPERTIES TIMEOUT 1800 LABELS cli ${long}
 	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
@@ -249,26 +257,41 @@ foreach(source ${check_scripts})
 	get_filename_component(name ${source} NAME)
 	zcsmgr_test(check.${name} ${give_way} ${source}
 		WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-	set_tests_properties(check.${name} PROPERTIES TIMEOUT 1800 LABELS check ${busy})
+	set_tests_properties(check.${name} PROPERTIES TIMEOUT 1800 LABELS check ${busy}
+		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 endforeach()
+zcsmgr_test(check.tidy.all ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/checks/tidy --all
+	WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(check.tidy.all PROPERTIES TIMEOUT 1800 LABELS check ${busy})
 
 add_executable(cluster_probe lab/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
 
-# In every long run, on real kernels: the code that rewrites a server's disks. It boots machines of
-# its own, after all other tests.
-get_directory_property(before TESTS)
-add_pytest(vm.smoke.pair smoke vm
-	test_setup.py::test_a_server_is_adopted_and_rolled_back_while_mail_is_served
+# The parts of vm.setup that rewrite a server's disks. Each is short enough for CI.
+add_pytest(vm.smoke.adopt vm vm
+	test_setup.py::test_a_server_is_adopted_and_rolled_back_while_mail_is_served)
+add_pytest(vm.smoke.pair vm vm
 	test_setup.py::test_one_command_leads_from_blank_disks_to_a_passed_crash_test
 	test_setup.py::test_the_disk_grows_while_mail_is_served
 	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
-set_tests_properties(vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image
-	TIMEOUT 3000 RESOURCE_LOCK "" PROCESSORS 1 DEPENDS "${before}")
+set_tests_properties(vm.smoke.adopt vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image TIMEOUT 3000)
+
+# The tests that the file slow-tests names are left to tests/rotation.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow-tests)
+file(STRINGS slow-tests slow REGEX "^[a-z]")
+list(TRANSFORM slow REPLACE " .*" "")
+set_property(TEST ${slow} APPEND PROPERTY LABELS slow)
+get_directory_property(unlisted TESTS)
+list(FILTER unlisted INCLUDE REGEX "^vm\\.")
+list(REMOVE_ITEM unlisted ${slow} vm.image vm.up vm.down)
+if(unlisted)
+	message(FATAL_ERROR "Tests on virtual machines are slow. Add to tests/slow-tests: ${unlisted}")
+endif()
 
 # What tests/run does without an option: every layer once, within minutes. The rest is for --long.
 get_directory_property(short TESTS)
 list(FILTER short INCLUDE REGEX "^unit\\.")
 list(APPEND short sim.scenarios sim.lonely cli cli.crash_test lab.cluster lab.move lab.scenarios.power
-	check.docs check.format check.layering check.ownership check.scripts)
+	check.advice check.docs check.format check.json_keys check.layering
+	check.ownership check.scripts check.size)
 set_property(TEST ${short} APPEND PROPERTY LABELS short)

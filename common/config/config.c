@@ -123,20 +123,6 @@ const struct fencing_config *config_find_fencing(const struct config *config, co
 	return NULL;
 }
 
-uint32_t config_next_level(const struct config *config, const char *node, uint32_t above)
-{
-	uint32_t next = 0;
-
-	for (unsigned i = 0; i < config->fencing_count; i++) {
-		uint32_t level = config->fencing[i].level;
-
-		if (strcmp(config->fencing[i].node, node) == 0 && level > above &&
-		    (next == 0 || level < next))
-			next = level;
-	}
-	return next;
-}
-
 bool config_is_monitored(const struct resource_config *resource)
 {
 	return resource->type != RESOURCE_OCF || resource->monitor_interval_ms > 0 ||
@@ -168,4 +154,13 @@ bool config_is_on_storage(const struct service_config *service, const char *path
 		if (config_lies_in(path, resource->filesystem.directory))
 			return true;
 	return false;
+}
+
+uint32_t config_sign_of_life_ms(const struct resource_config *resource)
+{
+	const uint32_t least_ms = 10 * 1000;
+
+	if (resource->checks.count > 0 && resource->monitor_interval_ms > 0)
+		return resource->monitor_interval_ms;
+	return resource->monitor_interval_ms > least_ms ? resource->monitor_interval_ms : least_ms;
 }

@@ -260,15 +260,16 @@ bool config_has_option(const char *options, const char *name);
 /* The first fencing entry of a node, or NULL. */
 const struct fencing_config *config_find_fencing(const struct config *config, const char *node);
 
-/* The lowest level above that one at which the node has a fence agent, or 0. */
-uint32_t config_next_level(const struct config *config, const char *node, uint32_t above);
-
 /* Whether they are the same disk, VIP or Zimbra installation. Timeouts and intervals may differ,
    since they can change while the service runs. */
 bool config_same_resource(const struct resource_config *a, const struct resource_config *b);
 
 /* The hard limit of a start. Zimbra's may outlast start_timeout during a crash recovery. */
 uint32_t config_longest_start_ms(const struct resource_config *resource);
+
+/* How long a monitor may be silent if it has nothing to report: monitor_interval_ms, but at least
+   10 s unless there are health checks, which run with each report. */
+uint32_t config_sign_of_life_ms(const struct resource_config *resource);
 
 const char *config_resource_type_name(enum resource_type type);
 const char *config_zimbra_check_name(enum zimbra_check check);

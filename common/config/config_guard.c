@@ -10,6 +10,7 @@
 
 #include "harmless.h"
 #include "redact.h"
+#include "text.h"
 
 /* Not `credentials=FILE`, which is the way to keep the password out of this file. */
 static bool has_mount_password(const char *options)
@@ -114,28 +115,29 @@ enum config_exposure config_guard_file(const struct config *config, char *text, 
 		snprintf(text, size,
 			 "the file is owned by UID %u, who could run any program as root. Run "
 			 "`chown root:root %s && chmod 600 %s`",
-			 (unsigned)config->owner, path, path);
+			 (unsigned)config->owner, text_shell_word(path), text_shell_word(path));
 		return CONFIG_WRITABLE;
 	}
 	if (config->mode & (S_IWGRP | S_IWOTH)) {
 		snprintf(text, size,
 			 "the file is writable by non-root users (mode %03o), who could run any "
 			 "program as root. Run `chown root:root %s && chmod 600 %s`",
-			 (unsigned)config->mode & 0777, path, path);
+			 (unsigned)config->mode & 0777, text_shell_word(path),
+			 text_shell_word(path));
 		return CONFIG_WRITABLE;
 	}
 	if (!config_guard_path(path, place, sizeof(place))) {
 		snprintf(text, size,
 			 "%s is writable by non-root users, who could replace the file. Run `chown "
 			 "root:root %s && chmod go-w %s`",
-			 place, place, place);
+			 place, text_shell_word(place), text_shell_word(place));
 		return CONFIG_WRITABLE;
 	}
 	if ((config->mode & (S_IRGRP | S_IROTH)) && config_guard_has_secrets(config)) {
 		snprintf(text, size,
 			 "the file contains passwords and is readable by non-root users (mode "
 			 "%03o). Run `chmod 600 %s`",
-			 (unsigned)config->mode & 0777, path);
+			 (unsigned)config->mode & 0777, text_shell_word(path));
 		return CONFIG_READABLE;
 	}
 	return CONFIG_GUARDED;

@@ -9,13 +9,12 @@ import sys
 import tempfile
 from typing import NamedTuple
 
-SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path.append(os.path.join(SOURCE, "zcsmgr", "tools", "setup"))
-from pair.files import TIMINGS  # noqa: E402
+sys.path.append(os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "sim"))
+from setups import BOOT_S, TIMINGS, ZCSIM, Setup  # noqa: E402, F401
 
-ZCSIM = os.path.join(os.environ.get("ZCSMGR_BUILD", os.path.join(SOURCE, "build")), "bin", "zcsim")
 SUMMARY = (r"took ([\d.]+) s \(median\), ([\d.]+) s at most\n"
-           r".*on average ([\d.]+) s of downtime, and ([\d.]+) restarts")
+           r".*on average ([\d.]+) s of downtime, and ([\d.]+) restarts\n"
+           r".*: ([\d.]+) s of downtime at most; on average ([\d.]+) power-offs")
 
 
 class Result(NamedTuple):
@@ -23,26 +22,16 @@ class Result(NamedTuple):
     worst_s: float
     down_s: float  # on average, without the service's own start
     restarts: float
-
-
-def fenced_pair(timing: str, has_watchdog: bool, has_second_link: bool = True) -> str:
-    """Two nodes with fence agents, and with the times of `zcsmgr setup --timing`."""
-    times = TIMINGS[timing]
-    lease_s = times.lease_for(has_second_link, has_agents=True)
-    return "; ".join(filter(None, [
-        "fencing all; drbd-timeout 2500ms",
-        f"token {times.token_ms}ms",
-        f"device-timeout {times.qdevice_ms}ms; sync-timeout {times.qdevice_sync_ms}ms",
-        f"stall-grace {times.stall_grace_s}s" if times.stall_grace_s else "",
-        f"service mail carrier-grace {times.carrier_grace_s}s" if times.carrier_grace_s else "",
-        f"watchdog {times.watchdog_s}s" + (f" lease {lease_s}s" if lease_s else "") if has_watchdog else ""]))
+    worst_down_s: float
+    power_offs: float
 
 
 @functools.cache
-def play(cluster: str, story: str, seeds: int) -> Result:
-    """The story begins when the first node has been active for a minute. BMCs act after 4 s.
-    Exits if a seed fails."""
-    scenario = f"{cluster}; board 1 4s; board 2 4s; boot all; until 5m active mail 1; run 60s; {story}"
+def play(setup: Setup, story: str, seeds: int, edit: str = "") -> Result:
+    """The story begins when the first node has been active for a minute. edit has the lines of the
+    cluster that an administrator has changed after setup. Exits if a seed fails."""
+    scenario = "; ".join([*setup.cluster(), edit, *setup.machines(),
+                          f"boot all; until 5m active mail 1; run 60s; {story}"])
     if not os.path.exists(ZCSIM):
         sys.exit(f"{ZCSIM} is missing; run tests/build release")
     with tempfile.NamedTemporaryFile("w", encoding="utf-8", suffix=".scn") as file:

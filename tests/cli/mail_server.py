@@ -46,6 +46,8 @@ class MailServer:
         self.tls, self.password = tls, "s3cret-word"
         self.capabilities = {"IMAP4rev1", "STARTTLS", "UIDPLUS", "AUTH=PLAIN"}
         self.is_up, self.folder, self.recipient_answer = True, "INBOX", "250 ok"
+        self.user = ADDRESS
+        self.is_strict = False  # SMTP demands STARTTLS, and a full name or an address in the greeting
         self.queue = None  # a list: mails are acknowledged, but wait there
         self.mails, self.accepted, self.logins = {}, 0, []  # mails by UID; logins: whether each had TLS
         self._uids, self._ids = itertools.count(1), set()
@@ -87,9 +89,24 @@ class MailServer:
         peer.lines.close()
         peer.connection.close()
 
+    def _demand(self, peer, verb, line):
+        """Returns whether it has answered."""
+        if verb in ("EHLO", "HELO"):
+            peer.say(*(("250-mail", "250 STARTTLS") if "." in line else ("504 need a full name",)))
+        elif verb == "STAR":
+            peer.say("220 go on")
+            peer.secure(self.tls)
+        elif verb == "MAIL" and not peer.is_secure:
+            peer.say("530 5.7.0 Must issue a STARTTLS command first")
+        else:
+            return False
+        return True
+
     def _smtp(self, peer):
         peer.say("220 mail")
-        while (verb := peer.read()[:4].upper()) != "QUIT" and self.is_up:
+        while (verb := (line := peer.read())[:4].upper()) != "QUIT" and self.is_up:
+            if self.is_strict and self._demand(peer, verb, line):
+                continue
             if verb == "DATA":
                 peer.say("354 go on")
                 data = "".join(line + "\r\n" for line in iter(peer.read, ".")).encode()
@@ -107,7 +124,7 @@ class MailServer:
             peer.say("+ ")
             credentials = base64.b64decode(peer.read()).decode().split("\0")[1:]
         self.logins.append(peer.is_secure)
-        return "OK welcome" if credentials == [ADDRESS, self.password] else f"NO cannot accept {line}"
+        return "OK welcome" if credentials == [self.user, self.password] else f"NO cannot accept {line}"
 
     def _by_uid(self, peer, mails, verb, uids, *rest):
         if uids.endswith(":*"):  # which always includes the last mail

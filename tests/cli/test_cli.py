@@ -332,7 +332,7 @@ def test_every_verb_is_in_exactly_one_group() -> None:
     assert all(groups.values())
     assert sorted(verb for verbs in groups.values() for verb in verbs) == sorted(VERBS) == \
         sorted(set(re.findall(r'^\t\{"([a-z-]+)",', table, re.M)))
-    assert groups["nodes"] == ["standby", "online", "fence", "replace-node"]
+    assert groups["nodes"] == ["standby", "online", "fence", "replace-node", "zimbra-update"]
 
 
 @pytest.mark.parametrize("verb", VERBS)

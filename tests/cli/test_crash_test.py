@@ -199,12 +199,14 @@ def test_what_the_journal_records_is_shown_while_it_waits(server):
     checked(server, before())
     server.answers(OK)
     news = record("NODE_LOST", "astapor is unreachable", 0) | {"boot_ms": 10**15}
-    looks(server, lost(), taken_over(), records=[news])
+    earlier_boot = [record("NODE_JOINED", "volantis joined the cluster", 0) | {"boot_ms": 2 * 10**15},
+                    record("CONNECTED", "connected to corosync", 0) | {"boot_ms": 1}]
+    looks(server, lost(), taken_over(), records=[*earlier_boot, news])
     server.answers(OK | {"records": crash()})
     looks(server, back(), records=[news])
     result = order(server)
     assert result.returncode == DONE
-    assert result.stderr.count(" s  astapor is unreachable") == 1
+    assert result.stderr.count(" s  astapor is unreachable") == 1 and "volantis" not in result.stderr
 
 
 # ---- asking ------------------------------------------------------------------------------------

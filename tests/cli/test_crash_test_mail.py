@@ -35,11 +35,13 @@ class Stage:
         begin(server, with_checks(folder, "smtp"), **vip)
 
     def show_queue(self, *names):
-        """Installs Zimbra's postqueue. It lists a mail in each of these queues, and a stranger's."""
+        """Installs Zimbra's postqueue. It lists a mail in each of these queues, a stranger's and a bounce."""
         mails = [{"queue_name": name, "queue_id": f"ID{index}", "arrival_time": time.time(),
-                  "sender": "MAILER-DAEMON"} for index, name in enumerate(names)]
-        mails.append({"queue_name": "deferred", "queue_id": "X", "arrival_time": time.time(),
-                      "sender": "a@b"})
+                  "sender": "MAILER-DAEMON", "recipients": [{"address": ADDRESS.upper()}]}
+                 for index, name in enumerate(names)]
+        mails += [{"queue_name": "deferred", "queue_id": "X", "arrival_time": time.time(), "sender": sender,
+                   "recipients": [{"address": recipient}]}
+                  for sender, recipient in (("a@b", ADDRESS), ("MAILER-DAEMON", "a@b"))]
         (self.folder / "new").write_text("".join(json.dumps(mail) + "\n" for mail in mails))
         (self.folder / "new").rename(self.folder / "queue")
         program = self.folder / "common" / "sbin" / "postqueue"
@@ -103,6 +105,13 @@ def test_duplicates_and_spam_pass_and_only_the_test_mails_are_removed(stage):
     assert f"Mail: {stage.mail.accepted - 1} acknowledged, 0 lost, 1 duplicated" in result.stdout
     assert "not counted" not in result.stdout and all(stage.mail.logins)
     stage.assert_clean()
+
+
+def test_a_server_may_demand_tls_a_full_name_in_the_greeting_and_another_login_name(stage):
+    stage.mail.is_strict, stage.mail.user = True, "anna"
+    stage.power_off()
+    result = stage.run("--imap-user", "anna")
+    assert result.returncode == DONE and "0 lost" in result.stdout, result.stderr
 
 
 def test_mails_are_counted_at_the_vip_of_the_other_site(server, network, tls, tmp_path):

@@ -12,8 +12,8 @@ from conftest import BUILD
 from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
-COPIED = (".ci/run tests/run tests/demo tests/needs tests/skipped tests/lab/demo.scn conf/zcsmgr.conf "
-          "packaging/build packaging/dependencies.sh").split()
+COPIED = (".ci/run tests/run tests/rotation tests/demo tests/needs tests/skipped tests/lab/demo.scn "
+          "conf/zcsmgr.conf packaging/build packaging/dependencies.sh").split()
 
 
 class Project:

@@ -28,6 +28,6 @@ def test_an_entry_is_tested_as_it_is_configured(tmp_path, script, settings, erro
                       '  stack = ( { type = "drbd"; resource = "r0"; } ); } );\n'
                       f'fencing = ( {{ node = "b"; agent = "{agent}"; {settings} }} );')
     here, review = Host(str(ZCSMGR)), Review(Console(False))
-    query.check_fence_entry(review, here, *cluster.layout(here, str(config))["fencing"])
+    query.check_fence_entries(review, here, cluster.layout(here, str(config))["fencing"])
     texts = [one["text"] for one in review.obstacles]
     assert len(texts) == 1 and error in texts[0] if error else texts == []

@@ -60,6 +60,13 @@ def test_the_generated_files_have_the_settings_of_the_examples(name, changes):
     assert "change-me" not in file.shown
 
 
+def test_a_pair_from_before_the_parallel_start_keeps_its_order():
+    stored = example_pair().to_json()
+    assert "parallel" in files.zcsmgr_conf(Spec.from_json(stored), {"astapor": "a", "braavos": "b"})
+    del stored["start"]
+    assert "start =" not in files.zcsmgr_conf(Spec.from_json(stored), {"astapor": "a", "braavos": "b"})
+
+
 @pytest.mark.parametrize("changes, times", [
     ({"link": ""}, "carrier_grace = 60; stall_grace = 30; timeout = 35; lease = 150;"),
     ({"link": "", "fence": ""}, "carrier_grace = 60; timeout = 35; lease = 75;"),

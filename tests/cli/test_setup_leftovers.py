@@ -40,6 +40,14 @@ def test_a_new_volume_with_old_content_names_a_fix_that_keeps_the_answers(tmp_pa
     action.apply()
 
 
+def test_a_file_with_cr_line_ends_is_refused_until_it_is_converted(tmp_path):
+    (tmp_path / "hosts").write_bytes(b"127.0.0.1 localhost\r192.0.2.1 astapor\r")
+    with pytest.raises(Refusal, match="has CR as its line end") as refusal:
+        Host("zcsmgr").text(f"{tmp_path}/hosts")
+    subprocess.run(["sh", "-c", str(refusal.value).split("`")[1]], check=True)
+    assert Host("zcsmgr").text(f"{tmp_path}/hosts") == "127.0.0.1 localhost\n192.0.2.1 astapor\n"
+
+
 @pytest.mark.parametrize("service", ["mail", "postgresql", "nfs"])
 @pytest.mark.parametrize("marks", [[], [former_replicas.FILLED]])
 def test_the_former_replica_of_an_example_is_not_filled_again(service, marks):

@@ -5,6 +5,7 @@ import pathlib
 import re
 import signal
 import subprocess
+import sys
 import time
 
 from conftest import BUILD, DEADLINE_S
@@ -43,19 +44,65 @@ def test_after_all_faults_services_come_back_without_an_operator():
     shown = subprocess.run([BUILD / "bin" / "zcsim", "--lonely", "--seeds", "1..100", "--mode",
                             "two_node"], capture_output=True, text=True, timeout=120, check=False)
     assert shown.returncode == 0, shown.stdout
-    dead = int(re.search(r"(\d+) end with a dead node", shown.stdout)[1])
-    counts = {why: int(count) for count, why in re.findall(r"(\d+) +[\d.]+ %  (.*)", shown.stdout)}
-    assert 0 < dead < 100 and sum(counts.values()) == dead
+    dead, up = map(int, re.search(r"(\d+) end with a dead node, (\d+) of them", shown.stdout).groups())
+    counts = {name: int(count) for count, name in re.findall(r"(\d+) excused: (.*)", shown.stdout)}
+    assert 0 < dead < 100 and dead - up <= sum(counts.values())
     # Four clusters of ten have no fence agents.
-    unproved = counts["down: neither fence agents nor leases prove that it is off"]
-    assert counts["all services are up"] > unproved
+    assert up > counts["no-proof"] > 0
+
+
+def test_a_service_that_is_frozen_is_not_back(tmp_path):
+    story = ("fencing all\nboot all\nuntil 60s active mail 1\nrun 20s\nfreeze 2\nrun 1s\n"
+             "expect active mail 1\nexpect back mail\n")
+    assert "line 8: expectation not met" in play(tmp_path, story).stdout
+
+
+def test_repair_leaves_a_fenced_node_to_zcsmgr(tmp_path):
+    story = ("fencing all\nboot all\nuntil 60s active mail 1\nfreeze 2\nuntil 60s not power 2\n"
+             "{}\nexpect not power 2\nuntil 60s power 2\n")
+    assert play(tmp_path, story.format("repair")).returncode == 0
+    assert play(tmp_path, story.format("mend")).returncode == 1
+
+
+def test_a_scenario_names_its_excuse(tmp_path):
+    story = "boot all\nuntil 60s active mail 1\nrun 9s\ncrash 1\nuntil 2m back mail\n"
+    shown = play(tmp_path, story, "--excuses")
+    assert re.findall(r"excused: (.*)", shown.stdout) == ["no-proof"]
+
+
+def test_the_promises_explain_each_excuse():
+    shown = subprocess.run([BUILD / "bin" / "zcsim", "--seeds", "1..1", "--mode", "two_node", "--excuses"],
+                           capture_output=True, text=True, timeout=DEADLINE_S, check=True)
+    pairs = (CAMPAIGN.parent / "pairs").read_text()
+    names = re.findall(r"excused: (.*)", shown.stdout) + re.findall(r'return "([a-z-]+)"', pairs)
+    page = (CAMPAIGN.parents[2] / "docs" / "promises.md").read_text()
+    assert set(re.findall(r"^\| `([a-z-]+)` \|", page, re.M)) == set(names)
+
+
+def test_random_schedules_of_the_recommended_installation_have_the_times_of_setup():
+    sys.path.append(str(CAMPAIGN.parent))
+    from setups import Setup
+
+    def settings(lines):
+        text = re.sub(r"(\d+)s\b", r"\g<1>000ms", "\n".join(lines)).replace(" nodes node1 node2", "")
+        return {line.replace(" failback", "") for line in text.splitlines() if "boot-time" not in line}
+
+    wanted = [settings(Setup(links=links).cluster()) for links in (1, 2)]
+    found = set()
+    for seed in range(1, 8):
+        shown = subprocess.run([BUILD / "bin" / "zcsim", "--seed", str(seed), "--mode", "recommended",
+                                "--print"], capture_output=True, text=True, timeout=DEADLINE_S, check=True)
+        matches = [index for index, one in enumerate(wanted) if one <= settings(shown.stdout.splitlines())]
+        assert matches, shown.stdout
+        found.update(matches)
+    assert found == {0, 1}
 
 
 def test_focused_schedules_repeat_their_faults():
     def most_of_a_kind(seed, *options):
         shown = subprocess.run([BUILD / "bin" / "zcsim", "--seed", str(seed), "--print", *options],
                                capture_output=True, text=True, timeout=DEADLINE_S, check=True)
-        faults = shown.stdout.split("mend")[0]
+        faults = re.split("repair|mend", shown.stdout)[0]
         verbs = re.findall(r"^at \S+ (?:when .* after \S+ )?(?:on \d )?(?!boot)(\S+)", faults, re.M)
         return max(map(verbs.count, verbs))
 

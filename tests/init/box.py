@@ -23,6 +23,7 @@ def until(what, condition, seconds=20):
 
 class Box:
     """A system of its own, by default with what is installed on this host."""
+    service, resource = "mail", "systemd"
 
     def __init__(self, folder, system="/"):
         self.outside = subprocess.Popen([HERE / "systemd", folder, BUILD, system],
@@ -61,17 +62,19 @@ class Box:
         self.write("/root/zcsmgr.conf", f"""services = ( {{ name = "mail"; nodes = [ "astapor" ];
             stack = ( {{ type = "systemd"; unit = "{name}"; {settings} }} ); }} );""")
 
-    def driver_command(self, function, *options):
-        return self.command("setpriv", "--pdeathsig", "KILL", "/build/lab/driver_run", "--node", "astapor",
-                            *options, "/root/zcsmgr.conf", "mail", "systemd", function)
+    def driver_command(self, function, *options, resource=None):
+        return self.command("setpriv", "--pdeathsig", "KILL", "/build/bin/zcsmgr-resource", "--json",
+                            "--node", "astapor", "--config", "/root/zcsmgr.conf", *options, function,
+                            self.service, resource or self.resource)
 
-    def driver(self, function, *options):
-        result = subprocess.run(self.driver_command(function, *options), stdout=subprocess.PIPE,
-                                check=True, text=True, timeout=120)
+    def driver(self, function, *options, resource=None):
+        result = subprocess.run(self.driver_command(function, *options, resource=resource),
+                                stdout=subprocess.PIPE, check=False, text=True, timeout=120)
+        assert result.returncode == 0 or (result.returncode in (1, 2) and result.stdout), result
         return [json.loads(line) for line in result.stdout.splitlines()]
 
-    def outcome(self, function, *options):
-        result, = self.driver(function, *options)
+    def outcome(self, function, *options, resource=None):
+        result, = self.driver(function, *options, resource=resource)
         return result["outcome"], result["text"]
 
     def active(self, unit):

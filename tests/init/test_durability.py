@@ -15,8 +15,6 @@ DURABILITY, UNCHECKED, LOCAL = ("error", "durability"), ("warning", "durability"
 
 
 class Node(Box):
-    resource = None
-
     def shell(self, script):
         return self.exec("sh", "-ec", "cd /\n" + script).stdout
 
@@ -24,9 +22,6 @@ class Node(Box):
         self.write("/root/zcsmgr.conf", text)
         self.exec("chmod", "600", "/root/zcsmgr.conf")
         self.service, self.resource = re.search('name = "(.*?)"', text)[1], resource
-
-    def driver_command(self, function, *options):
-        return [*super().driver_command(function, *options)[:-3], self.service, self.resource, function]
 
     def risks(self, *options):
         return [(found["finding"], found["risk"], found["text"])
@@ -40,7 +35,7 @@ class Node(Box):
     def passes(self, text):
         found = self.driver("validate")
         assert not [one for one in found if "risk" in one]
-        assert {"finding": "ok", "text": text} in found
+        assert {"resource": self.resource, "finding": "ok", "text": text} in found
 
     def sql(self, *statements):
         self.exec("sh", "-c", 'cd /; exec runuser -u postgres -- psql -Xq "$@"', "sh",
@@ -185,7 +180,7 @@ def test_a_server_that_refuses_or_hangs_is_a_warning(postgresql):
     assert "no password supplied" in text and "`local all postgres peer`" in text
     postgresql.exec("systemctl", "kill", "--signal=STOP", postgresql.unit_name)
     try:
-        assert "psql: no answer in time" in postgresql.only_risk(UNCHECKED, "--timeout", "5000")
+        assert "psql: no answer in time" in postgresql.only_risk(UNCHECKED, "--timeout", "5")
     finally:
         postgresql.exec("systemctl", "kill", "--signal=CONT", postgresql.unit_name)
 
@@ -257,6 +252,9 @@ def test_dovecot_passes_unless_any_block_says_never(mail):
             ("remote 192.0.2.0/24 {\nprotocol imap {\nmail_fsync=never\n}\n}\n", "`remote 192.0.2.0/24 {}`")):
         mail.write("/etc/dovecot/local.conf", text)
         assert f"mail_fsync = never in {place}, so" in mail.only_risk(DURABILITY)
+    *_, setting, reload = re.findall("`(.*?)`", mail.only_risk(DURABILITY))
+    mail.shell(f"sed -i 's/mail_fsync=never/{setting}/' /etc/dovecot/local.conf; {reload}")
+    mail.passes("Dovecot syncs the mail that it stores")
 
 
 def test_a_configuration_that_dovecot_cannot_read_is_a_warning_only_where_it_runs(mail):
@@ -289,6 +287,18 @@ def test_the_queue_of_postfix_must_be_replicated_but_not_on_a_standby(mail, agen
     mail.shell("mkdir -p /var/spool/fast; postconf queue_directory=/var/spool/fast")
     assert "Postfix's queue is in /var/spool/fast" in mail.only_risk(LOCAL)
     mail.shell("umount /var/spool/postfix /srv/mail")
+    assert mail.risks() == []
+
+
+def test_a_maildir_on_another_disk_than_the_queue_needs_dirsync(mail):
+    mail.use(example("mail"), "postfix")
+    mail.shell("postconf home_mailbox=Maildir/")
+    assert mail.risks() == []
+    mail.shell("umount /var/spool/postfix; mount -t tmpfs other /var/spool/postfix")
+    assert "/srv/mail is not the file system of Postfix's queue" in mail.only_risk(DURABILITY)
+    mail.shell("postconf home_mailbox=Mailbox")
+    assert mail.risks() == []
+    mail.shell("postconf home_mailbox=Maildir/; umount /srv/mail; mount -t tmpfs -o dirsync disk /srv/mail")
     assert mail.risks() == []
 
 

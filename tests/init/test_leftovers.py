@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Units that were started on a standby, with a real systemd: noticed, and restarted by a new stack."""
 
-import json
 
 import pytest
 
@@ -22,9 +21,7 @@ def box(tmp_path_factory):
 
 
 def call(box, resource, function="start-in-stack", *options):
-    line = json.loads(box.exec("/build/lab/driver_run", "--node", "astapor", *options, "/root/zcsmgr.conf",
-                               "mail", resource, function).stdout)
-    return line["outcome"], line["text"]
+    return box.outcome(function, *options, resource=resource)
 
 
 def daemon_is_idle(box):
@@ -90,7 +87,7 @@ def test_what_the_operator_starts_on_a_part_of_the_stack_is_kept(stack):
 def test_nothing_is_mounted_over_a_leftover_that_cannot_be_stopped(stack):
     stack.unit("web.service", "[Unit]\nRefuseManualStop=yes\n" + SLEEPER + "Restart=always\nRestartSec=0\n")
     stack.exec("systemctl", "start", "web")
-    outcome, text = call(stack, "mount", "start-in-stack", "--timeout", "8000")
+    outcome, text = call(stack, "mount", "start-in-stack", "--timeout", "8")
     stack.unit("web.service", SLEEPER)
     assert outcome == "failed" and "web was running before this start, and failed to stop" in text
     assert call(stack, "mount", "probe")[0] == "down"

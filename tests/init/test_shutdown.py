@@ -60,4 +60,4 @@ def test_orders_of_the_administrator_cause_neither_cycle_nor_deadlock(box, watch
     box.configure("early")
     box.exec("systemctl", "--no-block", "stop", "zcsmgr")
     until("the daemon is stopping", lambda: box.active("zcsmgr") == "deactivating")
-    assert box.outcome("stop", "--timeout", "20000") == ("ok", "")
+    assert box.outcome("stop", "--timeout", "20") == ("ok", "")

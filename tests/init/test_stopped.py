@@ -57,7 +57,7 @@ def test_a_process_that_systemd_may_not_kill_is_killed(box):  # noqa: F811
     box.configure("deaf")
     assert box.outcome("start") == ("ok", "")
     until("it ignores SIGTERM", lambda: runs(box, "/run/deaf.pid"))
-    assert box.outcome("stop", "--timeout", "12000") == ("ok", "the unit did not stop in time and was killed")
+    assert box.outcome("stop", "--timeout", "12") == ("ok", "the unit did not stop in time and was killed")
     assert not runs(box, "/run/deaf.pid")
 
 
@@ -69,7 +69,7 @@ def test_a_start_by_somebody_else_does_not_cancel_the_stop(box):  # noqa: F811
         until("it is stopping", lambda: box.active("wanted") == "deactivating")
         box.exec("systemctl", "--no-block", "start", "wanted")
         box.exec("touch", "/run/go")
-        assert json.loads(stop.stdout.read()) == {"outcome": "ok", "text": ""}
+        assert json.loads(stop.stdout.read()) == {"resource": "systemd", "outcome": "ok", "text": ""}
     assert box.active("wanted") == "inactive"
 
 
@@ -85,9 +85,8 @@ def test_an_ocf_server_that_stays_failed_is_stopped_when_its_processes_are_gone(
         stack = ( { type = "ocf"; agent = "test:server"; } ); } );""")
 
     def outcome(function: str) -> str:
-        return json.loads(box.exec("/build/lab/driver_run", "--node", "astapor", "--timeout", "8000",
-                                   "--cgroup", "/sys/fs/cgroup/payload", "/root/zcsmgr.conf", "mail", "ocf",
-                                   function).stdout)["outcome"]
+        return box.outcome(function, "--timeout", "8", "--cgroup", "/sys/fs/cgroup/payload",
+                           resource="ocf")[0]
     assert outcome("start") == "ok"
     box.exec("sh", "-c", f"kill -{harm} $(cat /run/ocf.pid)")
     assert outcome("stop") == "ok"

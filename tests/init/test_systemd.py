@@ -95,7 +95,7 @@ def test_a_failed_start_says_why(box):
     assert outcome == "failed" and "unit nowhere.service not found on this node" in text
     box.unit("slow.service", "[Service]\nType=notify\nExecStart=sleep 1000\n")
     box.configure("slow.service")
-    outcome, text = box.outcome("start", "--timeout", "2000")
+    outcome, text = box.outcome("start", "--timeout", "2")
     assert outcome == "failed" and "slow.service is still activating (start)" in text
     assert box.outcome("stop") == ("ok", "")
 
@@ -210,7 +210,7 @@ def test_what_does_not_end_is_killed_before_the_node_is_reset(box):
              "TimeoutStopSec=infinity\n")
     box.configure("stubborn.service")
     box.outcome("start")
-    assert box.outcome("stop", "--timeout", "12000") == ("ok", "the unit did not stop in time and was killed")
+    assert box.outcome("stop", "--timeout", "12") == ("ok", "the unit did not stop in time and was killed")
 
 
 def findings(box, kind):
@@ -240,6 +240,12 @@ def test_check_finds_who_else_would_start_the_unit_and_what_it_lacks(box):
     box.configure("late")
     assert findings(box, "error") == \
         "late.service is masked and cannot start: run `systemctl unmask 'late.service'`"
+    box.exec("systemctl", "unmask", "--runtime", "late.service")
+    box.write("/lib/systemd/system/installed.service", SLEEPER)
+    box.exec("systemctl", "mask", "installed")
+    box.configure("installed")
+    box.exec("sh", "-c", findings(box, "error").split("`")[1])
+    assert findings(box, "error") == ""
     box.configure("nowhere")
     assert findings(box, "error").startswith(
         "unit nowhere.service not found on this node: install its package")
@@ -247,6 +253,21 @@ def test_check_finds_who_else_would_start_the_unit_and_what_it_lacks(box):
     box.configure("loose.target")
     assert "loose.target starts mail.service, which zcsmgr would neither stop nor monitor" in \
         findings(box, "warning")
+
+
+def test_the_advised_edits_of_a_unit_remove_the_warnings(box):
+    def edit(lines):
+        box.write("/root/editor", f"#!/bin/sh\nprintf '{lines}' >\"$1\"\n")
+        command = findings(box, "warning").split("`")[1]
+        box.exec("sh", "-c", f'chmod +x /root/editor; EDITOR=/root/editor script -qec "{command}" /dev/null')
+        assert findings(box, "warning") == ""
+
+    box.unit("patient.service", SLEEPER + "TimeoutStopSec=300\n")
+    box.configure("patient")
+    edit("[Service]\\nTimeoutStopSec=60\\n")
+    box.unit("around.target", "[Unit]\nWants=patient.service\n")
+    box.configure("around.target")
+    edit("[Service]\\nTimeoutStopSec=60\\n[Unit]\\nPartOf=around.target\\n")
 
 
 def test_check_finds_an_enabled_service_that_only_starts_others(box):
@@ -299,8 +320,8 @@ def test_check_does_not_wait_for_a_bus_that_is_not_there(box):
     for function, text in ("validate", "check that dbus is installed"), ("probe", "cannot get the state"):
         begun = time.monotonic()
         assert text in box.exec("env", "DBUS_SYSTEM_BUS_ADDRESS=unix:path=/run/nothing",
-                                "/build/lab/driver_run", "--node", "astapor", "/root/zcsmgr.conf", "mail",
-                                "systemd", function).stdout
+                                "/build/bin/zcsmgr-resource", "--node", "astapor", "--config",
+                                "/root/zcsmgr.conf", function, "mail", check=False).stdout
         assert time.monotonic() - begun < 10
 
 

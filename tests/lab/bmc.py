@@ -62,6 +62,10 @@ def answer(lab, verb, name):
     node = lab.number(machine)
     if not outlet and lab.has_fault(node, "bmc-forgot"):
         return "unknown"
+    if not outlet and lab.has_fault(node, "migrated"):
+        if verb == "on":
+            lab.set_fault(node, "second-copy")
+        return "off" if verb == "status" else "accepted"
     if verb == "status":
         off = lab.has_fault(node, outlet) if outlet else not lab.has_power(node)
         return "off" if off else "on"

@@ -186,6 +186,15 @@ class Cluster(Watched, Faults):
         self.exec(node, "rm", "/run/lab/no-restart")
         self.wait_back(node)
 
+    def zcsmgr(self, node, *arguments, **options):
+        """The other nodes evaluate a `check` too, and may finish a moment later."""
+        result = super().zcsmgr(node, *arguments, **options)
+        if "check" in arguments:
+            until("all nodes have evaluated the check", lambda: not any(
+                "comparison" in read(f"/proc/{pid}/cmdline", "")
+                for one in self.nodes for pid in self.pids(one, "zcsmgr-call")))
+        return result
+
     def pids(self, node, program):
         """Host pids of a program in the node, found by its name."""
         return pids_in(self.cgroup(node), program)
@@ -314,6 +323,8 @@ class Cluster(Watched, Faults):
         write(f"{etc}/drbd.d/global_common.conf", "")  # not this host's
         for resource in self.resources:
             write(f"{etc}/drbd.d/{resource}.res", self.drbd_res(resource))
+        if self.options.get("rtc"):
+            write(self.node_path(node, "rtc"), "")
         write(self.node_path(node, "var", "upper", "lib", "corosync", ".keep"), "")
         write(self.node_path(node, "var", "upper", "lib", "zcsmgr", ".keep"), "")
 
@@ -465,6 +476,7 @@ class Cluster(Watched, Faults):
     def bmc_plug(self, node):
         self.set_fault(node, "bmc-silent", False)
         self.set_fault(node, "bmc-forgot", False)
+        self.set_fault(node, "migrated", False)
         self._end("bmc-fail", "bmc-slow", "bmc-hang", "network-off")
 
     def _end(self, *faults):
@@ -579,13 +591,14 @@ class Cluster(Watched, Faults):
     def up(self, nodes=2, mode="manual", services=1, token=TOKEN_MS, boot=True, drbd="8.4.11",
            old=(), lease=None, qdevice=None, board_s=BOARD_S, silent_s=None, agent_timeout=None,
            pdus=False, watchdog=None, gateway=False, continue_alone_after=None, pinned=None,
-           stall_grace=None, carrier_grace=None, drbd_times=None, systemd=False):
+           stall_grace=None, carrier_grace=None, drbd_times=None, rtc=False, systemd=False):
         """mode: manual, fencing or third-vote; drbd: the version that the stand-in plays; old: the
         nodes that have the system calls of Linux 4.18 alone; lease: None is one that suits the
         token; qdevice: see qnetd.device(); board_s: see bmc.py; silent_s: see answer_timeout in
         fence_lab; agent_timeout: `timeout` of the fence agents; pdus: two outlets are each node's
         level 2; watchdog: its timeout, in any mode; gateway: there is one, and zcsmgr.conf names it
         (then cut() powers both nodes off); pinned: the only node of a further service, a VIP;
+        rtc: the nodes have one, even if this machine has none;
         systemd: set by SystemdCluster. shipped.py has the options of what we ship."""
         if os.path.exists(self.base):
             raise LabError(f"a lab is up in {self.base}, or was left there; `lab down` first")
@@ -599,7 +612,8 @@ class Cluster(Watched, Faults):
                         "watchdog": watchdog or (3 if mode == "third-vote" else None),
                         "continue_alone_after": continue_alone_after, "pinned": pinned,
                         "stall_grace": stall_grace, "carrier_grace": carrier_grace,
-                        "drbd_times": drbd_times, "systemd": systemd, "loops": loops.take()}
+                        "drbd_times": drbd_times, "rtc": rtc, "systemd": systemd,
+                        "loops": loops.take()}
         write(self.path("lab.json"), json.dumps(self.options))
         try:
             self._build(boot)
@@ -656,6 +670,9 @@ class Cluster(Watched, Faults):
     def restore(self):
         """Undoes what a test did to nodes and links."""
         self.heal()
+        for node in self.nodes:
+            if self.has_fault(node, "no-power"):
+                self.restore_power(node)
         self.end_faults()
         for node in self.nodes:
             self.bmc_plug(node)

@@ -44,7 +44,7 @@ class Faults:
     def end_faults(self) -> None:
         """Boots no node."""
         for node in self.nodes:
-            for name in ("no-power", "bmc-silent", "bmc-forgot", "no-gateway", *OUTLETS):
+            for name in ("no-power", "bmc-silent", "bmc-forgot", "migrated", "no-gateway", *OUTLETS):
                 self.set_fault(node, name, False)
         if self.holder("gateway"):
             self.gateway_on()
@@ -93,9 +93,14 @@ class Faults:
         return not self.is_supplied(node) or time.monotonic() < end
 
     def bmc_forget(self, node: int) -> None:
-        """Until bmc_plug() the device does not find the machine, like a hypervisor after the VM
-        was migrated: `status` says off, `off` and `on` fail, and the node runs on."""
+        """Until bmc_plug() the device does not find the machine. As with fence_xvm, `status` says off,
+        `off` and `on` fail, and the node runs on."""
         self.set_fault(node, "bmc-forgot")
+
+    def migrate_away(self, node: int) -> None:
+        """Until bmc_plug() the device is the old host of a migrated guest. As with fence_virsh, `status`
+        says off, `off` succeeds, and the node runs on. `on` starts a second copy, noted as a fault."""
+        self.set_fault(node, "migrated")
 
     # ---- the gateway ----------------------------------------------------------------------
 

@@ -15,7 +15,20 @@ import threading
 import time
 
 BUILD = os.environ.get("ZCSMGR_BUILD", "build")
-DRIVER_RUN = os.path.join(BUILD, "lab", "driver_run")
+RESOURCE_PROGRAM = os.path.join(BUILD, "bin", "zcsmgr-resource")
+
+
+def driver_words(config, resource, action, *options, program=RESOURCE_PROGRAM):
+    """The run directory is beside the configuration, so that tests do not share one."""
+    return [program, "--json", "--node", "a", "--config", config, "--run-dir", f"{config}.run", *options,
+            action, "mail", resource]
+
+
+def results(namespace, words):
+    """What zcsmgr-resource prints. Its exit code only repeats that."""
+    done = subprocess.run(namespace.words(*words), capture_output=True, text=True, timeout=60, check=False)
+    assert done.returncode == 0 or (done.returncode in (1, 2) and done.stdout), done
+    return [json.loads(line) for line in done.stdout.splitlines()]
 
 
 def command(*words, check=True, **options):
@@ -70,7 +83,7 @@ class Namespace:
 
 
 class Driver:
-    """driver_run for one resource, in a namespace."""
+    """zcsmgr-resource for one resource, in a namespace."""
 
     def __init__(self, namespace, path, resource, options=""):
         self.namespace = namespace
@@ -81,11 +94,10 @@ class Driver:
                 stack = ( {{ {resource} {options} }} ); }} );\n""")
 
     def words(self, function, *options):
-        return [DRIVER_RUN, "--node", "a", *options, self.config, "mail", self.type, function]
+        return driver_words(self.config, self.type, function, *options)
 
     def call(self, function, *options):
-        lines = self.namespace.run(*self.words(function, *options)).splitlines()
-        return [json.loads(line) for line in lines]
+        return results(self.namespace, self.words(function, *options))
 
     def outcome(self, function, *options):
         """The outcome and the text of probe, start, stop or detect; or monitor's verdict."""

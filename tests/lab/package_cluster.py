@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from typing import Any, Iterator
 
-from cluster import BUILD, HERE, Cluster, run, write
+from cluster import BUILD, HERE, PACKAGES, Cluster, require_programs, run, write
 
 STAND_INS = os.path.join(HERE, "packages")
 PRIVATE = ("etc/apt", "etc/dpkg", "etc/rpm", "var/lib/apt", "var/lib/dpkg", "var/lib/rpm", "var/cache/apt")
@@ -54,6 +54,7 @@ def build_deb(directory: str, name: str, version: str, files: dict[str, str], de
 
 class PackageCluster(Cluster):
     def up(self, **options: Any) -> None:
+        require_programs("zimbra-servers")  # for slapd
         self.version = 0  # of the last patch or release
         super().up(**options)
 
@@ -74,13 +75,14 @@ class PackageCluster(Cluster):
         write(f"{etc}/rpm/macros", "%_dbpath /var/lib/rpm\n")  # Debian's default is in the host's /root
         write(f"{etc}/corosync/authkey", "without a key, the crontabs are not compared", 0o400)
         write(f"{etc}/shadow", "root:*:::::::\nzimbra:!:::::::\n", 0o600)  # su needs the entry
+        write(f"{etc}/host.conf", "multi on\n")  # Debian's default
         write(f"{etc}/profile.d/zimbra.sh", "PATH=/opt/zimbra/bin:$PATH\n")
 
         usr = self.node_path(node, "usr")
         shutil.copytree(STAND_INS, f"{usr}/local/bin", ignore=shutil.ignore_patterns("install.sh"))
         os.mkdir(f"{usr}/libexec")
         os.symlink(os.path.join(BUILD, "bin"), f"{usr}/libexec/zcsmgr")
-        write(self.node_path(node, "usr-layers"), usr)
+        write(self.node_path(node, "usr-layers"), f"{usr}:{PACKAGES}/zimbra-servers/usr")
 
     def publish_patch(self) -> str:
         """Also a new version of the system's package `tool`. Returns the version."""
@@ -118,9 +120,12 @@ class PackageCluster(Cluster):
     def typing(self, node: int, line: str) -> Iterator["subprocess.Popen[str]"]:
         """Starts a command line as root in the unpacked release, and answers its question with yes."""
         # Only for ssh: a server that inherited the namespace would keep it alive after a power-off.
-        with open(f"/proc/{self.init_pid(2)}/ns/mnt" if "ssh" in line else os.devnull, "rb") as namespace:
-            script = f"cd {self.path('release')} && {{ {line}\n}} <<<y"
-            arguments = [f"BRAAVOS_FD={namespace.fileno()}", "bash", "-o", "pipefail", "-c", script]
+        uses_ssh = "ssh" in line or "zimbra-update ." in line
+        line = line.replace("zimbra-update", "zimbra-update --yes")  # There is no terminal.
+        with open(f"/proc/{self.init_pid(2)}/ns/mnt" if uses_ssh else os.devnull, "rb") as namespace:
+            script = (f"export BRAAVOS=/proc/$$/fd/{namespace.fileno()}; "
+                      f"cd {self.path('release')} && {{ {line}\n}} <<<y")
+            arguments = ["bash", "-o", "pipefail", "-c", script]
             process = subprocess.Popen(self.command(node, arguments), stdout=subprocess.PIPE, text=True,
                                        stderr=subprocess.STDOUT, pass_fds=[namespace.fileno()])
         with process:

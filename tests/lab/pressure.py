@@ -15,7 +15,7 @@ def squeezable_copy(source, copy):
     """Yields a function that evicts every page of the copy that is not locked. The page cache is
     charged to the cgroup that wrote it."""
     is_v1 = os.path.exists(f"{V1}/memory.force_empty")
-    cgroup = os.path.join(V1 if is_v1 else cgroup_root(), f"zcsmgr-pressure-{os.getpid()}")
+    cgroup = os.path.join(V1 if is_v1 else cgroup_root(), f"zcsmgr-pressure-{os.path.basename(copy)}")
     if not is_v1:
         write_now(os.path.join(cgroup_root(), "cgroup.subtree_control"), "+memory")
     os.mkdir(cgroup)

@@ -45,7 +45,8 @@ class SitesCluster(wan.Wan, Cluster):
     def zcsmgr_conf(self):
         """With the lab's BMCs, and the checks of a Zimbra that is only Postfix."""
         devices = ",\n".join(entry for node in self.nodes for entry in self.fence_devices(node))
-        text = read(shipped.CONF / EXAMPLE).replace('user = "zimbra";', 'checks = [ "smtp" ];')
+        text = read(shipped.CONF / EXAMPLE).replace('user = "zimbra"; start = "parallel";',
+                                                    'checks = [ "smtp" ];')
         return re.sub(r"^fencing = \(.*?^\);", f"fencing = (\n{devices} );", text, flags=re.M | re.S)
 
     def _write_node(self, node):

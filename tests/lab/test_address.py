@@ -8,6 +8,7 @@ import time
 import pytest
 
 import netfs_util
+import advice
 from netfs_util import (Driver, Lan, addresses_of, mac_of, neighbour, reaches, until)
 
 IP4 = "10.77.0.100"
@@ -145,7 +146,7 @@ def test_nodes_that_look_at_the_same_time_do_not_alarm_each_other(lan, tmp_path)
     looks = [lan.hosts[node].start(*word, stdout=subprocess.PIPE, text=True)
              for node, word in zip("ab", words)]
     for look in looks:
-        assert '"outcome":"ok"' in look.communicate(timeout=10)[0]
+        assert '"outcome": "ok"' in look.communicate(timeout=10)[0]
 
 
 def test_from_a_fenced_node_it_is_taken_without_asking(lan, address):
@@ -225,7 +226,7 @@ def test_a_watch_sees_the_interface_switched_off_and_vanish(lan, address):
     until(lambda: "10.77.0.0/24 dev eth0 proto static scope link src 10.77.0.100 metric 40000"
           in node.run("ip", "route"), "the route, which the kernel had dropped")
     node.run("ip", "link", "del", "eth0")
-    assert "interface eth0 no longer exists" in watch.expect("gone", 1)[1]
+    assert "is restored when it returns" in watch.expect("ok", 1, text="interface eth0 does not exist")[1]
     assert address.outcome("probe") == ("down", "")
 
 
@@ -399,7 +400,7 @@ def test_a_carrier_that_comes_late_is_waited_for(lan, address):
     with pytest.raises(subprocess.TimeoutExpired):
         start.wait(1)
     lan.plug("a")
-    assert '"outcome":"ok"' in start.communicate(timeout=10)[0]
+    assert '"outcome": "ok"' in start.communicate(timeout=10)[0]
 
 
 def test_on_another_interface_of_this_host_it_is_partly_up_and_removed(lan, address):
@@ -407,7 +408,9 @@ def test_on_another_interface_of_this_host_it_is_partly_up_and_removed(lan, addr
     node.run("ip", "addr", "add", f"{IP4}/24", "dev", "lo")
     outcome, text = address.outcome("probe")
     assert outcome == "partial" and "lo" in text
-    assert any("ip addr del 10.77.0.100/24 dev lo" in text for text in address.findings("error"))
+    node.run("sh", "-ec", advice.script(*address.findings("error")))
+    assert address.findings("error") == []
+    node.run("ip", "addr", "add", f"{IP4}/24", "dev", "lo")
     assert address.outcome("stop")[0] == "ok"
     assert IP4 not in addresses_of(node, "lo")
 
@@ -462,7 +465,7 @@ def test_ipv6_looking_does_not_spoil_another_nodes_start(lan, tmp_path, address6
     other = driver(lan, tmp_path, "b", ip=f"{IP6}/64")
     while start.poll() is None:
         other.outcome("detect")
-    assert '"outcome":"ok"' in start.communicate()[0]
+    assert '"outcome": "ok"' in start.communicate()[0]
 
 
 def test_ipv6_an_owner_that_only_the_kernel_finds_is_believed(lan, address6):
@@ -575,4 +578,5 @@ def test_check_finds_that_no_client_beyond_the_gateway_would_be_served(lan, addr
 
 def test_check_knows_that_ipv6_is_off(lan, address6):
     lan.hosts["a"].run("sysctl", "-qw", "net.ipv6.conf.eth0.disable_ipv6=1")
-    assert any("disable_ipv6=0" in text for text in address6.findings("error"))
+    lan.hosts["a"].run("sh", "-ec", advice.script(*address6.findings("error")))
+    assert address6.findings("error") == []

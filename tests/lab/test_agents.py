@@ -48,7 +48,7 @@ def test_nobody_waits_for_a_node_whose_agent_says_that_it_is_off(lab, mail):
 
 
 def test_a_device_that_does_not_find_the_machine_proves_nothing(lab, mail):
-    """Both VMs were migrated. If `status` counted as proof, both nodes would serve."""
+    """The device has forgotten both machines. If `status` counted as proof, both nodes would serve."""
     before = lab.suite(1)
     for node in lab.nodes:
         lab.bmc_forget(node)
@@ -61,6 +61,25 @@ def test_a_device_that_does_not_find_the_machine_proves_nothing(lab, mail):
     lab.wait_back(2)
     mail.flows()
     assert lab.suite(1) == before
+
+
+def test_an_agent_that_has_reported_a_running_node_off_proves_nothing(lab, mail):
+    lab.zcsmgr(1, "check", check=False)  # an earlier test may have left the agent distrusted
+    until("the agents are trusted",
+          lambda: "a fence agent reports" not in str(lab.status(1)["attention"]), 60, 0.5)
+    lab.mark()
+    lab.migrate_away(2)
+    lab.zcsmgr(1, "check", check=False)
+    until("astapor notices it", lambda: lab.news(1, "AGENT_MISTAKEN"), 60, 0.5)
+    lab.cut()
+    record, *_ = until("fencing ends", lambda: lab.news(1, "FENCE_FAILED") + lab.news(1, "FENCED"))
+    assert "fence_lab is not trusted" in record["detail"]
+    lab.heal()
+    lab.wait_back(2)
+    assert not lab.has_fault(2, "second-copy")
+    lab.bmc_plug(2)
+    lab.zcsmgr(1, "check", check=False)
+    until("the agent is trusted again", lambda: lab.news(1, "AGENT_WORKS"), 60, 0.5)
 
 
 @pytest.mark.parametrize("status", ("on", "off"))

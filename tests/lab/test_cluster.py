@@ -281,7 +281,8 @@ def test_many_restarts_leave_no_files_open(probes):
         second.expect("disconnected", since)
         second.node.start()
         second.expect("connected", since)
-    wait_until(lambda: second.files() <= before, "the end of old handles", 5)
+    # The poll of votes and links has a handle of its own, for as long as a new Corosync makes it wait.
+    wait_until(lambda: second.files() <= before, "the end of old handles")
 
 
 # ---- partition, freeze -------------------------------------------------------------------------

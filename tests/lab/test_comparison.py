@@ -6,7 +6,10 @@ from collections.abc import Callable
 
 import pytest
 
+import advice
 from cluster import Cluster
+from package_cluster import STAND_INS
+from reloading import reloaded
 
 KEY = "corosync's key, the same on every node"
 SPOOL = "/var/spool/cron/crontabs/zimbra"
@@ -83,10 +86,23 @@ def test_every_difference_is_told_with_its_cure(lab, put, installed):
         put(2, path, text.replace(old, new))
     put(2, BOOT, "")
     found = differences(lab, 1)
-    assert set(found) == {told for *_, told in DIFFERENT} | {"start at boot of corosync"}
+    assert set(found) == {*(told for *_, told in DIFFERENT), "start at boot of corosync",
+                          "membership in group postfix"}
     for one in found.values():
         difference, cure = one["text"].split(". ", 1)
         assert "braavos" in difference and len(cure) > 20, one
+
+
+def test_differences_are_removed_by_the_advised_commands(lab, put, installed):
+    put(2, SPOOL, SUITE[SPOOL].replace("0 *", "1 *"))
+    put(2, "/etc/group", lab.exec(2, "cat", "/etc/group").stdout + "mailers:x:2003:\n")
+    put(1, "/etc/group", lab.exec(1, "cat", "/etc/group").stdout + "mailers:x:2003:zimbra\n")
+    found = differences(lab, 1)
+    show, install = advice.commands(found["Zimbra's crontab"]["text"].replace("USER", "zimbra"))
+    crontab = lab.exec(1, "sh", "-c", f"{STAND_INS}/{show}").stdout
+    lab.exec(2, "sh", "-c", f'printf %s "$0" | {STAND_INS}/{install.replace("FILE", "-")}', crontab)
+    lab.exec(2, "sh", "-c", advice.script(found["groups of user zimbra"]["text"]) + " mailers zimbra")
+    assert differences(lab, 1) == {}
 
 
 def test_who_is_at_home_on_the_shared_disk_must_be_on_both_nodes(lab, put):
@@ -169,6 +185,15 @@ def test_checking_an_edited_file_alerts_nobody(lab: Cluster, put: Callable[..., 
     for node in lab.nodes:
         assert "failover may fail" not in lab.zcsmgr(node, "status", check=False).stdout
     assert doubts() == before
+
+
+def test_a_reload_that_fixes_a_finding_clears_it(lab):
+    with reloaded(lab, lab.zcsmgr_conf().replace("restart =", 'same_files = [ "/etc/hostname" ]; restart =')):
+        for node in lab.nodes:
+            lab.put(node, "/etc/hostname", f"node{node}\n")
+        assert "file /etc/hostname" in differences(lab, 1)
+        assert lab.is_told(1, "the nodes differ in file /etc/hostname")
+    lab.until("the finding is gone", lambda: not lab.is_told(1, "/etc/hostname"), 40, 0.5)
 
 
 def test_what_the_other_node_finds_on_its_host_is_told_here(lab, put):

@@ -32,6 +32,7 @@ def test_told_to_restart_it_leaves_the_service_running(lab, mail):
     lab.wait_active(1)
     untouched(lab, before)
     assert mail.failures() == failures
+    assert lab.service(1)["at_least"], "the daemon's age is not the service's"
 
 
 def test_told_to_stop_it_hands_over(lab, mail):

@@ -124,6 +124,21 @@ def test_a_setting_that_was_changed_later_is_found(lab, change, named):
     assert check(lab) == []
 
 
+def test_a_flush_method_that_skips_syncs_is_found(lab):
+    lab.enable_sync(1)
+    with restored(lab, MY_CNF):
+        lab.as_zimbra(1, f"printf '[mysqld]\\ninnodb_flush_method = nosync\\n' >>{MY_CNF}")
+        assert "innodb_flush_method = nosync" in only(check(lab), "durability")
+    assert check(lab) == []
+
+
+def test_a_volume_may_have_an_accent_in_its_path(lab):
+    lab.enable_sync(1)
+    lab.as_zimbra(1, "mkdir /opt/zimbra/archivé; LC_ALL=C.UTF-8 mysql --default-character-set=utf8 -e \""
+                     "UPDATE zimbra.volume SET path = '/opt/zimbra/archivé' WHERE type = 10\"")
+    assert_clean(lab)
+
+
 def test_a_server_that_cannot_be_asked_has_not_passed(lab):
     with restored(lab, "/opt/zimbra/conf/localconfig.xml"):
         lab.as_zimbra(1, "zmlocalconfig -e zimbra_mysql_password=wrong")
@@ -166,13 +181,36 @@ def test_the_vip_of_a_second_site_must_be_in_the_trusted_networks(lab):
     assert "trusted networks do not list 172.17.19.190" in found.stdout
 
 
-def issue_certificate(lab, days, issuer_days):
+def issue_certificate(lab, days, issuer_days, common_name="zcs-ha.got.com", other_name="zcs-ha.got.com"):
     """A negative number of days gives a certificate that has expired."""
     lab.as_zimbra(1, f"""set -e; cd /opt/zimbra/conf; mkdir -p ca
         new() {{ openssl req -new -key server.key -subj "/CN=$1"; }}
         new lab-ca | openssl x509 -req -key server.key -days {issuer_days} -out ca/ca.pem
-        new zcs-ha.got.com | openssl x509 -req -CA ca/ca.pem -CAkey server.key -days {days} -out slapd.crt
+        new {common_name} | openssl x509 -req -CA ca/ca.pem -CAkey server.key -days {days} -out slapd.crt \\
+            -extfile <(echo subjectAltName=DNS:{other_name})
         ln -sf ca.pem ca/$(openssl x509 -in ca/ca.pem -noout -hash).0""")
+
+
+def test_a_certificate_is_verified_as_zmcontrol_does(lab):
+    lab.enable_sync(1)
+    issue_certificate(lab, 900, 900, "mail.got.com", "mail.got.com")
+    assert "is not for zcs-ha.got.com" in only(check(lab), "start")
+    assert_moves_are_refused(lab, "is not for")
+    refused = lab.zcsmgr(2, "restart", "zimbra", check=False)
+    assert refused.returncode == 1 and "--force" in refused.stderr and not lab.news(1, "STOPPING")
+    for names in ("mail.got.com", "*.got.com"), ("zcs-ha.got.com", "mail.got.com"):
+        issue_certificate(lab, 900, 900, *names)
+        assert check(lab) == []
+
+    lab.as_zimbra(1, """set -e; cd /opt/zimbra/conf; hash=$(openssl x509 -in ca/ca.pem -noout -hash)
+        openssl x509 -in ca/ca.pem -key server.key -days -1 -out ca/expired.pem
+        ln -sf expired.pem ca/$hash.0; ln -s ca.pem ca/$hash.1""")
+    assert_clean(lab)
+    lab.as_zimbra(1, """set -e; cd /opt/zimbra/conf; rm ca/*.1
+        openssl req -x509 -key ca/ca.key -subj /CN=lab-ca -out ca/expired.pem""")
+    assert "is not trusted by conf/ca" in only(check(lab), "start")
+    issue_certificate(lab, 900, 900)
+    assert_clean(lab)
 
 
 def test_a_certificate_is_a_warning_weeks_ahead_and_an_obstacle_once_it_has_expired(lab):
@@ -181,10 +219,10 @@ def test_a_certificate_is_a_warning_weeks_ahead_and_an_obstacle_once_it_has_expi
                      "zmlocalconfig -e zimbra_require_interprocess_security=1")
     issue_certificate(lab, 30, 900)
     assert_clean(lab)
-    for days, issuer_days, name in (27, 900, "conf/slapd.crt"), (900, 27, "conf/ca/ca.pem"):
+    for days, issuer_days, cause in (27, 900, "conf/slapd.crt expires on"), (900, 27, "An issuer of"):
         issue_certificate(lab, days, issuer_days)
-        assert f"{name} expires on" in only(check(lab, "warning"), "start")
-        assert f"{name} expires on" in warnings(lab, 2)[0]
+        assert cause in only(check(lab, "warning"), "start")
+        assert cause in warnings(lab, 2)[0]
         assert lab.service(2)["failover"]["ready"]
 
     issue_certificate(lab, -1, 900)

@@ -78,6 +78,14 @@ def test_nothing_is_lost_right_after_enable_sync(built):
     assert mails.count(3 - node).lost == 0
 
 
+def test_a_change_of_localconfig_survives_a_power_cut(built):
+    """Without zcsmgr's sync, XFS leaves the file empty."""
+    node = ready_to_fail_over(built)
+    built.as_zimbra(node, "zmlocalconfig -e zimbra_session_limit_imap=60")
+    assert losses_in_a_power_cut(built, node) == set()
+    assert "60" in built.as_zimbra(3 - node, "zmlocalconfig zimbra_session_limit_imap").stdout
+
+
 def test_a_volume_on_its_own_file_system_needs_dirsync(built):
     """These power cuts also show that the fix holds after a start."""
     node = ready_to_fail_over(built)

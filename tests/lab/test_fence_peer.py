@@ -9,13 +9,18 @@ import time
 
 from cluster import NAMES, until, write
 from reloading import exchange_heartbeats
+from test_history import restart_daemon
 
 LAB = {"mode": "fencing"}
 ANSWER_S = 20  # after which the handler gives up
 
 
+def drbd_status(lab, node):
+    return lab.exec(node, "drbdadm", "status", "optzimbra").stdout
+
+
 def is_frozen(lab, node=1):
-    return "suspended:fencing" in lab.exec(node, "drbdadm", "status", "optzimbra").stdout
+    return "suspended:fencing" in drbd_status(lab, node)
 
 
 def answers(lab, node):
@@ -53,6 +58,7 @@ def test_a_daemon_that_hangs_does_not_answer_and_thaws_the_disk_when_it_is_back(
 
 def test_without_a_daemon_it_stays_frozen_until_somebody_knows(lab, mail):
     resumed = codes(lab, 1).count("RESUMING")
+    write(lab.path("bmc-fail"), "")  # only the operator can prove braavos off
     lab.exec(1, "touch", "/run/lab/no-restart")
     lab.kill(1, "zcsmgrd")
     lab.crash(2)
@@ -61,21 +67,46 @@ def test_without_a_daemon_it_stays_frozen_until_somebody_knows(lab, mail):
     lab.exec(1, "rm", "/run/lab/no-restart")
     lab.wait_why(1, "WHY_SUSPENDED")
     until("the new daemon is settled", lambda: lab.status(1)["settled"])
+    until("DRBD calls the handler again after the hold", lambda: lab.pids(1, "zcsmgr"))
+    until("the handler has given up", lambda: not lab.pids(1, "zcsmgr"), ANSWER_S + 5)
     assert is_frozen(lab)
-    # The new daemon has never seen braavos, so it does not fence it: an operator has.
     lab.zcsmgr(1, "confirm-down", NAMES[1], "--yes")
     mail.flows()
     assert not is_frozen(lab)
     assert codes(lab, 1).count("RESUMING") == resumed + 1
 
 
+def test_a_monitor_that_hangs_on_the_frozen_disk_does_not_block_the_next_daemon(lab, mail):
+    def hung_monitors():
+        return lab.exec(1, "pgrep", "--runstates", "D", "-x", "zcsmgr-watch", check=False).stdout
+
+    write(lab.path("bmc-fail"), "")
+    lab.crash(2)
+    until("it is frozen", lambda: is_frozen(lab))
+    until("a monitor waits for the disk", hung_monitors, 60)
+    restart_daemon(lab, 1)
+    lab.wait_why(1, "WHY_SUSPENDED_ABSENT")
+    lab.wait_active(1)
+    assert hung_monitors()
+    lab.zcsmgr(1, "confirm-down", NAMES[1], "--yes")
+    mail.flows()
+
+
 def test_failover_works_while_a_call_from_before_a_reconnection_is_open(lab, mail):
     write(lab.path("bmc-fail"), "")  # nobody is fenced during the partition
     lab.cut("ring", "disk")
     until("DRBD calls the handler", lambda: lab.news(1, "FENCE_PEER_ASKED"))
-    lab.cut("ring")
-    until("DRBD reconnects", lambda: all(lab.news(node, "DISK_CONNECTED") for node in (1, 2)))
+    until("both nodes hold DRBD", lambda: all("StandAlone" in drbd_status(lab, node) for node in (1, 2)))
+    # DRBD is connected by hand before the daemons have heard each other.
+    for node in (1, 2):
+        lab.kill(node, "zcsmgrd", signal.SIGSTOP)
     lab.heal()
+    for node in (1, 2):
+        lab.exec(node, "drbdadm", "connect", "optzimbra")
+    until("DRBD resumes", lambda: not is_frozen(lab))
+    for node in (1, 2):
+        lab.kill(node, "zcsmgrd", signal.SIGCONT)
+    until("both daemons see DRBD connected", lambda: all(lab.news(node, "DISK_CONNECTED") for node in (1, 2)))
     lab.wait_back(2)
     exchange_heartbeats(lab)
     lab.wait_sync()

@@ -5,6 +5,7 @@ import time
 
 import pytest
 
+import advice
 from netfs_util import Disk, Namespace, command
 from place import _ext4, _place, _xfs  # noqa: F401
 
@@ -81,7 +82,7 @@ def test_a_link_to_the_device_may_go_or_lead_elsewhere(ext4, instead):
     assert driver.outcome("probe") == ("up", "")
     assert driver.outcome("monitor") == ("ok", "")
     assert driver.outcome("start") == ("ok", "")
-    assert driver.outcome("stop", "--timeout", "5000") == ("ok", "")
+    assert driver.outcome("stop", "--timeout", "5") == ("ok", "")
     assert ext4.mounts() == [] and ext4.disk.is_free()
     assert ext4.host.run("ls", "/run/zcsmgr") == ""
     ext4.host.run("umount", others)
@@ -101,7 +102,15 @@ def test_mounted_elsewhere_is_partly_up_and_not_mounted_twice(ext4):
     assert driver.outcome("stop") == ("ok", "also removed (restore manually): "
                                       f"{ext4.disk.device} on {ext4.folder}/other")
     assert ext4.mounts() == []
+    ext4.host.run("mount", ext4.disk.device, f"{ext4.folder}/other")
+    ext4.host.run("sh", "-ec", advice.script(driver.outcome("start")[1]))
     assert driver.outcome("start") == ("ok", "")
+
+
+def test_a_missing_mount_point_is_made_by_the_advised_command(ext4):
+    driver = ext4.driver(directory=f"{ext4.folder}/Anna's mail")
+    ext4.host.run("sh", "-ec", advice.script(*driver.findings("error")))
+    assert driver.findings("error") == [] and driver.outcome("start") == ("ok", "")
 
 
 def test_something_else_on_the_directory_is_left_alone(ext4):

@@ -43,6 +43,8 @@ def test_the_service_moves_only_to_a_node_that_reaches_the_gateway(lab: Cluster,
     mail.flows()
     waited = lab.news(2, "ACQUIRED")[0]["time"] - lab.news(2, "GATEWAY_OK")[0]["time"]
     assert waited >= CARRIER_GRACE_S - 1
+    outage = lab.until("the outage has ended", lambda: lab.news(2, "OUTAGE_ENDED"))[0]
+    assert (CARRIER_GRACE_S - 1) * 1000 <= outage["number"] <= (waited + CARRIER_GRACE_S) * 1000
     assert not lab.news(1, "FENCING") and not lab.news(2, "FENCING")
     lab.gateway_heal(1)
     lab.until("the gateway is back", lambda: lab.news(1, "GATEWAY_OK"))

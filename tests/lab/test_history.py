@@ -48,6 +48,7 @@ def test_a_blocked_failover_is_an_open_outage_from_the_loss_of_power(lab, dead_b
     lab.crash(1)
     lost = time.time()
     lab.wait_why(2, "WHY_CLEARANCE_BLOCKED")
+    assert "astapor: device answers" not in " ".join(lab.zcsmgr(2, "status", check=False).stdout.split())
     lab.zcsmgr(2, "cleanup", "zimbra")
     assert "the outage is still open" in shown(lab, 2)
     lab.zcsmgr(2, "confirm-down", "astapor", "--yes")
@@ -104,6 +105,16 @@ def test_frozen_writes_are_an_open_outage_that_outlasts_the_daemon(lab, mail, de
     mail.flows()
     assert began(ended(lab, 1)) == approx(lost, abs=TOLERANCE_S)
     assert "zimbra: served again by astapor after at most" in shown(lab, 1)
+
+
+def test_a_start_in_two_steps_is_one_outage_on_the_standby_too(lab):
+    lab.zcsmgr(2, "stop", "zimbra")
+    lab.zcsmgr(2, "start", "zimbra", "--until", "address", "--on", "astapor")
+    lab.mark()
+    lab.zcsmgr(2, "start", "zimbra")
+    first, second = (ended(lab, node) for node in lab.nodes)
+    assert len(lab.news(2, "OUTAGE_ENDED")) == 1
+    assert second["number"] == approx(first["number"], abs=1000)
 
 
 def test_a_restart_of_either_daemon_is_no_outage(lab):

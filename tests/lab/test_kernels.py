@@ -81,7 +81,7 @@ def test_what_a_hanging_child_has_started_is_killed_with_it(lab, legacy):
         assert lab.pids(2, "stray") == []
     finally:
         unshadow(lab, 2, "drbdadm")
-    payload, children = f"{legacy}/service-zimbra/payload", f"{legacy}/service-zimbra/children/*"
+    payload, children = f"{legacy}/service-zimbra/payload", f"{legacy}/service-zimbra/*/[0-9]*"
     assert members(lab, 2, payload) not in ([], [":"])
     lab.zcsmgr(1, "move", "zimbra", "astapor")
     assert members(lab, 2, payload) in ([], [":"])

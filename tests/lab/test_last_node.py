@@ -27,6 +27,17 @@ def test_the_other_node_is_off(lab, mail, active, passive):
     lab.wait_active(active)
 
 
+def test_the_status_is_ok_only_when_a_rebooted_standby_can_take_the_service(lab, mail, active, passive):
+    lab.crash(passive)
+    lab.until("its death is seen", lambda: lab.news(active, "FENCED"))
+    assert "Wait until `zcsmgr status` is OK" in lab.zcsmgr(active, "--json", "standby", check=False).stdout
+    lab.wait_powered_on(passive)
+    lab.until("the status is OK", lambda: lab.zcsmgr(active, "status", check=False).returncode == 0, 90, 0.02)
+    lab.zcsmgr(active, "standby")
+    lab.zcsmgr(active, "online")
+    assert "at_least" not in lab.service(passive)
+
+
 def test_the_other_node_was_forgotten_in_standby(lab, mail, active, passive):
     lab.zcsmgr(active, "standby", NAMES[passive - 1])
     for arguments in (["standby", NAMES[active - 1]], ["fence", NAMES[active - 1], "--yes"]):

@@ -9,14 +9,14 @@ import time
 
 from cluster import until
 
-LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": 7, "drbd": "9.2.16"}
+LAB = {"nodes": 3, "mode": "third-vote", "token": 1000, "lease": 8, "drbd": "9.2.16"}
 
 
 def test_status_tells_the_lease(lab):
     status = lab.status(1)
     assert status["mode"] == "third-vote"
     assert [node["protocol"] for node in status["nodes"]] == 3 * [status["protocol"]]
-    assert 3 < status["lease_left_s"] <= 7
+    assert 3 < status["lease_left_s"] <= 8
 
 
 def check(lab):
@@ -27,16 +27,16 @@ def check(lab):
 
 
 def test_the_lease_follows_from_corosyncs_timers(lab):
-    why = ("if Corosync stalls, lease renewal may be delayed by up to 6650 ms "
-           "(token 1650 ms + 2000 ms + 3 x state_interval 1000 ms)")
-    assert check(lab)[f"watchdog.lease: 7.0 s; {why}"] == "ok"
+    why = ("Corosync may need 7280 ms to establish quorum (token 1650 ms + consensus 1980 ms + "
+           "2 x state_interval 1000 ms + token again)")
+    assert check(lab)[f"watchdog.lease: 8.0 s; {why}"] == "ok"
     good = lab.zcsmgr_conf()
-    lab.put(1, "/etc/zcsmgr/zcsmgr.conf", good.replace("lease = 7", "lease = 6"))
+    lab.put(1, "/etc/zcsmgr/zcsmgr.conf", good.replace("lease = 8", "lease = 7"))
     try:
         said = check(lab)
     finally:
         lab.put(1, "/etc/zcsmgr/zcsmgr.conf", good)
-    assert said["watchdog.lease: 7.0 s (raised: the configured value is too short); "
+    assert said["watchdog.lease: 8.0 s (raised: the configured value is too short); "
                 f"{why}"] == "ok"
 
 
@@ -118,8 +118,8 @@ def test_a_reload_brings_the_lease(lab, mail):
         for node in lab.nodes:
             lab.put(node, "/etc/zcsmgr/zcsmgr.conf", text)
         lab.zcsmgr(2, "reload")
-        time.sleep(8)
-    assert 3 < lab.status(1)["lease_left_s"] <= 7
+        time.sleep(9)
+    assert 3 < lab.status(1)["lease_left_s"] <= 8
     assert lab.pids(1, "master") == before
     mail.flows()
 

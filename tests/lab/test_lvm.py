@@ -15,7 +15,7 @@ from typing import Dict, Iterator, List, Tuple
 import pytest
 
 from cluster import PACKAGES, require_programs
-from netfs_util import DRIVER_RUN, Namespace, command
+from netfs_util import RESOURCE_PROGRAM, Namespace, command
 
 TOOL = """#!/bin/sh
 name=${{0##*/}}
@@ -86,7 +86,8 @@ class Host:
         self.run(f"mknod /dev/{name} b {os.major(number)} {os.minor(number)}")
 
     def call(self, function: str) -> List[Dict[str, str]]:
-        output = self.run(f"{DRIVER_RUN} --node a {self.folder}/conf mail lvm {function}")
+        output = self.run(f"{RESOURCE_PROGRAM} --json --node a --config {self.folder}/conf "
+                          f"{function} mail lvm || [ $? -le 2 ]")
         return [json.loads(line) for line in output.splitlines()]
 
     def outcome(self, function: str) -> Tuple[str, str]:
@@ -165,6 +166,15 @@ def test_a_group_that_the_peer_has_extended_is_taken_over(site: Site) -> None:
     assert site.a.owner() == "b"
     assert site.b.outcome("stop") == ("ok", "")
     assert site.b.outcome("probe") == ("down", "")
+
+
+def test_a_group_without_a_system_id_is_fixed_as_advised(site: Site) -> None:
+    site.share(disks=1, used=1)
+    site.a.run("vgchange --yes --systemid '' vgmail; vgchange --setautoactivation y vgmail")
+    fixes = [re.findall("`(.*)`", text)[0] for _, text in site.a.faults()]
+    assert len(fixes) == 2
+    site.a.run("\n".join(fixes))
+    assert site.a.faults() == []
 
 
 def test_a_majority_of_the_disks_is_enough_only_with_majority_pvs(site: Site) -> None:

@@ -82,7 +82,7 @@ def test_a_writer_that_has_only_a_mapping_is_ended(share):
 def test_a_writer_that_ignores_sigterm_is_killed_in_time(share):
     start(share)
     writer = hold_in_namespace(share, "slave", "file", share.directory, "trap '' TERM")
-    assert share.outcome("share", "stop", "--timeout", "8000")[0] == "ok"
+    assert share.outcome("share", "stop", "--timeout", "8")[0] == "ok"
     assert writer.wait(5) == -signal.SIGKILL
 
 

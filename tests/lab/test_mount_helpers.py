@@ -2,7 +2,6 @@
 """Mount helpers that leave a process running: FUSE servers, and helpers that retry in the background.
 The kernel's FUSE and cgroups are real; the helpers are stand-ins."""
 import errno
-import json
 import os
 import signal
 import sys
@@ -14,7 +13,7 @@ import pytest
 
 import fuse_server
 from cgroups import cgroup_root, pids_in, write_now
-from netfs_util import until
+from netfs_util import until, results
 from test_mounts import Stack
 
 SOURCE = "backup@nas:/srv"
@@ -44,7 +43,7 @@ class Node(Stack):
 
     def operate(self, function: str, *options: str) -> Tuple[str, str]:
         """The daemon would kill what is left in the operation's cgroup, and Zimbra's stop the payload."""
-        line = json.loads(self.host.run(*self.words("backup", function, *options)))
+        (line,) = results(self.host, self.words("backup", function, *options))
         assert self.pids("operation") + self.pids("payload") == []
         return line.get("outcome") or line.get("verdict"), line["text"]
 
@@ -93,7 +92,7 @@ def test_a_server_that_outlives_its_mount_is_stopped(node: Node, kind: str, flus
     node.host.run("umount", node.directory)
     outcome, text = node.operate("probe")
     assert outcome == "partial" and "its mount helper is still running" in text
-    assert node.operate("stop", "--timeout", "60000" if flushed else "8000") == ("ok", "")
+    assert node.operate("stop", "--timeout", "60" if flushed else "8") == ("ok", "")
     assert node.pids() == [] and (node.files / "flushed").exists() == flushed
 
 

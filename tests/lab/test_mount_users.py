@@ -20,7 +20,7 @@ def ended(process, name="python3", user="root"):
 def stop(driver, seconds=60, most=6.0, least=0.0):
     """Stops it with that timeout, and in a time within these limits. Its outcome and text."""
     begun = time.monotonic()
-    result = driver.outcome("stop", "--timeout", str(seconds * 1000))
+    result = driver.outcome("stop", "--timeout", str(seconds))
     assert least <= time.monotonic() - begun <= most, result
     return result
 
@@ -126,14 +126,14 @@ def test_nobody_else_is_harmed(ext4):
 
 def test_an_ancestor_is_never_killed_but_named(ext4):
     driver = ext4.up()
-    words = " ".join(driver.words("stop", "--timeout", "4000"))
+    words = " ".join(driver.words("stop", "--timeout", "4"))
     begun = time.monotonic()
     daemon = ext4.host.start("sh", "-c", f"cd {ext4.directory}; {words}; true",
                              stdout=subprocess.PIPE, text=True)
     said = daemon.communicate(timeout=10)[0]
     assert time.monotonic() - begun < 4, "it says so before it is killed itself"
     assert daemon.returncode == 0
-    assert '"outcome":"busy"' in said
+    assert '"outcome": "busy"' in said
     assert f"sh ({daemon.pid}: current directory; never killed)" in said
 
 

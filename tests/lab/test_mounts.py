@@ -2,7 +2,6 @@
 """File systems that have no disk to themselves: of a server, directories that are mounted a second
 time, subvolumes, tmpfs. The server is a stand-in: /sbin/mount.nfs of the test's, which refuses, hangs
 or mounts something. tests/vm has the real one."""
-import json
 import os
 import shlex
 import signal
@@ -14,7 +13,8 @@ import pytest
 
 import holding
 import netfs_util
-from netfs_util import DRIVER_RUN, Disk, Namespace, Watch, command, until
+import advice
+from netfs_util import Disk, Namespace, Watch, command, driver_words, results, until
 
 NAS = "nas:/backup"
 
@@ -54,10 +54,10 @@ class Stack:
                        f"stack = ( {self.resources.rstrip(', ')} ); }} );\n")
 
     def words(self, name, function, *options):
-        return [DRIVER_RUN, "--node", "a", *options, f"{self.folder}/conf", "mail", name, function]
+        return driver_words(f"{self.folder}/conf", name, function, *options)
 
     def outcome(self, name, function, *options):
-        line = json.loads(self.host.run(*self.words(name, function, *options)))
+        (line,) = results(self.host, self.words(name, function, *options))
         return line.get("outcome") or line.get("verdict"), line["text"]
 
     def children(self, name, function):
@@ -67,7 +67,7 @@ class Stack:
                                  f"{command} >/dev/null; cat /proc/sys/kernel/ns_last_pid")) - 2
 
     def findings(self, name, kind="error"):
-        lines = map(json.loads, self.host.run(*self.words(name, "validate")).splitlines())
+        lines = results(self.host, self.words(name, "validate"))
         return [line["text"] for line in lines if line["finding"] == kind and
                 "not support file system type nfs" not in line["text"]]  # that is the test's host
 
@@ -171,6 +171,9 @@ def test_a_missing_subvolume_is_named_with_the_cure(btrfs):
         assert btrfs.outcome("mail", "start")[0] == "ok"
     outcome, text = btrfs.outcome("none", "start")
     assert outcome == "failed" and "check the subvolume with `btrfs subvolume list`" in text
+    btrfs.host.run("sh", "-ec", f"""mount -o subvolid=5 {btrfs.disk.device} {btrfs.folder}/none
+        btrfs subvolume create {btrfs.folder}/none/none; umount {btrfs.folder}/none""")
+    assert btrfs.findings("none") == [] and btrfs.outcome("none", "start")[0] == "ok"
 
 
 # ---- directories that are mounted a second time -------------------------------------------------
@@ -253,7 +256,7 @@ def test_a_server_that_is_needed_costs_the_start_in_time(nas, state, reason):
     nas.add("store", NAS, nas.directory, "nfs")
     nas.server(state)
     begun = time.monotonic()
-    outcome, text = nas.outcome("store", "start", "--timeout", "3000")
+    outcome, text = nas.outcome("store", "start", "--timeout", "3")
     assert time.monotonic() - begun < 3
     assert outcome == "failed" and reason in text and "add 'nofail' to 'options'" in text
     assert nas.outcome("store", "probe") == ("down", "")
@@ -375,6 +378,6 @@ def test_a_disk_that_refuses_writes_is_told(stack):
     stack.add("mail", disk.device, stack.directory, "ext4")
     command("blockdev", "--setro", disk.device)
     (text,) = stack.findings("mail")
-    command("blockdev", "--setrw", disk.device)
-    assert f"blockdev --setrw {disk.device}" in text
+    command("sh", "-ec", advice.script(text))
+    assert stack.findings("mail") == []
     disk.close()

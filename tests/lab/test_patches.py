@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The procedures of docs/zimbra.md for patches and upgrades, run as printed there."""
 
+import contextlib
 import json
 import re
 
@@ -13,9 +14,10 @@ from package_cluster import PackageCluster
 from stage import counted, reset
 from watched import NAMES
 
-PATCH, UPGRADE, FAILURES = "patches", "upgrading-zimbra", "if-a-step-fails"
+PATCH, UPGRADE, MONTH = "patches", "upgrading-zimbra", "a-month-in-one-move"
 PACKAGES = "Zimbra's packages"
-HOLD, UNHOLD = (manual.quoted("holding-the-packages", f"apt-mark {verb}") for verb in ("hold", "unhold"))
+HOLD = manual.quoted("holding-the-packages", "apt-mark hold")
+UPDATE = "zcsmgr zimbra-update"
 
 
 @pytest.fixture(scope="module")
@@ -58,16 +60,6 @@ def follow(lab, commands):
             lab.type(node, line)
 
 
-def on_braavos(commands):
-    return [(2, line.replace("astapor", "braavos")) for _, line in commands]
-
-
-def split(commands, text):
-    """The commands before the first that has the text, that one, and those after it."""
-    index = next(index for index, (_, line) in enumerate(commands) if text in line)
-    return commands[:index], commands[index], commands[index + 1:]
-
-
 def database(lab, node):
     """{package: "hold installed VERSION"} for Zimbra's packages."""
     listing = lab.exec(node, "dpkg-query", "-Wf",
@@ -93,12 +85,26 @@ def assert_patched(lab, version):
         assert lab.type(standby, f"cat /opt/zimbra/{path}") == version
 
 
-def cut_power_during(lab, command):
-    lab.put(command.node, "/run/lab/postinst-hang", "")
-    with lab.typing(*command):
+@contextlib.contextmanager
+def stuck_in_update(lab, node, line=UPDATE):
+    """While the patch's script runs."""
+    lab.put(node, "/run/lab/postinst-hang", "")
+    with lab.typing(node, line) as process:
         lab.until("the patch's script runs", lambda: lab.exec(
-            command.node, "test", "-e", "/run/lab/postinst-hangs", check=False).returncode == 0, 120, 0.2)
-        lab.crash(command.node)
+            node, "test", "-e", "/run/lab/postinst-hangs", check=False).returncode == 0, 120, 0.2)
+        yield process
+
+
+def boot(lab, node):
+    lab.boot(node)
+    lab.wait_back(node)
+    lab.wait_sync()
+
+
+def lose(lab, node):
+    lab.crash(node)
+    lab.until("the loss is noticed", lambda: lab.news(3 - node, "NODE_LOST"))
+    lab.zcsmgr(3 - node, "confirm-down", NAMES[node - 1], "--yes", "--accept-loss")
 
 
 def run_cron_job(lab, node):
@@ -130,34 +136,59 @@ def test_a_system_upgrade_leaves_zimbra_alone_and_the_procedure_patches_it(lab, 
         assert database(lab, node) == before
     assert lab.type(2, "ls -A /opt/zimbra") == ""
 
-    follow(lab, steps(PATCH, 1, 3))
+    servers = lab.suite(1)
+    follow(lab, steps(PATCH, 1, 1))
     found = problems(lab)
     assert list(found) == [(None, PACKAGES)], "held packages are compared"
-    assert f"zimbra-patch ({version} on astapor, {int(version) - 1} on braavos)" in found[None, PACKAGES]
-
-    mail.flows()
-    servers = lab.suite(1)
-    follow(lab, steps(PATCH, 4))
-    assert lab.suite(1) == servers, "patching the standby causes no downtime"
+    assert f"zimbra-patch ({int(version) - 1} on astapor, {version} on braavos)" in found[None, PACKAGES]
+    follow(lab, steps(PATCH, 2, 2) * 2)
+    assert lab.suite(1) == servers, "only the move causes downtime"
+    follow(lab, steps(PATCH, 3))
     assert_patched(lab, version)
 
 
-def test_an_upgrade_breaks_on_a_hold_and_succeeds_as_described(lab, mail):
-    version = lab.publish_release()
-    before, installer, _ = split(steps(UPGRADE, 1, 2), "./install.sh")
-    follow(lab, [command for command in before if command.line != UNHOLD])
-    assert "Held packages were changed" in lab.type(*installer, exit_code=1)
-    lab.type(1, "test ! -e /opt/zimbra/jetty/webapps/service")
-    assert not lab.facts(1)["mail"]
+def test_the_first_node_gets_the_packages_files_by_the_advised_command(lab):
+    lab.zcsmgr(1, "move", "zimbra", "braavos")
+    advice = re.findall("`(ssh .*)`", lab.type(1, UPDATE, exit_code=1))
+    lab.type(1, advice[0])
+    assert "are up to date" in lab.type(1, UPDATE)
 
-    follow(lab, steps(UPGRADE, 2, 4))
-    assert set(problems(lab)) == {(None, "/etc/logrotate.d/zimbra"), (None, "Zimbra's crontab")}
-    follow(lab, steps(UPGRADE, 5))
-    assert "installer" not in lab.type(1, "cat /etc/hosts")
-    assert run_cron_job(lab, 2) == ""
+
+def test_a_month_has_one_move(lab, mail):
+    """Without the rehearsal, which test_snapshot.py has. A reboot is a power cycle of an idle node."""
+    version, epoch = lab.publish_patch(), lab.service(1)["epoch"]
+    for node, line in steps(MONTH):
+        if line == "reboot":
+            lab.crash(node)
+            boot(lab, node)
+        elif line != "zcsmgr rehearse":
+            lab.type(node, line)
+    assert len(steps(MONTH)) == 11 and lab.service(1)["epoch"] == epoch + 1
+    assert [lab.type(node, "dpkg-query -Wf '${Version}' tool") for node in lab.nodes] == [version] * 2
+    assert_patched(lab, version)
+
+
+def test_an_upgrade_also_renews_the_standbys_crontab(lab, mail):
+    version = lab.publish_release()
+    follow(lab, steps(UPGRADE))
+    assert "zimbra-update" not in lab.type(1, "cat /etc/hosts")
+    assert run_cron_job(lab, 2) == "" and f"zmqueuelog {version}" in lab.type(2, "crontab -u zimbra -l")
     assert database(lab, 2)["zimbra-core"] == f"hold installed {version}"
     assert_patched(lab, version)
     assert lab.type(2, "cat /opt/zimbra/jetty/webapps/service/version") == version
+
+
+def test_an_interrupted_upgrade_is_not_finished_by_a_patch(lab):
+    version = lab.publish_release()
+    follow(lab, steps(UPGRADE, 1, 1))
+    with stuck_in_update(lab, 1, f"{UPDATE} ."):
+        lab.crash(1)
+    boot(lab, 1)
+    lab.until("astapor has the disk again", lambda: lab.facts(1)["addresses"])
+    assert "directory of the installer" in lab.type(1, UPDATE, exit_code=1)
+    assert "zimbra-update" not in lab.type(1, "cat /etc/hosts")
+    follow(lab, steps(UPGRADE, 2))
+    assert_patched(lab, version)
 
 
 def test_cron_jobs_run_on_the_active_node_and_are_silent_on_the_standby(lab):
@@ -169,54 +200,57 @@ def test_cron_jobs_run_on_the_active_node_and_are_silent_on_the_standby(lab):
     assert run_cron_job(lab, 2) == ""
 
 
-def test_the_active_node_is_lost_during_a_patch_and_stays_down(lab, mail):
+def test_the_active_node_is_lost_during_a_patch_and_its_peer_finishes_it(lab, mail):
     version = lab.publish_patch()
-    before, install, _ = split(steps(PATCH, 1, 2), "--only-upgrade")
-    follow(lab, before)
-    cut_power_during(lab, install)
-    lab.until("the loss is noticed", lambda: lab.news(2, "NODE_LOST"))
-    lab.zcsmgr(2, "confirm-down", "astapor", "--yes", "--accept-loss")
-    assert "WHY_UNTIL" in lab.why(2) and not lab.facts(2)["primary"]
-    lab.type(2, manual.quoted(FAILURES, "zcsmgr start"))
-    follow(lab, on_braavos(steps(PATCH, 2, 3)))
+    lab.type(2, UPDATE)
+    with stuck_in_update(lab, 1):
+        lose(lab, 1)
+    assert "WHY_UNTIL" in lab.why(2) and not lab.facts(2)["mail"]
+    lab.type(2, UPDATE)
     assert lab.type(2, "cat /opt/zimbra/lib/patch-level") == version
     mail.flows()
 
-    lab.boot(1)
-    lab.wait_back(1)
-    lab.wait_sync()
+    boot(lab, 1)
     assert any("is unfinished" in one["text"] for one in findings(lab) if one.get("node") == "astapor")
-    follow(lab, [*steps(PATCH, 1, 1), (1, manual.quoted(FAILURES, "dpkg")), *steps(PATCH, 2, 3)])
+    lab.type(1, UPDATE)
+    assert_patched(lab, version)
+
+
+def test_the_service_fails_over_while_the_standby_is_patched(lab, mail):
+    version = lab.publish_patch()
+    with stuck_in_update(lab, 2) as update:
+        lose(lab, 1)
+        lab.wait_active(2)
+        lab.exec(2, "pkill", "-f", "^sleep 600")
+        assert update.wait(120) == 0, update.stdout.read()
+    lab.type(2, "rm /run/lab/postinst-hang*")
+    assert lab.type(2, "cat /opt/zimbra/lib/patch-level") == str(int(version) - 1)
+    boot(lab, 1)
+    for node in lab.nodes:
+        lab.type(node, UPDATE)
     assert_patched(lab, version)
 
 
 def test_the_standby_is_lost_during_a_patch(lab):
     version = lab.publish_patch()
-    follow(lab, steps(PATCH, 1, 3))
-    before, install, _ = split(steps(PATCH, 4), "--only-upgrade")
-    follow(lab, before)
-    cut_power_during(lab, install)
-    lab.boot(2)
-    lab.wait_back(2)
-    lab.wait_sync()
-    assert lab.status(2)["nodes"][1]["standby"] and lab.facts(1)["mail"]
-    *_, rest = split(steps(PATCH, 4), "mv ")
-    follow(lab, [(2, manual.quoted(FAILURES, "dpkg")), *rest])
+    with stuck_in_update(lab, 2):
+        lose(lab, 2)
+    boot(lab, 2)
+    assert lab.facts(1)["mail"]
+    follow(lab, steps(PATCH))
     assert_patched(lab, version)
 
 
 def test_a_script_that_needs_a_running_zimbra_is_finished_on_the_active_node(lab):
     version = lab.publish_patch()
     lab.put(2, "/run/lab/postinst-needs-zimbra", "")
-    before, install, rest = split(steps(PATCH, 4, 4), "--only-upgrade")
-    follow(lab, steps(PATCH, 1, 3) + before)
-    lab.type(*install, exit_code=100)
-    follow(lab, rest)
+    lab.type(2, UPDATE, exit_code=2)
+    lab.type(1, UPDATE)
     found = problems(lab)
     assert list(found) == [("braavos", PACKAGES)]
     assert "zimbra-patch is unfinished" in found["braavos", PACKAGES]
-    follow(lab, on_braavos(steps(PATCH, 1, 3)))
-    lab.type(2, "rm /run/lab/postinst-needs-zimbra")
+    lab.zcsmgr(1, "move", "zimbra", "braavos")
+    lab.type(2, f"{UPDATE} && rm /run/lab/postinst-needs-zimbra")
     assert_patched(lab, version)
 
 

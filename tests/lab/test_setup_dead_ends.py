@@ -218,7 +218,8 @@ def test_a_link_a_user_and_a_broken_mail_server_that_the_installer_refuses(hosts
     hosts.peer.shell("mkdir /opt/big; ln -s big /opt/zimbra; useradd -M -U -u 6995 -s /bin/bash zimbra")
     link, user, server = (one["text"] for one in hosts.setup(f"{options} --yes", 1)["obstacles"])
     assert "/opt/zimbra is a symbolic link" in link and "/home/zimbra" in user and "purge postfix`" in server
-    hosts.peer.shell("rm /opt/zimbra; dpkg --purge postfix; usermod -d /opt/zimbra -s /bin/sh zimbra")
+    hosts.peer.shell(server.split("`")[1] + " --yes")
+    hosts.peer.shell("rm /opt/zimbra; usermod -d /opt/zimbra -s /bin/sh zimbra")
     hosts.peer.shell(only_obstacle(hosts, options).split("`")[1])
     hosts.setup(f"{options} --dry-run", 0)
 

@@ -7,6 +7,7 @@ import pexpect
 import pytest
 
 from cluster import HERE
+from setup_hosts import ZCSMGR
 from stock_server import SUDO_PASSWORD, StockHosts
 
 CLOUD_KEY = ("""no-port-forwarding,command=\\"echo 'Please login as the user admin rather than root.';"""
@@ -78,12 +79,34 @@ def test_each_refused_login_names_a_fix_that_leads_to_a_setup_through_sudo(hosts
     assert hosts.peer.shell("ls /etc/corosync") == "" and hosts.state()[0] == before[0]
 
 
-def test_the_manuals_command_installs_roots_key_through_sudo(hosts):
-    with open(f"{HERE}/../../docs/requirements.md") as page:
-        command, = (line for line in page if line.startswith("    ssh -t admin@"))
-    for machine in hosts.both:
-        machine.shell("mount --bind /run/root /root")
-    hosts.here.shell(f"{command}ssh -o BatchMode=yes braavos true")
+def test_a_changed_host_key_is_removed_as_advised(hosts):
+    hosts.here.shell(f"echo 'braavos {hosts.key}' >/run/root/.ssh/known_hosts")
+    hosts.here.shell(hosts.setup(f"{hosts.answers} --dry-run", 2)["text"].split("`")[1])
+    assert "is unknown" in hosts.setup(f"{hosts.answers} --dry-run", 2)["text"]
+    code, seen = converse(hosts.terminal(*hosts.command(f"{hosts.answers} --dry-run")), ("(yes/no", "yes"))
+    assert code == 0, seen
+
+
+def test_the_login_that_setup_has_recorded_serves_the_other_verbs(hosts):
+    def copy_config(*options):
+        return hosts.terminal(*hosts.here.namespace.words(ZCSMGR, "copy-config", "--yes", *options))
+
+    assert "no DRBD here" in hosts.setup(f"{hosts.answers} --yes", 2)["text"]
+    hosts.target = "braavos"
+    assert "no DRBD here" in hosts.setup("--yes", 2)["text"]
+    hosts.target = "root@braavos"
+    assert hosts.setup("--yes", 2)["code"] == "SSH_LOGIN"
+
+    hosts.here.shell("sed -i 's/^braavos /braavos,192.168.10.2,172.17.18.192 /' /run/root/.ssh/known_hosts\n"
+                     "echo '# edited' >>/etc/zcsmgr/zcsmgr.conf")
+    refused = hosts.here.shell(f"{ZCSMGR} copy-config --login root </dev/null 2>&1 || true")
+    assert "as root" in refused and "--login" in refused
+    hosts.require_sudo_password(hosts.peer)
+    code, seen = converse(copy_config("--json"))
+    assert code == 2 and "asks for the password of admin" in seen, seen
+    code, seen = converse(copy_config(), ("password for admin on braavos: ", "mistyped"),
+                          ("try again. [sudo] password for admin on braavos: ", SUDO_PASSWORD))
+    assert code == 0 and "# edited" in hosts.peer.shell("cat /etc/zcsmgr/zcsmgr.conf"), seen
 
 
 def test_sudo_passwords_are_typed_for_the_peer_and_the_quorum_host(hosts):

@@ -60,6 +60,17 @@ def test_an_option_that_the_daemon_withholds_is_refused_and_not_passed(hosts):
     assert "missing_as_off" not in hosts.calls and "action=off" not in hosts.calls
 
 
+def test_virtual_machines_get_notes_on_their_hosts_and_none_on_a_bmc(hosts):
+    hosts.tool("systemd-detect-virt", "echo kvm")
+    hosts.tool("fence_virsh", "cat >/dev/null")
+    notes = " ".join(hosts.setup(hosts.answers.replace("fence_ipmilan", "fence_virsh") + " --dry-run",
+                                 0)["notes"])
+    for part in ("astapor and braavos are virtual machines", "host hangs or loses power", "zcsmgr crash-test",
+                 "Add an entry for every host"):
+        assert part in notes
+    assert "BMC" not in notes
+
+
 def test_a_node_must_also_reach_its_own_fence_device(hosts):
     hosts.tool("fence_ipmilan", '! { hostname; grep ^ip=; } | xargs | grep -qx "braavos ip=192.168.20.2"')
     found = obstacles(hosts, hosts.answers)

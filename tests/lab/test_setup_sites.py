@@ -70,6 +70,8 @@ def test_mistakes_are_named_before_the_first_change(hosts):
     assert "does not let it update" in obstacles(hosts, f"{hosts.sites} --dns-key {other}")
     assert "REFUSED" in obstacles(hosts, f"{hosts.sites} --name mail.got.com")
     assert "leads to 192.0.2.80" in obstacles(hosts, f"{hosts.sites} --name www.got.com")
+    assert "has an AAAA record" in obstacles(hosts, f"{hosts.sites} --name dual.got.com")
+    assert "REFUSED" in obstacles(hosts, f"{hosts.sites} --name mail.any.got.com")  # not the wildcard
     assert "is at this node's site" in obstacles(hosts, f"{hosts.sites} --qdevice 172.17.19.192")
     assert hosts.state() == before
 

@@ -8,6 +8,7 @@ import sys
 
 import pytest
 
+import advice
 from cluster import HERE, write
 from netfs_util import until
 from setup_hosts import TOOLS, Hosts
@@ -96,10 +97,6 @@ def by_check(answer):
     return found
 
 
-def commands(text):
-    return "\n".join(text.split("`")[1::2])
-
-
 def register(machine, *packages):
     """Each package is a name, a version, and what it provides."""
     status = "".join(f"Package: {name}\nStatus: install ok installed\nVersion: {version}\nArchitecture: all\n"
@@ -137,7 +134,7 @@ def test_the_traits_of_a_stock_server_are_listed_before_the_first_change(hosts):
         assert all(word in text for word in words), text
     assert sorted(found) == [("cloud-init", "braavos"), ("selinux", "braavos")]
 
-    hosts.peer.shell("\n".join([f"PATH={hosts.environment['PATH']}", *map(commands, found.values())]))
+    hosts.peer.shell("\n".join([f"PATH={hosts.environment['PATH']}", *map(advice.script, found.values())]))
     hosts.peer.shell("rm /var/lib/dkms/mok.pub; umount /usr/bin/perl; sed -i s/defaults/noauto/ /etc/fstab")
     hosts.here.shell("rm /run/virtual-kernel; echo '127.0.0.1 astapor localhost mail' >/etc/hosts")
     notes = " ".join(hosts.setup(f"{options} --dry-run", 0)["notes"])  # Its packages are now unknown.
@@ -161,7 +158,7 @@ def test_closed_ports_are_opened_by_the_printed_commands(stock):
     for machine, name in ((stock.here, "astapor"), (stock.peer, "braavos"), (stock.third, "volantis")):
         notes = [text for text in answer["notes"] if f"TCP 25, TCP 443, TCP 587, TCP 993 on {name}" in text]
         assert len(notes) == (name != "volantis")
-        machine.shell(commands(" ".join([found["firewall", name], *notes])))
+        machine.shell(advice.script(" ".join([found["firewall", name], *notes])))
     assert "cannot reach" not in json.dumps(stock.setup(options, 0))
 
 

@@ -9,6 +9,7 @@ import re
 import pytest
 
 import wan
+from cluster import run
 from sites_cluster import KEY, TTL_S, SitesCluster, hosts
 from wan import VIPS
 
@@ -33,8 +34,9 @@ def edited(lab, node, path, edit):
 
 
 def problems(lab, node=1):
+    """Without the missing RTC, which the nodes share with this machine."""
     return "\n".join(f"{one['finding']} {one['object']}: {one['text']}" for one in lab.findings(node)
-                     if one["finding"] != "ok")
+                     if one["finding"] != "ok" and one["object"] != "clock")
 
 
 def resource(lab, node, name):
@@ -73,6 +75,18 @@ def test_a_standby_with_the_active_nodes_hosts_file_or_without_the_key_is_report
     assert problems(lab) == ""
 
 
+def test_a_key_that_the_server_refuses_and_a_long_ttl_make_failover_not_ready(lab):
+    with edited(lab, 2, KEY, lambda _: run(wan.tool("tsig-keygen", "zcsmgr")).stdout):
+        assert "refuses updates from this node (NOTAUTH(BADSIG))" in problems(lab)
+        assert lab.zcsmgr(1, "move", "zimbra", check=False).returncode == 1
+    for ttl, expected in (86400, "has a TTL of 86400 s"), (TTL_S, ""):
+        update = f"server {wan.DNS}\\nupdate add {wan.NAME} {ttl} A {VIPS[1]}\\nsend\\n"
+        lab.exec(1, "sh", "-c", f"printf '{update}' | nsupdate -k {KEY}")
+        assert expected in problems(lab) and lab.service(1)["failover"]["ready"] == (not expected)
+    with edited(lab, 2, CONFIG, lambda text: text.replace(f'"{wan.NAME}"', f'"{wan.NAME}."')):
+        assert "ends with a dot" in problems(lab, 2)
+
+
 def test_a_restart_of_the_daemon_keeps_the_dns_resource(lab):
     lab.kill(1, "zcsmgrd")
     lab.wait_back(1)
@@ -91,18 +105,32 @@ def test_a_dns_server_that_is_away_degrades_the_service_and_stops_no_mail(lab, m
     assert (lab.suite(1), mail.failures()) == (servers, failures)
 
 
-def test_crash_test_follows_the_vip_and_fails_if_the_name_does_not(lab):
+def test_crash_test_follows_the_vip_and_is_refused_if_the_name_would_not(lab):
     def crash_test():
         lab.wait_ready(2)
         return json.loads(lab.zcsmgr(2, "--json", "crash-test", "--move", "--yes", check=False,
                                      timeout=300).stdout)
 
+    # Otherwise the move takes under a second, and may fall between two probes of the client.
+    for node in lab.nodes:
+        lab.exec(node, "touch", "/run/lab/zmcontrol-start-slow")
     passed = crash_test()
     assert passed["result"] == "done" and "TTL" in passed["text"], passed
     assert [outage["clients"]["smtp"]["state"] for outage in passed["outages"]] == ["back"] * 2
     with lab.dropping(f"iif site2 {NO_DNS}"):
-        failed = crash_test()
-    assert failed["result"] == "failed" and "resource dns has failed on braavos" in failed["text"], failed
+        refused = crash_test()
+    assert refused["code"] == "NO_TAKEOVER" and "zimbra/dns" in refused["text"], refused
+    assert problems(lab) == ""
+
+
+def test_a_move_is_not_done_while_the_name_stays_at_the_old_site(lab):
+    with lab.dropping(f"iif site2 {NO_DNS}"):
+        failed = lab.zcsmgr(1, "move", "zimbra", "braavos", check=False, timeout=300)
+        assert failed.returncode == 2
+        assert "resource dns has failed on braavos" in " ".join(failed.stderr.split())
+        assert lab.record() == VIPS[1]
+        assert lab.zcsmgr(1, "standby", "braavos", check=False).returncode == 1
+    lab.until("the update is retried", lambda: lab.record() == VIPS[2], 120, 1)
 
 
 def test_the_name_follows_the_service_from_a_dark_site_and_back(lab, mail):

@@ -13,7 +13,8 @@ from reloading import distribute, exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing"}
 # Commits and their wire protocols. The source comes from the project's history.
-RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6}
+RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7}
+VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0"}  # by protocol
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
 DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
 MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];
@@ -21,7 +22,12 @@ MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];
 """ for number in range(8))
 
 
-@pytest.fixture(scope="module", params=RELEASED)
+def release_id(commit):
+    """CI upgrades from the previous release in every run. The older ones are a slow test."""
+    return f"{'previous' if commit == list(RELEASED)[-1] else 'older'}_release-{commit}"
+
+
+@pytest.fixture(scope="module", params=RELEASED, ids=release_id)
 def commit(request):
     return request.param
 
@@ -141,11 +147,11 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
     if protocol < 4:
         assert "astapor was not checked: its zcsmgr is too old" in checked
     newest = lab.status(2)["nodes"][1]["protocol"]
-    assert (lab.status(2)["protocol"], newest) == (protocol, 7)
-    old_version = "0.1.0" if protocol < 6 else "0.2.0"
-    assert [node["version"] for node in lab.status(2)["nodes"]] == [old_version, "0.3.0"]
-    restart = lab.zcsmgr(2, "--json", "restart", "zimbra", check=False)
-    assert json.loads(restart.stdout)["code"] == "REFUSED_PROTOCOL"
+    assert (lab.status(2)["protocol"], newest) == (protocol, max(VERSIONS))
+    assert [node["version"] for node in lab.status(2)["nodes"]] == [VERSIONS[protocol], VERSIONS[newest]]
+    if protocol < 7:
+        restart = lab.zcsmgr(2, "--json", "restart", "zimbra", check=False)
+        assert json.loads(restart.stdout)["code"] == "REFUSED_PROTOCOL"
     if protocol < 5:
         ninth_is_refused(lab)
     if protocol < 6:

@@ -73,6 +73,8 @@ def test_a_full_disk_stays_the_cause_of_failed_starts_and_the_advice_leads_out(l
                 assert f"resource zimbra failed to start on {node}" in text
                 assert f"filesystem on {node}, before it was stopped: /opt/zimbra is full" in text
             assert text.count("zcsmgr cleanup") == 1
+            is_first = text.index("resource zimbra failed to start on") < text.index("banned from")
+            assert is_first == (verb == "why"), "the status shows the most important line last"
             assert verb == "why" or "stopped; failed on astapor, braavos" in text
         mount, start = re.findall(r"`zcsmgr (start [^`]+)`", text)
         assert mount == "start zimbra --until address --on braavos"

@@ -12,7 +12,7 @@ import time
 import pytest
 
 import cluster
-from netfs_util import DRIVER_RUN, Driver, Watch, command, until
+from netfs_util import RESOURCE_PROGRAM, Driver, Watch, command, driver_words, until
 
 SUITE_UID = 6997
 SILENT_CLIENTS = """
@@ -69,7 +69,7 @@ class Host:
         for name in ("etc", "etc.work", "opt", "opt.work"):
             os.mkdir(os.path.join(self.folder, name))
         self._write_users()
-        self.driver_run = shutil.copy(DRIVER_RUN, os.path.join(self.folder, "driver_run"))
+        self.program = shutil.copy(RESOURCE_PROGRAM, self.folder)
         self.holder = subprocess.Popen(
             ["setpriv", "--pdeathsig", "KILL", "unshare", *self.kinds, "--fork",
              "--kill-child=KILL", "bash", "-euc", INIT, "init", self.folder],
@@ -188,8 +188,8 @@ class Suite(Driver):
             cluster.write(self.config, text.replace("stack = (", f"stack = ( {more},"))
 
     def words(self, function, *options):
-        return [self.namespace.driver_run, "--node", "a", "--cgroup", self.namespace.payload,
-                *options, self.config, "mail", self.type, function]
+        return driver_words(self.config, self.type, function, "--cgroup", self.namespace.payload, *options,
+                            program=self.namespace.program)
 
     def watch(self):
         return Watch(self.namespace, self.words("watch"))
@@ -321,7 +321,7 @@ def test_nor_by_a_link_of_another_kind(host, suite, kind):
 def test_a_start_that_hangs_is_given_up_in_time_and_leaves_nothing(host, suite):
     host.misbehave("start-hang")
     begin = time.monotonic()
-    outcome, text = suite.outcome("start", "--timeout", "4000")
+    outcome, text = suite.outcome("start", "--timeout", "4")
     assert time.monotonic() - begin < 4
     assert outcome == "failed"
     assert text.startswith("no Zimbra process is running; zmcontrol startup timed out and was killed: Host ")
@@ -340,13 +340,13 @@ def test_a_slow_part_is_not_named_though_time_is_over(host):
     with open(host.path("/opt/zimbra/conf/main.cf"), "a", encoding="ascii") as file:
         file.write("smtpd_delay_reject = no\nsmtpd_client_restrictions = sleep 1\n")
     suite = Suite(host, options='checks = [ "smtp", "imap" ];')
-    text = suite.outcome("start", "--timeout", "8000")[1]
+    text = suite.outcome("start", "--timeout", "8")[1]
     assert text.startswith("health check failed: imap (refused); zmcontrol startup exited with 0: ")
 
 
 def test_a_part_that_does_not_come_up_is_named(host):
     suite = Suite(host, options='checks = [ "smtp", "imap" ];')
-    outcome, text = suite.outcome("start", "--timeout", "5000")
+    outcome, text = suite.outcome("start", "--timeout", "5")
     assert outcome == "failed"
     assert text.startswith("health check failed: imap (refused); zmcontrol startup exited with 0: ")
     assert suite.outcome("probe")[0] == "partial"
@@ -359,7 +359,7 @@ def test_a_proxy_that_does_not_start_is_missed(host):
     host.add_services("mailbox", "proxy")
     suite = Suite(host, options='checks = [ "imap" ];')
     cluster.write(host.path("/run/lab/nginx-fail"), "")
-    outcome, text = suite.outcome("start", "--timeout", "8000")
+    outcome, text = suite.outcome("start", "--timeout", "8")
     assert outcome == "failed"
     assert text.startswith("health check failed: imap (refused); zmcontrol startup exited with 1: ")
     assert suite.outcome("stop")[0] == "ok"
@@ -374,17 +374,18 @@ def test_a_start_that_has_given_up_fails_soon(host):
                   "#!/bin/sh\nsleep 60 >/dev/null 2>&1 &\nexit 1\n", 0o755)
     suite = Suite(host, options='checks = [ "smtp" ]; start_timeout = 12;')
     begin = time.monotonic()
-    outcome, text = suite.outcome("start", "--timeout", "40000")
+    outcome, text = suite.outcome("start", "--timeout", "40")
     assert time.monotonic() - begin < 20
     assert (outcome, text) == (
-        "failed", "health check failed: smtp (refused); zmcontrol startup exited with 1: Failed.")
+        "failed",
+        "health check failed: smtp (refused); zmcontrol startup exited with 1: Starting ldap...Done. Failed.")
     assert len(host.pids("sleep", below="payload")) == 1
 
 
 def test_a_stop_that_hangs_is_followed_by_signals_in_time(host, running):
     host.misbehave("stop-hang")
     begin = time.monotonic()
-    outcome, text = running.outcome("stop", "--timeout", "6000")
+    outcome, text = running.outcome("stop", "--timeout", "6")
     assert time.monotonic() - begin < 6
     assert outcome == "ok"
     assert text.startswith("zmcontrol shutdown timed out and was killed: ")
@@ -412,7 +413,7 @@ def test_without_zmcontrol_it_is_stopped_by_signals(host, running):
 def test_what_does_not_mind_term_is_killed_and_named(host, running):
     host.leave_behind("trap '' TERM; cd /opt/zimbra; exec -a stubborn sleep 1000")
     until(lambda: host.pids("stubborn"), "it runs")
-    outcome, text = running.outcome("stop", "--timeout", "8000")
+    outcome, text = running.outcome("stop", "--timeout", "8")
     assert outcome == "ok" and "sleep " in text and text.endswith(" had to be killed")
     assert host.suite_pids() == [] and host.pids(below="payload") == []
 
@@ -426,7 +427,7 @@ def test_who_is_logged_in_is_no_server(host, running, work):
         until(lambda: host.pids(work[0].split()[0]), "he works", 30)
     before = host.pids("bash")
     begin = time.monotonic()
-    outcome, text = running.outcome("stop", "--timeout", "30000")
+    outcome, text = running.outcome("stop", "--timeout", "30")
     assert outcome == "ok" and text.startswith("zmcontrol shutdown exited with 0: ")
     assert time.monotonic() - begin < 5
     assert running.outcome("probe") == ("down", "no Zimbra process is running")
@@ -473,6 +474,17 @@ def test_leftover_processes_are_partly_up_and_their_pid_files_are_kept(host, sui
     assert host.pids("zmconfigd") == before  # not a second one beside it
     assert suite.outcome("stop")[0] == "ok"
     assert host.suite_pids() == []
+
+
+def test_a_zimbra_in_another_pid_namespace_is_not_ours(host, suite):
+    host.misbehave("start-hang")
+    other = host.start("unshare", "--pid", "--fork", "--kill-child", "setpriv", f"--reuid={SUITE_UID}",
+                       f"--regid={SUITE_UID}", "--clear-groups", "bash", "-c",
+                       "cd /opt/zimbra; bin/zmcontrol startup >/dev/null; true")
+    before = until(lambda: host.pids("sleep") and host.pids(), "its start hangs")
+    assert suite.outcome("probe")[0] == "down"
+    assert suite.outcome("stop")[0] == "ok"
+    assert other.poll() is None and set(before) <= set(host.pids())
 
 
 def test_a_part_that_greets_late_is_waited_for(host, running):
@@ -590,6 +602,7 @@ def test_silence_counts_only_when_it_lasts(host):
     watch.expect("ok")
     freezer = os.path.join(host.payload, "cgroup.freeze")
     cluster.write_now(freezer, "1")
+    host.run("bash", "-c", ": </dev/tcp/127.0.0.1/25")  # SMTP is checked again once a client waits
     watch.expect("ok", 8, "health check failed: smtp (timeout)")
     assert suite.outcome("probe")[0] == "up"
     watch.expect("timeout", 15, "health check failed: smtp (timeout)")

@@ -66,6 +66,6 @@ def test_an_endless_recovery_gains_at_most_nine_times_the_timeout(host):
     arrange(host, mailboxd="recover 600")
     began = time.monotonic()
     outcome, _, notes = start(Suite(host, options='checks = [ "lmtp" ]; start_timeout = 1;'),
-                              "--timeout", f"{TIMEOUT_S}000")
+                              "--timeout", str(TIMEOUT_S))
     assert outcome == "failed" and TIMEOUT_S + 9 - 3 < time.monotonic() - began < TIMEOUT_S + 9 + 2
     assert "limit of 10 s" in notes[-1] and "raise start_timeout" in notes[-1]

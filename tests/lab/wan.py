@@ -37,7 +37,7 @@ def bind(directory):
     """The command that runs BIND at DNS. Its key is in DIRECTORY/key. It asks no other server."""
     write(f"{directory}/key", run(tool("tsig-keygen", "zcsmgr")).stdout, 0o600)
     write(f"{directory}/zone", f"$TTL 30\n@ SOA ns hostmaster 1 60 60 600 1\n@ NS ns\nns A {DNS}\n"
-          f"{NAME}. A {VIPS[1]}\nwww A 192.0.2.80\n")
+          f"{NAME}. A {VIPS[1]}\nwww A 192.0.2.80\ndual AAAA 2001:db8::80\n*.any A 192.0.2.81\n")
     write(f"{directory}/named.conf", f"""include "{directory}/key";
 controls {{ }};
 options {{

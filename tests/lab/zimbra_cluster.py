@@ -16,6 +16,7 @@ from reloading import distribute, exchange_heartbeats
 STAND_IN = os.path.join(HERE, "zimbra")
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
 STORE2 = "/opt/zimbra/store2"
+OWN_NAME = "172.17.18.190 zcs-ha.got.com\n"
 WAYS = ("zmcontrol", "parallel")
 SETTINGS = 'checks = [ "smtp", "imap", "https" ]; monitor_interval = 3600;'
 
@@ -64,7 +65,7 @@ class ZimbraCluster(Cluster):
         """Zimbra has its default settings; see enable_sync(). overlay: a directory that is copied over
         /opt/zimbra; settings: of the resource zimbra; store2: the mount options of an empty second DRBD
         resource at STORE2, which belongs to root."""
-        require_programs("zimbra-servers")
+        require_programs("zimbra-servers", "name-server", "postfix-ldap")
         self.start, self.settings, self.first_profile, self.overlay = start, settings, profile, overlay
         self.fstype, self.store2 = fstype, store2
         super().up(**options)
@@ -111,6 +112,7 @@ class ZimbraCluster(Cluster):
               "!pam_acct_mgmt\nzimbra ALL = NOPASSWD: /opt/zimbra/libexec/, /opt/zimbra/common/sbin/\n",
               0o440)
         write(f"{etc}/resolv.conf", "nameserver 127.0.0.1\n")
+        write(f"{etc}/group", read(f"{etc}/group", "").replace("postfix:x:6998:", "postfix:x:6998:zimbra"))
         os.symlink("/opt/zimbra/common/conf", f"{etc}/postfix")
 
         os.mkdir(self.node_path(node, "private"), 0o700)  # keeps the host's users away from sudo
@@ -118,9 +120,11 @@ class ZimbraCluster(Cluster):
         os.makedirs(f"{usr}/bin")
         os.chmod(shutil.copy(f"{UNPACKED}/usr/bin/sudo", f"{usr}/bin"), 0o4755)
         os.symlink("nc.openbsd", f"{usr}/bin/nc")
-        write(self.node_path(node, "usr-layers"), f"{usr}:{UNPACKED}/usr")
+        write(self.node_path(node, "usr-layers"),
+              f"{usr}:{UNPACKED}/usr:{PACKAGES}/name-server/usr:{PACKAGES}/postfix-ldap/usr")
         os.symlink(os.path.join(STAND_IN, "rc.local"), self.node_path(node, "rc.local"))
         write(self.node_path(node, "knobs", "events"), "", 0o666)
+        write(self.node_path(node, "knobs", "names"), OWN_NAME)
         self.set_profile(self.first_profile)
 
     # ---- knobs ----------------------------------------------------------------------------
@@ -155,6 +159,22 @@ class ZimbraCluster(Cluster):
             yield
         finally:
             self.set_knob(knob, False)
+
+    @contextlib.contextmanager
+    def name_server_knows(self, node: int, names: str) -> Iterator[None]:
+        """names: in the format of /etc/hosts."""
+        def load(text: str) -> None:
+            write(self.node_path(node, "knobs", "names"), text)
+            self.exec(node, "pkill", "-HUP", "-x", "dnsmasq")
+            self.until("the name server has read the names", lambda: self.exec(
+                node, "getent", "-s", "dns", "hosts", "zcs-ha.got.com.", check=False).stdout.split() ==
+                text.split())
+
+        load(names)
+        try:
+            yield
+        finally:
+            load(OWN_NAME)
 
     def restore(self) -> None:
         for name in os.listdir(self.node_path(1, "knobs")):

@@ -14,7 +14,7 @@
  * NO_MARGIN: the active node does not allow for a pause that is too short to be noticed.
  * LATE_ACK_REVIVES: an acknowledgement makes an expired replica current again.
  *
- * Core: continue_alone_check, continue_alone_advance, continue_alone_clock_jumped, continue_alone_ms
+ * Core: expiry_check, follow_present, expiry_clock_jumped, expiry_of_peer_ms
  */
 #define AFTER 5
 #define UNNOTICED 2

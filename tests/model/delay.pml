@@ -7,6 +7,7 @@
  * ranks. Rule 1 or 2 may let one node fence at once; the other node then fences nobody until it is no
  * longer cut off. Either node may be cut off for any time, or both, as behind one switch that reboots.
  * An agent may take any time on its first attempt, and PROMPT ticks on a later one.
+ * An outage of the fence device that ends before a node's turn may leave that turn as it is.
  *
  * Not in the model, since both nodes can end up off: each is cut off by a fault of its own.
  *
@@ -14,7 +15,7 @@
  * NO_LONGER_WAIT: a node that was cut off counts from the end of that, but waits no longer.
  * SAME_RANK: the nodes derive their ranks from different facts.
  *
- * Core: fence_race_start_ms, fence_race_deadline_ms, fence_race_advance
+ * Core: fence_race_start_ms, fence_race_deadline_ms, fence_race_advance, is_before_turn
  */
 #define TOKEN 1
 #define PROMPT 1
@@ -82,6 +83,12 @@ active proctype world()
 	rank[0] != rank[1];
 #endif
 	choose_trouble();
+	for (n : 0 .. 1) {
+		if
+		:: !wins[0] && !wins[1] && back[n] < notices[n] + rank[n] * DELAY -> back[n] = 0
+		:: skip
+		fi
+	}
 	any = 0; takes = 0;
 	for (now : 1 .. END) { atomic {
 		off[1] = off[1] || acts[0] == now;

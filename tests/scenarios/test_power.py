@@ -39,7 +39,7 @@ def test_the_passive_loses_its_power(lab, mail, active, passive):
     lab.until("the disk is frozen", lambda: lab.news(active, "DISK_SUSPENDED"))
     lab.until("it goes on", lambda: not lab.storage(active)["suspended"])
     mail.flows()
-    assert answers(lab, active) == [7]
+    assert answers(lab, active) in ([7], [7, 7])  # DRBD calls the handler again when it is held
     # The BMC's "off" was the proof, so no delay was waited for; and mail failed only until then.
     assert not lab.news(active, "FENCING")
     frozen_s = first(lab, active, "DISK_RESUMED") - first(lab, active, "DISK_SUSPENDED")

@@ -6,13 +6,14 @@
 
 #include "generator.h"
 
-const char *const mode_names[MODES] = {"two_node", "wait_for_all", "majority", "qdevice",
-				       "split_brain"};
+const char *const mode_names[MODES] = {"two_node", "wait_for_all", "majority",
+				       "qdevice",  "split_brain",  "recommended"};
 
 enum {
 	PATIENCE_MS = 2 * 60 * 1000, /* of users, if nobody helps */
 	BYSTANDERS = 8,		     /* one schedule in this many has faults of a bystander */
 	SOFT_WATCHDOGS = 5, /* one in this many has watchdogs that are paused with their nodes */
+	ROLLBACKS = 16,	    /* one in this many rolls a node back to a snapshot */
 	DEFAULTS = 3,	    /* one of this number has corosync's default token: */
 	TOKEN_MS = 3000,
 };
@@ -96,6 +97,11 @@ static void make_cluster(struct generator *generator, enum mode mode)
 	case MODE_OF_SPLIT_BRAIN:
 		cluster->quorum = SIM_TWO_NODE;
 		break;
+	case MODE_OF_RECOMMENDED:
+		cluster->quorum = SIM_QDEVICE;
+		cluster->heuristics = scenario->config->watchdog_set = true;
+		scenario_add_agents(scenario->config, cluster, 1);
+		break;
 	case MODE_OF_QDEVICE:
 	case MODES:
 		cluster->quorum = SIM_QDEVICE;
@@ -155,6 +161,19 @@ static void add_soft_watchdogs(struct generator *generator)
 		generator_add_to(generator, SIM_SOFT_WATCHDOG, 1000, i);
 }
 
+/* Half of their pauses are suspensions, during which the hypervisor reports the guest off. */
+static void make_guests(struct generator *generator)
+{
+	struct scenario *scenario = generator->scenario;
+
+	for (unsigned i = 0; i < scenario->count; i++)
+		if (scenario->statements[i].action.verb == SIM_PAUSE &&
+		    generator_below(generator, 2))
+			scenario->statements[i].action.verb = SIM_SUSPEND;
+	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
+		generator_add_to(generator, SIM_GUEST, 1000, i);
+}
+
 static void add_boots(struct generator *generator)
 {
 	bool together = generator_below(generator, 4) != 0;
@@ -179,22 +198,52 @@ static uint64_t add_order(struct generator *generator, uint64_t at_ms, int servi
 	return at_ms + 45000;
 }
 
-/* All faults end, the operator undoes all commands, and then every service must become active. */
+static bool was_ordered(const struct scenario *scenario, enum sim_verb verb)
+{
+	for (unsigned i = 0; i < scenario->count; i++)
+		if (scenario->statements[i].action.verb == verb)
+			return true;
+	return false;
+}
+
+static void add_repair(struct generator *generator, uint64_t at_ms, int dead)
+{
+	struct scenario_statement *statement = generator_add(generator, SIM_BOOT, at_ms);
+
+	statement->kind = STATEMENT_MEND;
+	statement->action.flag = true;
+	statement->action.node = dead;
+}
+
+static void add_goal(struct generator *generator, enum scenario_what what, int service,
+		     uint64_t at_ms, uint64_t within_ms)
+{
+	struct scenario_statement *statement = generator_add(generator, SIM_BOOT, at_ms);
+
+	statement->kind = STATEMENT_UNTIL;
+	statement->within_ms = within_ms;
+	statement->condition.what = what;
+	statement->condition.service = service;
+	statement->condition.node = CORE_NONE;
+}
+
+/* All faults end, the operator undoes all commands, and then every service must become writable,
+ * with both replicas in sync. */
 static void add_end(struct generator *generator, enum mode mode, uint64_t patience_ms)
 {
 	struct scenario *scenario = generator->scenario;
 	uint64_t at_ms = generator->now_ms + 60000;
-	struct scenario_statement *statement = generator_add(generator, SIM_BOOT, at_ms);
+	bool may_be_split = was_ordered(scenario, SIM_ACCEPT_LOSS);
+	struct scenario_statement *statement;
 
-	statement->kind = STATEMENT_MEND;
+	add_repair(generator, at_ms, CORE_NONE);
 	at_ms += 120000 + generator->slower_boot_ms + generator->longer_wait_ms;
-	/* A fenced node stays off if its fencer died before it powered it on again. */
-	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
-		generator_add_to(generator, SIM_BOOT, at_ms, i);
+	/* Requests that were under way may have left nodes off since. */
+	add_repair(generator, at_ms, CORE_NONE);
 	/* A command counts only where there is quorum. */
 	at_ms += 30000 + generator->slower_boot_ms;
 	for (unsigned i = 0; i < scenario->config->service_count; i++) {
-		for (int j = 0; j < 2 && mode != MODE_OF_SPLIT_BRAIN; j++) {
+		for (int j = 0; j < 2 && may_be_split && mode != MODE_OF_SPLIT_BRAIN; j++) {
 			statement = generator_add(generator, SIM_DISCARD, at_ms);
 			statement->action.service = (int)i;
 			statement->action.node = 1 - j;
@@ -209,25 +258,16 @@ static void add_end(struct generator *generator, enum mode mode, uint64_t patien
 	generator_add(generator, SIM_RELOAD, at_ms + 500);
 	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
 		generator_add(generator, SIM_ONLINE, at_ms + 700)->action.other = i;
-	for (int i = 0; i < (int)scenario->config->service_count && mode == MODE_OF_SPLIT_BRAIN;
+	for (int i = 0; i < (int)scenario->config->service_count &&
+			(mode == MODE_OF_SPLIT_BRAIN || was_ordered(scenario, SIM_SNAPSHOT));
 	     i++)
 		at_ms = add_order(generator, at_ms + 5000, i);
-	for (unsigned i = 0; i < scenario->config->service_count; i++) {
-		statement = generator_add(generator, SIM_BOOT, at_ms + 5000);
-		statement->kind = STATEMENT_UNTIL;
-		statement->within_ms = patience_ms;
-		statement->condition.what = generator->stacks ? WHAT_COMPLETE : WHAT_ACTIVE;
-		statement->condition.service = (int)i;
-		statement->condition.node = CORE_NONE;
+	for (int i = 0; i < (int)scenario->config->service_count; i++) {
+		add_goal(generator, generator->stacks ? WHAT_COMPLETE : WHAT_ACTIVE, i,
+			 at_ms + 5000, patience_ms);
+		add_goal(generator, WHAT_WRITABLE, i, at_ms + 5000, patience_ms);
+		add_goal(generator, WHAT_IN_SYNC, i, at_ms + 5000, patience_ms);
 	}
-}
-
-static bool was_ordered(const struct scenario *scenario, enum sim_verb verb)
-{
-	for (unsigned i = 0; i < scenario->count; i++)
-		if (scenario->statements[i].action.verb == verb)
-			return true;
-	return false;
 }
 
 /* What a cluster that works again must bear: a node is lost for good, or the disks lose each other
@@ -259,10 +299,8 @@ static void add_lonely_end(struct generator *generator, int dead)
 	bool maintained = was_ordered(scenario, SIM_MAINTENANCE);
 	bool standby = was_ordered(scenario, SIM_STANDBY);
 	bool changed = was_ordered(scenario, SIM_CONFIG);
-	struct scenario_statement *statement = generator_add(generator, SIM_BOOT, at_ms);
 
-	statement->kind = STATEMENT_MEND;
-	statement->action.node = dead;
+	add_repair(generator, at_ms, dead);
 	at_ms += 120000 + generator->slower_boot_ms + generator->longer_wait_ms;
 	if (changed)
 		generator_add(generator, SIM_RELOAD, at_ms);
@@ -277,14 +315,10 @@ static void add_lonely_end(struct generator *generator, int dead)
 	at_ms += 180000;
 	if (dead == CORE_NONE)
 		at_ms = add_last_fault(generator, at_ms);
-	for (int i = 0; i < (int)scenario->config->service_count; i++) {
-		statement = generator_add(generator, SIM_BOOT, at_ms + 5000);
-		statement->kind = STATEMENT_UNTIL;
-		statement->within_ms = PATIENCE_MS + generator->longer_wait_ms;
-		statement->condition.what = WHAT_BACK;
-		statement->condition.service = i;
-		statement->condition.node = CORE_NONE;
-	}
+	for (int i = 0; i < (int)scenario->config->service_count; i++)
+		add_goal(generator, WHAT_BACK, i, at_ms + 5000,
+			 PATIENCE_MS + generator->longer_wait_ms +
+				 scenario->config->continue_alone_ms);
 }
 
 /* Six schedules of sixteen do, and twice as many of the focused ones. */
@@ -312,13 +346,11 @@ static void begin_with_incident(struct generator *generator)
 	}
 }
 
-/* Faults and commands anywhere, and what must be so at the end. */
-static void add_troubles(struct generator *generator, enum mode mode, bool lonely)
+/* Faults and commands anywhere. Returns the node that stays dead, or CORE_NONE. */
+static int add_faults(struct generator *generator, enum mode mode)
 {
 	unsigned faults;
 	int dead = CORE_NONE;
-	struct sim *sim;
-	uint64_t patience_ms;
 
 	add_boots(generator);
 	generator->now_ms = generator_below(generator, 4) ? 30000 : 1000;
@@ -340,6 +372,21 @@ static void add_troubles(struct generator *generator, enum mode mode, bool lonel
 	}
 	if (mode == MODE_OF_SPLIT_BRAIN)
 		incident_recovery(generator);
+	return dead;
+}
+
+/* What goes wrong, and what must be so at the end. */
+static void add_troubles(struct generator *generator, enum mode mode, bool lonely)
+{
+	int dead = CORE_NONE;
+	struct sim *sim;
+	uint64_t patience_ms;
+
+	if (generator->scenario->seed % ROLLBACKS == 1 && mode != MODE_OF_SPLIT_BRAIN && !lonely &&
+	    !generator->focused && !generator->stacks)
+		incident_rollback(generator);
+	else
+		dead = add_faults(generator, mode);
 	sim = sim_new(&generator->scenario->cluster, generator->scenario->config, 0);
 	patience_ms = sim_patience_ms(sim);
 	sim_free(sim);
@@ -379,8 +426,10 @@ struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 		return NULL;
 	generator.scenario->seed = seed;
 	make_cluster(&generator, mode);
-	timers_choose(&generator, timers_of(seed));
-	if (bystander)
+	timers_choose(&generator, mode == MODE_OF_RECOMMENDED ? TIMERS_PATIENT : timers_of(seed));
+	if (bystander && mode == MODE_OF_RECOMMENDED && generator_below(&generator, 2))
+		active_node_suffers(&generator);
+	else if (bystander)
 		bystander_suffers(&generator);
 	else
 		add_troubles(&generator, mode, variety.lonely);
@@ -391,7 +440,9 @@ struct scenario *generate(enum mode mode, uint64_t seed, struct variety variety)
 		generator.scenario->cluster.tie_breaker = generator_below(&generator, 2);
 	if (generator_below(&generator, 8) == 0 && !variety.lonely && !bystander)
 		incident_installation(&generator);
-	if (seed % SOFT_WATCHDOGS == 0 && generator.scenario->config->watchdog_set)
+	if (mode == MODE_OF_RECOMMENDED && !bystander && generator_below(&generator, 2))
+		make_guests(&generator);
+	else if (seed % SOFT_WATCHDOGS == 0 && generator.scenario->config->watchdog_set)
 		add_soft_watchdogs(&generator);
 	if (generator_below(&generator, 4) == 0 && !bystander)
 		add_restart(&generator);

@@ -11,6 +11,7 @@ enum mode {
 	MODE_OF_MAJORITY,
 	MODE_OF_QDEVICE,
 	MODE_OF_SPLIT_BRAIN, /* two nodes; accepting a loss leads to a split brain */
+	MODE_OF_RECOMMENDED, /* as setup builds it, on hardware or on virtual machines */
 	MODES,
 };
 

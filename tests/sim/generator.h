@@ -50,6 +50,8 @@ uint64_t timers_near_one_ms(struct generator *generator);
 
 /* A whole schedule: a node that does not run "mail" has faults, and "mail" must keep running. */
 void bystander_suffers(struct generator *generator);
+/* The same for faults of the active node that the default times ride out. */
+void active_node_suffers(struct generator *generator);
 
 /* Puts units on top of every stack, makes some resources optional, and mostly sets `needs`. */
 void stacks_configure(struct generator *generator);
@@ -58,6 +60,7 @@ void stacks_fault(struct generator *generator);
 
 /* Each adds what goes wrong together. */
 void incident_split_brain(struct generator *generator);
+void incident_rollback(struct generator *generator); /* includes the first boots */
 void incident_recovery(struct generator *generator);
 void incident_separation(struct generator *generator);
 void incident_outage(struct generator *generator);

@@ -18,9 +18,9 @@
 
 static const char usage[] =
 	"Usage: zcsim --seeds A..B [--mode MODE] [--lonely] [--focused] [--stacks] [--jobs N]\n"
-	"                          [--coverage] [--save FILE]\n"
+	"                          [--coverage] [--excuses] [--save FILE]\n"
 	"       zcsim --seed S [--mode MODE] [--lonely] [--focused] [--stacks] [--all] [--print]\n"
-	"       zcsim --scenario FILE... [--all] [--story] [--lucks N]\n"
+	"       zcsim --scenario FILE... [--all] [--story] [--lucks N] [--excuses]\n"
 	"\n"
 	"Runs random schedules of faults and commands in a simulated cluster with the real core,\n"
 	"and checks the promises after every event. If one is broken, the schedule is shortened "
@@ -34,7 +34,8 @@ static const char usage[] =
 	"prints\n"
 	"                  the seeds with which something is not as expected, how long its last\n"
 	"                  `until` took, and the first service's downtime and restarts\n"
-	"  --mode MODE     two_node, wait_for_all, majority, qdevice, split_brain; default: all\n"
+	"  --mode MODE     two_node, wait_for_all, majority, qdevice, split_brain, recommended;\n"
+	"                  default: all\n"
 	"  --lonely        at the end the operator only undoes commands and helps no further, "
 	"and\n"
 	"                  a node may be lost for good; prints how often a service stays down "
@@ -44,6 +45,9 @@ static const char usage[] =
 	"  --jobs N        the number of processes; default: one for each core\n"
 	"  --coverage      also prints how often everything was exercised; fails if something "
 	"never was\n"
+	"  --excuses       also lists the excuses that no schedule needed; with --scenario, "
+	"prints\n"
+	"                  those that each file needed. docs/promises.md explains them\n"
 	"  --all           prints all events, not only the important ones\n"
 	"  --print         prints the schedule of the seed as a scenario file, and does not run "
 	"it\n"
@@ -54,7 +58,7 @@ static const char usage[] =
 
 struct options {
 	uint64_t first, last;
-	bool seeds, seed, scenarios, coverage, all, print, story;
+	bool seeds, seed, scenarios, coverage, all, print, story, excuses;
 	struct variety variety;
 	int mode; /* MODES: all */
 	long jobs;
@@ -173,9 +177,9 @@ static int run_seeds(const struct options *options)
 			report_sum(&sum, &reports[i]);
 		report_end(&sum);
 		report_print(&sum, mode_names[mode], options->jobs);
-		report_both_off(&sum);
+		report_excuses(&sum, options->excuses);
 		if (options->variety.lonely)
-			report_excuses(&sum);
+			report_dead_nodes(&sum);
 		report_sum(&all, &sum);
 		if (sum.failed) {
 			explain(options, (enum mode)mode, sum.failed_seed);
@@ -251,14 +255,17 @@ static bool run_with_seeds(const struct options *options, const char *path,
 {
 	struct scenario_error error;
 	const struct sim_numbers before = report->numbers;
-	uint64_t failed = 0;
+	uint64_t failed = 0, longest_down_ms = 0;
 	double *waited = calloc(options->lucks, sizeof(*waited));
 
 	if (!waited)
 		exit(2);
 	for (scenario->seed = 1; scenario->seed <= options->lucks; scenario->seed++) {
+		uint64_t down_before_ms = report->numbers.down_ms;
 		bool good = play(options, scenario, report, &error);
 
+		if (report->numbers.down_ms - down_before_ms > longest_down_ms)
+			longest_down_ms = report->numbers.down_ms - down_before_ms;
 		waited[scenario->seed - 1] = (double)report->numbers.waited_ms / 1000;
 		if (good)
 			continue;
@@ -272,6 +279,9 @@ static bool run_with_seeds(const struct options *options, const char *path,
 	printf("%s: on average %.2f s of downtime, and %.3f restarts\n", path,
 	       (double)(report->numbers.down_ms - before.down_ms) / 1000 / (double)options->lucks,
 	       (double)(report->numbers.restarts - before.restarts) / (double)options->lucks);
+	printf("%s: %.2f s of downtime at most; on average %.3f power-offs\n", path,
+	       (double)longest_down_ms / 1000,
+	       (double)(report->numbers.power_offs - before.power_offs) / (double)options->lucks);
 	printf("%s: not as expected with %llu of %llu seeds\n", path, (unsigned long long)failed,
 	       (unsigned long long)options->lucks);
 	return failed == 0;
@@ -279,6 +289,7 @@ static bool run_with_seeds(const struct options *options, const char *path,
 
 static int run_scenario(const struct options *options, const char *path, struct report *report)
 {
+	const struct sim_numbers before = report->numbers;
 	struct scenario_error error;
 	size_t size;
 	char *text = read_file(path, &size);
@@ -297,6 +308,9 @@ static int run_scenario(const struct options *options, const char *path, struct 
 		if (!good)
 			printf("%s: %s\n", path, error.text);
 	}
+	for (int i = 0; i < EXCUSES && options->excuses; i++)
+		if (report->numbers.excused[i] > before.excused[i])
+			printf("%s: excused: %s\n", path, excuse_names[i]);
 	scenario_free(scenario);
 	return good ? 0 : 1;
 }
@@ -314,8 +328,6 @@ static int run_scenarios(const struct options *options, char **paths, int count)
 	}
 	if (options->coverage && !report_coverage(&report.coverage) && worst == 0)
 		worst = 1;
-	if (!options->story && options->lucks == 0 && !options->coverage)
-		report_both_off(&report);
 	if (!options->story)
 		printf("%d scenarios, %s\n", count,
 		       worst == 0 ? "all as expected" : "not all as expected");
@@ -368,14 +380,23 @@ static int find_mode(const char *text)
 static void parse(struct options *options, int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{"seeds", required_argument, NULL, 'S'}, {"seed", required_argument, NULL, 's'},
-		{"scenario", no_argument, NULL, 'f'},	 {"mode", required_argument, NULL, 'm'},
-		{"jobs", required_argument, NULL, 'j'},	 {"coverage", no_argument, NULL, 'c'},
-		{"all", no_argument, NULL, 'a'},	 {"print", no_argument, NULL, 'p'},
-		{"story", no_argument, NULL, 't'},	 {"save", required_argument, NULL, 'o'},
-		{"lucks", required_argument, NULL, 'l'}, {"help", no_argument, NULL, 'h'},
-		{"lonely", no_argument, NULL, 'L'},	 {"focused", no_argument, NULL, 'F'},
-		{"stacks", no_argument, NULL, 'K'},	 {0},
+		{"seeds", required_argument, NULL, 'S'},
+		{"seed", required_argument, NULL, 's'},
+		{"scenario", no_argument, NULL, 'f'},
+		{"mode", required_argument, NULL, 'm'},
+		{"jobs", required_argument, NULL, 'j'},
+		{"coverage", no_argument, NULL, 'c'},
+		{"all", no_argument, NULL, 'a'},
+		{"print", no_argument, NULL, 'p'},
+		{"story", no_argument, NULL, 't'},
+		{"save", required_argument, NULL, 'o'},
+		{"lucks", required_argument, NULL, 'l'},
+		{"help", no_argument, NULL, 'h'},
+		{"lonely", no_argument, NULL, 'L'},
+		{"focused", no_argument, NULL, 'F'},
+		{"stacks", no_argument, NULL, 'K'},
+		{"excuses", no_argument, NULL, 'e'},
+		{0},
 	};
 	int letter;
 	char *end;
@@ -412,6 +433,9 @@ static void parse(struct options *options, int argc, char **argv)
 			break;
 		case 't':
 			options->story = true;
+			break;
+		case 'e':
+			options->excuses = true;
 			break;
 		case 'L':
 			options->variety.lonely = true;

@@ -38,12 +38,13 @@ void report_add(struct report *report, const struct sim_numbers *numbers)
 	report->numbers.moves += numbers->moves;
 	report->numbers.down_ms += numbers->down_ms;
 	report->numbers.restarts += numbers->restarts;
+	report->numbers.power_offs += numbers->power_offs;
 	report->numbers.written += numbers->written;
 	report->numbers.acknowledged += numbers->acknowledged;
+	report->numbers.one_dead += numbers->one_dead;
+	report->numbers.one_dead_and_up += numbers->one_dead_and_up;
 	for (int i = 0; i < EXCUSES; i++)
-		report->numbers.one_dead[i] += numbers->one_dead[i];
-	for (int i = 0; i < BOTH_OFF_CLASSES; i++)
-		report->numbers.both_off[i] += numbers->both_off[i];
+		report->numbers.excused[i] += numbers->excused[i];
 }
 
 static void sum_counts(uint32_t *sum, const uint32_t *counts, size_t count)
@@ -81,46 +82,26 @@ void report_print(const struct report *report, const char *name, long jobs)
 	fflush(stdout);
 }
 
-void report_both_off(const struct report *report)
-{
-	static const char *const words[BOTH_OFF_CLASSES] = {
-		[BOTH_OFF_OPERATOR] = "an operator's fence or crash-test",
-		[BOTH_OFF_UPGRADE] = "a node with an older protocol",
-		[BOTH_OFF_PAUSED] = "a paused guest",
-		[BOTH_OFF_SLOW_DEVICE] = "a fence device that is too slow for fencing_delay",
-		[BOTH_OFF_SPLIT_LAN] = "a split network with a gateway on each side",
-		[BOTH_OFF_VOTE_MOVED] = "the vote of the quorum device changed sides",
-		[BOTH_OFF_CUT_OFF] = "each node was cut off by a fault of its own",
-	};
+const char *const excuse_names[EXCUSES] = {
+#define SIM_EXCUSE(id, name) [EXCUSE_##id] = name,
+#include "excuses.h"
+#undef SIM_EXCUSE
+};
 
-	for (int i = 0; i < BOTH_OFF_CLASSES; i++)
-		if (report->numbers.both_off[i] > 0)
-			printf("%22llu both off: %s\n",
-			       (unsigned long long)report->numbers.both_off[i], words[i]);
+void report_excuses(const struct report *report, bool with_unused)
+{
+	for (int i = EXCUSE_NONE + 1; i < EXCUSES; i++)
+		if (with_unused || report->numbers.excused[i] > 0)
+			printf("%22llu excused: %s\n",
+			       (unsigned long long)report->numbers.excused[i], excuse_names[i]);
 	fflush(stdout);
 }
 
-void report_excuses(const struct report *report)
+void report_dead_nodes(const struct report *report)
 {
-	static const char *const words[EXCUSES] = {
-		[EXCUSE_NONE] = "all services are up",
-		[EXCUSE_NO_PROOF] = "down: neither fence agents nor leases prove that it is off",
-		[EXCUSE_NO_WHOLE_COPY] = "down: no remaining replica has all acknowledged writes",
-		[EXCUSE_CANNOT_KNOW] = "down: unknown whether the dead node wrote alone",
-		[EXCUSE_NO_NODE] = "down: only the dead node may run it",
-		[EXCUSE_PARTED] = "down: split brain",
-		[EXCUSE_WAITS_FOR_ALL] = "down: corosync waits for all nodes",
-	};
-	const uint64_t *counts = report->numbers.one_dead;
-	uint64_t all = 0;
-
-	for (int i = 0; i < EXCUSES; i++)
-		all += counts[i];
-	printf("%22llu end with a dead node\n", (unsigned long long)all);
-	for (int i = 0; i < EXCUSES; i++)
-		if (counts[i] > 0)
-			printf("%22llu %6.2f %%  %s\n", (unsigned long long)counts[i],
-			       100.0 * (double)counts[i] / (double)all, words[i]);
+	printf("%22llu end with a dead node, %llu of them with all services writable\n",
+	       (unsigned long long)report->numbers.one_dead,
+	       (unsigned long long)report->numbers.one_dead_and_up);
 }
 
 /* ---- coverage -------------------------------------------------------------------------------- */
@@ -161,7 +142,8 @@ bool report_coverage(const struct sim_coverage *coverage)
 
 		if (starts_with(name, "WHY_") || starts_with(name, "ELECT_") ||
 		    starts_with(name, "DONE") || strcmp(name, "INTERNAL") == 0 ||
-		    strcmp(name, "REFUSED_NODE_UNKNOWN") == 0 || starts_with(name, "AGENT_"))
+		    strcmp(name, "REFUSED_NODE_UNKNOWN") == 0 || starts_with(name, "AGENT_") ||
+		    strcmp(name, "LEFT_OFF") == 0)
 			continue; /* only in `why`, or logged by the daemon, not by the core */
 		if (starts_with(name, "REFUSED_") || starts_with(name, "FAILED_"))
 			good = report_one("answer", name, coverage->answers[i]) && good;

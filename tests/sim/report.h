@@ -14,16 +14,17 @@ struct report {
 	uint64_t failed_seed;
 };
 
+extern const char *const excuse_names[EXCUSES];
+
 void report_begin(struct report *report);
 void report_end(struct report *report);
 void report_add(struct report *report, const struct sim_numbers *numbers);
 void report_sum(struct report *sum, const struct report *report);
 void report_print(const struct report *report, const char *name, long jobs);
-/* Prints how often a service stayed down while a node was dead, and why it was allowed to. */
-void report_excuses(const struct report *report);
+/* Prints how many runs needed each excuse. */
+void report_excuses(const struct report *report, bool with_unused);
+void report_dead_nodes(const struct report *report);
 /* Prints how often everything was exercised. False: something never was. */
 bool report_coverage(const struct sim_coverage *coverage);
-/* How often two nodes have powered each other off, by class. */
-void report_both_off(const struct report *report);
 
 #endif

@@ -103,6 +103,10 @@ static void print_condition(FILE *file, const struct scenario *scenario,
 			scenario->cluster.names[condition->node], (long long)condition->times);
 	else if (condition->what == WHAT_COMPLETE)
 		fprintf(file, "complete %s\n", service->name);
+	else if (condition->what == WHAT_IN_SYNC)
+		fprintf(file, "in-sync %s\n", service->name);
+	else if (condition->what == WHAT_WRITABLE)
+		fprintf(file, "writable %s\n", service->name);
 	else
 		fprintf(file, "%s %s%s%s\n", condition->what == WHAT_BACK ? "back" : "active",
 			service->name, condition->node == CORE_NONE ? "" : " ",
@@ -149,9 +153,10 @@ void scenario_print(const struct scenario *scenario, FILE *file)
 			print_when(file, scenario, statement);
 			break;
 		case STATEMENT_MEND:
-			fprintf(file, "at %llu.%03llus mend%s%s\n",
+			fprintf(file, "at %llu.%03llus %s%s%s\n",
 				(unsigned long long)statement->at_ms / 1000,
 				(unsigned long long)statement->at_ms % 1000,
+				statement->action.flag ? "repair" : "mend",
 				statement->action.node == CORE_NONE ? "" : " but ",
 				statement->action.node == CORE_NONE
 					? ""

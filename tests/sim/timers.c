@@ -108,20 +108,11 @@ static void set_patient(struct generator *generator)
 		config->services[i].carrier_grace_ms = 60000;
 }
 
-static struct corosync_times corosync_times_of(const struct sim_cluster *cluster)
-{
-	bool device = cluster->quorum == SIM_QDEVICE;
-
-	return (struct corosync_times){cluster->token_ms, cluster->consensus_ms,
-				       device ? cluster->device_timeout_ms : 0,
-				       device ? cluster->sync_timeout_ms : 0};
-}
-
 /* The longest that the nodes wait for each other, if one wait follows the other. */
 static uint64_t longest_wait_ms(const struct scenario *scenario)
 {
 	const struct config *config = scenario->config;
-	struct corosync_times times = corosync_times_of(&scenario->cluster);
+	struct corosync_times times = sim_corosync_times(&scenario->cluster);
 	uint64_t wait_ms = (uint64_t)times.token_ms + times.consensus_ms + times.sync_ms;
 
 	if (config->fencing_count > 0)
@@ -158,7 +149,7 @@ void timers_answer_promptly(struct generator *generator)
 	struct corosync_times times;
 
 	scenario->cluster.sync_timeout_ms = SIM_VOTE_MS;
-	times = corosync_times_of(&scenario->cluster);
+	times = sim_corosync_times(&scenario->cluster);
 	scenario->config->watchdog_lease_ms = failover_lease_ms(scenario->config, &times);
 	scenario->cluster.sync_timeout_ms = 1000;
 }

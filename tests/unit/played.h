@@ -10,8 +10,11 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include "call.h"
+#include "check.h"
 #include "cluster.h"
 #include "executor.h"
 #include "loop.h"
@@ -161,6 +164,8 @@ static struct executor {
 	qb_loop_t *loop;
 	const struct executor_callbacks *callbacks;
 	void *data;
+	const char *run_directory;
+	bool comparison_fails;
 	bool is_up[CONFIG_SERVICES][CONFIG_RESOURCES];
 	bool watched[CONFIG_SERVICES][CONFIG_RESOURCES];
 	unsigned watch_count;
@@ -209,14 +214,18 @@ struct played_run {
 	const struct executor_caller *caller;
 	uint64_t id;
 	struct played_end end;
+	char *line; /* reported before the end, and then freed; or NULL */
 };
 
 static struct played_run *played_runs; /* under way */
 
-struct executor *executor_open(qb_loop_t *loop, const char *node,
+struct executor *executor_open(qb_loop_t *loop, const char *node, const char *run_directory,
+			       const struct helpers *helpers,
 			       const struct executor_callbacks *callbacks, void *data)
 {
 	(void)node;
+	(void)helpers;
+	played.run_directory = run_directory;
 	played.loop = loop;
 	played.callbacks = callbacks;
 	played.data = data;
@@ -230,6 +239,7 @@ static void played_forget(struct played_run *run)
 	while (*at != run)
 		at = &(*at)->next;
 	*at = run->next;
+	free(run->line);
 	free(run);
 	played.run_count--;
 }
@@ -238,8 +248,23 @@ static void played_ended(void *data)
 {
 	struct played_run run = *(struct played_run *)data;
 
+	if (run.line)
+		run.caller->line(played.data, run.id, run.line);
 	played_forget(data);
 	run.caller->done(played.data, run.id, run.end.outcome, run.end.text);
+}
+
+static int played_end_soon(const struct executor_caller *caller, uint64_t id, struct played_end end,
+			   char *line)
+{
+	struct played_run *run = malloc(sizeof(*run));
+
+	*run = (struct played_run){.next = played_runs, .caller = caller, .id = id, .end = end};
+	run->line = line;
+	played_runs = run;
+	played.run_count++;
+	return qb_loop_timer_add(played.loop, QB_LOOP_MED, QB_TIME_NS_IN_MSEC, run, played_ended,
+				 &run->timer);
 }
 
 static struct played_end played_result(enum operation operation, int service, int resource)
@@ -264,6 +289,9 @@ static struct played_end played_result(enum operation operation, int service, in
 	case OPERATION_RESUME:
 	case OPERATION_DISCARD:
 	case OPERATION_RECONNECT:
+	case OPERATION_HOLD:
+	case OPERATION_CONNECT:
+	case OPERATION_INVALIDATE:
 	case OPERATION_EXAMINE:
 		break;
 	}
@@ -271,13 +299,13 @@ static struct played_end played_result(enum operation operation, int service, in
 }
 
 int executor_run(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		 const struct executor_order *order, const struct service_config *service,
+		 const struct task_order *order, const struct service_config *service,
 		 int service_index, uint32_t timeout_ms)
 {
-	static const char *const names[] = {"probe",  "start",	 "stop",      "detect", "outdate",
-					    "resume", "discard", "reconnect", "examine"};
+	static const char *const names[] = {"probe",   "start",	  "stop",	"detect",
+					    "outdate", "resume",  "discard",	"reconnect",
+					    "hold",    "connect", "invalidate", "examine"};
 	char *what = executor->log[executor->log_count++ % PLAYED_LOG];
-	struct played_run *run;
 
 	(void)timeout_ms;
 	if (order->operation >= OPERATION_OUTDATE)
@@ -295,26 +323,48 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		executor->held_caller = caller;
 		return 0;
 	}
-	run = malloc(sizeof(*run));
-	run->next = played_runs;
-	run->caller = caller;
-	run->id = id;
-	run->end = played_result(order->operation, service_index, order->resource);
-	played_runs = run;
-	executor->run_count++;
-	return qb_loop_timer_add(executor->loop, QB_LOOP_MED, QB_TIME_NS_IN_MSEC, run, played_ended,
-				 &run->timer);
+	return played_end_soon(
+		caller, id, played_result(order->operation, service_index, order->resource), NULL);
+}
+
+static int played_compare(const struct executor_caller *caller, uint64_t id, const char *input)
+{
+	json_auto_t *reports = json_loads(input, 0, NULL);
+	json_auto_t *findings = check_reports(reports);
+
+	if (played.comparison_fails)
+		return played_end_soon(caller, id,
+				       (struct played_end){OUTCOME_FAILED, "no program"}, NULL);
+	return played_end_soon(caller, id, (struct played_end){OUTCOME_OK, ""},
+			       json_dumps(findings, 0));
+}
+
+static void played_carry_out(const struct task *task)
+{
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		dup2(played.call_fd, PROCESS_FD);
+		call_serve(task);
+		_exit(0);
+	}
+	waitpid(pid, NULL, 0);
 }
 
 int executor_call(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		  const char *name, void (*call)(int fd, void *data), void *data,
-		  uint32_t timeout_ms)
+		  const char *label, const struct task *task, uint64_t timeout_ms)
 {
-	(void)name;
+	(void)label;
 	(void)timeout_ms;
-	if (executor->call_fd)
-		call(executor->call_fd, data);
+	if (task->kind == TASK_COMPARISON)
+		return played_compare(caller, id, task->input);
 	executor->caller = caller;
+	if (task->kind == TASK_POWER_ON)
+		snprintf(executor->switched_on, sizeof(executor->switched_on), "%s", task->target);
+	if (task->kind == TASK_POWER_ON || task->kind == TASK_POWER_OFF)
+		return 0;
+	if (executor->call_fd)
+		played_carry_out(task);
 	executor->call = id;
 	executor->calling = true;
 	executor->call_count++;
@@ -346,18 +396,6 @@ void executor_unwatch(struct executor *executor, int service_index, int resource
 void executor_configuration_ends(struct executor *executor)
 {
 	(void)executor;
-}
-
-int executor_fence(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		   const struct config *config, const char *node, bool on, uint64_t until_ms)
-{
-	(void)id;
-	(void)config;
-	(void)until_ms;
-	executor->caller = caller;
-	if (on)
-		snprintf(executor->switched_on, sizeof(executor->switched_on), "%s", node);
-	return 0;
 }
 
 bool executor_sweep(struct executor *executor, const struct service_config *service)

@@ -198,7 +198,9 @@ static struct process_record check_of_astapor(enum outcome played_outcome)
 	begin();
 	corosync_connect();
 	answer(ASTAPOR, played_outcome, "");
-	assert_true(recv(ends[1], &record, sizeof(record), MSG_DONTWAIT) > 0);
+	do
+		assert_true(recv(ends[1], &record, sizeof(record), MSG_DONTWAIT) > 0);
+	while (record.kind != PROCESS_OUTCOME);
 	close(ends[0]);
 	close(ends[1]);
 	return record;
@@ -247,6 +249,108 @@ static void a_node_can_be_fenced_while_one_level_works(void **state)
 	assert_int_equal(outcome_with_levels(2), OUTCOME_PARTIAL);
 }
 
+/* ---- guests --------------------------------------------------------------------------------- */
+
+static void write_guest_config(const char *before, const char *settings)
+{
+	char text[1024];
+
+	snprintf(text, sizeof(text),
+		 "%sfencing = ( %s{ node = \"astapor\"; agent = \"fence_virsh\";\n"
+		 "              options = { %s }; } );\n",
+		 one_service, before, settings);
+	write_config(text);
+}
+
+/* line: the agents that report on, and off. */
+static void report(const char *line, enum outcome outcome)
+{
+	unsigned first = ASTAPOR;
+
+	daemon_->agents.next_ms = 0;
+	assert_true(loop_until(daemon_->context.loop, are_asked, &first, WAIT_MS));
+	played.caller->line(played.data, played.call, line);
+	answer(ASTAPOR, outcome, "");
+}
+
+static uint64_t marked(enum agent_mark mark)
+{
+	return daemon_->fence_memory.known.marked[mark];
+}
+
+static void begin_with_a_mistaken_agent(void)
+{
+	write_guest_config("", "ip = \"kvm1\"; password = \"old\";");
+	begin();
+	corosync_connect();
+	report("0 1", OUTCOME_DOWN);
+	assert_int_equal(marked(MARK_MISTAKEN), 0); /* it may have just lost power */
+	report("0 1", OUTCOME_DOWN);
+	assert_int_equal(marked(MARK_MISTAKEN), 1);
+}
+
+static void restart(void)
+{
+	end();
+	memset(&played, 0, sizeof(played));
+	begin();
+	corosync_connect();
+}
+
+static void a_mistake_is_remembered_across_a_restart_until_the_agent_reports_on(void **state)
+{
+	(void)state;
+	begin_with_a_mistaken_agent();
+	assert_int_equal(next_in_minutes(), 2);
+	restart();
+	report("0 0", OUTCOME_FAILED);
+	assert_int_equal(marked(MARK_MISTAKEN), 1);
+	report("1 0", OUTCOME_UP);
+	assert_int_equal(marked(MARK_MISTAKEN), 0);
+	restart();
+	assert_int_equal(marked(MARK_MISTAKEN), 0);
+}
+
+static bool has_agents(void *count)
+{
+	return daemon_->context.config->fencing_count == *(unsigned *)count;
+}
+
+static void reload_agents(unsigned count)
+{
+	send_request(json_pack("{s:s}", "verb", "reload"));
+	assert_true(loop_until(daemon_->context.loop, has_agents, &count, WAIT_MS));
+}
+
+static void a_reload_forgets_a_mistake_only_if_the_entry_names_another_device(void **state)
+{
+	(void)state;
+	begin_with_a_mistaken_agent();
+	wait_for_phase(PHASE_ACTIVE);
+	write_guest_config("{ node = \"astapor\"; agent = \"fence_apc\"; level = 2; },",
+			   "login_timeout = 9; password = \"new\"; ip = \"kvm1\";");
+	reload_agents(2);
+	assert_int_equal(marked(MARK_MISTAKEN), 2);
+	write_guest_config("", "ip = \"kvm2\";");
+	reload_agents(1);
+	assert_int_equal(marked(MARK_MISTAKEN), 0);
+}
+
+static void the_marks_of_a_loss_end_when_the_node_is_back(void **state)
+{
+	(void)state;
+	begin_with_a_mistaken_agent();
+	wait_for_phase(PHASE_ACTIVE);
+	fence_memory_set(&daemon_->fence_memory, MARK_CONTRADICTED, 1, true);
+	fence_memory_set(&daemon_->fence_memory, MARK_POWERED_OFF, 1, true);
+	report("1 0", OUTCOME_UP);
+	assert_int_equal(marked(MARK_CONTRADICTED), 0);
+	assert_int_equal(marked(MARK_POWERED_OFF), 1); /* the power-off may still act */
+	daemon_->fence_memory.powered_off_ms -= 60000;
+	report("1 0", OUTCOME_UP);
+	assert_int_equal(marked(MARK_POWERED_OFF), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -260,6 +364,9 @@ int main(void)
 		TEST(it_gives_way_to_a_fencing_and_begins_again),
 		TEST(all_are_asked_again_after_a_fencing),
 		TEST(a_power_supply_that_is_off_is_found_though_another_agent_fails),
+		TEST(a_mistake_is_remembered_across_a_restart_until_the_agent_reports_on),
+		TEST(a_reload_forgets_a_mistake_only_if_the_entry_names_another_device),
+		TEST(the_marks_of_a_loss_end_when_the_node_is_back),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -436,9 +436,9 @@ static void the_reasons_of_several_nodes_exist(void **state)
 		while (code < REASON_COUNT && strcmp(names_reason_code(code), codes[i]) != 0)
 			code++;
 		if (code == REASON_COUNT)
-			assert_non_null(strstr(
-				"TAKEOVER_IN_DOUBT DURABILITY_IN_DOUBT PROBLEM PROBLEM_ENDED",
-				codes[i]));
+			assert_non_null(strstr("TAKEOVER_IN_DOUBT DURABILITY_IN_DOUBT "
+					       "DELIVERY_FAILS PROBLEM PROBLEM_ENDED",
+					       codes[i]));
 	}
 }
 

@@ -390,7 +390,7 @@ static void agents_that_answer_give_the_fencing_mode(void **state)
 	assert_says("OK       fencing_delay: ");
 	assert_says("OK       mode: fencing");
 	assert_int_equal(code, CHECK_WARNINGS); /* no corosync runs here */
-	assert_says("WARNING  corosync: not running");
+	assert_says("WARNING  corosync: cannot be reached on this node");
 	assert_says("0 errors, 1 warning.\n");
 }
 
@@ -590,12 +590,13 @@ static const char *told_of_lease(uint32_t lease_ms, uint32_t device_ms, uint32_t
 static void a_lease_outlasts_corosyncs_timers(void **state)
 {
 	(void)state;
-	assert_string_equal(told_of_lease(10000, 0, 0),
-			    "watchdog.lease: 10.0 s; Corosync may need 8600 ms to establish quorum "
-			    "(token 3000 ms + consensus 3600 ms + 2 x state_interval 1000 ms)");
+	assert_string_equal(
+		told_of_lease(15000, 0, 0),
+		"watchdog.lease: 15.0 s; Corosync may need 11600 ms to establish quorum (token "
+		"3000 ms + consensus 3600 ms + 2 x state_interval 1000 ms + token again)");
 	assert_non_null(strstr(told_of_lease(8000, 0, 0),
-			       "watchdog.lease: 9.0 s (raised: the configured value is too short); "
-			       "Corosync may need 8600 ms"));
+			       "watchdog.lease: 12.0 s (raised: the configured value is too "
+			       "short); Corosync may need 11600 ms"));
 	assert_non_null(strstr(told_of_lease(10000, 10000, 30000),
 			       "watchdog.lease: 39.0 s (raised: the configured value is too "
 			       "short); Corosync may need 38600 ms"));
@@ -606,9 +607,9 @@ static void a_lease_outlasts_a_hang_of_corosync(void **state)
 	(void)state;
 	assert_non_null(strstr(
 		told_of_lease(10000, 10000, 5000),
-		"watchdog.lease: 19.0 s (raised: the configured value is too short); if Corosync "
-		"stalls, lease renewal may be delayed by up to 18000 ms (token 3000 ms + "
-		"quorum.device.timeout 10000 ms + 2000 ms + 3 x state_interval 1000 ms)"));
+		"watchdog.lease: 22.0 s (raised: the configured value is too short); Corosync may "
+		"need 21600 ms to establish quorum (token 3000 ms + consensus 3600 ms + 2 x "
+		"state_interval 1000 ms + token again + quorum.device.timeout 10000 ms)"));
 }
 
 static bool judge_quorum(struct cluster_info *info, uint32_t first, uint32_t second, char text[512])

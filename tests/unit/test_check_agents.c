@@ -139,6 +139,29 @@ static void a_failure_comes_with_the_command_to_try(void **state)
 	assert_null(strstr(said, "to debug"));
 }
 
+static void assert_advice(const char *agent, const char *script, const char *entry,
+			  const char *advice)
+{
+	if (script)
+		write_agent(agent, script);
+	assert_int_equal(check_entry(agent, entry), AGENT_FAILS);
+	assert_says(advice);
+}
+
+static void the_failures_of_hypervisor_agents_name_their_fix(void **state)
+{
+	static const char no_login[] = "echo 'Unable to connect/login to fencing device'; exit 1";
+
+	(void)state;
+	assert_advice("fence_pve", NULL, "", "Enterprise Linux does not package it");
+	assert_advice("fence_virsh", NULL, "", "fence-agents-virsh");
+	assert_advice("fence_virsh", "echo 'You have to enter existing name/UUID'; exit 1", "",
+		      "the domain is defined on that host");
+	assert_advice("fence_vmware_rest", no_login, "", "ssl_insecure=1");
+	assert_advice("fence_vmware_rest", no_login, "options = { ssl_insecure = 1; };",
+		      "to debug");
+}
+
 static void a_slow_agent_is_told_the_delay_that_it_needs(void **state)
 {
 	(void)state;
@@ -186,6 +209,7 @@ int main(void)
 		STORY(an_agent_that_proves_nothing_is_named_with_what_it_does),
 		STORY(options_that_would_mislead_are_errors),
 		STORY(a_failure_comes_with_the_command_to_try),
+		STORY(the_failures_of_hypervisor_agents_name_their_fix),
 		STORY(a_slow_agent_is_told_the_delay_that_it_needs),
 	};
 

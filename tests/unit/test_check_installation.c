@@ -184,6 +184,84 @@ static void a_quorum_device_helps_only_with_a_watchdog(void **state)
 	assert_null(strstr(said, "fail over after"));
 }
 
+static void the_loss_of_the_standby_costs_less_with_an_rtc(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD, BMCS "watchdog = { timeout = 35; lease = 45; };");
+	expect(check_power_loss, CHECK_OK, "If it is the standby, writes resume after 24 s\n");
+	check.has_rtc = false;
+	expect(check_power_loss, CHECK_WARNINGS, "writes resume after 58 s\n");
+}
+
+/* ---- virtual machines ----------------------------------------------------------------------- */
+
+#define GUEST_LIST DEVICE("a", "fence_pve", 1) "," DEVICE("b", "fence_pve", 1)
+#define GUESTS	   "fencing = (" GUEST_LIST ");"
+#define HOST(ip, level)                                                                            \
+	"{ node = \"a\"; agent = \"fence_virsh\"; level = " #level "; options = { ip = \"" ip      \
+	"\"; }; }"
+
+static void check_a(struct check *checked)
+{
+	check_topology(checked, "a");
+}
+
+static void the_death_of_a_host_is_a_warning_unless_something_covers_it(void **state)
+{
+	(void)state;
+	given(TWO_NODE, DRBD, GUESTS "continue_alone_after = 60;");
+	expect(check_power_loss, CHECK_WARNINGS, "only a hypervisor can fence a, b, and it cannot");
+	assert_null(strstr(said, "BMC"));
+	given(QUORUM_DEVICE, DRBD, GUESTS);
+	expect(check_power_loss, CHECK_WARNINGS, "To cover this, add a watchdog\n");
+	given(QUORUM_DEVICE, DRBD, GUESTS "watchdog = { };");
+	expect(check_power_loss, CHECK_OK, "its services fail over after ");
+	given(TWO_NODE, DRBD,
+	      "fencing = (" GUEST_LIST
+	      "," DEVICE("a", "fence_ipmilan", 2) "," DEVICE("b", "fence_apc", 2) ");");
+	expect(check_power_loss, CHECK_WARNINGS, "power loss: only the BMC can fence a, and");
+}
+
+static void an_rtc_is_demanded_with_every_lease_and_of_every_guest(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD, "watchdog = { };");
+	check.has_rtc = false;
+	expect(check_power_loss, CHECK_WARNINGS, "may not notice that its lease has expired");
+	given(TWO_NODE, DRBD, GUESTS);
+	check.has_rtc = false;
+	expect(check_power_loss, CHECK_WARNINGS, "may not notice that it was replaced");
+	given(TWO_NODE, VIP, BMCS);
+	check.has_rtc = false;
+	assert_int_equal(run(check_power_loss), CHECK_OK);
+}
+
+static void the_unsafe_time_after_a_migration_is_a_warning(void **state)
+{
+	(void)state;
+	given(TWO_NODE, DRBD, "fencing = (" HOST("kvm1", 1) ");");
+	expect(check_a, CHECK_WARNINGS, "zcsmgr needs about 2 minutes to notice that");
+	given(TWO_NODE, DRBD, "fencing = (" DEVICE("a", "fence_xvm", 1) ");");
+	expect(check_a, CHECK_WARNINGS, "Migrate with --undefinesource");
+	given(TWO_NODE, DRBD, "fencing = (" HOST("kvm1", 1) "," HOST("kvm2", 2) ");");
+	expect(check_a, CHECK_OK, "a may be migrated between these 2 hosts only");
+	given(TWO_NODE, DRBD, GUESTS);
+	assert_int_equal(run(check_a), CHECK_OK);
+}
+
+static void the_bmc_of_a_host_needs_a_level_of_its_own_and_a_guest_that_stays(void **state)
+{
+	(void)state;
+	given(TWO_NODE, DRBD, "fencing = (" GUEST_LIST "," DEVICE("a", "fence_ipmilan", 2) ");");
+	expect(check_a, CHECK_WARNINGS, "fence_ipmilan powers off the whole host");
+	given(TWO_NODE, DRBD, "fencing = (" GUEST_LIST "," DEVICE("a", "fence_ipmilan", 1) ");");
+	expect(check_a, CHECK_ERRORS, "Give it a higher 'level'");
+	given(TWO_NODE, DRBD,
+	      "fencing = (" HOST("kvm1", 1) "," HOST("kvm2", 2) "," DEVICE("a", "fence_ipmilan",
+									   3) ");");
+	expect(check_a, CHECK_ERRORS, "a may run on several, so it is never used");
+}
+
 /* ---- the gateway ---------------------------------------------------------------------------- */
 
 static void the_gateway_must_be_attached_and_answer(void **state)
@@ -244,6 +322,11 @@ int main(void)
 		cmocka_unit_test(a_token_that_outlasts_the_watchdog_is_objected_to),
 		cmocka_unit_test(pdus_count_only_as_a_level_of_their_own),
 		cmocka_unit_test(a_quorum_device_helps_only_with_a_watchdog),
+		cmocka_unit_test(the_loss_of_the_standby_costs_less_with_an_rtc),
+		cmocka_unit_test(the_death_of_a_host_is_a_warning_unless_something_covers_it),
+		cmocka_unit_test(an_rtc_is_demanded_with_every_lease_and_of_every_guest),
+		cmocka_unit_test(the_unsafe_time_after_a_migration_is_a_warning),
+		cmocka_unit_test(the_bmc_of_a_host_needs_a_level_of_its_own_and_a_guest_that_stays),
 		ON_NETWORK(the_gateway_must_be_attached_and_answer),
 		ON_NETWORK(fencing_by_the_gateway_needs_two_links_and_both_addresses),
 		ON_NETWORK(without_two_node_the_gateway_only_moves_services),

@@ -3,6 +3,9 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -80,6 +83,42 @@ static void the_clocks_of_this_machine_are_read(void **state)
 	assert_in_range(clock_jump_lost_ms(&jump), 59000, 70000);
 }
 
+static uint64_t lost_for_next_daemon_ms(const char *directory)
+{
+	struct clock_jump next = {0};
+
+	clock_jump_recall(&next, directory);
+	return clock_jump_lost_ms(&next);
+}
+
+static void the_next_daemon_notices_a_pause(void **state)
+{
+	char directory[] = "/tmp/zcsmgr-clocks-XXXXXX", path[64];
+	struct clock_jump jump = {0};
+	FILE *file;
+
+	(void)state;
+	assert_non_null(mkdtemp(directory));
+	assert_int_equal(lost_for_next_daemon_ms(directory), 0);
+	clock_jump_lost_ms(&jump);
+	jump.wall.least_ms -= 60000;
+	clock_jump_save(&jump, directory);
+	assert_in_range(lost_for_next_daemon_ms(directory), 59000, 70000);
+
+	assert_true(clock_jump_lost_ms(&jump));
+	clock_jump_save(&jump, directory);
+	assert_int_equal(lost_for_next_daemon_ms(directory), 0);
+
+	snprintf(path, sizeof(path), "%s/clocks", directory);
+	file = fopen(path, "we");
+	assert_non_null(file);
+	fputs("12 garbage\n", file);
+	fclose(file);
+	assert_int_equal(lost_for_next_daemon_ms(directory), 0);
+	assert_int_equal(unlink(path), 0);
+	assert_int_equal(rmdir(directory), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -89,6 +128,7 @@ int main(void)
 		cmocka_unit_test(short_pauses_add_up),
 		cmocka_unit_test(a_clock_that_was_set_back_hides_no_pause),
 		cmocka_unit_test(the_clocks_of_this_machine_are_read),
+		cmocka_unit_test(the_next_daemon_notices_a_pause),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -167,6 +167,44 @@ static void a_host_that_hangs_is_told_as_such(void **state)
 	json_decref(answer);
 }
 
+static void a_failed_evaluation_says_so_and_keeps_the_known_problems(void **state)
+{
+	json_t *answer;
+
+	(void)state;
+	begin_to_compare();
+	hear(2, "{\"tell\":{\"facts\":{\"user.zimbra\":\"997:998\"}}}");
+	end_look(own_host, OUTCOME_OK, "");
+	json_decref(next_line());
+	played.comparison_fails = true;
+	send_request(json_pack("{s:s}", "verb", "compare"));
+	assert_true(loop_until(daemon_->context.loop, looks, NULL, WAIT_MS));
+	end_look(own_host, OUTCOME_OK, "");
+	answer = next_line();
+	find(answer, "nodes", "not compared: no program");
+	json_decref(answer);
+	assert_true(attention_has("the nodes differ in ids of user zimbra"));
+}
+
+static void a_round_that_ends_during_an_evaluation_is_evaluated_next(void **state)
+{
+	(void)state;
+	begin_to_compare();
+	for (unsigned round = 0; round < 2; round++) {
+		json_auto_t *differing =
+			json_pack("{s:{s:s}}", "facts", "user.zimbra", round ? "1:1" : "998:998");
+		json_auto_t *own = json_loads(own_host, 0, NULL);
+
+		comparison_receive_request(&daemon_->comparison, true);
+		comparison_receive_result(&daemon_->comparison, 2, differing);
+		comparison_receive_result(&daemon_->comparison, 1, own);
+	}
+	assert_true(daemon_->comparison.is_complete);
+	json_decref(next_line());
+	pass(100);
+	assert_true(attention_has("the nodes differ in ids of user zimbra"));
+}
+
 static void what_was_told_in_part_is_no_answer(void **state)
 {
 	json_t *answer;
@@ -192,7 +230,7 @@ static void one_look_serves_all_who_ask(void **state)
 	assert_int_equal(played.call_count, looks_before);
 	end_look(own_host, OUTCOME_OK, "");
 	json_decref(next_line());
-	assert_false(daemon_->comparison.under_way);
+	assert_null(daemon_->comparison.collecting.hosts);
 }
 
 static uint64_t next_in_minutes(void)
@@ -272,7 +310,7 @@ static void a_look_during_a_start_leaves_nothing_in_the_status(void **state)
 	hear(2, "{\"tell\":{\"facts\":{\"user.zimbra\":\"997:998\"}}}");
 	end_look(own_host, OUTCOME_OK, "");
 	pass(100);
-	assert_false(daemon_->comparison.under_way);
+	assert_null(daemon_->comparison.collecting.hosts);
 	assert_false(attention_has("failover may fail"));
 	assert_int_equal(next_in_minutes(), 5);
 }
@@ -321,6 +359,8 @@ int main(void)
 		TEST(who_cannot_be_asked_is_named),
 		TEST(a_witness_needs_no_daemon),
 		TEST(a_host_that_hangs_is_told_as_such),
+		TEST(a_failed_evaluation_says_so_and_keeps_the_known_problems),
+		TEST(a_round_that_ends_during_an_evaluation_is_evaluated_next),
 		TEST(what_was_told_in_part_is_no_answer),
 		TEST(one_look_serves_all_who_ask),
 		TEST(it_looks_after_a_join_and_then_once_a_day),

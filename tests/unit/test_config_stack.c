@@ -358,10 +358,6 @@ static void a_node_has_several_agents_but_none_twice(void **state)
 	assert_int_equal(config->fencing_count, 3);
 	assert_int_equal(config->fencing[0].level, 3);
 	assert_int_equal(config->fencing[1].level, 1);
-	assert_int_equal(config_next_level(config, "astapor", 0), 1);
-	assert_int_equal(config_next_level(config, "astapor", 1), 3);
-	assert_int_equal(config_next_level(config, "astapor", 3), 0);
-	assert_int_equal(config_next_level(config, "braavos", 1), 0);
 }
 
 static void a_reboot_goes_with_nothing_that_keeps_the_node_off(void **state)

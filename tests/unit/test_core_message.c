@@ -50,6 +50,9 @@ static void fill_state(struct message *message)
 		service->state.unmet = i % (CORE_NEEDS_UNKNOWN + 1);
 		service->state.restart = i % (RESTART_FAILED + 1);
 		service->state.restart_request = 0xfedcba9876543210 + i;
+		service->state.stamps = (struct stamps){.own = 0x923456789abcdef0 + i,
+							.peer = 0xedcba98765432100 + i,
+							.rollback = i % (ROLLBACK_RESYNC + 1)};
 		service->state.pledge = (struct pledge){
 			.given = i & 1, .bound = i & 2, .noted = i & 4, .forgotten = !(i & 4)};
 		service->target = (struct core_intent){.sequence = 9, .value = 2};
@@ -64,6 +67,7 @@ static void fill_state(struct message *message)
 	message->state.lease_ms = 12000;
 	message->state.gateway = CARRIER_LOST;
 	message->state.alone_after_ms = 60000;
+	message->state.replica_lease_ms = 11000;
 	message->heard_count = CORE_NODES;
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		message->heard[i].nodeid = i + 1;
@@ -108,6 +112,10 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 		assert_int_equal(got->state.unmet, sent.services[i].state.unmet);
 		assert_int_equal(got->state.restart, sent.services[i].state.restart);
 		assert_true(got->state.restart_request == 0xfedcba9876543210 + i);
+		assert_true(got->state.stamps.told);
+		assert_true(got->state.stamps.own == 0x923456789abcdef0 + i);
+		assert_true(got->state.stamps.peer == 0xedcba98765432100 + i);
+		assert_int_equal(got->state.stamps.rollback, i % (ROLLBACK_RESYNC + 1));
 		assert_int_equal(got->state.last_holder, 0xfedcba98 + i);
 		assert_memory_equal(&got->state.pledge, &sent.services[i].state.pledge,
 				    sizeof(struct pledge));
@@ -118,6 +126,7 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 	assert_int_equal(received.heard[15].sequence, 115);
 	assert_int_equal(received.state.gateway, CARRIER_LOST);
 	assert_int_equal(received.state.alone_after_ms, 60000);
+	assert_int_equal(received.state.replica_lease_ms, 11000);
 }
 
 /* Version 5 has a power-off time for each node, and lacks the gateway, continue_alone_after and
@@ -139,6 +148,7 @@ static void version_5_keeps_its_layout(void **state)
 	assert_int_equal(received.service_count, CONFIG_SERVICES);
 	assert_int_equal(received.state.gateway, CARRIER_UNKNOWN);
 	assert_int_equal(received.state.alone_after_ms, 0);
+	assert_int_equal(received.state.replica_lease_ms, 0);
 }
 
 /* A daemon of version 5 would drop the whole message, and take its sender for hung. */

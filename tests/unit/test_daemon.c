@@ -228,7 +228,7 @@ static void a_driver_that_is_watched_always_is_watched_from_the_beginning_to_the
 	wait_for("probe zimbra/filesystem");
 	assert_true(played.watched[0][0]);
 	assert_false(played.watched[0][1]);
-	assert_string_equal(driver_run_directory, folder);
+	assert_string_equal(played.run_directory, folder);
 	assert_string_equal(daemon_->facts.of[0][0].text, "optzimbra is not configured");
 	played.callbacks->storage(played.data, 0, 0, &storage);
 	assert_string_equal(daemon_->facts.of[0][0].text, "");

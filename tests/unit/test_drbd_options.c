@@ -116,6 +116,14 @@ static void test_a_connection_has_its_own_net_options(void **state)
 	expect(dump_9, "options", "auto-promote", "no", NULL);
 }
 
+static void test_a_hosts_options_inherit_those_of_the_resource(void **state)
+{
+	(void)state;
+	expect("resource r0 {\n on astapor {\n  options {\n   cpu-mask 1;\n  }\n }\n on braavos "
+	       "{\n }\n options {\n  auto-promote no;\n }\n}\n",
+	       "options", "auto-promote", "no", "no");
+}
+
 static void test_what_is_not_set_is_as_by_default(void **state)
 {
 	(void)state;
@@ -170,6 +178,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_host_has_its_own_disk_options),
 		cmocka_unit_test(test_a_connection_has_its_own_net_options),
+		cmocka_unit_test(test_a_hosts_options_inherit_those_of_the_resource),
 		cmocka_unit_test(test_what_is_not_set_is_as_by_default),
 		cmocka_unit_test(test_a_place_without_the_section_counts),
 		cmocka_unit_test(test_an_option_without_a_value_is_yes),

@@ -3,7 +3,8 @@
  * The executor with real processes, cgroups and a real kernel hang: a FUSE server that takes a
  * request and never answers, so that not even SIGKILL ends who asked. Needs root and cgroup 2.
  *
- * The drivers are the test's: driver_find() below takes the place of the product's.
+ * The drivers are the test's: driver_find() below takes the place of the product's, and this
+ * program is both helper programs.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -30,30 +31,27 @@
 #include <dirent.h>
 #include <qb/qblog.h>
 
+#include "call.h"
 #include "cgroup_tree.h"
 #include "clocks.h"
 #include "executor_internal.h"
 #include "loop.h"
 #include "proc.h"
 #include "process.h"
+#include "resource_helper.h"
 #include "skip.h"
-#include "unshared.h"
 
 /* For what surely comes, and for what is to succeed, however busy the machine is. */
 enum { PATIENCE_MS = 60000 };
 
 /* ---- the drivers ---------------------------------------------------------------------------- */
 
-static struct resource_driver driver;
+#define SHARED_VARIABLE "TEST_EXECUTOR_SHARED" /* the path of a file with struct shared */
 
-const struct resource_driver *driver_find(enum resource_type type)
-{
-	(void)type;
-	return &driver;
-}
-
-/* What children leave for the test to see. */
+/* What the test gives its children, and what they leave for it to see. */
 static struct shared {
+	struct resource_driver driver;
+	char fuse_directory[32];
 	volatile pid_t child, other, payload;
 	volatile pid_t carried_out_by[4];
 	volatile int starts;
@@ -63,6 +61,13 @@ static struct shared {
 } * shared;
 
 static char fuse_directory[] = "/tmp/test_executor.XXXXXX";
+static struct helpers helpers;
+
+const struct resource_driver *driver_find(enum resource_type type)
+{
+	(void)type;
+	return &shared->driver;
+}
 
 static void say(struct driver_context *context, const char *text)
 {
@@ -140,7 +145,7 @@ static void ask_fuse(void)
 {
 	struct stat status;
 
-	stat(fuse_directory, &status);
+	stat(shared->fuse_directory, &status);
 }
 
 static enum outcome hang_with_other(struct driver_context *context)
@@ -336,8 +341,8 @@ static int run(const struct service_config *of, enum operation operation, uint32
 	static uint64_t id;
 
 	return executor_run(executor, &caller, ++id,
-			    &(struct executor_order){.operation = operation, .peer_fenced = true},
-			    of, 0, timeout_ms);
+			    &(struct task_order){.operation = operation, .peer_fenced = true}, of,
+			    0, timeout_ms);
 }
 
 /* Whether an operation of the service is running. */
@@ -439,7 +444,7 @@ static bool three_done(void)
 
 static bool all_done(void)
 {
-	return heard.done_count >= CHILDREN;
+	return heard.done_count > CHILDREN;
 }
 
 static bool child_runs(void)
@@ -489,7 +494,7 @@ static bool other_is_dead(void)
 
 static void start(enum outcome (*with)(struct driver_context *), uint32_t timeout_ms)
 {
-	driver.start = with;
+	shared->driver.start = with;
 	assert_int_equal(run(&service, OPERATION_START, timeout_ms), 0);
 }
 
@@ -574,9 +579,9 @@ static void an_operation_that_succeeds_tells_its_words(void **state)
 static void each_operation_calls_its_function(void **state)
 {
 	(void)state;
-	driver.probe = find_up;
-	driver.stop = report_failure;
-	driver.detect = NULL; /* nobody else is possible */
+	shared->driver.probe = find_up;
+	shared->driver.stop = report_failure;
+	shared->driver.detect = NULL; /* nobody else is possible */
 	assert_int_equal(run(&service, OPERATION_PROBE, PATIENCE_MS), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(run(&service, OPERATION_STOP, PATIENCE_MS), 0);
@@ -687,7 +692,7 @@ static void a_start_of_zimbra_extends_its_deadline_up_to_a_limit(void **state)
 	zimbra = service;
 	zimbra.resources[0].type = RESOURCE_ZIMBRA;
 	zimbra.resources[0].start_timeout_ms = 200;
-	driver.start = driver.stop = extend_and_hang;
+	shared->driver.start = shared->driver.stop = extend_and_hang;
 	assert_int_equal(run(&zimbra, OPERATION_START, 200), 0);
 	assert_true(comes_without_loop(child_runs, PATIENCE_MS));
 	comes_without_loop(never, 250);
@@ -755,7 +760,7 @@ static void a_cancelled_operation_ends_as_a_timeout(void **state)
 	for (uint64_t id = 1; id < 1000; id++)
 		executor_cancel(executor, &another, id);
 	assert_false(comes(one_done, 50));
-	driver.start = succeed;
+	shared->driver.start = succeed;
 	for (uint64_t id = 1; id < 1000; id++)
 		executor_cancel(executor, &caller, id);
 	assert_int_equal(heard.done_count, 0); /* never from within */
@@ -977,20 +982,14 @@ static void signals_to_the_daemon_harm_no_birth(void **state)
 	signal(SIGHUP, SIG_DFL);
 }
 
-static void run_nothing(int fd, void *data)
-{
-	(void)fd;
-	(void)data;
-}
-
 static void a_child_that_cannot_be_set_up_says_why(void **state)
 {
-	const struct process_task task = {"test", "/no/such/cgroup", run_nothing, NULL};
+	const struct task task = {.kind = TASK_OPERATION, .cgroup = "/no/such/cgroup"};
 	struct process process;
 	char text[128];
 
 	(void)state;
-	assert_int_equal(process_start(&process, &task), 0);
+	assert_int_equal(helpers_start(&helpers, &process, &task, "test"), 0);
 	process_go(&process);
 	while (!process_gone(&process))
 		usleep(1000);
@@ -1015,18 +1014,23 @@ static void a_hundred_operations_leave_nothing_behind(void **state)
 	assert_int_equal(open_fds(), before);
 }
 
-static void many_at_once_are_bounded(void **state)
+static void many_at_once_are_bounded_but_a_fence_agent_still_runs(void **state)
 {
+	static struct config config;
+	const struct task power_off = {
+		.kind = TASK_POWER_OFF, .config = &config, .target = "braavos"};
 	int started = 0;
 
 	(void)state;
-	driver.start = hang;
+	shared->driver.start = hang;
 	while (run(&service, OPERATION_START, 500) == 0)
 		started++;
 	assert_int_equal(errno, EAGAIN);
 	assert_int_equal(started, CHILDREN);
+	assert_int_equal(executor_call(executor, &caller, 0, "fencing", &power_off, PATIENCE_MS),
+			 0);
 	assert_true(comes(all_done, PATIENCE_MS));
-	assert_true(is_idle());
+	assert_true(comes(is_idle, PATIENCE_MS));
 }
 
 static bool has_ended(void)
@@ -1036,11 +1040,11 @@ static bool has_ended(void)
 
 static void an_examination_tells_all_its_lines_before_its_end(void **state)
 {
-	const struct executor_order order = {
+	const struct task_order order = {
 		.operation = OPERATION_EXAMINE, .number = 1767232800, .directory = "/var/lib/x"};
 
 	(void)state;
-	driver.examine = find_lines;
+	shared->driver.examine = find_lines;
 	assert_int_equal(executor_run(executor, &caller, 7, &order, &service, 0, 5000), 0);
 	assert_true(comes(has_ended, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_OK);
@@ -1048,34 +1052,32 @@ static void an_examination_tells_all_its_lines_before_its_end(void **state)
 	assert_string_equal(heard.line, "1767232800 in /var/lib/x");
 }
 
-static void tell_and_hang(int fd, void *data)
+static void report_and_hang(struct driver_context *context)
 {
-	struct process_record record = {.kind = PROCESS_LINE};
-
-	snprintf(record.text, sizeof(record.text), "%s", (const char *)data);
-	process_send(fd, &record);
-	start_other(sleep_for_ever);
-	sleep_for_ever();
+	context->tell_line(context, "as far as it came");
+	hang_with_other(context);
 }
 
 static void a_call_belongs_to_no_service_and_ends_with_all_that_it_started(void **state)
 {
-	char text[] = "as far as it came";
+	const struct task task = {.kind = TASK_LEFTOVER_MONITOR, .service = &service};
 
 	(void)state;
-	assert_int_equal(executor_call(executor, &caller, 9, "a look", tell_and_hang, text, 500),
-			 0);
+	shared->driver.watch_leftover = report_and_hang;
+	assert_int_equal(executor_call(executor, &caller, 9, "a look", &task, 0), 0);
+	assert_true(comes(child_and_other_run, PATIENCE_MS));
+	executor_cancel(executor, &caller, 9);
 	assert_false(is_busy(0));
 	assert_true(comes(has_ended, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_TIMEOUT);
-	assert_string_equal(heard.line, text);
+	assert_string_equal(heard.line, "as far as it came");
 	assert_true(shared->other != 0);
 	assert_true(comes(other_is_dead, 1000));
 }
 
 static void a_resource_that_is_not_there_is_refused(void **state)
 {
-	const struct executor_order order = {.operation = OPERATION_START, .resource = 1};
+	const struct task_order order = {.operation = OPERATION_START, .resource = 1};
 
 	(void)state;
 	assert_int_equal(executor_run(executor, &caller, 1, &order, &service, 0, 1000), -1);
@@ -1088,7 +1090,7 @@ static void a_resource_that_is_not_there_is_refused(void **state)
 static void a_watch_tells_verdicts_and_storage(void **state)
 {
 	(void)state;
-	driver.watch = watch_well;
+	shared->driver.watch = watch_well;
 	assert_int_equal(executor_watch(executor, &service, 0, 0), 0);
 	assert_int_equal(executor_watch(executor, &service, 0, 0), 0); /* the same one */
 	assert_true(comes(verdict_heard, PATIENCE_MS));
@@ -1114,7 +1116,7 @@ static bool storage_lost(void)
 static void storage_facts_end_with_their_watch(void **state)
 {
 	(void)state;
-	driver.watch = watch_well;
+	shared->driver.watch = watch_well;
 	executor_watch(executor, &service, 0, 0);
 	assert_true(comes(verdict_heard, PATIENCE_MS));
 	kill(shared->child, SIGKILL);
@@ -1133,7 +1135,7 @@ static bool three_starts(void)
 static void a_watch_that_ends_is_started_again_after_growing_pauses(void **state)
 {
 	(void)state;
-	driver.watch = watch_and_end;
+	shared->driver.watch = watch_and_end;
 	executor_watch(executor, &service, 0, 0);
 	assert_true(comes(three_starts, PATIENCE_MS));
 	assert_in_range(shared->started_ms[1] - shared->started_ms[0], 999, 1998);
@@ -1151,7 +1153,7 @@ static void a_silent_watch_is_a_timeout_and_replaced(void **state)
 	pid_t first;
 
 	(void)state;
-	driver.watch = watch_silently;
+	shared->driver.watch = watch_silently;
 	executor_watch(executor, &service, 0, 0);
 	assert_true(comes(child_runs, PATIENCE_MS));
 	first = shared->child;
@@ -1171,7 +1173,7 @@ static bool all_is_well(void)
 static void a_watch_that_was_started_again_has_time_to_speak(void **state)
 {
 	(void)state;
-	driver.watch = watch_late;
+	shared->driver.watch = watch_late;
 	executor_watch(executor, &service, 0, 0);
 	assert_true(comes(all_is_well, 20000));
 	assert_int_equal(shared->starts, 2);
@@ -1186,7 +1188,7 @@ static void watch_and_go_on(struct driver_context *context)
 
 static void watch_all(void)
 {
-	driver.watch = watch_and_go_on;
+	shared->driver.watch = watch_and_go_on;
 	service.resource_count = WATCHES;
 	for (int i = 0; i < WATCHES; i++) {
 		service.resources[i].monitor_timeout_ms = 1000;
@@ -1244,7 +1246,7 @@ static bool failure_heard(void)
 
 static void begin_repeating_watch(void)
 {
-	driver.watch = watch_until_failure;
+	shared->driver.watch = watch_until_failure;
 	service.resources[0].monitor_timeout_ms = PATIENCE_MS; /* its own timer stays out of it */
 	executor_watch(executor, &service, 0, 0);
 	repeats_awaited = 20;
@@ -1290,12 +1292,9 @@ static void a_failure_comes_at_once_and_no_earlier_ok_follows_it(void **state)
 	assert_int_equal(heard.verdict_count, 2);
 }
 
-static void repeat_until_refused(int fd, void *data)
+static void repeat_until_refused(struct driver_context *context)
 {
-	const struct process_record record = {.kind = PROCESS_VERDICT, .value = VERDICT_OK};
-
-	(void)data;
-	for (; process_send(fd, &record) == 0; shared->number++)
+	for (; context->tell_verdict(context, VERDICT_OK) == 0; shared->number++)
 		usleep(1000);
 	shared->starts = 2;
 }
@@ -1303,11 +1302,13 @@ static void repeat_until_refused(int fd, void *data)
 /* Or the watches of a daemon that has crashed would run for ever. */
 static void a_child_that_only_repeats_notices_that_the_daemon_is_gone(void **state)
 {
-	const struct process_task task = {"test", "", repeat_until_refused, NULL};
+	const struct task task = {
+		.kind = TASK_MONITOR, .service = &service, .cgroup = "", .payload_cgroup = ""};
 	struct process process;
 
 	(void)state;
-	assert_int_equal(process_start_quiet(&process, &task), 0);
+	shared->driver.watch = repeat_until_refused;
+	assert_int_equal(helpers_start(&helpers, &process, &task, "test"), 0);
 	process_go(&process);
 	repeats_awaited = 2;
 	assert_true(comes_without_loop(has_repeated, PATIENCE_MS));
@@ -1324,7 +1325,7 @@ static void a_changed_configuration_makes_a_new_watch(void **state)
 
 	(void)state;
 	changed = service;
-	driver.watch = watch_silently;
+	shared->driver.watch = watch_silently;
 	executor_watch(executor, &service, 0, 0);
 	assert_true(comes(child_runs, PATIENCE_MS));
 	changed.resources[0].monitor_timeout_ms++;
@@ -1346,7 +1347,7 @@ static bool number_rests(void)
 static void a_noisy_watch_waits_for_the_reader(void **state)
 {
 	(void)state;
-	driver.watch = watch_noisily;
+	shared->driver.watch = watch_noisily;
 	executor_watch(executor, &service, 0, 0);
 	/* Nobody reads: what fits into the socket is all that is ever held. */
 	assert_true(comes_without_loop(number_rests, PATIENCE_MS));
@@ -1359,7 +1360,7 @@ static void a_noisy_watch_waits_for_the_reader(void **state)
 static void closing_kills_all_children(void **state)
 {
 	(void)state;
-	driver.watch = watch_silently;
+	shared->driver.watch = watch_silently;
 	executor_watch(executor, &service, 0, 0);
 	assert_true(comes(child_runs, PATIENCE_MS));
 	shared->other = shared->child;
@@ -1376,6 +1377,14 @@ static void closing_kills_all_children(void **state)
 
 /* ---- fencing -------------------------------------------------------------------------------- */
 
+static int fence(uint64_t id, const struct config *config, enum task_kind kind, uint64_t until_ms)
+{
+	const struct task task = {
+		.kind = kind, .config = config, .target = "braavos", .until_ms = until_ms};
+
+	return executor_call(executor, &caller, id, "fencing", &task, PATIENCE_MS);
+}
+
 static void a_fence_agent_runs_in_a_child(void **state)
 {
 	static struct config config = {
@@ -1385,7 +1394,7 @@ static void a_fence_agent_runs_in_a_child(void **state)
 
 	(void)state;
 	strcpy(config.fencing[0].agent, "true"); /* says on to every question */
-	assert_int_equal(executor_fence(executor, &caller, 7, &config, "braavos", true, 0), 0);
+	assert_int_equal(fence(7, &config, TASK_POWER_ON, 0), 0);
 	assert_false(is_busy(0));
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_OK);
@@ -1393,14 +1402,14 @@ static void a_fence_agent_runs_in_a_child(void **state)
 
 	heard.done_count = 0;
 	strcpy(config.fencing[0].agent, "/no/such/agent");
-	assert_int_equal(executor_fence(executor, &caller, 8, &config, "braavos", false, 0), 0);
+	assert_int_equal(fence(8, &config, TASK_POWER_OFF, 0), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
 	assert_non_null(strstr(heard.text, "/no/such/agent"));
 
 	/* The child itself knows that it is too late. */
 	heard.done_count = 0;
-	assert_int_equal(executor_fence(executor, &caller, 9, &config, "braavos", false, 1), 0);
+	assert_int_equal(fence(9, &config, TASK_POWER_OFF, 1), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_FAILED);
 	assert_non_null(strstr(heard.text, "was aborted"));
@@ -1424,7 +1433,7 @@ static void a_fence_agent_goes_before_the_services(void **state)
 	fchmod(fd, 0700);
 	close(fd);
 	strcpy(config.fencing[0].agent, path);
-	assert_int_equal(executor_fence(executor, &caller, 7, &config, "braavos", false, 0), 0);
+	assert_int_equal(fence(7, &config, TASK_POWER_OFF, 0), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
 	unlink(path);
 	assert_non_null(strstr(heard.text, "nice -10"));
@@ -1438,7 +1447,6 @@ static void a_node_is_proved_off_in_a_child(void **state)
 			    {.node = "braavos", .level = 2, .timeout_ms = PATIENCE_MS}},
 	};
 	char path[] = "/tmp/test_executor.agent.XXXXXX";
-	char *name = unshared_new(CONFIG_NAME_SIZE); /* as the daemon's own memory */
 	int fd = mkstemp(path);
 
 	(void)state;
@@ -1447,10 +1455,8 @@ static void a_node_is_proved_off_in_a_child(void **state)
 	close(fd);
 	strcpy(config.fencing[0].agent, "/no/such/agent");
 	strcpy(config.fencing[1].agent, path);
-	strcpy(name, "braavos");
-	assert_int_equal(executor_fence(executor, &caller, 7, &config, name, false, 0), 0);
+	assert_int_equal(fence(7, &config, TASK_POWER_OFF, 0), 0);
 	assert_true(comes(one_done, PATIENCE_MS));
-	unshared_free(name, CONFIG_NAME_SIZE);
 	unlink(path);
 	if (heard.outcome[0] != OUTCOME_OK)
 		fail_msg("%s", heard.text);
@@ -1495,12 +1501,12 @@ static void a_node_is_switched_on_again_though_the_daemon_dies(void **state)
 	executor = NULL;
 	earlier = fork();
 	if (earlier == 0) {
-		executor = executor_open(loop, "astapor", &callbacks, &heard);
-		executor_fence(executor, &caller, 1, &config, "braavos", true, 0);
+		executor = executor_open(loop, "astapor", "/run", &helpers, &callbacks, &heard);
+		fence(1, &config, TASK_POWER_ON, 0);
 		_exit(0);
 	}
 	waitpid(earlier, NULL, 0);
-	executor = executor_open(loop, "astapor", &callbacks, &heard);
+	executor = executor_open(loop, "astapor", "/run", &helpers, &callbacks, &heard);
 	assert_false(is_switched_on()); /* its child still waits */
 	assert_true(comes(is_switched_on, PATIENCE_MS));
 	unlink(config.fencing[0].agent);
@@ -1543,7 +1549,7 @@ static void an_earlier_daemons_children_are_swept_and_its_payload_is_not(void **
 	executor = NULL;
 	earlier = fork();
 	if (earlier == 0) {
-		executor = executor_open(loop, "astapor", &callbacks, &heard);
+		executor = executor_open(loop, "astapor", "/run", &helpers, &callbacks, &heard);
 		start(start_payload, PATIENCE_MS);
 		comes(one_done, PATIENCE_MS);
 		start(hang_with_other, PATIENCE_MS);
@@ -1556,7 +1562,7 @@ static void an_earlier_daemons_children_are_swept_and_its_payload_is_not(void **
 	waitpid(earlier, NULL, 0);
 	assert_true(lives(shared->child)); /* nobody killed it yet */
 
-	executor = executor_open(loop, "astapor", &callbacks, &heard);
+	executor = executor_open(loop, "astapor", "/run", &helpers, &callbacks, &heard);
 	assert_false(executor_sweep(executor, &service)); /* it was alive a moment ago */
 	assert_true(comes(swept, PATIENCE_MS));
 	assert_false(lives(shared->child));
@@ -1597,7 +1603,7 @@ static int open_all(void **state)
 	(void)state;
 	memset(shared, 0, sizeof(*shared));
 	memset(&heard, 0, sizeof(heard));
-	memset(&driver, 0, sizeof(driver));
+	strcpy(shared->fuse_directory, fuse_directory);
 	memset(&service, 0, sizeof(service));
 	to_follow = 0;
 	following_ms = PATIENCE_MS;
@@ -1608,7 +1614,8 @@ static int open_all(void **state)
 	service.resource_count = 1;
 	service.resources[0].monitor_timeout_ms = 1000;
 	loop = qb_loop_create();
-	executor = loop ? executor_open(loop, "astapor", &callbacks, &heard) : NULL;
+	executor =
+		loop ? executor_open(loop, "astapor", "/run", &helpers, &callbacks, &heard) : NULL;
 	return executor ? 0 : -1;
 }
 
@@ -1704,7 +1711,7 @@ static int run_with_cgroups(void)
 		STORY(signals_to_the_daemon_harm_no_birth),
 		STORY(a_child_that_cannot_be_set_up_says_why),
 		STORY(a_hundred_operations_leave_nothing_behind),
-		STORY(many_at_once_are_bounded),
+		STORY(many_at_once_are_bounded_but_a_fence_agent_still_runs),
 		STORY(an_examination_tells_all_its_lines_before_its_end),
 		STORY(a_call_belongs_to_no_service_and_ends_with_all_that_it_started),
 		STORY(a_resource_that_is_not_there_is_refused),
@@ -1777,12 +1784,40 @@ static int run_hidden_from_cgroups(void)
 	return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }
 
-int main(void)
+static void map_shared(void)
 {
-	int failed;
+	int fd = open(getenv(SHARED_VARIABLE), O_RDWR | O_CLOEXEC);
 
-	shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
-		      0);
+	shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	close(fd);
+}
+
+static _Noreturn void be_helper(void)
+{
+	struct task task;
+
+	map_shared();
+	task_receive(&task);
+	if (task_is_for_resource(&task))
+		resource_serve(&task);
+	else
+		call_serve(&task);
+	_exit(0);
+}
+
+int main(int argc, char **argv)
+{
+	char path[64];
+	int failed, file;
+
+	if (argc > 1 && strcmp(argv[1], TASK_ARGUMENT) == 0)
+		be_helper();
+	helpers.resource = helpers.call = open("/proc/self/exe", O_RDONLY | O_CLOEXEC);
+	file = memfd_create("shared", MFD_CLOEXEC);
+	snprintf(path, sizeof(path), "/proc/%d/fd/%d", getpid(), file);
+	if (ftruncate(file, sizeof(*shared)) != 0 || setenv(SHARED_VARIABLE, path, 1) != 0)
+		return 1;
+	map_shared();
 	if (shared == MAP_FAILED || unshare(CLONE_NEWNS) != 0 ||
 	    mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 || !mkdtemp(fuse_directory)) {
 		fprintf(stderr, "%s; this test needs root\n", strerror(errno));

@@ -21,6 +21,7 @@ enum { TIMEOUT_MS = 60000 }; /* a busy machine may need some seconds for a scrip
 
 static char directory[64];
 static struct config config;
+static struct agent_memory memory;
 static char text[512];
 static uint64_t began_ms;
 
@@ -110,12 +111,12 @@ static void add_bmc_before_supplies(void)
 
 static bool switch_off(void)
 {
-	return levels_fence(&config, "braavos", false, 0, text, sizeof(text));
+	return levels_off(&config, "braavos", &memory, 0, text, sizeof(text));
 }
 
 static bool switch_on(void)
 {
-	return levels_fence(&config, "braavos", true, 0, text, sizeof(text));
+	return levels_on(&config, "braavos", &memory, text, sizeof(text)) == LEVELS_ON;
 }
 
 static void assert_told(const char *what)
@@ -235,7 +236,7 @@ static void an_outlet_that_stays_on_does_not_contradict_a_known_bmc(void **state
 	add_agent("fence_ipmilan", 2);
 	write_file("left", ".fails", "off\n");
 	assert_true(switch_off());
-	assert_int_equal(levels_ask(&config, "braavos", text, sizeof(text)), LEVELS_OFF);
+	assert_int_equal(levels_ask(&config, "braavos", &memory, text, sizeof(text)), LEVELS_OFF);
 }
 
 static void supplies_do_not_wait_for_a_silent_bmc(void **state)
@@ -319,7 +320,7 @@ static void the_deadline_holds_for_every_agent_and_level(void **state)
 	silence("left", ".off");
 	silence("right", ".off");
 	assert_false(
-		levels_fence(&config, "braavos", false, monotonic_ms() + 4000, text, sizeof(text)));
+		levels_off(&config, "braavos", &memory, monotonic_ms() + 4000, text, sizeof(text)));
 	assert_no_timeout_was_awaited();
 	assert_string_equal(calls_of("bmc"), "status");
 	assert_told("left off for braavos was aborted");
@@ -333,7 +334,7 @@ static void the_deadline_holds_while_no_level_answers(void **state)
 	silence("bmc", ".status");
 	silence("left", ".status");
 	assert_false(
-		levels_fence(&config, "braavos", false, monotonic_ms() + 2000, text, sizeof(text)));
+		levels_off(&config, "braavos", &memory, monotonic_ms() + 2000, text, sizeof(text)));
 	assert_no_timeout_was_awaited();
 	assert_null(strstr(read_file("log"), "off"));
 	assert_told("left for braavos: no answer");
@@ -435,7 +436,7 @@ static void an_agent_that_can_prove_off_is_not_told_to_reboot(void **state)
 		   "<action name=\"status\" /></actions>");
 	assert_true(switch_off());
 	assert_told("braavos is off");
-	assert_int_equal(levels_ask(&config, "braavos", text, sizeof(text)), LEVELS_OFF);
+	assert_int_equal(levels_ask(&config, "braavos", &memory, text, sizeof(text)), LEVELS_OFF);
 	assert_true(switch_on());
 	assert_string_equal(read_file("log"), "bmc off\nbmc status\nbmc status\nbmc off\n"
 					      "bmc status\nbmc on\n");
@@ -461,7 +462,7 @@ static void a_known_fabric_agent_is_not_even_called(void **state)
 
 static enum levels_state ask(void)
 {
-	return levels_ask(&config, "braavos", text, sizeof(text));
+	return levels_ask(&config, "braavos", &memory, text, sizeof(text));
 }
 
 static void off_is_what_all_agents_of_one_level_say(void **state)
@@ -598,6 +599,199 @@ static void who_proves_nothing_is_not_asked(void **state)
 	assert_int_equal(ask(), LEVELS_OFF);
 }
 
+/* ---- agents that were wrong before ----------------------------------------------------------- */
+
+static void a_contradiction_outlasts_the_answer_of_the_bmc(void **state)
+{
+	(void)state;
+	add_agent("fence_ipmilan", 1);
+	add_agent("left", 2);
+	write_file("left", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_ON);
+	write_file("fence_ipmilan", ".fails", "status\n");
+	assert_int_equal(ask(), LEVELS_UNKNOWN);
+	assert_told(
+		"left is not trusted, because it reported braavos off while the node was running");
+	write_file("left", ".power", "on\n");
+	assert_false(switch_off());
+	assert_string_equal(read_file("left.power"), "on\n");
+}
+
+static void a_contradicted_power_off_is_remembered(void **state)
+{
+	(void)state;
+	add_agent("bmc", 1);
+	add_agent("left", 2);
+	write_file("bmc", ".fails", "off\n");
+	assert_false(switch_off());
+	write_file("bmc", ".fails", "status\n");
+	assert_int_equal(ask(), LEVELS_UNKNOWN);
+	assert_false(switch_off());
+}
+
+static void a_mistaken_agent_proves_nothing_until_it_reports_on(void **state)
+{
+	(void)state;
+	add_agent("bmc", 1);
+	write_file("bmc", ".power", "off\n");
+	memory.marked[MARK_MISTAKEN] = 1;
+	assert_int_equal(ask(), LEVELS_UNKNOWN);
+	assert_false(switch_off());
+	assert_told("bmc is not trusted");
+	assert_string_equal(calls_of("bmc"), "status status");
+	write_file("bmc", ".power", "on\n");
+	assert_true(switch_off());
+	assert_int_equal(ask(), LEVELS_OFF);
+}
+
+/* ---- guests --------------------------------------------------------------------------------- */
+
+static enum levels_state power_on(void)
+{
+	return levels_on(&config, "braavos", &memory, text, sizeof(text));
+}
+
+/* Two libvirt hosts. The guest has migrated to the second since the last test of the agents. */
+static void add_hosts_after_a_migration(void)
+{
+	add_agent("fence_virsh_a", 1);
+	add_agent("fence_virsh_b", 2);
+	write_file("fence_virsh_a", ".power", "off\n");
+	memory.marked[MARK_MISTAKEN] = 2;
+}
+
+static void a_guest_is_started_only_where_it_was_powered_off(void **state)
+{
+	(void)state;
+	add_hosts_after_a_migration();
+	assert_int_equal(ask(), LEVELS_ON);
+	assert_true(switch_off());
+	assert_int_equal(power_on(), LEVELS_ON);
+	assert_string_equal(read_file("fence_virsh_a.power"), "off\n");
+	assert_string_equal(read_file("fence_virsh_b.power"), "on\n");
+	assert_int_equal(memory.marked[MARK_POWERED_OFF], 0);
+}
+
+static void a_guest_is_off_only_if_it_is_off_on_every_host(void **state)
+{
+	(void)state;
+	add_hosts_after_a_migration();
+	write_file("fence_virsh_b", ".fails", "status\n");
+	assert_int_equal(ask(), LEVELS_UNKNOWN);
+	assert_false(switch_off());
+	write_file("fence_virsh_b", ".fails", "");
+	write_file("fence_virsh_b", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	memory.marked[MARK_MISTAKEN] = 3; /* it runs on a third host */
+	assert_int_equal(ask(), LEVELS_UNKNOWN);
+}
+
+static void a_guest_that_was_found_off_is_left_off(void **state)
+{
+	(void)state;
+	add_agent("fence_pve", 1);
+	write_file("fence_pve", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_true(switch_off());
+	assert_int_equal(power_on(), LEVELS_OFF);
+	assert_string_equal(read_file("fence_pve.power"), "off\n");
+}
+
+static void a_guest_that_hibernates_just_before_the_power_off_is_left_off(void **state)
+{
+	(void)state;
+	add_agent("fence_pve", 1);
+	write_file("fence_pve", ".off", "echo Success: Already OFF\n");
+	assert_true(switch_off());
+	assert_int_equal(power_on(), LEVELS_OFF);
+}
+
+static void a_guest_that_starts_just_before_the_confirmation_is_started_again(void **state)
+{
+	(void)state;
+	add_agent("fence_pve", 1);
+	write_file("fence_pve", ".power", "off\n");
+	write_file("fence_pve", ".off", "echo Success: Powered OFF\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_int_equal(power_on(), LEVELS_ON);
+}
+
+static void a_power_off_that_acts_late_is_undone_too(void **state)
+{
+	(void)state;
+	add_agent("fence_pve", 1);
+	write_file("fence_pve", ".fails", "off\n");
+	assert_false(switch_off());
+	write_file("fence_pve", ".fails", "");
+	write_file("fence_pve", ".power", "off\n");
+	write_file("fence_pve", ".off", "echo Success: Already OFF\n");
+	assert_true(switch_off());
+	assert_int_equal(power_on(), LEVELS_ON);
+	assert_string_equal(read_file("fence_pve.power"), "on\n");
+}
+
+static void a_guest_that_was_started_elsewhere_is_not_started_twice(void **state)
+{
+	(void)state;
+	add_hosts_after_a_migration();
+	assert_true(switch_off());
+	write_file("fence_virsh_a", ".power", "on\n");
+	assert_int_equal(power_on(), LEVELS_ON);
+	assert_string_equal(read_file("fence_virsh_b.power"), "off\n");
+}
+
+/* Whichever level it has, and however quickly it answers. */
+static void the_bmc_of_a_host_neither_objects_nor_acts_while_the_hypervisor_works(void **state)
+{
+	(void)state;
+	add_agent("fence_ipmilan", 1);
+	add_agent("fence_pve", 2);
+	write_file("fence_pve", ".status", "[ -e slept ] || { touch slept; sleep 3; }\n");
+	assert_true(switch_off());
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_int_equal(power_on(), LEVELS_ON);
+	assert_string_equal(calls_of("fence_ipmilan"), "status status");
+}
+
+static void the_bmc_of_a_host_acts_after_the_hypervisor_has_failed(void **state)
+{
+	(void)state;
+	add_agent("fence_pve", 1);
+	add_agent("fence_ipmilan", 2);
+	write_file("fence_pve", ".fails", "status\n");
+	assert_true(switch_off());
+	assert_string_equal(read_file("fence_ipmilan.power"), "off\n");
+	assert_int_equal(power_on(), LEVELS_ON);
+	assert_string_equal(read_file("fence_ipmilan.power"), "on\n");
+}
+
+static void a_host_that_was_found_off_is_left_off(void **state)
+{
+	(void)state;
+	add_agent("fence_pve", 1);
+	add_agent("fence_ipmilan", 2);
+	write_file("fence_pve", ".fails", "status\n");
+	write_file("fence_ipmilan", ".power", "off\n");
+	assert_int_equal(ask(), LEVELS_OFF);
+	assert_int_equal(power_on(), LEVELS_OFF);
+	assert_string_equal(read_file("fence_ipmilan.power"), "off\n");
+}
+
+static void the_bmc_of_a_host_that_the_guest_may_have_left_is_not_used(void **state)
+{
+	(void)state;
+	add_agent("fence_virsh_a", 1);
+	add_agent("fence_ipmilan", 3);
+	write_file("fence_virsh_a", ".power", "off\n");
+	memory.marked[MARK_MISTAKEN] = 1;
+	assert_false(switch_off());
+
+	add_agent("fence_virsh_b", 2);
+	write_file("fence_virsh_b", ".fails", "status\n");
+	assert_false(switch_off());
+	assert_string_equal(read_file("fence_ipmilan.power"), "on\n");
+}
+
 /* ---- secrets -------------------------------------------------------------------------------- */
 
 static void passwords_are_told_to_the_agents_and_to_nobody_else(void **state)
@@ -613,7 +807,7 @@ static void passwords_are_told_to_the_agents_and_to_nobody_else(void **state)
 	write_file("right", ".fails", "off on\n");
 	write_file("bmc", ".fails", "off on\n");
 	for (int on = 0; on <= 1; on++) {
-		assert_false(levels_fence(&config, "braavos", on, 0, text, sizeof(text)));
+		assert_false(on ? switch_on() : switch_off());
 		assert_told("*"); /* the agents have repeated their input */
 		for (unsigned i = 0; i < 3; i++) {
 			assert_null(strstr(text, secrets[i]));
@@ -632,6 +826,7 @@ static int set_up(void **state)
 	folder_make(directory);
 	began_ms = monotonic_ms();
 	memset(&config, 0, sizeof(config));
+	memory = (struct agent_memory){0};
 	return 0;
 }
 
@@ -680,6 +875,20 @@ int main(void)
 		STORY(an_off_that_hangs_does_not_hold_up_the_next_level),
 		STORY(an_agent_without_an_answer_leaves_its_level_unknown),
 		STORY(who_proves_nothing_is_not_asked),
+		STORY(a_contradiction_outlasts_the_answer_of_the_bmc),
+		STORY(a_contradicted_power_off_is_remembered),
+		STORY(a_mistaken_agent_proves_nothing_until_it_reports_on),
+		STORY(a_guest_is_started_only_where_it_was_powered_off),
+		STORY(a_guest_is_off_only_if_it_is_off_on_every_host),
+		STORY(a_guest_that_was_found_off_is_left_off),
+		STORY(a_guest_that_hibernates_just_before_the_power_off_is_left_off),
+		STORY(a_guest_that_starts_just_before_the_confirmation_is_started_again),
+		STORY(a_power_off_that_acts_late_is_undone_too),
+		STORY(a_guest_that_was_started_elsewhere_is_not_started_twice),
+		STORY(the_bmc_of_a_host_neither_objects_nor_acts_while_the_hypervisor_works),
+		STORY(the_bmc_of_a_host_acts_after_the_hypervisor_has_failed),
+		STORY(a_host_that_was_found_off_is_left_off),
+		STORY(the_bmc_of_a_host_that_the_guest_may_have_left_is_not_used),
 		STORY(passwords_are_told_to_the_agents_and_to_nobody_else),
 	};
 

@@ -54,6 +54,9 @@ static struct core_durable sample(uint64_t epoch)
 		(struct core_intent){.sequence = UINT64_MAX, .value = UINT32_MAX};
 	state_slot.services[1].barred = true;
 	state_slot.services[1].trial_from = 4;
+	state_slot.services[1].stamp = UINT64_MAX - 1;
+	state_slot.services[1].peer_stamp = 0x123456789a;
+	state_slot.services[1].rollback = ROLLBACK_RESYNC;
 	strcpy(state_slot.services[1].name, "archive");
 	state_slot.services[1].bound = state_slot.services[1].noted = true;
 	state_slot.services[1].noted_lease_ms = 11000;
@@ -64,6 +67,7 @@ static struct core_durable sample(uint64_t epoch)
 	state_slot.nodes[3].lost_cleanly = true;
 	state_slot.nodes[3].lost_ms = 123456;
 	state_slot.nodes[3].lost_ring = 88;
+	state_slot.peer_alone_after_ms = 60000;
 	return state_slot;
 }
 

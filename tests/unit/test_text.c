@@ -59,6 +59,14 @@ static void it_is_cut_between_characters(void **state)
 	assert_string_equal(text, "");
 }
 
+static void a_word_is_quoted_only_if_a_shell_would_change_it(void **state)
+{
+	(void)state;
+	assert_string_equal(text_shell_word("/opt/zimbra-2.1"), "/opt/zimbra-2.1");
+	assert_string_equal(text_shell_word("/srv/anna's $files"), "'/srv/anna'\\''s $files'");
+	assert_string_equal(text_shell_word(""), "''");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -66,6 +74,7 @@ int main(void)
 		cmocka_unit_test(what_steers_a_terminal_or_begins_a_line_is_a_blank),
 		cmocka_unit_test(what_is_no_utf8_is_marked),
 		cmocka_unit_test(it_is_cut_between_characters),
+		cmocka_unit_test(a_word_is_quoted_only_if_a_shell_would_change_it),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -129,7 +129,7 @@ static void check_passes(void)
 	snprintf(text, sizeof(text), "%s", field_text(json_array_get(findings, 0), "text"));
 }
 
-static void check_says_that_softdog_pauses_with_a_virtual_machine(void **state)
+static void check_names_softdog_without_a_hidden_warning(void **state)
 {
 	(void)state;
 	tell("options", NULL);
@@ -139,8 +139,7 @@ static void check_says_that_softdog_pauses_with_a_virtual_machine(void **state)
 	assert_string_equal(text, "/dev/watchdog is available");
 	tell("identity", "Software Watchdog\n");
 	check_passes();
-	assert_non_null(strstr(text, "softdog, which pauses with a virtual machine"));
-	assert_non_null(strstr(text, "Prefer a hardware watchdog"));
+	assert_string_equal(text, "/dev/watchdog is available (softdog)");
 }
 
 int main(void)
@@ -149,7 +148,7 @@ int main(void)
 		cmocka_unit_test(who_has_it_open_is_found_by_either_of_its_numbers),
 		cmocka_unit_test(what_resets_nothing_is_refused_in_words),
 		cmocka_unit_test(an_older_kernel_tells_only_whose_it_is),
-		cmocka_unit_test(check_says_that_softdog_pauses_with_a_virtual_machine),
+		cmocka_unit_test(check_names_softdog_without_a_hidden_warning),
 	};
 
 	if (unshare(CLONE_NEWNS) != 0 || mount("", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||

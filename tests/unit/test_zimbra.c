@@ -15,6 +15,7 @@
 #include "program.h"
 #include "zimbra_control.h"
 #include "zimbra_host.h"
+#include "zimbra_localconfig.h"
 #include "zimbra_operator.h"
 #include "zimbra_validate.h"
 
@@ -92,6 +93,21 @@ static void a_part_that_did_not_start_is_recognised(void **state)
 	assert_false(zimbra_control_has_failed(said, "mta"));
 	assert_false(zimbra_control_has_failed(said, "ldap"));
 	assert_false(zimbra_control_has_failed("", "proxy"));
+}
+
+static void a_failed_start_quotes_the_first_service_that_failed(void **state)
+{
+	char two[] =
+		"Host mail\n\tStarting ldap...Done.\n\tStarting mta...Failed.\nsudo: a password "
+		"is required\n\n\n\tStarting proxy...Failed.\n\tStarting stats...Done.\n";
+	char last[] = "Host mail\n\tStarting ldap...Failed.\n\n";
+	char none[] = "Host mail\n\tStarting ldap...Done.\nKilled\n";
+
+	(void)state;
+	assert_string_equal(zimbra_control_first_failure(two),
+			    "Starting mta...Failed. sudo: a password is required");
+	assert_string_equal(zimbra_control_first_failure(last), "Starting ldap...Failed.");
+	assert_string_equal(zimbra_control_first_failure(none), "Killed");
 }
 
 static void the_last_line_is_the_last_that_is_not_blank(void **state)
@@ -185,11 +201,11 @@ static void a_servers_name_is_read_from_its_configuration(void **state)
 
 	(void)state;
 	for (unsigned i = 0; i < sizeof(good) / sizeof(good[0]); i++) {
-		assert_int_equal(zimbra_validate_server_name(good[i], name, sizeof(name)), 0);
+		assert_int_equal(zimbra_localconfig_server_name(good[i], name, sizeof(name)), 0);
 		assert_string_equal(name, "zcs-ha.got.com");
 	}
 	for (unsigned i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
-		assert_int_equal(zimbra_validate_server_name(bad[i], name, sizeof(name)), -1);
+		assert_int_equal(zimbra_localconfig_server_name(bad[i], name, sizeof(name)), -1);
 }
 
 /* ---- what counts as an answer --------------------------------------------------------------- */
@@ -539,7 +555,7 @@ static void a_name_with_another_address_is_an_error(void **state)
 {
 	static const char error[] =
 		"error: zimbra_server_hostname zcs-ha.got.com does not resolve to the VIP on this "
-		"node; add it to DNS or /etc/hosts on every node\n";
+		"node; add it to the VIP's line in /etc/hosts, and to the DNS\n";
 
 	(void)state;
 	write_file("/etc/hosts", "10.9.8.8 zcs-ha.got.com\n");
@@ -590,6 +606,7 @@ int main(void)
 		cmocka_unit_test(similar_lines_are_no_stopped_parts),
 		cmocka_unit_test(names_that_do_not_fit_are_still_counted),
 		cmocka_unit_test(a_part_that_did_not_start_is_recognised),
+		cmocka_unit_test(a_failed_start_quotes_the_first_service_that_failed),
 		cmocka_unit_test(the_last_line_is_the_last_that_is_not_blank),
 		cmocka_unit_test(each_way_to_end_has_a_text),
 		cmocka_unit_test(an_administrators_command_is_recognised),

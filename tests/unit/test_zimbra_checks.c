@@ -424,18 +424,18 @@ static unsigned visits(struct little_server *server)
 /* The proxy and the database do. */
 static void a_server_that_logs_connections_is_asked_once(void **state)
 {
-	struct little_server *servers[] = {open_at(&imap_server, "127.0.0.1", 143),
-					   open_at(&https_server, "::1", 443),
-					   open_at(&mysql_server, "127.0.0.1", 7306)};
-	struct little_server *talkative = open_at(&smtp_server, "127.0.0.1", 25);
+	struct little_server *servers[] = {
+		open_at(&imap_server, "127.0.0.1", 143), open_at(&https_server, "::1", 443),
+		open_at(&mysql_server, "127.0.0.1", 7306), open_at(&smtp_server, "127.0.0.1", 25)};
+	struct little_server *quiet = open_at(&lmtp_server, "127.0.0.1", 7025);
 
 	(void)state;
 	remembered = &memory;
 	for (unsigned i = 0; i < 5; i++)
-		assert_int_equal(failing(all, PLENTY_MS), 2); /* lmtp and ldap do not run */
-	for (unsigned i = 0; i < 3; i++)
+		assert_int_equal(failing(all, PLENTY_MS), 1); /* ldap does not run */
+	for (unsigned i = 0; i < 4; i++)
 		assert_int_equal(visits(servers[i]), 1);
-	assert_int_equal(visits(talkative), 5);
+	assert_int_equal(visits(quiet), 5);
 	remembered = NULL;
 	assert_int_equal(failing(imap, PLENTY_MS), 0);
 	assert_int_equal(visits(servers[0]), 2);

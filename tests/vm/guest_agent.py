@@ -11,6 +11,8 @@ import socket
 import subprocess
 import time
 
+ALWAYS_TOLD = {"/proc/self/mountinfo", "/proc/net/fib_trie", "/proc/net/tcp"}  # by the observer
+
 
 class GuestError(Exception):
     pass
@@ -108,7 +110,9 @@ def observe(path, timeout=5):
             head = reader.readline().decode()
             if not head:
                 raise GuestError("the observer's side was closed")
-            name, size = head.split()
+            name, _, size = head.strip().partition(" ")
+            if not size.isdigit() or (name == "." and not ALWAYS_TOLD <= files.keys()):
+                raise GuestError("the observer's answer was meant for an earlier client")
             if name == ".":
                 return files
             files[name] = reader.read(int(size)).decode(errors="replace")

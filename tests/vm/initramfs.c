@@ -43,6 +43,8 @@ static void load_modules(void)
 
 int main(void)
 {
+	puts("initramfs: user space has started"); /* accelerator.py waits for this line */
+	fflush(stdout);
 	if (mount("dev", "/dev", "devtmpfs", 0, NULL) != 0)
 		fail("/dev");
 	load_modules();

@@ -14,6 +14,7 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab"))
+import accelerator  # noqa: E402
 import cluster  # noqa: E402
 import corosync_nodes  # noqa: E402
 import guest_agent  # noqa: E402
@@ -25,10 +26,7 @@ from cluster import NAMES, SOURCE, VIP, LabError, read, run, until, write  # noq
 IMAGES = os.environ.get("ZCSMGR_VM_IMAGES", os.path.join(SOURCE, "build-vm"))
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr") + "-vm"  # there may be a lab, too
 MEMORY_MB = 1536
-CODE_CACHE_MB = 1024  # a boot and a setup fill 256 MiB, and QEMU would then translate everything again
 NICE = -10
-# Newer models have AVX and byte-wise string instructions, which QEMU emulates slowly.
-CPU_MODEL = "Westmere"
 # Without the hardening and self-tests that are costly in emulation. With fixed addresses, QEMU can reuse
 # its translations.
 QUICK_KERNEL = ("mitigations=off init_on_alloc=0 randomize_kstack_offset=0 norandmaps audit=0 apparmor=0 "
@@ -64,6 +62,7 @@ class Machines(cluster.Cluster):
     # For a machine that can have one processor only, QEMU before 9.0 leaves out memory barriers: a
     # notice to a device was lost, and its network stood still.
     PROCESSORS = "1,maxcpus=2"
+    DISK_IMAGES = {"root": "root.img", "opt": "opt.img"}  # made by tests/vm/image
     CACHES = {"root": "unsafe", "opt": "unsafe"}  # QEMU's modes; this one ignores flushes
 
     def __init__(self, base=BASE):
@@ -148,7 +147,7 @@ class Machines(cluster.Cluster):
     def _make_disks(self):
         """The disks that both machines write on copies of, with this cluster's files."""
         for disk in DISKS:
-            run(["cp", "--reflink=auto", "--sparse=always", os.path.join(IMAGES, disk + ".img"),
+            run(["cp", "--reflink=auto", "--sparse=always", os.path.join(IMAGES, self.DISK_IMAGES[disk]),
                  self.path(disk + ".img")])
         files = {"/etc/corosync/corosync.conf": self.corosync_conf(),
                  "/etc/zcsmgr/zcsmgr.conf": self.zcsmgr_conf(),
@@ -240,7 +239,7 @@ class Machines(cluster.Cluster):
         arguments = ["nsenter", f"--net=/proc/{self.holder('switch')}/ns/net",
                      "qemu-system-x86_64", "-name", NAMES[node - 1], "-nodefaults",
                      "-no-user-config", "-display", "none", "-machine", "q35,usb=off",
-                     "-accel", f"tcg,thread=multi,tb-size={CODE_CACHE_MB}", "-cpu", CPU_MODEL,
+                     *accelerator.ARGUMENTS[self.options["accelerator"]],
                      "-m", str(MEMORY_MB), "-smp", self.PROCESSORS,
                      "-kernel", os.path.join(IMAGES, "vmlinuz"),
                      "-initrd", os.path.join(IMAGES, "initrd"),
@@ -363,8 +362,9 @@ class Machines(cluster.Cluster):
         if os.path.exists(self.base):
             raise LabError(f"machines are up in {self.base}, or were left there; `vm down` first")
         subprocess.run([os.path.join(HERE, "image")], check=True, stdin=subprocess.DEVNULL)
+        self.options = {"mode": mode, "token": token, "kernel": kernel, "nodes": 2, "short": False,
+                        "accelerator": accelerator.choose(IMAGES, QUICK_KERNEL)}
         os.makedirs(self.base)
-        self.options = {"mode": mode, "token": token, "kernel": kernel, "nodes": 2, "short": False}
         write(self.path("lab.json"), json.dumps(self.options))
         try:
             self._make_disks()

@@ -39,7 +39,7 @@ def cgroups(lab, node, program):
 def empty_ones(lab, node):
     """What is left of children that have ended."""
     return lab.exec(node, "sh", "-c", """
-        find /sys/fs/cgroup -path '*/service-zimbra/children/*' -type d | while read -r path; do
+        find /sys/fs/cgroup -path '*/service-zimbra/*/*' -type d | while read -r path; do
             [ -n "$(cat "$path/cgroup.procs")" ] || echo "$path"
         done""").stdout
 
@@ -54,7 +54,7 @@ def test_each_takes_over_from_the_other(lab, mail, active, passive):
         mail.flows()
         for program in lab.SUITE:
             assert "/zcsmgr.service/service-zimbra/payload\n" in cgroups(lab, heir, program)
-        assert "/service-zimbra/children/" in cgroups(lab, heir, "zcsmgr-watch")
+        assert "/service-zimbra/monitors/" in cgroups(lab, heir, "zcsmgr-watch")
         lab.until("it is switched on again", lambda: lab.is_on(loser))
         lab.wait_back(loser)
         lab.wait_sync()

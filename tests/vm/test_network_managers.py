@@ -83,3 +83,42 @@ def test_a_restart_of_the_network_manager_is_not_noticed(lab, mail, active, pass
     assert mail.failures() == failures
     assert lab.service(passive)["holder"] == NAMES[active - 1]
     assert not lab.news(active, "RESTART")
+
+
+# ---- interfaces that are deleted and created again ------------------------------------------------
+
+# The network card becomes `card`, and the new interface gets the name that zcsmgr.conf has.
+CREATE = {
+    "bond": "ip link set card down; ip link add eth0 type bond mode active-backup miimon 100\n"
+            "ip link set card master eth0",
+    "vlan": "ip link set card up; ip link add eth0 link card type vlan id 18",
+}
+
+
+def create(lab, node, commands):
+    lab.exec(node, "sh", "-ec", f"""{commands}
+        ip address replace {ADDRESSES["eth0"].format(node)} dev eth0; ip link set eth0 up""")
+
+
+@pytest.mark.parametrize("interface", CREATE)
+def test_the_vip_returns_with_a_bond_or_a_vlan(lab, active, passive, interface):
+    def greets():
+        return lab.exec(passive, "timeout", "5", "bash", "-c", "head -c 3 </dev/tcp/172.17.18.190/25",
+                        check=False).stdout == "220"
+
+    before = lab.suite(active)
+    for node in passive, active:
+        lab.exec(node, "modprobe", "-a", "bonding", "8021q")
+        create(lab, node, "ip address flush eth0; ip link set eth0 down; ip link set eth0 name card\n" +
+               CREATE[interface])
+    try:
+        lab.until("the VIP answers", greets)
+        lab.exec(active, "ip", "link", "delete", "eth0")
+        lab.wait_why(active, "WHY_CARRIER")
+        create(lab, active, CREATE[interface])
+        lab.until("the VIP answers again", greets)
+    finally:
+        for node in active, passive:
+            create(lab, node, "ip link delete eth0; ip link set card down; ip link set card name eth0")
+    lab.until("the VIP is back on the network card", greets)
+    assert lab.suite(active) == before and not lab.news(active, "STOPPING")

@@ -72,6 +72,8 @@ def test_one_command_leads_from_blank_disks_to_a_passed_crash_test(built):
     assert built.shell(1, "hostname --fqdn") == "astapor.got.com\n"
     facts = "id -u zimbra; crontab -lu zimbra; cat /etc/rsyslog.d/*; systemctl is-active zcsmgr-verify.timer"
     assert built.shell(2, facts) == built.shell(1, facts)
+    job = "env $(crontab -lu zimbra | head -n 1) bash -c 'echo the job runs'"
+    assert [built.shell(node, job) for node in built.nodes] == ["the job runs\n", ""]
 
 
 def test_the_replicas_of_the_new_pair_are_equal(built):

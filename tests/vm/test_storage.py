@@ -2,19 +2,13 @@
 """The drivers with what this host's kernel may lack: a real NFS server, which loses its cable, and LVM on
 shared storage and on DRBD. One machine is enough."""
 
-import base64
-import gzip
 import json
 import os
-import subprocess
 
 import pytest
 
-from netfs_util import DRIVER_RUN
-
 LAB = {"boot": False}
 NODE = 1
-PIECE = 24000  # the guest's agent takes no long messages
 
 # nas is a server in a network namespace of the machine.
 SERVER = """
@@ -48,13 +42,8 @@ DRBD = """resource extra {
 
 
 class Guest:
-    def __init__(self, lab, program):
+    def __init__(self, lab):
         self.lab = lab
-        subprocess.run(["strip", "-o", program, DRIVER_RUN], check=True)
-        text = base64.b64encode(gzip.compress(program.read_bytes())).decode()
-        for number, at in enumerate(range(0, len(text), PIECE)):
-            lab.put(NODE, f"/run/piece.{number:02}", text[at:at + PIECE])
-        self.run("cat /run/piece.* | base64 -d | gzip -d >/run/driver_run; chmod 755 /run/driver_run")
 
     def run(self, script, timeout=240):
         return self.lab.exec(NODE, "bash", "-ec", script, timeout=timeout).stdout
@@ -64,7 +53,8 @@ class Guest:
                      f"stack = ( {', '.join(f'{{ {one} }}' for one in resources)} ); }} );\n")
 
     def call(self, resource, function):
-        lines = self.run(f"/run/driver_run --node a /run/conf mail {resource} {function}")
+        lines = self.run("/usr/libexec/zcsmgr/zcsmgr-resource --json --node a --config /run/conf "
+                         f"{function} mail {resource} || [ $? -le 2 ]")
         return [json.loads(line) for line in lines.splitlines()]
 
     def outcome(self, resource, function):
@@ -86,11 +76,14 @@ class Guest:
 
 
 @pytest.fixture(name="guest", scope="module")
-def _guest(built, tmp_path_factory):
+def _guest(built):
+    """The drivers run by hand only outside a cluster."""
     if not built.is_on(NODE):
         built.boot(NODE)
     built.wait_up(NODE, 600)
-    return Guest(built, tmp_path_factory.mktemp("program") / "driver_run")
+    built.exec(NODE, "systemctl", "stop", "zcsmgr", "corosync", timeout=300)
+    yield Guest(built)
+    built.exec(NODE, "systemctl", "start", "corosync", "zcsmgr", timeout=300)
 
 
 # ---- NFS ----------------------------------------------------------------------------------------
@@ -123,7 +116,7 @@ def test_a_server_that_dies_holds_nothing_up(guest):
     assert outcome == "ok" and text == "cannot mount nas:/backup: timed out after 3 s"
     assert guest.outcome("backup", "probe") == ("up", "")
     assert guest.outcome("backup", "stop")[0] == "ok"
-    assert "driver_run" not in guest.run("ps -e -o comm")
+    assert "zcsmgr-resource" not in guest.run("ps -e -o comm")
 
 
 # ---- LVM ----------------------------------------------------------------------------------------

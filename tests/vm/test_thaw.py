@@ -20,12 +20,14 @@ def kind():
 
 @pytest.fixture(scope="module")
 def primary(built):
-    """astapor is Primary, and has no daemon that could answer the handler."""
+    """astapor is Primary, and has no daemon that could answer the handler. After a reboot braavos has none
+    either, because it would keep DRBD StandAlone."""
     for node in built.nodes:
         built.wait_up(node)
     built.wait_holder()
     built.zcsmgr(1, "stop", "zimbra")
     built.exec(1, "systemctl", "stop", "zcsmgr", timeout=180)
+    built.exec(2, "sh", "-ec", "systemctl mask zcsmgr; sync")
     built.exec(1, "sh", "-ec", f"drbdadm primary optzimbra; dd if=/dev/drbd0 of=/run/block {BLOCK}")
     return built
 
@@ -57,6 +59,10 @@ def frozen(primary):
 
 def test_a_rebooted_peer_releases_a_frozen_write(frozen):
     frozen.boot(2)
+    frozen.wait_up(2)
+    frozen.until("the disk is there",
+                 lambda: frozen.exec(2, "test", "-b", "/dev/mapper/optdisk", check=False).returncode == 0)
+    frozen.exec(2, "drbdadm", "up", "optzimbra")
     assert frozen.until("the write ends", lambda: write_result(frozen), 120) == "0"
     assert "can not thaw IO with an only Consistent peer" in frozen.exec(1, "dmesg").stdout
 

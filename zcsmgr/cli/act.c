@@ -37,6 +37,7 @@ enum cli_exit restart_verb(const struct cli_options *options, char **arguments)
 
 	if (arguments[2])
 		json_object_set_new(message, "resource", json_string(arguments[2]));
+	client_add_force(message, options->force);
 	return client_act(options, message);
 }
 

@@ -4,17 +4,15 @@
 
 #include <errno.h>
 #include <getopt.h>
-#include <signal.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "client.h"
 #include "output.h"
-#include "proc.h"
 #include "verb_hint.h"
-#include "version.h"
 
 enum {
 	ARGUMENTS = 4, /* of a verb, with its name and a NULL at the end */
@@ -51,6 +49,8 @@ static const struct row {
 	{"force", FLAG, offsetof(struct cli_options, force)},
 	{"mailbox", TEXT, offsetof(struct cli_options, mailbox)},
 	{"password-file", TEXT, offsetof(struct cli_options, password_file)},
+	{"imap-user", TEXT, offsetof(struct cli_options, imap_user)},
+	{"login", TEXT, offsetof(struct cli_options, login)},
 };
 
 enum { ROWS = sizeof(rows) / sizeof(rows[0]) };
@@ -112,14 +112,6 @@ static void print_verb_help(const struct cli_verb *verb)
 	printf("Usage: zcsmgr %s%s%s [OPTIONS]\n\n%s\n%s\n%s", verb->name,
 	       verb->arguments[0] ? " " : "", verb->arguments, verb->help, global_options,
 	       exit_codes);
-}
-
-const struct cli_verb *cli_find_verb(const char *name)
-{
-	for (const struct cli_verb *verb = cli_verbs; verb->name; verb++)
-		if (strcmp(verb->name, name) == 0)
-			return verb;
-	return NULL;
 }
 
 /* ---- options -------------------------------------------------------------------------------- */
@@ -237,22 +229,6 @@ static bool parse_options(int argc, char **argv, struct cli_options *options, un
 	return true;
 }
 
-enum cli_exit version_verb(const struct cli_options *options, char **arguments)
-{
-	const struct version *build = options->build;
-
-	(void)arguments;
-	if (!options->json) {
-		version_print("zcsmgr", build);
-		return CLI_DONE;
-	}
-	printf("{\"version\": \"%s\", \"protocol\": %d", build->number, build->protocol);
-	if (build->commit)
-		printf(", \"commit\": \"%s\"", build->commit);
-	puts("}");
-	return CLI_DONE;
-}
-
 /* ---- the verb ------------------------------------------------------------------------------- */
 
 /* A verb accepts exactly the options that its help lists. */
@@ -279,16 +255,6 @@ static bool check_arguments(const struct cli_verb *verb, int count, unsigned giv
 		return false;
 	}
 	return true;
-}
-
-void cli_leave_directory(const struct cli_options *options, int first_fd)
-{
-	if (options->socket && options->socket[0] != '/')
-		return;
-	signal(SIGHUP, SIG_IGN);
-	proc_close_from(first_fd);
-	if (chdir("/") != 0)
-		return; /* harmless: the working directory stays */
 }
 
 /* These take relative paths, or must end with their terminal. */
@@ -323,7 +289,7 @@ static enum cli_exit run_verb(const struct cli_options *options, unsigned given,
 	for (int i = 0; i < count && i < ARGUMENTS - 1; i++)
 		arguments[i] = words[i];
 	if (!needs_directory(options, verb))
-		cli_leave_directory(options, STDERR_FILENO + 1);
+		client_leave_directory(options, STDERR_FILENO + 1);
 	return verb->run(options, arguments);
 }
 
@@ -333,7 +299,7 @@ static enum cli_exit pass_on(const struct cli_options *options, const struct cli
 {
 	char *name = argv[verb_index];
 
-	for (char **word = argv + 1; *word; word++) {
+	for (char **word = argv + 1; *word && strcmp(*word, "--") != 0; word++) {
 		if (strcmp(*word, "--help") == 0 || strcmp(*word, "-h") == 0) {
 			print_verb_help(verb);
 			return output_written() ? CLI_DONE : CLI_FAILED;
@@ -367,11 +333,4 @@ enum cli_exit cli_main(int argc, char **argv, const struct version *build)
 	}
 	result = run_verb(&options, given, argc - optind, argv + optind);
 	return result == CLI_DONE && !output_written() ? CLI_FAILED : result;
-}
-
-const char *cli_color_name(const struct cli_options *options)
-{
-	static const char *const names[] = {"auto", "always", "never"}; /* by enum cli_color */
-
-	return names[options->color];
 }

@@ -29,15 +29,16 @@ struct cli_options {
 	bool yes;	     /* do not ask for confirmation */
 	bool move;	     /* crash-test */
 	bool accept_loss;    /* confirm-down */
-	bool force;	     /* standby, maintenance, fence, crash-test */
+	bool force;	     /* move, restart, standby, maintenance, fence, crash-test */
 	const char *discard; /* recover-split-brain */
 	const char *until;   /* start */
 	const char *on;	     /* start */
 	bool all;	     /* history */
 	const char *since;
-	long last;			     /* 0: not given */
-	const char *config;		     /* check */
-	const char *mailbox, *password_file; /* crash-test */
+	long last;					 /* 0: not given */
+	const char *config;				 /* check */
+	const char *mailbox, *password_file, *imap_user; /* crash-test */
+	const char *login;				 /* copy-config, report */
 };
 
 /* The sections of `zcsmgr --help`, in this order. */
@@ -63,11 +64,6 @@ struct cli_verb {
 };
 
 enum cli_exit cli_main(int argc, char **argv, const struct version *build);
-
-/* The daemon kills the users of a file system to unmount it. A command that is run from there
- * leaves it, closes its descriptors from first_fd on and ignores SIGHUP. So it gets its answer even
- * though its shell is killed. */
-void cli_leave_directory(const struct cli_options *options, int first_fd);
 
 /* ---- the verbs ------------------------------------------------------------------------------ */
 
@@ -103,8 +99,5 @@ extern const struct cli_verb cli_verbs[];
 
 /* NULL: there is none. */
 const struct cli_verb *cli_find_verb(const char *name);
-
-/* The value of --color, as an argument for a helper program. */
-const char *cli_color_name(const struct cli_options *options);
 
 #endif

@@ -18,6 +18,13 @@
 
 enum { IMPORT_MS = 60000, PYTHON_ARGUMENTS = 128 };
 
+static const char *color_name(const struct cli_options *options)
+{
+	static const char *const names[] = {"auto", "always", "never"}; /* by enum cli_color */
+
+	return names[options->color];
+}
+
 /* Runs `zcsmgrd --check`, which knows the daemon's default paths. */
 enum cli_exit check_verb(const struct cli_options *options, char **arguments)
 {
@@ -79,8 +86,8 @@ enum cli_exit import_verb(const struct cli_options *options, char **arguments)
 {
 	char timeout[32];
 	const char *form = options->json ? "json" : "text";
-	const char *parsed[] = {arguments[0], cli_color_name(options), timeout, form, arguments[1],
-				NULL};
+	const char *parsed[] = {arguments[0], color_name(options), timeout,
+				form,	      arguments[1],	   NULL};
 
 	snprintf(timeout, sizeof(timeout), "%.3f",
 		 (double)(options->timeout_ms ? options->timeout_ms : IMPORT_MS) / 1000);
@@ -99,7 +106,7 @@ enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
 {
 	char path[PATH_MAX];
 	const char *argv[] = {path,
-			      cli_color_name(options),
+			      color_name(options),
 			      options->json ? "json" : "text",
 			      options->all ? "all" : "brief",
 			      options->config ? options->config : CONFIG,

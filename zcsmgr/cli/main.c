@@ -5,6 +5,7 @@
 #include "config_files.h"
 #include "config_layout.h"
 #include "drbd_handler.h"
+#include "report_parts.h"
 #include "version.h"
 
 int main(int argc, char **argv)
@@ -16,9 +17,9 @@ int main(int argc, char **argv)
 	if (argc > 1 && strcmp(argv[1], "drbd-unfence-peer") == 0)
 		return 0; /* the daemon re-evaluates the peer's replica after a resync */
 	if (argc == 2 && strcmp(argv[1], "config-files") == 0)
-		return config_files_serve();
-	if (argc == 3 && strcmp(argv[1], "config-layout") == 0)
-		return config_layout_print(argv[2]);
+		return config_files_serve(report_part_make);
+	if ((argc == 3 || argc == 4) && strcmp(argv[1], "config-layout") == 0)
+		return config_layout_print(argv[2], argv[3]);
 	if (argc > 2 && strcmp(argv[1], "internal-query") == 0)
 		return (int)internal_query(argv);
 	return (int)cli_main(argc, argv, &this_version);

@@ -3,6 +3,10 @@
 #include "cli.h"
 
 #include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "version.h"
 
 const struct cli_verb cli_verbs[] = {
 	{"status", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "show nodes, services and problems",
@@ -79,6 +83,8 @@ const struct cli_verb cli_verbs[] = {
 	 "The restart does not count as a failure. A resource that then fails to stop or\n"
 	 "start does, and can cause a failover. If a file system is busy, the restart is\n"
 	 "cancelled, and what was stopped is started again.\n\n"
+	 "Options\n"
+	 "  --force            even if the service is known not to start again\n\n"
 	 "Example\n"
 	 "  zcsmgr restart zimbra zimbra\n",
 	 restart_verb},
@@ -220,7 +226,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Options\n"
 	 "  --to SIZE          the new size of the disk, such as 800G or 1.5T\n"
 	 "  --directory DIR    the mount point, if the service has several disks\n"
-	 "  --login USER       log in to the peer as a user with sudo, instead of root\n"
+	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
 	 "  --dry-run          only show the plan\n"
 	 "  --yes              do not ask for confirmation\n\n"
 	 "Example\n"
@@ -239,6 +245,7 @@ const struct cli_verb cli_verbs[] = {
 	 "  --mailbox ADDRESS  send mails to it during the test, and count the lost ones\n"
 	 "  --password-file FILE\n"
 	 "                     the mailbox's IMAP password\n"
+	 "  --imap-user NAME   the mailbox's login name, if that is not ADDRESS\n"
 	 "  --force            power off even if acknowledged writes could be lost\n"
 	 "  --yes              do not ask for confirmation\n\n"
 	 "Example\n"
@@ -272,6 +279,57 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr verify\n"
 	 "  zcsmgr verify zimbra --repair --from astapor\n",
 	 setup_program_verb},
+	{"backup", "[SERVICE] -- COMMAND", 0, 1, CLI_GROUP_RECOVERY,
+	 "run a backup program on a snapshot of the replica",
+	 "Takes an LVM snapshot of this node's replica, and runs COMMAND with the snapshot\n"
+	 "mounted read-only at the service's directory. Run it on the standby. The service\n"
+	 "and the replication keep running, and a failover ends the backup.\n"
+	 "zcsmgr-backup@SERVICE.timer runs /etc/zcsmgr/backup in this way every night.\n\n"
+	 "Options\n"
+	 "  --size SIZE        room for changes meanwhile; default: 10 % of the volume\n"
+	 "  --scheduled        only if the backup is due, and is this node's turn\n"
+	 "  --every DAYS       with --scheduled: the interval; default: 1\n"
+	 "  --force            also on the active node, or if data would be missing\n"
+	 "  --forget           remove the last result from the status\n"
+	 "  --clean-up         remove what a killed backup or rehearsal has left\n\n"
+	 "Example\n"
+	 "  zcsmgr backup -- restic backup --host zcs-ha /opt/zimbra\n",
+	 setup_program_verb},
+	{"rehearse", "[SERVICE] [-- COMMAND]", 0, 1, CLI_GROUP_SETUP,
+	 "start an isolated Zimbra from a snapshot",
+	 "Starts Zimbra from an LVM snapshot of the standby's replica, in a container\n"
+	 "without a network. That shows whether a failover would work, without downtime.\n"
+	 "COMMAND runs as root in the container, and the checks are then repeated.\n"
+	 "zcsmgr-rehearse.timer runs a rehearsal every week.\n\n"
+	 "Options\n"
+	 "  --mailbox ADDRESS  also deliver a mail to it, log in, and read the mail\n"
+	 "  --password-file FILE\n"
+	 "                     the mailbox's IMAP password\n"
+	 "  --imap-user NAME   the mailbox's login name, if that is not ADDRESS\n"
+	 "  --from DIRECTORY   start from a restored backup, and change that directory\n"
+	 "  --size SIZE        room for changes meanwhile; default: 10 % of the volume\n"
+	 "  --scheduled        only if a rehearsal is due, and this is the standby\n"
+	 "  --every DAYS       with --scheduled: the interval; default: 7\n"
+	 "  --force            also on the active node, if it has the memory\n"
+	 "  --forget           remove the last result from the status\n\n"
+	 "Example\n"
+	 "  zcsmgr rehearse --mailbox test@example.com --password-file /root/password\n"
+	 "  zcsmgr rehearse --from /opt/restored/opt/zimbra\n",
+	 setup_program_verb},
+	{"zimbra-update", "[INSTALLER]", 0, 1, CLI_GROUP_NODES,
+	 "patch or upgrade Zimbra on this node",
+	 "Installs Zimbra's patches, or the release that is unpacked in the directory\n"
+	 "INSTALLER. Run it on the standby, and then on the active node, where it also\n"
+	 "changes the replicated disk. A patch takes effect with the next move or restart.\n"
+	 "After an interruption, repeat the command.\n\n"
+	 "Options\n"
+	 "  --package NAME     also install this package; may be repeated\n"
+	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr zimbra-update\n"
+	 "  zcsmgr zimbra-update /root/zcs-10.1\n",
+	 setup_program_verb},
 	{"reload", "", 0, 0, CLI_GROUP_SETUP, "apply a changed zcsmgr.conf on every node",
 	 "Makes every node read its zcsmgr.conf. If all nodes have the same file and none\n"
 	 "rejects it, it is applied everywhere. Otherwise every node keeps the old\n"
@@ -302,9 +360,10 @@ const struct cli_verb cli_verbs[] = {
 	 "corosync.conf and its authkey, zcsmgr.conf, its DRBD files and alert commands.\n"
 	 "Shows the differences, asks for confirmation, and copies the files to NODE. A\n"
 	 "replaced file is kept there as FILE.old.\n\n"
-	 "The command uses ssh as root, and the addresses in corosync.conf. The cluster\n"
-	 "need not be running. NODE is optional if there is only one other node.\n\n"
+	 "The command uses ssh, and the addresses in corosync.conf. The cluster need not\n"
+	 "be running. NODE is optional if there is only one other node.\n\n"
 	 "Options\n"
+	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
 	 "  --yes              do not ask for confirmation\n\n"
 	 "Example\n"
 	 "  zcsmgr copy-config braavos\n",
@@ -325,8 +384,9 @@ const struct cli_verb cli_verbs[] = {
 	 "Writes an archive to the current directory, with data from all nodes: status,\n"
 	 "event log, logs, versions, and configuration without passwords. The command\n"
 	 "first lists the contents, and asks for confirmation. Other nodes are queried\n"
-	 "over ssh as root; a node that does not answer is left out.\n\n"
+	 "over ssh; a node that does not answer is left out.\n\n"
 	 "Options\n"
+	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
 	 "  --yes              do not ask for confirmation\n\n"
 	 "Example\n"
 	 "  zcsmgr report\n",
@@ -351,3 +411,27 @@ const struct cli_verb cli_verbs[] = {
 	 version_verb},
 	{.name = NULL},
 };
+
+const struct cli_verb *cli_find_verb(const char *name)
+{
+	for (const struct cli_verb *verb = cli_verbs; verb->name; verb++)
+		if (strcmp(verb->name, name) == 0)
+			return verb;
+	return NULL;
+}
+
+enum cli_exit version_verb(const struct cli_options *options, char **arguments)
+{
+	const struct version *build = options->build;
+
+	(void)arguments;
+	if (!options->json) {
+		version_print("zcsmgr", build);
+		return CLI_DONE;
+	}
+	printf("{\"version\": \"%s\", \"protocol\": %d", build->number, build->protocol);
+	if (build->commit)
+		printf(", \"commit\": \"%s\"", build->commit);
+	puts("}");
+	return CLI_DONE;
+}

@@ -6,11 +6,12 @@
 #include "carrier.h"
 #include "claim.h"
 #include "command.h"
-#include "continue_alone.h"
 #include "counter_check.h"
 #include "ending.h"
+#include "expiry.h"
 #include "fence_peer.h"
 #include "fencing.h"
+#include "jump_doubt.h"
 #include "lease.h"
 #include "message.h"
 #include "model.h"
@@ -22,6 +23,7 @@
 #include "reload.h"
 #include "replica.h"
 #include "reports.h"
+#include "rollback.h"
 #include "self_fence.h"
 #include "silence.h"
 #include "split_brain.h"
@@ -83,8 +85,9 @@ static void apply_event(struct core *core, const struct core_event *event)
 		carrier_gateway(core, event->gateway.reached);
 		break;
 	case CORE_CLOCK_JUMP:
+		jump_doubt_begin(core);
 		lease_clock_jumped(core, event->clock_jump.lost_ms);
-		continue_alone_clock_jumped(core);
+		expiry_clock_jumped(core);
 		break;
 	case CORE_FENCE:
 		fencing_ended(core, event);
@@ -149,17 +152,18 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 		begin(core);
 	silence_check_self(core, event->type == CORE_CLOCK_JUMP ? event->clock_jump.lost_ms : 0);
 	lease_check(core);
-	continue_alone_check(core);
+	expiry_check(core);
 	apply_event(core, event);
 	if (!core->ending.done) {
 		presence_listed(core);
 		silence_check(core);
-		continue_alone_advance(core);
+		expiry_advance(core);
 		service_each(core, service)
 			advance_service(core, service);
 		reload_prepare(core);
 		fence_peer_advance(core);
 		split_brain_advance(core);
+		rollback_advance(core);
 		fencing_advance(core);
 		command_advance(core);
 		lease_advance(core);
@@ -227,7 +231,7 @@ struct core *core_init(void *memory, const struct config *config,
 	core->durable = *durable;
 	reload_durable(core);
 	reload_init(core);
-	continue_alone_init(core);
+	expiry_init(core);
 	core->services_used = config->service_count;
 	service_each(core, service)
 		steps_init(service);

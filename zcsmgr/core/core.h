@@ -20,8 +20,8 @@
 enum {
 	CORE_NODES = 16, /* in Corosync's node list */
 	CORE_MESSAGE_SIZE = 8192,
-	CORE_JUMP_MS = 3000, /* a shorter pause of this machine's clock may go unnoticed */
-	CORE_NONE = -1,	     /* no node, no service, no resource */
+	CORE_JUMP_MS = FAILOVER_JUMP_MS,
+	CORE_NONE = -1, /* no node, no service, no resource */
 };
 
 struct core_ring {
@@ -203,6 +203,7 @@ struct core_operation {
 	uint32_t timeout_ms;
 	bool peer_fenced;
 	/* A data generation. OPERATION_DISCARD: discard only while the replica has it.
+	   OPERATION_INVALIDATE, if not 0: the same.
 	   OPERATION_START of a DRBD disk, if not 0: promote an Outdated replica by force, on the
 	   same condition. */
 	uint64_t generation;
@@ -270,6 +271,14 @@ struct core_durable_service {
 	/* Valid in this boot only: the epoch in which both replicas were equal when the peer was
 	   lost; 0: they were not equal. */
 	uint64_t paired_epoch;
+	/* The stamp of the local replica, and the highest one heard from its peer (stamps.c). A
+	   node without a replica has only the second. */
+	uint64_t stamp, peer_stamp;
+	enum core_rollback {
+		ROLLBACK_NONE,
+		ROLLBACK_STALE,	 /* this node has gone back in time, and has its old replica */
+		ROLLBACK_RESYNC, /* that replica was invalidated, and its resync has not ended */
+	} rollback;
 };
 
 struct core_durable {
@@ -290,6 +299,8 @@ struct core_durable {
 	} nodes[CORE_NODES];
 	/* The shortest lease that a peer may rely on for the claims above; 0: none. */
 	uint32_t lease_ms;
+	/* The `continue_alone_after` that the peer had reported when it was lost; see lost_ring. */
+	uint32_t peer_alone_after_ms;
 };
 
 enum {
@@ -358,6 +369,7 @@ struct core_settings {
 	unsigned node_count;
 	struct core_node nodes[CORE_NODES]; /* Corosync's node list */
 	bool two_node;
+	bool has_rtc; /* a clock shows this machine's pauses, as CORE_CLOCK_JUMP */
 	uint32_t token_ms;
 	uint32_t consensus_ms;
 	uint32_t device_ms; /* quorum.device.timeout; 0: there is no quorum device */
@@ -389,6 +401,10 @@ void core_left_off(struct core *core, uint32_t nodeid);
    the result for the previous event. */
 bool core_leaves_off(enum reason_code code, bool before);
 
+/* Whether a peer has yet to answer after a clock jump. The next daemon must then get that jump too.
+ */
+bool core_doubts_jump(const struct core *core);
+
 /* Whether the node's replica may be discarded now. If so, *seen has the generations that the
    operator's command must name. If not, *why has the reason. */
 bool core_may_discard(const struct core *core, int service, uint32_t nodeid,
@@ -418,6 +434,8 @@ struct core_node_status {
 	bool silent;  /* its daemon hangs; for this node: the local Corosync hangs */
 	bool quiet;   /* its heartbeat is overdue: it may be about to be lost */
 	bool standby;
+	bool fencing_failed;	  /* this node's last attempt to fence it has failed */
+	bool needs_accepted_loss; /* `confirm-down` would be refused without --accept-loss */
 	bool fencing_now;
 	bool fenced;	/* a fence agent has proved it off */
 	bool confirmed; /* confirmed down by the operator */
@@ -438,7 +456,8 @@ struct core_service_status {
 	bool stopped_by_operator;
 	unsigned until; /* number of resources wanted, on the target only; 0: all */
 	bool maintenance;
-	unsigned failures;	  /* on this node, within `restart.window` */
+	unsigned failures; /* on this node, within `restart.window` */
+	bool partly_up;	   /* the active node has not started all resources, as with `until` */
 	uint32_t optional_failed; /* bit mask of the resources that this node is retrying */
 	enum core_phase phase_of[CORE_NODES]; /* as each node reports, by index of nodes[] */
 	int step_of[CORE_NODES];

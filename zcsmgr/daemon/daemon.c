@@ -12,7 +12,6 @@
 #include "records.h"
 #include "step.h"
 #include "unfinished_fencing.h"
-#include "unshared.h"
 
 /* ---- creating the core ---------------------------------------------------------------------- */
 
@@ -24,6 +23,7 @@ static void take_settings(struct daemon *daemon)
 				       info->qdevice_sync_ms};
 
 	*settings = core_settings_of(info->local_nodeid, info->two_node, times);
+	settings->has_rtc = clock_jump_has_rtc();
 	settings->node_count = info->node_count < CORE_NODES ? info->node_count : CORE_NODES;
 	for (unsigned i = 0; i < settings->node_count; i++) {
 		settings->nodes[i].nodeid = info->nodes[i].nodeid;
@@ -87,9 +87,9 @@ static bool open_executor(struct daemon *daemon)
 		.storage = watches_storage,
 	};
 
-	driver_run_directory = daemon->context.options.run_directory;
-	daemon->context.executor = executor_open(daemon->context.loop, daemon->context.node,
-						 &callbacks, &daemon->child_owners);
+	daemon->context.executor = executor_open(
+		daemon->context.loop, daemon->context.node, daemon->context.options.run_directory,
+		&daemon->context.options.helpers, &callbacks, &daemon->child_owners);
 	return daemon->context.executor != NULL;
 }
 
@@ -100,13 +100,13 @@ static bool create_core(struct daemon *daemon)
 	if (!load_config(daemon))
 		return false;
 	take_settings(daemon);
-	memory = unshared_new(core_size());
+	memory = calloc(1, core_size());
 	if (memory)
 		daemon->context.core =
 			core_init(memory, daemon->context.config, &daemon->context.settings,
 				  state_file_loaded(daemon->state_file));
 	if (!memory || !open_executor(daemon)) {
-		unshared_free(memory, core_size());
+		free(memory);
 		daemon->context.core = NULL;
 		membership_set_problem(&daemon->membership, "out of memory");
 		return false;
@@ -114,6 +114,8 @@ static bool create_core(struct daemon *daemon)
 	resources_begin(&daemon->resources);
 	membership_set_problem(&daemon->membership, "");
 	journal_set_node(daemon->context.journal, daemon->context.node);
+	clock_jump_recall(&daemon->clock_jump, daemon->context.options.run_directory);
+	fence_memory_recall(&daemon->fence_memory);
 	unfinished_fencing_recall(&daemon->context);
 	alerts_begin(&daemon->alerts);
 	return true;
@@ -230,7 +232,9 @@ static void wire_lower_floors(struct daemon *daemon, const struct context *conte
 	daemon->watches.needs = &daemon->watches_needs;
 	daemon->watches.leftovers = &daemon->watches_leftovers;
 	daemon->starts.context = context;
+	daemon->fence_memory.context = context;
 	daemon->resources.context = context;
+	daemon->resources.fence_memory = &daemon->fence_memory;
 	daemon->resources.facts = &daemon->facts;
 	daemon->resources.gateway = &daemon->gateway;
 	daemon->resources.watches = &daemon->watches;
@@ -247,6 +251,7 @@ static void wire_upper_floors(struct daemon *daemon, const struct context *conte
 	daemon->losses.resources = &daemon->resources;
 	daemon->agents.context = context;
 	daemon->agents.membership = &daemon->membership;
+	daemon->agents.memory = &daemon->fence_memory;
 	daemon->agents.resources = &daemon->resources;
 	daemon->comparison.context = context;
 	daemon->comparison.agents = &daemon->agents;
@@ -361,7 +366,7 @@ static bool open_parts(struct daemon *daemon, char *text, size_t size)
 
 struct daemon *daemon_open(const struct daemon_options *options, char *text, size_t text_size)
 {
-	struct daemon *daemon = unshared_new(sizeof(*daemon));
+	struct daemon *daemon = calloc(1, sizeof(*daemon));
 	int error;
 
 	if (!daemon) {
@@ -413,10 +418,10 @@ void daemon_close(struct daemon *daemon)
 		return; /* hung disk: the rest is freed when the process exits */
 	state_file_close(daemon->state_file);
 	journal_close(daemon->context.journal);
-	unshared_free(daemon->context.core, core_size());
+	free(daemon->context.core);
 	free(staging_take(&daemon->staging));
 	free(daemon->context.config);
 	if (daemon->context.loop)
 		qb_loop_destroy(daemon->context.loop);
-	unshared_free(daemon, sizeof(*daemon));
+	free(daemon);
 }

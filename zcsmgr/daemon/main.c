@@ -298,12 +298,17 @@ static void lock_memory(void)
 			strerror(error));
 }
 
-static int run(const struct daemon_options *options)
+static int run(struct daemon_options *options)
 {
 	char text[2048] = "";
 	struct daemon *daemon;
 	int code = EXIT_SUCCESS;
 
+	/* This may be the middle of an upgrade, so the service manager should try again. */
+	if (helpers_open(&options->helpers, &this_version, text, sizeof(text)) != 0) {
+		fprintf(stderr, "zcsmgrd: %s\n", text);
+		return EXIT_FAILURE;
+	}
 	notify_open();
 	log_open();
 	daemon = daemon_open(options, text, sizeof(text));

@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 
-/* The program itself has no name. The other libraries serve only the children. */
+/* The program itself has no name. The other libraries are not needed for a failover. */
 static bool serves_main_loop(const char *path)
 {
 	static const char *const libraries[] = {

@@ -87,11 +87,15 @@ void step_log_decision(struct daemon *daemon, const struct reason *reason)
 		logged.number = membership_silence_ms(&daemon->membership, reason->node);
 		outages_node_lost(&daemon->outages, logged.number);
 	}
+	if (reason->code == REASON_POWERED_ON && daemon->cause.left_off)
+		logged.code = REASON_LEFT_OFF;
 	records_note_reason(&daemon->context, &logged, detail_of(daemon, reason));
 	unfinished_fencing_note(&daemon->context, reason);
 	/* The service may have been upgraded, which can put its default settings back. */
 	if (reason->code == REASON_ACTIVE || reason->code == REASON_MAINTENANCE_OFF)
 		comparison_soon(&daemon->comparison);
+	if (reason->code == REASON_CONFIG_SWITCHED)
+		comparison_renew(&daemon->comparison);
 }
 
 /* ---- updates -------------------------------------------------------------------------------- */
@@ -134,7 +138,7 @@ static void publish_update(struct daemon *daemon)
 		qb_log(LOG_WARNING, "too many events at once: %u were not written to the event log",
 		       update->records_dropped);
 	for (unsigned i = 0; i < update->reply_count; i++)
-		records_reply(&daemon->context, &update->replies[i]);
+		commands_reply(&daemon->commands, &update->replies[i]);
 	for (unsigned i = 0; i < update->answer_count; i++)
 		console_answer(daemon->context.console, update->answers[i].id, "answer",
 			       json_integer(update->answers[i].answer));
@@ -155,6 +159,7 @@ static void switch_config(struct daemon *daemon)
 	carriers_reloaded(&daemon->carriers);
 	reach_reloaded(&daemon->reach, old);
 	gateway_reloaded(&daemon->gateway, old);
+	fence_memory_reloaded(&daemon->fence_memory, old);
 	resources_reloaded(&daemon->resources, old);
 	agents_retest(&daemon->agents);
 	alerts_begin(&daemon->alerts);
@@ -217,6 +222,8 @@ static void step(struct daemon *daemon, const struct core_event *event)
 		step_core(daemon, &jump);
 	if (!daemon->context.left)
 		step_core(daemon, event);
+	if (!core_doubts_jump(daemon->context.core))
+		clock_jump_save(&daemon->clock_jump, daemon->context.options.run_directory);
 }
 
 static void post(struct daemon *daemon, const struct core_event *event,

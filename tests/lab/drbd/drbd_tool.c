@@ -339,6 +339,11 @@ static const struct {
 	{"detach", BY_MINOR},
 	{"new-current-uuid", BY_MINOR},
 	{"down", BY_NAME},
+	{"new-resource", BY_NAME},
+	{"new-minor", BY_NAME},
+	{"new-peer", BY_NAME},
+	{"new-path", BY_NAME},
+	{"peer-device-options", BY_NAME},
 	{"attach", BY_NAME},
 	{"connect", BY_NAME},
 	{"disconnect", BY_NAME},
@@ -389,8 +394,18 @@ static int run_plain(const struct standin_config *config, const char *verb, enum
 	return step("drbdmeta", verb, config->name, option, false);
 }
 
+static bool is_only_of_9(const char *verb)
+{
+	return strcmp(verb, "new-peer") == 0 || strcmp(verb, "new-path") == 0 ||
+	       strcmp(verb, "peer-device-options") == 0;
+}
+
 static int run(const struct standin_config *config, const char *verb, const char *option)
 {
+	if (version == 8 && is_only_of_9(verb)) {
+		fprintf(stderr, "Unknown command '%s'\n", verb);
+		return 1;
+	}
 	for (size_t i = 0; i < sizeof(plain) / sizeof(*plain); i++)
 		if (strcmp(verb, plain[i].verb) == 0)
 			return run_plain(config, verb, plain[i].object, option);

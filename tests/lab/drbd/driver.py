@@ -20,19 +20,21 @@ services = (
 class Driver:
     def __init__(self, node, more="", resource="r0"):
         self.node, self.config = node, node.dir / "zcsmgr.conf"
+        node.run("mkdir", "-p", "/run/zcsmgr", check=True)  # as the daemon does
         self.config.write_text(CONFIG.format(resource=json.dumps(resource), more=more))
 
     def command(self, function, *options):
-        return [str(nodes.LAB / "driver_run"), *options, str(self.config), "zimbra", "drbd",
-                function]
+        return [str(nodes.BUILD / "bin" / "zcsmgr-resource"), "--json", "--config", str(self.config),
+                function, "zimbra", "drbd", *options]
 
     def call(self, function, timeout=20, path=None):
-        command = self.command(function, "--timeout", str(int(timeout * 1000)))
+        command = self.command(function, "--timeout", str(timeout))
         if path:
             command = ["env", f"PATH={path}:{nodes.LAB}:/usr/sbin:/usr/bin:/sbin:/bin", *command]
         done = self.node.run(*command, timeout=timeout + 20)
-        assert done.code == 0, f"{function}: {done}"
+        assert done.code == 0 or (done.code in (1, 2) and done.out), f"{function}: {done}"
         lines = [json.loads(line) for line in done.out.splitlines()]
+        assert all(line.pop("resource") == "drbd" for line in lines)
         return lines if function == "validate" else lines[0]
 
     def outcome(self, function, **more):
@@ -92,4 +94,4 @@ class Watch:
 
 
 def discard(driver, number, timeout=20):
-    return driver.command("discard", "--number", number, "--timeout", str(timeout * 1000))
+    return driver.command("discard", "--number", number, "--timeout", str(timeout))

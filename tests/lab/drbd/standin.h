@@ -422,6 +422,7 @@ int role_attach(struct resource *resource);
 int role_detach(struct resource *resource);
 int role_connect(struct resource *resource, bool discard_my_data);
 int role_disconnect(struct resource *resource);
+int role_disconnect_by_force(struct resource *resource);
 int role_outdate(struct resource *resource);
 int role_invalidate(struct resource *resource);
 int role_new_current_uuid(struct resource *resource, bool clear_bitmap);

@@ -145,6 +145,20 @@ static int new_resource(const struct call *call)
 	return 0;
 }
 
+/* The stand-in's new-resource has made the device, and its connect reads the peer's settings. */
+static int require_resource(const struct call *call)
+{
+	return call->resource ? 0 : report(call, ERR_INVALID_REQUEST);
+}
+
+static int new_peer(const struct call *call)
+{
+	if (!call->resource || call->resource->has_peer)
+		return report(call, ERR_INVALID_REQUEST);
+	events_connection(call->resource, "create");
+	return 0;
+}
+
 static int attach(const struct call *call)
 {
 	struct resource *resource = configure(call, false);
@@ -161,7 +175,9 @@ static int connect_net(const struct call *call)
 
 static int disconnect_net(const struct call *call)
 {
-	int outcome = call->resource ? role_disconnect(call->resource) : ERR_INVALID_REQUEST;
+	int outcome = !call->resource ? ERR_INVALID_REQUEST
+		      : call->force   ? role_disconnect_by_force(call->resource)
+				      : role_disconnect(call->resource);
 	int code = report(call, outcome);
 
 	if (outcome == ERR_INVALID_REQUEST)
@@ -466,6 +482,10 @@ static int run(const struct call *call)
 		int (*command)(const struct call *call);
 	} commands[] = {
 		{"new-resource", new_resource},
+		{"new-minor", require_resource},
+		{"new-peer", new_peer},
+		{"new-path", require_resource},
+		{"peer-device-options", require_resource},
 		{"attach", attach},
 		{"connect", connect_net},
 		{"disconnect", disconnect_net},
@@ -491,7 +511,8 @@ static int run(const struct call *call)
 			     call->object);
 		return 20;
 	}
-	if (call->force && strcmp(call->verb, "primary") != 0) {
+	if (call->force && strcmp(call->verb, "primary") != 0 &&
+	    strcmp(call->verb, "disconnect") != 0) {
 		client_print(call->client, 2, "stand-in: does not know %s --force\n", call->verb);
 		return 20;
 	}

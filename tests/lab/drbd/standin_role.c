@@ -424,6 +424,24 @@ int role_disconnect(struct resource *resource)
 	return outcome;
 }
 
+static int disconnect_by_force(struct resource *resource)
+{
+	if (!resource->net)
+		return kernel.version == 9 ? SS_SUCCESS : ERR_INVALID_REQUEST;
+	link_stand_alone(resource);
+	return SS_SUCCESS;
+}
+
+int role_disconnect_by_force(struct resource *resource)
+{
+	int outcome;
+
+	begin(resource);
+	outcome = resource->exists ? disconnect_by_force(resource) : ERR_MINOR_INVALID;
+	finish(resource);
+	return outcome;
+}
+
 int role_outdate(struct resource *resource)
 {
 	struct state wanted;

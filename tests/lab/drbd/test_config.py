@@ -57,7 +57,7 @@ exit 1""")
     found = findings(driver, "error", path=fake)
     assert len(found) == (said is not None)
     for one in found:
-        assert said in one and 'replace it with "/usr/local/sbin/zcsmgr drbd-fence-peer"' in one
+        assert said in one and f'replace it with "{BUILD}/bin/zcsmgr drbd-fence-peer"' in one
 
 
 def test_a_daemon_elsewhere_is_asked_at_its_socket(pair: Pair) -> None:
@@ -79,6 +79,15 @@ def test_a_module_that_calls_no_handlers_is_an_error(pair: Pair) -> None:
                "echo disabled >drbd/parameters/usermode_helper", check=True)
     (error,) = findings(configure(pair.a, FENCED, ""), "error")
     assert "usermode_helper is 'disabled'; remove the parameter from /etc/modprobe.d" in error
+    pair.a.run("sh", "-ec", error.split("`")[1].replace("/sbin/", f"{LAB}/"), check=True)
+    assert findings(configure(pair.a, FENCED, ""), "error") == []
+
+
+def test_a_resource_that_is_down_is_brought_up_as_advised(pair: Pair) -> None:
+    driver = Driver(pair.a)
+    pair.a.adm("down")
+    pair.a.run("sh", "-ec", driver.call("reconnect")["text"].split("`")[1], check=True)
+    assert driver.outcome("reconnect") == "ok"
 
 
 def test_the_resource_has_the_last_word(pair: Pair) -> None:
@@ -173,6 +182,9 @@ def test_a_switch_that_drops_large_packets_is_named(pair: Pair) -> None:
     set_mtu(pair, nodes=9000, ports=1500)
     (error,) = findings(driver, "error")
     assert f"packets of 9000 bytes (the local MTU) do not reach {pair.b.ip}, but small packets do" in error
+    for node in pair.nodes:
+        node.run("sh", "-ec", error.split("`")[1].replace("DEVICE", "eth0"), check=True)
+    assert findings(driver, "error") == []
     set_mtu(pair, nodes=9000, ports=9000)
     assert findings(driver, "error") == []
     pair.cut()  # and of who is out of reach, nothing is known
@@ -275,7 +287,7 @@ def test_without_the_module_nothing_is_up_and_nothing_starts(pair: Pair) -> None
 def test_without_module_and_tools_nothing_is_up(pair: Pair) -> None:
     driver = Driver(pair.a)
     done = pair.a.run("env", "PATH=/nowhere", *driver.command("probe"))
-    assert '"outcome":"down"' in done.out and "install drbd-utils" in done.out
+    assert '"outcome": "down"' in done.out and "install drbd-utils" in done.out
 
 
 def test_a_missing_module_is_an_error(pair: Pair) -> None:
@@ -332,12 +344,16 @@ def test_what_died_on_its_way_up_is_finished(
     pair.a.adm("down")
     tool = f"{LAB}/drbdadm"
     path = fake_tool(pair.a, "drbdadm", f"""
-[ "$1" = up ] || exec {tool} "$@"
-{tool} up "$2"; {tool} disconnect "$2"; {end}""")
+[ "$1" = attach ] && [ ! -e /run/died ] || exec {tool} "$@"
+{tool} "$@"; touch /run/died; {end}""")
     driver = Driver(pair.a)
     command = driver.command("watch")
     driver.command = lambda function, *options: [
         "env", f"PATH={path}:{LAB}:/usr/sbin:/usr/bin:/sbin:/bin", *command]
     pair.a.run("mkdir", "-p", "/run/zcsmgr", check=True)
-    watch(driver).storage(link="Connected", disk="UpToDate")
-    assert pair.a.run("ls", "/run/zcsmgr").out == ""
+    pair.a.run("rm", "-f", "/run/died", check=True)
+    watching = watch(driver)
+    watching.storage(held=True)
+    assert Driver(pair.a).outcome("connect") == "ok"
+    watching.storage(link="Connected", disk="UpToDate")
+    wait_for("the markers are gone", lambda: pair.a.run("ls", "/run/zcsmgr").out == "")

@@ -88,10 +88,10 @@ def test_an_accepted_loss_is_of_both(pair, b, watch):
     pair.b.wait_state("WFConnection", resource="r1")
     seen = watch(b).storage(disk="Outdated", generations_known=True)
     wait_for("it is outdated", lambda: disks(pair.b) == ["Outdated"] * 2)
-    start = b.command("start", "--timeout", "20000", "--number")
-    wrong = pair.b.run(*start[:-4], "1", *start[-4:])
+    start = b.command("start", "--timeout", "20", "--number")
+    wrong = pair.b.run(*start, "1")
     assert "has changed" in json.loads(wrong.out)["text"]
-    done = pair.b.run(*start[:-4], seen["current"], *start[-4:])
+    done = pair.b.run(*start, seen["current"])
     assert json.loads(done.out)["outcome"] == "ok"
     assert roles(pair.b) == ["Primary"] * 2
 

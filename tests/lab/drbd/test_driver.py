@@ -62,7 +62,7 @@ def test_start_brings_up_what_is_not_configured(pair, a):
 
 def test_start_waits_until_the_peer_is_no_longer_primary(pair, a, b):
     assert b.outcome("start") == "ok"
-    starting = pair.a.start(*a.command("start", "--timeout", "20000"), stdout=subprocess.PIPE)
+    starting = pair.a.start(*a.command("start", "--timeout", "20"), stdout=subprocess.PIPE)
     with pytest.raises(subprocess.TimeoutExpired):
         starting.wait(timeout=2.5)
     assert b.outcome("stop") == "ok"
@@ -103,7 +103,8 @@ def test_only_a_loss_that_was_accepted_is_forced(pair):
     resource = nodes.ROOT / "zcsmgr/lib/resource/drbd"
     text = "".join(source.read_text() for source in resource.glob("drbd*.[ch]"))
     text = re.sub(r"/\*.*?\*/", "", text, flags=re.S)  # comments may name the option
-    assert text.count("--force") == 1
+    assert sorted(re.findall(r'"([a-z-]+)", "--force"', text)) == ["create-md", "disconnect", "primary"]
+    assert text.count("--force") == 3
     assert text.count("drbd_tool_force_primary(") == 3  # declared, defined, and called after that question
 
 
@@ -112,7 +113,7 @@ def test_stop_waits_for_who_holds_the_device(pair, a):
     holder = pair.a.start("sh", "-c", "exec 9< /dev/drbd0; echo open; read x",
                           stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     assert holder.stdout.readline() == "open\n"
-    stopping = pair.a.start(*a.command("stop", "--timeout", "20000"), stdout=subprocess.PIPE)
+    stopping = pair.a.start(*a.command("stop", "--timeout", "20"), stdout=subprocess.PIPE)
     with pytest.raises(subprocess.TimeoutExpired):
         stopping.wait(timeout=1.5)
     holder.communicate("\n")
@@ -281,7 +282,7 @@ def test_dangerous_options_are_found(pair, a, line, level, text):
     (f"disk {{ fencing resource-only; }} handlers {{ fence-peer {HANDLER}; }}",
      "fencing resource-only allows writes"),
     ("disk { fencing resource-and-stonith; }",
-     'no fence-peer handler is configured; add `handlers { fence-peer "/usr/local/sbin/zcsmgr '
+     f'no fence-peer handler is configured; add `handlers {{ fence-peer "{nodes.BUILD}/bin/zcsmgr '
      'drbd-fence-peer"; }`'),
     (FENCED.replace(HANDLER, '"/usr/lib/drbd/crm-fence-peer.sh"'),
      "not zcsmgr's"),
@@ -396,7 +397,10 @@ def test_drbds_own_boot_service_is_found(pair, link, resource, level, cure):
 
 def test_a_watch_brings_the_resource_up_and_tells_both_sides(pair, a, watch):
     pair.a.adm("down")
-    told = watch(a).storage(link="Connected")
+    watching = watch(a)
+    watching.storage(held=True)
+    assert a.outcome("connect") == "ok"
+    told = watching.storage(link="Connected")
     assert told["known"] and told["configured"]
     assert (told["role"], told["peer_role"]) == ("Secondary", "Secondary")
     assert (told["disk"], told["peer_disk"]) == ("UpToDate", "UpToDate")
@@ -419,8 +423,8 @@ def test_what_was_cut_short_on_its_way_up_is_finished(pair, a, watch):
     pair.a.adm("down")
     tool = f"{nodes.LAB}/drbdadm"
     path = fake_tool(pair.a, "drbdadm", f"""
-[ "$1" = up ] || exec {tool} "$@"
-{tool} up "$2"; {tool} disconnect "$2"; touch /run/half; exec sleep 1000""")
+[ "$1" = attach ] || exec {tool} "$@"
+{tool} "$@"; touch /run/half; exec sleep 1000""")
     first = Driver(pair.a)
     command = first.command("watch")
     first.command = lambda function, *options: [
@@ -428,9 +432,12 @@ def test_what_was_cut_short_on_its_way_up_is_finished(pair, a, watch):
     pair.a.run("mkdir", "-p", "/run/zcsmgr", check=True)
     watch(first)
     wait_for("it is half up", lambda: pair.a.run("test", "-e", "/run/half").code == 0)
-    pair.a.run("pkill", "-9", "-x", "driver_run", check=True)
+    pair.a.run("pkill", "-9", "-x", "zcsmgr-resource", check=True)
     assert pair.a.adm("cstate").out.strip() == "StandAlone"
-    watch(a).storage(link="Connected", disk="UpToDate")
+    watching = watch(a)
+    watching.storage(held=True)
+    assert a.outcome("connect") == "ok"
+    watching.storage(link="Connected", disk="UpToDate")
 
 
 def test_a_watch_tells_roles_at_once(pair, a, b, watch):
@@ -556,7 +563,7 @@ def test_a_copy_does_not_give_way_once_the_order_is_over(pair, a, b, watch, kill
                               stdout=subprocess.PIPE)
     pair.b.wait_state("WFConnection")
     if killed:
-        pair.b.run("pkill", "-KILL", "driver_run", check=True)
+        pair.b.run("pkill", "-KILL", "zcsmgr-resource", check=True)
         watch(b)  # as the next daemon does
         wait_for("it is taken back", lambda: pair.b.run("ls", "/run/zcsmgr").out == "")
     else:
@@ -650,7 +657,7 @@ def test_a_watch_ends_with_its_tool_and_leaves_none(pair, a, watch):
     assert watching.ended()
     again = watch(a)
     again.storage(link="Connected")
-    inside = pair.a.run("pgrep", "-x", "driver_run").out.split()
+    inside = pair.a.run("pgrep", "-x", "zcsmgr-resource").out.split()
     pair.a.run("kill", "-9", *inside, check=True)
     wait_for("the tool dies with its watch",
              lambda: not pair.a.run("pgrep", "-f", "drbdsetup events2 r0").out)
@@ -689,4 +696,6 @@ def test_a_watch_waits_for_what_cannot_come_up_yet(pair, a, watch):
     watching = watch(a)
     watching.verdict("gone", text="Can not open backing device")
     away.rename(disk)
-    watching.storage(link="Connected", disk="UpToDate", timeout=20)
+    watching.storage(held=True, timeout=20)
+    assert a.outcome("connect") == "ok"
+    watching.storage(link="Connected", disk="UpToDate")

@@ -22,6 +22,12 @@ if [ "$(hostname --fqdn)" != zcs-ha.got.com ]; then
 	echo "This host is not zcs-ha.got.com."
 	exit 1
 fi
+: >/run/slapd.conf
+timeout 2 slapd -f /run/slapd.conf -h ldap://zcs-ha.got.com:389 -d none
+if [ $? -ne 124 ]; then
+	echo "Starting ldap...failed."
+	exit 1
+fi
 sed -i 's/USER GROUP/root adm/' /etc/logrotate.d/zimbra
 foreign=$(crontab -u zimbra -l | sed '/ZIMBRASTART/,/ZIMBRAEND/d')
 printf '%s\n' "$(</opt/zimbra/conf/crontab)" "$foreign" | crontab -u zimbra -

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable
 
 ROOT = "/opt/zimbra"
-KNOBS = "/run/lab/knobs"
+KNOBS = "/var/knobs"
 HOST = "zcs-ha.got.com"
 Stream = io.BufferedRWPair
 

@@ -62,15 +62,26 @@ json_t *await_events(const struct cli_options *options, int limit, enum cli_exit
 	return json_incref(json_object_get(answer, "records"));
 }
 
+/* The log may reach back into an earlier boot, whose clock showed a later time. */
+static size_t first_since(const json_t *records, uint64_t since_ms)
+{
+	size_t first = json_array_size(records);
+
+	while (first > 0 &&
+	       (uint64_t)field_number(json_array_get(records, first - 1), "boot_ms") > since_ms)
+		first--;
+	return first;
+}
+
 static void show_new_events(struct await *await)
 {
 	enum cli_exit failure;
 	json_auto_t *records = await_events(await->options, EVENTS, &failure);
 	uint64_t newest_ms = await->shown_ms;
-	const json_t *record;
-	size_t i;
 
-	json_array_foreach(records, i, record) {
+	for (size_t i = first_since(records, await->progress.begin_ms);
+	     i < json_array_size(records); i++) {
+		const json_t *record = json_array_get(records, i);
 		uint64_t when_ms = (uint64_t)field_number(record, "boot_ms");
 
 		if (when_ms <= await->shown_ms)

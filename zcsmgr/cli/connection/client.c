@@ -2,6 +2,7 @@
 #include "client.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -11,11 +12,11 @@
 #include "clocks.h"
 #include "control.h"
 #include "field.h"
+#include "local_facts.h"
 #include "names.h"
 #include "output.h"
+#include "proc.h"
 #include "progress.h"
-#include "resync.h"
-#include "verification_view.h"
 
 #define CONFIG "/etc/zcsmgr/zcsmgr.conf"
 
@@ -325,8 +326,7 @@ json_t *client_status_in(const struct cli_options *options, const json_t *answer
 
 	if (json_is_object(status)) {
 		client_keep(status, service);
-		resync_add(status);
-		verification_view_add(status);
+		local_facts_add(status);
 		return json_incref(status);
 	}
 	if (answer && client_result(answer) == CLI_DONE)
@@ -336,4 +336,14 @@ json_t *client_status_in(const struct cli_options *options, const json_t *answer
 	else if (answer)
 		*failure = client_conclude(options, answer);
 	return NULL;
+}
+
+void client_leave_directory(const struct cli_options *options, int first_fd)
+{
+	if (options->socket && options->socket[0] != '/')
+		return;
+	signal(SIGHUP, SIG_IGN);
+	proc_close_from(first_fd);
+	if (chdir("/") != 0)
+		return; /* harmless: the working directory stays */
 }

@@ -75,4 +75,9 @@ json_t *client_status_in(const struct cli_options *options, const json_t *answer
    leaves everything. */
 void client_keep(json_t *status, const char *service);
 
+/* The daemon kills the users of a file system to unmount it. A command that is run from there
+ * leaves it, closes its descriptors from first_fd on and ignores SIGHUP. So it gets its answer even
+ * though its shell is killed. */
+void client_leave_directory(const struct cli_options *options, int first_fd);
+
 #endif

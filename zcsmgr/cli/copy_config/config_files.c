@@ -14,7 +14,6 @@
 #include "all_bytes.h"
 #include "config.h"
 #include "field.h"
-#include "report_parts.h"
 
 enum {
 	SERVE_S = 3600, /* how long the operator may take to confirm */
@@ -194,24 +193,24 @@ static json_t *write_files(const json_t *files)
 
 /* ---- for the other node --------------------------------------------------------------------- */
 
-static json_t *answer(const json_t *request)
+static json_t *answer(const json_t *request, json_t *(*make_report)(const char *name))
 {
 	const json_t *paths = json_object_get(request, "read");
 
 	if (json_object_get(request, "report"))
-		return report_part_make(field_text(request, "report"));
+		return make_report(field_text(request, "report"));
 	if (!paths)
 		return write_files(json_object_get(request, "write"));
 	return json_pack("{s:s, s:o}", "version", ZCSMGR_VERSION, "files",
 			 config_files_read(paths));
 }
 
-int config_files_serve(void)
+int config_files_serve(json_t *(*make_report)(const char *name))
 {
 	alarm(SERVE_S);
 	for (;;) {
 		json_auto_t *request = json_loadf(stdin, JSON_DISABLE_EOF_CHECK, NULL);
-		json_auto_t *line = request ? answer(request) : NULL;
+		json_auto_t *line = request ? answer(request, make_report) : NULL;
 
 		if (!line)
 			return 0;

@@ -23,6 +23,6 @@ json_t *config_files_hex(const void *data, size_t size);
 char *config_files_content(const json_t *file, size_t *size);
 
 /* Answers requests until standard input ends. Returns the exit code. */
-int config_files_serve(void);
+int config_files_serve(json_t *(*make_report)(const char *name));
 
 #endif

@@ -18,7 +18,8 @@ static void set_text(json_t *object, const char *key, const char *text)
 static json_t *describe_resource(const struct service_config *service,
 				 const struct resource_config *resource)
 {
-	json_t *object = json_pack("{s:s}", "type", config_resource_type_name(resource->type));
+	json_t *object = json_pack("{s:s, s:s}", "name", resource->name, "type",
+				   config_resource_type_name(resource->type));
 
 	if (resource->type == RESOURCE_DRBD) {
 		json_t *names = json_array();
@@ -30,6 +31,7 @@ static json_t *describe_resource(const struct service_config *service,
 		set_text(object, "device", resource->filesystem.device);
 		set_text(object, "directory", resource->filesystem.directory);
 		set_text(object, "fstype", resource->filesystem.fstype);
+		set_text(object, "options", resource->filesystem.options);
 	} else if (resource->type == RESOURCE_ADDRESS) {
 		json_t *ips = json_object();
 
@@ -37,6 +39,7 @@ static json_t *describe_resource(const struct service_config *service,
 			set_text(ips, service->nodes[i], resource->address.of_node[i].ip);
 		set_text(object, "ip", resource->address.ip);
 		json_object_set_new(object, "ips", ips);
+		set_text(object, "interface", resource->address.interface);
 	} else if (config_updates_dns(resource) && config_ocf_option(&resource->ocf, "keyfile")) {
 		set_text(object, "keyfile", config_ocf_option(&resource->ocf, "keyfile"));
 	} else if (resource->type == RESOURCE_ZIMBRA) {
@@ -84,11 +87,11 @@ static json_t *describe_config(const struct config *config, json_t *files)
 			 files);
 }
 
-int config_layout_print(const char *path)
+int config_layout_print(const char *path, const char *node)
 {
 	struct config_error error;
 	struct config_list list = {.paths = NULL};
-	struct config *config = config_load(path, NULL, &error);
+	struct config *config = config_load(path, node, &error);
 	bool valid = config && config_list_find(&list, &error);
 	json_auto_t *layout = valid ? describe_config(config, list.paths) : NULL;
 

@@ -16,7 +16,9 @@
 #include "client.h"
 #include "clocks.h"
 #include "control.h"
+#include "helper_program.h"
 #include "program.h"
+#include "ssh_sudo.h"
 
 enum {
 	ANSWER_MS = 30 * 1000,
@@ -32,7 +34,10 @@ enum {
 struct ssh {
 	const struct cli_options *options;
 	const struct corosync_node *node;
+	char user[SSH_USER_SIZE]; /* "": as ssh_config says, normally root */
 	bool terminal, heard;
+	bool awaits_sudo;
+	int stream;		 /* the descriptor of `control` */
 	pid_t pid;		 /* 0: it has ended */
 	int status;		 /* then: as from waitpid() */
 	int messages;		 /* its standard error */
@@ -43,22 +48,52 @@ struct ssh {
 
 static void become_ssh(const struct ssh *ssh, int stream)
 {
-	char folder[PATH_MAX], command[PATH_MAX + 128], host[CONFIG_PATH_SIZE + 16];
+	char folder[PATH_MAX], command[PATH_MAX + 256], host[CONFIG_PATH_SIZE + 16];
+	const char *argv[] = {"ssh",
+			      "-T",
+			      "-x",
+			      "-o",
+			      host,
+			      "-o",
+			      ssh->terminal ? "BatchMode=no" : "BatchMode=yes",
+			      "-o",
+			      "ConnectTimeout=10",
+			      "-o",
+			      "ServerAliveInterval=5",
+			      "-o",
+			      "ServerAliveCountMax=3",
+			      "-o",
+			      "ClearAllForwardings=yes",
+			      NULL,
+			      NULL,
+			      NULL,
+			      NULL,
+			      NULL,
+			      NULL};
+	size_t count = 0;
 
 	/* The PATH of a command run by ssh may lack the sbin directories. Both nodes most likely
 	   have zcsmgr in the same folder. */
 	program_beside("", folder, sizeof(folder));
 	snprintf(command, sizeof(command),
-		 "env PATH='%s':/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "
-		 "zcsmgr config-files",
-		 *folder && !strchr(folder, '\'') ? folder : "/usr/sbin");
+		 "%senv PATH='%s':/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin %s",
+		 ssh->awaits_sudo ? SSH_SUDO " " : "",
+		 *folder && !strchr(folder, '\'') ? folder : "/usr/sbin",
+		 ssh->awaits_sudo ? "sh -c 'echo " SSH_SUDO_IS_ROOT "; exec zcsmgr config-files'"
+				  : "zcsmgr config-files");
 	snprintf(host, sizeof(host), "HostName=%s", ssh->node->address);
+	while (argv[count])
+		count++;
+	if (*ssh->user) {
+		argv[count++] = "-l";
+		argv[count++] = ssh->user;
+	}
+	argv[count++] = "--";
+	argv[count++] = ssh->node->name;
+	argv[count] = command;
 	if (dup2(stream, STDIN_FILENO) >= 0 && dup2(stream, STDOUT_FILENO) >= 0 &&
 	    dup2(ssh->messages, STDERR_FILENO) >= 0)
-		execlp("ssh", "ssh", "-T", "-x", "-o", host, "-o",
-		       ssh->terminal ? "BatchMode=no" : "BatchMode=yes", "-o", "ConnectTimeout=10",
-		       "-o", "ServerAliveInterval=5", "-o", "ServerAliveCountMax=3", "-o",
-		       "ClearAllForwardings=yes", "--", ssh->node->name, command, (char *)NULL);
+		execvp("ssh", (char *const *)(uintptr_t)argv);
 	_exit(NOT_INSTALLED);
 }
 
@@ -69,6 +104,7 @@ static int start(struct ssh *ssh)
 	ssh->messages = memfd_create("ssh", MFD_CLOEXEC);
 	if (ssh->messages < 0 || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
 		return -1;
+	ssh->stream = ends[0];
 	ssh->control = control_adopt(ends[0], LINE_SIZE, LINE_SIZE, ANSWER_MS);
 	ssh->pid = ssh->control ? fork() : -1;
 	if (ssh->pid == 0)
@@ -85,6 +121,8 @@ struct ssh *ssh_open(const struct cli_options *options, const struct corosync_no
 		return NULL;
 	*ssh = (struct ssh){
 		.options = options, .node = node, .terminal = isatty(STDIN_FILENO), .messages = -1};
+	ssh_sudo_find_user(options, ssh->user);
+	ssh->awaits_sudo = *ssh->user && strcmp(ssh->user, "root") != 0;
 	if (start(ssh) == 0)
 		return ssh;
 	ssh->pid = 0;
@@ -136,12 +174,13 @@ static enum cli_exit fail_login(const struct ssh *ssh, const char *said, const c
 				   "terminal to verify and accept the key",
 				   name, address);
 	if (strstr(said, "Permission denied") || strstr(said, "Too many authentication"))
-		return client_fail(
-			ssh->options, CLI_FAILED, "SSH_LOGIN",
-			"ssh cannot log in to %s (%s) as root: %s. Run this command on a terminal "
-			"to enter a password, or install a key: `ssh-copy-id %s`. If root's "
-			"password is forbidden, see \"Logging in\" in the manual's requirements.md",
-			name, address, message, address);
+		return client_fail(ssh->options, CLI_FAILED, "SSH_LOGIN",
+				   "ssh cannot log in to %s (%s) as %s: %s. Run this command on a "
+				   "terminal to enter a password, or install a key: `ssh-copy-id "
+				   "%s%s%s`. Or name %s user who may use sudo, with --login",
+				   name, address, *ssh->user ? ssh->user : "root", message,
+				   ssh->user, *ssh->user ? "@" : "", address,
+				   ssh->awaits_sudo ? "another" : "a");
 	return client_fail(ssh->options, CLI_FAILED, "SSH_FAILED",
 			   "ssh cannot reach %s at %s, its ring0_addr in corosync.conf: %s", name,
 			   address, *message ? message : "no error message");
@@ -168,6 +207,12 @@ static enum cli_exit fail_end(struct ssh *ssh)
 				   "openssh-clients");
 	if (code == SSH_FAILED && !ssh->heard)
 		return fail_login(ssh, said, message);
+	if (ssh->awaits_sudo)
+		return client_fail(
+			ssh->options, CLI_FAILED, "SSH_LOGIN",
+			"%s cannot become root on %s: %s. The user needs the right to run any "
+			"command with sudo, also without a terminal (no requiretty)",
+			ssh->user, name, message);
 	if (code == NOT_FOUND)
 		return client_fail(
 			ssh->options, CLI_FAILED, "NOT_INSTALLED",
@@ -199,16 +244,37 @@ static enum cli_exit fail(struct ssh *ssh, int error, long timeout_ms)
 
 /* ---- requests ------------------------------------------------------------------------------- */
 
-json_t *ssh_ask(struct ssh *ssh, json_t *request, enum cli_exit *failure)
+static enum cli_exit become_root(struct ssh *ssh, long timeout_ms)
 {
-	long timeout_ms = ssh->options->timeout_ms	 ? ssh->options->timeout_ms
-			  : ssh->terminal && !ssh->heard ? TYPE_MS
-							 : ANSWER_MS;
+	const struct ssh_sudo sudo = {.user = ssh->user,
+				      .node = ssh->node->name,
+				      .stream = ssh->stream,
+				      .messages = ssh->messages,
+				      .may_ask = ssh->terminal && !ssh->options->json,
+				      .timeout_ms = timeout_ms};
+
+	switch (ssh_sudo_await(&sudo)) {
+	case SSH_SUDO_READY:
+		ssh->awaits_sudo = false;
+		return CLI_DONE;
+	case SSH_SUDO_NEEDS_PASSWORD:
+		return client_fail(ssh->options, CLI_FAILED, "SSH_LOGIN",
+				   "sudo on %s asks for the password of %s. Run this command on a "
+				   "terminal, and without --json",
+				   ssh->node->name, ssh->user);
+	case SSH_SUDO_TIMEOUT:
+		return fail(ssh, ETIMEDOUT, timeout_ms);
+	default:
+		return fail_end(ssh);
+	}
+}
+
+static json_t *exchange(struct ssh *ssh, json_t *request, long timeout_ms, enum cli_exit *failure)
+{
 	uint64_t deadline_ms = monotonic_ms() + (uint64_t)timeout_ms;
 	int error = control_send(ssh->control, request) == 0 ? EPROTO : errno;
 	json_t *answer = NULL;
 
-	json_decref(request);
 	/* Before the first answer, the remote shell may print a banner. */
 	for (unsigned i = 0; !answer && error == EPROTO && i < GREETING; i++) {
 		uint64_t now_ms = monotonic_ms();
@@ -222,4 +288,18 @@ json_t *ssh_ask(struct ssh *ssh, json_t *request, enum cli_exit *failure)
 	else
 		*failure = fail(ssh, error, timeout_ms);
 	return answer;
+}
+
+json_t *ssh_ask(struct ssh *ssh, json_t *request, enum cli_exit *failure)
+{
+	long timeout_ms = ssh->options->timeout_ms	 ? ssh->options->timeout_ms
+			  : ssh->terminal && !ssh->heard ? TYPE_MS
+							 : ANSWER_MS;
+	json_auto_t *owned = request;
+	enum cli_exit result = ssh->awaits_sudo ? become_root(ssh, timeout_ms) : CLI_DONE;
+
+	if (result == CLI_DONE)
+		return exchange(ssh, owned, timeout_ms, failure);
+	*failure = result;
+	return NULL;
 }

@@ -6,7 +6,6 @@
 #include "cli.h"
 #include "client.h"
 #include "crash_test_power_off.h"
-#include "crash_test_switchover.h"
 #include "failover_view.h"
 #include "field.h"
 #include "output.h"
@@ -26,6 +25,67 @@ static json_t *find_interrupted(const struct test *test)
 	return services;
 }
 
+/* NULL: to the best other node. */
+static enum cli_exit move(struct test *test, const char *from, const char *to)
+{
+	const struct outage_cause cause = {.code = "OPERATOR_MOVE", .from = from};
+	enum cli_exit result, failure = CLI_FAILED;
+	json_auto_t *records = NULL;
+
+	crash_test_watch_clients(test);
+	result = crash_test_request(test,
+				    client_request("move", field_text(test->service, "name"), to));
+	if (result != CLI_DONE)
+		return result;
+	records = await_events(test->options, 0, &failure);
+	return records ? crash_test_add_outage(test, records, 0, &cause) : failure;
+}
+
+static bool agrees_to_move_back(const struct test *test)
+{
+	if (test->options->yes)
+		return true;
+	fprintf(stderr, "Move it back to %s?", test->node);
+	return output_agrees();
+}
+
+static enum cli_exit move_there_and_back(struct test *test)
+{
+	enum cli_exit result = move(test, test->node, NULL);
+
+	if (result != CLI_DONE)
+		return result;
+	/* A service that clients cannot reach moves back at once; its mails are counted then. */
+	if (!*test->problems)
+		crash_test_count_mail(test);
+	if (!agrees_to_move_back(test))
+		return crash_test_conclude(test, CLI_DONE, "test passed");
+	if (!*test->problems)
+		mail_count_resume(test->count, test->problems);
+	result = move(test, field_text(json_array_get(test->outages, 0), "to"), test->node);
+	if (result != CLI_DONE)
+		return result;
+	crash_test_count_mail(test);
+	return crash_test_conclude(test, result, "test passed");
+}
+
+/* Moves the service to another node and back, and shows the duration of each step. */
+static enum cli_exit test_switchover(struct test *test)
+{
+	enum cli_exit result = crash_test_prepare_clients(test);
+
+	if (result == CLI_DONE && !test->options->yes) {
+		fprintf(stderr, "%s will be stopped on %s and started on another node.\nMove it?",
+			field_text(test->service, "name"), test->node);
+		if (!output_agrees())
+			return client_fail(test->options, CLI_REFUSED, "NOT_CONFIRMED",
+					   "cancelled; nothing was changed");
+	}
+	if (result == CLI_DONE)
+		result = mail_count_begin(test->count);
+	return result == CLI_DONE ? move_there_and_back(test) : result;
+}
+
 static enum cli_exit run(struct test *test)
 {
 	char text[FAILOVER_REASON_SIZE];
@@ -37,7 +97,7 @@ static enum cli_exit run(struct test *test)
 	test->services = find_interrupted(test);
 	test->outages = json_array();
 	tuning_open(&test->tuning, test->status);
-	result = test->options->move ? crash_test_switchover(test) : crash_test_power_off(test);
+	result = test->options->move ? test_switchover(test) : crash_test_power_off(test);
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++)
 		mail_outage_close(&test->mail[i]);
 	tuning_close(&test->tuning);
@@ -98,6 +158,10 @@ enum cli_exit crash_test_verb(const struct cli_options *options, char **argument
 		output_error(
 			"--mailbox and --password-file need each other; see `zcsmgr crash-test "
 			"--help`");
+		return CLI_USAGE;
+	}
+	if (options->imap_user && !options->mailbox) {
+		output_error("--imap-user needs --mailbox; see `zcsmgr crash-test --help`");
 		return CLI_USAGE;
 	}
 	if (!options->yes && !isatty(STDIN_FILENO)) {

@@ -43,8 +43,13 @@ static bool launch(struct mail_count *count)
 	helper_pid = fork();
 	if (helper_pid == 0) {
 		char verb[] = "crash-test", fd[16];
-		char *arguments[] = {verb, fd, strdup(count->options->mailbox),
-				     strdup(count->options->password_file), NULL};
+		char *arguments[] = {
+			verb,
+			fd,
+			strdup(count->options->mailbox),
+			strdup(count->options->password_file),
+			strdup(count->options->imap_user ? count->options->imap_user : ""),
+			NULL};
 
 		snprintf(fd, sizeof(fd), "%d", dup(ends[1]));
 		_exit((int)setup_program_verb(count->options, arguments));
@@ -98,7 +103,7 @@ enum cli_exit mail_count_open(struct mail_count *count, const struct cli_options
 		return client_fail(options, CLI_FAILED, "MAILBOX_UNUSABLE",
 				   "cannot start the helper for --mailbox: %s", strerror(errno));
 	await_at_interrupt(wait_for_helper);
-	cli_leave_directory(options, HELPER_FD + 1);
+	client_leave_directory(options, HELPER_FD + 1);
 	return carry_out(count, json_pack("{s:s, s:f}", "verb", "open", "timeout_s",
 					  (double)options->timeout_ms / 1000));
 }

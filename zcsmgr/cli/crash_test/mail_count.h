@@ -30,7 +30,7 @@ struct mail_count {
 
 enum { MAIL_COUNT_PROBLEM_SIZE = 768 };
 
-/* Starts the helper, and then calls cli_leave_directory(). These three print their errors. */
+/* Starts the helper, and then calls client_leave_directory(). These three print their errors. */
 enum cli_exit mail_count_open(struct mail_count *count, const struct cli_options *options);
 /* service is of the status. */
 enum cli_exit mail_count_prepare(struct mail_count *count, const json_t *service);

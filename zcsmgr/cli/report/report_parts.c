@@ -8,6 +8,7 @@
 #include "config_files.h"
 #include "config_list.h"
 #include "config_shown.h"
+#include "helper_program.h"
 #include "program.h"
 #include "report_redact.h"
 #include "text.h"

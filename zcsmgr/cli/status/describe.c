@@ -7,6 +7,7 @@
 #include "failover_view.h"
 #include "field.h"
 #include "output.h"
+#include "snapshot_runs_view.h"
 #include "table.h"
 #include "text.h"
 #include "verdict.h"
@@ -163,17 +164,6 @@ static void print_problems(FILE *out, const json_t *status)
 /* ---- a service ------------------------------------------------------------------------------ */
 
 /* "active on astapor", "starting on braavos, resource filesystem", "probing" */
-void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE])
-{
-	const char *phase = field_known(object, "phase");
-	const char *step = field_text(object, "step");
-
-	snprintf(text, DESCRIBE_SIZE, "%s%s%s", strcmp(phase, "unknown") == 0 ? "probing" : phase,
-		 *node ? " on " : "", node);
-	if (*step)
-		text_append(text, DESCRIBE_SIZE, ", resource %s", step);
-}
-
 enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZE])
 {
 	const char *holder = field_text(service, "holder"), *until = field_text(service, "until");
@@ -197,23 +187,25 @@ enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZ
 	return OUTPUT_WARNING;
 }
 
-void describe_remarks(const json_t *service, char text[DESCRIBE_SIZE])
+void describe_remarks(const json_t *status, const json_t *service, char text[DESCRIBE_SIZE])
 {
 	const char *target = field_text(service, "target");
 	double failures = field_number(service, "failures");
 	char since[OUTPUT_FOR_SIZE];
 
-	snprintf(text, DESCRIBE_SIZE, "%s", output_for(since, field_number(service, "since_s")));
+	output_for(since, field_number(service, "since_s"));
+	snprintf(text, DESCRIBE_SIZE, "%s%s", since,
+		 *since && field_true(service, "at_least") ? " or longer" : "");
 	if (*target && !field_is(service, "holder", target))
 		text_append(text, DESCRIBE_SIZE, ", moving to %s", target);
 	if (field_true(service, "maintenance"))
 		text_append(text, DESCRIBE_SIZE, ", in maintenance");
 	if (failures > 0)
-		text_append(text, DESCRIBE_SIZE, ", %.0f failure%s on this node", failures,
-			    failures > 1 ? "s" : "");
+		text_append(text, DESCRIBE_SIZE, ", %.0f failure%s on %s", failures,
+			    failures > 1 ? "s" : "", field_known(status, "node"));
 }
 
-static void print_heading(FILE *out, const json_t *service)
+static void print_heading(FILE *out, const json_t *status, const json_t *service)
 {
 	const char *name = field_text(service, "name");
 	char text[DESCRIBE_SIZE];
@@ -223,7 +215,7 @@ static void print_heading(FILE *out, const json_t *service)
 	output_text(out, OUTPUT_BOLD, name);
 	fputs(": ", out);
 	output_text(out, style, text);
-	describe_remarks(service, text);
+	describe_remarks(status, service, text);
 	output_wrap(out, OUTPUT_PLAIN, text, at, 4);
 }
 
@@ -297,7 +289,7 @@ static bool is_in_trouble(const json_t *status, const json_t *service)
 
 static void print_service(FILE *out, const json_t *status, const json_t *service, bool reasons)
 {
-	print_heading(out, service);
+	print_heading(out, status, service);
 	if (reasons)
 		print_reasons(out, service);
 	fputc('\n', out);
@@ -343,6 +335,7 @@ void describe_status(FILE *out, const json_t *status, const char *chosen)
 	else if (json_array_size(services) > 1)
 		print_several(out, status);
 	verification_view_print(out, status);
+	snapshot_runs_view_print(out, status);
 	print_problems(out, status);
 	failover_view_print(out, status);
 	verdict_print(out, status);

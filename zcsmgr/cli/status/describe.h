@@ -21,8 +21,6 @@ void describe_why(FILE *out, const json_t *status, const json_t *service);
 /* Writes where the resource at that place in the stack runs: "started on astapor", "stopped". */
 enum output_style describe_resource_state(const json_t *status, const json_t *service, size_t place,
 					  char text[DESCRIBE_SIZE]);
-/* Whether a failure of one of the service's resources would go unnoticed. */
-bool describe_has_unmonitored(const json_t *service);
 /* Prints a row for each resource: where it runs, and its VIP. */
 void describe_resources(FILE *out, const json_t *status, const json_t *service);
 /* Prints a row for each service: its verdict, active node, VIPs and started resources. */
@@ -62,7 +60,7 @@ void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_S
 /* The same for a whole service, as the operator sees it: "stopped by the operator". */
 enum output_style describe_service(const json_t *service, char text[DESCRIBE_SIZE]);
 /* The rest of a heading: ", for 3 min 20 s, moving to braavos, in maintenance". */
-void describe_remarks(const json_t *service, char text[DESCRIBE_SIZE]);
+void describe_remarks(const json_t *status, const json_t *service, char text[DESCRIBE_SIZE]);
 
 /* Prints a row for each node: the service's phase there, and DRBD's state. */
 void describe_sides(FILE *out, const json_t *status, const json_t *service);

@@ -48,24 +48,6 @@ static enum state local_state(const json_t *resource)
 						       : UNKNOWN;
 }
 
-/* An older daemon does not report it. */
-static bool is_unmonitored(const json_t *resource)
-{
-	return json_is_false(json_object_get(resource, "monitored"));
-}
-
-bool describe_has_unmonitored(const json_t *service)
-{
-	const json_t *resource;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
-		if (is_unmonitored(resource))
-			return true;
-	}
-	return false;
-}
-
 /* The nodes on which the resource has failed. An older daemon does not report them. */
 static const json_t *failed_on(const json_t *service, size_t place)
 {
@@ -173,7 +155,7 @@ enum output_style describe_resource_state(const json_t *status, const json_t *se
 	if (state == STOPPED && add_failures(service, place, text))
 		style = OUTPUT_ERROR;
 	if (state == STARTED &&
-	    is_unmonitored(json_array_get(json_object_get(service, "resources"), place))) {
+	    verdict_is_unmonitored(json_array_get(json_object_get(service, "resources"), place))) {
 		text_append(text, DESCRIBE_SIZE, ", not monitored");
 		style = OUTPUT_WARNING;
 	}
@@ -190,7 +172,7 @@ enum output_style describe_resource_state(const json_t *status, const json_t *se
 }
 
 /* The driver's message is about this node. It is noise for a resource that is stopped here while
-   another node runs it. */
+   another node has the service, unless it says why the resource failed here. */
 static void add_detail(struct table *table, const json_t *status, const json_t *service,
 		       const json_t *resource)
 {
@@ -203,7 +185,7 @@ static void add_detail(struct table *table, const json_t *status, const json_t *
 	if (*detail && !remote)
 		text_join(text, sizeof(text), "; ", "%s", detail);
 	else if (*detail && (local_state(resource) != STOPPED ||
-			     verdict_find(NULL, service) > VERDICT_DEGRADED))
+			     field_lists(resource, "failed_on", field_known(status, "node"))))
 		text_join(text, sizeof(text), "; ", "on %s: %s", field_known(status, "node"),
 			  detail);
 	table_cell(table, 3, OUTPUT_PLAIN, "%s", text);
@@ -247,7 +229,7 @@ static void add_service(struct table *table, const json_t *status, const json_t 
 		if (*holder && state_of(status, service, i) == STARTED)
 			text_join(started, sizeof(started), ", ", "%s%s",
 				  field_text(resource, "name"),
-				  is_unmonitored(resource) ? " (not monitored)" : "");
+				  verdict_is_unmonitored(resource) ? " (not monitored)" : "");
 	}
 	table_row(table);
 	table_cell(table, 0, OUTPUT_PLAIN, "%s", field_text(service, "name"));

@@ -10,6 +10,17 @@
 #include "table.h"
 #include "text.h"
 
+void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE])
+{
+	const char *phase = field_known(object, "phase");
+	const char *step = field_text(object, "step");
+
+	snprintf(text, DESCRIBE_SIZE, "%s%s%s", strcmp(phase, "unknown") == 0 ? "probing" : phase,
+		 *node ? " on " : "", node);
+	if (*step)
+		text_append(text, DESCRIBE_SIZE, ", resource %s", step);
+}
+
 enum { NODE, SERVICE, ROLE, DISK, LINK, REPLICA };
 
 static bool is_unreachable(const json_t *status, const json_t *side)

@@ -48,6 +48,13 @@ static double resync_ratio(const struct subject *of, const char *unused)
 	return field_true(storage, "syncing") ? field_number(storage, "percent") / 100 : NAN;
 }
 
+static double run_failed(const struct subject *of, const char *kind)
+{
+	const json_t *record = json_object_get(of->service, kind);
+
+	return record ? (double)field_is(record, "result", "failed") : NAN;
+}
+
 static double problems(const struct subject *of, const char *level)
 {
 	const json_t *problem;
@@ -115,6 +122,18 @@ static const struct metric {
 	 SERVICE, .key = "time", .within = "verification"},
 	{"verify_differing_bytes", "Differences that it found, and that are not repaired yet",
 	 SERVICE, .key = "differing_bytes", .within = "verification"},
+	{"backup_success_timestamp_seconds", "When the last successful backup ended", SERVICE,
+	 .key = "success_time", .within = "backup"},
+	{"backup_failed", "The last backup has failed", SERVICE, .value = run_failed,
+	 .is = "backup"},
+	{"backup_overdue", "A scheduled backup has not succeeded in time", SERVICE,
+	 .key = "overdue", .within = "backup"},
+	{"rehearsal_success_timestamp_seconds", "When the last successful rehearsal ended", SERVICE,
+	 .key = "success_time", .within = "rehearsal"},
+	{"rehearsal_failed", "The last rehearsal has failed", SERVICE, .value = run_failed,
+	 .is = "rehearsal"},
+	{"rehearsal_overdue", "A scheduled rehearsal has not succeeded in time", SERVICE,
+	 .key = "overdue", .within = "rehearsal"},
 	{"resource_up", "The resource is up on this node", RESOURCE, .key = "state", .is = "up"},
 	{"resource_failed", "The resource has failed on this node", RESOURCE, .key = "state",
 	 .is = "failed"},

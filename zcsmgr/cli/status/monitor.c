@@ -11,13 +11,12 @@
 #include "control.h"
 #include "describe.h"
 #include "field.h"
+#include "local_facts.h"
 #include "output.h"
-#include "resync.h"
 #include "screen.h"
 #include "step_time.h"
 #include "text.h"
 #include "verdict.h"
-#include "verification_view.h"
 
 enum { RECORDS = 1000 /* events that are searched for the duration of past steps */ };
 
@@ -295,8 +294,7 @@ static enum cli_exit follow(const struct cli_options *options, struct client *cl
 		if (!status)
 			return line ? client_conclude(options, line) : result;
 		client_keep(status, service);
-		resync_add(status);
-		verification_view_add(status);
+		local_facts_add(status);
 		show_update(options, status, service);
 		if (!output_written())
 			return CLI_FAILED;

@@ -54,9 +54,27 @@ static enum output_style style_of(enum verdict verdict, const json_t *service)
 									     : OUTPUT_ERROR;
 }
 
+/* An older daemon does not report it. */
+bool verdict_is_unmonitored(const json_t *resource)
+{
+	return json_is_false(json_object_get(resource, "monitored"));
+}
+
+static bool has_unmonitored(const json_t *service)
+{
+	const json_t *resource;
+	size_t i;
+
+	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+		if (verdict_is_unmonitored(resource))
+			return true;
+	}
+	return false;
+}
+
 const char *verdict_caveat(const json_t *status, const json_t *service)
 {
-	bool unmonitored = describe_has_unmonitored(service);
+	bool unmonitored = has_unmonitored(service);
 
 	if (verdict_find(status, service) != VERDICT_OK)
 		return "";
@@ -150,7 +168,7 @@ static void print_summary(FILE *out, const json_t *status)
 
 		count[verdict]++;
 		unprotected += failover_view_obstacle(service) != NULL;
-		unmonitored += describe_has_unmonitored(service);
+		unmonitored += has_unmonitored(service);
 		if (style_of(verdict, service) > style)
 			style = style_of(verdict, service);
 		if (verdict > worst) {

@@ -48,4 +48,7 @@ void verdict_print(FILE *out, const json_t *status);
 /* Prints the line for a status that could not be read. service NULL: all services. */
 void verdict_print_no_status(FILE *out, const char *service);
 
+/* Whether a failure of the resource would go unnoticed. */
+bool verdict_is_unmonitored(const json_t *resource);
+
 #endif

@@ -189,8 +189,7 @@ void fence_advance(struct core *core, struct command *waiting)
 
 /* ---- confirm-down --------------------------------------------------------------------------- */
 
-/* A service that loses acknowledged writes if the node never returns; NULL: there is none. */
-static struct service *would_lose(struct core *core, int node)
+int confirm_down_would_lose(const struct core *core, int node)
 {
 	service_each(core, service) {
 		int holder = service->claim.node;
@@ -201,10 +200,10 @@ static struct service *would_lose(struct core *core, int node)
 		node_each(core, j)
 			current = current ||
 				  (view_counts(core, j) && service->reported.by[j].current);
-		if (!current)
-			return service;
+		if (!current || service->jump.doubted)
+			return service->index;
 	}
-	return NULL;
+	return CORE_NONE;
 }
 
 static struct service *connected_disk(struct core *core, int node)
@@ -233,8 +232,10 @@ enum reason_code confirm_down_refusal(struct core *core, struct command *about)
 	/* The node would boot with an abandoned replica, and with no peer to resync it. */
 	if (about->command.accept_loss)
 		return power_is_coming(core, node) ? REASON_REFUSED_POWER_ON : REASON_NONE;
-	about->service = would_lose(core, node);
-	return !about->service ? REASON_NONE : REASON_REFUSED_LOSS;
+	if (confirm_down_would_lose(core, node) == CORE_NONE)
+		return REASON_NONE;
+	about->service = &core->services[confirm_down_would_lose(core, node)];
+	return REASON_REFUSED_LOSS;
 }
 
 bool confirm_down_begin(struct core *core, struct command *waiting)

@@ -41,6 +41,9 @@ advance_fn restart_advance, discard_advance;
 refusal_fn standby_refusal, fence_refusal, confirm_down_refusal;
 begin_fn standby_begin, online_begin, fence_begin, confirm_down_begin;
 advance_fn standby_advance, fence_advance, confirm_down_advance;
+/* The index of a service that may lose acknowledged writes if the node never returns; CORE_NONE:
+ * there is none. */
+int confirm_down_would_lose(const struct core *core, int node);
 
 /* command_reload.c */
 refusal_fn reload_refusal;

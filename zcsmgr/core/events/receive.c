@@ -29,6 +29,7 @@
 #include "service.h"
 #include "silence.h"
 #include "split_brain.h"
+#include "stamps.h"
 #include "storing.h"
 #include "update.h"
 
@@ -111,6 +112,7 @@ static void receive_services(struct core *core, int node, const struct message *
 		/* A daemon's first states have an old version, which has no place for this. */
 		if (message->version < STACK_PROTOCOL && service->config->needs_count > 0)
 			service->reported.by[node].unmet = CORE_NEEDS_UNKNOWN;
+		stamps_heard(core, service, node);
 		claim_learn(core, service, node, report->phase, report->epoch);
 		log_progress(core, service, node, before[service->index].phase, report);
 		lease_disk_reported(core, service, node, before[service->index].connected);

@@ -2,7 +2,7 @@
 /* Builds and sends this node's state message, which is also its heartbeat. */
 #include "state.h"
 
-#include "continue_alone.h"
+#include "expiry.h"
 #include "failures.h"
 #include "fence_agent.h"
 #include "fence_peer.h"
@@ -16,6 +16,7 @@
 #include "replica.h"
 #include "send.h"
 #include "split_brain.h"
+#include "stamps.h"
 #include "update.h"
 
 struct service_state state_of_service(const struct core *core, const struct service *service)
@@ -56,6 +57,7 @@ struct service_state state_of_service(const struct core *core, const struct serv
 		state.until = service->stack.up;
 	state.last_holder = last_active_report(service);
 	state.pledge = pledge_report(core, service);
+	state.stamps = stamps_report(service);
 	return state;
 }
 
@@ -78,6 +80,7 @@ static void fill_node(const struct core *core, struct node_state *state)
 	}
 	state->gateway = core->gateway.state;
 	state->alone_after_ms = continue_alone_after_ms(core);
+	state->replica_lease_ms = core->index.replica_lease_ms;
 	state->mode = (uint8_t)model_mode(core);
 	state->watchdog_ms = lease_report_watchdog_ms(core);
 	state->lease_ms = !model_has_leases(core)	    ? 0
@@ -135,4 +138,16 @@ void state_send(struct core *core)
 	lease_watchdog_reported(core);
 	model_announced(core);
 	update_wake(core, core->now_ms + interval_ms);
+}
+
+const struct service_state *state_of_node(const struct core *core, const struct service *service,
+					  int node, const struct service_state *self)
+{
+	return node == core->self ? self : &service->reported.by[node];
+}
+
+uint32_t state_watchdog_ms(const struct core *core, int node)
+{
+	return node == core->self ? core->watchdog.timeout_ms
+				  : core->nodes[node].daemon.state.watchdog_ms;
 }

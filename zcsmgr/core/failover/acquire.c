@@ -12,6 +12,7 @@
 #include "intent.h"
 #include "lease.h"
 #include "lost_lease.h"
+#include "replica.h"
 #include "send.h"
 #include "update.h"
 #include "view.h"
@@ -105,9 +106,10 @@ static void await_expiry(struct core *core, struct service *service)
 			lease_await_expiry(core, service, i);
 }
 
-bool acquire_may_be_forgotten(const struct core *core)
+bool acquire_may_be_forgotten(const struct core *core, const struct service *service)
 {
-	return core->store.failed && view_size(core) == 1;
+	return core->store.failed && view_size(core) == 1 &&
+	       !replica_loss_is_accepted(core, service);
 }
 
 void acquire_consider(struct core *core, struct service *service)
@@ -131,7 +133,7 @@ void acquire_consider(struct core *core, struct service *service)
 		return;
 	}
 	if (view_quorate(core) && lease_allows_start(core) &&
-	    (!core->store.failed || acquire_may_be_forgotten(core)) && service->op.id == 0)
+	    (!core->store.failed || acquire_may_be_forgotten(core, service)) && service->op.id == 0)
 		try_to_acquire(core, service, cleared);
 }
 

@@ -9,6 +9,7 @@
 #include "evacuation.h"
 #include "failures.h"
 #include "intent.h"
+#include "jump_doubt.h"
 #include "lease.h"
 #include "maintenance.h"
 #include "monitoring.h"
@@ -95,7 +96,8 @@ static void advance_starting(struct core *core, struct service *service)
 		end_vip_probe(core, service);
 		return;
 	}
-	if (core->store.done < service->start.wait_stored && !acquire_may_be_forgotten(core)) {
+	if (core->store.done < service->start.wait_stored &&
+	    !acquire_may_be_forgotten(core, service)) {
 		if (!core->store.failed)
 			return;
 		/* Nothing was touched yet, so the claim simply ends. */
@@ -184,6 +186,10 @@ static void consider_stuck(struct core *core, struct service *service)
 
 void advance_service(struct core *core, struct service *service)
 {
+	if (jump_doubt_advance(core, service) && phase_is_at_work(service) &&
+	    !lease_is_in_doubt(core))
+		self_fence_at_once(core, REASON_RESET_SUPERSEDED, service,
+				   disk_other_node(core, service, core->self));
 	replica_advance(core, service);
 	pledge_advance(core, service);
 	consider_stuck(core, service);

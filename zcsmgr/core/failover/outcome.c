@@ -12,6 +12,7 @@
 #include "service.h"
 #include "shrink.h"
 #include "split_brain.h"
+#include "stamps.h"
 #include "steps.h"
 #include "update.h"
 
@@ -83,6 +84,12 @@ static enum reason_code failure_of(enum operation operation)
 		return REASON_DISCARD_FAILED;
 	case OPERATION_RECONNECT:
 		return REASON_RECONNECT_FAILED;
+	case OPERATION_HOLD:
+		return REASON_HOLD_FAILED;
+	case OPERATION_CONNECT:
+		return REASON_CONNECT_FAILED;
+	case OPERATION_INVALIDATE:
+		return REASON_INVALIDATE_FAILED;
 	default:
 		return REASON_RESUME_FAILED;
 	}
@@ -90,10 +97,15 @@ static enum reason_code failure_of(enum operation operation)
 
 static void drbd_ended(struct core *core, struct service *service, enum outcome outcome)
 {
-	drbd_op_ended(service);
-	if (outcome != OUTCOME_OK)
-		update_record(core, failure_of(service->drbd_op.kind), service, 0, core->self, 0);
-	if (service->drbd_op.kind == OPERATION_DISCARD)
+	enum operation operation = service->drbd_op.kind;
+
+	if (drbd_op_ended(service, outcome == OUTCOME_OK))
+		update_record(core, failure_of(operation), service, 0, core->self, 0);
+	if (operation == OPERATION_INVALIDATE && outcome == OUTCOME_OK)
+		stamps_invalidated(core, service);
+	if (operation == OPERATION_DISCARD ||
+	    (operation == OPERATION_INVALIDATE && service->discard.state == DISCARD_UNDER_WAY &&
+	     !service->split.due))
 		split_brain_discard_ended(core, service, outcome == OUTCOME_OK);
 }
 

@@ -9,10 +9,10 @@
  *
  *   - The peer is online, and reports that it has outdated its replica at our request.
  *   - The peer was fenced, exited cleanly, or was confirmed down by the operator.
- *   - With leases: the peer has been out of the majority for a whole lease, and for its
- *     watchdog timeout, so it no longer trusts its replica, and we still have the majority after
- * DRBD disconnected.
- *   - With continue_alone_after: the peer's replica has expired (continue_alone.c).
+ *   - With leases: the peer has been out of the majority for its replica lease, or else for a
+ *     whole lease and its watchdog timeout. So it no longer trusts its replica. We must still have
+ *     the majority after DRBD disconnected.
+ *   - With continue_alone_after: the peer's replica has expired (expiry.c).
  *   - In manual mode, for a Primary: the peer's daemon is gone. Its replica is then not used
  *     without the operator's confirmation (replica.c).
  *
@@ -26,9 +26,9 @@
  */
 #include "fence_peer.h"
 
-#include "continue_alone.h"
 #include "disk.h"
 #include "drbd_op.h"
+#include "expiry.h"
 #include "fence_agent.h"
 #include "last_active.h"
 #include "last_replica.h"
@@ -39,6 +39,7 @@
 #include "phase.h"
 #include "pledge.h"
 #include "replica.h"
+#include "stamps.h"
 #include "update.h"
 #include "view.h"
 
@@ -76,7 +77,7 @@ uint64_t fence_peer_alone_ms(const struct core *core, const struct service *serv
 
 	return other == CORE_NONE || core->nodes[other].presence.present || !is_primary(service)
 		       ? UINT64_MAX
-		       : continue_alone_ms(core, other, disconnected_ms(core, service));
+		       : expiry_of_peer_ms(core, other, disconnected_ms(core, service));
 }
 
 /* Whether the peer's last state was sent after DRBD disconnected. Before that, its replica may have
@@ -95,7 +96,7 @@ static enum core_fence_peer answer_of_present(const struct core *core,
 	const struct storage *report = &service->reported.by[other].storage;
 
 	if (!has_reported_since(core, service, other) || !report->known ||
-	    report->link == STORAGE_CONNECTED)
+	    report->link == STORAGE_CONNECTED || stamps_are_awaited(core, service, other))
 		return FENCE_PEER_UNKNOWN;
 	if (report->role == STORAGE_PRIMARY)
 		return is_promoting(service) ? FENCE_PEER_PRIMARY : FENCE_PEER_UNKNOWN;
@@ -177,7 +178,10 @@ static enum core_fence_peer answer_for(const struct core *core, const struct ser
 	/* A watchdog that was paused with this node has not kept the peer from taking over. */
 	if (lease_is_in_doubt(core) || core->self_fence.urgent)
 		return FENCE_PEER_UNKNOWN;
-	if (promoting && !replica_current(core, service))
+	if (service->jump.doubted && service->replica.storage.role == STORAGE_PRIMARY)
+		return FENCE_PEER_UNKNOWN;
+	if ((promoting || stamps_went_back(core, service, core->self)) &&
+	    !replica_current(core, service))
 		return FENCE_PEER_UNKNOWN;
 	/* The local disk has failed. Without the peer's it could not even read, so it waits. */
 	if (!promoting && service->replica.storage.disk != STORAGE_UPTODATE)
@@ -230,7 +234,20 @@ bool fence_peer_asks(const struct core *core, const struct service *service)
 	bool calls = has_call(core, service) && service->replica.storage.link != STORAGE_CONNECTED;
 
 	/* Without an up-to-date replica here, do not ask the peer to outdate its own. */
-	return (calls || is_frozen(service)) && replica_current(core, service);
+	return (calls || is_frozen(service)) && replica_current(core, service) &&
+	       !service->jump.doubted;
+}
+
+bool fence_peer_awaits(const struct core *core, const struct service *service, int peer)
+{
+	const struct storage *storage = &service->replica.storage;
+
+	/* Of two Primaries or two diverged replicas, either may be the good one. */
+	return disk_other_node(core, service, core->self) == peer && view_counts(core, peer) &&
+	       fence_peer_asks(core, service) && storage->link != STORAGE_CONNECTED &&
+	       !storage->split_brain &&
+	       service->reported.by[peer].storage.role != STORAGE_PRIMARY &&
+	       answer_of_present(core, service, peer) == FENCE_PEER_UNKNOWN;
 }
 
 static bool answer(struct core *core, uint64_t id, enum core_fence_peer code)
@@ -309,7 +326,8 @@ static void end_call(struct core *core, struct handler_call *call, enum core_fen
 	if (code != FENCE_PEER_UNKNOWN && code != FENCE_PEER_PRIMARY && !is_of_diskless(call) &&
 	    call->service->replica.storage.link != STORAGE_CONNECTED)
 		write_alone(core, call->service);
-	drbd_op_postpone(core, call->service);
+	if (code != FENCE_PEER_UNKNOWN)
+		drbd_op_postpone(core, call->service);
 	model_announce(core);
 	log_call(core, call, REASON_FENCE_PEER_ANSWERED, code);
 }
@@ -354,7 +372,7 @@ static bool is_asked_by(const struct core *core, const struct service *service, 
 }
 
 /* Whether the peer waits until the local replica is outdated. A peer that may be about to lose its
-   power must not get the only usable replica. */
+   power, or may have been rolled back, must not get the only usable replica. */
 static bool is_to_outdate(const struct core *core, const struct service *service)
 {
 	int other;
@@ -367,7 +385,8 @@ static bool is_to_outdate(const struct core *core, const struct service *service
 		return false;
 	other = disk_other_node(core, service, core->self);
 	return other != CORE_NONE && is_asked_by(core, service, other) &&
-	       !fence_agent_any_awaits_off(core, other);
+	       !fence_agent_any_awaits_off(core, other) &&
+	       !stamps_are_suspect(core, service, other);
 }
 
 static void advance_disk(struct core *core, struct service *service)

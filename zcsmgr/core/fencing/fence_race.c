@@ -10,7 +10,8 @@
  *   3. Otherwise a node waits D for each rank. The active node has rank 0, the standby rank 1. A
  *      node that is not sure that its peer ranks by the same facts has rank 2 or 3, by nodeid.
  *   4. A node that was itself cut off since the loss counts from the end of that, and waits longer:
- *      D under rules 1 and 2, and until all ranks have passed under rule 3.
+ *      D under rules 1 and 2, and until all ranks have passed under rule 3. Under rule 3, an outage
+ *      of the fence device does not count if it ends well before the node's turn.
  *
  * The rules decide only when to fence. None of them proves that the peer is off.
  * Model: tests/model/delay.pml.
@@ -106,6 +107,18 @@ void fence_race_advance(struct core *core, int peer)
 		node->race.cut_off_ms = core->now_ms;
 }
 
+/* Under rule 3 a node need not reach the fence device before its own turn. But the same outage may
+   have cut the cluster links, and they need some time to come back. */
+static bool is_before_turn(const struct core *core, int peer)
+{
+	const struct node_race *race = &core->nodes[peer].race;
+	uint64_t delay_ms = model_delay_ms(core);
+
+	return core->settings.two_node && !failover_gateway_breaks_ties(core->config) &&
+	       race->cut_off_ms == 0 &&
+	       core->now_ms + delay_ms / 4 < race->out_ms + rank(core, peer) * delay_ms;
+}
+
 /* A fence device that answers late was unreachable. That counts only once, because an agent may
    always be slow. A peer that has answered on the clients' network may already have fenced by rule
    3. */
@@ -113,8 +126,9 @@ void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe pr
 {
 	struct node *node = &core->nodes[peer];
 	bool late = core->now_ms > node->agent.began_ms + model_delay_ms(core) / 4;
+	bool outage = !ok || node->retry.failures != 0 || (late && node->race.cut_off_ms == 0);
 
-	if (!ok || node->retry.failures != 0 || (late && node->race.cut_off_ms == 0) ||
+	if ((outage && !is_before_turn(core, peer)) ||
 	    (core->settings.two_node && probe == PROBE_NOBODY && !node->fencing.requested))
 		node->race.cut_off_ms = core->now_ms;
 	if (node->race.probe != PROBE_PEER)

@@ -22,6 +22,7 @@
 #include "fencer.h"
 #include "fencing_due.h"
 #include "intent.h"
+#include "lost_lease.h"
 #include "message.h"
 #include "peer_state.h"
 #include "power.h"
@@ -56,18 +57,24 @@ static void send_proof(struct core *core, int index)
 static void power_off(struct core *core, int index, uint64_t deadline_ms)
 {
 	core->nodes[index].fencing.deadline_ms = deadline_ms;
+	core->nodes[index].fencing.abandoned = false;
 	if (!fence_agent_call(core, index, FENCE_OFF))
 		return;
 	model_announce(core); /* so that the peer does not power us off meanwhile */
+	if (fencing_awaits_outdate(core, index))
+		update_record_node(core, REASON_OUTDATE_OVERDUE, index);
 	update_record_node(core, REASON_FENCING, index);
 }
 
 /* How long a lost node that has power gets to come back. With two_node the standby's delay already
-   covers `stall_grace`, and a second wait could reverse the order of the ranks. */
+   covers `stall_grace`, and a second wait could reverse the order of the ranks. A standby
+   gets that grace only if writes resume by its replica lease anyway. */
 static uint64_t grace_ms(const struct core *core, int index)
 {
 	service_each(core, service)
-		if (service->claim.node == index && !core->settings.two_node)
+		if (!core->settings.two_node &&
+		    (service->claim.node == index ||
+		     (service->claim.node == core->self && lease_is_short(core, index))))
 			return model_later(core->config->stall_grace_ms, PAUSED_MS);
 	return PAUSED_MS;
 }
@@ -118,7 +125,7 @@ static void approach(struct core *core, int index, uint64_t due)
 {
 	struct node *node = &core->nodes[index];
 	bool waiting = node->agent.phase == FENCING_WAITING;
-	uint64_t wait_ms = fencer_wait_ms(core, index);
+	uint64_t wait_ms = view_counts(core, index) ? 0 : fencer_wait_ms(core, index);
 	bool first = !node->presence.in_ring && node->fencing.answered_ms < node->race.out_ms;
 	uint64_t next_ms =
 		node->retry.next_ms + (node->retry.failures != 0 ? retry_ms(core, index) : 0);
@@ -203,11 +210,26 @@ static void advance_node(struct core *core, int index)
 	power_advance(core, index);
 }
 
+/* A promotion calls the fence-peer handler again and again, and its pauses do not end the wait. */
+static void note_awaited(struct core *core, int index)
+{
+	struct node_fencing *fencing = &core->nodes[index].fencing;
+	bool promotes = false;
+
+	service_each(core, service)
+		promotes |= service->local.phase == PHASE_STARTING && service->stack.up == 0;
+	if (fencing_awaits_outdate(core, index))
+		fencing->awaited_ms = fencing->awaited_ms ? fencing->awaited_ms : core->now_ms;
+	else if (!promotes)
+		fencing->awaited_ms = 0;
+}
+
 void fencing_advance(struct core *core)
 {
 	node_each(core, i) {
 		if (!fencer_concerns(core, i))
 			core->nodes[i].fencing.ignored_ms = core->now_ms;
+		note_awaited(core, i);
 		if (!core->nodes[i].presence.in_ring)
 			fence_race_advance(core, i);
 		send_proof(core, i);
@@ -223,7 +245,7 @@ void fencing_forget(struct core *core, int index)
 	if (node->agent.phase == FENCING_WAITING)
 		node->agent.phase = FENCING_IDLE;
 	power_forget(node);
-	node->fencing.requested = node->fencing.crash_test = false;
+	node->fencing.requested = node->fencing.crash_test = node->fencing.abandoned = false;
 	node->retry.failures = 0;
 	node->retry.next_ms = 0;
 	fence_agent_cancel(core, index);
@@ -301,7 +323,8 @@ static void query_ended(struct core *core, int index, bool ok, bool off)
 	bool awaited = fence_agent_awaits_off(core, index);
 
 	node->fencing.answered_ms = core->now_ms;
-	if (node->presence.present && !node->silence.silent)
+	if (node->presence.present && !node->silence.silent &&
+	    (node->agent.incarnation == 0 || !fencing_awaits_outdate(core, index)))
 		return; /* it is back */
 	/* An agent that reports a live node as off is querying another machine. But just after the
 	   loss or our power-off, DRBD and Corosync may not have missed the node yet. */
@@ -357,8 +380,13 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	node->agent.id = 0;
 	node->agent.phase = FENCING_IDLE;
 	if (phase == FENCING_POWERING_OFF && node->fencing.deadline_ms != 0 &&
-	    core->now_ms >= node->fencing.deadline_ms)
+	    core->now_ms >= node->fencing.deadline_ms) {
 		phase = FENCING_CANCELLING; /* the agent has given up at its deadline */
+		node->fencing.abandoned = !event->fence.ok;
+		if (node->fencing.abandoned)
+			update_record(core, REASON_FENCE_ABANDONED, NULL, CORE_NONE, index,
+				      core->now_ms - node->agent.began_ms);
+	}
 	if (phase == FENCING_POWERING_OFF)
 		node->fencing.requested = false; /* the request is carried out */
 	switch (phase) {

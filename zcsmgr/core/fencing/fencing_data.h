@@ -42,15 +42,17 @@ struct node_race {
 /* The progress of fencing the node.
    Owner: fencing.c */
 struct node_fencing {
-	uint64_t deadline_ms;	   /* when a power-off agent gives up; 0: no deadline */
-	uint64_t ignored_ms;	   /* when all services of the node were last in maintenance */
-	uint64_t answered_ms;	   /* when the last query of the power status ended */
-	uint64_t off_ms;	   /* when our agent last found the node off */
-	uint64_t stays_off_ms;	   /* after a crash test, no power-on before this time */
-	uint64_t planned_ms;	   /* when it will be fenced, for `why`; 0: not planned */
-	bool requested;		   /* the operator has requested fencing, even of a healthy node */
-	uint64_t request_ms;	   /* when the operator did so */
+	uint64_t deadline_ms;  /* when a power-off agent gives up; 0: no deadline */
+	uint64_t ignored_ms;   /* when all services of the node were last in maintenance */
+	uint64_t awaited_ms;   /* since when a disk waits for it to outdate its replica; 0: none */
+	uint64_t answered_ms;  /* when the last query of the power status ended */
+	uint64_t off_ms;       /* when our agent last found the node off */
+	uint64_t stays_off_ms; /* after a crash test, no power-on before this time */
+	uint64_t planned_ms;   /* when it will be fenced, for `why`; 0: not planned */
+	bool requested;	       /* the operator has requested fencing, even of a healthy node */
+	uint64_t request_ms;   /* when the operator did so */
 	uint32_t request_sequence; /* our first state that reports the request */
+	bool abandoned;		   /* the last power-off was given up at its deadline */
 	bool crash_test; /* the power-off is no proof: failover proceeds as after a crash */
 };
 

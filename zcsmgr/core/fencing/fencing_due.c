@@ -14,7 +14,8 @@
  * restarting, so corosync_grace passes first. If its Corosync is alive and only the daemon is gone
  * or hung, the node is fenced after `silence`, and only in two cases: it claims a service whose
  * disk is Primary there, or a disk is frozen until the state of its replica is known. The node with
- * the other replica reports these facts.
+ * the other replica reports these facts. A node whose daemon answers is fenced only if a disk here
+ * has waited `silence` for it to outdate its replica: its disk or its DRBD hangs then.
  */
 #include "fencing_due.h"
 
@@ -131,13 +132,14 @@ static bool needs_no_quorum(const struct core *core, int index)
 	       (fencer_has_met(core, index) || may_serve_alone(core, index));
 }
 
-/* An active node without quorum is about to self-fence, unless the lost node is off (lease.c). So
-   it queries the power status. It powers no node off, because it counts as cut off (fence_race.c).
- */
+/* Without quorum, an active node is about to self-fence, and the replica of a standby is about to
+   expire, unless the lost node is off (lease.c). So both query the power status. They power no node
+   off, because they count as cut off (fence_race.c). */
 static bool may_query(const struct core *core, int index)
 {
 	service_each(core, service)
-		if (phase_claims(service->local.phase))
+		if (phase_claims(service->local.phase) ||
+		    (service->replica.paired && core->settings.node_count == 2))
 			return model_has_leases(core) && !core->nodes[index].presence.in_ring;
 	return false;
 }
@@ -163,6 +165,30 @@ static uint64_t silent_for_long_ms(const struct core *core, int index)
 	return model_later(since_ms, core->stall.ended_ms) + core->config->silence_ms;
 }
 
+/* If each node waits for the other, only the lower nodeid fences. */
+bool fencing_awaits_outdate(const struct core *core, int index)
+{
+	bool awaits = false;
+
+	service_each(core, service) {
+		if (service->reported.by[index].asks &&
+		    core->nodes[index].nodeid < core->settings.nodeid)
+			return false;
+		awaits = awaits || fence_peer_awaits(core, service, index);
+	}
+	return awaits;
+}
+
+/* A peer that may be powering us off does not outdate its replica (fence_peer.c). */
+static uint64_t outdate_overdue_ms(const struct core *core, int index)
+{
+	const struct node *node = &core->nodes[index];
+	uint64_t since_ms = model_later(node->fencing.awaited_ms, node->presence.since_ms);
+	uint64_t calm_ms = model_later(core->peer_fencing.until_ms, core->stall.ended_ms);
+
+	return model_later(since_ms, calm_ms) + core->config->silence_ms;
+}
+
 uint64_t fencing_due_ms(const struct core *core, int index)
 {
 	bool met = fencer_has_met(core, index);
@@ -172,6 +198,9 @@ uint64_t fencing_due_ms(const struct core *core, int index)
 	    !fencer_concerns(core, index))
 		return 0;
 	switch (peer_state_of(core, index)) {
+	case PEER_STATE_HERE:
+	case PEER_STATE_LEAVING:
+		return fencing_awaits_outdate(core, index) ? outdate_overdue_ms(core, index) : 0;
 	case PEER_STATE_SILENT:
 	case PEER_STATE_DESERTED:
 		return met && fencing_could_serve(core, index) &&
@@ -203,4 +232,9 @@ bool fencing_may_hit_server(const struct core *core, int index)
 		    service->replica.storage.disk == STORAGE_OUTDATED)
 			return true;
 	return false;
+}
+
+bool fencing_has_failed(const struct node *node)
+{
+	return node->fencing.planned_ms != 0 && node->retry.failures != 0;
 }

@@ -190,6 +190,24 @@ void lease_begin(struct core *core)
 	core->lease.until_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
 }
 
+/* The peer was proved off while the replicas still counted as equal. After a reboot it can serve
+   only once it has met this node, unless a witness node vouches for it. */
+static bool stays_equal(const struct core *core, const struct service *service)
+{
+	int peer = disk_other_node(core, service, core->self);
+
+	return core->settings.node_count == 2 && peer != CORE_NONE &&
+	       core->nodes[peer].proof.fenced &&
+	       service->replica.connected_ms < core->nodes[peer].fencing.off_ms;
+}
+
+static void forget_equal(struct core *core)
+{
+	service_each(core, service)
+		if (!last_replica_goes_on(service) && !stays_equal(core, service))
+			replica_forget_equal(service);
+}
+
 /* What this node knows only from memory no longer counts, except for a service that writes alone
    here. */
 static void lapse(struct core *core)
@@ -200,10 +218,10 @@ static void lapse(struct core *core)
 	service_each(core, service) {
 		if (phase_claims(service->local.phase) && last_replica_goes_on(service))
 			continue;
-		replica_forget_equal(service);
 		silence_may_be_taken(service);
 		concerned = true;
 	}
+	forget_equal(core);
 	reports_forget_watchdogs(core);
 	model_announce(core);
 	if (concerned)
@@ -232,6 +250,8 @@ void lease_check(struct core *core)
 		core->lease.until_ms = core->now_ms + FIRST_MS;
 	if (holds(core) && goes_on_alone(core))
 		core->lease.alone_ms = core->now_ms;
+	if (model_has_leases(core) && !core->lease.proved)
+		forget_equal(core);
 	if (core->now_ms < core->lease.until_ms)
 		return;
 	if ((core->lease.alone_ms == 0 || !is_granted(core)) && core->self_fence.at_ms == 0 &&
@@ -263,11 +283,9 @@ void lease_clock_jumped(struct core *core, uint64_t lost_ms)
 		bring_forward(&core->lease.heartbeats[i].lease_ms, lost_ms);
 	bring_forward(&core->lease.alone_ms, lost_ms);
 	bring_forward(&core->lease.until_ms, lost_ms);
-	if (ran && core->now_ms >= core->lease.until_ms) {
+	if (ran && core->now_ms >= core->lease.until_ms)
 		core->lease.doubt_ms =
 			core->now_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
-		update_record_node(core, REASON_CLOCK_JUMPED, core->self);
-	}
 	lease_check(core);
 }
 
@@ -311,7 +329,8 @@ void lease_connected(struct core *core)
 }
 
 /* An earlier daemon that left services running may have exited while Corosync was stalled. So at
-   first the lease is renewed only for as long as the peers wait for a late renewal anyway. */
+   first an unacknowledged heartbeat renews the lease only for as long as the peers wait for a late
+   renewal anyway. */
 static uint64_t end_of_lease(const struct core *core, const struct heartbeat *heartbeat)
 {
 	uint64_t first_ms = core->lease.adopted_ms + model_renewal_ms(core);
@@ -340,18 +359,15 @@ static bool is_proof(const struct core *core)
 	       (core->lease.proved && !view_matched(core) && all_are_here(core));
 }
 
-static bool renew(struct core *core, const struct heartbeat *heartbeat)
+static void renew(struct core *core, uint64_t end_ms)
 {
-	uint64_t end_ms = end_of_lease(core, heartbeat);
-
 	if (end_ms <= core->now_ms || (core->lease.proved && end_ms <= core->lease.until_ms))
-		return false;
+		return;
 	core->lease.until_ms = end_ms;
 	if (!core->lease.proved)
 		core->lease.proved_since_ms = core->now_ms;
 	core->lease.proved = true;
 	core->lease.doubt_ms = 0;
-	return true;
 }
 
 void lease_delivered(struct core *core, uint32_t sequence)
@@ -364,10 +380,10 @@ void lease_delivered(struct core *core, uint32_t sequence)
 	if (core->now_ms > core->lease.echo_ms + CONFIG_PROMPT_MS)
 		silence_stalled(core, core->now_ms - core->lease.echo_ms);
 	if (!model_has_leases(core) || lease_is_in_doubt(core) || !is_proof(core) ||
-	    !has_noticed(core, core->stall.ended_ms, core->lease.echo_ms) ||
-	    !renew(core, heartbeat))
+	    !has_noticed(core, core->stall.ended_ms, core->lease.echo_ms))
 		return;
-	if (view_quorate(core))
+	renew(core, end_of_lease(core, heartbeat));
+	if (core->lease.proved && view_quorate(core))
 		core->lease.proof_ms = core->lease.echo_ms;
 }
 
@@ -398,7 +414,7 @@ void lease_acknowledged(struct core *core)
 			sequence = core->nodes[i].daemon.acknowledged;
 	heartbeat = model_heartbeat(core, sequence);
 	if (heartbeat)
-		renew(core, heartbeat);
+		renew(core, heartbeat->lease_ms);
 }
 
 /* After a time without the majority, an old lease may still run but expire before the next

@@ -97,8 +97,18 @@ bool lease_has_expired(const struct core *core, const struct service *service, i
 	return core->lease.proof_ms >= lease_expires_ms(core, service, index);
 }
 
-/* Never earlier than `since_ms`. A paused node may not notice that its clock has stopped, so its
-   watchdog must have had the time to fire, too. */
+/* If we got the majority later, the node may have had it first; see expiry.c. */
+bool lease_is_short(const struct core *core, int index)
+{
+	uint32_t lease_ms = core->nodes[index].daemon.state.replica_lease_ms;
+
+	return lease_ms != 0 && last_renewal_ms(core, index) <= core->expiry.acknowledged_ms +
+									lease_ms +
+									model_renewal_ms(core);
+}
+
+/* Never earlier than `since_ms`. A paused node without an RTC may not notice that its clock has
+   stopped, so its watchdog must have had the time to fire, too. */
 static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 {
 	const struct node_state *state = &core->nodes[index].daemon.state;
@@ -109,7 +119,9 @@ static uint64_t lapses_ms(const struct core *core, int index, uint64_t since_ms)
 	if (!may_conclude(core, index))
 		return UINT64_MAX;
 	at_ms = last_renewal_ms(core, index) +
-		failover_expiry_ms((uint32_t)model_later(lease_ms, watchdog_ms), 0);
+		(lease_is_short(core, index)
+			 ? failover_replica_expiry_ms(state->replica_lease_ms)
+			 : failover_expiry_ms((uint32_t)model_later(lease_ms, watchdog_ms), 0));
 	return at_ms < since_ms ? since_ms : at_ms;
 }
 

@@ -9,7 +9,9 @@ bool lease_has_expired(const struct core *core, const struct service *service, i
 /* Whether the unreachable node no longer counts its replica as up to date, and we have had the
    majority after `since_ms`. */
 bool lease_has_lapsed(const struct core *core, int node, uint64_t since_ms);
-/* When that will be so, if we keep the majority until then; UINT64_MAX: never. */
+/* Whether that takes only the node's replica lease. */
+bool lease_is_short(const struct core *core, int node);
+/* When the replica will have lapsed, if we keep the majority until then; UINT64_MAX: never. */
 uint64_t lease_lapses_ms(const struct core *core, int node);
 /* When the node's lease will have expired, if we keep the majority until then; UINT64_MAX:
    never. */

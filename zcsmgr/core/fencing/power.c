@@ -152,9 +152,9 @@ void power_found_off(struct core *core, int index)
 	struct node *node = &core->nodes[index];
 
 	/* A node that was off before this daemon started is left to whoever powered it off. */
-	node->power.on_due =
-		fence_agent_powers_on(core, index) &&
-		(node->agent.off_sent_ms != 0 || node->daemon.seen || node->power.left_off);
+	node->power.on_due = fence_agent_powers_on(core, index) &&
+			     (node->agent.off_sent_ms != 0 || node->daemon.seen ||
+			      node->power.left_off || node->power.on_due);
 	node->power.left_off = false;
 }
 

@@ -164,6 +164,14 @@ static void codec_restart(struct cursor *cursor, struct service_state *state)
 	CODEC(cursor, state->restart_request, 8);
 }
 
+static void codec_stamps(struct cursor *cursor, struct stamps *stamps)
+{
+	stamps->told = true;
+	CODEC(cursor, stamps->own, 8);
+	CODEC(cursor, stamps->peer, 8);
+	stamps->rollback = codec_below(cursor, stamps->rollback, ROLLBACK_RESYNC + 1);
+}
+
 /* The index of a service or resource, or CORE_NONE. An index beyond the limit cannot be encoded,
    and is sent as 0. */
 static int codec_index(struct cursor *cursor, int index, int limit)
@@ -233,6 +241,10 @@ static void codec_state(struct cursor *cursor, struct message *message)
 		codec_needs(cursor, &message->services[i].state);
 	for (unsigned i = 0; i < few(message) && message->version >= RESTART_PROTOCOL; i++)
 		codec_restart(cursor, &message->services[i].state);
+	if (message->version >= REPLICA_LEASE_PROTOCOL)
+		CODEC(cursor, state->replica_lease_ms, 4);
+	for (unsigned i = 0; i < few(message) && message->version >= STAMP_PROTOCOL; i++)
+		codec_stamps(cursor, &message->services[i].state.stamps);
 }
 
 /* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
@@ -260,6 +272,8 @@ static void codec_others(struct cursor *cursor, struct message *message)
 			codec_needs(cursor, &service->state);
 		if (message->version >= RESTART_PROTOCOL)
 			codec_restart(cursor, &service->state);
+		if (message->version >= STAMP_PROTOCOL)
+			codec_stamps(cursor, &service->state.stamps);
 	}
 	message->state.stage_service =
 		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);

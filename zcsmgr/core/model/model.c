@@ -128,12 +128,17 @@ uint64_t model_digest(const struct config *config)
 	return digest;
 }
 
+static struct corosync_times times_of(const struct core *core)
+{
+	return (struct corosync_times){.token_ms = core->settings.token_ms,
+				       .consensus_ms = core->settings.consensus_ms,
+				       .device_ms = core->settings.device_ms,
+				       .sync_ms = core->settings.sync_ms};
+}
+
 uint32_t model_lease_ms(const struct core *core, const struct config *config)
 {
-	const struct corosync_times times = {.token_ms = core->settings.token_ms,
-					     .consensus_ms = core->settings.consensus_ms,
-					     .device_ms = core->settings.device_ms,
-					     .sync_ms = core->settings.sync_ms};
+	const struct corosync_times times = times_of(core);
 
 	return failover_lease_ms(config, &times);
 }
@@ -162,7 +167,8 @@ bool model_is_acknowledged(const struct core *core, int index)
 
 void model_index(struct core *core)
 {
-	uint32_t lease_ms = model_lease_ms(core, core->config);
+	const struct corosync_times times = times_of(core);
+	uint32_t lease_ms = failover_lease_ms(core->config, &times);
 
 	model_changed(core);
 	if (core->services_used < core->config->service_count)
@@ -183,6 +189,10 @@ void model_index(struct core *core)
 	if (core->index.lease_ms != 0 && core->index.lease_ms != lease_ms)
 		change_lease(core);
 	core->index.lease_ms = lease_ms;
+	core->index.replica_lease_ms =
+		model_has_leases(core) && core->settings.has_rtc && core->settings.node_count == 2
+			? failover_replica_lease_ms(core->config, &times)
+			: 0;
 }
 
 uint64_t model_pause_ms(unsigned before, uint64_t first_ms, uint64_t most_ms)

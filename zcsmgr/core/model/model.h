@@ -67,7 +67,9 @@ struct service {
 
 	/* replica_data.h */
 	struct service_last_active last_active;
+	struct service_stamp stamp;
 	struct service_replica replica;
+	struct service_jump jump;
 	struct service_pledge pledge;
 	struct service_drbd_op drbd_op;
 	struct service_split split;

@@ -50,6 +50,7 @@ struct core_steps {
 struct core_index {
 	enum core_mode mode;
 	uint32_t lease_ms;	   /* the configured length of the lease */
+	uint32_t replica_lease_ms; /* of our standby replicas (expiry.c); 0: they have none */
 	uint32_t longest_lease_ms; /* the longest earlier one that peers may count on */
 	uint64_t lease_changed_ms; /* when the length last changed */
 	uint32_t lease_sequence;   /* our first state that reports the new length */

@@ -38,6 +38,13 @@ struct pledge {
 	bool forgotten; /* no slot of its state file has the note any more */
 };
 
+/* What a node reports about the past of its replica and its peer's; see stamps.c. */
+struct stamps {
+	bool told; /* false: the message has an older version */
+	uint64_t own, peer;
+	enum core_rollback rollback;
+};
+
 /* What a node reports about one service. */
 struct service_state {
 	bool told; /* false: the service is missing in that node's configuration */
@@ -64,6 +71,7 @@ struct service_state {
 	unsigned unmet; /* the state of its `needs`; see CORE_NEEDS_MET */
 	enum restart restart;
 	uint64_t restart_request; /* the request that `restart` is about */
+	struct stamps stamps;
 };
 
 /* What a node reports about itself. In a message, its services follow. */
@@ -76,13 +84,14 @@ struct node_state {
 	uint64_t stage_id; /* the request that `stage` answers */
 	bool ending;	   /* the daemon is about to exit: no service may move there */
 	bool store_failed;
-	bool fence_failed;	 /* a fence agent failed there, and none has succeeded since */
-	uint32_t cuts;		 /* nodeid that it is powering off, or about to; 0: none */
-	uint32_t watchdog_ms;	 /* its watchdog's timeout; 0: not armed, or being disarmed */
-	uint32_t lease_ms;	 /* length of its lease; 0: it needs no majority to go on */
-	uint8_t mode;		 /* by its configuration: enum core_mode */
-	enum carrier gateway;	 /* whether the gateway answers there */
-	uint32_t alone_after_ms; /* its replicas expire after this time; 0: never */
+	bool fence_failed;	   /* a fence agent failed there, and none has succeeded since */
+	uint32_t cuts;		   /* nodeid that it is powering off, or about to; 0: none */
+	uint32_t watchdog_ms;	   /* its watchdog's timeout; 0: not armed, or being disarmed */
+	uint32_t lease_ms;	   /* length of its lease; 0: it needs no majority to go on */
+	uint8_t mode;		   /* by its configuration: enum core_mode */
+	enum carrier gateway;	   /* whether the gateway answers there */
+	uint32_t alone_after_ms;   /* its replicas expire after this time; 0: never */
+	uint32_t replica_lease_ms; /* they expire after this time without the majority; 0: no */
 };
 
 #endif

@@ -55,6 +55,11 @@ void reports_recall_goodbye(struct node *node)
 	node->daemon.goodbye = true;
 }
 
+void reports_recall_expiry(struct node *node, uint32_t alone_after_ms)
+{
+	node->daemon.state.alone_after_ms = alone_after_ms;
+}
+
 void reports_forget_watchdogs(struct core *core)
 {
 	node_each(core, i)

@@ -19,6 +19,8 @@ void reports_daemon_left(struct node *node);
 void reports_forget_goodbye(struct node *node);
 /* An earlier daemon has received the node's goodbye, and the node has not been back since. */
 void reports_recall_goodbye(struct node *node);
+/* An earlier daemon has received that `continue_alone_after` from the lost node. */
+void reports_recall_expiry(struct node *node, uint32_t alone_after_ms);
 /* No node's watchdog counts as armed until that node reports it again. */
 void reports_forget_watchdogs(struct core *core);
 /* Forgets what all nodes have reported about the service. */

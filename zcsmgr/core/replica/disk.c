@@ -22,6 +22,18 @@ int disk_other_node(const struct core *core, const struct service *service, int 
 	return other;
 }
 
+int disk_peer(const struct core *core, const struct service *service)
+{
+	return core->self != CORE_NONE && model_lists(service, core->self)
+		       ? disk_other_node(core, service, core->self)
+		       : CORE_NONE;
+}
+
+const struct storage *disk_of(const struct core *core, const struct service *service, int node)
+{
+	return node == core->self ? &service->replica.storage : &service->reported.by[node].storage;
+}
+
 int disk_partner(const struct core *core, const struct service *service, int node)
 {
 	int other = model_lists(service, node) ? disk_other_node(core, service, node) : CORE_NONE;
@@ -38,8 +50,7 @@ static const struct storage *connected_to(const struct core *core, const struct 
 
 	if (partner == CORE_NONE)
 		return NULL;
-	storage = partner == core->self ? &service->replica.storage
-					: &service->reported.by[partner].storage;
+	storage = disk_of(core, service, partner);
 	return storage->known && storage->link == STORAGE_CONNECTED ? storage : NULL;
 }
 

@@ -4,11 +4,18 @@
 
 #include "model.h"
 
+enum { DISK_NOTICE_MS = 12000 }; /* for DRBD to notice a dead connection: its ping-int and more */
+
 /* Whether the first resource of the service is a DRBD disk. */
 bool disk_is_replicated(const struct service *service);
 /* The DRBD peer of `node`; CORE_NONE: the service does not have exactly two replicas. */
 int disk_other_node(const struct core *core, const struct service *service, int node);
-/* The same peer, whose DRBD reports on `node`, if it takes part in this view; else CORE_NONE. */
+/* The DRBD peer of this node; CORE_NONE also if this node has no replica. */
+int disk_peer(const struct core *core, const struct service *service);
+/* The node's disk as it was last reported, or as it is now if the node is ours. */
+const struct storage *disk_of(const struct core *core, const struct service *service, int node);
+/* The DRBD peer of `node`, whose DRBD reports on `node`, if it takes part in this view; else
+ * CORE_NONE. */
 int disk_partner(const struct core *core, const struct service *service, int node);
 /* Whether this report of DRBD shows a connection to a Primary. */
 bool disk_has_primary_peer(const struct storage *storage);

@@ -21,10 +21,13 @@
  * although both nodes are online, the daemons compare the data generations. Any worse disk state
  * ends `paired`.
  *
+ * A replica that has gone back in time (stamps.c) is not current, and proves nothing about its
+ * peer.
+ *
  * A Primary without its peer is frozen until the fence-peer handler is answered (fence_peer.c). The
  * answer comes only when `paired` has ended on the standby, too: because the standby was powered
  * off, has outdated its replica, has been out of the majority for a lease, or has let
- * continue_alone_after pass (continue_alone.c). In manual mode, an active node that loses us writes
+ * continue_alone_after pass (expiry.c). In manual mode, an active node that loses us writes
  * alone. There the memory counts only if we were active last, or the peer exited cleanly.
  */
 #include "replica.h"
@@ -37,14 +40,13 @@
 #include "phase.h"
 #include "pledge.h"
 #include "reports.h"
+#include "silence.h"
+#include "stamps.h"
 #include "storing.h"
 #include "update.h"
 #include "view.h"
 
-enum {
-	CONNECT_MS = 20000, /* for DRBD to connect after a boot */
-	NOTICE_MS = 12000,  /* for DRBD to notice a dead connection: its ping-int and more */
-};
+enum { CONNECT_MS = 20000 }; /* for DRBD to connect after a boot */
 
 /* The active node's replica is up to date by definition, because all writes go to it. */
 static bool holds(const struct core *core, const struct service *service)
@@ -63,7 +65,8 @@ static bool knows_of_us(const struct core *core, const struct service *service)
 
 static bool are_equal(const struct core *core, const struct service *service)
 {
-	return disk_is_in_sync(service) && knows_of_us(core, service);
+	return disk_is_in_sync(service) && knows_of_us(core, service) &&
+	       !stamps_any_went_back(core, service);
 }
 
 static bool other_is_heard(const struct core *core, const struct service *service)
@@ -79,7 +82,7 @@ static bool other_is_heard(const struct core *core, const struct service *servic
 static bool may_be_left(const struct core *core, const struct service *service)
 {
 	return model_has_leases(core) && !other_is_heard(core, service) &&
-	       core->now_ms < core->lease.proved_since_ms + NOTICE_MS + model_renewal_ms(core);
+	       core->now_ms < core->lease.proved_since_ms + DISK_NOTICE_MS + model_renewal_ms(core);
 }
 
 /* Remembers that both replicas are equal, if they are. */
@@ -90,16 +93,18 @@ static void pair(struct core *core, struct service *service)
 	if (!holds(core, service) && (!are_equal(core, service) || may_be_left(core, service) ||
 				      core->now_ms >= core->expiry.at_ms))
 		return;
-	if (model_has_leases(core) && !core->lease.proved)
+	if (service->jump.doubted || (model_has_leases(core) && !core->lease.proved))
 		return;
 	service->replica.paired = true;
 	service->replica.paired_epoch = service->durable->epoch;
 }
 
-/* In other modes the peer may write alone without proof that this node is off. */
+/* In other modes the peer may write alone without proof that this node is off. A replica that
+   expires is up to date only by this daemon's clock. */
 static bool outlives_daemon(const struct core *core)
 {
-	return model_mode(core) == MODE_FENCING && !model_has_leases(core);
+	return model_mode(core) == MODE_FENCING && !model_has_leases(core) &&
+	       core->expiry.at_ms == UINT64_MAX;
 }
 
 /* The caller writes the state file, together with the time of the loss. */
@@ -113,7 +118,6 @@ void replica_lost(struct core *core, int node)
 					: 0;
 }
 
-/* A replica that expires is up to date only by this daemon's clock, so no ring is stored for it. */
 void replica_remember(struct core *core, int index)
 {
 	const struct node *node = &core->nodes[index];
@@ -123,7 +127,8 @@ void replica_remember(struct core *core, int index)
 	if (!durable || index == core->self || durable->lost_ms == lost_ms)
 		return;
 	durable->lost_ms = lost_ms;
-	durable->lost_ring = core->expiry.at_ms == UINT64_MAX ? core->cluster.ring.seq : 0;
+	durable->lost_ring = core->cluster.ring.seq;
+	core->durable.peer_alone_after_ms = node->daemon.state.alone_after_ms;
 	durable->lost_cleanly = node->daemon.goodbye;
 	storing_begin(core);
 }
@@ -137,6 +142,8 @@ void replica_recall(struct core *core, int node)
 		return;
 	if (durable->lost_cleanly)
 		reports_recall_goodbye(&core->nodes[node]);
+	reports_recall_expiry(&core->nodes[node], core->durable.peer_alone_after_ms);
+	silence_begin(core, &core->nodes[node]); /* the wait for that expiry begins again */
 	service_each(core, service) {
 		if (!outlives_daemon(core) || !model_is_other(core, service, node) ||
 		    service->durable->paired_epoch == 0)
@@ -161,6 +168,15 @@ void replica_forget(struct core *core)
 	}
 }
 
+bool replica_loss_is_accepted(const struct core *core, const struct service *service)
+{
+	node_each(core, i)
+		if (model_lists(service, i) && core->nodes[i].proof.confirmed &&
+		    core->nodes[i].proof.loss_accepted)
+			return true;
+	return false;
+}
+
 /* Our own acquire raises the epoch, but does not outdate our replica. */
 void replica_acquired(struct core *core, struct service *service, uint64_t epoch)
 {
@@ -169,6 +185,8 @@ void replica_acquired(struct core *core, struct service *service, uint64_t epoch
 		service->durable->paired_epoch = epoch;
 	if (service->replica.paired_epoch == service->durable->epoch)
 		service->replica.paired_epoch = epoch;
+	if (replica_loss_is_accepted(core, service))
+		stamps_accepted(core, service);
 	last_active_acquired(service, epoch);
 	last_replica_acquired(service, epoch);
 	pledge_acquired(core, service, epoch);
@@ -244,8 +262,12 @@ void replica_peer_state(struct core *core, struct service *service, int node)
 		return; /* it has no replica, so its report says nothing about ours */
 	service->replica.denied =
 		service->replica.storage.link == STORAGE_CONNECTED && denies(core, service, node);
+	/* If DRBD has connected although it was to be held, it may have copied old blocks here. */
+	if (stamps_went_back(core, service, node) && report->storage.link == STORAGE_CONNECTED &&
+	    service->replica.storage.link == STORAGE_CONNECTED)
+		service->replica.paired = false;
 	if ((service->replica.storage.link == STORAGE_CONNECTED && !service->replica.denied) ||
-	    holds(core, service))
+	    holds(core, service) || stamps_are_suspect(core, service, node))
 		return;
 	/* An active node that is frozen, or still sees DRBD connected, writes nothing that we
 	   lack. */
@@ -261,15 +283,6 @@ bool replica_as_new_as(const struct storage *ours, const struct storage *theirs)
 		return false;
 	return ours->current == theirs->current || ours->bitmap == theirs->current ||
 	       ours->history[0] == theirs->current || ours->history[1] == theirs->current;
-}
-
-static bool loss_accepted(const struct core *core, const struct service *service)
-{
-	node_each(core, i)
-		if (model_lists(service, i) && core->nodes[i].proof.confirmed &&
-		    core->nodes[i].proof.loss_accepted)
-			return true;
-	return false;
 }
 
 /* Whether the memory `paired` counts; see the head of this file. */
@@ -304,14 +317,17 @@ static int compare(const struct core *core, const struct service *service)
 
 		if (!model_is_other(core, service, i))
 			continue;
-		if (!report->storage.known || !is_known(core, i))
+		if (!report->storage.known || !is_known(core, i) ||
+		    report->storage.disk == STORAGE_INCONSISTENT ||
+		    stamps_went_back(core, service, i))
 			continue;
 		/* Its next write may begin a new generation, which DRBD does not report. */
 		if (report->storage.role == STORAGE_PRIMARY && !report->storage.suspended)
 			return 0;
 		if (!replica_as_new_as(&service->replica.storage, &report->storage))
 			return 0;
-		result = 1;
+		if (!stamps_are_awaited(core, service, i))
+			result = 1;
 	}
 	return result;
 }
@@ -354,7 +370,18 @@ bool replica_forced(const struct core *core, const struct service *service)
 
 	return disk_is_replicated(service) && storage->known && storage->disk == STORAGE_OUTDATED &&
 	       storage->link != STORAGE_CONNECTED && storage->generations_known &&
-	       loss_accepted(core, service);
+	       replica_loss_is_accepted(core, service);
+}
+
+/* Whether this node has gone back in time, or cannot rule that out yet. A node that writes alone
+   continues; see rollback_must_self_fence(). */
+static bool may_have_gone_back(const struct core *core, const struct service *service)
+{
+	if (last_replica_goes_on(service) || replica_loss_is_accepted(core, service))
+		return false;
+	return stamps_went_back(core, service, core->self) ||
+	       (!holds(core, service) && service->replica.storage.link != STORAGE_CONNECTED &&
+		stamps_may_be_behind(core, service));
 }
 
 bool replica_current(const struct core *core, const struct service *service)
@@ -364,20 +391,23 @@ bool replica_current(const struct core *core, const struct service *service)
 
 	if (!disk_is_replicated(service))
 		return true;
-	if (!storage->known || !storage->configured || service->discard.state == DISCARD_UNDER_WAY)
+	if (!storage->known || !storage->configured ||
+	    service->discard.state == DISCARD_UNDER_WAY || stamps_replica_is_empty(service) ||
+	    may_have_gone_back(core, service))
 		return false;
 	/* After a boot without the peer, the replica stays Consistent until DRBD connects. */
 	if (storage->disk == STORAGE_CONSISTENT)
 		return storage->link != STORAGE_CONNECTED &&
 		       ((stays_apart(core, service) && compare(core, service) == 1) ||
 			is_last_replica(core, service) || pledge_is_kept(core, service) ||
-			loss_accepted(core, service));
+			replica_loss_is_accepted(core, service));
 	if (storage->disk != STORAGE_UPTODATE)
 		return replica_forced(core, service);
 	if (storage->split_brain) /* both have unique writes: the operator decides */
-		return loss_accepted(core, service);
+		return replica_loss_is_accepted(core, service);
 	if (holds(core, service) ||
-	    (storage->link == STORAGE_CONNECTED && !service->replica.denied))
+	    (storage->link == STORAGE_CONNECTED && !service->replica.denied &&
+	     !stamps_any_went_back(core, service)))
 		return true;
 	compared = compare(core, service);
 	if (compared >= 0)
@@ -385,7 +415,7 @@ bool replica_current(const struct core *core, const struct service *service)
 	if (is_paired(core, service) || last_active_names_us(core, service) ||
 	    is_last_replica(core, service) || pledge_is_kept(core, service))
 		return true;
-	return loss_accepted(core, service);
+	return replica_loss_is_accepted(core, service);
 }
 
 bool replica_current_at(const struct core *core, const struct service *service, int node)

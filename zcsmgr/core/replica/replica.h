@@ -12,6 +12,8 @@ bool replica_current_at(const struct core *core, const struct service *service, 
 /* Whether the replica may be used although DRBD calls it Outdated, which needs a forced
    promotion. */
 bool replica_forced(const struct core *core, const struct service *service);
+/* Whether the operator has given up the replica of a lost node. */
+bool replica_loss_is_accepted(const struct core *core, const struct service *service);
 
 /* The DRBD monitor reports the state of the local disk. */
 void replica_storage(struct core *core, struct service *service, const struct storage *storage);

@@ -16,9 +16,19 @@ struct service_last_active {
 	uint64_t witness_epoch; /* the epoch that the peer named */
 };
 
+/* The stamp of the local replica, which is in `durable`.
+   Owner: stamps.c */
+struct service_stamp {
+	uint64_t period;	 /* in which the stamp last rose */
+	uint64_t store;		 /* the write that completes its storing; 0: it is stored */
+	uint64_t before;	 /* the stamp that is reported until then */
+	uint64_t invalidated_ms; /* when the replica was invalidated; 0: not by this daemon */
+	bool logged;		 /* a rollback was logged, and is not repaired yet */
+};
+
 /* The local replica.
    Owner: replica.c
-   Also: continue_alone.c (paired) */
+   Also: expiry.c (paired) */
 struct service_replica {
 	struct storage storage; /* as DRBD last reported it */
 	bool paired;		/* both replicas were equal when they were last connected */
@@ -29,6 +39,14 @@ struct service_replica {
 	uint32_t lost_sequence; /* our first state after DRBD disconnected */
 	uint64_t apart_ms;	/* since when DRBD is disconnected with both online, or 0 */
 	bool was_current;	/* the last result of replica_current() */
+};
+
+/* The last jump of our clock.
+   Owner: jump_doubt.c */
+struct service_jump {
+	bool doubted;	   /* the peer has not answered since */
+	uint64_t at_ms;	   /* when it was noticed */
+	uint32_t sequence; /* our first state after it */
 };
 
 /* The active node's pledge not to write alone before the other nodes know.
@@ -47,13 +65,16 @@ struct service_pledge {
 struct service_drbd_op {
 	uint64_t id; /* 0: none is in progress */
 	enum operation kind;
-	uint64_t next_ms; /* no operation begins before this time */
+	uint64_t began_ms; /* when the last operation began */
+	bool failed;	   /* the last operation failed */
+	uint64_t next_ms;  /* no operation that resolves a lost peer begins before this time */
 };
 
 /* The operator's request to discard a replica after a split brain.
    Owner: split_brain.c */
 struct service_split {
-	uint64_t view;		      /* the view in which the request is valid; 0: no request */
+	uint64_t view;		      /* the view in which the request is valid */
+	bool ended;		      /* the node that it names has reported the result */
 	uint64_t request;	      /* identifies the request */
 	uint32_t nodeid;	      /* the node whose replica is to be discarded */
 	struct core_generations seen; /* the data generations that the request is about */
@@ -70,9 +91,11 @@ struct service_discard {
 /* ---- once for the daemon (struct core) ------------------------------------------------------- */
 
 /* The expiry of the local replicas.
-   Owner: continue_alone.c */
+   Owner: expiry.c */
 struct core_expiry {
-	uint64_t at_ms; /* from when the peer may write alone; UINT64_MAX: never */
+	uint64_t at_ms;		  /* from when the peer may write alone; UINT64_MAX: never */
+	uint64_t acknowledged_ms; /* when we sent the last heartbeat that the peer acknowledged */
+	uint32_t lease_ms;	  /* the replica lease in that heartbeat */
 };
 
 #endif

@@ -2,7 +2,8 @@
 /*
  * Recovery from a split brain. Each replica has writes that the other lacks, and the operator
  * chooses which to discard. Both must never be discarded, and an old request must never discard
- * newer writes.
+ * newer writes. The same request chooses between replicas with unrelated data, or after a rollback
+ * (rollback.c). DRBD cannot find the differences then, so the replica is invalidated.
  *
  * So the request names the data generations of both replicas as the operator saw them, and is valid
  * only in the view in which it was sent. The first request of a view stands, for all members alike,
@@ -16,6 +17,7 @@
 #include "drbd_op.h"
 #include "phase.h"
 #include "replica.h"
+#include "stamps.h"
 #include "update.h"
 #include "view.h"
 
@@ -31,6 +33,27 @@ static bool have_diverged(const struct storage *a, const struct storage *b)
 	       b->disk >= STORAGE_OUTDATED && !replica_as_new_as(a, b) && !replica_as_new_as(b, a);
 }
 
+/* DRBD resyncs after a split brain only if the bitmaps or the histories share a generation. It is
+   shown only the two latest of a history, so a few split brains count as unrelated, too. */
+static bool are_unrelated(const struct storage *a, const struct storage *b)
+{
+	for (unsigned i = 0; i < 2; i++)
+		if (a->history[i] != 0 &&
+		    (a->history[i] == b->history[0] || a->history[i] == b->history[1]))
+			return false;
+	return a->generations_known && b->generations_known && have_diverged(a, b) &&
+	       (a->bitmap == 0 || a->bitmap != b->bitmap) && !replica_as_new_as(a, b) &&
+	       !replica_as_new_as(b, a);
+}
+
+bool split_brain_is_unrelated(const struct core *core, const struct service *service, int node)
+{
+	int other = disk_partner(core, service, node);
+
+	return other != CORE_NONE &&
+	       are_unrelated(disk_of(core, service, node), disk_of(core, service, other));
+}
+
 bool split_brain_is_known(const struct core *core, const struct service *service)
 {
 	const struct storage *ours = &service->replica.storage;
@@ -39,12 +62,13 @@ bool split_brain_is_known(const struct core *core, const struct service *service
 
 	if (other == CORE_NONE || !view_heard(core, other))
 		return ours->split_brain;
-	return have_diverged(ours, &service->reported.by[other].storage);
+	return !stamps_are_awaited(core, service, other) && !stamps_any_went_back(core, service) &&
+	       have_diverged(ours, &service->reported.by[other].storage);
 }
 
 bool split_brain_is_under_way(const struct core *core, const struct service *service)
 {
-	if (service->split.view == core->cluster.view)
+	if (service->split.view == core->cluster.view && !service->split.ended)
 		return true;
 	node_each(core, i)
 		if (view_counts(core, i) && service->reported.by[i].discard == DISCARD_UNDER_WAY)
@@ -93,7 +117,7 @@ enum reason_code split_brain_obstacle(const struct core *core, const struct serv
 		return missing;
 	lost = &service->reported.by[node];
 	kept = &service->reported.by[other];
-	if (!have_diverged(&lost->storage, &kept->storage))
+	if (!have_diverged(&lost->storage, &kept->storage) && !stamps_any_went_back(core, service))
 		return REASON_REFUSED_NOT_SPLIT;
 	if (service->claim.node == node || lost->phase != PHASE_STOPPED ||
 	    lost->storage.role != STORAGE_SECONDARY)
@@ -140,6 +164,7 @@ void split_brain_requested(struct core *core, struct service *service, int node,
 	if (split_brain_is_under_way(core, service))
 		return;
 	service->split.view = core->cluster.view;
+	service->split.ended = false;
 	service->split.request = request;
 	service->split.nodeid = core->nodes[node].nodeid;
 	service->split.seen = *seen;
@@ -160,16 +185,21 @@ static bool may_begin(const struct core *core, const struct service *service)
 	return service->split.view == core->cluster.view && phase_is_idle(service) &&
 	       !phase_is_acquiring(core, service) &&
 	       service->replica.storage.role == STORAGE_SECONDARY &&
-	       service->replica.storage.link != STORAGE_CONNECTED &&
+	       (service->replica.storage.link != STORAGE_CONNECTED ||
+		stamps_any_went_back(core, service)) &&
 	       split_brain_obstacle(core, service, core->self, &service->split.seen, &about) ==
 		       REASON_NONE;
 }
 
 static void begin_to_discard(struct core *core, struct service *service)
 {
+	bool in_full = stamps_any_went_back(core, service) ||
+		       split_brain_is_unrelated(core, service, core->self);
+
 	if (may_begin(core, service)) {
-		service->split.due = !drbd_op_begin(core, service, OPERATION_DISCARD,
-						    REASON_DISCARDING, core->self);
+		service->split.due = !drbd_op_begin(
+			core, service, in_full ? OPERATION_INVALIDATE : OPERATION_DISCARD,
+			REASON_DISCARDING, core->self);
 		return;
 	}
 	service->split.due = false;
@@ -181,7 +211,8 @@ static void begin(struct core *core, struct service *service)
 {
 	if (service->split.nodeid == core->settings.nodeid)
 		begin_to_discard(core, service);
-	else if (service->split.view == core->cluster.view)
+	else if (service->split.view == core->cluster.view &&
+		 !(service->replica.storage.held && stamps_any_went_back(core, service)))
 		service->split.due =
 			!drbd_op_begin(core, service, OPERATION_RECONNECT, REASON_DISCARDING,
 				       model_node(core, service->split.nodeid));
@@ -205,17 +236,22 @@ enum discard split_brain_progress(const struct service *service, int node, uint6
 	return service->split.request == request ? DISCARD_UNDER_WAY : DISCARD_NONE;
 }
 
-/* The request has ended when the node that it names has reported the result. */
+/* An invalidation needs no connection, so it may be done before the peer has begun to reconnect. */
 static void check_end(struct core *core, struct service *service)
 {
 	int node = model_node(core, service->split.nodeid);
 	const struct service_state *report;
 
-	if (node == CORE_NONE)
+	if (node == CORE_NONE || service->split.ended)
 		return;
 	report = &service->reported.by[node];
-	if (report->discard_order == service->split.request && report->discard > DISCARD_UNDER_WAY)
-		service->split.view = 0;
+	if (report->discard_order != service->split.request || report->discard <= DISCARD_UNDER_WAY)
+		return;
+	service->split.ended = true;
+	if (report->discard != DISCARD_DONE)
+		service->split.due = false;
+	else if (node != core->self)
+		stamps_accepted(core, service);
 }
 
 void split_brain_advance(struct core *core)

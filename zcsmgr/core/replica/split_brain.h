@@ -6,6 +6,8 @@
 
 /* Whether the local replica and the peer's have diverged. */
 bool split_brain_is_known(const struct core *core, const struct service *service);
+/* Whether the replicas of that node and its peer have no common data generation. */
+bool split_brain_is_unrelated(const struct core *core, const struct service *service, int node);
 /* Why the node's replica may not be discarded; REASON_NONE: it may. *about is the node that the
    reason refers to. `seen` has the generations that the operator saw, or is NULL. */
 enum reason_code split_brain_obstacle(const struct core *core, const struct service *service,

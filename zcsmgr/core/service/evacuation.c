@@ -9,6 +9,8 @@
 #include "maintenance.h"
 #include "needs.h"
 #include "phase.h"
+#include "rollback.h"
+#include "self_fence.h"
 #include "service.h"
 #include "update.h"
 #include "view.h"
@@ -63,6 +65,8 @@ void evacuation_consider(struct core *core, struct service *service)
 	bool lacks_carrier = carrier_must_move(core, service);
 	bool lacks_unit = needs_must_move(core, service);
 
+	if (rollback_must_self_fence(core, service)) /* a stop would hang on the frozen disk */
+		self_fence_at_once(core, REASON_RESET_ROLLED_BACK, service, core->self);
 	if (!phase_claims(service->local.phase) || going || service->op.cancelled)
 		return;
 	if (service->stack.superseded) {

@@ -8,9 +8,7 @@
 #include <string.h>
 
 #include "clocks.h"
-#include "driver.h"
-#include "levels.h"
-#include "process.h"
+#include "topology.h"
 
 enum {
 	ORPHANS_MS = 1000,
@@ -58,6 +56,7 @@ static void report_fence_result(struct resources *resources, uint64_t id, uint32
 	facts_fence(resources->facts, nodeid, text);
 	context_set_cause(&cause, CORE_NONE, CORE_NONE, text);
 	cause.fenced = nodeid;
+	cause.left_off = off;
 	event.fence.id = id;
 	event.fence.nodeid = nodeid;
 	event.fence.ok = ok;
@@ -104,7 +103,8 @@ static void on_fenced(void *data, uint64_t id, enum outcome outcome, const char 
 	struct probed *probed = &resources->probed;
 
 	if (outcome == OUTCOME_STUCK)
-		return; /* called again when the child has exited */
+		return; /* the agent may still power the node off; called again when it has exited
+			 */
 	if (id != probed->id) {
 		end_fence(resources, id, outcome, PROBE_UNKNOWN, text);
 		return;
@@ -116,51 +116,15 @@ static void on_fenced(void *data, uint64_t id, enum outcome outcome, const char 
 	end_probed(resources);
 }
 
-static const struct executor_caller fence_caller = {.done = on_fenced};
-
-struct power_query {
-	const struct config *config;
-	char node[CONFIG_NAME_SIZE]; /* a copy: the child does not have the daemon's memory */
-};
-
-static bool only_reboots(const struct fencing_config *fencing, const char *node)
+static void on_fence_line(void *data, uint64_t id, const char *line)
 {
-	return fencing->reboot && strcmp(fencing->node, node) == 0;
+	struct resources *resources = ((struct child_owners *)data)->resources;
+
+	(void)id;
+	fence_memory_take_line(resources->fence_memory, line);
 }
 
-/* Runs in a child: queries the node's power status. With a reboot-only agent, an unknown status
- * counts as on. */
-static void run_power_query(int fd, void *data)
-{
-	const struct power_query *power_query = data;
-	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
-	enum levels_state state;
-
-	process_hurry();
-	state = levels_ask(power_query->config, power_query->node, record.text,
-			   sizeof(record.text));
-	for (unsigned i = 0; i < power_query->config->fencing_count; i++)
-		if (only_reboots(&power_query->config->fencing[i], power_query->node))
-			record.value = OUTCOME_UP;
-	if (state != LEVELS_UNKNOWN)
-		record.value = state == LEVELS_OFF ? OUTCOME_DOWN : OUTCOME_UP;
-	process_send(fd, &record);
-}
-
-static int start_power_query(struct resources *resources, uint64_t id, const char *name)
-{
-	struct power_query power_query = {.config = resources->context->config};
-
-	snprintf(power_query.node, sizeof(power_query.node), "%s", name);
-	if (executor_call(resources->context->executor, &fence_caller, id, "fence status",
-			  run_power_query, &power_query,
-			  (uint32_t)levels_ms(resources->context->config, name)) != 0)
-		return -1;
-	if (resources->probed.id == 0 &&
-	    gateway_begin_round(resources->gateway, end_probed, resources))
-		resources->probed.id = id;
-	return 0;
-}
+static const struct executor_caller fence_caller = {.done = on_fenced, .line = on_fence_line};
 
 bool resources_are_fencing(const struct resources *resources)
 {
@@ -173,11 +137,29 @@ bool resources_are_fencing(const struct resources *resources)
 static int start_fence(struct resources *resources, const struct core_fence *fence,
 		       const char *name)
 {
-	if (fence->action == FENCE_ASK)
-		return start_power_query(resources, fence->id, name);
-	return executor_fence(resources->context->executor, &fence_caller, fence->id,
-			      resources->context->config, name, fence->action == FENCE_ON,
-			      fence->until_ms);
+	const struct task task = {
+		.kind = fence->action == FENCE_ASK  ? TASK_POWER_QUERY
+			: fence->action == FENCE_ON ? TASK_POWER_ON
+						    : TASK_POWER_OFF,
+		.config = resources->context->config,
+		.target = name,
+		.memory = resources->fence_memory->known,
+		.until_ms = fence->until_ms,
+	};
+	char label[CONFIG_NAME_SIZE + 16];
+
+	snprintf(label, sizeof(label), "%s of %s",
+		 task.kind == TASK_POWER_QUERY ? "power status"
+		 : task.kind == TASK_POWER_ON  ? "power-on"
+					       : "power-off",
+		 name);
+	if (executor_call(resources->context->executor, &fence_caller, fence->id, label, &task,
+			  topology_timeout_ms(task.config, name)) != 0)
+		return -1;
+	if (task.kind == TASK_POWER_QUERY && resources->probed.id == 0 &&
+	    gateway_begin_round(resources->gateway, end_probed, resources))
+		resources->probed.id = fence->id;
+	return 0;
 }
 
 void resources_fence(struct resources *resources, const struct core_fence *fence)
@@ -290,15 +272,26 @@ static void fail_at_once(struct resources *resources, struct pending_action *act
 	report_outcome(resources->context, id, outcome, &cause);
 }
 
+static bool is_active_here(const struct context *context, int service)
+{
+	struct core_status status;
+
+	core_status(context->core, monotonic_ms(), &status);
+	return status.services[service].holder == context->settings.nodeid &&
+	       status.services[service].phase == PHASE_ACTIVE;
+}
+
 static void launch(struct resources *resources, struct pending_action *action)
 {
 	const struct core_operation *operation = &action->operation;
 	int service = operation->service, resource = operation->resource;
 	const struct service_config *config = &resources->context->config->services[service];
-	const struct executor_order order = {
+	const struct task_order order = {
 		.operation = operation->operation,
 		.resource = resource,
 		.peer_fenced = operation->peer_fenced,
+		.is_active = config->resources[resource].type == RESOURCE_ADDRESS &&
+			     is_active_here(resources->context, service),
 		.number = operation->generation,
 	};
 	char text[128];

@@ -3,6 +3,7 @@
 #ifndef ZCSMGR_RESOURCES_H
 #define ZCSMGR_RESOURCES_H
 
+#include "fence_memory.h"
 #include "gateway.h"
 #include "starts.h"
 #include "watches.h"
@@ -13,6 +14,7 @@ enum { RESOURCES_ACTIONS = 2 * CONFIG_SERVICES + CORE_NODES };
 struct resources {
 	const struct context *context;
 	struct facts *facts;
+	struct fence_memory *fence_memory;
 	struct gateway *gateway;
 	struct watches *watches;
 	struct starts *starts;

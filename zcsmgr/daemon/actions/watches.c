@@ -5,17 +5,24 @@
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
-#include "driver.h"
-#include "leftovers.h"
 #include "records.h"
 
+/* The core needs the state of a replica on a standby, too. */
 static bool is_always_watched(const struct context *context, int service, int resource)
 {
-	const struct resource_driver *driver =
-		driver_find(context->config->services[service].resources[resource].type);
+	return context->config->services[service].resources[resource].type == RESOURCE_DRBD;
+}
 
-	return driver && driver->watch_always;
+/* No operation of the service is under way, so its stack is no longer new. */
+static void end_new_stack(const struct context *context, int service)
+{
+	char path[CONFIG_PATH_SIZE];
+
+	snprintf(path, sizeof(path), OPERATION_NEW_STACK, context->options.run_directory,
+		 context->config->services[service].name);
+	unlink(path);
 }
 
 static void watch(struct watches *watches, int service, int resource)
@@ -43,7 +50,7 @@ static void unwatch(struct watches *watches, int service, int resource)
 
 void watches_begin(struct watches *watches, int service)
 {
-	leftovers_end_new_stack(&watches->context->config->services[service]);
+	end_new_stack(watches->context, service);
 	watches_needs_begin(watches->needs, service);
 	for (unsigned i = 0; i < watches->context->config->services[service].resource_count; i++) {
 		watches_leftovers_restart(watches->leftovers, service, (int)i);

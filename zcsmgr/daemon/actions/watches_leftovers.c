@@ -1,29 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "watches_leftovers.h"
 
-#include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
-#include <string.h>
-#include <unistd.h>
 
 #include "clocks.h"
-#include "driver.h"
-#include "process.h"
 #include "records.h"
-
-enum {
-	RESTART_PAUSE_MS = 5000,
-	/* The child ends before the longest deadline of the executor, 49 days, and is restarted.
-	   So OUTCOME_TIMEOUT always means that it was cancelled. */
-	LIFE_S = 40 * 24 * 60 * 60,
-};
-
-struct task {
-	const struct service_config *service;
-	int resource;
-	uint32_t pause_ms;
-};
 
 static void on_line(void *data, uint64_t id, const char *line);
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text);
@@ -38,13 +20,10 @@ static uint64_t id_of(int service, int resource)
 static bool has_watch(const struct context *context, int service, int resource)
 {
 	const struct service_config *config = &context->config->services[service];
-	const struct resource_driver *driver;
 
-	if ((unsigned)service >= context->config->service_count ||
-	    (unsigned)resource >= config->resource_count)
-		return false;
-	driver = driver_find(config->resources[resource].type);
-	return driver && driver->watch_leftover;
+	return (unsigned)service < context->config->service_count &&
+	       (unsigned)resource < config->resource_count &&
+	       config->resources[resource].type == RESOURCE_SYSTEMD;
 }
 
 static bool should_be_down(const struct watches_leftovers *leftovers, int service, int resource)
@@ -59,34 +38,13 @@ static bool should_be_down(const struct watches_leftovers *leftovers, int servic
 	return self != CORE_NONE && status.services[service].phase_of[self] == PHASE_STOPPED;
 }
 
-static int send_line(struct driver_context *context, const char *line)
-{
-	struct process_record record = {.kind = PROCESS_LINE};
-
-	snprintf(record.text, sizeof(record.text), "%s", line);
-	return process_send(context->fd, &record);
-}
-
-/* In the child. */
-static void watch(int fd, void *data)
-{
-	const struct task *task = data;
-	struct driver_context context = {
-		.service = task->service,
-		.resource = &task->service->resources[task->resource],
-		.tell_line = send_line,
-		.fd = fd,
-	};
-
-	alarm(LIFE_S);
-	driver_sleep_ms(task->pause_ms);
-	driver_find(context.resource->type)->watch_leftover(&context);
-}
-
 static void begin(struct watches_leftovers *leftovers, int service, int resource, uint32_t pause_ms)
 {
 	const struct service_config *config = &leftovers->context->config->services[service];
-	struct task task = {.service = config, .resource = resource, .pause_ms = pause_ms};
+	const struct task task = {.kind = TASK_LEFTOVER_MONITOR,
+				  .service = config,
+				  .order.resource = resource,
+				  .pause_ms = pause_ms};
 	char name[2 * CONFIG_NAME_SIZE + 32];
 
 	if (!has_watch(leftovers->context, service, resource) ||
@@ -94,18 +52,17 @@ static void begin(struct watches_leftovers *leftovers, int service, int resource
 		return;
 	snprintf(name, sizeof(name), "leftover monitor of %s/%s", config->name,
 		 config->resources[resource].name);
-	if (executor_call(leftovers->context->executor, &caller, id_of(service, resource), name,
-			  watch, &task, UINT32_MAX) != 0)
-		qb_log(LOG_ERR, "cannot start the %s: %s", name, strerror(errno));
+	executor_call(leftovers->context->executor, &caller, id_of(service, resource), name, &task,
+		      0);
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	if (outcome == OUTCOME_TIMEOUT || outcome == OUTCOME_STUCK)
-		return;
+		return; /* it was cancelled */
 	qb_log(LOG_WARNING, "restarting a leftover monitor that exited: %s", text);
 	begin(((struct child_owners *)data)->leftovers, (int)(id / CONFIG_RESOURCES),
-	      (int)(id % CONFIG_RESOURCES), RESTART_PAUSE_MS);
+	      (int)(id % CONFIG_RESOURCES), EXECUTOR_RESTART_PAUSE_MS);
 }
 
 static void log_change(const struct context *context, const struct service_config *config,

@@ -1,70 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "watches_needs.h"
 
-#include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
-
-#include "driver.h"
-#include "process.h"
-#include "systemd_needs.h"
-
-enum {
-	RESTART_PAUSE_MS = 5000,
-	LIFE_S = 40 * 24 * 60 * 60, /* less than the longest deadline of the executor, 49 days */
-};
-
-struct task {
-	const struct service_config *service;
-	uint32_t pause_ms;
-};
 
 static void on_line(void *data, uint64_t id, const char *line);
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text);
 
 static const struct executor_caller caller = {.done = on_done, .line = on_line};
 
-static int send_line(struct driver_context *context, const char *line)
-{
-	struct process_record record = {.kind = PROCESS_LINE};
-
-	snprintf(record.text, sizeof(record.text), "%s", line);
-	return process_send(context->fd, &record);
-}
-
-/* In the child. A build without libsystemd refuses `needs`. */
-static void watch(int fd, void *data)
-{
-	const struct task *task = data;
-	struct driver_context context = {
-		.service = task->service, .tell_line = send_line, .fd = fd};
-
-	alarm(LIFE_S);
-	driver_sleep_ms(task->pause_ms);
-#if ZCSMGR_SYSTEMD
-	systemd_watch_needs(&context);
-#else
-	(void)context;
-#endif
-}
-
 static void begin(struct watches_needs *needs, int service, uint32_t pause_ms)
 {
 	const struct service_config *config = &needs->context->config->services[service];
-	struct task task = {.service = config, .pause_ms = pause_ms};
+	const struct task task = {
+		.kind = TASK_NEEDS_MONITOR, .service = config, .pause_ms = pause_ms};
 	char name[CONFIG_NAME_SIZE + 32];
 
 	if (config->needs_count == 0 || !config_has_node(config, needs->context->node) ||
 	    needs->ids[service] != 0)
 		return;
 	snprintf(name, sizeof(name), "monitor of the needs of %s", config->name);
-	if (executor_call(needs->context->executor, &caller, ++needs->last_id, name, watch, &task,
-			  UINT32_MAX) == 0)
+	if (executor_call(needs->context->executor, &caller, ++needs->last_id, name, &task, 0) == 0)
 		needs->ids[service] = needs->last_id;
-	else
-		qb_log(LOG_ERR, "cannot start the %s: %s", name, strerror(errno));
 }
 
 /* CORE_NONE: that monitor was ended. */
@@ -109,7 +67,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	qb_log(LOG_WARNING, "%s: restarting the monitor of its needed units, which exited: %s",
 	       needs->context->config->services[service].name, text);
 	needs->ids[service] = 0;
-	begin(needs, service, RESTART_PAUSE_MS);
+	begin(needs, service, EXECUTOR_RESTART_PAUSE_MS);
 	report(needs->context, service, CORE_NEEDS_UNKNOWN);
 }
 

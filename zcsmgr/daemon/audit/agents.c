@@ -1,76 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents.h"
 
-#include <stdio.h>
-#include <string.h>
+#include <stdlib.h>
 
 #include "agent.h"
 #include "agent_kind.h"
 #include "clocks.h"
-#include "driver.h"
-#include "process.h"
 #include "records.h"
+#include "topology.h"
 
 enum {
 	BUSY_MS = 1000, /* retry interval while the cluster is busy */
 	FAILED_MS = 5 * 60 * 1000,
+	GUEST_MS = GUEST_TEST_MINUTES * 60 * 1000,
 	HOUR_MS = 60 * 60 * 1000,
 };
-
-/* ---- the child ------------------------------------------------------------------------------- */
-
-struct agent_test {
-	const struct config *config;
-	char node[CONFIG_NAME_SIZE]; /* a copy: the child does not have the daemon's memory */
-	bool in_contact;
-};
-
-/* Many reboot-only agents have no `status` action. */
-static bool is_testable(const struct fencing_config *fencing, const char *node)
-{
-	return strcmp(fencing->node, node) == 0 && !fencing->reboot;
-}
-
-/*
- * Runs `status` on all agents of the node in sequence, with the options used for fencing, and
- * reports the worst result. For an online node the worst is "off", which may mean one of its power
- * supplies. OUTCOME_PARTIAL: an agent fails, but at least one fencing level works completely.
- */
-static void test_agents(int fd, void *data)
-{
-	const struct agent_test *agent_test = data;
-	const struct config *config = agent_test->config;
-	const int worst = agent_test->in_contact ? OUTCOME_DOWN : OUTCOME_FAILED;
-	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_UP};
-	unsigned levels = 0, failing = 0; /* a bit for each level */
-	char text[sizeof(record.text)];
-
-	for (unsigned i = 0; i < config->fencing_count; i++) {
-		const struct fencing_config *fencing = &config->fencing[i];
-		const char *flaw = agent_kind_flaw(fencing->agent);
-		int status = -1, outcome;
-
-		if (strcmp(fencing->node, agent_test->node) == 0)
-			levels |= 1U << fencing->level;
-		if (!is_testable(fencing, agent_test->node))
-			continue;
-		if (flaw)
-			snprintf(text, sizeof(text), "%s %s", fencing->agent, flaw);
-		else
-			status = agent_status(fencing, text, sizeof(text));
-		if (status < 0)
-			failing |= 1U << fencing->level;
-		outcome = status == 0 ? OUTCOME_DOWN : OUTCOME_FAILED;
-		if (status == 1 || record.value == worst ||
-		    (record.value != OUTCOME_UP && outcome != worst))
-			continue;
-		record.value = outcome;
-		memcpy(record.text, text, sizeof(text));
-	}
-	if (record.value == OUTCOME_FAILED && failing != levels)
-		record.value = OUTCOME_PARTIAL;
-	process_send(fd, &record);
-}
 
 /* ---- results -------------------------------------------------------------------------------- */
 
@@ -104,18 +48,60 @@ static void set_problem(struct agents *agents, unsigned index, enum reason_code 
 	records_note_reason(agents->context, &reason, text);
 }
 
+static void on_line(void *data, uint64_t id, const char *line)
+{
+	struct agents *agents = ((struct child_owners *)data)->agents;
+	char *rest;
+
+	if (id != agents->id)
+		return; /* cancelled */
+	agents->on = strtoull(line, &rest, 16);
+	agents->off = strtoull(rest, NULL, 16);
+}
+
+/* Whether the node's daemon is heard. A node whose daemon hangs is in the ring, but lost. */
+static bool is_back(const struct agents *agents, uint32_t nodeid)
+{
+	struct core_status status;
+
+	core_status(agents->context->core, monotonic_ms(), &status);
+	for (unsigned i = 0; i < status.node_count; i++)
+		if (status.nodes[i].nodeid == nodeid)
+			return status.nodes[i].present && !status.nodes[i].silent;
+	return false;
+}
+
+/* Updates the agents' marks. Returns whether an agent that is not marked yet reports a member of
+ * the ring off. */
+static bool remember_answers(struct agents *agents)
+{
+	const struct core_node *node = &agents->context->settings.nodes[agents->index];
+	uint64_t off = membership_has(agents->membership, node->nodeid) ? agents->off : 0;
+
+	fence_memory_set(agents->memory, MARK_MISTAKEN, agents->on, false);
+	fence_memory_set(agents->memory, MARK_MISTAKEN, off & agents->off_before, true);
+	if (is_back(agents, node->nodeid))
+		fence_memory_node_is_back(agents->memory,
+					  topology_of(agents->context->config, node->name).all,
+					  agents->on);
+	agents->off_before = off;
+	return (off & ~agents->memory->known.marked[MARK_MISTAKEN]) != 0;
+}
+
 static void on_result(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct agents *agents = ((struct child_owners *)data)->agents;
 	struct core_event tick = {.type = CORE_TICK};
 	unsigned index = agents->index;
 	enum reason_code trouble;
+	bool suspect;
 
 	if (id != agents->id)
 		return; /* cancelled */
 	trouble = problem_of(agents, agents->nodeids[index], outcome);
+	suspect = remember_answers(agents);
 	/* The node may have just lost power. Retest when Corosync must have noticed. */
-	agents->doubted = trouble == REASON_AGENT_MISTAKEN && !agents->doubted;
+	agents->doubted = (trouble == REASON_AGENT_MISTAKEN || suspect) && !agents->doubted;
 	if (agents->doubted) {
 		agents->id = 0;
 		agents->next_ms = monotonic_ms() + BUSY_MS +
@@ -123,6 +109,7 @@ static void on_result(void *data, uint64_t id, enum outcome outcome, const char 
 						 agents->context->settings.consensus_ms);
 		return;
 	}
+	agents->off_before = 0;
 	agents->answered[index] =
 		trouble == REASON_NONE && (outcome == OUTCOME_UP || outcome == OUTCOME_DOWN);
 	set_problem(agents, index, trouble, text);
@@ -133,7 +120,7 @@ static void on_result(void *data, uint64_t id, enum outcome outcome, const char 
 	context_step(agents->context, &tick, NULL); /* starts the next test */
 }
 
-static const struct executor_caller caller = {.done = on_result};
+static const struct executor_caller caller = {.done = on_result, .line = on_line};
 
 /* ---- scheduling ----------------------------------------------------------------------------- */
 
@@ -149,14 +136,39 @@ static bool service_is_idle(const struct core_status *status,
 }
 
 /* Also false in the first moments of a failover, before any action has started. */
-static bool cluster_is_idle(const struct agents *agents, const struct core_status *status)
+static bool cluster_is_idle(const struct core_status *status)
 {
-	if (resources_are_fencing(agents->resources))
-		return false;
 	for (unsigned i = 0; i < status->service_count; i++)
 		if (!service_is_idle(status, &status->services[i]))
 			return false;
 	return status->settled;
+}
+
+static bool is_guest(const struct agents *agents, const struct core_node *node)
+{
+	return topology_of(agents->context->config, node->name).hypervisors != 0;
+}
+
+static unsigned count_guests(const struct agents *agents, bool members_only)
+{
+	const struct core_settings *settings = &agents->context->settings;
+	unsigned count = 0;
+
+	for (unsigned i = 0; i < settings->node_count; i++)
+		count += is_guest(agents, &settings->nodes[i]) &&
+			 (!members_only ||
+			  membership_has(agents->membership, settings->nodes[i].nodeid));
+	return count;
+}
+
+/* A service may be starting or broken for long, and a guest may be migrated meanwhile. */
+static bool may_test(const struct agents *agents, const struct core_status *status)
+{
+	unsigned guests = count_guests(agents, false);
+
+	if (resources_are_fencing(agents->resources))
+		return false;
+	return cluster_is_idle(status) || (guests != 0 && count_guests(agents, true) == guests);
 }
 
 /* Total timeout of the node's agents; 0: none of them can be tested. */
@@ -165,37 +177,45 @@ static uint32_t limit_ms(const struct config *config, const char *node)
 	uint32_t sum_ms = 0;
 
 	for (unsigned i = 0; i < config->fencing_count; i++)
-		if (is_testable(&config->fencing[i], node))
+		if (agent_kind_is_testable(&config->fencing[i], node))
 			sum_ms += config->fencing[i].timeout_ms + AGENT_STATUS_SLACK_MS;
 	return sum_ms;
 }
 
 static bool start_test(struct agents *agents, unsigned index, uint32_t timeout_ms)
 {
-	struct agent_test agent_test = {
+	const struct core_node *node = &agents->context->settings.nodes[index];
+	const struct task task = {
+		.kind = TASK_AGENT_TEST,
 		.config = agents->context->config,
-		.in_contact = membership_has(agents->membership,
-					     agents->context->settings.nodes[index].nodeid),
+		.target = node->name,
+		.in_contact = membership_has(agents->membership, node->nodeid),
 	};
 	uint64_t id = ++agents->last_id;
 
-	memcpy(agent_test.node, agents->context->settings.nodes[index].name,
-	       sizeof(agent_test.node));
-	if (executor_call(agents->context->executor, &caller, id, "fence status", test_agents,
-			  &agent_test, timeout_ms) != 0)
+	if (executor_call(agents->context->executor, &caller, id, "test of fence agents", &task,
+			  timeout_ms) != 0)
 		return false;
 	agents->id = id;
 	agents->index = index;
+	agents->on = agents->off = 0;
 	return true;
+}
+
+static bool has_problem(const struct agents *agents)
+{
+	for (unsigned i = 0; i < agents->context->settings.node_count; i++)
+		if (agents->troubles[i] != REASON_NONE)
+			return true;
+	return false;
 }
 
 /* The pause between two rounds. */
 static uint64_t pause_ms(const struct agents *agents)
 {
-	for (unsigned i = 0; i < agents->context->settings.node_count; i++)
-		if (agents->troubles[i] != REASON_NONE)
-			return FAILED_MS;
-	return HOUR_MS;
+	if (count_guests(agents, false) != 0)
+		return GUEST_MS;
+	return has_problem(agents) ? FAILED_MS : HOUR_MS;
 }
 
 /* Returns an index in the node list. Each daemon starts with its own node, so that daemons that
@@ -239,7 +259,7 @@ void agents_follow(struct agents *agents, const struct core_status *status)
 
 	if (agents->id != 0 || now_ms < agents->next_ms)
 		return;
-	if (cluster_is_idle(agents, status))
+	if (may_test(agents, status))
 		test_next_node(agents);
 	else
 		agents->next_ms = now_ms + BUSY_MS;
@@ -247,7 +267,7 @@ void agents_follow(struct agents *agents, const struct core_status *status)
 
 void agents_verify(struct agents *agents, bool suspected)
 {
-	if (agents->id == 0 && !agents->doubted && (suspected || pause_ms(agents) == FAILED_MS))
+	if (agents->id == 0 && !agents->doubted && (suspected || has_problem(agents)))
 		agents_retest(agents);
 }
 
@@ -257,5 +277,7 @@ void agents_retest(struct agents *agents)
 		executor_cancel(agents->context->executor, &caller, agents->id);
 	agents->id = 0; /* its result is ignored */
 	agents->asked = 0;
+	agents->doubted = false;
+	agents->off_before = 0;
 	agents->next_ms = 0;
 }

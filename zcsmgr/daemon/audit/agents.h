@@ -2,10 +2,14 @@
 /*
  * Tests the fence agents with `status`: soon after startup, after a reload, after every power-off
  * or power-on attempt, and then hourly. The administrator thus learns of a broken agent before it
- * is needed, and of a power supply that was left off.
+ * is needed, and of a power supply that was left off. An agent that reports a running node off is
+ * marked as mistaken, and proves nothing until it reports the node on.
  *
  * The test has the lowest priority. It waits while a service is starting, stopping or failing over,
  * and while a node is being powered off or on.
+ *
+ * A migration can make a hypervisor's agent wrong at any time. With such agents the test runs every
+ * GUEST_TEST_MINUTES, and also while services are busy.
  */
 #ifndef ZCSMGR_AGENTS_H
 #define ZCSMGR_AGENTS_H
@@ -17,11 +21,14 @@ struct agents {
 	const struct context *context;
 	const struct membership *membership;
 	const struct resources *resources;
-	uint64_t next_ms; /* earliest time of the next test */
-	unsigned asked;	  /* nodes whose agents were tested in this round */
-	uint64_t id;	  /* of the child that runs the test; 0: none */
-	unsigned index;	  /* node list index of the node under test */
-	bool doubted;	  /* status was off for a Corosync member, so the test is repeated */
+	struct fence_memory *memory;
+	uint64_t next_ms;    /* earliest time of the next test */
+	unsigned asked;	     /* nodes whose agents were tested in this round */
+	uint64_t id;	     /* of the child that runs the test; 0: none */
+	unsigned index;	     /* node list index of the node under test */
+	bool doubted;	     /* status was off for a Corosync member, so the test is repeated */
+	uint64_t on, off;    /* the agents that have reported so in this test; see topology.h */
+	uint64_t off_before; /* in the test that is repeated */
 	uint64_t last_id;
 	/* By index in the node list. */
 	uint32_t nodeids[CORE_NODES];

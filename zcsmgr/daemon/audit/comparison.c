@@ -8,11 +8,8 @@
 #include "clocks.h"
 #include "comparison_findings.h"
 #include "config_digest.h"
-#include "driver.h"
 #include "field.h"
 #include "operation.h"
-#include "process.h"
-#include "program.h"
 #include "records.h"
 #include "text.h"
 
@@ -20,11 +17,19 @@ enum {
 	/* Delay after a node joins, or while there is a problem. By then a boot or a failover is
 	 * over, or the operator has acted. */
 	SOON_MS = 5 * 60 * 1000,
-	LATE_MS = 10 * 1000, /* replaces SOON_MS if a node joins while there is a problem */
+	LATE_MS = 10 * 1000, /* replaces SOON_MS in comparison_renew() while there is a problem */
 	/* The nodes' timers are staggered, so that normally only the first node sends a request. */
 	STAGGER_MS = 60 * 1000,
 	DAY_MS = 24 * 60 * 60 * 1000,
+	EVALUATION_MS = 5 * 1000,
 };
+
+enum { HOST_CHECK, EVALUATION }; /* the ids of the children */
+
+static void on_line(void *data, uint64_t id, const char *line);
+static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text);
+
+static const struct executor_caller caller = {.done = on_done, .line = on_line};
 
 /* ---- the nodes ------------------------------------------------------------------------------- */
 
@@ -52,7 +57,7 @@ static bool all_have_reported(const struct comparison *comparison)
 			situation_node_name(&comparison->context->settings, status.nodes[i].nodeid);
 
 		if (comparison_is_asked(&status.nodes[i]) && name &&
-		    !json_object_get(comparison->hosts, name))
+		    !json_object_get(comparison->collecting.hosts, name))
 			return false;
 	}
 	return true;
@@ -102,7 +107,7 @@ static void update_problems(struct comparison *comparison, const json_t *finding
 		if (!is_known(comparison->troubles, text))
 			records_note(comparison->context, REASON_WARNING,
 				     field_text(problem, "code"), NULL, text,
-				     json_string_value(json_object_get(one, "text")));
+				     field_is(one, "text", text) ? NULL : field_text(one, "text"));
 	}
 	json_decref(comparison->troubles);
 	comparison->troubles = troubles;
@@ -127,67 +132,84 @@ static void schedule(struct comparison *comparison, uint64_t after_ms)
 
 /* Whether an operator checks a zcsmgr.conf that is not in force yet. The findings are then for that
    operator alone: they change no status, and so send no alert. */
-static bool is_preview(const struct comparison *comparison)
+static bool is_preview(const struct comparison_round *round)
 {
 	const char *name;
 	json_t *host;
 
-	json_object_foreach(comparison->hosts, name, host) {
+	json_object_foreach(round->hosts, name, host) {
 		if (field_true(host, "edited"))
-			return !comparison->scheduled;
+			return !round->scheduled;
 	}
 	return false;
 }
 
-static void conclude(void *data)
+/* findings NULL: the evaluation has failed for that reason, and the known problems stay. */
+static void conclude(struct comparison *comparison, json_t *findings, const char *reason)
 {
-	struct comparison *comparison = data;
-	bool preview = is_preview(comparison);
-	json_t *findings;
-	struct core_status status;
+	struct comparison_round round = comparison->evaluating;
+	bool preview = is_preview(&round), counts = findings && round.quiet && !preview;
+	json_auto_t *answer =
+		findings ? findings
+			 : json_pack("[{s:s, s:s, s:s+}]", "finding", "warning", "object", "nodes",
+				     "text", "not compared: ", reason);
 
-	core_status(comparison->context->core, monotonic_ms(), &status);
-	findings = comparison_findings(comparison->hosts, comparison->context->config,
-				       &comparison->context->settings, &status);
-	timer_disarm(comparison->context->loop, &comparison->ending);
-	comparison->under_way = false;
-	json_decref(comparison->hosts);
-	comparison->hosts = NULL;
-	comparison->quiet = comparison->quiet && cluster_is_idle(comparison->context);
-	if (comparison->quiet && !preview)
+	json_decref(round.hosts);
+	comparison->evaluating = (struct comparison_round){0};
+	if (counts)
 		update_problems(comparison, findings);
-	for (unsigned i = 0; i < COMPARISON_CLIENTS; i++) {
-		if (comparison->clients[i] != 0)
-			console_answer(comparison->context->console, comparison->clients[i],
-				       "findings", json_incref(findings));
-		comparison->clients[i] = 0;
-	}
-	json_decref(findings);
+	for (unsigned i = 0; i < COMPARISON_CLIENTS && round.clients[i] != 0; i++)
+		console_answer(comparison->context->console, round.clients[i], "findings",
+			       json_incref(answer));
 	if (preview && comparison->next_ms > monotonic_ms())
 		return; /* it does not replace the next scheduled comparison */
 	schedule(comparison,
-		 comparison->quiet && !preview && json_array_size(comparison->troubles) == 0
-			 ? DAY_MS
-			 : SOON_MS);
+		 counts && json_array_size(comparison->troubles) == 0 ? DAY_MS : SOON_MS);
+}
+
+/* Ends the collection of results. */
+static void evaluate(void *data)
+{
+	struct comparison *comparison = data;
+	const struct context *context = comparison->context;
+	json_auto_t *reports = NULL;
+	struct core_status status;
+	char *input;
+
+	timer_disarm(context->loop, &comparison->ending);
+	comparison->is_complete = comparison->evaluating.hosts != NULL;
+	if (comparison->is_complete)
+		return; /* on_done() calls this again */
+	comparison->evaluating = comparison->collecting;
+	comparison->evaluating.quiet = comparison->collecting.quiet && cluster_is_idle(context);
+	comparison->collecting = (struct comparison_round){0};
+	core_status(context->core, monotonic_ms(), &status);
+	reports = comparison_reports(comparison->evaluating.hosts, context->config,
+				     &context->settings, &status);
+	input = json_dumps(reports, JSON_COMPACT);
+	if (!input ||
+	    executor_call(context->executor, &caller, EVALUATION, "comparison of the nodes",
+			  &(struct task){.kind = TASK_COMPARISON, .input = input},
+			  EVALUATION_MS) != 0)
+		conclude(comparison, NULL, "cannot start a process");
+	free(input);
 }
 
 static void begin(struct comparison *comparison)
 {
-	if (comparison->under_way)
+	if (comparison->collecting.hosts)
 		return;
-	comparison->under_way = true;
-	comparison->scheduled = false;
-	comparison->quiet = cluster_is_idle(comparison->context);
-	comparison->hosts = json_object();
+	comparison->collecting.quiet = cluster_is_idle(comparison->context);
+	comparison->collecting.hosts = json_object();
 	timer_arm(comparison->context->loop, QB_LOOP_LOW, &comparison->ending, COMPARISON_MS,
-		  conclude, comparison);
+		  evaluate, comparison);
 }
 
 void comparison_ask(struct comparison *comparison, uint64_t client)
 {
 	unsigned place = 0;
 
-	while (place < COMPARISON_CLIENTS && comparison->clients[place] != 0)
+	while (place < COMPARISON_CLIENTS && comparison->collecting.clients[place] != 0)
 		place++;
 	if (place == COMPARISON_CLIENTS) {
 		console_reply(comparison->context->console, client, CORE_REFUSED,
@@ -195,20 +217,20 @@ void comparison_ask(struct comparison *comparison, uint64_t client)
 			      "too many checks are already waiting. Try again in a moment");
 		return;
 	}
-	comparison->clients[place] = client;
+	comparison->collecting.clients[place] = client;
 	begin(comparison);
 	if (context_may_send(comparison->context))
 		context_send(comparison->context,
 			     (struct peer_message){PEER_CHECK_REQUEST, .check.for_client = true});
 	else
-		conclude(comparison);
+		evaluate(comparison);
 }
 
 static void on_next(void *data)
 {
 	struct comparison *comparison = data;
 
-	if (comparison->context->left || comparison->under_way)
+	if (comparison->context->left || comparison->collecting.hosts)
 		return; /* conclude() sets the timer again */
 	if (cluster_is_idle(comparison->context))
 		context_send(comparison->context,
@@ -223,74 +245,36 @@ void comparison_soon(struct comparison *comparison)
 		schedule(comparison, SOON_MS);
 }
 
+void comparison_renew(struct comparison *comparison)
+{
+	if (json_array_size(comparison->troubles) > 0)
+		schedule(comparison, LATE_MS);
+	else
+		comparison_soon(comparison);
+}
+
 void comparison_joined(struct comparison *comparison)
 {
 	agents_verify(comparison->agents, false); /* its BMC may have come back with it */
 	/* A daemon that has just started must learn of the known problems. */
-	if (comparison->context->core && json_array_size(comparison->troubles) > 0)
-		schedule(comparison, LATE_MS);
-	else if (comparison->context->core)
-		comparison_soon(comparison);
+	if (comparison->context->core)
+		comparison_renew(comparison);
 }
 
-/* ---- checking this host --------------------------------------------------------------------- */
-
-enum { PIECE_SIZE = 500 };
-
-struct check_host {
-	const char *config_path;
-	char node[CONFIG_NAME_SIZE];
-};
-
-/*
- * Runs in a child, and sends HOST without "clock" in pieces of one line.
- *
- * Executes this program afresh. In a plain fork of the daemon, the Corosync or name service
- * libraries might hang on a lock that another thread held at that moment. The output is one line of
- * ASCII, so it can be split anywhere.
- */
-static void check_host_run(int fd, void *data)
-{
-	const struct check_host *host = data;
-	const char *const argv[] = {"/proc/self/exe", "--tell-host", "--config", host->config_path,
-				    "--node",	      host->node,    NULL};
-	static char output[CLUSTER_MESSAGE_SIZE];
-	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
-
-	if (program_read(argv, CHECK_HOST_MS, output, sizeof(output)) == 0)
-		outcome.value = OUTCOME_OK;
-	for (const char *at = output; *at && outcome.value == OUTCOME_OK;) {
-		struct process_record piece = {.kind = PROCESS_LINE};
-
-		snprintf(piece.text, sizeof(piece.text), "%.*s", PIECE_SIZE, at);
-		at += strlen(piece.text);
-		process_send(fd, &piece);
-	}
-	process_send(fd, &outcome);
-}
-
-/* If the message is not sent, the other nodes report a timeout for this node. */
-static void send_report(const struct context *context, json_t *host)
-{
-	context_send(context, (struct peer_message){PEER_CHECK_RESULT, .check.host = host});
-	json_decref(host);
-}
+/* ---- running zcsmgr-check ------------------------------------------------------------------- */
 
 static void on_line(void *data, uint64_t id, const char *line)
 {
 	struct comparison *comparison = ((struct child_owners *)data)->comparison;
+	struct comparison_output *output = &comparison->outputs[id];
 	size_t length = strlen(line);
-	char *text;
+	char *text = realloc(output->text, output->size + length + 1);
 
-	(void)id;
-	if (comparison->child.size + length > CLUSTER_MESSAGE_SIZE)
-		return;
-	text = realloc(comparison->child.text, comparison->child.size + length + 1);
 	if (!text)
 		return;
-	memcpy(text + comparison->child.size, line, length + 1);
-	comparison->child.text = text;
-	comparison->child.size += length;
+	memcpy(text + output->size, line, length + 1);
+	output->text = text;
+	output->size += length;
 }
 
 /* Replaces the digest of the file that was checked by whether it differs from the one in force. */
@@ -304,54 +288,57 @@ static void mark_edited(const struct context *context, json_t *host)
 	json_object_del(host, "digest");
 }
 
+/* Takes the reference to host. NULL: the checks have failed for that reason. */
+static void end_host_check(const struct context *context, json_t *host, const char *reason)
+{
+	if (json_is_object(host)) {
+		json_object_set_new(host, "clock", json_real(wall_time()));
+		mark_edited(context, host);
+	} else {
+		json_decref(host);
+		host = json_pack("{s:s++}", "problem", "the checks failed to run on this node",
+				 *reason ? ": " : "", reason);
+	}
+	/* If the message is not sent, the other nodes report a timeout for this node. */
+	context_send(context, (struct peer_message){PEER_CHECK_RESULT, .check.host = host});
+	json_decref(host);
+}
+
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
 	struct comparison *comparison = ((struct child_owners *)data)->comparison;
-	json_t *host = NULL;
+	struct comparison_output *output = &comparison->outputs[id];
+	json_t *result =
+		outcome == OUTCOME_OK && output->text ? json_loads(output->text, 0, NULL) : NULL;
+	char reason[256];
 
-	(void)id;
-	if (outcome == OUTCOME_OK)
-		host = json_loadb(comparison->child.text ? comparison->child.text : "",
-				  comparison->child.size, 0, NULL);
-	if (json_is_object(host)) {
-		json_object_set_new(host, "clock", json_real(wall_time()));
-		mark_edited(comparison->context, host);
-	} else {
-		char problem[320];
-
-		json_decref(host);
-		snprintf(problem, sizeof(problem), "the checks failed to run on this node%s%s",
-			 *text ? ": " : "", text);
-		text_clean(problem, sizeof(problem), problem, strlen(problem));
-		host = json_pack("{s:s}", "problem", problem);
+	text_clean(reason, sizeof(reason), text, strlen(text));
+	free(output->text);
+	*output = (struct comparison_output){0};
+	/* After OUTCOME_STUCK this is called again when the child has exited. */
+	if (id == HOST_CHECK) {
+		comparison->checks_host = outcome == OUTCOME_STUCK;
+		end_host_check(comparison->context, result, reason);
+	} else if (outcome != OUTCOME_STUCK) {
+		conclude(comparison, result, reason);
+		if (comparison->is_complete)
+			evaluate(comparison);
 	}
-	send_report(comparison->context, host);
-	if (outcome == OUTCOME_STUCK)
-		return; /* called again when the child has exited */
-	free(comparison->child.text);
-	comparison->child.text = NULL;
-	comparison->child.under_way = false;
 }
 
 /* Only one child checks this host at a time, even if several nodes ask. */
 static void start_host_check(struct comparison *comparison)
 {
-	static const struct executor_caller caller = {.done = on_done, .line = on_line};
-	struct check_host work = {.config_path = comparison->context->options.config_path};
+	const struct context *context = comparison->context;
+	const struct task task = {.kind = TASK_HOST_CHECK, .target = context->options.config_path};
 
-	if (comparison->child.under_way)
+	if (comparison->checks_host)
 		return;
-	memcpy(work.node, comparison->context->node, sizeof(work.node));
-	comparison->child.size = 0;
-	comparison->child.under_way =
-		comparison->context->executor &&
-		executor_call(comparison->context->executor, &caller, 0, "host check",
-			      check_host_run, &work, CHECK_HOST_MS) == 0;
-	if (!comparison->child.under_way)
-		send_report(
-			comparison->context,
-			json_pack("{s:s}", "problem",
-				  "the checks did not run on this node: cannot start a process"));
+	comparison->checks_host =
+		context->executor && executor_call(context->executor, &caller, HOST_CHECK,
+						   "host check", &task, CHECK_HOST_MS) == 0;
+	if (!comparison->checks_host)
+		end_host_check(context, NULL, "cannot start a process");
 }
 
 /* ---- messages -------------------------------------------------------------------------------- */
@@ -363,20 +350,20 @@ void comparison_receive_result(struct comparison *comparison, uint32_t sender, j
 	const char *name = situation_node_name(&comparison->context->settings, sender);
 	const json_t *clock = json_object_get(host, "clock");
 
-	if (!comparison->under_way || !name || !json_is_object(host))
+	if (!comparison->collecting.hosts || !name || !json_is_object(host))
 		return;
 	if (json_is_number(clock))
 		json_object_set_new(host, "clock",
 				    json_real(json_number_value(clock) - wall_time()));
-	json_object_set(comparison->hosts, name, host);
+	json_object_set(comparison->collecting.hosts, name, host);
 	if (all_have_reported(comparison))
-		conclude(comparison);
+		evaluate(comparison);
 }
 
 void comparison_receive_request(struct comparison *comparison, bool for_client)
 {
 	begin(comparison);
-	comparison->scheduled |= !for_client;
+	comparison->collecting.scheduled |= !for_client;
 	start_host_check(comparison);
 }
 
@@ -384,7 +371,9 @@ void comparison_close(struct comparison *comparison)
 {
 	timer_disarm(comparison->context->loop, &comparison->ending);
 	timer_disarm(comparison->context->loop, &comparison->next);
-	json_decref(comparison->hosts);
+	json_decref(comparison->collecting.hosts);
+	json_decref(comparison->evaluating.hosts);
 	json_decref(comparison->troubles);
-	free(comparison->child.text);
+	free(comparison->outputs[HOST_CHECK].text);
+	free(comparison->outputs[EVALUATION].text);
 }

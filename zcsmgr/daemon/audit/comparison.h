@@ -2,11 +2,12 @@
 /*
  * Compares the nodes. A failover can fail because the nodes differ, or because of an unnoticed
  * problem on a standby. All nodes are therefore checked once a day, a few minutes after a node
- * joins, a service starts or its maintenance ends, every five minutes while there is a problem, and
- * for `zcsmgr check`. Each node checks its host in a child and sends the result to the whole group,
- * so one request gives every node all results.
+ * joins, a reload, a service's start or the end of its maintenance, every five minutes while there
+ * is a problem, and for `zcsmgr check`. Each node checks its host in a child and sends the result
+ * to the whole group, so one request gives every node all results. zcsmgr-check evaluates them on
+ * each node.
  *
- * A result is a HOST of comparison_findings.h, but here "clock" is in seconds since 1970, and
+ * A result is a HOST of findings.h, but here "clock" is in seconds since 1970, and
  * "edited": true says that the node's zcsmgr.conf is not the one in force.
  */
 #ifndef ZCSMGR_COMPARISON_H
@@ -19,21 +20,29 @@ enum {
 	COMPARISON_TROUBLES = 64, /* findings that are kept */
 };
 
+/* One request to all nodes. */
+struct comparison_round {
+	bool quiet;	/* no service was starting or stopping */
+	bool scheduled; /* a timer asked for it, not only `zcsmgr check` */
+	json_t *hosts;	/* the results so far, by node; NULL: there is no round */
+	uint64_t clients[COMPARISON_CLIENTS]; /* waiting for the findings; 0: unused */
+};
+
+/* The output of zcsmgr-check so far. */
+struct comparison_output {
+	char *text;
+	size_t size;
+};
+
 struct comparison {
 	const struct context *context;
 	struct agents *agents;
-	bool under_way;
-	bool quiet;	/* no service was starting or stopping when the comparison began */
-	bool scheduled; /* a timer asked for it, not only `zcsmgr check` */
-	json_t *hosts;	/* {"astapor": HOST, ...}, of those that have answered */
-	uint64_t clients[COMPARISON_CLIENTS]; /* waiting for the result; 0: unused */
-	struct {
-		bool under_way; /* a child is checking this host */
-		char *text;	/* its output so far */
-		size_t size;
-	} child;
-	json_t *troubles;    /* the "differences" of situation.h */
-	struct timer ending; /* timeout of the running comparison */
+	struct comparison_round collecting, evaluating;
+	bool is_complete; /* `collecting` waits only for the end of `evaluating` */
+	bool checks_host; /* a child is checking this host */
+	struct comparison_output outputs[2]; /* by the id of the child */
+	json_t *troubles;		     /* the "differences" of situation.h */
+	struct timer ending;		     /* timeout of the running comparison */
 	struct timer next;
 	uint64_t next_ms;
 };
@@ -45,6 +54,8 @@ void comparison_receive_request(struct comparison *comparison, bool for_client);
 void comparison_receive_result(struct comparison *comparison, uint32_t sender, json_t *host);
 /* Schedules a comparison in a few minutes, unless one is due by then. */
 void comparison_soon(struct comparison *comparison);
+/* The same, but within seconds if a problem is known, which a change may have fixed. */
+void comparison_renew(struct comparison *comparison);
 /* Call when a node has joined the group. */
 void comparison_joined(struct comparison *comparison);
 void comparison_close(struct comparison *comparison);

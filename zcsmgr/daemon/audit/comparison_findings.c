@@ -5,63 +5,23 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "control.h"
 #include "field.h"
-#include "host.h"
 #include "peer_message.h"
+#include "risk.h"
 #include "text.h"
-
-/* Total size of the findings. The rest of the line is for the surrounding JSON. */
-enum { ANSWER_SIZE = CONTROL_LIST_SIZE - 16 * 1024 };
 
 /* A line of `zcsmgr status`, and the part of it that comes from a finding. */
 enum { PROBLEM_SIZE = 320, SENTENCE_SIZE = 220 };
 
-/* Findings, as many as fit into one answer. */
-struct found {
-	json_t *list;
-	size_t size;
-};
-
-/* Takes the reference to the line. */
-static void append(struct found *found, json_t *line)
-{
-	found->size += json_dumpb(line, NULL, 0, 0) + sizeof(", ");
-	if (found->size <= ANSWER_SIZE)
-		json_array_append(found->list, line);
-	json_decref(line);
-}
-
-/* ---- each host ------------------------------------------------------------------------------- */
-
-static void add_host(struct found *found, const char *node, const json_t *host)
-{
-	static const char *const known[] = {"ok", "warning", "error"};
-	const char *problem = field_text(host, "problem");
-	size_t index;
-	json_t *one;
-
-	if (*problem)
-		append(found, host_finding(node, "warning", "check", "%s", problem));
-	json_array_foreach(json_object_get(host, "findings"), index, one) {
-		const char *object = field_text(one, "object"), *text = field_text(one, "text");
-		enum risk risk = risk_find(field_text(one, "risk"));
-
-		for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++)
-			if (field_is(one, "finding", known[i]))
-				append(found, host_with_risk(host_finding(node, known[i], object,
-									  "%s", text),
-							     risk));
-	}
-}
+/* ---- the reports of all nodes ---------------------------------------------------------------- */
 
 bool comparison_is_asked(const struct core_node_status *node)
 {
 	return node->present && !node->silent;
 }
 
-static void add_unchecked(struct found *found, const struct core_status *status,
-			  const struct core_node_status *node, const char *name)
+static json_t *unchecked_report(const struct core_status *status,
+				const struct core_node_status *node, const char *name)
 {
 	char text[160];
 
@@ -78,33 +38,7 @@ static void add_unchecked(struct found *found, const struct core_status *status,
 	else
 		snprintf(text, sizeof(text), "%s was not checked: no answer within %d s", name,
 			 COMPARISON_MS / 1000);
-	append(found, host_finding(name, "warning", "check", "%s", text));
-}
-
-/* ---- differences between hosts -------------------------------------------------------------- */
-
-/* Compares the hosts in the order of Corosync's node list, not of their answers, so that the texts
- * are stable. */
-static void add_differences(struct found *found, const json_t *reports,
-			    const struct core_settings *settings)
-{
-	json_auto_t *hosts = json_object(), *differences = NULL;
-	json_t *one;
-	size_t index;
-
-	for (unsigned i = 0; i < settings->node_count; i++) {
-		json_t *host = json_object_get(reports, settings->nodes[i].name);
-
-		if (host)
-			json_object_set(hosts, settings->nodes[i].name, host);
-	}
-	differences = host_compare(hosts);
-	json_array_foreach(differences, index, one) {
-		append(found, json_incref(one));
-	}
-	if (json_object_size(hosts) > 1 && json_array_size(differences) == 0)
-		append(found, host_finding(NULL, "ok", "nodes",
-					   "no relevant differences between the nodes"));
+	return json_pack("{s:s, s:b}", "problem", text, "unchecked", true);
 }
 
 /* A witness node, which no service names, has a vote in Corosync and needs no daemon. */
@@ -114,23 +48,23 @@ static bool is_witness(const struct core_node_status *node, const struct config 
 	return node->member && !node->present && !config_serves(config, name);
 }
 
-json_t *comparison_findings(const json_t *hosts, const struct config *config,
-			    const struct core_settings *settings, const struct core_status *status)
+json_t *comparison_reports(const json_t *hosts, const struct config *config,
+			   const struct core_settings *settings, const struct core_status *status)
 {
-	struct found found = {.list = json_array()};
+	json_t *reports = json_object();
 
-	add_differences(&found, hosts, settings);
 	/* The core's status has the nodes of these settings, in their order. */
 	for (unsigned i = 0; i < settings->node_count; i++) {
 		const char *name = settings->nodes[i].name;
-		const json_t *host = json_object_get(hosts, name);
+		json_t *host = json_object_get(hosts, name);
 
 		if (host)
-			add_host(&found, name, host);
+			json_object_set(reports, name, host);
 		else if (!is_witness(&status->nodes[i], config, name))
-			add_unchecked(&found, status, &status->nodes[i], name);
+			json_object_set_new(reports, name,
+					    unchecked_report(status, &status->nodes[i], name));
 	}
-	return found.list;
+	return reports;
 }
 
 /* ---- effect on failover --------------------------------------------------------------------- */
@@ -185,6 +119,14 @@ static void describe_obstacle(const json_t *finding, char text[PROBLEM_SIZE])
 			object);
 }
 
+/* A backup or a rehearsal that has failed refuses no move. */
+static json_t *snapshot_run_problem(const json_t *finding)
+{
+	return json_pack("{s:s, s:s, s:s, s:b}", "code", "SNAPSHOT_RUN_FAILED", "text",
+			 field_text(finding, "text"), "object", field_text(finding, "object"),
+			 "stops_all_nodes", false);
+}
+
 json_t *comparison_problem(const json_t *finding)
 {
 	enum risk risk = risk_find(field_text(finding, "risk"));
@@ -193,6 +135,8 @@ json_t *comparison_problem(const json_t *finding)
 	char text[PROBLEM_SIZE];
 	json_t *problem;
 
+	if (!*node && begins(field_text(finding, "object"), CHECK_SNAPSHOT_RUN))
+		return snapshot_run_problem(finding);
 	if (risk != RISK_NONE && !field_is(finding, "finding", "ok"))
 		describe_risk(finding, text);
 	else if (is_file || affects_failover(finding))
@@ -200,14 +144,17 @@ json_t *comparison_problem(const json_t *finding)
 	else
 		return NULL;
 	text_clean(text, sizeof(text), text, strlen(text));
-	problem = json_pack("{s:s, s:s, s:s, s:s*}", "code",
-			    risk == RISK_DURABILITY ? "DURABILITY_IN_DOUBT" : "TAKEOVER_IN_DOUBT",
+	problem = json_pack("{s:s*, s:s, s:s, s:s, s:s*}", "risk", risk_name(risk), "code",
+			    risk == RISK_DURABILITY ? "DURABILITY_IN_DOUBT"
+			    : risk == RISK_DELIVERY ? "DELIVERY_FAILS"
+						    : "TAKEOVER_IN_DOUBT",
 			    "text", text, "object", field_text(finding, "object"), "node",
 			    *node && risk == RISK_NONE ? node : NULL);
-	/* A planned move stops the service cleanly, and so loses nothing that was not synced. */
+	/* A planned move stops the service cleanly, and so loses nothing that was not synced. It
+	   may even repair delivery. */
 	if (risk != RISK_NONE)
 		json_object_set_new(problem, "stops_all_nodes",
-				    json_boolean(risk != RISK_DURABILITY &&
+				    json_boolean(risk != RISK_DURABILITY && risk != RISK_DELIVERY &&
 						 field_is(finding, "finding", "error")));
 	/* A different file is not known to break the start, so it refuses no move. */
 	if (is_file)

@@ -8,7 +8,6 @@
 
 #include "clocks.h"
 #include "control.h"
-#include "driver.h"
 #include "field.h"
 #include "text.h"
 
@@ -168,7 +167,7 @@ static int start_examination(const struct context *context, int service)
 	static const struct executor_caller caller = {.done = on_done, .line = on_line};
 	const struct service_config *config = &context->config->services[service];
 
-	const struct executor_order order = {
+	const struct task_order order = {
 		.operation = OPERATION_EXAMINE,
 		.number = disconnected_since(context, config->name),
 		.directory = context->options.state_directory,

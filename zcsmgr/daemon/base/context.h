@@ -20,6 +20,7 @@ struct daemon_options {
 	const char *config_path;
 	const char *state_directory;
 	const char *run_directory;
+	struct helpers helpers;
 	bool debug; /* start with the debug log on */
 };
 
@@ -28,6 +29,7 @@ struct daemon_options {
 struct step_cause {
 	int service, resource; /* CORE_NONE: the step is not about a resource */
 	uint32_t fenced;       /* the node whose fence agent returned; 0: none */
+	bool left_off;	       /* its power-on was skipped on purpose */
 	char text[FACTS_TEXT_SIZE];
 };
 

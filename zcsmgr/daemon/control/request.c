@@ -45,7 +45,7 @@ static const struct verb {
 	{"monitor", REQUEST_MONITOR, 0, "", "service"},
 	{"start", REQUEST_ACT, CORE_VERB_START, "service", "node until"},
 	{"stop", REQUEST_ACT, CORE_VERB_STOP, "service", ""},
-	{"restart", REQUEST_ACT, CORE_VERB_RESTART, "service", "resource"},
+	{"restart", REQUEST_ACT, CORE_VERB_RESTART, "service", "resource force"},
 	{"move", REQUEST_ACT, CORE_VERB_MOVE, "service", "node force"},
 	{"standby", REQUEST_ACT, CORE_VERB_STANDBY, "node", "force"},
 	{"online", REQUEST_ACT, CORE_VERB_ONLINE, "node", ""},

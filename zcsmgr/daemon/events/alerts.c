@@ -6,14 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <sys/resource.h>
 
 #include "alert.h"
 #include "clocks.h"
 #include "digest.h"
 #include "field.h"
 #include "names.h"
-#include "process.h"
 #include "records.h"
 #include "stamp.h"
 
@@ -123,24 +121,6 @@ static char *gather(struct alerts *alerts, struct alerts_progress *progress, con
 
 /* ---- one call -------------------------------------------------------------------------------- */
 
-struct delivery {
-	const char *command, *lines;
-};
-
-static void run_command(int fd, void *data)
-{
-	const struct delivery *delivery = data;
-	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_FAILED};
-
-	setpriority(PRIO_PROCESS, 0, 5); /* a service may be starting */
-	if (alert_run(delivery->command, delivery->lines, ALERT_TIMEOUT_MS, record.text,
-		      sizeof(record.text)))
-		record.value = OUTCOME_OK;
-	/* A hook's output may contain secrets. Only `zcsmgr alert-test` shows it. */
-	record.text[record.value == OUTCOME_OK ? 0 : strcspn(record.text, ":")] = '\0';
-	process_send(fd, &record);
-}
-
 static void schedule(struct alerts *alerts, uint64_t after_ms);
 
 static void delivery_failed(const struct context *context, struct alerts_progress *progress,
@@ -209,8 +189,7 @@ static void deliver(struct alerts *alerts, struct alerts_progress *progress,
 	static const struct executor_caller caller = {.done = on_done};
 	json_auto_t *keys = json_array();
 	char *lines = gather(alerts, progress, alert->level, keys);
-	/* The child does not have the memory of *progress. */
-	struct delivery delivery = {.command = alert->command, .lines = lines};
+	const struct task task = {.kind = TASK_ALERT, .target = alert->command, .input = lines};
 	struct peer_alert claim = {.keys = keys, .retry = progress->failures > 0};
 
 	if (lines && *lines) {
@@ -221,7 +200,7 @@ static void deliver(struct alerts *alerts, struct alerts_progress *progress,
 		context_send(alerts->context,
 			     (struct peer_message){PEER_ALERT_CLAIM, .alert = claim});
 		if (executor_call(alerts->context->executor, &caller, progress->call, "alert",
-				  run_command, &delivery, ALERT_TIMEOUT_MS + 2000) != 0)
+				  &task, ALERT_TIMEOUT_MS + 2000) != 0)
 			end_call(alerts, progress->call, OUTCOME_FAILED, strerror(errno));
 	} else if (lines) {
 		delivery_succeeded(alerts->context, progress);

@@ -11,8 +11,11 @@
 #include "names.h"
 #include "readiness.h"
 #include "records.h"
+#include "resource_complaints.h"
 #include "status_json.h"
 #include "text.h"
+
+enum { SENTENCE_SIZE = 1024 };
 
 #define OWN_REQUEST UINT64_MAX /* not the id of any client */
 
@@ -172,10 +175,72 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	return 0;
 }
 
+static void note_moves(struct commands *commands, const struct core_status *status,
+		       const struct core_command *command)
+{
+	for (unsigned i = 0; i < status->service_count; i++)
+		if ((command->verb == CORE_VERB_MOVE && command->service == (int)i) ||
+		    (command->verb == CORE_VERB_STANDBY &&
+		     status->services[i].holder == command->nodeid))
+			commands->moves[i] = command->request;
+}
+
+/* Returns whether the DNS update has failed on the node to which the service has moved. */
+static bool describe_stale_name(struct commands *commands, unsigned service, char *text,
+				size_t size)
+{
+	const struct service_config *config = &commands->context->config->services[service];
+	struct core_status status;
+	struct situation situation;
+	int active, resource;
+
+	overview_situation(commands->overview, &situation);
+	core_status(commands->context->core, situation.now_ms, &status);
+	active = situation_seen(&status, status.services[service].holder);
+	resource = active == CORE_NONE ? CORE_NONE
+				       : complaints_failed_dns_update(&situation, &status, service,
+								      (unsigned)active);
+	if (resource == CORE_NONE)
+		return false;
+	snprintf(text, size,
+		 "%s: has moved, but resource %s has failed on %s, so clients still go to the old "
+		 "site. Run `zcsmgr check` for the cause; the update is retried",
+		 config->name, config->resources[resource].name,
+		 situation_node_name(situation.settings, status.services[service].holder));
+	return true;
+}
+
+static void answer(struct commands *commands, uint64_t request, enum core_result result,
+		   enum reason_code code, const char *sentence)
+{
+	char text[SENTENCE_SIZE + 32];
+
+	console_reply(commands->context->console, request, result, names_reason_code(code),
+		      sentence);
+	snprintf(text, sizeof(text), "command %s: %s",
+		 result == CORE_REFUSED ? "refused" : "failed", sentence);
+	records_note(commands->context, REASON_INFO, "ANSWERED", NULL, text, NULL);
+}
+
+void commands_reply(struct commands *commands, const struct core_reply *reply)
+{
+	char sentence[SENTENCE_SIZE];
+
+	for (unsigned i = 0;
+	     reply->result == CORE_DONE && i < commands->context->config->service_count; i++)
+		if (commands->moves[i] == reply->request && reply->request != 0 &&
+		    describe_stale_name(commands, i, sentence, sizeof(sentence))) {
+			answer(commands, reply->request, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE,
+			       sentence);
+			return;
+		}
+	records_reply(commands->context, reply);
+}
+
 /* False: the command was refused, because it would stop a service that cannot start elsewhere. */
 static bool admit(struct commands *commands, struct core_command *command)
 {
-	char sentence[1024], text[sizeof(sentence) + 32];
+	char sentence[SENTENCE_SIZE];
 	struct core_status status;
 	struct situation situation;
 	enum reason_code code;
@@ -184,12 +249,10 @@ static bool admit(struct commands *commands, struct core_command *command)
 	core_status(commands->context->core, situation.now_ms, &status);
 	code = readiness_refusal(&situation, &status, command, sentence, sizeof(sentence));
 	if (code == REASON_NONE)
-		return true;
-	console_reply(commands->context->console, command->request, CORE_REFUSED,
-		      names_reason_code(code), sentence);
-	snprintf(text, sizeof(text), "command refused: %s", sentence);
-	records_note(commands->context, REASON_INFO, "ANSWERED", NULL, text, NULL);
-	return false;
+		note_moves(commands, &status, command);
+	else
+		answer(commands, command->request, CORE_REFUSED, code, sentence);
+	return code == REASON_NONE;
 }
 
 static void run_command(struct commands *commands, const struct core_command *command,

@@ -14,9 +14,13 @@ struct commands {
 	const struct membership *membership;
 	struct comparison *comparison;
 	struct losses *losses;
+	uint64_t moves[CONFIG_SERVICES]; /* the last request that moves each service */
 };
 
 extern const struct console_backend commands_backend;
+
+/* Passes the core's answer on. A move has failed if the service's name has not followed. */
+void commands_reply(struct commands *commands, const struct core_reply *reply);
 
 /* Runs `zcsmgr reload`, on SIGHUP. */
 void commands_reload(struct commands *commands);

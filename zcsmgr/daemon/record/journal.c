@@ -14,7 +14,6 @@
 #include "journal_file.h"
 #include "journal_record.h"
 #include "timer.h"
-#include "unshared.h"
 #include "worker.h"
 
 enum {
@@ -350,7 +349,7 @@ const char *journal_trouble(struct journal *journal)
 
 struct journal *journal_open(qb_loop_t *loop, const char *directory)
 {
-	struct journal *journal = unshared_new(sizeof(*journal));
+	struct journal *journal = calloc(1, sizeof(*journal));
 
 	if (!journal)
 		return NULL;
@@ -397,5 +396,5 @@ void journal_close(struct journal *journal)
 	for (uint64_t i = journal->first; i < journal->end; i++)
 		free(journal->records[i % JOURNAL_RECORDS].line);
 	json_decref(journal->current);
-	unshared_free(journal, sizeof(*journal));
+	free(journal);
 }

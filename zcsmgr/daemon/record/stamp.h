@@ -7,7 +7,7 @@
 #include "config.h"
 #include "worker.h"
 
-enum { STAMP_PATH_SIZE = CONFIG_PATH_SIZE + 32 };
+enum { STAMP_PATH_SIZE = CONFIG_PATH_SIZE + 48 };
 
 /* Sets the file's timestamp, in seconds since 1970, in the worker thread. Creates the file if it is
  * missing. */

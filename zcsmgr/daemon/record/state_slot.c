@@ -19,7 +19,8 @@ enum {
 
 static const uint8_t magic[8] = {'Z', 'C', 'S', 'M', 'S', 'T', 'A', 'T'};
 
-/* CRC-32C (Castagnoli), bit by bit: that is slow, but a slot is written a few times a day. */
+/* CRC-32C (Castagnoli), bit by bit: that is slow, but only some 1.5 kB are written every few
+ * seconds. */
 static uint32_t checksum(uint32_t crc, const uint8_t *bytes, size_t size)
 {
 	crc = ~crc;
@@ -150,6 +151,17 @@ static enum core_met pass_met(struct pass *pass, enum core_met met)
 	return value <= CORE_MET_LEFT ? (enum core_met)value : CORE_MET;
 }
 
+static void pass_stamps(struct pass *pass, struct core_durable_service *service)
+{
+	uint64_t rollback;
+
+	service->stamp = pass_number(pass, service->stamp, 8);
+	service->peer_stamp = pass_number(pass, service->peer_stamp, 8);
+	rollback = pass_number(pass, service->rollback, 1);
+	service->rollback =
+		rollback <= ROLLBACK_RESYNC ? (enum core_rollback)rollback : ROLLBACK_STALE;
+}
+
 /* The extension after the body. If an older version wrote a shorter one, the missing fields are
  * zero. */
 static void pass_rest(struct pass *pass, struct core_durable *core)
@@ -191,14 +203,17 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 	for (unsigned i = 0; i < core->service_count; i++)
 		core->services[i].trial_from =
 			(uint8_t)pass_number(pass, core->services[i].trial_from, 1);
+	core->peer_alone_after_ms = (uint32_t)pass_number(pass, core->peer_alone_after_ms, 4);
+	for (unsigned i = 0; i < core->service_count; i++)
+		pass_stamps(pass, &core->services[i]);
 }
 
 /* ---- a slot --------------------------------------------------------------------------------- */
 
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
-			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 34 +
-			       CORE_NODES * 34 + 4 <=
+			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 51 +
+			       CORE_NODES * 34 + 8 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");
 

@@ -8,11 +8,13 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "agent_advice.h"
 #include "agent_input.h"
 #include "agent_kind.h"
 #include "agent_output.h"
 #include "clocks.h"
 #include "program.h"
+#include "text.h"
 
 enum {
 	OUTPUT_TAIL_SIZE = 300, /* the end of an agent's output is the most useful part */
@@ -88,9 +90,10 @@ void agent_stop(struct agent_stop *stop)
 
 /* Runs the agent. Returns its exit code or a code of program.h. text describes a failure. */
 static int call(const struct fencing_config *fencing, const char *action, uint64_t timeout_ms,
-		struct agent_stop *stop, char *text, size_t text_size)
+		struct agent_stop *stop, char output[AGENT_OUTPUT_SIZE], char *text,
+		size_t text_size)
 {
-	char input[AGENT_INPUT_SIZE], output[AGENT_OUTPUT_SIZE];
+	char input[AGENT_INPUT_SIZE];
 	const char *argv[] = {fencing->agent, NULL};
 	const struct program program = {
 		.argv = argv,
@@ -99,7 +102,7 @@ static int call(const struct fencing_config *fencing, const char *action, uint64
 		.prepare = stop ? announce : NULL,
 		.data = stop,
 		.output = output,
-		.output_size = sizeof(output),
+		.output_size = AGENT_OUTPUT_SIZE,
 	};
 	int result;
 
@@ -121,12 +124,13 @@ static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop
 			 size_t text_size)
 {
 	uint64_t deadline_ms = monotonic_ms() + fencing->timeout_ms;
+	char output[AGENT_OUTPUT_SIZE];
 
 	do {
 		uint64_t now_ms = monotonic_ms(); /* may be late, if this process was held up */
 		uint64_t left_ms =
 			deadline_ms > now_ms + RETRY_MS ? deadline_ms - now_ms : RETRY_MS;
-		int result = call(fencing, "status", left_ms, stop, text, text_size);
+		int result = call(fencing, "status", left_ms, stop, output, text, text_size);
 
 		if (result == STATUS_OFF)
 			return true;
@@ -144,25 +148,36 @@ static bool wait_for_off(const struct fencing_config *fencing, struct agent_stop
 }
 
 /* Runs the action, unless until_ms has passed. */
-static bool run_action(const struct fencing_config *fencing, const char *action, uint64_t until_ms,
-		       struct agent_stop *stop, char *text, size_t text_size)
+static enum agent_result run_action(const struct fencing_config *fencing, const char *action,
+				    uint64_t until_ms, struct agent_stop *stop, char *text,
+				    size_t text_size)
 {
 	uint64_t now_ms = monotonic_ms();
+	bool hurried = until_ms != 0 && until_ms < now_ms + fencing->timeout_ms;
+	char output[AGENT_OUTPUT_SIZE];
 	int result = PROGRAM_TIMEOUT;
 
-	if (until_ms == 0 || until_ms >= now_ms + fencing->timeout_ms)
-		return call(fencing, action, fencing->timeout_ms, stop, text, text_size) == 0;
-	if (now_ms < until_ms)
-		result = call(fencing, action, until_ms - now_ms, stop, text, text_size);
-	if (result == PROGRAM_TIMEOUT)
+	if (!hurried || now_ms < until_ms)
+		result = call(fencing, action, hurried ? until_ms - now_ms : fencing->timeout_ms,
+			      stop, output, text, text_size);
+	if (hurried && result == PROGRAM_TIMEOUT)
 		snprintf(text, text_size,
 			 "%s %s for %s was aborted at the deadline set by fencing_delay",
 			 fencing->agent, action, fencing->node);
-	return result == 0;
+	if (result != 0) {
+		const char *advice = agent_advice(fencing, text);
+
+		if (advice)
+			text_append(text, text_size, ". %s", advice);
+		return AGENT_FAILED;
+	}
+	if (strstr(output, "Success: Already OFF"))
+		return AGENT_WAS_OFF;
+	return strstr(output, "Success: Powered OFF") ? AGENT_POWERED_OFF : AGENT_SUCCEEDED;
 }
 
-static bool confirm_off(const struct fencing_config *fencing, uint64_t until_ms,
-			struct agent_stop *stop, char *text, size_t text_size)
+static enum agent_result confirm_off(const struct fencing_config *fencing, uint64_t until_ms,
+				     struct agent_stop *stop, char *text, size_t text_size)
 {
 	size_t used;
 
@@ -172,20 +187,22 @@ static bool confirm_off(const struct fencing_config *fencing, uint64_t until_ms,
 	return run_action(fencing, "off", until_ms, stop, text + used, text_size - used);
 }
 
-bool agent_fence(const struct fencing_config *fencing, enum agent_action action, uint64_t until_ms,
-		 struct agent_stop *stop, char *text, size_t text_size)
+enum agent_result agent_fence(const struct fencing_config *fencing, enum agent_action action,
+			      uint64_t until_ms, struct agent_stop *stop, char *text,
+			      size_t text_size)
 {
 	static const char *const names[] = {"on", "off", "reboot"};
 	static const char *const done[] = {"powered on", "off", "rebooted", "off"};
+	enum agent_result result =
+		action == AGENT_CONFIRM_OFF
+			? confirm_off(fencing, until_ms, stop, text, text_size)
+			: run_action(fencing, names[action], until_ms, stop, text, text_size);
 
-	if (action == AGENT_CONFIRM_OFF
-		    ? !confirm_off(fencing, until_ms, stop, text, text_size)
-		    : !run_action(fencing, names[action], until_ms, stop, text, text_size))
-		return false;
-	if (action == AGENT_OFF && !wait_for_off(fencing, stop, text, text_size))
-		return false;
+	if (result == AGENT_FAILED ||
+	    (action == AGENT_OFF && !wait_for_off(fencing, stop, text, text_size)))
+		return AGENT_FAILED;
 	snprintf(text, text_size, "%s: %s is %s", fencing->agent, fencing->node, done[action]);
-	return true;
+	return result;
 }
 
 int agent_status(const struct fencing_config *fencing, char *text, size_t text_size)
@@ -196,7 +213,8 @@ int agent_status(const struct fencing_config *fencing, char *text, size_t text_s
 int agent_stoppable_status(const struct fencing_config *fencing, struct agent_stop *stop,
 			   char *text, size_t text_size)
 {
-	int result = call(fencing, "status", fencing->timeout_ms, stop, text, text_size);
+	char output[AGENT_OUTPUT_SIZE];
+	int result = call(fencing, "status", fencing->timeout_ms, stop, output, text, text_size);
 
 	if (result != STATUS_ON && result != STATUS_OFF)
 		return -1;

@@ -20,6 +20,14 @@ enum agent_action {
 	AGENT_CONFIRM_OFF,
 };
 
+/* Agents of the fence-agents package print whether their `off` has changed anything. */
+enum agent_result {
+	AGENT_FAILED,
+	AGENT_SUCCEEDED, /* and printed neither of the following */
+	AGENT_POWERED_OFF,
+	AGENT_WAS_OFF,
+};
+
 /* Lets another process abort a call. Lives in shared memory, and is zeroed before the call. */
 struct agent_stop {
 	atomic_bool requested;
@@ -32,11 +40,12 @@ void agent_stop(struct agent_stop *stop);
 /*
  * Powers the node on; or powers it off and waits until `status` reports off; or reboots it without
  * a status query. Blocks for up to the configured timeout per agent call, so run it in a child.
- * Returns whether success is certain; if not, text has the agent's output. An agent that is still
+ * Fails unless success is certain; text then has the agent's output. An agent that is still
  * sending the request at until_ms (monotonic_ms()) is killed; 0: no such limit. stop may be NULL.
  */
-bool agent_fence(const struct fencing_config *fencing, enum agent_action action, uint64_t until_ms,
-		 struct agent_stop *stop, char *text, size_t text_size);
+enum agent_result agent_fence(const struct fencing_config *fencing, enum agent_action action,
+			      uint64_t until_ms, struct agent_stop *stop, char *text,
+			      size_t text_size);
 
 /* Runs the agent's `status`. Returns 1 for on, 0 for off, or -1 on failure. text has the result or
  * the error. */

@@ -45,6 +45,14 @@ const char *agent_input_withheld(const char *option)
 	return NULL;
 }
 
+const char *agent_input_option(const struct fencing_config *fencing, const char *name)
+{
+	for (unsigned i = 0; i < fencing->option_count; i++)
+		if (is_named(fencing->options[i].name, name))
+			return fencing->options[i].value;
+	return NULL;
+}
+
 bool agent_input_arrives(const char *value)
 {
 	size_t length = strlen(value);

@@ -21,6 +21,9 @@ void agent_input_command(const struct fencing_config *fencing, const char *actio
 /* Why this option is not passed to the agent. Empty: withheld silently. NULL: it is passed. */
 const char *agent_input_withheld(const char *option);
 
+/* The value of an option, or NULL. */
+const char *agent_input_option(const struct fencing_config *fencing, const char *name);
+
 /* Whether agents read the value unchanged. Many strip surrounding blanks and a pair of quotes. */
 bool agent_input_arrives(const char *value);
 

@@ -2,29 +2,29 @@
 #include "agent_jobs.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include "clocks.h"
+#include "forked.h"
 
 enum { POLL_MAX_MS = 60000 };
 
 struct job {
+	const struct fencing_config *fencing;
+	size_t text_size;
 	enum agent_job_state state;
 	bool is_status_query; /* runs `status`; otherwise the next two fields apply */
 	enum agent_action action;
 	uint64_t until_ms;
 	uint64_t began_ms;
-	pid_t worker; /* 0: none runs */
-	int end;      /* a pipe that hangs up when the worker ends */
+	struct forked worker;
 	struct agent_stop stop;
 	/* Written by the worker. */
 	enum agent_job_state result;
+	enum agent_result effect;
 	char text[AGENT_JOBS_TEXT_SIZE];
 };
 
@@ -37,50 +37,38 @@ struct agent_jobs {
 
 /* ---- workers -------------------------------------------------------------------------------- */
 
-static enum agent_job_state work(const struct fencing_config *fencing, struct job *job, size_t size)
+static void work(void *data)
 {
+	struct job *job = data;
 	int status;
 
-	if (!job->is_status_query)
-		return agent_fence(fencing, job->action, job->until_ms, &job->stop, job->text, size)
-			       ? JOB_DONE
-			       : JOB_FAILED;
-	status = agent_stoppable_status(fencing, &job->stop, job->text, size);
-	return status < 0 ? JOB_FAILED : status == 0 ? JOB_IS_OFF : JOB_IS_ON;
+	if (!job->is_status_query) {
+		job->effect = agent_fence(job->fencing, job->action, job->until_ms, &job->stop,
+					  job->text, job->text_size);
+		job->result = job->effect != AGENT_FAILED ? JOB_DONE : JOB_FAILED;
+		return;
+	}
+	status = agent_stoppable_status(job->fencing, &job->stop, job->text, job->text_size);
+	job->result = status < 0 ? JOB_FAILED : status == 0 ? JOB_IS_OFF : JOB_IS_ON;
 }
 
-static void start_worker(struct agent_jobs *jobs, unsigned index)
+static void start_worker(struct job *job)
 {
-	const struct fencing_config *fencing = &jobs->config->fencing[index];
-	struct job *job = &jobs->job[index];
-	int ends[2] = {-1, -1};
-	pid_t pid;
+	const struct fencing_config *fencing = job->fencing;
 
-	snprintf(job->text, jobs->text_size, "%s for %s was killed", fencing->agent, fencing->node);
-	pid = pipe2(ends, O_CLOEXEC) == 0 ? fork() : -1;
-	if (pid == 0) {
-		job->result = work(fencing, job, jobs->text_size);
-		_exit(0);
-	}
-	if (pid < 0) {
-		job->state = JOB_FAILED;
-		snprintf(job->text, jobs->text_size, "%s for %s could not be started: %s",
-			 fencing->agent, fencing->node, strerror(errno));
-		close(ends[0]);
-	} else {
-		job->worker = pid;
-		job->end = ends[0];
-	}
-	close(ends[1]);
+	snprintf(job->text, job->text_size, "%s for %s was killed", fencing->agent, fencing->node);
+	job->worker = forked_start(work, job, 0);
+	if (job->worker.pid != 0)
+		return;
+	job->state = JOB_FAILED;
+	snprintf(job->text, job->text_size, "%s for %s could not be started: %s", fencing->agent,
+		 fencing->node, strerror(errno));
 }
 
 static void reap_worker(struct job *job)
 {
-	while (waitpid(job->worker, NULL, 0) < 0 && errno == EINTR)
-		;
+	forked_finish(&job->worker, job, 0);
 	agent_stop(&job->stop); /* a worker that was killed has left its agent running */
-	close(job->end);
-	job->worker = 0;
 	job->state = job->result;
 }
 
@@ -101,7 +89,7 @@ static bool device_is_busy(const struct agent_jobs *jobs, unsigned index)
 	const char *address = address_of(&fencing[index]);
 
 	for (unsigned i = 0; address[0] && i < jobs->config->fencing_count; i++)
-		if (jobs->job[i].worker != 0 && fencing[i].level == fencing[index].level &&
+		if (jobs->job[i].worker.pid != 0 && fencing[i].level == fencing[index].level &&
 		    strcmp(fencing[i].agent, fencing[index].agent) == 0 &&
 		    strcmp(address_of(&fencing[i]), address) == 0)
 			return true;
@@ -114,9 +102,9 @@ static bool start_workers(struct agent_jobs *jobs)
 	for (unsigned i = 0; i < jobs->config->fencing_count; i++) {
 		struct job *job = &jobs->job[i];
 
-		if (job->state != JOB_PENDING || job->worker != 0 || device_is_busy(jobs, i))
+		if (job->state != JOB_PENDING || job->worker.pid != 0 || device_is_busy(jobs, i))
 			continue;
-		start_worker(jobs, i);
+		start_worker(job);
 		if (job->state == JOB_FAILED)
 			return false;
 	}
@@ -150,6 +138,8 @@ static struct job *new_job(struct agent_jobs *jobs, unsigned index)
 
 	agent_jobs_stop(jobs, index);
 	memset(job, 0, sizeof(*job));
+	job->fencing = &jobs->config->fencing[index];
+	job->text_size = jobs->text_size;
 	job->state = JOB_PENDING;
 	job->result = JOB_FAILED;
 	job->began_ms = monotonic_ms();
@@ -172,12 +162,12 @@ void agent_jobs_fence(struct agent_jobs *jobs, unsigned index, enum agent_action
 
 void agent_jobs_stop(struct agent_jobs *jobs, unsigned index)
 {
-	const struct fencing_config *fencing = &jobs->config->fencing[index];
 	struct job *job = &jobs->job[index];
+	const struct fencing_config *fencing = &jobs->config->fencing[index];
 
 	if (job->state != JOB_PENDING)
 		return;
-	if (job->worker != 0) {
+	if (job->worker.pid != 0) {
 		agent_stop(&job->stop);
 		reap_worker(job);
 	}
@@ -193,7 +183,8 @@ static bool reap_workers(struct agent_jobs *jobs, uint64_t wait_ms)
 	struct pollfd ends[CONFIG_FENCING];
 
 	for (unsigned i = 0; i < count; i++)
-		ends[i] = (struct pollfd){.fd = jobs->job[i].worker != 0 ? jobs->job[i].end : -1};
+		ends[i] = (struct pollfd){
+			.fd = jobs->job[i].worker.pid != 0 ? jobs->job[i].worker.fd : -1};
 	if (poll(ends, count, wait_ms < POLL_MAX_MS ? (int)wait_ms : POLL_MAX_MS) <= 0)
 		return false;
 	for (unsigned i = 0; i < count; i++)
@@ -227,6 +218,11 @@ bool agent_jobs_wait(struct agent_jobs *jobs, uint64_t until_ms)
 enum agent_job_state agent_jobs_state(const struct agent_jobs *jobs, unsigned index)
 {
 	return jobs->job[index].state;
+}
+
+enum agent_result agent_jobs_effect(const struct agent_jobs *jobs, unsigned index)
+{
+	return jobs->job[index].effect;
 }
 
 const char *agent_jobs_text(const struct agent_jobs *jobs, unsigned index)

@@ -48,6 +48,9 @@ bool agent_jobs_wait(struct agent_jobs *jobs, uint64_t until_ms);
 
 enum agent_job_state agent_jobs_state(const struct agent_jobs *jobs, unsigned index);
 
+/* Of a job in the state JOB_DONE. */
+enum agent_result agent_jobs_effect(const struct agent_jobs *jobs, unsigned index);
+
 /* The result of a job that has ended, for the event log. */
 const char *agent_jobs_text(const struct agent_jobs *jobs, unsigned index);
 

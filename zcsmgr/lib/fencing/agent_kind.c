@@ -4,10 +4,6 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "program.h"
-
-enum { METADATA_SIZE = 65536 }; /* the largest in the fence-agents package is 18 KB */
-
 const char agent_kind_fabric[] =
 	"disconnects a node from its storage or network, and leaves it running";
 
@@ -39,12 +35,32 @@ static const struct {
 	{"fence_watchdog", "is only a placeholder for Pacemaker's own watchdog fencing"},
 };
 
-/* The common agents for BMCs and hypervisors, by the beginning of their names. */
-static const char *const machine_agents[] = {
-	"fence_amt",   "fence_cisco_ucs", "fence_drac",	   "fence_idrac", "fence_ilo",
-	"fence_imm",   "fence_ipmilan",	  "fence_nutanix", "fence_pve",	  "fence_redfish",
-	"fence_rhevm", "fence_rsa",	  "fence_rsb",	   "fence_vbox",  "fence_virsh",
-	"fence_virt",  "fence_vmware",	  "fence_xenapi",  "fence_xvm",
+/* The common agents, by the beginning of their names. */
+static const struct {
+	const char *prefix;
+	enum agent_device device;
+} devices[] = {
+	{"fence_alom", DEVICE_BMC},
+	{"fence_amt", DEVICE_BMC},
+	{"fence_cisco_ucs", DEVICE_BMC},
+	{"fence_drac", DEVICE_BMC},
+	{"fence_idrac", DEVICE_BMC},
+	{"fence_ilo", DEVICE_BMC},
+	{"fence_imm", DEVICE_BMC},
+	{"fence_ipmi", DEVICE_BMC},
+	{"fence_irmc", DEVICE_BMC},
+	{"fence_redfish", DEVICE_BMC},
+	{"fence_rsa", DEVICE_BMC},
+	{"fence_rsb", DEVICE_BMC},
+	{"fence_nutanix", DEVICE_HYPERVISOR},
+	{"fence_pve", DEVICE_HYPERVISOR},
+	{"fence_rhevm", DEVICE_HYPERVISOR},
+	{"fence_vbox", DEVICE_HYPERVISOR},
+	{"fence_virt", DEVICE_HYPERVISOR},
+	{"fence_vmware", DEVICE_HYPERVISOR},
+	{"fence_xenapi", DEVICE_HYPERVISOR},
+	{"fence_xvm", DEVICE_HYPERVISOR},
+	{"fence_virsh", DEVICE_ONE_HOST},
 };
 
 const char *agent_kind_flaw(const char *agent)
@@ -55,44 +71,19 @@ const char *agent_kind_flaw(const char *agent)
 	return NULL;
 }
 
-bool agent_kind_sees_machine(const char *agent)
+enum agent_device agent_kind_device(const char *agent)
 {
-	for (size_t i = 0; i < sizeof(machine_agents) / sizeof(machine_agents[0]); i++)
-		if (strncmp(basename(agent), machine_agents[i], strlen(machine_agents[i])) == 0)
-			return true;
-	return false;
+	for (size_t i = 0; i < sizeof(devices) / sizeof(devices[0]); i++)
+		if (strncmp(basename(agent), devices[i].prefix, strlen(devices[i].prefix)) == 0)
+			return devices[i].device;
+	return DEVICE_OTHER;
 }
 
-struct agent_kind agent_kind_ask(const struct fencing_config *fencing)
+bool agent_kind_misses_migration(const char *agent)
 {
-	char metadata[METADATA_SIZE];
-	const char *argv[] = {fencing->agent, NULL};
-	const struct program program = {
-		.argv = argv,
-		.input = "action=metadata\n",
-		.timeout_ms = fencing->timeout_ms,
-		.output = metadata,
-		.output_size = sizeof(metadata),
-	};
-	int result = program_run(&program);
-
-	if (result != 0 || !strstr(metadata, "<actions>"))
-		return (struct agent_kind){
-			.answer = result == PROGRAM_NOT_FOUND ? AGENT_IS_MISSING
-				  : result < 0		      ? AGENT_HANGS
-							      : AGENT_IS_SILENT,
-			.off = true,
-			.reboot = true,
-			.status = true,
-		};
-	return (struct agent_kind){
-		.answer = AGENT_TELLS,
-		/* A fabric-fenced node needs `on` at every start (unfencing). */
-		.fabric = strstr(metadata, "automatic=\"1\"") != NULL,
-		.off = strstr(metadata, "<action name=\"off\"") != NULL,
-		.reboot = strstr(metadata, "<action name=\"reboot\"") != NULL,
-		.status = strstr(metadata, "<action name=\"status\"") != NULL,
-	};
+	return agent_kind_device(agent) == DEVICE_ONE_HOST ||
+	       strcmp(basename(agent), "fence_virt") == 0 ||
+	       strcmp(basename(agent), "fence_xvm") == 0;
 }
 
 bool agent_kind_only_reboots(const struct agent_kind *kind)

@@ -1,424 +1,375 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A BMC without power is silent for 20 to 60 s. Every call therefore starts with a parallel status
- * query to all agents of the node, and continues with the devices that answer.
+ * Proves a node off. A BMC without power is silent for 20 to 60 s. Every call therefore starts with
+ * a parallel status query to all agents of the node, and continues with the devices that answer.
  *
  * A level's "off" is no proof while one of its objectors reports "on", or still has time to answer.
  * The objectors are the agents of other levels that know the machine's state at least as well: see
- * objectors(). So a level that lacks one of the power supplies cannot overrule the BMC.
- *
- * A set of agents is a bit mask of their indexes in config->fencing.
+ * objectors(). So a level that lacks one of the power supplies cannot overrule the BMC. Nor is it
+ * proof if earlier calls have shown the level to be wrong: see distrusted().
  */
 #include "levels.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "agent.h"
-#include "agent_jobs.h"
-#include "agent_kind.h"
 #include "clocks.h"
+#include "switching.h"
 #include "text.h"
 
 enum {
-	AGENT_SLACK_MS = 5000, /* beyond the timeouts of an agent's calls */
-	ANSWER_MS = 2000,      /* minimum wait for every device */
-	GRACE_MS = 1000,   /* further wait after the first answer, which is late on a busy node */
 	CONFIRM_MS = 5000, /* for the `off` of a level that reports off while another reports on */
-	OBJECTION_MS = 5000, /* for an objector's status; longer, because the proof rests on it */
+	NO_LEVEL = CONFIG_LEVELS,
 };
 
-_Static_assert(CONFIG_FENCING <= 64, "a set of agents has 64 bits");
-
-#define NEVER UINT64_MAX
-
-struct switching {
-	const struct config *config;
-	struct agent_jobs *jobs;
-	uint64_t queried_ms;		   /* start of the status query */
-	uint64_t all;			   /* the node's agents that may be called */
-	uint64_t level[CONFIG_LEVELS + 1]; /* the same by level */
-	uint64_t reboots;		   /* agents with no better action than `reboot` */
-	uint64_t machines;		   /* agents that are known to see the machine itself */
-	uint64_t tried;			   /* agents that were called to power the node off */
-	const char *still_on; /* an agent that reported on after a power-off; or NULL */
-	uint64_t reported;    /* their results go into the text */
+struct proof {
+	struct switching switching;
+	uint64_t said_on, said_off; /* in the status query */
+	uint64_t tried;		    /* agents that were called to power the node off */
+	const char *still_on;	    /* an agent that reported on after a power-off; or NULL */
 };
 
-/* ---- sets of agents ------------------------------------------------------------------------- */
+/* ---- whom to believe ------------------------------------------------------------------------ */
 
-static bool has(uint64_t agents, unsigned index)
-{
-	return (agents >> index & 1) != 0;
-}
-
-static uint64_t in_state(const struct switching *switching, uint64_t agents,
-			 enum agent_job_state state)
-{
-	uint64_t found = 0;
-
-	for (unsigned i = 0; i < switching->config->fencing_count; i++)
-		if (has(agents, i) && agent_jobs_state(switching->jobs, i) == state)
-			found |= UINT64_C(1) << i;
-	return found;
-}
-
-static bool all_are(const struct switching *switching, uint64_t agents, enum agent_job_state state)
-{
-	return agents != 0 && in_state(switching, agents, state) == agents;
-}
-
-/* An outlet is also on while the machine is off, so not every "on" is an objection. That of a known
-   BMC or hypervisor always is. Among other agents, the lower level is taken to know better. */
+/* An outlet is also on while the machine is off, and so is a host while its guest is off. So not
+   every "on" is an objection. Among unknown agents, the lower level is taken to know better. */
 static uint64_t objectors(const struct switching *switching, unsigned level)
 {
-	uint64_t agents = switching->machines;
+	const struct topology *topology = &switching->topology;
+	uint64_t own = topology->levels[level], agents = topology->hypervisors;
 
-	if ((switching->level[level] & switching->machines) == 0)
-		for (unsigned lower = 1; lower < level; lower++)
-			agents |= switching->level[lower];
-	return agents & ~switching->level[level] & ~switching->reboots;
+	if ((own & topology->hypervisors) == 0)
+		agents |= topology->bmcs;
+	if ((own & agents) == 0)
+		for (unsigned lower = 0; lower < level; lower++)
+			agents |= topology->levels[lower];
+	return agents & ~own & ~switching->reboots;
 }
 
-static void query_status(struct switching *switching, uint64_t agents)
+/* The agents whose earlier answers keep this level from proving anything. A guest that its
+   hypervisor has lost track of is probably on another host, so that host's BMC is ruled out too. */
+static uint64_t distrusted(const struct switching *switching, uint64_t level)
 {
-	for (unsigned i = 0; i < switching->config->fencing_count; i++)
-		if (has(agents, i))
-			agent_jobs_ask(switching->jobs, i);
-	switching->queried_ms = monotonic_ms();
+	const struct topology *topology = &switching->topology;
+	const uint64_t *marked = switching->memory->marked;
+	uint64_t witnesses =
+		topology_switches_host(topology, level) ? level | topology->hypervisors : level;
+
+	return (level & marked[MARK_CONTRADICTED]) |
+	       (witnesses & topology_wrongly_off(topology, marked[MARK_MISTAKEN]));
 }
 
-/* The deadline for silent devices, if another device has just answered. */
-static uint64_t grace_end_ms(const struct switching *switching)
+static bool can_prove(const struct switching *switching, uint64_t level)
 {
-	uint64_t end_ms = monotonic_ms() + GRACE_MS, least_ms = switching->queried_ms + ANSWER_MS;
-
-	return end_ms > least_ms ? end_ms : least_ms;
+	return topology_can_prove(&switching->topology, level) && distrusted(switching, level) == 0;
 }
 
-static void start(struct switching *switching, uint64_t agents, enum agent_action action,
-		  uint64_t until_ms)
+/* Waits until a job ends, and remembers what the status query has shown so far. */
+static bool await_answer(struct proof *proof, uint64_t until_ms)
 {
-	for (unsigned i = 0; i < switching->config->fencing_count; i++)
-		if (has(agents, i))
-			agent_jobs_fence(switching->jobs, i,
-					 has(switching->reboots, i) ? AGENT_REBOOT : action,
-					 until_ms);
-	switching->reported |= agents;
+	struct switching *switching = &proof->switching;
+	const struct topology *topology = &switching->topology;
+	const uint64_t *marked = switching->memory->marked;
+	bool ended = agent_jobs_wait(switching->jobs, until_ms);
+
+	proof->said_on |= switching_in_state(switching, topology->all, JOB_IS_ON);
+	proof->said_off |= switching_in_state(switching, topology->all, JOB_IS_OFF);
+	switching_mark(switching, MARK_MISTAKEN, proof->said_on & marked[MARK_MISTAKEN], false);
+	for (unsigned level = 0; level < topology->level_count; level++) {
+		uint64_t agents = topology->levels[level];
+
+		if ((agents & ~proof->said_off) == 0 &&
+		    (objectors(switching, level) & proof->said_on) != 0)
+			switching_mark(switching, MARK_CONTRADICTED,
+				       agents & ~marked[MARK_CONTRADICTED], true);
+	}
+	return ended;
 }
 
-static void stop(struct switching *switching, uint64_t agents)
+/* Notes which of these agents of a guest have really powered something off. */
+static void note_powered_off(struct switching *switching, uint64_t agents)
 {
-	for (unsigned i = 0; i < switching->config->fencing_count; i++)
-		if (has(agents, i))
-			agent_jobs_stop(switching->jobs, i);
-}
-
-/* Waits for all of them, also after one has failed. Returns whether all have succeeded. */
-static bool run(struct switching *switching, uint64_t agents, enum agent_action action,
-		uint64_t until_ms)
-{
-	start(switching, agents, action, until_ms);
-	while (in_state(switching, agents, JOB_PENDING))
-		agent_jobs_wait(switching->jobs, NEVER);
-	return all_are(switching, agents, JOB_DONE);
+	if (switching->topology.hypervisors != 0)
+		switching_mark(switching, MARK_POWERED_OFF, agents & ~switching->reboots, true);
 }
 
 /* ---- off ------------------------------------------------------------------------------------ */
 
-/* Returns the lowest level that has neither failed nor been tried, or 0. A level that is still
-   silent is passed over, and sets *passed_over. */
-static unsigned lowest_answering(const struct switching *switching, bool *passed_over)
+/* Returns the lowest level that is usable and has not been tried, or NO_LEVEL. A level that is
+   still silent is passed over, and sets *passed_over. But a host is not powered off merely because
+   its hypervisor is slow. */
+static unsigned lowest_answering(const struct proof *proof, bool *passed_over)
 {
-	*passed_over = false;
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
-		uint64_t agents = switching->level[level];
+	const struct switching *switching = &proof->switching;
+	const struct topology *topology = &switching->topology;
+	uint64_t silent = 0;
 
-		if ((agents & ~switching->tried) == 0 || in_state(switching, agents, JOB_FAILED))
+	*passed_over = false;
+	for (unsigned level = 0; level < topology->level_count; level++) {
+		uint64_t agents = topology->levels[level];
+
+		if (topology_switches_host(topology, agents) && (silent & topology->hypervisors))
+			break;
+		if ((agents & ~proof->tried) == 0 ||
+		    switching_in_state(switching, agents, JOB_FAILED))
 			continue;
-		if (!in_state(switching, agents, JOB_PENDING))
+		if (switching_in_state(switching, agents, JOB_PENDING)) {
+			silent |= agents;
+			*passed_over = true;
+		} else if (can_prove(switching, agents)) {
 			return level;
-		*passed_over = true;
+		}
 	}
-	return 0;
+	return NO_LEVEL;
 }
 
-/* Returns the level to try next, or 0 if none answers by until_ms. */
-static unsigned choose_level(struct switching *switching, uint64_t until_ms)
+/* Returns the level to try next, or NO_LEVEL if none answers by until_ms. */
+static unsigned choose_level(struct proof *proof, uint64_t until_ms)
 {
-	uint64_t end_ms = until_ms != 0 ? until_ms : NEVER;
+	uint64_t end_ms = until_ms != 0 ? until_ms : SWITCHING_NEVER;
 	unsigned level;
 	bool passed_over;
 
 	do {
-		level = lowest_answering(switching, &passed_over);
-		if (level != 0 && end_ms > grace_end_ms(switching))
-			end_ms = grace_end_ms(switching);
-	} while (passed_over && agent_jobs_wait(switching->jobs, end_ms));
+		level = lowest_answering(proof, &passed_over);
+		if (level != NO_LEVEL && end_ms > switching_grace_end_ms(&proof->switching))
+			end_ms = switching_grace_end_ms(&proof->switching);
+	} while (passed_over && await_answer(proof, end_ms));
 	return level;
 }
 
 /* After a power-off, asks the agents for a fresh status. Separate jobs keep their earlier results
    for the text. */
-static bool is_still_on(struct switching *switching, uint64_t agents)
+static bool is_still_on(struct proof *proof, uint64_t agents)
 {
-	struct switching fresh = *switching;
+	struct switching fresh = proof->switching;
 	uint64_t on;
 
 	if (agents == 0)
 		return false;
-	fresh.jobs = agent_jobs_open(switching->config, AGENT_JOBS_TEXT_SIZE);
+	fresh.jobs = agent_jobs_open(fresh.config, AGENT_JOBS_TEXT_SIZE);
 	if (!fresh.jobs)
 		return true;
-	query_status(&fresh, agents);
-	while (!in_state(&fresh, agents, JOB_IS_ON) &&
-	       agent_jobs_wait(fresh.jobs, fresh.queried_ms + OBJECTION_MS))
+	switching_query(&fresh, agents);
+	while (!switching_in_state(&fresh, agents, JOB_IS_ON) &&
+	       agent_jobs_wait(fresh.jobs, fresh.queried_ms + SWITCHING_OBJECTION_MS))
 		;
-	on = in_state(&fresh, agents, JOB_IS_ON);
+	on = switching_in_state(&fresh, agents, JOB_IS_ON);
 	agent_jobs_close(fresh.jobs);
 	if (on != 0)
-		switching->still_on = switching->config->fencing[__builtin_ctzll(on)].agent;
+		proof->still_on = fresh.config->fencing[topology_first(on)].agent;
 	return on != 0;
 }
 
 /* The level has powered the node off. An objector that has reported on, or has failed to power the
    node off, is asked again. After a reboot, "on" is no objection. */
-static bool is_contradicted(struct switching *switching, unsigned level)
+static bool is_contradicted(struct proof *proof, unsigned level)
 {
-	uint64_t agents = objectors(switching, level);
+	struct switching *switching = &proof->switching;
+	uint64_t own = switching->topology.levels[level], agents = objectors(switching, level);
 
-	if (switching->level[level] & switching->reboots)
+	if (own & switching->reboots)
 		return false;
-	while (in_state(switching, agents, JOB_PENDING) &&
-	       agent_jobs_wait(switching->jobs, switching->queried_ms + OBJECTION_MS))
+	while (switching_in_state(switching, agents, JOB_PENDING) &&
+	       agent_jobs_wait(switching->jobs, switching->queried_ms + SWITCHING_OBJECTION_MS))
 		;
-	return is_still_on(switching,
-			   in_state(switching, agents, JOB_IS_ON) | (agents & switching->tried));
+	if (!is_still_on(proof, switching_in_state(switching, agents, JOB_IS_ON) |
+					(agents & proof->tried)))
+		return false;
+	switching_mark(switching, MARK_CONTRADICTED, own, true);
+	return true;
 }
 
-static bool has_one_level(const struct switching *switching)
+/* The power-off is noted beforehand: the device may carry it out after this process was killed. */
+static bool switch_off(struct proof *proof, uint64_t agents, uint64_t until_ms)
 {
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
-		if (switching->level[level] == switching->all)
-			return true;
-	return false;
-}
+	struct switching *switching = &proof->switching;
+	uint64_t hypervisors = switching->topology.hypervisors;
+	uint64_t earlier = switching->memory->marked[MARK_POWERED_OFF];
+	uint64_t running = switching_in_state(switching, agents, JOB_IS_ON), was_off, stopped;
+	bool done;
 
-static bool power_off(struct switching *switching, uint64_t until_ms)
-{
-	unsigned used;
-	bool done = false;
-
-	if (!has_one_level(switching))
-		query_status(switching, switching->all & ~switching->reboots);
-	while (!done && (used = choose_level(switching, until_ms)) != 0) {
-		switching->tried |= switching->level[used];
-		done = run(switching, switching->level[used], AGENT_OFF, until_ms) &&
-		       !is_contradicted(switching, used);
-	}
-	/* The failures explain why a higher level was used. */
-	for (unsigned level = 1; level <= CONFIG_LEVELS && level != used; level++) {
-		stop(switching, switching->level[level]);
-		switching->reported |= in_state(switching, switching->level[level], JOB_FAILED);
-	}
+	proof->tried |= agents;
+	note_powered_off(switching, running);
+	done = switching_run(switching, agents, AGENT_OFF, until_ms);
+	was_off = switching_with_effect(switching, agents, AGENT_WAS_OFF);
+	stopped = switching_with_effect(switching, agents, AGENT_POWERED_OFF) |
+		  switching_in_state(switching, running & ~was_off, JOB_DONE);
+	note_powered_off(switching, stopped & ~running);
+	switching_mark(switching, MARK_POWERED_OFF, running & was_off & ~earlier, false);
+	/* The guest is started where it ran, not where an earlier attempt has failed. */
+	if (stopped & hypervisors)
+		switching_mark(switching, MARK_POWERED_OFF, earlier & hypervisors & ~stopped,
+			       false);
 	return done;
 }
 
-/* ---- on ------------------------------------------------------------------------------------- */
-
-static bool has_powered_on(const struct switching *switching, unsigned level, uint64_t were_off)
+static bool needs_status(const struct switching *switching)
 {
-	uint64_t agents = switching->level[level] & ~switching->reboots;
+	const struct topology *topology = &switching->topology;
 
-	return (agents & were_off) != 0 && all_are(switching, agents, JOB_DONE);
+	return topology->level_count > 1 || topology->hypervisors != 0 ||
+	       distrusted(switching, topology->all) != 0;
 }
 
-/*
- * The level that powered the node off is no longer known. If it was the BMC, the PDUs succeed
- * without any effect. So if any levels report off beforehand, only those count.
- */
-static bool power_on(struct switching *switching)
+static bool power_off(struct proof *proof, uint64_t until_ms)
 {
-	uint64_t agents = switching->all & ~switching->reboots, end_ms = NEVER, off, silent;
+	struct switching *switching = &proof->switching;
+	const struct topology *topology = &switching->topology;
+	unsigned used;
+	bool done = false;
 
-	query_status(switching, agents);
-	while (agent_jobs_wait(switching->jobs, end_ms))
-		if (end_ms == NEVER && in_state(switching, agents, JOB_IS_OFF))
-			end_ms = grace_end_ms(switching);
-	stop(switching, agents);
-	off = in_state(switching, agents, JOB_IS_OFF);
-	silent = in_state(switching, agents, JOB_FAILED);
-	for (unsigned level = CONFIG_LEVELS; level > 0; level--)
-		run(switching, switching->level[level] & agents & ~silent, AGENT_ON, 0);
-	/* A silent BMC may have just regained power, and its server may stay off unless the BMC
-	 * powers it on. Silent devices above a level that has powered the node on are not
-	 * needed. */
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
-		if (has_powered_on(switching, level, off))
-			break;
-		start(switching, switching->level[level] & silent, AGENT_ON, 0);
+	if (needs_status(switching))
+		switching_query(switching, topology->all & ~switching->reboots);
+	while (!done && (used = choose_level(proof, until_ms)) != NO_LEVEL)
+		done = switch_off(proof, topology->levels[used], until_ms) &&
+		       !is_contradicted(proof, used);
+	/* The failures explain why a higher level was used. */
+	for (unsigned level = 0; level < topology->level_count && level != used; level++) {
+		switching_stop(switching, topology->levels[level]);
+		switching->reported |=
+			switching_in_state(switching, topology->levels[level], JOB_FAILED);
 	}
-	while (agent_jobs_wait(switching->jobs, NEVER))
-		;
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
-		if (has_powered_on(switching, level, off))
-			return true;
-	return off == 0 && in_state(switching, agents, JOB_DONE) == agents;
+	return done;
 }
 
 /* ---- status --------------------------------------------------------------------------------- */
 
 /* Whether a level has confirmed "off", and none of its objectors reports on. Sets *pending if only
    an objector's time to answer is in the way. */
-static bool is_off(const struct switching *switching, bool *pending)
+static bool is_off(const struct proof *proof, bool *pending)
 {
-	*pending = false;
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
-		uint64_t others = objectors(switching, level);
+	const struct switching *switching = &proof->switching;
 
-		if (!all_are(switching, switching->level[level] & ~switching->reboots, JOB_DONE) ||
-		    in_state(switching, others, JOB_IS_ON))
+	*pending = false;
+	for (unsigned level = 0; level < switching->topology.level_count; level++) {
+		uint64_t agents = switching->topology.levels[level];
+
+		if (!switching_all_are(switching, agents & ~switching->reboots, JOB_DONE) ||
+		    !can_prove(switching, agents))
 			continue;
-		if (!in_state(switching, others & ~switching->tried, JOB_PENDING) ||
-		    monotonic_ms() >= switching->queried_ms + OBJECTION_MS)
+		if (!switching_in_state(switching, objectors(switching, level) & ~proof->tried,
+					JOB_PENDING) ||
+		    monotonic_ms() >= switching->queried_ms + SWITCHING_OBJECTION_MS)
 			return true;
 		*pending = true;
 	}
 	return false;
 }
 
-static enum levels_state find_state(struct switching *switching)
+/* Sends `off` to the levels that have reported off. Returns whether there was one. */
+static bool confirm_off(struct proof *proof)
 {
-	uint64_t agents = switching->all & ~switching->reboots;
-	uint64_t grace_ms = NEVER, confirm_ms = 0, end_ms = NEVER;
+	struct switching *switching = &proof->switching;
+	uint64_t before = proof->tried;
+
+	for (unsigned level = 0; level < switching->topology.level_count; level++) {
+		uint64_t agents = switching->topology.levels[level] & ~switching->reboots;
+
+		if (!switching_all_are(switching, agents, JOB_IS_OFF) ||
+		    !can_prove(switching, agents))
+			continue;
+		switching_start(switching, agents, AGENT_CONFIRM_OFF, 0);
+		proof->tried |= agents;
+	}
+	return proof->tried != before;
+}
+
+/* How long the other agents still get, now that one has reported on. A host is nearly always on,
+   and its BMC is quicker than its hypervisor. */
+static uint64_t patience_ms(const struct proof *proof)
+{
+	const struct switching *switching = &proof->switching;
+	uint64_t hypervisors = switching->topology.hypervisors;
+	uint64_t end_ms = switching_grace_end_ms(switching);
+	uint64_t least_ms = switching->queried_ms + SWITCHING_OBJECTION_MS;
+
+	return hypervisors != 0 && (proof->said_on & hypervisors) == 0 && end_ms < least_ms
+		       ? least_ms
+		       : end_ms;
+}
+
+static enum levels_state find_state(struct proof *proof)
+{
+	struct switching *switching = &proof->switching;
+	uint64_t agents = switching->topology.all & ~switching->reboots;
+	uint64_t grace_ms = SWITCHING_NEVER, confirm_ms = 0, end_ms = SWITCHING_NEVER;
 	bool pending;
 
-	query_status(switching, agents);
+	switching_query(switching, agents);
 	switching->reported = agents;
-	while (agent_jobs_wait(switching->jobs, end_ms) && !is_off(switching, &pending)) {
-		for (unsigned level = 1; level <= CONFIG_LEVELS; level++) {
-			uint64_t these = switching->level[level] & agents;
-
-			if (!all_are(switching, these, JOB_IS_OFF))
-				continue;
-			start(switching, these, AGENT_CONFIRM_OFF, 0);
-			switching->tried |= these;
+	while (await_answer(proof, end_ms) && !is_off(proof, &pending)) {
+		if (confirm_off(proof))
 			confirm_ms = monotonic_ms();
-		}
-		if (grace_ms == NEVER && in_state(switching, agents, JOB_IS_ON))
-			grace_ms = grace_end_ms(switching);
+		if (grace_ms == SWITCHING_NEVER && proof->said_on != 0)
+			grace_ms = patience_ms(proof);
 		end_ms = grace_ms;
-		if (in_state(switching, switching->tried, JOB_PENDING) &&
+		if (switching_in_state(switching, proof->tried, JOB_PENDING) &&
 		    end_ms < confirm_ms + CONFIRM_MS)
 			end_ms = confirm_ms + CONFIRM_MS;
 		if (pending)
-			end_ms = switching->queried_ms + OBJECTION_MS;
+			end_ms = switching->queried_ms + SWITCHING_OBJECTION_MS;
 	}
-	if (is_off(switching, &pending))
+	/* A guest may have been started between the status and its confirmation. */
+	note_powered_off(switching, switching_with_effect(switching, agents, AGENT_POWERED_OFF));
+	if (is_off(proof, &pending))
 		return LEVELS_OFF;
-	return in_state(switching, agents, JOB_IS_ON) ? LEVELS_ON : LEVELS_UNKNOWN;
+	return proof->said_on != 0 ? LEVELS_ON : LEVELS_UNKNOWN;
 }
 
-/* ---- all levels ----------------------------------------------------------------------------- */
+/* ---- results -------------------------------------------------------------------------------- */
 
-static bool only_reboots(const struct fencing_config *fencing)
+/* Goes before the agents' own results, which say "off" and would not explain the failure. */
+static void describe_distrust(const struct switching *switching, char *text, size_t text_size)
 {
-	struct agent_kind kind;
+	uint64_t agents = distrusted(switching, switching->topology.all);
 
-	if (!fencing->reboot)
-		return false;
-	kind = agent_kind_ask(fencing);
-	return agent_kind_only_reboots(&kind);
+	if (agents != 0)
+		snprintf(text, text_size,
+			 "%s is not trusted, because it reported %s off while the node was running",
+			 basename(switching->config->fencing[topology_first(agents)].agent),
+			 switching->node);
 }
 
-static bool begin(struct switching *switching, const struct config *config, const char *node,
-		  char *text, size_t text_size)
+bool levels_off(const struct config *config, const char *node, struct agent_memory *memory,
+		uint64_t until_ms, char *text, size_t text_size)
 {
-	size_t size = text_size < AGENT_JOBS_TEXT_SIZE ? text_size : AGENT_JOBS_TEXT_SIZE;
-	unsigned count = 0;
-
-	*switching = (struct switching){.config = config};
-	for (unsigned i = 0; i < config->fencing_count; i++) {
-		const struct fencing_config *fencing = &config->fencing[i];
-
-		if (strcmp(fencing->node, node) != 0 || agent_kind_flaw(fencing->agent))
-			continue;
-		count++;
-		switching->all |= UINT64_C(1) << i;
-		switching->level[fencing->level] |= UINT64_C(1) << i;
-		if (agent_kind_sees_machine(fencing->agent))
-			switching->machines |= UINT64_C(1) << i;
-		if (only_reboots(fencing))
-			switching->reboots |= UINT64_C(1) << i;
-	}
-	switching->jobs = agent_jobs_open(config, size / (count ? count : 1));
-	snprintf(text, text_size, "%s",
-		 switching->jobs ? "" : "cannot start a fence agent: out of memory");
-	return switching->jobs != NULL;
-}
-
-/* Kills the agents that still run, and writes the results, the lowest level first. */
-static void end(struct switching *switching, char *text, size_t text_size)
-{
-	size_t size = text_size < AGENT_JOBS_TEXT_SIZE ? text_size : AGENT_JOBS_TEXT_SIZE;
-
-	stop(switching, switching->all);
-	for (unsigned level = 1; level <= CONFIG_LEVELS; level++)
-		for (unsigned i = 0; i < switching->config->fencing_count; i++)
-			if (has(switching->level[level] & switching->reported, i))
-				text_join(text, size, "; ", "%s",
-					  agent_jobs_text(switching->jobs, i));
-	agent_jobs_close(switching->jobs);
-}
-
-bool levels_fence(const struct config *config, const char *node, bool on, uint64_t until_ms,
-		  char *text, size_t text_size)
-{
-	struct switching switching;
+	struct proof proof = {0};
 	bool done;
 
-	if (!begin(&switching, config, node, text, text_size))
+	if (!switching_begin(&proof.switching, config, node, memory, text, text_size))
 		return false;
-	done = on ? power_on(&switching) : power_off(&switching, until_ms);
-	end(&switching, text, text_size);
-	if (!done && switching.still_on)
+	done = power_off(&proof, until_ms);
+	if (!done && !proof.still_on)
+		describe_distrust(&proof.switching, text, text_size);
+	switching_end(&proof.switching, text, text_size);
+	if (!done && proof.still_on)
 		text_join(text, text_size, "; ",
 			  "%s still reports %s as on: check that each level covers all its power "
 			  "supplies",
-			  switching.still_on, node);
+			  proof.still_on, node);
 	if (text[0] == '\0') /* no agent was called */
-		snprintf(text, text_size, "%s",
-			 done ? "no power-on is needed: the fence agent rebooted the node"
-			      : "none of the node's fence agents can prove a power-off; run "
-				"`zcsmgr check`");
+		snprintf(text, text_size,
+			 "none of the node's fence agents can prove a power-off; run `zcsmgr "
+			 "check`");
 	return done;
 }
 
-enum levels_state levels_ask(const struct config *config, const char *node, char *text,
-			     size_t text_size)
+enum levels_state levels_ask(const struct config *config, const char *node,
+			     struct agent_memory *memory, char *text, size_t text_size)
 {
-	struct switching switching;
+	struct proof proof = {0};
 	enum levels_state state;
 
-	if (!begin(&switching, config, node, text, text_size))
+	if (!switching_begin(&proof.switching, config, node, memory, text, text_size))
 		return LEVELS_UNKNOWN;
-	state = find_state(&switching);
-	end(&switching, text, text_size);
+	state = find_state(&proof);
+	if (state == LEVELS_UNKNOWN)
+		describe_distrust(&proof.switching, text, text_size);
+	switching_end(&proof.switching, text, text_size);
 	if (text[0] == '\0') /* no agent was asked */
 		snprintf(text, text_size,
 			 "none of the node's fence agents can report the power status; run `zcsmgr "
 			 "check`");
 	return state;
-}
-
-uint64_t levels_ms(const struct config *config, const char *node)
-{
-	uint64_t time_ms = 0;
-
-	for (unsigned i = 0; i < config->fencing_count; i++)
-		if (strcmp(config->fencing[i].node, node) == 0)
-			time_ms += (2 + (uint64_t)config->fencing[i].reboot) *
-					   config->fencing[i].timeout_ms +
-				   AGENT_SLACK_MS;
-	return time_ms;
 }

@@ -1,46 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Collects the facts about this host; host_*.c read one kind each. */
-#include <stdio.h>
-#include <string.h>
 
 #include "boot_unit.h"
 #include "host_internal.h"
 #include "lvm_volumes.h"
-#include "program.h"
-#include "text.h"
-
-void host_add(struct host *host, const char *kind, const char *name, const char *value)
-{
-	char key[HOST_KEY_SIZE], text[HOST_VALUE_SIZE];
-
-	if (json_object_size(host->facts) >= HOST_FACTS)
-		return;
-	snprintf(key, sizeof(key), "%s.%s", kind, name);
-	text_clean(key, sizeof(key), key, strlen(key));
-	text_clean(text, sizeof(text), value, strlen(value));
-	json_object_set_new(host->facts, key, json_string(text));
-}
-
-const struct resource_config *host_find(const struct host *host, enum resource_type type)
-{
-	for (unsigned i = 0; i < host->config->service_count; i++)
-		config_each_resource(resource, &host->config->services[i], type)
-			if (config_has_node(&host->config->services[i], host->node))
-				return resource;
-	return NULL;
-}
 
 bool host_runs_zimbra(const struct config *config, const char *node)
 {
 	const struct host host = {.config = config, .node = node};
 
 	return host_find(&host, RESOURCE_ZIMBRA) != NULL;
-}
-
-void host_run(const char *const *argv, char *output, size_t size)
-{
-	if (program_read(argv, HOST_COMMAND_MS, output, size) != 0)
-		output[0] = '\0';
 }
 
 static void add_service(struct host *host, const char *name, const char *unit)
@@ -79,5 +48,6 @@ json_t *host_facts(const struct config *config, const char *node)
 	add_volumes(&host);
 	add_boot(&host);
 	host_names(&host);
+	host_delivery(&host);
 	return host.facts;
 }

@@ -14,20 +14,8 @@
 #include <stdbool.h>
 
 #include "config.h"
+#include "findings.h"
 #include "risk.h"
-
-enum {
-	CHECK_HOST_MS = 120 * 1000, /* to check one host, including its fence agents */
-	COMPARISON_MS = CHECK_HOST_MS + 10 * 1000, /* for the answers of all nodes */
-};
-
-/* Prefixes of the objects whose errors break a failover. Peers of other versions compare
-   these texts, so they must not change. */
-#define CHECK_ADDRESS "corosync's address"
-#define CHECK_MANAGER "another cluster manager"
-
-/* The prefix of the object of a difference in `same_files`. */
-#define CHECK_SAME_FILE "file "
 
 /* Returns all facts of this host in a new object. This may take long, or never end if the host's
    disks or name service hang. The facts reveal no file contents. */
@@ -42,6 +30,12 @@ bool host_runs_zimbra(const struct config *config, const char *node);
  * true in those that would break a failover.
  */
 json_t *host_compare(const json_t *hosts);
+
+#define HOST_NAME_SERVER "name server"
+
+/* Returns a finding for each node, with that object: whether Postfix would find Zimbra's mail store
+ * there. */
+json_t *host_compare_delivery(const json_t *hosts);
 
 /* Returns {"finding", "object", "text", "node"} with the texts sanitized, since they may come from
    anywhere. node NULL: the finding is about several nodes. */

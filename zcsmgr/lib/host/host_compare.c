@@ -29,6 +29,9 @@ static const struct rule {
 	{"group.", "id of group ", "error", ALWAYS, false,
 	 "Files on the shared disk are owned by GID. Make it the same on every node: run groupmod "
 	 "on the standby"},
+	{"member.", "membership in group ", "error", ALWAYS, false,
+	 "Without it, Postfix cannot read Zimbra's LDAP tables, and refuses every recipient. Add "
+	 "the Zimbra user with `usermod -a -G postfix USER`"},
 	{"groups.", "groups of user ", "warning", NEVER, false,
 	 "Add the missing groups with `usermod -a -G`"},
 	{"module.drbd", "DRBD's kernel module", "warning", IF_MISSING, false,

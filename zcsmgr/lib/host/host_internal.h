@@ -21,6 +21,19 @@ enum {
 #define HOST_ALL_USERS	   "all.users"
 #define HOST_ACTIVE_GROUP  "volumes"
 
+/*
+ * "lmtp.NAME" comes from the active node, and says how Postfix looks up the mail store's name.
+ * "dns.NAME" is the answer of a node's name server: one of these words, or a foreign address.
+ */
+#define HOST_LMTP	      "lmtp"
+#define HOST_LMTP_DNS_ONLY    "dns"
+#define HOST_LMTP_DNS_FIRST   "dns, native"
+#define HOST_DNS	      "dns"
+#define HOST_DNS_LOCAL	      "local"
+#define HOST_DNS_UNKNOWN_NAME "unknown"
+#define HOST_DNS_SILENT	      "silent"
+#define HOST_ALL_DNS	      "all.dns"
+
 struct host {
 	const struct config *config;
 	const char *node;
@@ -38,6 +51,7 @@ const struct resource_config *host_find(const struct host *host, enum resource_t
 void host_run(const char *const *argv, char *output, size_t size);
 
 void host_names(struct host *host);
+void host_delivery(struct host *host);
 void host_users(struct host *host);
 void host_files(struct host *host);
 void host_versions(struct host *host);

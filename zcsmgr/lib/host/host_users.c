@@ -37,6 +37,9 @@ static void add_groups(struct host *host, const struct passwd *user)
 	for (size_t i = 0; i < found; i++)
 		text_join(list, sizeof(list), ", ", "%s", names[i]);
 	host_add(host, "groups", user->pw_name, list);
+	host_add(host, "member", "postfix",
+		 bsearch("postfix", names, found, sizeof(names[0]), compare_names) ? user->pw_name
+										   : "");
 }
 
 static void add_user(struct host *host, const char *name, bool with_groups)

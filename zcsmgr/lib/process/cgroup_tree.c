@@ -136,16 +136,19 @@ int cgroup_tree_find(enum cgroup_hierarchy number, const char *mountinfo, const 
 	return 0;
 }
 
-/* Lets a child enter path and end at once. 0, or -1 with errno. */
+/* Lets a child enter path and end at once. 0, or -1 with errno. The daemon has threads, so the
+   child makes only async-signal-safe calls. */
 static int try_to_enter(const char *path)
 {
-	int status = 0;
-	pid_t pid = fork();
+	int procs = cgroup_open_procs(path), status = 0;
+	pid_t pid = procs < 0 ? -1 : fork();
 
 	if (pid == 0)
-		_exit(cgroup_enter(path) == 0 ? 0 : errno);
+		_exit(write(procs, "0", 1) == 1 ? 0 : errno);
 	while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
 		;
+	if (procs >= 0)
+		close(procs);
 	if (pid > 0)
 		errno = WIFEXITED(status) ? WEXITSTATUS(status) : EINTR;
 	return pid > 0 && status == 0 ? 0 : -1;

@@ -7,7 +7,8 @@
  * proves that all of them have exited. A process group cannot prove that: processes can leave it,
  * and it does not show those that hang in the kernel.
  *
- *   BASE/service-NAME/children/N   one operation or monitor
+ *   BASE/service-NAME/children/N   one operation
+ *   BASE/service-NAME/monitors/N   one monitor
  *   BASE/service-NAME/payload      what outlives the daemon, such as Zimbra
  *   BASE/service-NAME/mount-NAME   a mount helper, and the FUSE server that it leaves running
  *   BASE/fencing/N                 a fence agent that powers a node off

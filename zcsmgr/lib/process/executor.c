@@ -2,7 +2,6 @@
 #include "executor.h"
 
 #include <errno.h>
-#include <malloc.h>
 #include <poll.h>
 #include <qb/qblog.h>
 #include <stdio.h>
@@ -13,7 +12,6 @@
 #include "child_ends.h"
 #include "clocks.h"
 #include "executor_internal.h"
-#include "levels.h"
 #include "names.h"
 
 void executor_configuration_ends(struct executor *executor)
@@ -23,10 +21,10 @@ void executor_configuration_ends(struct executor *executor)
 }
 
 int executor_run(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		 const struct executor_order *order, const struct service_config *service,
+		 const struct task_order *order, const struct service_config *service,
 		 int service_index, uint32_t timeout_ms)
 {
-	struct executor_work work = {.service = service, .order = *order};
+	struct task task = {.kind = TASK_OPERATION, .service = service, .order = *order};
 	const struct resource_config *resource;
 	struct child child = {
 		.kind = CHILD_OPERATION,
@@ -44,14 +42,14 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 	resource = &service->resources[order->resource];
 	if (order->operation == OPERATION_START)
 		child.spare_ms = config_longest_start_ms(resource) - resource->start_timeout_ms;
-	work.order.deadline_ms = child.deadline_ms;
-	work.order.minor_known =
-		executor_watch_minor(executor, service_index, order->resource, &work.order.minor);
+	task.order.deadline_ms = child.deadline_ms;
+	task.order.minor_known =
+		executor_watch_minor(executor, service_index, order->resource, &task.order.minor);
 	snprintf(child.name, sizeof(child.name), "%s of %s/%s", names_operation(order->operation),
 		 service->name, resource->name);
-	if (executor_child_hand_over(executor, &child, &work))
+	if (executor_child_hand_over(executor, &child, &task))
 		return 0;
-	return executor_child_start(executor, &child, &work) ? 0 : -1;
+	return executor_child_start(executor, &child, &task) ? 0 : -1;
 }
 
 void executor_cancel(struct executor *executor, const struct executor_caller *caller, uint64_t id)
@@ -63,38 +61,19 @@ void executor_cancel(struct executor *executor, const struct executor_caller *ca
 		}
 }
 
-int executor_fence(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		   const struct config *config, const char *node, bool on, uint64_t until_ms)
-{
-	struct child child = {
-		.kind = CHILD_FENCE,
-		.caller = caller,
-		.id = id,
-		.service_index = -1,
-		.deadline_ms = monotonic_ms() + levels_ms(config, node),
-	};
-	struct executor_work work = {.config = config, .on = on, .until_ms = until_ms};
-
-	snprintf(work.lost, sizeof(work.lost), "%s", node);
-	snprintf(child.name, sizeof(child.name), "powering %s %s", node, on ? "on" : "off");
-	return executor_child_start(executor, &child, &work) ? 0 : -1;
-}
-
 int executor_call(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		  const char *name, void (*call)(int fd, void *data), void *data,
-		  uint32_t timeout_ms)
+		  const char *label, const struct task *task, uint64_t timeout_ms)
 {
 	struct child child = {
 		.kind = CHILD_OPERATION,
 		.caller = caller,
 		.id = id,
 		.service_index = -1,
-		.deadline_ms = monotonic_ms() + timeout_ms,
+		.deadline_ms = timeout_ms == 0 ? UINT64_MAX : monotonic_ms() + timeout_ms,
 	};
-	struct executor_work work = {.call = call, .data = data};
 
-	snprintf(child.name, sizeof(child.name), "%s", name);
-	return executor_child_start(executor, &child, &work) ? 0 : -1;
+	snprintf(child.name, sizeof(child.name), "%s", label);
+	return executor_child_start(executor, &child, task) ? 0 : -1;
 }
 
 /* ---- opening and closing -------------------------------------------------------------------- */
@@ -107,7 +86,8 @@ static int32_t on_ends(int32_t fd, int32_t events, void *data)
 	return 0;
 }
 
-struct executor *executor_open(qb_loop_t *loop, const char *node,
+struct executor *executor_open(qb_loop_t *loop, const char *node, const char *run_directory,
+			       const struct helpers *helpers,
 			       const struct executor_callbacks *callbacks, void *data)
 {
 	struct executor *executor = calloc(1, sizeof(*executor));
@@ -118,6 +98,8 @@ struct executor *executor_open(qb_loop_t *loop, const char *node,
 	executor->loop = loop;
 	executor->callbacks = callbacks;
 	executor->data = data;
+	executor->helpers = *helpers;
+	executor->run_directory = run_directory;
 	snprintf(executor->node, sizeof(executor->node), "%s", node);
 	executor->ends = child_ends_open();
 	error = executor->ends < 0 ? -errno
@@ -130,8 +112,6 @@ struct executor *executor_open(qb_loop_t *loop, const char *node,
 		errno = -error;
 		return NULL;
 	}
-	/* Memory that was freed after the files were read would be copied into every child. */
-	malloc_trim(0);
 	executor_cgroup_open(executor);
 	return executor;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Runs everything that may block in child processes. Each child has its own cgroup, session and
+ * Runs everything that may block in the helper programs. Each child has its own cgroup, session and
  * deadline. Its exit is detected through a descriptor, and its result is read from a socket.
  *
  * At the deadline, a child is killed with all its descendants. A process that is still alive 2 s
@@ -18,7 +18,9 @@
 #include <qb/qbloop.h>
 #include <stdbool.h>
 
-#include "driver.h"
+#include "helpers.h"
+
+enum { EXECUTOR_RESTART_PAUSE_MS = 5000 }; /* for a call without a deadline that has exited */
 
 struct executor;
 
@@ -42,34 +44,20 @@ struct executor_callbacks {
 };
 
 /* data is passed to all callbacks, including those of the callers. */
-struct executor *executor_open(qb_loop_t *loop, const char *node,
+struct executor *executor_open(qb_loop_t *loop, const char *node, const char *run_directory,
+			       const struct helpers *helpers,
 			       const struct executor_callbacks *callbacks, void *data);
 
-/* An operation on a resource. An operation on the replicated disk at the bottom of a stack may run
- * in parallel with another operation. */
-struct executor_order {
-	enum operation operation;
-	int resource;
-	bool peer_fenced;      /* as in driver.h */
-	uint64_t number;       /* as in driver.h */
-	const char *directory; /* as in driver.h; must outlive the operation */
-	/* Filled in by the executor: */
-	uint64_t deadline_ms;
-	bool minor_known;
-	int minor; /* as in driver.h */
-};
-
-/* Starts an operation. 0, or -1 with errno if there is no process or no socket: then done() is
-   not called. */
+/* Starts an operation. One on the replicated disk may run in parallel with another operation. 0, or
+   -1 with errno if there is no process or no socket: then done() is not called. */
 int executor_run(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		 const struct executor_order *order, const struct service_config *service,
+		 const struct task_order *order, const struct service_config *service,
 		 int service_index, uint32_t timeout_ms);
 
-/* Runs a function that belongs to no service. It reports lines and an outcome as an operation
-   does. */
+/* The same for any task but an operation or a resource's monitor. label: for `ps` and the log.
+   timeout_ms 0: the task has no deadline. */
 int executor_call(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		  const char *name, void (*call)(int fd, void *data), void *data,
-		  uint32_t timeout_ms);
+		  const char *label, const struct task *task, uint64_t timeout_ms);
 
 /* Kills this work of the caller. done() follows as usual, with OUTCOME_TIMEOUT. */
 void executor_cancel(struct executor *executor, const struct executor_caller *caller, uint64_t id);
@@ -83,14 +71,9 @@ int executor_watch(struct executor *executor, const struct service_config *servi
 		   int service_index, int resource_index);
 void executor_unwatch(struct executor *executor, int service_index, int resource_index);
 
-/* Runs the node's fence agents to power it on, or to power it off and prove that it is off.
- * OUTCOME_OK means success. The child itself aborts the request at until_ms; 0: never. */
-int executor_fence(struct executor *executor, const struct executor_caller *caller, uint64_t id,
-		   const struct config *config, const char *node, bool on, uint64_t until_ms);
-
 /*
  * Kills what an earlier daemon's children left running in the service's cgroup, except the payload.
- * Call before the first probe. False while a process is still alive: call again.
+ * Call before the first probe. False while an operation is still alive: call again.
  */
 bool executor_sweep(struct executor *executor, const struct service_config *service);
 

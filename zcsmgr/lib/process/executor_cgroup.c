@@ -8,7 +8,7 @@
 
 #include "executor_internal.h"
 
-void executor_cgroup_make(struct executor *executor, const struct executor_work *work, char *own,
+void executor_cgroup_make(struct executor *executor, const struct task *task, char *own,
 			  char *payload)
 {
 	char directory[CONFIG_NAME_SIZE + 8], parent[CGROUP_PATH_SIZE];
@@ -17,18 +17,19 @@ void executor_cgroup_make(struct executor *executor, const struct executor_work 
 	own[0] = payload[0] = '\0';
 	if (!executor->base[0])
 		return;
-	if (work->service) {
-		snprintf(directory, sizeof(directory), "service-%s", work->service->name);
+	if (task->kind == TASK_OPERATION || task->kind == TASK_MONITOR) {
+		snprintf(directory, sizeof(directory), "service-%s", task->service->name);
 		made = cgroup_tree_make(payload, CGROUP_PATH_SIZE, executor->base, directory,
 					"payload");
 		if (made == 0)
 			made = cgroup_tree_make(parent, sizeof(parent), executor->base, directory,
-						"children");
+						task->kind == TASK_MONITOR ? "monitors"
+									   : "children");
 	} else {
 		made = cgroup_tree_make(parent, sizeof(parent), executor->base,
-					work->call ? "calls"
-					: work->on ? "power-on"
-						   : "fencing",
+					task->kind == TASK_POWER_OFF  ? "fencing"
+					: task->kind == TASK_POWER_ON ? "power-on"
+								      : "calls",
 					NULL);
 	}
 	if (made == 0)
@@ -60,6 +61,10 @@ bool executor_sweep(struct executor *executor, const struct service_config *serv
 	if (!executor->base[0])
 		return true;
 	snprintf(directory, sizeof(directory), "service-%s", service->name);
+	/* A monitor cannot die while it waits for a frozen disk, and only this daemon can resume
+	   that disk. So it is not waited for: it starts and stops nothing. */
+	if (cgroup_tree_make(path, sizeof(path), executor->base, directory, "monitors") == 0)
+		cgroup_tree_sweep(path, is_ours, executor);
 	if (cgroup_tree_make(path, sizeof(path), executor->base, directory, "children") != 0)
 		return true; /* there is no such cgroup, so nothing lives in it */
 	return cgroup_tree_sweep(path, is_ours, executor);

@@ -73,7 +73,7 @@ static void take_record(struct child *child, const struct process_record *record
 			child->watch_reported(child->watch, record);
 		return;
 	}
-	if (record->kind == PROCESS_LINE && child->kind == CHILD_OPERATION && child->caller->line)
+	if (record->kind == PROCESS_LINE && child->caller && child->caller->line)
 		child->caller->line(child->executor->data, child->id, record->text);
 	if (record->kind == PROCESS_EXTEND)
 		extend(child, (uint32_t)record->value);
@@ -189,7 +189,6 @@ static void finish(struct child *child)
 	free_child(child);
 	switch (over.kind) {
 	case CHILD_OPERATION:
-	case CHILD_FENCE:
 		over.caller->done(data, over.id, over.outcome, over.text);
 		break;
 	case CHILD_WATCH:
@@ -216,7 +215,6 @@ static void report_stuck(struct child *child)
 	process_whereabouts(&child->process, where, sizeof(where));
 	snprintf(text, sizeof(text), "still running after SIGKILL: %s", where);
 	qb_log(LOG_ERR, "%s: %s", child->name, text);
-	/* An unkillable fence agent may still power the node off, so it has not failed yet. */
 	if (child->kind == CHILD_OPERATION)
 		child->caller->done(child->executor->data, child->id, OUTCOME_STUCK, text);
 }
@@ -292,21 +290,6 @@ void executor_child_reap(struct executor *executor)
 
 /* ---- starting ------------------------------------------------------------------------------- */
 
-static void (*run_of(enum child_kind kind))(int, void *)
-{
-	switch (kind) {
-	case CHILD_OPERATION:
-		return executor_work_operation;
-	case CHILD_WATCH:
-		return executor_work_watch;
-	case CHILD_FENCE:
-		return executor_work_fence;
-	case CHILD_DONE:
-		break;
-	}
-	return NULL;
-}
-
 /* The child may proceed only once it is supervised. */
 static int supervise(struct child *child)
 {
@@ -325,29 +308,27 @@ static int supervise(struct child *child)
 	return 0;
 }
 
-static int start(struct child *child, struct executor_work *work)
+/* A child that runs operations may be given more of them, so `ps` shows only their service. */
+static int start(struct child *child, struct task task)
 {
-	static const char *const names[] = {"zcsmgr-operate", "zcsmgr-watch", "zcsmgr-fence"};
-	char own[CGROUP_PATH_SIZE], payload[CGROUP_PATH_SIZE];
-	struct process_task task = {names[child->kind], own, run_of(child->kind), work};
-	bool started;
+	char own[CGROUP_PATH_SIZE], payload[CGROUP_PATH_SIZE], label[sizeof(child->name)];
+	struct executor *executor = child->executor;
 	int error;
 
-	if (work->call) {
-		task.run = work->call;
-		task.data = work->data;
-	}
-	executor_cgroup_make(child->executor, work, own, payload);
-	work->payload_cgroup = payload[0] ? payload : NULL;
-	work->node = child->executor->node;
-	work->order.deadline_ms = child->deadline_ms;
-	started = (child->kind == CHILD_WATCH ? process_start_quiet(&child->process, &task)
-					      : process_start(&child->process, &task)) == 0 &&
-		  supervise(child) == 0;
-	error = errno;
-	work->payload_cgroup = NULL; /* the child has its own copy */
-	if (started)
+	executor_cgroup_make(executor, &task, own, payload);
+	task.cgroup = own;
+	task.payload_cgroup = payload;
+	task.node = executor->node;
+	task.run_directory = executor->run_directory;
+	task.order.deadline_ms = child->deadline_ms;
+	if (task.kind == TASK_OPERATION)
+		snprintf(label, sizeof(label), "operations of %s", task.service->name);
+	else
+		memcpy(label, child->name, sizeof(label));
+	if (helpers_start(&executor->helpers, &child->process, &task, label) == 0 &&
+	    supervise(child) == 0)
 		return 0;
+	error = errno;
 	if (own[0])
 		cgroup_tree_remove(own);
 	errno = error;
@@ -355,12 +336,12 @@ static int start(struct child *child, struct executor_work *work)
 }
 
 struct child *executor_child_start(struct executor *executor, const struct child *pattern,
-				   struct executor_work *work)
+				   const struct task *task)
 {
 	struct child *child;
 
 	assert(pattern->kind != CHILD_DONE);
-	if (executor->child_count >= EXECUTOR_CHILDREN) {
+	if (executor->child_count >= EXECUTOR_CHILDREN && !task_runs_fence_agents(task)) {
 		qb_log(LOG_ERR, "%s: not started: the limit of %d child processes is reached",
 		       pattern->name, EXECUTOR_CHILDREN);
 		errno = EAGAIN;
@@ -372,7 +353,7 @@ struct child *executor_child_start(struct executor *executor, const struct child
 	*child = *pattern;
 	child->executor = executor;
 	child->started_ms = monotonic_ms();
-	if (start(child, work) != 0) {
+	if (start(child, *task) != 0) {
 		qb_log(LOG_ERR, "%s: cannot start a process: %s", child->name, strerror(errno));
 		free(child);
 		return NULL;
@@ -384,18 +365,18 @@ struct child *executor_child_start(struct executor *executor, const struct child
 }
 
 /*
- * Passes the operation to the child that has just finished the previous one. This saves a fork and
- * an exit between the steps of a start or stop, which is downtime. The child has the configuration
- * that it was forked with, and cannot read a directory name from the daemon's memory.
+ * Passes the operation to the child that has just finished the previous one. This saves starting
+ * a helper between the steps of a start or stop, which is downtime. The child has the configuration
+ * that it was started with, and cannot read a directory name from the daemon's memory.
  */
 bool executor_child_hand_over(struct executor *executor, const struct child *next,
-			      const struct executor_work *work)
+			      const struct task *task)
 {
 	struct child *child = executor->reusable;
 
-	if (!child || child->kind != CHILD_DONE || child->service != work->service ||
-	    work->order.directory ||
-	    process_order(&child->process, &work->order, sizeof(work->order)) != 0)
+	if (!child || child->kind != CHILD_DONE || child->service != task->service ||
+	    task->order.directory ||
+	    process_order(&child->process, &task->order, sizeof(task->order)) != 0)
 		return false;
 	child->kind = CHILD_OPERATION;
 	child->caller = next->caller;

@@ -8,22 +8,19 @@
 
 #include "cgroup_tree.h"
 #include "executor.h"
-#include "executor_work.h"
-#include "process.h"
 #include "timer.h"
 
 enum {
 	/* Limit of concurrent children, including unkillable ones: two for each resource of the
 	   largest configuration. Most are monitors. Each takes one of the usual 1024 descriptors.
-	 */
+	   Fence agents are exempt, so that hung drivers cannot keep them from running. */
 	EXECUTOR_CHILDREN = 2 * CONFIG_ALL_RESOURCES,
 	EXECUTOR_TEXT_SIZE = 512,
 };
 
 enum child_kind {
-	CHILD_OPERATION,
+	CHILD_OPERATION, /* or any other task with a caller */
 	CHILD_WATCH,
-	CHILD_FENCE,
 	CHILD_DONE, /* operation reported: the child gets the next one at once, or exits */
 };
 
@@ -33,7 +30,7 @@ struct child {
 	struct child *next;
 	struct executor *executor;
 	enum child_kind kind;
-	const struct executor_caller *caller; /* of an operation or a fence agent */
+	const struct executor_caller *caller;
 	uint64_t id;			      /* the caller's */
 	int service_index;		      /* of an operation or a watch */
 	const struct service_config *service; /* of an operation; may be freed */
@@ -59,6 +56,8 @@ struct executor {
 	qb_loop_t *loop;
 	int ends; /* readable when children have exited */
 	char node[CONFIG_NAME_SIZE];
+	const char *run_directory;
+	struct helpers helpers;
 	const struct executor_callbacks *callbacks;
 	void *data;
 	char base[CGROUP_PATH_SIZE]; /* BASE of cgroup_tree.h; empty: there are no cgroups */
@@ -75,7 +74,7 @@ struct executor {
 void executor_cgroup_open(struct executor *executor);
 /* Creates a child's cgroup and the payload's. Both paths are empty without cgroups; the child runs
  * anyway. */
-void executor_cgroup_make(struct executor *executor, const struct executor_work *work, char *own,
+void executor_cgroup_make(struct executor *executor, const struct task *task, char *own,
 			  char *payload);
 
 /* ---- executor_child.c ----------------------------------------------------------------------- */
@@ -85,12 +84,12 @@ void executor_cgroup_make(struct executor *executor, const struct executor_work 
  * the rest is filled in. Returns the child, which frees itself when it is gone, or NULL with errno.
  */
 struct child *executor_child_start(struct executor *executor, const struct child *child,
-				   struct executor_work *work);
+				   const struct task *task);
 
 /* Passes the operation to the child whose last operation is being reported. False: there is no such
  * child, or it cannot run this operation. */
 bool executor_child_hand_over(struct executor *executor, const struct child *next,
-			      const struct executor_work *work);
+			      const struct task *task);
 
 /* Reads all records that the child has sent so far. */
 void executor_child_read(struct child *child);

@@ -49,7 +49,7 @@ static uint64_t silence_ms(const struct watch *watch)
 {
 	const struct resource_config *resource = resource_of(watch);
 
-	return (uint64_t)driver_sign_of_life_ms(resource) + resource->monitor_timeout_ms +
+	return (uint64_t)config_sign_of_life_ms(resource) + resource->monitor_timeout_ms +
 	       SIGN_SLACK_MS;
 }
 
@@ -162,7 +162,8 @@ static int start_child(struct watch *watch, uint64_t now_ms)
 		.watch_ended = on_ended,
 		.deadline_ms = UINT64_MAX,
 	};
-	struct executor_work work = {
+	const struct task task = {
+		.kind = TASK_MONITOR,
 		.service = watch->service,
 		.order.resource = watch->resource_index,
 	};
@@ -170,7 +171,7 @@ static int start_child(struct watch *watch, uint64_t now_ms)
 	snprintf(child.name, sizeof(child.name), "monitor of %s/%s", watch->service->name,
 		 resource_of(watch)->name);
 	watch->started_ms = now_ms;
-	watch->child = executor_child_start(watch->executor, &child, &work);
+	watch->child = executor_child_start(watch->executor, &child, &task);
 	return watch->child ? 0 : -1;
 }
 

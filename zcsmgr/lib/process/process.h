@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A child process that runs a function of this program, and sends records over a socket.
+ * A child process that sends records over a socket.
  *
  * It is "dead" when it has exited, and "gone" when all its descendants have exited, too. These are
  * the processes in its cgroup or, without one, in its session.
@@ -8,6 +8,7 @@
 #ifndef ZCSMGR_PROCESS_H
 #define ZCSMGR_PROCESS_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
@@ -15,6 +16,14 @@
 #include "cgroup.h"
 #include "risk.h"
 #include "storage.h"
+
+enum {
+	PROCESS_FD = 3, /* the socket in the child */
+	PROCESS_EXIT_NOT_SUPERVISED = 124,
+	PROCESS_EXIT_NO_CGROUP = 125,
+	PROCESS_EXIT_UNCLEAN = 126,
+	PROCESS_EXIT_NO_HELPER = 127, /* also the dynamic linker's, if a library is missing */
+};
 
 enum process_record_kind {
 	PROCESS_OUTCOME, /* value: enum outcome */
@@ -26,7 +35,7 @@ enum process_record_kind {
 	PROCESS_RECORD_KINDS,
 };
 
-/* Sent as it is in memory: sender and receiver are the same program. */
+/* Sent as it is in memory: sender and receiver are of the same build. */
 struct process_record {
 	enum process_record_kind kind;
 	int value;
@@ -35,7 +44,12 @@ struct process_record {
 	char text[512];
 };
 
-struct process_repeats;
+/* A monitor does not send a VERDICT_OK that only repeats its previous record, and so does not wake
+   the daemon. It counts the repeat here. 32 bits are lock-free on every platform. */
+struct process_repeats {
+	_Atomic uint32_t count;
+	_Atomic uint32_t at_ms; /* the low bits of monotonic_ms() */
+};
 
 struct process {
 	pid_t pid;
@@ -51,41 +65,42 @@ struct process {
 	uint32_t repeats_seen;
 };
 
-enum { PROCESS_NAME_SIZE = 16 }; /* the kernel cuts longer names */
-
-struct process_task {
-	const char *name;   /* shown by ps; shorter than PROCESS_NAME_SIZE */
-	const char *cgroup; /* a cgroup for this child alone, removed after its end; empty: none */
-	/* Runs in the child, in a session of its own. Only the descriptors 0 to 2 and fd are open
-	   there. */
-	void (*run)(int fd, void *data);
-	void *data;
-};
+/* ---- in the child --------------------------------------------------------------------------- */
 
 /*
- * Forks. The child waits for process_go() before it runs anything, so that the caller can set up
- * supervision, or abort with process_close(). Returns 0, or -1 with errno. If the child exits
- * before it runs anything, process_describe() gives the reason.
+ * Gives this process a session, a name for ps, and the cgroup unless that is empty. Moves the
+ * socket fd to PROCESS_FD, closes all descriptors above it, and waits for process_go(). Exits if
+ * any of that fails. repeats may be NULL.
  */
-int process_start(struct process *process, const struct process_task *task);
-/* The same for a quiet child: a VERDICT_OK that only repeats its previous record is not sent, and
-   so does not wake the daemon. The daemon asks for it with process_repeated(). */
-int process_start_quiet(struct process *process, const struct process_task *task);
+void process_begin(const char *name, const char *cgroup, int fd, struct process_repeats *repeats);
+
+/* 0, or -1: the parent no longer listens. */
+int process_send(int fd, const struct process_record *record);
+int process_send_text(int fd, enum process_record_kind kind, int value, const char *text);
+
+/* Raises the priority of this process, and of its programs, above the services. */
+void process_hurry(void);
+
+/* ---- in the parent -------------------------------------------------------------------------- */
+
+/*
+ * Forks, and calls run() with all signals blocked. run(), or the program that it executes, must
+ * call process_begin() first, so that the caller can set up supervision before process_go(), or
+ * abort with process_close(). The cgroup is for this child alone, and is removed after its end.
+ * repeats_file begins with the child's struct process_repeats; -1: there is none. Returns 0, or -1
+ * with errno.
+ */
+int process_start(struct process *process, const char *cgroup, void (*run)(int fd, void *data),
+		  void *data, int repeats_file);
 void process_go(struct process *process);
 
-/* Sends data to run(), which receives it from its fd. Does not wait. 0, or -1 with errno. */
+/* Sends data to the child. Does not wait. 0, or -1 with errno. */
 int process_order(struct process *process, const void *order, size_t size);
-
-/* Called in the child. 0, or -1: the daemon no longer listens. */
-int process_send(int fd, const struct process_record *record);
-
-/* Called in the child. Raises its priority, and that of its programs, above the services. */
-void process_hurry(void);
 
 /* 1: a record, 0: none yet, -1: there will be no more. Does not wait. */
 int process_receive(struct process *process, struct process_record *record);
 
-/* Whether a quiet child has repeated a record since the last call, and when it last did. Records
+/* Whether the child has repeated a record since the last call, and when it last did. Records
    that were sent before that moment can be received afterwards. */
 bool process_repeated(struct process *process, uint64_t *at_ms);
 

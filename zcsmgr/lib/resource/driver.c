@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "driver.h"
 
-#include <stdio.h>
-#include <sys/stat.h>
-
 #include "health_watch.h"
 
 static const struct resource_driver *find_plain(enum resource_type type)
@@ -56,16 +53,4 @@ const struct resource_driver *driver_find(enum resource_type type)
 		with_checks[type].watch = watch_with_checks;
 	}
 	return &with_checks[type];
-}
-
-dev_t driver_hidden_by_mount(const char *directory)
-{
-	char above[CONFIG_PATH_SIZE + 8];
-	struct stat inside, outside;
-
-	snprintf(above, sizeof(above), "%s/..", directory);
-	return stat(directory, &inside) == 0 && stat(above, &outside) == 0 &&
-			       inside.st_dev != outside.st_dev
-		       ? outside.st_dev
-		       : 0;
 }

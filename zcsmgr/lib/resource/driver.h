@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The interface of the resource drivers. Every function runs in a child process, in its own session
+ * The interface of the resource drivers. Every function runs in zcsmgr-resource, in its own session
  * and in the service's cgroup. It may block, because the daemon kills it at its deadline. So a
  * driver is plain sequential code, and a hanging kernel hangs only the child. One child may carry
  * out several operations, one after another, so an operation must leave no file open that could
@@ -11,8 +11,8 @@
 
 #include <stdint.h>
 #include <sys/types.h>
-#include <time.h>
 
+#include "clocks.h"
 #include "config.h"
 #include "operation.h"
 #include "risk.h"
@@ -29,6 +29,7 @@ struct driver_context {
 	const char *node;     /* this node's name */
 	uint64_t deadline_ms; /* CLOCK_MONOTONIC; then the child is killed. watch() has none */
 	int peer_fenced;      /* start: the other nodes are known to be powered off */
+	bool is_active;	      /* probe, start of a VIP: the service is active on this node */
 	const int *minor;     /* start, stop: as the monitor last reported it; NULL: not known */
 	/*
 	 * discard: the generation that the replica must have. start: the same if promotion must be
@@ -67,7 +68,7 @@ struct driver_context {
 	 * when the daemon is gone. NULL: the deadline is fixed.
 	 */
 	int (*extend)(struct driver_context *context, uint32_t more_ms);
-	int fd; /* used by tell_*() and extend() */
+	int fd; /* hangs up when the daemon is gone; -1: there is no daemon */
 };
 
 /* A finding of driver_validate(). */
@@ -84,6 +85,10 @@ void driver_say(struct driver_context *context, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 void driver_say_more(struct driver_context *context, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
+
+/* Appends to context->text the commands that leave only the resources below this one up, on this
+   node. */
+void driver_append_partial_start(struct driver_context *context);
 
 /* As driver_say(). Returns OUTCOME_FAILED. */
 enum outcome driver_fail(struct driver_context *context, const char *format, ...)
@@ -106,10 +111,11 @@ struct resource_driver {
 	/* Both are idempotent: they succeed if the resource is already up or down. */
 	enum outcome (*start)(struct driver_context *context);
 	enum outcome (*stop)(struct driver_context *context);
-	/* Only for tests: checks once that a started resource is still up. */
+	/* For a run by hand: checks once that a started resource is still up. */
 	enum verdict (*monitor)(struct driver_context *context);
 	/* Runs until it is killed. Reports a verdict at once when something happens, and otherwise
-	   VERDICT_OK at least every driver_sign_of_life_ms() + monitor_timeout_ms. */
+	   VERDICT_OK at least every config_sign_of_life_ms() + monitor_timeout_ms. DRBD's also runs
+	   while the resource is down. */
 	void (*watch)(struct driver_context *context);
 	/*
 	 * Before a start (leftovers.h): is any part of the resource already running? Returns
@@ -119,7 +125,8 @@ struct resource_driver {
 	 */
 	enum outcome (*find_leftover)(struct driver_context *context);
 	/* On a standby; runs until the daemon is gone, without forks or periodic wake-ups. Reports
-	   a line at first and after changes: what runs and how to stop it, or "". May be NULL. */
+	   a line at first and after changes: what runs and how to stop it, or "". Only systemd's
+	   driver has one. */
 	void (*watch_leftover)(struct driver_context *context);
 	/* Detects another host that uses the resource. NULL if that cannot happen. */
 	enum outcome (*detect)(struct driver_context *context);
@@ -129,44 +136,27 @@ struct resource_driver {
 	enum outcome (*resume)(struct driver_context *context);
 	enum outcome (*discard)(struct driver_context *context);
 	enum outcome (*reconnect)(struct driver_context *context);
+	enum outcome (*hold)(struct driver_context *context);
+	enum outcome (*connect)(struct driver_context *context);
+	enum outcome (*invalidate)(struct driver_context *context);
 	enum outcome (*examine)(struct driver_context *context);
-	/* watch() runs as long as the daemon, even while the resource is down */
-	int watch_always;
 };
 
 /* The drivers of units and OCF agents come with health checks (health_watch.h). */
 const struct resource_driver *driver_find(enum resource_type type);
 
-/* Checks the configuration of a resource against this host, for `check`. Changes nothing. It is
-   not part of the driver, so that the daemon does not link the checks. */
+/* Runs an operation as the daemon requests it: a start stops leftovers first. */
+enum outcome driver_operate(struct driver_context *context, enum operation operation);
+
+/* Checks the configuration of a resource against this host, for `check`. Changes nothing. */
 void driver_validate(struct driver_context *context, struct driver_report *report);
 
-/* Where drivers keep files that must not outlive a boot. May be set before the first child is
-   started. */
+/* Where drivers keep files that must not outlive a boot. */
 extern const char *driver_run_directory;
 
 /* Returns the device of the file system that a mount on the directory hides, or 0 if nothing is
    mounted there. */
 dev_t driver_hidden_by_mount(const char *directory);
-
-static inline void driver_sleep_ms(uint64_t duration_ms)
-{
-	const struct timespec duration = {.tv_sec = (time_t)(duration_ms / 1000),
-					  .tv_nsec = (long)(duration_ms % 1000) * 1000000};
-
-	nanosleep(&duration, NULL);
-}
-
-/* How long a monitor may be silent if it has nothing to report: monitor_interval_ms, but at least
-   10 s unless there are health checks, which run with each report. */
-static inline uint32_t driver_sign_of_life_ms(const struct resource_config *resource)
-{
-	const uint32_t least_ms = 10 * 1000;
-
-	if (resource->checks.count > 0 && resource->monitor_interval_ms > 0)
-		return resource->monitor_interval_ms;
-	return resource->monitor_interval_ms > least_ms ? resource->monitor_interval_ms : least_ms;
-}
 
 extern const struct resource_driver drbd_driver;
 extern const struct resource_driver filesystem_driver;

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "driver.h"
@@ -76,4 +77,27 @@ void driver_mark(const char *path)
 		fprintf(stderr, "%s: %m\n", path);
 	else
 		close(fd);
+}
+
+void driver_append_partial_start(struct driver_context *context)
+{
+	const char *service = context->service->name;
+
+	text_append(context->text, sizeof(context->text), "`zcsmgr stop %s`", service);
+	if (context->resource != context->service->resources)
+		text_append(context->text, sizeof(context->text),
+			    ", `zcsmgr start %s --until %s --on %s`", service,
+			    context->resource[-1].name, context->node);
+}
+
+dev_t driver_hidden_by_mount(const char *directory)
+{
+	char above[CONFIG_PATH_SIZE + 8];
+	struct stat inside, outside;
+
+	snprintf(above, sizeof(above), "%s/..", directory);
+	return stat(directory, &inside) == 0 && stat(above, &outside) == 0 &&
+			       inside.st_dev != outside.st_dev
+		       ? outside.st_dev
+		       : 0;
 }

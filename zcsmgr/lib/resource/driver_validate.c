@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Dispatches `check` to the validator of a resource type. Linked only into zcsmgr-check. */
+/* Dispatches `check` to the validator of a resource type. */
 #include "address.h"
 #include "drbd.h"
 #include "driver.h"

@@ -19,7 +19,7 @@ enum {
 /* A file, because each resource of a stack may be started by another child. */
 static void marker_path(const struct service_config *service, char path[CONFIG_PATH_SIZE])
 {
-	snprintf(path, CONFIG_PATH_SIZE, "%s/new-stack-%s", driver_run_directory, service->name);
+	snprintf(path, CONFIG_PATH_SIZE, OPERATION_NEW_STACK, driver_run_directory, service->name);
 }
 
 static bool is_new_stack(const struct driver_context *context)
@@ -36,14 +36,6 @@ static void begin_new_stack(const struct service_config *service)
 
 	marker_path(service, path);
 	driver_mark(path);
-}
-
-void leftovers_end_new_stack(const struct service_config *service)
-{
-	char path[CONFIG_PATH_SIZE];
-
-	marker_path(service, path);
-	unlink(path);
 }
 
 /* ---- stopping ------------------------------------------------------------------------------- */

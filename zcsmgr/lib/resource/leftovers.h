@@ -21,7 +21,4 @@
    a leftover cannot be stopped. */
 enum outcome leftovers_stop_and_start(struct driver_context *context);
 
-/* For the daemon: no operation of the service is under way, so its stack is no longer new. */
-void leftovers_end_new_stack(const struct service_config *service);
-
 #endif

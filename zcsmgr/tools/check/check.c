@@ -14,6 +14,7 @@
 #include "config_load.h"
 #include "host.h"
 #include "proc.h"
+#include "snapshot_runs.h"
 
 /* Size limit of this host's report; a message between nodes is a little larger. */
 enum { HOST_REPORT_SIZE = 56 * 1024 };
@@ -184,6 +185,10 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 			 check->config ? host_facts(check->config, check->node) : json_object(),
 			 "findings", check->findings);
 	json_object_set_new(host, "digest", json_string(digest));
+	if (check->config)
+		json_object_set_new(
+			host, "runs",
+			check_snapshot_runs_here(check->config, SNAPSHOT_RUNS_DIRECTORY));
 	close_check(check);
 	return print_host(host, out);
 }

@@ -7,6 +7,7 @@
 #ifndef ZCSMGR_CHECK_H
 #define ZCSMGR_CHECK_H
 
+#include <jansson.h>
 #include <stdbool.h>
 #include <stdio.h>
 
@@ -33,5 +34,9 @@ int check_tell_host(const char *config_path, const char *node, FILE *out);
 /* Prints the findings about the data of a running Zimbra as JSON, as if its directory were on the
    replicated disk. Returns the exit code. */
 int check_plain_zimbra(const char *directory, FILE *out);
+
+/* Takes the REPORTS of findings.h. Returns a new array of findings as `zcsmgr check --json` prints
+   them; those about several nodes have no "node". */
+json_t *check_reports(json_t *reports);
 
 #endif

@@ -85,7 +85,6 @@ static void read_configured_links(struct links *links)
 
 static void find_loopback(int fd, void *data)
 {
-	struct process_record outcome = {.kind = PROCESS_OUTCOME};
 	struct check *check = data;
 	struct links links = {0};
 	cmap_handle_t cmap;
@@ -98,7 +97,7 @@ static void find_loopback(int fd, void *data)
 	}
 	if (are_all_loopback(&links))
 		memcpy(check->address, links.loopback, sizeof(links.loopback));
-	process_send(fd, &outcome);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 void check_address(struct check *check)

@@ -39,7 +39,6 @@ static enum outcome probe(const struct target *target, const struct resource_con
 
 static void probe_service(int fd, void *data)
 {
-	const struct process_record end = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
 	const struct target *target = data;
 	struct tally tally = {.up = 0};
 
@@ -59,7 +58,7 @@ static void probe_service(int fd, void *data)
 				   "service when it starts: %s. To avoid that, start what is "
 				   "missing, or stop the rest, before you start zcsmgr",
 				   tally.missing);
-	process_send(fd, &end);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 void check_adoption(struct check *check)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent.h"
+#include "agent_advice.h"
 #include "agent_input.h"
 #include "agent_kind.h"
 #include "check_subjects.h"
@@ -12,6 +13,7 @@
 #include "config_guard.h"
 #include "failover_times.h"
 #include "text.h"
+#include "topology.h"
 
 #define PROVES_NOTHING                                                                             \
 	". That does not prove that the node is powered off, so zcsmgr does not rely on this "     \
@@ -117,14 +119,19 @@ struct query {
 	uint32_t token_ms;
 	uint64_t delay_ms; /* the fencing delay in effect */
 	bool is_running;   /* the fenced node is known to run */
-	bool may_race;	   /* with a third vote, only the majority fences */
+	bool is_guest;
+	bool is_one_of_hosts; /* the guest may rightly be off on this one */
+	bool may_race;	      /* with a third vote, only the majority fences */
 };
 
 /* Estimates a power-off from one status request. The BMC is contacted four times: for the status,
-   by the agent's own check before it acts, for the command, and for the proof. */
+   by the agent's own check before it acts, for the command, and for the proof. A hypervisor is
+   asked once more, just before the power-off. */
 static uint64_t delay_needed_ms(const struct query *query, uint64_t answer_ms)
 {
-	return failover_delay_needed_ms(query->token_ms, 4 * answer_ms + USUAL_POWER_OFF_MS);
+	uint64_t contacts = query->is_guest ? 5 : 4;
+
+	return failover_delay_needed_ms(query->token_ms, contacts * answer_ms + USUAL_POWER_OFF_MS);
 }
 
 /* The suggested delay is rounded up generously, so that it holds if the agent is a little slower
@@ -155,31 +162,51 @@ static void report_power_on(int fd, const struct query *query, uint64_t answer_m
 				   fencing->agent, seconds, (unsigned)delay_s);
 }
 
+static void report_failure(int fd, const struct fencing_config *fencing, const char *text)
+{
+	const char *advice = agent_advice(fencing, text);
+	char command[OUTPUT_SIZE];
+
+	agent_input_command(fencing, "status", command, sizeof(command));
+	if (advice)
+		check_child_report(fd, FINDING_ERROR, "%s. %s", text, advice);
+	else if (*command)
+		check_child_report(fd, FINDING_ERROR, "%s; to debug, run `%s`", text, command);
+	else
+		check_child_report(fd, FINDING_ERROR, "%s", text);
+}
+
 static void query_status(int fd, void *data)
 {
 	const struct query *query = data;
 	const struct fencing_config *fencing = query->fencing;
 	struct process_record answer = {.kind = PROCESS_OUTCOME, .value = AGENT_ANSWERS};
 	uint64_t before_ms = monotonic_ms();
-	char text[OUTPUT_SIZE], command[OUTPUT_SIZE];
+	char text[OUTPUT_SIZE];
 	int status = agent_status(fencing, text, sizeof(text));
 	uint64_t answer_ms = monotonic_ms() - before_ms;
 
 	if (status < 0) {
-		agent_input_command(fencing, "status", command, sizeof(command));
-		check_child_report(fd, FINDING_ERROR, "%s%s%s%s", text,
-				   *command ? "; to debug, run `" : "", command,
-				   *command ? "`" : "");
+		report_failure(fd, fencing, text);
 		answer.value = AGENT_FAILS;
 	} else if (status == 1) {
 		report_power_on(fd, query, answer_ms);
+	} else if (query->is_one_of_hosts) {
+		check_child_report(
+			fd, FINDING_OK,
+			"%s reports that %s is defined on this host, and does not run there",
+			fencing->agent, fencing->node);
+		answer.value = AGENT_LACKS_GUEST;
 	} else if (query->is_running) {
 		check_child_report(
 			fd, FINDING_ERROR,
-			"%s reports that %s is powered off, so it controls the wrong machine. "
-			"Correct the address, plug or port in its options",
+			"%s reports that %s is powered off, so it controls the wrong machine. %s",
 			fencing->agent,
-			strcmp(fencing->node, query->node) == 0 ? "this node" : fencing->node);
+			strcmp(fencing->node, query->node) == 0 ? "this node" : fencing->node,
+			agent_kind_misses_migration(fencing->agent)
+				? "After a migration, add an entry for the new host. Otherwise "
+				  "correct the address or plug in its options"
+				: "Correct the address, plug or port in its options");
 	} else {
 		check_child_report(
 			fd, FINDING_WARNING,
@@ -196,9 +223,12 @@ static void query_kind(int fd, void *data)
 	const struct fencing_config *fencing = ((const struct query *)data)->fencing;
 	struct agent_kind kind = agent_kind_ask(fencing);
 	const char *problem = find_kind_problem(fencing, &kind);
+	const char *advice = problem ? agent_advice(fencing, problem) : NULL;
 	struct process_record answer = {.kind = PROCESS_OUTCOME, .value = AGENT_ANSWERS};
 
-	if (problem)
+	if (advice)
+		check_child_report(fd, FINDING_ERROR, "%s %s. %s", fencing->agent, problem, advice);
+	else if (problem)
 		check_child_report(fd, FINDING_ERROR, "%s %s%s", fencing->agent, problem,
 				   kind.fabric ? PROVES_NOTHING : "");
 	else if (fencing->reboot && kind.answer == AGENT_TELLS && !agent_kind_only_reboots(&kind))
@@ -244,12 +274,17 @@ static void name_object(const struct config *config, const struct fencing_config
 
 enum check_agent check_agent(struct check *check, const struct fencing_config *fencing)
 {
+	const struct topology topology = topology_of(check->config, fencing->node);
+	const unsigned index = (unsigned)(fencing - check->config->fencing);
 	struct query query = {
 		.node = check->node,
 		.fencing = fencing,
 		.token_ms = check->corosync.token_ms,
 		.delay_ms = failover_delay_ms(check->config, check->corosync.token_ms),
 		.is_running = check->all_nodes_run || strcmp(fencing->node, check->node) == 0,
+		.is_guest = topology.hypervisors != 0,
+		.is_one_of_hosts = topology_has_several_hosts(&topology) &&
+				   topology_has(topology.hosts, index),
 		.may_race = check->corosync.two_node || check->corosync.node_count == 0,
 	};
 	const uint64_t limit_ms = fencing->timeout_ms + AGENT_STATUS_SLACK_MS;
@@ -262,7 +297,8 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 		check_report_add(check, FINDING_ERROR, object,
 				 "%s is writable by non-root users, who could replace %s and run "
 				 "any program as root. Run `chown root:root %s && chmod go-w %s`",
-				 place, fencing->agent, place, place);
+				 place, fencing->agent, text_shell_word(place),
+				 text_shell_word(place));
 		return AGENT_FAILS;
 	}
 	if (flaw) {
@@ -274,5 +310,6 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 	found = check_child_run(check, object, query_kind, &query, limit_ms);
 	if (found == HAS_STATUS)
 		found = check_child_run(check, object, query_status, &query, limit_ms);
-	return found == AGENT_ANSWERS ? AGENT_ANSWERS : AGENT_FAILS;
+	return found == AGENT_ANSWERS || found == AGENT_LACKS_GUEST ? (enum check_agent)found
+								    : AGENT_FAILS;
 }

@@ -4,6 +4,7 @@
 
 #include "check_subjects.h"
 #include "config_guard.h"
+#include "text.h"
 
 static void check_command(struct check *check, const struct alert_config *alert)
 {
@@ -19,12 +20,12 @@ static void check_command(struct check *check, const struct alert_config *alert)
 		check_report_add(check, FINDING_ERROR, command,
 				 "alert command is not an executable file, so this node cannot "
 				 "send its alerts. Run `chmod 755 %s`",
-				 command);
+				 text_shell_word(command));
 	else if (!config_guard_path(command, place, sizeof(place)))
 		check_report_add(check, FINDING_ERROR, command,
 				 "%s is writable by non-root users, who could run any program as "
 				 "root. Run `chown root:root %s && chmod go-w %s`",
-				 place, place, place);
+				 place, text_shell_word(place), text_shell_word(place));
 	else
 		check_report_add(check, FINDING_OK, command,
 				 "receives events of level %s%s; test it with `zcsmgr alert-test`",

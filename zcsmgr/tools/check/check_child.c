@@ -80,15 +80,29 @@ static void report_failure(struct process *process, struct pending *pending, boo
 	}
 }
 
+struct job {
+	void (*run)(int fd, void *data);
+	void *data;
+};
+
+/* This program has one thread, so its children need no exec. */
+static void run_job(int fd, void *data)
+{
+	const struct job *job = data;
+
+	process_begin("zcsmgr-check", "", fd, NULL);
+	job->run(PROCESS_FD, job->data);
+}
+
 int check_child_run(struct check *check, const char *object, void (*run)(int fd, void *data),
 		    void *data, uint64_t timeout_ms)
 {
-	const struct process_task task = {"zcsmgr-check", "", run, data};
+	struct job job = {run, data};
 	struct pending pending = {.check = check, .object = object, .outcome = -1};
 	struct process process;
 	bool gone;
 
-	if (process_start(&process, &task) != 0) {
+	if (process_start(&process, "", run_job, &job, -1) != 0) {
 		check_report_add(check, FINDING_ERROR, object,
 				 "not checked: cannot start a child process: %s", strerror(errno));
 		return -1;

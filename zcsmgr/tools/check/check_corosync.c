@@ -106,14 +106,13 @@ static void query_links(const struct cluster_info *info, struct cluster_redundan
 {
 	if (links_adapter_read(info, redundancy) != 0 || links_adapter_all_up(redundancy))
 		return;
-	driver_sleep_ms(LINKS_CONFIRM_MS);
+	sleep_ms(LINKS_CONFIRM_MS);
 	links_adapter_read(info, redundancy);
 }
 
 /* Sets this node's name even if Corosync has no vote information yet. */
 static void query_corosync(int fd, void *data)
 {
-	struct process_record outcome = {.kind = PROCESS_OUTCOME};
 	struct cluster_info info = {0};
 	struct cluster_node self = {0};
 	struct check *check = data;
@@ -131,7 +130,7 @@ static void query_corosync(int fd, void *data)
 		check->corosync = info;
 		query_links(&info, &check->redundancy);
 	}
-	process_send(fd, &outcome);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 void check_corosync_query(struct check *check)
@@ -149,7 +148,8 @@ void check_corosync(struct check *check)
 			check, FINDING_ERROR, "corosync",
 			"corosync.conf has no nodelist. Add nodelist { node { name: ... } }");
 	else
-		check_report_add(check, FINDING_WARNING, "corosync",
-				 "not running on this node, or not ready; node names and quorum "
-				 "were not checked");
+		check_report_add(
+			check, FINDING_WARNING, "corosync",
+			"cannot be reached on this node, so node names and quorum were not "
+			"checked. It is not running, is not ready, or finds no space in /dev/shm");
 }

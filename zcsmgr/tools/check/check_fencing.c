@@ -1,58 +1,67 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Checks that each node can be fenced by its agents, and reports the fencing delay. */
+#include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"
 #include "failover_times.h"
+#include "topology.h"
 
 /* ---- the agents ----------------------------------------------------------------------------- */
 
-struct tried {
-	const struct config *config;
-	enum check_agent found[CONFIG_FENCING];
-};
-
-/* The same rule as in the daemon: all agents of the level must succeed. */
-static bool level_works(const struct tried *tried, const char *node, uint32_t level)
+static void report_missing_guest(struct check *check, const char *node)
 {
-	unsigned answer = 0;
+	bool is_running = check->all_nodes_run || strcmp(node, check->node) == 0;
+	char object[CONFIG_NAME_SIZE + 16];
 
-	for (unsigned i = 0; i < tried->config->fencing_count; i++) {
-		const struct fencing_config *fencing = &tried->config->fencing[i];
-
-		if (strcmp(fencing->node, node) != 0 || fencing->level != level)
-			continue;
-		if (tried->found[i] == AGENT_FAILS)
-			return false;
-		answer += tried->found[i] == AGENT_ANSWERS;
-	}
-	return answer > 0;
+	snprintf(object, sizeof(object), "fencing %s", node);
+	check_report_add(
+		check, is_running ? FINDING_ERROR : FINDING_WARNING, object,
+		"every host reports %s as off. If it runs on another host, add an entry for "
+		"that host; otherwise correct the plug in the options",
+		node);
 }
 
-static bool node_can_be_fenced(const struct tried *tried, const char *node)
+uint64_t check_node_agents(struct check *check, const char *node)
 {
-	uint32_t level = 0;
+	const struct topology topology = topology_of(check->config, node);
+	uint64_t answering = 0, off = 0;
 
-	while ((level = config_next_level(tried->config, node, level)) != 0)
-		if (level_works(tried, node, level))
-			return true;
-	return false;
+	for (unsigned i = 0; i < check->config->fencing_count; i++) {
+		enum check_agent found;
+
+		if (strcmp(check->config->fencing[i].node, node) != 0)
+			continue;
+		found = check_agent(check, &check->config->fencing[i]);
+		if (found == AGENT_ANSWERS || found == AGENT_LACKS_GUEST)
+			answering |= topology_agent(i);
+		if (found == AGENT_LACKS_GUEST)
+			off |= topology_agent(i);
+	}
+	if (topology_wrongly_off(&topology, off) != 0)
+		report_missing_guest(check, node);
+	return answering;
 }
 
 /* Returns whether every node that has agents can be fenced. *any: at least one agent answers. */
 static bool check_agents(struct check *check, bool *any)
 {
-	struct tried tried = {.config = check->config};
 	bool all_fenced = true;
 
 	*any = false;
 	for (unsigned i = 0; i < check->config->fencing_count; i++) {
-		tried.found[i] = check_agent(check, &check->config->fencing[i]);
-		*any = *any || tried.found[i] == AGENT_ANSWERS;
+		const char *node = check->config->fencing[i].node;
+		struct topology topology;
+		uint64_t answering;
+
+		if (!check_is_first_agent(check->config, i))
+			continue;
+		answering = check_node_agents(check, node);
+		check_topology(check, node);
+		topology = topology_of(check->config, node);
+		*any = *any || answering != 0;
+		all_fenced = all_fenced && topology_can_fence(&topology, answering);
 	}
-	for (unsigned i = 0; i < check->config->fencing_count; i++)
-		all_fenced =
-			all_fenced && node_can_be_fenced(&tried, check->config->fencing[i].node);
 	return all_fenced;
 }
 

@@ -166,7 +166,6 @@ static void check_peer(const struct probe *probe)
 
 static void run(int fd, void *data)
 {
-	struct process_record outcome = {.kind = PROCESS_OUTCOME};
 	struct probe *probe = data;
 
 	probe->fd = fd;
@@ -180,7 +179,7 @@ static void run(int fd, void *data)
 		check_link_networks(probe);
 	}
 	free(probe->network);
-	process_send(fd, &outcome);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 /* ---- the setting ---------------------------------------------------------------------------- */

@@ -4,6 +4,7 @@
 
 #include "check_subjects.h"
 #include "failover_times.h"
+#include "text.h"
 
 static struct corosync_times times_of(const struct cluster_info *info)
 {
@@ -20,11 +21,15 @@ static void explain(const struct config *config, const struct corosync_times *ti
 	uint64_t cut_ms = failover_lease_after_cut_ms(config, times);
 	uint64_t hang_ms = failover_lease_after_hang_ms(config, times);
 	bool cut = cut_ms >= hang_ms;
-	char qdevice[64] = "";
+	bool waits_for_vote = cut && failover_first_proof_ms(times) == times->sync_ms;
+	char qdevice[96] = "";
 
+	if (cut && !waits_for_vote)
+		snprintf(qdevice, sizeof(qdevice), " + token again");
 	if (times->device_ms != 0)
-		snprintf(qdevice, sizeof(qdevice), " + quorum.device.%s %u ms",
-			 cut ? "sync_timeout" : "timeout", cut ? times->sync_ms : times->device_ms);
+		text_append(qdevice, sizeof(qdevice), " + quorum.device.%s %u ms",
+			    waits_for_vote ? "sync_timeout" : "timeout",
+			    waits_for_vote ? times->sync_ms : times->device_ms);
 	if (cut)
 		snprintf(text, size,
 			 "Corosync may need %llu ms to establish quorum (token %u ms + consensus "
@@ -73,4 +78,12 @@ uint64_t check_lease_failover_ms(const struct config *config, const struct clust
 	struct corosync_times times = times_of(info);
 
 	return failover_without_agents_ms(config, &times);
+}
+
+uint64_t check_lease_standby_loss_ms(const struct config *config, const struct cluster_info *info,
+				     bool has_rtc)
+{
+	struct corosync_times times = times_of(info);
+
+	return failover_standby_loss_ms(config, &times, has_rtc && info->node_count == 2);
 }

@@ -41,8 +41,9 @@ static void report_answer(struct check *check, const json_t *answer)
 		check_report_add(check, FINDING_WARNING, "nodes", "not compared: %s",
 				 field_text(answer, "text"));
 	json_array_foreach(findings, i, one) {
-		if (field_is(one, "node", check->node))
-			continue; /* this node's findings are already printed */
+		if (field_is(one, "node", check->node) &&
+		    !field_is(one, "object", HOST_NAME_SERVER))
+			continue; /* this node's own findings are already printed */
 		json_object_del(one, "breaks");
 		check_report_take(check, json_incref(one));
 	}

@@ -5,7 +5,6 @@
 
 #include "check_subjects.h"
 #include "clocks.h"
-#include "executor_work.h"
 #include "host_same_files.h"
 #include "process.h"
 #include "redact.h"
@@ -36,35 +35,34 @@ static void send_finding(struct driver_report *report, enum finding finding, con
 	process_send(child->fd, &record);
 }
 
-/* Runs in the child. data is a struct executor_work. */
+/* Runs in the child. data is a struct driver_context. */
 static void validate(int fd, void *data)
 {
-	struct driver_context context = executor_work_context(data, fd);
-	const struct executor_work *work = data;
+	struct driver_context *context = data;
 	struct child_report child = {
-		.report = {.add = send_finding}, .resource = context.resource, .fd = fd};
-	struct process_record record = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
+		.report = {.add = send_finding}, .resource = context->resource, .fd = fd};
 
-	context.config = work->config;
-	driver_validate(&context, &child.report);
-	process_send(fd, &record);
+	driver_validate(context, &child.report);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 static void check_resource(struct check *check, const struct service_config *service, int index)
 {
 	bool is_zimbra = service->resources[index].type == RESOURCE_ZIMBRA;
 	uint64_t timeout_ms = VALIDATE_MS + (is_zimbra ? ZIMBRA_VALIDATE_DATA_MS : 0);
-	struct executor_work work = {
+	struct driver_context context = {
 		.node = check->node,
 		.service = service,
 		.config = check->config,
-		.order = {.resource = index, .deadline_ms = monotonic_ms() + timeout_ms},
+		.resource = &service->resources[index],
+		.deadline_ms = monotonic_ms() + timeout_ms,
+		.fd = PROCESS_FD,
 	};
 	char object[2 * CONFIG_NAME_SIZE + 2];
 	size_t before = json_array_size(check->findings);
 
 	snprintf(object, sizeof(object), "%s/%s", service->name, service->resources[index].name);
-	check_child_run(check, object, validate, &work, timeout_ms);
+	check_child_run(check, object, validate, &context, timeout_ms);
 	if (!config_is_monitored(&service->resources[index]))
 		check_report_add(check, FINDING_WARNING, object,
 				 "not monitored, so a failure goes unnoticed. Set monitor_interval "
@@ -89,7 +87,6 @@ static void query(int fd, void *data)
 {
 	static const char no_answer[] = "?"; /* not the name of a unit */
 	struct driver_context context = {.service = data, .tell_line = take_report, .fd = fd};
-	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
 
 	take_report(&context, no_answer);
 #if ZCSMGR_SYSTEMD
@@ -107,7 +104,7 @@ static void query(int fd, void *data)
 			"%.128s is not active, so this node is not eligible for the service. "
 			"Correct the name, or run `systemctl enable --now '%.128s'`",
 			context.text, context.text);
-	process_send(fd, &outcome);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 void check_needs(struct check *check, struct service_config *service)
@@ -127,7 +124,6 @@ void check_needs(struct check *check, struct service_config *service)
 static void count_files(int fd, void *data)
 {
 	struct process_record finding = {.kind = PROCESS_FINDING, .value = FINDING_OK};
-	struct process_record outcome = {.kind = PROCESS_OUTCOME, .value = OUTCOME_OK};
 	const size_t size = sizeof(finding.text);
 	const char *pattern = data;
 	struct host_same_files found;
@@ -150,7 +146,7 @@ static void count_files(int fd, void *data)
 			    ". Correct the path; for the files of a directory, add \"/*\"");
 	}
 	process_send(fd, &finding);
-	process_send(fd, &outcome);
+	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
 static void check_same_files(struct check *check, struct service_config *service)

@@ -17,6 +17,12 @@ void check_verification(struct check *check);
    out of sync with the near peer. events: initialised for the resource, and still empty. */
 bool check_verification_in_sync(struct drbd_events *events, const char *dump);
 
+/* Returns a new object: the "runs" of this host's report (findings.h). */
+json_t *check_snapshot_runs_here(const struct config *config, const char *directory);
+/* Stores the latest records of all hosts in the directory. Returns a new array with a finding for
+   each backup or rehearsal that has failed or is overdue. */
+json_t *check_snapshot_runs_compare(json_t *hosts, const char *directory);
+
 /* Sets check->corosync, which later checks need, and check->node if it is empty. */
 void check_corosync_query(struct check *check);
 void check_corosync(struct check *check);
@@ -36,13 +42,24 @@ void check_watchdog(struct check *check);
 void check_fencing(struct check *check);
 enum check_agent {
 	AGENT_FAILS,
-	AGENT_UNUSED, /* the daemon never calls it */
+	AGENT_UNUSED,	   /* the daemon never calls it */
+	AGENT_LACKS_GUEST, /* one of several hosts reports off; the others decide what that means */
 	AGENT_ANSWERS,
 };
 enum check_agent check_agent(struct check *check, const struct fencing_config *fencing);
+/* Checks all agents of the node. Returns those that answer, as a set of topology.h. */
+uint64_t check_node_agents(struct check *check, const char *node);
+/* What the agents of a virtual machine assume about its host. */
+void check_topology(struct check *check, const char *node);
+/* Whether this is the first entry of `fencing` for its node. */
+static inline bool check_is_first_agent(const struct config *config, unsigned index)
+{
+	return config_find_fencing(config, config->fencing[index].node) == &config->fencing[index];
+}
 /* What happens when contact with a node is lost. */
 void check_mode(struct check *check, bool all_agents_answer);
-/* What happens when a node loses all power, and whether continue_alone_after has an effect. */
+/* What happens when a node loses all power, whether continue_alone_after has an effect, and
+   whether the RTC is missing. */
 void check_power_loss(struct check *check);
 /* The longest stall that causes no restart, and whether the timers leave room for stall_grace. */
 void check_stalls(struct check *check);
@@ -89,6 +106,10 @@ void check_lease(const struct config *config, const struct cluster_info *info, c
 /* In third-vote mode, the time from the loss of a node to failover. A quorum device that votes late
    adds up to qdevice_sync_ms. */
 uint64_t check_lease_failover_ms(const struct config *config, const struct cluster_info *info);
+/* How long writes wait for a standby that cannot be fenced. has_rtc: whether the standby has one.
+ */
+uint64_t check_lease_standby_loss_ms(const struct config *config, const struct cluster_info *info,
+				     bool has_rtc);
 /* How long a node may need to renew its lease after it was cut off. */
 uint64_t check_lease_renewal_ms(const struct config *config, const struct cluster_info *info);
 /* By how much the lease is longer than that. */

@@ -48,13 +48,8 @@ void check_watchdog(struct check *check)
 				 "Load the watchdog driver with nowayout=0",
 				 device);
 	else if (watchdog_device_is_softdog(device))
-		/* No warning: it is the fallback of setup, and many machines have no other. */
-		check_report_add(
-			check, FINDING_OK, "watchdog",
-			"%s is available. It is softdog, which pauses with a virtual machine; "
-			"after a long pause, a stale replica may be served. Prefer a hardware "
-			"watchdog, such as iTCO_wdt, and do not suspend a virtual node",
-			device);
+		check_report_add(check, FINDING_OK, "watchdog", "%s is available (softdog)",
+				 device);
 	else
 		check_report_add(check, FINDING_OK, "watchdog", "%s is available", device);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * zcsmgr-check text|json|host CONFIG SOCKET [NODE]
+ * zcsmgr-check --compare <REPORTS
  * zcsmgr-check --zimbra DIRECTORY
  * zcsmgr-check --query SUBJECT ARGUMENT...
  *
- * The helper program behind `zcsmgrd --check` and `zcsmgrd --tell-host`. After a package upgrade
+ * The helper program behind `zcsmgr check` and the comparison of the nodes. After a package upgrade
  * the older daemon runs the newer helper until it is restarted, so these arguments must not change.
  */
 #include <fcntl.h>
@@ -25,8 +26,19 @@ static int print_host(const char *config_path, const char *node)
 	return check_tell_host(config_path, node, stdout);
 }
 
+static int print_comparison(void)
+{
+	json_auto_t *reports = json_loadf(stdin, 0, NULL);
+	json_auto_t *findings = check_reports(reports);
+
+	return reports && json_dumpf(findings, stdout, JSON_COMPACT | JSON_ENSURE_ASCII) == 0 ? 0
+											      : 1;
+}
+
 int main(int argc, char **argv)
 {
+	if (argc == 2 && strcmp(argv[1], "--compare") == 0)
+		return print_comparison();
 	if (argc == 3 && strcmp(argv[1], "--zimbra") == 0)
 		return check_plain_zimbra(argv[2], stdout);
 	if (argc >= 2 && strcmp(argv[1], "--query") == 0)

@@ -14,6 +14,7 @@
 #include "harmless.h"
 #include "query_drbd.h"
 #include "round_trip.h"
+#include "topology.h"
 
 static json_t *describe_agent(const char *agent, char **names)
 {
@@ -39,6 +40,43 @@ static struct config *read_config(struct config_error *error)
 	return NULL;
 }
 
+static void add_texts(json_t *texts, const json_t *findings, const char *level)
+{
+	json_t *finding;
+	size_t index;
+
+	json_array_foreach(findings, index, finding)
+		if (field_is(finding, "finding", level))
+			json_array_append(texts, json_object_get(finding, "text"));
+}
+
+/* By node, what needs no agent to find out. */
+static json_t *describe_guests(struct config *config)
+{
+	json_t *guests = json_object();
+
+	for (unsigned i = 0; config && i < config->fencing_count; i++) {
+		const char *node = config->fencing[i].node;
+		const struct topology topology = topology_of(config, node);
+		struct check check = {.config = config, .out = stdout, .json = true};
+		json_t *risks;
+
+		if (topology.hypervisors == 0 || !check_is_first_agent(config, i))
+			continue;
+		check.findings = json_array();
+		check_topology(&check, node);
+		risks = json_array();
+		add_texts(risks, check.findings, "error");
+		add_texts(risks, check.findings, "warning");
+		json_decref(check.findings);
+		json_object_set_new(
+			guests, node,
+			json_pack("{s:o, s:b}", "risks", risks, "needs_host",
+				  topology_depends_on(&topology, topology.hypervisors)));
+	}
+	return guests;
+}
+
 static json_t *check_config(const char *node)
 {
 	struct config_error error;
@@ -50,20 +88,17 @@ static json_t *check_config(const char *node)
 		.findings = json_array(),
 	};
 	bool has_secrets = check.config && config_guard_has_secrets(check.config);
-	json_t *errors = json_array(), *finding;
-	size_t index;
+	json_t *errors = json_array(), *guests = describe_guests(check.config);
 
 	if (!check.config)
 		check_report_add(&check, FINDING_ERROR, "zcsmgr.conf", "%s", error.text);
-	for (unsigned i = 0; check.config && node && i < check.config->fencing_count; i++)
-		if (strcmp(check.config->fencing[i].node, node) == 0)
-			check_agent(&check, &check.config->fencing[i]);
-	json_array_foreach(check.findings, index, finding)
-		if (field_is(finding, "finding", "error"))
-			json_array_append(errors, json_object_get(finding, "text"));
+	if (check.config && node)
+		check_node_agents(&check, node);
+	add_texts(errors, check.findings, "error");
 	json_decref(check.findings);
 	free(check.config);
-	return json_pack("{s:o, s:b}", "errors", errors, "has_secrets", has_secrets);
+	return json_pack("{s:o, s:b, s:o}", "errors", errors, "has_secrets", has_secrets, "guests",
+			 guests);
 }
 
 static json_t *describe_round_trip(double ms)

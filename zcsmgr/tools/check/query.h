@@ -10,7 +10,9 @@
  *      "options": {OPTION: {"withheld": as agent_input_withheld(), "secret": BOOLEAN}...}}
  *
  * config [NODE], with a zcsmgr.conf on standard input
- *     {"errors": [TEXT...], "has_secrets": BOOLEAN}
+ *     {"errors": [TEXT...], "has_secrets": BOOLEAN, "guests": for each node that a hypervisor
+ * fences,
+ *      {"risks": [TEXT...] of check_topology(), "needs_host": whether a dead host defeats fencing}}
  *     With NODE, which must be running, its fence agents are tested from this host.
  *
  * drbd RESOURCE VOLUME CONFIG

@@ -58,7 +58,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("service", metavar="SERVICE")
     parser.add_argument("--to", type=parse_size, required=True)
     parser.add_argument("--directory")
-    parser.add_argument("--login", type=ssh.parse_user, default=ssh.ROOT)
+    parser.add_argument("--login", type=ssh.parse_user)
 
 
 def _find_filesystem(here: Host, service: cluster.Json, directory: str) -> Tuple[cluster.Json, drbd.Volume]:

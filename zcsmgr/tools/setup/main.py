@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""main.py ZCSMGR VERB ARGUMENT...: the program behind `zcsmgr setup`, `replace-node`, `grow` and `verify`.
+"""main.py ZCSMGR VERB ARGUMENT...: the program behind `zcsmgr setup` and the other verbs in VERBS.
 
 With the verb import it converts a CIB, and with crash-test it is the helper that sends and counts mails.
-These two have their own arguments and output, and need no root.
+These two have their own arguments and output, and need no root. `rehearse` runs it once more in its
+container, with the verb in-container.
 ZCSMGR is the path of the calling command. README.md has a map of the files."""
 import argparse
 import importlib
@@ -18,7 +19,9 @@ from base.outcome import Failure, Interrupted, NotPermitted, UsageError
 
 # Each module has add_arguments(parser), and run(options, console, host), which returns the closing message.
 VERBS = {"setup": "pair.command", "replace-node": "replace.command", "grow": "grow",
-         "verify": "verify.command"}
+         "verify": "verify.command", "backup": "snapshot.backup", "rehearse": "snapshot.rehearsal",
+         "zimbra-update": "update.command"}
+TAKE_A_COMMAND = ("backup", "rehearse")  # after --
 TIMEOUT_LIMIT_S = 7 * 86400
 
 
@@ -55,6 +58,10 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
         return int(importlib.import_module("importer.command").main(zcsmgr, *arguments))
     if verb == "crash-test":
         return int(importlib.import_module("mailtest.command").main(arguments))
+    if verb == "in-container":
+        return int(importlib.import_module("snapshot.inside").main(zcsmgr))
+    end = arguments.index("--") if verb in TAKE_A_COMMAND and "--" in arguments else len(arguments)
+    arguments, command = arguments[:end], arguments[end + 1:]
     console = Console(as_json="--json" in arguments)
     answer: Dict[str, Any] = {"result": "done", "code": "DONE"}
     exit_code = 0
@@ -64,6 +71,7 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
     try:
         module = importlib.import_module(VERBS[verb])
         options = parse(verb, module, arguments)
+        options.command = command
         console.set_color(options.color)
         if os.geteuid() != 0:
             raise NotPermitted(f"run `zcsmgr {verb}` as root")

@@ -15,7 +15,11 @@ action_fn action_boot, action_crash, action_die, action_outage, action_reboot, a
 	action_stop_daemon, action_start_daemon, action_freeze_daemon, action_lose, action_wild,
 	action_throttle, action_ghost, action_fence_fails, action_fence_blind, action_fence_slow,
 	action_agent_slow, action_board, action_reset_fails, action_no_rtc, action_soft_watchdog,
-	action_store_fails, action_change_store, action_config;
+	action_store_fails, action_change_store, action_config, action_guest, action_suspend,
+	action_fence_locked;
+
+/* snapshot.c */
+action_fn action_snapshot, action_rollback;
 
 /* action_link.c */
 action_fn action_cut, action_heal, action_cut_disks, action_unplug, action_cut_uplink,
@@ -24,6 +28,6 @@ action_fn action_cut, action_heal, action_cut_disks, action_unplug, action_cut_u
 /* action_resource.c */
 action_fn action_fail_disk, action_replace_disk, action_fail, action_break_resource,
 	action_make_sick, action_unstick, action_foreign, action_by_hand, action_install,
-	action_leftover, action_discard, action_needed;
+	action_leftover, action_discard, action_needed, action_hang_drbd;
 
 #endif

@@ -83,6 +83,17 @@ bool action_freeze(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_suspend(struct sim *sim, const struct sim_action *action)
+{
+	struct machine *machine = machine_of(sim, action);
+
+	if (!machine->guest || !machine->power || machine_is_stalled(machine))
+		return false;
+	machine->suspended = true;
+	machine_freeze(sim, action->node, true);
+	return true;
+}
+
 bool action_thaw(struct sim *sim, const struct sim_action *action)
 {
 	if (!machine_is_stalled(machine_of(sim, action)))
@@ -259,6 +270,12 @@ bool action_fence_blind(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_fence_locked(struct sim *sim, const struct sim_action *action)
+{
+	machine_of(sim, action)->fence_locked = action->flag;
+	return true;
+}
+
 bool action_agent_slow(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->session_ms = action->number;
@@ -291,6 +308,14 @@ bool action_soft_watchdog(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_guest(struct sim *sim, const struct sim_action *action)
+{
+	if (!action_soft_watchdog(sim, action))
+		return false;
+	machine_of(sim, action)->guest = true;
+	return true;
+}
+
 bool action_reset_fails(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->reset_fails = action->flag;
@@ -310,7 +335,7 @@ bool action_change_store(struct sim *sim, const struct sim_action *action)
 
 	if (machine->core || machine->power)
 		return false;
-	memset(machine->forgot, true, sizeof(machine->forgot));
+	verify_state_lost(sim, action->node);
 	if (action->verb == SIM_STORE_STALE) {
 		machine->durable = machine->old_durable;
 	} else if (action->verb == SIM_STORE_WILD) {

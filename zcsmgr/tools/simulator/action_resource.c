@@ -21,6 +21,19 @@ bool action_fail_disk(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+/* Only a standby's: a Primary's hang would stop the writes, which its monitors then report. */
+bool action_hang_drbd(struct sim *sim, const struct sim_action *action)
+{
+	if (!sim->machines[action->node].booted)
+		return false;
+	for (int i = 0; i < (int)sim->config->service_count; i++)
+		if (runs_any(sim, action->node, i) || starts_any(sim, action->node, i))
+			return false;
+	sim->machines[action->node].drbd_hung = true;
+	link_changed(sim);
+	return true;
+}
+
 bool action_replace_disk(struct sim *sim, const struct sim_action *action)
 {
 	int index = volume_side(sim, action->node, action->service);
@@ -114,7 +127,7 @@ bool action_by_hand(struct sim *sim, const struct sim_action *action)
 				return false;
 	if (side->disk != STORAGE_UPTODATE || side->link != STORAGE_CONNECTED)
 		return false;
-	sim->meddled = true;
+	sim->machines[action->node].by_hand[action->service] = true;
 	resource_by_hand(sim, action->node, action->service);
 	return true;
 }

@@ -44,7 +44,9 @@ static uint64_t time_of(struct sim *sim, const struct child *child)
 		return operation->timeout_ms;
 	if (child->end == SIM_END_SLOW)
 		return operation->timeout_ms * 9 / 10;
-	if (operation->operation == OPERATION_PROBE)
+	/* These make one short call that waits for no disk. */
+	if (operation->operation == OPERATION_PROBE || operation->operation == OPERATION_HOLD ||
+	    operation->operation == OPERATION_CONNECT)
 		time_ms = random_between(sim, PROBE_MS / 2, PROBE_MS * 2);
 	if (operation->operation == OPERATION_DETECT)
 		time_ms = DETECT_TIME_MS;
@@ -71,7 +73,11 @@ void child_run(struct sim *sim, int node, const struct core_operation *operation
 		child->started_ms = sim->now_ms;
 		child->life = machine->life;
 		child->end = take_order(sim, node, operation);
-		machine->began = machine->began || operation->operation == OPERATION_START;
+		if (machine->drbd_hung &&
+		    resource_is_replicated(sim, operation->service, operation->resource))
+			child->end = SIM_END_STICKS;
+		if (operation->operation == OPERATION_START)
+			machine->began[operation->service] = true;
 		wait_more(sim, node, child, time_of(sim, child));
 		if (operation->operation == OPERATION_START && operation->resource == 0)
 			verify_start(sim, node, operation->service);
@@ -253,6 +259,16 @@ static void end_well(struct sim *sim, int node, struct child *child)
 	case OPERATION_DISCARD:
 	case OPERATION_RECONNECT:
 		connect_copies(sim, node, child);
+		break;
+	case OPERATION_HOLD:
+	case OPERATION_CONNECT:
+		finish(sim, node, child,
+		       volume_hold(sim, node, service,
+				   child->operation.operation == OPERATION_HOLD));
+		break;
+	case OPERATION_INVALIDATE:
+		finish(sim, node, child,
+		       volume_invalidate(sim, node, service, child->operation.generation));
 		break;
 	case OPERATION_EXAMINE:
 		break;

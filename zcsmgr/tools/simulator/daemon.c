@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The daemon of a node: passes events to the real core, and carries out its decisions. */
+/* The daemon of a node: starts and ends, and passes events to the real core. */
 #include "internal.h"
 #include "message.h"
 
@@ -7,14 +7,9 @@
 #include <string.h>
 
 enum {
-	REBOOT_MS = 3000, /* to stop what runs after the daemon has ended */
-	STORE_MS = 5,
-	STAGE_MS = 20,
 	NEEDS_MS = 50,
 	STOPPED_BY_OPERATOR = 1, /* the value of the intent `stopped` */
 };
-
-static void obey_update(struct sim *sim, int node);
 
 bool daemon_runs(const struct sim *sim, int node)
 {
@@ -39,7 +34,7 @@ static void step(struct sim *sim, int node, struct core_event *event)
 		core_step(machine->core, event, &sim->update);
 		sim->numbers.steps++;
 		machine->deadline_ms = sim->update.deadline_ms;
-		obey_update(sim, node);
+		daemon_apply_update(sim, node);
 		event = &tick;
 	} while (machine->core && machine->life == life && sim->update.again);
 }
@@ -53,11 +48,15 @@ void daemon_core_step(struct sim *sim, int node, struct core_event *event)
 
 	if (machine->unnoticed_ms > CORE_JUMP_MS) {
 		jump.clock_jump.lost_ms = machine->unnoticed_ms;
-		machine->unnoticed_ms = machine->renewed_ms = 0;
+		machine->doubted_ms += machine->unnoticed_ms;
+		machine->unnoticed_ms = 0;
 		step(sim, node, &jump);
 	}
 	if (machine->core && machine->life == life)
 		step(sim, node, event);
+	if (machine->doubted_ms != 0 && machine->core && machine->life == life &&
+	    !core_doubts_jump(machine->core))
+		machine->doubted_ms = 0;
 }
 
 void daemon_tick(struct sim *sim, int node)
@@ -268,135 +267,6 @@ void daemon_thaw(struct sim *sim, int node)
 		volume_notify(sim, node);
 }
 
-/* ---- obeying --------------------------------------------------------------------------------- */
-
-static uint64_t request_bit(uint64_t request)
-{
-	return 1ull << request % 64;
-}
-
-static void keep_answer(struct sim *sim, int node, const struct core_reply *reply)
-{
-	for (unsigned i = 0; i < sim->cluster.node_count; i++)
-		sim->machines[node].fence_requests[i] &= ~request_bit(reply->request);
-	if (reply->request != sim->request)
-		return;
-	sim->answered = true;
-	if (sim->coverage)
-		sim->coverage->answers[reply->reason.code]++;
-	sim->answer = *reply;
-	if (reply->result == CORE_DONE)
-		verify_done(sim, &sim->asked);
-	story(sim, CORE_NONE, "command result: %s",
-	      reply->result == CORE_DONE      ? "done"
-	      : reply->result == CORE_REFUSED ? "refused"
-					      : "failed");
-}
-
-static void store(struct sim *sim, int node, uint64_t sequence)
-{
-	struct machine *machine = &sim->machines[node];
-	struct event *event = queue_add(sim, STORE_MS, EVENT_STORED, node);
-
-	event->durable = malloc(sizeof(*event->durable));
-	if (!event->durable)
-		abort();
-	*event->durable = *core_durable(machine->core);
-	event->number = sequence;
-	event->service = (int)(machine->life & 0x7fffffff);
-}
-
-static bool holds_any(const struct core_durable *durable)
-{
-	for (unsigned i = 0; i < durable->service_count; i++)
-		if (durable->services[i].held_epoch != 0)
-			return true;
-	return false;
-}
-
-static void ended_by_itself(struct sim *sim, int node)
-{
-	struct machine *machine = &sim->machines[node];
-
-	if (!machine->wanted && !holds_any(core_durable(machine->core)))
-		machine->config_kept = false;
-	group_leave(sim, node, CORE_LEAVE);
-	daemon_end(sim, node);
-	if (machine->rebooting)
-		queue_add(sim, REBOOT_MS, EVENT_REBOOT, node)->number = machine->boots;
-	else if (machine->restarts)
-		queue_add(sim, RESTART_MS, EVENT_DAEMON, node)->number = machine->boots;
-}
-
-/* Remembers unfinished fencing, as the real daemon does through its event log. */
-static void remember_fencing(struct machine *machine, const struct reason *record)
-{
-	uint32_t bit = record->node == 0 ? 0 : 1u << (record->node - 1);
-
-	if (core_leaves_off(record->code, machine->left_off & bit))
-		machine->left_off |= bit;
-	else
-		machine->left_off &= ~bit;
-}
-
-static void obey_update(struct sim *sim, int node)
-{
-	struct machine *machine = &sim->machines[node];
-	const struct core_update *update = &sim->update;
-	uint64_t life = machine->life;
-
-	verify_explained(sim, node, update);
-	for (unsigned i = 0; i < update->record_count; i++) {
-		machine->saw[update->records[i].code]++;
-		if (sim->coverage)
-			sim->coverage->reasons[update->records[i].code]++;
-		story_reason(sim, node, &update->records[i]);
-		trigger_logged(sim, node, update->records[i].code);
-		remember_fencing(machine, &update->records[i]);
-		if (update->records[i].code == REASON_NODE_JOINED)
-			machine->has_met = true;
-		if (update->records[i].code == REASON_ACQUIRED) {
-			verify_claimed(sim, node, &update->records[i]);
-			if (update->records[i].node == (uint32_t)node + 1)
-				verify_acquired(sim, update->records[i].service);
-		}
-		if (update->records[i].code == REASON_INTERNAL)
-			broken(sim, "core", "%s: internal error: unexpected event",
-			       name_of(sim, node));
-	}
-	for (unsigned i = 0; sim->coverage && i < update->cell_count; i++)
-		sim->coverage->cells[update->cells[i].phase][update->cells[i].event]++;
-	for (unsigned i = 0; i < update->reply_count; i++)
-		keep_answer(sim, node, &update->replies[i]);
-	if (update->reset && !machine->reset_fails) {
-		verify_reset(sim, node);
-		machine_reset(sim, node, "self-fences");
-		return;
-	}
-	for (unsigned i = 0; i < update->message_count; i++)
-		group_send(sim, node, update->messages[i].bytes, update->messages[i].size);
-	if (update->switched)
-		machine->config = machine->staged;
-	for (unsigned i = 0; i < update->cancel_count; i++) {
-		child_cancel(sim, node, update->cancels[i]);
-		fence_cancel(sim, node, update->cancels[i]);
-	}
-	for (unsigned i = 0; i < update->operation_count; i++)
-		child_run(sim, node, &update->operations[i]);
-	for (unsigned i = 0; i < update->fence_count; i++)
-		fence_call(sim, node, &update->fences[i]);
-	for (unsigned i = 0; i < update->answer_count; i++)
-		volume_answer(sim, node, update->answers[i].id, update->answers[i].answer);
-	if (update->store != 0)
-		store(sim, node, update->store);
-	if (update->stage)
-		queue_add(sim, STAGE_MS, EVENT_STAGED, node)->number = life;
-	machine_set_watchdog(sim, node, update->watchdog.order, update->watchdog.until_ms,
-			     update->watchdog.guard);
-	if (update->left && machine->core && machine->life == life)
-		ended_by_itself(sim, node);
-}
-
 /* ---- its ends -------------------------------------------------------------------------------- */
 
 void daemon_stored(struct sim *sim, int node, const struct event *event)
@@ -428,10 +298,7 @@ void daemon_staged(struct sim *sim, int node, const struct event *event)
 static void fill_settings(const struct sim *sim, int node, struct core_settings *settings)
 {
 	const struct sim_cluster *cluster = &sim->cluster;
-	bool device = cluster->quorum == SIM_QDEVICE;
-	struct corosync_times times = {cluster->token_ms, cluster->consensus_ms,
-				       device ? cluster->device_timeout_ms : 0,
-				       device ? cluster->sync_timeout_ms : 0};
+	struct corosync_times times = sim_corosync_times(cluster);
 
 	*settings = core_settings_of((uint32_t)node + 1, cluster->quorum == SIM_TWO_NODE, times);
 	settings->node_count = cluster->node_count;
@@ -439,6 +306,7 @@ static void fill_settings(const struct sim *sim, int node, struct core_settings 
 		settings->nodes[i].nodeid = i + 1;
 		memcpy(settings->nodes[i].name, cluster->names[i], sizeof(settings->nodes[i].name));
 	}
+	settings->has_rtc = !sim->machines[node].no_rtc;
 	settings->protocol = sim->machines[node].protocol;
 }
 
@@ -486,12 +354,19 @@ void daemon_notify_needs(struct sim *sim, int node)
 	}
 }
 
-/* The state file of an older version has no place for them. */
-static void forget_pledges(struct core_durable *durable, unsigned protocol)
+/* The state file of an older version has no place for pledges or stamps. */
+static void forget_newer_fields(struct core_durable *durable, unsigned protocol)
 {
-	for (unsigned i = 0; i < CONFIG_SERVICES && protocol != 0 && protocol < PLEDGE_PROTOCOL;
-	     i++)
-		durable->services[i].bound = durable->services[i].noted = false;
+	for (unsigned i = 0; i < CONFIG_SERVICES && protocol != 0; i++) {
+		struct core_durable_service *service = &durable->services[i];
+
+		if (protocol < PLEDGE_PROTOCOL)
+			service->bound = service->noted = false;
+		if (protocol < STAMP_PROTOCOL) {
+			service->stamp = service->peer_stamp = 0;
+			service->rollback = ROLLBACK_NONE;
+		}
+	}
 }
 
 /* As in daemon/reload/in_force.c, a restart does not change the stack of a service that may be
@@ -528,10 +403,11 @@ void daemon_start(struct sim *sim, int node)
 	memory = calloc(1, core_size());
 	if (!memory)
 		abort();
-	forget_pledges(&machine->durable, settings.protocol);
+	forget_newer_fields(&machine->durable, settings.protocol);
 	machine->core = core_init(memory, machine->config, &settings, &machine->durable);
 	fence_sweep(sim, node);
-	machine->unnoticed_ms = machine->renewed_ms = 0;
+	machine->unnoticed_ms += machine->doubted_ms;
+	machine->doubted_ms = 0;
 	for (uint32_t i = 0; i < sim->cluster.node_count; i++)
 		if (machine->left_off >> i & 1)
 			core_left_off(machine->core, i + 1);
@@ -558,7 +434,8 @@ void daemon_end(struct sim *sim, int node)
 	if (!machine->core)
 		return;
 	verify_ended(sim, node);
-	free(machine->core);
+	if (!snapshot_keeps(sim, node, machine->core))
+		free(machine->core);
 	machine->core = NULL;
 	machine->connected = false;
 	machine->daemon_frozen = false;
@@ -571,20 +448,4 @@ void daemon_end(struct sim *sim, int node)
 		drop_notice(event->notice);
 		free(event);
 	}
-}
-
-void daemon_obey(struct sim *sim, const struct core_command *command, int node)
-{
-	struct notice notice = {.event = {.type = CORE_COMMAND, .command = *command}};
-
-	sim->answered = false;
-	notice.event.command.request = ++sim->request;
-	sim->asked = *command;
-	sim->ordered_ms = sim->now_ms;
-	if (command->nodeid != 0)
-		sim->ordered_boots = sim->machines[command->nodeid - 1].boots;
-	if (command->verb == CORE_VERB_FENCE || command->verb == CORE_VERB_CRASH_TEST)
-		sim->machines[node].fence_requests[command->nodeid - 1] |=
-			request_bit(sim->request);
-	daemon_notify(sim, node, &notice);
 }

@@ -4,6 +4,9 @@
  * even if the agent has died by then. An agent that cannot reach its BMC retries for some time, so
  * its request may arrive late. A BMC without power is silent for 20 to 60 s; if there is a second
  * level, its PDU answers meanwhile.
+ *
+ * A hypervisor reports a suspended guest as off, and a power-off leaves its saved memory alone. A
+ * power-on would resume that guest, so zcsmgr powers on only a guest that it has powered off.
  */
 #include "failover_times.h"
 #include "internal.h"
@@ -48,11 +51,22 @@ bool fence_is_reachable(const struct sim *sim, int node)
 	       (!sim->machines[node].bmc_dead || uses_pdu(sim, node));
 }
 
-static bool says_off(const struct sim *sim, int node)
+bool fence_is_prompt(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return uses_pdu(sim, node) ? machine->outlet_off : !machine->power || machine->fence_blind;
+	return fence_is_reachable(sim, node) && !machine->fence_blind && !machine->fence_locked &&
+	       machine->fence_slow_ms == 0 && machine->session_ms == 0 &&
+	       machine->bmc_delay_ms <= ACTS_MAX_MS;
+}
+
+bool fence_says_off(const struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	if (uses_pdu(sim, node))
+		return machine->outlet_off;
+	return !machine->power || machine->suspended || machine->fence_blind;
 }
 
 static uint64_t give_up_ms(const struct sim *sim, const struct agent *agent)
@@ -69,7 +83,7 @@ static uint64_t give_up_ms(const struct sim *sim, const struct agent *agent)
 static uint64_t reach_ms(struct sim *sim, int target, enum core_fence_action action)
 {
 	const struct machine *machine = &sim->machines[target];
-	uint64_t sessions = action == FENCE_ASK && !says_off(sim, target) ? 1 : 2;
+	uint64_t sessions = action == FENCE_ASK && !fence_says_off(sim, target) ? 1 : 2;
 
 	if (machine->fence_slow_ms != 0)
 		return machine->fence_slow_ms;
@@ -128,10 +142,10 @@ static void end(struct sim *sim, struct agent *agent, bool ok)
 	notice.event.fence.nodeid = (uint32_t)agent->target + 1;
 	notice.event.fence.id = agent->id;
 	notice.event.fence.ok = ok;
-	notice.event.fence.off = ok && says_off(sim, agent->target);
+	notice.event.fence.off = ok && fence_says_off(sim, agent->target);
 	notice.event.fence.probe = lan_probe(sim, agent->by, agent->target);
-	if (notice.event.fence.off)
-		verify_proved_off(sim, agent->by);
+	if (notice.event.fence.off && sim->machines[agent->target].suspended)
+		sim->machines[agent->target].was_reported_off = true;
 	daemon_notify(sim, agent->by, &notice);
 }
 
@@ -162,8 +176,18 @@ static void order(struct sim *sim, struct agent *agent)
 		at_ms = machine->bmc_done_ms;
 	machine->bmc_done_ms = at_ms;
 	machine->cause = agent->cause;
+	if (agent->action == FENCE_OFF) {
+		machine->shot_by = agent->by;
+		machine->shot_life = agent->life;
+	}
 	queue_add(sim, at_ms - sim->now_ms, EVENT_BMC, agent->target)->number =
 		agent->action == FENCE_ON;
+}
+
+static bool skips_power_on(const struct agent *agent, const struct machine *target)
+{
+	return agent->action == FENCE_ON && !agent->taken && target->guest &&
+	       target->shot == SHOT_NOT;
 }
 
 void fence_go_on(struct sim *sim, unsigned index)
@@ -181,6 +205,10 @@ void fence_go_on(struct sim *sim, unsigned index)
 		agent->used = false;
 		return;
 	}
+	if (skips_power_on(agent, target)) {
+		end(sim, agent, true);
+		return;
+	}
 	if (agent->cancelled || target->fence_blind ||
 	    (agent->until_ms != 0 && clock_of(sim, agent->by) >= agent->until_ms)) {
 		end(sim, agent, false);
@@ -188,7 +216,8 @@ void fence_go_on(struct sim *sim, unsigned index)
 	}
 	if (fence_is_reachable(sim, agent->target)) {
 		if (agent->action == FENCE_ASK ||
-		    (agent->taken && says_off(sim, agent->target) != (agent->action == FENCE_ON))) {
+		    (agent->taken &&
+		     fence_says_off(sim, agent->target) != (agent->action == FENCE_ON))) {
 			end(sim, agent, true);
 			return;
 		}
@@ -202,6 +231,20 @@ void fence_go_on(struct sim *sim, unsigned index)
 			index;
 }
 
+/* An agent waits for the node's power-off, and the daemon that has started that agent works. */
+static bool is_watched(const struct sim *sim, int node)
+{
+	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++) {
+		const struct agent *agent = &sim->agents[i];
+
+		if (agent->used && agent->target == node && agent->taken && !agent->cancelled &&
+		    agent->life == sim->machines[agent->by].life &&
+		    !machine_is_stalled(&sim->machines[agent->by]))
+			return true;
+	}
+	return false;
+}
+
 void fence_bmc_acts(struct sim *sim, int node, bool on)
 {
 	struct machine *machine = &sim->machines[node];
@@ -211,9 +254,13 @@ void fence_bmc_acts(struct sim *sim, int node, bool on)
 		machine_boot(sim, node);
 		return;
 	}
-	if (!machine->power)
+	if (!machine->power || machine->suspended || machine->fence_locked)
 		return;
 	machine_crash(sim, node, "is powered off by its BMC");
+	sim->numbers.power_offs++;
 	machine->shot = machine->cause;
+	machine->shot_unwatched = !is_watched(sim, node);
+	machine->left_to_operator = false;
+	machine->power_on_due_since_ms = sim->now_ms;
 	verify_shot(sim);
 }

@@ -7,7 +7,8 @@
  *   resource
  *   corosync, corosync_group, votes                 the cluster between the nodes (corosync.h)
  *   volume*                                         replicated disks (volume.h)
- *   action*, operator, trigger, wild, mend          faults, and the end of them; commands
+ *   action*, snapshot, operator, trigger, wild,     faults, and the end of them; commands
+ *   mend
  *   writer, verify*, story                          users, promises, and a report for people
  *   scenario*                                       scenario files
  */
@@ -80,7 +81,8 @@ struct sim {
 	struct event *unused;
 
 	struct machine machines[SIM_NODES];
-	bool ring_cut[SIM_NODES][SIM_NODES]; /* [from][to] */
+	struct snapshot *snapshots[SIM_NODES]; /* the last one of each node; NULL: none */
+	bool ring_cut[SIM_NODES][SIM_NODES];   /* [from][to] */
 	bool repl_cut[SIM_NODES][SIM_NODES];
 	bool qdevice_cut[SIM_NODES];
 	bool lan_split;
@@ -97,7 +99,8 @@ struct sim {
 	struct trigger triggers[SIM_TRIGGERS];
 	struct agent agents[SIM_NODES * 2];
 
-	bool lied; /* the operator has confirmed that a node is down although it was on */
+	bool lied;	    /* the operator has confirmed that a node is down although it was on */
+	bool loss_accepted; /* the operator has given up a replica */
 	int last_holder[CONFIG_SERVICES];
 	uint32_t run_by[CONFIG_SERVICES];	     /* nodes, as bits, */
 	uint64_t run_ms[CONFIG_SERVICES][SIM_NODES]; /* and until when, if no more */
@@ -125,7 +128,6 @@ struct sim {
 	struct core_command asked; /* the last command, */
 	uint64_t ordered_ms;	   /* given then, */
 	uint64_t ordered_boots;	   /* when its node had booted so often */
-	bool meddled;		   /* somebody has started a service by hand */
 	struct core_update update;
 	struct core_status status; /* the result of sim_status() */
 };
@@ -137,6 +139,8 @@ void story(struct sim *sim, int node, const char *format, ...)
 void story_reason(struct sim *sim, int node, const struct reason *reason);
 void broken(struct sim *sim, const char *promise, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Counts an exception to a promise. Always returns true. */
+bool excuse(struct sim *sim, enum sim_excuse which);
 const char *name_of(const struct sim *sim, int node);
 /* As it is written in a scenario file. */
 void sim_action_text(const struct sim *sim, const struct sim_action *action, char *text,
@@ -147,6 +151,13 @@ void sim_action_text(const struct sim *sim, const struct sim_action *action, cha
 void trigger_logged(struct sim *sim, int node, enum reason_code code);
 void trigger_act(struct sim *sim, unsigned index);
 void trigger_forget(struct sim *sim);
+
+/* ---- snapshot.c ------------------------------------------------------------------------------ */
+
+void snapshot_take(struct sim *sim, int node);
+/* Whether the node's snapshot needs the memory of that core, and so frees it. */
+bool snapshot_keeps(const struct sim *sim, int node, const struct core *core);
+void snapshot_free(struct sim *sim, int node);
 
 /* ---- wild.c ---------------------------------------------------------------------------------- */
 
@@ -169,18 +180,25 @@ void writer_unfrozen(struct sim *sim, int service, int node);
 void writer_lost(struct sim *sim, int service, int node); /* the write that hangs there is lost */
 unsigned writer_lacks(const struct sim *sim, int service, const struct side *side);
 void writer_forgive(struct sim *sim, int service, int node);
+void writer_forgive_destroyed(struct sim *sim, int service); /* those that no replica has */
 void verify(struct sim *sim);
+/* A resource of the service is in use on the node, whatever its daemon thinks. */
+bool runs_any(const struct sim *sim, int node, int service);
 /* A start of the service is under way on the node. */
 bool starts_any(const struct sim *sim, int node, int service);
 void verify_start(struct sim *sim, int node, int service);    /* S4, when a start begins */
 void verify_promoted(struct sim *sim, int node, int service); /* S2 */
 void verify_serving(struct sim *sim, int node, int service);  /* S3 */
-void verify_done(struct sim *sim, const struct core_command *command);
+void verify_done(struct sim *sim, int node, const struct core_command *command);
 void verify_discarded(struct sim *sim, int service,
-		      int side);			  /* S2: only as the operator requested */
-void verify_reset(struct sim *sim, int node);		  /* S5: self-fencing */
-void verify_fence(struct sim *sim, int node, int target); /* S5: of another node */
-void verify_acquired(struct sim *sim, int service);	  /* L2 */
+		      int side); /* S2: only as the operator requested */
+/* S2, S3: after a resync to that side, which lacked so many acknowledged writes before. */
+void verify_resynced(struct sim *sim, int service, int side, unsigned lacked);
+void verify_invalidated(struct sim *sim, int service, int side); /* S3, before it is emptied */
+void verify_reset(struct sim *sim, int node);			 /* S5: self-fencing */
+void verify_fence(struct sim *sim, int node, int target);	 /* S5: of another node */
+void verify_released(struct sim *sim, int node, int service);
+void verify_acquired(struct sim *sim, int service);				    /* L2 */
 void verify_explained(struct sim *sim, int node, const struct core_update *update); /* S6 */
 
 /* ---- verify_race.c: two nodes that fence each other ------------------------------------------ */
@@ -188,12 +206,32 @@ void verify_explained(struct sim *sim, int node, const struct core_update *updat
 void verify_cut_off(struct sim *sim); /* after each event */
 void verify_shot(struct sim *sim);    /* L1: after a BMC has acted */
 
-/* ---- verify_back.c: who can know what became of a lost node ---------------------------------- */
+/* ---- verify_power.c: a fenced node is powered on again --------------------------------------- */
+
+bool verify_awaits_power_on(const struct sim *sim, int node);
+void verify_power_on(struct sim *sim, int node); /* after each event */
+
+/* ---- verify_guest.c: a paused guest that has been replaced ----------------------------------- */
+
+/* Other nodes take it for off, but it is suspended, or paused together with its watchdog. */
+bool verify_counts_as_off(const struct sim *sim, int node);
+void verify_replacing(struct sim *sim, int node, int service); /* that node starts the service */
+void verify_restored(struct sim *sim, int node);	       /* it has got its old memory back */
+void verify_replaced(struct sim *sim, int node);	       /* after each event */
+
+/* ---- verify_memory.c: who can know what became of a lost node -------------------------------- */
 
 bool has_leases(const struct sim *sim);
+void verify_booted(struct sim *sim, int node);
+void verify_paused(struct sim *sim, int node, uint64_t pause_ms); /* when it resumes */
+void verify_state_lost(struct sim *sim, int node);
 void verify_claimed(struct sim *sim, int node, const struct reason *acquired);
 void verify_heard(struct sim *sim, int node, int other);
-void verify_proved_off(struct sim *sim, int node); /* its agent has proved its peer off */
-void verify_ended(struct sim *sim, int node);
+void verify_ended(struct sim *sim, int node); /* its daemon */
+void verify_proofs(struct sim *sim);	      /* after each event */
+/* The node knows that its lost peer's replica expires by continue_alone_after. */
+bool verify_knows_expiry(const struct sim *sim, int node, int service);
+/* Why the node cannot know that its replica is complete; EXCUSE_NONE: it can. */
+enum sim_excuse verify_doubt(const struct sim *sim, int node, int service);
 
 #endif

@@ -38,9 +38,10 @@ void machine_boot(struct sim *sim, int node)
 	}
 	machine->power = true;
 	machine->shot = SHOT_NOT;
-	machine->has_met = false;
-	memset(machine->knows, 0, sizeof(machine->knows));
+	machine->met = 0;
+	verify_booted(sim, node);
 	machine->boots++;
+	machine->unnoticed_ms = machine->doubted_ms = 0;
 	/* As in the real daemon, some stored facts are valid only within one boot. */
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++) {
 		machine->durable.services[i].held_epoch = 0;
@@ -80,16 +81,30 @@ void machine_keep_given_up_off(struct sim *sim)
 	for (int i = 0; i < 2; i++) {
 		const struct machine *machine = &sim->machines[i];
 
-		if (machine->given_up && machine->corosync && !machine->has_met &&
+		if (machine->given_up && machine->corosync && machine->met == 0 &&
 		    !corosync_reaches(sim, i, 1 - i))
 			machine_crash(sim, i, "is powered off: it has not contacted its peer");
 	}
+}
+
+/* A daemon that restarts tells its peer first that it disarms the watchdog. */
+static void note_guard(struct sim *sim, int node)
+{
+	struct machine *machine = &sim->machines[node];
+	bool is_guarded =
+		machine->watchdog_ms != 0 && machine_is_guarded(sim, node) && !machine->restarts;
+
+	machine->lost_unguarded = false;
+	for (int i = 0; i < (int)sim->config->service_count; i++)
+		if (runs_any(sim, node, i) && !is_guarded)
+			machine->lost_unguarded = true;
 }
 
 static void lose_power(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
+	note_guard(sim, node);
 	daemon_end(sim, node);
 	if (machine->corosync)
 		corosync_kill(sim, node);
@@ -98,13 +113,15 @@ static void lose_power(struct sim *sim, int node)
 		clock_go(sim, node);
 	machine->boots++;
 	machine->watchdog_ms = 0;
-	machine->zombie = false;
+	machine->zombie = machine->suspended = machine->was_reported_off = false;
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++)
 		writer_lost(sim, (int)i, node);
 	memset(machine->up, 0, sizeof(machine->up));
 	memset(machine->sick, 0, sizeof(machine->sick));
 	memset(machine->leftover, 0, sizeof(machine->leftover));
-	machine->began = machine->config_kept = false;
+	memset(machine->began, 0, sizeof(machine->began));
+	memset(machine->by_hand, 0, sizeof(machine->by_hand));
+	machine->config_kept = machine->drbd_hung = false;
 	memset(machine->children, 0, sizeof(machine->children));
 	machine->rebooting = machine->restarts = false;
 	volume_power_lost(sim, node);
@@ -140,6 +157,7 @@ void machine_freeze(struct sim *sim, int node, bool clock)
 {
 	struct machine *machine = &sim->machines[node];
 
+	note_guard(sim, node);
 	if (clock)
 		clock_stop(sim, node);
 	else
@@ -157,10 +175,11 @@ void machine_thaw(struct sim *sim, int node)
 	if (machine->paused) {
 		if (machine->soft_watchdog)
 			machine->watchdog_lag_ms += sim->now_ms - machine->clock_at_ms;
+		verify_paused(sim, node, sim->now_ms - machine->clock_at_ms);
 		clock_go(sim, node);
 		machine->last_delivery_ms = sim->now_ms; /* for it no time has passed */
 	}
-	machine->frozen = false;
+	machine->frozen = machine->suspended = false;
 	machine_watch(sim, node);
 	corosync_links_changed(sim);
 	votes_qdevice(sim);

@@ -35,15 +35,40 @@ enum shot {
 	SHOT_BY_COMMAND, /* of the operator */
 };
 
+#define SIM_NEVER UINT64_MAX
+
+/* What a node can know about its lost peer; see verify_memory.c. */
+struct memory {
+	/* What has happened to the node since its last contact with the peer's replica: */
+	enum sim_excuse doubt[CONFIG_SERVICES];
+	bool state_lost[CONFIG_SERVICES]; /* its state file may lack something */
+	bool lease_ended;		  /* it was without the majority for its replica's lease */
+	bool was_cut_off;		  /* it could not have fenced its lost peer for a while */
+	uint64_t contact_ms;		  /* it last heard another daemon, and was heard itself */
+	uint64_t majority_ms;		  /* it was last quorate, and heard a member */
+	uint64_t life;			  /* of the daemon that has heard a member last */
+	uint64_t awake_ms; /* until then, after a pause or a restart, messages are no answers */
+	/* The first ring without the peer, and when it formed; 0: there is none yet. */
+	uint64_t loss_ring, loss_ring_ms;
+	bool missed_loss; /* its daemon ended before it could store that ring */
+	/* Since the loss; SIM_NEVER: not yet. */
+	uint64_t device_since_ms; /* it can use the peer's fence device, */
+	uint64_t off_since_ms;	  /* and that device would say "off" */
+	uint64_t provable_ms;	  /* it could have had proof that the peer is off */
+};
+
 struct machine {
 	bool power;
 	bool dead;	       /* permanent power loss: nothing powers it on */
 	bool booted;	       /* its kernel is up, and answers on the network */
 	bool frozen;	       /* the whole node hangs, but its clock runs */
 	bool paused;	       /* the clock is stopped too */
+	bool suspended;	       /* paused, and its hypervisor reports it off */
+	bool guest;	       /* its fence device is its hypervisor */
 	uint64_t woken_ms;     /* when it last went on */
 	bool no_rtc;	       /* no other clock shows its pauses */
 	uint64_t unnoticed_ms; /* its clock has lost so much, and its daemon does not know */
+	uint64_t doubted_ms; /* the daemon knows, but has not saved the new reading of the clocks */
 	bool daemon_frozen;
 	bool main_loop_only; /* of a frozen daemon: the thread that feeds the watchdog goes on */
 	bool corosync, corosync_frozen, corosync_stops; /* it runs; is stalled; is exiting */
@@ -93,13 +118,8 @@ struct machine {
 	uint64_t
 		verdict_ms[CONFIG_SERVICES]; /* when the last verdict of the disk's monitor comes */
 	struct event *inbox, **inbox_end;    /* notices for a stalled daemon */
-	/* See verify_back.c. */
-	uint32_t knows[CONFIG_SERVICES]; /* nodes whose replicas it can assess, as bits */
-	bool forgot[CONFIG_SERVICES];	 /* its state file may lack something since then */
-	uint64_t renewed_ms; /* it last heard another daemon then, and was heard itself */
-	uint64_t proved_ms;  /* its agent first proved the other node off then, after that */
-	uint64_t sure_ms;    /* it was quorate then, and heard a member */
-	uint32_t left_off;   /* nodes with unfinished fencing in the event log, as bits */
+	struct memory memory;
+	uint32_t left_off; /* nodes with unfinished fencing in the event log, as bits */
 
 	/* the state file, and its content before the last write */
 	struct core_durable durable, old_durable;
@@ -107,7 +127,7 @@ struct machine {
 
 	/* Its replica was given up and not resynced since: the operator must not start it alone. */
 	bool given_up;
-	bool has_met; /* since its boot, its daemon has seen another one */
+	uint32_t met; /* the nodes whose daemons its own has seen since its boot */
 
 	bool unplugged; /* the interface to the clients has no carrier */
 	bool uplink_cut;
@@ -125,7 +145,16 @@ struct machine {
 	uint64_t watchdog_lag_ms; /* how long it has been paused since it was fed */
 	uint64_t watchdog_at_ms;  /* when the next EVENT_WATCHDOG is due */
 	bool reset_fails;
-	bool zombie; /* it was replaced while its watchdog was overdue; see verify.c */
+	uint64_t self_fencing_life; /* of the last daemon that has decided to self-fence */
+	bool lost_unguarded;   /* it ran a service with its watchdog disarmed, when it was lost */
+	bool was_reported_off; /* while it was suspended, and no daemon has heard it since */
+	bool zombie; /* it was replaced while it was paused or suspended; see verify_guest.c */
+	struct {
+		int by;
+		bool by_lease; /* otherwise by its hypervisor's "off" */
+		uint64_t life; /* of its daemon then */
+		uint64_t knows_since_ms;
+	} replaced;
 
 	/* resources */
 	enum condition up[CONFIG_SERVICES][CONFIG_RESOURCES];
@@ -133,15 +162,18 @@ struct machine {
 	/* Up without the service: a stray VIP, or a process of Zimbra's user. */
 	bool leftover[CONFIG_SERVICES][CONFIG_RESOURCES];
 	bool lacks_unit[CONFIG_SERVICES]; /* the first one of `needs` is not active */
-	bool began;			  /* a start of any resource since the node booted */
+	bool began[CONFIG_SERVICES];	  /* a start has begun, and no release has followed */
+	bool by_hand[CONFIG_SERVICES];	  /* what runs of it was started by hand */
+	bool drbd_hung; /* DRBD hangs in the kernel, and keeps reporting its last state */
 	unsigned starts[CONFIG_SERVICES][CONFIG_RESOURCES];
 	struct child children[SIM_CHILDREN];
 
 	/* its BMC, see fence.c */
-	bool fence_fails; /* no agent reaches it */
-	bool fence_blind; /* the agent does not find the node */
-	bool bmc_dead;	  /* it has no power either */
-	bool outlet_off;  /* of the PDU, which is used only then */
+	bool fence_fails;  /* no agent reaches it */
+	bool fence_blind;  /* the agent does not find the node */
+	bool fence_locked; /* it accepts a power-off, and never carries it out */
+	bool bmc_dead;	   /* it has no power either */
+	bool outlet_off;   /* of the PDU, which is used only then */
 	uint64_t fence_slow_ms;
 	uint64_t session_ms;	 /* of its agent with its BMC; 0: typical */
 	uint64_t bmc_delay_ms;	 /* how long it needs to act; 0: random */
@@ -149,7 +181,12 @@ struct machine {
 	uint64_t off_pending_ms; /* until then its peers allow for a cancelled power-off */
 	enum shot cause;	 /* of the last one */
 	enum shot shot;		 /* the BMC has powered the node off */
-	uint64_t power_off_ms;	 /* what the last power-off takes, from the start of its agent */
+	int shot_by;		 /* the node that has requested the last power-off */
+	uint64_t shot_life;	 /* of that node's daemon then */
+	bool shot_unwatched;	 /* no agent waited for that power-off any more */
+	bool left_to_operator;	 /* zcsmgr need not power it on again; see verify_power.c */
+	uint64_t power_on_due_since_ms;
+	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
 	uint64_t cut_off_since_ms, cut_off_ms; /* see verify_race.c */
 	/* For each node, a bit for each unanswered command given here to power it off. */
 	uint64_t fence_requests[CORE_NODES];
@@ -180,11 +217,23 @@ static inline bool machine_is_stalled(const struct machine *machine)
 	return machine->frozen || machine->paused;
 }
 
+/* Its daemon runs, and exchanges messages with Corosync. */
+static inline bool machine_has_working_daemon(const struct machine *machine)
+{
+	return machine->connected && !machine_is_stalled(machine) && !machine->daemon_frozen &&
+	       !machine->corosync_frozen && machine->throttle_ms == 0 && machine->lose == 0 &&
+	       machine->wild == 0;
+}
+
 /* ---- fence.c --------------------------------------------------------------------------------- */
 
 void fence_sweep(struct sim *sim, int node);
 /* The node has a fence device that answers: its BMC, or a PDU as a second level. */
 bool fence_is_reachable(const struct sim *sim, int node);
+/* That device also works, and is no slower than usual. */
+bool fence_is_prompt(const struct sim *sim, int node);
+/* A PDU says "on" for a node that has lost power behind its outlet. */
+bool fence_says_off(const struct sim *sim, int node);
 void fence_call(struct sim *sim, int node, const struct core_fence *fence);
 void fence_cancel(struct sim *sim, int node, uint64_t id);
 void fence_go_on(struct sim *sim, unsigned agent);
@@ -226,6 +275,8 @@ void daemon_connect(struct sim *sim, int node);
 void daemon_thaw(struct sim *sim, int node);
 void daemon_notify_carrier(struct sim *sim, int node, uint64_t delay_ms);
 void daemon_notify_needs(struct sim *sim, int node);
+/* Carries out sim->update. */
+void daemon_apply_update(struct sim *sim, int node);
 void daemon_obey(struct sim *sim, const struct core_command *command, int node);
 
 /* ---- child.c --------------------------------------------------------------------------------- */

@@ -4,7 +4,25 @@
 
 #include <string.h>
 
-void sim_mend(struct sim *sim, int dead)
+static void power_on(struct sim *sim, int node, int dead, bool leaves_fenced)
+{
+	struct machine *machine = &sim->machines[node];
+
+	if (leaves_fenced && machine->shot != SHOT_NOT) {
+		if (verify_awaits_power_on(sim, node) && machine->shot_by != dead)
+			return;
+		excuse(sim, EXCUSE_LEFT_OFF);
+	}
+	machine_boot(sim, node);
+}
+
+/* A disk that was replaced while the link was away may not be attached yet. */
+static bool needs_a_disk(const struct side *side)
+{
+	return side->failed || (side->link == STORAGE_CONNECTED && side->disk == STORAGE_DISKLESS);
+}
+
+static void mend(struct sim *sim, int dead, bool leaves_fenced)
 {
 	if (dead == CORE_NONE)
 		story(sim, CORE_NONE, "all faults are repaired");
@@ -20,8 +38,11 @@ void sim_mend(struct sim *sim, int dead)
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
 		struct machine *machine = &sim->machines[i];
 
+		if (machine->dead || machine->bmc_dead || machine->given_up)
+			machine->left_to_operator = true;
 		machine->fence_fails = machine->fence_blind = machine->reset_fails =
 			machine->store_fails = false;
+		machine->fence_locked = machine->drbd_hung = false;
 		machine->fence_slow_ms = machine->throttle_ms = 0;
 		machine->lose = machine->wild = 0;
 		machine->ghosts = 0;
@@ -56,7 +77,7 @@ void sim_mend(struct sim *sim, int dead)
 		if (i == dead)
 			machine_die(sim, i);
 		else if (!machine->power)
-			machine_boot(sim, i);
+			power_on(sim, i, dead, leaves_fenced);
 		else if (!machine->corosync)
 			corosync_start(sim, i);
 		if (machine->power && !machine->core && machine->corosync)
@@ -73,9 +94,19 @@ void sim_mend(struct sim *sim, int dead)
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		for (int j = 0; j < 2; j++)
 			if (sim->volumes[i].nodes[0] != CORE_NONE &&
-			    sim->volumes[i].sides[j].failed)
+			    needs_a_disk(&sim->volumes[i].sides[j]))
 				volume_replace(sim, sim->volumes[i].nodes[j], i);
 	sim->numbers.faults++;
+}
+
+void sim_mend(struct sim *sim, int dead)
+{
+	mend(sim, dead, false);
+}
+
+void sim_repair(struct sim *sim, int dead)
+{
+	mend(sim, dead, true);
 }
 
 /* The wait for clearance, every start and stop, and the time that machines and corosync need. */

@@ -17,7 +17,7 @@ static void accept_loss(struct sim *sim, int absent)
 		if (index == CORE_NONE)
 			continue;
 		writer_forgive(sim, i, sim->volumes[i].nodes[1 - index]);
-		sim->machines[absent].given_up = true;
+		sim->machines[absent].given_up = sim->loss_accepted = true;
 	}
 }
 
@@ -77,6 +77,7 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 			sim->lied = true;
 		else if (sim->machines[action->other].power)
 			return false;
+		sim->machines[action->other].left_to_operator = true;
 		if (command.accept_loss)
 			accept_loss(sim, action->other);
 	}

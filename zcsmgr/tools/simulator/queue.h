@@ -59,6 +59,7 @@ enum event_kind {
 	EVENT_HANDLER,	/* the fence-peer handler has had no answer in time */
 	EVENT_WRITE,	/* a user of a service writes */
 	EVENT_MONITOR,	/* the monitor of a resource that is sick reports again */
+	EVENT_SNAPSHOT, /* a snapshot is tried again */
 	EVENT_ACT,	/* an action is due that waited for a logged event */
 };
 

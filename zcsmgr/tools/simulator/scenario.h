@@ -23,7 +23,8 @@ struct scenario_condition {
 		WHAT_STARTS,   /* SERVICE RESOURCE NODE times N */
 		WHAT_SPLIT,    /* SERVICE */
 		WHAT_CURRENT,  /* SERVICE NODE: the replica there counts as up to date */
-		WHAT_BACK,     /* SERVICE: active, or only an operator could help */
+		WHAT_BACK,     /* SERVICE: active and writable, or only an operator could help */
+		WHAT_IN_SYNC,  /* SERVICE: both replicas are connected and up to date */
 		WHAT_COMPLETE, /* SERVICE: active, and its optional resources are up, too */
 	} what;
 	bool negated;
@@ -40,7 +41,7 @@ struct scenario_statement {
 		STATEMENT_RUN,
 		STATEMENT_UNTIL,
 		STATEMENT_EXPECT,
-		STATEMENT_MEND,
+		STATEMENT_MEND, /* action.flag: `repair` */
 		STATEMENT_WHY
 	} kind;
 	unsigned line;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The lines of a scenario file that describe the cluster: nodes, votes, services, fencing. */
+#include "message.h"
 #include "scenario_reader.h"
 
 #include <ctype.h>
@@ -214,6 +215,15 @@ static void read_boot_time(struct reader *reader)
 		reader_refuse(reader, "the time must be at least 1s");
 }
 
+static void read_protocol(struct reader *reader)
+{
+	unsigned protocol = (unsigned)reader_number(reader, "protocol version", MESSAGE_VERSION);
+
+	reader->scenario->cluster.protocol = protocol;
+	if (protocol < OLDEST_PROTOCOL)
+		reader_refuse(reader, "the oldest protocol version is %d", OLDEST_PROTOCOL);
+}
+
 static void read_token(struct reader *reader)
 {
 	reader->scenario->cluster.token_ms = (uint32_t)reader_time(reader);
@@ -271,6 +281,7 @@ bool scenario_read_cluster(struct reader *reader)
 		{"drbd", read_drbd, false},
 		{"drbd-timeout", read_drbd_timeout, false},
 		{"boot-time", read_boot_time, false},
+		{"protocol", read_protocol, false},
 		{"token", read_token, false},
 		{"device-timeout", read_device_timeout, false},
 		{"sync-timeout", read_sync_timeout, false},

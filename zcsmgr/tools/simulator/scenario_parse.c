@@ -31,14 +31,14 @@ static void read_argument(struct reader *reader, char kind, struct sim_action *a
 	case 'o': {
 		const char *word = reader_next(reader, "an operation");
 
-		for (int i = OPERATION_PROBE; i <= OPERATION_RECONNECT; i++)
+		for (int i = OPERATION_PROBE; i <= OPERATION_INVALIDATE; i++)
 			if (strcmp(names_operation((enum operation)i), word) == 0) {
 				action->operation = (enum operation)i;
 				return;
 			}
 		reader_refuse(reader,
 			      "unknown operation '%s'; allowed: probe, start, stop, detect, "
-			      "outdate, resume, discard, reconnect",
+			      "outdate, resume, discard, reconnect, hold, connect, invalidate",
 			      word);
 		break;
 	}
@@ -182,6 +182,9 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 		condition->resource = reader_resource(reader, condition->service);
 		condition->node = reader_node(reader);
 		read_times(reader, condition);
+	} else if (reader_take(reader, "in-sync")) {
+		condition->what = WHAT_IN_SYNC;
+		condition->service = reader_service(reader);
 	} else if (reader_take(reader, "split")) {
 		condition->what = WHAT_SPLIT;
 		condition->service = reader_service(reader);
@@ -190,10 +193,11 @@ static void read_condition(struct reader *reader, struct scenario_condition *con
 		condition->service = reader_service(reader);
 		condition->node = reader_node(reader);
 	} else {
-		reader_refuse(reader,
-			      "unknown condition '%s'; allowed: active, back, complete, writable, "
-			      "stopped, up, power, saw, why, answer, starts, split, current",
-			      reader_peek(reader) ? reader_peek(reader) : "");
+		reader_refuse(
+			reader,
+			"unknown condition '%s'; allowed: active, back, complete, writable, "
+			"stopped, up, power, saw, why, answer, starts, in-sync, split, current",
+			reader_peek(reader) ? reader_peek(reader) : "");
 	}
 }
 
@@ -254,6 +258,13 @@ static void read_when(struct reader *reader, struct scenario_statement *statemen
 		read_what(reader, statement);
 }
 
+static void read_mend(struct reader *reader, struct scenario_statement *statement, bool is_repair)
+{
+	statement->kind = STATEMENT_MEND;
+	statement->action.flag = is_repair;
+	statement->action.node = reader_take(reader, "but") ? reader_node(reader) : CORE_NONE;
+}
+
 static void read_statement(struct reader *reader)
 {
 	struct scenario_statement *statement = add(reader);
@@ -276,9 +287,9 @@ static void read_statement(struct reader *reader)
 	} else if (reader_take(reader, "when")) {
 		read_when(reader, statement);
 	} else if (reader_take(reader, "mend")) {
-		statement->kind = STATEMENT_MEND;
-		statement->action.node =
-			reader_take(reader, "but") ? reader_node(reader) : CORE_NONE;
+		read_mend(reader, statement, false);
+	} else if (reader_take(reader, "repair")) {
+		read_mend(reader, statement, true);
 	} else if (reader_take(reader, "why")) {
 		statement->kind = STATEMENT_WHY;
 		statement->condition.service = reader_service(reader);

@@ -23,6 +23,11 @@ static bool is_active(struct sim *sim, const struct scenario *scenario, int serv
 	return false;
 }
 
+static bool is_serving(struct sim *sim, const struct scenario *scenario, int service)
+{
+	return sim_is_writable(sim, service) && is_active(sim, scenario, service, CORE_NONE);
+}
+
 static bool has_reason(struct sim *sim, const struct scenario_condition *condition)
 {
 	const struct core_status *status = sim_status(sim, condition->node);
@@ -55,8 +60,10 @@ static bool is_so(struct sim *sim, const struct scenario *scenario,
 	case WHAT_ACTIVE:
 		return is_active(sim, scenario, condition->service, condition->node);
 	case WHAT_BACK:
-		return is_active(sim, scenario, condition->service, CORE_NONE) ||
-		       sim_excuse(sim, condition->service) != EXCUSE_NONE;
+		return is_serving(sim, scenario, condition->service) ||
+		       sim_is_excused(sim, condition->service);
+	case WHAT_IN_SYNC:
+		return sim_is_in_sync(sim, condition->service);
 	case WHAT_COMPLETE:
 		return sim_is_complete(sim, condition->service);
 	case WHAT_WRITABLE:
@@ -92,15 +99,21 @@ static bool holds(struct sim *sim, const struct scenario *scenario,
 	return is_so(sim, scenario, condition) != condition->negated;
 }
 
+/* An excuse counts only at the end of the wait. */
+static bool has_come(struct sim *sim, const struct scenario *scenario,
+		     const struct scenario_condition *condition)
+{
+	if (condition->what == WHAT_BACK)
+		return is_serving(sim, scenario, condition->service) != condition->negated;
+	return holds(sim, scenario, condition);
+}
+
 static void run_until(struct sim *sim, const struct scenario *scenario,
 		      const struct scenario_statement *statement)
 {
 	uint64_t end_ms = sim_now(sim) + statement->within_ms;
-	struct scenario_condition awaited = statement->condition;
 
-	if (awaited.what == WHAT_BACK)
-		awaited.what = WHAT_ACTIVE; /* an excuse counts only at the end */
-	while (sim_now(sim) < end_ms && !holds(sim, scenario, &awaited) &&
+	while (sim_now(sim) < end_ms && !has_come(sim, scenario, &statement->condition) &&
 	       !sim_violation(sim)->found)
 		sim_run(sim, sim_now(sim) + LOOK_MS);
 }
@@ -121,6 +134,20 @@ static bool wait_for(struct sim *sim, const struct scenario_statement *statement
 	return false;
 }
 
+static const char *goal_of(const struct scenario_condition *condition)
+{
+	switch (condition->what) {
+	case WHAT_COMPLETE:
+		return "complete";
+	case WHAT_IN_SYNC:
+		return "in sync";
+	case WHAT_ACTIVE:
+		return "active";
+	default:
+		return "writable";
+	}
+}
+
 static bool obey(struct sim *sim, const struct scenario *scenario,
 		 const struct scenario_statement *statement, struct scenario_error *error)
 {
@@ -135,7 +162,10 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 	case STATEMENT_WHEN:
 		return wait_for(sim, statement, error);
 	case STATEMENT_MEND:
-		sim_mend(sim, statement->action.node);
+		if (statement->action.flag)
+			sim_repair(sim, statement->action.node);
+		else
+			sim_mend(sim, statement->action.node);
 		return true;
 	case STATEMENT_RUN:
 		return true;
@@ -153,13 +183,13 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 	sim_explain(sim, statement->condition.service);
 	if (statement->line == 0 && statement->condition.node != CORE_NONE)
 		snprintf(error->text, sizeof(error->text),
-			 "L3 is broken: a fault of another node interrupted %s",
+			 "L3 is broken: a harmless fault interrupted %s",
 			 scenario->config->services[statement->condition.service].name);
 	else if (statement->line == 0)
 		snprintf(error->text, sizeof(error->text),
 			 "L1 is broken: %s is not %s %llu s after all faults were repaired",
 			 scenario->config->services[statement->condition.service].name,
-			 statement->condition.what == WHAT_COMPLETE ? "complete" : "active",
+			 goal_of(&statement->condition),
 			 (unsigned long long)statement->within_ms / 1000);
 	else
 		snprintf(error->text, sizeof(error->text),
@@ -182,17 +212,12 @@ static uint64_t allowed_moves(const struct config *config)
 static void count_if_one_is_dead(struct sim *sim, const struct scenario *scenario,
 				 struct sim_numbers *numbers)
 {
-	enum sim_excuse excuse = EXCUSE_NONE;
-	bool all_on = true;
-
 	for (int i = 0; i < (int)scenario->cluster.node_count; i++)
-		all_on = all_on && sim_is_on(sim, i);
-	if (all_on)
-		return;
-	for (int i = 0; i < (int)scenario->config->service_count && excuse == EXCUSE_NONE; i++)
-		if (!is_active(sim, scenario, i, CORE_NONE))
-			excuse = sim_excuse(sim, i);
-	numbers->one_dead[excuse]++;
+		if (!sim_is_on(sim, i))
+			numbers->one_dead = numbers->one_dead_and_up = 1;
+	for (int i = 0; i < (int)scenario->config->service_count; i++)
+		if (!is_serving(sim, scenario, i))
+			numbers->one_dead_and_up = 0;
 }
 
 bool scenario_run(const struct scenario *scenario, void *story, bool all,

@@ -12,7 +12,14 @@ SIM_VERB(OUTAGE, "outage", "n", "the node and its BMC lose all power, until `boo
 SIM_VERB(REBOOT, "reboot", "n", "a clean reboot: the services move first")
 SIM_VERB(FREEZE, "freeze", "n", "the whole node hangs; its clock keeps running")
 SIM_VERB(PAUSE, "pause", "n", "the whole node is paused with its clock (a paused guest)")
+SIM_VERB(SUSPEND, "suspend", "n",
+	 "the guest is paused with its watchdog, and its hypervisor reports it off")
 SIM_VERB(THAW, "thaw", "n", "it resumes")
+SIM_VERB(SNAPSHOT, "snapshot", "n", "a snapshot is taken of the node's disks and memory")
+SIM_VERB(ROLLBACK, "rollback", "n",
+	 "the node is powered off, and its disks go back to the snapshot; `boot` starts it")
+SIM_VERB(ROLLBACK_MEMORY, "rollback-memory", "n",
+	 "its disks and its memory go back to the snapshot; `thaw` resumes it")
 SIM_VERB(DRIFT, "drift", "n N", "its clock is wrong by so many parts in a million (+ 1,000,000)")
 /* corosync and the daemon */
 SIM_VERB(KILL_COROSYNC, "kill-corosync", "n", "corosync is killed")
@@ -57,6 +64,7 @@ SIM_VERB(QDEVICE_HEAL, "qdevice-heal", "", "every node has contact with the quor
 /* disks and resources */
 SIM_VERB(DISK_FAIL, "disk-fail", "n s", "DRBD's backing disk fails")
 SIM_VERB(DISK_REPLACE, "disk-replace", "n s", "it is replaced and attached again")
+SIM_VERB(DRBD_HANG, "drbd-hang", "n", "DRBD hangs on that standby until a reboot or `mend`")
 SIM_VERB(FAIL, "fail", "n s r o e [N]", "the next N such operations end that way")
 SIM_VERB(BREAK, "break", "n s r", "the resource vanishes, and its monitor notices")
 SIM_VERB(STOP_BY_HAND, "stop-by-hand", "n s r", "somebody stops the resource in order")
@@ -73,6 +81,8 @@ SIM_VERB(LEFTOVER, "leftover", "n s r",
 SIM_VERB(FENCE_FAILS, "fence-fails", "n b", "the agent for that node fails, and changes nothing")
 SIM_VERB(FENCE_BLIND, "fence-blind", "n b",
 	 "the agent does not find that node: its status says off, and its power-off fails")
+SIM_VERB(FENCE_LOCKED, "fence-locked", "n b",
+	 "the node's fence device accepts a power-off, and never carries it out")
 SIM_VERB(FENCE_SLOW, "fence-slow", "n t", "an agent needs that time to reach the BMC of that node")
 SIM_VERB(AGENT_SLOW, "agent-slow", "n t",
 	 "the agent for that node always needs that time for each request to its BMC")
@@ -80,6 +90,8 @@ SIM_VERB(BOARD, "board", "n t", "the node's BMC executes a request only after th
 SIM_VERB(RESET_FAILS, "reset-fails", "n b", "the node cannot reboot itself; only its watchdog can")
 SIM_VERB(NO_RTC, "no-rtc", "n", "from now on, no clock shows the node that it was paused")
 SIM_VERB(SOFT_WATCHDOG, "soft-watchdog", "n", "from now on, `pause` also pauses its watchdog")
+SIM_VERB(GUEST, "guest", "n",
+	 "the node is a virtual machine: `soft-watchdog`, and its fence device is its hypervisor")
 SIM_VERB(STORE_FAILS, "store-fails", "n b", "its state file cannot be written")
 SIM_VERB(STORE_LOST, "store-lost", "n", "its state file is gone when the daemon starts next")
 SIM_VERB(STORE_STALE, "store-stale", "n",

@@ -7,6 +7,15 @@
 
 enum { BUSY = 10000 }; /* more events in one millisecond are an endless loop */
 
+struct corosync_times sim_corosync_times(const struct sim_cluster *cluster)
+{
+	bool device = cluster->quorum == SIM_QDEVICE;
+
+	return (struct corosync_times){cluster->token_ms, cluster->consensus_ms,
+				       device ? cluster->device_timeout_ms : 0,
+				       device ? cluster->sync_timeout_ms : 0};
+}
+
 static int find_node(const struct sim *sim, const char *name)
 {
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
@@ -47,7 +56,9 @@ struct sim *sim_new(const struct sim_cluster *cluster, const struct config *conf
 	for (int i = 0; i < (int)cluster->node_count; i++) {
 		sim->machines[i].config = config;
 		sim->machines[i].file = 1;
+		sim->machines[i].protocol = cluster->protocol;
 		sim->machines[i].pid = 100;
+		sim->machines[i].memory.provable_ms = SIM_NEVER;
 		sim->machines[i].clock_ms = random_between(sim, 1000, 100000);
 	}
 	for (int i = 0; i < (int)config->service_count; i++) {
@@ -64,6 +75,7 @@ void sim_free(struct sim *sim)
 		return;
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
 		daemon_end(sim, i);
+		snapshot_free(sim, i);
 		for (unsigned j = 0; j < sim->machines[i].held_count; j++)
 			parcel_drop(sim->machines[i].held[j]);
 		for (unsigned j = 0; j < sim->machines[i].missed_count; j++)
@@ -189,6 +201,9 @@ static void happen(struct sim *sim, struct event *event)
 		break;
 	case EVENT_WRITE:
 		writer_write(sim, event->service);
+		break;
+	case EVENT_SNAPSHOT:
+		snapshot_take(sim, event->node);
 		break;
 	case EVENT_ACT:
 		trigger_act(sim, (unsigned)event->number);

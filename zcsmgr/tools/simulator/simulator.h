@@ -14,6 +14,7 @@
 #define ZCSMGR_SIMULATOR_H
 
 #include "core.h"
+#include "failover_times.h"
 
 enum { SIM_NODES = 8, SIM_TIE_BREAKER = 2 /* the index of that node, and DRBD's id of it */ };
 
@@ -39,8 +40,11 @@ struct sim_cluster {
 	enum sim_drbd { SIM_DRBD_8, SIM_DRBD_9 } drbd; /* the kernel module: 8.4 or 9 */
 	uint32_t drbd_timeout_ms; /* DRBD notices a dead connection within this time */
 	uint32_t boot_ms;	  /* from power on until the daemon starts */
+	unsigned protocol;	  /* of all daemons at first; 0: the newest */
 	bool tie_breaker; /* DRBD 9: the third node is a peer of every disk without having one */
 };
+
+struct corosync_times sim_corosync_times(const struct sim_cluster *cluster);
 
 /* What can happen: faults, and commands of the operator. See scenario_verbs.h. */
 enum sim_verb {
@@ -96,28 +100,12 @@ struct sim_coverage {
 	uint32_t verbs[SIM_VERBS];
 };
 
-/* Why only an operator can bring a service back. */
 enum sim_excuse {
 	EXCUSE_NONE,
-	EXCUSE_NO_PROOF,      /* that the dead node is off */
-	EXCUSE_NO_WHOLE_COPY, /* acknowledged writes are on the dead node alone */
-	EXCUSE_CANNOT_KNOW,   /* whether that is so */
-	EXCUSE_PARTED,
-	EXCUSE_WAITS_FOR_ALL,
-	EXCUSE_NO_NODE, /* of its `nodes` has power */
+#define SIM_EXCUSE(id, name) EXCUSE_##id,
+#include "excuses.h"
+#undef SIM_EXCUSE
 	EXCUSES,
-};
-
-/* Why two nodes may power each other off; see docs/promises.md. */
-enum sim_both_off {
-	BOTH_OFF_OPERATOR,
-	BOTH_OFF_UPGRADE,
-	BOTH_OFF_PAUSED,
-	BOTH_OFF_SLOW_DEVICE,
-	BOTH_OFF_SPLIT_LAN,
-	BOTH_OFF_CUT_OFF,
-	BOTH_OFF_VOTE_MOVED,
-	BOTH_OFF_CLASSES,
 };
 
 struct sim_numbers {
@@ -126,10 +114,10 @@ struct sim_numbers {
 	uint64_t passed_ms; /* of the world's time */
 	uint64_t moves;	    /* changes of holder */
 	uint64_t written, acknowledged;
-	/* Runs at whose end a node is dead, by the reason for which a service is down then. */
-	uint64_t one_dead[EXCUSES];
-	uint64_t both_off[BOTH_OFF_CLASSES];
-	uint64_t waited_ms; /* in the last `until` of a scenario */
+	uint64_t power_offs;		    /* by fence devices */
+	uint64_t excused[EXCUSES];	    /* runs that needed each excuse */
+	uint64_t one_dead, one_dead_and_up; /* runs that end so; up: with all services */
+	uint64_t waited_ms;		    /* in the last `until` of a scenario */
 	/* Of the first service, since it first served: the time in which clients could not write,
 	   and the further starts of its topmost resource. */
 	uint64_t down_ms, restarts;
@@ -155,6 +143,8 @@ bool sim_when(struct sim *sim, const struct sim_trigger *trigger);
 
 /* Ends all faults; but that node stays dead. CORE_NONE: none does. */
 void sim_mend(struct sim *sim, int dead);
+/* The same, but a node that zcsmgr has powered off is left for zcsmgr to power on. */
+void sim_repair(struct sim *sim, int dead);
 /* How long after sim_mend() every service must be active somewhere, at the latest. */
 uint64_t sim_patience_ms(const struct sim *sim);
 
@@ -185,7 +175,9 @@ bool sim_answer(const struct sim *sim, struct core_reply *reply);
 /* The number of acknowledged writes that would be missing if the node served now. */
 unsigned sim_lacks(const struct sim *sim, int node, int service);
 bool sim_is_split(const struct sim *sim, int service);
-/* It counts after sim_mend() only. */
-enum sim_excuse sim_excuse(const struct sim *sim, int service);
+/* Both replicas are connected and up to date, or the service has none. */
+bool sim_is_in_sync(const struct sim *sim, int service);
+/* Only an operator can bring the service back. It counts the excuse, so ask only at the end. */
+bool sim_is_excused(struct sim *sim, int service);
 
 #endif

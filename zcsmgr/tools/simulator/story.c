@@ -81,13 +81,19 @@ void sim_explain(struct sim *sim, int service)
 	}
 }
 
+bool excuse(struct sim *sim, enum sim_excuse which)
+{
+	sim->numbers.excused[which] = 1;
+	return true;
+}
+
 void broken(struct sim *sim, const char *promise, const char *format, ...)
 {
 	va_list arguments;
 
 	bool safety = promise[0] == 'S' && promise[1] <= '4';
 
-	if (sim->violation.found || (safety && sim->lied))
+	if (sim->violation.found || (safety && sim->lied && excuse(sim, EXCUSE_FALSE_CONFIRMATION)))
 		return;
 	sim->violation.found = true;
 	sim->violation.at_ms = sim->now_ms;

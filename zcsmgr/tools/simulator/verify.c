@@ -25,24 +25,9 @@ static bool runs_from(const struct sim *sim, int node, int service, unsigned fir
 	return false;
 }
 
-static bool runs_any(const struct sim *sim, int node, int service)
+bool runs_any(const struct sim *sim, int node, int service)
 {
 	return runs_from(sim, node, service, 0);
-}
-
-/* The promises assume that the watchdog of an active node is not paused with it. */
-static bool is_reset_overdue(const struct sim *sim, int node)
-{
-	return has_leases(sim) && machine_is_overdue(sim, node);
-}
-
-/* Once a failover has relied on a paused watchdog, what runs on that node is not judged. Its writes
-   still are. */
-static void note_zombies(struct sim *sim, int node, int service)
-{
-	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if (i != node && is_reset_overdue(sim, i) && runs_any(sim, i, service))
-			sim->machines[i].zombie = true;
 }
 
 /* S1: never two. */
@@ -68,6 +53,7 @@ static void note_runs(struct sim *sim, int service)
 			sim->run_by[service] |= node_bit(i);
 		} else if (sim->run_by[service] & node_bit(i)) {
 			sim->run_by[service] &= ~node_bit(i);
+			sim->machines[i].by_hand[service] = false;
 			sim->run_ms[service][i] = sim->now_ms;
 		}
 	}
@@ -187,10 +173,7 @@ static bool has_a_ring(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if ((machine->ring_nodes & node_bit(i)) && !corosync_reaches(sim, node, i))
-			return false;
-	return !machine->forming && machine->quorate_ring.seq == machine->ring.seq;
+	return corosync_is_intact(sim, node) && machine->quorate_ring.seq == machine->ring.seq;
 }
 
 /* Its daemon has all that it needs to decide, and does what it decides. */
@@ -213,10 +196,8 @@ static bool is_well(const struct sim *sim, int node)
 		if (sim->agents[i].used && sim->agents[i].target == node &&
 		    sim->agents[i].action == FENCE_OFF)
 			return false;
-	return !machine_is_stalled(machine) && !machine->daemon_frozen && machine->connected &&
-	       !machine->corosync_frozen && machine->quorate && has_a_ring(sim, node) &&
-	       machine->lose == 0 && machine->wild == 0 && machine->throttle_ms == 0 &&
-	       !machine->store_fails;
+	return machine_has_working_daemon(machine) && machine->quorate && has_a_ring(sim, node) &&
+	       !machine->store_fails && !machine->drbd_hung;
 }
 
 /* The users wait for a disk that has lost its peer, though nothing else is wrong. */
@@ -239,16 +220,19 @@ static bool waits_in_vain(const struct sim *sim, int service)
 	return false;
 }
 
-/* L1: suspended I/O resumes without help. */
+/* L1: suspended I/O resumes without help. After a change of membership, the nodes first wait for a
+   third daemon, which counts as hung only when Corosync would have missed its node. */
 static void verify_frozen(struct sim *sim, int service)
 {
+	uint64_t third_ms = sim->cluster.node_count > 2 ? 3ULL * sim->cluster.token_ms : 0;
+
 	if (sim->volumes[service].nodes[0] == CORE_NONE || !waits_in_vain(sim, service)) {
 		sim->frozen_ms[service] = 0;
 		return;
 	}
 	if (sim->frozen_ms[service] == 0)
 		sim->frozen_ms[service] = sim->now_ms;
-	if (sim->now_ms >= sim->frozen_ms[service] + THAW_MS)
+	if (sim->now_ms >= sim->frozen_ms[service] + THAW_MS + third_ms)
 		broken(sim, "L1", "DRBD I/O of %s stays suspended although both nodes are healthy",
 		       sim->config->services[service].name);
 }
@@ -257,6 +241,11 @@ void verify(struct sim *sim)
 {
 	verify_why(sim);
 	verify_cut_off(sim);
+	verify_proofs(sim);
+	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
+		verify_replaced(sim, i);
+		verify_power_on(sim, i);
+	}
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		verify_frozen(sim, i);
 	if (!sim->changed)
@@ -331,7 +320,8 @@ static void verify_came_true(struct sim *sim, const struct core_command *command
 		break;
 	case CORE_VERB_FENCE:
 	case CORE_VERB_CRASH_TEST:
-		if (sim->machines[node].power && sim->machines[node].boots == sim->ordered_boots)
+		if (sim->machines[node].power && !sim->machines[node].was_reported_off &&
+		    sim->machines[node].boots == sim->ordered_boots)
 			broken(sim, "S6", "a command reported success, but %s was not powered off",
 			       name_of(sim, node));
 		break;
@@ -340,24 +330,38 @@ static void verify_came_true(struct sim *sim, const struct core_command *command
 	}
 }
 
-/* S6: a command is answered "done" only when it is done. */
-void verify_done(struct sim *sim, const struct core_command *command)
+static bool is_undone(struct sim *sim, const struct core_command *command, int node, int service)
 {
-	if (sim->lied || sim->meddled)
+	bool meant = command->service == CORE_NONE || command->service == service;
+
+	switch (command->verb) {
+	case CORE_VERB_STOP:
+		return meant && runs_any(sim, node, service);
+	case CORE_VERB_STANDBY:
+		return command->nodeid == (uint32_t)node + 1 && runs_any(sim, node, service);
+	case CORE_VERB_MAINTENANCE:
+		return meant && has_not_heard(sim, node, service, command);
+	default:
+		return false;
+	}
+}
+
+/* S6: a command is answered "done" only when it is done. */
+void verify_done(struct sim *sim, int node, const struct core_command *command)
+{
+	if (sim->lied && excuse(sim, EXCUSE_FALSE_CONFIRMATION))
 		return;
 	verify_came_true(sim, command);
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		for (int j = 0; j < (int)sim->cluster.node_count; j++) {
-			bool meant = command->service == CORE_NONE || command->service == i;
-			bool runs = runs_any(sim, j, i);
-
-			if (is_reset_overdue(sim, j))
+			if (!is_undone(sim, command, j, i))
 				continue;
-			if ((command->verb == CORE_VERB_STOP && meant && runs) ||
-			    (command->verb == CORE_VERB_STANDBY &&
-			     command->nodeid == (uint32_t)j + 1 && runs) ||
-			    (command->verb == CORE_VERB_MAINTENANCE && meant &&
-			     has_not_heard(sim, j, i, command)))
+			if (sim->machines[node].zombie || sim->machines[j].zombie ||
+			    verify_counts_as_off(sim, j))
+				excuse(sim, EXCUSE_REPLACED_GUEST);
+			else if (sim->machines[j].by_hand[i])
+				excuse(sim, EXCUSE_STARTED_BY_HAND);
+			else
 				broken(sim, "S6", "a command reported success, but %s still has %s",
 				       name_of(sim, j), sim->config->services[i].name);
 		}
@@ -414,6 +418,28 @@ void verify_discarded(struct sim *sim, int service, int side)
 	lost->ordered = kept->ordered = (struct core_generations){0};
 }
 
+void verify_resynced(struct sim *sim, int service, int side, unsigned lacked)
+{
+	const struct volume *volume = &sim->volumes[service];
+	unsigned lacks = writer_lacks(sim, service, &volume->sides[side]);
+
+	if (lacks > lacked)
+		broken(sim, "S3", "a resync overwrites acknowledged writes of %s on %s",
+		       sim->config->services[service].name, name_of(sim, volume->nodes[side]));
+	else if (lacks != writer_lacks(sim, service, &volume->sides[1 - side]))
+		broken(sim, "S2", "DRBD calls both replicas of %s UpToDate, but they differ",
+		       sim->config->services[service].name);
+}
+
+/* Without the operator's request, the peer's replica must have every acknowledged write. */
+void verify_invalidated(struct sim *sim, int service, int side)
+{
+	struct volume *volume = &sim->volumes[service];
+
+	if (writer_lacks(sim, service, &volume->sides[1 - side]) > 0)
+		verify_discarded(sim, service, side);
+}
+
 bool starts_any(const struct sim *sim, int node, int service)
 {
 	const struct machine *machine = &sim->machines[node];
@@ -454,12 +480,16 @@ static bool is_promoted_in_vain(const struct sim *sim, int node, int service)
  */
 void verify_start(struct sim *sim, int node, int service)
 {
-	note_zombies(sim, node, service);
+	verify_replacing(sim, node, service);
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
-		if (i == node || sim->machines[i].zombie || is_promoted_in_vain(sim, node, service))
+		bool has_disk = sim->volumes[service].nodes[0] != CORE_NONE;
+
+		if (i == node || sim->machines[i].zombie ||
+		    !(runs_any(sim, i, service) || (starts_any(sim, i, service) && !has_disk)))
 			continue;
-		if ((runs_any(sim, i, service) && !is_only_primary(sim, i, service)) ||
-		    (starts_any(sim, i, service) && sim->volumes[service].nodes[0] == CORE_NONE))
+		if (is_promoted_in_vain(sim, node, service) || is_only_primary(sim, i, service))
+			excuse(sim, EXCUSE_REFUSED_PROMOTION);
+		else
 			broken(sim, "S4", "%s starts %s while %s still runs some of its resources",
 			       name_of(sim, node), sim->config->services[service].name,
 			       name_of(sim, i));
@@ -472,17 +502,34 @@ void verify_start(struct sim *sim, int node, int service)
 		       name_of(sim, node), sim->config->services[service].name);
 }
 
-/* S5: a node self-fences only if it runs a service, or if a killed start may have left one. Its
-   lease may also end in a pause between its claim and the first start. */
+void verify_released(struct sim *sim, int node, int service)
+{
+	sim->machines[node].began[service] = false;
+}
+
+/* S5: a node self-fences only if it runs a service, or has claimed one and not released it. A
+   killed start may have left something, and a lease may end in a pause before the first start. A
+   daemon's decision is final, so it is judged when it is made. */
 void verify_reset(struct sim *sim, int node)
 {
-	const struct machine *machine = &sim->machines[node];
-	bool runs = machine->began;
+	struct machine *machine = &sim->machines[node];
+	bool has_woken =
+		machine->woken_ms != 0 &&
+		sim->now_ms < machine->woken_ms + sim->config->watchdog_timeout_ms + DEAF_MS;
+	bool unreleased = false;
 
-	for (int i = 0; i < (int)sim->config->service_count; i++)
-		runs = runs || runs_any(sim, node, i) ||
-		       (machine->woken_ms != 0 && machine->durable.services[i].held_epoch != 0);
-	if (!runs)
+	if (machine->self_fencing_life == machine->life)
+		return;
+	machine->self_fencing_life = machine->life;
+	for (int i = 0; i < (int)sim->config->service_count; i++) {
+		if (runs_any(sim, node, i))
+			return;
+		unreleased = unreleased || machine->began[i] ||
+			     (has_woken && machine->durable.services[i].held_epoch != 0);
+	}
+	if (unreleased)
+		excuse(sim, EXCUSE_UNFINISHED_RELEASE);
+	else
 		broken(sim, "S5", "%s self-fences although it runs nothing", name_of(sim, node));
 }
 

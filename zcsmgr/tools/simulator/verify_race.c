@@ -6,18 +6,13 @@
 #include "internal.h"
 #include "message.h"
 
-enum {
-	PAUSED_MS = 600000, /* for so long a paused guest may misjudge when it lost its peer */
-	TOGETHER_MS = 5000, /* two outages that begin and end within this time count as one */
-};
+enum { TOGETHER_MS = 5000 }; /* two outages that begin and end within this time count as one */
 
 static bool is_cut_off(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return !machine->connected || machine_is_stalled(machine) || machine->daemon_frozen ||
-	       machine->corosync_frozen || machine->throttle_ms != 0 || machine->lose != 0 ||
-	       machine->wild != 0 || !lan_reaches_gateway(sim, node) ||
+	return !machine_has_working_daemon(machine) || !lan_reaches_gateway(sim, node) ||
 	       !fence_is_reachable(sim, 1 - node) || sim->machines[1 - node].fence_blind ||
 	       (sim->cluster.quorum == SIM_QDEVICE && !machine->vote);
 }
@@ -34,27 +29,29 @@ void verify_cut_off(struct sim *sim)
 			if (machine->cut_off_ms == 0)
 				machine->cut_off_since_ms = sim->now_ms;
 			machine->cut_off_ms = sim->now_ms;
-		} else if (machine->power && machine->renewed_ms == sim->now_ms) {
+		} else if (machine->power && machine->memory.contact_ms == sim->now_ms) {
 			machine->cut_off_ms = 0;
 		}
 	}
 }
 
-/* The class that one node alone brings about; BOTH_OFF_CLASSES: none. */
-static enum sim_both_off class_of_node(const struct sim *sim, const struct machine *machine)
+/* The class that one node alone brings about; EXCUSE_NONE: none. */
+static enum sim_excuse class_of_node(const struct sim *sim, const struct machine *machine)
 {
 	uint32_t token_ms = sim->cluster.token_ms;
 
 	if (machine->shot == SHOT_BY_COMMAND)
-		return BOTH_OFF_OPERATOR;
+		return EXCUSE_BOTH_OFF_OPERATOR;
 	if (machine->protocol != 0 && machine->protocol < RACE_PROTOCOL)
-		return BOTH_OFF_UPGRADE;
-	if (machine->woken_ms != 0 && sim->now_ms < machine->woken_ms + PAUSED_MS)
-		return BOTH_OFF_PAUSED;
+		return EXCUSE_BOTH_OFF_UPGRADE;
+	/* It was paused since its last contact, and may misjudge when it lost its peer. */
+	if (sim->cluster.quorum == SIM_TWO_NODE && machine->woken_ms != 0 &&
+	    machine->woken_ms + TOGETHER_MS > machine->memory.contact_ms)
+		return EXCUSE_BOTH_OFF_PAUSED;
 	if (failover_delay_needed_ms(token_ms, machine->power_off_ms) >
 	    failover_delay_ms(sim->config, token_ms))
-		return BOTH_OFF_SLOW_DEVICE;
-	return BOTH_OFF_CLASSES;
+		return EXCUSE_BOTH_OFF_SLOW_DEVICE;
+	return EXCUSE_NONE;
 }
 
 static bool are_apart(uint64_t a_ms, uint64_t b_ms)
@@ -71,23 +68,23 @@ static bool lan_was_split(const struct sim *sim)
 	       (sim->lan_joined_ms != 0 && sim->now_ms < sim->lan_joined_ms + delay_ms);
 }
 
-static enum sim_both_off class_of(const struct sim *sim)
+static enum sim_excuse class_of(const struct sim *sim)
 {
 	uint64_t a_ms = sim->machines[0].cut_off_ms, b_ms = sim->machines[1].cut_off_ms;
 
 	for (unsigned i = 0; i < sim->cluster.node_count; i++)
-		if (class_of_node(sim, &sim->machines[i]) != BOTH_OFF_CLASSES)
+		if (class_of_node(sim, &sim->machines[i]) != EXCUSE_NONE)
 			return class_of_node(sim, &sim->machines[i]);
 	if (lan_was_split(sim) && failover_gateway_breaks_ties(sim->config) &&
 	    sim->cluster.quorum == SIM_TWO_NODE)
-		return BOTH_OFF_SPLIT_LAN;
+		return EXCUSE_BOTH_OFF_SPLIT_LAN;
 	if (a_ms != 0 && b_ms != 0 && sim->cluster.quorum == SIM_QDEVICE)
-		return BOTH_OFF_VOTE_MOVED;
+		return EXCUSE_BOTH_OFF_VOTE_MOVED;
 	if (a_ms != 0 && b_ms != 0 &&
 	    (are_apart(a_ms, b_ms) ||
 	     are_apart(sim->machines[0].cut_off_since_ms, sim->machines[1].cut_off_since_ms)))
-		return BOTH_OFF_CUT_OFF;
-	return BOTH_OFF_CLASSES;
+		return EXCUSE_BOTH_OFF_CUT_OFF;
+	return EXCUSE_NONE;
 }
 
 void verify_shot(struct sim *sim)
@@ -95,8 +92,8 @@ void verify_shot(struct sim *sim)
 	for (unsigned i = 0; i < sim->cluster.node_count; i++)
 		if (sim->machines[i].shot == SHOT_NOT)
 			return;
-	if (class_of(sim) == BOTH_OFF_CLASSES)
+	if (class_of(sim) == EXCUSE_NONE)
 		broken(sim, "L1", "the nodes powered each other off");
 	else
-		sim->numbers.both_off[class_of(sim)]++;
+		excuse(sim, class_of(sim));
 }

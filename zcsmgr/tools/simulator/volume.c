@@ -68,6 +68,7 @@ void volume_up(struct sim *sim, int node)
 		side->configured = true;
 		side->role = STORAGE_SECONDARY;
 		side->link = STORAGE_CONNECTING;
+		side->held = sim->machines[node].boots > 1; /* setup brings it up at first */
 		side->peer_disk = STORAGE_DISK_UNKNOWN;
 		side->suspended = 0;
 		side->split = side->rotate = side->tied = false;
@@ -85,11 +86,13 @@ void volume_power_lost(struct sim *sim, int node)
 
 		if (!side)
 			continue;
-		if (side->role == STORAGE_PRIMARY)
+		if (side->role == STORAGE_PRIMARY) {
 			side->crashed_primary = true;
+			side->dirty[side->hot] = UINT64_MAX;
+		}
 		side->suspended = 0;
 		side->configured = side->split = side->rotate = side->tied = false;
-		side->gives_way = false;
+		side->gives_way = side->held = false;
 		side->role = STORAGE_SECONDARY;
 		side->link = STORAGE_LINK_UNKNOWN;
 		side->disk = STORAGE_DISK_UNKNOWN;
@@ -285,8 +288,9 @@ enum outcome volume_resume(struct sim *sim, int node, int service)
 /* Connects; the driver repeats this until the replicas are connected. */
 static enum outcome await_peer(struct sim *sim, int service, struct side *side)
 {
-	if (side->link == STORAGE_STANDALONE) {
+	if (side->link == STORAGE_STANDALONE || side->held) {
 		side->link = STORAGE_CONNECTING;
+		side->held = false;
 		volume_changed(sim, service);
 		link_changed(sim);
 	}
@@ -312,6 +316,39 @@ enum outcome volume_reconnect(struct sim *sim, int node, int service)
 	struct side *side = side_of(sim, node, service);
 
 	return side && side->configured ? await_peer(sim, service, side) : OUTCOME_FAILED;
+}
+
+enum outcome volume_hold(struct sim *sim, int node, int service, bool held)
+{
+	struct side *side = side_of(sim, node, service);
+
+	if (!side || !side->configured)
+		return OUTCOME_FAILED;
+	side->held = held && side->link == STORAGE_CONNECTING;
+	volume_changed(sim, service);
+	/* A peer that has yet to notice the disconnection does so at its own time. */
+	if (!held && other_side(sim, node, service)->link != STORAGE_CONNECTED)
+		link_changed(sim);
+	return OUTCOME_OK;
+}
+
+/* The replica gets new metadata. */
+enum outcome volume_invalidate(struct sim *sim, int node, int service, uint64_t generation)
+{
+	struct side *side = side_of(sim, node, service);
+	int index = volume_side(sim, node, service);
+
+	if (!side || !side->configured || side->failed || side->role == STORAGE_PRIMARY ||
+	    (generation != 0 && side->current != generation))
+		return OUTCOME_FAILED;
+	verify_invalidated(sim, service, index);
+	volume_lost(sim, service, index);
+	side->fresh = side->held = true;
+	side->split = false;
+	side->settles = 0;
+	volume_attach(sim, side);
+	link_changed(sim);
+	return OUTCOME_OK;
 }
 
 void volume_give_way_no_more(struct sim *sim, int node, int service)
@@ -348,6 +385,7 @@ void volume_fail(struct sim *sim, int node, int service)
 
 void volume_replace(struct sim *sim, int node, int service)
 {
+	const struct side *sides = sim->volumes[service].sides;
 	struct side *side = side_of(sim, node, service);
 
 	side->failed = false;
@@ -358,7 +396,7 @@ void volume_replace(struct sim *sim, int node, int service)
 		return;
 	volume_attach(sim, side);
 	/* Even a Primary can be resynchronised: it reads from its peer meanwhile. */
-	if (side->link == STORAGE_CONNECTED && link_works(sim, service))
+	if (sides[0].link == STORAGE_CONNECTED && sides[1].link == STORAGE_CONNECTED)
 		link_renew(sim, service, volume_side(sim, node, service));
 	volume_changed(sim, service);
 	link_changed(sim);

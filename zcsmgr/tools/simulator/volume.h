@@ -26,6 +26,7 @@ struct side {
 	enum storage_disk heard_disk;
 	unsigned suspended; /* bits FOR_*; I/O is suspended until none is left */
 	bool split;
+	bool held;	      /* the driver keeps it StandAlone, and reports it as connecting */
 	bool tied;	      /* this side is connected to the tie-breaker */
 	uint64_t tie_handler; /* id of the handler that asks about the tie-breaker; 0: none */
 	uint64_t settles; /* id of the wait for other peers' answers (look_for_others()); 0: none */
@@ -43,6 +44,10 @@ struct side {
 	bool consistent, outdated, peer_outdated, crashed_primary;
 	uint64_t current, bitmap, history[2];
 	uint64_t data[SIM_WRITES / 64]; /* the writes that this replica has, as bits */
+	/* DRBD's bitmap: the writes whose blocks may differ on the peer. A resync copies only
+	   these, unless the generations call for a full one. */
+	uint64_t dirty[SIM_WRITES / 64];
+	unsigned hot; /* the activity log: the extent of 64 writes that was written last */
 };
 
 struct volume {
@@ -68,6 +73,8 @@ enum outcome volume_resume(struct sim *sim, int node, int service);
 /* Both return OUTCOME_TIMEOUT until the replicas are connected. */
 enum outcome volume_give_way(struct sim *sim, int node, int service, uint64_t generation);
 enum outcome volume_reconnect(struct sim *sim, int node, int service);
+enum outcome volume_hold(struct sim *sim, int node, int service, bool held);
+enum outcome volume_invalidate(struct sim *sim, int node, int service, uint64_t generation);
 void volume_give_way_no_more(struct sim *sim, int node, int service);
 void volume_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer answer);
 void volume_settled(struct sim *sim, int node, int service, uint64_t id);

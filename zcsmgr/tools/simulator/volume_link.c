@@ -11,7 +11,7 @@ static bool lives(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return machine->power && !machine->frozen && !machine->paused;
+	return machine->power && !machine->frozen && !machine->paused && !machine->drbd_hung;
 }
 
 bool link_reaches(const struct sim *sim, int a, int b)
@@ -53,7 +53,7 @@ void link_changed(struct sim *sim)
 
 /* ---- the handshake --------------------------------------------------------------------------- */
 
-enum verdict_of_generations { SAME, FIRST_IS_NEWER, SECOND_IS_NEWER, SPLIT };
+enum verdict_of_generations { SAME, FIRST_IS_NEWER, SECOND_IS_NEWER, SPLIT, UNRELATED };
 
 static bool in_history(const struct side *side, uint64_t generation)
 {
@@ -79,7 +79,15 @@ static enum verdict_of_generations compare(const struct side *a, const struct si
 		return FIRST_IS_NEWER;
 	if (in_history(b, a->current))
 		return SECOND_IS_NEWER;
-	return SPLIT;
+	return in_history(a, b->history[0]) || in_history(a, b->history[1]) ? SPLIT : UNRELATED;
+}
+
+/* The bitmaps count the changes since a generation that both replicas had. */
+static bool bitmaps_suffice(const struct side *a, const struct side *b)
+{
+	return a->current != 0 && b->current != 0 &&
+	       (a->current == b->current || a->current == b->bitmap || a->bitmap == b->current ||
+		(a->bitmap != 0 && a->bitmap == b->bitmap));
 }
 
 bool link_has_parted(const struct sim *sim, int service)
@@ -87,17 +95,19 @@ bool link_has_parted(const struct sim *sim, int service)
 	const struct volume *volume = &sim->volumes[service];
 
 	return volume->nodes[0] != CORE_NONE &&
-	       compare(&volume->sides[0], &volume->sides[1]) == SPLIT;
+	       compare(&volume->sides[0], &volume->sides[1]) >= SPLIT;
 }
 
-static void stand_alone(struct sim *sim, int service)
+/* DRBD calls its split-brain handler, but says nothing of unrelated data. */
+static void stand_alone(struct sim *sim, int service, bool split)
 {
 	struct volume *volume = &sim->volumes[service];
 
-	story(sim, CORE_NONE, "DRBD detects a split brain and stays disconnected");
+	story(sim, CORE_NONE, "DRBD detects %s and stays disconnected",
+	      split ? "a split brain" : "unrelated data");
 	for (int i = 0; i < 2; i++) {
 		volume->sides[i].link = STORAGE_STANDALONE;
-		volume->sides[i].split = true;
+		volume->sides[i].split = split;
 	}
 	volume_changed(sim, service);
 }
@@ -110,14 +120,26 @@ static void push_history(struct side *side, uint64_t generation)
 	side->history[0] = generation;
 }
 
-static void renewed(struct sim *sim, struct volume *volume, int source)
+static void copy_dirty(struct side *from, struct side *to)
 {
-	struct side *from = &volume->sides[source], *to = &volume->sides[1 - source];
+	for (unsigned i = 0; i < SIM_WRITES / 64; i++) {
+		uint64_t dirty = from->dirty[i] | to->dirty[i];
 
-	memcpy(to->data, from->data, sizeof(to->data));
+		to->data[i] = (to->data[i] & ~dirty) | (from->data[i] & dirty);
+		from->dirty[i] = to->dirty[i] = 0;
+	}
+}
+
+static void renewed(struct sim *sim, int service, int source)
+{
+	struct volume *volume = &sim->volumes[service];
+	struct side *from = &volume->sides[source], *to = &volume->sides[1 - source];
+	unsigned lacked = writer_lacks(sim, service, to);
+
+	copy_dirty(from, to);
+	verify_resynced(sim, service, 1 - source, lacked);
 	push_history(from, from->bitmap);
-	if (to->current != from->current)
-		push_history(to, to->current);
+	memcpy(to->history, from->history, sizeof(to->history));
 	to->current = from->current;
 	from->bitmap = to->bitmap = 0;
 	to->consistent = true;
@@ -151,6 +173,8 @@ static void start_sync(struct sim *sim, int service, int source)
 	struct volume *volume = &sim->volumes[service];
 	struct side *target = &volume->sides[1 - source];
 
+	if (!bitmaps_suffice(&volume->sides[source], target))
+		memset(target->dirty, 0xff, sizeof(target->dirty));
 	volume->sides[source].disk = STORAGE_UPTODATE;
 	volume->sides[source].peer_disk = STORAGE_INCONSISTENT;
 	target->disk = STORAGE_INCONSISTENT;
@@ -294,7 +318,9 @@ static void shake_hands(struct sim *sim, int service)
 			give_up(sim, service);
 		return;
 	}
-	if (newer == SPLIT && gives_way(a) != gives_way(b)) {
+	/* The operator who discards by hand knows how to deal with unrelated data, too. */
+	if ((newer == SPLIT && gives_way(a) != gives_way(b)) ||
+	    (newer == UNRELATED && a->discard != b->discard)) {
 		if (!both_primary && !a->discard && !b->discard)
 			verify_discarded(sim, service, a->gives_way ? 0 : 1);
 		newer = gives_way(a) ? SECOND_IS_NEWER : FIRST_IS_NEWER;
@@ -305,10 +331,10 @@ static void shake_hands(struct sim *sim, int service)
 		source = 1;
 	else if (newer == SAME && (a->crashed_primary || b->crashed_primary))
 		source = a->crashed_primary ? 0 : 1;
-	if (newer == SPLIT || both_primary ||
+	if (newer >= SPLIT || both_primary ||
 	    (source != CORE_NONE && volume->sides[1 - source].role == STORAGE_PRIMARY &&
 	     volume->sides[1 - source].disk >= STORAGE_CONSISTENT)) {
-		stand_alone(sim, service);
+		stand_alone(sim, service, newer != UNRELATED);
 		return;
 	}
 	if (source == CORE_NONE && (cannot_resend(sim, a, b) || cannot_resend(sim, b, a))) {
@@ -319,7 +345,7 @@ static void shake_hands(struct sim *sim, int service)
 	if (source != CORE_NONE && can_be_source(&volume->sides[source]))
 		start_sync(sim, service, source);
 	else if (source == CORE_NONE && a->consistent && b->consistent)
-		renewed(sim, volume, b->role == STORAGE_PRIMARY ? 1 : 0);
+		renewed(sim, service, b->role == STORAGE_PRIMARY ? 1 : 0);
 	unfreeze(sim, service);
 	volume_changed(sim, service);
 }
@@ -366,7 +392,7 @@ void link_check(struct sim *sim, int service, uint64_t id)
 		return;
 	}
 	if (a->configured && b->configured && a->link == STORAGE_CONNECTING &&
-	    b->link == STORAGE_CONNECTING && link_works(sim, service))
+	    b->link == STORAGE_CONNECTING && !a->held && !b->held && link_works(sim, service))
 		shake_hands(sim, service);
 }
 
@@ -384,6 +410,6 @@ void link_synced(struct sim *sim, int service, uint64_t id)
 		return;
 	}
 	volume->syncing = false;
-	renewed(sim, volume, volume->source);
+	renewed(sim, service, volume->source);
 	volume_changed(sim, service);
 }

@@ -52,6 +52,8 @@ static void fill(const struct sim *sim, int service, int index, struct storage *
 	storage->role = side->role;
 	storage->disk = side->disk;
 	storage->link = side->link;
+	storage->held = side->held;
+	storage->listening = side->link == STORAGE_CONNECTING && !side->held;
 	storage->generations_known = !side->failed;
 	storage->current = side->current;
 	storage->bitmap = side->bitmap;

@@ -46,6 +46,27 @@ void writer_forgive(struct sim *sim, int service, int node)
 			writer->acknowledged[i] & ~sim->volumes[service].sides[side].data[i];
 }
 
+void writer_forgive_destroyed(struct sim *sim, int service)
+{
+	struct writer *writer = &sim->writers[service];
+	const struct side *sides = sim->volumes[service].sides;
+
+	for (unsigned i = 0; i < SIM_WRITES / 64; i++)
+		writer->forgiven[i] |=
+			writer->acknowledged[i] & ~sides[0].data[i] & ~sides[1].data[i];
+}
+
+/* A replica that has a disk stores the write, and marks it unless its peer stores it too. */
+static void store(struct side *side, unsigned number, bool on_both)
+{
+	if (side->disk <= STORAGE_DISKLESS)
+		return;
+	add(side->data, number);
+	if (!on_both)
+		add(side->dirty, number);
+	side->hot = number / 64;
+}
+
 static void hang(struct writer *writer, unsigned number, int node)
 {
 	writer->hanging[node] = number + 1;
@@ -64,8 +85,7 @@ static bool write_at(struct sim *sim, int service, int node, unsigned number)
 		return false;
 	}
 	if (connected && (!link_works(sim, service) || other->link != STORAGE_CONNECTED)) {
-		if (side->disk > STORAGE_DISKLESS)
-			add(side->data, number);
+		store(side, number, false);
 		hang(&sim->writers[service], number, node);
 		return false;
 	}
@@ -73,10 +93,9 @@ static bool write_at(struct sim *sim, int service, int node, unsigned number)
 		return false; /* an I/O error */
 	if (!connected && side->rotate)
 		volume_new_generation(sim, side);
-	if (side->disk > STORAGE_DISKLESS)
-		add(side->data, number);
-	if (connected && other->disk > STORAGE_DISKLESS)
-		add(other->data, number);
+	store(side, number, connected && other->disk > STORAGE_DISKLESS);
+	if (connected)
+		store(other, number, side->disk > STORAGE_DISKLESS);
 	return true;
 }
 
@@ -131,8 +150,11 @@ void writer_write(struct sim *sim, int service)
 		if (!serves(sim, nodes[i], service) || writer->hanging[nodes[i]] != 0)
 			continue;
 		sim->numbers.written++;
-		if (write_at(sim, service, nodes[i], writer->written))
+		if (write_at(sim, service, nodes[i], writer->written)) {
+			if (sim->machines[nodes[i]].zombie)
+				verify_serving(sim, nodes[i], service);
 			acknowledge(sim, service, writer->written);
+		}
 		writer->written++;
 	}
 }

@@ -8,6 +8,7 @@
 #include "failover_view.h"
 #include "field.h"
 #include "html.h"
+#include "snapshot_runs_view.h"
 #include "verdict.h"
 
 enum { OPEN_MOST = 3 }; /* rows of the list that are open at first */
@@ -189,6 +190,18 @@ static void write_readiness(FILE *out, const json_t *service)
 			   html_class(alone ? OUTPUT_PLAIN : OUTPUT_WARNING), holder, reason);
 }
 
+static void write_snapshot_runs(FILE *out, const json_t *service)
+{
+	for (unsigned kind = 0; kind < SNAPSHOT_RUN_KINDS; kind++) {
+		char text[SNAPSHOT_RUN_TEXT_SIZE];
+		enum output_style style =
+			snapshot_runs_view_describe(service, snapshot_run_kinds[kind], text);
+
+		if (*text)
+			html_write(out, "<p class=\"%s\">Last %s</p>\n", html_class(style), text);
+	}
+}
+
 static void write_service(FILE *out, const json_t *status, const json_t *service)
 {
 	char text[DESCRIBE_SIZE], remarks[DESCRIBE_SIZE];
@@ -197,10 +210,11 @@ static void write_service(FILE *out, const json_t *status, const json_t *service
 	/* A service is also active while its I/O is frozen or its checks fail. */
 	if (style == OUTPUT_GOOD && verdict_find(NULL, service) != VERDICT_OK)
 		style = OUTPUT_WARNING;
-	describe_remarks(service, remarks);
+	describe_remarks(status, service, remarks);
 	html_write(out, "<p class=\"%s\">%s%s</p>\n", html_class(style), text, remarks);
 	write_roles(out, service);
 	write_readiness(out, service);
+	write_snapshot_runs(out, service);
 	write_stack(out, status, service);
 	write_servers(out, json_object_get(service, STATUS_SERVICE_PROGRESS));
 	write_replicas(out, status, service);

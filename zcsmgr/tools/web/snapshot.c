@@ -9,10 +9,9 @@
 #include "clocks.h"
 #include "control.h"
 #include "field.h"
+#include "local_facts.h"
 #include "page_events.h"
-#include "resync.h"
 #include "timeline.h"
-#include "verification_view.h"
 
 enum { FRESH_MS = 1000, TIMEOUT_MS = 2000 };
 
@@ -82,8 +81,7 @@ static void refresh(const char *socket)
 	snapshot.status = json_incref(status);
 	snapshot.timeline = timeline_records(records, NULL);
 	snapshot.recent = page_events_choose(records);
-	resync_add(snapshot.status);
-	verification_view_add(snapshot.status);
+	local_facts_add(snapshot.status);
 }
 
 const struct snapshot *snapshot_take(const char *socket)

@@ -48,6 +48,17 @@ void address_explain(struct driver_context *context, const struct address_interf
 			   name);
 }
 
+/* A restart of the network deletes a bridge, bond or VLAN, and creates it again. The daemon counts
+   that as a lost carrier. When the interface is back, the VIP is reported gone, and restored. */
+static enum verdict report_missing_interface(struct driver_context *context)
+{
+	const struct address_config *config = &context->resource->address;
+
+	driver_say(context, "interface %s does not exist; VIP %s is restored when it returns",
+		   config->interface, config->ip);
+	return VERDICT_OK;
+}
+
 enum verdict address_check(struct driver_context *context, struct address_interface *interface)
 {
 	const struct address_config *config = &context->resource->address;
@@ -65,11 +76,8 @@ enum verdict address_check(struct driver_context *context, struct address_interf
 			   strerror(-count));
 		return VERDICT_TIMEOUT;
 	}
-	if (found == 0) {
-		driver_say(context, "interface %s no longer exists, so VIP %s is gone",
-			   config->interface, config->ip);
-		return VERDICT_GONE;
-	}
+	if (found == 0)
+		return report_missing_interface(context);
 	for (int i = 0; i < count && i < ADDRESS_PLACES && !here; i++)
 		if (places[i].index == interface->index)
 			here = &places[i];
@@ -102,7 +110,7 @@ static enum verdict address_monitor(struct driver_context *context)
 
 /* ---- probe ---------------------------------------------------------------------------------- */
 
-static enum outcome address_probe(struct driver_context *context)
+static enum outcome find_vip(struct driver_context *context)
 {
 	const struct address_config *config = &context->resource->address;
 	struct address_place places[ADDRESS_PLACES];
@@ -130,6 +138,18 @@ static enum outcome address_probe(struct driver_context *context)
 			return OUTCOME_PARTIAL;
 		}
 	}
+	return OUTCOME_UP;
+}
+
+static enum outcome address_probe(struct driver_context *context)
+{
+	enum outcome outcome = find_vip(context);
+	struct address_interface interface;
+
+	if (outcome != OUTCOME_DOWN || !context->is_active ||
+	    address_netlink_interface(context->resource->address.interface, &interface) != 0)
+		return outcome;
+	report_missing_interface(context);
 	return OUTCOME_UP;
 }
 
@@ -165,12 +185,12 @@ static enum outcome wait_for_carrier(struct driver_context *context,
 
 		if (rc < 0)
 			return fail(context, "cannot query", strerror(-rc));
-		if (rc == 0)
+		if (rc == 0 && !context->is_active)
 			return fail(context, "cannot add", "no such interface on this node");
 		if (interface->carrier || monotonic_ms() >= until_ms ||
 		    monotonic_ms() + POLL_MS >= context->deadline_ms)
 			return OUTCOME_OK;
-		driver_sleep_ms(POLL_MS);
+		sleep_ms(POLL_MS);
 	}
 }
 
@@ -247,7 +267,7 @@ static enum outcome wait_for_duplicate_detection(struct driver_context *context,
 			return fail(context, "cannot use",
 				    "the kernel's duplicate address detection timed out");
 		}
-		driver_sleep_ms(POLL_MS);
+		sleep_ms(POLL_MS);
 	}
 	/* The kernel would never use a duplicate address, and nobody would notice that. */
 	address_stop(context);
@@ -321,7 +341,7 @@ static enum outcome address_start(struct driver_context *context)
 {
 	const struct address_config *config = &context->resource->address;
 	struct address_claim claim = {.fd = -1};
-	enum outcome here = address_probe(context);
+	enum outcome here = find_vip(context);
 	enum outcome outcome;
 
 	/* An address that is a duplicate or on the wrong interface must go before it is added
@@ -334,6 +354,10 @@ static enum outcome address_start(struct driver_context *context)
 	outcome = wait_for_carrier(context, &claim.interface);
 	if (outcome != OUTCOME_OK)
 		return outcome;
+	if (claim.interface.index == 0) {
+		report_missing_interface(context);
+		return OUTCOME_OK;
+	}
 	if (claim.interface.ethernet && claim.interface.carrier &&
 	    address_claim_open(&claim, config, &claim.interface) != 0)
 		return fail(context, "cannot open a packet socket for", strerror(errno));

@@ -186,7 +186,7 @@ static int check_vip(struct watch *watch, bool sign_of_life)
 	if (watch->usable && watch->claimed_ms != 0 &&
 	    monotonic_ms() < watch->claimed_ms + CLAIM_SHOWN_MS)
 		describe_claim(watch);
-	watch->check_ms = monotonic_ms() + driver_sign_of_life_ms(watch->context->resource);
+	watch->check_ms = monotonic_ms() + config_sign_of_life_ms(watch->context->resource);
 	return watch->context->tell_verdict(watch->context, watch->verdict);
 }
 

@@ -10,142 +10,18 @@
 #include "drbd.h"
 
 #include <stdbool.h>
-#include <stdio.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "clocks.h"
 #include "drbd_disk.h"
+#include "drbd_hold.h"
 #include "drbd_near.h"
 #include "program.h"
 
 enum {
 	RETRY_FIRST_MS = 100, /* a device is often held open for a moment only */
 	RETRY_MS = 1000,
-	MARGIN_MS = 1000, /* reserved for reporting a failure */
 };
-
-/* ---- running DRBD's tools within the deadline ----------------------------------------------- */
-
-void drbd_begin(struct driver_context *context)
-{
-	uint64_t now_ms = monotonic_ms();
-
-	context->deadline_ms = MAX(context->deadline_ms, now_ms);
-	context->deadline_ms -= MIN((context->deadline_ms - now_ms) / 5, MARGIN_MS);
-}
-
-uint32_t drbd_left_ms(const struct driver_context *context)
-{
-	return (uint32_t)MIN(monotonic_left_ms(context->deadline_ms), UINT32_MAX);
-}
-
-bool drbd_pause(const struct driver_context *context, uint32_t duration_ms)
-{
-	if (drbd_left_ms(context) <= duration_ms)
-		return false;
-	driver_sleep_ms(duration_ms);
-	return true;
-}
-
-bool drbd_explain(struct driver_context *context, const struct drbd_result *result)
-{
-	drbd_tool_explain(result, drbd_name(context), context->text, sizeof(context->text));
-	return false;
-}
-
-bool drbd_query_resource(struct driver_context *context, const char *resource,
-			 struct drbd_events *events)
-{
-	struct drbd_result result;
-
-	context->text[0] = '\0';
-	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_QUERY_MS), events, &result) ==
-	    0) {
-		drbd_near_expect(context, events);
-		return true;
-	}
-	drbd_tool_explain(&result, resource, context->text, sizeof(context->text));
-	return drbd_tool_no_module(&result);
-}
-
-bool drbd_query(struct driver_context *context, struct drbd_events *events)
-{
-	return drbd_query_resource(context, drbd_name(context), events);
-}
-
-bool drbd_call(struct driver_context *context, const char *verb)
-{
-	struct drbd_result result;
-
-	return drbd_tool_call("drbdadm", verb, drbd_name(context), drbd_left_ms(context),
-			      &result) == 0 ||
-	       drbd_explain(context, &result);
-}
-
-/* ---- bringing a resource up, as Secondary --------------------------------------------------- */
-
-bool drbd_is_up(const struct drbd_events *events)
-{
-	struct storage storage;
-
-	drbd_events_storage(events, &storage);
-	return storage.known && storage.configured && storage.disk != STORAGE_DISK_UNKNOWN &&
-	       storage.disk != STORAGE_DISKLESS;
-}
-
-/*
- * Path of a marker file that exists from the start of a bring-up until it succeeds.
- *
- * `drbdadm up` attaches the disk and then connects. If it is killed in between, the kernel's state
- * is the same as after an operator's `drbdadm disconnect`, which must be left alone. The marker
- * distinguishes the two cases.
- */
-static void mark_path(const char *resource, char path[DRBD_PATH_SIZE])
-{
-	snprintf(path, DRBD_PATH_SIZE, "%s/%.63s.bringing-up", driver_run_directory, resource);
-}
-
-bool drbd_bring_up_was_killed(const char *resource)
-{
-	char path[DRBD_PATH_SIZE];
-
-	mark_path(resource, path);
-	return access(path, F_OK) == 0;
-}
-
-static bool call_up(struct driver_context *context, const char *verb)
-{
-	char path[DRBD_PATH_SIZE];
-	bool done;
-
-	mark_path(drbd_name(context), path);
-	driver_mark(path);
-	done = drbd_call(context, verb);
-	if (done)
-		unlink(path);
-	return done;
-}
-
-bool drbd_bring_up(struct driver_context *context)
-{
-	struct drbd_result result;
-	struct drbd_events events;
-	bool configured = drbd_query(context, &events) && events.configured;
-
-	if (configured && drbd_is_up(&events) && !drbd_bring_up_was_killed(drbd_name(context)))
-		return true;
-	/* `drbdadm up` leaves a resource without a disk if the disk was missing. On a slow boot the
-	   disk comes later, and `adjust` attaches it. */
-	if (call_up(context, configured ? "adjust" : "up"))
-		return true;
-	/* The monitor and a start may bring the resource up at the same time. Then one of the two
-	   calls fails. */
-	return drbd_tool_look(drbd_name(context), DRBD_QUERY_MS, &events, &result) == 0 &&
-	       drbd_is_up(&events);
-}
-
-/* ---- operations ----------------------------------------------------------------------------- */
 
 static enum outcome probe(struct driver_context *context)
 {
@@ -172,7 +48,8 @@ static enum outcome drbd_probe(struct driver_context *context)
 static bool query_or_bring_up(struct driver_context *context, struct drbd_events *events)
 {
 	return drbd_query(context, events) &&
-	       (events->configured || (drbd_bring_up(context) && drbd_query(context, events)));
+	       (events->configured ||
+		(drbd_bring_up(context, false) && drbd_query(context, events)));
 }
 
 /* Sets the role using the minor that the monitor last reported, without a query first. This saves a
@@ -382,6 +259,8 @@ const struct resource_driver drbd_driver = {
 	.resume = drbd_resume,
 	.discard = drbd_split_brain_discard,
 	.reconnect = drbd_split_brain_reconnect,
+	.hold = drbd_hold,
+	.connect = drbd_hold_connect,
+	.invalidate = drbd_hold_invalidate,
 	.examine = drbd_examine,
-	.watch_always = 1,
 };

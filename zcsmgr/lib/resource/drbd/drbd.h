@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "drbd_disk.h"
 #include "drbd_tool.h"
 #include "driver.h"
 
@@ -35,21 +36,29 @@ bool drbd_explain(struct driver_context *context, const struct drbd_result *resu
  * fails.
  */
 bool drbd_query(struct driver_context *context, struct drbd_events *events);
-bool drbd_query_resource(struct driver_context *context, const char *resource,
-			 struct drbd_events *events);
 
 /* Calls `drbdadm VERB` for the resource. If that fails, context->text says why. */
 bool drbd_call(struct driver_context *context, const char *verb);
 
+/* Marks a resource that is held (drbd_hold.h). Removed once it has connected, or is about to. */
+#define DRBD_HELD "held"
+/*
+ * Marks a resource from the start of a bring-up until that succeeds. `drbdadm up` attaches the disk
+ * and then connects. If it is killed in between, the kernel's state is the same as after an
+ * operator's `drbdadm disconnect`, which must be left alone.
+ */
+#define DRBD_BRINGING_UP "bringing-up"
+
+void drbd_mark_path(const char *resource, const char *mark, char path[DRBD_PATH_SIZE]);
+bool drbd_is_marked(const char *resource, const char *mark);
+void drbd_unmark(const char *resource, const char *mark);
+
 /* Whether the resource is in the kernel and has its disk. */
 bool drbd_is_up(const struct drbd_events *events);
 
-/* Whether drbd_bring_up() was killed before it had finished. */
-bool drbd_bring_up_was_killed(const char *resource);
-
-/* Runs `drbdadm up`. Returns whether the resource is up afterwards, even if another process brought
-   it up. If not, context->text says why. */
-bool drbd_bring_up(struct driver_context *context);
+/* Brings the resource up, held (drbd_hold.h) or connecting. Returns whether it is up afterwards,
+   even if another process brought it up. If not, context->text says why. */
+bool drbd_bring_up(struct driver_context *context, bool held);
 
 /* Appends to text the users of the volumes: mounts, stacked block devices, processes. Skips what
    cannot be found quickly. */
@@ -58,6 +67,10 @@ void drbd_describe_users(const struct drbd_events *events, char *text, size_t si
 /* Recovery from a split brain, see drbd_split_brain.c. */
 enum outcome drbd_split_brain_discard(struct driver_context *context);
 enum outcome drbd_split_brain_reconnect(struct driver_context *context);
+/* Whether the replica is Secondary, and has the generation in context->number unless any will do.
+   If not, context->text says why. */
+bool drbd_split_brain_may_discard(struct driver_context *context, const struct drbd_disk *disk,
+				  bool any_generation);
 /* Withdraws --discard-my-data after a discard() that was killed before the nodes had connected. */
 void drbd_split_brain_end_discard(struct driver_context *context);
 enum outcome drbd_examine(struct driver_context *context);

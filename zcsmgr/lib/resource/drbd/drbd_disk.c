@@ -41,6 +41,26 @@ enum outcome drbd_disk_each(struct driver_context *context,
 	return outcome;
 }
 
+static bool query_resource(struct driver_context *context, const char *resource,
+			   struct drbd_events *events)
+{
+	struct drbd_result result;
+
+	context->text[0] = '\0';
+	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_QUERY_MS), events, &result) ==
+	    0) {
+		drbd_near_expect(context, events);
+		return true;
+	}
+	drbd_tool_explain(&result, resource, context->text, sizeof(context->text));
+	return drbd_tool_no_module(&result);
+}
+
+bool drbd_query(struct driver_context *context, struct drbd_events *events)
+{
+	return query_resource(context, drbd_name(context), events);
+}
+
 void drbd_disk_init(struct drbd_disk *disk, const struct driver_context *context)
 {
 	disk->count = 0;
@@ -54,7 +74,7 @@ bool drbd_disk_query(struct driver_context *context, struct drbd_disk *disk)
 {
 	disk->count = 0;
 	config_each(name, context->resource->drbd.resources)
-		if (!drbd_query_resource(context, name, &disk->resources[disk->count++]))
+		if (!query_resource(context, name, &disk->resources[disk->count++]))
 			return false;
 	return true;
 }
@@ -70,6 +90,8 @@ static void add(struct storage *sum, const struct storage *one)
 	sum->suspended = sum->suspended || one->suspended;
 	sum->syncing = sum->syncing || one->syncing;
 	sum->split_brain = sum->split_brain || one->split_brain;
+	sum->listening = sum->listening || one->listening;
+	sum->held = sum->held || one->held;
 	sum->role = MAX(sum->role, one->role);
 	sum->peer_role = MAX(sum->peer_role, one->peer_role);
 	sum->disk = MIN(sum->disk, one->disk);
@@ -93,13 +115,24 @@ static uint32_t near_peers(const struct drbd_events *events)
 	return peers;
 }
 
+/* A held resource connects by itself, so it is not shown as StandAlone. While it is being brought
+   up, it is not ready to connect. */
+static void storage_of(const struct drbd_events *events, struct storage *storage)
+{
+	drbd_events_storage(events, storage);
+	if (storage->link != STORAGE_STANDALONE || !drbd_is_marked(events->resource, DRBD_HELD))
+		return;
+	storage->link = STORAGE_CONNECTING;
+	storage->held = !drbd_is_marked(events->resource, DRBD_BRINGING_UP);
+}
+
 void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage)
 {
-	drbd_events_storage(&disk->resources[0], storage);
+	storage_of(&disk->resources[0], storage);
 	for (unsigned i = 1; i < disk->count; i++) {
 		struct storage one;
 
-		drbd_events_storage(&disk->resources[i], &one);
+		storage_of(&disk->resources[i], &one);
 		add(storage, &one);
 	}
 	/* One node id may be a tie-breaker in one resource and the near peer in another. If a
@@ -109,6 +142,13 @@ void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage)
 
 		storage->diskless = near ? storage->diskless & ~near : 0;
 	}
+}
+
+void drbd_disk_recall_peer(struct storage *storage, const struct storage *from)
+{
+	if (storage->held && storage->peer_disk == STORAGE_DISK_UNKNOWN &&
+	    from->peer_disk == STORAGE_OUTDATED)
+		storage->peer_disk = STORAGE_OUTDATED;
 }
 
 int drbd_disk_generations(const struct drbd_disk *disk, uint32_t timeout_ms,
@@ -136,8 +176,10 @@ int drbd_disk_generations(const struct drbd_disk *disk, uint32_t timeout_ms,
 				drbd_events_join_generations(&joined, &one);
 			else
 				joined = one;
+			joined.peer_disk = MIN(joined.peer_disk, one.peer_disk);
 		}
 	}
 	drbd_events_copy_generations(storage, &joined);
+	drbd_disk_recall_peer(storage, &joined);
 	return 0;
 }

@@ -35,6 +35,10 @@ void drbd_disk_storage(const struct drbd_disk *disk, struct storage *storage);
 int drbd_disk_generations(const struct drbd_disk *disk, uint32_t timeout_ms,
 			  struct storage *storage);
 
+/* DRBD 8.4 shows no peer while it is held, but its metadata say whether the peer is Outdated. Takes
+   that from what was read together with the generation identifiers. */
+void drbd_disk_recall_peer(struct storage *storage, const struct storage *from);
+
 /* Once one resource is Outdated, outdates the others too, as they lose their connections. */
 void drbd_outdate_rest(struct driver_context *context, const struct drbd_disk *disk);
 

@@ -147,6 +147,7 @@ void drbd_events_storage(const struct drbd_events *events, struct storage *stora
 		else if (peer->used && peer->id < 32 && drbd_events_is_outside(events, peer))
 			storage->diskless |= 1U << peer->id;
 	}
+	storage->listening = storage->link == STORAGE_CONNECTING;
 	/* A split brain that was found while attaching a disk says nothing about the connection. */
 	storage->split_brain = events->split_brain && storage->link != STORAGE_CONNECTED;
 }

@@ -96,10 +96,18 @@ static bool call(struct driver_context *context, const struct drbd_events *event
 bool drbd_near_connect(struct driver_context *context, const struct drbd_events *events,
 		       bool discard_my_data)
 {
-	return call(context, events, "connect", discard_my_data ? "--discard-my-data" : NULL);
+	if (!call(context, events, "connect", discard_my_data ? "--discard-my-data" : NULL))
+		return false;
+	drbd_unmark(events->resource, DRBD_HELD);
+	return true;
 }
 
 bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events)
 {
 	return call(context, events, "disconnect", NULL);
+}
+
+bool drbd_near_disconnect_by_force(struct driver_context *context, const struct drbd_events *events)
+{
+	return call(context, events, "disconnect", "--force");
 }

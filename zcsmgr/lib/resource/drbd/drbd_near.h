@@ -19,9 +19,12 @@ void drbd_near_remember(struct drbd_events *events);
 /* False, with context->text, if the near peer is one of several and cannot be identified. */
 bool drbd_near_is_identified(struct driver_context *context, const struct drbd_events *events);
 
-/* Both act on the connection to the near peer alone. If that fails, context->text says why. */
+/* These act on the connection to the near peer alone. If that fails, context->text says why. */
 bool drbd_near_connect(struct driver_context *context, const struct drbd_events *events,
 		       bool discard_my_data);
 bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events);
+/* Does not negotiate with the peer, which may be in the middle of its handshake. */
+bool drbd_near_disconnect_by_force(struct driver_context *context,
+				   const struct drbd_events *events);
 
 #endif

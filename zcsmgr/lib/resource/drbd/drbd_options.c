@@ -100,6 +100,18 @@ static void read_scope(struct lines *lines, unsigned depth, const char *section,
 	}
 }
 
+/* Unlike other sections, a host's `options` are dumped without those that it inherits. */
+static void inherit(const char *dump, const char *section, const char *key, char *value,
+		    size_t size)
+{
+	struct lines lines = {.at = dump};
+	struct line line;
+
+	while (next_line(&lines, &line))
+		if (line.depth == 0 && is_kind(&line, "resource", strlen("resource")))
+			read_scope(&lines, 0, section, key, value, size);
+}
+
 bool drbd_option(const char *dump, const char *section, const char *key, unsigned place,
 		 char *value, size_t size)
 {
@@ -114,6 +126,8 @@ bool drbd_option(const char *dump, const char *section, const char *key, unsigne
 		    !is_kind(&line, scope.text, strcspn(scope.text, " ")) || place-- > 0)
 			continue;
 		read_scope(&lines, scope.depth, section, key, value, size);
+		if (!*value && strcmp(section, "options") == 0)
+			inherit(dump, section, key, value, size);
 		return true;
 	}
 	return false;

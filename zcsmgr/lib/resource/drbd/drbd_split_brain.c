@@ -163,19 +163,21 @@ static enum outcome disconnect(struct driver_context *context)
 		       : OUTCOME_FAILED;
 }
 
-/* Whether the replica is Secondary and still has the generation that the operator saw. */
-static bool may_discard(struct driver_context *context, const struct drbd_disk *disk,
-			struct storage *storage)
+bool drbd_split_brain_may_discard(struct driver_context *context, const struct drbd_disk *disk,
+				  bool any_generation)
 {
-	if (storage->role != STORAGE_SECONDARY) {
+	struct storage storage;
+
+	drbd_disk_storage(disk, &storage);
+	if (storage.role != STORAGE_SECONDARY) {
 		driver_say(context,
 			   "cannot discard the changes of %s: it is Primary on this node; stop "
 			   "what uses it first",
 			   drbd_name(context));
 		return false;
 	}
-	if (drbd_disk_generations(disk, drbd_left_ms(context), storage) == 0 &&
-	    storage->current == context->number)
+	if (any_generation || (drbd_disk_generations(disk, drbd_left_ms(context), &storage) == 0 &&
+			       storage.current == context->number))
 		return true;
 	driver_say(context,
 		   "%s has changed since you examined it, or its generation cannot be read; run "
@@ -217,7 +219,7 @@ enum outcome drbd_split_brain_discard(struct driver_context *context)
 	drbd_disk_storage(&disk, &storage);
 	if (storage.link == STORAGE_CONNECTED)
 		return OUTCOME_OK;
-	if (!may_discard(context, &disk, &storage))
+	if (!drbd_split_brain_may_discard(context, &disk, false))
 		return OUTCOME_FAILED;
 	return drbd_disk_each(context, discard);
 }

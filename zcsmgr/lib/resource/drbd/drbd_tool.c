@@ -147,6 +147,15 @@ int drbd_tool_set_role(const char *resource, int minor, const char *verb, uint32
 	return drbd_tool_call(setup_program(version), verb, object, timeout_ms, result);
 }
 
+/* After the four identifiers, `get-gi` of DRBD 8.4 prints flags. The sixth is about the peer. */
+static bool has_outdated_peer(const char *generations)
+{
+	char flag = '0';
+
+	return sscanf(generations, "%*16s:%*16s:%*16s:%*16s:%*c:%*c:%*c:%*c:%*c:%c", &flag) == 1 &&
+	       flag == '1';
+}
+
 int drbd_tool_generations(const struct drbd_events *events, const struct drbd_events_device *volume,
 			  uint32_t timeout_ms, struct storage *storage)
 {
@@ -175,6 +184,8 @@ int drbd_tool_generations(const struct drbd_events *events, const struct drbd_ev
 	}
 	if (code != 0 || drbd_events_generations(result.output, storage) != 0)
 		return -1;
+	if (version == 8 && has_outdated_peer(result.output))
+		storage->peer_disk = STORAGE_OUTDATED;
 	if (third)
 		drbd_events_distinguish(storage, other);
 	return 0;

@@ -58,7 +58,8 @@ int drbd_tool_look(const char *resource, uint32_t timeout_ms, struct drbd_events
 int drbd_tool_set_role(const char *resource, int minor, const char *verb, uint32_t timeout_ms,
 		       struct drbd_result *result);
 
-/* Reads the generation identifiers of a volume into storage. Returns -1 if that fails. */
+/* Reads the generation identifiers of a volume into storage, and whether the metadata of DRBD 8.4
+   have the peer as Outdated. Returns -1 if that fails. */
 int drbd_tool_generations(const struct drbd_events *events, const struct drbd_events_device *volume,
 			  uint32_t timeout_ms, struct storage *storage);
 

@@ -205,7 +205,7 @@ static void check_options(struct check *check)
 {
 	static const char *const policies[] = {"after-sb-0pri", "after-sb-1pri", "after-sb-2pri"};
 
-	if (check_durable(check, "net", "protocol", "C,default",
+	if (check_durable(check, "net", "protocol", "C,c,default",
 			  "acknowledges writes before they are on the peer's disk, so a failover "
 			  "can lose them"))
 		add(check, FINDING_OK, "protocol C");

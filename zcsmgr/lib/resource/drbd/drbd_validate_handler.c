@@ -8,6 +8,7 @@
 #include "drbd.h"
 #include "drbd_options.h"
 #include "drbd_validate.h"
+#include "helper_program.h"
 #include "proc.h"
 #include "program.h"
 

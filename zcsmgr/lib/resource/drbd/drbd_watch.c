@@ -173,7 +173,7 @@ static uint32_t keepalive_interval_ms(const struct watch *watch)
 {
 	if (watch->verdict_reported && watch->verdict == VERDICT_FAILED)
 		return FAILED_EVERY_MS;
-	return driver_sign_of_life_ms(watch->context->resource);
+	return config_sign_of_life_ms(watch->context->resource);
 }
 
 static uint64_t text_digest(const struct watch *watch)
@@ -228,10 +228,12 @@ static int report_state(struct watch *watch, enum generations generations)
 	drbd_disk_storage(&watch->disk, &storage);
 	if (!storage.known)
 		return 0;
-	if (storage.configured && generations == GENERATIONS_READ)
+	if (storage.configured && generations == GENERATIONS_READ) {
 		drbd_disk_generations(&watch->disk, GENERATIONS_MS, &storage);
-	else if (storage.configured && generations == GENERATIONS_KEPT)
+	} else if (storage.configured && generations == GENERATIONS_KEPT) {
 		drbd_events_copy_generations(&storage, &watch->storage);
+		drbd_disk_recall_peer(&storage, &watch->storage);
+	}
 	if (storage.syncing && storage.percent == 0)
 		storage.percent = watch->storage.syncing ? watch->storage.percent : 0;
 	if (watch->reported && minor == watch->minor && storage_equal(&storage, &watch->storage))
@@ -251,14 +253,15 @@ static bool is_up(const struct drbd_disk *disk)
 {
 	for (unsigned i = 0; i < disk->count; i++)
 		if (!drbd_is_up(&disk->resources[i]) ||
-		    drbd_bring_up_was_killed(disk->resources[i].resource))
+		    drbd_is_marked(disk->resources[i].resource, DRBD_BRINGING_UP))
 			return false;
 	return true;
 }
 
 static enum outcome bring_up_one(struct driver_context *context)
 {
-	return drbd_bring_up(context) ? OUTCOME_OK : OUTCOME_FAILED;
+	return drbd_bring_up(context, drbd_near_node(context) != NULL) ? OUTCOME_OK
+								       : OUTCOME_FAILED;
 }
 
 /* Tries only until the disk has been up once: afterwards, an operator who takes it down wants it
@@ -294,6 +297,8 @@ static bool keeps_generations(const struct watch *watch)
 	} else if (now.role == STORAGE_SECONDARY) {
 		now.peer_disk = watch->storage.peer_disk;
 	}
+	now.listening = watch->storage.listening;
+	now.held = watch->storage.held;
 	drbd_events_copy_generations(&now, &watch->storage);
 	return watch->reported && storage_equal(&now, &watch->storage);
 }
@@ -325,6 +330,14 @@ static enum generations plan_generations(struct watch *watch)
 	return GENERATIONS_READ;
 }
 
+static bool is_connected(const struct drbd_events *events)
+{
+	struct storage storage;
+
+	drbd_events_storage(events, &storage);
+	return storage.link == STORAGE_CONNECTED;
+}
+
 static int take_events(struct watch *watch)
 {
 	char data[16 * 1024];
@@ -335,9 +348,14 @@ static int take_events(struct watch *watch)
 	if (got <= 0)
 		return -1;
 	for (unsigned i = 0; i < watch->disk.count; i++) {
-		if (!drbd_events_feed(&watch->disk.resources[i], data, (size_t)got))
+		struct drbd_events *events = &watch->disk.resources[i];
+		bool was_connected = is_connected(events);
+
+		if (!drbd_events_feed(events, data, (size_t)got))
 			return -1;
-		drbd_near_remember(&watch->disk.resources[i]);
+		drbd_near_remember(events);
+		if (!was_connected && is_connected(events)) /* perhaps by the operator */
+			drbd_unmark(events->resource, DRBD_HELD);
 	}
 	return report_state(watch, plan_generations(watch));
 }

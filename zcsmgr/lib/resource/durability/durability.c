@@ -72,6 +72,8 @@ static void report_unanswered(const struct durability_server *server, const char
 {
 	char cause[240] = "its output is too long";
 
+	while (*output == '#' && strchr(output, '\n')) /* doveconf begins with its version */
+		output = strchr(output, '\n') + 1;
 	if (code == PROGRAM_TIMEOUT)
 		strcpy(cause, "no answer in time");
 	else if (code == PROGRAM_NOT_FOUND)

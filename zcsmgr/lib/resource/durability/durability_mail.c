@@ -4,8 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "data_path.h"
 #include "durability_server.h"
 #include "proc.h"
+#include "text.h"
 
 /* ---- Dovecot -------------------------------------------------------------------------------- */
 
@@ -52,16 +54,59 @@ void durability_check_dovecot(struct durability_server *server)
 
 /* ---- Postfix -------------------------------------------------------------------------------- */
 
+#define POSTFIX_SETTINGS                                                                           \
+	"queue_directory", "home_mailbox", "mail_spool_directory", "virtual_mailbox_base"
+
+/*
+ * Postfix syncs a mail in a Maildir and links it into new/, but syncs no directory. On the queue's
+ * file system, the journal keeps that link ahead of the removal of the queue file. Where the
+ * mailboxes are depends on lookup tables and users, so every other disk counts, if Postfix delivers
+ * by itself.
+ */
+static void check_directory_syncs(struct durability_server *server, const char *queue_path)
+{
+	const struct service_config *service = server->context->service;
+	struct data_path queue, other;
+
+	if (data_path_find(service, queue_path, &queue) != 0)
+		return;
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM)
+		if (data_path_find(service, resource->filesystem.directory, &other) == 0 &&
+		    other.device != queue.device && !other.is_remote && !other.syncs_directories &&
+		    !config_has_option(resource->filesystem.options, "ro"))
+			driver_report_risk(server->report, FINDING_ERROR, RISK_DURABILITY,
+					   "%.150s is not the file system of Postfix's queue, so a "
+					   "failover loses mail that Postfix has just delivered to "
+					   "a Maildir there. Add `dirsync` to its mount options in "
+					   "zcsmgr.conf; that takes effect at the next mount",
+					   resource->filesystem.directory);
+}
+
+static bool is_setting(const char *line, const char *name)
+{
+	return strncmp(line, name, strlen(name)) == 0 &&
+	       strncmp(line + strlen(name), " = ", 3) == 0;
+}
+
+/* A mailbox whose name ends with a slash is a Maildir. Virtual mailboxes are named in a table. */
+static bool names_maildir(const char *line)
+{
+	if (is_setting(line, "home_mailbox") || is_setting(line, "mail_spool_directory"))
+		return line[strlen(line) - 1] == '/';
+	return is_setting(line, "virtual_mailbox_base") && *text_after(line, " = ");
+}
+
 /* Postfix always syncs a queue file before it acknowledges the mail. */
 void durability_check_postfix(struct durability_server *server)
 {
-	static const char name[] = "queue_directory", prefix[] = "queue_directory = ";
 	const char *config = durability_option(server, "config_dir", NULL);
 	const char *at = server->unit ? strchr(server->unit, '@') : NULL;
 	char instance[CONFIG_PATH_SIZE] = "-", *lines; /* "-" is the default instance */
-	const char *const by_config[] = {"postconf", "-c", config, "-x", name, NULL};
-	const char *const by_instance[] = {"postmulti", "-i", instance, "-x",
-					   "postconf",	"-x", name,	NULL};
+	const char *const by_config[] = {"postconf", "-c", config, "-x", POSTFIX_SETTINGS, NULL};
+	const char *const by_instance[] = {"postmulti", "-i", instance,		"-x",
+					   "postconf",	"-x", POSTFIX_SETTINGS, NULL};
+	const char *queue = NULL;
+	bool has_maildirs = false;
 
 	if (!server->has_disks)
 		return;
@@ -73,8 +118,13 @@ void durability_check_postfix(struct durability_server *server)
 	while (lines) {
 		const char *line = strsep(&lines, "\n");
 
-		if (strncmp(line, prefix, strlen(prefix)) == 0 &&
-		    durability_check_data(server, "Postfix's queue", line + strlen(prefix)))
-			driver_report(server->report, FINDING_OK, "Postfix's queue fails over");
+		if (is_setting(line, "queue_directory"))
+			queue = text_after(line, " = ");
+		has_maildirs = has_maildirs || names_maildir(line);
 	}
+	if (!queue || !durability_check_data(server, "Postfix's queue", queue))
+		return;
+	driver_report(server->report, FINDING_OK, "Postfix's queue fails over");
+	if (has_maildirs)
+		check_directory_syncs(server, queue);
 }

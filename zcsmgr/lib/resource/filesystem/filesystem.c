@@ -16,6 +16,7 @@
 #include "filesystem_device.h"
 #include "filesystem_shared.h"
 #include "mount_users_kernel.h"
+#include "text.h"
 
 /* Reports the users of a device that is not mounted in this mount namespace. */
 static void report_users(struct driver_context *context, dev_t device)
@@ -190,10 +191,10 @@ static bool can_mount(struct driver_context *context, const struct filesystem_st
 			   config->directory);
 	else if (state->elsewhere[0])
 		driver_say(context, "%s is already mounted on %s; run `umount %s`", config->device,
-			   state->elsewhere, state->elsewhere);
+			   state->elsewhere, text_shell_word(state->elsewhere));
 	else if (stat(config->directory, &directory) != 0 || !S_ISDIR(directory.st_mode))
 		driver_say(context, "mount point %s is missing; run `mkdir -p %s`",
-			   config->directory, config->directory);
+			   config->directory, text_shell_word(config->directory));
 	else if (!state->device_exists)
 		driver_say(context, "%s is missing or not a block device; check 'device'",
 			   config->device);

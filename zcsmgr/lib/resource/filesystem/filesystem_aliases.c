@@ -10,12 +10,13 @@
 #include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "filesystem_alias.h"
-#include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_shared.h"
+#include "forked.h"
 #include "mount_users_process.h"
 #include "proc.h"
 
@@ -322,8 +323,7 @@ int filesystem_aliases_find(struct driver_context *context, const char *director
 	aliases->count = 0;
 	aliases->error = 0;
 	aliases->mounted = aliases->elsewhere = false;
-	if (!filesystem_child(&(struct filesystem_child){
-		    .work = find, .data = &finding, .size = sizeof(finding), .limit_ms = FIND_MS}))
+	if (!forked_run(find, &finding, sizeof(finding), FIND_MS))
 		aliases->error = ETIMEDOUT;
 	if (aliases->error == 0)
 		return 0;
@@ -391,11 +391,7 @@ static bool act(struct filesystem_aliases *aliases, unsigned first,
 	struct action action = {.aliases = aliases, .first = first, .act = function};
 
 	return first >= aliases->count ||
-	       (filesystem_child(&(struct filesystem_child){.work = act_on_all,
-							    .data = &action,
-							    .size = sizeof(action),
-							    .limit_ms = ACT_MS}) &&
-		action.done);
+	       (forked_run(act_on_all, &action, sizeof(action), ACT_MS) && action.done);
 }
 
 bool filesystem_aliases_seal(struct filesystem_aliases *aliases, unsigned first)

@@ -64,7 +64,7 @@ bool filesystem_helpers_end(const struct driver_context *context, uint64_t term_
 			cgroup_each(path, terminate, NULL);
 			terminated = true;
 		}
-		driver_sleep_ms(POLL_MS);
+		sleep_ms(POLL_MS);
 	}
 	return true;
 }

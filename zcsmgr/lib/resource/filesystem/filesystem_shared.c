@@ -9,15 +9,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/param.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "clocks.h"
 #include "filesystem_aliases.h"
-#include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_helpers.h"
+#include "forked.h"
+#include "text.h"
 
 enum {
 	NOFAIL_MS = 3000, /* timeout of a "nofail" mount */
@@ -147,6 +150,7 @@ enum outcome filesystem_shared_probe_aliases(struct driver_context *context, con
 
 struct mounting {
 	const struct driver_context *context;
+	int output; /* a file for the standard error of mount helpers */
 	int result;
 	char text[CONFIG_PATH_SIZE + 80];
 };
@@ -155,6 +159,7 @@ static void mount_it(void *data)
 {
 	struct mounting *mounting = data;
 
+	dup2(mounting->output, STDERR_FILENO);
 	filesystem_helpers_enter(mounting->context);
 	mounting->result = filesystem_mount(&mounting->context->resource->filesystem, true,
 					    mounting->text, sizeof(mounting->text));
@@ -194,15 +199,15 @@ static bool remember_mount(const struct driver_context *context)
 static int try_to_mount(const struct driver_context *context, uint32_t limit_ms, char *text,
 			size_t size)
 {
-	struct mounting mounting = {.context = context, .result = -1};
-	char output[400];
+	struct mounting mounting = {.context = context,
+				    .result = -1,
+				    .output = memfd_create("mount's output", MFD_CLOEXEC)};
+	bool in_time = forked_run(mount_it, &mounting, sizeof(mounting), limit_ms);
+	char output[400] = "";
 
-	if (!filesystem_child(&(struct filesystem_child){.work = mount_it,
-							 .data = &mounting,
-							 .size = sizeof(mounting),
-							 .limit_ms = limit_ms,
-							 .output = output,
-							 .output_size = sizeof(output)})) {
+	if (pread(mounting.output, output, sizeof(output) - 1, 0) >= 0)
+		close(mounting.output);
+	if (!in_time) {
 		snprintf(text, size, "timed out after %u s", (limit_ms + 500) / 1000);
 		return -1;
 	}
@@ -233,10 +238,7 @@ static void clean_up(const struct driver_context *context)
 	filesystem_helpers_end(context, 0, 0, monotonic_ms() + CLEAN_MS);
 	if (config_filesystem_source(&context->resource->filesystem) == FILESYSTEM_NAMED &&
 	    filesystem_shared_find(&scratch, &found) == 0 && (found.mounted || found.other[0]))
-		filesystem_child(&(struct filesystem_child){.work = unmount_it,
-							    .data = found.directory,
-							    .size = 1,
-							    .limit_ms = CLEAN_MS});
+		forked_run(unmount_it, found.directory, 1, CLEAN_MS);
 }
 
 int filesystem_shared_mount(const struct driver_context *context, uint32_t limit_ms, char *text,
@@ -261,10 +263,10 @@ static bool can_mount(const struct driver_context *context, const struct filesys
 			 found->other);
 	else if (found->mounted)
 		snprintf(text, size, "already mounted read-only; run `umount %s`",
-			 config->directory);
+			 text_shell_word(config->directory));
 	else if (lstat(config->directory, &directory) != 0)
 		snprintf(text, size, "the mount point is missing; run `mkdir -p %s`",
-			 config->directory);
+			 text_shell_word(config->directory));
 	else if (S_ISLNK(directory.st_mode))
 		snprintf(text, size,
 			 "the mount point is a symbolic link; set 'directory' to its target");

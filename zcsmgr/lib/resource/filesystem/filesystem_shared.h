@@ -4,7 +4,7 @@
  * have no block device of their own. So they are identified by their entry in the mount table, and
  * only that mount and its aliases (filesystem_alias.h) are touched.
  *
- * The server may be dead, so every access that could block runs in a child (filesystem_child.h).
+ * The server may be dead, so every access that could block runs in a child (forked.h).
  *
  * With the option "nofail", as in fstab, the mount is optional. It counts as up once it was
  * started, and is mounted as soon as that is possible.

@@ -16,11 +16,11 @@
 
 #include "clocks.h"
 #include "filesystem_aliases.h"
-#include "filesystem_child.h"
 #include "filesystem_device.h"
 #include "filesystem_helpers.h"
 #include "filesystem_shared.h"
 #include "filesystem_unmount.h"
+#include "forked.h"
 
 enum {
 	ANSWER_MS = 2000,  /* a server that takes longer to answer counts as dead */
@@ -68,10 +68,7 @@ static bool unmount_one(struct stop *stop, int id, bool detach)
 	unmounting.work.mount = id;
 	unmounting.work.detach = detach;
 	unmounting.work.force = stop->dead;
-	filesystem_child(&(struct filesystem_child){.work = unmount,
-						    .data = &unmounting,
-						    .size = sizeof(unmounting),
-						    .limit_ms = UNMOUNT_MS});
+	forked_run(unmount, &unmounting, sizeof(unmounting), UNMOUNT_MS);
 	stop->unmount = unmounting.work;
 	stop->error = unmounting.error;
 	return unmounting.error == 0;
@@ -209,7 +206,7 @@ static enum outcome release(struct stop *stop)
 		refusals += !patient;
 		last = (refusals > 1 && !mount_users_can_exit(&stop->users)) ||
 		       (!patient && monotonic_ms() + REPORT_MS >= stop->context->deadline_ms);
-		driver_sleep_ms(gap_ms);
+		sleep_ms(gap_ms);
 		gap_ms = MIN(gap_ms * 2, SCAN_GAP_MS);
 	}
 }

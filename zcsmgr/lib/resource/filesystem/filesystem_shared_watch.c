@@ -6,8 +6,8 @@
 #include <sys/param.h>
 
 #include "clocks.h"
-#include "filesystem_child.h"
 #include "filesystem_shared.h"
+#include "forked.h"
 
 enum {
 	RETRY_MS = 30 * 1000,
@@ -39,10 +39,7 @@ bool filesystem_shared_responds(const char *directory, uint32_t limit_ms, struct
 {
 	struct read_test read_test = {.directory = directory};
 
-	if (!filesystem_child(&(struct filesystem_child){.work = try_read,
-							 .data = &read_test,
-							 .size = sizeof(read_test),
-							 .limit_ms = limit_ms}))
+	if (!forked_run(try_read, &read_test, sizeof(read_test), limit_ms))
 		return false;
 	if (now)
 		*now = read_test.space;

@@ -209,7 +209,7 @@ static enum outcome release(struct stop *stop)
 		if (monotonic_ms() >= MIN(end_ms, stop->progress_ms + PATIENCE_MS))
 			return give_up(stop);
 		kill_users(stop);
-		driver_sleep_ms(TRY_GAP_MS);
+		sleep_ms(TRY_GAP_MS);
 	}
 	detach_loops(stop);
 	filesystem_report_removed(stop->context, stop->unmount.removed, &stop->users);

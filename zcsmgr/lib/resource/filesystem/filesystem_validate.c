@@ -9,6 +9,7 @@
 
 #include "boot_unit.h"
 #include "filesystem_shared.h"
+#include "text.h"
 
 static bool is_empty(const char *path)
 {
@@ -107,7 +108,7 @@ static void check_device(const struct driver_context *context, struct driver_rep
 		if (!is_out_of_reach(context, config->device) && access(config->device, F_OK) != 0)
 			driver_report(report, FINDING_ERROR,
 				      "source directory %s does not exist; run `mkdir -p %s`",
-				      config->device, config->device);
+				      config->device, text_shell_word(config->device));
 		break;
 	case FILESYSTEM_NAMED:
 		break;
@@ -139,7 +140,7 @@ static void check_directory(const struct driver_context *context,
 			      config->directory);
 	else if (stat(config->directory, &found) != 0)
 		driver_report(report, FINDING_ERROR, "mount point %s is missing; run `mkdir -p %s`",
-			      config->directory, config->directory);
+			      config->directory, text_shell_word(config->directory));
 	else if (!S_ISDIR(found.st_mode))
 		driver_report(report, FINDING_ERROR,
 			      "mount point %s is not a directory; check 'directory'",

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "filesystem.h"
-#include "filesystem_child.h"
+#include "forked.h"
 
 /* System calls of Linux 5.2, which older headers lack. Their numbers are the same on every
    architecture. On an older kernel the check finds nothing. */
@@ -189,13 +189,7 @@ void filesystem_validate_subvolume(const struct filesystem_config *config,
 		return;
 	snprintf(attempt.device, sizeof(attempt.device), "%s", config->device);
 	snprintf(attempt.subvolume, sizeof(attempt.subvolume), "%.*s", (int)length, name);
-	if (can_be_tried(&attempt) &&
-	    filesystem_child(&(struct filesystem_child){
-		    .work = mount_it,
-		    .data = &attempt,
-		    .size = sizeof(attempt),
-		    .limit_ms = LIMIT_MS,
-	    }) &&
+	if (can_be_tried(&attempt) && forked_run(mount_it, &attempt, sizeof(attempt), LIMIT_MS) &&
 	    attempt.error == ENOENT)
 		driver_report(report, FINDING_ERROR,
 			      "%s has no subvolume '%s'; create it with `btrfs subvolume create`, "

@@ -14,7 +14,9 @@
 #include "clocks.h"
 #include "filesystem.h"
 #include "filesystem_device.h"
+#include "filesystem_freeze.h"
 #include "filesystem_shared.h"
+#include "text.h"
 
 enum {
 	CHECK_INTERVAL_MS = 5000,
@@ -87,11 +89,12 @@ void filesystem_report_errors(struct driver_context *context, dev_t device)
 	const char *name = context->resource->filesystem.device;
 	unsigned errors = filesystem_errors(device);
 
-	if (errors > 0)
-		driver_say(context,
-			   "ext4 has recorded %u errors on %s; plan to stop the service and run "
-			   "`e2fsck -f %s`",
-			   errors, name, name);
+	if (errors == 0)
+		return;
+	driver_say(context, "ext4 has recorded %u errors on %s; plan downtime for ", errors, name);
+	driver_append_partial_start(context);
+	text_append(context->text, sizeof(context->text), ", `e2fsck -f %s` and `zcsmgr start %s`",
+		    name, context->service->name);
 }
 
 /* Checks only the mount table. */
@@ -159,6 +162,15 @@ static int report(struct watch *watch, enum verdict verdict)
 	return watch->context->tell_verdict(watch->context, verdict);
 }
 
+static enum verdict check_with_freeze(struct watch *watch)
+{
+	enum verdict verdict = check_all(watch->context, &watch->memory);
+
+	if (verdict == VERDICT_OK && !filesystem_is_shared(watch->context))
+		filesystem_freeze_report(watch->context);
+	return verdict;
+}
+
 /* Most changes concern other mounts, so check only the table, and report only a new verdict. */
 static int see_change(struct watch *watch)
 {
@@ -180,8 +192,7 @@ static void loop(struct watch *watch, int changes)
 
 	for (;;) {
 		now_ms = monotonic_ms();
-		if (now_ms >= watch->check_ms &&
-		    report(watch, check_all(watch->context, &watch->memory)) != 0)
+		if (now_ms >= watch->check_ms && report(watch, check_with_freeze(watch)) != 0)
 			return;
 		now_ms = monotonic_ms();
 		if (poll(fds, 2, (int)(watch->check_ms - MIN(now_ms, watch->check_ms))) < 0)

@@ -9,6 +9,7 @@
 #include "config_guard.h"
 #include "health_checks.h"
 #include "health_endpoints.h"
+#include "text.h"
 
 /* ---- commands ------------------------------------------------------------------------------- */
 
@@ -41,12 +42,12 @@ static void validate_command(const struct driver_context *context, const char *p
 		driver_report(report, FINDING_ERROR,
 			      "the health check %s is not an executable file; correct 'command', "
 			      "or run `chmod +x %s`",
-			      path, path);
+			      path, text_shell_word(path));
 	else if (!config_guard_path(path, place, sizeof(place)))
 		driver_report(report, FINDING_ERROR,
 			      "%s is writable by non-root users, and the health check runs as "
 			      "root; run `chown root:root %s && chmod go-w %s`",
-			      place, place, place);
+			      place, text_shell_word(place), text_shell_word(place));
 }
 
 /* ---- network checks ------------------------------------------------------------------------- */

@@ -55,7 +55,7 @@ static enum outcome wait_for_checks(const struct resource_driver *driver,
 						   text);
 			probe_ms = monotonic_ms() + PROBE_MS;
 		}
-		driver_sleep_ms(pause_ms);
+		sleep_ms(pause_ms);
 	}
 	driver_say_more(context, "health checks passed");
 	return OUTCOME_OK;
@@ -86,7 +86,7 @@ static struct {
 static uint64_t check_deadline_ms(uint64_t now_ms)
 {
 	const struct resource_config *resource = watching.context->resource;
-	uint64_t due_ms = MIN(watching.reported_ms + driver_sign_of_life_ms(resource), now_ms);
+	uint64_t due_ms = MIN(watching.reported_ms + config_sign_of_life_ms(resource), now_ms);
 
 	return MAX(due_ms + resource->monitor_timeout_ms, now_ms + CHECK_TIME_MS);
 }

@@ -234,7 +234,7 @@ static enum outcome lvm_stop(struct driver_context *context)
 			report_users(context);
 			return OUTCOME_BUSY;
 		}
-		driver_sleep_ms(RETRY_MS);
+		sleep_ms(RETRY_MS);
 	}
 }
 
@@ -259,7 +259,7 @@ static void loop(struct driver_context *context, int events)
 			if (context->tell_verdict(context, verdict) != 0)
 				return;
 			reported = verdict;
-			report_ms = now_ms + driver_sign_of_life_ms(context->resource);
+			report_ms = now_ms + config_sign_of_life_ms(context->resource);
 		}
 		poll(fds, 2, (int)(report_ms - now_ms));
 		if (fds[0].revents)

@@ -280,7 +280,7 @@ void lvm_validate(struct driver_context *context, struct driver_report *report)
 	    strcmp(lock, "none") != 0)
 		driver_report(report, FINDING_ERROR,
 			      "volume group %s has lock type %s, which zcsmgr does not support; "
-			      "run `vgchange --locktype none %s`",
-			      group.name, lock, group.name);
+			      "make it a local volume group, as lvmlockd(8) describes",
+			      group.name, lock);
 	driver_report(report, FINDING_OK, "volume group %s checked", group.name);
 }

@@ -5,16 +5,13 @@
 #include <libmount.h>
 #include <linux/nsfs.h>
 #include <sched.h>
-#include <signal.h>
 #include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include "clocks.h"
-#include "driver.h"
+#include "forked.h"
 #include "proc.h"
 
 enum { VISIT_MS = 1000 }; /* a path there may cross a mount of a dead server */
@@ -36,19 +33,26 @@ static const char *find_mount(int self, dev_t device)
 	return fs ? mnt_fs_get_target(fs) : NULL;
 }
 
-static _Noreturn void visit(int namespace, dev_t device, bool unmount)
+struct visit {
+	int namespace;
+	dev_t device;
+	bool unmount;
+	enum mount_users_namespace state;
+};
+
+static void enter_and_search(void *data)
 {
 	/* /proc may be missing or different in the other namespace. */
 	int self = open("/proc/self", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	enum mount_users_namespace state = MOUNT_USERS_NAMESPACE_FREE;
+	struct visit *visit = data;
 	const char *path;
 
-	while (setns(namespace, CLONE_NEWNS) == 0 && (path = find_mount(self, device))) {
-		if (!unmount || umount2(path, UMOUNT_NOFOLLOW) != 0)
-			_exit(MOUNT_USERS_NAMESPACE_HOLDS);
-		state = MOUNT_USERS_NAMESPACE_FREED;
-	}
-	_exit((int)state);
+	while (visit->state != MOUNT_USERS_NAMESPACE_HOLDS &&
+	       setns(visit->namespace, CLONE_NEWNS) == 0 &&
+	       (path = find_mount(self, visit->device)))
+		visit->state = visit->unmount && umount2(path, UMOUNT_NOFOLLOW) == 0
+				       ? MOUNT_USERS_NAMESPACE_FREED
+				       : MOUNT_USERS_NAMESPACE_HOLDS;
 }
 
 /* ---- in this process ------------------------------------------------------------------------ */
@@ -57,21 +61,12 @@ static _Noreturn void visit(int namespace, dev_t device, bool unmount)
    overloaded machine must not get a process killed. */
 static enum mount_users_namespace visit_in_child(int namespace, dev_t device, bool unmount)
 {
-	uint64_t end_ms = monotonic_ms() + VISIT_MS;
-	pid_t child = fork();
-	int status = 0;
+	struct visit visit = {namespace, device, unmount, MOUNT_USERS_NAMESPACE_FREE};
+	struct forked child = forked_start(enter_and_search, &visit, sizeof(visit));
 
-	if (child == 0)
-		visit(namespace, device, unmount);
-	while (child > 0 && waitpid(child, &status, WNOHANG) == 0) {
-		if (monotonic_ms() >= end_ms) {
-			kill(child, SIGKILL);
-			return unmount ? MOUNT_USERS_NAMESPACE_HOLDS : MOUNT_USERS_NAMESPACE_FREE;
-		}
-		driver_sleep_ms(1);
-	}
-	return WIFEXITED(status) ? (enum mount_users_namespace)WEXITSTATUS(status)
-				 : MOUNT_USERS_NAMESPACE_FREE;
+	if (!forked_await(&child, &visit, sizeof(visit), VISIT_MS) && unmount)
+		return MOUNT_USERS_NAMESPACE_HOLDS;
+	return visit.state;
 }
 
 void mount_users_namespaces_begin(struct mount_users_namespaces *namespaces, dev_t device,

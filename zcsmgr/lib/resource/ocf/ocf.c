@@ -159,8 +159,7 @@ static void watch(struct driver_context *context)
 			verdict = monitor(context);
 		if (context->tell_verdict(context, verdict) != 0)
 			return;
-		driver_sleep_ms(interval_ms ? interval_ms
-					    : driver_sign_of_life_ms(context->resource));
+		sleep_ms(interval_ms ? interval_ms : config_sign_of_life_ms(context->resource));
 	} while (true);
 }
 
@@ -240,7 +239,7 @@ static bool has_stopped(struct driver_context *context, const struct place *plac
 			if (place->cgroup[0] && monotonic_ms() >= kill_ms)
 				cgroup_kill(place->cgroup);
 		}
-		driver_sleep_ms(CONFIRM_STOP_MS);
+		sleep_ms(CONFIRM_STOP_MS);
 	}
 	driver_say(context, "stop succeeded, but the agent's monitor %s", answer);
 	return false;
@@ -282,7 +281,7 @@ static bool kill_rest(struct driver_context *context, const char *cgroup)
 		return true;
 	do {
 		cgroup_kill(cgroup);
-		driver_sleep_ms(POLL_MS);
+		sleep_ms(POLL_MS);
 	} while (cgroup_first(cgroup) != 0 && monotonic_ms() < end_ms);
 	if (cgroup_first(cgroup) != 0) {
 		driver_say(context, "cannot kill the processes that the agent left running");

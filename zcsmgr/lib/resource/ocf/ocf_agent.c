@@ -143,7 +143,7 @@ static void kill_rest(const struct ocf_call *call)
 			cgroup_kill(call->cgroup);
 		any = kill_children() || any;
 		if (any)
-			driver_sleep_ms(POLL_MS);
+			sleep_ms(POLL_MS);
 	} while (any && monotonic_ms() < end_ms);
 }
 

@@ -113,6 +113,7 @@ bool ocf_agent_find(const struct ocf_config *ocf, char path[OCF_PATH_SIZE], char
 	}
 	if (facts.st_mode & 0111)
 		return true;
-	snprintf(why, size, "%s is not executable; run `chmod 755 %s`", path, path);
+	snprintf(why, size, "%s is not executable; run `chmod 755 %s`", path,
+		 text_shell_word(path));
 	return false;
 }

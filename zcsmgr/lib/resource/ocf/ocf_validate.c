@@ -212,7 +212,7 @@ static void check_guard(const char *path, struct driver_report *report)
 		driver_report(report, FINDING_ERROR,
 			      "%s is writable by non-root users, and the agent runs as root; run "
 			      "`chown root:root %s && chmod go-w %s`",
-			      place, place, place);
+			      place, text_shell_word(place), text_shell_word(place));
 }
 
 void ocf_validate(struct driver_context *context, struct driver_report *report)

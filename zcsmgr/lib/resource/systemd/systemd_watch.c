@@ -5,14 +5,16 @@
  *
  * Also monitors a unit that should be down, on a standby. That sleeps until systemd sends a signal.
  */
+#include <fcntl.h>
 #include <poll.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 #include "clocks.h"
 #include "systemd_order.h"
-#include "systemd_packages.h"
 #include "systemd_unit.h"
 
 enum {
@@ -68,6 +70,36 @@ static bool dies_too_often(const struct watch *watch)
 
 /* ---- a stop by somebody else ---------------------------------------------------------------- */
 
+/* Only tests the lock: taking it would make the package manager fail. */
+static bool has_writer(const char *path)
+{
+	struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	bool locked;
+
+	if (fd < 0)
+		return false;
+	locked = fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+	close(fd);
+	return locked;
+}
+
+/* Whether apt, dpkg or rpm holds the lock of its database. */
+static bool packages_are_changing(void)
+{
+	static const char *const locks[] = {
+		"/var/lib/dpkg/lock-frontend", /* apt holds it between its calls of dpkg */
+		"/var/lib/dpkg/lock",
+		"/var/lib/rpm/.rpm.lock",
+		"/usr/lib/sysimage/rpm/.rpm.lock",
+	};
+
+	for (size_t i = 0; i < sizeof(locks) / sizeof(locks[0]); i++)
+		if (has_writer(locks[i]))
+			return true;
+	return false;
+}
+
 /* A unit that is down may have exited with success, too. Only a stop has a job, whose end systemd
    signals before it answers a query. */
 static bool was_stopped_by_job(struct watch *watch)
@@ -89,7 +121,7 @@ static enum verdict tolerate_stop(struct watch *watch)
 	struct driver_context *context = watch->context;
 	const struct resource_config *resource = context->resource;
 	const char *name = watch->units.of[0].name;
-	bool upgrading = systemd_packages_are_changing();
+	bool upgrading = packages_are_changing();
 	uint64_t now_ms = monotonic_ms(), waited_ms;
 
 	watch->changing_ms = 0;
@@ -231,7 +263,7 @@ void systemd_watch(struct driver_context *context)
 		    strcmp(context->text, last_text) != 0) {
 			if (context->tell_verdict(context, verdict) != 0)
 				break;
-			report_ms = now_ms + driver_sign_of_life_ms(context->resource);
+			report_ms = now_ms + config_sign_of_life_ms(context->resource);
 			last = verdict;
 			was_in_transition = context->in_transition;
 			memcpy(last_text, context->text, sizeof(last_text));

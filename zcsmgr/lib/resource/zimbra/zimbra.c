@@ -92,7 +92,7 @@ static enum outcome probe_with_retries(struct driver_context *context)
 	     attempt < resource->fall && outcome == OUTCOME_PARTIAL &&
 	     zimbra_left_ms(context) > resource->zimbra.check_interval_ms + HEALTH_TIMEOUT_MS;
 	     attempt++) {
-		driver_sleep_ms(resource->zimbra.check_interval_ms);
+		sleep_ms(resource->zimbra.check_interval_ms);
 		outcome = zimbra_probe(context);
 	}
 	return outcome;

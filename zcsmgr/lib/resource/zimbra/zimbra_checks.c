@@ -32,7 +32,7 @@ static const struct {
 	bool logs;	    /* it writes a line to its log for every connection */
 	const char *socket; /* path of a UNIX socket, below Zimbra's directory */
 } parts[ZIMBRA_CHECKS] = {
-	[ZIMBRA_CHECK_SMTP] = {.type = HEALTH_SMTP, .ports = {25}},
+	[ZIMBRA_CHECK_SMTP] = {.type = HEALTH_SMTP, .ports = {25}, .logs = true},
 	[ZIMBRA_CHECK_LMTP] = {.type = HEALTH_LMTP, .ports = {7025}},
 	[ZIMBRA_CHECK_IMAP] = {.type = HEALTH_IMAP, .ports = {143, 7143}, .logs = true},
 	[ZIMBRA_CHECK_LDAP] = {.type = HEALTH_LDAP, .ports = {389}},
@@ -182,7 +182,7 @@ static bool has_answered(struct health_part *part, const struct zimbra_checks_me
 		return false;
 	if (!sockets.waiting)
 		return true;
-	driver_sleep_ms(RECHECK_MS); /* clients may be waiting for a moment only */
+	sleep_ms(RECHECK_MS); /* clients may be waiting for a moment only */
 	return !health_listeners_scan(port).waiting;
 }
 
@@ -262,7 +262,7 @@ static bool has_proxy(const struct driver_context *context)
 {
 	if (!finds_proxy(context))
 		return false;
-	driver_sleep_ms(RECHECK_MS);
+	sleep_ms(RECHECK_MS);
 	return finds_proxy(context);
 }
 

@@ -5,6 +5,7 @@
 #include "text.h"
 #include "zimbra_pid_files.h"
 
+#include <ctype.h>
 #include <grp.h>
 #include <pwd.h>
 #include <regex.h>
@@ -189,6 +190,29 @@ const char *zimbra_control_last_line(char *output)
 		if (line[strspn(line, " \t")] != '\0')
 			last = line;
 	return last ? last + strspn(last, " \t") : "no output";
+}
+
+const char *zimbra_control_first_failure(char *output)
+{
+	static const char step[] = "\tStarting ";
+	const char *failed = strstr(output, "Failed.");
+	char *begin = NULL, *next = output, *end;
+
+	while ((next = strstr(next, step)) != NULL && failed && next < failed)
+		begin = ++next;
+	if (!begin)
+		return zimbra_control_last_line(output);
+	if (next)
+		*next = '\0';
+	end = begin;
+	for (const char *at = begin; *at; at++) {
+		if (!isspace((unsigned char)*at))
+			*end++ = *at;
+		else if (at[1] && !isspace((unsigned char)at[1]))
+			*end++ = ' ';
+	}
+	*end = '\0';
+	return begin;
 }
 
 const char *zimbra_control_why_no_services(char *output)

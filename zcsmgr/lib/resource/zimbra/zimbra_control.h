@@ -41,6 +41,10 @@ const char *zimbra_control_ended(int code);
 /* Returns the last line of the output that is not blank. Changes the output. */
 const char *zimbra_control_last_line(char *output);
 
+/* Returns what `zmcontrol startup` has printed about the first service that failed, as one line;
+   if it names none, the last line. Changes the output. */
+const char *zimbra_control_first_failure(char *output);
+
 /* If `zmcontrol status` could not determine the services, returns the line that says why, and
    changes the output. `zmcontrol startup` would fail in the same place. Otherwise NULL. */
 const char *zimbra_control_why_no_services(char *output);

@@ -17,6 +17,16 @@ enum {
 	GENERATIONS = 32,   /* limit of the ancestors examined per process */
 };
 
+bool zimbra_member_is_in_container(pid_t pid)
+{
+	struct stat ours, theirs;
+	char path[64];
+
+	snprintf(path, sizeof(path), "/proc/%d/ns/pid", pid);
+	return stat("/proc/self/ns/pid", &ours) == 0 && stat(path, &theirs) == 0 &&
+	       ours.st_ino != theirs.st_ino;
+}
+
 /* The user is in /proc/PID/status: the owner of /proc/PID may be root if the process has changed
    its user. */
 bool zimbra_member_read(pid_t pid, struct zimbra_process *process)
@@ -202,5 +212,5 @@ bool zimbra_member_is_server(const struct zimbra_install *install, pid_t pid,
 	return (is_of_user(install, process) || is_roots_script(process)
 			? works_below(pid, install)
 			: runs_program_below(pid, install)) &&
-	       is_started_by_zimbra(install, process);
+	       !zimbra_member_is_in_container(pid) && is_started_by_zimbra(install, process);
 }

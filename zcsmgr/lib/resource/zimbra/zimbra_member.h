@@ -33,6 +33,9 @@ struct zimbra_install {
 	dev_t hidden; /* the file system that is hidden below the mount point; 0: none is mounted */
 };
 
+/* Whether the process is in another PID namespace. A Zimbra there is not the service's. */
+bool zimbra_member_is_in_container(pid_t pid);
+
 /* Returns false if there is no such process. */
 bool zimbra_member_read(pid_t pid, struct zimbra_process *process);
 

@@ -91,7 +91,7 @@ static bool is_at_work(const struct resource_config *resource, pid_t pid, uid_t 
 	ssize_t length;
 
 	if (!zimbra_member_read(pid, &process) || process.facts.has_ended || process.uid != uid ||
-	    is_started_by_zcsmgr(&process))
+	    zimbra_member_is_in_container(pid) || is_started_by_zcsmgr(&process))
 		return false;
 	length = proc_read(pid, "cmdline", arguments, sizeof(arguments));
 	if (length <= 0 || !zimbra_operator_is_command(arguments, (size_t)length, command) ||

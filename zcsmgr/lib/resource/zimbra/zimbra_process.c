@@ -74,7 +74,7 @@ bool zimbra_process_await_end(const struct driver_context *context, uint64_t end
 	while (zimbra_process_find(context)->count != 0) {
 		if (monotonic_ms() >= end_ms)
 			return false;
-		driver_sleep_ms(ZIMBRA_POLL_MS);
+		sleep_ms(ZIMBRA_POLL_MS);
 	}
 	return true;
 }

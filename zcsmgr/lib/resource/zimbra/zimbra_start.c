@@ -7,6 +7,7 @@
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
 #include "zimbra_last_start.h"
+#include "zimbra_localconfig.h"
 #include "zimbra_operator.h"
 #include "zimbra_parallel.h"
 #include "zimbra_pid_files.h"
@@ -19,6 +20,7 @@
 #include <string.h>
 #include <sys/param.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 enum {
@@ -66,9 +68,8 @@ static void chown_redo_log(const struct driver_context *context)
 static enum outcome start_failed(struct driver_context *context, const char *what, int code,
 				 char *output)
 {
-	return driver_fail(context, "%.118s; zmcontrol startup %s: %.*s", what,
-			   zimbra_control_ended(code), ZIMBRA_LAST_LINE_SIZE,
-			   zimbra_control_last_line(output));
+	return driver_fail(context, "%.118s; zmcontrol startup %s: %.160s", what,
+			   zimbra_control_ended(code), zimbra_control_first_failure(output));
 }
 
 /* State between two calls of rested_ms(); all 0 at first. */
@@ -133,7 +134,7 @@ static enum outcome wait_for_answers(struct zimbra_progress *progress, int code,
 			snprintf(what, sizeof(what), "health check failed: %s", failing);
 			return start_failed(context, what, code, output);
 		}
-		driver_sleep_ms(pause_ms);
+		sleep_ms(pause_ms);
 		zimbra_progress_probe(progress, ZIMBRA_PROBED);
 	}
 	return OUTCOME_OK;
@@ -155,7 +156,7 @@ static void wait_for_operator(const struct driver_context *context, uint32_t tim
 	char command[ZIMBRA_OPERATOR_SIZE];
 
 	while (monotonic_ms() < end_ms && zimbra_operator_at_work(context, command))
-		driver_sleep_ms(CHECK_MIN_MS);
+		sleep_ms(CHECK_MIN_MS);
 }
 
 static bool can_start(struct driver_context *context)
@@ -225,6 +226,8 @@ enum outcome zimbra_start(struct driver_context *context)
 	outcome = start_servers(context, &parallel);
 	if (outcome == OUTCOME_OK)
 		record_start(&progress, begin);
+	else
+		zimbra_localconfig_explain_damage(context);
 	zimbra_parallel_close(&parallel);
 	zimbra_progress_end(&progress);
 	return outcome;

@@ -48,7 +48,7 @@ static bool signal_until(const struct driver_context *context, int number, bool 
 		while (monotonic_ms() < again_ms && monotonic_ms() < end_ms) {
 			if (has_ended(context, database_too))
 				return true;
-			driver_sleep_ms(ZIMBRA_POLL_MS);
+			sleep_ms(ZIMBRA_POLL_MS);
 		}
 	} while (monotonic_ms() < end_ms);
 	return has_ended(context, database_too);

@@ -17,9 +17,6 @@ void zimbra_port_conflicts_validate(const struct zimbra_config *zimbra,
 
 /* ---- for unit tests ---- */
 
-/* Finds Zimbra's host name in its localconfig.xml. Returns -1 if it is missing or too long. */
-int zimbra_validate_server_name(const char *xml, char *name, size_t size);
-
 /* As mount_users_process_parse_service(), but false for zcsmgr's own, to which Zimbra belongs. */
 bool zimbra_port_conflicts_unit(const char *line, void *service);
 

@@ -2,9 +2,11 @@
 #include "zimbra_watch.h"
 
 #include "clocks.h"
+#include "forked.h"
 #include "program.h"
 #include "zimbra_checks.h"
 #include "zimbra_control.h"
+#include "zimbra_file_sync.h"
 #include "zimbra_operator.h"
 #include "zimbra_process.h"
 
@@ -17,7 +19,6 @@
 #include <sys/param.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 /* Since Linux 5.3, with this number on all architectures. Without it, the checks notice a dead
@@ -37,6 +38,7 @@ enum {
 
 /* The result of `zmcontrol status`. It is written to a pipe in one piece. */
 struct status_result {
+	const struct driver_context *context;
 	int code;
 	char text[STATUS_TEXT_SIZE];
 };
@@ -44,15 +46,17 @@ struct status_result {
 struct watching {
 	struct driver_context *context;
 	enum verdict last; /* of the last check */
+	bool was_failing;  /* even if that was tolerated */
 
 	unsigned server_count;
 	int servers[SERVERS]; /* pidfds of the processes whose parent is process 1 */
 	uint64_t find_due_ms;
 
-	pid_t status_pid;
-	int status; /* the pipe; -1: zmcontrol does not run */
+	struct forked status; /* runs `zmcontrol status` */
 	uint64_t status_due_ms;
 	char status_text[STATUS_TEXT_SIZE]; /* empty: nothing is stopped, or not known yet */
+
+	struct zimbra_file_sync file_sync;
 
 	uint64_t check_due_ms;
 	struct zimbra_checks_memory memory;
@@ -79,7 +83,8 @@ static enum verdict tolerate_operator(struct watching *watching, enum verdict ve
 	char command[ZIMBRA_OPERATOR_SIZE];
 
 	if (verdict == VERDICT_OK) {
-		watching->operator_ms = 0;
+		if (watching->recheck_ms == 0) /* until then, more servers may stop */
+			watching->operator_ms = 0;
 		return verdict;
 	}
 	if (zimbra_operator_at_work(context, command)) {
@@ -123,6 +128,11 @@ static void find_servers(struct watching *watching)
 
 static void server_ended(struct watching *watching, unsigned index)
 {
+	char command[ZIMBRA_OPERATOR_SIZE];
+
+	/* A quick command may be over by the time the checks have failed. */
+	if (zimbra_operator_at_work(watching->context, command))
+		watching->operator_ms = monotonic_ms();
 	close(watching->servers[index]);
 	watching->servers[index] = watching->servers[--watching->server_count];
 	watching->check_due_ms = monotonic_ms();
@@ -190,12 +200,21 @@ static enum verdict tolerate_timeout(struct watching *watching, enum verdict ver
 		       : VERDICT_TIMEOUT;
 }
 
+/* When the checks pass again, the list of stopped parts is probably out of date. */
+static void renew_status(struct watching *watching)
+{
+	if (watching->last == VERDICT_OK && watching->was_failing &&
+	    watching->status_text[0] != '\0')
+		watching->status_due_ms = monotonic_ms();
+	watching->was_failing = watching->last != VERDICT_OK;
+}
+
 static int check(struct watching *watching)
 {
 	const struct resource_config *resource = watching->context->resource;
 	/* Not longer than the daemon waits for a sign of life. */
 	uint32_t interval_ms =
-		MIN(resource->zimbra.check_interval_ms, driver_sign_of_life_ms(resource));
+		MIN(resource->zimbra.check_interval_ms, config_sign_of_life_ms(resource));
 	uint64_t begun_ms = monotonic_ms();
 
 	/* Helper processes may have kept a dead server's sockets. */
@@ -205,6 +224,7 @@ static int check(struct watching *watching)
 	watching->last = zimbra_watch_check(watching->context, &watching->memory);
 	if (watching->last == VERDICT_FAILED) /* an administrator may have removed a role */
 		zimbra_checks_read_roles(watching->context, &watching->memory);
+	renew_status(watching);
 	watching->last = tolerate_operator(watching, watching->last);
 	watching->last = tolerate_timeout(watching, watching->last, begun_ms);
 	append_status(watching);
@@ -244,47 +264,33 @@ static void describe_status(int code, char *output, struct status_result *result
 }
 
 /* Runs in a child of its own, because it may take minutes. */
-static void run_status(const struct driver_context *context, int fd)
+static void run_status(void *data)
 {
 	static char output[ZIMBRA_OUTPUT_SIZE];
-	struct status_result result = {0};
+	struct status_result *result = data;
+	const struct driver_context *context = result->context;
 	int code;
 
 	prctl(PR_SET_PDEATHSIG, SIGKILL); /* only the monitor reads the result */
 	code = zimbra_control_run(context, ZIMBRA_STATUS, context->resource->monitor_timeout_ms,
 				  NULL, output);
-	describe_status(code, output, &result);
-	_exit(write(fd, &result, sizeof(result)) == sizeof(result) ? 0 : 1);
+	describe_status(code, output, result);
 }
 
 static void start_status(struct watching *watching)
 {
-	int ends[2];
+	struct status_result result = {.context = watching->context};
 
 	watching->status_due_ms = monotonic_ms() + watching->context->resource->monitor_interval_ms;
-	if (pipe2(ends, O_CLOEXEC) != 0)
-		return;
-	watching->status_pid = fork();
-	if (watching->status_pid == 0)
-		run_status(watching->context, ends[1]);
-	close(ends[1]);
-	if (watching->status_pid > 0)
-		watching->status = ends[0];
-	else
-		close(ends[0]);
+	watching->status = forked_start(run_status, &result, sizeof(result));
 }
 
 static int status_ended(struct watching *watching)
 {
 	struct driver_context *context = watching->context;
-	struct status_result result = {0};
-	bool whole = read(watching->status, &result, sizeof(result)) == sizeof(result);
+	struct status_result result;
 
-	close(watching->status);
-	watching->status = -1;
-	while (waitpid(watching->status_pid, NULL, 0) < 0 && errno == EINTR)
-		;
-	if (!whole)
+	if (!forked_finish(&watching->status, &result, sizeof(result)))
 		return 0; /* it was killed, and will run again later */
 	if (result.code != PROGRAM_TIMEOUT)
 		zimbra_checks_read_roles(context, &watching->memory);
@@ -304,7 +310,7 @@ static int status_ended(struct watching *watching)
 
 static bool status_is_scheduled(const struct watching *watching)
 {
-	return watching->context->resource->monitor_interval_ms != 0 && watching->status < 0;
+	return watching->context->resource->monitor_interval_ms != 0 && watching->status.pid == 0;
 }
 
 static int next_wait_ms(const struct watching *watching)
@@ -319,9 +325,10 @@ static int next_wait_ms(const struct watching *watching)
 /* Waits until something happens or the next task is due. Returns -1 if the daemon is gone. */
 static int wait_for_events(struct watching *watching)
 {
-	enum { STATUS, FIRST_SERVER };
+	enum { STATUS, FILES, FIRST_SERVER };
 	struct pollfd fds[FIRST_SERVER + SERVERS] = {
-		[STATUS] = {.fd = watching->status, .events = POLLIN},
+		[STATUS] = {.fd = watching->status.fd, .events = POLLIN},
+		[FILES] = {.fd = watching->file_sync.fd, .events = POLLIN},
 	};
 	unsigned count = watching->server_count;
 
@@ -332,6 +339,8 @@ static int wait_for_events(struct watching *watching)
 		return errno == EINTR ? 0 : -1;
 	if (fds[STATUS].revents && status_ended(watching) != 0)
 		return -1;
+	if (fds[FILES].revents)
+		zimbra_file_sync_changed(&watching->file_sync);
 	/* Backwards, because the last one moves to the place of one that has ended. */
 	for (unsigned i = count; i-- > 0;)
 		if (fds[FIRST_SERVER + i].revents)
@@ -352,10 +361,11 @@ static int do_what_is_due(struct watching *watching)
 
 void zimbra_watch(struct driver_context *context)
 {
-	struct watching watching = {.context = context, .last = VERDICT_OK, .status = -1};
+	struct watching watching = {.context = context, .last = VERDICT_OK, .status.fd = -1};
 
 	context->deadline_ms = UINT64_MAX; /* a watch has none */
 	watching.status_due_ms = monotonic_ms() + context->resource->monitor_interval_ms;
+	zimbra_file_sync_open(&watching.file_sync, &context->resource->zimbra);
 	while (do_what_is_due(&watching) == 0 && wait_for_events(&watching) == 0)
 		;
 }

@@ -43,6 +43,10 @@ class Console:
         self._erase = ""
         self._next_progress = 0.0
 
+    def leave_standard_output(self) -> None:
+        """For a command of the administrator's, whose output may be redirected into a file."""
+        self.fd = STDERR
+
     def set_color(self, when: str) -> None:
         wanted = os.isatty(self.fd) and not os.environ.get("NO_COLOR")
         self._bold = when == "always" or (when == "auto" and wanted)

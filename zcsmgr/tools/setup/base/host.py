@@ -1,15 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """This machine. ssh.py has the same interface for another one."""
+import fcntl
 import json
 import os
 import shlex
 import subprocess
 import time
+from contextlib import suppress
 from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Optional, cast
 
 from base import agent
 from base.outcome import Failure, Refusal, Timeout
 
+CONFIGURATION_FILES = (".conf", ".cfg", ".res", "/hosts", "/fstab")
 COMMAND_S = 120.0
 LONG_S = 7 * 86400.0  # for work that grows with the size of the disk
 
@@ -55,6 +58,13 @@ def wait_until(condition: Callable[[], object], timeout_s: float, interval_s: fl
             return False
         time.sleep(interval_s)
     return True
+
+
+def try_lock(fd: int) -> bool:
+    with suppress(BlockingIOError):
+        fcntl.flock(fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        return True
+    return False
 
 
 class Host:
@@ -109,11 +119,23 @@ class Host:
             raise Timeout(f"{self.name}: `{script}` did not finish") from None
 
     def read(self, path: str) -> Optional[str]:
-        return cast(Optional[str], self.call("read", path))
+        text = cast(Optional[str], self.call("read", path))
+        if text and path.endswith(CONFIGURATION_FILES) and "\r" in text.strip() and "\n" not in text.strip():
+            raise Refusal(f"{path} on {self.name} has CR as its line end, so Linux reads it as one line. "
+                          f"Run `sed -i 's/\\r/\\n/g' {shlex.quote(path)}`")
+        return text
 
     def text(self, path: str) -> str:
         """A missing file counts as empty."""
         return self.read(path) or ""
+
+    def read_object(self, path: str) -> Dict[str, Any]:
+        """The JSON object in a file. A missing or damaged file counts as an empty object."""
+        try:
+            found = json.loads(self.text(path))
+        except ValueError:
+            return {}
+        return found if isinstance(found, dict) else {}
 
     def write(self, path: str, text: str, mode: int = 0o644) -> None:
         self.call("write", path, text, mode)
@@ -143,5 +165,5 @@ class Host:
 
     def lock(self, caller: str = "") -> None:
         if not self.call("lock", caller):
-            raise Refusal(f"another `zcsmgr setup`, `replace-node` or `grow` is working on {self.name}. "
-                          "Wait until it has finished", "REFUSED_BUSY")
+            raise Refusal("another `zcsmgr setup`, `replace-node`, `grow`, `zimbra-update`, `backup` or "
+                          f"`rehearse` is working on {self.name}. Wait until it has finished", "REFUSED_BUSY")

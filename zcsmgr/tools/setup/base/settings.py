@@ -89,6 +89,7 @@ class _Libconfig:
 
 def libconfig(text: str) -> Setting:
     """The syntax of zcsmgr.conf. Raises ValueError."""
+    text = text.replace("\ufeff", " ")  # a byte order mark; all positions stay the same
     return _group(0, len(text), _Libconfig(text).members(""), len(text))
 
 

@@ -16,6 +16,7 @@ from base import agent
 from base.console import Console
 from base.host import LONG_S, Host, quote
 from base.outcome import Failure, Timeout
+from base.record import Record
 from base.units import matching
 
 LOGIN_S = 150  # sshd gives two minutes for a password
@@ -29,9 +30,14 @@ SSH_ERROR, NO_SUDO = 255, 125  # exit codes
 SHOWN_LINES = 4
 
 
+def parse_peer(text: str) -> str:
+    """Keeps root@, which overrides the recorded user."""
+    return matching(text, rf"({USER_PATTERN}@)?[\w:][\w.:-]*",
+                    "a host name or an IP address, or USER@ and one")
+
+
 def parse_target(text: str) -> str:
-    matching(text, rf"({USER_PATTERN}@)?[\w:][\w.:-]*", "a host name or an IP address, or USER@ and one")
-    return host_of(text) if user_of(text) == ROOT else text
+    return host_of(text) if user_of(parse_peer(text)) == ROOT else text
 
 
 def parse_user(text: str) -> str:
@@ -44,6 +50,14 @@ def host_of(target: str) -> str:
 
 def user_of(target: str) -> str:
     return target.rpartition("@")[0] or ROOT
+
+
+def with_recorded_user(here: Host, target: str) -> str:
+    """A target without a user gets the one with which `zcsmgr setup` has logged in from this node."""
+    if "@" in target:
+        return target
+    user = user_of(Record(here, "setup").answers.get("peer", ""))
+    return target if user == ROOT else f"{user}@{target}"
 
 
 class Remote(Host):

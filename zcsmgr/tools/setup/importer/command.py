@@ -19,7 +19,7 @@ from base.conf import Group, document
 from base.console import STDERR, write
 from base.outcome import Failure
 from importer.daemon_rules import DaemonRules, limit_memory
-from importer.fencing import has_watchdog, write_fencing
+from importer.fencing import has_watchdog, note_guests, write_fencing
 from importer.gateway import write_gateway
 from importer.limits import FILE_SETTINGS, FILE_SIZE
 from importer.needs import write_needs
@@ -75,9 +75,11 @@ def text_of(conf: Group) -> str:
     return text
 
 
-def with_head(rules: DaemonRules, text: str) -> str:
+def with_head(rules: DaemonRules, conf: Group) -> str:
     """A file that zcsmgr rejects, as a build without systemd may, is assumed to contain secrets."""
-    errors, has_secrets = rules.config(HEAD + text)
+    text = text_of(conf)
+    errors, has_secrets, guests = rules.config(HEAD + text)
+    note_guests(guests, "watchdog" in conf)
     for error in errors:
         todo("zcsmgr.conf", f"this build of zcsmgr rejects the result: {error}")
     return HEAD + (SECRETS if has_secrets or errors else "") + text
@@ -123,7 +125,7 @@ def main(zcsmgr: str, color: str, seconds: str, form: str, file: Optional[str] =
     conf, refusal, notes = "", None, []
     try:
         rules = DaemonRules(zcsmgr)
-        conf = with_head(rules, text_of(convert(rules, file)))
+        conf = with_head(rules, convert(rules, file))
         notes = taken()
     except Refusal as why:
         refusal, notes = why, taken()

@@ -97,7 +97,7 @@ def read_device(pacemaker: Pacemaker, rules: DaemonRules, resource: Resource) ->
         return None
     if resource.operations:
         differs(resource.name, "operation intervals and timeouts are ignored. zcsmgr tests each fence "
-                "device hourly, and has one timeout for each 'fencing' entry")
+                "device itself, and has one timeout for each 'fencing' entry")
     ignore_recovery(pacemaker, resource)
     pacemaker.meta(resource, "clone-max", lambda text: (score_of(text) or 0) > 0 or None)
     banned = {node for one in pacemaker.locations if resource.is_within(one.resource) and one.score < 0

@@ -10,6 +10,7 @@ from importer.limits import ENTRIES, LEVELS
 from importer.notes import add_consequence, differs, todo
 from importer.pacemaker import Level, Pacemaker
 from importer.values import flag_of, seconds_of
+from node.query import Guest
 
 ACTIONS = ("off", "poweroff", "reboot")
 SBD_AGENTS = ("external/sbd", "fence_sbd")
@@ -153,6 +154,16 @@ def write_fencing(pacemaker: Pacemaker, rules: DaemonRules, served: Set[str]) ->
         todo("cluster", "fencing was disabled in Pacemaker, but is enabled in this configuration. Test the "
              "fence devices with `zcsmgr check`, or remove 'fencing'")
     return fencing.entries
+
+
+def note_guests(guests: Dict[str, Guest], has_lease: bool) -> None:
+    """The to-dos for nodes that are virtual machines."""
+    for name, guest in guests.items():
+        for risk in guest.risks:
+            todo(name, f"{risk} (docs/virtual-machines.md)")
+        if guest.needs_host and not has_lease:
+            todo(name, "only a hypervisor fences the node. If its host hangs or loses power, failover waits "
+                 "for `zcsmgr confirm-down`. Add a quorum device and a watchdog (docs/virtual-machines.md)")
 
 
 def has_watchdog(pacemaker: Pacemaker) -> bool:

@@ -2,7 +2,6 @@
 """The helper of `zcsmgr crash-test --mailbox`. zcsmgr/cli/crash_test/mail_count.h describes its requests."""
 import json
 import os
-import re
 import select
 import signal
 import socket
@@ -10,15 +9,14 @@ import time
 from contextlib import suppress
 from typing import Any, Dict, List, Optional
 
-from base import password
 from base.agent import ENDING_SIGNALS
 from base.console import Console
-from base.outcome import Failure, UsageError
+from base.outcome import Failure
+from mailtest.account import read_account
 from mailtest.count import Count
 from mailtest.imap import Unavailable
 from mailtest.postfix import Queue
 
-ADDRESS = re.compile(r"[A-Za-z0-9.!#$&'+/=?^_`|~-]+@[A-Za-z0-9.-]+")
 ROUND_TRIP_S = 120
 DRAIN_S = 15 * 60  # Postfix retries a deferred mail after 5 to 10 minutes.
 LAST_TRY_S = 5  # to clean up after a test that has ended by itself
@@ -31,11 +29,12 @@ class CallerGone(Exception):
 
 
 class Helper:
-    def __init__(self, fd: int, address: str, password_file: str) -> None:
+    def __init__(self, fd: int, address: str, password_file: str, user: str) -> None:
         self._caller = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM, fileno=fd)
         self._lines = self._caller.makefile("rb", buffering=0)
         self._console = Console(as_json=True)  # Standard output is the caller's.
         self._address, self._password_file, self._password = address, password_file, ""
+        self._user = user or address
         self._timeout_s = 0.0
         self._count: Optional[Count] = None
 
@@ -52,12 +51,8 @@ class Helper:
         return time.monotonic() + (self._timeout_s or usual_s)
 
     def _open(self, request: Message) -> None:
-        if not ADDRESS.fullmatch(self._address):
-            raise UsageError("--mailbox: must be a mail address, such as test@example.com")
+        self._password = read_account(self._address, self._user, self._password_file).password
         self._timeout_s = request["timeout_s"]
-        self._password = password.read(self._password_file)
-        if not self._password.isprintable():
-            raise UsageError(f"--password-file {self._password_file}: must be one line of text")
         # The daemon kills whatever uses a file system that it unmounts.
         os.chdir("/")
         for fd in {int(name) for name in os.listdir("/proc/self/fd")} - {0, 1, 2, self._caller.fileno()}:
@@ -70,14 +65,15 @@ class Helper:
         if request["verb"] == "open":
             self._open(request)
         elif not self._count:
-            self._count = Count(self._address, self._password, request["vips"], self._console, self._pause)
+            self._count = Count(self._address, self._user, self._password, request["vips"], self._console,
+                                self._pause)
             if not self._count.mailbox.has_tls:
                 self._console.paragraph("IMAP offers no TLS, so the password is sent in clear.")
             self._count.round_trip(self._deadline(ROUND_TRIP_S))
         elif request["verb"] == "start":
             self._count.start(self._deadline(ROUND_TRIP_S))
         else:
-            queue = Queue(request["postqueue"], request["user"], self._count.began)
+            queue = Queue(request["postqueue"], request["user"], self._count.began, self._address)
             mail, problem = self._count.finish(queue, self._deadline(DRAIN_S))
             return {"mail": mail, "text": problem}
         return {}
@@ -118,8 +114,8 @@ class Helper:
 
 
 def main(arguments: List[str]) -> int:
-    """arguments: the descriptor of the connection to the caller, --mailbox and --password-file."""
+    """arguments: the descriptor of the connection to the caller, --mailbox, --password-file, --imap-user."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)
-    helper = Helper(int(arguments[0]), arguments[1], arguments[2])
+    helper = Helper(int(arguments[0]), *arguments[1:4])
     helper.clean_up(was_interrupted=not helper.serve())
     return 0

@@ -21,11 +21,11 @@ LISTED = 20
 
 
 class Count:
-    def __init__(self, address: str, password: str, vips: List[str], console: Console,
+    def __init__(self, address: str, user: str, password: str, vips: List[str], console: Console,
                  pause: Callable[[float], None]) -> None:
         """pause(seconds) raises an exception if the test is interrupted."""
         self.series = Series(address)
-        self.mailbox = Mailbox(self.series, vips, password)
+        self.mailbox = Mailbox(self.series, vips, user, password)
         self.sender = Sender(self.series, vips)
         self.began = time.time()
         self.pause = pause
@@ -109,8 +109,9 @@ class Count:
             self._await_first(deadline)
             self._remove()
         except LoginRefused as error:
-            raise Refusal(f"the IMAP login of {address} failed at {self._vip} port {self.mailbox.port} "
-                          f"({error}). Check --mailbox, and that --password-file has only the password",
+            raise Refusal(f"the IMAP login of {self.mailbox.user} failed at {self._vip} port "
+                          f"{self.mailbox.port} ({error}). Check --mailbox, and that --password-file has "
+                          "only the password. If the login name is not the address, give it as --imap-user",
                           "MAILBOX_UNUSABLE") from None
         except Unavailable as error:
             raise Refusal(f"IMAP failed at {self._vip} port {self.mailbox.port} ({error}). Check the server",
@@ -178,7 +179,7 @@ class Count:
         self.sender.stop()
         if self.has_mails:
             self.mailbox.forget()
-            self._await_all(Queue("", "", self.began), deadline)
+            self._await_all(Queue("", "", self.began, self.series.address), deadline)
             is_complete = not self._missing() and not self.mailbox.unreadable
             self._remove()
             if not is_complete:

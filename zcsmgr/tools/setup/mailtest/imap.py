@@ -37,10 +37,16 @@ class Place(NamedTuple):
     uid: int
 
 
-def _connect(vip: str, port: int) -> imaplib.IMAP4:
-    """With TLS if the port offers it. The certificate is not verified: it does not name the VIP."""
+def unverified_tls() -> ssl.SSLContext:
+    """The certificate does not name the VIP."""
     context = ssl.create_default_context()
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    return context
+
+
+def _connect(vip: str, port: int) -> imaplib.IMAP4:
+    """With TLS if the port offers it."""
+    context = unverified_tls()
     socket.setdefaulttimeout(ANSWER_S)  # imaplib has no timeout before Python 3.9
     if port in TLS_PORTS:
         return imaplib.IMAP4_SSL(vip, port, ssl_context=context)
@@ -82,7 +88,8 @@ def _ok(answer: Tuple[str, List[Any]]) -> List[Any]:
 
 
 class Mailbox:
-    def __init__(self, series: Series, vips: List[str], password: str) -> None:
+    def __init__(self, series: Series, vips: List[str], user: str, password: str) -> None:
+        self.user = user
         self.port, self.has_tls = _choose_port(vips[0])
         self.copies: Dict[Place, Copy] = {}  # the test mails that scan() has found
         self.unreadable: Set[Place] = set()  # new mails that are listed, but have no content
@@ -101,14 +108,14 @@ class Mailbox:
         return "the server's answer is not shown" if any(form in text for form in forms) else text
 
     def _credentials(self, challenge: bytes = b"") -> bytes:
-        return f"\0{self._series.address}\0{self._password}".encode()
+        return f"\0{self.user}\0{self._password}".encode()
 
     def _log_in(self, imap: imaplib.IMAP4) -> None:
         if self.has_tls and not _has_tls(imap):
             raise Unavailable(f"port {self.port} no longer offers STARTTLS")
         try:
             if max(self._password) <= "~":
-                imap.login(self._series.address, self._password)
+                imap.login(self.user, self._password)
             else:  # LOGIN takes only ASCII
                 imap.authenticate("PLAIN", self._credentials)
         except imaplib.IMAP4.error as error:

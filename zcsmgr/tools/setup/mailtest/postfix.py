@@ -4,7 +4,7 @@ import json
 import os
 import pwd
 import subprocess
-from typing import List, Optional, Set
+from typing import Any, Dict, List, Optional, Set
 
 from base.agent import SYSTEM_PATH
 
@@ -13,10 +13,14 @@ CLOCKS_DIFFER_S = 60
 
 
 class Queue:
-    def __init__(self, program: str, user: str, since: float) -> None:
+    def __init__(self, program: str, user: str, since: float, recipient: str) -> None:
         """program: postqueue, or empty if the queue is out of reach. user: who runs it, if not root."""
         self._program, self._user, self._since = program, user, since - CLOCKS_DIFFER_S
+        self._recipient = recipient.lower()
         self._retried: Set[str] = set()
+
+    def _is_for_mailbox(self, mail: Dict[str, Any]) -> bool:
+        return any(one["address"].lower() == self._recipient for one in mail["recipients"])
 
     def _become_user(self) -> None:
         if self._user and os.geteuid() == 0:
@@ -31,15 +35,15 @@ class Queue:
                               preexec_fn=self._become_user, check=True).stdout.splitlines()
 
     def waiting(self) -> Optional[int]:
-        """How many queued mails may be ours: those without a sender since the test began. None: unknown.
+        """Counts the new mails for the test's mailbox that have no sender. None: unknown.
 
         A deferred one is retried once, which Postfix itself would do only after five minutes."""
         if not self._program:
             return None
         try:
             mails = [json.loads(line.decode(errors="replace")) for line in self._run("-j")]
-            ours = [mail for mail in mails
-                    if mail["sender"] in ("", "MAILER-DAEMON") and mail["arrival_time"] >= self._since]
+            ours = [mail for mail in mails if mail["sender"] in ("", "MAILER-DAEMON")
+                    and mail["arrival_time"] >= self._since and self._is_for_mailbox(mail)]
             for mail in ours:
                 if mail["queue_name"] == "deferred" and mail["queue_id"] not in self._retried:
                     self._retried.add(mail["queue_id"])

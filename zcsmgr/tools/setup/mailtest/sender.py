@@ -7,6 +7,7 @@ import time
 from contextlib import suppress
 from typing import Dict, List, Optional
 
+from mailtest.imap import unverified_tls
 from mailtest.series import Series
 from mailtest.sites import serving
 
@@ -15,6 +16,7 @@ ANSWER_S = 15  # postscreen lets a new client wait for 6 s
 FAST_S = 0.1  # between mails. Zimbra's default settings lose up to the last second
 SLOW_S = 1.0  # after the interruption, when more mails would only lengthen the queue
 FAST_LIMIT_S = 120
+TLS_REQUIRED = "530 "
 
 
 def describe(error: OSError) -> str:
@@ -34,6 +36,9 @@ class Sender:
         self._series, self._vips = series, vips
         self._acknowledged: Dict[int, float] = {}
         self._smtp: Optional[smtplib.SMTP] = None
+        self._needs_tls = False
+        # The node's full name, or its address. Looked up once, because that may take seconds.
+        self._greeting = smtplib.SMTP().local_hostname
         self._stopping = threading.Event()
         self._thread: Optional[threading.Thread] = None
 
@@ -41,19 +46,27 @@ class Sender:
         """When each mail from that number on got its 250, by time.monotonic()."""
         return {number: when for number, when in self._acknowledged.copy().items() if number >= first}
 
+    def _connect(self) -> smtplib.SMTP:
+        smtp = self._smtp = smtplib.SMTP(serving(self._vips, PORT), PORT, self._greeting, ANSWER_S)
+        if self._needs_tls:
+            smtp.starttls(context=unverified_tls())
+        return smtp
+
     def send(self) -> bool:
         """A mail that failed is never repeated, so every duplicate is the server's."""
         try:
-            if not self._smtp:
-                self._smtp = smtplib.SMTP(serving(self._vips, PORT), PORT, socket.gethostname(), ANSWER_S)
+            smtp = self._smtp or self._connect()
             self.last_number += 1
             # The empty sender gets no bounce and no automatic reply.
-            self._smtp.sendmail("", [self._series.address], self._series.mail(self.last_number))
+            smtp.sendmail("", [self._series.address], self._series.mail(self.last_number))
         except OSError as error:
             self.error = describe(error)
             if self._smtp:
                 self._smtp.close()
             self._smtp = None
+            if self.error.startswith(TLS_REQUIRED) and not self._needs_tls:
+                self._needs_tls = True
+                return self.send()
             return False
         self._acknowledged[self.last_number] = time.monotonic()
         self.error = ""

@@ -4,7 +4,7 @@ import json
 from typing import Any, Dict, List, Optional
 
 from base.host import Host, wait_until
-from base.outcome import Failure, NoDaemon, Refusal
+from base.outcome import Failure, NoDaemon, Refusal, UsageError
 
 Json = Dict[str, Any]
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"
@@ -65,9 +65,9 @@ def service(host: Host, name: str) -> Json:
     return named(status(host)["services"], name)
 
 
-def layout(host: Host, path: str = CONFIG) -> Json:
+def layout(host: Host, path: str = CONFIG, *node: str) -> Json:
     """What zcsmgr.conf says, with passwords. zcsmgr/cli/copy_config/config_layout.h has the keys."""
-    result = host.attempt(host.zcsmgr[0], "config-layout", path)
+    result = host.attempt(host.zcsmgr[0], "config-layout", path, *node)
     if result.code != 0:
         raise Refusal(f"{host.name}: {result.message}", "BAD_CONFIG")
     return dict(json.loads(result.output))
@@ -76,6 +76,17 @@ def layout(host: Host, path: str = CONFIG) -> Json:
 def resources(services: List[Json], kind: str) -> List[Json]:
     """The resources of one type, in these services of the layout."""
     return [resource for one in services for resource in one["stack"] if resource["type"] == kind]
+
+
+def choose(services: List[Json], name: Optional[str], kind: str, node: str) -> Json:
+    """The named service of the layout, or the only one that has a resource of that type on the node."""
+    fitting = [one for one in ([named(services, name)] if name else services)
+               if node in one["nodes"] and resources([one], kind)]
+    if not fitting:
+        raise Refusal(f"{node} has no {f'service {name}' if name else 'service'} with a {kind} resource")
+    if len(fitting) > 1:
+        raise UsageError(f"name the service: {', '.join(one['name'] for one in fitting)}")
+    return fitting[0]
 
 
 def drbd_resources(services: List[Json]) -> List[str]:

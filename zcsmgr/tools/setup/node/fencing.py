@@ -95,7 +95,9 @@ def suggestion(host: Host) -> str:
     """What the machine reveals of its own fence device."""
     name = hypervisor(host)
     if name:
-        return f"{host.name} is a virtual machine ({name}): use its hypervisor's agent."
+        return (f"{host.name} is a virtual machine ({name}): use its hypervisor's agent. For Proxmox: "
+                "fence_pve,ip=HOST,username=USER@pve,plug=VMID,pve_node_auto=1,ssl_insecure=1. For libvirt "
+                "and VMware, see virtual-machines.md in the manual.")
     settings = host.attempt("ipmitool", "lan", "print").output if host.exists("/dev/ipmi0") else ""
     address = re.search(r"^IP Address +: (\S+)", settings, re.M)
     return f"{host.name} has a BMC at {address[1]}." if address else ""
@@ -106,5 +108,5 @@ def check(review: Review, caller: Host, node: str, device: Device, password: str
     if device.needs_password and not password:
         review.obstacle("fencing", caller, f"give the password of {node}'s fence device with --password-file")
     else:
-        query.check_fence_entry(review, caller, device.with_password(password).entry(node),
-                                ". Check --fence and the password")
+        query.check_fence_entries(review, caller, [device.with_password(password).entry(node)],
+                                  ". Check --fence and the password")

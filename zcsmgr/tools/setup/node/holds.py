@@ -18,16 +18,23 @@ def _held(host: Host) -> Set[str]:
     return set(re.findall(r"^\s*(\S+)-\d+:", host.text(VERSION_LOCKS), re.M))
 
 
-def _hold(changes: Changes, host: Host) -> Action:
-    command = ["apt-mark", "hold"] if zimbra.has_dpkg(host) else ["dnf", "versionlock", "add"]
+def _command(host: Host) -> List[str]:
+    return ["apt-mark", "hold"] if zimbra.has_dpkg(host) else ["dnf", "versionlock", "add"]
 
+
+def hold(host: Host, names: Sequence[str]) -> None:
+    """By name: given a pattern, dnf adds nothing if one lock already matches it."""
+    if names:
+        host.run(*_command(host), *names, timeout_s=SLOW_COMMAND_S)
+
+
+def _hold(changes: Changes, host: Host) -> Action:
     def apply() -> None:
-        # By name: given a pattern, dnf adds nothing if one lock already matches it.
         names = sorted(set(zimbra.packages(host)) - _held(host))
         if names:
             changes.remember(host, release=names)
-            host.run(*command, *names, timeout_s=SLOW_COMMAND_S)
-    return Action(host, f"{quote(command)} PACKAGES  # each installed zimbra-* package", never, apply)
+        hold(host, names)
+    return Action(host, f"{quote(_command(host))} PACKAGES  # each installed zimbra-* package", never, apply)
 
 
 def step(changes: Changes, hosts: Sequence[Host]) -> Step:

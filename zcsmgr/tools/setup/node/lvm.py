@@ -6,7 +6,7 @@ from base.changes import Changes
 from base.host import Host
 from base.outcome import Refusal
 from base.plan import Action
-from base.units import MIB, format_size, round_up
+from base.units import GIB, MIB, format_size, round_up
 from node import disks
 
 
@@ -40,12 +40,33 @@ def list_groups(host: Host) -> List[str]:
             for name, free in _report(host, "vgs", "vg_name,vg_free")]
 
 
+def volume_names(host: Host, group: str) -> List[str]:
+    return [name for name, in _report(host, "lvs", "lv_name", group)]
+
+
+def free_space(host: Host, group: str) -> Optional[int]:
+    """None if there is no such group."""
+    return next((int(free) for free, in _report(host, "vgs", "vg_free", group)), None)
+
+
+def snapshot_reserve(size: int) -> int:
+    """The room for the snapshot of a backup or a rehearsal, beside a volume of that size."""
+    return round_up(max(size // 10, min(GIB, size)), MIB)
+
+
+def without_drbd(host: Host) -> List[str]:
+    """Options that add DRBD's devices to the node's filter. A scan of a frozen one would hang."""
+    own = host.attempt("lvmconfig", "devices/global_filter").output.strip().partition("=")[2].strip("[]")
+    rules = ",".join(filter(None, ('"r|^/dev/drbd|"', own)))
+    return ["--config", f"devices{{global_filter=[{rules}]}}"]
+
+
 def require_room(host: Host, group: str, size: int) -> None:
-    rows = _report(host, "vgs", "vg_free", group)
-    if not rows:
+    free = free_space(host, group)
+    if free is None:
         raise Refusal(f"there is no volume group {group}; it has: {', '.join(list_groups(host)) or 'none'}")
-    if int(rows[0][0]) < size:
-        raise Refusal(f"the volume group {group} has {format_size(int(rows[0][0]))} free, and "
+    if free < size:
+        raise Refusal(f"the volume group {group} has {format_size(free)} free, and "
                       f"{format_size(size)} are needed. Add a disk with `vgextend`")
 
 

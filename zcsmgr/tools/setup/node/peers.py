@@ -26,8 +26,9 @@ def _options(here: Host, node: str) -> List[str]:
     return [f"HostName={address}", f"BindAddress={own}"] + [f"HostKeyAlias={node}"] * by_name
 
 
-def connect(console: Console, here: Host, node: str, login: str = ssh.ROOT) -> Remote:
-    return Remote(here, f"{login}@{node}", console.interactive, _options(here, node), "--login USER")
+def connect(console: Console, here: Host, node: str, login: str = "") -> Remote:
+    target = ssh.with_recorded_user(here, f"{login}@{node}" if login else node)
+    return Remote(here, target, console.interactive, _options(here, node), "--login USER")
 
 
 def _store_key(here: Host, node: str, line: str) -> None:
@@ -40,7 +41,7 @@ def _store_key(here: Host, node: str, line: str) -> None:
 def connect_to_new(console: Console, here: Host, target: str, expected: str) -> Tuple[Remote, List[Action]]:
     """A reinstalled machine has a new host key. It is trusted if it has the expected fingerprint, or if the
     administrator confirms it. The action stores it."""
-    node = ssh.host_of(target)
+    node, target = ssh.host_of(target), ssh.with_recorded_user(here, target)
     options = _options(here, node)
     try:
         return Remote(here, target, console.interactive, [*options, "StrictHostKeyChecking=yes"]), []

@@ -24,9 +24,16 @@ class FenceAgent(NamedTuple):
     options: Dict[str, Option]
 
 
+class Guest(NamedTuple):
+    """A node that a hypervisor fences."""
+    risks: List[str]  # what `zcsmgr check` objects to in its fence devices
+    needs_host: bool  # it cannot be fenced if its host fails
+
+
 class Config(NamedTuple):
     errors: List[str]
     has_secrets: bool
+    guests: Dict[str, Guest]
 
 
 class OtherVersion(Refusal):
@@ -54,17 +61,24 @@ def config(host: Host, text: str, *node: str) -> Config:
     answer = ask(host, "config", *node, stdin=text, timeout_s=AGENTS_S)
     # Nobody has seen this text, so its line numbers would mislead.
     errors = [re.sub(r"zcsmgr\.conf:\d+: ", "", error) for error in answer["errors"]]
-    return Config(errors, answer["has_secrets"])
+    guests = {name: Guest(one["risks"], one["needs_host"]) for name, one in answer.get("guests", {}).items()}
+    return Config(errors, answer["has_secrets"], guests)
 
 
-def check_fence_entry(review: Review, caller: Host, entry: conf.Group, advice: str = "") -> None:
-    """Tests one entry of `fencing` as `zcsmgr check` on caller would. The agent is only asked for its
-    metadata and the power status."""
-    node = entry["node"]
-    # A valid file has a service that lists the node.
-    service = {"name": "test", "nodes": [node], "stack": [{"type": "drbd", "resource": "test"}]}
+def fencing_config(host: Host, entries: List[conf.Group], *node: str) -> Config:
+    """As config(), for entries of `fencing` alone."""
+    # A valid file has a service that lists their nodes.
+    service = {"name": "test", "nodes": sorted({entry["node"] for entry in entries}),
+               "stack": [{"type": "drbd", "resource": "test"}]}
+    return config(host, conf.document({"services": [service], "fencing": entries}), *node)
+
+
+def check_fence_entries(review: Review, caller: Host, entries: List[conf.Group], advice: str = "") -> None:
+    """Tests one node's entries of `fencing` as `zcsmgr check` on caller would. The agents are only asked for
+    their metadata and the power status."""
+    node = entries[0]["node"]
     try:
-        errors = config(caller, conf.document({"services": [service], "fencing": [entry]}), node).errors
+        errors = fencing_config(caller, entries, node).errors
     except OtherVersion as refusal:
         if not any(one["check"] == "version" or not caller.which("zcsmgr") for one in review.obstacles):
             review.obstacle("version", caller, str(refusal))

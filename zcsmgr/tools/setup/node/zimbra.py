@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Zimbra's users, installer, packages, and its files outside the replicated disk."""
+import glob
 import os
 import re
 import shlex
@@ -21,6 +22,7 @@ DNS_CACHE = "zimbra-dnscache"  # A node must not have it.
 INSTALLER_COPY = "/var/cache/zcsmgr-zimbra-installer"
 # zmsyslogsetup edits these files. It cannot run on the standby, which lacks /opt/zimbra.
 SYSLOG_FILES = ("/etc/rsyslog.conf", "/etc/rsyslog.d/*.conf", "/etc/logrotate.d/zimbra")
+CRON_GUARD = "/etc/zimbra-cron"  # ends each job of the crontab unless HOME is mounted
 LOGS = ("/var/log/zimbra.log", "/var/log/zimbra-stats.log")
 
 
@@ -29,20 +31,25 @@ def installer_directory(path: str) -> str:
     return absolute(os.path.dirname(path) if os.path.basename(path) == "install.sh" else path)
 
 
-def _helper(name: str) -> str:
+def has_package(installer: str, name: str) -> bool:
+    """Whether the release brings the package itself, and not from Zimbra's repository."""
+    return bool(glob.glob(f"{glob.escape(installer)}/packages/{name}[_-][0-9]*"))
+
+
+def helper_program(name: str) -> str:
     """A program in the folder that also holds setup/main.py."""
     return os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(sys.argv[0]))), name)
 
 
 def data_findings(host: Host) -> List[cluster.Json]:
     """What `zcsmgr check` would say of this server's data, if HOME were on the replicated disk."""
-    result = host.attempt(_helper("zcsmgr-check"), "--zimbra", HOME, timeout_s=LONG_S)
+    result = host.attempt(helper_program("zcsmgr-check"), "--zimbra", HOME, timeout_s=LONG_S)
     return list(result.parsed(Refusal(f"Zimbra's data could not be checked: {result.message}")))
 
 
 def enable_sync(hosts: Sequence[Host]) -> Action:
     """When setup is repeated, Zimbra may run on any of the hosts."""
-    script = _helper("zimbra-enable-sync")
+    script = helper_program("zimbra-enable-sync")
 
     def apply() -> None:
         active = next((host for host in hosts if host.exists(f"{HOME}/bin/zmcontrol")), hosts[0])
@@ -61,12 +68,21 @@ def has_dpkg(host: Host) -> bool:
     return bool(host.which("dpkg-query"))
 
 
-def packages(host: Host) -> Dict[str, str]:
-    """The version of each installed package."""
+def _list_packages(host: Host) -> str:
     query = (["dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n"]
              if has_dpkg(host) else
              ["rpm", "-qa", "--qf", "installed %{NAME} %{VERSION}-%{RELEASE}\n"])
-    return dict(re.findall(r"^installed (\S+) (\S+)$", host.attempt(*query, "zimbra-*").output, re.M))
+    return host.attempt(*query, "zimbra-*").output
+
+
+def packages(host: Host) -> Dict[str, str]:
+    """The version of each installed package."""
+    return dict(re.findall(r"^installed (\S+) (\S+)$", _list_packages(host), re.M))
+
+
+def known_packages(host: Host) -> Dict[str, str]:
+    """As packages(), with those whose installation is unfinished."""
+    return dict(re.findall(r"^(?!not-installed|config-files)\S+ (\S+) (\S+)$", _list_packages(host), re.M))
 
 
 def _order(version: str) -> List[int]:
@@ -185,6 +201,8 @@ class Standby:
 
     def _copy_crontab(self) -> None:
         crontab = self._active.attempt("crontab", "-u", USER, "-l")
+        if self._active.exists(CRON_GUARD):
+            self._changes.copy(self._active, self._host, CRON_GUARD).apply()
         if crontab.code == 0:
             self._host.run("crontab", "-u", USER, "-", stdin=crontab.output)
 

@@ -69,7 +69,7 @@ def node_file(text: str) -> Tuple[str, str]:
 
 def add(parser: argparse.ArgumentParser) -> None:
     plan.add_arguments(parser)
-    parser.add_argument("peer", metavar="PEER", type=ssh.parse_target)
+    parser.add_argument("peer", metavar="PEER", type=ssh.parse_peer)
     for flag in ("--adopt", "--manual", "--crash-test", "--undo"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--service", choices=SERVICES)

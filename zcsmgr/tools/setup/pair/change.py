@@ -22,7 +22,7 @@ from base.host import Host
 from base.outcome import Failure, Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
 from node import cluster, corosync, daemon, query, system
-from pair import change_answers, files, qdevice, sites, summary, survey
+from pair import change_answers, files, limits, qdevice, sites, summary
 from pair.spec import Pair, Spec
 
 PARSERS = {cluster.CONFIG: settings.libconfig, corosync.CONFIG: settings.sections}
@@ -159,9 +159,9 @@ class Change:
         self._check_files(self._corosync)
         self._check_result()
         sites.check_third_vote(new)
-        if self._switches_quorum and not (new.spec.has_agents and new.spec.qdevice):
-            review.note(survey.LIMITS[new.spec.has_agents, bool(new.spec.qdevice)])
-        survey.note_timing(new)
+        if self._switches_quorum:
+            limits.note_installation(new)
+        limits.note_timing(new)
 
     # ---- the plan -----------------------------------------------------------------------------
 

@@ -11,7 +11,7 @@ from base.outcome import Refusal
 from base.plan import DRY_RUN, Plan
 from base.record import Record
 from base.review import Review
-from base.ssh import Remote, host_of
+from base.ssh import Remote, host_of, with_recorded_user
 from base.units import format_duration
 from node import cluster, corosync, daemon, drbd, fence_secrets, zimbra
 from pair import (arguments, change_answers, files, former_replicas, new_zimbra, qdevice, questions, steps,
@@ -42,7 +42,7 @@ def _is_set_up_otherwise(options: argparse.Namespace, here: Host) -> bool:
 def _connect(options: argparse.Namespace, changes: Changes, here: Host) -> Pair:
     console, record = changes.console, changes.record
     console.line(f"Looking at {here.name} and {options.peer} ...")
-    peer = Remote(here, options.peer, console.interactive)
+    peer = Remote(here, with_recorded_user(here, options.peer), console.interactive)
     if peer.name.lower() == here.name.lower():
         raise Refusal(f"{options.peer} calls itself {peer.name}, as this node does. Name the second node, or "
                       "rename it with `hostnamectl set-hostname`")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The DNS update that makes the service's name follow it from site to site."""
 import re
-from typing import List
+from typing import Dict, List
 
 from base import conf
 from base.host import Host, quote
@@ -30,19 +30,34 @@ def key(pair: Pair) -> str:
     return pair.here.text(pair.spec.dns_key).lstrip("\ufeff")
 
 
-def _require_own_record(pair: Pair, host: Host) -> None:
-    """The agent sets the TTL only when it changes the address, which is too late for the first failover."""
-    spec = pair.spec
-    answer = host.attempt("dig", "+noall", "+answer", f"@{spec.dns_server}", f"{spec.name}.", "A")
+def _records(spec: Spec, host: Host, name: str, kind: str) -> Dict[str, int]:
+    """The TTL of each value."""
+    answer = host.attempt("dig", "+noall", "+answer", f"@{spec.dns_server}", f"{name}.", kind)
     if answer.code != 0:
         raise Refusal(f"the DNS server {spec.dns_server} does not answer. Check --dns-server, and the "
                       "firewall for port 53")
-    ttls = {value: int(ttl) for ttl, value in re.findall(r"\s(\d+)\s+IN\s+\w+\s+(\S+)", answer.output)}
+    return {value: int(ttl) for ttl, value in re.findall(r"\s(\d+)\s+IN\s+\w+\s+(\S+)", answer.output)}
+
+
+def _own_records(spec: Spec, host: Host, kind: str) -> Dict[str, int]:
+    """Without the answer of a wildcard, which the first update hides."""
+    records = _records(spec, host, spec.name, kind)
+    is_wildcard = records and records == _records(spec, host, f"no-such-{spec.name}", kind)
+    return {} if is_wildcard else records
+
+
+def _require_own_record(pair: Pair, host: Host) -> None:
+    """The agent sets the TTL only when it changes the address, which is too late for the first failover."""
+    spec = pair.spec
+    ttls = _own_records(spec, host, "A")
     foreign = sorted(set(ttls) - {spec.vip, spec.peer_vip})
     if foreign:
         raise Refusal(f"{spec.name} leads to {', '.join(foreign)}, which the update would replace with a "
                       "VIP. Delete that record. If a router translates the VIPs, leave --dns-server and "
                       "--dns-key out, and follow two-sites.md in the manual")
+    if _own_records(spec, host, "AAAA"):
+        raise Refusal(f"{spec.name} also has an AAAA record, which the update would leave at the old site. "
+                      "Delete that record")
     if host is pair.here and any(ttl > TTL_S for ttl in ttls.values()):
         vip = max(ttls, key=lambda value: ttls[value])
         update = f"server {spec.dns_server}\\nupdate add {spec.name} {TTL_S} A {vip}\\nsend\\n"

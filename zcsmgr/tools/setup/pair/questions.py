@@ -135,7 +135,8 @@ class Interview:
                                     node) or options.volume_group or spec.volume_group
         if not choice:
             found = (f"Empty disks: {', '.join(disks.list_empty(host)) or 'none'}. "
-                     f"Volume groups: {', '.join(lvm.list_groups(host)) or 'none'}")
+                     "Volume groups, which allow backups without downtime: "
+                     f"{', '.join(lvm.list_groups(host)) or 'none'}")
             former = former_replicas.load(self._pair.here)
             found += "".join(f". The setup that was undone has left its replica on {one.disk}"
                              for one in (former.spec.nodes if former else []) if one.name == node.name)

@@ -65,6 +65,7 @@ class Spec:
         self.adoption = ""
         self.data_size = 0  # what the adopted file system needs, in bytes
         self.checks: List[str] = []  # of Zimbra; empty for the default
+        self.start = "parallel"  # of Zimbra
         self.began = 0.0  # seconds since 1970
         self.copy_began = self.copy_synced = 0.0  # of the latest complete pass of a copy; 0 before the first
         self.copy_is_suspect = False  # what was copied since may not have reached the disk
@@ -107,6 +108,7 @@ class Spec:
     @staticmethod
     def from_json(stored: Dict[str, Any]) -> "Spec":
         spec = Spec([Node(node["name"], node["uname"]) for node in stored["nodes"]])
+        spec.start = ""  # A pair from before this setting keeps zmcontrol's order.
         vars(spec).update(stored, nodes=spec.nodes)
         for node, values in zip(spec.nodes, stored["nodes"]):
             vars(node).update(values)

@@ -7,7 +7,7 @@ from typing import List
 
 from base.outcome import Failure, Interrupted
 from base.plan import Action, Step, never
-from node import cluster, corosync, daemon, holds, lvm, network, replica, systemd, zimbra
+from node import cluster, corosync, daemon, holds, lvm, network, replica, systemd, zimbra, zimbra_settings
 from node.accounts import Accounts
 from pair import adopt, examples, files, former_replicas, new_disk, new_zimbra
 from pair.spec import Pair
@@ -90,14 +90,15 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
 
 def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
     changes, here, peer = pair.changes, pair.here, pair.peer
-    sync = [zimbra.enable_sync(pair.hosts)] if pair.spec.service == "zimbra" else []
+    settings = [zimbra.enable_sync(pair.hosts), zimbra_settings.use_hosts_file(pair.hosts),
+                *zimbra_settings.silence_cron(changes, pair.hosts)] if pair.spec.service == "zimbra" else []
     return [_prepare(pair, users), _configure(pair), _start_corosync(pair),
             *_start_first_node(pair, installer),
             Step(f"Start zcsmgr on {peer.name}", [
                 *daemon.start(changes, peer, is_checked=bool(pair.spec.adoption)),
                 daemon.await_node(here, peer.name),
                 *(systemd.enable(changes, host, daemon.VERIFY_TIMER) for host in pair.hosts)]),
-            Step("Check the pair", [daemon.command(here, "start", pair.spec.service), *sync,
+            Step("Check the pair", [daemon.command(here, "start", pair.spec.service), *settings,
                                     daemon.check(changes.console, here)])]
 
 

@@ -5,19 +5,10 @@ from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import (cluster, corosync, daemon, disks, drbd, fencing, lvm, network, ports, replica, system,
                   zimbra, zimbra_needs)
-from pair import adopt_survey, dns, examples, files, generated, sites
+from pair import adopt_survey, dns, examples, files, generated, limits, sites
 from pair.spec import IN_PLACE, Node, Pair
 
 SMALLEST_DATA = 16 * MIB
-# By (fence agents, quorum device).
-LIMITS = {
-    (True, False): "There is no quorum device. If the active node loses all power, its BMC dies with it, and "
-                   "failover waits for an operator. If the standby does, writes pause for over a minute. "
-                   "--qdevice HOST covers both.",
-    (False, True): "There are no fence agents. Every failover waits for the lost node's lease and watchdog, "
-                   "and a paused virtual machine is not covered. --fence makes failover faster.",
-    (False, False): "Manual mode: if the active node hangs or loses power, the service stays down until you "
-                    "run `zcsmgr confirm-down`. --fence and --qdevice make failover automatic."}
 
 
 def _require_disk(pair: Pair, host: Host, node: Node) -> None:
@@ -132,13 +123,6 @@ def _check_service(pair: Pair) -> None:
         system.check_smtp_port(pair.review, pair.here)
 
 
-def note_timing(pair: Pair) -> None:
-    if pair.spec.timing != "patient" and any(map(fencing.hypervisor, pair.hosts)):
-        pair.review.note(f"With --timing {pair.spec.timing}, a snapshot or migration that stalls a virtual "
-                         "machine for a few seconds causes a failover. The default, --timing patient, "
-                         "rides out 30 s.")
-
-
 def _check_before_first_change(pair: Pair) -> None:
     for host in pair.hosts:
         system.check_machine(pair.review, host, bool(pair.spec.qdevice))
@@ -153,7 +137,7 @@ def _check_before_first_change(pair: Pair) -> None:
         sites.measure(pair)
         sites.check_third_vote(pair)
     _check_service(pair)
-    note_timing(pair)
+    limits.note_timing(pair)
 
 
 def check(pair: Pair) -> None:
@@ -171,5 +155,7 @@ def check(pair: Pair) -> None:
         dns.check(pair)
     if not pair.review.obstacles:
         generated.check(pair)
-        if not (spec.has_agents and spec.qdevice):
-            pair.review.note(LIMITS[spec.has_agents, bool(spec.qdevice)])
+        if not record.resumed:
+            limits.note_snapshots(pair)
+        limits.note_installation(pair)
+        limits.note_virtual_machines(pair)

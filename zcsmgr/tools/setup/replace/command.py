@@ -19,7 +19,7 @@ from replace.replicas import Replicas
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     plan.add_arguments(parser)
-    parser.add_argument("node", metavar="NODE", type=ssh.parse_target)
+    parser.add_argument("node", metavar="NODE", type=ssh.parse_peer)
     parser.add_argument("--disk", type=disks.parse_path)
     parser.add_argument("--disk-only", action="store_true")
     parser.add_argument("--fence", type=fencing.parse_device)

@@ -24,7 +24,7 @@ def with_disk(text: str, uname: str, old: str, new: str) -> Optional[str]:
 
 def with_fence_device(text: str, node: str, device: fencing.Device) -> Optional[str]:
     """For a valid zcsmgr.conf. None unless the node has one entry, with an agent and options."""
-    listed = settings.find(settings.libconfig(text.replace("\ufeff", " ")), ("fencing",))  # byte order mark
+    listed = settings.find(settings.libconfig(text), ("fencing",))
     entries = [one.members for one in (listed.items if listed else ()) if one.value["node"] == f'"{node}"']
     if len(entries) != 1 or "options" not in entries[0]:
         return None

@@ -79,9 +79,10 @@ class Machine:
         if job.options.fence:
             with job.review.collecting("fencing", job.here):
                 self._change_fence_device()
-        for entry in job.layout["fencing"]:
-            if entry["node"] != job.node or not job.options.fence:
-                query.check_fence_entry(job.review, job.here if entry["node"] == job.node else job.new, entry)
+        for node in sorted({entry["node"] for entry in job.layout["fencing"]}):
+            if node != job.node or not job.options.fence:
+                query.check_fence_entries(job.review, job.here if node == job.node else job.new,
+                                          [entry for entry in job.layout["fencing"] if entry["node"] == node])
 
     def _check_services(self) -> None:
         job = self._job

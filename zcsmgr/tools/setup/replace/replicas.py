@@ -82,8 +82,16 @@ class Replicas:
         changes, here, new = self._job.changes, self._job.here, self._job.new
 
         def listen(resource: str) -> Action:
-            return changes.command(here, ["drbdadm", "connect", resource],
-                                   lambda: drbd.state(here, resource).connection != "StandAlone")
+            """The daemon connects a resource that it holds by itself, perhaps at the same moment."""
+            argv = ["drbdadm", "connect", resource]
+
+            def is_done() -> bool:
+                return drbd.state(here, resource).connection != "StandAlone"
+
+            def apply() -> None:
+                if not here.succeeds(*argv) and not is_done():
+                    here.run(*argv)
+            return Action(here, " ".join(argv), is_done, apply)
 
         return Step("Connect DRBD", [
             *(replica.bring_up(changes, new, volume) for volume in self.volumes), *map(listen, self.sections),

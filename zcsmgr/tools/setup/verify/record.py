@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The last result for each service on this node. common/verification.h reads it for status and check."""
-import fcntl
 import json
 import os
 import time
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from typing import Iterator
 
-from base.host import Host, wait_until
+from base.host import Host, try_lock, wait_until
 from base.outcome import Failure, Refusal
 from node.cluster import Json
 
@@ -17,19 +16,13 @@ LOCK_S = 1.0  # zcsmgr-check takes the lock for a moment
 
 @contextmanager
 def locked() -> Iterator[None]:
-    def acquire() -> bool:
-        with suppress(BlockingIOError):
-            fcntl.flock(fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            return True
-        return False
-
     try:
         os.makedirs(DIRECTORY, exist_ok=True)
         fd = os.open(f"{DIRECTORY}/lock", os.O_RDWR | os.O_CREAT, 0o600)
     except OSError as error:
         raise Failure(f"{DIRECTORY}: {error.strerror}. Make it writable", "NOT_WRITTEN") from None
     try:
-        if not wait_until(acquire, LOCK_S, 0.1):
+        if not wait_until(lambda: try_lock(fd), LOCK_S, 0.1):
             raise Refusal("another `zcsmgr verify` is running on this node. Wait until it has finished; see "
                           "`systemctl status zcsmgr-verify`", "REFUSED_BUSY")
         yield
@@ -42,10 +35,7 @@ def path(service: str) -> str:
 
 
 def read(host: Host, service: str) -> Json:
-    try:
-        return {"result": "unknown", **json.loads(host.text(path(service)))}
-    except (ValueError, TypeError):
-        return {"result": "unknown"}
+    return {"result": "unknown", **host.read_object(path(service))}
 
 
 def update(host: Host, service: str, **keys: object) -> None:

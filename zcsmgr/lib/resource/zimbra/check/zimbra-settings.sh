@@ -42,7 +42,8 @@ has_mariadb() {
 # sql STATEMENT [OPTION...]
 sql() {
 	MYSQL_PWD=$zimbra_mysql_password timeout 10 "$root/common/bin/mysql" --no-defaults --batch \
-		--socket="$mysql_socket" --user="$zimbra_mysql_user" --execute="$1" "${@:2}"
+		--default-character-set=utf8 --socket="$mysql_socket" --user="$zimbra_mysql_user" \
+		--execute="$1" "${@:2}"
 }
 
 mariadb_flush_now() {
@@ -51,14 +52,23 @@ mariadb_flush_now() {
 
 # What mysqld would use at its next start, after all groups, includes and spellings of my.cnf. Even
 # with --help it opens its log and data directory, so it gets others than the running server's.
-mariadb_flush_next() {
-	local scratch value
+mariadb_options_next() {
+	local scratch options
 	scratch=$(mktemp -d) || return
-	value=$(timeout 10 "$root/common/sbin/mysqld" --defaults-file="$mysql_mycnf" --help --verbose \
+	options=$(timeout 10 "$root/common/sbin/mysqld" --defaults-file="$mysql_mycnf" --help --verbose \
 		--datadir="$scratch" --log-error="$scratch/log" --skip-log-bin 2>/dev/null |
-		awk '$1 == "innodb-flush-log-at-trx-commit" { print $2 }')
+		grep '^innodb-flush-')
 	rm -rf "$scratch"
-	[ -n "$value" ] && echo "$value"
+	[ -n "$options" ] && echo "$options"
+}
+
+# mariadb_option OPTIONS NAME
+mariadb_option() {
+	awk -v name="${2//_/-}" '$1 == name { print $2 }' <<<"$1"
+}
+
+mariadb_flush_next() {
+	mariadb_option "$(mariadb_options_next)" innodb_flush_log_at_trx_commit | grep .
 }
 
 # 0 writes the log once a second, and 2 syncs it once a second.

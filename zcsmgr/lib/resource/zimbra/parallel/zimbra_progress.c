@@ -159,6 +159,6 @@ bool zimbra_progress_await(struct zimbra_progress *progress, uint32_t set, uint6
 			return true;
 		if (monotonic_ms() >= end_ms)
 			return false;
-		driver_sleep_ms(ZIMBRA_POLL_MS);
+		sleep_ms(ZIMBRA_POLL_MS);
 	}
 }

@@ -118,7 +118,7 @@ bool zimbra_schedule_start(const struct zimbra_scripts *scripts, struct zimbra_p
 
 	begin_ready(&start);
 	while (in_state(&start, SERVER_STARTING)) {
-		driver_sleep_ms(ZIMBRA_POLL_MS);
+		sleep_ms(ZIMBRA_POLL_MS);
 		probe(&start);
 		if (monotonic_ms() >= MIN(check_ms, start.end_ms)) {
 			find_failures(&start);
@@ -151,7 +151,7 @@ void zimbra_schedule_stop(const struct zimbra_scripts *scripts, uint32_t set, ui
 				NULL);
 			begun |= ZIMBRA_BIT(server);
 		}
-		driver_sleep_ms(ZIMBRA_POLL_MS);
+		sleep_ms(ZIMBRA_POLL_MS);
 		zimbra_servers_each(server, set & begun)
 			if (zimbra_scripts_has_ended(&running[server], end_ms))
 				set &= ~ZIMBRA_BIT(server);

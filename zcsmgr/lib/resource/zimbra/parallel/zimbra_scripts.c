@@ -81,7 +81,7 @@ bool zimbra_scripts_has_ended(struct zimbra_script *script, uint64_t end_ms)
 void zimbra_scripts_wait(struct zimbra_script *script, uint64_t end_ms)
 {
 	while (!zimbra_scripts_has_ended(script, end_ms))
-		driver_sleep_ms(ZIMBRA_POLL_MS);
+		sleep_ms(ZIMBRA_POLL_MS);
 }
 
 /* ---- the environment ------------------------------------------------------------------------ */

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What the daemon and zcsmgr-check exchange to compare the nodes. They may be of different
+ * versions, as the nodes may, so these formats only grow.
+ *
+ *   HOST: {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error",
+ *          "object", "text", "risk"}], "clock": SECONDS by which that clock is ahead of ours,
+ *          "runs": {SERVICE: {KIND: a record of snapshot_runs.h}}}
+ *      or {"problem": why the checks did not run, "unchecked": true if the node has not answered}
+ *   REPORTS: {"astapor": HOST, ...}
+ */
+#ifndef ZCSMGR_FINDINGS_H
+#define ZCSMGR_FINDINGS_H
+
+enum {
+	CHECK_HOST_MS = 120 * 1000, /* to check one host, including its fence agents */
+	COMPARISON_MS = CHECK_HOST_MS + 10 * 1000, /* for the answers of all nodes */
+};
+
+/* Prefixes of the objects whose errors break a failover. Peers of other versions compare
+   these texts, so they must not change. */
+#define CHECK_ADDRESS "corosync's address"
+#define CHECK_MANAGER "another cluster manager"
+
+/* The prefix of the object of a difference in `same_files`. */
+#define CHECK_SAME_FILE "file "
+
+/* The prefix of the object of a backup or a rehearsal that has failed or is overdue. */
+#define CHECK_SNAPSHOT_RUN "last "
+
+#endif

@@ -1,0 +1,145 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A node's disks go back to a snapshot, as in docs/rollback.md. tests/vm/test_rollback.py has real DRBD, and
+snapshots with memory."""
+
+import filecmp
+import shutil
+import time
+
+import pytest
+
+from cluster import run
+from telling import telling
+from watched import NAMES, until
+
+LAB = {"mode": "fencing"}
+DISKS = ("disk", "state.img")
+SHORTEST_S = 20  # a shorter step back in time may go unnoticed
+
+
+class Snapshot:
+    def __init__(self, lab, node, directory, disks=DISKS):
+        self.lab, self.node, self.disks = lab, node, disks
+        self.directory = directory / NAMES[node - 1]
+        self.directory.mkdir()
+        lab.freeze(node)
+        try:
+            self.copy([lab.node_path(node, disk) for disk in disks], self.directory)
+        finally:
+            lab.thaw(node)
+        self.taken = time.monotonic()
+
+    @staticmethod
+    def copy(paths, directory):
+        run(["cp", "-a", "--sparse=always", *paths, str(directory)])
+
+    def grow_old(self):
+        time.sleep(max(0, self.taken + SHORTEST_S - time.monotonic()))
+
+    def restore(self):
+        """The node's BMC is off too, so the node returns before anything has proved it off."""
+        self.lab.lose_power(self.node)
+        self.copy([self.directory / disk for disk in self.disks], self.lab.node_path(self.node))
+        shutil.rmtree(self.directory)
+
+    def start(self):
+        self.lab.restore_power(self.node)
+
+
+def replicas_are_equal(lab):
+    lab.zcsmgr(1, "stop", "zimbra")
+    images = [lab.node_path(node, "disk", "optzimbra.img") for node in lab.nodes]
+    equal = filecmp.cmp(*images, shallow=False)
+    lab.zcsmgr(1, "start", "zimbra")
+    return equal
+
+
+def serve_from(lab, node):
+    lab.wait_sync()
+    until("the rollback is repaired", lambda: "WHY_ROLLED_BACK" not in lab.why(node))
+    lab.zcsmgr(node, "move", "zimbra", NAMES[node - 1])
+    lab.wait_active(node)
+
+
+def discard(lab, node):
+    lab.zcsmgr(node, "recover-split-brain", "zimbra", "--discard", NAMES[node - 1], "--yes")
+
+
+@pytest.mark.parametrize("node", (1, 2), ids=("active", "standby"))
+def test_a_node_that_was_rolled_back_gets_a_full_resync(lab, mail, tmp_path, node):
+    with telling(lab) as told:
+        snapshot = Snapshot(lab, node, tmp_path)
+        snapshot.grow_old()
+        snapshot.restore()
+        peer = 3 - node
+        until("DRBD waits for the node's daemon",
+              lambda: lab.exec(peer, "drbdadm", "cstate", "optzimbra").stdout.strip() == "StandAlone")
+        assert lab.storage(peer)["link"] == "Connecting"
+        snapshot.start()
+        until("an alert names the node", lambda: any(
+            event["code"] == "NODE_ROLLED_BACK" and event["about"] == NAMES[node - 1]
+            for each in lab.nodes for event in told.by(each)), 60)
+        lab.wait_active(peer)
+        serve_from(lab, node)
+    assert len(lab.news(peer, "NODE_ROLLED_BACK")) == 1
+    assert replicas_are_equal(lab)
+
+
+def test_a_crash_causes_no_full_resync(lab, mail):
+    lab.lose_power(1)
+    lab.restore_power(1)
+    lab.wait_back(1)
+    serve_from(lab, 1)
+    assert not lab.news(2, "NODE_ROLLED_BACK")
+
+
+def test_one_command_starts_a_pair_that_was_restored_from_two_backups(lab, tmp_path):
+    first = Snapshot(lab, 2, tmp_path)
+    lab.exec(1, "sh", "-c", "echo kept >/opt/zimbra/between && sync -f /opt/zimbra")
+    first.grow_old()
+    second = Snapshot(lab, 1, tmp_path)
+    for step in (first.restore, second.restore, first.start, second.start):
+        step()
+    for node in lab.nodes:
+        lab.wait_why(node, "WHY_ROLLED_BACK_CHOICE")
+    why = " ".join(lab.zcsmgr(1, "why", check=False).stdout.split())
+    assert "`zcsmgr recover-split-brain zimbra --discard braavos`" in why
+    assert lab.service(1)["phase"] == "stopped"
+    discard(lab, 2)
+    lab.wait_active(1)
+    serve_from(lab, 2)
+    assert lab.exec(2, "cat", "/opt/zimbra/between").stdout == "kept\n"
+
+
+def test_the_manual_repairs_a_rollback_of_the_drbd_disk_alone(lab, mail, tmp_path):
+    snapshot = Snapshot(lab, 2, tmp_path, disks=("disk",))
+    mail.flows()
+    lab.zcsmgr(1, "standby", "braavos")
+    snapshot.restore()
+    snapshot.start()
+    lab.wait_back(2)
+    lab.wait_sync()
+    lab.exec(2, "drbdadm", "invalidate", "optzimbra")
+    until("the resync has finished",
+          lambda: lab.exec(2, "drbdadm", "dstate", "optzimbra").stdout.strip() == "UpToDate/UpToDate", 60)
+    lab.zcsmgr(1, "online", "braavos")
+    serve_from(lab, 2)
+    assert replicas_are_equal(lab)
+
+
+def test_unrelated_data_is_named_and_resynced(lab, mail, tmp_path):
+    snapshot = Snapshot(lab, 2, tmp_path, disks=("disk",))
+    for _ in range(3):
+        lab.exec(2, "drbdadm", "disconnect", "optzimbra")
+        mail.flows()
+        assert lab.storage(2)["link"] == "StandAlone", "the operator's disconnect stands"
+        lab.exec(2, "drbdadm", "connect", "optzimbra")
+        lab.wait_sync()
+    snapshot.restore()
+    snapshot.start()
+    for node in lab.nodes:
+        lab.wait_why(node, "WHY_UNRELATED_DATA")
+    assert "WHY_SPLIT_BRAIN" not in lab.why(1)
+    discard(lab, 2)
+    serve_from(lab, 2)
+    assert replicas_are_equal(lab)

@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""`zcsmgr backup` and `zcsmgr rehearse` on real LVM and DRBD, with restic and the shipped units, while mail
+flows. tests/lab/test_snapshot.py has the options, the refusals and the isolation."""
+
+import json
+import os
+
+import pytest
+
+from machines import BASE
+from on_lvm import OnLvm
+from stage import audited, counted
+
+EXAMPLE = "/usr/share/doc/zcsmgr/examples/backup"
+SPARSE = "/opt/zimbra/data/ldap/mdb/db/data.mdb"
+RESTIC = "restic --repository-file /etc/zcsmgr/restic-repository -p /etc/zcsmgr/restic-password"
+
+
+@pytest.fixture(scope="module", params=["ext4", "xfs"])
+def fstype(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def built(fstype):
+    lab = OnLvm(f"{BASE}-{os.getpid()}")
+    try:
+        lab.up(fstype, token=10000)
+        for node in lab.nodes:
+            lab.wait_up(node, 300)
+        yield lab
+    finally:
+        lab.down()
+
+
+@pytest.fixture
+def lab(built):
+    built.wait_holder(seconds=120)
+    built.wait_settled()
+    built.wait_sync()
+    with audited(built):
+        yield built
+    for node in filter(built.is_on, built.nodes):
+        wait_clean(built, node)
+
+
+@pytest.fixture
+def mail(lab, request):
+    with counted(lab, request.node.name, lab.MAILS_A_SECOND) as mails:
+        yield mails
+
+
+def wait_clean(lab, node):
+    lab.until("nothing is left behind", lambda: not lab.shell(
+        node, "dmsetup info -c --noheadings -o name,suspended | grep -vx vg0-opt:Active; "
+        "ls /var/lib/zcsmgr-snapshot/under-way || pgrep -f '^sleep 611'", check=False), 30, 0.1)
+
+
+def run_unit(lab, node, unit):
+    lab.shell(node, f"systemctl start {unit}; while systemctl is-active -q {unit}; do sleep 2; done")
+    log = lab.shell(node, f"journalctl -o cat -u {unit}")
+    assert lab.shell(node, f"systemctl show --value -p Result {unit}") == "success\n", log
+    return log
+
+
+def test_the_nightly_backup_is_restored_and_started_with_every_mail(lab, active, passive, mail):
+    lab.shell(active, f"truncate -s 80G {SPARSE}; sync {SPARSE}")
+    lab.shell(passive, f"install {EXAMPLE} /etc/zcsmgr/backup; cd /etc/zcsmgr; echo pw >restic-password; "
+              f"echo /srv/restic >restic-repository; {RESTIC} init")
+    assert "it is the turn of" in run_unit(lab, active, "zcsmgr-backup@zimbra")
+    acknowledged = mail.acknowledged()
+    assert "backed up in" in run_unit(lab, passive, "zcsmgr-backup@zimbra")
+    assert lab.service(active)["backup"]["result"] == "ok"
+
+    lab.shell(passive, f"{RESTIC} restore latest --target /srv/restored; "
+              "tar -xf /srv/restored/var/lib/zcsmgr-snapshot/facts/ldap.tar -C /srv/restored")
+    size, blocks = map(int, lab.shell(passive, f"stat -c '%s %b' /srv/restored{SPARSE}").split())
+    assert size == 80 << 30 and blocks < 10000
+    lab.put(passive, "/root/password", "inbox")
+    subjects = lab.shell(passive, "zcsmgr rehearse --from /srv/restored/opt/zimbra --mailbox inbox@got.com "
+                         "--password-file /root/password -- grep -rah ^Subject: /opt/zimbra/store")
+    numbers = [one["number"] for one in mail.tries() if one["acknowledged"]][:acknowledged]
+    assert numbers and set(numbers) <= {int(line.split()[-1]) for line in subjects.splitlines()}
+
+
+def test_the_weekly_rehearsal_starts_zimbra_from_a_snapshot(lab, active, passive, mail):
+    lab.put(passive, "/root/password", "inbox")
+    lab.put(passive, "/etc/zcsmgr/rehearse-options",
+            'OPTIONS="--mailbox inbox@got.com --password-file /root/password"\n')
+    assert "a new mail was delivered and read" in run_unit(lab, passive, "zcsmgr-rehearse")
+    assert lab.service(active)["rehearsal"]["result"] == "ok"
+
+
+def test_a_snapshot_that_fills_fails_the_backup_and_spares_the_replica(lab, active, passive, mail):
+    lab.begin(passive, "backup --force --size 16M")
+    lab.shell(active, "cd /opt/zimbra; dd if=/dev/zero of=filler bs=1M count=20 conv=fsync; rm filler")
+    assert lab.result(passive)["code"] == "SNAPSHOT_FULL"
+    assert lab.in_sync()
+
+
+def test_a_killed_backup_leaves_no_snapshot_and_no_suspended_disk(lab, passive, mail):
+    """A killed lvcreate would leave the volume suspended."""
+    lab.begin(passive, "backup --force")
+    lab.shell(passive, "dmsetup suspend vg0-opt; pkill -KILL --oldest -f 'main.py .* [b]ackup'")
+    wait_clean(lab, passive)
+    assert "was killed" in lab.service(passive)["backup"]["text"]
+    lab.wait_sync()
+
+
+def test_a_standby_that_lacks_a_library_fails_the_rehearsal(lab, passive, mail):
+    lab.shell(passive, "mv /usr/lib/*/libwrap.so.0* /root")
+    answer = json.loads(lab.shell(passive, "zcsmgr rehearse --json", check=False))
+    lab.shell(passive, "mv /root/lib*.so* /usr/lib/x86_64-linux-gnu")
+    assert answer["code"] == "FAILED_REHEARSAL" and "shared libraries: lib" in answer["text"], answer
+
+
+def test_the_standby_loses_power_during_a_backup(lab, active, passive, mail):
+    lab.begin(passive, "backup --force")
+    lab.crash(passive)
+    lab.wait_powered_on(passive)
+    lab.wait_up(passive, 300)
+    wait_clean(lab, passive)
+    assert "lost power" in lab.service(passive)["backup"]["text"]
+    lab.wait_sync()
+    assert lab.zcsmgr(active, "verify", timeout=600).returncode == 0
+
+
+@pytest.mark.parametrize("verb", ["backup --force", "rehearse"])
+def test_the_active_node_dies_during_a_run(lab, active, passive, mail, verb):
+    lab.begin(passive, verb)
+    lab.crash(active)
+    assert lab.result(passive)["code"] == "INTERRUPTED"
+    lab.wait_active(passive, seconds=120)
+    lab.wait_powered_on(active)
+    lab.wait_up(active, 300)

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef ZCSMGR_CORE_STAMPS_H
+#define ZCSMGR_CORE_STAMPS_H
+
+#include "model.h"
+
+/* A state of that node was delivered. */
+void stamps_heard(struct core *core, struct service *service, int node);
+void stamps_advance(struct core *core, struct service *service);
+struct stamps stamps_report(const struct service *service);
+
+/* The local replica was emptied for a full resync, so its past no longer matters. */
+void stamps_invalidated(struct core *core, struct service *service);
+/* The operator has given up the peer's replica, and so accepted the local one. */
+void stamps_accepted(struct core *core, struct service *service);
+
+/* Whether DRBD has not connected since the invalidation. Its last report may be older. */
+bool stamps_replica_is_empty(const struct service *service);
+
+/* Whether this node has stamps, by which a rollback of either node would show. */
+bool stamps_are_in_use(const struct service *service);
+/* Whether the node's last state lacked its stamps, although a later one will have them. */
+bool stamps_are_awaited(const struct core *core, const struct service *service, int node);
+/* Whether the node, which may be ours, was rolled back and still has its old replica. */
+bool stamps_went_back(const struct core *core, const struct service *service, int node);
+/* Whether that is true of any node. */
+bool stamps_any_went_back(const struct core *core, const struct service *service);
+/* Whether an online node remembers a higher stamp than ours, or its stamps are awaited. */
+bool stamps_may_be_behind(const struct core *core, const struct service *service);
+/* Whether the node has gone back, or its stamps are awaited. */
+bool stamps_are_suspect(const struct core *core, const struct service *service, int node);
+
+#endif

@@ -1,0 +1,497 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "explain.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "confirm_advice.h"
+#include "facts.h"
+#include "failed_start.h"
+#include "field.h"
+#include "names.h"
+#include "node_report.h"
+#include "redundancy.h"
+#include "resource_complaints.h"
+#include "users.h"
+
+enum {
+	LINES = 100,  /* no complaints are added beyond this: the answer must fit */
+	FINDINGS = 8, /* of a comparison; `zcsmgr check` shows all */
+};
+
+struct list {
+	const struct situation *situation;
+	const struct core_status *status;
+	json_t *lines;
+};
+
+static void add_line(struct list *list, json_t *line)
+{
+	json_array_append_new(list->lines, line);
+}
+
+/* The line is for attention only, not for `why`. */
+static void add_summary(struct list *list, json_t *line)
+{
+	json_object_set_new(line, "summary", json_true());
+	add_line(list, line);
+}
+
+/* About the cluster, or about a node. */
+static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
+{
+	struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+
+	add_line(list, situation_line(list->situation, &reason, "%s", ""));
+}
+
+/* A problem of this daemon, with a ready-made text; NULL: none. */
+static void add_words(struct list *list, enum reason_level level, const char *code,
+		      const char *words)
+{
+	if (words)
+		add_line(list, json_pack("{s:s, s:s, s:o, s:s*}", "code", code, "level",
+					 names_level(level), "text", situation_text(words), "about",
+					 list->situation->node));
+}
+
+/* ---- the cluster and its nodes -------------------------------------------------------------- */
+
+static void about_cluster(struct list *list)
+{
+	const struct core_status *status = list->status;
+
+	add_words(list, REASON_ERROR, "NOT_READY", list->situation->problem);
+	if (!status->connected && !list->situation->problem)
+		add_code(list, REASON_WHY_NO_COROSYNC, 0);
+	if (!status->connected)
+		return;
+	if (!status->quorate)
+		add_code(list, REASON_WHY_NO_QUORUM, 0);
+	else if (!status->settled)
+		add_code(list, REASON_WHY_UNSETTLED, 0);
+	if (status->mode == MODE_MANUAL)
+		add_code(list, REASON_WHY_MANUAL, 0);
+}
+
+/* The problem of another node, if any. A witness node (one that no service names) only contributes
+   a Corosync vote and needs no daemon. */
+static enum reason_code trouble_with(const struct core_node_status *node, bool serves)
+{
+	if (node->fencing_now)
+		return REASON_FENCING;
+	if (!node->member && node->fenced)
+		return REASON_WHY_OUT_FENCED;
+	if (!node->member && node->confirmed)
+		return REASON_WHY_OUT_CONFIRMED;
+	if (!node->member)
+		return serves ? REASON_WHY_OUT : REASON_WHY_OUT_WITNESS;
+	if (!node->present && serves)
+		return REASON_WHY_NO_DAEMON;
+	if (node->silent)
+		return REASON_WHY_SILENT;
+	return node->quiet ? REASON_WHY_QUIET : REASON_NONE;
+}
+
+/* The active node may need its lease while the standby is offline, but not proved off. */
+static void add_trouble(struct list *list, enum reason_code code, uint32_t nodeid)
+{
+	const struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+
+	if (code == REASON_WHY_OUT)
+		add_line(list, redundancy_vote_line(list->situation, list->status, &reason));
+	else
+		add_code(list, code, nodeid);
+}
+
+/* deaf: this node receives nothing from any other node. */
+static void about_node(struct list *list, const struct core_node_status *node, bool deaf)
+{
+	const struct situation *situation = list->situation;
+	const char *name = situation_node_name(situation->settings, node->nodeid);
+	enum reason_code trouble = trouble_with(node, config_serves(situation->config, name));
+
+	if (trouble != REASON_NONE && !node->self && !deaf)
+		add_trouble(list, trouble, node->nodeid);
+	if (!node->same_config)
+		add_code(list, node->mismatch != REASON_NONE ? node->mismatch : REASON_WHY_CONFIG,
+			 node->nodeid);
+	if (node->standby)
+		add_code(list, REASON_WHY_STANDBY, node->nodeid);
+}
+
+/* If the nodes run several versions, all use the protocol of the oldest one. */
+static void about_version(struct list *list, const struct core_node_status *node, unsigned highest)
+{
+	struct reason reason = {
+		.code = REASON_WHY_OLDER, .service = CORE_NONE, .node = node->nodeid};
+
+	if (node->present && node->protocol != 0 && node->protocol < highest)
+		add_line(list,
+			 situation_line(list->situation, &reason, " (%u instead of %u). Upgrade it",
+					node->protocol, highest));
+}
+
+static void about_nodes(struct list *list)
+{
+	const struct core_status *status = list->status;
+	unsigned highest = 0;
+	bool deaf = false; /* corosync is hung here, so all other nodes seem silent too */
+
+	for (unsigned i = 0; i < status->node_count; i++) {
+		deaf = deaf || (status->nodes[i].self && status->nodes[i].silent);
+		if (status->nodes[i].present && status->nodes[i].protocol > highest)
+			highest = status->nodes[i].protocol;
+	}
+	if (deaf)
+		add_code(list, REASON_WHY_DEAF, 0);
+	for (unsigned i = 0; i < status->node_count; i++) {
+		about_node(list, &status->nodes[i], deaf || !status->connected);
+		about_version(list, &status->nodes[i], highest);
+	}
+}
+
+/* This node's own view of the fence agents is in about_daemons(). */
+static void about_reports(struct list *list)
+{
+	const struct core_status *status = list->status;
+
+	for (unsigned i = 0; i < status->node_count; i++) {
+		add_line(list, node_report_state_line(list->situation, status, i));
+		for (unsigned j = 0; !status->nodes[i].self && j < status->node_count; j++) {
+			const struct reason reason = {.code = REASON_WHY_CANNOT_FENCE,
+						      .service = CORE_NONE,
+						      .node = status->nodes[j].nodeid,
+						      .other = status->nodes[i].nodeid};
+
+			if (j != i && node_report_cannot_fence(list->situation, status, i, j))
+				add_line(list, situation_line(list->situation, &reason, "%s", ""));
+		}
+	}
+}
+
+json_t *explain_finding(const json_t *finding)
+{
+	const char *node = field_text(finding, "node");
+
+	return json_pack("{s:s, s:s, s:s, s:s, s:s*}", "code", field_text(finding, "code"), "level",
+			 names_level(REASON_WARNING), "text", field_text(finding, "text"), "object",
+			 field_text(finding, "object"), "about", *node ? node : NULL);
+}
+
+/* Problems that the daemon has found itself, outside the core. */
+static void about_daemons(struct list *list)
+{
+	static const char *const codes[SITUATION_TROUBLES] = {
+		[TROUBLE_JOURNAL] = "JOURNAL_FAILED",
+		[TROUBLE_RESET] = "RESET_FAILED",
+		[TROUBLE_EXPOSED] = "CONFIG_EXPOSED",
+		[TROUBLE_ALERT] = "ALERT_FAILED",
+	};
+	const struct situation *situation = list->situation;
+
+	for (unsigned i = 0; i < SITUATION_TROUBLES; i++)
+		add_words(list, REASON_WARNING, codes[i], situation->troubles[i]);
+	/* Not a warning, which would raise an alert between every edit and its reload. */
+	add_words(list, REASON_NOTICE, "CONFIG_EDITED", situation->edited);
+	for (size_t i = 0; i < json_array_size(situation->differences) && i < FINDINGS; i++)
+		add_line(list, explain_finding(json_array_get(situation->differences, i)));
+	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++)
+		if (situation->agents[i] != REASON_NONE)
+			add_code(list, situation->agents[i], situation->settings->nodes[i].nodeid);
+}
+
+/* ---- services ------------------------------------------------------------------------------- */
+
+/* The reason that matters most. */
+static const struct reason *first_why(const struct core_service_status *service)
+{
+	for (unsigned i = 0; i < service->why_count; i++)
+		if (names_reason_level(service->why[i].code) >= REASON_WARNING)
+			return &service->why[i];
+	return &service->why[0];
+}
+
+/* Whether a node in contact has the service and an up-to-date replica. */
+static bool has_current_holder(const struct core_status *status, int index)
+{
+	int holder = situation_seen(status, status->services[index].holder);
+
+	return holder != CORE_NONE && status->services[index].current[holder];
+}
+
+static bool are_all_in_contact(const struct list *list, int index)
+{
+	for (unsigned i = 0; i < list->status->node_count; i++) {
+		uint32_t nodeid = list->status->nodes[i].nodeid;
+		const char *name = situation_node_name(list->situation->settings, nodeid);
+
+		if (name && config_has_node(&list->situation->config->services[index], name) &&
+		    situation_seen(list->status, nodeid) == CORE_NONE)
+			return false;
+	}
+	return true;
+}
+
+/* No loss has to be accepted while a node has an up-to-date replica in use. None can be while all
+   nodes are online. And the advice is not given twice. */
+static struct reason without_false_advice(const struct list *list, const struct reason *reason)
+{
+	struct reason said = *reason;
+
+	if (reason->code == REASON_WHY_NO_CURRENT_COPY &&
+	    (has_current_holder(list->status, reason->service) ||
+	     are_all_in_contact(list, reason->service) ||
+	     confirm_advice_accepts_loss(list->status, &list->status->services[reason->service])))
+		said.code = REASON_WHY_NOT_CURRENT;
+	return said;
+}
+
+static void about_not_running(struct list *list, unsigned index)
+{
+	const struct core_service_status *service = &list->status->services[index];
+	bool unseen = users_state_now(list->situation, list->status, index) == USERS_UNKNOWN;
+	struct reason reason = {.code = unseen ? REASON_WHY_UNSEEN : REASON_WHY_NOWHERE,
+				.service = (int)index,
+				.resource = CORE_NONE};
+	const char *name = list->situation->config->services[index].name;
+	const struct reason cause = without_false_advice(list, first_why(service));
+	char why[512];
+	json_t *line;
+
+	situation_sentence(list->situation, &cause, why, sizeof(why));
+	line = situation_line(list->situation, &reason, "; %s",
+			      situation_without_service(why, name));
+	confirm_advice_correct(list->situation, list->status, &cause, line);
+	json_object_set_new(line, "cause",
+			    json_string(names_reason_code(first_why(service)->code)));
+	add_summary(list, line);
+}
+
+/* The last message of the driver or fence agent, if the reason concerns its resource or node. */
+static const char *detail_of(const struct situation *situation, const struct reason *reason)
+{
+	if (reason->code == REASON_WHY_CLEARANCE_FENCE_FAILED)
+		return facts_fence_text(situation->facts, reason->node);
+	if (reason->resource == CORE_NONE || reason->node != situation->settings->nodeid)
+		return "";
+	return situation->facts->of[reason->service][reason->resource].text;
+}
+
+static bool is_banned(const struct core_status *status, const struct reason *reason)
+{
+	int node = situation_seen(status, reason->node);
+
+	return node != CORE_NONE && status->services[reason->service].barred[node];
+}
+
+static bool advises_cleanup(const struct reason *reason)
+{
+	return reason->code == REASON_WHY_BARRED || reason->code == REASON_WHY_FAILURES;
+}
+
+/* One `cleanup` serves all nodes, so only the first such reason of a service advises it. */
+static bool repeats_advice(const struct core_service_status *service, const struct reason *reason)
+{
+	for (const struct reason *earlier = service->why; earlier < reason; earlier++)
+		if (advises_cleanup(earlier))
+			return advises_cleanup(reason);
+	return false;
+}
+
+/* The advice follows the first sentence. */
+static void drop_advice(json_t *line)
+{
+	const char *text = field_text(line, "text"), *end = strstr(text, ". ");
+
+	if (end)
+		json_object_set_new(line, "text", json_stringn(text, (size_t)(end - text)));
+}
+
+/* Adds a reason of the core. A monitor may see a problem that the core does not; the text must not
+   call the service healthy then. */
+static void about_why(struct list *list, const struct reason *reason, bool served)
+{
+	const char *detail = detail_of(list->situation, reason);
+	struct reason said = without_false_advice(list, reason);
+	char more[64] = "";
+	json_t *line;
+
+	if (reason->code == REASON_WHY_ACTIVE && !served)
+		said.code = REASON_WHY_IN_DOUBT;
+	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
+		add_summary(list, situation_line(list->situation, reason, " (%s)", detail));
+	if (reason->code == REASON_WHY_STARTING)
+		snprintf(more, sizeof(more), ", step %d of %u", reason->resource + 1,
+			 list->situation->config->services[reason->service].resource_count);
+	if (reason->code == REASON_WHY_ELECTED && is_banned(list->status, reason))
+		snprintf(more, sizeof(more), ", because no node without a ban can");
+	line = situation_line(list->situation, &said, "%s", more);
+	confirm_advice_correct(list->situation, list->status, &said, line);
+	json_object_set_new(line, "code", json_string(names_reason_code(reason->code)));
+	if (said.code == REASON_WHY_NOT_CURRENT)
+		json_object_set_new(line, "level",
+				    json_string(names_level(names_reason_level(reason->code))));
+	if (reason->code == REASON_WHY_STARTING && is_banned(list->status, reason))
+		json_object_set_new(line, "level", json_string(names_level(REASON_ERROR)));
+	if (repeats_advice(&list->status->services[reason->service], reason))
+		drop_advice(line);
+	if (*detail)
+		json_object_set_new(line, "detail", situation_text(detail));
+	add_line(list, line);
+}
+
+static void about_disk(struct list *list, unsigned index, unsigned node)
+{
+	const struct storage *storage = &list->status->services[index].storage[node];
+	struct reason reason = {.service = (int)index,
+				.resource = CORE_NONE,
+				.node = list->status->nodes[node].nodeid};
+	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
+	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
+			  are_all_in_contact(list, (int)index);
+	const char *advice =
+		". If this lasts, check the replication link; `drbdadm dump` shows its addresses";
+	char resync[32] = "";
+
+	reason.code = REASON_WHY_UNLINKED;
+	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED)
+		add_line(list, situation_line(list->situation, &reason, ": %s%s",
+					      names_link(storage->link), link_fails ? advice : ""));
+	if (storage->syncing)
+		snprintf(resync, sizeof(resync), ", resync %u %% done",
+			 list->situation->steady ? 0 : storage->percent);
+	reason.code = REASON_WHY_DISK;
+	if (storage->disk != STORAGE_UPTODATE)
+		add_line(list, situation_line(list->situation, &reason, ": %s%s",
+					      names_disk(storage->disk), resync));
+}
+
+/* service: only the lines about that service; NULL: all. */
+static void about_resources(struct list *list, const char *service)
+{
+	for (unsigned i = 0; i < list->status->node_count; i++) {
+		json_auto_t *complaints = complaints_of(list->situation, list->status, i);
+		json_t *line;
+		size_t j;
+
+		json_array_foreach(complaints, j, line) {
+			if (json_array_size(list->lines) < LINES &&
+			    (!service || field_is(line, "service", service)))
+				json_array_append(list->lines, line);
+		}
+	}
+}
+
+static void about_service(struct list *list, unsigned index)
+{
+	const struct core_service_status *service = &list->status->services[index];
+	bool served = users_state_now(list->situation, list->status, index) == USERS_SERVED;
+
+	if (situation_seen(list->status, service->holder) == CORE_NONE &&
+	    !service->stopped_by_operator && !service->maintenance)
+		about_not_running(list, index);
+	/* The cause of failed starts comes before the bans. Its repetition is dropped later. */
+	if (failed_start_is_current(list->status, service))
+		about_resources(list, list->situation->config->services[index].name);
+	for (unsigned i = 0; i < service->why_count; i++)
+		if (service->why[i].code != REASON_WHY_DISK) /* about_disk() has details */
+			about_why(list, &service->why[i], served);
+	for (unsigned i = 0; i < list->status->node_count; i++)
+		if (service->storage_known[i])
+			about_disk(list, index, i);
+}
+
+/* What is wrong with resources that are up, on any node. */
+/* ---- the whole ------------------------------------------------------------------------------ */
+
+json_t *explain(const struct situation *situation, const struct core_status *status)
+{
+	struct list list = {.situation = situation, .status = status, .lines = json_array()};
+
+	about_cluster(&list);
+	about_nodes(&list);
+	redundancy_explain(situation, status, list.lines);
+	for (unsigned i = 0; i < status->service_count; i++)
+		about_service(&list, i);
+	about_resources(&list, NULL);
+	for (unsigned i = 0; i < status->service_count; i++)
+		add_line(&list, failed_start_advice(situation, status, i));
+	about_reports(&list);
+	about_daemons(&list);
+	return list.lines;
+}
+
+/* ---- excerpts for `why` and attention ------------------------------------------------------- */
+
+/* Whether the text is already in the list, alone or as part of a longer one. A cluster-wide line is
+   kept even if one service has it as its reason. */
+static bool is_listed(const json_t *lines, const json_t *line)
+{
+	const char *service = field_text(line, "service"), *text = field_text(line, "text");
+	const json_t *other;
+	size_t i;
+
+	json_array_foreach(lines, i, other) {
+		/* A summary repeats a reason of its service without the service's name. */
+		const char *part = field_is(other, "service", service)
+					   ? situation_without_service(text, service)
+					   : text;
+
+		if (strstr(field_text(other, "text"), part) &&
+		    (*service || !*field_text(other, "service")))
+			return true;
+	}
+	return false;
+}
+
+/* The level and the text of a line, and those two keys; the second may be NULL. */
+static json_t *excerpt(const json_t *line, const char *first, const char *second)
+{
+	const char *const keys[] = {"level", "text", first, second};
+	json_t *part = json_object();
+
+	for (unsigned i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
+		if (keys[i] && json_object_get(line, keys[i]))
+			json_object_set(part, keys[i], json_object_get(line, keys[i]));
+	return part;
+}
+
+json_t *explain_why(const json_t *lines, const char *service)
+{
+	json_t *why = json_array(), *line;
+	size_t i;
+
+	json_array_foreach(lines, i, line) {
+		if (!field_is(line, "service", service) || field_true(line, "summary") ||
+		    is_listed(why, line))
+			continue;
+		json_array_append_new(why, excerpt(line, "code", "detail"));
+	}
+	return why;
+}
+
+json_t *explain_problems(const json_t *lines)
+{
+	json_t *problems = json_array(), *line;
+	size_t i;
+
+	for (enum reason_level level = REASON_ERROR; level >= REASON_NOTICE; level--)
+		json_array_foreach(lines, i, line) {
+			if (field_is(line, "level", names_level(level)) &&
+			    !is_listed(problems, line))
+				json_array_append(problems, line);
+		}
+	return problems;
+}
+
+json_t *explain_attention(const json_t *lines)
+{
+	json_auto_t *problems = explain_problems(lines);
+	json_t *attention = json_array(), *line;
+	size_t i;
+
+	json_array_foreach(problems, i, line)
+		json_array_append_new(attention, excerpt(line, "service", NULL));
+	return attention;
+}

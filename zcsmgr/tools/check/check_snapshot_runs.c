@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Exchanges the results of backups and rehearsals between the nodes, and reports the bad ones. */
+#include "check_subjects.h"
+#include "clocks.h"
+#include "findings.h"
+#include "host.h"
+#include "snapshot_runs.h"
+
+json_t *check_snapshot_runs_here(const struct config *config, const char *directory)
+{
+	json_t *runs = json_object();
+
+	for (unsigned i = 0; i < config->service_count; i++) {
+		const char *service = config->services[i].name;
+		json_t *records = json_object();
+
+		for (unsigned kind = 0; kind < SNAPSHOT_RUN_KINDS; kind++)
+			json_object_set_new(
+				records, snapshot_run_kinds[kind],
+				snapshot_runs_read(directory, service, snapshot_run_kinds[kind]));
+		if (json_object_size(records) > 0)
+			json_object_set(runs, service, records);
+		json_decref(records);
+	}
+	return runs;
+}
+
+/* Returns a new object with the latest record of each service. */
+static json_t *merge_hosts(json_t *hosts, const char *kind)
+{
+	json_t *latest = json_object(), *host, *records;
+	const char *node, *service;
+
+	json_object_foreach(hosts, node, host) {
+		json_object_foreach(json_object_get(host, "runs"), service, records)
+			json_object_set_new(latest, service,
+					    snapshot_runs_merge(json_object_get(latest, service),
+								json_object_get(records, kind)));
+	}
+	return latest;
+}
+
+json_t *check_snapshot_runs_compare(json_t *hosts, const char *directory)
+{
+	json_t *findings = json_array();
+
+	for (unsigned i = 0; i < SNAPSHOT_RUN_KINDS; i++) {
+		const char *kind = snapshot_run_kinds[i], *service;
+		json_t *latest = merge_hosts(hosts, kind), *record;
+
+		json_object_foreach(latest, service, record) {
+			char object[2 * CONFIG_NAME_SIZE], text[SNAPSHOT_RUN_TEXT_SIZE];
+
+			snapshot_runs_adopt(directory, service, kind, record);
+			snprintf(object, sizeof(object), CHECK_SNAPSHOT_RUN "%s of %.64s", kind,
+				 service);
+			if (snapshot_runs_problem(record, service, kind, wall_time(), text))
+				json_array_append_new(findings, host_finding(NULL, "warning",
+									     object, "%s", text));
+		}
+		json_decref(latest);
+	}
+	return findings;
+}

@@ -1,0 +1,191 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What a backup and a rehearsal share: their options, the snapshot's life, and the recorded result."""
+import argparse
+import os
+import subprocess
+import time
+from contextlib import contextmanager, suppress
+from typing import Any, Callable, Iterator, List, Optional
+
+from base.console import Console
+from base.host import Host
+from base.outcome import Failure, Interrupted, Refusal, Timeout, UsageError
+from base.units import format_duration, format_size, matching, parse_size
+from node import cluster, private_mounts
+from snapshot import leftovers, record, volume, watch
+
+WORK = "/run/zcsmgr-snapshot"  # has content only in the run's mount namespace
+TIMEOUT_S = 6 * 3600.0
+POLL_S = 1.0
+FULLNESS_S = 5.0  # between two looks at the snapshot
+PROGRESS_S = 60.0
+DAY_S = 86400
+
+
+def _parse_days(text: str) -> int:
+    return int(matching(text, "[1-9][0-9]{0,2}", "a number of days"))
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("service", nargs="?")
+    parser.add_argument("--size", type=parse_size)
+    parser.add_argument("--scheduled", action="store_true")
+    parser.add_argument("--every", type=_parse_days)
+    parser.add_argument("--force", action="store_true")
+    parser.add_argument("--forget", action="store_true")
+
+
+def _give_way() -> None:
+    os.nice(10)
+    with suppress(OSError), open("/proc/self/oom_score_adj", "w", encoding="ascii") as file:
+        file.write("1000")
+
+
+class Run:
+    def __init__(self, kind: str, resource_type: str, options: argparse.Namespace, console: Console,
+                 host: Host) -> None:
+        """kind: "backup" or "rehearsal". The service must have a resource of that type."""
+        if options.every and not options.scheduled:
+            raise UsageError("--every needs --scheduled")
+        self.kind, self.options, self.console, self.host = kind, options, console, host
+        status = cluster.status(host)
+        self.node, self.config = status["node"], status["config"]["path"]
+        self.services = cluster.layout(host, self.config, self.node)["services"]
+        self.service = cluster.choose(self.services, options.service, resource_type, self.node)
+        self.name = self.service["name"]
+        state = cluster.named(status["services"], self.name)
+        self.active_node, self.current_nodes = state["holder"], watch.current_nodes(status, state)
+        self.is_active_node = self.active_node == self.node
+        self.began = time.monotonic()
+        self.percent_full = 0.0
+        self._watch = watch.Watch(host, status, self.name)
+        self._snapshot = ""
+        self._lock_fd = -1
+        self._every_s = 0
+        self._is_recorded = False
+
+    @property
+    def elapsed_s(self) -> float:
+        return time.monotonic() - self.began
+
+    # ---- whether to run -------------------------------------------------------------------
+
+    def forget(self) -> str:
+        record.write(self.host, self.name, self.kind, "forgotten")
+        record.publish(self.host, self.config)
+        return f"{self.name}: the status no longer shows a {self.kind}, and none is expected."
+
+    def why_not_scheduled(self, default_days: int, nodes: List[str]) -> Optional[str]:
+        """The timer fires on all nodes, and several times. The first of the nodes does the work."""
+        self._every_s = (self.options.every or default_days) * DAY_S
+        last = record.read(self.host, self.name, self.kind)
+        if nodes[:1] != [self.node]:
+            turn = f"it is the turn of {nodes[0]}" if nodes else "no node is ready for it"
+            return f"{self.name}: no {self.kind} on {self.node}: {turn}."
+        if last.get("result") == "ok" and last.get("every_s") == self._every_s and \
+                0 <= time.time() - last.get("success_time", 0) < self._every_s - DAY_S / 2:
+            return f"{self.name}: no {self.kind} is due."
+        return None
+
+    def require_current(self) -> None:
+        if self.node not in self.current_nodes:
+            raise Refusal(f"the replica on {self.node} is not up to date. See `zcsmgr status`")
+
+    # ---- the run --------------------------------------------------------------------------
+
+    def _result(self, result: str, **keys: Any) -> cluster.Json:
+        return {"service": self.name, "kind": self.kind, "result": result, "every_s": self._every_s,
+                "node": self.node, **keys}
+
+    def _conclude(self, result: str, **keys: Any) -> None:
+        if self._is_recorded:
+            with leftovers.undisturbed():
+                record.write(self.host, **self._result(result, **keys))
+            if result != "interrupted":  # Checking the nodes would slow down the failover.
+                record.publish(self.host, self.config)
+
+    def perform(self, work: Callable[[], str], is_recorded: bool = True) -> str:
+        """Nobody reads the refusal of a scheduled run, so that counts as a failure."""
+        self._is_recorded = is_recorded
+        try:
+            with leftovers.locked() as self._lock_fd:
+                if leftovers.remove(self.host, self._lock_fd):
+                    self.console.line("Removed what an earlier run had left.")
+                with leftovers.janitor(self.host, self.config):
+                    self.host.lock()
+                    try:
+                        text = work()
+                    finally:
+                        leftovers.remove(self.host, self._lock_fd, is_own=True)
+        except Failure as failure:
+            if self.options.scheduled or not isinstance(failure, (Refusal, UsageError)):
+                is_fault = failure.code not in (Interrupted.code, leftovers.Busy.code)
+                self._conclude("failed" if is_fault else "interrupted", text=str(failure))
+            raise
+        self._conclude("ok", duration_s=round(self.elapsed_s))
+        return text
+
+    def _announce(self, **made: str) -> None:
+        unfinished = self._result("failed", text="it was killed, or the node lost power")
+        leftovers.announce(self.host, {**made, **({"result": unfinished} if self._is_recorded else {})})
+
+    def take_snapshot(self, source: volume.Source) -> str:
+        size = volume.choose_size(self.host, source, self.options.size)
+        path = volume.path_of(source, self.name)
+        self._watch.check()
+        self._announce(origin=source.volume.path, snapshot=path)
+        with leftovers.undisturbed():
+            volume.create(self.host, self._lock_fd, source, path, size)
+        self._snapshot = path
+        self.console.line(f"Snapshot of the replica on {self.node} at {time.strftime('%H:%M:%S')}, with "
+                          f"{format_size(size)} for changes")
+        self._watch.check()
+        return path
+
+    @contextmanager
+    def private_mounts(self) -> Iterator[None]:
+        if not self._snapshot:
+            self._announce()
+        os.makedirs(WORK, exist_ok=True)
+        with private_mounts.entered(self.host, self.services):
+            self.host.run("mount", "-t", "tmpfs", "-o", "mode=700", leftovers.MARK, WORK)
+            yield
+
+    def _check_snapshot(self) -> None:
+        if self._snapshot:
+            self.percent_full = volume.percent_full(self.host, self._snapshot)
+
+    def _show_progress(self) -> None:
+        """Whole lines, since the command writes to the same terminal."""
+        fullness = f"; the snapshot is {self.percent_full:.0f} % full" if self._snapshot else ""
+        self.console.line(f"{self.name}: {self.kind} running for {format_duration(self.elapsed_s)}{fullness}")
+
+    def _supervise(self, process: "subprocess.Popen[bytes]") -> None:
+        timeout_s = self.options.timeout or TIMEOUT_S
+        looked = shown = time.monotonic()
+        while True:
+            with suppress(subprocess.TimeoutExpired):
+                process.wait(POLL_S)
+                return
+            self._watch.check()
+            if self.elapsed_s > timeout_s:
+                raise Timeout(f"not finished within {format_duration(timeout_s)}. Find out what hangs, or "
+                              "give a longer --timeout")
+            if time.monotonic() > looked + FULLNESS_S:
+                looked = time.monotonic()
+                self._check_snapshot()
+            if time.monotonic() > shown + PROGRESS_S:
+                shown = time.monotonic()
+                self._show_progress()
+
+    def execute(self, argv: List[str], grace_s: float, **more: Any) -> int:
+        """Returns the exit code, when none of the command's processes is left. The snapshot was valid all
+        the time. grace_s: as for leftovers.end_processes(); more: for Popen."""
+        process = subprocess.Popen(["ionice", "-t", "-c2", "-n7", *argv], preexec_fn=_give_way, **more)
+        try:
+            self._supervise(process)
+        finally:
+            with leftovers.undisturbed():
+                leftovers.end_processes(grace_s)
+        self._check_snapshot()
+        return process.returncode
