@@ -170,8 +170,15 @@ class Cluster(Watched, Faults):
         subprocess.run(self.command(node, ["sh", "-ec", 'cat >"$1"', "sh", path]), input=text,
                        text=True, check=True)
 
+    def wait_unsupervised(self, node):
+        """Waits until zcsmgrd has ended for good. Its absence alone may be the pause before a restart."""
+        until("the supervisor of zcsmgrd has exited", lambda: not any(
+            "supervise\0/run/lab/zcsmgrd.pid" in read(f"/proc/{pid}/cmdline", "")
+            for pid in pids_in(self.cgroup(node))))
+
     def start_daemon(self, node):
-        """Starts zcsmgrd under its supervisor again, after it has ended for good."""
+        """Starts zcsmgrd under a new supervisor. Two supervisors would keep starting a second daemon."""
+        self.wait_unsupervised(node)
         log = self.node_path(node, "zcsmgrd.log")
         self.exec(node, "sh", "-c",
                   f"setsid supervise /run/lab/zcsmgrd.pid zcsmgrd >>{log} 2>&1 </dev/null &")

@@ -127,7 +127,7 @@ def test_reload_of_a_bad_file_names_line_and_cure(lab, file):
 def test_a_daemon_with_a_bad_file_does_not_start_and_says_why(lab, file):
     lab.put(2, "/etc/zcsmgr/zcsmgr.conf", "services = (\n")
     lab.kill(2, "zcsmgrd")
-    until("it has ended for good", lambda: not lab.pids(2, "zcsmgrd"))
+    lab.wait_unsupervised(2)
     result = lab.exec(2, "zcsmgrd", check=False)
     assert result.returncode == 78
     assert "zcsmgr.conf:" in result.stderr
