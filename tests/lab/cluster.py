@@ -20,6 +20,7 @@ import cgroups
 import loops
 import qnetd
 from cgroups import cgroup_root, pids_in, read, write_now
+from corosync_nodes import AUTHKEY
 from faults import GATEWAY, OUTLETS, Faults, lan_mac
 from watched import NAMES, VIP, LabError, Watched, until
 
@@ -219,7 +220,7 @@ class Cluster(Watched, Faults):
     def corosync_conf(self):
         options = self.options
         text = ("totem {\n\tversion: 2\n\tcluster_name: zcs\n\ttransport: knet\n"
-                f"\ttoken: {options['token']}\n\tcrypto_cipher: none\n\tcrypto_hash: none\n}}\n"
+                f"\ttoken: {options['token']}\n\tcrypto_cipher: aes256\n\tcrypto_hash: sha256\n}}\n"
                 "nodelist {\n")
         for node in self.nodes:
             text += (f"\tnode {{\n\t\tnodeid: {node}\n\t\tname: {NAMES[node - 1]}\n"
@@ -326,6 +327,7 @@ class Cluster(Watched, Faults):
         write(f"{etc}/hosts", "127.0.0.1 localhost\n172.17.18.190 zcs-ha.got.com zcs-ha\n" +
               "".join(f"172.17.18.19{n} {NAMES[n - 1]}\n" for n in self.nodes))
         write(f"{etc}/corosync/corosync.conf", self.corosync_conf())
+        write(f"{etc}/corosync/authkey", AUTHKEY, 0o400)
         write(f"{etc}/zcsmgr/zcsmgr.conf", self.zcsmgr_conf())
         write(f"{etc}/drbd.d/global_common.conf", "")  # not this host's
         for resource in self.resources:

@@ -45,8 +45,8 @@ totem {{
     version: 2
     cluster_name: probe
     transport: knet
-    crypto_cipher: none
-    crypto_hash: none
+    crypto_cipher: aes256
+    crypto_hash: sha256
     token: {token}
 }}
 nodelist {{
@@ -73,6 +73,7 @@ logging {{
 }}
 """
 
+AUTHKEY = "the same on every node\n" * 12  # Corosync needs at least 128 bytes
 QUORUM = "provider: corosync_votequorum\n    two_node: 1"
 
 
@@ -114,6 +115,7 @@ class Node:
         self.nodes, self.number, self.name, self.folder = nodes, number, name, folder
         self.holder = hold_node(folder, name, "unshare", "--net")
         self.init = child_of(self.holder.pid)
+        (folder / "etc" / "authkey").write_text(AUTHKEY)
         self.configure()
         port = f"port{number}"
         nodes.switch("ip", "link", "add", port, "type", "veth", "peer", "name", "eth0", "netns",

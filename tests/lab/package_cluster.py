@@ -73,7 +73,6 @@ class PackageCluster(Cluster):
         write(f"{var}/lib/dpkg/status", "")
         write(f"{etc}/apt/sources.list", f"deb [trusted=yes] file:{self.path('repository')} ./\n")
         write(f"{etc}/rpm/macros", "%_dbpath /var/lib/rpm\n")  # Debian's default is in the host's /root
-        write(f"{etc}/corosync/authkey", "without a key, the crontabs are not compared", 0o400)
         write(f"{etc}/shadow", "root:*:::::::\nzimbra:!:::::::\n", 0o600)  # su needs the entry
         write(f"{etc}/host.conf", "multi on\n")  # Debian's default
         write(f"{etc}/profile.d/zimbra.sh", "PATH=/opt/zimbra/bin:$PATH\n")

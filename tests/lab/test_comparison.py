@@ -11,12 +11,10 @@ from cluster import Cluster
 from package_cluster import STAND_INS
 from reloading import reloaded
 
-KEY = "corosync's key, the same on every node"
 SPOOL = "/var/spool/cron/crontabs/zimbra"
 BOOT = "/etc/systemd/system/multi-user.target.wants/corosync.service"
 
 SUITE = {  # what its installation writes outside of the shared disk
-    "/etc/corosync/authkey": KEY,
     "/etc/sudoers.d/02_zimbra": "%zimbra ALL=NOPASSWD:/opt/zimbra/libexec/zmmailboxdmgr\n",
     "/etc/security/limits.d/zimbra.conf": "zimbra soft nofile 524288\n",
     "/etc/rsyslog.d/60-zimbra.conf": "local0.* -/var/log/zimbra.log\nmail.* -/var/log/zimbra.log\n",
@@ -145,7 +143,6 @@ def test_the_files_of_a_service_are_compared(lab: Cluster, put: Callable[..., No
     text = lab.exec(1, "cat", "/etc/zcsmgr/zcsmgr.conf").stdout
     listed = 'same_files = [ "/etc/app/*.conf", "/etc/app/cert", "/etc/app/typo" ]; restart ='
     for node in lab.nodes:
-        put(node, "/etc/corosync/authkey", KEY)
         put(node, "/etc/app/main.conf", "password = hunter2\n")
         put(node, "/etc/ssl/app.pem", "old")
         lab.exec(node, "ln", "-s", "/etc/ssl/app.pem", "/etc/app/cert")
@@ -175,8 +172,6 @@ def test_checking_an_edited_file_alerts_nobody(lab: Cluster, put: Callable[..., 
                 for record in json.loads(lab.zcsmgr(node, "--json", "history", "--all").stdout)
                 if record["code"] == "TAKEOVER_IN_DOUBT"]
 
-    for node in lab.nodes:
-        put(node, "/etc/corosync/authkey", KEY)
     assert differences(lab, 1) == {}
     before = doubts()
     text = lab.exec(1, "cat", "/etc/zcsmgr/zcsmgr.conf").stdout
