@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr setup` logs in to servers that forbid root's login, with real sshd and sudo."""
 
+import os
 import sys
 
 import pexpect
@@ -123,6 +124,17 @@ def test_sudo_passwords_are_typed_for_the_peer_and_the_quorum_host(hosts):
     assert "zcsmgr setup admin@braavos" in seen and "--qdevice admin@volantis" in seen
     commands = hosts.peer.shell("cat /run/sudo.log")
     assert "python3" in commands and "s3 " not in seen + commands + hosts.calls
+
+
+@pytest.mark.parametrize("encoding, reply", [("utf-8", "Sorry, try again"), ("latin-1", "not UTF-8")])
+def test_a_password_with_an_umlaut_is_typed_without_a_utf8_locale(hosts, encoding, reply):
+    hosts.require_sudo_password(hosts.peer)
+    terminal = hosts.terminal("env", "LC_ALL=C", *hosts.command(f"{hosts.answers} --dry-run"))
+    terminal.expect_exact("password for admin on braavos: ")
+    terminal.waitnoecho()
+    os.write(terminal.fileno(), "pässword\n".encode(encoding))
+    assert terminal.expect_exact([reply, "Traceback"]) == 0
+    terminal.close(force=True)
 
 
 def test_the_installer_is_copied_and_run_as_root_with_a_sudo_password(hosts):

@@ -53,6 +53,14 @@ def interrupt(number: int, frame: object) -> NoReturn:
     raise Interrupted("interrupted. Repeat the command to continue")
 
 
+def restart_unless_utf8() -> None:
+    """In the C locale, Python 3.6 accepts only ASCII in passwords, arguments and file names. Later versions
+    change to UTF-8 by themselves."""
+    if sys.getfilesystemencoding() == "ascii" and os.environ.get("LC_ALL") != agent.UTF8_LOCALE:
+        os.execve(sys.executable, [sys.executable, "-EsB", *sys.argv],
+                  {**os.environ, "LC_ALL": agent.UTF8_LOCALE})
+
+
 def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
     if verb == "import":
         return int(importlib.import_module("importer.command").main(zcsmgr, *arguments))
@@ -85,4 +93,5 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
 
 
 if __name__ == "__main__":
+    restart_unless_utf8()
     sys.exit(main(sys.argv[1], sys.argv[2], sys.argv[3:]))

@@ -27,6 +27,7 @@ LOCK_WAIT_S = 20
 ENDING_SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
 NOT_FOUND = 127
 PROBE, PROBE_S = b"zcsmgr-setup-probe", 3
+UTF8_LOCALE = "C.UTF-8"
 SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 

@@ -11,7 +11,7 @@ import time
 from contextlib import contextmanager, suppress
 from typing import Any, Dict, Iterator
 
-from base.outcome import Refusal
+from base.outcome import Refusal, UsageError
 
 STDIN, STDOUT, STDERR = 0, 1, 2
 WIDTH = 100
@@ -105,6 +105,8 @@ class Console:
             return getpass.getpass(question + " ")
         except EOFError:
             raise Refusal("the input ended before the question was answered", "NOT_CONFIRMED") from None
+        except UnicodeDecodeError:
+            raise UsageError("the typed password is not UTF-8; set the terminal to UTF-8") from None
 
     def agrees(self, question: str) -> bool:
         return self.interactive and self.ask(f"{question} [y/N]").lower() in ("y", "yes")

@@ -100,12 +100,13 @@ class Remote(Host):
         with open(agent.__file__, "rb") as file:
             source = file.read()
         loader = f"import sys; print('\\n{IS_ROOT}', flush=True); exec(sys.stdin.buffer.read({len(source)}))"
+        python = ["exec", "env", f"LC_ALL={agent.UTF8_LOCALE}", "python3", "-IBc", loader]
         self._errors = tempfile.TemporaryFile()
         self._buffer = b""
         self._printed: List[str] = []  # on standard output, by the shell at login
         self._logged_in = False
         try:
-            self._process = subprocess.Popen(self.shell_command(quote(["exec", "python3", "-IBc", loader])),
+            self._process = subprocess.Popen(self.shell_command(quote(python)),
                                              stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                              stderr=self._errors, bufsize=0)
         except FileNotFoundError:
