@@ -10,7 +10,7 @@ from conftest import run
 from test_setup import SOURCE, Changes, Host, Pair, example_pair
 from base.host import quote  # test_setup has set the path
 from base.outcome import Failure
-from node import corosync, daemon, zimbra
+from node import corosync, daemon, system, zimbra
 from pair import cutover, dns, qdevice
 from replace import command as replace
 from replace.job import Job
@@ -105,7 +105,8 @@ def test_an_interface_that_network_manager_has_not_configured_is_left_alone(stat
     assert cutover_stages(state, OWN)[1] == []
 
 
-@pytest.mark.parametrize("name", ["ha", "highavailability", "rhel-9-for-x86_64-highavailability-rpms"])
+@pytest.mark.parametrize("name", ["ha", "highavailability", "ol9_addons",
+                                  "rhel-9-for-x86_64-highavailability-rpms"])
 def test_dnf_installs_the_quorum_server_from_the_high_availability_repository(monkeypatch, name):
     listed = ["baseos", name, "ha-source", "highavailability-debuginfo",
               "rhel-9-for-x86_64-highavailability-eus-rpms"]
@@ -118,6 +119,28 @@ def test_dnf_installs_the_quorum_server_from_the_high_availability_repository(mo
     assert [one for one in third.commands if "qnetd" in one] == [
         f"dnf install -y corosync-qnetd --enablerepo={name}", "corosync-qnetd-certutil -i",
         "systemctl enable --now corosync-qnetd"]
+
+
+STOCK_POLICY = "100 dovecot    pp\n100 drbd       pp\n100 unconfined pp\n"
+LINBITS_POLICY = "200 drbd       pp\n" + STOCK_POLICY
+
+
+@pytest.mark.parametrize("mode, at_boot, modules, permissive, refused", [
+    ("Enforcing", "enforcing", STOCK_POLICY, "", False),
+    ("Enforcing", "enforcing", LINBITS_POLICY, "", True),
+    ("Permissive", "enforcing", LINBITS_POLICY, "", True),
+    ("Permissive", "permissive", LINBITS_POLICY, "", False),
+    ("Disabled", "enforcing", LINBITS_POLICY, "", False),
+    ("Enforcing", "enforcing", LINBITS_POLICY, "400 permissive_drbd_t cil\n", False),
+    ("Enforcing", "enforcing", LINBITS_POLICY, "400 permissive_drbd_t cil disabled\n", True),
+    ("Enforcing", "enforcing", "200 drbd pp disabled\n100 drbd pp disabled\n100 unconfined pp\n", "", False),
+    ("Enforcing", "enforcing", "100 drbd pp\n100 unconfined pp disabled\n", "", True),
+    ("Enforcing", "enforcing", "", "", True)])
+def test_selinux_is_an_obstacle_only_if_it_confines_the_handler(mode, at_boot, modules, permissive, refused):
+    review = mock.Mock()
+    system._check_selinux(review, Machine("astapor", {system.SELINUX_CONFIG: f"SELINUX={at_boot}\n"},
+                                          {"getenforce": mode, "semodule": permissive + modules}))
+    assert review.obstacle.called == refused
 
 
 def test_the_standby_gets_the_exceptions_in_ubuntus_syslog_rules():

@@ -111,13 +111,15 @@ def test_the_traits_of_a_stock_server_are_listed_before_the_first_change(hosts):
         write(release / name, "", 0o755)
     hosts.tool("modprobe", SECURE_BOOT)
     hosts.tool("getenforce", "cat /run/selinux 2>/dev/null")
-    hosts.tool("setenforce", "echo Permissive >/run/selinux")
+    hosts.tool("semodule", "cat /run/selinux-modules")
+    hosts.tool("semanage", 'echo "400 $1_$3 cil" >>/run/selinux-modules')
     hosts.tool("modinfo", f'[ ! -e /run/virtual-kernel ] || exit 1; {TOOLS["modinfo"]}')
     hosts.here.shell("touch /run/virtual-kernel; rm /etc/os-release; echo ID=ubuntu >/etc/os-release\n"
                      "echo '127.0.0.1 mail localhost' >/etc/hosts")
     hosts.peer.shell(CLOUD_INIT + """
         mkdir -p /etc/selinux /var/lib/dkms; touch /var/lib/dkms/mok.pub
         echo SELINUX=enforcing >/etc/selinux/config; echo Enforcing >/run/selinux
+        printf '%s pp\\n' '200 drbd' '100 drbd' '100 unconfined' >/run/selinux-modules
         echo '/dev/gone /opt/zimbra/ ext4 defaults' >/etc/fstab
         mount -o remount,size=1G /opt; mount --bind /dev/null /usr/bin/perl""")
     register(hosts.peer, ("exim4-daemon-light", "4", "mail-transport-agent"))

@@ -16,6 +16,7 @@ SMTP_PORT = 25
 MODULE_KEYS = ("/etc/pki/elrepo/SECURE-BOOT-KEY-*.der", "/var/lib/shim-signed/mok/MOK.der",
                "/var/lib/dkms/mok.pub")
 SELINUX_CONFIG = "/etc/selinux/config"
+STOCK_POLICY_PRIORITY = 100
 CLOUD_CONFIG = "/etc/cloud/cloud.cfg"
 CLOUD_OVERRIDES = (f"{CLOUD_CONFIG}.d/*.cfg", "/var/lib/cloud/instance/vendor-cloud-config.txt",
                    "/var/lib/cloud/instance/cloud-config.txt")  # The last one counts.
@@ -64,15 +65,30 @@ def _check_module(review: Review, host: Host) -> None:
                         "may be unsigned under Secure Boot, or built for another kernel")
 
 
-def _check_selinux(review: Review, host: Host) -> None:
-    """A fenced node reboots into the configured mode."""
+def _is_enforcing(host: Host) -> bool:
+    """Now or after a reboot: a fenced node boots into the configured mode."""
     mode = host.attempt("getenforce").output.strip()
     at_boot = re.search(r"^SELINUX=\W?enforcing", host.text(SELINUX_CONFIG), re.M)
-    if mode == "Enforcing" or (mode == "Permissive" and at_boot):
-        review.obstacle("selinux", host, "SELinux is enforcing, or will be after a reboot. It may keep "
-                        "DRBD's fence-peer handler from reaching zcsmgr, and so prevent a failover. Run "
-                        f"`setenforce 0; sed -i 's/^SELINUX=.*/SELINUX=permissive/' {SELINUX_CONFIG}`. "
-                        "requirements.md in the manual has the way back to enforcing")
+    return mode == "Enforcing" or (mode == "Permissive" and at_boot is not None)
+
+
+def _check_selinux(review: Review, host: Host) -> None:
+    """The stock policy confines neither zcsmgrd nor a handler that the kernel starts. LINBIT's module
+    overrides the stock module drbd, and moves the handler into drbd_t, which may not use zcsmgr's socket."""
+    if not _is_enforcing(host):
+        return
+    listing = host.attempt("semodule", "--list-modules=full").output
+    enabled = re.findall(r"^(\d+) +(\S+) +\w+ *$", listing, re.M)  # other lines end in "disabled"
+    names = {name for _, name in enabled}
+    if "unconfined" not in names:
+        review.obstacle("selinux", host, "SELinux is enforcing, and semodule lists no enabled module "
+                        "'unconfined'. Such a policy may confine zcsmgrd and DRBD's fence-peer handler. "
+                        "Test the policy as requirements.md in the manual describes")
+    elif "permissive_drbd_t" not in names and any(
+            name == "drbd" and int(priority) > STOCK_POLICY_PRIORITY for priority, name in enabled):
+        review.obstacle("selinux", host, "SELinux is enforcing, or will be after a reboot, and LINBIT's "
+                        "policy module (drbd-selinux) keeps DRBD's fence-peer handler from reaching zcsmgr. "
+                        "Exempt DRBD's tools: `semanage permissive -a drbd_t`")
 
 
 def _check_cloud_init(review: Review, host: Host) -> None:

@@ -21,7 +21,8 @@ NO_QUESTIONS = ["env", "DEBIAN_FRONTEND=noninteractive"]
 INSTALL = {"apt-get": [*NO_QUESTIONS, "apt-get", "install", "-y", "--reinstall", "--no-install-recommends",
                        QNETD],
            "dnf": ["dnf", "install", "-y", QNETD]}
-HIGH_AVAILABILITY = re.compile(r"^(ha|highavailability|rhel-\d+-for-[^-\s]+-highavailability-rpms)\s", re.M)
+HIGH_AVAILABILITY = re.compile(
+    r"^(ha|highavailability|ol\d+_addons|rhel-\d+-for-[^-\s]+-highavailability-rpms)\s", re.M)
 
 
 def _connect(pair: Pair) -> Host:
