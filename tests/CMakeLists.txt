@@ -230,6 +230,13 @@ foreach(suite bullseye trixie)
 	set_tests_properties(platform.${suite} PROPERTIES TIMEOUT 3000 ${busy})
 endforeach()
 
+# The oldest compilers and Python.
+foreach(tool gcc8 gcc11 python)
+	zcsmgr_test(floor.${tool} ${CMAKE_CURRENT_SOURCE_DIR}/floor ${tool})
+	set_tests_properties(floor.${tool} PROPERTIES TIMEOUT 2400 ${busy}
+		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
+endforeach()
+
 zcsmgr_test(fuzz ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 
@@ -293,5 +300,5 @@ get_directory_property(short TESTS)
 list(FILTER short INCLUDE REGEX "^unit\\.")
 list(APPEND short sim.scenarios sim.lonely cli cli.crash_test lab.cluster lab.move lab.scenarios.power
 	check.advice check.docs check.format check.json_keys check.layering
-	check.ownership check.scripts check.size)
+	check.ownership check.scripts check.size check.symbols)
 set_property(TEST ${short} APPEND PROPERTY LABELS short)

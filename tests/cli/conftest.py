@@ -7,6 +7,7 @@ import pty
 import select
 import socket
 import subprocess
+import sys
 import termios
 import threading
 import time
@@ -15,6 +16,7 @@ import pytest
 
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[2] / "build"))
 ZCSMGR = BUILD / "bin" / "zcsmgr"
+PYTHON = os.environ.get("ZCSMGR_PYTHON", sys.executable)  # runs the product; tests/floor sets an older one
 DEADLINE_S = 60  # ends a test that hangs; a crash-test with mail takes 14 s on an idle host
 
 

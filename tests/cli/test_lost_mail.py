@@ -4,9 +4,10 @@ import json
 import os
 import pathlib
 import subprocess
-import sys
 
 import pytest
+
+from conftest import PYTHON
 
 HELPER = pathlib.Path(__file__).parents[2] / "zcsmgr" / "tools" / "lost_mail"
 MAIL = b"Date: today\nFrom: a@got.com\nSubject: hello\n\nhello\n"
@@ -33,7 +34,7 @@ def root(tmp_path):
 
 def examine(root, prepare="", remark=b""):
     """Returns the mails and the totals."""
-    lines = subprocess.run([sys.executable, "-EsBc", PROGRAM.format(prepare=prepare), HELPER, remark],
+    lines = subprocess.run([PYTHON, "-EsBc", PROGRAM.format(prepare=prepare), HELPER, remark],
                            cwd=root.parent, stdout=subprocess.PIPE, check=True, timeout=60,
                            env={"LC_ALL": "C.UTF-8"}).stdout.splitlines()
     assert all(len(line) < 512 for line in lines)

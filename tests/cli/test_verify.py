@@ -49,7 +49,7 @@ class Node(FakeServer):
         tools = pathlib.Path(__file__).with_name("verifying_drbd.py")
         for name in "drbdadm", "drbdsetup", "modinfo":
             script(folder / "tools" / name, f'exec {sys.executable} -IS {tools} {folder} {name} "$@"')
-        (folder / "tools" / "python3").symlink_to(sys.executable)
+        (folder / "tools" / "python3").symlink_to(conftest.PYTHON)
         script(folder / "zcsmgr", ENTER.format(folder=folder, zcsmgr=conftest.ZCSMGR))
         self.configure(zimbra=["r0"])
         self.has(volume())

@@ -19,7 +19,8 @@ enum { RETRY_MS = 100, IMPATIENT_RETRIES = 5 };
 
 void systemd_bus_close(struct systemd_bus *bus)
 {
-	bus->bus = sd_bus_close_unref(bus->bus);
+	sd_bus_close(bus->bus);
+	bus->bus = sd_bus_unref(bus->bus);
 }
 
 static uint64_t left_us(uint64_t until_ms)
