@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The units and messages name files below the prefix that was configured. So nothing is installed
-# below another one, neither by `cmake --install --prefix` nor by CPack, which packages for /usr.
+# below another one by `cmake --install --prefix`.
 string(REGEX REPLACE "(.)/+$" "\\1" prefix "${CMAKE_INSTALL_PREFIX}")
 install(CODE "
 	if(NOT CMAKE_INSTALL_PREFIX STREQUAL \"${prefix}\")

@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
-# The build dependencies on Debian and Ubuntu. Sourced by packaging/build and tests/install.
+# Reads the file `dependencies`. Sourced by packaging/build, packaging/tarball and tests/install.
+dependencies_file=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/dependencies
 
-# shellcheck disable=SC2034
-build_dependencies=(
-	gcc libc6-dev cmake ninja-build pkg-config dpkg-dev file
-	libcpg-dev libquorum-dev libvotequorum-dev libcmap-dev libqb-dev
-	libmount-dev libconfig-dev libjansson-dev libmnl-dev libexpat1-dev libsystemd-dev
-	libmicrohttpd-dev
-)
+# dependencies deb|rpm KIND...: prints them, one on each line.
+dependencies() {
+	awk -F '  +' -v format="$1" -v kinds=" ${*:2} " '
+		{ name = format == "deb" ? $2 : $3 }
+		NF == 3 && index(kinds, " " $1 " ") && name != "-" { print name }' "$dependencies_file"
+}
 
-# missing PACKAGE...: prints those that are not installed.
+# missing PACKAGE...: prints the Debian packages that are not installed.
 missing() {
 	comm -13 \
 		<(dpkg-query --show --showformat='${db:Status-Abbrev} ${Package}\n' "$@" 2>/dev/null |

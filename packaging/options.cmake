@@ -3,5 +3,8 @@
 set(CMAKE_INSTALL_PREFIX /usr CACHE PATH "" FORCE)
 set(ZCSMGR_SYSV OFF CACHE BOOL "" FORCE)
 set(ZCSMGR_TESTS OFF CACHE BOOL "" FORCE)
-# Without -g, since the packaged programs are stripped.
+set(ZCSMGR_SYSTEMD ON CACHE STRING "" FORCE)
+set(ZCSMGR_WEB ON CACHE STRING "" FORCE)
+set(CMAKE_BUILD_TYPE RelWithDebInfo CACHE STRING "" FORCE)
+# Without -g: the distribution's own flags decide on debug information.
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -DNDEBUG" CACHE STRING "")

@@ -1,8 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What is installed beside the programs, and the packages: with -C packaging/options.cmake,
-# cpack -G DEB or cpack -G RPM makes one in the build directory.
-set(ZCSMGR_MAINTAINER "zcsmgr developers <zcsmgr@example.org>" CACHE STRING
-	"Who is named as the packages' maintainer")
+# What is installed beside the programs. debian/rules and the spec file make a package of each component.
 
 # Manual pages and changelog, as they are shipped: compressed, without a time stamp.
 find_program(GZIP gzip)
@@ -55,60 +52,6 @@ install(DIRECTORY DESTINATION /etc/zcsmgr
 	DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
 		WORLD_READ WORLD_EXECUTE)
 
-set(CPACK_PACKAGE_NAME zcsmgr)
-set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
-set(CPACK_PACKAGE_VENDOR "zcsmgr developers")
-set(CPACK_PACKAGE_CONTACT "${ZCSMGR_MAINTAINER}")
-set(summary "high-availability manager for Zimbra and other services")
-set(description "zcsmgr keeps a Zimbra mail server running on exactly one node of a Corosync
-cluster. One daemon elects the active node, promotes DRBD, mounts the file
-system, adds the virtual IP and starts Zimbra. It never starts
-a service without proof that no other node can be running it, and says at
-any time what it waits for and why.")
-# Each component is a package. Both kinds of packages want the summary in a place of their own.
-set(CPACK_DEB_COMPONENT_INSTALL ON)
-set(CPACK_RPM_COMPONENT_INSTALL ON)
-set(CPACK_COMPONENT_ZCSMGR_DESCRIPTION "${summary}\n${description}")
-set(CPACK_RPM_PACKAGE_SUMMARY "${summary}")
-set(CPACK_RPM_ZCSMGR_PACKAGE_DESCRIPTION "${description}")
-set(CPACK_DEBIAN_ZCSMGR_PACKAGE_NAME zcsmgr)
-set(CPACK_RPM_ZCSMGR_PACKAGE_NAME zcsmgr)
-set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
-set(CPACK_STRIP_FILES ON)
-set(CPACK_SET_DESTDIR ON) # /etc/zcsmgr is not below the prefix
-set(CPACK_INSTALL_PREFIX /usr)
-set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ
-	GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
-
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SECTION admin)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "corosync (>= 3.1), drbd-utils, passwd")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "fence-agents, dmsetup, python3, curl, openssh-client")
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "lvm2, systemd-container")
-set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
-set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${PROJECT_SOURCE_DIR}/packaging/deb/postinst
-	${PROJECT_SOURCE_DIR}/packaging/deb/prerm ${PROJECT_SOURCE_DIR}/packaging/deb/postrm)
-
-set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
-set(CPACK_RPM_PACKAGE_LICENSE GPL-2.0-or-later)
-# CPack knows no Recommends of an RPM.
-set(CPACK_RPM_SPEC_MORE_DEFINE "%define _build_id_links none\nRecommends: python3")
-set(CPACK_RPM_PACKAGE_GROUP System/Base)
-set(CPACK_RPM_PACKAGE_RELOCATABLE OFF)
-# By program: each repository calls the package of DRBD's tools as it likes.
-set(CPACK_RPM_PACKAGE_REQUIRES "/usr/sbin/corosync, /usr/sbin/drbdadm")
-set(CPACK_RPM_PACKAGE_REQUIRES_POST /usr/sbin/groupadd)
-set(CPACK_RPM_POST_INSTALL_SCRIPT_FILE ${PROJECT_SOURCE_DIR}/packaging/rpm/post)
-set(CPACK_RPM_PRE_UNINSTALL_SCRIPT_FILE ${PROJECT_SOURCE_DIR}/packaging/rpm/preun)
-set(CPACK_RPM_POST_UNINSTALL_SCRIPT_FILE ${PROJECT_SOURCE_DIR}/packaging/rpm/postun)
-# These belong to other packages, with permissions of their own: to claim one is a conflict.
-set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION /etc /usr/lib/systemd /usr/lib/systemd/system
-	/usr/lib/tmpfiles.d /usr/libexec /usr/sbin /usr/share/bash-completion
-	/usr/share/bash-completion/completions /usr/share/doc /usr/share/man /usr/share/man/man5
-	/usr/share/man/man8)
-
 if(has_web)
 	include(packaging/web.cmake)
 endif()
-include(CPack)

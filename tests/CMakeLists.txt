@@ -162,7 +162,7 @@ function(add_pytest name label directory)
 endfunction()
 
 file(GLOB lab_tests CONFIGURE_DEPENDS lab/test_*.py lab/drbd/test_*.py)
-list(FILTER lab_tests EXCLUDE REGEX "/test_(month|routine|upgrade.*)\\.py$")
+list(FILTER lab_tests EXCLUDE REGEX "/test_(installed|month|routine|upgrade.*)\\.py$")
 foreach(source ${lab_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
@@ -177,7 +177,8 @@ set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.le
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
 	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
 add_pytest(lab.month lab lab test_month.py)
-set_tests_properties(lab.month PROPERTIES TIMEOUT 3600 RESOURCE_LOCK processors)
+add_pytest(lab.installed lab lab test_installed.py)
+set_tests_properties(lab.installed lab.month PROPERTIES TIMEOUT 3600 RESOURCE_LOCK processors)
 add_pytest(lab.routine lab lab test_routine.py)
 set_tests_properties(lab.routine PROPERTIES TIMEOUT 5400 RESOURCE_LOCK processors) # default timers
 

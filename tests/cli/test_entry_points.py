@@ -13,7 +13,7 @@ from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
 COPIED = (".ci/run tests/run tests/rotation tests/demo tests/needs tests/skipped tests/lab/demo.scn "
-          "conf/zcsmgr.conf packaging/build packaging/dependencies.sh").split()
+          "conf/zcsmgr.conf packaging/build packaging/dependencies packaging/dependencies.sh").split()
 
 
 class Project:
@@ -127,4 +127,14 @@ def test_packaging_names_the_missing_dependencies_to_a_plain_user(project: Proje
     project.script("tools/id", "echo 1000")
     project.script("tools/dpkg-query", "printf 'ii  %s\\n' \"$@\" | grep -v libqb-dev")
     assert "sudo apt-get install --no-install-recommends libqb-dev\n" in project.run("packaging/build", 1)
-    assert project.run("packaging/build --help") == project.run("packaging/build --rpm", 2) != ""
+    assert project.run("packaging/build --help") == project.run("packaging/build --apk", 2) != ""
+
+
+def test_packaging_on_enterprise_linux_asks_dnf_for_the_missing_dependencies(project: Project) -> None:
+    require("namespaces")
+    project.script("tools/rpm", 'case "$*" in *libqb-devel) exit 1 ;; esac')
+    project.script("tools/dnf", 'echo "dnf $*"; exit 1')
+    (project.top / "tools/awk").symlink_to(os.path.realpath(shutil.which("awk")))  # not through /etc
+    project.script("elsewhere", "mount -t tmpfs tmpfs /etc && exec packaging/build")
+    output = project.run("unshare --mount ./elsewhere", 1)
+    assert output.startswith("dnf install -y libqb-devel\n") and "enable the repositories" in output

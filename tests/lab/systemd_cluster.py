@@ -115,6 +115,9 @@ class SystemdCluster(Cluster):
         for example in (MAIL, DATABASE):
             self.until(f"DRBD connects {example.name}", lambda name=example.name: self._is_connected(name))
             self.shell(1, example.commands("one node"), INSTALL_S)
+        self._enable_zcsmgr()
+
+    def _enable_zcsmgr(self) -> None:
         for node in self.nodes:
             self.shell(node, "systemctl enable --now zcsmgr")
 

@@ -32,6 +32,16 @@ def commit(request):
     return request.param
 
 
+def unpack_release(commit, source):
+    os.makedirs(source, exist_ok=True)
+    # The clone may belong to another user than root, who runs this.
+    archive = run(["git", "-c", "safe.directory=*", "-C", SOURCE, "archive", "--output",
+                   source + ".tar", commit], check=False, timeout=60)
+    if archive.returncode != 0:
+        pytest.skip(f"needs commit {commit}; run git fetch --unshallow ({archive.stderr.strip()})")
+    run(["tar", "-x", "-C", source, "-f", source + ".tar"], timeout=60)
+
+
 @pytest.fixture(scope="module")
 def released(commit):
     """Its programs."""
@@ -39,13 +49,7 @@ def released(commit):
     programs = ["zcsmgrd", "zcsmgr"]
     if not all(os.path.exists(os.path.join(folder, "bin", name)) for name in programs):
         source = os.path.join(folder, "source")
-        # The folder may belong to somebody else than root, who runs this.
-        archive = run(["git", "-c", "safe.directory=*", "-C", SOURCE, "archive", "--output",
-                       folder + ".tar", commit], check=False, timeout=60)
-        if archive.returncode != 0:
-            pytest.skip(f"needs commit {commit}; run git fetch --unshallow ({archive.stderr.strip()})")
-        os.makedirs(source, exist_ok=True)
-        run(["tar", "-x", "-C", source, "-f", folder + ".tar"], timeout=60)
+        unpack_release(commit, source)
         # Without optimisation, it builds in a fraction of the time.
         run(["cmake", "-G", "Ninja", "-S", source, "-B", folder, "-DZCSMGR_TESTS=OFF",
              "-DCMAKE_BUILD_TYPE=Debug", "-DCMAKE_C_FLAGS_DEBUG=-g0"], timeout=60)

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""zcsmgr as users install it, on nodes with systemd: from the packages, and from a git URL. Nothing of the
+build directory runs there but the lab's stand-ins."""
+
+import contextlib
+import os
+import shutil
+
+import pytest
+
+from cluster import BASE, BUILD, SOURCE, run
+from stage import audited
+from systemd_cluster import UNITS, SystemdCluster, is_debian_12
+from test_month import assert_undisturbed, gather, invocations
+from test_upgrade import RELEASED, VERSIONS, unpack_release
+from users import Users
+
+pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
+
+WORK = os.path.join(BUILD, "installed")  # the nodes see it, read-only
+BUILD_S = 900
+PREVIOUS, CURRENT = list(VERSIONS.values())[-2:]
+# DRBD's tools are stand-ins here, and rpm does not know what dpkg has installed.
+INSTALL = {"deb": "dpkg --ignore-depends=drbd-utils --install {}/zcsmgr_*.deb",
+           "rpm": "rpm --force-debian --nodeps --upgrade {}/zcsmgr-[0-9]*.rpm"}
+REMOVE_THE_LABS = """rm -r /usr/local/sbin/zcsmgr* /usr/local/libexec/zcsmgr \\
+    /etc/systemd/system/{zcsmgr*.service,corosync.service.d}"""
+
+
+class InstalledCluster(SystemdCluster):
+    sbin = installation = ""
+
+    def search_path(self):
+        return super().search_path().replace(f"{BUILD}/bin:", "")
+
+    def drbd_res(self, resource):
+        return super().drbd_res(resource).replace(f"{BUILD}/bin", self.sbin)
+
+    def _enable_zcsmgr(self):
+        for node in self.nodes:
+            self.shell(node, f"{REMOVE_THE_LABS}\n{self.installation}")
+        super()._enable_zcsmgr()
+
+    def running_version(self, node):
+        program = "/proc/$(systemctl show --value -p MainPID zcsmgr)/exe"
+        assert self.shell(node, f"readlink {program}") == f"{self.sbin}/zcsmgrd\n"
+        return self.shell(node, f"{program} --version").split()[1]
+
+
+def build(script):
+    run(["bash", "-ec", script], cwd=WORK, timeout=BUILD_S)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def work():
+    shutil.rmtree(WORK, ignore_errors=True)
+    os.mkdir(WORK)
+    yield
+    shutil.rmtree(WORK)
+
+
+@pytest.fixture(scope="module")
+def previous_packages():
+    """CPack made the packages of 0.3.0. Without optimisation, the build takes a fraction of the time."""
+    unpack_release(list(RELEASED)[-1], f"{WORK}/old-source")
+    build("""cmake -G Ninja -S old-source -B old -C old-source/packaging/options.cmake \\
+            -DCMAKE_BUILD_TYPE=Debug -DCMAKE_C_FLAGS_DEBUG=-g0
+        cmake --build old; cd old; cpack -G 'DEB;RPM'""")
+    return f"{WORK}/old"
+
+
+@contextlib.contextmanager
+def installed(sbin, installation):
+    """A pair that serves its users on node 1."""
+    lab = InstalledCluster(f"{BASE}-{os.getpid()}")
+    lab.sbin, lab.installation = sbin, installation
+    try:
+        lab.up()
+        lab.wait_settled()
+        users = Users(lab)
+        gather(lab, 1)
+        users.use_both()
+        lab.mark()
+        with audited(lab):
+            yield lab, users
+    finally:
+        lab.down()
+
+
+def assert_fails_over(lab, users):
+    assert [lab.running_version(node) for node in lab.nodes] == [CURRENT, CURRENT]
+    lab.crash(1)
+    for service in lab.services:
+        lab.wait_active(2, service, 120)
+    users.use_both()  # also finds all that was acknowledged before
+
+
+@pytest.mark.parametrize("form", INSTALL)
+def test_the_previous_package_is_upgraded_under_the_services_and_fails_over(previous_packages, form):
+    def configuration():
+        return [lab.shell(node, "stat -c '%a %U' /etc/zcsmgr/*; cat /etc/zcsmgr/zcsmgr.conf\n"
+                          "systemctl is-enabled zcsmgr") for node in lab.nodes]
+
+    run([f"{SOURCE}/packaging/build", f"--{form}", "--output", WORK], timeout=BUILD_S)
+    with installed("/usr/sbin", INSTALL[form].format(previous_packages)) as (lab, users):
+        before = configuration(), invocations(lab, 1, *UNITS)
+        for node in 2, 1:
+            assert lab.running_version(node) == PREVIOUS
+            lab.shell(node, INSTALL[form].format(WORK))
+            lab.wait_back(node)
+            users.use_both()
+        assert (configuration(), invocations(lab, 1, *UNITS)) == before
+        assert_undisturbed(lab, 1)
+        assert_fails_over(lab, users)
+
+
+def test_an_installation_from_a_git_url_fails_over():
+    if not os.path.exists(f"{SOURCE}/.git"):
+        pytest.skip("needs a git clone")
+    build(f"""git config --file trusting safe.directory '*'
+        GIT_CONFIG_GLOBAL=$PWD/trusting git clone --depth 1 'file://{SOURCE}' clone
+        (cd clone; cmake -B build; cmake --build build -j "$(nproc)"; DESTDIR=../root cmake --install build)
+        rm -r clone""")
+    with installed("/usr/local/sbin", f"cp -a {WORK}/root/. /; groupadd -rf zcsadm; groupadd -rf zcsview\n"
+                   "systemctl daemon-reload") as (lab, users):
+        assert_fails_over(lab, users)
