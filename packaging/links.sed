@@ -3,5 +3,6 @@
 s,\]\((\.\./)+,](,g
 s,\]\((docs/)?(dev/)?,](,g
 s,\]\(conf/(alerts/)?,](examples/,g
+s,\]\(packaging/changelog\),](changelog.gz),g
 # A link to a file that is not installed there becomes plain text.
 s,\[([^]]+)\]\((zcsmgr/|tests/|CONTRIBUTING|man\b)[^)]*\),\1,g
