@@ -56,13 +56,14 @@ static void start_worker(struct job *job)
 {
 	const struct fencing_config *fencing = job->fencing;
 
-	snprintf(job->text, job->text_size, "%s for %s was killed", fencing->agent, fencing->node);
+	snprintf(job->text, job->text_size, "%.128s for %s was killed", fencing->agent,
+		 fencing->node);
 	job->worker = forked_start(work, job, 0);
 	if (job->worker.pid != 0)
 		return;
 	job->state = JOB_FAILED;
-	snprintf(job->text, job->text_size, "%s for %s could not be started: %s", fencing->agent,
-		 fencing->node, strerror(errno));
+	snprintf(job->text, job->text_size, "%.128s for %s could not be started: %s",
+		 fencing->agent, fencing->node, strerror(errno));
 }
 
 static void reap_worker(struct job *job)
