@@ -10,7 +10,7 @@ import pytest
 
 from cluster import BASE, BUILD, SOURCE, run
 from stage import audited
-from systemd_cluster import UNITS, SystemdCluster, is_debian_12
+from systemd_cluster import MAIL, UNITS, SystemdCluster, is_debian_12
 from test_month import assert_undisturbed, gather, invocations
 from test_upgrade import RELEASED, VERSIONS, unpack_release
 from users import Users
@@ -92,6 +92,8 @@ def assert_fails_over(lab, users):
     lab.crash(1)
     for service in lab.services:
         lab.wait_active(2, service, 120)
+    # Dovecot would wait two minutes for its stale lock; see docs/examples.md.
+    lab.exec(2, "find", MAIL.directory, "-name", "dovecot-uidlist.lock", "-delete")
     users.use_both()  # also finds all that was acknowledged before
 
 
