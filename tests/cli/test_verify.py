@@ -17,7 +17,8 @@ from machine import require
 SERVICE = """{{ name = "{}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "drbd"; resource = {}; }} ); }}"""
 ENTER = """exec unshare --mount --uts --net sh -ec 'cd {folder}; hostname astapor
-mount --bind /dev/null dev/null; mount --rbind dev /dev; mount --bind lib /var/lib
+mount --bind /dev/null dev/null; mount --bind /dev/urandom dev/urandom
+mount --rbind dev /dev; mount --bind lib /var/lib
 mount --bind empty /proc/sys/vm; mount --bind empty /sys
 PATH={folder}/tools:$PATH exec {zcsmgr} --socket {folder}/socket "$@"' sh "$@"
 """
@@ -44,7 +45,7 @@ class Node(FakeServer):
         self.status["config"]["path"] = str(self.config)
         for name in "dev", "lib", "empty", "tools":
             (folder / name).mkdir()
-        for name in "dev/null", "dev/kmsg", "zcsmgr.conf":
+        for name in "dev/null", "dev/urandom", "dev/kmsg", "zcsmgr.conf":
             (folder / name).touch(0o600)
         tools = pathlib.Path(__file__).with_name("verifying_drbd.py")
         for name in "drbdadm", "drbdsetup", "modinfo":
