@@ -98,6 +98,13 @@ def archive(mode, *names):
     return file.getvalue()
 
 
+def test_an_archive_with_two_cibs_is_unpacked_as_advised(tmp_path):
+    advised = import_text(tmp_path, archive("w:bz2", "astapor/cib.xml", "braavos/cib.xml")).stderr.split("`")
+    subprocess.run(advised[1].replace("FILE", "cib.xml").split(), cwd=tmp_path, check=True)
+    result = run("import", tmp_path / "astapor/cib.xml")
+    assert result.stdout + result.stderr == LEVELS.with_suffix(".txt").read_text()
+
+
 @pytest.mark.parametrize("data", [
     gzip.compress(LEVELS.read_bytes()), bz2.compress(LEVELS.read_bytes()), lzma.compress(LEVELS.read_bytes()),
     archive("w", "backup/cib.xml"), archive("w:bz2", "version.txt", "cib.xml", "corosync.conf"),

@@ -10,6 +10,7 @@ import pytest
 from stage import audited
 from systemd_cluster import (CONFIG, DATABASE, DOVECOT, MAIL, POSTFIX, POSTGRESQL, UNITS, SystemdCluster,
                              is_debian_12)
+from test_advice import await_advice, follow, follow_finding, lines
 from users import Users
 from watched import NAMES
 
@@ -259,8 +260,25 @@ def test_a_node_without_a_needed_unit_is_not_eligible(lab: SystemdCluster, confi
     assert lab.zcsmgr(active, "move", "mail", NAMES[passive - 1], check=False).returncode == 1
     assert lab.service(active, "mail")["holder"] == NAMES[active - 1]
 
-    lab.shell(passive, "systemctl start directory")
+    follow(lab, passive, await_advice(lab, active, "needed unit"))
     lab.until("the standby is eligible", lambda: not {"WHY_NEEDS", "WHY_NEEDS_UNKNOWN"} & set(
         lab.why(active, "mail")))
     lab.zcsmgr(active, "move", "mail", NAMES[passive - 1])
     lab.wait_active(passive, "mail")
+
+
+@pytest.mark.parametrize("unit, problem", [("corosync", "not connected to corosync"),
+                                           ("corosync-qdevice", "corosync-qdevice is not running")])
+def test_a_stopped_unit_is_started_as_the_status_advises(lab, active, passive, unit, problem):
+    lab.shell(passive, f"systemctl stop {unit}")
+    follow(lab, passive, await_advice(lab, passive, problem))
+    lab.wait_settled()
+    lab.until("the problem is gone", lambda: problem not in "".join(lines(lab, passive)))
+    assert_undisturbed(lab, active)
+
+
+def test_a_disabled_quorum_device_is_enabled_as_check_advises(lab, active, passive):
+    lab.shell(passive, "systemctl disable --now corosync-qdevice")
+    follow_finding(lab, passive, "corosync-qdevice is not running")
+    assert lab.shell(passive, "systemctl is-enabled corosync-qdevice") == "enabled\n"
+    assert_undisturbed(lab, active)
