@@ -23,7 +23,7 @@ def box(tmp_path_factory):
     made.exec("ip", "link", "set", "lo", "up")
     made.exec("mount", "--make-rshared", "/")  # as systemd does it outside of containers
     made.exec("groupadd", "--force", "--system", "zcsview")
-    made.write("/root/postinst", (PACKAGING / "deb-web" / "postinst").read_text())
+    made.write("/root/postinst", (PACKAGING / "debian" / "zcsmgr-web.postinst").read_text())
     made.exec("sh", "/root/postinst", "configure", "")
     made.exec("sh", "-c", "ln -sf /build/bin/zcsmgr* /usr/local/sbin/; mkdir -p /etc/zcsmgr /srv/disk")
     made.write("/etc/zcsmgr/zcsmgr.conf", CONFIG)
