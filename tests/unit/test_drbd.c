@@ -143,6 +143,62 @@ static void test_the_last_refusal_is_told(void **state)
 	assert_non_null(strstr(context.text, "DRBD still sees the peer as Primary"));
 }
 
+/* Writes tools of a DRBD 8.4 that refuses a disconnect, and then shows the link `afterwards`.
+   A connect always works. */
+static void pretend_refused_disconnect(const char *afterwards)
+{
+	folder_write(folder, "link", 0644, "Connecting\n");
+	folder_write(folder, "drbdsetup", 0755,
+		     "#!/bin/sh\n"
+		     "if [ $1 = get-gi ]; then\n"
+		     "printf '%%016X:%%016X:%%016X:%%016X:1:1:0\\n' 170 0 0 0; exit; fi\n"
+		     "read link <%s/link\n"
+		     "echo 'exists resource name:optzimbra role:Secondary suspended:no'\n"
+		     "[ $link = StandAlone ] || echo \"exists connection name:optzimbra "
+		     "conn-name:peer connection:$link role:Unknown\"\n"
+		     "echo 'exists device name:optzimbra volume:0 minor:0 disk:UpToDate'\n"
+		     "[ $link != Connected ] || echo 'exists peer-device name:optzimbra "
+		     "conn-name:peer volume:0 replication:Established peer-disk:UpToDate'\n"
+		     "echo 'exists -'\n",
+		     folder);
+	folder_write(
+		folder, "drbdadm", 0755,
+		"#!/bin/sh\n"
+		"case $1 in\n"
+		"disconnect) echo %s >%s/link\n"
+		"echo 'optzimbra: Failure: (162) Invalid configuration request' >&2; exit 10;;\n"
+		"connect) echo Connected >%s/link;;\n"
+		"get-gi) exec drbdsetup get-gi;;\n"
+		"*) echo DRBD_KERNEL_VERSION_CODE=0x08040b;;\n"
+		"esac\n",
+		afterwards, folder, folder);
+}
+
+/* A failed handshake makes DRBD StandAlone between the driver's query and its disconnect. */
+static void test_a_refused_disconnect_fails_only_if_the_connection_remains(void **state)
+{
+	static const struct resource_config resource = {.type = RESOURCE_DRBD,
+							.drbd.resources = "optzimbra"};
+	enum outcome (*const operations[])(struct driver_context *) = {
+		drbd_driver.hold, drbd_driver.invalidate, drbd_driver.discard};
+
+	(void)state;
+	driver_run_directory = folder;
+	for (size_t i = 0; i < sizeof(operations) / sizeof(*operations); i++) {
+		struct driver_context context = {.resource = &resource,
+						 .deadline_ms = monotonic_ms() + 20000,
+						 .number = 0xaa};
+
+		pretend_refused_disconnect("Connecting");
+		assert_int_equal(operations[i](&context), OUTCOME_FAILED);
+		assert_non_null(strstr(context.text, "(162)"));
+
+		pretend_refused_disconnect("StandAlone");
+		assert_int_equal(operations[i](&context), OUTCOME_OK);
+		assert_string_equal(context.text, "");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -151,6 +207,9 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_only_the_chosen_outdated_copy_is_forced,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_the_last_refusal_is_told, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			test_a_refused_disconnect_fails_only_if_the_connection_remains, set_up,
+			tear_down),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "drbd.h"
@@ -102,12 +103,39 @@ bool drbd_near_connect(struct driver_context *context, const struct drbd_events 
 	return true;
 }
 
+static bool is_stand_alone(const struct driver_context *context, const char *resource)
+{
+	struct drbd_events events;
+	struct drbd_result result;
+	struct storage storage;
+
+	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_QUERY_MS), &events, &result) !=
+	    0)
+		return false;
+	drbd_near_expect(context, &events);
+	drbd_events_storage(&events, &storage);
+	return storage.link == STORAGE_STANDALONE;
+}
+
+/* DRBD goes StandAlone by itself when a handshake fails, as in a split brain. That can happen at
+   any time after the caller's query, and DRBD 8.4 then refuses the disconnect. */
+static bool disconnect(struct driver_context *context, const struct drbd_events *events,
+		       const char *option)
+{
+	if (call(context, events, "disconnect", option))
+		return true;
+	if (!is_stand_alone(context, events->resource))
+		return false;
+	context->text[0] = '\0';
+	return true;
+}
+
 bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events)
 {
-	return call(context, events, "disconnect", NULL);
+	return disconnect(context, events, NULL);
 }
 
 bool drbd_near_disconnect_by_force(struct driver_context *context, const struct drbd_events *events)
 {
-	return call(context, events, "disconnect", "--force");
+	return disconnect(context, events, "--force");
 }

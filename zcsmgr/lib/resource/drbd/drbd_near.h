@@ -22,6 +22,7 @@ bool drbd_near_is_identified(struct driver_context *context, const struct drbd_e
 /* These act on the connection to the near peer alone. If that fails, context->text says why. */
 bool drbd_near_connect(struct driver_context *context, const struct drbd_events *events,
 		       bool discard_my_data);
+/* Succeeds also if the resource is StandAlone already. */
 bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events);
 /* Does not negotiate with the peer, which may be in the middle of its handshake. */
 bool drbd_near_disconnect_by_force(struct driver_context *context,
