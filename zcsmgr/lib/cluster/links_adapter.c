@@ -47,15 +47,15 @@ static void add_addresses(struct cluster_redundancy *redundancy)
 
 int links_adapter_read(const struct cluster_info *info, struct cluster_redundancy *redundancy)
 {
-	cmap_handle_t stats;
-	int result = 0;
+	cmap_handle_t stats = 0;
+	int result = cmap_initialize_map(&stats, CMAP_MAP_STATS) == CS_OK ? 0 : -1;
 
 	redundancy->link_count = 0;
-	if (cmap_initialize_map(&stats, CMAP_MAP_STATS) != CS_OK)
-		return -1;
 	for (unsigned i = 0; result == 0 && i < info->node_count; i++)
 		if (info->nodes[i].nodeid != info->local_nodeid)
 			result = add_links(stats, info->nodes[i].nodeid, redundancy);
+	/* Also after a failure: if Corosync ends between the connection and the choice of the map,
+	   libcmap returns an error and leaves the handle open. It ignores an invalid handle. */
 	cmap_finalize(stats);
 	if (result == 0)
 		add_addresses(redundancy);
