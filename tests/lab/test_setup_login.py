@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr setup` logs in to servers that forbid root's login, with real sshd and sudo."""
 
+import json
 import os
 import sys
 
 import pexpect
 import pytest
 
+import advice
 from cluster import HERE
 from setup_hosts import ZCSMGR
 from stock_server import SUDO_PASSWORD, StockHosts
@@ -88,6 +90,19 @@ def test_a_changed_host_key_is_removed_as_advised(hosts):
     assert code == 0, seen
 
 
+def test_an_ssh_agent_is_kept_under_sudo_as_advised(hosts):
+    def setup_under(sudo):
+        return json.loads(hosts.here.shell(f"""
+            runuser -u admin -- ssh-agent sh -c 'ssh-add -q /run/admin/key; {sudo} {ZCSMGR} setup \\
+                {hosts.target} {hosts.answers} --dry-run --json' </dev/null 2>/dev/null || true"""))
+
+    hosts.allow_sudo(hosts.here, "NOPASSWD: ALL")
+    hosts.here.shell("mv /run/root/.ssh/id_ed25519 /run/admin/key; chown admin /run/admin/key")
+    refusal = setup_under("sudo")
+    assert refusal["code"] == "SSH_LOGIN"
+    assert setup_under(advice.commands(refusal["text"])[-1])["code"] == "DONE"
+
+
 def test_the_login_that_setup_has_recorded_serves_the_other_verbs(hosts):
     def copy_config(*options):
         return hosts.terminal(*hosts.here.namespace.words(ZCSMGR, "copy-config", "--yes", *options))
@@ -108,6 +123,24 @@ def test_the_login_that_setup_has_recorded_serves_the_other_verbs(hosts):
     code, seen = converse(copy_config(), ("password for admin on braavos: ", "mistyped"),
                           ("try again. [sudo] password for admin on braavos: ", SUDO_PASSWORD))
     assert code == 0 and "# edited" in hosts.peer.shell("cat /etc/zcsmgr/zcsmgr.conf"), seen
+
+
+def test_a_key_is_installed_as_copy_config_advises(hosts):
+    def copy_config():
+        return hosts.here.shell(f"{ZCSMGR} copy-config --yes </dev/null 2>&1 || true")
+
+    assert "no DRBD here" in hosts.setup(f"{hosts.answers} --yes", 2)["text"]
+    hosts.here.shell("sed -i 's/^braavos /braavos,192.168.10.2,172.17.18.192 /' /run/root/.ssh/known_hosts\n"
+                     "echo '# edited' >>/etc/zcsmgr/zcsmgr.conf")
+    hosts.require_sudo_password(hosts.peer)  # It is the password of the login too.
+    hosts.allow_sudo(hosts.peer, "NOPASSWD: ALL")
+    hosts.peer.shell("rm /run/admin/.ssh/authorized_keys; chown -R admin /run/admin")
+    command = advice.script(copy_config()).split()
+    code, seen = converse(hosts.terminal(*hosts.here.namespace.words("env", "HOME=/run/root", *command)),
+                          ("'s password: ", SUDO_PASSWORD))
+    assert code == 0, seen
+    seen = copy_config()
+    assert "# edited" in hosts.peer.shell("cat /etc/zcsmgr/zcsmgr.conf"), seen
 
 
 def test_sudo_passwords_are_typed_for_the_peer_and_the_quorum_host(hosts):
