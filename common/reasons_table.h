@@ -236,7 +236,7 @@
 	REASON(WHY_UNSETTLED, NOTICE, "the nodes are still exchanging their states") \
 	REASON(WHY_MANUAL, NOTICE, "manual mode: not every node has a fence agent, so failover from a lost node waits for `zcsmgr confirm-down NODE`") \
 	REASON(WHY_UNARMED, NOTICE, "{service}: the watchdog of {node} is not armed (see `zcsmgr history` there). If {node} becomes unreachable, failover may wait for `zcsmgr confirm-down {node}`") \
-	REASON(WHY_DEAF, ERROR, "corosync is hung on this node: no messages arrive from any node. Run `systemctl restart corosync`; the services keep running") \
+	REASON(WHY_DEAF, ERROR, "corosync is hung on this node: no messages arrive from any node. Run `systemctl kill --signal=KILL corosync` before this node is fenced; systemd restarts Corosync, and the services keep running") \
 	REASON(WHY_OUT, WARNING, "{node} is offline") \
 	REASON(WHY_OUT_FENCED, WARNING, "{node} is offline: it was fenced") \
 	REASON(WHY_OUT_CONFIRMED, WARNING, "{node} is offline: the operator confirmed it down") \

@@ -3,6 +3,7 @@
 
 Each test begins with both services on one node, and ends with their users served and nothing lost."""
 
+import signal
 from collections.abc import Iterator
 
 import pytest
@@ -281,4 +282,17 @@ def test_a_disabled_quorum_device_is_enabled_as_check_advises(lab, active, passi
     lab.shell(passive, "systemctl disable --now corosync-qdevice")
     follow_finding(lab, passive, "corosync-qdevice is not running")
     assert lab.shell(passive, "systemctl is-enabled corosync-qdevice") == "enabled\n"
+    assert_undisturbed(lab, active)
+
+
+@pytest.mark.parametrize("role", ["standby", "active"])
+def test_a_hung_corosync_is_restarted_as_the_status_advises(lab, active, passive, role):
+    """The peer fences the node unless its Corosync is back within corosync_grace. `systemctl restart`
+    would take longer: the unit's ExecStop waits for the hung Corosync."""
+    node = active if role == "active" else passive
+    before = invocations(lab, active, *UNITS)
+    lab.kill(node, "corosync", signal.SIGSTOP)
+    follow(lab, node, await_advice(lab, node, "corosync is hung"))
+    lab.wait_back(node)
+    assert invocations(lab, active, *UNITS) == before
     assert_undisturbed(lab, active)
