@@ -103,28 +103,21 @@ bool drbd_near_connect(struct driver_context *context, const struct drbd_events 
 	return true;
 }
 
-static bool is_stand_alone(const struct driver_context *context, const char *resource)
+/* DRBD goes StandAlone by itself when a handshake fails, as in a split brain. That can happen at
+   any time after the caller's query, and DRBD 8.4 then refuses the disconnect. Returns whether that
+   is the case, and if so, drops the refusal from context->text. */
+static bool has_disconnected_itself(struct driver_context *context, const char *resource)
 {
+	uint32_t timeout_ms = MIN(drbd_left_ms(context), DRBD_QUERY_MS);
 	struct drbd_events events;
 	struct drbd_result result;
 	struct storage storage;
 
-	if (drbd_tool_look(resource, MIN(drbd_left_ms(context), DRBD_QUERY_MS), &events, &result) !=
-	    0)
+	if (drbd_tool_look(resource, timeout_ms, &events, &result) != 0)
 		return false;
 	drbd_near_expect(context, &events);
 	drbd_events_storage(&events, &storage);
-	return storage.link == STORAGE_STANDALONE;
-}
-
-/* DRBD goes StandAlone by itself when a handshake fails, as in a split brain. That can happen at
-   any time after the caller's query, and DRBD 8.4 then refuses the disconnect. */
-static bool disconnect(struct driver_context *context, const struct drbd_events *events,
-		       const char *option)
-{
-	if (call(context, events, "disconnect", option))
-		return true;
-	if (!is_stand_alone(context, events->resource))
+	if (storage.link != STORAGE_STANDALONE)
 		return false;
 	context->text[0] = '\0';
 	return true;
@@ -132,10 +125,12 @@ static bool disconnect(struct driver_context *context, const struct drbd_events 
 
 bool drbd_near_disconnect(struct driver_context *context, const struct drbd_events *events)
 {
-	return disconnect(context, events, NULL);
+	return call(context, events, "disconnect", NULL) ||
+	       has_disconnected_itself(context, events->resource);
 }
 
 bool drbd_near_disconnect_by_force(struct driver_context *context, const struct drbd_events *events)
 {
-	return disconnect(context, events, "--force");
+	return call(context, events, "disconnect", "--force") ||
+	       has_disconnected_itself(context, events->resource);
 }
