@@ -10,7 +10,7 @@ OPERATOR = "operator"  # the service did not come back by itself
 FAILED = "failed"  # the case could not be measured
 LOAD = "load average"  # of the host, after each measurement
 IDLE = (
-    ("pss_kb", "memory (PSS), KiB", "<= 0.15 of Pacemaker"),
+    ("pss_kb", "memory (PSS), KiB", "<= 0.08 of Pacemaker"),
     ("dirty_kb", "of that not backed by files, KiB", ""),
     ("cpu_s", "CPU, seconds a minute", ""),
     ("switches", "wake-ups a minute", ""),

@@ -3,6 +3,7 @@
 
 import contextlib
 import os
+import re
 import signal
 
 import pytest
@@ -87,6 +88,17 @@ def test_a_failover_works_when_the_helpers_are_paged_out(lab, mail):
         mail.flows()
         with without_daemon(lab, 2):
             pass  # the next daemon has the usual helpers
+
+
+def test_a_monitor_cannot_get_a_huge_page(lab):
+    """Debian's and Red Hat's kernels give one to any anonymous mapping that is large enough."""
+    monitors = [pid for pid in lab.pids(1, "zcsmgr-resource") if "monitor" in read(f"/proc/{pid}/cmdline")]
+    assert monitors
+    for pid in monitors:
+        anonymous = re.findall(r"(?ms)^\S+ rw-p \S+ 00:00 0 .*?^Size: +(\d+) kB.*?^VmFlags:(.*?)$",
+                               read(f"/proc/{pid}/smaps"))
+        assert anonymous
+        assert [size for size, flags in anonymous if int(size) >= 2048 and "nh" not in flags.split()] == []
 
 
 def test_a_monitor_has_no_password_of_a_fence_agent(lab):
