@@ -400,6 +400,17 @@ static bool needs_choice(const struct core *core, const struct service *service,
 	       !rollback_is_automatic(core, service, node);
 }
 
+/* Follows DRBD 8.4's log, which calls it a split brain if neither replica has a history. That is
+   the case when a standby is promoted by force before the pair's first resync. */
+static enum reason_code split_code(const struct core *core, const struct service *service, int node)
+{
+	if (split_brain_is_unrelated(core, service, node) &&
+	    (disk_of(core, service, node)->history[0] != 0 ||
+	     disk_of(core, service, disk_partner(core, service, node))->history[0] != 0))
+		return REASON_WHY_UNRELATED_DATA;
+	return REASON_WHY_SPLIT_BRAIN;
+}
+
 /* Why the replicas cannot be connected as they are. */
 static void why_apart(const struct core *core, struct core_service_status *status,
 		      const struct service *service, const struct service_state *self)
@@ -413,9 +424,7 @@ static void why_apart(const struct core *core, struct core_service_status *statu
 
 		if (report->told && report->storage.known && report->storage.split_brain &&
 		    split != REASON_WHY_UNRELATED_DATA)
-			split = split_brain_is_unrelated(core, service, i)
-					? REASON_WHY_UNRELATED_DATA
-					: REASON_WHY_SPLIT_BRAIN;
+			split = split_code(core, service, i);
 		if (stale && needs_choice(core, service, i))
 			because(core, status, service, REASON_WHY_ROLLED_BACK_CHOICE, i);
 		else if (stale || report->stamps.rollback == ROLLBACK_RESYNC)
