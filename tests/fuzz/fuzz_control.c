@@ -3,6 +3,7 @@
  * Any line as a request of the control socket: it is taken or refused, never both; what is taken
  * is the same when it is asked in other words, and what is refused is told in readable ones.
  */
+#include <inttypes.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,8 +36,10 @@ static void check_taken(const struct request *request)
 	must(request->verb && request->kind <= REQUEST_FENCE_PEER);
 	must(memchr(request->service, '\0', sizeof(request->service)));
 	must(memchr(request->node, '\0', sizeof(request->node)));
+	must(memchr(request->resource, '\0', sizeof(request->resource)));
+	must(memchr(request->until, '\0', sizeof(request->until)));
 	must(request->limit >= 1 && request->limit <= JOURNAL_RECORDS);
-	must(request->core_verb <= CORE_VERB_RELOAD);
+	must(request->core_verb < CORE_VERBS);
 }
 
 static void set(json_t *json, const char *key, json_t *value)
@@ -57,6 +60,18 @@ static void ask_again(const struct request *request)
 		set(json, "service", json_string(request->service));
 	if (request->node[0])
 		set(json, "node", json_string(request->node));
+	if (request->resource[0])
+		set(json, "resource", json_string(request->resource));
+	if (request->until[0])
+		set(json, "until", json_string(request->until));
+	if (request->peer != CORE_NONE)
+		set(json, "peer", json_integer(request->peer));
+	if (request->force)
+		set(json, "force", json_true());
+	if (request->kind == REQUEST_ACT && request->core_verb == CORE_VERB_DISCARD)
+		set(json, "seen",
+		    json_sprintf("%016" PRIx64 ":%016" PRIx64, request->seen.lost,
+				 request->seen.kept));
 	if (request->kind == REQUEST_ACT && request->core_verb == CORE_VERB_MAINTENANCE)
 		set(json, "on", json_boolean(request->on));
 	if (request->accept_loss)
