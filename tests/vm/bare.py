@@ -83,6 +83,9 @@ class Session:
 class BareMachines(machines.Machines):
     MAILS_A_SECOND = 0.2
     KERNEL = "lab.bare tsc=reliable"  # the TSC is QEMU's fastest clock
+    # As docs/virtual-machines.md asks. Corosync can occupy a single processor at real-time priority, which
+    # starves corosync-qdevice and the kernel thread that feeds the watchdog.
+    PROCESSORS = "2"
 
     def _make_release(self, directory):
         write(self.path("package", "DEBIAN", "control"), CONTROL)
@@ -175,6 +178,7 @@ class BareMachines(machines.Machines):
     def ssh(self, address, command):
         return self.client_command("ssh", "-F", "/dev/null", "-i", self.path("id_ed25519"),
                                    "-oLogLevel=ERROR", "-oUserKnownHostsFile=/dev/null",
+                                   "-oServerAliveInterval=30",  # ends the session if the machine is reset
                                    "-oStrictHostKeyChecking=no", f"root@{address}", command)
 
     def type(self, command, node=1):
