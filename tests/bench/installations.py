@@ -9,7 +9,7 @@ import re
 import subprocess
 import sys
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Callable, Optional
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -23,6 +23,7 @@ from cluster import NAMES, read, run, until, write  # noqa: E402
 from managers import BY_HAND, ByHand, Stage, Zcsmgr  # noqa: E402
 from on_machines import say  # noqa: E402
 
+TRIES = 2  # of a case, and of an installation's set-up
 BMC_S = 4  # from the request until the power is off
 GATEWAY = "172.17.18.10"  # the client's host stands in for the router
 # A fenced node stays off, since a reboot would make the failover wait for the power-on, too. An emulated
@@ -166,7 +167,7 @@ class Installation:
     idle_s: int  # enough to see all that it does from time to time
     origin: Optional["Installation"]  # from which it is made
     set_up: Optional[Callable[[Servers], None]]
-    error: Optional[Exception] = None  # of its set-up, which is not tried again
+    errors: list[Exception] = field(default_factory=list)  # of its set-up
 
     @property
     def snapshot(self) -> str:
@@ -178,22 +179,22 @@ class Installation:
         # Once its services run, zcsmgr tries the fence devices. That is not part of idling.
         until("zcsmgr has tried the fence devices",
               lambda: not any(lab.pids(node, name) for node in lab.nodes
-                              for name in ("zcsmgr-operate", "zcsmgr-search")), 180, 1)
+                              for name in ("zcsmgr-operate", "zcsmgr-search", "zcsmgr-fence")), 180, 1)
         lab.save(self.snapshot)
         write(lab.path("saved", self.snapshot), "")
 
     def prepare(self, lab: Servers) -> None:
-        if self.error:
-            raise machines.LabError(f"{self.snapshot} could not be set up: {self.error}")
         if os.path.exists(lab.path("saved", self.snapshot)):
             return
+        if len(self.errors) >= TRIES:
+            raise machines.LabError(f"{self.snapshot} could not be set up: {self.errors[-1]}")
         self.origin.restore(lab)
         say(f"setting up {self.snapshot} ...")
         try:
             self.set_up(lab)
             self.save(lab)
         except (machines.LabError, subprocess.TimeoutExpired) as error:
-            self.error = error
+            self.errors.append(error)
             raise
 
     def restore(self, lab: Servers) -> None:
