@@ -31,12 +31,14 @@ def test_the_service_moves_only_to_a_node_that_reaches_the_gateway(lab: Cluster,
                                                                    mail: Witness) -> None:
     before = lab.suite(1)
     lab.gateway_cut(1)
+    time.sleep(1)  # so that the active node is usually the first to notice
     lab.gateway_cut(2)
     for node in lab.nodes:
         lab.until("the gateway is lost", lambda n=node: lab.news(n, "GATEWAY_LOST"))
     time.sleep(CARRIER_GRACE_S + 2)  # nothing may happen
     assert lab.suite(1) == before
     assert not lab.news(2, "ACQUIRED")
+    assert not lab.news(1, "OUTAGE") and not lab.news(2, "OUTAGE")
 
     lab.gateway_heal(2)
     lab.wait_active(2)

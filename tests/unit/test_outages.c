@@ -119,6 +119,86 @@ static void the_rate_limit_drops_no_end_and_no_beginning(void **state)
 	}
 }
 
+/* ---- the gateway: these tests make up the core's status, and do not run the daemon's loop -----
+ */
+
+enum { ACTIVE = 1 << 0, STANDBY = 1 << 1 };
+
+static void begin_pair(void)
+{
+	write_config("services = ( { name = \"zimbra\"; nodes = [ \"astapor\", \"braavos\" ];\n"
+		     "  stack = ( { type = \"filesystem\"; device = \"/dev/sdz1\";\n"
+		     "              directory = \"/srv\"; fstype = \"ext4\"; } ); } );\n");
+	begin();
+	corosync_connect();
+	began_ms("OUTAGE_POSSIBLE", "at least");
+}
+
+/* without_gateway: ACTIVE, STANDBY, both or none. */
+static void observe(enum core_phase phase, unsigned without_gateway)
+{
+	struct core_status status = {
+		.connected = true,
+		.settled = true,
+		.node_count = 2,
+		.nodes = {{.nodeid = 1, .self = true}, {.nodeid = 2, .present = true}},
+		.service_count = 1,
+		.services = {{.phase = phase, .holder = 1}},
+	};
+	struct core_service_status *service = &status.services[0];
+	struct situation situation;
+
+	for (unsigned i = 0; i < status.node_count; i++)
+		if (without_gateway & (1U << i))
+			service->why[service->why_count++] =
+				(struct reason){.code = REASON_WHY_GATEWAY, .node = i + 1};
+	overview_situation(&daemon_->overview, &situation);
+	outages_follow(&daemon_->outages, &situation, &status);
+}
+
+static void a_router_that_restarts_is_no_outage(void **state)
+{
+	uint64_t events;
+
+	(void)state;
+	begin_pair();
+	observe(PHASE_ACTIVE, 0);
+	events = journal_count(daemon_->context.journal);
+	observe(PHASE_ACTIVE, ACTIVE); /* the active node is the first to miss the router */
+	observe(PHASE_ACTIVE, ACTIVE | STANDBY);
+	observe(PHASE_ACTIVE, ACTIVE); /* and the last to find it again */
+	observe(PHASE_ACTIVE, 0);
+	assert_int_equal(journal_count(daemon_->context.journal), events);
+}
+
+static void a_lost_uplink_is_an_outage_from_its_beginning(void **state)
+{
+	uint64_t lost_ms;
+
+	(void)state;
+	begin_pair();
+	observe(PHASE_ACTIVE, 0);
+	lost_ms = monotonic_ms();
+	while (!is_newest("OUTAGE") && monotonic_ms() < lost_ms + WAIT_MS) {
+		observe(PHASE_ACTIVE, ACTIVE);
+		usleep(100 * 1000);
+	}
+	assert_true(is_newest("OUTAGE"));
+	assert_in_range(began_ms("OUTAGE", ""), lost_ms - 1000, lost_ms + 1000);
+}
+
+static void a_start_without_the_gateway_does_not_end_an_outage(void **state)
+{
+	(void)state;
+	begin_pair();
+	observe(PHASE_ACTIVE, 0);
+	observe(PHASE_STARTING, 0);
+	observe(PHASE_ACTIVE, ACTIVE);
+	assert_true(is_newest("OUTAGE"));
+	observe(PHASE_ACTIVE, 0);
+	assert_true(is_newest("OUTAGE_ENDED"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -126,6 +206,9 @@ int main(void)
 		TEST(a_harmless_warning_does_not_lengthen_the_outage),
 		TEST(an_open_outage_is_not_pushed_out_of_memory),
 		TEST(the_rate_limit_drops_no_end_and_no_beginning),
+		TEST(a_router_that_restarts_is_no_outage),
+		TEST(a_lost_uplink_is_an_outage_from_its_beginning),
+		TEST(a_start_without_the_gateway_does_not_end_an_outage),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -16,6 +16,9 @@ enum {
 	/* Writes hang from the death of the peer until DRBD notices it. With DRBD's default
 	   ping-int and ping-timeout, that takes at most this long. */
 	DRBD_NOTICES_MS = 11 * 1000,
+	/* A node needs up to this long to notice that the gateway has gone or is back. So when a
+	   router restarts, the nodes may disagree for this long without any fault of an uplink. */
+	GATEWAY_NOTICED_MS = 5 * 1000,
 };
 
 static const struct {
@@ -186,6 +189,14 @@ static bool may_serve_unseen(const struct core_status *status, uint32_t nodeid)
 	return !status->connected;
 }
 
+static bool is_down(const struct outage *outage, enum users_evidence evidence)
+{
+	if (evidence == EVIDENCE_NO_GATEWAY)
+		return outage->open ||
+		       (int64_t)monotonic_ms() - outage->began_ms >= GATEWAY_NOTICED_MS;
+	return evidence == EVIDENCE_DOWN || evidence == EVIDENCE_FROZEN;
+}
+
 static void follow(struct outages *outages, const struct situation *situation,
 		   const struct core_status *status, unsigned index)
 {
@@ -205,7 +216,7 @@ static void follow(struct outages *outages, const struct situation *situation,
 		widen(outage);
 	if (evidence == EVIDENCE_LOST)
 		note_not_served(outages->context, outage, name, OUTAGE_POSSIBLE);
-	else if (evidence == EVIDENCE_DOWN || evidence == EVIDENCE_FROZEN)
+	else if (is_down(outage, evidence))
 		note_not_served(outages->context, outage, name,
 				service->stopped_by_operator ? OUTAGE_STOPPED : OUTAGE_DOWN);
 }

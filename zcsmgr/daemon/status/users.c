@@ -27,14 +27,19 @@ static bool has_why(const struct core_service_status *service, enum reason_code 
 	return false;
 }
 
-/* Whether the active node has no carrier, or cannot reach the gateway while a standby can. */
-static bool is_cut_off(const struct situation *situation, const struct core_status *status,
-		       unsigned index)
+static bool lacks_carrier(const struct core_service_status *service)
+{
+	return has_why(service, REASON_WHY_CARRIER, service->holder);
+}
+
+/* Whether the active node cannot reach the gateway while a standby can. */
+static bool lacks_gateway(const struct situation *situation, const struct core_status *status,
+			  unsigned index)
 {
 	const struct core_service_status *service = &status->services[index];
 
 	if (!has_why(service, REASON_WHY_GATEWAY, service->holder))
-		return has_why(service, REASON_WHY_CARRIER, service->holder);
+		return false;
 	for (unsigned i = 0; i < status->node_count; i++) {
 		uint32_t nodeid = status->nodes[i].nodeid;
 		const char *name = situation_node_name(situation->settings, nodeid);
@@ -44,7 +49,7 @@ static bool is_cut_off(const struct situation *situation, const struct core_stat
 		    !has_why(service, REASON_WHY_GATEWAY, nodeid))
 			return true;
 	}
-	return has_why(service, REASON_WHY_CARRIER, service->holder);
+	return false;
 }
 
 /* No reachable node runs the service: whether an unreachable one might. */
@@ -78,7 +83,7 @@ static bool is_in_doubt(const struct situation *situation, const struct core_sta
 
 	json_array_foreach(complaints, i, line)
 		doubt = doubt || field_is(line, "service", situation->config->services[index].name);
-	return doubt || is_cut_off(situation, status, index) ||
+	return doubt || lacks_carrier(service) || lacks_gateway(situation, status, index) ||
 	       has_why(service, REASON_WHY_NEEDS, service->holder);
 }
 
@@ -144,8 +149,10 @@ enum users_evidence users_evidence_now(const struct situation *situation,
 	if (state == USERS_NOT_SERVED)
 		return service->phase == PHASE_ACTIVE && !service->partly_up ? EVIDENCE_FROZEN
 									     : EVIDENCE_DOWN;
-	if (is_cut_off(situation, status, index))
+	if (lacks_carrier(service))
 		return EVIDENCE_DOWN;
+	if (lacks_gateway(situation, status, index))
+		return EVIDENCE_NO_GATEWAY;
 	/* A new daemon adopts a service before DRBD's monitor reports whether I/O is suspended. */
 	if (situation->config->services[index].resources[0].type == RESOURCE_DRBD &&
 	    !service->storage_known[holder])

@@ -36,9 +36,10 @@ enum users_evidence {
 	EVIDENCE_SERVED,
 	EVIDENCE_FAILING, /* active, but a resource has failed or does not respond */
 	EVIDENCE_DOWN,
-	EVIDENCE_FROZEN, /* active, but DRBD has suspended I/O */
-	EVIDENCE_NONE,	 /* for now: a heartbeat is late, or resources are being probed */
-	EVIDENCE_LOST,	 /* a node that is out of contact may be running it */
+	EVIDENCE_NO_GATEWAY, /* active, but only a standby reaches the gateway */
+	EVIDENCE_FROZEN,     /* active, but DRBD has suspended I/O */
+	EVIDENCE_NONE,	     /* for now: a heartbeat is late, or resources are being probed */
+	EVIDENCE_LOST,	     /* a node that is out of contact may be running it */
 };
 
 const char *users_state_name(enum users_state state);
