@@ -7,6 +7,7 @@
 #include "comparison.h"
 #include "comparison_findings.h"
 #include "field.h"
+#include "peer_message.h"
 
 static const char own_host[] =
 	"{\"facts\":{\"user.zimbra\":\"998:998\"},\"findings\":[{\"finding\":\"ok\",\"object\":"
@@ -233,6 +234,162 @@ static void one_look_serves_all_who_ask(void **state)
 	assert_null(daemon_->comparison.collecting.hosts);
 }
 
+/* ---- the membership changes during a comparison ---------------------------------------------- */
+
+static const char differing_result[] = "{\"tell\":{\"facts\":{\"user.zimbra\":\"997:998\"}}}";
+
+static void set_peer_present(bool present)
+{
+	const struct cluster_member members[] = {{.nodeid = 1, .pid = corosync.info.local_pid},
+						 {.nodeid = 2, .pid = 4711}};
+	const struct cluster_ring ring = {.nodeid = 1, .seq = ++corosync.ring};
+	const uint32_t nodeids[] = {1, 2};
+	unsigned count = present ? 2 : 1;
+
+	corosync.callbacks->members(corosync.data, members, count, &members[1], !present,
+				    &members[1], present);
+	corosync.callbacks->ring(corosync.data, ring, nodeids, count);
+	corosync.callbacks->quorum(corosync.data, true, ring);
+}
+
+/* Sends an empty state message; core/model/message.h describes the header. */
+static void peer_announces_protocol(char protocol)
+{
+	enum { TYPE_STATE = 1, INCARNATION_AT = 8 };
+	const char bytes[256] = {'Z',	   'C',	       'S',	 'M',
+				 protocol, TYPE_STATE, protocol, [INCARNATION_AT] = 1};
+
+	corosync_tell(2, bytes, sizeof(bytes));
+}
+
+static bool is_collecting(void *data)
+{
+	(void)data;
+	return daemon_->comparison.collecting.hosts != NULL;
+}
+
+static bool has_own_result(void *data)
+{
+	(void)data;
+	return json_object_get(daemon_->comparison.collecting.hosts, "astapor") != NULL;
+}
+
+/* The host check shows that a request was delivered to the group. */
+static void answer_request_here(void)
+{
+	assert_true(loop_until(daemon_->context.loop, looks, NULL, WAIT_MS));
+	end_look(own_host, OUTCOME_OK, "");
+	assert_true(loop_until(daemon_->context.loop, has_own_result, NULL, WAIT_MS));
+}
+
+static void expect_finding(const char *object, const char *part)
+{
+	json_auto_t *answer = next_line();
+
+	find(answer, object, part);
+}
+
+static void expect_both_nodes_compared(void)
+{
+	answer_request_here();
+	hear(2, differing_result);
+	expect_finding("ids of user zimbra", "998:998 on astapor, 997:998 on braavos");
+}
+
+static void begin_with_joining_peer(void)
+{
+	write_config("services = ( { name = \"zimbra\"; nodes = [ \"astapor\", \"braavos\" ];\n"
+		     "  stack = ( { type = \"drbd\"; resource = \"optzimbra\"; } ); } );\n");
+	begin();
+	corosync_connect();
+	set_peer_present(true);
+}
+
+static void begin_to_compare_with_peer(void)
+{
+	begin_with_joining_peer();
+	peer_announces_protocol(PEER_PROTOCOL);
+	send_request(json_pack("{s:s}", "verb", "compare"));
+}
+
+static void the_request_is_repeated_for_a_peer_that_joins(void **state)
+{
+	(void)state;
+	begin_to_compare();
+	set_peer_present(true);
+	peer_announces_protocol(PEER_PROTOCOL);
+	end_look(own_host, OUTCOME_OK, "");
+	expect_both_nodes_compared();
+}
+
+static void a_result_that_was_dropped_during_a_join_is_replaced(void **state)
+{
+	(void)state;
+	begin_to_compare();
+	set_peer_present(true);
+	end_look(own_host, OUTCOME_OK, "");
+	peer_announces_protocol(PEER_PROTOCOL);
+	expect_both_nodes_compared();
+}
+
+static void a_joining_peer_is_not_mistaken_for_an_old_version(void **state)
+{
+	(void)state;
+	begin_with_joining_peer();
+	send_request(json_pack("{s:s}", "verb", "compare"));
+	assert_true(loop_until(daemon_->context.loop, is_collecting, NULL, WAIT_MS));
+	peer_announces_protocol(PEER_PROTOCOL);
+	expect_both_nodes_compared();
+}
+
+static void an_old_version_that_joins_ends_the_comparison(void **state)
+{
+	(void)state;
+	begin_to_compare();
+	set_peer_present(true);
+	peer_announces_protocol(PEER_PROTOCOL - 1);
+	expect_finding("check", "braavos was not checked: its zcsmgr is too old");
+}
+
+static void a_peer_that_leaves_is_not_awaited(void **state)
+{
+	(void)state;
+	begin_to_compare_with_peer();
+	answer_request_here();
+	set_peer_present(false);
+	expect_finding("check", "braavos was not checked: the node is unreachable");
+}
+
+static void a_peer_that_stalls_is_not_awaited_and_keeps_its_problems(void **state)
+{
+	(void)state;
+	begin_to_compare();
+	hear(2, differing_result);
+	end_look(own_host, OUTCOME_OK, "");
+	json_decref(next_line());
+	set_peer_present(true);
+	peer_announces_protocol(PEER_PROTOCOL);
+	/* The peer falls silent during the first round, and is silent throughout the second. */
+	for (unsigned round = 0; round < 2; round++) {
+		send_request(json_pack("{s:s}", "verb", "compare"));
+		assert_true(loop_until(daemon_->context.loop, looks, NULL, WAIT_MS));
+		end_look(own_host, OUTCOME_OK, "");
+		expect_finding("check", "braavos was not checked: the node is unreachable");
+		assert_true(attention_has("the nodes differ in ids of user zimbra"));
+	}
+}
+
+static void the_loss_of_corosync_ends_the_comparison(void **state)
+{
+	(void)state;
+	begin_to_compare_with_peer();
+	answer_request_here();
+	corosync_disconnect();
+	expect_finding("check", "braavos was not checked: the node is unreachable");
+}
+
+/* ---- the schedule and the status ------------------------------------------------------------- */
+
 static uint64_t next_in_minutes(void)
 {
 	assert_true(daemon_->comparison.next.handle != 0);
@@ -363,6 +520,13 @@ int main(void)
 		TEST(a_round_that_ends_during_an_evaluation_is_evaluated_next),
 		TEST(what_was_told_in_part_is_no_answer),
 		TEST(one_look_serves_all_who_ask),
+		TEST(the_request_is_repeated_for_a_peer_that_joins),
+		TEST(a_result_that_was_dropped_during_a_join_is_replaced),
+		TEST(a_joining_peer_is_not_mistaken_for_an_old_version),
+		TEST(an_old_version_that_joins_ends_the_comparison),
+		TEST(a_peer_that_leaves_is_not_awaited),
+		TEST(a_peer_that_stalls_is_not_awaited_and_keeps_its_problems),
+		TEST(the_loss_of_corosync_ends_the_comparison),
 		TEST(it_looks_after_a_join_and_then_once_a_day),
 		TEST(a_start_of_the_service_is_followed_by_a_comparison),
 		TEST(a_risk_is_passed_on_and_shown_in_the_status),

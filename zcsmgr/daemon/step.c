@@ -266,6 +266,7 @@ static void update_observers(struct daemon *daemon)
 	complaints_send(&daemon->complaints, daemon->context.cluster, &situation, &status,
 			node_report_build(&situation));
 	agents_follow(&daemon->agents, &status);
+	comparison_follow(&daemon->comparison, &status);
 	reach_follow(&daemon->reach, &status);
 	gateway_follow(&daemon->gateway, &status);
 }

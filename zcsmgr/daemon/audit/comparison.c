@@ -34,7 +34,7 @@ static const struct executor_caller caller = {.done = on_done, .line = on_line};
 /* ---- the nodes ------------------------------------------------------------------------------- */
 
 /* False while a service is starting or stopping: a comparison would slow that down, and find
- * transient problems. */
+ * transient problems. Also false while a node is stalled: its problems would seem to be fixed. */
 static bool cluster_is_idle(const struct context *context)
 {
 	struct core_status status;
@@ -44,19 +44,33 @@ static bool cluster_is_idle(const struct context *context)
 		if (status.services[i].phase == PHASE_STARTING ||
 		    status.services[i].phase == PHASE_STOPPING)
 			return false;
+	for (unsigned i = 0; i < status.node_count; i++)
+		if (status.nodes[i].silent)
+			return false;
 	return status.settled;
 }
 
-static bool all_have_reported(const struct comparison *comparison)
+/* Whether this daemon is not in the group yet, or a peer's first message is still to come. Until
+ * then the common wire protocol is unknown, and context_send() drops requests and results. */
+static bool a_node_is_joining(const struct core_status *status)
 {
-	struct core_status status;
+	for (unsigned i = 0; status->connected && i < status->node_count; i++) {
+		const struct core_node_status *node = &status->nodes[i];
 
-	core_status(comparison->context->core, monotonic_ms(), &status);
-	for (unsigned i = 0; i < status.node_count; i++) {
+		if (node->self ? !node->present : comparison_is_asked(node) && node->protocol == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool all_have_reported(const struct comparison *comparison, const struct core_status *status)
+{
+	for (unsigned i = 0; i < status->node_count; i++) {
+		const struct core_node_status *node = &status->nodes[i];
 		const char *name =
-			situation_node_name(&comparison->context->settings, status.nodes[i].nodeid);
+			situation_node_name(&comparison->context->settings, node->nodeid);
 
-		if (comparison_is_asked(&status.nodes[i]) && name &&
+		if (comparison_is_asked(node) && name &&
 		    !json_object_get(comparison->collecting.hosts, name))
 			return false;
 	}
@@ -205,6 +219,30 @@ static void begin(struct comparison *comparison)
 		  evaluate, comparison);
 }
 
+void comparison_follow(struct comparison *comparison, const struct core_status *status)
+{
+	struct comparison_round *round = &comparison->collecting;
+
+	if (!round->hosts || a_node_is_joining(status))
+		return;
+	if (!context_may_send(comparison->context) || all_have_reported(comparison, status)) {
+		evaluate(comparison);
+	} else if (round->must_ask) {
+		round->must_ask = false;
+		context_send(comparison->context,
+			     (struct peer_message){PEER_CHECK_REQUEST,
+						   .check.for_client = !round->scheduled});
+	}
+}
+
+static void advance(struct comparison *comparison)
+{
+	struct core_status status;
+
+	core_status(comparison->context->core, monotonic_ms(), &status);
+	comparison_follow(comparison, &status);
+}
+
 void comparison_ask(struct comparison *comparison, uint64_t client)
 {
 	unsigned place = 0;
@@ -219,11 +257,8 @@ void comparison_ask(struct comparison *comparison, uint64_t client)
 	}
 	comparison->collecting.clients[place] = client;
 	begin(comparison);
-	if (context_may_send(comparison->context))
-		context_send(comparison->context,
-			     (struct peer_message){PEER_CHECK_REQUEST, .check.for_client = true});
-	else
-		evaluate(comparison);
+	comparison->collecting.must_ask = true;
+	advance(comparison);
 }
 
 static void on_next(void *data)
@@ -256,6 +291,8 @@ void comparison_renew(struct comparison *comparison)
 void comparison_joined(struct comparison *comparison)
 {
 	agents_verify(comparison->agents, false); /* its BMC may have come back with it */
+	/* The node has missed the request of a running comparison. */
+	comparison->collecting.must_ask = comparison->collecting.hosts != NULL;
 	/* A daemon that has just started must learn of the known problems. */
 	if (comparison->context->core)
 		comparison_renew(comparison);
@@ -299,7 +336,7 @@ static void end_host_check(const struct context *context, json_t *host, const ch
 		host = json_pack("{s:s++}", "problem", "the checks failed to run on this node",
 				 *reason ? ": " : "", reason);
 	}
-	/* If the message is not sent, the other nodes report a timeout for this node. */
+	/* The result is dropped while a node is joining, but the request is then repeated. */
 	context_send(context, (struct peer_message){PEER_CHECK_RESULT, .check.host = host});
 	json_decref(host);
 }
@@ -356,8 +393,7 @@ void comparison_receive_result(struct comparison *comparison, uint32_t sender, j
 		json_object_set_new(host, "clock",
 				    json_real(json_number_value(clock) - wall_time()));
 	json_object_set(comparison->collecting.hosts, name, host);
-	if (all_have_reported(comparison))
-		evaluate(comparison);
+	advance(comparison);
 }
 
 void comparison_receive_request(struct comparison *comparison, bool for_client)

@@ -5,7 +5,8 @@
  * joins, a reload, a service's start or the end of its maintenance, every five minutes while there
  * is a problem, and for `zcsmgr check`. Each node checks its host in a child and sends the result
  * to the whole group, so one request gives every node all results. zcsmgr-check evaluates them on
- * each node.
+ * each node. If a node joins meanwhile, the request is repeated. A node that leaves or stalls is
+ * reported as not checked.
  *
  * A result is a HOST of findings.h, but here "clock" is in seconds since 1970, and
  * "edited": true says that the node's zcsmgr.conf is not the one in force.
@@ -22,8 +23,9 @@ enum {
 
 /* One request to all nodes. */
 struct comparison_round {
-	bool quiet;	/* no service was starting or stopping */
+	bool quiet;	/* no service was starting or stopping, and no node was stalled */
 	bool scheduled; /* a timer asked for it, not only `zcsmgr check` */
+	bool must_ask;	/* the request is still to be sent, or to be repeated */
 	json_t *hosts;	/* the results so far, by node; NULL: there is no round */
 	uint64_t clients[COMPARISON_CLIENTS]; /* waiting for the findings; 0: unused */
 };
@@ -52,6 +54,9 @@ void comparison_ask(struct comparison *comparison, uint64_t client);
 /* Handle PEER_CHECK_REQUEST and PEER_CHECK_RESULT. */
 void comparison_receive_request(struct comparison *comparison, bool for_client);
 void comparison_receive_result(struct comparison *comparison, uint32_t sender, json_t *host);
+/* Call after each step of the core. Sends a request that is due, and ends a comparison for which no
+ * further result can arrive. */
+void comparison_follow(struct comparison *comparison, const struct core_status *status);
 /* Schedules a comparison in a few minutes, unless one is due by then. */
 void comparison_soon(struct comparison *comparison);
 /* The same, but within seconds if a problem is known, which a change may have fixed. */
