@@ -109,6 +109,21 @@ static bool has_lease_ended(const struct sim *sim, const struct memory *memory)
 	return gap_ms >= failover_lease_ms(sim->config, &times);
 }
 
+/* After a stall, Corosync may report the old quorum until its token and the quorum device's vote
+   have timed out, even if the peer has got that vote meanwhile. */
+static void note_stall(struct sim *sim, int node)
+{
+	struct machine *machine = &sim->machines[node];
+
+	if (machine_is_stalled(machine) || machine->corosync_frozen || machine->daemon_frozen) {
+		machine->memory.stale_ms = SIM_NEVER;
+	} else if (machine->memory.stale_ms == SIM_NEVER) {
+		struct corosync_times times = sim_corosync_times(&sim->cluster);
+
+		machine->memory.stale_ms = sim->now_ms + times.token_ms + times.device_ms;
+	}
+}
+
 void verify_heard(struct sim *sim, int node, int other)
 {
 	struct machine *machine = &sim->machines[node];
@@ -122,6 +137,8 @@ void verify_heard(struct sim *sim, int node, int other)
 	if (memory->life != machine->life && memory->awake_ms < sim->now_ms + NEW_DAEMON_MS)
 		memory->awake_ms = sim->now_ms + NEW_DAEMON_MS;
 	memory->life = machine->life;
+	if (other == node && sim->now_ms < memory->stale_ms)
+		return;
 	if (has_leases(sim) && has_lease_ended(sim, memory))
 		memory->lease_ended = true;
 	memory->majority_ms = sim->now_ms;
@@ -215,6 +232,7 @@ void verify_proofs(struct sim *sim)
 	const int *nodes = sim->volumes[0].nodes;
 
 	for (int i = 0; i < 2 && nodes[0] != CORE_NONE; i++) {
+		note_stall(sim, nodes[i]);
 		note_loss(sim, nodes[i], nodes[1 - i]);
 		note_proof(sim, nodes[i], nodes[1 - i]);
 	}
