@@ -175,7 +175,7 @@
 	REASON(WHY_CLEARANCE_BOOT, WARNING, "{service}: start is blocked: {node} has not been seen since zcsmgrd started. Start {node}, or make sure that it is powered off and run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_EXPIRES, WARNING, "{service}: failover waits for {node} to self-fence: its lease or watchdog expires within {s} s") \
 	REASON(WHY_CLEARANCE_ALONE, WARNING, "{service}: failover is blocked: {node} may have the only up-to-date replica, in which case it continues without quorum and does not self-fence") \
-	REASON(WHY_CLEARANCE_UNARMED, WARNING, "{service}: failover is blocked: the watchdog of {node} was not known to be armed. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_UNARMED, WARNING, "{service}: failover is blocked: the watchdog of {node} was disarmed, or may have been disarmed since the last contact. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_RUNS, INFO, "{service}: {node} reports that it still runs some of the resources") \
 	REASON(WHY_FOREIGN, ERROR, "{service}: another machine answers for the VIP (resource {resource}). Find that machine and stop it") \
 	REASON(WHY_ANSWERED, WARNING, "{service}: a machine answers for the VIP (resource {resource}), possibly the unreachable {node}. Do not confirm {node} down while it is running") \
