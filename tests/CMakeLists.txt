@@ -96,7 +96,7 @@ zcsmgr_test(sim.pairs ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/pairs)
 set_tests_properties(sim.pairs PROPERTIES TIMEOUT 1800 LABELS sim ${busy}
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 zcsmgr_test(sim.mutants ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
-set_tests_properties(sim.mutants PROPERTIES TIMEOUT 3000 LABELS sim ${busy})
+set_tests_properties(sim.mutants PROPERTIES LABELS sim ${busy})
 zcsmgr_test(sim.scenarios ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
 set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
@@ -105,7 +105,7 @@ set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
 zcsmgr_test(model.names ${CMAKE_CURRENT_SOURCE_DIR}/model/check --names)
 set_tests_properties(model.names PROPERTIES TIMEOUT 60 LABELS sim)
 zcsmgr_test(model ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/model/check)
-set_tests_properties(model PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+set_tests_properties(model PROPERTIES LABELS sim ${busy})
 
 # The lab's own programs.
 set(LAB_BIN ${CMAKE_BINARY_DIR}/lab)
@@ -178,9 +178,8 @@ set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.le
 	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
 add_pytest(lab.month lab lab test_month.py)
 add_pytest(lab.installed lab lab test_installed.py)
-set_tests_properties(lab.installed lab.month PROPERTIES TIMEOUT 3600 RESOURCE_LOCK processors)
 add_pytest(lab.routine lab lab test_routine.py)
-set_tests_properties(lab.routine PROPERTIES TIMEOUT 5400 RESOURCE_LOCK processors) # default timers
+set_tests_properties(lab.installed lab.month lab.routine PROPERTIES RESOURCE_LOCK processors)
 
 # The same stories in the lab and on real kernels. The machines are booted once for all; what they boot
 # from is made before that, beside other tests.
@@ -214,27 +213,21 @@ foreach(source ${vm_tests})
 		set_tests_properties(vm.${theme} PROPERTIES FIXTURES_REQUIRED image)
 	endif()
 endforeach()
-# These boot machines of their own, several times.
-set_tests_properties(vm.setup vm.setup_power_cuts vm.setup_examples vm.adopt vm.backup vm.restore
-	PROPERTIES TIMEOUT 5400)
-set_tests_properties(vm.watchdog PROPERTIES TIMEOUT 3600) # each takeover waits for a lease
-set_tests_properties(vm.examples PROPERTIES TIMEOUT 3600) # what starts a unit is slow in emulation
-set_tests_properties(vm.from_pacemaker PROPERTIES TIMEOUT 3600) # Pacemaker is slow in emulation
 
 zcsmgr_test(package ${CMAKE_CURRENT_SOURCE_DIR}/package/check)
-set_tests_properties(package PROPERTIES TIMEOUT 900 FIXTURES_REQUIRED image
+set_tests_properties(package PROPERTIES FIXTURES_REQUIRED image
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # Debian 11 and 13. Each builds everything twice, so they are among the slow tests.
 foreach(suite bullseye trixie)
 	zcsmgr_test(platform.${suite} ${CMAKE_CURRENT_SOURCE_DIR}/platforms ${suite})
-	set_tests_properties(platform.${suite} PROPERTIES TIMEOUT 3000 ${busy})
+	set_tests_properties(platform.${suite} PROPERTIES ${busy})
 endforeach()
 
 # The oldest compilers and Python.
 foreach(tool gcc8 gcc11 python)
 	zcsmgr_test(floor.${tool} ${CMAKE_CURRENT_SOURCE_DIR}/floor ${tool})
-	set_tests_properties(floor.${tool} PROPERTIES TIMEOUT 2400 ${busy}
+	set_tests_properties(floor.${tool} PROPERTIES ${busy}
 		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 endforeach()
 
@@ -270,7 +263,7 @@ foreach(source ${check_scripts})
 endforeach()
 zcsmgr_test(check.tidy.all ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/checks/tidy --all
 	WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-set_tests_properties(check.tidy.all PROPERTIES TIMEOUT 1800 LABELS check ${busy})
+set_tests_properties(check.tidy.all PROPERTIES LABELS check ${busy})
 
 add_executable(cluster_probe lab/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
@@ -282,11 +275,19 @@ add_pytest(vm.smoke.pair vm vm
 	test_setup.py::test_one_command_leads_from_blank_disks_to_a_passed_crash_test
 	test_setup.py::test_the_disk_grows_while_mail_is_served
 	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
-set_tests_properties(vm.smoke.adopt vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image TIMEOUT 3000)
+set_tests_properties(vm.smoke.adopt vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image)
 
 # The tests that the file slow-tests names are left to tests/rotation.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow-tests)
 file(STRINGS slow-tests slow REGEX "^[a-z]")
+foreach(line ${slow})
+	if(NOT line MATCHES "^([^ ]+) +([0-9]+)")
+		message(FATAL_ERROR "tests/slow-tests: expected a name and minutes in: ${line}")
+	endif()
+	# Emulation takes more than twice as long on some hosts as on others.
+	math(EXPR timeout_s "(2 * ${CMAKE_MATCH_2} + 30) * 60")
+	set_tests_properties(${CMAKE_MATCH_1} PROPERTIES TIMEOUT ${timeout_s})
+endforeach()
 list(TRANSFORM slow REPLACE " .*" "")
 set_property(TEST ${slow} APPEND PROPERTY LABELS slow)
 get_directory_property(unlisted TESTS)
