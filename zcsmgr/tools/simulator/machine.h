@@ -218,12 +218,17 @@ static inline bool machine_is_stalled(const struct machine *machine)
 	return machine->frozen || machine->paused;
 }
 
+/* The whole machine, its Corosync or its daemon is stalled. */
+static inline bool machine_has_stalled_part(const struct machine *machine)
+{
+	return machine_is_stalled(machine) || machine->corosync_frozen || machine->daemon_frozen;
+}
+
 /* Its daemon runs, and exchanges messages with Corosync. */
 static inline bool machine_has_working_daemon(const struct machine *machine)
 {
-	return machine->connected && !machine_is_stalled(machine) && !machine->daemon_frozen &&
-	       !machine->corosync_frozen && machine->throttle_ms == 0 && machine->lose == 0 &&
-	       machine->wild == 0;
+	return machine->connected && !machine_has_stalled_part(machine) &&
+	       machine->throttle_ms == 0 && machine->lose == 0 && machine->wild == 0;
 }
 
 /* ---- fence.c --------------------------------------------------------------------------------- */

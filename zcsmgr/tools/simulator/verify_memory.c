@@ -110,12 +110,13 @@ static bool has_lease_ended(const struct sim *sim, const struct memory *memory)
 }
 
 /* After a stall, Corosync may report the old quorum until its token and the quorum device's vote
-   have timed out, even if the peer has got that vote meanwhile. */
+   have timed out, even if the peer has got that vote meanwhile. A stall of the daemon alone counts
+   too, because the daemon cannot tell whether Corosync has stalled with it. */
 static void note_stall(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
-	if (machine_is_stalled(machine) || machine->corosync_frozen || machine->daemon_frozen) {
+	if (machine_has_stalled_part(machine)) {
 		machine->memory.stale_ms = SIM_NEVER;
 	} else if (machine->memory.stale_ms == SIM_NEVER) {
 		struct corosync_times times = sim_corosync_times(&sim->cluster);
