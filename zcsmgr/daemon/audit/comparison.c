@@ -225,7 +225,7 @@ void comparison_follow(struct comparison *comparison, const struct core_status *
 
 	if (!round->hosts || a_node_is_joining(status))
 		return;
-	if (!context_may_send(comparison->context) || all_have_reported(comparison, status)) {
+	if (!context_may_send(status) || all_have_reported(comparison, status)) {
 		evaluate(comparison);
 	} else if (round->must_ask) {
 		round->must_ask = false;

@@ -36,16 +36,16 @@ int context_find_resource(const struct context *context, int service, const char
 	return CORE_NONE;
 }
 
-bool context_may_send(const struct context *context)
+bool context_may_send(const struct core_status *status)
 {
-	struct core_status status;
-
-	core_status(context->core, monotonic_ms(), &status);
-	return status.connected && status.protocol >= PEER_PROTOCOL;
+	return status->connected && status->protocol >= PEER_PROTOCOL;
 }
 
 void context_send(const struct context *context, struct peer_message message)
 {
-	if (context_may_send(context))
+	struct core_status status;
+
+	core_status(context->core, monotonic_ms(), &status);
+	if (context_may_send(&status))
 		peer_message_send(context->cluster, &message);
 }

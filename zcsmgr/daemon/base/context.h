@@ -77,9 +77,10 @@ int context_node_index(const struct context *context, uint32_t nodeid);
 /* The index of a service's resource. CORE_NONE: there is none, or service is CORE_NONE. */
 int context_find_resource(const struct context *context, int service, const char *name);
 
-/* Whether Corosync is connected, and all daemons speak PEER_PROTOCOL. Needs a core. */
-bool context_may_send(const struct context *context);
-/* Sends the message if context_may_send(). Otherwise, or if sending fails, it is dropped. */
+/* Whether Corosync is connected, and all daemons speak PEER_PROTOCOL. */
+bool context_may_send(const struct core_status *status);
+/* Sends the message if context_may_send(). Otherwise, or if sending fails, it is dropped.
+   Needs a core. */
 void context_send(const struct context *context, struct peer_message message);
 
 #endif
