@@ -8,7 +8,7 @@
 struct story {
 	bool has_begun, is_lost, is_back;
 	const json_t *failure; /* of a start while the node was away, unless a later one worked */
-	const json_t *late; /* a step that must not wait for the node, but came after its return */
+	const json_t *late; /* a step that must not wait for the node, but ended after its return */
 };
 
 static bool is_about_drbd(const json_t *record, const json_t *service)
@@ -18,20 +18,26 @@ static bool is_about_drbd(const json_t *record, const json_t *service)
 			"type", "drbd");
 }
 
+static bool is_failed_start(const json_t *record)
+{
+	return field_is(record, "code", "START_FAILED") ||
+	       field_is(record, "code", "START_TIMEOUT");
+}
+
 /* A node may boot sooner than Zimbra starts, so only the steps that involve the peer can be late.
  */
 static void read_own(struct story *story, const json_t *record, const json_t *service)
 {
 	bool started = field_is(record, "code", "STARTED");
+	bool failed = is_failed_start(record);
 
 	if (story->is_back) {
 		if (!story->late && (field_is(record, "code", "ACQUIRED") ||
-				     (started && is_about_drbd(record, service))))
+				     ((started || failed) && is_about_drbd(record, service))))
 			story->late = record;
 	} else if (field_is(record, "code", "DISK_CONNECTED")) {
 		story->is_back = story->is_lost;
-	} else if (field_is(record, "code", "START_FAILED") ||
-		   field_is(record, "code", "START_TIMEOUT")) {
+	} else if (failed) {
 		story->failure = record;
 	} else if (field_is(record, "code", "ACTIVE") ||
 		   (started &&
@@ -72,7 +78,7 @@ bool peer_return_was_needed(const json_t *records, const json_t *service, const 
 	text[0] = '\0';
 	if (!cause)
 		return false;
-	if (story.failure)
+	if (is_failed_start(cause))
 		text_append(text, PEER_RETURN_SIZE, "%s did not start while %s was off: %s",
 			    field_text(service, "name"), node,
 			    field_sentence(cause, sentence, sizeof(sentence)));
