@@ -443,30 +443,24 @@ def test_a_failover_must_not_depend_on_the_return_of_the_node(server, events, co
     assert text in json.loads(result.stdout)["text"]
 
 
-@pytest.mark.parametrize("code", ["START_FAILED", "START_TIMEOUT"])
-def test_with_a_fast_boot_the_failed_promotion_is_named_and_not_the_failback(server, code):
-    checked(server, before())
-    server.answers(OK)
-    again = before()
-    again["services"][0]["epoch"] += 2
-    looks(server, lost(), again)
+def fast_boot_and_failback(code):
     until_promotion = [event for event in crash() if event["boot_ms"] < joined(14.2)["boot_ms"]]
     failback = record("ACQUIRED", "zimbra: acquired by astapor", 55, service="zimbra", about="astapor")
-    server.answers(OK | {"records": [*until_promotion, joined(29), start_failed(30, "drbd") | {"code": code},
-                                     failback]})
-    result = order(server, "--json")
-    assert result.returncode == FAILED
-    for text in ("did not start while astapor was off", "refusing to be Primary", "fence-peer handler"):
-        assert text in json.loads(result.stdout)["text"]
+    return [*until_promotion, joined(29), start_failed(30, "drbd") | {"code": code}, failback]
 
 
-def test_with_a_slow_boot_the_failed_start_is_named(server):
+@pytest.mark.parametrize("records", [
+    [*crash()[:10], start_failed(30, "drbd"), joined(200)],
+    fast_boot_and_failback("START_FAILED"),
+    fast_boot_and_failback("START_TIMEOUT"),
+], ids=["slow boot", "fast boot", "fast boot and timeout"])
+def test_the_failed_promotion_is_named(server, records):
     checked(server, before())
     server.answers(OK)
     again = before()
     again["services"][0]["epoch"] += 2
     looks(server, lost(), again)
-    server.answers(OK | {"records": [*crash()[:10], start_failed(30, "drbd"), joined(200)]})
+    server.answers(OK | {"records": records})
     result = order(server, "--json")
     assert result.returncode == FAILED
     for text in ("did not start while astapor was off", "refusing to be Primary", "fence-peer handler"):
