@@ -69,6 +69,7 @@
 	REASON(GATEWAY_OK, NOTICE, "{node} can reach the gateway again") \
 	REASON(CARRIER_MOVE, WARNING, "{service}: failover begins: clients cannot reach {node}, but can reach another node") \
 	REASON(NEEDS_MOVE, WARNING, "{service}: failover begins: needed unit {unit} is not active on {node}, and another node is eligible") \
+	REASON(STORE_MOVE, WARNING, "{service}: switchover begins: {node} cannot write its state file, so its system disk may have failed, and another node is eligible") \
 	REASON(RESTART, NOTICE, "{service}: restarting resource {resource} on this node (restart {n} within restart.window)") \
 	REASON(MOVE_FAILED_HERE, NOTICE, "{service}: no restarts left on {node}; stopping it there for failover") \
 	REASON(BARRED, WARNING, "{service}: banned from {node} until you run `zcsmgr cleanup {service}`, or until it has run well for at least restart.window") \
@@ -139,7 +140,7 @@
 	REASON(CLEANED_UP, NOTICE, "{service}: failure counts and bans cleared") \
 	REASON(SHUTDOWN, NOTICE, "zcsmgrd is shutting down and handing over its services") \
 	REASON(DETACH, NOTICE, "zcsmgrd is exiting and leaves its services running") \
-	REASON(STORE_FAILED, ERROR, "cannot write the state file: this node will not take over any service") \
+	REASON(STORE_FAILED, ERROR, "cannot write the state file: this node will not take over any service, and hands its services to a standby that is ready") \
 	REASON(STORE_LEAPS, WARNING, "the state file had impossibly high counters: they are ignored, and learned again from the other nodes") \
 	REASON(CONFIG_STAGED, INFO, "a new configuration is staged on this node") \
 	REASON(REMOVING, NOTICE, "{service}: stopping resource {resource}, which the new configuration removes") \
@@ -213,7 +214,7 @@
 	REASON(WHY_STUCK, ERROR, "{service}: an operation on resource {resource} is hung on {node} and cannot be killed; the node must be rebooted") \
 	REASON(WHY_STOP_FAILED, ERROR, "{service}: resource {resource} failed to stop on {node}; retrying") \
 	REASON(WHY_RETRY, WARNING, "{service}: failed on every eligible node; retrying in {s} s") \
-	REASON(WHY_STORE, ERROR, "{node} cannot write its state file, so it will not take over any service") \
+	REASON(WHY_STORE, ERROR, "{node} cannot write its state file, so it will not take over any service, and hands its services to a standby that is ready. Repair its system disk") \
 	REASON(WHY_ELECTED, INFO, "{service}: {node} is next in line to start it") \
 	REASON(WHY_PREFERRED, INFO, "{service}: waiting briefly for its preferred node, {node}, to become ready") \
 	REASON(WHY_HOLDER_ABSENT, NOTICE, "{service}: was active on {node} when contact was lost") \

@@ -85,6 +85,7 @@ struct service {
 	struct service_failures failures;
 	struct service_optional optional;
 	struct service_needs needs;
+	struct service_evacuation evacuation;
 	struct service_shrink shrink;
 	struct service_restart restart;
 	struct service_carrier carrier;

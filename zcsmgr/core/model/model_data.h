@@ -73,7 +73,7 @@ struct core_store {
 	uint64_t sequence; /* the last write that began */
 	uint64_t began_ms; /* when that write began */
 	uint64_t done;	   /* the last write that succeeded */
-	bool failed;	   /* the last write failed */
+	bool failed;	   /* the last write failed, or hangs */
 	uint64_t retry_ms; /* when a failed write is retried */
 };
 

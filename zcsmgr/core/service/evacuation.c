@@ -15,6 +15,8 @@
 #include "update.h"
 #include "view.h"
 
+enum { STORE_GRACE_MS = 20000 }; /* for several retries of the write */
+
 /* Whether the local disk has failed, so that the service runs on the peer's replica. */
 static bool is_on_the_other_disk(const struct core *core, const struct service *service)
 {
@@ -26,8 +28,23 @@ static bool is_on_the_other_disk(const struct core *core, const struct service *
 	       election_other(core, service, core->self) != CORE_NONE;
 }
 
+/* Without its system disk, Corosync exits at the next membership change, so a reboot of the standby
+   would take the only current replica down. The grace begins when a peer is better off, because
+   shared storage fails and returns below both nodes at nearly the same time. */
+static bool has_lost_system_disk(struct core *core, struct service *service)
+{
+	if (!core->store.failed || service->local.phase != PHASE_ACTIVE || !view_settled(core) ||
+	    election_other(core, service, core->self) == CORE_NONE) {
+		service->evacuation.worse_ms = 0;
+		return false;
+	}
+	if (service->evacuation.worse_ms == 0)
+		service->evacuation.worse_ms = core->now_ms;
+	return update_is_due(core, service->evacuation.worse_ms + STORE_GRACE_MS);
+}
+
 static enum reason_code reason_to_leave(const struct core *core, const struct service *service,
-					bool lacks_carrier, bool lacks_unit)
+					bool lacks_carrier, bool lacks_unit, bool lacks_system_disk)
 {
 	int target = intent_target(core, service);
 
@@ -50,6 +67,8 @@ static enum reason_code reason_to_leave(const struct core *core, const struct se
 		return REASON_CARRIER_MOVE;
 	if (lacks_unit)
 		return REASON_NEEDS_MOVE;
+	if (lacks_system_disk)
+		return REASON_STORE_MOVE;
 	if (target != CORE_NONE && target != core->self && view_settled(core) &&
 	    election_eligible(core, service, target))
 		return REASON_MOVING;
@@ -64,6 +83,7 @@ void evacuation_consider(struct core *core, struct service *service)
 	bool going = service->local.phase == PHASE_STOPPING && service->stop.after == AFTER_RELEASE;
 	bool lacks_carrier = carrier_must_move(core, service);
 	bool lacks_unit = needs_must_move(core, service);
+	bool lacks_system_disk = has_lost_system_disk(core, service);
 
 	if (rollback_must_self_fence(core, service)) /* a stop would hang on the frozen disk */
 		self_fence_at_once(core, REASON_RESET_ROLLED_BACK, service, core->self);
@@ -73,10 +93,11 @@ void evacuation_consider(struct core *core, struct service *service)
 		service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
 		return;
 	}
-	reason = reason_to_leave(core, service, lacks_carrier, lacks_unit);
+	reason = reason_to_leave(core, service, lacks_carrier, lacks_unit, lacks_system_disk);
 	if (reason == REASON_NONE)
 		return;
-	if (reason == REASON_DISK_FAILED || reason == REASON_CARRIER_MOVE)
+	if (reason == REASON_DISK_FAILED || reason == REASON_CARRIER_MOVE ||
+	    reason == REASON_STORE_MOVE)
 		update_record(core, reason, service, CORE_NONE, core->self, 0);
 	if (reason == REASON_NEEDS_MOVE)
 		update_record(core, reason, service, CORE_NONE, core->self, needs_unmet(service));

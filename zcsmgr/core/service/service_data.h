@@ -113,6 +113,12 @@ struct service_needs {
 	uint64_t worse_ms; /* since when one is missing here, and a peer is eligible; 0: not so */
 };
 
+/* The move away from a node that cannot write its state file.
+   Owner: evacuation.c */
+struct service_evacuation {
+	uint64_t worse_ms; /* since when writes fail here, and a peer is eligible; 0: not so */
+};
+
 /* The removal of resources from the top of the running stack, before a reload.
    Owner: shrink.c */
 struct service_shrink {

@@ -72,6 +72,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_SOFT_WATCHDOG] = action_soft_watchdog,
 	[SIM_GUEST] = action_guest,
 	[SIM_STORE_FAILS] = action_store_fails,
+	[SIM_STORE_HANGS] = action_store_fails,
 	[SIM_STORE_LOST] = action_change_store,
 	[SIM_STORE_STALE] = action_change_store,
 	[SIM_STORE_WILD] = action_change_store,

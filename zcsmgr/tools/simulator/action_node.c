@@ -325,6 +325,7 @@ bool action_reset_fails(struct sim *sim, const struct sim_action *action)
 bool action_store_fails(struct sim *sim, const struct sim_action *action)
 {
 	machine_of(sim, action)->store_fails = action->flag;
+	machine_of(sim, action)->store_hangs = action->verb == SIM_STORE_HANGS;
 	return true;
 }
 

@@ -269,6 +269,18 @@ void daemon_thaw(struct sim *sim, int node)
 
 /* ---- its ends -------------------------------------------------------------------------------- */
 
+static void postpone_store(struct sim *sim, int node, const struct event *event)
+{
+	struct event *later = queue_add(sim, 1000, EVENT_STORED, node);
+
+	later->durable = malloc(sizeof(*later->durable));
+	if (!later->durable)
+		abort();
+	*later->durable = *event->durable;
+	later->number = event->number;
+	later->service = event->service;
+}
+
 void daemon_stored(struct sim *sim, int node, const struct event *event)
 {
 	struct machine *machine = &sim->machines[node];
@@ -276,6 +288,10 @@ void daemon_stored(struct sim *sim, int node, const struct event *event)
 
 	if (!daemon_runs(sim, node) || (machine->life & 0x7fffffff) != (uint64_t)event->service)
 		return;
+	if (machine->store_fails && machine->store_hangs) {
+		postpone_store(sim, node, event);
+		return;
+	}
 	notice.event.stored.sequence = event->number;
 	notice.event.stored.ok = !machine->store_fails;
 	if (notice.event.stored.ok) {

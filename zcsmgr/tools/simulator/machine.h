@@ -125,6 +125,7 @@ struct machine {
 	/* the state file, and its content before the last write */
 	struct core_durable durable, old_durable;
 	bool store_fails; /* it cannot be written */
+	bool store_hangs; /* if so: a write waits for the repair instead of failing */
 
 	/* Its replica was given up and not resynced since: the operator must not start it alone. */
 	bool given_up;

@@ -93,6 +93,7 @@ SIM_VERB(SOFT_WATCHDOG, "soft-watchdog", "n", "from now on, `pause` also pauses 
 SIM_VERB(GUEST, "guest", "n",
 	 "the node is a virtual machine: `soft-watchdog`, and its fence device is its hypervisor")
 SIM_VERB(STORE_FAILS, "store-fails", "n b", "its state file cannot be written")
+SIM_VERB(STORE_HANGS, "store-hangs", "n b", "a write of its state file does not return")
 SIM_VERB(STORE_LOST, "store-lost", "n", "its state file is gone when the daemon starts next")
 SIM_VERB(STORE_STALE, "store-stale", "n",
 	 "its state file is an old one when the daemon starts next")
