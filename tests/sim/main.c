@@ -20,7 +20,7 @@ static const char usage[] =
 	"Usage: zcsim --seeds A..B [--mode MODE] [--lonely] [--focused] [--stacks] [--jobs N]\n"
 	"                          [--coverage] [--excuses] [--save FILE]\n"
 	"       zcsim --seed S [--mode MODE] [--lonely] [--focused] [--stacks] [--all] [--print]\n"
-	"       zcsim --scenario FILE... [--all] [--story] [--lucks N] [--excuses]\n"
+	"       zcsim --scenario FILE... [--all] [--story] [--lucks N] [--excuses] [--costs]\n"
 	"\n"
 	"Runs random schedules of faults and commands in a simulated cluster with the real core,\n"
 	"and checks the promises after every event. If one is broken, the schedule is shortened "
@@ -48,6 +48,8 @@ static const char usage[] =
 	"  --excuses       also lists the excuses that no schedule needed; with --scenario, "
 	"prints\n"
 	"                  those that each file needed. docs/promises.md explains them\n"
+	"  --costs         with --scenario, prints each file's downtime, and whether it needed an\n"
+	"                  operator\n"
 	"  --all           prints all events, not only the important ones\n"
 	"  --print         prints the schedule of the seed as a scenario file, and does not run "
 	"it\n"
@@ -58,7 +60,7 @@ static const char usage[] =
 
 struct options {
 	uint64_t first, last;
-	bool seeds, seed, scenarios, coverage, all, print, story, excuses;
+	bool seeds, seed, scenarios, coverage, all, print, story, excuses, costs;
 	struct variety variety;
 	int mode; /* MODES: all */
 	long jobs;
@@ -311,6 +313,12 @@ static int run_scenario(const struct options *options, const char *path, struct 
 	for (int i = 0; i < EXCUSES && options->excuses; i++)
 		if (report->numbers.excused[i] > before.excused[i])
 			printf("%s: excused: %s\n", path, excuse_names[i]);
+	if (options->costs)
+		printf("%s: costs: %llu ms of downtime%s\n", path,
+		       (unsigned long long)(report->numbers.down_ms - before.down_ms),
+		       report->numbers.operator_needed > before.operator_needed
+			       ? ", and an operator"
+			       : "");
 	scenario_free(scenario);
 	return good ? 0 : 1;
 }
@@ -380,23 +388,15 @@ static int find_mode(const char *text)
 static void parse(struct options *options, int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{"seeds", required_argument, NULL, 'S'},
-		{"seed", required_argument, NULL, 's'},
-		{"scenario", no_argument, NULL, 'f'},
-		{"mode", required_argument, NULL, 'm'},
-		{"jobs", required_argument, NULL, 'j'},
-		{"coverage", no_argument, NULL, 'c'},
-		{"all", no_argument, NULL, 'a'},
-		{"print", no_argument, NULL, 'p'},
-		{"story", no_argument, NULL, 't'},
-		{"save", required_argument, NULL, 'o'},
-		{"lucks", required_argument, NULL, 'l'},
-		{"help", no_argument, NULL, 'h'},
-		{"lonely", no_argument, NULL, 'L'},
-		{"focused", no_argument, NULL, 'F'},
-		{"stacks", no_argument, NULL, 'K'},
-		{"excuses", no_argument, NULL, 'e'},
-		{0},
+		{"seeds", required_argument, NULL, 'S'}, {"seed", required_argument, NULL, 's'},
+		{"scenario", no_argument, NULL, 'f'},	 {"mode", required_argument, NULL, 'm'},
+		{"jobs", required_argument, NULL, 'j'},	 {"coverage", no_argument, NULL, 'c'},
+		{"all", no_argument, NULL, 'a'},	 {"print", no_argument, NULL, 'p'},
+		{"story", no_argument, NULL, 't'},	 {"save", required_argument, NULL, 'o'},
+		{"lucks", required_argument, NULL, 'l'}, {"help", no_argument, NULL, 'h'},
+		{"lonely", no_argument, NULL, 'L'},	 {"focused", no_argument, NULL, 'F'},
+		{"stacks", no_argument, NULL, 'K'},	 {"excuses", no_argument, NULL, 'e'},
+		{"costs", no_argument, NULL, 'C'},	 {0},
 	};
 	int letter;
 	char *end;
@@ -436,6 +436,9 @@ static void parse(struct options *options, int argc, char **argv)
 			break;
 		case 'e':
 			options->excuses = true;
+			break;
+		case 'C':
+			options->costs = true;
 			break;
 		case 'L':
 			options->variety.lonely = true;

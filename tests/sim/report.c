@@ -39,6 +39,7 @@ void report_add(struct report *report, const struct sim_numbers *numbers)
 	report->numbers.down_ms += numbers->down_ms;
 	report->numbers.restarts += numbers->restarts;
 	report->numbers.power_offs += numbers->power_offs;
+	report->numbers.operator_needed += numbers->operator_needed;
 	report->numbers.written += numbers->written;
 	report->numbers.acknowledged += numbers->acknowledged;
 	report->numbers.one_dead += numbers->one_dead;

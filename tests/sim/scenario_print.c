@@ -168,6 +168,7 @@ void scenario_print(const struct scenario *scenario, FILE *file)
 		case STATEMENT_UNTIL:
 			print_condition(file, scenario, statement);
 			break;
+		case STATEMENT_ADVICE:
 		case STATEMENT_EXPECT:
 		case STATEMENT_WHY:
 			break; /* generated scenarios have none */

@@ -34,6 +34,12 @@ bool action_hang_drbd(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_slow_resync(struct sim *sim, const struct sim_action *action)
+{
+	sim->slow_resync = action->flag;
+	return true;
+}
+
 bool action_replace_disk(struct sim *sim, const struct sim_action *action)
 {
 	int index = volume_side(sim, action->node, action->service);

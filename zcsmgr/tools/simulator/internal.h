@@ -7,8 +7,8 @@
  *   resource
  *   corosync, corosync_group, votes                 the cluster between the nodes (corosync.h)
  *   volume*                                         replicated disks (volume.h)
- *   action*, snapshot, operator, trigger, wild,     faults, and the end of them; commands
- *   mend
+ *   action*, snapshot, operator, advice, trigger,   faults, and the end of them; commands
+ *   wild, mend
  *   writer, verify*, story                          users, promises, and a report for people
  *   scenario*                                       scenario files
  */
@@ -27,6 +27,7 @@ enum {
 	SIM_ORDERS = 32,   /* `fail` actions at once */
 	SIM_TRIGGERS = 16, /* actions that wait for a logged event */
 	WRITE_MS = 900,	   /* between two writes to a service, on average */
+	SIM_SNAPSHOTS = 4, /* of each node */
 	SIM_ACQUIRED = 10, /* acquisitions of a service that are remembered, see verify.c */
 };
 
@@ -81,8 +82,8 @@ struct sim {
 	struct event *unused;
 
 	struct machine machines[SIM_NODES];
-	struct snapshot *snapshots[SIM_NODES]; /* the last one of each node; NULL: none */
-	bool ring_cut[SIM_NODES][SIM_NODES];   /* [from][to] */
+	struct snapshot *snapshots[SIM_NODES][SIM_SNAPSHOTS]; /* by number; NULL: none */
+	bool ring_cut[SIM_NODES][SIM_NODES];		      /* [from][to] */
 	bool repl_cut[SIM_NODES][SIM_NODES];
 	bool qdevice_cut[SIM_NODES];
 	bool lan_split;
@@ -91,6 +92,7 @@ struct sim {
 
 	struct volume volumes[CONFIG_SERVICES];
 	struct writer writers[CONFIG_SERVICES];
+	bool slow_resync;	       /* no resync ends */
 	bool foreign[CONFIG_SERVICES]; /* another machine has the service's VIP */
 	uint64_t generation, next_id, tie_id;
 	bool storage_due[SIM_NODES]; /* the daemon will soon hear of its disks */
@@ -154,10 +156,10 @@ void trigger_forget(struct sim *sim);
 
 /* ---- snapshot.c ------------------------------------------------------------------------------ */
 
-void snapshot_take(struct sim *sim, int node);
-/* Whether the node's snapshot needs the memory of that core, and so frees it. */
+void snapshot_take(struct sim *sim, int node, unsigned number);
+/* Whether a snapshot of the node needs the memory of that core, and so frees it. */
 bool snapshot_keeps(const struct sim *sim, int node, const struct core *core);
-void snapshot_free(struct sim *sim, int node);
+void snapshot_free_all(struct sim *sim, int node);
 
 /* ---- wild.c ---------------------------------------------------------------------------------- */
 
@@ -179,6 +181,8 @@ void writer_write(struct sim *sim, int service);
 void writer_unfrozen(struct sim *sim, int service, int node);
 void writer_lost(struct sim *sim, int service, int node); /* the write that hangs there is lost */
 unsigned writer_lacks(const struct sim *sim, int service, const struct side *side);
+/* The number of the last acknowledged write that the replica has, + 1; 0: it has none. */
+unsigned writer_last(const struct sim *sim, int service, const struct side *side);
 void writer_forgive(struct sim *sim, int service, int node);
 void writer_forgive_destroyed(struct sim *sim, int service); /* those that no replica has */
 void verify(struct sim *sim);
@@ -195,8 +199,9 @@ void verify_discarded(struct sim *sim, int service,
 /* S2, S3: after a resync to that side, which lacked so many acknowledged writes before. */
 void verify_resynced(struct sim *sim, int service, int side, unsigned lacked);
 void verify_invalidated(struct sim *sim, int service, int side); /* S3, before it is emptied */
-void verify_reset(struct sim *sim, int node);			 /* S5: self-fencing */
-void verify_fence(struct sim *sim, int node, int target);	 /* S5: of another node */
+void verify_advice(struct sim *sim, int service, int node); /* S3: to discard that node's replica */
+void verify_reset(struct sim *sim, int node);		    /* S5: self-fencing */
+void verify_fence(struct sim *sim, int node, int target);   /* S5: of another node */
 void verify_released(struct sim *sim, int node, int service);
 void verify_acquired(struct sim *sim, int service);				    /* L2 */
 void verify_explained(struct sim *sim, int node, const struct core_update *update); /* S6 */

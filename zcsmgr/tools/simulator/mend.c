@@ -33,7 +33,7 @@ static void mend(struct sim *sim, int dead, bool leaves_fenced)
 	memset(sim->qdevice_cut, 0, sizeof(sim->qdevice_cut));
 	memset(sim->foreign, 0, sizeof(sim->foreign));
 	sim->fail_count = 0;
-	sim->lan_split = false;
+	sim->lan_split = sim->slow_resync = false;
 	trigger_forget(sim);
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
 		struct machine *machine = &sim->machines[i];

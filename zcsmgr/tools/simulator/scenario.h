@@ -35,11 +35,12 @@ struct scenario_condition {
 };
 
 struct scenario_statement {
-	enum {
+	enum scenario_kind {
 		STATEMENT_ACT,
 		STATEMENT_WHEN, /* ACT, when condition.node logs condition.code */
 		STATEMENT_RUN,
 		STATEMENT_UNTIL,
+		STATEMENT_ADVICE, /* UNTIL, with an operator who follows the advice of `why` */
 		STATEMENT_EXPECT,
 		STATEMENT_MEND, /* action.flag: `repair` */
 		STATEMENT_WHY
@@ -49,7 +50,7 @@ struct scenario_statement {
 	bool relative;	/* at_ms counts from the end of the previous statement */
 	struct sim_action action;
 	struct scenario_condition condition; /* WHY: its service */
-	uint64_t within_ms;		     /* UNTIL: time limit; WHEN: delay */
+	uint64_t within_ms;		     /* UNTIL, ADVICE: time limit; WHEN: delay */
 };
 
 struct scenario {

@@ -265,6 +265,14 @@ static void read_mend(struct reader *reader, struct scenario_statement *statemen
 	statement->action.node = reader_take(reader, "but") ? reader_node(reader) : CORE_NONE;
 }
 
+static void read_wait(struct reader *reader, struct scenario_statement *statement,
+		      enum scenario_kind kind)
+{
+	statement->kind = kind;
+	statement->within_ms = reader_time(reader);
+	read_condition(reader, &statement->condition);
+}
+
 static void read_statement(struct reader *reader)
 {
 	struct scenario_statement *statement = add(reader);
@@ -294,9 +302,9 @@ static void read_statement(struct reader *reader)
 		statement->kind = STATEMENT_WHY;
 		statement->condition.service = reader_service(reader);
 	} else if (reader_take(reader, "until")) {
-		statement->kind = STATEMENT_UNTIL;
-		statement->within_ms = reader_time(reader);
-		read_condition(reader, &statement->condition);
+		read_wait(reader, statement, STATEMENT_UNTIL);
+	} else if (reader_take(reader, "follow-advice")) {
+		read_wait(reader, statement, STATEMENT_ADVICE);
 	} else if (reader_take(reader, "expect")) {
 		statement->kind = STATEMENT_EXPECT;
 		read_condition(reader, &statement->condition);

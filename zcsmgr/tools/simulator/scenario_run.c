@@ -4,7 +4,10 @@
 
 #include <stdio.h>
 
-enum { LOOK_MS = 100 }; /* how often `until` checks its condition */
+enum {
+	LOOK_MS = 100,	  /* how often `until` checks its condition */
+	ADVICE_STEPS = 8, /* of the operator in one `follow-advice`, at most */
+};
 
 static bool is_stopped(const struct sim *sim, const struct scenario *scenario, int service)
 {
@@ -118,6 +121,19 @@ static void run_until(struct sim *sim, const struct scenario *scenario,
 		sim_run(sim, sim_now(sim) + LOOK_MS);
 }
 
+/* Before each step the cluster gets the whole time to recover by itself. */
+static void follow_advice(struct sim *sim, const struct scenario *scenario,
+			  const struct scenario_statement *statement)
+{
+	run_until(sim, scenario, statement);
+	for (unsigned i = 0; i < ADVICE_STEPS; i++) {
+		if (has_come(sim, scenario, &statement->condition) || sim_violation(sim)->found ||
+		    !sim_follow_advice(sim, statement->condition.service))
+			return;
+		run_until(sim, scenario, statement);
+	}
+}
+
 static bool wait_for(struct sim *sim, const struct scenario_statement *statement,
 		     struct scenario_error *error)
 {
@@ -174,6 +190,9 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 		return true;
 	case STATEMENT_UNTIL:
 		run_until(sim, scenario, statement);
+		break;
+	case STATEMENT_ADVICE:
+		follow_advice(sim, scenario, statement);
 		break;
 	case STATEMENT_EXPECT:
 		break;

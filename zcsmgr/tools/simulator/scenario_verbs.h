@@ -15,11 +15,14 @@ SIM_VERB(PAUSE, "pause", "n", "the whole node is paused with its clock (a paused
 SIM_VERB(SUSPEND, "suspend", "n",
 	 "the guest is paused with its watchdog, and its hypervisor reports it off")
 SIM_VERB(THAW, "thaw", "n", "it resumes")
-SIM_VERB(SNAPSHOT, "snapshot", "n", "a snapshot is taken of the node's disks and memory")
-SIM_VERB(ROLLBACK, "rollback", "n",
+SIM_VERB(SNAPSHOT, "snapshot", "n [N]",
+	 "a snapshot of that number is taken of its disks and memory")
+SIM_VERB(ROLLBACK, "rollback", "n [N]",
 	 "the node is powered off, and its disks go back to the snapshot; `boot` starts it")
-SIM_VERB(ROLLBACK_MEMORY, "rollback-memory", "n",
+SIM_VERB(ROLLBACK_MEMORY, "rollback-memory", "n [N]",
 	 "its disks and its memory go back to the snapshot; `thaw` resumes it")
+SIM_VERB(RESTORE_SYSTEM, "restore-system", "n [N]",
+	 "as `rollback`, but only the system disk goes back, and the replicas stay")
 SIM_VERB(DRIFT, "drift", "n N", "its clock is wrong by so many parts in a million (+ 1,000,000)")
 /* corosync and the daemon */
 SIM_VERB(KILL_COROSYNC, "kill-corosync", "n", "corosync is killed")
@@ -64,6 +67,7 @@ SIM_VERB(QDEVICE_HEAL, "qdevice-heal", "", "every node has contact with the quor
 /* disks and resources */
 SIM_VERB(DISK_FAIL, "disk-fail", "n s", "DRBD's backing disk fails")
 SIM_VERB(DISK_REPLACE, "disk-replace", "n s", "it is replaced and attached again")
+SIM_VERB(SLOW_RESYNC, "slow-resync", "b", "no resync ends while this is on")
 SIM_VERB(DRBD_HANG, "drbd-hang", "n", "DRBD hangs on that standby until a reboot or `mend`")
 SIM_VERB(FAIL, "fail", "n s r o e [N]", "the next N such operations end that way")
 SIM_VERB(BREAK, "break", "n s r", "the resource vanishes, and its monitor notices")

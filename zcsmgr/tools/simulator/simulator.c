@@ -75,7 +75,7 @@ void sim_free(struct sim *sim)
 		return;
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
 		daemon_end(sim, i);
-		snapshot_free(sim, i);
+		snapshot_free_all(sim, i);
 		for (unsigned j = 0; j < sim->machines[i].held_count; j++)
 			parcel_drop(sim->machines[i].held[j]);
 		for (unsigned j = 0; j < sim->machines[i].missed_count; j++)
@@ -203,7 +203,7 @@ static void happen(struct sim *sim, struct event *event)
 		writer_write(sim, event->service);
 		break;
 	case EVENT_SNAPSHOT:
-		snapshot_take(sim, event->node);
+		snapshot_take(sim, event->node, (unsigned)event->number);
 		break;
 	case EVENT_ACT:
 		trigger_act(sim, (unsigned)event->number);

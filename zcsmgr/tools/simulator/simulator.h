@@ -114,8 +114,9 @@ struct sim_numbers {
 	uint64_t passed_ms; /* of the world's time */
 	uint64_t moves;	    /* changes of holder */
 	uint64_t written, acknowledged;
-	uint64_t power_offs;		    /* by fence devices */
-	uint64_t excused[EXCUSES];	    /* runs that needed each excuse */
+	uint64_t power_offs;	   /* by fence devices */
+	uint64_t operator_needed;  /* runs that waited for an operator, or followed advice */
+	uint64_t excused[EXCUSES]; /* runs that needed each excuse */
 	uint64_t one_dead, one_dead_and_up; /* runs that end so; up: with all services */
 	uint64_t waited_ms;		    /* in the last `until` of a scenario */
 	/* Of the first service, since it first served: the time in which clients could not write,
@@ -140,6 +141,9 @@ bool sim_act(struct sim *sim, const struct sim_action *action);
 
 /* Adds a trigger, which acts once; sim_mend() removes it. False: there are too many. */
 bool sim_when(struct sim *sim, const struct sim_trigger *trigger);
+
+/* The operator does the first thing that `why` advises. False: nothing that is possible now. */
+bool sim_follow_advice(struct sim *sim, int service);
 
 /* Ends all faults; but that node stays dead. CORE_NONE: none does. */
 void sim_mend(struct sim *sim, int dead);

@@ -17,20 +17,30 @@ struct snapshot {
 
 bool snapshot_keeps(const struct sim *sim, int node, const struct core *core)
 {
-	return sim->snapshots[node] && sim->snapshots[node]->machine.core == core;
+	for (unsigned i = 0; i < SIM_SNAPSHOTS; i++)
+		if (sim->snapshots[node][i] && sim->snapshots[node][i]->machine.core == core)
+			return true;
+	return false;
 }
 
-void snapshot_free(struct sim *sim, int node)
+static void free_snapshot(struct sim *sim, int node, unsigned number)
 {
-	struct snapshot *snapshot = sim->snapshots[node];
+	struct snapshot *snapshot = sim->snapshots[node][number];
 
 	if (!snapshot)
 		return;
-	if (snapshot->machine.core != sim->machines[node].core)
+	sim->snapshots[node][number] = NULL;
+	if (snapshot->machine.core != sim->machines[node].core &&
+	    !snapshot_keeps(sim, node, snapshot->machine.core))
 		free(snapshot->machine.core);
 	free(snapshot->core);
 	free(snapshot);
-	sim->snapshots[node] = NULL;
+}
+
+void snapshot_free_all(struct sim *sim, int node)
+{
+	for (unsigned i = 0; i < SIM_SNAPSHOTS; i++)
+		free_snapshot(sim, node, i);
 }
 
 /* ---- taking one ------------------------------------------------------------------------------ */
@@ -68,17 +78,17 @@ static void *allocate(size_t size)
 	return memory;
 }
 
-void snapshot_take(struct sim *sim, int node)
+void snapshot_take(struct sim *sim, int node, unsigned number)
 {
 	const struct machine *machine = &sim->machines[node];
 	struct snapshot *snapshot;
 
 	if (is_busy(sim, node)) {
-		queue_add(sim, RETRY_MS, EVENT_SNAPSHOT, node);
+		queue_add(sim, RETRY_MS, EVENT_SNAPSHOT, node)->number = number;
 		return;
 	}
-	snapshot_free(sim, node);
-	snapshot = sim->snapshots[node] = allocate(sizeof(*snapshot));
+	free_snapshot(sim, node, number);
+	snapshot = sim->snapshots[node][number] = allocate(sizeof(*snapshot));
 	snapshot->machine = *machine;
 	if (!machine->paused) {
 		snapshot->machine.clock_ms = clock_of(sim, node);
@@ -96,7 +106,9 @@ void snapshot_take(struct sim *sim, int node)
 
 bool action_snapshot(struct sim *sim, const struct sim_action *action)
 {
-	snapshot_take(sim, action->node);
+	if (action->number >= SIM_SNAPSHOTS)
+		return false;
+	snapshot_take(sim, action->node, (unsigned)action->number);
 	return true;
 }
 
@@ -154,9 +166,19 @@ static void restore_memory(struct sim *sim, int node, const struct snapshot *sna
 	sim->changed = true;
 }
 
+/* The system disk has the state file, and the installed version of zcsmgr. */
+static void restore_system(struct machine *machine, const struct snapshot *snapshot)
+{
+	machine->durable = snapshot->machine.durable;
+	machine->old_durable = snapshot->machine.old_durable;
+	machine->protocol = snapshot->machine.protocol;
+}
+
 bool action_rollback(struct sim *sim, const struct sim_action *action)
 {
-	const struct snapshot *snapshot = sim->snapshots[action->node];
+	const struct snapshot *snapshot = action->number < SIM_SNAPSHOTS
+						  ? sim->snapshots[action->node][action->number]
+						  : NULL;
 	struct machine *machine = &sim->machines[action->node];
 	bool with_memory = action->verb == SIM_ROLLBACK_MEMORY;
 
@@ -164,13 +186,15 @@ bool action_rollback(struct sim *sim, const struct sim_action *action)
 	    (with_memory && !snapshot->machine.power))
 		return false;
 	machine_crash(sim, action->node, "is powered off for the rollback");
-	restore_replicas(sim, action->node, snapshot);
+	if (action->verb == SIM_RESTORE_SYSTEM)
+		verify_state_lost(sim, action->node);
+	else
+		restore_replicas(sim, action->node, snapshot);
 	if (with_memory) {
 		restore_memory(sim, action->node, snapshot);
 		return true;
 	}
-	machine->durable = snapshot->machine.durable;
-	machine->old_durable = snapshot->machine.old_durable;
+	restore_system(machine, snapshot);
 	volume_power_lost(sim, action->node);
 	return true;
 }

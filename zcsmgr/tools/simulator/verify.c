@@ -2,6 +2,8 @@
 /* Checks the promises (docs/promises.md) against the cluster's true state, not a core's beliefs. */
 #include "internal.h"
 
+#include <string.h>
+
 enum {
 	ASK_MS = 3000,	 /* how often a node is asked `why` */
 	CALM_MS = 10000, /* a service must be acquired less than SIM_ACQUIRED times in it */
@@ -150,6 +152,13 @@ static void verify_alarm(struct sim *sim, int service, const struct core_service
 	}
 }
 
+static void verify_choices(struct sim *sim, int service, const struct core_service_status *status)
+{
+	for (unsigned i = 0; i < status->why_count; i++)
+		if (status->why[i].code == REASON_WHY_ROLLED_BACK_CHOICE)
+			verify_advice(sim, service, (int)status->why[i].node - 1);
+}
+
 /* S6: `why` has an answer at any time, whatever the state of a service. */
 static void verify_why(struct sim *sim)
 {
@@ -165,6 +174,8 @@ static void verify_why(struct sim *sim)
 			broken(sim, "S6", "%s gives no reason for the state of %s",
 			       name_of(sim, sim->asked_node), sim->config->services[i].name);
 		verify_alarm(sim, i, &status->services[i]);
+		if (machine_has_working_daemon(&sim->machines[sim->asked_node]))
+			verify_choices(sim, i, &status->services[i]);
 	}
 }
 
@@ -418,6 +429,7 @@ void verify_discarded(struct sim *sim, int service, int side)
 	lost->ordered = kept->ordered = (struct core_generations){0};
 }
 
+/* Writes whose loss was accepted count too: a replica that keeps some of them is damaged. */
 void verify_resynced(struct sim *sim, int service, int side, unsigned lacked)
 {
 	const struct volume *volume = &sim->volumes[service];
@@ -426,9 +438,30 @@ void verify_resynced(struct sim *sim, int service, int side, unsigned lacked)
 	if (lacks > lacked)
 		broken(sim, "S3", "a resync overwrites acknowledged writes of %s on %s",
 		       sim->config->services[service].name, name_of(sim, volume->nodes[side]));
-	else if (lacks != writer_lacks(sim, service, &volume->sides[1 - side]))
+	else if (memcmp(volume->sides[0].data, volume->sides[1].data,
+			sizeof(volume->sides[0].data)))
 		broken(sim, "S2", "DRBD calls both replicas of %s UpToDate, but they differ",
 		       sim->config->services[service].name);
+}
+
+static bool is_complete(const struct sim *sim, int service, int index)
+{
+	const struct side *side = &sim->volumes[service].sides[index];
+
+	return side->consistent && !side->failed && !side->fresh &&
+	       writer_lacks(sim, service, side) == 0;
+}
+
+static bool is_only_complete(const struct sim *sim, int service, int side)
+{
+	return is_complete(sim, service, side) && !is_complete(sim, service, 1 - side);
+}
+
+void verify_advice(struct sim *sim, int service, int node)
+{
+	if (is_only_complete(sim, service, volume_side(sim, node, service)))
+		broken(sim, "S3", "`why` advises discarding the only complete replica of %s, on %s",
+		       sim->config->services[service].name, name_of(sim, node));
 }
 
 /* Without the operator's request, the peer's replica must have every acknowledged write. */
@@ -436,7 +469,8 @@ void verify_invalidated(struct sim *sim, int service, int side)
 {
 	struct volume *volume = &sim->volumes[service];
 
-	if (writer_lacks(sim, service, &volume->sides[1 - side]) > 0)
+	if (writer_lacks(sim, service, &volume->sides[1 - side]) > 0 ||
+	    is_only_complete(sim, service, side))
 		verify_discarded(sim, service, side);
 }
 

@@ -178,5 +178,8 @@ bool sim_is_excused(struct sim *sim, int service)
 {
 	enum sim_excuse found = find_excuse(sim, service);
 
-	return found != EXCUSE_NONE && excuse(sim, found);
+	if (found == EXCUSE_NONE)
+		return false;
+	sim->numbers.operator_needed = 1;
+	return excuse(sim, found);
 }

@@ -130,11 +130,22 @@ static void copy_dirty(struct side *from, struct side *to)
 	}
 }
 
+/* DRBD 8.4 makes an Outdated disk UpToDate when it connects. DRBD 9 does so only beside a better
+   disk, and the target of a resync inherits the state of its source: see sanitize_state() and
+   drbd_resync_finished(). */
+static bool stays_outdated(const struct sim *sim, const struct side *source,
+			   const struct side *target)
+{
+	return sim->cluster.drbd == SIM_DRBD_9 && source->outdated &&
+	       (target->outdated || !target->consistent);
+}
+
 static void renewed(struct sim *sim, int service, int source)
 {
 	struct volume *volume = &sim->volumes[service];
 	struct side *from = &volume->sides[source], *to = &volume->sides[1 - source];
 	unsigned lacked = writer_lacks(sim, service, to);
+	bool outdated = stays_outdated(sim, from, to);
 
 	copy_dirty(from, to);
 	verify_resynced(sim, service, 1 - source, lacked);
@@ -144,9 +155,10 @@ static void renewed(struct sim *sim, int service, int source)
 	from->bitmap = to->bitmap = 0;
 	to->consistent = true;
 	for (int i = 0; i < 2; i++) {
-		volume->sides[i].outdated = volume->sides[i].peer_outdated = false;
-		volume->sides[i].crashed_primary = false;
-		volume->sides[i].disk = volume->sides[i].peer_disk = STORAGE_UPTODATE;
+		volume->sides[i].outdated = outdated;
+		volume->sides[i].peer_outdated = volume->sides[i].crashed_primary = false;
+		volume->sides[i].disk = volume->sides[i].peer_disk =
+			outdated ? STORAGE_OUTDATED : STORAGE_UPTODATE;
 		volume->sides[i].discard = false;
 		sim->machines[volume->nodes[i]].given_up = false;
 	}
@@ -171,17 +183,15 @@ static uint64_t sync_time(struct sim *sim)
 static void start_sync(struct sim *sim, int service, int source)
 {
 	struct volume *volume = &sim->volumes[service];
-	struct side *target = &volume->sides[1 - source];
+	struct side *from = &volume->sides[source], *target = &volume->sides[1 - source];
 
-	if (!bitmaps_suffice(&volume->sides[source], target))
+	if (!bitmaps_suffice(from, target))
 		memset(target->dirty, 0xff, sizeof(target->dirty));
-	volume->sides[source].disk = STORAGE_UPTODATE;
-	volume->sides[source].peer_disk = STORAGE_INCONSISTENT;
-	target->disk = STORAGE_INCONSISTENT;
-	target->peer_disk = STORAGE_UPTODATE;
-	target->exposed = volume->sides[source].current;
-	target->consistent = false;
-	volume->sides[source].outdated = target->outdated = false;
+	target->consistent = target->outdated = false;
+	from->outdated = stays_outdated(sim, from, target);
+	from->disk = target->peer_disk = from->outdated ? STORAGE_OUTDATED : STORAGE_UPTODATE;
+	target->disk = from->peer_disk = STORAGE_INCONSISTENT;
+	target->exposed = from->current;
 	volume->syncing = true;
 	volume->source = source;
 	volume->sync_id++;
@@ -208,7 +218,7 @@ static void unfreeze(struct sim *sim, int service)
 
 static bool can_be_source(const struct side *side)
 {
-	return side->disk > STORAGE_INCONSISTENT; /* Outdated ends once connected */
+	return side->disk > STORAGE_INCONSISTENT;
 }
 
 void link_renew(struct sim *sim, int service, int target)
@@ -404,7 +414,7 @@ void link_synced(struct sim *sim, int service, uint64_t id)
 	    volume->sides[0].link != STORAGE_CONNECTED ||
 	    volume->sides[1].link != STORAGE_CONNECTED)
 		return;
-	if (!link_works(sim, service)) {
+	if (sim->slow_resync || !link_works(sim, service)) {
 		/* It goes on if the link is back before the connection counts as lost. */
 		end_sync_later(sim, service, 500);
 		return;

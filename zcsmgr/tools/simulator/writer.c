@@ -33,6 +33,17 @@ unsigned writer_lacks(const struct sim *sim, int service, const struct side *sid
 	return lacks;
 }
 
+unsigned writer_last(const struct sim *sim, int service, const struct side *side)
+{
+	for (unsigned i = SIM_WRITES / 64; i > 0; i--) {
+		uint64_t has = sim->writers[service].acknowledged[i - 1] & side->data[i - 1];
+
+		if (has != 0)
+			return i * 64 - (unsigned)__builtin_clzll(has);
+	}
+	return 0;
+}
+
 /* The operator accepts the loss of all acknowledged writes that this node's replica lacks. */
 void writer_forgive(struct sim *sim, int service, int node)
 {

@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * An operator who does what `zcsmgr why` advises, as its texts and the manual say. The operator
+ * confirms nothing untrue, and starts a lost node rather than give it up.
+ */
+#include "internal.h"
+
+/* A reason, and the node that gave it. */
+struct advice {
+	int asked, service;
+	enum reason_code code;
+	int node; /* that the reason names; CORE_NONE: none */
+};
+
+static bool act(struct sim *sim, enum sim_verb verb, int node)
+{
+	struct sim_action action = {.verb = verb, .node = node, .other = CORE_NONE};
+
+	return sim_act(sim, &action);
+}
+
+static bool command(struct sim *sim, const struct advice *advice, enum sim_verb verb, int node)
+{
+	struct sim_action action = {.verb = verb,
+				    .node = advice->asked,
+				    .other = node,
+				    .service = verb == SIM_ONLINE ? CORE_NONE : advice->service,
+				    .resource = CORE_NONE};
+
+	return sim_act(sim, &action);
+}
+
+static bool reset(struct sim *sim, int node)
+{
+	return act(sim, SIM_CRASH, node) && act(sim, SIM_BOOT, node);
+}
+
+/* Starts the node, or zcsmgr on it. False: both are running, or the node is beyond repair. */
+static bool start_node(struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	if (!machine->power)
+		return !machine->dead && !machine->bmc_dead && act(sim, SIM_BOOT, node);
+	if (machine_is_stalled(machine))
+		return reset(sim, node);
+	return machine->booted && !machine->core && act(sim, SIM_START_DAEMON, node);
+}
+
+static bool start_or_confirm(struct sim *sim, const struct advice *advice, int node)
+{
+	const struct core_status *status;
+
+	if (node == CORE_NONE)
+		return false;
+	if (start_node(sim, node))
+		return true;
+	status = sim_status(sim, advice->asked);
+	for (unsigned i = 0; i < status->node_count && !sim->machines[node].power; i++) {
+		const struct core_node_status *lost = &status->nodes[i];
+
+		if (lost->nodeid == (uint32_t)node + 1)
+			return command(sim, advice,
+				       lost->needs_accepted_loss ? SIM_ACCEPT_LOSS
+								 : SIM_CONFIRM_DOWN,
+				       node);
+	}
+	return false;
+}
+
+static int peer_of(const struct sim *sim, const struct advice *advice)
+{
+	int side = volume_side(sim, advice->asked, advice->service);
+
+	return side == CORE_NONE ? CORE_NONE : sim->volumes[advice->service].nodes[1 - side];
+}
+
+/* The active node's replica can be discarded only after a stop. `why` then advises the start. */
+static bool discard(struct sim *sim, const struct advice *advice, int node)
+{
+	verify_advice(sim, advice->service, node);
+	if (runs_any(sim, node, advice->service))
+		return command(sim, advice, SIM_STOP, CORE_NONE);
+	return command(sim, advice, SIM_RECOVER, node);
+}
+
+/* Where zcsmgr names no node, the operator keeps the usable replica that was last written with
+   acknowledged data. Of two equal ones, the operator keeps that of the active node. */
+static int choose_loser(const struct sim *sim, int service)
+{
+	const struct volume *volume = &sim->volumes[service];
+	unsigned last[2];
+
+	for (int i = 0; i < 2; i++) {
+		if (!volume->sides[i].consistent)
+			return volume->nodes[i];
+		last[i] = writer_last(sim, service, &volume->sides[i]);
+	}
+	if (last[0] == last[1])
+		return volume->nodes[runs_any(sim, volume->nodes[1], service) ? 0 : 1];
+	return volume->nodes[last[0] < last[1] ? 0 : 1];
+}
+
+static bool follow(struct sim *sim, const struct advice *advice)
+{
+	switch (advice->code) {
+	case REASON_WHY_ROLLED_BACK_CHOICE:
+		return discard(sim, advice, advice->node);
+	case REASON_WHY_SPLIT_BRAIN:
+	case REASON_WHY_UNRELATED_DATA:
+		return discard(sim, advice, choose_loser(sim, advice->service));
+	case REASON_WHY_CLEARANCE_CUT_OFF:
+	case REASON_WHY_CLEARANCE_BLOCKED:
+	case REASON_WHY_CLEARANCE_MANUAL:
+	case REASON_WHY_CLEARANCE_BOOT:
+	case REASON_WHY_CLEARANCE_UNARMED:
+	case REASON_WHY_SUSPENDED_ABSENT:
+	case REASON_WHY_SUSPENDED_JUMP:
+		return start_or_confirm(sim, advice, advice->node);
+	case REASON_WHY_NO_QUORUM:
+	case REASON_WHY_NO_CURRENT_COPY:
+		return start_or_confirm(sim, advice, peer_of(sim, advice));
+	case REASON_WHY_DISK_HELD:
+		return start_node(sim, advice->node);
+	case REASON_WHY_FENCE_ABANDONED:
+	case REASON_WHY_SUSPENDED_HUNG:
+	case REASON_WHY_STUCK:
+		return reset(sim, advice->node);
+	case REASON_WHY_NO_COROSYNC:
+		return act(sim, SIM_START_COROSYNC, advice->asked);
+	case REASON_WHY_STORE:
+		return act(sim, SIM_STORE_FAILS, advice->node); /* off */
+	case REASON_WHY_MAINTENANCE:
+		return command(sim, advice, SIM_MAINTENANCE, CORE_NONE); /* off */
+	case REASON_WHY_STOPPED:
+		return command(sim, advice, SIM_START, CORE_NONE);
+	case REASON_WHY_STANDBY:
+		return command(sim, advice, SIM_ONLINE, advice->node);
+	case REASON_WHY_BARRED:
+		return command(sim, advice, SIM_CLEANUP, CORE_NONE);
+	default:
+		return false;
+	}
+}
+
+static bool ask(struct sim *sim, int node, int service)
+{
+	struct core_service_status status; /* a copy, since every action asks again */
+
+	if (!daemon_runs(sim, node) || machine_is_stalled(&sim->machines[node]) ||
+	    sim->machines[node].daemon_frozen)
+		return false;
+	status = sim_status(sim, node)->services[service];
+	for (unsigned i = 0; i < status.why_count; i++) {
+		struct advice advice = {.asked = node,
+					.service = service,
+					.code = status.why[i].code,
+					.node = (int)status.why[i].node - 1};
+
+		if (follow(sim, &advice))
+			return true;
+	}
+	return false;
+}
+
+bool sim_follow_advice(struct sim *sim, int service)
+{
+	story(sim, CORE_NONE, "the operator runs `zcsmgr why`");
+	sim_explain(sim, service);
+	sim->numbers.operator_needed = 1;
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (ask(sim, i, service))
+			return true;
+	/* `zcsmgr status` advises this for a node that is offline, or has no daemon. */
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (start_node(sim, i))
+			return true;
+	return false;
+}
