@@ -72,6 +72,11 @@ def of(setup):
     return faults
 
 
+def shutdown(node):
+    """The statements of a clean shutdown."""
+    return (f"stop-daemon {node}", "run 30s", f"stop-corosync {node}", "run 2s", f"crash {node}")
+
+
 def _ending(fault, lasting):
     """Ends what only this fault has caused. The other fault may still last."""
     repairs = dict.fromkeys(end for begin, end in fault.steps if end and (begin, end) not in lasting)

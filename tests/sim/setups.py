@@ -69,6 +69,12 @@ class Setup(NamedTuple):
         return [*guests, f"board 1 {BMC_S}s", f"board 2 {BMC_S}s"]
 
 
+@functools.lru_cache(maxsize=None)
+def newest_protocol():
+    with open(os.path.join(SOURCE, "zcsmgr", "core", "model", "message.h"), encoding="utf-8") as file:
+        return int(re.search(r"MESSAGE_VERSION = (\d+)", file.read())[1])
+
+
 def all_setups():
     return [Setup(*values) for values in itertools.product(INSTALLATIONS, TIMINGS, (2, 1), BOOT_S)]
 
