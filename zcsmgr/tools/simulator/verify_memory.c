@@ -6,12 +6,18 @@
 #include "internal.h"
 #include "message.h"
 
+#include <sys/param.h>
+
 enum {
 	HEARTBEATS_MS = 5000, /* from a heartbeat to the last message after its acknowledgement */
 	NEW_DAEMON_MS = 2000, /* until the peer has acknowledged a new daemon's first heartbeat */
 	STORE_MS = 1000,      /* from a new ring until the daemon has stored it */
 	QUERY_MS = 6000,      /* to hear "off" from a prompt fence device */
 	POWER_OFF_MS = 20000, /* from the end of the fencing delay until such a device says "off" */
+	/* What docs/fencing.md promises with the times of `zcsmgr setup`: the replica lease, and
+	   the time for the standby to get the vote, which the page rounds to 15 s. */
+	MANUAL_REPLICA_LEASE_MS = 11000,
+	MANUAL_WINDOW_MS = 14500,
 };
 
 /* Without the majority for a lease, a node may have been outvoted by another one, which then goes
@@ -29,12 +35,23 @@ static uint64_t replica_expiry_ms(const struct sim *sim)
 	return failover_continue_alone_ms(sim->config, sim->cluster.token_ms);
 }
 
+/* With these times or longer ones, the manual's figures are the least that the judge demands. So a
+   core with a shorter replica lease gets no wider excuse. */
+static bool has_times_of_setup(const struct sim *sim)
+{
+	return sim->cluster.token_ms >= 1000 && sim->cluster.consensus_ms >= 1200 &&
+	       sim->cluster.sync_timeout_ms >= 6000 && sim->config->state_interval_ms >= 1000;
+}
+
 /* 0: only the lease of services applies to the standby's replica. */
 static uint32_t replica_lease_ms(const struct sim *sim)
 {
 	struct corosync_times times = sim_corosync_times(&sim->cluster);
+	uint32_t lease_ms = failover_replica_lease_ms(sim->config, &times);
 
-	return sim->cluster.node_count == 2 ? failover_replica_lease_ms(sim->config, &times) : 0;
+	if (sim->cluster.node_count != 2 || lease_ms == 0)
+		return 0;
+	return has_times_of_setup(sim) ? MAX(lease_ms, MANUAL_REPLICA_LEASE_MS) : lease_ms;
 }
 
 /* How long after its last contact the standby needs the majority, or its peer's "off". A lease
@@ -45,7 +62,8 @@ static uint64_t window_ms(const struct sim *sim)
 	uint32_t short_ms = replica_lease_ms(sim);
 
 	if (short_ms != 0)
-		return failover_replica_expiry_ms(short_ms);
+		return MAX(failover_replica_expiry_ms(short_ms),
+			   has_times_of_setup(sim) ? MANUAL_WINDOW_MS : 0);
 	return failover_lease_ms(sim->config, &times) -
 	       2 * (uint64_t)sim->config->state_interval_ms;
 }
