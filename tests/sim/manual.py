@@ -39,7 +39,7 @@ class Step(NamedTuple):
     name: str
     statements: Tuple[str, ...]
     after: Pair
-    needs: int = 0  # the number of the earlier snapshots that it goes back to
+    needs: int = 0  # the number of the backups that it goes back to
 
 
 def backups(number):
@@ -48,6 +48,11 @@ def backups(number):
     if number == QUIET:
         return ("stop mail", "run 30s", *take, "run 1s", "start mail", SETTLE)
     return (*take, SETTLE)
+
+
+def resync(pair):
+    """After a rollback or restore. The replicas can connect only if both daemons are running."""
+    return (f"follow-advice {PATIENCE_S}s in-sync mail",) if pair.is_whole else ()
 
 
 def upgrade_of(node):
@@ -85,26 +90,26 @@ def _of_node(pair, node):
     elif pair.of(node) == "off":
         yield Step(f"boot-{node}", (f"boot {node}", BOOT), up)
     elif pair.of(3 - node) == "up":
-        yield Step(f"return-{node}", (f"store-lost {node}", f"boot {node}", BOOT), up)
-        yield Step(f"return-with-state-{node}", (f"boot {node}", BOOT), up)
+        yield Step(f"return-{node}", (f"store-lost {node}", f"boot {node}", BOOT, *resync(up)), up)
+        yield Step(f"return-with-state-{node}", (f"boot {node}", BOOT, *resync(up)), up)
 
 
 def _restores(pair, node):
     peer = 3 - node
     if "given-up" not in pair.nodes:
         yield Step(f"restore-system-{node}",
-                   (*faults.shutdown(node), f"restore-system {node} {NIGHTLY}", f"boot {node}", BOOT),
-                   pair.having(node, "up"), NIGHTLY)
+                   (*faults.shutdown(node), f"restore-system {node} {NIGHTLY}", f"boot {node}", BOOT,
+                    *resync(pair.having(node, "up"))), pair.having(node, "up"), NIGHTLY)
         yield Step(f"lose-both-restore-{node}",
                    (f"outage {peer}", f"rollback {node} {NIGHTLY}", f"boot {node}", BOOT,
                     f"accept-loss {peer}"),
                    Pair().having(peer, "given-up"), NIGHTLY)
     if pair.of(peer) == "up" and not (pair.is_stopped or pair.in_maintenance or pair.standby == peer):
-        # The peer must serve. The new machine has an empty disk and no state file.
+        # The peer must serve.
         yield Step(f"replace-{node}",
                    (*faults.shutdown(node), f"outage {node}",
-                    f"follow-advice {PATIENCE_S}s active mail {peer}", f"disk-replace {node} mail",
-                    f"store-lost {node}", f"boot {node}", BOOT, f"online {node}"),
+                    f"follow-advice {PATIENCE_S}s active mail {peer}", f"replace-node {node}", f"boot {node}",
+                    BOOT, f"online {node}"),
                    Pair())
 
 
@@ -147,3 +152,4 @@ def finish(pair):
     # A rollback can bring any earlier request back.
     for command in ("maintenance mail off", "online 1", "online 2", "start mail"):
         yield from ("run 2s", command)
+    yield from (*resync(Pair()), f"follow-advice {PATIENCE_S}s writable mail")

@@ -50,6 +50,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_QDEVICE_HEAL] = action_cut_qdevice,
 	[SIM_DISK_FAIL] = action_fail_disk,
 	[SIM_DISK_REPLACE] = action_replace_disk,
+	[SIM_REPLACE_NODE] = action_replace_node,
 	[SIM_SLOW_RESYNC] = action_slow_resync,
 	[SIM_DRBD_HANG] = action_hang_drbd,
 	[SIM_FAIL] = action_fail,

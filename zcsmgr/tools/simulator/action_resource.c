@@ -50,6 +50,18 @@ bool action_replace_disk(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_replace_node(struct sim *sim, const struct sim_action *action)
+{
+	struct sim_action no_state = {.verb = SIM_STORE_LOST, .node = action->node};
+
+	if (!action_change_store(sim, &no_state))
+		return false;
+	for (int i = 0; i < (int)sim->config->service_count; i++)
+		if (side_of(sim, action->node, i))
+			volume_replace(sim, action->node, i);
+	return true;
+}
+
 bool action_fail(struct sim *sim, const struct sim_action *action)
 {
 	struct order *order = NULL;

@@ -67,6 +67,8 @@ SIM_VERB(QDEVICE_HEAL, "qdevice-heal", "", "every node has contact with the quor
 /* disks and resources */
 SIM_VERB(DISK_FAIL, "disk-fail", "n s", "DRBD's backing disk fails")
 SIM_VERB(DISK_REPLACE, "disk-replace", "n s", "it is replaced and attached again")
+SIM_VERB(REPLACE_NODE, "replace-node", "n",
+	 "the node, which is off, is replaced by a machine with empty disks and no state file")
 SIM_VERB(SLOW_RESYNC, "slow-resync", "b", "no resync ends while this is on")
 SIM_VERB(DRBD_HANG, "drbd-hang", "n", "DRBD hangs on that standby until a reboot or `mend`")
 SIM_VERB(FAIL, "fail", "n s r o e [N]", "the next N such operations end that way")
