@@ -131,11 +131,16 @@ static void promote(struct sim *sim, int node, struct child *child)
 {
 	int service = child->operation.service;
 	bool waits = false;
-	enum outcome outcome =
-		child->operation.generation != 0
-			? volume_force(sim, node, service, child->operation.generation)
-			: volume_promote(sim, node, service, &waits);
+	enum outcome outcome;
 
+	/* The deadline has passed while the fence-peer handler refused the promotion. */
+	if (child->was_refused && sim->now_ms > child->started_ms + child->operation.timeout_ms) {
+		finish(sim, node, child, OUTCOME_TIMEOUT);
+		return;
+	}
+	outcome = child->operation.generation != 0
+			  ? volume_force(sim, node, service, child->operation.generation)
+			  : volume_promote(sim, node, service, &waits);
 	if (waits)
 		return; /* child_promoted() goes on */
 	if (outcome == OUTCOME_TIMEOUT) {
@@ -155,7 +160,8 @@ void child_promoted(struct sim *sim, int node, int service, enum outcome outcome
 		if (!child->used || child->operation.service != service ||
 		    child->operation.operation != OPERATION_START || child->operation.resource != 0)
 			continue;
-		wait_more(sim, node, child, outcome == OUTCOME_OK ? 1 : 1000);
+		child->was_refused = outcome != OUTCOME_OK;
+		wait_more(sim, node, child, child->was_refused ? 1000 : 1);
 	}
 }
 

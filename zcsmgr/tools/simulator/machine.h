@@ -22,7 +22,8 @@ struct child {
 	uint64_t started_ms;
 	enum sim_end end; /* how it will end; SIM_END_WELL: as it should */
 	bool cancelled, stuck;
-	uint64_t life; /* of the daemon that waits for it */
+	bool was_refused; /* its last promotion, by the fence-peer handler */
+	uint64_t life;	  /* of the daemon that waits for it */
 };
 
 /* Of a resource; RES_HALF: a part of it is up. */
