@@ -311,6 +311,16 @@ static bool gives_way(const struct side *side)
 	return side->discard || side->gives_way;
 }
 
+/* Of equal generations, the replica of a crashed Primary is the source. DRBD 9 prefers a peer
+   with a better disk: see disk_states_to_strategy(). */
+static int source_after_crash(const struct sim *sim, const struct side *a, const struct side *b)
+{
+	if (sim->cluster.drbd == SIM_DRBD_9 && a->consistent && b->consistent &&
+	    a->outdated != b->outdated)
+		return a->outdated ? 1 : 0;
+	return a->crashed_primary ? 0 : 1;
+}
+
 static void shake_hands(struct sim *sim, int service)
 {
 	struct volume *volume = &sim->volumes[service];
@@ -340,7 +350,7 @@ static void shake_hands(struct sim *sim, int service)
 	else if (newer == SECOND_IS_NEWER)
 		source = 1;
 	else if (newer == SAME && (a->crashed_primary || b->crashed_primary))
-		source = a->crashed_primary ? 0 : 1;
+		source = source_after_crash(sim, a, b);
 	if (newer >= SPLIT || both_primary ||
 	    (source != CORE_NONE && volume->sides[1 - source].role == STORAGE_PRIMARY &&
 	     volume->sides[1 - source].disk >= STORAGE_CONSISTENT)) {
