@@ -1046,6 +1046,21 @@ def test_recover_gives_the_same_as_data(server, options, code, result, requests)
     assert len(server.requests) == requests
 
 
+@pytest.mark.parametrize("peer_s, is_warned", [(-3600, True), (3600, False)])
+def test_recover_shows_when_each_replica_was_last_written_after_a_rollback(server, peer_s, is_warned):
+    status = situations.split()
+    status["services"][0] |= {"holder": None, "why": [{"code": "WHY_ROLLED_BACK_CHOICE"}]}
+    server.answers(answer_with(status))
+    server.answers(OK | {"losses": LOSSES | {"written": LOSSES["since"]}})
+    server.answers(OK | {"losses": LOSSES | {"written": LOSSES["since"] + peer_s}})
+    shown = " ".join(run("--socket", server.path, *RECOVER).stdout.split())
+    assert "to be discarded was last written at 2026-01-01 02:00:00" in shown
+    assert f"to be kept was last written at 2026-01-01 0{2 + peer_s // 3600}:00:00" in shown
+    assert ("about to discard the replica that was written later" in shown) == is_warned
+    assert [request.get("node") for request in server.requests] == [None, "braavos", "astapor"]
+    assert not any("seen" in request for request in server.requests)
+
+
 def test_recover_says_what_could_not_be_found_out(server):
     server.answers(answer_with(situations.split()))
     server.answers(OK | {"losses": {"seen": SEEN, "problem": "no module dm-snapshot"}})

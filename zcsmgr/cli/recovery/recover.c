@@ -98,14 +98,44 @@ static void show_files(const json_t *losses, const char *node)
 			   field_text(losses, "file"), node);
 }
 
-static void show(const json_t *losses, const char *node, const char *service)
+static void show_written(const json_t *losses, const char *key, const char *replica)
+{
+	time_t written = (time_t)field_number(losses, key);
+	char text[32] = "at an unknown time";
+	struct tm local;
+
+	if (written != 0)
+		strftime(text, sizeof(text), "at %Y-%m-%d %H:%M:%S", localtime_r(&written, &local));
+	output_say(stdout, OUTPUT_PLAIN, 0, "The replica to be %s was last written %s.", replica,
+		   text);
+}
+
+static void show_last_writes(const json_t *losses, const char *active)
+{
+	if (!json_object_get(losses, "peer_written"))
+		return;
+	show_written(losses, "written", "discarded");
+	if (*active)
+		output_say(stdout, OUTPUT_PLAIN, 0, "The replica to be kept is in use on %s.",
+			   active);
+	else
+		show_written(losses, "peer_written", "kept");
+	if (field_number(losses, "peer_written") != 0 &&
+	    field_number(losses, "written") > field_number(losses, "peer_written"))
+		output_say(stdout, OUTPUT_WARNING, 0,
+			   "You are about to discard the replica that was written later.");
+	fputc('\n', stdout);
+}
+
+static void show(const json_t *losses, const char *node, const json_t *service)
 {
 	const json_t *storage = json_object_get(losses, "storage");
 
 	output_say(stdout, OUTPUT_BOLD, 0,
 		   "%s: the replica on %s (%s, %s) would be resynced from its peer. These changes "
 		   "would be lost:",
-		   service, node, field_text(storage, "disk"), field_text(storage, "role"));
+		   field_text(service, "name"), node, field_text(storage, "disk"),
+		   field_text(storage, "role"));
 	fputc('\n', stdout);
 	if (*field_text(losses, "problem"))
 		output_say(stdout, OUTPUT_WARNING, 0, "Cannot list the changes: %s",
@@ -113,6 +143,7 @@ static void show(const json_t *losses, const char *node, const char *service)
 	else
 		show_files(losses, node);
 	fputc('\n', stdout);
+	show_last_writes(losses, field_text(service, "holder"));
 	fflush(stdout);
 }
 
@@ -148,18 +179,55 @@ static enum cli_exit refuse(const struct cli_options *options, json_t *losses, c
 			losses);
 }
 
+static bool is_rolled_back(const json_t *service)
+{
+	const json_t *why;
+	size_t i;
+
+	json_array_foreach(json_object_get(service, "why"), i, why)
+		if (field_is(why, "code", "WHY_ROLLED_BACK_CHOICE"))
+			return true;
+	return false;
+}
+
+/* After a rollback, only the replicas themselves show which is newer. So the one to be kept is
+   examined, too. The daemon refuses that for a replica that is in use. */
+static void examine_peer(const struct cli_options *options, const json_t *service, json_t *losses)
+{
+	const json_t *node;
+	size_t i;
+
+	json_array_foreach(json_object_get(service, "nodes"), i, node) {
+		json_auto_t *answer = NULL;
+		enum cli_exit failure;
+		json_t *written;
+
+		if (field_is(node, "name", options->discard))
+			continue;
+		answer = client_run(options,
+				    client_request("recover-split-brain",
+						   field_text(service, "name"),
+						   field_text(node, "name")),
+				    CLIENT_EXAMINE_MS, &failure);
+		written = json_object_get(json_object_get(answer, "losses"), "written");
+		json_object_set(losses, "peer_written", written ? written : json_null());
+	}
+}
+
 static enum cli_exit decide(const struct cli_options *options, const json_t *status,
 			    const char *service, json_t *losses)
 {
-	const json_t *nodes = json_object_get(
-		field_find_name(json_object_get(status, "services"), service), "nodes");
+	const json_t *reported = field_find_name(json_object_get(status, "services"), service);
+	const json_t *nodes = json_object_get(reported, "nodes");
 	enum cli_exit failure = CLI_FAILED;
 	json_t *message, *answer;
 
 	json_object_set(losses, "storage",
 			json_object_get(field_find_name(nodes, options->discard), "storage"));
+	if (is_rolled_back(reported))
+		examine_peer(options, reported, losses);
 	if (!options->json)
-		show(losses, options->discard, service);
+		show(losses, options->discard, reported);
 	if (!options->yes && (options->json || !isatty(STDIN_FILENO)))
 		return refuse(options, losses,
 			      "nothing was discarded: no terminal for confirmation; add --yes to "

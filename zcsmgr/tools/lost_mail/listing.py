@@ -3,8 +3,8 @@
 
 Prints a line of JSON for each of the newest mails ({"date", "from", "subject", "path"}), then the totals:
 {"since": SECONDS | null, "mails", "others", "all": whether every file was examined, "remark": TEXT | null,
-"file": PATH | null}. That file has the full list, including unreadable files, which count neither as mails
-nor as others."""
+"file": PATH | null, "written": SECONDS | null}. That file has the full list, including unreadable files, which
+count neither as mails nor as others. "written" is the last change of any file, also before the given time."""
 import heapq
 import json
 import os
@@ -47,7 +47,7 @@ class Listing:
     def __init__(self, root: str, since_s: int, remark: str) -> None:
         self._root, self._since_s, self._remark = os.fsencode(root), since_s, remark
         self._newest: List[Tuple[int, bytes]] = []  # a heap of (ctime in ns, path)
-        self._found = self._mails = self._others = 0
+        self._found = self._mails = self._others = self._written_ns = 0
         self._searched_all = True
 
     def search(self, until_s: float) -> None:
@@ -73,6 +73,7 @@ class Listing:
                     self._searched_all = False
 
     def _add(self, time_ns: int, path: bytes) -> None:
+        self._written_ns = max(self._written_ns, time_ns)
         if time_ns < self._since_s * 10**9:
             return
         self._found += 1
@@ -106,4 +107,5 @@ class Listing:
             pass
         _send({"since": self._since_s or None, "mails": self._mails, "others": self._others,
                "all": self._searched_all and self._mails + self._others == self._found,
-               "remark": clean(self._remark, REMARK_BYTES) or None, "file": saved})
+               "remark": clean(self._remark, REMARK_BYTES) or None, "file": saved,
+               "written": (self._searched_all and self._written_ns // 10**9) or None})
