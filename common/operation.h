@@ -14,7 +14,8 @@ enum operation {
 	OPERATION_DISCARD,    /* after a split brain: discard this replica's changes */
 	OPERATION_RECONNECT,  /* on the surviving node: reconnect to that replica */
 	OPERATION_HOLD,	      /* stop trying to connect to the peer; see storage.held */
-	OPERATION_CONNECT,    /* end that */
+	OPERATION_DISCONNECT, /* the same, but also end a connection */
+	OPERATION_CONNECT,    /* end the hold */
 	OPERATION_INVALIDATE, /* empty this replica for a full resync, and leave it held */
 	/* Used by the daemon, not the core: list what discarding this replica would lose. */
 	OPERATION_EXAMINE,

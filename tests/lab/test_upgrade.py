@@ -13,8 +13,9 @@ from reloading import distribute, exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing"}
 # Commits and their wire protocols. The source comes from the project's history.
-RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7}
-VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0"}  # by protocol
+RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7, "3d24ee6d": 8}
+# By protocol.
+VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0", 9: "0.5.0"}
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
 DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
 MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];

@@ -68,4 +68,5 @@ def test_the_upgrade_interrupts_nothing_and_causes_no_full_resync(cluster, mail)
     lab.zcsmgr(1, "move", "zimbra", "braavos")
     mail.flows()
     assert sum(log.resynced_bytes()) < lab.DISK_MB * 2**20 / 2
-    assert not any(lab.news(node, "NODE_ROLLED_BACK") for node in lab.nodes)
+    assert not any(lab.news(node, code) for node in lab.nodes
+                   for code in ("NODE_ROLLED_BACK", "REPLICA_DISTRUSTED"))

@@ -290,6 +290,7 @@ static struct played_end played_result(enum operation operation, int service, in
 	case OPERATION_DISCARD:
 	case OPERATION_RECONNECT:
 	case OPERATION_HOLD:
+	case OPERATION_DISCONNECT:
 	case OPERATION_CONNECT:
 	case OPERATION_INVALIDATE:
 	case OPERATION_EXAMINE:

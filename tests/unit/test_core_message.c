@@ -51,6 +51,8 @@ static void fill_state(struct message *message)
 		service->state.restart = i % (RESTART_FAILED + 1);
 		service->state.restart_request = 0xfedcba9876543210 + i;
 		service->state.stamps = (struct stamps){.own = 0x923456789abcdef0 + i,
+							.floor = 0xa1b2c3d4e5f60718 + i,
+							.continuous = i % 2,
 							.peer = 0xedcba98765432100 + i,
 							.rollback = i % (ROLLBACK_RESYNC + 1)};
 		service->state.pledge = (struct pledge){
@@ -113,6 +115,8 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 		assert_int_equal(got->state.restart, sent.services[i].state.restart);
 		assert_true(got->state.restart_request == 0xfedcba9876543210 + i);
 		assert_true(got->state.stamps.told);
+		assert_true(got->state.stamps.floor == 0xa1b2c3d4e5f60718 + i);
+		assert_int_equal(got->state.stamps.continuous, i % 2);
 		assert_true(got->state.stamps.own == 0x923456789abcdef0 + i);
 		assert_true(got->state.stamps.peer == 0xedcba98765432100 + i);
 		assert_int_equal(got->state.stamps.rollback, i % (ROLLBACK_RESYNC + 1));

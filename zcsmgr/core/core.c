@@ -148,6 +148,7 @@ void core_step(struct core *core, const struct core_event *event, struct core_up
 	update->deadline_ms = UINT64_MAX;
 	core->update = update;
 	core->now_ms = event->now_ms;
+	core->steps.wall_s = event->wall_s;
 	if (!core->steps.started)
 		begin(core);
 	silence_check_self(core, event->type == CORE_CLOCK_JUMP ? event->clock_jump.lost_ms : 0);

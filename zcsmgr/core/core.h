@@ -113,6 +113,7 @@ enum { CORE_NEEDS_MET = 0, CORE_NEEDS_UNKNOWN = CONFIG_NEEDS + 1 };
 struct core_event {
 	enum core_event_type type;
 	uint64_t now_ms; /* CLOCK_MONOTONIC */
+	uint64_t wall_s; /* the wall clock, read before the check for a clock jump; for stamps.c */
 	union {
 		struct {
 			uint64_t incarnation; /* random, new for every connection */
@@ -274,9 +275,13 @@ struct core_durable_service {
 	/* The stamp of the local replica, and the highest one heard from its peer (stamps.c). A
 	   node without a replica has only the second. */
 	uint64_t stamp, peer_stamp;
+	/* DRBD's bitmap is not trusted for a peer whose stamp is lower (distrust.c); 0: none is. */
+	uint64_t stamp_floor;
+	/* Valid in this boot only: a daemon has exited, and left DRBD replicating writes. */
+	bool left_replicating;
 	enum core_rollback {
 		ROLLBACK_NONE,
-		ROLLBACK_STALE,	 /* this node has gone back in time, and has its old replica */
+		ROLLBACK_STALE,	 /* this node has gone back or is distrusted, and has its replica */
 		ROLLBACK_RESYNC, /* that replica was invalidated, and its resync has not ended */
 	} rollback;
 };

@@ -195,12 +195,13 @@ static void apply_update(struct daemon *daemon)
 
 /* ---- events --------------------------------------------------------------------------------- */
 
-static void step_core(struct daemon *daemon, const struct core_event *event)
+static void step_core(struct daemon *daemon, const struct core_event *event, uint64_t wall_s)
 {
-	struct core_event tick = {.type = CORE_TICK};
+	struct core_event tick = {.type = CORE_TICK, .wall_s = wall_s};
 	struct core_event now = *event;
 
 	now.now_ms = monotonic_ms();
+	now.wall_s = wall_s;
 	core_step(daemon->context.core, &now, &daemon->update);
 	debug_log_event(&daemon->debug_log, &now);
 	apply_update(daemon);
@@ -216,12 +217,13 @@ static void step_core(struct daemon *daemon, const struct core_event *event)
 static void step(struct daemon *daemon, const struct core_event *event)
 {
 	struct core_event jump = {.type = CORE_CLOCK_JUMP};
+	uint64_t wall_s = (uint64_t)wall_time();
 
 	jump.clock_jump.lost_ms = clock_jump_lost_ms(&daemon->clock_jump);
 	if (jump.clock_jump.lost_ms != 0)
-		step_core(daemon, &jump);
+		step_core(daemon, &jump, wall_s);
 	if (!daemon->context.left)
-		step_core(daemon, event);
+		step_core(daemon, event, wall_s);
 	if (!core_doubts_jump(daemon->context.core))
 		clock_jump_save(&daemon->clock_jump, daemon->context.options.run_directory);
 }

@@ -6,6 +6,7 @@
 #include "ending.h"
 
 #include "fencing.h"
+#include "last_replica.h"
 #include "lease.h"
 #include "maintenance.h"
 #include "phase.h"
@@ -17,6 +18,8 @@ enum {
 	DETACH_MS = 3000,	 /* for all to learn that the watchdog is disarmed */
 	PROBE_AT_END_MS = 10000, /* how long an exiting daemon waits for probes */
 	DEMOTED_MS = 2000,	 /* for DRBD to report a demoted disk as Secondary */
+	STAMP_STORED_MS = 2000,	 /* for the stamp of the shutdown to be stored */
+	DISCONNECT_MS = 3000,	 /* for DRBD to call the fence-peer handler after our disconnect */
 };
 
 static void leave(struct core *core)
@@ -80,10 +83,28 @@ static bool is_demoting(struct core *core, struct service *service)
 	       !update_is_due(core, service->local.since_ms + DEMOTED_MS);
 }
 
+/* The peer recognises a snapshot of this node by the stamp in our goodbye. */
+static bool is_storing_stamp(struct core *core, const struct service *service)
+{
+	return service->stamp.store != 0 && !core->store.failed &&
+	       !update_is_due(core, core->ending.since_ms + STAMP_STORED_MS);
+}
+
+/* The next daemon could not answer the handler, since it has not heard the peer's goodbye. */
+static bool is_disconnecting(struct core *core)
+{
+	service_each(core, service)
+		if (service->drbd_op.kind == OPERATION_DISCONNECT &&
+		    phase_claims(service->local.phase) && !last_replica_goes_on(service) &&
+		    !update_is_due(core, service->drbd_op.began_ms + DISCONNECT_MS))
+			return true;
+	return false;
+}
+
 static void hand_over(struct core *core)
 {
 	service_each(core, service) {
-		if (is_demoting(core, service))
+		if (is_demoting(core, service) || is_storing_stamp(core, service))
 			return;
 		if (is_busy(core, service)) {
 			if (core->now_ms < core->ending.since_ms + PROBE_AT_END_MS)
@@ -108,7 +129,7 @@ static void hand_over(struct core *core)
 void ending_advance(struct core *core)
 {
 	if (core->ending.done || (!core->ending.shutdown && !core->ending.detaching) ||
-	    fencing_is_busy(core))
+	    fencing_is_busy(core) || is_disconnecting(core))
 		return;
 	if (core->ending.shutdown)
 		hand_over(core);

@@ -368,7 +368,8 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 	if (other == core->self)
 		return;
 	if (node == core->self && service->jump.doubted) {
-		because(core, status, service, REASON_WHY_SUSPENDED_JUMP, other);
+		if (!view_counts(core, other) || !stamps_went_back(core, service, other))
+			because(core, status, service, REASON_WHY_SUSPENDED_JUMP, other);
 		return;
 	}
 	state = peer_state_of(core, other);
@@ -393,11 +394,37 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
 }
 
-/* The command that chooses needs both nodes. */
+/* The command that chooses needs both nodes, and their data generations. */
 static bool needs_choice(const struct core *core, const struct service *service, int node)
 {
-	return view_counts(core, node) && disk_partner(core, service, node) != CORE_NONE &&
+	return disk_partner(core, service, node) != CORE_NONE &&
+	       disk_of(core, service, node)->generations_known &&
 	       !rollback_is_automatic(core, service, node);
+}
+
+/* What becomes of the replicas that have gone back. A split brain has its own advice. */
+static void why_rolled_back(const struct core *core, struct core_service_status *status,
+			    const struct service *service, bool split)
+{
+	bool undecided = false;
+
+	node_each(core, i) {
+		bool stale = stamps_went_back(core, service, i) &&
+			     (i == core->self || view_counts(core, i));
+
+		if (stale && needs_choice(core, service, i) && !split) {
+			bool advised = rollback_peer_is_better(core, service, i);
+
+			because_of(core, status, service, REASON_WHY_ROLLED_BACK_CHOICE, CORE_NONE,
+				   i, advised);
+			undecided = undecided || !advised;
+		} else if (stale ? !split
+				 : stamps_of(core, service, i).rollback == ROLLBACK_RESYNC) {
+			because(core, status, service, REASON_WHY_ROLLED_BACK, i);
+		}
+	}
+	if (undecided)
+		because(core, status, service, REASON_WHY_REPLICAS_DISAGREE, CORE_NONE);
 }
 
 /* Follows DRBD 8.4's log, which calls it a split brain if neither replica has a history. That is
@@ -420,16 +447,12 @@ static void why_apart(const struct core *core, struct core_service_status *statu
 
 	node_each(core, i) {
 		const struct service_state *report = state_of_node(core, service, i, self);
-		bool stale = stamps_went_back(core, service, i);
 
 		if (report->told && report->storage.known && report->storage.split_brain &&
 		    split != REASON_WHY_UNRELATED_DATA)
 			split = split_code(core, service, i);
-		if (stale && needs_choice(core, service, i))
-			because(core, status, service, REASON_WHY_ROLLED_BACK_CHOICE, i);
-		else if (stale || report->stamps.rollback == ROLLBACK_RESYNC)
-			because(core, status, service, REASON_WHY_ROLLED_BACK, i);
 	}
+	why_rolled_back(core, status, service, split != REASON_NONE);
 	if (service->replica.storage.held && peer != CORE_NONE &&
 	    core->nodes[peer].presence.in_ring && !view_counts(core, peer))
 		because(core, status, service, REASON_WHY_DISK_HELD, peer);

@@ -85,6 +85,7 @@ static enum reason_code failure_of(enum operation operation)
 	case OPERATION_RECONNECT:
 		return REASON_RECONNECT_FAILED;
 	case OPERATION_HOLD:
+	case OPERATION_DISCONNECT:
 		return REASON_HOLD_FAILED;
 	case OPERATION_CONNECT:
 		return REASON_CONNECT_FAILED;

@@ -164,12 +164,16 @@ static void codec_restart(struct cursor *cursor, struct service_state *state)
 	CODEC(cursor, state->restart_request, 8);
 }
 
-static void codec_stamps(struct cursor *cursor, struct stamps *stamps)
+static void codec_stamps(struct cursor *cursor, struct stamps *stamps, unsigned version)
 {
 	stamps->told = true;
 	CODEC(cursor, stamps->own, 8);
 	CODEC(cursor, stamps->peer, 8);
 	stamps->rollback = codec_below(cursor, stamps->rollback, ROLLBACK_RESYNC + 1);
+	if (version < DISTRUST_PROTOCOL)
+		return;
+	CODEC(cursor, stamps->floor, 8);
+	CODEC_FLAGS(cursor, &stamps->continuous);
 }
 
 /* The index of a service or resource, or CORE_NONE. An index beyond the limit cannot be encoded,
@@ -244,7 +248,7 @@ static void codec_state(struct cursor *cursor, struct message *message)
 	if (message->version >= REPLICA_LEASE_PROTOCOL)
 		CODEC(cursor, state->replica_lease_ms, 4);
 	for (unsigned i = 0; i < few(message) && message->version >= STAMP_PROTOCOL; i++)
-		codec_stamps(cursor, &message->services[i].state.stamps);
+		codec_stamps(cursor, &message->services[i].state.stamps, message->version);
 }
 
 /* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
@@ -273,7 +277,7 @@ static void codec_others(struct cursor *cursor, struct message *message)
 		if (message->version >= RESTART_PROTOCOL)
 			codec_restart(cursor, &service->state);
 		if (message->version >= STAMP_PROTOCOL)
-			codec_stamps(cursor, &service->state.stamps);
+			codec_stamps(cursor, &service->state.stamps, message->version);
 	}
 	message->state.stage_service =
 		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);

@@ -13,7 +13,8 @@
  * of a stack is up, and the last active node; it also implies the messages of the daemon's
  * comparison.h. Version 5 adds the node that is being powered off, and pledges. Version 6 adds the
  * gateway, continue_alone_after and `needs`, and drops the measured power-off times of version 5.
- * Version 7 adds the operator's restart, and version 8 the replica lease and the stamps.
+ * Version 7 adds the operator's restart, and version 8 the replica lease and the stamps. Version 9
+ * adds the floor of the peer's stamp, and whether a node is continuous.
  *
  * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
  * every version, further services are appended at the end of a state, each with all the fields of
@@ -28,7 +29,7 @@
 #include "model.h"
 
 enum {
-	MESSAGE_VERSION = 8,
+	MESSAGE_VERSION = 9,
 	OLDEST_PROTOCOL = 3,  /* the oldest that a rolling upgrade supports */
 	CARRIER_PROTOCOL = 4, /* the first that reports carriers */
 	UNTIL_PROTOCOL = 4,   /* the first that supports `start --until` */
@@ -41,6 +42,7 @@ enum {
 	RESTART_PROTOCOL = 7, /* the first that supports `restart` */
 	STAMP_PROTOCOL = 8,   /* the first that detects rollbacks */
 	REPLICA_LEASE_PROTOCOL = 8,
+	DISTRUST_PROTOCOL = 9, /* the first that follows distrust.c */
 	FEW_SERVICES = 8,
 	FEW_RESOURCES = 8,
 };

@@ -42,7 +42,8 @@ struct service_local {
 /* The calls of core_step().
    Owner: core.c */
 struct core_steps {
-	bool started; /* the first step was taken */
+	bool started;	 /* the first step was taken */
+	uint64_t wall_s; /* the wall clock of the current event */
 };
 
 /* Values derived from `config` and `settings`; see model_index().

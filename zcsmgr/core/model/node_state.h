@@ -43,6 +43,8 @@ struct stamps {
 	bool told; /* false: the message has an older version */
 	uint64_t own, peer;
 	enum core_rollback rollback;
+	uint64_t floor;	 /* its `stamp_floor` */
+	bool continuous; /* it has neither rebooted nor been paused since it last met its peer */
 };
 
 /* What a node reports about one service. */

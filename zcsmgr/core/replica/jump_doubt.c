@@ -45,7 +45,7 @@ bool jump_doubt_advance(struct core *core, struct service *service)
 	    (disk_is_in_sync(service) && core->now_ms >= jump->at_ms + DISK_NOTICE_MS)) {
 		jump->doubted = false;
 	} else if (view_heard(core, peer) && !disk_may_be_held(service) &&
-		   !stamps_are_awaited(core, service, peer) &&
+		   !stamps_are_suspect(core, service, peer) &&
 		   model_reached(core->nodes[peer].daemon.acknowledged, jump->sequence)) {
 		jump->doubted = phase_claims(service->local.phase) &&
 				service->durable->epoch != service->stack.epoch;

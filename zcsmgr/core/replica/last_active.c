@@ -67,8 +67,9 @@ void last_active_heard(struct core *core, struct service *service, int node)
 
 bool last_active_names_us(const struct core *core, const struct service *service)
 {
-	if (!core->settings.two_node && core->cluster.quorate && view_settled(core) &&
-	    last_replica_is_left(core, service))
+	/* With two_node, quorum is a real majority only while both nodes are in the ring. */
+	if ((!core->settings.two_node || core->cluster.ring_size == 2) && core->cluster.quorate &&
+	    view_settled(core) && last_replica_is_left(core, service))
 		return true;
 	return disk_is_replicated(service) && service->replica.storage.known &&
 	       service->replica.storage.disk == STORAGE_UPTODATE &&

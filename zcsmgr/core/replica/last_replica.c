@@ -17,6 +17,7 @@
 
 #include "disk.h"
 #include "phase.h"
+#include "silence.h"
 #include "storing.h"
 #include "view.h"
 
@@ -84,7 +85,8 @@ bool last_replica_goes_on(const struct service *service)
 }
 
 /* A node was a member for a moment, and may have run the service since. Or the daemon of a member
-   has not sent its state yet, and the operator may have abandoned our replica. */
+   has not sent its state yet, and the operator may have abandoned our replica. A daemon that does
+   not join soon has been stopped, so its node counts like one that is off. */
 static bool may_be_outdated(const struct core *core, const struct service *service)
 {
 	if (core->self == CORE_NONE || core->now_ms < view_merged_ms(core))
@@ -95,7 +97,9 @@ static bool may_be_outdated(const struct core *core, const struct service *servi
 		if (node->daemon.unheard && model_lists(service, i))
 			return true;
 		if (i != core->self && node->presence.in_ring && !node->daemon.heard &&
-		    model_remembered(core, i))
+		    model_remembered(core, i) &&
+		    (node->presence.present ||
+		     core->now_ms < core->cluster.ring_ms + silence_ms(core)))
 			return true;
 	}
 	return false;

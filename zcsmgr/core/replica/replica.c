@@ -374,13 +374,15 @@ bool replica_forced(const struct core *core, const struct service *service)
 }
 
 /* Whether this node has gone back in time, or cannot rule that out yet. A node that writes alone
-   continues; see rollback_must_self_fence(). */
+   continues; see rollback_must_self_fence(). After a rollback with memory, DRBD still shows the old
+   connection for a moment. */
 static bool may_have_gone_back(const struct core *core, const struct service *service)
 {
 	if (last_replica_goes_on(service) || replica_loss_is_accepted(core, service))
 		return false;
 	return stamps_went_back(core, service, core->self) ||
-	       (!holds(core, service) && service->replica.storage.link != STORAGE_CONNECTED &&
+	       (!holds(core, service) &&
+		(service->replica.storage.link != STORAGE_CONNECTED || service->jump.doubted) &&
 		stamps_may_be_behind(core, service));
 }
 

@@ -23,7 +23,16 @@ struct service_stamp {
 	uint64_t store;		 /* the write that completes its storing; 0: it is stored */
 	uint64_t before;	 /* the stamp that is reported until then */
 	uint64_t invalidated_ms; /* when the replica was invalidated; 0: not by this daemon */
+	uint64_t met_ms;	 /* when daemons and replicas were last in contact; 0: not yet */
 	bool logged;		 /* a rollback was logged, and is not repaired yet */
+};
+
+/* What may make DRBD's bitmap unreliable.
+   Owner: distrust.c */
+struct service_distrust {
+	uint64_t peer_stamp; /* the peer's stamp when the following time began */
+	uint64_t since_ms;   /* since when DRBD has replicated writes without a new stamp */
+	bool gave_up;	     /* the loss that the operator has accepted is stored */
 };
 
 /* The local replica.
@@ -79,6 +88,7 @@ struct service_split {
 	uint32_t nodeid;	      /* the node whose replica is to be discarded */
 	struct core_generations seen; /* the data generations that the request is about */
 	bool due;		      /* this node has yet to do its part */
+	bool logged; /* we have logged a split brain that the hold hides from DRBD */
 };
 
 /* The progress of discarding the local replica.

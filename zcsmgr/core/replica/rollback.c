@@ -6,15 +6,24 @@
  * the peer's. So a disconnected replica is held: DRBD does not connect until the peer's daemon has
  * answered, with a good stamp. Either node's hold is enough. The driver brings a resource up held.
  *
+ * Stamps rise only between two daemons. So when the peer's daemon is stopped, the active node
+ * disconnects DRBD, as if the peer were off. DRBD's bitmap then covers all writes since the last
+ * stamp. A restart of a daemon disconnects nothing.
+ *
  * A replica that has gone back is invalidated, so that DRBD resyncs all of it. That needs no
- * command if the peer's replica is current, and the old one was not being written alone. Otherwise
- * the operator chooses, as after a split brain (split_brain.c).
+ * command if the peer is continuous and serves, and the old replica was not being written alone.
+ * Otherwise the operator chooses, as after a split brain (split_brain.c).
  */
 #include "rollback.h"
 
 #include "disk.h"
+#include "distrust.h"
 #include "drbd_op.h"
+#include "intent.h"
 #include "last_replica.h"
+#include "maintenance.h"
+#include "message.h"
+#include "peer_state.h"
 #include "phase.h"
 #include "replica.h"
 #include "stamps.h"
@@ -49,31 +58,76 @@ static bool may_connect(struct core *core, const struct service *service, int pe
 	       !is_replaced(ours, theirs) && !is_replaced(theirs, ours);
 }
 
-/* With a bitmap generation, the node may have acknowledged writes since its rollback. */
+/* Whether the fence-peer handler, which the disconnection calls, would be answered at once. */
+static bool is_to_disconnect(const struct core *core, const struct service *service, int peer)
+{
+	const struct storage *storage = &service->replica.storage;
+
+	return peer_state_of(core, peer) == PEER_STATE_LEFT && stamps_are_in_use(service) &&
+	       core->settings.protocol >= DISTRUST_PROTOCOL && storage->link == STORAGE_CONNECTED &&
+	       storage->role == STORAGE_PRIMARY && storage->disk == STORAGE_UPTODATE &&
+	       phase_claims(service->local.phase) && service->stack.up > 0 &&
+	       view_heard(core, core->self) && !service->jump.doubted && !service->durable->bound;
+}
+
+/* A peer that is not continuous may have gone back too, only less far. And a node whose system disk
+   alone was restored has an old stamp, but its latest replica. */
+bool rollback_peer_is_better(const struct core *core, const struct service *service, int node)
+{
+	int other = disk_other_node(core, service, node);
+	const struct storage *old = disk_of(core, service, node);
+	const struct storage *peers = disk_of(core, service, other);
+	const struct stamps stamps = stamps_of(core, service, other);
+
+	if (peers->disk < STORAGE_OUTDATED || !peers->generations_known ||
+	    !old->generations_known || stamps_went_back(core, service, other) ||
+	    stamps.rollback == ROLLBACK_RESYNC)
+		return false;
+	if (old->disk == STORAGE_INCONSISTENT)
+		return true;
+	if (replica_as_new_as(peers, old))
+		return stamps.continuous || !replica_as_new_as(old, peers);
+	return stamps.continuous && old->bitmap == 0 && !replica_as_new_as(old, peers);
+}
+
+/* An Inconsistent replica cannot be the good one. With a bitmap generation, the node may have
+   acknowledged writes since its rollback. */
 bool rollback_is_automatic(const struct core *core, const struct service *service, int node)
 {
 	const struct storage *old = disk_of(core, service, node);
 	int other = disk_other_node(core, service, node);
 
-	return other != CORE_NONE && replica_current_at(core, service, other) &&
-	       (!old->generations_known || old->bitmap == 0 || old->disk < STORAGE_OUTDATED);
+	if (other == CORE_NONE || maintenance_is_on(service) ||
+	    !replica_current_at(core, service, other) ||
+	    !rollback_peer_is_better(core, service, node))
+		return false;
+	return old->disk == STORAGE_INCONSISTENT || (stamps_of(core, service, other).continuous &&
+						     intent_wants_up(service) && old->bitmap == 0);
 }
 
 /* An active node that writes alone continues, as in a split brain, unless the peer can do better.
- */
+   After a clock jump, a peer that has gone back cannot thaw the disk (jump_doubt.c). The operator
+   who wants to keep the peer's replica must still be able to stop the service. */
 bool rollback_must_self_fence(const struct core *core, const struct service *service)
 {
 	int peer = disk_peer(core, service);
 
-	return peer != CORE_NONE && stamps_went_back(core, service, core->self) &&
-	       phase_claims(service->local.phase) &&
-	       service->replica.storage.role == STORAGE_PRIMARY &&
-	       (!last_replica_goes_on(service) || replica_current_at(core, service, peer));
+	if (peer == CORE_NONE || !phase_claims(service->local.phase) ||
+	    service->replica.storage.role != STORAGE_PRIMARY)
+		return false;
+	if (stamps_went_back(core, service, core->self))
+		return !last_replica_goes_on(service) || replica_current_at(core, service, peer);
+	return service->jump.doubted && stamps_went_back(core, service, peer) &&
+	       intent_is_stopped(service);
 }
 
 static bool is_to_invalidate(const struct core *core, const struct service *service, int peer)
 {
-	return stamps_went_back(core, service, core->self) && phase_is_idle(service) &&
+	const struct service_state *report = &service->reported.by[peer];
+	bool serves = report->phase == PHASE_ACTIVE && !report->storage.suspended;
+
+	return (serves || service->replica.storage.disk == STORAGE_INCONSISTENT) &&
+	       stamps_went_back(core, service, core->self) && phase_is_idle(service) &&
 	       !phase_is_acquiring(core, service) &&
 	       service->replica.storage.role == STORAGE_SECONDARY && view_heard(core, peer) &&
 	       view_heard(core, core->self) && !stamps_are_suspect(core, service, peer) &&
@@ -89,6 +143,8 @@ static void advance_disk(struct core *core, struct service *service)
 		drbd_op_begin(core, service, OPERATION_HOLD, REASON_DISK_HELD, peer);
 	else if (storage->held && (peer == CORE_NONE || may_connect(core, service, peer)))
 		drbd_op_begin(core, service, OPERATION_CONNECT, REASON_NONE, peer);
+	else if (peer != CORE_NONE && is_to_disconnect(core, service, peer))
+		drbd_op_begin(core, service, OPERATION_DISCONNECT, REASON_DISCONNECTING, peer);
 	else if (peer != CORE_NONE && is_to_invalidate(core, service, peer))
 		drbd_op_begin(core, service, OPERATION_INVALIDATE, REASON_INVALIDATING, peer);
 }
@@ -96,6 +152,7 @@ static void advance_disk(struct core *core, struct service *service)
 void rollback_advance(struct core *core)
 {
 	service_each(core, service) {
+		distrust_advance(core, service);
 		stamps_advance(core, service);
 		if (service->replica.storage.known && service->drbd_op.id == 0)
 			advance_disk(core, service);

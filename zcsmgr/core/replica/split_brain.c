@@ -21,16 +21,19 @@
 #include "update.h"
 #include "view.h"
 
+static bool generations_diverge(const struct storage *a, const struct storage *b)
+{
+	return a->generations_known && b->generations_known && a->disk >= STORAGE_OUTDATED &&
+	       b->disk >= STORAGE_OUTDATED && !replica_as_new_as(a, b) && !replica_as_new_as(b, a);
+}
+
 /* DRBD detects a split brain when it connects. A daemon that started later recognises it by the
    data generations. */
 static bool have_diverged(const struct storage *a, const struct storage *b)
 {
 	if (a->link == STORAGE_CONNECTED || b->link == STORAGE_CONNECTED)
 		return false;
-	if (a->split_brain || b->split_brain)
-		return true;
-	return a->generations_known && b->generations_known && a->disk >= STORAGE_OUTDATED &&
-	       b->disk >= STORAGE_OUTDATED && !replica_as_new_as(a, b) && !replica_as_new_as(b, a);
+	return a->split_brain || b->split_brain || generations_diverge(a, b);
 }
 
 /* DRBD resyncs after a split brain only if the bitmaps or the histories share a generation. It is
@@ -59,11 +62,22 @@ bool split_brain_is_known(const struct core *core, const struct service *service
 	const struct storage *ours = &service->replica.storage;
 	int other =
 		core->self == CORE_NONE ? CORE_NONE : disk_other_node(core, service, core->self);
+	const struct service_state *theirs;
 
 	if (other == CORE_NONE || !view_heard(core, other))
 		return ours->split_brain;
-	return !stamps_are_awaited(core, service, other) && !stamps_any_went_back(core, service) &&
-	       have_diverged(ours, &service->reported.by[other].storage);
+	theirs = &service->reported.by[other];
+	/* A replica that was emptied has no writes of its own, whatever its peer still reports. */
+	if (stamps_are_awaited(core, service, other) || stamps_replica_is_empty(service) ||
+	    theirs->stamps.rollback == ROLLBACK_RESYNC)
+		return false;
+	/* A rollback explains generations that have diverged. A replica that was given up is in a
+	   split brain if both nodes have written alone. */
+	if (stamps_is_distrusted(core, service, other) ||
+	    stamps_is_distrusted(core, service, core->self))
+		return generations_diverge(ours, &theirs->storage) && ours->bitmap != 0 &&
+		       theirs->storage.bitmap != 0;
+	return !stamps_any_went_back(core, service) && have_diverged(ours, &theirs->storage);
 }
 
 bool split_brain_is_under_way(const struct core *core, const struct service *service)
@@ -254,9 +268,22 @@ static void check_end(struct core *core, struct service *service)
 		stamps_accepted(core, service);
 }
 
+/* DRBD does not get to see the split brain of a distrusted replica, which is held. */
+static void log_held_split(struct core *core, struct service *service)
+{
+	bool is_split = split_brain_is_known(core, service) && stamps_any_went_back(core, service);
+
+	if (is_split && !service->split.logged)
+		update_record(core, REASON_DISK_SPLIT_BRAIN, service, CORE_NONE, CORE_NONE, 0);
+	if (is_split != service->split.logged)
+		model_announce(core);
+	service->split.logged = is_split;
+}
+
 void split_brain_advance(struct core *core)
 {
 	service_each(core, service) {
+		log_held_split(core, service);
 		if (service->split.request == 0)
 			continue;
 		if (service->split.due && service->drbd_op.id == 0)

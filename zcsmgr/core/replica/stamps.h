@@ -8,6 +8,12 @@
 void stamps_heard(struct core *core, struct service *service, int node);
 void stamps_advance(struct core *core, struct service *service);
 struct stamps stamps_report(const struct service *service);
+/* The node's stamps as it has last reported them, or as they are now if the node is ours. */
+struct stamps stamps_of(const struct core *core, const struct service *service, int node);
+/* A stamp that exceeds all that any node is known to remember. */
+uint64_t stamps_next(const struct core *core, const struct service *service);
+/* Gives the local replica that stamp. It is reported once it is stored. */
+void stamps_raise(struct core *core, struct service *service);
 
 /* The local replica was emptied for a full resync, so its past no longer matters. */
 void stamps_invalidated(struct core *core, struct service *service);
@@ -17,11 +23,15 @@ void stamps_accepted(struct core *core, struct service *service);
 /* Whether DRBD has not connected since the invalidation. Its last report may be older. */
 bool stamps_replica_is_empty(const struct service *service);
 
+/* Whether the states of this view have that version, once every daemon knows the others'. */
+bool stamps_speak(const struct core *core, unsigned protocol);
 /* Whether this node has stamps, by which a rollback of either node would show. */
 bool stamps_are_in_use(const struct service *service);
 /* Whether the node's last state lacked its stamps, although a later one will have them. */
 bool stamps_are_awaited(const struct core *core, const struct service *service, int node);
-/* Whether the node, which may be ours, was rolled back and still has its old replica. */
+/* Whether the node, which may be ours, is below the floor that its peer has set. */
+bool stamps_is_distrusted(const struct core *core, const struct service *service, int node);
+/* Whether the node was rolled back or is distrusted, and still has its old replica. */
 bool stamps_went_back(const struct core *core, const struct service *service, int node);
 /* Whether that is true of any node. */
 bool stamps_any_went_back(const struct core *core, const struct service *service);

@@ -21,7 +21,7 @@ static enum reason_code disk_obstacle(const struct service *service,
 		return REASON_NONE;
 	if (!report->storage.known)
 		return REASON_WHY_DISK_UNKNOWN;
-	if (report->storage.split_brain)
+	if (report->storage.split_brain && !report->current)
 		return REASON_WHY_SPLIT_BRAIN;
 	if (report->storage.disk != STORAGE_UPTODATE && report->storage.disk != STORAGE_CONSISTENT)
 		return REASON_WHY_DISK;

@@ -12,6 +12,7 @@
 #include "rollback.h"
 #include "self_fence.h"
 #include "service.h"
+#include "stamps.h"
 #include "update.h"
 #include "view.h"
 
@@ -89,7 +90,9 @@ void evacuation_consider(struct core *core, struct service *service)
 		self_fence_at_once(core, REASON_RESET_ROLLED_BACK, service, core->self);
 	if (!phase_claims(service->local.phase) || going || service->op.cancelled)
 		return;
-	if (service->stack.superseded) {
+	/* The promotion of a replica that has gone back would wait in vain. */
+	if (service->stack.superseded ||
+	    (service->stack.up == 0 && stamps_went_back(core, service, core->self))) {
 		service_event(core, service, SERVICE_YIELD, CORE_NONE, OUTCOME_OK);
 		return;
 	}

@@ -162,6 +162,12 @@ static void pass_stamps(struct pass *pass, struct core_durable_service *service)
 		rollback <= ROLLBACK_RESYNC ? (enum core_rollback)rollback : ROLLBACK_STALE;
 }
 
+static void pass_distrust(struct pass *pass, struct core_durable_service *service)
+{
+	service->stamp_floor = pass_number(pass, service->stamp_floor, 8);
+	service->left_replicating = pass_number(pass, service->left_replicating, 1) != 0;
+}
+
 /* The extension after the body. If an older version wrote a shorter one, the missing fields are
  * zero. */
 static void pass_rest(struct pass *pass, struct core_durable *core)
@@ -206,13 +212,15 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 	core->peer_alone_after_ms = (uint32_t)pass_number(pass, core->peer_alone_after_ms, 4);
 	for (unsigned i = 0; i < core->service_count; i++)
 		pass_stamps(pass, &core->services[i]);
+	for (unsigned i = 0; i < core->service_count; i++)
+		pass_distrust(pass, &core->services[i]);
 }
 
 /* ---- a slot --------------------------------------------------------------------------------- */
 
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
-			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 51 +
+			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 60 +
 			       CORE_NODES * 34 + 8 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");

@@ -137,6 +137,7 @@ struct resource_driver {
 	enum outcome (*discard)(struct driver_context *context);
 	enum outcome (*reconnect)(struct driver_context *context);
 	enum outcome (*hold)(struct driver_context *context);
+	enum outcome (*disconnect)(struct driver_context *context);
 	enum outcome (*connect)(struct driver_context *context);
 	enum outcome (*invalidate)(struct driver_context *context);
 	enum outcome (*examine)(struct driver_context *context);

@@ -6,17 +6,12 @@ enum outcome driver_operate(struct driver_context *context, enum operation opera
 {
 	const struct resource_driver *driver = driver_find(context->resource->type);
 	enum outcome (*const functions[])(struct driver_context *) = {
-		[OPERATION_PROBE] = driver->probe,
-		[OPERATION_START] = leftovers_stop_and_start,
-		[OPERATION_STOP] = driver->stop,
-		[OPERATION_DETECT] = driver->detect,
-		[OPERATION_OUTDATE] = driver->outdate,
-		[OPERATION_RESUME] = driver->resume,
-		[OPERATION_DISCARD] = driver->discard,
-		[OPERATION_RECONNECT] = driver->reconnect,
-		[OPERATION_HOLD] = driver->hold,
-		[OPERATION_CONNECT] = driver->connect,
-		[OPERATION_INVALIDATE] = driver->invalidate,
+		[OPERATION_PROBE] = driver->probe,     [OPERATION_START] = leftovers_stop_and_start,
+		[OPERATION_STOP] = driver->stop,       [OPERATION_DETECT] = driver->detect,
+		[OPERATION_OUTDATE] = driver->outdate, [OPERATION_RESUME] = driver->resume,
+		[OPERATION_DISCARD] = driver->discard, [OPERATION_RECONNECT] = driver->reconnect,
+		[OPERATION_HOLD] = driver->hold,       [OPERATION_DISCONNECT] = driver->disconnect,
+		[OPERATION_CONNECT] = driver->connect, [OPERATION_INVALIDATE] = driver->invalidate,
 		[OPERATION_EXAMINE] = driver->examine,
 	};
 

@@ -10,6 +10,7 @@ struct advice {
 	int asked, service;
 	enum reason_code code;
 	int node; /* that the reason names; CORE_NONE: none */
+	uint64_t number;
 };
 
 static bool act(struct sim *sim, enum sim_verb verb, int node)
@@ -105,9 +106,10 @@ static bool follow(struct sim *sim, const struct advice *advice)
 {
 	switch (advice->code) {
 	case REASON_WHY_ROLLED_BACK_CHOICE:
-		return discard(sim, advice, advice->node);
+		return advice->number != 0 && discard(sim, advice, advice->node);
 	case REASON_WHY_SPLIT_BRAIN:
 	case REASON_WHY_UNRELATED_DATA:
+	case REASON_WHY_REPLICAS_DISAGREE:
 		return discard(sim, advice, choose_loser(sim, advice->service));
 	case REASON_WHY_CLEARANCE_CUT_OFF:
 	case REASON_WHY_CLEARANCE_BLOCKED:
@@ -155,7 +157,8 @@ static bool ask(struct sim *sim, int node, int service)
 		struct advice advice = {.asked = node,
 					.service = service,
 					.code = status.why[i].code,
-					.node = (int)status.why[i].node - 1};
+					.node = (int)status.why[i].node - 1,
+					.number = status.why[i].number};
 
 		if (follow(sim, &advice))
 			return true;

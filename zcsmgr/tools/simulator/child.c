@@ -46,6 +46,7 @@ static uint64_t time_of(struct sim *sim, const struct child *child)
 		return operation->timeout_ms * 9 / 10;
 	/* These make one short call that waits for no disk. */
 	if (operation->operation == OPERATION_PROBE || operation->operation == OPERATION_HOLD ||
+	    operation->operation == OPERATION_DISCONNECT ||
 	    operation->operation == OPERATION_CONNECT)
 		time_ms = random_between(sim, PROBE_MS / 2, PROBE_MS * 2);
 	if (operation->operation == OPERATION_DETECT)
@@ -271,6 +272,9 @@ static void end_well(struct sim *sim, int node, struct child *child)
 		finish(sim, node, child,
 		       volume_hold(sim, node, service,
 				   child->operation.operation == OPERATION_HOLD));
+		break;
+	case OPERATION_DISCONNECT:
+		finish(sim, node, child, volume_disconnect(sim, node, service));
 		break;
 	case OPERATION_INVALIDATE:
 		finish(sim, node, child,

@@ -2,6 +2,8 @@
 /* Each node's CLOCK_MONOTONIC: it may run too fast or too slow, and stops in a pause. */
 #include "internal.h"
 
+enum { FIRST_WALL_S = 1800000000 }; /* when each simulation begins */
+
 uint64_t clock_of(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
@@ -12,6 +14,11 @@ uint64_t clock_of(const struct sim *sim, int node)
 	if (machine->drift != 0)
 		passed += passed * machine->drift / 1000000;
 	return machine->clock_ms + (uint64_t)passed;
+}
+
+uint64_t clock_wall_s(const struct sim *sim, int node)
+{
+	return FIRST_WALL_S + (sim->now_ms - sim->machines[node].wall_lag_ms) / 1000;
 }
 
 uint64_t clock_wait(const struct sim *sim, int node, uint64_t at_ms)
@@ -53,6 +60,8 @@ void clock_go(struct sim *sim, int node)
 {
 	if (!sim->machines[node].no_rtc)
 		sim->machines[node].unnoticed_ms += sim->now_ms - sim->machines[node].clock_at_ms;
+	else
+		sim->machines[node].wall_lag_ms += sim->now_ms - sim->machines[node].clock_at_ms;
 	sim->machines[node].clock_at_ms = sim->now_ms;
 	sim->machines[node].paused = false;
 	sim->machines[node].woken_ms = sim->now_ms;

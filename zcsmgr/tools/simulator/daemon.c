@@ -30,6 +30,7 @@ static void step(struct sim *sim, int node, struct core_event *event)
 	struct core_event tick = {.type = CORE_TICK, .now_ms = clock_of(sim, node)};
 
 	event->now_ms = tick.now_ms;
+	event->wall_s = tick.wall_s = clock_wall_s(sim, node);
 	do {
 		core_step(machine->core, event, &sim->update);
 		sim->numbers.steps++;
@@ -370,7 +371,7 @@ void daemon_notify_needs(struct sim *sim, int node)
 	}
 }
 
-/* The state file of an older version has no place for pledges or stamps. */
+/* The state file of an older version has no place for pledges, stamps or their floor. */
 static void forget_newer_fields(struct core_durable *durable, unsigned protocol)
 {
 	for (unsigned i = 0; i < CONFIG_SERVICES && protocol != 0; i++) {
@@ -381,6 +382,10 @@ static void forget_newer_fields(struct core_durable *durable, unsigned protocol)
 		if (protocol < STAMP_PROTOCOL) {
 			service->stamp = service->peer_stamp = 0;
 			service->rollback = ROLLBACK_NONE;
+		}
+		if (protocol < DISTRUST_PROTOCOL) {
+			service->stamp_floor = 0;
+			service->left_replicating = false;
 		}
 	}
 }

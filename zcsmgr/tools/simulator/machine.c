@@ -41,11 +41,12 @@ void machine_boot(struct sim *sim, int node)
 	machine->met = 0;
 	verify_booted(sim, node);
 	machine->boots++;
-	machine->unnoticed_ms = machine->doubted_ms = 0;
+	machine->unnoticed_ms = machine->doubted_ms = machine->wall_lag_ms = 0;
 	/* As in the real daemon, some stored facts are valid only within one boot. */
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++) {
 		machine->durable.services[i].held_epoch = 0;
 		machine->durable.services[i].paired_epoch = 0;
+		machine->durable.services[i].left_replicating = false;
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		machine->durable.nodes[i].met = false;

@@ -69,6 +69,7 @@ struct machine {
 	bool guest;	       /* its fence device is its hypervisor */
 	uint64_t woken_ms;     /* when it last went on */
 	bool no_rtc;	       /* no other clock shows its pauses */
+	uint64_t wall_lag_ms;  /* without an RTC: by how much pauses have set its wall clock back */
 	uint64_t unnoticed_ms; /* its clock has lost so much, and its daemon does not know */
 	uint64_t doubted_ms; /* the daemon knows, but has not saved the new reading of the clocks */
 	bool daemon_frozen;
@@ -259,6 +260,7 @@ enum core_probe lan_probe(const struct sim *sim, int node, int peer);
 /* ---- clock.c --------------------------------------------------------------------------------- */
 
 uint64_t clock_of(const struct sim *sim, int node); /* what CLOCK_MONOTONIC shows on that node */
+uint64_t clock_wall_s(const struct sim *sim, int node);
 /* How long until the node's clock shows that time; UINT64_MAX: never. */
 uint64_t clock_wait(const struct sim *sim, int node, uint64_t at_ms);
 void clock_set_drift(struct sim *sim, int node, int64_t drift);

@@ -385,5 +385,11 @@ unsigned sim_lacks(const struct sim *sim, int node, int service)
 
 bool sim_is_split(const struct sim *sim, int service)
 {
-	return sim->volumes[service].sides[0].split || sim->volumes[service].sides[1].split;
+	const struct volume *volume = &sim->volumes[service];
+
+	if (volume->sides[0].split || volume->sides[1].split)
+		return true;
+	/* DRBD cannot detect it while it is held, but two daemons can. */
+	return link_has_parted(sim, service) && (volume->sides[0].held || volume->sides[1].held) &&
+	       sim_saw(sim, CORE_NONE, REASON_DISK_SPLIT_BRAIN) > 0;
 }

@@ -152,10 +152,19 @@ static void verify_alarm(struct sim *sim, int service, const struct core_service
 	}
 }
 
+/* The reason has a number if it advises a node. The command needs the daemons of both. */
 static void verify_choices(struct sim *sim, int service, const struct core_service_status *status)
 {
+	for (int i = 0; i < 2; i++) {
+		int node = sim->volumes[service].nodes[i];
+
+		if (node == CORE_NONE || !daemon_runs(sim, node) ||
+		    machine_has_stalled_part(&sim->machines[node]))
+			return;
+	}
 	for (unsigned i = 0; i < status->why_count; i++)
-		if (status->why[i].code == REASON_WHY_ROLLED_BACK_CHOICE)
+		if (status->why[i].code == REASON_WHY_ROLLED_BACK_CHOICE &&
+		    status->why[i].number != 0)
 			verify_advice(sim, service, (int)status->why[i].node - 1);
 }
 

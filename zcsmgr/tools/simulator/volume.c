@@ -332,6 +332,21 @@ enum outcome volume_hold(struct sim *sim, int node, int service, bool held)
 	return OUTCOME_OK;
 }
 
+/* drbdadm disconnect --force: to each side, it looks like the loss of the peer. */
+enum outcome volume_disconnect(struct sim *sim, int node, int service)
+{
+	const struct side *side = side_of(sim, node, service);
+	int index = volume_side(sim, node, service);
+
+	if (side && side->link == STORAGE_CONNECTED) {
+		volume_lost(sim, service, index);
+		if (link_works(sim, service) &&
+		    other_side(sim, node, service)->link == STORAGE_CONNECTED)
+			volume_lost(sim, service, 1 - index);
+	}
+	return volume_hold(sim, node, service, true);
+}
+
 /* The replica gets new metadata. */
 enum outcome volume_invalidate(struct sim *sim, int node, int service, uint64_t generation)
 {
@@ -408,6 +423,10 @@ void volume_discard(struct sim *sim, int node, int service)
 	struct side *side = side_of(sim, node, service);
 
 	side->discard = true;
+	if (side->held) { /* the daemons would disconnect it again, unless it gets new metadata */
+		side->fresh = true;
+		volume_attach(sim, side);
+	}
 	for (int i = 0; i < 2; i++) {
 		volume->sides[i].split = false;
 		if (volume->sides[i].link == STORAGE_STANDALONE)

@@ -74,6 +74,7 @@ enum outcome volume_resume(struct sim *sim, int node, int service);
 enum outcome volume_give_way(struct sim *sim, int node, int service, uint64_t generation);
 enum outcome volume_reconnect(struct sim *sim, int node, int service);
 enum outcome volume_hold(struct sim *sim, int node, int service, bool held);
+enum outcome volume_disconnect(struct sim *sim, int node, int service);
 enum outcome volume_invalidate(struct sim *sim, int node, int service, uint64_t generation);
 void volume_give_way_no_more(struct sim *sim, int node, int service);
 void volume_answer(struct sim *sim, int node, uint64_t id, enum core_fence_peer answer);

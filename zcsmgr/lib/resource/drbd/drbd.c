@@ -260,6 +260,7 @@ const struct resource_driver drbd_driver = {
 	.discard = drbd_split_brain_discard,
 	.reconnect = drbd_split_brain_reconnect,
 	.hold = drbd_hold,
+	.disconnect = drbd_hold_disconnect,
 	.connect = drbd_hold_connect,
 	.invalidate = drbd_hold_invalidate,
 	.examine = drbd_examine,

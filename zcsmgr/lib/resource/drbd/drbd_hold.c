@@ -140,6 +140,26 @@ enum outcome drbd_hold(struct driver_context *context)
 	return drbd_disk_each(context, hold);
 }
 
+/* By force, so that DRBD calls the fence-peer handler as for a peer that is off. The core learns
+   from that call that this node writes alone. */
+static enum outcome hold_connected(struct driver_context *context)
+{
+	struct drbd_events events;
+	struct storage storage;
+
+	drbd_begin(context);
+	if (!drbd_query(context, &events))
+		return OUTCOME_FAILED;
+	drbd_events_storage(&events, &storage);
+	return storage.link <= STORAGE_STANDALONE || disconnect(context, &events) ? OUTCOME_OK
+										  : OUTCOME_FAILED;
+}
+
+enum outcome drbd_hold_disconnect(struct driver_context *context)
+{
+	return drbd_disk_each(context, hold_connected);
+}
+
 static enum outcome connect_if_held(struct driver_context *context)
 {
 	struct drbd_events events;

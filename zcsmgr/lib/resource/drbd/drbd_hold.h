@@ -11,6 +11,7 @@
 
 /* The operations of the driver. */
 enum outcome drbd_hold(struct driver_context *context);
+enum outcome drbd_hold_disconnect(struct driver_context *context);
 enum outcome drbd_hold_connect(struct driver_context *context);
 enum outcome drbd_hold_invalidate(struct driver_context *context);
 

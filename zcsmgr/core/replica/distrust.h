@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef ZCSMGR_CORE_DISTRUST_H
+#define ZCSMGR_CORE_DISTRUST_H
+
+#include "model.h"
+
+/* Sets a floor for the peer's stamp if its replica was given up, or has changed unwatched. */
+void distrust_advance(struct core *core, struct service *service);
+
+#endif
