@@ -11,28 +11,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "address_route.h"
 #include "netlink.h"
-
-#define FOREVER UINT32_MAX
-
-static size_t bytes_of(int family)
-{
-	return family == AF_INET ? 4 : 16;
-}
-
-/*
- * An IPv4 address is added as a single host (/32), whatever the prefix length of its network is.
- * With the network's prefix length the kernel would make one of the interface's addresses
- * "secondary" to the other, and remove it together with that one (unless promote_secondaries is
- * set). IPv6 addresses do not depend on each other.
- */
-static unsigned added_prefix_length(const struct address_config *config)
-{
-	return config->family == AF_INET ? 32 : config->prefix_length;
-}
-
-/* ---- queries -------------------------------------------------------------------------------- */
 
 static const uint8_t *mac_of(const struct nlmsghdr *message)
 {
@@ -106,7 +85,7 @@ struct address {
 static struct address read_address(const struct nlmsghdr *message)
 {
 	const struct ifaddrmsg *info = mnl_nlmsg_get_payload(message);
-	size_t size = bytes_of(info->ifa_family);
+	size_t size = address_netlink_size(info->ifa_family);
 	const uint32_t *flags = netlink_find(message, sizeof(*info), IFA_FLAGS, sizeof(*flags));
 	struct address address = {
 		.family = info->ifa_family,
@@ -125,7 +104,7 @@ static struct address read_address(const struct nlmsghdr *message)
 
 static bool is_wanted(const struct address *address, const struct address_config *config)
 {
-	return memcmp(address->bytes, config->bytes, bytes_of(config->family)) == 0;
+	return memcmp(address->bytes, config->bytes, address_netlink_size(config->family)) == 0;
 }
 
 static int match_place(const struct nlmsghdr *message, void *data)
@@ -146,7 +125,7 @@ static int match_place(const struct nlmsghdr *message, void *data)
 	place->prefix_length = (unsigned)address.prefix_length;
 	place->duplicate = address.flags & IFA_F_DADFAILED;
 	place->tentative = address.flags & IFA_F_TENTATIVE;
-	place->ours = place->prefix_length == added_prefix_length(config) &&
+	place->ours = place->prefix_length == address_netlink_prefix(config) &&
 		      (config->family == AF_INET || address.flags & IFA_F_DEPRECATED);
 	return MNL_CB_OK;
 }
@@ -178,7 +157,7 @@ static int match_network(const struct nlmsghdr *message, void *data)
 	    !is_wanted(&address, config) && address.prefix_length > search->prefix_length &&
 	    same_network(address.bytes, config->bytes, (unsigned)address.prefix_length)) {
 		search->prefix_length = address.prefix_length;
-		memcpy(search->local, address.bytes, bytes_of(config->family));
+		memcpy(search->local, address.bytes, address_netlink_size(config->family));
 	}
 	return MNL_CB_OK;
 }
@@ -228,92 +207,4 @@ bool address_netlink_has_mac(const uint8_t mac[ADDRESS_MAC_SIZE])
 	struct search search = {.mac = mac};
 
 	return search_all(RTM_GETLINK, AF_UNSPEC, match_mac, &search) == 0 && search.count == 1;
-}
-
-/* ---- changes -------------------------------------------------------------------------------- */
-
-static void begin_address(union netlink_request *request, uint16_t type, uint16_t flags,
-			  const struct address_config *config, int index, unsigned prefix_length)
-{
-	struct ifaddrmsg *address = netlink_begin(request, type, flags, sizeof(*address));
-
-	address->ifa_family = (uint8_t)config->family;
-	address->ifa_prefixlen = (uint8_t)prefix_length;
-	address->ifa_index = (uint32_t)index;
-	mnl_attr_put(&request->header, IFA_LOCAL, bytes_of(config->family), config->bytes);
-	mnl_attr_put(&request->header, IFA_ADDRESS, bytes_of(config->family), config->bytes);
-}
-
-/* The label shows in `ip address` who added the address. */
-static void put_label(union netlink_request *request, const char *interface)
-{
-	char label[IFNAMSIZ + sizeof(":zcs")];
-
-	snprintf(label, sizeof(label), "%.*s:zcs", IFNAMSIZ - 1, interface);
-	if (strlen(label) < IFNAMSIZ)
-		mnl_attr_put_strz(&request->header, IFA_LABEL, label);
-}
-
-/*
- * Marks the address as deprecated. Otherwise the kernel would prefer it, as the newest of its
- * network, as the source of every new connection from this node, and these would break when the
- * service moves.
- */
-static void put_deprecated(union netlink_request *request)
-{
-	const struct ifa_cacheinfo lifetimes = {.ifa_prefered = 0, .ifa_valid = FOREVER};
-
-	mnl_attr_put(&request->header, IFA_CACHEINFO, sizeof(lifetimes), &lifetimes);
-}
-
-int address_netlink_add(const struct address_config *config, int index, bool skip_detection)
-{
-	union netlink_request request;
-	int rc;
-
-	begin_address(&request, RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, config, index,
-		      added_prefix_length(config));
-	if (config->family == AF_INET)
-		put_label(&request, config->interface);
-	else
-		put_deprecated(&request);
-	if (config->family == AF_INET6 && skip_detection)
-		mnl_attr_put_u32(&request.header, IFA_FLAGS, IFA_F_NODAD);
-	rc = netlink_ask(NETLINK_ROUTE, &request, NULL, NULL);
-	return rc == -EEXIST ? 0 : rc;
-}
-
-int address_netlink_delete(const struct address_config *config, const struct address_place *place)
-{
-	union netlink_request request;
-	int rc;
-
-	begin_address(&request, RTM_DELADDR, 0, config, place->index, place->prefix_length);
-	rc = netlink_ask(NETLINK_ROUTE, &request, NULL, NULL);
-	/* ENXIO: IPv6 has been disabled on the interface. */
-	return rc == -EADDRNOTAVAIL || rc == -ENODEV || rc == -ENXIO ? 0 : rc;
-}
-
-/*
- * A /32 address brings no route to its network. While the interface has another address there, that
- * one's route is used. This route has a worse metric and serves when there is none. The kernel
- * removes it together with the address, which is its source.
- */
-int address_netlink_add_route(const struct address_config *config, int index)
-{
-	struct address_route route = {.prefix_length = (uint8_t)config->prefix_length,
-				      .source = config->bytes,
-				      .is_network = true,
-				      .count = 1,
-				      .hops = {{.index = index}}};
-	uint32_t network;
-	int rc;
-
-	if (config->family != AF_INET || config->prefix_length >= 32)
-		return 0;
-	memcpy(&network, config->bytes, sizeof(network));
-	network &= htonl(UINT32_MAX << (32 - config->prefix_length));
-	memcpy(route.destination, &network, sizeof(network));
-	rc = address_route_add(&route);
-	return rc == -EEXIST ? 0 : rc;
 }

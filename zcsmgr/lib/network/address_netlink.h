@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/socket.h>
 
 #include "config.h"
 
@@ -31,6 +32,23 @@ struct address_place {
 	bool tentative; /* IPv6: the kernel's duplicate address detection has not ended yet */
 	bool ours;	/* it looks as if address_netlink_add() added it */
 };
+
+/* The size of an address, in bytes. */
+static inline size_t address_netlink_size(int family)
+{
+	return family == AF_INET ? 4 : 16;
+}
+
+/*
+ * An IPv4 address is added as a single host (/32), whatever the prefix length of its network is.
+ * With the network's prefix length the kernel would make one of the interface's addresses
+ * "secondary" to the other, and remove it together with that one (unless promote_secondaries is
+ * set). IPv6 addresses do not depend on each other.
+ */
+static inline unsigned address_netlink_prefix(const struct address_config *config)
+{
+	return config->family == AF_INET ? 32 : config->prefix_length;
+}
 
 /* Returns 1 and fills in the interface, or returns 0 if there is none of that name. */
 int address_netlink_interface(const char *name, struct address_interface *interface);

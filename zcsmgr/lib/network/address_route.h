@@ -7,6 +7,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* Worse than the metrics of the kernel (0, 256), NetworkManager (from 100) and networkd (1024). */
+#define ADDRESS_ROUTE_METRIC 40000
+
 enum { ADDRESS_HOPS = 8 };
 
 struct address_route {
