@@ -62,7 +62,7 @@ target_include_directories(core PRIVATE common common/config)
 zcsmgr_folder(simulator zcsmgr/tools/simulator core common)
 # Timers of the main loop, and a thread for what would block it.
 zcsmgr_folder(loop zcsmgr/lib/loop common PkgConfig::QB pthread)
-zcsmgr_folder(cluster zcsmgr/lib/cluster loop PkgConfig::COROSYNC PkgConfig::QB pthread)
+zcsmgr_folder(cluster zcsmgr/lib/cluster loop common PkgConfig::COROSYNC PkgConfig::QB pthread)
 zcsmgr_folder(network zcsmgr/lib/network common PkgConfig::MNL)
 zcsmgr_folder(resource zcsmgr/lib/resource network common PkgConfig::MOUNT PkgConfig::EXPAT)
 set_source_files_properties(zcsmgr/lib/resource/drbd/drbd_validate_handler.c PROPERTIES

@@ -77,9 +77,10 @@
 #define CONTROL_SOCKET "/run/zcsmgr/zcsmgr.sock"
 
 /* Keys of STATUS whose values come from other nodes' reports, for the daemon and its clients. */
-#define STATUS_NODE_VERSION	 "version"
-#define STATUS_NODE_FENCE_DEVICE "fence_device"
-#define STATUS_SERVICE_PROGRESS	 "progress"
+#define STATUS_NODE_VERSION	  "version"
+#define STATUS_NODE_QUORUM_SERVER "quorum_server"
+#define STATUS_NODE_FENCE_DEVICE  "fence_device"
+#define STATUS_SERVICE_PROGRESS	  "progress"
 
 enum {
 	CONTROL_LINE_SIZE = 1024 * 1024, /* the longest line either side accepts */

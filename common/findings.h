@@ -5,6 +5,7 @@
  *
  *   HOST: {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error",
  *          "object", "text", "risk"}], "clock": SECONDS by which that clock is ahead of ours,
+ *          "quorum_server": the one that corosync-qdevice is connected to, or "",
  *          "runs": {SERVICE: {KIND: a record of snapshot_runs.h}}}
  *      or {"problem": why the checks did not run, "unchecked": true if the node has not answered}
  *   REPORTS: {"astapor": HOST, ...}
@@ -21,6 +22,11 @@ enum {
    these texts, so they must not change. */
 #define CHECK_ADDRESS "corosync's address"
 #define CHECK_MANAGER "another cluster manager"
+
+/* For nodes that use different quorum servers, in `zcsmgr status` and in `zcsmgr check`. */
+#define QUORUM_SERVER_FIX                                                                          \
+	"Set quorum.device.net.host to the same IP address in corosync.conf on all nodes, run "    \
+	"`corosync-cfgtool -R`, and then `systemctl restart corosync-qdevice` on each node"
 
 /* The prefix of the object of a difference in `same_files`. */
 #define CHECK_SAME_FILE "file "

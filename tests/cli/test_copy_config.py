@@ -243,3 +243,18 @@ def test_a_missing_directory_of_an_alert_command_is_named(nodes: Nodes) -> None:
     nodes.write(nodes.here / "hooks/mail", "#!/bin/sh\n", 0o755)
     result = nodes.copy("--yes")
     assert result.returncode == REFUSED and "/etc/hooks/mail; create it there" in result.stderr
+
+
+@pytest.mark.parametrize("edit, steps", [
+    (("192.0.2.9", "192.0.2.10"), 3), (("ffsplit", "lms"), 3),
+    (("\t\tnet {", "# the third machine\nnet {"), 0), (("yes", "no"), 0)])
+def test_only_new_settings_of_the_quorum_device_need_its_restart(nodes, edit, steps):
+    nodes.fill(nodes.there)
+    old = (nodes.here / "corosync/corosync.conf").read_text() + (
+        "quorum {\n\tdevice {\n\t\tnet {\n\t\t\thost: 192.0.2.9\n\t\t\talgorithm: ffsplit\n\t\t}\n\t}\n}\n"
+        "logging {\n\tto_syslog: yes\n}\n")
+    nodes.write(nodes.there / "corosync/corosync.conf", old)
+    nodes.write(nodes.here / "corosync/corosync.conf", old.replace(*edit))
+    answer = json.loads(nodes.copy("--yes", "--json").stdout)
+    assert answer["next"] == ["corosync-cfgtool -R"]
+    assert [step["node"] for step in answer.get("then", [])] == ["braavos", None, "braavos"][:steps]

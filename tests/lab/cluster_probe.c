@@ -129,9 +129,10 @@ static void ring_changed(void *data, struct cluster_ring ring, const uint32_t *n
 	tell("ring", json_pack("{s:o, s:o}", "ring", ring_json(ring), "nodes", nodes));
 }
 
-static void quorum_changed(void *data, bool quorate, struct cluster_ring ring)
+static void quorum_changed(void *data, bool quorate, bool needs_device, struct cluster_ring ring)
 {
 	(void)data;
+	(void)needs_device;
 	tell("quorum", json_pack("{s:b, s:o}", "quorate", quorate, "ring", ring_json(ring)));
 }
 
@@ -155,6 +156,12 @@ static void redundancy_changed(void *data, const struct cluster_redundancy *redu
 	tell("redundancy", json_pack("{s:i}", "votes", (int)redundancy->votes));
 }
 
+static void qdevice_changed(void *data, const struct cluster_qdevice *client)
+{
+	(void)data;
+	tell("qdevice", json_pack("{s:s}", "server", client->server));
+}
+
 static const struct cluster_callbacks callbacks = {
 	.connected = connected,
 	.disconnected = disconnected,
@@ -163,6 +170,7 @@ static const struct cluster_callbacks callbacks = {
 	.quorum = quorum_changed,
 	.message = message_came,
 	.reloaded = reloaded,
+	.qdevice = qdevice_changed,
 	.redundancy = redundancy_changed,
 };
 

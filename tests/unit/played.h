@@ -137,7 +137,7 @@ static inline void corosync_connect(void)
 	corosync.callbacks->connected(corosync.data, &corosync.info);
 	corosync.callbacks->members(corosync.data, &self, 1, NULL, 0, &self, 1);
 	corosync.callbacks->ring(corosync.data, ring, &nodeid, 1);
-	corosync.callbacks->quorum(corosync.data, true, ring);
+	corosync.callbacks->quorum(corosync.data, true, false, ring);
 }
 
 /* A message of another node. */

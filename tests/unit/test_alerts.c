@@ -61,7 +61,7 @@ static void connect_as(uint32_t nodeid)
 	corosync.callbacks->connected(corosync.data, &corosync.info);
 	corosync.callbacks->members(corosync.data, members, 2, NULL, 0, members, 2);
 	corosync.callbacks->ring(corosync.data, ring, nodeids, 2);
-	corosync.callbacks->quorum(corosync.data, true, ring);
+	corosync.callbacks->quorum(corosync.data, true, false, ring);
 }
 
 static void begin_as(uint32_t nodeid)

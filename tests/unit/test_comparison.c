@@ -146,7 +146,7 @@ static void a_witness_needs_no_daemon(void **state)
 	begin_to_compare();
 	ring.seq = ++corosync.ring;
 	corosync.callbacks->ring(corosync.data, ring, nodeids, 2);
-	corosync.callbacks->quorum(corosync.data, true, ring);
+	corosync.callbacks->quorum(corosync.data, true, false, ring);
 	end_look(own_host, OUTCOME_OK, "");
 	answer = next_line();
 	json_array_foreach(json_object_get(answer, "findings"), index, one) {
@@ -249,7 +249,7 @@ static void set_peer_present(bool present)
 	corosync.callbacks->members(corosync.data, members, count, &members[1], !present,
 				    &members[1], present);
 	corosync.callbacks->ring(corosync.data, ring, nodeids, count);
-	corosync.callbacks->quorum(corosync.data, true, ring);
+	corosync.callbacks->quorum(corosync.data, true, false, ring);
 }
 
 /* Sends an empty state message; core/model/message.h describes the header. */

@@ -139,6 +139,7 @@ static void receive_status(struct daemon *daemon, uint32_t sender, const struct 
 {
 	const struct core_event tick = {.type = CORE_TICK};
 
+	quorum_server_receive(&daemon->quorum_server, sender, status->report);
 	if (sender == daemon->context.settings.nodeid ||
 	    !complaints_take(&daemon->complaints, sender, status))
 		return;
@@ -212,7 +213,10 @@ static void wire_callbacks(struct daemon *daemon)
 /* Field by field: assigning a whole part would touch its unused pages, which then take memory. */
 static void wire_lower_floors(struct daemon *daemon, const struct context *context)
 {
+	daemon->quorum_server.context = context;
+	daemon->quorum_server.info = &daemon->membership.info;
 	daemon->membership.context = context;
+	daemon->membership.quorum_server = &daemon->quorum_server;
 	daemon->in_force.context = context;
 	daemon->in_force.membership = &daemon->membership;
 	daemon->staging.context = context;
@@ -306,6 +310,7 @@ static bool read_files(struct daemon *daemon, char *text, size_t size)
 		state_file_open(daemon->context.options.state_directory, boot, text, size);
 	if (!daemon->state_file)
 		return false;
+	quorum_server_recall(&daemon->quorum_server);
 	daemon->in_force.state_file = daemon->overview.state_file = daemon->state_file;
 	daemon->context.config = in_force_load(&daemon->in_force, NULL, &error);
 	if (daemon->context.config)
@@ -398,6 +403,7 @@ void daemon_close(struct daemon *daemon)
 {
 	daemon->context.left = true;
 	membership_close(&daemon->membership);
+	quorum_server_forget_reports(&daemon->quorum_server);
 	in_force_close(&daemon->in_force, daemon->lifecycle.hands_over);
 	lifecycle_close(&daemon->lifecycle);
 	problems_close(&daemon->problems);

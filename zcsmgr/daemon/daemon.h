@@ -36,6 +36,7 @@ struct daemon {
 	struct timer alarm;
 
 	/* Once wired, each part is changed only by the file of its name. */
+	struct quorum_server quorum_server;
 	struct membership membership;
 	struct in_force in_force;
 	struct fence_memory fence_memory;

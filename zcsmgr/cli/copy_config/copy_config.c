@@ -14,6 +14,7 @@
 #include "config_difference.h"
 #include "config_files.h"
 #include "config_list.h"
+#include "config_qdevice.h"
 #include "corosync_nodes.h"
 #include "field.h"
 #include "output.h"
@@ -28,6 +29,7 @@ struct copy {
 	json_t *files;	      /* the state of each file, for the answer */
 	json_t *writes;	      /* the files to write on the peer */
 	json_t *next;	      /* commands that apply them on the peer */
+	json_t *then;	      /* later commands, each with its node */
 };
 
 /* ---- which node ----------------------------------------------------------------------------- */
@@ -131,6 +133,16 @@ static const char *reader_of(const struct copy *copy, const char *path, bool mis
 	return strcmp(path, CONFIG_LIST_ZCSMGR) == 0 ? "zcsmgr reload" : copy->list.adjust;
 }
 
+/* corosync-qdevice reads its settings only when it starts. The peer's is stopped first, so that the
+   nodes never use two quorum servers at once. */
+static json_t *qdevice_steps(const char *peer)
+{
+	return json_pack("[{s:s, s:s}, {s:n, s:s}, {s:s, s:s}]", "node", peer, "command",
+			 "systemctl stop corosync-qdevice", "node", "command",
+			 "systemctl restart corosync-qdevice", "node", peer, "command",
+			 "systemctl start corosync-qdevice");
+}
+
 static void prepare(struct copy *copy, const json_t *here, const json_t *there, bool is_command)
 {
 	const char *path = field_text(here, "path");
@@ -142,6 +154,8 @@ static void prepare(struct copy *copy, const json_t *here, const json_t *there, 
 	json_array_append_new(copy->writes, json_pack("{s:s, s:i, s:O}", "path", path, "mode",
 						      (int)mode_for(here, there, is_command),
 						      "content", json_object_get(here, "content")));
+	if (strcmp(path, CONFIG_LIST_COROSYNC) == 0 && config_qdevice_differs(here, there))
+		copy->then = qdevice_steps(copy->node.name);
 	json_array_foreach(copy->next, i, known) {
 		if (command && strcmp(json_string_value(known), command) == 0)
 			return;
@@ -243,6 +257,19 @@ static void show(const struct copy *copy)
 
 /* ---- copying -------------------------------------------------------------------------------- */
 
+static void show_later_steps(const struct copy *copy)
+{
+	const json_t *step;
+	size_t i;
+
+	if (copy->then)
+		printf("The quorum device's settings have changed. Afterwards run, in this "
+		       "order:\n");
+	json_array_foreach(copy->then, i, step)
+		printf("  on %s: %s\n", *field_text(step, "node") ? copy->node.name : "this node",
+		       field_text(step, "command"));
+}
+
 static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, const char *code,
 			      const char *text)
 {
@@ -254,6 +281,8 @@ static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, con
 	const json_t *command;
 	size_t i;
 
+	if (done && copy->then)
+		json_object_set(answer, "then", copy->then);
 	client_conclude(copy->options, answer);
 	if (copy->options->json || !done || json_array_size(copy->next) == 0)
 		return result;
@@ -261,6 +290,7 @@ static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, con
 	       copy->node.name);
 	json_array_foreach(copy->next, i, command)
 		printf("  %s\n", json_string_value(command));
+	show_later_steps(copy);
 	return result;
 }
 
@@ -377,5 +407,6 @@ enum cli_exit copy_config_verb(const struct cli_options *options, char **argumen
 	json_decref(copy.there);
 	json_decref(copy.writes);
 	json_decref(copy.next);
+	json_decref(copy.then);
 	return result;
 }

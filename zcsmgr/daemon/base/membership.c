@@ -59,6 +59,25 @@ static void try_create_core(void *data)
 			  try_create_core, membership);
 }
 
+/* ---- quorum --------------------------------------------------------------------------------- */
+
+static bool has_quorum(const struct membership *membership)
+{
+	return membership->quorate &&
+	       (!membership->needs_device || quorum_server_counts(membership->quorum_server));
+}
+
+/* Corosync's quorum may stay the same while the vote ceases to count, or counts again. */
+static void review_quorum(struct membership *membership)
+{
+	struct core_event *event = &membership->quorum;
+
+	if (event->type != CORE_QUORUM || event->quorum.quorate == has_quorum(membership))
+		return;
+	event->quorum.quorate = !event->quorum.quorate;
+	context_step(membership->context, event, NULL);
+}
+
 /* ---- callbacks ------------------------------------------------------------------------------ */
 
 /* Once the core exists, a mismatched node list is logged but stops nothing. */
@@ -72,6 +91,7 @@ static void take_info(struct membership *membership, const struct cluster_info *
 	node_list_fits(info, membership->context->config, problem, sizeof(problem));
 	membership_set_problem(membership, problem);
 	membership->hooks->node_list_changed(membership->context->daemon);
+	quorum_server_compare(membership->quorum_server);
 }
 
 static void on_connected(void *data, const struct cluster_info *info)
@@ -129,6 +149,7 @@ static void on_members(void *data, const struct cluster_member *members, unsigne
 	struct core_event event = {.type = CORE_MEMBERS};
 	struct membership *membership = data;
 
+	quorum_server_forget_reports(membership->quorum_server);
 	event.members.members = event.members.joined = membership->in_group;
 	event.members.member_count = event.members.joined_count =
 		take_members(membership->in_group, members, member_count);
@@ -156,13 +177,15 @@ static void on_ring(void *data, struct cluster_ring ring, const uint32_t *nodeid
 	context_step(membership->context, event, NULL);
 }
 
-static void on_quorum(void *data, bool quorate, struct cluster_ring ring)
+static void on_quorum(void *data, bool quorate, bool needs_device, struct cluster_ring ring)
 {
 	struct membership *membership = data;
 	struct core_event *event = &membership->quorum;
 
+	membership->quorate = quorate;
+	membership->needs_device = needs_device;
 	*event = (struct core_event){.type = CORE_QUORUM};
-	event->quorum.quorate = quorate;
+	event->quorum.quorate = has_quorum(membership);
 	event->quorum.ring = (struct core_ring){.nodeid = ring.nodeid, .seq = ring.seq};
 	context_step(membership->context, event, NULL);
 }
@@ -190,6 +213,7 @@ static void on_message(void *data, uint32_t nodeid, uint32_t pid, const void *by
 		json_decref(message.storage);
 		return;
 	}
+	review_quorum(membership); /* a heartbeat would renew the lease */
 	event.message.nodeid = nodeid;
 	event.message.pid = pid;
 	event.message.bytes = bytes;
@@ -216,6 +240,16 @@ static void on_redundancy(void *data, const struct cluster_redundancy *redundanc
 		membership->context->publish(membership->context->daemon);
 }
 
+static void on_qdevice(void *data, const struct cluster_qdevice *client)
+{
+	struct membership *membership = data;
+
+	quorum_server_observe(membership->quorum_server, client);
+	review_quorum(membership);
+	if (membership->context->core)
+		membership->context->publish(membership->context->daemon);
+}
+
 const struct cluster_callbacks membership_callbacks = {
 	.connected = on_connected,
 	.disconnected = on_disconnected,
@@ -225,6 +259,7 @@ const struct cluster_callbacks membership_callbacks = {
 	.message = on_message,
 	.reloaded = on_reloaded,
 	.redundancy = on_redundancy,
+	.qdevice = on_qdevice,
 };
 
 bool membership_has(const struct membership *membership, uint32_t nodeid)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Passes Corosync's notifications on to the core.
+ * Passes Corosync's notifications on to the core. Quorum that rests on the quorum device is passed
+ * on only while its vote counts (quorum_server.h).
  *
  * The core is created only when Corosync has identified this node, and its node list matches the
  * configuration. Until then the latest notifications are kept here, and replayed to the new core:
@@ -9,7 +10,7 @@
 #ifndef ZCSMGR_MEMBERSHIP_H
 #define ZCSMGR_MEMBERSHIP_H
 
-#include "context.h"
+#include "quorum_server.h"
 
 enum { MEMBERSHIP_GROUP = 64 }; /* members of the group: there may be more than nodes */
 
@@ -23,11 +24,13 @@ struct membership_hooks {
 struct membership {
 	const struct context *context;
 	const struct membership_hooks *hooks;
+	struct quorum_server *quorum_server;
 	struct cluster_info info;
 	struct cluster_redundancy redundancy;
 	/* The latest notification of each kind, for a core that is created later; a tick if there
 	 * was none. */
 	struct core_event group, ring, quorum;
+	bool quorate, needs_device; /* as Corosync reports it; `quorum` has what counts */
 	struct core_member in_group[MEMBERSHIP_GROUP];
 	uint32_t in_ring[MEMBERSHIP_GROUP];
 	char problem[1024]; /* why there is no core, or what is wrong with the node list */

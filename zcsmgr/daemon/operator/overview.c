@@ -60,6 +60,8 @@ void overview_situation(const struct overview *overview, struct situation *situa
 	situation->agents = overview->agents->troubles;
 	situation->agents_answered = overview->agents->answered;
 	situation->redundancy = &overview->membership->redundancy;
+	situation->quorum_server = overview->membership->quorum_server->client.server;
+	situation->vote_doubted = quorum_server_is_doubted(overview->membership->quorum_server);
 }
 
 void overview_with_troubles(struct overview *overview, struct situation *situation,

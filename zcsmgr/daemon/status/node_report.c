@@ -4,8 +4,10 @@
 #include "control.h"
 #include "facts.h"
 #include "field.h"
+#include "findings.h"
 #include "resource_complaints.h"
 #include "start_report.h"
+#include "text.h"
 
 /* The releases before this wire protocol report no version, and all had the same one. */
 enum { VERSION_PROTOCOL = 6 };
@@ -14,6 +16,7 @@ enum { VERSION_PROTOCOL = 6 };
 #define KEY_CANNOT_FENCE    "cannot_fence"
 #define KEY_CAN_FENCE	    "can_fence"
 #define KEY_STATE_DIRECTORY "state_directory"
+#define KEY_VOTE_DOUBTED    "vote_doubted"
 
 static json_t *own_version(const struct situation *situation)
 {
@@ -29,6 +32,17 @@ static json_t *peer_version(const struct core_node_status *peer, const json_t *r
 						: json_null();
 }
 
+static json_t *own_server(const struct situation *situation)
+{
+	return situation_text(situation->quorum_server ? situation->quorum_server : "");
+}
+
+static json_t *peer_server(const struct core_node_status *peer, const json_t *reported)
+{
+	(void)peer;
+	return json_is_string(reported) ? situation_text(json_string_value(reported)) : json_null();
+}
+
 /* The fields that a node reports, and that every status shows for that node under the same key. */
 static const struct {
 	const char *key;
@@ -37,6 +51,7 @@ static const struct {
 	json_t *(*of_peer)(const struct core_node_status *peer, const json_t *reported);
 } fields[] = {
 	{STATUS_NODE_VERSION, own_version, peer_version},
+	{STATUS_NODE_QUORUM_SERVER, own_server, peer_server},
 };
 
 json_t *node_report_build(const struct situation *situation)
@@ -56,6 +71,7 @@ json_t *node_report_build(const struct situation *situation)
 			   KEY_STATE_DIRECTORY, situation_text(situation->facts->state_directory));
 	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
 		json_object_set_new(report, fields[i].key, fields[i].own(situation));
+	json_object_set_new(report, KEY_VOTE_DOUBTED, json_boolean(situation->vote_doubted));
 	json_object_set_new(report, START_REPORT_KEY, start_report_build(situation));
 	return report;
 }
@@ -103,6 +119,30 @@ json_t *node_report_state_line(const struct situation *situation, const struct c
 				      .node = status->nodes[node].nodeid};
 
 	return *trouble ? situation_line(situation, &reason, ": %s", trouble) : NULL;
+}
+
+json_t *node_report_vote_line(const struct situation *situation, const struct core_status *status,
+			      int service)
+{
+	const struct reason reason = {.code = REASON_WHY_QUORUM_SERVERS, .service = service};
+	char servers[512] = "";
+	bool doubted = false;
+
+	for (unsigned i = 0; i < status->node_count; i++) {
+		json_auto_t *report = report_of(situation, status, i);
+		const char *server = field_text(report, STATUS_NODE_QUORUM_SERVER);
+		const char *name = situation->settings->nodes[i].name;
+
+		doubted = doubted || field_true(report, KEY_VOTE_DOUBTED);
+		if (*server)
+			text_append(servers, sizeof(servers), ". %s uses %s", name, server);
+		else if (report && !json_object_get(report, STATUS_NODE_QUORUM_SERVER))
+			text_append(servers, sizeof(servers),
+				    ". Upgrade zcsmgr on %s, which does not report its server",
+				    name);
+	}
+	return doubted ? situation_line(situation, &reason, "%s. " QUORUM_SERVER_FIX, servers)
+		       : NULL;
 }
 
 void node_report_show(const struct situation *situation, const struct core_status *status,

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Facts that decide a failover and that only one node can observe: whether that node can fence the
- * others, and whether it can write its state. With them goes its version. The core uses none.
+ * others, whether it can write its state, and its quorum server. With them goes its version. The
+ * core uses none.
  *
  *   REPORT: {"cannot_fence": [NODEID, ...], "can_fence": those whose agents all answered,
  *            "state_directory": why it is not writable, or "", "version": "0.2.0",
+ *            "quorum_server": as in struct cluster_qdevice, "vote_doubted": BOOLEAN,
  *            "starts": as in start_report.h, if there are any}
  *
  * A report is sent in PEER_STATUS. Older daemons send none, which counts as "nothing is wrong".
@@ -28,6 +30,9 @@ bool node_report_can_fence(const struct situation *situation, const struct core_
 /* A new line as of situation_line(); NULL: the state directory of that node is writable. */
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node);
+/* The same; NULL: no node doubts the quorum device's vote. service: its index, or CORE_NONE. */
+json_t *node_report_vote_line(const struct situation *situation, const struct core_status *status,
+			      int service);
 /* Adds the reported fields to the node's object in the status. An unknown value is null. */
 void node_report_show(const struct situation *situation, const struct core_status *status,
 		      unsigned node, json_t *object);

@@ -266,6 +266,7 @@ static void check_quorum(struct inquiry *inquiry, int node)
 			add(inquiry, REASON_WHY_VOTE_MISSING, i);
 	}
 	add_line(inquiry, redundancy_device_line(inquiry->situation, status, (unsigned)node));
+	add_line(inquiry, node_report_vote_line(inquiry->situation, status, CORE_NONE));
 }
 
 /* With a third vote, an armed watchdog proves the active node off even if no fence agent works. */

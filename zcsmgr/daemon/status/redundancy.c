@@ -179,6 +179,9 @@ void redundancy_explain(const struct situation *situation, const struct core_sta
 {
 	const struct cluster_redundancy *now = measured(situation, status);
 
+	json_array_append_new(lines, node_report_vote_line(situation, status, CORE_NONE));
+	for (unsigned i = 0; !status->quorate && i < status->service_count; i++)
+		json_array_append_new(lines, node_report_vote_line(situation, status, (int)i));
 	for (unsigned node = 0; node < status->node_count; node++) {
 		bool costs_quorum = status->nodes[node].self && !status->quorate;
 

@@ -10,8 +10,9 @@
 
 #include "situation.h"
 
-/* Appends a line as of situation_line() for each missing link and each missing vote of the quorum
-   device. If this node lacks that vote and quorum, the line is also a reason of each service. */
+/* Appends a line as of situation_line() for each missing link and each vote of the quorum device
+   that is missing or does not count. If this node lacks that vote and quorum, the line is also a
+   reason of each service. */
 void redundancy_explain(const struct situation *situation, const struct core_status *status,
 			json_t *lines);
 /* A new line for a reason that costs a vote. If no vote is left to spare, and an active node

@@ -48,7 +48,9 @@ struct situation {
 	const enum reason_code *agents;
 	const bool *agents_answered; /* in the last test; indexed and NULL as `agents` */
 	const struct cluster_redundancy *redundancy; /* NULL: not known */
-	const json_t *starts;			     /* as in start_report.h; NULL: none */
+	const char *quorum_server; /* as in struct cluster_qdevice; NULL: not known */
+	bool vote_doubted;	   /* see quorum_server_is_doubted() */
+	const json_t *starts;	   /* as in start_report.h; NULL: none */
 	uint64_t now_ms;
 	bool steady; /* leave out all times: then two texts differ only after a change */
 };

@@ -11,6 +11,7 @@
 #include "cmap_adapter.h"
 #include "cpg_adapter.h"
 #include "links_adapter.h"
+#include "qdevice_adapter.h"
 #include "quorum_adapter.h"
 #include "timer.h"
 #include "votes_adapter.h"
@@ -35,8 +36,9 @@ struct task {
 	struct job job;
 	struct cluster *cluster;
 	struct connection connection;
-	bool ok;    /* it has succeeded */
-	bool leave; /* when closing: leave the group first */
+	struct cluster_qdevice client; /* when connecting and polling */
+	bool ok;		       /* it has succeeded */
+	bool leave;		       /* when closing: leave the group first */
 };
 
 struct cluster {
@@ -52,6 +54,7 @@ struct cluster {
 	bool read_again; /* the configuration was reloaded once more while it was being read */
 	/* The worker writes `polled` while `polling` is set. */
 	struct cluster_redundancy polled, previous, reported;
+	struct cluster_qdevice client; /* as last reported */
 	char last_error[sizeof(
 		((struct connection *)0)->error)]; /* the last error logged, to avoid repeats */
 	struct timer reconnect_timer, resend_timer, read_timer, poll_timer;
@@ -100,6 +103,8 @@ static void run_connect(struct job *job)
 	connection->info.local_pid = (uint32_t)getpid();
 	if (!task->ok)
 		connection_close(connection, true);
+	else if (connection->info.qdevice)
+		qdevice_adapter_read(&task->client);
 }
 
 /* Reads corosync's configuration again, with a handle of its own. */
@@ -125,6 +130,8 @@ static void run_poll(struct job *job)
 		polled->known = true;
 	else
 		memset(polled, 0, sizeof(*polled));
+	if (task->connection.info.qdevice)
+		qdevice_adapter_read(&task->client);
 }
 
 static void run_close(struct job *job)
@@ -241,6 +248,7 @@ static void poll_now(void *data)
 		return;
 	cluster->polling = true;
 	cluster->poll.connection.info = cluster->connection.info;
+	cluster->poll.client = cluster->client;
 	submit(&cluster->poll);
 }
 
@@ -269,6 +277,15 @@ static bool same_redundancy(const struct cluster_redundancy *a, const struct clu
 	return true;
 }
 
+static void take_client(struct cluster *cluster, const struct cluster_qdevice *client)
+{
+	if (client->pid == cluster->client.pid && client->inode == cluster->client.inode &&
+	    strcmp(client->server, cluster->client.server) == 0)
+		return;
+	cluster->client = *client;
+	cluster->callbacks->qdevice(cluster->data, client);
+}
+
 static void poll_done(struct job *job)
 {
 	struct cluster *cluster = ((struct task *)job)->cluster;
@@ -278,6 +295,9 @@ static void poll_done(struct job *job)
 	cluster->polling = false;
 	if (!cluster->connected)
 		return;
+	take_client(cluster, &cluster->poll.client);
+	if (cluster->connection.info.qdevice && !qdevice_adapter_is_connected(&cluster->client))
+		complete = false;
 	start_timer(cluster, &cluster->poll_timer, complete ? POLL_MS : LINKS_CONFIRM_MS, poll_now);
 	cluster->previous = cluster->polled;
 	if (!confirmed || same_redundancy(&cluster->polled, &cluster->reported))
@@ -308,7 +328,8 @@ static bool same_info(const struct cluster_info *a, const struct cluster_info *b
 	    a->tie_breaker != b->tie_breaker || a->wait_for_all != b->wait_for_all ||
 	    a->last_man_standing != b->last_man_standing || a->qdevice != b->qdevice ||
 	    a->qdevice_votes != b->qdevice_votes || a->qdevice_ms != b->qdevice_ms ||
-	    a->qdevice_sync_ms != b->qdevice_sync_ms || a->expected_votes != b->expected_votes)
+	    a->qdevice_sync_ms != b->qdevice_sync_ms || a->expected_votes != b->expected_votes ||
+	    strcmp(a->qdevice_host, b->qdevice_host) != 0)
 		return false;
 	for (unsigned i = 0; i < a->node_count; i++)
 		if (a->nodes[i].nodeid != b->nodes[i].nodeid ||
@@ -361,13 +382,31 @@ static void on_ring(void *data, struct cluster_ring ring, const uint32_t *nodeid
 		cluster->callbacks->ring(cluster->data, ring, nodeids, nodeid_count);
 }
 
-static void on_quorum(void *data, bool quorate, struct cluster_ring ring)
+/* The ring's members come with the notification, so the answer is about the same ring. */
+static bool needs_device(const struct cluster_info *info, const uint32_t *nodeids,
+			 unsigned nodeid_count)
+{
+	uint32_t all = 0, here = 0;
+
+	for (unsigned i = 0; i < info->node_count; i++) {
+		all += info->nodes[i].votes;
+		for (unsigned j = 0; j < nodeid_count; j++)
+			here += nodeids[j] == info->nodes[i].nodeid ? info->nodes[i].votes : 0;
+	}
+	all += info->qdevice_votes ? info->qdevice_votes : all - 1;
+	return info->qdevice && !info->two_node && 2 * here <= all;
+}
+
+static void on_quorum(void *data, bool quorate, struct cluster_ring ring, const uint32_t *nodeids,
+		      unsigned nodeid_count)
 {
 	struct cluster *cluster = data;
 
 	if (!cluster->connected)
 		return;
-	cluster->callbacks->quorum(cluster->data, quorate, ring);
+	cluster->callbacks->quorum(cluster->data, quorate,
+				   needs_device(&cluster->connection.info, nodeids, nodeid_count),
+				   ring);
 	cluster->previous.known = false; /* it confirms nothing about the new membership */
 	start_timer(cluster, &cluster->poll_timer, 0, poll_now);
 }
@@ -376,8 +415,12 @@ static void on_message(void *data, uint32_t nodeid, uint32_t pid, const void *by
 {
 	struct cluster *cluster = data;
 
-	if (cluster->connected)
-		cluster->callbacks->message(cluster->data, nodeid, pid, bytes, size);
+	if (!cluster->connected)
+		return;
+	/* The vote of a new connection counts only after it has been observed and reported. */
+	if (cluster->client.server[0] && !qdevice_adapter_is_connected(&cluster->client))
+		poll_now(cluster);
+	cluster->callbacks->message(cluster->data, nodeid, pid, bytes, size);
 }
 
 static void on_reload(void *data)
@@ -428,6 +471,7 @@ static void connected(struct cluster *cluster)
 	cluster->connected = true;
 	cluster->last_error[0] = '\0';
 	cluster->read_again = false;
+	take_client(cluster, &cluster->connect.client);
 	cluster->callbacks->connected(cluster->data, &connection->info);
 	/* If one descriptor is not polled, its events are never seen. */
 	if (qb_loop_poll_add(cluster->loop, QB_LOOP_HIGH, connection->cpg_fd, POLLIN, cluster,

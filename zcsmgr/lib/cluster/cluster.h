@@ -15,11 +15,13 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 enum {
 	CLUSTER_NODES = 32,
 	CLUSTER_LINKS = 64, /* from this node to all others */
 	CLUSTER_NAME_SIZE = 64,
+	CLUSTER_HOST_SIZE = 264,	  /* a DNS name and a port */
 	CLUSTER_MESSAGE_SIZE = 64 * 1024, /* far below the 1 MiB where libcpg blocks */
 };
 
@@ -73,11 +75,24 @@ struct cluster_info {
 	bool wait_for_all;
 	bool last_man_standing;
 	bool qdevice;
-	uint32_t qdevice_votes;	  /* 0: the sum of the nodes' votes, minus one */
-	uint32_t qdevice_ms;	  /* quorum.device.timeout; 0: there is no qdevice */
+	char qdevice_host[CLUSTER_HOST_SIZE]; /* HOST:PORT as configured; see cluster_qdevice */
+	uint32_t qdevice_votes;		      /* 0: the sum of the nodes' votes, minus one */
+	uint32_t qdevice_ms;		      /* quorum.device.timeout; 0: there is no qdevice */
 	uint32_t qdevice_sync_ms; /* quorum.device.sync_timeout; 0: there is no qdevice */
 	enum cluster_device device;
 	uint32_t expected_votes;
+};
+
+/* The corosync-qdevice that runs on this node, with the settings that it has loaded. */
+struct cluster_qdevice {
+	pid_t pid;		      /* 0: it does not answer, and the rest is empty */
+	char host[CLUSTER_HOST_SIZE]; /* HOST:PORT */
+	char cluster_name[CLUSTER_NAME_SIZE];
+	/* What identifies the server that it is connected to: address, port, and the cluster's
+	   name, because a server votes for each name separately. "": it is not connected. */
+	char server[CLUSTER_HOST_SIZE];
+	int fd; /* of that connection, in its process */
+	unsigned long inode;
 };
 
 /* A Corosync link from this node to another one. */
@@ -113,12 +128,15 @@ struct cluster_callbacks {
 	/* The ring changed (cpg totem confchg); nodeids are those of corosync, not of the group. */
 	void (*ring)(void *data, struct cluster_ring ring, const uint32_t *nodeids,
 		     unsigned nodeid_count);
-	void (*quorum)(void *data, bool quorate, struct cluster_ring ring);
+	/* needs_device: the nodes of this ring have no majority without the quorum device. */
+	void (*quorum)(void *data, bool quorate, bool needs_device, struct cluster_ring ring);
 	void (*message)(void *data, uint32_t nodeid, uint32_t pid, const void *bytes, size_t size);
 	/* Corosync reloaded its configuration, and a value changed. */
 	void (*reloaded)(void *data, const struct cluster_info *info);
 	/* A vote or a link was lost or restored. After `disconnected`, nothing is known. */
 	void (*redundancy)(void *data, const struct cluster_redundancy *redundancy);
+	/* corosync-qdevice has started, ended, connected or disconnected. */
+	void (*qdevice)(void *data, const struct cluster_qdevice *client);
 };
 
 struct cluster;

@@ -125,6 +125,17 @@ static uint32_t read_tie_breaker(cmap_handle_t cmap, const struct cluster_info *
 	return chosen;
 }
 
+/* As corosync-qdevice shows it. Corosync keeps the port as text. */
+static void read_qdevice_host(cmap_handle_t cmap, struct cluster_info *info)
+{
+	char host[CLUSTER_HOST_SIZE - 8], port[7];
+
+	get_text(cmap, "quorum.device.net.host", host, sizeof(host));
+	get_text(cmap, "quorum.device.net.port", port, sizeof(port));
+	snprintf(info->qdevice_host, sizeof(info->qdevice_host), "%s:%s", host,
+		 port[0] ? port : "5403");
+}
+
 int cmap_adapter_read(cmap_handle_t cmap, struct cluster_info *info)
 {
 	char text[CLUSTER_NAME_SIZE];
@@ -142,6 +153,7 @@ int cmap_adapter_read(cmap_handle_t cmap, struct cluster_info *info)
 	info->expected_votes = get_u32(cmap, "quorum.expected_votes", count_votes(info));
 	get_text(cmap, "quorum.device.model", text, sizeof(text));
 	info->qdevice = text[0] != '\0';
+	read_qdevice_host(cmap, info);
 	info->qdevice_votes = get_u32(cmap, "quorum.device.votes", 0);
 	info->last_man_standing = get_u8(cmap, "quorum.last_man_standing", 0) == 1;
 	/* The defaults are those of votequorum.h. */

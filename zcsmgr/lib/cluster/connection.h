@@ -23,14 +23,15 @@ struct connection {
 };
 
 /* Callbacks from Corosync. All are called in the main loop, while a handle is dispatched. The
- * arguments are those of cluster.h. */
+ * arguments are as in cluster.h. */
 struct connection_events {
 	void (*members)(void *data, const struct cluster_member *members, unsigned member_count,
 			const struct cluster_member *left, unsigned left_count,
 			const struct cluster_member *joined, unsigned joined_count);
 	void (*ring)(void *data, struct cluster_ring ring, const uint32_t *nodeids,
 		     unsigned nodeid_count);
-	void (*quorum)(void *data, bool quorate, struct cluster_ring ring);
+	void (*quorum)(void *data, bool quorate, struct cluster_ring ring, const uint32_t *nodeids,
+		       unsigned nodeid_count);
 	void (*message)(void *data, uint32_t nodeid, uint32_t pid, const void *bytes, size_t size);
 	void (*reload)(void *data); /* corosync has read its configuration again */
 	void *data;

@@ -10,12 +10,11 @@ static void changed(quorum_handle_t handle, uint32_t quorate, struct quorum_ring
 	const struct connection_events *events;
 	const void *context = NULL;
 
-	(void)member_count;
-	(void)members;
 	quorum_context_get(handle, &context);
 	events = context;
 	events->quorum(events->data, quorate != 0,
-		       (struct cluster_ring){.nodeid = ring.nodeid, .seq = ring.seq});
+		       (struct cluster_ring){.nodeid = ring.nodeid, .seq = ring.seq}, members,
+		       member_count);
 }
 
 int quorum_adapter_open(struct connection *connection, const struct connection_events *events)

@@ -184,6 +184,7 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 	host = json_pack("{s:o, s:O}", "facts",
 			 check->config ? host_facts(check->config, check->node) : json_object(),
 			 "findings", check->findings);
+	json_object_set_new(host, "quorum_server", json_string(check->qdevice.server));
 	json_object_set_new(host, "digest", json_string(digest));
 	if (check->config)
 		json_object_set_new(

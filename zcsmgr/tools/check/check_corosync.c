@@ -5,6 +5,7 @@
 #include "check_subjects.h"
 #include "cmap_adapter.h"
 #include "links_adapter.h"
+#include "qdevice_adapter.h"
 #include "votes_adapter.h"
 
 enum { COROSYNC_MS = 5000 + LINKS_CONFIRM_MS };
@@ -128,6 +129,7 @@ static void query_corosync(int fd, void *data)
 	info.local_nodeid = self.nodeid;
 	if (info.node_count > 0 && votes_adapter_read(&info) == 0) {
 		check->corosync = info;
+		qdevice_adapter_read(&check->qdevice);
 		query_links(&info, &check->redundancy);
 	}
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");

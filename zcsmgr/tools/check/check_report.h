@@ -26,7 +26,7 @@ struct check_links {
 };
 
 /* Lives in memory shared with the children of check_child_run(), which write their results to
-   corosync, redundancy, node, address and the links. */
+   corosync, redundancy, qdevice, node, address and the links. */
 struct check {
 	struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* this one */
@@ -38,9 +38,10 @@ struct check {
 	bool without_nodes; /* corosync's configuration has no node list */
 	struct cluster_info corosync;	      /* node_count 0: Corosync did not answer */
 	struct cluster_redundancy redundancy; /* only its links */
-	char address[CONFIG_NAME_SIZE];	      /* corosync's, if no other node can reach it */
-	bool watchdog_works;		      /* the daemon can arm it */
-	bool has_rtc;			      /* the daemon can read the hardware clock */
+	struct cluster_qdevice qdevice;
+	char address[CONFIG_NAME_SIZE]; /* corosync's, if no other node can reach it */
+	bool watchdog_works;		/* the daemon can arm it */
+	bool has_rtc;			/* the daemon can read the hardware clock */
 	struct check_links own_links;
 	struct check_links peer_links; /* of the peer in a two-node cluster, if in contact */
 };
