@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "agent.h"
 #include "agent_kind.h"
 #include "clocks.h"
+#include "field.h"
 #include "records.h"
 #include "topology.h"
 
@@ -263,6 +266,28 @@ void agents_follow(struct agents *agents, const struct core_status *status)
 		test_next_node(agents);
 	else
 		agents->next_ms = now_ms + BUSY_MS;
+}
+
+/* Corosync delivers a message only while the token goes round. So a node that is still in the ring
+ * was running after the agent had answered, and no second test is needed. */
+void agents_take_check(struct agents *agents, const json_t *host)
+{
+	const struct context *context = agents->context;
+	uint64_t off = 0, running = 0;
+	char id[32];
+
+	for (unsigned i = 0; i < context->config->fencing_count; i++) {
+		snprintf(id, sizeof(id), "%" PRIx64, agent_memory_id(&context->config->fencing[i]));
+		off |= field_lists(host, "agents_off", id) ? topology_agent(i) : 0;
+	}
+	for (unsigned i = 0; i < context->settings.node_count; i++)
+		if (membership_has(agents->membership, context->settings.nodes[i].nodeid))
+			running |=
+				topology_of(context->config, context->settings.nodes[i].name).all;
+	if ((off & running & ~agents->memory->known.marked[MARK_MISTAKEN]) == 0)
+		return;
+	fence_memory_set(agents->memory, MARK_MISTAKEN, off & running, true);
+	agents_retest(agents); /* for the status, and to lift the mark if the agent is fixed */
 }
 
 void agents_verify(struct agents *agents, bool suspected)

@@ -3,7 +3,8 @@
  * Tests the fence agents with `status`: soon after startup, after a reload, after every power-off
  * or power-on attempt, and then hourly. The administrator thus learns of a broken agent before it
  * is needed, and of a power supply that was left off. An agent that reports a running node off is
- * marked as mistaken, and proves nothing until it reports the node on.
+ * marked as mistaken, and proves nothing until it reports the node on. The same holds for the
+ * answers that `zcsmgr check` gets.
  *
  * The test has the lowest priority. It waits while a service is starting, stopping or failing over,
  * and while a node is being powered off or on.
@@ -38,6 +39,9 @@ struct agents {
 
 /* Call after each step. Starts the next test if it is due. */
 void agents_follow(struct agents *agents, const struct core_status *status);
+/* Call when a node's result of the comparison (HOST of findings.h) is delivered. Marks the agents
+ * that have reported a running node off there, at once. */
+void agents_take_check(struct agents *agents, const json_t *host);
 /* Cancels the round. A new one starts as soon as the cluster is idle. Call before a node is powered
  * off or on, and when the configuration or the node list has changed. */
 void agents_retest(struct agents *agents);

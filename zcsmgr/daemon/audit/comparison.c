@@ -387,6 +387,7 @@ void comparison_receive_result(struct comparison *comparison, uint32_t sender, j
 	const char *name = situation_node_name(&comparison->context->settings, sender);
 	const json_t *clock = json_object_get(host, "clock");
 
+	agents_take_check(comparison->agents, host);
 	if (!comparison->collecting.hosts || !name || !json_is_object(host))
 		return;
 	if (json_is_number(clock))

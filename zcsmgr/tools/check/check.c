@@ -2,11 +2,13 @@
 #include "check.h"
 
 #include <err.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "agent_memory.h"
 #include "cgroup_tree.h"
 #include "check_subjects.h"
 #include "config_digest.h"
@@ -15,6 +17,7 @@
 #include "host.h"
 #include "proc.h"
 #include "snapshot_runs.h"
+#include "topology.h"
 
 /* Size limit of this host's report; a message between nodes is a little larger. */
 enum { HOST_REPORT_SIZE = 56 * 1024 };
@@ -167,6 +170,19 @@ static int print_host(json_t *host, FILE *out)
 	return json_dumpf(host, out, flags) == 0 && fflush(out) == 0 ? CHECK_OK : CHECK_ERRORS;
 }
 
+/* By id, because the file that was checked need not be the one in force. */
+static json_t *list_agents_off(const struct check *check)
+{
+	json_t *ids = json_array();
+
+	for (unsigned i = 0; check->config && i < check->config->fencing_count; i++)
+		if (topology_has(check->agents_off, i))
+			json_array_append_new(
+				ids, json_sprintf("%" PRIx64,
+						  agent_memory_id(&check->config->fencing[i])));
+	return ids;
+}
+
 int check_tell_host(const char *config_path, const char *node, FILE *out)
 {
 	struct config_error error;
@@ -185,6 +201,7 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 			 check->config ? host_facts(check->config, check->node) : json_object(),
 			 "findings", check->findings);
 	json_object_set_new(host, "quorum_server", json_string(check->qdevice.server));
+	json_object_set_new(host, "agents_off", list_agents_off(check));
 	json_object_set_new(host, "digest", json_string(digest));
 	if (check->config)
 		json_object_set_new(

@@ -116,6 +116,7 @@ enum {
 struct query {
 	const char *node; /* this one */
 	const struct fencing_config *fencing;
+	uint64_t agent, *agents_off; /* this one is added to that set if it reports off */
 	uint32_t token_ms;
 	uint64_t delay_ms; /* the fencing delay in effect */
 	bool is_running;   /* the fenced node is known to run */
@@ -186,6 +187,8 @@ static void query_status(int fd, void *data)
 	int status = agent_status(fencing, text, sizeof(text));
 	uint64_t answer_ms = monotonic_ms() - before_ms;
 
+	if (status == 0)
+		*query->agents_off |= query->agent;
 	if (status < 0) {
 		report_failure(fd, fencing, text);
 		answer.value = AGENT_FAILS;
@@ -279,6 +282,8 @@ enum check_agent check_agent(struct check *check, const struct fencing_config *f
 	struct query query = {
 		.node = check->node,
 		.fencing = fencing,
+		.agent = topology_agent(index),
+		.agents_off = &check->agents_off,
 		.token_ms = check->corosync.token_ms,
 		.delay_ms = failover_delay_ms(check->config, check->corosync.token_ms),
 		.is_running = check->all_nodes_run || strcmp(fencing->node, check->node) == 0,

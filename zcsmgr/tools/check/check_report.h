@@ -26,7 +26,7 @@ struct check_links {
 };
 
 /* Lives in memory shared with the children of check_child_run(), which write their results to
-   corosync, redundancy, qdevice, node, address and the links. */
+   corosync, redundancy, qdevice, node, address, agents_off and the links. */
 struct check {
 	struct config *config;
 	char node[CONFIG_NAME_SIZE]; /* this one */
@@ -40,6 +40,7 @@ struct check {
 	struct cluster_redundancy redundancy; /* only its links */
 	struct cluster_qdevice qdevice;
 	char address[CONFIG_NAME_SIZE]; /* corosync's, if no other node can reach it */
+	uint64_t agents_off;		/* those that have reported off, as a set of topology.h */
 	bool watchdog_works;		/* the daemon can arm it */
 	bool has_rtc;			/* the daemon can read the hardware clock */
 	struct check_links own_links;
