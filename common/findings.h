@@ -6,6 +6,7 @@
  *   HOST: {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error",
  *          "object", "text", "risk"}], "clock": SECONDS by which that clock is ahead of ours,
  *          "quorum_server": the one that corosync-qdevice is connected to, or "",
+ *          "premises": {SETTING: the number that the running Corosync uses},
  *          "agents_off": [agent_memory_id() of each fence agent that has reported off, in hex],
  *          "runs": {SERVICE: {KIND: a record of snapshot_runs.h}}}
  *      or {"problem": why the checks did not run, "unchecked": true if the node has not answered}

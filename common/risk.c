@@ -4,10 +4,8 @@
 #include <string.h>
 
 static const char *const names[RISKS] = {
-	[RISK_DURABILITY] = "durability",
-	[RISK_LOCAL_DATA] = "local-data",
-	[RISK_START] = "start",
-	[RISK_DELIVERY] = "delivery",
+	[RISK_DURABILITY] = "durability", [RISK_LOCAL_DATA] = "local-data", [RISK_START] = "start",
+	[RISK_DELIVERY] = "delivery",	  [RISK_PROOF] = "proof",
 };
 
 const char *risk_name(enum risk risk)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A finding of `zcsmgr check` is normally about the node that reports it. A finding with a risk is
- * about the service's data, so it applies wherever the service runs next. In JSON, its key "risk"
- * has the name of the risk.
+ * about the service's data or the cluster, so it applies wherever the service runs next. In JSON,
+ * its key "risk" has the name of the risk.
  */
 #ifndef ZCSMGR_RISK_H
 #define ZCSMGR_RISK_H
@@ -13,6 +13,7 @@ enum risk {
 	RISK_LOCAL_DATA, /* data is on a node's own disk, not on the replica */
 	RISK_START,	 /* the next start will fail, or soon would */
 	RISK_DELIVERY,	 /* the running service refuses or bounces mail */
+	RISK_PROOF,	 /* a setting on which the proof of a failover rests is wrong */
 	RISKS,
 };
 

@@ -19,8 +19,7 @@ static void take_settings(struct daemon *daemon)
 {
 	const struct cluster_info *info = &daemon->membership.info;
 	struct core_settings *settings = &daemon->context.settings;
-	struct corosync_times times = {info->token_ms, info->consensus_ms, info->qdevice_ms,
-				       info->qdevice_sync_ms};
+	struct corosync_times times = quorum_server_times(&daemon->quorum_server);
 
 	*settings = core_settings_of(info->local_nodeid, info->two_node, times);
 	settings->has_rtc = clock_jump_has_rtc();
@@ -128,6 +127,7 @@ static void on_node_list(struct daemon *daemon)
 	take_settings(daemon);
 	core_settings(daemon->context.core, &daemon->context.settings);
 	agents_retest(&daemon->agents);
+	comparison_soon(&daemon->comparison); /* a program may not have loaded the change */
 }
 
 static void on_joined(struct daemon *daemon)

@@ -2,11 +2,11 @@
 /*
  * Compares the nodes. A failover can fail because the nodes differ, or because of an unnoticed
  * problem on a standby. All nodes are therefore checked once a day, a few minutes after a node
- * joins, a reload, a service's start or the end of its maintenance, every five minutes while there
- * is a problem, and for `zcsmgr check`. Each node checks its host in a child and sends the result
- * to the whole group, so one request gives every node all results. zcsmgr-check evaluates them on
- * each node. If a node joins meanwhile, the request is repeated. A node that leaves or stalls is
- * reported as not checked.
+ * joins, a reload here or in Corosync, a service's start or the end of its maintenance, every five
+ * minutes while there is a problem, and for `zcsmgr check`. Each node checks its host in a child
+ * and sends the result to the whole group, so one request gives every node all results.
+ * zcsmgr-check evaluates them on each node. If a node joins meanwhile, the request is repeated. A
+ * node that leaves or stalls is reported as not checked.
  *
  * A result is a HOST of findings.h, but here "clock" is in seconds since 1970, and
  * "edited": true says that the node's zcsmgr.conf is not the one in force.

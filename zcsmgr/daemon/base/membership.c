@@ -243,11 +243,17 @@ static void on_redundancy(void *data, const struct cluster_redundancy *redundanc
 static void on_qdevice(void *data, const struct cluster_qdevice *client)
 {
 	struct membership *membership = data;
+	const struct core_settings *settings = &membership->context->settings;
+	struct corosync_times times;
 
 	quorum_server_observe(membership->quorum_server, client);
 	review_quorum(membership);
-	if (membership->context->core)
-		membership->context->publish(membership->context->daemon);
+	if (!membership->context->core)
+		return;
+	times = quorum_server_times(membership->quorum_server);
+	if (times.device_ms != settings->device_ms || times.sync_ms != settings->sync_ms)
+		membership->hooks->node_list_changed(membership->context->daemon);
+	membership->context->publish(membership->context->daemon);
 }
 
 const struct cluster_callbacks membership_callbacks = {

@@ -16,7 +16,7 @@ enum { MEMBERSHIP_GROUP = 64 }; /* members of the group: there may be more than 
 
 struct membership_hooks {
 	bool (*create_core)(struct daemon *);	    /* false: called again in a few seconds */
-	void (*node_list_changed)(struct daemon *); /* only while there is a core */
+	void (*node_list_changed)(struct daemon *); /* or the times; only with a core */
 	void (*joined)(struct daemon *);
 	void (*message)(struct daemon *, uint32_t sender, const struct peer_message *);
 };

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "control.h"
 #include "digest.h"
@@ -97,6 +98,18 @@ void quorum_server_forget_reports(struct quorum_server *server)
 {
 	json_decref(server->reported);
 	server->reported = NULL;
+}
+
+struct corosync_times quorum_server_times(const struct quorum_server *server)
+{
+	const struct cluster_info *info = server->info;
+	struct corosync_times times = {info->token_ms, info->consensus_ms, 0, 0};
+
+	if (info->qdevice) {
+		times.device_ms = MAX(info->qdevice_ms, server->client.timeout_ms);
+		times.sync_ms = MAX(info->qdevice_sync_ms, server->client.sync_timeout_ms);
+	}
+	return times;
 }
 
 bool quorum_server_is_doubted(const struct quorum_server *server)

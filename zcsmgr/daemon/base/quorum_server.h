@@ -38,6 +38,9 @@ void quorum_server_compare(struct quorum_server *server);
 /* Call when the process group has changed. All nodes then report again. */
 void quorum_server_forget_reports(struct quorum_server *server);
 
+/* Corosync's times. The quorum device's are the longer of the configured and the loaded ones. */
+struct corosync_times quorum_server_times(const struct quorum_server *server);
+
 /* Whether a vote counts at this moment. Does not block. */
 bool quorum_server_counts(const struct quorum_server *server);
 /* Whether the vote does not count for another reason than a lost connection. */

@@ -60,7 +60,7 @@ enum cluster_device {
 };
 
 /* Read on connect, and after Corosync reloads its configuration. Only votes_adapter.c fills in
- * `absent` and `device`. */
+ * `absent`, `device` and `needed_votes`; it also replaces what Corosync reads only at its start. */
 struct cluster_info {
 	char cluster_name[CLUSTER_NAME_SIZE];
 	uint32_t local_nodeid;
@@ -76,11 +76,13 @@ struct cluster_info {
 	bool last_man_standing;
 	bool qdevice;
 	char qdevice_host[CLUSTER_HOST_SIZE]; /* HOST:PORT as configured; see cluster_qdevice */
-	uint32_t qdevice_votes;		      /* 0: the sum of the nodes' votes, minus one */
-	uint32_t qdevice_ms;		      /* quorum.device.timeout; 0: there is no qdevice */
+	char qdevice_algorithm[CLUSTER_NAME_SIZE], qdevice_tie_breaker[CLUSTER_NAME_SIZE];
+	uint32_t qdevice_votes;	  /* 0: the sum of the nodes' votes, minus one */
+	uint32_t qdevice_ms;	  /* quorum.device.timeout; 0: there is no qdevice */
 	uint32_t qdevice_sync_ms; /* quorum.device.sync_timeout; 0: there is no qdevice */
 	enum cluster_device device;
 	uint32_t expected_votes;
+	uint32_t needed_votes; /* for quorum */
 };
 
 /* The corosync-qdevice that runs on this node, with the settings that it has loaded. */
@@ -88,6 +90,8 @@ struct cluster_qdevice {
 	pid_t pid;		      /* 0: it does not answer, and the rest is empty */
 	char host[CLUSTER_HOST_SIZE]; /* HOST:PORT */
 	char cluster_name[CLUSTER_NAME_SIZE];
+	char algorithm[CLUSTER_NAME_SIZE], tie_breaker[CLUSTER_NAME_SIZE]; /* in its own words */
+	uint32_t timeout_ms, sync_timeout_ms;
 	/* What identifies the server that it is connected to: address, port, and the cluster's
 	   name, because a server votes for each name separately. "": it is not connected. */
 	char server[CLUSTER_HOST_SIZE];

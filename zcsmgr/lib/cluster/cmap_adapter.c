@@ -112,9 +112,9 @@ static uint32_t read_tie_breaker(cmap_handle_t cmap, const struct cluster_info *
 	char text[CLUSTER_NAME_SIZE];
 
 	/* auto_tie_breaker may be set without being in force, for example with an odd number of
-	   votes. */
-	if (get_u8(cmap, "quorum.auto_tie_breaker", 0) != 1 ||
-	    get_u32(cmap, "runtime.votequorum.atb_type", 1) == 0)
+	   votes. A reload neither sets nor removes it. */
+	if (get_u32(cmap, "runtime.votequorum.atb_type",
+		    get_u8(cmap, "quorum.auto_tie_breaker", 0)) == 0)
 		return 0;
 	get_text(cmap, "quorum.auto_tie_breaker_node", text, sizeof(text));
 	if (text[0] >= '0' && text[0] <= '9')
@@ -154,6 +154,10 @@ int cmap_adapter_read(cmap_handle_t cmap, struct cluster_info *info)
 	get_text(cmap, "quorum.device.model", text, sizeof(text));
 	info->qdevice = text[0] != '\0';
 	read_qdevice_host(cmap, info);
+	get_text(cmap, "quorum.device.net.algorithm", info->qdevice_algorithm,
+		 sizeof(info->qdevice_algorithm));
+	get_text(cmap, "quorum.device.net.tie_breaker", info->qdevice_tie_breaker,
+		 sizeof(info->qdevice_tie_breaker));
 	info->qdevice_votes = get_u32(cmap, "quorum.device.votes", 0);
 	info->last_man_standing = get_u8(cmap, "quorum.last_man_standing", 0) == 1;
 	/* The defaults are those of votequorum.h. */

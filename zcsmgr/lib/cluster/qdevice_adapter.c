@@ -129,6 +129,12 @@ void qdevice_adapter_read(struct cluster_qdevice *client)
 		return;
 	get_value(status, "\nQNetd host:", client->host, sizeof(client->host));
 	get_value(status, "\nCluster name:", client->cluster_name, sizeof(client->cluster_name));
+	get_value(status, "\nAlgorithm:", client->algorithm, sizeof(client->algorithm));
+	get_value(status, "\nTie-breaker:", client->tie_breaker, sizeof(client->tie_breaker));
+	/* The first of two such lines; the second is about the server. */
+	client->timeout_ms = (uint32_t)strtoul(text_after(status, "\nHB interval:"), NULL, 10);
+	client->sync_timeout_ms =
+		(uint32_t)strtoul(text_after(status, "\nSync HB interval:"), NULL, 10);
 	get_value(status, "\nState:", state, sizeof(state));
 	if (strcmp(state, "Connected") == 0)
 		find_connection(client);

@@ -27,6 +27,9 @@ int votes_adapter_read(struct cluster_info *info)
 	}
 	if (info->qdevice)
 		info->device = device_vote(&here);
+	info->needed_votes = here.quorum;
+	info->wait_for_all = here.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL;
+	info->last_man_standing = here.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING;
 	for (unsigned i = 0; i < info->node_count; i++)
 		info->nodes[i].absent =
 			votequorum_getinfo(votequorum, info->nodes[i].nodeid, &node) != CS_OK ||

@@ -75,6 +75,7 @@ static void check_all(struct check *check)
 	check_managers(check);
 	check_packages(check);
 	check_corosync(check);
+	check_premises(check);
 	check_address(check);
 	check_watchdog(check);
 	check_fencing(check);
@@ -201,6 +202,7 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 			 check->config ? host_facts(check->config, check->node) : json_object(),
 			 "findings", check->findings);
 	json_object_set_new(host, "quorum_server", json_string(check->qdevice.server));
+	json_object_set_new(host, "premises", check_premises_here(check));
 	json_object_set_new(host, "agents_off", list_agents_off(check));
 	json_object_set_new(host, "digest", json_string(digest));
 	if (check->config)

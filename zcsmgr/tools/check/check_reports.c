@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Evaluates the reports of all nodes: the differences between the hosts, then each host's findings.
  */
-#include <string.h>
-
 #include "check.h"
 #include "check_subjects.h"
 #include "control.h"
 #include "field.h"
 #include "host.h"
 #include "snapshot_runs.h"
-#include "text.h"
 
 /* Total size of the findings. The rest of the line is for the surrounding JSON. */
 enum { ANSWER_SIZE = CONTROL_LIST_SIZE - 16 * 1024 };
@@ -60,30 +57,6 @@ static void append_all(struct found *found, json_t *findings)
 	json_decref(findings);
 }
 
-/* The daemons compare the servers continuously, and show a difference in the status themselves. */
-static void compare_quorum_servers(struct found *found, json_t *hosts)
-{
-	const char *node, *first = NULL;
-	char servers[512] = "";
-	bool differ = false;
-	json_t *host;
-
-	json_object_foreach(hosts, node, host) {
-		const char *server = field_text(host, "quorum_server");
-
-		if (!*server)
-			continue;
-		first = first ? first : server;
-		differ = differ || strcmp(first, server) != 0;
-		text_append(servers, sizeof(servers), ". %s uses %s", node, server);
-	}
-	if (differ)
-		append(found, host_finding(NULL, "error", "quorum device",
-					   "the nodes use different quorum servers, so the vote "
-					   "does not count%s. " QUORUM_SERVER_FIX,
-					   servers));
-}
-
 json_t *check_reports(json_t *reports)
 {
 	struct found found = {.list = json_array()};
@@ -96,7 +69,7 @@ json_t *check_reports(json_t *reports)
 			json_object_set(hosts, node, host);
 	}
 	append_all(&found, host_compare(hosts));
-	compare_quorum_servers(&found, hosts);
+	append_all(&found, check_premises_compare(hosts));
 	if (json_object_size(hosts) > 1 && json_array_size(found.list) == 0)
 		append(&found, host_finding(NULL, "ok", "nodes",
 					    "no relevant differences between the nodes"));

@@ -27,6 +27,13 @@ json_t *check_snapshot_runs_compare(json_t *hosts, const char *directory);
 void check_corosync_query(struct check *check);
 void check_corosync(struct check *check);
 
+/* The settings of the running Corosync and corosync-qdevice on which the proofs rest. */
+void check_premises(struct check *check);
+/* Returns a new object: the "premises" of this host's report (findings.h). */
+json_t *check_premises_here(const struct check *check);
+/* Returns a new array with the findings about premises that differ between the hosts. */
+json_t *check_premises_compare(json_t *hosts);
+
 /* Whether another cluster manager would start the same resources. */
 void check_managers(struct check *check);
 

@@ -41,7 +41,7 @@ void check_watchdog(struct check *check)
 	find_problem(device, problem, sizeof(problem));
 	check->watchdog_works = problem[0] == '\0';
 	if (!check->watchdog_works)
-		check_report_add(check, FINDING_ERROR, "watchdog", "%s", problem);
+		check_report_risk(check, FINDING_ERROR, RISK_PROOF, "watchdog", problem);
 	else if (watchdog_device_never_stops(device))
 		check_report_add(check, FINDING_WARNING, "watchdog",
 				 "%s cannot be disarmed, so stopping zcsmgr reboots this node. "
