@@ -5,7 +5,9 @@ which operators are counted, and `lines()`, the statements of its scenario."""
 import argparse
 import collections
 import concurrent.futures
+import itertools
 import os
+import random
 import re
 import subprocess
 import sys
@@ -75,12 +77,15 @@ def _play_batch(batch):
     return results
 
 
-def select(cases, options):
-    chosen = [case for case in cases if options.only.search(case.name)]
+def select(candidates, options, make=lambda case: case):
+    """make() turns a candidate into a case, or into None. A sample makes no more cases than it needs."""
+    if options.sample:
+        order = random.Random(0)  # random() gives the same numbers in every version of Python
+        candidates = sorted(candidates, key=lambda _: order.random())
+    matching = (case for case in map(make, candidates) if case and options.only.search(case.name))
+    chosen = list(itertools.islice(matching, options.sample))
     if not chosen:
         sys.exit("--only matches no case; --help shows a name")
-    if options.sample:
-        return sorted(chosen, key=lambda case: draw(f"sample {case.name}"))[:options.sample]
     return chosen
 
 
