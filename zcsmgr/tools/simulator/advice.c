@@ -124,8 +124,10 @@ static bool follow(struct sim *sim, const struct advice *advice)
 		return start_or_confirm(sim, advice, peer_of(sim, advice));
 	case REASON_WHY_DISK_HELD:
 		return start_node(sim, advice->node);
+	case REASON_WHY_SUSPENDED_HUNG: /* the node stays off: its disk may hang after a reset, too
+					 */
+		return act(sim, SIM_DIE, advice->node);
 	case REASON_WHY_FENCE_ABANDONED:
-	case REASON_WHY_SUSPENDED_HUNG:
 	case REASON_WHY_STUCK:
 		return reset(sim, advice->node);
 	case REASON_WHY_NO_COROSYNC:
@@ -166,17 +168,16 @@ static bool ask(struct sim *sim, int node, int service)
 	return false;
 }
 
-bool sim_follow_advice(struct sim *sim, int service)
+void sim_follow_advice(struct sim *sim, int service)
 {
 	story(sim, CORE_NONE, "the operator runs `zcsmgr why`");
 	sim_explain(sim, service);
 	sim->numbers.operator_needed = 1;
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
 		if (ask(sim, i, service))
-			return true;
+			return;
 	/* `zcsmgr status` advises this for a node that is offline, or has no daemon. */
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
 		if (start_node(sim, i))
-			return true;
-	return false;
+			return;
 }

@@ -127,9 +127,9 @@ static void follow_advice(struct sim *sim, const struct scenario *scenario,
 {
 	run_until(sim, scenario, statement);
 	for (unsigned i = 0; i < ADVICE_STEPS; i++) {
-		if (has_come(sim, scenario, &statement->condition) || sim_violation(sim)->found ||
-		    !sim_follow_advice(sim, statement->condition.service))
+		if (has_come(sim, scenario, &statement->condition) || sim_violation(sim)->found)
 			return;
+		sim_follow_advice(sim, statement->condition.service);
 		run_until(sim, scenario, statement);
 	}
 }

@@ -142,8 +142,8 @@ bool sim_act(struct sim *sim, const struct sim_action *action);
 /* Adds a trigger, which acts once; sim_mend() removes it. False: there are too many. */
 bool sim_when(struct sim *sim, const struct sim_trigger *trigger);
 
-/* The operator does the first thing that `why` advises. False: nothing that is possible now. */
-bool sim_follow_advice(struct sim *sim, int service);
+/* The operator does the first thing that `why` advises, and that is possible now. */
+void sim_follow_advice(struct sim *sim, int service);
 
 /* Ends all faults; but that node stays dead. CORE_NONE: none does. */
 void sim_mend(struct sim *sim, int dead);
