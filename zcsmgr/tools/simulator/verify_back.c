@@ -79,11 +79,11 @@ static bool ends_in_vain(const struct sim *sim)
 	return false;
 }
 
-/* A running service resumes its writes without proof in manual mode, and by continue_alone_after.
- */
+/* A lease proves nothing to a node without the third vote. A running service resumes its writes
+   without proof in manual mode, and by continue_alone_after. */
 static bool lacks_proof(const struct sim *sim, int node, int lost, int service)
 {
-	if (has_leases(sim))
+	if (has_leases(sim) && !sim->qdevice_cut[node])
 		return false;
 	if (can_be_fenced(sim, lost))
 		return resource_serves(sim, node, service) && !has_met(sim, node, lost);
