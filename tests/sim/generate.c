@@ -260,8 +260,7 @@ static void add_end(struct generator *generator, enum mode mode, uint64_t patien
 		generator_add(generator, SIM_ONLINE, at_ms + 700)->action.other = i;
 	for (int i = 0;
 	     i < (int)scenario->config->service_count &&
-	     (mode == MODE_OF_SPLIT_BRAIN || may_be_split || was_ordered(scenario, SIM_SNAPSHOT) ||
-	      was_ordered(scenario, SIM_STORE_LOST));
+	     (mode == MODE_OF_SPLIT_BRAIN || may_be_split || was_ordered(scenario, SIM_SNAPSHOT));
 	     i++)
 		at_ms = add_order(generator, at_ms + 5000, i);
 	for (int i = 0; i < (int)scenario->config->service_count; i++) {

@@ -19,6 +19,8 @@
 #include "stamps.h"
 #include "update.h"
 
+#include <sys/param.h>
+
 struct service_state state_of_service(const struct core *core, const struct service *service)
 {
 	struct service_state state = {.told = true};
@@ -47,6 +49,8 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	state.asks = fence_peer_asks(core, service);
 	state.storage = service->replica.storage;
 	state.storage.split_brain = split_brain_is_known(core, service);
+	if (stamps_replica_is_empty(service)) /* DRBD's report of that may still be under way */
+		state.storage.disk = MIN(state.storage.disk, STORAGE_INCONSISTENT);
 	state.discard = service->discard.state;
 	state.discard_order = service->discard.request;
 	state.restart = service->restart.state;

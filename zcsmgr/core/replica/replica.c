@@ -319,7 +319,11 @@ static int compare(const struct core *core, const struct service *service)
 			continue;
 		if (!report->storage.known || !is_known(core, i) ||
 		    report->storage.disk == STORAGE_INCONSISTENT ||
-		    stamps_went_back(core, service, i))
+		    stamps_are_behind(core, service, i))
+			continue;
+		/* The generations of a replica that was only unwatched may still confirm ours. */
+		if (stamps_went_back(core, service, i) &&
+		    !replica_as_new_as(&service->replica.storage, &report->storage))
 			continue;
 		/* Its next write may begin a new generation, which DRBD does not report. */
 		if (report->storage.role == STORAGE_PRIMARY && !report->storage.suspended)
@@ -363,14 +367,24 @@ void replica_advance(struct core *core, struct service *service)
 	}
 }
 
-/* An Outdated replica is promoted by force, and only if the operator has accepted the loss. */
+/* Whether the operator has had the peer's replica emptied, and so kept ours. */
+static bool is_kept(const struct core *core, const struct service *service)
+{
+	int peer = disk_peer(core, service);
+
+	return peer != CORE_NONE && view_heard(core, peer) &&
+	       service->reported.by[peer].stamps.rollback == ROLLBACK_RESYNC &&
+	       service->reported.by[peer].storage.disk == STORAGE_INCONSISTENT;
+}
+
+/* An Outdated replica is promoted by force, and only if the operator has given up the peer's. */
 bool replica_forced(const struct core *core, const struct service *service)
 {
 	const struct storage *storage = &service->replica.storage;
 
 	return disk_is_replicated(service) && storage->known && storage->disk == STORAGE_OUTDATED &&
 	       storage->link != STORAGE_CONNECTED && storage->generations_known &&
-	       replica_loss_is_accepted(core, service);
+	       (replica_loss_is_accepted(core, service) || is_kept(core, service));
 }
 
 /* Whether this node has gone back in time, or cannot rule that out yet. A node that writes alone

@@ -52,6 +52,10 @@ static bool may_connect(struct core *core, const struct service *service, int pe
 
 	if (!stamps_are_in_use(service))
 		return true;
+	/* DRBD 9 would leave both replicas Outdated after the resync. So the promotion comes first.
+	 */
+	if (replica_forced(core, service))
+		return false;
 	return view_heard(core, peer) && view_heard(core, core->self) &&
 	       !update_is_due(core, heartbeat_ms + OVERDUE_MS) &&
 	       !stamps_are_awaited(core, service, peer) && !stamps_any_went_back(core, service) &&

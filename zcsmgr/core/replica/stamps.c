@@ -84,18 +84,23 @@ bool stamps_is_distrusted(const struct core *core, const struct service *service
 	       is_below(stamps_of(core, service, node), stamps_of(core, service, accuser).floor);
 }
 
+bool stamps_are_behind(const struct core *core, const struct service *service, int node)
+{
+	const struct stamps *report = &service->reported.by[node].stamps;
+	bool lower = report->own < service->durable->peer_stamp && node == disk_peer(core, service);
+
+	if (stamps_is_distrusted(core, service, node))
+		return lower;
+	return report->rollback == ROLLBACK_STALE || (lower && report->own != 0);
+}
+
 bool stamps_went_back(const struct core *core, const struct service *service, int node)
 {
-	const struct stamps *report;
-
 	if (node == CORE_NONE || !model_lists(service, node) || !disk_is_replicated(service))
 		return false;
 	if (node == core->self)
 		return service->durable->rollback == ROLLBACK_STALE;
-	report = &service->reported.by[node].stamps;
-	return report->rollback == ROLLBACK_STALE || stamps_is_distrusted(core, service, node) ||
-	       (report->own != 0 && report->own < service->durable->peer_stamp &&
-		node == disk_peer(core, service));
+	return stamps_are_behind(core, service, node) || stamps_is_distrusted(core, service, node);
 }
 
 bool stamps_any_went_back(const struct core *core, const struct service *service)

@@ -31,6 +31,8 @@ bool stamps_are_in_use(const struct service *service);
 bool stamps_are_awaited(const struct core *core, const struct service *service, int node);
 /* Whether the node, which may be ours, is below the floor that its peer has set. */
 bool stamps_is_distrusted(const struct core *core, const struct service *service, int node);
+/* Whether the stamps of another node show that it was rolled back, or has lost its state file. */
+bool stamps_are_behind(const struct core *core, const struct service *service, int node);
 /* Whether the node was rolled back or is distrusted, and still has its old replica. */
 bool stamps_went_back(const struct core *core, const struct service *service, int node);
 /* Whether that is true of any node. */

@@ -337,6 +337,7 @@ bool action_change_store(struct sim *sim, const struct sim_action *action)
 	if (machine->core || machine->power)
 		return false;
 	verify_state_lost(sim, action->node);
+	sim->was_unwatched |= action->verb == SIM_STORE_LOST;
 	if (action->verb == SIM_STORE_STALE) {
 		machine->durable = machine->old_durable;
 	} else if (action->verb == SIM_STORE_WILD) {

@@ -168,6 +168,43 @@ static bool ask(struct sim *sim, int node, int service)
 	return false;
 }
 
+static bool gives(struct sim *sim, int node, int service, enum reason_code code)
+{
+	const struct core_status *status = sim_status(sim, node);
+
+	for (unsigned i = 0; status && i < status->services[service].why_count; i++)
+		if (status->services[service].why[i].code == code)
+			return true;
+	return false;
+}
+
+enum {
+	CHOICE_MS = 100000,
+	CHOICE_STEPS = 4
+}; /* to stop, to discard, to start, and to look again */
+
+void advice_choose_later(struct sim *sim, int service, unsigned step)
+{
+	struct event *event = queue_add(sim, CHOICE_MS, EVENT_CHOICE, 0);
+
+	event->service = service;
+	event->number = step;
+}
+
+/* Follows the advice only if `why` asks for a choice between the replicas, and then to its end. */
+void advice_choose(struct sim *sim, int service, unsigned step)
+{
+	int node = sim->volumes[service].nodes[0];
+
+	if (node == CORE_NONE || step == CHOICE_STEPS)
+		return;
+	if (gives(sim, node, service, REASON_WHY_ROLLED_BACK_CHOICE) ||
+	    (step > 0 && gives(sim, node, service, REASON_WHY_STOPPED))) {
+		sim_follow_advice(sim, service);
+		advice_choose_later(sim, service, step + 1);
+	}
+}
+
 void sim_follow_advice(struct sim *sim, int service)
 {
 	story(sim, CORE_NONE, "the operator runs `zcsmgr why`");

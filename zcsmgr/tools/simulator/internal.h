@@ -103,6 +103,10 @@ struct sim {
 
 	bool lied;	    /* the operator has confirmed that a node is down although it was on */
 	bool loss_accepted; /* the operator has given up a replica */
+	/* docs/rollback.md allows a full resync: a state file was lost, or DRBD has replicated
+	   while the daemons could not watch each other. */
+	bool was_unwatched;
+	uint64_t watched_ms; /* when they last could */
 	int last_holder[CONFIG_SERVICES];
 	uint32_t run_by[CONFIG_SERVICES];	     /* nodes, as bits, */
 	uint64_t run_ms[CONFIG_SERVICES][SIM_NODES]; /* and until when, if no more */
@@ -171,6 +175,12 @@ void wild_store(struct core_durable *durable);
 
 /* False: no daemon could take the command, or the operator would confirm something untrue. */
 bool operator_command(struct sim *sim, const struct sim_action *action);
+
+/* ---- advice.c -------------------------------------------------------------------------------- */
+
+/* After a repair, the operator chooses a replica if `why` asks for that. `step` begins with 0. */
+void advice_choose_later(struct sim *sim, int service, unsigned step);
+void advice_choose(struct sim *sim, int service, unsigned step);
 
 /* ---- writer.c, verify.c ---------------------------------------------------------------------- */
 

@@ -60,6 +60,7 @@ enum event_kind {
 	EVENT_WRITE,	/* a user of a service writes */
 	EVENT_MONITOR,	/* the monitor of a resource that is sick reports again */
 	EVENT_SNAPSHOT, /* a snapshot is tried again */
+	EVENT_CHOICE,	/* the operator looks whether a replica must be chosen */
 	EVENT_ACT,	/* an action is due that waited for a logged event */
 };
 

@@ -205,6 +205,9 @@ static void happen(struct sim *sim, struct event *event)
 	case EVENT_SNAPSHOT:
 		snapshot_take(sim, event->node, (unsigned)event->number);
 		break;
+	case EVENT_CHOICE:
+		advice_choose(sim, event->service, (unsigned)event->number);
+		break;
 	case EVENT_ACT:
 		trigger_act(sim, (unsigned)event->number);
 		break;
