@@ -55,6 +55,7 @@
 	REASON(RESOURCE_GONE, ERROR, "{service}: resource {resource} disappeared") \
 	REASON(RESOURCE_STOPPED, NOTICE, "{service}: resource {resource} was stopped outside zcsmgr; restarting it and the resources above it. This does not count as a failure") \
 	REASON(RESOURCE_NO_ANSWER, WARNING, "{service}: the monitor of resource {resource} timed out") \
+	REASON(RESOURCE_WAITS, NOTICE, "{service}: the monitor of resource {resource} timed out while writes wait for the standby. This does not count as a failure") \
 	REASON(MENDING, WARNING, "{service}: resource {resource} disappeared; restoring it without restarting the resources above it") \
 	REASON(MENDED, NOTICE, "{service}: resource {resource} restored in {s} s") \
 	REASON(MEND_FAILED, ERROR, "{service}: resource {resource} could not be restored") \

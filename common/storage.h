@@ -51,6 +51,8 @@ struct storage {
 	 * other nodes. */
 	bool listening; /* DRBD connects as soon as it reaches the peer */
 	bool held;	/* DRBD is StandAlone until the core lets it connect */
+	/* Writes wait for the peer, though DRBD is connected. Not sent to other nodes. */
+	bool peer_slow;
 	bool generations_known;
 	/* Generation identifiers, the primary-indicator bit masked off. */
 	uint64_t current;
@@ -66,9 +68,10 @@ static inline bool storage_equal(const struct storage *a, const struct storage *
 	       a->peer_role == b->peer_role && a->disk == b->disk && a->peer_disk == b->peer_disk &&
 	       a->link == b->link && a->percent == b->percent && a->diskless == b->diskless &&
 	       a->stays_frozen == b->stays_frozen && a->listening == b->listening &&
-	       a->held == b->held && a->generations_known == b->generations_known &&
-	       a->current == b->current && a->bitmap == b->bitmap &&
-	       a->history[0] == b->history[0] && a->history[1] == b->history[1];
+	       a->held == b->held && a->peer_slow == b->peer_slow &&
+	       a->generations_known == b->generations_known && a->current == b->current &&
+	       a->bitmap == b->bitmap && a->history[0] == b->history[0] &&
+	       a->history[1] == b->history[1];
 }
 
 #endif

@@ -2,6 +2,7 @@
 """Disks that only a real kernel has."""
 
 from machines import DRBD_9
+from slow_standby import names_standby, slow_link
 from watched import NAMES
 
 
@@ -40,3 +41,28 @@ def test_a_copy_that_is_being_renewed_is_not_moved_to(lab, mail, active, passive
     lab.wait_sync()
     lab.zcsmgr(active, "move", "zimbra", NAMES[passive - 1])
     mail.flows()
+
+
+def test_a_slow_standby_is_named_and_can_be_left_behind(lab, mail, active, passive):
+    suite = lab.suite(active)
+    with slow_link(lab, active, "2mbit"):
+        for node in lab.nodes:
+            lab.until("the standby is named", lambda: names_standby(lab, node, passive), 20)
+        assert lab.storage(active)["link"] == "Connected"
+        assert lab.is_told(active, "`drbdadm disconnect --force optzimbra`")
+        lab.exec(active, "drbdadm", "disconnect", "--force", "optzimbra")
+        mail.flows()
+        assert not lab.is_told(active, "writes wait")
+    lab.exec(active, "drbdadm", "connect", "optzimbra")
+    lab.wait_sync()
+    assert lab.suite(active) == suite
+
+
+def test_a_hung_local_disk_is_not_blamed_on_the_standby(lab, mail, active):
+    lab.exec(active, "dmsetup", "suspend", "--nolockfs", "--noflush", "optdisk")
+    try:
+        lab.until("a timeout counts", lambda: lab.news(active, "RESOURCE_NO_ANSWER"), pause=0.2)
+        assert not lab.is_told(active, "writes wait")
+    finally:
+        lab.exec(active, "dmsetup", "resume", "optdisk")
+    assert lab.news(active, "RESOURCE_WAITS") == []

@@ -28,6 +28,9 @@
  * Other handlers than fence-peer are told to events2 as if they had been called. What it does not
  * know it refuses, with exit code 20 and a message that begins with "stand-in:".
  *
+ * Above a slow link a local read waits behind the writes, because the loop device serves one
+ * request at a time; the module answers it at once. There is no ko-count.
+ *
  * The peer's process being killed closes its connection, which is seen at once; a power cut is
  * silent, so the lab cuts the node's links before it kills it.
  *

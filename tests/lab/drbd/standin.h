@@ -408,7 +408,7 @@ void events_helper(struct resource *resource, const char *helper); /* there is n
 void events_helper_call(struct resource *resource, const char *helper);
 void events_helper_response(struct resource *resource, const char *helper, int status);
 /* events2 and status for a client; name NULL: all. */
-void events_watch(int client, const char *name, bool once);
+void events_watch(int client, const char *name, bool once, bool statistics);
 
 /* standin_command.c: serves one client, in its own thread. */
 int command_listen(void);

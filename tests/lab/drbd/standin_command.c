@@ -23,7 +23,7 @@ struct call {
 	const char *verb;
 	const char *object;	   /* as given: minor, resource, all; or NULL */
 	const char *peer, *volume; /* 9: of get-gi */
-	bool now, clear_bitmap, discard_my_data, force;
+	bool now, statistics, clear_bitmap, discard_my_data, force;
 	struct resource *resource; /* may be NULL */
 };
 
@@ -571,6 +571,7 @@ static bool parse(struct call *call, int count, const char **arguments)
 		size_t offset;
 	} options[] = {
 		{"--now", offsetof(struct call, now)},
+		{"--statistics", offsetof(struct call, statistics)},
 		{"--clear-bitmap", offsetof(struct call, clear_bitmap)},
 		{"--discard-my-data", offsetof(struct call, discard_my_data)},
 		{"--force", offsetof(struct call, force)},
@@ -637,7 +638,7 @@ static void serve(int client)
 	if (strcmp(call.verb, "events2") == 0) {
 		bool all = !call.object || strcmp(call.object, "all") == 0;
 
-		events_watch(client, all ? NULL : call.object, call.now);
+		events_watch(client, all ? NULL : call.object, call.now, call.statistics);
 	} else if (!call.object && strcmp(call.verb, "status") != 0) {
 		client_print(client, 2, "stand-in: %s of what?\n", call.verb);
 		client_exit(client, 20);

@@ -267,12 +267,23 @@ static void watcher_free(struct watcher *watcher)
 	watcher->used = false;
 }
 
+/* Of the statistics, only the requests that wait for the peer. Local writes never wait here. */
+static const char *pending_key(const struct resource *resource, char *text, size_t size)
+{
+	unsigned count = 0;
+
+	for (const struct request *request = resource->pending; request; request = request->next)
+		count++;
+	snprintf(text, size, " pending:%u", count);
+	return text;
+}
+
 /* The objects in the order of the tool. */
-static void dump(const char *name)
+static void dump(const char *name, bool statistics)
 {
 	for (int i = 0; i < STANDIN_RESOURCES; i++) {
 		struct resource *resource = &kernel.resources[i];
-		char key[LINE_SIZE / 2];
+		char key[LINE_SIZE / 2], pending[32];
 
 		if (!resource->exists || (name && strcmp(name, resource->config.name) != 0))
 			continue;
@@ -287,9 +298,10 @@ static void dump(const char *name)
 		events_device(resource, "exists");
 		publish(resource,
 			"exists peer-device %s volume:0 replication:%s peer-disk:%s%s "
-			"resync-suspended:no\n",
+			"resync-suspended:no%s\n",
 			key, replication_name(resource->state.conn),
-			disk_name(resource->state.pdsk), client_key());
+			disk_name(resource->state.pdsk), client_key(),
+			statistics ? pending_key(resource, pending, sizeof(pending)) : "");
 	}
 }
 
@@ -329,7 +341,7 @@ static bool wait_for_news(struct watcher *watcher, int client)
 	return found > 0 && ready[1].revents == 0;
 }
 
-void events_watch(int client, const char *name, bool once)
+void events_watch(int client, const char *name, bool once, bool statistics)
 {
 	struct watcher *watcher = watcher_new(name);
 	bool others[WATCHERS];
@@ -344,7 +356,7 @@ void events_watch(int client, const char *name, bool once)
 		others[i] = watchers[i].used;
 		watchers[i].used = watcher == &watchers[i];
 	}
-	dump(name);
+	dump(name, statistics);
 	memcpy(watcher->queue + watcher->used_size, "exists -\n", 9);
 	watcher->used_size += 9;
 	for (int i = 0; i < WATCHERS; i++)

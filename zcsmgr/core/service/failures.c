@@ -3,7 +3,7 @@
  * The escalation of resource failures:
  *
  * 1. A monitor's result is a failure after `fall` consecutive reports; a monitor timeout needs one
- *    report more.
+ *    report more. While writes wait for a slow standby, timeouts do not count.
  * 2. A vanished VIP is restored in place, and the resources above it keep running. If that happens
  *    repeatedly, it is a failure, too. The same limit applies to the restart of a resource that
  *    somebody else has stopped in order.
@@ -36,6 +36,7 @@ enum {
 	START_RETRY_MS = 10000,	     /* after a failure on all nodes; doubled each time, */
 	START_RETRY_MAX_MS = 300000, /* up to this */
 	BAN_DOUBLINGS = 6,
+	SLOW_PEER_MS = 900000, /* a slow standby excuses the timeouts of a resource for so long */
 };
 
 /* Newest first. */
@@ -47,6 +48,21 @@ static void note_time(uint64_t *times, unsigned kept, uint64_t now_ms)
 
 /* ---- counted --------------------------------------------------------------------------------- */
 
+/* Any resource above the disk may be waiting for a write, and so would its stop. But a resource
+   that never answers may hang for a reason of its own. */
+static bool waits_for_peer(struct core *core, struct service *service, int resource)
+{
+	uint64_t *since_ms = &service->failures.excused_ms[resource];
+
+	if (resource == 0 || !service->replica.storage.peer_slow)
+		return false;
+	if (*since_ms == 0) {
+		*since_ms = core->now_ms;
+		update_record(core, REASON_RESOURCE_WAITS, service, resource, core->self, 0);
+	}
+	return core->now_ms < *since_ms + SLOW_PEER_MS;
+}
+
 /* A timeout needs one report more, because the host may only be busy. A vanished resource is
    reported only once. */
 bool failures_are_enough(struct core *core, struct service *service, int resource,
@@ -57,7 +73,9 @@ bool failures_are_enough(struct core *core, struct service *service, int resourc
 
 	if (verdict == VERDICT_FAILED)
 		enough = ++service->failures.failed_in_row[resource] >= fall;
-	if (verdict == VERDICT_TIMEOUT) {
+	if (verdict != VERDICT_TIMEOUT)
+		service->failures.excused_ms[resource] = 0;
+	if (verdict == VERDICT_TIMEOUT && !waits_for_peer(core, service, resource)) {
 		update_record(core, REASON_RESOURCE_NO_ANSWER, service, resource, core->self, 0);
 		enough = ++service->failures.timeouts_in_row[resource] > fall;
 	}
@@ -151,6 +169,7 @@ void failures_started(struct service *service)
 {
 	service->failures.start_retry_ms = 0;
 	memset(service->failures.failed_in_row, 0, sizeof(service->failures.failed_in_row));
+	memset(service->failures.excused_ms, 0, sizeof(service->failures.excused_ms));
 	memset(service->failures.timeouts_in_row, 0, sizeof(service->failures.timeouts_in_row));
 }
 

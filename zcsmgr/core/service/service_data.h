@@ -85,6 +85,7 @@ struct service_vip {
 struct service_failures {
 	unsigned failed_in_row[CONFIG_RESOURCES];   /* consecutive monitor failures */
 	unsigned timeouts_in_row[CONFIG_RESOURCES]; /* consecutive monitor timeouts */
+	uint64_t excused_ms[CONFIG_RESOURCES];	    /* first timeout during slow writes; 0: none */
 	uint64_t repairs_ms[REPAIRS_KEPT];	    /* repairs in place, newest first; 0: unused */
 	uint64_t times_ms[FAILURES_KEPT];	    /* failures, newest first; 0: unused */
 	unsigned start_retries;	 /* retries since the service failed on all nodes */

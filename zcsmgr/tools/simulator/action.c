@@ -40,6 +40,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_RING_HEAL] = action_heal,
 	[SIM_ONE_WAY] = action_cut,
 	[SIM_REPL_CUT] = action_cut_disks,
+	[SIM_REPL_SLOW] = action_slow_disks,
 	[SIM_REPL_HEAL] = action_heal,
 	[SIM_UNPLUG] = action_unplug,
 	[SIM_PLUG] = action_unplug,

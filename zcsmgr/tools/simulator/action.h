@@ -22,8 +22,8 @@ action_fn action_boot, action_crash, action_die, action_outage, action_reboot, a
 action_fn action_snapshot, action_rollback;
 
 /* action_link.c */
-action_fn action_cut, action_heal, action_cut_disks, action_unplug, action_cut_uplink,
-	action_split_lan, action_cut_qdevice;
+action_fn action_cut, action_heal, action_cut_disks, action_slow_disks, action_unplug,
+	action_cut_uplink, action_split_lan, action_cut_qdevice;
 
 /* action_resource.c */
 action_fn action_fail_disk, action_replace_disk, action_fail, action_break_resource,

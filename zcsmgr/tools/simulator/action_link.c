@@ -47,6 +47,14 @@ bool action_cut_disks(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_slow_disks(struct sim *sim, const struct sim_action *action)
+{
+	sim->repl_slow = action->flag;
+	for (int i = 0; i < (int)sim->config->service_count; i++)
+		volume_changed(sim, i);
+	return true;
+}
+
 bool action_unplug(struct sim *sim, const struct sim_action *action)
 {
 	sim->machines[action->node].unplugged = action->verb == SIM_UNPLUG;

@@ -85,6 +85,7 @@ struct sim {
 	struct snapshot *snapshots[SIM_NODES][SIM_SNAPSHOTS]; /* by number; NULL: none */
 	bool ring_cut[SIM_NODES][SIM_NODES];		      /* [from][to] */
 	bool repl_cut[SIM_NODES][SIM_NODES];
+	bool repl_slow;
 	bool qdevice_cut[SIM_NODES];
 	bool lan_split;
 	uint64_t lan_joined_ms; /* when the last split ended; 0: none has */

@@ -34,6 +34,9 @@ static void mend(struct sim *sim, int dead, bool leaves_fenced)
 	memset(sim->foreign, 0, sizeof(sim->foreign));
 	sim->fail_count = 0;
 	sim->lan_split = sim->slow_resync = false;
+	for (int i = 0; sim->repl_slow && i < (int)sim->config->service_count; i++)
+		volume_changed(sim, i);
+	sim->repl_slow = false;
 	trigger_forget(sim);
 	for (int i = 0; i < (int)sim->cluster.node_count; i++) {
 		struct machine *machine = &sim->machines[i];

@@ -56,6 +56,7 @@ SIM_VERB(RING_HEAL, "ring-heal", "", "every cluster link works again")
 SIM_VERB(ONE_WAY, "one-way", "n m", "what the first sends does not reach the second")
 SIM_VERB(REPL_CUT, "repl-cut", "", "the replication link alone is cut")
 SIM_VERB(REPL_HEAL, "repl-heal", "", "the replication link works again")
+SIM_VERB(REPL_SLOW, "repl-slow", "b", "the writes of a connected Primary wait for its peer")
 SIM_VERB(UNPLUG, "unplug", "n", "its client interface loses its carrier")
 SIM_VERB(PLUG, "plug", "n", "the carrier returns")
 SIM_VERB(UPLINK_CUT, "uplink-cut", "n",

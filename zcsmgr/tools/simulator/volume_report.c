@@ -68,6 +68,7 @@ static void fill(const struct sim *sim, int service, int index, struct storage *
 	storage->peer_role = side->heard_role;
 	storage->peer_disk = side->heard_disk;
 	storage->syncing = volume->syncing;
+	storage->peer_slow = sim->repl_slow && side->role == STORAGE_PRIMARY;
 }
 
 /*

@@ -20,6 +20,7 @@
 #include "drbd.h"
 #include "drbd_disk.h"
 #include "drbd_near.h"
+#include "drbd_slow_peer.h"
 #include "text.h"
 
 enum {
@@ -104,6 +105,7 @@ enum verdict drbd_monitor(struct driver_context *context)
 struct watch {
 	struct driver_context *context;
 	struct drbd_disk disk;
+	struct drbd_slow_peer slow_peer;
 	int stream; /* the output of drbdsetup */
 	pid_t tool;
 	struct storage storage; /* as reported last */
@@ -196,6 +198,7 @@ static int report_verdict_change(struct watch *watch)
 {
 	enum verdict verdict = check_disk(watch->context, &watch->disk);
 
+	drbd_slow_peer_warn(&watch->slow_peer, watch->context);
 	if (watch->verdict_reported && verdict == watch->verdict &&
 	    (verdict != VERDICT_OK || text_digest(watch) == watch->text_digest))
 		return 0;
@@ -234,6 +237,7 @@ static int report_state(struct watch *watch, enum generations generations)
 		drbd_events_copy_generations(&storage, &watch->storage);
 		drbd_disk_recall_peer(&storage, &watch->storage);
 	}
+	storage.peer_slow = drbd_slow_peer_is_slow(&watch->slow_peer);
 	if (storage.syncing && storage.percent == 0)
 		storage.percent = watch->storage.syncing ? watch->storage.percent : 0;
 	if (watch->reported && minor == watch->minor && storage_equal(&storage, &watch->storage))
@@ -299,6 +303,7 @@ static bool keeps_generations(const struct watch *watch)
 	}
 	now.listening = watch->storage.listening;
 	now.held = watch->storage.held;
+	now.peer_slow = watch->storage.peer_slow;
 	drbd_events_copy_generations(&now, &watch->storage);
 	return watch->reported && storage_equal(&now, &watch->storage);
 }
@@ -421,6 +426,14 @@ static int follow_progress(struct watch *watch, uint64_t now)
 	return report_storage(watch);
 }
 
+static int follow_slow_peer(struct watch *watch)
+{
+	drbd_slow_peer_check(&watch->slow_peer, &watch->disk);
+	if (drbd_slow_peer_is_slow(&watch->slow_peer) == watch->storage.peer_slow)
+		return 0;
+	return report_state(watch, GENERATIONS_KEPT);
+}
+
 /* Sends a keepalive. If monitor_interval is set, this also queries the kernel, in case the events
    were wrong. */
 static int send_keepalive(struct watch *watch, uint64_t now)
@@ -439,6 +452,7 @@ static int send_keepalive(struct watch *watch, uint64_t now)
 	} else {
 		verdict = check_disk(watch->context, &watch->disk);
 	}
+	drbd_slow_peer_warn(&watch->slow_peer, watch->context);
 	return report_verdict(watch, verdict);
 }
 
@@ -454,6 +468,7 @@ static int wait_ms(const struct watch *watch, uint64_t now)
 
 	next = sooner(next, watch->generations_ms[0]);
 	next = sooner(next, watch->generations_ms[1]);
+	next = sooner(next, watch->slow_peer.check_ms);
 	if (watch->storage.syncing)
 		next = sooner(next, watch->progress_ms);
 	if (watch->reported && !watch->was_up)
@@ -478,7 +493,8 @@ static int round_once(struct watch *watch)
 		if (watch->disk.resources[i].overflow) /* too large to ever have a known state */
 			return -1;
 	bring_up(watch, now);
-	if (read_generations_again(watch, now) != 0 || follow_progress(watch, now) != 0)
+	if (read_generations_again(watch, now) != 0 || follow_progress(watch, now) != 0 ||
+	    follow_slow_peer(watch) != 0)
 		return -1;
 	return send_keepalive(watch, now);
 }
