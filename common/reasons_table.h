@@ -171,7 +171,7 @@
 	REASON(WHY_CLEARANCE, NOTICE, "{service}: may still be running on {node}; there is no proof yet that it has stopped") \
 	REASON(WHY_CLEARANCE_FENCING, WARNING, "{service}: failover waits for the fencing of {node} to finish[; its fence agent has been running for {s} s]") \
 	REASON(WHY_CLEARANCE_DELAY, WARNING, "{service}: failover waits: {node} will be fenced in {s} s unless it comes back") \
-	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{service}: failover is blocked: this node is cut off from the client network, so it does not fence {node}. Check its cable and the gateway. Only if {node} is powered off, run `zcsmgr confirm-down {node}`") \
+	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{service}: failover is blocked: this node has no quorum or is cut off from the client network, so it does not power {node} off. Check the third vote, the cable and the gateway. Only if {node} is powered off, run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: fencing of {node} failed; retrying[ in {s} s]") \
 	REASON(WHY_FENCE_ABANDONED, ERROR, "{service}: the last power-off of {node} did not act in time, and was given up. Check the fence device; a virtual machine may be locked by a backup. To end the wait, power {node} off yourself") \
 	REASON(WHY_CLEARANCE_BLOCKED, ERROR, "{service}: failover is blocked: {node} cannot be fenced. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \

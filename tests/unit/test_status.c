@@ -185,6 +185,17 @@ static void accept_loss_is_not_advised_while_both_nodes_are_online(void **state)
 	       "any node; the replica on astapor may be outdated until DRBD has connected");
 }
 
+static void without_quorum_the_advised_confirmation_is_one_that_is_accepted(void **state)
+{
+	(void)state;
+	status.services[0].holder = 0;
+	status.services[0].why_count = 0;
+	status.nodes[1].present = false;
+	status.nodes[1].needs_accepted_loss = true;
+	because(REASON_WHY_NO_QUORUM, 0, CORE_NONE);
+	expect("error", "`zcsmgr confirm-down NODE`. For braavos, that needs --accept-loss");
+}
+
 static void a_dead_replication_link_is_shown_with_what_to_check(void **state)
 {
 	(void)state;
@@ -915,6 +926,7 @@ int main(void)
 		TEST(nothing_is_said_when_all_is_as_it_should_be),
 		TEST(a_line_shows_which_service_it_is_about),
 		TEST(accept_loss_is_not_advised_while_both_nodes_are_online),
+		TEST(without_quorum_the_advised_confirmation_is_one_that_is_accepted),
 		TEST(a_dead_replication_link_is_shown_with_what_to_check),
 		TEST(a_banned_node_that_is_tried_again_is_explained),
 		TEST(an_older_version_is_named_until_it_is_upgraded),

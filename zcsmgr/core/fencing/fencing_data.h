@@ -102,6 +102,7 @@ struct core_lease {
 	uint64_t until_ms;	  /* when the lease expires */
 	bool proved;		  /* `until_ms` rests on a heartbeat that proved the majority */
 	uint64_t proved_since_ms; /* since when `proved` is true */
+	bool unvoted;		  /* renewed without quorum since all nodes were last here */
 	uint32_t shortest_ms;	  /* the shortest length that peers may count on */
 	uint64_t alone_ms;	  /* when we last held the only usable replica; 0: never */
 	uint64_t doubt_ms;   /* after a clock jump, the node does not self-fence before this time */

@@ -132,16 +132,17 @@ static bool needs_no_quorum(const struct core *core, int index)
 	       (fencer_has_met(core, index) || may_serve_alone(core, index));
 }
 
-/* Without quorum, an active node is about to self-fence, and the replica of a standby is about to
-   expire, unless the lost node is off (lease.c). So both query the power status. They power no node
-   off, because they count as cut off (fence_race.c). */
+/* Without quorum, an active node is about to self-fence unless the lost node is off (lease.c), and
+   one of two nodes may replace a peer that is off (view.c). So both query the power status. They
+   power no node off, because they count as cut off (fence_race.c). */
 static bool may_query(const struct core *core, int index)
 {
+	if (core->nodes[index].presence.in_ring)
+		return false;
 	service_each(core, service)
-		if (phase_claims(service->local.phase) ||
-		    (service->replica.paired && core->settings.node_count == 2))
-			return model_has_leases(core) && !core->nodes[index].presence.in_ring;
-	return false;
+		if (phase_claims(service->local.phase) && model_has_leases(core))
+			return true;
+	return core->settings.node_count == 2;
 }
 
 /* If the local Corosync hangs, this node knows nothing about its peers. An exiting daemon only

@@ -38,7 +38,8 @@
  *
  * Only a daemon that has received our states waits for our lease and our watchdog. So neither is
  * needed while all other nodes have exited cleanly or are proved off. A new daemon there knows
- * nothing of them until it joins us, and our lease applies again from then on.
+ * nothing of them until it joins us, and our lease applies again from then on. Proof that the other
+ * nodes are off also stands in for the majority (view.c), but only for as long as that proof lasts.
  *
  * With two_node, both sides of a partition have quorum, so quorum proves nothing and there is no
  * lease. The watchdog then only guards against a hung daemon.
@@ -190,21 +191,10 @@ void lease_begin(struct core *core)
 	core->lease.until_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
 }
 
-/* The peer was proved off while the replicas still counted as equal. After a reboot it can serve
-   only once it has met this node, unless a witness node vouches for it. */
-static bool stays_equal(const struct core *core, const struct service *service)
-{
-	int peer = disk_other_node(core, service, core->self);
-
-	return core->settings.node_count == 2 && peer != CORE_NONE &&
-	       core->nodes[peer].proof.fenced &&
-	       service->replica.connected_ms < core->nodes[peer].fencing.off_ms;
-}
-
 static void forget_equal(struct core *core)
 {
 	service_each(core, service)
-		if (!last_replica_goes_on(service) && !stays_equal(core, service))
+		if (!last_replica_goes_on(service))
 			replica_forget_equal(service);
 }
 
@@ -214,7 +204,7 @@ static void lapse(struct core *core)
 {
 	bool concerned = false;
 
-	core->lease.proved = false;
+	core->lease.proved = core->lease.unvoted = false;
 	service_each(core, service) {
 		if (phase_claims(service->local.phase) && last_replica_goes_on(service))
 			continue;
@@ -244,8 +234,17 @@ bool lease_is_in_doubt(const struct core *core)
 	return core->now_ms < core->lease.doubt_ms;
 }
 
+/* A node that was off may have had the third vote for long when we learn that it is back. It does
+   not wait for a lease that only its "off" has renewed, so that lease ends with the proof. */
+static void check_unvoted(struct core *core)
+{
+	if (core->lease.unvoted && view_matched(core) && !view_rest_is_off(core))
+		lapse(core);
+}
+
 void lease_check(struct core *core)
 {
+	check_unvoted(core);
 	if (!model_has_leases(core))
 		core->lease.until_ms = core->now_ms + FIRST_MS;
 	if (holds(core) && goes_on_alone(core))
@@ -279,6 +278,7 @@ void lease_clock_jumped(struct core *core, uint64_t lost_ms)
 
 	if (!model_has_leases(core))
 		return;
+	reports_forget_watchdogs(core); /* a peer that has found us off continues without a lease */
 	for (unsigned i = 0; i < LEASE_HEARTBEATS; i++)
 		bring_forward(&core->lease.heartbeats[i].lease_ms, lost_ms);
 	bring_forward(&core->lease.alone_ms, lost_ms);
@@ -383,8 +383,11 @@ void lease_delivered(struct core *core, uint32_t sequence)
 	    !has_noticed(core, core->stall.ended_ms, core->lease.echo_ms))
 		return;
 	renew(core, end_of_lease(core, heartbeat));
-	if (core->lease.proved && view_quorate(core))
-		core->lease.proof_ms = core->lease.echo_ms;
+	if (!core->lease.proved || !view_quorate(core))
+		return;
+	core->lease.proof_ms = core->lease.echo_ms;
+	core->lease.unvoted =
+		(core->lease.unvoted || !core->cluster.quorate) && !all_are_here(core);
 }
 
 /* After a clock jump the peers may have replaced us, and have released the service again since. */

@@ -83,19 +83,22 @@ uint64_t view_merged_ms(const struct core *core)
 	return core->nodes[core->self].presence.since_ms + model_new_ring_ms(core);
 }
 
-bool view_quorate(const struct core *core)
+bool view_rest_is_off(const struct core *core)
 {
-	if (!view_matched(core))
-		return false;
-	if (core->cluster.quorate)
-		return true;
 	node_each(core, i) {
 		const struct node *node = &core->nodes[i];
 
-		/* With two_node, Corosync waits for the peer after a boot, even if it is off. */
 		if (!node->presence.in_ring && !node->proof.confirmed &&
-		    !(core->settings.two_node && node->proof.fenced))
+		    !(core->settings.node_count == 2 && node->proof.fenced))
 			return false;
 	}
 	return true;
+}
+
+/* A fenced node may return behind a partition, and get the third vote. But it has then forgotten
+   our lease, so it gets no clearance against us, unless it has the only usable replica. That is
+   proved only for two nodes: tests/model/no_vote.pml. */
+bool view_quorate(const struct core *core)
+{
+	return view_matched(core) && (core->cluster.quorate || view_rest_is_off(core));
 }

@@ -15,8 +15,9 @@ bool view_matched(const struct core *core);
 bool view_settled(const struct core *core);
 /* When the rings have merged after a boot. Until then a node may be alone, even if peers are up. */
 uint64_t view_merged_ms(const struct core *core);
-/* Whether this node may start services and fence: it has quorum, or all missing nodes are
-   confirmed down or, with two_node, fenced. */
+/* Whether every node outside the ring is confirmed down or, in a cluster of two, fenced. */
+bool view_rest_is_off(const struct core *core);
+/* Whether this node may start services: it has quorum, or all missing nodes are off. */
 bool view_quorate(const struct core *core);
 /* The highest protocol version that all nodes support. */
 unsigned view_protocol(const struct core *core);

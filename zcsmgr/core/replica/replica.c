@@ -211,6 +211,15 @@ static void void_proof_against_peer(struct core *core, const struct service *ser
 		peer_state_forget(&core->nodes[peer]);
 }
 
+/* A fenced node that DRBD finds even as Secondary may have the third vote, and may remember its
+   replica as current. So its "off" must no longer let us start or write alone (view.c). */
+static bool is_fenced_but_back(const struct core *core, const struct service *service)
+{
+	int peer = disk_peer(core, service);
+
+	return core->settings.device_ms != 0 && peer != CORE_NONE && core->nodes[peer].proof.fenced;
+}
+
 void replica_storage(struct core *core, struct service *service, const struct storage *storage)
 {
 	struct storage before = service->replica.storage;
@@ -220,6 +229,8 @@ void replica_storage(struct core *core, struct service *service, const struct st
 		void_proof_against_peer(core, service);
 	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
 		service->replica.connected_ms = core->now_ms;
+		if (is_fenced_but_back(core, service))
+			void_proof_against_peer(core, service);
 		last_replica_end(core, service);
 	}
 	if (before.link == STORAGE_CONNECTED && storage->link != STORAGE_CONNECTED) {

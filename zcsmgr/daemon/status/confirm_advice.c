@@ -45,6 +45,21 @@ static const char *lost_node(const struct situation *situation, const struct cor
 	return NULL;
 }
 
+/* WHY_NO_QUORUM advises `zcsmgr confirm-down NODE` for all absent nodes at once. */
+static void name_exceptions(const struct situation *situation, const struct core_status *status,
+			    json_t *line)
+{
+	for (unsigned i = 0; i < status->node_count; i++) {
+		const char *name =
+			situation_node_name(situation->settings, status->nodes[i].nodeid);
+
+		if (name && status->nodes[i].needs_accepted_loss)
+			json_object_set_new(line, "text",
+					    json_sprintf("%s. For %s, that needs --accept-loss",
+							 field_text(line, "text"), name));
+	}
+}
+
 void confirm_advice_correct(const struct situation *situation, const struct core_status *status,
 			    const struct reason *reason, json_t *line)
 {
@@ -52,7 +67,9 @@ void confirm_advice_correct(const struct situation *situation, const struct core
 		   *placeholder = strstr(text, "NODE --accept-loss");
 	const char *end = strrchr(text, '`'), *name;
 
-	if (reason->code == REASON_WHY_NO_CURRENT_COPY && placeholder) {
+	if (reason->code == REASON_WHY_NO_QUORUM) {
+		name_exceptions(situation, status, line);
+	} else if (reason->code == REASON_WHY_NO_CURRENT_COPY && placeholder) {
 		name = lost_node(situation, status, reason->service);
 		json_object_set_new(line, "text",
 				    json_sprintf("%.*s%s%s", (int)(placeholder - text), text,

@@ -41,8 +41,10 @@ static void add_summary(struct list *list, json_t *line)
 static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 {
 	struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+	json_t *line = situation_line(list->situation, &reason, "%s", "");
 
-	add_line(list, situation_line(list->situation, &reason, "%s", ""));
+	confirm_advice_correct(list->situation, list->status, &reason, line);
+	add_line(list, line);
 }
 
 /* A problem of this daemon, with a ready-made text; NULL: none. */

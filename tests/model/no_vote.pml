@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Failover without the third vote: one of two nodes counts itself quorate, and renews its lease,
+ * because a fence device has reported its peer off. Can the peer do harm when it returns behind a
+ * partition, and gets the vote?
+ *
+ * At any time, and any number of times:
+ *
+ *   - A node loses its power, or boots. It does not matter who powers it on, so the survivor may.
+ *   - A guest is suspended, which its hypervisor reports as "off", and resumes with its memory.
+ *   - The quorum device gives its vote to either node, or to none.
+ *   - The daemons meet or lose each other, and a daemon stalls or restarts.
+ *   - DRBD connects or disconnects. It also connects where the daemons cannot meet, as it does
+ *     beside a version that does not hold it.
+ *   - The service is started or stopped, and its node begins to write alone.
+ *
+ * Promises: S1, the service is not started while it runs on the peer, unless that is a guest which
+ * was suspended with it (`replaced-guest` in docs/promises.md); S2 and S3, only a replica with every
+ * acknowledged write is promoted or written to. holder.pml covers views and messages, and
+ * replica_lease.pml the lengths of the waits. Here a whole lease passes in one step. A node learns
+ * at once that it has lost the vote, and a guest notices every suspension that is reported as "off".
+ *
+ * -DDRBD=1, or 0 for a service without DRBD, and at most one of these variants:
+ *
+ * LEASE_OUTLIVES_PROOF: a lease that an "off" has renewed runs on after that proof has ended.
+ * OFF_IS_CURRENT: the peer's "off" makes the local replica current.
+ * PROOF_SURVIVES: the "off" still counts after the daemons have met.
+ * SECONDARY_IS_OFF: the "off" still counts after DRBD has connected, unless the peer is Primary.
+ * NO_DOUBT: a resumed guest writes alone before its peer has answered.
+ * BOOT_KNOWS_LEASE: a node that has booted counts on the lease of a peer that it has not met.
+ * JUMP_KNOWS_LEASE: a resumed guest counts on the lease that its peer had reported before.
+ *
+ * "Core:" names the functions of zcsmgr/core that a step stands for.
+ */
+#ifndef DRBD
+#define DRBD 1
+#endif
+#define NOBODY 2
+
+/* The world */
+mtype = { on, off, suspended };
+mtype power[2] = on;
+byte vote = NOBODY;
+bool ring, connected;	 /* the daemons are in contact; DRBD is */
+bool complete[2] = true; /* its replica has every acknowledged write */
+bool serves[2];
+bool saved[2];	  /* this guest was suspended with the service, and has not met its peer since */
+bool replaced[2]; /* and the peer has started the service */
+
+/* What each node knows */
+bool met[2];	     /* the peer, since its own boot */
+bool knows_lease[2]; /* the peer has reported its lease and its watchdog */
+bool found_off[2];   /* the peer */
+bool lease[2];
+bool unvoted[2]; /* an "off" has renewed its lease since the daemons last met */
+bool waited[2]; /* it has had the vote for a whole lease of the peer */
+bool paired[2]; /* it remembers the replicas as equal */
+bool doubts[2]; /* its clock has jumped, and the peer has not answered */
+bool alone[2];	/* it has the only usable replica; this survives a reboot */
+
+#define PEER (1 - n)
+#define BOTH_ON (power[0] == on && power[1] == on)
+
+/* Core: view_quorate */
+#define MAJORITY(n) (ring || vote == n)
+#define QUORATE(n) (MAJORITY(n) || found_off[n])
+
+/* Core: replica_current, compare */
+#define KNOWN_CURRENT(n) (!DRBD || connected || paired[n] || alone[n] || (ring && complete[n]))
+#ifdef OFF_IS_CURRENT
+#define CURRENT(n) (KNOWN_CURRENT(n) || found_off[n])
+#else
+#define CURRENT(n) KNOWN_CURRENT(n)
+#endif
+
+/* Released, fenced, expired or witnessed. Core: proof_against, last_active_names_us */
+#define CLEARED(n) \
+	((ring && !serves[1 - n]) || found_off[n] || (waited[n] && knows_lease[n]) || \
+	 (alone[n] && MAJORITY(n)))
+
+inline end_daemon(m)
+{
+	ring = false; knows_lease[m] = false; found_off[m] = false; lease[m] = false;
+	unvoted[m] = false; waited[m] = false; paired[m] = false
+}
+
+/* Core: lapse */
+inline lapse(m)
+{
+	lease[m] = false; unvoted[m] = false; paired[m] = false
+}
+
+/* The peer may be back. Core: peer_state_forget, check_unvoted */
+inline end_proof(m)
+{
+	found_off[m] = false;
+#ifndef LEASE_OUTLIVES_PROOF
+	if
+	:: unvoted[m] -> lapse(m)
+	:: else
+	fi
+#endif
+}
+
+inline stop(m)
+{
+	serves[m] = false; saved[m] = false; replaced[m] = false
+}
+
+inline power_off(m)
+{
+	end_daemon(m); stop(m);
+	power[m] = off; connected = false; met[m] = false; doubts[m] = false
+}
+
+inline boot()
+{
+	power[n] = on;
+#ifdef BOOT_KNOWS_LEASE
+	knows_lease[n] = true
+#endif
+}
+
+inline suspend()
+{
+	power[n] = suspended; saved[n] = serves[n]; ring = false; connected = false
+}
+
+/* Core: jump_doubt_begin, lease_clock_jumped */
+inline resume()
+{
+	power[n] = on; paired[n] = false; waited[n] = false; end_proof(n);
+#ifndef JUMP_KNOWS_LEASE
+	knows_lease[n] = false;
+#endif
+#ifndef NO_DOUBT
+	doubts[n] = true
+#endif
+}
+
+/* Core: appeared, jump_doubt_advance, replica_peer_state */
+inline hear_peer(m)
+{
+	paired[m] = paired[m] && complete[m]; unvoted[m] = false;
+	met[m] = true; knows_lease[m] = true; waited[m] = false; doubts[m] = false; saved[m] = false;
+#ifndef PROOF_SURVIVES
+	found_off[m] = false
+#endif
+}
+
+/* This node has the vote for a whole lease. A peer that relies on an "off" does not notice.
+   Core: lease_check, goes_on_alone, lease_has_expired, lease_has_lapsed */
+inline wait_for_lease()
+{
+	waited[n] = true;
+	if
+	:: found_off[PEER] && power[PEER] == on -> lease[PEER] = true; unvoted[PEER] = true
+	:: else ->
+		lapse(PEER);
+		if
+		:: power[PEER] == on && serves[PEER] && !alone[PEER] -> power_off(PEER)
+		:: else
+		fi
+	fi
+}
+
+/* DRBD shows the peer as Primary. Core: void_proof_against_peer, last_joined_ms */
+inline see_primary(m)
+{
+	if
+	:: connected && serves[1 - m] -> waited[m] = false; end_proof(m)
+	:: else
+	fi
+}
+
+/* With its resync. Core: last_replica_end, is_fenced_but_back */
+inline connect()
+{
+	connected = true; complete[0] = true; complete[1] = true; alone[0] = false; alone[1] = false;
+#ifndef SECONDARY_IS_OFF
+	end_proof(0); end_proof(1);
+#endif
+	see_primary(0); see_primary(1)
+}
+
+/* Core: acquire_consider, lease_allows_start */
+inline start()
+{
+	assert(!serves[PEER] || saved[PEER]); /* S1 */
+	assert(complete[n]);		      /* S2 */
+	serves[n] = true; replaced[PEER] = serves[PEER];
+	see_primary(PEER)
+}
+
+/* A peer that is in contact outdates its replica first. Core: answer_about */
+inline write_alone()
+{
+	assert(complete[n]); /* S3 */
+	alone[n] = true; complete[PEER] = false; paired[PEER] = paired[PEER] && !ring
+}
+
+active [2] proctype node()
+{
+	byte n = _pid;
+
+	do
+	:: d_step { power[n] != off -> power_off(n) }
+	:: d_step { power[n] == off -> boot() }
+	:: d_step { power[n] == on -> suspend() }
+	:: d_step { power[n] == suspended -> resume() }
+	:: d_step { power[n] == on -> end_daemon(n) }
+	:: d_step { end_proof(n) } /* its daemon stalls */
+
+	:: d_step { vote = n; waited[PEER] = false }
+	:: d_step { vote == n -> vote = NOBODY; waited[n] = false }
+	/* A replaced guest self-fences instead. */
+	:: d_step { BOTH_ON && !replaced[0] && !replaced[1] -> ring = true; hear_peer(0); hear_peer(1) }
+	:: ring = false
+	:: d_step { DRBD && BOTH_ON && !replaced[0] && !replaced[1] -> connect() }
+	:: d_step { connected -> doubts[n] = false }
+	:: connected = false
+
+	/* Also a true `confirm-down`, or `fence`. Core: may_query, note_off */
+	:: d_step { power[n] == on && power[PEER] != on -> found_off[n] = true }
+	/* Core: lease_delivered */
+	:: d_step { power[n] == on && QUORATE(n) -> lease[n] = true; unvoted[n] = unvoted[n] || !MAJORITY(n) }
+	:: d_step { power[n] == on && vote == n && !ring && !(connected && serves[PEER]) -> wait_for_lease() }
+	/* Core: pair */
+	:: d_step {
+		DRBD && power[n] == on && lease[n] && !doubts[n] &&
+		(serves[n] || (connected && met[n])) -> paired[n] = true
+	}
+
+	/* DRBD refuses a second Primary. */
+	:: d_step {
+		power[n] == on && !serves[n] && QUORATE(n) && lease[n] && CURRENT(n) && CLEARED(n) &&
+		!(connected && serves[PEER]) -> start()
+	}
+	:: d_step { power[n] == on -> stop(n) }
+	:: d_step {
+		DRBD && power[n] == on && serves[n] && !connected && (!doubts[n] || alone[n]) &&
+		(ring || found_off[n] || waited[n] || alone[n]) -> write_alone()
+	}
+	od
+}
