@@ -117,7 +117,8 @@
 	REASON(FENCING, WARNING, "fencing {node}") \
 	REASON(FENCED, WARNING, "{node} was fenced and is powered off") \
 	REASON(FENCED_LATE, NOTICE, "fencing of {node} cancelled: the node came back before it was powered off") \
-	REASON(FENCE_FAILED, ERROR, "fencing of {node} failed[; retrying in {s} s]") \
+	REASON(FENCE_FAILED, ERROR, "fencing of {node} failed[; retrying, with a power-off in {s} s at the earliest]") \
+	REASON(FENCE_DELAYED, NOTICE, "the fence device of {node} answers again, and reports it on; to avoid a fence race, its power-off waits {s} s") \
 	REASON(FENCE_ABANDONED, ERROR, "the power-off of {node} did not act within {s} s, and was given up to avoid a fence race; it is retried later. Check the fence device; a virtual machine may be locked by a backup") \
 	REASON(POWERED_ON, NOTICE, "{node} was powered on again") \
 	REASON(POWER_ON_FAILED, WARNING, "failed to power {node} on again") \
@@ -172,7 +173,7 @@
 	REASON(WHY_CLEARANCE_FENCING, WARNING, "{service}: failover waits for the fencing of {node} to finish[; its fence agent has been running for {s} s]") \
 	REASON(WHY_CLEARANCE_DELAY, WARNING, "{service}: failover waits: {node} will be fenced in {s} s unless it comes back") \
 	REASON(WHY_CLEARANCE_CUT_OFF, ERROR, "{service}: failover is blocked: this node has no quorum or is cut off from the client network, so it does not power {node} off. Check the third vote, the cable and the gateway. Only if {node} is powered off, run `zcsmgr confirm-down {node}`") \
-	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: fencing of {node} failed; retrying[ in {s} s]") \
+	REASON(WHY_CLEARANCE_FENCE_FAILED, ERROR, "{service}: fencing of {node} failed; retrying[, with a power-off in {s} s at the earliest]") \
 	REASON(WHY_FENCE_ABANDONED, ERROR, "{service}: the last power-off of {node} did not act in time, and was given up. Check the fence device; a virtual machine may be locked by a backup. To end the wait, power {node} off yourself") \
 	REASON(WHY_CLEARANCE_BLOCKED, ERROR, "{service}: failover is blocked: {node} cannot be fenced. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \
 	REASON(WHY_CLEARANCE_MANUAL, WARNING, "{service}: failover is blocked: {node} may still run it, and has no fence agent. Make sure that {node} is powered off, then run `zcsmgr confirm-down {node}`") \

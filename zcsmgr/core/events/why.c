@@ -8,6 +8,7 @@
 #include "fence_agent.h"
 #include "fence_peer.h"
 #include "fence_race.h"
+#include "fencing.h"
 #include "fencing_due.h"
 #include "foreign_address.h"
 #include "intent.h"
@@ -52,7 +53,9 @@ static bool why_fencing(const struct core *core, struct core_service_status *sta
 	bool off = fence_agent_is_powering_off(core, node);
 	bool running = off || other->agent.phase == FENCING_QUERYING;
 
-	if (other->retry.failures != 0)
+	/* A node that is cut off powers nothing off, however long it waits. */
+	if (other->retry.failures != 0 ||
+	    (other->agent.phase == FENCING_WAITING && fence_race_is_cut_off(core, node)))
 		return false;
 	if (!off && other->fencing.planned_ms > core->now_ms)
 		because_of(core, status, service,
@@ -73,7 +76,7 @@ static void why_fencing_failed(const struct core *core, struct core_service_stat
 {
 	if (fencing_has_failed(&core->nodes[node]))
 		because_of(core, status, service, REASON_WHY_CLEARANCE_FENCE_FAILED, CORE_NONE,
-			   node, until(core->nodes[node].fencing.planned_ms, core->now_ms));
+			   node, fencing_wait_ms(core, node));
 	else if (core->nodes[node].fencing.abandoned)
 		because(core, status, service, REASON_WHY_FENCE_ABANDONED, node);
 }

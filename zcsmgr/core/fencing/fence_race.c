@@ -109,26 +109,27 @@ void fence_race_advance(struct core *core, int peer)
 
 /* Under rule 3 a node need not reach the fence device before its own turn. But the same outage may
    have cut the cluster links, and they need some time to come back. */
-static bool is_before_turn(const struct core *core, int peer)
+static bool is_before_turn(const struct core *core, int peer, uint64_t end_ms)
 {
 	const struct node_race *race = &core->nodes[peer].race;
 	uint64_t delay_ms = model_delay_ms(core);
 
 	return core->settings.two_node && !failover_gateway_breaks_ties(core->config) &&
 	       race->cut_off_ms == 0 &&
-	       core->now_ms + delay_ms / 4 < race->out_ms + rank(core, peer) * delay_ms;
+	       end_ms + delay_ms / 4 < race->out_ms + rank(core, peer) * delay_ms;
 }
 
 /* A fence device that answers late was unreachable. That counts only once, because an agent may
    always be slow. A peer that has answered on the clients' network may already have fenced by rule
    3. */
-void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe probe)
+void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe probe,
+			uint64_t retry_ms)
 {
 	struct node *node = &core->nodes[peer];
 	bool late = core->now_ms > node->agent.began_ms + model_delay_ms(core) / 4;
 	bool outage = !ok || node->retry.failures != 0 || (late && node->race.cut_off_ms == 0);
 
-	if ((outage && !is_before_turn(core, peer)) ||
+	if ((outage && !is_before_turn(core, peer, core->now_ms + (ok ? 0 : retry_ms))) ||
 	    (core->settings.two_node && probe == PROBE_NOBODY && !node->fencing.requested))
 		node->race.cut_off_ms = core->now_ms;
 	if (node->race.probe != PROBE_PEER)

@@ -8,8 +8,10 @@
 void fence_race_begin(struct core *core, int peer, bool seen);
 /* Runs in each step while the peer is missing. */
 void fence_race_advance(struct core *core, int peer);
-/* A status request to the peer's fence device has ended. */
-void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe probe);
+/* A status request to the peer's fence device has ended. After a failure, the outage lasts at least
+ * `retry_ms` more, until the next request. */
+void fence_race_queried(struct core *core, int peer, bool ok, enum core_probe probe,
+			uint64_t retry_ms);
 /* Whether this node lacks its quorum, the gateway or its carrier, and so fences nobody now. */
 bool fence_race_is_cut_off(const struct core *core, int peer);
 /* When this node may power off a peer whose fencing has been due since `due_ms`. */

@@ -107,6 +107,16 @@ static uint64_t retry_ms(const struct core *core, int index)
 	return IDLE_RETRY_MS;
 }
 
+uint64_t fencing_wait_ms(const struct core *core, int index)
+{
+	uint64_t due = fencing_due_ms(core, index), at_ms = may_power_off_ms(core, index, due);
+
+	if (due == 0 || at_ms == UINT64_MAX || fence_race_is_cut_off(core, index))
+		return 0;
+	at_ms = model_later(at_ms, core->nodes[index].retry.next_ms + retry_ms(core, index));
+	return model_later(at_ms, core->now_ms) - core->now_ms;
+}
+
 /* The last status query begins early enough for its answer to be fresh when the wait ends. */
 static uint64_t next_query_ms(const struct node *node, uint64_t at_ms)
 {
@@ -291,7 +301,7 @@ static void failed(struct core *core, int index)
 		model_announce(core); /* lets another node go first */
 	if ((before & node->retry.failures) == 0)
 		update_record(core, REASON_FENCE_FAILED, NULL, CORE_NONE, index,
-			      node->presence.present ? 0 : retry_ms(core, index));
+			      fencing_wait_ms(core, index));
 }
 
 /* The node is off, and the daemon that ran there when the agent began is gone. */
@@ -320,7 +330,7 @@ static void query_ended(struct core *core, int index, bool ok, bool off)
 {
 	struct node *node = &core->nodes[index];
 	bool seems_alive = node->presence.in_ring || fencing_disk_lives(core, index);
-	bool awaited = fence_agent_awaits_off(core, index);
+	bool awaited = fence_agent_awaits_off(core, index), had_failed = node->retry.failures != 0;
 
 	node->fencing.answered_ms = core->now_ms;
 	if (node->presence.present && !node->silence.silent &&
@@ -342,6 +352,10 @@ static void query_ended(struct core *core, int index, bool ok, bool off)
 		node->retry.next_ms = core->now_ms + (awaited ? QUERY_SOON_MS : 0);
 	else
 		node->agent.phase = FENCING_WAITING;
+	/* Only now is it known how long the outage delays the power-off. */
+	if (had_failed && !off && fencing_wait_ms(core, index) != 0)
+		update_record(core, REASON_FENCE_DELAYED, NULL, CORE_NONE, index,
+			      fencing_wait_ms(core, index));
 }
 
 static void power_off_ended(struct core *core, int index, bool cancelled, bool ok)
@@ -394,7 +408,8 @@ void fencing_ended(struct core *core, const struct core_event *event)
 	case FENCING_WAITING:
 		break; /* no agent was running */
 	case FENCING_QUERYING:
-		fence_race_queried(core, index, event->fence.ok, event->fence.probe);
+		fence_race_queried(core, index, event->fence.ok, event->fence.probe,
+				   retry_ms(core, index));
 		query_ended(core, index, event->fence.ok, event->fence.off);
 		break;
 	case FENCING_POWERING_OFF:

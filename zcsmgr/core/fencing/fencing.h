@@ -16,5 +16,8 @@ void fencing_withdraw(struct core *core, int node);
 void fencing_forget(struct core *core, int node);
 /* Whether a fence agent is running, or a node must still be powered on again. */
 bool fencing_is_busy(struct core *core);
+/* After a failed attempt: the least time until the node is powered off, by the pause between
+   attempts and by the rules of fence_race.c. 0: no power-off is planned, or it is due now. */
+uint64_t fencing_wait_ms(const struct core *core, int node);
 
 #endif
