@@ -238,7 +238,8 @@ foreach(tool gcc8 gcc11 python)
 endforeach()
 
 zcsmgr_test(fuzz ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
-set_tests_properties(fuzz PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+zcsmgr_test(fuzz.open_ended ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run 120)
+set_tests_properties(fuzz fuzz.open_ended PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 
 # In two parts that begin early: in one, it would outlast the rest of the short suite by minutes.
 file(GLOB crash_test_files CONFIGURE_DEPENDS cli/test_crash_test*.py)

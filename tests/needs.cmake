@@ -41,7 +41,7 @@ function(zcsmgr_test name)
 	need(micromamba FOR floor.*)
 	need(program:python3 FOR check.advice check.docs check.json_keys check.ownership check.size check.symbols
 		model.* sim.lasting.* sim.mutants sim.pairs sim.procedures.* sim.scenarios)
-	need(program:clang FOR fuzz check.tidy.*)
+	need(program:clang FOR fuzz.* check.tidy.*)
 	need(program:spin FOR model)
 	need(linter:clang-format FOR check.format)
 	need(linter:clang-tidy FOR check.tidy.*)

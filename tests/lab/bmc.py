@@ -26,6 +26,7 @@ import cluster  # noqa: E402
 
 SESSION_S = (0.3, 1.2)  # that ipmitool takes for one command
 SESSIONS = collections.defaultdict(threading.Lock)  # by what is switched
+SESSION_TIMES = collections.defaultdict(lambda: random.Random(1))  # the same in every run
 POWER = collections.defaultdict(threading.Lock)  # by node
 
 
@@ -80,7 +81,7 @@ def converse(lab, connection, verb, name):
     """The answer. Who ends before his session has begun has given no order."""
     with SESSIONS[name]:
         slow = cluster.read(lab.path("bmc-slow"))
-        end = time.monotonic() + (float(slow) if slow else random.uniform(*SESSION_S))
+        end = time.monotonic() + (float(slow) if slow else SESSION_TIMES[name].uniform(*SESSION_S))
         while says_nothing(lab, name) or time.monotonic() < end:
             if select.select([connection], [], [], 0.05)[0]:  # the agent has ended, or its node
                 return "error nobody waits for an answer"

@@ -251,7 +251,7 @@ static void reasons_become_the_words_of_the_operator(void **state)
 static void any_output_is_made_harmless_and_its_end_counts(void **state)
 {
 	(void)state;
-	write_agent("agent", "head -c 3000000 /dev/zero | tr '\\0' 'x'\nhead -c 3000 /dev/urandom\n"
+	write_agent("agent", "head -c 3000000 /dev/zero | tr '\\0' 'x'\nseq 2000 | gzip -n\n"
 			     "printf '\\nocf-exit-reason:\\033[31mred\\0\\377 ü\\n' >&2\nexit 1\n");
 	ocf_driver.monitor(&context);
 	assert_string_equal(context.text, "monitor: failed:  [31mred ? ü");
