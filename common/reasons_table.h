@@ -196,6 +196,7 @@
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
 	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`. Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down NODE --accept-loss` gives up any writes that only the peer has") \
+	REASON(WHY_NO_PEER, ERROR, "{service}: {node} cannot use its replica alone: the peer was removed from `nodes`, but its replica may be as new or newer. Put the peer back into corosync.conf and zcsmgr.conf, run `corosync-cfgtool -R` and `systemctl restart zcsmgr`, and then ask `zcsmgr why` again") \
 	REASON(WHY_WAS_ACTIVE, NOTICE, "{service}: {node} was the last known active node, so its replica lacks writes only if the peer has run the service since. {node} cannot rule that out by itself") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \

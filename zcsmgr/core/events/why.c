@@ -200,6 +200,10 @@ static void why_nodes(const struct core *core, struct core_service_status *statu
 		     disk_partner(core, service, i) != CORE_NONE) ||
 		    (obstacle == REASON_WHY_CARRIER && core->nodes[i].nodeid == status->holder))
 			continue;
+		/* Neither a comparison nor `confirm-down` is possible without a listed peer. */
+		if (service->config->node_count == 1 &&
+		    (obstacle == REASON_WHY_NO_CURRENT_COPY || obstacle == REASON_WHY_DISK))
+			obstacle = REASON_WHY_NO_PEER;
 		/* The text of SHUTDOWN is about the local daemon only. */
 		because_of(core, status, service,
 			   obstacle == REASON_SHUTDOWN ? REASON_WHY_ABSENT : obstacle, CORE_NONE, i,
@@ -480,6 +484,8 @@ void why_of_service(const struct core *core, struct core_service_status *status,
 	node_each(core, i)
 		if (!disk_is_frozen(service) && fence_peer_awaits(core, service, i))
 			why_not_outdated(core, status, service, i); /* a promotion waits */
+	if (service->config->node_count == 1 && fence_peer_asks(core, service))
+		because(core, status, service, REASON_WHY_NO_PEER, core->self);
 	if (status->maintenance)
 		because(core, status, service, REASON_WHY_MAINTENANCE, CORE_NONE);
 	why_failing(core, status, service, self);

@@ -17,6 +17,7 @@
  *     without the operator's confirmation (replica.c).
  *
  * The last three do not let a Primary begin to write alone once DRBD has reported a split brain.
+ * Of a peer that was removed from the service, we can only repeat that it was outdated before.
  *
  * DRBD 9 calls the handler for each lost peer. No service is ever started from a tie-breaker or a
  * third replica (storage.diskless).
@@ -169,6 +170,10 @@ static enum core_fence_peer answer_for(const struct core *core, const struct ser
 	int other = disk_other_node(core, service, core->self);
 	bool promoting = is_promoting(service);
 
+	if (promoting && service->config->node_count == 1 && replica_current(core, service) &&
+	    (service->replica.storage.peer_disk == STORAGE_OUTDATED ||
+	     last_replica_is_left(core, service)))
+		return down(service);
 	if (other == CORE_NONE || (!promoting && !is_primary(service)))
 		return FENCE_PEER_UNKNOWN;
 	/* If this daemon has stalled since the call, it does not know yet what the peers have done

@@ -355,6 +355,14 @@ static bool is_last_replica(const struct core *core, const struct service *servi
 	       compare(core, service) != 0;
 }
 
+/* The peer was removed from the service, after DRBD had outdated its replica for this node. */
+static bool has_outlived_peer(const struct service *service)
+{
+	return service->config->node_count == 1 &&
+	       service->replica.storage.peer_disk == STORAGE_OUTDATED &&
+	       service->durable->last_epoch == service->durable->epoch;
+}
+
 /* Whether both nodes have been online long enough for DRBD to connect, but it has not. The daemons
    must then compare the replicas. */
 static bool stays_apart(const struct core *core, const struct service *service)
@@ -440,7 +448,8 @@ bool replica_current(const struct core *core, const struct service *service)
 	if (compared >= 0)
 		return compared;
 	if (is_paired(core, service) || last_active_names_us(core, service) ||
-	    is_last_replica(core, service) || pledge_is_kept(core, service))
+	    is_last_replica(core, service) || pledge_is_kept(core, service) ||
+	    has_outlived_peer(service))
 		return true;
 	return replica_loss_is_accepted(core, service);
 }
