@@ -137,12 +137,12 @@ static bool needs_no_quorum(const struct core *core, int index)
    power no node off, because they count as cut off (fence_race.c). */
 static bool may_query(const struct core *core, int index)
 {
-	if (core->nodes[index].presence.in_ring)
-		return false;
+	bool lost = !core->nodes[index].presence.in_ring;
+
 	service_each(core, service)
 		if (phase_claims(service->local.phase) && model_has_leases(core))
-			return true;
-	return core->settings.node_count == 2;
+			return lost;
+	return lost && core->settings.node_count == 2;
 }
 
 /* If the local Corosync hangs, this node knows nothing about its peers. An exiting daemon only
