@@ -358,7 +358,7 @@ static bool is_last_replica(const struct core *core, const struct service *servi
 /* The peer was removed from the service, after DRBD had outdated its replica for this node. */
 static bool has_outlived_peer(const struct service *service)
 {
-	return service->config->node_count == 1 &&
+	return service->config->node_count == 1 && service->durable->last_epoch != 0 &&
 	       service->replica.storage.peer_disk == STORAGE_OUTDATED &&
 	       service->durable->last_epoch == service->durable->epoch;
 }
