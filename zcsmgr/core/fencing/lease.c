@@ -249,8 +249,6 @@ void lease_check(struct core *core)
 		core->lease.until_ms = core->now_ms + FIRST_MS;
 	if (holds(core) && goes_on_alone(core))
 		core->lease.alone_ms = core->now_ms;
-	if (model_has_leases(core) && !core->lease.proved)
-		forget_equal(core);
 	if (core->now_ms < core->lease.until_ms)
 		return;
 	if ((core->lease.alone_ms == 0 || !is_granted(core)) && core->self_fence.at_ms == 0 &&
