@@ -4,6 +4,7 @@ snapshots with memory."""
 
 import filecmp
 import shutil
+import signal
 import time
 
 import pytest
@@ -61,6 +62,10 @@ def serve_from(lab, node):
     lab.wait_active(node)
 
 
+def cstate(lab, node):
+    return lab.exec(node, "drbdadm", "cstate", "optzimbra").stdout.strip()
+
+
 def discard(lab, node):
     lab.zcsmgr(node, "recover-split-brain", "zimbra", "--discard", NAMES[node - 1], "--yes")
 
@@ -72,8 +77,7 @@ def test_a_node_that_was_rolled_back_gets_a_full_resync(lab, mail, tmp_path, nod
         snapshot.grow_old()
         snapshot.restore()
         peer = 3 - node
-        until("DRBD waits for the node's daemon",
-              lambda: lab.exec(peer, "drbdadm", "cstate", "optzimbra").stdout.strip() == "StandAlone")
+        until("DRBD waits for the node's daemon", lambda: cstate(lab, peer) == "StandAlone")
         assert lab.storage(peer)["link"] == "Connecting"
         snapshot.start()
         until("an alert names the node", lambda: any(
@@ -103,12 +107,48 @@ def test_one_command_starts_a_pair_that_was_restored_from_two_backups(lab, tmp_p
     for node in lab.nodes:
         lab.wait_why(node, "WHY_ROLLED_BACK_CHOICE")
     why = " ".join(lab.zcsmgr(1, "why", check=False).stdout.split())
-    assert "`zcsmgr recover-split-brain zimbra --discard braavos`" in why
+    assert "`zcsmgr recover-split-brain zimbra --discard NODE`" in why and "--discard braavos" not in why
     assert lab.service(1)["phase"] == "stopped"
     discard(lab, 2)
     lab.wait_active(1)
     serve_from(lab, 2)
     assert lab.exec(2, "cat", "/opt/zimbra/between").stdout == "kept\n"
+
+
+def test_a_snapshot_of_a_stopped_standby_loses_no_mail(lab, mail, tmp_path):
+    suite = lab.suite(1)
+    lab.exec(2, "touch", "/run/lab/no-restart")
+    lab.kill(2, "zcsmgrd", signal.SIGTERM)
+    until("DRBD is disconnected", lambda: cstate(lab, 1) == "StandAlone")
+    snapshot = Snapshot(lab, 2, tmp_path)
+    mail.flows()
+    snapshot.restore()
+    snapshot.start()
+    lab.wait_back(2)
+    assert lab.suite(1) == suite
+    serve_from(lab, 2)
+    assert replicas_are_equal(lab)
+    assert not lab.news(2, "INVALIDATING")
+
+
+def test_after_a_restore_of_the_system_disk_the_last_writes_decide(lab, tmp_path):
+    system = Snapshot(lab, 1, tmp_path, disks=("state.img",))
+    system.grow_old()
+    lab.crash(2)
+    lab.exec(1, "sh", "-c", "echo kept >/opt/zimbra/alone && sync -f /opt/zimbra")
+    lab.lose_power(2)
+    system.restore()
+    for node in lab.nodes:
+        lab.restore_power(node)
+    for node in lab.nodes:
+        lab.wait_why(node, "WHY_REPLICAS_DISAGREE")
+    assert "--discard astapor" not in " ".join(lab.zcsmgr(1, "why", check=False).stdout.split())
+    shown = lab.zcsmgr(1, "recover-split-brain", "zimbra", "--discard", "astapor", check=False).stdout
+    assert "about to discard the replica that was written later" in " ".join(shown.split())
+    discard(lab, 2)
+    lab.wait_active(1)
+    serve_from(lab, 2)
+    assert lab.exec(2, "cat", "/opt/zimbra/alone").stdout == "kept\n"
 
 
 def test_the_manual_repairs_a_rollback_of_the_drbd_disk_alone(lab, mail, tmp_path):

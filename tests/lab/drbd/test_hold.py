@@ -40,6 +40,16 @@ def test_only_a_resource_without_its_peer_is_held(pair, watch, version):
     watching.storage(link="Connecting", held=True)
 
 
+def test_a_connected_resource_is_disconnected_on_request(pair, watch, version):
+    driver = Driver(pair.a)
+    watching = watch(driver)
+    watching.storage(link="Connected")
+    assert driver.outcome("disconnect") == "ok" and cstate(pair.a) == "StandAlone"
+    watching.storage(link="Connecting", held=True)
+    assert driver.outcome("connect") == "ok"
+    watching.storage(link="Connected", held=False)
+
+
 def test_the_operators_disconnect_is_no_hold(pair, watch, version):
     driver = Driver(pair.a)
     pair.a.adm("down")
