@@ -3,7 +3,6 @@
 
 enum {
 	REQUEST_MS = 10000, /* from the loss until the power-off has reached the fence device */
-	STATUS_MS = 5000,   /* from the loss until the power-off begins */
 	EXPIRY_MARGIN_MS = 1000, /* the two sides do not start counting at the same moment */
 	CLOCK_DRIFT_PERCENT = 5, /* between the nodes' clocks */
 };
@@ -23,13 +22,6 @@ bool failover_gateway_breaks_ties(const struct config *config)
 {
 	return config->gateway[0] != '\0' && !config->gateway_by_node &&
 	       config->stall_grace_ms == 0;
-}
-
-/* The node that goes first may notice the loss later by the token, and asks for the power status
-   before it sends the power-off. */
-uint64_t failover_delay_needed_ms(uint32_t token_ms, uint64_t power_off_ms)
-{
-	return (uint64_t)token_ms + STATUS_MS + power_off_ms;
 }
 
 uint64_t failover_continue_alone_ms(const struct config *config, uint32_t token_ms)
@@ -108,28 +100,4 @@ uint32_t failover_replica_lease_ms(const struct config *config, const struct cor
 uint64_t failover_replica_expiry_ms(uint32_t replica_lease_ms)
 {
 	return failover_expiry_ms(replica_lease_ms, 0) - EXPIRY_MARGIN_MS + FAILOVER_JUMP_MS;
-}
-
-/* Corosync sees the loss after the token, and has a new ring after the consensus. From then on the
-   core waits: see last_renewal_ms() in core/fencing/lost_lease.c. */
-uint64_t failover_without_agents_ms(const struct config *config, const struct corosync_times *times)
-{
-	return (uint64_t)times->token_ms + times->consensus_ms +
-	       failover_renewal_ms(times->token_ms, times->device_ms, config->state_interval_ms) +
-	       failover_expiry_ms(failover_lease_ms(config, times), config->watchdog_timeout_ms);
-}
-
-/* See lapses_ms() in core/fencing/lost_lease.c. */
-uint64_t failover_standby_loss_ms(const struct config *config, const struct corosync_times *times,
-				  bool has_replica_lease)
-{
-	uint32_t short_ms = has_replica_lease ? failover_replica_lease_ms(config, times) : 0;
-	uint32_t long_ms = failover_lease_ms(config, times);
-
-	if (config->watchdog_timeout_ms > long_ms)
-		long_ms = config->watchdog_timeout_ms;
-	return (uint64_t)times->token_ms + times->consensus_ms +
-	       failover_renewal_ms(times->token_ms, times->device_ms, config->state_interval_ms) +
-	       (short_ms != 0 ? failover_replica_expiry_ms(short_ms)
-			      : failover_expiry_ms(long_ms, 0));
 }

@@ -31,4 +31,7 @@ bool harmless_takes_secret(const char *name);
 /* Whether the word is in a list of words that are separated by single spaces. */
 bool harmless_listed(const char *list, const char *word, size_t length);
 
+/* Whether one of the words of a name, as "timeout" of "power_timeout", is in such a list. */
+bool harmless_has_word(const char *name, const char *list);
+
 #endif

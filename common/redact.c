@@ -8,32 +8,21 @@
 #include <strings.h>
 
 #include "harmless.h"
-
-#define BLANKS " \t\r\n"
-#define QUOTES "\"'`"
+#include "redact_marks.h"
 
 enum {
-	WORD_LENGTH = 4,      /* a shorter secret is a part of many words */
 	ORDINARY_LENGTH = 10, /* so many small letters are taken for an ordinary word */
 	STARS = 3,
 };
 
-/* Secrets are only marked at first: after one was replaced, another that overlaps it would not be
-   found. */
-struct marks {
-	const char *text;
-	bool *hidden;	 /* one for each byte of text */
-	bool a_password; /* something other than the path of a URL is marked */
-};
-
-static void mark(struct marks *marks, const char *from, const char *to)
+void redact_mark(struct marks *marks, const char *from, const char *to)
 {
 	memset(marks->hidden + (from - marks->text), true, (size_t)(to - from));
 }
 
 static void mark_password(struct marks *marks, const char *from, const char *to)
 {
-	mark(marks, from, to);
+	redact_mark(marks, from, to);
 	marks->a_password = marks->a_password || to > from;
 }
 
@@ -59,9 +48,9 @@ static void mark_url(struct marks *marks, const char *host, const char *end)
 	if (sign && memchr(host, ':', (size_t)(sign - host)))
 		marks->a_password = true;
 	if (sign)
-		mark(marks, host, path < sign ? end : sign);
+		redact_mark(marks, host, path < sign ? end : sign);
 	if (path < end)
-		mark(marks, path + 1, end);
+		redact_mark(marks, path + 1, end);
 }
 
 static void mark_addresses(struct marks *marks)
@@ -142,7 +131,7 @@ static void mark_value(struct marks *marks, const char *name, const char *value)
 		mark_password(marks, value, end);
 }
 
-static void mark_announced(struct marks *marks)
+void redact_mark_announced(struct marks *marks)
 {
 	for (const char *at = marks->text; *at;) {
 		char name[CONFIG_NAME_SIZE];
@@ -164,105 +153,10 @@ static void mark_announced(struct marks *marks)
 
 /* ---- configured values ---------------------------------------------------------------------- */
 
-/* A key of `secrets` is a text to hide; its value says whether also within a longer word. */
-static void add(json_t *secrets, const char *secret, size_t length, bool within_words)
-{
-	char key[CONFIG_PATH_SIZE];
-
-	snprintf(key, sizeof(key), "%.*s", (int)length, secret);
-	if (*key && !json_is_true(json_object_get(secrets, key)))
-		json_object_set_new_nocheck(secrets, key, json_boolean(within_words));
-}
-
-static bool is_ordinary(const char *part, size_t length)
+bool redact_is_ordinary(const char *part, size_t length)
 {
 	return length < WORD_LENGTH ||
 	       (length <= ORDINARY_LENGTH && strspn(part, "abcdefghijklmnopqrstuvwxyz") >= length);
-}
-
-/* A tool may print only a part of a value: one argument, or the token of a URL. */
-static void add_parts(json_t *secrets, const char *value, const char *separators)
-{
-	while (*value) {
-		size_t length = strcspn(value, separators);
-		bool is_name = value[length] == '=' && !strchr("=" BLANKS, value[length + 1]);
-		char part[CONFIG_PATH_SIZE];
-
-		snprintf(part, sizeof(part), "%.*s", (int)length, value);
-		if (part[0] == '-' && part[1] != '-' && length > 2) /* as mysql's -pPASSWORD */
-			add(secrets, part + 2, length - 2 < WORD_LENGTH ? 0 : length - 2, false);
-		else if (part[0] != '-' && !is_name && !is_ordinary(part, length) &&
-			 !harmless_anywhere(part))
-			add(secrets, part, length, false);
-		value += length + (value[length] != '\0');
-	}
-}
-
-/* What has the form of a secret within a value is one even if it is an ordinary word. */
-static void add_announced(json_t *secrets, const char *value)
-{
-	char text[CONFIG_PATH_SIZE];
-	bool hidden[CONFIG_PATH_SIZE] = {false};
-	struct marks marks = {.text = text, .hidden = hidden};
-
-	snprintf(text, sizeof(text), "%s", value);
-	mark_announced(&marks);
-	for (const char *at = text; (at = strchr(at, ':')) != NULL; at++) {
-		size_t length = strcspn(at + 1, "@/" BLANKS);
-
-		if (at[1 + length] == '@')
-			mark(&marks, at + 1, at + 1 + length);
-	}
-	for (size_t at = 0, length = 0; text[at]; at += length > 0 ? length : 1) {
-		for (length = 0; hidden[at + length];)
-			length++;
-		add(secrets, text + at, length, length >= WORD_LENGTH);
-	}
-}
-
-void redact_add_option(json_t *secrets, const char *name, const char *value)
-{
-	size_t length = strlen(value);
-
-	if (harmless_option(name, value))
-		return;
-	if (harmless_never(name) || length >= WORD_LENGTH)
-		add(secrets, value, length,
-		    length >= WORD_LENGTH && (harmless_never(name) || !is_ordinary(value, length)));
-	add_announced(secrets, value);
-	add_parts(secrets, value, BLANKS QUOTES "=,;&");
-	if (strpbrk(value, ":@%"))
-		add_parts(secrets, value, BLANKS QUOTES "=,;&:@/?#%");
-}
-
-/* "name=value", or a value alone. */
-static void add_assignment(json_t *secrets, const char *option, size_t length)
-{
-	char name[CONFIG_NAME_SIZE + CONFIG_PATH_SIZE], *sign;
-
-	snprintf(name, sizeof(name), "%.*s", (int)length, option);
-	sign = strchr(name, '=');
-	if (sign)
-		*sign = '\0';
-	redact_add_option(secrets, sign ? name : "", sign ? sign + 1 : name);
-}
-
-void redact_add_mount_options(json_t *secrets, const char *options)
-{
-	bool after_secret = false;
-
-	while (*options) {
-		size_t length = strcspn(options, ",");
-		bool has_value = memchr(options, '=', length) != NULL;
-		bool harmless = harmless_mount_option(options, length);
-
-		/* A misspelt flag must be named in errors, but not the rest of a password. */
-		if (!harmless && (has_value || after_secret))
-			add_assignment(secrets, options, length);
-		if (length > 0)
-			after_secret = !harmless && (has_value || after_secret);
-		options += length + (options[length] == ',');
-	}
 }
 
 /* A text may have been truncated within a secret, at either end. */
@@ -272,11 +166,11 @@ static void mark_truncated(struct marks *marks, const char *secret, size_t text_
 	size_t length = strlen(secret);
 
 	for (size_t part = WORD_LENGTH; part < length && part <= text_length; part++) {
-		if (memcmp(end - part, secret, part) == 0 && !is_ordinary(end - part, part))
-			mark(marks, end - part, end);
+		if (memcmp(end - part, secret, part) == 0 && !redact_is_ordinary(end - part, part))
+			redact_mark(marks, end - part, end);
 		if (memcmp(marks->text, secret + length - part, part) == 0 &&
-		    !is_ordinary(marks->text, part))
-			mark(marks, marks->text, marks->text + part);
+		    !redact_is_ordinary(marks->text, part))
+			redact_mark(marks, marks->text, marks->text + part);
 	}
 }
 
@@ -287,7 +181,7 @@ static void mark_secret(struct marks *marks, const char *secret, bool within_wor
 	for (const char *at = marks->text; (at = strstr(at, secret)) != NULL; at++)
 		if (within_words || (!isalnum((unsigned char)at[length]) &&
 				     (at == marks->text || !isalnum((unsigned char)at[-1]))))
-			mark(marks, at, at + length);
+			redact_mark(marks, at, at + length);
 }
 
 /* ---- texts ---------------------------------------------------------------------------------- */
@@ -297,7 +191,7 @@ static bool mark_forms(struct marks *marks, const char *text)
 	*marks = (struct marks){.text = text, .hidden = calloc(strlen(text) + 1, sizeof(bool))};
 	if (!marks->hidden)
 		return false;
-	mark_announced(marks);
+	redact_mark_announced(marks);
 	mark_addresses(marks);
 	return true;
 }
@@ -339,32 +233,6 @@ void redact_text(char *text)
 {
 	json_auto_t *secrets = json_object();
 
-	redact_secrets(secrets, text);
-}
-
-void redact_resource(const struct resource_config *resource, char *text)
-{
-	json_auto_t *secrets = NULL;
-
-	if (!*text) /* as in every OK report of a monitor */
-		return;
-	secrets = json_object();
-	if (resource->type == RESOURCE_OCF)
-		config_each(option, resource->ocf.options)
-			add_assignment(secrets, option, strlen(option));
-	if (resource->type == RESOURCE_FILESYSTEM) {
-		redact_add_mount_options(secrets, resource->filesystem.options);
-		add_announced(secrets, resource->filesystem.device);
-	}
-	redact_secrets(secrets, text);
-}
-
-void redact_fencing(const struct fencing_config *fencing, char *text)
-{
-	json_auto_t *secrets = json_object();
-
-	for (unsigned i = 0; i < fencing->option_count; i++)
-		redact_add_option(secrets, fencing->options[i].name, fencing->options[i].value);
 	redact_secrets(secrets, text);
 }
 
