@@ -79,8 +79,8 @@ class Witness:
                                "--wait", "20", check=False)
         return json.loads(result.stdout)
 
-    def fetch(self):
+    def fetch(self, wait_s=60):
         """What its owner finds in the mailbox over IMAP; call it after stop()."""
         result = self.lab.client("/usr/bin/python3", WITNESS, "fetch", "--log", self.log,
-                                 *self.lab.MAIL_OPTIONS, check=False, timeout=180)
+                                 "--wait", str(wait_s), *self.lab.MAIL_OPTIONS, check=False, timeout=180)
         return json.loads(result.stdout)

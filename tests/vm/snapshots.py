@@ -28,32 +28,44 @@ class Pair(Machines):
         text = re.sub(r"\t+(c-plan-ahead|resync-rate) .*\n", "", super().drbd_res(resource))
         return text.replace("verify-alg sha256", "verify-alg crc32c")
 
-    def snapshot(self, node, memory):
-        """Snapshots both disks of the running machine at one instant."""
+    def snapshot(self, node, memory, name=SNAPSHOT):
+        """Snapshots both disks of the running machine at one instant. Replaces a snapshot of that name."""
+        self._monitor(node, "human-monitor-command", **{"command-line": f"delvm {name}"})
+        os.sync()  # or the pause for the snapshot would include the host's backlog of writes
         if memory:
             error = guest_agent.monitor(self.node_path(node, "qmp"), "human-monitor-command", timeout=120,
-                                        **{"command-line": f"savevm {SNAPSHOT}"})
+                                        **{"command-line": f"savevm {name}"})
             assert not error
         else:
             self._monitor(node, "transaction", actions=[
-                {"type": "blockdev-snapshot-internal-sync", "data": {"device": disk, "name": SNAPSHOT}}
+                {"type": "blockdev-snapshot-internal-sync", "data": {"device": disk, "name": name}}
                 for disk in DISKS])
 
-    def roll_back(self, node, memory, power_on=True):
+    def roll_back(self, node, memory, power_on=True, name=SNAPSHOT, disks=DISKS):
         """As a hypervisor does: ends the machine's QEMU, and starts a new one from the snapshot."""
         with open(self.node_path(node, "power.lock"), "w", encoding="ascii") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)  # the BMC must not power it on meanwhile
             self.crash(node)
             if memory:
-                self.boot(node, "-loadvm", SNAPSHOT)
+                self.boot(node, "-loadvm", name)
                 return
-            for disk in DISKS:
-                run(["qemu-img", "snapshot", "-a", SNAPSHOT, self.node_path(node, disk + ".qcow2")])
+            for disk in disks:
+                run(["qemu-img", "snapshot", "-a", name, self.node_path(node, disk + ".qcow2")])
             if power_on:
                 self.boot(node)
 
-    def delete_snapshot(self, node):
-        self._monitor(node, "human-monitor-command", **{"command-line": f"delvm {SNAPSHOT}"})
+    def boot_with(self, node, option):
+        """Boots once with that option on the kernel command line, and waits for the end of the boot."""
+        usual = self.options["kernel"]
+        self.options["kernel"] = [f"{options} {option}" for options in usual]
+        self.switch_on(node)
+        self.options["kernel"] = usual
+        self.wait_up(node)
+        self.exec(node, "systemctl", "is-system-running", "--wait", check=False, timeout=RECOVERY_S)
+
+    def shut_down(self, node):
+        self.start(node, "systemctl", "poweroff")
+        self.until(f"{NAMES[node - 1]} has shut down", lambda: not self.is_on(node), RECOVERY_S)
 
     def read_boot_id(self, node):
         """Asks the guest agent, since the observer may not answer; see renew_observer()."""
@@ -71,6 +83,11 @@ class Pair(Machines):
         for backend in ({"type": "null", "data": {}},
                         {"type": "socket", "data": {"addr": address, "server": True, "wait": False}}):
             self._monitor(node, "chardev-change", id="observer", backend=backend)
+
+    def wait_disconnected(self, node):
+        self.until(f"DRBD on {NAMES[node - 1]} is disconnected", lambda: self.exec(
+            node, "drbdadm", "cstate", "optzimbra").stdout.strip() in ("StandAlone", "WFConnection",
+                                                                       "Connecting"), 15, 0.1)
 
     def is_ready(self):
         """Both nodes report that the service is served, and that it could fail over."""
@@ -120,9 +137,9 @@ def saved_journals(built, request):
     print(f"The journals are in {folder}")
 
 
-def write_after_snapshot(lab, mail):
+def write_after_snapshot(lab, active, mail):
     """Returns the checksum of the large file."""
-    active, wanted = lab.wait_ready(), mail.acknowledged() + MAILS_AFTER_SNAPSHOT
+    wanted = mail.acknowledged() + MAILS_AFTER_SNAPSHOT
     lab.exec(active, "dd", "if=/dev/urandom", f"of={LARGE_FILE}", "bs=1M", f"count={LARGE_FILE_MB}",
              "conv=fsync")
     lab.until("more mail is acknowledged", lambda: mail.acknowledged() >= wanted, 60)

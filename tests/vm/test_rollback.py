@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One virtual machine of the recommended installation is rolled back to a snapshot while mail flows. DRBD
-cannot detect that, so zcsmgr must. Plain crashes and reboots must not be mistaken for a rollback.
+cannot detect that, so zcsmgr must. Crashes, stops and reboots must not be mistaken for a rollback.
 
 Each test leaves the journals of both nodes in vm-logs/ of the build directory."""
-
-import os
 
 import pytest
 
 from machines import NAMES
-from snapshots import (LARGE_FILE, KernelLog, Pair, reboot, rollback_events, saved_journals,  # noqa: F401
-                       wait_writing_alone, write_after_snapshot)
+from snapshots import (LARGE_FILE, RECOVERY_S, KernelLog, Pair, reboot, rollback_events,  # noqa: F401
+                       saved_journals, wait_writing_alone, write_after_snapshot)
 from stage import counted
 
 LAB = {"mode": "recommended"}
@@ -32,10 +30,8 @@ def test_a_rollback_loses_no_mail(lab, active, request, role, memory, after_fail
     survivor = 3 - victim
     with counted(lab, request.node.name, lab.MAILS_A_SECOND) as mail:
         assert lab.wait_ready() == active
-        lab.delete_snapshot(victim)
-        os.sync()  # or the pause for the snapshot would include the host's backlog of writes
         lab.snapshot(victim, memory)
-        checksum = write_after_snapshot(lab, mail)
+        checksum = write_after_snapshot(lab, lab.wait_ready(), mail)
         assert lab.wait_ready() == active, "taking the snapshot has caused a failover"
 
         log = KernelLog(lab, survivor)
@@ -68,19 +64,30 @@ def crash_and_boot_late(lab, node):
     lab.switch_on(node)
 
 
-def test_twenty_crashes_and_reboots_cause_no_full_resync(lab, active, mail):
-    faults = [(fault, role)
-              for fault in 2 * (crash_and_boot, reboot, crash_and_boot, reboot, crash_and_boot_late)
-              for role in ("active", "standby")]
-    assert len(faults) == 20
-    resyncs = []
-    for number, (fault, role) in enumerate(faults, 1):
-        active = lab.wait_ready()
+def stop_and_start(lab, node):
+    lab.exec(node, "systemctl", "stop", "zcsmgr", timeout=RECOVERY_S)
+    wait_writing_alone(lab, 3 - node)
+    lab.wait_disconnected(3 - node)
+    lab.exec(node, "systemctl", "start", "zcsmgr", timeout=RECOVERY_S)
+
+
+def restart(lab, node):
+    lab.exec(node, "systemctl", "restart", "zcsmgr", timeout=RECOVERY_S)
+    lab.wait_back(node)
+
+
+def assert_no_full_resync(lab, mail, faults):
+    """Each of the ten faults happens to the active node, and then to the standby."""
+    steps = [(fault, role) for fault in faults for role in ("active", "standby")]
+    assert len(steps) == 20
+    resyncs, active = [], lab.wait_ready()
+    for number, (fault, role) in enumerate(steps, 1):
         victim = active if role == "active" else 3 - active
         log = KernelLog(lab, 3 - victim)
         fault(lab, victim)
-        log.wait_reconnected()
-        lab.wait_ready()
+        if fault is not restart:
+            log.wait_reconnected()
+        active = lab.wait_ready()
         mail.flows()
         shares = [share for _, share in log.resyncs()]
         print(f"{number}: {fault.__name__} of the {role} node {NAMES[victim - 1]}: resynced",
@@ -88,6 +95,17 @@ def test_twenty_crashes_and_reboots_cause_no_full_resync(lab, active, mail):
         # After a crash DRBD copies the extents of its activity log. These are within the file system, which
         # covers three quarters of the volume.
         assert all(share < 0.8 for share in shares)
+        assert fault is not restart or "conn(" not in log.text(), "a restart has disconnected DRBD"
         assert not rollback_events(lab)
         resyncs += shares
     assert resyncs, "no resync was recognised in DRBD's log"
+
+
+def test_twenty_crashes_and_reboots_cause_no_full_resync(lab, active, mail):
+    assert_no_full_resync(lab, mail,
+                          2 * (crash_and_boot, reboot, crash_and_boot, reboot, crash_and_boot_late))
+
+
+def test_twenty_stops_and_reboots_cause_no_full_resync(lab, active, mail):
+    assert_no_full_resync(lab, mail, 2 * (stop_and_start, restart, reboot, stop_and_start, restart))
+    lab.zcsmgr(lab.wait_ready(), "verify", timeout=900)
