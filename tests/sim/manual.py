@@ -108,7 +108,8 @@ def _restores(pair, node):
         # The peer must serve.
         yield Step(f"replace-{node}",
                    (*faults.shutdown(node), f"outage {node}",
-                    f"follow-advice {PATIENCE_S}s active mail {peer}", f"replace-node {node}", f"boot {node}",
+                    f"follow-advice {PATIENCE_S}s active mail {peer}",
+                    f"follow-advice {PATIENCE_S}s writable mail", f"replace-node {node}", f"boot {node}",
                     BOOT, f"online {node}"),
                    Pair())
 
