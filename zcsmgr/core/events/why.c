@@ -401,11 +401,15 @@ static void why_frozen(const struct core *core, struct core_service_status *stat
 		because(core, status, service, REASON_WHY_SUSPENDED_ABSENT, other);
 }
 
-/* The command that chooses needs both nodes, and their data generations. */
+/* The command that chooses needs both nodes, and their data generations. Those of a disk that was
+   just promoted are read later. */
 static bool needs_choice(const struct core *core, const struct service *service, int node)
 {
-	return disk_partner(core, service, node) != CORE_NONE &&
-	       disk_of(core, service, node)->generations_known &&
+	int other = disk_partner(core, service, node);
+
+	return other != CORE_NONE && disk_of(core, service, node)->generations_known &&
+	       (disk_of(core, service, other)->generations_known ||
+		disk_of(core, service, other)->disk == STORAGE_DISKLESS) &&
 	       !rollback_is_automatic(core, service, node);
 }
 
