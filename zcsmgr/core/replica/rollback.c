@@ -52,8 +52,7 @@ static bool may_connect(struct core *core, const struct service *service, int pe
 
 	if (!stamps_are_in_use(service))
 		return true;
-	/* DRBD 9 would leave both replicas Outdated after the resync. So the promotion comes first.
-	 */
+	/* The promotion comes first, or DRBD 9 would leave both replicas Outdated. */
 	if (replica_forced(core, service))
 		return false;
 	return view_heard(core, peer) && view_heard(core, core->self) &&

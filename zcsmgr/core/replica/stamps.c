@@ -70,8 +70,7 @@ static bool is_below(struct stamps stamps, uint64_t floor)
 	       (stamps.own != 0 || stamps.rollback != ROLLBACK_RESYNC);
 }
 
-/* A connection that has lasted needs no bitmap. So the floor applies only to a disconnected peer.
- */
+/* A connection that has lasted needs no bitmap, so the floor applies only after its end. */
 bool stamps_is_distrusted(const struct core *core, const struct service *service, int node)
 {
 	int peer = disk_peer(core, service), accuser = node == peer ? core->self : peer;
