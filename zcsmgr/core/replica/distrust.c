@@ -53,12 +53,14 @@ static void consider_given_up(struct core *core, struct service *service)
 	service->distrust.gave_up = gave_up;
 }
 
-static bool replicates_writes(const struct service *service)
+/* A peer that has said goodbye is not Primary, whatever a hung DRBD keeps reporting. */
+static bool replicates_writes(const struct core *core, const struct service *service, int peer)
 {
 	const struct storage *storage = &service->replica.storage;
 
 	return storage->link == STORAGE_CONNECTED && stamps_are_in_use(service) &&
-	       (storage->role == STORAGE_PRIMARY || storage->peer_role == STORAGE_PRIMARY);
+	       (storage->role == STORAGE_PRIMARY ||
+		(storage->peer_role == STORAGE_PRIMARY && !core->nodes[peer].daemon.goodbye));
 }
 
 /* After a stall of our own, the peer knows better what has happened meanwhile. */
@@ -67,12 +69,13 @@ static bool is_stamp_overdue(struct core *core, struct service *service, int pee
 	const struct node_state *state = &core->nodes[peer].daemon.state;
 	struct service_distrust *distrust = &service->distrust;
 
-	if (!replicates_writes(service) || distrust->peer_stamp != service->durable->peer_stamp ||
+	if (!replicates_writes(core, service, peer) ||
+	    distrust->peer_stamp != service->durable->peer_stamp ||
 	    distrust->since_ms <= core->stall.ended_ms) {
 		distrust->peer_stamp = service->durable->peer_stamp;
 		distrust->since_ms = core->now_ms;
 	}
-	return replicates_writes(service) &&
+	return replicates_writes(core, service, peer) &&
 	       update_is_due(core, distrust->since_ms + (state->ending || state->store_failed
 								 ? LASTING_MS
 								 : PASSING_MS));
@@ -84,7 +87,7 @@ static bool is_stamp_overdue(struct core *core, struct service *service, int pee
 static bool remember_exit(struct core *core, struct service *service, int peer)
 {
 	bool stays = maintenance_is_on(service) && phase_claims(service->local.phase);
-	bool is_left = core->ending.shutdown && replicates_writes(service) &&
+	bool is_left = core->ending.shutdown && replicates_writes(core, service, peer) &&
 		       (stays || !view_counts(core, peer));
 	bool was_left = service->durable->left_replicating;
 

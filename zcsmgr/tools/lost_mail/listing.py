@@ -3,8 +3,9 @@
 
 Prints a line of JSON for each of the newest mails ({"date", "from", "subject", "path"}), then the totals:
 {"since": SECONDS | null, "mails", "others", "all": whether every file was examined, "remark": TEXT | null,
-"file": PATH | null, "written": SECONDS | null}. That file has the full list, including unreadable files, which
-count neither as mails nor as others. "written" is the last change of any file, also before the given time."""
+"file": PATH | null, "written": SECONDS | null}. That file has the full list, including unreadable files,
+which count neither as mails nor as others. "written" is the last change of any file, also before the given
+time."""
 import heapq
 import json
 import os

@@ -29,7 +29,7 @@ bool action_hang_drbd(struct sim *sim, const struct sim_action *action)
 	for (int i = 0; i < (int)sim->config->service_count; i++)
 		if (runs_any(sim, action->node, i) || starts_any(sim, action->node, i))
 			return false;
-	sim->machines[action->node].drbd_hung = true;
+	sim->machines[action->node].drbd_hung = sim->was_unwatched = true;
 	link_changed(sim);
 	return true;
 }

@@ -178,10 +178,7 @@ static bool gives(struct sim *sim, int node, int service, enum reason_code code)
 	return false;
 }
 
-enum {
-	CHOICE_MS = 100000,
-	CHOICE_STEPS = 4
-}; /* to stop, to discard, to start, and to look again */
+enum { CHOICE_MS = 60000, CHOICE_STEPS = 6 }; /* for a boot, and to stop, discard and start */
 
 void advice_choose_later(struct sim *sim, int service, unsigned step)
 {
@@ -199,10 +196,9 @@ void advice_choose(struct sim *sim, int service, unsigned step)
 	if (node == CORE_NONE || step == CHOICE_STEPS)
 		return;
 	if (gives(sim, node, service, REASON_WHY_ROLLED_BACK_CHOICE) ||
-	    (step > 0 && gives(sim, node, service, REASON_WHY_STOPPED))) {
+	    (sim->numbers.operator_needed && gives(sim, node, service, REASON_WHY_STOPPED)))
 		sim_follow_advice(sim, service);
-		advice_choose_later(sim, service, step + 1);
-	}
+	advice_choose_later(sim, service, step + 1);
 }
 
 void sim_follow_advice(struct sim *sim, int service)

@@ -104,8 +104,8 @@ struct sim {
 
 	bool lied;	    /* the operator has confirmed that a node is down although it was on */
 	bool loss_accepted; /* the operator has given up a replica */
-	/* docs/rollback.md allows a full resync: a state file was lost, or DRBD has replicated
-	   while the daemons could not watch each other. */
+	/* docs/rollback.md allows a full resync: a state file was lost, or DRBD has hung, or has
+	 * replicated while the daemons could not watch each other. */
 	bool was_unwatched;
 	uint64_t watched_ms; /* when they last could */
 	int last_holder[CONFIG_SERVICES];
