@@ -196,7 +196,7 @@
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services. Upgrade it") \
 	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`. Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated. Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down NODE --accept-loss` gives up any writes that only the peer has") \
-	REASON(WHY_NO_PEER, ERROR, "{service}: {node} cannot use its replica alone: the peer was removed from `nodes`, but its replica may be as new or newer. Put the peer back into corosync.conf and zcsmgr.conf, run `corosync-cfgtool -R` and `systemctl restart zcsmgr`, and then ask `zcsmgr why` again") \
+	REASON(WHY_NO_PEER, ERROR, "{service}: {node} cannot use its replica alone: the peer was removed from `nodes`, but its replica may be as new or newer. Put the peer back into corosync.conf and zcsmgr.conf, run `corosync-cfgtool -R` and `systemctl restart zcsmgr`, then `zcsmgr why`") \
 	REASON(WHY_WAS_ACTIVE, NOTICE, "{service}: {node} was the last known active node, so its replica lacks writes only if the peer has run the service since. {node} cannot rule that out by itself") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet") \
@@ -204,7 +204,7 @@
 	REASON(WHY_UNRELATED_DATA, ERROR, "{service}: DRBD refuses to connect, because the replicas have no common data generation (unrelated data), as after a restore from an old backup. Choose the one to overwrite completely with `zcsmgr recover-split-brain {service} --discard NODE`") \
 	REASON(WHY_DISK_HELD, NOTICE, "{service}: DRBD connects only when zcsmgrd on {node} has answered. If it does not run there, start it: `systemctl start zcsmgr`") \
 	REASON(WHY_ROLLED_BACK, WARNING, "{service}: the replica on {node} was rolled back, restored, replaced or given up. It cannot be used before a full resync from its peer, which zcsmgr starts by itself") \
-	REASON(WHY_ROLLED_BACK_CHOICE, ERROR, "{service}: {node} may have been rolled back or restored, or its replica was given up. One replica needs a full resync, which zcsmgr does not start by itself[. The peer's replica is the newer one; to keep it, run `zcsmgr recover-split-brain {service} --discard {node}`]") \
+	REASON(WHY_ROLLED_BACK_CHOICE, ERROR, "{service}: {node} may have been rolled back or restored, or was given up. zcsmgr does not start the full resync by itself[. The peer's replica is newer; to keep it, run `zcsmgr recover-split-brain {service} --discard {node}`]") \
 	REASON(WHY_REPLICAS_DISAGREE, ERROR, "{service}: zcsmgr's state files and DRBD's metadata do not agree on which replica is newer. Choose the one to overwrite with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows when each replica was last written") \
 	REASON(WHY_SUSPENDED, WARNING, "{service}: DRBD on {node} has suspended I/O until the peer's state is known") \
 	REASON(WHY_SUSPENDED_FENCING, WARNING, "{service}: writes resume when the fencing of {node} has finished[; its fence agent has been running for {s} s]") \

@@ -185,12 +185,18 @@ class Cluster(Watched, Faults):
                   f"setsid supervise /run/lab/zcsmgrd.pid zcsmgrd >>{log} 2>&1 </dev/null &")
 
     def replace_daemon(self, node, program):
-        """Restarts zcsmgrd as another program; None: as the build's own again."""
-        own = os.path.join(BUILD, "bin", "zcsmgrd")
+        """Restarts zcsmgrd as another program, with the helpers that lie beside it; None: as the build's own
+        again."""
         self.exec(node, "touch", "/run/lab/no-restart")
         self.kill(node, "zcsmgrd")
         until("zcsmgrd has ended", lambda: not self.pids(node, "zcsmgrd"))
-        self.exec(node, *(["mount", "--bind", program] if program else ["umount", "--lazy"]), own)
+        for name in ("zcsmgrd", "zcsmgr-resource", "zcsmgr-call"):
+            own = os.path.join(BUILD, "bin", name)
+            other = program and os.path.join(os.path.dirname(program), name)
+            if not program:
+                self.exec(node, "umount", "--lazy", own, check=name == "zcsmgrd")
+            elif os.path.exists(other):
+                self.exec(node, "mount", "--bind", other, own)
         self.exec(node, "rm", "/run/lab/no-restart")
         self.wait_back(node)
 

@@ -75,7 +75,8 @@ static void the_report_follows_the_complaints(void **state)
 
 	(void)state;
 	expect("ZCST[" COMPLAINT ",{\"report\":{\"cannot_fence\":[2],\"can_fence\":[],"
-	       "\"state_directory\":\"\",\"version\":\"" ZCSMGR_VERSION "\"}}]",
+	       "\"state_directory\":\"\",\"version\":\"" ZCSMGR_VERSION "\","
+	       "\"quorum_server\":\"\",\"vote_doubted\":false}}]",
 	       (struct peer_message){PEER_STATUS, .status = {complaints, report}});
 }
 
