@@ -96,7 +96,9 @@ static bool is_wanted_here(struct core *core, struct service *service)
 	if (winner != service->acquire.logged_winner)
 		update_record(core, REASON_ELECTED, service, CORE_NONE, winner, 0);
 	service->acquire.logged_winner = winner;
-	return winner == core->self;
+	/* The election uses our last report, which may be older than what the peer has just said.
+	 */
+	return winner == core->self && replica_current(core, service);
 }
 
 static void await_expiry(struct core *core, struct service *service)

@@ -338,6 +338,7 @@ bool action_change_store(struct sim *sim, const struct sim_action *action)
 		return false;
 	verify_state_lost(sim, action->node);
 	sim->was_unwatched |= action->verb == SIM_STORE_LOST;
+	sim->old_state |= action->verb == SIM_STORE_LOST ? node_bit(action->node) : 0;
 	if (action->verb == SIM_STORE_STALE) {
 		machine->durable = machine->old_durable;
 	} else if (action->verb == SIM_STORE_WILD) {

@@ -104,6 +104,7 @@ struct sim {
 
 	bool lied;	    /* the operator has confirmed that a node is down although it was on */
 	bool loss_accepted; /* the operator has given up a replica */
+	uint32_t old_state; /* the nodes whose state file has gone back, or was lost, as bits */
 	/* docs/rollback.md allows a full resync: a state file was lost, or DRBD has hung, or has
 	 * replicated while the daemons could not watch each other. */
 	bool was_unwatched;

@@ -186,6 +186,7 @@ bool action_rollback(struct sim *sim, const struct sim_action *action)
 	    (with_memory && !snapshot->machine.power))
 		return false;
 	machine_crash(sim, action->node, "is powered off for the rollback");
+	sim->old_state |= node_bit(action->node);
 	if (action->verb == SIM_RESTORE_SYSTEM)
 		verify_state_lost(sim, action->node);
 	else

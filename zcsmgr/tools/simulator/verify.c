@@ -220,6 +220,13 @@ static bool is_well(const struct sim *sim, int node)
 	       !machine->store_fails && !machine->drbd_hung;
 }
 
+/* A node that was paused may have been replaced, and a peer with an old state file cannot tell. The
+   operator then chooses a replica, as docs/rollback.md says. */
+static bool awaits_choice(const struct sim *sim, int node, int peer)
+{
+	return sim->machines[node].woken_ms != 0 && (sim->old_state & node_bit(peer));
+}
+
 /* The users wait for a disk that has lost its peer, though nothing else is wrong. */
 static bool waits_in_vain(const struct sim *sim, int service)
 {
@@ -235,7 +242,8 @@ static bool waits_in_vain(const struct sim *sim, int service)
 		if (side->suspended && resource_serves(sim, volume->nodes[i], service) &&
 		    side->disk == STORAGE_UPTODATE)
 			return is_well(sim, a) && is_well(sim, b) && !sim->ring_cut[a][b] &&
-			       !sim->ring_cut[b][a];
+			       !sim->ring_cut[b][a] &&
+			       !awaits_choice(sim, volume->nodes[i], volume->nodes[1 - i]);
 	}
 	return false;
 }
