@@ -59,7 +59,9 @@ def test_regular_files_are_counted_and_saved_for_root_only(root):
     os.mkfifo(root / "pipe")
     assert examine(root) == (
         [{"date": "today", "from": "a@got.com", "subject": "hello", "path": "/mail"}],
-        {"since": None, "mails": 1, "others": 1, "all": True, "remark": None, "file": "list"})
+        {"since": None, "mails": 1, "others": 1, "all": True, "remark": None, "file": "list",
+         "written": max(int(path.stat().st_ctime) for path in root.iterdir()
+                        if path.is_file() and not path.is_symlink())})
     saved = root.parent / "list"
     assert sorted(saved.read_text().splitlines()) == ["mail\ttoday\ta@got.com\thello\t/mail",
                                                       "other\t\t\t\t/other"]

@@ -279,6 +279,7 @@ struct core_durable_service {
 	uint64_t stamp_floor;
 	/* Valid in this boot only: a daemon has exited, and left DRBD replicating writes. */
 	bool left_replicating;
+	bool peer_stopped; /* the last message of the DRBD peer's daemon was a goodbye */
 	enum core_rollback {
 		ROLLBACK_NONE,
 		ROLLBACK_STALE,	 /* this node has gone back or is distrusted, and has its replica */

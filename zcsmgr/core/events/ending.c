@@ -121,7 +121,8 @@ static void hand_over(struct core *core)
 		core->ending.goodbye_ms = core->now_ms;
 		model_announce(core);
 	}
-	if (core->nodes[core->self].daemon.goodbye ||
+	/* The next daemon reads from the state file whether we left DRBD replicating. */
+	if ((core->nodes[core->self].daemon.goodbye && !storing_is_busy(core)) ||
 	    update_is_due(core, core->ending.goodbye_ms + GOODBYE_MS))
 		leave(core);
 }

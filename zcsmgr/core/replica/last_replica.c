@@ -42,6 +42,21 @@ void last_replica_end(struct core *core, struct service *service)
 	storing_begin(core);
 }
 
+void last_replica_advance(struct core *core, struct service *service)
+{
+	int peer = disk_peer(core, service);
+	const struct node *node;
+
+	if (peer == CORE_NONE)
+		return;
+	node = &core->nodes[peer];
+	if (!(node->presence.present || node->daemon.goodbye) ||
+	    service->durable->peer_stopped == node->daemon.goodbye)
+		return;
+	service->durable->peer_stopped = node->daemon.goodbye;
+	storing_begin(core);
+}
+
 void last_replica_used(struct core *core, struct service *service)
 {
 	if (service->durable->last_epoch == service->stack.epoch)
@@ -85,8 +100,8 @@ bool last_replica_goes_on(const struct service *service)
 }
 
 /* A node was a member for a moment, and may have run the service since. Or the daemon of a member
-   has not sent its state yet, and the operator may have abandoned our replica. A daemon that does
-   not join soon has been stopped, so its node counts like one that is off. */
+   has not sent its state yet, and the operator may have abandoned our replica. But a daemon that
+   was stopped, and does not join soon, counts like a node that is off. */
 static bool may_be_outdated(const struct core *core, const struct service *service)
 {
 	if (core->self == CORE_NONE || core->now_ms < view_merged_ms(core))
@@ -98,7 +113,7 @@ static bool may_be_outdated(const struct core *core, const struct service *servi
 			return true;
 		if (i != core->self && node->presence.in_ring && !node->daemon.heard &&
 		    model_remembered(core, i) &&
-		    (node->presence.present ||
+		    (node->presence.present || !service->durable->peer_stopped ||
 		     core->now_ms < core->cluster.ring_ms + silence_ms(core)))
 			return true;
 	}

@@ -20,4 +20,7 @@ bool last_replica_goes_on(const struct service *service);
 /* Whether this node has the only usable replica, even after a reboot. */
 bool last_replica_is_left(const struct core *core, const struct service *service);
 
+/* Stores whether the peer's daemon was stopped. */
+void last_replica_advance(struct core *core, struct service *service);
+
 #endif

@@ -317,6 +317,15 @@ static bool is_known(const struct core *core, int node)
 	return core->nodes[node].daemon.goodbye || view_heard(core, node);
 }
 
+/* Whether the node's replica no longer counts, because it was rolled back or given up. A node that
+   has only lost its state file may have the newer replica. */
+static bool is_overruled(const struct core *core, const struct service *service, int node)
+{
+	return stamps_are_behind(core, service, node) &&
+	       (service->reported.by[node].stamps.own != 0 ||
+		service->durable->stamp_floor > service->durable->peer_stamp);
+}
+
 /* Compares our replica with those of online nodes, and of nodes that reported theirs at a clean
    exit. 1: ours is as new; 0: ours is older; -1: there is nothing to compare with. */
 static int compare(const struct core *core, const struct service *service)
@@ -329,19 +338,14 @@ static int compare(const struct core *core, const struct service *service)
 		if (!model_is_other(core, service, i))
 			continue;
 		if (!report->storage.known || !is_known(core, i) ||
-		    report->storage.disk == STORAGE_INCONSISTENT ||
-		    stamps_are_behind(core, service, i))
-			continue;
-		/* The generations of a replica that was only unwatched may still confirm ours. */
-		if (stamps_went_back(core, service, i) &&
-		    !replica_as_new_as(&service->replica.storage, &report->storage))
+		    report->storage.disk == STORAGE_INCONSISTENT || is_overruled(core, service, i))
 			continue;
 		/* Its next write may begin a new generation, which DRBD does not report. */
 		if (report->storage.role == STORAGE_PRIMARY && !report->storage.suspended)
 			return 0;
 		if (!replica_as_new_as(&service->replica.storage, &report->storage))
 			return 0;
-		if (!stamps_are_awaited(core, service, i))
+		if (!stamps_are_awaited(core, service, i) && !stamps_are_behind(core, service, i))
 			result = 1;
 	}
 	return result;
@@ -375,6 +379,7 @@ static bool stays_apart(const struct core *core, const struct service *service)
 void replica_advance(struct core *core, struct service *service)
 {
 	pair(core, service);
+	last_replica_advance(core, service);
 	if (!service->replica.storage.known || service->replica.storage.link == STORAGE_CONNECTED ||
 	    !other_is_heard(core, service))
 		service->replica.apart_ms = 0;

@@ -166,6 +166,7 @@ static void pass_distrust(struct pass *pass, struct core_durable_service *servic
 {
 	service->stamp_floor = pass_number(pass, service->stamp_floor, 8);
 	service->left_replicating = pass_number(pass, service->left_replicating, 1) != 0;
+	service->peer_stopped = pass_number(pass, service->peer_stopped, 1) != 0;
 }
 
 /* The extension after the body. If an older version wrote a shorter one, the missing fields are
@@ -220,7 +221,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
-			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 60 +
+			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 61 +
 			       CORE_NODES * 34 + 8 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");

@@ -385,7 +385,7 @@ static void forget_newer_fields(struct core_durable *durable, unsigned protocol)
 		}
 		if (protocol < DISTRUST_PROTOCOL) {
 			service->stamp_floor = 0;
-			service->left_replicating = false;
+			service->left_replicating = service->peer_stopped = false;
 		}
 	}
 }
@@ -454,6 +454,8 @@ void daemon_end(struct sim *sim, int node)
 
 	if (!machine->core)
 		return;
+	if (!machine->wanted && machine->power)
+		writer_daemon_stopped(sim, node);
 	verify_ended(sim, node);
 	if (!snapshot_keeps(sim, node, machine->core))
 		free(machine->core);

@@ -186,6 +186,8 @@ void advice_choose(struct sim *sim, int service, unsigned step);
 
 /* ---- writer.c, verify.c ---------------------------------------------------------------------- */
 
+/* Notes whether the stopped daemon leaves DRBD replicating with nobody to disconnect it. */
+void writer_daemon_stopped(struct sim *sim, int node);
 /* Adds the time from now until then to the first service's downtime, if clients cannot write. */
 void writer_count_downtime(struct sim *sim, uint64_t until_ms);
 void writer_write(struct sim *sim, int service);

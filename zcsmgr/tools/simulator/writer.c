@@ -113,6 +113,23 @@ static void note_replicated(struct sim *sim, const struct volume *volume)
 		sim->was_unwatched = true;
 }
 
+void writer_daemon_stopped(struct sim *sim, int node)
+{
+	for (int i = 0; i < (int)sim->config->service_count; i++) {
+		const struct side *side = side_of(sim, node, i);
+		int peer;
+
+		if (!side || side->link != STORAGE_CONNECTED)
+			continue;
+		peer = sim->volumes[i].nodes[1 - volume_side(sim, node, i)];
+		if (side->role == STORAGE_PRIMARY ||
+		    (side->heard_role == STORAGE_PRIMARY &&
+		     !(can_watch(sim, peer, node) &&
+		       machine_has_working_daemon(&sim->machines[node]))))
+			sim->was_unwatched = true;
+	}
+}
+
 /* Writes to the node's disk. True: the service may acknowledge the write. */
 static bool write_at(struct sim *sim, int service, int node, unsigned number)
 {
