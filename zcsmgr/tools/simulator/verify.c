@@ -456,7 +456,7 @@ void verify_resynced(struct sim *sim, int service, int side, unsigned lacked)
 		broken(sim, "S3", "a resync overwrites acknowledged writes of %s on %s",
 		       sim->config->services[service].name, name_of(sim, volume->nodes[side]));
 	else if (memcmp(volume->sides[0].data, volume->sides[1].data,
-			sizeof(volume->sides[0].data)))
+			sizeof(volume->sides[0].data)) != 0)
 		broken(sim, "S2", "DRBD calls both replicas of %s UpToDate, but they differ",
 		       sim->config->services[service].name);
 }
