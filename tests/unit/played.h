@@ -303,9 +303,15 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		 const struct task_order *order, const struct service_config *service,
 		 int service_index, uint32_t timeout_ms)
 {
-	static const char *const names[] = {"probe",   "start",	  "stop",	"detect",
-					    "outdate", "resume",  "discard",	"reconnect",
-					    "hold",    "connect", "invalidate", "examine"};
+	static const char *const names[] = {
+		[OPERATION_PROBE] = "probe",	 [OPERATION_START] = "start",
+		[OPERATION_STOP] = "stop",	 [OPERATION_DETECT] = "detect",
+		[OPERATION_OUTDATE] = "outdate", [OPERATION_RESUME] = "resume",
+		[OPERATION_DISCARD] = "discard", [OPERATION_RECONNECT] = "reconnect",
+		[OPERATION_HOLD] = "hold",	 [OPERATION_DISCONNECT] = "disconnect",
+		[OPERATION_CONNECT] = "connect", [OPERATION_INVALIDATE] = "invalidate",
+		[OPERATION_EXAMINE] = "examine",
+	};
 	char *what = executor->log[executor->log_count++ % PLAYED_LOG];
 
 	(void)timeout_ms;
