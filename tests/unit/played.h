@@ -18,6 +18,7 @@
 #include "cluster.h"
 #include "executor.h"
 #include "loop.h"
+#include "names.h"
 #include "self_reset.h"
 
 enum { PLAYED_LOG = 256 };
@@ -303,22 +304,14 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		 const struct task_order *order, const struct service_config *service,
 		 int service_index, uint32_t timeout_ms)
 {
-	static const char *const names[] = {
-		[OPERATION_PROBE] = "probe",	 [OPERATION_START] = "start",
-		[OPERATION_STOP] = "stop",	 [OPERATION_DETECT] = "detect",
-		[OPERATION_OUTDATE] = "outdate", [OPERATION_RESUME] = "resume",
-		[OPERATION_DISCARD] = "discard", [OPERATION_RECONNECT] = "reconnect",
-		[OPERATION_HOLD] = "hold",	 [OPERATION_DISCONNECT] = "disconnect",
-		[OPERATION_CONNECT] = "connect", [OPERATION_INVALIDATE] = "invalidate",
-		[OPERATION_EXAMINE] = "examine",
-	};
 	char *what = executor->log[executor->log_count++ % PLAYED_LOG];
 
 	(void)timeout_ms;
 	if (order->operation >= OPERATION_OUTDATE)
 		executor->caller = caller;
-	snprintf(what, sizeof(executor->log[0]), "%s %.20s/%.20s", names[order->operation],
-		 service->name, service->resources[order->resource].name);
+	snprintf(what, sizeof(executor->log[0]), "%s %.20s/%.20s",
+		 names_operation(order->operation), service->name,
+		 service->resources[order->resource].name);
 	if (executor->on_run)
 		executor->on_run(what);
 	if (executor->run_fails) {

@@ -4,7 +4,7 @@
  *
  *   - The operator has given up the peer's replica. The local one may come from a backup, and the
  *     peer may return without its state file.
- *   - DRBD has replicated writes while the peer's stamp stood still, as with an unwritable state
+ *   - DRBD has replicated writes without a new stamp from the peer, as with an unwritable state
  *     file. A snapshot from that time has the latest stamp, but not the latest data.
  *
  * This node then stores a floor above the peer's stamp. A peer that returns with a stamp below the
