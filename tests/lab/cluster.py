@@ -190,11 +190,16 @@ class Cluster(Watched, Faults):
         self.exec(node, "touch", "/run/lab/no-restart")
         self.kill(node, "zcsmgrd")
         until("zcsmgrd has ended", lambda: not self.pids(node, "zcsmgrd"))
-        for name in ("zcsmgrd", "zcsmgr-resource", "zcsmgr-call"):
+        daemon = os.path.join(BUILD, "bin", "zcsmgrd")
+        if program:
+            self.exec(node, "mount", "--bind", program, daemon)
+        else:
+            self.exec(node, "umount", "--lazy", daemon)
+        for name in ("zcsmgr-resource", "zcsmgr-call"):  # older releases have no helpers
             own = os.path.join(BUILD, "bin", name)
             other = program and os.path.join(os.path.dirname(program), name)
             if not program:
-                self.exec(node, "umount", "--lazy", own, check=name == "zcsmgrd")
+                self.exec(node, "umount", "--lazy", own, check=False)
             elif os.path.exists(other):
                 self.exec(node, "mount", "--bind", other, own)
         self.exec(node, "rm", "/run/lab/no-restart")
