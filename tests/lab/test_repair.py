@@ -52,6 +52,9 @@ def test_the_address_returns_and_nobody_notices(lab: Cluster, loss: str) -> None
 
 
 def test_a_cable_that_stays_out_moves_the_service_and_bars_nobody(lab: Cluster) -> None:
+    # The daemon polls the carrier, and logs only changes. An earlier test has switched the interface off.
+    lab.until("the daemon has seen the carrier",
+              lambda: "no carrier" not in lab.zcsmgr(1, "status", check=False).stdout)
     before = lab.suite(1)
     lab.mark()
     lab.unplug(1, "lan")
