@@ -53,8 +53,7 @@ def test_the_address_returns_and_nobody_notices(lab: Cluster, loss: str) -> None
 
 def test_a_cable_that_stays_out_moves_the_service_and_bars_nobody(lab: Cluster) -> None:
     # The daemon polls the carrier, and logs only changes. An earlier test has switched the interface off.
-    lab.until("the daemon has seen the carrier",
-              lambda: "no carrier" not in lab.zcsmgr(1, "status", check=False).stdout)
+    lab.until("the daemon has seen the carrier", lambda: "WHY_CARRIER" not in lab.why(1))
     before = lab.suite(1)
     lab.mark()
     lab.unplug(1, "lan")
@@ -67,6 +66,20 @@ def test_a_cable_that_stays_out_moves_the_service_and_bars_nobody(lab: Cluster) 
     lab.wait_active(2)
     lab.plug(1)
     assert not lab.news(1, "BARRED")
+
+
+def test_a_daemon_that_is_busy_with_commands_notices_a_lost_carrier(lab: Cluster) -> None:
+    """Each command sends the heartbeat early, so the daemon never wakes for the heartbeat."""
+    def logs_while_busy(code: str) -> None:
+        lab.until(f"{code} is logged", lambda: lab.zcsmgr(1, "cleanup") and lab.news(1, code), 10)
+
+    lab.until("the daemon has seen the carrier", lambda: "WHY_CARRIER" not in lab.why(1))
+    for _ in range(3):
+        lab.mark()
+        lab.unplug(1, "lan")
+        logs_while_busy("CARRIER_LOST")
+        lab.plug(1)
+        logs_while_busy("CARRIER_OK")
 
 
 def test_another_node_that_has_the_address_too_is_named(built: Cluster) -> None:

@@ -34,6 +34,7 @@ struct daemon {
 	} posted[DAEMON_POSTED]; /* events that arrived during the step */
 	unsigned posted_count;
 	struct timer alarm;
+	uint64_t poll_ms; /* by which the alarm must next poll the network */
 
 	/* Once wired, each part is changed only by the file of its name. */
 	struct quorum_server quorum_server;

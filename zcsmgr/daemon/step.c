@@ -26,20 +26,20 @@ static void on_alarm(void *data)
 	struct daemon *daemon = data;
 	struct core_event event = {.type = CORE_TICK};
 
+	daemon->poll_ms = monotonic_ms() + daemon->context.config->state_interval_ms * 3ULL / 2;
 	carriers_poll(&daemon->carriers);
 	gateway_tick(&daemon->gateway);
 	step_run(daemon, &event, NULL);
 }
 
+/* An idle daemon polls the network when it wakes for its heartbeat. Other events can send the
+   heartbeat early and keep postponing that alarm, so the poll has its own deadline. */
 static void set_alarm(struct daemon *daemon)
 {
 	uint64_t deadline_ms = daemon->update.again ? 0 : daemon->update.deadline_ms;
 
-	if (deadline_ms == UINT64_MAX)
-		timer_disarm(daemon->context.loop, &daemon->alarm);
-	else
-		timer_arm(daemon->context.loop, QB_LOOP_HIGH, &daemon->alarm,
-			  MAX(timer_until(deadline_ms), AGAIN_MS), on_alarm, daemon);
+	timer_arm(daemon->context.loop, QB_LOOP_HIGH, &daemon->alarm,
+		  MAX(timer_until(MIN(deadline_ms, daemon->poll_ms)), AGAIN_MS), on_alarm, daemon);
 }
 
 /* ---- the event log -------------------------------------------------------------------------- */
