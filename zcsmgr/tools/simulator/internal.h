@@ -105,8 +105,8 @@ struct sim {
 	bool lied;	    /* the operator has confirmed that a node is down although it was on */
 	bool loss_accepted; /* the operator has given up a replica */
 	uint32_t old_state; /* the nodes whose state file has gone back, or was lost, as bits */
-	/* docs/rollback.md allows a full resync: a state file was lost, or DRBD has hung, or has
-	 * replicated while the daemons could not watch each other. */
+	/* docs/rollback.md allows a full resync: a state file or its stamps were lost, or DRBD has
+	 * hung, or has replicated while the daemons could not watch each other. */
 	bool was_unwatched;
 	uint64_t watched_ms; /* when they last could */
 	int last_holder[CONFIG_SERVICES];
@@ -204,21 +204,29 @@ void verify(struct sim *sim);
 bool runs_any(const struct sim *sim, int node, int service);
 /* A start of the service is under way on the node. */
 bool starts_any(const struct sim *sim, int node, int service);
-void verify_start(struct sim *sim, int node, int service);    /* S4, when a start begins */
-void verify_promoted(struct sim *sim, int node, int service); /* S2 */
-void verify_serving(struct sim *sim, int node, int service);  /* S3 */
-void verify_done(struct sim *sim, int node, const struct core_command *command);
-void verify_discarded(struct sim *sim, int service,
-		      int side); /* S2: only as the operator requested */
-/* S2, S3: after a resync to that side, which lacked so many acknowledged writes before. */
-void verify_resynced(struct sim *sim, int service, int side, unsigned lacked);
-void verify_invalidated(struct sim *sim, int service, int side); /* S3, before it is emptied */
-void verify_advice(struct sim *sim, int service, int node); /* S3: to discard that node's replica */
-void verify_reset(struct sim *sim, int node);		    /* S5: self-fencing */
-void verify_fence(struct sim *sim, int node, int target);   /* S5: of another node */
+void verify_start(struct sim *sim, int node, int service); /* S4, when a start begins */
+void verify_reset(struct sim *sim, int node);		   /* S5: self-fencing */
+void verify_fence(struct sim *sim, int node, int target);  /* S5: of another node */
 void verify_released(struct sim *sim, int node, int service);
 void verify_acquired(struct sim *sim, int service);				    /* L2 */
 void verify_explained(struct sim *sim, int node, const struct core_update *update); /* S6 */
+
+/* ---- verify_command.c: S6 -------------------------------------------------------------------- */
+
+void verify_done(struct sim *sim, int node, const struct core_command *command);
+
+/* ---- verify_replica.c: S2 and S3 ------------------------------------------------------------- */
+
+/* The local disk wrongly believes that it is connected. No write completes until DRBD notices that,
+   and calls the fence-peer handler. */
+bool is_half_connected(const struct volume *volume, int side);
+void verify_promoted(struct sim *sim, int node, int service);
+void verify_serving(struct sim *sim, int node, int service);
+void verify_discarded(struct sim *sim, int service, int side); /* only as the operator requested */
+/* After a resync to that side, which lacked so many acknowledged writes before. */
+void verify_resynced(struct sim *sim, int service, int side, unsigned lacked);
+void verify_invalidated(struct sim *sim, int service, int side); /* before it is emptied */
+void verify_advice(struct sim *sim, int service, int node); /* to discard that node's replica */
 
 /* ---- verify_race.c: two nodes that fence each other ------------------------------------------ */
 
