@@ -109,8 +109,9 @@ bool rollback_is_automatic(const struct core *core, const struct service *servic
 }
 
 /* An active node that writes alone continues, as in a split brain, unless the peer can do better.
-   After a clock jump, a peer that has gone back cannot thaw the disk (jump_doubt.c). The operator
-   who wants to keep the peer's replica must still be able to stop the service. */
+   A peer that has gone back stays disconnected, so suspended I/O may never resume: if the local
+   disk has failed, and after a clock jump (jump_doubt.c). In the second case the operator can still
+   keep our replica, so we self-fence only when the service must stop. */
 bool rollback_must_self_fence(const struct core *core, const struct service *service)
 {
 	int peer = disk_peer(core, service);
@@ -120,8 +121,11 @@ bool rollback_must_self_fence(const struct core *core, const struct service *ser
 		return false;
 	if (stamps_went_back(core, service, core->self))
 		return !last_replica_goes_on(service) || replica_current_at(core, service, peer);
-	return service->jump.doubted && stamps_went_back(core, service, peer) &&
-	       intent_is_stopped(service);
+	if (!stamps_went_back(core, service, peer) || maintenance_is_on(service))
+		return false;
+	if (service->replica.storage.disk != STORAGE_UPTODATE)
+		return disk_is_frozen(service);
+	return service->jump.doubted && (intent_is_stopped(service) || core->ending.shutdown);
 }
 
 static bool is_to_invalidate(const struct core *core, const struct service *service, int peer)

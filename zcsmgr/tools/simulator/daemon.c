@@ -372,7 +372,7 @@ void daemon_notify_needs(struct sim *sim, int node)
 }
 
 /* The state file of an older version has no place for pledges, stamps or their floor. */
-static void forget_newer_fields(struct core_durable *durable, unsigned protocol)
+static void forget_newer_fields(struct sim *sim, struct core_durable *durable, unsigned protocol)
 {
 	for (unsigned i = 0; i < CONFIG_SERVICES && protocol != 0; i++) {
 		struct core_durable_service *service = &durable->services[i];
@@ -380,6 +380,7 @@ static void forget_newer_fields(struct core_durable *durable, unsigned protocol)
 		if (protocol < PLEDGE_PROTOCOL)
 			service->bound = service->noted = false;
 		if (protocol < STAMP_PROTOCOL) {
+			sim->was_unwatched |= service->stamp != 0;
 			service->stamp = service->peer_stamp = 0;
 			service->rollback = ROLLBACK_NONE;
 		}
@@ -424,7 +425,7 @@ void daemon_start(struct sim *sim, int node)
 	memory = calloc(1, core_size());
 	if (!memory)
 		abort();
-	forget_newer_fields(&machine->durable, settings.protocol);
+	forget_newer_fields(sim, &machine->durable, settings.protocol);
 	machine->core = core_init(memory, machine->config, &settings, &machine->durable);
 	fence_sweep(sim, node);
 	machine->unnoticed_ms += machine->doubted_ms;

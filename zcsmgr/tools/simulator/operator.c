@@ -21,18 +21,30 @@ static void accept_loss(struct sim *sim, int absent)
 	}
 }
 
+/* The generation that the daemon knows, or is about to hear of. It may be out of date: DRBD 9
+   begins a new generation at the first write, without an event. */
+static uint64_t reported_generation(const struct sim *sim, int service, int side)
+{
+	const struct volume *volume = &sim->volumes[service];
+	int node = volume->nodes[side];
+
+	return sim->storage_due[node] ? volume->sides[side].current
+				      : sim->machines[node].told[service].current;
+}
+
 /* Notes which replicas the operator was shown before confirming, as the real command does. */
 static void see_copies(struct sim *sim, const struct sim_action *action,
 		       struct core_generations *seen)
 {
 	int side = volume_side(sim, action->other, action->service);
-	struct side *sides = sim->volumes[action->service].sides;
+	struct volume *volume = &sim->volumes[action->service];
 
 	if (side == CORE_NONE)
 		return;
-	seen->lost = sides[side].current;
-	seen->kept = sides[1 - side].current;
-	sides[side].ordered = *seen;
+	seen->lost = reported_generation(sim, action->service, side);
+	seen->kept = reported_generation(sim, action->service, 1 - side);
+	volume->sides[side].ordered = (struct core_generations){
+		.lost = volume->sides[side].current, .kept = volume->sides[1 - side].current};
 }
 
 bool operator_command(struct sim *sim, const struct sim_action *action)
