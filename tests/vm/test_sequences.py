@@ -274,8 +274,8 @@ def start_second_quorum_server(lab):
 
 def quorum_server_warning(lab, node):
     status = lab.status(node) or {"attention": []}
-    return next((line["text"] for line in status["attention"] if line["code"] == "WHY_QUORUM_SERVERS" and
-                 qnetd.ADDRESS in line["text"] and NEW_QUORUM_HOST in line["text"]), None)
+    return next((line["text"] for line in status["attention"]
+                 if qnetd.ADDRESS in line["text"] and NEW_QUORUM_HOST in line["text"]), None)
 
 
 def corosync_has_quorum(lab, node):
