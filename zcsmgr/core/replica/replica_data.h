@@ -87,6 +87,7 @@ struct service_split {
 	uint64_t request;	      /* identifies the request */
 	uint32_t nodeid;	      /* the node whose replica is to be discarded */
 	struct core_generations seen; /* the data generations that the request is about */
+	uint32_t sequence;	      /* of our first state after the request */
 	bool due;		      /* this node has yet to do its part */
 	bool logged; /* we have logged a split brain that the hold hides from DRBD */
 };

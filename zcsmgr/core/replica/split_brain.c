@@ -9,7 +9,11 @@
  * only in the view in which it was sent. The first request of a view stands, for all members alike,
  * until the node that it names has reported the result; any other request is void. A node that is
  * still discarding when the view changes reports that in its state, and no request is sent before
- * all states are received. DRBD also refuses a connection on which both sides would discard.
+ * all states are received.
+ *
+ * A partition can still leave each node with its own request. DRBD refuses a connection on which
+ * both sides would discard. An invalidation needs no connection, so it waits until the peer has
+ * acknowledged a later state of ours, and thereby the request.
  */
 #include "split_brain.h"
 
@@ -182,6 +186,7 @@ void split_brain_requested(struct core *core, struct service *service, int node,
 	service->split.request = request;
 	service->split.nodeid = core->nodes[node].nodeid;
 	service->split.seen = *seen;
+	service->split.sequence = core->state.sequence + 1;
 	service->split.due =
 		core->self == node ||
 		(disk_other_node(core, service, node) == core->self && core->self != CORE_NONE);
@@ -211,6 +216,10 @@ static void begin_to_discard(struct core *core, struct service *service)
 		       split_brain_is_unrelated(core, service, core->self);
 
 	if (may_begin(core, service)) {
+		const struct node *peer = &core->nodes[disk_other_node(core, service, core->self)];
+
+		if (in_full && !model_reached(peer->daemon.acknowledged, service->split.sequence))
+			return;
 		service->split.due = !drbd_op_begin(
 			core, service, in_full ? OPERATION_INVALIDATE : OPERATION_DISCARD,
 			REASON_DISCARDING, core->self);
