@@ -5,19 +5,15 @@
 #include <errno.h>
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
-#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "address_claim.h"
 #include "address_frames.h"
-#include "clocks.h"
 
 enum {
 	FRAME_SIZE = 128,  /* the rest of a frame is of no interest */
 	SKIP_FRAMES = 512, /* more than a socket holds: a flood must not stall the caller */
-	REQUESTS = 3,
-	REQUEST_MS = 333,
 };
 
 static struct address_probe_socket *socket_of(struct address_probe *probe, int family)
@@ -115,34 +111,4 @@ void address_probe_close(struct address_probe *probe)
 {
 	close_socket(&probe->arp);
 	close_socket(&probe->ndisc);
-}
-
-static int request_and_wait(struct address_probe *probe, const struct address_network *network,
-			    const struct address_ip *ip, struct address_answer *answer)
-{
-	const uint64_t end_ms = monotonic_ms() + REQUEST_MS;
-
-	if (address_probe_send(probe, network, ip) != 0)
-		return -1;
-	for (uint64_t now_ms = monotonic_ms(); now_ms < end_ms; now_ms = monotonic_ms()) {
-		struct pollfd answers = {.fd = socket_of(probe, ip->family)->fd, .events = POLLIN};
-
-		poll(&answers, 1, (int)(end_ms - now_ms));
-		if (address_probe_receive(probe, network, answer) &&
-		    address_ip_equal(&answer->ip, ip))
-			return 1;
-	}
-	return 0;
-}
-
-int address_probe_wait(const struct address_network *network, const struct address_ip *ip,
-		       struct address_answer *answer)
-{
-	struct address_probe probe = {0};
-	int rc = 0;
-
-	for (unsigned i = 0; i < REQUESTS && rc == 0; i++)
-		rc = request_and_wait(&probe, network, ip, answer);
-	address_probe_close(&probe);
-	return rc;
 }

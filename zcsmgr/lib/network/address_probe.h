@@ -34,9 +34,4 @@ bool address_probe_receive(struct address_probe *probe, const struct address_net
 
 void address_probe_close(struct address_probe *probe);
 
-/* Sends three requests and waits up to a second. Returns 1 and the reply, 0 if there is none, or -1
-   with errno. */
-int address_probe_wait(const struct address_network *network, const struct address_ip *ip,
-		       struct address_answer *answer);
-
 #endif

@@ -2,12 +2,14 @@
 /* Whether `gateway` can do its two jobs: to move a service off a node that has lost the clients'
    network, and with two_node, to let a node fence without the delay. */
 #include <errno.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "address_probe.h"
 #include "check_subjects.h"
+#include "clocks.h"
 #include "failover_times.h"
 #include "process.h"
 
@@ -23,6 +25,42 @@ struct probe {
 	struct address_network *network;
 	struct address_answer gateway;
 };
+
+enum { REQUESTS = 3, REQUEST_MS = 333 };
+
+static int request_and_wait(struct address_probe *probe, const struct address_network *network,
+			    const struct address_ip *ip, struct address_answer *answer)
+{
+	const uint64_t end_ms = monotonic_ms() + REQUEST_MS;
+
+	if (address_probe_send(probe, network, ip) != 0)
+		return -1;
+	for (uint64_t now_ms = monotonic_ms(); now_ms < end_ms; now_ms = monotonic_ms()) {
+		struct pollfd answers = {.fd = ip->family == AF_INET ? probe->arp.fd
+								     : probe->ndisc.fd,
+					 .events = POLLIN};
+
+		poll(&answers, 1, (int)(end_ms - now_ms));
+		if (address_probe_receive(probe, network, answer) &&
+		    address_ip_equal(&answer->ip, ip))
+			return 1;
+	}
+	return 0;
+}
+
+/* Sends three requests and waits up to a second. Returns 1 and the reply, 0 if there is none, or -1
+   with errno. */
+static int probe_and_wait(const struct address_network *network, const struct address_ip *ip,
+			  struct address_answer *answer)
+{
+	struct address_probe probe = {0};
+	int rc = 0;
+
+	for (unsigned i = 0; i < REQUESTS && rc == 0; i++)
+		rc = request_and_wait(&probe, network, ip, answer);
+	address_probe_close(&probe);
+	return rc;
+}
 
 static bool is_attached(const struct probe *probe)
 {
@@ -65,7 +103,7 @@ static bool gateway_answers(struct probe *probe)
 {
 	const struct address_network *network = probe->network;
 	const char *ip = probe->check->config->gateway;
-	int rc = address_probe_wait(network, &network->gateway, &probe->gateway);
+	int rc = probe_and_wait(network, &network->gateway, &probe->gateway);
 	bool sourceless = network->gateway.family == AF_INET && network->ipv4.family == 0;
 
 	if (rc == 1)
@@ -149,7 +187,7 @@ static void check_peer(const struct probe *probe)
 
 		if (strcmp(interface_of(links->addresses[i], name), probe->network->name) != 0)
 			continue;
-		if (address_probe_wait(probe->network, &ip, &answer) == 1 &&
+		if (probe_and_wait(probe->network, &ip, &answer) == 1 &&
 		    memcmp(answer.mac, probe->gateway.mac, sizeof(answer.mac)) != 0)
 			check_child_report(probe->fd, FINDING_OK, "the peer answers at %s",
 					   links->addresses[i]);
