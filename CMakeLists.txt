@@ -155,7 +155,7 @@ install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr-call zcsmgr-check zcsmgr-removable zcsmgr-resource zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
-	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
+	zcsmgr/tools/restore/zimbra-after-restore DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(DIRECTORY zcsmgr/tools/lost_mail zcsmgr/tools/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
 	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)

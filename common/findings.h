@@ -8,7 +8,8 @@
  *          "quorum_server": the one that corosync-qdevice is connected to, or "",
  *          "premises": {SETTING: the number that the running Corosync uses},
  *          "agents_off": [agent_memory_id() of each fence agent that has reported off, in hex],
- *          "runs": {SERVICE: {KIND: a record of snapshot_runs.h}}}
+ *          "runs": {SERVICE: {KIND: a record of snapshot_runs.h}},
+ *          "timers": {each timer of a backup or a rehearsal that fits this node: is it enabled}}
  *      or {"problem": why the checks did not run, "unchecked": true if the node has not answered}
  *   REPORTS: {"astapor": HOST, ...}
  */
@@ -35,5 +36,13 @@ enum {
 
 /* The prefix of the object of a backup or a rehearsal that has failed or is overdue. */
 #define CHECK_SNAPSHOT_RUN "last "
+
+/* The prefix of the object of the timer of a backup or a rehearsal. */
+#define CHECK_TIMER "timer "
+
+/* The object of a data directory that is not on DRBD, from the service and the path.
+   zcsmgr/tools/setup/snapshot/coverage.py reads it, and the finding's text up to the first colon.
+ */
+#define CHECK_DATA_OUTSIDE "data of %s in %s"
 
 #endif

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "clocks.h"
 #include "field.h"
 #include "text.h"
 
@@ -39,14 +40,23 @@ json_t *snapshot_runs_read(const char *directory, const char *service, const cha
 	return NULL;
 }
 
+static bool restarts_schedule(const json_t *later, const json_t *earlier)
+{
+	return field_is(later, "result", "scheduled") && is_valid(earlier) &&
+	       json_object_get(earlier, "due_time");
+}
+
 json_t *snapshot_runs_merge(const json_t *one, const json_t *other)
 {
 	static const char *const of_success[] = {"success_time", "duration_s", "due_time"};
 	bool is_later = is_valid(other) &&
 			(!is_valid(one) || field_number(other, "time") > field_number(one, "time"));
 	const json_t *later = is_later ? other : one, *earlier = is_later ? one : other;
-	json_t *merged = is_valid(later) ? json_deep_copy(later) : NULL;
+	json_t *merged;
 
+	if (restarts_schedule(later, earlier))
+		return json_deep_copy(earlier);
+	merged = is_valid(later) ? json_deep_copy(later) : NULL;
 	if (!merged || field_is(merged, "result", "forgotten") ||
 	    field_number(earlier, "success_time") <= field_number(merged, "success_time"))
 		return merged;
@@ -71,6 +81,18 @@ static void replace(int directory, const char *path, const json_t *record)
 	close(fd);
 }
 
+static bool lock(int directory)
+{
+	enum { TRIES = 50, PAUSE_MS = 20 };
+
+	for (unsigned i = 0; i < TRIES; i++) {
+		if (flock(directory, LOCK_EX | LOCK_NB) == 0)
+			return true;
+		sleep_ms(PAUSE_MS);
+	}
+	return false;
+}
+
 void snapshot_runs_adopt(const char *directory, const char *service, const char *kind,
 			 const json_t *record)
 {
@@ -82,7 +104,7 @@ void snapshot_runs_adopt(const char *directory, const char *service, const char 
 	fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (fd < 0)
 		return;
-	if (path_of(directory, service, kind, path) && flock(fd, LOCK_EX | LOCK_NB) == 0) {
+	if (path_of(directory, service, kind, path) && lock(fd)) {
 		json_t *own = snapshot_runs_read(directory, service, kind);
 		json_t *merged = snapshot_runs_merge(own, record);
 

@@ -4,6 +4,9 @@
  * writes a record to SERVICE.KIND.json, and docs/json.md explains its keys under "backup". The
  * nodes take turns, so every comparison of the nodes merges their records. A writer holds flock()
  * on the directory, and replaces the record.
+ *
+ * The node that has written a record also sends it to all nodes at once:
+ *   PUBLISHED: [SERVICE, KIND, the record]
  */
 #ifndef ZCSMGR_SNAPSHOT_RUNS_H
 #define ZCSMGR_SNAPSHOT_RUNS_H
@@ -23,10 +26,10 @@ extern const char *const snapshot_run_kinds[SNAPSHOT_RUN_KINDS];
 json_t *snapshot_runs_read(const char *directory, const char *service, const char *kind);
 
 /* Returns a new object: the later of two records, with the latest success of both. Either may be
-   NULL. */
+   NULL. A timer that is enabled on a further node does not restart a schedule. */
 json_t *snapshot_runs_merge(const json_t *one, const json_t *other);
 
-/* Merges another node's record into the file. Does nothing while the directory is locked. */
+/* Merges another node's record into the file, unless the directory stays locked for a second. */
 void snapshot_runs_adopt(const char *directory, const char *service, const char *kind,
 			 const json_t *record);
 

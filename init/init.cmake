@@ -15,7 +15,7 @@ endforeach()
 install(FILES ${CMAKE_BINARY_DIR}/init/zcsmgr.service init/zcsmgr-watchdog@.service
 	${CMAKE_BINARY_DIR}/init/zcsmgr-verify.service init/zcsmgr-verify.timer
 	${CMAKE_BINARY_DIR}/init/zcsmgr-backup@.service init/zcsmgr-backup@.timer
-	${CMAKE_BINARY_DIR}/init/zcsmgr-rehearse.service init/zcsmgr-rehearse.timer
+	${CMAKE_BINARY_DIR}/init/zcsmgr-rehearse.service init/zcsmgr-rehearse.timer init/zcsmgr-trigger@.service
 	${CMAKE_BINARY_DIR}/init/zcsmgr-snapshot-cleanup.service
 	init/zcsmgr-qdevice.service DESTINATION ${systemd}/systemd/system)
 install(FILES init/corosync.drop-in DESTINATION ${systemd}/systemd/system/corosync.service.d

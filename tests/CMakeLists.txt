@@ -178,7 +178,8 @@ endforeach()
 add_pytest(lab.upgrade lab lab test_upgrade.py test_upgrade_recommended.py -k "not older_release")
 add_pytest(lab.upgrade.older lab lab test_upgrade.py -k older_release)
 set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
-	lab.sites lab.delivery lab.advice lab.helpers lab.interface lab.snapshot PROPERTIES ${long})
+	lab.sites lab.delivery lab.advice lab.helpers lab.interface lab.snapshot lab.snapshot_proof
+	PROPERTIES ${long})
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
 	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})

@@ -1,80 +1,27 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""`zcsmgr backup` and `zcsmgr rehearse` beside the full stand-in for Zimbra, with a stand-in for LVM and
-the real systemd-nspawn. The tests run in this order."""
+"""`zcsmgr backup` and `zcsmgr rehearse`: refusals, results, supervision and isolation. The tests run in this
+order. test_snapshot_proof.py has what a success means."""
 
-import contextlib
+import fcntl
 import json
 import os
 import subprocess
 
 import pytest
 
-from cluster import HERE, PACKAGES, read, require_programs, run, write
+from snapshot_cluster import ACTIVE, PATIENCE_S, READ, RECORDS, STANDBY, snapshot_cluster
 from zimbra_clients import MailLoad, deliver, read_mailbox
-from zimbra_cluster import ZimbraCluster
 
-PATIENCE_S = 300
-RECORDS = "/var/lib/zcsmgr-snapshot"
 LOGIN = ("--mailbox", "bob@got.com", "--password-file", "/etc/password")
-ACTIVE, STANDBY = 1, 2
 WRITTEN = ("/etc", "/var/log", "/usr/local", "/opt/zimbra", "/tmp")
-
-
-class SnapshotCluster(ZimbraCluster):
-    def _write_node(self, node):
-        super()._write_node(node)
-        layers = self.node_path(node, "usr-layers")
-        write(layers, f"{read(layers)}:{PACKAGES}/systemd-container/usr")
-        write(self.node_path(node, "etc", "upper", "password"), "secret\r\n", 0o600)
-        os.makedirs(self.path("snapshots", str(node)))
-
-    def verb(self, node, *arguments):
-        self.exec(node, f"{HERE}/lvm_standin", "install", self.node_path(node, "disk", "optzimbra.img"),
-                  self.path("snapshots", str(node)))
-        return self.command(node, ["env", f"PATH=/run/lab/lvm:{self.search_path()}", "zcsmgr", *arguments])
-
-    def ask(self, node, exit_code, verb, *arguments):
-        result = run(self.verb(node, verb, "--json", *arguments), check=False, timeout=PATIENCE_S)
-        assert result.returncode == exit_code, result.stdout + result.stderr
-        return {**json.loads(result.stdout), "output": result.stderr}
-
-    @contextlib.contextmanager
-    def running(self, node, verb, script="exec sleep 611"):
-        """Until the script has begun. The result is the verb's process."""
-        with subprocess.Popen(self.verb(node, verb, "--json", "--", "sh", "-c", f"echo begun; {script}"),
-                              stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
-            try:
-                assert "begun\n" in process.stderr, process.stdout.read()
-                yield process
-            finally:
-                process.kill()
-
-    def leftovers(self, node):
-        return self.exec(node, "sh", "-c", f"ls /dev/vg0/zcsmgr* {RECORDS}/under-way; pgrep -fa '^sleep 611';"
-                         "grep -l zcsmgr-snapshot-run /proc/*/mountinfo", check=False).stdout
-
-    def last(self, node, kind):
-        return self.service(node).get(kind, {})
-
-    def down(self):
-        for name in os.listdir("/sys/block"):
-            if read(f"/sys/block/{name}/loop/backing_file", "").startswith(self.path("snapshots")):
-                run(["losetup", "--detach", f"/dev/{name}"], check=False)
-        super().down()
+LINKS = "/etc/systemd/system/timers.target.wants"
+TIMER = "zcsmgr-backup@zimbra.timer"
 
 
 @pytest.fixture(scope="module", name="built")
 def _built():
-    require_programs("systemd-container")
-    lab = SnapshotCluster(f"{SnapshotCluster().base}-{os.getpid()}")
-    lab.down()
-    lab.up(mode="fencing", board_s=0.2)
-    try:
-        lab.wait_active(ACTIVE, seconds=PATIENCE_S)
-        lab.wait_sync()
+    with snapshot_cluster() as lab:
         yield lab
-    finally:
-        lab.down()
 
 
 @pytest.fixture(name="lab")
@@ -85,11 +32,6 @@ def _lab(built):
     yield built
     assert built.pids(ACTIVE, "master") == servers
     assert [built.leftovers(node) for node in built.nodes] == ["", ""]
-
-
-def warnings(lab, kind):
-    return [[one["text"] for one in lab.status(node)["attention"] if f" {kind} " in one["text"]]
-            for node in lab.nodes]
 
 
 # ---- backup -----------------------------------------------------------------------------------------
@@ -114,8 +56,7 @@ def test_the_command_sees_every_acknowledged_mail_read_only_and_both_nodes_show_
     answer = lab.ask(STANDBY, 0, "backup", "--", "sh", "-c", script, "sh", "--help", "--")
     assert "/opt/zimbra/store/" in answer["output"] and "--help --\n" in answer["output"]
     assert lab.exec(STANDBY, "ls", "-A", "/opt/zimbra").stdout == ""
-    assert lab.last(ACTIVE, "backup") == lab.last(STANDBY, "backup")
-    assert lab.last(ACTIVE, "backup")["result"] == "ok"
+    assert lab.published("backup")["result"] == "ok"
     assert "ago on braavos: succeeded in" in lab.zcsmgr(ACTIVE, "status", check=False).stdout
     assert 'zcsmgr_backup_failed{service="zimbra"} 0' in lab.zcsmgr(ACTIVE, "metrics").stdout
 
@@ -123,23 +64,118 @@ def test_the_command_sees_every_acknowledged_mail_read_only_and_both_nodes_show_
 def test_a_failure_is_a_warning_on_both_nodes_and_refuses_no_move(lab):
     success = lab.last(ACTIVE, "backup")["success_time"]
     assert lab.ask(STANDBY, 2, "backup", "--", "false")["code"] == "COMMAND_FAILED"
-    assert warnings(lab, "backup") == [["zimbra: the last backup failed on braavos: false exited with 1"]] * 2
-    assert lab.news(ACTIVE, "SNAPSHOT_RUN_FAILED")
+    lab.expect_warnings("backup", "zimbra: the last backup failed on braavos: false exited with 1")
+    lab.until("it is logged", lambda: lab.news(ACTIVE, "SNAPSHOT_RUN_FAILED"), 5)
     assert lab.last(ACTIVE, "backup")["success_time"] == success
     assert lab.service(ACTIVE)["switchover"]["ready"] and lab.service(ACTIVE)["failover"]["ready"]
 
 
+def test_a_result_is_published_without_a_check_of_the_nodes(lab):
+    """From the command's start, the check of the active node would hang."""
+    script = "until [ -e /run/lab/end ]; do sleep 0.1; done; ls /opt/zimbra"
+    with lab.running(STANDBY, "backup", script) as backup:
+        with lab.knob("hold-zmlocalconfig"):
+            lab.exec(STANDBY, "touch", "/run/lab/end")
+            assert backup.wait(PATIENCE_S) == 0
+            lab.expect_warnings("backup")
+            assert lab.published("backup")["result"] == "ok"
+            assert not lab.events(ACTIVE, "held")
+
+
+def test_a_command_that_reads_nothing_has_failed(lab):
+    answer = lab.ask(STANDBY, 2, "backup", "--", "test", "-d", "/opt/zimbra/store")
+    assert answer["code"] == "SNAPSHOT_NOT_READ"
+    assert "is for the command" in lab.ask(STANDBY, 1, "backup", "--verdict")["text"]
+
+
 def test_a_schedule_runs_once_on_the_standby_and_can_be_overdue(lab):
-    assert "turn of braavos" in lab.ask(ACTIVE, 0, "backup", "--scheduled", "--", "false")["text"]
-    assert "backed up" in lab.ask(STANDBY, 0, "backup", "--scheduled", "--", "true")["text"]
-    assert warnings(lab, "backup") == [[], []]
-    assert "no backup is due" in lab.ask(STANDBY, 0, "backup", "--scheduled", "--", "false")["text"]
-    record = lab.last(ACTIVE, "backup")
-    assert record["due_time"] - record["success_time"] == 36 * 3600
-    lab.put(ACTIVE, f"{RECORDS}/zimbra.backup.json", json.dumps({**record, "due_time": record["time"] - 1}))
-    assert "the backup is overdue" in warnings(lab, "backup")[0][0]
     lab.ask(STANDBY, 0, "backup", "--forget")
-    assert warnings(lab, "backup") == [[], []] and lab.last(ACTIVE, "backup") == {}
+    assert "turn of braavos" in lab.ask(ACTIVE, 0, "backup", "--scheduled", "--", "false")["text"]
+    lab.until("the clock runs", lambda: "due_time" in lab.last(STANDBY, "backup"), 5)
+    assert "backed up" in lab.ask(STANDBY, 0, "backup", "--scheduled", *READ)["text"]
+    lab.expect_warnings("backup")
+    assert "no backup is due" in lab.ask(STANDBY, 0, "backup", "--scheduled", "--", "false")["text"]
+    record = lab.published("backup")
+    assert record["due_time"] - record["success_time"] == 36 * 3600
+    for node in lab.nodes:
+        lab.put(node, f"{RECORDS}/zimbra.backup.json", json.dumps({**record, "due_time": record["time"] - 1}))
+    lab.expect_warnings("backup", "the backup is overdue")
+    lab.ask(STANDBY, 0, "backup", "--forget")
+    lab.expect_warnings("backup")
+    assert lab.published("backup") == {}
+
+
+def test_a_trial_neither_satisfies_nor_cancels_the_schedule(lab):
+    lab.ask(STANDBY, 2, "backup", "--scheduled", "--", "false")
+    assert "`systemctl start zcsmgr-backup@zimbra`" in lab.ask(STANDBY, 0, "backup", *READ)["output"]
+    lab.expect_warnings("backup", "false exited with 1")
+    assert "backed up" in lab.ask(STANDBY, 0, "backup", "--scheduled", "--timer", *READ)["text"]
+    record = lab.published("backup")
+    for node in lab.nodes:  # The schedule was repeated in the afternoon.
+        lab.put(node, f"{RECORDS}/zimbra.backup.json",
+                json.dumps({**record, "success_time": record["time"] - 10 * 3600}))
+    lab.ask(STANDBY, 2, "backup", "--scheduled", "--timer", "--", "false")
+    lab.ask(STANDBY, 0, "backup", "--forget")
+
+
+@pytest.mark.parametrize("verb, kind, arguments, cause", [
+    ("backup", "backup", ("zimbra", "--timeout", "12h", *READ), "--timeout"),
+    ("backup", "backup", ("zimbar", *READ), "there is no service zimbar"),
+    ("rehearse", "rehearsal", ("--mailbox", "bob@got.com"), "--password-file")])
+def test_a_wrong_option_of_a_scheduled_run_is_a_warning(lab, verb, kind, arguments, cause):
+    assert subprocess.run(lab.verb(STANDBY, verb, "--scheduled", *arguments)).returncode in (1, 3)
+    lab.expect_warnings(kind, cause)
+    assert "due_time" in lab.published(kind)
+    lab.ask(STANDBY, 0, verb, "--forget")
+
+
+def test_check_finds_a_wrong_schedule_before_its_first_run_and_starts_its_clock(lab):
+    """The links are those of `systemctl enable`. The active node's timer was enabled two days ago."""
+    def enable(node, timer):
+        lab.exec(node, "sh", "-ec", f"mkdir -p {LINKS}; ln -s /lib/systemd/system/x {LINKS}/{timer}")
+
+    for node in lab.nodes:
+        lab.exec(node, "rm", f"{RECORDS}/zimbra.backup.json")
+    enable(ACTIVE, TIMER)
+    enable(STANDBY, "zcsmgr-backup@zimbar.timer")
+    lab.exec(ACTIVE, "touch", "--no-dereference", "--date=2 days ago", f"{LINKS}/{TIMER}")
+    lab.put(ACTIVE, "/etc/zcsmgr/backup-options", 'OPTIONS="--size 80"\n')
+    assert "--size" in lab.zcsmgr(STANDBY, "check", check=False, timeout=PATIENCE_S).stdout
+    lab.expect_warnings("backup", "the backup is overdue", "because of /etc/zcsmgr/backup-options",
+                        f"Run `systemctl enable --now {TIMER}` there", "/etc/zcsmgr/backup is missing",
+                        "`systemctl disable --now zcsmgr-backup@zimbar.timer`")
+    assert 'zcsmgr_backup_overdue{service="zimbra"} 1' in lab.zcsmgr(STANDBY, "metrics").stdout
+    assert lab.service(ACTIVE)["switchover"]["ready"]
+
+    lab.exec(STANDBY, "rm", f"{LINKS}/zcsmgr-backup@zimbar.timer")
+    enable(STANDBY, TIMER)
+    for node in lab.nodes:
+        lab.put(node, "/etc/zcsmgr/backup-options", 'OPTIONS="--size 80M" # it\'s checked\r\n')
+        lab.exec(node, "sh", "-c", "echo 'ls /opt/zimbra' | install /dev/stdin /etc/zcsmgr/backup")
+    lab.zcsmgr(STANDBY, "check", check=False, timeout=PATIENCE_S)
+    lab.expect_warnings("backup", "the backup is overdue")
+    assert "with 80 MiB" in lab.ask(STANDBY, 0, "backup", "zimbra", "--scheduled", "--timer", *READ)["output"]
+    lab.expect_warnings("backup")
+    for node in lab.nodes:
+        lab.exec(node, "rm", f"{LINKS}/{TIMER}", "/etc/zcsmgr/backup-options")
+    lab.ask(STANDBY, 0, "backup", "--forget")
+
+
+def test_output_that_nobody_reads_does_not_stop_the_supervision(lab):
+    """The pipe is full before the first line, and the administrator has also pressed Ctrl-Z."""
+    reader, writer = os.pipe()
+    os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
+    with subprocess.Popen(lab.verb(STANDBY, "backup", "--timeout", "30", "--", "sleep", "611"),
+                          stdout=writer, stderr=writer) as backup:
+        try:
+            lab.until("the command runs", lambda: "sleep 611" in lab.leftovers(STANDBY), PATIENCE_S, 0.5)
+            lab.exec(STANDBY, "pkill", "-TSTP", "-f", "main.py .* backup")
+            lab.until("the run is ended", lambda: lab.last(ACTIVE, "backup").get("result") == "failed", 60)
+            lab.ask(STANDBY, 0, "backup", *READ)
+        finally:
+            os.close(reader)
+            os.close(writer)
+    assert backup.returncode == 5
 
 
 def test_a_full_snapshot_is_no_success_although_the_command_is(lab):
@@ -149,16 +185,16 @@ def test_a_full_snapshot_is_no_success_although_the_command_is(lab):
 
 
 def test_a_command_that_hangs_is_ended_with_its_daemons(lab):
-    script = "trap '' TERM; (setsid sleep 611 &); sleep 611"
+    script = "trap '' INT TERM; (setsid sleep 611 &); sleep 611"
     lab.ask(STANDBY, 5, "backup", "--force", "--timeout", "4", "--", "sh", "-c", script)
-    assert "not finished within 4 s" in lab.last(ACTIVE, "backup")["text"]
+    assert "not finished within 4 s" in lab.published("backup")["text"]
 
 
 def test_a_killed_run_is_cleaned_up_and_counts_as_failed(lab):
     with lab.running(STANDBY, "backup"):
         assert lab.ask(STANDBY, 1, "rehearse")["code"] == "REFUSED_BUSY"
         lab.exec(STANDBY, "pkill", "-KILL", "--oldest", "-f", "main.py .* backup")
-        lab.until("the peer knows", lambda: "was killed" in lab.last(ACTIVE, "backup")["text"], 60, 0.5)
+        lab.until("the peer knows", lambda: "was killed" in str(lab.last(ACTIVE, "backup")), 60, 0.5)
 
 
 def test_a_snapshot_that_is_still_in_use_is_removed_later(lab):
@@ -176,11 +212,22 @@ def test_a_rehearsal_delivers_and_reads_a_mail_that_the_real_mailbox_never_gets(
     assert "Rehearse on the standby" in lab.ask(ACTIVE, 1, "rehearse")["text"]
     before = read_mailbox(lab)
     answer = lab.ask(STANDBY, 0, "rehearse", *LOGIN)
-    assert answer["times"][-1]["text"] == "logged in; a new mail was delivered and read"
+    assert answer["times"][-2]["text"] == "logged in; a new mail was delivered and read"
+    assert answer["stored_mail"]["count"] == 1  # without the rehearsal's own mail
     assert 0 < answer["start_s"] < answer["times"][-1]["at_s"]
     assert "delivery by Postfix, which needs a name server" in answer["untested"]
     assert read_mailbox(lab) == before
-    assert lab.last(ACTIVE, "rehearsal")["result"] == "ok"
+    assert lab.published("rehearsal")["result"] == "ok"
+
+
+def test_a_rehearsal_fails_for_an_obstacle_that_the_container_hides(lab):
+    with subprocess.Popen(lab.command(STANDBY, ["nc", "-lk", "25"]), stdin=subprocess.DEVNULL):
+        try:
+            lab.until("port 25 is taken", lambda: lab.exec(STANDBY, "ss", "-Hltn", "sport 25").stdout)
+            answer = lab.ask(STANDBY, 2, "rehearse")
+        finally:
+            lab.exec(STANDBY, "pkill", "-x", "nc")
+    assert "a failover to braavos would fail" in answer["text"] and "25" in answer["text"]
 
 
 def test_nothing_leaves_a_rehearsal(lab):
@@ -220,7 +267,7 @@ def test_a_standby_that_lacks_something_fails_and_says_why(lab, path, lacking, r
     finally:
         lab.exec(STANDBY, "mv", f"{path}.whole", path)
     assert answer["code"] == "FAILED_REHEARSAL" and reason in answer["text"]
-    assert all(reason in texts[0] for texts in warnings(lab, "rehearsal"))
+    lab.expect_warnings("rehearsal", reason)
 
 
 def test_a_restored_backup_is_started_and_gives_back_a_mail(lab):

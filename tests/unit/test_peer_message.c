@@ -40,6 +40,7 @@ static void released_messages_keep_their_bytes(void **state)
 
 	(void)state;
 	expect("ZCSH{\"ask\":\"host\"}", (struct peer_message){.kind = PEER_CHECK_REQUEST});
+	expect("ZCSH{\"run\":\"[]\"}", (struct peer_message){PEER_RUN_RESULT, .run = "[]"});
 	expect("ZCSH{\"ask\":\"host\",\"client\":true}",
 	       (struct peer_message){PEER_CHECK_REQUEST, .check.for_client = true});
 	expect("ZCSH{\"tell\":{\"problem\":\"busy\"}}",

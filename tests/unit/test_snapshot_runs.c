@@ -56,6 +56,32 @@ static void a_schedule_is_overdue_until_it_is_forgotten(void **state)
 	assert_null(merge("[]", "damaged"));
 }
 
+static void a_timer_that_is_enabled_later_does_not_restart_the_schedule(void **state)
+{
+	static const char scheduled[] =
+		"{\"result\": \"scheduled\", \"time\": 300, \"due_time\": 450}";
+	json_auto_t *running = merge(OK_AT_100, scheduled);
+	json_auto_t *renewed = merge("{\"result\": \"forgotten\", \"time\": 101}", scheduled);
+
+	(void)state;
+	assert_int_equal(field_number(running, "due_time"), 250);
+	assert_int_equal(field_number(renewed, "due_time"), 450);
+}
+
+static void a_malformed_published_result_is_ignored(void **state)
+{
+	static const char *const messages[] = {"[]", "[1, 2, 3]",
+					       "[\"mail\", \"../x\", " OK_AT_100 "]"};
+
+	(void)state;
+	for (unsigned i = 0; i < sizeof(messages) / sizeof(messages[0]); i++) {
+		json_auto_t *published = json_loads(messages[i], 0, NULL);
+		json_auto_t *findings = check_snapshot_runs_take(published, "/nonexistent");
+
+		assert_int_equal(json_array_size(findings), 0);
+	}
+}
+
 static void a_comparison_stores_the_peers_record_but_no_path(void **state)
 {
 	char directory[] = "/tmp/test_snapshot_runs-XXXXXX";
@@ -83,6 +109,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_later_record_counts_and_keeps_the_other_nodes_success),
 		cmocka_unit_test(a_schedule_is_overdue_until_it_is_forgotten),
+		cmocka_unit_test(a_timer_that_is_enabled_later_does_not_restart_the_schedule),
+		cmocka_unit_test(a_malformed_published_result_is_ignored),
 		cmocka_unit_test(a_comparison_stores_the_peers_record_but_no_path),
 	};
 

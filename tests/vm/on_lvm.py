@@ -45,13 +45,19 @@ class OnLvm(Machines):
     def shell(self, node, script, check=True):
         return self.exec(node, "bash", "-ec", script, check=check, timeout=600).stdout
 
+    def set_times(self, node, timer, *times):
+        """Replaces the times of a timer, as `systemctl edit` would."""
+        lines = "".join(f"OnCalendar={time}\n" for time in ("", *times))
+        self.shell(node, f"cd /etc/systemd/system; mkdir -p {timer}.d\n"
+                   f"echo '[Timer]\nAccuracySec=1\n{lines}' >{timer}.d/times.conf; systemctl daemon-reload")
+
     def begin(self, node, verb, script="exec sleep 611"):
         """Starts a backup or a rehearsal, and returns once its command runs. See result()."""
         self.shell(node, "rm -f /run/answer /run/output")
         self.start(node, "sh", "-c", f'zcsmgr {verb} --json -- sh -c "echo begun; $1" >/run/answer '
                    "2>/run/output", "sh", script)
         self.until(f"the {verb} runs", lambda: self.shell(
-            node, "grep -s ^begun /run/output; cat /run/answer", check=False), 120, 0.1)
+            node, "grep -s ^begun /run/output; cat /run/answer", check=False), 300, 0.1)
         assert self.shell(node, "cat /run/answer") == ""
 
     def result(self, node):

@@ -1,17 +1,20 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr backup` and `zcsmgr rehearse` on real LVM and DRBD, with restic and the shipped units, while mail
-flows. tests/lab/test_snapshot.py has the options, the refusals and the isolation."""
+flows. tests/lab/test_snapshot.py has the options, the refusals and the isolation, and test_repositories.py
+the faults of the backup programs."""
 
 import json
 import os
+import time
 
 import pytest
 
 from machines import BASE
 from on_lvm import OnLvm
+from repositories import EXAMPLE
 from stage import audited, counted
 
-EXAMPLE = "/usr/share/doc/zcsmgr/examples/backup"
+UNIT = "zcsmgr-backup@zimbra"
 SPARSE = "/opt/zimbra/data/ldap/mdb/db/data.mdb"
 RESTIC = "restic --repository-file /etc/zcsmgr/restic-repository -p /etc/zcsmgr/restic-password"
 
@@ -67,12 +70,13 @@ def test_the_nightly_backup_is_restored_and_started_with_every_mail(lab, active,
     lab.shell(active, f"truncate -s 80G {SPARSE}; sync {SPARSE}")
     lab.shell(passive, f"install {EXAMPLE} /etc/zcsmgr/backup; cd /etc/zcsmgr; echo pw >restic-password; "
               f"echo /srv/restic >restic-repository; {RESTIC} init")
-    assert "it is the turn of" in run_unit(lab, active, "zcsmgr-backup@zimbra")
+    assert "it is the turn of" in run_unit(lab, active, UNIT)
     acknowledged = mail.acknowledged()
-    assert "backed up in" in run_unit(lab, passive, "zcsmgr-backup@zimbra")
+    assert "backed up in" in run_unit(lab, passive, UNIT)
     assert lab.service(active)["backup"]["result"] == "ok"
+    lab.shell(passive, "zcsmgr backup --forget")
 
-    lab.shell(passive, f"{RESTIC} restore latest --target /srv/restored; "
+    lab.shell(passive, f"{RESTIC} restore $({RESTIC} dump --host zimbra-whole latest id) -t /srv/restored; "
               "tar -xf /srv/restored/var/lib/zcsmgr-snapshot/facts/ldap.tar -C /srv/restored")
     size, blocks = map(int, lab.shell(passive, f"stat -c '%s %b' /srv/restored{SPARSE}").split())
     assert size == 80 << 30 and blocks < 10000
@@ -83,12 +87,39 @@ def test_the_nightly_backup_is_restored_and_started_with_every_mail(lab, active,
     assert numbers and set(numbers) <= {int(line.split()[-1]) for line in subjects.splitlines()}
 
 
+def test_a_time_that_passes_during_a_run_starts_no_further_run(lab, passive):
+    """The run outlasts the timer's second time, as one that fails at 08:00 outlasts 03:30."""
+    first = int(lab.shell(passive, "date +%s")) + 60
+    lab.put(passive, "/etc/zcsmgr/backup", "#!/bin/sh\necho >>/run/runs\n"
+            f"until [ $(date +%s) -gt {first + 15} ]; do sleep 1; done; exit 1\n")
+    lab.set_times(passive, f"{UNIT}.timer", *(time.strftime("%F %T UTC", time.gmtime(first + later))
+                                              for later in (0, 10)))
+    lab.shell(passive, f"""chmod +x /etc/zcsmgr/backup; systemctl start {UNIT}.timer
+        until [ -e /run/runs ] && systemctl is-failed -q {UNIT}; do [ $SECONDS -lt 300 ]; sleep 1; done""")
+    state = lab.shell(passive, f"systemctl show --value -p SubState {UNIT}.timer {UNIT}; wc -l </run/runs")
+    assert state.split() == ["elapsed", "failed", "1"]
+    lab.shell(passive, f"systemctl stop {UNIT}.timer; zcsmgr backup --forget")
+
+
+def test_an_automounted_destination_works_and_a_unit_does_not_see_the_snapshot(lab, passive):
+    lab.shell(passive, "systemd-mount --automount=yes --type tmpfs tmpfs /mnt/nas")
+    lab.shell(passive, "zcsmgr backup --force -- tar -cf /mnt/nas/conf.tar /opt/zimbra/conf")
+    assert "main.cf" in lab.shell(passive, "tar -tf /mnt/nas/conf.tar")
+    answer = lab.shell(passive, "zcsmgr backup --force --json -- sh -c 'test -d /opt/zimbra/store && "
+                       "systemd-run --wait tar -cf /mnt/nas/all.tar /opt/zimbra'", check=False)
+    assert json.loads(answer)["code"] == "SNAPSHOT_NOT_READ"
+
+
 def test_the_weekly_rehearsal_starts_zimbra_from_a_snapshot(lab, active, passive, mail):
     lab.put(passive, "/root/password", "inbox")
     lab.put(passive, "/etc/zcsmgr/rehearse-options",
             'OPTIONS="--mailbox inbox@got.com --password-file /root/password"\n')
+    lab.set_times(passive, "zcsmgr-rehearse.timer", "*:*:0/10")
+    lab.shell(passive, "systemctl start zcsmgr-rehearse.timer\nuntil systemctl is-active -q zcsmgr-rehearse\n"
+              "do sleep 1; done; systemctl stop zcsmgr-rehearse.timer")
     assert "a new mail was delivered and read" in run_unit(lab, passive, "zcsmgr-rehearse")
     assert lab.service(active)["rehearsal"]["result"] == "ok"
+    lab.shell(passive, "zcsmgr rehearse --forget")
 
 
 def test_a_snapshot_that_fills_fails_the_backup_and_spares_the_replica(lab, active, passive, mail):

@@ -287,19 +287,24 @@ const struct cli_verb cli_verbs[] = {
 	 "zcsmgr-backup@SERVICE.timer runs /etc/zcsmgr/backup in this way every night.\n\n"
 	 "Options\n"
 	 "  --size SIZE        room for changes meanwhile; default: 10 % of the volume\n"
+	 "  --saved-elsewhere DIRECTORY\n"
+	 "                     you back up this data, which is not on the replica\n"
 	 "  --scheduled        only if the backup is due, and is this node's turn\n"
+	 "  --timer            with --scheduled: add those of /etc/zcsmgr/backup-options\n"
 	 "  --every DAYS       with --scheduled: the interval; default: 1\n"
-	 "  --force            also on the active node, or if data would be missing\n"
+	 "  --force            also on the active node, or if data is not synced\n"
 	 "  --forget           remove the last result from the status\n"
+	 "  --verdict          for COMMAND: prints whether its archive is whole\n"
 	 "  --clean-up         remove what a killed backup or rehearsal has left\n\n"
 	 "Example\n"
-	 "  zcsmgr backup -- restic backup --host zcs-ha /opt/zimbra\n",
+	 "  zcsmgr backup -- /etc/zcsmgr/backup\n",
 	 setup_program_verb},
 	{"rehearse", "[SERVICE] [-- COMMAND]", 0, 1, CLI_GROUP_SETUP,
 	 "start an isolated Zimbra from a snapshot",
 	 "Starts Zimbra from an LVM snapshot of the standby's replica, in a container\n"
 	 "without a network. That shows whether a failover would work, without downtime.\n"
 	 "COMMAND runs as root in the container, and the checks are then repeated.\n"
+	 "Last, zmblobchk checks the mail of ten mailboxes, or with --from, of all.\n"
 	 "zcsmgr-rehearse.timer runs a rehearsal every week.\n\n"
 	 "Options\n"
 	 "  --mailbox ADDRESS  also deliver a mail to it, log in, and read the mail\n"
@@ -309,12 +314,13 @@ const struct cli_verb cli_verbs[] = {
 	 "  --from DIRECTORY   start from a restored backup, and change that directory\n"
 	 "  --size SIZE        room for changes meanwhile; default: 10 % of the volume\n"
 	 "  --scheduled        only if a rehearsal is due, and this is the standby\n"
+	 "  --timer            with --scheduled: add those of /etc/zcsmgr/rehearse-options\n"
 	 "  --every DAYS       with --scheduled: the interval; default: 7\n"
 	 "  --force            also on the active node, if it has the memory\n"
 	 "  --forget           remove the last result from the status\n\n"
 	 "Example\n"
 	 "  zcsmgr rehearse --mailbox test@example.com --password-file /root/password\n"
-	 "  zcsmgr rehearse --from /opt/restored/opt/zimbra\n",
+	 "  zcsmgr rehearse --from /mnt/opt/zimbra\n",
 	 setup_program_verb},
 	{"zimbra-update", "[INSTALLER]", 0, 1, CLI_GROUP_NODES,
 	 "patch or upgrade Zimbra on this node",

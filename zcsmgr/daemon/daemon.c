@@ -156,6 +156,9 @@ static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_m
 	case PEER_CHECK_RESULT:
 		comparison_receive_result(&daemon->comparison, sender, message->check.host);
 		break;
+	case PEER_RUN_RESULT:
+		comparison_receive_run(&daemon->comparison, message->run);
+		break;
 	case PEER_RESTART:
 		lifecycle_receive_restart(&daemon->lifecycle, sender);
 		break;

@@ -95,8 +95,9 @@ class Mailbox:
             blob.parent.mkdir(parents=True, exist_ok=True)
             blob.unlink(missing_ok=True)  # of a mail whose row was lost
             os.link(incoming, blob)
-            sql.execute("INSERT INTO mboxgroup1.mail_item (mailbox_id, id, locator, headers) "
-                        "VALUES (%s, %s, %s, %s)", [self.id, uid, locator, text.partition(b"\r\n\r\n")[0]])
+            sql.execute("INSERT INTO mboxgroup1.mail_item (mailbox_id, id, locator, date, size, headers) "
+                        "VALUES (%s, %s, %s, UNIX_TIMESTAMP(), %s, %s)",
+                        [self.id, uid, locator, len(text), text.partition(b"\r\n\r\n")[0]])
             append_synced(Path(f"{ROOT}/redolog/redo.log"), f"CreateMessage {blob}\n".encode())
         incoming.unlink()
 

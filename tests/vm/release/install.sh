@@ -18,12 +18,15 @@ if ! dpkg-query -W zimbra-core >/dev/null 2>&1; then
 	echo "Removing $home"
 	rm -rf "${home:?}"/*
 fi
+id zimbra >/dev/null 2>&1 || useradd -r -U -d $home -s /bin/bash zimbra
 mkdir -p $home
 note INSTALL SESSION START
 echo "Installing packages"
 tar -C $home --numeric-owner -xf content.tar
 sync --file-system $home # as dpkg does
 dpkg --install zimbra-core.deb >/dev/null
+# The patches come from a repository, in their newest version.
+[ ! -e /etc/apt/sources.list.d/zimbra.list ] || apt-get install -y zimbra-patch >/dev/null
 update-rc.d zimbra defaults
 systemctl daemon-reload
 note INSTALL SESSION COMPLETE
@@ -40,9 +43,7 @@ chown zimbra $home/conf/server.key
 sed -i "s|^ssl = no|ssl_cert = <$home/conf/server.crt\nssl_key = <$home/conf/server.key|; s/port = 0/port = 443/
 	s/^service imap-login {/&\n  service_count = 0/" $home/conf/dovecot.conf
 echo "30 2 * * * find $home/log -mtime +8 -delete" | crontab -u zimbra -
-mkdir -p /etc/rsyslog.d
-echo "local0.* -/var/log/zimbra.log" >/etc/rsyslog.d/60-zimbra.conf
-install -o zimbra -m 644 /dev/null /var/log/zimbra.log
 su - zimbra -c "$home/bin/zmcontrol start" </dev/null >/tmp/zmsetup.log 2>&1
+$home/libexec/zmsyslogsetup
 note CONFIG SESSION COMPLETE
 echo "Configuration complete"

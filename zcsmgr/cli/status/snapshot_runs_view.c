@@ -65,6 +65,11 @@ enum output_style snapshot_runs_view_describe(const json_t *service, const char 
 	text[0] = '\0';
 	if (!record)
 		return OUTPUT_PLAIN;
+	if (field_is(record, "result", "scheduled")) {
+		text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "%s: no run yet; scheduled %s ago", kind,
+			    age(duration, record, "time"));
+		return field_true(record, "overdue") ? OUTPUT_WARNING : OUTPUT_PLAIN;
+	}
 	text_append(text, SNAPSHOT_RUN_TEXT_SIZE, "%s %s ago on %s: ", kind,
 		    age(duration, record, "time"), field_known(record, "node"));
 	if (field_is(record, "result", "ok"))

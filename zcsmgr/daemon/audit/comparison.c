@@ -24,7 +24,7 @@ enum {
 	EVALUATION_MS = 5 * 1000,
 };
 
-enum { HOST_CHECK, EVALUATION }; /* the ids of the children */
+enum { HOST_CHECK, EVALUATION, RUN }; /* the ids of the children */
 
 static void on_line(void *data, uint64_t id, const char *line);
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text);
@@ -104,12 +104,17 @@ static bool is_about_fencing(const json_t *troubles)
 }
 
 /* Keeps the problems that `zcsmgr status` shows. Their texts omit the fix, which is in `zcsmgr
- * check` and in the event that is logged for each new problem. */
-static void update_problems(struct comparison *comparison, const json_t *findings)
+ * check` and in the event that is logged for each new problem. only: the findings replace just the
+ * problem of that object; NULL: they replace all problems. */
+static void update_problems(struct comparison *comparison, const json_t *findings, const char *only)
 {
 	json_t *troubles = json_array(), *one;
 	size_t index;
 
+	json_array_foreach(comparison->troubles, index, one) {
+		if (only && !field_is(one, "object", only))
+			json_array_append(troubles, one);
+	}
 	json_array_foreach(findings, index, one) {
 		json_auto_t *problem = comparison_problem(one);
 		const char *text = field_text(problem, "text");
@@ -171,7 +176,7 @@ static void conclude(struct comparison *comparison, json_t *findings, const char
 	json_decref(round.hosts);
 	comparison->evaluating = (struct comparison_round){0};
 	if (counts)
-		update_problems(comparison, findings);
+		update_problems(comparison, findings, NULL);
 	for (unsigned i = 0; i < COMPARISON_CLIENTS && round.clients[i] != 0; i++)
 		console_answer(comparison->context->console, round.clients[i], "findings",
 			       json_incref(answer));
@@ -259,6 +264,13 @@ void comparison_ask(struct comparison *comparison, uint64_t client)
 	begin(comparison);
 	comparison->collecting.must_ask = true;
 	advance(comparison);
+}
+
+void comparison_publish(struct comparison *comparison, uint64_t client, const char *run)
+{
+	context_send(comparison->context, (struct peer_message){PEER_RUN_RESULT, .run = run});
+	comparison_soon(comparison); /* for nodes that miss the message, or are too old for it */
+	console_reply(comparison->context->console, client, CORE_DONE, "DONE", "sent");
 }
 
 static void on_next(void *data)
@@ -356,6 +368,11 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	if (id == HOST_CHECK) {
 		comparison->checks_host = outcome == OUTCOME_STUCK;
 		end_host_check(comparison->context, result, reason);
+	} else if (id == RUN) {
+		comparison->stores_run = outcome == OUTCOME_STUCK;
+		update_problems(comparison, result,
+				field_text(json_array_get(result, 0), "object"));
+		json_decref(result);
 	} else if (outcome != OUTCOME_STUCK) {
 		conclude(comparison, result, reason);
 		if (comparison->is_complete)
@@ -404,6 +421,16 @@ void comparison_receive_request(struct comparison *comparison, bool for_client)
 	start_host_check(comparison);
 }
 
+void comparison_receive_run(struct comparison *comparison, const char *run)
+{
+	struct executor *executor = comparison->context->executor;
+	const struct task task = {.kind = TASK_COMPARISON, .input = run};
+
+	if (executor && !comparison->stores_run)
+		comparison->stores_run = executor_call(executor, &caller, RUN, "result of a run",
+						       &task, EVALUATION_MS) == 0;
+}
+
 void comparison_close(struct comparison *comparison)
 {
 	timer_disarm(comparison->context->loop, &comparison->ending);
@@ -413,4 +440,5 @@ void comparison_close(struct comparison *comparison)
 	json_decref(comparison->troubles);
 	free(comparison->outputs[HOST_CHECK].text);
 	free(comparison->outputs[EVALUATION].text);
+	free(comparison->outputs[RUN].text);
 }

@@ -8,6 +8,9 @@
  * zcsmgr-check evaluates them on each node. If a node joins meanwhile, the request is repeated. A
  * node that leaves or stalls is reported as not checked.
  *
+ * The result of a backup or a rehearsal does not wait for a comparison. It is sent by itself, and
+ * zcsmgr-check stores and evaluates it on each node.
+ *
  * A result is a HOST of findings.h, but here "clock" is in seconds since 1970, and
  * "edited": true says that the node's zcsmgr.conf is not the one in force.
  */
@@ -42,7 +45,8 @@ struct comparison {
 	struct comparison_round collecting, evaluating;
 	bool is_complete; /* `collecting` waits only for the end of `evaluating` */
 	bool checks_host; /* a child is checking this host */
-	struct comparison_output outputs[2]; /* by the id of the child */
+	bool stores_run;  /* a child is storing the result of a backup or a rehearsal */
+	struct comparison_output outputs[3]; /* by the id of the child */
 	json_t *troubles;		     /* the "differences" of situation.h */
 	struct timer ending;		     /* timeout of the running comparison */
 	struct timer next;
@@ -51,8 +55,11 @@ struct comparison {
 
 /* Starts a comparison for a client. console_answer() or console_reply() follows. */
 void comparison_ask(struct comparison *comparison, uint64_t client);
-/* Handle PEER_CHECK_REQUEST and PEER_CHECK_RESULT. */
+/* Sends the result of a backup or a rehearsal to all nodes, and replies to the client. */
+void comparison_publish(struct comparison *comparison, uint64_t client, const char *run);
+/* Handle PEER_CHECK_REQUEST, PEER_RUN_RESULT and PEER_CHECK_RESULT. */
 void comparison_receive_request(struct comparison *comparison, bool for_client);
+void comparison_receive_run(struct comparison *comparison, const char *run);
 void comparison_receive_result(struct comparison *comparison, uint32_t sender, json_t *host);
 /* Call after each step of the core. Sends a request that is due, and ends a comparison for which no
  * further result can arrive. */

@@ -130,13 +130,13 @@ static json_t *snapshot_run_problem(const json_t *finding)
 json_t *comparison_problem(const json_t *finding)
 {
 	enum risk risk = risk_find(field_text(finding, "risk"));
-	const char *node = field_text(finding, "node");
-	bool is_file = !*node && begins(field_text(finding, "object"), CHECK_SAME_FILE);
+	const char *node = field_text(finding, "node"), *object = field_text(finding, "object");
+	bool is_file = !*node && begins(object, CHECK_SAME_FILE);
 	char text[PROBLEM_SIZE];
 	json_t *problem;
 
-	if (!*node && begins(field_text(finding, "object"), CHECK_SNAPSHOT_RUN))
-		return snapshot_run_problem(finding);
+	if (begins(object, CHECK_SNAPSHOT_RUN) || begins(object, CHECK_TIMER))
+		return field_is(finding, "finding", "ok") ? NULL : snapshot_run_problem(finding);
 	if (risk != RISK_NONE && !field_is(finding, "finding", "ok"))
 		describe_risk(finding, text);
 	else if (is_file || affects_failover(finding))
@@ -148,7 +148,7 @@ json_t *comparison_problem(const json_t *finding)
 			    risk == RISK_DURABILITY ? "DURABILITY_IN_DOUBT"
 			    : risk == RISK_DELIVERY ? "DELIVERY_FAILS"
 						    : "TAKEOVER_IN_DOUBT",
-			    "text", text, "object", field_text(finding, "object"), "node",
+			    "text", text, "object", object, "node",
 			    *node && risk == RISK_NONE ? node : NULL);
 	/* A planned move stops the service cleanly, and so loses nothing that was not synced. It
 	   may even repair delivery. */

@@ -16,7 +16,7 @@ _Static_assert(CONFIG_NAME_SIZE == 64 && DRBD_NODES == 32, "texts below have the
 /* What a value must be, and where it goes. */
 static const struct member {
 	const char *key;
-	enum kind { NAME, FLAG, LIMIT, PEER, SEEN } kind;
+	enum kind { NAME, TEXT, FLAG, LIMIT, PEER, SEEN } kind;
 	size_t place; /* in struct request */
 } members[] = {
 	{"service", NAME, offsetof(struct request, service)},
@@ -29,6 +29,7 @@ static const struct member {
 	{"force", FLAG, offsetof(struct request, force)},
 	{"seen", SEEN, offsetof(struct request, seen)},
 	{"limit", LIMIT, offsetof(struct request, limit)},
+	{"run", TEXT, offsetof(struct request, run)},
 };
 
 enum { MEMBERS = sizeof(members) / sizeof(members[0]) };
@@ -56,7 +57,7 @@ static const struct verb {
 	{"crash-test", REQUEST_ACT, CORE_VERB_CRASH_TEST, "node", ""},
 	{"reload", REQUEST_ACT, CORE_VERB_RELOAD, "", ""},
 	{"recover-split-brain", REQUEST_ACT, CORE_VERB_DISCARD, "service node", "seen"},
-	{"compare", REQUEST_COMPARE, 0, "", ""},
+	{"compare", REQUEST_COMPARE, 0, "", "run"},
 	{"drbd-fence-peer", REQUEST_FENCE_PEER, 0, "resource", "peer"},
 };
 
@@ -98,6 +99,11 @@ static const char *take(const json_t *value, enum kind kind, void *place)
 	case NAME:
 		if (length == 0 || length >= CONFIG_NAME_SIZE)
 			return "a name of 1 to 63 bytes";
+		memcpy(place, json_string_value(value), length + 1);
+		return NULL;
+	case TEXT:
+		if (length == 0 || length >= sizeof((struct request){0}.run))
+			return "a text of 1 to 2047 bytes";
 		memcpy(place, json_string_value(value), length + 1);
 		return NULL;
 	case FLAG:

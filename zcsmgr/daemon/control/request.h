@@ -37,6 +37,7 @@ struct request {
 	bool force;		      /* even if the service would be down afterwards */
 	struct core_generations seen; /* recover-split-brain */
 	unsigned limit;		      /* history: the maximum number of events */
+	char run[2048];		      /* compare: the result of a backup or a rehearsal */
 };
 
 struct request_error {

@@ -304,6 +304,8 @@ static void act(void *data, const struct request *request, const struct core_com
 
 	if (request->kind == REQUEST_EXAMINE) {
 		examine(commands, command);
+	} else if (request->kind == REQUEST_COMPARE && request->run[0]) {
+		comparison_publish(commands->comparison, command->request, request->run);
 	} else if (request->kind == REQUEST_COMPARE) {
 		comparison_ask(commands->comparison, command->request);
 	} else if (request->kind == REQUEST_FENCE_PEER) {

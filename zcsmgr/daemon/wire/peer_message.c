@@ -43,6 +43,7 @@ static const struct wire_format {
 		{{FIELD("unreached", vip.unreachable)}, {FIELD("service", vip.service)},
 		 {FIELD("resource", vip.resource)}}},
 	[PEER_CHECK_RESULT] = {"ZCSH", {"tell"}, "{}", {{FIELD("tell", check.host)}}},
+	[PEER_RUN_RESULT] = {"ZCSH", {"run"}, "{}", {{FIELD("run", run)}}},
 	[PEER_LOSSES_REQUEST] = {"ZCSL", {"service"}, "{}",
 		{{FIELD("ask", losses.id)}, {FIELD("node", losses.to_nodeid)},
 		 {FIELD("service", losses.service)}}},

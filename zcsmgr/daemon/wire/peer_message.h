@@ -25,6 +25,7 @@ enum peer_kind {
 	PEER_ADDRESSES, /* where the sender answers probes; fencing with `gateway` relies on it */
 	PEER_VIP_REACH, /* whether a standby reaches a VIP */
 	PEER_CHECK_RESULT,
+	PEER_RUN_RESULT,     /* a backup or a rehearsal has ended */
 	PEER_LOSSES_REQUEST, /* a node is to examine its replica */
 	PEER_LOSSES_RESULT,
 	PEER_STATUS,
@@ -40,6 +41,7 @@ struct peer_message {
 			bool for_client; /* request: from `zcsmgr check`, not from a timer */
 			json_t *host;	 /* result: see comparison.h */
 		} check;
+		const char *run; /* PUBLISHED of snapshot_runs.h */
 		struct peer_alert {
 			uint64_t call;
 			json_t *keys;	/* claim: an integer for each event */

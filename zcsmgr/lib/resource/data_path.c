@@ -60,18 +60,48 @@ int data_path_find(const struct service_config *service, const char *path, struc
 	return -1;
 }
 
+void data_path_report_outside(struct driver_report *report, const char *what, const char *path)
+{
+	if (report->add_outside)
+		report->add_outside(report, what, path);
+}
+
+/* Whether the service has a file system on DRBD, and the data is on none of those. The data may be
+   reached through a bind mount. found: NULL if the data does not exist on this node. */
+static bool is_outside_replica(const struct service_config *service, const struct data_path *found)
+{
+	bool has_replica = false;
+
+	config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
+		struct data_path replica;
+
+		if (strncmp(resource->filesystem.device, "/dev/drbd", strlen("/dev/drbd")) != 0)
+			continue;
+		has_replica = true;
+		if (found &&
+		    data_path_find(service, resource->filesystem.directory, &replica) == 0 &&
+		    replica.device == found->device)
+			return false;
+	}
+	return has_replica;
+}
+
 bool data_path_validate(const struct driver_context *context, struct driver_report *report,
 			const char *what, const char *path)
 {
 	struct data_path found;
+	int error;
 
 	if (!config_next_resource(context->service, RESOURCE_FILESYSTEM, NULL))
 		return true;
-	if (data_path_find(context->service, path, &found) != 0)
+	error = data_path_find(context->service, path, &found) == 0 ? 0 : errno;
+	if (is_outside_replica(context->service, error ? NULL : &found))
+		data_path_report_outside(report, what, path);
+	if (error)
 		driver_report_risk(report, FINDING_ERROR, RISK_LOCAL_DATA,
 				   "%.100s is not on this node: %.150s: %s. If it is on another "
 				   "node's own disk, copy it to a file system of the service",
-				   what, path, strerror(errno));
+				   what, path, strerror(error));
 	else if (found.resource)
 		return true;
 	else if (found.is_remote)

@@ -22,10 +22,13 @@ struct data_path {
 /* Returns 0, or -1 with errno. */
 int data_path_find(const struct service_config *service, const char *path, struct data_path *found);
 
+/* Reports data that is not on DRBD, so that `zcsmgr backup` can name it. */
+void data_path_report_outside(struct driver_report *report, const char *what, const char *path);
+
 /*
  * Returns true if the path is on a file system of the service, or if the service has none.
  * Otherwise reports that. what names the data, such as "the volume message1". Call it only where
- * the service's file systems are mounted.
+ * the service's file systems are mounted. It also calls data_path_report_outside().
  */
 bool data_path_validate(const struct driver_context *context, struct driver_report *report,
 			const char *what, const char *path);

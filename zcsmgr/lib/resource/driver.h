@@ -78,6 +78,8 @@ struct driver_report {
 	/* Called for every finding. text says what was checked, what is wrong, and the fix. */
 	void (*add)(struct driver_report *report, enum finding finding, const char *text);
 	enum risk risk; /* of the finding that add() is called for */
+	/* Called for data that a snapshot of the replica lacks; may be NULL. */
+	void (*add_outside)(struct driver_report *report, const char *what, const char *path);
 };
 
 /* Sets context->text, or appends to it after a semicolon. Text that does not fit is truncated. */

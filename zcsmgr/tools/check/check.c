@@ -72,6 +72,7 @@ static void check_all(struct check *check)
 				 "`zcsmgr check` as root");
 	check_services(check);
 	check_verification(check);
+	check_timers(check);
 	check_managers(check);
 	check_packages(check);
 	check_corosync(check);
@@ -205,10 +206,12 @@ int check_tell_host(const char *config_path, const char *node, FILE *out)
 	json_object_set_new(host, "premises", check_premises_here(check));
 	json_object_set_new(host, "agents_off", list_agents_off(check));
 	json_object_set_new(host, "digest", json_string(digest));
-	if (check->config)
+	if (check->config) {
 		json_object_set_new(
 			host, "runs",
 			check_snapshot_runs_here(check->config, SNAPSHOT_RUNS_DIRECTORY));
+		json_object_set_new(host, "timers", check_timers_here(check));
+	}
 	close_check(check);
 	return print_host(host, out);
 }

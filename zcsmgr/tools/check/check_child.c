@@ -20,6 +20,17 @@ struct pending {
 	int outcome;
 };
 
+/* A PROCESS_LINE is a fact about an object of its own. Its text begins with that object's name, and
+   its value is the length of the name. */
+static void receive_fact(struct check *check, const struct process_record *record)
+{
+	size_t length = strnlen(record->text, (size_t)record->value);
+	char object[sizeof(record->text)];
+
+	snprintf(object, sizeof(object), "%.*s", (int)length, record->text);
+	check_report_add(check, FINDING_OK, object, "%s", record->text + length);
+}
+
 static void receive_records(struct process *process, struct pending *pending)
 {
 	struct process_record record;
@@ -27,6 +38,8 @@ static void receive_records(struct process *process, struct pending *pending)
 	while (process_receive(process, &record) > 0) {
 		if (record.kind == PROCESS_OUTCOME)
 			pending->outcome = record.value;
+		else if (record.kind == PROCESS_LINE)
+			receive_fact(pending->check, &record);
 		else if (record.kind == PROCESS_FINDING && record.value >= FINDING_OK &&
 			 record.value <= FINDING_ERROR)
 			check_report_risk(pending->check, (enum finding)record.value, record.risk,

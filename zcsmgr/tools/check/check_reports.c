@@ -75,6 +75,7 @@ json_t *check_reports(json_t *reports)
 					    "no relevant differences between the nodes"));
 	append_all(&found, host_compare_delivery(hosts));
 	append_all(&found, check_snapshot_runs_compare(hosts, SNAPSHOT_RUNS_DIRECTORY));
+	append_all(&found, check_timers_compare(hosts));
 	json_object_foreach(reports, node, host)
 		add_host(&found, node, host);
 	return found.list;

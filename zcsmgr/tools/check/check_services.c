@@ -5,6 +5,7 @@
 
 #include "check_subjects.h"
 #include "clocks.h"
+#include "findings.h"
 #include "host_same_files.h"
 #include "process.h"
 #include "redact.h"
@@ -20,6 +21,7 @@ enum { VALIDATE_MS = 20 * 1000 };
 /* Sends each finding from the child to its parent. */
 struct child_report {
 	struct driver_report report; /* first: send_finding() gets its address */
+	const struct service_config *service;
 	const struct resource_config *resource;
 	int fd;
 };
@@ -35,12 +37,28 @@ static void send_finding(struct driver_report *report, enum finding finding, con
 	process_send(child->fd, &record);
 }
 
+static void send_outside(struct driver_report *report, const char *what, const char *path)
+{
+	const struct child_report *child = (struct child_report *)report;
+	struct process_record record = {.kind = PROCESS_LINE};
+
+	record.value = snprintf(record.text, sizeof(record.text), CHECK_DATA_OUTSIDE,
+				child->service->name, path);
+	text_append(record.text, sizeof(record.text),
+		    "%.100s: not on the replica, so `zcsmgr backup` cannot save it", what);
+	process_send(child->fd, &record);
+}
+
 /* Runs in the child. data is a struct driver_context. */
 static void validate(int fd, void *data)
 {
 	struct driver_context *context = data;
 	struct child_report child = {
-		.report = {.add = send_finding}, .resource = context->resource, .fd = fd};
+		.report = {.add = send_finding, .add_outside = send_outside},
+		.service = context->service,
+		.resource = context->resource,
+		.fd = fd,
+	};
 
 	driver_validate(context, &child.report);
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");

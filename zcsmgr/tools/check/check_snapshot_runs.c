@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Exchanges the results of backups and rehearsals between the nodes, and reports the bad ones. */
+#include <string.h>
+
 #include "check_subjects.h"
 #include "clocks.h"
+#include "field.h"
 #include "findings.h"
 #include "host.h"
 #include "snapshot_runs.h"
@@ -40,6 +43,33 @@ static json_t *merge_hosts(json_t *hosts, const char *kind)
 	return latest;
 }
 
+/* Stores the record, and returns a new finding. This node's own record may be newer by now. */
+static json_t *adopt(const char *directory, const char *service, const char *kind,
+		     const json_t *record)
+{
+	json_auto_t *own = snapshot_runs_read(directory, service, kind);
+	json_auto_t *latest = snapshot_runs_merge(own, record);
+	char object[2 * CONFIG_NAME_SIZE], text[SNAPSHOT_RUN_TEXT_SIZE];
+
+	snapshot_runs_adopt(directory, service, kind, record);
+	snprintf(object, sizeof(object), CHECK_SNAPSHOT_RUN "%s of %.64s", kind, service);
+	if (snapshot_runs_problem(latest, service, kind, wall_time(), text))
+		return host_finding(NULL, "warning", object, "%s", text);
+	return host_finding(NULL, "ok", object, "neither failed nor overdue");
+}
+
+json_t *check_snapshot_runs_take(const json_t *published, const char *directory)
+{
+	const char *service = json_string_value(json_array_get(published, 0));
+	const char *kind = json_string_value(json_array_get(published, 1));
+
+	for (unsigned i = 0; service && kind && i < SNAPSHOT_RUN_KINDS; i++)
+		if (strcmp(kind, snapshot_run_kinds[i]) == 0)
+			return json_pack("[o]", adopt(directory, service, kind,
+						      json_array_get(published, 2)));
+	return json_array();
+}
+
 json_t *check_snapshot_runs_compare(json_t *hosts, const char *directory)
 {
 	json_t *findings = json_array();
@@ -49,14 +79,10 @@ json_t *check_snapshot_runs_compare(json_t *hosts, const char *directory)
 		json_t *latest = merge_hosts(hosts, kind), *record;
 
 		json_object_foreach(latest, service, record) {
-			char object[2 * CONFIG_NAME_SIZE], text[SNAPSHOT_RUN_TEXT_SIZE];
+			json_auto_t *finding = adopt(directory, service, kind, record);
 
-			snapshot_runs_adopt(directory, service, kind, record);
-			snprintf(object, sizeof(object), CHECK_SNAPSHOT_RUN "%s of %.64s", kind,
-				 service);
-			if (snapshot_runs_problem(record, service, kind, wall_time(), text))
-				json_array_append_new(findings, host_finding(NULL, "warning",
-									     object, "%s", text));
+			if (!field_is(finding, "finding", "ok"))
+				json_array_append(findings, finding);
 		}
 		json_decref(latest);
 	}

@@ -22,6 +22,16 @@ json_t *check_snapshot_runs_here(const struct config *config, const char *direct
 /* Stores the latest records of all hosts in the directory. Returns a new array with a finding for
    each backup or rehearsal that has failed or is overdue. */
 json_t *check_snapshot_runs_compare(json_t *hosts, const char *directory);
+/* Stores a PUBLISHED of snapshot_runs.h. Returns a new array with its one finding, which may be
+   "ok", or an empty array if the message is malformed. */
+json_t *check_snapshot_runs_take(const json_t *published, const char *directory);
+
+/* The enabled timers of backups and rehearsals. Starts the clock of each that has none. */
+void check_timers(struct check *check);
+/* Returns a new object: the "timers" of this host's report (findings.h). */
+json_t *check_timers_here(const struct check *check);
+/* Returns a new array with a finding for each timer that only some of its nodes have enabled. */
+json_t *check_timers_compare(json_t *hosts);
 
 /* Sets check->corosync, which later checks need, and check->node if it is empty. */
 void check_corosync_query(struct check *check);

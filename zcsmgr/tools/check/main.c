@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * zcsmgr-check text|json|host CONFIG SOCKET [NODE]
- * zcsmgr-check --compare <REPORTS
+ * zcsmgr-check --compare <REPORTS or PUBLISHED
  * zcsmgr-check --zimbra DIRECTORY
  * zcsmgr-check --query SUBJECT ARGUMENT...
  *
@@ -14,7 +14,9 @@
 #include <unistd.h>
 
 #include "check.h"
+#include "check_subjects.h"
 #include "query.h"
+#include "snapshot_runs.h"
 
 /* Messages of libraries and tools must not get into the answer. */
 static int print_host(const char *config_path, const char *node)
@@ -29,7 +31,9 @@ static int print_host(const char *config_path, const char *node)
 static int print_comparison(void)
 {
 	json_auto_t *reports = json_loadf(stdin, 0, NULL);
-	json_auto_t *findings = check_reports(reports);
+	json_auto_t *findings = json_is_array(reports)
+					? check_snapshot_runs_take(reports, SNAPSHOT_RUNS_DIRECTORY)
+					: check_reports(reports);
 
 	return reports && json_dumpf(findings, stdout, JSON_COMPACT | JSON_ENSURE_ASCII) == 0 ? 0
 											      : 1;

@@ -3,14 +3,14 @@
 
 With the verb import it converts a CIB, and with crash-test it is the helper that sends and counts mails.
 These two have their own arguments and output, and need no root. `rehearse` runs it once more in its
-container, with the verb in-container.
+container, with the verb in-container, and `zcsmgr check` runs it with the verb check-timer.
 ZCSMGR is the path of the calling command. README.md has a map of the files."""
 import argparse
 import importlib
 import os
 import signal
 import sys
-from typing import Any, Dict, List, NoReturn
+from typing import Any, Dict, List, NoReturn, Tuple
 
 from base import agent
 from base.console import Console
@@ -36,7 +36,15 @@ def seconds(text: str) -> float:
     return float(text)
 
 
-def parse(verb: str, module: Any, arguments: List[str]) -> argparse.Namespace:
+def split(verb: str, arguments: List[str]) -> Tuple[List[str], List[str]]:
+    """The verb's own arguments, and the rest, which begins with -- if there is a command."""
+    end = arguments.index("--") if verb in TAKE_A_COMMAND and "--" in arguments else len(arguments)
+    return arguments[:end], arguments[end:]
+
+
+def parse(verb: str, arguments: List[str]) -> argparse.Namespace:
+    module: Any = importlib.import_module(VERBS[verb])
+    arguments, rest = split(verb, arguments)
     parser = Parser(prog=f"zcsmgr {verb}", add_help=False, allow_abbrev=False)
     parser.add_argument("--json", action="store_true")
     parser.add_argument("--socket", type=absolute)
@@ -46,6 +54,9 @@ def parse(verb: str, module: Any, arguments: List[str]) -> argparse.Namespace:
     options, unknown = parser.parse_known_args(arguments)
     if unknown:  # Only the name is shown: the value may be a password.
         parser.error(f"{verb} does not take {unknown[0].partition('=')[0]}")
+    options.command = rest[1:]
+    if verb in TAKE_A_COMMAND:
+        module.check_options(options)
     return options
 
 
@@ -61,6 +72,23 @@ def restart_unless_utf8() -> None:
                   {**os.environ, "LC_ALL": agent.UTF8_LOCALE})
 
 
+def execute(zcsmgr: str, verb: str, arguments: List[str], console: Console) -> str:
+    options = parse(verb, arguments)
+    console.set_color(options.color)
+    if os.geteuid() != 0:
+        raise NotPermitted(f"run `zcsmgr {verb}` as root")
+    agent.prepare(os.path.dirname(zcsmgr))
+    return str(importlib.import_module(VERBS[verb]).run(options, console, Host(zcsmgr, options.socket)))
+
+
+def check_timer(zcsmgr: str, timer: str, node: str, *services: str) -> int:
+    agent.prepare("")
+    for problem in importlib.import_module("snapshot.schedule").check_timer(Host(zcsmgr), timer, node,
+                                                                            services, parse):
+        Console(as_json=False).line(problem)
+    return 0
+
+
 def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
     if verb == "import":
         return int(importlib.import_module("importer.command").main(zcsmgr, *arguments))
@@ -68,23 +96,21 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
         return int(importlib.import_module("mailtest.command").main(arguments))
     if verb == "in-container":
         return int(importlib.import_module("snapshot.inside").main(zcsmgr))
-    end = arguments.index("--") if verb in TAKE_A_COMMAND and "--" in arguments else len(arguments)
-    arguments, command = arguments[:end], arguments[end + 1:]
-    console = Console(as_json="--json" in arguments)
+    if verb == "check-timer":
+        return check_timer(zcsmgr, *arguments)
+    own, rest = split(verb, arguments)
+    console = Console(as_json="--json" in own)
     answer: Dict[str, Any] = {"result": "done", "code": "DONE"}
     exit_code = 0
     for number in agent.ENDING_SIGNALS:
         if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
             signal.signal(number, interrupt)
     try:
-        module = importlib.import_module(VERBS[verb])
-        options = parse(verb, module, arguments)
-        options.command = command
-        console.set_color(options.color)
-        if os.geteuid() != 0:
-            raise NotPermitted(f"run `zcsmgr {verb}` as root")
-        agent.prepare(os.path.dirname(zcsmgr))
-        answer["text"] = module.run(options, console, Host(zcsmgr, options.socket))
+        if verb in TAKE_A_COMMAND and "--scheduled" in own:
+            with importlib.import_module("snapshot.schedule").command_line(zcsmgr, verb, own, console) as own:
+                answer["text"] = execute(zcsmgr, verb, [*own, *rest], console)
+        else:
+            answer["text"] = execute(zcsmgr, verb, arguments, console)
     except Failure as failure:
         answer = {"result": failure.result, "code": failure.code, "text": str(failure)}
         exit_code = failure.exit_code

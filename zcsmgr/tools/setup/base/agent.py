@@ -29,6 +29,7 @@ NOT_FOUND = 127
 PROBE, PROBE_S = b"zcsmgr-setup-probe", 3
 UTF8_LOCALE = "C.UTF-8"
 SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+_held_locks: List[int] = []
 
 
 def encode(text: str) -> bytes:
@@ -243,9 +244,9 @@ def close_ports() -> List[bool]:
 
 
 def lock(caller: str) -> bool:
-    """Takes this machine's lock until the process ends. caller is the node that has logged in by ssh, or
-    empty. That node holds its own lock, so an earlier agent of the same caller is stale: it is still waiting
-    for a node that has lost power."""
+    """Takes this machine's lock until unlock(), or the end of the process. caller is the node that has logged
+    in by ssh, or empty. That node holds its own lock, so an earlier agent of the same caller is stale: it is
+    still waiting for a node that has lost power."""
     fd = os.open(LOCK, os.O_RDWR | os.O_CREAT, 0o600)
     deadline = time.monotonic() + LOCK_WAIT_S
     while time.monotonic() < deadline:
@@ -253,6 +254,7 @@ def lock(caller: str) -> bool:
             fcntl.flock(fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
             os.ftruncate(fd, 0)
             os.write(fd, encode(f"{os.getpid()} {caller}"))
+            _held_locks.append(fd)
             return True
         pid, _, owner = decode(os.pread(fd, 512, 0)).partition(" ")
         if not caller or owner != caller:
@@ -262,6 +264,11 @@ def lock(caller: str) -> bool:
         time.sleep(0.2)
     os.close(fd)
     return False
+
+
+def unlock() -> None:
+    while _held_locks:
+        os.close(_held_locks.pop())
 
 
 FUNCTIONS: List[Callable[..., Any]] = [prepare, run, read, write, remove, describe, entries, matches, which,

@@ -4,12 +4,13 @@ import getpass
 import json
 import os
 import re
+import signal
 import sys
 import textwrap
 import threading
 import time
 from contextlib import contextmanager, suppress
-from typing import Any, Dict, Iterator
+from typing import Any, Dict, Iterator, NoReturn
 
 from base.outcome import Refusal, UsageError
 
@@ -17,6 +18,7 @@ STDIN, STDOUT, STDERR = 0, 1, 2
 WIDTH = 100
 PROGRESS_INTERVAL_S = 30  # without a terminal
 BUSY_INTERVAL_S = 5
+BLOCKED_S = 0.2
 ERASE_LINE = "\r\033[K"
 
 
@@ -33,12 +35,28 @@ def write(fd: int, text: str) -> None:
             data = data[os.write(fd, data):]
 
 
+def _give_up(number: int, frame: object) -> NoReturn:
+    raise TimeoutError
+
+
+def write_or_drop(fd: int, text: str) -> None:
+    """O_NONBLOCK would also affect the other programs that write to that terminal or pipe."""
+    signal.signal(signal.SIGALRM, _give_up)
+    with suppress(TimeoutError):
+        signal.setitimer(signal.ITIMER_REAL, BLOCKED_S)
+        try:
+            write(fd, text)
+        finally:
+            signal.setitimer(signal.ITIMER_REAL, 0)
+
+
 class Console:
     def __init__(self, as_json: bool) -> None:
         self.as_json = as_json
         self.fd = STDERR if as_json else STDOUT
         self.interactive = os.isatty(STDIN) and not as_json
         self.details: Dict[str, Any] = {}  # further keys of the JSON answer
+        self._output = write
         self._bold = False
         self._erase = ""
         self._next_progress = 0.0
@@ -47,12 +65,25 @@ class Console:
         """For a command of the administrator's, whose output may be redirected into a file."""
         self.fd = STDERR
 
+    @contextmanager
+    def never_blocking(self) -> Iterator[None]:
+        """For work that must be supervised. Lines that nobody reads are dropped, and Ctrl-Z is ignored."""
+        handlers = {number: signal.signal(number, signal.SIG_IGN)
+                    for number in (signal.SIGTSTP, signal.SIGTTOU)}
+        self._output = write_or_drop
+        try:
+            yield
+        finally:
+            self._output = write
+            for number, handler in handlers.items():
+                signal.signal(number, handler)
+
     def set_color(self, when: str) -> None:
         wanted = os.isatty(self.fd) and not os.environ.get("NO_COLOR")
         self._bold = when == "always" or (when == "auto" and wanted)
 
     def _write(self, text: str) -> None:
-        write(self.fd, self._erase + text)
+        self._output(self.fd, self._erase + text)
         self._erase = ""
 
     def line(self, text: str = "") -> None:

@@ -18,16 +18,20 @@ def _call(function: str, *arguments: int) -> None:
 
 
 @contextmanager
-def entered(host: Host, services: List[cluster.Json]) -> Iterator[None]:
+def entered(host: Host, services: List[cluster.Json], follows_node: bool = False) -> Iterator[None]:
     """For this process, which must have one thread, and its new children. The file systems of the services
-    are unmounted there, or DRBD could not be demoted. All mounts vanish with the last process."""
+    are unmounted there, or DRBD could not be demoted. All mounts vanish with the last process.
+    follows_node: the node's later mounts appear there too, as an automounter needs, but not the services'."""
     with open("/proc/self/ns/mnt", "rb") as original:
         _call("unshare", CLONE_NEWNS)
         try:
-            host.run("mount", "--make-rprivate", "/")
-            for resource in reversed(cluster.resources(services, "filesystem")):
-                host.attempt("umount", "--lazy", "--no-canonicalize", "--internal-only",
-                             resource["directory"])
+            host.run("mount", "--make-rslave" if follows_node else "--make-rprivate", "/")
+            directories = [resource["directory"] for resource in cluster.resources(services, "filesystem")]
+            for directory in reversed(directories):
+                host.attempt("umount", "--lazy", "--no-canonicalize", "--internal-only", directory)
+            # The kernel puts a mount that propagates to a mount point below the mount that is already there.
+            for directory in filter(os.path.isdir, directories if follows_node else []):
+                host.run("mount", "--bind", "--make-private", directory, directory)
             yield
         finally:
             _call("setns", original.fileno(), CLONE_NEWNS)

@@ -8,7 +8,7 @@ from base.plan import Action, Step
 from node import (cluster, corosync, daemon, drbd, fencing, holds, network, ports, query, system, systemd,
                   zimbra, zimbra_needs)
 from node.accounts import Accounts
-from replace import edits
+from replace import edits, schedules
 from replace.job import Job
 from replace.replicas import Replicas
 
@@ -116,6 +116,7 @@ class Machine:
         if self._has_zimbra:
             zimbra.add_accounts(self._accounts)
         self._accounts.add_residents(self._directories)
+        schedules.check(job)
         job.review.note(f"The old {job.node} must never start again with its old disks: it has the cluster's "
                         "key.")
 
@@ -165,4 +166,5 @@ class Machine:
         packages = [standby.step(), holds.step(job.changes, [job.here, job.new])] if self._has_zimbra else []
         return [self._prepare(), *packages,
                 Step("Copy the configuration", [*self._fence_edits, reload, *copies]),
-                self._replicas.metadata_step(), self._join(), self._replicas.connect_step()]
+                self._replicas.metadata_step(), self._join(), self._replicas.connect_step(),
+                schedules.step(job)]

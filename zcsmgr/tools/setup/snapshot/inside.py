@@ -2,8 +2,10 @@
 """The part of a rehearsal that runs in the container. It reads JOB, and writes REPORT.
 
 JOB: "service" of the layout, "config", "node", "network" (the node's namespace), "sysctls", "began"
-(time.monotonic()), "command", and "account" (the fields of mailtest.account.Account, or null).
-REPORT: "steps" ({"at_s", "text"}), "start_s", "untested", and "failure" unless all went well."""
+(time.monotonic()), "command", "account" (the fields of mailtest.account.Account, or null), and "stored_mail"
+(the arguments of StoredMail.check()).
+REPORT: "steps" ({"at_s", "text"}), "start_s", "untested", "stored_mail", and unless all went well, "failure"
+and its "code"."""
 import json
 import os
 import smtplib
@@ -23,6 +25,7 @@ from mailtest.series import Series
 from node import cluster
 from node.cluster import Json
 from node.zimbra import helper_program
+from snapshot.stored_mail import StoredMail
 
 JOB, REPORT = "/zcsmgr-rehearsal-job.json", "/zcsmgr-rehearsal-report.json"
 DELIVERY_S = 180.0
@@ -104,6 +107,12 @@ class Rehearsal:
         if self._job["account"]:
             self._deliver_and_read(Account(*self._job["account"]))
 
+    def _check_stored_mail(self) -> None:
+        stored = StoredMail(self._host, self._zimbra)
+        self._step("comparing the database with the stored mail")
+        self.report["stored_mail"] = stored.check(**self._job["stored_mail"])
+        self.report["untested"] += stored.untested
+
     def _run_command(self, argv: List[str]) -> None:
         try:
             code = subprocess.call(argv)
@@ -128,6 +137,7 @@ class Rehearsal:
         self._check_mail()
         if self._job["command"]:
             self._run_command(self._job["command"])
+        self._check_stored_mail()  # Last: a damaged mail must not prevent the recovery of a mailbox.
 
 
 def main(zcsmgr: str) -> int:
@@ -139,6 +149,6 @@ def main(zcsmgr: str) -> int:
     try:
         rehearsal.run()
     except Failure as failure:
-        rehearsal.report["failure"] = str(failure)
+        rehearsal.report.update(failure=str(failure), code=failure.code)
     host.write(REPORT, json.dumps(rehearsal.report))
     return 0

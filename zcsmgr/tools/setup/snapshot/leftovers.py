@@ -66,15 +66,17 @@ def _signal_all(number: int) -> List[int]:
 
 
 def end_processes(grace_s: float = 0.0) -> None:
-    """grace_s: the time between SIGTERM and SIGKILL, in which a backup program unlocks its repository."""
-    if grace_s and _signal_all(signal.SIGTERM):
-        wait_until(lambda: not _signal_all(0), grace_s, 0.1)
+    """grace_s: the time after SIGINT, and again after SIGTERM, in which a backup program can unlock its
+    repository. restic before 0.17 does that only on SIGINT."""
+    for number in signal.SIGINT, signal.SIGTERM:
+        if grace_s and _signal_all(number):
+            wait_until(lambda: not _signal_all(0), grace_s, 0.1)
     wait_until(lambda: not _signal_all(signal.SIGKILL), EXIT_S, 0.05)
 
 
 def announce(host: Host, run: Json) -> None:
-    """run: "origin" and "snapshot", unless there is no snapshot; and "result", the arguments of
-    record.write() in case the run does not finish, unless it records nothing."""
+    """run: "origin" and "snapshot", unless there is no snapshot; "result", the arguments of record.write() in
+    case the run does not finish, unless it records nothing; and a backup's "verdict"."""
     host.write(UNDER_WAY, json.dumps(run) + "\n")
 
 
@@ -96,10 +98,12 @@ def remove(host: Host, lock_fd: int, is_own: bool = False) -> bool:
             announce(host, run)
             raise
         host.remove(UNDER_WAY)
+    if result and not is_own:
+        record.publish(host, result["service"], result["kind"])
     return True
 
 
-def _janitor(host: Host, config: str) -> None:
+def _janitor(host: Host) -> None:
     os.setsid()
     for number in agent.ENDING_SIGNALS:
         signal.signal(number, signal.SIG_IGN)
@@ -112,18 +116,16 @@ def _janitor(host: Host, config: str) -> None:
                 os.close(fd)
     lock_fd = _open_lock()
     fcntl.flock(lock_fd, fcntl.LOCK_EX)
-    if remove(host, lock_fd):
-        os.close(lock_fd)
-        record.publish(host, config)
+    remove(host, lock_fd)
 
 
 @contextmanager
-def janitor(host: Host, config: str) -> Iterator[None]:
+def janitor(host: Host) -> Iterator[None]:
     """A process that waits for the lock, which the caller holds. It gets it only if the caller is killed."""
     pid = os.fork()
     if pid == 0:
         try:
-            _janitor(host, config)
+            _janitor(host)
         finally:
             os._exit(0)
     try:

@@ -7,19 +7,21 @@ import time
 from contextlib import contextmanager, suppress
 from typing import Any, Callable, Iterator, List, Optional
 
+from base import agent
 from base.console import Console
 from base.host import Host
 from base.outcome import Failure, Interrupted, Refusal, Timeout, UsageError
 from base.units import format_duration, format_size, matching, parse_size
 from node import cluster, private_mounts
-from snapshot import leftovers, record, volume, watch
+from snapshot import leftovers, record, schedule, volume, watch
+from snapshot.schedule import DAY_S
 
 WORK = "/run/zcsmgr-snapshot"  # has content only in the run's mount namespace
 TIMEOUT_S = 6 * 3600.0
 POLL_S = 1.0
 FULLNESS_S = 5.0  # between two looks at the snapshot
 PROGRESS_S = 60.0
-DAY_S = 86400
+RETRIES_S = 3 * 3600  # covers the later times of the shipped timers
 
 
 def _parse_days(text: str) -> int:
@@ -30,9 +32,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("service", nargs="?")
     parser.add_argument("--size", type=parse_size)
     parser.add_argument("--scheduled", action="store_true")
+    parser.add_argument("--timer", action="store_true")
     parser.add_argument("--every", type=_parse_days)
     parser.add_argument("--force", action="store_true")
     parser.add_argument("--forget", action="store_true")
+
+
+def check_options(options: argparse.Namespace) -> None:
+    if (options.every or options.timer) and not options.scheduled:
+        raise UsageError(f"{'--every' if options.every else '--timer'} needs --scheduled")
 
 
 def _give_way() -> None:
@@ -42,16 +50,13 @@ def _give_way() -> None:
 
 
 class Run:
-    def __init__(self, kind: str, resource_type: str, options: argparse.Namespace, console: Console,
+    def __init__(self, kind: schedule.Kind, options: argparse.Namespace, console: Console,
                  host: Host) -> None:
-        """kind: "backup" or "rehearsal". The service must have a resource of that type."""
-        if options.every and not options.scheduled:
-            raise UsageError("--every needs --scheduled")
-        self.kind, self.options, self.console, self.host = kind, options, console, host
+        self.kind, self.options, self.console, self.host = kind.name, options, console, host
         status = cluster.status(host)
         self.node, self.config = status["node"], status["config"]["path"]
         self.services = cluster.layout(host, self.config, self.node)["services"]
-        self.service = cluster.choose(self.services, options.service, resource_type, self.node)
+        self.service = cluster.choose(self.services, options.service, kind.resource_type, self.node)
         self.name = self.service["name"]
         state = cluster.named(status["services"], self.name)
         self.active_node, self.current_nodes = state["holder"], watch.current_nodes(status, state)
@@ -61,7 +66,9 @@ class Run:
         self._watch = watch.Watch(host, status, self.name)
         self._snapshot = ""
         self._lock_fd = -1
-        self._every_s = 0
+        self._every_s = kind.every_s(options) if options.scheduled else 0
+        self._unit = kind.unit(self.name)
+        self._is_beside_schedule = not options.scheduled and schedule.exists(host, kind, self.name)
         self._is_recorded = False
 
     @property
@@ -72,24 +79,35 @@ class Run:
 
     def forget(self) -> str:
         record.write(self.host, self.name, self.kind, "forgotten")
-        record.publish(self.host, self.config)
-        return f"{self.name}: the status no longer shows a {self.kind}, and none is expected."
+        record.publish(self.host, self.name, self.kind)
+        return (f"{self.name}: the status no longer shows a {self.kind}. None is expected, unless "
+                f"{self._unit}.timer is enabled.")
 
-    def why_not_scheduled(self, default_days: int, nodes: List[str]) -> Optional[str]:
+    def _pause_s(self) -> float:
+        """How long a success satisfies the schedule. A shipped timer sets the interval by itself, so only its
+        later times are skipped: a run that the administrator has started meanwhile cancels nothing."""
+        return RETRIES_S if self.options.timer and not self.options.every else self._every_s - DAY_S / 2
+
+    def why_not_scheduled(self, nodes: List[str]) -> Optional[str]:
         """The timer fires on all nodes, and several times. The first of the nodes does the work."""
-        self._every_s = (self.options.every or default_days) * DAY_S
+        if record.start_clock(self.host, self.name, self.kind, self._every_s, self.node):
+            record.publish(self.host, self.name, self.kind)
         last = record.read(self.host, self.name, self.kind)
         if nodes[:1] != [self.node]:
             turn = f"it is the turn of {nodes[0]}" if nodes else "no node is ready for it"
             return f"{self.name}: no {self.kind} on {self.node}: {turn}."
         if last.get("result") == "ok" and last.get("every_s") == self._every_s and \
-                0 <= time.time() - last.get("success_time", 0) < self._every_s - DAY_S / 2:
+                0 <= time.time() - last.get("success_time", 0) < self._pause_s():
             return f"{self.name}: no {self.kind} is due."
         return None
 
     def require_current(self) -> None:
         if self.node not in self.current_nodes:
             raise Refusal(f"the replica on {self.node} is not up to date. See `zcsmgr status`")
+
+    def findings(self) -> List[cluster.Json]:
+        """Of `zcsmgr check`, on all nodes. That may take minutes, so it comes before the snapshot."""
+        return list(cluster.ask(self.host, "check", "--config", self.config))
 
     # ---- the run --------------------------------------------------------------------------
 
@@ -101,17 +119,19 @@ class Run:
         if self._is_recorded:
             with leftovers.undisturbed():
                 record.write(self.host, **self._result(result, **keys))
-            if result != "interrupted":  # Checking the nodes would slow down the failover.
-                record.publish(self.host, self.config)
+                record.publish(self.host, self.name, self.kind)
 
     def perform(self, work: Callable[[], str], is_recorded: bool = True) -> str:
         """Nobody reads the refusal of a scheduled run, so that counts as a failure."""
-        self._is_recorded = is_recorded
+        self._is_recorded = is_recorded and not self._is_beside_schedule
+        if is_recorded and self._is_beside_schedule:
+            self.console.line(f"This {self.kind} is not recorded, because the status follows the schedule. "
+                              f"To repeat a scheduled one, run `systemctl start {self._unit}`.")
         try:
-            with leftovers.locked() as self._lock_fd:
+            with self.console.never_blocking(), leftovers.locked() as self._lock_fd:
                 if leftovers.remove(self.host, self._lock_fd):
                     self.console.line("Removed what an earlier run had left.")
-                with leftovers.janitor(self.host, self.config):
+                with leftovers.janitor(self.host):
                     self.host.lock()
                     try:
                         text = work()
@@ -122,6 +142,8 @@ class Run:
                 is_fault = failure.code not in (Interrupted.code, leftovers.Busy.code)
                 self._conclude("failed" if is_fault else "interrupted", text=str(failure))
             raise
+        finally:
+            agent.unlock()  # The closing message may wait for its reader.
         self._conclude("ok", duration_s=round(self.elapsed_s))
         return text
 
@@ -129,11 +151,12 @@ class Run:
         unfinished = self._result("failed", text="it was killed, or the node lost power")
         leftovers.announce(self.host, {**made, **({"result": unfinished} if self._is_recorded else {})})
 
-    def take_snapshot(self, source: volume.Source) -> str:
+    def take_snapshot(self, source: volume.Source, **facts: str) -> str:
+        """facts: for leftovers.announce()."""
         size = volume.choose_size(self.host, source, self.options.size)
         path = volume.path_of(source, self.name)
         self._watch.check()
-        self._announce(origin=source.volume.path, snapshot=path)
+        self._announce(origin=source.volume.path, snapshot=path, **facts)
         with leftovers.undisturbed():
             volume.create(self.host, self._lock_fd, source, path, size)
         self._snapshot = path
@@ -143,11 +166,11 @@ class Run:
         return path
 
     @contextmanager
-    def private_mounts(self) -> Iterator[None]:
+    def private_mounts(self, follows_node: bool = False) -> Iterator[None]:
         if not self._snapshot:
             self._announce()
         os.makedirs(WORK, exist_ok=True)
-        with private_mounts.entered(self.host, self.services):
+        with private_mounts.entered(self.host, self.services, follows_node):
             self.host.run("mount", "-t", "tmpfs", "-o", "mode=700", leftovers.MARK, WORK)
             yield
 

@@ -22,6 +22,7 @@ MOUNT_OPTIONS = {"ext3": "errors=continue", "ext4": "errors=continue", "xfs": "n
 FS_IOC_SHUTDOWN, NO_LOG_FLUSH = 0x8004587D, 2  # the same for ext4 and XFS
 LVM_S = 3600.0
 MANUAL = "See backup.md in the manual"
+WITHOUT_SNAPSHOT = "Use the application's own backup tool on the active node"
 
 
 class Source(NamedTuple):
@@ -38,10 +39,10 @@ def _find_filesystem(host: Host, service: cluster.Json, volume: drbd.Volume) -> 
                   if block and disks.number(host, one["device"]) == block), None)
     if not found:
         raise Refusal(f"{name} has no file system directly on {volume.device}. LVM or encryption on top of "
-                      "DRBD is not supported; back up on the active node instead")
+                      f"DRBD is not supported. {WITHOUT_SNAPSHOT}")
     if found["fstype"] not in MOUNT_OPTIONS:
-        raise Refusal(f"{name} uses {found['fstype']}, and only ext4 and XFS are supported. Back up on the "
-                      "active node instead")
+        raise Refusal(f"{name} uses {found['fstype']}, and only ext4 and XFS are supported. "
+                      f"{WITHOUT_SNAPSHOT}")
     if "discard" in found["options"].split(","):
         raise Refusal(f"{name} is mounted with the option discard, which stalls writes while a snapshot "
                       "exists. Remove the option from zcsmgr.conf, and restart the service")
@@ -53,7 +54,7 @@ def find_source(host: Host, service: cluster.Json) -> Source:
                for volume in drbd.section(host, resource, host.uname).volumes]
     if len(volumes) != 1:
         raise Refusal(f"{service['name']} has {len(volumes)} DRBD volumes, and LVM cannot snapshot several "
-                      "at the same instant. Back up on the active node instead")
+                      f"at the same instant. {WITHOUT_SNAPSHOT}")
     filesystem = _find_filesystem(host, service, volumes[0])
     logical = lvm.find_volume(host, volumes[0].disk)
     if not logical:

@@ -165,6 +165,8 @@ static void take_line(struct survey *survey, char *line)
 			driver_report_risk(survey->report, level, risk_find(about), "%s", line);
 	if (strcmp(kind, "networks") == 0)
 		zimbra_networks_validate(survey->context->service, line, survey->report);
+	if (strcmp(kind, "objects") == 0)
+		data_path_report_outside(survey->report, about, line);
 	if ((has_blobs || strcmp(kind, "data") == 0) && check_directory(survey, about, line) &&
 	    has_blobs)
 		check_directory_syncs(survey, about, line);
