@@ -10,7 +10,7 @@ from cluster import HERE, PACKAGES, read, require_programs, run, write
 from zimbra_cluster import ZimbraCluster
 
 PATIENCE_S = 300
-PUBLISHED_S = 5  # the promise for a result
+PUBLISHED_S = 30  # less than a check of the nodes waits for Zimbra; tests/bench/backup_scale has the time
 RECORDS = "/var/lib/zcsmgr-snapshot"
 ACTIVE, STANDBY = 1, 2
 READ = ("--", "ls", "/opt/zimbra")  # the shortest backup

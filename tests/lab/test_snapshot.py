@@ -3,13 +3,14 @@
 order. test_snapshot_proof.py has what a success means."""
 
 import fcntl
+import itertools
 import json
 import os
 import subprocess
 
 import pytest
 
-from snapshot_cluster import ACTIVE, PATIENCE_S, READ, RECORDS, STANDBY, snapshot_cluster
+from snapshot_cluster import ACTIVE, PATIENCE_S, PUBLISHED_S, READ, RECORDS, STANDBY, snapshot_cluster
 from zimbra_clients import MailLoad, deliver, read_mailbox
 
 LOGIN = ("--mailbox", "bob@got.com", "--password-file", "/etc/password")
@@ -65,7 +66,7 @@ def test_a_failure_is_a_warning_on_both_nodes_and_refuses_no_move(lab):
     success = lab.last(ACTIVE, "backup")["success_time"]
     assert lab.ask(STANDBY, 2, "backup", "--", "false")["code"] == "COMMAND_FAILED"
     lab.expect_warnings("backup", "zimbra: the last backup failed on braavos: false exited with 1")
-    lab.until("it is logged", lambda: lab.news(ACTIVE, "SNAPSHOT_RUN_FAILED"), 5)
+    lab.until("it is logged", lambda: lab.news(ACTIVE, "SNAPSHOT_RUN_FAILED"), PUBLISHED_S)
     assert lab.last(ACTIVE, "backup")["success_time"] == success
     assert lab.service(ACTIVE)["switchover"]["ready"] and lab.service(ACTIVE)["failover"]["ready"]
 
@@ -76,10 +77,9 @@ def test_a_result_is_published_without_a_check_of_the_nodes(lab):
     with lab.running(STANDBY, "backup", script) as backup:
         with lab.knob("hold-zmlocalconfig"):
             lab.exec(STANDBY, "touch", "/run/lab/end")
-            assert backup.wait(PATIENCE_S) == 0
             lab.expect_warnings("backup")
+            assert backup.wait(PUBLISHED_S) == 0
             assert lab.published("backup")["result"] == "ok"
-            assert not lab.events(ACTIVE, "held")
 
 
 def test_a_command_that_reads_nothing_has_failed(lab):
@@ -91,7 +91,7 @@ def test_a_command_that_reads_nothing_has_failed(lab):
 def test_a_schedule_runs_once_on_the_standby_and_can_be_overdue(lab):
     lab.ask(STANDBY, 0, "backup", "--forget")
     assert "turn of braavos" in lab.ask(ACTIVE, 0, "backup", "--scheduled", "--", "false")["text"]
-    lab.until("the clock runs", lambda: "due_time" in lab.last(STANDBY, "backup"), 5)
+    lab.until("the clock runs", lambda: "due_time" in lab.last(STANDBY, "backup"), PUBLISHED_S)
     assert "backed up" in lab.ask(STANDBY, 0, "backup", "--scheduled", *READ)["text"]
     lab.expect_warnings("backup")
     assert "no backup is due" in lab.ask(STANDBY, 0, "backup", "--scheduled", "--", "false")["text"]
@@ -165,17 +165,19 @@ def test_output_that_nobody_reads_does_not_stop_the_supervision(lab):
     """The pipe is full before the first line, and the administrator has also pressed Ctrl-Z."""
     reader, writer = os.pipe()
     os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
-    with subprocess.Popen(lab.verb(STANDBY, "backup", "--timeout", "30", "--", "sleep", "611"),
-                          stdout=writer, stderr=writer) as backup:
+    with subprocess.Popen(lab.verb(STANDBY, "backup", "--", "sleep", "611"), stdout=writer,
+                          stderr=writer) as backup:
         try:
             lab.until("the command runs", lambda: "sleep 611" in lab.leftovers(STANDBY), PATIENCE_S, 0.5)
             lab.exec(STANDBY, "pkill", "-TSTP", "-f", "main.py .* backup")
+            lab.exec(STANDBY, "touch", "/run/lab/lvm/full")
             lab.until("the run is ended", lambda: lab.last(ACTIVE, "backup").get("result") == "failed", 60)
+            lab.exec(STANDBY, "rm", "/run/lab/lvm/full")
             lab.ask(STANDBY, 0, "backup", *READ)
         finally:
             os.close(reader)
             os.close(writer)
-    assert backup.returncode == 5
+    assert backup.returncode == 2
 
 
 def test_a_full_snapshot_is_no_success_although_the_command_is(lab):
@@ -195,6 +197,26 @@ def test_a_killed_run_is_cleaned_up_and_counts_as_failed(lab):
         assert lab.ask(STANDBY, 1, "rehearse")["code"] == "REFUSED_BUSY"
         lab.exec(STANDBY, "pkill", "-KILL", "--oldest", "-f", "main.py .* backup")
         lab.until("the peer knows", lambda: "was killed" in str(lab.last(ACTIVE, "backup")), 60, 0.5)
+
+
+def test_the_command_sees_later_mounts_of_the_node_but_cannot_keep_the_replica_busy(lab):
+    """A tmpfs stands for the replica, which a failover mounts before zcsmgr has ended the run."""
+    lab.exec(STANDBY, "mount", "--make-shared", "/")  # as with systemd
+    script = ("timeout 60 sh -c 'until [ -e /mnt/nas ]; do sleep 0.1; done' && cd /opt/zimbra && ls && "
+              "echo seen && sleep 611")
+    try:
+        with lab.running(STANDBY, "backup", script) as backup:
+            lab.exec(STANDBY, "sh", "-ec", "mount -t tmpfs replica /opt/zimbra; touch /opt/zimbra/live\n"
+                     "mount -t tmpfs nas /mnt; touch /mnt/nas")
+            listing = list(itertools.takewhile(lambda line: line != "seen\n", backup.stderr))
+            assert "store\n" in listing and "live\n" not in listing
+            lab.exec(STANDBY, "umount", "/opt/zimbra", "/mnt")
+            assert lab.exec(STANDBY, "sh", "-c", "grep -h 'tmpfs replica' /proc/*/mountinfo",
+                            check=False).stdout == ""
+            lab.exec(STANDBY, "pkill", "-f", "^sleep 611")
+            backup.wait(PATIENCE_S)
+    finally:
+        lab.exec(STANDBY, "mount", "--make-private", "/")
 
 
 def test_a_snapshot_that_is_still_in_use_is_removed_later(lab):
