@@ -57,7 +57,7 @@ def publish_patch(lab, version):
         lab.shell(node, f"""
             mkdir -p /srv/zimbra /run/patch/{{DEBIAN,opt/zimbra/lib}}; cd /srv/zimbra
             echo {version} >/run/patch{PATCH_LEVEL}
-            echo '{CONTROL.replace("core", "patch").replace("10.1", version)}' >/run/patch/DEBIAN/control
+            printf '{CONTROL.replace("core", "patch").replace("10.1", version)}' >/run/patch/DEBIAN/control
             dpkg-deb -Zgzip --build /run/patch patch.deb
             {{ dpkg-deb --field patch.deb; echo "Filename: ./patch.deb"; stat -c "Size: %s" patch.deb
               echo "SHA256: $(sha256sum <patch.deb | cut -c-64)"; }} >Packages
