@@ -127,7 +127,7 @@ def test_a_pair_is_converted_backed_up_lost_and_restored(built, repository, requ
     found = lab.count_mails(mails)
     assert found["acknowledged"] > 0 and not found["unreadable"] and found["lost"] == []
     for node in lab.nodes:
-        assert "@" not in lab.shell(node, "cat /etc/rsyslog.d/60-zimbra.conf; logger -p local0.info restored")
+        assert "@" not in lab.shell(node, "cat /etc/rsyslog.d/60-zimbra.conf; logger -p local0.err restored")
         lab.until("the line is logged", lambda: "restored" in lab.shell(node, "cat /var/log/zimbra.log"))
 
 
