@@ -14,8 +14,8 @@
  *          move with "force": true also to a node on which `check` has found an error,
  *          restart with "force": true even if the next start is known to fail,
  *          compare (all nodes check their hosts, which may take two minutes; act),
- *          compare with "run" only sends that PUBLISHED of snapshot_runs.h, as a text, to all
- * nodes, recover-split-brain ("node": whose replica is discarded, "seen": as below; act),
+ *          compare with "run" (a PUBLISHED of snapshot_runs.h, as text) only sends that to all,
+ *          recover-split-brain ("node": whose replica is discarded, "seen": as below; act),
  *          drbd-fence-peer ("resource": DRBD's name, "peer": DRBD's node id of the lost peer, if
  *          there may be several) by DRBD's handler, as root
  * Answers:  any number of  {"progress": RECORD}  and one last

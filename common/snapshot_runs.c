@@ -93,27 +93,26 @@ static bool lock(int directory)
 	return false;
 }
 
-void snapshot_runs_adopt(const char *directory, const char *service, const char *kind,
-			 const json_t *record)
+json_t *snapshot_runs_adopt(const char *directory, const char *service, const char *kind,
+			    const json_t *record)
 {
 	char path[PATH_MAX];
+	json_auto_t *own = NULL;
+	json_t *merged;
+	bool may_write;
 	int fd;
 
 	if (mkdir(directory, 0755) == 0)
 		chmod(directory, 0755); /* whatever the umask is */
 	fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return;
-	if (path_of(directory, service, kind, path) && lock(fd)) {
-		json_t *own = snapshot_runs_read(directory, service, kind);
-		json_t *merged = snapshot_runs_merge(own, record);
-
-		if (merged && !json_equal(merged, own))
-			replace(fd, path, merged);
-		json_decref(own);
-		json_decref(merged);
-	}
-	close(fd);
+	may_write = fd >= 0 && path_of(directory, service, kind, path) && lock(fd);
+	own = snapshot_runs_read(directory, service, kind);
+	merged = snapshot_runs_merge(own, record);
+	if (may_write && merged && !json_equal(merged, own))
+		replace(fd, path, merged);
+	if (fd >= 0)
+		close(fd);
+	return merged;
 }
 
 bool snapshot_runs_overdue(const json_t *record, double now)

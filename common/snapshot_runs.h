@@ -29,9 +29,10 @@ json_t *snapshot_runs_read(const char *directory, const char *service, const cha
    NULL. A timer that is enabled on a further node does not restart a schedule. */
 json_t *snapshot_runs_merge(const json_t *one, const json_t *other);
 
-/* Merges another node's record into the file, unless the directory stays locked for a second. */
-void snapshot_runs_adopt(const char *directory, const char *service, const char *kind,
-			 const json_t *record);
+/* Merges another node's record into the file, and returns the result as snapshot_runs_merge() does.
+   The file is not changed if the directory stays locked for a second. */
+json_t *snapshot_runs_adopt(const char *directory, const char *service, const char *kind,
+			    const json_t *record);
 
 /* now: in seconds since 1970. */
 bool snapshot_runs_overdue(const json_t *record, double now);

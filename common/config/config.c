@@ -148,6 +148,11 @@ bool config_has_type(const struct config *config, enum resource_type type)
 	return false;
 }
 
+bool config_is_drbd_device(const char *device)
+{
+	return strncmp(device, "/dev/drbd", strlen("/dev/drbd")) == 0;
+}
+
 bool config_is_on_storage(const struct service_config *service, const char *path)
 {
 	config_each_resource(resource, service, RESOURCE_FILESYSTEM)

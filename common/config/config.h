@@ -287,6 +287,9 @@ const struct resource_config *config_next_resource(const struct service_config *
 /* Whether any service has a resource of that type. */
 bool config_has_type(const struct config *config, enum resource_type type);
 
+/* Whether device is one of DRBD, judged by its name alone. */
+bool config_is_drbd_device(const char *device);
+
 /* Whether path is on one of the service's file systems, judged by its name alone. */
 bool config_is_on_storage(const struct service_config *service, const char *path);
 

@@ -137,7 +137,7 @@ static void check_filesystem(struct reader *reader, const config_setting_t *elem
 		if (before->type == RESOURCE_FILESYSTEM)
 			check_mounts(reader, element, &before->filesystem, filesystem);
 	}
-	if (!has_drbd && strncmp(filesystem->device, "/dev/drbd", 9) == 0)
+	if (!has_drbd && config_is_drbd_device(filesystem->device))
 		reader_fail(reader, element,
 			    "filesystem '%s' is on a DRBD device, but no drbd resource comes "
 			    "before it in the stack; add { type = \"drbd\"; resource = \"...\"; }",

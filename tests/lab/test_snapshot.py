@@ -161,6 +161,18 @@ def test_check_finds_a_wrong_schedule_before_its_first_run_and_starts_its_clock(
     lab.ask(STANDBY, 0, "backup", "--forget")
 
 
+def test_check_names_the_missing_password_file_of_a_schedule_and_not_its_options_file(lab):
+    link = f"{LINKS}/zcsmgr-rehearse.timer"
+    lab.exec(STANDBY, "sh", "-ec", f"mkdir -p {LINKS}; ln -s /lib/systemd/system/x {link}")
+    lab.put(STANDBY, "/etc/zcsmgr/rehearse-options", 'OPTIONS="--mailbox bob@got.com --password-file /gone"')
+    output = lab.zcsmgr(STANDBY, "check", check=False, timeout=PATIENCE_S).stdout
+    lab.exec(STANDBY, "rm", link, "/etc/zcsmgr/rehearse-options")
+    lab.ask(STANDBY, 0, "rehearse", "--forget")
+    lab.zcsmgr(STANDBY, "check", check=False, timeout=PATIENCE_S)
+    assert "/gone" in output and "rehearse-options" not in output
+    lab.expect_warnings("rehears")
+
+
 def test_output_that_nobody_reads_does_not_stop_the_supervision(lab):
     """The pipe is full before the first line, and the administrator has also pressed Ctrl-Z."""
     reader, writer = os.pipe()

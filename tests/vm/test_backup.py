@@ -59,6 +59,10 @@ def wait_clean(lab, node):
         "ls /var/lib/zcsmgr-snapshot/under-way || pgrep -f '^sleep 611'", check=False), 30, 0.1)
 
 
+def wait_success(lab, node, kind):
+    lab.until(f"the {kind} is published", lambda: lab.service(node).get(kind, {}).get("result") == "ok", 5)
+
+
 def run_unit(lab, node, unit):
     lab.shell(node, f"systemctl start {unit}; while systemctl is-active -q {unit}; do sleep 2; done")
     log = lab.shell(node, f"journalctl -o cat -u {unit}")
@@ -73,7 +77,7 @@ def test_the_nightly_backup_is_restored_and_started_with_every_mail(lab, active,
     assert "it is the turn of" in run_unit(lab, active, UNIT)
     acknowledged = mail.acknowledged()
     assert "backed up in" in run_unit(lab, passive, UNIT)
-    assert lab.service(active)["backup"]["result"] == "ok"
+    wait_success(lab, active, "backup")
     lab.shell(passive, "zcsmgr backup --forget")
 
     lab.shell(passive, f"{RESTIC} restore $({RESTIC} dump --host zimbra-whole latest id) -t /srv/restored; "
@@ -118,7 +122,7 @@ def test_the_weekly_rehearsal_starts_zimbra_from_a_snapshot(lab, active, passive
     lab.shell(passive, "systemctl start zcsmgr-rehearse.timer\nuntil systemctl is-active -q zcsmgr-rehearse\n"
               "do sleep 1; done; systemctl stop zcsmgr-rehearse.timer")
     assert "a new mail was delivered and read" in run_unit(lab, passive, "zcsmgr-rehearse")
-    assert lab.service(active)["rehearsal"]["result"] == "ok"
+    wait_success(lab, active, "rehearsal")
     lab.shell(passive, "zcsmgr rehearse --forget")
 
 

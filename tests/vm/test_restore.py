@@ -15,6 +15,7 @@ from stage import audited, counted
 
 UNIT = "zcsmgr-backup@zimbra"
 PATCH_LEVEL, LARGE = "/opt/zimbra/lib/patch-level", "/opt/zimbra/store2/large.msg"
+HSM = "/srv/hsm"  # a directory that was saved elsewhere
 ROOT_FREE = 30 << 20  # on the new server's system disk
 # The manual's disks and files on these machines.
 ADAPTED = {"/dev/sdc": "/dev/vdb2", "--size 510G": "--size 320M", "/root/zcs-10.1": "/root/zcs",
@@ -112,12 +113,17 @@ def test_a_pair_is_converted_backed_up_lost_and_restored(built, repository, requ
     lines = [line for _, line in commands(None, "restore.md")]
     installed = next(number for number, line in enumerate(lines) if line.startswith("lvcreate"))
     shrink_root = f"fallocate -l $(($(df -B1 --output=avail / | tail -n 1) - {ROOT_FREE})) /filler"
+    after_restore = [f"echo {HSM} >>/root/restored/var/lib/zcsmgr-snapshot/facts/not-in-this-archive",
+                     f"if {lines[-2]} 2>/root/refusal; then exit 1; fi",
+                     f"install -D -o 6997 /dev/null {HSM}/old.msg", lines[-2], lines[-2]]  # It can be repeated.
     lab.type("\n".join([f"set -e; export RESTIC_REPOSITORY={repository.URL}",
                         "export RESTIC_PASSWORD_FILE=/root/restic-password", *lines[:installed], shrink_root,
-                        *lines[installed:-1], lines[-2],  # Step 4 can be repeated.
+                        *lines[installed:-2], *after_restore,
                         f"stat -c '%i %Z' {LARGE} >/root/inode", lines[-1],
                         "rm /filler"])).finish()
     assert lab.shell(1, f"stat -c '%i %Z' {LARGE}") == lab.shell(1, "cat /root/inode")  # not copied again
+    assert f"{HSM} is not in the archive" in lab.shell(1, "cat /root/refusal")
+    assert lab.shell(1, f"stat -c %U {HSM}/old.msg") == "zimbra\n"
     assert lab.shell(1, f"cat {PATCH_LEVEL}") == "1\n"
     lab.wait_sync(seconds=300)
     for node in 2, 1:

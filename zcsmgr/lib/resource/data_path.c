@@ -75,7 +75,7 @@ static bool is_outside_replica(const struct service_config *service, const struc
 	config_each_resource(resource, service, RESOURCE_FILESYSTEM) {
 		struct data_path replica;
 
-		if (strncmp(resource->filesystem.device, "/dev/drbd", strlen("/dev/drbd")) != 0)
+		if (!config_is_drbd_device(resource->filesystem.device))
 			continue;
 		has_replica = true;
 		if (found &&

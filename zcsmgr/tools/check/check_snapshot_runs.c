@@ -47,11 +47,9 @@ static json_t *merge_hosts(json_t *hosts, const char *kind)
 static json_t *adopt(const char *directory, const char *service, const char *kind,
 		     const json_t *record)
 {
-	json_auto_t *own = snapshot_runs_read(directory, service, kind);
-	json_auto_t *latest = snapshot_runs_merge(own, record);
+	json_auto_t *latest = snapshot_runs_adopt(directory, service, kind, record);
 	char object[2 * CONFIG_NAME_SIZE], text[SNAPSHOT_RUN_TEXT_SIZE];
 
-	snapshot_runs_adopt(directory, service, kind, record);
 	snprintf(object, sizeof(object), CHECK_SNAPSHOT_RUN "%s of %.64s", kind, service);
 	if (snapshot_runs_problem(latest, service, kind, wall_time(), text))
 		return host_finding(NULL, "warning", object, "%s", text);

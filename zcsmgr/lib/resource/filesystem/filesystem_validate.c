@@ -66,7 +66,7 @@ static void check_disk(const struct filesystem_config *config, struct driver_rep
 {
 	/* A DRBD device appears when its resource is brought up, and is read-only on a
 	   Secondary. */
-	bool is_drbd = strncmp(config->device, "/dev/drbd", strlen("/dev/drbd")) == 0;
+	bool is_drbd = config_is_drbd_device(config->device);
 	struct stat found;
 
 	if (stat(config->device, &found) != 0)

@@ -174,7 +174,7 @@ static bool can_be_tried(struct attempt *attempt)
 	if (stat(attempt->device, &found) != 0 || !S_ISBLK(found.st_mode))
 		return false;
 	attempt->in_use = filesystem_in_use(found.st_rdev, "btrfs");
-	return attempt->in_use || strncmp(attempt->device, "/dev/drbd", strlen("/dev/drbd")) != 0;
+	return attempt->in_use || !config_is_drbd_device(attempt->device);
 }
 
 void filesystem_validate_subvolume(const struct filesystem_config *config,

@@ -202,7 +202,7 @@ static void check_backing_devices(const struct lvm_group *group, struct driver_r
 		line += strspn(line, " ");
 		if (twice && strncmp(line, passed_over, strlen(passed_over)) == 0)
 			line += strlen(passed_over);
-		if (line[0] == '/' && strncmp(line, "/dev/drbd", strlen("/dev/drbd")) != 0)
+		if (line[0] == '/' && !config_is_drbd_device(line))
 			report_backing_device(group, line, report);
 	}
 }

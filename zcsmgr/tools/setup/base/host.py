@@ -51,6 +51,11 @@ def absolute(path: str) -> str:
     return os.path.abspath(path)
 
 
+def lies_in(path: str, directories: Iterable[str]) -> bool:
+    """Whether the path is one of the directories or below one, judged by the names alone."""
+    return any(f"{os.path.normpath(path)}/".startswith(f"{one.rstrip('/')}/") for one in directories)
+
+
 def wait_until(condition: Callable[[], object], timeout_s: float, interval_s: float = 1.0) -> bool:
     deadline = time.monotonic() + timeout_s
     while not condition():

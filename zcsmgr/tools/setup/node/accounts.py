@@ -3,7 +3,7 @@
 from typing import Dict, List, Sequence, Set
 
 from base.changes import Changes
-from base.host import Host
+from base.host import Host, lies_in
 from base.plan import Action
 from base.review import Review
 from node import daemon, systemd
@@ -89,7 +89,7 @@ class Accounts:
         users, groups = self._tables["passwd"][0], self._tables["group"][0]
         for name, row in users.items():
             group = next((group for group in groups if groups[group][ID] == row[GROUP_ID]), "")
-            if group and any(f"{row[HOME]}/".startswith(f"{directory}/") for directory in directories):
+            if group and lies_in(row[HOME], directories):
                 self.add_user(name, group, row[HOME], row[SHELL])
         if "postfix" in self._chosen["passwd"]:
             self.add_group("postdrop")  # owns parts of the queue

@@ -78,10 +78,14 @@ def resources(services: List[Json], kind: str) -> List[Json]:
     return [resource for one in services for resource in one["stack"] if resource["type"] == kind]
 
 
+def having(services: List[Json], kind: str, node: str) -> List[Json]:
+    """The services of the layout that have a resource of that type on the node."""
+    return [one for one in services if node in one["nodes"] and resources([one], kind)]
+
+
 def choose(services: List[Json], name: Optional[str], kind: str, node: str) -> Json:
     """The named service of the layout, or the only one that has a resource of that type on the node."""
-    fitting = [one for one in ([named(services, name)] if name else services)
-               if node in one["nodes"] and resources([one], kind)]
+    fitting = having([named(services, name)] if name else services, kind, node)
     if not fitting:
         raise Refusal(f"{node} has no {f'service {name}' if name else 'service'} with a {kind} resource")
     if len(fitting) > 1:

@@ -6,6 +6,7 @@ from contextlib import suppress
 from typing import Dict, List
 
 from base import agent
+from base.host import lies_in
 
 
 def _read(pid: int, name: str) -> str:
@@ -19,7 +20,7 @@ def users_of(directory: str) -> Dict[int, str]:
     found = {}
     for link in (link for kind in ("cwd", "exe", "fd/*") for link in glob.glob(f"/proc/[0-9]*/{kind}")):
         with suppress(OSError):
-            if f"{os.readlink(link)}/".startswith(f"{directory}/"):
+            if lies_in(os.readlink(link), [directory]):
                 pid = int(link.split("/")[2])
                 found[pid] = _read(pid, "comm").strip()
     return found

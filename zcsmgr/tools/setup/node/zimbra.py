@@ -8,7 +8,7 @@ import sys
 from typing import Dict, List, Sequence
 
 from base.changes import Changes
-from base.host import LONG_S, Host, absolute, quote
+from base.host import LONG_S, Host, absolute, lies_in, quote
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step, never
 from base.review import Review
@@ -24,6 +24,12 @@ INSTALLER_COPY = "/var/cache/zcsmgr-zimbra-installer"
 SYSLOG_FILES = ("/etc/rsyslog.conf", "/etc/rsyslog.d/*.conf", "/etc/logrotate.d/zimbra")
 CRON_GUARD = "/etc/zimbra-cron"  # ends each job of the crontab unless HOME is mounted
 LOGS = ("/var/log/zimbra.log", "/var/log/zimbra-stats.log")
+
+
+def as_user(*argv: str, home: str = HOME, user: str = USER) -> List[str]:
+    """The command line for one of Zimbra's tools. Zimbra's user owns them, so root never runs them."""
+    return ["runuser", "-u", user, "--", "env",
+            f"PATH={home}/bin:{home}/common/bin:{home}/common/sbin:/usr/bin:/bin", *argv]
 
 
 def installer_directory(path: str) -> str:
@@ -108,7 +114,7 @@ def check_installer(review: Review, host: Host, installer: str) -> None:
 
 def _require_no_mail(host: Host) -> None:
     """On a machine without the packages, the installer offers to delete /opt/zimbra."""
-    if any(f"{mount.directory}/".startswith(f"{HOME}/") for mount in disks.mounts(host)):
+    if any(lies_in(mount.directory, [HOME]) for mount in disks.mounts(host)):
         raise Refusal(f"a file system is mounted on or below {HOME}. Unmount it on {host.name}")
     if not has_only_packages(host):
         installer_state.require_no_data(host, HOME)

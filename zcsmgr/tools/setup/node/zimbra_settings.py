@@ -5,7 +5,7 @@ from typing import List, Sequence
 from base.changes import Changes
 from base.host import LONG_S, Host
 from base.plan import Action, never
-from node.zimbra import CRON_GUARD, HOME, USER
+from node.zimbra import CRON_GUARD, HOME, USER, as_user
 
 GUARD_LINE = f"BASH_ENV={CRON_GUARD}"
 GUARD_SCRIPT = f"mountpoint -q {HOME} || exit 0\n"
@@ -42,8 +42,7 @@ def use_hosts_file(hosts: Sequence[Host]) -> Action:
     """By default Postfix asks the name server for the mail store, and bounces all mail on a node whose name
     server lacks the name. Zimbra may run on any of the hosts, and may have no MTA."""
     def as_zimbra(script: str) -> List[str]:
-        return ["runuser", "-u", USER, "--", "env", f"PATH={HOME}/bin:{HOME}/common/sbin:/usr/bin:/bin",
-                "sh", "-c", f"cd / && {script}"]
+        return as_user("sh", "-c", f"cd / && {script}")
 
     def apply() -> None:
         for host in hosts:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Dict, List
 
 from base.console import STDERR, Console
-from base.host import Host
+from base.host import Host, lies_in
 from base.outcome import Failure, Refusal, UsageError
 from base.units import format_duration
 from node import cluster
@@ -106,7 +106,7 @@ def _back_up(job: runs.Run) -> str:
     if not options.force:
         _require_synced(job, findings, outside)
     declared = [*options.saved_elsewhere, *coverage.saved_elsewhere(job.host)]
-    elsewhere = [path for path in outside.directories if coverage.lies_in(path, declared)]
+    elsewhere = [path for path in outside.directories if lies_in(path, declared)]
     missing = {path: what for path, what in outside.directories.items() if path not in elsewhere}
     job.console.details.update({"missing": list(missing), "saved_elsewhere": elsewhere})
     snapshot = job.take_snapshot(source, verdict="partial" if missing else "whole")

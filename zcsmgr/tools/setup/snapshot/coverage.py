@@ -2,9 +2,9 @@
 """Finds the data directories of a service that are not on the snapshot of its replica."""
 import json
 import os
-from typing import Dict, Iterable, List, NamedTuple
+from typing import Dict, List, NamedTuple
 
-from base.host import Host
+from base.host import Host, lies_in
 from base.outcome import UsageError
 from node import cluster
 from node.cluster import Json
@@ -16,10 +16,6 @@ OPTION = "--saved-elsewhere"
 class Outside(NamedTuple):
     directories: Dict[str, str]  # what each path holds
     is_current: bool  # The active node has listed its data just now.
-
-
-def lies_in(path: str, directories: Iterable[str]) -> bool:
-    return any(f"{os.path.normpath(path)}/".startswith(f"{one.rstrip('/')}/") for one in directories)
 
 
 def parse_directory(text: str) -> str:

@@ -8,7 +8,7 @@ import time
 from typing import List, Optional
 
 from base.console import STDERR, Console
-from base.host import Host, absolute
+from base.host import Host, absolute, lies_in
 from base.outcome import Failure, Refusal, UsageError
 from base.units import format_duration
 from mailtest.account import Account, read_account
@@ -51,7 +51,7 @@ def _require_restored(job: runs.Run, directory: str) -> None:
     device = os.stat(directory).st_dev
     for resource in cluster.resources(job.services, "filesystem"):
         if disks.number(job.host, resource["device"]) == f"{os.major(device)}:{os.minor(device)}" or \
-                f"{os.path.realpath(directory)}/".startswith(f"{resource['directory']}/"):
+                lies_in(os.path.realpath(directory), [resource["directory"]]):
             raise Refusal(f"{directory} is on the file system of a service. Restore the backup elsewhere")
 
 
@@ -90,7 +90,7 @@ def _untested(job: runs.Run, home: str, account: Optional[Account], report: Json
     """The copy has only the file system with Zimbra's directory."""
     others = [one["name"] for one in job.service["stack"]
               if one["type"] not in ("drbd", "address", "zimbra") and
-              not (one["type"] == "filesystem" and coverage.lies_in(home, [one["directory"]]))]
+              not (one["type"] == "filesystem" and lies_in(home, [one["directory"]]))]
     return [*([] if account else ["login and delivery (add --mailbox)"]), *report["untested"],
             *(f"the resource {name}" for name in others), *UNTESTED]
 
@@ -127,7 +127,7 @@ def _rehearse(job: runs.Run) -> str:
     else:
         job.require_current()
         source = volume.find_source(job.host, job.service)
-        if not coverage.lies_in(home, [source.directory]):
+        if not lies_in(home, [source.directory]):
             raise Refusal(f"{home} is not on the replicated file system {source.directory}")
         findings = job.findings()
         absent = list(coverage.find(job.host, job.service, source.directory, job.active_node,

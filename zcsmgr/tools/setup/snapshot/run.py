@@ -122,7 +122,8 @@ class Run:
                 record.publish(self.host, self.name, self.kind)
 
     def perform(self, work: Callable[[], str], is_recorded: bool = True) -> str:
-        """Nobody reads the refusal of a scheduled run, so that counts as a failure."""
+        """Nobody reads the refusal of a scheduled run, so that counts as a failure. A wrong option is
+        recorded by schedule.command_line()."""
         self._is_recorded = is_recorded and not self._is_beside_schedule
         if is_recorded and self._is_beside_schedule:
             self.console.line(f"This {self.kind} is not recorded, because the status follows the schedule. "
@@ -138,7 +139,7 @@ class Run:
                     finally:
                         leftovers.remove(self.host, self._lock_fd, is_own=True)
         except Failure as failure:
-            if self.options.scheduled or not isinstance(failure, (Refusal, UsageError)):
+            if not isinstance(failure, UsageError if self.options.scheduled else (Refusal, UsageError)):
                 is_fault = failure.code not in (Interrupted.code, leftovers.Busy.code)
                 self._conclude("failed" if is_fault else "interrupted", text=str(failure))
             raise

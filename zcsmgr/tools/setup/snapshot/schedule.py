@@ -55,8 +55,8 @@ def _record_wrong_option(host: Host, kind: Kind, arguments: List[str], text: str
     """The arguments could not be parsed, so the service is the one that they name, or the only one."""
     status = cluster.status(host)
     node = status["node"]
-    names = [one["name"] for one in cluster.layout(host, status["config"]["path"], node)["services"]
-             if node in one["nodes"] and cluster.resources([one], kind.resource_type)]
+    services = cluster.layout(host, status["config"]["path"], node)["services"]
+    names = [one["name"] for one in cluster.having(services, kind.resource_type, node)]
     for name in (name for name in names if name in arguments or len(names) == 1):
         every_s = record.read(host, name, kind.name).get("every_s", kind.default_days * DAY_S)
         record.write(host, name, kind.name, "failed", every_s, node=node, text=text)
@@ -89,6 +89,19 @@ def _has_own_command(host: Host, service: str) -> bool:
     return any("ExecStart=" in text and f"-- {SCRIPT}\n" not in text for text in map(host.text, paths))
 
 
+def _missing_parts(host: Host, kind: Kind, options: argparse.Namespace) -> Iterator[str]:
+    """What a run with valid options needs on this node."""
+    if kind == BACKUP and not _has_own_command(host, options.service) and not host.which(options.command[0]):
+        yield f"{options.command[0]} is missing or not executable. See backup.md in the manual"
+    if kind == REHEARSAL and not host.which("systemd-nspawn"):
+        yield "systemd-nspawn is missing. Install the package systemd-container"
+    if kind == REHEARSAL and options.mailbox:
+        try:
+            read_account(options.mailbox, options.imap_user, options.password_file)
+        except Failure as failure:
+            yield f"every run will fail: {failure}"
+
+
 def check_timer(host: Host, timer: str, node: str, services: Sequence[str],
                 parse: Callable[[str, List[str]], argparse.Namespace]) -> Iterator[str]:
     """For check_timers.c: gives the problems of an enabled timer, and starts its clock.
@@ -102,12 +115,7 @@ def check_timer(host: Host, timer: str, node: str, services: Sequence[str],
         options = parse(kind.verb, [*filter(None, [named]), "--scheduled", *found.words,
                                     *(["--", SCRIPT] if kind == BACKUP else [])])
         named, every_s = options.service, kind.every_s(options)
-        if kind == BACKUP and not _has_own_command(host, named) and not host.which(options.command[0]):
-            yield f"{options.command[0]} is missing or not executable. See backup.md in the manual"
-        if kind == REHEARSAL and not host.which("systemd-nspawn"):
-            yield "systemd-nspawn is missing. Install the package systemd-container"
-        if kind == REHEARSAL and options.mailbox:
-            read_account(options.mailbox, options.imap_user, options.password_file)
+        yield from _missing_parts(host, kind, options)
     except Failure as failure:
         yield f"every run will fail because of {options_file.path_of(kind.verb)}: {failure}"
     chosen = [name for name in services if name == named or not named]

@@ -6,10 +6,10 @@ import subprocess
 import time
 from typing import Dict, List, Optional, Tuple
 
-from base.host import LONG_S, Host
+from base.host import LONG_S, Host, lies_in
 from base.outcome import Failure
 from node.cluster import Json
-from snapshot.coverage import lies_in
+from node.zimbra import as_user
 
 SAMPLE = 10  # mailboxes of a snapshot; others each week
 WEEK_S = 7 * 86400
@@ -25,10 +25,7 @@ class StoredMail:
         self._host, self._home, self._user = host, zimbra["directory"], zimbra["user"]
 
     def _tool(self, name: str, *arguments: str) -> List[str]:
-        """The Zimbra user owns the tools, so root never runs them."""
-        return ["runuser", "-u", self._user, "--", "env", "LC_ALL=C",
-                f"PATH={self._home}/bin:{self._home}/common/bin:/usr/bin:/bin", f"{self._home}/bin/{name}",
-                *arguments]
+        return as_user("LC_ALL=C", f"{self._home}/bin/{name}", *arguments, home=self._home, user=self._user)
 
     def _rows(self, statements: str, *options: str) -> List[List[str]]:
         result = self._host.attempt(*self._tool("mysql", "--batch", *options), stdin=statements,
