@@ -115,7 +115,8 @@ def test_a_pair_is_converted_backed_up_lost_and_restored(built, repository, requ
     shrink_root = f"fallocate -l $(($(df -B1 --output=avail / | tail -n 1) - {ROOT_FREE})) /filler"
     after_restore = [f"echo {HSM} >>/root/restored/var/lib/zcsmgr-snapshot/facts/not-in-this-archive",
                      f"if {lines[-2]} 2>/root/refusal; then exit 1; fi",
-                     f"install -D -o 6997 /dev/null {HSM}/old.msg", lines[-2], lines[-2]]  # It can be repeated.
+                     f"install -D -o 6997 /dev/null {HSM}/old.msg",
+                     lines[-2], lines[-2]]  # Step 4 can be repeated.
     lab.type("\n".join([f"set -e; export RESTIC_REPOSITORY={repository.URL}",
                         "export RESTIC_PASSWORD_FILE=/root/restic-password", *lines[:installed], shrink_root,
                         *lines[installed:-2], *after_restore,
