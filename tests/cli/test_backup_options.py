@@ -24,6 +24,10 @@ def test_a_file_as_people_save_it_gives_the_same_options(text):
     assert parse(text) == (["--size", "80G"], [])
 
 
+def test_a_comment_within_the_quotes_ends_with_them():
+    assert parse('OPTIONS="--size 80G # checked" --force\n').words == ["--size", "80G", "--force"]
+
+
 def test_quotes_and_a_hash_within_a_value_stay_text():
     for quote in ("'", '\\"'):
         text = f'OPTIONS="--password-file {quote}/root/my pw#1{quote}"'

@@ -44,7 +44,8 @@ def parse(text: str, path: str) -> Options:
     for entry in ENTRY.finditer(text):
         if entry["name"] == "OPTIONS":
             quoted = (entry["quoted"] or "").replace('\\"', '"')
-            value = quoted + " " * bool(entry["quote"]) + entry["rest"]
+            # A comment within the quotes ends with them. _split() removes one that follows them.
+            value = COMMENT.sub("", quoted) + " " * bool(entry["quote"]) + entry["rest"]
         elif (entry["other"] or "").strip() or (entry["value"] or "").lstrip("\"'").startswith("--"):
             start = re.split(r"[\s=]", entry[0].strip())[0]  # The rest may be a password.
             ignored.append(f"the line of {path} that begins with {start[:40]} has no effect. Write "
