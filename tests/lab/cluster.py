@@ -21,6 +21,7 @@ import loops
 import qnetd
 from cgroups import cgroup_root, pids_in, read, write_now
 from corosync_nodes import AUTHKEY
+from description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_ID
 from faults import GATEWAY, OUTLETS, Faults, lan_mac
 from watched import NAMES, VIP, LabError, Watched, until
 
@@ -328,14 +329,14 @@ class Cluster(Watched, Faults):
                   if line.split(":")[0] not in ("zimbra", "postfix")]
         group = [line for line in group
                  if line.split(":")[0] not in ("zimbra", "postfix", "postdrop", "zcsadm", "zcsview")]
-        passwd += ["zimbra:x:6997:6997::/opt/zimbra:/bin/bash",
-                   "postfix:x:6998:6998::/nonexistent:/bin/false"]
-        group += ["zimbra:x:6997:", "postfix:x:6998:", "postdrop:x:6999:", "zcsadm:x:6995:",
-                  "zcsview:x:6996:"]
+        passwd += [f"zimbra:x:{ZIMBRA_ID}:{ZIMBRA_ID}::/opt/zimbra:/bin/bash",
+                   f"postfix:x:{POSTFIX_ID}:{POSTFIX_ID}::/nonexistent:/bin/false"]
+        group += [f"zimbra:x:{ZIMBRA_ID}:", f"postfix:x:{POSTFIX_ID}:", f"postdrop:x:{POSTDROP_ID}:",
+                  "zcsadm:x:6995:", "zcsview:x:6996:"]
         write(f"{etc}/passwd", "\n".join(passwd) + "\n")
         write(f"{etc}/group", "\n".join(group) + "\n")
         write(f"{etc}/hostname", NAMES[node - 1] + "\n")
-        write(f"{etc}/hosts", "127.0.0.1 localhost\n172.17.18.190 zcs-ha.got.com zcs-ha\n" +
+        write(f"{etc}/hosts", f"127.0.0.1 localhost\n172.17.18.190 {SERVER_NAME} zcs-ha\n" +
               "".join(f"172.17.18.19{n} {NAMES[n - 1]}\n" for n in self.nodes))
         write(f"{etc}/corosync/corosync.conf", self.corosync_conf())
         write(f"{etc}/corosync/authkey", AUTHKEY, 0o400)

@@ -9,6 +9,7 @@ import os
 import subprocess
 
 from cluster import BUILD, run, write
+from description import SERVER_NAME
 from netfs_util import Namespace
 
 ZCSMGR = f"{BUILD}/bin/zcsmgr"
@@ -77,7 +78,7 @@ class Hosts:
                 ip address add 192.168.10.{number}/24 dev eth1
                 ip link set eth0 up; ip link set eth1 up; ip route add default via 172.17.18.1
                 echo 30 >/proc/sys/net/ipv4/neigh/eth0/retrans_time_ms""")
-        self.answers = (f"--name zcs-ha.got.com --address 172.17.18.190 --disk astapor={self.here.disk} "
+        self.answers = (f"--name {SERVER_NAME} --address 172.17.18.190 --disk astapor={self.here.disk} "
                         f"--disk braavos={self.peer.disk} {FENCING} --password-file {folder}/password")
 
     def _add_link(self, link):

@@ -5,6 +5,7 @@ import os
 import shutil
 
 import cluster
+import description
 
 SERVERS_OF = {"ldap": ["ldap"], "mailbox": ["mysql", "mailboxd"], "proxy": ["nginx"], "mta": ["postfix"]}
 SCRIPT_OF = {"ldap": "ldap", "mysql": "mysql.server", "mailboxd": "zmmailboxdctl", "nginx": "zmproxyctl",
@@ -14,7 +15,7 @@ pid_file=/opt/zimbra/log/{server}.pid
 if [ "$1" = stop ]; then
     kill "$(<$pid_file)"
 elif [ ! -e $pid_file ]; then
-    setsid /opt/zimbra/libexec/tiny_zimbra {server} </dev/null &>/dev/null &
+    {setsid}/opt/zimbra/libexec/tiny_zimbra {server} </dev/null &>/dev/null &
     echo $! >$pid_file
 fi
 """
@@ -33,15 +34,22 @@ esac
 """
 
 
-def install(host, *roles):
+def _script(server):
+    return SCRIPT.format(server=server, setsid="" if server in description.IN_CALLERS_GROUP else "setsid ")
+
+
+def install(host, *roles, address="127.0.0.1"):
+    """address: that of the server name, and the only one at which slapd listens."""
+    cluster.write(host.path("/etc/hosts"), f"127.0.0.1 localhost\n{address} {description.SERVER_NAME}\n")
     root = host.path("/opt/zimbra")
     servers = ["zmconfigd"] + [server for role in roles for server in SERVERS_OF[role]]
     for folder in ("db/data", "common/sbin"):
         os.makedirs(f"{root}/{folder}", exist_ok=True)
-    shutil.copy(os.path.join(cluster.HERE, "tiny_zimbra"), f"{root}/libexec")
-    programs = {f"bin/{SCRIPT_OF[server]}": SCRIPT.format(server=server) for server in servers}
+    for name in ("tiny_zimbra", "../zimbra/description", "../zimbra/description.py"):
+        shutil.copy(os.path.join(cluster.HERE, name), f"{root}/libexec")
+    programs = {f"bin/{SCRIPT_OF[server]}": _script(server) for server in servers}
     programs["bin/zmcontrol"] = ZMCONTROL.format(scripts=" ".join(SCRIPT_OF[server] for server in servers))
-    programs["bin/zmshutil"] = "zmsetvars() { export zimbra_server_hostname=zcs-ha.got.com; }\n"
+    programs["bin/zmshutil"] = f"zmsetvars() {{ export zimbra_server_hostname={description.SERVER_NAME}; }}\n"
     programs["common/sbin/postconf"] = "#!/bin/sh\necho 3.6.1\n"
     files = {"conf/roles": "".join(f"{role}\n" for role in ("zmconfigd", *roles)),
              "conf/zmconfigd.cf": "SECTION mailbox\nREWRITE conf/template conf/generated\n",

@@ -8,9 +8,12 @@ import ssl
 from typing import Optional
 from urllib.parse import unquote
 
+import description
 import imap
 import store
-from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, read_headers, record, send, serve
+from standin import ROOT, Stream, burn, obey_knobs, pause, read_headers, record, send, serve
+
+LMTP, IMAP, HTTPS, AUTH = (description.listener(name)[1] for name in ("LMTP", "IMAP", "HTTPS", "AUTH"))
 
 
 def read_data(stream: Stream) -> Optional[bytes]:
@@ -58,7 +61,7 @@ def http(stream: Stream) -> None:
     headers = read_headers(stream)
     account = store.authenticate(*(unquote(headers.get(name, "")) for name in ("Auth-User", "Auth-Pass")))
     send(stream, f"HTTP/1.0 200 OK\r\nAuth-Status: {'OK' if account else 'LOGIN failed'}\r\n"
-         "Auth-Server: 127.0.0.1\r\nAuth-Port: 7143\r\nContent-Length: 0\r\n\r\n".encode())
+         f"Auth-Server: 127.0.0.1\r\nAuth-Port: {IMAP}\r\nContent-Length: 0\r\n\r\n".encode())
 
 
 def bind(*ports: int) -> dict[int, socket.socket]:
@@ -85,21 +88,21 @@ def main() -> None:
     record("launch", "mailboxd")
     # Zimbra 10.1.3 opened 7025 after 17 s, 8080 and 7071 after 21 s, and 7073 after 48 s.
     burn("mailboxd", 0, 17 / 48)
-    listeners = bind(7025, 7143)
+    listeners = bind(LMTP, IMAP)
     burn("mailboxd", 0, 21 / 48)
-    listeners |= bind(8080, 8443, 7071)  # zmmailboxdctl waits only for 8080
-    wait_for(HOST, 389)
-    wait_for("127.0.0.1", 7306)
+    listeners |= bind(8080, HTTPS, 7071)  # zmmailboxdctl waits only for 8080
+    wait_for(*description.listener("LDAP"))
+    wait_for(*description.listener("MYSQL"))
     burn("mailboxd", 0, 0.9)
     obey_knobs("mailboxd")
-    serve(listeners.pop(7025), lmtp)
-    serve(listeners.pop(7143), imap.talk)
+    serve(listeners.pop(LMTP), lmtp)
+    serve(listeners.pop(IMAP), imap.talk)
 
     burn("mailboxd", 0)
     obey_knobs("mailboxd-tls")
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(f"{ROOT}/conf/server.crt", f"{ROOT}/conf/server.key")
-    listeners |= bind(7072, 7073)
+    listeners |= bind(7072, AUTH)
     record("loaded", "mailboxd")
     serve(listeners.pop(8080), http)
     for listener in listeners.values():

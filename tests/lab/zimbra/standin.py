@@ -10,9 +10,11 @@ import threading
 import time
 from collections.abc import Callable
 
+from description import SERVER_NAME
+
 ROOT = "/opt/zimbra"
 KNOBS = "/var/knobs"
-HOST = "zcs-ha.got.com"
+HOST = SERVER_NAME
 Stream = io.BufferedRWPair
 
 

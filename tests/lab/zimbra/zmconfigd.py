@@ -13,6 +13,7 @@ import sys
 from pathlib import Path
 
 import localconfig
+from description import listener
 from standin import HOST, ROOT, Stream, burn, obey_knobs, pause, profile, record, send, serve, used_ms
 
 Values = dict[str, str]
@@ -145,7 +146,7 @@ def main(names: list[str]) -> None:
     values = read_ldap()
     rewrite(names or list(read_sections()), values)
     if not names:
-        serve(socket.create_server(("127.0.0.1", 7171)), answer)
+        serve(socket.create_server(listener("ZMCONFIGD")), answer)
         record("loaded", "zmconfigd")
         watch(values)
 

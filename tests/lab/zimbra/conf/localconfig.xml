@@ -4,7 +4,7 @@
     <value>zimbra</value>
   </key>
   <key name="zimbra_server_hostname">
-    <value>zcs-ha.got.com</value>
+    <value>{SERVER_NAME}</value>
   </key>
   <key name="zimbra_java_home">
     <value>/opt/zimbra/common</value>
@@ -22,13 +22,13 @@
     <value>10</value>
   </key>
   <key name="ldap_url">
-    <value>ldap://zcs-ha.got.com:389</value>
+    <value>ldap://{LDAP_LISTEN}</value>
   </key>
   <key name="ldap_master_url">
-    <value>ldap://zcs-ha.got.com:389</value>
+    <value>ldap://{LDAP_LISTEN}</value>
   </key>
   <key name="ldap_host">
-    <value>zcs-ha.got.com</value>
+    <value>{SERVER_NAME}</value>
   </key>
   <key name="ldap_port">
     <value>389</value>
@@ -43,7 +43,7 @@
     <value>1</value>
   </key>
   <key name="mysql_bind_address">
-    <value>127.0.0.1</value>
+    <value>{MYSQL_ADDRESS}</value>
   </key>
   <key name="mysql_root_password">
     <value>lab-mysql-root-password</value>
