@@ -116,6 +116,10 @@ class Host:
         """Pipes the output of a script on the node where the command was typed into one on this host."""
         self.run("bash", "-o", "pipefail", "-c", f"{local_script} | {script}", timeout_s=LONG_S)
 
+    def run_with_output_to(self, script: str, local_script: str) -> None:
+        """As run_with_input_from(), in the other direction."""
+        self.run_with_input_from(script, local_script)
+
     def run_attached(self, script: str, output_fd: int) -> int:
         """Runs a script with the administrator's input and output, and returns its exit code."""
         try:

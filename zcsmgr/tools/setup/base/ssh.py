@@ -88,13 +88,20 @@ class Remote(Host):
         return ["ssh", "-x", "-l", self._user, "-t" if terminal else "-T", *options, "--", self.target,
                 quote(["sh", "-c", self._as_root(script, terminal)])]
 
-    def run_with_input_from(self, local_script: str, script: str) -> None:
+    def _run_pipeline(self, pipeline: str, what: str) -> None:
         password = "" if self._sudo_password is None else self._sudo_password + "\n"
-        pipeline = f"{{ cat; {local_script}; }} | {quote(self.shell_command(script))}"
         result = self._here.attempt("bash", "-o", "pipefail", "-c", pipeline, stdin=password,
                                     timeout_s=LONG_S)
         if result.code != 0:
-            raise Failure(f"`{local_script}` into `{script}` on {self.name} failed: {result.message}")
+            raise Failure(f"{what} failed: {result.message}")
+
+    def run_with_input_from(self, local_script: str, script: str) -> None:
+        self._run_pipeline(f"{{ cat; {local_script}; }} | {quote(self.shell_command(script))}",
+                           f"`{local_script}` into `{script}` on {self.name}")
+
+    def run_with_output_to(self, script: str, local_script: str) -> None:
+        self._run_pipeline(f"{quote(self.shell_command(script))} | {local_script}",
+                           f"`{script}` on {self.name} into `{local_script}`")
 
     def _open(self) -> None:
         with open(agent.__file__, "rb") as file:
