@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Extracts the commands of docs/zimbra.md, so that tests run what an administrator would type."""
+"""Extracts the commands of the manual, so that tests run what an administrator would type."""
 
 import pathlib
 import re
 from typing import NamedTuple
 
-from cluster import SOURCE
 from watched import NAMES
 
-PAGE = pathlib.Path(SOURCE, "docs", "zimbra.md")
+DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
 # The node for the following commands; a reference to another section; or an indented command.
 TOKEN = re.compile(r"On `(?P<node>\w+)`|Run \[[^]]+\]\(#(?P<anchor>[\w-]+)\)|^ {4,}(?P<line>\S.*)$", re.M)
 
@@ -18,8 +17,10 @@ class Command(NamedTuple):
     line: str
 
 
-def section(anchor: str) -> str:
-    parts = [part.partition("\n") for part in PAGE.read_text(encoding="utf-8").split("\n## ")]
+def section(anchor: str, page: str = "zimbra.md") -> str:
+    """The page's title names the text before its first section."""
+    whole = (DOCS / page).read_text(encoding="utf-8")
+    parts = [part.partition("\n") for part in re.split(r"^##? ", whole, flags=re.M)]
     return {title.lower().replace(" ", "-"): text for title, _, text in parts}[anchor]
 
 
@@ -41,6 +42,11 @@ def steps(anchor: str, first: int = 1, last: int = 99) -> list[Command]:
     """The commands of a section's numbered steps from first to last."""
     texts = re.split(r"^\d+\. ", section(anchor), flags=re.M)
     return [command for text in texts[first:last + 1] for command in commands(text)]
+
+
+def lines(anchor: str, page: str) -> list[str]:
+    """The commands of a section's numbered steps, if the section does not name their nodes."""
+    return re.findall(r"^ {7}(\S.*)$", section(anchor, page), re.M)
 
 
 def quoted(anchor: str, beginning: str) -> str:

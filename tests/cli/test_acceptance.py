@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The guards of tests/acceptance, and that it notices lost mail. The steps run in tests/vm."""
+import os
+import pathlib
+import subprocess
+import sys
+
+import pytest
+
+from mail_server import ADDRESS, MailServer
+from test_crash_test_clients import network, tls  # noqa: F401
+
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+sys.path += [str(TESTS), str(TESTS.parent / "zcsmgr/tools/setup")]
+from lifecycle import questions  # noqa: E402
+from lifecycle.hosts import Failed  # noqa: E402
+from lifecycle.load import Load  # noqa: E402
+from mailtest.account import Account  # noqa: E402
+
+SETUP = ["--", "--address", "127.0.0.1/8", "--volume-group", "vg0", "--fence", "astapor=fence_lab"]
+# It runs nothing. Each host has every program and file that it is asked about, and so is part of a pair.
+SSH = """#!/bin/bash
+echo "${@: -1}" >>commands
+case ${@: -1} in *uname* | *"command -v"*) echo "${@: -2:1}" ;; *) cat ;; esac
+"""
+
+
+@pytest.fixture
+def refusal(tmp_path):
+    (tmp_path / "ssh").write_text(SSH)
+    (tmp_path / "ssh").chmod(0o755)
+    (tmp_path / "password").write_text("secret\n")
+
+    def run(*options, stdin=subprocess.DEVNULL):
+        result = subprocess.run(
+            [TESTS / "acceptance", "astapor", "braavos", "--release", "/old", "--upgrade", "/new",
+             "--mailbox", ADDRESS, "--password-file", "password", *options], cwd=tmp_path, stdin=stdin,
+            env={**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"}, capture_output=True, text=True,
+            timeout=60)
+        assert result.returncode == 2, result.stderr
+        return result.stderr
+    return run
+
+
+def test_it_names_what_it_destroys_and_needs_more_than_a_yes(refusal, tmp_path):
+    assert "Without a terminal, add --yes" in refusal(*SETUP)
+    keyboard, terminal = os.openpty()
+    os.write(keyboard, b"y\n")
+    text = refusal(*SETUP, stdin=terminal)
+    os.close(keyboard)
+    os.close(terminal)
+    assert "On both astapor and braavos, it then DESTROYS" in text and "nothing was changed" in text
+    assert set((tmp_path / "commands").read_text().splitlines()) == {"bash -ec 'uname -n'"}
+
+
+def test_an_existing_pair_is_never_destroyed(refusal):
+    assert "hosts that were never a pair" in refusal("--yes", *SETUP)
+    assert "the step adopt has not passed" in refusal("--yes", "--from", "destroy", *SETUP)
+
+
+def test_options_that_a_late_step_needs_are_demanded_at_once(refusal):
+    assert "required: --volume-group, --fence" in refusal(*SETUP[:3])
+
+
+def test_the_offer_to_delete_the_mail_gets_no_answer():
+    question = questions.pending("\r\nWould you like to delete /opt/zimbra before installing? [N] ")
+    assert question and questions.answer(question, []) is None
+
+
+def test_a_continued_run_notices_a_lost_or_damaged_mail(network, tls, tmp_path):
+    server = MailServer(tls)
+    first, second = (Load(Account(ADDRESS, ADDRESS, server.password), "127.0.0.1", "run", tmp_path / "mails")
+                     for _ in range(2))
+    try:
+        with first.running(4):
+            first.await_new_mail()
+        expected = second.acknowledged()
+        assert len(expected) == server.accepted and second.read_back(expected, 0) == 0
+        server.store(server.mails[1].data)
+        assert second.read_back(expected, 0) == 1
+        server.mails.popitem()
+        server.mails[1].data = server.mails[1].data[:-100]
+        with pytest.raises(Failed, match="1 of .* missing or damaged"):
+            second.read_back(expected, 0)
+        del server.mails[1]
+        with pytest.raises(Failed, match="1 of .* missing or damaged"):
+            second.read_back(expected, 0)
+    finally:
+        server.close()

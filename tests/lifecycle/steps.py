@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The steps of a Zimbra's life. Each types the manual's commands, checks their effect, and describes it.
+Procedures of several commands are read from the manual itself."""
+
+import pathlib
+import shlex
+import time
+from typing import Callable
+
+import manual
+from lifecycle.hosts import COMMAND_S, Host, eventually, require
+from lifecycle.run import Run, adapted
+
+KEPT = "/srv/zcsmgr-acceptance"  # survives the destruction: the backup, and two passwords
+REPOSITORY = f"{KEPT}/restic"
+BACKUP_UNIT = "zcsmgr-backup@zimbra"
+PUBLISHED_S = 60
+
+
+class Untested(Exception):
+    """The commands have succeeded, but had nothing to do."""
+
+
+def survey(run: Run) -> None:
+    """Refuses hosts on which a later step would fail, and changes nothing."""
+    options, first = run.options, run.first
+    for host in run.hosts:
+        for program in ("zcsmgr", "restic", "systemd-nspawn"):
+            require(host.ask(f"command -v {program} || true"), f"install {program} on {host.name}")
+        for release in [options.upgrade, *([options.release] if host is first else [])]:
+            require(host.existing([f"{release}/install.sh"]), f"unpack a release in {release} on {host.name}")
+        traces = ", ".join(sorted(host.existing(["/etc/zcsmgr/zcsmgr.conf", KEPT, "/root/restored"])))
+        require(not traces, f"{host.name} has {traces}. The test needs hosts that were never a pair")
+    packages, address = first.packages(), first.ask(f"ip -o address show to {options.vip}").split()
+    require("zimbra-core" in packages, f"install Zimbra on {first.name} first")
+    require(address, f"{options.vip} is not an address of {first.name}")
+    run.load.read_back(set(), seconds=0)  # tries the password once, since retries would lock the account
+    run.facts.update(packages=packages, address=f"{address[3]} dev {address[1]}", date=time.strftime("%F"),
+                     system=first.ask('. /etc/os-release; echo "$PRETTY_NAME, $(uname -srm)"'),
+                     drbd=first.ask("modinfo -F version drbd"), zcsmgr=first.ask("zcsmgr --version"))
+
+
+def _adopt(run: Run, release: str, options: list[str]) -> None:
+    run.type(run.first, shlex.join(["zcsmgr", "setup", run.second.name, "--adopt", "--installer", release,
+                                    *options, "--yes"]))
+    device = run.once("device", lambda: run.roles()[0].ask("findmnt -no SOURCE /opt/zimbra"))
+    require(device.startswith("/dev/drbd"), f"/opt/zimbra is on {device}")
+
+
+def adopt(run: Run) -> str:
+    run.once("mail flows", run.load.await_new_mail)
+    _adopt(run, run.options.release, run.options.setup)
+    return "Zimbra runs on DRBD"
+
+
+def _require_active(run: Run, host: Host) -> str:
+    require(run.await_ready() == host.name, f"Zimbra does not run on {host.name}")
+    return f"Zimbra runs on {host.name}"
+
+
+def cut_power(run: Run) -> str:
+    (active, standby), boot_id = run.roles(), "cat /proc/sys/kernel/random/boot_id"
+    before = run.once("boot", lambda: active.ask(boot_id))
+    run.type(standby, "zcsmgr crash-test --yes")
+    seen = _require_active(run, standby)
+    require(eventually(lambda: active.ask(boot_id), PUBLISHED_S) != before, f"{active.name} has not booted")
+    return f"{seen}; {active.name} has booted"
+
+
+def move(run: Run) -> str:
+    active, standby = run.roles()
+    run.type(active, f"zcsmgr move zimbra {standby.name}")
+    return _require_active(run, standby)
+
+
+def _update(run: Run, anchor: str, directory: str = "/root") -> tuple[dict[str, str], str]:
+    """Follows a section of zimbra.md. Returns the packages that have changed, and what was seen."""
+    roles = active, standby = run.roles()
+    old_packages, old_jars = run.once("before", lambda: (active.packages(), sorted(active.jars())))
+    for node, line in manual.steps(anchor):
+        line = adapted(line, {"astapor": active.name, "braavos": standby.name})
+        run.type(roles[node - 1], line.replace("zimbra-update", "zimbra-update --yes"),
+                 f"cd {shlex.quote(directory)}")
+    serving = active if run.await_ready() == active.name else standby
+    packages, jars = active.packages(), active.jars()
+    require(packages == standby.packages(), "the nodes have different packages")
+    added, removed = jars - set(old_jars), set(old_jars) - jars
+    wrong = serving.existing(added | removed) ^ added
+    require(not wrong, f"the replica lacks new jars, or has old ones: {' '.join(sorted(wrong)[:5])}")
+    changed = dict(packages.items() - old_packages.items())
+    return changed, f"packages: {len(changed)} new; jars on the replica: +{len(added)} -{len(removed)}"
+
+
+def patch(run: Run) -> str:
+    changed, seen = _update(run, "patches")
+    _require_active(run, run.roles()[1])
+    if not changed:
+        raise Untested("Zimbra's repository has no newer package")
+    return seen
+
+
+def upgrade(run: Run) -> str:
+    active, count = run.roles()[0], "grep -c 'CONFIG SESSION COMPLETE' /opt/zimbra/.install_history"
+    before = run.once("configurations", lambda: active.ask(count))
+    changed, seen = _update(run, "upgrading-zimbra", run.options.upgrade)
+    require("zimbra-core" in changed, "zimbra-core has its old version")
+    require(active.ask(count) != before, "Zimbra's setup has not configured the new release")
+    return f"zimbra-core {changed['zimbra-core']}; {seen}"
+
+
+def _require_published(run: Run, kind: str) -> None:
+    def look() -> None:
+        last = run.service().get(kind) or {}
+        require(last.get("result") == "ok", f"the status shows no good {kind}. {last.get('text', '')}")
+    eventually(look, PUBLISHED_S)
+
+
+def back_up(run: Run) -> str:
+    """The repository is a directory of the first host, which is the standby now, and is restored later."""
+    require(run.roles()[1] is run.first, f"move the service to {run.second.name} first")
+    create, *schedule = manual.lines("back-up", "backup.md")
+    run.first.write_secret(f"{KEPT}/restic-password", run.state["token"])
+    for host in run.hosts:
+        host.write_secret("/etc/zcsmgr/restic-repository", REPOSITORY)
+        host.write_secret("/etc/zcsmgr/restic-password", run.state["token"])
+    run.type(run.first, create)
+    for host in run.hosts:
+        for line in schedule:
+            run.type(host, line)
+    run.facts["last_backed_up"] = max(run.load.acknowledged())
+    state = f"systemctl show --value -p ActiveState {BACKUP_UNIT}"
+    run.first.ask(f"systemctl start {BACKUP_UNIT}")
+    eventually(lambda: require(run.first.ask(state) in ("inactive", "failed"), "the backup runs"), COMMAND_S)
+    require(run.first.ask(state) == "inactive", f"see `journalctl -u {BACKUP_UNIT}` on {run.first.name}")
+    _require_published(run, "backup")
+    return "the status shows the backup"
+
+
+def rehearse(run: Run) -> str:
+    standby, account = run.roles()[1], run.options.account
+    standby.write_secret(f"{KEPT}/mail-password", account.password)
+    run.type(standby, shlex.join(["zcsmgr", "rehearse", "--mailbox", account.address,
+                                  "--password-file", f"{KEPT}/mail-password"]))
+    _require_published(run, "rehearsal")
+    return "the copy delivered a mail"
+
+
+def destroy(run: Run) -> str:
+    """The only step whose commands are not in the manual."""
+    active, standby = run.roles()
+    size = 'blockdev --getsize64 "$(findmnt -no SOURCE /opt/zimbra)"'
+    run.facts["size_mb"] = run.once("size", lambda: int(active.ask(size)) >> 20)
+    run.type(active, "zcsmgr stop zimbra")
+    run.facts["last_destroyed"] = max(run.load.acknowledged())
+    for host in (standby, active):
+        host.write_secret(f"{KEPT}/destroy", pathlib.Path(__file__).with_name("destroy").read_text())
+        run.type(host, f"bash {KEPT}/destroy")
+        require(not host.packages() and not host.existing(["/opt/zimbra"]), f"{host.name} still has Zimbra")
+    newer = run.load.acknowledged() - expected_mails(run)
+    return f"both replicas are erased, with {len(newer)} mails that came after the backup began"
+
+
+def restore(run: Run) -> str:
+    options = run.options
+    values = {"/root/zcs-10.1": options.upgrade, "500G": f"{run.facts['size_mb']}M",
+              "vg0": options.volume_group}
+    shell = f"export RESTIC_REPOSITORY={REPOSITORY} RESTIC_PASSWORD_FILE={KEPT}/restic-password"
+    run.type(run.first, f"ip address replace {run.facts['address']}")
+    for line in manual.lines("restoring-a-lost-pair", "restore.md"):
+        if line.startswith("id="):
+            shell += "; id=" + run.once(line, lambda: run.first.ask(f"{shell}; {line}; echo $id"))
+        elif line.startswith("zcsmgr setup"):
+            _adopt(run, options.upgrade, options.setup_after_restore)
+        else:
+            run.type(run.first, adapted(line, values), shell)
+    _update(run, "patches")
+    return f"a pair again; {_require_active(run, run.second)}"
+
+
+def expected_mails(run: Run) -> set[int]:
+    """Every acknowledged mail, except for those between the backup and the destruction."""
+    destroyed = range(run.facts.get("last_backed_up", 0) + 1, run.facts.get("last_destroyed", 0) + 1)
+    return {number for number in run.load.acknowledged() if number not in destroyed}
+
+
+STEPS: dict[str, Callable[[Run], str]] = {
+    "adopt": adopt, "power-cut": cut_power, "move": move, "patch": patch, "upgrade": upgrade,
+    "backup": back_up, "rehearse": rehearse, "destroy": destroy, "restore": restore}
