@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Machines before `zcsmgr setup`: the packages, ssh and a blank disk, and no configuration.
 
-Commands are typed over ssh from the clients' network. /root/zcs has a stand-in for a Zimbra release."""
+Commands are typed over ssh from the clients' network. /root/zcs has a stand-in for a Zimbra release, and
+/srv/zimbra for Zimbra's repository."""
 
 import contextlib
 import os
@@ -9,10 +10,15 @@ import pathlib
 import shutil
 import subprocess
 import sys
+import threading
 import time
 
 import machines
 from machines import BMC_PASSWORD, HERE, IMAGES, NAMES, LabError, cluster, qnetd, read, run, write
+from release import Publisher
+
+sys.path.append(os.path.dirname(HERE))
+from lifecycle import questions  # noqa: E402
 
 DISK_MB = 1500
 THIRD = 3  # the machine for the quorum device
@@ -23,7 +29,7 @@ OPTIONS = (f"--link 10.77.2.0/24 --fence astapor={FENCE[1]} --fence braavos={FEN
 NEW_PAIR = f"zcsmgr setup braavos --name zcs-ha.got.com --address 172.17.18.190 {OPTIONS}"
 ADOPT = f"zcsmgr setup braavos --adopt --qdevice {qnetd.ADDRESS} {OPTIONS}"
 PLAIN_SERVER = "cat /etc/fstab; findmnt /opt/zimbra; ls /etc/rc3.d/*zimbra"  # what a rollback restores
-CONTROL = "Package: zimbra-core\nVersion: 10.1\nArchitecture: all\nMaintainer: none\nDescription: stand-in\n"
+ROLES = ("zimbra-core", "zimbra-ldap", "zimbra-mta", "zimbra-store")  # the servers of mail/
 
 
 @contextlib.contextmanager
@@ -51,13 +57,28 @@ def speed_up(root):
 
 
 class Session:
-    """A command that runs on a node. Its output can be followed."""
+    """A command on a node. Its output can be followed, and Zimbra's installer gets its answers."""
 
     def __init__(self, lab, address, command):
         self.log = lab.path(f"session-{time.monotonic_ns()}.log")
         with open(self.log, "w") as log:
-            self.process = subprocess.Popen(lab.ssh(address, command), stdin=subprocess.DEVNULL, stdout=log,
-                                            stderr=log, preexec_fn=lab.enter_cgroup("outside"))
+            self.process = subprocess.Popen(lab.ssh(address, command), stdin=subprocess.PIPE, stdout=log,
+                                            stderr=log, bufsize=0, preexec_fn=lab.enter_cgroup("outside"))
+        threading.Thread(target=self._answer, daemon=True).start()
+
+    def _answer(self):
+        """An unexpected question ends the input."""
+        answered = 0
+        with self.process.stdin as keyboard, contextlib.suppress(BrokenPipeError):
+            while self.process.poll() is None:
+                output = self.output or ""
+                if question := questions.pending(output[answered:]):
+                    reply = questions.answer(question, ROLES)
+                    if reply is None:
+                        return
+                    keyboard.write(f"{reply}\n".encode())
+                    answered = len(output)
+                time.sleep(0.1)
 
     @property
     def output(self):
@@ -87,15 +108,17 @@ class BareMachines(machines.Machines):
     # starves corosync-qdevice and the kernel thread that feeds the watchdog.
     PROCESSORS = "2"
 
-    def _make_release(self, directory):
-        write(self.path("package", "DEBIAN", "control"), CONTROL)
-        write(self.path("package", "etc", "init.d", "zimbra"), read(f"{HERE}/release/zimbra.init"), 0o755)
-        write(self.path("package", "etc", "sudoers.d", "01_zimbra"), "Defaults:zimbra !requiretty\n", 0o440)
-        write(directory / "install.sh", read(f"{HERE}/release/install.sh"), 0o755)
-        run(["dpkg-deb", "--build", self.path("package"), str(directory / "zimbra-core.deb")])
+    def _publish(self, root, publisher):
+        publisher.release(root / "root/zcs")
+        shutil.copytree(publisher.repository, root / "srv/zimbra")
+
+    def _make_publisher(self):
+        archive = pathlib.Path(self.path("content.tgz"))
         with mounted(os.path.join(IMAGES, "opt.img"), self.path("opt"), "loop,ro") as content:
-            run(["tar", "-C", str(content), "--numeric-owner", "--sparse", "--exclude=lost+found", "-cf",
-                 str(directory / "content.tar"), "."])
+            run(["tar", "-C", str(content), "--numeric-owner", "--sparse", "--exclude=lost+found", "-czf",
+                 str(archive), "."])
+        return Publisher(self.path("repository"), read(f"{HERE}/zmsetup"),
+                         {"/opt/zimbra/libexec/content.tgz": archive}, seen_as="/srv/zimbra", roles=ROLES)
 
     def _customize(self, root):
         key, wants = self.path("id_ed25519"), root / "etc/systemd/system/multi-user.target.wants"
@@ -110,7 +133,9 @@ class BareMachines(machines.Machines):
         shutil.copy(f"{cluster.PACKAGES}/corosync/etc/corosync/corosync.conf", root / "etc/corosync")
         (wants / "zcsmgr.service").unlink()
         (wants / "ssh.service").symlink_to("/lib/systemd/system/ssh.service")
-        self._make_release(root / "root/zcs")
+        for source in [*root.glob("etc/apt/sources.list"), *root.glob("etc/apt/sources.list.d/*")]:
+            source.unlink()  # The machines cannot reach Debian's mirror.
+        self._publish(root, self._make_publisher())
 
     def _make_disks(self):
         run(["cp", "--reflink=auto", "--sparse=always", os.path.join(IMAGES, "root.img"), self.base])
@@ -152,7 +177,7 @@ class BareMachines(machines.Machines):
         self.boot(THIRD)
         self.wait_up(THIRD)
         self.shell(THIRD, """
-            systemctl stop corosync; dpkg --purge corosync-qnetd; rm -rf /etc/apt/sources.list.d/*
+            systemctl stop corosync; dpkg --purge corosync-qnetd
             cd /srv; cp /root/corosync-qnetd.deb q.deb
             { dpkg-deb --field q.deb; echo "Filename: ./q.deb"; stat -c "Size: %s" q.deb
               echo "SHA256: $(sha256sum <q.deb | cut -c-64)"; } >Packages
@@ -202,8 +227,8 @@ class BareMachines(machines.Machines):
             ip address flush dev eth0
             ip address add 172.17.18.190/24 dev eth0; ip address add 172.17.18.191/24 dev eth0
             ip route add default via 172.17.18.10
-            sed -i '1i 172.17.18.190 zcs-ha.got.com zcs-ha' /etc/hosts
-            hostname zcs-ha; cd /root/zcs; ./install.sh; hostname astapor; sync""")
+            sed -i '1i 172.17.18.190 zcs-ha.got.com zcs-ha' /etc/hosts""")
+        self.type("hostname zcs-ha && cd /root/zcs && ./install.sh && hostname astapor && sync").finish()
 
 
 @contextlib.contextmanager

@@ -61,7 +61,9 @@ def assert_durable_and_held(lab, active):
     assert any(one["text"] == "MariaDB syncs each commit" for one in findings), findings
     assert [one for one in findings if one.get("risk") == "durability"] == []
     assert sql(lab, active, "SELECT @@innodb_flush_log_at_trx_commit") == "1"
-    assert [lab.shell(node, "apt-mark showhold") for node in lab.nodes] == ["zimbra-core\n"] * 2
+    for node in lab.nodes:
+        selections = lab.shell(node, "dpkg --get-selections 'zimbra-*'").split()
+        assert "zimbra-core" in selections and set(selections[1::2]) == {"hold"}
 
 
 def assert_files_equal(lab, stopped_on, started_on):
