@@ -127,6 +127,7 @@ static struct check *open_check(const char *config_path, const char *node, bool 
 		err(CHECK_ERRORS, "zcsmgr check");
 	*check = (struct check){.out = out, .json = json, .findings = json_array()};
 	check->has_rtc = can_read_rtc();
+	check->has_one_processor = sysconf(_SC_NPROCESSORS_ONLN) == 1;
 	if (node)
 		snprintf(check->node, sizeof(check->node), "%s", node);
 	check_corosync_query(check);

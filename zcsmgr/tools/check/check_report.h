@@ -43,6 +43,7 @@ struct check {
 	uint64_t agents_off;		/* those that have reported off, as a set of topology.h */
 	bool watchdog_works;		/* the daemon can arm it */
 	bool has_rtc;			/* the daemon can read the hardware clock */
+	bool has_one_processor;
 	struct check_links own_links;
 	struct check_links peer_links; /* of the peer in a two-node cluster, if in contact */
 };
