@@ -351,7 +351,7 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 				.node = list->status->nodes[node].nodeid};
 	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
 	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
-			  are_all_in_contact(list, (int)index);
+			  !storage->held && are_all_in_contact(list, (int)index);
 	const char *advice =
 		". If this lasts, check the replication link; `drbdadm dump` shows its addresses";
 	char resync[32] = "";
