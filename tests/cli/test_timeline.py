@@ -121,6 +121,15 @@ def test_the_length_is_known_after_the_first_events_are_gone(server: FakeServer)
     assert last_line(history(server, records=FAILOVER[-3:]).stdout) == FAILOVER_SUM
 
 
+@pytest.mark.parametrize("bound", ["at least", "at most"])
+def test_a_start_that_began_while_this_node_was_down_is_no_time_to_acquire(server: FakeServer,
+                                                                           bound: str) -> None:
+    events = [outage("OUTAGE", -115, -115, bound=bound), of_node("NODE_LOST", 2, number=3000), *END,
+              outage("OUTAGE_ENDED", 12, -115, "braavos", bound=bound)]
+    shown = history(server, records=events).stdout
+    assert last_line(shown) == f"zimbra: active on braavos after {bound} 2 min 7 s"
+
+
 def test_equal_attempts_are_shown_once(server: FakeServer) -> None:
     attempts = [of_service(code, at, about="braavos") for at in range(-60, 0, 10)
                 for code in ("ACQUIRED", "START_FAILED")]

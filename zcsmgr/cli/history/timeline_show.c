@@ -226,9 +226,10 @@ static void sum_ended(const struct timeline *timeline, char text[TIMELINE_SIZE])
 	char length[LENGTH_SIZE], a[OUTPUT_DURATION_SIZE], b[OUTPUT_DURATION_SIZE];
 	char parts[2 * OUTPUT_DURATION_SIZE + 32] = "";
 
-	/* After several attempts, the time until the last one was not spent on acquiring. */
+	/* After several attempts, the time until the last one was not spent on acquiring. A node
+	   that has not seen all of the outage may have missed an attempt. */
 	if (timeline_count_own(timeline, "ACQUIRED") == 1 &&
-	    timeline_find_cause(timeline) != STOP) {
+	    !*field_text(timeline->outage, "bound") && timeline_find_cause(timeline) != STOP) {
 		double cleared = MAX(timeline_seconds(timeline, timeline->acquired), 0);
 
 		snprintf(parts, sizeof(parts), " (%s to acquire, %s to start)",
