@@ -522,6 +522,29 @@ static void a_server_that_sends_clients_away_is_not_dead(void **state)
 	}
 }
 
+static bool lmtp_alone(enum zimbra_check check)
+{
+	return check == ZIMBRA_CHECK_LMTP;
+}
+
+static void busy_lmtp_is_reported_only_if_it_lasts(void **state)
+{
+	static const struct little_server busy = {GREETING("421 mail service busy\r\n")};
+	struct zimbra_checks_memory seen = {0};
+	bool timed_out;
+
+	(void)state;
+	open_at(&busy, "127.0.0.1", 7025);
+	configure(lmtp_alone, PLENTY_MS);
+	service.resources[3].start_timeout_ms = 360 * 1000;
+	assert_int_equal(zimbra_checks_failing(&context, &seen, text, &timed_out), 0);
+	assert_string_equal(text, "");
+	service.resources[3].start_timeout_ms = 50;
+	sleep_ms(50);
+	assert_int_equal(zimbra_checks_failing(&context, &seen, text, &timed_out), 0);
+	assert_string_equal(text, "lmtp (busy)");
+}
+
 /* A server at port 25 that accepts clients only when the test does. */
 static int listen_at_25(void)
 {
@@ -709,6 +732,7 @@ int main(void)
 		STORY(a_server_that_keeps_clients_waiting_is_asked_again),
 		STORY(only_the_servers_for_clients_must_listen_on_a_vip),
 		STORY(a_server_that_sends_clients_away_is_not_dead),
+		STORY(busy_lmtp_is_reported_only_if_it_lasts),
 		STORY(a_silent_server_that_goes_on_accepting_is_busy),
 		STORY(a_silent_server_that_has_finished_with_another_is_busy),
 		STORY(a_server_that_accepts_and_then_hangs_is_not_busy),

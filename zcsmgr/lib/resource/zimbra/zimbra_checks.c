@@ -221,6 +221,23 @@ static void detect_busy(struct health_round *round, struct zimbra_checks_memory 
 	}
 }
 
+/* While Postfix drains its queue, as after each start, it opens as many connections as mailboxd has
+   LMTP threads. No user is refused, so that is a problem only if it lasts. */
+static void tolerate_busy_lmtp(const struct driver_context *context, struct health_part *lmtp,
+			       struct zimbra_checks_memory *memory)
+{
+	if (!lmtp->busy) {
+		memory->lmtp_busy_ms = 0;
+		return;
+	}
+	if (memory->lmtp_busy_ms == 0)
+		memory->lmtp_busy_ms = monotonic_ms();
+	if (monotonic_ms() < memory->lmtp_busy_ms + context->resource->start_timeout_ms) {
+		lmtp->busy = false;
+		lmtp->answered = true;
+	}
+}
+
 static void check_all(const struct driver_context *context, struct health_round *round,
 		      uint32_t servers, const struct zimbra_checks_memory *memory)
 {
@@ -313,6 +330,7 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 	if (memory) {
 		remember(&round, memory);
 		detect_busy(&round, memory);
+		tolerate_busy_lmtp(context, &round.parts[ZIMBRA_CHECK_LMTP], memory);
 	}
 	failing = report(&round, text, late);
 	if (failing == 0)

@@ -34,7 +34,8 @@ enum {
 struct zimbra_checks_memory {
 	uint64_t answered[ZIMBRA_CHECKS]; /* digest of the listening sockets at that time */
 	struct health_sockets silent[ZIMBRA_CHECKS]; /* of the servers that timed out */
-	uint32_t servers; /* the enabled ones (zimbra_servers.h); 0: not known */
+	uint64_t lmtp_busy_ms; /* since when LMTP has been busy; 0: it is not */
+	uint32_t servers;      /* the enabled ones (zimbra_servers.h); 0: not known */
 };
 
 /*
@@ -52,7 +53,8 @@ void zimbra_checks_read_roles(const struct driver_context *context,
  *
  * memory is for periodic checks. Servers that log every connection are then contacted only after a
  * change. A server that times out, but has served other clients since the last check, counts as
- * busy, not as failed. NULL: every server is contacted and must respond.
+ * busy, not as failed. A busy LMTP is named only after start_timeout. NULL: every server is
+ * contacted and must respond.
  */
 unsigned zimbra_checks_failing(const struct driver_context *context,
 			       struct zimbra_checks_memory *memory,
