@@ -15,6 +15,8 @@
 #define COPY  ZIMBRA_LOCALCONFIG ".zcsmgr"
 #define DRAFT COPY ".new"
 
+#define SERVER_NAME_KEY "name=\"zimbra_server_hostname\""
+
 enum { FILE_SIZE = 256 * 1024 }; /* normally about 10 kB */
 
 static int open_in_conf(const struct zimbra_config *zimbra, const char *name)
@@ -42,9 +44,10 @@ static const char *read_file(const struct zimbra_config *zimbra, const char *nam
 	return text;
 }
 
+/* Zimbra's package has a well-formed file without keys, which an interrupted upgrade leaves. */
 static bool is_complete(const char *xml)
 {
-	return strstr(xml, "</localconfig>") != NULL;
+	return strstr(xml, SERVER_NAME_KEY) && strstr(xml, "</localconfig>");
 }
 
 const char *zimbra_localconfig_read(const struct zimbra_config *zimbra)
@@ -56,7 +59,7 @@ const char *zimbra_localconfig_read(const struct zimbra_config *zimbra)
 
 int zimbra_localconfig_server_name(const char *xml, char *name, size_t size)
 {
-	const char *key = strstr(xml, "name=\"zimbra_server_hostname\"");
+	const char *key = strstr(xml, SERVER_NAME_KEY);
 	const char *end = key ? strstr(key, "</key>") : NULL;
 	const char *value = key ? strstr(key, "<value>") : NULL;
 	size_t length;
@@ -114,10 +117,11 @@ void zimbra_localconfig_explain_damage(struct driver_context *context)
 		return;
 	driver_say(context, "conf/" ZIMBRA_LOCALCONFIG " is damaged. Run ");
 	driver_append_partial_start(context);
+	/* Not as root: the file may be a link. -f replaces one that the user cannot write. */
 	if (has_copy)
 		text_append(context->text, sizeof(context->text),
-			    ", `cp -p %s/conf/" ZIMBRA_LOCALCONFIG "{.zcsmgr,}`",
-			    zimbra->directory);
+			    ", `runuser -u %s -- cp -pf %s/conf/" ZIMBRA_LOCALCONFIG "{.zcsmgr,}`",
+			    zimbra->user, zimbra->directory);
 	else
 		text_append(context->text, sizeof(context->text), ", restore it from a backup,");
 	text_append(context->text, sizeof(context->text), " and `zcsmgr start %s`",
