@@ -172,7 +172,8 @@ static void kill_at_deadline(struct run *run, uint64_t now_ms)
 	if (run->timed_out || now_ms < run->deadline_ms)
 		return;
 	run->timed_out = true;
-	kill(-run->pid, SIGKILL);
+	if (!run->program->spare_children)
+		kill(-run->pid, SIGKILL);
 	kill(run->pid, SIGKILL);
 }
 
@@ -229,11 +230,6 @@ int program_code(int status)
 	return WEXITSTATUS(status) == EXIT_NOT_FOUND ? PROGRAM_NOT_FOUND : WEXITSTATUS(status);
 }
 
-static int result(const struct run *run)
-{
-	return run->timed_out ? PROGRAM_TIMEOUT : program_code(run->status);
-}
-
 pid_t program_launch(const struct program *program, int output)
 {
 	pid_t pid = fork();
@@ -250,8 +246,6 @@ int program_run(const struct program *program)
 	int started = -1, error;
 
 	run.deadline_ms = monotonic_ms() + program->timeout_ms;
-	if (program->output && program->output_size > 0)
-		program->output[0] = '\0';
 	sigprocmask(SIG_SETMASK, NULL, &before);
 	run.ends = child_ends_open();
 	if (run.ends >= 0)
@@ -266,7 +260,9 @@ int program_run(const struct program *program)
 	if (program->output && program->output_size > 0)
 		program->output[run.output_done] = '\0';
 	errno = error;
-	return started == 0 ? result(&run) : PROGRAM_ERROR;
+	if (started != 0)
+		return PROGRAM_ERROR;
+	return run.timed_out ? PROGRAM_TIMEOUT : program_code(run.status);
 }
 
 int program_read(const char *const *argv, uint32_t timeout_ms, char *output, size_t size)

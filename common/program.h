@@ -12,6 +12,8 @@ struct program {
 	const char *const *argv; /* argv[0] is looked up in PATH. NULL: only prepare() runs */
 	const char *input;	 /* for its standard input; NULL: /dev/null */
 	uint32_t timeout_ms;	 /* after it the process group gets SIGKILL */
+	/* At the timeout, kill only the program: it starts servers in its process group. */
+	bool spare_children;
 	const char *
 		cgroup; /* to run it in; then the caller must have one thread. NULL: the caller's */
 	/* Called in the child before exec, for example to change the user. If it does not return 0,

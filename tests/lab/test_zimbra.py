@@ -11,6 +11,7 @@ import time
 
 import pytest
 
+import advice
 import cluster
 from netfs_util import RESOURCE_PROGRAM, Driver, Watch, command, driver_words, until
 
@@ -330,10 +331,43 @@ def test_a_start_that_hangs_is_given_up_in_time_and_leaves_nothing(host, suite):
     assert suite.outcome("start")[0] == "ok"
 
 
+def test_a_timeout_ends_only_zmcontrol_and_the_stop_ends_the_rest(host, suite):
+    """zmconfigd is in zmcontrol's process group. The late script would start a server on SIGTERM."""
+    host.add_services("late")
+    cluster.write(host.path("/opt/zimbra/libexec/zmlatectl"), """#!/bin/bash
+        [ $1 = start ] || exit 0
+        trap 'setsid -f sleep infinity; exit' TERM
+        sleep infinity & wait""", 0o755)
+    outcome, text = suite.outcome("start", "--timeout", "12")
+    assert outcome == "ok" and "zmcontrol startup timed out and was killed" in text
+    assert len(host.pids("zmconfigd")) == 1
+    assert host.run("pgrep", "-f", "bin/zmcontrol", check=False) == ""
+    assert suite.outcome("stop")[0] == "ok"
+    assert host.suite_pids() == [] and host.pids(below="payload") == []
+
+
 def test_a_start_that_fails_tells_why(host, suite):
     host.misbehave("start-fail")
     assert suite.outcome("start") == (
         "failed", "no Zimbra process is running; zmcontrol startup exited with 1: Failed.")
+
+
+@pytest.mark.parametrize("damage", ("echo '<localconfig></localconfig>' >", "ln -s /run/precious"))
+def test_a_packages_localconfig_or_a_link_is_replaced_as_the_zimbra_user(host, running, damage):
+    path = "/opt/zimbra/conf/localconfig.xml"
+    good = '<localconfig><key name="zimbra_server_hostname"><value>mail</value></key></localconfig>'
+    cluster.write(host.path(path), good)
+    host.run("sh", "-ec", f"touch /run/precious; chown zimbra: /opt/zimbra/conf {path}")
+    running.watch().expect("ok")
+    host.run("sh", "-ec", f"rm {path}; {damage} {path}")
+    running.watch().expect("ok")  # A new monitor updates the copy before its first report.
+    assert cluster.read(host.path(f"{path}.zcsmgr")) == good
+
+    assert running.outcome("stop")[0] == "ok"
+    host.misbehave("start-fail")
+    host.run("bash", "-ec", advice.commands(running.outcome("start")[1])[-2])
+    assert cluster.read(host.path("/run/precious")) == ""
+    assert cluster.read(host.path(path)) == good and os.lstat(host.path(path)).st_uid == SUITE_UID
 
 
 def test_a_slow_part_is_not_named_though_time_is_over(host):

@@ -6,6 +6,7 @@
 #include "zimbra_pid_files.h"
 
 #include <ctype.h>
+#include <fcntl.h>
 #include <grp.h>
 #include <pwd.h>
 #include <regex.h>
@@ -117,13 +118,27 @@ static int prepare_shutdown(void *data)
  * own boot service starts it afterwards. That takes some 10 s, during which mail already works. So
  * the start does not wait for it; if it fails, `zmcontrol status` will say so.
  */
-static const char startup[] =
-	"\"$0\" \"$1\"; code=$?; suite=${0%/bin/zmcontrol}\n"
-	"[ -e \"$suite/license/lib/app.jar\" ] && \"$suite/bin/zmlicensectl\" "
-	"--service start </dev/null >/dev/null 2>&1 &\n"
-	"exit $code";
+void zimbra_control_start_license_daemon(const struct driver_context *context)
+{
+	const char *const argv[] = {"/bin/bash", "-lc",
+				    "exec \"$0/bin/zmlicensectl\" --service start",
+				    context->resource->zimbra.directory, NULL};
+	const struct program program = {.argv = argv,
+					.cgroup = context->payload_cgroup,
+					.prepare = zimbra_control_become_user,
+					.data = (void *)context};
+	char jar[CONFIG_PATH_SIZE + 32];
+	int nowhere;
 
-/* zmcontrol is killed with its children, so its timeout must grow with the start's. */
+	snprintf(jar, sizeof(jar), "%s/license/lib/app.jar", context->resource->zimbra.directory);
+	nowhere = access(jar, F_OK) == 0 ? open("/dev/null", O_WRONLY | O_CLOEXEC) : -1;
+	if (nowhere < 0)
+		return;
+	program_launch(&program, nowhere);
+	close(nowhere);
+}
+
+/* zmcontrol's timeout grows with the start's: it has more to start after a crash recovery. */
 static uint32_t probe_servers(void *data)
 {
 	struct zimbra_progress *progress = data;
@@ -140,13 +155,14 @@ int zimbra_control_run(const struct driver_context *context, enum zimbra_verb ve
 	static const char *const verbs[] = {"startup", "shutdown", "status"};
 	char path[CONFIG_PATH_SIZE + 32];
 	/* A login shell reads the user's profile, where Zimbra sets its paths. */
-	const char *const argv[] = {
-		"/bin/bash", "-lc",	  verb == ZIMBRA_STARTUP ? startup : "exec \"$0\" \"$1\"",
-		path,	     verbs[verb], NULL,
-	};
+	const char *const argv[] = {"/bin/bash", "-lc",	      "exec \"$0\" \"$1\"",
+				    path,	 verbs[verb], NULL};
 	struct program program = {
 		.argv = argv,
 		.timeout_ms = timeout_ms,
+		/* MariaDB and zmconfigd stay in zmcontrol's process group. A script that is still
+		   running counts as a process of Zimbra, so a stop ends it. */
+		.spare_children = verb == ZIMBRA_STARTUP,
 		/* `shutdown` and `status` stay in the operation's own cgroup, so that they do not
 		   count as a part of Zimbra and end with the operation. */
 		.cgroup = verb == ZIMBRA_STARTUP ? context->payload_cgroup : NULL,

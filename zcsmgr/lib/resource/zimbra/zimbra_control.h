@@ -34,6 +34,9 @@ int zimbra_control_run(const struct driver_context *context, enum zimbra_verb ve
 		       uint32_t timeout_ms, struct zimbra_progress *progress,
 		       char output[ZIMBRA_OUTPUT_SIZE]);
 
+/* If it is installed. Does not wait for it. */
+void zimbra_control_start_license_daemon(const struct driver_context *context);
+
 /* Describes the exit status: "exited with 1", "timed out and was killed". Valid until the next
    call. */
 const char *zimbra_control_ended(int code);

@@ -100,7 +100,7 @@ static uint64_t rested_ms(struct rest *rest, const struct driver_context *contex
 	return now_ms - rest->since_ms;
 }
 
-/* After a kill, zmcontrol and its children need a moment to exit. */
+/* A command that zmcontrol was running at its timeout may be about to exit. */
 static bool ends_in_time(const struct driver_context *context)
 {
 	return zimbra_process_await_end(context, monotonic_ms() + zimbra_left_ms(context));
@@ -182,6 +182,7 @@ static enum outcome start_servers(struct driver_context *context, struct zimbra_
 	code = zimbra_control_run(context, ZIMBRA_STARTUP,
 				  time_ms - MIN(time_ms / CHECK_SHARE, CHECK_TIME_MAX_MS),
 				  parallel->progress, output);
+	zimbra_control_start_license_daemon(context);
 	expect_proxy(context, output);
 	if (wait_for_answers(parallel->progress, code, output) != OUTCOME_OK ||
 	    !zimbra_parallel_finish(parallel))
