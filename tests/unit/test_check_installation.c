@@ -236,6 +236,18 @@ static void an_rtc_is_demanded_with_every_lease_and_of_every_guest(void **state)
 	assert_int_equal(run(check_power_loss), CHECK_OK);
 }
 
+static void one_processor_is_a_warning_with_a_watchdog_and_for_every_guest(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, DRBD, "watchdog = { };");
+	assert_int_equal(run(check_power_loss), CHECK_OK);
+	check.has_one_processor = true;
+	expect(check_power_loss, CHECK_WARNINGS, "at least two vCPUs");
+	given(TWO_NODE, DRBD, GUESTS);
+	check.has_one_processor = true;
+	expect(check_power_loss, CHECK_WARNINGS, "at least two vCPUs");
+}
+
 static void the_unsafe_time_after_a_migration_is_a_warning(void **state)
 {
 	(void)state;
@@ -325,6 +337,7 @@ int main(void)
 		cmocka_unit_test(the_loss_of_the_standby_costs_less_with_an_rtc),
 		cmocka_unit_test(the_death_of_a_host_is_a_warning_unless_something_covers_it),
 		cmocka_unit_test(an_rtc_is_demanded_with_every_lease_and_of_every_guest),
+		cmocka_unit_test(one_processor_is_a_warning_with_a_watchdog_and_for_every_guest),
 		cmocka_unit_test(the_unsafe_time_after_a_migration_is_a_warning),
 		cmocka_unit_test(the_bmc_of_a_host_needs_a_level_of_its_own_and_a_guest_that_stays),
 		ON_NETWORK(the_gateway_must_be_attached_and_answer),

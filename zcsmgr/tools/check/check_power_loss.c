@@ -155,6 +155,18 @@ static void check_rtc(struct check *check, bool fencing)
 				 risk);
 }
 
+static void check_processors(struct check *check)
+{
+	const struct config *config = check->config;
+
+	if (check->has_one_processor && config_serves(config, check->node) &&
+	    (config->watchdog_set || topology_of(config, check->node).hypervisors != 0))
+		check_report_add(check, FINDING_WARNING, "processors",
+				 "only one is online. Corosync runs at real-time priority, and can "
+				 "stall zcsmgrd during a membership change until the node is reset "
+				 "or fenced. Give the machine at least two vCPUs");
+}
+
 void check_power_loss(struct check *check)
 {
 	bool fencing = check_core_mode(check->config, check->corosync.two_node) == MODE_FENCING;
@@ -166,4 +178,5 @@ void check_power_loss(struct check *check)
 	if (fencing)
 		report_power_loss(check);
 	check_rtc(check, fencing);
+	check_processors(check);
 }
