@@ -46,6 +46,8 @@ install(PROGRAMS conf/alerts/alert-mail conf/alerts/alert-webhook conf/alerts/al
 target_compile_definitions(common PUBLIC ZCSMGR_DOC_DIR="${CMAKE_INSTALL_FULL_DOCDIR}")
 install(FILES conf/zcsmgr.bash-completion
 	DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME zcsmgr)
+# Not zcsmgr.conf: administrators of 0.4.0 have made that file, and dpkg would ask about it.
+install(FILES conf/needrestart.conf DESTINATION /etc/needrestart/conf.d RENAME 50-zcsmgr.conf)
 include(monitoring/monitoring.cmake)
 # Where the daemon looks, whatever the prefix is.
 install(DIRECTORY DESTINATION /etc/zcsmgr
