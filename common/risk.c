@@ -4,8 +4,9 @@
 #include <string.h>
 
 static const char *const names[RISKS] = {
-	[RISK_DURABILITY] = "durability", [RISK_LOCAL_DATA] = "local-data", [RISK_START] = "start",
-	[RISK_DELIVERY] = "delivery",	  [RISK_PROOF] = "proof",
+	[RISK_DURABILITY] = "durability", [RISK_LOCAL_DATA] = "local-data",
+	[RISK_START] = "start",		  [RISK_DELIVERY] = "delivery",
+	[RISK_PROOF] = "proof",		  [RISK_PACKAGES] = "packages",
 };
 
 const char *risk_name(enum risk risk)

@@ -14,6 +14,7 @@ enum risk {
 	RISK_START,	 /* the next start will fail, or soon would */
 	RISK_DELIVERY,	 /* the running service refuses or bounces mail */
 	RISK_PROOF,	 /* a setting on which the proof of a failover rests is wrong */
+	RISK_PACKAGES,	 /* the programs on the replica are not those of the node's packages */
 	RISKS,
 };
 

@@ -168,7 +168,7 @@ function(add_pytest name label directory)
 endfunction()
 
 file(GLOB lab_tests CONFIGURE_DEPENDS lab/test_*.py lab/drbd/test_*.py)
-list(FILTER lab_tests EXCLUDE REGEX "/test_(installed|month|routine|upgrade.*)\\.py$")
+list(FILTER lab_tests EXCLUDE REGEX "/test_(installed|month|routine|update_.*|upgrade.*)\\.py$")
 foreach(source ${lab_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
@@ -183,6 +183,12 @@ set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patche
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
 	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
+foreach(manager apt dnf)
+	foreach(theme update_guards update_orders)
+		add_pytest(lab.${theme}.${manager} lab lab test_${theme}.py)
+		set_property(TEST lab.${theme}.${manager} APPEND PROPERTY ENVIRONMENT PACKAGE_MANAGER=${manager})
+	endforeach()
+endforeach()
 add_pytest(lab.month lab lab test_month.py)
 add_pytest(lab.installed lab lab test_installed.py)
 add_pytest(lab.routine lab lab test_routine.py)

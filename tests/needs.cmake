@@ -38,6 +38,7 @@ function(zcsmgr_test name)
 	need(devices FOR test_watchdog_device)
 	need(cluster bridges unpacked:corosync FOR lab.* vm.* platform.* floor.* init ocf package)
 	need(pytest FOR cli.* lab.* vm.* init floor.python)
+	need(unpacked:dnf program:createrepo_c program:rpmbuild FOR lab.*dnf)
 	need(micromamba FOR floor.*)
 	need(program:python3 FOR check.advice check.docs check.json_keys check.ownership check.size check.symbols
 		model.* sim.lasting.* sim.mutants sim.pairs sim.procedures.* sim.scenarios)

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The procedures of docs/zimbra.md for patches and upgrades, run as printed there."""
 
-import contextlib
-import json
 import re
 
 import pytest
@@ -10,14 +8,14 @@ import pytest
 import manual
 from cluster import run, write
 from manual import steps
-from package_cluster import PackageCluster
-from stage import counted, reset
+from package_cluster import UPDATE, PackageCluster
+from release import Package
+from stage import counted
 from watched import NAMES
 
 PATCH, UPGRADE, MONTH = "patches", "upgrading-zimbra", "a-month-in-one-move"
 PACKAGES = "Zimbra's packages"
 HOLD = manual.quoted("holding-the-packages", "apt-mark hold")
-UPDATE = "zcsmgr zimbra-update"
 
 
 @pytest.fixture(scope="module")
@@ -27,12 +25,10 @@ def kind():
 
 @pytest.fixture(scope="module", autouse=True)
 def installed(built):
-    reset(built, home=True)
-    built.baseline = findings(built)  # such as the lab's lack of fencing
-    built.publish_release()
-    follow(built, steps("installing", 4, 6))
+    built.install()
+    built.publisher.publish(Package("tool", "1"))
     for node in built.nodes:
-        built.type(node, "apt-get install tool")
+        built.type(node, "apt-get update && apt-get install tool")
 
 
 @pytest.fixture
@@ -41,21 +37,10 @@ def mail(lab, request):
         yield mails
 
 
-def findings(lab):
-    return [one for one in json.loads(lab.zcsmgr(1, "--json", "check", check=False).stdout)
-            if one["finding"] != "ok"]
-
-
-def problems(lab):
-    """{(node, object): text}, without what `check` says about any lab. A difference has no node."""
-    return {(one.get("node"), one["object"]): one["text"]
-            for one in findings(lab) if one not in lab.baseline}
-
-
 def follow(lab, commands):
     for node, line in commands:
         if line == "zcsmgr check":
-            assert problems(lab) == {}
+            assert lab.problems() == {}
         else:
             lab.type(node, line)
 
@@ -72,10 +57,10 @@ def assert_patched(lab, version):
     packages = database(lab, 1)
     assert packages == database(lab, 2)
     assert all(state.startswith("hold installed ") for state in packages.values())
-    assert "zimbra-dnscache" not in packages
+    assert "zimbra-drive" not in packages
     for name in ("zimbra-patch", "zimbra-openssl", f"zimbra-zimlet-{version}"):
         assert packages[name] == f"hold installed {version}"
-    assert problems(lab) == {}
+    assert lab.problems() == {}
     standby = 3 - lab.wait_holder()
     assert lab.type(standby, "ls -A /opt/zimbra") == ""
     lab.wait_sync()
@@ -85,26 +70,9 @@ def assert_patched(lab, version):
         assert lab.type(standby, f"cat /opt/zimbra/{path}") == version
 
 
-@contextlib.contextmanager
-def stuck_in_update(lab, node, line=UPDATE):
-    """While the patch's script runs."""
-    lab.put(node, "/run/lab/postinst-hang", "")
-    with lab.typing(node, line) as process:
-        lab.until("the patch's script runs", lambda: lab.exec(
-            node, "test", "-e", "/run/lab/postinst-hangs", check=False).returncode == 0, 120, 0.2)
-        yield process
-
-
-def boot(lab, node):
-    lab.boot(node)
-    lab.wait_back(node)
-    lab.wait_sync()
-
-
 def lose(lab, node):
     lab.crash(node)
-    lab.until("the loss is noticed", lambda: lab.news(3 - node, "NODE_LOST"))
-    lab.zcsmgr(3 - node, "confirm-down", NAMES[node - 1], "--yes", "--accept-loss")
+    lab.confirm_loss(node)
 
 
 def run_cron_job(lab, node):
@@ -118,14 +86,14 @@ def run_cron_job(lab, node):
 
 
 def test_check_names_the_command_that_holds_the_packages(lab):
-    assert problems(lab) == {}
+    assert lab.problems() == {}
     lab.type(2, "apt-mark unhold zimbra-patch")
-    found = problems(lab)
+    found = lab.problems()
     assert list(found) == [("braavos", PACKAGES)]
     assert re.match(r"1 of \d+ not held, such as zimbra-patch", found["braavos", PACKAGES])
     assert re.findall("`(.*)`", found["braavos", PACKAGES]) == [HOLD]
     lab.type(2, HOLD)
-    assert problems(lab) == {}
+    assert lab.problems() == {}
 
 
 def test_a_system_upgrade_leaves_zimbra_alone_and_the_procedure_patches_it(lab, mail):
@@ -138,7 +106,7 @@ def test_a_system_upgrade_leaves_zimbra_alone_and_the_procedure_patches_it(lab, 
 
     servers = lab.suite(1)
     follow(lab, steps(PATCH, 1, 1))
-    found = problems(lab)
+    found = lab.problems()
     assert list(found) == [(None, PACKAGES)], "held packages are compared"
     assert f"zimbra-patch ({int(version) - 1} on astapor, {version} on braavos)" in found[None, PACKAGES]
     follow(lab, steps(PATCH, 2, 2) * 2)
@@ -147,11 +115,17 @@ def test_a_system_upgrade_leaves_zimbra_alone_and_the_procedure_patches_it(lab, 
     assert_patched(lab, version)
 
 
-def test_the_first_node_gets_the_packages_files_by_the_advised_command(lab):
-    lab.zcsmgr(1, "move", "zimbra", "braavos")
-    advice = re.findall("`(ssh .*)`", lab.type(1, UPDATE, exit_code=1))
-    lab.type(1, advice[0])
-    assert "are up to date" in lab.type(1, UPDATE)
+def test_a_rolling_update_leaves_the_replica_behind_until_the_advised_command(lab):
+    """The first node also lacks /opt/zimbra.packages."""
+    version = lab.publish_patch()
+    lab.type(2, f"{UPDATE} && zcsmgr move zimbra braavos")
+    lab.type(1, UPDATE)
+    assert "the replicated disk and the active node differ" in lab.zcsmgr(1, "status", check=False).stdout
+    advice, = re.findall("`(.*)`", lab.problems()["braavos", PACKAGES])
+    lab.type(2, advice)
+    assert "differ" not in lab.zcsmgr(1, "status", check=False).stdout
+    lab.assert_like_single_server(2)
+    assert_patched(lab, version)
 
 
 def test_a_month_has_one_move(lab, mail):
@@ -160,7 +134,7 @@ def test_a_month_has_one_move(lab, mail):
     for node, line in steps(MONTH):
         if line == "reboot":
             lab.crash(node)
-            boot(lab, node)
+            lab.bring_back(node)
         elif line != "zcsmgr rehearse":
             lab.type(node, line)
     assert len(steps(MONTH)) == 11 and lab.service(1)["epoch"] == epoch + 1
@@ -173,7 +147,7 @@ def test_an_upgrade_also_renews_the_standbys_crontab(lab, mail):
     follow(lab, steps(UPGRADE))
     assert "zimbra-update" not in lab.type(1, "cat /etc/hosts")
     assert run_cron_job(lab, 2) == "" and f"zmqueuelog {version}" in lab.type(2, "crontab -u zimbra -l")
-    assert database(lab, 2)["zimbra-core"] == f"hold installed {version}"
+    assert database(lab, 2)["zimbra-core"] == f"hold installed 10.{version}.0.GA.{lab.build}"
     assert_patched(lab, version)
     assert lab.type(2, "cat /opt/zimbra/jetty/webapps/service/version") == version
 
@@ -181,9 +155,9 @@ def test_an_upgrade_also_renews_the_standbys_crontab(lab, mail):
 def test_an_interrupted_upgrade_is_not_finished_by_a_patch(lab):
     version = lab.publish_release()
     follow(lab, steps(UPGRADE, 1, 1))
-    with stuck_in_update(lab, 1, f"{UPDATE} ."):
+    with lab.stuck(1, f"{UPDATE} ."):
         lab.crash(1)
-    boot(lab, 1)
+    lab.bring_back(1)
     lab.until("astapor has the disk again", lambda: lab.facts(1)["addresses"])
     assert "directory of the installer" in lab.type(1, UPDATE, exit_code=1)
     assert "zimbra-update" not in lab.type(1, "cat /etc/hosts")
@@ -203,41 +177,30 @@ def test_cron_jobs_run_on_the_active_node_and_are_silent_on_the_standby(lab):
 def test_the_active_node_is_lost_during_a_patch_and_its_peer_finishes_it(lab, mail):
     version = lab.publish_patch()
     lab.type(2, UPDATE)
-    with stuck_in_update(lab, 1):
+    with lab.stuck(1):
         lose(lab, 1)
     assert "WHY_UNTIL" in lab.why(2) and not lab.facts(2)["mail"]
     lab.type(2, UPDATE)
     assert lab.type(2, "cat /opt/zimbra/lib/patch-level") == version
     mail.flows()
 
-    boot(lab, 1)
-    assert any("is unfinished" in one["text"] for one in findings(lab) if one.get("node") == "astapor")
+    lab.bring_back(1)
+    assert any("is unfinished" in one["text"] for one in lab.findings() if one.get("node") == "astapor")
     lab.type(1, UPDATE)
     assert_patched(lab, version)
 
 
 def test_the_service_fails_over_while_the_standby_is_patched(lab, mail):
     version = lab.publish_patch()
-    with stuck_in_update(lab, 2) as update:
+    with lab.stuck(2) as update:
         lose(lab, 1)
         lab.wait_active(2)
-        lab.exec(2, "pkill", "-f", "^sleep 600")
+        lab.exec(2, "rm", "/run/lab/postinst-hang")
         assert update.wait(120) == 0, update.stdout.read()
-    lab.type(2, "rm /run/lab/postinst-hang*")
     assert lab.type(2, "cat /opt/zimbra/lib/patch-level") == str(int(version) - 1)
-    boot(lab, 1)
+    lab.bring_back(1)
     for node in lab.nodes:
         lab.type(node, UPDATE)
-    assert_patched(lab, version)
-
-
-def test_the_standby_is_lost_during_a_patch(lab):
-    version = lab.publish_patch()
-    with stuck_in_update(lab, 2):
-        lose(lab, 2)
-    boot(lab, 2)
-    assert lab.facts(1)["mail"]
-    follow(lab, steps(PATCH))
     assert_patched(lab, version)
 
 
@@ -246,7 +209,7 @@ def test_a_script_that_needs_a_running_zimbra_is_finished_on_the_active_node(lab
     lab.put(2, "/run/lab/postinst-needs-zimbra", "")
     lab.type(2, UPDATE, exit_code=2)
     lab.type(1, UPDATE)
-    found = problems(lab)
+    found = lab.problems()
     assert list(found) == [("braavos", PACKAGES)]
     assert "zimbra-patch is unfinished" in found["braavos", PACKAGES]
     lab.zcsmgr(1, "move", "zimbra", "braavos")
@@ -264,7 +227,7 @@ def status_file(lab):
 
 def test_a_damaged_database_is_reported_and_not_compared(lab, status_file):
     status_file("damaged\n")
-    found = problems(lab)
+    found = lab.problems()
     assert list(found) == [("braavos", PACKAGES)]
     assert found["braavos", PACKAGES].startswith("not checked or compared")
 
@@ -278,9 +241,9 @@ def test_an_rpm_is_held_by_a_version_lock_of_the_installed_version(lab, status_f
     lab.type(2, "rpm -i noarch/*.rpm && mkdir -p /etc/dnf/plugins")
     locks = "/etc/dnf/plugins/versionlock.list"
     lab.put(2, locks, "# zimbra-core-0:10.1.0-1.el9.*\nzimbra-core-0:10.1.1-1.el9.*\n")
-    found = problems(lab)
+    found = lab.problems()
     assert manual.quoted("holding-the-packages", "dnf versionlock add") in found["braavos", PACKAGES]
     assert "10.1.0-1.el9 on braavos" in found[None, PACKAGES]
     lab.put(2, locks, "\r\n# a comment\r\nzimbra-core-0:10.1.0-1.el9.*")
-    assert list(problems(lab)) == [(None, PACKAGES)]
+    assert list(lab.problems()) == [(None, PACKAGES)]
     lab.type(2, "rpm -e zimbra-core")

@@ -188,20 +188,6 @@ install_packages() {
 	done
 }
 
-# Zimbra's zmsetup.pl writes these lines itself, and none if it has configured this version before.
-configure() {
-	if tac $home/.install_history | sed -n '/CONFIGURED END/,$p' | grep -m 1 ' zimbra-core[_-][0-9]' |
-		grep -qF "$new_version"; then
-		note() { :; }
-	fi
-	note CONFIG SESSION START
-	note CONFIGURED BEGIN
-	$home/libexec/zmsetup.pl || exit
-	note CONFIGURED END
-	note CONFIG SESSION COMPLETE
-	echo "Configuration complete"
-}
-
 for module in ./util/modules/*sh; do
 	# shellcheck source=/dev/null
 	[ ! -e "$module" ] || . "$module"
@@ -229,4 +215,4 @@ note INSTALL SESSION START
 install_packages </dev/null
 note INSTALL SESSION COMPLETE
 ! $upgrade || [ ! -f "$restore_from/localconfig.xml" ] || cp -f "$restore_from/localconfig.xml" $home/conf/
-$software_only || configure
+$software_only || $home/libexec/zmsetup.pl

@@ -109,7 +109,7 @@ def _sudo_rule(program: str) -> str:
 
 
 class Publisher:
-    """repository: a directory, which the nodes see as seen_as. zmsetup: the text of libexec/zmsetup.pl.
+    """repository: a directory, which the nodes see as seen_as. zmsetup: a script for zmsetup.pl to run.
     core_files: further files of zimbra-core. An upgrade overwrites them, and a purge deletes them.
     roles: the packages that the installer offers."""
 
@@ -118,7 +118,8 @@ class Publisher:
         self.repository, self.kind, self.roles = repository, kind, roles
         self.number = 0
         self._url = ("copy:" if kind == "deb" else "file://") + (seen_as or str(repository))
-        self._core_files = {**(core_files or {}), f"{HOME}/libexec/zmsetup.pl": zmsetup}
+        self._core_files = {**(core_files or {}), f"{HOME}/libexec/configure": zmsetup,
+                            f"{HOME}/libexec/zmsetup.pl": (HERE / "zmsetup.pl").read_text()}
 
     def _build(self, directory: Path, packages: Sequence[Package]) -> None:
         os.makedirs(directory, exist_ok=True)

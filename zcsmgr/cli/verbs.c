@@ -331,7 +331,8 @@ const struct cli_verb cli_verbs[] = {
 	 "Options\n"
 	 "  --package NAME     also install this package; may be repeated\n"
 	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
-	 "  --yes              do not ask for confirmation\n\n"
+	 "  --yes              do not ask for confirmation\n"
+	 "  -- OPTION...       pass these options to the installer\n\n"
 	 "Example\n"
 	 "  zcsmgr zimbra-update\n"
 	 "  zcsmgr zimbra-update /root/zcs-10.1\n",

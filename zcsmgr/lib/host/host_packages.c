@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "host_packages.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
 
 #include "host_internal.h"
 #include "program.h"
 
 #define VERSION_LOCKS "/etc/dnf/plugins/versionlock.list"
+#define QUERY_LOCK    "/run/zcsmgr-packages.lock"
 
 enum { OUTPUT_SIZE = 128 * 1024, DPKG_NO_MATCH = 1 };
 
@@ -39,6 +43,9 @@ static void add_line(struct host_packages *packages, const char *line)
 		return;
 	package->unfinished = strcmp(state, "installed") != 0;
 	package->held = packages->from_rpm ? is_locked(hold) : strcmp(hold, "hold") == 0;
+	for (unsigned i = 0; packages->from_rpm && i < packages->count; i++)
+		if (strcmp(packages->all[i].name, package->name) == 0)
+			package->unfinished = true;
 	packages->count++;
 }
 
@@ -55,6 +62,18 @@ static bool query(struct host_packages *packages, const char *const *argv)
 	while (packages->count < HOST_PACKAGES && (line = strsep(&rest, "\n")) != NULL)
 		add_line(packages, line);
 	return true;
+}
+
+/* On a standby, `zcsmgr zimbra-update` holds the lock while rpm runs in another PID namespace. With
+   Berkeley DB, a query would take that rpm for dead, and free its locks in the database. */
+static bool query_unless_updating(struct host_packages *packages, const char *const *argv)
+{
+	int lock = open(QUERY_LOCK, O_RDONLY | O_CLOEXEC);
+	bool answered = (lock < 0 || flock(lock, LOCK_SH | LOCK_NB) == 0) && query(packages, argv);
+
+	if (lock >= 0)
+		close(lock);
+	return answered;
 }
 
 bool host_packages_read(struct host_packages *packages)
@@ -75,5 +94,5 @@ bool host_packages_read(struct host_packages *packages)
 	if (packages->count > 0)
 		return true;
 	packages->from_rpm = true;
-	return query(packages, rpm);
+	return query_unless_updating(packages, rpm);
 }

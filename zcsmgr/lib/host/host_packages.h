@@ -13,7 +13,7 @@ enum { HOST_PACKAGES = 512 }; /* a server with all roles has about 200 */
 struct host_package {
 	char name[96];
 	char version[96];
-	bool unfinished; /* dpkg failed or was interrupted while it installed the package */
+	bool unfinished; /* dpkg has not configured the package, or rpm has two versions of it */
 	bool held;	 /* by `apt-mark hold`, or by `dnf versionlock` at this version */
 };
 
@@ -23,7 +23,8 @@ struct host_packages {
 	struct host_package all[HOST_PACKAGES];
 };
 
-/* Returns false if the package manager fails or hangs. A host with neither has no packages. */
+/* Returns false if the package manager fails, hangs, or may not be asked during an update. A host
+ * with neither has no packages. */
 bool host_packages_read(struct host_packages *packages);
 
 #endif

@@ -21,7 +21,8 @@ from base.outcome import Failure, Interrupted, NotPermitted, UsageError
 VERBS = {"setup": "pair.command", "replace-node": "replace.command", "grow": "grow",
          "verify": "verify.command", "backup": "snapshot.backup", "rehearse": "snapshot.rehearsal",
          "zimbra-update": "update.command"}
-TAKE_A_COMMAND = ("backup", "rehearse")  # after --
+SCHEDULED = ("backup", "rehearse")
+TAKE_A_COMMAND = (*SCHEDULED, "zimbra-update")  # after --; for the last, the options of one
 TIMEOUT_LIMIT_S = 7 * 86400
 
 
@@ -106,7 +107,7 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
         if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
             signal.signal(number, interrupt)
     try:
-        if verb in TAKE_A_COMMAND and "--scheduled" in own:
+        if verb in SCHEDULED and "--scheduled" in own:
             with importlib.import_module("snapshot.schedule").command_line(zcsmgr, verb, own, console) as own:
                 answer["text"] = execute(zcsmgr, verb, [*own, *rest], console)
         else:

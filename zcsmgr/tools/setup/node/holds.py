@@ -57,3 +57,8 @@ def release(host: Host, names: Sequence[str]) -> Action:
         if held:
             host.run(*command, *held, timeout_s=SLOW_COMMAND_S)
     return Action(host, quote([*command, *names]), never, apply)
+
+
+def release_all(host: Host) -> None:
+    """Given a pattern, apt-mark also holds packages that are not installed."""
+    release(host, [name for name in _held(host) if name.startswith("zimbra-")]).apply()

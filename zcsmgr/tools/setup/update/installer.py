@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Runs Zimbra's installer over an existing installation, also one that it has left half-purged."""
+import glob
+import json
+import shlex
+from typing import Iterable, List
+
+from base.host import Host, quote
+from base.outcome import Failure, Refusal, UsageError
+from base.record import DIRECTORY
+from node import cluster, zimbra
+from update import history
+from update.history import CORE
+from update.packages import CACHE, Packages
+from update.program_files import numbers
+
+# This node's packages before an installer that has not finished. `zcsmgr check` reports the file.
+UNFINISHED = f"{DIRECTORY}/zimbra-installer.json"
+LINKS = f"{CACHE}/release"  # to each file of the release, which stays unchanged
+OWN_CHOICE = ("-s", "--softwareonly", "-u", "--uninstall")
+TAKE_A_PATH = ("-a", "--activation", "-l", "--license", "-r", "--restore", "--config")
+# install.sh sources util/modules/*sh, and asks each question with askYN.
+MODULE = """eval "zcsmgr_$(declare -f askYN)"
+askYN() {{
+    case $1 in
+    *[Dd]elete*) echo "zcsmgr does not let the installer delete mail."; exit 1 ;;
+    {cases}
+    *) zcsmgr_askYN "$@"; return ;;
+    esac
+    echo "$1: $response (answered by zcsmgr)"
+}}
+"""
+WITHOUT_DATABASE = '*"database integrity"*) response=no ;; *"without a backup"*) response=yes ;;'
+
+
+class Installer:
+    def __init__(self, host: Host, directory: str, options: List[str]) -> None:
+        self._host, self._directory, self._options = host, directory, options
+        for previous, option in zip(["", *options], options):
+            if option in OWN_CHOICE or not (option.startswith("-") or previous in TAKE_A_PATH):
+                raise UsageError(f"the installer does not get {option}: zcsmgr chooses -s itself, and -u or "
+                                 "a defaults file could delete the mail")
+        archives = host.matches(f"{glob.escape(directory)}/packages/{CORE}[_-][0-9]*")
+        self._release = numbers(history.versions_in("\n".join(archives)).get(CORE, ""))[:3]
+        if not host.which(f"{directory}/install.sh") or not self._release:
+            raise Refusal(f"{directory} lacks an executable install.sh or the package {CORE}. Give the "
+                          "directory of an unpacked Zimbra release")
+
+    def _write_module(self, wanted: Iterable[str], has_database: bool) -> None:
+        """After a purge the installer takes each package for new, and its default is not to install it."""
+        cases = [f"{shlex.quote('Install ' + name)}) response=yes ;;" for name in wanted]
+        cases += [] if has_database else [WITHOUT_DATABASE]
+        self._host.run("cp", "--recursive", "--symbolic-link", f"{self._directory}/.", LINKS)
+        self._host.write(f"{LINKS}/util/modules/zcsmgr.sh", MODULE.format(cases="\n".join(cases)))
+
+    def _run(self, packages: Packages, options: List[str], has_database: bool) -> None:
+        """Its exit code is 0 also after a declined license, a failed check, or an unknown option."""
+        host, sessions = self._host, history.text(self._host).count(history.INSTALLED)
+        earlier, known = host.read_object(UNFINISHED), zimbra.known_packages(host)
+        before = earlier or known
+        self._write_module(before, has_database and not earlier)
+        if earlier and packages.is_unfinished():
+            packages.purge()  # apt would refuse to work.
+        if CORE not in zimbra.known_packages(host):
+            options = [*options, "--force-upgrade"]
+        command = quote(["./install.sh", *options, *self._options])
+        try:
+            host.write(UNFINISHED, json.dumps(before))
+            if "-s" in options:
+                cluster.ask(host, "check")  # so that the status no longer says that failover is ready
+            packages.run(f"cd {LINKS} && exec {command}")
+            if history.text(host).count(history.INSTALLED) <= sessions:
+                raise Failure("Zimbra's installer has installed nothing; see its last lines. Fix the cause, "
+                              "and repeat the command")
+        finally:
+            if zimbra.packages(host) == before:
+                host.remove(UNFINISHED)
+        after = zimbra.packages(host)
+        # A repetition purges everything, also what the upgrade to this release had kept.
+        kept = {name for one in (before, known) if one.get(CORE) == after.get(CORE) for name in one}
+        packages.install_each(sorted(kept - set(after)))
+        host.remove(UNFINISHED)
+
+    def run_on_standby(self, packages: Packages) -> None:
+        self._run(packages, ["-s"], has_database=False)
+
+    def run_on_replica(self, packages: Packages, localconfig: str, is_interrupted: bool) -> None:
+        """The installer's own checks look at the package database, and need Zimbra's programs."""
+        host = self._host
+        present = history.versions_in(history.text(host)).get(CORE, "")
+        if self._release < numbers(present)[:3]:
+            raise Refusal(f"the replicated disk has the newer Zimbra {present}. Give the command its "
+                          "installer")
+        options = ["--skip-upgrade-check"] if is_interrupted else []
+        is_forced = any(option.endswith("-force-upgrade") for option in self._options)
+        if is_forced or CORE not in zimbra.known_packages(host) or packages.is_unfinished():
+            # A forced upgrade saves nothing, and would restore the passwords and certificates of an old one.
+            host.write(f"{CACHE}/saved/localconfig.xml", localconfig, 0o600)
+            options += ["--restore", f"{CACHE}/saved"]
+        self._run(packages, options, has_database=not is_interrupted)
+        if history.configured(host).get(CORE) != zimbra.packages(host).get(CORE):
+            raise Failure("Zimbra's installer has not configured the new release. Repeat the command")
