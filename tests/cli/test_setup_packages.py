@@ -14,7 +14,7 @@ from base.units import MIB  # noqa: E402
 from node import drbd, zimbra  # noqa: E402
 from replace import missing_disk  # noqa: E402
 
-ACTIVE = {"zimbra-core": "10.1", "zimbra-core-components": "4.0.9", "zimbra-dnscache": "10.1"}
+ACTIVE = {"zimbra-core": "10.1", "zimbra-core-components": "4.0.9"}
 
 
 def compare(present, *waived):
@@ -31,7 +31,7 @@ def test_a_newer_package_is_not_missing_and_can_be_waived():
     compare(present, "zimbra-packages")
 
 
-def test_a_missing_package_cannot_be_waived_and_the_dns_cache_is_not_demanded():
+def test_a_missing_package_cannot_be_waived():
     with pytest.raises(Refusal, match="lacks these packages of astapor: zimbra-core-components=4.0.9. "):
         compare({"zimbra-core": "10.1"}, "zimbra-packages")
 

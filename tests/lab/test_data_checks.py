@@ -159,6 +159,14 @@ def test_a_link_to_the_nodes_own_disk_is_an_error(lab, name):
     assert_clean(lab)
 
 
+def test_enabling_sync_again_touches_no_file(lab):
+    changed = ("stat", "-c", "%i %z", "/opt/zimbra/conf/localconfig.xml", MY_CNF)
+    lab.enable_sync(1)
+    before = lab.exec(1, *changed).stdout
+    lab.enable_sync(1)
+    assert lab.exec(1, *changed).stdout == before
+
+
 def test_a_volume_on_the_nodes_own_disk_is_an_error_until_it_is_moved_as_the_manual_says(lab):
     lab.enable_sync(1)
     lab.exec(1, "install", "-d", "-o", "zimbra", "/srv/store2")

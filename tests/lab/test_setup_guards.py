@@ -193,7 +193,9 @@ def test_a_store_outside_zimbras_directory_is_an_obstacle_to_adoption(hosts):
 
 
 def test_the_plan_makes_zimbra_sync_before_the_last_check(hosts):
-    _, sync, lookup, *cron, check = hosts.setup(f"{hosts.answers} --dry-run", 0)["steps"][-1]["actions"]
+    steps = {step["title"]: step["actions"] for step in hosts.setup(f"{hosts.answers} --dry-run", 0)["steps"]}
+    _, sync, lookup = steps["Prepare Zimbra for failover"]
+    _, *cron, check = steps["Check the pair"]
     assert check["text"] == "zcsmgr check"
     assert "zimbraMtaLmtpHostLookup native" in lookup["text"]
     assert ["/etc/zimbra-cron" in action["text"] for action in cron] == [True] * 4

@@ -191,8 +191,7 @@ def test_zcsmgrs_groups_give_their_ids_to_zimbras_and_etc_hosts_shows_what_is_di
 
 
 def test_an_adoption_asks_to_patch_a_server_that_is_behind_the_repository(hosts):
-    register(hosts.here, ("zimbra-core", "10.1", ""), ("zimbra-core-components", "4.0.1", ""),
-             ("zimbra-dnscache", "10.1", ""))
+    register(hosts.here, ("zimbra-core", "10.1", ""), ("zimbra-core-components", "4.0.1", ""))
     hosts.here.shell("""
         mount -t tmpfs none /var/cache; mkdir -p /var/lib/apt/lists/partial /run/repository
         rm -rf /etc/apt/*/*
@@ -202,7 +201,6 @@ def test_an_adoption_asks_to_patch_a_server_that_is_behind_the_repository(hosts)
         apt-get -qq update 2>&1; apt-mark hold 'zimbra-*'""")
     answer = hosts.setup(f"{hosts.answers} --adopt --yes", 1)
     assert "newer zimbra-core-components, which" in by_check(answer)["zimbra-packages", "astapor"]
-    assert "zimbra-dnscache" in " ".join(answer["notes"])
 
 
 def test_a_refused_adoption_has_no_obstacle_about_a_size_that_is_unknown(hosts):

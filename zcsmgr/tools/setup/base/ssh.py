@@ -100,7 +100,9 @@ class Remote(Host):
                            f"`{local_script}` into `{script}` on {self.name}")
 
     def run_with_output_to(self, script: str, local_script: str) -> None:
-        self._run_pipeline(f"{quote(self.shell_command(script))} | {local_script}",
+        """Skips what the shell prints at login. With -u, sed reads nothing beyond the marker."""
+        remote = quote(self.shell_command(f"echo; echo '{IS_ROOT}'; {script}"))
+        self._run_pipeline(f"{remote} | {{ sed -un '/^{IS_ROOT}$/q'; {local_script}; }}",
                            f"`{script}` on {self.name} into `{local_script}`")
 
     def _open(self) -> None:

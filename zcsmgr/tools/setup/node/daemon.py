@@ -37,18 +37,22 @@ def load_watchdog(changes: Changes, host: Host, module: str) -> List[Action]:
     return [systemd.enable(changes, host, f"zcsmgr-watchdog@{module or 'softdog'}")]
 
 
-def check(console: Console, host: Host, ignore: Callable[[cluster.Json], bool] = lambda _: False) -> Action:
+def report(console: Console, answer: List[cluster.Json], source: str) -> None:
     """Shows warnings, and fails on errors."""
+    findings = [one for one in answer if one["finding"] != "ok"]
+    console.details["findings"] = findings
+    for one in findings:
+        where = f" on {one['node']}" if one.get("node") else ""
+        console.paragraph(f"{one['object']}{where}: {one['text']}", f"    {one['finding']:8} ")
+    if any(one["finding"] == "error" for one in findings):
+        raise Failure(f"{source} has found errors", "CHECK_FAILED")
+
+
+def check(console: Console, host: Host, ignore: Callable[[cluster.Json], bool] = lambda _: False) -> Action:
     def apply() -> None:
         with console.busy("    checking the configuration, the nodes and the fence devices"):
             answer = cluster.ask(host, "check")
-        findings = [one for one in answer if one["finding"] != "ok" and not ignore(one)]
-        console.details["findings"] = findings
-        for one in findings:
-            where = f" on {one['node']}" if one.get("node") else ""
-            console.paragraph(f"{one['object']}{where}: {one['text']}", f"    {one['finding']:8} ")
-        if any(one["finding"] == "error" for one in findings):
-            raise Failure(f"`zcsmgr check` on {host.name} has found errors", "CHECK_FAILED")
+        report(console, [one for one in answer if not ignore(one)], f"`zcsmgr check` on {host.name}")
     return Action(host, "zcsmgr check", never, apply)
 
 

@@ -23,6 +23,10 @@ def size(host: Host, device: str, fstype: str) -> int:
     return int(header["count"]) * int(header["size"])
 
 
+def has_journal(host: Host, device: str, fstype: str) -> bool:
+    return fstype == "xfs" or "has_journal" in host.run("dumpe2fs", "-h", device).split()
+
+
 def grow_command(device: str, directory: str, fstype: str) -> List[str]:
     return ["xfs_growfs", directory] if fstype == "xfs" else ["resize2fs", device]
 

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Zimbra's users, installer, packages, and its files outside the replicated disk."""
-import glob
 import os
 import re
 import shlex
@@ -18,7 +17,7 @@ from node.replica import HAS_DATA
 
 HOME, USER, UNIT = "/opt/zimbra", "zimbra", "zimbra"
 PACKAGE_FILES = f"{HOME}.packages"  # on the standby; an upgrade of the packages needs them
-DNS_CACHE = "zimbra-dnscache"  # A node must not have it.
+ENABLE_SYNC = "zimbra-enable-sync"
 INSTALLER_COPY = "/var/cache/zcsmgr-zimbra-installer"
 # zmsyslogsetup edits these files. It cannot run on the standby, which lacks /opt/zimbra.
 SYSLOG_FILES = ("/etc/rsyslog.conf", "/etc/rsyslog.d/*.conf", "/etc/logrotate.d/zimbra")
@@ -37,11 +36,6 @@ def installer_directory(path: str) -> str:
     return absolute(os.path.dirname(path) if os.path.basename(path) == "install.sh" else path)
 
 
-def has_package(installer: str, name: str) -> bool:
-    """Whether the release brings the package itself, and not from Zimbra's repository."""
-    return bool(glob.glob(f"{glob.escape(installer)}/packages/{name}[_-][0-9]*"))
-
-
 def helper_program(name: str) -> str:
     """A program in the folder that also holds setup/main.py."""
     return os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(sys.argv[0]))), name)
@@ -55,7 +49,7 @@ def data_findings(host: Host) -> List[cluster.Json]:
 
 def enable_sync(hosts: Sequence[Host]) -> Action:
     """When setup is repeated, Zimbra may run on any of the hosts."""
-    script = helper_program("zimbra-enable-sync")
+    script = helper_program(ENABLE_SYNC)
 
     def apply() -> None:
         active = next((host for host in hosts if host.exists(f"{HOME}/bin/zmcontrol")), hosts[0])
@@ -91,6 +85,11 @@ def known_packages(host: Host) -> Dict[str, str]:
     return dict(re.findall(r"^(?!not-installed|config-files)\S+ (\S+) (\S+)$", _list_packages(host), re.M))
 
 
+def dns_cache_packages(host: Host) -> List[str]:
+    """zimbra-dnscache, and those that only it needs."""
+    return [name for name in known_packages(host) if name.startswith(("zimbra-dnscache", "zimbra-unbound"))]
+
+
 def _order(version: str) -> List[int]:
     return [int(number) for number in re.findall(r"\d+", version)]
 
@@ -124,9 +123,10 @@ def _standby_history(host: Host) -> str:
     return host.text(f"{HOME}/.install_history") or host.text(f"{PACKAGE_FILES}/.install_history")
 
 
-def purge_command(host: Host) -> str:
+def purge_command(host: Host, names: Sequence[str] = ()) -> str:
+    """Without names, for all of Zimbra's packages."""
     remove = "dpkg --purge --force-hold" if has_dpkg(host) else "rpm --erase"
-    return " ".join([remove, *sorted(packages(host))])
+    return " ".join([remove, *sorted(names or packages(host))])
 
 
 def _check_package_files(review: Review, host: Host) -> None:
@@ -157,10 +157,6 @@ class Standby:
         self._changes, self._active, self._host, self._installer = changes, active, host, installer
         self._any_version = "zimbra-packages" in review.waived
 
-    def _wanted(self) -> Dict[str, str]:
-        return {name: version for name, version in sorted(packages(self._active).items())
-                if not name.startswith(DNS_CACHE)}
-
     def _is_installed(self) -> bool:
         is_complete = _standby_history(self._host).rpartition("INSTALL SESSION ")[2].startswith("COMPLETE")
         return is_complete and "zimbra-core" in packages(self._host)
@@ -172,7 +168,7 @@ class Standby:
             raise Refusal(f"zcsmgr could mount the mail below the installer. Disable it on {host.name}")
         self._changes.record.mark(HAS_DATA)
         console.paragraph(f"Choose the same packages as on {self._active.name}: "
-                          f"{' '.join(self._wanted())}", "    ")
+                          f"{' '.join(sorted(packages(self._active)))}", "    ")
         if not self._installer:
             raise Refusal(f"run `./install.sh -s` of the same Zimbra release on {host.name}, then repeat the "
                           "command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
@@ -184,10 +180,16 @@ class Standby:
             raise Failure(f"Zimbra's installer has not finished on {host.name}")
         host.run("rm", "-rf", INSTALLER_COPY)
 
+    def _remove_dns_cache(self) -> None:
+        """The installer selects it by default. It has never run on this node."""
+        names = dns_cache_packages(self._host)
+        if names and not dns_cache_packages(self._active):
+            self._host.run(*purge_command(self._host, names).split(), timeout_s=LONG_S)
+
     def _compare(self) -> None:
         """Only one node's files are on the replicated disk, so a version may differ. But a package brings
         users, sudo rules and libraries of the system, so it may not be missing."""
-        wanted, present = self._wanted(), packages(self._host)
+        wanted, present = packages(self._active), packages(self._host)
         name, source = self._host.name, self._active.name
         missing = [f"{one}={version}" for one, version in wanted.items() if one not in present]
         if missing:
@@ -229,6 +231,8 @@ class Standby:
                    if self._installer else
                    "(pause, so that you can run `./install.sh -s`)")
         later = [systemd.disable(self._changes, host, UNIT),
+                 Action(host, f"(remove zimbra-dnscache, unless {source} has it)",
+                        lambda: disks.mount_at(host, HOME), self._remove_dns_cache),
                  Action(host, f"(compare the packages with those of {source})", never, self._compare),
                  Action(host, f"mv {HOME} {PACKAGE_FILES} && mkdir {HOME}", never, self._clear_mount_point),
                  Action(host, f"(copy the crontab of {USER} from {source})", never, self._copy_crontab),

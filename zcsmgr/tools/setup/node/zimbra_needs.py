@@ -113,7 +113,14 @@ def check_original(review: Review, active: Host) -> None:
         review.obstacle("zimbra-packages", active, f"Zimbra's repository has newer {', '.join(outdated)}, "
                         "which the installer would give the standby. Patch this server first; see zimbra.md "
                         "in the manual")
-    if zimbra.DNS_CACHE in zimbra.packages(active):
-        review.note(f"{active.name} has {zimbra.DNS_CACHE}, which rewrites a node's resolver when it starts "
-                    "and stops, and which the standby does not get. Disable it as the user zimbra: "
-                    "`zmdnscachectl stop; zmprov ms $(zmhostname) -zimbraServiceEnabled dnscache`.")
+
+
+def check_dns_cache(review: Review, active: Host) -> None:
+    """The installer selects it by default. Its stop restores the resolver, by a sudo rule of the package."""
+    names = zimbra.dns_cache_packages(active)
+    if names:
+        review.obstacle("installer", active, "zimbra-dnscache would leave a wrong name server in "
+                        "/etc/resolv.conf after a power failure. If you have entered 127.0.0.1 as the name "
+                        "server yourself, replace it. Then remove the cache, while Zimbra runs: `su - zimbra "
+                        "-c 'zmprov ms $(zmhostname) -zimbraServiceEnabled dnscache -zimbraServiceInstalled "
+                        f"dnscache && zmdnscachectl stop' && {zimbra.purge_command(active, names)}`")

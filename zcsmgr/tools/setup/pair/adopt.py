@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps of --adopt. Whatever can fail while mail is still served comes before the cutover."""
+import json
 import re
 from functools import partial
-from typing import List
+from typing import List, Sequence
 
 from base.changes import wait
+from base.console import Console
+from base.host import Host
 from base.outcome import Refusal
 from base.plan import Action, Step, never
-from node import cluster, daemon, drbd, lvm, network, replica, systemd
+from node import cluster, daemon, drbd, lvm, network, replica, systemd, zimbra
 from pair import cutover, mail_copy
 from pair.spec import BY_COPY, Pair
 
@@ -16,12 +19,27 @@ EXPECTED = re.compile("|".join((
     "only partly running on this node", "does not exist yet", "is already mounted on",
     "mount point .* is (not empty|missing)", "/etc/fstab mounts .* even on a standby",
     "but zcsmgr did not add it", "Zimbra is enabled at boot", "which Zimbra needs to start on this node",
-    "zimbra-enable-sync")))
+    zimbra.ENABLE_SYNC)))
 
 
 def is_expected(finding: cluster.Json) -> bool:
     """Any other error is cheaper to fix now than with mail down, or with the file system on DRBD."""
     return str(finding["object"]).partition("/")[0] == "zimbra" and bool(EXPECTED.search(finding["text"]))
+
+
+def compare_nodes(console: Console, hosts: Sequence[Host]) -> Action:
+    """`zcsmgr check` does this only through the daemons, which start after the cutover."""
+    helper = zimbra.helper_program("zcsmgr-check")
+
+    def describe(host: Host) -> cluster.Json:
+        output = host.run(helper, "host", cluster.CONFIG, "", host.name, timeout_s=cluster.COMMAND_S)
+        return {**json.loads(output), "findings": []}  # steps() judges each node's own
+
+    def apply() -> None:
+        reports = json.dumps({host.name: describe(host) for host in hosts})
+        findings = json.loads(hosts[0].run(helper, "--compare", stdin=reports))
+        daemon.report(console, findings, "the comparison of the nodes")
+    return Action(hosts[0], "(compare the nodes, as `zcsmgr check` will)", never, apply)
 
 
 def _new_replica(pair: Pair) -> Action:
@@ -38,7 +56,8 @@ def _new_replica(pair: Pair) -> Action:
     return metadata._replace(apply=apply)
 
 
-def steps(pair: Pair) -> List[Step]:
+def steps(pair: Pair, is_serving: bool) -> List[Step]:
+    """If an interruption has left Zimbra stopped, a difference between the nodes must not keep mail down."""
     spec, changes, here, peer = pair.spec, pair.changes, pair.here, pair.peer
     own, other = spec.nodes
 
@@ -59,6 +78,7 @@ def steps(pair: Pair) -> List[Step]:
             Step(f"Start an empty replica on {peer.name}", [
                 before_cutover(_new_replica(pair)), replica.bring_up(changes, peer, spec.volume(other)),
                 before_cutover(port), before_cutover(daemon.check(changes.console, peer)),
-                before_cutover(module), before_cutover(daemon.check(changes.console, here, is_expected))]),
+                before_cutover(module), before_cutover(daemon.check(changes.console, here, is_expected)),
+                *([compare_nodes(changes.console, pair.hosts)] if is_serving else [])]),
             Step("Put DRBD below Zimbra (mail is down during this step)", [
                 cutover.action(pair), systemd.enable(changes, here, daemon.UNIT)])]

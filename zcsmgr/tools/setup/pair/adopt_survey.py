@@ -7,19 +7,19 @@
   ... on a disk that cannot grow       in place; the metadata goes to --meta-disk
   a directory of another file system   by copy to a new disk, which is then adopted in place"""
 import argparse
-import json
 import re
 import tempfile
 from typing import List
 
-from base.changes import SLOW_COMMAND_S
+from base import conf
 from base.host import LONG_S, Host
 from base.outcome import Refusal
 from base.units import MIB, format_size
-from node import cluster, disks, drbd, filesystems, lvm, network, network_manager, processes, replica, system
-from node.zimbra import HOME, data_findings
-from pair import mail_copy, plain_server
-from pair.cutover import HANDED_OVER
+from node import (cluster, disks, drbd, filesystems, lvm, network, network_manager, processes, replica,
+                  system, zimbra_needs)
+from node.zimbra import ENABLE_SYNC, HOME, as_user, data_findings
+from pair import files, mail_copy, plain_server
+from pair.cutover import HANDED_OVER, is_still_serving
 from pair.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
 
 CHECKED_PORTS = {"smtp": {25}, "lmtp": {7025}, "imap": {143, 7143}, "ldap": {389}, "mysql": {7306},
@@ -50,6 +50,9 @@ def _detect_in_place(pair: Pair, options: argparse.Namespace, mount: disks.Mount
     spec.data_size = filesystems.size(here, node.disk, spec.fstype)
     spec.mount_options = ",".join(one
                                   for one in "".join(row[3:4]).split(",") if not BOOT_OPTIONS.fullmatch(one))
+    if not filesystems.has_journal(here, node.disk, spec.fstype):
+        raise Refusal(f"{HOME} has no journal, so a failover could corrupt it. Run `tune2fs -O has_journal "
+                      f"{node.disk}` while it is unmounted")
 
 
 def _detect_by_copy(pair: Pair, options: argparse.Namespace) -> None:
@@ -66,30 +69,17 @@ def _detect_by_copy(pair: Pair, options: argparse.Namespace) -> None:
     pair.spec.data_size = int(int(used) * COPY_HEADROOM)
 
 
-def _require_healthy(pair: Pair, checks: List[str]) -> None:
-    """By zcsmgr's own checks. If they failed only after the cutover, mail would be down for nothing."""
-    with tempfile.NamedTemporaryFile("w", prefix="zcsmgr.conf.") as file:
-        file.write(f'services = ( {{ name = "zimbra"; nodes = [ "{pair.here.name}" ]; stack = ( '
-                   f'{{ type = "zimbra"; checks = {json.dumps(checks)}; }} ); }} );\n')
-        file.flush()
-        findings = cluster.ask(pair.here, "check", "--config", file.name)
-    for finding in findings:
-        if finding["object"] == "zimbra" and finding["finding"] == "error":
-            raise Refusal(f"Zimbra does not pass zcsmgr's health checks ({finding['text']}). Repair it first")
-
-
 def _detect_server(pair: Pair, options: argparse.Namespace) -> None:
     spec, here = pair.spec, pair.here
     name = re.search(r'<key name="zimbra_server_hostname">\s*<value>([\w.-]+)<',
-                     here.text(f"{HOME}/conf/localconfig.xml"))
+                     here.attempt(*as_user("cat", f"{HOME}/conf/localconfig.xml")).output)
     spec.name = name[1].lower() if name else ""
     if spec.name and options.name not in (None, spec.name):
         raise Refusal(f"Zimbra calls itself {spec.name}, which becomes the service's name. Remove --name")
     ports = network.listening_ports(here)
     checks = [check for check, wanted in CHECKED_PORTS.items() if wanted & ports]
-    if not checks or here.attempt(*plain_server.zmcontrol("status"), timeout_s=SLOW_COMMAND_S).code != 0:
+    if not checks or not plain_server.is_running(here):
         raise Refusal("Zimbra is not running completely. Repair it first; see `zmcontrol status`")
-    _require_healthy(pair, checks)
     if len(checks) < len(CHECKED_PORTS):
         spec.checks = checks
         pair.review.note("Nothing listens for "
@@ -177,15 +167,29 @@ def _check_users(pair: Pair) -> None:
                              "directory there")
 
 
+def _check_health(pair: Pair) -> None:
+    """By the resources that the daemon will have, since slapd listens only at the VIP."""
+    here = pair.here
+    service = {"name": "zimbra", "nodes": [node.name for node in pair.spec.nodes],
+               "stack": files.zimbra_resources(pair.spec)}
+    with tempfile.NamedTemporaryFile("w", prefix="zcsmgr.conf.") as file:
+        file.write(conf.document({"services": [service]}))
+        file.flush()
+        findings = cluster.ask(here, "check", "--config", file.name)
+    for finding in findings:
+        if finding["object"] == "zimbra" and finding["finding"] == "error":
+            pair.review.obstacle("adopt", here, "Zimbra does not pass zcsmgr's health checks "
+                                 f"({finding['text']}). Repair it first")
+
+
 def _check_data(pair: Pair) -> None:
-    """Data that would not fail over, and whatever would fail the start after the cutover. An interrupted
-    cutover leaves Zimbra stopped, so only a first run insists on an answer about the volumes."""
-    refused = {("local-data", "error"), ("start", "error")}
-    if not pair.changes.record.resumed:
-        refused.add(("local-data", "warning"))
+    """Each error that setup does not fix. An interrupted cutover leaves Zimbra stopped, so only a first run
+    insists on an answer about the volumes."""
     with pair.review.collecting("adopt", pair.here):
         for finding in data_findings(pair.here):
-            if (finding.get("risk"), finding["finding"]) in refused:
+            is_error = finding["finding"] == "error" and ENABLE_SYNC not in finding["text"]
+            is_in_doubt = (finding.get("risk"), finding["finding"]) == ("local-data", "warning")
+            if is_error or (is_in_doubt and not pair.changes.record.resumed):
                 pair.review.obstacle("adopt", pair.here, finding["text"])
 
 
@@ -194,6 +198,11 @@ def check(pair: Pair) -> None:
         return
     if pair.spec.vip:
         _check_address(pair)
+    is_adoptable = pair.spec.network and all(one["check"] != "adopt" for one in pair.review.obstacles)
+    if is_adoptable and not pair.changes.record.resumed:
+        _check_health(pair)
+    if is_still_serving(pair):
+        zimbra_needs.check_dns_cache(pair.review, pair.here)
     _check_users(pair)
     _check_data(pair)
     if pair.spec.adoption == IN_PLACE and pair.spec.nodes[0].disk:

@@ -40,6 +40,11 @@ def has_daemon(pair: Pair) -> bool:
     return pair.changes.record.has(HANDED_OVER) or systemd.look(pair.here, daemon.UNIT).is_active
 
 
+def is_still_serving(pair: Pair) -> bool:
+    """Whether the adopted Zimbra runs, and without zcsmgr. The survey of a first run insists on that."""
+    return not pair.changes.record.resumed or (not has_daemon(pair) and plain_server.is_running(pair.here))
+
+
 def _leave_boot(pair: Pair) -> None:
     if systemd.look(pair.here, UNIT).is_enabled:
         pair.changes.record.mark(STARTED_AT_BOOT)

@@ -119,11 +119,15 @@ def _bind(spec: Spec, name: str, directory: str) -> conf.Group:
                 fstype="none", options="bind")
 
 
+def zimbra_resources(spec: Spec) -> List[conf.Group]:
+    """Those above the file system."""
+    return [*_address(spec, True), _present(type="zimbra", directory=spec.directory, user="zimbra",
+                                            start=spec.start, checks=spec.checks)]
+
+
 def _stack(spec: Spec) -> List[conf.Group]:
     above_storage: Dict[str, List[conf.Group]] = {
-        "zimbra": [*_address(spec, True),
-                   _present(type="zimbra", directory=spec.directory, user="zimbra", start=spec.start,
-                            checks=spec.checks)],
+        "zimbra": zimbra_resources(spec),
         "mail": [_bind(spec, "queue", "/var/spool/postfix"), *_address(spec, True),
                  dict(type="systemd", name="dovecot", unit="dovecot.service", checks=["imap"]),
                  dict(type="systemd", name="postfix", unit="postfix@-.service", checks=["smtp"])],

@@ -19,6 +19,10 @@ def zmcontrol(verb: str) -> List[str]:
     return ["su", "-", USER, "-c", f"{HOME}/bin/zmcontrol {verb}"]
 
 
+def is_running(host: Host) -> bool:
+    return host.attempt(*zmcontrol("status"), timeout_s=SLOW_COMMAND_S).code == 0
+
+
 def _mounts_home(row: List[str]) -> bool:
     return len(row) > 1 and row[1].rstrip("/") == HOME
 

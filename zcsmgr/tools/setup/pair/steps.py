@@ -9,8 +9,11 @@ from base.outcome import Failure, Interrupted
 from base.plan import Action, Step, never
 from node import cluster, corosync, daemon, holds, lvm, network, replica, systemd, zimbra, zimbra_settings
 from node.accounts import Accounts
-from pair import adopt, examples, files, former_replicas, new_disk, new_zimbra
+from pair import adopt, cutover, examples, files, former_replicas, new_disk, new_zimbra
 from pair.spec import Pair
+from update import prepare
+
+SETTINGS = "Prepare Zimbra for failover"
 
 
 def accounts(pair: Pair) -> Accounts:
@@ -71,6 +74,29 @@ def _prepare_example(pair: Pair) -> Step:
     return step._replace(actions=[one for one in step.actions if pair.spec.device not in one.text])
 
 
+def _zimbra_settings(pair: Pair) -> List[Action]:
+    """They need a running Zimbra."""
+    return [zimbra.enable_sync(pair.hosts), zimbra_settings.use_hosts_file(pair.hosts)]
+
+
+def _configure_zimbra(pair: Pair) -> Step:
+    """Under zcsmgr, which may have to start Zimbra after an interruption. Once the peer's daemon may have
+    run, that start can need the peer, so the settings are left to the last step."""
+    changes = pair.changes
+    settings = changes.each_once(_zimbra_settings(pair))
+    start = daemon.command(pair.here, "start", pair.spec.service)._replace(is_done=settings[-1].is_done)
+    return Step(SETTINGS, [] if changes.record.has(daemon.start_mark(pair.peer)) else [start, *settings])
+
+
+def _adopt(pair: Pair) -> List[Step]:
+    """Before the cutover, a failure of the settings costs no downtime. The cutover's start then makes
+    mailboxd read them, and generates the files with which the first failover starts."""
+    if cutover.is_still_serving(pair):
+        return [Step(SETTINGS, pair.changes.each_once(_zimbra_settings(pair))),
+                *adopt.steps(pair, is_serving=True)]
+    return [*adopt.steps(pair, is_serving=False), _configure_zimbra(pair)]
+
+
 def _start_first_node(pair: Pair, installer: str) -> List[Step]:
     """From a running Corosync to a service that runs here, and a peer that has its programs."""
     spec, here, changes = pair.spec, pair.here, pair.changes
@@ -80,18 +106,22 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
         start.actions.extend(changes.each_once([_await_example(pair)]))
         return [*new_disk.steps(pair), _prepare_example(pair), start]
     standby = zimbra.Standby(pair.review, changes, here, pair.peer, installer).step()
-    hold = holds.step(changes, pair.hosts)
+    packages = [standby, holds.step(changes, pair.hosts), prepare.step(changes, here, pair.peer)]
     if spec.adoption:
-        return [standby, hold, *adopt.steps(pair)]
+        return [*packages, *_adopt(pair)]
     # An installer that has failed in an earlier setup leaves this enabled.
     start.actions.insert(0, systemd.disable(changes, here, zimbra.UNIT))
-    return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), standby, hold]
+    return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), _configure_zimbra(pair),
+            *packages]
 
 
 def build(pair: Pair, users: Accounts, installer: str) -> List[Step]:
     changes, here, peer = pair.changes, pair.here, pair.peer
-    settings = [zimbra.enable_sync(pair.hosts), zimbra_settings.use_hosts_file(pair.hosts),
-                *zimbra_settings.silence_cron(changes, pair.hosts)] if pair.spec.service == "zimbra" else []
+    settings: List[Action] = []
+    if pair.spec.service == "zimbra":
+        if changes.record.has(daemon.start_mark(peer)):  # 0.4.0 came this far without them
+            settings += _zimbra_settings(pair)
+        settings += zimbra_settings.silence_cron(changes, pair.hosts)
     return [_prepare(pair, users), _configure(pair), _start_corosync(pair),
             *_start_first_node(pair, installer),
             Step(f"Start zcsmgr on {peer.name}", [

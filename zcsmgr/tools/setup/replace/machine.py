@@ -91,6 +91,7 @@ class Machine:
             zimbra.check_installer(job.review, job.here, job.options.installer or "")
             zimbra_needs.check(job.review, job.new, list(zimbra.packages(job.here)))
             zimbra_needs.check_original(job.review, job.here)
+            zimbra_needs.check_dns_cache(job.review, job.here)
         for unit in self._units:
             if not systemd.look(job.new, unit).exists or systemd.is_wanted(job.new, unit):
                 job.review.obstacle("programs", job.new, f"{unit} must be installed, stopped and disabled, "
