@@ -496,6 +496,25 @@ static void only_the_servers_for_clients_must_listen_on_a_vip(void **state)
 	assert_int_equal(zimbra_checks_local_port(&context, &nothing), 0);
 }
 
+static bool ldap_alone(enum zimbra_check check)
+{
+	return check == ZIMBRA_CHECK_LDAP;
+}
+
+static void ldap_is_not_blamed_for_a_vip_that_has_vanished(void **state)
+{
+	struct zimbra_checks_memory seen = {0};
+	bool timed_out;
+
+	(void)state;
+	open_at(&ldap_server, SERVICE_V4, 389);
+	configure(ldap_alone, PLENTY_MS);
+	assert_int_equal(zimbra_checks_failing(&context, &seen, text, &timed_out), 0);
+	service.resources[0] = service.resources[1] = service.resources[2]; /* not on this host */
+	assert_int_equal(zimbra_checks_failing(&context, &seen, text, &timed_out), 0);
+	assert_int_equal(zimbra_checks_failing(&context, NULL, text, &timed_out), 1);
+}
+
 /* ---- busy servers --------------------------------------------------------------------------- */
 
 static void a_server_that_sends_clients_away_is_not_dead(void **state)
@@ -732,6 +751,7 @@ int main(void)
 		STORY(a_server_that_keeps_clients_waiting_is_asked_again),
 		STORY(only_the_servers_for_clients_must_listen_on_a_vip),
 		STORY(a_server_that_sends_clients_away_is_not_dead),
+		STORY(ldap_is_not_blamed_for_a_vip_that_has_vanished),
 		STORY(busy_lmtp_is_reported_only_if_it_lasts),
 		STORY(a_silent_server_that_goes_on_accepting_is_busy),
 		STORY(a_silent_server_that_has_finished_with_another_is_busy),

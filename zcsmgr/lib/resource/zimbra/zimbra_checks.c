@@ -124,6 +124,20 @@ static void find_endpoints(const struct driver_context *context, const struct if
 			add_port(context->service, own, part, parts[check_of(part)].ports[i]);
 }
 
+/* slapd listens only at the VIP. The address resource reports a missing interface, and a restart of
+   Zimbra could not succeed without it. */
+static void tolerate_lost_vip(struct health_part *ldap, struct zimbra_checks_memory *memory)
+{
+	bool has_vip = false;
+
+	for (unsigned i = 0; i < ldap->count; i++)
+		has_vip = has_vip || ldap->endpoints[i].own;
+	if (has_vip)
+		memory->had_vip = true;
+	else if (memory->had_vip)
+		ldap->answered = true;
+}
+
 /* ---- results -------------------------------------------------------------------------------- */
 
 static void name_failure(const struct health_part *part, char text[ZIMBRA_CHECKS_TEXT_SIZE])
@@ -330,6 +344,7 @@ unsigned zimbra_checks_failing(const struct driver_context *context,
 	if (memory) {
 		remember(&round, memory);
 		detect_busy(&round, memory);
+		tolerate_lost_vip(&round.parts[ZIMBRA_CHECK_LDAP], memory);
 		tolerate_busy_lmtp(context, &round.parts[ZIMBRA_CHECK_LMTP], memory);
 	}
 	failing = report(&round, text, late);

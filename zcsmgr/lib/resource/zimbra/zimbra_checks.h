@@ -35,6 +35,7 @@ struct zimbra_checks_memory {
 	uint64_t answered[ZIMBRA_CHECKS]; /* digest of the listening sockets at that time */
 	struct health_sockets silent[ZIMBRA_CHECKS]; /* of the servers that timed out */
 	uint64_t lmtp_busy_ms; /* since when LMTP has been busy; 0: it is not */
+	bool had_vip;	       /* a VIP has been on this host */
 	uint32_t servers;      /* the enabled ones (zimbra_servers.h); 0: not known */
 };
 
