@@ -155,6 +155,20 @@ def test_an_edited_template_means_the_plain_order_after_clamd(lab):
     assert_complete(lab)
 
 
+def test_the_start_after_a_patch_is_parallel(lab):
+    """As in `zimbra-update`. The chown stands for zmfixperms, which the packages' scripts run."""
+    lab.zcsmgr(1, "start", "zimbra", "--until", "address")
+    lab.exec(1, "sh", "-ec", "cd /opt/zimbra; echo '# patched' >>conf/amavisd.conf.in; "
+             "chown zimbra conf/*.in; echo '1700000000: UPGRADED zimbra-patch' >>.install_history")
+    lab.zcsmgr(1, "start", "zimbra", timeout=PATIENCE_S)
+    assert launches(lab) == ["zmconfigd"]
+    assert_complete(lab)
+    lab.as_zimbra(1, "zmlocalconfig -e zimbra_session_limit_imap=60")
+    lab.mark()
+    restart(lab)
+    assert "parallel start" in outcome(lab, "STARTED") and notes(lab) == ""
+
+
 def test_work_on_ldap_after_start_until_means_the_plain_order(lab):
     stop(lab)
     lab.zcsmgr(1, "start", "zimbra", "--until", "address")

@@ -154,6 +154,14 @@ static void a_new_template_counts_even_with_an_old_date(void **state)
 	assert_outdated("conf/clamd.in is newer than the generated files");
 }
 
+static void a_changed_setting_allows_a_parallel_start(void **state)
+{
+	(void)state;
+	sleep_ms(20); /* more than a tick of the file system's clock */
+	put("z/conf/localconfig.xml", "<localconfig/>");
+	assert_true(zimbra_last_start_is_current(&context, why));
+}
+
 static void another_vip_is_noticed(void **state)
 {
 	(void)state;
@@ -247,6 +255,7 @@ int main(void)
 		STORY(only_a_complete_start_allows_a_parallel_one),
 		STORY(a_lost_file_is_noticed),
 		STORY(a_new_template_counts_even_with_an_old_date),
+		STORY(a_changed_setting_allows_a_parallel_start),
 		STORY(another_vip_is_noticed),
 		STORY(ldap_that_ran_without_zmconfigd_is_noticed),
 		STORY(the_record_is_not_written_through_a_link),

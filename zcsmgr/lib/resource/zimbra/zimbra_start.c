@@ -207,6 +207,18 @@ static void record_start(struct zimbra_progress *progress, time_t begin)
 	zimbra_mark_unfinished(context, false);
 }
 
+/* Zimbra was installed, patched or upgraded while the service was started with --until. */
+static void prepare_next_start(struct driver_context *context)
+{
+	struct zimbra_progress progress = {.context = context};
+	time_t begin = time(NULL);
+
+	zimbra_progress_catch_up(&progress);
+	if (zimbra_parallel_regenerate(&progress))
+		zimbra_last_start_write(context, begin);
+	zimbra_progress_end(&progress);
+}
+
 enum outcome zimbra_start(struct driver_context *context)
 {
 	struct zimbra_progress progress;
@@ -217,8 +229,10 @@ enum outcome zimbra_start(struct driver_context *context)
 	if (!can_start(context))
 		return OUTCOME_FAILED;
 	wait_for_operator(context, zimbra_left_ms(context) / OPERATOR_SHARE);
-	if (zimbra_probe(context) == OUTCOME_UP)
+	if (zimbra_probe(context) == OUTCOME_UP) {
+		prepare_next_start(context);
 		return OUTCOME_OK;
+	}
 	zimbra_progress_begin(&progress, context);
 	zimbra_parallel_plan(&parallel, &progress);
 	zimbra_last_start_remove(context);

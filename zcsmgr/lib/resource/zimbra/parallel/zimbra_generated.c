@@ -57,14 +57,12 @@ void zimbra_generated_each(const struct driver_context *context,
 	visit_directory(context, "conf/nginx/includes", ZIMBRA_BIT(ZIMBRA_NGINX), visitor);
 }
 
+/* Without localconfig.xml: zmconfigd polls its settings, as it does those in LDAP. */
 void zimbra_generated_each_source(const struct driver_context *context,
 				  const struct zimbra_generated_visitor *visitor)
 {
-	static const char *const of_all[] = {".install_history", "conf/localconfig.xml",
-					     RULES_FILE};
-
-	for (size_t i = 0; i < sizeof(of_all) / sizeof(of_all[0]); i++)
-		visitor->visit(context, of_all[i], ZIMBRA_STARTED_DIRECTLY, visitor->data);
+	visitor->visit(context, ".install_history", ZIMBRA_STARTED_DIRECTLY, visitor->data);
+	visitor->visit(context, RULES_FILE, ZIMBRA_STARTED_DIRECTLY, visitor->data);
 	visit_rules(context, TEMPLATES, visitor);
 	visit_directory(context, "conf/zmconfigd", ZIMBRA_BIT(ZIMBRA_POSTFIX), visitor);
 	visit_directory(context, "conf/nginx/templates", ZIMBRA_BIT(ZIMBRA_NGINX), visitor);

@@ -140,6 +140,37 @@ void zimbra_parallel_close(struct zimbra_parallel *parallel)
 	zimbra_scripts_close(&parallel->scripts);
 }
 
+/* Zimbra's log rotation does the same each night. No other server is restarted. */
+bool zimbra_parallel_regenerate(struct zimbra_progress *progress)
+{
+	const struct driver_context *context = progress->context;
+	const uint32_t zmconfigd = progress->enabled & ZIMBRA_BIT(ZIMBRA_ZMCONFIGD);
+	uint32_t time_ms = zimbra_left_ms(context);
+	uint64_t end_ms = monotonic_ms() + time_ms - time_ms / ZMCONTROL_SHARE;
+	struct zimbra_scripts scripts;
+	char why[ZIMBRA_WHY_SIZE];
+	bool answers;
+
+	if (!zmconfigd || !zimbra_parallel_is_wanted(context) ||
+	    zimbra_last_start_is_current(context, why) || !open_scripts(&scripts, context, why))
+		return false;
+	zimbra_progress_note(progress, "restarting zmconfigd, to allow a parallel start: %s", why);
+	zimbra_last_start_remove(context);
+	zimbra_schedule_stop(&scripts, zmconfigd, preparation_end_ms(context));
+	/* The database is not probed here, so its I/O would be taken for a crash recovery. */
+	progress->enabled = zmconfigd;
+	zimbra_progress_set(progress, zmconfigd, SERVER_WAITING);
+	/* On a slow host, the script gives up before the first pass is over. */
+	answers = zimbra_schedule_start(&scripts, progress, zmconfigd, end_ms, why) ||
+		  zimbra_progress_await(progress, zmconfigd,
+					MIN(end_ms, monotonic_ms() + zimbra_grace_ms(context)));
+	if (!answers)
+		zimbra_progress_note(progress, "the next start will use zmcontrol's order: %s",
+				     why);
+	zimbra_scripts_close(&scripts);
+	return answers;
+}
+
 /* ---- stop ----------------------------------------------------------------------------------- */
 
 /* Does what clients do not notice, while they are still served. Returns what it has stopped. */

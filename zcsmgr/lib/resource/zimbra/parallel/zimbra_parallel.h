@@ -34,6 +34,10 @@ bool zimbra_parallel_finish(struct zimbra_parallel *parallel);
 
 void zimbra_parallel_close(struct zimbra_parallel *parallel);
 
+/* For a Zimbra that is already running. If its generated files would not allow a parallel start,
+   restarts zmconfigd. Returns whether that has written them anew. */
+bool zimbra_parallel_regenerate(struct zimbra_progress *progress);
+
 /* Runs the stop scripts. Returns false if it could not. Processes may be left in either case. */
 bool zimbra_parallel_stop(const struct driver_context *context, uint32_t time_ms);
 
