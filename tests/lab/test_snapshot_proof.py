@@ -64,9 +64,10 @@ def _restore(lab, tmp_path):
     """Gives the restored directory of Zimbra, by the commands of "Prove a backup"."""
     def restore(verdict):
         target = lab.path(tmp_path.name)
+        os.makedirs(target, exist_ok=True)  # It stands for the mounted /mnt.
         lab.restic(f"{manual('restore.md', 'id=$(restic').replace('whole', verdict)}\n"
                    f"{manual('backup.md', 'restic restore').replace('/mnt', target)}\n"
-                   f"{manual('backup.md', 'tar -xf').replace('/mnt', target)}")
+                   f"{manual('backup.md', 'runuser -u zimbra -- tar').replace('/mnt', target)}")
         return f"{target}/opt/zimbra"
     return restore
 

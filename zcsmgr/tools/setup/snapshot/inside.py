@@ -24,7 +24,7 @@ from mailtest.sender import Sender, describe
 from mailtest.series import Series
 from node import cluster
 from node.cluster import Json
-from node.zimbra import helper_program
+from node.zimbra import as_user, helper_program
 from snapshot.stored_mail import StoredMail
 
 JOB, REPORT = "/zcsmgr-rehearsal-job.json", "/zcsmgr-rehearsal-report.json"
@@ -65,8 +65,9 @@ class Rehearsal:
             raise Failure(f"{resource['name']}: {texts[-1] if texts else result.message}")
 
     def _needs_name_server(self) -> bool:
-        lookup = self._host.attempt(f"{self._zimbra['directory']}/common/sbin/postconf", "-h",
-                                    "lmtp_host_lookup")
+        home, user = self._zimbra["directory"], self._zimbra["user"]
+        lookup = self._host.attempt(*as_user(f"{home}/common/sbin/postconf", "-h", "lmtp_host_lookup",
+                                             home=home, user=user))
         return lookup.code == 0 and "native" not in lookup.output
 
     def _send(self, series: Series, vips: List[str]) -> None:

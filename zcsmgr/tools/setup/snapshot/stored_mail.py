@@ -83,8 +83,8 @@ class StoredMail:
                     named += [line] if damaged <= NAMED else []
         if damaged:
             raise Failure(f"{damaged} stored {'mail is' if damaged == 1 else 'mails are'} missing or "
-                          f"damaged: {' '.join(named)} Compare with `zmblobchk start` on the active node",
-                          "STORED_MAIL_MISSING")
+                          f"damaged: {' '.join(named)} Compare with `zmblobchk start` on the active node, "
+                          f"as {self._user}", "STORED_MAIL_MISSING")
         if process.returncode != 0 or checked < expected:
             raise Failure(f"zmblobchk has not finished, at mailbox {checked} of {expected}: {line}")
 

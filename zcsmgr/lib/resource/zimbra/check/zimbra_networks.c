@@ -54,7 +54,7 @@ void zimbra_networks_validate(const struct service_config *service, const char *
 				report, FINDING_WARNING,
 				"the MTA's trusted networks do not list %s, so on %s it would "
 				"not relay the web client's mail. Add that address to "
-				"zimbraMtaMyNetworks with `zmprov modifyServer`",
+				"zimbraMtaMyNetworks with `zmprov modifyServer` as the Zimbra user",
 				ip, service->nodes[i]);
 	}
 }

@@ -89,7 +89,7 @@ static bool check_directory(struct survey *survey, const char *what, const char 
 			survey->report, FINDING_ERROR, RISK_LOCAL_DATA,
 			"%.100s is reached through a link in %.150s, which is not "
 			"replicated. Give Zimbra the link's target instead; for a volume, "
-			"with `zmvolume --edit --id ID --path TARGET`",
+			"with `zmvolume --edit --id ID --path TARGET` as the Zimbra user",
 			what, path);
 	return true;
 }
