@@ -87,3 +87,10 @@ def test_an_upgrade(lab, active, standby_is, active_is, service):
     point = "purge" if active_is == "lost_at_purge" else "unpack"
     lab.publish_release(same_build=point == "purge")
     play(lab, active, f"{UPDATE} .", standby_is, active_is, service, point)
+
+
+def test_a_former_standby_is_lost_in_its_purge_and_the_node_with_the_old_release_finishes(lab, active):
+    """That node's installer would not purge, nor install the packages whose version stays."""
+    lab.publish_release()
+    lab.type(3 - active, f"{UPDATE} . && zcsmgr move --force zimbra {NAMES[2 - active]}")
+    play(lab, 3 - active, f"{UPDATE} .", "not_yet", "lost", "moves", "purge")

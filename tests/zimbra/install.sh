@@ -8,7 +8,8 @@ set -u
 . ./description || exit
 home=/opt/zimbra
 saved=$home/.saveconfig restore_from=$home/.saveconfig
-software_only=false force=false check_ng=true check_ldap=true uninstall=false
+SOFTWAREONLY=no # the original's name, for the files of util/modules
+force=false check_ng=true check_ldap=true uninstall=false
 found=false upgrade=false wipe=false
 chosen=(zimbra-core)
 
@@ -80,7 +81,7 @@ note() {
 read_options() {
 	while [ $# -gt 0 ]; do
 		case $1 in
-		-s | --softwareonly) software_only=true ;;
+		-s | --softwareonly) SOFTWAREONLY=yes ;;
 		-u | --uninstall) uninstall=true ;;
 		-r | --restore) restore_from=$2 && shift ;;
 		--force-upgrade) force=true ;;
@@ -101,7 +102,7 @@ check_existing() {
 	done
 	$found && ! $uninstall || return 0
 	printf '%s\n' "${old_version%?GA*}" "${new_version%?GA*}" | sort -CV || quit 1 "A downgrade is not supported."
-	if $check_ldap && ! $software_only; then
+	if $check_ldap && [ $SOFTWAREONLY = no ]; then
 		[ -e $home/common/lib/libssl ] && grep -qs '<key ' $home/conf/localconfig.xml ||
 			quit 1 "Error: no TLS connection to the ldap masters. Check the certificates."
 	fi
@@ -215,4 +216,4 @@ note INSTALL SESSION START
 install_packages </dev/null
 note INSTALL SESSION COMPLETE
 ! $upgrade || [ ! -f "$restore_from/localconfig.xml" ] || cp -f "$restore_from/localconfig.xml" $home/conf/
-$software_only || $home/libexec/zmsetup.pl
+[ $SOFTWAREONLY = yes ] || $home/libexec/zmsetup.pl

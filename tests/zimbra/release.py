@@ -139,7 +139,8 @@ class Publisher:
         chain = [name + "s" * (self.kind == "rpm" and name.endswith("-lib"))
                  for name in description.DNSCACHE_DEPENDENCIES]
         return [Package("zimbra-base", "1", scripts={"preinst": ADD_ZIMBRA, "prerm": hang_at("purge")}),
-                Package("zimbra-mta-base", "1", {}, ["zimbra-base"], {"postinst": ADD_POSTFIX}),
+                Package("zimbra-mta-base", "1", {f"{HOME}/common/share/mta": ""}, ["zimbra-base"],
+                        {"postinst": ADD_POSTFIX}),
                 Package("zimbra-drive", "1", {f"{HOME}/lib/ext/drive/drive.jar": ""}),  # an NG module
                 *(Package(name, "1", {f"{HOME}/common/share/{name}": ""}, [needed])
                   for name, needed in zip(chain, [*chain[1:], "zimbra-base"]))]

@@ -5,7 +5,7 @@
 history=/opt/zimbra/.install_history
 
 last_core() {
-	grep -o 'zimbra-core[_-][0-9].*' | tail -n 1
+	grep -ao 'zimbra-core[_-][0-9].*' | tail -n 1 # A power failure leaves NUL bytes.
 }
 
 note() {

@@ -169,13 +169,11 @@ class Update:
         record.expect(database.files_in(host, packages.download(more) if archives is None else archives))
         record.save()
         packages.patch(more)
+        packages.reinstall(record.left_out())
 
     def _upgrade(self, packages: Packages, record: contents.Record, installer: Installer) -> None:
-        settings = localconfig.preserve(self._host)
-        record.save(is_installing=True)
-        packages.repair()
         with _named_as_server(self._host, cluster.resources([self._service], "address")[0]["ip"]):
-            installer.run_on_replica(packages, settings, record.is_interrupted)
+            installer.run_on_replica(packages, record)
         packages.install(self._options.package)
 
     def _change_replica(self, packages: Packages) -> contents.Record:
@@ -195,7 +193,6 @@ class Update:
                 self._upgrade(packages, record, self._installer)
             else:
                 self._patch(packages, record, archives)
-            packages.reinstall(record.left_out())
         localconfig.preserve(host)
         self._disable_boot_service()
         record.finish()

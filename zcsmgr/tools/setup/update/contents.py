@@ -10,7 +10,7 @@ FILES is {PACKAGE: [PATH...]}, with whatever the package may have on the replica
 and shrinks once the obsolete files are deleted."""
 import json
 import time
-from typing import Any, Dict, Iterable, List, Set
+from typing import Any, Dict, Iterable, List, Set, Tuple
 
 from base.changes import SLOW_COMMAND_S
 from base.host import Host
@@ -59,7 +59,7 @@ def remember_own_files(host: Host) -> None:
 
 
 class Record:
-    """Needs the replica on HOME. Only save() and finish() write."""
+    """Needs the replica on HOME. Only save() and finish() write the record."""
 
     def __init__(self, host: Host) -> None:
         self._host, self._began, self._unpacked = host, time.time(), database.unpack_times(host)
@@ -117,8 +117,8 @@ class Record:
                       if version != self.versions.get(name) and
                       unpacked.get(name) == self._unpacked.get(name))
 
-    def finish(self) -> None:
-        """Deletes the obsolete files. A package that only the peer has installed keeps its files."""
+    def delete_obsolete(self) -> Tuple[Dict[str, str], Files]:
+        """Returns what the replica has then. A package that only the peer has installed keeps its files."""
         host, left_out = self._host, self.left_out()
         own, former = database.files(host), _read(host, FORMER_FILES, list)
         current = {name: version for name, version in zimbra.packages(host).items() if name not in left_out}
@@ -129,9 +129,12 @@ class Record:
         changed = [name for name in self._files if self.versions.get(name, OTHER) != current.get(name)]
         files = _merged(own, kept)
         program_files.delete_obsolete(_paths(self._files, changed), _paths(files, files), self._began)
+        return {**{name: self.versions.get(name, OTHER) for name in kept}, **current}, files
+
+    def finish(self) -> None:
+        host = self._host
+        self.versions, self._files = self.delete_obsolete()
         host.run("sync", "--file-system", HOME, timeout_s=SLOW_COMMAND_S)  # dpkg does not sync its renames.
-        self.versions = {**{name: self.versions.get(name, OTHER) for name in kept}, **current}
-        self._files = files
         self.save()
         host.remove(FORMER_FILES)
         host.remove(FORMER_VERSIONS)

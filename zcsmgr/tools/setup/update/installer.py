@@ -8,8 +8,9 @@ from typing import Iterable, List
 from base.host import Host, quote
 from base.outcome import Failure, Refusal, UsageError
 from base.record import DIRECTORY
-from node import cluster, zimbra
-from update import history
+from node import cluster, installer_state, zimbra
+from update import history, localconfig
+from update.contents import Record
 from update.history import CORE
 from update.packages import CACHE, Packages
 from update.program_files import numbers
@@ -17,6 +18,7 @@ from update.program_files import numbers
 # This node's packages before an installer that has not finished. `zcsmgr check` reports the file.
 UNFINISHED = f"{DIRECTORY}/zimbra-installer.json"
 LINKS = f"{CACHE}/release"  # to each file of the release, which stays unchanged
+FORCE = "--force-upgrade"  # purges all packages, and installs them as an upgrade
 OWN_CHOICE = ("-s", "--softwareonly", "-u", "--uninstall")
 TAKE_A_PATH = ("-a", "--activation", "-l", "--license", "-r", "--restore", "--config")
 # install.sh sources util/modules/*sh, and asks each question with askYN.
@@ -31,6 +33,8 @@ askYN() {{
 }}
 """
 WITHOUT_DATABASE = '*"database integrity"*) response=no ;; *"without a backup"*) response=yes ;;'
+# As -s, but after the checks that -s would skip.
+WITHOUT_SETUP = '*"will be modified"*) SOFTWAREONLY=yes; zcsmgr_askYN "$@"; return ;;'
 
 
 class Installer:
@@ -46,23 +50,22 @@ class Installer:
             raise Refusal(f"{directory} lacks an executable install.sh or the package {CORE}. Give the "
                           "directory of an unpacked Zimbra release")
 
-    def _write_module(self, wanted: Iterable[str], has_database: bool) -> None:
+    def _write_module(self, wanted: Iterable[str], cases: List[str]) -> None:
         """After a purge the installer takes each package for new, and its default is not to install it."""
-        cases = [f"{shlex.quote('Install ' + name)}) response=yes ;;" for name in wanted]
-        cases += [] if has_database else [WITHOUT_DATABASE]
+        cases = cases + [f"{shlex.quote('Install ' + name)}) response=yes ;;" for name in wanted]
         self._host.run("cp", "--recursive", "--symbolic-link", f"{self._directory}/.", LINKS)
         self._host.write(f"{LINKS}/util/modules/zcsmgr.sh", MODULE.format(cases="\n".join(cases)))
 
-    def _run(self, packages: Packages, options: List[str], has_database: bool) -> None:
+    def _run(self, packages: Packages, options: List[str], cases: List[str]) -> None:
         """Its exit code is 0 also after a declined license, a failed check, or an unknown option."""
         host, sessions = self._host, history.text(self._host).count(history.INSTALLED)
         earlier, known = host.read_object(UNFINISHED), zimbra.known_packages(host)
         before = earlier or known
-        self._write_module(before, has_database and not earlier)
+        self._write_module(before, cases)
         if earlier and packages.is_unfinished():
             packages.purge()  # apt would refuse to work.
-        if CORE not in zimbra.known_packages(host):
-            options = [*options, "--force-upgrade"]
+        if CORE not in zimbra.known_packages(host) and FORCE not in options:
+            options = [*options, FORCE]
         command = quote(["./install.sh", *options, *self._options])
         try:
             host.write(UNFINISHED, json.dumps(before))
@@ -82,21 +85,31 @@ class Installer:
         host.remove(UNFINISHED)
 
     def run_on_standby(self, packages: Packages) -> None:
-        self._run(packages, ["-s"], has_database=False)
+        self._run(packages, ["-s"], [WITHOUT_DATABASE])
 
-    def run_on_replica(self, packages: Packages, localconfig: str, is_interrupted: bool) -> None:
+    def run_on_replica(self, packages: Packages, record: Record) -> None:
         """The installer's own checks look at the package database, and need Zimbra's programs."""
         host = self._host
         present = history.versions_in(history.text(host)).get(CORE, "")
         if self._release < numbers(present)[:3]:
             raise Refusal(f"the replicated disk has the newer Zimbra {present}. Give the command its "
                           "installer")
-        options = ["--skip-upgrade-check"] if is_interrupted else []
-        is_forced = any(option.endswith("-force-upgrade") for option in self._options)
-        if is_forced or CORE not in zimbra.known_packages(host) or packages.is_unfinished():
+        settings, differs = localconfig.preserve(host), bool(record.left_out())
+        is_continued = record.is_interrupted or host.exists(UNFINISHED) or CORE not in zimbra.packages(host)
+        record.save(is_installing=True)
+        packages.repair()
+        # The peer's installer may have purged any file, so all packages are installed again.
+        options, cases = ([FORCE, "--skip-upgrade-check"], [WITHOUT_DATABASE]) if is_continued else ([], [])
+        if is_continued or {FORCE, FORCE[1:]}.intersection(self._options):
             # A forced upgrade saves nothing, and would restore the passwords and certificates of an old one.
-            host.write(f"{CACHE}/saved/localconfig.xml", localconfig, 0o600)
+            host.write(f"{CACHE}/saved/localconfig.xml", settings, 0o600)
             options += ["--restore", f"{CACHE}/saved"]
-        self._run(packages, options, has_database=not is_interrupted)
+        if is_continued or differs:  # Zimbra must not be configured and started with two versions of a jar.
+            self._run(packages, options, [*cases, WITHOUT_SETUP])
+            packages.reinstall(record.left_out())
+            record.delete_obsolete()
+            packages.run(f"exec {zimbra.HOME}/{installer_state.CONFIGURE}")
+        else:
+            self._run(packages, options, cases)
         if history.configured(host).get(CORE) != zimbra.packages(host).get(CORE):
             raise Failure("Zimbra's installer has not configured the new release. Repeat the command")
