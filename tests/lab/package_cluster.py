@@ -148,7 +148,9 @@ class PackageCluster(Cluster):
         """Starts a command line as root in the unpacked release, and answers its questions with yes."""
         line = line.replace("zimbra-update", "zimbra-update --yes")  # There is no terminal.
         peer = f"/proc/{self.init_pid(3 - node)}/ns/mnt"
-        with open(peer if os.path.exists(peer) else os.devnull, "rb") as namespace:
+        # A patch on the second node needs no ssh, and its peer may be powered off meanwhile.
+        has_ssh = os.path.exists(peer) and (node, line) != (2, f"{UPDATE} --yes")
+        with open(peer if has_ssh else os.devnull, "rb") as namespace:
             # Only the outer shell keeps the namespace: a server would keep it alive after a power-off.
             fd = namespace.fileno()
             script = (f"export PEER=/proc/$$/fd/{fd}; cd {self.path('release')} && "
