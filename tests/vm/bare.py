@@ -29,7 +29,8 @@ OPTIONS = (f"--link 10.77.2.0/24 --fence astapor={FENCE[1]} --fence braavos={FEN
 NEW_PAIR = f"zcsmgr setup braavos --name zcs-ha.got.com --address 172.17.18.190 {OPTIONS}"
 ADOPT = f"zcsmgr setup braavos --adopt --qdevice {qnetd.ADDRESS} {OPTIONS}"
 PLAIN_SERVER = "cat /etc/fstab; findmnt /opt/zimbra; ls /etc/rc3.d/*zimbra"  # what a rollback restores
-ROLES = ("zimbra-core", "zimbra-ldap", "zimbra-mta", "zimbra-store")  # the servers of mail/
+# zimbra-mta would be refused beside Debian's Postfix, which plays it, and zimbra-store needs 5 GiB.
+ROLES = ("zimbra-core", "zimbra-ldap")
 
 
 @contextlib.contextmanager

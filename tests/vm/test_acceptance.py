@@ -18,6 +18,14 @@ HSM = "/srv/hsm"  # a directory that was saved elsewhere
 ROOT_FREE = 30 << 20  # on the restored server's system disk
 SETUP = (f"{OPTIONS.partition(' --installer')[0]} --address {VIP}/24 --volume-group vg0 "
          f"--qdevice {qnetd.ADDRESS}")
+# The connections are shared, because each login takes seconds in emulation.
+SSH_CONFIG = """IdentityFile {0}/id_ed25519
+UserKnownHostsFile /dev/null
+StrictHostKeyChecking no
+ControlMaster auto
+ControlPersist 600
+ControlPath {0}/ssh-%h
+"""
 
 
 class WithUpdates(BareMachines):
@@ -38,8 +46,7 @@ def built():
         lab.make_volume_group(1, 2)
         lab.install_single_server("mkfs.ext4 -q")
         write(lab.path("password"), "inbox\n")
-        write(lab.path("ssh-config"), f"IdentityFile {lab.path('id_ed25519')}\nUserKnownHostsFile /dev/null\n"
-              "StrictHostKeyChecking no\n")
+        write(lab.path("ssh-config"), SSH_CONFIG.format(lab.base))
         yield lab
 
 

@@ -81,7 +81,8 @@ def test_the_nightly_backup_is_restored_and_started_with_every_mail(lab, active,
     lab.shell(passive, "zcsmgr backup --forget")
 
     lab.shell(passive, f"{RESTIC} restore $({RESTIC} dump --host zimbra-whole latest id) -t /srv/restored; "
-              "tar -xf /srv/restored/var/lib/zcsmgr-snapshot/facts/ldap.tar -C /srv/restored")
+              "cd /srv/restored; chmod 755 .; "
+              "runuser -u zimbra -- tar -xf - <var/lib/zcsmgr-snapshot/facts/ldap.tar")
     size, blocks = map(int, lab.shell(passive, f"stat -c '%s %b' /srv/restored{SPARSE}").split())
     assert size == 80 << 30 and blocks < 10000
     lab.put(passive, "/root/password", "inbox")
