@@ -240,7 +240,7 @@ class Machines(cluster.Cluster):
                      "qemu-system-x86_64", "-name", NAMES[node - 1], "-nodefaults",
                      "-no-user-config", "-display", "none", "-machine", "q35,usb=off",
                      *accelerator.ARGUMENTS[self.options["accelerator"]],
-                     "-m", str(MEMORY_MB), "-smp", self.PROCESSORS,
+                     "-m", str(MEMORY_MB), "-smp", self.options["processors"],
                      "-kernel", os.path.join(IMAGES, "vmlinuz"),
                      "-initrd", os.path.join(IMAGES, "initrd"),
                      "-append", f"console=ttyS0 panic=1 net.ifnames=0 {QUICK_KERNEL} "
@@ -363,6 +363,7 @@ class Machines(cluster.Cluster):
             raise LabError(f"machines are up in {self.base}, or were left there; `vm down` first")
         subprocess.run([os.path.join(HERE, "image")], check=True, stdin=subprocess.DEVNULL)
         self.options = {"mode": mode, "token": token, "kernel": kernel, "nodes": 2, "short": False,
+                        "processors": self.PROCESSORS,  # also for a boot by the BMC
                         "accelerator": accelerator.choose(IMAGES, QUICK_KERNEL)}
         os.makedirs(self.base)
         write(self.path("lab.json"), json.dumps(self.options))
