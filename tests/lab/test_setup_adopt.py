@@ -8,10 +8,12 @@ import types
 import pytest
 
 import advice
+import manual
 import tiny_zimbra_install
 from cluster import BUILD, VIP, write
 from description import DEFAULT_PACKAGES, DNSCACHE_DEPENDENCIES, DNSCACHE_SUDOERS, SERVER_NAME, ZIMBRA_ID
 from netfs_util import until
+from release import Publisher
 from setup_hosts import Hosts
 from test_setup_stock import by_check, python, register
 
@@ -123,6 +125,30 @@ for action in zimbra.Standby(review, changes, here, peer, "").step().actions:
     if "dnscache" in action.text:
         action.apply()""")
     assert_only_the_dns_cache_is_gone(hosts.peer)
+
+
+def test_the_patches_that_the_open_source_installer_leaves_out_are_added(hosts):
+    """To the first node by the command of restore.md, and to the peer by setup."""
+    publisher = Publisher(hosts.folder / "repository", "", roles=["zimbra-core"])
+    release = hosts.folder / "release"
+    publisher.release(release)
+    patch = publisher.patch()
+    (release / ".open-source").touch()
+    for machine in hosts.here, hosts.peer:
+        register(machine, ("base-files", "1", ""))
+        machine.shell(f"""mount -t tmpfs none /var/cache; mount -t tmpfs none /etc/apt; mkdir /var/lib/apt
+            echo 'APT::Sandbox::User "root";' >/etc/apt/apt.conf
+            echo "127.0.1.1 $(hostname).got.com $(hostname)" >/etc/hosts
+            cd {release}; yes | ./install.sh -s
+            test ! -e /opt/zimbra/lib/patch-level""")
+    write(hosts.folder / "var/lib/zcsmgr-snapshot/facts/packages", "zimbra-core\t10.1\nzimbra-patch\t1\n")
+    command, = (line for line in manual.lines("restoring-a-lost-pair", "restore.md") if "apt-get" in line)
+    hosts.here.shell(command.replace("/root/restored", str(hosts.folder)))
+    python(hosts, OPEN_PAIR + """
+for action in zimbra.Standby(review, changes, here, peer, "").step().actions:
+    if "patches" in action.text or "compare" in action.text:
+        action.apply()""")
+    assert hosts.peer.shell("cat /opt/zimbra/lib/patch-level") == patch
 
 
 def test_a_file_system_without_a_journal_is_an_obstacle(hosts):

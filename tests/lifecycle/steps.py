@@ -163,7 +163,7 @@ def destroy(run: Run) -> str:
 def restore(run: Run) -> str:
     options = run.options
     values = {"/root/zcs-10.1": options.upgrade, "500G": f"{run.facts['size_mb']}M",
-              "vg0": options.volume_group}
+              "vg0": options.volume_group, "apt-get": run.first.ask("command -v apt-get || echo dnf")}
     shell = f"export RESTIC_REPOSITORY={REPOSITORY} RESTIC_PASSWORD_FILE={KEPT}/restic-password"
     run.type(run.first, f"ip address replace {run.facts['address']}")
     for line in manual.lines("restoring-a-lost-pair", "restore.md"):

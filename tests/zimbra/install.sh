@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # install.sh [OPTION...]: the stand-in for Zimbra's installer, in a release that release.py has built.
 # It has the original's options, questions, defaults, exit codes and sequence, but no defaults file.
-# Like the Network Edition, it installs zimbra-patch.
+# Like the Network Edition, it installs zimbra-patch, unless the release has the file .open-source.
 set -u
 # shellcheck source=tests/zimbra/description
 . ./description || exit
@@ -182,7 +182,11 @@ install_packages() {
 	! $upgrade || $force || cp -f $home/conf/localconfig.xml $saved/
 	remove_existing
 	fetch "${remote[@]}" && unpack "${files[@]}" || quit 1 "ERROR: the packages could not be installed."
-	if fetch zimbra-patch; then names+=(zimbra-patch); else echo "Continuing without the patch."; fi
+	if [ ! -e .open-source ] && fetch zimbra-patch; then
+		names+=(zimbra-patch)
+	else
+		echo "Continuing without the patch."
+	fi
 	! $upgrade || verb=UPGRADED
 	for file in $(file_names "${names[@]}"); do
 		note $verb "$file"

@@ -186,6 +186,15 @@ class Standby:
         if names and not dns_cache_packages(self._active):
             self._host.run(*purge_command(self._host, names).split(), timeout_s=LONG_S)
 
+    def _add_patches(self) -> None:
+        """The open-source installer leaves them out. _compare() reports what the repository lacks."""
+        host, present = self._host, packages(self._host)
+        manager, separator = ("apt-get", "=") if has_dpkg(host) else ("dnf", "-")
+        patches = [f"{name}{separator}{version}" for name, version in packages(self._active).items()
+                   if _order(present.get(name, "")) < _order(version)]
+        if patches and has_only_packages(host):
+            host.run_attached(quote([manager, "install", "-y", *patches]), self._changes.console.fd)
+
     def _compare(self) -> None:
         """Only one node's files are on the replicated disk, so a version may differ. But a package brings
         users, sudo rules and libraries of the system, so it may not be missing."""
@@ -233,6 +242,7 @@ class Standby:
         later = [systemd.disable(self._changes, host, UNIT),
                  Action(host, f"(remove zimbra-dnscache, unless {source} has it)",
                         lambda: disks.mount_at(host, HOME), self._remove_dns_cache),
+                 Action(host, f"(install the patches that {source} has)", never, self._add_patches),
                  Action(host, f"(compare the packages with those of {source})", never, self._compare),
                  Action(host, f"mv {HOME} {PACKAGE_FILES} && mkdir {HOME}", never, self._clear_mount_point),
                  Action(host, f"(copy the crontab of {USER} from {source})", never, self._copy_crontab),
