@@ -58,7 +58,7 @@ class Load:
     def await_new_mail(self) -> None:
         first = self._sender.last_number + 1
         eventually(lambda: require(self._sender.acknowledged(first),
-                                   f"SMTP has accepted no new mail. {self._sender.error}"), SMTP_S)
+                                   f"no new mail is acknowledged yet. {self._sender.error}"), SMTP_S)
 
     def _open(self) -> Mailbox:
         try:
