@@ -88,7 +88,7 @@ static void report_difference(int fd, const char *name, const char *on_replica, 
 {
 	struct process_record record = {
 		.kind = PROCESS_FINDING, .value = FINDING_WARNING, .risk = RISK_PACKAGES};
-	char arguments[128] = "";
+	char arguments[sizeof(" --package ") + 95] = "";
 
 	if (strcmp(name, "zimbra-core") == 0)
 		snprintf(arguments, sizeof(arguments), " INSTALLER");
