@@ -27,7 +27,7 @@ struct side *side_of(struct sim *sim, int node, int service)
 
 static struct side *other_side(struct sim *sim, int node, int service)
 {
-	return &sim->volumes[service].sides[1 - volume_side(sim, node, service)];
+	return &sim->volumes[service].sides[volume_side(sim, node, service) == 0 ? 1 : 0];
 }
 
 bool volume_has_fencing(const struct sim *sim)
