@@ -60,13 +60,9 @@ def work():
 
 
 @pytest.fixture(scope="module")
-def previous_packages():
-    """CPack made the packages of 0.3.0. Without optimisation, the build takes a fraction of the time."""
+def previous_source():
     unpack_release(list(RELEASED)[-1], f"{WORK}/old-source")
-    build("""cmake -G Ninja -S old-source -B old -C old-source/packaging/options.cmake \\
-            -DCMAKE_BUILD_TYPE=Debug -DCMAKE_C_FLAGS_DEBUG=-g0
-        cmake --build old; cd old; cpack -G 'DEB;RPM'""")
-    return f"{WORK}/old"
+    return f"{WORK}/old-source"
 
 
 @contextlib.contextmanager
@@ -98,12 +94,14 @@ def assert_fails_over(lab, users):
 
 
 @pytest.mark.parametrize("form", INSTALL)
-def test_the_previous_package_is_upgraded_under_the_services_and_fails_over(previous_packages, form):
+def test_the_previous_package_is_upgraded_under_the_services_and_fails_over(previous_source, form):
     def configuration():
         return [lab.shell(node, "stat -c '%a %U' /etc/zcsmgr/*; cat /etc/zcsmgr/zcsmgr.conf\n"
                           "systemctl is-enabled zcsmgr") for node in lab.nodes]
 
-    run([f"{SOURCE}/packaging/build", f"--{form}", "--output", WORK], timeout=BUILD_S)
+    previous_packages = f"{WORK}/old"
+    for source, output in (previous_source, previous_packages), (SOURCE, WORK):
+        run([f"{source}/packaging/build", f"--{form}", "--output", output], timeout=BUILD_S)
     with installed("/usr/sbin", INSTALL[form].format(previous_packages)) as (lab, users):
         before = configuration(), invocations(lab, 1, *UNITS)
         for node in 2, 1:
