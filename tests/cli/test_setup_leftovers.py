@@ -23,6 +23,7 @@ def test_an_installation_continues_with_the_program_that_has_not_finished(tmp_pa
             f"#!/bin/sh\necho 'CONFIG SESSION COMPLETE by {name}' >>{tmp_path}/.install_history\n")
         (tmp_path / name).chmod(0o755)
     monkeypatch.setattr(zimbra, "HOME", str(tmp_path))
+    monkeypatch.setattr(zimbra, "known_packages", lambda _: {})  # not those of this machine
     monkeypatch.setattr(disks, "mount_at", lambda *_: mock.Mock(block="147:0"))
     monkeypatch.setattr(disks, "number", lambda *_: "147:0")
     pair = Pair(example_pair(), Host("zcsmgr"), None, None, mock.Mock(**{"console.fd": 2}), {})

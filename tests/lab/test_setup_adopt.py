@@ -71,6 +71,13 @@ def install_default_packages(machine):
     machine.shell("mount -t tmpfs none /var/cache")
 
 
+def prepare_for_installer(machine):
+    register(machine, ("base-files", "1", ""))
+    machine.shell("""mount -t tmpfs none /var/cache; mount -t tmpfs none /etc/apt; mkdir /var/lib/apt
+        echo 'APT::Sandbox::User "root";' >/etc/apt/apt.conf
+        echo "127.0.1.1 $(hostname).got.com $(hostname)" >/etc/hosts""")
+
+
 def assert_only_the_dns_cache_is_gone(machine):
     left = machine.shell("dpkg-query -W -f '${Package} '").split()
     assert set(left) == set(DEFAULT_PACKAGES) - {"zimbra-dnscache"}
@@ -135,12 +142,8 @@ def test_the_patches_that_the_open_source_installer_leaves_out_are_added(hosts):
     patch = publisher.patch()
     (release / ".open-source").touch()
     for machine in hosts.here, hosts.peer:
-        register(machine, ("base-files", "1", ""))
-        machine.shell(f"""mount -t tmpfs none /var/cache; mount -t tmpfs none /etc/apt; mkdir /var/lib/apt
-            echo 'APT::Sandbox::User "root";' >/etc/apt/apt.conf
-            echo "127.0.1.1 $(hostname).got.com $(hostname)" >/etc/hosts
-            cd {release}; yes | ./install.sh -s
-            test ! -e /opt/zimbra/lib/patch-level""")
+        prepare_for_installer(machine)
+        machine.shell(f"cd {release}; yes | ./install.sh -s; test ! -e /opt/zimbra/lib/patch-level")
     write(hosts.folder / "var/lib/zcsmgr-snapshot/facts/packages", "zimbra-core\t10.1\nzimbra-patch\t1\n")
     command, = (line for line in manual.lines("restoring-a-lost-pair", "restore.md") if "apt-get" in line)
     hosts.here.shell(command.replace("/root/restored", str(hosts.folder)))

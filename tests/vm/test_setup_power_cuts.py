@@ -9,6 +9,7 @@ from bare import NEW_PAIR, THIRD, bare_machines
 from stage import audited, counted
 
 COMMAND = f"{NEW_PAIR} --disk /dev/vdb --qdevice volantis"
+MENU = "\nConfiguring zcs-ha"  # The packages are installed, and nothing has synced what their scripts wrote.
 # The line of progress, the seconds after it, and the nodes that lose power.
 CUTS = [("\n  braavos: useradd", 0.2, [2]),
         ("\n  astapor: (write /etc/zcsmgr/zcsmgr.conf)", 0, [1]),
@@ -16,7 +17,7 @@ CUTS = [("\n  braavos: useradd", 0.2, [2]),
         ("\n  braavos: drbdadm create-md", 0.8, [1, 2]),
         ("\n  astapor: mkfs.ext4", 1.0, [1]),
         ("\n  astapor: systemctl enable --now zcsmgr\n", 2, [1]),
-        ("\nConfiguring zcs-ha", 0, [1]),
+        (MENU, 0, [1]),
         ("\n    Choose the same packages", 4, [1, 2]),
         ("\n  braavos: systemctl enable --now zcsmgr\n", 1, [1, 2]),
         ("] Check the pair", 1, [1, 2])]
@@ -26,6 +27,8 @@ CUTS = [("\n  braavos: useradd", 0.2, [2]),
 def built():
     with bare_machines() as lab:
         lab.boot_third_machine()
+        for node in lab.nodes:  # On a real server, dpkg syncs the files that it unpacks.
+            lab.shell(node, "sed -i /force-unsafe-io/d /etc/dpkg/dpkg.cfg.d/*; sync")
         yield lab
 
 
@@ -46,6 +49,8 @@ def test_the_same_command_continues_after_a_power_cut_in_each_step(built):
     cut_the_installation_of_the_quorum_server(built)
     with audited(built):
         for line, delay_s, nodes in CUTS:
+            if line == MENU:
+                built.shell(1, "mkdir -p /run/lab; touch /run/lab/menu-hang")
             session = built.type(COMMAND)
             session.wait_for(line)
             time.sleep(delay_s)

@@ -6,7 +6,8 @@ import shlex
 import sys
 from typing import Dict, List, Sequence
 
-from base.changes import Changes
+from base.changes import SLOW_COMMAND_S, Changes
+from base.console import Console
 from base.host import LONG_S, Host, absolute, lies_in, quote
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step, never
@@ -99,10 +100,27 @@ def is_configured(host: Host) -> bool:
 
 
 def has_only_packages(host: Host) -> bool:
-    """As `install.sh -s` leaves it, also if it was interrupted."""
-    history = host.text(f"{HOME}/.install_history")
-    is_unconfigured = "INSTALL SESSION" in history and "CONFIG SESSION" not in history
-    return is_unconfigured and not host.entries(f"{HOME}/store")
+    """As `install.sh -s` leaves it, also if it was interrupted. The installer does not sync its history, so
+    a power cut can leave that file empty."""
+    history = host.read(f"{HOME}/.install_history")
+    if history is None or "CONFIG SESSION" in history or host.entries(f"{HOME}/store"):
+        return False
+    return "INSTALL SESSION" in history or not host.entries(f"{HOME}/db/data")
+
+
+def disable_boot_service(host: Host) -> Action:
+    """zimbra-core copies and enables its init script without a sync. If a power cut has left the script
+    empty, update-rc.d refuses to disable it, so its links are removed."""
+    def is_disabled() -> bool:
+        return not systemd.look(host, UNIT).is_enabled
+
+    def apply() -> None:
+        result = host.attempt("systemctl", "disable", UNIT, timeout_s=SLOW_COMMAND_S)
+        if result.code != 0:
+            host.run("rm", "-f", *host.matches(f"/etc/rc?.d/S[0-9][0-9]{UNIT}"))
+            if not is_disabled():
+                raise Failure(f"Zimbra would start at boot on {host.name}, beside zcsmgr: {result.message}")
+    return Action(host, f"systemctl disable {UNIT}", is_disabled, apply)
 
 
 def check_installer(review: Review, host: Host, installer: str) -> None:
@@ -125,8 +143,22 @@ def _standby_history(host: Host) -> str:
 
 def purge_command(host: Host, names: Sequence[str] = ()) -> str:
     """Without names, for all of Zimbra's packages."""
-    remove = "dpkg --purge --force-hold" if has_dpkg(host) else "rpm --erase"
+    remove = "dpkg --purge --force-hold,remove-reinstreq" if has_dpkg(host) else "rpm --erase"
     return " ".join([remove, *sorted(names or packages(host))])
+
+
+def purge_interrupted_installation(console: Console, host: Host, installer: str) -> None:
+    """Before install.sh is repeated. It would take the packages for an older release, and fail to upgrade
+    them. Without --installer, the administrator's own install.sh may still be running."""
+    names = list(known_packages(host))
+    if not names or not has_only_packages(host):
+        return
+    command = purge_command(host, names)
+    if not installer:
+        raise Refusal(f"Zimbra's installer has not finished on {host.name}. If it was interrupted, remove "
+                      f"its packages there, and repeat the command: `{command}`", "INSTALLER_NEEDED")
+    console.line("    Zimbra's installer was interrupted. Removing its packages, so that it can start again.")
+    host.run(*command.split(), timeout_s=LONG_S)
 
 
 def _check_package_files(review: Review, host: Host) -> None:
@@ -167,6 +199,7 @@ class Standby:
         if systemd.is_wanted(host, daemon.UNIT):
             raise Refusal(f"zcsmgr could mount the mail below the installer. Disable it on {host.name}")
         self._changes.record.mark(HAS_DATA)
+        purge_interrupted_installation(console, host, self._installer)
         console.paragraph(f"Choose the same packages as on {self._active.name}: "
                           f"{' '.join(sorted(packages(self._active)))}", "    ")
         if not self._installer:
@@ -239,7 +272,7 @@ class Standby:
         install = (f"(copy {self._installer} from {source}, and run `./install.sh -s`)"
                    if self._installer else
                    "(pause, so that you can run `./install.sh -s`)")
-        later = [systemd.disable(self._changes, host, UNIT),
+        later = [disable_boot_service(host),
                  Action(host, f"(remove zimbra-dnscache, unless {source} has it)",
                         lambda: disks.mount_at(host, HOME), self._remove_dns_cache),
                  Action(host, f"(install the patches that {source} has)", never, self._add_patches),

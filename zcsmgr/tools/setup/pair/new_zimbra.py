@@ -2,7 +2,7 @@
 """The steps around Zimbra's installer on the first node."""
 from base.outcome import Failure, Refusal
 from base.plan import Action, Step
-from node import daemon, disks, installer_state, network, systemd, zimbra
+from node import daemon, disks, installer_state, network, zimbra
 from pair import files
 from pair.spec import Pair
 
@@ -31,11 +31,12 @@ def _run_installer(pair: Pair, installer: str) -> None:
     if installer_state.lacks_only_configuration(here, zimbra.HOME):
         script = f"{zimbra.HOME}/{installer_state.CONFIGURE}"
         console.line(f"    The packages are installed. Continuing with {script}")
-    elif installer:
-        script = zimbra.installer_script(installer)
     else:
-        raise Refusal(f"{here.name} is ready for Zimbra's installer. Run `./install.sh` here, then repeat "
-                      "the command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
+        zimbra.purge_interrupted_installation(console, here, installer)
+        if not installer:
+            raise Refusal(f"{here.name} is ready for Zimbra's installer. Run `./install.sh` here, then "
+                          "repeat the command. Or repeat it with --installer DIRECTORY", "INSTALLER_NEEDED")
+        script = zimbra.installer_script(installer)
     if here.run_attached(script, console.fd) != 0 or not zimbra.is_configured(here):
         raise Failure("Zimbra's installer has not finished")
 
@@ -63,7 +64,7 @@ def step(pair: Pair, installer: str) -> Step:
     if zimbra.is_configured(here):
         text = f"sync --file-system {zimbra.HOME}  # the installer has finished"
     restore = network.edit_hosts(changes, here, names)._replace(text=f"(restore {network.HOSTS})", content="")
-    disable = systemd.disable(changes, here, zimbra.UNIT)
+    disable = zimbra.disable_boot_service(here)
     return Step(f"Install Zimbra on {here.name}", [
         *(action._replace(is_done=is_installed) for action in before),
         changes.once(INSTALLED, Action(here, text, is_installed, install)),

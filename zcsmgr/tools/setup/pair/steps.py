@@ -110,7 +110,7 @@ def _start_first_node(pair: Pair, installer: str) -> List[Step]:
     if spec.adoption:
         return [*packages, *_adopt(pair)]
     # An installer that has failed in an earlier setup leaves this enabled.
-    start.actions.insert(0, systemd.disable(changes, here, zimbra.UNIT))
+    start.actions.insert(0, zimbra.disable_boot_service(here))
     return [*new_disk.steps(pair), start, new_zimbra.step(pair, installer), _configure_zimbra(pair),
             *packages]
 

@@ -82,12 +82,6 @@ class Update:
         holder = self._state["holder"]
         return bool(holder == self._node or (self._state["until"] and holder not in self._present))
 
-    def _disable_boot_service(self) -> None:
-        """Zimbra's package enables it."""
-        result = self._host.attempt("systemctl", "disable", zimbra.UNIT)
-        if result.code != 0 and self._host.matches(f"/etc/rc?.d/S*{zimbra.UNIT}"):
-            raise Failure(f"Zimbra would start at boot, beside zcsmgr: {result.message}")
-
     def update_standby(self) -> str:
         host, options = self._host, self._options
         self._console.confirm(f"Update Zimbra's packages on the standby {self._node}?", options.yes)
@@ -112,7 +106,7 @@ class Update:
         finally:
             if rules:
                 host.write(LOGROTATE, rules)
-            self._disable_boot_service()
+            zimbra.disable_boot_service(host).apply()
         return (f"Zimbra's packages on {self._node} are up to date. The running Zimbra changes only when a "
                 "node runs this command while it is active; `zcsmgr check` shows whether that is still due.")
 
@@ -194,7 +188,7 @@ class Update:
             else:
                 self._patch(packages, record, archives)
         localconfig.preserve(host)
-        self._disable_boot_service()
+        zimbra.disable_boot_service(host).apply()
         record.finish()
         return record
 
