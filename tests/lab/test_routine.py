@@ -15,7 +15,7 @@ from shipped import LEASE_S, WATCHDOG_S
 from stage import audited
 from systemd_cluster import UNITS, SystemdCluster, is_debian_12
 from users import Users
-from watched import NAMES
+from watched import NAMES, LabError
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, which the examples are for")
 
@@ -37,6 +37,7 @@ TABLE = {
         ("restart", COROSYNC, FREE, FREE, FREE),
         ("restart", QDEVICE, FREE, FREE, FREE),
         ("restart", ALL, FREE, FREE, FREE),
+        ("restart_with_abort", ALL, None, None, FREE),
         ("crash", ZCSMGR, FREE, FREE, FREE),
         ("crash", COROSYNC, FREE, FREE, FREE),
         ("crash", QDEVICE, FREE, FREE, FREE),
@@ -53,6 +54,7 @@ TABLE = {
         ("restart", COROSYNC, FREE, FREE, FREE),
         ("restart", QDEVICE, FREE, FREE, FREE),
         ("restart", ALL, FREE, FREE, FREE),
+        ("restart_with_abort", ALL, None, None, FREE),
         ("crash", ZCSMGR, FREE, FREE, FREE),
         ("crash", COROSYNC, FREE, FREE, FREE),
         ("crash", QDEVICE, FREE, FREE, FREE),
@@ -104,6 +106,8 @@ BOOT_S = 15  # until a node that has reset itself is back
 # zcsmgr.service is ordered after a unit of this name.
 SLOW_RESTART = f"[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=sleep {WATCHDOG_S + MARGIN_S}\n"
 SLOW_STOP = f"[Service]\nExecStopPost=sleep {LEASE_S + 2 * MARGIN_S}\n"
+ABORTED = "Job for corosync.service failed because a fatal signal"
+ABORT_ONCE = "[Service]\nExecStartPre=sh -c 'if rm /run/abort; then kill -ABRT $$$$; fi'\n"
 # Stops after Corosync. The sleep keeps DRBD connected, and the file shows that the node did not reset itself.
 LAST_UNIT = """[Unit]
 Before=corosync.service
@@ -205,12 +209,28 @@ class Routine:
     # ---- the actions ----------------------------------------------------------------------
 
     def run(self, nodes: list[int], script: str) -> None:
-        """On all of them at once."""
+        """On all of them at once. Corosync can abort when both nodes start it together (docs/operating.md).
+        systemctl then fails, and the cluster must still recover by itself, at the cost in TABLE."""
+        def run_on(node: int) -> None:
+            try:
+                self.lab.shell(node, script)
+            except LabError as error:
+                if len(nodes) == 1 or ABORTED not in str(error):
+                    raise
         with ThreadPoolExecutor() as pool:
-            list(pool.map(lambda node: self.lab.shell(node, script), nodes))
+            list(pool.map(run_on, nodes))
 
     def restart(self, nodes: list[int], units: str) -> None:
         self.run(nodes, f"systemctl restart {units}")
+
+    def restart_with_abort(self, nodes: list[int], units: str) -> None:
+        """The first start of Corosync on the active node ends with SIGABRT."""
+        lab, drop_ins = self.lab, "/run/systemd/system/corosync.service.d"
+        lab.shell(self.active, f"mkdir -p {drop_ins}; touch /run/abort")
+        lab.put(self.active, f"{drop_ins}/abort.conf", ABORT_ONCE)
+        lab.shell(self.active, "systemctl daemon-reload")
+        self.restart(nodes, units)
+        lab.shell(self.active, f"test ! -e /run/abort; rm {drop_ins}/abort.conf; systemctl daemon-reload")
 
     def restart_slowly(self, nodes: list[int], units: str) -> None:
         """Together with a unit that takes longer than the watchdog's timeout, as needrestart may."""
