@@ -91,7 +91,8 @@ def dns_cache_packages(host: Host) -> List[str]:
     return [name for name in known_packages(host) if name.startswith(("zimbra-dnscache", "zimbra-unbound"))]
 
 
-def _order(version: str) -> List[int]:
+def numbers(version: str) -> List[int]:
+    """The key by which Zimbra's versions are compared."""
     return [int(number) for number in re.findall(r"\d+", version)]
 
 
@@ -224,7 +225,7 @@ class Standby:
         host, present = self._host, packages(self._host)
         manager, separator = ("apt-get", "=") if has_dpkg(host) else ("dnf", "-")
         patches = [f"{name}{separator}{version}" for name, version in packages(self._active).items()
-                   if _order(present.get(name, "")) < _order(version)]
+                   if numbers(present.get(name, "")) < numbers(version)]
         if patches and has_only_packages(host):
             host.run_attached(quote([manager, "install", "-y", *patches]), self._changes.console.fd)
 
@@ -240,7 +241,7 @@ class Standby:
         different = [one for one, version in wanted.items() if present[one] != version]
         if different and not self._any_version:
             versions = ", ".join(f"{one} {present[one]} instead of {wanted[one]}" for one in different)
-            is_newer = all(_order(present[one]) > _order(wanted[one]) for one in different)
+            is_newer = all(numbers(present[one]) > numbers(wanted[one]) for one in different)
             raise Refusal(f"{name} has {'newer' if is_newer else 'other'} packages than {source}: "
                           f"{versions}. Patch {source if is_newer else 'the node with the older ones'}, or "
                           "add `--waive zimbra-packages`, and repeat the command")

@@ -4,8 +4,7 @@ import re
 from typing import Dict
 
 from base.host import Host
-from node.zimbra import HOME
-from update.program_files import numbers
+from node.zimbra import HOME, numbers
 
 CORE = "zimbra-core"  # Only a release has it, not the repository.
 INSTALLED, CONFIGURED = "INSTALL SESSION COMPLETE", "CONFIGURED END"

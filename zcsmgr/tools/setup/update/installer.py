@@ -13,7 +13,6 @@ from update import history, localconfig
 from update.contents import Record
 from update.history import CORE
 from update.packages import CACHE, Packages
-from update.program_files import numbers
 
 # This node's packages before an installer that has not finished. `zcsmgr check` reports the file.
 UNFINISHED = f"{DIRECTORY}/zimbra-installer.json"
@@ -45,7 +44,7 @@ class Installer:
                 raise UsageError(f"the installer does not get {option}: zcsmgr chooses -s itself, and -u or "
                                  "a defaults file could delete the mail")
         archives = host.matches(f"{glob.escape(directory)}/packages/{CORE}[_-][0-9]*")
-        self._release = numbers(history.versions_in("\n".join(archives)).get(CORE, ""))[:3]
+        self._release = zimbra.numbers(history.versions_in("\n".join(archives)).get(CORE, ""))[:3]
         if not host.which(f"{directory}/install.sh") or not self._release:
             raise Refusal(f"{directory} lacks an executable install.sh or the package {CORE}. Give the "
                           "directory of an unpacked Zimbra release")
@@ -91,7 +90,7 @@ class Installer:
         """The installer's own checks look at the package database, and need Zimbra's programs."""
         host = self._host
         present = history.versions_in(history.text(host)).get(CORE, "")
-        if self._release < numbers(present)[:3]:
+        if self._release < zimbra.numbers(present)[:3]:
             raise Refusal(f"the replicated disk has the newer Zimbra {present}. Give the command its "
                           "installer")
         settings, differs = localconfig.preserve(host), bool(record.left_out())

@@ -6,10 +6,10 @@ import re
 import stat
 import time
 from contextlib import ExitStack, contextmanager, suppress
-from typing import Dict, Iterable, Iterator, List, Set, Tuple
+from typing import Dict, Iterable, Iterator, Set, Tuple
 
 from base.outcome import Failure
-from node.zimbra import HOME
+from node.zimbra import HOME, numbers
 
 DATA = re.compile(rf"{HOME}/(backup|data|db/data|index\d*|log|redolog|ssl|store\d*|(.*/)?(conf|etc))(/|$)")
 TEMPORARY = re.compile(r"(\.dpkg-(new|tmp)|;[0-9a-f]{8})$")  # left by an interrupted dpkg or rpm
@@ -19,10 +19,6 @@ NOT_OURS = (errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.ENOTEMPTY, errno.EBU
 
 def is_program(path: str) -> bool:
     return path.startswith(f"{HOME}/") and path == os.path.normpath(path) and not DATA.match(path)
-
-
-def numbers(version: str) -> List[int]:
-    return [int(number) for number in re.findall(r"\d+", version)]
 
 
 def look(paths: Iterable[str]) -> Dict[str, Tuple[int, float]]:
