@@ -228,6 +228,35 @@ static void scripts_get_the_settings_as_the_zimbra_user(void **state)
 	assert_string_equal(script.last_line, "61997 a $b start now");
 }
 
+static void expect_java_options(const char *settings, enum zimbra_server server, const char *line)
+{
+	const char *program = zimbra_servers[server].script;
+	struct zimbra_scripts scripts;
+	struct zimbra_script script;
+	char path[64];
+
+	assert_true(open_with(&scripts, settings, "3.6.14"));
+	snprintf(path, sizeof(path), "z/%s", program);
+	folder_write(folder, path, 0755, "#!/bin/sh\necho ${JAVA_TOOL_OPTIONS-none}\n");
+	zimbra_scripts_begin(&scripts, &script, (const char *[]){program, "start", NULL}, NULL);
+	zimbra_scripts_wait(&script, monotonic_ms() + 60000);
+	zimbra_scripts_close(&scripts);
+	assert_string_equal(script.last_line, line);
+}
+
+static void only_zmprov_runs_without_the_optimizing_compiler(void **state)
+{
+	const char *plain = "export zimbra_server_hostname=a";
+
+	(void)state;
+	expect_java_options(plain, ZIMBRA_MAILBOXD, "-XX:TieredStopAtLevel=1");
+	expect_java_options(plain, ZIMBRA_MEMCACHED, "-XX:TieredStopAtLevel=1");
+	expect_java_options(plain, ZIMBRA_MILTER, "none");
+	expect_java_options(plain, ZIMBRA_ZMCONFIGD, "none");
+	expect_java_options("export zimbra_server_hostname=a JAVA_TOOL_OPTIONS=-Down",
+			    ZIMBRA_MAILBOXD, "-Down");
+}
+
 static void some_settings_rule_out_a_parallel_start(void **state)
 {
 	struct zimbra_scripts scripts;
@@ -261,6 +290,7 @@ int main(void)
 		STORY(the_record_is_not_written_through_a_link),
 		STORY(a_changed_file_names_its_server),
 		STORY(scripts_get_the_settings_as_the_zimbra_user),
+		STORY(only_zmprov_runs_without_the_optimizing_compiler),
 		STORY(some_settings_rule_out_a_parallel_start),
 	};
 

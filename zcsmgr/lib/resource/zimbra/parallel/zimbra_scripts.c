@@ -181,13 +181,31 @@ static int prepare(void *data)
 	return 0;
 }
 
+/* Turns off Java's optimizing compiler, which only costs time in a program as short as zmprov. */
+static int prepare_for_zmprov(void *data)
+{
+	return prepare(data) == 0 ? setenv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1", 0) : -1;
+}
+
+/* These scripts run zmprov while mailboxd is loading. No Java server inherits their environment:
+   mailboxd's launcher clears it. */
+static bool runs_zmprov(const char *script)
+{
+	return strcmp(script, zimbra_servers[ZIMBRA_MAILBOXD].script) == 0 ||
+	       strcmp(script, zimbra_servers[ZIMBRA_MEMCACHED].script) == 0;
+}
+
 void zimbra_scripts_begin(const struct zimbra_scripts *scripts, struct zimbra_script *script,
 			  const char *const command[3], const char *cgroup)
 {
 	char path[CONFIG_PATH_SIZE + 64];
 	const char *const argv[] = {path, command[1], command[2], NULL};
 	const struct program program = {
-		.argv = argv, .cgroup = cgroup, .prepare = prepare, .data = (void *)scripts};
+		.argv = argv,
+		.cgroup = cgroup,
+		.prepare = runs_zmprov(command[0]) ? prepare_for_zmprov : prepare,
+		.data = (void *)scripts,
+	};
 
 	snprintf(path, sizeof(path), "%s/%s", scripts->context->resource->zimbra.directory,
 		 command[0]);
