@@ -133,7 +133,8 @@ class Update:
         self._is_out_of_control = True
 
     def _hand_back(self) -> None:
-        cluster.command(self._host, "start", self._name)
+        with self._console.busy("zcsmgr is taking control of Zimbra again"):
+            cluster.command(self._host, "start", self._name)
         self._is_out_of_control = False
 
     @contextmanager
