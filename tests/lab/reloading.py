@@ -21,6 +21,13 @@ def exchange_heartbeats(lab: Cluster) -> None:
         lab.zcsmgr(node, "online", NAMES[node - 1])
 
 
+def reload_with(lab: Cluster, text: str) -> None:
+    """Puts `text` into effect as zcsmgr.conf on all nodes."""
+    distribute(lab, text)
+    lab.zcsmgr(1, "reload")
+    exchange_heartbeats(lab)
+
+
 @contextlib.contextmanager
 def reloaded(lab: Cluster, text: str) -> Iterator[None]:
     """`text` is in force during the block. Afterwards all nodes are up, with the lab's own file."""

@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from reloading import distribute, exchange_heartbeats
+from reloading import reload_with
 from stage import reset
 
 GRACE_S = 20
@@ -25,9 +25,7 @@ def bridges(built):
     built.zcsmgr(1, "stop", "zimbra")
     for node in built.nodes:
         create_bridge(built, node)
-    distribute(built, built.zcsmgr_conf().replace('"eth0"', '"br0"'))
-    built.zcsmgr(1, "reload")
-    exchange_heartbeats(built)
+    reload_with(built, built.zcsmgr_conf().replace('"eth0"', '"br0"'))
 
 
 @pytest.mark.parametrize("before", ["true", "ip address flush dev br0"], ids=["networkd", "ifdown"])

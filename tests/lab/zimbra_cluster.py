@@ -11,7 +11,7 @@ from typing import Any, Iterator, NamedTuple, Optional
 
 from cgroups import read
 from cluster import BUILD, HERE, PACKAGES, Cluster, require_programs, run, write
-from reloading import distribute, exchange_heartbeats
+from reloading import reload_with
 
 STAND_IN = os.path.join(HERE, "zimbra")
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
@@ -131,9 +131,7 @@ class ZimbraCluster(Cluster):
 
     def set_start(self, start: str, settings: Optional[str] = None) -> None:
         self.start, self.settings = start, self.settings if settings is None else settings
-        distribute(self, self.zcsmgr_conf())
-        self.zcsmgr(1, "reload")
-        exchange_heartbeats(self)
+        reload_with(self, self.zcsmgr_conf())
 
     def set_profile(self, profile: str, **changes: int) -> None:
         """Takes effect at once, also for what is loading."""
