@@ -129,6 +129,7 @@ class ByHand:
                      "rm /etc/systemd/system/multi-user.target.wants/zcsmgr.service", timeout=900)
         # Who types the commands has seen to it that a lost peer is off, and says so at once.
         lab.both("sh", "-c", """sed -i 's/fence-peer ".*/fence-peer "exit 7";/' /etc/drbd.d/*.res""")
+        lab.both("drbdadm", "adjust", "all")  # stopping zcsmgr has disconnected DRBD
         until("the disks are connected",
               lambda: "cs:Connected" in lab.observed(1)["/proc/drbd"], 60)
         for service in services or ["zimbra"]:
