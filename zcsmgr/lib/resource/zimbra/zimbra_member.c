@@ -35,8 +35,11 @@ bool zimbra_member_read(pid_t pid, struct zimbra_process *process)
 	const char *uid;
 
 	*process = (struct zimbra_process){.in_cgroup = false};
-	if (!proc_facts(pid, &process->facts) ||
-	    proc_read(pid, "status", status, sizeof(status)) <= 0)
+	if (!proc_facts(pid, &process->facts))
+		return false;
+	if (process->facts.is_kernel) /* its user is root; most entries of /proc are such threads */
+		return true;
+	if (proc_read(pid, "status", status, sizeof(status)) <= 0)
 		return false;
 	process->database = strncmp(process->facts.name, "mysqld", 6) == 0 ||
 			    strncmp(process->facts.name, "mariadbd", 8) == 0;
@@ -207,7 +210,7 @@ bool zimbra_member_is_server(const struct zimbra_install *install, pid_t pid,
 {
 	/* Too many processes of root have nothing to do with Zimbra. */
 	if (install->uid == 0 || install->uid == (uid_t)-1 || !zimbra_member_read(pid, process) ||
-	    process->facts.has_ended)
+	    process->facts.has_ended || process->facts.is_kernel)
 		return false;
 	return (is_of_user(install, process) || is_roots_script(process)
 			? works_below(pid, install)
