@@ -349,6 +349,7 @@ const struct cli_verb cli_verbs[] = {
 	 "nothing. If the daemon is running, the other nodes check their hosts too, and\n"
 	 "the differences between the nodes are shown. This can take two minutes.\n\n"
 	 "Options\n"
+	 "  --all              also show the checks that passed\n"
 	 "  --config FILE      instead of /etc/zcsmgr/zcsmgr.conf\n\n"
 	 "Example\n"
 	 "  zcsmgr check --config /root/zcsmgr.conf.new\n",
