@@ -7,19 +7,29 @@
 
 #include "field.h"
 #include "host.h"
+#include "text.h"
 
-void check_report_take(struct check *check, json_t *finding)
+/* also_on: further nodes with the same finding, or "". */
+static void print_finding(const struct check *check, const json_t *finding, const char *also_on)
 {
 	const char *node = field_text(finding, "node"), *level = field_text(finding, "finding");
 	bool other = *node && strcmp(node, check->node) != 0;
 
-	if (!check->json)
-		fprintf(check->out, "%-7s  %s%s%s: %s\n",
-			strcmp(level, "error") == 0	? "ERROR"
-			: strcmp(level, "warning") == 0 ? "WARNING"
-							: "OK",
-			other ? node : "", other ? ": " : "", field_text(finding, "object"),
-			field_text(finding, "text"));
+	fprintf(check->out, "%-7s  %s%s%s: %s",
+		strcmp(level, "error") == 0	? "ERROR"
+		: strcmp(level, "warning") == 0 ? "WARNING"
+						: "OK",
+		other ? node : "", other ? ": " : "", field_text(finding, "object"),
+		field_text(finding, "text"));
+	if (*also_on)
+		fprintf(check->out, " (also on %s)", also_on);
+	fputc('\n', check->out);
+}
+
+void check_report_take(struct check *check, json_t *finding)
+{
+	if (!check->json && !check->brief)
+		print_finding(check, finding, "");
 	fflush(check->out); /* the next check may take its time */
 	json_array_append_new(check->findings, finding);
 }
@@ -65,10 +75,69 @@ static unsigned count(const struct check *check, const char *level)
 	return found;
 }
 
+/* Whether a passed check is shown: which failures are survived, that the other nodes were not
+   checked, or that a running service would be adopted. */
+static bool is_conclusion(const struct check *check, const json_t *finding)
+{
+	return field_is(finding, "object", "mode") || field_is(finding, "object", "power loss") ||
+	       field_is(finding, "object", "stalls") || field_is(finding, "object", "nodes") ||
+	       config_find_service(check->config, field_text(finding, "object")) >= 0;
+}
+
+static bool is_same(const json_t *one, const json_t *other)
+{
+	return field_is(one, "finding", field_text(other, "finding")) &&
+	       field_is(one, "object", field_text(other, "object")) &&
+	       field_is(one, "text", field_text(other, "text"));
+}
+
+/* Prints the finding at that index, unless it repeats an earlier one. Returns whether it did. A
+   problem also names the other nodes that have it. */
+static bool print_once(const struct check *check, size_t index)
+{
+	const json_t *finding = json_array_get(check->findings, index), *other;
+	const char *last = field_text(finding, "node");
+	char others[CONFIG_NODES * (CONFIG_NAME_SIZE + 2)] = "";
+	size_t i;
+
+	json_array_foreach(check->findings, i, other) {
+		if (!is_same(finding, other))
+			continue;
+		if (i < index)
+			return false;
+		if (*field_text(other, "node") && !field_is(other, "node", last)) {
+			last = field_text(other, "node");
+			text_join(others, sizeof(others), ", ", "%s", last);
+		}
+	}
+	print_finding(check, finding, field_is(finding, "finding", "ok") ? "" : others);
+	return true;
+}
+
+/* Prints the findings of one level for the brief form. Returns the number of lines. */
+static unsigned print_level(const struct check *check, const char *level)
+{
+	const json_t *finding;
+	unsigned printed = 0;
+	size_t i;
+
+	json_array_foreach(check->findings, i, finding) {
+		if (field_is(finding, "finding", level) &&
+		    (!field_is(finding, "finding", "ok") || is_conclusion(check, finding)))
+			printed += print_once(check, i);
+	}
+	return printed;
+}
+
 int check_report_end(struct check *check)
 {
 	unsigned warnings = count(check, "warning"), errors = count(check, "error");
 
+	if (check->brief) {
+		errors = print_level(check, "error");
+		warnings = print_level(check, "warning");
+		print_level(check, "ok");
+	}
 	if (check->json) {
 		json_dumpf(check->findings, check->out, JSON_INDENT(2));
 		fputc('\n', check->out);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The findings of `zcsmgr check`, printed as lines at once, or as JSON at the end. */
+/* The findings of `zcsmgr check`, printed as lines at once, or at the end in brief or as JSON. */
 #ifndef ZCSMGR_CHECK_REPORT_H
 #define ZCSMGR_CHECK_REPORT_H
 
@@ -32,6 +32,7 @@ struct check {
 	char node[CONFIG_NAME_SIZE]; /* this one */
 	FILE *out;
 	bool json;	    /* all findings are printed at the end, not each at once as a line */
+	bool brief;	    /* only problems and conclusions are printed, at the end */
 	bool for_daemon;    /* the daemon runs the checks, for its comparison of the nodes */
 	bool all_nodes_run; /* so a fence device that reports power off has the wrong machine */
 	json_t *findings;   /* as host_finding() makes them */
