@@ -144,12 +144,14 @@ static void close_check(struct check *check)
 	munmap(check, sizeof(*check));
 }
 
-int check_run(const char *config_path, const char *node, const char *socket, bool json, FILE *out)
+int check_run(const char *config_path, const char *node, const char *socket, enum check_form form,
+	      FILE *out)
 {
 	struct config_error error;
-	struct check *check = open_check(config_path, node, json, out, &error);
+	struct check *check = open_check(config_path, node, form == CHECK_FORM_JSON, out, &error);
 	int code;
 
+	check->brief = form == CHECK_FORM_BRIEF;
 	if (check->config) {
 		check_all(check);
 		if (socket)

@@ -13,18 +13,25 @@
 
 #include "check_report.h"
 
+enum check_form {
+	CHECK_FORM_TEXT,
+	CHECK_FORM_JSON,
+	CHECK_FORM_BRIEF, /* as text, but only the problems and what the cluster survives */
+};
+
 /*
  * Prints a line for each finding, "WARNING OBJECT: text", and a summary at the end. A finding of
  * another node begins with its name: "WARNING NODE: OBJECT: text".
  *
- * With json, prints one array of {"finding": "ok"|"warning"|"error", "object", "text", "node"}
+ * As JSON, prints one array of {"finding": "ok"|"warning"|"error", "object", "text", "node"}
  * instead; a finding about several nodes has no "node".
  *
  * node: the name of this node; NULL: its name in Corosync's nodelist, or the host name if Corosync
  * is not running. socket: the daemon's control socket; NULL: only this host is checked. Returns the
  * exit code.
  */
-int check_run(const char *config_path, const char *node, const char *socket, bool json, FILE *out);
+int check_run(const char *config_path, const char *node, const char *socket, enum check_form form,
+	      FILE *out);
 
 /* Prints this host's report for the other nodes: HOST of comparison_findings.h without "clock", in
    one line of ASCII that fits into a message. "digest" is that of the file, or "" if it is invalid.
