@@ -12,7 +12,7 @@ from base.outcome import Refusal, UsageError
 from base.review import WAIVABLE
 from base.units import MIB, matching, parse_size
 from node import disks, fencing, zimbra
-from pair.files import TIMINGS
+from node.timing import TIMINGS
 from pair.spec import IN_PLACE, SERVICES, Node, Spec
 
 # These describe the pair. change_answers.py has those that can change on a finished pair.

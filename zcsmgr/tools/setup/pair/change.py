@@ -22,6 +22,7 @@ from base.host import Host
 from base.outcome import Failure, Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
 from node import cluster, corosync, daemon, query, system
+from node.timing import TIMINGS
 from pair import change_answers, files, limits, qdevice, sites, summary
 from pair.spec import Pair, Spec
 
@@ -171,7 +172,7 @@ class Change:
             return False
         if self._switches_quorum:
             return difference.is_removal
-        return all(files.TIMINGS[self.new.spec.timing].watchdog_s >= files.TIMINGS[spec.timing].watchdog_s
+        return all(TIMINGS[self.new.spec.timing].watchdog_s >= TIMINGS[spec.timing].watchdog_s
                    for spec in self._known)
 
     def _zcsmgr_step(self, is_first: bool) -> Step:

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The one table of times for new configurations. The daemon's own defaults are shorter, and must stay so,
+because existing files rely on them."""
+from typing import NamedTuple, Optional
+
+
+class Timing(NamedTuple):
+    token_ms: int
+    qdevice_ms: int
+    qdevice_sync_ms: int
+    watchdog_s: int
+    # None: the setting is left out.
+    stall_grace_s: Optional[int] = None
+    carrier_grace_s: Optional[int] = None
+    lease_s: Optional[int] = None
+    # With one Corosync link, the lease must outlast a restart of the switch. Without fence agents every
+    # failover waits for the lease, so it is shorter there.
+    one_link_lease_s: Optional[int] = None
+    one_link_unfenced_lease_s: Optional[int] = None
+
+    def lease_for(self, has_second_link: bool, has_agents: bool) -> Optional[int]:
+        if has_second_link:
+            return self.lease_s
+        return self.one_link_lease_s if has_agents else self.one_link_unfenced_lease_s
+
+
+TIMINGS = {"patient": Timing(1000, 3000, 6000, 35, stall_grace_s=30, carrier_grace_s=60, lease_s=45,
+                             one_link_lease_s=150, one_link_unfenced_lease_s=75),
+           "fast": Timing(1000, 3000, 6000, 5),
+           "tolerant": Timing(3000, 10000, 30000, 10)}
