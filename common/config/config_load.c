@@ -43,9 +43,8 @@ static void read_groups(struct reader *reader, const config_setting_t *root, con
 static void read_watchdog(struct reader *reader, const config_setting_t *root,
 			  struct config *config)
 {
-	const config_setting_t *group =
-		reader_group(reader, root, "watchdog",
-			     "a group, such as { device = \"/dev/watchdog\"; timeout = 10; }");
+	const config_setting_t *group = reader_group(
+		reader, root, "watchdog", "a group, such as { timeout = 35; lease = 45; }");
 
 	if (!group)
 		return;

@@ -77,8 +77,7 @@ def test_the_thesis_gives_the_example():
     thesis = next(path for path in CLUSTERS if path.stem == "thesis")
     example = (pathlib.Path(__file__).parents[2] / "conf" / "zcsmgr.conf").read_text()
     texts = [re.sub(r"#.*|\s+", "", text) for text in (run("import", thesis).stdout, example)]
-    assert texts[0] == re.sub('carrier_grace=60;|source=true;|start="parallel";', "",
-                              texts[1].partition("fencing=")[0])
+    assert texts[0] == re.sub('source=true;|start="parallel";', "", texts[1].partition("fencing=")[0])
 
 
 # ---- where it comes from -----------------------------------------------------------------------

@@ -63,3 +63,4 @@ def test_the_limits_are_those_of_the_daemon():
                  "FILE_SIZE").split():
         assert getattr(limits, name) == found[name], name
     assert "CONFIG_FENCING = 2 * CONFIG_NODES," in header and limits.ENTRIES == 2 * limits.NODES
+    assert f"CONFIG_DELAY_MAX_S = {limits.STALL_GRACE_S}," in header

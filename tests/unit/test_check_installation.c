@@ -147,6 +147,30 @@ static void the_longest_stall_and_outage_are_stated(void **state)
 	expect(check_stalls, CHECK_OK, "a stall of 3 s\n");
 }
 
+static void times_shorter_than_those_of_setup_are_listed_without_a_warning(void **state)
+{
+	(void)state;
+	given(QUORUM_DEVICE, VIP, BMCS "watchdog = { };");
+	expect(check_stalls, CHECK_OK,
+	       "set stall_grace to 30, the watchdog's timeout to 35, the watchdog's lease to 45, "
+	       "each service's carrier_grace to 60\n");
+	given(TWO_NODE, DRBD, BMCS "watchdog = { timeout = 35; };");
+	expect(check_stalls, CHECK_OK, "set stall_grace to 30\n");
+	given(QUORUM_DEVICE, DRBD, "watchdog = { timeout = 35; lease = 45; };");
+	check.corosync.qdevice_sync_ms = 30000;
+	expect(check_stalls, CHECK_OK, "set the watchdog's lease to 65\n");
+	check.own_links.count = 1;
+	expect(check_stalls, CHECK_OK, "set the watchdog's lease to 75\n");
+
+	given(QUORUM_DEVICE, VIP,
+	      BMCS "stall_grace = 30; watchdog = { timeout = 35; lease = 45; };");
+	check.config->services[0].carrier_grace_ms = 60000;
+	assert_int_equal(run(check_stalls), CHECK_OK);
+	assert_null(strstr(said, "lacks"));
+	check.own_links.count = 1;
+	expect(check_stalls, CHECK_OK, "set the watchdog's lease to 150\n");
+}
+
 static void a_token_that_outlasts_the_watchdog_is_objected_to(void **state)
 {
 	(void)state;
@@ -331,6 +355,7 @@ int main(void)
 		cmocka_unit_test(continue_alone_after_needs_two_node_agents_and_drbd),
 		cmocka_unit_test(watchdog_and_lease_must_outlast_stall_grace),
 		cmocka_unit_test(the_longest_stall_and_outage_are_stated),
+		cmocka_unit_test(times_shorter_than_those_of_setup_are_listed_without_a_warning),
 		cmocka_unit_test(a_token_that_outlasts_the_watchdog_is_objected_to),
 		cmocka_unit_test(pdus_count_only_as_a_level_of_their_own),
 		cmocka_unit_test(a_quorum_device_helps_only_with_a_watchdog),

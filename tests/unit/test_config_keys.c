@@ -98,7 +98,7 @@ static void what_is_a_group_is_nothing_else(void **state)
 		{RESTART, "restart", "restart = %s;",
 		 "a group, such as { limit = 1; window = 600; }"},
 		{ROOT, "watchdog", "watchdog = %s;",
-		 "a group, such as { device = \"/dev/watchdog\"; timeout = 10; }"},
+		 "a group, such as { timeout = 35; lease = 45; }"},
 		{ZIMBRA, "options",
 		 "{ type = \"ocf\"; agent = \"heartbeat:nginx\"; options = %s; }",
 		 "a group, such as { ip = \"10.0.0.9\"; cidr_netmask = 24; }"},

@@ -146,7 +146,7 @@ static void a_list_is_a_list_of_the_right_things(void **state)
 		{RESTART, "restart = ( { limit = 1; } );", "'restart' is a list", "must be a group",
 		 0},
 		{ROOT, "watchdog = \"/dev/watchdog\";", "'watchdog' is a string",
-		 "a group, such as { device = \"/dev/watchdog\"", 0},
+		 "a group, such as { timeout = 35;", 0},
 		{ROOT, "watchdog = true;", "'watchdog' is true", "must be a group", 0},
 		{ROOT, "watchdog = [ ];", "'watchdog' is a list", "must be a group", 0},
 		{ZIMBRA, "{ type = \"zimbra\"; checks = \"smtp\"; }", "'checks' must be a list",

@@ -5,10 +5,23 @@
 
 #include "check_subjects.h"
 #include "failover_times.h"
+#include "text.h"
 
 #define OBJECT "stall_grace"
 
 enum { FEED_MARGIN_MS = 2000 }; /* the last feed before the stall, and the first after it */
+
+/* The default times of `zcsmgr setup`. A test compares them with setup/node/timing.py. */
+enum {
+	SETUP_STALL_GRACE_S = 30,
+	SETUP_CARRIER_GRACE_S = 60,
+	SETUP_WATCHDOG_S = 35,
+	SETUP_LEASE_S = 45,
+	SETUP_ONE_LINK_LEASE_S = 150,
+	SETUP_ONE_LINK_UNFENCED_LEASE_S = 75,
+};
+
+enum { SETTINGS_SIZE = 256 };
 
 /* Whether the watchdog and the lease outlast `stall_grace`. */
 static void check_grace(struct check *check)
@@ -96,6 +109,68 @@ static void check_token(struct check *check)
 				 check->corosync.token_ms, check_seconds(needed_ms));
 }
 
+/* The lease that setup would write, or a longer one if Corosync's times need that. */
+static unsigned advised_lease_s(const struct check *check, bool has_agents)
+{
+	const struct config *config = check->config;
+	const uint64_t renewal_ms = check_lease_renewal_ms(config, &check->corosync);
+	bool has_one_switch = check->own_links.count == 1;
+	unsigned lease_s = SETUP_LEASE_S;
+
+	for (unsigned i = 0; i < config->service_count; i++)
+		if (config_site_vip(&config->services[i]))
+			has_one_switch = false;
+	if (has_one_switch)
+		lease_s = has_agents ? SETUP_ONE_LINK_LEASE_S : SETUP_ONE_LINK_UNFENCED_LEASE_S;
+	return MAX(lease_s, SETUP_STALL_GRACE_S + check_seconds(renewal_ms));
+}
+
+/* The setting applies only to services with a VIP. UINT32_MAX: there is none. */
+static uint32_t shortest_carrier_grace_ms(const struct config *config)
+{
+	uint32_t shortest_ms = UINT32_MAX;
+
+	for (unsigned i = 0; i < config->service_count; i++)
+		if (config_next_resource(&config->services[i], RESOURCE_ADDRESS, NULL))
+			shortest_ms = MIN(shortest_ms, config->services[i].carrier_grace_ms);
+	return shortest_ms;
+}
+
+static void add_if_shorter(char settings[SETTINGS_SIZE], const char *name, uint32_t actual_ms,
+			   unsigned advised_s)
+{
+	if (actual_ms < advised_s * 1000)
+		text_append(settings, SETTINGS_SIZE, "%s%s to %u", settings[0] ? ", " : "", name,
+			    advised_s);
+}
+
+/* Lists the times that are shorter than setup's. They may be deliberate, so this is no warning. */
+static void report_short_times(struct check *check)
+{
+	const struct config *config = check->config;
+	const bool two_node = check->corosync.two_node;
+	const bool has_agents = check_core_mode(config, two_node) == MODE_FENCING;
+	char settings[SETTINGS_SIZE] = "";
+
+	if (has_agents)
+		add_if_shorter(settings, "stall_grace", config->stall_grace_ms,
+			       SETUP_STALL_GRACE_S);
+	if (config->watchdog_set)
+		add_if_shorter(settings, "the watchdog's timeout", config->watchdog_timeout_ms,
+			       SETUP_WATCHDOG_S);
+	if (config->watchdog_set && !two_node)
+		add_if_shorter(settings, "the watchdog's lease", config->watchdog_lease_ms,
+			       advised_lease_s(check, has_agents));
+	add_if_shorter(settings, "each service's carrier_grace", shortest_carrier_grace_ms(config),
+		       SETUP_CARRIER_GRACE_S);
+	if (settings[0])
+		check_report_add(check, FINDING_OK, "stalls",
+				 "this cluster lacks setup's default times, so a short stall or "
+				 "network outage can restart a service. Unless you prefer the "
+				 "faster failover, set %s",
+				 settings);
+}
+
 void check_stalls(struct check *check)
 {
 	if (check->corosync.node_count == 0)
@@ -103,4 +178,5 @@ void check_stalls(struct check *check)
 	check_grace(check);
 	check_token(check);
 	report_limits(check);
+	report_short_times(check);
 }

@@ -108,6 +108,19 @@ def read_device(pacemaker: Pacemaker, rules: DaemonRules, resource: Resource) ->
     return device
 
 
+def longest_delay_of(text: str) -> Optional[float]:
+    """Parses a time, or times by node such as "astapor:5s;braavos:0"."""
+    times = [seconds_of(time) for time in (plugs_of(text).values() if ":" in text else [text])]
+    return None if None in times else max(filter(None, times), default=0)
+
+
+def delay_of(device: Device) -> float:
+    """The longest wait before the device acts, in seconds. pcmk_delay_max includes pcmk_delay_base."""
+    base_s, max_s, agent_s = (device.resource.parameters.read(name, longest_delay_of) or 0
+                              for name in ("pcmk_delay_base", "pcmk_delay_max", "delay"))
+    return max(base_s, max_s) + agent_s
+
+
 def copy_options(device: Device, node: int) -> Group:
     """Pacemaker's own parameters are left to those who understand them, or else to rest.py."""
     options: Group = {}
@@ -115,14 +128,10 @@ def copy_options(device: Device, node: int) -> Group:
     about, is_plugin = device.resource.name, device.resource.agent.type == IPMI_PLUGIN
     for parameter in parameters.values:
         name = IPMI_OPTIONS.get(parameter, parameter) if is_plugin else parameter
-        if name.startswith("pcmk_delay") or name == "delay":
-            parameters.ignore(parameter)
-            differs(about, "the fencing delay is ignored. In a fence race, zcsmgr lets the active node fence "
-                    "first (fencing_delay)")
-        elif re.fullmatch("pcmk_(action_limit|.*_retries|(list|monitor|status|on)_timeout)", name):
+        if re.fullmatch("pcmk_(action_limit|.*_retries|(list|monitor|status|on)_timeout)", name):
             parameters.ignore(parameter)
             differs(about, f"option '{name}' is ignored: only Pacemaker uses it")
-        elif not name or name == "action" or name.startswith("pcmk_") or META.fullmatch(name):
+        elif not name or name in ("action", "delay") or name.startswith("pcmk_") or META.fullmatch(name):
             continue
         elif name in device.withheld:
             parameters.ignore(parameter)

@@ -5,7 +5,7 @@ from typing import Dict, List, NamedTuple, Optional, Set, Tuple
 
 from base.conf import Group
 from importer.daemon_rules import DaemonRules
-from importer.devices import Device, read_device, write_device
+from importer.devices import Device, delay_of, read_device, write_device
 from importer.limits import ENTRIES, LEVELS
 from importer.notes import add_consequence, differs, todo
 from importer.pacemaker import Level, Pacemaker
@@ -16,7 +16,8 @@ ACTIONS = ("off", "poweroff", "reboot")
 SBD_AGENTS = ("external/sbd", "fence_sbd")
 SBD = ("zcsmgr replaces SBD with its own self-fencing (watchdog), which needs a third vote "
        "(docs/fencing.md). Only one program can open the watchdog, and sbd stops only with Corosync. "
-       "After stopping Pacemaker on all nodes, run `systemctl disable sbd` and `systemctl restart corosync`")
+       "After stopping Pacemaker on all nodes, run `systemctl disable sbd` and `systemctl restart corosync`. "
+       "If sbd's watchdog timeout was longer than watchdog.timeout, add the difference to timeout and lease")
 Identity = Tuple[str, Tuple[Tuple[str, str], ...]]
 
 
@@ -52,6 +53,7 @@ class Fencing:
                 else:
                     resource.dismiss()
         self.entries: List[Group] = []
+        self.delay_s = 0.0  # of the slowest level, whose devices Pacemaker calls one after another
         self.unused = dict(self.devices)
         self.targets: Dict[Identity, Set[int]] = {}
         for node in range(len(pacemaker.nodes)):
@@ -96,6 +98,7 @@ class Fencing:
         steps: List[Step] = []
         for level in self.levels_of(node):
             devices = self.usable(level, node)
+            self.delay_s = max(self.delay_s, sum(map(delay_of, devices)))
             for device in devices:
                 self.unused.pop(device.resource.name, None)
             entries = {identity_of(entry): entry
@@ -136,8 +139,8 @@ class Fencing:
                     self.entries[-1]["power_on"] = False
 
 
-def write_fencing(pacemaker: Pacemaker, rules: DaemonRules, served: Set[str]) -> List[Group]:
-    """Returns the fencing entries for the nodes that run a service."""
+def write_fencing(pacemaker: Pacemaker, rules: DaemonRules, served: Set[str]) -> Tuple[List[Group], float]:
+    """Returns the fencing entries for the nodes that run a service, and their longest delay in seconds."""
     fencing = Fencing(pacemaker, rules)
     for index, node in enumerate(pacemaker.nodes):
         if node.name in served:
@@ -153,7 +156,7 @@ def write_fencing(pacemaker: Pacemaker, rules: DaemonRules, served: Set[str]) ->
     if pacemaker.properties.read("fencing-enabled", flag_of) is False and fencing.entries:
         todo("cluster", "fencing was disabled in Pacemaker, but is enabled in this configuration. Test the "
              "fence devices with `zcsmgr check`, or remove 'fencing'")
-    return fencing.entries
+    return fencing.entries, fencing.delay_s
 
 
 def note_guests(guests: Dict[str, Guest], has_lease: bool) -> None:

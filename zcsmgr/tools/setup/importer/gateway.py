@@ -58,8 +58,7 @@ def write_gateway(pacemaker: Pacemaker, services: List[Service]) -> str:
         gateway = host_of(rule.ping) or ""
         used.add(rule.ping)
         differs(rule.name, "the ping rule becomes 'gateway'. Each service with a VIP leaves a node that "
-                "cannot reach the gateway, and keeps running if no node can. With two_node the gateway also "
-                "decides which node fences: see 'gateway' in `man zcsmgr.conf`")
+                "cannot reach the gateway for carrier_grace, and keeps running if no node can")
     for ping in (one for one in pacemaker.resources if one.is_ping()):
         if ping in used:
             ping.parameters.ignore("dampen", "attempts", "timeout", "interval", "pidfile", "debug",

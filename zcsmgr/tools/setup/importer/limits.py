@@ -8,6 +8,7 @@ from base.conf import CONTROLS
 SERVICES, NODES, RESOURCES, DISKS, ENTRIES, LEVELS, OPTIONS = 32, 8, 32, 8, 16, 9, 32  # at most
 ALL_RESOURCES = 256  # of all services together
 NEEDS = 8  # units of a service
+STALL_GRACE_S = 120
 OCF_OPTIONS_SIZE, FILE_SIZE = 2048, 256 << 10  # in bytes
 FILE_SETTINGS = 8192  # counted by each = and :
 

@@ -49,8 +49,6 @@ PROPERTIES: Meanings = {
            "off"),
     **mean("startup-fencing=true", differs, "is ignored. zcsmgr fences only nodes that it has been in "
            "contact with"),
-    **mean("priority-fencing-delay=0", differs, "is ignored. In a fence race, zcsmgr lets the active node "
-           "fence first (fencing_delay)"),
     **mean("enable-acl=false", todo, "is not imported. Add your users to the group zcsadm (full control) or "
            "zcsview (read-only)"),
     **mean("node-health-strategy=none", todo, "is not supported: zcsmgr does not monitor node health. Have "

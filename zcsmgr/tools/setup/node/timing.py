@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The one table of times for new configurations. The daemon's own defaults are shorter, and must stay so,
-because existing files rely on them."""
+because existing files rely on them. tests/cli/test_default_times.py compares the examples and `zcsmgr check`
+with this table."""
 from typing import NamedTuple, Optional
 
 
@@ -22,6 +23,12 @@ class Timing(NamedTuple):
         if has_second_link:
             return self.lease_s
         return self.one_link_lease_s if has_agents else self.one_link_unfenced_lease_s
+
+    def lengthened(self, stall_s: int) -> "Timing":
+        """Returns times that ride out at least stall_s. The watchdog and the leases keep their margins."""
+        extra_s = max(0, stall_s - (self.stall_grace_s or 0))
+        names = ("stall_grace_s", "watchdog_s", "lease_s", "one_link_lease_s", "one_link_unfenced_lease_s")
+        return self._replace(**{name: getattr(self, name) + extra_s for name in names if getattr(self, name)})
 
 
 TIMINGS = {"patient": Timing(1000, 3000, 6000, 35, stall_grace_s=30, carrier_grace_s=60, lease_s=45,
