@@ -18,9 +18,13 @@
 static void take_settings(struct daemon *daemon)
 {
 	const struct cluster_info *info = &daemon->membership.info;
+	const struct cluster_node *self = node_list_self(info);
 	struct core_settings *settings = &daemon->context.settings;
 	struct corosync_times times = quorum_server_times(&daemon->quorum_server);
 
+	if (self) /* a reload in Corosync may rename this node */
+		snprintf(daemon->context.node, sizeof(daemon->context.node), "%s", self->name);
+	journal_set_node(daemon->context.journal, daemon->context.node);
 	*settings = core_settings_of(info->local_nodeid, info->two_node, times);
 	settings->has_rtc = clock_jump_has_rtc();
 	settings->node_count = info->node_count < CORE_NODES ? info->node_count : CORE_NODES;
@@ -73,8 +77,6 @@ static bool load_config(struct daemon *daemon)
 	}
 	free(daemon->context.config);
 	daemon->context.config = config;
-	snprintf(daemon->context.node, sizeof(daemon->context.node), "%s",
-		 node_list_self(&daemon->membership.info)->name);
 	log_exposure(daemon);
 	return true;
 }
@@ -112,7 +114,6 @@ static bool create_core(struct daemon *daemon)
 	}
 	resources_begin(&daemon->resources);
 	membership_set_problem(&daemon->membership, "");
-	journal_set_node(daemon->context.journal, daemon->context.node);
 	clock_jump_recall(&daemon->clock_jump, daemon->context.options.run_directory);
 	fence_memory_recall(&daemon->fence_memory);
 	unfinished_fencing_recall(&daemon->context);
@@ -127,7 +128,7 @@ static void on_node_list(struct daemon *daemon)
 	take_settings(daemon);
 	core_settings(daemon->context.core, &daemon->context.settings);
 	agents_retest(&daemon->agents);
-	comparison_soon(&daemon->comparison); /* a program may not have loaded the change */
+	comparison_renew(&daemon->comparison); /* a program may not have loaded the change */
 }
 
 static void on_joined(struct daemon *daemon)

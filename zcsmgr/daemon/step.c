@@ -153,6 +153,7 @@ static void switch_config(struct daemon *daemon)
 	executor_configuration_ends(daemon->context.executor);
 	daemon->context.config = staging_take(&daemon->staging);
 	in_force_switched(&daemon->in_force);
+	membership_check_nodes(&daemon->membership);
 	facts_remap(&daemon->facts, old, daemon->context.config);
 	users_remap(daemon->users, old, daemon->context.config);
 	outages_reloaded(&daemon->outages, old);

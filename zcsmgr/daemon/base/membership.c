@@ -80,16 +80,20 @@ static void review_quorum(struct membership *membership)
 
 /* ---- callbacks ------------------------------------------------------------------------------ */
 
-/* Once the core exists, a mismatched node list is logged but stops nothing. */
-static void take_info(struct membership *membership, const struct cluster_info *info)
+void membership_check_nodes(struct membership *membership)
 {
 	char problem[sizeof(membership->problem)] = "";
 
+	node_list_fits(&membership->info, membership->context->config, problem, sizeof(problem));
+	membership_set_problem(membership, problem);
+}
+
+static void take_info(struct membership *membership, const struct cluster_info *info)
+{
 	membership->info = *info;
 	if (!membership->context->core)
 		return;
-	node_list_fits(info, membership->context->config, problem, sizeof(problem));
-	membership_set_problem(membership, problem);
+	membership_check_nodes(membership);
 	membership->hooks->node_list_changed(membership->context->daemon);
 	quorum_server_compare(membership->quorum_server);
 }

@@ -42,6 +42,9 @@ extern const struct cluster_callbacks membership_callbacks;
 
 /* Logs a problem once, not at every attempt. "": there is none. */
 void membership_set_problem(struct membership *membership, const char *problem);
+/* Compares the configuration with Corosync's node list, after either has changed. Once the core
+ * exists, a mismatch is reported but stops nothing. */
+void membership_check_nodes(struct membership *membership);
 /* Whether the node is in Corosync's ring. */
 bool membership_has(const struct membership *membership, uint32_t nodeid);
 /* Time since the node's last message; 0: there was none. */

@@ -100,7 +100,7 @@ struct executor *executor_open(qb_loop_t *loop, const char *node, const char *ru
 	executor->data = data;
 	executor->helpers = *helpers;
 	executor->run_directory = run_directory;
-	snprintf(executor->node, sizeof(executor->node), "%s", node);
+	executor->node = node;
 	executor->ends = child_ends_open();
 	error = executor->ends < 0 ? -errno
 				   : qb_loop_poll_add(loop, QB_LOOP_MED, executor->ends, POLLIN,

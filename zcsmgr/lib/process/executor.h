@@ -43,7 +43,8 @@ struct executor_callbacks {
 	void (*storage)(void *data, int service, int resource, const struct storage *storage);
 };
 
-/* data is passed to all callbacks, including those of the callers. */
+/* data is passed to all callbacks, including those of the callers. node is not copied, so that
+ * each new child gets the current name. */
 struct executor *executor_open(qb_loop_t *loop, const char *node, const char *run_directory,
 			       const struct helpers *helpers,
 			       const struct executor_callbacks *callbacks, void *data);

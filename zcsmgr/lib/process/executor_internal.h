@@ -55,7 +55,7 @@ struct child {
 struct executor {
 	qb_loop_t *loop;
 	int ends; /* readable when children have exited */
-	char node[CONFIG_NAME_SIZE];
+	const char *node;
 	const char *run_directory;
 	struct helpers helpers;
 	const struct executor_callbacks *callbacks;
