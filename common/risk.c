@@ -7,6 +7,7 @@ static const char *const names[RISKS] = {
 	[RISK_DURABILITY] = "durability", [RISK_LOCAL_DATA] = "local-data",
 	[RISK_START] = "start",		  [RISK_DELIVERY] = "delivery",
 	[RISK_PROOF] = "proof",		  [RISK_PACKAGES] = "packages",
+	[RISK_DRIFT] = "drift",
 };
 
 const char *risk_name(enum risk risk)

@@ -15,6 +15,7 @@ enum risk {
 	RISK_DELIVERY,	 /* the running service refuses or bounces mail */
 	RISK_PROOF,	 /* a setting on which the proof of a failover rests is wrong */
 	RISK_PACKAGES,	 /* the programs on the replica are not those of the node's packages */
+	RISK_DRIFT,	 /* a node is not as setup demands, or will not be after its next boot */
 	RISKS,
 };
 

@@ -165,7 +165,7 @@ def names(lab):
 
 
 def test_a_name_that_leads_to_the_host_itself_is_told(lab, names):
-    told = "astapor cannot reach any other node: problem with corosync's address 127.0.1.1"
+    told = "corosync's address 127.0.1.1 on astapor: Corosync uses a loopback address"
 
     def is_told():
         checked = lab.zcsmgr(1, "check", check=False)

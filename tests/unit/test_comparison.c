@@ -165,6 +165,7 @@ static void a_host_that_hangs_is_told_as_such(void **state)
 	end_look("{\"fac", OUTCOME_TIMEOUT, "timed out after 120 s and was killed");
 	answer = next_line();
 	find(answer, "check", "the checks failed to run on this node: timed out after 120 s");
+	assert_true(attention_has("check on astapor: the checks failed to run"));
 	json_decref(answer);
 }
 

@@ -209,6 +209,10 @@ static void a_clock_that_is_ahead_is_named(void **state)
 	compare("{'astapor': {'clock': 0.1}, 'braavos': {'clock': 61.2}}");
 	assert_int_equal(json_array_size(findings), 1);
 	expect(0, "warning clock: braavos is 61 s ahead of astapor. ");
+	assert_null(json_object_get(json_array_get(findings, 0), "risk"));
+	compare("{'astapor': {'clock': 0.1}, 'braavos': {'clock': 3601.2}}");
+	expect(0, "warning clock: braavos is 60 min ahead of astapor. ");
+	assert_non_null(json_object_get(json_array_get(findings, 0), "risk"));
 }
 
 /* From another version of zcsmgr, or from a compromised machine. */

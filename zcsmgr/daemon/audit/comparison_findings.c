@@ -11,7 +11,7 @@
 #include "text.h"
 
 /* A line of `zcsmgr status`, and the part of it that comes from a finding. */
-enum { PROBLEM_SIZE = 320, SENTENCE_SIZE = 220 };
+enum { PROBLEM_SIZE = 400, SENTENCE_SIZE = 220 };
 
 /* ---- the reports of all nodes ---------------------------------------------------------------- */
 
@@ -23,22 +23,16 @@ bool comparison_is_asked(const struct core_node_status *node)
 static json_t *unchecked_report(const struct core_status *status,
 				const struct core_node_status *node, const char *name)
 {
-	char text[160];
+	const char *why = "no answer in time";
 
 	if (node->present && node->protocol != 0 && node->protocol < PEER_PROTOCOL)
-		snprintf(text, sizeof(text), "%s was not checked: its zcsmgr is too old", name);
+		why = "its zcsmgr is too old";
 	else if (!comparison_is_asked(node))
-		snprintf(
-			text, sizeof(text),
-			"%s was not checked: the node is unreachable, or its zcsmgr is not running",
-			name);
+		why = "the node is unreachable, or its zcsmgr is not running";
 	else if (status->protocol < PEER_PROTOCOL)
-		snprintf(text, sizeof(text),
-			 "%s was not checked: upgrade zcsmgr on every node first", name);
-	else
-		snprintf(text, sizeof(text), "%s was not checked: no answer within %d s", name,
-			 COMPARISON_MS / 1000);
-	return json_pack("{s:s, s:b}", "problem", text, "unchecked", true);
+		why = "upgrade zcsmgr on every node first";
+	return json_pack("{s:s++, s:b}", "problem", name, " was not checked: ", why, "unchecked",
+			 true);
 }
 
 /* A witness node, which no service names, has a vote in Corosync and needs no daemon. */
@@ -75,7 +69,7 @@ static bool begins(const char *text, const char *with)
 }
 
 /* A difference that breaks failover, or an error in a resource or in something else that failover
- * needs. The quorum device is not among them: redundancy.h follows it. */
+ * needs. */
 static bool affects_failover(const json_t *finding)
 {
 	static const char *const needed[] = {"fencing ", CHECK_ADDRESS, CHECK_MANAGER};
@@ -89,14 +83,15 @@ static bool affects_failover(const json_t *finding)
 	return found && json_object_get(finding, "node") && field_is(finding, "finding", "error");
 }
 
-/* Names the problem by the finding's first sentence, but no node: it is the same on each. */
-static void describe_risk(const json_t *finding, char text[PROBLEM_SIZE])
+/* Names the problem by the finding's first sentence. node: "" if the problem is not one node's. */
+static void summarize(const json_t *finding, const char *node, char text[PROBLEM_SIZE])
 {
 	const char *whole = field_text(finding, "text"), *end = strstr(whole, ". ");
 	size_t length = end ? (size_t)(end - whole) : strlen(whole);
 
-	snprintf(text, PROBLEM_SIZE, "%.64s: %.*s. Run `zcsmgr check` for the fix",
-		 field_text(finding, "object"), (int)MIN(length, SENTENCE_SIZE), whole);
+	snprintf(text, PROBLEM_SIZE, "%.64s%s%.63s: %.*s. Run `zcsmgr check` for the fix",
+		 field_text(finding, "object"), *node ? " on " : "", node,
+		 (int)MIN(length, SENTENCE_SIZE), whole);
 }
 
 static void describe_obstacle(const json_t *finding, char text[PROBLEM_SIZE])
@@ -104,19 +99,12 @@ static void describe_obstacle(const json_t *finding, char text[PROBLEM_SIZE])
 	const char *node = field_text(finding, "node"), *object = field_text(finding, "object");
 
 	if (begins(object, CHECK_ADDRESS))
-		snprintf(text, PROBLEM_SIZE,
-			 "%s cannot reach any other node: problem with %s. Run `zcsmgr check` on "
-			 "that node for the fix",
-			 node, object);
-	else if (*node)
-		snprintf(text, PROBLEM_SIZE,
-			 "failover may fail: problem with %s on %s. Run `zcsmgr check` for details",
-			 object, node);
+		summarize(finding, node, text);
 	else
-		snprintf(
-			text, PROBLEM_SIZE,
-			"failover may fail: the nodes differ in %s. Run `zcsmgr check` for details",
-			object);
+		snprintf(text, PROBLEM_SIZE,
+			 "failover may fail: %s %s%s%s. Run `zcsmgr check` for details",
+			 *node ? "problem with" : "the nodes differ in", object,
+			 *node ? " on " : "", node);
 }
 
 /* A backup or a rehearsal that has failed refuses no move. */
@@ -131,16 +119,19 @@ json_t *comparison_problem(const json_t *finding)
 {
 	enum risk risk = risk_find(field_text(finding, "risk"));
 	const char *node = field_text(finding, "node"), *object = field_text(finding, "object");
-	bool is_file = !*node && begins(object, CHECK_SAME_FILE);
+	bool is_error = field_is(finding, "finding", "error");
+	bool has_risk = risk != RISK_NONE && !field_is(finding, "finding", "ok");
+	bool is_obstacle = !has_risk && affects_failover(finding);
 	char text[PROBLEM_SIZE];
 	json_t *problem;
 
 	if (begins(object, CHECK_SNAPSHOT_RUN) || begins(object, CHECK_TIMER))
 		return field_is(finding, "finding", "ok") ? NULL : snapshot_run_problem(finding);
-	if (risk != RISK_NONE && !field_is(finding, "finding", "ok"))
-		describe_risk(finding, text);
-	else if (is_file || affects_failover(finding))
+	/* Errors of the quorum device are in the status already: redundancy.h follows it. */
+	if (is_obstacle || (!*node && begins(object, CHECK_SAME_FILE)))
 		describe_obstacle(finding, text);
+	else if (has_risk || (is_error && strcmp(object, "quorum device") != 0))
+		summarize(finding, risk == RISK_NONE || risk == RISK_DRIFT ? node : "", text);
 	else
 		return NULL;
 	text_clean(text, sizeof(text), text, strlen(text));
@@ -149,15 +140,12 @@ json_t *comparison_problem(const json_t *finding)
 			    : risk == RISK_DELIVERY ? "DELIVERY_FAILS"
 						    : "TAKEOVER_IN_DOUBT",
 			    "text", text, "object", object, "node",
-			    *node && risk == RISK_NONE ? node : NULL);
-	/* A planned move stops the service cleanly, and so loses nothing that was not synced. It
-	   may even repair delivery. */
-	if (risk != RISK_NONE)
-		json_object_set_new(problem, "stops_all_nodes",
-				    json_boolean(risk != RISK_DURABILITY && risk != RISK_DELIVERY &&
-						 field_is(finding, "finding", "error")));
-	/* A different file is not known to break the start, so it refuses no move. */
-	if (is_file)
-		json_object_set_new(problem, "stops_all_nodes", json_false());
+			    *node && is_obstacle ? node : NULL);
+	/* Only what is known to break the service on the standby refuses a move. A planned move
+	   loses nothing that was not synced, and may even repair delivery. */
+	if (!is_obstacle)
+		json_object_set_new(
+			problem, "stops_all_nodes",
+			json_boolean(is_error && (risk == RISK_START || risk == RISK_LOCAL_DATA)));
 	return problem;
 }

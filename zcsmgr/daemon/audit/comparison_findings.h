@@ -19,9 +19,9 @@ bool comparison_is_asked(const struct core_node_status *node);
 json_t *comparison_reports(const json_t *hosts, const struct config *config,
 			   const struct core_settings *settings, const struct core_status *status);
 
-/* If the finding has a risk, may break a failover, or is about a backup or a rehearsal, returns a
-   new entry for the "differences" of situation.h, with a line for `zcsmgr status`. Otherwise NULL.
- */
+/* If the finding is an error, has a risk, may break a failover, or is about a backup or a
+   rehearsal, returns a new entry for the "differences" of situation.h, with a line for `zcsmgr
+   status`. Otherwise NULL. */
 json_t *comparison_problem(const json_t *finding);
 
 #endif

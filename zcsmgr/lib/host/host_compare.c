@@ -12,7 +12,12 @@ enum { TEXT_SIZE = 384, PACKAGES_NAMED = 5 };
 
 #define CLOCK_APART_S 2.0 /* the reports may have been in transit for a second */
 
-enum breaks { NEVER, IF_MISSING, ALWAYS };
+#define CLOCK_DRIFT_S 300.0 /* a name server refuses a signed update beyond this */
+
+#define APPLY "Run `zcsmgr copy-config --apply` on the node that has the right version"
+
+/* LATER: a failover works now, but the difference must not stay, so the status shows it. */
+enum breaks { NEVER, LATER, IF_MISSING, ALWAYS };
 
 /* How to report a difference. The first rule that matches a fact's key is used. */
 static const struct rule {
@@ -34,6 +39,12 @@ static const struct rule {
 	 "the Zimbra user with `usermod -a -G postfix USER`"},
 	{"groups.", "groups of user ", "warning", NEVER, false,
 	 "Add the missing groups with `usermod -a -G`"},
+	{"major.system", "OS release", "error", ALWAYS, false,
+	 "The programs and data on the shared disk fit only one release. Finish the upgrade as "
+	 "described in " ZCSMGR_DOC_DIR "/changes.md, or reinstall the standby"},
+	{"major.drbd", "DRBD's major version", "warning", LATER, false,
+	 "The resource files are not compared meanwhile. Finish the upgrade as described "
+	 "in " ZCSMGR_DOC_DIR "/changes.md"},
 	{"module.drbd", "DRBD's kernel module", "warning", IF_MISSING, false,
 	 "Install the same version on every node, built for the running kernel"},
 	{"version.", "version of ", "warning", NEVER, false,
@@ -48,19 +59,15 @@ static const struct rule {
 	{"site.", "name of the VIP of ", "error", ALWAYS, false,
 	 "OpenLDAP binds to Zimbra's host name. In each node's /etc/hosts, make that the first "
 	 "name of the node's own VIP"},
-	{"drbd.", "DRBD resource ", "error", NEVER, true,
-	 "Copy the resource's file in /etc/drbd.d and global_common.conf to every node, then run "
-	 "`drbdadm adjust`"},
+	{"drbd.", "DRBD resource ", "error", NEVER, true, APPLY},
 	{"same.", CHECK_SAME_FILE, "warning", NEVER, true,
 	 "Copy the right version to every node, or change same_files in zcsmgr.conf if the "
 	 "difference "
 	 "is intended"},
-	{"file.corosync.conf", "/etc/corosync/corosync.conf", "error", NEVER, true,
-	 "Copy the file to every node, then run `corosync-cfgtool -R`"},
-	{"file.zcsmgr.conf", "zcsmgr.conf", "error", NEVER, true,
-	 "Copy the file to every node, then run `zcsmgr reload`"},
-	{"file.authkey", "/etc/corosync/authkey", "warning", NEVER, true,
-	 "Copy one node's key to the others, and restart Corosync on them"},
+	{"file.corosync.conf", "/etc/corosync/corosync.conf", "error", NEVER, true, APPLY},
+	{"file.zcsmgr.conf", "zcsmgr.conf", "error", NEVER, true, APPLY},
+	{"file.authkey", "/etc/corosync/authkey", "warning", LATER, true,
+	 "A node that restarts Corosync with another key cannot rejoin. " APPLY},
 	{"file.sudoers", "Zimbra's sudoers", "error", IF_MISSING, true,
 	 "Zimbra needs these rules to run commands as root. Copy its files in /etc/sudoers.d, or "
 	 "its lines in /etc/sudoers, to every node"},
@@ -172,7 +179,25 @@ static const struct rule *find_rule(const char *key)
 	return NULL;
 }
 
-static void compare_fact(json_t *findings, const json_t *hosts, const char *key, bool same_key)
+static bool nodes_differ(const json_t *hosts, const char *key)
+{
+	json_auto_t *values = find_values(hosts, key);
+
+	return json_object_size(values) > 1;
+}
+
+/* Whether a difference follows from another one, which has the right advice. Digests are keyed with
+   the authkey, and DRBD 8.4 and 9 need different resource files. */
+static bool is_consequence(const json_t *hosts, const struct rule *rule, const char *key)
+{
+	if (rule->secret && strcmp(key, "file.authkey") != 0 && nodes_differ(hosts, "file.authkey"))
+		return true;
+	if (strcmp(rule->key, "drbd.") == 0 || strcmp(key, "module.drbd") == 0)
+		return nodes_differ(hosts, "major.drbd");
+	return strcmp(key, "version.system") == 0 && nodes_differ(hosts, "major.system");
+}
+
+static void compare_fact(json_t *findings, const json_t *hosts, const char *key)
 {
 	json_auto_t *values = find_values(hosts, key);
 	const struct rule *rule = find_rule(key);
@@ -180,14 +205,15 @@ static void compare_fact(json_t *findings, const json_t *hosts, const char *key,
 	json_t *finding;
 	bool is_family;
 
-	if (!rule || json_object_size(values) < 2 ||
-	    (rule->secret && !same_key && strcmp(key, "file.authkey") != 0))
+	if (!rule || json_object_size(values) < 2 || is_consequence(hosts, rule, key))
 		return;
 	is_family = rule->key[strlen(rule->key) - 1] == '.';
 	snprintf(object, sizeof(object), "%s%s", rule->object,
 		 is_family ? key + strlen(rule->key) : "");
 	describe(values, rule->secret, text);
 	finding = host_finding(NULL, rule->finding, object, "%s. %s", text, rule->fix);
+	if (rule->breaks == LATER)
+		host_with_risk(finding, RISK_DRIFT);
 	if (rule->breaks == ALWAYS || (rule->breaks == IF_MISSING && json_object_get(values, "")))
 		json_object_set_new(finding, "breaks", json_true());
 	json_array_append_new(findings, finding);
@@ -246,7 +272,8 @@ static void compare_clocks(json_t *findings, const json_t *hosts)
 {
 	const char *node, *first = NULL, *last = NULL;
 	double least = 0, most = 0;
-	json_t *host;
+	json_t *host, *finding;
+	bool is_far;
 
 	json_object_foreach((json_t *)hosts, node, host) {
 		const json_t *clock = json_object_get(host, "clock");
@@ -263,13 +290,16 @@ static void compare_clocks(json_t *findings, const json_t *hosts)
 			first = node;
 		}
 	}
-	if (most - least > CLOCK_APART_S)
-		json_array_append_new(
-			findings,
-			host_finding(NULL, "warning", "clock",
-				     "%s is %.0f s ahead of %s. Configure the same time servers on "
-				     "both (chrony, ntpd or systemd-timesyncd)",
-				     first, most - least, last));
+	if (most - least <= CLOCK_APART_S)
+		return;
+	/* The status gets minutes, because each new text is a new alert. */
+	is_far = most - least > CLOCK_DRIFT_S;
+	finding =
+		host_finding(NULL, "warning", "clock",
+			     "%s is %.0f %s ahead of %s. Configure the same time servers on both "
+			     "(chrony, ntpd or systemd-timesyncd)",
+			     first, (most - least) / (is_far ? 60 : 1), is_far ? "min" : "s", last);
+	json_array_append_new(findings, host_with_risk(finding, is_far ? RISK_DRIFT : RISK_NONE));
 }
 
 /* ---- all facts ------------------------------------------------------------------------------ */
@@ -291,12 +321,12 @@ static json_t *collect_keys(const json_t *hosts)
 
 json_t *host_compare(const json_t *hosts)
 {
-	json_auto_t *keys = collect_keys(hosts), *authkeys = find_values(hosts, "file.authkey");
+	json_auto_t *keys = collect_keys(hosts);
 	json_t *findings = json_array(), *unused;
 	const char *key;
 
 	json_object_foreach(keys, key, unused) {
-		compare_fact(findings, hosts, key, json_object_size(authkeys) < 2);
+		compare_fact(findings, hosts, key);
 	}
 	compare_packages(findings, hosts, keys);
 	compare_volume_groups(findings, hosts, keys);

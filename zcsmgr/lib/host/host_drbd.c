@@ -26,6 +26,9 @@ static void add_module(struct host *host)
 		host_run(argv, version, sizeof(version));
 	version[strcspn(version, "\r\n")] = '\0';
 	host_add(host, "module", "drbd", version);
+	version[strcspn(version, ".")] = '\0';
+	if (*version)
+		host_add(host, "major", "drbd", version);
 }
 
 /* Whether a line of the dump is left out of the digest. DRBD 9 names each connection after the

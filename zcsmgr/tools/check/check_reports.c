@@ -33,8 +33,11 @@ static void add_host(struct found *found, const char *node, const json_t *host)
 	size_t index;
 	json_t *one;
 
+	/* The status shows an absent node anyway, but not a node whose checks hang or crash. */
 	if (*problem)
-		append(found, host_finding(node, "warning", "check", "%s", problem));
+		append(found,
+		       host_with_risk(host_finding(node, "warning", "check", "%s", problem),
+				      field_true(host, "unchecked") ? RISK_NONE : RISK_DRIFT));
 	json_array_foreach(json_object_get(host, "findings"), index, one) {
 		const char *object = field_text(one, "object"), *text = field_text(one, "text");
 		enum risk risk = risk_find(field_text(one, "risk"));
