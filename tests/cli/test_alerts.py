@@ -101,7 +101,7 @@ def test_check_looks_at_the_commands(server, alert_test, tmp_path, mode, told):
         command.chmod(mode)
     alert_test(command)  # which writes the configuration
     server.answers({"result": "refused", "code": "NOT_READY", "text": "corosync is not there"})
-    result = run("--socket", server.path, "check", "--config", tmp_path / "zcsmgr.conf")
+    result = run("--socket", server.path, "check", "--all", "--config", tmp_path / "zcsmgr.conf")
     assert told.format(command, command) in result.stdout
 
 

@@ -37,6 +37,28 @@ def test_others_findings_have_their_nodes_name(server, check):
     assert result.returncode == 2
 
 
+def test_each_problem_is_printed_once_and_before_what_the_pair_survives(server, check):
+    passed = [{"finding": "ok", "object": name, "node": node, "text": "fine"}
+              for node in ("braavos", "pentos") for name in ("wiki/address", "power loss")]
+    error, warning = ANSWER["findings"]
+    outputs = []
+    for options in ((), ("--all",), ("--json",)):
+        server.answers(ANSWER | {"findings": [*passed, warning, warning | {"node": "pentos"}, error]})
+        result = check(*options)
+        assert result.returncode == 2
+        outputs.append(result.stdout)
+    brief, *complete = outputs
+    *lines, summary = brief.splitlines()
+    levels = [line.split()[0] for line in lines]
+    assert levels == sorted(levels, key=["ERROR", "WARNING", "OK"].index)
+    assert f", {levels.count('WARNING')} warning" in summary
+    assert "WARNING  braavos: wiki/filesystem: it is full (also on pentos)" in lines
+    assert [line for line in lines if "fine" in line] == ["OK       braavos: power loss: fine"]
+    assert brief.count("it is full") == 1 and "checking as node" not in brief
+    for output in complete:
+        assert output.count("it is full") == output.count("wiki/address") == 2
+
+
 def test_json_names_the_node_but_where_several_differ(server, check):
     server.answers(ANSWER)
     found = json.loads(check("--json").stdout)

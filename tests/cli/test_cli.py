@@ -1117,7 +1117,7 @@ def test_check_finds_the_daemon_in_path(tmp_path):
     result = subprocess.run([program, "check"], capture_output=True, text=True, timeout=DEADLINE_S,
                             env={"PATH": f"{tmp_path / 'bin'}:/bin"}, check=False)
     assert result.returncode == 7
-    assert result.stdout == f"{daemon} --check\n"
+    assert result.stdout == f"{daemon} --check --brief\n"
 
 
 def test_check_without_a_daemon_says_what_is_missing(tmp_path):

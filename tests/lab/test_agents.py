@@ -136,7 +136,7 @@ def test_what_people_bring_from_pacemaker_does_not_cost_the_healthy_node(lab, ma
         lab.exec(node, "chmod", "755", "/etc/zcsmgr/fence_impatient")
         lab.put(node, "/etc/zcsmgr/zcsmgr.conf", text)
     lab.zcsmgr(1, "reload")
-    checked = " ".join(lab.zcsmgr(1, "check", check=False).stdout.split())
+    checked = " ".join(lab.zcsmgr(1, "check", "--all", check=False).stdout.split())
     assert 'Remove action = "reboot", and remove \'method\' from the options' in checked
     assert "does not receive the option 'delay'" in checked
     lab.zcsmgr(1, "move", "zimbra", "braavos")

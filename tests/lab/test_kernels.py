@@ -123,4 +123,4 @@ def test_without_cgroups_a_node_serves_and_says_what_is_missing(lab, mail, no_cg
     lab.zcsmgr(1, "move", "zimbra", "astapor")
     mail.flows()
     assert "cgroup" in read(lab.node_path(1, "zcsmgrd.log"))
-    assert "cgroup" in lab.zcsmgr(1, "check", check=False).stdout
+    assert "cgroup" in lab.zcsmgr(1, "check", "--all", check=False).stdout

@@ -96,7 +96,7 @@ def assert_undisturbed(lab: SystemdCluster, active: int) -> None:
 
 def test_check_accepts_the_examples(lab: SystemdCluster, active: int) -> None:
     """The nodes have an RTC only if this machine has one."""
-    lines = lab.zcsmgr(active, "check", check=False).stdout.splitlines()
+    lines = lab.zcsmgr(active, "check", "--all", check=False).stdout.splitlines()
     assert any(f"{NAMES[2 - active]}: postgresql/address: " in line for line in lines)
     assert [line for line in lines if line.startswith(("WARNING", "ERROR")) and "clock: " not in line] == []
 

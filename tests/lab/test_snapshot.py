@@ -165,7 +165,7 @@ def test_check_names_the_missing_password_file_of_a_schedule_and_not_its_options
     link = f"{LINKS}/zcsmgr-rehearse.timer"
     lab.exec(STANDBY, "sh", "-ec", f"mkdir -p {LINKS}; ln -s /lib/systemd/system/x {link}")
     lab.put(STANDBY, "/etc/zcsmgr/rehearse-options", 'OPTIONS="--mailbox bob@got.com --password-file /gone"')
-    output = lab.zcsmgr(STANDBY, "check", check=False, timeout=PATIENCE_S).stdout
+    output = lab.zcsmgr(STANDBY, "check", "--all", check=False, timeout=PATIENCE_S).stdout
     lab.exec(STANDBY, "rm", link, "/etc/zcsmgr/rehearse-options")
     lab.ask(STANDBY, 0, "rehearse", "--forget")
     lab.zcsmgr(STANDBY, "check", check=False, timeout=PATIENCE_S)

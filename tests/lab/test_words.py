@@ -116,7 +116,7 @@ def test_check_goes_by_corosyncs_name(lab):
     """Whatever the host is called."""
     lab.exec(2, "hostname", "mail2.example.org")
     try:
-        text = lab.zcsmgr(2, "check", check=False).stdout
+        text = lab.zcsmgr(2, "check", "--all", check=False).stdout
     finally:
         lab.exec(2, "hostname", "braavos")
     assert "checking as node braavos\n" in text

@@ -109,7 +109,7 @@ def test_smtp_comes_first_and_each_server_waits_for_what_it_needs(lab):
     assert_complete(lab)
     assert sorted(launches(lab)) == sorted(EACH_ONCE)
     assert "parallel start" in outcome(lab, "STARTED") and notes(lab) == ""
-    assert "allow a parallel start" in lab.zcsmgr(1, "check", check=False).stdout
+    assert "allow a parallel start" in lab.zcsmgr(1, "check", "--all", check=False).stdout
 
 
 def test_users_are_served_while_the_rest_stops(lab):

@@ -160,7 +160,7 @@ def _clients(built):
 def test_check_finds_nothing_wrong_on_either_node(built):
     def check():
         """None if systemd did not answer in the time that it has, as happens in emulation."""
-        result = built.zcsmgr(1, "check", check=False, timeout=PATIENCE_S)
+        result = built.zcsmgr(1, "check", "--all", check=False, timeout=PATIENCE_S)
         return None if "systemd does not respond" in result.stdout else result
     result = built.until("systemd answers on both nodes", check, 100)
     assert "braavos: nfs/address: " in result.stdout

@@ -76,7 +76,7 @@ def contents(lab, node):
 
 
 def test_both_volumes_move(pg):
-    findings = pg.zcsmgr(1, "check", check=False).stdout
+    findings = pg.zcsmgr(1, "check", "--all", check=False).stdout
     assert "/dev/drbd5" in findings and "/dev/drbd6" in findings
     write(pg, 1, "first", "data", "log/log")
     pg.zcsmgr(1, "move", "pg", "braavos")

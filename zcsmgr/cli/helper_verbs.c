@@ -43,6 +43,8 @@ enum cli_exit check_verb(const struct cli_options *options, char **arguments)
 	}
 	if (options->json)
 		argv[count] = "--json";
+	else if (!options->all)
+		argv[count] = "--brief";
 	program_beside(DAEMON, path, sizeof(path)); /* of the same build */
 	if (access(path, X_OK) == 0)
 		execv(path, (char *const *)argv);

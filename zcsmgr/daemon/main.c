@@ -32,8 +32,8 @@ enum { CHECK_CANNOT_RUN = 2 }; /* the exit code of a check that has found errors
 
 struct arguments {
 	struct daemon_options options;
-	bool check, json, tell_host;
-	const char *node, *socket;
+	bool check, tell_host;
+	const char *node, *socket, *form;
 	int exit_code; /* exit at once with this code; -1: continue */
 };
 
@@ -52,6 +52,7 @@ static void print_usage(FILE *out)
 	      "  --debug           log each decision with its reason\n"
 	      "  --check           check the configuration against this host, and exit\n"
 	      "  --node NAME       with --check: check as node NAME\n"
+	      "  --brief           with --check: omit most of the checks that passed\n"
 	      "  --json            with --check: print JSON\n"
 	      "  --socket PATH     with --check: query the other nodes through this socket\n"
 	      "  --tell-host       print this host's report for the other nodes (JSON), and exit\n"
@@ -98,8 +99,9 @@ static void take_option(int option, const char *value, struct arguments *argumen
 	case 't':
 		arguments->tell_host = true;
 		break;
+	case 'b':
 	case 'j':
-		arguments->json = true;
+		arguments->form = option == 'j' ? "json" : "brief";
 		break;
 	case 'n':
 		arguments->node = value;
@@ -147,6 +149,7 @@ static void parse_arguments(int argc, char **argv, struct arguments *arguments)
 		{"foreground", no_argument, NULL, 'f'},
 		{"debug", no_argument, NULL, 'd'},
 		{"check", no_argument, NULL, 'k'},
+		{"brief", no_argument, NULL, 'b'},
 		{"json", no_argument, NULL, 'j'},
 		{"socket", required_argument, NULL, 'o'},
 		{"tell-host", no_argument, NULL, 't'},
@@ -329,7 +332,7 @@ static int run(struct daemon_options *options)
 static int check(const struct arguments *arguments)
 {
 	const struct daemon_options *options = &arguments->options;
-	const char *form = !arguments->check ? "host" : arguments->json ? "json" : "text";
+	const char *form = !arguments->check ? "host" : arguments->form ? arguments->form : "text";
 	char socket[CONFIG_PATH_SIZE], path[PATH_MAX];
 
 	snprintf(socket, sizeof(socket), "%s/zcsmgr.sock", options->run_directory);

@@ -25,7 +25,7 @@ const struct report_part report_parts[] = {
 	 REPORT_TEXT},
 	{"status.json", "the status as JSON", "\"$0\" status --json", REPORT_JSON},
 	{"history.txt", "the event log of zcsmgr", "\"$0\" history --all", REPORT_EVENTS},
-	{"check.txt", "the findings of `zcsmgr check`", "\"$0\" check", REPORT_TEXT},
+	{"check.txt", "the findings of `zcsmgr check`", "\"$0\" check --all", REPORT_TEXT},
 	{"zcsmgr.conf", "without comments, redacted", NULL, REPORT_CONFIGURATION},
 	{"corosync.conf", "Corosync's configuration, redacted", "cat " CONFIG_LIST_COROSYNC,
 	 REPORT_CONFIGURATION},

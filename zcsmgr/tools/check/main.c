@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * zcsmgr-check text|json|host CONFIG SOCKET [NODE]
+ * zcsmgr-check text|brief|json|host CONFIG SOCKET [NODE]
  * zcsmgr-check --compare <REPORTS or PUBLISHED
  * zcsmgr-check --zimbra DIRECTORY
  * zcsmgr-check --query SUBJECT ARGUMENT...
@@ -39,6 +39,13 @@ static int print_comparison(void)
 											      : 1;
 }
 
+static enum check_form find_form(const char *name)
+{
+	if (strcmp(name, "json") == 0)
+		return CHECK_FORM_JSON;
+	return strcmp(name, "brief") == 0 ? CHECK_FORM_BRIEF : CHECK_FORM_TEXT;
+}
+
 int main(int argc, char **argv)
 {
 	if (argc == 2 && strcmp(argv[1], "--compare") == 0)
@@ -53,5 +60,5 @@ int main(int argc, char **argv)
 	}
 	if (strcmp(argv[1], "host") == 0)
 		return print_host(argv[2], argv[4]);
-	return check_run(argv[2], argv[4], argv[3], strcmp(argv[1], "json") == 0, stdout);
+	return check_run(argv[2], argv[4], argv[3], find_form(argv[1]), stdout);
 }
