@@ -62,8 +62,10 @@
  *                           "failover": ANSWER, "switchover": ANSWER,       (of standbys only)
  *                           "storage": {"role", "disk", "link", "peer_role", "peer_disk",
  *                                       "syncing", "percent", "suspended", "split_brain"}}],
- *                "why": [{"code", "level", "text", "detail"}]}],
- *            "attention": [{"level", "text", "service": only if it is about a single one}]}
+ *                "why": [REASON]}],
+ *            "attention": [REASON]}
+ * REASON:   {"code", "level", "text"}, and where they apply: "advice", "detail", "service",
+ *           "resource", "about", "object", "number"
  *                                                   (all problems, the worst first)
  *
  * ANSWER:   {"ready": false, "reasons": [{"code", "text"}]}: whether a standby would start the

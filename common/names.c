@@ -88,11 +88,11 @@ const char *names_link(enum storage_link link)
 struct entry {
 	const char *code;
 	enum reason_level level;
-	const char *sentence;
+	const char *sentence, *advice;
 };
 
 static const struct entry entries[] = {
-#define REASON(code, level, sentence) {#code, REASON_##level, sentence},
+#define REASON(code, level, sentence, advice) {#code, REASON_##level, sentence, advice},
 	REASONS
 #undef REASON
 };
@@ -129,7 +129,8 @@ int names_find_level(const char *name)
 
 /* ---- sentences ------------------------------------------------------------------------------ */
 
-static void append_node(char *text, size_t size, uint32_t nodeid, names_node_fn *node, void *data)
+static void append_node(char *text, size_t size, uint32_t nodeid, const char *nobody,
+			names_node_fn *node, void *data)
 {
 	const char *name = nodeid && node ? node(data, nodeid) : NULL;
 
@@ -138,7 +139,7 @@ static void append_node(char *text, size_t size, uint32_t nodeid, names_node_fn 
 	else if (nodeid)
 		text_append(text, size, "node %u", nodeid);
 	else
-		text_append(text, size, "the peer");
+		text_append(text, size, "%s", nobody);
 }
 
 static const struct service_config *service_of(const struct reason *reason,
@@ -191,9 +192,11 @@ static void append_placeholder(char *text, size_t size, const char *name, size_t
 	if (length == 7 && memcmp(name, "service", 7) == 0)
 		text_append(text, size, "%s", service ? service->name : "every service");
 	else if (length == 4 && memcmp(name, "node", 4) == 0)
-		append_node(text, size, reason->node, node, data);
+		append_node(text, size, reason->node, "the peer", node, data);
 	else if (length == 5 && memcmp(name, "other", 5) == 0)
-		append_node(text, size, reason->other, node, data);
+		append_node(text, size, reason->other, "the peer", node, data);
+	else if (length == 6 && memcmp(name, "absent", 6) == 0)
+		append_node(text, size, reason->other, "NODE", node, data);
 	else if (length == 8 && memcmp(name, "resource", 8) == 0)
 		text_append(text, size, "%s", resource_of(reason, config));
 	else if (length == 4 && memcmp(name, "unit", 4) == 0)
@@ -209,10 +212,12 @@ static void append_placeholder(char *text, size_t size, const char *name, size_t
 		text_append(text, size, "?");
 }
 
-void names_reason(char *text, size_t size, const struct reason *reason, const struct config *config,
-		  names_node_fn *node, void *data)
+void names_reason_part(char *text, size_t size, enum names_part part, const struct reason *reason,
+		       const struct config *config, names_node_fn *node, void *data)
 {
-	const char *at = reason->code < REASON_COUNT ? entries[reason->code].sentence : "?";
+	static const struct entry unknown = {.sentence = "?", .advice = ""};
+	const struct entry *entry = reason->code < REASON_COUNT ? &entries[reason->code] : &unknown;
+	const char *at = part == NAMES_ADVICE ? entry->advice : entry->sentence;
 
 	text[0] = '\0';
 	while (*at) {
@@ -232,4 +237,25 @@ void names_reason(char *text, size_t size, const struct reason *reason, const st
 			at += plain;
 		}
 	}
+}
+
+void names_reason(char *text, size_t size, const struct reason *reason, const struct config *config,
+		  names_node_fn *node, void *data)
+{
+	char advice[NAMES_TEXT_SIZE];
+
+	names_reason_part(text, size, NAMES_SENTENCE, reason, config, node, data);
+	names_reason_part(advice, sizeof(advice), NAMES_ADVICE, reason, config, node, data);
+	if (*advice)
+		text_append(text, size, ". %s", advice);
+}
+
+const char *names_without_service(const char *text, const char *service)
+{
+	size_t length = strlen(service);
+
+	if (length == 0 || strncmp(text, service, length) != 0 ||
+	    strncmp(text + length, ": ", 2) != 0)
+		return text;
+	return text + length + 2;
 }

@@ -17,15 +17,17 @@ const char *names_role(enum storage_role role); /* "Primary", as DRBD spells it 
 const char *names_disk(enum storage_disk disk); /* "UpToDate" */
 const char *names_link(enum storage_link link); /* "Connected" */
 
-const char *names_reason_code(enum reason_code code); /* "FENCED" */
-enum reason_level names_reason_level(enum reason_code code);
-const char *names_level(enum reason_level level); /* "warning" */
-int names_find_level(const char *name);		  /* -1: unknown name */
-
 /* Finds the name of a node for a sentence; NULL is shown as "node 7". */
 typedef const char *names_node_fn(void *data, uint32_t nodeid);
 
-/* Writes the sentence of a reason; what does not fit is cut off. */
+enum { NAMES_TEXT_SIZE = 1024 };
+enum names_part { NAMES_SENTENCE, NAMES_ADVICE };
+
+/* Writes one part of a reason; what does not fit is cut off. */
+void names_reason_part(char *text, size_t size, enum names_part part, const struct reason *reason,
+		       const struct config *config, names_node_fn *node, void *data);
+
+/* The same for the sentence, followed by the advice. */
 void names_reason(char *text, size_t size, const struct reason *reason, const struct config *config,
 		  names_node_fn *node, void *data);
 

@@ -156,13 +156,13 @@ def test_a_warning_ends_with_a_resync_or_an_equal_result_but_not_with_an_aborted
 
 
 def test_a_comparison_that_the_daemons_discard_is_repeated(node):
-    node.status["attention"] = [{"level": "warning", "text": f"problem with {OBJECT} on astapor"}]
+    node.status["attention"] = [{"level": "warning", "object": OBJECT, "text": "a problem on astapor"}]
     assert "have not updated their status" in run("verify").stdout
     assert node.requests.count("compare") == 3
 
 
 def test_the_earlier_warning_of_the_peer_is_explained(node):
-    node.status["attention"] = [{"level": "warning", "text": f"problem with {OBJECT} on braavos"}]
+    node.status["attention"] = [{"level": "warning", "object": OBJECT, "text": "a problem on braavos"}]
     node.findings = [{"finding": "error", "object": OBJECT, "node": "braavos", "text": ""}]
     assert "braavos still warns" in run("verify").stdout
 

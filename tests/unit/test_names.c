@@ -127,9 +127,9 @@ static void what_drbd_calls_them_is_read_back(void **state)
 static const struct {
 	const char *code;
 	enum reason_level level;
-	const char *sentence;
+	const char *sentence, *advice;
 } reasons[] = {
-#define REASON(code, level, sentence) {#code, REASON_##level, sentence},
+#define REASON(code, level, sentence, advice) {#code, REASON_##level, sentence, advice},
 	REASONS
 #undef REASON
 };
@@ -172,7 +172,7 @@ static void every_reason_has_its_code_and_its_level(void **state)
 
 static bool is_placeholder(const char *at, size_t length)
 {
-	static const char *const known[] = {"service", "node",	   "other", "meaning",
+	static const char *const known[] = {"service", "node",	   "other", "meaning", "absent",
 					    "unit",    "resource", "n",	    "s"};
 
 	for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++)
@@ -205,6 +205,7 @@ static void every_sentence_can_be_said_whole(void **state)
 
 		reason.code = (enum reason_code)i;
 		check_placeholders(sentence);
+		check_placeholders(reasons[i].advice);
 		assert_true(length > 3 && length < 256);
 		/* One clause of a line, that others are put before and after. */
 		assert_true(sentence[0] == '{' || islower((unsigned char)sentence[0]) ||

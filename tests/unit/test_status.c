@@ -160,6 +160,21 @@ static void a_line_shows_which_service_it_is_about(void **state)
 	json_decref(lines);
 }
 
+static void advice_is_a_field_and_the_end_of_the_text(void **state)
+{
+	json_auto_t *lines = NULL;
+
+	(void)state;
+	because(REASON_WHY_BARRED, ASTAPOR, CORE_NONE);
+	because(REASON_WHY_BARRED, BRAAVOS, CORE_NONE);
+	lines = attention();
+	expect("warning", "banned from astapor after repeated failures. To lift the ban");
+	assert_string_equal(json_string_value(json_object_get(json_array_get(lines, 0), "advice")),
+			    "To lift the ban, run `zcsmgr cleanup zimbra`");
+	assert_int_equal(json_array_size(lines), 2);
+	assert_null(json_object_get(json_array_get(lines, 1), "advice"));
+}
+
 /* A fenced node has rebooted, and DRBD has not connected yet. */
 static void accept_loss_is_not_advised_while_a_node_has_the_service(void **state)
 {
@@ -428,18 +443,16 @@ static void a_cancelled_start_does_not_replace_the_cause(void **state)
 static void cleanup_is_advised_once(void **state)
 {
 	json_t *lines;
-	char *text;
 
 	(void)state;
 	because(REASON_WHY_BARRED, ASTAPOR, CORE_NONE);
 	because(REASON_WHY_BARRED, BRAAVOS, CORE_NONE);
 	because(REASON_WHY_FAILURES, ASTAPOR, CORE_NONE);
 	lines = attention();
-	text = json_dumps(lines, 0);
 	assert_int_equal(json_array_size(lines), 3);
-	assert_non_null(strstr(text, "cleanup"));
-	assert_null(strstr(strstr(text, "cleanup") + 1, "cleanup"));
-	free(text);
+	assert_true(contains(lines, "warning", "cleanup"));
+	json_array_remove(lines, 0);
+	assert_false(contains(lines, "warning", "cleanup") || contains(lines, "notice", "cleanup"));
 	json_decref(lines);
 }
 
@@ -938,6 +951,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(nothing_is_said_when_all_is_as_it_should_be),
 		TEST(a_line_shows_which_service_it_is_about),
+		TEST(advice_is_a_field_and_the_end_of_the_text),
 		TEST(accept_loss_is_not_advised_while_both_nodes_are_online),
 		TEST(without_quorum_the_advised_confirmation_is_one_that_is_accepted),
 		TEST(a_dead_replication_link_is_shown_with_what_to_check),

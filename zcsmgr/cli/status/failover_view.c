@@ -6,6 +6,7 @@
 #include "config.h"
 #include "field.h"
 #include "output.h"
+#include "reasons.h"
 #include "text.h"
 
 enum { NAMED_MOST = 3 }; /* services in one line */
@@ -43,11 +44,8 @@ const char *failover_view_obstacle(const json_t *service)
 static const char *bare_obstacle(const json_t *service)
 {
 	const char *text = failover_view_obstacle(service), *name = field_text(service, "name");
-	size_t length = strlen(name);
 
-	if (text && strncmp(text, name, length) == 0 && strncmp(text + length, ": ", 2) == 0)
-		return text + length + 2;
-	return text;
+	return text ? names_without_service(text, name) : NULL;
 }
 
 void failover_view_print(FILE *out, const json_t *status)

@@ -20,15 +20,15 @@ static void ensure_warning(json_t *attention, const char *service)
 
 	snprintf(text, sizeof(text), VERIFICATION_OBJECT, service);
 	json_array_foreach(attention, i, problem) {
-		if (strstr(field_text(problem, "text"), text))
+		if (field_is(problem, "object", text))
 			return;
 		place += field_is(problem, "level", "error");
 	}
 	snprintf(text, sizeof(text), "%s: the replicas differ. Run `zcsmgr check` for details",
 		 service);
-	json_array_insert_new(
-		attention, place,
-		json_pack("{s:s, s:s, s:s}", "level", "warning", "service", service, "text", text));
+	json_array_insert_new(attention, place,
+			      json_pack("{s:s, s:s, s:s, s:s}", "code", "TAKEOVER_IN_DOUBT",
+					"level", "warning", "service", service, "text", text));
 }
 
 void verification_view_add(json_t *status)

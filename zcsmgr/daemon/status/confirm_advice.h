@@ -5,9 +5,9 @@
 
 #include "situation.h"
 
-/* Changes the text of the line for this reason, if it advises `confirm-down`. */
-void confirm_advice_correct(const struct situation *situation, const struct core_status *status,
-			    const struct reason *reason, json_t *line);
+/* As situation_line(), but with --accept-loss and its cost where `confirm-down` needs that. */
+json_t *confirm_advice_line(const struct situation *situation, const struct core_status *status,
+			    struct reason reason);
 
 /* Whether one of the service's reasons advises to confirm a node down and to accept the loss. */
 bool confirm_advice_accepts_loss(const struct core_status *status,

@@ -2,7 +2,6 @@
 #include "explain.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "confirm_advice.h"
 #include "facts.h"
@@ -30,21 +29,19 @@ static void add_line(struct list *list, json_t *line)
 	json_array_append_new(list->lines, line);
 }
 
-/* The line is for attention only, not for `why`. */
-static void add_summary(struct list *list, json_t *line)
+/* Adds a line for attention only, not for `why`. It replaces `repeated`, and has its advice. */
+static void add_summary(struct list *list, json_t *line, const json_t *repeated)
 {
-	json_object_set_new(line, "summary", json_true());
-	add_line(list, line);
+	json_object_set(line, "repeats", json_object_get(repeated, "text"));
+	add_line(list, situation_advise(line, field_text(repeated, "advice")));
 }
 
 /* About the cluster, or about a node. */
 static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 {
 	struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
-	json_t *line = situation_line(list->situation, &reason, "%s", "");
 
-	confirm_advice_correct(list->situation, list->status, &reason, line);
-	add_line(list, line);
+	add_line(list, confirm_advice_line(list->situation, list->status, reason));
 }
 
 /* A problem of this daemon, with a ready-made text; NULL: none. */
@@ -129,9 +126,10 @@ static void about_version(struct list *list, const struct core_node_status *node
 		.code = REASON_WHY_OLDER, .service = CORE_NONE, .node = node->nodeid};
 
 	if (node->present && node->protocol != 0 && node->protocol < highest)
-		add_line(list,
-			 situation_line(list->situation, &reason, " (%u instead of %u). Upgrade it",
-					node->protocol, highest));
+		add_line(list, situation_advise(situation_statement(list->situation, &reason,
+								    " (%u instead of %u)",
+								    node->protocol, highest),
+						"Upgrade it"));
 }
 
 static void about_nodes(struct list *list)
@@ -167,7 +165,7 @@ static void about_reports(struct list *list)
 						      .other = status->nodes[i].nodeid};
 
 			if (j != i && node_report_cannot_fence(list->situation, status, i, j))
-				add_line(list, situation_line(list->situation, &reason, "%s", ""));
+				add_line(list, situation_line(list->situation, &reason));
 		}
 	}
 }
@@ -222,7 +220,8 @@ static bool has_current_holder(const struct core_status *status, int index)
 	return holder != CORE_NONE && status->services[index].current[holder];
 }
 
-static bool are_all_in_contact(const struct list *list, int index)
+/* The id of a node of the service that is out of contact; 0: there is none. */
+static uint32_t absent_node(const struct list *list, int index)
 {
 	for (unsigned i = 0; i < list->status->node_count; i++) {
 		uint32_t nodeid = list->status->nodes[i].nodeid;
@@ -230,9 +229,9 @@ static bool are_all_in_contact(const struct list *list, int index)
 
 		if (name && config_has_node(&list->situation->config->services[index], name) &&
 		    situation_seen(list->status, nodeid) == CORE_NONE)
-			return false;
+			return nodeid;
 	}
-	return true;
+	return 0;
 }
 
 /* No loss has to be accepted while a node has an up-to-date replica in use. None can be while all
@@ -241,10 +240,11 @@ static struct reason without_false_advice(const struct list *list, const struct 
 {
 	struct reason said = *reason;
 
-	if (reason->code == REASON_WHY_NO_CURRENT_COPY &&
-	    (has_current_holder(list->status, reason->service) ||
-	     are_all_in_contact(list, reason->service) ||
-	     confirm_advice_accepts_loss(list->status, &list->status->services[reason->service])))
+	if (reason->code != REASON_WHY_NO_CURRENT_COPY)
+		return said;
+	said.other = absent_node(list, reason->service);
+	if (has_current_holder(list->status, reason->service) || said.other == 0 ||
+	    confirm_advice_accepts_loss(list->status, &list->status->services[reason->service]))
 		said.code = REASON_WHY_NOT_CURRENT;
 	return said;
 }
@@ -258,16 +258,14 @@ static void about_not_running(struct list *list, unsigned index)
 				.resource = CORE_NONE};
 	const char *name = list->situation->config->services[index].name;
 	const struct reason cause = without_false_advice(list, first_why(service));
-	char why[512];
-	json_t *line;
+	json_auto_t *fact = situation_statement(list->situation, &cause, "%s", "");
+	json_auto_t *advised = confirm_advice_line(list->situation, list->status, cause);
+	json_t *line = situation_statement(list->situation, &reason, "; %s",
+					   names_without_service(field_text(fact, "text"), name));
 
-	situation_sentence(list->situation, &cause, why, sizeof(why));
-	line = situation_line(list->situation, &reason, "; %s",
-			      situation_without_service(why, name));
-	confirm_advice_correct(list->situation, list->status, &cause, line);
 	json_object_set_new(line, "cause",
 			    json_string(names_reason_code(first_why(service)->code)));
-	add_summary(list, line);
+	add_summary(list, line, advised);
 }
 
 /* The last message of the driver or fence agent, if the reason concerns its resource or node. */
@@ -292,22 +290,15 @@ static bool advises_cleanup(const struct reason *reason)
 	return reason->code == REASON_WHY_BARRED || reason->code == REASON_WHY_FAILURES;
 }
 
-/* One `cleanup` serves all nodes, so only the first such reason of a service advises it. */
+/* One `cleanup` serves all nodes, so only the first such reason of a service advises it. An exact
+   copy of that reason stays equal to it, and is dropped later. */
 static bool repeats_advice(const struct core_service_status *service, const struct reason *reason)
 {
 	for (const struct reason *earlier = service->why; earlier < reason; earlier++)
 		if (advises_cleanup(earlier))
-			return advises_cleanup(reason);
+			return advises_cleanup(reason) &&
+			       (earlier->code != reason->code || earlier->node != reason->node);
 	return false;
-}
-
-/* The advice follows the first sentence. */
-static void drop_advice(json_t *line)
-{
-	const char *text = field_text(line, "text"), *end = strstr(text, ". ");
-
-	if (end)
-		json_object_set_new(line, "text", json_stringn(text, (size_t)(end - text)));
 }
 
 /* Adds a reason of the core. A monitor may see a problem that the core does not; the text must not
@@ -316,28 +307,28 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 {
 	const char *detail = detail_of(list->situation, reason);
 	struct reason said = without_false_advice(list, reason);
+	enum reason_level level = names_reason_level(reason->code);
 	char more[64] = "";
 	json_t *line;
 
 	if (reason->code == REASON_WHY_ACTIVE && !served)
 		said.code = REASON_WHY_IN_DOUBT;
-	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
-		add_summary(list, situation_line(list->situation, reason, " (%s)", detail));
 	if (reason->code == REASON_WHY_STARTING)
 		snprintf(more, sizeof(more), ", step %d of %u", reason->resource + 1,
 			 list->situation->config->services[reason->service].resource_count);
 	if (reason->code == REASON_WHY_ELECTED && is_banned(list->status, reason))
 		snprintf(more, sizeof(more), ", because no node without a ban can");
-	line = situation_line(list->situation, &said, "%s", more);
-	confirm_advice_correct(list->situation, list->status, &said, line);
+	if (*more || repeats_advice(&list->status->services[reason->service], reason))
+		line = situation_statement(list->situation, &said, "%s", more);
+	else
+		line = confirm_advice_line(list->situation, list->status, said);
+	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
+		add_summary(list, situation_statement(list->situation, reason, " (%s)", detail),
+			    line);
 	json_object_set_new(line, "code", json_string(names_reason_code(reason->code)));
-	if (said.code == REASON_WHY_NOT_CURRENT)
-		json_object_set_new(line, "level",
-				    json_string(names_level(names_reason_level(reason->code))));
 	if (reason->code == REASON_WHY_STARTING && is_banned(list->status, reason))
-		json_object_set_new(line, "level", json_string(names_level(REASON_ERROR)));
-	if (repeats_advice(&list->status->services[reason->service], reason))
-		drop_advice(line);
+		level = REASON_ERROR;
+	json_object_set_new(line, "level", json_string(names_level(level)));
 	if (*detail)
 		json_object_set_new(line, "detail", situation_text(detail));
 	add_line(list, line);
@@ -351,22 +342,24 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 				.node = list->status->nodes[node].nodeid};
 	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
 	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
-			  !storage->held && are_all_in_contact(list, (int)index);
+			  !storage->held && absent_node(list, (int)index) == 0;
 	const char *advice =
-		". If this lasts, check the replication link; `drbdadm dump` shows its addresses";
+		"If this lasts, check the replication link; `drbdadm dump` shows its addresses";
 	char resync[32] = "";
 
 	reason.code = REASON_WHY_UNLINKED;
 	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED)
-		add_line(list, situation_line(list->situation, &reason, ": %s%s",
-					      names_link(storage->link), link_fails ? advice : ""));
+		add_line(list,
+			 situation_advise(situation_statement(list->situation, &reason, ": %s",
+							      names_link(storage->link)),
+					  link_fails ? advice : ""));
 	if (storage->syncing)
 		snprintf(resync, sizeof(resync), ", resync %u %% done",
 			 list->situation->steady ? 0 : storage->percent);
 	reason.code = REASON_WHY_DISK;
 	if (storage->disk != STORAGE_UPTODATE)
-		add_line(list, situation_line(list->situation, &reason, ": %s%s",
-					      names_disk(storage->disk), resync));
+		add_line(list, situation_statement(list->situation, &reason, ": %s%s",
+						   names_disk(storage->disk), resync));
 }
 
 /* service: only the lines about that service; NULL: all. */
@@ -404,7 +397,6 @@ static void about_service(struct list *list, unsigned index)
 			about_disk(list, index, i);
 }
 
-/* What is wrong with resources that are up, on any node. */
 /* ---- the whole ------------------------------------------------------------------------------ */
 
 json_t *explain(const struct situation *situation, const struct core_status *status)
@@ -426,7 +418,7 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 
 /* ---- excerpts for `why` and attention ------------------------------------------------------- */
 
-/* Whether the text is already in the list, alone or as part of a longer one. A cluster-wide line is
+/* Whether the text is already in the list, alone or in a summary. A cluster-wide line is
    kept even if one service has it as its reason. */
 static bool is_listed(const json_t *lines, const json_t *line)
 {
@@ -435,28 +427,11 @@ static bool is_listed(const json_t *lines, const json_t *line)
 	size_t i;
 
 	json_array_foreach(lines, i, other) {
-		/* A summary repeats a reason of its service without the service's name. */
-		const char *part = field_is(other, "service", service)
-					   ? situation_without_service(text, service)
-					   : text;
-
-		if (strstr(field_text(other, "text"), part) &&
+		if ((field_is(other, "text", text) || field_is(other, "repeats", text)) &&
 		    (*service || !*field_text(other, "service")))
 			return true;
 	}
 	return false;
-}
-
-/* The level and the text of a line, and those two keys; the second may be NULL. */
-static json_t *excerpt(const json_t *line, const char *first, const char *second)
-{
-	const char *const keys[] = {"level", "text", first, second};
-	json_t *part = json_object();
-
-	for (unsigned i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
-		if (keys[i] && json_object_get(line, keys[i]))
-			json_object_set(part, keys[i], json_object_get(line, keys[i]));
-	return part;
 }
 
 json_t *explain_why(const json_t *lines, const char *service)
@@ -465,10 +440,9 @@ json_t *explain_why(const json_t *lines, const char *service)
 	size_t i;
 
 	json_array_foreach(lines, i, line) {
-		if (!field_is(line, "service", service) || field_true(line, "summary") ||
-		    is_listed(why, line))
-			continue;
-		json_array_append_new(why, excerpt(line, "code", "detail"));
+		if (field_is(line, "service", service) && !json_object_get(line, "repeats") &&
+		    !is_listed(why, line))
+			json_array_append(why, line);
 	}
 	return why;
 }
@@ -490,10 +464,12 @@ json_t *explain_problems(const json_t *lines)
 json_t *explain_attention(const json_t *lines)
 {
 	json_auto_t *problems = explain_problems(lines);
-	json_t *attention = json_array(), *line;
+	json_t *attention = json_deep_copy(problems), *line;
 	size_t i;
 
-	json_array_foreach(problems, i, line)
-		json_array_append_new(attention, excerpt(line, "service", NULL));
+	json_array_foreach(attention, i, line) {
+		json_object_del(line, "repeats");
+		json_object_del(line, "cause");
+	}
 	return attention;
 }

@@ -16,7 +16,7 @@
  */
 json_t *explain(const struct situation *situation, const struct core_status *status);
 
-/* A new array of {"code", "level", "text", "detail"}. */
+/* A new array of the service's lines, as REASON of control.h. */
 json_t *explain_why(const json_t *lines, const char *service);
 
 /* A new line for one of the situation's differences. It also has the finding's "object". */
@@ -25,7 +25,7 @@ json_t *explain_finding(const json_t *finding);
 /* A new array of the lines that need attention, worst first. */
 json_t *explain_problems(const json_t *lines);
 
-/* The same for the status: {"level", "text", "service"}. */
+/* The same for the status, as REASON of control.h. */
 json_t *explain_attention(const json_t *lines);
 
 #endif

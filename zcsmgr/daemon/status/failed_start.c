@@ -54,5 +54,5 @@ json_t *failed_start_advice(const struct situation *situation, const struct core
 			reason.node = node->nodeid;
 		}
 	}
-	return reason.resource == CORE_NONE ? NULL : situation_line(situation, &reason, "%s", "");
+	return reason.resource == CORE_NONE ? NULL : situation_line(situation, &reason);
 }

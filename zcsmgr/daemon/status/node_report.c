@@ -118,7 +118,7 @@ json_t *node_report_state_line(const struct situation *situation, const struct c
 				      .service = CORE_NONE,
 				      .node = status->nodes[node].nodeid};
 
-	return *trouble ? situation_line(situation, &reason, ": %s", trouble) : NULL;
+	return *trouble ? situation_statement(situation, &reason, ": %s", trouble) : NULL;
 }
 
 json_t *node_report_vote_line(const struct situation *situation, const struct core_status *status,
@@ -141,8 +141,10 @@ json_t *node_report_vote_line(const struct situation *situation, const struct co
 				    ". Upgrade zcsmgr on %s, which does not report its server",
 				    name);
 	}
-	return doubted ? situation_line(situation, &reason, "%s. " QUORUM_SERVER_FIX, servers)
-		       : NULL;
+	if (!doubted)
+		return NULL;
+	return situation_advise(situation_statement(situation, &reason, "%s", servers),
+				QUORUM_SERVER_FIX);
 }
 
 void node_report_show(const struct situation *situation, const struct core_status *status,

@@ -6,7 +6,6 @@
 
 #include "explain.h"
 #include "field.h"
-#include "names.h"
 #include "node_report.h"
 #include "operation.h"
 #include "redundancy.h"
@@ -73,7 +72,7 @@ static void add_line(struct inquiry *inquiry, json_t *line)
 
 static void add_reason(struct inquiry *inquiry, const struct reason *reason)
 {
-	add_line(inquiry, situation_line(inquiry->situation, reason, "%s", ""));
+	add_line(inquiry, situation_line(inquiry->situation, reason));
 }
 
 /* node: CORE_NONE if the reason is about none. */
@@ -391,7 +390,7 @@ static void describe_refusal(const struct inquiry *inquiry, const char *verb, ch
 
 	snprintf(text, size, "%s: %s on %s: %s. Fix that%s, or add --force to try anyway",
 		 inquiry->config->name, verb, name_of(inquiry, inquiry->active),
-		 situation_without_service(field_text(first, "text"), inquiry->config->name),
+		 names_without_service(field_text(first, "text"), inquiry->config->name),
 		 field_is(first, "code", "TAKEOVER_IN_DOUBT") ? " and run `zcsmgr check` again"
 							      : "");
 }

@@ -58,13 +58,13 @@ json_t *redundancy_vote_line(const struct situation *situation, const struct cor
 {
 	uint32_t active = endangered_node(situation, status);
 	const char *name = situation_node_name(situation->settings, active);
+	char risk[2 * CONFIG_NAME_SIZE] = "";
 
 	/* The quorum device may withhold its vote from the standby only. */
-	if (!name || (reason->code != REASON_WHY_OUT && reason->node != active))
-		return situation_line(situation, reason, "%s", "");
-	return situation_line(situation, reason,
-			      ". If another vote is lost, %s may self-fence when its lease ends",
-			      name);
+	if (name && (reason->code == REASON_WHY_OUT || reason->node == active))
+		snprintf(risk, sizeof(risk),
+			 "If another vote is lost, %s may self-fence when its lease ends", name);
+	return situation_advise(situation_line(situation, reason), risk);
 }
 
 /* An enum cluster_device, or NO_DEVICE. */
@@ -139,13 +139,12 @@ static json_t *link_line(const struct situation *situation, const struct cluster
 				      .service = CORE_NONE,
 				      .node = link->nodeid,
 				      .other = situation->settings->nodeid};
-	json_t *line = situation_line(situation, &reason,
-				      ": link %u, to %s. Check its cable, interfaces and firewall",
-				      link->number, link->address);
+	json_t *line = situation_statement(situation, &reason, ": link %u, to %s", link->number,
+					   link->address);
 
 	/* Each link of a node is a problem of its own. */
 	json_object_set_new(line, "object", json_sprintf("link %u", link->number));
-	return line;
+	return situation_advise(line, "Check its cable, interfaces and firewall");
 }
 
 /* ---- fence devices -------------------------------------------------------------------------- */

@@ -42,8 +42,8 @@ static json_t *earlier_trouble(const struct situation *situation, const struct f
 	if (!warned)
 		reason.code = fact->trouble == FACT_START_FAILED ? REASON_WHY_NOT_STARTED
 								 : REASON_WHY_RESOURCE_FAILED;
-	line = situation_line(situation, &reason, "%s: %s", warned ? ", before it was stopped" : "",
-			      fact->cause);
+	line = situation_statement(situation, &reason, "%s: %s",
+				   warned ? ", before it was stopped" : "", fact->cause);
 	json_object_set_new(line, "level", json_string(names_level(REASON_WARNING)));
 	return line;
 }
@@ -77,7 +77,7 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 		reason.code = REASON_WHY_NO_ANSWER;
 		words = "";
 	}
-	return situation_line(situation, &reason, "%s%s", *words ? ": " : "", words);
+	return situation_statement(situation, &reason, "%s%s", *words ? ": " : "", words);
 }
 
 static json_t *complaints_here(const struct situation *situation, const struct core_status *status)

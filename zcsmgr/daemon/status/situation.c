@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "field.h"
 #include "names.h"
 #include "text.h"
 
@@ -40,22 +41,8 @@ static const char *node_name(void *settings, uint32_t nodeid)
 void situation_sentence(const struct situation *situation, const struct reason *reason, char *text,
 			size_t size)
 {
-	struct reason shown = *reason;
-
-	if (situation->steady)
-		shown.number = 0;
-	names_reason(text, size, &shown, situation->config, node_name,
+	names_reason(text, size, reason, situation->config, node_name,
 		     (void *)(uintptr_t)situation->settings);
-}
-
-const char *situation_without_service(const char *text, const char *service)
-{
-	size_t length = strlen(service);
-
-	if (length == 0 || strncmp(text, service, length) != 0 ||
-	    strncmp(text + length, ": ", 2) != 0)
-		return text;
-	return text + length + 2;
 }
 
 json_t *situation_text(const char *text)
@@ -66,27 +53,54 @@ json_t *situation_text(const char *text)
 	return json_string(clean);
 }
 
-json_t *situation_line(const struct situation *situation, const struct reason *reason,
-		       const char *more, ...)
+json_t *situation_statement(const struct situation *situation, const struct reason *reason,
+			    const char *more, ...)
 {
 	const struct service_config *service =
 		reason->service == CORE_NONE ? NULL : &situation->config->services[reason->service];
-	char text[1024];
+	struct reason shown = *reason;
+	char text[NAMES_TEXT_SIZE];
 	enum reason_level level = names_reason_level(reason->code);
 	va_list arguments;
 	size_t used;
 
 	if (reason->service == CORE_NONE && level < REASON_NOTICE)
 		level = REASON_NOTICE; /* a cluster-wide line is shown only in attention */
-	situation_sentence(situation, reason, text, sizeof(text));
+	if (situation->steady)
+		shown.number = 0;
+	names_reason_part(text, sizeof(text), NAMES_SENTENCE, &shown, situation->config, node_name,
+			  (void *)(uintptr_t)situation->settings);
 	used = strlen(text);
 	va_start(arguments, more);
 	vsnprintf(text + used, sizeof(text) - used, more, arguments);
 	va_end(arguments);
 	return json_pack(
-		"{s:s, s:s, s:o, s:s*, s:s*, s:s*}", "code", names_reason_code(reason->code),
+		"{s:s, s:s, s:o, s:s*, s:s*, s:s*, s:o*}", "code", names_reason_code(reason->code),
 		"level", names_level(level), "text", situation_text(text), "service",
 		service ? service->name : NULL, "resource",
 		service && reason->resource >= 0 ? service->resources[reason->resource].name : NULL,
-		"about", situation_node_name(situation->settings, reason->node));
+		"about", situation_node_name(situation->settings, reason->node), "number",
+		shown.number ? json_integer((json_int_t)shown.number) : NULL);
+}
+
+json_t *situation_advise(json_t *line, const char *advice)
+{
+	const char *before = field_text(line, "advice");
+
+	if (!*advice)
+		return line;
+	json_object_set_new(line, "text", json_sprintf("%s. %s", field_text(line, "text"), advice));
+	json_object_set_new(line, "advice",
+			    json_sprintf("%s%s%s", before, *before ? ". " : "", advice));
+	return line;
+}
+
+json_t *situation_line(const struct situation *situation, const struct reason *reason)
+{
+	char advice[NAMES_TEXT_SIZE];
+
+	names_reason_part(advice, sizeof(advice), NAMES_ADVICE, reason, situation->config,
+			  node_name, (void *)(uintptr_t)situation->settings);
+	text_clean(advice, sizeof(advice), advice, strlen(advice));
+	return situation_advise(situation_statement(situation, reason, "%s", ""), advice);
 }

@@ -66,16 +66,19 @@ int situation_seen(const struct core_status *status, uint32_t nodeid);
 /* A tool's output as a JSON string, cleaned of unprintable bytes. */
 json_t *situation_text(const char *text);
 
-/* The sentence for a reason, with names instead of numbers. */
+/* The sentence and the advice of a reason, with names instead of numbers. */
 void situation_sentence(const struct situation *situation, const struct reason *reason, char *text,
 			size_t size);
 
-/* The text without its leading "SERVICE: ", if it has one: for use inside another sentence. */
-const char *situation_without_service(const char *text, const char *service);
+/* A new line without advice: {"code", "level", "text", "service", "resource", "about": NODE,
+   "number"}, the last four only where they apply. `more` follows the sentence, as for printf(). */
+json_t *situation_statement(const struct situation *situation, const struct reason *reason,
+			    const char *more, ...) __attribute__((format(printf, 3, 4)));
 
-/* A new {"code", "level", "text", "service", "resource", "about": NODE}, the last three only where
-   they apply. The rest is what follows the sentence, as for printf(). */
-json_t *situation_line(const struct situation *situation, const struct reason *reason,
-		       const char *more, ...) __attribute__((format(printf, 3, 4)));
+/* Appends a sentence to the line's "advice" and to its "text". Returns the line. */
+json_t *situation_advise(json_t *line, const char *advice);
+
+/* A new line with the reason's sentence and its advice. */
+json_t *situation_line(const struct situation *situation, const struct reason *reason);
 
 #endif

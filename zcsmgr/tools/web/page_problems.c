@@ -1,25 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "page_problems.h"
 
-#include <string.h>
-
 #include "failover_view.h"
 #include "field.h"
 #include "html.h"
+#include "reasons.h"
 #include "verdict.h"
 
 enum { NAMED_MOST = 3 }; /* services before the text; the names of more follow it */
-
-/* The text without its leading "SERVICE: ". */
-static const char *without_service(const char *text, const char *service)
-{
-	size_t length = strlen(service);
-
-	if (length == 0 || strncmp(text, service, length) != 0 ||
-	    strncmp(text + length, ": ", 2) != 0)
-		return text;
-	return text + length + 2;
-}
 
 /* groups: an array of {"level", "text", "services"}. service "": the text stands alone. */
 static void add(json_t *groups, const char *level, const char *service, const char *text)
@@ -50,7 +38,7 @@ static void add_attention(json_t *groups, const json_t *status, bool serious)
 	json_array_foreach(json_object_get(status, "attention"), i, problem) {
 		const char *text = field_text(problem, "text"),
 			   *service = field_text(problem, "service");
-		const char *bare = without_service(text, service);
+		const char *bare = names_without_service(text, service);
 
 		if (verdict_is_serious(problem) == serious)
 			add(groups, field_text(problem, "level"), bare == text ? "" : service,
@@ -67,7 +55,7 @@ static void add_obstacles(json_t *groups, const json_t *services)
 		const char *obstacle = failover_view_obstacle(service),
 			   *name = field_text(service, "name");
 		json_auto_t *text = obstacle ? json_sprintf("not ready for failover: %s",
-							    without_service(obstacle, name))
+							    names_without_service(obstacle, name))
 					     : NULL;
 
 		if (text)

@@ -19,7 +19,7 @@ def finding_object(service: str) -> str:
 
 def is_warned(host: Host, service: str) -> bool:
     problems = (cluster.find_status(host) or {}).get("attention", [])
-    return any(finding_object(service) in problem["text"] for problem in problems)
+    return any(problem.get("object") == finding_object(service) for problem in problems)
 
 
 def is_idle(host: Host) -> bool:
