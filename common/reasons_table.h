@@ -192,7 +192,7 @@
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there", "Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
 	REASON(WHY_NEEDS, WARNING, "{service}: needed unit {unit} is not active on {node}, so {node} is not eligible", "Run `systemctl start {unit}` there") \
 	REASON(WHY_NEEDS_UNKNOWN, WARNING, "{service}: {node} is not eligible until systemd there reports the state of the units in `needs`", "") \
-	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf", "Make the files identical, then run `zcsmgr reload`") \
+	REASON(WHY_CONFIG, WARNING, "{node} has a different zcsmgr.conf", "Run `zcsmgr copy-config --apply` on the node that has the right one") \
 	REASON(WHY_OUTGROWN, WARNING, "zcsmgr on {node} is too old for more than 8 services", "Upgrade it") \
 	REASON(WHY_OUTGROWN_STACK, WARNING, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`", "Upgrade it") \
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated", "Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down {absent} --accept-loss` gives up any writes that only the peer has") \
@@ -263,7 +263,7 @@
 	REASON(WHY_ONLY_NODE, INFO, "{service}: no standby is configured", "Add a node to its `nodes` in zcsmgr.conf") \
 	REASON(WHY_MISSING, INFO, "{node} is offline, or zcsmgrd is not running there", "Start the node, and zcsmgr on it") \
 	REASON(WHY_VOTE_MISSING, INFO, "{node} is offline, and its vote may be needed for quorum", "Start the node") \
-	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent", "Add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
+	REASON(WHY_NO_FENCING, INFO, "failover needs an operator, because not every node has a fence agent", "Add the missing ones to `fencing` in zcsmgr.conf, then run `zcsmgr copy-config --apply`") \
 	REASON(WHY_NOT_CURRENT, INFO, "{service}: the replica on {node} may be outdated until DRBD has connected and resynced it", "") \
 	REASON(WHY_RESYNC, INFO, "{service}: the replica on {node} is resyncing[ ({n} % done)]", "Wait until it is up to date") \
 	/* why a node was elected */ \
@@ -288,7 +288,7 @@
 	REASON(REFUSED_NO_OTHER, ERROR, "{service}: no other node can run it now", "For the reason, run `zcsmgr why {service}`") \
 	REASON(REFUSED_LAST, ERROR, "{service}: no other node can run it now, so it would be down", "Wait until `zcsmgr status` is OK, or add --force to accept the downtime") \
 	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running", "Wait until it has finished") \
-	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one", "") \
+	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one", "Run `zcsmgr copy-config --apply` on the node where you edited it") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one", "") \
 	REASON(REFUSED_RELOAD_OLDER, ERROR, "zcsmgr on {node} is too old for more than 8 resources in a stack, `optional` and `needs`; all nodes keep the old configuration", "Upgrade it first") \
 	REASON(REFUSED_RELOAD_RUNNING, ERROR, "{service}: running on {node}, but the new configuration changes or removes it; all nodes keep the old one", "Stop the service first") \
@@ -304,7 +304,7 @@
 	REASON(REFUSED_PROTOCOL, ERROR, "zcsmgr on {node} is too old for this command", "Upgrade it first") \
 	REASON(REFUSED_FENCE_SELF, ERROR, "{node} cannot power itself off", "Run this command on another node") \
 	REASON(REFUSED_TEST_ABSENT, ERROR, "{node} is offline", "Start it before the crash test") \
-	REASON(REFUSED_NO_AGENT, ERROR, "{node} has no fence agent", "Add one to `fencing` in zcsmgr.conf, then run `zcsmgr reload`") \
+	REASON(REFUSED_NO_AGENT, ERROR, "{node} has no fence agent", "Add one to `fencing` in zcsmgr.conf, then run `zcsmgr copy-config --apply`") \
 	REASON(DONE, INFO, "done", "") \
 	REASON(DONE_ALREADY, INFO, "nothing to do: already in the requested state", "") \
 	REASON(DONE_NOT_UP, WARNING, "{service}: in maintenance mode, but not up", "It will not be started until you run `zcsmgr maintenance off {service}`") \

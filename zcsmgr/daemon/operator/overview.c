@@ -76,6 +76,7 @@ void overview_with_troubles(struct overview *overview, struct situation *situati
 		describe_exposure(overview->context, troubles->exposed, sizeof(troubles->exposed));
 	situation->edited =
 		in_force_difference(overview->in_force, troubles->edited, sizeof(troubles->edited));
+	situation->edited_invalid = !overview->in_force->file.valid;
 	situation->troubles[TROUBLE_ALERT] =
 		alerts_trouble(overview->alerts, troubles->alert, sizeof(troubles->alert));
 }

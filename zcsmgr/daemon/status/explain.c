@@ -192,8 +192,9 @@ static void about_daemons(struct list *list)
 
 	for (unsigned i = 0; i < SITUATION_TROUBLES; i++)
 		add_words(list, REASON_WARNING, codes[i], situation->troubles[i]);
-	/* Not a warning, which would raise an alert between every edit and its reload. */
-	add_words(list, REASON_NOTICE, "CONFIG_EDITED", situation->edited);
+	/* For a valid file, a warning would raise an alert between every edit and its reload. */
+	add_words(list, situation->edited_invalid ? REASON_WARNING : REASON_NOTICE, "CONFIG_EDITED",
+		  situation->edited);
 	for (size_t i = 0; i < json_array_size(situation->differences) && i < FINDINGS; i++)
 		add_line(list, explain_finding(json_array_get(situation->differences, i)));
 	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++)
