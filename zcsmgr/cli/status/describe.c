@@ -6,6 +6,7 @@
 #include "control.h"
 #include "failover_view.h"
 #include "field.h"
+#include "outlook.h"
 #include "output.h"
 #include "snapshot_runs_view.h"
 #include "table.h"
@@ -231,13 +232,16 @@ static void print_reason(FILE *out, const json_t *reason)
 	}
 }
 
-static void print_reasons(FILE *out, const json_t *service)
+/* except: a reason that is already printed, or NULL. */
+static void print_reasons(FILE *out, const json_t *service, const json_t *except)
 {
 	const json_t *reason;
 	size_t i;
 
-	json_array_foreach(json_object_get(service, "why"), i, reason)
-		print_reason(out, reason);
+	json_array_foreach(json_object_get(service, "why"), i, reason) {
+		if (reason != except)
+			print_reason(out, reason);
+	}
 }
 
 static bool has_reason(const json_t *service, const char *text)
@@ -254,17 +258,24 @@ static bool has_reason(const json_t *service, const char *text)
 
 void describe_why(FILE *out, const json_t *status, const json_t *service)
 {
+	const struct outlook outlook = outlook_of_service(status, service);
 	const json_t *problem;
 	size_t i;
 
+	if (outlook.need != OUTLOOK_NONE) {
+		output_text(out, OUTPUT_BOLD, outlook.text); /* not wrapped, for `head -1` */
+		fputc('\n', out);
+	}
 	verdict_print_service(out, status, service);
-	print_reasons(out, service);
-	if (verdict_find(status, service) > VERDICT_DEGRADED)
+	if (outlook.reason)
+		print_reason(out, outlook.reason);
+	print_reasons(out, service, outlook.reason);
+	if (verdict_find(status, service) > VERDICT_DEGRADED && outlook.need != OUTLOOK_UNCERTAIN)
 		return;
 	/* Problems of the whole cluster degrade a service, but are not among its reasons. */
 	json_array_foreach(json_object_get(status, "attention"), i, problem) {
 		if (verdict_is_serious(problem) && !*field_text(problem, "service") &&
-		    !has_reason(service, field_text(problem, "text")))
+		    problem != outlook.reason && !has_reason(service, field_text(problem, "text")))
 			print_reason(out, problem);
 	}
 	if (verdict_find(status, service) == VERDICT_OK && failover_view_obstacle(service))
@@ -291,7 +302,7 @@ static void print_service(FILE *out, const json_t *status, const json_t *service
 {
 	print_heading(out, status, service);
 	if (reasons)
-		print_reasons(out, service);
+		print_reasons(out, service, NULL);
 	fputc('\n', out);
 	describe_resources(out, status, service);
 	describe_servers(out, service);

@@ -15,7 +15,7 @@ enum { DESCRIBE_SIZE = 192 };
    status has only that service; its reasons are shown, and the nodes are not. */
 void describe_status(FILE *out, const json_t *status, const char *chosen);
 
-/* Prints a service's verdict and the reasons for it. */
+/* Prints a service's outlook, its verdict, and the reasons, the decisive one first. */
 void describe_why(FILE *out, const json_t *status, const json_t *service);
 
 /* Writes where the resource at that place in the stack runs: "started on astapor", "stopped". */

@@ -8,6 +8,7 @@
 #include "clocks.h"
 #include "field.h"
 #include "html.h"
+#include "outlook.h"
 #include "page_events.h"
 #include "page_nodes.h"
 #include "page_problems.h"
@@ -77,13 +78,19 @@ static void write_duration(FILE *out, const json_t *status, const json_t *servic
 		   html_moment(since, field_number(status, "time") - since_s));
 }
 
-static void write_banner(FILE *out, const json_t *status)
+/* old: the status is out of date, so nothing is predicted from it. */
+static void write_banner(FILE *out, const json_t *status, bool old)
 {
+	const struct outlook outlook = outlook_of_cluster(status);
 	const json_t *service = only_service(status);
 	char text[HEADLINE_SIZE];
 
-	html_write(out, "<section id=\"banner\" class=\"verdict %s\"><h2>%s</h2>",
-		   html_class(worst_style(status)), headline(status, text));
+	html_write(out, "<section id=\"banner\" class=\"verdict %s\">",
+		   html_class(worst_style(status)));
+	if (!old && outlook.need != OUTLOOK_NONE)
+		html_write(out, "<div class=\"outlook\"><b>%s</b><p>%s</p></div>", outlook.text,
+			   field_text(outlook.reason, "text"));
+	html_write(out, "<h2>%s</h2>", headline(status, text));
 	if (service) {
 		write_duration(out, status, service);
 		fputs("<p>", out);
@@ -150,7 +157,7 @@ static void write_status(FILE *out, const struct snapshot *snapshot)
 	if (old)
 		html_write(out, "<section class=\"old\"><h2>Last known status, at %s</h2>\n",
 			   html_moment(last, field_number(snapshot->status, "time")));
-	write_banner(out, snapshot->status);
+	write_banner(out, snapshot->status, old);
 	page_problems_write(out, snapshot->status);
 	page_nodes_write(out, snapshot->status);
 	page_services_write(out, snapshot->status);
