@@ -53,7 +53,8 @@ def problems(lab):
     """Without what `check` says about any lab."""
     findings = json.loads(lab.zcsmgr(1, "--json", "check", check=False, timeout=PATIENCE_S).stdout)
     return [one for one in findings if one["finding"] != "ok" and
-            (one["object"] in ("name server", "zimbra/zimbra") or "group postfix" in one["object"])]
+            (one["object"] in ("name server", "zimbra/zimbra", "Zimbra's host name") or
+             "group postfix" in one["object"])]
 
 
 def only_problem(lab, level):
@@ -135,15 +136,22 @@ def test_only_an_answer_that_leads_elsewhere_on_the_standby_alone_blocks_a_move(
             assert lab.service(1)["failover"]["ready"]
 
 
-@pytest.mark.parametrize("path, script, cause", [
-    ("/etc/resolv.conf", "s/127.0.0.1/172.17.18.1/", "it does not answer"),
-    ("/etc/hosts", f"s/{NAME}/mail.got.com/", "is not a name of the VIP"),
-], ids=["silent", "other-name"])
-def test_a_check_that_cannot_be_made_says_so(lab, active, path, script, cause):
-    with edited(lab, 3 - active, path, script):
-        text = only_problem(lab, "warning")["text"]
-        assert text.startswith("not checked") and cause in text
+def test_a_check_that_cannot_be_made_says_so(lab, active):
+    with edited(lab, 3 - active, "/etc/resolv.conf", "s/127.0.0.1/172.17.18.1/"):
+        assert only_problem(lab, "warning")["text"].startswith("not checked, because it does not answer")
         assert lab.service(1)["failover"]["ready"]
+
+
+def test_the_standby_resolves_the_name_that_the_active_node_reports(lab, active):
+    standby = 3 - active
+    lab.exec(standby, "rm", "-f", "/var/lib/zcsmgr/server-names.json")
+    with edited(lab, standby, "/etc/hosts", f"s/{NAME}/mail.got.com/"):  # only the DNS has the name
+        assert ["did not know the name" in one["text"] for one in problems(lab)] == [True, True]
+        assert lab.zcsmgr(active, "status", check=False).returncode == 0
+        assert problems(lab) == []
+    with edited(lab, standby, "/etc/hosts", "s/172.17.18.190/172.17.18.180/"):
+        assert f"{NAME} does not resolve to the VIP" in only_problem(lab, "error")["text"]
+        assert_move_is_refused(lab)
 
 
 def test_a_name_that_resolves_twice_would_keep_slapd_from_starting(lab, active):

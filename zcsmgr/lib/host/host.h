@@ -37,6 +37,12 @@ json_t *host_compare(const json_t *hosts);
  * there. */
 json_t *host_compare_delivery(const json_t *hosts);
 
+#define HOST_SERVER_NAME "Zimbra's host name"
+
+/* Returns a finding for each standby, with that object: whether the name resolves to the VIP there.
+ * Stores the name for this node's next check. */
+json_t *host_compare_server_names(const json_t *hosts);
+
 /* Returns {"finding", "object", "text", "node"} with the texts sanitized, since they may come from
    anywhere. node NULL: the finding is about several nodes. */
 json_t *host_finding(const char *node, const char *finding, const char *object, const char *format,

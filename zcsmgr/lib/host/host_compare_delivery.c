@@ -35,8 +35,8 @@ static json_t *judge(const struct need *need, const char *node, const char *answ
 {
 	if (!answer)
 		return host_finding(node, "warning", HOST_NAME_SERVER,
-				    "not checked, because %s is not a name of the VIP on this "
-				    "node. Add it to the VIP's line in /etc/hosts",
+				    "not checked, because this node did not know the name %s yet. "
+				    "Run `zcsmgr check` again",
 				    need->name);
 	if (strcmp(answer, HOST_DNS_LOCAL) == 0)
 		return host_finding(node, "ok", HOST_NAME_SERVER, "Postfix finds %s", need->name);

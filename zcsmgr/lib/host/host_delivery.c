@@ -2,8 +2,9 @@
 /*
  * Whether Postfix would find Zimbra's mail store from this node. It delivers by LMTP to the
  * server's name. By default it asks only the name server, not /etc/hosts, and bounces the mail if
- * the name is unknown. Only the active node can read the name and that setting, so every node asks
- * for all names of the VIP, and host_compare_delivery.c picks the answer that matters.
+ * the name is unknown. Only the active node can read the name and that setting, so a standby asks
+ * for the name that it has stored, or else for all names of the VIP, and host_compare_delivery.c
+ * picks the answer that matters.
  */
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -16,6 +17,7 @@
 #include "program.h"
 #include "zimbra_control.h"
 #include "zimbra_localconfig.h"
+#include "zimbra_names.h"
 
 enum { NAMES = 4 }; /* of one VIP; each may take some seconds */
 
@@ -92,6 +94,12 @@ static void add_answer(struct host *host, const struct service_config *service, 
 	host_add(host, HOST_DNS, name, answer);
 }
 
+static void add_candidate(struct host *host, const struct service_config *service, const char *name)
+{
+	add_answer(host, service, name);
+	host_server_name_resolve(host, service, name);
+}
+
 static void add_names_of_vip(struct host *host, const struct service_config *service,
 			     const struct address_config *vip)
 {
@@ -107,7 +115,20 @@ static void add_names_of_vip(struct host *host, const struct service_config *ser
 			snprintf(names[count++], sizeof(names[0]), "%s", name);
 	}
 	for (unsigned i = 0; i < count; i++)
-		add_answer(host, service, names[i]);
+		add_candidate(host, service, names[i]);
+}
+
+static void add_standby(struct host *host, const struct service_config *service)
+{
+	char name[HOST_VALUE_SIZE];
+
+	host_add(host, "standby", service->name, "yes");
+	host_server_name_recall(service->name, name);
+	if (*name)
+		add_candidate(host, service, name);
+	else
+		config_each_resource(resource, service, RESOURCE_ADDRESS)
+			add_names_of_vip(host, service, &resource->address);
 }
 
 /* Returns NULL if Postfix asks no name server, or if this server has no MTA. */
@@ -149,10 +170,12 @@ static void add_service(struct host *host, const struct service_config *service,
 	host_add(host, "all", HOST_DNS, "yes");
 	if (zimbra_localconfig_server_name(zimbra_localconfig_read(&zimbra->zimbra), name,
 					   sizeof(name)) != 0) {
-		config_each_resource(resource, service, RESOURCE_ADDRESS)
-			add_names_of_vip(host, service, &resource->address);
+		add_standby(host, service);
 		return;
 	}
+	host_add(host, "server", service->name, name);
+	if (zimbra_names_has_ldap(&zimbra->zimbra))
+		host_add(host, "ldap", service->name, "yes");
 	lookup = lookup_of_postfix(service, zimbra);
 	if (!lookup)
 		return;

@@ -50,6 +50,12 @@ const struct resource_config *host_find(const struct host *host, enum resource_t
 /* Runs a program and returns its output, or "" if it fails. */
 void host_run(const char *const *argv, char *output, size_t size);
 
+/* Zimbra's host name as the active node last reported it; "" if it is unknown. */
+void host_server_name_recall(const char *service, char name[HOST_VALUE_SIZE]);
+/* Adds how this node resolves a name that may be Zimbra's. */
+void host_server_name_resolve(struct host *host, const struct service_config *service,
+			      const char *name);
+
 void host_names(struct host *host);
 void host_delivery(struct host *host);
 void host_users(struct host *host);

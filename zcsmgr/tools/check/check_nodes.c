@@ -42,7 +42,8 @@ static void report_answer(struct check *check, const json_t *answer)
 				 field_text(answer, "text"));
 	json_array_foreach(findings, i, one) {
 		if (field_is(one, "node", check->node) &&
-		    !field_is(one, "object", HOST_NAME_SERVER))
+		    !field_is(one, "object", HOST_NAME_SERVER) &&
+		    !field_is(one, "object", HOST_SERVER_NAME))
 			continue; /* this node's own findings are already printed */
 		json_object_del(one, "breaks");
 		check_report_take(check, json_incref(one));

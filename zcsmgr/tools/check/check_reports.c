@@ -76,6 +76,7 @@ json_t *check_reports(json_t *reports)
 	if (json_object_size(hosts) > 1 && json_array_size(found.list) == 0)
 		append(&found, host_finding(NULL, "ok", "nodes",
 					    "no relevant differences between the nodes"));
+	append_all(&found, host_compare_server_names(hosts));
 	append_all(&found, host_compare_delivery(hosts));
 	append_all(&found, check_snapshot_runs_compare(hosts, SNAPSHOT_RUNS_DIRECTORY));
 	append_all(&found, check_timers_compare(hosts));

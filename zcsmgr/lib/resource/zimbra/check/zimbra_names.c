@@ -23,20 +23,17 @@ static unsigned count_answers(const char *name, const struct address_config *vip
 	return count;
 }
 
-/* slapd listens once for each answer, and fails at the second. */
-static bool report_repeated(const char *name, const struct address_config *vip,
-			    struct driver_report *report)
+unsigned zimbra_names_count(const struct service_config *service, const char *name)
 {
-	if (count_answers(name, vip) < 2)
-		return false;
-	driver_report(report, FINDING_ERROR,
-		      "%.150s resolves to %s twice, so slapd cannot start on this node; keep one "
-		      "line for that address in /etc/hosts",
-		      name, vip->ip);
-	return true;
+	unsigned count = 0;
+
+	config_each_resource(resource, service, RESOURCE_ADDRESS)
+		if (count == 0)
+			count = count_answers(name, &resource->address);
+	return count;
 }
 
-static bool has_ldap(const struct zimbra_config *zimbra)
+bool zimbra_names_has_ldap(const struct zimbra_config *zimbra)
 {
 	char path[CONFIG_PATH_SIZE + 32];
 
@@ -44,49 +41,34 @@ static bool has_ldap(const struct zimbra_config *zimbra)
 	return access(path, F_OK) == 0;
 }
 
-static void validate_server_name(const struct driver_context *context, const char *name,
-				 struct driver_report *report)
+/* slapd listens once for each answer, and fails at the second. */
+bool zimbra_names_judge(const char *name, unsigned count, bool has_ldap,
+			char text[ZIMBRA_NAMES_TEXT_SIZE])
 {
-	config_each_resource(resource, context->service, RESOURCE_ADDRESS) {
-		if (count_answers(name, &resource->address) == 0)
-			continue;
-		if (!has_ldap(&context->resource->zimbra) ||
-		    !report_repeated(name, &resource->address, report))
-			driver_report(report, FINDING_OK,
-				      "zimbra_server_hostname %.150s resolves to the VIP", name);
-		return;
-	}
-	driver_report(report, FINDING_ERROR,
-		      "zimbra_server_hostname %.100s does not resolve to the VIP on this node; add "
-		      "it to the VIP's line in /etc/hosts, and to the DNS",
-		      name);
-}
+	const char *problem = NULL;
 
-/* A standby cannot read Zimbra's name, so it takes the name of each VIP. */
-static void validate_vip_names(const struct driver_context *context, struct driver_report *report)
-{
-	config_each_resource(resource, context->service, RESOURCE_ADDRESS) {
-		const struct address_config *vip = &resource->address;
-		const struct hostent *host =
-			gethostbyaddr(vip->bytes, vip->family == AF_INET ? 4 : 16, vip->family);
-		char name[NI_MAXHOST];
-
-		if (!host)
-			continue;
-		snprintf(name, sizeof(name), "%s", host->h_name);
-		report_repeated(name, vip, report);
-	}
+	if (count == 0)
+		problem = "does not resolve to the VIP on this node; add it to the VIP's line in "
+			  "/etc/hosts, and to the DNS";
+	else if (count > 1 && has_ldap)
+		problem = "resolves to the VIP twice, so slapd cannot start on this node; keep one "
+			  "line for that address in /etc/hosts";
+	snprintf(text, ZIMBRA_NAMES_TEXT_SIZE, "zimbra_server_hostname %.100s %s", name,
+		 problem ? problem : "resolves to the VIP");
+	return !problem;
 }
 
 void zimbra_names_validate(const struct driver_context *context, struct driver_report *report)
 {
-	const char *xml = zimbra_localconfig_read(&context->resource->zimbra);
-	char name[NI_MAXHOST];
+	const struct zimbra_config *zimbra = &context->resource->zimbra;
+	char name[NI_MAXHOST], text[ZIMBRA_NAMES_TEXT_SIZE];
+	bool is_good;
 
-	if (!config_next_resource(context->service, RESOURCE_ADDRESS, NULL))
+	if (!config_next_resource(context->service, RESOURCE_ADDRESS, NULL) ||
+	    zimbra_localconfig_server_name(zimbra_localconfig_read(zimbra), name, sizeof(name)) !=
+		    0)
 		return;
-	if (zimbra_localconfig_server_name(xml, name, sizeof(name)) == 0)
-		validate_server_name(context, name, report);
-	else
-		validate_vip_names(context, report);
+	is_good = zimbra_names_judge(name, zimbra_names_count(context->service, name),
+				     zimbra_names_has_ldap(zimbra), text);
+	driver_report(report, is_good ? FINDING_OK : FINDING_ERROR, "%s", text);
 }
