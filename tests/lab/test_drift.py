@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+from cluster import SOURCE
 from reloading import reloaded
 from test_comparison import check, differences, put  # noqa: F401
 
@@ -56,6 +57,61 @@ def test_every_error_of_check_is_a_warning(lab, edit):
 def test_another_authkey_is_a_warning(lab, write):
     write(2, "/etc/corosync/authkey", "another key " * 30)
     assert_warns_but_is_ready(lab, "/etc/corosync/authkey: differs")
+
+
+def test_an_invalid_zcsmgr_conf_is_a_warning_at_once(lab, edit):
+    def levels():
+        return [one["level"] for one in lab.status(1)["attention"] if "configuration in force" in one["text"]]
+
+    edit([1], ZCSMGR, "window = 600", "window = 601")
+    assert lab.until("the edit is seen", levels) == ["notice"]
+    edit([1], ZCSMGR, "window = 601", "window = ")
+    lab.until("the error is a warning", lambda: levels() == ["warning"], 10)
+
+
+def test_equal_files_that_would_break_the_next_boot_are_warnings(lab, edit, write):
+    edit(lab.nodes, COROSYNC, "10.77.1.", "10.99.1.")
+    edit(lab.nodes, RESOURCE, "10.77.2.1:", "10.77.2.11:")
+    edit(lab.nodes, RESOURCE, lab.node_path(2, "disk", "optzimbra.img"), "/dev/gone/zimbra")
+    write(2, "/etc/network/interfaces", "iface eth0 inet static\n\taddress 172.17.18.190/24\n")
+    assert_warns_but_is_ready(
+        lab, "on astapor: differs from the running Corosync in nodelist.node.0.ring0_addr",
+        "on braavos: differs from the running Corosync", "on braavos: assigns the VIP",
+        "on astapor: drbd optzimbra: this node has none of the addresses",
+        "on braavos: drbd optzimbra: the backing disk /dev/gone/zimbra does not exist")
+
+
+def drift(lab):
+    """One part of a check, which is much quicker than all of it."""
+    return lab.exec(2, "python3", "-B", f"{SOURCE}/zcsmgr/tools/setup/main.py", "zcsmgr", "check-drift",
+                    "drbd").stdout
+
+
+def test_the_fault_in_corosync_conf_is_named(lab, write):
+    for old, new, text in [
+            ("nodelist {", "nodelist", f"not start with this file. The reason: parser error: {COROSYNC}"),
+            ("version: 2", "version: 2\nkeyfile: /etc/gone", "Could not open /etc/gone"),
+            ("/var/log/", "/var/gone/", "/var/gone/corosync.log"),
+            ("two_node: 1", "two_node: 1\ndevice {\nmodel: net\n}", "two_node cannot be combined"),
+            ("two_node: 1", "", "differs from the running Corosync in quorum.two_node,")]:
+        write(2, COROSYNC, lab.corosync_conf().replace(old, new))
+        assert text in drift(lab)
+
+
+def test_an_unusual_corosync_conf_that_is_in_force_is_no_problem(lab, write):
+    unusual = ("# by hand\n" + lab.corosync_conf().replace(": ", " :  ") + "totem {\n  interface {\n"
+               "knet_link_priority: 5\nlinknumber: 1\n}\nmax_messages: 20\n}")
+    try:
+        for node in lab.nodes:
+            write(node, COROSYNC, unusual)
+        assert "totem.interface.1.knet_link_priority" in drift(lab)
+        lab.exec(1, "corosync-cfgtool", "-R")
+        assert warnings(lab) == []
+        assert "exiting normally" not in lab.exec(2, "cat", "/var/log/corosync.log").stdout
+    finally:
+        for node in lab.nodes:
+            lab.put(node, COROSYNC, lab.corosync_conf())
+        lab.exec(1, "corosync-cfgtool", "-R")
 
 
 def test_drbd_9_on_the_standby_has_its_own_resource_file(lab, edit):

@@ -77,6 +77,7 @@ static void check_all(struct check *check)
 	check_packages(check);
 	check_corosync(check);
 	check_premises(check);
+	check_drift(check);
 	check_address(check);
 	check_watchdog(check);
 	check_fencing(check);

@@ -44,6 +44,9 @@ json_t *check_premises_here(const struct check *check);
 /* Returns a new array with the findings about premises that differ between the hosts. */
 json_t *check_premises_compare(json_t *hosts);
 
+/* What the next boot would load: corosync.conf, the network files, cloud-init and SELinux. */
+void check_drift(struct check *check);
+
 /* Whether another cluster manager would start the same resources. */
 void check_managers(struct check *check);
 

@@ -3,7 +3,7 @@
 
 With the verb import it converts a CIB, and with crash-test it is the helper that sends and counts mails.
 These two have their own arguments and output, and need no root. `rehearse` runs it once more in its
-container, with the verb in-container, and `zcsmgr check` runs it with the verb check-timer.
+container, with the verb in-container, and `zcsmgr check` runs it with check-timer and check-drift.
 ZCSMGR is the path of the calling command. README.md has a map of the files."""
 import argparse
 import importlib
@@ -97,6 +97,8 @@ def main(zcsmgr: str, verb: str, arguments: List[str]) -> int:
         return int(importlib.import_module("mailtest.command").main(arguments))
     if verb == "in-container":
         return int(importlib.import_module("snapshot.inside").main(zcsmgr))
+    if verb == "check-drift":
+        return int(importlib.import_module("drift").main(zcsmgr, *arguments))
     if verb == "check-timer":
         return check_timer(zcsmgr, *arguments)
     own, rest = split(verb, arguments)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `check` for a DRBD resource: whether its configuration is safe. Changes nothing. */
 #include <dirent.h>
+#include <errno.h>
 #include <limits.h>
 #include <stdarg.h>
 #include <stdbool.h>
@@ -391,10 +392,39 @@ static void check_next_kernel(struct check *check)
 			    sizeof(check->result.output));
 	if (code < 0 || (code == 0 && atoi(check->result.output) == check->version))
 		return;
-	add(check, FINDING_WARNING,
-	    "kernel %s, which may boot next, has no DRBD %s module; install or build the module "
-	    "before you reboot",
-	    next, check->version == 8 ? "8.4" : "9");
+	driver_report_risk(check->report, FINDING_WARNING, RISK_DRIFT,
+			   "drbd %s: kernel %s, which may boot next, has no DRBD %s module; "
+			   "install or build the module before you reboot",
+			   check->name, next, check->version == 8 ? "8.4" : "9");
+}
+
+/* drbdadm also prints warnings, and "none" for a diskless node. */
+static bool is_missing(const char *disk)
+{
+	return disk[0] == '/' && !strchr(disk, ' ') && access(disk, F_OK) != 0 && errno == ENOENT;
+}
+
+/* The kernel keeps the disks and addresses that it has loaded, so a wrong file does no harm until
+ * the next boot. */
+static void check_next_boot(struct check *check)
+{
+	char problem[DRBD_PROBLEM_SIZE] = "", disk[CONFIG_PATH_SIZE];
+	struct drbd_result result;
+
+	if (!check->is_up)
+		return;
+	drbd_validate_own_address(check->result.output, problem);
+	if (drbd_tool_call("drbdadm", "sh-ll-dev", check->name, DRBD_QUERY_MS, &result) != 0)
+		result.output[0] = '\0';
+	for (unsigned i = 0; drbd_volumes_get(result.output, i, disk, sizeof(disk)); i++)
+		if (is_missing(disk))
+			snprintf(problem, sizeof(problem),
+				 "the backing disk %.200s does not exist, so DRBD would not attach "
+				 "after a reboot. Correct `disk` in the resource file",
+				 disk);
+	if (*problem)
+		driver_report_risk(check->report, FINDING_WARNING, RISK_DRIFT, "drbd %s: %s",
+				   check->name, problem);
 }
 
 static void check_resource(const char *name, const char *near_node, struct driver_report *report)
@@ -413,6 +443,7 @@ static void check_resource(const char *name, const char *near_node, struct drive
 	check_ping(&check);
 	check_part(&check, NULL, drbd_validate_packets);
 	check_boot_service(&check);
+	check_next_boot(&check);
 	check_devices(&check);
 	check_next_kernel(&check);
 }

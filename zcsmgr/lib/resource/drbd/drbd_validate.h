@@ -20,4 +20,7 @@ unsigned drbd_validate_replicas(const char *dump);
 /* Checks that full-size packets reach the peer. */
 void drbd_validate_packets(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
 
+/* Checks that this node has one of the resource's addresses, as DRBD needs to listen. */
+void drbd_validate_own_address(const char *dump, char problem[DRBD_PROBLEM_SIZE]);
+
 #endif

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Checks that full-size packets reach the peer. If the nodes have a larger MTU than the switch
- * between them, the switch silently drops large packets. The small packets of the handshake get
- * through, so DRBD keeps reconnecting.
+ * Checks the addresses of the replication link, and that full-size packets reach the peer. If the
+ * nodes have a larger MTU than the switch between them, the switch silently drops large packets.
+ * The small packets of the handshake get through, so DRBD keeps reconnecting.
  *
  * The peer's kernel or firewall answers a datagram to a closed port with an ICMP error. If a small
  * datagram gets no answer either, the test is inconclusive.
  */
+#include <errno.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -100,14 +101,48 @@ static bool is_first(const char *dump, const char *at, const char *address, cons
 	return strstr(dump, text) >= at;
 }
 
+static bool read_address(const char *at, char address[ADDRESS_SIZE], char port[8])
+{
+	return sscanf(at, " address ipv4 %79[0-9.]:%7[0-9]", address, port) == 2 ||
+	       sscanf(at, " address ipv6 [%79[^]]]:%7[0-9]", address, port) == 2;
+}
+
+static bool is_foreign(const char *address)
+{
+	const struct addrinfo hints = {.ai_socktype = SOCK_DGRAM, .ai_flags = AI_NUMERICHOST};
+	struct addrinfo *own;
+	bool foreign;
+	int fd;
+
+	if (getaddrinfo(address, NULL, &hints, &own) != 0)
+		return false;
+	fd = socket(own->ai_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+	foreign = fd >= 0 && bind(fd, own->ai_addr, own->ai_addrlen) != 0 && errno == EADDRNOTAVAIL;
+	if (fd >= 0)
+		close(fd);
+	freeaddrinfo(own);
+	return foreign;
+}
+
+void drbd_validate_own_address(const char *dump, char problem[DRBD_PROBLEM_SIZE])
+{
+	char address[ADDRESS_SIZE] = "", port[8];
+
+	for (const char *at = dump; (at = strstr(at, " address ")) != NULL; at++)
+		if (read_address(at, address, port) && !is_foreign(address))
+			return;
+	if (*address)
+		snprintf(problem, DRBD_PROBLEM_SIZE,
+			 "this node has none of the addresses in the resource file, so DRBD would "
+			 "not connect after a reboot. Correct `address`, or the node's network");
+}
+
 void drbd_validate_packets(const char *dump, char problem[DRBD_PROBLEM_SIZE])
 {
 	for (const char *at = dump; !*problem && (at = strstr(at, " address ")) != NULL; at++) {
 		char address[ADDRESS_SIZE], port[8];
 
-		if ((sscanf(at, " address ipv4 %79[0-9.]:%7[0-9]", address, port) == 2 ||
-		     sscanf(at, " address ipv6 [%79[^]]]:%7[0-9]", address, port) == 2) &&
-		    is_first(dump, at, address, port))
+		if (read_address(at, address, port) && is_first(dump, at, address, port))
 			try_address(address, port, problem);
 	}
 }

@@ -20,6 +20,16 @@ STOCK_POLICY_PRIORITY = 100
 CLOUD_CONFIG = "/etc/cloud/cloud.cfg"
 CLOUD_OVERRIDES = (f"{CLOUD_CONFIG}.d/*.cfg", "/var/lib/cloud/instance/vendor-cloud-config.txt",
                    "/var/lib/cloud/instance/cloud-config.txt")  # The last one counts.
+NETWORK_FILES = ("/etc/network/interfaces", "/etc/network/interfaces.d/*", "/etc/netplan/*.yaml",
+                 "/etc/systemd/network/*.network", "/etc/systemd/network/*.network.d/*.conf",
+                 "/etc/sysconfig/network-scripts/ifcfg-*", "/etc/NetworkManager/system-connections/*")
+HANDLER_CONFINED = ("SELinux is enforcing, or will be after a reboot, and LINBIT's policy module "
+                    "(drbd-selinux) keeps DRBD's fence-peer handler from reaching zcsmgr. Exempt DRBD's "
+                    "tools: `semanage permissive -a drbd_t`")
+# The hypervisor's user data overrides /etc/cloud, so the fix is to take the module out.
+HOSTS_REWRITTEN = (f"cloud-init rewrites {network.HOSTS} at each boot (manage_etc_hosts), and would drop the "
+                   "names of the service and the nodes. Run "
+                   f"`sed -i '/^ *- *update.etc.hosts/s/^/#/' {CLOUD_CONFIG}`")
 
 
 def release(host: Host) -> str:
@@ -72,37 +82,38 @@ def _is_enforcing(host: Host) -> bool:
     return mode == "Enforcing" or (mode == "Permissive" and at_boot is not None)
 
 
-def _check_selinux(review: Review, host: Host) -> None:
+def selinux_problem(host: Host) -> str:
     """The stock policy confines neither zcsmgrd nor a handler that the kernel starts. LINBIT's module
     overrides the stock module drbd, and moves the handler into drbd_t, which may not use zcsmgr's socket."""
     if not _is_enforcing(host):
-        return
+        return ""
     listing = host.attempt("semodule", "--list-modules=full").output
     enabled = re.findall(r"^(\d+) +(\S+) +\w+ *$", listing, re.M)  # other lines end in "disabled"
     names = {name for _, name in enabled}
     if "unconfined" not in names:
-        review.obstacle("selinux", host, "SELinux is enforcing, and semodule lists no enabled module "
-                        "'unconfined'. Such a policy may confine zcsmgrd and DRBD's fence-peer handler. "
-                        "Test the policy as requirements.md in the manual describes")
-    elif "permissive_drbd_t" not in names and any(
-            name == "drbd" and int(priority) > STOCK_POLICY_PRIORITY for priority, name in enabled):
-        review.obstacle("selinux", host, "SELinux is enforcing, or will be after a reboot, and LINBIT's "
-                        "policy module (drbd-selinux) keeps DRBD's fence-peer handler from reaching zcsmgr. "
-                        "Exempt DRBD's tools: `semanage permissive -a drbd_t`")
+        return ("SELinux is enforcing, and semodule lists no enabled module 'unconfined'. Such a policy may "
+                "confine zcsmgrd and DRBD's fence-peer handler. Test the policy as requirements.md in the "
+                "manual describes")
+    is_replaced = any(name == "drbd" and int(priority) > STOCK_POLICY_PRIORITY for priority, name in enabled)
+    return HANDLER_CONFINED if is_replaced and "permissive_drbd_t" not in names else ""
 
 
-def _check_cloud_init(review: Review, host: Host) -> None:
-    """The hypervisor's user data overrides /etc/cloud, so the fix is to take the module out."""
+def _check_selinux(review: Review, host: Host) -> None:
+    problem = selinux_problem(host)
+    if problem:
+        review.obstacle("selinux", host, problem)
+
+
+def cloud_init_mode(host: Host) -> str:
+    """The value of manage_etc_hosts; empty if cloud-init leaves the file alone."""
     if host.exists("/etc/cloud/cloud-init.disabled") or not re.search(
             r"^ *- *update[-_]etc[-_]hosts", host.text(CLOUD_CONFIG), re.M):
-        return
+        return ""
     settings = [value.lower() for path in host.matches(CLOUD_CONFIG, *CLOUD_OVERRIDES)
                 for value in re.findall(r"^manage_etc_hosts: *\W?(\w+)", host.text(path), re.M)]
-    has_header = "manage_etc_hosts" in host.text(network.HOSTS)
-    if (settings[-1] not in ("false", "no", "off")) if settings else has_header:
-        review.obstacle("cloud-init", host, f"cloud-init rewrites {network.HOSTS} at each boot "
-                        "(manage_etc_hosts), and would drop the names of the service and the nodes. Run "
-                        f"`sed -i '/^ *- *update.etc.hosts/s/^/#/' {CLOUD_CONFIG}`")
+    if not settings:
+        return "true" if "manage_etc_hosts" in host.text(network.HOSTS) else ""  # the template's header
+    return "" if settings[-1] in ("false", "no", "off") else str(settings[-1])
 
 
 def check_machine(review: Review, host: Host, has_qdevice: bool) -> None:
@@ -114,7 +125,8 @@ def check_machine(review: Review, host: Host, has_qdevice: bool) -> None:
     if host.which("modprobe"):
         _check_module(review, host)
     _check_selinux(review, host)
-    _check_cloud_init(review, host)
+    if cloud_init_mode(host):
+        review.obstacle("cloud-init", host, HOSTS_REWRITTEN)
     if systemd.is_wanted(host, "pacemaker"):
         review.obstacle("pacemaker", host, "Pacemaker is running or enabled. To migrate its cluster, use "
                         "`zcsmgr import`. If it manages nothing: `systemctl disable --now pacemaker`")

@@ -24,9 +24,6 @@ from pair.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
 
 CHECKED_PORTS = {"smtp": {25}, "lmtp": {7025}, "imap": {143, 7143}, "ldap": {389}, "mysql": {7306},
                  "https": {443, 8443}}
-NETWORK_FILES = ("/etc/network/interfaces", "/etc/network/interfaces.d/*", "/etc/netplan/*.yaml",
-                 "/etc/systemd/network/*.network", "/etc/systemd/network/*.network.d/*.conf",
-                 "/etc/sysconfig/network-scripts/ifcfg-*", "/etc/NetworkManager/system-connections/*")
 BOOT_OPTIONS = re.compile(r"defaults|(no)?auto|nofail|_netdev|x-.*|comment=.*")
 SHELLS = ("bash", "sh", "dash", "zsh", "fish", "less", "tail", "vi", "vim", "nano")
 COPY_HEADROOM = 1.2  # for ext4's own structures, and for mail that arrives meanwhile
@@ -121,7 +118,7 @@ def _require_room_for_metadata(pair: Pair) -> None:
 
 def _files_with(host: Host, ip: str) -> List[str]:
     pattern = re.compile(rf"^[^#\n]*(?<![\w.:]){re.escape(ip)}(?![\w.:])", re.M)
-    return [path for path in host.matches(*NETWORK_FILES) if pattern.search(host.text(path))]
+    return [path for path in host.matches(*system.NETWORK_FILES) if pattern.search(host.text(path))]
 
 
 def _check_own_address(pair: Pair) -> None:
