@@ -263,6 +263,11 @@ const struct fencing_config *config_find_fencing(const struct config *config, co
 /* Whether they are the same disk, VIP or Zimbra installation. Timeouts and intervals may differ,
    since they can change while the service runs. */
 bool config_same_resource(const struct resource_config *a, const struct resource_config *b);
+/* Whether the resource can be added to a running stack, or removed from it. DRBD cannot, because a
+   replica is judged before the start. Nor can Zimbra, without which there is no service. */
+bool config_may_come_and_go(const struct resource_config *resource);
+/* Whether the stacks are the same, apart from such resources at the end of one. */
+bool config_stacks_fit(const struct service_config *a, const struct service_config *b);
 
 /* The hard limit of a start. Zimbra's may outlast start_timeout during a crash recovery. */
 uint32_t config_longest_start_ms(const struct resource_config *resource);

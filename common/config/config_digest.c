@@ -114,6 +114,24 @@ bool config_same_resource(const struct resource_config *a, const struct resource
 	return digest_fixed(a) == digest_fixed(b);
 }
 
+bool config_may_come_and_go(const struct resource_config *resource)
+{
+	return resource->type != RESOURCE_DRBD && resource->type != RESOURCE_ZIMBRA;
+}
+
+bool config_stacks_fit(const struct service_config *a, const struct service_config *b)
+{
+	const struct service_config *shorter = a->resource_count < b->resource_count ? a : b;
+	const struct service_config *longer = shorter == a ? b : a;
+
+	for (unsigned i = 0; i < longer->resource_count; i++)
+		if (i < shorter->resource_count
+			    ? !config_same_resource(&a->resources[i], &b->resources[i])
+			    : !config_may_come_and_go(&longer->resources[i]))
+			return false;
+	return true;
+}
+
 static void add_service(uint64_t *digest, const struct service_config *service,
 			enum config_digest_of of)
 {

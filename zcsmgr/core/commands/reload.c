@@ -51,29 +51,11 @@ static bool is_steady(const struct service *service)
 	       !service->shrink.failed;
 }
 
-/* DRBD is never added to a running stack or removed from it: a replica is judged before the start.
-   Nor is Zimbra, without which there is no service. */
-static bool may_come_and_go(const struct resource_config *resource)
-{
-	return resource->type != RESOURCE_DRBD && resource->type != RESOURCE_ZIMBRA;
-}
-
 /* Whether a service that may be running can take that stack. */
 static bool may_take(const struct service *service, const struct service_config *new)
 {
-	bool grows = new->resource_count > service->config->resource_count;
-	const struct service_config *shorter = grows ? service->config : new;
-	const struct service_config *longer = grows ? new : service->config;
-
-	for (unsigned i = 0; i < longer->resource_count; i++) {
-		const struct resource_config *resource = &longer->resources[i];
-
-		if (i < shorter->resource_count
-			    ? !config_same_resource(resource, &shorter->resources[i])
-			    : !is_steady(service) || !may_come_and_go(resource))
-			return false;
-	}
-	return true;
+	return config_stacks_fit(service->config, new) &&
+	       (new->resource_count == service->config->resource_count || is_steady(service));
 }
 
 int reload_dropped_node(const struct core *core, const struct service *service,
@@ -208,7 +190,7 @@ static void begin_trials(struct core *core)
 static bool may_be_added(const struct service_config *service, unsigned from)
 {
 	for (unsigned i = from; i < service->resource_count; i++)
-		if (!may_come_and_go(&service->resources[i]))
+		if (!config_may_come_and_go(&service->resources[i]))
 			return false;
 	return from < service->resource_count;
 }

@@ -113,10 +113,7 @@ static bool holds_any(const struct core_durable *durable)
 
 static bool same_stack(const struct service_config *a, const struct service_config *b)
 {
-	for (unsigned i = 0; i < a->resource_count && i < b->resource_count; i++)
-		if (!config_same_resource(&a->resources[i], &b->resources[i]))
-			return false;
-	return a->resource_count == b->resource_count;
+	return a->resource_count == b->resource_count && config_stacks_fit(a, b);
 }
 
 /* A standby keeps the stack of a service that runs on its peer, so that it can still take over. */
