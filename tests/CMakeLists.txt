@@ -288,6 +288,7 @@ add_pytest(vm.smoke.adopt vm vm
 add_pytest(vm.smoke.pair vm vm
 	test_setup.py::test_one_command_leads_from_blank_disks_to_a_passed_crash_test
 	test_setup.py::test_the_disk_grows_while_mail_is_served
+	test_setup.py::test_edited_files_are_applied_while_mail_is_served
 	test_setup.py::test_a_node_is_replaced_while_mail_is_served)
 set_tests_properties(vm.smoke.adopt vm.smoke.pair PROPERTIES FIXTURES_REQUIRED image)
 

@@ -48,7 +48,7 @@ def test_it_shows_what_differs_but_no_secret_and_changes_nothing_unasked(nodes):
     assert "different, newer there" in result.stdout
     assert "+ password ..." in result.stdout and "+ shared-secret..." in result.stdout
     answer = nodes.copy("--json", "--yes").stdout
-    assert json.loads(answer)["next"] == ["corosync-cfgtool -R", "systemctl restart corosync",
+    assert json.loads(answer)["next"] == ["corosync-cfgtool -R",
                                           "zcsmgr reload", "drbdadm adjust optzimbra"]
     shown = result.stdout + result.stderr + answer
     assert "hidden" not in shown and "secret-1" not in shown

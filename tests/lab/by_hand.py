@@ -9,7 +9,7 @@ import threading
 
 from cluster import write
 
-# Hands the command and its standard streams to the test, which runs it on braavos.
+# Hands the command and its standard streams to the test, which runs it on the peer.
 SSH = """#!/usr/bin/python3
 import socket, sys
 link = socket.socket(socket.AF_UNIX)
@@ -19,7 +19,14 @@ sys.exit(link.recv(1)[0])
 """
 
 SYSTEMCTL = """#!/bin/sh -e
-[ "$2" = corosync-qdevice ]
+eval "[ \\${$#} = corosync-qdevice ]"
+masked=/var/lib/zcsmgr/qdevice-is-masked
+case $1 in
+show) [ -e $masked ] || echo UnitFileState=enabled; exit ;;
+unmask) exec rm -f $masked ;;
+mask) touch $masked; set -- stop ;;
+*start) [ ! -e $masked ] ;;
+esac
 running() { corosync-qdevice-tool -s >/dev/null 2>&1; }
 if [ "$1" != start ] && running; then
     pid=$(cat /run/corosync-qdevice/corosync-qdevice.pid)
@@ -30,21 +37,27 @@ fi
 """
 
 
-def type_on(lab, node, command, check=True):
+def type_on(lab, node, command, check=True, timeout=60):
     write(lab.path("by-hand", "systemctl"), SYSTEMCTL, 0o755)
-    return lab.exec(node, "sh", "-ec", f"PATH={lab.path('by-hand')}:$PATH\n{command}", check=check)
+    return lab.exec(node, "sh", "-ec", f"PATH={lab.path('by-hand')}:$PATH\n{command}", check=check,
+                    timeout=timeout)
+
+
+def ssh_to_braavos(lab):
+    return ssh_to(lab, 2)
 
 
 @contextlib.contextmanager
-def ssh_to_braavos(lab):
+def ssh_to(lab, node):
     """For the commands of type_on()."""
     def serve():
         with contextlib.suppress(OSError):  # the server is shut down
             while True:
                 with server.accept()[0] as client:
                     command, fds, _, _ = socket.recv_fds(client, 1 << 16, 3)
-                    code = subprocess.call(lab.command(2, ["sh", "-c", command.decode()]),
-                                           stdin=fds[0], stdout=fds[1], stderr=fds[2], timeout=60)
+                    script = f"PATH={lab.path('by-hand')}:$PATH\n{command.decode()}"
+                    code = subprocess.call(lab.command(node, ["sh", "-c", script]),
+                                           stdin=fds[0], stdout=fds[1], stderr=fds[2], timeout=300)
                     for fd in fds:
                         os.close(fd)
                     client.send(bytes([code & 255]))

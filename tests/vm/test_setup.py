@@ -98,6 +98,29 @@ def test_the_disk_grows_while_mail_is_served(built, mail):
     assert built.service(1)["failover"]["ready"]
 
 
+def test_edited_files_are_applied_while_mail_is_served(built, mail):
+    command, server = "zcsmgr copy-config --apply --yes", built.pids(1, "master")
+    resource, = built.shell(2, "drbdadm sh-resources").split()
+    file = f"/etc/drbd.d/{resource}.res"
+    for edit, code, reason in [("s/protocol C/protocol A/", 1, "protocol A"),
+                               ("s/:7788/:7799/", 1, "address"),
+                               ("s/verify-alg .*;/verify-alg none;/", 2, "drbdadm adjust")]:
+        before = built.shell(2, f"drbdsetup show; cat {file}; sed -i.good '{edit}' {file}")
+        assert reason in built.type(command, node=2).finish(code)
+        built.shell(2, f"mv {file}.good {file}")
+        assert built.shell(2, "drbdsetup show") + built.shell(1, f"cat {file}") == before
+
+    built.shell(2, f"sed -i 's/net {{/& max-buffers 4321;/; s/c-max-rate .*;/c-max-rate 54321k;/' {file}\n"
+                "sed -i 's/^\\s*tls: off/&\\ntie_breaker: highest/' /etc/corosync/corosync.conf\n"
+                "corosync-keygen")
+    built.type(command, node=2).finish()
+    for node in built.nodes:
+        in_force = built.shell(node, "drbdsetup show; corosync-qdevice-tool -s")
+        assert all(word in in_force.split() for word in ("4321;", "54321k;", "highest")), in_force
+    assert "drbdadm adjust" not in built.type(command).finish()
+    assert built.pids(1, "master") == server
+
+
 def test_growing_continues_after_a_power_cut_before_the_metadata_has_moved(built, mail):
     before, command = filesystem_mb(built), "zcsmgr grow zimbra --to 500M --yes"
     session = built.type(command)

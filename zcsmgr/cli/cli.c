@@ -308,7 +308,15 @@ static enum cli_exit pass_on(const struct cli_options *options, const struct cli
 	for (int i = verb_index; i > 1; i--)
 		argv[i] = argv[i - 1];
 	argv[1] = name;
-	return verb->run(options, argv + 1);
+	return setup_program_verb(options, argv + 1);
+}
+
+static bool is_for_setup_program(const struct cli_verb *verb, char **argv)
+{
+	for (; verb->run == copy_config_verb && *argv; argv++)
+		if (strcmp(*argv, "--apply") == 0)
+			return true;
+	return verb->run == setup_program_verb;
 }
 
 enum cli_exit cli_main(int argc, char **argv, const struct version *build)
@@ -320,7 +328,7 @@ enum cli_exit cli_main(int argc, char **argv, const struct version *build)
 	enum cli_exit result;
 
 	output_begin();
-	if (verb && verb->run == setup_program_verb)
+	if (verb && is_for_setup_program(verb, argv))
 		return pass_on(&options, verb, argv, verb_index);
 	if (!parse_options(argc, argv, &options, &given))
 		return CLI_USAGE;

@@ -38,6 +38,8 @@ int main(int argc, char **argv)
 		return 0; /* the daemon re-evaluates the peer's replica after a resync */
 	if (argc == 2 && strcmp(argv[1], "config-files") == 0)
 		return config_files_serve(report_part_make);
+	if (argc == 3 && strcmp(argv[1], "config-compare") == 0)
+		return (int)copy_config_compare(argv[2]);
 	if ((argc == 3 || argc == 4) && strcmp(argv[1], "config-layout") == 0)
 		return config_layout_print(argv[2], argv[3]);
 	if (argc == (socket ? 5 : 3) && strcmp(argv[argc - 2], "internal-publish") == 0)

@@ -37,7 +37,7 @@ static const struct {
 	 "`zcsmgr check`"},
 	{{"unfence"}, "a fenced node rejoins when it has booted; follow it with `zcsmgr monitor`"},
 	{{"configure", "config", "constraint", "property"},
-	 "edit zcsmgr.conf, then run `zcsmgr copy-config` and `zcsmgr reload`"},
+	 "edit zcsmgr.conf, then run `zcsmgr copy-config --apply`"},
 	{{"cluster"},
 	 "to start or stop zcsmgr on a node, use systemctl; for the state, run `zcsmgr status`"},
 	{{"node"}, "the verbs for a node come first, as in `zcsmgr standby [NODE]`"},

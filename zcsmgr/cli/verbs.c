@@ -22,8 +22,8 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr status || mail -s 'check the mail server' root </dev/null\n",
 	 status_verb},
 	{"why", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "explain the state and location of a service",
-	 "Shows why each service is where it is, what it is waiting for, and what you can\n"
-	 "do about it.\n\n"
+	 "Unless a service is OK, the first line says what happens next, when, and whether\n"
+	 "to act. The service's state and the reasons follow, the decisive one first.\n\n"
 	 "Example\n"
 	 "  zcsmgr why zimbra\n",
 	 why_verb},
@@ -59,8 +59,9 @@ const struct cli_verb cli_verbs[] = {
 	{"start", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "start a stopped service",
 	 "Starts a service that the operator has stopped. The cluster chooses the node.\n\n"
 	 "With --until, only the resources up to RESOURCE are started. The others are left\n"
-	 "to you, so that you can install or upgrade Zimbra, or reach the logs and files\n"
-	 "of a service that does not start. A running Zimbra is left running, and nothing\n"
+	 "to you, so that you can reach the logs and files of a service that does not\n"
+	 "start, or install Zimbra for the first time. For a patch or an upgrade, use\n"
+	 "`zcsmgr zimbra-update` instead. A running Zimbra is left running, and nothing\n"
 	 "that you or an installer do with it counts as a failure.\n"
 	 "There is no failover if the node is lost. `zcsmgr start SERVICE` starts the\n"
 	 "remaining resources, or adopts those that are running.\n\n"
@@ -68,7 +69,8 @@ const struct cli_verb cli_verbs[] = {
 	 "  --until RESOURCE   the last resource to start, by its name in zcsmgr.conf\n"
 	 "  --on NODE          the node for --until; default: the active node, or this one\n\n"
 	 "Example\n"
-	 "  zcsmgr start zimbra --until address && ./install.sh && zcsmgr start zimbra\n",
+	 "  zcsmgr start zimbra --until address --on astapor\n"
+	 "  zcsmgr start zimbra\n",
 	 start_verb},
 	{"stop", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "stop a service on every node",
 	 "Stops a service. It stays stopped until `zcsmgr start`, even if nodes reboot.\n\n"
@@ -340,9 +342,9 @@ const struct cli_verb cli_verbs[] = {
 	{"reload", "", 0, 0, CLI_GROUP_SETUP, "apply a changed zcsmgr.conf on every node",
 	 "Makes every node read its zcsmgr.conf. If all nodes have the same file and none\n"
 	 "rejects it, it is applied everywhere. Otherwise every node keeps the old\n"
-	 "configuration.\n\n"
+	 "configuration. After an edit on one node, use `zcsmgr copy-config --apply`.\n\n"
 	 "Example\n"
-	 "  zcsmgr check && zcsmgr reload\n",
+	 "  zcsmgr reload\n",
 	 act_verb},
 	{"check", "", 0, 0, CLI_GROUP_SETUP, "check zcsmgr.conf and the hosts",
 	 "Checks zcsmgr.conf, or FILE, and whether this host is set up for it. Changes\n"
@@ -363,18 +365,26 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr alert-test\n",
 	 alert_test_verb},
-	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_SETUP, "copy the configuration to another node",
+	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_SETUP,
+	 "copy the configuration to the peer, and apply it",
 	 "Compares the files that must be the same on all nodes with those of NODE:\n"
 	 "corosync.conf and its authkey, zcsmgr.conf, its DRBD files and alert commands.\n"
 	 "Shows the differences, asks for confirmation, and copies the files to NODE. A\n"
 	 "replaced file is kept there as FILE.old.\n\n"
 	 "The command uses ssh, and the addresses in corosync.conf. The cluster need not\n"
 	 "be running. NODE is optional if there is only one other node.\n\n"
+	 "To change a running cluster, edit the files on one node, and use --apply there,\n"
+	 "without NODE. It checks the edit, shows its plan, and puts the files into effect\n"
+	 "on all nodes. It restarts a service only if the change needs that, and says so\n"
+	 "first. After an interruption, repeat the command.\n\n"
 	 "Options\n"
+	 "  --apply            also put the files into effect\n"
+	 "  --dry-run          with --apply: only check the edit and show the plan\n"
 	 "  --login USER       log in as a user with sudo; default: as in `zcsmgr setup`\n"
 	 "  --yes              do not ask for confirmation\n\n"
 	 "Example\n"
-	 "  zcsmgr copy-config braavos\n",
+	 "  zcsmgr copy-config braavos\n"
+	 "  zcsmgr copy-config --apply\n",
 	 copy_config_verb},
 	{"import", "[FILE]", 0, 1, CLI_GROUP_SETUP,
 	 "convert a Pacemaker configuration to zcsmgr.conf",

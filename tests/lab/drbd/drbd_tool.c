@@ -179,8 +179,11 @@ static int up(const struct standin_config *config, const char *option)
 /* Like up, but what is there already is right. */
 static int adjust(const struct standin_config *config, const char *option)
 {
-	int code = step("drbdsetup", "new-resource", config->name, NULL, false);
+	int code;
 
+	if (option && strcmp(option, "--dry-run") == 0)
+		return step("drbdsetup", "show-adjustment", config->name, NULL, false);
+	code = step("drbdsetup", "new-resource", config->name, NULL, false);
 	if (code == 0)
 		code = step("drbdsetup", "attach", config->name, NULL, true);
 	if (code == 0 || code == 10)
@@ -281,6 +284,24 @@ static void dump_connection(const struct standin_config *config)
 	puts("        }\n        volume 0 {\n        }\n    }");
 }
 
+/* Only the hosts' sections. */
+static int dump_xml(const struct standin_config *config, const char *option)
+{
+	(void)option;
+	printf("<resource name=\"%s\">\n", config->name);
+	for (unsigned i = 0; i < config->host_count; i++) {
+		const struct standin_host *host = &config->hosts[i];
+
+		printf("<host name=\"%s\"><volume vnr=\"0\"><device minor=\"%u\">%s</device>"
+		       "<disk>%s</disk><meta-disk>%s</meta-disk></volume>"
+		       "<address family=\"ipv4\" port=\"%u\">%s</address></host>\n",
+		       host->name, host->minor, host->device, host->disk, host->meta_disk,
+		       ntohs(host->address.sin_port), host->ip);
+	}
+	puts("</resource>");
+	return 0;
+}
+
 static int dump(const struct standin_config *config, const char *option)
 {
 	(void)option;
@@ -355,8 +376,14 @@ static const struct {
 	const char *verb;
 	int (*command)(const struct standin_config *config, const char *option);
 } composed[] = {
-	{"up", up},	    {"adjust", adjust},	    {"outdate", outdate},     {"dump", dump},
-	{"sh-dev", sh_dev}, {"sh-minor", sh_minor}, {"sh-ll-dev", sh_ll_dev},
+	{"up", up},
+	{"adjust", adjust},
+	{"outdate", outdate},
+	{"dump", dump},
+	{"sh-dev", sh_dev},
+	{"sh-minor", sh_minor},
+	{"sh-ll-dev", sh_ll_dev},
+	{"dump-xml", dump_xml},
 };
 
 /* 8.4 knows one volume and one peer of it by the minor. */

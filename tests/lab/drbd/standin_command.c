@@ -475,6 +475,50 @@ static bool is_named_rightly(const struct call *call)
 	return true;
 }
 
+/* Prints a command for each option of `from` that `other` lacks, or has with another value. */
+static void print_other_options(const struct call *call, const struct standin_config *from,
+				const struct standin_config *other)
+{
+	for (unsigned i = 0; i < from->option_count; i++) {
+		const struct standin_option *option = &from->options[i];
+		bool is_same = option->section == STANDIN_HANDLERS; /* not the kernel's */
+
+		for (unsigned j = 0; j < other->option_count; j++)
+			is_same = is_same || (strcmp(option->name, other->options[j].name) == 0 &&
+					      strcmp(option->value, other->options[j].value) == 0);
+		if (!is_same)
+			client_print(call->client, 1,
+				     "drbdsetup %s-options %s --set-defaults --%s\n",
+				     option->section == STANDIN_RESOURCE
+					     ? "resource"
+					     : standin_section_name(option->section),
+				     call->object, option->name);
+	}
+}
+
+/* For `drbdadm --dry-run adjust`: the commands that would make the kernel match the file. */
+static int show_adjustment(const struct call *call)
+{
+	bool found;
+	const struct standin_config file = metadata_target(call, &found).config, *running;
+	bool connects;
+
+	if (!found || !call->resource)
+		return 20;
+	running = &call->resource->config;
+	connects = call->resource->state.conn == CONN_STANDALONE;
+	for (unsigned i = 0; i < file.host_count; i++)
+		connects = connects || strcmp(file.hosts[i].ip, running->hosts[i].ip) != 0 ||
+			   file.hosts[i].address.sin_port != running->hosts[i].address.sin_port;
+	if (connects)
+		client_print(call->client, 1, "drbdsetup connect %s\n", call->object);
+	if (strcmp(file.hosts[file.self].disk, running->hosts[running->self].disk) != 0)
+		client_print(call->client, 1, "drbdsetup detach %u\n", file.hosts[file.self].minor);
+	print_other_options(call, &file, running);
+	print_other_options(call, running, &file);
+	return 0;
+}
+
 static int run(const struct call *call)
 {
 	static const struct {
@@ -497,6 +541,7 @@ static int run(const struct call *call)
 		{"get-gi", show_generations},
 		{"show-gi", show_generations},
 		{"status", show_status},
+		{"show-adjustment", show_adjustment},
 	};
 	static const struct {
 		const char *verb;

@@ -76,15 +76,17 @@ static json_t *describe_fencing(const struct fencing_config *fencing)
 
 static json_t *describe_config(const struct config *config, json_t *files)
 {
-	json_t *services = json_array(), *fencing = json_array();
+	json_t *services = json_array(), *fencing = json_array(), *alerts = json_array();
 
 	for (unsigned i = 0; i < config->service_count; i++)
 		json_array_append_new(services, describe_service(&config->services[i]));
 	for (unsigned i = 0; i < config->fencing_count; i++)
 		json_array_append_new(fencing, describe_fencing(&config->fencing[i]));
-	return json_pack("{s:o, s:o, s:s, s:O}", "services", services, "fencing", fencing,
-			 "watchdog", config->watchdog_set ? config->watchdog_device : "", "files",
-			 files);
+	for (unsigned i = 0; i < config->alert_count; i++)
+		json_array_append_new(alerts, json_string(config->alerts[i].command));
+	return json_pack("{s:o, s:o, s:o, s:s, s:O}", "services", services, "fencing", fencing,
+			 "alerts", alerts, "watchdog",
+			 config->watchdog_set ? config->watchdog_device : "", "files", files);
 }
 
 int config_layout_print(const char *path, const char *node)

@@ -7,6 +7,7 @@
  * {"services": [{"name", "nodes": [NAME...], "stack": [RESOURCE...]}...],
  *  "fencing": [{"node", "agent", "options": {NAME: VALUE}, with passwords, "action",
  *               "timeout"}...],
+ *  "alerts": [COMMAND...],
  *  "watchdog": its device, or "",
  *  "files": the paths that `zcsmgr copy-config` copies}
  *

@@ -2,6 +2,7 @@
 /*
  * The verb copy-config: compares the files that must be identical on all nodes with those of
  * another node, and copies them there. It needs no daemon, since it prepares the first start.
+ * With --apply, zcsmgr/tools/setup/apply/ does the work, and asks this file for the comparison.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -124,12 +125,13 @@ static const char *state_of(const json_t *here, const json_t *there, bool is_com
 /* The command that makes a running program reread the file. NULL: none is needed. */
 static const char *reader_of(const struct copy *copy, const char *path, bool missing)
 {
-	if (missing && strcmp(path, CONFIG_LIST_AUTHKEY) != 0)
-		return NULL;
-	if (strcmp(path, CONFIG_LIST_COROSYNC) == 0)
+	/* A node without a key runs the distribution's sample, and must restart to join. In a
+	   running cluster, a restart would give one node a new key, and a reload gives it to all.
+	 */
+	if (missing)
+		return strcmp(path, CONFIG_LIST_AUTHKEY) == 0 ? "systemctl restart corosync" : NULL;
+	if (strcmp(path, CONFIG_LIST_COROSYNC) == 0 || strcmp(path, CONFIG_LIST_AUTHKEY) == 0)
 		return "corosync-cfgtool -R";
-	if (strcmp(path, CONFIG_LIST_AUTHKEY) == 0)
-		return "systemctl restart corosync";
 	return strcmp(path, CONFIG_LIST_ZCSMGR) == 0 ? "zcsmgr reload" : copy->list.adjust;
 }
 
@@ -342,35 +344,40 @@ static enum cli_exit decide(struct copy *copy, struct ssh *ssh)
 
 /* ---- the verb ------------------------------------------------------------------------------- */
 
-static enum cli_exit read_there(struct copy *copy, struct ssh *ssh)
+/* answer: the peer's, to a request to read the listed files. */
+static enum cli_exit compare_with(struct copy *copy, const json_t *answer)
 {
-	enum cli_exit failure = CLI_FAILED;
-	json_auto_t *answer = ssh_ask(ssh, json_pack("{s:O}", "read", copy->list.paths), &failure);
 	const char *version = field_text(answer, "version");
 
-	if (!answer)
-		return failure;
 	copy->there = json_incref(json_object_get(answer, "files"));
 	if (strcmp(version, ZCSMGR_VERSION) == 0)
-		return CLI_DONE;
+		return compare(copy);
 	return client_fail(copy->options, CLI_REFUSED, "OTHER_RELEASE",
 			   "nothing was copied: %s has zcsmgr %s, and this node has %s; "
 			   "install the same release on both",
 			   copy->node.name, version, ZCSMGR_VERSION);
 }
 
-static enum cli_exit run(struct copy *copy, const char *name)
+static enum cli_exit read_here(struct copy *copy)
 {
 	struct config_error refused;
-	enum cli_exit result;
-	struct ssh *ssh;
 
 	if (!config_list_find(&copy->list, &refused))
 		return client_fail(copy->options, CLI_REFUSED, "BAD_CONFIG",
 				   "nothing was copied: %s", refused.text);
 	copy->files = json_incref(copy->list.left_out);
 	copy->here = config_files_read(copy->list.paths);
-	result = find_node(copy, name);
+	return CLI_DONE;
+}
+
+static enum cli_exit run(struct copy *copy, const char *name)
+{
+	enum cli_exit result = read_here(copy), failure = CLI_FAILED;
+	json_auto_t *answer = NULL;
+	struct ssh *ssh;
+
+	if (result == CLI_DONE)
+		result = find_node(copy, name);
 	if (result != CLI_DONE)
 		return result;
 	fprintf(stderr, "Comparing files with %s (ssh to %s).\n", copy->node.name,
@@ -378,9 +385,8 @@ static enum cli_exit run(struct copy *copy, const char *name)
 	ssh = ssh_open(copy->options, &copy->node);
 	if (!ssh)
 		return client_fail(copy->options, CLI_FAILED, "NO_SSH", "cannot start ssh: %m");
-	result = read_there(copy, ssh);
-	if (result == CLI_DONE)
-		result = compare(copy);
+	answer = ssh_ask(ssh, json_pack("{s:O}", "read", copy->list.paths), &failure);
+	result = answer ? compare_with(copy, answer) : failure;
 	if (result == CLI_DONE) {
 		if (!copy->options->json)
 			show(copy);
@@ -388,6 +394,18 @@ static enum cli_exit run(struct copy *copy, const char *name)
 	}
 	ssh_close(ssh);
 	return result;
+}
+
+static void release(struct copy *copy)
+{
+	json_decref(copy->list.paths);
+	json_decref(copy->list.left_out);
+	json_decref(copy->files);
+	json_decref(copy->here);
+	json_decref(copy->there);
+	json_decref(copy->writes);
+	json_decref(copy->next);
+	json_decref(copy->then);
 }
 
 enum cli_exit copy_config_verb(const struct cli_options *options, char **arguments)
@@ -400,13 +418,24 @@ enum cli_exit copy_config_verb(const struct cli_options *options, char **argumen
 				     "copy-config must be run as root");
 	else
 		result = run(&copy, arguments[1]);
-	json_decref(copy.list.paths);
-	json_decref(copy.list.left_out);
-	json_decref(copy.files);
-	json_decref(copy.here);
-	json_decref(copy.there);
-	json_decref(copy.writes);
-	json_decref(copy.next);
-	json_decref(copy.then);
+	release(&copy);
+	return result;
+}
+
+enum cli_exit copy_config_compare(const char *node)
+{
+	const struct cli_options options = {.json = true};
+	struct copy copy = {.options = &options, .writes = json_array(), .next = json_array()};
+	json_auto_t *theirs = json_loadf(stdin, 0, NULL), *answer = NULL;
+	enum cli_exit result = read_here(&copy);
+
+	snprintf(copy.node.name, sizeof(copy.node.name), "%s", node);
+	if (result == CLI_DONE)
+		result = compare_with(&copy, theirs);
+	if (result == CLI_DONE) {
+		answer = json_pack("{s:O, s:O}", "files", copy.files, "writes", copy.writes);
+		field_print(stdout, answer, false);
+	}
+	release(&copy);
 	return result;
 }

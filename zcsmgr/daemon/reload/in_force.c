@@ -290,7 +290,7 @@ const char *in_force_difference(struct in_force *in_force, char *text, size_t si
 		return NULL;
 	snprintf(text, size, "%s on %s differs from the configuration in force%s", path,
 		 in_force->context->node,
-		 file->valid ? ". To apply it, run `zcsmgr reload`"
+		 file->valid ? ". To apply it, run `zcsmgr copy-config --apply` there"
 			     : ", and is invalid or missing. For the error, run `zcsmgr check`");
 	return text;
 }

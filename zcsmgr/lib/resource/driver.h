@@ -39,6 +39,7 @@ struct driver_context {
 	uint64_t number;
 	const char *directory;	     /* examine: where to save a persistent file */
 	const struct config *config; /* driver_validate(): all services; NULL: not known */
+	bool before_change;	     /* driver_validate(): the files are about to be applied */
 	/*
 	 * The cgroup for processes that outlive the operation. All others are killed when the
 	 * operation ends. NULL: there are no cgroups, and processes are killed only at a deadline.

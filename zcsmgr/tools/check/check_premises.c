@@ -64,6 +64,14 @@ static const char *find_unloaded(const struct cluster_qdevice *client,
 	return client->sync_timeout_ms != info->qdevice_sync_ms ? "sync_timeout" : NULL;
 }
 
+bool check_premises_client_is_current(const struct check *check)
+{
+	const struct cluster_qdevice *client = &check->qdevice;
+
+	return client->pid != 0 && safe_algorithm(client->algorithm) &&
+	       !find_unloaded(client, &check->corosync);
+}
+
 static void check_client(struct check *check)
 {
 	const struct cluster_qdevice *client = &check->qdevice;
@@ -81,7 +89,7 @@ static void check_client(struct check *check)
 		warn_of(check, "quorum device",
 			"corosync-qdevice on %s uses the algorithm %s, which may vote for both "
 			"sides of a partition. Set `algorithm: ffsplit` in "
-			"corosync.conf, run `zcsmgr copy-config`, and follow its steps",
+			"corosync.conf, and run `zcsmgr copy-config --apply`",
 			check->node, client->algorithm);
 		return;
 	}

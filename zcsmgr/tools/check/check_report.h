@@ -35,6 +35,7 @@ struct check {
 	bool brief;	    /* only problems and conclusions are printed, at the end */
 	bool for_daemon;    /* the daemon runs the checks, for its comparison of the nodes */
 	bool all_nodes_run; /* so a fence device that reports power off has the wrong machine */
+	bool before_change; /* the files are about to be applied, so what runs may differ */
 	json_t *findings;   /* as host_finding() makes them */
 	bool without_nodes; /* corosync's configuration has no node list */
 	struct cluster_info corosync;	      /* node_count 0: Corosync did not answer */

@@ -64,7 +64,7 @@ static void validate(int fd, void *data)
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 
-static void check_resource(struct check *check, const struct service_config *service, int index)
+void check_service_resource(struct check *check, const struct service_config *service, int index)
 {
 	bool is_zimbra = service->resources[index].type == RESOURCE_ZIMBRA;
 	uint64_t timeout_ms = VALIDATE_MS + (is_zimbra ? ZIMBRA_VALIDATE_DATA_MS : 0);
@@ -75,6 +75,7 @@ static void check_resource(struct check *check, const struct service_config *ser
 		.resource = &service->resources[index],
 		.deadline_ms = monotonic_ms() + timeout_ms,
 		.fd = PROCESS_FD,
+		.before_change = check->before_change,
 	};
 	char object[2 * CONFIG_NAME_SIZE + 2];
 	size_t before = json_array_size(check->findings);
@@ -196,7 +197,7 @@ void check_services(struct check *check)
 		check_needs(check, service);
 		check_same_files(check, service);
 		for (unsigned j = 0; j < service->resource_count; j++)
-			check_resource(check, service, (int)j);
+			check_service_resource(check, service, (int)j);
 	}
 	if (!any)
 		check_report_add(check, FINDING_WARNING, check->node,

@@ -9,6 +9,7 @@
 #include "process.h"
 
 void check_services(struct check *check);
+void check_service_resource(struct check *check, const struct service_config *service, int index);
 void check_needs(struct check *check, struct service_config *service);
 
 /* Whether `zcsmgr verify` has found differences that are not repaired yet. */
@@ -39,6 +40,8 @@ void check_corosync(struct check *check);
 
 /* The settings of the running Corosync and corosync-qdevice on which the proofs rest. */
 void check_premises(struct check *check);
+/* Whether corosync-qdevice is running, with the settings that Corosync has now. */
+bool check_premises_client_is_current(const struct check *check);
 /* Returns a new object: the "premises" of this host's report (findings.h). */
 json_t *check_premises_here(const struct check *check);
 /* Returns a new array with the findings about premises that differ between the hosts. */

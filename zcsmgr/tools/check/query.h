@@ -24,6 +24,18 @@
  * round-trip MILLISECONDS
  *     {"is_wan": BOOLEAN, "times": the advised ones, as in struct round_trip_times,
  *      "cost", "privacy", "third_site", "no_third_vote": the texts of round_trip.h}
+ *
+ * stacks IN_FORCE EDITED, the paths of two versions of zcsmgr.conf
+ *     {"changed": [SERVICE...] that are added, removed, or get another stack,
+ *      "need_stop": those of them that cannot take the change while they run,
+ *      "exposure": how non-root users can read or change EDITED, or ""}
+ *
+ * parts NODE PART..., with an edited zcsmgr.conf on standard input
+ *     {"findings": as of `zcsmgr check` on this host, whose name is NODE}
+ *     PART is "alerts", "watchdog", "fencing NODE" or "SERVICE/RESOURCE".
+ *
+ * quorum-client
+ *     {"is_current": whether corosync-qdevice is running, with the settings that Corosync has}
  */
 #ifndef ZCSMGR_QUERY_H
 #define ZCSMGR_QUERY_H

@@ -20,7 +20,7 @@ from base.outcome import Failure, Interrupted, NotPermitted, UsageError
 # Each module has add_arguments(parser), and run(options, console, host), which returns the closing message.
 VERBS = {"setup": "pair.command", "replace-node": "replace.command", "grow": "grow",
          "verify": "verify.command", "backup": "snapshot.backup", "rehearse": "snapshot.rehearsal",
-         "zimbra-update": "update.command"}
+         "zimbra-update": "update.command", "copy-config": "apply.command"}
 SCHEDULED = ("backup", "rehearse")
 TAKE_A_COMMAND = (*SCHEDULED, "zimbra-update")  # after --; for the last, the options of one
 TIMEOUT_LIMIT_S = 7 * 86400

@@ -427,13 +427,15 @@ static void check_next_boot(struct check *check)
 				   check->name, problem);
 }
 
-static void check_resource(const char *name, const char *near_node, struct driver_report *report)
+static void check_resource(const char *name, const char *near_node, bool before_change,
+			   struct driver_report *report)
 {
 	struct check check = {.name = name, .near_node = near_node, .report = report};
 
 	if (!check_tools(&check) || !check_module(&check) || !check_defined(&check))
 		return;
-	read_options_in_force(&check);
+	if (!before_change)
+		read_options_in_force(&check);
 	if (!check_third(&check))
 		return;
 	check_options(&check);
@@ -492,6 +494,6 @@ static void check_filesystems(const struct driver_context *context, struct drive
 void drbd_validate(struct driver_context *context, struct driver_report *report)
 {
 	config_each(name, context->resource->drbd.resources)
-		check_resource(name, drbd_near_node(context), report);
+		check_resource(name, drbd_near_node(context), context->before_change, report);
 	check_filesystems(context, report);
 }

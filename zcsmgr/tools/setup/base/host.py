@@ -174,5 +174,6 @@ class Host:
 
     def lock(self, caller: str = "") -> None:
         if not self.call("lock", caller):
-            raise Refusal("another `zcsmgr setup`, `replace-node`, `grow`, `zimbra-update`, `backup` or "
-                          f"`rehearse` is working on {self.name}. Wait until it has finished", "REFUSED_BUSY")
+            raise Refusal("another `zcsmgr setup`, `replace-node`, `grow`, `zimbra-update`, `backup`, "
+                          f"`rehearse` or `copy-config` is working on {self.name}. Wait until it has "
+                          "finished", "REFUSED_BUSY")

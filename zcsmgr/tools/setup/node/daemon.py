@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Starting zcsmgrd on a new node, and checking the result."""
 import time
-from typing import Callable, List
+from typing import Callable, Dict, List, Optional
 
 from base.changes import WAIT_S, Changes, wait
 from base.console import Console
 from base.host import Host, quote
 from base.outcome import Failure, Timeout
-from base.plan import Action, never
+from base.plan import Action, Plan, Step, never
 from base.record import Record
 from base.review import Review
 from base.units import format_duration
@@ -56,6 +56,17 @@ def check(console: Console, host: Host, ignore: Callable[[cluster.Json], bool] =
     return Action(host, "zcsmgr check", never, apply)
 
 
+def check_after_change(console: Console, host: Host) -> None:
+    try:
+        Plan(console, [Step("Check the pair", [check(console, host)])]).apply()
+    except Failure as failure:
+        if failure.code != "CHECK_FAILED":
+            raise
+        raise Failure("the change is in force, but `zcsmgr check` has found errors. Fix them, and run "
+                      "`zcsmgr check` again", failure.code) from None
+    console.line(f"\n{summary(host)}")
+
+
 def start(changes: Changes, host: Host, is_checked: bool = False) -> List[Action]:
     enable = systemd.enable(changes, host, UNIT)
 
@@ -81,16 +92,22 @@ def command(host: Host, *arguments: str) -> Action:
     return Action(host, quote(["zcsmgr", *arguments]), never, lambda: cluster.command(host, *arguments))
 
 
-def await_start(console: Console, host: Host, name: str) -> None:
-    """Unlike `zcsmgr start`, this ends at the first failure, and does not sit out the restarts."""
+def _last_error(host: Host) -> str:
+    events = [one for one in cluster.ask(host, "history", "--all") if one["level"] == "error"]
+    return "".join(f"{one['text']}: {one.get('detail', 'no details')}" for one in events[-1:])
+
+
+def await_start(console: Console, host: Host, name: str, failures: Optional[Dict[Host, int]] = None) -> None:
+    """Unlike `zcsmgr start`, this ends at the first failure, and does not sit out the restarts.
+    failures: the nodes that may start the service, each with its count from before; default: only host."""
     began = progressed = time.monotonic()
     while time.monotonic() < began + cluster.COMMAND_S:
         service = cluster.find_service(host, name)
         if service.get("phase") == "active":
             return
-        if service.get("failures"):
-            events = [one for one in cluster.ask(host, "history", "--all") if one["level"] == "error"]
-            raise Failure("".join(f"{one['text']}: {one.get('detail', 'no details')}" for one in events[-1:]))
+        for node, before in (failures or {host: 0}).items():
+            if cluster.find_service(node, name).get("failures", 0) > before:
+                raise Failure(_last_error(node))
         if service.get("phase") == "starting":
             progressed = time.monotonic()
             what = service["step"] or name

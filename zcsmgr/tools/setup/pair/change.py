@@ -19,7 +19,7 @@ from typing import Callable, Dict, List, NamedTuple
 from base import settings
 from base.changes import wait
 from base.host import Host
-from base.outcome import Failure, Refusal
+from base.outcome import Refusal
 from base.plan import DRY_RUN, Action, Plan, Step, never
 from node import cluster, corosync, daemon, query, system
 from node.timing import TIMINGS
@@ -117,7 +117,7 @@ class Change:
             first, second = (PARSERS[path](file.merged(file.differences)).value for file in both)
             if first != second:
                 review.obstacle("configuration", None, f"{path} differs between the nodes. Run "
-                                "`zcsmgr copy-config` on the node that has the right one")
+                                "`zcsmgr copy-config --apply` on the node that has the right one")
 
     def _check_daemon(self, host: Host) -> None:
         status, review = cluster.find_status(host), self._pair.review
@@ -127,10 +127,10 @@ class Change:
                             "other. See `zcsmgr status`")
         elif len({node["version"] for node in status["nodes"] if node["heard"]}) > 1:
             review.obstacle("version", host, "the nodes run different versions of zcsmgr. Finish the upgrade")
-        elif not self._is_continued and any(one["code"] == "CONFIG_EDITED" for service in status["services"]
-                                            for one in service["why"]):
+        elif not self._is_continued and any(one.get("code") == "CONFIG_EDITED"
+                                            for one in status["attention"]):
             review.obstacle("configuration", host, f"{cluster.CONFIG} has edits that are not in force. Run "
-                            "`zcsmgr reload` first, or take them back")
+                            "`zcsmgr copy-config --apply` there first, or take them back")
 
     def _check_result(self) -> None:
         """By the daemon's rules. If a fence device changes, each node tests all of them."""
@@ -225,15 +225,7 @@ class Change:
         for host in new.hosts:
             host.flush()
         new.save_spec()
-        try:
-            Plan(new.changes.console, [Step("Check the pair", [daemon.check(new.changes.console, new.here)])
-                                       ]).apply()
-        except Failure as failure:
-            if failure.code != "CHECK_FAILED":
-                raise
-            raise Failure("the change is in force, but `zcsmgr check` has found errors. Fix them, and run "
-                          "`zcsmgr check` again", failure.code) from None
-        new.changes.console.line(f"\n{daemon.summary(new.here)}")
+        daemon.check_after_change(new.changes.console, new.here)
         return "The change is in force on both nodes."
 
     def run(self) -> str:

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The queries of `zcsmgr copy-config --apply`; query.h has their answers. Each returns NULL after
+   it has printed an error. */
+#ifndef ZCSMGR_QUERY_CHANGE_H
+#define ZCSMGR_QUERY_CHANGE_H
+
+#include <jansson.h>
+
+#include "config.h"
+
+json_t *query_change_stacks(const char *in_force_path, const char *edited_path);
+/* parts ends with NULL. */
+json_t *query_change_parts(struct config *edited, const char *node, char **parts);
+json_t *query_change_quorum_client(void);
+
+#endif
