@@ -100,12 +100,13 @@ def test_the_fault_in_corosync_conf_is_named(lab, write):
 
 def test_an_unusual_corosync_conf_that_is_in_force_is_no_problem(lab, write):
     unusual = ("# by hand\n" + lab.corosync_conf().replace(": ", " :  ") + "totem {\n  interface {\n"
-               "knet_link_priority: 5\nlinknumber: 1\n}\nmax_messages: 20\n}")
+               "knet_link_priority: 5\nlinknumber: 1\n}\ntoken_warning: 80\n}")
     try:
         for node in lab.nodes:
             write(node, COROSYNC, unusual)
         assert "totem.interface.1.knet_link_priority" in drift(lab)
         lab.exec(1, "corosync-cfgtool", "-R")
+        lab.exec(2, "corosync-cmapctl", "-s", "totem.seqno_unchanged_const", "u32", "3")
         assert warnings(lab) == []
         assert "exiting normally" not in lab.exec(2, "cat", "/var/log/corosync.log").stdout
     finally:

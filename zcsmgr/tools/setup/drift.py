@@ -13,14 +13,17 @@ from node import corosync, corosync_settings, network, system
 
 CLOUD_TEMPLATES = "/etc/cloud/templates/hosts.*"
 KEYS_NAMED = 3
+# These may be tuned at run time: they affect neither the membership nor a timeout.
+TUNING = ("totem.max_messages", "totem.window_size", "totem.seqno_unchanged_const")
 
 
 def _corosync_problem(host: Host) -> str:
     try:
-        keys = list(corosync_settings.differences(host, corosync_settings.read(host)))
+        differences = corosync_settings.differences(host, corosync_settings.read(host))
     except (ValueError, Refusal) as error:
         return (f"Corosync would not start with this file. The reason: {error}. Correct that, and run "
                 "`zcsmgr copy-config --apply`")
+    keys = [key for key in differences if key not in TUNING]
     if not keys:
         return ""
     return (f"differs from the running Corosync in {', '.join(keys[:KEYS_NAMED])}"

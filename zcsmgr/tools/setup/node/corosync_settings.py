@@ -14,6 +14,7 @@ NOT_COMPARED = re.compile(r"totem\.interface\.\d+\.(bindnetaddr|mcastaddr|member
 GENERATED_FOR_UDP = (".mcastport", ".nodeid")
 # `corosync -t` does not read the quorum section, but a start with these and a quorum device fails.
 NOT_WITH_DEVICE = ("two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale")
+STDIN = "/proc/self/fd/0"
 # Sends the errors of a test to the caller, and keeps its "exiting normally" out of the node's logs.
 TEST_LOGGING = "\nlogging {\nto_stderr: yes\nto_syslog: no\nlogfile_priority: err\ntimestamp: off\n}\n"
 
@@ -38,9 +39,9 @@ def read(host: Host) -> Dict[str, str]:
     text = host.text(corosync.CONFIG)
     if not text:
         raise ValueError("the file is missing or empty")
-    test = host.attempt("corosync", "-t", "-c", "/dev/stdin", stdin=text + TEST_LOGGING)
+    test = host.attempt("corosync", "-t", "-c", STDIN, stdin=text + TEST_LOGGING)
     if test.code != 0:
-        raise ValueError(test.message.replace("/dev/stdin", corosync.CONFIG).rstrip("."))
+        raise ValueError(test.message.replace(STDIN, corosync.CONFIG).rstrip("."))
     wanted = dict(_flatten(settings.sections(text).value))
     for option in NOT_WITH_DEVICE if "quorum.device.model" in wanted else ():
         if wanted.get(f"quorum.{option}", "0") != "0":
