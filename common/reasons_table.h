@@ -275,7 +275,7 @@
 	REASON(REFUSED_NODE_UNKNOWN, ERROR, "no such node in corosync's nodelist", "") \
 	REASON(REFUSED_NODE_OF_SERVICE, ERROR, "{service}: {node} is not in its `nodes` in zcsmgr.conf", "") \
 	REASON(REFUSED_PRESENT, ERROR, "{node} is online and cannot be confirmed down", "Shut it down or power it off first") \
-	REASON(REFUSED_POWER_ON, ERROR, "{node} is being powered on by its fence agent", "Wait until it is back; then the replicas are compared") \
+	REASON(REFUSED_POWER_ON, ERROR, "{node} is being powered on by its fence agent", "Wait until it is back; then the replicas are compared. If it is still off after the agent's timeout, repeat this command") \
 	REASON(REFUSED_DISK_CONNECTED, ERROR, "{service}: DRBD is connected to {node}, so {node} is not down", "") \
 	REASON(REFUSED_LOSS, ERROR, "{service}: the local replica may lack writes that {node} has acknowledged", "Start {node}, or add --accept-loss to lose them") \
 	REASON(REFUSED_NOT_ELIGIBLE, ERROR, "{service}: {node} cannot run it now", "For the reason, run `zcsmgr why {service}`") \
