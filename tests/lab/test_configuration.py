@@ -33,7 +33,7 @@ def test_a_node_with_another_file_takes_no_service(lab, file):
     refused = lab.zcsmgr(1, "move", "zimbra", "braavos", check=False)
     assert refused.returncode == 1
     text = lab.zcsmgr(2, "status", check=False).stdout
-    assert "zcsmgr.conf" in text and "reload" in text
+    assert "zcsmgr.conf" in text and "copy-config --apply" in text
 
 
 def test_reload_brings_a_new_file_into_force_everywhere(lab, mail, file):
