@@ -284,7 +284,7 @@ def test_a_mistyped_verb_is_recognised(typed, meant):
     ("clear", ["cleanup [SERVICE]"]), ("unmove", ["cleanup [SERVICE]"]),
     ("refresh", ["cleanup [SERVICE]"]), ("unmanage", ["maintenance on [SERVICE]"]),
     ("manage", ["maintenance off [SERVICE]"]), ("stonith disable", ["fence NODE", "check"]),
-    ("unfence", ["monitor"]), ("cluster stop", ["status"]), ("config", ["copy-config", "reload"])])
+    ("unfence", ["monitor"]), ("cluster stop", ["status"]), ("config", ["copy-config --apply"])])
 def test_a_verb_of_pacemaker_gets_a_hint_by_meaning(typed, meant):
     result = run(*typed.split())
     assert result.returncode == USAGE

@@ -6,7 +6,8 @@ import os
 import re
 
 import advice
-from reloading import distribute, reloaded
+from by_hand import ssh_to_braavos, type_on
+from reloading import reloaded
 
 LAB = {"mode": "manual"}
 
@@ -72,8 +73,11 @@ def test_a_ban_after_failed_starts(lab, mail):
 
 def test_a_file_that_was_edited_without_a_reload(lab, mail):
     with reloaded(lab, lab.zcsmgr_conf()):
-        distribute(lab, lab.zcsmgr_conf().replace("window = 600", "window = 601"))
-        follow(lab, 1, await_advice(lab, 1, "differs from the configuration in force", 90))
+        lab.put(1, "/etc/zcsmgr/zcsmgr.conf", lab.zcsmgr_conf().replace("window = 600", "window = 601"))
+        assert await_advice(lab, 1, "differs from the configuration in force", 90) == [
+            "zcsmgr copy-config --apply"]
+        with ssh_to_braavos(lab):
+            type_on(lab, 1, "zcsmgr copy-config --apply --yes", timeout=180)
         await_ok(lab, 1)
 
 

@@ -198,7 +198,7 @@ static void status_says_when_the_file_differs_from_what_is_in_force(void **state
 	serve(with_smtp);
 	assert_false(attention_has(differs));
 	write_config(MAIL(MOUNT("") AGENT("smtp", ""), "failback = true;"));
-	wait_until_shown("in force. To apply it, run `zcsmgr reload`");
+	wait_until_shown("in force. To apply it, run `zcsmgr copy-config --apply`");
 	command("reload", "DONE");
 	assert_false(attention_has(differs));
 	reload(with_imap, "REFUSED_RELOAD_RUNNING");

@@ -14,8 +14,8 @@ from pair.spec import Pair, Spec
 CHANGEABLE = ("--timing", "--fence", "--qdevice")
 REPLACE_DISK = "attach the new disk, and run `zcsmgr replace-node NODE --disk-only --disk DEVICE` on the peer"
 OTHER_SERVICE = f"add the service to `services` in {cluster.CONFIG}, as examples.md in the manual shows"
-OTHER_VIP = (f"run `zcsmgr stop SERVICE`, edit `ip` in {cluster.CONFIG}, the DNS, and /etc/hosts on both "
-             "nodes, and run `zcsmgr copy-config`, `zcsmgr reload` and `zcsmgr start SERVICE`")
+OTHER_VIP = (f"edit the DNS, /etc/hosts on both nodes, and `ip` in {cluster.CONFIG}, and run "
+             "`zcsmgr copy-config --apply`, as changes.md in the manual describes")
 OTHER_DNS = f"edit the resource dns in {cluster.CONFIG}, or its key, as two-sites.md in the manual shows"
 BY_HAND = {
     "--adopt": "this pair's service is highly available already, so leave the option out",
@@ -23,14 +23,14 @@ BY_HAND = {
     "--name": "rename the service itself (for Zimbra, with zmsetservername), then edit the DNS, and "
               "/etc/hosts on both nodes",
     "--address": OTHER_VIP, "--peer-address": OTHER_VIP, "--dns-server": OTHER_DNS, "--dns-key": OTHER_DNS,
-    "--link": f"edit ring1_addr in {corosync.CONFIG} and `address` in RESOURCE_FILE, as manual-setup.md in "
+    "--link": f"edit ring1_addr in {corosync.CONFIG} and `address` in RESOURCE_FILE, as changes.md in "
               "the manual describes",
     "--disk": REPLACE_DISK, "--volume-group": REPLACE_DISK, "--meta-disk": REPLACE_DISK,
     "--size": "run `zcsmgr grow SERVICE --to SIZE`",
     "--watchdog": "on each node, disable the unit zcsmgr-watchdog@ of the old module, enable "
                   "zcsmgr-watchdog@MODULE, and reboot the node while it is the standby",
-    "--manual": f"remove `fencing` and `stall_grace` from {cluster.CONFIG}, and run `zcsmgr copy-config` and "
-                "`zcsmgr reload`; `--qdevice none` removes the quorum device"}
+    "--manual": f"remove `fencing` and `stall_grace` from {cluster.CONFIG}, and run "
+                "`zcsmgr copy-config --apply`; `--qdevice none` removes the quorum device"}
 
 
 def versions(spec: Spec) -> List[Spec]:

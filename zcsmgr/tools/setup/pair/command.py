@@ -188,7 +188,6 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
     console.line(daemon.summary(here))
     console.details["code"] = "DONE_ALREADY"
     elsewhere = (f" {here.name} has no record of a setup. To change an answer, type the command on the node "
-                 f"that has {record.path}. Or edit {cluster.CONFIG} and {corosync.CONFIG} on one node, run "
-                 "`zcsmgr copy-config` there, and follow all steps that it prints: a new quorum host needs "
-                 "them.")
+                 f"that has {record.path}. Or edit {cluster.CONFIG} and {corosync.CONFIG} on one node, and "
+                 "run `zcsmgr copy-config --apply` there.")
     return "The pair is already set up; nothing was changed." + elsewhere * (not record.resumed)

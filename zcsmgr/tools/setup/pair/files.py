@@ -10,7 +10,7 @@ from node.timing import TIMINGS
 from pair import dns
 from pair.spec import Node, Pair, Spec
 
-HEAD = "# Written by `zcsmgr setup`. After a change, run `zcsmgr check` and `zcsmgr copy-config`.\n"
+HEAD = "# Written by `zcsmgr setup`. After a change, run `zcsmgr copy-config --apply`.\n"
 AUTHKEY_SIZE = 256  # as from corosync-keygen
 CONTINUE_ALONE_S = 60
 
