@@ -349,7 +349,8 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 	char resync[32] = "";
 
 	reason.code = REASON_WHY_UNLINKED;
-	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED)
+	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED &&
+	    list->status->node_count > 1) /* the last node of a cluster has no peer to connect */
 		add_line(list,
 			 situation_advise(situation_statement(list->situation, &reason, ": %s",
 							      names_link(storage->link)),
