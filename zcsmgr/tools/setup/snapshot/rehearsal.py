@@ -107,7 +107,7 @@ def _require_ready(job: runs.Run, findings: List[Json]) -> None:
     """The container hides some obstacles of this node, such as a port that is taken."""
     for finding in findings:
         if (finding.get("node"), finding["finding"], finding.get("risk")) == (job.node, "error", None) and \
-                finding["object"].startswith(f"{job.name}/"):
+                finding["object"].startswith((f"{job.name}/", "Zimbra's host name")):
             raise Failure(f"Zimbra starts in the container, but a failover to {job.node} would fail: "
                           f"{finding['text']}", "FAILED_REHEARSAL")
 
