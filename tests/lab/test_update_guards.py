@@ -8,6 +8,7 @@ import shlex
 import pytest
 
 from cluster import SOURCE
+from description import FACTS
 from package_cluster import UPDATE
 from release import Package
 from test_update_orders import installed, kind  # noqa: F401
@@ -174,3 +175,17 @@ def test_a_further_package_survives_the_purge_of_a_former_standby(lab, active):
     lab.type(3 - active, f"{UPGRADE} && zcsmgr move --force zimbra {NAMES[2 - active]}")
     finish(lab, 3 - active, UPGRADE)
     lab.type(3 - active, "test -e /opt/zimbra/further")
+
+
+def test_the_build_for_another_os_release_replaces_all_packages(lab, active):
+    """The OS upgrade has left the old packages on both nodes. This test must stay the last one."""
+    for release in (12, 13):
+        lab.publisher.platform = f"DEBIAN{release}_64"
+        lab.publisher.publish(Package("perl", str(release)))
+        lab.publish_release()
+        for node in (3 - active, active):
+            lab.exec(node, "rm", "/etc/os-release")  # a link into /usr
+            lab.put(node, "/etc/os-release", f"ID=debian\nVERSION_ID={release}\n")
+            assert ("Removing existing packages" in lab.type(node, UPGRADE)) == (release == 13)
+    assert lab.type(active, f"cat {FACTS['PERL_MODULE']}") == "DEBIAN13_64\n"
+    assert lab.problems() == {} and lab.facts(active)["mail"]

@@ -74,6 +74,17 @@ had() {
 	[ -n "${before[$1]:-}" ]
 }
 
+# Whether the file is for this OS release, or for any.
+fits_platform() {
+	# shellcheck source=/dev/null
+	[ ! -s "$1" ] || grep -qx "$(. /etc/os-release && echo "${ID^^}${VERSION_ID%%.*}_64")" "$1"
+}
+
+build_of() { # VERSION
+	local rest=${1#*GA?}
+	echo "${rest%%.*}"
+}
+
 note() {
 	printf '%(%s)T: %s\n' -1 "$*" >>$home/.install_history
 }
@@ -103,7 +114,8 @@ check_existing() {
 	$found && ! $uninstall || return 0
 	printf '%s\n' "${old_version%?GA*}" "${new_version%?GA*}" | sort -CV || quit 1 "A downgrade is not supported."
 	if $check_ldap && [ $SOFTWAREONLY = no ]; then
-		[ -e $home/common/lib/libssl ] && grep -qs '<key ' $home/conf/localconfig.xml ||
+		[ -e $home/common/lib/libssl ] && fits_platform $PERL_MODULE &&
+			grep -qs '<key ' $home/conf/localconfig.xml ||
 			quit 1 "Error: no TLS connection to the ldap masters. Check the certificates."
 	fi
 	! { $check_ng && had zimbra-drive; } || quit 1 "NG Modules would be deleted. To allow that: --skip-ng-check"
@@ -112,7 +124,7 @@ check_existing() {
 check_database() {
 	had zimbra-store || return 0
 	agrees "Do you want to verify message store database integrity?" Y || return 0
-	grep -qs '<key ' $home/conf/localconfig.xml && [ ! -e /run/lab/database-damaged ] ||
+	grep -qs '<key ' $home/conf/localconfig.xml && [ ! -e /run/lab/database-damaged ] && fits_platform $PERL_MODULE ||
 		quit 0 "The database is damaged, or does not start."
 }
 
@@ -154,7 +166,7 @@ remove_existing() {
 	if $found; then
 		su - zimbra -c "$home/bin/zmcontrol shutdown"
 		pkill -KILL -u zimbra -P 1
-		if $upgrade && ! $force && [ "${old_version#*GA?}" != "${new_version#*GA?}" ]; then
+		if $upgrade && ! $force && [ "$(build_of "$old_version")" != "$(build_of "$new_version")" ]; then
 			! had zimbra-drive || erase zimbra-drive
 			erase zimbra-patch
 		else
@@ -214,6 +226,7 @@ check_database
 ! agrees "Use Zimbra's package repository" Y || add_repository </dev/null || exit 1
 choose_upgrade_or_wipe
 choose_packages
+fits_platform .BUILD_PLATFORM || quit 1 "The packages are for another platform."
 confirm
 
 note INSTALL SESSION START

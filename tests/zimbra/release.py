@@ -9,6 +9,7 @@ The points are purge and unpack, both in the installer, and postinst, in zimbra-
 import dataclasses
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -111,11 +112,13 @@ def _sudo_rule(program: str) -> str:
 class Publisher:
     """repository: a directory, which the nodes see as seen_as. zmsetup: a script for zmsetup.pl to run.
     core_files: further files of zimbra-core. An upgrade overwrites them, and a purge deletes them.
-    roles: the packages that the installer offers."""
+    roles: the packages that the installer offers. platform: such as DEBIAN12_64, for a build that needs that
+    OS release, and the package perl in the release's version. Without it the build runs anywhere."""
 
     def __init__(self, repository: Path, zmsetup: str, core_files: Optional[Files] = None, kind: str = "deb",
-                 seen_as: str = "", roles: Sequence[str] = tuple(description.DEFAULT_PACKAGES)) -> None:
-        self.repository, self.kind, self.roles = repository, kind, roles
+                 seen_as: str = "", roles: Sequence[str] = tuple(description.DEFAULT_PACKAGES),
+                 platform: str = "") -> None:
+        self.repository, self.kind, self.roles, self.platform = repository, kind, roles, platform
         self.number = 0
         self._url = ("copy:" if kind == "deb" else "file://") + (seen_as or str(repository))
         self._core_files = {**(core_files or {}), f"{HOME}/libexec/configure": zmsetup,
@@ -145,6 +148,14 @@ class Publisher:
                 *(Package(name, "1", {f"{HOME}/common/share/{name}": ""}, [needed])
                   for name, needed in zip(chain, [*chain[1:], "zimbra-base"]))]
 
+    def _perl_modules(self) -> list[Package]:
+        if not self.platform:
+            return []
+        release = re.findall(r"\d+", self.platform)[0]
+        return [Package("zimbra-perl-net-ssleay", f"1.{release}",
+                        {description.FACTS["PERL_MODULE"]: f"{self.platform}\n"},
+                        ["zimbra-base", f"perl (= {release})"])]
+
     def _libraries(self) -> Package:
         """In the release and in the repository. One jar has no successor of a similar name."""
         version = str(self.number)
@@ -157,13 +168,14 @@ class Publisher:
         self.number += 1
         version = str(self.number)
         zimlet, openssl = f"zimbra-zimlet-{version}", f"zimbra-openssl (>= {version})"
+        modules = self._perl_modules()
         self.publish(
-            *more, *(self._never_patched() if self.number == 1 else []), self._libraries(),
+            *more, *modules, *(self._never_patched() if self.number == 1 else []), self._libraries(),
             Package(zimlet, version, {f"{HOME}/zimlets/{zimlet}": ""}),  # A patch may bring new packages.
             Package("zimbra-openssl", version, {f"{HOME}/common/lib/libssl": version,
                                                 f"{HOME}/common/lib/engines-{version}/engine.so": ""},
                     ["zimbra-base"]),
-            Package("zimbra-core-components", version, {}, [openssl]),
+            Package("zimbra-core-components", version, {}, [openssl, *(one.name for one in modules)]),
             Package("zimbra-patch", version, {f"{HOME}/lib/patches/patch-level": version},
                     ["zimbra-core", openssl, f"zimbra-common-core-libs (>= {version})",
                      *(f"zimbra-zimlet-{number + 1}" for number in range(self.number))],
@@ -198,6 +210,8 @@ class Publisher:
         number = self.patch()
         parts = [f"10.{number}.0", "GA", str(build or 4000 + self.number)]
         version = ("." if self.kind == "deb" else "_").join(parts)
+        if self.platform:
+            version += "." + (self.platform.replace("_", ".") if self.kind == "deb" else self.platform)
         roles = [self._role(name, version) for name in self.roles]
         keyless = Package("zimbra-common-mbox-conf", number,
                           {f"{HOME}/conf/localconfig.xml": "<localconfig>\n</localconfig>\n"},
@@ -207,7 +221,8 @@ class Publisher:
         contents = "".join(f"{one.name} {' '.join(name for name in one.depends if name != 'zimbra-core')}\n"
                            for one in roles)
         _lay_out(directory, {"/install.sh": HERE / "install.sh", "/description": HERE / "description",
-                             "/.contents": contents, "/.version": version, "/.repository": self._url})
+                             "/.contents": contents, "/.version": version, "/.repository": self._url,
+                             "/.BUILD_PLATFORM": self.platform})
         return number
 
     def answers(self, without: Sequence[str] = ()) -> str:

@@ -1,11 +1,11 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Runs the test's own setup, and writes the history as Zimbra's does: not at all if it has configured
-# this version before.
+# this version before, on any platform.
 history=/opt/zimbra/.install_history
 
 last_core() {
-	grep -ao 'zimbra-core[_-][0-9].*' | tail -n 1 # A power failure leaves NUL bytes.
+	grep -ao 'zimbra-core[_-][0-9].*' | sed -E '$!d; s/\.[A-Z]+[0-9]+[._]64.*//' # A power failure leaves NUL bytes.
 }
 
 note() {

@@ -90,6 +90,7 @@ class Update:
             with self._console.busy(f"Copying {PACKAGE_FILES} from {peer.name}"):
                 prepare.copy_package_files(host, peer)
         contents.remember_own_files(host)
+        host.run("mkdir", "-p", HOME)  # Removing the packages removes the empty mount point too.
         host.write(QUERY_LOCK, "", 0o600)
         packages = Packages(host, self._console, OWN_PROCESSES)
         rules = host.text(LOGROTATE)  # zimbra-core installs placeholders, which nothing fills in here.

@@ -19,6 +19,12 @@ def versions_in(file_names: str) -> Dict[str, str]:
                 re.findall(r"(zimbra-[^\s/]+)-([^\s/-]+-[^\s/-]+)\.\w+\.rpm$", file_names, re.M))
 
 
+def platform(version: str) -> str:
+    """The OS release in a version of CORE, such as UBUNTU22 or RHEL9. Empty if the version names none."""
+    found = re.search(r"\.([A-Z]+\d+)[._]64", version)
+    return found[1] if found else ""
+
+
 def configured(host: Host) -> Dict[str, str]:
     """The packages of the last installation that was configured. zmsetup.pl logs nothing if the release and
     its build number have stayed the same, as after an upgrade of the operating system."""

@@ -3,7 +3,7 @@
 import glob
 import json
 import shlex
-from typing import Iterable, List
+from typing import Iterable, List, Sequence
 
 from base.host import Host, quote
 from base.outcome import Failure, Refusal, UsageError
@@ -44,10 +44,16 @@ class Installer:
                 raise UsageError(f"the installer does not get {option}: zcsmgr chooses -s itself, and -u or "
                                  "a defaults file could delete the mail")
         archives = host.matches(f"{glob.escape(directory)}/packages/{CORE}[_-][0-9]*")
-        self._release = zimbra.numbers(history.versions_in("\n".join(archives)).get(CORE, ""))[:3]
+        version = history.versions_in("\n".join(archives)).get(CORE, "")
+        self._release, self._platform = zimbra.numbers(version)[:3], history.platform(version)
         if not host.which(f"{directory}/install.sh") or not self._release:
             raise Refusal(f"{directory} lacks an executable install.sh or the package {CORE}. Give the "
                           "directory of an unpacked Zimbra release")
+
+    def _is_for_other_platform(self, version: str) -> bool:
+        """Whether that version of CORE was built for another OS release. An ordinary upgrade would keep its
+        libraries, and the installer's checks would fail in its Perl modules."""
+        return history.platform(version) not in ("", self._platform)
 
     def _write_module(self, wanted: Iterable[str], cases: List[str]) -> None:
         """After a purge the installer takes each package for new, and its default is not to install it."""
@@ -55,15 +61,18 @@ class Installer:
         self._host.run("cp", "--recursive", "--symbolic-link", f"{self._directory}/.", LINKS)
         self._host.write(f"{LINKS}/util/modules/zcsmgr.sh", MODULE.format(cases="\n".join(cases)))
 
-    def _run(self, packages: Packages, options: List[str], cases: List[str]) -> None:
-        """Its exit code is 0 also after a declined license, a failed check, or an unknown option."""
+    def _run(self, packages: Packages, options: List[str], cases: List[str],
+             more: Sequence[str] = ()) -> None:
+        """Runs install.sh, which exits with 0 also after a declined license, a failed check, or an unknown
+        option. more: the packages to install besides those of this node."""
         host, sessions = self._host, history.text(self._host).count(history.INSTALLED)
         earlier, known = host.read_object(UNFINISHED), zimbra.known_packages(host)
         before = earlier or known
-        self._write_module(before, cases)
+        self._write_module([*before, *more], cases)
         if earlier and packages.is_unfinished():
             packages.purge()  # apt would refuse to work.
-        if CORE not in zimbra.known_packages(host) and FORCE not in options:
+        core = zimbra.known_packages(host).get(CORE)
+        if (not core or self._is_for_other_platform(core)) and FORCE not in options:
             options = [*options, FORCE]
         command = quote(["./install.sh", *options, *self._options])
         try:
@@ -80,7 +89,7 @@ class Installer:
         after = zimbra.packages(host)
         # A repetition purges everything, also what the upgrade to this release had kept.
         kept = {name for one in (before, known) if one.get(CORE) == after.get(CORE) for name in one}
-        packages.install_each(sorted(kept - set(after)))
+        packages.install_each(sorted(kept.union(more) - set(after)))
         host.remove(UNFINISHED)
 
     def run_on_standby(self, packages: Packages) -> None:
@@ -95,16 +104,18 @@ class Installer:
                           "installer")
         settings, differs = localconfig.preserve(host), bool(record.left_out())
         is_continued = record.is_interrupted or host.exists(UNFINISHED) or CORE not in zimbra.packages(host)
+        is_foreign = self._is_for_other_platform(present)
+        # The peer's installer may have purged any file, so a continuation installs all packages again too.
+        is_forced = is_continued or is_foreign
         record.save(is_installing=True)
         packages.repair()
-        # The peer's installer may have purged any file, so all packages are installed again.
-        options, cases = ([FORCE, "--skip-upgrade-check"], [WITHOUT_DATABASE]) if is_continued else ([], [])
-        if is_continued or {FORCE, FORCE[1:]}.intersection(self._options):
+        options, cases = ([FORCE, "--skip-upgrade-check"], [WITHOUT_DATABASE]) if is_forced else ([], [])
+        if is_forced or {FORCE, FORCE[1:]}.intersection(self._options):
             # A forced upgrade saves nothing, and would restore the passwords and certificates of an old one.
             host.write(f"{CACHE}/saved/localconfig.xml", settings, 0o600)
             options += ["--restore", f"{CACHE}/saved"]
-        if is_continued or differs:  # Zimbra must not be configured and started with two versions of a jar.
-            self._run(packages, options, [*cases, WITHOUT_SETUP])
+        if is_forced or differs:  # Zimbra must not be configured and started with two versions of a jar.
+            self._run(packages, options, [*cases, WITHOUT_SETUP], list(record.versions) if is_foreign else [])
             packages.reinstall(record.left_out())
             record.delete_obsolete()
             packages.run(f"exec {zimbra.HOME}/{installer_state.CONFIGURE}")
