@@ -692,6 +692,10 @@ static void it_says_which_loss_the_cluster_survives(void **state)
 	info.expected_votes = 5;
 	assert_false(check_quorum(&config, &info, text, sizeof(text)));
 	assert_non_null(strstr(text, "correct quorum.expected_votes"));
+	info = voters(1, (uint32_t[]){1});
+	assert_true(check_quorum(&config, &info, text, sizeof(text)));
+	info.expected_votes = 2;
+	assert_false(check_quorum(&config, &info, text, sizeof(text)));
 }
 
 static void it_counts_the_quorum_device(void **state)

@@ -123,6 +123,11 @@ void check_mode(struct check *check, bool all_answer)
 	struct names unfenced = {0}, indispensable = {0};
 	char agents[1024], nodes[1024], caveat[1200] = "";
 
+	if (check->corosync.node_count == 1) {
+		check_report_add(check, FINDING_OK, "mode",
+				 "single node: services are restarted, but cannot fail over");
+		return;
+	}
 	classify_nodes(check, &unfenced, &indispensable);
 	list(&unfenced, agents, sizeof(agents));
 	list(&indispensable, nodes, sizeof(nodes));

@@ -131,6 +131,10 @@ bool check_quorum(const struct config *config, const struct cluster_info *info, 
 
 	if (info->two_node)
 		return check_two_node(config, text, size);
+	if (info->node_count == 1 && votes.total >= votes.quorum && !info->qdevice) {
+		snprintf(text, size, "the only node has quorum by itself");
+		return true;
+	}
 	if (info->node_count == 2 && !info->qdevice) {
 		describe_pair(info, text, size);
 		return false;
