@@ -86,6 +86,9 @@ class Cluster(Watched, Faults):
     def path(self, *parts):
         return os.path.join(self.base, *parts)
 
+    def save_options(self):
+        write(self.path("lab.json"), json.dumps(self.options))
+
     def loop(self, node, resource):
         """The loop device behind a DRBD minor."""
         return self.options["loops"] + 10 * node + RESOURCES[resource][0]
@@ -105,9 +108,9 @@ class Cluster(Watched, Faults):
 
     @property
     def resources(self):
-        if self.options.get("systemd"):
-            return EXAMPLES
-        return self.options.get("resources") or list(RESOURCES)[: self.options.get("services", 1)]
+        count = self.options.get("services", 1)
+        usual = EXAMPLES if self.options.get("systemd") else list(RESOURCES)[:count]
+        return self.options.get("resources") or usual
 
     # ---- processes ------------------------------------------------------------------------
 
@@ -488,7 +491,7 @@ class Cluster(Watched, Faults):
     def set_boards(self, seconds):
         """The management boards take so long to obey from now on."""
         self.options["board_s"] = seconds
-        write(self.path("lab.json"), json.dumps(self.options))
+        self.save_options()
 
     def bmc_unplug(self, node):  # noqa: ARG002, there is one for all
         """The node's management board can no longer be reached."""
@@ -535,7 +538,7 @@ class Cluster(Watched, Faults):
                      ",".join(map(str, self.loops(node))) if node <= 2 else ""]
         environment = {"PATH": self.search_path(), "HOME": "/root", "LANG": "C.UTF-8",
                        "SOURCE": SOURCE, "BUILD": BUILD, "PACKAGES": PACKAGES,
-                       "DRBD": self.options["drbd"]}
+                       "DRBD": read(self.node_path(node, "drbd-version"), self.options["drbd"])}
         environment.update(self.sanitizers(node))
         process = subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                                    start_new_session=True, env=environment,
@@ -635,7 +638,7 @@ class Cluster(Watched, Faults):
                         "stall_grace": stall_grace, "carrier_grace": carrier_grace,
                         "drbd_times": drbd_times, "rtc": rtc, "systemd": systemd,
                         "loops": loops.take()}
-        write(self.path("lab.json"), json.dumps(self.options))
+        self.save_options()
         try:
             self._build(boot)
         except BaseException:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A pair becomes one node, as "Remove a node for good" in docs/operating.md describes it."""
+"""A pair becomes one node, as "Back to one server" in docs/changes.md describes it."""
 
 import re
 import signal

@@ -78,6 +78,16 @@ int metadata_read(const char *name, struct metadata *md)
 	return complete ? 0 : -1;
 }
 
+/* A test that replaces DRBD 8.4 by 9 renames NAME.md to NAME.v08, which only create-md accepts. */
+static bool convert_v08(const char *name)
+{
+	char old[STANDIN_PATH * 2], new[STANDIN_PATH * 2];
+
+	path_of(name, "v08", old, sizeof(old));
+	path_of(name, "md", new, sizeof(new));
+	return standin_version() == 9 && rename(old, new) == 0;
+}
+
 int metadata_create(const struct resource *resource)
 {
 	const struct standin_config *config = &resource->config;
@@ -86,6 +96,8 @@ int metadata_create(const struct resource *resource)
 	struct stat image;
 	int fd;
 
+	if (convert_v08(config->name))
+		return 0;
 	if (stat(config->hosts[config->self].disk, &image))
 		return -1;
 	md.size = (uint64_t)image.st_size;

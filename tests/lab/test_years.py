@@ -1,0 +1,361 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The procedures of docs/changes.md, in a row on one pair, under mail load, with a failover after each.
+
+The commands and the expected counts come from the page. The tests make the edits that its prose describes.
+Any selection of them runs too, as with `-k "drbd or os_release"`; `-s` shows the terminal."""
+
+import contextlib
+import itertools
+import re
+import time
+
+import pytest
+
+import manual
+import qnetd
+from cluster import PACKAGES, VIP_FILES
+from description import FACTS
+from stage import audited, counted
+from systemd_cluster import CONFIG, example_file, is_debian_12
+from watched import NAMES, VIP
+from years_cluster import YearsCluster, converse
+
+pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, as all nodes with systemd do")
+
+PAGE = "changes.md"
+COROSYNC, RESOURCE = "/etc/corosync/corosync.conf", "/etc/drbd.d/optzimbra.res"
+NEW_VIP = VIP_FILES  # which the audit looks for too
+MAILS_A_SECOND = 4
+WALK_S = 45  # from one console to the other; longer than the fencing delay
+TROUBLE = {"RESOURCE_FAILED", "START_FAILED", "STOP_FAILED", "FENCING", "RESET", "NODE_ROLLED_BACK",
+           "REPLICA_DISTRUSTED"}
+
+
+def promised(anchor):
+    """The commands and interruptions in the page's table."""
+    row = re.search(rf"\(#{anchor}\).*?\| (\d+) \| (\d+) \|", manual.section("changing-a-running-pair", PAGE))
+    return int(row[1]), int(row[2])
+
+
+def for_drbd_9(text):
+    """The page's edit of a resource file."""
+    fencing = "fencing resource-and-stonith;"
+    options = re.search(r"`(options \{.*?)`", manual.section("drbd-9", PAGE))[1]
+    return text.replace(fencing, "").replace("net {", f"{options}\n\tnet {{\n\t\t{fencing}")
+
+
+class Administrator:
+    """Follows the page. Its astapor is the node that is active when a procedure begins."""
+
+    def __init__(self, lab, mail):
+        self.lab, self.mail, self.rows, self.unfinished = lab, mail, [], None
+        # The roles swap with each failover, so "either node" becomes each node in each role.
+        self._turns = itertools.cycle((1, 2, 2, 1))
+
+    def _open(self, anchor):
+        self.active = self.lab.wait_holder()
+        self.standby = 3 - self.active
+        self._steps = re.split(r"^\d+\. ", manual.section(anchor, PAGE), flags=re.M)[1:]
+        self.commands, self.output = 0, ""
+
+    def _follow_step(self, number, work, nodes=None):
+        text, roles = self._steps[number - 1], {"astapor": self.active, "braavos": self.standby}
+        if repeat := re.match(r"Repeat steps (\d) to (\d) on `(\w+)`", text):
+            for earlier in range(int(repeat[1]), int(repeat[2]) + 1):
+                self._follow_step(earlier, work, [roles[repeat[3]]])
+            return
+        named = re.match(r"On `(\w+)`", text)
+        for node in nodes or ([roles[named[1]]] if named else
+                              [self.here, 3 - self.here] if text.startswith("On both") else [self.here]):
+            if number in work:
+                work[number](node)
+            for line in re.findall(r"^ {7}(\S.*)$", text, re.M):
+                line = re.sub("|".join(roles), lambda name: NAMES[roles[name[0]] - 1], line)
+                self.output += self.lab.type(node, line)
+                self.commands += 1 + line.count("&&")
+
+    def follow(self, work):
+        """Does all steps. work[N](node) is what the prose of step N asks for before its commands."""
+        for number in range(1, len(self._steps) + 1):
+            self._follow_step(number, work)
+
+    def wait_ok(self):
+        lab = self.lab
+        lab.until("the status is OK, and failover is ready", lambda: all(
+            lab.is_on(node) and lab.zcsmgr(node, "status", check=False).returncode == 0 and
+            lab.service(node)["failover"]["ready"] for node in lab.nodes), 120, 0.25)
+
+    def assert_no_mail_is_lost(self):
+        self.mail.flows(120)
+        found = self.lab.count_mails(self.mail)
+        assert found["lost"] == [] and not found["unreadable"]
+
+    @contextlib.contextmanager
+    def measured(self, anchor, name):
+        """Compares the commands and interruptions within with the page's table."""
+        assert not self.unfinished, f"the pair is in no known state since: {self.unfinished}"
+        self.unfinished, self.here = name, next(self._turns)
+        self._open(anchor)
+        self.mail.flows(120)
+        first, began = len(self.mail.tries()), time.monotonic()
+        yield
+        self.assert_no_mail_is_lost()
+        self.unfinished = None
+        results = (one["acknowledged"] for one in self.mail.tries()[first:])
+        interruptions = sum(not acknowledged for acknowledged, _ in itertools.groupby(results))
+        self.rows.append(f"{name:24} {self.commands:2} commands, {interruptions} interruptions, longest wait "
+                         f"for a mail {self.mail.longest_gap(began, time.monotonic()):.1f} s")
+        assert (self.commands, interruptions) == promised(anchor)
+
+    @contextlib.contextmanager
+    def changing(self, anchor, name):
+        """Measures a procedure that must leave a healthy pair, and then tests the failover."""
+        lab = self.lab
+        with self.measured(anchor, name):
+            lab.mark()
+            yield
+            self.wait_ok()
+        assert [one for node in lab.nodes for one in lab.news(node) if one["code"] in TROUBLE] == []
+        self._open("after-a-change")
+        self.follow({})
+        assert lab.wait_holder() == self.standby and lab.news(self.standby, "FENCED")
+        self.wait_ok()
+        self.assert_no_mail_is_lost()
+
+
+@pytest.fixture(scope="module")
+def kind():
+    return YearsCluster
+
+
+@pytest.fixture(scope="module")
+def admin(built, request):
+    built.install_zimbra()
+    with counted(built, "all years", MAILS_A_SECOND) as mail:
+        administrator = Administrator(built, mail)
+        administrator.wait_ok()
+        yield administrator
+        with request.config.pluginmanager.get_plugin("capturemanager").global_and_fixture_disabled():
+            print("", *administrator.rows, sep="\n")
+
+
+@pytest.fixture
+def lab(built, admin):
+    """Nothing is reset between the tests."""
+    with audited(built):
+        yield built
+
+
+def on_both(lab, script):
+    return [lab.shell(node, script) for node in lab.nodes]
+
+
+def test_a_timeout(lab, admin):
+    def edit(node):
+        lab.edit(node, CONFIG, 'type = "zimbra";', r"\g<0> stop_timeout = 900;")
+        lab.edit(node, COROSYNC, "token: 1000", "token: 2000")
+
+    before = lab.status(1)["config"]["digest"]
+    with admin.changing("a-setting", "a timeout"):
+        admin.follow({1: edit})
+        assert before != lab.status(1)["config"]["digest"] == lab.status(2)["config"]["digest"]
+        tokens = on_both(lab, "corosync-cmapctl -g runtime.config.totem.token")
+        assert all("= 2000" in text for text in tokens)
+
+
+def test_an_alert(lab, admin):
+    def edit(node):
+        lab.put(node, "/etc/zcsmgr/alert", "#!/bin/sh\ncat >>/var/log/alerts\n")
+        lab.shell(node, "chmod 755 /etc/zcsmgr/alert")
+        lab.edit(node, CONFIG, r"\Z", 'alerts = ( { command = "/etc/zcsmgr/alert"; level = "notice"; } );\n')
+
+    with admin.changing("a-setting", "an alert"):
+        admin.follow({1: edit})
+    assert "FENC" in lab.shell(lab.wait_holder(), "cat /var/log/alerts")
+
+
+def test_a_bmc_password(lab, admin):
+    """The failover needs the new password."""
+    with admin.changing("a-setting", "a BMC's password"):
+        lab.set_bmc_password("second")
+        admin.follow({1: lambda node: lab.edit(node, CONFIG, '"first"', '"second"')})
+
+
+def test_the_authkey(lab, admin):
+    """The node that the failover reboots can rejoin only if its peer runs with the new key."""
+    def end_of_the_edit(_):
+        admin.commands = 0
+
+    before = on_both(lab, "sha256sum /etc/corosync/authkey")
+    with admin.changing("the-authkey", "the authkey"):
+        admin.follow({2: end_of_the_edit})
+        first, second = on_both(lab, "sha256sum /etc/corosync/authkey")
+        assert first == second and first not in before
+
+
+def test_the_quorum_host(lab, admin):
+    new = "10.77.3.10"
+    with admin.changing("the-quorum-host", "the quorum host"):
+        admin.follow({1: lambda _: lab.add_quorum_host(new),
+                      2: lambda node: lab.edit(node, COROSYNC, qnetd.ADDRESS, new),
+                      3: lambda _: lab.remove_old_quorum_host()})
+        assert all(f"{new}:5403" in text for text in on_both(lab, "ss -Htn state established"))
+
+
+def test_the_vip(lab, admin):
+    def rename(node):
+        lab.edit(node, "/etc/hosts", VIP, NEW_VIP)
+        lab.set_a_record(NEW_VIP)
+
+    with admin.changing("the-vip", "the VIP"):
+        admin.follow({2: rename, 3: lambda node: lab.edit(node, CONFIG, VIP, NEW_VIP)})
+        assert [address for node in lab.nodes for address in lab.facts(node)["addresses"]] == [NEW_VIP]
+
+
+def test_a_mount_option(lab, admin):
+    def options():
+        return lab.shell(lab.wait_holder(), "findmnt -no OPTIONS /opt/zimbra")
+
+    assert "nodev" not in options()
+    with admin.changing("a-mount-option", "a mount option"):
+        admin.follow({1: lambda node: lab.edit(node, CONFIG, '"ext4";', '"ext4"; options = "nodev";')})
+        assert "nodev" in options()
+    assert "nodev" in options()
+
+
+def test_a_setting_while_a_node_is_away(lab, admin):
+    def edit_alone(node):
+        lab.type(admin.standby, "poweroff")
+        lab.edit(node, CONFIG, "window = 600", "window = 900")
+
+    def bring_back(_):
+        assert lab.status(admin.active)["config"]["digest"] != before
+        lab.boot(admin.standby)
+        lab.wait_settled()
+
+    before = lab.status(1)["config"]["digest"]
+    with admin.changing("while-a-node-is-away", "while a node is away"):
+        admin.follow({1: edit_alone, 2: bring_back})
+        assert before != lab.status(1)["config"]["digest"] == lab.status(2)["config"]["digest"]
+
+
+def test_the_node_addresses(lab, admin):
+    def renumber(node):
+        lab.set_addresses(node, {"eth0": f"172.17.18.20{node}", "eth1": f"10.78.1.{node}",
+                                 "eth2": f"10.78.2.{node}", "eth3": f"10.77.3.20{node}"})
+        lab.edit(node, "/etc/hosts", r"\.19([12]) ", r".20\1 ")
+
+    def edit(node):
+        for path in (COROSYNC, RESOURCE):
+            lab.edit(node, path, r"10\.77\.([12])\.", r"10.78.\1.")
+        lab.edit(node, COROSYNC, "cluster_name: zcs", "cluster_name: mail")
+
+    def be_slow(node):
+        """The first node has the quorum device's vote by then, and must leave its peer alone."""
+        if node != admin.here:
+            lab.until("the first node has quorum", lambda: (lab.status(admin.here) or {}).get("quorate"), 60)
+            time.sleep(WALK_S)
+
+    with admin.changing("the-node-addresses", "the nodes' addresses"):
+        admin.follow({3: renumber, 4: edit, 5: be_slow, 6: lambda _: lab.wait_settled()})
+    assert all("10.78.1." in text for text in on_both(lab, "corosync-cfgtool -s"))
+
+
+def test_drbd_9(lab, admin):
+    def install(node):
+        lab.install_drbd_9(node)
+        lab.put(node, RESOURCE, for_drbd_9(lab.shell(node, f"cat {RESOURCE}")))
+
+    def wait_ready(node):
+        lab.until("failover is ready", lambda: (one := lab.service(node)) and one["failover"]["ready"], 120)
+
+    with admin.changing("drbd-9", "DRBD 8.4 to 9"):
+        admin.follow({2: install, 4: wait_ready})
+    assert all("DRBD_KERNEL_VERSION=9." in text for text in on_both(lab, "drbdadm --version"))
+
+
+def test_a_new_os_release(lab, admin):
+    """In step 3 the administrator forgets a role on the first node. The replica must keep that role."""
+    def forget_a_role(node):
+        lab.shell(node, "dpkg --purge --force-hold zimbra-store; mkdir -p /opt/zimbra")
+        lab.wait_back(node)
+        lab.wait_sync()
+        assert not lab.service(node)["failover"]["ready"]
+
+    def settings():
+        return lab.shell(lab.wait_holder(), "cat /opt/zimbra/conf/localconfig.xml")
+
+    before = settings()
+    lab.publish_build(13)
+    with admin.changing("a-new-os-release", "a new OS release"):
+        admin.follow({2: lambda node: lab.install_os(node, 13), 3: lab.wait_back, 4: forget_a_role})
+        assert "Install zimbra-store: yes (answered by zcsmgr)" in admin.output
+    assert lab.shell(lab.wait_holder(), f"cat {FACTS['PERL_MODULE']}") == "DEBIAN13_64\n"
+    assert settings() == before
+    assert all("DEBIAN13" in text for text in on_both(lab, "dpkg-query --show zimbra-store"))
+
+
+def test_a_site_shutdown(lab, admin):
+    def power_up(_):
+        """In the worst order: the outdated replica first, and the switches and the quorum host last."""
+        lab.network_off()
+        for node in (admin.standby, admin.active):
+            lab.boot(node)
+            lab.until("the daemon runs", lambda: lab.status(node), 60)
+        lab.network_on()
+        lab.start_qnetd()
+
+    with admin.changing("a-site-shutdown", "a site shutdown"):
+        admin.follow({3: lambda _: lab.stop_qnetd(), 4: power_up})
+
+
+def test_back_to_one_server(lab, admin):
+    """The active node dies with its BMC, which is the last failover. The survivor then loses power once."""
+    dead = lab.wait_holder()
+    last = 3 - dead
+
+    def edit_zcsmgr(node):
+        lab.edit(node, CONFIG, '"astapor", "braavos"', f'"{NAMES[last - 1]}"')
+        lab.edit(node, CONFIG, r"fencing = \(.*? \);\n|stall_grace = \d+;\n", "")
+
+    def edit_corosync(node):
+        lab.edit(node, COROSYNC, rf"\tnode \{{\n\t\tnodeid: {dead}\n.*?\}}\n", "")
+        lab.edit(node, COROSYNC, r"\tdevice \{.*?\n\t\}\n", "")
+
+    def retire_quorum_host(_):
+        lab.wait_active(last, seconds=120)
+        lab.stop_qnetd()
+
+    lab.lose_power(dead)
+    lab.wait_active(last, seconds=240)
+    with admin.measured("back-to-one-server", "back to one server"):
+        admin.follow({2: edit_zcsmgr, 3: edit_corosync, 4: retire_quorum_host})
+    lab.crash(last)
+    lab.boot(last)
+    lab.wait_active(last, seconds=120)
+    admin.assert_no_mail_is_lost()
+    lab.type(last, "zcsmgr check && zcsmgr status")
+
+
+def test_the_real_tools_convert_the_metadata(tmp_path):
+    """With the page's edit and command. The file system reaches up to the metadata, as it does on DRBD."""
+    generations = ":".join(f"{number:016X}" for number in (0xA0, 0, 0xB0, 0xC0))
+    (tmp_path / "drbd.conf").write_text(
+        "global { usage-count no; }\n" + for_drbd_9(example_file("optzimbra.res")))
+    command, = (line for line in manual.lines("drbd-9", PAGE) if "create-md" in line)
+    code, output = converse(["unshare", "--mount", "--uts", "--net", "bash", "-ec", f"""
+        PATH={PACKAGES}/drbd-utils/sbin:$PATH; cd {tmp_path}; hostname braavos
+        for directory in /run /var/lib; do mount -t tmpfs none $directory; done; mkdir /run/lock /var/lib/drbd
+        truncate -s 1G disk; disk=$(losetup --find --show disk); trap "losetup --detach $disk" EXIT
+        sed -i "s|/dev/vdb1|$disk|" drbd.conf
+        drbdadm() {{ DRBD_DRIVER_VERSION_OVERRIDE=9.2.16 command drbdadm --config-file drbd.conf "$@"; }}
+        drbdmeta --force 0 v08 $disk internal create-md
+        drbdmeta --force 0 v08 $disk internal set-gi {generations}:1:1 >/dev/null
+        mkfs.ext4 -q -F -E nodiscard $disk 1048508k
+        {command}
+        e2fsck -fn $disk
+        drbdmeta 0 v09 $disk internal get-gi --node-id 1"""])
+    assert code == 0, output
+    assert re.search("`(Valid v08.*?)`", manual.section("drbd-9", PAGE))[1] in output
+    assert output.count("need to type 'yes'") == 2
+    assert output.splitlines()[-1].startswith(f"{generations}:1:1:")
