@@ -14,7 +14,7 @@ from test_split_brain import stop_daemon
 LAB = {"mode": "fencing", "token": 3000, "qdevice": shipped.QDEVICE, "watchdog": 10, "lease": 30}
 ZCSMGR, COROSYNC = "/etc/zcsmgr/zcsmgr.conf", "/etc/corosync/corosync.conf"
 AUTHKEY, DRBD = "/etc/corosync/authkey", "/etc/drbd.d/optzimbra.res"
-IN_FORCE = "/run/zcsmgr/in-force.conf"
+IN_FORCE, HOSTS = "/run/zcsmgr/in-force.conf", "/etc/hosts"
 MOUNT_OPTION = ('"ext4";', '"ext4"; options = "nodiratime";')
 
 
@@ -57,7 +57,7 @@ def mount_options(lab):
 def original_files(lab):
     for node in lab.nodes:
         lab.exec(node, "chmod", "600", ZCSMGR)
-    files = {path: text(lab, 1, path) for path in (ZCSMGR, COROSYNC, DRBD)}
+    files = {path: text(lab, 1, path) for path in (ZCSMGR, COROSYNC, DRBD, HOSTS)}
     yield
     lab.restore()
     lab.wait_settled()
@@ -74,6 +74,7 @@ def test_all_files_change_at_once_without_an_interruption(lab, mail, node):
     lab.exec(node, "chmod", "755", alert)
     edit(lab, node, ZCSMGR, "watchdog =", f'alerts = ( {{ command = "{alert}"; }} );\nwatchdog =')
     edit(lab, node, ZCSMGR, "plug =", 'password = "n3w-s3cret"; plug =')
+    edit(lab, node, ZCSMGR, "window = 600", "window = 700")
     edit(lab, node, COROSYNC, "token: 3000", "token: 4000")
     edit(lab, node, DRBD, "disk {", "disk {\n\t\tresync-rate 40000;")
     lab.exec(node, "corosync-keygen")
@@ -82,6 +83,8 @@ def test_all_files_change_at_once_without_an_interruption(lab, mail, node):
 
     assert result.returncode == 0, result.stdout + result.stderr
     assert "+ token: 4000" in result.stdout and "n3w-s3cret" not in result.stdout + result.stderr
+    assert "services.zimbra.restart.window from 600 to 700" in result.stdout
+    assert "fencing.braavos.options.password is added" in result.stdout
     assert result.stdout.index("Reload zcsmgr") < result.stdout.index("Reload Corosync")
     for one in lab.nodes:
         assert "n3w-s3cret" in text(lab, one, IN_FORCE) and lab.status(one)["fencing"]["token_ms"] == 4000
@@ -107,6 +110,33 @@ def test_an_edit_that_is_on_both_nodes_already_is_put_into_effect(lab):
     for node in lab.nodes:
         assert connected_to(lab, node) == [NEW]
         assert "40000" in lab.exec(node, "drbdsetup", "show", "optzimbra").stdout
+
+
+def test_a_second_link_is_removed_and_added(lab):
+    def links():
+        return [lab.exec(node, "corosync-cfgtool", "-n").stdout.count(" connected") for node in lab.nodes]
+
+    both = text(lab, 1, COROSYNC)
+    edit(lab, 1, COROSYNC, "ring1_addr", "# ring1_addr")
+    apply(lab, 1)
+    assert links() == [1, 1]
+    lab.put(1, COROSYNC, both)
+    apply(lab, 1)
+    lab.until("both links are up", lambda: links() == [2, 2])
+    assert not lab.news(1, "NODE_LOST") and not lab.news(1, "DISCONNECTED")
+
+
+def test_a_new_vip_needs_its_line_in_the_hosts_file_of_the_standby(lab):
+    localconfig = "/opt/zimbra/conf/localconfig.xml"
+    lab.exec(1, "mkdir", "-p", "/opt/zimbra/conf")
+    lab.put(1, localconfig, '<localconfig><key name="zimbra_server_hostname"><value>zcs-ha.got.com</value>'
+                            "</key></localconfig>")
+    lab.zcsmgr(1, "check", check=False)  # so that the standby knows Zimbra's host name
+    lab.exec(1, "rm", localconfig)
+    for path in (ZCSMGR, HOSTS):
+        edit(lab, 1, path, "172.17.18.190", "172.17.18.189")
+    obstacle, = apply(lab, 1, "OBSTACLES")["obstacles"]
+    assert obstacle["node"] == "braavos" and "does not resolve to the VIP" in obstacle["text"]
 
 
 def test_a_restart_needs_a_confirmation(lab):

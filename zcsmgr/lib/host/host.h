@@ -42,6 +42,9 @@ json_t *host_compare_delivery(const json_t *hosts);
 /* Returns a finding for each standby, with that object: whether the name resolves to the VIP there.
  * Stores the name for this node's next check. */
 json_t *host_compare_server_names(const json_t *hosts);
+/* Returns that finding for this node and an edited service. NULL: the service has no VIP, or no
+   name is stored for it. */
+json_t *host_server_name_check(const struct service_config *service, const char *node);
 
 /* Returns {"finding", "object", "text", "node"} with the texts sanitized, since they may come from
    anywhere. node NULL: the finding is about several nodes. */

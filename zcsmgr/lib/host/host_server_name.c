@@ -85,6 +85,17 @@ static json_t *judge(const char *node, const char *name, const char *count, bool
 		HOST_SERVER_NAME, "%s", text);
 }
 
+json_t *host_server_name_check(const struct service_config *service, const char *node)
+{
+	char name[HOST_VALUE_SIZE], count[16];
+
+	host_server_name_recall(service->name, name);
+	if (!*name || !config_next_resource(service, RESOURCE_ADDRESS, NULL))
+		return NULL;
+	snprintf(count, sizeof(count), "%u", zimbra_names_count(service, name));
+	return judge(node, name, count, true);
+}
+
 static void judge_standbys(json_t *findings, const json_t *hosts, const json_t *active,
 			   const char *service)
 {

@@ -8,6 +8,7 @@
 #include "check_subjects.h"
 #include "config_guard.h"
 #include "config_load.h"
+#include "host.h"
 
 static json_t *compare_stacks(const struct config *in_force, const struct config *edited)
 {
@@ -53,9 +54,14 @@ static void check_named_resource(struct check *check, char *part)
 
 	if (!service || !part || !config_has_node(service, check->node))
 		return;
-	for (unsigned i = 0; i < service->resource_count; i++)
-		if (strcmp(service->resources[i].name, part) == 0)
-			check_service_resource(check, service, (int)i);
+	for (unsigned i = 0; i < service->resource_count; i++) {
+		if (strcmp(service->resources[i].name, part) != 0)
+			continue;
+		check_service_resource(check, service, (int)i);
+		if (service->resources[i].type == RESOURCE_ZIMBRA)
+			json_array_append_new(check->findings,
+					      host_server_name_check(service, check->node));
+	}
 }
 
 json_t *query_change_parts(struct config *edited, const char *node, char **parts)

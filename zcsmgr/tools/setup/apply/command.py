@@ -35,17 +35,20 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def _open_job(options: argparse.Namespace, console: Console, here: Host) -> Job:
     layout, status = cluster.layout(here), cluster.status(here)
     names = [node["name"] for node in status["nodes"]]
-    absent = [node["name"] for node in status["nodes"] if not node["heard"]]
+    serving = {node for service in layout["services"] for node in service["nodes"]}
+    silent = [node["name"] for node in status["nodes"] if not node["heard"]]
+    absent = [name for name in silent if name in serving]
     if absent or not status["quorate"]:
         raise Refusal(f"nothing was changed: zcsmgr must run on {', '.join(absent) or 'all nodes'}, with "
                       "quorum. See `zcsmgr status`; changes.md says what can change while a node is away")
-    used = {one["node"] for one in layout["fencing"]}.union(*(one["nodes"] for one in layout["services"]))
+    used = serving | {one["node"] for one in layout["fencing"]}
     if used - set(names):
         raise Refusal(f"nothing was changed: {cluster.CONFIG} names the node {min(used - set(names))}, but "
                       f"the cluster's nodes are {', '.join(names)}", "BAD_CONFIG")
     nodes = {name: here if name == status["node"] else peers.connect(console, here, name, options.login)
-             for name in names}
-    job = Job(here, nodes, status, layout, Review(console), Changes(console, Record(here, "apply"), None))
+             for name in names if name not in silent}
+    job = Job(here, nodes, silent, status, layout, Review(console),
+              Changes(console, Record(here, "apply"), None))
     for peer in job.peers:
         peer.lock(here.name)
     return job
@@ -81,7 +84,7 @@ def run(options: argparse.Namespace, console: Console, here: Host) -> str:
         zcsmgr = DaemonChange(job, os.path.dirname(options.socket) if options.socket else RUN_DIRECTORY)
         for copy in copies:
             copy.check()
-        corosync.check()
+        corosync.check(copied)
         zcsmgr.check(copied, drbd.resources)
     job.review.conclude()
 

@@ -4,7 +4,7 @@
 A reload reports success for settings that it ignores, and a refused reload has already deleted settings. So
 the file is compared with the running Corosync first, and only what a reload can change is accepted."""
 import re
-from typing import Dict, List
+from typing import Dict, List, Sequence
 
 from apply.job import Job
 from base.changes import wait
@@ -76,8 +76,12 @@ class CorosyncChange:
                 job.review.obstacle("qdevice", host, "restarting corosync-qdevice needs systemd. Run "
                                     "`zcsmgr copy-config`, and follow the steps that it prints")
 
-    def check(self) -> None:
+    def check(self, copied: Sequence[str]) -> None:
         job, algorithm = self._job, f"{DEVICE}net.algorithm"
+        if job.witnesses and (self._old or self._restarts_clients or corosync.AUTHKEY in copied):
+            job.review.obstacle("corosync", None, f"{job.witnesses[0]} does not run zcsmgr, so it would keep "
+                                "Corosync's old files. Copy them to all nodes yourself, run "
+                                "`corosync-cfgtool -R`, and repeat the command")
         fixed = [self._describe(key) for key in self._old if self._needs_stop(key)]
         if fixed:
             job.review.obstacle("corosync", None, f"a running cluster cannot change {', '.join(fixed)}. Undo "
@@ -113,8 +117,11 @@ class CorosyncChange:
                     "See `journalctl -u corosync`")._replace(is_done=never)
 
     def actions(self) -> List[Action]:
-        """Corosync does not show which key it uses, so the reload is part of every run."""
+        """Corosync does not show which key it uses, so the reload is part of every run. The exception is a
+        cluster with a witness whose key cannot be compared."""
         job = self._job
+        if job.witnesses:
+            return []
         actions = [Action(job.here, "corosync-cfgtool -R", never, self._reload,
                           "\n".join(map(self._describe, self._old))), *map(self._read_back, job.hosts)]
         if self._restarts_clients:

@@ -5,6 +5,7 @@ Each node records a service before it is stopped. So a repeated command starts i
 import os
 from typing import List, Sequence, Set
 
+from apply import difference
 from apply.job import Job
 from base.changes import wait
 from base.host import Host
@@ -89,9 +90,10 @@ class DaemonChange:
         for node, host in job.nodes.items():
             answer = query.ask(host, "parts", node, *self._changed_parts(host, adjusted), stdin=self._new,
                                timeout_s=query.AGENTS_S)
-            for one in answer["findings"]:
-                if one["finding"] == "error" and (host is job.here or one["object"] not in copied):
-                    job.review.obstacle("check", host, f"{one['object']}: {one['text']}")
+            errors = {one["text"]: one["object"] for one in answer["findings"] if one["finding"] == "error"}
+            for text, subject in errors.items():
+                if host is job.here or subject not in copied:  # A new alert command comes with the copy.
+                    job.review.obstacle("check", host, f"{subject}: {text}")
 
     # ---- actions ------------------------------------------------------------------------------
 
@@ -161,4 +163,6 @@ class DaemonChange:
             return []
         commands = [*(f"zcsmgr stop {name}" for name in self.stopped), "zcsmgr reload",
                     *(f"zcsmgr start {name}" for name in self._started)]
-        return [Action(job.here, "; ".join(commands), never, self._apply), *map(self._read_back, job.hosts)]
+        shown = "\n".join(difference.describe(self._old, self._new))
+        return [Action(job.here, "; ".join(commands), never, self._apply, shown),
+                *map(self._read_back, job.hosts)]

@@ -9,7 +9,7 @@ from apply.job import Job
 from base.host import Host
 from base.outcome import Failure, Refusal
 from base.plan import Action, never
-from node.cluster import Json
+from node.cluster import CONFIG, Json
 
 
 def _request(peer: Host, **request: object) -> Json:
@@ -48,7 +48,9 @@ class Copy:
         self._peer.flush()
 
     def actions(self) -> List[Action]:
+        """The reload shows the changes of zcsmgr.conf, by setting."""
         shown = [line for file in self._files if file["path"] in self.paths
-                 for line in (f"{file['path']}: {file['state']}", *file.get("lines", []))]
+                 for line in (f"{file['path']}: {file['state']}",
+                              *(file.get("lines", []) if file["path"] != CONFIG else []))]
         return [Action(self._peer, f"(copy from {self._job.here.name}; keep each replaced file as FILE.old)",
                        never, self._write, "\n".join(shown))] if self.paths else []

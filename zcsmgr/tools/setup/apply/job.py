@@ -10,7 +10,8 @@ from node.cluster import Json
 
 class Job(NamedTuple):
     here: Host  # has the edited files
-    nodes: Dict[str, Host]  # all nodes, by their names in Corosync
+    nodes: Dict[str, Host]  # those that run zcsmgr, by their names in Corosync
+    witnesses: List[str]  # the other nodes, which only vote
     status: Json  # from before the change
     layout: Json  # of the edited zcsmgr.conf
     review: Review
