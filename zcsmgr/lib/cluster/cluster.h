@@ -59,7 +59,7 @@ enum cluster_device {
 	CLUSTER_DEVICE_STOPPED, /* corosync-qdevice does not run on the node */
 };
 
-/* Read on connect, and after Corosync reloads its configuration. Only votes_adapter.c fills in
+/* Read on connect, and after Corosync reloads its configuration. Only `zcsmgr check` fills in
  * `absent`, `device` and `needed_votes`; it also replaces what Corosync reads only at its start. */
 struct cluster_info {
 	char cluster_name[CLUSTER_NAME_SIZE];

@@ -32,7 +32,7 @@ static uint32_t get_u32(cmap_handle_t cmap, const char *key, uint32_t otherwise)
 	return cmap_get_uint32(cmap, key, &value) == CS_OK ? value : otherwise;
 }
 
-static bool read_node(cmap_handle_t cmap, unsigned position, struct cluster_node *node)
+bool cmap_adapter_node(cmap_handle_t cmap, unsigned position, struct cluster_node *node)
 {
 	char key[CMAP_KEYNAME_MAXLEN];
 
@@ -48,15 +48,6 @@ static bool read_node(cmap_handle_t cmap, unsigned position, struct cluster_node
 	snprintf(key, sizeof(key), "nodelist.node.%u.quorum_votes", position);
 	node->votes = get_u32(cmap, key, 1);
 	return true;
-}
-
-int cmap_adapter_self(cmap_handle_t cmap, struct cluster_node *node)
-{
-	uint32_t position;
-
-	if (cmap_get_uint32(cmap, "nodelist.local_node_pos", &position) != CS_OK)
-		return -1;
-	return read_node(cmap, position, node) ? 0 : -1;
 }
 
 void cmap_adapter_link_address(cmap_handle_t cmap, struct cluster_link *link)
@@ -90,7 +81,8 @@ static void read_nodes(cmap_handle_t cmap, struct cluster_info *info)
 		    seen & 1ull << position || info->node_count == CLUSTER_NODES)
 			continue;
 		seen |= 1ull << position;
-		info->node_count += read_node(cmap, position, &info->nodes[info->node_count]);
+		info->node_count +=
+			cmap_adapter_node(cmap, position, &info->nodes[info->node_count]);
 	}
 	cmap_iter_finalize(cmap, iterator);
 }

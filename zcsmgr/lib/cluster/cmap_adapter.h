@@ -13,8 +13,8 @@ bool cmap_adapter_dispatch(struct connection *connection);
 
 /* 0, or -1: there is no node list. Both may block. */
 int cmap_adapter_read(cmap_handle_t cmap, struct cluster_info *info);
-/* This node, as corosync's node list has it. */
-int cmap_adapter_self(cmap_handle_t cmap, struct cluster_node *node);
+/* Reads the node at that position of the node list. false: there is none. */
+bool cmap_adapter_node(cmap_handle_t cmap, unsigned position, struct cluster_node *node);
 /* Fills in the link's address, if the node list has it. */
 void cmap_adapter_link_address(cmap_handle_t cmap, struct cluster_link *link);
 

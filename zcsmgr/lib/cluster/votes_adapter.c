@@ -2,40 +2,12 @@
 /* Votequorum must be polled: it does not report a missing vote while there is quorum. */
 #include "votes_adapter.h"
 
-#include <corosync/votequorum.h>
-
-static enum cluster_device device_vote(const struct votequorum_info *here)
+enum cluster_device votes_adapter_device(const struct votequorum_info *here)
 {
 	if (here->flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE)
 		return CLUSTER_DEVICE_VOTES;
 	return here->flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED ? CLUSTER_DEVICE_LOST
 								: CLUSTER_DEVICE_STOPPED;
-}
-
-int votes_adapter_read(struct cluster_info *info)
-{
-	votequorum_callbacks_t callbacks = {0};
-	votequorum_handle_t votequorum;
-	struct votequorum_info here, node;
-
-	if (votequorum_initialize(&votequorum, &callbacks) != CS_OK)
-		return -1;
-	/* 0 is this node. */
-	if (votequorum_getinfo(votequorum, 0, &here) != CS_OK) {
-		votequorum_finalize(votequorum);
-		return -1;
-	}
-	if (info->qdevice)
-		info->device = device_vote(&here);
-	info->needed_votes = here.quorum;
-	info->wait_for_all = here.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL;
-	info->last_man_standing = here.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING;
-	for (unsigned i = 0; i < info->node_count; i++)
-		info->nodes[i].absent =
-			votequorum_getinfo(votequorum, info->nodes[i].nodeid, &node) != CS_OK ||
-			node.node_state != VOTEQUORUM_NODESTATE_MEMBER;
-	votequorum_finalize(votequorum);
-	return 0;
 }
 
 /* Votequorum sends each node's flags to the other nodes. */
@@ -48,7 +20,7 @@ static void add_device(votequorum_handle_t votequorum, uint32_t nodeid,
 	    node.node_state != VOTEQUORUM_NODESTATE_MEMBER)
 		return;
 	redundancy->devices[redundancy->device_count].nodeid = nodeid;
-	redundancy->devices[redundancy->device_count++].state = device_vote(&node);
+	redundancy->devices[redundancy->device_count++].state = votes_adapter_device(&node);
 }
 
 int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy)

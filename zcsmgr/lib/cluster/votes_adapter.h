@@ -3,13 +3,15 @@
 #ifndef ZCSMGR_CLUSTER_VOTES_ADAPTER_H
 #define ZCSMGR_CLUSTER_VOTES_ADAPTER_H
 
+#include <corosync/votequorum.h>
+
 #include "cluster.h"
 
-/* Fills in the unreachable nodes and the device's vote. -1: Corosync does not answer, and info is
- * unchanged. May block. */
-int votes_adapter_read(struct cluster_info *info);
+/* The quorum device's state on the node that votequorum has described. */
+enum cluster_device votes_adapter_device(const struct votequorum_info *here);
 
-/* Fills in the votes, and the quorum device's state on each member. 0 or -1, as above. */
+/* Fills in the votes, and the quorum device's state on each member. -1: Corosync does not
+   answer. May block. */
 int votes_adapter_count(const struct cluster_info *info, struct cluster_redundancy *redundancy);
 
 #endif

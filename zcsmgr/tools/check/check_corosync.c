@@ -10,6 +10,44 @@
 
 enum { COROSYNC_MS = 5000 + LINKS_CONFIRM_MS };
 
+/* Fills in the unreachable nodes and the device's vote. -1: Corosync does not answer, and info is
+ * unchanged. May block. */
+static int read_votes(struct cluster_info *info)
+{
+	votequorum_callbacks_t callbacks = {0};
+	votequorum_handle_t votequorum;
+	struct votequorum_info here, node;
+
+	if (votequorum_initialize(&votequorum, &callbacks) != CS_OK)
+		return -1;
+	/* 0 is this node. */
+	if (votequorum_getinfo(votequorum, 0, &here) != CS_OK) {
+		votequorum_finalize(votequorum);
+		return -1;
+	}
+	if (info->qdevice)
+		info->device = votes_adapter_device(&here);
+	info->needed_votes = here.quorum;
+	info->wait_for_all = here.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL;
+	info->last_man_standing = here.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING;
+	for (unsigned i = 0; i < info->node_count; i++)
+		info->nodes[i].absent =
+			votequorum_getinfo(votequorum, info->nodes[i].nodeid, &node) != CS_OK ||
+			node.node_state != VOTEQUORUM_NODESTATE_MEMBER;
+	votequorum_finalize(votequorum);
+	return 0;
+}
+
+/* This node, as corosync's node list has it. */
+static int read_self(cmap_handle_t cmap, struct cluster_node *node)
+{
+	uint32_t position;
+
+	if (cmap_get_uint32(cmap, "nodelist.local_node_pos", &position) != CS_OK)
+		return -1;
+	return cmap_adapter_node(cmap, position, node) ? 0 : -1;
+}
+
 static bool has_node(const struct cluster_info *info, const char *name)
 {
 	for (unsigned i = 0; i < info->node_count; i++)
@@ -122,12 +160,12 @@ static void query_corosync(int fd, void *data)
 	if (cmap_initialize(&cmap) == CS_OK) {
 		if (cmap_adapter_read(cmap, &info) != 0)
 			check->without_nodes = true;
-		if (cmap_adapter_self(cmap, &self) == 0 && !check->node[0])
+		if (read_self(cmap, &self) == 0 && !check->node[0])
 			memcpy(check->node, self.name, sizeof(self.name));
 		cmap_finalize(cmap);
 	}
 	info.local_nodeid = self.nodeid;
-	if (info.node_count > 0 && votes_adapter_read(&info) == 0) {
+	if (info.node_count > 0 && read_votes(&info) == 0) {
 		check->corosync = info;
 		qdevice_adapter_read(&check->qdevice);
 		query_links(&info, &check->redundancy);
