@@ -229,9 +229,12 @@ enum reason_code confirm_down_refusal(struct core *core, struct command *about)
 	about->service = connected_disk(core, node);
 	if (about->service)
 		return REASON_REFUSED_DISK_CONNECTED;
-	/* The node would boot with an abandoned replica, and with no peer to resync it. */
-	if (about->command.accept_loss)
+	/* The node would boot with an abandoned replica, and with no peer to resync it. Even an
+	   attempt that fails may power it on, so the operator must confirm after the last one. */
+	if (about->command.accept_loss) {
+		power_stop_retries(core, node);
 		return power_is_coming(core, node) ? REASON_REFUSED_POWER_ON : REASON_NONE;
+	}
 	if (confirm_down_would_lose(core, node) == CORE_NONE)
 		return REASON_NONE;
 	about->service = &core->services[confirm_down_would_lose(core, node)];

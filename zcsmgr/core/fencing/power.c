@@ -113,12 +113,24 @@ void power_advance(struct core *core, int index)
 	struct node *node = &core->nodes[index];
 	uint64_t at_ms = model_later(node->retry.next_ms, node->fencing.stays_off_ms);
 
+	if (node->proof.loss_accepted) /* perhaps by a command on another node */
+		power_stop_retries(core, index);
 	if (!node->power.on_due)
 		return;
 	if (core->now_ms < at_ms && !core->ending.shutdown && !core->ending.detaching)
 		update_wake(core, at_ms);
 	else if (fence_agent_call(core, index, FENCE_ON))
 		node->power.on_due = false;
+}
+
+void power_stop_retries(struct core *core, int index)
+{
+	struct node *node = &core->nodes[index];
+
+	if (!power_is_coming(core, index) || node->retry.failures == 0)
+		return;
+	node->power.on_due = false;
+	node->retry.failures = node->agent.phase == FENCING_POWERING_ON ? POWER_ON_RETRIES : 0;
 }
 
 bool power_is_coming(const struct core *core, int index)

@@ -15,6 +15,8 @@ void power_take_over(struct core *core, int node, bool to_be_fenced);
 void power_advance(struct core *core, int node);
 /* A power-on agent has ended. */
 void power_ended(struct core *core, int node, bool ok);
+/* Begins no further attempt of a power-on that has failed. A running agent is left to finish. */
+void power_stop_retries(struct core *core, int node);
 
 /* Whether our fence agent is powering the node on again, or is about to. */
 bool power_is_coming(const struct core *core, int node);
