@@ -20,6 +20,10 @@
  * replica_lease.pml the lengths of the waits. Here a whole lease passes in one step. A node learns
  * at once that it has lost the vote, and a guest notices every suspension that is reported as "off".
  *
+ * With -DWITNESS the third vote is a node, which has a memory. The model grants it more than the core
+ * does: a node that has its vote always knows the peer's lease. The witness also stores the note of a
+ * pledge, and its fencing is one more loss of power. Without DRBD this breaks S1, so the core demands DRBD.
+ *
  * -DDRBD=1, or 0 for a service without DRBD, and at most one of these variants:
  *
  * LEASE_OUTLIVES_PROOF: a lease that an "off" has renewed runs on after that proof has ended.
@@ -29,6 +33,7 @@
  * NO_DOUBT: a resumed guest writes alone before its peer has answered.
  * BOOT_KNOWS_LEASE: a node that has booted counts on the lease of a peer that it has not met.
  * JUMP_KNOWS_LEASE: a resumed guest counts on the lease that its peer had reported before.
+ * OFF_DESPITE_PLEDGE: an "off" gives quorum to a node that a pledge binds.
  *
  * "Core:" names the functions of zcsmgr/core that a step stands for.
  */
@@ -58,15 +63,35 @@ bool paired[2]; /* it remembers the replicas as equal */
 bool doubts[2]; /* its clock has jumped, and the peer has not answered */
 bool alone[2];	/* it has the only usable replica; this survives a reboot */
 
+/* A pledge; it survives a reboot */
+bool bound[2]; /* this node must not write alone */
+bool noted[2]; /* this node and the witness both have the note */
+bool newer[2]; /* the witness has an epoch that this node lacks: its peer has used the notes */
+
 #define PEER (1 - n)
 #define BOTH_ON (power[0] == on && power[1] == on)
 
+/* Core: view_off_gives_quorum */
+#ifdef OFF_DESPITE_PLEDGE
+#define OFF_COUNTS(n) found_off[n]
+#else
+#define OFF_COUNTS(n) (found_off[n] && !bound[n])
+#endif
+
+#ifdef WITNESS
+#define KNOWS_LEASE(n) true
+#else
+#define KNOWS_LEASE(n) knows_lease[n]
+#endif
+
 /* Core: view_quorate */
 #define MAJORITY(n) (ring || vote == n)
-#define QUORATE(n) (MAJORITY(n) || found_off[n])
+#define QUORATE(n) (MAJORITY(n) || OFF_COUNTS(n))
 
-/* Core: replica_current, compare */
-#define KNOWN_CURRENT(n) (!DRBD || connected || paired[n] || alone[n] || (ring && complete[n]))
+/* Core: replica_current, compare, pledge_is_kept */
+#define KNOWN_CURRENT(n) \
+	(!DRBD || connected || paired[n] || alone[n] || (ring && complete[n]) || \
+	 (noted[n] && vote == n && !ring))
 #ifdef OFF_IS_CURRENT
 #define CURRENT(n) (KNOWN_CURRENT(n) || found_off[n])
 #else
@@ -75,7 +100,7 @@ bool alone[2];	/* it has the only usable replica; this survives a reboot */
 
 /* Released, fenced, expired or witnessed. Core: proof_against, last_active_names_us */
 #define CLEARED(n) \
-	((ring && !serves[1 - n]) || found_off[n] || (waited[n] && knows_lease[n]) || \
+	((ring && !serves[1 - n]) || found_off[n] || (waited[n] && KNOWS_LEASE(n)) || \
 	 (alone[n] && MAJORITY(n)))
 
 inline end_daemon(m)
@@ -141,11 +166,22 @@ inline resume()
 /* Core: appeared, jump_doubt_advance, replica_peer_state */
 inline hear_peer(m)
 {
-	paired[m] = paired[m] && complete[m]; unvoted[m] = false;
+	paired[m] = paired[m] && complete[m]; unvoted[m] = false; newer[m] = false;
 	met[m] = true; knows_lease[m] = true; waited[m] = false; doubts[m] = false; saved[m] = false;
 #ifndef PROOF_SURVIVES
 	found_off[m] = false
 #endif
+}
+
+/* A node that starts by the notes is still bound, so the witness has acknowledged its epoch.
+   Core: has_forgotten, claim_learn */
+inline get_vote()
+{
+	vote = n; waited[PEER] = false;
+	if
+	:: newer[n] -> newer[n] = false; end_proof(n)
+	:: else
+	fi
 }
 
 /* This node has the vote for a whole lease. A peer that relies on an "off" does not notice.
@@ -154,7 +190,7 @@ inline wait_for_lease()
 {
 	waited[n] = true;
 	if
-	:: found_off[PEER] && power[PEER] == on -> lease[PEER] = true; unvoted[PEER] = true
+	:: OFF_COUNTS(PEER) && power[PEER] == on -> lease[PEER] = true; unvoted[PEER] = true
 	:: else ->
 		lapse(PEER);
 		if
@@ -189,6 +225,7 @@ inline start()
 	assert(!serves[PEER] || saved[PEER]); /* S1 */
 	assert(complete[n]);		      /* S2 */
 	serves[n] = true; replaced[PEER] = serves[PEER];
+	newer[PEER] = newer[PEER] || (noted[n] && vote == n && !ring);
 	see_primary(PEER)
 }
 
@@ -211,7 +248,7 @@ active [2] proctype node()
 	:: d_step { power[n] == on -> end_daemon(n) }
 	:: d_step { end_proof(n) } /* its daemon stalls */
 
-	:: d_step { vote = n; waited[PEER] = false }
+	:: d_step { get_vote() }
 	:: d_step { vote == n -> vote = NOBODY; waited[n] = false }
 	/* A replaced guest self-fences instead. */
 	:: d_step { BOTH_ON && !replaced[0] && !replaced[1] -> ring = true; hear_peer(0); hear_peer(1) }
@@ -231,6 +268,17 @@ active [2] proctype node()
 		(serves[n] || (connected && met[n])) -> paired[n] = true
 	}
 
+#ifdef WITNESS
+	/* Core: consider, follow */
+	:: d_step {
+		ring && connected && serves[n] ->
+		bound[0] = true; bound[1] = true; noted[0] = true; noted[1] = true
+	}
+	/* The peer or the witness removes its note. Core: nobody_relies_on_it */
+	:: d_step { power[n] == on && MAJORITY(n) -> noted[PEER] = false }
+	:: d_step { power[n] == on && !noted[PEER] -> bound[n] = false }
+#endif
+
 	/* DRBD refuses a second Primary. */
 	:: d_step {
 		power[n] == on && !serves[n] && QUORATE(n) && lease[n] && CURRENT(n) && CLEARED(n) &&
@@ -239,7 +287,7 @@ active [2] proctype node()
 	:: d_step { power[n] == on -> stop(n) }
 	:: d_step {
 		DRBD && power[n] == on && serves[n] && !connected && (!doubts[n] || alone[n]) &&
-		(ring || found_off[n] || waited[n] || alone[n]) -> write_alone()
+		!bound[n] && (ring || found_off[n] || waited[n] || alone[n]) -> write_alone()
 	}
 	od
 }

@@ -133,7 +133,7 @@ static bool needs_no_quorum(const struct core *core, int index)
 }
 
 /* Without quorum, an active node is about to self-fence unless the lost node is off (lease.c), and
-   one of two nodes may replace a peer that is off (view.c). So both query the power status. They
+   a standby may replace its only peer if that is off (view.c). So both query the power status. They
    power no node off, because they count as cut off (fence_race.c). */
 static bool may_query(const struct core *core, int index)
 {
@@ -142,7 +142,7 @@ static bool may_query(const struct core *core, int index)
 	service_each(core, service)
 		if (phase_claims(service->local.phase) && model_has_leases(core))
 			return lost;
-	return lost && core->settings.node_count == 2;
+	return lost && view_off_gives_quorum(core, index);
 }
 
 /* If the local Corosync hangs, this node knows nothing about its peers. An exiting daemon only

@@ -83,21 +83,46 @@ uint64_t view_merged_ms(const struct core *core)
 	return core->nodes[core->self].presence.since_ms + model_new_ring_ms(core);
 }
 
-bool view_rest_is_off(const struct core *core)
+/* Whether the service runs on DRBD, and only here or on that node. */
+static bool is_mirrored_with(const struct core *core, const struct service *service, int index)
 {
-	node_each(core, i) {
-		const struct node *node = &core->nodes[i];
+	return config_next_resource(service->config, RESOURCE_DRBD, NULL) &&
+	       service->config->node_count == 2 && core->self != CORE_NONE &&
+	       model_lists(service, core->self) && model_lists(service, index);
+}
 
-		if (!node->presence.in_ring && !node->proof.confirmed &&
-		    !(core->settings.node_count == 2 && node->proof.fenced))
-			return false;
-	}
+/*
+ * A fenced node may return behind a partition, and get the third vote. But it has then forgotten
+ * our lease, so it gets no clearance against us, unless it has the only usable replica.
+ *
+ * A witness node remembers our lease, and a new configuration could let it serve. So with more than
+ * two nodes, safety rests on the replicas: the witness has none, and that of the fenced node is not
+ * current after a boot, except by a pledge (pledge.c). tests/model/no_vote.pml proves both cases.
+ */
+bool view_off_gives_quorum(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (!is_mirrored_with(core, service, index) || service->durable->bound)
+			return core->settings.node_count == 2;
 	return true;
 }
 
-/* A fenced node may return behind a partition, and get the third vote. But it has then forgotten
-   our lease, so it gets no clearance against us, unless it has the only usable replica. That is
-   proved only for two nodes: tests/model/no_vote.pml. */
+bool view_rest_is_off(const struct core *core)
+{
+	bool all_confirmed = true;
+
+	node_each(core, i) {
+		const struct node *node = &core->nodes[i];
+
+		if (node->presence.in_ring)
+			continue;
+		if (node->proof.fenced && view_off_gives_quorum(core, i))
+			return true;
+		all_confirmed = all_confirmed && node->proof.confirmed;
+	}
+	return all_confirmed;
+}
+
 bool view_quorate(const struct core *core)
 {
 	return view_matched(core) && (core->cluster.quorate || view_rest_is_off(core));

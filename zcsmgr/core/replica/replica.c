@@ -217,7 +217,7 @@ static bool is_fenced_but_back(const struct core *core, const struct service *se
 {
 	int peer = disk_peer(core, service);
 
-	return core->settings.device_ms != 0 && peer != CORE_NONE && core->nodes[peer].proof.fenced;
+	return !core->settings.two_node && peer != CORE_NONE && core->nodes[peer].proof.fenced;
 }
 
 void replica_storage(struct core *core, struct service *service, const struct storage *storage)
