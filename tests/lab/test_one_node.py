@@ -49,3 +49,4 @@ def test_a_peer_that_is_removed_too_early_is_put_back_and_then_removed_for_good(
     for _ in range(2):  # the first start alone must leave the replica usable for the next
         reboot_braavos(lab)
         lab.wait_active(2)
+    assert not lab.is_told(2, "is not connected"), "the last node would stay degraded for ever"

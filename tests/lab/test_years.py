@@ -248,7 +248,6 @@ def test_the_node_addresses(lab, admin):
     def edit(node):
         for path in (COROSYNC, RESOURCE):
             lab.edit(node, path, r"10\.77\.([12])\.", r"10.78.\1.")
-        lab.edit(node, COROSYNC, "cluster_name: zcs", "cluster_name: mail")
 
     def be_slow(node):
         """The first node has the quorum device's vote by then, and must leave its peer alone."""
