@@ -105,6 +105,15 @@ def test_a_dns_server_that_is_away_degrades_the_service_and_stops_no_mail(lab, m
     assert (lab.suite(1), mail.failures()) == (servers, failures)
 
 
+def test_a_restart_of_the_dns_resource_updates_the_name(lab):
+    servers = lab.suite(1)
+    update = f"server {wan.DNS}\\nupdate delete {wan.NAME} A\\nsend\\n"
+    lab.exec(1, "sh", "-c", f"printf '{update}' | nsupdate -k {KEY}")
+    lab.zcsmgr(1, "restart", "zimbra", "dns")
+    assert lab.exec(1, "dig", "+short", f"@{wan.DNS}", wan.NAME).stdout.split() == [VIPS[1]]
+    assert lab.suite(1) == servers
+
+
 def test_crash_test_follows_the_vip_and_is_refused_if_the_name_would_not(lab):
     def crash_test():
         lab.wait_ready(2)
