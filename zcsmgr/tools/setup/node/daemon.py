@@ -106,7 +106,7 @@ def await_start(console: Console, host: Host, name: str, failures: Optional[Dict
         if service.get("phase") == "active":
             return
         for node, before in (failures or {host: 0}).items():
-            if cluster.find_service(node, name).get("failures", 0) > before:
+            if (service if node is host else cluster.find_service(node, name)).get("failures", 0) > before:
                 raise Failure(_last_error(node))
         if service.get("phase") == "starting":
             progressed = time.monotonic()
