@@ -20,8 +20,10 @@ class Told:
     def in_the_end(self, code):
         """Records of that code, when each node has told something that came later."""
         for node in self.lab.nodes:
+            text = self.lab.exec(node, "cat", CONF).stdout
             self.lab.put(node, CONF, "nonsense")
             self.lab.zcsmgr(node, "reload", check=False)
+            self.lab.put(node, CONF, text)  # `status` warns of a file that stays invalid
         for node in self.lab.nodes:
             until("it tells its own", lambda n=node: any(
                 record["code"] == "CONFIG_REFUSED" for record in self.by(n)))
