@@ -117,6 +117,17 @@ def test_a_cleanup_and_a_late_confirm_down_do_not_shorten_the_outage(server: Fak
     assert json.loads(history(server, "--json", records=FAILOVER).stdout) == FAILOVER[1:]
 
 
+@pytest.mark.parametrize("earlier_ms", [49, 50, 51])
+@pytest.mark.parametrize("began", [0, 0.125, 0.5, -70])
+def test_an_event_just_before_the_last_heartbeat_does_not_hide_it(server: FakeServer, began: float,
+                                                                  earlier_ms: int) -> None:
+    unrelated = of_node("CONFIG_STAGED", began)
+    unrelated["boot_ms"] -= earlier_ms
+    events = [*BEFORE, unrelated, of_node("NODE_LOST", began + 3, number=3000),
+              outage("OUTAGE_POSSIBLE", began + 3, began), *END, outage("OUTAGE_ENDED", 12, began, "braavos")]
+    assert rows(history(server, records=events).stdout)[0] == "0.0 s  last heartbeat from astapor"
+
+
 def test_the_length_is_known_after_the_first_events_are_gone(server: FakeServer) -> None:
     assert last_line(history(server, records=FAILOVER[-3:]).stdout) == FAILOVER_SUM
 

@@ -5,7 +5,9 @@
 
 #include "timeline.h"
 
-static const double rounding_s = 0.05; /* what is printed as 0.0 s */
+/* What is printed as 0.0 s. Times are whole milliseconds, and this lies between two of them, so
+   that floating-point errors decide no comparison. */
+static const double rounding_s = 0.0495;
 
 enum cause_kind {
 	NO_CAUSE,
