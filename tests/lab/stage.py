@@ -136,7 +136,7 @@ def pytest_runtest_makereport(item, call):
     """The cluster is gone once the failure is read, so what its nodes say goes with it."""
     report = (yield).get_result()
     lab = item.funcargs.get("built") if hasattr(item, "funcargs") else None
-    if report.failed and lab and call.when == "call":
+    if report.failed and lab and os.path.isdir(lab.base):  # the last teardown has removed it
         report.sections.append(("what the BMCs did", read(lab.path("bmc.log"), "")[-2000:]))
         for node in lab.nodes:
             report.sections.append((f"what {NAMES[node - 1]} says", told_by(lab, node)))
