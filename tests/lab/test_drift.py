@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The status shows what has changed since the setup, and stays OK on an unusual but healthy pair."""
 
+import contextlib
 import json
 
 import pytest
@@ -57,6 +58,22 @@ def test_every_error_of_check_is_a_warning(lab, edit):
 def test_another_authkey_is_a_warning(lab, write):
     write(2, "/etc/corosync/authkey", "another key " * 30)
     assert_warns_but_is_ready(lab, "/etc/corosync/authkey: differs")
+
+
+def test_the_dns_cache_of_zimbra_is_a_warning_but_that_of_the_system_is_not(lab):
+    @contextlib.contextmanager
+    def running(program):
+        pid = lab.exec(1, "bash", "-c", f"exec -a {program} sleep 600 &>/dev/null & echo $!").stdout.strip()
+        try:
+            lab.until("the cache runs", lambda: lab.exec(1, "pgrep", "-f", f"^{program}", check=False).stdout)
+            yield
+        finally:
+            lab.exec(1, "kill", pid)
+
+    with running("/opt/zimbra/common/sbin/unbound"):
+        assert_warns_but_is_ready(lab, "zimbra-dnscache would leave a wrong name server")
+    with running("/usr/sbin/unbound"):
+        assert warnings(lab) == []
 
 
 def test_an_invalid_zcsmgr_conf_is_a_warning_at_once(lab, edit):

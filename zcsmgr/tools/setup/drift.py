@@ -9,7 +9,7 @@ from base import agent, tagged_lines
 from base.console import Console
 from base.host import Host
 from base.outcome import Refusal
-from node import corosync, corosync_settings, network, system
+from node import corosync, corosync_settings, network, system, zimbra
 
 CLOUD_TEMPLATES = "/etc/cloud/templates/hosts.*"
 KEYS_NAMED = 3
@@ -54,6 +54,8 @@ def problems(host: Host, has_drbd: bool, vips: Sequence[str]) -> Iterator[Tuple[
             _has_line(host, network.HOSTS, vip) and not _has_line(host, CLOUD_TEMPLATES, vip)
             for vip in vips):
         yield network.HOSTS, system.HOSTS_REWRITTEN
+    if zimbra.runs_dns_cache(host):
+        yield "DNS cache", zimbra.dns_cache_advice()
     for path in host.matches(*system.NETWORK_FILES):
         for vip in (vip for vip in vips if _assigns(host.text(path), vip)):
             yield path, (f"assigns the VIP {vip} at boot, even while the service runs on another node. "

@@ -91,6 +91,18 @@ def dns_cache_packages(host: Host) -> List[str]:
     return [name for name in known_packages(host) if name.startswith(("zimbra-dnscache", "zimbra-unbound"))]
 
 
+def runs_dns_cache(host: Host) -> bool:
+    """A cache that is installed but disabled leaves the resolver alone, and so does the system's Unbound."""
+    return bool(host.attempt("pgrep", "-f", f"^{HOME}/common/sbin/unbound( |$)").output)
+
+
+def dns_cache_advice(more_commands: str = "") -> str:
+    return ("zimbra-dnscache would leave a wrong name server in /etc/resolv.conf after a power failure. If "
+            "you have entered 127.0.0.1 as the name server yourself, replace it. Then remove the cache, "
+            "while Zimbra runs: `su - zimbra -c 'zmprov ms $(zmhostname) -zimbraServiceEnabled dnscache "
+            f"-zimbraServiceInstalled dnscache && zmdnscachectl stop'{more_commands}`")
+
+
 def numbers(version: str) -> List[int]:
     """The key by which Zimbra's versions are compared."""
     return [int(number) for number in re.findall(r"\d+", version)]

@@ -119,8 +119,5 @@ def check_dns_cache(review: Review, active: Host) -> None:
     """The installer selects it by default. Its stop restores the resolver, by a sudo rule of the package."""
     names = zimbra.dns_cache_packages(active)
     if names:
-        review.obstacle("installer", active, "zimbra-dnscache would leave a wrong name server in "
-                        "/etc/resolv.conf after a power failure. If you have entered 127.0.0.1 as the name "
-                        "server yourself, replace it. Then remove the cache, while Zimbra runs: `su - zimbra "
-                        "-c 'zmprov ms $(zmhostname) -zimbraServiceEnabled dnscache -zimbraServiceInstalled "
-                        f"dnscache && zmdnscachectl stop' && {zimbra.purge_command(active, names)}`")
+        review.obstacle("installer", active,
+                        zimbra.dns_cache_advice(f" && {zimbra.purge_command(active, names)}"))
