@@ -192,7 +192,7 @@ endforeach()
 add_pytest(lab.month lab lab test_month.py)
 add_pytest(lab.installed lab lab test_installed.py)
 add_pytest(lab.routine lab lab test_routine.py)
-set_tests_properties(lab.installed lab.manual_systemd lab.month lab.routine lab.years
+set_tests_properties(lab.installed lab.manual_systemd lab.month lab.routine lab.years lab.years_two_node
 	PROPERTIES RESOURCE_LOCK processors)
 
 # The same stories in the lab and on real kernels. The machines are booted once for all; what they boot

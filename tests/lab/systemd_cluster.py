@@ -53,11 +53,12 @@ def is_debian_12() -> bool:
 
 class SystemdCluster(Cluster):
     PAUSE = 4  # each step takes seconds here
+    INSTALLATION = shipped.RECOMMENDED
 
     def up(self) -> None:
         if not is_debian_12():
             raise LabError("nodes with systemd need Debian 12 on this host")
-        super().up(**shipped.RECOMMENDED, systemd=True)
+        super().up(**self.INSTALLATION, systemd=True)
 
     def shell(self, node: int, script: str, timeout: int = 120) -> str:
         return self.exec(node, "bash", "-ec", script, timeout=timeout).stdout

@@ -18,7 +18,7 @@ from description import FACTS
 from stage import audited, counted
 from systemd_cluster import CONFIG, example_file, is_debian_12
 from watched import NAMES, VIP
-from years_cluster import YearsCluster, converse
+from years_cluster import DEVICE_SECTION, YearsCluster, converse
 
 pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, as all nodes with systemd do")
 
@@ -250,9 +250,10 @@ def test_the_node_addresses(lab, admin):
             lab.edit(node, path, r"10\.77\.([12])\.", r"10.78.\1.")
 
     def be_slow(node):
-        """The first node has the quorum device's vote by then, and must leave its peer alone."""
+        """The first node must leave its peer alone, even if it has the quorum device's vote."""
         if node != admin.here:
-            lab.until("the first node has quorum", lambda: (lab.status(admin.here) or {}).get("quorate"), 60)
+            lab.until("the first node is up, with any vote of a quorum device", lambda:
+                      (lab.status(admin.here) or {}).get("quorate") == bool(lab.options["qdevice"]), 60)
             time.sleep(WALK_S)
 
     with admin.changing("the-node-addresses", "the nodes' addresses"):
@@ -308,24 +309,22 @@ def test_a_site_shutdown(lab, admin):
         admin.follow({3: lambda _: lab.stop_qnetd(), 4: power_up})
 
 
-def test_back_to_one_server(lab, admin):
-    """The active node dies with its BMC, which is the last failover. The survivor then loses power once."""
-    dead = lab.wait_holder()
+def continue_without(lab, admin, dead):
+    """Goes back to one server, which then loses power once."""
     last = 3 - dead
 
     def edit_zcsmgr(node):
         lab.edit(node, CONFIG, '"astapor", "braavos"', f'"{NAMES[last - 1]}"')
-        lab.edit(node, CONFIG, r"fencing = \(.*? \);\n|stall_grace = \d+;\n", "")
+        lab.edit(node, CONFIG, r"fencing = \(.*? \);\n|(stall_grace|continue_alone_after) = \d+;\n", "")
 
     def edit_corosync(node):
         lab.edit(node, COROSYNC, rf"\tnode \{{\n\t\tnodeid: {dead}\n.*?\}}\n", "")
-        lab.edit(node, COROSYNC, r"\tdevice \{.*?\n\t\}\n", "")
+        lab.edit(node, COROSYNC, DEVICE_SECTION + r"|\ttwo_node: 1\n", "")
 
     def retire_quorum_host(_):
         lab.wait_active(last, seconds=120)
         lab.stop_qnetd()
 
-    lab.lose_power(dead)
     lab.wait_active(last, seconds=240)
     with admin.measured("back-to-one-server", "back to one server"):
         admin.follow({2: edit_zcsmgr, 3: edit_corosync, 4: retire_quorum_host})
@@ -334,6 +333,13 @@ def test_back_to_one_server(lab, admin):
     lab.wait_active(last, seconds=120)
     admin.assert_no_mail_is_lost()
     lab.type(last, "zcsmgr check && zcsmgr status")
+
+
+def test_back_to_one_server(lab, admin):
+    """The active node dies with its BMC, which is the last failover."""
+    dead = lab.wait_holder()
+    lab.lose_power(dead)
+    continue_without(lab, admin, dead)
 
 
 def test_the_real_tools_convert_the_metadata(tmp_path):

@@ -38,6 +38,7 @@ cp /root/.ssh/id_ed25519.pub /root/.ssh/authorized_keys
 echo "* $(</etc/ssh/ssh_host_ed25519_key.pub)" >/root/.ssh/known_hosts
 systemctl add-wants multi-user.target ssh.service
 """
+DEVICE_SECTION = r"\tdevice \{.*?\n\t\}\n"  # of corosync.conf
 QUESTION = r"\[(y/N|Y/n|Y|N|need to type 'yes' to confirm)\]:? $"
 
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The commands of docs/from-pacemaker.md, as they stand there: from real Pacemaker to zcsmgr, and back, while
-mail flows. The mail suite is never started anew, and nobody waits."""
+mail flows. Neither migration restarts the mail suite or delays a write. In between, the imported pair is
+changed as docs/changes.md describes."""
 
 import pathlib
 import re
@@ -17,6 +18,10 @@ BLOCK = re.compile(r"\bOn (both nodes|one node):\n\n((?: {4}.*\n)+)", re.M)
 MAILS_A_SECOND = 0.5  # Pacemaker takes much of an emulated machine
 CHECKS = 'checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ];'
 RESOURCE = "/etc/drbd.d/optzimbra.res"
+# Both machines have the image's host key, so it also serves as root's key.
+SSH_LOGIN = """mkdir -p /root/.ssh; cd /root/.ssh; key=/etc/ssh/ssh_host_ed25519_key
+cp $key id_ed25519; cp $key.pub authorized_keys; echo "* $(cat $key.pub)" >known_hosts
+echo 'KexAlgorithms curve25519-sha256' >config; systemctl start ssh"""
 
 
 def blocks(begin, end):
@@ -68,9 +73,10 @@ def clean_up(lab):
     for node in lab.nodes:
         lab.exec(node, "systemctl", "disable", "--now", "pacemaker", timeout=600)
         lab.put(node, RESOURCE, lab.drbd_res())
+        lab.put(node, "/etc/corosync/corosync.conf", lab.corosync_conf())
         lab.put(node, "/etc/zcsmgr/zcsmgr.conf", lab.zcsmgr_conf())
         lab.exec(node, "sh", "-ec", "chmod 600 /etc/zcsmgr/zcsmgr.conf; ip route del default; "
-                 "systemctl enable --now zcsmgr")
+                 "corosync-cfgtool -R; systemctl stop ssh; systemctl enable --now zcsmgr")
     lab.wait_settled()
 
 
@@ -139,6 +145,35 @@ def test_over_to_zcsmgr(built, active):
     built.wait_settled()
     built.wait_active(active)
     built.wait_sync()
+
+
+@pytest.fixture(name="apply", scope="module")
+def _apply(built):
+    """Lets root log in to the peer. Returns a function that runs an edit on a node, and then applies it."""
+    for node in built.nodes:
+        built.exec(node, "sh", "-ec", SSH_LOGIN, timeout=180)
+
+    def apply(node, edit):
+        script = f"{edit}\nzcsmgr copy-config --apply --yes"
+        print(built.exec(node, "sh", "-ec", script, timeout=900).stdout)
+    return apply
+
+
+@pytest.mark.usefixtures("unnoticed")
+def test_timeouts_of_the_imported_pair_change_without_an_interruption(built, active, apply):
+    token_ms = built.options["token"] + 1000
+    apply(3 - active, "sed -i 's/alone_after = 240/alone_after = 250/' /etc/zcsmgr/zcsmgr.conf\n"
+                      f"sed -i 's/token: .*/token: {token_ms}/' /etc/corosync/corosync.conf")
+    for node in built.nodes:
+        assert "alone_after = 250" in built.exec(node, "cat", "/run/zcsmgr/in-force.conf").stdout
+        assert built.status(node)["fencing"]["token_ms"] == token_ms
+
+
+def test_a_mount_option_of_the_imported_pair_changes(built, active, apply, request):
+    """zcsmgr stops resources that Pacemaker has started. Pacemaker then gets back what zcsmgr has started."""
+    with audited(built), counted(built, request.node.name, MAILS_A_SECOND):
+        apply(active, """sed -i 's/"ext4";/& options = "nodiratime";/' /etc/zcsmgr/zcsmgr.conf""")
+        assert "nodiratime" in built.exec(active, "findmnt", "-no", "OPTIONS", "/opt/zimbra").stdout
 
 
 @pytest.mark.usefixtures("unnoticed")
