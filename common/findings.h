@@ -4,7 +4,8 @@
  * versions, as the nodes may, so these formats only grow.
  *
  *   HOST: {"facts": FACTS of host.h, "findings": [{"finding": "ok" | "warning" | "error",
- *          "object", "text", "risk"}], "clock": SECONDS by which that clock is ahead of ours,
+ *          "object", "text", "risk", "cause"}],
+ *          "clock": SECONDS by which that clock is ahead of ours,
  *          "quorum_server": the one that corosync-qdevice is connected to, or "",
  *          "premises": {SETTING: the number that the running Corosync uses},
  *          "agents_off": [agent_memory_id() of each fence agent that has reported off, in hex],

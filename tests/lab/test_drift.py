@@ -55,6 +55,12 @@ def test_every_error_of_check_is_a_warning(lab, edit):
                                   "DRBD resource optzimbra: differs between astapor and braavos")
 
 
+def test_the_cause_of_a_finding_reaches_the_peer(lab, write):
+    write(2, "/etc/fstab", "/dev/drbd0 /opt/zimbra ext4 defaults 0 0\n")
+    findings = json.loads(lab.zcsmgr(1, "check", "--json", check=False).stdout)
+    assert [(one["node"], one["cause"]) for one in findings if "cause" in one] == [("braavos", "in-fstab")]
+
+
 def test_another_authkey_is_a_warning(lab, write):
     write(2, "/etc/corosync/authkey", "another key " * 30)
     assert_warns_but_is_ready(lab, "/etc/corosync/authkey: differs")

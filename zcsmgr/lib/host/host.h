@@ -54,6 +54,9 @@ json_t *host_finding(const char *node, const char *finding, const char *object, 
 /* Adds the key "risk" to a finding, unless the risk is RISK_NONE. Returns the finding. */
 json_t *host_with_risk(json_t *finding, enum risk risk);
 
+/* Adds the key "cause" to a finding, unless the cause is NULL or "". Returns the finding. */
+json_t *host_with_cause(json_t *finding, const char *cause);
+
 /* Resolves a name or an IPv4 or IPv6 address into address; "" if that fails. Returns whether the
    result is a loopback address. */
 bool host_resolves_to_loopback(const char *name, char *address, size_t size);

@@ -167,6 +167,13 @@ json_t *host_with_risk(json_t *finding, enum risk risk)
 	return finding;
 }
 
+json_t *host_with_cause(json_t *finding, const char *cause)
+{
+	if (cause && *cause)
+		json_object_set_new(finding, "cause", json_string(cause));
+	return finding;
+}
+
 static const struct rule *find_rule(const char *key)
 {
 	for (unsigned i = 0; i < sizeof(rules) / sizeof(rules[0]); i++) {

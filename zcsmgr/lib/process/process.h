@@ -40,6 +40,7 @@ struct process_record {
 	enum process_record_kind kind;
 	int value;
 	enum risk risk; /* of a PROCESS_FINDING */
+	char cause[24]; /* the same; "": none */
 	struct storage storage;
 	char text[512];
 };

@@ -78,7 +78,9 @@ enum finding { FINDING_OK, FINDING_WARNING, FINDING_ERROR };
 struct driver_report {
 	/* Called for every finding. text says what was checked, what is wrong, and the fix. */
 	void (*add)(struct driver_report *report, enum finding finding, const char *text);
-	enum risk risk; /* of the finding that add() is called for */
+	/* Both are of the finding that add() is called for. */
+	enum risk risk;
+	const char *cause; /* see driver_report_cause(); NULL: none */
 	/* Called for data that a snapshot of the replica lacks; may be NULL. */
 	void (*add_outside)(struct driver_report *report, const char *what, const char *path);
 };
@@ -108,6 +110,10 @@ void driver_report(struct driver_report *report, enum finding finding, const cha
    must name the problem, and must not change from day to day. */
 void driver_report_risk(struct driver_report *report, enum finding finding, enum risk risk,
 			const char *format, ...) __attribute__((format(printf, 4, 5)));
+
+/* The same for a finding that a program must recognise. docs/json.md lists the causes. */
+void driver_report_cause(struct driver_report *report, enum finding finding, const char *cause,
+			 const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 struct resource_driver {
 	enum outcome (*probe)(struct driver_context *context);

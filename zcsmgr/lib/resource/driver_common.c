@@ -69,6 +69,20 @@ void driver_report_risk(struct driver_report *report, enum finding finding, enum
 	report->risk = RISK_NONE;
 }
 
+void driver_report_cause(struct driver_report *report, enum finding finding, const char *cause,
+			 const char *format, ...)
+{
+	char text[FINDING_SIZE];
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(text, sizeof(text), format, arguments);
+	va_end(arguments);
+	report->cause = cause;
+	report->add(report, finding, text);
+	report->cause = NULL;
+}
+
 void driver_mark(const char *path)
 {
 	int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);

@@ -37,6 +37,20 @@ static enum outcome probe(const struct target *target, const struct resource_con
 	return outcome;
 }
 
+static void report_partly_running(int fd, const struct tally *tally)
+{
+	struct process_record record = {
+		.kind = PROCESS_FINDING, .value = FINDING_ERROR, .cause = "partly-running"};
+
+	text_append(
+		record.text, sizeof(record.text),
+		"only partly running on this node, so zcsmgr will stop the service when it starts: "
+		"%s. To avoid that, start what is missing, or stop the rest, before you start "
+		"zcsmgr",
+		tally->missing);
+	process_send(fd, &record);
+}
+
 static void probe_service(int fd, void *data)
 {
 	const struct target *target = data;
@@ -53,11 +67,7 @@ static void probe_service(int fd, void *data)
 				   "already running on this node; when zcsmgr starts, it adopts "
 				   "the service without a restart");
 	else if (tally.down < target->service->resource_count)
-		check_child_report(fd, FINDING_ERROR,
-				   "only partly running on this node, so zcsmgr will stop the "
-				   "service when it starts: %s. To avoid that, start what is "
-				   "missing, or stop the rest, before you start zcsmgr",
-				   tally.missing);
+		report_partly_running(fd, &tally);
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 

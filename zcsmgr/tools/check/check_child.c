@@ -42,8 +42,8 @@ static void receive_records(struct process *process, struct pending *pending)
 			receive_fact(pending->check, &record);
 		else if (record.kind == PROCESS_FINDING && record.value >= FINDING_OK &&
 			 record.value <= FINDING_ERROR)
-			check_report_risk(pending->check, (enum finding)record.value, record.risk,
-					  pending->object, record.text);
+			check_report_cause(pending->check, (enum finding)record.value, record.risk,
+					   record.cause, pending->object, record.text);
 	}
 }
 

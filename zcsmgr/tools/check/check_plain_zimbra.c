@@ -11,8 +11,8 @@ struct plain_report {
 
 static void add_finding(struct driver_report *report, enum finding finding, const char *text)
 {
-	check_report_risk(((struct plain_report *)report)->check, finding, report->risk, "zimbra",
-			  text);
+	check_report_cause(((struct plain_report *)report)->check, finding, report->risk,
+			   report->cause, "zimbra", text);
 }
 
 int check_plain_zimbra(const char *directory, FILE *out)

@@ -34,15 +34,20 @@ void check_report_take(struct check *check, json_t *finding)
 	json_array_append_new(check->findings, finding);
 }
 
-void check_report_risk(struct check *check, enum finding finding, enum risk risk,
-		       const char *object, const char *text)
+void check_report_cause(struct check *check, enum finding finding, enum risk risk,
+			const char *cause, const char *object, const char *text)
 {
 	static const char *const names[] = {"ok", "warning", "error"};
 	const char *node = check->node[0] ? check->node : NULL;
+	json_t *made = host_finding(node, names[finding], object, "%s", text);
 
-	check_report_take(
-		check,
-		host_with_risk(host_finding(node, names[finding], object, "%s", text), risk));
+	check_report_take(check, host_with_cause(host_with_risk(made, risk), cause));
+}
+
+void check_report_risk(struct check *check, enum finding finding, enum risk risk,
+		       const char *object, const char *text)
+{
+	check_report_cause(check, finding, risk, NULL, object, text);
 }
 
 void check_report_add(struct check *check, enum finding finding, const char *object,

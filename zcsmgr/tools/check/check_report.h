@@ -54,6 +54,9 @@ void check_report_add(struct check *check, enum finding finding, const char *obj
 		      const char *format, ...) __attribute__((format(printf, 4, 5)));
 void check_report_risk(struct check *check, enum finding finding, enum risk risk,
 		       const char *object, const char *text);
+/* cause: as in driver_report_cause(); NULL or "": none. */
+void check_report_cause(struct check *check, enum finding finding, enum risk risk,
+			const char *cause, const char *object, const char *text);
 
 /* Adds an existing finding, which may be another node's. Takes the reference. */
 void check_report_take(struct check *check, json_t *finding);

@@ -42,11 +42,15 @@ static void add_host(struct found *found, const char *node, const json_t *host)
 		const char *object = field_text(one, "object"), *text = field_text(one, "text");
 		enum risk risk = risk_find(field_text(one, "risk"));
 
-		for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++)
-			if (field_is(one, "finding", known[i]))
-				append(found, host_with_risk(host_finding(node, known[i], object,
-									  "%s", text),
-							     risk));
+		for (unsigned i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
+			json_t *copy;
+
+			if (!field_is(one, "finding", known[i]))
+				continue;
+			copy = host_with_risk(host_finding(node, known[i], object, "%s", text),
+					      risk);
+			append(found, host_with_cause(copy, field_text(one, "cause")));
+		}
 	}
 }
 

@@ -33,6 +33,7 @@ static void send_finding(struct driver_report *report, enum finding finding, con
 	const struct child_report *child = (struct child_report *)report;
 
 	snprintf(record.text, sizeof(record.text), "%s", text);
+	snprintf(record.cause, sizeof(record.cause), "%s", report->cause ? report->cause : "");
 	redact_resource(child->resource, record.text);
 	process_send(child->fd, &record);
 }

@@ -143,11 +143,12 @@ static void check_places(const struct driver_context *context, int index,
 				      "too: remove it from that host",
 				      config->ip, config->interface);
 		else if (!place->ours && !is_served_here(context))
-			driver_report(report, FINDING_WARNING,
-				      "VIP %s/%u is on %s, but zcsmgr did not add it: remove it "
-				      "from this node's network configuration, or the other nodes "
-				      "will detect a duplicate address",
-				      config->ip, place->prefix_length, config->interface);
+			driver_report_cause(
+				report, FINDING_WARNING, "foreign-vip",
+				"VIP %s/%u is on %s, but zcsmgr did not add it: remove it "
+				"from this node's network configuration, or the other nodes "
+				"will detect a duplicate address",
+				config->ip, place->prefix_length, config->interface);
 	}
 }
 

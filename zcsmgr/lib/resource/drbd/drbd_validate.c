@@ -295,9 +295,10 @@ static void check_device(struct check *check, const char *device)
 	struct stat status;
 
 	if (stat(device, &status) != 0)
-		add(check, FINDING_WARNING,
-		    "%s does not exist yet; bring the resource up with `drbdadm up %s`", device,
-		    check->name);
+		driver_report_cause(check->report, FINDING_WARNING, "drbd-down",
+				    "drbd %s: %s does not exist yet; bring the resource up with "
+				    "`drbdadm up %s`",
+				    check->name, device, check->name);
 	else if (!S_ISBLK(status.st_mode))
 		add(check, FINDING_ERROR,
 		    "%s is not a block device; remove it and run `drbdadm up %s`", device,

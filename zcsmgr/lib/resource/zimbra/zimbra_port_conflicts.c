@@ -150,9 +150,10 @@ static void report_owner(struct driver_report *report, const struct listeners *l
 	else
 		snprintf(fix, sizeof(fix),
 			 "stop it, then disable it at boot or remove its package");
-	driver_report(report, FINDING_ERROR,
-		      "%s (process %d) listens on %s, which Zimbra needs to start on this node; %s",
-		      name[0] ? name : "a program", owner, ports, fix);
+	driver_report_cause(
+		report, FINDING_ERROR, "port-in-use",
+		"%s (process %d) listens on %s, which Zimbra needs to start on this node; %s",
+		name[0] ? name : "a program", owner, ports, fix);
 }
 
 /* Reports ports whose process was not found. It may be in a container, or be systemd, which listens
@@ -165,8 +166,8 @@ static void report_unknown(struct driver_report *report, const struct listeners 
 		if (listeners->list[i].owner != 0)
 			continue;
 		describe_ports(listeners, 0, ports);
-		driver_report(
-			report, FINDING_ERROR,
+		driver_report_cause(
+			report, FINDING_ERROR, "port-in-use",
 			"an unknown process listens on %s, which Zimbra needs to start on this "
 			"node; find it with `ss -ltnp` or `systemctl list-sockets`, and disable it",
 			ports);

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps of --adopt. Whatever can fail while mail is still served comes before the cutover."""
 import json
-import re
 from functools import partial
 from typing import List, Sequence
 
@@ -14,17 +13,14 @@ from node import cluster, daemon, drbd, lvm, network, replica, systemd, zimbra
 from pair import cutover, mail_copy
 from pair.spec import BY_COPY, Pair
 
-# What `check` says of a Zimbra that still runs without DRBD, and what the cutover or a later step changes.
-EXPECTED = re.compile("|".join((
-    "only partly running on this node", "does not exist yet", "is already mounted on",
-    "mount point .* is (not empty|missing)", "/etc/fstab mounts .* even on a standby",
-    "but zcsmgr did not add it", "Zimbra is enabled at boot", "which Zimbra needs to start on this node",
-    zimbra.ENABLE_SYNC)))
+# The causes of findings on a Zimbra that still runs without DRBD. The cutover or a later step removes each.
+EXPECTED = {"drbd-down", "enabled-at-boot", "foreign-vip", "in-fstab", "mount-point", "partly-running",
+            "port-in-use", "unsynced"}
 
 
 def is_expected(finding: cluster.Json) -> bool:
     """Any other error is cheaper to fix now than with mail down, or with the file system on DRBD."""
-    return str(finding["object"]).partition("/")[0] == "zimbra" and bool(EXPECTED.search(finding["text"]))
+    return str(finding["object"]).partition("/")[0] == "zimbra" and finding.get("cause") in EXPECTED
 
 
 def compare_nodes(console: Console, hosts: Sequence[Host]) -> Action:

@@ -17,7 +17,7 @@ from base.outcome import Refusal
 from base.units import MIB, format_size
 from node import (cluster, disks, drbd, filesystems, lvm, network, network_manager, processes, replica,
                   system, zimbra_needs)
-from node.zimbra import ENABLE_SYNC, HOME, as_user, data_findings
+from node.zimbra import HOME, as_user, data_findings
 from pair import files, mail_copy, plain_server
 from pair.cutover import HANDED_OVER, is_still_serving
 from pair.spec import BY_COPY, IN_PLACE, OLD_SUFFIX, Pair
@@ -184,7 +184,7 @@ def _check_data(pair: Pair) -> None:
     insists on an answer about the volumes."""
     with pair.review.collecting("adopt", pair.here):
         for finding in data_findings(pair.here):
-            is_error = finding["finding"] == "error" and ENABLE_SYNC not in finding["text"]
+            is_error = finding["finding"] == "error" and finding.get("cause") != "unsynced"
             is_in_doubt = (finding.get("risk"), finding["finding"]) == ("local-data", "warning")
             if is_error or (is_in_doubt and not pair.changes.record.resumed):
                 pair.review.obstacle("adopt", pair.here, finding["text"])

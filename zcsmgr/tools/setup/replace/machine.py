@@ -146,7 +146,7 @@ class Machine:
         member = self._members[job.node]
         has_timer = systemd.look(here, daemon.VERIFY_TIMER).is_enabled
         # DRBD comes up in a later step.
-        check = daemon.check(changes.console, new, lambda finding: "does not exist yet" in finding["text"])
+        check = daemon.check(changes.console, new, lambda finding: finding.get("cause") == "drbd-down")
         return Step("Join the cluster", [
             *corosync.start(changes, new, self._has_qdevice),
             *(corosync.await_link(here, member.id, link) for link in member.addresses),
