@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The manual's command lines that need an adopted server on a real DRBD. In this order, under mail load."""
 
+import json
+import re
 import shlex
 
 import pytest
@@ -12,6 +14,20 @@ from stage import audited, counted
 
 NEW_PASSWORD = "second"
 NETWORK_CONFIGURATION = "/etc/systemd/system/lab-boot.service.d"
+OTHER_MAIL_SERVER = """#!/bin/sh
+### BEGIN INIT INFO
+# Provides: other-mta
+# Required-Start:
+# Required-Stop:
+# Default-Start: 2 3 4 5
+# Default-Stop: 0 1 6
+### END INIT INFO
+case $1 in
+start) python3 -c 'import os, signal, socket; port = socket.create_server(("", 25))
+os.fork() or signal.pause()' ;;
+stop) pkill -f create_server ;;
+esac
+"""
 
 
 @pytest.fixture(scope="module")
@@ -34,6 +50,16 @@ def before_the_adoption(built):
 def mail(built, before_the_adoption, request):
     with audited(built), counted(built, request.node.name, built.MAILS_A_SECOND) as mails:
         yield mails
+
+
+@pytest.mark.usefixtures("before_the_adoption")
+def test_a_mail_server_with_a_sysv_script_is_stopped_as_check_advises(built):
+    built.put(2, "/etc/init.d/other-mta", OTHER_MAIL_SERVER)
+    built.shell(2, "chmod +x /etc/init.d/other-mta; systemctl enable other-mta; systemctl start other-mta")
+    findings = json.loads(built.shell(2, "zcsmgr check --json || true"))
+    text, = (one["text"] for one in findings if one.get("cause") == "port-in-use")
+    built.shell(2, re.search("`(.*?)`", text)[1])
+    assert built.shell(2, "ss -Hltn sport = :25; find /etc/rc?.d -name 'S*other-mta'") == ""
 
 
 def test_setup_changes_the_password_of_the_bmcs(built, mail):

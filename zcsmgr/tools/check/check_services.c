@@ -122,8 +122,9 @@ static void query(int fd, void *data)
 		check_child_report(
 			fd, FINDING_WARNING,
 			"%.128s is not active, so this node is not eligible for the service. "
-			"Correct the name, or run `systemctl enable --now '%.128s'`",
-			context.text, context.text);
+			"Correct the name, or run `systemctl enable '%.128s'` and `systemctl start "
+			"'%.128s'`",
+			context.text, context.text, context.text);
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 

@@ -18,7 +18,7 @@
 enum {
 	LISTENERS = 32, /* at most; one server may listen on several addresses */
 	PORTS_SIZE = 64,
-	FIX_SIZE = MOUNT_USERS_SERVICE_SIZE + 64,
+	FIX_SIZE = 2 * MOUNT_USERS_SERVICE_SIZE + 80,
 };
 
 /* The ports where a default installation serves users and other mail servers. Other programs rarely
@@ -144,9 +144,10 @@ static void report_owner(struct driver_report *report, const struct listeners *l
 
 	proc_line(owner, "comm", name, sizeof(name));
 	describe_ports(listeners, owner, ports);
-	if (read_unit(owner, unit))
+	if (read_unit(owner, unit)) /* systemctl may ignore --now for a SysV script */
 		snprintf(fix, sizeof(fix),
-			 "run `systemctl disable --now %s`, or remove its package", unit);
+			 "run `systemctl stop %s && systemctl disable %s`, or remove its package",
+			 unit, unit);
 	else
 		snprintf(fix, sizeof(fix),
 			 "stop it, then disable it at boot or remove its package");
