@@ -127,14 +127,13 @@ def findings(answers, node):
 def test_over_to_zcsmgr(built, active):
     passive = 3 - active
     answers = follow(built, active, "2. ", "3. ")
-    handler, manager, power, *more = findings(answers, active)
+    handler, manager, partly, power = findings(answers, active)
     assert "set continue_alone_after" in power
     assert "the fence-peer handler is /usr/lib/drbd/crm-fence-peer.sh" in handler
     assert "Pacemaker is running on this node" in manager
     assert findings(answers, passive) == [handler, manager, power]
     # The page tells what to do about this one: the tests' suite has no web server.
-    assert len(more) == 1 and "only partly running on this node" in more[0]
-    assert "https (refused)" in more[0]
+    assert "only partly running on this node" in partly and "https (refused)" in partly
     for node in built.nodes:
         built.exec(node, "sh", "-c", "echo 'fencing_delay = 120; continue_alone_after = 240;' "
                    ">>/etc/zcsmgr/zcsmgr.conf")
