@@ -11,10 +11,10 @@ import pytest
 
 import pacemaker_cluster
 from stage import audited, counted, reset
-from watched import NAMES
+from watched import NAMES, VIP
 
 PAGE = pathlib.Path(__file__).parents[2] / "docs" / "from-pacemaker.md"
-BLOCK = re.compile(r"\bOn (both nodes|one node):\n\n((?: {4}.*\n)+)", re.M)
+BLOCK = re.compile(r"\bOn (both nodes|one node|the active node):\n\n((?: {4}.*\n)+)", re.M)
 MAILS_A_SECOND = 0.5  # Pacemaker takes much of an emulated machine
 CHECKS = 'checks = [ "smtp", "lmtp", "imap", "ldap", "mysql" ];'
 RESOURCE = "/etc/drbd.d/optzimbra.res"
@@ -95,9 +95,11 @@ def _active(built):
 
 
 def interruptions(lab, node):
-    """Addresses that went, and times when DRBD made whoever writes wait for the other node's fate."""
+    """Addresses that went, and times when DRBD made whoever writes wait for the other node's fate.
+    The way back replaces the VIP's /32 by a /24, which it adds first."""
     said = lab.exec(node, "sh", "-c", "cat /run/addresses; dmesg").stdout
-    return [line for line in said.splitlines() if line.startswith("Deleted") or "susp( 0 -> 1 )" in line]
+    return [line for line in said.splitlines()
+            if (line.startswith("Deleted") and f"{VIP}/32" not in line) or "susp( 0 -> 1 )" in line]
 
 
 @pytest.fixture(name="unnoticed")
@@ -181,3 +183,4 @@ def test_back_to_pacemaker(built, active):
     assert not any(answer.returncode for answer in answers.values())
     pacemaker_cluster.wait_watching(built)
     assert built.exec(1, "crm_mon", "-1").stdout.count("Started") >= 3
+    assert re.findall(f"{VIP}/\\d+", built.exec(active, "ip", "address").stdout) == [f"{VIP}/24"]
