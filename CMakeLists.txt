@@ -59,7 +59,7 @@ set_source_files_properties(common/helper_program.c PROPERTIES
 zcsmgr_folder(core zcsmgr/core)
 target_include_directories(core PRIVATE common common/config)
 # A cluster in virtual time around the very core of the daemon.
-zcsmgr_folder(simulator zcsmgr/tools/simulator core common)
+zcsmgr_folder(simulator zcsmgr/simulator core common)
 # Timers of the main loop, and a thread for what would block it.
 zcsmgr_folder(loop zcsmgr/lib/loop common PkgConfig::QB pthread)
 zcsmgr_folder(cluster zcsmgr/lib/cluster loop common PkgConfig::COROSYNC PkgConfig::QB pthread)
@@ -76,10 +76,10 @@ zcsmgr_folder(host zcsmgr/lib/host resource common resolv)
 # How children are made, held and killed.
 zcsmgr_folder(process zcsmgr/lib/process loop fencing common PkgConfig::MOUNT PkgConfig::QB pthread)
 # What `zcsmgr check` looks at.
-zcsmgr_folder(check zcsmgr/tools/check process core cluster resource host fencing common)
+zcsmgr_folder(check zcsmgr/helpers/check process core cluster resource host fencing common)
 # The daemon's two helper programs.
-zcsmgr_folder(resource_helper zcsmgr/tools/resource process resource common)
-zcsmgr_folder(call_helper zcsmgr/tools/call process fencing common)
+zcsmgr_folder(resource_helper zcsmgr/helpers/resource process resource common)
+zcsmgr_folder(call_helper zcsmgr/helpers/call process fencing common)
 # The glue between the core, corosync and the helpers. It links no driver.
 zcsmgr_folder(daemon zcsmgr/daemon process core cluster loop network fencing common
 	PkgConfig::QB pthread)
@@ -98,13 +98,13 @@ target_link_libraries(zcsmgrd PRIVATE daemon this_version)
 # tests/checks/size reads the map.
 target_link_options(zcsmgrd PRIVATE LINKER:--as-needed LINKER:-Map=${CMAKE_BINARY_DIR}/zcsmgrd.map)
 foreach(name resource call)
-	add_executable(zcsmgr-${name} zcsmgr/tools/${name}/main.c)
+	add_executable(zcsmgr-${name} zcsmgr/helpers/${name}/main.c)
 	target_link_libraries(zcsmgr-${name} PRIVATE ${name}_helper this_version)
 	target_link_options(zcsmgr-${name} PRIVATE LINKER:--as-needed)
 	add_dependencies(zcsmgrd zcsmgr-${name})
 endforeach()
 # What `zcsmgrd --check` runs.
-add_executable(zcsmgr-check zcsmgr/tools/check/main.c)
+add_executable(zcsmgr-check zcsmgr/helpers/check/main.c)
 target_link_libraries(zcsmgr-check PRIVATE check)
 add_dependencies(zcsmgrd zcsmgr-check)
 # What it asks Zimbra's own tools, and the fix that it names.
@@ -120,29 +120,29 @@ target_link_libraries(zcsmgr PRIVATE cli this_version)
 # Of the resources it only asks DRBD, and needs none of their libraries.
 target_link_options(zcsmgr PRIVATE LINKER:--as-needed)
 # What a package asks before it is removed.
-add_executable(zcsmgr-removable zcsmgr/tools/removable/main.c)
+add_executable(zcsmgr-removable zcsmgr/cli/removable/main.c)
 target_link_libraries(zcsmgr-removable PRIVATE cli)
 target_link_options(zcsmgr-removable PRIVATE LINKER:--as-needed)
 
 # What `zcsmgr simulate` runs.
-add_executable(zcsmgr-simulate zcsmgr/tools/simulator/main.c)
+add_executable(zcsmgr-simulate zcsmgr/simulator/main.c)
 target_link_libraries(zcsmgr-simulate PRIVATE cli simulator)
 target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
 add_dependencies(zcsmgr zcsmgr-simulate)
 
 # What `zcsmgr setup` and the other verbs in Python run.
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/setup ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/admin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)
 # What zcsmgrd runs for `zcsmgr recover-split-brain`.
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/tools/lost_mail ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/lost_mail SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/helpers/lost_mail ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/lost_mail SYMBOLIC)
 
 # The status for browsers and Prometheus, as a program and a package of its own.
 if(has_web)
 	include(cmake/embed.cmake)
-	zcsmgr_folder(web zcsmgr/tools/web cli common PkgConfig::MICROHTTPD)
-	zcsmgr_embed(${CMAKE_BINARY_DIR}/web/assets.h ${PROJECT_SOURCE_DIR}/zcsmgr/tools/web/style.css
-		${PROJECT_SOURCE_DIR}/zcsmgr/tools/web/renew.js)
+	zcsmgr_folder(web zcsmgr/web cli common PkgConfig::MICROHTTPD)
+	zcsmgr_embed(${CMAKE_BINARY_DIR}/web/assets.h ${PROJECT_SOURCE_DIR}/zcsmgr/web/style.css
+		${PROJECT_SOURCE_DIR}/zcsmgr/web/renew.js)
 	target_include_directories(web PRIVATE ${CMAKE_BINARY_DIR}/web)
-	add_executable(zcsmgr-web zcsmgr/tools/web/main.c)
+	add_executable(zcsmgr-web zcsmgr/web/main.c)
 	target_link_libraries(zcsmgr-web PRIVATE web this_version)
 	target_link_options(zcsmgr-web PRIVATE LINKER:--as-needed)
 endif()
@@ -155,10 +155,11 @@ install(TARGETS zcsmgr RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS zcsmgr-call zcsmgr-check zcsmgr-removable zcsmgr-resource zcsmgr-simulate
 	RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(PROGRAMS ${zimbra_check}/zimbra-check ${zimbra_check}/zimbra-enable-sync
-	zcsmgr/tools/restore/zimbra-after-restore DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
+	zcsmgr/helpers/restore/zimbra-after-restore DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 install(FILES ${zimbra_check}/zimbra-settings.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
-install(DIRECTORY zcsmgr/tools/lost_mail zcsmgr/tools/setup DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr
-	FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
+set(python_files FILES_MATCHING PATTERN *.py PATTERN __pycache__ EXCLUDE)
+install(DIRECTORY zcsmgr/helpers/lost_mail DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr ${python_files})
+install(DIRECTORY zcsmgr/admin/ DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr/setup ${python_files})
 
 # What service managers need. Generated, since it names where the programs are.
 include(init/init.cmake)

@@ -42,7 +42,7 @@ enum {
 #define CHECK_TIMER "timer "
 
 /* The object of a data directory that is not on DRBD, from the service and the path.
-   zcsmgr/tools/setup/snapshot/coverage.py reads it, and the finding's text up to the first colon.
+   zcsmgr/admin/snapshot/coverage.py reads it, and the finding's text up to the first colon.
  */
 #define CHECK_DATA_OUTSIDE "data of %s in %s"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The results of `zcsmgr backup` and `zcsmgr rehearse`. zcsmgr/tools/setup/snapshot/record.py
+ * The results of `zcsmgr backup` and `zcsmgr rehearse`. zcsmgr/admin/snapshot/record.py
  * writes a record to SERVICE.KIND.json, and docs/json.md explains its keys under "backup". The
  * nodes take turns, so every comparison of the nodes merges their records. A writer holds flock()
  * on the directory, and replaces the record.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The result of the last `zcsmgr verify` of a service on this node.
- * zcsmgr/tools/setup/verify/record.py writes it to SERVICE.json, and docs/json.md explains its keys
+ * zcsmgr/admin/verbs/verify/record.py writes it to SERVICE.json, and docs/json.md explains its keys
  * under "verification". A writer holds the file "lock" with flock(), and replaces the record.
  */
 #ifndef ZCSMGR_VERIFICATION_H

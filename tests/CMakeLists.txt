@@ -62,7 +62,7 @@ add_executable(zcsim ${zcsim})
 if(CMAKE_BUILD_TYPE MATCHES "Rel" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
 	# The core and the simulator once more, optimised as a whole and harder: it is played for hours.
 	# And with their assertions.
-	file(GLOB_RECURSE played CONFIGURE_DEPENDS ../zcsmgr/core/*.c ../zcsmgr/tools/simulator/*.c)
+	file(GLOB_RECURSE played CONFIGURE_DEPENDS ../zcsmgr/core/*.c ../zcsmgr/simulator/*.c)
 	list(FILTER played EXCLUDE REGEX "/main\\.c$")
 	target_sources(zcsim PRIVATE ${played})
 	target_include_directories(zcsim PRIVATE $<TARGET_PROPERTY:simulator,INCLUDE_DIRECTORIES>)

@@ -6,12 +6,12 @@ from typing import Any, Dict, List, NamedTuple, Sequence
 
 from conftest import ZCSMGR, run
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/tools/setup"))
-from importer import command  # noqa: E402
-from importer.command import text_of  # noqa: E402
-from importer.daemon_rules import DaemonRules  # noqa: E402
-from importer.notes import taken  # noqa: E402
-from importer.source import Refusal  # noqa: E402,F401
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
+from verbs.importer import command  # noqa: E402
+from verbs.importer.command import text_of  # noqa: E402
+from verbs.importer.daemon_rules import DaemonRules  # noqa: E402
+from verbs.importer.notes import taken  # noqa: E402
+from verbs.importer.source import Refusal  # noqa: E402,F401
 
 NODES = ("lys", "myr")
 RULES = DaemonRules(str(ZCSMGR))

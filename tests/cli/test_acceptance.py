@@ -11,7 +11,7 @@ from mail_server import ADDRESS, MailServer
 from test_crash_test_clients import network, tls  # noqa: F401
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS), str(TESTS.parent / "zcsmgr/tools/setup")]
+sys.path += [str(TESTS), str(TESTS.parent / "zcsmgr/admin")]
 from lifecycle import questions  # noqa: E402
 from lifecycle.hosts import Failed  # noqa: E402
 from lifecycle.load import Load  # noqa: E402

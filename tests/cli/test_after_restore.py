@@ -5,7 +5,7 @@ import subprocess
 
 from machine import require
 
-PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "zcsmgr/tools/restore/zimbra-after-restore"
+PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "zcsmgr/helpers/restore/zimbra-after-restore"
 SERVER = """
     cp "$0" program
     printf '%s\\n' root:x:0:0::/:/bin/sh zimbra:x:6997:6997::/opt/zimbra:/bin/sh >passwd

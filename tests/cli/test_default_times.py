@@ -7,7 +7,7 @@ import pytest
 from cibs import NODES, cib, disk, imported, pairs, primitive, tag, text_of
 from conftest import run
 from node.timing import TIMINGS
-from pair.files import CONTINUE_ALONE_S
+from verbs.setup.files import CONTINUE_ALONE_S
 
 SOURCE = pathlib.Path(__file__).parents[2]
 SETUP = TIMINGS["patient"]
@@ -137,6 +137,6 @@ def test_every_example_has_the_times_of_setup():
 
 def test_check_has_the_times_of_setup():
     """`check` works without Python, so it has a copy."""
-    text = (SOURCE / "zcsmgr/tools/check/check_stalls.c").read_text()
+    text = (SOURCE / "zcsmgr/helpers/check/check_stalls.c").read_text()
     copy = {name.lower(): int(value) for name, value in re.findall(r"SETUP_(\w+) = (\d+)", text)}
     assert copy == {name: value for name, value in SETUP._asdict().items() if name.endswith("_s")}

@@ -8,7 +8,7 @@ import pytest
 
 from conftest import ZCSMGR
 
-sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/tools/setup"))
+sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
 from base.host import Host  # noqa: E402
 from base.outcome import Failure, Refusal  # noqa: E402
 from node import drbd  # noqa: E402

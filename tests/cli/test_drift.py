@@ -3,7 +3,7 @@
 import pytest
 
 from test_setup_machines import Machine
-import drift  # test_setup_machines has set the path
+from verbs import drift  # test_setup_machines has set the path
 
 VIP = "172.17.18.19"
 CLOUD = "/etc/cloud/cloud.cfg"

@@ -7,7 +7,7 @@ import pytest
 
 from conftest import ZCSMGR
 
-sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/tools/setup"))
+sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
 from base.console import Console  # noqa: E402
 from base.host import Host  # noqa: E402
 from base.review import Review  # noqa: E402

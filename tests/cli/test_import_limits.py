@@ -9,8 +9,8 @@ import pytest
 
 SOURCE = pathlib.Path(__file__).parents[2]
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(SOURCE / "zcsmgr/tools/setup"))
-from importer import limits  # noqa: E402
+sys.path.insert(0, str(SOURCE / "zcsmgr/admin"))
+from verbs.importer import limits  # noqa: E402
 
 
 def number(pattern, file="config.h"):

@@ -9,7 +9,7 @@ import pytest
 
 from cibs import cib, primitive
 from conftest import BUILD
-from importer import limits
+from verbs.importer import limits
 from test_import import FAILED, REFUSED, UNIT, import_text
 from test_import_meaning import WIKI, convert, options  # noqa: F401
 
@@ -46,7 +46,7 @@ def test_the_head_asks_for_mode_600_if_the_daemon_does(tmp_path, name, value, is
 ], ids=["fails", "rejects"])
 def test_the_helper_program_does_not_accept_the_result(tmp_path, helper, code, message):
     shutil.copy(BUILD / "bin" / "zcsmgr", tmp_path)
-    (tmp_path / "setup").symlink_to(SOURCE / "zcsmgr/tools/setup")
+    (tmp_path / "setup").symlink_to(SOURCE / "zcsmgr/admin")
     (tmp_path / "zcsmgr-check").write_text(f"#!/bin/sh\n{helper}\n")
     (tmp_path / "zcsmgr-check").chmod(0o755)
     result = subprocess.run([tmp_path / "zcsmgr", "import", "-"], input=cib(UNIT), capture_output=True,

@@ -9,7 +9,7 @@ import pytest
 
 from conftest import PYTHON
 
-HELPER = pathlib.Path(__file__).parents[2] / "zcsmgr" / "tools" / "lost_mail"
+HELPER = pathlib.Path(__file__).parents[2] / "zcsmgr" / "helpers" / "lost_mail"
 MAIL = b"Date: today\nFrom: a@got.com\nSubject: hello\n\nhello\n"
 PROGRAM = """
 import os, sys

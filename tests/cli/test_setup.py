@@ -13,16 +13,17 @@ from conftest import run
 from machine import require
 
 SOURCE = pathlib.Path(__file__).parents[2]
-sys.path.append(str(SOURCE / "zcsmgr/tools/setup"))
+sys.path.append(str(SOURCE / "zcsmgr/admin"))
 from base import tagged_lines  # noqa: E402
 from base.changes import Changes  # noqa: E402
 from base.console import Console  # noqa: E402
 from base.host import Host  # noqa: E402
 from base.outcome import Failure, UsageError  # noqa: E402
-from node import drbd, fencing, holds, network  # noqa: E402
-from pair import command as setup, files  # noqa: E402
-from pair.spec import Node, Pair, Spec  # noqa: E402
-from replace import edits  # noqa: E402
+from node import drbd, fencing, network  # noqa: E402
+from verbs.replace_node import edits  # noqa: E402
+from verbs.setup import command as setup, files  # noqa: E402
+from verbs.setup.spec import Node, Pair, Spec  # noqa: E402
+from zimbra import holds  # noqa: E402
 
 
 def example_pair(**changes):
@@ -98,11 +99,11 @@ def test_a_wrong_command_line_is_explained(command, message):
 
 
 @pytest.mark.parametrize("verb, path",
-                         [("setup", "pair/arguments.py"), ("replace-node", "replace/command.py"),
+                         [("setup", "setup/arguments.py"), ("replace-node", "replace_node/command.py"),
                           ("grow", "grow.py")])
 def test_the_help_lists_exactly_the_options(verb, path):
     listed = re.findall(r"^  (--[\w-]+)", run(verb, "-h").stdout.partition("Options of every")[0], re.M)
-    source = (SOURCE / "zcsmgr/tools/setup" / path).read_text()
+    source = (SOURCE / "zcsmgr/admin/verbs" / path).read_text()
     parsed = re.findall(r'"(--[\w-]+)"', source.partition("plan.add_arguments")[2].partition("\n\n")[0])
     assert sorted(listed) == sorted(parsed + ["--dry-run", "--yes"])
 

@@ -7,8 +7,9 @@ import pytest
 
 from test_setup import Changes, Host, Pair, example_pair
 from base.outcome import Refusal  # test_setup has set the path
-from node import disks, filesystems, replica, zimbra
-from pair import former_replicas, new_zimbra, steps
+from node import disks, filesystems, replica
+from verbs.setup import former_replicas, new_zimbra, steps
+from zimbra import zimbra
 
 
 @pytest.mark.parametrize("history, program", [

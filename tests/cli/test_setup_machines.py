@@ -10,10 +10,12 @@ from conftest import run
 from test_setup import SOURCE, Changes, Host, Pair, example_pair
 from base.host import quote  # test_setup has set the path
 from base.outcome import Failure
-from node import corosync, daemon, system, zimbra
-from pair import cutover, dns, qdevice
-from replace import command as replace
-from replace.job import Job
+from node import corosync, daemon, system
+from verbs.replace_node import command as replace
+from verbs.replace_node.job import Job
+from verbs.setup import dns, qdevice
+from verbs.setup.adopt import cutover
+from zimbra import zimbra
 
 OWN = "2: eth0 inet 172.17.18.191/24\n"
 VIP = "2: eth0 inet 172.17.18.190/24\n"

@@ -8,11 +8,12 @@ from unittest import mock
 import pytest
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/tools/setup"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
 from base.outcome import Refusal  # noqa: E402
 from base.units import MIB  # noqa: E402
-from node import drbd, zimbra  # noqa: E402
-from replace import missing_disk  # noqa: E402
+from node import drbd  # noqa: E402
+from verbs.replace_node import missing_disk  # noqa: E402
+from zimbra import zimbra  # noqa: E402
 
 ACTIVE = {"zimbra-core": "10.1", "zimbra-core-components": "4.0.9"}
 

@@ -8,7 +8,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../zcsmgr/tools/setup"))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../zcsmgr/admin"))
 from base.changes import Changes  # noqa: E402
 from base.console import Console  # noqa: E402
 from base.host import Host  # noqa: E402
@@ -16,9 +16,10 @@ from base.outcome import Failure  # noqa: E402
 from base.plan import Plan, Step  # noqa: E402
 from base.record import Record  # noqa: E402
 from base.review import Review  # noqa: E402
-from node import holds  # noqa: E402
-from pair import cutover, mail_copy, undo  # noqa: E402
-from pair.spec import BY_COPY, Node, Pair, Spec  # noqa: E402
+from verbs.setup import undo  # noqa: E402
+from verbs.setup.adopt import cutover, mail_copy  # noqa: E402
+from verbs.setup.spec import BY_COPY, Node, Pair, Spec  # noqa: E402
+from zimbra import holds  # noqa: E402
 
 
 def open_pair(disk):

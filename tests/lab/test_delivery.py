@@ -18,9 +18,9 @@ LAB = {"mode": "fencing"}
 PATIENCE_S = 300
 NAME = "zcs-ha.got.com"
 SETUP_ACTION = f"""
-import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{SOURCE}/zcsmgr/tools/setup")
+import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{SOURCE}/zcsmgr/admin")
 from base.host import Host
-from node import zimbra_settings
+from zimbra import zimbra_settings
 zimbra_settings.use_hosts_file([Host("zcsmgr")]).apply()"""
 
 

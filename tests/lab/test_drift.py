@@ -106,7 +106,7 @@ def test_equal_files_that_would_break_the_next_boot_are_warnings(lab, edit, writ
 
 def drift(lab):
     """One part of a check, which is much quicker than all of it."""
-    return lab.exec(2, "python3", "-B", f"{SOURCE}/zcsmgr/tools/setup/main.py", "zcsmgr", "check-drift",
+    return lab.exec(2, "python3", "-B", f"{SOURCE}/zcsmgr/admin/main.py", "zcsmgr", "check-drift",
                     "drbd").stdout
 
 

@@ -32,8 +32,8 @@ OPEN_PAIR = f"""
 from base.changes import Changes
 from base.record import Record
 from base.ssh import Remote
-from node import zimbra
-from pair import adopt
+from verbs.setup.adopt import adopt
+from zimbra import zimbra
 sys.argv[0] = "{BUILD}/bin/setup/main.py"
 peer, changes = Remote(here, "braavos", False), Changes(console, Record(here, "setup"), None)
 """

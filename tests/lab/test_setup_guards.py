@@ -12,8 +12,8 @@ from cluster import HERE, PACKAGES, require_programs, write
 from setup_hosts import PASSWORD, TOOLS, ZCSMGR, Hosts
 from test_lvm import lvm_command
 
-sys.path.append(f"{HERE}/../../zcsmgr/tools/setup")
-from pair import adopt  # noqa: E402
+sys.path.append(f"{HERE}/../../zcsmgr/admin")
+from verbs.setup.adopt import adopt  # noqa: E402
 
 EVERY_WAIVER = " ".join(f"--waive {check}" for check in
                         ("address-in-use", "boot-address", "clock", "mtu", "system", "zimbra-packages"))

@@ -25,7 +25,7 @@ ON_STANDBY = 'zimbra.Standby(review, changes, here, peer, "{}").step().actions[0
 ON_FIRST_NODE = 'new_zimbra._run_installer(mock.Mock(here=here, changes=changes), "{}")'
 INSTALL = """
 from unittest import mock
-from pair import new_zimbra
+from verbs.setup import new_zimbra
 new_zimbra.disks = mock.Mock(mount_at=lambda *_: mock.Mock(block="drbd"), number=lambda *_: "drbd")
 """
 

@@ -15,7 +15,7 @@ from setup_hosts import TOOLS, Hosts
 from stock_server import StockHosts
 
 PRELUDE = f"""
-import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{HERE}/../../zcsmgr/tools/setup")
+import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{HERE}/../../zcsmgr/admin")
 from base.console import Console
 from base.host import Host
 from base.outcome import Failure
@@ -43,8 +43,8 @@ NETWORKD = """case $1 in
     esac"""
 FORGET = """
 from types import SimpleNamespace
-from pair import cutover
-from pair.spec import Node, Spec
+from verbs.setup.adopt import cutover
+from verbs.setup.spec import Node, Spec
 spec = Spec([Node("astapor", "astapor")])
 vars(spec).update(vip="172.17.18.190", network="172.17.18.0/24")
 vars(spec.nodes[0]).update(interface="eth0", address="172.17.18.191")
@@ -59,7 +59,7 @@ REPLACE = """
 from unittest import mock
 from base.ssh import Remote
 from node import corosync, drbd
-from replace import machine
+from verbs.replace_node import machine
 members = {name: corosync.Member(number, {0: f"172.17.18.19{number}", 1: f"192.168.10.{number}"})
            for number, name in enumerate(("astapor", "braavos"), 1)}
 machine.corosync.nodes, machine.cluster.status = lambda host: members, lambda host: {"node": "astapor"}

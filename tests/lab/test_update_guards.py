@@ -114,8 +114,8 @@ def test_a_node_with_older_packages_does_not_downgrade_the_replica(lab):
 
 
 def record_as_setup_does(lab, node):
-    lab.type(node, f"cd {SOURCE}/zcsmgr/tools/setup && python3 -Bc 'from base.host import Host\n"
-             "from update.contents import Record; Record(Host(\"zcsmgr\")).save()'")
+    lab.type(node, f"cd {SOURCE}/zcsmgr/admin && python3 -Bc 'from base.host import Host\n"
+             "from verbs.zimbra_update.contents import Record; Record(Host(\"zcsmgr\")).save()'")
 
 
 @pytest.mark.parametrize("record", ["none", "true", "false", "damaged"])

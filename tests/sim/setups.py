@@ -10,10 +10,10 @@ import sys
 from typing import NamedTuple
 
 SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path.append(os.path.join(SOURCE, "zcsmgr", "tools", "setup"))
+sys.path.append(os.path.join(SOURCE, "zcsmgr", "admin"))
 from base import settings  # noqa: E402
-from pair import files  # noqa: E402
-from pair.spec import Node, Spec  # noqa: E402
+from verbs.setup import files  # noqa: E402
+from verbs.setup.spec import Node, Spec  # noqa: E402
 
 ZCSIM = os.path.join(os.environ.get("ZCSMGR_BUILD", os.path.join(SOURCE, "build")), "bin", "zcsim")
 TIMINGS = files.TIMINGS

@@ -56,7 +56,7 @@ enum cli_exit check_verb(const struct cli_options *options, char **arguments)
 	return CLI_FAILED;
 }
 
-/* Executes the Python program in zcsmgr/tools/setup/, which calls this command in turn. `arguments`
+/* Executes the Python program in zcsmgr/admin/, which calls this command in turn. `arguments`
    begins with the verb, and ends with NULL. */
 static enum cli_exit run_python(const char *const *arguments)
 {
@@ -102,7 +102,7 @@ enum cli_exit setup_program_verb(const struct cli_options *options, char **argum
 	return run_python((const char *const *)arguments);
 }
 
-/* Runs the program in zcsmgr/tools/simulator/. DRBD runs zcsmgr as its fence-peer handler, so the
+/* Runs the program in zcsmgr/simulator/. DRBD runs zcsmgr as its fence-peer handler, so the
    simulator is not linked in. */
 enum cli_exit simulate_verb(const struct cli_options *options, char **arguments)
 {

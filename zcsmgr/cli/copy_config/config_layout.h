@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `zcsmgr config-layout FILE [NODE]`: prints what the program in zcsmgr/tools/setup/ needs to know
+ * `zcsmgr config-layout FILE [NODE]`: prints what the program in zcsmgr/admin/ needs to know
  * of a zcsmgr.conf, so that only C interprets the settings. (base/settings.py there scans the
  * file's text too, to edit it in place.) This is no interface for users.
  *

@@ -2,7 +2,8 @@
 /*
  * The verb copy-config: compares the files that must be identical on all nodes with those of
  * another node, and copies them there. It needs no daemon, since it prepares the first start.
- * With --apply, zcsmgr/tools/setup/apply/ does the work, and asks this file for the comparison.
+ * With --apply, zcsmgr/admin/verbs/copy_config/ does the work, and asks this file for the
+ * comparison.
  */
 #include <stdio.h>
 #include <stdlib.h>

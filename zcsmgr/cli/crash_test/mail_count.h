@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Counts acknowledged, lost and duplicated mails, for --mailbox. A Python helper
- * (zcsmgr/tools/setup/mailtest/) speaks SMTP and IMAP, and alone reads the password.
+ * (zcsmgr/admin/mailtest/) speaks SMTP and IMAP, and alone reads the password.
  *
  * It gets one JSON object a line, with a "verb":
  *   open ("timeout_s")              reads the password file

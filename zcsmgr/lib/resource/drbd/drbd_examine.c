@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Lists the files that would be lost if the local replica were discarded: finds the service's file
-   systems on that replica, and has the helper program in zcsmgr/tools/lost_mail/ read them. */
+   systems on that replica, and has the helper program in zcsmgr/helpers/lost_mail/ read them. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The new node's replicas. They get new metadata, so DRBD resyncs them in full. Nothing is ever forced."""
+from typing import List
+
+from base.outcome import Refusal
+from base.plan import Action, Step
+from base.units import format_size
+from node import cluster, disks, drbd, replica
+from verbs.replace_node import edits, missing_disk
+from verbs.replace_node.job import Job
+
+
+class Replicas:
+    def __init__(self, job: Job) -> None:
+        self._job = job
+        self.sections = {resource: drbd.section(job.here, resource, job.node)
+                         for resource in cluster.drbd_resources(job.services)}
+        self.volumes = [volume for section in self.sections.values() for volume in section.volumes]
+        self.edits: List[Action] = []  # of this node's files
+        if job.options.disk_only:
+            self.volumes = [volume for volume in self.volumes if self._is_claimed(volume) or
+                            not drbd.state(job.new, volume.resource, volume.number).is_attached]
+
+    def _is_claimed(self, volume: drbd.Volume) -> bool:
+        return replica.is_claimed(self._job.changes.record, self._job.new, volume.disk)
+
+    def _data_size(self, volume: drbd.Volume) -> int:
+        return drbd.state(self._job.here, volume.resource, volume.number).size
+
+    def _use_disk(self, disk: str) -> None:
+        job, old = self._job, self.volumes[0]
+        if len(self.volumes) > 1:
+            raise Refusal("--disk is for a single volume. Enter the new disks in this node's resource files")
+        self.volumes = [old._replace(disk=disk)]
+        if old.disk == disk:
+            return
+        for path in job.layout["files"]:
+            text = edits.with_disk(job.here.text(path), self.sections[old.resource].uname, old.disk, disk)
+            if text:
+                self.edits.append(job.changes.rewrite(job.here, path, text,
+                                                      f"on {job.node} {{ disk {disk}; }}"))
+                return
+        raise Refusal(f"the section `on {job.node}` of {old.resource} has no `disk` of its own. Enter {disk} "
+                      f"there, on {job.here.name}")
+
+    def _require_fit(self, volume: drbd.Volume) -> None:
+        new = self._job.new
+        if not disks.number(new, volume.disk):
+            raise missing_disk.refusal(new, volume, self._data_size(volume))
+        disks.require_empty(new, volume.disk)
+        if volume.meta_disk:
+            disks.require_empty(new, volume.meta_disk, "" if self._job.options.disk_only else None)
+        data_size = self._data_size(volume)
+        needed = data_size if volume.meta_disk else drbd.disk_size_for(data_size, 1)
+        if disks.size(new, volume.disk) < needed:
+            raise Refusal(f"{volume.disk} is {format_size(needed - disks.size(new, volume.disk))} too small. "
+                          f"The replica needs {format_size(needed)}")
+
+    def check(self) -> None:
+        job = self._job
+        if job.options.disk and self.volumes:
+            with job.review.collecting("disk", job.new):
+                self._use_disk(disks.stable_path(job.new, job.options.disk))
+        for volume in self.volumes:
+            if not self._is_claimed(volume):
+                with job.review.collecting("disk", job.new):
+                    self._require_fit(volume)
+
+    def _slots(self, volume: drbd.Volume) -> int:
+        """The spare slot is left out if the disk is only as large as one that never had it."""
+        slots, size = drbd.peer_slots(self._job.new), disks.size(self._job.new, volume.disk)
+        return slots if volume.meta_disk or drbd.usable_size(size, slots) >= self._data_size(volume) else 1
+
+    def metadata_step(self) -> Step:
+        changes, new = self._job.changes, self._job.new
+        return Step(f"Make an empty replica on {new.name}", [
+            changes.once(f"{volume.disk} has new metadata",
+                         replica.create_metadata(changes, new, volume, self._slots(volume)))
+            for volume in self.volumes])
+
+    def connect_step(self) -> Step:
+        changes, here, new = self._job.changes, self._job.here, self._job.new
+
+        def listen(resource: str) -> Action:
+            """The daemon connects a resource that it holds by itself, perhaps at the same moment."""
+            argv = ["drbdadm", "connect", resource]
+
+            def is_done() -> bool:
+                return drbd.state(here, resource).connection != "StandAlone"
+
+            def apply() -> None:
+                if not here.succeeds(*argv) and not is_done():
+                    here.run(*argv)
+            return Action(here, " ".join(argv), is_done, apply)
+
+        return Step("Connect DRBD", [
+            *(replica.bring_up(changes, new, volume) for volume in self.volumes), *map(listen, self.sections),
+            *(replica.await_connection(here, volume, self.sections[volume.resource].port)
+              for volume in self.volumes)])
+
+    def resync_step(self) -> Step:
+        return Step("Resync (no failover is possible meanwhile; Ctrl-C ends only the display)",
+                    [replica.await_resync(self._job.changes, self._job.here, volume)
+                     for volume in self.volumes])
