@@ -116,8 +116,8 @@ set_tests_properties(model PROPERTIES LABELS sim ${busy})
 # The lab's own programs.
 set(LAB_BIN ${CMAKE_BINARY_DIR}/lab)
 add_executable(zmmtactl lab/mail/zmmtactl.c)
-add_executable(old_kernel lab/old_kernel.c)
-add_executable(enter lab/enter.c)
+add_executable(old_kernel lab/harness/old_kernel.c)
+add_executable(enter lab/harness/enter.c)
 set_target_properties(zmmtactl old_kernel enter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${LAB_BIN})
 # What makes and ends processes, once more with the system calls of Linux 4.18.
 foreach(name test_cgroup_tree test_mount_users test_program test_zimbra_process)
@@ -147,7 +147,7 @@ add_executable(drbd_kernel lab/drbd/drbd_kernel.c ${standin})
 target_link_libraries(drbd_kernel PRIVATE PkgConfig::FUSE3 pthread)
 add_executable(drbdadm lab/drbd/drbd_tool.c lab/drbd/standin_config.c)
 # The machine's watchdog.
-add_executable(watchdog_lab lab/watchdog_lab.c)
+add_executable(watchdog_lab lab/harness/watchdog_lab.c)
 target_link_libraries(watchdog_lab PRIVATE PkgConfig::FUSE3)
 set_target_properties(drbd_kernel drbdadm watchdog_lab PROPERTIES
 	RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lab)
@@ -167,16 +167,16 @@ function(add_pytest name label directory)
 	endif()
 endfunction()
 
-file(GLOB lab_tests CONFIGURE_DEPENDS lab/test_*.py lab/drbd/test_*.py)
+file(GLOB lab_tests CONFIGURE_DEPENDS lab/cases/test_*.py lab/cases/drbd/test_*.py)
 list(FILTER lab_tests EXCLUDE REGEX "/test_(installed|month|routine|update_.*|upgrade.*)\\.py$")
 foreach(source ${lab_tests})
 	get_filename_component(name ${source} NAME_WE)
 	string(REPLACE "test_" "" theme ${name})
-	add_pytest(lab.${theme} lab lab ${source})
+	add_pytest(lab.${theme} lab lab/cases ${source})
 endforeach()
 # In one test, because both files build the previous release in the same directory.
-add_pytest(lab.upgrade lab lab test_upgrade.py test_upgrade_recommended.py -k "not older_release")
-add_pytest(lab.upgrade.older lab lab test_upgrade.py -k older_release)
+add_pytest(lab.upgrade lab lab/cases test_upgrade.py test_upgrade_recommended.py -k "not older_release")
+add_pytest(lab.upgrade.older lab lab/cases test_upgrade.py -k older_release)
 set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
 	lab.sites lab.delivery lab.advice lab.helpers lab.interface lab.snapshot lab.snapshot_proof
 	PROPERTIES ${long})
@@ -185,13 +185,13 @@ set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.le
 	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
 foreach(manager apt dnf)
 	foreach(theme update_guards update_orders)
-		add_pytest(lab.${theme}.${manager} lab lab test_${theme}.py)
+		add_pytest(lab.${theme}.${manager} lab lab/cases test_${theme}.py)
 		set_property(TEST lab.${theme}.${manager} APPEND PROPERTY ENVIRONMENT PACKAGE_MANAGER=${manager})
 	endforeach()
 endforeach()
-add_pytest(lab.month lab lab test_month.py)
-add_pytest(lab.installed lab lab test_installed.py)
-add_pytest(lab.routine lab lab test_routine.py)
+add_pytest(lab.month lab lab/cases test_month.py)
+add_pytest(lab.installed lab lab/cases test_installed.py)
+add_pytest(lab.routine lab lab/cases test_routine.py)
 set_tests_properties(lab.installed lab.manual_systemd lab.month lab.routine lab.years lab.years_two_node
 	PROPERTIES RESOURCE_LOCK processors)
 
@@ -280,7 +280,7 @@ zcsmgr_test(check.tidy.all ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/checks/tidy -
 	WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(check.tidy.all PROPERTIES LABELS check ${busy})
 
-add_executable(cluster_probe lab/cluster_probe.c)
+add_executable(cluster_probe lab/harness/cluster_probe.c)
 target_link_libraries(cluster_probe PRIVATE cluster PkgConfig::JANSSON)
 
 # The parts of vm.setup that rewrite a server's disks. Each is short enough for CI.

@@ -8,7 +8,7 @@ import time
 from typing import Optional
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab"))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab/harness"))
 from watched import VIP, until  # noqa: E402
 
 GAP = 0.5  # seconds without a greeting that are no hiccup

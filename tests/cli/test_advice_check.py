@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""tests/checks/advice and tests/lab/observed.py, on a small project."""
+"""tests/checks/advice and tests/lab/harness/observed.py, on a small project."""
 
 import pathlib
 import re
@@ -13,11 +13,11 @@ import pytest
 from conftest import BUILD, DEADLINE_S, ZCSMGR
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-CATALOGUE, TEST = "tests/advised-commands", "tests/lab/test_pair.py"
+CATALOGUE, TEST = "tests/advised-commands", "tests/lab/cases/test_pair.py"
 PROJECT = {
     "README.md": "Type:\n\n    zcsmgr reload    # a comment\n      its output\n    stall_grace = 30;\n\n",
     "zcsmgr/message.c": 'say("run `zcsmgr move %s`");\n',
-    CATALOGUE: "zcsmgr move  lab/test_pair.py::it\n[lab/test_pair.py::it]\nzcsmgr reload\n",
+    CATALOGUE: "zcsmgr move  lab/cases/test_pair.py::it\n[lab/cases/test_pair.py::it]\nzcsmgr reload\n",
     TEST: "import subprocess\ndef test_it():\n",
     "tests/vm/test_disk.py": 'def test_it():\n    type("zcsmgr grow mail --to 1G")\n',
 }
@@ -73,8 +73,8 @@ def test_an_entry_covers_no_other_option_and_no_chain(tmp_path, rest):
 
 
 @pytest.mark.parametrize("entries, complaint", [
-    ("[lab/test_pair.py::other]\nzcsmgr stop", "there is no test"),
-    ("[lab/test_pair.py]\nzcsmgr stop", "there is no test"),
+    ("[lab/cases/test_pair.py::other]\nzcsmgr stop", "there is no test"),
+    ("[lab/cases/test_pair.py]\nzcsmgr stop", "there is no test"),
     ("[similar: vm/test_gone.py::it differs]\nzcsmgr stop", "there is no test"),
     ("[vm/test_disk.py::it]\nzcsmgr stop", "neither has `zcsmgr stop` nor reads its page"),
     ("[untested:]\nzcsmgr stop", "give the reason"),
@@ -94,12 +94,12 @@ def test_a_test_of_the_lab_fails_unless_it_runs_its_lines(tmp_path):
              ("a b", ["a", "b", "--force"], "FAILED"), ("a && b", ["a\nb"], "FAILED"),
              ("a [NODE]", ["a --help"], "FAILED"), ("a b", ["echo a b"], "FAILED")]
     make_project(tmp_path, {
-        "tests/lab/conftest.py": "from observed import pytest_runtest_call\n",
-        CATALOGUE: "".join(f"[lab/test_pair.py::{n}]\n{case[0]}\n" for n, case in enumerate(cases)),
+        "tests/lab/cases/conftest.py": "from observed import pytest_runtest_call\n",
+        CATALOGUE: "".join(f"[lab/cases/test_pair.py::{n}]\n{case[0]}\n" for n, case in enumerate(cases)),
         TEST: "    pass\n" + "".join(f"def test_{n}():\n    subprocess.run(['true', *{case[1]}])\n"
                                      for n, case in enumerate(cases))})
     for name in "advised.py", "command_lines.py", "observed.py":
-        shutil.copy(TESTS / "lab" / name, tmp_path / "tests" / "lab")
+        shutil.copy(TESTS / "lab/harness" / name, tmp_path / "tests/lab/cases")
     output = execute(sys.executable, "-m", "pytest", "-v", "--color=no", "--rootdir", tmp_path,
                      tmp_path / TEST).stdout
     assert re.findall(r"::test_\d ([A-Z]+)", output) == [case[2] for case in cases], output
@@ -107,7 +107,7 @@ def test_a_test_of_the_lab_fails_unless_it_runs_its_lines(tmp_path):
 
 
 def test_the_sources_give_every_line_that_a_real_help_prints():
-    finder = runpy.run_path(str(TESTS / "lab" / "command_lines.py"))
+    finder = runpy.run_path(str(TESTS / "lab/harness/command_lines.py"))
     known = {line.text for line in finder["in_manual"]()}
     verbs = re.findall(r"^  ([a-z][a-z-]+) ", execute(ZCSMGR, "--help").stdout, re.M)
     assert "status" in verbs

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Obstacles of setup that arise later, on made-up machines. tests/lab/test_drift.py has the real Corosync."""
+"""Obstacles of setup that arise later, on made-up machines.
+tests/lab/cases/test_drift.py has the real Corosync."""
 import pytest
 
 from test_setup_machines import Machine

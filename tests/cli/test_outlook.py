@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The first line of `zcsmgr why` and of the page's banner. tests/lab/test_outlook.py has a real pair."""
+"""The first line of `zcsmgr why` and of the page's banner.
+tests/lab/cases/test_outlook.py has a real pair."""
 import pytest
 
 import situations

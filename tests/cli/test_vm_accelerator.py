@@ -13,7 +13,7 @@ HANGS = 'echo "Probing EDD" >"$console"; exec sleep 60'
 
 @pytest.fixture
 def accelerator(monkeypatch):
-    for folder in ("lab", "vm"):
+    for folder in ("lab/harness", "vm"):
         monkeypatch.syspath_prepend(TESTS / folder)
     module = importlib.import_module("accelerator")
     monkeypatch.setattr(module, "DEVICE", os.devnull)

@@ -11,7 +11,7 @@ import time
 
 BASE = os.environ["ZCSMGR_LAB"] = "/tmp/zcsmgr-demo"
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.append(os.path.join(TESTS, "vm"))
+sys.path += [os.path.join(TESTS, "lab/harness"), os.path.join(TESTS, "vm")]
 from bmc import SESSION_S  # noqa: E402
 from cluster import BOARD_S, Cluster  # noqa: E402
 from machines import Machines  # noqa: E402

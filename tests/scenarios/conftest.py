@@ -7,7 +7,7 @@ import sys
 import pytest
 
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path[:0] = [os.path.join(TESTS, "lab"), os.path.join(TESTS, "vm")]
+sys.path[:0] = [os.path.join(TESTS, "lab/harness"), os.path.join(TESTS, "vm")]
 from stage import (active, built, burst, lab, mail, passive,  # noqa: E402, F401
                    pytest_runtest_makereport, pytest_terminal_summary)
 

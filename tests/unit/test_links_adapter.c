@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The poll of Corosync's links, at a moment that tests/lab/test_cluster.py hits only by chance. */
+/* The poll of Corosync's links, at a moment that tests/lab/cases/test_cluster.py hits only by
+ * chance. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

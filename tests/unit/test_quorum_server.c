@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The quorum device's vote reaches the core only if it comes from the server that the nodes share.
-   tests/lab/test_quorum_host.py has the real programs. */
+   tests/lab/cases/test_quorum_host.py has the real programs. */
 #include "played_daemon.h"
 
 #include <sys/stat.h>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster of two machines with kernels of their own, in QEMU: real DRBD, systemd, corosync, a real
 BMC each (ipmi_sim, which cuts and restores their power) and zcsmgr from its package. The same
-verbs as the lab (tests/lab/cluster.py), and some that only real kernels allow."""
+verbs as the lab (tests/lab/harness/cluster.py), and some that only real kernels allow."""
 
 import contextlib
 import json
@@ -13,7 +13,7 @@ import sys
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab"))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), "lab/harness"))
 import accelerator  # noqa: E402
 import cluster  # noqa: E402
 import corosync_nodes  # noqa: E402

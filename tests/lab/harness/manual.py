@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from watched import NAMES
 
-DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
+DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
 # The node for the following commands; a reference to another section; or an indented command.
 TOKEN = re.compile(r"On `(?P<node>\w+)`|Run \[[^]]+\]\(#(?P<anchor>[\w-]+)\)|^ {4,}(?P<line>\S.*)$", re.M)
 

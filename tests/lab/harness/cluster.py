@@ -26,7 +26,8 @@ from faults import GATEWAY, OUTLETS, Faults, lan_mac
 from watched import NAMES, VIP, LabError, Watched, until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-SOURCE = os.path.dirname(os.path.dirname(HERE))
+LAB = os.path.dirname(HERE)
+SOURCE = os.path.dirname(os.path.dirname(LAB))
 BUILD = os.environ.get("ZCSMGR_BUILD", os.path.join(SOURCE, "build"))
 PACKAGES = os.path.join(SOURCE, "build-packages")  # unpacked by tests/install
 BASE = os.environ.get("ZCSMGR_LAB", "/tmp/zcsmgr-lab")
@@ -354,7 +355,7 @@ class Cluster(Watched, Faults):
 
     def _fill_command(self, directory):
         """The command that installs Zimbra's stand-in on a new file system."""
-        return [os.path.join(HERE, "mail", "mkfs_content"), directory, BUILD]
+        return [os.path.join(LAB, "mail", "mkfs_content"), directory, BUILD]
 
     def _format(self, image):
         run(["mkfs.ext4", "-q", "-F", "-b", "4096", "-E", "lazy_itable_init=0", image])

@@ -12,7 +12,7 @@ import pytest
 
 from corosync_nodes import DEADLINE_S, QUORUM, Nodes, child_of, wait_until
 
-BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[2] / "build"))
+BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", pathlib.Path(__file__).parents[3] / "build"))
 PROBE = os.environ.get("CLUSTER_PROBE", str(BUILD / "bin" / "cluster_probe"))
 # A call that waits for corosync in vain blocks the loop for seconds, by libqb's own timeouts; a busy
 # machine holds it up for some tenths.

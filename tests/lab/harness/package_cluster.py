@@ -12,12 +12,12 @@ import subprocess
 from typing import Any, Iterator
 
 import manual
-from cluster import BUILD, HERE, PACKAGES, Cluster, read, require_programs, write
+from cluster import BUILD, LAB, PACKAGES, Cluster, read, require_programs, write
 from release import Package, Publisher
 from stage import reset
 from watched import NAMES
 
-STAND_INS = os.path.join(HERE, "packages")
+STAND_INS = os.path.join(LAB, "packages")
 PRIVATE = ("etc/apt", "etc/dpkg", "etc/rpm", "var/lib/apt", "var/lib/dpkg", "var/lib/rpm", "var/cache/apt")
 UPDATE = "zcsmgr zimbra-update"
 SINGLE = "/srv/single"  # on the first node: the directories of a single server, for comparison

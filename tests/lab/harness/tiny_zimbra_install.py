@@ -45,7 +45,7 @@ def install(host, *roles, address="127.0.0.1"):
     servers = ["zmconfigd"] + [server for role in roles for server in SERVERS_OF[role]]
     for folder in ("db/data", "common/sbin"):
         os.makedirs(f"{root}/{folder}", exist_ok=True)
-    for name in ("tiny_zimbra", "../zimbra/description", "../zimbra/description.py"):
+    for name in ("tiny_zimbra", "../../zimbra/description", "../../zimbra/description.py"):
         shutil.copy(os.path.join(cluster.HERE, name), f"{root}/libexec")
     programs = {f"bin/{SCRIPT_OF[server]}": _script(server) for server in servers}
     programs["bin/zmcontrol"] = ZMCONTROL.format(scripts=" ".join(SCRIPT_OF[server] for server in servers))

@@ -11,7 +11,7 @@ import pytest
 
 from netfs_util import command, until
 
-HELPER = pathlib.Path(__file__).parents[2] / "zcsmgr" / "helpers" / "lost_mail" / "main.py"
+HELPER = pathlib.Path(__file__).parents[3] / "zcsmgr" / "helpers" / "lost_mail" / "main.py"
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 
 

@@ -1,13 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-import os
-import sys
 import tempfile
 
 import pytest
 
-sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-import nodes  # noqa: E402
-from driver import Watch  # noqa: E402
+import nodes
+from driver import Watch
 
 
 @pytest.fixture

@@ -10,10 +10,10 @@ import subprocess
 from typing import Any, Iterator, NamedTuple, Optional
 
 from cgroups import read
-from cluster import BUILD, HERE, PACKAGES, Cluster, require_programs, run, write
+from cluster import BUILD, LAB, PACKAGES, Cluster, require_programs, run, write
 from reloading import reload_with
 
-STAND_IN = os.path.join(HERE, "zimbra")
+STAND_IN = os.path.join(LAB, "zimbra")
 UNPACKED = os.path.join(PACKAGES, "zimbra-servers")
 STORE2 = "/opt/zimbra/store2"
 OWN_NAME = "172.17.18.190 zcs-ha.got.com\n"

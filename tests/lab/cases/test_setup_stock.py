@@ -9,13 +9,13 @@ import sys
 import pytest
 
 import advice
-from cluster import HERE, write
+from cluster import SOURCE, write
 from netfs_util import until
 from setup_hosts import TOOLS, Hosts
 from stock_server import StockHosts
 
 PRELUDE = f"""
-import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{HERE}/../../zcsmgr/admin")
+import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{SOURCE}/zcsmgr/admin")
 from base.console import Console
 from base.host import Host
 from base.outcome import Failure

@@ -9,7 +9,7 @@ import pexpect
 import pytest
 
 import advice
-from cluster import HERE
+from cluster import SOURCE
 from setup_hosts import ZCSMGR
 from stock_server import SUDO_PASSWORD, StockHosts
 
@@ -17,7 +17,7 @@ CLOUD_KEY = ("""no-port-forwarding,command=\\"echo 'Please login as the user adm
              """exit 142\\" """)
 # What the installation on a standby does, after a login as `grow` and `replace-node` make it.
 INSTALLATION = f"""
-import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{HERE}/../../zcsmgr/admin")
+import sys; sys.dont_write_bytecode = True; sys.path.insert(0, "{SOURCE}/zcsmgr/admin")
 from base.console import Console
 from base.host import Host
 from node import peers

@@ -14,7 +14,7 @@ import time
 
 DEADLINE_S = 30
 HERE = pathlib.Path(__file__).resolve().parent
-PACKAGES = HERE.parent.parent / "build-packages"  # unpacked by tests/install
+PACKAGES = HERE.parents[2] / "build-packages"  # unpacked by tests/install
 
 INIT = """
 mount --make-rprivate /

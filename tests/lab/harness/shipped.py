@@ -4,7 +4,7 @@
 import pathlib
 import re
 
-CONF = pathlib.Path(__file__).resolve().parent.parent.parent / "conf"
+CONF = pathlib.Path(__file__).resolve().parents[3] / "conf"
 
 
 def setting(file, name):

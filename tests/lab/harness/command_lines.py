@@ -9,7 +9,7 @@ import pathlib
 import re
 from typing import Iterator, NamedTuple
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 C_TOKEN = re.compile(r"""/\*.*?\*/|'(?:[^'\\]|\\.)+'|((?:"(?:[^"\\\n]|\\.)*"[\s\\]*)+)""", re.S)
 # A program, perhaps in a subshell or after variables. " = " and "{" belong to settings.
 COMMAND = re.compile(r"\(?(\w+=\$\(|(\w+=[^\s\"]+ )*)[./]*[a-z][\w./-]*( (?![={]).*)?(?<![^\\][;{])")

@@ -7,7 +7,7 @@ import signal
 import subprocess
 import tempfile
 
-WITNESS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "mail", "witness")
+WITNESS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../mail/witness")
 
 
 class Witness:

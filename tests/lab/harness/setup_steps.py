@@ -8,7 +8,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../zcsmgr/admin"))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../zcsmgr/admin"))
 from base.changes import Changes  # noqa: E402
 from base.console import Console  # noqa: E402
 from base.host import Host  # noqa: E402

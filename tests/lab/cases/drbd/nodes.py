@@ -12,7 +12,7 @@ import time
 import loops
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[2]
+ROOT = HERE.parents[3]
 BUILD = pathlib.Path(os.environ.get("ZCSMGR_BUILD", ROOT / "build"))
 LAB = BUILD / "lab"
 NAMES = ("astapor", "braavos")

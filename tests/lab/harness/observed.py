@@ -27,7 +27,7 @@ def _record(patch, starter, commands):
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_call(item):
-    name = f"lab/{os.path.basename(item.module.__file__)}::{item.name.removeprefix('test_')}"
+    name = f"lab/cases/{os.path.basename(item.module.__file__)}::{item.name.removeprefix('test_')}"
     due = [entry for entry in advised.read().manual if name.startswith(entry.proof)]
     run_test, commands = item.runtest, set()
 

@@ -8,11 +8,11 @@ import sys
 import pexpect
 import pytest
 
-from cluster import HERE, PACKAGES, require_programs, write
+from cluster import HERE, PACKAGES, SOURCE, require_programs, write
 from setup_hosts import PASSWORD, TOOLS, ZCSMGR, Hosts
 from test_lvm import lvm_command
 
-sys.path.append(f"{HERE}/../../zcsmgr/admin")
+sys.path.append(f"{SOURCE}/zcsmgr/admin")
 from verbs.setup.adopt import adopt  # noqa: E402
 
 EVERY_WAIVER = " ".join(f"--waive {check}" for check in

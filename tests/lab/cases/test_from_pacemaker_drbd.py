@@ -13,7 +13,7 @@ import pytest
 from cluster import BUILD, PACKAGES, require_programs, write
 from netfs_util import Namespace
 
-PAGE = pathlib.Path(__file__).parents[2] / "docs" / "from-pacemaker.md"
+PAGE = pathlib.Path(__file__).parents[3] / "docs" / "from-pacemaker.md"
 UTILS = f"{PACKAGES}/drbd-utils"
 HOSTS = """
   on astapor { device /dev/drbd0; disk /dev/vdb1; address 192.168.10.1:7788; meta-disk internal; }

@@ -11,7 +11,7 @@ import pexpect
 
 import manual
 import qnetd
-from cluster import BUILD, HERE, PACKAGES, Cluster, read, run, write
+from cluster import BUILD, HERE, LAB, PACKAGES, Cluster, read, run, write
 from description import POSTDROP_ID, POSTFIX_ID, SERVER_NAME, ZIMBRA_GROUPS, ZIMBRA_ID
 from package_cluster import STAND_INS
 from release import Package, Publisher
@@ -166,7 +166,7 @@ class YearsCluster(SystemdCluster):
         self.zcsmgr(1, "stop", "zimbra")
         for node, line in manual.steps("installing", 4, 6):
             if line == "./install.sh":
-                self.shell(node, f"cp {HERE}/mail/zmldapctl /opt/zimbra/libexec\n"
+                self.shell(node, f"cp {LAB}/mail/zmldapctl /opt/zimbra/libexec\n"
                                  "sed -i '1i ldap' /opt/zimbra/conf/services")
             self.type(node, line)
         self.type(1, "zcsmgr check")

@@ -1,1 +1,0 @@
-../zimbra/description.py

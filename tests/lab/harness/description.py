@@ -1,0 +1,1 @@
+../../zimbra/description.py
