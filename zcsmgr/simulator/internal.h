@@ -2,15 +2,18 @@
 /*
  * The whole state of a simulated cluster. Its files:
  *
- *   simulator, queue, random                        time passes, and events happen
- *   machine, clock, fence, lan, daemon, child,      a node (machine.h)
- *   resource
- *   corosync, corosync_group, votes                 the cluster between the nodes (corosync.h)
- *   volume*                                         replicated disks (volume.h)
- *   action*, snapshot, operator, advice, trigger,   faults, and the end of them; commands
- *   wild, mend
- *   writer, verify*, story                          users, promises, and a report for people
- *   scenario*                                       scenario files
+ *   simulator, queue, random, story                 time passes, events happen, and are reported
+ *   world/
+ *     machine, clock, fence, lan, daemon*, child,   a node (machine.h)
+ *     resource
+ *     corosync, corosync_group, votes               the cluster between the nodes (corosync.h)
+ *     volume*, writer                               replicated disks (volume.h), and their users
+ *   judge/
+ *     verify*, excuses.h                            the promises, and their exceptions
+ *   scenarios/
+ *     scenario*                                     scenario files
+ *     action*, snapshot, operator, advice,          faults, and the end of them; commands
+ *     trigger, wild, mend
  */
 #ifndef ZCSMGR_SIMULATOR_INTERNAL_H
 #define ZCSMGR_SIMULATOR_INTERNAL_H
