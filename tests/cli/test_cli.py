@@ -327,12 +327,13 @@ def test_every_verb_is_in_exactly_one_group() -> None:
     table = (HERE.parents[1] / "zcsmgr" / "cli" / "verbs.c").read_text()
     sections = re.findall(r"^Verbs for (.+)\n((?: .+\n)*)", run("--help").stdout, re.M)
     groups = {title: re.findall(r"^  ([a-z-]+) ", rows, re.M) for title, rows in sections}
-    assert [title for title, _ in sections] == [
-        "inspection", "services", "nodes", "recovery", "configuration and testing"]
+    assert [title for title, _ in sections] == ["setup and daily work", "services", "nodes", "recovery",
+                                                "backups and tests", "configuration", "monitoring"]
     assert all(groups.values())
     assert sorted(verb for verbs in groups.values() for verb in verbs) == sorted(VERBS) == \
         sorted(set(re.findall(r'^\t\{"([a-z-]+)",', table, re.M)))
-    assert groups["nodes"] == ["standby", "online", "fence", "replace-node", "zimbra-update"]
+    assert groups["setup and daily work"] == ["setup", "status", "why", "history", "check", "move", "standby",
+                                              "online", "maintenance", "cleanup"]
 
 
 @pytest.mark.parametrize("verb", VERBS)

@@ -77,11 +77,13 @@ static const char global_options[] =
 static void print_group(FILE *out, enum cli_group group)
 {
 	static const char *const titles[CLI_GROUPS] = {
-		[CLI_GROUP_INSPECT] = "inspection",
+		[CLI_GROUP_DAILY] = "setup and daily work",
 		[CLI_GROUP_SERVICES] = "services",
 		[CLI_GROUP_NODES] = "nodes",
 		[CLI_GROUP_RECOVERY] = "recovery",
-		[CLI_GROUP_SETUP] = "configuration and testing",
+		[CLI_GROUP_TESTS] = "backups and tests",
+		[CLI_GROUP_CONFIG] = "configuration",
+		[CLI_GROUP_MONITOR] = "monitoring",
 	};
 
 	fprintf(out, "\nVerbs for %s\n", titles[group]);

@@ -43,11 +43,13 @@ struct cli_options {
 
 /* The sections of `zcsmgr --help`, in this order. */
 enum cli_group {
-	CLI_GROUP_INSPECT,
+	CLI_GROUP_DAILY,
 	CLI_GROUP_SERVICES,
 	CLI_GROUP_NODES,
 	CLI_GROUP_RECOVERY,
-	CLI_GROUP_SETUP,
+	CLI_GROUP_TESTS,
+	CLI_GROUP_CONFIG,
+	CLI_GROUP_MONITOR,
 	CLI_GROUPS,
 };
 

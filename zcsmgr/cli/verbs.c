@@ -9,152 +9,7 @@
 #include "version.h"
 
 const struct cli_verb cli_verbs[] = {
-	{"status", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "show nodes, services and problems",
-	 "Shows the nodes, the services with their VIPs, where each resource runs, and all\n"
-	 "problems. With SERVICE, shows that service in full, with the reasons for its\n"
-	 "state. The last line gives the state, or the worst state of several services:\n\n"
-	 "  OK        available, and there is no warning or error\n"
-	 "  DEGRADED  running, but there is a warning or error\n"
-	 "  DOWN      not available\n"
-	 "  UNKNOWN   this node cannot determine the state, or zcsmgrd does not answer\n\n"
-	 "The exit code is 1 if a service is unavailable, or something needs attention.\n\n"
-	 "Example\n"
-	 "  zcsmgr status || mail -s 'check the mail server' root </dev/null\n",
-	 status_verb},
-	{"why", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "explain the state and location of a service",
-	 "Unless a service is OK, the first line says what happens next, when, and whether\n"
-	 "to act. The service's state and the reasons follow, the decisive one first.\n\n"
-	 "Example\n"
-	 "  zcsmgr why zimbra\n",
-	 why_verb},
-	{"monitor", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "show the status, continuously updated",
-	 "On a terminal, shows what each node is doing, how long that usually takes, and\n"
-	 "the progress of a resync. Changed rows are marked with > for 10 s. Ctrl-C ends\n"
-	 "only the display.\n\n"
-	 "Without a terminal, prints the status whenever it changes; with --json, one\n"
-	 "object per line. With --timeout it exits when the daemon has sent nothing for\n"
-	 "that long.\n\n"
-	 "Example\n"
-	 "  zcsmgr monitor\n",
-	 monitor_verb},
-	{"history", "[SERVICE]", 0, 1, CLI_GROUP_INSPECT, "show the last outage, or the event log",
-	 "Shows the open or the last outage as a timeline: its cause, the proof that\n"
-	 "no other node was running the service, and the duration of each step. The source\n"
-	 "is this node's event log. With SERVICE, events of other services are left out.\n"
-	 "The timeline hides the daemon's internal events; the options below show them.\n\n"
-	 "Options\n"
-	 "  --all              all events of the event log\n"
-	 "  --since TIME       events since TIME: 30m, 12h, 3d; 03:15; 2025-11-26 or\n"
-	 "                     '2025-11-26 03:15:00'\n"
-	 "  --last N           the last N events\n\n"
-	 "Example\n"
-	 "  zcsmgr history --since 2h\n",
-	 history_verb},
-	{"metrics", "", 0, 0, CLI_GROUP_INSPECT, "print the status as Prometheus metrics",
-	 "Prints the status in the Prometheus text format, for the node exporter's\n"
-	 "textfile collector. zcsmgr-web(8) serves the same metrics over HTTP.\n\n"
-	 "Example\n"
-	 "  zcsmgr metrics | sponge /var/lib/prometheus/node-exporter/zcsmgr.prom\n",
-	 metrics_verb},
-	{"start", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "start a stopped service",
-	 "Starts a service that the operator has stopped. The cluster chooses the node.\n\n"
-	 "With --until, only the resources up to RESOURCE are started. The others are left\n"
-	 "to you, so that you can reach the logs and files of a service that does not\n"
-	 "start, or install Zimbra for the first time. For a patch or an upgrade, use\n"
-	 "`zcsmgr zimbra-update` instead. A running Zimbra is left running, and nothing\n"
-	 "that you or an installer do with it counts as a failure.\n"
-	 "There is no failover if the node is lost. `zcsmgr start SERVICE` starts the\n"
-	 "remaining resources, or adopts those that are running.\n\n"
-	 "Options\n"
-	 "  --until RESOURCE   the last resource to start, by its name in zcsmgr.conf\n"
-	 "  --on NODE          the node for --until; default: the active node, or this one\n\n"
-	 "Example\n"
-	 "  zcsmgr start zimbra --until address --on astapor\n"
-	 "  zcsmgr start zimbra\n",
-	 start_verb},
-	{"stop", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "stop a service on every node",
-	 "Stops a service. It stays stopped until `zcsmgr start`, even if nodes reboot.\n\n"
-	 "Example\n"
-	 "  zcsmgr stop zimbra\n",
-	 act_verb},
-	{"restart", "SERVICE [RESOURCE]", 1, 2, CLI_GROUP_SERVICES,
-	 "restart a service or resource on its node",
-	 "Stops and starts RESOURCE and the resources above it, on the active node. An\n"
-	 "optional resource is restarted alone. Without RESOURCE, restarts all resources\n"
-	 "except DRBD, which stays Primary. Run it on any node.\n\n"
-	 "The restart does not count as a failure. A resource that then fails to stop or\n"
-	 "start does, and can cause a failover. If a file system is busy, the restart is\n"
-	 "cancelled, and what was stopped is started again.\n\n"
-	 "Options\n"
-	 "  --force            even if the service is known not to start again\n\n"
-	 "Example\n"
-	 "  zcsmgr restart zimbra zimbra\n",
-	 restart_verb},
-	{"move", "SERVICE [NODE]", 1, 2, CLI_GROUP_SERVICES,
-	 "move a service to another node (switchover)",
-	 "Moves a service to NODE, or to the best other node. The move leaves no\n"
-	 "preference for NODE behind. If the service is known not to start there, the move\n"
-	 "is refused and the service keeps running.\n\n"
-	 "Options\n"
-	 "  --force            even if `zcsmgr check` has found an error on that node\n\n"
-	 "Example\n"
-	 "  zcsmgr move zimbra braavos\n",
-	 act_verb},
-	{"standby", "[NODE]", 0, 1, CLI_GROUP_NODES,
-	 "move all services off a node and keep them off",
-	 "Puts NODE, or this node, in standby: its services move to other nodes, and it\n"
-	 "runs none until `zcsmgr online`. The command is refused if no other node can run\n"
-	 "one of the services, and rolled back if one fails to start elsewhere.\n\n"
-	 "Options\n"
-	 "  --force            even if a service is down until `zcsmgr online`\n\n"
-	 "Example\n"
-	 "  zcsmgr standby && apt upgrade && zcsmgr online\n",
-	 standby_verb},
-	{"online", "[NODE]", 0, 1, CLI_GROUP_NODES, "take a node out of standby",
-	 "Allows NODE, or this node, to run services again. This alone moves no service.\n\n"
-	 "Example\n"
-	 "  zcsmgr online astapor\n",
-	 standby_verb},
-	{"maintenance", "on|off [SERVICE]", 1, 2, CLI_GROUP_SERVICES,
-	 "leave a service unmanaged while you work on it",
-	 "While maintenance is on, zcsmgr does not start, stop or move the service,\n"
-	 "whatever happens to it. Without SERVICE, this applies to every service.\n\n"
-	 "Options\n"
-	 "  --force            end maintenance even if no node can then run the service\n\n"
-	 "Example\n"
-	 "  zcsmgr maintenance on zimbra\n",
-	 maintenance_verb},
-	{"cleanup", "[SERVICE]", 0, 1, CLI_GROUP_RECOVERY, "clear failure counts and lift bans",
-	 "Clears the failure counts of SERVICE, or of every service, and lifts the ban on\n"
-	 "nodes that had used up their restarts.\n\n"
-	 "Example\n"
-	 "  zcsmgr cleanup zimbra\n",
-	 act_verb},
-	{"confirm-down", "NODE", 1, 1, CLI_GROUP_RECOVERY,
-	 "confirm that an unreachable node is powered off",
-	 "Confirms that NODE is powered off, so that its services can fail over. Confirm\n"
-	 "only what you have seen yourself: if NODE is still running, its services run\n"
-	 "twice and mail is destroyed. The command shows what is known about the node, and\n"
-	 "asks for confirmation.\n\n"
-	 "Options\n"
-	 "  --accept-loss      fail over even if the local replica may lack acknowledged\n"
-	 "                     mail\n"
-	 "  --yes              do not ask for confirmation\n\n"
-	 "Example\n"
-	 "  zcsmgr confirm-down astapor\n",
-	 confirm_verb},
-	{"fence", "NODE", 1, 1, CLI_GROUP_NODES, "power a node off and on again",
-	 "Powers NODE off through its fence agent, and then on again. Its services are\n"
-	 "down until they have failed over. The command lists them, and asks for\n"
-	 "confirmation. Run it on a node other than NODE. In a network partition of two\n"
-	 "nodes, it waits while NODE may be powering off this node.\n\n"
-	 "Options\n"
-	 "  --force            with --yes: even if no other node can take over\n"
-	 "  --yes              do not ask for confirmation\n\n"
-	 "Example\n"
-	 "  zcsmgr fence astapor\n",
-	 fence_verb},
-	{"setup", "PEER", 1, 1, CLI_GROUP_SETUP, "make a pair of this machine and PEER",
+	{"setup", "PEER", 1, 1, CLI_GROUP_DAILY, "make a pair of this machine and PEER",
 	 "Sets up Corosync, DRBD, zcsmgr and a service on this machine and PEER, over ssh\n"
 	 "as root. Asks what it cannot detect, lists all obstacles, shows its plan, and\n"
 	 "asks for confirmation. It never erases a disk. After an interruption, the same\n"
@@ -194,6 +49,161 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr setup braavos --installer /root/zcs-10.1\n",
 	 setup_program_verb},
+	{"status", "[SERVICE]", 0, 1, CLI_GROUP_DAILY, "show nodes, services and problems",
+	 "Shows the nodes, the services with their VIPs, where each resource runs, and all\n"
+	 "problems. With SERVICE, shows that service in full, with the reasons for its\n"
+	 "state. The last line gives the state, or the worst state of several services:\n\n"
+	 "  OK        available, and there is no warning or error\n"
+	 "  DEGRADED  running, but there is a warning or error\n"
+	 "  DOWN      not available\n"
+	 "  UNKNOWN   this node cannot determine the state, or zcsmgrd does not answer\n\n"
+	 "The exit code is 1 if a service is unavailable, or something needs attention.\n\n"
+	 "Example\n"
+	 "  zcsmgr status || mail -s 'check the mail server' root </dev/null\n",
+	 status_verb},
+	{"why", "[SERVICE]", 0, 1, CLI_GROUP_DAILY, "explain the state and location of a service",
+	 "Unless a service is OK, the first line says what happens next, when, and whether\n"
+	 "to act. The service's state and the reasons follow, the decisive one first.\n\n"
+	 "Example\n"
+	 "  zcsmgr why zimbra\n",
+	 why_verb},
+	{"monitor", "[SERVICE]", 0, 1, CLI_GROUP_MONITOR, "show the status, continuously updated",
+	 "On a terminal, shows what each node is doing, how long that usually takes, and\n"
+	 "the progress of a resync. Changed rows are marked with > for 10 s. Ctrl-C ends\n"
+	 "only the display.\n\n"
+	 "Without a terminal, prints the status whenever it changes; with --json, one\n"
+	 "object per line. With --timeout it exits when the daemon has sent nothing for\n"
+	 "that long.\n\n"
+	 "Example\n"
+	 "  zcsmgr monitor\n",
+	 monitor_verb},
+	{"history", "[SERVICE]", 0, 1, CLI_GROUP_DAILY, "show the last outage, or the event log",
+	 "Shows the open or the last outage as a timeline: its cause, the proof that\n"
+	 "no other node was running the service, and the duration of each step. The source\n"
+	 "is this node's event log. With SERVICE, events of other services are left out.\n"
+	 "The timeline hides the daemon's internal events; the options below show them.\n\n"
+	 "Options\n"
+	 "  --all              all events of the event log\n"
+	 "  --since TIME       events since TIME: 30m, 12h, 3d; 03:15; 2025-11-26 or\n"
+	 "                     '2025-11-26 03:15:00'\n"
+	 "  --last N           the last N events\n\n"
+	 "Example\n"
+	 "  zcsmgr history --since 2h\n",
+	 history_verb},
+	{"check", "", 0, 0, CLI_GROUP_DAILY, "check zcsmgr.conf and the hosts",
+	 "Checks zcsmgr.conf, or FILE, and whether this host is set up for it. Changes\n"
+	 "nothing. If the daemon is running, the other nodes check their hosts too, and\n"
+	 "the differences between the nodes are shown. This can take two minutes.\n\n"
+	 "Options\n"
+	 "  --all              also show the checks that passed\n"
+	 "  --config FILE      instead of /etc/zcsmgr/zcsmgr.conf\n\n"
+	 "Example\n"
+	 "  zcsmgr check --config /root/zcsmgr.conf.new\n",
+	 check_verb},
+	{"metrics", "", 0, 0, CLI_GROUP_MONITOR, "print the status as Prometheus metrics",
+	 "Prints the status in the Prometheus text format, for the node exporter's\n"
+	 "textfile collector. zcsmgr-web(8) serves the same metrics over HTTP.\n\n"
+	 "Example\n"
+	 "  zcsmgr metrics | sponge /var/lib/prometheus/node-exporter/zcsmgr.prom\n",
+	 metrics_verb},
+	{"start", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "start a stopped service",
+	 "Starts a service that the operator has stopped. The cluster chooses the node.\n\n"
+	 "With --until, only the resources up to RESOURCE are started. The others are left\n"
+	 "to you, so that you can reach the logs and files of a service that does not\n"
+	 "start, or install Zimbra for the first time. For a patch or an upgrade, use\n"
+	 "`zcsmgr zimbra-update` instead. A running Zimbra is left running, and nothing\n"
+	 "that you or an installer do with it counts as a failure.\n"
+	 "There is no failover if the node is lost. `zcsmgr start SERVICE` starts the\n"
+	 "remaining resources, or adopts those that are running.\n\n"
+	 "Options\n"
+	 "  --until RESOURCE   the last resource to start, by its name in zcsmgr.conf\n"
+	 "  --on NODE          the node for --until; default: the active node, or this one\n\n"
+	 "Example\n"
+	 "  zcsmgr start zimbra --until address --on astapor\n"
+	 "  zcsmgr start zimbra\n",
+	 start_verb},
+	{"stop", "SERVICE", 1, 1, CLI_GROUP_SERVICES, "stop a service on every node",
+	 "Stops a service. It stays stopped until `zcsmgr start`, even if nodes reboot.\n\n"
+	 "Example\n"
+	 "  zcsmgr stop zimbra\n",
+	 act_verb},
+	{"restart", "SERVICE [RESOURCE]", 1, 2, CLI_GROUP_SERVICES,
+	 "restart a service or resource on its node",
+	 "Stops and starts RESOURCE and the resources above it, on the active node. An\n"
+	 "optional resource is restarted alone. Without RESOURCE, restarts all resources\n"
+	 "except DRBD, which stays Primary. Run it on any node.\n\n"
+	 "The restart does not count as a failure. A resource that then fails to stop or\n"
+	 "start does, and can cause a failover. If a file system is busy, the restart is\n"
+	 "cancelled, and what was stopped is started again.\n\n"
+	 "Options\n"
+	 "  --force            even if the service is known not to start again\n\n"
+	 "Example\n"
+	 "  zcsmgr restart zimbra zimbra\n",
+	 restart_verb},
+	{"move", "SERVICE [NODE]", 1, 2, CLI_GROUP_DAILY,
+	 "move a service to another node (switchover)",
+	 "Moves a service to NODE, or to the best other node. The move leaves no\n"
+	 "preference for NODE behind. If the service is known not to start there, the move\n"
+	 "is refused and the service keeps running.\n\n"
+	 "Options\n"
+	 "  --force            even if `zcsmgr check` has found an error on that node\n\n"
+	 "Example\n"
+	 "  zcsmgr move zimbra braavos\n",
+	 act_verb},
+	{"standby", "[NODE]", 0, 1, CLI_GROUP_DAILY,
+	 "move all services off a node and keep them off",
+	 "Puts NODE, or this node, in standby: its services move to other nodes, and it\n"
+	 "runs none until `zcsmgr online`. The command is refused if no other node can run\n"
+	 "one of the services, and rolled back if one fails to start elsewhere.\n\n"
+	 "Options\n"
+	 "  --force            even if a service is down until `zcsmgr online`\n\n"
+	 "Example\n"
+	 "  zcsmgr standby && apt upgrade && zcsmgr online\n",
+	 standby_verb},
+	{"online", "[NODE]", 0, 1, CLI_GROUP_DAILY, "take a node out of standby",
+	 "Allows NODE, or this node, to run services again. This alone moves no service.\n\n"
+	 "Example\n"
+	 "  zcsmgr online astapor\n",
+	 standby_verb},
+	{"maintenance", "on|off [SERVICE]", 1, 2, CLI_GROUP_DAILY,
+	 "leave a service unmanaged while you work on it",
+	 "While maintenance is on, zcsmgr does not start, stop or move the service,\n"
+	 "whatever happens to it. Without SERVICE, this applies to every service.\n\n"
+	 "Options\n"
+	 "  --force            end maintenance even if no node can then run the service\n\n"
+	 "Example\n"
+	 "  zcsmgr maintenance on zimbra\n",
+	 maintenance_verb},
+	{"cleanup", "[SERVICE]", 0, 1, CLI_GROUP_DAILY, "clear failure counts and lift bans",
+	 "Clears the failure counts of SERVICE, or of every service, and lifts the ban on\n"
+	 "nodes that had used up their restarts.\n\n"
+	 "Example\n"
+	 "  zcsmgr cleanup zimbra\n",
+	 act_verb},
+	{"confirm-down", "NODE", 1, 1, CLI_GROUP_RECOVERY,
+	 "confirm that an unreachable node is powered off",
+	 "Confirms that NODE is powered off, so that its services can fail over. Confirm\n"
+	 "only what you have seen yourself: if NODE is still running, its services run\n"
+	 "twice and mail is destroyed. The command shows what is known about the node, and\n"
+	 "asks for confirmation.\n\n"
+	 "Options\n"
+	 "  --accept-loss      fail over even if the local replica may lack acknowledged\n"
+	 "                     mail\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr confirm-down astapor\n",
+	 confirm_verb},
+	{"fence", "NODE", 1, 1, CLI_GROUP_NODES, "power a node off and on again",
+	 "Powers NODE off through its fence agent, and then on again. Its services are\n"
+	 "down until they have failed over. The command lists them, and asks for\n"
+	 "confirmation. Run it on a node other than NODE. In a network partition of two\n"
+	 "nodes, it waits while NODE may be powering off this node.\n\n"
+	 "Options\n"
+	 "  --force            with --yes: even if no other node can take over\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr fence astapor\n",
+	 fence_verb},
 	{"replace-node", "NODE", 1, 1, CLI_GROUP_NODES,
 	 "put a new machine or disk in place of NODE's",
 	 "Makes a freshly installed machine, with the name and addresses of NODE and an\n"
@@ -234,26 +244,6 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr grow zimbra --to 800G\n",
 	 setup_program_verb},
-	{"crash-test", "[SERVICE]", 0, 1, CLI_GROUP_SETUP,
-	 "test a failover: power off the active node",
-	 "Powers off the active node through its fence agent, and waits until the service\n"
-	 "has failed over and that node is back. Then shows the downtime, the duration of\n"
-	 "each step, and the settings that would shorten it. The command first shows what\n"
-	 "will stop, and asks for confirmation. It is refused if no node could take over,\n"
-	 "if a checked port cannot be reached through the VIP, or if the power-off could\n"
-	 "lose acknowledged writes. Run it on a node other than the active node.\n\n"
-	 "Options\n"
-	 "  --move             test a switchover instead: move the service away and back\n"
-	 "  --mailbox ADDRESS  send mails to it during the test, and count the lost ones\n"
-	 "  --password-file FILE\n"
-	 "                     the mailbox's IMAP password\n"
-	 "  --imap-user NAME   the mailbox's login name, if that is not ADDRESS\n"
-	 "  --force            power off even if acknowledged writes could be lost\n"
-	 "  --yes              do not ask for confirmation\n\n"
-	 "Example\n"
-	 "  zcsmgr crash-test --move\n"
-	 "  zcsmgr crash-test --mailbox test@example.com --password-file /root/password\n",
-	 crash_test_verb},
 	{"recover-split-brain", "[SERVICE] --discard NODE", 0, 1, CLI_GROUP_RECOVERY,
 	 "resolve a split brain: discard one node's changes",
 	 "In a split brain, both replicas of a service's disk were written to while they\n"
@@ -267,21 +257,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr recover-split-brain --discard astapor\n",
 	 recover_verb},
-	{"verify", "[SERVICE]", 0, 1, CLI_GROUP_RECOVERY, "compare the replicas, or repair them",
-	 "Runs DRBD's online verification for SERVICE, or for all services. They keep\n"
-	 "running, but both disks are read in full, which can take hours. Blocks that\n"
-	 "differ are compared again before they count. Exits with 1 if the replicas\n"
-	 "differ. zcsmgr-verify.timer runs this command once a month.\n\n"
-	 "Options\n"
-	 "  --if-active        skip the services that are not active on this node\n"
-	 "  --repair           overwrite the differing blocks on the standby\n"
-	 "  --from NODE        the node with the good data; it must be the active node\n"
-	 "  --yes              do not ask for confirmation\n\n"
-	 "Example\n"
-	 "  zcsmgr verify\n"
-	 "  zcsmgr verify zimbra --repair --from astapor\n",
-	 setup_program_verb},
-	{"backup", "[SERVICE] -- COMMAND", 0, 1, CLI_GROUP_RECOVERY,
+	{"backup", "[SERVICE] -- COMMAND", 0, 1, CLI_GROUP_TESTS,
 	 "run a backup program on a snapshot of the replica",
 	 "Takes an LVM snapshot of this node's replica, and runs COMMAND with the snapshot\n"
 	 "mounted read-only at the service's directory. Run it on the standby. The service\n"
@@ -301,7 +277,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr backup -- /etc/zcsmgr/backup\n",
 	 setup_program_verb},
-	{"rehearse", "[SERVICE] [-- COMMAND]", 0, 1, CLI_GROUP_SETUP,
+	{"rehearse", "[SERVICE] [-- COMMAND]", 0, 1, CLI_GROUP_TESTS,
 	 "start an isolated Zimbra from a snapshot",
 	 "Starts Zimbra from an LVM snapshot of the standby's replica, in a container\n"
 	 "without a network. That shows whether a failover would work, without downtime.\n"
@@ -324,6 +300,40 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr rehearse --mailbox test@example.com --password-file /root/password\n"
 	 "  zcsmgr rehearse --from /mnt/opt/zimbra\n",
 	 setup_program_verb},
+	{"verify", "[SERVICE]", 0, 1, CLI_GROUP_TESTS, "compare the replicas, or repair them",
+	 "Runs DRBD's online verification for SERVICE, or for all services. They keep\n"
+	 "running, but both disks are read in full, which can take hours. Blocks that\n"
+	 "differ are compared again before they count. Exits with 1 if the replicas\n"
+	 "differ. zcsmgr-verify.timer runs this command once a month.\n\n"
+	 "Options\n"
+	 "  --if-active        skip the services that are not active on this node\n"
+	 "  --repair           overwrite the differing blocks on the standby\n"
+	 "  --from NODE        the node with the good data; it must be the active node\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr verify\n"
+	 "  zcsmgr verify zimbra --repair --from astapor\n",
+	 setup_program_verb},
+	{"crash-test", "[SERVICE]", 0, 1, CLI_GROUP_TESTS,
+	 "test a failover: power off the active node",
+	 "Powers off the active node through its fence agent, and waits until the service\n"
+	 "has failed over and that node is back. Then shows the downtime, the duration of\n"
+	 "each step, and the settings that would shorten it. The command first shows what\n"
+	 "will stop, and asks for confirmation. It is refused if no node could take over,\n"
+	 "if a checked port cannot be reached through the VIP, or if the power-off could\n"
+	 "lose acknowledged writes. Run it on a node other than the active node.\n\n"
+	 "Options\n"
+	 "  --move             test a switchover instead: move the service away and back\n"
+	 "  --mailbox ADDRESS  send mails to it during the test, and count the lost ones\n"
+	 "  --password-file FILE\n"
+	 "                     the mailbox's IMAP password\n"
+	 "  --imap-user NAME   the mailbox's login name, if that is not ADDRESS\n"
+	 "  --force            power off even if acknowledged writes could be lost\n"
+	 "  --yes              do not ask for confirmation\n\n"
+	 "Example\n"
+	 "  zcsmgr crash-test --move\n"
+	 "  zcsmgr crash-test --mailbox test@example.com --password-file /root/password\n",
+	 crash_test_verb},
 	{"zimbra-update", "[INSTALLER]", 0, 1, CLI_GROUP_NODES,
 	 "patch or upgrade Zimbra on this node",
 	 "Installs Zimbra's patches, or the release that is unpacked in the directory\n"
@@ -339,33 +349,7 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr zimbra-update\n"
 	 "  zcsmgr zimbra-update /root/zcs-10.1\n",
 	 setup_program_verb},
-	{"reload", "", 0, 0, CLI_GROUP_SETUP, "apply a changed zcsmgr.conf on every node",
-	 "Makes every node read its zcsmgr.conf. If all nodes have the same file and none\n"
-	 "rejects it, it is applied everywhere. Otherwise every node keeps the old\n"
-	 "configuration. After an edit on one node, use `zcsmgr copy-config --apply`.\n\n"
-	 "Example\n"
-	 "  zcsmgr reload\n",
-	 act_verb},
-	{"check", "", 0, 0, CLI_GROUP_SETUP, "check zcsmgr.conf and the hosts",
-	 "Checks zcsmgr.conf, or FILE, and whether this host is set up for it. Changes\n"
-	 "nothing. If the daemon is running, the other nodes check their hosts too, and\n"
-	 "the differences between the nodes are shown. This can take two minutes.\n\n"
-	 "Options\n"
-	 "  --all              also show the checks that passed\n"
-	 "  --config FILE      instead of /etc/zcsmgr/zcsmgr.conf\n\n"
-	 "Example\n"
-	 "  zcsmgr check --config /root/zcsmgr.conf.new\n",
-	 check_verb},
-	{"alert-test", "", 0, 0, CLI_GROUP_SETUP, "test the alert commands of zcsmgr.conf",
-	 "Sends a test event to each alert command of zcsmgr.conf, or of FILE, and shows\n"
-	 "its output. The commands run on this node; no running daemon is needed. The exit\n"
-	 "code is 2 if a command fails.\n\n"
-	 "Options\n"
-	 "  --config FILE      instead of /etc/zcsmgr/zcsmgr.conf\n\n"
-	 "Example\n"
-	 "  zcsmgr alert-test\n",
-	 alert_test_verb},
-	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_SETUP,
+	{"copy-config", "[NODE]", 0, 1, CLI_GROUP_CONFIG,
 	 "copy the configuration to the peer, and apply it",
 	 "Compares the files that must be the same on all nodes with those of NODE:\n"
 	 "corosync.conf and its authkey, zcsmgr.conf, its DRBD files and alert commands.\n"
@@ -386,7 +370,23 @@ const struct cli_verb cli_verbs[] = {
 	 "  zcsmgr copy-config braavos\n"
 	 "  zcsmgr copy-config --apply\n",
 	 copy_config_verb},
-	{"import", "[FILE]", 0, 1, CLI_GROUP_SETUP,
+	{"reload", "", 0, 0, CLI_GROUP_CONFIG, "apply a changed zcsmgr.conf on every node",
+	 "Makes every node read its zcsmgr.conf. If all nodes have the same file and none\n"
+	 "rejects it, it is applied everywhere. Otherwise every node keeps the old\n"
+	 "configuration. After an edit on one node, use `zcsmgr copy-config --apply`.\n\n"
+	 "Example\n"
+	 "  zcsmgr reload\n",
+	 act_verb},
+	{"alert-test", "", 0, 0, CLI_GROUP_CONFIG, "test the alert commands of zcsmgr.conf",
+	 "Sends a test event to each alert command of zcsmgr.conf, or of FILE, and shows\n"
+	 "its output. The commands run on this node; no running daemon is needed. The exit\n"
+	 "code is 2 if a command fails.\n\n"
+	 "Options\n"
+	 "  --config FILE      instead of /etc/zcsmgr/zcsmgr.conf\n\n"
+	 "Example\n"
+	 "  zcsmgr alert-test\n",
+	 alert_test_verb},
+	{"import", "[FILE]", 0, 1, CLI_GROUP_CONFIG,
 	 "convert a Pacemaker configuration to zcsmgr.conf",
 	 "Prints a zcsmgr.conf with the services of a Pacemaker cluster. What cannot be\n"
 	 "converted is listed on standard error, with what to do about it. Changes\n"
@@ -398,7 +398,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  (umask 077; zcsmgr import >zcsmgr.conf); zcsmgr check --config zcsmgr.conf\n",
 	 import_verb},
-	{"report", "", 0, 0, CLI_GROUP_INSPECT, "collect logs and configuration for a bug report",
+	{"report", "", 0, 0, CLI_GROUP_RECOVERY, "collect logs and configuration for a bug report",
 	 "Writes an archive to the current directory, with data from all nodes: status,\n"
 	 "event log, logs, versions, and configuration without passwords. The command\n"
 	 "first lists the contents, and asks for confirmation. Other nodes are queried\n"
@@ -409,7 +409,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  zcsmgr report\n",
 	 report_verb},
-	{"simulate", "FILE", 1, 1, CLI_GROUP_SETUP, "simulate the cluster's response to a scenario",
+	{"simulate", "FILE", 1, 1, CLI_GROUP_TESTS, "simulate the cluster's response to a scenario",
 	 "Runs a scenario file against this zcsmgr.conf. A simulated cluster, in virtual\n"
 	 "time, makes the same decisions as the real one. Changes nothing, and needs no\n"
 	 "running daemon. The exit code is 1 if an expectation in the file is not met.\n\n"
@@ -421,7 +421,7 @@ const struct cli_verb cli_verbs[] = {
 	 "Example\n"
 	 "  printf 'boot all\\nat 1m crash 1\\nrun 2m\\nwhy 1\\n' >x && zcsmgr simulate x\n",
 	 simulate_verb},
-	{"version", "", 0, 0, CLI_GROUP_INSPECT, "show the version of this command",
+	{"version", "", 0, 0, CLI_GROUP_MONITOR, "show the version of this command",
 	 "Prints the version, wire protocol and commit of this command.\n"
 	 "`zcsmgr status --json` shows the version of each node's daemon.\n\n"
 	 "Example\n"
