@@ -47,6 +47,8 @@ def follow(lab, active, begin, end):
     for where, commands in blocks(begin, end):
         for node in (active, 3 - active) if where == "both nodes" else (active,):
             for command, expected in commands:
+                if f"del {VIP}/32" in command and f"{VIP}/32" not in lab.exec(node, "ip", "address").stdout:
+                    continue  # The page has this step only for a VIP that zcsmgr has added.
                 # In the page, the first node has it.
                 lines = [line.replace(f"on {NAMES[0]}", f"on {NAMES[active - 1]}") for line in expected]
                 answers[command, node] = give(lab, node, command, lines)
@@ -96,10 +98,16 @@ def _active(built):
 
 def interruptions(lab, node):
     """Addresses that went, and times when DRBD made whoever writes wait for the other node's fate.
-    The way back replaces the VIP's /32 by a /24, which it adds first."""
-    said = lab.exec(node, "sh", "-c", "cat /run/addresses; dmesg").stdout
-    return [line for line in said.splitlines()
-            if (line.startswith("Deleted") and f"{VIP}/32" not in line) or "susp( 0 -> 1 )" in line]
+    The way back deletes the VIP's /32, which is no interruption once it has added the /24."""
+    found, is_replaced = [], False
+    for line in lab.exec(node, "sh", "-c", "cat /run/addresses; dmesg").stdout.splitlines():
+        if not line.startswith("Deleted"):
+            is_replaced |= f"{VIP}/24" in line
+        elif not (is_replaced and f"{VIP}/32" in line):
+            found.append(line)
+        if "susp( 0 -> 1 )" in line:
+            found.append(line)
+    return found
 
 
 @pytest.fixture(name="unnoticed")
