@@ -194,7 +194,7 @@ def test_a_node_returns_after_its_peer_was_restored_and_the_loss_was_accepted(la
     lab.wait_active(restored)
     mail.wait_acknowledged()
 
-    # docs/operating.md, "Bring a node back after a loss was accepted"
+    # docs/troubleshooting.md, "Bring a node back after a loss was accepted"
     log = KernelLog(lab, restored)
     lab.boot_with(repaired, "systemd.mask=zcsmgr.service")
     lab.exec(repaired, "rm", "/var/lib/zcsmgr/state")
