@@ -8,8 +8,9 @@ from typing import NamedTuple
 from watched import NAMES
 
 DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
-# The node for the following commands; a reference to another section; or an indented command.
-TOKEN = re.compile(r"On `(?P<node>\w+)`|Run \[[^]]+\]\(#(?P<anchor>[\w-]+)\)|^ {4,}(?P<line>\S.*)$", re.M)
+# The node for the following commands; a link to a section of another page; or an indented command.
+TOKEN = re.compile(r"On `(?P<node>\w+)`|Run \[[^]]+\]\((?P<page>[\w.-]+)#(?P<anchor>[\w-]+)\)"
+                   r"|^ {4,}(?P<line>\S.*)$", re.M)
 
 
 class Command(NamedTuple):
@@ -30,7 +31,7 @@ def commands(text: str) -> list[Command]:
         if token["node"]:
             node = NAMES.index(token["node"]) + 1
         elif token["anchor"]:
-            found += commands(section(token["anchor"]))
+            found += commands(section(token["anchor"], token["page"]))
         else:
             assert node, f"the manual does not say on which node to run: {token['line']}"
             found.append(Command(node, token["line"]))
@@ -38,9 +39,9 @@ def commands(text: str) -> list[Command]:
     return found
 
 
-def steps(anchor: str, first: int = 1, last: int = 99) -> list[Command]:
+def steps(anchor: str, first: int = 1, last: int = 99, page: str = "zimbra.md") -> list[Command]:
     """The commands of a section's numbered steps from first to last."""
-    texts = re.split(r"^\d+\. ", section(anchor), flags=re.M)
+    texts = re.split(r"^\d+\. ", section(anchor, page), flags=re.M)
     return [command for text in texts[first:last + 1] for command in commands(text)]
 
 

@@ -93,7 +93,7 @@ class PackageCluster(Cluster):
                   f"cp -a --parents etc var/lib/apt var/lib/dpkg var/cache/apt {SINGLE}")
         self.due = ["./install.sh -s"]
         self._on_single_server("true")
-        for node, line in manual.steps("installing", 4, 6):
+        for node, line in manual.steps("installing-zimbra", 4, 6, "manual-setup.md"):
             if line == "./install.sh":
                 line = "su - zimbra -c 'zmcontrol stop'; printf '%s\\n' y y n y y y | ./install.sh"
             self.type(node, line.replace("apt-mark hold", self.HOLD))

@@ -164,7 +164,7 @@ class YearsCluster(SystemdCluster):
             self.install_os(node, 12)
         self.wait_active(1, seconds=120)
         self.zcsmgr(1, "stop", "zimbra")
-        for node, line in manual.steps("installing", 4, 6):
+        for node, line in manual.steps("installing-zimbra", 4, 6, "manual-setup.md"):
             if line == "./install.sh":
                 self.shell(node, f"cp {LAB}/mail/zmldapctl /opt/zimbra/libexec\n"
                                  "sed -i '1i ldap' /opt/zimbra/conf/services")

@@ -15,7 +15,8 @@ def copy_package_files(here: Host, peer: Host) -> None:
     """Not from the replica: with its configuration, the packages' scripts would reach the running Zimbra."""
     if not peer.entries(PACKAGE_FILES):
         raise Refusal(f"neither {here.name} nor {peer.name} has {PACKAGE_FILES}, where a standby keeps the "
-                      "files of Zimbra's packages. See \"Installing\" in zimbra.md of the manual")
+                      "files of Zimbra's packages. See \"Installing Zimbra\" in manual-setup.md of the "
+                      "manual")
     new = f"{PACKAGE_FILES}.new"
     try:
         here.run("mkdir", "-p", new)
