@@ -114,8 +114,8 @@ def test_unmarked_archives_can_be_told_apart(lab):
     lab.ask(STANDBY, 0, "backup", "--", "bash", "-c", 'restic() { [ $1 != backup ] || set -- "$@" -e store; '
             'command restic "$@"; }; . /etc/zcsmgr/backup')
     lab.restic("restic backup --host zimbra /etc/hosts")
-    ids = re.findall(r"^([0-9a-f]{8}) ", lab.restic(manual("backup.md", "restic snapshots")), re.M)
-    stats = manual("backup.md", "restic stats")
+    ids = re.findall(r"^([0-9a-f]{8}) ", lab.restic(manual("upgrading.md", "restic snapshots")), re.M)
+    stats = manual("upgrading.md", "restic stats")
     counts = [int(re.search(r"Count: +(\d+)", lab.restic(f"id={one}; {stats}"))[1]) for one in ids]
     assert [count > MAILS for count in counts] == [True, True, False]
 
