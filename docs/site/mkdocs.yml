@@ -62,5 +62,6 @@ nav:
       - CONTRIBUTING.md
       - docs/dev/design.md
       - docs/dev/fencing-rules.md
+      - docs/dev/zimbra-start.md
       - docs/dev/extending.md
       - docs/dev/simulator-tests.md
