@@ -14,7 +14,7 @@
 #include <assert.h>
 
 /* clang-format off */
-const struct verb verbs[] = {
+static const struct verb verbs[] = {
 	/*                          refusal               begin               intent and its value   advance */
 	[CORE_VERB_START]        = {start_refusal,        start_begin,        INTENT_STOPPED, 0,     start_advance},
 	[CORE_VERB_STOP]         = {start_refusal,        stop_begin,         INTENT_STOPPED, 1,     stop_advance},
@@ -33,6 +33,14 @@ const struct verb verbs[] = {
 /* clang-format on */
 _Static_assert(sizeof(verbs) / sizeof(verbs[0]) == CORE_VERBS, "each verb has its row");
 
+/* `start --until` and `maintenance` carry their own value. */
+static uint32_t wanted_value(const struct core_command *command)
+{
+	if (command->until != 0)
+		return command->until + 1;
+	return command->on || verbs[command->verb].value;
+}
+
 static void refuse(struct core *core, const struct command *about, enum reason_code code, int node)
 {
 	update_answer(core, about->command.request, CORE_REFUSED,
@@ -41,18 +49,16 @@ static void refuse(struct core *core, const struct command *about, enum reason_c
 
 static bool has_begun(struct core *core, struct command *waiting)
 {
-	const struct verb *verb = &verbs[waiting->command.verb];
-
 	if (waiting->asked_ms == 0)
 		return true;
 	if (!core->cluster.connected) { /* since the command arrived */
 		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return false;
 	}
-	if (!verb->begin(core, waiting))
+	if (!verbs[waiting->command.verb].begin(core, waiting))
 		return false;
 	waiting->asked_ms = 0;
-	if (verb->intent != INTENT_NONE)
+	if (waiting->sets != INTENT_NONE)
 		command_publish(core, waiting);
 	return true;
 }
@@ -65,6 +71,8 @@ void command_accept(struct core *core, const struct core_command *command)
 	struct command waiting = {
 		.used = true,
 		.command = *command,
+		.sets = verb->intent,
+		.wanted = wanted_value(command),
 		.service = service,
 		.asked_ms = core->now_ms,
 		.deadline_ms = core->now_ms + command_timeout_ms(service),

@@ -16,7 +16,6 @@
 #include "service.h"
 #include "storing.h"
 #include "update.h"
-#include "verbs.h"
 #include "view.h"
 
 #include <assert.h>
@@ -77,7 +76,7 @@ static struct core_intent *intent_of(struct core *core, const struct command *wa
 {
 	bool meant = !waiting->service || waiting->service == service;
 
-	switch (verbs[waiting->command.verb].intent) {
+	switch (waiting->sets) {
 	case INTENT_STOPPED:
 		return meant ? &service->durable->stopped : NULL;
 	case INTENT_MAINTENANCE:
@@ -91,14 +90,6 @@ static struct core_intent *intent_of(struct core *core, const struct command *wa
 	return NULL;
 }
 
-/* `start --until` and `maintenance` carry their own value. */
-static uint32_t wanted_value(const struct core_command *command)
-{
-	if (command->until != 0)
-		return command->until + 1;
-	return command->on || verbs[command->verb].value;
-}
-
 /* A request that the peers may not know yet is repeated once they are reachable, unless the
    operator has requested the opposite since. */
 void command_overrule_earlier(struct core *core, const struct command *later)
@@ -106,8 +97,7 @@ void command_overrule_earlier(struct core *core, const struct command *later)
 	for (unsigned i = 0; i < COMMANDS; i++) {
 		struct command *earlier = &core->commands.slots[i];
 
-		if (!earlier->used || earlier == later ||
-		    wanted_value(&earlier->command) == wanted_value(&later->command))
+		if (!earlier->used || earlier == later || earlier->wanted == later->wanted)
 			continue;
 		service_each(core, service) {
 			const struct core_intent *intent = intent_of(core, earlier, service);
@@ -127,11 +117,11 @@ static uint32_t differing_intents(struct core *core, const struct command *waiti
 	service_each(core, service) {
 		struct core_intent *intent = intent_of(core, waiting, service);
 
-		if (!intent || intent->value == wanted_value(command))
+		if (!intent || intent->value == waiting->wanted)
 			continue;
 		services |= 1u << service->index;
 		if (set)
-			intent_set(core, intent, wanted_value(command));
+			intent_set(core, intent, waiting->wanted);
 		if (set && command->verb == CORE_VERB_MAINTENANCE && !command->on)
 			service_check(core, service);
 	}

@@ -33,6 +33,8 @@ bool command_has_arrived(struct core *core, struct command *waiting);
 /* Answers `done`, unless an unreachable node may continue without knowing of the request. */
 void command_finish_if_heard(struct core *core, struct command *waiting, enum reason_code done,
 			     struct service *service);
+/* The advance_fn (verbs.h) of commands that are done once all nodes know of them. */
+void heard_advance(struct core *core, struct command *waiting);
 /* An unreachable node that may act on the service without knowing of the request; CORE_NONE: there
    is none. service NULL: any service; nodeid 0: any node. */
 int command_unheard_by(const struct core *core, const struct service *service, uint32_t nodeid);

@@ -10,10 +10,15 @@ enum {
 	RELOAD_MS = 10000, /* for all nodes to read the new file */
 };
 
+/* The intent that a command sets. A target is cleared when the service has arrived there. */
+enum verb_intent { INTENT_NONE, INTENT_STOPPED, INTENT_MAINTENANCE, INTENT_STANDBY, INTENT_TARGET };
+
 /* An operator's command in progress. */
 struct command {
 	bool used;
 	struct core_command command;
+	enum verb_intent sets;	 /* the intent that all nodes store */
+	uint32_t wanted;	 /* the value that the command gives to that intent */
 	struct service *service; /* that the command, and then its answer, is about; NULL: none */
 	uint64_t deadline_ms;
 	uint64_t asked_ms; /* when it arrived, while it may be refused; 0: it has begun */

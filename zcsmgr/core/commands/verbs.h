@@ -14,9 +14,6 @@ typedef bool begin_fn(struct core *core, struct command *waiting);
 /* Answers the command if it has ended. */
 typedef void advance_fn(struct core *core, struct command *waiting);
 
-/* The intent that a command sets. A target is cleared when the service has arrived there. */
-enum verb_intent { INTENT_NONE, INTENT_STOPPED, INTENT_MAINTENANCE, INTENT_STANDBY, INTENT_TARGET };
-
 struct verb {
 	refusal_fn *refusal; /* NULL: it is never refused at once */
 	begin_fn *begin;
@@ -24,11 +21,6 @@ struct verb {
 	uint32_t value;		 /* its value, unless the command carries one */
 	advance_fn *advance;
 };
-
-extern const struct verb verbs[];
-
-/* command_wait.c */
-advance_fn heard_advance; /* for commands that are done once all nodes know of them */
 
 /* command_service.c */
 refusal_fn start_refusal, restart_refusal, discard_refusal;
