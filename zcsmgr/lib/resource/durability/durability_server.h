@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What durability.c offers to the check of each server, and those checks. */
+/* The server that is being checked, how a check queries it, and the check of each server. */
 #ifndef ZCSMGR_DURABILITY_SERVER_H
 #define ZCSMGR_DURABILITY_SERVER_H
 
@@ -33,6 +33,8 @@ char *durability_ask(const struct durability_server *server, const struct passwd
 /* data_path_validate(), except that everything passes where the file systems are not mounted. */
 bool durability_check_data(const struct durability_server *server, const char *what,
 			   const char *path);
+
+/* ---- the checks, of which durability.c chooses one ------------------------------------------ */
 
 void durability_check_postgresql(struct durability_server *server);
 void durability_check_dovecot(struct durability_server *server);
