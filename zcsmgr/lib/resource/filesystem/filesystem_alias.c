@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "filesystem_alias.h"
 
+#include <fcntl.h>
 #include <libmount.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
-#include "filesystem_device.h"
+#include "filesystem_mounts.h"
 
 /* ---- paths ---------------------------------------------------------------------------------- */
 
@@ -50,6 +52,34 @@ bool filesystem_is_same_export(const char *one, const char *other)
 }
 
 /* ---- one mount ------------------------------------------------------------------------------ */
+
+/* Whether two paths lead to the same file. */
+static bool is_same(const char *one, const char *other)
+{
+	const int flags = AT_STATX_DONT_SYNC | AT_NO_AUTOMOUNT;
+	struct statx a, b;
+
+	return statx(AT_FDCWD, one, flags, STATX_INO, &a) == 0 &&
+	       statx(AT_FDCWD, other, flags, STATX_INO, &b) == 0 && a.stx_ino == b.stx_ino &&
+	       a.stx_dev_major == b.stx_dev_major && a.stx_dev_minor == b.stx_dev_minor;
+}
+
+bool filesystem_has_source(const struct filesystem_config *config, struct libmnt_fs *fs)
+{
+	struct stat device;
+
+	switch (config_filesystem_source(config)) {
+	case FILESYSTEM_DIRECTORY:
+		return is_same(config->device, mnt_fs_get_target(fs));
+	case FILESYSTEM_NAMED:
+		return mnt_fs_streq_srcpath(fs, config->device) ||
+		       filesystem_is_same_export(mnt_fs_get_source(fs), config->device);
+	case FILESYSTEM_DISK:
+		return stat(config->device, &device) == 0 &&
+		       filesystem_is_on_device(fs, device.st_rdev);
+	}
+	return false;
+}
 
 /* All exports of one file system of an NFS server have the same device, and "/" as their root. Only
    the source says which directory a mount shows. */

@@ -12,20 +12,12 @@
 #define ZCSMGR_FILESYSTEM_ALIAS_H
 
 #include <stdbool.h>
-#include <sys/types.h>
 
 #include "config.h"
+#include "filesystem_device.h"
 
 struct libmnt_fs;
 struct libmnt_table;
-
-/* Which files a mount shows, as its line in mountinfo says. */
-struct filesystem_identity {
-	dev_t device;
-	char root[2 * CONFIG_PATH_SIZE];
-	char source[2 * CONFIG_PATH_SIZE];
-	unsigned long long since; /* when it was mounted, in clock ticks since boot; 0: not known */
-};
 
 struct filesystem_reference {
 	const struct filesystem_config *config;
@@ -38,6 +30,9 @@ struct filesystem_reference {
 /* fs is a mount in table. older: that is the table of a namespace that existed before our mount. */
 bool filesystem_is_alias(const struct filesystem_reference *reference, struct libmnt_table *table,
 			 struct libmnt_fs *fs, bool older);
+
+/* Whether a mount on the resource's directory is of its 'device'. */
+bool filesystem_has_source(const struct filesystem_config *config, struct libmnt_fs *fs);
 
 /* Whether both name the same directory of a server: "nas:/backup/" and "192.0.2.7:/backup". The
    server is not compared, since it has several names. */

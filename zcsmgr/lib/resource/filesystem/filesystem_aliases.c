@@ -15,8 +15,8 @@
 
 #include "filesystem_alias.h"
 #include "filesystem_device.h"
-#include "filesystem_shared.h"
 #include "forked.h"
+#include "mount_users_place.h"
 #include "mount_users_process.h"
 #include "proc.h"
 
@@ -108,7 +108,7 @@ static void find_ours(struct filesystem_reference *reference)
 		if (has_identity(fs, &reference->identity)) {
 			reference->ours = fs;
 		} else if (!reference->ours &&
-			   (((top || !by_sight) && filesystem_shared_has_source(config, fs)) ||
+			   (((top || !by_sight) && filesystem_has_source(config, fs)) ||
 			    has_our_type(config, fs) ||
 			    (!known &&
 			     mnt_fs_get_devno(fs) == filesystem_device_remembered(config)))) {

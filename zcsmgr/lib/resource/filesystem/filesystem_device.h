@@ -8,10 +8,17 @@
 #include <sys/types.h>
 
 #include "config.h"
-#include "filesystem_alias.h"
 
 /* Stored instead of a device if a "nofail" mount failed. No real device has this number. */
 #define FILESYSTEM_NOWHERE makedev(4095, 0)
+
+/* Which files a mount shows, as its line in mountinfo says. */
+struct filesystem_identity {
+	dev_t device;
+	char root[2 * CONFIG_PATH_SIZE];
+	char source[2 * CONFIG_PATH_SIZE];
+	unsigned long long since; /* when it was mounted, in clock ticks since boot; 0: not known */
+};
 
 dev_t filesystem_device_remembered(const struct filesystem_config *config); /* 0: none */
 void filesystem_device_remember(const struct filesystem_config *config, dev_t device);

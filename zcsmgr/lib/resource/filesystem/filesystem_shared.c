@@ -3,7 +3,6 @@
 #include "filesystem_shared.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <libmount.h>
 #include <limits.h>
 #include <stdio.h>
@@ -16,9 +15,11 @@
 #include <unistd.h>
 
 #include "clocks.h"
+#include "filesystem_alias.h"
 #include "filesystem_aliases.h"
 #include "filesystem_device.h"
 #include "filesystem_helpers.h"
+#include "filesystem_mount.h"
 #include "forked.h"
 #include "text.h"
 
@@ -57,34 +58,6 @@ static void resolve(const char *directory, char path[PATH_MAX])
 		snprintf(path, PATH_MAX, "%s", directory);
 }
 
-/* Whether two paths lead to the same file. */
-static bool is_same(const char *one, const char *other)
-{
-	const int flags = AT_STATX_DONT_SYNC | AT_NO_AUTOMOUNT;
-	struct statx a, b;
-
-	return statx(AT_FDCWD, one, flags, STATX_INO, &a) == 0 &&
-	       statx(AT_FDCWD, other, flags, STATX_INO, &b) == 0 && a.stx_ino == b.stx_ino &&
-	       a.stx_dev_major == b.stx_dev_major && a.stx_dev_minor == b.stx_dev_minor;
-}
-
-bool filesystem_shared_has_source(const struct filesystem_config *config, struct libmnt_fs *fs)
-{
-	struct stat device;
-
-	switch (config_filesystem_source(config)) {
-	case FILESYSTEM_DIRECTORY:
-		return is_same(config->device, mnt_fs_get_target(fs));
-	case FILESYSTEM_NAMED:
-		return mnt_fs_streq_srcpath(fs, config->device) ||
-		       filesystem_is_same_export(mnt_fs_get_source(fs), config->device);
-	case FILESYSTEM_DISK:
-		return stat(config->device, &device) == 0 &&
-		       filesystem_is_on_device(fs, device.st_rdev);
-	}
-	return false;
-}
-
 /* The last mount on a directory is the visible one. */
 static void take(const struct filesystem_config *config, struct filesystem_state *found,
 		 struct libmnt_fs *fs)
@@ -92,7 +65,7 @@ static void take(const struct filesystem_config *config, struct filesystem_state
 	const char *source = mnt_fs_get_source(fs);
 
 	found->mounted = mnt_fs_get_devno(fs) == filesystem_device_remembered(config) ||
-			 filesystem_shared_has_source(config, fs);
+			 filesystem_has_source(config, fs);
 	if (!found->mounted) {
 		snprintf(found->other, sizeof(found->other), "%s",
 			 source && source[0] ? source : "another file system");

@@ -12,7 +12,16 @@
 #ifndef ZCSMGR_FILESYSTEM_SHARED_H
 #define ZCSMGR_FILESYSTEM_SHARED_H
 
-#include "filesystem.h"
+#include "driver.h"
+#include "filesystem_mounts.h"
+#include "filesystem_space.h"
+
+/* The monitor's state between checks; initially zero. */
+struct filesystem_monitor_state {
+	enum filesystem_space space;
+	uint64_t retry_ms; /* when to retry a failed "nofail" mount */
+	char missing[200]; /* why that mount failed */
+};
 
 /* Whether the resource is a shared file system, and not one with its own block device. */
 bool filesystem_is_shared(const struct driver_context *context);
@@ -20,9 +29,6 @@ bool filesystem_is_shared(const struct driver_context *context);
 /* As filesystem_mounts_read(). state->at has the device and the id of its mount, also if that is
    hidden. */
 int filesystem_shared_find(struct driver_context *context, struct filesystem_state *state);
-
-/* Whether a mount on the resource's directory is of its 'device'. */
-bool filesystem_shared_has_source(const struct filesystem_config *config, struct libmnt_fs *fs);
 
 /* The probe's result if nothing is mounted on the directory in this mount namespace. */
 enum outcome filesystem_shared_probe_aliases(struct driver_context *context, const char *directory);

@@ -20,6 +20,7 @@
 #include "filesystem_helpers.h"
 #include "filesystem_shared.h"
 #include "filesystem_unmount.h"
+#include "filesystem_users.h"
 #include "forked.h"
 
 enum {

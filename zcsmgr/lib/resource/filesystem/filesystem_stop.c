@@ -9,6 +9,8 @@
  * writes are still possible. The file system counts as unmounted when its device can be opened
  * exclusively.
  */
+#include "filesystem_stop.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -21,7 +23,9 @@
 #include "clocks.h"
 #include "filesystem_device.h"
 #include "filesystem_shared.h"
+#include "filesystem_sysfs.h"
 #include "filesystem_unmount.h"
+#include "filesystem_users.h"
 #include "mount_users.h"
 #include "mount_users_kernel.h"
 #include "mount_users_loops.h"
@@ -147,36 +151,6 @@ static void kill_users(struct stop *stop)
 	if (is_writing(stop) || mount_users_can_exit(&stop->users))
 		stop->progress_ms = monotonic_ms();
 	stop->scan_ms = monotonic_ms() + SCAN_GAP_MS;
-}
-
-void filesystem_report_removed(struct driver_context *context, const char *removed,
-			       const struct mount_users *users)
-{
-	const struct mount_users_killed *killed = &users->killed;
-
-	if (removed[0])
-		driver_say_more(context, "also removed (restore manually): %s", removed);
-	if (users->freed[0])
-		driver_say_more(context, "unmounted in the mount namespace of %s", users->freed);
-	if (killed->services[0])
-		driver_say_more(context, "killed (restart manually): %s", killed->services);
-	if (killed->others[0])
-		driver_say_more(context, "killed: %s", killed->others);
-	if (killed->more > 0)
-		driver_say_more(context, "%u more killed", killed->more);
-}
-
-void filesystem_describe_users(const struct mount_users *users, const char *others,
-			       char text[FILESYSTEM_USERS_SIZE])
-{
-	mount_users_describe(users, text, FILESYSTEM_USERS_SIZE);
-	if (others[0])
-		text_join(text, FILESYSTEM_USERS_SIZE, "; ", "%s", others);
-	if (!text[0])
-		snprintf(
-			text, FILESYSTEM_USERS_SIZE,
-			"something other than a process, perhaps a file descriptor queued in a "
-			"socket (see Recv-Q in `ss -xp`) or an overlay (see `findmnt -t overlay`)");
 }
 
 static enum outcome give_up(struct stop *stop)

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "boot_unit.h"
+#include "filesystem.h"
 #include "filesystem_shared.h"
 #include "text.h"
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Monitors a mounted file system. The kernel reports every change of the mount table. In addition
    the file system is read every few seconds, which finds errors that do not change the table. */
+#include "filesystem_watch.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -12,10 +14,10 @@
 #include <unistd.h>
 
 #include "clocks.h"
-#include "filesystem.h"
 #include "filesystem_device.h"
 #include "filesystem_freeze.h"
 #include "filesystem_shared.h"
+#include "filesystem_sysfs.h"
 #include "text.h"
 
 enum {
