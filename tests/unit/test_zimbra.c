@@ -15,6 +15,7 @@
 #include "program.h"
 #include "zimbra_control.h"
 #include "zimbra_host.h"
+#include "zimbra_installed.h"
 #include "zimbra_localconfig.h"
 #include "zimbra_operator.h"
 #include "zimbra_validate.h"
@@ -582,7 +583,8 @@ static void the_deepest_file_system_counts(void **state)
 	add_filesystem("suite");
 	add_filesystem("suite/below");
 	add_filesystem("suite/below/store");
-	assert_string_equal(zimbra_control_filesystem(&context)->directory, path_of("suite/below"));
+	assert_string_equal(zimbra_installed_filesystem(&context)->directory,
+			    path_of("suite/below"));
 }
 
 static void a_link_to_an_unmounted_file_system_is_followed(void **state)
@@ -594,8 +596,8 @@ static void a_link_to_an_unmounted_file_system_is_followed(void **state)
 	assert_int_equal(symlink(target, path_of("link")), 0);
 	configure("suite", "link");
 	add_filesystem("mail");
-	assert_non_null(zimbra_control_filesystem(&context));
-	assert_string_equal(zimbra_control_filesystem(&context)->directory, path_of("mail"));
+	assert_non_null(zimbra_installed_filesystem(&context));
+	assert_string_equal(zimbra_installed_filesystem(&context)->directory, path_of("mail"));
 }
 
 int main(void)

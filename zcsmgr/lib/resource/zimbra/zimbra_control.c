@@ -3,6 +3,7 @@
 
 #include "program.h"
 #include "text.h"
+#include "zimbra_installed.h"
 #include "zimbra_pid_files.h"
 
 #include <ctype.h>
@@ -21,25 +22,6 @@ enum { OPEN_FILES = 524288 }; /* Zimbra's installer writes the same number to li
 
 /* ---- what is installed ---------------------------------------------------------------------- */
 
-const struct filesystem_config *zimbra_control_filesystem(const struct driver_context *context)
-{
-	const struct filesystem_config *found = NULL;
-	const char *directory = context->resource->zimbra.directory;
-	char target[CONFIG_PATH_SIZE] = "";
-
-	/* Not realpath(): on a standby, the target of a symbolic link does not exist. */
-	if (readlink(directory, target, sizeof(target) - 1) < 0)
-		target[0] = '\0';
-	config_each_resource(resource, context->service, RESOURCE_FILESYSTEM) {
-		const struct filesystem_config *filesystem = &resource->filesystem;
-
-		if (config_lies_in(directory, filesystem->directory) ||
-		    config_lies_in(target, filesystem->directory))
-			found = filesystem; /* a later one is mounted below those before it */
-	}
-	return found;
-}
-
 static void control_path(const struct driver_context *context, char *path, size_t size)
 {
 	snprintf(path, size, "%s/bin/zmcontrol", context->resource->zimbra.directory);
@@ -47,7 +29,7 @@ static void control_path(const struct driver_context *context, char *path, size_
 
 bool zimbra_control_exists(const struct driver_context *context, char *why, size_t size)
 {
-	const struct filesystem_config *filesystem = zimbra_control_filesystem(context);
+	const struct filesystem_config *filesystem = zimbra_installed_filesystem(context);
 	char path[CONFIG_PATH_SIZE + 32];
 	struct stat facts;
 

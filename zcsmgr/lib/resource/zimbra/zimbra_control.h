@@ -8,7 +8,10 @@
 #include "driver.h"
 #include "zimbra_progress.h"
 
-enum { ZIMBRA_OUTPUT_SIZE = 16384 };
+enum {
+	ZIMBRA_OUTPUT_SIZE = 16384,
+	ZIMBRA_LAST_LINE_SIZE = 90, /* of a script's output in context->text */
+};
 
 enum zimbra_verb {
 	ZIMBRA_STARTUP, /* its processes go into the service's payload cgroup */
@@ -22,9 +25,6 @@ enum zimbra_verb {
  * mount point. If the result is false, why (may be NULL) says what is missing.
  */
 bool zimbra_control_exists(const struct driver_context *context, char *why, size_t size);
-
-/* Returns the stack's file system that Zimbra's directory is on, or NULL. */
-const struct filesystem_config *zimbra_control_filesystem(const struct driver_context *context);
 
 /* A prepare() for struct program; data is the driver's context. */
 int zimbra_control_become_user(void *data);

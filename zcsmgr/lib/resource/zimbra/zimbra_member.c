@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "zimbra_control.h"
+#include "zimbra_installed.h"
 
 enum {
 	STATUS_SIZE = 2048, /* enough for the first lines of /proc/PID/status */
@@ -52,7 +52,7 @@ bool zimbra_member_read(pid_t pid, struct zimbra_process *process)
 void zimbra_member_find_install(const struct driver_context *context,
 				struct zimbra_install *install)
 {
-	const struct filesystem_config *filesystem = zimbra_control_filesystem(context);
+	const struct filesystem_config *filesystem = zimbra_installed_filesystem(context);
 	const char *directory = context->resource->zimbra.directory;
 	const struct passwd *user = getpwnam(context->resource->zimbra.user);
 

@@ -8,7 +8,7 @@
 #include "cgroup.h"
 #include "clocks.h"
 #include "text.h"
-#include "zimbra.h"
+#include "zimbra_timing.h"
 
 enum { DESCRIBED = 4 };
 

@@ -9,11 +9,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "clocks.h"
 #include "text.h"
-#include "zimbra.h"
+#include "zimbra_note.h"
 #include "zimbra_process.h"
-#include "zimbra_progress.h"
+#include "zimbra_servers.h"
+#include "zimbra_timing.h"
 
 enum {
 	SAMPLES = 6, /* in each zimbra_grace_ms() */
@@ -135,20 +135,19 @@ static uint32_t longest_s(const struct driver_context *context)
 	return config_longest_start_ms(context->resource) / 1000;
 }
 
-static uint32_t spare_ms(const struct zimbra_progress *progress)
+static uint32_t spare_ms(const struct zimbra_recovery *recovery,
+			 const struct driver_context *context)
 {
-	const struct resource_config *resource = progress->context->resource;
+	const struct resource_config *resource = context->resource;
 
 	return config_longest_start_ms(resource) - resource->start_timeout_ms -
-	       progress->recovery.extended_ms;
+	       recovery->extended_ms;
 }
 
 /* An ordinary start reads these files too, but not for as long as zimbra_grace_ms(). */
-static void extend(struct zimbra_progress *progress)
+static void extend(struct zimbra_recovery *recovery, struct driver_context *context)
 {
-	struct zimbra_recovery *recovery = &progress->recovery;
-	struct driver_context *context = progress->context;
-	uint32_t more_ms = (uint32_t)MIN(recovery->pending_ms, spare_ms(progress));
+	uint32_t more_ms = (uint32_t)MIN(recovery->pending_ms, spare_ms(recovery, context));
 
 	if ((recovery->extended_ms == 0 && more_ms < zimbra_grace_ms(context)) ||
 	    context->extend(context, more_ms) != 0)
@@ -156,79 +155,76 @@ static void extend(struct zimbra_progress *progress)
 	context->deadline_ms += more_ms;
 	recovery->extended_ms += more_ms;
 	recovery->pending_ms = 0;
-	if (spare_ms(progress) == 0)
-		zimbra_progress_note(progress,
-				     "the crash recovery has used up the limit of %" PRIu32
-				     " s for a start; to give it more time, raise start_timeout",
-				     longest_s(context));
+	if (spare_ms(recovery, context) == 0)
+		zimbra_note(context,
+			    "the crash recovery has used up the limit of %" PRIu32
+			    " s for a start; to give it more time, raise start_timeout",
+			    longest_s(context));
 }
 
 /* Logs when a server begins to suspend the timeout, and when it no longer does. */
-static void announce(struct zimbra_progress *progress, enum zimbra_server which,
-		     struct zimbra_recovering *server)
+static void announce(const struct zimbra_recovery *recovery, struct driver_context *context,
+		     enum zimbra_server which, struct zimbra_recovering *server, uint32_t up)
 {
 	const char *name = zimbra_servers[which].name;
-	bool recovering = server->progress_ms != 0 && progress->recovery.extended_ms != 0;
+	bool recovering = server->progress_ms != 0 && recovery->extended_ms != 0;
 
 	if (recovering == server->announced)
 		return;
 	server->announced = recovering;
 	if (recovering)
-		zimbra_progress_note(progress,
-				     "%s is recovering from a crash; start_timeout is suspended "
-				     "while it makes progress, for a start of at most %" PRIu32
-				     " s",
-				     name, longest_s(progress->context));
+		zimbra_note(context,
+			    "%s is recovering from a crash; start_timeout is suspended "
+			    "while it makes progress, for a start of at most %" PRIu32 " s",
+			    name, longest_s(context));
 	else
-		zimbra_progress_note(progress, "%s %s; start_timeout was extended by %" PRIu32 " s",
-				     name,
-				     progress->in_state[SERVER_UP] & ZIMBRA_BIT(which)
-					     ? "has recovered"
-					     : "shows no more progress of its recovery",
-				     (progress->recovery.extended_ms + 500) / 1000);
+		zimbra_note(context, "%s %s; start_timeout was extended by %" PRIu32 " s", name,
+			    up & ZIMBRA_BIT(which) ? "has recovered"
+						   : "shows no more progress of its recovery",
+			    (recovery->extended_ms + 500) / 1000);
 }
 
 /* Returns whether a server has made progress. A pause shorter than the grace ends no recovery. */
-static bool sample(struct zimbra_progress *progress, uint64_t now_ms)
+static bool sample(struct zimbra_recovery *recovery, const struct driver_context *context,
+		   uint32_t silent, uint64_t now_ms)
 {
-	uint32_t silent = progress->enabled & ~progress->in_state[SERVER_UP];
 	bool advanced = false, active = false;
 
 	for (unsigned i = 0; i < ZIMBRA_RECOVERING_SERVERS; i++) {
-		struct zimbra_recovering *server = &progress->recovery.servers[i];
+		struct zimbra_recovering *server = &recovery->servers[i];
 		bool is_silent = silent & ZIMBRA_BIT(evidence[i].server);
 
-		if (is_silent && has_advanced(progress->context, &evidence[i], server)) {
+		if (is_silent && has_advanced(context, &evidence[i], server)) {
 			server->progress_ms = now_ms;
 			advanced = true;
-		} else if (!is_silent ||
-			   now_ms > server->progress_ms + zimbra_grace_ms(progress->context)) {
+		} else if (!is_silent || now_ms > server->progress_ms + zimbra_grace_ms(context)) {
 			server->progress_ms = 0;
 		}
 		active = active || server->progress_ms != 0;
 	}
 	if (!active)
-		progress->recovery.counted_ms = progress->recovery.pending_ms = 0;
+		recovery->counted_ms = recovery->pending_ms = 0;
 	return advanced;
 }
 
-void zimbra_recovery_follow(struct zimbra_progress *progress)
+bool zimbra_recovery_is_due(const struct zimbra_recovery *recovery,
+			    const struct driver_context *context, uint64_t now_ms)
 {
-	struct zimbra_recovery *recovery = &progress->recovery;
-	uint64_t now_ms = monotonic_ms();
+	return context->extend &&
+	       now_ms >= recovery->sampled_ms + zimbra_grace_ms(context) / SAMPLES;
+}
 
-	if (!progress->context->extend ||
-	    now_ms < recovery->sampled_ms + zimbra_grace_ms(progress->context) / SAMPLES)
-		return;
+void zimbra_recovery_follow(struct zimbra_recovery *recovery, struct driver_context *context,
+			    uint32_t enabled, uint32_t up, uint64_t now_ms)
+{
 	recovery->sampled_ms = now_ms;
-	zimbra_progress_catch_up(progress);
-	if (sample(progress, now_ms)) {
+	if (sample(recovery, context, enabled & ~up, now_ms)) {
 		if (recovery->counted_ms != 0)
 			recovery->pending_ms += now_ms - recovery->counted_ms;
 		recovery->counted_ms = now_ms;
-		if (spare_ms(progress) > 0)
-			extend(progress);
+		if (spare_ms(recovery, context) > 0)
+			extend(recovery, context);
 	}
-	for (unsigned i = 0; i < ZIMBRA_RECOVERING_SERVERS && spare_ms(progress) > 0; i++)
-		announce(progress, evidence[i].server, &recovery->servers[i]);
+	for (unsigned i = 0; i < ZIMBRA_RECOVERING_SERVERS && spare_ms(recovery, context) > 0; i++)
+		announce(recovery, context, evidence[i].server, &recovery->servers[i], up);
 }

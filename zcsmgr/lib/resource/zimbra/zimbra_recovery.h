@@ -15,9 +15,8 @@
 
 #include <stdint.h>
 
+#include "driver.h"
 #include "proc.h"
-
-struct zimbra_progress;
 
 enum { ZIMBRA_RECOVERING_SERVERS = 2 };
 
@@ -35,8 +34,14 @@ struct zimbra_recovery {
 	uint32_t extended_ms; /* what was added */
 };
 
-/* Call often during a start. May move progress->context->deadline_ms, and writes notes. */
-void zimbra_recovery_follow(struct zimbra_progress *progress);
+/* Whether it is time for zimbra_recovery_follow(). Call often during a start. */
+bool zimbra_recovery_is_due(const struct zimbra_recovery *recovery,
+			    const struct driver_context *context, uint64_t now_ms);
+
+/* Samples the servers that are enabled but not up; both are sets (zimbra_servers.h). May move
+   context->deadline_ms, and writes notes. */
+void zimbra_recovery_follow(struct zimbra_recovery *recovery, struct driver_context *context,
+			    uint32_t enabled, uint32_t up, uint64_t now_ms);
 
 /* Whether a recovery has made progress within zimbra_grace_ms(). */
 static inline bool zimbra_recovery_is_active(const struct zimbra_recovery *recovery)

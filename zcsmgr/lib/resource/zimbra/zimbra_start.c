@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Starts Zimbra, and waits until its servers answer. */
+#include "zimbra_start.h"
+
 #include "clocks.h"
 #include "user_file.h"
-#include "zimbra.h"
 #include "zimbra_checks.h"
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
@@ -11,7 +12,9 @@
 #include "zimbra_operator.h"
 #include "zimbra_parallel.h"
 #include "zimbra_pid_files.h"
+#include "zimbra_probe.h"
 #include "zimbra_process.h"
+#include "zimbra_timing.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Stops Zimbra: with its own scripts, then with signals, until no process is left. */
+#include "zimbra_stop.h"
+
 #include "cgroup.h"
 #include "clocks.h"
-#include "zimbra.h"
 #include "zimbra_client_port.h"
 #include "zimbra_control.h"
 #include "zimbra_parallel.h"
+#include "zimbra_probe.h"
 #include "zimbra_process.h"
+#include "zimbra_timing.h"
 
 #include <signal.h>
 #include <stdio.h>

@@ -3,6 +3,7 @@
 
 #include "boot_unit.h"
 #include "zimbra_control.h"
+#include "zimbra_installed.h"
 #include "zimbra_last_start.h"
 #include "zimbra_names.h"
 #include "zimbra_parallel.h"
@@ -49,7 +50,7 @@ static void validate_boot_service(struct driver_report *report)
 static void validate_directory(const struct driver_context *context, struct driver_report *report)
 {
 	const char *directory = context->resource->zimbra.directory;
-	const struct filesystem_config *filesystem = zimbra_control_filesystem(context);
+	const struct filesystem_config *filesystem = zimbra_installed_filesystem(context);
 	char why[200];
 
 	if (!filesystem) {
@@ -97,7 +98,7 @@ void zimbra_validate(struct driver_context *context, struct driver_report *repor
 		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
 		return;
 	}
-	if (zimbra_control_filesystem(context))
+	if (zimbra_installed_filesystem(context))
 		zimbra_validate_data(context, report);
 	if (zimbra_parallel_is_wanted(context))
 		validate_start(context, report);

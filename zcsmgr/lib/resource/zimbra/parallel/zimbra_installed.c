@@ -12,6 +12,25 @@
 
 /* ---- files ---------------------------------------------------------------------------------- */
 
+const struct filesystem_config *zimbra_installed_filesystem(const struct driver_context *context)
+{
+	const struct filesystem_config *found = NULL;
+	const char *directory = context->resource->zimbra.directory;
+	char target[CONFIG_PATH_SIZE] = "";
+
+	/* Not realpath(): on a standby, the target of a symbolic link does not exist. */
+	if (readlink(directory, target, sizeof(target) - 1) < 0)
+		target[0] = '\0';
+	config_each_resource(resource, context->service, RESOURCE_FILESYSTEM) {
+		const struct filesystem_config *filesystem = &resource->filesystem;
+
+		if (config_lies_in(directory, filesystem->directory) ||
+		    config_lies_in(target, filesystem->directory))
+			found = filesystem; /* a later one is mounted below those before it */
+	}
+	return found;
+}
+
 int zimbra_installed_open(const struct driver_context *context, const char *name, int flags)
 {
 	char path[CONFIG_PATH_SIZE + ZIMBRA_LINE_SIZE];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads from Zimbra's directory which version is installed, and which servers are enabled. */
+/* Finds out where Zimbra is installed, in which version, and which servers are enabled. */
 #ifndef ZCSMGR_RESOURCE_ZIMBRA_INSTALLED_H
 #define ZCSMGR_RESOURCE_ZIMBRA_INSTALLED_H
 
@@ -15,6 +15,9 @@ enum {
 	ZIMBRA_WHY_SIZE = 256,
 	ZIMBRA_LINE_SIZE = 512, /* of Zimbra's text files, and of the paths in them */
 };
+
+/* Returns the stack's file system that Zimbra's directory is on, or NULL. */
+const struct filesystem_config *zimbra_installed_filesystem(const struct driver_context *context);
 
 /* name is below Zimbra's directory. The links that the Zimbra user could make are not followed. */
 int zimbra_installed_open(const struct driver_context *context, const char *name, int flags);

@@ -6,13 +6,14 @@
 
 #include "clocks.h"
 #include "program.h"
-#include "zimbra.h"
 #include "zimbra_checks.h"
 #include "zimbra_generated.h"
 #include "zimbra_last_start.h"
+#include "zimbra_note.h"
 #include "zimbra_pid_files.h"
 #include "zimbra_process.h"
 #include "zimbra_schedule.h"
+#include "zimbra_timing.h"
 
 #define PLAIN_ORDER "using zmcontrol's order: "
 
@@ -57,7 +58,7 @@ void zimbra_parallel_plan(struct zimbra_parallel *parallel, struct zimbra_progre
 		parallel->early = progress->enabled & ZIMBRA_STARTED_DIRECTLY;
 		return;
 	}
-	zimbra_progress_note(progress, PLAIN_ORDER "%s", why);
+	zimbra_note(progress->context, PLAIN_ORDER "%s", why);
 	/* zmcontrol does not wait for clamd's signatures, and mail would pass unscanned. */
 	if (parallel->has_scripts && zimbra_installed_stat(context, "conf/clamd.conf", &clamd) &&
 	    clamd.st_size > 0)
@@ -85,7 +86,7 @@ void zimbra_parallel_start(struct zimbra_parallel *parallel)
 			parallel->early == (progress->enabled & ZIMBRA_STARTED_DIRECTLY);
 		return;
 	}
-	zimbra_progress_note(progress, PLAIN_ORDER "%s", why);
+	zimbra_note(progress->context, PLAIN_ORDER "%s", why);
 	/* zmcontrol starts amavis before clamd, and counts on Postfix to be down meanwhile. */
 	if (progress->in_state[SERVER_FAILED] & ZIMBRA_BIT(ZIMBRA_CLAMD))
 		stop_again(parallel, progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_POSTFIX),
@@ -107,8 +108,8 @@ static bool restart_changed(struct zimbra_parallel *parallel, uint64_t end_ms)
 		return true;
 	zimbra_servers_name(changed, names, sizeof(names));
 	zimbra_servers_name(set, all, sizeof(all));
-	zimbra_progress_note(progress, "zmconfigd changed the configuration of %s; restarting %s",
-			     names, all);
+	zimbra_note(progress->context, "zmconfigd changed the configuration of %s; restarting %s",
+		    names, all);
 	stop_again(parallel, set, end_ms);
 	if (zimbra_schedule_start(&parallel->scripts, progress, set, end_ms, why))
 		return true;
@@ -127,7 +128,7 @@ bool zimbra_parallel_finish(struct zimbra_parallel *parallel)
 	zimbra_progress_await(progress, progress->enabled & ~progress->in_state[SERVER_FAILED],
 			      MIN(end_ms, monotonic_ms() + zimbra_grace_ms(progress->context)));
 	if (!(progress->in_state[SERVER_UP] & ZIMBRA_BIT(ZIMBRA_ZMCONFIGD)))
-		zimbra_progress_note(progress, "zmconfigd does not answer; the servers keep the "
+		zimbra_note(progress->context, "zmconfigd does not answer; the servers keep the "
 					       "configuration that they started with");
 	else if (!restart_changed(parallel, end_ms))
 		return false;
@@ -154,7 +155,7 @@ bool zimbra_parallel_regenerate(struct zimbra_progress *progress)
 	if (!zmconfigd || !zimbra_parallel_is_wanted(context) ||
 	    zimbra_last_start_is_current(context, why) || !open_scripts(&scripts, context, why))
 		return false;
-	zimbra_progress_note(progress, "restarting zmconfigd, to allow a parallel start: %s", why);
+	zimbra_note(progress->context, "restarting zmconfigd, to allow a parallel start: %s", why);
 	zimbra_last_start_remove(context);
 	zimbra_schedule_stop(&scripts, zmconfigd, preparation_end_ms(context));
 	/* The database is not probed here, so its I/O would be taken for a crash recovery. */
@@ -165,8 +166,8 @@ bool zimbra_parallel_regenerate(struct zimbra_progress *progress)
 		  zimbra_progress_await(progress, zmconfigd,
 					MIN(end_ms, monotonic_ms() + zimbra_grace_ms(context)));
 	if (!answers)
-		zimbra_progress_note(progress, "the next start will use zmcontrol's order: %s",
-				     why);
+		zimbra_note(progress->context, "the next start will use zmcontrol's order: %s",
+			    why);
 	zimbra_scripts_close(&scripts);
 	return answers;
 }

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "zimbra_progress.h"
 
-#include <stdarg.h>
 #include <string.h>
 
 #include "clocks.h"
 #include "health_endpoints.h"
-#include "zimbra.h"
 #include "zimbra_installed.h"
+#include "zimbra_timing.h"
 
 enum {
 	ROUNDS = ZIMBRA_ZMCONFIGD / HEALTH_PARTS + 1,
@@ -34,23 +33,6 @@ static void end_probe(enum zimbra_server server)
 
 /* ---- reports -------------------------------------------------------------------------------- */
 
-static void send_line(const struct zimbra_progress *progress, const char *line)
-{
-	if (progress->context->tell_line)
-		progress->context->tell_line(progress->context, line);
-}
-
-void zimbra_progress_note(const struct zimbra_progress *progress, const char *format, ...)
-{
-	char line[DRIVER_LINE] = START_PROGRESS_NOTE;
-	va_list values;
-
-	va_start(values, format);
-	vsnprintf(line + strlen(line), sizeof(line) - strlen(line), format, values);
-	va_end(values);
-	send_line(progress, line);
-}
-
 void zimbra_progress_set(struct zimbra_progress *progress, uint32_t set, enum server_state state)
 {
 	char line[DRIVER_LINE];
@@ -63,8 +45,8 @@ void zimbra_progress_set(struct zimbra_progress *progress, uint32_t set, enum se
 			end_probe(server);
 		snprintf(line, sizeof(line), START_PROGRESS_SERVER "%s %s",
 			 zimbra_servers[server].name, start_progress_state_name(state));
-		if (!progress->quiet)
-			send_line(progress, line);
+		if (!progress->quiet && progress->context->tell_line)
+			progress->context->tell_line(progress->context, line);
 	}
 }
 
@@ -138,6 +120,17 @@ static void renew_probes(struct zimbra_progress *progress, uint32_t set)
 	freeifaddrs(own);
 }
 
+static void follow_recovery(struct zimbra_progress *progress)
+{
+	uint64_t now_ms = monotonic_ms();
+
+	if (!zimbra_recovery_is_due(&progress->recovery, progress->context, now_ms))
+		return;
+	zimbra_progress_catch_up(progress);
+	zimbra_recovery_follow(&progress->recovery, progress->context, progress->enabled,
+			       progress->in_state[SERVER_UP], now_ms);
+}
+
 void zimbra_progress_probe(struct zimbra_progress *progress, uint32_t set)
 {
 	uint32_t silent = progress->enabled & ~progress->in_state[SERVER_UP];
@@ -148,7 +141,7 @@ void zimbra_progress_probe(struct zimbra_progress *progress, uint32_t set)
 	zimbra_servers_each(server, silent)
 		if (part_of(server)->answered)
 			zimbra_progress_set(progress, ZIMBRA_BIT(server), SERVER_UP);
-	zimbra_recovery_follow(progress);
+	follow_recovery(progress);
 }
 
 bool zimbra_progress_await(struct zimbra_progress *progress, uint32_t set, uint64_t end_ms)

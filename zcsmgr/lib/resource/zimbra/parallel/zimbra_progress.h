@@ -37,8 +37,4 @@ void zimbra_progress_probe(struct zimbra_progress *progress, uint32_t set);
 /* Probes until all enabled servers of the set are up, or until end_ms. Returns whether they are. */
 bool zimbra_progress_await(struct zimbra_progress *progress, uint32_t set, uint64_t end_ms);
 
-/* Writes a line to the event log. */
-void zimbra_progress_note(const struct zimbra_progress *progress, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
-
 #endif

@@ -4,9 +4,9 @@
 #include <sys/param.h>
 
 #include "clocks.h"
-#include "zimbra.h"
 #include "zimbra_control.h"
 #include "zimbra_process.h"
+#include "zimbra_timing.h"
 
 enum { FAILURE_CHECK_MS = 1000 }; /* each check reads the table of processes */
 

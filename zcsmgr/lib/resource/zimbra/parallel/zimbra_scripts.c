@@ -14,8 +14,8 @@
 #include "clocks.h"
 #include "program.h"
 #include "text.h"
-#include "zimbra.h"
 #include "zimbra_control.h"
+#include "zimbra_timing.h"
 
 enum {
 	ENVIRONMENT_SIZE = 512 * 1024,
