@@ -1,19 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Shared by the files of the address driver. */
+/* The operations of the address driver that have a file of their own. */
 #ifndef ZCSMGR_ADDRESS_H
 #define ZCSMGR_ADDRESS_H
 
-#include "address_netlink.h"
 #include "driver.h"
-
-/* Checks a VIP that should be up. Fills in context->text and the interface (index 0 if it does not
-   exist). */
-enum verdict address_check(struct driver_context *context, struct address_interface *interface);
-
-/* Sets context->text to the reason why the interface cannot be reached, or to "" if it can. A
-   missing carrier is no failure: the kernel keeps the address, and the core decides whether the
-   service moves to a node that has a carrier. */
-void address_explain(struct driver_context *context, const struct address_interface *interface);
 
 void address_validate(struct driver_context *context, struct driver_report *report);
 void address_watch(struct driver_context *context);

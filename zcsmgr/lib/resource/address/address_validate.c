@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 
 #include "address.h"
+#include "address_check.h"
 #include "address_reach.h"
 #include "address_source.h"
 #include "proc.h"

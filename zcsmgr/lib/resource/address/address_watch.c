@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "address.h"
+#include "address_check.h"
 #include "address_claim.h"
 #include "address_source.h"
 #include "clocks.h"
