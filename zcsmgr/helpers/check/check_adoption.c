@@ -37,20 +37,6 @@ static enum outcome probe(const struct target *target, const struct resource_con
 	return outcome;
 }
 
-static void report_partly_running(int fd, const struct tally *tally)
-{
-	struct process_record record = {
-		.kind = PROCESS_FINDING, .value = FINDING_ERROR, .cause = "partly-running"};
-
-	text_append(
-		record.text, sizeof(record.text),
-		"only partly running on this node, so zcsmgr will stop the service when it starts: "
-		"%s. To avoid that, start what is missing, or stop the rest, before you start "
-		"zcsmgr",
-		tally->missing);
-	process_send(fd, &record);
-}
-
 static void probe_service(int fd, void *data)
 {
 	const struct target *target = data;
@@ -67,7 +53,12 @@ static void probe_service(int fd, void *data)
 				   "already running on this node; when zcsmgr starts, it adopts "
 				   "the service without a restart");
 	else if (tally.down < target->service->resource_count)
-		report_partly_running(fd, &tally);
+		check_child_report_cause(
+			fd, FINDING_ERROR, RISK_NONE, "partly-running",
+			"only partly running on this node, so zcsmgr will stop the service when it "
+			"starts: %s. To avoid that, start what is missing, or stop the rest, "
+			"before you start zcsmgr",
+			tally.missing);
 	process_send_text(fd, PROCESS_OUTCOME, OUTCOME_OK, "");
 }
 

@@ -132,13 +132,34 @@ int check_child_run(struct check *check, const char *object, void (*run)(int fd,
 	return pending.outcome;
 }
 
+__attribute__((format(printf, 5, 0))) static void send_finding(int fd, enum finding finding,
+							       enum risk risk, const char *cause,
+							       const char *format,
+							       va_list arguments)
+{
+	struct process_record record = {
+		.kind = PROCESS_FINDING, .value = (int)finding, .risk = risk};
+
+	snprintf(record.cause, sizeof(record.cause), "%s", cause ? cause : "");
+	vsnprintf(record.text, sizeof(record.text), format, arguments);
+	process_send(fd, &record);
+}
+
 void check_child_report(int fd, enum finding finding, const char *format, ...)
 {
-	struct process_record record = {.kind = PROCESS_FINDING, .value = (int)finding};
 	va_list arguments;
 
 	va_start(arguments, format);
-	vsnprintf(record.text, sizeof(record.text), format, arguments);
+	send_finding(fd, finding, RISK_NONE, NULL, format, arguments);
 	va_end(arguments);
-	process_send(fd, &record);
+}
+
+void check_child_report_cause(int fd, enum finding finding, enum risk risk, const char *cause,
+			      const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	send_finding(fd, finding, risk, cause, format, arguments);
+	va_end(arguments);
 }

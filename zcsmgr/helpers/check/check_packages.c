@@ -86,21 +86,18 @@ static const char *find_difference(json_t *replica, json_t *node)
 
 static void report_difference(int fd, const char *name, const char *on_replica, const char *on_node)
 {
-	struct process_record record = {
-		.kind = PROCESS_FINDING, .value = FINDING_WARNING, .risk = RISK_PACKAGES};
 	char arguments[sizeof(" --package ") + 95] = "";
 
 	if (strcmp(name, "zimbra-core") == 0)
 		snprintf(arguments, sizeof(arguments), " INSTALLER");
 	else if (!*on_node)
 		snprintf(arguments, sizeof(arguments), " --package %.95s", name);
-	snprintf(record.text, sizeof(record.text),
-		 "the replicated disk and the active node differ, such as in %.95s (%.60s on the "
-		 "disk, "
-		 "%.60s on the node). Run `zcsmgr zimbra-update%s` on the active node%s",
-		 name, *on_replica ? on_replica : "none", *on_node ? on_node : "none", arguments,
-		 *on_node ? "" : "; without the option if you have removed that package");
-	process_send(fd, &record);
+	check_child_report_cause(
+		fd, FINDING_WARNING, RISK_PACKAGES, NULL,
+		"the replicated disk and the active node differ, such as in %.95s (%.60s on the "
+		"disk, %.60s on the node). Run `zcsmgr zimbra-update%s` on the active node%s",
+		name, *on_replica ? on_replica : "none", *on_node ? on_node : "none", arguments,
+		*on_node ? "" : "; without the option if you have removed that package");
 }
 
 static void compare_record(int fd, const struct host_packages *packages)

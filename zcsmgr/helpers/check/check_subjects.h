@@ -111,6 +111,9 @@ int check_child_run(struct check *check, const char *object, void (*run)(int fd,
 /* Sends a finding from that child. */
 void check_child_report(int fd, enum finding finding, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* The same with a risk and a cause, as in driver_report_cause(). */
+void check_child_report_cause(int fd, enum finding finding, enum risk risk, const char *cause,
+			      const char *format, ...) __attribute__((format(printf, 5, 6)));
 
 /* The failover mode that the daemon would use, as the core itself computes it. two_node: whether
    that is in effect in Corosync. */

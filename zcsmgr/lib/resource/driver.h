@@ -111,9 +111,11 @@ void driver_report(struct driver_report *report, enum finding finding, const cha
 void driver_report_risk(struct driver_report *report, enum finding finding, enum risk risk,
 			const char *format, ...) __attribute__((format(printf, 4, 5)));
 
-/* The same for a finding that a program must recognise. docs/json.md lists the causes. */
-void driver_report_cause(struct driver_report *report, enum finding finding, const char *cause,
-			 const char *format, ...) __attribute__((format(printf, 4, 5)));
+/* The same with a cause, by which a program recognises the finding; NULL: none. docs/json.md lists
+   the causes. */
+void driver_report_cause(struct driver_report *report, enum finding finding, enum risk risk,
+			 const char *cause, const char *format, ...)
+	__attribute__((format(printf, 5, 6)));
 
 struct resource_driver {
 	enum outcome (*probe)(struct driver_context *context);

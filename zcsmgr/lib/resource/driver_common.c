@@ -44,43 +44,48 @@ void driver_say_more(struct driver_context *context, const char *format, ...)
 	text_join(context->text, sizeof(context->text), "; ", "%s", more);
 }
 
-void driver_report(struct driver_report *report, enum finding finding, const char *format, ...)
+__attribute__((format(printf, 5, 0))) static void add_finding(struct driver_report *report,
+							      enum finding finding, enum risk risk,
+							      const char *cause, const char *format,
+							      va_list arguments)
 {
 	char text[FINDING_SIZE];
+
+	vsnprintf(text, sizeof(text), format, arguments);
+	report->risk = risk;
+	report->cause = cause;
+	report->add(report, finding, text);
+	report->risk = RISK_NONE;
+	report->cause = NULL;
+}
+
+void driver_report(struct driver_report *report, enum finding finding, const char *format, ...)
+{
 	va_list arguments;
 
 	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
+	add_finding(report, finding, RISK_NONE, NULL, format, arguments);
 	va_end(arguments);
-	report->add(report, finding, text);
 }
 
 void driver_report_risk(struct driver_report *report, enum finding finding, enum risk risk,
 			const char *format, ...)
 {
-	char text[FINDING_SIZE];
 	va_list arguments;
 
 	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
+	add_finding(report, finding, risk, NULL, format, arguments);
 	va_end(arguments);
-	report->risk = risk;
-	report->add(report, finding, text);
-	report->risk = RISK_NONE;
 }
 
-void driver_report_cause(struct driver_report *report, enum finding finding, const char *cause,
-			 const char *format, ...)
+void driver_report_cause(struct driver_report *report, enum finding finding, enum risk risk,
+			 const char *cause, const char *format, ...)
 {
-	char text[FINDING_SIZE];
 	va_list arguments;
 
 	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
+	add_finding(report, finding, risk, cause, format, arguments);
 	va_end(arguments);
-	report->cause = cause;
-	report->add(report, finding, text);
-	report->cause = NULL;
 }
 
 void driver_mark(const char *path)

@@ -145,7 +145,7 @@ static void check_places(const struct driver_context *context, int index,
 				      config->ip, config->interface);
 		else if (!place->ours && !is_served_here(context))
 			driver_report_cause(
-				report, FINDING_WARNING, "foreign-vip",
+				report, FINDING_WARNING, RISK_NONE, "foreign-vip",
 				"VIP %s/%u is on %s, but zcsmgr did not add it: remove it "
 				"from this node's network configuration, or the other nodes "
 				"will detect a duplicate address",

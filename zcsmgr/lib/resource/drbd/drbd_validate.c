@@ -37,6 +37,21 @@ struct check {
 	struct drbd_result in_force; /* the kernel's options, if the resource is up */
 };
 
+/* As driver_report_cause(), with the name of the DRBD resource in front. */
+__attribute__((format(printf, 5, 6))) static void add_cause(struct check *check,
+							    enum finding finding, enum risk risk,
+							    const char *cause, const char *format,
+							    ...)
+{
+	char text[DRBD_PROBLEM_SIZE];
+	va_list arguments;
+
+	va_start(arguments, format);
+	vsnprintf(text, sizeof(text), format, arguments);
+	va_end(arguments);
+	driver_report_cause(check->report, finding, risk, cause, "drbd %s: %s", check->name, text);
+}
+
 __attribute__((format(printf, 3, 4))) static void add(struct check *check, enum finding finding,
 						      const char *format, ...)
 {
@@ -46,7 +61,7 @@ __attribute__((format(printf, 3, 4))) static void add(struct check *check, enum 
 	va_start(arguments, format);
 	vsnprintf(text, sizeof(text), format, arguments);
 	va_end(arguments);
-	driver_report_risk(check->report, finding, check->risk, "drbd %s: %s", check->name, text);
+	add_cause(check, finding, check->risk, NULL, "%s", text);
 }
 
 /* Reports a failed call of drbdadm or drbdsetup. */
@@ -250,11 +265,11 @@ static void check_flushes(struct check *check)
 
 	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++)
 		if (drbd_options_have(options, keys[i], "no") && has_volatile_cache(check))
-			driver_report_risk(check->report, FINDING_WARNING, RISK_DURABILITY,
-					   "drbd %s: %s is off on a disk with a write cache, so a "
-					   "power loss can lose synced writes. Set `disk { %s yes; "
-					   "}`, and run `drbdadm adjust %s`",
-					   check->name, keys[i], keys[i], check->name);
+			add_cause(check, FINDING_WARNING, RISK_DURABILITY, NULL,
+				  "%s is off on a disk with a write cache, so a power loss can "
+				  "lose synced writes. Set `disk { %s yes; }`, and run "
+				  "`drbdadm adjust %s`",
+				  keys[i], keys[i], check->name);
 }
 
 /* Runs a check of drbd_validate.h. ok: the text to report if it passes, or NULL. */
@@ -295,10 +310,9 @@ static void check_device(struct check *check, const char *device)
 	struct stat status;
 
 	if (stat(device, &status) != 0)
-		driver_report_cause(check->report, FINDING_WARNING, "drbd-down",
-				    "drbd %s: %s does not exist yet; bring the resource up with "
-				    "`drbdadm up %s`",
-				    check->name, device, check->name);
+		add_cause(check, FINDING_WARNING, RISK_NONE, "drbd-down",
+			  "%s does not exist yet; bring the resource up with `drbdadm up %s`",
+			  device, check->name);
 	else if (!S_ISBLK(status.st_mode))
 		add(check, FINDING_ERROR,
 		    "%s is not a block device; remove it and run `drbdadm up %s`", device,
@@ -393,10 +407,10 @@ static void check_next_kernel(struct check *check)
 			    sizeof(check->result.output));
 	if (code < 0 || (code == 0 && atoi(check->result.output) == check->version))
 		return;
-	driver_report_risk(check->report, FINDING_WARNING, RISK_DRIFT,
-			   "drbd %s: kernel %s, which may boot next, has no DRBD %s module; "
-			   "install or build the module before you reboot",
-			   check->name, next, check->version == 8 ? "8.4" : "9");
+	add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL,
+		  "kernel %s, which may boot next, has no DRBD %s module; "
+		  "install or build the module before you reboot",
+		  next, check->version == 8 ? "8.4" : "9");
 }
 
 /* drbdadm also prints warnings, and "none" for a diskless node. */
@@ -424,8 +438,7 @@ static void check_next_boot(struct check *check)
 				 "after a reboot. Correct `disk` in the resource file",
 				 disk);
 	if (*problem)
-		driver_report_risk(check->report, FINDING_WARNING, RISK_DRIFT, "drbd %s: %s",
-				   check->name, problem);
+		add_cause(check, FINDING_WARNING, RISK_DRIFT, NULL, "%s", problem);
 }
 
 static void check_resource(const char *name, const char *near_node, bool before_change,

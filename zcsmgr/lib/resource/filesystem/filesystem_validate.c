@@ -125,7 +125,7 @@ static void check_directory(const struct driver_context *context,
 	/* Do not stat a directory with a mount on it: its server may be dead. */
 	if (state->hidden || state->other[0])
 		driver_report_cause(
-			report, FINDING_ERROR, "mount-point",
+			report, FINDING_ERROR, RISK_NONE, "mount-point",
 			"%s is already mounted on %s; unmount it, and find out what mounted it",
 			state->other[0] ? state->other : "another file system", config->directory);
 	else if (state->mounted && state->read_only)
@@ -140,7 +140,7 @@ static void check_directory(const struct driver_context *context,
 			      "'directory' to its target",
 			      config->directory);
 	else if (stat(config->directory, &found) != 0)
-		driver_report_cause(report, FINDING_ERROR, "mount-point",
+		driver_report_cause(report, FINDING_ERROR, RISK_NONE, "mount-point",
 				    "mount point %s is missing; run `mkdir -p %s`",
 				    config->directory, text_shell_word(config->directory));
 	else if (!S_ISDIR(found.st_mode))
@@ -151,7 +151,7 @@ static void check_directory(const struct driver_context *context,
 	else if (config_filesystem_source(config) != FILESYSTEM_DIRECTORY &&
 		 !is_empty(config->directory))
 		driver_report_cause(
-			report, FINDING_WARNING, "mount-point",
+			report, FINDING_WARNING, RISK_NONE, "mount-point",
 			"mount point %s is not empty: its files are hidden while the file "
 			"system is mounted, and may be used by mistake while it is not",
 			config->directory);
@@ -207,7 +207,7 @@ static void check_line(const struct driver_context *context, const char *resolve
 	if (strcmp(target, config->directory) == 0 || strcmp(target, resolved) == 0 ||
 	    (!filesystem_is_shared(context) && mnt_fs_streq_srcpath(fs, config->device)))
 		driver_report_cause(
-			report, FINDING_ERROR, "in-fstab",
+			report, FINDING_ERROR, RISK_NONE, "in-fstab",
 			"/etc/fstab mounts %s on %s at boot, even on a standby; remove that line",
 			source, target);
 	else if ((config_lies_in(target, config->directory) || config_lies_in(target, resolved)) &&

@@ -152,7 +152,7 @@ static void report_owner(struct driver_report *report, const struct listeners *l
 		snprintf(fix, sizeof(fix),
 			 "stop it, then disable it at boot or remove its package");
 	driver_report_cause(
-		report, FINDING_ERROR, "port-in-use",
+		report, FINDING_ERROR, RISK_NONE, "port-in-use",
 		"%s (process %d) listens on %s, which Zimbra needs to start on this node; %s",
 		name[0] ? name : "a program", owner, ports, fix);
 }
@@ -168,7 +168,7 @@ static void report_unknown(struct driver_report *report, const struct listeners 
 			continue;
 		describe_ports(listeners, 0, ports);
 		driver_report_cause(
-			report, FINDING_ERROR, "port-in-use",
+			report, FINDING_ERROR, RISK_NONE, "port-in-use",
 			"an unknown process listens on %s, which Zimbra needs to start on this "
 			"node; find it with `ss -ltnp` or `systemctl list-sockets`, and disable it",
 			ports);

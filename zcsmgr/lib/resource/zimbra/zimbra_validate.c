@@ -39,7 +39,7 @@ static void validate_boot_service(struct driver_report *report)
 	char command[96];
 
 	if (boot_unit_find("zimbra.service", command, sizeof(command)))
-		driver_report_cause(report, FINDING_ERROR, "enabled-at-boot",
+		driver_report_cause(report, FINDING_ERROR, RISK_NONE, "enabled-at-boot",
 				    "Zimbra is enabled at boot and would start outside of zcsmgr; "
 				    "disable it: `%s`",
 				    command);

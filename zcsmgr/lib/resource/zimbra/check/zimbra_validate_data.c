@@ -152,13 +152,6 @@ static void check_directory_syncs(const struct survey *survey, const char *what,
 
 /* ---- the script's lines --------------------------------------------------------------------- */
 
-static void report_unsynced(struct driver_report *report, const char *text)
-{
-	report->risk = RISK_DURABILITY;
-	driver_report_cause(report, FINDING_ERROR, "unsynced", "%s", text);
-	report->risk = RISK_NONE;
-}
-
 static void take_line(struct survey *survey, char *line)
 {
 	static const char *const levels[] = {"ok", "warning", "error"};
@@ -171,7 +164,8 @@ static void take_line(struct survey *survey, char *line)
 		if (strcmp(kind, levels[level]) == 0)
 			driver_report_risk(survey->report, level, risk_find(about), "%s", line);
 	if (strcmp(kind, "unsynced") == 0)
-		report_unsynced(survey->report, line);
+		driver_report_cause(survey->report, FINDING_ERROR, RISK_DURABILITY, "unsynced",
+				    "%s", line);
 	if (strcmp(kind, "networks") == 0)
 		zimbra_networks_validate(survey->context->service, line, survey->report);
 	if (strcmp(kind, "objects") == 0)
