@@ -41,18 +41,22 @@ add_compile_definitions(_GNU_SOURCE ZCSMGR_VERSION="${PROJECT_VERSION}")
 function(zcsmgr_folder name folder)
 	file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.c)
 	list(FILTER sources EXCLUDE REGEX "/main\\.c$")
+	list(TRANSFORM sources REPLACE "/[^/]*$" "" OUTPUT_VARIABLE folders)
+	list(REMOVE_DUPLICATES folders)
 	if(NOT has_systemd)
 		list(FILTER sources EXCLUDE REGEX "/systemd[^/]*\\.c$")
 	endif()
 	add_library(${name} STATIC ${sources})
-	list(TRANSFORM sources REPLACE "/[^/]*$" "" OUTPUT_VARIABLE folders)
-	list(REMOVE_DUPLICATES folders)
 	target_include_directories(${name} PUBLIC ${folders})
 	target_link_libraries(${name} PUBLIC ${ARGN})
 endfunction()
 
 zcsmgr_folder(common common PkgConfig::LIBCONFIG PkgConfig::JANSSON pthread)
-target_compile_definitions(common PUBLIC ZCSMGR_SYSTEMD=$<BOOL:${has_systemd}>)
+# Only these files ask for libsystemd, so that installing it later does not rebuild all others.
+set(systemd_definition ZCSMGR_SYSTEMD=$<BOOL:${has_systemd}>)
+set_source_files_properties(common/config/config_needs.c common/config/config_settings.c
+	zcsmgr/helpers/check/check_services.c zcsmgr/helpers/resource/serve.c zcsmgr/lib/resource/driver.c
+	zcsmgr/lib/resource/driver_validate.c PROPERTIES COMPILE_DEFINITIONS ${systemd_definition})
 set_source_files_properties(common/helper_program.c PROPERTIES
 	COMPILE_DEFINITIONS ZCSMGR_PROGRAM_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/zcsmgr")
 # The core includes nothing but itself and the plain declarations of common/.
@@ -128,7 +132,6 @@ target_link_options(zcsmgr-removable PRIVATE LINKER:--as-needed)
 add_executable(zcsmgr-simulate zcsmgr/simulator/main.c)
 target_link_libraries(zcsmgr-simulate PRIVATE cli simulator)
 target_link_options(zcsmgr-simulate PRIVATE LINKER:--as-needed)
-add_dependencies(zcsmgr zcsmgr-simulate)
 
 # What `zcsmgr setup` and the other verbs in Python run.
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/zcsmgr/admin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/setup SYMBOLIC)

@@ -47,7 +47,7 @@ foreach(source ${unit_tests})
 	get_filename_component(name ${source} NAME_WE)
 	add_executable(${name} ${source})
 	target_link_libraries(${name} PRIVATE daemon resource_helper call_helper check cli ${web} PkgConfig::CMOCKA)
-	target_compile_definitions(${name} PRIVATE SOURCE_DIRECTORY="${PROJECT_SOURCE_DIR}")
+	target_compile_definitions(${name} PRIVATE SOURCE_DIRECTORY="${PROJECT_SOURCE_DIR}" ${systemd_definition})
 	isolation_of(${name} isolated)
 	zcsmgr_test(unit.${name} ${isolated} $<TARGET_FILE:${name}>)
 	set_tests_properties(unit.${name} PROPERTIES TIMEOUT 300 LABELS "unit;sanitized")
@@ -87,11 +87,13 @@ foreach(mode two_node wait_for_all majority qdevice split_brain recommended)
 endforeach()
 zcsmgr_test(sim.lonely
 	${give_way} $<TARGET_FILE:zcsim> --seeds 1..560 --lonely)
+zcsmgr_test(sim.sample ${give_way} $<TARGET_FILE:zcsim> --seeds 1..28 --lonely)
 zcsmgr_test(sim.focused
 	${give_way} $<TARGET_FILE:zcsim> --seeds 1..350 --focused)
 zcsmgr_test(sim.stacks
 	${give_way} $<TARGET_FILE:zcsim> --seeds 1..420 --stacks)
-set_tests_properties(sim.lonely sim.focused sim.stacks PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
+set_tests_properties(sim.lonely sim.sample sim.focused sim.stacks
+	PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 zcsmgr_test(sim.pairs ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/pairs)
 # sim/operator-counts has the counts of these two samples.
 zcsmgr_test(sim.lasting ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/lasting --sample 1500)
@@ -104,7 +106,7 @@ set_tests_properties(sim.pairs sim.lasting sim.lasting.all sim.procedures sim.pr
 zcsmgr_test(sim.mutants ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)
 set_tests_properties(sim.mutants PROPERTIES LABELS sim ${busy})
 zcsmgr_test(sim.scenarios ${CMAKE_CURRENT_SOURCE_DIR}/sim/check-scenarios)
-set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized"
+set_tests_properties(sim.scenarios PROPERTIES TIMEOUT 900 LABELS "sim;sanitized" ${long}
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 
 # Exploring the models takes minutes and runs no code of the product, so it is among the slow tests.
@@ -154,6 +156,10 @@ set_target_properties(drbd_kernel drbdadm watchdog_lab PROPERTIES
 add_custom_command(TARGET drbdadm POST_BUILD
 	COMMAND ${CMAKE_COMMAND} -E create_symlink drbdadm ${CMAKE_BINARY_DIR}/lab/drbdsetup)
 
+# All that a cluster in the lab runs. tests/demo builds only this.
+add_custom_target(lab_cluster)
+add_dependencies(lab_cluster zcsmgrd zcsmgr drbd_kernel drbdadm watchdog_lab enter zmmtactl)
+
 # -rs is for tests/skipped.
 set(pytest /usr/bin/python3 -m pytest -q -rfEs --color=no -p no:cacheprovider)
 function(add_pytest name label directory)
@@ -179,7 +185,7 @@ add_pytest(lab.upgrade lab lab/cases test_upgrade.py test_upgrade_recommended.py
 add_pytest(lab.upgrade.older lab lab/cases test_upgrade.py -k older_release)
 set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
 	lab.sites lab.delivery lab.advice lab.helpers lab.interface lab.snapshot lab.snapshot_proof
-	PROPERTIES ${long})
+	lab.move lab.agents lab.crash_test lab.fence_peer lab.setup_dead_ends PROPERTIES ${long})
 set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
 	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
 	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
@@ -207,6 +213,9 @@ set_tests_properties(vm.image vm.up vm.down PROPERTIES LABELS slow
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 set_tests_properties(vm.up vm.down PROPERTIES ${quiet})
 
+# One case of lab.scenarios.power, for the short suite.
+add_pytest(lab.scenarios.failover lab scenarios
+	test_power.py::test_the_active_loses_its_power_in_a_burst_of_mail)
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/test_*.py)
 foreach(source ${scenarios})
 	get_filename_component(name ${source} NAME_WE)
@@ -216,7 +225,7 @@ foreach(source ${scenarios})
 		add_pytest(vm.${theme} vm scenarios --machines -m "not lab" ${source})
 	endif()
 endforeach()
-set_tests_properties(lab.scenarios.power lab.scenarios.service PROPERTIES ${long})
+set_tests_properties(lab.scenarios.links lab.scenarios.power lab.scenarios.service PROPERTIES ${long})
 file(GLOB vm_tests CONFIGURE_DEPENDS vm/test_*.py)
 foreach(source ${vm_tests})
 	get_filename_component(name ${source} NAME_WE)
@@ -249,14 +258,18 @@ zcsmgr_test(fuzz ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 zcsmgr_test(fuzz.open_ended ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run 120)
 set_tests_properties(fuzz fuzz.open_ended PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 
-# In two parts that begin early: in one, it would outlast the rest of the short suite by minutes.
-file(GLOB crash_test_files CONFIGURE_DEPENDS cli/test_crash_test*.py)
-zcsmgr_test(cli ${pytest} ${without_web}
-	--ignore-glob=test_crash_test*.py .)
-zcsmgr_test(cli.crash_test ${pytest} ${crash_test_files})
-set_tests_properties(cli cli.crash_test PROPERTIES TIMEOUT 1800 LABELS cli ${long}
-	WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
-	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
+file(GLOB cli_tests CONFIGURE_DEPENDS cli/test_*.py)
+if(NOT has_web)
+	list(FILTER cli_tests EXCLUDE REGEX "/test_web[^/]*$")
+endif()
+foreach(source ${cli_tests})
+	string(REGEX REPLACE ".*/test_(.*)\\.py$" "cli.\\1" name ${source})
+	zcsmgr_test(${name} ${pytest} ${source})
+	set_tests_properties(${name} PROPERTIES TIMEOUT 1800 LABELS cli
+		WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
+		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
+endforeach()
+set_tests_properties(cli.crash_test cli.import cli.verify PROPERTIES ${long})
 
 # Agents that need no server of their own; the others are tried by `tests/ocf/agents --all`.
 zcsmgr_test(ocf ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/ocf/agents)
@@ -313,10 +326,13 @@ if(unlisted)
 	message(FATAL_ERROR "Tests on virtual machines are slow. Add to tests/slow-tests: ${unlisted}")
 endif()
 
-# What tests/run does without an option: every layer once, within minutes. The rest is for --long.
+# What tests/run does without an option: every layer once, in two minutes. The rest is for --long.
+# These tests must pass without optimisation, and need only what `tests/install short` installs.
 get_directory_property(short TESTS)
-list(FILTER short INCLUDE REGEX "^unit\\.")
-list(APPEND short sim.scenarios sim.lonely cli cli.crash_test lab.cluster lab.move lab.scenarios.power
-	check.advice check.docs check.format check.json_keys check.layering
-	check.ownership check.scripts check.size check.symbols)
+list(FILTER short INCLUDE REGEX "^(unit\\.|cli\\.web)")
+list(FILTER short EXCLUDE REGEX "\\.test_(agents|daemon|executor|levels|problems|zimbra_checks)$")
+list(APPEND short sim.scenarios sim.sample lab.move lab.scenarios.failover
+	cli.backup_options cli.check cli.cli cli.copy_config cli.import_meaning cli.lost_mail cli.outlook
+	cli.setup cli.status cli.timeline check.advice check.cycles check.docs check.json_keys
+	check.layering check.ownership check.size check.symbols)
 set_property(TEST ${short} APPEND PROPERTY LABELS short)

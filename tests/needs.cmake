@@ -40,8 +40,8 @@ function(zcsmgr_test name)
 	need(pytest FOR cli.* lab.* vm.* init floor.python)
 	need(unpacked:dnf program:createrepo_c program:rpmbuild FOR lab.*dnf)
 	need(micromamba FOR floor.*)
-	need(program:python3 FOR check.advice check.docs check.json_keys check.ownership check.size check.symbols
-		model.* sim.lasting.* sim.mutants sim.pairs sim.procedures.* sim.scenarios)
+	need(program:python3 FOR check.advice check.cycles check.docs check.json_keys check.ownership check.size
+		check.symbols model.* sim.lasting.* sim.mutants sim.pairs sim.procedures.* sim.scenarios)
 	need(program:clang FOR fuzz.* check.tidy.*)
 	need(program:spin FOR model)
 	need(program:python3 program:mkdocs program:mandoc FOR check.site)

@@ -35,9 +35,9 @@ class Project:
 
     def has_tests(self, **scripts: str) -> None:
         for name, text in scripts.items():
-            self.script(f"build/{name}", text)
-        (self.top / "build/CTestTestfile.cmake").write_text("".join(
-            f'add_test({name} "{self.top}/build/{name}")\n'
+            self.script(f"build-quick/{name}", text)
+        (self.top / "build-quick/CTestTestfile.cmake").write_text("".join(
+            f'add_test({name} "{self.top}/build-quick/{name}")\n'
             f"set_tests_properties({name} PROPERTIES LABELS short SKIP_RETURN_CODE 77)\n"
             for name in scripts))
 
@@ -101,7 +101,8 @@ def test_without_privileges_ci_fails_at_once(unprivileged: Project) -> None:
 def test_ci_fails_on_a_skip_in_pytest_if_the_test_applies(project: Project, reason: str, code: int) -> None:
     project.script("tests/needs", "")
     project.has_tests(cli="exec /usr/bin/python3 -m pytest -q -rs")
-    (project.top / "build/test_one.py").write_text(f"import pytest\ndef test(): pytest.skip({reason!r})\n")
+    (project.top / "build-quick/test_one.py").write_text(
+        f"import pytest\ndef test(): pytest.skip({reason!r})\n")
     assert f"Skipped, {reason}:\n    cli/test_one.py\n" in project.run("tests/run --no-skips", code)
 
 

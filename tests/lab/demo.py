@@ -13,7 +13,7 @@ BASE = os.environ["ZCSMGR_LAB"] = "/tmp/zcsmgr-demo"
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path += [os.path.join(TESTS, "lab/harness"), os.path.join(TESTS, "vm")]
 from bmc import SESSION_S  # noqa: E402
-from cluster import BOARD_S, Cluster  # noqa: E402
+from cluster import BOARD_S, BUILD, Cluster  # noqa: E402
 from machines import Machines  # noqa: E402
 from shipped import RECOMMENDED  # noqa: E402
 from watched import NAMES, VIP, Auditor, LabError  # noqa: E402
@@ -140,7 +140,7 @@ def add_up(screen, lab, witness, auditor, takeover, move):
           f"    acknowledged but lost        {screen.bold(lost)}\n"
           f"    downtime, failover           {takeover:.1f} s\n"
           f"    downtime, planned move       {move:.1f} s\n"
-          f"    active on both nodes at once {'; '.join(doubles) or 'nothing'} "
+          f"    active on both nodes at once {'; '.join(doubles) or 'never'} "
           f"({auditor.looks} checks from outside the cluster)\n")
     for text, _, seconds in screen.parts:
         print(f"    {seconds:5.1f} s  {text}")
@@ -159,15 +159,15 @@ def demonstrate(screen, lab, bmcs):
 
 
 def keep(command, look):
-    prefix = f"ZCSMGR_LAB={BASE} {command}"
     print(f"""
-The cluster stays up. To look around in it:
+The cluster stays up. To look around in it, as root:
 
-    {prefix} {look}
-    {prefix} crash astapor               powers it off; `boot astapor` powers it on
-    {prefix} cut                         a network partition; `heal` ends it
-    {prefix} audit                       the resources of each node, seen from outside
-    {prefix} down                        removes everything
+    export ZCSMGR_LAB={BASE} ZCSMGR_BUILD={BUILD}
+    {command} {look}
+    {command} crash astapor               powers it off; `boot astapor` powers it on
+    {command} cut                         a network partition; `heal` ends it
+    {command} audit                       the resources of each node, seen from outside
+    {command} down                        removes everything
 """)
 
 
