@@ -42,6 +42,7 @@ install(FILES conf/corosync.conf conf/zcsmgr.conf conf/corosync-two-node.conf co
 	DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 install(PROGRAMS conf/alerts/alert-mail conf/alerts/alert-webhook conf/alerts/alert-zabbix conf/backup
 	DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
+install(DIRECTORY conf/ansible DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 # Who needs one of these is told where it is.
 target_compile_definitions(common PUBLIC ZCSMGR_DOC_DIR="${CMAKE_INSTALL_FULL_DOCDIR}")
 install(FILES conf/zcsmgr.bash-completion

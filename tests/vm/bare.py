@@ -59,24 +59,31 @@ def speed_up(root):
 
 class Session:
     """A command on a node. Its output can be followed, and Zimbra's installer gets its answers."""
+    SSH_OPTIONS = ()
 
     def __init__(self, lab, address, command):
         self.log = lab.path(f"session-{time.monotonic_ns()}.log")
         with open(self.log, "w") as log:
-            self.process = subprocess.Popen(lab.ssh(address, command), stdin=subprocess.PIPE, stdout=log,
-                                            stderr=log, bufsize=0, preexec_fn=lab.enter_cgroup("outside"))
+            self.process = subprocess.Popen(lab.ssh(address, command, *self.SSH_OPTIONS),
+                                            stdin=subprocess.PIPE, stdout=log, stderr=log, bufsize=0,
+                                            preexec_fn=lab.enter_cgroup("outside"))
         threading.Thread(target=self._answer, daemon=True).start()
+
+    def reply(self, output):
+        """The answer to the question with which the output ends, or None if it ends with no question."""
+        question = questions.pending(output)
+        reply = questions.answer(question, ROLES) if question else None
+        if question and reply is None:
+            raise EOFError(question)
+        return reply
 
     def _answer(self):
         """An unexpected question ends the input."""
         answered = 0
-        with self.process.stdin as keyboard, contextlib.suppress(BrokenPipeError):
+        with self.process.stdin as keyboard, contextlib.suppress(BrokenPipeError, EOFError):
             while self.process.poll() is None:
                 output = self.output or ""
-                if question := questions.pending(output[answered:]):
-                    reply = questions.answer(question, ROLES)
-                    if reply is None:
-                        return
+                if (reply := self.reply(output[answered:])) is not None:
                     keyboard.write(f"{reply}\n".encode())
                     answered = len(output)
                 time.sleep(0.1)
@@ -201,11 +208,11 @@ class BareMachines(machines.Machines):
         for node in nodes:
             self.wait_up(node)
 
-    def ssh(self, address, command):
+    def ssh(self, address, command, *options):
         return self.client_command("ssh", "-F", "/dev/null", "-i", self.path("id_ed25519"),
                                    "-oLogLevel=ERROR", "-oUserKnownHostsFile=/dev/null",
                                    "-oServerAliveInterval=30",  # ends the session if the machine is reset
-                                   "-oStrictHostKeyChecking=no", f"root@{address}", command)
+                                   "-oStrictHostKeyChecking=no", *options, f"root@{address}", command)
 
     def type(self, command, node=1):
         return Session(self, f"172.17.18.19{node}", command)

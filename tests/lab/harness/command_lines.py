@@ -61,7 +61,7 @@ def _markdown(text: str) -> tuple[str, str]:
             margin = item.end()
         elif line:
             margin = min(margin, indent)
-        indent_of_block = 0
+        indent_of_block = 0 if line else indent_of_block
         prose.append(line.strip())
     return "\n".join(blocks), "\n".join(prose)
 
