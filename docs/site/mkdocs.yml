@@ -19,12 +19,14 @@ markdown_extensions:
 nav:
   - Overview: README.md
   - Set up:
+      - docs/tutorial.md
       - docs/requirements.md
       - docs/setup.md
       - docs/adopt.md
       - docs/virtual-machines.md
       - docs/two-sites.md
       - docs/from-pacemaker.md
+      - docs/ansible.md
       - docs/manual-setup.md
   - When something fails:
       - docs/troubleshooting.md
