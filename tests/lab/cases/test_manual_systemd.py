@@ -136,7 +136,7 @@ def test_the_pair_is_set_up_by_hand(lab):
     lab.on_both("zcsmgr check", "systemctl enable --now zcsmgr")
     lab.await_ready()
     assert lab.facts(1)["mounted"] and lab.facts(1)["addresses"]
-    assert "OK on astapor" in lab.enter(2, "sudo zcsmgr status")
+    assert "OK on astapor" in lab.enter(2, "zcsmgr status")
 
 
 def test_zcsmgr_is_upgraded_and_changed_to_a_package(lab):
