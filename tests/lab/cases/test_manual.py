@@ -149,7 +149,8 @@ def test_a_scenario_is_simulated(lab):
 def test_a_cib_is_imported_and_checked(lab):
     write(lab.path("by-hand", "cibadmin"), f"#!/bin/sh\ncat {SOURCE}/tests/cli/pacemaker/thesis.xml\n", 0o755)
     assert "services = (" in lab.enter(1, "zcsmgr import", codes=[1])
-    assert "mode: manual" in lab.enter(1, printed("(umask 077;"), codes=[1]), "the CIB has no fence device"
+    assert "mode: manual" in lab.enter(1, printed("(umask 077; zcsmgr"), codes=[1]), \
+        "the CIB has no fence device"
     assert lab.enter(1, "stat -c %a zcsmgr.conf; grep -c '^services' zcsmgr.conf").split() == ["600", "1"]
 
 
