@@ -33,11 +33,11 @@ class Project:
         path.write_text(f"#!/bin/sh\n{text}\n")
         path.chmod(0o755)
 
-    def has_tests(self, **scripts: str) -> None:
+    def has_tests(self, build: str = "build-quick", **scripts: str) -> None:
         for name, text in scripts.items():
-            self.script(f"build-quick/{name}", text)
-        (self.top / "build-quick/CTestTestfile.cmake").write_text("".join(
-            f'add_test({name} "{self.top}/build-quick/{name}")\n'
+            self.script(f"{build}/{name}", text)
+        (self.top / build / "CTestTestfile.cmake").write_text("".join(
+            f'add_test({name} "{self.top}/{build}/{name}")\n'
             f"set_tests_properties({name} PROPERTIES LABELS short SKIP_RETURN_CODE 77)\n"
             for name in scripts))
 

@@ -97,7 +97,7 @@ def test_changed_tests_run_first_and_then_the_oldest(project):
 
 
 def test_ci_runs_gates_and_changed_tests_but_not_the_backlog(project):
-    project.has_tests(regular="echo regular >>../ran")
+    project.has_tests("build", regular="echo regular >>../ran")
     for name in ("unchanged", "changed", "backlog"):
         project.add(name)
     project.add("gate", kind="gate")
