@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`zcsmgr backup` and `zcsmgr rehearse` on real LVM and DRBD, with restic and the shipped units, while mail
 flows. tests/lab/cases/test_snapshot.py has the options, the refusals and the isolation, and
-test_repositories.py
-the faults of the backup programs."""
+test_repositories.py the faults of the backup programs."""
 
 import json
 import os
