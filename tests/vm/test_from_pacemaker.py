@@ -10,6 +10,7 @@ import time
 import pytest
 
 import pacemaker_cluster
+import transcript
 from stage import audited, counted, reset
 from watched import NAMES, VIP
 
@@ -28,8 +29,8 @@ def blocks(begin, end):
     """Where, and the commands with what they should say, from one heading of the page to another."""
     text = PAGE.read_text(encoding="utf-8").partition(f"\n## {begin}")[2].partition(f"\n## {end}")[0]
     for where, block in BLOCK.findall(text):
-        commands = re.findall(r"^ {4}(\S.*)\n((?: {6}.*\n)*)", block, re.M)
-        yield where, [(command, [line.strip() for line in said.splitlines()]) for command, said in commands]
+        yield where, [(command, [line.strip() for line in output.splitlines()])
+                      for command, output in transcript.commands(block)]
 
 
 def give(lab, node, command, expected):
