@@ -2,6 +2,7 @@
 """The output that the README shows is what the recommended installation prints."""
 
 import pathlib
+import re
 
 import transcript
 from cluster import SOURCE
@@ -22,6 +23,10 @@ def wait_printed(lab, node, verb):
 
 def test_the_status_of_a_healthy_pair(lab):
     wait_printed(lab, 1, "status")
+    # transcript.differences ignores numbers. These two lines have numbers that are the same in every run.
+    printed = lab.zcsmgr(1, "status").stdout.splitlines()
+    fixed = re.findall(r"(?m)^ *((?:Quorum|Watchdog) .*)", SHOWN["zcsmgr status"])
+    assert len(fixed) == 2 and set(fixed) <= set(printed), printed
 
 
 def test_why_during_a_failover(lab):
