@@ -84,7 +84,9 @@ def version(node):
         ExecStart=sh -c 'runuser -u postgres -- /usr/lib/postgresql/$$(dirname %I)/bin/pg_ctl start \\
             -D /etc/postgresql/%I -o "$$(cat /srv/local/options)"'
         """)
+    # The package's installation would put createcluster.conf in place. It gives a new cluster its conf.d.
     return node.shell("""rm -rf /etc/postgresql /var/lib/postgresql
+        install -D -m 644 -t /etc/postgresql-common /usr/share/postgresql-common/createcluster.conf
         install -d -o postgres /etc/postgresql /var/lib/postgresql /run/postgresql /var/log/postgresql
         version=$(ls /usr/lib/postgresql | tail -n 1)
         pg_createcluster $version main -o ssl=off -- --no-sync >&2

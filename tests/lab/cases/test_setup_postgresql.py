@@ -10,8 +10,14 @@ from setup_hosts import Hosts
 @pytest.fixture
 def hosts(tmp_path):
     made = Hosts(tmp_path)
-    yield made
-    made.close()
+    try:
+        for machine in made.both:  # The host may have no /usr/lib/postgresql, and must not get one.
+            machine.shell("""mkdir /run/upper /run/work
+                mount -t overlay -o lowerdir=/usr/lib,upperdir=/run/upper,workdir=/run/work none /usr/lib
+                mkdir -p /usr/lib/postgresql""")
+        yield made
+    finally:
+        made.close()
 
 
 def install(machine, *versions):
