@@ -183,12 +183,10 @@ endforeach()
 # In one test, because both files build the previous release in the same directory.
 add_pytest(lab.upgrade lab lab/cases test_upgrade.py test_upgrade_recommended.py -k "not older_release")
 add_pytest(lab.upgrade.older lab lab/cases test_upgrade.py -k older_release)
-set_tests_properties(lab.crash_mailbox lab.data_checks lab.durability lab.patches lab.setup_stock
-	lab.sites lab.delivery lab.advice lab.helpers lab.interface lab.snapshot lab.snapshot_proof
-	lab.move lab.agents lab.crash_test lab.fence_peer lab.setup_dead_ends PROPERTIES ${long})
-set_tests_properties(lab.driver lab.failures lab.fence_levels lab.fencing lab.lease lab.monitoring
-	lab.qdevice lab.readiness lab.slow_bmcs lab.standin lab.upgrade lab.zimbra lab.zimbra_parallel
-	lab.zimbra_races lab.replica_lease lab.rollback lab.stall_grace PROPERTIES ${long})
+set_tests_properties(lab.advice lab.agents lab.crash_mailbox lab.driver lab.failures lab.fence_levels
+	lab.fence_peer lab.fencing lab.helpers lab.interface lab.lease lab.manual lab.move lab.promise
+	lab.qdevice lab.reach lab.readiness lab.replica_lease lab.rollback lab.setup_guards lab.slow_bmcs
+	lab.stall_grace lab.upgrade lab.zimbra lab.zimbra_races PROPERTIES ${long})
 foreach(manager apt dnf)
 	foreach(theme update_guards update_orders)
 		add_pytest(lab.${theme}.${manager} lab lab/cases test_${theme}.py)
@@ -269,7 +267,7 @@ foreach(source ${cli_tests})
 		WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/cli
 		ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 endforeach()
-set_tests_properties(cli.crash_test cli.import cli.verify PROPERTIES ${long})
+set_tests_properties(cli.crash_test cli.crash_test_clients cli.import cli.verify PROPERTIES ${long})
 
 # Agents that need no server of their own; the others are tried by `tests/ocf/agents --all`.
 zcsmgr_test(ocf ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/ocf/agents)
