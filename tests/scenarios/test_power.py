@@ -37,7 +37,7 @@ def test_the_passive_loses_its_power(lab, mail, active, passive):
     before, failures = lab.suite(active), mail.failures()
     lab.crash(passive)
     lab.until("the disk is frozen", lambda: lab.news(active, "DISK_SUSPENDED"))
-    lab.until("it goes on", lambda: not lab.storage(active)["suspended"])
+    lab.until("it goes on", lambda: lab.storage(active).get("suspended") is False)
     mail.flows()
     assert answers(lab, active) in ([7], [7, 7])  # DRBD calls the handler again when it is held
     # The BMC's "off" was the proof, so no delay was waited for; and mail failed only until then.

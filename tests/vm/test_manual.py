@@ -83,7 +83,7 @@ def test_setup_changes_the_password_of_the_bmcs(built, mail):
 def test_an_adoption_is_undone_by_hand_without_the_peer(built, before_the_adoption, mail):
     built.bmc_unplug(2)
     built.crash(2)
-    built.until("DRBD has lost the peer", lambda: built.storage(1)["link"] != "Connected", 120)
+    built.until("DRBD has lost the peer", lambda: built.is_disconnected(1), 120)
     mail.flows(300)
 
     stop, wipe, release, start = manual.lines("going-back", "adopt.md")

@@ -88,7 +88,7 @@ def test_a_copy_that_lacks_writes_on_one_volume_is_the_older_one(pg):
     pg.repl_cut()
     pg.until("both are outdated", lambda: disks(pg, 2) == ["Outdated"] * 2, 60)
     write(pg, 1, "alone", "log/log")
-    pg.until("that begins a generation", lambda: pg.storage(1, "pg")["link"] != "Connected", 30)
+    pg.until("that begins a generation", lambda: pg.is_disconnected(1, "pg"), 30)
     refused = pg.zcsmgr(1, "move", "pg", "braavos", check=False)
     assert refused.returncode != 0
     assert contents(pg, 1) == ["first", "alone"]

@@ -7,7 +7,7 @@ import os
 import signal
 import time
 
-from cluster import NAMES, until, write
+from cluster import NAMES, read, until, write
 from reloading import exchange_heartbeats
 from test_history import restart_daemon
 
@@ -54,6 +54,23 @@ def test_a_daemon_that_hangs_does_not_answer_and_thaws_the_disk_when_it_is_back(
     assert not is_frozen(lab)
     assert 5 not in answers(lab, 1)[asked:]
     assert lab.pids(1, "master") == before
+
+
+def test_the_history_stays_true_while_the_drbd_monitor_is_restarted(lab, mail):
+    """The monitor ends if drbdsetup ends or reports skipped events. DRBD's state is then unknown."""
+    lab.bmc_unplug(2)
+    lab.crash(2)
+    until("I/O is suspended", lambda: lab.storage(1).get("suspended"))
+    stream, = [pid for pid in lab.pids(1, "drbdsetup")
+               if read(f"/proc/{pid}/cmdline", "") == "drbdsetup\0events2\0optzimbra\0"]
+    os.kill(stream, signal.SIGKILL)
+    until("the monitor has ended", lambda: "restarting it" in read(lab.node_path(1, "zcsmgrd.log")))
+    until("a new monitor reports", lambda: lab.storage(1))
+    assert is_frozen(lab)
+    assert len(lab.news(1, "DISK_SUSPENDED")) == 1 and not lab.news(1, "DISK_RESUMED")
+    lab.bmc_plug(2)
+    mail.flows(90)
+    until("the end is recorded", lambda: lab.news(1, "DISK_RESUMED"))
 
 
 def test_without_a_daemon_it_stays_frozen_until_somebody_knows(lab, mail):

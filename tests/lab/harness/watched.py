@@ -135,6 +135,10 @@ class Watched:
         service = self.service(seen_from or node, name)
         return service["nodes"][node - 1].get("storage") or {} if service else {}
 
+    def is_disconnected(self, node, name="zimbra"):
+        """False also while the state is unknown, as it is during a restart of the DRBD monitor."""
+        return self.storage(node, name).get("link") in ("StandAlone", "Connecting")
+
     def wait_disk(self, node, disk, seconds=60):
         self.until(f"the copy of {NAMES[node - 1]} is {disk}",
                    lambda: self.storage(node).get("disk") == disk, seconds, 0.1)

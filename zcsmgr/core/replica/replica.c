@@ -243,20 +243,23 @@ void replica_storage(struct core *core, struct service *service, const struct st
 	    storage->split_brain != before.split_brain || storage->known != before.known ||
 	    storage->current != before.current)
 		model_announce(core);
+	if (!storage->known)
+		return;
+	/* The history compares known states only, so a restart of the monitor is no change. */
+	before = service->replica.last_known;
+	service->replica.last_known = *storage;
 	if (storage->split_brain && !before.split_brain)
 		update_record(core, REASON_DISK_SPLIT_BRAIN, service, CORE_NONE, CORE_NONE, 0);
 	if (storage->suspended != before.suspended)
 		update_record(core,
 			      storage->suspended ? REASON_DISK_SUSPENDED : REASON_DISK_RESUMED,
 			      service, CORE_NONE, CORE_NONE, 0);
-	if (before.known && storage->known &&
+	if (before.known &&
 	    (before.link == STORAGE_CONNECTED) != (storage->link == STORAGE_CONNECTED))
 		update_record(core,
 			      storage->link == STORAGE_CONNECTED ? REASON_DISK_CONNECTED
 								 : REASON_DISK_DISCONNECTED,
 			      service, CORE_NONE, CORE_NONE, 0);
-	if (!storage->known)
-		return;
 	node_each(core, i)
 		service->replica.denied = service->replica.denied || denies(core, service, i);
 	service->replica.denied = service->replica.denied && storage->link == STORAGE_CONNECTED;

@@ -48,6 +48,8 @@ struct service_replica {
 	uint32_t lost_sequence; /* our first state after DRBD disconnected */
 	uint64_t apart_ms;	/* since when DRBD is disconnected with both online, or 0 */
 	bool was_current;	/* the last result of replica_current() */
+	/* The last report with a known state; storage is unknown while the monitor restarts. */
+	struct storage last_known;
 };
 
 /* The last jump of our clock.
