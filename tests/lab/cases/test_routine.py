@@ -61,7 +61,9 @@ TABLE = {
         ("stop_briefly", COROSYNC, FREE, FREE, FREE),
         ("stop", QDEVICE, FREE, FREE, FREE),
         ("stop", ZCSMGR, MOVE, FREE, STOP),
-        ("stop", IN_ORDER, MOVE, FREE, STOP),
+        # Without the move, the standby may lose quorum before it has started the services.
+        ("move_and_stop", IN_ORDER, MOVE),
+        ("stop", IN_ORDER, None, FREE, STOP),
         ("shut_down", ALL, None, None, STOP),
         ("stop", COROSYNC, ACTIVE_RESET, ACTIVE_RESET, ACTIVE_RESET),
     ],
@@ -262,6 +264,12 @@ class Routine:
                        lambda: all(self.has_renewed(node, since) for node in has_daemon))
         self.note_services()
         self.run([node for node in nodes if node not in self.lost], f"systemctl start {units}")
+
+    def move_and_stop(self, nodes: list[int], units: str) -> None:
+        """As docs/operating.md advises while the quorum server is away."""
+        for service in self.lab.services:
+            self.lab.zcsmgr(self.active, "move", service, NAMES[self.standby - 1])
+        self.stop(nodes, units)
 
     def shut_down(self, nodes: list[int], _units: str) -> None:
         """As a UPS does. The mail takes longer to stop than the lease lasts, and so does the standby."""
