@@ -88,8 +88,9 @@ class Installer:
             if zimbra.packages(host) == before:
                 host.remove(UNFINISHED)
         after = zimbra.packages(host)
-        # A repetition purges everything, also what the upgrade to this release had kept.
-        kept = {name for one in (before, known) if one.get(CORE) == after.get(CORE) for name in one}
+        # A repetition or a new OS release purges everything, also what an ordinary upgrade keeps.
+        kept = {name for one in (before, known) for name in one
+                if one.get(CORE) == after.get(CORE) or self._is_for_other_platform(one.get(CORE, ""))}
         packages.install_each(sorted(kept.union(more) - set(after)))
         host.remove(UNFINISHED)
 
