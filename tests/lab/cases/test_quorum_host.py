@@ -127,7 +127,7 @@ def test_two_servers_give_no_node_the_majority(lab, fencing, mail):
     assert corosync_has_quorum(lab, 2) and not lab.status(2)["quorate"]
 
     lab.heal()
-    lab.boot(1)
+    lab.switch_on(1)  # In the lab a reset leaves the node off, so its peer may have powered it on.
     lab.wait_holder()
     lab.wait_sync()
     assert lab.news(1, "LEASE_ENDED") and not lab.news(1, "FENCING")
