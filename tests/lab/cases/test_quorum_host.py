@@ -176,6 +176,8 @@ def test_the_steps_of_copy_config_move_the_server_without_an_interruption(lab, m
     lab.crash(1)  # only the new server's vote can prove it off
     lab.wait_active(2)
     assert lab.news(2, "CLEARED_EXPIRED")
+    lab.boot(1)  # while its BMC is silent, or the pending fencing could power it off in the next test
+    lab.wait_back(1)
 
 
 def test_a_server_is_known_by_its_address_and_not_by_its_name(lab):
