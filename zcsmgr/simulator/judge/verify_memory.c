@@ -134,6 +134,8 @@ static void note_stall(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
 
+	if (machine->booted && !machine->corosync)
+		machine->memory.corosync_was_down = true;
 	if (machine_has_stalled_part(machine)) {
 		machine->memory.stale_ms = SIM_NEVER;
 	} else if (machine->memory.stale_ms == SIM_NEVER) {
@@ -156,6 +158,10 @@ void verify_heard(struct sim *sim, int node, int other)
 	if (memory->life != machine->life && memory->awake_ms < sim->now_ms + NEW_DAEMON_MS)
 		memory->awake_ms = sim->now_ms + NEW_DAEMON_MS;
 	memory->life = machine->life;
+	/* After a restart of Corosync, a moment of quorum does not renew the lease. */
+	if (memory->corosync_was_down)
+		memory->stale_ms = MAX(memory->stale_ms, sim->now_ms + NEW_DAEMON_MS);
+	memory->corosync_was_down = false;
 	if (other == node && sim->now_ms < memory->stale_ms)
 		return;
 	if (has_leases(sim) && has_lease_ended(sim, memory))

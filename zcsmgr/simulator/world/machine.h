@@ -50,6 +50,7 @@ struct memory {
 	uint64_t life;			  /* of the daemon that has heard a member last */
 	uint64_t awake_ms; /* until then, after a pause or a restart, messages are no answers */
 	uint64_t stale_ms; /* until then its quorum may predate a stall; SIM_NEVER: it is stalled */
+	bool corosync_was_down; /* since the node last had the majority */
 	/* The first ring without the peer, and when it formed; 0: there is none yet. */
 	uint64_t loss_ring, loss_ring_ms;
 	bool missed_loss; /* its daemon ended before it could store that ring */
