@@ -11,7 +11,7 @@ from conftest import ZCSMGR
 sys.path.append(str(pathlib.Path(__file__).parents[2] / "zcsmgr/admin"))
 from base.host import Host  # noqa: E402
 from base.outcome import Failure, Refusal  # noqa: E402
-from node import drbd  # noqa: E402
+from node import drbd, replica  # noqa: E402
 
 DOWN = drbd.State("", "", "", "", "", 0, 0)
 SIZE_KIB = 17179344860  # 16 TiB, which does not fit into 32 bits
@@ -120,3 +120,13 @@ def test_a_node_with_a_released_zcsmgr_is_refused(tmp_path):
     script(tmp_path / "zcsmgr", 'echo "zcsmgr: unknown verb $1" >&2; exit 3')
     with pytest.raises(Refusal, match="another version of zcsmgr. Install the same version on both nodes"):
         drbd.state(Host(str(tmp_path / "zcsmgr")), "r0")
+
+
+def test_an_attach_by_the_daemon_at_the_same_moment_is_no_failure(tmp_path, monkeypatch):
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    script(tmp_path / "drbdadm", f"[ -e {tmp_path}/attached ] && exit; touch {tmp_path}/attached\n"
+           "echo '0: Failure: (124) Device is attached to a disk (use detach first)' >&2; exit 1")
+    replica.adjust(Host(str(ZCSMGR)), "r0")
+    script(tmp_path / "drbdadm", "echo 'No valid meta data found' >&2; exit 1")
+    with pytest.raises(Failure, match="No valid meta data found"):
+        replica.adjust(Host(str(ZCSMGR)), "r0")

@@ -69,8 +69,8 @@ def test_a_replaced_node_takes_the_schedule_over(built, repository, request):
     lab.make_volume_group(1)
     key = lab.shell(1, "lvcreate -qq -L 500M -n new vg0\n"
                     "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key").split()[1]
-    lab.type(f"zcsmgr replace-node astapor --host-key {key} --disk /dev/vg0/new --installer /root/zcs --yes",
-             2).finish()
+    command = f"zcsmgr replace-node astapor --host-key {key} --disk /dev/vg0/new --installer /root/zcs --yes"
+    assert "drbdadm adjust" not in lab.type(command, 2).finish(), "it would collide with the daemon"
     assert lab.shell(1, f"systemctl is-enabled {UNIT}.timer; systemctl is-active {UNIT}.timer").split() == [
         "enabled", "active"]
     before = repository.chosen()

@@ -150,7 +150,7 @@ def test_a_node_is_replaced_while_mail_is_served(built, mail):
     command += f" --host-key {key}"
     answer = json.loads(built.type(f"{command} --disk /dev/vg0/small --json 2>/dev/null").finish(1))
     assert [obstacle["check"] for obstacle in answer["obstacles"]] == ["disk"]
-    built.type(f"{command} --disk /dev/vg0/new").finish()
+    assert "drbdadm adjust" not in built.type(f"{command} --disk /dev/vg0/new").finish()
     assert built.pids(1, "master") == server
     assert 'ipport = "623"' in built.shell(2, "cat /etc/zcsmgr/zcsmgr.conf")
     built.zcsmgr(1, "move", "zimbra", "braavos", timeout=600)  # The mails are counted on the new node.

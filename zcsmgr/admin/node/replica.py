@@ -63,6 +63,13 @@ def create_metadata(changes: Changes, host: Host, volume: drbd.Volume, slots: in
     return Action(host, quote(argv), never, apply)
 
 
+def adjust(host: Host, resource: str) -> None:
+    """Tries twice: zcsmgrd retries a disk that it could not attach, perhaps at the same moment."""
+    argv = ["drbdadm", "adjust", resource]
+    if not host.succeeds(*argv):
+        host.run(*argv)
+
+
 def bring_up(changes: Changes, host: Host, volume: drbd.Volume) -> Action:
     """`adjust` also completes an interrupted `up`."""
     def is_up() -> bool:
@@ -73,7 +80,7 @@ def bring_up(changes: Changes, host: Host, volume: drbd.Volume) -> Action:
         changes.remember(host, run=["drbdsetup", "down", volume.resource],
                          when=["drbdsetup", "status", volume.resource])
         host.run("modprobe", "drbd")
-        host.run("drbdadm", "adjust", volume.resource)
+        adjust(host, volume.resource)
     return Action(host, f"drbdadm adjust {volume.resource}", is_up, apply)
 
 

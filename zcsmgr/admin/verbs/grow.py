@@ -48,7 +48,7 @@ class Replica(NamedTuple):
     def reattach(self) -> Action:
         def apply() -> None:
             self.host.attempt("drbdadm", "check-resize", self.volume.name, timeout_s=LONG_S)
-            self.host.run("drbdadm", "adjust", self.volume.resource)
+            replica.adjust(self.host, self.volume.resource)
         text = f"drbdadm check-resize {self.volume.name}; drbdadm adjust {self.volume.resource}"
         return Action(self.host, text, lambda: self.state.is_attached, apply)
 

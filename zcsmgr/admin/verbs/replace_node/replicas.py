@@ -2,6 +2,8 @@
 """The new node's replicas. They get new metadata, so DRBD resyncs them in full. Nothing is ever forced."""
 from typing import List
 
+from base.changes import WAIT_S
+from base.host import wait_until
 from base.outcome import Refusal
 from base.plan import Action, Step
 from base.units import format_size
@@ -78,8 +80,21 @@ class Replicas:
                          replica.create_metadata(changes, new, volume, self._slots(volume)))
             for volume in self.volumes])
 
+    def _bring_up(self, volume: drbd.Volume) -> Action:
+        """A daemon that has just started brings the replica up and recreates its metadata. `adjust` would
+        collide with that, so it runs only if the replica stays down or StandAlone."""
+        action = replica.bring_up(self._job.changes, self._job.new, volume)
+        if self._job.options.disk_only:
+            return action
+
+        def apply() -> None:
+            if not wait_until(action.is_done, WAIT_S):
+                self._job.changes.console.line(f"  {action.host.name}: {action.text}")
+                action.apply()
+        return action._replace(text=f"(wait for zcsmgrd to bring up {volume.resource})", apply=apply)
+
     def connect_step(self) -> Step:
-        changes, here, new = self._job.changes, self._job.here, self._job.new
+        here = self._job.here
 
         def listen(resource: str) -> Action:
             """The daemon connects a resource that it holds by itself, perhaps at the same moment."""
@@ -94,7 +109,7 @@ class Replicas:
             return Action(here, " ".join(argv), is_done, apply)
 
         return Step("Connect DRBD", [
-            *(replica.bring_up(changes, new, volume) for volume in self.volumes), *map(listen, self.sections),
+            *map(self._bring_up, self.volumes), *map(listen, self.sections),
             *(replica.await_connection(here, volume, self.sections[volume.resource].port)
               for volume in self.volumes)])
 
