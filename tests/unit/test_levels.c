@@ -748,6 +748,9 @@ static void the_bmc_of_a_host_neither_objects_nor_acts_while_the_hypervisor_work
 	add_agent("fence_pve", 2);
 	write_file("fence_pve", ".status", "[ -e slept ] || { touch slept; sleep 3; }\n");
 	assert_true(switch_off());
+	/* The hypervisor's proof ends the query, so the BMC must have been asked by then. */
+	write_file("fence_ipmilan", ".status", "touch asked\n");
+	write_file("fence_pve", ".status", "until [ -e asked ]; do sleep 0.05; done\n");
 	assert_int_equal(ask(), LEVELS_OFF);
 	assert_int_equal(power_on(), LEVELS_ON);
 	assert_string_equal(calls_of("fence_ipmilan"), "status status");
