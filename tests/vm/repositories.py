@@ -26,6 +26,13 @@ def manual(page, program):
     return re.findall(rf"^ {{4,}}((?:.*[( ])?{program} .*)$", text, re.M)
 
 
+def let_a_day_pass(lab):
+    """Makes the next scheduled backup due."""
+    for node in lab.nodes:
+        lab.shell(node, "sed -Ei 's/(success_time.: )[0-9]+/\\11/' /var/lib/zcsmgr-snapshot/*.json",
+                  check=False)
+
+
 class Repository:
     program = port = environment = working = ""  # working: the command line of the program's long run
 

@@ -6,7 +6,7 @@ import pytest
 
 from bare import NEW_PAIR, bare_machines
 import manual
-from repositories import Restic
+from repositories import Restic, let_a_day_pass
 from stage import audited, counted
 
 UNIT = "zcsmgr-backup@zimbra"
@@ -42,7 +42,8 @@ def schedule_backups(lab, repository):
 
 def back_up_on_standby(lab, node):
     lab.shell(node, f"systemctl start {UNIT}; while systemctl is-active -q {UNIT}; do sleep 2; done")
-    assert lab.service(node)["backup"]["result"] == "ok", lab.shell(node, f"journalctl -u {UNIT}")
+    log = lab.shell(node, f"journalctl -u {UNIT}")
+    assert lab.service(node)["backup"]["result"] == "ok" and "no backup" not in log, log
 
 
 def test_a_pair_is_converted_and_backed_up(built, repository, request):
@@ -74,6 +75,7 @@ def test_a_replaced_node_takes_the_schedule_over(built, repository, request):
     assert lab.shell(1, f"systemctl is-enabled {UNIT}.timer; systemctl is-active {UNIT}.timer").split() == [
         "enabled", "active"]
     before = repository.chosen()
+    let_a_day_pass(lab)
     with counted(lab, request.node.name, lab.MAILS_A_SECOND):
         back_up_on_standby(lab, 1)
     assert repository.chosen() != before

@@ -10,7 +10,7 @@ import pytest
 
 from machines import BASE
 from on_lvm import OnLvm
-from repositories import EXAMPLE, Borg, Restic
+from repositories import EXAMPLE, Borg, Restic, let_a_day_pass
 from stage import audited
 
 UNIT = "zcsmgr-backup@zimbra"
@@ -71,9 +71,7 @@ def wait_healthy(lab):
 
 def begin(lab, node):
     """Lets the timer fire once, as if a day had passed."""
-    for one in lab.nodes:
-        lab.shell(one, "sed -Ei 's/(success_time.: )[0-9]+/\\11/' /var/lib/zcsmgr-snapshot/*.json",
-                  check=False)
+    let_a_day_pass(lab)
     lab.shell(node, f"""rm -f /run/mails-read; date +@%s >/run/began; systemctl start {UNIT}.timer
         until systemctl is-active -q {UNIT}; do sleep 1; done; systemctl stop {UNIT}.timer""")
 
