@@ -43,6 +43,8 @@
 
 /* For what surely comes, and for what is to succeed, however busy the machine is. */
 enum { PATIENCE_MS = 60000 };
+/* A deadline that the test lets expire, and by which even a busy machine has run the driver. */
+enum { SHORT_MS = 3000 };
 
 /* ---- the drivers ---------------------------------------------------------------------------- */
 
@@ -716,7 +718,7 @@ static void ignoring_signals_does_not_help_it(void **state)
 static void what_a_child_started_is_killed_with_it(void **state)
 {
 	(void)state;
-	start(hang_with_other, 300);
+	start(hang_with_other, SHORT_MS);
 	assert_true(comes(child_and_other_run, PATIENCE_MS));
 	assert_true(lives(shared->other));
 	assert_true(comes(one_done, PATIENCE_MS));
@@ -776,10 +778,10 @@ static void what_the_kernel_holds_is_stuck_and_later_gone(void **state)
 
 	(void)state;
 	mount_hanging();
-	start(hang_in_kernel, 300);
+	start(hang_in_kernel, SHORT_MS);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_STUCK);
-	assert_in_range(monotonic_ms() - before_ms, 2299, 6000);
+	assert_in_range(monotonic_ms() - before_ms, SHORT_MS + 1999, SHORT_MS + 5700);
 	print_message("stuck: %s\n", heard.text);
 	assert_true(is_busy(0));
 	assert_true(lives(shared->child)); /* SIGKILL really did not end it */
@@ -934,12 +936,12 @@ static enum outcome succeed_and_leave_other(struct driver_context *context)
 static void what_succeeded_in_time_did_so_however_late_the_loop_is(void **state)
 {
 	(void)state;
-	start(succeed_after_a_while, 300);
-	usleep(600 * 1000);
+	start(succeed_after_a_while, SHORT_MS);
+	usleep((SHORT_MS + 300) * 1000);
 	assert_true(comes(one_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[0], OUTCOME_OK);
-	start(succeed_and_leave_other, 300);
-	usleep(600 * 1000);
+	start(succeed_and_leave_other, SHORT_MS);
+	usleep((SHORT_MS + 300) * 1000);
 	assert_true(comes(two_done, PATIENCE_MS));
 	assert_int_equal(heard.outcome[1], OUTCOME_OK);
 	assert_string_equal(heard.text, "all is well");
