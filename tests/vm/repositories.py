@@ -29,8 +29,8 @@ def manual(page, program):
 def let_a_day_pass(lab):
     """Makes the next scheduled backup due."""
     for node in lab.nodes:
-        lab.shell(node, "sed -Ei 's/(success_time.: )[0-9]+/\\11/' /var/lib/zcsmgr-snapshot/*.json",
-                  check=False)
+        lab.exec(node, "sh", "-c", "sed -Ei 's/(success_time.: )[0-9]+/\\11/' /var/lib/zcsmgr-snapshot/*.json",
+                 check=False)
 
 
 class Repository:
