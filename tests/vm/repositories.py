@@ -28,9 +28,9 @@ def manual(page, program):
 
 def let_a_day_pass(lab):
     """Makes the next scheduled backup due."""
+    script = "sed -Ei 's/(success_time.: )[0-9]+/\\11/' /var/lib/zcsmgr-snapshot/*.json"
     for node in lab.nodes:
-        lab.exec(node, "sh", "-c", "sed -Ei 's/(success_time.: )[0-9]+/\\11/' /var/lib/zcsmgr-snapshot/*.json",
-                 check=False)
+        lab.exec(node, "sh", "-c", script, check=False)
 
 
 class Repository:
