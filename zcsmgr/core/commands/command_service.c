@@ -15,7 +15,6 @@
 #include "maintenance.h"
 #include "message.h"
 #include "send.h"
-#include "service.h"
 #include "split_brain.h"
 #include "update.h"
 #include "view.h"

@@ -27,15 +27,24 @@ bool send_finish(struct core *core, struct message *message)
 	return true;
 }
 
+/* Begins a message that has an id. `service` is NULL if the message names none. */
+static void begin_request(struct core *core, struct message *message, enum message_type type,
+			  const struct service *service, uint64_t id)
+{
+	send_begin(core, message, type);
+	message->id = id;
+	if (!service)
+		return;
+	message->service_count = 1;
+	message->services[0].name = service->name_digest;
+}
+
 bool send_acquire(struct core *core, struct service *service, uint64_t epoch,
 		  const uint8_t *cleared)
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_ACQUIRE);
-	message.id = model_next_id(core);
-	message.service_count = 1;
-	message.services[0].name = service->name_digest;
+	begin_request(core, &message, MESSAGE_ACQUIRE, service, model_next_id(core));
 	message.services[0].phase = PHASE_STARTING;
 	message.services[0].epoch = epoch;
 	message.epoch = epoch;
@@ -52,8 +61,7 @@ bool send_evidence(struct core *core, int index, bool confirmed, bool loss, uint
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_EVIDENCE);
-	message.id = id;
+	begin_request(core, &message, MESSAGE_EVIDENCE, NULL, id);
 	message.nodeid = core->nodes[index].nodeid;
 	message.against = core->nodes[index].daemon.incarnation;
 	message.confirmed = confirmed;
@@ -65,13 +73,8 @@ bool send_cleanup(struct core *core, struct service *service, uint64_t id)
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_CLEANUP);
-	message.id = id;
+	begin_request(core, &message, MESSAGE_CLEANUP, service, id);
 	message.all = !service;
-	if (service) {
-		message.service_count = 1;
-		message.services[0].name = service->name_digest;
-	}
 	return send_finish(core, &message);
 }
 
@@ -79,8 +82,7 @@ bool send_stage(struct core *core, uint64_t id)
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_STAGE);
-	message.id = id;
+	begin_request(core, &message, MESSAGE_STAGE, NULL, id);
 	return send_finish(core, &message);
 }
 
@@ -88,8 +90,7 @@ bool send_commit(struct core *core, uint64_t digest, uint64_t id)
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_COMMIT);
-	message.id = id;
+	begin_request(core, &message, MESSAGE_COMMIT, NULL, id);
 	message.digest = digest;
 	return send_finish(core, &message);
 }
@@ -99,10 +100,7 @@ bool send_discard(struct core *core, struct service *service, int node,
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_DISCARD);
-	message.id = id;
-	message.service_count = 1;
-	message.services[0].name = service->name_digest;
+	begin_request(core, &message, MESSAGE_DISCARD, service, id);
 	message.nodeid = core->nodes[node].nodeid;
 	message.seen = *seen;
 	return send_finish(core, &message);
@@ -112,10 +110,7 @@ bool send_restart(struct core *core, struct service *service, int resource, uint
 {
 	struct message message;
 
-	send_begin(core, &message, MESSAGE_RESTART);
-	message.id = id;
-	message.service_count = 1;
-	message.services[0].name = service->name_digest;
+	begin_request(core, &message, MESSAGE_RESTART, service, id);
 	message.digest = model_digest(core->config);
 	message.resource = resource;
 	return send_finish(core, &message);
