@@ -79,7 +79,7 @@
 	REASON(SUPERSEDED, ERROR, "{service}: {node} acquired it with a higher epoch; stopping it on this node", "") \
 	REASON(LEASE_UNRENEWED, ERROR, "corosync reports quorum, but delivered nothing in time to renew the lease", "It may have stalled, or waited for a slow node; see its log") \
 	REASON(LEASE_ENDED, ERROR, "lease expired: this node has had no proof of quorum for too long and still runs resources; self-fencing", "") \
-	REASON(LEASE_LAPSED, WARNING, "lease lapsed: this node may have been without quorum for too long, so its replicas must be proved up to date again", "") \
+	REASON(LEASE_LAPSED, WARNING, "lease lapsed: this node may have been without quorum for too long, so its replicas must be proved up to date again, unless the peer was found off", "") \
 	REASON(REPLICA_EXPIRED, ERROR, "{service}: the replica on {node} no longer counts as up to date: continue_alone_after has passed, so the peer may be writing alone", "") \
 	REASON(REPLICA_LEASE_ENDED, WARNING, "{service}: the replica on {node} no longer counts as up to date: {node} has been without quorum for longer than the replica lease, so the peer may be writing alone", "") \
 	REASON(CONTINUING_ALONE, WARNING, "{service}: resuming writes without the peer's replica: {node} could not be fenced within continue_alone_after", "") \

@@ -24,6 +24,10 @@
  * does: a node that has its vote always knows the peer's lease. The witness also stores the note of a
  * pledge, and its fencing is one more loss of power. Without DRBD this breaks S1, so the core demands DRBD.
  *
+ * With -DWITNESS -DMIXED another service has no DRBD, so an "off" gives no quorum. It only keeps the
+ * survivor's replica current until the witness is back. DRBD does not freeze that other service, so a
+ * guest that resumes with the vote before it is replaced counts as running again.
+ *
  * -DDRBD=1, or 0 for a service without DRBD, and at most one of these variants:
  *
  * LEASE_OUTLIVES_PROOF: a lease that an "off" has renewed runs on after that proof has ended.
@@ -33,6 +37,8 @@
  * NO_DOUBT: a resumed guest writes alone before its peer has answered.
  * BOOT_KNOWS_LEASE: a node that has booted counts on the lease of a peer that it has not met.
  * JUMP_KNOWS_LEASE: a resumed guest counts on the lease that its peer had reported before.
+ * EQUAL_OUTLIVES_PROOF: a replica that only an "off" has kept current stays so after that proof has ended.
+ * OFF_SURVIVES_VOTE: with -DMIXED, an "off" still clears a start after the vote has returned.
  * OFF_DESPITE_PLEDGE: an "off" gives quorum to a node that a pledge binds.
  *
  * "Core:" names the functions of zcsmgr/core that a step stands for.
@@ -56,6 +62,7 @@ bool replaced[2]; /* and the peer has started the service */
 bool met[2];	     /* the peer, since its own boot */
 bool knows_lease[2]; /* the peer has reported its lease and its watchdog */
 bool found_off[2];   /* the peer */
+bool was_off[2];     /* the same, but it stays true when the vote returns */
 bool lease[2];
 bool unvoted[2]; /* an "off" has renewed its lease since the daemons last met */
 bool waited[2]; /* it has had the vote for a whole lease of the peer */
@@ -73,9 +80,14 @@ bool newer[2]; /* the witness has an epoch that this node lacks: its peer has us
 
 /* Core: view_off_gives_quorum */
 #ifdef OFF_DESPITE_PLEDGE
-#define OFF_COUNTS(n) found_off[n]
+#define OFF_COUNTS(n) was_off[n]
 #else
-#define OFF_COUNTS(n) (found_off[n] && !bound[n])
+#define OFF_COUNTS(n) (was_off[n] && !bound[n])
+#endif
+#ifdef MIXED
+#define OFF_GIVES_QUORUM(n) false
+#else
+#define OFF_GIVES_QUORUM(n) OFF_COUNTS(n)
 #endif
 
 #ifdef WITNESS
@@ -86,7 +98,7 @@ bool newer[2]; /* the witness has an epoch that this node lacks: its peer has us
 
 /* Core: view_quorate */
 #define MAJORITY(n) (ring || vote == n)
-#define QUORATE(n) (MAJORITY(n) || OFF_COUNTS(n))
+#define QUORATE(n) (MAJORITY(n) || OFF_GIVES_QUORUM(n))
 
 /* Core: replica_current, compare, pledge_is_kept */
 #define KNOWN_CURRENT(n) \
@@ -105,20 +117,29 @@ bool newer[2]; /* the witness has an epoch that this node lacks: its peer has us
 
 inline end_daemon(m)
 {
-	ring = false; knows_lease[m] = false; found_off[m] = false; lease[m] = false;
+	ring = false; knows_lease[m] = false; found_off[m] = false; was_off[m] = false; lease[m] = false;
 	unvoted[m] = false; waited[m] = false; paired[m] = false
+}
+
+/* Core: forget_equal, is_safe_from_peer */
+inline forget_equal(m)
+{
+	paired[m] = paired[m] && (lease[m] || OFF_COUNTS(m))
 }
 
 /* Core: lapse */
 inline lapse(m)
 {
-	lease[m] = false; unvoted[m] = false; paired[m] = false
+	lease[m] = false; unvoted[m] = false; forget_equal(m)
 }
 
 /* The peer may be back. Core: peer_state_forget, check_unvoted */
 inline end_proof(m)
 {
-	found_off[m] = false;
+	found_off[m] = false; was_off[m] = false;
+#ifndef EQUAL_OUTLIVES_PROOF
+	forget_equal(m);
+#endif
 #ifndef LEASE_OUTLIVES_PROOF
 	if
 	:: unvoted[m] -> lapse(m)
@@ -169,14 +190,21 @@ inline hear_peer(m)
 	paired[m] = paired[m] && complete[m]; unvoted[m] = false; newer[m] = false;
 	met[m] = true; knows_lease[m] = true; waited[m] = false; doubts[m] = false; saved[m] = false;
 #ifndef PROOF_SURVIVES
-	found_off[m] = false
+	found_off[m] = false; was_off[m] = false;
 #endif
+	forget_equal(m)
 }
 
 /* A node that starts by the notes is still bound, so the witness has acknowledged its epoch.
-   Core: has_forgotten, claim_learn */
+   Core: has_forgotten, claim_learn, peer_state_quorum_returned */
 inline get_vote()
 {
+#ifdef MIXED
+	saved[n] = saved[n] && (power[n] != on || replaced[n]);
+#ifndef OFF_SURVIVES_VOTE
+	found_off[n] = found_off[n] && vote == n;
+#endif
+#endif
 	vote = n; waited[PEER] = false;
 	if
 	:: newer[n] -> newer[n] = false; end_proof(n)
@@ -190,7 +218,7 @@ inline wait_for_lease()
 {
 	waited[n] = true;
 	if
-	:: OFF_COUNTS(PEER) && power[PEER] == on -> lease[PEER] = true; unvoted[PEER] = true
+	:: OFF_GIVES_QUORUM(PEER) && power[PEER] == on -> lease[PEER] = true; unvoted[PEER] = true
 	:: else ->
 		lapse(PEER);
 		if
@@ -209,7 +237,7 @@ inline see_primary(m)
 	fi
 }
 
-/* With its resync. Core: last_replica_end, is_fenced_but_back */
+/* With its resync. Core: last_replica_end, replica_peer_was_off */
 inline connect()
 {
 	connected = true; complete[0] = true; complete[1] = true; alone[0] = false; alone[1] = false;
@@ -258,7 +286,7 @@ active [2] proctype node()
 	:: connected = false
 
 	/* Also a true `confirm-down`, or `fence`. Core: may_query, note_off */
-	:: d_step { power[n] == on && power[PEER] != on -> found_off[n] = true }
+	:: d_step { power[n] == on && power[PEER] != on -> found_off[n] = true; was_off[n] = true }
 	/* Core: lease_delivered */
 	:: d_step { power[n] == on && QUORATE(n) -> lease[n] = true; unvoted[n] = unvoted[n] || !MAJORITY(n) }
 	:: d_step { power[n] == on && vote == n && !ring && !(connected && serves[PEER]) -> wait_for_lease() }

@@ -24,7 +24,6 @@
 #include "reports.h"
 #include "silence.h"
 #include "update.h"
-#include "view.h"
 
 enum { RING_STEP = 4 }; /* Corosync's increment between two ring numbers */
 
@@ -299,6 +298,8 @@ void presence_quorum(struct core *core, bool quorate, struct core_ring ring)
 		core->cluster.quorate_ms = core->now_ms;
 	if (quorate != core->cluster.quorate)
 		update_record_node(core, quorate ? REASON_QUORATE : REASON_INQUORATE, CORE_NONE);
+	if (quorate && !core->cluster.quorate)
+		peer_state_quorum_returned(core);
 	/* A quorum device may vote here later than on the peer. If the peer dies before we have a
 	   lease, our replica does not count as equal. So the heartbeat is sent at once. */
 	if (quorate && model_has_leases(core) && !core->lease.proved)

@@ -33,8 +33,6 @@
 #include "storing.h"
 #include "update.h"
 
-#include <string.h>
-
 static void log_progress(struct core *core, struct service *service, int node,
 			 enum core_phase before, const struct message_service *now)
 {
@@ -183,7 +181,7 @@ static void receive_evidence(struct core *core, const struct message *message)
 	if (message->confirmed)
 		peer_state_confirmed(node, message->loss_accepted);
 	else
-		peer_state_fenced(node);
+		peer_state_fenced(node, false);
 }
 
 static void receive_cleanup(struct core *core, const struct message *message)

@@ -321,7 +321,7 @@ static void note_off(struct core *core, int index)
 		update_record_node(core, REASON_POWER_CUT, index);
 		return;
 	}
-	peer_state_fenced_by_us(node);
+	peer_state_fenced(node, true);
 	update_record_node(core, REASON_FENCED, index);
 	send_proof(core, index);
 }

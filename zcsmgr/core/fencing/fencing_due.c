@@ -27,7 +27,6 @@
 #include "intent.h"
 #include "last_active.h"
 #include "last_replica.h"
-#include "maintenance.h"
 #include "peer_state.h"
 #include "phase.h"
 #include "pledge.h"
@@ -133,14 +132,16 @@ static bool needs_no_quorum(const struct core *core, int index)
 }
 
 /* Without quorum, an active node is about to self-fence unless the lost node is off (lease.c), and
-   a standby may replace its only peer if that is off (view.c). So both query the power status. They
-   power no node off, because they count as cut off (fence_race.c). */
+   a standby's replica stays up to date only if its DRBD peer is off. A standby may even replace its
+   only peer then (view.c). So both query the power status. They power no node off, because they
+   count as cut off (fence_race.c). */
 static bool may_query(const struct core *core, int index)
 {
 	bool lost = !core->nodes[index].presence.in_ring;
 
 	service_each(core, service)
-		if (phase_claims(service->local.phase) && model_has_leases(core))
+		if (model_has_leases(core) &&
+		    (phase_claims(service->local.phase) || disk_peer(core, service) == index))
 			return lost;
 	return lost && view_off_gives_quorum(core, index);
 }

@@ -22,7 +22,8 @@
  *
  * The lease also limits how long a disconnected replica is remembered as up to date (replica.c).
  * After a whole lease without the majority it no longer is, and a majority without this node may
- * write alone (fence_peer.c).
+ * write alone (fence_peer.c). If the peer is found off within the lease, the replica stays up to
+ * date for as long as that proof lasts.
  *
  * If the whole machine is paused, its clock may pause with it, and the lease would last too long.
  * So the time that a clock jump reveals is taken off the lease. In case no clock reveals it, a
@@ -191,10 +192,29 @@ void lease_begin(struct core *core)
 	core->lease.until_ms = core->now_ms + core->config->watchdog_timeout_ms / 2;
 }
 
+/* Whether an armed watchdog would have reset this node while the others formed a ring without it.
+   Corosync reports such a ring late, so a watchdog that was armed a moment ago proves this only if
+   the memory is even younger. */
+static bool was_guarded(const struct core *core)
+{
+	uint64_t notice_ms = core->settings.token_ms + model_new_ring_ms(core);
+
+	return core->watchdog.timeout_ms != 0 &&
+	       (core->lease.proved_since_ms >= core->watchdog.armed_ms ||
+		core->now_ms >= core->watchdog.armed_ms + notice_ms);
+}
+
+/* Whether the DRBD peer was off, and so cannot write alone however long we lack the majority. After
+   a boot or a suspension it needs contact with us (view.c, jump_doubt.c), which ends the proof. */
+static bool is_safe_from_peer(const struct core *core, const struct service *service)
+{
+	return replica_peer_was_off(core, service) && !service->durable->bound && was_guarded(core);
+}
+
 static void forget_equal(struct core *core)
 {
 	service_each(core, service)
-		if (!last_replica_goes_on(service))
+		if (!last_replica_goes_on(service) && !is_safe_from_peer(core, service))
 			replica_forget_equal(service);
 }
 
@@ -247,6 +267,8 @@ void lease_check(struct core *core)
 	check_unvoted(core);
 	if (!model_has_leases(core))
 		core->lease.until_ms = core->now_ms + FIRST_MS;
+	else if (!core->lease.proved)
+		forget_equal(core); /* the proof that the peer is off may have ended */
 	if (holds(core) && goes_on_alone(core))
 		core->lease.alone_ms = core->now_ms;
 	if (core->now_ms < core->lease.until_ms)
@@ -285,18 +307,6 @@ void lease_clock_jumped(struct core *core, uint64_t lost_ms)
 		core->lease.doubt_ms =
 			core->now_ms + core->config->state_interval_ms + CONFIG_PROMPT_MS;
 	lease_check(core);
-}
-
-/* Whether an armed watchdog would have reset this node while the others formed a ring without it.
-   Corosync reports such a ring late, so a watchdog that was armed a moment ago proves this only if
-   the memory is even younger. */
-static bool was_guarded(const struct core *core)
-{
-	uint64_t notice_ms = core->settings.token_ms + model_new_ring_ms(core);
-
-	return core->watchdog.timeout_ms != 0 &&
-	       (core->lease.proved_since_ms >= core->watchdog.armed_ms ||
-		core->now_ms >= core->watchdog.armed_ms + notice_ms);
 }
 
 void lease_missed(struct core *core)

@@ -18,6 +18,7 @@ struct node_silence {
    Owner: peer_state.c */
 struct node_proof {
 	bool fenced;	    /* a fence agent has reported the node off */
+	bool was_off;	    /* like `fenced`, but it stays true when quorum returns */
 	bool unsent;	    /* we hold the proof back while the node is present */
 	bool confirmed;	    /* the operator has confirmed that the node is down */
 	bool loss_accepted; /* the operator has also accepted the loss of writes */

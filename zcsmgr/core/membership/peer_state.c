@@ -30,7 +30,7 @@ enum peer_state peer_state_of(const struct core *core, int index)
 void peer_state_forget(struct node *node)
 {
 	reports_forget_goodbye(node);
-	node->proof.fenced = node->proof.unsent = false;
+	node->proof.fenced = node->proof.was_off = node->proof.unsent = false;
 	node->proof.confirmed = node->proof.loss_accepted = false;
 }
 
@@ -41,14 +41,19 @@ void peer_state_forget_absent(struct core *core)
 			peer_state_forget(&core->nodes[i]);
 }
 
-void peer_state_fenced(struct node *node)
+/* A guest that was only suspended may have resumed meanwhile, and may run its services with the
+   third vote. So it must be fenced again, unless its "off" has given us quorum all along. */
+void peer_state_quorum_returned(struct core *core)
 {
-	node->proof.fenced = true;
+	node_each(core, i)
+		if (!core->nodes[i].presence.in_ring && !view_off_gives_quorum(core, i))
+			core->nodes[i].proof.fenced = core->nodes[i].proof.unsent = false;
 }
 
-void peer_state_fenced_by_us(struct node *node)
+void peer_state_fenced(struct node *node, bool by_us)
 {
-	node->proof.fenced = node->proof.unsent = true;
+	node->proof.fenced = node->proof.was_off = true;
+	node->proof.unsent = node->proof.unsent || by_us;
 }
 
 void peer_state_proof_sent(struct node *node)

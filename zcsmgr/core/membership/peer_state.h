@@ -28,10 +28,10 @@ enum peer_state peer_state_of(const struct core *core, int node);
 /* Voids the proof that the node is off, because it is back or may have been. */
 void peer_state_forget(struct node *node);
 void peer_state_forget_absent(struct core *core);
-/* A message reports that the node was fenced. */
-void peer_state_fenced(struct node *node);
-/* Our own agent has proved the node off. The proof must still be sent to the peers. */
-void peer_state_fenced_by_us(struct node *node);
+/* This node has quorum again, after a time without. */
+void peer_state_quorum_returned(struct core *core);
+/* The node is proved off. Proof by our own agent must still be sent to the peers. */
+void peer_state_fenced(struct node *node, bool by_us);
 void peer_state_proof_sent(struct node *node);
 /* The operator has confirmed the node down. */
 void peer_state_confirmed(struct node *node, bool loss_accepted);

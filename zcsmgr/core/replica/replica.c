@@ -71,8 +71,7 @@ static bool are_equal(const struct core *core, const struct service *service)
 
 static bool other_is_heard(const struct core *core, const struct service *service)
 {
-	int other =
-		core->self == CORE_NONE ? CORE_NONE : disk_other_node(core, service, core->self);
+	int other = disk_peer(core, service);
 
 	return other != CORE_NONE && view_heard(core, other);
 }
@@ -211,13 +210,11 @@ static void void_proof_against_peer(struct core *core, const struct service *ser
 		peer_state_forget(&core->nodes[peer]);
 }
 
-/* A fenced node that DRBD finds even as Secondary may have the third vote, and may remember its
-   replica as current. So its "off" must no longer let us start or write alone (view.c). */
-static bool is_fenced_but_back(const struct core *core, const struct service *service)
+bool replica_peer_was_off(const struct core *core, const struct service *service)
 {
 	int peer = disk_peer(core, service);
 
-	return !core->settings.two_node && peer != CORE_NONE && core->nodes[peer].proof.fenced;
+	return peer != CORE_NONE && core->nodes[peer].proof.was_off;
 }
 
 void replica_storage(struct core *core, struct service *service, const struct storage *storage)
@@ -229,7 +226,9 @@ void replica_storage(struct core *core, struct service *service, const struct st
 		void_proof_against_peer(core, service);
 	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
 		service->replica.connected_ms = core->now_ms;
-		if (is_fenced_but_back(core, service))
+		/* A fenced node that DRBD finds even as Secondary may have the third vote, and may
+		   remember its replica as current. So its "off" must no longer count (view.c). */
+		if (!core->settings.two_node && replica_peer_was_off(core, service))
 			void_proof_against_peer(core, service);
 		last_replica_end(core, service);
 	}
@@ -305,7 +304,7 @@ static bool is_paired(const struct core *core, const struct service *service)
 	if (!service->replica.paired || service->replica.paired_epoch != service->durable->epoch)
 		return false;
 	if (model_has_leases(core))
-		return core->lease.proved;
+		return core->lease.proved || replica_peer_was_off(core, service);
 	if (model_mode(core) == MODE_FENCING ||
 	    service->stack.last_epoch == service->replica.paired_epoch)
 		return true;

@@ -12,6 +12,8 @@ bool replica_current_at(const struct core *core, const struct service *service, 
 /* Whether the replica may be used although DRBD calls it Outdated, which needs a forced
    promotion. */
 bool replica_forced(const struct core *core, const struct service *service);
+/* Whether a fence device has reported the DRBD peer off, and we have had no contact since. */
+bool replica_peer_was_off(const struct core *core, const struct service *service);
 /* Whether the operator has given up the replica of a lost node. */
 bool replica_loss_is_accepted(const struct core *core, const struct service *service);
 
