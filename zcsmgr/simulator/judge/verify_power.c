@@ -31,7 +31,7 @@ void verify_power_on(struct sim *sim, int node)
 
 	if (!verify_awaits_power_on(sim, node))
 		return;
-	if (!fence_is_prompt(sim, node) || fencer->shot != SHOT_NOT ||
+	if (!fence_is_prompt(sim, node) || fencer->shot != SHOT_NOT || machine->command_timed_out ||
 	    (!fencer->booted && sim->cluster.node_count > 2) ||
 	    (machine->shot_unwatched && fencer->life != machine->shot_life))
 		machine->left_to_operator = true;

@@ -179,6 +179,7 @@ static void order(struct sim *sim, struct agent *agent)
 	if (agent->action == FENCE_OFF) {
 		machine->shot_by = agent->by;
 		machine->shot_life = agent->life;
+		machine->command_timed_out = false;
 	}
 	queue_add(sim, at_ms - sim->now_ms, EVENT_BMC, agent->target)->number =
 		agent->action == FENCE_ON;
@@ -224,11 +225,14 @@ void fence_go_on(struct sim *sim, unsigned index)
 		if (!agent->taken)
 			order(sim, agent);
 	}
-	if (passed_ms >= give_up_ms(sim, agent))
-		end(sim, agent, false);
-	else
+	if (passed_ms < give_up_ms(sim, agent)) {
 		queue_add(sim, AGAIN_MS + target->session_ms, EVENT_AGENT, agent->by)->number =
 			index;
+		return;
+	}
+	if (agent->action == FENCE_OFF && agent->taken && agent->cause == SHOT_BY_COMMAND)
+		sim->machines[agent->target].command_timed_out = true;
+	end(sim, agent, false);
 }
 
 /* An agent waits for the node's power-off, and the daemon that has started that agent works. */

@@ -189,6 +189,7 @@ struct machine {
 	int shot_by;		 /* the node that has requested the last power-off */
 	uint64_t shot_life;	 /* of that node's daemon then */
 	bool shot_unwatched;	 /* no agent waited for that power-off any more */
+	bool command_timed_out;	 /* the agent of the operator's last power-off gave up on it */
 	bool left_to_operator;	 /* zcsmgr need not power it on again; see verify_power.c */
 	uint64_t power_on_due_since_ms;
 	uint64_t power_off_ms; /* what the last power-off takes, from the start of its agent */
