@@ -101,10 +101,10 @@
 	REASON(DISCARD_FAILED, ERROR, "{service}: failed to discard the changes of the local replica, which is unchanged", "") \
 	REASON(RECONNECT_FAILED, ERROR, "{service}: the local replica is kept, but the peer has not reconnected to it", "") \
 	REASON(NODE_ROLLED_BACK, ERROR, "{service}: {node} has gone back in time, as after a rollback to a snapshot or a restore from a backup. Its replica lacks the writes since then, and is kept away from its peer", "") \
-	REASON(REPLICA_DISTRUSTED, WARNING, "{service}: the replica on {node} needs a full resync: it was given up with --accept-loss, its state file is new, or DRBD replicated while zcsmgr could not watch {node} for a rollback", "") \
-	REASON(RESET_ROLLED_BACK, ERROR, "{service}: a node may have been rolled back or was given up, so the service cannot continue on this node; self-fencing", "") \
+	REASON(REPLICA_DISTRUSTED, WARNING, "{service}: the replica on {node} needs a full resync: its state file is new, or DRBD may have replicated while zcsmgr could not watch {node} for a rollback", "") \
+	REASON(RESET_ROLLED_BACK, ERROR, "{service}: a node may have been rolled back, so the service cannot continue on this node; self-fencing", "") \
 	REASON(INVALIDATING, NOTICE, "{service}: discarding the local replica for a full resync from {node}", "") \
-	REASON(DISCONNECTING, NOTICE, "{service}: disconnecting DRBD, because zcsmgr on {node} was stopped. Replication resumes when zcsmgr runs there again", "") \
+	REASON(DISCONNECTING, NOTICE, "{service}: disconnecting DRBD, because zcsmgr on {node} is stopping. Replication resumes when zcsmgr runs there again", "") \
 	REASON(INVALIDATE_FAILED, ERROR, "{service}: failed to prepare the local replica for a full resync", "") \
 	REASON(DISK_HELD, INFO, "{service}: DRBD stays StandAlone until zcsmgrd on {node} answers, in case that node is rolled back", "") \
 	REASON(HOLD_FAILED, ERROR, "{service}: failed to keep DRBD disconnected from the absent peer; retrying", "") \
@@ -203,9 +203,9 @@
 	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks", "Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \
 	REASON(WHY_UNRELATED_DATA, ERROR, "{service}: DRBD refuses to connect, because the replicas have no common data generation (unrelated data), as after a restore from an old backup", "Choose the one to overwrite completely with `zcsmgr recover-split-brain {service} --discard NODE`") \
 	REASON(WHY_DISK_HELD, NOTICE, "{service}: DRBD connects only when zcsmgrd on {node} has answered", "If it does not run there, start it: `systemctl start zcsmgr`") \
-	REASON(WHY_ROLLED_BACK, WARNING, "{service}: the replica on {node} was rolled back, restored, replaced or given up. It cannot be used before a full resync from its peer, which zcsmgr starts by itself", "") \
-	REASON(WHY_ROLLED_BACK_CHOICE, ERROR, "{service}: {node} may have been rolled back or restored, or was given up. zcsmgr does not start the full resync by itself", "[The peer's replica is newer; to keep it, run `zcsmgr recover-split-brain {service} --discard {node}`]") \
-	REASON(WHY_REPLICAS_DISAGREE, ERROR, "{service}: zcsmgr's state files and DRBD's metadata do not agree on which replica is newer", "Choose the one to overwrite with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows when each replica was last written") \
+	REASON(WHY_ROLLED_BACK, WARNING, "{service}: the replica on {node} was rolled back, restored or replaced. It cannot be used before a full resync from its peer, which zcsmgr starts by itself", "") \
+	REASON(WHY_ROLLED_BACK_CHOICE, ERROR, "{service}: {node} may have been rolled back or restored. zcsmgr does not start the full resync by itself", "[The peer's replica is newer; to keep it, run `zcsmgr recover-split-brain {service} --discard {node}`]") \
+	REASON(WHY_REPLICAS_DISAGREE, ERROR, "{service}: zcsmgr's state files and DRBD's metadata do not prove which replica is newer", "Choose the one to overwrite with `zcsmgr recover-split-brain {service} --discard NODE`, which first shows when each replica was last written") \
 	REASON(WHY_SUSPENDED, WARNING, "{service}: DRBD on {node} has suspended I/O until the peer's state is known", "") \
 	REASON(WHY_SUSPENDED_FENCING, WARNING, "{service}: writes resume when the fencing of {node} has finished[; its fence agent has been running for {s} s]", "") \
 	REASON(WHY_SUSPENDED_DELAY, WARNING, "{service}: writes resume when {node} comes back or is fenced; it will be fenced in {s} s", "") \

@@ -64,6 +64,7 @@ nav:
       - CONTRIBUTING.md
       - docs/dev/design.md
       - docs/dev/fencing-rules.md
+      - docs/dev/rollback-rules.md
       - docs/dev/zimbra-start.md
       - docs/dev/extending.md
       - docs/dev/simulator-tests.md

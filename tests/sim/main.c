@@ -48,8 +48,8 @@ static const char usage[] =
 	"  --excuses       also lists the excuses that no schedule needed; with --scenario, "
 	"prints\n"
 	"                  those that each file needed. docs/promises.md explains them\n"
-	"  --costs         with --scenario, prints each file's downtime, and whether it needed an\n"
-	"                  operator\n"
+	"  --costs         with --scenario, prints each file's downtime, full resyncs and advised\n"
+	"                  commands, and whether it needed an operator\n"
 	"  --all           prints all events, not only the important ones\n"
 	"  --print         prints the schedule of the seed as a scenario file, and does not run "
 	"it\n"
@@ -314,8 +314,11 @@ static int run_scenario(const struct options *options, const char *path, struct 
 		if (report->numbers.excused[i] > before.excused[i])
 			printf("%s: excused: %s\n", path, excuse_names[i]);
 	if (options->costs)
-		printf("%s: costs: %llu ms of downtime%s\n", path,
+		printf("%s: costs: %llu ms of downtime, %llu full resyncs, %llu commands%s\n", path,
 		       (unsigned long long)(report->numbers.down_ms - before.down_ms),
+		       (unsigned long long)(report->numbers.full_resyncs - before.full_resyncs),
+		       (unsigned long long)(report->numbers.advised_commands -
+					    before.advised_commands),
 		       report->numbers.operator_needed > before.operator_needed
 			       ? ", and an operator"
 			       : "");

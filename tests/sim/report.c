@@ -40,6 +40,8 @@ void report_add(struct report *report, const struct sim_numbers *numbers)
 	report->numbers.restarts += numbers->restarts;
 	report->numbers.power_offs += numbers->power_offs;
 	report->numbers.operator_needed += numbers->operator_needed;
+	report->numbers.advised_commands += numbers->advised_commands;
+	report->numbers.full_resyncs += numbers->full_resyncs;
 	report->numbers.written += numbers->written;
 	report->numbers.acknowledged += numbers->acknowledged;
 	report->numbers.one_dead += numbers->one_dead;

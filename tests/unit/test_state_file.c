@@ -57,7 +57,7 @@ static struct core_durable sample(uint64_t epoch)
 	state_slot.services[1].stamp = UINT64_MAX - 1;
 	state_slot.services[1].peer_stamp = 0x123456789a;
 	state_slot.services[1].stamp_floor = 0x23456789ab;
-	state_slot.services[1].left_replicating = true;
+	state_slot.services[1].floor_due_ms = 0x3456789abc;
 	state_slot.services[1].peer_stopped = true;
 	state_slot.services[1].rollback = ROLLBACK_RESYNC;
 	strcpy(state_slot.services[1].name, "archive");

@@ -168,7 +168,9 @@ const struct cli_verb cli_verbs[] = {
 	{"maintenance", "on|off [SERVICE]", 1, 2, CLI_GROUP_DAILY,
 	 "leave a service unmanaged while you work on it",
 	 "While maintenance is on, zcsmgr does not start, stop or move the service,\n"
-	 "whatever happens to it. Without SERVICE, this applies to every service.\n\n"
+	 "whatever happens to it. Without SERVICE, this applies to every service.\n"
+	 "To reboot a node, use `zcsmgr standby` instead: a slow reboot in maintenance\n"
+	 "costs a full resync.\n\n"
 	 "Options\n"
 	 "  --force            end maintenance even if no node can then run the service\n\n"
 	 "Example\n"

@@ -277,8 +277,9 @@ struct core_durable_service {
 	uint64_t stamp, peer_stamp;
 	/* DRBD's bitmap is not trusted for a peer whose stamp is lower (distrust.c); 0: none is. */
 	uint64_t stamp_floor;
-	/* Valid in this boot only: a daemon has exited, and left DRBD replicating writes. */
-	bool left_replicating;
+	/* Valid in this boot only: when a floor is due, unless the peer has a new stamp by then.
+	   0: DRBD is not connected, and cannot connect by itself. */
+	uint64_t floor_due_ms;
 	bool peer_stopped; /* the last message of the DRBD peer's daemon was a goodbye */
 	enum core_rollback {
 		ROLLBACK_NONE,

@@ -46,6 +46,14 @@ struct writer {
 	bool was_served;
 };
 
+/* How the daemons watch a replicated disk. Owner: verify_choice.c */
+struct watch {
+	uint64_t watched_ms; /* when they last could, or DRBD could not replicate */
+	bool is_whole;	     /* they can, and the replicas are in sync */
+	uint64_t whole_ms;   /* when that was last true for a while, */
+	uint64_t lives[2];   /* and which daemons were running then */
+};
+
 /* The next operations of this kind will end in that way. */
 struct order {
 	int node, service, resource;
@@ -111,7 +119,7 @@ struct sim {
 	/* docs/rollback.md allows a full resync: a state file or its stamps were lost, or DRBD has
 	 * hung, or has replicated while the daemons could not watch each other. */
 	bool was_unwatched;
-	uint64_t watched_ms; /* when they last could */
+	struct watch watches[CONFIG_SERVICES];
 	int last_holder[CONFIG_SERVICES];
 	uint32_t run_by[CONFIG_SERVICES];	     /* nodes, as bits, */
 	uint64_t run_ms[CONFIG_SERVICES][SIM_NODES]; /* and until when, if no more */
@@ -183,14 +191,18 @@ bool operator_command(struct sim *sim, const struct sim_action *action);
 
 /* ---- advice.c -------------------------------------------------------------------------------- */
 
-/* After a repair, the operator chooses a replica if `why` asks for that. `step` begins with 0. */
+/* After a repair, the operator chooses a replica if `why` asks for that, and the promises let it.
+   `step` begins with 0. */
 void advice_choose_later(struct sim *sim, int service, unsigned step);
 void advice_choose(struct sim *sim, int service, unsigned step);
 
+/* ---- verify_choice.c ------------------------------------------------------------------------- */
+
+void verify_watching(struct sim *sim, int service); /* every few seconds, for a replicated disk */
+bool verify_may_choose(struct sim *sim, int service);
+
 /* ---- writer.c, verify.c ---------------------------------------------------------------------- */
 
-/* Notes whether the stopped daemon leaves DRBD replicating with nobody to disconnect it. */
-void writer_daemon_stopped(struct sim *sim, int node);
 /* Adds the time from now until then to the first service's downtime, if clients cannot write. */
 void writer_count_downtime(struct sim *sim, uint64_t until_ms);
 void writer_write(struct sim *sim, int service);

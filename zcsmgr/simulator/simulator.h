@@ -116,7 +116,9 @@ struct sim_numbers {
 	uint64_t written, acknowledged;
 	uint64_t power_offs;	   /* by fence devices */
 	uint64_t operator_needed;  /* runs that waited for an operator, or followed advice */
-	uint64_t excused[EXCUSES]; /* runs that needed each excuse */
+	uint64_t advised_commands; /* steps that the operator took on that advice */
+	uint64_t full_resyncs;
+	uint64_t excused[EXCUSES];	    /* runs that needed each excuse */
 	uint64_t one_dead, one_dead_and_up; /* runs that end so; up: with all services */
 	uint64_t waited_ms;		    /* in the last `until` of a scenario */
 	/* Of the first service, since it first served: the time in which clients could not write,

@@ -241,7 +241,7 @@ def test_a_node_returns_after_its_loss_was_accepted(lab):
     lab.exec(1, "reboot", check=False)  # The shutdown may end the command first.
     lab.wait_reset(1, 120)
     lab.boot(1)
-    lab.await_output(2, "zcsmgr why", r"--discard\s+astapor")  # because braavos has rebooted meanwhile
+    lab.await_output(2, "zcsmgr why", r"--discard\s+NODE")  # because braavos has rebooted meanwhile
     lab.enter(2, "zcsmgr recover-split-brain zimbra --discard astapor", "discard astapor")
     lab.wait_sync()
     assert lab.facts(2)["mounted"]

@@ -10,6 +10,7 @@
 #include "lease.h"
 #include "maintenance.h"
 #include "phase.h"
+#include "rollback.h"
 #include "storing.h"
 #include "update.h"
 
@@ -19,7 +20,10 @@ enum {
 	PROBE_AT_END_MS = 10000, /* how long an exiting daemon waits for probes */
 	DEMOTED_MS = 2000,	 /* for DRBD to report a demoted disk as Secondary */
 	STAMP_STORED_MS = 2000,	 /* for the stamp of the shutdown to be stored */
-	DISCONNECT_MS = 3000,	 /* for DRBD to call the fence-peer handler after our disconnect */
+	HOLD_MS = 5000,		 /* for DRBD to be disconnected and held */
+	/* After our disconnect: for the peer to leave, and for DRBD to call the fence-peer handler.
+	 */
+	DISCONNECT_MS = HOLD_MS + 1000,
 };
 
 static void leave(struct core *core)
@@ -101,6 +105,16 @@ static bool is_disconnecting(struct core *core)
 	return false;
 }
 
+/* The next daemon reads from the state file whether we have left DRBD replicating. */
+static bool is_holding_drbd(struct core *core)
+{
+	bool is_busy = storing_is_busy(core) && !core->store.failed;
+
+	service_each(core, service)
+		is_busy = is_busy || rollback_awaits_hold(core, service);
+	return is_busy && !update_is_due(core, core->ending.released_ms + HOLD_MS);
+}
+
 static void hand_over(struct core *core)
 {
 	service_each(core, service) {
@@ -112,18 +126,21 @@ static void hand_over(struct core *core)
 			return;
 		}
 	}
-	/* A service stays in maintenance, or its phase is unknown: no goodbye is possible. */
-	if (!core->cluster.connected || core->self == CORE_NONE || !holds_nothing(core)) {
-		leave(core);
-		return;
+	if (core->ending.released_ms == 0) {
+		core->ending.released_ms = core->now_ms;
+		core->update->again = true;
 	}
-	if (core->ending.goodbye_ms == 0) {
-		core->ending.goodbye_ms = core->now_ms;
-		model_announce(core);
+	/* No goodbye is possible if a service stays in maintenance, or its phase is unknown. */
+	if (core->cluster.connected && core->self != CORE_NONE && holds_nothing(core)) {
+		if (core->ending.goodbye_ms == 0) {
+			core->ending.goodbye_ms = core->now_ms;
+			model_announce(core);
+		}
+		if (!core->nodes[core->self].daemon.goodbye &&
+		    !update_is_due(core, core->ending.goodbye_ms + GOODBYE_MS))
+			return;
 	}
-	/* The next daemon reads from the state file whether we left DRBD replicating. */
-	if ((core->nodes[core->self].daemon.goodbye && !storing_is_busy(core)) ||
-	    update_is_due(core, core->ending.goodbye_ms + GOODBYE_MS))
+	if (!is_holding_drbd(core))
 		leave(core);
 }
 

@@ -424,7 +424,7 @@ static void why_rolled_back(const struct core *core, struct core_service_status 
 			     (i == core->self || view_counts(core, i));
 
 		if (stale && needs_choice(core, service, i) && !split) {
-			bool advised = rollback_peer_is_better(core, service, i);
+			bool advised = replica_peer_is_better(core, service, i);
 
 			because_of(core, status, service, REASON_WHY_ROLLED_BACK_CHOICE, CORE_NONE,
 				   i, advised);

@@ -377,7 +377,8 @@ static bool is_asked_by(const struct core *core, const struct service *service, 
 }
 
 /* Whether the peer waits until the local replica is outdated. A peer that may be about to lose its
-   power, or may have been rolled back, must not get the only usable replica. */
+   power, or may have been rolled back, must not get the only usable replica. After our goodbye, our
+   exit gives the peer its answer. */
 static bool is_to_outdate(const struct core *core, const struct service *service)
 {
 	int other;
@@ -386,7 +387,7 @@ static bool is_to_outdate(const struct core *core, const struct service *service
 	    service->replica.storage.role != STORAGE_SECONDARY ||
 	    (service->replica.storage.disk != STORAGE_UPTODATE &&
 	     service->replica.storage.disk != STORAGE_CONSISTENT) ||
-	    !is_unused(core, service))
+	    !is_unused(core, service) || core->ending.goodbye_ms != 0)
 		return false;
 	other = disk_other_node(core, service, core->self);
 	return other != CORE_NONE && is_asked_by(core, service, other) &&

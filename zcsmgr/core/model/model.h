@@ -68,7 +68,6 @@ struct service {
 	/* replica_data.h */
 	struct service_last_active last_active;
 	struct service_stamp stamp;
-	struct service_distrust distrust;
 	struct service_replica replica;
 	struct service_jump jump;
 	struct service_pledge pledge;

@@ -4,7 +4,7 @@
 
 #include "model.h"
 
-/* Sets a floor for the peer's stamp if its replica was given up, or has changed unwatched. */
+/* Sets a floor for the peer's stamp if its replica may have changed unwatched. */
 void distrust_advance(struct core *core, struct service *service);
 
 #endif

@@ -21,8 +21,8 @@
  * although both nodes are online, the daemons compare the data generations. Any worse disk state
  * ends `paired`.
  *
- * A replica that has gone back in time (stamps.c) is not current, and proves nothing about its
- * peer.
+ * A replica that has gone back in time (stamps.c) is not current. Neither is its peer's, unless the
+ * peer remembers it as current, or replica_peer_is_better() says so.
  *
  * A Primary without its peer is frozen until the fence-peer handler is answered (fence_peer.c). The
  * answer comes only when `paired` has ended on the standby, too: because the standby was powered
@@ -298,6 +298,11 @@ bool replica_as_new_as(const struct storage *ours, const struct storage *theirs)
 	       ours->history[0] == theirs->current || ours->history[1] == theirs->current;
 }
 
+bool replica_is_later(const struct storage *ours, const struct storage *theirs)
+{
+	return replica_as_new_as(ours, theirs) && !replica_as_new_as(theirs, ours);
+}
+
 /* Whether the memory `paired` counts; see the head of this file. */
 static bool is_paired(const struct core *core, const struct service *service)
 {
@@ -319,17 +324,40 @@ static bool is_known(const struct core *core, int node)
 	return core->nodes[node].daemon.goodbye || view_heard(core, node);
 }
 
-/* Whether the node's replica no longer counts, because it was rolled back or given up. A node that
-   has only lost its state file may have the newer replica. */
-static bool is_overruled(const struct core *core, const struct service *service, int node)
+/*
+ * The accuser may have gone back too, so it needs evidence: it is continuous, or has the later
+ * generation. A later generation can be of an abandoned history, which only the accused node's
+ * state file would show. A replica with a bitmap generation may have acknowledged writes since its
+ * rollback. And a node whose system disk alone was restored has an old stamp, but the later
+ * generation.
+ */
+bool replica_peer_is_better(const struct core *core, const struct service *service, int node)
 {
-	return stamps_are_behind(core, service, node) &&
-	       (service->reported.by[node].stamps.own != 0 ||
-		service->durable->stamp_floor > service->durable->peer_stamp);
+	int other = disk_other_node(core, service, node);
+	const struct storage *old = disk_of(core, service, node);
+	const struct storage *peers = disk_of(core, service, other);
+	const struct stamps stamps = stamps_of(core, service, other);
+
+	if (peers->disk < STORAGE_OUTDATED || !peers->generations_known ||
+	    !old->generations_known || stamps_went_back(core, service, other) ||
+	    stamps.rollback == ROLLBACK_RESYNC)
+		return false;
+	if (old->disk == STORAGE_INCONSISTENT)
+		return true;
+	if (old->bitmap != 0 || replica_is_later(old, peers))
+		return false;
+	return stamps.continuous ||
+	       (replica_is_later(peers, old) && stamps_of(core, service, node).own != 0);
+}
+
+/* Whether this node needs no verdict against a peer that has gone back. */
+static bool trusts_itself(const struct core *core, const struct service *service)
+{
+	return is_paired(core, service) || replica_loss_is_accepted(core, service);
 }
 
 /* Compares our replica with those of online nodes, and of nodes that reported theirs at a clean
-   exit. 1: ours is as new; 0: ours is older; -1: there is nothing to compare with. */
+   exit. 1: ours is as new; 0: ours may be older; -1: there is nothing to compare with. */
 static int compare(const struct core *core, const struct service *service)
 {
 	int result = -1;
@@ -337,17 +365,20 @@ static int compare(const struct core *core, const struct service *service)
 	node_each(core, i) {
 		const struct service_state *report = &service->reported.by[i];
 
-		if (!model_is_other(core, service, i))
+		if (!model_is_other(core, service, i) || !report->storage.known ||
+		    !is_known(core, i) || report->storage.disk == STORAGE_INCONSISTENT)
 			continue;
-		if (!report->storage.known || !is_known(core, i) ||
-		    report->storage.disk == STORAGE_INCONSISTENT || is_overruled(core, service, i))
+		if (i == disk_peer(core, service) && stamps_went_back(core, service, i) &&
+		    !replica_peer_is_better(core, service, i))
+			return trusts_itself(core, service) ? -1 : 0;
+		if (stamps_are_behind(core, service, i))
 			continue;
 		/* Its next write may begin a new generation, which DRBD does not report. */
 		if (report->storage.role == STORAGE_PRIMARY && !report->storage.suspended)
 			return 0;
 		if (!replica_as_new_as(&service->replica.storage, &report->storage))
 			return 0;
-		if (!stamps_are_awaited(core, service, i) && !stamps_are_behind(core, service, i))
+		if (!stamps_are_awaited(core, service, i))
 			result = 1;
 	}
 	return result;
@@ -378,9 +409,23 @@ static bool stays_apart(const struct core *core, const struct service *service)
 	return apart_ms != 0 && core->now_ms >= apart_ms + CONNECT_MS;
 }
 
+/* Whether the online peer may have writes that our unused replica lacks. The operator may then have
+   given ours up, so it must not count as the only usable one once the peer is gone again. */
+static bool is_contested(const struct core *core, const struct service *service)
+{
+	int peer = disk_peer(core, service);
+
+	return phase_is_idle(service) && other_is_heard(core, service) &&
+	       !stamps_are_awaited(core, service, peer) &&
+	       service->replica.storage.generations_known &&
+	       service->reported.by[peer].storage.generations_known && compare(core, service) == 0;
+}
+
 void replica_advance(struct core *core, struct service *service)
 {
 	pair(core, service);
+	if (is_contested(core, service))
+		last_replica_end(core, service);
 	last_replica_advance(core, service);
 	if (!service->replica.storage.known || service->replica.storage.link == STORAGE_CONNECTED ||
 	    !other_is_heard(core, service))

@@ -36,7 +36,12 @@ void replica_acquired(struct core *core, struct service *service, uint64_t epoch
    Reports at once if the local replica has become up to date, or no longer is. */
 void replica_advance(struct core *core, struct service *service);
 
+/* Whether the DRBD peer of that node, which has gone back, certainly has the better replica. This
+   one verdict decides starts, automatic resyncs and the advice of `why`. */
+bool replica_peer_is_better(const struct core *core, const struct service *service, int node);
 /* Whether `ours` has every write that `theirs` has. */
 bool replica_as_new_as(const struct storage *ours, const struct storage *theirs);
+/* The same, and `ours` has begun a new data generation since. */
+bool replica_is_later(const struct storage *ours, const struct storage *theirs);
 
 #endif

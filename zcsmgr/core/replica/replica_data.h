@@ -24,15 +24,8 @@ struct service_stamp {
 	uint64_t before;	 /* the stamp that is reported until then */
 	uint64_t invalidated_ms; /* when the replica was invalidated; 0: not by this daemon */
 	uint64_t met_ms;	 /* when daemons and replicas were last in contact; 0: not yet */
+	uint64_t heard_ms;	 /* when the peer last reported a higher stamp; 0: not yet */
 	bool logged;		 /* a rollback was logged, and is not repaired yet */
-};
-
-/* What may make DRBD's bitmap unreliable.
-   Owner: distrust.c */
-struct service_distrust {
-	uint64_t peer_stamp; /* the peer's stamp when the following time began */
-	uint64_t since_ms;   /* since when DRBD has replicated writes without a new stamp */
-	bool gave_up;	     /* the loss that the operator has accepted is stored */
 };
 
 /* The local replica.

@@ -6,9 +6,9 @@
  * the peer's. So a disconnected replica is held: DRBD does not connect until the peer's daemon has
  * answered, with a good stamp. Either node's hold is enough. The driver brings a resource up held.
  *
- * Stamps rise only between two daemons. So when the peer's daemon is stopped, the active node
- * disconnects DRBD, as if the peer were off. DRBD's bitmap then covers all writes since the last
- * stamp. A restart of a daemon disconnects nothing.
+ * Stamps rise only between two daemons. So when either daemon is stopped, DRBD is disconnected and
+ * held, as if that node were off. DRBD's bitmap then covers all writes since the last stamp. A
+ * restart of a daemon disconnects nothing, nor does a stop that would leave a Primary frozen.
  *
  * A replica that has gone back is invalidated, so that DRBD resyncs all of it. That needs no
  * command if the peer is continuous and serves, and the old replica was not being written alone.
@@ -23,7 +23,6 @@
 #include "last_replica.h"
 #include "maintenance.h"
 #include "message.h"
-#include "peer_state.h"
 #include "phase.h"
 #include "replica.h"
 #include "stamps.h"
@@ -39,8 +38,13 @@ static bool is_replaced(const struct storage *primary, const struct storage *oth
 {
 	if (primary->role != STORAGE_PRIMARY || primary->disk != STORAGE_UPTODATE)
 		return false;
-	return other->role == STORAGE_PRIMARY ||
-	       (replica_as_new_as(other, primary) && !replica_as_new_as(primary, other));
+	return other->role == STORAGE_PRIMARY || replica_is_later(other, primary);
+}
+
+static bool is_either_leaving(const struct core *core, int peer)
+{
+	return core->settings.protocol >= DISTRUST_PROTOCOL &&
+	       (core->ending.released_ms != 0 || core->nodes[peer].daemon.goodbye);
 }
 
 static bool may_connect(struct core *core, const struct service *service, int peer)
@@ -53,7 +57,7 @@ static bool may_connect(struct core *core, const struct service *service, int pe
 	if (!stamps_are_in_use(service))
 		return true;
 	/* The promotion comes first, or DRBD 9 would leave both replicas Outdated. */
-	if (replica_forced(core, service))
+	if (replica_forced(core, service) || is_either_leaving(core, peer))
 		return false;
 	return view_heard(core, peer) && view_heard(core, core->self) &&
 	       !update_is_due(core, heartbeat_ms + OVERDUE_MS) &&
@@ -61,40 +65,41 @@ static bool may_connect(struct core *core, const struct service *service, int pe
 	       !is_replaced(ours, theirs) && !is_replaced(theirs, ours);
 }
 
-/* Whether the fence-peer handler, which the disconnection calls, would be answered at once. */
+static bool would_freeze_peer(const struct service *service)
+{
+	return disk_has_primary_peer(&service->replica.storage) && !service->replica.denied;
+}
+
+/* A Primary freezes, so only its own daemon disconnects it, and only if the fence-peer handler will
+   be answered as soon as the peer has left. */
 static bool is_to_disconnect(const struct core *core, const struct service *service, int peer)
 {
 	const struct storage *storage = &service->replica.storage;
 
-	return peer_state_of(core, peer) == PEER_STATE_LEFT && stamps_are_in_use(service) &&
-	       core->settings.protocol >= DISTRUST_PROTOCOL && storage->link == STORAGE_CONNECTED &&
-	       storage->role == STORAGE_PRIMARY && storage->disk == STORAGE_UPTODATE &&
+	if (!is_either_leaving(core, peer) || !stamps_are_in_use(service) ||
+	    storage->link != STORAGE_CONNECTED || would_freeze_peer(service))
+		return false;
+	if (storage->role != STORAGE_PRIMARY)
+		return true;
+	return core->ending.released_ms == 0 && storage->disk == STORAGE_UPTODATE &&
 	       phase_claims(service->local.phase) && service->stack.up > 0 &&
 	       view_heard(core, core->self) && !service->jump.doubted && !service->durable->bound;
 }
 
-/* A peer that is not continuous may have gone back too, only less far. And a node whose system disk
-   alone was restored has an old stamp, but its latest replica. */
-bool rollback_peer_is_better(const struct core *core, const struct service *service, int node)
+bool rollback_awaits_hold(const struct core *core, const struct service *service)
 {
-	int other = disk_other_node(core, service, node);
-	const struct storage *old = disk_of(core, service, node);
-	const struct storage *peers = disk_of(core, service, other);
-	const struct stamps stamps = stamps_of(core, service, other);
+	int peer = disk_peer(core, service);
 
-	if (peers->disk < STORAGE_OUTDATED || !peers->generations_known ||
-	    !old->generations_known || stamps_went_back(core, service, other) ||
-	    stamps.rollback == ROLLBACK_RESYNC)
+	if (peer == CORE_NONE || service->durable->floor_due_ms == 0)
 		return false;
-	if (old->disk == STORAGE_INCONSISTENT)
-		return true;
-	if (replica_as_new_as(peers, old))
-		return stamps.continuous || !replica_as_new_as(old, peers);
-	return stamps.continuous && old->bitmap == 0 && !replica_as_new_as(old, peers);
+	if (!would_freeze_peer(service))
+		return service->replica.storage.role == STORAGE_SECONDARY;
+	return core->ending.goodbye_ms != 0 && view_counts(core, peer) &&
+	       stamps_speak(core, DISTRUST_PROTOCOL);
 }
 
-/* An Inconsistent replica cannot be the good one. With a bitmap generation, the node may have
-   acknowledged writes since its rollback. */
+/* A peer that is not continuous may come from a backup, too. The old replica may then have the mail
+   whose loss was accepted, and the operator may want to save it. */
 bool rollback_is_automatic(const struct core *core, const struct service *service, int node)
 {
 	const struct storage *old = disk_of(core, service, node);
@@ -102,10 +107,10 @@ bool rollback_is_automatic(const struct core *core, const struct service *servic
 
 	if (other == CORE_NONE || maintenance_is_on(service) ||
 	    !replica_current_at(core, service, other) ||
-	    !rollback_peer_is_better(core, service, node))
+	    !replica_peer_is_better(core, service, node))
 		return false;
-	return old->disk == STORAGE_INCONSISTENT || (stamps_of(core, service, other).continuous &&
-						     intent_wants_up(service) && old->bitmap == 0);
+	return old->disk == STORAGE_INCONSISTENT ||
+	       (stamps_of(core, service, other).continuous && intent_wants_up(service));
 }
 
 /* An active node that writes alone continues, as in a split brain, unless the peer can do better.
@@ -145,13 +150,14 @@ static void advance_disk(struct core *core, struct service *service)
 {
 	const struct storage *storage = &service->replica.storage;
 	int peer = disk_peer(core, service);
+	int absent = core->ending.released_ms != 0 ? core->self : peer;
 
 	if (storage->listening && peer != CORE_NONE && !may_connect(core, service, peer))
-		drbd_op_begin(core, service, OPERATION_HOLD, REASON_DISK_HELD, peer);
+		drbd_op_begin(core, service, OPERATION_HOLD, REASON_DISK_HELD, absent);
 	else if (storage->held && (peer == CORE_NONE || may_connect(core, service, peer)))
 		drbd_op_begin(core, service, OPERATION_CONNECT, REASON_NONE, peer);
 	else if (peer != CORE_NONE && is_to_disconnect(core, service, peer))
-		drbd_op_begin(core, service, OPERATION_DISCONNECT, REASON_DISCONNECTING, peer);
+		drbd_op_begin(core, service, OPERATION_DISCONNECT, REASON_DISCONNECTING, absent);
 	else if (peer != CORE_NONE && is_to_invalidate(core, service, peer))
 		drbd_op_begin(core, service, OPERATION_INVALIDATE, REASON_INVALIDATING, peer);
 }

@@ -5,9 +5,8 @@
 #include "model.h"
 
 void rollback_advance(struct core *core);
-/* Whether stamps and DRBD's generations agree that the DRBD peer of that node, which has gone back,
-   has the better replica. The node must have a DRBD peer. */
-bool rollback_peer_is_better(const struct core *core, const struct service *service, int node);
+/* Whether DRBD is about to be disconnected and held, because this daemon is leaving. */
+bool rollback_awaits_hold(const struct core *core, const struct service *service);
 /* Whether the replica of that node, which has gone back, gets a full resync without a command. */
 bool rollback_is_automatic(const struct core *core, const struct service *service, int node);
 /* Whether this node has gone back with its memory, and must give up a service that it runs. */

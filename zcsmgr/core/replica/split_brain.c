@@ -75,8 +75,8 @@ bool split_brain_is_known(const struct core *core, const struct service *service
 	if (stamps_are_awaited(core, service, other) || stamps_replica_is_empty(service) ||
 	    theirs->stamps.rollback == ROLLBACK_RESYNC)
 		return false;
-	/* A rollback explains generations that have diverged. A replica that was given up is in a
-	   split brain if both nodes have written alone. */
+	/* A rollback explains generations that have diverged. A distrusted replica is in a split
+	   brain if both nodes have written alone. */
 	if (stamps_is_distrusted(core, service, other) ||
 	    stamps_is_distrusted(core, service, core->self))
 		return generations_diverge(ours, &theirs->storage) && ours->bitmap != 0 &&

@@ -70,7 +70,13 @@ static bool is_below(struct stamps stamps, uint64_t floor)
 	       (stamps.own != 0 || stamps.rollback != ROLLBACK_RESYNC);
 }
 
-/* A connection that has lasted needs no bitmap, so the floor applies only after its end. */
+static bool is_disconnected(const struct storage *storage)
+{
+	return storage->known && storage->link != STORAGE_CONNECTED;
+}
+
+/* A connection that has lasted needs no bitmap, so the floor applies only after its end. A node
+   that has returned with its memory still shows the old connection for a moment. */
 bool stamps_is_distrusted(const struct core *core, const struct service *service, int node)
 {
 	int peer = disk_peer(core, service), accuser = node == peer ? core->self : peer;
@@ -78,8 +84,8 @@ bool stamps_is_distrusted(const struct core *core, const struct service *service
 	if (peer == CORE_NONE || (node != peer && node != core->self) ||
 	    !stamps_speak(core, DISTRUST_PROTOCOL))
 		return false;
-	return disk_of(core, service, accuser)->known &&
-	       disk_of(core, service, accuser)->link != STORAGE_CONNECTED &&
+	return (is_disconnected(disk_of(core, service, accuser)) ||
+		is_disconnected(disk_of(core, service, node))) &&
 	       is_below(stamps_of(core, service, node), stamps_of(core, service, accuser).floor);
 }
 
@@ -161,7 +167,10 @@ void stamps_heard(struct core *core, struct service *service, int node)
 		return;
 	if (is_behind(service, node) || stamps_is_distrusted(core, service, core->self))
 		set_rollback(core, service, ROLLBACK_STALE);
-	durable->peer_stamp = MAX(durable->peer_stamp, report->own);
+	if (report->own > durable->peer_stamp) {
+		durable->peer_stamp = report->own;
+		service->stamp.heard_ms = core->now_ms;
+	}
 	service->stamp.logged = stamps_any_went_back(core, service);
 	if (!service->stamp.logged || was_known)
 		return;
@@ -203,7 +212,8 @@ uint64_t stamps_next(const struct core *core, const struct service *service)
 	return MAX(stamp + 1, core->steps.wall_s);
 }
 
-void stamps_raise(struct core *core, struct service *service)
+/* The new stamp is reported once it is stored. */
+static void raise_stamp(struct core *core, struct service *service)
 {
 	service->stamp.before = stamps_report(service).own;
 	service->stamp.store = core->store.sequence + SLOTS;
@@ -239,7 +249,7 @@ void stamps_advance(struct core *core, struct service *service)
 	    period == service->stamp.period || !may_rise(core, service, peer))
 		return;
 	service->stamp.period = period;
-	stamps_raise(core, service);
+	raise_stamp(core, service);
 }
 
 struct stamps stamps_report(const struct service *service)

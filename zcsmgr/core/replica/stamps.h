@@ -12,8 +12,6 @@ struct stamps stamps_report(const struct service *service);
 struct stamps stamps_of(const struct core *core, const struct service *service, int node);
 /* A stamp that exceeds all that any node is known to remember. */
 uint64_t stamps_next(const struct core *core, const struct service *service);
-/* Gives the local replica that stamp. It is reported once it is stored. */
-void stamps_raise(struct core *core, struct service *service);
 
 /* The local replica was emptied for a full resync, so its past no longer matters. */
 void stamps_invalidated(struct core *core, struct service *service);

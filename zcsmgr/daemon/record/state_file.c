@@ -243,7 +243,7 @@ static void clear_if_rebooted(struct state_file *state_file, const uint8_t *boot
 	for (unsigned i = 0; i < state_file->newest.core.service_count; i++) {
 		state_file->newest.core.services[i].held_epoch = 0;
 		state_file->newest.core.services[i].paired_epoch = 0;
-		state_file->newest.core.services[i].left_replicating = false;
+		state_file->newest.core.services[i].floor_due_ms = 0;
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		state_file->newest.core.nodes[i].met = CORE_NOT_MET;

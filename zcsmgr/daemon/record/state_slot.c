@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum {
 	VERSION = 1,
@@ -162,11 +163,22 @@ static void pass_stamps(struct pass *pass, struct core_durable_service *service)
 		rollback <= ROLLBACK_RESYNC ? (enum core_rollback)rollback : ROLLBACK_STALE;
 }
 
+/* Version 0.5.0 has a flag instead of the time of the floor: that it is due at once. */
 static void pass_distrust(struct pass *pass, struct core_durable_service *service)
 {
+	uint64_t is_due;
+
 	service->stamp_floor = pass_number(pass, service->stamp_floor, 8);
-	service->left_replicating = pass_number(pass, service->left_replicating, 1) != 0;
+	is_due = pass_number(pass, service->floor_due_ms != 0, 1) != 0;
+	service->floor_due_ms = MAX(service->floor_due_ms, is_due);
 	service->peer_stopped = pass_number(pass, service->peer_stopped, 1) != 0;
+}
+
+static void pass_floor_due(struct pass *pass, struct core_durable_service *service)
+{
+	uint64_t due_ms = pass_number(pass, service->floor_due_ms, 8);
+
+	service->floor_due_ms = MAX(service->floor_due_ms, due_ms);
 }
 
 /* The extension after the body. If an older version wrote a shorter one, the missing fields are
@@ -215,13 +227,15 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 		pass_stamps(pass, &core->services[i]);
 	for (unsigned i = 0; i < core->service_count; i++)
 		pass_distrust(pass, &core->services[i]);
+	for (unsigned i = 0; i < core->service_count; i++)
+		pass_floor_due(pass, &core->services[i]);
 }
 
 /* ---- a slot --------------------------------------------------------------------------------- */
 
 _Static_assert(BODY_AT + BOOT_SIZE + 8 +
 			       STATE_SLOT_SERVICES * (CONFIG_NAME_SIZE + 8 + 3 * 12 + 1 + 8) +
-			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 61 +
+			       CORE_NODES * 16 + REST_AT + STATE_SLOT_SERVICES * 69 +
 			       CORE_NODES * 34 + 8 <=
 		       STATE_SLOT_SIZE,
 	       "a slot holds all that may have to be kept");

@@ -143,6 +143,8 @@ bool action_by_hand(struct sim *sim, const struct sim_action *action)
 			    sim->machines[i].up[action->service][j] != RES_DOWN ||
 			    sim->machines[i].core)
 				return false;
+	if (side->held)
+		link_connect_by_hand(sim, action->service);
 	if (side->disk != STORAGE_UPTODATE || side->link != STORAGE_CONNECTED)
 		return false;
 	sim->machines[action->node].by_hand[action->service] = true;

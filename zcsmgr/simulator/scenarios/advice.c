@@ -195,10 +195,23 @@ void advice_choose(struct sim *sim, int service, unsigned step)
 
 	if (node == CORE_NONE || step == CHOICE_STEPS)
 		return;
-	if (gives(sim, node, service, REASON_WHY_ROLLED_BACK_CHOICE) ||
+	if ((gives(sim, node, service, REASON_WHY_ROLLED_BACK_CHOICE) &&
+	     verify_may_choose(sim, service)) ||
 	    (sim->numbers.operator_needed && gives(sim, node, service, REASON_WHY_STOPPED)))
 		sim_follow_advice(sim, service);
 	advice_choose_later(sim, service, step + 1);
+}
+
+static bool take_step(struct sim *sim, int service)
+{
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (ask(sim, i, service))
+			return true;
+	/* `zcsmgr status` advises this for a node that is offline, or has no daemon. */
+	for (int i = 0; i < (int)sim->cluster.node_count; i++)
+		if (start_node(sim, i))
+			return true;
+	return false;
 }
 
 void sim_follow_advice(struct sim *sim, int service)
@@ -206,11 +219,6 @@ void sim_follow_advice(struct sim *sim, int service)
 	story(sim, CORE_NONE, "the operator runs `zcsmgr why`");
 	sim_explain(sim, service);
 	sim->numbers.operator_needed = 1;
-	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if (ask(sim, i, service))
-			return;
-	/* `zcsmgr status` advises this for a node that is offline, or has no daemon. */
-	for (int i = 0; i < (int)sim->cluster.node_count; i++)
-		if (start_node(sim, i))
-			return;
+	if (take_step(sim, service))
+		sim->numbers.advised_commands++;
 }

@@ -100,8 +100,7 @@ static void mend(struct sim *sim, int dead, bool leaves_fenced)
 			    needs_a_disk(&sim->volumes[i].sides[j]))
 				volume_replace(sim, sim->volumes[i].nodes[j], i);
 	for (int i = 0; i < (int)sim->config->service_count; i++)
-		if (sim->was_unwatched || sim->loss_accepted)
-			advice_choose_later(sim, i, 0);
+		advice_choose_later(sim, i, 0);
 	sim->numbers.faults++;
 }
 

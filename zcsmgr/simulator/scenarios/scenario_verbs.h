@@ -80,7 +80,7 @@ SIM_VERB(MUTE, "mute", "n s r", "its monitor does not answer until it is restart
 SIM_VERB(UNSTICK, "unstick", "n", "unkillable child processes finally exit")
 SIM_VERB(NEEDED, "needed", "n s b", "the first unit that the service needs is started or stopped")
 SIM_VERB(FOREIGN, "foreign", "s b", "another machine answers for the service's VIP")
-SIM_VERB(BY_HAND, "by-hand", "n s", "somebody starts the whole service by hand")
+SIM_VERB(BY_HAND, "by-hand", "n s", "somebody connects DRBD, and starts the whole service by hand")
 SIM_VERB(INSTALL, "install", "n s", "an installer works there: it starts or stops Zimbra by itself")
 SIM_VERB(LEFTOVER, "leftover", "n s r",
 	 "its VIP or processes are found there, though the service is not")

@@ -385,8 +385,8 @@ static void forget_newer_fields(struct sim *sim, struct core_durable *durable, u
 			service->rollback = ROLLBACK_NONE;
 		}
 		if (protocol < DISTRUST_PROTOCOL) {
-			service->stamp_floor = 0;
-			service->left_replicating = service->peer_stopped = false;
+			service->stamp_floor = service->floor_due_ms = 0;
+			service->peer_stopped = false;
 		}
 	}
 }
@@ -455,8 +455,6 @@ void daemon_end(struct sim *sim, int node)
 
 	if (!machine->core)
 		return;
-	if (!machine->wanted && machine->power)
-		writer_daemon_stopped(sim, node);
 	verify_ended(sim, node);
 	if (!snapshot_keeps(sim, node, machine->core))
 		free(machine->core);

@@ -46,7 +46,7 @@ void machine_boot(struct sim *sim, int node)
 	for (unsigned i = 0; i < CONFIG_SERVICES; i++) {
 		machine->durable.services[i].held_epoch = 0;
 		machine->durable.services[i].paired_epoch = 0;
-		machine->durable.services[i].left_replicating = false;
+		machine->durable.services[i].floor_due_ms = 0;
 	}
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		machine->durable.nodes[i].met = false;

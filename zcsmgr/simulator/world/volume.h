@@ -47,7 +47,8 @@ struct side {
 	/* DRBD's bitmap: the writes whose blocks may differ on the peer. A resync copies only
 	   these, unless the generations call for a full one. */
 	uint64_t dirty[SIM_WRITES / 64];
-	unsigned hot; /* the activity log: the extent of 64 writes that was written last */
+	bool needs_all; /* a full resync has begun */
+	unsigned hot;	/* the activity log: the extent of 64 writes that was written last */
 };
 
 struct volume {
@@ -93,6 +94,7 @@ uint64_t volume_ask(struct sim *sim, int node, int service, int peer);
 void volume_thaw(struct sim *sim, int service, int side, unsigned bits);
 void link_changed(struct sim *sim); /* DRBD will check all connections soon */
 void link_check(struct sim *sim, int service, uint64_t id);
+void link_connect_by_hand(struct sim *sim, int service); /* `drbdadm connect` on both nodes */
 void link_renew(struct sim *sim, int service, int target);
 void link_synced(struct sim *sim, int service, uint64_t id);
 bool link_works(const struct sim *sim, int service);

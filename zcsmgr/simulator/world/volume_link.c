@@ -148,6 +148,8 @@ static void renewed(struct sim *sim, int service, int source)
 	bool outdated = stays_outdated(sim, from, to);
 
 	copy_dirty(from, to);
+	sim->numbers.full_resyncs += to->needs_all;
+	to->needs_all = false;
 	verify_resynced(sim, service, 1 - source, lacked);
 	push_history(from, from->bitmap);
 	memcpy(to->history, from->history, sizeof(to->history));
@@ -185,8 +187,10 @@ static void start_sync(struct sim *sim, int service, int source)
 	struct volume *volume = &sim->volumes[service];
 	struct side *from = &volume->sides[source], *target = &volume->sides[1 - source];
 
-	if (!bitmaps_suffice(from, target))
+	if (!bitmaps_suffice(from, target)) {
 		memset(target->dirty, 0xff, sizeof(target->dirty));
+		target->needs_all = true;
+	}
 	target->consistent = target->outdated = false;
 	from->outdated = stays_outdated(sim, from, target);
 	from->disk = target->peer_disk = from->outdated ? STORAGE_OUTDATED : STORAGE_UPTODATE;
@@ -414,6 +418,16 @@ void link_check(struct sim *sim, int service, uint64_t id)
 	if (a->configured && b->configured && a->link == STORAGE_CONNECTING &&
 	    b->link == STORAGE_CONNECTING && !a->held && !b->held && link_works(sim, service))
 		shake_hands(sim, service);
+}
+
+void link_connect_by_hand(struct sim *sim, int service)
+{
+	struct volume *volume = &sim->volumes[service];
+
+	if (volume->sides[0].disk != STORAGE_UPTODATE || volume->sides[1].disk != STORAGE_UPTODATE)
+		return;
+	volume->sides[0].held = volume->sides[1].held = false;
+	link_check(sim, service, volume->link_id);
 }
 
 void link_synced(struct sim *sim, int service, uint64_t id)

@@ -83,53 +83,6 @@ static void hang(struct writer *writer, unsigned number, int node)
 	writer->hanging[node] = number + 1;
 }
 
-static bool can_watch(const struct sim *sim, int node, int peer)
-{
-	const struct machine *machine = &sim->machines[node];
-
-	return daemon_runs(sim, node) && machine_has_working_daemon(machine) &&
-	       !machine->store_fails && (machine->ring_nodes & node_bit(peer));
-}
-
-/* Notes whether DRBD replicates unwatched for as long as docs/rollback.md says. Those times count
-   from the last stamp, which may be 10 s older than the fault, and writes are some seconds apart.
- */
-static void note_replicated(struct sim *sim, const struct volume *volume)
-{
-	enum { LASTING_MS = 30000, PASSING_MS = 180000, EARLIER_MS = 15000 };
-	uint64_t limit_ms = PASSING_MS;
-	bool is_watched = true;
-
-	for (int i = 0; i < 2; i++) {
-		const struct machine *machine = &sim->machines[volume->nodes[i]];
-
-		is_watched = is_watched && can_watch(sim, volume->nodes[i], volume->nodes[1 - i]);
-		if (machine->store_fails || !machine->wanted)
-			limit_ms = LASTING_MS;
-	}
-	if (is_watched)
-		sim->watched_ms = sim->now_ms;
-	else if (sim->now_ms + EARLIER_MS >= sim->watched_ms + limit_ms)
-		sim->was_unwatched = true;
-}
-
-void writer_daemon_stopped(struct sim *sim, int node)
-{
-	for (int i = 0; i < (int)sim->config->service_count; i++) {
-		const struct side *side = side_of(sim, node, i);
-		int peer;
-
-		if (!side || side->link != STORAGE_CONNECTED)
-			continue;
-		peer = sim->volumes[i].nodes[1 - volume_side(sim, node, i)];
-		if (side->role == STORAGE_PRIMARY ||
-		    (side->heard_role == STORAGE_PRIMARY &&
-		     !(can_watch(sim, peer, node) &&
-		       machine_has_working_daemon(&sim->machines[node]))))
-			sim->was_unwatched = true;
-	}
-}
-
 /* Writes to the node's disk. True: the service may acknowledge the write. */
 static bool write_at(struct sim *sim, int service, int node, unsigned number)
 {
@@ -152,12 +105,8 @@ static bool write_at(struct sim *sim, int service, int node, unsigned number)
 	if (!connected && side->rotate)
 		volume_new_generation(sim, side);
 	store(side, number, connected && other->disk > STORAGE_DISKLESS);
-	if (connected) {
+	if (connected)
 		store(other, number, side->disk > STORAGE_DISKLESS);
-		note_replicated(sim, volume);
-	} else {
-		sim->watched_ms = sim->now_ms;
-	}
 	return true;
 }
 
@@ -208,6 +157,8 @@ void writer_write(struct sim *sim, int service)
 		queue_add(sim, random_between(sim, WRITE_MS / 2, WRITE_MS * 2), EVENT_WRITE, 0);
 
 	event->service = service;
+	if (nodes[0] != CORE_NONE)
+		verify_watching(sim, service);
 	for (int i = 0; i < 2 && nodes[0] != CORE_NONE && writer->written < SIM_WRITES; i++) {
 		if (!serves(sim, nodes[i], service) || writer->hanging[nodes[i]] != 0)
 			continue;
