@@ -20,10 +20,10 @@ from setups import ZCSIM
 BATCH = 250
 COUNTS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "operator-counts")
 COUNTS_HEAD = """\
-# How many simulated cases need an operator. A rise fails the test. After a fall, or a rise that you accept,
+# What the simulated cases cost. A rise of any count fails the test. After a fall, or a rise that you accept,
 # run the command of the line with --update.
 #
-# command | group | cases that need an operator | cases
+# command | group | cases that need an operator | the operator's commands | full resyncs | cases
 """
 
 
@@ -34,6 +34,23 @@ class Result(NamedTuple):
     excuses: List[str]
     downtime_s: float
     needs_operator: bool
+    commands: int  # that the operator runs on the advice of `zcsmgr why`
+    full_resyncs: int
+
+
+class Counts(NamedTuple):
+    operators: int
+    commands: int
+    full_resyncs: int
+    cases: int
+
+    def __str__(self) -> str:
+        return (f"{self.operators} of {self.cases} need an operator, {self.commands} commands, "
+                f"{self.full_resyncs} full resyncs")
+
+    def exceeds(self, other: "Counts") -> bool:
+        return (self.operators > other.operators or self.commands > other.commands
+                or self.full_resyncs > other.full_resyncs)
 
 
 def draw(text):
@@ -55,8 +72,11 @@ def _result(case, lines):
             failure = f"L1 is broken: {unmet}"
         else:
             failure = line
-    costs = re.fullmatch(r"costs: (\d+) ms of downtime(, and an operator)?", lines[-1])
-    return Result(case, failure, unmet, excuses, int(costs[1]) / 1000, bool(costs[2]))
+    down_ms, resyncs, commands, operator = re.fullmatch(
+        r"costs: (\d+) ms of downtime, (\d+) full resyncs, (\d+) commands(, and an operator)?",
+        lines[-1]).groups()
+    return Result(case, failure, unmet, excuses, int(down_ms) / 1000, bool(operator), int(commands),
+                  int(resyncs))
 
 
 def _play_batch(batch):
@@ -111,15 +131,19 @@ def list_cases(results, options):
     for result in results:
         if result.failure:
             _list(result, result.failure, options)
-        elif options.excused and (result.excuses or result.needs_operator):
+        elif options.excused and (result.excuses or result.needs_operator or result.full_resyncs):
             notes = [f"excused: {name}" for name in result.excuses]
-            _list(result, "; ".join(notes + ["needs an operator"] * result.needs_operator), options)
+            if result.needs_operator:
+                notes.append(f"needs an operator, {result.commands} commands")
+            if result.full_resyncs:
+                notes.append(f"{result.full_resyncs} full resyncs")
+            _list(result, "; ".join(notes), options)
 
 
 def _read_counts():
     with open(COUNTS, encoding="utf-8") as file:
         rows = [line.rstrip().split(" | ") for line in file if not line.startswith("#")]
-    return {(command, group): (int(needing), int(total)) for command, group, needing, total in rows}
+    return {(command, group): Counts(*map(int, counts)) for command, group, *counts in rows}
 
 
 def _write_counts(counts):
@@ -133,25 +157,30 @@ def _is_recorded(options):
     return not (options.only.pattern or options.seed or getattr(options, "all_offsets", False))
 
 
+def _count(results):
+    """A failed case counts as one that needs an operator."""
+    return Counts(operators=sum(result.needs_operator or bool(result.failure) for result in results),
+                  commands=sum(result.commands for result in results),
+                  full_resyncs=sum(result.full_resyncs for result in results), cases=len(results))
+
+
 def _check_counts(results, options):
-    """Prints how many cases need an operator; a failed case counts as one. Returns whether no count rose."""
+    """Prints what the cases of each group cost. Returns whether no count rose."""
     command = os.path.basename(sys.argv[0]) + (f" --sample {options.sample}" if options.sample else "")
-    totals = collections.Counter(result.case.group for result in results)
-    needing = collections.Counter(result.case.group for result in results
-                                  if result.needs_operator or result.failure)
-    counts = {(command, group): (needing[group], total) for group, total in sorted(totals.items())}
+    counts = {(command, group): _count([result for result in results if result.case.group == group])
+              for group in sorted({result.case.group for result in results})}
     recorded, is_good = _read_counts(), True
     if options.update:
         recorded = {key: value for key, value in recorded.items() if key[0] != command} | counts
         _write_counts(recorded)
     is_compared = _is_recorded(options) and (not options.sample or any(key[0] == command for key in recorded))
-    for key, (count, total) in counts.items():
-        before, note = recorded.get(key, (0, 0)), ""
-        if is_compared and (count, total) != before:
-            is_good = is_good and count <= before[0]
-            note = (f"; {'ROSE' if count > before[0] else 'changed'} from {before[0]} of {before[1]}. "
+    for key, now in counts.items():
+        before, note = recorded.get(key, Counts(0, 0, 0, 0)), ""
+        if is_compared and now != before:
+            is_good = is_good and not now.exceeds(before)
+            note = (f"; {'ROSE' if now.exceeds(before) else 'changed'} from {before}. "
                     f"If that is right: tests/sim/{command} --update")
-        print(f"{key[1]}: {count} of {total} need an operator{note}")
+        print(f"{key[1]}: {now}{note}")
     return is_good
 
 
@@ -170,10 +199,10 @@ def parser(description, example):
     made.add_argument("--sample", type=_positive, metavar="N", help="only N cases, always the same ones")
     made.add_argument("--seed", type=int, default=0, help="draws other delays and variants (default 0)")
     made.add_argument("--excused", action="store_true",
-                      help="also list the cases that needed an excuse or an operator")
+                      help="also list the cases that needed an excuse, an operator or a full resync")
     made.add_argument("--save", metavar="FOLDER", help="write each listed case as a scenario file")
     made.add_argument("--update", action="store_true",
-                      help="record in tests/sim/operator-counts how many cases need an operator")
+                      help="record the costs in tests/sim/operator-counts")
     made.add_argument("--jobs", type=_positive, default=os.cpu_count() or 1,
                       help="default: one for each core")
     return made

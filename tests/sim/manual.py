@@ -142,15 +142,13 @@ def steps_from(pair):
 
 
 def finish(pair):
-    """Ends what is unfinished. A node whose replica was given up returns last, without its state file."""
+    """Ends what is unfinished. A node whose replica was given up returns last."""
     for node in sorted(NODES, key=lambda node: pair.of(node) == "given-up"):
         if pair.of(node) == "stopped":
             yield f"start-daemon {node}"
-        elif pair.of(node) == "off":
+        elif pair.of(node) != "up":
             yield from (f"boot {node}", BOOT)
-        elif pair.of(node) == "given-up":
-            yield from (f"store-lost {node}", f"boot {node}", BOOT)
     # A rollback can bring any earlier request back.
-    for command in ("maintenance mail off", "online 1", "online 2", "start mail"):
+    for command in ("online 1", "online 2", "maintenance mail off", "start mail"):
         yield from ("run 2s", command)
     yield from (*resync(Pair()), f"follow-advice {PATIENCE_S}s writable mail")
