@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Failover without the third vote: one of two nodes counts itself quorate, and renews its lease,
- * because a fence device has reported its peer off. Can the peer do harm when it returns behind a
- * partition, and gets the vote?
+ * because a fence device has reported its peer off, or because the peer's daemon has said goodbye.
+ * Can the peer do harm when it returns behind a partition, and gets the vote?
  *
  * At any time, and any number of times:
  *
@@ -10,6 +10,8 @@
  *   - A guest is suspended, which its hypervisor reports as "off", and resumes with its memory.
  *   - The quorum device gives its vote to either node, or to none.
  *   - The daemons meet or lose each other, and a daemon stalls or restarts.
+ *   - A daemon says goodbye and starts again, or both do. Its node has not rebooted, so DRBD stays up,
+ *     and the node may fence its peer.
  *   - DRBD connects or disconnects. It also connects where the daemons cannot meet, as it does
  *     beside a version that does not hold it.
  *   - The service is started or stopped, and its node begins to write alone.
@@ -40,6 +42,16 @@
  * EQUAL_OUTLIVES_PROOF: a replica that only an "off" has kept current stays so after that proof has ended.
  * OFF_SURVIVES_VOTE: with -DMIXED, an "off" still clears a start after the vote has returned.
  * OFF_DESPITE_PLEDGE: an "off" gives quorum to a node that a pledge binds.
+ * GOODBYE_DESPITE_PLEDGE: so does a goodbye.
+ * GOODBYE_IS_CURRENT: the peer's goodbye makes the local replica current.
+ * GOODBYE_SURVIVES: the goodbye still counts after the daemons have met again.
+ * GOODBYE_SURVIVES_CONNECT: it still counts after DRBD has connected again.
+ * GOODBYE_SURVIVES_PRIMARY: it still counts after DRBD has shown the peer as Primary.
+ * STORED_SURVIVES_DRBD: after either, the next daemon still finds the goodbye in the state file.
+ * STORED_SURVIVES_JUMP: so it does on a guest that has resumed.
+ * GOODBYES_CROSS: a daemon that has said goodbye itself stores the goodbye of its peer.
+ * RESTART_KNOWS_LEASE: a daemon that starts after its goodbye counts on the peer's lease.
+ * RESTART_HAS_MET: that daemon remembers the replicas as equal, although the peer has not heard it.
  *
  * "Core:" names the functions of zcsmgr/core that a step stands for.
  */
@@ -59,12 +71,15 @@ bool saved[2];	  /* this guest was suspended with the service, and has not met i
 bool replaced[2]; /* and the peer has started the service */
 
 /* What each node knows */
-bool met[2];	     /* the peer, since its own boot */
+bool met[2];	     /* the peer, since its own daemon started */
 bool knows_lease[2]; /* the peer has reported its lease and its watchdog */
 bool found_off[2];   /* the peer */
 bool was_off[2];     /* the same, but it stays true when the vote returns */
+bool left[2];	     /* the peer has said goodbye */
+bool as_new[2];	     /* and the replica that it reported then was not newer */
+bool stored[2];	     /* the goodbye is in the state file, for the next daemon */
 bool lease[2];
-bool unvoted[2]; /* an "off" has renewed its lease since the daemons last met */
+bool unvoted[2]; /* an "off" or a goodbye has renewed its lease since the daemons last met */
 bool waited[2]; /* it has had the vote for a whole lease of the peer */
 bool paired[2]; /* it remembers the replicas as equal */
 bool doubts[2]; /* its clock has jumped, and the peer has not answered */
@@ -84,10 +99,16 @@ bool newer[2]; /* the witness has an epoch that this node lacks: its peer has us
 #else
 #define OFF_COUNTS(n) (was_off[n] && !bound[n])
 #endif
+#ifdef GOODBYE_DESPITE_PLEDGE
+#define GOODBYE_COUNTS(n) left[n]
+#else
+#define GOODBYE_COUNTS(n) (left[n] && !bound[n])
+#endif
+/* Core: view_rest_is_off */
 #ifdef MIXED
 #define OFF_GIVES_QUORUM(n) false
 #else
-#define OFF_GIVES_QUORUM(n) OFF_COUNTS(n)
+#define OFF_GIVES_QUORUM(n) (OFF_COUNTS(n) || GOODBYE_COUNTS(n))
 #endif
 
 #ifdef WITNESS
@@ -102,23 +123,55 @@ bool newer[2]; /* the witness has an epoch that this node lacks: its peer has us
 
 /* Core: replica_current, compare, pledge_is_kept */
 #define KNOWN_CURRENT(n) \
-	(!DRBD || connected || paired[n] || alone[n] || (ring && complete[n]) || \
+	(!DRBD || connected || paired[n] || alone[n] || (ring && complete[n]) || as_new[n] || \
 	 (noted[n] && vote == n && !ring))
 #ifdef OFF_IS_CURRENT
 #define CURRENT(n) (KNOWN_CURRENT(n) || found_off[n])
+#elif defined(GOODBYE_IS_CURRENT)
+#define CURRENT(n) (KNOWN_CURRENT(n) || left[n])
 #else
 #define CURRENT(n) KNOWN_CURRENT(n)
 #endif
 
-/* Released, fenced, expired or witnessed. Core: proof_against, last_active_names_us */
+/* Released, left, fenced, expired or witnessed. Core: proof_against, last_active_names_us */
 #define CLEARED(n) \
-	((ring && !serves[1 - n]) || found_off[n] || (waited[n] && KNOWS_LEASE(n)) || \
+	((ring && !serves[1 - n]) || left[n] || found_off[n] || (waited[n] && KNOWS_LEASE(n)) || \
 	 (alone[n] && MAJORITY(n)))
 
 inline end_daemon(m)
 {
 	ring = false; knows_lease[m] = false; found_off[m] = false; was_off[m] = false; lease[m] = false;
-	unvoted[m] = false; waited[m] = false; paired[m] = false
+	unvoted[m] = false; waited[m] = false; paired[m] = false; met[m] = false;
+	left[m] = false; as_new[m] = false
+}
+
+/* Core: replica_recall */
+inline restart_daemon()
+{
+	end_daemon(n); left[n] = stored[n]
+}
+
+/* The daemon exits, and a new one starts out of contact. Core: hand_over */
+inline say_goodbye()
+{
+	end_daemon(n);
+	left[PEER] = true; stored[PEER] = true; as_new[PEER] = DRBD && complete[PEER];
+#ifdef RESTART_KNOWS_LEASE
+	knows_lease[n] = true
+#endif
+#ifdef RESTART_HAS_MET
+	met[n] = true
+#endif
+}
+
+/* Each daemon receives the goodbye of the other, and the ring splits before they have exited.
+   Core: replica_remember */
+inline cross_goodbyes()
+{
+	end_daemon(0); end_daemon(1);
+#ifdef GOODBYES_CROSS
+	stored[0] = true; stored[1] = true
+#endif
 }
 
 /* Core: forget_equal, is_safe_from_peer */
@@ -133,8 +186,8 @@ inline lapse(m)
 	lease[m] = false; unvoted[m] = false; forget_equal(m)
 }
 
-/* The peer may be back. Core: peer_state_forget, check_unvoted */
-inline end_proof(m)
+/* Core: check_unvoted */
+inline end_off(m)
 {
 	found_off[m] = false; was_off[m] = false;
 #ifndef EQUAL_OUTLIVES_PROOF
@@ -148,6 +201,21 @@ inline end_proof(m)
 #endif
 }
 
+/* The peer may be back. Core: peer_state_forget */
+inline end_proof(m)
+{
+	left[m] = false; as_new[m] = false; end_off(m)
+}
+
+/* Core: void_proof_against_peer, forget_stored_goodbyes */
+inline drbd_finds_peer(m)
+{
+#ifndef STORED_SURVIVES_DRBD
+	stored[m] = false;
+#endif
+	end_proof(m)
+}
+
 inline stop(m)
 {
 	serves[m] = false; saved[m] = false; replaced[m] = false
@@ -156,7 +224,7 @@ inline stop(m)
 inline power_off(m)
 {
 	end_daemon(m); stop(m);
-	power[m] = off; connected = false; met[m] = false; doubts[m] = false
+	power[m] = off; connected = false; stored[m] = false; doubts[m] = false
 }
 
 inline boot()
@@ -176,6 +244,9 @@ inline suspend()
 inline resume()
 {
 	power[n] = on; paired[n] = false; waited[n] = false; end_proof(n);
+#ifndef STORED_SURVIVES_JUMP
+	stored[n] = false;
+#endif
 #ifndef JUMP_KNOWS_LEASE
 	knows_lease[n] = false;
 #endif
@@ -189,6 +260,10 @@ inline hear_peer(m)
 {
 	paired[m] = paired[m] && complete[m]; unvoted[m] = false; newer[m] = false;
 	met[m] = true; knows_lease[m] = true; waited[m] = false; doubts[m] = false; saved[m] = false;
+	stored[m] = false;
+#ifndef GOODBYE_SURVIVES
+	left[m] = false; as_new[m] = false;
+#endif
 #ifndef PROOF_SURVIVES
 	found_off[m] = false; was_off[m] = false;
 #endif
@@ -204,6 +279,9 @@ inline get_vote()
 #ifndef OFF_SURVIVES_VOTE
 	found_off[n] = found_off[n] && vote == n;
 #endif
+#endif
+#ifdef WITNESS
+	stored[n] = stored[n] && vote == n; /* it is valid in one ring only */
 #endif
 	vote = n; waited[PEER] = false;
 	if
@@ -228,11 +306,16 @@ inline wait_for_lease()
 	fi
 }
 
-/* DRBD shows the peer as Primary. Core: void_proof_against_peer, last_joined_ms */
+/* DRBD shows the peer as Primary. Core: replica_storage, last_joined_ms */
 inline see_primary(m)
 {
 	if
-	:: connected && serves[1 - m] -> waited[m] = false; end_proof(m)
+	:: connected && serves[1 - m] -> waited[m] = false;
+#ifdef GOODBYE_SURVIVES_PRIMARY
+		end_off(m)
+#else
+		drbd_finds_peer(m)
+#endif
 	:: else
 	fi
 }
@@ -241,8 +324,10 @@ inline see_primary(m)
 inline connect()
 {
 	connected = true; complete[0] = true; complete[1] = true; alone[0] = false; alone[1] = false;
-#ifndef SECONDARY_IS_OFF
-	end_proof(0); end_proof(1);
+#ifdef GOODBYE_SURVIVES_CONNECT
+	end_off(0); end_off(1);
+#elif !defined(SECONDARY_IS_OFF)
+	drbd_finds_peer(0); drbd_finds_peer(1);
 #endif
 	see_primary(0); see_primary(1)
 }
@@ -273,7 +358,9 @@ active [2] proctype node()
 	:: d_step { power[n] == off -> boot() }
 	:: d_step { power[n] == on -> suspend() }
 	:: d_step { power[n] == suspended -> resume() }
-	:: d_step { power[n] == on -> end_daemon(n) }
+	:: d_step { power[n] == on -> restart_daemon() }
+	:: d_step { ring && !serves[n] -> say_goodbye() }
+	:: d_step { ring && !serves[0] && !serves[1] -> cross_goodbyes() }
 	:: d_step { end_proof(n) } /* its daemon stalls */
 
 	:: d_step { get_vote() }
@@ -315,7 +402,7 @@ active [2] proctype node()
 	:: d_step { power[n] == on -> stop(n) }
 	:: d_step {
 		DRBD && power[n] == on && serves[n] && !connected && (!doubts[n] || alone[n]) &&
-		!bound[n] && (ring || found_off[n] || waited[n] || alone[n]) -> write_alone()
+		!bound[n] && (ring || left[n] || found_off[n] || waited[n] || alone[n]) -> write_alone()
 	}
 	od
 }
