@@ -128,7 +128,8 @@ void replica_remember(struct core *core, int index)
 	durable->lost_ms = lost_ms;
 	durable->lost_ring = core->cluster.ring.seq;
 	core->durable.peer_alone_after_ms = node->daemon.state.alone_after_ms;
-	durable->lost_cleanly = node->daemon.goodbye;
+	/* If our own goodbye is out, the next daemon of each node would rely on the other's. */
+	durable->lost_cleanly = node->daemon.goodbye && core->ending.goodbye_ms == 0;
 	storing_begin(core);
 }
 
@@ -158,9 +159,18 @@ void replica_forget_equal(struct service *service)
 	pledge_forget_equal(service);
 }
 
+/* A node that has left may be back, although Corosync's ring is unchanged. */
+static void forget_stored_goodbyes(struct core *core)
+{
+	for (unsigned i = 0; i < CORE_NODES; i++)
+		core->durable.nodes[i].lost_cleanly = false;
+	storing_begin(core);
+}
+
 /* Under the previous configuration, an unreachable node may have written alone. */
 void replica_forget(struct core *core)
 {
+	forget_stored_goodbyes(core);
 	service_each(core, service) {
 		replica_forget_equal(service);
 		service->durable->paired_epoch = 0;
@@ -206,8 +216,10 @@ static void void_proof_against_peer(struct core *core, const struct service *ser
 {
 	int peer = disk_other_node(core, service, core->self);
 
-	if (peer != CORE_NONE && !core->nodes[peer].presence.in_ring)
-		peer_state_forget(&core->nodes[peer]);
+	if (peer == CORE_NONE || core->nodes[peer].presence.in_ring)
+		return;
+	peer_state_forget(&core->nodes[peer]);
+	forget_stored_goodbyes(core);
 }
 
 bool replica_peer_was_off(const struct core *core, const struct service *service)
@@ -226,9 +238,10 @@ void replica_storage(struct core *core, struct service *service, const struct st
 		void_proof_against_peer(core, service);
 	if (before.link != STORAGE_CONNECTED && storage->link == STORAGE_CONNECTED) {
 		service->replica.connected_ms = core->now_ms;
-		/* A fenced node that DRBD finds even as Secondary may have the third vote, and may
-		   remember its replica as current. So its "off" must no longer count (view.c). */
-		if (!core->settings.two_node && replica_peer_was_off(core, service))
+		/* A node that DRBD finds even as Secondary may have the third vote, and may
+		   remember its replica as current. So its "off" or goodbye must no longer count
+		   (view.c). */
+		if (!core->settings.two_node)
 			void_proof_against_peer(core, service);
 		last_replica_end(core, service);
 	}
