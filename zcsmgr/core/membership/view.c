@@ -92,12 +92,13 @@ static bool is_mirrored_with(const struct core *core, const struct service *serv
 }
 
 /*
- * A fenced node may return behind a partition, and get the third vote. But it has then forgotten
- * our lease, so it gets no clearance against us, unless it has the only usable replica.
+ * A node that was fenced or has said goodbye may return behind a partition, and get the third vote.
+ * But its new daemon does not know our lease, so it gets no clearance against us unless it fences
+ * us, or has the only usable replica.
  *
  * A witness node remembers our lease, and a new configuration could let it serve. So with more than
- * two nodes, safety rests on the replicas: the witness has none, and that of the fenced node is not
- * current after a boot, except by a pledge (pledge.c). tests/model/no_vote.pml proves both cases.
+ * two nodes, safety rests on the replicas: the witness has none, and a new daemon does not remember
+ * its own as current, except by a pledge (pledge.c). tests/model/no_vote.pml proves both cases.
  */
 bool view_off_gives_quorum(const struct core *core, int index)
 {
@@ -116,7 +117,7 @@ bool view_rest_is_off(const struct core *core)
 
 		if (node->presence.in_ring)
 			continue;
-		if (node->proof.fenced && view_off_gives_quorum(core, i))
+		if ((node->proof.fenced || node->daemon.goodbye) && view_off_gives_quorum(core, i))
 			return true;
 		all_confirmed = all_confirmed && node->proof.confirmed;
 	}

@@ -15,10 +15,10 @@ bool view_matched(const struct core *core);
 bool view_settled(const struct core *core);
 /* When the rings have merged after a boot. Until then a node may be alone, even if peers are up. */
 uint64_t view_merged_ms(const struct core *core);
-/* Whether a fence device's "off" for that node stands in for all missing votes. It does in a
-   cluster of two, or if that node is our DRBD peer in every service and no pledge binds us. */
+/* Whether that node's goodbye, or a fence device's "off", stands in for all missing votes. It does
+   in a cluster of two, or if that node is our DRBD peer in every service and no pledge binds us. */
 bool view_off_gives_quorum(const struct core *core, int index);
-/* Whether such a node is fenced, or every node outside the ring is confirmed down. */
+/* Whether such a node is fenced or has left, or every node outside the ring is confirmed down. */
 bool view_rest_is_off(const struct core *core);
 /* Whether this node may start services: it has quorum, or view_rest_is_off(). */
 bool view_quorate(const struct core *core);
