@@ -73,8 +73,9 @@ def of(setup):
 
 
 def shutdown(node):
-    """The statements of a clean shutdown."""
-    return (f"stop-daemon {node}", "run 30s", f"stop-corosync {node}", "run 2s", f"crash {node}")
+    """The statements of a clean shutdown: a reboot, which stops Corosync as promptly as systemd does, and a
+    power-off before the boot has ended. A node without a daemon begins at `stop-corosync`."""
+    return (f"reboot {node}", "run 30s", f"stop-corosync {node}", "run 2s", f"crash {node}")
 
 
 def _ending(fault, lasting):

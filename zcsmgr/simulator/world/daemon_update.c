@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 enum {
-	REBOOT_MS = 3000, /* to stop what runs after the daemon has ended */
+	REBOOT_MS = 3000, /* to stop what runs after the daemon and Corosync have ended */
 	STORE_MS = 5,
 	STAGE_MS = 20,
 };
@@ -54,6 +54,16 @@ static bool holds_any(const struct core_durable *durable)
 	return false;
 }
 
+/* systemd stops Corosync as soon as the daemon has ended, while the peer may still be starting. */
+static void go_down(struct sim *sim, int node)
+{
+	const struct machine *machine = &sim->machines[node];
+
+	if (machine->corosync && !machine->corosync_frozen)
+		corosync_stop(sim, node);
+	queue_add(sim, REBOOT_MS, EVENT_REBOOT, node)->number = machine->boots;
+}
+
 static void ended_by_itself(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
@@ -63,7 +73,7 @@ static void ended_by_itself(struct sim *sim, int node)
 	group_leave(sim, node, CORE_LEAVE);
 	daemon_end(sim, node);
 	if (machine->rebooting)
-		queue_add(sim, REBOOT_MS, EVENT_REBOOT, node)->number = machine->boots;
+		go_down(sim, node);
 	else if (machine->restarts)
 		queue_add(sim, RESTART_MS, EVENT_DAEMON, node)->number = machine->boots;
 }
