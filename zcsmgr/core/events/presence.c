@@ -181,8 +181,8 @@ void presence_disconnected(struct core *core)
 		}
 		reports_await(node);
 		silence_forget(node);
-		peer_state_forget(node);
 	}
+	peer_state_forget_absent(core);
 	service_each(core, service)
 		acquire_forget_attempt(service);
 	last_active_forget(core);

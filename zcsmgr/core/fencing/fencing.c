@@ -87,7 +87,7 @@ static uint64_t may_power_off_ms(const struct core *core, int index, uint64_t du
 	uint64_t at_ms =
 		model_later(fence_race_start_ms(core, index, due), core->peer_fencing.until_ms);
 
-	if (fencing_may_hit_server(core, index))
+	if (fencing_may_hit_server(core, index) || fencing_spares(core, index))
 		return UINT64_MAX;
 	if (node->presence.in_ring)
 		return due;

@@ -8,7 +8,7 @@
  *
  * A goodbye is no longer proof once we may have missed the node's return, as during a restart of
  * Corosync here. But the node is probably down for maintenance, so it is fenced only if a service
- * waits for that.
+ * waits for that. The same holds for a node that was proved off, and is probably booting.
  *
  * While DRBD is still connected, the lost node's kernel is alive and its Corosync may only be
  * restarting, so corosync_grace passes first. If its Corosync is alive and only the daemon is gone
@@ -83,6 +83,17 @@ static bool is_awaited(const struct core *core, int index)
 		    service->claim.node == CORE_NONE && !last_active_names_us(core, service))
 			return true;
 	return is_frozen_for(core, index);
+}
+
+/* A lost node that still has a claim may be running the service again. With two_node it may also
+   have acquired a free one, so `stop` waits for proof. */
+bool fencing_spares(const struct core *core, int index)
+{
+	service_each(core, service)
+		if (service->claim.node == index ||
+		    (service->claim.node == CORE_NONE && core->settings.two_node))
+			return false;
+	return core->nodes[index].proof.was_down && !is_awaited(core, index);
 }
 
 /* When DRBD reconnects, this must not move far into the past: the delays of both nodes would then

@@ -19,6 +19,10 @@ bool fencing_could_serve(const struct core *core, int node);
 /* Whether the node must not be powered off, even if that is due: it may be serving clients. */
 bool fencing_may_hit_server(const struct core *core, int node);
 
+/* Whether the node is only queried, and not powered off: the proof that it was down has ended
+   without a sign of the node, and nothing waits for new proof. */
+bool fencing_spares(const struct core *core, int node);
+
 /* Whether DRBD is still connected to the node, which means that its kernel is alive. */
 bool fencing_disk_lives(const struct core *core, int node);
 /* Whether the last attempt to fence the node has failed, and another one is planned. */

@@ -19,6 +19,7 @@ struct node_silence {
 struct node_proof {
 	bool fenced;	    /* a fence agent has reported the node off */
 	bool was_off;	    /* like `fenced`, but it stays true when quorum returns */
+	bool was_down;	    /* it was proved down, and not seen since; outlasts the proof */
 	bool unsent;	    /* we hold the proof back while the node is present */
 	bool confirmed;	    /* the operator has confirmed that the node is down */
 	bool loss_accepted; /* the operator has also accepted the loss of writes */

@@ -27,22 +27,28 @@ enum peer_state peer_state_of(const struct core *core, int index)
 	return node->presence.in_ring ? PEER_STATE_SILENT : PEER_STATE_GHOST;
 }
 
-void peer_state_forget(struct node *node)
+static void void_proof(struct node *node)
 {
 	reports_forget_goodbye(node);
 	node->proof.fenced = node->proof.was_off = node->proof.unsent = false;
 	node->proof.confirmed = node->proof.loss_accepted = false;
 }
 
+void peer_state_forget(struct node *node)
+{
+	void_proof(node);
+	node->proof.was_down = false;
+}
+
 void peer_state_forget_absent(struct core *core)
 {
 	node_each(core, i)
 		if (!core->nodes[i].presence.present)
-			peer_state_forget(&core->nodes[i]);
+			void_proof(&core->nodes[i]);
 }
 
 /* A guest that was only suspended may have resumed meanwhile, and may run its services with the
-   third vote. So it must be fenced again, unless its "off" has given us quorum all along. */
+   third vote. So a start needs new proof, unless its "off" has given us quorum all along. */
 void peer_state_quorum_returned(struct core *core)
 {
 	node_each(core, i)
@@ -52,7 +58,7 @@ void peer_state_quorum_returned(struct core *core)
 
 void peer_state_fenced(struct node *node, bool by_us)
 {
-	node->proof.fenced = node->proof.was_off = true;
+	node->proof.fenced = node->proof.was_off = node->proof.was_down = true;
 	node->proof.unsent = node->proof.unsent || by_us;
 }
 
@@ -63,6 +69,6 @@ void peer_state_proof_sent(struct node *node)
 
 void peer_state_confirmed(struct node *node, bool loss_accepted)
 {
-	node->proof.confirmed = true;
+	node->proof.confirmed = node->proof.was_down = true;
 	node->proof.loss_accepted = node->proof.loss_accepted || loss_accepted;
 }

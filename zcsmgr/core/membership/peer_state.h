@@ -25,8 +25,9 @@ enum peer_state {
 };
 
 enum peer_state peer_state_of(const struct core *core, int node);
-/* Voids the proof that the node is off, because it is back or may have been. */
+/* Voids the proof that the node is off, because it is back. */
 void peer_state_forget(struct node *node);
+/* Voids the proof against all absent nodes, because we may have missed their return. */
 void peer_state_forget_absent(struct core *core);
 /* This node has quorum again, after a time without. */
 void peer_state_quorum_returned(struct core *core);
