@@ -198,6 +198,7 @@
 	REASON(WHY_NO_CURRENT_COPY, WARNING, "{service}: the replica on {node} may be outdated", "Start the peer so that the replicas can be compared. If the peer is lost for good, `zcsmgr confirm-down {absent} --accept-loss` gives up any writes that only the peer has") \
 	REASON(WHY_NO_PEER, ERROR, "{service}: {node} cannot use its replica alone: the peer was removed from `nodes`, but its replica may be as new or newer", "Put the peer back into corosync.conf and zcsmgr.conf, run `corosync-cfgtool -R` and `systemctl restart zcsmgr`, then `zcsmgr why`") \
 	REASON(WHY_WAS_ACTIVE, NOTICE, "{service}: {node} was the last known active node, so its replica lacks writes only if the peer has run the service since. {node} cannot rule that out by itself", "") \
+	REASON(WHY_BOTH_OUTDATED, ERROR, "{service}: DRBD is connected, but both replicas are Outdated, as after a resync from an Outdated one", "The replicas are equal, but may lack writes that only a replaced disk had. To accept that, shut {node} down, run `zcsmgr confirm-down {node} --accept-loss` on its peer, and boot {node} once the service runs") \
 	REASON(WHY_DISK, WARNING, "{service}: the replica on {node} is not up to date", "") \
 	REASON(WHY_DISK_UNKNOWN, INFO, "{service}: the state of the replica on {node} is not known yet", "") \
 	REASON(WHY_SPLIT_BRAIN, ERROR, "{service}: DRBD split brain: each replica has writes that the other lacks", "Choose the one to discard with `zcsmgr recover-split-brain {service} --discard NODE`, which shows both first") \

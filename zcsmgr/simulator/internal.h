@@ -115,6 +115,9 @@ struct sim {
 
 	bool lied;	    /* the operator has confirmed that a node is down although it was on */
 	bool loss_accepted; /* the operator has given up a replica */
+	bool disk_replaced;
+	bool giving_up; /* the operator is following the advice for two Outdated replicas */
+	int giving_up_node;
 	uint32_t old_state; /* the nodes whose state file has gone back, or was lost, as bits */
 	/* docs/rollback.md allows a full resync: a state file or its stamps were lost, or DRBD has
 	 * hung, or has replicated while the daemons could not watch each other. */
@@ -195,6 +198,7 @@ bool operator_command(struct sim *sim, const struct sim_action *action);
    `step` begins with 0. */
 void advice_choose_later(struct sim *sim, int service, unsigned step);
 void advice_choose(struct sim *sim, int service, unsigned step);
+void advice_outdated(struct sim *sim, int service, unsigned step);
 
 /* ---- verify_choice.c ------------------------------------------------------------------------- */
 

@@ -61,6 +61,7 @@ enum event_kind {
 	EVENT_MONITOR,	/* the monitor of a resource that is sick reports again */
 	EVENT_SNAPSHOT, /* a snapshot is tried again */
 	EVENT_CHOICE,	/* the operator looks whether a replica must be chosen */
+	EVENT_OUTDATED, /* the operator's next step if both replicas are Outdated */
 	EVENT_ACT,	/* an action is due that waited for a logged event */
 };
 

@@ -208,6 +208,9 @@ static void happen(struct sim *sim, struct event *event)
 	case EVENT_CHOICE:
 		advice_choose(sim, event->service, (unsigned)event->number);
 		break;
+	case EVENT_OUTDATED:
+		advice_outdated(sim, event->service, (unsigned)event->number);
+		break;
 	case EVENT_ACT:
 		trigger_act(sim, (unsigned)event->number);
 		break;

@@ -151,6 +151,8 @@ void sim_follow_advice(struct sim *sim, int service);
 void sim_mend(struct sim *sim, int dead);
 /* The same, but a node that zcsmgr has powered off is left for zcsmgr to power on. */
 void sim_repair(struct sim *sim, int dead);
+/* After either, the operator looks whether a replaced disk has left both replicas Outdated. */
+void sim_look_for_outdated(struct sim *sim);
 /* How long after sim_mend() every service must be active somewhere, at the latest. */
 uint64_t sim_patience_ms(const struct sim *sim);
 

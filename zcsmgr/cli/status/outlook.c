@@ -31,6 +31,7 @@ static const struct {
 	{REASON_WHY_UNRELATED_DATA, OUTLOOK_ACTION, "DRBD waits for you to choose a replica"},
 	{REASON_WHY_REPLICAS_DISAGREE, OUTLOOK_ACTION, "DRBD waits for you to choose a replica"},
 	{REASON_WHY_ROLLED_BACK_CHOICE, OUTLOOK_ACTION, "DRBD waits for you to choose a replica"},
+	{REASON_WHY_BOTH_OUTDATED, OUTLOOK_ACTION, "stays down"},
 	{REASON_WHY_NO_PEER, OUTLOOK_ACTION, "stays down"},
 	{REASON_WHY_STUCK, OUTLOOK_ACTION, "waits for a hung operation"},
 	{REASON_WHY_STOP_FAILED, OUTLOOK_UNCERTAIN, "waits for a resource that fails to stop"},

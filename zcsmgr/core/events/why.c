@@ -449,6 +449,20 @@ static enum reason_code split_code(const struct core *core, const struct service
 	return REASON_WHY_SPLIT_BRAIN;
 }
 
+/* DRBD 9 stays so until one replica is promoted by force, which needs a disconnection. The replicas
+   are equal, so the service's first node keeps its own. */
+static void why_both_outdated(const struct core *core, struct core_service_status *status,
+			      const struct service *service)
+{
+	const struct storage *storage = &service->replica.storage;
+
+	if (disk_peer(core, service) != CORE_NONE && storage->known &&
+	    storage->link == STORAGE_CONNECTED && storage->disk == STORAGE_OUTDATED &&
+	    storage->peer_disk == STORAGE_OUTDATED)
+		because(core, status, service, REASON_WHY_BOTH_OUTDATED,
+			model_node_named(core, service->config->nodes[1]));
+}
+
 /* Why the replicas cannot be connected as they are. */
 static void why_apart(const struct core *core, struct core_service_status *status,
 		      const struct service *service, const struct service_state *self)
@@ -502,6 +516,7 @@ void why_of_service(const struct core *core, struct core_service_status *status,
 	if (here) {
 		why_held(core, status, service, holder);
 	} else if (!status->stopped_by_operator && !status->maintenance) {
+		why_both_outdated(core, status, service);
 		why_cluster(core, status, service);
 		why_waiting(core, status, service);
 	}

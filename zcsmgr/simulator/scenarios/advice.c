@@ -102,6 +102,29 @@ static int choose_loser(const struct sim *sim, int service)
 	return volume->nodes[last[0] < last[1] ? 0 : 1];
 }
 
+/* The steps for two Outdated replicas. The first one is due when disks have been resynced. */
+enum { OUTDATED_LOOK, OUTDATED_POWER_OFF, OUTDATED_ACCEPT, OUTDATED_BOOT };
+enum { OUTDATED_LOOK_MS = 180000, OUTDATED_STEP_MS = 30000 };
+
+static void queue_outdated(struct sim *sim, int service, unsigned step, uint64_t delay_ms)
+{
+	struct event *event = queue_add(sim, delay_ms, EVENT_OUTDATED, 0);
+
+	event->service = service;
+	event->number = step;
+}
+
+static bool begin_to_give_up(struct sim *sim, const struct advice *advice)
+{
+	verify_advice(sim, advice->service, advice->node);
+	if (!act(sim, SIM_STOP_DAEMON, advice->node))
+		return false;
+	sim->giving_up = true;
+	sim->giving_up_node = advice->node;
+	queue_outdated(sim, advice->service, OUTDATED_POWER_OFF, OUTDATED_STEP_MS);
+	return true;
+}
+
 static bool follow(struct sim *sim, const struct advice *advice)
 {
 	switch (advice->code) {
@@ -122,6 +145,8 @@ static bool follow(struct sim *sim, const struct advice *advice)
 	case REASON_WHY_NO_QUORUM:
 	case REASON_WHY_NO_CURRENT_COPY:
 		return start_or_confirm(sim, advice, peer_of(sim, advice));
+	case REASON_WHY_BOTH_OUTDATED:
+		return begin_to_give_up(sim, advice);
 	case REASON_WHY_DISK_HELD:
 		return start_node(sim, advice->node);
 	case REASON_WHY_SUSPENDED_HUNG: /* the node stays off: its disk may hang after a reset, too
@@ -214,8 +239,41 @@ static bool take_step(struct sim *sim, int service)
 	return false;
 }
 
+void sim_look_for_outdated(struct sim *sim)
+{
+	for (int i = 0; sim->disk_replaced && i < (int)sim->config->service_count; i++)
+		queue_outdated(sim, i, OUTDATED_LOOK, sim->cluster.boot_ms + OUTDATED_LOOK_MS);
+}
+
+void advice_outdated(struct sim *sim, int service, unsigned step)
+{
+	struct advice advice = {.asked = CORE_NONE, .service = CORE_NONE};
+	int node = sim->volumes[service].nodes[0];
+
+	switch (step) {
+	case OUTDATED_LOOK:
+		if (node != CORE_NONE && gives(sim, node, service, REASON_WHY_BOTH_OUTDATED) &&
+		    excuse(sim, EXCUSE_NO_COMPLETE_REPLICA))
+			sim_follow_advice(sim, service);
+		return;
+	case OUTDATED_POWER_OFF:
+		act(sim, SIM_CRASH, sim->giving_up_node);
+		break;
+	case OUTDATED_ACCEPT:
+		command(sim, &advice, SIM_ACCEPT_LOSS, sim->giving_up_node);
+		break;
+	default:
+		start_node(sim, sim->giving_up_node);
+		sim->giving_up = false;
+		return;
+	}
+	queue_outdated(sim, service, step + 1, OUTDATED_STEP_MS);
+}
+
 void sim_follow_advice(struct sim *sim, int service)
 {
+	if (sim->giving_up)
+		return;
 	story(sim, CORE_NONE, "the operator runs `zcsmgr why`");
 	sim_explain(sim, service);
 	sim->numbers.operator_needed = 1;

@@ -182,6 +182,7 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 			sim_repair(sim, statement->action.node);
 		else
 			sim_mend(sim, statement->action.node);
+		sim_look_for_outdated(sim);
 		return true;
 	case STATEMENT_RUN:
 		return true;

@@ -403,6 +403,7 @@ void volume_replace(struct sim *sim, int node, int service)
 	const struct side *sides = sim->volumes[service].sides;
 	struct side *side = side_of(sim, node, service);
 
+	sim->disk_replaced = true;
 	side->failed = false;
 	side->fresh = true;
 	/* A Primary that is not connected has no peer from which to resync a new disk. */
