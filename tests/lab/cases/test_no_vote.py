@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The recommended installation while its quorum host is down."""
 
+import signal
+
 from cluster import until
 from shipped import RECOMMENDED
 
@@ -35,3 +37,22 @@ def test_a_node_that_is_off_is_replaced_and_does_no_harm_when_it_returns_with_th
     lab.wait_sync()
     assert lab.pids(2, "master") == before
     assert not lab.news(1, "FENCING")
+
+
+def test_an_active_node_that_shuts_down_is_replaced(lab, mail):
+    """As systemd does it: Corosync stops as soon as zcsmgr has ended. The machine stays on."""
+    lab.stop_qnetd()
+    until("both nodes miss the vote", lambda: all(lab.is_told(node, "quorum device") for node in lab.nodes))
+    lab.exec(1, "touch", "/run/lab/no-restart")
+    lab.kill(1, "zcsmgrd", signal.SIGTERM)
+    until("zcsmgrd has ended", lambda: not lab.pids(1, "zcsmgrd"), pause=0.01)
+    lab.kill(1, "corosync", signal.SIGTERM)
+    until("the standby has lost quorum", lambda: is_quorate(lab, 2) is False, 60)
+    lab.wait_active(2)
+    mail.flows()
+
+    lab.zcsmgr(2, "stop", "zimbra", check=False)  # it cannot vouch for a peer that may have the vote
+    assert not lab.facts(2)["primary"]
+    lab.zcsmgr(2, "start", "zimbra")
+    mail.flows()
+    assert not is_quorate(lab, 2) and not lab.news(2, "FENCED")
