@@ -15,6 +15,7 @@ BOOT = "run 60s"  # until the daemon of a virtual machine has started, and has m
 SETTLE = "run 90s"  # for more writes than DRBD's activity log covers, and for more than 20 s of contact
 UPGRADED_FROM = 8  # the first protocol that detects rollbacks
 PATIENCE_S = 200  # longer than every lease
+FINAL_MOVE = ("run 20s", "move mail", "until 2m answer done", "until 1m writable mail", "expect in-sync mail")
 
 
 class Pair(NamedTuple):
@@ -48,6 +49,12 @@ def backups(number):
     if number == QUIET:
         return ("stop mail", "run 30s", *take, "run 1s", "start mail", SETTLE)
     return (*take, SETTLE)
+
+
+def roll_back(node, has_memory):
+    if has_memory:
+        return (f"rollback-memory {node}", "run 5s", f"thaw {node}")
+    return (f"rollback {node}", f"boot {node}")
 
 
 def resync(pair):

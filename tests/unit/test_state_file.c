@@ -267,22 +267,48 @@ static void without_what_stands_behind_the_body_the_rest_is_read(void **state)
 	}
 }
 
-/* CRC-32C of bytes 0-23 and the body, computed as in the standard. */
-static void put_checksum(uint8_t *slot)
+/* CRC-32C, computed as in the standard. `crc` is that of the bytes before these. */
+static uint32_t crc_of(uint32_t crc, const uint8_t *bytes, size_t size)
 {
-	uint32_t crc = ~0u;
-	size_t size = (size_t)slot[14] << 8 | slot[15];
-
-	for (size_t at = 0; at < 28 + size; at++) {
-		if (at >= 24 && at < 28)
-			continue;
-		crc ^= slot[at];
+	crc = ~crc;
+	for (size_t at = 0; at < size; at++) {
+		crc ^= bytes[at];
 		for (unsigned bit = 0; bit < 8; bit++)
 			crc = crc >> 1 ^ (crc & 1 ? 0x82f63b78u : 0);
 	}
-	crc = ~crc;
-	for (unsigned byte = 0; byte < 4; byte++)
-		slot[24 + byte] = (uint8_t)(crc >> (24 - 8 * byte));
+	return ~crc;
+}
+
+static void put_number(uint8_t *at, uint32_t value, unsigned size)
+{
+	for (unsigned byte = 0; byte < size; byte++)
+		at[byte] = (uint8_t)(value >> 8 * (size - 1 - byte));
+}
+
+/* Of bytes 0-23 and the body. */
+static void put_checksum(uint8_t *slot)
+{
+	size_t size = (size_t)slot[14] << 8 | slot[15];
+
+	put_number(slot + 24, crc_of(crc_of(0, slot, 24), slot + 28, size), 4);
+}
+
+/* The extension of 0.5.0 ends before the times, and has only the mark of an exit. */
+static void the_mark_of_version_0_5_makes_the_floor_due_at_once(void **state)
+{
+	struct state_slot before = {.sequence = 3, .core = sample(9)}, after;
+	uint8_t slot[STATE_SLOT_SIZE], *extension;
+	uint32_t size;
+
+	(void)state;
+	state_slot_encode(&before, slot);
+	extension = slot + used_size(slot);
+	size = (uint32_t)(extension[4] << 8 | extension[5]) - 8 * before.core.service_count;
+	put_number(extension + 4, size, 2);
+	put_number(extension, crc_of(0, extension + 4, size + 2), 4);
+	assert_int_equal(state_slot_decode(slot, &after), STATE_SLOT_VALID);
+	before.core.services[1].floor_due_ms = 1;
+	assert_memory_equal(&after.core, &before.core, sizeof(after.core));
 }
 
 /* What is taken must be what is written back: a name has nothing behind its end. */
@@ -530,8 +556,10 @@ static void a_claim_of_this_boot_is_kept_one_of_another_boot_is_void(void **stat
 	assert_int_equal(state_file_loaded(state_file)->services[0].held_epoch, 3);
 	assert_int_equal(state_file_loaded(state_file)->services[0].paired_epoch, 3);
 	assert_true(state_file_loaded(state_file)->services[0].preferred_was_unfit);
+	assert_int_equal(state_file_loaded(state_file)->services[1].floor_due_ms, 0x3456789abc);
 	state_file_close(state_file);
 	state_file = state_file_open(folder, other_boot, text, sizeof(text));
+	assert_int_equal(state_file_loaded(state_file)->services[1].floor_due_ms, 0);
 	assert_int_equal(state_file_loaded(state_file)->services[0].held_epoch, 0);
 	assert_int_equal(state_file_loaded(state_file)->services[0].paired_epoch, 0);
 	assert_int_equal(state_file_loaded(state_file)->services[0].epoch, 3);
@@ -666,6 +694,7 @@ int main(void)
 		TEST(every_flipped_bit_of_what_is_used_is_noticed),
 		TEST(a_slot_cut_at_any_byte_is_noticed),
 		TEST(without_what_stands_behind_the_body_the_rest_is_read),
+		TEST(the_mark_of_version_0_5_makes_the_floor_due_at_once),
 		TEST(values_that_are_never_written_are_refused),
 		TEST(zeros_are_a_slot_that_was_never_written),
 		TEST(the_first_start_has_nothing_and_makes_the_file),

@@ -66,6 +66,12 @@ def cstate(lab, node):
     return lab.exec(node, "drbdadm", "cstate", "optzimbra").stdout.strip()
 
 
+def stop_daemon(lab, node):
+    lab.exec(node, "touch", "/run/lab/no-restart")
+    lab.kill(node, "zcsmgrd", signal.SIGTERM)
+    until("zcsmgrd has ended", lambda: not lab.pids(node, "zcsmgrd"))
+
+
 def discard(lab, node):
     lab.zcsmgr(node, "recover-split-brain", "zimbra", "--discard", NAMES[node - 1], "--yes")
 
@@ -117,8 +123,8 @@ def test_one_command_starts_a_pair_that_was_restored_from_two_backups(lab, tmp_p
 
 def test_a_snapshot_of_a_stopped_standby_loses_no_mail(lab, mail, tmp_path):
     suite = lab.suite(1)
-    lab.exec(2, "touch", "/run/lab/no-restart")
-    lab.kill(2, "zcsmgrd", signal.SIGTERM)
+    stop_daemon(lab, 2)
+    assert cstate(lab, 2) == "StandAlone"
     until("DRBD is disconnected", lambda: cstate(lab, 1) == "StandAlone")
     snapshot = Snapshot(lab, 2, tmp_path)
     mail.flows()
@@ -127,6 +133,22 @@ def test_a_snapshot_of_a_stopped_standby_loses_no_mail(lab, mail, tmp_path):
     lab.wait_back(2)
     assert lab.suite(1) == suite
     serve_from(lab, 2)
+    assert replicas_are_equal(lab)
+    assert not lab.news(2, "INVALIDATING")
+
+
+def test_a_daemon_that_leaves_two_secondaries_disconnects_drbd(lab, tmp_path):
+    lab.zcsmgr(1, "stop", "zimbra")
+    stop_daemon(lab, 2)
+    assert cstate(lab, 2) == "StandAlone"
+    snapshot = Snapshot(lab, 2, tmp_path)
+    lab.zcsmgr(1, "start", "zimbra")
+    lab.exec(1, "sh", "-c", "echo kept >/opt/zimbra/later && sync -f /opt/zimbra")
+    snapshot.restore()
+    snapshot.start()
+    lab.wait_back(2)
+    serve_from(lab, 2)
+    assert lab.exec(2, "cat", "/opt/zimbra/later").stdout == "kept\n"
     assert replicas_are_equal(lab)
     assert not lab.news(2, "INVALIDATING")
 

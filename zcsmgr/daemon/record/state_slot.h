@@ -23,7 +23,8 @@
  * node: ring without it (8); for each service: paired epoch (8); lease (4); for each node: lost
  * cleanly (1); for each service: first resource on trial (1); the peer's continue_alone_after (4);
  * for each service: stamp (8), the peer's stamp (8), rollback (1); for each service: the floor of
- * the peer's stamp (8), left replicating (1), peer stopped (1).
+ * the peer's stamp (8), whether a floor may be due (1), peer stopped (1); for each service: when
+ * the floor is due (8).
  * "met" is 2 after a goodbye, which older versions read as 1.
  * Only releases of protocol 5 use "cut" and "turn"; they are written as unknown, and not read.
  */
