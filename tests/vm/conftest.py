@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+pytest.register_assert_rewrite("sequences")
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from machines import Machines  # noqa: E402
 from stage import (active, built, burst, lab, mail, passive,  # noqa: E402, F401
