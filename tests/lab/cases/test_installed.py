@@ -20,6 +20,8 @@ pytestmark = pytest.mark.skipif(not is_debian_12(), reason="needs Debian 12, whi
 WORK = os.path.join(BUILD, "installed")  # the nodes see it, read-only
 BUILD_S = 900
 PREVIOUS, CURRENT = list(VERSIONS.values())[-2:]
+# Not a release with the version of this tree: rpm would refuse the upgrade, and --version would not show it.
+PREVIOUS_COMMIT = [commit for commit, protocol in RELEASED.items() if VERSIONS[protocol] == PREVIOUS][-1]
 # DRBD's tools are stand-ins here, and rpm does not know what dpkg has installed.
 INSTALL = {"deb": "dpkg --ignore-depends=drbd-utils --install {}/zcsmgr_*.deb",
            "rpm": "rpm --force-debian --nodeps --upgrade {}/zcsmgr-[0-9]*.rpm"}
@@ -61,7 +63,7 @@ def work():
 
 @pytest.fixture(scope="module")
 def previous_source():
-    unpack_release(list(RELEASED)[-1], f"{WORK}/old-source")
+    unpack_release(PREVIOUS_COMMIT, f"{WORK}/old-source")
     return f"{WORK}/old-source"
 
 

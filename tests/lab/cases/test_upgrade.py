@@ -4,20 +4,25 @@ is read, what it says is understood, and its command still works."""
 
 import json
 import os
+import re
 
 import pytest
 
+from cgroups import read
 from cluster import BUILD, SOURCE, run, until
 from faults import GATEWAY
 from reloading import distribute, exchange_heartbeats, reloaded
 
 LAB = {"mode": "fencing"}
-# Commits and their wire protocols. The source comes from the project's history.
-RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7, "3d24ee6d": 8}
+# Commits and their wire protocols. The source comes from the project's history. The last one may have the
+# protocol and the version of this tree.
+RELEASED = {"b76d892": 3, "e8e4092": 4, "b4627880": 5, "83fd60ce": 6, "86b21c00": 7, "3d24ee6d": 8,
+            "d5126bd1": 9}
 # By protocol.
 VERSIONS = {3: "0.1.0", 4: "0.1.0", 5: "0.1.0", 6: "0.2.0", 7: "0.3.0", 8: "0.4.0", 9: "0.5.0"}
 NEW_SETTINGS = f'gateway = "{GATEWAY}";\ncontinue_alone_after = 60;\n'  # of protocol 6
 DELAY_S = 3 + 20  # the default fencing_delay: Corosync's token and 20 s
+BLOCK_BYTES = 4096
 MORE = "".join(f"""{{ name = "more{number}"; nodes = [ "astapor", "braavos" ];
   stack = ( {{ type = "address"; ip = "172.17.18.{100 + number}/24"; interface = "eth0"; }} ); }},
 """ for number in range(8))
@@ -63,12 +68,43 @@ def cluster(lab, released):
     """Both nodes run the released version."""
     for node in lab.nodes:
         lab.replace_daemon(node, os.path.join(released, "zcsmgrd"))
+        assert runs_daemon_from(lab, node, released)
     lab.wait_settled()
     return lab
 
 
+def runs_daemon_from(lab, node, folder):
+    """The status cannot tell two builds of one version apart."""
+    return os.path.samefile(f"/proc/{lab.pids(node, 'zcsmgrd')[0]}/exe", os.path.join(folder, "zcsmgrd"))
+
+
 def upgrade(lab, node):
     lab.replace_daemon(node, None)
+    assert runs_daemon_from(lab, node, os.path.join(BUILD, "bin"))
+
+
+def drbd_logs(lab):
+    return [read(lab.node_path(node, "drbd.log")) for node in lab.nodes]
+
+
+def upgrade_without_interruption(lab, node, mail):
+    """astapor is the active node."""
+    suite, failures, logs = lab.suite(1), mail.failures(), drbd_logs(lab)
+    upgrade(lab, node)
+    lab.wait_active(1)
+    mail.flows()
+    assert lab.suite(1) == suite
+    assert mail.failures() == failures, "mail was interrupted"
+    assert drbd_logs(lab) == logs, "DRBD has changed its state"
+
+
+def assert_no_full_resync(lab, earlier_logs):
+    """Since those logs were read; and by the event logs, since the mark."""
+    text = "".join(log[len(earlier):] for log, earlier in zip(drbd_logs(lab), earlier_logs))
+    resynced = [int(blocks) * BLOCK_BYTES for blocks in re.findall(r"will send (\d+) blocks", text)]
+    assert max(resynced, default=0) < lab.DISK_MB * 2**20 / 2
+    assert [event for node in lab.nodes for event in lab.news(node)
+            if event["code"] in ("INVALIDATING", "NODE_ROLLED_BACK", "REPLICA_DISTRUSTED")] == []
 
 
 def configure(lab, more=""):
@@ -142,12 +178,11 @@ def failover_with_new_settings(lab, mail):
 def test_node_by_node_from_the_released_version(cluster, mail, commit, released):
     lab, protocol = cluster, RELEASED[commit]
     lab.zcsmgr(1, "standby", "braavos")
-    suite = lab.suite(1)
+    logs = drbd_logs(lab)
 
-    upgrade(lab, 2)
+    upgrade_without_interruption(lab, 2, mail)
     nodes = {node["name"]: node for node in lab.status(1)["nodes"]}
     assert nodes["braavos"]["standby"] and not nodes["astapor"]["standby"]
-    assert lab.suite(1) == suite
     checked = lab.zcsmgr(2, "check", check=False).stdout
     if protocol < 4:
         assert "astapor was not checked: its zcsmgr is too old" in checked
@@ -170,13 +205,16 @@ def test_node_by_node_from_the_released_version(cluster, mail, commit, released)
     if protocol >= 5:
         released_active_node_survives_a_partition(lab, mail)
 
-    suite = lab.suite(1)
-    upgrade(lab, 1)
-    lab.wait_active(1)
-    assert lab.suite(1) == suite
+    upgrade_without_interruption(lab, 1, mail)
     assert [lab.status(node)["protocol"] for node in lab.nodes] == [newest, newest]
     old_command = lab.exec(1, os.path.join(released, "zcsmgr"), "status", "--json")
     assert json.loads(old_command.stdout)["services"][0]["holder"] == "astapor"
     assert "`zcsmgr standby braavos`" in lab.zcsmgr(1, "history", "--all").stdout
     ninth_is_served(lab)
+    assert_no_full_resync(lab, logs)
+
+    # DRBD reconnects for the first time since both nodes were upgraded.
     failover_with_new_settings(lab, mail)
+    lab.wait_back(1)
+    lab.wait_sync()
+    assert_no_full_resync(lab, logs)
