@@ -12,7 +12,7 @@
  *   -DDEATHS: a daemon dies or is stopped in maintenance, and stays away. The daemons are partitioned.
  *   -DMEMORY: a node is paused. A snapshot includes the memory.
  *   -DLOSSES: the operator accepts a loss.
- *   -DUNWRITABLE: one node cannot write its state file.
+ *   -DUNWRITABLE: one node cannot write its state file. That begins while the pair is whole.
  *   -DSTATE_LOSS: a state file is removed, or a system disk is restored alone.
  *   -DABANDONED: both nodes go back to a time before the snapshot.
  *   -DSNAPSHOTS=2: each node has a snapshot, which is taken while the pair is whole.
@@ -851,7 +851,7 @@ proctype steps(byte n)
 		}
 #endif
 #ifdef UNWRITABLE
-		:: d_step { unwritable == 2 -> fail_to_store() }
+		:: d_step { unwritable == 2 && IS_WHOLE -> fail_to_store() }
 		:: d_step { unwritable == n -> store_again() }
 #endif
 #ifdef STATE_LOSS

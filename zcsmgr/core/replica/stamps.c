@@ -268,12 +268,16 @@ struct stamps stamps_of(const struct core *core, const struct service *service, 
 	return node == core->self ? stamps_report(service) : service->reported.by[node].stamps;
 }
 
+/* The peer's stamp may be lower than we remember, if the operator has kept a replica that had gone
+   back. We must still store it at once, since the resync copies that replica. */
 void stamps_invalidated(struct core *core, struct service *service)
 {
 	struct core_durable_service *durable = service->durable;
+	int peer = disk_peer(core, service);
 
 	durable->rollback = ROLLBACK_RESYNC;
-	durable->stamp = durable->peer_stamp = durable->stamp_floor = 0;
+	durable->stamp = durable->stamp_floor = 0;
+	durable->peer_stamp = peer == CORE_NONE ? 0 : service->reported.by[peer].stamps.own;
 	service->stamp = (struct service_stamp){.invalidated_ms = core->now_ms};
 	storing_begin(core);
 	model_announce(core);

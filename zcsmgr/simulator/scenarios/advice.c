@@ -76,13 +76,16 @@ static int peer_of(const struct sim *sim, const struct advice *advice)
 	return side == CORE_NONE ? CORE_NONE : sim->volumes[advice->service].nodes[1 - side];
 }
 
-/* The active node's replica can be discarded only after a stop. `why` then advises the start. */
+/* The active node's replica can be discarded only after a stop, whose refusal advises ending
+   maintenance. `why` then advises the start. */
 static bool discard(struct sim *sim, const struct advice *advice, int node)
 {
 	verify_advice(sim, advice->service, node);
-	if (runs_any(sim, node, advice->service))
-		return command(sim, advice, SIM_STOP, CORE_NONE);
-	return command(sim, advice, SIM_RECOVER, node);
+	if (!runs_any(sim, node, advice->service))
+		return command(sim, advice, SIM_RECOVER, node);
+	if (sim_status(sim, advice->asked)->services[advice->service].maintenance)
+		return command(sim, advice, SIM_MAINTENANCE, CORE_NONE); /* off */
+	return command(sim, advice, SIM_STOP, CORE_NONE);
 }
 
 /* Where zcsmgr names no node, the operator keeps the usable replica that was last written with
