@@ -254,7 +254,7 @@ hidden int used;
 #endif
 
 /* If only the peer's daemon could have recorded the time after the snapshot, and was dead or could
-   not store, the peer does not lose its memory before that is repaired. */
+   not store, the peer does not lose its memory before that is repaired. A hang counts as that. */
 #ifdef PEER_FORGETS
 #define HAS_NO_RECORD(m) false
 #else

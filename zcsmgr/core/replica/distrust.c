@@ -30,25 +30,38 @@ enum {
 	PASSING_MS = 180000,
 };
 
-/* When the floor is due; 0: never. A DRBD that listens may connect after this daemon has died. */
+/* A hung DRBD keeps showing a connection whose end the peer has reported. */
+static bool is_connected(const struct service *service)
+{
+	return service->replica.storage.link == STORAGE_CONNECTED &&
+	       !(service->replica.denied && service->stamp.met_ms >= service->replica.connected_ms);
+}
+
+/* When the floor is due; 0: never. A DRBD that is not held may connect after this daemon has died.
+   After a stall of this node the time begins anew, since its DRBD has probably stalled too. */
 static uint64_t floor_due_ms(const struct core *core, const struct service *service, int peer)
 {
 	const struct storage *storage = &service->replica.storage;
 	const struct node_state *state = &core->nodes[peer].daemon.state;
 	uint64_t due_ms = service->durable->floor_due_ms;
-	uint64_t since_ms = MAX(service->stamp.heard_ms, service->replica.connected_ms);
+	uint64_t since_ms = MAX(service->stamp.heard_ms, core->stall.ended_ms);
 
 	if (!storage->known)
 		return due_ms;
-	if (!stamps_are_in_use(service))
+	if (!stamps_are_in_use(service) ||
+	    (storage->link != STORAGE_CONNECTED && !storage->listening))
 		return 0;
-	if (storage->link != STORAGE_CONNECTED)
-		return storage->listening ? core->now_ms + PASSING_MS : 0;
-	if (due_ms == 0 || service->stamp.heard_ms == core->now_ms)
-		due_ms = core->now_ms + PASSING_MS;
+	if (due_ms == 0 || since_ms == core->now_ms || !is_connected(service))
+		return core->now_ms + PASSING_MS;
 	if (core->ending.shutdown || state->ending || state->store_failed)
-		return MIN(due_ms, since_ms + LASTING_MS);
+		return MIN(due_ms, MAX(since_ms, service->replica.connected_ms) + LASTING_MS);
 	return due_ms;
+}
+
+static bool is_floor_due(struct core *core, const struct core_durable_service *durable)
+{
+	return durable->floor_due_ms != 0 && update_is_due(core, durable->floor_due_ms) &&
+	       core->stall.ended_ms != core->now_ms && durable->stamp_floor <= durable->peer_stamp;
 }
 
 void distrust_advance(struct core *core, struct service *service)
@@ -62,8 +75,7 @@ void distrust_advance(struct core *core, struct service *service)
 	/* An older daemon cannot be told of the floor, and would keep its stamp below it. */
 	if (!stamps_speak(core, DISTRUST_PROTOCOL)) {
 		durable->stamp_floor = 0;
-	} else if (durable->floor_due_ms != 0 && update_is_due(core, durable->floor_due_ms) &&
-		   durable->stamp_floor <= durable->peer_stamp) {
+	} else if (is_floor_due(core, durable)) {
 		durable->stamp_floor = stamps_next(core, service) + UNHEARD_S;
 		storing_begin(core);
 	}

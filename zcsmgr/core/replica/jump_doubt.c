@@ -4,7 +4,8 @@
  * peer may then have written alone, and have failed since. So until the peer has answered, this
  * node neither writes alone (fence_peer.c) nor remembers the replicas as equal (replica.c). A peer
  * that has gone back in time may have forgotten the answer. And if we only distrust the peer, our
- * floor may have come back with a snapshot of this node.
+ * floor may have come back with a snapshot of this node. That floor applies only once our DRBD has
+ * noticed the end of its old connection.
  */
 #include "jump_doubt.h"
 
@@ -47,7 +48,7 @@ bool jump_doubt_advance(struct core *core, struct service *service)
 	    (disk_is_in_sync(service) && core->now_ms >= jump->at_ms + DISK_NOTICE_MS)) {
 		jump->doubted = false;
 	} else if (view_heard(core, peer) && !disk_may_be_held(service) &&
-		   !stamps_are_suspect(core, service, peer) &&
+		   !service->replica.denied && !stamps_are_suspect(core, service, peer) &&
 		   model_reached(core->nodes[peer].daemon.acknowledged, jump->sequence)) {
 		jump->doubted = phase_claims(service->local.phase) &&
 				service->durable->epoch != service->stack.epoch;

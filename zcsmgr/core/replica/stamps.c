@@ -70,13 +70,7 @@ static bool is_below(struct stamps stamps, uint64_t floor)
 	       (stamps.own != 0 || stamps.rollback != ROLLBACK_RESYNC);
 }
 
-static bool is_disconnected(const struct storage *storage)
-{
-	return storage->known && storage->link != STORAGE_CONNECTED;
-}
-
-/* A connection that has lasted needs no bitmap, so the floor applies only after its end. A node
-   that has returned with its memory still shows the old connection for a moment. */
+/* A connection that has lasted needs no bitmap, so the floor applies only after its end. */
 bool stamps_is_distrusted(const struct core *core, const struct service *service, int node)
 {
 	int peer = disk_peer(core, service), accuser = node == peer ? core->self : peer;
@@ -84,8 +78,8 @@ bool stamps_is_distrusted(const struct core *core, const struct service *service
 	if (peer == CORE_NONE || (node != peer && node != core->self) ||
 	    !stamps_speak(core, DISTRUST_PROTOCOL))
 		return false;
-	return (is_disconnected(disk_of(core, service, accuser)) ||
-		is_disconnected(disk_of(core, service, node))) &&
+	return disk_of(core, service, accuser)->known &&
+	       disk_of(core, service, accuser)->link != STORAGE_CONNECTED &&
 	       is_below(stamps_of(core, service, node), stamps_of(core, service, accuser).floor);
 }
 
