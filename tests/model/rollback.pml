@@ -116,7 +116,7 @@ typedef File {
 	unsigned floor : 4;
 	unsigned rollback : 2;
 	bool alone; /* this node has the only usable replica */
-	bool warned /* for the assumptions: its daemon has seen time pass without the peer's stamp */
+	bool warned /* for the assumptions: its daemon has seen time pass beside a dead one */
 }
 
 /* All that a snapshot holds. */
@@ -253,8 +253,8 @@ hidden int used;
 #define IS_TOO_YOUNG(m) (age[m] == YOUNG)
 #endif
 
-/* If only the peer's daemon could have recorded the time after the snapshot, and was dead or could
-   not store, the peer does not lose its memory before that is repaired. A hang counts as that. */
+/* A peer whose daemon is dead, or cannot store, neither hangs nor loses its memory before that is
+   repaired. That does not matter if the snapshot is from long after the daemon's death. */
 #ifdef PEER_FORGETS
 #define HAS_NO_RECORD(m) false
 #else
@@ -300,6 +300,8 @@ hidden int used;
 #define OLD_REPLICA_HAS_SERVED (revived[0] == SERVED || revived[1] == SERVED)
 #endif
 
+/* ---- copying and clearing --------------------------------------------------------------------- */
+
 inline copy_file(to, from)
 {
 	to.stamp = from.stamp; to.peer_stamp = from.peer_stamp; to.floor = from.floor;
@@ -337,7 +339,8 @@ inline copy_node(to, from)
 
 inline drop_passed_floor(record)
 {
-	record.floor = (record.floor > record.peer_stamp -> record.floor : 0)
+	record.floor = (record.floor > record.peer_stamp -> record.floor : 0);
+	record.warned = record.warned && record.floor != 0
 }
 
 inline rank_stamps(own, peers)
@@ -479,7 +482,7 @@ inline set_floor(m)
 #ifndef NO_FLOOR
 	FILE(m).floor = (FILE(m).floor != 0 -> FILE(m).floor : NEW_FLOOR);
 #endif
-	FILE(m).warned = true
+	FILE(m).warned = FILE(m).warned || (node[1 - (m)].daemon == DEAD && unwritable == 2)
 }
 
 inline fail_to_store()
@@ -492,8 +495,7 @@ inline store_again()
 {
 	unwritable = 2;
 	if
-	:: FILE(n).stamp == 0 && !WENT_BACK(n) && FILE(n).peer_stamp != 0 ->
-		FILE(n).stamp = NEW; FILE(PEER).warned = false; FILE(2 + PEER).warned = false
+	:: FILE(n).stamp == 0 && !WENT_BACK(n) && FILE(n).peer_stamp != 0 -> FILE(n).stamp = NEW
 	:: else
 	fi
 }
@@ -521,8 +523,8 @@ inline raise_stamps()
 	for (i : 0 .. 1) {
 		if
 		:: MAY_RISE(i) ->
-			FILE(i).stamp = NEW; FILE(1 - i).peer_stamp = NEW; FILE(1 - i).warned = false; FILE(3 - i).warned = false;
-			stored.warned = stored.warned && unwritable == i;
+			FILE(i).stamp = NEW; FILE(1 - i).peer_stamp = NEW;
+			FILE(1 - i).warned = false; FILE(3 - i).warned = false;
 			age[i] = (has_snapshot[i] && unwritable != 1 - i -> WATCHED : age[i])
 		:: else
 		fi

@@ -19,7 +19,9 @@ class Fault(NamedTuple):
     def repair(self, node):
         if node not in self.nodes:
             return ()
-        return (f"store-fails {node} off",) if self.has_daemon else (f"config {node} 1", f"start-daemon {node}")
+        if self.has_daemon:
+            return (f"store-fails {node} off",)
+        return (f"config {node} 1", f"start-daemon {node}")
 
 
 def _die(*nodes):

@@ -112,7 +112,7 @@ static bool is_holding_drbd(struct core *core)
 
 	service_each(core, service)
 		is_busy = is_busy || rollback_awaits_hold(core, service);
-	return is_busy && !update_is_due(core, core->ending.released_ms + HOLD_MS);
+	return is_busy && !update_is_due(core, core->ending.leaving_ms + HOLD_MS);
 }
 
 static void hand_over(struct core *core)
@@ -126,10 +126,6 @@ static void hand_over(struct core *core)
 			return;
 		}
 	}
-	if (core->ending.released_ms == 0) {
-		core->ending.released_ms = core->now_ms;
-		core->update->again = true;
-	}
 	/* No goodbye is possible if a service stays in maintenance, or its phase is unknown. */
 	if (core->cluster.connected && core->self != CORE_NONE && holds_nothing(core)) {
 		if (core->ending.goodbye_ms == 0) {
@@ -139,6 +135,10 @@ static void hand_over(struct core *core)
 		if (!core->nodes[core->self].daemon.goodbye &&
 		    !update_is_due(core, core->ending.goodbye_ms + GOODBYE_MS))
 			return;
+	}
+	if (core->ending.leaving_ms == 0) {
+		core->ending.leaving_ms = core->now_ms;
+		core->update->again = true;
 	}
 	if (!is_holding_drbd(core))
 		leave(core);

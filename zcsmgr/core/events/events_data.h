@@ -74,11 +74,11 @@ struct core_cluster {
 /* The exit of this daemon.
    Owner: ending.c */
 struct core_ending {
-	bool shutdown;	      /* it hands its services over, then says goodbye */
-	bool detaching;	      /* it leaves its services running */
-	uint64_t since_ms;    /* when the exit began */
-	uint64_t released_ms; /* since when a shutdown has nothing left to stop; 0: not yet */
-	uint64_t goodbye_ms;  /* since when our states say goodbye; 0: not yet */
+	bool shutdown;	     /* it hands its services over, then says goodbye */
+	bool detaching;	     /* it leaves its services running */
+	uint64_t since_ms;   /* when the exit began */
+	uint64_t goodbye_ms; /* since when our states say goodbye; 0: not yet */
+	uint64_t leaving_ms; /* since when a shutdown waits only for DRBD's hold; 0: not yet */
 	bool done;
 };
 

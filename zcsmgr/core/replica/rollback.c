@@ -44,7 +44,7 @@ static bool is_replaced(const struct storage *primary, const struct storage *oth
 static bool is_either_leaving(const struct core *core, int peer)
 {
 	return core->settings.protocol >= DISTRUST_PROTOCOL &&
-	       (core->ending.released_ms != 0 || core->nodes[peer].daemon.goodbye);
+	       (core->ending.leaving_ms != 0 || core->nodes[peer].daemon.goodbye);
 }
 
 static bool may_connect(struct core *core, const struct service *service, int peer)
@@ -81,7 +81,7 @@ static bool is_to_disconnect(const struct core *core, const struct service *serv
 		return false;
 	if (storage->role != STORAGE_PRIMARY)
 		return true;
-	return core->ending.released_ms == 0 && storage->disk == STORAGE_UPTODATE &&
+	return core->ending.leaving_ms == 0 && storage->disk == STORAGE_UPTODATE &&
 	       phase_claims(service->local.phase) && service->stack.up > 0 &&
 	       view_heard(core, core->self) && !service->jump.doubted && !service->durable->bound;
 }
@@ -150,7 +150,7 @@ static void advance_disk(struct core *core, struct service *service)
 {
 	const struct storage *storage = &service->replica.storage;
 	int peer = disk_peer(core, service);
-	int absent = core->ending.released_ms != 0 ? core->self : peer;
+	int absent = core->ending.leaving_ms != 0 ? core->self : peer;
 
 	if (storage->listening && peer != CORE_NONE && !may_connect(core, service, peer))
 		drbd_op_begin(core, service, OPERATION_HOLD, REASON_DISK_HELD, absent);

@@ -90,7 +90,9 @@ enum reason_level problems_weigh(struct problems *problems, const char *code,
 	enum topic_kind kind = topics_find(code).kind;
 	uint64_t now_ms = monotonic_ms();
 
-	if (strcmp(code, names_reason_code(REASON_NODE_LEFT)) == 0)
+	/* DRBD is disconnected just before the peer has left. */
+	if (strcmp(code, names_reason_code(REASON_NODE_LEFT)) == 0 ||
+	    strcmp(code, names_reason_code(REASON_DISCONNECTING)) == 0)
 		grace_begin(&problems->absence, now_ms, ABSENCE_MS);
 	if (strcmp(code, names_reason_code(REASON_NODE_PROCDOWN)) == 0 &&
 	    problems->restart_ms != 0 && now_ms < problems->restart_ms + ANNOUNCED_MS) {
