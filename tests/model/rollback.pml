@@ -12,7 +12,8 @@
  *   -DDEATHS: a daemon dies or is stopped in maintenance, and stays away. The daemons are partitioned.
  *   -DMEMORY: a node is paused. A snapshot includes the memory.
  *   -DLOSSES: the operator accepts a loss.
- *   -DUNWRITABLE: one node cannot write its state file. That begins while the pair is whole.
+ *   -DUNWRITABLE: one node cannot write its state file. That begins while the pair is whole,
+ *                 and the operator repairs it before discarding a replica.
  *   -DSTATE_LOSS: a state file is removed, or a system disk is restored alone.
  *   -DABANDONED: both nodes go back to a time before the snapshot.
  *   -DSNAPSHOTS=2: each node has a snapshot, which is taken while the pair is whole.
@@ -809,6 +810,7 @@ inline restore_system()
 /* A peer that still runs the service is a paused guest, or has returned with a snapshot. */
 #define IS_CLEARED (IDLE(PEER) || doubts[PEER] || revived[PEER] != NONE)
 #define IS_CURRENT (IS_USABLE(n) && (paired[n] || (HAS_RIGHT(n) && MAY_RUN_ALONE)))
+#define NEEDS_CHOICE (ANY_WENT_BACK || DIVERGED)
 #define PEER_IS_OFF (UP(PEER) && IDLE(PEER) && !continuous[PEER] && !paired[PEER] && !connected)
 
 proctype steps(byte n)
@@ -886,7 +888,7 @@ proctype steps(byte n)
 			:: d_step { connected && IDLE(n) -> stop_daemon() }
 			:: d_step { MAY_CONNECT && MAY_BE_SOURCE -> connect(node[n], node[PEER]) }
 			:: d_step { IDLE(n) && IS_AUTOMATIC(n) -> erase_unasked() }
-			:: d_step { IDLE(n) && node[PEER].consistent && (ANY_WENT_BACK || DIVERGED) -> discard() }
+			:: d_step { IDLE(n) && NEEDS_CHOICE && node[PEER].consistent && unwritable == 2 -> discard() }
 			fi
 		fi;
 		d_step { tidy() }
