@@ -138,10 +138,10 @@ static void hand_over(struct core *core)
 	}
 	if (core->ending.leaving_ms == 0) {
 		core->ending.leaving_ms = core->now_ms;
-		core->update->again = true;
-	}
-	if (!is_holding_drbd(core))
+		core->update->again = true; /* rollback.c has yet to see that */
+	} else if (!is_holding_drbd(core)) {
 		leave(core);
+	}
 }
 
 void ending_advance(struct core *core)

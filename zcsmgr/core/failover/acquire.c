@@ -7,6 +7,7 @@
 #include "acquire.h"
 
 #include "clearance.h"
+#include "disk.h"
 #include "election.h"
 #include "foreign_address.h"
 #include "intent.h"
@@ -41,6 +42,15 @@ static void record_clearance(struct core *core, struct service *service, const u
 			update_record(core, reasons[cleared[i]], service, CORE_NONE, i, 0);
 }
 
+/* After an accepted loss this node may come from a backup, with an old epoch. The higher epoch ends
+   a node's right to the only usable replica, so ours leaps to the wall time in minutes. */
+static uint64_t next_epoch(const struct core *core, const struct service *service)
+{
+	bool leaps = disk_is_replicated(service) && replica_loss_is_accepted(core, service);
+
+	return model_later(service->durable->epoch + 1, leaps ? core->steps.wall_s / 60 : 0);
+}
+
 static void try_to_acquire(struct core *core, struct service *service, const uint8_t *cleared)
 {
 	assert(service->local.phase == PHASE_STOPPED && service->op.id == 0);
@@ -48,7 +58,7 @@ static void try_to_acquire(struct core *core, struct service *service, const uin
 	if (service->acquire.sent_ms != 0 &&
 	    !update_is_due(core, service->acquire.sent_ms + RESEND_MS))
 		return;
-	if (!send_acquire(core, service, service->durable->epoch + 1, cleared))
+	if (!send_acquire(core, service, next_epoch(core, service), cleared))
 		return;
 	record_clearance(core, service, cleared);
 	service->acquire.sent_ms = core->now_ms;

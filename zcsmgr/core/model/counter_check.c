@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Rejects implausible counters. Epochs and the sequence numbers of intents rise by one at a time,
- * and the highest value wins. They reach a few thousand in the life of a cluster. One message from
- * a faulty member could push them to the end of their range, and no later acquire or command would
- * take effect. So a message whose counters leap is rejected as a whole. If an older version has
- * stored such values, they are dropped here and learned again from the other nodes.
+ * and the highest value wins. They reach a few thousand in the life of a cluster, or some millions
+ * after an accepted loss. One message from a faulty member could push them to the end of their
+ * range, and no later acquire or command would take effect. So a message whose counters leap is
+ * rejected as a whole. If an older version has stored such values, they are dropped here and
+ * learned again from the other nodes.
  */
 #include "counter_check.h"
 

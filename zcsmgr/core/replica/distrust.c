@@ -53,15 +53,17 @@ static uint64_t floor_due_ms(const struct core *core, const struct service *serv
 		return 0;
 	if (due_ms == 0 || since_ms == core->now_ms || !is_connected(service))
 		return core->now_ms + PASSING_MS;
-	if (core->ending.shutdown || state->ending || state->store_failed)
+	if (core->ending.leaving_ms != 0 || state->ending || state->store_failed)
 		return MIN(due_ms, MAX(since_ms, service->replica.connected_ms) + LASTING_MS);
 	return due_ms;
 }
 
+/* A daemon that is leaving disconnects DRBD in a moment, or leaves the floor to its successor. */
 static bool is_floor_due(struct core *core, const struct core_durable_service *durable)
 {
 	return durable->floor_due_ms != 0 && update_is_due(core, durable->floor_due_ms) &&
-	       core->stall.ended_ms != core->now_ms && durable->stamp_floor <= durable->peer_stamp;
+	       core->stall.ended_ms != core->now_ms && core->ending.leaving_ms == 0 &&
+	       durable->stamp_floor <= durable->peer_stamp;
 }
 
 void distrust_advance(struct core *core, struct service *service)

@@ -428,8 +428,9 @@ static bool is_contested(const struct core *core, const struct service *service)
 {
 	int peer = disk_peer(core, service);
 
-	return phase_is_idle(service) && other_is_heard(core, service) &&
-	       !stamps_are_awaited(core, service, peer) &&
+	return !phase_claims(service->local.phase) &&
+	       service->replica.storage.role == STORAGE_SECONDARY &&
+	       other_is_heard(core, service) && !stamps_are_awaited(core, service, peer) &&
 	       service->replica.storage.generations_known &&
 	       service->reported.by[peer].storage.generations_known && compare(core, service) == 0;
 }

@@ -17,8 +17,9 @@ static bool can_watch(const struct sim *sim, int node, int peer)
 {
 	const struct machine *machine = &sim->machines[node];
 
-	return daemon_runs(sim, node) && machine_has_working_daemon(machine) &&
-	       !machine->store_fails && (machine->ring_nodes & node_bit(peer));
+	return daemon_runs(sim, node) && machine->corosync && !machine_has_stalled_part(machine) &&
+	       !machine->store_fails && (machine->ring_nodes & node_bit(peer)) &&
+	       corosync_reaches(sim, node, peer);
 }
 
 /* DRBD shows a connection, or could connect without a daemon here. */
