@@ -17,6 +17,9 @@ enum operation {
 	OPERATION_DISCONNECT, /* the same, but also end a connection */
 	OPERATION_CONNECT,    /* end the hold */
 	OPERATION_INVALIDATE, /* empty this replica for a full resync, and leave it held */
+	/* Before a planned stop, beside any other operation: find what would make the stop or the
+	   next start fail, in this resource and those above it. OUTCOME_BUSY: an obstacle. */
+	OPERATION_PREFLIGHT,
 	/* Used by the daemon, not the core: list what discarding this replica would lose. */
 	OPERATION_EXAMINE,
 };

@@ -294,6 +294,7 @@ static struct played_end played_result(enum operation operation, int service, in
 	case OPERATION_DISCONNECT:
 	case OPERATION_CONNECT:
 	case OPERATION_INVALIDATE:
+	case OPERATION_PREFLIGHT:
 	case OPERATION_EXAMINE:
 		break;
 	}

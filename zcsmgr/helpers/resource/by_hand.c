@@ -193,7 +193,7 @@ static int find_action(const char *name)
 static bool only_reads(int action)
 {
 	return action == OPERATION_PROBE || action == OPERATION_DETECT || action == VALIDATE ||
-	       action == MONITOR || action == WATCH_LEFTOVER;
+	       action == MONITOR || action == WATCH_LEFTOVER || action == OPERATION_PREFLIGHT;
 }
 
 static void act(int action)
@@ -273,6 +273,12 @@ static bool take_option(int option)
 	case 'p':
 		run.context.peer_fenced = true;
 		break;
+	case 'w':
+		run.context.flush = true;
+		break;
+	case 'a':
+		run.context.is_active = true;
+		break;
 	case 'g':
 		run.context.payload_cgroup = optarg;
 		break;
@@ -317,8 +323,9 @@ static int act_on_service(int action, const char *service_name, const char *reso
 	while (first_name && strcmp(service->resources[first].name, first_name) != 0)
 		if (++first == service->resource_count)
 			return usage_error("the service has no resource ", first_name);
-	return act_on_all(action, &service->resources[first],
-			  resource_name ? 1 : service->resource_count - first);
+	if (resource_name || action == OPERATION_PREFLIGHT) /* that covers the higher resources */
+		return act_on_all(action, &service->resources[first], 1);
+	return act_on_all(action, &service->resources[first], service->resource_count - first);
 }
 
 int resource_by_hand(int argc, char **argv)
@@ -330,6 +337,8 @@ int resource_by_hand(int argc, char **argv)
 						{"timeout", 1, NULL, 't'},
 						{"json", 0, NULL, 'j'},
 						{"peer-fenced", 0, NULL, 'p'},
+						{"flush", 0, NULL, 'w'},
+						{"active", 0, NULL, 'a'},
 						{"cgroup", 1, NULL, 'g'},
 						{"number", 1, NULL, 'u'},
 						{"help", 0, NULL, 'h'},

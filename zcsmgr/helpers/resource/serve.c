@@ -54,6 +54,7 @@ static struct driver_context context_of(const struct task *task)
 		.deadline_ms = order->deadline_ms,
 		.peer_fenced = order->peer_fenced,
 		.is_active = order->is_active,
+		.flush = order->flush,
 		.minor = order->minor_known ? &order->minor : NULL,
 		.number = order->number,
 		.directory = order->directory,

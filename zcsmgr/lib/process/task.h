@@ -40,7 +40,7 @@ enum task_kind {
 struct task_order {
 	enum operation operation;
 	int resource;
-	bool peer_fenced, is_active;
+	bool peer_fenced, is_active, flush;
 	uint64_t number;
 	const char *directory;
 	/* Filled in by the executor: */

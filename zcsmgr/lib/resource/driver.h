@@ -29,7 +29,8 @@ struct driver_context {
 	const char *node;     /* this node's name */
 	uint64_t deadline_ms; /* CLOCK_MONOTONIC; then the child is killed. watch() has none */
 	int peer_fenced;      /* start: the other nodes are known to be powered off */
-	bool is_active;	      /* probe, start of a VIP: the service is active on this node */
+	bool is_active;	      /* preflight; probe, start of a VIP: the service is active here */
+	bool flush;	      /* preflight: also write the dirty pages back */
 	const int *minor;     /* start, stop: as the monitor last reported it; NULL: not known */
 	/*
 	 * discard: the generation that the replica must have. start: the same if promotion must be
@@ -141,6 +142,15 @@ struct resource_driver {
 	void (*watch_leftover)(struct driver_context *context);
 	/* Detects another host that uses the resource. NULL if that cannot happen. */
 	enum outcome (*detect)(struct driver_context *context);
+	/*
+	 * Before a planned stop, while the service runs; changes nothing. On the active node: would
+	 * the stop, or a start here, fail? On a standby: would a start fail? Returns OUTCOME_OK, or
+	 * OUTCOME_BUSY with the obstacle and its fix as the text. NULL: nothing can be tried.
+	 */
+	enum outcome (*preflight)(struct driver_context *context);
+	/* Writes cached data to the disk while the service runs, so that the stop is short. Returns
+	   as preflight(). NULL: the resource caches nothing. */
+	enum outcome (*flush)(struct driver_context *context);
 	/* The replica operations of operation.h, which may run concurrently with any other
 	   operation on the resource. NULL unless the resource is a replicated disk. */
 	enum outcome (*outdate)(struct driver_context *context);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "driver.h"
 #include "leftovers.h"
+#include "preflight.h"
 
 enum outcome driver_operate(struct driver_context *context, enum operation operation)
 {
@@ -12,7 +13,7 @@ enum outcome driver_operate(struct driver_context *context, enum operation opera
 		[OPERATION_DISCARD] = driver->discard, [OPERATION_RECONNECT] = driver->reconnect,
 		[OPERATION_HOLD] = driver->hold,       [OPERATION_DISCONNECT] = driver->disconnect,
 		[OPERATION_CONNECT] = driver->connect, [OPERATION_INVALIDATE] = driver->invalidate,
-		[OPERATION_EXAMINE] = driver->examine,
+		[OPERATION_EXAMINE] = driver->examine, [OPERATION_PREFLIGHT] = preflight_run,
 	};
 
 	if (functions[operation])

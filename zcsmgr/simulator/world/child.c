@@ -280,6 +280,7 @@ static void end_well(struct sim *sim, int node, struct child *child)
 		finish(sim, node, child,
 		       volume_invalidate(sim, node, service, child->operation.generation));
 		break;
+	case OPERATION_PREFLIGHT:
 	case OPERATION_EXAMINE:
 		break;
 	}
