@@ -288,6 +288,7 @@
 	REASON(REFUSED_DISCONNECTED, ERROR, "this node is not connected to the cluster, so it cannot coordinate the command with the other nodes", "") \
 	REASON(REFUSED_NO_OTHER, ERROR, "{service}: no other node can run it now", "For the reason, run `zcsmgr why {service}`") \
 	REASON(REFUSED_LAST, ERROR, "{service}: no other node can run it now, so it would be down", "Wait until `zcsmgr status` is OK, or add --force to accept the downtime") \
+	REASON(REFUSED_PREFLIGHT, ERROR, "{service}: keeps running, because the preflight check on {node} has failed", "") \
 	REASON(REFUSED_BUSY, ERROR, "another command of this kind is still running", "Wait until it has finished") \
 	REASON(REFUSED_RELOAD_MEMBERS, ERROR, "{node} does not have the same new configuration; all nodes keep the old one", "Run `zcsmgr copy-config --apply` on the node where you edited it") \
 	REASON(REFUSED_RELOAD_BAD, ERROR, "{node} rejected the new configuration; all nodes keep the old one", "") \

@@ -50,6 +50,8 @@ static void fill_state(struct message *message)
 		service->state.unmet = i % (CORE_NEEDS_UNKNOWN + 1);
 		service->state.restart = i % (RESTART_FAILED + 1);
 		service->state.restart_request = 0xfedcba9876543210 + i;
+		service->state.preflight = i % (PREFLIGHT_FAILED + 1);
+		service->state.preflight_request = 0xdcba9876543210fe + i;
 		service->state.stamps = (struct stamps){.own = 0x923456789abcdef0 + i,
 							.floor = 0xa1b2c3d4e5f60718 + i,
 							.continuous = i % 2,
@@ -114,6 +116,8 @@ static void the_largest_state_fits_and_comes_back_the_same(void **state)
 		assert_int_equal(got->state.unmet, sent.services[i].state.unmet);
 		assert_int_equal(got->state.restart, sent.services[i].state.restart);
 		assert_true(got->state.restart_request == 0xfedcba9876543210 + i);
+		assert_int_equal(got->state.preflight, sent.services[i].state.preflight);
+		assert_true(got->state.preflight_request == 0xdcba9876543210fe + i);
 		assert_true(got->state.stamps.told);
 		assert_true(got->state.stamps.floor == 0xa1b2c3d4e5f60718 + i);
 		assert_int_equal(got->state.stamps.continuous, i % 2);

@@ -181,6 +181,9 @@ static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_m
 	case PEER_LOSSES_RESULT:
 		losses_receive_result(&daemon->losses, &message->losses);
 		break;
+	case PEER_OBSTACLE:
+		commands_receive_obstacle(&daemon->commands, sender, &message->obstacle);
+		break;
 	case PEER_STATUS:
 		receive_status(daemon, sender, &message->status);
 		break;

@@ -145,6 +145,7 @@ struct sim {
 	FILE *story;
 	bool story_all;
 	bool answered;
+	bool in_preflight; /* the last command is a planned one, and has not begun yet */
 	struct core_reply answer;
 	uint64_t request;
 	struct core_command asked; /* the last command, */

@@ -140,6 +140,9 @@ void sim_explain(struct sim *sim, int service);
 void sim_run(struct sim *sim, uint64_t until_ms);
 /* False: the action is impossible now (a crash of a node that is off), and nothing was done. */
 bool sim_act(struct sim *sim, const struct sim_action *action);
+/* Lets an undisturbed preflight check pass, so that a scenario's next statement finds the command
+   under way. */
+void sim_await_preflight(struct sim *sim);
 
 /* Adds a trigger, which acts once; sim_mend() removes it. False: there are too many. */
 bool sim_when(struct sim *sim, const struct sim_trigger *trigger);

@@ -168,11 +168,8 @@ bool availability_elsewhere(struct core *core, struct command *waiting)
 {
 	struct service *service = would_end(core, waiting);
 
-	if (!service) {
-		/* The wait so far does not count towards the deadline. */
-		waiting->deadline_ms += core->now_ms - waiting->asked_ms;
+	if (!service)
 		return true;
-	}
 	if (!availability_soon(core, waiting, service, CORE_NONE))
 		refuse(core, waiting, service);
 	return false;

@@ -47,6 +47,18 @@ static void refuse(struct core *core, const struct command *about, enum reason_c
 		      update_reason(core, code, about->service, CORE_NONE, node, 0));
 }
 
+/* Answers the command if its verb refuses it now. */
+static bool is_refused(struct core *core, const struct command *waiting)
+{
+	const struct verb *verb = &verbs[waiting->command.verb];
+	struct command about = *waiting; /* what a refusal is about */
+	enum reason_code refusal = verb->refusal ? verb->refusal(core, &about) : REASON_NONE;
+
+	if (refusal != REASON_NONE)
+		refuse(core, &about, refusal, model_node(core, about.command.nodeid));
+	return refusal != REASON_NONE;
+}
+
 static bool has_begun(struct core *core, struct command *waiting)
 {
 	if (waiting->asked_ms == 0)
@@ -55,8 +67,12 @@ static bool has_begun(struct core *core, struct command *waiting)
 		command_finish(core, waiting, CORE_REFUSED, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return false;
 	}
+	/* The wait so far has had its own limits. */
+	waiting->deadline_ms = core->now_ms + command_timeout_ms(waiting->service);
 	if (!verbs[waiting->command.verb].begin(core, waiting))
 		return false;
+	/* The services have already advanced in this step, unless the command has just arrived. */
+	core->update->again = core->update->again || waiting->passed != 0;
 	waiting->asked_ms = 0;
 	if (waiting->sets != INTENT_NONE)
 		command_publish(core, waiting);
@@ -75,27 +91,21 @@ void command_accept(struct core *core, const struct core_command *command)
 		.wanted = wanted_value(command),
 		.service = service,
 		.asked_ms = core->now_ms,
-		.deadline_ms = core->now_ms + command_timeout_ms(service),
 		.unsure = !view_settled(core),
 	};
-	struct command about = waiting; /* what a refusal is about */
-	enum reason_code refusal;
 
 	assert(command->verb < CORE_VERBS);
 	assert(command->service == CORE_NONE || model_is_service(core, command->service));
 	if (core->ending.shutdown || core->ending.detaching) {
-		refuse(core, &about, REASON_REFUSED_SHUTDOWN, core->self);
+		refuse(core, &waiting, REASON_REFUSED_SHUTDOWN, core->self);
 		return;
 	}
 	if (core->cluster.view == 0 || core->self == CORE_NONE) {
-		refuse(core, &about, REASON_REFUSED_DISCONNECTED, CORE_NONE);
+		refuse(core, &waiting, REASON_REFUSED_DISCONNECTED, CORE_NONE);
 		return;
 	}
-	refusal = verb->refusal ? verb->refusal(core, &about) : REASON_NONE;
-	if (refusal != REASON_NONE) {
-		refuse(core, &about, refusal, model_node(core, about.command.nodeid));
+	if (is_refused(core, &waiting))
 		return;
-	}
 	for (unsigned i = 0; i < COMMANDS; i++)
 		if (!core->commands.slots[i].used) {
 			core->commands.slots[i] = waiting;
@@ -117,7 +127,9 @@ void command_advance(struct core *core)
 			core->update->again = true;
 			return;
 		}
-		if (has_begun(core, waiting))
+		if (waiting->asked_ms != 0 && is_refused(core, waiting))
+			waiting->used = false;
+		else if (has_begun(core, waiting))
 			verbs[waiting->command.verb].advance(core, waiting);
 		if (waiting->used)
 			update_wake(core, waiting->deadline_ms);

@@ -3,6 +3,7 @@
 #include "verbs.h"
 
 #include "availability.h"
+#include "command_preflight.h"
 #include "command_wait.h"
 #include "election.h"
 #include "fence_agent.h"
@@ -26,7 +27,7 @@ bool standby_begin(struct core *core, struct command *waiting)
 {
 	int node = model_node(core, waiting->command.nodeid);
 
-	if (!availability_elsewhere(core, waiting))
+	if (!availability_elsewhere(core, waiting) || !command_preflight_node(core, waiting, node))
 		return false;
 	service_each(core, service)
 		if (service->claim.node == node)
@@ -160,7 +161,8 @@ bool fence_begin(struct core *core, struct command *waiting)
 	bool crash_test = waiting->command.verb == CORE_VERB_CRASH_TEST;
 	int node = model_node(core, waiting->command.nodeid);
 
-	if (!availability_elsewhere(core, waiting))
+	if (!availability_elsewhere(core, waiting) ||
+	    (crash_test && !command_preflight_node(core, waiting, node)))
 		return false;
 	update_record_node(core, crash_test ? REASON_OPERATOR_CRASH_TEST : REASON_OPERATOR_FENCE,
 			   node);

@@ -7,6 +7,7 @@
 
 #include "availability.h"
 #include "clearance.h"
+#include "command_preflight.h"
 #include "command_wait.h"
 #include "disk.h"
 #include "drbd_op.h"
@@ -213,6 +214,8 @@ enum reason_code restart_refusal(struct core *core, struct command *about)
 
 bool restart_begin(struct core *core, struct command *waiting)
 {
+	if (!command_preflight(core, waiting, waiting->service, waiting->service->claim.node))
+		return false;
 	waiting->command.nodeid = core->nodes[waiting->service->claim.node].nodeid;
 	waiting->id = model_next_id(core);
 	if (!send_restart(core, waiting->service, waiting->command.resource, waiting->id))
@@ -288,7 +291,8 @@ bool move_begin(struct core *core, struct command *waiting)
 		confirm_is_there(core, waiting, target);
 		return false;
 	}
-	if (!may_go_to(core, waiting, target, refusal))
+	if (!may_go_to(core, waiting, target, refusal) ||
+	    !command_preflight(core, waiting, service, target))
 		return false;
 	update_record(core, REASON_OPERATOR_MOVE, service, CORE_NONE, target, 0);
 	waiting->before = service->durable->target.value;

@@ -91,7 +91,7 @@ static struct core_intent *intent_of(struct core *core, const struct command *wa
 }
 
 /* A request that the peers may not know yet is repeated once they are reachable, unless the
-   operator has requested the opposite since. */
+   operator has requested the opposite since. A command that still waits to begin ends then. */
 void command_overrule_earlier(struct core *core, const struct command *later)
 {
 	for (unsigned i = 0; i < COMMANDS; i++) {
@@ -102,8 +102,12 @@ void command_overrule_earlier(struct core *core, const struct command *later)
 		service_each(core, service) {
 			const struct core_intent *intent = intent_of(core, earlier, service);
 
-			if (intent && intent == intent_of(core, later, service))
-				earlier->unsure = false;
+			if (!intent || intent != intent_of(core, later, service))
+				continue;
+			earlier->unsure = false;
+			if (earlier->used && earlier->asked_ms != 0)
+				command_finish(core, earlier, CORE_UNSUCCESSFUL,
+					       REASON_FAILED_OVERRULED, CORE_NONE);
 		}
 	}
 }

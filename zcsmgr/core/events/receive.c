@@ -22,6 +22,7 @@
 #include "optional.h"
 #include "peer_state.h"
 #include "pledge.h"
+#include "preflight_check.h"
 #include "reload.h"
 #include "replica.h"
 #include "reports.h"
@@ -215,6 +216,15 @@ static void receive_restart(struct core *core, const struct message *message)
 				  message->incarnation + message->id);
 }
 
+static void receive_preflight(struct core *core, const struct message *message)
+{
+	struct service *service = model_service(core, message->services[0].name);
+
+	if (service)
+		preflight_check_requested(core, service, message->resource, message->flush,
+					  message->incarnation + message->id);
+}
+
 static void receive_other_version(struct core *core, int index, const struct message *message)
 {
 	struct node *node = &core->nodes[index];
@@ -255,6 +265,9 @@ static void receive(struct core *core, int index, const struct message *message)
 		break;
 	case MESSAGE_RESTART:
 		receive_restart(core, message);
+		break;
+	case MESSAGE_PREFLIGHT:
+		receive_preflight(core, message);
 		break;
 	}
 	if (index == core->self && message->type != MESSAGE_STATE)

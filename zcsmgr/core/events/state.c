@@ -55,6 +55,8 @@ struct service_state state_of_service(const struct core *core, const struct serv
 	state.discard_order = service->discard.request;
 	state.restart = service->restart.state;
 	state.restart_request = service->restart.request;
+	state.preflight = service->preflight.state;
+	state.preflight_request = service->preflight.request;
 	state.carrier = service->carrier.state;
 	state.unmet = needs_unmet(service);
 	if (service->local.phase == PHASE_ACTIVE && service->stack.left_above)

@@ -17,6 +17,7 @@
 #include "phase.h"
 #include "pledge.h"
 #include "power_cycle.h"
+#include "preflight_check.h"
 #include "replica.h"
 #include "restart.h"
 #include "self_fence.h"
@@ -195,6 +196,7 @@ void advance_service(struct core *core, struct service *service)
 	consider_stuck(core, service);
 	restart_note_end(core, service);
 	evacuation_consider(core, service);
+	preflight_check_advance(core, service);
 	failures_lift_ban(core, service);
 	/* In maintenance, an operation in progress finishes, and only probes begin. */
 	if (maintenance_is_on(service) && service->local.phase != PHASE_UNKNOWN)

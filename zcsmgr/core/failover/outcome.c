@@ -9,6 +9,7 @@
 #include "monitoring.h"
 #include "optional.h"
 #include "power_cycle.h"
+#include "preflight_check.h"
 #include "service.h"
 #include "shrink.h"
 #include "split_brain.h"
@@ -115,6 +116,8 @@ void outcome_take(struct core *core, uint64_t id, enum outcome outcome)
 	service_each(core, service) {
 		if (id != 0 && service->drbd_op.id == id && outcome != OUTCOME_STUCK)
 			drbd_ended(core, service, outcome);
+		else if (id != 0 && service->preflight.id == id)
+			preflight_check_ended(core, service, outcome);
 		else if (id != 0 && service->op.id == id && outcome == OUTCOME_STUCK)
 			stuck(core, service);
 		else if (id != 0 && service->op.id == id)

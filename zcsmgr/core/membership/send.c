@@ -115,3 +115,14 @@ bool send_restart(struct core *core, struct service *service, int resource, uint
 	message.resource = resource;
 	return send_finish(core, &message);
 }
+
+bool send_preflight(struct core *core, struct service *service, int resource, bool flush,
+		    uint64_t id)
+{
+	struct message message;
+
+	begin_request(core, &message, MESSAGE_PREFLIGHT, service, id);
+	message.resource = resource;
+	message.flush = flush;
+	return send_finish(core, &message);
+}

@@ -19,5 +19,7 @@ bool send_discard(struct core *core, struct service *service, int node,
 void send_begin(const struct core *core, struct message *message, enum message_type type);
 bool send_finish(struct core *core, struct message *message);
 bool send_restart(struct core *core, struct service *service, int resource, uint64_t id);
+bool send_preflight(struct core *core, struct service *service, int resource, bool flush,
+		    uint64_t id);
 
 #endif

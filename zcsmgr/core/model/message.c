@@ -164,6 +164,12 @@ static void codec_restart(struct cursor *cursor, struct service_state *state)
 	CODEC(cursor, state->restart_request, 8);
 }
 
+static void codec_preflight(struct cursor *cursor, struct service_state *state)
+{
+	state->preflight = codec_below(cursor, state->preflight, PREFLIGHT_FAILED + 1);
+	CODEC(cursor, state->preflight_request, 8);
+}
+
 static void codec_stamps(struct cursor *cursor, struct stamps *stamps, unsigned version)
 {
 	stamps->told = true;
@@ -249,6 +255,8 @@ static void codec_state(struct cursor *cursor, struct message *message)
 		CODEC(cursor, state->replica_lease_ms, 4);
 	for (unsigned i = 0; i < few(message) && message->version >= STAMP_PROTOCOL; i++)
 		codec_stamps(cursor, &message->services[i].state.stamps, message->version);
+	for (unsigned i = 0; i < few(message) && message->version >= PREFLIGHT_PROTOCOL; i++)
+		codec_preflight(cursor, &message->services[i].state);
 }
 
 /* The services beyond FEW_SERVICES. They follow what older versions read as the end of a state. */
@@ -278,6 +286,8 @@ static void codec_others(struct cursor *cursor, struct message *message)
 			codec_restart(cursor, &service->state);
 		if (message->version >= STAMP_PROTOCOL)
 			codec_stamps(cursor, &service->state.stamps, message->version);
+		if (message->version >= PREFLIGHT_PROTOCOL)
+			codec_preflight(cursor, &service->state);
 	}
 	message->state.stage_service =
 		codec_index(cursor, message->state.stage_service, CONFIG_SERVICES);
@@ -341,6 +351,11 @@ static void codec_body(struct cursor *cursor, struct message *message)
 		need_service(cursor, message);
 		CODEC(cursor, message->digest, 8);
 		message->resource = codec_index(cursor, message->resource, CONFIG_RESOURCES);
+		return;
+	case MESSAGE_PREFLIGHT:
+		need_service(cursor, message);
+		message->resource = codec_index(cursor, message->resource, CONFIG_RESOURCES);
+		CODEC_FLAGS(cursor, &message->flush);
 		return;
 	}
 	cursor->overrun = true; /* unknown type */

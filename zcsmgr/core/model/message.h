@@ -14,7 +14,8 @@
  * comparison.h. Version 5 adds the node that is being powered off, and pledges. Version 6 adds the
  * gateway, continue_alone_after and `needs`, and drops the measured power-off times of version 5.
  * Version 7 adds the operator's restart, and version 8 the replica lease and the stamps. Version 9
- * adds the floor of the peer's stamp, and whether a node is continuous.
+ * adds the floor of the peer's stamp, and whether a node is continuous. Version 10 adds the
+ * preflight check.
  *
  * Versions 3 and 4 reject a message about more than 8 services, but ignore trailing bytes. So in
  * every version, further services are appended at the end of a state, each with all the fields of
@@ -29,7 +30,7 @@
 #include "model.h"
 
 enum {
-	MESSAGE_VERSION = 9,
+	MESSAGE_VERSION = 10,
 	OLDEST_PROTOCOL = 3,  /* the oldest that a rolling upgrade supports */
 	CARRIER_PROTOCOL = 4, /* the first that reports carriers */
 	UNTIL_PROTOCOL = 4,   /* the first that supports `start --until` */
@@ -43,6 +44,7 @@ enum {
 	STAMP_PROTOCOL = 8,   /* the first that detects rollbacks */
 	REPLICA_LEASE_PROTOCOL = 8,
 	DISTRUST_PROTOCOL = 9, /* the first that follows distrust.c */
+	PREFLIGHT_PROTOCOL = 10,
 	FEW_SERVICES = 8,
 	FEW_RESOURCES = 8,
 };
@@ -52,10 +54,11 @@ enum message_type {
 	MESSAGE_ACQUIRE,
 	MESSAGE_EVIDENCE, /* a node was fenced, or confirmed down by the operator */
 	MESSAGE_CLEANUP,
-	MESSAGE_STAGE,	 /* read the new configuration */
-	MESSAGE_COMMIT,	 /* activate it now, if all nodes have read it */
-	MESSAGE_DISCARD, /* discard a replica of services[0] after a split brain */
-	MESSAGE_RESTART, /* restart resources of services[0] on its active node */
+	MESSAGE_STAGE,	   /* read the new configuration */
+	MESSAGE_COMMIT,	   /* activate it now, if all nodes have read it */
+	MESSAGE_DISCARD,   /* discard a replica of services[0] after a split brain */
+	MESSAGE_RESTART,   /* restart resources of services[0] on its active node */
+	MESSAGE_PREFLIGHT, /* run the preflight check of services[0] on its nodes */
 };
 
 struct message_service {
@@ -100,7 +103,8 @@ struct message {
 	uint64_t against;	       /* incarnation of that node's daemon */
 	bool confirmed, loss_accepted; /* not confirmed: fenced */
 	uint64_t digest;	       /* MESSAGE_COMMIT, MESSAGE_RESTART */
-	int resource;		       /* MESSAGE_RESTART; CORE_NONE: all */
+	int resource;		       /* MESSAGE_RESTART, MESSAGE_PREFLIGHT; CORE_NONE: all */
+	bool flush;		       /* MESSAGE_PREFLIGHT */
 	bool all;		       /* MESSAGE_CLEANUP: for all services */
 	struct core_generations seen;  /* MESSAGE_DISCARD */
 

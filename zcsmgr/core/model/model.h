@@ -88,6 +88,7 @@ struct service {
 	struct service_evacuation evacuation;
 	struct service_shrink shrink;
 	struct service_restart restart;
+	struct service_preflight preflight;
 	struct service_carrier carrier;
 
 	/* fencing_data.h */

@@ -27,6 +27,9 @@ enum discard { DISCARD_NONE, DISCARD_UNDER_WAY, DISCARD_DONE, DISCARD_FAILED };
 /* The progress of a restart at the operator's request. */
 enum restart { RESTART_NONE, RESTART_UNDER_WAY, RESTART_DONE, RESTART_FAILED };
 
+/* The progress of the preflight check before a planned command. */
+enum preflight { PREFLIGHT_NONE, PREFLIGHT_UNDER_WAY, PREFLIGHT_PASSED, PREFLIGHT_FAILED };
+
 /* The result of reading a new configuration file. RUNNING: a service would have to stop first. */
 enum stage_result { STAGE_NONE, STAGE_READY, STAGE_BAD, STAGE_RUNNING };
 
@@ -74,6 +77,8 @@ struct service_state {
 	enum restart restart;
 	uint64_t restart_request; /* the request that `restart` is about */
 	struct stamps stamps;
+	enum preflight preflight;
+	uint64_t preflight_request; /* the request that `preflight` is about */
 };
 
 /* What a node reports about itself. In a message, its services follow. */

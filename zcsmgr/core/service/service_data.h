@@ -137,6 +137,19 @@ struct service_restart {
 	bool alone; /* it is optional, so those above it keep running */
 };
 
+/* The last preflight check that a command has requested.
+   Owner: preflight_check.c */
+struct service_preflight {
+	enum preflight state;
+	uint64_t request;
+	int lowest;	       /* the lowest resource that is checked */
+	bool flush;	       /* the active node also writes its dirty pages back */
+	bool due;	       /* the operation for this request has not begun yet */
+	uint64_t id;	       /* of the operation in progress; 0: none */
+	enum core_phase phase; /* of the service, when the operation began */
+	bool ending;	       /* the operation was cancelled, or cannot be killed */
+};
+
 /* The link of the VIP's interface.
    Owner: carrier.c */
 struct service_carrier {

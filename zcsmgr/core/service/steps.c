@@ -36,13 +36,14 @@ static struct core_operation *run(struct core *core, struct service *service,
 		return NULL;
 	}
 	wanted = &core->update->operations[core->update->operation_count++];
-	wanted->id = model_next_id(core);
-	wanted->operation = operation;
-	wanted->service = service->index;
-	wanted->resource = (int)resource;
-	wanted->timeout_ms = timeout_of(&service->config->resources[resource], operation);
-	wanted->peer_fenced = service->start.peer_fenced;
-	wanted->generation = 0;
+	*wanted = (struct core_operation){
+		.id = model_next_id(core),
+		.operation = operation,
+		.service = service->index,
+		.resource = (int)resource,
+		.timeout_ms = timeout_of(&service->config->resources[resource], operation),
+		.peer_fenced = service->start.peer_fenced,
+	};
 	service->op.id = wanted->id;
 	service->op.kind = operation;
 	service->op.resource = operation == OPERATION_DETECT ? CORE_NONE : (int)resource;

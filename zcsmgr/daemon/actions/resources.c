@@ -25,8 +25,8 @@ static struct pending_action *find_action(struct resources *resources, uint64_t 
 	return NULL;
 }
 
-/* A slot is always free: a service has at most one resource operation and one disk operation at a
- * time, and a node has one fence agent. */
+/* A slot is always free: a service has at most one resource operation, one disk operation and one
+ * preflight check at a time, and a node has one fence agent. */
 static struct pending_action *new_action(struct resources *resources)
 {
 	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++)
@@ -199,7 +199,9 @@ static void watch_if_idle(struct resources *resources, const char *name)
 	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
 		const struct pending_action *action = &resources->actions[i];
 
-		if (action->id != 0 && !action->fence && strcmp(action->service, name) == 0)
+		if (action->id != 0 && !action->fence &&
+		    action->operation.operation != OPERATION_PREFLIGHT &&
+		    strcmp(action->service, name) == 0)
 			return;
 	}
 	if (service >= 0)
@@ -218,6 +220,11 @@ static void note_outcome(struct resources *resources, const struct pending_actio
 		facts_outcome(fact, action->operation.operation, outcome, text);
 	if (start && outcome == OUTCOME_OK)
 		watches_after_start(resources->watches, service, resource, text);
+	/* Sent before the core's state, so the refusal of the command can quote the text. */
+	if (action->operation.operation == OPERATION_PREFLIGHT && outcome != OUTCOME_OK)
+		context_send(
+			resources->context,
+			(struct peer_message){PEER_OBSTACLE, .obstacle = {action->service, text}});
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
@@ -290,7 +297,9 @@ static void launch(struct resources *resources, struct pending_action *action)
 		.operation = operation->operation,
 		.resource = resource,
 		.peer_fenced = operation->peer_fenced,
-		.is_active = config->resources[resource].type == RESOURCE_ADDRESS &&
+		.flush = operation->flush,
+		.is_active = (config->resources[resource].type == RESOURCE_ADDRESS ||
+			      operation->operation == OPERATION_PREFLIGHT) &&
 			     is_active_here(resources->context, service),
 		.number = operation->generation,
 	};

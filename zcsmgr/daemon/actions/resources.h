@@ -9,7 +9,7 @@
 #include "watches.h"
 
 /* Operations and fence agents that can run at the same time. */
-enum { RESOURCES_ACTIONS = 2 * CONFIG_SERVICES + CORE_NODES };
+enum { RESOURCES_ACTIONS = 3 * CONFIG_SERVICES + CORE_NODES };
 
 struct resources {
 	const struct context *context;

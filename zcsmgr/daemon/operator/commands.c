@@ -8,6 +8,7 @@
 #include "clocks.h"
 #include "config_load.h"
 #include "control.h"
+#include "field.h"
 #include "names.h"
 #include "readiness.h"
 #include "records.h"
@@ -222,10 +223,44 @@ static void answer(struct commands *commands, uint64_t request, enum core_result
 	records_note(commands->context, REASON_INFO, "ANSWERED", NULL, text, NULL);
 }
 
+void commands_receive_obstacle(struct commands *commands, uint32_t sender,
+			       const struct peer_obstacle *obstacle)
+{
+	struct command_obstacle *kept = &commands->obstacle;
+
+	kept->nodeid = sender;
+	snprintf(kept->service, sizeof(kept->service), "%s", obstacle->service);
+	text_clean(kept->text, sizeof(kept->text), obstacle->text, strlen(obstacle->text));
+}
+
+/* Adds the driver's message to the refusal of a preflight check. The reason's number says whether
+   the command has --force. */
+static bool describe_obstacle(struct commands *commands, struct reason reason, char *text,
+			      size_t size)
+{
+	const struct command_obstacle *obstacle = &commands->obstacle;
+	struct situation situation;
+	json_auto_t *line = NULL;
+
+	if (reason.code != REASON_REFUSED_PREFLIGHT ||
+	    config_find_service(commands->context->config, obstacle->service) != reason.service)
+		return false;
+	overview_situation(commands->overview, &situation);
+	reason.node = obstacle->nodeid;
+	line = situation_statement(&situation, &reason, ": %s. Fix that%s", obstacle->text,
+				   reason.number ? ", or add --force to try anyway" : " first");
+	snprintf(text, size, "%s", field_text(line, "text"));
+	return true;
+}
+
 void commands_reply(struct commands *commands, const struct core_reply *reply)
 {
 	char sentence[SENTENCE_SIZE];
 
+	if (describe_obstacle(commands, reply->reason, sentence, sizeof(sentence))) {
+		answer(commands, reply->request, reply->result, reply->reason.code, sentence);
+		return;
+	}
 	for (unsigned i = 0;
 	     reply->result == CORE_DONE && i < commands->context->config->service_count; i++)
 		if (commands->moves[i] == reply->request && reply->request != 0 &&

@@ -50,6 +50,8 @@ static const struct wire_format {
 	[PEER_LOSSES_RESULT] = {"ZCSL", {"answer"}, "{}",
 		{{FIELD("answer", losses.id)}, {FIELD("node", losses.to_nodeid)},
 		 {FIELD("losses", losses.result)}}},
+	[PEER_OBSTACLE] = {"ZCSH", {"obstacle"}, "{}",
+		{{FIELD("obstacle", obstacle.text)}, {FIELD("service", obstacle.service)}}},
 	/* [COMPLAINT, ..., {"report": REPORT}]. Version 0.1.0 skips the last element. */
 	[PEER_STATUS] = {.mark = "ZCST"},
 };

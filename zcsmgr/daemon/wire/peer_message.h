@@ -28,6 +28,7 @@ enum peer_kind {
 	PEER_RUN_RESULT,     /* a backup or a rehearsal has ended */
 	PEER_LOSSES_REQUEST, /* a node is to examine its replica */
 	PEER_LOSSES_RESULT,
+	PEER_OBSTACLE, /* why the sender's preflight check has failed */
 	PEER_STATUS,
 	PEER_UNKNOWN,
 };
@@ -61,6 +62,9 @@ struct peer_message {
 			const char *service; /* request */
 			json_t *result;	     /* LOSSES of control.h */
 		} losses;
+		struct peer_obstacle {
+			const char *service, *text;
+		} obstacle;
 		struct peer_status {
 			json_t *complaints; /* an array of situation_line() */
 			json_t *report;	    /* see node_report.h */

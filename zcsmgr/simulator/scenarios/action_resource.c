@@ -128,6 +128,17 @@ bool action_foreign(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_obstacle(struct sim *sim, const struct sim_action *action)
+{
+	struct machine *machine = &sim->machines[action->node];
+
+	if (action->operation == OPERATION_STOP)
+		machine->stop_obstacles[action->service] |= 1U << action->resource;
+	if (action->operation == OPERATION_START)
+		machine->start_obstacles[action->service] |= 1U << action->resource;
+	return action->operation == OPERATION_STOP || action->operation == OPERATION_START;
+}
+
 /* Somebody starts the service by hand, after making sure that nothing of it is up anywhere. */
 bool action_by_hand(struct sim *sim, const struct sim_action *action)
 {

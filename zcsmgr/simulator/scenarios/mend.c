@@ -52,6 +52,8 @@ static void mend(struct sim *sim, int dead, bool leaves_fenced)
 		machine->file = 1;
 		machine->unplugged = machine->uplink_cut = false;
 		daemon_notify_carrier(sim, i, CARRIER_MS);
+		memset(machine->stop_obstacles, 0, sizeof(machine->stop_obstacles));
+		memset(machine->start_obstacles, 0, sizeof(machine->start_obstacles));
 		memset(machine->lacks_unit, 0, sizeof(machine->lacks_unit));
 		daemon_notify_needs(sim, i);
 		lan_changed(sim, i);

@@ -2,6 +2,8 @@
 /* The operator's commands. What the operator confirms is true, except in `lie`. */
 #include "internal.h"
 
+enum { PREFLIGHT_WAIT_MS = 50 };
+
 static bool can_obey(const struct sim *sim, int node)
 {
 	const struct machine *machine = &sim->machines[node];
@@ -54,7 +56,9 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 		[SIM_START_UNTIL] = CORE_VERB_START,
 		[SIM_STOP] = CORE_VERB_STOP,
 		[SIM_RESTART] = CORE_VERB_RESTART,
+		[SIM_RESTART_FORCE] = CORE_VERB_RESTART,
 		[SIM_MOVE] = CORE_VERB_MOVE,
+		[SIM_MOVE_FORCE] = CORE_VERB_MOVE,
 		[SIM_STANDBY] = CORE_VERB_STANDBY,
 		[SIM_STANDBY_FORCE] = CORE_VERB_STANDBY,
 		[SIM_ONLINE] = CORE_VERB_ONLINE,
@@ -75,7 +79,8 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 		.nodeid = action->other == CORE_NONE ? 0 : (uint32_t)action->other + 1,
 		.on = action->flag,
 		.accept_loss = action->verb == SIM_ACCEPT_LOSS,
-		.force = action->verb == SIM_STANDBY_FORCE,
+		.force = action->verb == SIM_STANDBY_FORCE || action->verb == SIM_MOVE_FORCE ||
+			 action->verb == SIM_RESTART_FORCE,
 	};
 	int node = action->node;
 
@@ -101,4 +106,11 @@ bool operator_command(struct sim *sim, const struct sim_action *action)
 		see_copies(sim, action, &command.seen);
 	daemon_obey(sim, &command, node);
 	return true;
+}
+
+void sim_await_preflight(struct sim *sim)
+{
+	while (sim->in_preflight && sim->now_ms < sim->ordered_ms + PREFLIGHT_WAIT_MS &&
+	       !sim_violation(sim)->found)
+		sim_run(sim, sim->now_ms + 1);
 }

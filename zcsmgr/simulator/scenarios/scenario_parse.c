@@ -31,14 +31,15 @@ static void read_argument(struct reader *reader, char kind, struct sim_action *a
 	case 'o': {
 		const char *word = reader_next(reader, "an operation");
 
-		for (int i = OPERATION_PROBE; i <= OPERATION_INVALIDATE; i++)
+		for (int i = OPERATION_PROBE; i <= OPERATION_PREFLIGHT; i++)
 			if (strcmp(names_operation((enum operation)i), word) == 0) {
 				action->operation = (enum operation)i;
 				return;
 			}
 		reader_refuse(reader,
 			      "unknown operation '%s'; allowed: probe, start, stop, detect, "
-			      "outdate, resume, discard, reconnect, hold, connect, invalidate",
+			      "outdate, resume, discard, reconnect, hold, connect, invalidate, "
+			      "preflight",
 			      word);
 		break;
 	}

@@ -174,6 +174,7 @@ static bool obey(struct sim *sim, const struct scenario *scenario,
 	switch (statement->kind) {
 	case STATEMENT_ACT:
 		sim_act(sim, &statement->action);
+		sim_await_preflight(sim);
 		return true;
 	case STATEMENT_WHEN:
 		return wait_for(sim, statement, error);

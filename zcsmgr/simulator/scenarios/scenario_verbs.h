@@ -80,6 +80,8 @@ SIM_VERB(MUTE, "mute", "n s r", "its monitor does not answer until it is restart
 SIM_VERB(UNSTICK, "unstick", "n", "unkillable child processes finally exit")
 SIM_VERB(NEEDED, "needed", "n s b", "the first unit that the service needs is started or stopped")
 SIM_VERB(FOREIGN, "foreign", "s b", "another machine answers for the service's VIP")
+SIM_VERB(OBSTACLE, "obstacle", "n s r o",
+	 "the running resource is well, but its stop is busy or its start fails")
 SIM_VERB(BY_HAND, "by-hand", "n s", "somebody connects DRBD, and starts the whole service by hand")
 SIM_VERB(INSTALL, "install", "n s", "an installer works there: it starts or stops Zimbra by itself")
 SIM_VERB(LEFTOVER, "leftover", "n s r",
@@ -115,7 +117,9 @@ SIM_VERB(START, "start", "s", "zcsmgr start")
 SIM_VERB(START_UNTIL, "start-until", "s r [m]", "zcsmgr start --until that resource, on that node")
 SIM_VERB(STOP, "stop", "s", "zcsmgr stop")
 SIM_VERB(RESTART, "restart", "s [r]", "zcsmgr restart")
+SIM_VERB(RESTART_FORCE, "restart-force", "s [r]", "zcsmgr restart --force")
 SIM_VERB(MOVE, "move", "s [m]", "zcsmgr move")
+SIM_VERB(MOVE_FORCE, "move-force", "s [m]", "zcsmgr move --force")
 SIM_VERB(STANDBY, "standby", "m", "zcsmgr standby")
 SIM_VERB(STANDBY_FORCE, "standby-force", "m", "zcsmgr standby --force")
 SIM_VERB(ONLINE, "online", "m", "zcsmgr online")

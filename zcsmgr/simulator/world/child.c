@@ -8,6 +8,7 @@ enum {
 	STEP_MS = 200, /* how long a start or stop takes, about */
 	PROBE_MS = 50,
 	DETECT_TIME_MS = 1000,
+	PREFLIGHT_TIME_MS = 2,
 };
 
 static struct child *find_child(struct sim *sim, int node, uint64_t id)
@@ -21,6 +22,15 @@ static struct child *find_child(struct sim *sim, int node, uint64_t id)
 
 static enum sim_end take_order(struct sim *sim, int node, const struct core_operation *operation)
 {
+	const struct machine *machine = &sim->machines[node];
+	uint32_t resource = 1U << operation->resource;
+
+	if (operation->operation == OPERATION_STOP &&
+	    machine->stop_obstacles[operation->service] & resource)
+		return SIM_END_BUSY;
+	if (operation->operation == OPERATION_START &&
+	    machine->start_obstacles[operation->service] & resource)
+		return SIM_END_FAILS;
 	for (unsigned i = 0; i < sim->fail_count; i++) {
 		struct order *order = &sim->fails[i];
 
@@ -51,6 +61,8 @@ static uint64_t time_of(struct sim *sim, const struct child *child)
 		time_ms = random_between(sim, PROBE_MS / 2, PROBE_MS * 2);
 	if (operation->operation == OPERATION_DETECT)
 		time_ms = DETECT_TIME_MS;
+	if (operation->operation == OPERATION_PREFLIGHT)
+		time_ms = PREFLIGHT_TIME_MS;
 	return time_ms < operation->timeout_ms ? time_ms : operation->timeout_ms;
 }
 
@@ -224,6 +236,28 @@ static enum outcome probe(struct sim *sim, int node, int service, int resource)
 	return OUTCOME_PARTIAL;
 }
 
+/* What the drivers find in the resource and in those above it. */
+static enum outcome preflight(struct sim *sim, int node, int service, int lowest)
+{
+	const struct service_config *config = &sim->config->services[service];
+	const struct machine *machine = &sim->machines[node];
+	const struct side *side = side_of(sim, node, service);
+
+	for (int i = lowest; i < (int)config->resource_count; i++) {
+		bool is_up = sim_is_up(sim, node, service, i),
+		     is_required = !config->resources[i].optional;
+
+		if ((is_up && machine->stop_obstacles[service] & 1U << i) ||
+		    (is_required && machine->start_obstacles[service] & 1U << i) ||
+		    (is_required && config->resources[i].type == RESOURCE_ADDRESS &&
+		     sim->foreign[service]) ||
+		    (is_up && resource_is_replicated(sim, service, i) &&
+		     (side->suspended || sim->repl_slow)))
+			return OUTCOME_BUSY;
+	}
+	return OUTCOME_OK;
+}
+
 static void connect_copies(struct sim *sim, int node, struct child *child)
 {
 	int service = child->operation.service;
@@ -281,6 +315,8 @@ static void end_well(struct sim *sim, int node, struct child *child)
 		       volume_invalidate(sim, node, service, child->operation.generation));
 		break;
 	case OPERATION_PREFLIGHT:
+		finish(sim, node, child, preflight(sim, node, service, resource));
+		break;
 	case OPERATION_EXAMINE:
 		break;
 	}

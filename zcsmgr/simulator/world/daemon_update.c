@@ -22,6 +22,7 @@ static void keep_answer(struct sim *sim, int node, const struct core_reply *repl
 	if (reply->request != sim->request)
 		return;
 	sim->answered = true;
+	sim->in_preflight = false;
 	if (sim->coverage)
 		sim->coverage->answers[reply->reason.code]++;
 	sim->answer = *reply;
@@ -89,6 +90,13 @@ static void remember_fencing(struct machine *machine, const struct reason *recor
 		machine->left_off &= ~bit;
 }
 
+static bool begins_planned_command(enum reason_code code)
+{
+	return code == REASON_OPERATOR_MOVE || code == REASON_STANDBY ||
+	       code == REASON_OPERATOR_RESTART || code == REASON_OPERATOR_RESTART_ALONE ||
+	       code == REASON_OPERATOR_CRASH_TEST;
+}
+
 void daemon_apply_update(struct sim *sim, int node)
 {
 	struct machine *machine = &sim->machines[node];
@@ -103,6 +111,8 @@ void daemon_apply_update(struct sim *sim, int node)
 		story_reason(sim, node, &update->records[i]);
 		trigger_logged(sim, node, update->records[i].code);
 		remember_fencing(machine, &update->records[i]);
+		if (begins_planned_command(update->records[i].code))
+			sim->in_preflight = false;
 		if (update->records[i].code == REASON_NODE_JOINED && update->records[i].node != 0)
 			machine->met |= node_bit((int)update->records[i].node - 1);
 		if (update->records[i].code == REASON_ACQUIRED) {
@@ -157,6 +167,9 @@ void daemon_obey(struct sim *sim, const struct core_command *command, int node)
 	struct notice notice = {.event = {.type = CORE_COMMAND, .command = *command}};
 
 	sim->answered = false;
+	sim->in_preflight = command->verb == CORE_VERB_MOVE || command->verb == CORE_VERB_STANDBY ||
+			    command->verb == CORE_VERB_RESTART ||
+			    command->verb == CORE_VERB_CRASH_TEST;
 	notice.event.command.request = ++sim->request;
 	sim->asked = *command;
 	sim->ordered_ms = sim->now_ms;

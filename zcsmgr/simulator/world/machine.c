@@ -120,6 +120,7 @@ static void lose_power(struct sim *sim, int node)
 	memset(machine->up, 0, sizeof(machine->up));
 	memset(machine->sick, 0, sizeof(machine->sick));
 	memset(machine->leftover, 0, sizeof(machine->leftover));
+	memset(machine->stop_obstacles, 0, sizeof(machine->stop_obstacles));
 	memset(machine->began, 0, sizeof(machine->began));
 	memset(machine->by_hand, 0, sizeof(machine->by_hand));
 	machine->config_kept = machine->drbd_hung = false;

@@ -166,6 +166,8 @@ struct machine {
 	enum verdict sick[CONFIG_SERVICES][CONFIG_RESOURCES]; /* what the monitor reports */
 	/* Up without the service: a stray VIP, or a process of Zimbra's user. */
 	bool leftover[CONFIG_SERVICES][CONFIG_RESOURCES];
+	/* Bits of the resources whose stop is busy, until a reboot, and whose start fails. */
+	uint32_t stop_obstacles[CONFIG_SERVICES], start_obstacles[CONFIG_SERVICES];
 	bool lacks_unit[CONFIG_SERVICES]; /* the first one of `needs` is not active */
 	bool began[CONFIG_SERVICES];	  /* a start has begun, and no release has followed */
 	bool by_hand[CONFIG_SERVICES];	  /* what runs of it was started by hand */
