@@ -73,6 +73,7 @@
 	REASON(STORE_MOVE, WARNING, "{service}: switchover begins: {node} cannot write its state file, so its system disk may have failed, and another node is eligible", "") \
 	REASON(RESTART, NOTICE, "{service}: restarting resource {resource} on this node (restart {n} within restart.window)", "") \
 	REASON(MOVE_FAILED_HERE, NOTICE, "{service}: no restarts left on {node}; stopping it there for failover", "") \
+	REASON(GOING_BACK, WARNING, "{service}: the planned start has failed and is not retried; handing the service over to {node}", "") \
 	REASON(BARRED, WARNING, "{service}: banned from {node} until you run `zcsmgr cleanup {service}`, or until it has run well for at least restart.window", "") \
 	REASON(UNBARRED, NOTICE, "{service}: no longer banned from {node}", "") \
 	REASON(RETRY_LATER, WARNING, "{service}: failed on every eligible node; retrying in {s} s", "") \
@@ -187,7 +188,7 @@
 	REASON(WHY_NOT_ELIGIBLE, INFO, "{service}: no online node can run it", "") \
 	REASON(WHY_STANDBY, INFO, "{node} is in standby", "To end that, run `zcsmgr online {node}`") \
 	REASON(WHY_ABSENT, INFO, "{node} is unreachable, or zcsmgrd is stopping or not running there", "") \
-	REASON(WHY_BARRED, WARNING, "{service}: banned from {node} after repeated failures", "To lift the ban, run `zcsmgr cleanup {service}`") \
+	REASON(WHY_BARRED, WARNING, "{service}: banned from {node}, where it has failed", "To lift the ban, run `zcsmgr cleanup {service}`") \
 	REASON(WHY_CARRIER, WARNING, "{service}: the VIP's interface on {node} has no carrier or is missing, so clients cannot reach it there", "Check the cable, the switch and the interface's name") \
 	REASON(WHY_GATEWAY, WARNING, "{service}: {node} cannot reach the gateway, so clients behind it cannot reach the service there", "Check the uplink of {node}, and `gateway` in zcsmgr.conf") \
 	REASON(WHY_NEEDS, WARNING, "{service}: needed unit {unit} is not active on {node}, so {node} is not eligible", "Run `systemctl start {unit}` there") \
@@ -320,7 +321,7 @@
 	REASON(FAILED_UNHEARD, ERROR, "{node} is unreachable and has not received this command. Whatever runs there keeps running; {node} applies the command when it is back", "") \
 	REASON(FAILED_OVERRULED, ERROR, "a later command requested the opposite", "See `zcsmgr history --last 20`") \
 	REASON(FAILED_STORE, ERROR, "{node} cannot write its state file: the command is in effect now, but may be lost when zcsmgrd exits", "") \
-	REASON(FAILED_STANDBY_NOWHERE, ERROR, "{service}: did not come up on another node, so {node} has left standby and may take it back", "For the reason, run `zcsmgr why {service}`") \
+	REASON(FAILED_STANDBY_NOWHERE, ERROR, "{service}: did not come up on another node, so {node} has left standby", "For the reason, run `zcsmgr why {service}`") \
 	REASON(FAILED_STANDBY_KEPT, ERROR, "{service}: stays on {node} because of maintenance mode. {node} is in standby, and hands it over when maintenance ends", "") \
 	REASON(FAILED_CLEANUP, ERROR, "{service}: still banned from {node}, which is unreachable", "Repeat the command when {node} is back") \
 	REASON(FAILED_RELOAD, ERROR, "{node} has not applied the new configuration", "Check `zcsmgr status`, then repeat the command") \

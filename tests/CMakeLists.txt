@@ -95,12 +95,13 @@ zcsmgr_test(sim.stacks
 set_tests_properties(sim.lonely sim.sample sim.focused sim.stacks
 	PROPERTIES TIMEOUT 1800 LABELS sim ${busy})
 zcsmgr_test(sim.pairs ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/pairs)
+zcsmgr_test(sim.planned ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/planned)
 # sim/operator-counts has the counts of these two samples.
 zcsmgr_test(sim.lasting ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/lasting --sample 1500)
 zcsmgr_test(sim.procedures ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/procedures --sample 2500)
 zcsmgr_test(sim.lasting.all ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/lasting)
 zcsmgr_test(sim.procedures.all ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/procedures)
-set_tests_properties(sim.pairs sim.lasting sim.lasting.all sim.procedures sim.procedures.all
+set_tests_properties(sim.pairs sim.planned sim.lasting sim.lasting.all sim.procedures sim.procedures.all
 	PROPERTIES TIMEOUT 1800 LABELS sim ${busy}
 	ENVIRONMENT "ZCSMGR_BUILD=${CMAKE_BINARY_DIR}")
 zcsmgr_test(sim.mutants ${give_way} ${CMAKE_CURRENT_SOURCE_DIR}/sim/mutate)

@@ -168,7 +168,7 @@ static void advice_is_a_field_and_the_end_of_the_text(void **state)
 	because(REASON_WHY_BARRED, ASTAPOR, CORE_NONE);
 	because(REASON_WHY_BARRED, BRAAVOS, CORE_NONE);
 	lines = attention();
-	expect("warning", "banned from astapor after repeated failures. To lift the ban");
+	expect("warning", "banned from astapor, where it has failed. To lift the ban");
 	assert_string_equal(json_string_value(json_object_get(json_array_get(lines, 0), "advice")),
 			    "To lift the ban, run `zcsmgr cleanup zimbra`");
 	assert_int_equal(json_array_size(lines), 2);

@@ -132,21 +132,21 @@ const struct cli_verb cli_verbs[] = {
 	 "Stops and starts RESOURCE and the resources above it, on the active node. An\n"
 	 "optional resource is restarted alone. Without RESOURCE, restarts all resources\n"
 	 "except DRBD, which stays Primary. Run it on any node.\n\n"
-	 "The restart does not count as a failure. A resource that then fails to stop or\n"
-	 "start does, and can cause a failover. If a file system is busy, the restart is\n"
-	 "cancelled, and what was stopped is started again.\n\n"
+	 "The restart is refused if the preflight check finds an obstacle to the stop or\n"
+	 "the start. If a resource then fails to start, the service moves to the standby.\n"
+	 "A resource that fails to stop makes the node self-fence.\n\n"
 	 "Options\n"
-	 "  --force            even if the service is known not to start again\n\n"
+	 "  --force            skip the preflight check, and ignore known obstacles\n\n"
 	 "Example\n"
 	 "  zcsmgr restart zimbra zimbra\n",
 	 restart_verb},
 	{"move", "SERVICE [NODE]", 1, 2, CLI_GROUP_DAILY,
 	 "move a service to another node (switchover)",
 	 "Moves a service to NODE, or to the best other node. The move leaves no\n"
-	 "preference for NODE behind. If the service is known not to start there, the move\n"
-	 "is refused and the service keeps running.\n\n"
+	 "preference for NODE behind. The move is refused if the preflight check finds an\n"
+	 "obstacle on either node. If the start on NODE fails, the service returns.\n\n"
 	 "Options\n"
-	 "  --force            even if `zcsmgr check` has found an error on that node\n\n"
+	 "  --force            skip the preflight check, and ignore known obstacles\n\n"
 	 "Example\n"
 	 "  zcsmgr move zimbra braavos\n",
 	 act_verb},
@@ -154,7 +154,8 @@ const struct cli_verb cli_verbs[] = {
 	 "move all services off a node and keep them off",
 	 "Puts NODE, or this node, in standby: its services move to other nodes, and it\n"
 	 "runs none until `zcsmgr online`. The command is refused if no other node can run\n"
-	 "one of the services, and rolled back if one fails to start elsewhere.\n\n"
+	 "one of the services, or if the preflight check finds an obstacle. It is rolled\n"
+	 "back if a service fails to start elsewhere.\n\n"
 	 "Options\n"
 	 "  --force            even if a service is down until `zcsmgr online`\n\n"
 	 "Example\n"

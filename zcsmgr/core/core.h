@@ -203,7 +203,8 @@ struct core_operation {
 	int service, resource;
 	uint32_t timeout_ms;
 	bool peer_fenced;
-	bool flush; /* OPERATION_PREFLIGHT: also write the dirty pages back */
+	bool ignore_peers; /* answers with another node's MAC address are no duplicate VIP */
+	bool flush;	   /* OPERATION_PREFLIGHT: also write the dirty pages back */
 	/* A data generation. OPERATION_DISCARD: discard only while the replica has it.
 	   OPERATION_INVALIDATE, if not 0: the same.
 	   OPERATION_START of a DRBD disk, if not 0: promote an Outdated replica by force, on the

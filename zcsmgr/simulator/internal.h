@@ -104,8 +104,10 @@ struct sim {
 
 	struct volume volumes[CONFIG_SERVICES];
 	struct writer writers[CONFIG_SERVICES];
-	bool slow_resync;	       /* no resync ends */
-	bool foreign[CONFIG_SERVICES]; /* another machine has the service's VIP */
+	bool slow_resync;		     /* no resync ends */
+	bool foreign[CONFIG_SERVICES];	     /* another machine has the service's VIP */
+	bool arp_cache;			     /* the switch answers for a VIP, */
+	uint32_t announced[CONFIG_SERVICES]; /* for the node with this bit, which had it last */
 	uint64_t generation, next_id, tie_id;
 	bool storage_due[SIM_NODES]; /* the daemon will soon hear of its disks */
 	struct order fails[SIM_ORDERS];

@@ -57,6 +57,17 @@ bool availability_is_coming(struct core *core, struct service *service)
 	return true;
 }
 
+bool availability_is_returning(struct core *core, struct service *service)
+{
+	enum reason_code why;
+	int winner = election_winner(core, service, &why);
+
+	return intent_wants_up(service) &&
+	       !availability_is_active(core, service, service->claim.node) &&
+	       availability_is_coming(core, service) && winner != CORE_NONE &&
+	       election_eligible(core, service, winner);
+}
+
 bool availability_soon(struct core *core, const struct command *waiting, struct service *service,
 		       int node)
 {

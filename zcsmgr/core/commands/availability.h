@@ -13,6 +13,9 @@ bool availability_is_active(const struct core *core, const struct service *servi
 bool availability_is_held(const struct core *core, const struct service *service);
 /* Whether the service will become active on some node, or fail, without the operator. */
 bool availability_is_coming(struct core *core, struct service *service);
+/* Whether the service is down, and coming up on a node where it has not failed. A planned command
+   that has failed waits for that, so that it ends with the service available. */
+bool availability_is_returning(struct core *core, struct service *service);
 
 /* Whether the command should wait, because the node (CORE_NONE: any) may be ready in a moment. */
 bool availability_soon(struct core *core, const struct command *waiting, struct service *service,

@@ -7,6 +7,7 @@
 #include "command.h"
 
 #include "command_wait.h"
+#include "intent.h"
 #include "update.h"
 #include "verbs.h"
 #include "view.h"
@@ -33,11 +34,13 @@ static const struct verb verbs[] = {
 /* clang-format on */
 _Static_assert(sizeof(verbs) / sizeof(verbs[0]) == CORE_VERBS, "each verb has its row");
 
-/* `start --until` and `maintenance` carry their own value. */
+/* `start --until`, `standby --force` and `maintenance` carry their own value. */
 static uint32_t wanted_value(const struct core_command *command)
 {
 	if (command->until != 0)
 		return command->until + 1;
+	if (command->verb == CORE_VERB_STANDBY && command->force)
+		return STANDBY_FORCED;
 	return command->on || verbs[command->verb].value;
 }
 

@@ -72,9 +72,18 @@ static struct service *not_up_yet(struct core *core, const struct command *waiti
 static bool has_failed_elsewhere(const struct core *core, const struct service *service, int node)
 {
 	node_each(core, i)
-		if (i != node && election_obstacle(core, service, i) == REASON_WHY_BARRED)
+		if (i != node && view_counts(core, i) &&
+		    (i == core->self ? service->durable->barred : service->reported.by[i].barred))
 			return true;
 	return false;
+}
+
+/* The request is withdrawn. The command fails once the service is back. */
+static void begin_return(struct core *core, struct command *waiting, struct service *service)
+{
+	waiting->service = service;
+	waiting->withdrawn = true;
+	waiting->deadline_ms = core->now_ms + command_timeout_ms(service);
 }
 
 /* The service that the node has handed over is not active elsewhere yet. If no node can take it,
@@ -96,8 +105,17 @@ static void await_successor(struct core *core, struct command *waiting, struct s
 	}
 	update_record_node(core, REASON_ONLINE, node);
 	intent_set(core, intent_standby(core, waiting->command.nodeid), 0);
-	waiting->service = service;
-	command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY_NOWHERE, node);
+	begin_return(core, waiting, service);
+}
+
+static void await_return(struct core *core, struct command *waiting, int node)
+{
+	struct service *service = waiting->service;
+
+	if (availability_is_active(core, service, service->claim.node) ||
+	    command_has_timed_out(core, waiting, availability_is_returning(core, service)))
+		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY_NOWHERE,
+			       node);
 }
 
 void standby_advance(struct core *core, struct command *waiting)
@@ -111,11 +129,20 @@ void standby_advance(struct core *core, struct command *waiting)
 			       CORE_NONE);
 		return;
 	}
+	if (waiting->withdrawn) {
+		await_return(core, waiting, node);
+		return;
+	}
 	/* The node may hand a service over before all nodes know of the request. */
 	holds = hands_over(core, waiting, node, &kept);
+	missing = not_up_yet(core, waiting);
+	if (missing && !intent_is_standby(core, node) &&
+	    has_failed_elsewhere(core, missing, node)) {
+		begin_return(core, waiting, missing); /* the target has withdrawn it: handover.c */
+		return;
+	}
 	if (!command_has_arrived(core, waiting))
 		return;
-	missing = not_up_yet(core, waiting);
 	if (holds) {
 		if (command_has_timed_out(core, waiting, true))
 			command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_STANDBY,

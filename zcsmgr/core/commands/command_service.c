@@ -217,6 +217,7 @@ bool restart_begin(struct core *core, struct command *waiting)
 	if (!command_preflight(core, waiting, waiting->service, waiting->service->claim.node))
 		return false;
 	waiting->command.nodeid = core->nodes[waiting->service->claim.node].nodeid;
+	waiting->deadline_ms += command_timeout_ms(waiting->service); /* for the way back */
 	waiting->id = model_next_id(core);
 	if (!send_restart(core, waiting->service, waiting->command.resource, waiting->id))
 		waiting->deadline_ms = core->now_ms;
@@ -227,6 +228,7 @@ bool restart_begin(struct core *core, struct command *waiting)
 void restart_advance(struct core *core, struct command *waiting)
 {
 	int node = model_node(core, waiting->command.nodeid);
+	bool returning = availability_is_returning(core, waiting->service);
 	enum restart state = RESTART_NONE;
 
 	if (node != CORE_NONE && view_counts(core, node) &&
@@ -235,8 +237,8 @@ void restart_advance(struct core *core, struct command *waiting)
 		state = waiting->service->reported.by[node].restart;
 	if (state == RESTART_DONE)
 		command_finish(core, waiting, CORE_DONE, REASON_DONE, node);
-	else if (state == RESTART_FAILED ||
-		 command_has_timed_out(core, waiting, state == RESTART_UNDER_WAY))
+	else if ((state == RESTART_FAILED && !returning) ||
+		 command_has_timed_out(core, waiting, state == RESTART_UNDER_WAY || returning))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_RESTART, node);
 }
 
@@ -295,6 +297,7 @@ bool move_begin(struct core *core, struct command *waiting)
 	    !command_preflight(core, waiting, service, target))
 		return false;
 	update_record(core, REASON_OPERATOR_MOVE, service, CORE_NONE, target, 0);
+	waiting->deadline_ms += command_timeout_ms(service); /* for the way back */
 	waiting->before = service->durable->target.value;
 	intent_set(core, &service->durable->target, core->nodes[target].nodeid);
 	return true;
@@ -315,7 +318,8 @@ void move_advance(struct core *core, struct command *waiting)
 	else if (intent_is_stopped(service))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_OVERRULED,
 			       CORE_NONE);
-	else if (command_has_timed_out(core, waiting, at_work) ||
+	else if (command_has_timed_out(core, waiting,
+				       at_work || availability_is_returning(core, service)) ||
 		 (ended && holder != target && availability_is_active(core, service, holder)))
 		command_finish(core, waiting, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE, target);
 	/* A failed move leaves nothing behind, so the service does not move unexpectedly later. A

@@ -33,6 +33,7 @@ struct command {
 	uint64_t digest;    /* reload: of the configuration to be put in force */
 	uint32_t held;	    /* bits of services. standby: the node held them; reload: awaited */
 	uint32_t before;    /* move: the previous target */
+	bool withdrawn;	    /* standby: it has failed, and waits for `service` to return */
 	uint32_t passed;    /* bits of the services that have passed their preflight check */
 	uint32_t asked;	    /* bits of the services whose check was requested */
 	uint64_t resend_ms; /* when that request is repeated, unless all nodes have it */

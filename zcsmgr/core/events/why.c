@@ -153,7 +153,7 @@ static void why_not_cleared(const struct core *core, struct core_service_status 
 				node);
 		else if (report->phase == PHASE_UNKNOWN)
 			because(core, status, service, REASON_WHY_PROBING, node);
-		else
+		else if (report->phase != PHASE_STOPPED || !service->vip.foreign)
 			because(core, status, service, REASON_WHY_CLEARANCE_RUNS, node);
 		return;
 	}
@@ -335,6 +335,10 @@ static void why_waiting(const struct core *core, struct core_service_status *sta
 	if (winner != CORE_NONE && election_awaited(core, service, winner) != CORE_NONE)
 		because(core, status, service, REASON_WHY_PREFERRED,
 			election_awaited(core, service, winner));
+	if (winner != CORE_NONE && !service->vip.foreign && service->reported.by[winner].foreign &&
+	    clearance_all_released(core, service))
+		because_of(core, status, service, REASON_WHY_FOREIGN,
+			   foreign_address_resource(service), winner, 0);
 	if (winner != CORE_NONE)
 		because(core, status, service, REASON_WHY_ELECTED, winner);
 }

@@ -21,8 +21,9 @@
 #include <assert.h>
 
 enum {
-	RESEND_MS = 2000,      /* an acquire that was not delivered by then is sent again */
-	AWAIT_FIRST_MS = 3000, /* for a preferred node to get ready */
+	RESEND_MS = 2000,	 /* an acquire that was not delivered by then is sent again */
+	AWAIT_FIRST_MS = 3000,	 /* for a preferred node to get ready */
+	AWAIT_TARGET_MS = 60000, /* the same for the target, if this node is banned */
 };
 
 static void record_clearance(struct core *core, struct service *service, const uint8_t *cleared)
@@ -80,11 +81,15 @@ static bool is_held(const struct core *core, const struct service *service)
    so that the order in `nodes` decides, not chance. */
 static bool awaits_first(struct core *core, struct service *service, int winner)
 {
-	if (winner != core->self || election_awaited(core, service, winner) == CORE_NONE)
+	int awaited = winner == core->self ? election_awaited(core, service, winner) : CORE_NONE;
+	bool is_patient = service->durable->barred && awaited == intent_target(core, service);
+
+	if (awaited == CORE_NONE)
 		return false;
 	if (service->acquire.awaits_ms == 0)
 		service->acquire.awaits_ms = core->now_ms;
-	return !update_is_due(core, service->acquire.awaits_ms + AWAIT_FIRST_MS);
+	return !update_is_due(core, service->acquire.awaits_ms +
+					    (is_patient ? AWAIT_TARGET_MS : AWAIT_FIRST_MS));
 }
 
 static bool is_wanted_here(struct core *core, struct service *service)
@@ -133,7 +138,7 @@ void acquire_consider(struct core *core, struct service *service)
 	if (service->vip.foreign && is_held(core, service) && service->claim.node != core->self)
 		foreign_address_forget(core, service);
 	if (service->vip.foreign)
-		foreign_address_probe(core, service);
+		foreign_address_probe(core, service, clearance_all_released(core, service));
 	if (!is_wanted_here(core, service))
 		return;
 	if (!update_is_due(core, service->failures.start_retry_ms))
@@ -141,7 +146,7 @@ void acquire_consider(struct core *core, struct service *service)
 	if (!clearance_all(core, service, cleared)) {
 		await_expiry(core, service);
 		if (service->op.id == 0)
-			foreign_address_probe(core, service);
+			foreign_address_probe(core, service, clearance_all_released(core, service));
 		return;
 	}
 	if (view_quorate(core) && lease_allows_start(core) &&

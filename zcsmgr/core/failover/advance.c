@@ -8,6 +8,7 @@
 #include "disk.h"
 #include "evacuation.h"
 #include "failures.h"
+#include "handover.h"
 #include "intent.h"
 #include "jump_doubt.h"
 #include "lease.h"
@@ -119,6 +120,9 @@ static void advance_starting(struct core *core, struct service *service)
 	if (service->stack.up == 0 && !lease_is_guarded(core))
 		return;
 	service->start.wait_stored = 0;
+	service->start.peers_released = clearance_all_released(core, service);
+	service->start.way_back =
+		service->start.peers_released && handover_is_way_back(core, service);
 	steps_start(core, service);
 }
 
@@ -195,6 +199,7 @@ void advance_service(struct core *core, struct service *service)
 	pledge_advance(core, service);
 	consider_stuck(core, service);
 	restart_note_end(core, service);
+	handover_advance(core, service);
 	evacuation_consider(core, service);
 	preflight_check_advance(core, service);
 	failures_lift_ban(core, service);

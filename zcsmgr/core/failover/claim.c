@@ -4,6 +4,7 @@
 
 #include "acquire.h"
 #include "clearance.h"
+#include "handover.h"
 #include "last_active.h"
 #include "last_replica.h"
 #include "peer_state.h"
@@ -78,6 +79,7 @@ void claim_learn(struct core *core, struct service *service, int node, enum core
 	if (claim->view == core->cluster.view && epoch < claim->epoch)
 		return;
 	claim->node = CORE_NONE;
+	handover_released(core, service, node);
 	model_announce(core);
 	if (node != core->self)
 		update_record(core, REASON_RELEASED, service, CORE_NONE, node, 0);

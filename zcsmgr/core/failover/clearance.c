@@ -117,6 +117,18 @@ int clearance_suspect(const struct core *core, const struct service *service)
 	return CORE_NONE;
 }
 
+bool clearance_all_released(const struct core *core, const struct service *service)
+{
+	node_each(core, i) {
+		enum clearance proof = proof_against(core, service, i);
+
+		if (clearance_is_needed(core, service, i) && proof != CLEARANCE_RELEASED &&
+		    proof != CLEARANCE_LEFT && proof != CLEARANCE_FENCED)
+			return false;
+	}
+	return true;
+}
+
 /* Whether the last active node is in this view, and has been reachable ever since. Then no other
    node can have taken the service, because that needs clearance against it. */
 static bool is_accounted_for(const struct core *core, const struct service *service)

@@ -21,5 +21,8 @@ int clearance_suspect(const struct core *core, const struct service *service);
 bool clearance_may_act(const struct core *core, const struct service *service, int node);
 /* Whether a start on this node needs clearance against that node. */
 bool clearance_is_needed(const struct core *core, const struct service *service, int node);
+/* Whether every other node has reported that it does not run the service, or was powered off. If a
+   switch then answers for the VIP with the MAC address of such a node, its cache is out of date. */
+bool clearance_all_released(const struct core *core, const struct service *service);
 
 #endif

@@ -30,6 +30,8 @@ struct service_start {
 	uint64_t wait_stored; /* the write of the state file that it waits for; 0: none */
 	bool ready;	      /* it waits only until the watchdog would outlive this daemon */
 	bool peer_fenced;     /* all other nodes of the service were fenced */
+	bool peers_released;  /* see clearance_all_released() */
+	bool way_back;	      /* this node ran the service a moment ago, and no other node does */
 	bool by_interlock;    /* clearance rests on DRBD's roles: recheck after promotion */
 };
 

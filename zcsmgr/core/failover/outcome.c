@@ -6,6 +6,7 @@
 #include "disk.h"
 #include "drbd_op.h"
 #include "foreign_address.h"
+#include "handover.h"
 #include "monitoring.h"
 #include "optional.h"
 #include "power_cycle.h"
@@ -72,6 +73,9 @@ static void stuck(struct core *core, struct service *service)
 		      service->op.kind == OPERATION_DETECT ? REASON_LOOK_STUCK
 							   : REASON_OPERATION_STUCK,
 		      service, service->op.resource, core->self, 0);
+	/* This node may self-fence before that start has ended. */
+	if (service->op.kind == OPERATION_START && service->local.phase == PHASE_STARTING)
+		handover_undo(core, service);
 }
 
 /* ---- DRBD operations ------------------------------------------------------------------------- */

@@ -52,7 +52,7 @@ void power_cycle_consider(struct core *core, struct service *service)
 		return;
 	}
 	if (service->op.id == 0)
-		foreign_address_probe(core, service);
+		foreign_address_probe(core, service, false);
 }
 
 void power_cycle_probed(struct core *core, struct service *service, bool answered)

@@ -58,11 +58,16 @@ struct core_intent *intent_standby(struct core *core, uint32_t nodeid)
 	return node ? &node->standby : NULL;
 }
 
-bool intent_is_standby(const struct core *core, int index)
+enum standby intent_standby_of(const struct core *core, int index)
 {
 	const struct core_durable_node *node = model_remembered(core, index);
 
-	return node && node->standby.value;
+	return node ? node->standby.value : STANDBY_NONE;
+}
+
+bool intent_is_standby(const struct core *core, int index)
+{
+	return intent_standby_of(core, index) != STANDBY_NONE;
 }
 
 /*

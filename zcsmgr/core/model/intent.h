@@ -4,6 +4,10 @@
 
 #include "model.h"
 
+/* The values of a node's intent `standby`. Older daemons set only the first two, and read any value
+   but 0 as standby. */
+enum standby { STANDBY_NONE, STANDBY_PLAIN, STANDBY_FORCED };
+
 /* Adopts their intent if it is newer, and returns whether it was. */
 bool intent_merge(struct core_intent *ours, const struct core_intent *theirs);
 void intent_set(struct core *core, struct core_intent *intent, uint32_t value);
@@ -11,6 +15,7 @@ void intent_set(struct core *core, struct core_intent *intent, uint32_t value);
 /* The node's entry in the state file, which is created if needed. NULL: there is no room. */
 struct core_durable_node *intent_node(struct core *core, uint32_t nodeid);
 struct core_intent *intent_standby(struct core *core, uint32_t nodeid);
+enum standby intent_standby_of(const struct core *core, int index);
 bool intent_is_standby(const struct core *core, int node);
 
 bool intent_is_stopped(const struct service *service);

@@ -89,6 +89,7 @@ struct service {
 	struct service_shrink shrink;
 	struct service_restart restart;
 	struct service_preflight preflight;
+	struct service_handover handover;
 	struct service_carrier carrier;
 
 	/* fencing_data.h */

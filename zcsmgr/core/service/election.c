@@ -213,14 +213,18 @@ int election_winner(const struct core *core, const struct service *service, enum
 	return next_to_try(core, service);
 }
 
-/* Whether the node's only obstacle is one that passes within moments after a boot. */
+/* Whether the node's only obstacle is one that passes soon after a boot. That includes the resync
+   from a crashed Primary, if the service is on its way back to the node (handover.c). */
 static bool is_getting_ready(const struct core *core, const struct service *service, int node)
 {
 	const struct service_state *report = &service->reported.by[node];
 	enum reason_code obstacle = election_obstacle(core, service, node);
+	bool catches_up = obstacle == REASON_WHY_DISK && report->storage.syncing &&
+			  intent_target(core, service) == node;
 
 	return (obstacle == REASON_WHY_PROBING || obstacle == REASON_WHY_DISK_UNKNOWN ||
-		obstacle == REASON_WHY_NO_CURRENT_COPY || obstacle == REASON_WHY_NEEDS_UNKNOWN) &&
+		catches_up || obstacle == REASON_WHY_NO_CURRENT_COPY ||
+		obstacle == REASON_WHY_NEEDS_UNKNOWN) &&
 	       !report->barred && report->carrier != CARRIER_LOST;
 }
 

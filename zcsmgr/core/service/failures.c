@@ -13,7 +13,8 @@
  *    node that cannot stop a service is banned as well (self_fence.c).
  * 5. If all nodes are banned, the service is tried on each in turn, with growing pauses.
  *
- * Steps 2 to 5 do not apply to an optional resource (optional.c).
+ * Steps 2 to 5 do not apply to an optional resource (optional.c). A start for a planned action
+ * skips step 3 (handover.c).
  *
  * Two places outside the core, which can see the cause, first decide what a monitor reports:
  *
@@ -142,27 +143,42 @@ static void ban(struct core *core, struct service *service)
 	storing_begin(core);
 }
 
-bool failures_restart_here(struct core *core, struct service *service, int resource)
+static void leave(struct core *core, struct service *service)
 {
-	bool barred = service->durable->barred;
-	unsigned count;
-
-	note_time(service->failures.times_ms, FAILURES_KEPT, core->now_ms);
-	count = failures_count(core, service);
-	if (!barred && count <= service->config->restart_limit) {
-		update_record(core, REASON_RESTART, service, resource, core->self, count);
-		return true;
-	}
-	update_record(core, REASON_MOVE_FAILED_HERE, service, CORE_NONE, core->self, 0);
-	if (!barred)
+	if (!service->durable->barred)
 		ban(core, service);
 	service->failures.start_retry_ms =
 		core->now_ms + model_pause_ms(service->failures.start_retries++, START_RETRY_MS,
 					      START_RETRY_MAX_MS);
+}
+
+void failures_leave_at_once(struct core *core, struct service *service)
+{
+	note_time(service->failures.times_ms, FAILURES_KEPT, core->now_ms);
+	leave(core, service);
+}
+
+bool failures_restart_here(struct core *core, struct service *service, int resource)
+{
+	unsigned count;
+
+	note_time(service->failures.times_ms, FAILURES_KEPT, core->now_ms);
+	count = failures_count(core, service);
+	if (!service->durable->barred && count <= service->config->restart_limit) {
+		update_record(core, REASON_RESTART, service, resource, core->self, count);
+		return true;
+	}
+	update_record(core, REASON_MOVE_FAILED_HERE, service, CORE_NONE, core->self, 0);
+	leave(core, service);
 	if (election_other(core, service, core->self) == CORE_NONE)
 		update_record(core, REASON_RETRY_LATER, service, CORE_NONE, core->self,
 			      service->failures.start_retry_ms - core->now_ms);
 	return false;
+}
+
+bool failures_are_pending(const struct service *service)
+{
+	return service->failures.start_retry_ms != 0;
 }
 
 void failures_started(struct service *service)

@@ -20,6 +20,10 @@ void failures_repairing(struct core *core, struct service *service);
 unsigned failures_count(const struct core *core, const struct service *service);
 /* A resource has failed. True: restart it here. False: this node gives the service up. */
 bool failures_restart_here(struct core *core, struct service *service, int resource);
+/* A resource has failed, and this node gives the service up without a restart. */
+void failures_leave_at_once(struct core *core, struct service *service);
+/* Whether this node has given the service up after a failure, and has not run it since. */
+bool failures_are_pending(const struct service *service);
 /* The service has become active on this node. */
 void failures_started(struct service *service);
 

@@ -24,7 +24,7 @@ int foreign_address_resource(const struct service *service)
 	return first;
 }
 
-void foreign_address_probe(struct core *core, struct service *service)
+void foreign_address_probe(struct core *core, struct service *service, bool ignore_peers)
 {
 	int resource = foreign_address_resource(service);
 
@@ -33,7 +33,7 @@ void foreign_address_probe(struct core *core, struct service *service)
 	if (service->vip.detect_ms != 0 &&
 	    !update_is_due(core, service->vip.detect_ms + DETECT_INTERVAL_MS))
 		return;
-	steps_detect(core, service, resource);
+	steps_detect(core, service, resource, ignore_peers);
 	service->vip.resource = resource;
 	service->vip.detect_ms = core->now_ms;
 }

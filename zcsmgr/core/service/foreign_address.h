@@ -7,7 +7,7 @@
 /* The VIP that another machine answers for, or else the service's first; CORE_NONE: it has none. */
 int foreign_address_resource(const struct service *service);
 /* Probes whether another machine answers for the VIP, at most every DETECT_INTERVAL_MS. */
-void foreign_address_probe(struct core *core, struct service *service);
+void foreign_address_probe(struct core *core, struct service *service, bool ignore_peers);
 /* That probe has ended. */
 void foreign_address_probed(struct core *core, struct service *service, bool answered);
 /* The VIP failed to start because another machine has it. */

@@ -50,6 +50,7 @@ static void begin(struct core *core, struct service *service)
 		/* A reload may have shortened the stack since the request. */
 		.resource = MIN(check->lowest, (int)service->config->resource_count - 1),
 		.timeout_ms = PREFLIGHT_MS,
+		.ignore_peers = true,
 		.flush = check->flush && check->phase == PHASE_ACTIVE,
 	};
 }

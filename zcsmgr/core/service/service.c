@@ -6,6 +6,7 @@
 #include "election.h"
 #include "failures.h"
 #include "foreign_address.h"
+#include "handover.h"
 #include "intent.h"
 #include "last_replica.h"
 #include "maintenance.h"
@@ -244,6 +245,10 @@ static void recover(struct core *core, struct service *service, const struct tri
 		return;
 	}
 	update_record(core, failure_reason(trigger), service, trigger->resource, core->self, 0);
+	if (service->local.phase == PHASE_STARTING && handover_undo(core, service)) {
+		service_stop(core, service, 0, AFTER_RELEASE);
+		return;
+	}
 	if (trigger->outcome == OUTCOME_FOREIGN) {
 		foreign_address_met(core, service, trigger->resource);
 	} else if (failures_restart_here(core, service, trigger->resource)) {
@@ -285,7 +290,7 @@ static bool is_planned_move(const struct core *core, const struct service *servi
 {
 	return !core->ending.shutdown && core->self_fence.at_ms == 0 &&
 	       !service->stack.superseded && service->stop.after == AFTER_RELEASE &&
-	       !intent_is_stopped(service) &&
+	       !intent_is_stopped(service) && !failures_are_pending(service) &&
 	       ((intent_target(core, service) != CORE_NONE &&
 		 intent_target(core, service) != core->self) ||
 		intent_is_standby(core, core->self) ||

@@ -150,6 +150,13 @@ struct service_preflight {
 	bool ending;	       /* the operation was cancelled, or cannot be killed */
 };
 
+/* The planned move in progress, from the release until the service is active again.
+   Owner: handover.c */
+struct service_handover {
+	uint32_t origin; /* nodeid of the node that has released the service; 0: there is no move */
+	uint64_t released_ms; /* when that node, or the target after it, released the service */
+};
+
 /* The link of the VIP's interface.
    Owner: carrier.c */
 struct service_carrier {

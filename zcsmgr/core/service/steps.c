@@ -80,6 +80,10 @@ void steps_start(struct core *core, struct service *service)
 		return;
 	if (holds_up_others(service) && start->timeout_ms > OPTIONAL_MS)
 		start->timeout_ms = OPTIONAL_MS;
+	start->ignore_peers = service->start.peers_released;
+	/* The service has tolerated a duplicate VIP so far, and must not stay down for it now. */
+	if (service->start.way_back)
+		start->peer_fenced = true;
 	/* Fencing has proved nothing about a VIP that a reload has added. */
 	if (service->durable->trial_from != 0)
 		start->peer_fenced = false;
@@ -132,9 +136,12 @@ void steps_stop_leftover(struct core *core, struct service *service)
 		stop->timeout_ms = LEFTOVER_MS;
 }
 
-void steps_detect(struct core *core, struct service *service, int resource)
+void steps_detect(struct core *core, struct service *service, int resource, bool ignore_peers)
 {
-	run(core, service, OPERATION_DETECT, (unsigned)resource);
+	struct core_operation *detect = run(core, service, OPERATION_DETECT, (unsigned)resource);
+
+	if (detect)
+		detect->ignore_peers = ignore_peers;
 }
 
 void steps_cancel(struct core *core, struct service *service)

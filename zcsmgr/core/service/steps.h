@@ -20,7 +20,7 @@ bool steps_in_place(struct core *core, struct service *service, enum operation o
 void steps_stop_leftover(struct core *core,
 			 struct service *service); /* stops the topmost leftover */
 /* Probes who answers for that VIP. */
-void steps_detect(struct core *core, struct service *service, int resource);
+void steps_detect(struct core *core, struct service *service, int resource, bool ignore_peers);
 void steps_cancel(struct core *core, struct service *service);
 
 /* Whether the pause after a failed probe or stop is over. */

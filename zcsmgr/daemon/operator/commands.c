@@ -253,11 +253,44 @@ static bool describe_obstacle(struct commands *commands, struct reason reason, c
 	return true;
 }
 
+/* If a failed start has undone a planned command, adds where the service runs, and the cause. */
+static bool describe_way_back(struct commands *commands, const struct reason *reason, char *text,
+			      size_t size)
+{
+	json_auto_t *line = NULL, *cause = NULL;
+	const struct core_service_status *service;
+	struct core_status status;
+	struct situation situation;
+	const char *name;
+
+	if (reason->code != REASON_FAILED_MOVE && reason->code != REASON_FAILED_STANDBY_NOWHERE &&
+	    reason->code != REASON_FAILED_RESTART)
+		return false;
+	overview_situation(commands->overview, &situation);
+	core_status(commands->context->core, situation.now_ms, &status);
+	service = &status.services[reason->service];
+	for (unsigned i = 0; i < status.node_count && !cause; i++)
+		if (service->barred[i] && status.nodes[i].nodeid != service->holder)
+			cause = complaints_failure(&situation, &status, (unsigned)reason->service,
+						   i);
+	if (!cause || service->phase != PHASE_ACTIVE)
+		return false;
+	name = situation.config->services[reason->service].name;
+	line = situation_statement(
+		&situation, reason,
+		". It is active on %s. The cause: %s. Fix that, then run `zcsmgr cleanup %s`",
+		situation_node_name(situation.settings, service->holder),
+		names_without_service(field_text(cause, "text"), name), name);
+	snprintf(text, size, "%s", field_text(line, "text"));
+	return true;
+}
+
 void commands_reply(struct commands *commands, const struct core_reply *reply)
 {
 	char sentence[SENTENCE_SIZE];
 
-	if (describe_obstacle(commands, reply->reason, sentence, sizeof(sentence))) {
+	if (describe_obstacle(commands, reply->reason, sentence, sizeof(sentence)) ||
+	    describe_way_back(commands, &reply->reason, sentence, sizeof(sentence))) {
 		answer(commands, reply->request, reply->result, reply->reason.code, sentence);
 		return;
 	}

@@ -112,6 +112,21 @@ static bool is_failure(const json_t *line)
 	       field_is(line, "code", names_reason_code(REASON_WHY_OPTIONAL_FAILED));
 }
 
+json_t *complaints_failure(const struct situation *situation, const struct core_status *status,
+			   unsigned index, unsigned node)
+{
+	json_auto_t *complaints = complaints_of(situation, status, node);
+	json_t *line;
+	size_t i;
+
+	json_array_foreach(complaints, i, line) {
+		if (field_is(line, "service", situation->config->services[index].name) &&
+		    is_failure(line))
+			return json_incref(line);
+	}
+	return NULL;
+}
+
 uint32_t complaints_failed(const struct situation *situation, const struct core_status *status,
 			   unsigned index, unsigned node)
 {

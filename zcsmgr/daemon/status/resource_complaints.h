@@ -29,6 +29,11 @@ struct complaints {
 json_t *complaints_of(const struct situation *situation, const struct core_status *status,
 		      unsigned node);
 
+/* A new reference to the line about the first resource of a service that has failed on the node;
+   NULL: none has. */
+json_t *complaints_failure(const struct situation *situation, const struct core_status *status,
+			   unsigned index, unsigned node);
+
 /* A bit mask of the resources of a service that have failed on the node. */
 uint32_t complaints_failed(const struct situation *situation, const struct core_status *status,
 			   unsigned index, unsigned node);

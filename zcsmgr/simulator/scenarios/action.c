@@ -62,6 +62,7 @@ static action_fn *const acts[SIM_VERBS] = {
 	[SIM_STOP_BY_HAND] = action_break_resource,
 	[SIM_NEEDED] = action_needed,
 	[SIM_FOREIGN] = action_foreign,
+	[SIM_ARP_CACHE] = action_arp_cache,
 	[SIM_OBSTACLE] = action_obstacle,
 	[SIM_BY_HAND] = action_by_hand,
 	[SIM_INSTALL] = action_install,

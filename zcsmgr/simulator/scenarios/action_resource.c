@@ -128,6 +128,12 @@ bool action_foreign(struct sim *sim, const struct sim_action *action)
 	return true;
 }
 
+bool action_arp_cache(struct sim *sim, const struct sim_action *action)
+{
+	sim->arp_cache = action->flag;
+	return true;
+}
+
 bool action_obstacle(struct sim *sim, const struct sim_action *action)
 {
 	struct machine *machine = &sim->machines[action->node];

@@ -33,7 +33,7 @@ static void mend(struct sim *sim, int dead, bool leaves_fenced)
 	memset(sim->qdevice_cut, 0, sizeof(sim->qdevice_cut));
 	memset(sim->foreign, 0, sizeof(sim->foreign));
 	sim->fail_count = 0;
-	sim->lan_split = sim->slow_resync = false;
+	sim->lan_split = sim->arp_cache = sim->slow_resync = false;
 	for (int i = 0; sim->repl_slow && i < (int)sim->config->service_count; i++)
 		volume_changed(sim, i);
 	sim->repl_slow = false;

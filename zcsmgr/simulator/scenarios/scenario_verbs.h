@@ -80,6 +80,8 @@ SIM_VERB(MUTE, "mute", "n s r", "its monitor does not answer until it is restart
 SIM_VERB(UNSTICK, "unstick", "n", "unkillable child processes finally exit")
 SIM_VERB(NEEDED, "needed", "n s b", "the first unit that the service needs is started or stopped")
 SIM_VERB(FOREIGN, "foreign", "s b", "another machine answers for the service's VIP")
+SIM_VERB(ARP_CACHE, "arp-cache", "b",
+	 "the switch answers for a VIP with the MAC address of the last node that had it")
 SIM_VERB(OBSTACLE, "obstacle", "n s r o",
 	 "the running resource is well, but its stop is busy or its start fails")
 SIM_VERB(BY_HAND, "by-hand", "n s", "somebody connects DRBD, and starts the whole service by hand")

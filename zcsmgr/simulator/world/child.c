@@ -189,7 +189,7 @@ static void start(struct sim *sim, int node, struct child *child)
 	/* An address that this node has already needs no search for other users. */
 	if (resource_type_of(sim, service, resource) == RESOURCE_ADDRESS &&
 	    !child->operation.peer_fenced && !sim_is_up(sim, node, service, resource) &&
-	    resource_answers_elsewhere(sim, node, service, resource)) {
+	    resource_answers_elsewhere(sim, node, &child->operation)) {
 		finish(sim, node, child, OUTCOME_FOREIGN);
 		return;
 	}
@@ -288,7 +288,7 @@ static void end_well(struct sim *sim, int node, struct child *child)
 		break;
 	case OPERATION_DETECT:
 		finish(sim, node, child,
-		       resource_answers_elsewhere(sim, node, service, resource) ? OUTCOME_FOREIGN
+		       resource_answers_elsewhere(sim, node, &child->operation) ? OUTCOME_FOREIGN
 										: OUTCOME_OK);
 		break;
 	case OPERATION_OUTDATE:

@@ -326,6 +326,7 @@ bool resource_is_used(const struct sim *sim, int node, int service, int resource
 /* An operation on it hangs, because I/O to the disk below is suspended. */
 bool resource_is_frozen(struct sim *sim, int node, int service, int resource);
 /* Another machine answers for the VIP. */
-bool resource_answers_elsewhere(const struct sim *sim, int node, int service, int resource);
+bool resource_answers_elsewhere(const struct sim *sim, int node,
+				const struct core_operation *operation);
 
 #endif

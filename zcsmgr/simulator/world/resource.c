@@ -49,6 +49,8 @@ void resource_set(struct sim *sim, int node, int service, int resource, enum con
 	sim->changed = true;
 	if (state != RES_UP && resource_type_of(sim, service, resource) == RESOURCE_ZIMBRA)
 		writer_lost(sim, service, node);
+	if (state == RES_UP && resource_type_of(sim, service, resource) == RESOURCE_ADDRESS)
+		sim->announced[service] = node_bit(node);
 	if (state == RES_UP && resource_serves(sim, node, service))
 		verify_serving(sim, node, service);
 }
@@ -97,9 +99,16 @@ bool resource_is_frozen(struct sim *sim, int node, int service, int resource)
 
 /* The client network is separate from the cluster links: every running node with a carrier answers
  * there. */
-bool resource_answers_elsewhere(const struct sim *sim, int node, int service, int resource)
+bool resource_answers_elsewhere(const struct sim *sim, int node,
+				const struct core_operation *operation)
 {
+	int service = operation->service, resource = operation->resource;
+
 	if (sim->foreign[service])
+		return true;
+	if (operation->ignore_peers)
+		return false;
+	if (sim->arp_cache && sim->announced[service] & ~node_bit(node))
 		return true;
 	for (int i = 0; i < (int)sim->cluster.node_count; i++)
 		if (i != node && sim_is_up(sim, i, service, resource) &&
