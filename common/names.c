@@ -15,14 +15,13 @@ static const char *pick(const char *const *names, size_t count, unsigned value)
 const char *names_operation(enum operation operation)
 {
 	static const char *const names[] = {
-		[OPERATION_PROBE] = "probe",	 [OPERATION_START] = "start",
-		[OPERATION_STOP] = "stop",	 [OPERATION_DETECT] = "detect",
-		[OPERATION_OUTDATE] = "outdate", [OPERATION_RESUME] = "resume",
-		[OPERATION_DISCARD] = "discard", [OPERATION_RECONNECT] = "reconnect",
-		[OPERATION_HOLD] = "hold",	 [OPERATION_DISCONNECT] = "disconnect",
-		[OPERATION_CONNECT] = "connect", [OPERATION_INVALIDATE] = "invalidate",
-		[OPERATION_PREFLIGHT] = "preflight",
-		[OPERATION_EXAMINE] = "examine",
+		[OPERATION_PROBE] = "probe",	     [OPERATION_START] = "start",
+		[OPERATION_STOP] = "stop",	     [OPERATION_DETECT] = "detect",
+		[OPERATION_OUTDATE] = "outdate",     [OPERATION_RESUME] = "resume",
+		[OPERATION_DISCARD] = "discard",     [OPERATION_RECONNECT] = "reconnect",
+		[OPERATION_HOLD] = "hold",	     [OPERATION_DISCONNECT] = "disconnect",
+		[OPERATION_CONNECT] = "connect",     [OPERATION_INVALIDATE] = "invalidate",
+		[OPERATION_PREFLIGHT] = "preflight", [OPERATION_EXAMINE] = "examine",
 	};
 
 	return PICK(names, operation);

@@ -58,6 +58,8 @@ static void released_messages_keep_their_bytes(void **state)
 				     .addresses = {"192.0.2.1", "192.0.2.2", "", true}});
 	expect("ZCSH{\"unreached\":true,\"service\":\"mail\",\"resource\":\"vip\"}",
 	       (struct peer_message){PEER_VIP_REACH, .vip = {"mail", "vip", true}});
+	expect("ZCSH{\"macs\":\"02:00:00:00:00:01 02:00:00:00:00:02\"}",
+	       (struct peer_message){PEER_MACS, .macs = "02:00:00:00:00:01 02:00:00:00:00:02"});
 	expect("ZCSL{\"ask\":5000000000,\"node\":2,\"service\":\"mail\"}",
 	       (struct peer_message){PEER_LOSSES_REQUEST, .losses = {5000000000, 2, "mail", NULL}});
 	expect("ZCSL{\"answer\":9,\"node\":1,\"losses\":{\"problem\":\"busy\"}}",

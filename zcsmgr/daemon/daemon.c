@@ -134,6 +134,7 @@ static void on_node_list(struct daemon *daemon)
 static void on_joined(struct daemon *daemon)
 {
 	comparison_joined(&daemon->comparison);
+	peer_macs_joined(&daemon->peer_macs);
 }
 
 static void receive_status(struct daemon *daemon, uint32_t sender, const struct peer_status *status)
@@ -184,6 +185,9 @@ static void dispatch(struct daemon *daemon, uint32_t sender, const struct peer_m
 	case PEER_OBSTACLE:
 		commands_receive_obstacle(&daemon->commands, sender, &message->obstacle);
 		break;
+	case PEER_MACS:
+		peer_macs_receive(&daemon->peer_macs, sender, message->macs);
+		break;
 	case PEER_STATUS:
 		receive_status(daemon, sender, &message->status);
 		break;
@@ -231,7 +235,9 @@ static void wire_lower_floors(struct daemon *daemon, const struct context *conte
 	daemon->staging.in_force = &daemon->in_force;
 	daemon->gateway.context = context;
 	daemon->carriers.context = context;
+	daemon->peer_macs.context = context;
 	daemon->reach.context = context;
+	daemon->reach.peer_macs = &daemon->peer_macs;
 	daemon->reach.carriers = &daemon->carriers;
 	daemon->self_fencing.context = context;
 	daemon->watches_needs.context = context;
@@ -248,6 +254,7 @@ static void wire_lower_floors(struct daemon *daemon, const struct context *conte
 	daemon->resources.fence_memory = &daemon->fence_memory;
 	daemon->resources.facts = &daemon->facts;
 	daemon->resources.gateway = &daemon->gateway;
+	daemon->resources.peer_macs = &daemon->peer_macs;
 	daemon->resources.watches = &daemon->watches;
 	daemon->resources.starts = &daemon->starts;
 }

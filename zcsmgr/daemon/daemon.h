@@ -51,6 +51,7 @@ struct daemon {
 	struct overview overview;
 	struct commands commands;
 	struct clock_jump clock_jump;
+	struct peer_macs peer_macs;
 	struct reach reach;
 	struct gateway gateway;
 	struct self_fencing self_fencing;

@@ -270,6 +270,7 @@ static void update_observers(struct daemon *daemon)
 			node_report_build(&situation));
 	agents_follow(&daemon->agents, &status);
 	comparison_follow(&daemon->comparison, &status);
+	peer_macs_follow(&daemon->peer_macs, &status);
 	reach_follow(&daemon->reach, &status);
 	gateway_follow(&daemon->gateway, &status);
 }

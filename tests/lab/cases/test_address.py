@@ -9,6 +9,7 @@ import pytest
 
 import netfs_util
 import advice
+import obstacles
 from netfs_util import (Driver, Lan, addresses_of, mac_of, neighbour, reaches, until)
 
 IP4 = "10.77.0.100"
@@ -522,6 +523,50 @@ def test_ipv6_a_watch_defends_the_address(lan, address6):
     _, text = watch.expect("ok", text="also claims")
     assert "02:00:00:00:00:bb" in text
     until(lambda: neighbour(client, IP6) == mac_of(node), "the client's cache", 3)
+
+
+# ---- a switch that answers for the VIP ----------------------------------------------------------
+
+def test_a_switch_that_remembers_the_peer_blocks_no_start(lan, tmp_path, address):
+    peer, peer_mac = driver(lan, tmp_path, "b"), mac_of(lan.hosts["b"])
+    assert peer.outcome("start")[0] == "ok"
+    with obstacles.answering_switch(lan.switch.run, IP4, "br0", ("to-a", "to-b")):
+        assert peer.outcome("stop")[0] == "ok"
+        for function in ("detect", "start"):
+            outcome, text = address.outcome(function)
+            assert outcome == "foreign" and peer_mac in text
+            assert address.outcome(function, "--peer-macs", f"02:00:00:00:00:01 {peer_mac}") == ("ok", "")
+        until(lambda: mac_of(lan.hosts["a"]) in lan.switch.run("ip", "neigh", "show", IP4), "the cache")
+        assert reaches(lan.hosts["client"], IP4)
+        with pytest.raises(AssertionError, match="no ok 'also claims'"):
+            address.watch().expect("ok", 0.7, text="also claims")  # it probes at once
+
+
+@pytest.mark.parametrize("always", ("", "always"))
+def test_ipv6_a_switch_that_remembers_the_peer_blocks_no_start(lan, address6, always):
+    peer_mac = mac_of(lan.hosts["b"])
+    helper(lan.hosts["b"], "defend_late", "eth0", IP6, peer_mac, always)
+    assert address6.outcome("start", "--peer-macs", peer_mac) == ("ok", "")
+    assert address6.outcome("monitor") == ("ok", "")
+    assert reaches(lan.hosts["a"], IP6)
+
+
+@pytest.mark.parametrize("ip", (IP4, IP6))
+def test_a_third_host_is_heard_beside_the_peer(lan, address, address6, ip):
+    vip, peer, third = address if ip == IP4 else address6, lan.hosts["b"], lan.hosts["client"]
+    with obstacles.duplicate_vip(peer.run, ip), obstacles.duplicate_vip(third.run, ip):
+        for ignored, heard in ((peer, third), (third, peer)):  # one of them answers second
+            for function in ("detect", "start"):
+                outcome, text = vip.outcome(function, "--peer-macs", mac_of(ignored))
+                assert outcome == "foreign" and mac_of(heard) in text
+
+
+def test_ipv6_a_third_host_that_only_the_kernel_finds_is_heard_beside_the_peer(lan, address6):
+    peer, third = lan.hosts["b"], lan.hosts["client"]
+    helper(peer, "defend_late", "eth0", IP6, mac_of(peer), "always")
+    helper(third, "defend_late", "eth0", IP6, mac_of(third))
+    outcome, text = address6.outcome("start", "--peer-macs", mac_of(peer))
+    assert outcome == "foreign" and mac_of(third) in text
 
 
 # ---- check --------------------------------------------------------------------------------------

@@ -291,8 +291,9 @@ def sniff(interface):
               socket.inet_ntoa(frame[28:32]), flush=True)
 
 
-def defend_late(interface, address, mac):
-    """Claims an IPv6 address, but only against the kernel's duplicate detection (asked from ::)."""
+def defend_late(interface, address, mac, always=""):
+    """Claims an IPv6 address, but only against the kernel's duplicate detection (asked from ::).
+    With `always`, it answers every solicitation."""
     import socket
     ours = bytes.fromhex(mac.replace(":", ""))
     target = socket.inet_pton(socket.AF_INET6, address)
@@ -304,7 +305,7 @@ def defend_late(interface, address, mac):
     all_nodes = socket.inet_pton(socket.AF_INET6, "ff02::1")
     while True:
         frame = packets.recv(2048)
-        if frame[54] != 135 or frame[62:78] != target or frame[22:38] != bytes(16):
+        if frame[54] != 135 or frame[62:78] != target or (frame[22:38] != bytes(16) and not always):
             continue
         body = bytes([136, 0, 0, 0, 0x20, 0, 0, 0]) + target + bytes([2, 1]) + ours
         pseudo = target + all_nodes + len(body).to_bytes(4, "big") + bytes([0, 0, 0, 58])

@@ -293,7 +293,7 @@ static void launch(struct resources *resources, struct pending_action *action)
 	const struct core_operation *operation = &action->operation;
 	int service = operation->service, resource = operation->resource;
 	const struct service_config *config = &resources->context->config->services[service];
-	const struct task_order order = {
+	struct task_order order = {
 		.operation = operation->operation,
 		.resource = resource,
 		.peer_fenced = operation->peer_fenced,
@@ -305,6 +305,8 @@ static void launch(struct resources *resources, struct pending_action *action)
 	};
 	char text[128];
 
+	if (operation->ignore_peers)
+		peer_macs_fill(resources->peer_macs, service, &order);
 	action->held = false;
 	action->began_ms = monotonic_ms();
 	if (operation->operation == OPERATION_START) /* drop the text of the last stop */

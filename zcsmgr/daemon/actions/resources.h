@@ -5,6 +5,7 @@
 
 #include "fence_memory.h"
 #include "gateway.h"
+#include "peer_macs.h"
 #include "starts.h"
 #include "watches.h"
 
@@ -16,6 +17,7 @@ struct resources {
 	struct facts *facts;
 	struct fence_memory *fence_memory;
 	struct gateway *gateway;
+	const struct peer_macs *peer_macs;
 	struct watches *watches;
 	struct starts *starts;
 	/* Operations and fence agents that the core waits for. */

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "address_netlink.h"
 #include "clocks.h"
 
 enum {
@@ -29,6 +30,7 @@ struct reach_probe {
 	struct address_config address;
 	struct address_neighbours neighbours;
 	int answer;
+	char macs[PEER_MACS_SIZE];
 };
 
 /* ---- on the standbys ------------------------------------------------------------------------ */
@@ -128,6 +130,7 @@ static void run_probe(struct job *job)
 	probe->answer = probe->about_others
 				? address_reach_others(&probe->address, &probe->neighbours)
 				: address_reach_answers(&probe->address);
+	address_netlink_list_macs(probe->macs, sizeof(probe->macs));
 }
 
 static void take_neighbours(struct reach *reach, const struct reach_probe *probe)
@@ -158,6 +161,7 @@ static void probe_done(struct job *job)
 	bool counts = !reach->context->left && probe->service != CORE_NONE;
 
 	reach->probe = NULL;
+	peer_macs_set_own(reach->peer_macs, probe->macs);
 	if (counts && probe->about_others)
 		take_neighbours(reach, probe);
 	else if (counts)

@@ -15,12 +15,14 @@
 
 #include "address_reach.h"
 #include "carriers.h"
+#include "peer_macs.h"
 
 struct reach {
 	const struct context *context;
 	const struct carriers *carriers;
-	struct worker *worker;	   /* NULL until the first probe */
-	struct reach_probe *probe; /* in progress, or NULL */
+	struct peer_macs *peer_macs; /* gets this node's MAC addresses after each probe */
+	struct worker *worker;	     /* NULL until the first probe */
+	struct reach_probe *probe;   /* in progress, or NULL */
 	struct reach_address {
 		uint64_t probe_ms; /* time of the next probe */
 		/* Probes of the VIP while it runs on another node. */

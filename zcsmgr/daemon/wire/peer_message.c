@@ -52,6 +52,7 @@ static const struct wire_format {
 		 {FIELD("losses", losses.result)}}},
 	[PEER_OBSTACLE] = {"ZCSH", {"obstacle"}, "{}",
 		{{FIELD("obstacle", obstacle.text)}, {FIELD("service", obstacle.service)}}},
+	[PEER_MACS] = {"ZCSH", {"macs"}, "{}", {{FIELD("macs", macs)}}},
 	/* [COMPLAINT, ..., {"report": REPORT}]. Version 0.1.0 skips the last element. */
 	[PEER_STATUS] = {.mark = "ZCST"},
 };

@@ -29,6 +29,7 @@ enum peer_kind {
 	PEER_LOSSES_REQUEST, /* a node is to examine its replica */
 	PEER_LOSSES_RESULT,
 	PEER_OBSTACLE, /* why the sender's preflight check has failed */
+	PEER_MACS,     /* the sender's MAC addresses */
 	PEER_STATUS,
 	PEER_UNKNOWN,
 };
@@ -42,7 +43,8 @@ struct peer_message {
 			bool for_client; /* request: from `zcsmgr check`, not from a timer */
 			json_t *host;	 /* result: see comparison.h */
 		} check;
-		const char *run; /* PUBLISHED of snapshot_runs.h */
+		const char *run;  /* PUBLISHED of snapshot_runs.h */
+		const char *macs; /* see peer_macs.h */
 		struct peer_alert {
 			uint64_t call;
 			json_t *keys;	/* claim: an integer for each event */

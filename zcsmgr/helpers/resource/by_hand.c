@@ -273,6 +273,9 @@ static bool take_option(int option)
 	case 'p':
 		run.context.peer_fenced = true;
 		break;
+	case 'm':
+		run.context.peer_macs = optarg;
+		break;
 	case 'w':
 		run.context.flush = true;
 		break;
@@ -330,19 +333,14 @@ static int act_on_service(int action, const char *service_name, const char *reso
 
 int resource_by_hand(int argc, char **argv)
 {
-	static const struct option options[] = {{"config", 1, NULL, 'c'},
-						{"from", 1, NULL, 'f'},
-						{"node", 1, NULL, 'n'},
-						{"run-dir", 1, NULL, 'r'},
-						{"timeout", 1, NULL, 't'},
-						{"json", 0, NULL, 'j'},
-						{"peer-fenced", 0, NULL, 'p'},
-						{"flush", 0, NULL, 'w'},
-						{"active", 0, NULL, 'a'},
-						{"cgroup", 1, NULL, 'g'},
-						{"number", 1, NULL, 'u'},
-						{"help", 0, NULL, 'h'},
-						{0}};
+	static const struct option options[] = {
+		{"config", 1, NULL, 'c'},      {"from", 1, NULL, 'f'},
+		{"node", 1, NULL, 'n'},	       {"run-dir", 1, NULL, 'r'},
+		{"timeout", 1, NULL, 't'},     {"json", 0, NULL, 'j'},
+		{"peer-fenced", 0, NULL, 'p'}, {"peer-macs", 1, NULL, 'm'},
+		{"flush", 0, NULL, 'w'},       {"active", 0, NULL, 'a'},
+		{"cgroup", 1, NULL, 'g'},      {"number", 1, NULL, 'u'},
+		{"help", 0, NULL, 'h'},	       {0}};
 	static char host[CONFIG_NAME_SIZE];
 	int option, action;
 

@@ -131,6 +131,7 @@ static bool is_claim(struct address_claim *claim, const uint8_t *frame, size_t s
 
 int address_claim_receive(struct address_claim *claim, uint8_t mac[ADDRESS_MAC_SIZE])
 {
+	char text[ADDRESS_MAC_TEXT_SIZE];
 	uint8_t frame[FRAME_SIZE];
 	ssize_t size;
 
@@ -142,10 +143,14 @@ int address_claim_receive(struct address_claim *claim, uint8_t mac[ADDRESS_MAC_S
 			return errno == EAGAIN ? 0 : -1;
 		/* Our own frames may come back through a bridge, or from another network card of
 		   this host. */
-		if (is_claim(claim, frame, (size_t)size, mac) &&
-		    memcmp(mac, claim->interface.mac, ADDRESS_MAC_SIZE) != 0 &&
-		    !address_netlink_has_mac(mac))
+		if (!is_claim(claim, frame, (size_t)size, mac) ||
+		    memcmp(mac, claim->interface.mac, ADDRESS_MAC_SIZE) == 0 ||
+		    address_netlink_has_mac(mac))
+			continue;
+		if (!claim->ignored_macs ||
+		    !strstr(claim->ignored_macs, address_mac_text(mac, text)))
 			return 1;
+		claim->heard_ignored = true;
 	}
 }
 

@@ -16,7 +16,11 @@ struct address_claim {
 	/* IPv4: the sender address of requests, to query as a client does. NULL: send ARP probes
 	   (sender 0.0.0.0), which change no neighbour's ARP table. */
 	const uint8_t *source;
-	int fd; /* becomes readable when another host may have claimed the address */
+	/* Claims by these MAC addresses are skipped. A list as of address_netlink_list_macs(), or
+	   NULL. */
+	const char *ignored_macs;
+	bool heard_ignored; /* such a claim has been skipped */
+	int fd;		    /* becomes readable when another host may have claimed the address */
 };
 
 /* Returns 0, or -1 with errno. */

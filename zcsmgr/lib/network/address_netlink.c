@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 
 #include "netlink.h"
+#include "text.h"
 
 static const uint8_t *mac_of(const struct nlmsghdr *message)
 {
@@ -56,6 +57,8 @@ struct search {
 	int prefix_length;
 	uint8_t *local;
 	const uint8_t *mac;
+	char *list;
+	size_t list_size;
 };
 
 /* Runs the callback for all addresses of a family, or for all links. Restarts the search if a
@@ -207,4 +210,31 @@ bool address_netlink_has_mac(const uint8_t mac[ADDRESS_MAC_SIZE])
 	struct search search = {.mac = mac};
 
 	return search_all(RTM_GETLINK, AF_UNSPEC, match_mac, &search) == 0 && search.count == 1;
+}
+
+const char *address_mac_text(const uint8_t mac[ADDRESS_MAC_SIZE], char text[ADDRESS_MAC_TEXT_SIZE])
+{
+	snprintf(text, ADDRESS_MAC_TEXT_SIZE, "%02x:%02x:%02x:%02x:%02x:%02x", mac[0], mac[1],
+		 mac[2], mac[3], mac[4], mac[5]);
+	return text;
+}
+
+static int list_mac(const struct nlmsghdr *message, void *data)
+{
+	struct search *search = data;
+	struct address_interface interface;
+	char text[ADDRESS_MAC_TEXT_SIZE];
+
+	read_interface(message, &interface);
+	if (interface.ethernet && !strstr(search->list, address_mac_text(interface.mac, text)))
+		text_join(search->list, search->list_size, " ", "%s", text);
+	return MNL_CB_OK;
+}
+
+void address_netlink_list_macs(char *list, size_t size)
+{
+	struct search search = {.list = list, .list_size = size};
+
+	list[0] = '\0';
+	search_all(RTM_GETLINK, AF_UNSPEC, list_mac, &search);
 }

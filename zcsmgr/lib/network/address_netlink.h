@@ -13,6 +13,7 @@
 enum {
 	ADDRESS_PLACES = 8,
 	ADDRESS_MAC_SIZE = 6,
+	ADDRESS_MAC_TEXT_SIZE = 18,
 };
 
 struct address_interface {
@@ -77,5 +78,12 @@ int address_netlink_local(int index, uint8_t address[16]);
 
 /* Whether an interface of this host has that hardware address. */
 bool address_netlink_has_mac(const uint8_t mac[ADDRESS_MAC_SIZE]);
+
+/* Writes a MAC address as `ip link` shows it. Returns text. */
+const char *address_mac_text(const uint8_t mac[ADDRESS_MAC_SIZE], char text[ADDRESS_MAC_TEXT_SIZE]);
+
+/* Lists the MAC addresses of this host's Ethernet interfaces, as many as fit, separated by spaces.
+   The list is incomplete if the kernel reports an error. */
+void address_netlink_list_macs(char *list, size_t size);
 
 #endif

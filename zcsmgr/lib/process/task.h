@@ -43,6 +43,7 @@ struct task_order {
 	bool peer_fenced, is_active, flush;
 	uint64_t number;
 	const char *directory;
+	char peer_macs[2048];
 	/* Filled in by the executor: */
 	uint64_t deadline_ms;
 	bool minor_known;

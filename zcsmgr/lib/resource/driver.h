@@ -38,7 +38,10 @@ struct driver_context {
 	 * this node's clock; 0 if unknown.
 	 */
 	uint64_t number;
-	const char *directory;	     /* examine: where to save a persistent file */
+	const char *directory; /* examine: where to save a persistent file */
+	/* start, detect, preflight: the other nodes' MAC addresses, whose answers for a VIP are no
+	   duplicate. A list as of address_netlink_list_macs(); NULL: every answer counts. */
+	const char *peer_macs;
 	const struct config *config; /* driver_validate(): all services; NULL: not known */
 	bool before_change;	     /* driver_validate(): the files are about to be applied */
 	/*

@@ -95,16 +95,18 @@ static enum outcome detect_duplicate(struct driver_context *context, struct addr
 				     uint32_t time_ms)
 {
 	const struct address_config *config = &context->resource->address;
+	char text[ADDRESS_MAC_TEXT_SIZE];
 	uint8_t mac[ADDRESS_MAC_SIZE];
-	int rc = address_claim_probe(claim, time_ms, mac);
+	int rc;
 
+	claim->ignored_macs = context->peer_macs;
+	rc = address_claim_probe(claim, time_ms, mac);
 	if (rc < 0)
 		return fail(context, "cannot run duplicate address detection for", strerror(errno));
 	if (rc == 0)
 		return OUTCOME_OK;
-	driver_say(context,
-		   "duplicate address: %02x:%02x:%02x:%02x:%02x:%02x on %s answers for VIP %s",
-		   mac[0], mac[1], mac[2], mac[3], mac[4], mac[5], config->interface, config->ip);
+	driver_say(context, "duplicate address: %s on %s answers for VIP %s",
+		   address_mac_text(mac, text), config->interface, config->ip);
 	return OUTCOME_FOREIGN;
 }
 
@@ -177,6 +179,15 @@ static enum outcome address_stop(struct driver_context *context)
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
+static enum outcome add_address(struct driver_context *context, const struct address_claim *claim,
+				bool skip_detection)
+{
+	int rc = address_netlink_add(&context->resource->address, claim->interface.index,
+				     skip_detection);
+
+	return rc < 0 ? fail(context, "cannot add", strerror(-rc)) : OUTCOME_OK;
+}
+
 /* IPv6: waits until the kernel has finished its own duplicate address detection, since it does not
    use the address before. */
 static enum outcome wait_for_duplicate_detection(struct driver_context *context,
@@ -208,6 +219,9 @@ static enum outcome wait_for_duplicate_detection(struct driver_context *context,
 	/* The kernel would never use a duplicate address, and nobody would notice that. */
 	address_stop(context);
 	outcome = claim->fd < 0 ? OUTCOME_OK : detect_duplicate(context, claim, DETECT_MS);
+	/* The kernel cannot ignore a switch that answers with a peer's MAC address. */
+	if (outcome == OUTCOME_OK && claim->heard_ignored)
+		return add_address(context, claim, true);
 	if (outcome != OUTCOME_FOREIGN)
 		driver_say(context, "duplicate address: another host on %s has or is adding VIP %s",
 			   config->interface, config->ip);
@@ -218,16 +232,14 @@ static enum outcome add(struct driver_context *context, struct address_claim *cl
 {
 	const struct address_config *config = &context->resource->address;
 	enum outcome outcome = OUTCOME_OK;
-	int rc;
 
 	if (claim->fd >= 0 && !context->peer_fenced)
 		outcome = detect_duplicate(context, claim, DETECT_AT_START_MS);
+	if (outcome == OUTCOME_OK)
+		outcome = add_address(context, claim,
+				      context->peer_fenced || !claim->interface.carrier);
 	if (outcome != OUTCOME_OK)
 		return outcome;
-	rc = address_netlink_add(config, claim->interface.index,
-				 context->peer_fenced || !claim->interface.carrier);
-	if (rc < 0)
-		return fail(context, "cannot add", strerror(-rc));
 	return config->family == AF_INET6 && claim->interface.carrier
 		       ? wait_for_duplicate_detection(context, claim)
 		       : OUTCOME_OK;

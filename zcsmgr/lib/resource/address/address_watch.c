@@ -152,11 +152,9 @@ static void follow_interface(struct watch *watch, const struct address_interface
 static void describe_claim(struct watch *watch)
 {
 	const struct address_config *config = &watch->context->resource->address;
-	const uint8_t *mac = watch->claimant;
-	char mac_text[18];
+	char mac_text[ADDRESS_MAC_TEXT_SIZE];
 
-	snprintf(mac_text, sizeof(mac_text), "%02x:%02x:%02x:%02x:%02x:%02x", mac[0], mac[1],
-		 mac[2], mac[3], mac[4], mac[5]);
+	address_mac_text(watch->claimant, mac_text);
 	if (watch->claimant_name)
 		driver_say(watch->context,
 			   "duplicate address: %s (%s) also claims VIP %s: remove it from that "

@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A switch answers for the VIP from its cache, with the MAC address of the former active node."""
+
+import obstacles
+from watched import VIP
+
+
+def test_the_service_moves_there_and_back(lab):
+    with obstacles.answering_switch(obstacles.on_switch(lab), VIP):
+        for node, name in ((2, "braavos"), (1, "astapor")):
+            lab.kill(node, "zcsmgrd")  # the new daemon must learn the addresses too
+            lab.wait_back(node)
+            lab.wait_sync("zimbra")
+            lab.zcsmgr(1, "move", "zimbra", name, "--timeout", "20")
+            lab.wait_active(node)
+            assert not lab.is_told(node, "duplicate address")
