@@ -25,8 +25,7 @@ static void list_loops(dev_t device, char *text, size_t size)
 
 /* ---- kernel tables in which each line starts with a path ------------------------------------ */
 
-/* The kernel escapes the name. */
-static bool is_on_filesystem(const char *escaped, const struct mount_users_place *at)
+bool mount_users_kernel_is_on(const char *escaped, const struct mount_users_place *at)
 {
 	char *path = mnt_unmangle(escaped);
 	struct statx found;
@@ -49,11 +48,19 @@ static void list_table(const char *table, const struct mount_users_place *at, ch
 		if (line[0] != '/')
 			continue;
 		line[strcspn(line, " \t\n")] = '\0';
-		if (is_on_filesystem(line, at))
+		if (mount_users_kernel_is_on(line, at))
 			text_join(text, size, "; ", "%s %s (%s)", what, line, fix);
 	}
 	if (file)
 		fclose(file);
+}
+
+void mount_users_kernel_files(const struct mount_users_place *at, bool with_exports, char *text,
+			      size_t size)
+{
+	list_table("/proc/swaps", at, text, size, "swap file", "swapoff");
+	if (with_exports)
+		list_table("/proc/fs/nfsd/exports", at, text, size, "NFS export", "exportfs -u");
 }
 
 /* ---- mount namespaces ----------------------------------------------------------------------- */
@@ -87,6 +94,5 @@ void mount_users_kernel(const struct mount_users_place *at, bool unmounted, bool
 	if (unmounted)
 		list_namespaces(at->device, unmount, text, size);
 	list_loops(at->files, text, size);
-	list_table("/proc/swaps", at, text, size, "swap file", "swapoff");
-	list_table("/proc/fs/nfsd/exports", at, text, size, "NFS export", "exportfs -u");
+	mount_users_kernel_files(at, true, text, size);
 }

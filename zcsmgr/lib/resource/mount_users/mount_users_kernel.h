@@ -18,4 +18,11 @@
 void mount_users_kernel(const struct mount_users_place *at, bool unmounted, bool unmount,
 			char *text, size_t size);
 
+/* Appends only the swap files to text, and the NFS exports if with_exports is set. */
+void mount_users_kernel_files(const struct mount_users_place *at, bool with_exports, char *text,
+			      size_t size);
+
+/* Whether a path, escaped as in the kernel's tables, is on the file system. */
+bool mount_users_kernel_is_on(const char *escaped, const struct mount_users_place *at);
+
 #endif

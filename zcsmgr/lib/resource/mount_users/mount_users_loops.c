@@ -2,6 +2,7 @@
 #include "mount_users_loops.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/loop.h>
 #include <stdbool.h>
@@ -65,10 +66,24 @@ unsigned mount_users_loops(dev_t device, struct mount_users_loop loops[MOUNT_USE
 	return count;
 }
 
+/* Fails if it is mounted, or below another device. */
+static int open_exclusively(const struct mount_users_loop *loop)
+{
+	return open(loop->path, O_RDONLY | O_EXCL | O_CLOEXEC | O_NONBLOCK);
+}
+
+bool mount_users_loop_is_claimed(const struct mount_users_loop *loop)
+{
+	int fd = open_exclusively(loop);
+
+	if (fd >= 0)
+		close(fd);
+	return fd < 0 && errno == EBUSY;
+}
+
 int mount_users_loop_detach(const struct mount_users_loop *loop)
 {
-	/* Fails if it is mounted, or below another device. */
-	int fd = open(loop->path, O_RDONLY | O_EXCL | O_CLOEXEC | O_NONBLOCK);
+	int fd = open_exclusively(loop);
 	int result;
 
 	if (fd < 0)
