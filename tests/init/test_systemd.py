@@ -80,6 +80,20 @@ def test_a_unit_is_started_and_stopped_and_never_enabled(box, unit):
     assert box.exec("sh", "-c", "ls -d /etc/systemd/system/*.wants; true").stdout == ""
 
 
+def test_preflight_finds_a_masked_or_missing_unit(box):
+    box.configure("nowhere.service")
+    outcome, text = box.outcome("preflight")
+    assert outcome == "busy" and "unit nowhere.service not found on this node" in text
+    box.write("/lib/systemd/system/hidden.service", SLEEPER)
+    box.exec("systemctl", "mask", "hidden")
+    box.configure("hidden.service")
+    outcome, text = box.outcome("preflight")
+    assert outcome == "busy" and "hidden.service is masked" in text
+    box.exec("sh", "-c", text.split("`")[1])
+    assert box.outcome("preflight") == ("ok", "")
+    assert box.active("hidden.service") == "inactive"
+
+
 def test_a_failed_start_says_why(box):
     box.unit("broken.service", "[Service]\nType=notify\nExecStart=sh -c 'exit 3'\n")
     box.configure("broken.service")

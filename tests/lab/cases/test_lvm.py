@@ -196,6 +196,16 @@ def test_a_majority_of_the_disks_is_enough_only_with_majority_pvs(site: Site) ->
                                            "or LVM 2.03.20; see `pvs --foreign`")
 
 
+def test_preflight_finds_that_the_standby_lacks_the_disk(site: Site) -> None:
+    site.share(disks=1, used=1)
+    site.b.run("mv /dev/disk0 /run")
+    outcome, text = site.b.outcome("preflight")
+    assert outcome == "busy" and "volume group vgmail not found on this host" in text
+    site.b.run("mv /run/disk0 /dev")
+    assert site.b.outcome("preflight") == ("ok", "")
+    assert site.a.owner() == "a"
+
+
 def test_half_of_the_disks_is_not_enough(site: Site) -> None:
     site.share(disks=2, used=2)
     site.b.run("rm /dev/disk1")
@@ -233,6 +243,11 @@ def test_check_on_a_standby_leaves_the_devices_file_alone(drbd: Host) -> None:
     assert "/dev/backing" not in drbd.devices_file.read_text()
     drbd.configure(DEVICES_FILE)
     assert drbd.run("umount /dev/drbd1; pvs --noheadings -o pv_name").split() == ["/dev/drbd1"]
+
+
+def test_preflight_passes_on_a_standby_that_cannot_read_its_replica(drbd: Host) -> None:
+    drbd.run(SECONDARY)
+    assert drbd.outcome("preflight") == ("ok", "")
 
 
 def test_the_group_is_started_on_drbd_whatever_the_devices_file_says(drbd: Host) -> None:

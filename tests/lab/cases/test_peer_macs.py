@@ -14,3 +14,9 @@ def test_the_service_moves_there_and_back(lab):
             lab.zcsmgr(1, "move", "zimbra", name, "--timeout", "20")
             lab.wait_active(node)
             assert not lab.is_told(node, "duplicate address")
+
+
+def test_the_preflight_of_a_healthy_pair_passes(lab, mail):  # noqa: ARG001
+    macs = {node: lab.exec(node, "ip", "-brief", "link", "show", "eth0").stdout.split()[2] for node in (1, 2)}
+    lab.exec(1, "zcsmgr-resource", "preflight", "zimbra", "--peer-macs", macs[2], "--active")
+    lab.exec(2, "zcsmgr-resource", "preflight", "zimbra", "--peer-macs", macs[1])

@@ -15,6 +15,7 @@
 #include "address_claim.h"
 #include "address_source.h"
 #include "clocks.h"
+#include "common_preflight.h"
 
 /*
  * RFC 5227 probes for up to six seconds, because the other owner may be a sleeping host. Here it
@@ -151,6 +152,51 @@ static enum outcome address_detect(struct driver_context *context)
 	outcome = detect_duplicate(context, &claim, DETECT_MS);
 	address_claim_close(&claim);
 	return outcome;
+}
+
+/* ---- preflight ------------------------------------------------------------------------------ */
+
+static enum outcome check_standby(struct driver_context *context,
+				  const struct address_interface *interface)
+{
+	const struct address_config *config = &context->resource->address;
+	struct address_place places[ADDRESS_PLACES];
+
+	if (interface->index == 0)
+		return preflight_refuse(
+			context,
+			"interface %s does not exist; create it, or set 'interface' "
+			"for this node",
+			config->interface);
+	if (address_netlink_find(config, places) > 0)
+		return preflight_refuse(
+			context,
+			"duplicate address: this standby has VIP %s too; run `ip addr "
+			"del %s/%u dev %s`",
+			config->ip, config->ip, places[0].prefix_length, places[0].interface);
+	address_explain(context, interface);
+	return interface->carrier ? OUTCOME_OK : OUTCOME_BUSY;
+}
+
+/* A broken link of the active node is no obstacle, but a reason for the move. */
+static enum outcome address_preflight(struct driver_context *context)
+{
+	const struct address_config *config = &context->resource->address;
+	struct address_interface interface;
+
+	if (context->resource->optional ||
+	    address_netlink_interface(config->interface, &interface) < 0)
+		return OUTCOME_OK;
+	if (!context->is_active && check_standby(context, &interface) != OUTCOME_OK)
+		return OUTCOME_BUSY;
+	/* Without the peers' MAC addresses, the active node would look like a third host. */
+	if (!context->is_active && !context->peer_macs && !config->by_node)
+		return OUTCOME_OK;
+	if (interface.carrier && address_detect(context) == OUTCOME_FOREIGN) {
+		driver_say_more(context, "find that host and remove the address from it");
+		return OUTCOME_BUSY;
+	}
+	return OUTCOME_OK;
 }
 
 /* ---- stop ----------------------------------------------------------------------------------- */
@@ -321,4 +367,5 @@ const struct resource_driver address_driver = {
 	.monitor = address_monitor,
 	.watch = address_watch,
 	.detect = address_detect,
+	.preflight = address_preflight,
 };

@@ -13,9 +13,11 @@
 #include <sys/param.h>
 
 #include "clocks.h"
+#include "common_preflight.h"
 #include "drbd_disk.h"
 #include "drbd_hold.h"
 #include "drbd_near.h"
+#include "drbd_slow_peer.h"
 #include "program.h"
 
 enum {
@@ -238,6 +240,42 @@ static enum outcome drbd_stop(struct driver_context *context)
 	return drbd_disk_each(context, stop);
 }
 
+/* Returns OUTCOME_FAILED for an obstacle, so that drbd_disk_each() keeps its text. */
+static enum outcome find_obstacle(struct driver_context *context)
+{
+	struct drbd_events events;
+	struct drbd_result result;
+
+	if (drbd_tool_dump(drbd_name(context), DRBD_QUERY_MS, &result) > 0) {
+		drbd_explain(context, &result);
+		driver_say_more(context, "correct DRBD's configuration on this node");
+		return OUTCOME_FAILED;
+	}
+	if (!context->is_active || !drbd_query(context, &events))
+		return OUTCOME_OK;
+	if (events.suspended)
+		return driver_fail(
+			context,
+			"DRBD has suspended I/O on %s, so the stop would hang; wait until "
+			"it resumes, and see `zcsmgr why`",
+			drbd_name(context));
+	if (drbd_slow_peer_measure(&events))
+		return driver_fail(
+			context,
+			"writes to %s wait for the standby, so the stop would be slow; wait "
+			"until they have ended, or repair the standby's disk or the "
+			"replication link",
+			drbd_name(context));
+	return OUTCOME_OK;
+}
+
+static enum outcome drbd_preflight(struct driver_context *context)
+{
+	if (drbd_disk_each(context, find_obstacle) != OUTCOME_OK)
+		return OUTCOME_BUSY;
+	return context->is_active ? preflight_device_users(context, "/dev/drbd") : OUTCOME_OK;
+}
+
 static enum outcome resume(struct driver_context *context)
 {
 	drbd_begin(context);
@@ -253,6 +291,7 @@ const struct resource_driver drbd_driver = {
 	.probe = drbd_probe,
 	.start = drbd_start,
 	.stop = drbd_stop,
+	.preflight = drbd_preflight,
 	.monitor = drbd_monitor,
 	.watch = drbd_watch,
 	.outdate = drbd_outdate,

@@ -22,6 +22,8 @@ enum {
 	/* After the last slow check. The servers have a backlog by then, and the warning must not
 	   come and go with each burst of writes. */
 	HOLD_MS = 30 * 1000,
+	SAMPLE_MS = 100,
+	SAMPLES = 2 * SLOW_WRITE_MS / SAMPLE_MS,
 };
 
 /* The fields are those of Documentation/block/stat.rst in Linux. */
@@ -89,6 +91,21 @@ static bool waits_for_peer(const struct drbd_events *events)
 		for_peer += find_number(result.output, events, &peer);
 	}
 	return for_peer > for_disk;
+}
+
+bool drbd_slow_peer_measure(const struct drbd_events *events)
+{
+	struct drbd_io_counters first = {0};
+
+	has_slow_writes(events, &first);
+	for (unsigned i = 0; i < SAMPLES && first.in_flight > 0; i++) {
+		struct drbd_io_counters counters = first;
+
+		sleep_ms(SAMPLE_MS);
+		if (!has_slow_writes(events, &counters))
+			return false;
+	}
+	return first.in_flight > 0 && waits_for_peer(events);
 }
 
 void drbd_slow_peer_check(struct drbd_slow_peer *slow, const struct drbd_disk *disk)

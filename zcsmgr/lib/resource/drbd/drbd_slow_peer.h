@@ -20,6 +20,9 @@ struct drbd_slow_peer {
 	const char *resource; /* whose writes waited last; points into the disk */
 };
 
+/* Whether the writes of a Primary wait for its peer now. Takes 2 s if they are slow. */
+bool drbd_slow_peer_measure(const struct drbd_events *events);
+
 /* Checks the disk if that is due. Starts a program only if writes are slow. */
 void drbd_slow_peer_check(struct drbd_slow_peer *slow, const struct drbd_disk *disk);
 

@@ -10,6 +10,7 @@
 
 #include "filesystem_device.h"
 #include "filesystem_mount.h"
+#include "filesystem_preflight.h"
 #include "filesystem_shared.h"
 #include "filesystem_stop.h"
 #include "filesystem_users.h"
@@ -32,12 +33,6 @@ static void report_users(struct driver_context *context, dev_t device)
 }
 
 /* ---- probe ---------------------------------------------------------------------------------- */
-
-int filesystem_find(struct driver_context *context, struct filesystem_state *state)
-{
-	return filesystem_is_shared(context) ? filesystem_shared_find(context, state)
-					     : filesystem_mounts_read(context, state);
-}
 
 /* Whether this is a shared "nofail" mount that was started. It then counts as up, mounted or
    not. */
@@ -164,6 +159,7 @@ static enum outcome filesystem_start(struct driver_context *context)
 
 const struct resource_driver filesystem_driver = {
 	.probe = filesystem_probe,
+	.preflight = filesystem_preflight,
 	.start = filesystem_start,
 	.stop = filesystem_stop,
 	.monitor = filesystem_monitor,

@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `check` for file systems, and what it needs of the driver. */
+/* `check` for file systems. */
 #ifndef ZCSMGR_FILESYSTEM_H
 #define ZCSMGR_FILESYSTEM_H
 
 #include "driver.h"
 #include "filesystem_mounts.h"
 #include "filesystem_sysfs.h"
-
-/* Like filesystem_mounts_read(), but also for shared file systems. */
-int filesystem_find(struct driver_context *context, struct filesystem_state *state);
 
 void filesystem_validate(struct driver_context *context, struct driver_report *report);
 /* Checks the mount options. zimbra: also check that Zimbra can run from the file system. */

@@ -280,3 +280,9 @@ enum outcome filesystem_shared_start(struct driver_context *context)
 	filesystem_device_remember(config, FILESYSTEM_NOWHERE);
 	return OUTCOME_OK;
 }
+
+int filesystem_find(struct driver_context *context, struct filesystem_state *state)
+{
+	return filesystem_is_shared(context) ? filesystem_shared_find(context, state)
+					     : filesystem_mounts_read(context, state);
+}

@@ -50,4 +50,7 @@ enum verdict filesystem_shared_monitor(struct driver_context *context,
 bool filesystem_shared_responds(const char *directory, uint32_t limit_ms, struct statvfs *now,
 				int *error);
 
+/* Like filesystem_mounts_read(), but also for shared file systems. */
+int filesystem_find(struct driver_context *context, struct filesystem_state *state);
+
 #endif

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "clocks.h"
+#include "common_preflight.h"
 #include "mount_users.h"
 #include "netlink.h"
 #include "program.h"
@@ -238,6 +239,12 @@ static enum outcome lvm_stop(struct driver_context *context)
 	}
 }
 
+static enum outcome lvm_preflight(struct driver_context *context)
+{
+	return context->is_active ? preflight_device_users(context, "/dev/dm-")
+				  : preflight_validate(context, lvm_validate);
+}
+
 /* ---- the monitor ---------------------------------------------------------------------------- */
 
 enum { KERNEL_EVENTS = 1 /* the netlink group that udev also listens to */ };
@@ -285,6 +292,7 @@ const struct resource_driver lvm_driver = {
 	.probe = lvm_probe,
 	.start = lvm_start,
 	.stop = lvm_stop,
+	.preflight = lvm_preflight,
 	.monitor = lvm_monitor,
 	.watch = lvm_watch,
 	.find_leftover = lvm_probe,

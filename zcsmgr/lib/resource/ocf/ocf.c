@@ -317,10 +317,22 @@ static enum outcome stop(struct driver_context *context)
 	return OUTCOME_OK;
 }
 
+/* On the active node the stop needs the agent too. */
+static enum outcome preflight(struct driver_context *context)
+{
+	char path[OCF_PATH_SIZE];
+
+	if ((context->resource->optional && !context->is_active) ||
+	    ocf_agent_find(&context->resource->ocf, path, context->text, sizeof(context->text)))
+		return OUTCOME_OK;
+	return OUTCOME_BUSY;
+}
+
 const struct resource_driver ocf_driver = {
 	.probe = probe,
 	.start = start,
 	.stop = stop,
+	.preflight = preflight,
 	.monitor = monitor,
 	.watch = watch,
 	.find_leftover = find_leftover,

@@ -335,10 +335,27 @@ static enum outcome systemd_start(struct driver_context *context)
 	return run_with_bus(context, start);
 }
 
+static enum outcome preflight(struct work *work)
+{
+	struct driver_context *context = work->context;
+
+	work->bus.is_impatient = true;
+	if (!context->resource->optional && query_units(work) == 0 &&
+	    systemd_unit_is_unusable(&work->units.of[0], context->text, sizeof(context->text)))
+		return OUTCOME_BUSY;
+	return OUTCOME_OK;
+}
+
+static enum outcome systemd_preflight(struct driver_context *context)
+{
+	return run_with_bus(context, preflight);
+}
+
 const struct resource_driver systemd_driver = {
 	.probe = systemd_probe,
 	.start = systemd_start,
 	.stop = systemd_stop,
+	.preflight = systemd_preflight,
 	.monitor = systemd_monitor,
 	.watch = systemd_watch,
 	.find_leftover = systemd_find_leftover,

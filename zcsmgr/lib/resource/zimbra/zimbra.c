@@ -5,6 +5,7 @@
  * their ports.
  */
 #include "clocks.h"
+#include "common_preflight.h"
 #include "driver.h"
 #include "zimbra_checks.h"
 #include "zimbra_probe.h"
@@ -12,6 +13,7 @@
 #include "zimbra_start.h"
 #include "zimbra_stop.h"
 #include "zimbra_timing.h"
+#include "zimbra_validate.h"
 #include "zimbra_watch.h"
 
 /* The daemon adopts Zimbra if it is up, and stops it otherwise. Zimbra may be starting right now,
@@ -45,10 +47,16 @@ static enum verdict monitor(struct driver_context *context)
 	return zimbra_watch_check(context, NULL);
 }
 
+static enum outcome preflight(struct driver_context *context)
+{
+	return preflight_validate(context, zimbra_validate_preflight);
+}
+
 const struct resource_driver zimbra_driver = {
 	.probe = probe_with_retries,
 	.start = zimbra_start,
 	.stop = zimbra_stop,
+	.preflight = preflight,
 	.monitor = monitor,
 	.watch = zimbra_watch,
 	.find_leftover = find_leftover,

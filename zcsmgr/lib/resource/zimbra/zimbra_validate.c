@@ -88,6 +88,13 @@ static void validate_start(const struct driver_context *context, struct driver_r
 		driver_report(report, FINDING_OK, "the generated files allow a parallel start");
 }
 
+void zimbra_validate_preflight(struct driver_context *context, struct driver_report *report)
+{
+	validate_user(context, report);
+	if (!context->is_active && !zimbra_control_exists(context, NULL, 0))
+		zimbra_port_conflicts_validate(&context->resource->zimbra, report);
+}
+
 void zimbra_validate(struct driver_context *context, struct driver_report *report)
 {
 	validate_user(context, report);
