@@ -8,7 +8,6 @@
 
 #include "availability.h"
 #include "command_wait.h"
-#include "disk.h"
 #include "election.h"
 #include "intent.h"
 #include "maintenance.h"
@@ -27,15 +26,6 @@ static bool is_needed(const struct core *core, const struct command *waiting,
 	       !intent_until(service) && availability_is_active(core, service, service->claim.node);
 }
 
-/* The lowest resource that the command stops. */
-static int lowest_of(const struct command *waiting, const struct service *service)
-{
-	if (waiting->command.verb != CORE_VERB_RESTART)
-		return 0;
-	return waiting->command.resource != CORE_NONE ? waiting->command.resource
-						      : disk_is_replicated(service);
-}
-
 /* A crash test gets no flush, which would hide the loss of writes that were not synced. */
 static void request(struct core *core, struct command *waiting, struct service *service)
 {
@@ -46,7 +36,9 @@ static void request(struct core *core, struct command *waiting, struct service *
 	} else if (!update_is_due(core, waiting->resend_ms)) {
 		return;
 	}
-	send_preflight(core, service, lowest_of(waiting, service),
+	send_preflight(core, service,
+		       waiting->command.verb == CORE_VERB_RESTART ? waiting->command.resource
+								  : CORE_NONE,
 		       waiting->command.verb != CORE_VERB_CRASH_TEST, waiting->id);
 	waiting->resend_ms = core->now_ms + RESEND_MS;
 	update_wake(core, waiting->resend_ms);

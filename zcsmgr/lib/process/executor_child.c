@@ -17,6 +17,7 @@
 
 #include "clocks.h"
 #include "executor_internal.h"
+#include "text.h"
 
 enum {
 	STUCK_AFTER_MS = 2000,
@@ -213,7 +214,8 @@ static void report_stuck(struct child *child)
 
 	child->stuck = true;
 	process_whereabouts(&child->process, where, sizeof(where));
-	snprintf(text, sizeof(text), "still running after SIGKILL: %s", where);
+	snprintf(text, sizeof(text), "%s", child->has_outcome ? child->text : "");
+	text_join(text, sizeof(text), "; ", "still running after SIGKILL: %s", where);
 	qb_log(LOG_ERR, "%s: %s", child->name, text);
 	if (child->kind == CHILD_OPERATION)
 		child->caller->done(child->executor->data, child->id, OUTCOME_STUCK, text);
