@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Thread helpers for the daemon. */
+/* Thread helpers. */
 #ifndef ZCSMGR_THREAD_H
 #define ZCSMGR_THREAD_H
 
