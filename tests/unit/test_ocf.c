@@ -324,6 +324,37 @@ static void a_failed_stop_is_ignored_on_request(void **state)
 	assert_says("stop: failed: busy; ignored");
 }
 
+/* The daemon kills the driver at the deadline, and the node then self-fences. */
+static void an_ignored_stop_ends_before_its_deadline(void **state)
+{
+	static const char *const agents[] = {
+		"[ $1 != monitor ] || sleep 0.8\n",
+		"[ $1 != monitor ] || sleep 60\n",
+		"[ $1 != stop ] || sleep 60\n",
+		"[ $1 = stop ] && sleep 1 && exit 7; sleep 60\n",
+	};
+	enum { TIMEOUT_MS = 2000, SPARE_MS = 100 };
+
+	(void)state;
+	service.resources[0].ocf.ignore_failed_stop = true;
+	for (size_t i = 0; i < sizeof(agents) / sizeof(agents[0]); i++) {
+		write_agent("agent", agents[i]);
+		context.deadline_ms = monotonic_ms() + TIMEOUT_MS;
+		assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+		assert_in_range(monotonic_left_ms(context.deadline_ms), SPARE_MS, TIMEOUT_MS);
+	}
+}
+
+/* Many agents wait for their server almost as long as they may, and then kill it. */
+static void a_stop_that_uses_its_whole_timeout_is_still_confirmed(void **state)
+{
+	(void)state;
+	write_agent("agent",
+		    "[ $1 != stop ] || sleep $((OCF_RESKEY_CRM_meta_timeout - 150))e-3\n" GOOD);
+	context.deadline_ms = monotonic_ms() + 2000;
+	assert_int_equal(ocf_driver.stop(&context), OUTCOME_OK);
+}
+
 static void an_agent_that_says_yes_to_everything_has_stopped_nothing(void **state)
 {
 	(void)state;
@@ -587,6 +618,8 @@ int main(void)
 		TEST(a_service_that_keeps_printing_holds_nobody_up),
 		TEST(a_stop_that_fails_is_a_failed_stop),
 		TEST(a_failed_stop_is_ignored_on_request),
+		TEST(an_ignored_stop_ends_before_its_deadline),
+		TEST(a_stop_that_uses_its_whole_timeout_is_still_confirmed),
 		TEST(an_agent_that_says_yes_to_everything_has_stopped_nothing),
 		TEST(a_stop_lasts_until_the_resource_is_down),
 		TEST(a_failed_resource_is_not_a_stopped_one),

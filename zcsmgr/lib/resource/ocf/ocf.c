@@ -77,11 +77,16 @@ static void remember_up(const struct place *place)
 		fprintf(stderr, "%s: %s\n", place->started, strerror(errno));
 }
 
-static uint32_t left_ms(const struct driver_context *context)
+/* Call it only at the beginning of an operation: a later result would be too small. */
+static uint64_t reserve_ms(const struct driver_context *context)
 {
-	uint64_t left = monotonic_left_ms(context->deadline_ms);
+	return MIN(monotonic_left_ms(context->deadline_ms) / RESERVE_SHARE, RESERVE_MS);
+}
 
-	return (uint32_t)(left - MIN(left / RESERVE_SHARE, RESERVE_MS));
+/* The timeout of an operation's first call of the agent. */
+static uint32_t first_timeout_ms(const struct driver_context *context)
+{
+	return (uint32_t)monotonic_left_ms(context->deadline_ms - reserve_ms(context));
 }
 
 /* ---- monitor -------------------------------------------------------------------------------- */
@@ -113,7 +118,7 @@ static enum outcome probe(struct driver_context *context)
 	   new daemon would take that for a failure. */
 	bool is_ours =
 		config_updates_dns(context->resource) && history_of(&place) != HISTORY_NEVER_UP;
-	int code = run_monitor(context, left_ms(context), is_ours ? 1 : 0);
+	int code = run_monitor(context, first_timeout_ms(context), is_ours ? 1 : 0);
 
 	if (ocf_agent_is_up(code)) {
 		remember_up(&place);
@@ -189,7 +194,7 @@ static enum outcome start(struct driver_context *context)
 	if (place.cgroup[0] && (mkdir(place.cgroup, 0755) == 0 || errno == EEXIST))
 		call.cgroup = place.cgroup;
 	driver_mark(place.started);
-	call.timeout_ms = left_ms(context);
+	call.timeout_ms = first_timeout_ms(context);
 	code = ocf_agent_run(context, &call, message);
 	if (has_succeeded(code)) {
 		remember_up(&place);
@@ -217,15 +222,15 @@ static bool is_gone_though_failed(const struct place *place)
 		cgroup_first(place->cgroup) == 0);
 }
 
-/* `stop` may return too early, so `monitor` is repeated until it confirms the stop. Processes of a
-   failed resource get half of that time to exit. */
-static bool has_stopped(struct driver_context *context, const struct place *place)
+/* `stop` may return too early, so `monitor` is repeated until it confirms the stop, or until
+   end_ms. Processes of a failed resource get half of that time to exit. */
+static bool has_stopped(struct driver_context *context, const struct place *place, uint64_t end_ms)
 {
-	uint64_t kill_ms = monotonic_ms() + left_ms(context) / 2;
+	uint64_t kill_ms = end_ms - monotonic_left_ms(end_ms) / 2;
 	const char *answer = "did not confirm it in time";
 	uint32_t timeout_ms;
 
-	while ((timeout_ms = left_ms(context)) > CONFIRM_STOP_MS) {
+	while ((timeout_ms = (uint32_t)monotonic_left_ms(end_ms)) > 0) {
 		int code = run_monitor(context, timeout_ms, 0);
 
 		if (is_down(code))
@@ -239,7 +244,7 @@ static bool has_stopped(struct driver_context *context, const struct place *plac
 			if (place->cgroup[0] && monotonic_ms() >= kill_ms)
 				cgroup_kill(place->cgroup);
 		}
-		sleep_ms(CONFIRM_STOP_MS);
+		sleep_ms(MIN(monotonic_left_ms(end_ms), CONFIRM_STOP_MS));
 	}
 	driver_say(context, "stop succeeded, but the agent's monitor %s", answer);
 	return false;
@@ -263,13 +268,15 @@ static bool holds_nothing(const struct ocf_config *ocf)
 }
 
 /* code is the result of `stop`. Some agents return "not running" there, against the standard. */
-static bool confirm_stop(struct driver_context *context, const struct place *place, int code)
+static bool confirm_stop(struct driver_context *context, const struct place *place, int code,
+			 uint64_t end_ms)
 {
 	struct driver_context scratch = *context;
 
 	if (code == OCF_NOT_RUNNING)
-		return run_monitor(&scratch, left_ms(context), 0) == OCF_NOT_RUNNING;
-	return has_succeeded(code) && has_stopped(context, place);
+		return run_monitor(&scratch, (uint32_t)monotonic_left_ms(end_ms), 0) ==
+		       OCF_NOT_RUNNING;
+	return has_succeeded(code) && has_stopped(context, place, end_ms);
 }
 
 /* No process of the resource may survive a stop. */
@@ -294,7 +301,11 @@ static bool kill_rest(struct driver_context *context, const char *cgroup)
 static enum outcome stop(struct driver_context *context)
 {
 	const struct place place = place_of(context);
-	const struct ocf_call call = {.action = "stop", .timeout_ms = left_ms(context)};
+	const struct ocf_call call = {.action = "stop", .timeout_ms = first_timeout_ms(context)};
+	bool may_fail = holds_nothing(&context->resource->ocf);
+	/* `stop` may use up its timeout. If the confirmation is needed, it gets half the reserve.
+	 */
+	uint64_t end_ms = context->deadline_ms - reserve_ms(context) / (may_fail ? 1 : 2);
 	char message[OCF_MESSAGE_SIZE];
 	int code = ocf_agent_run(context, &call, message);
 
@@ -303,9 +314,9 @@ static enum outcome stop(struct driver_context *context)
 		driver_say_more(context, "ignored, because the resource is not started here");
 		return OUTCOME_OK;
 	}
-	if (confirm_stop(context, &place, code))
+	if (confirm_stop(context, &place, code, end_ms))
 		driver_say(context, "stopped");
-	else if (holds_nothing(&context->resource->ocf))
+	else if (may_fail)
 		driver_say_more(context, "ignored, because this agent holds no data or address");
 	else
 		return code == PROGRAM_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_FAILED;
