@@ -220,11 +220,12 @@ def test_of_a_target_the_parts_are_watched_and_stopped(box, watch):
 
 
 def test_what_does_not_end_is_killed_before_the_node_is_reset(box):
+    """With this timeout, less than one polling interval lies between the kill and the deadline."""
     box.unit("stubborn.service", "[Service]\nExecStart=sh -c 'trap \"\" TERM; while :; do sleep 1; done'\n"
              "TimeoutStopSec=infinity\n")
     box.configure("stubborn.service")
     box.outcome("start")
-    assert box.outcome("stop", "--timeout", "12") == ("ok", "the unit did not stop in time and was killed")
+    assert box.outcome("stop", "--timeout", "8") == ("ok", "the unit did not stop in time and was killed")
 
 
 def findings(box, kind):

@@ -233,6 +233,14 @@ static int follow_stop(struct work *work)
 	return 0;
 }
 
+/* A wait must not pass kill_ms: a later kill might leave no time to see its effect. */
+static uint32_t stop_poll_ms(uint64_t kill_ms)
+{
+	uint64_t left_ms = monotonic_left_ms(kill_ms);
+
+	return left_ms > 0 ? (uint32_t)MIN(left_ms, POLL_MS) : EXIT_POLL_MS;
+}
+
 /* A failed stop makes the node self-fence. So the unit is killed before the deadline, even if
    systemd would wait longer. */
 static enum outcome stop(struct work *work)
@@ -265,7 +273,7 @@ static enum outcome stop(struct work *work)
 				   rest->name);
 			terminated = true;
 		}
-	} while (wait_for_change(work, up ? POLL_MS : EXIT_POLL_MS));
+	} while (wait_for_change(work, up ? stop_poll_ms(kill_ms) : EXIT_POLL_MS));
 	return driver_fail(work->context, "%s did not stop; see `systemctl status '%s'`",
 			   rest->name, rest->name);
 }
