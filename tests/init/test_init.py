@@ -170,6 +170,24 @@ def test_a_bad_configuration_is_refused_by_line(host):
     assert host.refused()[0] == 78
 
 
+@pytest.mark.parametrize("kind", ["pipe", "socket"])
+def test_a_full_standard_error_does_not_keep_it_from_exiting(host, kind):
+    """The journal's stream is a socket. Other programs that write to the pipe must not get EAGAIN."""
+    reader, writer = os.pipe() if kind == "pipe" else (end.detach() for end in socket.socketpair())
+    os.set_blocking(writer, False)
+    with contextlib.suppress(BlockingIOError):
+        while True:
+            os.write(writer, b"x")
+    os.set_blocking(writer, True)
+    host.config.unlink()
+    daemon = subprocess.run(["unshare", "-n", str(DAEMON), *host.options, "--run-dir", str(host.run)],
+                            stderr=writer, timeout=20, check=False)
+    assert daemon.returncode == 78
+    assert kind == "socket" or os.get_blocking(writer)
+    os.close(reader)
+    os.close(writer)
+
+
 def test_a_damaged_state_is_refused_with_the_cure(host):
     host.state.mkdir()
     (host.state / "state").write_bytes(b"x" * 8192)

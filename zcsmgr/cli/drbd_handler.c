@@ -16,6 +16,7 @@
 #include "drbd_tool.h"
 #include "field.h"
 #include "names.h"
+#include "syslog_queue.h"
 
 enum {
 	/* The daemon answers within CONTROL_FENCE_PEER_MS; this is a little more. */
@@ -40,7 +41,7 @@ static void give_up(int number)
 	_exit(UNKNOWN);
 }
 
-/* Ends this process in time, whatever it hangs on: the daemon, syslog or the disk. */
+/* Ends this process in time, whatever it hangs on: the daemon or the disk. */
 static void set_limit(void)
 {
 	struct sigaction action = {.sa_handler = give_up};
@@ -93,7 +94,8 @@ static int answer_of(const json_t *line)
 	json_int_t code = json_is_integer(answer) ? json_integer_value(answer) : UNKNOWN;
 
 	if (strcmp(field_text(line, "result"), "done") != 0) {
-		syslog(LOG_ERR, "zcsmgrd refused the request: %s", field_text(line, "text"));
+		syslog_queue_add(LOG_ERR, "zcsmgrd refused the request: %s",
+				 field_text(line, "text"));
 		return UNKNOWN;
 	}
 	return code >= LEAST && code <= MOST ? (int)code : UNKNOWN;
@@ -150,7 +152,7 @@ static int ask_daemon(const char *socket, const char *resource, int peer)
 	}
 	if (line)
 		return answer_of(line);
-	syslog(LOG_ERR, "%s: no answer from zcsmgrd: %s", resource, strerror(errno));
+	syslog_queue_add(LOG_ERR, "%s: no answer from zcsmgrd: %s", resource, strerror(errno));
 	return UNKNOWN;
 }
 
@@ -164,15 +166,17 @@ int drbd_handler_fence_peer(const char *socket)
 	fill_descriptors();
 	if (resource && *resource == '\0') /* `zcsmgr check` tests that DRBD can run this */
 		return UNKNOWN;
-	openlog("zcsmgr drbd-fence-peer", LOG_PID, LOG_DAEMON);
+	syslog_queue_open("zcsmgr drbd-fence-peer");
+	atexit(syslog_queue_close);
 	if (!resource || strlen(resource) >= CONFIG_NAME_SIZE) {
-		syslog(LOG_ERR, "DRBD_RESOURCE is not set; only DRBD should run this handler");
+		syslog_queue_add(LOG_ERR,
+				 "DRBD_RESOURCE is not set; only DRBD should run this handler");
 		return UNKNOWN;
 	}
 	code = ask_daemon(socket, resource, peer);
 	if (code == UNKNOWN && is_diskless(resource, peer))
 		code = OUTDATED;
-	syslog(LOG_NOTICE, "%s: DRBD fence-peer handler returned %d (%s)", resource, code,
-	       names_fence_peer((uint64_t)code));
+	syslog_queue_add(LOG_NOTICE, "%s: DRBD fence-peer handler returned %d (%s)", resource, code,
+			 names_fence_peer((uint64_t)code));
 	return code;
 }

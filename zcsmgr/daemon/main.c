@@ -249,7 +249,6 @@ static void reset_inherited_state(void)
 	}
 	if (chdir("/") != 0)
 		fprintf(stderr, "zcsmgrd: cannot change directory to /: %s\n", strerror(errno));
-	write_file("/proc/self/oom_score_adj", "-1000");
 }
 
 static bool make_directory(const char *path, mode_t mode)
@@ -313,7 +312,6 @@ static int run(struct daemon_options *options)
 		return EXIT_FAILURE;
 	}
 	notify_open();
-	log_open();
 	daemon = daemon_open(options, text, sizeof(text));
 	if (daemon) {
 		lock_memory();
@@ -323,7 +321,6 @@ static int run(struct daemon_options *options)
 		code = errno == EBADMSG ? EX_CONFIG : EXIT_FAILURE;
 		fprintf(stderr, "zcsmgrd: %s\n", text);
 	}
-	log_close();
 	notify_close();
 	return code;
 }
@@ -363,6 +360,8 @@ int main(int argc, char **argv)
 	}
 	tune_malloc();
 	reset_inherited_state();
+	log_open(); /* before the first message, so that none can block the start */
+	write_file("/proc/self/oom_score_adj", "-1000");
 	if (!make_directory(arguments.options.run_directory, 0755) ||
 	    !make_directory(arguments.options.state_directory, 0700))
 		return EXIT_FAILURE;
@@ -370,6 +369,7 @@ int main(int argc, char **argv)
 	if (lock < 0)
 		return code;
 	code = run(&arguments.options);
+	log_close();
 	lock_release(arguments.options.run_directory, lock);
 	return code;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "log.h"
 
-#include <poll.h>
+#include <fcntl.h>
 #include <qb/qblog.h>
 #include <stdarg.h>
 #include <stdbool.h>
@@ -12,11 +12,13 @@
 #include <syslog.h>
 #include <unistd.h>
 
+#include "syslog_queue.h"
 #include "text.h"
 
 #define DEBUG_FORMAT "debug: %s"
 
 static bool is_journal;
+static unsigned lost; /* lines that standard error has not taken since the last one that it did */
 
 /* $JOURNAL_STREAM names the device and inode of the journal's stream (systemd.exec(5)). */
 static bool stderr_is_journal(void)
@@ -30,6 +32,20 @@ static bool stderr_is_journal(void)
 	       status.st_ino == inode;
 }
 
+/* A pipe or terminal is opened anew, because O_NONBLOCK would also affect the other programs that
+   have it. A socket, such as the journal's stream, cannot be. */
+static void make_stderr_nonblocking(void)
+{
+	bool is_file = lseek(STDERR_FILENO, 0, SEEK_CUR) >= 0;
+	int own = is_file ? -1 : open("/proc/self/fd/2", O_WRONLY | O_NONBLOCK | O_NOCTTY);
+
+	if (own >= 0) {
+		dup2(own, STDERR_FILENO);
+		close(own);
+	}
+	fcntl(STDERR_FILENO, F_SETFL, fcntl(STDERR_FILENO, F_GETFL) | O_NONBLOCK);
+}
+
 /* libqb gives a custom logger the time as a timespec, before version 2 in seconds. */
 #ifdef QB_FEATURE_LOG_HIRES_TIMESTAMPS
 typedef struct timespec *log_time;
@@ -37,61 +53,49 @@ typedef struct timespec *log_time;
 typedef time_t log_time;
 #endif
 
-/* If the reader of standard error hangs, the daemon must not hang, too: a line that cannot be
-   written at once is dropped. */
-static void write_stderr(int32_t target, struct qb_log_callsite *callsite, log_time time,
-			 const char *message)
+/* One call is one write(), so lines of the helper programs do not cut into it. */
+static bool write_stderr(unsigned priority, const char *text)
 {
-	struct pollfd fd = {.fd = STDERR_FILENO, .events = POLLOUT};
-	char line[QB_LOG_MAX_LEN + 16], clean[QB_LOG_MAX_LEN];
-	int size;
+	if (is_journal)
+		return dprintf(STDERR_FILENO, "<%u>%s\n", priority, text) > 0;
+	return dprintf(STDERR_FILENO, "%s\n", text) > 0;
+}
+
+static void write_line(int32_t target, struct qb_log_callsite *callsite, log_time time,
+		       const char *message)
+{
+	char line[QB_LOG_MAX_LEN];
 
 	(void)target;
 	(void)time;
-	text_clean(clean, sizeof(clean), message, strlen(message));
-	if (is_journal)
-		size = snprintf(line, sizeof(line), "<%u>%s\n", callsite->priority, clean);
-	else
-		size = snprintf(line, sizeof(line), "%s\n", clean);
-	if (size >= (int)sizeof(line)) {
-		size = sizeof(line) - 1;
-		line[size - 1] = '\n';
+	if (lost > 0) {
+		snprintf(line, sizeof(line), LOG_LINES_LOST, lost);
+		if (write_stderr(LOG_WARNING, line))
+			lost = 0;
 	}
-	if (poll(&fd, 1, 0) == 1 && fd.revents & POLLOUT &&
-	    write(STDERR_FILENO, line, (size_t)size) < 0)
-		return;
-}
-
-/* Selects the lines of log_debug() by their format, so that libqb's own debug lines stay out. */
-static void admit_debug(int32_t target)
-{
-	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FORMAT, DEBUG_FORMAT, LOG_DEBUG);
-}
-
-/* syslog() waits for a logger that hangs, so libqb calls it in a thread, with a bounded queue.
-   The stream of the journal is written by write_stderr(), without a thread. */
-static void open_syslog(void)
-{
-	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_ENABLED, is_journal ? QB_FALSE : QB_TRUE);
-	if (is_journal)
-		return;
-	admit_debug(QB_LOG_SYSLOG);
-	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_TRUE);
-	qb_log_thread_start();
+	text_clean(line, sizeof(line), message, strlen(message));
+	if (!write_stderr(callsite->priority, line))
+		lost++;
+	if (!is_journal)
+		syslog_queue_add(callsite->priority, "%s", line);
 }
 
 void log_open(void)
 {
 	int32_t target;
 
-	qb_log_init("zcsmgrd", LOG_DAEMON, LOG_INFO);
+	make_stderr_nonblocking();
 	is_journal = stderr_is_journal();
-	open_syslog();
-	target = qb_log_custom_open(write_stderr, NULL, NULL, NULL);
+	qb_log_init("zcsmgrd", LOG_DAEMON, LOG_INFO);
+	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_ENABLED, QB_FALSE);
+	if (!is_journal)
+		syslog_queue_open("zcsmgrd");
+	target = qb_log_custom_open(write_line, NULL, NULL, NULL);
 	if (target < 0)
 		return;
 	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*", LOG_INFO);
-	admit_debug(target);
+	/* Selects the lines of log_debug() by their format, so that libqb's own stay out. */
+	qb_log_filter_ctl(target, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FORMAT, DEBUG_FORMAT, LOG_DEBUG);
 	qb_log_format_set(target, "%b");
 	qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
 }
@@ -110,4 +114,5 @@ void log_debug(const char *format, ...)
 void log_close(void)
 {
 	qb_log_fini();
+	syslog_queue_close();
 }
