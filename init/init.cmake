@@ -18,8 +18,10 @@ install(FILES ${CMAKE_BINARY_DIR}/init/zcsmgr.service init/zcsmgr-watchdog@.serv
 	${CMAKE_BINARY_DIR}/init/zcsmgr-rehearse.service init/zcsmgr-rehearse.timer init/zcsmgr-trigger@.service
 	${CMAKE_BINARY_DIR}/init/zcsmgr-snapshot-cleanup.service
 	init/zcsmgr-qdevice.service DESTINATION ${systemd}/systemd/system)
-install(FILES init/corosync.drop-in DESTINATION ${systemd}/systemd/system/corosync.service.d
-	RENAME zcsmgr.conf)
+foreach(unit corosync corosync-qdevice)
+	install(FILES init/${unit}.drop-in DESTINATION ${systemd}/systemd/system/${unit}.service.d
+		RENAME zcsmgr.conf)
+endforeach()
 install(PROGRAMS ${CMAKE_BINARY_DIR}/init/zcsmgr-stop
 	DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/zcsmgr)
 if(ZCSMGR_SYSV)

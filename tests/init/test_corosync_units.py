@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The drop-in for Corosync and zcsmgr-qdevice.service, with Debian's units and programs. One node, whose
-quorum server does not answer."""
+"""The drop-ins for Corosync and corosync-qdevice, and zcsmgr-qdevice.service, with Debian's units and
+programs. One node, whose quorum server does not answer."""
 
 import subprocess
 from collections.abc import Iterator
@@ -48,10 +48,11 @@ def unpack(box: Box, package: str) -> None:
 @pytest.fixture
 def box(tmp_path: Path) -> Iterator[Box]:
     made = Box(tmp_path)
-    made.exec("sh", "-ec", f"mkdir -p {UNITS}/corosync.service.d /etc/corosync /var/lib/corosync /dev/shm; "
-              "ip link set lo up")
+    made.exec("sh", "-ec", "mkdir -p /etc/corosync /var/lib/corosync /dev/shm; ip link set lo up")
     unpack(made, "corosync")
-    made.write(f"{UNITS}/corosync.service.d/zcsmgr.conf", (SOURCE / "init/corosync.drop-in").read_text())
+    for unit in ("corosync", "corosync-qdevice"):
+        made.exec("mkdir", "-p", f"{UNITS}/{unit}.service.d")
+        made.write(f"{UNITS}/{unit}.service.d/zcsmgr.conf", (SOURCE / f"init/{unit}.drop-in").read_text())
     made.write(f"{UNITS}/zcsmgr-qdevice.service", (SOURCE / "init/zcsmgr-qdevice.service").read_text())
     yield made
     made.close()

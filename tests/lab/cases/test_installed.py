@@ -26,7 +26,7 @@ PREVIOUS_COMMIT = [commit for commit, protocol in RELEASED.items() if VERSIONS[p
 INSTALL = {"deb": "dpkg --ignore-depends=drbd-utils --install {}/zcsmgr_*.deb",
            "rpm": "rpm --force-debian --nodeps --upgrade {}/zcsmgr-[0-9]*.rpm"}
 REMOVE_THE_LABS = """rm -r /usr/local/sbin/zcsmgr* /usr/local/libexec/zcsmgr \\
-    /etc/systemd/system/{zcsmgr*.service,corosync.service.d}"""
+    /etc/systemd/system/{zcsmgr*.service,corosync*.service.d}"""
 
 
 class InstalledCluster(SystemdCluster):

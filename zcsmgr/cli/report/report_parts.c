@@ -42,7 +42,7 @@ const struct report_part report_parts[] = {
 	 "journalctl --no-pager -o short-iso -n 5000 _TRANSPORT=kernel + "
 	 "_SYSTEMD_UNIT=zcsmgr.service + _SYSTEMD_UNIT=corosync.service || "
 	 "grep -hE ' (kernel|zcsmgrd?|corosync)[[::]' /var/log/messages /var/log/syslog | "
-	 "tail -n 5000",
+	 "tail -n 5000; tail -v -n 1000 /var/log/corosync/corosync.log 2>/dev/null",
 	 REPORT_TEXT},
 	{NULL, NULL, NULL, REPORT_TEXT},
 };

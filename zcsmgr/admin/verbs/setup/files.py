@@ -42,8 +42,8 @@ def corosync_conf(spec: Spec) -> str:
     totem = _section("totem", "version: 2", f"cluster_name: {spec.name[:63]}", "transport: knet",
                      "crypto_cipher: aes256", "crypto_hash: sha256", f"token: {token_ms}")
     quorum = _section("quorum", "provider: corosync_votequorum", device if spec.qdevice else "two_node: 1")
-    return HEAD + "\n".join([totem, _section("nodelist", *nodes), quorum,
-                             _section("logging", "to_syslog: yes"), ""])
+    logging = _section("logging", "to_syslog: no", "to_stderr: yes")  # see init/corosync.drop-in
+    return HEAD + "\n".join([totem, _section("nodelist", *nodes), quorum, logging, ""])
 
 
 def _on_section(spec: Spec, number: int, node: Node) -> str:
