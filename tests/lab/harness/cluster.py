@@ -353,6 +353,12 @@ class Cluster(Watched, Faults):
         write(self.node_path(node, "var", "upper", "lib", "corosync", ".keep"), "")
         write(self.node_path(node, "var", "upper", "lib", "zcsmgr", ".keep"), "")
 
+    def add_agent(self, node, name, script):
+        """Installs the OCF agent PROVIDER:TYPE on a node that has not booted yet."""
+        layer = self.node_path(node, "agents")
+        write(os.path.join(layer, "lib/ocf/resource.d", *name.split(":")), script, 0o755)
+        write(self.node_path(node, "usr-layers"), layer)
+
     def _fill_command(self, directory):
         """The command that installs Zimbra's stand-in on a new file system."""
         return [os.path.join(LAB, "mail", "mkfs_content"), directory, BUILD]
