@@ -600,6 +600,8 @@ def test_check_warns_of_what_would_not_work(lan, tmp_path, address):
     node = lan.hosts["a"]
     (text,) = driver(lan, tmp_path, ip="192.0.2.1/24").findings("warning")
     assert "is in no subnet of eth0" in text
+    for routed in ("192.0.2.1/32", "2001:db8:99::1/128"):
+        assert driver(lan, tmp_path, ip=routed).findings("warning") == []
     (text,) = driver(lan, tmp_path, ip=f"{IP4}/16").findings("warning")
     assert "/16" in text and "24" in text
     node.run("ip", "addr", "add", f"{IP4}/24", "dev", "eth0")

@@ -62,21 +62,23 @@ static void check_family(const struct address_config *config, struct driver_repo
 			config->interface, config->interface);
 }
 
+/* A single address in no subnet is routed to the node, as a provider's floating IP is. */
 static void check_network(const struct address_config *config, int index,
 			  struct driver_report *report)
 {
+	bool is_single = config->prefix_length == (config->family == AF_INET ? 32 : 128);
 	uint8_t own[16];
 	int length = address_netlink_network(config, index, own);
 
 	if (length < 0)
 		driver_report(report, FINDING_WARNING, "cannot list the subnets of %s: %s",
 			      config->interface, strerror(-length));
-	else if (length == 0)
+	else if (length == 0 && !is_single)
 		driver_report(report, FINDING_WARNING,
 			      "VIP %s is in no subnet of %s: its clients must be in %s/%u, on the "
 			      "same network segment",
 			      config->ip, config->interface, config->ip, config->prefix_length);
-	else if ((unsigned)length != config->prefix_length)
+	else if (length > 0 && (unsigned)length != config->prefix_length)
 		driver_report(report, FINDING_WARNING,
 			      "'ip' is %s/%u, but the subnet of %s has prefix length %d",
 			      config->ip, config->prefix_length, config->interface, length);
