@@ -196,6 +196,21 @@ static void apply_update(struct daemon *daemon)
 
 /* ---- events --------------------------------------------------------------------------------- */
 
+/* A peer may answer a command as soon as it has our next state, and must know by then what has
+ * failed. */
+static void report_failure(struct daemon *daemon, const struct core_event *event)
+{
+	struct core_status status;
+	struct situation situation;
+
+	if (event->type != CORE_OPERATION || event->operation.outcome == OUTCOME_OK)
+		return;
+	overview_situation(&daemon->overview, &situation);
+	core_status(daemon->context.core, situation.now_ms, &status);
+	complaints_send(&daemon->complaints, daemon->context.cluster, &situation, &status,
+			node_report_build(&situation));
+}
+
 static void step_core(struct daemon *daemon, const struct core_event *event, uint64_t wall_s)
 {
 	struct core_event tick = {.type = CORE_TICK, .wall_s = wall_s};
@@ -205,6 +220,7 @@ static void step_core(struct daemon *daemon, const struct core_event *event, uin
 	now.wall_s = wall_s;
 	core_step(daemon->context.core, &now, &daemon->update);
 	debug_log_event(&daemon->debug_log, &now);
+	report_failure(daemon, event);
 	apply_update(daemon);
 	for (unsigned i = 0; daemon->update.again && i < ROUNDS && !daemon->context.left; i++) {
 		tick.now_ms = monotonic_ms();

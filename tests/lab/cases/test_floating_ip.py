@@ -93,7 +93,8 @@ def test_a_move_without_the_api_resets_no_node(lab: Hosted, active: int) -> None
     boots = lab.boots()
     lab.api.send_signal(signal.SIGSTOP)
     try:
-        lab.zcsmgr(active, "move", "zimbra", check=False)
+        moved = lab.zcsmgr(active, "move", "zimbra", check=False)
+        assert moved.returncode == 2 and "resource floating has failed" in " ".join(moved.stderr.split())
         holder = lab.wait_holder()
         until("the status shows it", lambda: "zimbra: DEGRADED" in lab.shown(holder))
     finally:

@@ -176,39 +176,60 @@ static int resolve(void *data, const struct request *request, struct core_comman
 	return 0;
 }
 
-static void note_moves(struct commands *commands, const struct core_status *status,
-		       const struct core_command *command)
+/* The resources of the service that have failed on its active node. */
+static uint32_t failed_on_active(const struct situation *situation,
+				 const struct core_status *status, unsigned service)
 {
-	for (unsigned i = 0; i < status->service_count; i++)
-		if ((command->verb == CORE_VERB_MOVE && command->service == (int)i) ||
-		    (command->verb == CORE_VERB_STANDBY &&
-		     status->services[i].holder == command->nodeid))
-			commands->moves[i] = command->request;
+	int active = situation_seen(status, status->services[service].holder);
+
+	return active == CORE_NONE
+		       ? 0
+		       : complaints_failed(situation, status, service, (unsigned)active);
 }
 
-/* Returns whether the DNS update has failed on the node to which the service has moved. */
-static bool describe_stale_name(struct commands *commands, unsigned service, char *text,
-				size_t size)
+static void note_planned(struct commands *commands, const struct situation *situation,
+			 const struct core_status *status, const struct core_command *command)
+{
+	bool is_for_service = command->verb == CORE_VERB_MOVE || command->verb == CORE_VERB_RESTART;
+
+	for (unsigned i = 0; i < status->service_count; i++)
+		if ((is_for_service && command->service == (int)i) ||
+		    (command->verb == CORE_VERB_STANDBY &&
+		     status->services[i].holder == command->nodeid))
+			commands->planned[i] =
+				(struct planned_command){command->request, command->verb,
+							 failed_on_active(situation, status, i)};
+}
+
+/* Returns whether an optional resource has failed that worked before the command. A DNS update
+   counts after every move, because clients cannot follow without it. */
+static bool describe_degraded(struct commands *commands, unsigned service, char *text, size_t size)
 {
 	const struct service_config *config = &commands->context->config->services[service];
+	const struct planned_command *planned = &commands->planned[service];
+	bool has_moved = planned->verb != CORE_VERB_RESTART;
 	struct core_status status;
 	struct situation situation;
-	int active, resource;
+	uint32_t failed;
 
 	overview_situation(commands->overview, &situation);
 	core_status(commands->context->core, situation.now_ms, &status);
-	active = situation_seen(&status, status.services[service].holder);
-	resource = active == CORE_NONE ? CORE_NONE
-				       : complaints_failed_dns_update(&situation, &status, service,
-								      (unsigned)active);
-	if (resource == CORE_NONE)
-		return false;
-	snprintf(text, size,
-		 "%s: has moved, but resource %s has failed on %s, so clients still go to the old "
-		 "site. Run `zcsmgr check` for the cause; the update is retried",
-		 config->name, config->resources[resource].name,
-		 situation_node_name(situation.settings, status.services[service].holder));
-	return true;
+	failed = failed_on_active(&situation, &status, service);
+	for (unsigned i = 0; i < config->resource_count; i++) {
+		bool is_stale = has_moved && config_updates_dns(&config->resources[i]);
+
+		if (!(failed & 1U << i) || (planned->failed & 1U << i && !is_stale))
+			continue;
+		snprintf(text, size,
+			 "%s: has %s, but resource %s has failed on %s%s. Run `zcsmgr %s` for the "
+			 "cause; it is retried",
+			 config->name, has_moved ? "moved" : "restarted", config->resources[i].name,
+			 situation_node_name(situation.settings, status.services[service].holder),
+			 is_stale ? ", so clients still go to the old site" : "",
+			 is_stale ? "check" : "why");
+		return true;
+	}
+	return false;
 }
 
 static void answer(struct commands *commands, uint64_t request, enum core_result result,
@@ -296,9 +317,12 @@ void commands_reply(struct commands *commands, const struct core_reply *reply)
 	}
 	for (unsigned i = 0;
 	     reply->result == CORE_DONE && i < commands->context->config->service_count; i++)
-		if (commands->moves[i] == reply->request && reply->request != 0 &&
-		    describe_stale_name(commands, i, sentence, sizeof(sentence))) {
-			answer(commands, reply->request, CORE_UNSUCCESSFUL, REASON_FAILED_MOVE,
+		if (commands->planned[i].request == reply->request && reply->request != 0 &&
+		    describe_degraded(commands, i, sentence, sizeof(sentence))) {
+			answer(commands, reply->request, CORE_UNSUCCESSFUL,
+			       commands->planned[i].verb == CORE_VERB_RESTART
+				       ? REASON_FAILED_RESTART
+				       : REASON_FAILED_MOVE,
 			       sentence);
 			return;
 		}
@@ -317,7 +341,7 @@ static bool admit(struct commands *commands, struct core_command *command)
 	core_status(commands->context->core, situation.now_ms, &status);
 	code = readiness_refusal(&situation, &status, command, sentence, sizeof(sentence));
 	if (code == REASON_NONE)
-		note_moves(commands, &status, command);
+		note_planned(commands, &situation, &status, command);
 	else
 		answer(commands, command->request, CORE_REFUSED, code, sentence);
 	return code == REASON_NONE;

@@ -14,7 +14,12 @@ struct commands {
 	const struct membership *membership;
 	struct comparison *comparison;
 	struct losses *losses;
-	uint64_t moves[CONFIG_SERVICES]; /* the last request that moves each service */
+	/* The last command that moves or restarts each service. */
+	struct planned_command {
+		uint64_t request;
+		enum core_verb verb;
+		uint32_t failed; /* bit mask of the resources that had failed before it */
+	} planned[CONFIG_SERVICES];
 	/* The last obstacle that a preflight check has found, for the refusal that follows it. */
 	struct command_obstacle {
 		uint32_t nodeid;
@@ -24,7 +29,8 @@ struct commands {
 
 extern const struct console_backend commands_backend;
 
-/* Passes the core's answer on. A move has failed if the service's name has not followed. */
+/* Passes the core's answer on, with what the drivers have reported. A move or restart has failed if
+ * it has cost an optional resource. */
 void commands_reply(struct commands *commands, const struct core_reply *reply);
 
 void commands_receive_obstacle(struct commands *commands, uint32_t sender,
