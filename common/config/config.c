@@ -18,12 +18,28 @@ const char *config_zimbra_check_name(enum zimbra_check check)
 	return check_names[check];
 }
 
+static bool mounts_disk(const struct resource_config *resource)
+{
+	return resource->type == RESOURCE_FILESYSTEM &&
+	       config_filesystem_source(&resource->filesystem) == FILESYSTEM_DISK;
+}
+
 uint32_t config_longest_start_ms(const struct resource_config *resource)
 {
 	enum { RECOVERY_FACTOR = 10 }; /* an hour with the default start_timeout */
 
-	return resource->start_timeout_ms *
-	       (resource->type == RESOURCE_ZIMBRA ? RECOVERY_FACTOR : 1);
+	if (resource->type == RESOURCE_ZIMBRA)
+		return resource->start_timeout_ms * RECOVERY_FACTOR;
+	if (mounts_disk(resource) && !resource->filesystem.start_timeout_set)
+		return resource->start_timeout_ms + CONFIG_SLOW_DISK_MS;
+	return resource->start_timeout_ms;
+}
+
+uint32_t config_longest_stop_ms(const struct resource_config *resource)
+{
+	if (mounts_disk(resource) && !resource->filesystem.stop_timeout_set)
+		return resource->stop_timeout_ms + CONFIG_SLOW_DISK_MS;
+	return resource->stop_timeout_ms;
 }
 
 int config_find_service(const struct config *config, const char *name)

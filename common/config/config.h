@@ -39,6 +39,9 @@ enum {
 	CONFIG_DELAY_MAX_S = 120, /* fencing_delay */
 	CONFIG_DELAY_MIN_S = 20,  /* in effect; Corosync's token is added */
 	CONFIG_CUT_MS = 10000,	  /* for a power-off; BMCs were seen to take up to 8 s */
+	/* By how much a mount, an unmount or a flush that progresses may outlast its timeout.
+	   Linux lets a fifth of the memory get dirty; 13 GB need 18 minutes at 100 Mbit/s. */
+	CONFIG_SLOW_DISK_MS = 30 * 60 * 1000,
 };
 
 enum resource_type {
@@ -65,6 +68,9 @@ struct filesystem_config {
 	char directory[CONFIG_PATH_SIZE];
 	char fstype[CONFIG_NAME_SIZE];
 	char options[CONFIG_PATH_SIZE]; /* mount options, may be empty */
+	/* The file sets that timeout, so it is a hard limit. Not a part of the digest, which must
+	   match that of older versions. */
+	bool start_timeout_set, stop_timeout_set;
 };
 
 /* What is mounted. */
@@ -269,8 +275,10 @@ bool config_may_come_and_go(const struct resource_config *resource);
 /* Whether the stacks are the same, apart from such resources at the end of one. */
 bool config_stacks_fit(const struct service_config *a, const struct service_config *b);
 
-/* The hard limit of a start. Zimbra's may outlast start_timeout during a crash recovery. */
+/* The hard limits of a start and of a stop. Some may outlast their timeout while they progress:
+   Zimbra's crash recovery, and the mount or unmount of a disk unless the file sets that timeout. */
 uint32_t config_longest_start_ms(const struct resource_config *resource);
+uint32_t config_longest_stop_ms(const struct resource_config *resource);
 
 /* How long a monitor may be silent if it has nothing to report: monitor_interval_ms, but at least
    10 s unless there are health checks, which run with each report. */

@@ -70,6 +70,12 @@ static int read_resource(struct reader *reader, const config_setting_t *group,
 		config_checks_read(reader, group, &resource->checks, &resource->fall);
 	if (resource->type == RESOURCE_ZIMBRA)
 		resource->zimbra.checks_set = config_setting_get_member(group, "checks") != NULL;
+	if (resource->type == RESOURCE_FILESYSTEM) {
+		resource->filesystem.start_timeout_set =
+			config_setting_get_member(group, "start_timeout") != NULL;
+		resource->filesystem.stop_timeout_set =
+			config_setting_get_member(group, "stop_timeout") != NULL;
+	}
 	return 0;
 }
 

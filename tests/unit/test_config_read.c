@@ -10,6 +10,10 @@
 
 #include "config_file.h"
 
+#define DISK                                                                                       \
+	"{ type = \"filesystem\"; device = \"/dev/drbd0\"; directory = \"/opt/zimbra\"; fstype = " \
+	"\"ext4\"; "
+
 static const struct resource_config *resource(unsigned index)
 {
 	return &config->services[0].resources[index];
@@ -252,6 +256,7 @@ static void the_digest_is_of_what_is_said_and_not_of_how(void **state)
 		{RESTART, ""},
 		{FAILBACK, ""},
 		{FAILBACK, "carrier_grace = 10;"},
+		{FILESYSTEM, DISK "start_timeout = 60; stop_timeout = 60; },"},
 		{ROOT, "watchdog = { }; silence = 30;"},
 		{FENCE_BRAAVOS, "{ node = \"braavos\"; agent = \"fence_ipmilan\"; options = { ip = "
 				"\"10.0.0.2\"; }; timeout = 60; level = 1; action = \"off\"; }"},
@@ -461,6 +466,22 @@ static void a_unit_has_the_suffix_that_systemctl_gives_it(void **state)
 	}
 }
 
+static void only_default_timeouts_of_a_disk_follow_its_progress(void **state)
+{
+	(void)state;
+	accept_with(FILESYSTEM, DISK "},", "astapor");
+	assert_int_equal(config_longest_start_ms(resource(1)), 60000 + CONFIG_SLOW_DISK_MS);
+	assert_int_equal(config_longest_stop_ms(resource(1)), 60000 + CONFIG_SLOW_DISK_MS);
+	assert_int_equal(config_longest_stop_ms(resource(0)), 100000);
+	accept_with(FILESYSTEM, DISK "stop_timeout = 60; },", "astapor");
+	assert_int_equal(config_longest_start_ms(resource(1)), 60000 + CONFIG_SLOW_DISK_MS);
+	assert_int_equal(config_longest_stop_ms(resource(1)), 60000);
+	accept_with(FILESYSTEM, DISK "start_timeout = 90; },", "astapor");
+	assert_int_equal(config_longest_start_ms(resource(1)), 90000);
+	accept_with(FILESYSTEM, DISK "options = \"bind\"; },", "astapor");
+	assert_int_equal(config_longest_stop_ms(resource(1)), 60000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -468,6 +489,7 @@ int main(void)
 		cmocka_unit_test(the_right_configuration_is_read_as_written),
 		cmocka_unit_test(the_stack_is_read_in_its_order),
 		cmocka_unit_test(every_option_of_a_resource_is_read),
+		cmocka_unit_test(only_default_timeouts_of_a_disk_follow_its_progress),
 		cmocka_unit_test(every_option_of_the_whole_is_read),
 		cmocka_unit_test(fencing_is_found_by_its_node),
 		cmocka_unit_test(each_node_takes_its_own_value),

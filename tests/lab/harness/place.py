@@ -14,12 +14,12 @@ from netfs_util import Disk, Driver, Namespace, until
 class Place:
     """A node's mount namespace with a disk and a directory to mount it on."""
 
-    def __init__(self, folder, fstype):
+    def __init__(self, folder, fstype, disk=None):
         self.folder = str(folder)
         self.fstype = fstype
         self.directory = os.path.join(self.folder, "mail")
         os.mkdir(self.directory)
-        self.disk = Disk(self.folder, fstype)
+        self.disk = disk or Disk(self.folder, fstype)
         self.host = Namespace("--mount")
 
     def driver(self, device=None, directory=None, options=""):

@@ -9,7 +9,7 @@ from base.outcome import Failure, NoDaemon, Refusal, UsageError
 Json = Dict[str, Any]
 CONFIG = "/etc/zcsmgr/zcsmgr.conf"
 STATE = "/var/lib/zcsmgr/state"
-COMMAND_S = 5400.0  # The daemon has its own, shorter deadlines.
+COMMAND_S = 3 * 3600.0  # The daemon has its own, shorter deadlines.
 SETTLE_S = 90.0
 NOT_YET = ("NOT_READY", "REFUSED_UNSETTLED", "REFUSED_DISCONNECTED", "REFUSED_BUSY", "FAILED_DELIVERY")
 

@@ -123,7 +123,7 @@ static uint64_t shutdown_timeout_ms(const struct config *config)
 
 	for (unsigned i = 0; i < config->service_count; i++)
 		for (unsigned j = 0; j < config->services[i].resource_count; j++)
-			sum_ms += config->services[i].resources[j].stop_timeout_ms;
+			sum_ms += config_longest_stop_ms(&config->services[i].resources[j]);
 	return sum_ms;
 }
 

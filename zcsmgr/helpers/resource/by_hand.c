@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "config_load.h"
+#include "config_spare.h"
 #include "field.h"
 #include "names.h"
 #include "redact.h"
@@ -49,6 +50,7 @@ static const char help[] =
 static struct {
 	const char *config, *from;
 	uint32_t timeout_ms; /* 0: the resource's own */
+	bool extend;	     /* progress extends even that timeout */
 	bool json;
 	int exit_code;
 	struct driver_context context;
@@ -169,6 +171,14 @@ static uint32_t timeout_of(const struct resource_config *resource, int action)
 	return action == MONITOR ? resource->monitor_timeout_ms : DEFAULT_TIMEOUT_MS;
 }
 
+static uint32_t spare_of(const struct resource_config *resource, int action)
+{
+	if (action > START_ALONE || (run.timeout_ms != 0 && !run.extend))
+		return 0;
+	return config_spare_ms(resource,
+			       action == START_ALONE ? OPERATION_START : (enum operation)action);
+}
+
 /* ---- actions -------------------------------------------------------------------------------- */
 
 /* docs/dev/extending.md describes those that the help leaves out. ACTIONS: there is none. */
@@ -202,7 +212,9 @@ static void act(int action)
 	const struct resource_driver *driver = driver_find(context->resource->type);
 
 	context->text[0] = '\0';
-	context->deadline_ms = monotonic_ms() + timeout_of(context->resource, action);
+	context->timeout_ms = timeout_of(context->resource, action);
+	context->deadline_ms = monotonic_ms() + context->timeout_ms;
+	context->spare_ms = spare_of(context->resource, action);
 	if (action < WATCH)
 		extend(context, 0);
 	if (action == START_ALONE)
@@ -266,6 +278,9 @@ static bool take_option(int option)
 		break;
 	case 'r':
 		driver_run_directory = optarg;
+		break;
+	case 'e':
+		run.extend = true;
 		break;
 	case 'j':
 		run.json = true;
@@ -333,14 +348,21 @@ static int act_on_service(int action, const char *service_name, const char *reso
 
 int resource_by_hand(int argc, char **argv)
 {
-	static const struct option options[] = {
-		{"config", 1, NULL, 'c'},      {"from", 1, NULL, 'f'},
-		{"node", 1, NULL, 'n'},	       {"run-dir", 1, NULL, 'r'},
-		{"timeout", 1, NULL, 't'},     {"json", 0, NULL, 'j'},
-		{"peer-fenced", 0, NULL, 'p'}, {"peer-macs", 1, NULL, 'm'},
-		{"flush", 0, NULL, 'w'},       {"active", 0, NULL, 'a'},
-		{"cgroup", 1, NULL, 'g'},      {"number", 1, NULL, 'u'},
-		{"help", 0, NULL, 'h'},	       {0}};
+	static const struct option options[] = {{"config", 1, NULL, 'c'},
+						{"from", 1, NULL, 'f'},
+						{"node", 1, NULL, 'n'},
+						{"run-dir", 1, NULL, 'r'},
+						{"timeout", 1, NULL, 't'},
+						{"json", 0, NULL, 'j'},
+						{"peer-fenced", 0, NULL, 'p'},
+						{"peer-macs", 1, NULL, 'm'},
+						{"flush", 0, NULL, 'w'},
+						{"active", 0, NULL, 'a'},
+						{"cgroup", 1, NULL, 'g'},
+						{"number", 1, NULL, 'u'},
+						{"extend", 0, NULL, 'e'},
+						{"help", 0, NULL, 'h'},
+						{0}};
 	static char host[CONFIG_NAME_SIZE];
 	int option, action;
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <sys/socket.h>
 
+#include "config_spare.h"
 #include "redact.h"
 #include "resource_helper.h"
 #if ZCSMGR_SYSTEMD
@@ -46,12 +47,15 @@ static int send_extend(struct driver_context *context, uint32_t more_ms)
 static struct driver_context context_of(const struct task *task)
 {
 	const struct task_order *order = &task->order;
+	const struct resource_config *resource = &task->service->resources[order->resource];
 
 	return (struct driver_context){
 		.service = task->service,
-		.resource = &task->service->resources[order->resource],
+		.resource = resource,
 		.node = task->node,
 		.deadline_ms = order->deadline_ms,
+		.timeout_ms = (uint32_t)monotonic_left_ms(order->deadline_ms),
+		.spare_ms = config_spare_ms(resource, order->operation),
 		.peer_fenced = order->peer_fenced,
 		.is_active = order->is_active,
 		.flush = order->flush,

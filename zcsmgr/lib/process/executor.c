@@ -11,6 +11,7 @@
 
 #include "child_ends.h"
 #include "clocks.h"
+#include "config_spare.h"
 #include "executor_internal.h"
 #include "names.h"
 
@@ -40,8 +41,7 @@ int executor_run(struct executor *executor, const struct executor_caller *caller
 		return -1;
 	}
 	resource = &service->resources[order->resource];
-	if (order->operation == OPERATION_START)
-		child.spare_ms = config_longest_start_ms(resource) - resource->start_timeout_ms;
+	child.spare_ms = config_spare_ms(resource, order->operation);
 	task.order.deadline_ms = child.deadline_ms;
 	task.order.minor_known =
 		executor_watch_minor(executor, service_index, order->resource, &task.order.minor);

@@ -4,8 +4,8 @@
  * deadline. Its exit is detected through a descriptor, and its result is read from a socket.
  *
  * At the deadline, a child is killed with all its descendants. A process that is still alive 2 s
- * later is reported as stuck, and reported again when it finally exits. A start may extend its
- * deadline, up to config_longest_start_ms().
+ * later is reported as stuck, and reported again when it finally exits. An operation that makes
+ * progress may extend its deadline by config_spare_ms().
  *
  * If a service's next operation is requested from the callback of the previous one, the same child
  * runs it.

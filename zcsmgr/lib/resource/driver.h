@@ -28,6 +28,8 @@ struct driver_context {
 	const struct resource_config *resource;
 	const char *node;     /* this node's name */
 	uint64_t deadline_ms; /* CLOCK_MONOTONIC; then the child is killed. watch() has none */
+	uint32_t timeout_ms;  /* the time that the operation had when it began */
+	uint32_t spare_ms;    /* what driver_progress() may still add to deadline_ms */
 	int peer_fenced;      /* start: the other nodes are known to be powered off */
 	bool is_active;	      /* preflight; probe, start of a VIP: the service is active here */
 	bool flush;	      /* preflight: also write the dirty pages back */
@@ -64,13 +66,13 @@ struct driver_context {
 	int (*tell_verdict)(struct driver_context *context, enum verdict verdict);
 	int (*tell_storage)(struct driver_context *context, const struct storage *storage,
 			    int minor);
-	/* For examine(), watch_leftover() and start() (start_progress.h): reports one line, shorter
-	 * than DRIVER_LINE. */
+	/* For examine(), watch_leftover(), and the progress of an operation (start_progress.h):
+	 * reports one line, shorter than DRIVER_LINE. */
 	int (*tell_line)(struct driver_context *context, const char *line);
 	/*
-	 * For start(): asks the daemon to kill the child that much later; the caller then moves
-	 * deadline_ms. The daemon grants no more than config_longest_start_ms() in all. Returns -1
-	 * when the daemon is gone. NULL: the deadline is fixed.
+	 * Asks the daemon to kill the child that much later; the caller then moves deadline_ms. The
+	 * daemon grants no more than config_spare_ms() in all. Returns -1 when the daemon is gone.
+	 * NULL: the deadline is fixed.
 	 */
 	int (*extend)(struct driver_context *context, uint32_t more_ms);
 	int fd; /* hangs up when the daemon is gone; -1: there is no daemon */
@@ -102,6 +104,10 @@ void driver_append_partial_start(struct driver_context *context);
 /* As driver_say(). Returns OUTCOME_FAILED. */
 enum outcome driver_fail(struct driver_context *context, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
+
+/* Call when slow work has advanced. Moves the deadline, as far as spare_ms allows, so that three
+   quarters of the timeout remain. Work that hangs early thus ends at the original deadline. */
+void driver_progress(struct driver_context *context);
 
 /* Creates an empty file, whose existence records a fact for later children. Logs a failure. */
 void driver_mark(const char *path);

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -86,6 +87,20 @@ void driver_report_cause(struct driver_report *report, enum finding finding, enu
 	va_start(arguments, format);
 	add_finding(report, finding, risk, cause, format, arguments);
 	va_end(arguments);
+}
+
+void driver_progress(struct driver_context *context)
+{
+	uint64_t wanted_ms = monotonic_ms() + context->timeout_ms / 4 * 3;
+	uint32_t more_ms;
+
+	if (wanted_ms <= context->deadline_ms || context->spare_ms == 0)
+		return;
+	more_ms = (uint32_t)MIN(wanted_ms - context->deadline_ms, context->spare_ms);
+	if (context->extend(context, more_ms) != 0)
+		return;
+	context->deadline_ms += more_ms;
+	context->spare_ms -= more_ms;
 }
 
 void driver_mark(const char *path)

@@ -11,6 +11,7 @@
 #include "filesystem_device.h"
 #include "filesystem_mount.h"
 #include "filesystem_preflight.h"
+#include "filesystem_progress.h"
 #include "filesystem_shared.h"
 #include "filesystem_stop.h"
 #include "filesystem_users.h"
@@ -88,13 +89,20 @@ static enum outcome filesystem_find_leftover(struct driver_context *context)
 
 /* ---- start ---------------------------------------------------------------------------------- */
 
-/* Mounts without a helper program, which could hang. */
-static enum outcome mount_it(struct driver_context *context)
+/* Mounts without a helper program, which could hang. After a crash, the kernel replays the journal
+   first. */
+static enum outcome mount_it(struct driver_context *context, dev_t device)
 {
 	const struct filesystem_config *config = &context->resource->filesystem;
+	struct filesystem_progress progress = {
+		.context = context, .device = device, .verb = "mounting", .counts_reads = true};
 	char text[200];
+	int rc;
 
-	if (filesystem_mount(config, false, text, sizeof(text)) == 0)
+	filesystem_progress_begin(&progress);
+	rc = filesystem_mount(config, false, text, sizeof(text));
+	filesystem_progress_end(&progress);
+	if (rc == 0)
 		return OUTCOME_OK;
 	return driver_fail(context, "cannot mount %s on %s: %s", config->device, config->directory,
 			   text);
@@ -145,7 +153,7 @@ static enum outcome filesystem_start(struct driver_context *context)
 		return OUTCOME_OK;
 	if (!can_mount(context, &state))
 		return OUTCOME_FAILED;
-	outcome = mount_it(context);
+	outcome = mount_it(context, state.device);
 	if (outcome != OUTCOME_OK)
 		return outcome;
 	/* The mount has just read from the device. Another read would only add to the downtime. */

@@ -4,6 +4,8 @@
  * the first half of the timeout, and then SIGKILL. Users in the kernel, such as loop devices, are
  * removed if nothing depends on them. If no user is left that could exit, the stop fails without
  * waiting for its timeout, so that a service that was to be moved can soon resume on this node.
+ * Writing the dirty pages back and evicting the cached inodes may outlast the timeout, as long as
+ * that progresses.
  *
  * The service's disk is never unmounted lazily or by force, because both report success while
  * writes are still possible. The file system counts as unmounted when its device can be opened
@@ -14,14 +16,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "clocks.h"
 #include "filesystem_device.h"
+#include "filesystem_progress.h"
 #include "filesystem_shared.h"
 #include "filesystem_sysfs.h"
 #include "filesystem_unmount.h"
@@ -29,7 +30,6 @@
 #include "mount_users.h"
 #include "mount_users_kernel.h"
 #include "mount_users_loops.h"
-#include "proc.h"
 #include "text.h"
 
 enum {
@@ -46,11 +46,11 @@ struct stop {
 	struct driver_context *context;
 	struct filesystem_state found; /* the state before the stop */
 	struct filesystem_unmount unmount;
-	int error;		    /* errno of the last failed unmount */
-	uint64_t kill_ms;	    /* when to send SIGKILL instead of SIGTERM */
-	uint64_t scan_ms;	    /* when to scan for users again */
-	uint64_t progress_ms;	    /* when a user that could exit, or a flush, was last seen */
-	unsigned long long written; /* sectors, until the last scan */
+	int error;	  /* errno of the last failed unmount */
+	uint64_t kill_ms; /* when to send SIGKILL instead of SIGTERM */
+	uint64_t scan_ms; /* when to scan for users again */
+	uint64_t user_ms; /* when a user that could exit was last seen */
+	struct filesystem_progress progress;
 	struct mount_users users;
 	char others[FILESYSTEM_USERS_SIZE]; /* users other than processes */
 };
@@ -82,7 +82,12 @@ static bool is_released(const struct stop *stop)
 
 static bool try(struct stop *stop)
 {
-	if (filesystem_unmount(&stop->unmount) != 0) {
+	int rc;
+
+	filesystem_progress_begin(&stop->progress);
+	rc = filesystem_unmount(&stop->unmount);
+	filesystem_progress_end(&stop->progress);
+	if (rc != 0) {
 		stop->error = errno;
 		return false;
 	}
@@ -123,16 +128,19 @@ static void detach_loops(struct stop *stop)
 		detach_loops_of(stop, stop->found.at.files);
 }
 
-/* After the last unmount the kernel flushes dirty pages, which may take a long time. */
-static bool is_writing(struct stop *stop)
+/*
+ * Whether the device's writes bring the stop nearer. Another process may have dropped the last
+ * reference, and now writes the dirty pages back. Or a user has outlived the previous scan's
+ * SIGKILL, because it is in fsync(). Other users could go on writing for ever.
+ */
+static bool waits_for_writeback(const struct stop *stop, uint64_t now_ms)
 {
-	unsigned long long before = stop->written;
-	char line[512];
+	const struct mount_users *users = &stop->users;
 
-	proc_kernel_line(line, sizeof(line), "/sys/dev/block/%u:%u/stat", major(stop->found.device),
-			 minor(stop->found.device));
-	sscanf(line, "%*u %*u %*u %*u %*u %*u %llu", &stop->written);
-	return is_unmounted(stop) && stop->written != before;
+	for (unsigned i = 0; now_ms >= stop->kill_ms && i < MIN(users->count, MOUNT_USERS_MAX); i++)
+		if (!users->list[i].spared && users->list[i].signalled_ms < now_ms)
+			return true;
+	return is_unmounted(stop) && users->count == 0 && !stop->others[0];
 }
 
 static void kill_users(struct stop *stop)
@@ -148,8 +156,10 @@ static void kill_users(struct stop *stop)
 			   &stop->users);
 	detach_loops(stop);
 	mount_users_kernel(&at, is_unmounted(stop), true, stop->others, sizeof(stop->others));
-	if (is_writing(stop) || mount_users_can_exit(&stop->users))
-		stop->progress_ms = monotonic_ms();
+	if (waits_for_writeback(stop, now_ms))
+		filesystem_progress_sample(&stop->progress);
+	if (mount_users_can_exit(&stop->users))
+		stop->user_ms = monotonic_ms();
 	stop->scan_ms = monotonic_ms() + SCAN_GAP_MS;
 }
 
@@ -175,12 +185,14 @@ static enum outcome release(struct stop *stop)
 {
 	uint64_t begun_ms = monotonic_ms();
 	uint64_t left_ms = MAX(stop->context->deadline_ms, begun_ms) - begun_ms;
-	uint64_t end_ms = begun_ms + left_ms - MIN(left_ms / 4, REPORT_MS);
+	uint64_t reserve_ms = MIN(left_ms / 4, REPORT_MS);
 
 	stop->kill_ms = begun_ms + left_ms / 2;
-	stop->progress_ms = begun_ms;
+	stop->user_ms = begun_ms;
 	while (!try(stop)) {
-		if (monotonic_ms() >= MIN(end_ms, stop->progress_ms + PATIENCE_MS))
+		uint64_t idle_ms = MAX(stop->user_ms, stop->progress.advanced_ms) + PATIENCE_MS;
+
+		if (monotonic_ms() >= MIN(stop->context->deadline_ms - reserve_ms, idle_ms))
 			return give_up(stop);
 		kill_users(stop);
 		sleep_ms(TRY_GAP_MS);
@@ -203,5 +215,7 @@ enum outcome filesystem_stop(struct driver_context *context)
 		return OUTCOME_OK; /* the device does not exist, and nothing is mounted from it */
 	stop.unmount.device = stop.found.at.device;
 	stop.unmount.directory = stop.found.directory;
+	stop.progress = (struct filesystem_progress){
+		.context = context, .device = stop.found.device, .verb = "unmounting"};
 	return release(&stop);
 }

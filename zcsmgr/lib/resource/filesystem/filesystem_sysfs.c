@@ -116,3 +116,19 @@ bool filesystem_device_is_read_only(dev_t device)
 			 minor(device));
 	return strcmp(answer, "1") == 0;
 }
+
+/*
+ * The fields are those of Documentation/block/stat.rst in Linux. Some kernels count a request to
+ * DRBD and its sectors when it is submitted, and gigabytes can be in flight. Its duration is always
+ * added when it completes.
+ */
+struct filesystem_io filesystem_io_of(dev_t device)
+{
+	unsigned long long read = 0, read_ms = 0, written = 0, write_ms = 0;
+	char line[512];
+
+	proc_kernel_line(line, sizeof(line), "/sys/dev/block/%u:%u/stat", major(device),
+			 minor(device));
+	sscanf(line, "%*u %*u %llu %llu %*u %*u %llu %llu", &read, &read_ms, &written, &write_ms);
+	return (struct filesystem_io){read + read_ms, written + write_ms, written};
+}

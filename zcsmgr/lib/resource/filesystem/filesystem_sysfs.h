@@ -4,6 +4,7 @@
 #define ZCSMGR_FILESYSTEM_SYSFS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <sys/types.h>
 
 /* Whether the file system is mounted in any mount namespace. Always false for types that do not
@@ -24,5 +25,13 @@ bool filesystem_ext4_lacks_barriers(dev_t device);
 
 /* Whether the block device is read-only. */
 bool filesystem_device_is_read_only(dev_t device);
+
+struct filesystem_io {
+	uint64_t reading, writing; /* without a unit: they change when requests complete */
+	uint64_t written_sectors;
+};
+
+/* Reads the block layer's counters. All are 0 if the device has none. */
+struct filesystem_io filesystem_io_of(dev_t device);
 
 #endif
