@@ -55,7 +55,7 @@
  *                "users": {"state": "served" | "not served" | "in doubt" | "unknown", "since_s",
  *                          "at_least": true if it began before this daemon started},
  *                "failover": ANSWER, "switchover": ANSWER,
- *                "progress": the servers of a starting resource (docs/json.md), or null,
+ *                "progress": that of a start, stop or flush (docs/json.md), or null,
  *                "resources": [{"name", "type", "state": "up" | "down" | "unknown" | "failed",
  *                               "detail"}],                        (of this node)
  *                "nodes": [{"name", "phase", "step", "barred", "current",

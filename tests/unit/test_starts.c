@@ -106,6 +106,20 @@ static void progress_is_logged_and_ends_with_the_start(void **state)
 	assert_null(daemon_->starts.list);
 }
 
+static void slow_work_is_logged_once_and_shown_as_it_advances(void **state)
+{
+	json_auto_t *progress = NULL;
+
+	(void)state;
+	begin_starting();
+	driver_reports("work 5 MiB written");
+	driver_reports("work 9 MiB written");
+	starts_end(&daemon_->starts, played.held + 1, "zimbra"); /* another operation */
+	progress = shown("progress");
+	assert_string_equal(field_text(progress, "note"), "9 MiB written");
+	assert_int_equal(logged("START_NOTE", "info"), 1);
+}
+
 static void bad_lines_and_too_many_servers_are_ignored(void **state)
 {
 	static const char *const lines[] = {
@@ -153,6 +167,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(progress_is_logged_and_ends_with_the_start),
+		TEST(slow_work_is_logged_once_and_shown_as_it_advances),
 		TEST(bad_lines_and_too_many_servers_are_ignored),
 		TEST(the_peers_times_count_until_there_are_own_ones),
 	};

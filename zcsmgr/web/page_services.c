@@ -77,7 +77,7 @@ static void write_servers(FILE *out, const json_t *progress)
 
 	if (!json_is_object(progress))
 		return;
-	html_write(out, "<h3>Servers of resource %s</h3>\n", field_text(progress, "resource"));
+	html_write(out, "<h3>Progress of resource %s</h3>\n", field_text(progress, "resource"));
 	if (*field_text(progress, "note"))
 		html_write(out, "<p>%s</p>\n", field_text(progress, "note"));
 	fputs("<ol class=\"cards\">\n", out);

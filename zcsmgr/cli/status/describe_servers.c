@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Shows the servers of a resource that is starting: a service's "progress" in the status. */
+/* Shows a service's "progress" in the status: the servers that are starting, and a note. */
 #include "describe.h"
 
 #include "control.h"

@@ -241,8 +241,7 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 	find_indexes(resources->context, action, &service, &resource);
 	if (resource != CORE_NONE)
 		note_outcome(resources, action, service, resource, outcome, text);
-	if (action->operation.operation == OPERATION_START)
-		starts_end(resources->starts, name);
+	starts_end(resources->starts, id, name);
 	if (outcome != OUTCOME_STUCK) /* called again when the child has exited */
 		action->id = 0;
 	context_set_cause(&cause, service, resource, text);
@@ -256,7 +255,7 @@ static void on_line(void *data, uint64_t id, const char *line)
 	const struct pending_action *action = find_action(resources, id, false);
 	int service, resource;
 
-	if (!action || action->operation.operation != OPERATION_START)
+	if (!action)
 		return;
 	find_indexes(resources->context, action, &service, &resource);
 	if (resource != CORE_NONE)

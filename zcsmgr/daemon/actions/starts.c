@@ -98,13 +98,15 @@ static struct journal_entry entry_of(const struct context *context, const json_t
 	};
 }
 
-static void log_note(const struct context *context, const json_t *start)
+/* key: "note" or "work". */
+static void log_note(const struct context *context, const json_t *start, const char *key)
 {
 	struct journal_entry entry = entry_of(context, start, NULL);
 	char text[TEXT_SIZE] = "";
 
-	text_append(text, sizeof(text), "%s: starting on %s: %s", entry.service, entry.about,
-		    field_text(start, "note"));
+	text_append(text, sizeof(text), "%s: %son %s: %s", entry.service,
+		    strcmp(key, "note") == 0 ? "starting " : "", entry.about,
+		    field_text(start, key));
 	entry.text = text;
 	records_note_entry(context, &entry);
 }
@@ -215,13 +217,24 @@ static void take_server(const struct context *context, json_t *start, const char
 	log_server(context, start, server);
 }
 
+static void take_work(const struct context *context, json_t *start, const char *text)
+{
+	bool is_first = !json_object_get(start, "work");
+
+	json_object_set_new(start, "work", situation_text(text));
+	if (is_first)
+		log_note(context, start, "work");
+}
+
 void starts_take_line(struct starts *starts, uint64_t id, uint64_t began_ms, const char *service,
 		      const struct resource_config *resource, const char *line)
 {
 	uint32_t self = starts->context->settings.nodeid;
 	json_auto_t *start = json_incref(start_report_find(starts->list, self, service));
 
-	if (!start) {
+	if (!start || get_number(start, "id") != id) {
+		forget(starts, self, service);
+		json_decref(start);
 		start = json_pack("{s:s, s:s, s:s, s:[]}", "service", service, "resource",
 				  resource->name, "start",
 				  resource->type == RESOURCE_ZIMBRA ? resource->zimbra.start : "",
@@ -237,14 +250,19 @@ void starts_take_line(struct starts *starts, uint64_t id, uint64_t began_ms, con
 	} else if (strncmp(line, START_PROGRESS_NOTE, strlen(START_PROGRESS_NOTE)) == 0) {
 		json_object_set_new(start, "note",
 				    situation_text(line + strlen(START_PROGRESS_NOTE)));
-		log_note(starts->context, start);
+		log_note(starts->context, start, "note");
+	} else if (strncmp(line, START_PROGRESS_WORK, strlen(START_PROGRESS_WORK)) == 0) {
+		take_work(starts->context, start, line + strlen(START_PROGRESS_WORK));
 	}
 	starts->context->publish(starts->context->daemon);
 }
 
-void starts_end(struct starts *starts, const char *service)
+void starts_end(struct starts *starts, uint64_t id, const char *service)
 {
-	forget(starts, starts->context->settings.nodeid, service);
+	uint32_t self = starts->context->settings.nodeid;
+
+	if (get_number(start_report_find(starts->list, self, service), "id") == id)
+		forget(starts, self, service);
 }
 
 /* ---- on other nodes ------------------------------------------------------------------------- */
@@ -255,7 +273,9 @@ static void log_changes(const struct context *context, const json_t *old, const 
 	const json_t *servers = json_object_get(start, "servers");
 
 	if (strcmp(field_text(old, "note"), field_text(start, "note")) != 0)
-		log_note(context, start);
+		log_note(context, start, "note");
+	if (!json_object_get(old, "work") && json_object_get(start, "work"))
+		log_note(context, start, "work");
 	for (size_t i = 0; i < json_array_size(servers); i++)
 		if (!json_equal(json_array_get(servers, i),
 				json_array_get(json_object_get(old, "servers"), i)))

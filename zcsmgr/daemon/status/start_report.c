@@ -46,6 +46,7 @@ json_t *start_report_progress(const struct situation *situation, const struct co
 	const json_t *start = start_report_find(situation->starts, holder,
 						situation->config->services[service].name);
 	double since_ms = (double)situation->now_ms - field_number(start, "began_ms");
+	const char *note = field_text(start, json_object_get(start, "note") ? "note" : "work");
 	json_t *servers, *server;
 	size_t i;
 
@@ -62,5 +63,5 @@ json_t *start_report_progress(const struct situation *situation, const struct co
 	}
 	return json_pack("{s:s, s:o*, s:s, s:o}", "resource", field_text(start, "resource"),
 			 "since_s", situation->steady ? NULL : json_real(since_ms / 1000), "note",
-			 field_text(start, "note"), "servers", servers);
+			 note, "servers", servers);
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The starts in progress whose drivers report on their servers (start_progress.h), as the status
- * and the other nodes get them. starts.c keeps the array.
+ * The operations whose drivers report their progress (start_progress.h), as the status and the
+ * other nodes get them. Most are starts. starts.c keeps the array.
  *
  *   START:  {"node": NODEID, "id": of the operation, "service", "resource", "start": the setting,
  *            "began_ms": on this node's clock, "changed_ms", "note": the newest one,
- *            "servers": [SERVER, ...]}
+ *            "work": the newest such line, "servers": [SERVER, ...]}
  *   SERVER: {"name", "state", "changed_ms", "ups": how often it came up, "usual_ms" if known}
  *
  * changed_ms and usual_ms count from the beginning of the start.
