@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fuse.h>
+#include <pthread.h>
 #include <sched.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -865,6 +866,30 @@ static void operations_that_follow_one_another_share_a_child(void **state)
 	assert_int_equal(heard.done_count, 3);
 }
 
+static void *pause_thread(void *unused)
+{
+	sleep_for_ever();
+	return unused;
+}
+
+static enum outcome give_up_with_a_thread(struct driver_context *context)
+{
+	pthread_t thread;
+
+	say_who(context);
+	pthread_create(&thread, NULL, pause_thread, NULL);
+	return OUTCOME_BUSY;
+}
+
+static void a_child_that_gave_up_is_heard_but_not_reused(void **state)
+{
+	(void)state;
+	start_with_followers(give_up_with_a_thread, 1, &service);
+	assert_true(comes(two_done, PATIENCE_MS));
+	assert_int_equal(heard.outcome[0], OUTCOME_BUSY);
+	assert_int_not_equal(shared->carried_out_by[1], shared->carried_out_by[0]);
+}
+
 static void another_service_needs_another_child(void **state)
 {
 	const struct service_config other = service;
@@ -1704,6 +1729,7 @@ static int run_with_cgroups(void)
 		STORY(a_child_whose_helper_is_stuck_has_not_succeeded),
 		STORY(a_traced_child_ends_when_its_tracer_lets_go),
 		STORY(operations_that_follow_one_another_share_a_child),
+		STORY(a_child_that_gave_up_is_heard_but_not_reused),
 		STORY(another_service_needs_another_child),
 		STORY(a_changed_configuration_needs_another_child),
 		STORY(a_child_may_die_of_its_second_operation),

@@ -96,3 +96,32 @@ def test_a_journal_replay_outlasts_the_timeout_of_a_mount(slow):
     slow.disk.set_rate(2)
     _, result, seconds = timed(driver, "start", *SCALED)
     assert result["outcome"] == "ok" and seconds > TIMEOUT_S
+
+
+# ---- the flush before a planned stop ------------------------------------------------------------
+
+FLUSH = ("--active", "--flush", "--timeout", "4", "--extend")
+
+
+def test_a_slow_flush_outlasts_its_timeout_and_leaves_the_unmount_nothing_to_write(slow):
+    driver = slow.up()
+    dirty(slow, 6)
+    reports, result, seconds = timed(driver, "preflight", *FLUSH)
+    assert result["outcome"] == "ok" and seconds > 4
+    assert f"flushing {slow.directory} is slow, but progressing" in reports[0]
+    assert driver.outcome("stop", "--timeout", str(TIMEOUT_S)) == ("ok", "")
+
+
+def test_a_stalled_flush_is_refused_in_time_and_a_forced_stop_waits_for_its_writes(slow):
+    driver = slow.up()
+    dirty(slow, 4, rate=0)
+    flush = slow.host.start(*driver.words("preflight", *FLUSH), stdout=subprocess.PIPE)
+    result = json.loads(flush.stdout.readline())
+    assert result["outcome"] == "busy" and f"writes to {slow.directory} have stalled" in result["text"]
+    slow.disk.set_rate(RATE)
+    _, result, seconds = timed(driver, "stop", *SCALED)
+    assert result["outcome"] == "ok" and seconds > TIMEOUT_S
+
+
+def test_a_flush_of_an_unmounted_disk_does_nothing(slow):
+    assert slow.driver().outcome("preflight", *FLUSH) == ("ok", "")

@@ -8,7 +8,7 @@
  * progress may extend its deadline by config_spare_ms().
  *
  * If a service's next operation is requested from the callback of the previous one, the same child
- * runs it.
+ * runs it, except after OUTCOME_BUSY.
  *
  * A resource's monitor is called a watch in the code.
  */

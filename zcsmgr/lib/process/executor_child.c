@@ -122,7 +122,8 @@ static void report(struct child *child)
 
 	timer_disarm(executor->loop, &child->timer);
 	child->kind = CHILD_DONE;
-	executor->reusable = child;
+	/* A flush that has given up leaves a thread behind, which holds the file system. */
+	executor->reusable = child->outcome == OUTCOME_BUSY ? NULL : child;
 	child->caller->done(executor->data, child->id, child->outcome, child->text);
 	executor->reusable = NULL;
 	if (child->kind != CHILD_DONE)

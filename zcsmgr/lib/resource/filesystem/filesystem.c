@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "filesystem_device.h"
+#include "filesystem_flush.h"
 #include "filesystem_mount.h"
 #include "filesystem_preflight.h"
 #include "filesystem_progress.h"
@@ -173,4 +174,5 @@ const struct resource_driver filesystem_driver = {
 	.monitor = filesystem_monitor,
 	.watch = filesystem_watch,
 	.find_leftover = filesystem_find_leftover,
+	.flush = filesystem_flush,
 };
