@@ -1114,6 +1114,30 @@ static void a_resource_that_is_not_there_is_refused(void **state)
 
 /* ---- watches -------------------------------------------------------------------------------- */
 
+static void watch_frozen(struct driver_context *context)
+{
+	context->tell_storage(context, &(struct storage){.known = true, .suspended = true}, -1);
+	sleep_for_ever();
+}
+
+static void a_frozen_disk_postpones_only_a_deadline_that_may_be_extended(void **state)
+{
+	static struct service_config disk;
+
+	(void)state;
+	disk = service;
+	disk.resources[0].type = RESOURCE_FILESYSTEM;
+	strcpy(disk.resources[0].filesystem.device, "/dev/drbd0");
+	shared->driver.watch = watch_frozen;
+	shared->driver.stop = shared->driver.probe = hang;
+	assert_int_equal(run(&disk, OPERATION_STOP, SHORT_MS), 0);
+	assert_int_equal(run(&disk, OPERATION_PROBE, SHORT_MS + 1000), 0);
+	assert_int_equal(executor_watch(executor, &disk, 0, 0), 0);
+	assert_true(comes(one_done, PATIENCE_MS));
+	assert_string_equal(heard.text, "timed out after 4 s and was killed");
+	assert_true(is_busy(0));
+}
+
 static void a_watch_tells_verdicts_and_storage(void **state)
 {
 	(void)state;
@@ -1743,6 +1767,7 @@ static int run_with_cgroups(void)
 		STORY(an_examination_tells_all_its_lines_before_its_end),
 		STORY(a_call_belongs_to_no_service_and_ends_with_all_that_it_started),
 		STORY(a_resource_that_is_not_there_is_refused),
+		STORY(a_frozen_disk_postpones_only_a_deadline_that_may_be_extended),
 		STORY(a_watch_tells_verdicts_and_storage),
 		STORY(storage_facts_end_with_their_watch),
 		STORY(a_watch_that_ends_is_started_again_after_growing_pauses),

@@ -5,7 +5,8 @@
  *
  * At the deadline, a child is killed with all its descendants. A process that is still alive 2 s
  * later is reported as stuck, and reported again when it finally exits. An operation that makes
- * progress may extend its deadline by config_spare_ms().
+ * progress may extend its deadline by config_spare_ms(). That time is also used while DRBD has
+ * frozen the service's disk.
  *
  * If a service's next operation is requested from the callback of the previous one, the same child
  * runs it, except after OUTCOME_BUSY.

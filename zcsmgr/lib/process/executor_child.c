@@ -67,6 +67,14 @@ static void extend(struct child *child, uint32_t wanted_ms)
 	child->deadline_ms += more_ms;
 }
 
+void executor_child_postpone(struct executor *executor, int service_index, uint64_t until_ms)
+{
+	for (struct child *child = executor->children; child; child = child->next)
+		if (child->kind == CHILD_OPERATION && child->service_index == service_index &&
+		    child->deadline_ms < until_ms)
+			extend(child, (uint32_t)(until_ms - child->deadline_ms));
+}
+
 static void take_record(struct child *child, const struct process_record *record)
 {
 	if (child->kind == CHILD_WATCH) {

@@ -94,6 +94,9 @@ bool executor_child_hand_over(struct executor *executor, const struct child *nex
 /* Reads all records that the child has sent so far. */
 void executor_child_read(struct child *child);
 
+/* Moves the deadlines of the service's operations to until_ms, as far as their spare_ms allows. */
+void executor_child_postpone(struct executor *executor, int service_index, uint64_t until_ms);
+
 /* Kills the child. It is reported and freed later, when it is gone. */
 void executor_child_kill(struct child *child);
 

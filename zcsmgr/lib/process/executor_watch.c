@@ -34,6 +34,7 @@ struct watch {
 	uint64_t started_ms, restart_ms, heard_ms;
 	uint64_t backoff_ms;
 	bool storage_known;	    /* its last storage record had facts */
+	bool frozen;		    /* according to that record */
 	int minor;		    /* of its last storage record */
 	struct process_record last; /* the report that a repeat stands for */
 	uint64_t record_count;
@@ -86,6 +87,22 @@ static void arm(struct watch *watch)
 		       timer_until(at_ms), check_watch, watch);
 }
 
+/*
+ * Nothing progresses above a frozen disk. An unmount that is killed meanwhile would still be stuck
+ * when the writes resume, and the node would self-fence. So the deadlines wait for the monitor's
+ * next report, and as long again after the freeze.
+ */
+static void wait_for_thaw(struct watch *watch, const struct process_record *record)
+{
+	bool was_frozen = watch->frozen;
+
+	if (record->kind == PROCESS_STORAGE)
+		watch->frozen = record->storage.known && record->storage.suspended;
+	if (was_frozen || watch->frozen)
+		executor_child_postpone(watch->executor, watch->service_index,
+					watch->heard_ms + silence_ms(watch));
+}
+
 /* The watch may be gone when this returns. */
 static void pass_on(struct watch *watch, const struct process_record *record, uint64_t at_ms)
 {
@@ -93,6 +110,7 @@ static void pass_on(struct watch *watch, const struct process_record *record, ui
 
 	watch->heard_ms = MAX(watch->heard_ms, at_ms);
 	arm(watch);
+	wait_for_thaw(watch, record);
 	if (record->kind == PROCESS_STORAGE) {
 		watch->storage_known = record->storage.known;
 		watch->minor = record->value;
