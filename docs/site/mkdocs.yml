@@ -66,5 +66,6 @@ nav:
       - docs/dev/fencing-rules.md
       - docs/dev/rollback-rules.md
       - docs/dev/zimbra-start.md
+      - docs/dev/deadlines.md
       - docs/dev/extending.md
       - docs/dev/simulator-tests.md

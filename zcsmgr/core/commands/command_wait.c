@@ -50,7 +50,7 @@ uint64_t command_timeout_ms(const struct service *service)
 	resources = service->config->resources;
 	for (unsigned i = 0; i < service->config->resource_count; i++)
 		sum_ms += (uint64_t)config_longest_start_ms(&resources[i]) +
-			  resources[i].stop_timeout_ms;
+			  config_longest_stop_ms(&resources[i]);
 	return sum_ms;
 }
 

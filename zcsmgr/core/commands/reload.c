@@ -256,7 +256,7 @@ static void begin_stopping(struct core *core)
 
 		shrink_begin(service, height);
 		for (unsigned i = height; height != 0 && i < service->stack.up; i++)
-			for_ms += service->config->resources[i].stop_timeout_ms;
+			for_ms += config_longest_stop_ms(&service->config->resources[i]);
 	}
 	begin_removal_step(core, REMOVAL_STOPPING, for_ms);
 	core->update->again = true;
