@@ -16,7 +16,10 @@
 #include "intent.h"
 #include "update.h"
 
-enum { UNCLAIMED_MS = 30000 }; /* after a longer gap, a start is no longer part of the move */
+enum {
+	UNCLAIMED_MS = 30000, /* after a longer gap, a start is no longer part of the move */
+	STRANDED_MS = 15000,  /* longer than `standby` itself waits for a target */
+};
 
 void handover_released(struct core *core, struct service *service, int node)
 {
@@ -29,7 +32,28 @@ void handover_released(struct core *core, struct service *service, int node)
 		service->handover.origin = core->nodes[node].nodeid;
 }
 
-void handover_advance(const struct core *core, struct service *service)
+static void withdraw_standby(struct core *core, int node)
+{
+	update_record_node(core, REASON_ONLINE, node);
+	intent_set(core, intent_standby(core, core->nodes[node].nodeid), STANDBY_NONE);
+}
+
+/* `standby` withdraws its request if the target is lost, but it may have been typed on the target.
+ */
+static void consider_lost_target(struct core *core, struct service *service)
+{
+	if (core->self == CORE_NONE || service->handover.origin != core->settings.nodeid ||
+	    intent_standby_of(core, core->self) != STANDBY_PLAIN ||
+	    election_other(core, service, core->self) != CORE_NONE)
+		service->handover.stranded_ms = 0;
+	else if (service->handover.stranded_ms == 0)
+		service->handover.stranded_ms = core->now_ms;
+	if (service->handover.stranded_ms != 0 &&
+	    update_is_due(core, service->handover.stranded_ms + STRANDED_MS))
+		withdraw_standby(core, core->self);
+}
+
+void handover_advance(struct core *core, struct service *service)
 {
 	int holder = service->claim.node;
 	bool is_over = holder == CORE_NONE
@@ -38,6 +62,7 @@ void handover_advance(const struct core *core, struct service *service)
 
 	if (is_over || !intent_wants_up(service) || intent_until(service))
 		service->handover.origin = 0;
+	consider_lost_target(core, service);
 }
 
 static bool is_restarting(const struct service *service)
@@ -73,10 +98,8 @@ bool handover_undo(struct core *core, struct service *service)
 	if (intent_target(core, service) == core->self || intent_is_standby(core, node) ||
 	    is_restarting(service))
 		intent_set(core, &service->durable->target, core->nodes[node].nodeid);
-	if (intent_is_standby(core, node)) {
-		update_record_node(core, REASON_ONLINE, node);
-		intent_set(core, intent_standby(core, core->nodes[node].nodeid), STANDBY_NONE);
-	}
+	if (intent_is_standby(core, node))
+		withdraw_standby(core, node);
 	return true;
 }
 

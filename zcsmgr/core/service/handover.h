@@ -6,8 +6,9 @@
 
 /* The node's release of the service was delivered. */
 void handover_released(struct core *core, struct service *service, int node);
-/* Ends the handover once the service is active, or no longer wanted. */
-void handover_advance(const struct core *core, struct service *service);
+/* Ends the handover once the service is active, or no longer wanted. Ends this node's standby if
+ * the target is lost. */
+void handover_advance(struct core *core, struct service *service);
 /* A start has failed on this node. True: it was planned, and this node must now release the service
    for another one. */
 bool handover_undo(struct core *core, struct service *service);

@@ -155,6 +155,7 @@ struct service_preflight {
 struct service_handover {
 	uint32_t origin; /* nodeid of the node that has released the service; 0: there is no move */
 	uint64_t released_ms; /* when that node, or the target after it, released the service */
+	uint64_t stranded_ms; /* since when no other node can run it; 0: one can */
 };
 
 /* The link of the VIP's interface.
