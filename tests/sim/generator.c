@@ -234,7 +234,7 @@ void generator_fill(struct generator *generator, struct sim_action *action)
 					generator, OPERATION_DETECT, OPERATION_RESUME);
 			break;
 		case 'e':
-			action->end = (enum sim_end)generator_below(generator, SIM_END_WELL);
+			action->end = (enum sim_end)generator_below(generator, SIM_END_PROGRESSES);
 			break;
 		case 'N':
 		case 'V':

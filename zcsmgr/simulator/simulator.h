@@ -61,14 +61,15 @@ struct sim_action {
 	int service, resource;	  /* CORE_NONE: not given */
 	enum operation operation; /* for SIM_FAIL, as is `end` */
 	enum sim_end {
-		SIM_END_FAILS,	 /* the operation fails at once */
-		SIM_END_HALF,	 /* it fails and leaves its work half done */
-		SIM_END_HANGS,	 /* it hangs, and is killed at its deadline */
-		SIM_END_STICKS,	 /* it hangs, and cannot be killed */
-		SIM_END_LIES,	 /* it reports a success that is not true */
-		SIM_END_SLOW,	 /* it takes nearly its whole timeout */
-		SIM_END_FOREIGN, /* another machine answers for the address */
-		SIM_END_BUSY,	 /* somebody uses it, so it is not stopped */
+		SIM_END_FAILS,	    /* the operation fails at once */
+		SIM_END_HALF,	    /* it fails and leaves its work half done */
+		SIM_END_HANGS,	    /* it hangs, and is killed at its deadline */
+		SIM_END_STICKS,	    /* it hangs, and cannot be killed */
+		SIM_END_LIES,	    /* it reports a success that is not true */
+		SIM_END_SLOW,	    /* it takes nearly its whole timeout */
+		SIM_END_FOREIGN,    /* another machine answers for the address */
+		SIM_END_BUSY,	    /* somebody uses it, so it is not stopped */
+		SIM_END_PROGRESSES, /* it outlasts its timeout, if the executor extends that */
 		SIM_END_WELL
 	} end;
 	uint64_t number; /* depends on the verb: times, milliseconds, a version, ... */

@@ -49,14 +49,45 @@ uint64_t command_timeout_ms(const struct service *service)
 		return sum_ms;
 	resources = service->config->resources;
 	for (unsigned i = 0; i < service->config->resource_count; i++)
-		sum_ms += (uint64_t)config_longest_start_ms(&resources[i]) +
-			  config_longest_stop_ms(&resources[i]);
+		sum_ms += (uint64_t)resources[i].stop_timeout_ms +
+			  (resources[i].type == RESOURCE_FILESYSTEM
+				   ? resources[i].start_timeout_ms
+				   : config_longest_start_ms(&resources[i]));
 	return sum_ms;
+}
+
+/* Whether the first attempt of a mount or an unmount is in progress. */
+static bool is_mounting(const struct core *core, const struct service *service)
+{
+	int holder = service->claim.node;
+	const struct service_state *report;
+
+	if (holder == CORE_NONE || !view_counts(core, holder))
+		return false;
+	report = &service->reported.by[holder];
+	return (report->phase == PHASE_STARTING || report->phase == PHASE_STOPPING) &&
+	       !report->stop_failed && !report->stuck && report->step != CORE_NONE &&
+	       service->config->resources[report->step].type == RESOURCE_FILESYSTEM;
+}
+
+/* Such an operation may go on for long while it progresses, and has a limit of its own. Its time is
+   not added in advance, or a command that fails would wait an hour longer. */
+static void skip_mount_time(struct core *core, struct command *waiting)
+{
+	bool skips = false;
+
+	service_each(core, service)
+		skips = skips || ((!waiting->service || waiting->service == service) &&
+				  is_mounting(core, service));
+	if (skips && waiting->counted_ms != 0)
+		waiting->deadline_ms += core->now_ms - waiting->counted_ms;
+	waiting->counted_ms = core->now_ms;
 }
 
 /* A command without progress does not fail at once: a daemon may restart, or a link return. */
 bool command_has_timed_out(struct core *core, struct command *waiting, bool at_work)
 {
+	skip_mount_time(core, waiting);
 	if (at_work)
 		waiting->idle_ms = 0;
 	else if (waiting->idle_ms == 0)

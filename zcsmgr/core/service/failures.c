@@ -3,7 +3,7 @@
  * The escalation of resource failures:
  *
  * 1. A monitor's result is a failure after `fall` consecutive reports; a monitor timeout needs one
- *    report more. While writes wait for a slow standby, timeouts do not count.
+ *    report more. While writes wait for a slow standby or for our own flush, timeouts do not count.
  * 2. A vanished VIP is restored in place, and the resources above it keep running. If that happens
  *    repeatedly, it is a failure, too. The same limit applies to the restart of a resource that
  *    somebody else has stopped in order.
@@ -26,6 +26,7 @@
 #include "failures.h"
 
 #include "election.h"
+#include "preflight_check.h"
 #include "storing.h"
 #include "update.h"
 #include "view.h"
@@ -76,7 +77,8 @@ bool failures_are_enough(struct core *core, struct service *service, int resourc
 		enough = ++service->failures.failed_in_row[resource] >= fall;
 	if (verdict != VERDICT_TIMEOUT)
 		service->failures.excused_ms[resource] = 0;
-	if (verdict == VERDICT_TIMEOUT && !waits_for_peer(core, service, resource)) {
+	if (verdict == VERDICT_TIMEOUT && !preflight_check_is_flushing(service) &&
+	    !waits_for_peer(core, service, resource)) {
 		update_record(core, REASON_RESOURCE_NO_ANSWER, service, resource, core->self, 0);
 		enough = ++service->failures.timeouts_in_row[resource] > fall;
 	}

@@ -27,7 +27,7 @@ void preflight_check_requested(struct core *core, struct service *service, int r
 	check->request = request;
 	check->lowest = joins ? MIN(lowest, check->lowest) : lowest;
 	check->flush = flush || (joins && check->flush);
-	check->due = model_lists(service, core->self) && !check->ending;
+	check->due = core->self != CORE_NONE && model_lists(service, core->self) && !check->ending;
 	check->state = check->due ? PREFLIGHT_UNDER_WAY : PREFLIGHT_FAILED;
 	model_announce(core);
 }
@@ -79,4 +79,9 @@ void preflight_check_ended(struct core *core, struct service *service, enum outc
 		return;
 	check->state = outcome == OUTCOME_OK ? PREFLIGHT_PASSED : PREFLIGHT_FAILED;
 	model_announce(core);
+}
+
+bool preflight_check_is_flushing(const struct service *service)
+{
+	return service->preflight.state == PREFLIGHT_UNDER_WAY && service->preflight.flush;
 }

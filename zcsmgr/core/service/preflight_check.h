@@ -11,5 +11,7 @@ void preflight_check_requested(struct core *core, struct service *service, int r
 void preflight_check_advance(struct core *core, struct service *service);
 /* The check's operation has ended, or is stuck. */
 void preflight_check_ended(struct core *core, struct service *service, enum outcome outcome);
+/* Whether a check may be writing dirty pages back, which slows the service down. */
+bool preflight_check_is_flushing(const struct service *service);
 
 #endif

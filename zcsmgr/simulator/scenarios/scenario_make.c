@@ -18,6 +18,8 @@ static void fill_resource(struct resource_config *resource, enum resource_type t
 	resource->monitor_timeout_ms = 5000;
 	resource->monitor_interval_ms = 5000;
 	resource->fall = 2;
+	if (type == RESOURCE_FILESYSTEM) /* only a disk's mount may outlast its timeout */
+		strcpy(resource->filesystem.device, "/dev/drbd0");
 }
 
 void scenario_fill_service(struct config *config, const struct sim_cluster *cluster, unsigned index,

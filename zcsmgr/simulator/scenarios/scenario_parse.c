@@ -53,7 +53,7 @@ static void read_argument(struct reader *reader, char kind, struct sim_action *a
 			}
 		reader_refuse(reader,
 			      "unknown outcome '%s'; allowed: fails, half, hangs, sticks, lies, "
-			      "slow, foreign",
+			      "slow, foreign, busy, progresses",
 			      word);
 		break;
 	}

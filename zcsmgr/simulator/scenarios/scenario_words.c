@@ -27,9 +27,15 @@ const char *scenario_arguments(enum sim_verb verb)
 const char *scenario_end(enum sim_end end)
 {
 	static const char *const ends[] = {
-		[SIM_END_FAILS] = "fails",     [SIM_END_HALF] = "half", [SIM_END_HANGS] = "hangs",
-		[SIM_END_STICKS] = "sticks",   [SIM_END_LIES] = "lies", [SIM_END_SLOW] = "slow",
-		[SIM_END_FOREIGN] = "foreign", [SIM_END_BUSY] = "busy",
+		[SIM_END_FAILS] = "fails",
+		[SIM_END_HALF] = "half",
+		[SIM_END_HANGS] = "hangs",
+		[SIM_END_STICKS] = "sticks",
+		[SIM_END_LIES] = "lies",
+		[SIM_END_SLOW] = "slow",
+		[SIM_END_FOREIGN] = "foreign",
+		[SIM_END_BUSY] = "busy",
+		[SIM_END_PROGRESSES] = "progresses",
 	};
 
 	return ends[end];

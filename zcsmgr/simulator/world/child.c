@@ -3,9 +3,13 @@
 #include "internal.h"
 
 #include <string.h>
+#include <sys/param.h>
+
+#include "config_spare.h"
 
 enum {
-	STEP_MS = 200, /* how long a start or stop takes, about */
+	STEP_MS = 200,		      /* how long a start or stop takes, about */
+	PROGRESS_MS = 30 * 60 * 1000, /* how long slow work progresses */
 	PROBE_MS = 50,
 	DETECT_TIME_MS = 1000,
 	PREFLIGHT_TIME_MS = 2,
@@ -45,6 +49,15 @@ static enum sim_end take_order(struct sim *sim, int node, const struct core_oper
 	return SIM_END_WELL;
 }
 
+/* When the executor kills an operation that progresses, or that waits above a frozen disk. */
+static uint64_t longest_ms(const struct sim *sim, const struct core_operation *operation)
+{
+	const struct service_config *service = &sim->config->services[operation->service];
+
+	return (uint64_t)operation->timeout_ms +
+	       config_spare_ms(&service->resources[operation->resource], operation->operation);
+}
+
 static uint64_t time_of(struct sim *sim, const struct child *child)
 {
 	const struct core_operation *operation = &child->operation;
@@ -54,6 +67,8 @@ static uint64_t time_of(struct sim *sim, const struct child *child)
 		return operation->timeout_ms;
 	if (child->end == SIM_END_SLOW)
 		return operation->timeout_ms * 9 / 10;
+	if (child->end == SIM_END_PROGRESSES)
+		return MIN(PROGRESS_MS, longest_ms(sim, operation));
 	/* These make one short call that waits for no disk. */
 	if (operation->operation == OPERATION_PROBE || operation->operation == OPERATION_HOLD ||
 	    operation->operation == OPERATION_DISCONNECT ||
@@ -394,7 +409,7 @@ void child_ended(struct sim *sim, int node, uint64_t id)
 	}
 	if (resource_is_frozen(sim, node, child->operation.service, child->operation.resource) &&
 	    child->operation.operation != OPERATION_PROBE) {
-		if (sim->now_ms < child->started_ms + child->operation.timeout_ms)
+		if (sim->now_ms < child->started_ms + longest_ms(sim, &child->operation))
 			wait_more(sim, node, child, 500);
 		else
 			finish(sim, node, child, OUTCOME_TIMEOUT);
@@ -403,6 +418,7 @@ void child_ended(struct sim *sim, int node, uint64_t id)
 	switch (child->end) {
 	case SIM_END_WELL:
 	case SIM_END_SLOW:
+	case SIM_END_PROGRESSES:
 		end_well(sim, node, child);
 		break;
 	case SIM_END_FAILS:
