@@ -336,6 +336,17 @@ def test_every_verb_is_in_exactly_one_group() -> None:
                                               "online", "maintenance", "cleanup"]
 
 
+def test_a_verb_takes_exactly_the_options_in_its_help():
+    table = (HERE.parents[1] / "zcsmgr" / "cli" / "cli.c").read_text()
+    rows = re.findall(r'\{"([a-z-]+)",\s+[A-Z]+,\s+offsetof\([^)]+\),\s+\{([^}]*)\}\}', table)
+    assert len(rows) == table.count("offsetof(")
+    own_parser = {"setup", "replace-node", "grow", "backup", "rehearse", "verify", "zimbra-update"}
+    for verb in set(VERBS) - own_parser:
+        listed = set(re.findall(r"^  (?:-h, )?--([a-z-]+) ?", run(verb, "--help").stdout, re.M))
+        taken = {option for option, verbs in rows if verbs == "NULL" or f'"{verb}"' in verbs}
+        assert taken - {"version"} == listed - {"apply", "dry-run"}, verb  # --apply runs the setup program
+
+
 @pytest.mark.parametrize("verb", VERBS)
 def test_each_verb_has_help_with_an_example(verb):
     result = run(verb, "--help")

@@ -20,6 +20,7 @@ enum {
 		7 * 86400, /* in milliseconds it still fits into an int, as poll() wants */
 	LAST_LIMIT = 1000 * 1000,
 	OPTION_BASE = 256, /* above every character, so that no option has a short form */
+	OPTION_VERBS = 6,
 };
 
 /* What is done with the value of an option. */
@@ -29,28 +30,36 @@ static const struct row {
 	const char *name;
 	enum kind kind;
 	size_t place; /* in struct cli_options */
+	/* The verbs that take it; none: all do. The setup program checks its own options. */
+	const char *verbs[OPTION_VERBS];
 } rows[] = {
-	{"json", FLAG, offsetof(struct cli_options, json)},
-	{"socket", TEXT, offsetof(struct cli_options, socket)},
-	{"timeout", TIMEOUT, offsetof(struct cli_options, timeout_ms)},
-	{"color", COLOR, offsetof(struct cli_options, color)},
-	{"help", FLAG, offsetof(struct cli_options, help)},
-	{"version", FLAG, offsetof(struct cli_options, version)},
-	{"yes", FLAG, offsetof(struct cli_options, yes)},
-	{"accept-loss", FLAG, offsetof(struct cli_options, accept_loss)},
-	{"all", FLAG, offsetof(struct cli_options, all)},
-	{"since", TEXT, offsetof(struct cli_options, since)},
-	{"last", LAST, offsetof(struct cli_options, last)},
-	{"config", TEXT, offsetof(struct cli_options, config)},
-	{"discard", TEXT, offsetof(struct cli_options, discard)},
-	{"until", TEXT, offsetof(struct cli_options, until)},
-	{"on", TEXT, offsetof(struct cli_options, on)},
-	{"move", FLAG, offsetof(struct cli_options, move)},
-	{"force", FLAG, offsetof(struct cli_options, force)},
-	{"mailbox", TEXT, offsetof(struct cli_options, mailbox)},
-	{"password-file", TEXT, offsetof(struct cli_options, password_file)},
-	{"imap-user", TEXT, offsetof(struct cli_options, imap_user)},
-	{"login", TEXT, offsetof(struct cli_options, login)},
+	{"json", FLAG, offsetof(struct cli_options, json), {NULL}},
+	{"socket", TEXT, offsetof(struct cli_options, socket), {NULL}},
+	{"timeout", TIMEOUT, offsetof(struct cli_options, timeout_ms), {NULL}},
+	{"color", COLOR, offsetof(struct cli_options, color), {NULL}},
+	{"help", FLAG, offsetof(struct cli_options, help), {NULL}},
+	{"version", FLAG, offsetof(struct cli_options, version), {NULL}},
+	{"yes",
+	 FLAG,
+	 offsetof(struct cli_options, yes),
+	 {"confirm-down", "fence", "recover-split-brain", "crash-test", "copy-config", "report"}},
+	{"accept-loss", FLAG, offsetof(struct cli_options, accept_loss), {"confirm-down"}},
+	{"all", FLAG, offsetof(struct cli_options, all), {"history", "check", "simulate"}},
+	{"since", TEXT, offsetof(struct cli_options, since), {"history"}},
+	{"last", LAST, offsetof(struct cli_options, last), {"history"}},
+	{"config", TEXT, offsetof(struct cli_options, config), {"check", "alert-test", "simulate"}},
+	{"discard", TEXT, offsetof(struct cli_options, discard), {"recover-split-brain"}},
+	{"until", TEXT, offsetof(struct cli_options, until), {"start"}},
+	{"on", TEXT, offsetof(struct cli_options, on), {"start"}},
+	{"move", FLAG, offsetof(struct cli_options, move), {"crash-test"}},
+	{"force",
+	 FLAG,
+	 offsetof(struct cli_options, force),
+	 {"restart", "move", "standby", "maintenance", "fence", "crash-test"}},
+	{"mailbox", TEXT, offsetof(struct cli_options, mailbox), {"crash-test"}},
+	{"password-file", TEXT, offsetof(struct cli_options, password_file), {"crash-test"}},
+	{"imap-user", TEXT, offsetof(struct cli_options, imap_user), {"crash-test"}},
+	{"login", TEXT, offsetof(struct cli_options, login), {"copy-config", "report"}},
 };
 
 enum { ROWS = sizeof(rows) / sizeof(rows[0]) };
@@ -233,13 +242,12 @@ static bool parse_options(int argc, char **argv, struct cli_options *options, un
 
 /* ---- the verb ------------------------------------------------------------------------------- */
 
-/* A verb accepts exactly the options that its help lists. */
-static bool takes(const struct cli_verb *verb, const char *option)
+static bool takes(const struct cli_verb *verb, const struct row *option)
 {
-	char line[32];
-
-	snprintf(line, sizeof(line), "\n  --%s ", option);
-	return strstr(verb->help, line) || strstr(global_options, line);
+	for (unsigned i = 0; i < OPTION_VERBS && option->verbs[i]; i++)
+		if (strcmp(option->verbs[i], verb->name) == 0)
+			return true;
+	return !option->verbs[0];
 }
 
 static bool check_arguments(const struct cli_verb *verb, int count, unsigned given)
@@ -250,7 +258,7 @@ static bool check_arguments(const struct cli_verb *verb, int count, unsigned giv
 		return false;
 	}
 	for (unsigned i = 0; i < ROWS; i++) {
-		if (!(given >> i & 1) || takes(verb, rows[i].name))
+		if (!(given >> i & 1) || takes(verb, &rows[i]))
 			continue;
 		output_error("%s does not take --%s; see `zcsmgr %s --help`", verb->name,
 			     rows[i].name, verb->name);
