@@ -18,6 +18,7 @@ enum { DETAILED_MOST = 3 }; /* services with a problem that are shown in full */
 
 /* ---- nodes ---------------------------------------------------------------------------------- */
 
+/* NULL: the node is online. */
 static const char *presence(const json_t *node)
 {
 	bool member = field_true(node, "member");
@@ -33,18 +34,17 @@ static const char *presence(const json_t *node)
 	if (field_true(node, "silent"))
 		return field_true(node, "self") ? "Corosync is hung: no messages arrive"
 						: "zcsmgrd is not responding";
-	if (!field_true(node, "heard"))
-		return "joining: no state received yet";
-	return field_true(node, "standby") ? "in standby" : "online";
+	return field_true(node, "heard") ? NULL : "joining: no state received yet";
 }
 
 const char *describe_node(const json_t *node, char text[DESCRIBE_SIZE])
 {
 	const char *state = presence(node);
+	bool in_standby = field_true(node, "standby");
 
-	snprintf(text, DESCRIBE_SIZE, "%s", state);
-	if (field_true(node, "standby") && strcmp(state, "in standby") != 0)
-		text_append(text, DESCRIBE_SIZE, ", in standby");
+	snprintf(text, DESCRIBE_SIZE, "%s", state ? state : in_standby ? "" : "online");
+	if (in_standby)
+		text_join(text, DESCRIBE_SIZE, ", ", "in standby");
 	if (field_true(node, "present") && field_true(node, "heard") &&
 	    !field_true(node, "same_config"))
 		text_append(text, DESCRIBE_SIZE, ", zcsmgr.conf differs");
