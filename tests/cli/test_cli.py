@@ -747,7 +747,7 @@ def test_monitor_shows_how_much_of_a_copy_is_renewed(server, terminal):
     server.answers("hold")
     screen = terminal("--socket", server.path, "monitor")
     screen.expect("03:09:15")
-    assert "may be outdated, resync 37 %" in pictures(screen)[0]
+    assert "may be outdated, I/O frozen, banned, resync 37 %" in pictures(screen)[0]
     assert "[#######-------------]" in pictures(screen)[0]
 
 

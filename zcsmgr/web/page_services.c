@@ -110,7 +110,7 @@ static void write_replica(FILE *out, const json_t *status, const json_t *service
 	bool old = reported && !field_true(node, "present") && !field_true(node, "self");
 	const char *before = reported ? "" : "as seen by its peer: ";
 	char text[DESCRIBE_SIZE];
-	enum output_style style = describe_copy(side, text);
+	enum output_style style = describe_copy(side, true, text);
 
 	if (style == OUTPUT_GOOD && old)
 		style = OUTPUT_PLAIN;

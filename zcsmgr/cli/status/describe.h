@@ -65,7 +65,7 @@ void describe_remarks(const json_t *status, const json_t *service, char text[DES
 /* Prints a row for each node: the service's phase there, and DRBD's state. */
 void describe_sides(FILE *out, const json_t *status, const json_t *service);
 /* The state of a node's replica: "up to date", "may be outdated, resync 41 %, 20 s left". */
-enum output_style describe_copy(const json_t *side, char text[DESCRIBE_SIZE]);
+enum output_style describe_copy(const json_t *side, bool with_resync, char text[DESCRIBE_SIZE]);
 /* "role", "disk" or "link" of a node's storage, or "". If the node does not report the value, its
  * peer's view of it is used. */
 const char *describe_storage(const json_t *service, const json_t *side, const char *key);

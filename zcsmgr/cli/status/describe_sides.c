@@ -10,13 +10,18 @@
 #include "table.h"
 #include "text.h"
 
-void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE])
+static const char *phase_word(const json_t *object)
 {
 	const char *phase = field_known(object, "phase");
+
+	return strcmp(phase, "unknown") == 0 ? "probing" : phase;
+}
+
+void describe_phase(const json_t *object, const char *node, char text[DESCRIBE_SIZE])
+{
 	const char *step = field_text(object, "step");
 
-	snprintf(text, DESCRIBE_SIZE, "%s%s%s", strcmp(phase, "unknown") == 0 ? "probing" : phase,
-		 *node ? " on " : "", node);
+	snprintf(text, DESCRIBE_SIZE, "%s%s%s", phase_word(object), *node ? " on " : "", node);
 	if (*step)
 		text_append(text, DESCRIBE_SIZE, ", resource %s", step);
 }
@@ -31,19 +36,20 @@ static bool is_unreachable(const json_t *status, const json_t *side)
 	return !field_true(node, "present") && !field_true(node, "self");
 }
 
-enum output_style describe_copy(const json_t *side, char text[DESCRIBE_SIZE])
+enum output_style describe_copy(const json_t *side, bool with_resync, char text[DESCRIBE_SIZE])
 {
 	const json_t *storage = json_object_get(side, "storage");
 	bool known = json_is_object(storage), current = field_true(side, "current");
 	bool frozen = field_true(storage, "suspended"), split = field_true(storage, "split_brain");
 	bool barred = field_true(side, "barred");
-	char resync[RESYNC_SIZE];
+	char resync[RESYNC_SIZE] = "";
 
 	snprintf(text, DESCRIBE_SIZE, "%s",
 		 !known	   ? "-"
 		 : current ? "up to date"
 			   : "may be outdated");
-	resync_describe(storage, resync);
+	if (with_resync)
+		resync_describe(storage, resync);
 	text_append(text, DESCRIBE_SIZE, "%s%s%s%s", resync, frozen ? ", I/O frozen" : "",
 		    split ? ", split brain" : "", barred ? ", banned" : "");
 	if (frozen || split)
@@ -87,13 +93,12 @@ static void add_storage(struct table *table, unsigned column, const json_t *serv
 static void add_side(struct table *table, const json_t *status, const json_t *service,
 		     const json_t *side)
 {
-	char phase[DESCRIBE_SIZE], replica[DESCRIBE_SIZE];
-	enum output_style style = describe_copy(side, replica);
+	char replica[DESCRIBE_SIZE];
+	enum output_style style = describe_copy(side, true, replica);
+	const char *phase = phase_word(side); /* the step is shown above */
 
-	describe_phase(side, "", phase);
-	phase[strcspn(phase, ",")] = '\0'; /* the step is shown above */
 	if (is_unreachable(status, side) && field_is(side, "phase", "unknown"))
-		snprintf(phase, sizeof(phase), "unknown");
+		phase = "unknown";
 	table_row(table);
 	table_cell(table, NODE, OUTPUT_PLAIN, "%s%s", field_text(side, "name"),
 		   is_unreachable(status, side) ? " (last known)" : "");

@@ -13,6 +13,7 @@
 #include "field.h"
 #include "local_facts.h"
 #include "output.h"
+#include "resync.h"
 #include "screen.h"
 #include "step_time.h"
 #include "text.h"
@@ -133,18 +134,14 @@ static void add_replica(const struct view *view, const json_t *service, const js
 {
 	const json_t *storage = json_object_get(side, "storage");
 	char replica[DESCRIBE_SIZE], text[2 * DESCRIBE_SIZE], running[2 * DESCRIBE_SIZE] = "";
-	enum output_style style = describe_copy(side, replica);
-	size_t words = strlen(replica);
+	enum output_style style = describe_copy(side, false, replica);
 
 	if (!json_is_object(storage))
 		return;
-	if (field_true(storage, "syncing")) {
-		words = strcspn(replica, ",");
-		snprintf(running, sizeof(running), "%s", replica + words);
+	resync_describe(storage, running);
+	if (field_true(storage, "syncing"))
 		step_time_bar(running, sizeof(running), field_number(storage, "percent") / 100);
-	}
-	snprintf(text, sizeof(text), "replica on %s: %.*s", field_text(side, "name"), (int)words,
-		 replica);
+	snprintf(text, sizeof(text), "replica on %s: %s", field_text(side, "name"), replica);
 	screen_row(view->screen, field_text(service, "name"), style, 2, text, running);
 }
 
