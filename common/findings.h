@@ -26,6 +26,7 @@ enum {
    these texts, so they must not change. */
 #define CHECK_ADDRESS "corosync's address"
 #define CHECK_MANAGER "another cluster manager"
+#define CHECK_FENCING "fencing " /* the node follows, then the agent if it has several */
 
 /* For nodes that use different quorum servers, in `zcsmgr status` and in `zcsmgr check`. */
 #define QUORUM_SERVER_FIX                                                                          \

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cluster.h"
+#include "comparison_findings.h"
 #include "explain.h"
 #include "facts.h"
 #include "field.h"
@@ -119,6 +120,15 @@ static void check_finds(const char *node, const char *object)
 	json_array_append_new(findings,
 			      json_pack("{s:s, s:s, s:s, s:s*}", "code", "TAKEOVER_IN_DOUBT",
 					"text", object, "object", object, "node", node));
+}
+
+/* As the comparison turns an error of `zcsmgr check` into a problem. */
+static void check_fails(const char *node, const char *object)
+{
+	json_auto_t *finding = json_pack("{s:s, s:s, s:s, s:s}", "finding", "error", "text",
+					 "no answer", "object", object, "node", node);
+
+	json_array_append_new(findings, comparison_problem(finding));
 }
 
 /* The code of the first reason, or "ready". */
@@ -289,10 +299,10 @@ static void findings_count_only_where_they_apply(void **state)
 	(void)state;
 	check_finds("astapor", "zimbra/filesystem");
 	check_finds("braavos", "zimbra2/filesystem");
-	check_finds("braavos", "fencing braavos");
-	check_finds("braavos", "fencing astapor, agent 1 of 2");
+	check_fails("braavos", "fencing braavos");
+	check_fails("braavos", "fencing astapor, agent 1 of 2");
 	expect("ready", "ready");
-	check_finds("braavos", "fencing astapor");
+	check_fails("braavos", "fencing astapor");
 	expect("TAKEOVER_IN_DOUBT", "ready");
 	check_finds(NULL, "ids of user zimbra");
 	expect("TAKEOVER_IN_DOUBT", "TAKEOVER_IN_DOUBT");

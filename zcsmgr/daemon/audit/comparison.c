@@ -97,7 +97,7 @@ static bool is_about_fencing(const json_t *troubles)
 	size_t index;
 
 	json_array_foreach(troubles, index, one) {
-		if (strncmp(field_text(one, "object"), "fencing ", strlen("fencing ")) == 0)
+		if (json_object_get(one, "fences"))
 			return true;
 	}
 	return false;

@@ -72,7 +72,7 @@ static bool begins(const char *text, const char *with)
  * needs. */
 static bool affects_failover(const json_t *finding)
 {
-	static const char *const needed[] = {"fencing ", CHECK_ADDRESS, CHECK_MANAGER};
+	static const char *const needed[] = {CHECK_FENCING, CHECK_ADDRESS, CHECK_MANAGER};
 	const char *object = field_text(finding, "object");
 	bool found = *object != '/' && strchr(object, '/');
 
@@ -141,6 +141,8 @@ json_t *comparison_problem(const json_t *finding)
 						    : "TAKEOVER_IN_DOUBT",
 			    "text", text, "object", object, "node",
 			    *node && is_obstacle ? node : NULL);
+	if (begins(object, CHECK_FENCING))
+		json_object_set_new(problem, "fences", json_string(object + strlen(CHECK_FENCING)));
 	/* Only what is known to break the service on the standby refuses a move. A planned move
 	   loses nothing that was not synced, and may even repair delivery. */
 	if (!is_obstacle)

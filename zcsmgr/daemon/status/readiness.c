@@ -107,34 +107,29 @@ static bool is_standby(const struct inquiry *inquiry, int node)
 
 /* ---- findings of the last comparison -------------------------------------------------------- */
 
-static bool begins(const char *text, const char *with)
-{
-	return strncmp(text, with, strlen(with)) == 0;
-}
-
 /* The objects are those of `zcsmgr check`. "SERVICE/RESOURCE" concerns that service only. */
 static bool prevents_start(const struct inquiry *inquiry, const json_t *finding, int node)
 {
 	const char *object = field_text(finding, "object"), *name = inquiry->config->name;
-	bool is_of_service = begins(object, name) && object[strlen(name)] == '/';
+	bool is_of_service =
+		strncmp(object, name, strlen(name)) == 0 && object[strlen(name)] == '/';
 
 	if (json_object_get(finding, "stops_all_nodes"))
 		return is_of_service && field_true(finding, "stops_all_nodes");
 	if (!*field_text(finding, "node"))
 		return true; /* the nodes differ */
-	if (!field_is(finding, "node", name_of(inquiry, node)) || begins(object, "fencing "))
+	if (!field_is(finding, "node", name_of(inquiry, node)) ||
+	    json_object_get(finding, "fences"))
 		return false;
 	return !strchr(object, '/') || is_of_service;
 }
 
-/* A finding about one of several agents has a longer object. Whether the remaining agents are
+/* A finding about one of several agents names more than the node. Whether the remaining agents are
    enough is in the node's report. */
 static bool prevents_fencing(const struct inquiry *inquiry, const json_t *finding, int node)
 {
-	const char *object = field_text(finding, "object");
-
-	return field_is(finding, "node", name_of(inquiry, node)) && begins(object, "fencing ") &&
-	       strcmp(object + strlen("fencing "), name_of(inquiry, inquiry->active)) == 0;
+	return field_is(finding, "node", name_of(inquiry, node)) &&
+	       field_is(finding, "fences", name_of(inquiry, inquiry->active));
 }
 
 static void check_findings(struct inquiry *inquiry, int node,

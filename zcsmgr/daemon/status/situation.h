@@ -42,7 +42,8 @@ struct situation {
 	bool edited_invalid; /* the file would not load at the next boot */
 	/* The problems that the last comparison has found: [{"code", "text", "object"}]. A problem
 	   that one node has reported also has "node". One with a risk (risk.h) or a file has
-	   "stops_all_nodes" instead: whether no standby could run the service. */
+	   "stops_all_nodes" instead: whether no standby could run the service. One about a fence
+	   agent has "fences": the rest of its object after CHECK_FENCING. */
 	const json_t *differences;
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */

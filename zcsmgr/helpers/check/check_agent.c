@@ -12,6 +12,7 @@
 #include "clocks.h"
 #include "config_guard.h"
 #include "failover_times.h"
+#include "findings.h"
 #include "text.h"
 #include "topology.h"
 
@@ -270,7 +271,7 @@ static void name_object(const struct config *config, const struct fencing_config
 			if (&config->fencing[i] == fencing)
 				number = count;
 		}
-	snprintf(object, size, "fencing %s", fencing->node);
+	snprintf(object, size, CHECK_FENCING "%s", fencing->node);
 	if (count > 1)
 		text_append(object, size, ", agent %u of %u", number, count);
 }

@@ -5,6 +5,7 @@
 
 #include "check_subjects.h"
 #include "failover_times.h"
+#include "findings.h"
 #include "topology.h"
 
 /* ---- the agents ----------------------------------------------------------------------------- */
@@ -14,7 +15,7 @@ static void report_missing_guest(struct check *check, const char *node)
 	bool is_running = check->all_nodes_run || strcmp(node, check->node) == 0;
 	char object[CONFIG_NAME_SIZE + 16];
 
-	snprintf(object, sizeof(object), "fencing %s", node);
+	snprintf(object, sizeof(object), CHECK_FENCING "%s", node);
 	check_report_add(
 		check, is_running ? FINDING_ERROR : FINDING_WARNING, object,
 		"every host reports %s as off. If it runs on another host, add an entry for "

@@ -6,6 +6,7 @@
 #include "agent_advice.h"
 #include "agent_kind.h"
 #include "check_subjects.h"
+#include "findings.h"
 #include "topology.h"
 
 struct guest {
@@ -76,7 +77,7 @@ void check_topology(struct check *check, const char *node)
 
 	if (guest.topology.hypervisors == 0)
 		return;
-	snprintf(guest.object, sizeof(guest.object), "fencing %s", node);
+	snprintf(guest.object, sizeof(guest.object), CHECK_FENCING "%s", node);
 	for (unsigned i = 0; i < check->config->fencing_count; i++)
 		if (topology_has(guest.topology.hypervisors, i))
 			check_hypervisor(&guest, i);
