@@ -50,8 +50,4 @@ enum verdict {
 			  */
 };
 
-/* A monitor's text contains this while the resource runs, but could not start again on any node.
-   Other nodes look for these words, so they must not change. */
-#define VERDICT_CANNOT_START "the next start would fail"
-
 #endif

@@ -58,7 +58,7 @@ static bool has_looked(void *data)
 
 static void check_the_address(void)
 {
-	played.callbacks->verdict(played.data, 0, 0, VERDICT_OK, "");
+	played.callbacks->verdict(played.data, 0, 0, VERDICT_OK, "", 0);
 }
 
 /* The holder looks whether it reaches others. */

@@ -201,7 +201,8 @@ static void a_failed_verdict_restarts_and_its_words_are_recorded(void **state)
 	begin();
 	corosync_connect();
 	wait_for_phase(PHASE_ACTIVE);
-	played.callbacks->verdict(played.data, 0, 1, VERDICT_GONE, "no process of zimbra is left");
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_GONE, "no process of zimbra is left",
+				  0);
 	wait_for("stop zimbra/zimbra");
 	wait_for_phase(PHASE_ACTIVE);
 	assert_false(played_did("stop zimbra/filesystem"));

@@ -52,9 +52,9 @@ static void a_stack_of_32_runs_and_its_complaints_fit_into_a_message(void **stat
 	assert_true(played.is_up[0][31] && played.watched[0][31]);
 	memset(words, '"', sizeof(words) - 1); /* twice as long in JSON */
 	for (int i = 1; i < 32; i++)
-		played.callbacks->verdict(played.data, 0, i, VERDICT_OK, words);
+		played.callbacks->verdict(played.data, 0, i, VERDICT_OK, words, 0);
 	assert_true(attention_has("resource agent31 on astapor"));
-	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "slow");
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "slow", 0);
 	assert_non_null(
 		strstr(field_text(json_array_get(daemon_->complaints.sent, 0), "text"), "slow"));
 	command("stop", "DONE");
@@ -75,7 +75,7 @@ static void a_failed_optional_resource_degrades_the_service_until_it_runs_again(
 {
 	(void)state;
 	serve(MAIL(MOUNT("") AGENT("spam", "optional = true;") AGENT("imap", ""), ""));
-	played.callbacks->verdict(played.data, 0, 1, VERDICT_FAILED, "no licence");
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_FAILED, "no licence", 0);
 	assert_true(attention_has(retried));
 	assert_int_equal(daemon_->users[0].state, USERS_IN_DOUBT);
 	command("cleanup", "DONE");
@@ -91,7 +91,7 @@ static void it_stays_degraded_between_the_stop_and_the_end_of_the_start(void **s
 	serve(MAIL(MOUNT("") AGENT("spam", "optional = true;"), ""));
 	played.log_count = 0;
 	played.on_run = hold_start;
-	played.callbacks->verdict(played.data, 0, 1, VERDICT_GONE, "");
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_GONE, "", 0);
 	command("cleanup", "DONE");
 	wait_for("start mail/spam");
 	assert_true(attention_has("optional resource spam failed"));

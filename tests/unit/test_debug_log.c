@@ -176,10 +176,10 @@ static void heartbeats_and_good_monitor_results_are_left_out(void **state)
 	serve(true);
 	wait_for_heartbeats(1);
 	skip_log();
-	watches_verdict(played.data, 0, 0, VERDICT_OK, "");
+	watches_verdict(played.data, 0, 0, VERDICT_OK, "", 0);
 	wait_for_heartbeats(2);
 	expect_none("<7>");
-	watches_verdict(played.data, 0, 0, VERDICT_GONE, "unmounted");
+	watches_verdict(played.data, 0, 0, VERDICT_GONE, "unmounted", 0);
 	expect_in_order((const char *[]){DEBUG "event: zimbra: filesystem monitor: gone\n",
 					 DEBUG "decision: ", NULL});
 }

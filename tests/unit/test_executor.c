@@ -372,9 +372,10 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 }
 
 static void on_verdict(void *data, int service_index, int resource, enum verdict verdict,
-		       const char *text)
+		       const char *text, unsigned flags)
 {
 	(void)data;
+	(void)flags;
 	assert_int_equal(service_index, 0);
 	assert_in_range(resource, 0, WATCHES - 1);
 	heard.verdict_count++;

@@ -84,7 +84,7 @@ static void a_harmless_warning_does_not_lengthen_the_outage(void **state)
 
 	(void)state;
 	begin_served();
-	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "95 % full");
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "95 % full", 0);
 	pass(300);
 	served_ms = monotonic_ms();
 	suspend(true);

@@ -37,7 +37,7 @@ static void wait_until_logged(const char *part)
 
 static void complain(int resource, const char *text)
 {
-	played.callbacks->verdict(played.data, 0, resource, VERDICT_OK, text);
+	played.callbacks->verdict(played.data, 0, resource, VERDICT_OK, text, 0);
 }
 
 /* braavos has never been in the cluster, which is a problem, too. */

@@ -19,7 +19,7 @@ static unsigned sent_with(const char *text)
 
 static void complain(const char *text)
 {
-	played.callbacks->verdict(played.data, 0, 0, VERDICT_OK, text);
+	played.callbacks->verdict(played.data, 0, 0, VERDICT_OK, text, 0);
 }
 
 static void a_complaint_is_sent_once_and_its_end_too(void **state)
@@ -38,6 +38,27 @@ static void a_complaint_is_sent_once_and_its_end_too(void **state)
 	complain("");
 	assert_int_equal(sent_with("[{\"report\":"), 1);
 	assert_false(attention_has(full));
+}
+
+static void expect_restart(const char *code)
+{
+	expect_code(ask(json_pack("{s:s, s:s}", "verb", "restart", "service", "zimbra"), NULL, 0),
+		    code);
+}
+
+static void the_flag_refuses_a_restart_and_the_words_do_not(void **state)
+{
+	(void)state;
+	begin();
+	corosync_connect();
+	wait_for_phase(PHASE_ACTIVE);
+	pass(50);
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "expired", PROCESS_CANNOT_START);
+	assert_int_equal(sent_with("expired; the next start would fail"),
+			 1); /* for older daemons */
+	expect_restart("REFUSED_LAST");
+	played.callbacks->verdict(played.data, 0, 1, VERDICT_OK, "the next start would fail", 0);
+	expect_restart("DONE");
 }
 
 static void take(const char *message)
@@ -71,6 +92,28 @@ static void what_is_no_tiding_is_passed_over(void **state)
 	assert_int_equal(told(), 0);
 }
 
+static bool peer_cannot_start(void)
+{
+	const json_t *lines = json_object_get(daemon_->complaints.others, "2");
+
+	return json_is_true(json_object_get(json_array_get(lines, 0), "cannot_start"));
+}
+
+static void only_the_words_of_an_older_daemon_become_the_flag(void **state)
+{
+#define WORDS                                                                                      \
+	"ZCST[{\"service\":\"zimbra\",\"level\":\"warning\",\"text\":\"the next start would "      \
+	"fail\""
+	(void)state;
+	begin();
+	corosync_connect();
+	wait_for_phase(PHASE_ACTIVE);
+	take(WORDS "}]");
+	assert_true(peer_cannot_start());
+	take(WORDS ",\"cannot_start\":false}]");
+	assert_false(peer_cannot_start());
+}
+
 static void a_report_is_kept_until_its_node_sends_none(void **state)
 {
 	(void)state;
@@ -88,6 +131,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_complaint_is_sent_once_and_its_end_too),
+		TEST(the_flag_refuses_a_restart_and_the_words_do_not),
+		TEST(only_the_words_of_an_older_daemon_become_the_flag),
 		TEST(a_report_is_kept_until_its_node_sends_none),
 		TEST(what_is_no_tiding_is_passed_over),
 	};

@@ -110,7 +110,8 @@ void watches_after_start(struct watches *watches, int service, int resource, con
 	facts_verdict(fact, VERDICT_OK, text);
 }
 
-void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text)
+void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text,
+		     unsigned flags)
 {
 	struct core_event event = {.type = CORE_WATCH};
 	struct watches *watches = ((struct child_owners *)data)->watches;
@@ -131,6 +132,7 @@ void watches_verdict(void *data, int service, int resource, enum verdict verdict
 	if (fact->up && verdict == VERDICT_OK)
 		log_complaint(watches->context, config, resource, fact, text);
 	facts_verdict(fact, verdict, text);
+	fact->cannot_start = flags & PROCESS_CANNOT_START;
 	context_set_cause(&cause, service, resource, text);
 	event.watch.service = service;
 	event.watch.resource = resource;

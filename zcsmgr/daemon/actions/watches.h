@@ -24,7 +24,8 @@ void watches_before_stop(struct watches *watches, int service, int resource);
 /* Ends all monitors. */
 void watches_end(struct watches *watches);
 /* Callbacks of the executor. */
-void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text);
+void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text,
+		     unsigned flags);
 void watches_storage(void *data, int service, int resource, const struct storage *storage);
 
 #endif

@@ -26,8 +26,9 @@ struct fact {
 	bool up; /* after the last operation; `state` has the monitor's later findings */
 	enum fact_state state;
 	bool watched;
-	bool complaint; /* `text` is a monitor's warning; if not `up`: it is a leftover */
-	bool foreign;	/* `text` identifies another machine that answers for it */
+	bool complaint;	   /* `text` is a monitor's warning; if not `up`: it is a leftover */
+	bool foreign;	   /* `text` identifies another machine that answers for it */
+	bool cannot_start; /* while `complaint`: it runs, but could not start again on any node */
 	char text[FACTS_TEXT_SIZE];
 	/* What was wrong with its last start, or when it was last stopped. The stop that follows a
 	   failure overwrites `text` and ends the monitor, so this is kept until the next start. */

@@ -7,7 +7,6 @@
 #include "explain.h"
 #include "field.h"
 #include "node_report.h"
-#include "operation.h"
 #include "redundancy.h"
 #include "resource_complaints.h"
 #include "risk.h"
@@ -192,7 +191,7 @@ static void check_monitors(struct inquiry *inquiry)
 
 	json_array_foreach(complaints, i, line) {
 		if (field_is(line, "service", inquiry->config->name) &&
-		    strstr(field_text(line, "text"), VERDICT_CANNOT_START))
+		    field_true(line, "cannot_start"))
 			add_line(inquiry, json_incref(line));
 	}
 }

@@ -85,8 +85,15 @@ static json_t *complaints_here(const struct situation *situation, const struct c
 	json_t *list = json_array();
 
 	for (unsigned i = 0; i < status->service_count; i++)
-		for (unsigned j = 0; j < situation->config->services[i].resource_count; j++)
-			json_array_append_new(list, complaint_about(situation, status, i, j));
+		for (unsigned j = 0; j < situation->config->services[i].resource_count; j++) {
+			const struct fact *fact = &situation->facts->of[i][j];
+			json_t *line = complaint_about(situation, status, i, j);
+
+			json_object_set_new(
+				line, "cannot_start",
+				json_boolean(fact->up && fact->complaint && fact->cannot_start));
+			json_array_append_new(list, line);
+		}
 	return list;
 }
 

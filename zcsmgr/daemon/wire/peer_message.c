@@ -58,6 +58,37 @@ static const struct wire_format {
 };
 /* clang-format on */
 
+/* ---- older daemons -------------------------------------------------------------------------- */
+
+/* Up to version 0.5.0, a complaint has these words in its text instead of "cannot_start". */
+#define CANNOT_START_WORDS "the next start would fail"
+
+static bool has_words(const json_t *complaint)
+{
+	return strstr(field_text(complaint, "text"), CANNOT_START_WORDS) != NULL;
+}
+
+static void add_flag(json_t *complaint)
+{
+	if (!json_object_get(complaint, "cannot_start") && has_words(complaint))
+		json_object_set_new(complaint, "cannot_start", json_true());
+}
+
+/* Returns a new array. */
+static json_t *with_words(const json_t *complaints)
+{
+	json_t *copy = json_deep_copy(complaints), *one;
+	size_t i;
+
+	json_array_foreach(copy, i, one) {
+		if (field_true(one, "cannot_start") && !has_words(one))
+			json_object_set_new(
+				one, "text",
+				json_sprintf("%s; " CANNOT_START_WORDS, field_text(one, "text")));
+	}
+	return copy;
+}
+
 /* ---- encoding ------------------------------------------------------------------------------- */
 
 static int encode_field(json_t *json, const struct wire_field *field, const void *member)
@@ -86,7 +117,7 @@ size_t peer_message_encode(const struct peer_message *message, char bytes[CLUSTE
 
 	if (message->kind == PEER_STATUS) {
 		limit = STATUS_SIZE - MARK_SIZE;
-		json = json_copy(message->status.complaints);
+		json = with_words(message->status.complaints);
 		json_array_append_new(json, json_pack("{s:O}", "report", message->status.report));
 	} else {
 		json = json_loads(format->constant, 0, NULL);
@@ -132,6 +163,7 @@ static void decode_status(struct peer_message *message)
 	for (size_t i = 0; i < json_array_size(json) && i < PEER_COMPLAINTS; i++) {
 		json_t *line = json_array_get(json, i);
 
+		add_flag(line);
 		if (*field_text(line, "service") && *field_text(line, "level") &&
 		    *field_text(line, "text"))
 			json_array_append(complaints, line);

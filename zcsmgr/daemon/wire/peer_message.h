@@ -68,7 +68,7 @@ struct peer_message {
 			const char *service, *text;
 		} obstacle;
 		struct peer_status {
-			json_t *complaints; /* an array of situation_line() */
+			json_t *complaints; /* an array of situation_line() and "cannot_start" */
 			json_t *report;	    /* see node_report.h */
 		} status;
 	};

@@ -40,7 +40,7 @@ struct executor_caller {
 /* Callbacks of the monitors. */
 struct executor_callbacks {
 	void (*verdict)(void *data, int service, int resource, enum verdict verdict,
-			const char *text);
+			const char *text, unsigned flags); /* of enum process_flag */
 	void (*storage)(void *data, int service, int resource, const struct storage *storage);
 };
 

@@ -38,6 +38,7 @@ struct watch {
 	int minor;		    /* of its last storage record */
 	struct process_record last; /* the report that a repeat stands for */
 	uint64_t record_count;
+	char ended[96]; /* how its last child ended; empty: a report has come since */
 	struct timer timer;
 };
 
@@ -120,7 +121,7 @@ static void pass_on(struct watch *watch, const struct process_record *record, ui
 		   record->value <= VERDICT_STOPPED) {
 		executor->callbacks->verdict(executor->data, watch->service_index,
 					     watch->resource_index, (enum verdict)record->value,
-					     record->text);
+					     record->text, record->flags);
 	}
 }
 
@@ -128,6 +129,7 @@ static void on_report(struct watch *watch, const struct process_record *record)
 {
 	watch->last = *record;
 	watch->record_count++;
+	watch->ended[0] = '\0';
 	pass_on(watch, record, monotonic_ms());
 }
 
@@ -158,6 +160,7 @@ static void on_ended(struct watch *watch, const char *how)
 	const struct storage unknown = {0};
 	bool was_known = watch->storage_known;
 
+	snprintf(watch->ended, sizeof(watch->ended), "%.95s", how);
 	watch->child = NULL;
 	watch->storage_known = false;
 	back_off(watch, monotonic_ms());
@@ -199,7 +202,7 @@ static void check_watch(void *data)
 	struct executor *executor = watch->executor;
 	int service = watch->service_index, resource = watch->resource_index;
 	uint64_t now_ms;
-	char text[128];
+	char text[192];
 	bool silent;
 
 	/* What the child has already sent counts, even if this loop is late to read it. */
@@ -224,9 +227,10 @@ static void check_watch(void *data)
 	arm(watch);
 	if (!silent)
 		return;
-	snprintf(text, sizeof(text), "the monitor has not responded for %llu s",
-		 (unsigned long long)silence_ms(watch) / 1000);
-	executor->callbacks->verdict(executor->data, service, resource, VERDICT_TIMEOUT, text);
+	snprintf(text, sizeof(text), "the monitor has not responded for %llu s%s%s",
+		 (unsigned long long)silence_ms(watch) / 1000, watch->ended[0] ? ": " : "",
+		 watch->ended);
+	executor->callbacks->verdict(executor->data, service, resource, VERDICT_TIMEOUT, text, 0);
 }
 
 /* The watch must have been taken out of the list. */

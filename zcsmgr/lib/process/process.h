@@ -35,10 +35,14 @@ enum process_record_kind {
 	PROCESS_RECORD_KINDS,
 };
 
+/* What a monitor reports beside a verdict. driver.h has the meanings. */
+enum process_flag { PROCESS_CANNOT_START = 1 << 0 };
+
 /* Sent as it is in memory: sender and receiver are of the same build. */
 struct process_record {
 	enum process_record_kind kind;
 	int value;
+	unsigned flags; /* of a PROCESS_VERDICT */
 	enum risk risk; /* of a PROCESS_FINDING */
 	char cause[24]; /* the same; "": none */
 	struct storage storage;

@@ -110,6 +110,7 @@ int process_send(int fd, const struct process_record *record)
 	ssize_t sent;
 
 	if (own_repeats && is_good_verdict(record) && is_good_verdict(&last) &&
+	    record->flags == last.flags &&
 	    strncmp(record->text, last.text, sizeof(last.text) - 1) == 0)
 		return note_repeat(fd);
 	last = *record;

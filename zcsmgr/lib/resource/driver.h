@@ -57,6 +57,10 @@ struct driver_context {
 	 * somebody else, and the driver is waiting for that. Its health checks are then suspended.
 	 */
 	bool in_transition;
+	/* Also set by watch(): the resource runs, but could not start again on any node. */
+	bool cannot_start;
+	/* The same: it has failed to bring the resource up, for the reason in text, and retries. */
+	bool bring_up_failed;
 
 	/*
 	 * For watch(): reports to the daemon. Both return -1 when the daemon is gone; then the

@@ -40,6 +40,7 @@ enum {
 struct status_result {
 	const struct driver_context *context;
 	int code;
+	bool cannot_start;
 	char text[STATUS_TEXT_SIZE];
 };
 
@@ -242,18 +243,21 @@ static int check(struct watching *watching)
 
 static void describe_status(int code, char *output, struct status_result *result)
 {
-	const char *why;
+	const char *why = code == 0 || code == PROGRAM_TIMEOUT
+				  ? NULL
+				  : zimbra_control_why_no_services(output);
 	char names[96];
 
 	result->code = code;
+	result->cannot_start = why != NULL;
 	if (code == 0)
 		return;
 	if (code == PROGRAM_TIMEOUT)
 		snprintf(result->text, sizeof(result->text), "zmcontrol status timed out");
-	else if ((why = zimbra_control_why_no_services(output)))
+	else if (why)
 		snprintf(result->text, sizeof(result->text),
-			 VERDICT_CANNOT_START
-			 ": zmcontrol status: \"%.160s\"; check LDAP's certificate",
+			 "the next start would fail: zmcontrol status: \"%.160s\"; "
+			 "check LDAP's certificate",
 			 why);
 	else if (zimbra_control_stopped(output, names, sizeof(names)) > 0)
 		snprintf(result->text, sizeof(result->text), "zmcontrol status: stopped: %s",
@@ -296,8 +300,10 @@ static int status_ended(struct watching *watching)
 		zimbra_checks_read_roles(context, &watching->memory);
 	result.text[sizeof(result.text) - 1] = '\0';
 	/* A timeout does not show that Zimbra could start again. */
-	if (result.code != PROGRAM_TIMEOUT || !strstr(watching->status_text, VERDICT_CANNOT_START))
+	if (result.code != PROGRAM_TIMEOUT || !context->cannot_start) {
 		memcpy(watching->status_text, result.text, sizeof(watching->status_text));
+		context->cannot_start = result.cannot_start;
+	}
 	if (watching->last != VERDICT_OK && result.code != PROGRAM_TIMEOUT)
 		return 0; /* the checks have reported the failure, and will add this text */
 	context->text[0] = '\0';

@@ -22,7 +22,7 @@ enum verdict zimbra_watch_check(struct driver_context *context,
  *   (zimbra_operator.h), and for monitor_timeout after that;
  * - in the text, what `zmcontrol status` says, which runs every monitor_interval_ms. It is only a
  *   second opinion: it is no failure while the servers answer. If they do not and it hangs, that is
- *   a VERDICT_TIMEOUT. If it cannot determine the services, the text has VERDICT_CANNOT_START.
+ *   a VERDICT_TIMEOUT. If it cannot determine the services, context->cannot_start is set.
  */
 void zimbra_watch(struct driver_context *context);
 
