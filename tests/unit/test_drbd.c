@@ -55,6 +55,30 @@ static void test_marks_are_in_the_run_directory(void **state)
 	assert_int_equal(access(path, F_OK), 0);
 }
 
+/* The output is that of drbd-utils 9.22, for good metadata with another node id. */
+static void test_a_failed_attach_has_the_kernels_reason_and_no_advice_to_erase(void **state)
+{
+	static const struct resource_config resource = {.type = RESOURCE_DRBD,
+							.drbd.resources = "optzimbra"};
+	struct driver_context context = {.resource = &resource,
+					 .deadline_ms = monotonic_ms() + 20000};
+
+	(void)state;
+	write_tool("drbdsetup", "echo 'exists -'");
+	write_tool("drbdadm",
+		   "cat >&2 <<END\n"
+		   "0: Failure: (119) No valid meta-data signature found.\n\n"
+		   "\t==> Use 'drbdadm create-md res' to initialize meta-data area. <==\n\n"
+		   "additional info from kernel:\nambiguous node id: meta-data: 1, config: 0\n\n"
+		   "END\nexit 1");
+	driver_run_directory = folder;
+	assert_int_equal(drbd_driver.start(&context), OUTCOME_FAILED);
+	assert_string_equal(
+		context.text,
+		"optzimbra: exit code 1: 0: Failure: (119) No valid meta-data "
+		"signature found. (kernel: ambiguous node id: meta-data: 1, config: 0)");
+}
+
 /* Writes tools that report such a copy, and that log a forced promotion. */
 static void pretend_copy(const char *link, const char *disk)
 {
@@ -204,6 +228,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_marks_are_in_the_run_directory, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(
+			test_a_failed_attach_has_the_kernels_reason_and_no_advice_to_erase, set_up,
+			tear_down),
 		cmocka_unit_test_setup_teardown(test_only_the_chosen_outdated_copy_is_forced,
 						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_the_last_refusal_is_told, set_up, tear_down),

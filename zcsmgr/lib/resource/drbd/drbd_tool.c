@@ -276,8 +276,9 @@ void drbd_tool_explain_module(char *text, size_t size)
 
 size_t drbd_tool_first_line(const char *output, const char **line)
 {
-	/* After these words drbdadm quotes its configuration, which contains secrets. */
-	static const char *const quoting[] = {"but got", " >>>"};
+	/* After the first two, drbdadm quotes its configuration, which contains secrets. After the
+	   arrow it advises `create-md` for any metadata that the kernel rejects, even good ones. */
+	static const char *const quoting[] = {"but got", " >>>", "==>"};
 	size_t length;
 
 	*line = output + strspn(output, " \t\r\n");
@@ -303,6 +304,11 @@ static void explain_failure(const struct drbd_result *result, const char *resour
 			 (int)(length < 160 ? length : 160), line);
 	else
 		snprintf(text, size, "%s: exit code %d and no message", resource, result->code);
+	/* The first line only names a class of errors, and may mislead. */
+	length = drbd_tool_first_line(text_after(result->output, "additional info from kernel:"),
+				      &line);
+	if (length > 0)
+		text_append(text, size, " (kernel: %.*s)", (int)length, line);
 }
 
 void drbd_tool_explain(const struct drbd_result *result, const char *resource, char *text,
