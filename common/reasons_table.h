@@ -107,7 +107,7 @@
 	REASON(INVALIDATING, NOTICE, "{service}: discarding the local replica for a full resync from {node}", "") \
 	REASON(DISCONNECTING, NOTICE, "{service}: disconnecting DRBD, because zcsmgr on {node} is stopping. Replication resumes when zcsmgr runs there again", "") \
 	REASON(INVALIDATE_FAILED, ERROR, "{service}: failed to prepare the local replica for a full resync", "") \
-	REASON(DISK_HELD, INFO, "{service}: DRBD stays StandAlone until zcsmgrd on {node} answers, in case that node is rolled back", "") \
+	REASON(DISK_HELD, INFO, "{service}: DRBD does not connect until zcsmgrd on {node} answers, in case that node is rolled back", "") \
 	REASON(HOLD_FAILED, ERROR, "{service}: failed to keep DRBD disconnected from the absent peer; retrying", "") \
 	REASON(CONNECT_FAILED, ERROR, "{service}: failed to let DRBD connect to the peer; retrying", "") \
 	REASON(MOVING, NOTICE, "{service}: moving to {node}", "") \
@@ -233,6 +233,7 @@
 	REASON(WHY_IN_DOUBT, INFO, "{service}: active on {node}, but degraded", "") \
 	/* status: resources and disks; a tool's output may follow */ \
 	REASON(WHY_RESOURCE_FAILED, ERROR, "{service}: resource {resource} failed on {node}", "") \
+	REASON(WHY_KEEPS_FAILING, ERROR, "{service}: {node} keeps failing", "") \
 	REASON(WHY_NOT_STARTED, WARNING, "{service}: resource {resource} failed to start on {node}", "") \
 	REASON(WHY_OPTIONAL_FAILED, WARNING, "{service}: optional resource {resource} failed on {node}, and is being retried", "") \
 	REASON(WHY_COMPLAINT, WARNING, "{service}: resource {resource} on {node}", "") \

@@ -23,7 +23,9 @@ def check(server, tmp_path):
     file.write_text(CONFIG)
     file.chmod(0o600)
 
-    def run_check(*options, path=server.path):
+    def run_check(*options, path=server.path, attention=()):
+        if server.scripts:  # the request for the status follows the comparison
+            server.answers({"result": "done", "status": {"attention": list(attention)}})
         return run("--socket", path, "check", "--config", file, *options)
     return run_check
 
@@ -31,10 +33,20 @@ def check(server, tmp_path):
 def test_others_findings_have_their_nodes_name(server, check):
     server.answers(ANSWER)
     result = check()
-    assert server.requests == [{"verb": "compare"}]
+    assert server.requests == [{"verb": "compare"}, {"verb": "status"}]
     assert "ERROR    ids of user zimbra: 1:1 on astapor, 2:1 on braavos: use " in result.stdout
     assert "WARNING  braavos: wiki/filesystem: it is full\n" in result.stdout
     assert result.returncode == 2
+
+
+def test_a_tool_that_keeps_failing_is_an_error(server, check):
+    text = "braavos keeps failing to bring up resource drbd: wiki: exit code 10"
+    line = {"level": "error", "service": "wiki", "resource": "drbd", "about": "braavos"}
+    server.answers(ANSWER | {"findings": []})
+    result = check(attention=[line | {"code": "WHY_KEEPS_FAILING", "text": f"wiki: {text}"},
+                              line | {"code": "WHY_RESOURCE_FAILED", "text": "wiki: only for the status"}])
+    assert f"ERROR    braavos: wiki/drbd: {text}\n" in result.stdout
+    assert "only for the status" not in result.stdout
 
 
 def test_each_problem_is_printed_once_and_before_what_the_pair_survives(server, check):
@@ -99,6 +111,7 @@ def test_whoever_waits_at_a_terminal_is_told_what_for(server, terminal, tmp_path
     file.write_text(CONFIG + f'fencing = ( {{ node = "lys"; agent = "{agent}"; }} );\n')
     file.chmod(0o600)
     server.answers(2.5, ANSWER)
+    server.answers({"result": "done", "status": {}})
     screen = terminal("--socket", server.path, "check", "--config", file)
     screen.end()
     assert "fencing lys: no answer yet; waiting up to 6" in screen.seen

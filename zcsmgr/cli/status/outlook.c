@@ -46,6 +46,7 @@ static const struct {
 	{REASON_WHY_CLEARANCE_MANUAL, OUTLOOK_ACTION, NO_FAILOVER},
 	{REASON_WHY_CLEARANCE_UNARMED, OUTLOOK_ACTION, NO_FAILOVER},
 	{REASON_WHY_CLEARANCE_BOOT, OUTLOOK_ACTION, "does not start without the peer"},
+	{REASON_WHY_KEEPS_FAILING, OUTLOOK_ACTION, "a tool keeps failing"},
 };
 
 /* What every failover, loss of a standby or move reports. A lease also covers a dead fence device.

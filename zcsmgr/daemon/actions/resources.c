@@ -213,11 +213,16 @@ static void note_outcome(struct resources *resources, const struct pending_actio
 {
 	struct fact *fact = &resources->facts->of[service][resource];
 	bool start = action->operation.operation == OPERATION_START;
+	uint64_t now_ms = monotonic_ms();
+	const struct attempt attempt = {
+		.service = service, .resource = resource, .took_ms = now_ms - action->began_ms};
 
 	if (start && action->cancelled && outcome != OUTCOME_OK && outcome != OUTCOME_STUCK)
 		facts_start_cancelled(fact);
 	else
 		facts_outcome(fact, action->operation.operation, outcome, text);
+	retries_note_outcome(&resources->facts->retries, attempt, action->operation.operation,
+			     action->cancelled ? OUTCOME_OK : outcome, text, now_ms);
 	if (start && outcome == OUTCOME_OK)
 		watches_after_start(resources->watches, service, resource, text);
 	/* Sent before the core's state, so the refusal of the command can quote the text. */

@@ -7,7 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "clocks.h"
 #include "records.h"
+
+/* Between two attempts, a monitor may wait for a tool or for its own restart. */
+enum { BRING_UP_MS = 60 * 1000 };
 
 /* The core needs the state of a replica on a standby, too. */
 static bool is_always_watched(const struct context *context, int service, int resource)
@@ -110,6 +114,21 @@ void watches_after_start(struct watches *watches, int service, int resource, con
 	facts_verdict(fact, VERDICT_OK, text);
 }
 
+/* error NULL: the monitor works. It has been silent for long before it counts as timed out. */
+static void note_monitor(struct watches *watches, int service, int resource, const char *error)
+{
+	const struct attempt attempt = {"monitor", service, resource, .is_hung = true};
+
+	retries_note(&watches->facts->retries, attempt, error, monotonic_ms());
+}
+
+static void note_bring_up(struct watches *watches, int service, int resource, const char *error)
+{
+	const struct attempt attempt = {"bring up", service, resource, .took_ms = BRING_UP_MS};
+
+	retries_note(&watches->facts->retries, attempt, error, monotonic_ms());
+}
+
 void watches_verdict(void *data, int service, int resource, enum verdict verdict, const char *text,
 		     unsigned flags)
 {
@@ -133,6 +152,12 @@ void watches_verdict(void *data, int service, int resource, enum verdict verdict
 		log_complaint(watches->context, config, resource, fact, text);
 	facts_verdict(fact, verdict, text);
 	fact->cannot_start = flags & PROCESS_CANNOT_START;
+	if (flags & PROCESS_BRING_UP_FAILED)
+		note_bring_up(watches, service, resource, text);
+	/* While the resource is up, its fact shows a timeout. */
+	if (is_always_watched(watches->context, service, resource))
+		note_monitor(watches, service, resource,
+			     verdict == VERDICT_TIMEOUT && !fact->up ? text : NULL);
 	context_set_cause(&cause, service, resource, text);
 	event.watch.service = service;
 	event.watch.resource = resource;
@@ -148,6 +173,11 @@ void watches_storage(void *data, int service, int resource, const struct storage
 	const struct service_config *config = &watches->context->config->services[service];
 	struct fact *fact = &watches->facts->of[service][resource];
 
+	if (storage->known)
+		note_monitor(watches, service, resource, NULL);
+	if (storage->disk > STORAGE_DISKLESS &&
+	    (storage->held || storage->listening || storage->link == STORAGE_CONNECTED))
+		note_bring_up(watches, service, resource, NULL);
 	/* The text of an earlier probe ("not configured") is outdated by these facts. */
 	if (!fact->up)
 		fact->text[0] = '\0';

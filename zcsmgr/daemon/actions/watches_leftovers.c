@@ -58,11 +58,17 @@ static void begin(struct watches_leftovers *leftovers, int service, int resource
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
 {
+	struct watches_leftovers *leftovers = ((struct child_owners *)data)->leftovers;
+	const struct attempt attempt = {.action = "look for leftovers of",
+					.service = (int)(id / CONFIG_RESOURCES),
+					.resource = (int)(id % CONFIG_RESOURCES)};
+
 	if (outcome == OUTCOME_TIMEOUT || outcome == OUTCOME_STUCK)
 		return; /* it was cancelled */
 	qb_log(LOG_WARNING, "restarting a leftover monitor that exited: %s", text);
-	begin(((struct child_owners *)data)->leftovers, (int)(id / CONFIG_RESOURCES),
-	      (int)(id % CONFIG_RESOURCES), EXECUTOR_RESTART_PAUSE_MS);
+	if (has_watch(leftovers->context, attempt.service, attempt.resource))
+		retries_note(&leftovers->facts->retries, attempt, text, monotonic_ms());
+	begin(leftovers, attempt.service, attempt.resource, EXECUTOR_RESTART_PAUSE_MS);
 }
 
 static void log_change(const struct context *context, const struct service_config *config,

@@ -335,7 +335,8 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	add_line(list, line);
 }
 
-static void about_disk(struct list *list, unsigned index, unsigned node)
+/* tool_fails: another line has the cause. */
+static void about_disk(struct list *list, unsigned index, unsigned node, bool tool_fails)
 {
 	const struct storage *storage = &list->status->services[index].storage[node];
 	struct reason reason = {.service = (int)index,
@@ -343,7 +344,7 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 				.node = list->status->nodes[node].nodeid};
 	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
 	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
-			  !storage->held && absent_node(list, (int)index) == 0;
+			  !storage->held && !tool_fails && absent_node(list, (int)index) == 0;
 	const char *advice =
 		"If this lasts, check the replication link; `drbdadm dump` shows its addresses";
 	char resync[32] = "";
@@ -364,9 +365,12 @@ static void about_disk(struct list *list, unsigned index, unsigned node)
 						   names_disk(storage->disk), resync));
 }
 
-/* service: only the lines about that service; NULL: all. */
-static void about_resources(struct list *list, const char *service)
+/* Adds the complaints about that service that have that code; NULL and REASON_NONE: any. Returns
+   whether there are some. */
+static bool about_resources(struct list *list, const char *service, enum reason_code code)
 {
+	size_t before = json_array_size(list->lines);
+
 	for (unsigned i = 0; i < list->status->node_count; i++) {
 		json_auto_t *complaints = complaints_of(list->situation, list->status, i);
 		json_t *line;
@@ -374,29 +378,35 @@ static void about_resources(struct list *list, const char *service)
 
 		json_array_foreach(complaints, j, line) {
 			if (json_array_size(list->lines) < LINES &&
-			    (!service || field_is(line, "service", service)))
+			    (!service || field_is(line, "service", service)) &&
+			    (code == REASON_NONE ||
+			     field_is(line, "code", names_reason_code(code))))
 				json_array_append(list->lines, line);
 		}
 	}
+	return json_array_size(list->lines) > before;
 }
 
 static void about_service(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
 	bool served = users_state_now(list->situation, list->status, index) == USERS_SERVED;
+	const char *name = list->situation->config->services[index].name;
+	bool tool_fails;
 
 	if (situation_seen(list->status, service->holder) == CORE_NONE &&
 	    !service->stopped_by_operator && !service->maintenance)
 		about_not_running(list, index);
-	/* The cause of failed starts comes before the bans. Its repetition is dropped later. */
+	/* Causes come before their consequences. Their repetitions are dropped later. */
 	if (failed_start_is_current(list->status, service))
-		about_resources(list, list->situation->config->services[index].name);
+		about_resources(list, name, REASON_NONE);
+	tool_fails = about_resources(list, name, REASON_WHY_KEEPS_FAILING);
 	for (unsigned i = 0; i < service->why_count; i++)
 		if (service->why[i].code != REASON_WHY_DISK) /* about_disk() has details */
 			about_why(list, &service->why[i], served);
 	for (unsigned i = 0; i < list->status->node_count; i++)
 		if (service->storage_known[i])
-			about_disk(list, index, i);
+			about_disk(list, index, i, tool_fails);
 }
 
 /* ---- the whole ------------------------------------------------------------------------------ */
@@ -410,7 +420,7 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 	redundancy_explain(situation, status, list.lines);
 	for (unsigned i = 0; i < status->service_count; i++)
 		about_service(&list, i);
-	about_resources(&list, NULL);
+	about_resources(&list, NULL, REASON_NONE);
 	for (unsigned i = 0; i < status->service_count; i++)
 		add_line(&list, failed_start_advice(situation, status, i));
 	about_reports(&list);

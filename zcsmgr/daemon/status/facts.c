@@ -138,6 +138,7 @@ void facts_remap(struct facts *facts, const struct config *from, const struct co
 {
 	struct facts old;
 
+	facts->retries = (struct retries){0}; /* their next failures have the new indexes */
 	/* Unused entries stay untouched, so they take no memory. */
 	for (unsigned i = 0; i < from->service_count; i++) {
 		size_t used = from->services[i].resource_count * sizeof(facts->of[i][0]);

@@ -10,6 +10,7 @@
 #include "config.h"
 #include "core.h"
 #include "operation.h"
+#include "retries.h"
 
 enum { FACTS_TEXT_SIZE = 256 };
 
@@ -43,6 +44,7 @@ struct facts {
 		char text[FACTS_TEXT_SIZE];
 	} fences[CORE_NODES];		       /* the last text of each node's fence agent */
 	char state_directory[FACTS_TEXT_SIZE]; /* why it is not writable; empty: it is */
+	struct retries retries;
 };
 
 const char *facts_state_name(enum fact_state state);

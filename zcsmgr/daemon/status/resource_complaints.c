@@ -80,10 +80,34 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 	return situation_statement(situation, &reason, "%s%s", *words ? ": " : "", words);
 }
 
+/* NULL: the series is no problem. */
+static json_t *retry_line(const struct situation *situation, const struct retry_series *series)
+{
+	const struct attempt *attempt = &series->attempt;
+	const struct reason reason = {.code = REASON_WHY_KEEPS_FAILING,
+				      .service = attempt->service,
+				      .resource = attempt->resource,
+				      .node = situation->settings->nodeid};
+	json_t *line;
+
+	if (!series->is_problem || situation->now_ms >= series->until_ms)
+		return NULL;
+	line = situation_statement(
+		situation, &reason, " to %s resource %s: %s", attempt->action,
+		situation->config->services[reason.service].resources[reason.resource].name,
+		series->error);
+	/* Each action is a problem of its own. */
+	json_object_set_new(line, "object", json_string(attempt->action));
+	return line;
+}
+
 static json_t *complaints_here(const struct situation *situation, const struct core_status *status)
 {
 	json_t *list = json_array();
 
+	for (unsigned i = 0; i < RETRIES_SERIES; i++)
+		json_array_append_new(list,
+				      retry_line(situation, &situation->facts->retries.series[i]));
 	for (unsigned i = 0; i < status->service_count; i++)
 		for (unsigned j = 0; j < situation->config->services[i].resource_count; j++) {
 			const struct fact *fact = &situation->facts->of[i][j];

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Gets the other nodes' findings, and the differences between all nodes, from the daemon. */
+/* Gets the other nodes' findings, and the differences between all nodes, from the daemon; also
+   the tools that keep failing on any node. */
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "check_subjects.h"
 #include "control.h"
 #include "field.h"
 #include "host.h"
+#include "reasons.h"
 
 /* The daemon's own deadline expires first, so that its answer names the silent node. */
 enum { SLACK_MS = 5000 };
@@ -50,6 +53,32 @@ static void report_answer(struct check *check, const json_t *answer)
 	}
 }
 
+/* The checks change nothing, so they cannot find out that an attach or a resume fails. */
+static void report_failing_tools(struct check *check, const char *socket)
+{
+	json_auto_t *request = json_pack("{s:s}", "verb", "status"), *answer = NULL;
+	struct control *control = control_connect(socket, SLACK_MS);
+	const json_t *line;
+	size_t i;
+
+	if (control && control_send(control, request) == 0)
+		answer = control_receive(control, SLACK_MS);
+	control_close(control);
+	json_array_foreach(json_object_get(json_object_get(answer, "status"), "attention"), i,
+			   line) {
+		const char *service = field_text(line, "service");
+		char object[2 * CONFIG_NAME_SIZE];
+
+		if (!field_is(line, "code", names_reason_code(REASON_WHY_KEEPS_FAILING)))
+			continue;
+		snprintf(object, sizeof(object), "%s/%s", service, field_text(line, "resource"));
+		check_report_take(
+			check,
+			host_finding(field_text(line, "about"), "error", object, "%s",
+				     names_without_service(field_text(line, "text"), service)));
+	}
+}
+
 void check_nodes(struct check *check, const char *socket)
 {
 	json_auto_t *request = json_pack("{s:s}", "verb", "compare"), *answer = NULL;
@@ -72,4 +101,6 @@ void check_nodes(struct check *check, const char *socket)
 		answer = receive(check, control);
 	report_answer(check, answer);
 	control_close(control);
+	if (answer)
+		report_failing_tools(check, socket);
 }

@@ -36,7 +36,7 @@ enum process_record_kind {
 };
 
 /* What a monitor reports beside a verdict. driver.h has the meanings. */
-enum process_flag { PROCESS_CANNOT_START = 1 << 0 };
+enum process_flag { PROCESS_CANNOT_START = 1 << 0, PROCESS_BRING_UP_FAILED = 1 << 1 };
 
 /* Sent as it is in memory: sender and receiver are of the same build. */
 struct process_record {

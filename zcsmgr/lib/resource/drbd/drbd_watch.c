@@ -279,9 +279,13 @@ static void bring_up(struct watch *watch, uint64_t now)
 	watch->up_ms = now + watch->up_pause_ms;
 	watch->up_pause_ms = MIN(2 * watch->up_pause_ms, UP_EVERY_MS);
 	limit_time(watch);
-	if (drbd_disk_each(watch->context, bring_up_one) != OUTCOME_OK)
-		/* The core ignores this unless the service should be up. */
-		report_verdict(watch, VERDICT_GONE);
+	if (drbd_disk_each(watch->context, bring_up_one) == OUTCOME_OK)
+		return;
+	/* The daemon shows the text. The core ignores the verdict unless the service should be up.
+	 */
+	watch->context->bring_up_failed = true;
+	report_verdict(watch, VERDICT_GONE);
+	watch->context->bring_up_failed = false;
 }
 
 /*
