@@ -210,6 +210,7 @@ def measured() -> dict:
     status = healthy() | {"votes": {"total": 3, "expected": 3, "needed": 2}}
     for one in status["nodes"]:
         one |= {"watchdog": 45.0, "fence_device": "answers", "quorum_device": "votes", "links": None}
+    status["nodes"][1]["fence_device_time"] = status["time"] - 724  # astapor's was tested by an older daemon
     status["nodes"][1]["links"] = [{"link": 0, "up": True}, {"link": 1, "up": True}]
     return status
 

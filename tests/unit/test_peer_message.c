@@ -77,7 +77,8 @@ static void the_report_follows_the_complaints(void **state)
 	json_auto_t *complaints = json_loads("[" COMPLAINT "]", 0, NULL);
 
 	(void)state;
-	expect("ZCST[" COMPLAINT ",{\"report\":{\"cannot_fence\":[2],\"can_fence\":[],"
+	expect("ZCST[" COMPLAINT
+	       ",{\"report\":{\"cannot_fence\":[2],\"can_fence\":[],\"answered\":{},"
 	       "\"state_directory\":\"\",\"version\":\"" ZCSMGR_VERSION "\","
 	       "\"quorum_server\":\"\",\"vote_doubted\":false}}]",
 	       (struct peer_message){PEER_STATUS, .status = {complaints, report}});

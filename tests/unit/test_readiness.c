@@ -387,14 +387,14 @@ static void expect_fence_device(unsigned node, const char *expected)
 
 static void a_fence_device_is_good_only_after_another_node_has_tested_it(void **state)
 {
-	bool answered[CORE_NODES] = {true, false};
+	double answered[CORE_NODES] = {1000, 0};
 
 	(void)state;
 	situation.agents_answered = answered;
 	hear(BRAAVOS, "[{\"report\":{\"cannot_fence\":[]}}]"); /* as an older daemon does */
 	expect_fence_device(0, "not tested");
 	expect_fence_device(1, "not tested");
-	answered[1] = true;
+	answered[1] = 1000;
 	expect_fence_device(1, "answers");
 	hear(BRAAVOS, "[{\"report\":{\"can_fence\":[1]}}]");
 	expect_fence_device(0, "answers");
@@ -402,6 +402,24 @@ static void a_fence_device_is_good_only_after_another_node_has_tested_it(void **
 	expect_fence_device(0, "fails");
 	config.fencing_count = 0;
 	expect_fence_device(0, "none");
+}
+
+static void an_answer_has_a_time_and_ends_with_a_failed_query(void **state)
+{
+	double answered[CORE_NODES] = {3000, 1000};
+
+	(void)state;
+	situation.agents_answered = answered;
+	assert_true(node_report_answer_time(&situation, &status, 0) ==
+		    0); /* no node fences itself */
+	hear(BRAAVOS, "[{\"report\":{\"can_fence\":[1],\"answered\":{\"astapor\":2000.5}}}]");
+	assert_true(node_report_answer_time(&situation, &status, 0) == 2000.5);
+	assert_true(node_report_answer_time(&situation, &status, 1) == 1000);
+	facts_fence(&facts, BRAAVOS, false, "no route to host");
+	expect_fence_device(1, "fails");
+	assert_true(node_report_answer_time(&situation, &status, 1) == 0);
+	answered[1] = facts_fence_of(&facts, BRAAVOS)->failed_time + 1;
+	expect_fence_device(1, "answers");
 }
 
 static size_t count_redundancy_warnings(void)
@@ -501,6 +519,7 @@ int main(void)
 		TEST(a_service_is_not_stopped_for_a_node_that_cannot_start_it),
 		TEST(a_risk_to_the_data_applies_to_every_standby_of_that_service),
 		TEST(a_move_goes_to_the_standby_that_is_ready),
+		TEST(an_answer_has_a_time_and_ends_with_a_failed_query),
 		TEST(a_fence_device_is_good_only_after_another_node_has_tested_it),
 		TEST(votes_and_links_are_unknown_when_the_measurement_is_out_of_date),
 		TEST(without_the_quorum_device_the_next_lost_vote_may_end_the_lease),

@@ -48,7 +48,7 @@ def test_a_blocked_failover_is_an_open_outage_from_the_loss_of_power(lab, dead_b
     lab.crash(1)
     lost = time.time()
     lab.wait_why(2, "WHY_CLEARANCE_BLOCKED")
-    assert "astapor: device answers" not in " ".join(lab.zcsmgr(2, "status", check=False).stdout.split())
+    assert "astapor: device answer" not in " ".join(lab.zcsmgr(2, "status", check=False).stdout.split())
     lab.zcsmgr(2, "cleanup", "zimbra")
     assert "the outage is still open" in shown(lab, 2)
     lab.zcsmgr(2, "confirm-down", "astapor", "--yes")

@@ -73,10 +73,16 @@ static void add_links(struct describe_line *line, const json_t *node)
 		    field_true(node, "member") ? "not measured" : "unreachable");
 }
 
-static void add_fence_device(struct describe_line *line, const json_t *node)
+static void add_fence_device(struct describe_line *line, const json_t *status, const json_t *node)
 {
+	double time = field_number(node, "fence_device_time");
+	char words[DESCRIBE_SIZE] = "device answers", age[OUTPUT_DURATION_SIZE];
+
+	if (time > 0) /* older daemons report none */
+		snprintf(words, sizeof(words), "device answered %s ago",
+			 output_duration(age, field_number(status, "time") - time));
 	if (field_is(node, STATUS_NODE_FENCE_DEVICE, "answers"))
-		add(line, OUTPUT_GOOD, "", node, "device answers");
+		add(line, OUTPUT_GOOD, "", node, words);
 	else if (field_is(node, STATUS_NODE_FENCE_DEVICE, "degraded"))
 		add(line, OUTPUT_WARNING, "", node, "one of its devices fails");
 	else if (field_is(node, STATUS_NODE_FENCE_DEVICE, "fails"))
@@ -116,7 +122,7 @@ unsigned describe_redundancy_lines(const json_t *status,
 	describe_quorum(status, &lines[0]);
 	json_array_foreach(json_object_get(status, "nodes"), i, node) {
 		add_links(&lines[1], node);
-		add_fence_device(&lines[2], node);
+		add_fence_device(&lines[2], status, node);
 		add_watchdog(&lines[3], node);
 	}
 	for (i = 0; i < DESCRIBE_REDUNDANCY_LINES; i++)

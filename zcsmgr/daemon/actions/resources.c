@@ -53,7 +53,7 @@ static void report_fence_result(struct resources *resources, uint64_t id, uint32
 	struct core_event event = {.type = CORE_FENCE};
 	struct step_cause cause;
 
-	facts_fence(resources->facts, nodeid, text);
+	facts_fence(resources->facts, nodeid, ok, text);
 	context_set_cause(&cause, CORE_NONE, CORE_NONE, text);
 	cause.fenced = nodeid;
 	cause.left_off = off;

@@ -114,7 +114,9 @@ static void on_result(void *data, uint64_t id, enum outcome outcome, const char 
 	}
 	agents->off_before = 0;
 	agents->answered[index] =
-		trouble == REASON_NONE && (outcome == OUTCOME_UP || outcome == OUTCOME_DOWN);
+		trouble == REASON_NONE && (outcome == OUTCOME_UP || outcome == OUTCOME_DOWN)
+			? wall_time()
+			: 0;
 	set_problem(agents, index, trouble, text);
 	if (outcome == OUTCOME_STUCK)
 		return; /* called again when the child has exited */
@@ -244,7 +246,7 @@ static void test_next_node(struct agents *agents)
 		if (agents->nodeids[index] != node->nodeid || timeout_ms == 0) {
 			agents->nodeids[index] = node->nodeid;
 			agents->troubles[index] = REASON_NONE;
-			agents->answered[index] = false;
+			agents->answered[index] = 0;
 		}
 		if (timeout_ms == 0)
 			continue;

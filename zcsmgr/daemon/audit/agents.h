@@ -34,7 +34,8 @@ struct agents {
 	/* By index in the node list. */
 	uint32_t nodeids[CORE_NODES];
 	enum reason_code troubles[CORE_NODES]; /* NONE: no known problem */
-	bool answered[CORE_NODES];	       /* all its agents did, in the last test */
+	double answered[CORE_NODES]; /* wall_time() of the last test; 0: not all its agents answered
+				      */
 };
 
 /* Call after each step. Starts the next test if it is due. */

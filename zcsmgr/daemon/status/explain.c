@@ -273,7 +273,7 @@ static void about_not_running(struct list *list, unsigned index)
 static const char *detail_of(const struct situation *situation, const struct reason *reason)
 {
 	if (reason->code == REASON_WHY_CLEARANCE_FENCE_FAILED)
-		return facts_fence_text(situation->facts, reason->node);
+		return facts_fence_of(situation->facts, reason->node)->text;
 	if (reason->resource == CORE_NONE || reason->node != situation->settings->nodeid)
 		return "";
 	return situation->facts->of[reason->service][reason->resource].text;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "clocks.h"
 #include "text.h"
 
 const char *facts_state_name(enum fact_state state)
@@ -102,23 +103,26 @@ void facts_verdict(struct fact *fact, enum verdict verdict, const char *text)
 	snprintf(fact->text, sizeof(fact->text), "%s", text);
 }
 
-void facts_fence(struct facts *facts, uint32_t nodeid, const char *text)
+void facts_fence(struct facts *facts, uint32_t nodeid, bool ok, const char *text)
 {
 	for (unsigned i = 0; i < CORE_NODES; i++) {
 		if (facts->fences[i].nodeid != nodeid && facts->fences[i].nodeid != 0)
 			continue;
 		facts->fences[i].nodeid = nodeid;
+		facts->fences[i].failed_time = ok ? 0 : wall_time();
 		snprintf(facts->fences[i].text, sizeof(facts->fences[i].text), "%s", text);
 		return;
 	}
 }
 
-const char *facts_fence_text(const struct facts *facts, uint32_t nodeid)
+const struct fence_fact *facts_fence_of(const struct facts *facts, uint32_t nodeid)
 {
+	static const struct fence_fact none;
+
 	for (unsigned i = 0; i < CORE_NODES; i++)
 		if (facts->fences[i].nodeid == nodeid && nodeid != 0)
-			return facts->fences[i].text;
-	return "";
+			return &facts->fences[i];
+	return &none;
 }
 
 static const struct fact *find(const struct facts *facts, const struct config *config,

@@ -39,10 +39,11 @@ struct fact {
 
 struct facts {
 	struct fact of[CONFIG_SERVICES][CONFIG_RESOURCES];
-	struct {
+	struct fence_fact {
 		uint32_t nodeid;
+		double failed_time; /* wall_time(); 0: the agent has succeeded */
 		char text[FACTS_TEXT_SIZE];
-	} fences[CORE_NODES];		       /* the last text of each node's fence agent */
+	} fences[CORE_NODES];		       /* the last fencing action or query, by target */
 	char state_directory[FACTS_TEXT_SIZE]; /* why it is not writable; empty: it is */
 	struct retries retries;
 };
@@ -58,8 +59,9 @@ void facts_stopping(struct fact *fact);
  */
 void facts_start_cancelled(struct fact *fact);
 
-void facts_fence(struct facts *facts, uint32_t nodeid, const char *text);
-const char *facts_fence_text(const struct facts *facts, uint32_t nodeid); /* empty: there is none */
+void facts_fence(struct facts *facts, uint32_t nodeid, bool ok, const char *text);
+/* All zero if there has been none. */
+const struct fence_fact *facts_fence_of(const struct facts *facts, uint32_t nodeid);
 
 /* Call after a reload: maps each service and resource to its new index by name. Their monitors must
    be restarted. */

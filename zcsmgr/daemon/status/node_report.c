@@ -15,6 +15,7 @@ enum { VERSION_PROTOCOL = 6 };
 
 #define KEY_CANNOT_FENCE    "cannot_fence"
 #define KEY_CAN_FENCE	    "can_fence"
+#define KEY_ANSWERED	    "answered"
 #define KEY_STATE_DIRECTORY "state_directory"
 #define KEY_VOTE_DOUBTED    "vote_doubted"
 
@@ -54,21 +55,33 @@ static const struct {
 	{STATUS_NODE_QUORUM_SERVER, own_server, peer_server},
 };
 
+bool node_report_fencing_failed(const struct situation *situation, unsigned target)
+{
+	return facts_fence_of(situation->facts, situation->settings->nodes[target].nodeid)
+		       ->failed_time >
+	       (situation->agents_answered ? situation->agents_answered[target] : 0);
+}
+
 json_t *node_report_build(const struct situation *situation)
 {
-	json_t *failing = json_array(), *answering = json_array(), *report;
+	json_t *failing = json_array(), *answering = json_array(), *times = json_object(), *report;
 
 	for (unsigned i = 0; situation->agents && i < situation->settings->node_count; i++) {
 		uint32_t nodeid = situation->settings->nodes[i].nodeid;
 
 		if (situation->agents[i] == REASON_AGENT_FAILS ||
-		    situation->agents[i] == REASON_AGENT_MISTAKEN)
+		    situation->agents[i] == REASON_AGENT_MISTAKEN) {
 			json_array_append_new(failing, json_integer(nodeid));
-		else if (situation->agents_answered && situation->agents_answered[i])
+		} else if (situation->agents_answered && situation->agents_answered[i] > 0 &&
+			   !node_report_fencing_failed(situation, i)) {
 			json_array_append_new(answering, json_integer(nodeid));
+			json_object_set_new(times, situation->settings->nodes[i].name,
+					    json_real(situation->agents_answered[i]));
+		}
 	}
-	report = json_pack("{s:o, s:o, s:o}", KEY_CANNOT_FENCE, failing, KEY_CAN_FENCE, answering,
-			   KEY_STATE_DIRECTORY, situation_text(situation->facts->state_directory));
+	report = json_pack("{s:o, s:o, s:o, s:o}", KEY_CANNOT_FENCE, failing, KEY_CAN_FENCE,
+			   answering, KEY_ANSWERED, times, KEY_STATE_DIRECTORY,
+			   situation_text(situation->facts->state_directory));
 	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
 		json_object_set_new(report, fields[i].key, fields[i].own(situation));
 	json_object_set_new(report, KEY_VOTE_DOUBTED, json_boolean(situation->vote_doubted));
@@ -107,6 +120,21 @@ bool node_report_can_fence(const struct situation *situation, const struct core_
 			   unsigned node, unsigned target)
 {
 	return lists(situation, status, node, KEY_CAN_FENCE, target);
+}
+
+double node_report_answer_time(const struct situation *situation, const struct core_status *status,
+			       unsigned target)
+{
+	double newest = 0;
+
+	for (unsigned i = 0; i < status->node_count; i++) {
+		json_auto_t *report = i != target ? report_of(situation, status, i) : NULL;
+		double time = field_number(json_object_get(report, KEY_ANSWERED),
+					   situation->settings->nodes[target].name);
+
+		newest = time > newest ? time : newest;
+	}
+	return newest;
 }
 
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,

@@ -5,6 +5,7 @@
  * core uses none.
  *
  *   REPORT: {"cannot_fence": [NODEID, ...], "can_fence": those whose agents all answered,
+ *            "answered": {NAME: the wall_time() of that test, for each of "can_fence"},
  *            "state_directory": why it is not writable, or "", "version": "0.2.0",
  *            "quorum_server": as in struct cluster_qdevice, "vote_doubted": BOOLEAN,
  *            "starts": as in start_report.h, if there are any}
@@ -27,6 +28,12 @@ bool node_report_cannot_fence(const struct situation *situation, const struct co
 /* Both are false before the first test. */
 bool node_report_can_fence(const struct situation *situation, const struct core_status *status,
 			   unsigned node, unsigned target);
+/* Whether this node's last fencing action or query has failed, and no test has succeeded since. */
+bool node_report_fencing_failed(const struct situation *situation, unsigned target);
+/* When the target's agents last answered a test of another node, by that node's clock; 0: unknown.
+ */
+double node_report_answer_time(const struct situation *situation, const struct core_status *status,
+			       unsigned target);
 /* A new line as of situation_line(); NULL: the state directory of that node is writable. */
 json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
 			       unsigned node);

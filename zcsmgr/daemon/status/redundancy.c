@@ -158,7 +158,7 @@ json_t *redundancy_fence_device(const struct situation *situation, const struct 
 
 	if (!name || !config_find_fencing(situation->config, name))
 		return json_string("none");
-	if (status->nodes[node].fencing_failed)
+	if (status->nodes[node].fencing_failed || node_report_fencing_failed(situation, node))
 		return json_string("fails");
 	for (unsigned i = 0; i < status->node_count; i++) {
 		if (i != node && node_report_cannot_fence(situation, status, i, node))

@@ -48,7 +48,7 @@ struct situation {
 	/* What is wrong with the fence agents of each node, by index in the node list; NULL: not
 	   known. */
 	const enum reason_code *agents;
-	const bool *agents_answered; /* in the last test; indexed and NULL as `agents` */
+	const double *agents_answered; /* as in agents.h; indexed and NULL as `agents` */
 	const struct cluster_redundancy *redundancy; /* NULL: not known */
 	const char *quorum_server; /* as in struct cluster_qdevice; NULL: not known */
 	bool vote_doubted;	   /* see quorum_server_is_doubted() */

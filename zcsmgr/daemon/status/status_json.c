@@ -55,6 +55,7 @@ static json_t *build_node(const struct situation *situation, const struct core_s
 			  unsigned index)
 {
 	const struct core_node_status *node = &status->nodes[index];
+	double answered = node_report_answer_time(situation, status, index);
 	json_t *object = json_object();
 
 	set(object, "name", node_name(situation, node->nodeid));
@@ -73,6 +74,8 @@ static json_t *build_node(const struct situation *situation, const struct core_s
 	node_report_show(situation, status, index, object);
 	set(object, "watchdog", node->watchdog_ms ? seconds(node->watchdog_ms) : json_null());
 	set(object, STATUS_NODE_FENCE_DEVICE, redundancy_fence_device(situation, status, index));
+	if (!situation->steady)
+		set(object, "fence_device_time", answered > 0 ? json_real(answered) : json_null());
 	set(object, "quorum_device", redundancy_quorum_device(situation, status, index));
 	set(object, "links", redundancy_links(situation, status, index));
 	if (node->since_ms != 0)
