@@ -422,6 +422,20 @@ static void an_answer_has_a_time_and_ends_with_a_failed_query(void **state)
 	expect_fence_device(1, "answers");
 }
 
+static void a_fenced_node_has_the_error_of_its_power_on(void **state)
+{
+	json_auto_t *lines = NULL;
+
+	(void)state;
+	status.nodes[1] =
+		(struct core_node_status){.nodeid = BRAAVOS, .fenced = true, .same_config = true};
+	facts_fence(&facts, BRAAVOS, false, "no route to host");
+	lines = explain(&situation, &status);
+	assert_string_equal(
+		field_text(json_array_get(lines, 0), "text"),
+		"braavos is offline: it was fenced; then its fence agent failed: no route to host");
+}
+
 static size_t count_redundancy_warnings(void)
 {
 	json_auto_t *lines = json_array();
@@ -520,6 +534,7 @@ int main(void)
 		TEST(a_risk_to_the_data_applies_to_every_standby_of_that_service),
 		TEST(a_move_goes_to_the_standby_that_is_ready),
 		TEST(an_answer_has_a_time_and_ends_with_a_failed_query),
+		TEST(a_fenced_node_has_the_error_of_its_power_on),
 		TEST(a_fence_device_is_good_only_after_another_node_has_tested_it),
 		TEST(votes_and_links_are_unknown_when_the_measurement_is_out_of_date),
 		TEST(without_the_quorum_device_the_next_lost_vote_may_end_the_lease),

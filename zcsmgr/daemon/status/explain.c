@@ -92,13 +92,19 @@ static enum reason_code trouble_with(const struct core_node_status *node, bool s
 	return node->quiet ? REASON_WHY_QUIET : REASON_NONE;
 }
 
-/* The active node may need its lease while the standby is offline, but not proved off. */
+/* The active node may need its lease while the standby is offline, but not proved off. A fenced
+   node stays offline if its power-on fails, also after the last retry. */
 static void add_trouble(struct list *list, enum reason_code code, uint32_t nodeid)
 {
 	const struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+	const struct fence_fact *agent = facts_fence_of(list->situation->facts, nodeid);
 
 	if (code == REASON_WHY_OUT)
 		add_line(list, redundancy_vote_line(list->situation, list->status, &reason));
+	else if (code == REASON_WHY_OUT_FENCED && agent->failed_time > 0)
+		add_line(list,
+			 situation_statement(list->situation, &reason,
+					     "; then its fence agent failed: %s", agent->text));
 	else
 		add_code(list, code, nodeid);
 }
