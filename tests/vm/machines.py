@@ -101,7 +101,7 @@ class Machines(cluster.Cluster):
         if self.options["mode"] == "recommended":
             votes = qnetd.device(**shipped.QDEVICE)
         return text + ("}\nquorum {\n\tprovider: corosync_votequorum\n" + votes + "}\n"
-                       "logging {\n\tto_syslog: yes\n\tto_stderr: no\n}\n")
+                       "logging {\n\tto_syslog: no\n\tto_stderr: yes\n}\n")
 
     def zcsmgr_conf(self):
         text = """services = (

@@ -90,7 +90,8 @@ def test_a_switch_answers_for_the_vip(lab, active):
 
 def test_a_swap_file_refuses_the_move(lab, active):
     swap, suite = "/opt/zimbra/swap", lab.suite(active)
-    lab.exec(active, "sh", "-ec", f"umask 077; dd if=/dev/zero of={swap} bs=1M count=4; mkswap {swap}; swapon {swap}")
+    lab.exec(active, "sh", "-ec",
+             f"umask 077; dd if=/dev/zero of={swap} bs=1M count=4; mkswap {swap}; swapon {swap}")
     code, output = move(lab, 3 - active)
     lab.exec(active, "sh", "-ec", f"swapoff {swap}; rm {swap}")
     assert code == 1 and f"swap file {swap}" in output

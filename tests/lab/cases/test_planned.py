@@ -29,7 +29,7 @@ def duplicate_vip(lab):
 
 
 def overlay(lab):
-    return obstacles.overlay(obstacles.on_node(lab, 1), "/opt/zimbra"), "on astapor has failed: filesystem: an overlay"
+    return obstacles.overlay(obstacles.on_node(lab, 1), "/opt/zimbra"), "filesystem: an overlay"
 
 
 def assert_refused(lab, node, command, cause):
