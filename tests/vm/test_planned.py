@@ -3,6 +3,7 @@
 No node may reboot, and no acknowledged mail may be lost."""
 
 import contextlib
+import math
 import re
 import time
 
@@ -67,9 +68,12 @@ def unmount_seconds(lab, node):
     return event["number"] / 1000
 
 
-def test_a_move_writes_dirty_pages_back_while_mail_flows(lab, active):
+def test_a_move_writes_dirty_pages_back_before_the_stop(lab, active, mail):
+    """A mail's fsync() may wait behind the export in DRBD's queue, so the gap is only printed."""
     with unwritten_export(lab, active):
-        assert move(lab, 3 - active)[0] == 0
+        code, output = move(lab, 3 - active)
+    print(f"longest time without an acknowledged mail: {mail.sender.longest_gap(0, math.inf):.0f} s")
+    assert code == 0 and int(re.search(r"flushing .* \((\d+) MiB of dirty", output)[1]) > EXPORT_MB / 2
     assert unmount_seconds(lab, active) < STOP_TIMEOUT_S / 4
     assert not lab.news(active, "RESTART")
 

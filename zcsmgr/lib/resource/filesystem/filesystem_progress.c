@@ -17,10 +17,26 @@ enum {
 	REPORT_MS = 5000, /* before the first report, and between two */
 	/* CPU time in one sample that counts as progress. A sample itself takes far less. */
 	BUSY_CLOCKS = CLOCKS_PER_SEC / 100,
-	SECTORS_PER_MIB = 2048,
 };
 
-static void report(struct filesystem_progress *progress, uint64_t sectors, uint64_t now_ms)
+/* Of all file systems. The device's counters would not do: DRBD counts a write when it is queued.
+ */
+static unsigned long unwritten_mib(void)
+{
+	FILE *file = fopen("/proc/meminfo", "re");
+	unsigned long sum_kib = 0, kib;
+	char line[128];
+
+	while (file && fgets(line, sizeof(line), file))
+		if (sscanf(line, "Dirty: %lu", &kib) == 1 ||
+		    sscanf(line, "Writeback: %lu", &kib) == 1)
+			sum_kib += kib;
+	if (file)
+		fclose(file);
+	return sum_kib / 1024;
+}
+
+static void report(struct filesystem_progress *progress, uint64_t now_ms)
 {
 	struct driver_context *context = progress->context;
 	uint64_t stalled_ms = now_ms - progress->advanced_ms;
@@ -32,7 +48,7 @@ static void report(struct filesystem_progress *progress, uint64_t sectors, uint6
 		text_append(line, sizeof(line), "is slow, but progressing");
 	else
 		text_append(line, sizeof(line), "has stalled for %" PRIu64 " s", stalled_ms / 1000);
-	text_append(line, sizeof(line), " (%" PRIu64 " MiB written)", sectors / SECTORS_PER_MIB);
+	text_append(line, sizeof(line), " (%lu MiB of dirty pages left)", unwritten_mib());
 	context->tell_line(context, line);
 	progress->report_ms = now_ms + REPORT_MS;
 }
@@ -45,14 +61,13 @@ static void sample(struct filesystem_progress *progress, bool computes)
 
 	if (progress->report_ms == 0) {
 		progress->report_ms = now_ms + REPORT_MS;
-		progress->first_sectors = io.written_sectors;
 	} else if (computes || activity != progress->activity) {
 		progress->advanced_ms = now_ms;
 		driver_progress(progress->context);
 	}
 	progress->activity = activity;
 	if (progress->advanced_ms != 0 && now_ms >= progress->report_ms)
-		report(progress, io.written_sectors - progress->first_sectors, now_ms);
+		report(progress, now_ms);
 }
 
 void filesystem_progress_sample(struct filesystem_progress *progress)

@@ -19,10 +19,9 @@ struct filesystem_progress {
 	const char *verb;  /* "unmounting" */
 	bool counts_reads; /* otherwise only writes are progress */
 
-	uint64_t advanced_ms;	/* when progress was last seen; 0: never */
-	uint64_t report_ms;	/* when the next report is due; 0: there is no sample yet */
-	uint64_t activity;	/* sum of the device's counters, at the last sample */
-	uint64_t first_sectors; /* written before the first sample */
+	uint64_t advanced_ms; /* when progress was last seen; 0: never */
+	uint64_t report_ms;   /* when the next report is due; 0: there is no sample yet */
+	uint64_t activity;    /* sum of the device's counters, at the last sample */
 	bool has_thread;
 	pthread_t thread;
 	int pipe[2]; /* closed to end the thread */

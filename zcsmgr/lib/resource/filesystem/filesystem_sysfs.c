@@ -130,5 +130,5 @@ struct filesystem_io filesystem_io_of(dev_t device)
 	proc_kernel_line(line, sizeof(line), "/sys/dev/block/%u:%u/stat", major(device),
 			 minor(device));
 	sscanf(line, "%*u %*u %llu %llu %*u %*u %llu %llu", &read, &read_ms, &written, &write_ms);
-	return (struct filesystem_io){read + read_ms, written + write_ms, written};
+	return (struct filesystem_io){read + read_ms, written + write_ms};
 }

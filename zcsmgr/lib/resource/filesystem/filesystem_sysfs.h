@@ -28,7 +28,6 @@ bool filesystem_device_is_read_only(dev_t device);
 
 struct filesystem_io {
 	uint64_t reading, writing; /* without a unit: they change when requests complete */
-	uint64_t written_sectors;
 };
 
 /* Reads the block layer's counters. All are 0 if the device has none. */
