@@ -114,7 +114,7 @@ def test_a_slow_flush_outlasts_its_timeout_and_leaves_the_unmount_nothing_to_wri
 
 def test_a_stalled_flush_is_refused_in_time_and_a_forced_stop_waits_for_its_writes(slow):
     driver = slow.up()
-    dirty(slow, 4, rate=0)
+    dirty(slow, 7, rate=0)  # longer than a stop waits for users that it does not kill
     flush = slow.host.start(*driver.words("preflight", *FLUSH), stdout=subprocess.PIPE)
     result = json.loads(flush.stdout.readline())
     assert result["outcome"] == "busy" and f"writes to {slow.directory} have stalled" in result["text"]

@@ -12,6 +12,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <pthread.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "filesystem_mounts.h"
@@ -66,6 +67,8 @@ enum outcome filesystem_flush(struct driver_context *context)
 	if (filesystem_is_shared(context) || filesystem_mounts_read(context, &state) != 0 ||
 	    !state.mounted || pipe2(job.pipe, O_CLOEXEC) != 0)
 		return OUTCOME_OK;
+	/* The preflight check has named this process as a search, which a stop never waits for. */
+	prctl(PR_SET_NAME, "zcsmgr-flush");
 	job.directory = context->resource->filesystem.directory;
 	if (pthread_create(&thread, NULL, write_back, NULL) == 0) {
 		pthread_detach(thread);
