@@ -24,10 +24,7 @@ bool field_is(const json_t *object, const char *key, const char *text)
 
 bool field_lists(const json_t *object, const char *key, const char *text)
 {
-	const json_t *element;
-	size_t i;
-
-	json_array_foreach(json_object_get(object, key), i, element) {
+	json_each(element, json_object_get(object, key)) {
 		if (json_is_string(element) && strcmp(json_string_value(element), text) == 0)
 			return true;
 	}
@@ -46,10 +43,7 @@ double field_number(const json_t *object, const char *key)
 
 json_t *field_find_name(const json_t *array, const char *name)
 {
-	json_t *element;
-	size_t i;
-
-	json_array_foreach(array, i, element) {
+	json_each(element, array) {
 		if (strcmp(field_text(element, "name"), name) == 0)
 			return element;
 	}

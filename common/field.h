@@ -7,6 +7,14 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+/* Loops over a JSON array, and declares `element`. Anything but an array has no elements. The outer
+   loop runs once, only to declare the index. Use json_array_foreach() if you need the index. */
+#define json_each(element, array)                                                                  \
+	for (size_t element##_index = 0, element##_once = 1; element##_once; element##_once = 0)   \
+		for (json_t *element = NULL;                                                       \
+		     ((element) = json_array_get(array, element##_index)) != NULL;                 \
+		     element##_index++)
+
 /* "" if there is none. */
 const char *field_text(const json_t *object, const char *key);
 /* "unknown" if there is none. */

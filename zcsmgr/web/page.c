@@ -51,11 +51,10 @@ static const char *headline(const json_t *status, char text[HEADLINE_SIZE])
 
 static enum output_style worst_style(const json_t *status)
 {
-	const json_t *services = json_object_get(status, "services"), *service;
+	const json_t *services = json_object_get(status, "services");
 	enum output_style worst = json_array_size(services) > 0 ? OUTPUT_GOOD : OUTPUT_ERROR;
-	size_t i;
 
-	json_array_foreach(services, i, service) {
+	json_each(service, services) {
 		if (page_services_style(status, service) > worst)
 			worst = page_services_style(status, service);
 	}

@@ -36,13 +36,10 @@ json_t *page_events_choose(const json_t *records)
 
 void page_events_write_recent(FILE *out, const json_t *recent)
 {
-	const json_t *record;
-	size_t i;
-
 	if (json_array_size(recent) == 0)
 		return;
 	fputs("<section id=\"events\"><h2>Recent events</h2>\n<ol class=\"events\">\n", out);
-	json_array_foreach(recent, i, record) {
+	json_each(record, recent) {
 		char when[HTML_MOMENT_SIZE], text[2048];
 
 		html_write(out, "<li class=\"%s\"><time>%s</time> <span>%s</span></li>\n",

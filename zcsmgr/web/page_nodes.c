@@ -13,10 +13,7 @@
 /* A node that no service names only contributes a vote, and needs no daemon. */
 static bool is_witness(const json_t *status, const json_t *node)
 {
-	const json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		if (field_find_name(json_object_get(service, "nodes"), field_text(node, "name")))
 			return false;
 	}
@@ -51,13 +48,12 @@ static void write_redundancy(FILE *out, const json_t *status)
 
 void page_nodes_write(FILE *out, const json_t *status)
 {
-	const json_t *nodes = json_object_get(status, "nodes"), *node;
-	size_t i;
+	const json_t *nodes = json_object_get(status, "nodes");
 
 	if (json_array_size(nodes) == 0)
 		return;
 	fputs("<section id=\"nodes\"><h2>Nodes</h2>\n<ul class=\"cards\">\n", out);
-	json_array_foreach(nodes, i, node)
+	json_each(node, nodes)
 		write_node(out, status, node);
 	fputs("</ul></section>\n", out);
 	write_redundancy(out, status);
@@ -101,12 +97,10 @@ void page_nodes_write_links(FILE *out, const json_t *status, const char *host)
 {
 	const char *suffix = find_suffix(host, field_known(status, "node")),
 		   *before = "; view from ";
-	const json_t *node;
-	size_t i;
 
 	if (!suffix)
 		return;
-	json_array_foreach(json_object_get(status, "nodes"), i, node) {
+	json_each(node, json_object_get(status, "nodes")) {
 		const char *name = field_text(node, "name");
 
 		if (field_true(node, "self") || is_witness(status, node) ||

@@ -32,10 +32,7 @@ static void add(json_t *groups, const char *level, const char *service, const ch
 
 static void add_attention(json_t *groups, const json_t *status, bool serious)
 {
-	const json_t *problem;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		const char *text = field_text(problem, "text"),
 			   *service = field_text(problem, "service");
 		const char *bare = names_without_service(text, service);
@@ -48,10 +45,7 @@ static void add_attention(json_t *groups, const json_t *status, bool serious)
 
 static void add_obstacles(json_t *groups, const json_t *services)
 {
-	const json_t *service;
-	size_t i;
-
-	json_array_foreach(services, i, service) {
+	json_each(service, services) {
 		const char *obstacle = failover_view_obstacle(service),
 			   *name = field_text(service, "name");
 		json_auto_t *text = obstacle ? json_sprintf("not ready for failover: %s",
@@ -94,9 +88,8 @@ static void write_group(FILE *out, const json_t *group, size_t all)
 
 void page_problems_write(FILE *out, const json_t *status)
 {
-	const json_t *services = json_object_get(status, "services"), *group;
+	const json_t *services = json_object_get(status, "services");
 	json_auto_t *groups = json_array();
-	size_t i;
 
 	add_attention(groups, status, true);
 	/* The section of a single service is always open, and shows its obstacle. */
@@ -106,7 +99,7 @@ void page_problems_write(FILE *out, const json_t *status)
 	if (json_array_size(groups) == 0)
 		return;
 	fputs("<section id=\"problems\"><h2>Problems</h2>\n<ul class=\"problems\">\n", out);
-	json_array_foreach(groups, i, group)
+	json_each(group, groups)
 		write_group(out, group, json_array_size(services));
 	fputs("</ul></section>\n", out);
 }

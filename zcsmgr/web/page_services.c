@@ -23,10 +23,8 @@ enum output_style page_services_style(const json_t *status, const json_t *servic
 void page_services_write_vips(FILE *out, const json_t *service)
 {
 	const char *before = "VIP ";
-	const json_t *resource;
-	size_t i;
 
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+	json_each(resource, json_object_get(service, "resources")) {
 		if (!*field_text(resource, "address"))
 			continue;
 		html_write(out, "%s%s", before, field_text(resource, "address"));
@@ -72,16 +70,13 @@ static void write_stack(FILE *out, const json_t *status, const json_t *service)
 
 static void write_servers(FILE *out, const json_t *progress)
 {
-	const json_t *server;
-	size_t i;
-
 	if (!json_is_object(progress))
 		return;
 	html_write(out, "<h3>Progress of resource %s</h3>\n", field_text(progress, "resource"));
 	if (*field_text(progress, "note"))
 		html_write(out, "<p>%s</p>\n", field_text(progress, "note"));
 	fputs("<ol class=\"cards\">\n", out);
-	json_array_foreach(json_object_get(progress, "servers"), i, server) {
+	json_each(server, json_object_get(progress, "servers")) {
 		char times[DESCRIBE_SIZE];
 		enum output_style style = describe_server(progress, server, times);
 
@@ -135,16 +130,15 @@ static void write_replica(FILE *out, const json_t *status, const json_t *service
 
 static void write_replicas(FILE *out, const json_t *status, const json_t *service)
 {
-	const json_t *sides = json_object_get(service, "nodes"), *side;
+	const json_t *sides = json_object_get(service, "nodes");
 	bool any = false;
-	size_t i;
 
-	json_array_foreach(sides, i, side)
+	json_each(side, sides)
 		any = any || json_is_object(json_object_get(side, "storage"));
 	if (!any)
 		return;
 	fputs("<h3>Replicas</h3>\n<ul class=\"cards\">\n", out);
-	json_array_foreach(sides, i, side)
+	json_each(side, sides)
 		write_replica(out, status, service, side);
 	fputs("</ul>\n", out);
 }
@@ -155,13 +149,11 @@ static void write_replicas(FILE *out, const json_t *status, const json_t *servic
 static void write_roles(FILE *out, const json_t *service)
 {
 	const char *holder = field_text(service, "holder"), *before = "; standby: ";
-	const json_t *side;
-	size_t i;
 
 	if (!field_is(service, "phase", "active"))
 		return;
 	html_write(out, "<p class=\"plain\">Active node: %s", holder);
-	json_array_foreach(json_object_get(service, "nodes"), i, side) {
+	json_each(side, json_object_get(service, "nodes")) {
 		const json_t *failover = json_object_get(side, "failover");
 
 		if (field_is(side, "name", holder))
@@ -227,13 +219,10 @@ enum trouble { TROUBLE_NONE, TROUBLE_WARNING, TROUBLE_ERROR, TROUBLES };
 
 static enum trouble trouble_of(const json_t *status, const json_t *service)
 {
-	const json_t *problem;
-	size_t i;
-
 	if (verdict_find(NULL, service) != VERDICT_OK && !field_true(service, "stopped"))
 		return TROUBLE_ERROR;
 	/* The worst problem comes first. */
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		if (verdict_is_serious(problem) &&
 		    field_is(problem, "service", field_text(service, "name")))
 			return field_is(problem, "level", "error") ? TROUBLE_ERROR
@@ -254,11 +243,9 @@ static int rank_of(const json_t *status, const json_t *service)
 /* The highest rank of a service that is below the limit; -1: there is none. */
 static int rank_below(const json_t *status, int limit)
 {
-	const json_t *service;
 	int highest = -1;
-	size_t i;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		int rank = rank_of(status, service);
 
 		if (rank < limit && rank > highest)
@@ -288,13 +275,11 @@ static void write_row(FILE *out, const json_t *status, const json_t *service, bo
 
 static void write_list(FILE *out, const json_t *status)
 {
-	const json_t *service;
 	unsigned opened = 0;
-	size_t i;
 
 	fputs("<section id=\"services\"><h2>Services</h2>\n", out);
 	for (int rank = rank_below(status, INT_MAX); rank >= 0; rank = rank_below(status, rank)) {
-		json_array_foreach(json_object_get(status, "services"), i, service) {
+		json_each(service, json_object_get(status, "services")) {
 			if (rank_of(status, service) == rank)
 				write_row(out, status, service,
 					  trouble_of(status, service) == TROUBLE_ERROR &&

@@ -116,10 +116,9 @@ static json_t *read_file(const char *path)
 
 json_t *config_files_read(const json_t *paths)
 {
-	json_t *files = json_array(), *path;
-	size_t i;
+	json_t *files = json_array();
 
-	json_array_foreach(paths, i, path) {
+	json_each(path, paths) {
 		if (json_is_string(path))
 			json_array_append_new(files, read_file(json_string_value(path)));
 	}
@@ -170,10 +169,7 @@ static int replace(const char *path, mode_t mode, const char *bytes, size_t size
 /* Returns an answer. After an error the files before it are replaced, and the others are not. */
 static json_t *write_files(const json_t *files)
 {
-	const json_t *file;
-	size_t i;
-
-	json_array_foreach(files, i, file) {
+	json_each(file, files) {
 		const char *path = field_text(file, "path");
 		size_t size;
 		char *bytes = config_files_content(file, &size);

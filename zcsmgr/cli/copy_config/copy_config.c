@@ -151,15 +151,13 @@ static void prepare(struct copy *copy, const json_t *here, const json_t *there, 
 	const char *path = field_text(here, "path");
 	const char *command =
 		is_command ? NULL : reader_of(copy, path, *field_text(there, "missing") != '\0');
-	const json_t *known;
-	size_t i;
 
 	json_array_append_new(copy->writes, json_pack("{s:s, s:i, s:O}", "path", path, "mode",
 						      (int)mode_for(here, there, is_command),
 						      "content", json_object_get(here, "content")));
 	if (strcmp(path, CONFIG_LIST_COROSYNC) == 0 && config_qdevice_differs(here, there))
 		copy->then = qdevice_steps(copy->node.name);
-	json_array_foreach(copy->next, i, known) {
+	json_each(known, copy->next) {
 		if (command && strcmp(json_string_value(known), command) == 0)
 			return;
 	}
@@ -237,10 +235,7 @@ static enum cli_exit compare(struct copy *copy)
 
 static void show(const struct copy *copy)
 {
-	const json_t *file, *line;
-	size_t i, j;
-
-	json_array_foreach(copy->files, i, file) {
+	json_each(file, copy->files) {
 		const char *state = field_text(file, "state"), *text = field_text(file, "text");
 		bool same = strcmp(state, "same") == 0;
 
@@ -249,7 +244,7 @@ static void show(const struct copy *copy)
 		printf("%s", *text ? ": " : "\n");
 		if (*text)
 			output_wrap(stdout, OUTPUT_PLAIN, text, 38 + strlen(state), 6);
-		json_array_foreach(json_object_get(file, "lines"), j, line) {
+		json_each(line, json_object_get(file, "lines")) {
 			fputs("      ", stdout);
 			output_text(stdout, OUTPUT_PLAIN, json_string_value(line));
 			putchar('\n');
@@ -262,13 +257,10 @@ static void show(const struct copy *copy)
 
 static void show_later_steps(const struct copy *copy)
 {
-	const json_t *step;
-	size_t i;
-
 	if (copy->then)
 		printf("The quorum device's settings have changed. Afterwards run, in this "
 		       "order:\n");
-	json_array_foreach(copy->then, i, step)
+	json_each(step, copy->then)
 		printf("  on %s: %s\n", *field_text(step, "node") ? copy->node.name : "this node",
 		       field_text(step, "command"));
 }
@@ -281,8 +273,6 @@ static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, con
 		json_pack("{s:s, s:s, s:s, s:s, s:O, s:o}", "result", done ? "done" : "refused",
 			  "code", code, "text", text, "node", copy->node.name, "files", copy->files,
 			  "next", done ? json_incref(copy->next) : json_array());
-	const json_t *command;
-	size_t i;
 
 	if (done && copy->then)
 		json_object_set(answer, "then", copy->then);
@@ -291,7 +281,7 @@ static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, con
 		return result;
 	printf("Programs that are already running on %s still use the old files. Run there:\n",
 	       copy->node.name);
-	json_array_foreach(copy->next, i, command)
+	json_each(command, copy->next)
 		printf("  %s\n", json_string_value(command));
 	show_later_steps(copy);
 	return result;
@@ -299,11 +289,10 @@ static enum cli_exit conclude(const struct copy *copy, enum cli_exit result, con
 
 static enum cli_exit write_there(struct copy *copy, struct ssh *ssh)
 {
-	size_t count = json_array_size(copy->writes), i;
+	size_t count = json_array_size(copy->writes);
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *answer = ssh_ask(ssh, json_pack("{s:O}", "write", copy->writes), &failure);
 	char text[512];
-	json_t *file;
 
 	if (!answer)
 		return failure;
@@ -312,7 +301,7 @@ static enum cli_exit write_there(struct copy *copy, struct ssh *ssh)
 				   "%s failed to write %s. The files listed before it were copied; "
 				   "fix the error and repeat the command",
 				   copy->node.name, field_text(answer, "text"));
-	json_array_foreach(copy->files, i, file) {
+	json_each(file, copy->files) {
 		if (json_object_get(file, "copied") && !field_is(file, "state", "same"))
 			json_object_set_new(file, "copied", json_true());
 	}

@@ -13,10 +13,9 @@
 /* A crash hits everything that runs on the node. */
 static json_t *find_interrupted(const struct test *test)
 {
-	json_t *services = json_array(), *service;
-	size_t i;
+	json_t *services = json_array();
 
-	json_array_foreach(json_object_get(test->status, "services"), i, service) {
+	json_each(service, json_object_get(test->status, "services")) {
 		if ((test->options->move ? service == test->service
 					 : field_is(service, "holder", test->node)) &&
 		    json_array_size(services) < CONFIG_SERVICES)

@@ -28,10 +28,9 @@ static const json_t *now_of(const json_t *status, const json_t *service)
 /* The worst reason why the service is not active. */
 static const char *reason_of(const json_t *service)
 {
-	const json_t *why = json_object_get(service, "why"), *reason;
-	size_t i;
+	const json_t *why = json_object_get(service, "why");
 
-	json_array_foreach(why, i, reason) {
+	json_each(reason, why) {
 		if (!field_is(reason, "level", "info"))
 			return field_text(reason, "text");
 	}
@@ -61,10 +60,8 @@ static enum await_result check_failover(const void *data, const json_t *status,
 					char text[AWAIT_SIZE])
 {
 	const struct test *test = data;
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(test->services, i, service) {
+	json_each(service, test->services) {
 		const json_t *now = now_of(status, service);
 		bool active = field_is(now, "phase", "active");
 
@@ -82,10 +79,8 @@ static enum await_result check_failover(const void *data, const json_t *status,
 static enum await_result check_return(const void *data, const json_t *status, char text[AWAIT_SIZE])
 {
 	const struct test *test = data;
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(test->services, i, service) {
+	json_each(service, test->services) {
 		const json_t *nodes = json_object_get(now_of(status, service), "nodes");
 
 		if (!failover_view_ready(field_find_name(nodes, test->node), "switchover", text))
@@ -141,10 +136,8 @@ static bool is_starting(const struct test *test)
 {
 	enum cli_exit failure;
 	json_auto_t *status = client_status(test->options, &failure);
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(test->services, i, service) {
+	json_each(service, test->services) {
 		if (field_is(now_of(status, service), "phase", "starting"))
 			return true;
 	}
@@ -169,10 +162,8 @@ static json_t *examine_events(struct test *test, enum cli_exit *failure)
 {
 	json_t *records = await_events(test->options, 0, failure);
 	char problem[PEER_RETURN_SIZE];
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(test->services, i, service) {
+	json_each(service, test->services) {
 		if (peer_return_was_needed(records, service, test->node, problem))
 			crash_test_add_problem(test, problem);
 	}
@@ -221,15 +212,12 @@ static enum cli_exit crash(struct test *test)
 
 static void show_crash(const struct test *test, const json_t *status)
 {
-	const json_t *problem;
-	size_t i;
-
 	output_say(stderr, OUTPUT_BOLD, 0,
 		   "%s will be powered off without a shutdown, as in a power failure.%s",
 		   test->node,
 		   stays_off(test) ? "" : " The node is powered on again after the failover.");
 	failover_view_show_waiting(status, test->node);
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		output_say(stderr, output_level(field_text(problem, "level")), 2, "%s",
 			   field_text(problem, "text"));
 	}
@@ -239,12 +227,10 @@ static void show_crash(const struct test *test, const json_t *status)
 static enum cli_exit check_crash(const struct test *test, const json_t *status)
 {
 	char text[FAILOVER_REASON_SIZE];
-	const json_t *service;
-	size_t i;
 
 	if (field_is(status, "node", test->node))
 		return client_refuse(test->options, REASON_REFUSED_FENCE_SELF, test->node);
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		if (field_is(service, "holder", test->node) &&
 		    !failover_view_ready(service, "failover", text))
 			return client_fail(test->options, CLI_REFUSED, "NO_TAKEOVER",
@@ -285,10 +271,7 @@ static enum cli_exit check_again(const struct test *test)
 /* Warns if the node's replica is the target of a resync. */
 static void warn_of_resyncs(const struct test *test, const json_t *status)
 {
-	const json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		const json_t *side = field_find_name(json_object_get(service, "nodes"), test->node);
 		const json_t *storage = json_object_get(side, "storage");
 		char resync[RESYNC_SIZE];

@@ -41,11 +41,9 @@ static void check_redirection(struct test *test, const char *name, const char *n
 	enum cli_exit failure;
 	json_auto_t *status = client_status(test->options, &failure);
 	const json_t *service = field_find_name(json_object_get(status, "services"), name);
-	const json_t *resource;
 	char problem[PORTS_PROBLEM_SIZE];
-	size_t i;
 
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+	json_each(resource, json_object_get(service, "resources")) {
 		if (!field_lists(resource, "failed_on", node))
 			continue;
 		snprintf(problem, sizeof(problem),
@@ -100,11 +98,10 @@ enum cli_exit crash_test_add_outage(struct test *test, const json_t *records, si
 void crash_test_count_mail(struct test *test)
 {
 	char problem[MAIL_COUNT_PROBLEM_SIZE];
-	json_t *outage, *last = NULL;
+	json_t *last = NULL;
 	bool is_local;
-	size_t i;
 
-	json_array_foreach(test->outages, i, outage) {
+	json_each(outage, test->outages) {
 		if (field_is(outage, "service", field_text(test->service, "name")))
 			last = outage;
 	}
@@ -118,12 +115,12 @@ void crash_test_count_mail(struct test *test)
 static void add_limits(const struct test *test, char text[PROBLEMS_SIZE])
 {
 	bool has_mail = test->options->mailbox != NULL;
-	const json_t *service, *resource;
-	size_t i, k;
+	const json_t *service;
+	size_t i;
 
 	json_array_foreach(test->services, i, service) {
 		has_mail |= ports_have_smtp(&test->ports[i]);
-		json_array_foreach(json_object_get(service, "resources"), k, resource) {
+		json_each(resource, json_object_get(service, "resources")) {
 			has_mail |= field_is(resource, "type", "zimbra");
 		}
 	}

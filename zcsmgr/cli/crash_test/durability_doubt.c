@@ -11,10 +11,8 @@
 static bool is_about_other_node(const json_t *finding, const json_t *status, const char *node)
 {
 	const char *object = field_text(finding, "object");
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		const char *name = field_text(service, "name");
 
 		if (strcspn(object, "/") == strlen(name) &&
@@ -27,11 +25,9 @@ static bool is_about_other_node(const json_t *finding, const json_t *status, con
 static void find_risks(const json_t *findings, const json_t *status, const char *node,
 		       char text[DURABILITY_DOUBT_SIZE])
 {
-	const json_t *finding;
 	unsigned count = 0;
-	size_t i;
 
-	json_array_foreach(findings, i, finding) {
+	json_each(finding, findings) {
 		if (field_is(finding, "risk", "durability") &&
 		    !field_is(finding, "finding", "ok") &&
 		    !is_about_other_node(finding, status, node) && count++ == 0)
@@ -46,15 +42,14 @@ static void find_risks(const json_t *findings, const json_t *status, const char 
 /* Only the active node can read the settings on the replicated disk. NULL: it has. */
 static const char *why_unchecked(const json_t *comparison, const json_t *status, const char *node)
 {
-	const json_t *findings = json_object_get(comparison, "findings"), *finding;
+	const json_t *findings = json_object_get(comparison, "findings");
 	const char *version = field_text(field_find_name(json_object_get(status, "nodes"), node),
 					 STATUS_NODE_VERSION);
 	bool has_reported = false;
-	size_t i;
 
 	if (!findings)
 		return field_text(comparison, "text");
-	json_array_foreach(findings, i, finding) {
+	json_each(finding, findings) {
 		if (!field_is(finding, "node", node))
 			continue;
 		if (field_is(finding, "object", "check") && !field_is(finding, "finding", "ok"))

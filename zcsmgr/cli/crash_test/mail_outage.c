@@ -16,10 +16,7 @@ static const struct {
 
 void mail_outage_prepare(struct mail_outage *mail, const json_t *service)
 {
-	const json_t *resource;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+	json_each(resource, json_object_get(service, "resources")) {
 		if (field_is(resource, "type", "zimbra"))
 			mail->start = json_string_value(json_object_get(resource, "start"));
 	}
@@ -131,13 +128,11 @@ static void print_client(const char *title, const json_t *client)
 {
 	bool back = field_is(client, "state", "back"), lost = field_is(client, "state", "not back");
 	char text[TEXT_SIZE] = "";
-	const json_t *gap;
-	size_t i;
 
 	text_append(text, sizeof(text), "%s", field_text(client, "state"));
 	if (back)
 		text_append(text, sizeof(text), " after %.1f s", field_number(client, "back_s"));
-	json_array_foreach(json_object_get(client, "gaps"), i, gap) {
+	json_each(gap, json_object_get(client, "gaps")) {
 		if (back && field_number(gap, "to_s") > field_number(client, "back_s"))
 			text_append(text, sizeof(text), ", stalled again from %.1f to %.1f s",
 				    field_number(gap, "from_s"), field_number(gap, "to_s"));

@@ -136,13 +136,11 @@ void outage_print(const json_t *outage)
 {
 	const char *service = field_text(outage, "service"), *to = field_text(outage, "to");
 	char seconds[OUTPUT_DURATION_SIZE];
-	const json_t *part;
-	size_t i;
 
 	output_say(stdout, OUTPUT_GOOD, 0, "%s: downtime of at most %s; now active on %s", service,
 		   output_duration(seconds, field_number(outage, "seconds")), to);
 	fputc('\n', stdout);
-	json_array_foreach(json_object_get(outage, "parts"), i, part) {
+	json_each(part, json_object_get(outage, "parts")) {
 		printf("%9.1f s  ", field_number(part, "seconds"));
 		output_wrap(stdout, OUTPUT_PLAIN, field_text(part, "text"), 13, 13);
 		if (!*field_text(part, "advice"))

@@ -49,10 +49,8 @@ static void read_own(struct story *story, const json_t *record, const json_t *se
 static struct story read_story(const json_t *records, const json_t *service, const char *node)
 {
 	struct story story = {0};
-	const json_t *record;
-	size_t i;
 
-	json_array_foreach(records, i, record) {
+	json_each(record, records) {
 		bool is_about_node = field_is(record, "about", node);
 
 		if (is_about_node && field_is(record, "code", "OPERATOR_CRASH_TEST"))

@@ -53,11 +53,8 @@ static void add_zimbra(struct ports *ports, const struct zimbra_config *zimbra)
 
 void ports_list(struct ports *ports, const json_t *service, const struct service_config *config)
 {
-	const json_t *shown;
-	size_t index;
-
 	*ports = (struct ports){.service = service};
-	json_array_foreach(json_object_get(service, "resources"), index, shown) {
+	json_each(shown, json_object_get(service, "resources")) {
 		if (!config && field_is(shown, "type", "zimbra"))
 			add_zimbra(ports, NULL);
 	}

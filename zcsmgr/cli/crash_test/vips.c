@@ -26,10 +26,8 @@ static void add_vip(struct vips *vips, const char *address)
 struct vips vips_on_node(const json_t *service, const char *node)
 {
 	struct vips vips = {0};
-	const json_t *resource;
-	size_t i;
 
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+	json_each(resource, json_object_get(service, "resources")) {
 		const json_t *by_node = json_object_get(resource, "addresses");
 
 		add_vip(&vips, node && by_node ? field_text(by_node, node)
@@ -41,11 +39,9 @@ struct vips vips_on_node(const json_t *service, const char *node)
 struct vips vips_of_sites(const json_t *service)
 {
 	struct vips vips = {0};
-	const json_t *node;
-	size_t i;
 
 	add_vip(&vips, vips_on_node(service, NULL).of[0]);
-	json_array_foreach(json_object_get(service, "nodes"), i, node)
+	json_each(node, json_object_get(service, "nodes"))
 		add_vip(&vips, vips_on_node(service, field_text(node, "name")).of[0]);
 	return vips;
 }

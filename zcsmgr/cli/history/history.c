@@ -115,8 +115,6 @@ static enum cli_exit show_records(const struct cli_options *options, const json_
 	const json_t *records = json_object_get(answer, "records");
 	const char *older = field_text(answer, "older");
 	json_auto_t *chosen = choose(records, since, options->last);
-	const json_t *record;
-	size_t i;
 
 	/* With --json on standard error: standard output must stay valid JSON. */
 	if (*older && lacks_older(options, records, since))
@@ -128,7 +126,7 @@ static enum cli_exit show_records(const struct cli_options *options, const json_
 		field_print(stdout, chosen, true);
 	else if (json_array_size(chosen) == 0)
 		puts("The event log has no matching events.");
-	json_array_foreach(chosen, i, record) {
+	json_each(record, chosen) {
 		if (!options->json)
 			print_record(record);
 	}

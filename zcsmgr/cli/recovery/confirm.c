@@ -37,8 +37,6 @@ static void show_assertion(const json_t *status, const json_t *node)
 {
 	const char *name = field_text(node, "name");
 	char elapsed[OUTPUT_DURATION_SIZE], state[DESCRIBE_SIZE];
-	const json_t *service;
-	size_t i;
 
 	output_say(stderr, OUTPUT_BOLD, 0,
 		   "You are confirming that %s is powered off, and stays off until it rejoins the "
@@ -52,7 +50,7 @@ static void show_assertion(const json_t *status, const json_t *node)
 		fprintf(stderr, ", for %s",
 			output_duration(elapsed, field_number(node, "since_s")));
 	fprintf(stderr, "\n");
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		char line[DESCRIBE_SIZE];
 
 		if (!field_find_name(json_object_get(service, "nodes"), name))

@@ -16,10 +16,7 @@
 
 static bool is_split(const json_t *service)
 {
-	const json_t *node;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "nodes"), i, node)
+	json_each(node, json_object_get(service, "nodes"))
 		if (field_true(json_object_get(node, "storage"), "split_brain"))
 			return true;
 	return false;
@@ -28,13 +25,12 @@ static bool is_split(const json_t *service)
 /* The service that is meant if none is named: the only one, or the only one in split brain. */
 static const char *find_service(const json_t *status)
 {
-	const json_t *services = json_object_get(status, "services"), *service;
+	const json_t *services = json_object_get(status, "services");
 	const char *found = NULL;
-	size_t i;
 
 	if (json_array_size(services) == 1)
 		return field_text(json_array_get(services, 0), "name");
-	json_array_foreach(services, i, service) {
+	json_each(service, services) {
 		if (!is_split(service))
 			continue;
 		if (found)
@@ -75,13 +71,12 @@ static void describe_since(const json_t *losses, char *text, size_t size)
 
 static void show_files(const json_t *losses, const char *node)
 {
-	const json_t *list = json_object_get(losses, "list"), *mail;
+	const json_t *list = json_object_get(losses, "list");
 	unsigned mails = (unsigned)field_number(losses, "mails");
 	unsigned others = (unsigned)field_number(losses, "others");
 	char since[96];
-	size_t i;
 
-	json_array_foreach(list, i, mail)
+	json_each(mail, list)
 		show_mail(mail);
 	if (json_array_size(list) < mails)
 		printf("  ... and %u more\n", mails - (unsigned)json_array_size(list));
@@ -181,10 +176,7 @@ static enum cli_exit refuse(const struct cli_options *options, json_t *losses, c
 
 static bool is_rolled_back(const json_t *service)
 {
-	const json_t *why;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "why"), i, why)
+	json_each(why, json_object_get(service, "why"))
 		if (field_is(why, "code", "WHY_ROLLED_BACK_CHOICE"))
 			return true;
 	return false;
@@ -194,10 +186,7 @@ static bool is_rolled_back(const json_t *service)
    examined, too. The daemon refuses that for a replica that is in use. */
 static void examine_peer(const struct cli_options *options, const json_t *service, json_t *losses)
 {
-	const json_t *node;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "nodes"), i, node) {
+	json_each(node, json_object_get(service, "nodes")) {
 		json_auto_t *answer = NULL;
 		enum cli_exit failure;
 		json_t *written;

@@ -23,11 +23,9 @@ static void refuse(const char *service, const char *reason)
 static bool is_needed(const json_t *status)
 {
 	char reason[FAILOVER_REASON_SIZE];
-	const json_t *service;
 	bool needed = false;
-	size_t i;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		if (!field_is(service, "holder", field_text(status, "node")) ||
 		    failover_view_ready(service, "switchover", reason))
 			continue;

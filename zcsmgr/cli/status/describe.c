@@ -65,14 +65,12 @@ enum output_style describe_node_style(const json_t *node)
 static void print_nodes(FILE *out, const json_t *status)
 {
 	struct table table = {0};
-	const json_t *node;
-	size_t i;
 
 	table_row(&table);
 	table_cell(&table, 0, OUTPUT_BOLD, "Node");
 	table_cell(&table, 1, OUTPUT_BOLD, "For");
 	table_cell(&table, 2, OUTPUT_BOLD, "State");
-	json_array_foreach(json_object_get(status, "nodes"), i, node) {
+	json_each(node, json_object_get(status, "nodes")) {
 		const char *version = field_text(node, STATUS_NODE_VERSION);
 		char text[DESCRIBE_SIZE], since[OUTPUT_DURATION_SIZE];
 
@@ -128,14 +126,11 @@ static bool is_served(const json_t *service)
 
 bool describe_needs_attention(const json_t *status)
 {
-	const json_t *service, *problem;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		if (!is_served(service))
 			return true;
 	}
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		if (verdict_is_serious(problem))
 			return true;
 	}
@@ -235,10 +230,7 @@ static void print_reason(FILE *out, const json_t *reason)
 /* except: a reason that is already printed, or NULL. */
 static void print_reasons(FILE *out, const json_t *service, const json_t *except)
 {
-	const json_t *reason;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "why"), i, reason) {
+	json_each(reason, json_object_get(service, "why")) {
 		if (reason != except)
 			print_reason(out, reason);
 	}
@@ -246,10 +238,7 @@ static void print_reasons(FILE *out, const json_t *service, const json_t *except
 
 static bool has_reason(const json_t *service, const char *text)
 {
-	const json_t *reason;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "why"), i, reason) {
+	json_each(reason, json_object_get(service, "why")) {
 		if (field_is(reason, "text", text))
 			return true;
 	}
@@ -259,8 +248,6 @@ static bool has_reason(const json_t *service, const char *text)
 void describe_why(FILE *out, const json_t *status, const json_t *service)
 {
 	const struct outlook outlook = outlook_of_service(status, service);
-	const json_t *problem;
-	size_t i;
 
 	if (outlook.need != OUTLOOK_NONE) {
 		output_text(out, OUTPUT_BOLD, outlook.text); /* not wrapped, for `head -1` */
@@ -273,7 +260,7 @@ void describe_why(FILE *out, const json_t *status, const json_t *service)
 	if (verdict_find(status, service) > VERDICT_DEGRADED && outlook.need != OUTLOOK_UNCERTAIN)
 		return;
 	/* Problems of the whole cluster degrade a service, but are not among its reasons. */
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		if (verdict_is_serious(problem) && !*field_text(problem, "service") &&
 		    problem != outlook.reason && !has_reason(service, field_text(problem, "text")))
 			print_reason(out, problem);
@@ -287,10 +274,7 @@ void describe_why(FILE *out, const json_t *status, const json_t *service)
 /* Problems of the whole cluster do not count here: the service's tables would not explain them. */
 static bool is_in_trouble(const json_t *status, const json_t *service)
 {
-	const json_t *problem;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		if (verdict_is_serious(problem) &&
 		    field_is(problem, "service", field_text(service, "name")))
 			return true;
@@ -313,14 +297,12 @@ static void print_service(FILE *out, const json_t *status, const json_t *service
 /* A row for each service, then the worst few in full. */
 static void print_several(FILE *out, const json_t *status)
 {
-	const json_t *service;
 	unsigned count = 0;
-	size_t i;
 
 	describe_overview(out, status);
 	fputc('\n', out);
 	for (enum verdict verdict = VERDICTS; verdict-- > 0;) {
-		json_array_foreach(json_object_get(status, "services"), i, service) {
+		json_each(service, json_object_get(status, "services")) {
 			if (verdict_find(status, service) == verdict &&
 			    is_in_trouble(status, service) && count++ < DETAILED_MOST)
 				print_service(out, status, service, false);

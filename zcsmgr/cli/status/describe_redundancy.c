@@ -24,14 +24,13 @@ static void add(struct describe_line *line, enum output_style style, const char 
 
 static void describe_quorum(const json_t *status, struct describe_line *line)
 {
-	const json_t *votes = json_object_get(status, "votes"), *node;
+	const json_t *votes = json_object_get(status, "votes");
 	char without[DESCRIBE_SIZE] = "";
 	bool has_device = false;
-	size_t i;
 
 	if (!json_is_object(votes))
 		return;
-	json_array_foreach(json_object_get(status, "nodes"), i, node) {
+	json_each(node, json_object_get(status, "nodes")) {
 		if (!*field_text(node, "quorum_device"))
 			continue;
 		has_device = true;
@@ -57,10 +56,8 @@ static void add_links(struct describe_line *line, const json_t *node)
 {
 	enum output_style style = OUTPUT_GOOD;
 	char words[DESCRIBE_SIZE] = "";
-	const json_t *link;
-	size_t i;
 
-	json_array_foreach(json_object_get(node, "links"), i, link) {
+	json_each(link, json_object_get(node, "links")) {
 		text_join(words, sizeof(words), ", ", "link %.0f %s", field_number(link, "link"),
 			  field_true(link, "up") ? "up" : "down");
 		if (!field_true(link, "up"))

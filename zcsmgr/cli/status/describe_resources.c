@@ -125,11 +125,9 @@ static enum state state_of(const json_t *status, const json_t *service, size_t p
 /* Returns whether there are any. */
 static bool add_failures(const json_t *service, size_t place, char text[DESCRIBE_SIZE])
 {
-	const json_t *node;
 	bool any = false;
-	size_t i;
 
-	json_array_foreach(failed_on(service, place), i, node) {
+	json_each(node, failed_on(service, place)) {
 		if (!json_is_string(node))
 			continue;
 		text_append(text, DESCRIBE_SIZE, "%s%s", any ? ", " : "; failed on ",
@@ -245,13 +243,11 @@ void describe_overview(FILE *out, const json_t *status)
 	static const char *const titles[] = {"Service", "State", "Node", "VIP",
 					     "Started resources"};
 	struct table table = {0};
-	const json_t *service;
-	size_t i;
 
 	table_row(&table);
 	for (unsigned column = 0; column < sizeof(titles) / sizeof(titles[0]); column++)
 		table_cell(&table, column, OUTPUT_BOLD, "%s", titles[column]);
-	json_array_foreach(json_object_get(status, "services"), i, service)
+	json_each(service, json_object_get(status, "services"))
 		add_service(&table, status, service);
 	table_print(&table, out, 0);
 }

@@ -30,13 +30,11 @@ enum output_style describe_server(const json_t *progress, const json_t *server,
 static void print_table(FILE *out, const json_t *progress)
 {
 	struct table table = {0};
-	const json_t *server;
-	size_t i;
 
 	table_row(&table);
 	table_cell(&table, 0, OUTPUT_BOLD, "Server");
 	table_cell(&table, 1, OUTPUT_BOLD, "State");
-	json_array_foreach(json_object_get(progress, "servers"), i, server) {
+	json_each(server, json_object_get(progress, "servers")) {
 		char times[DESCRIBE_SIZE];
 		enum output_style style = describe_server(progress, server, times);
 

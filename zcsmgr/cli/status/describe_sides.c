@@ -62,12 +62,10 @@ enum output_style describe_copy(const json_t *side, bool with_resync, char text[
 const char *describe_storage(const json_t *service, const json_t *side, const char *key)
 {
 	const char *text = field_text(json_object_get(side, "storage"), key);
-	const json_t *other;
 	char peer[16];
-	size_t i;
 
 	snprintf(peer, sizeof(peer), "peer_%s", key); /* there is no "peer_link" */
-	json_array_foreach(json_object_get(service, "nodes"), i, other) {
+	json_each(other, json_object_get(service, "nodes")) {
 		if (!*text)
 			text = field_text(json_object_get(other, "storage"), peer);
 	}
@@ -114,13 +112,11 @@ void describe_sides(FILE *out, const json_t *status, const json_t *service)
 {
 	static const char *const titles[] = {"Node", "Service", "Role", "Disk", "Link", "Replica"};
 	struct table table = {0};
-	const json_t *side;
-	size_t i;
 
 	table_row(&table);
 	for (unsigned column = NODE; column <= REPLICA; column++)
 		table_cell(&table, column, OUTPUT_BOLD, "%s", titles[column]);
-	json_array_foreach(json_object_get(service, "nodes"), i, side)
+	json_each(side, json_object_get(service, "nodes"))
 		add_side(&table, status, service, side);
 	fputc('\n', out);
 	table_print(&table, out, 2);

@@ -81,11 +81,9 @@ void failover_view_print(FILE *out, const json_t *status)
 
 bool failover_view_show_waiting(const json_t *status, const char *node)
 {
-	const json_t *service;
 	bool all = true;
-	size_t i;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		char reason[FAILOVER_REASON_SIZE];
 		const char *name = field_text(service, "name");
 

@@ -57,11 +57,9 @@ static double run_failed(const struct subject *of, const char *kind)
 
 static double problems(const struct subject *of, const char *level)
 {
-	const json_t *problem;
 	unsigned count = 0;
-	size_t i;
 
-	json_array_foreach(json_object_get(of->status, "attention"), i, problem)
+	json_each(problem, json_object_get(of->status, "attention"))
 		count += field_is(problem, "level", level);
 	return count;
 }

@@ -48,10 +48,7 @@ static void add_cluster(const struct view *view)
 
 static void add_nodes(const struct view *view)
 {
-	const json_t *node;
-	size_t i;
-
-	json_array_foreach(json_object_get(view->status, "nodes"), i, node) {
+	json_each(node, json_object_get(view->status, "nodes")) {
 		char state[DESCRIBE_SIZE], text[2 * DESCRIBE_SIZE], since[OUTPUT_FOR_SIZE];
 
 		snprintf(text, sizeof(text), "%s: %s", field_text(node, "name"),
@@ -71,11 +68,9 @@ static void add_resources(const struct view *view, const json_t *service)
 
 	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
 		const char *before = *text ? "; " : "";
-		const json_t *resource;
 		bool first = true;
-		size_t j;
 
-		json_array_foreach(json_object_get(service, "resources"), j, resource) {
+		json_each(resource, json_object_get(service, "resources")) {
 			if (!field_is(resource, "state", states[i]))
 				continue;
 			text_append(text, sizeof(text), "%s%s%s%s", first ? before : ", ",
@@ -107,14 +102,13 @@ static void add_step(const struct view *view, const json_t *service, const json_
 /* On a small terminal, the servers that are up share one row. */
 static void add_servers(const struct view *view, const json_t *service, bool detailed)
 {
-	const json_t *progress = json_object_get(service, STATUS_SERVICE_PROGRESS), *server;
+	const json_t *progress = json_object_get(service, STATUS_SERVICE_PROGRESS);
 	const char *name = field_text(service, "name");
 	char up[2 * DESCRIBE_SIZE] = "";
-	size_t i;
 
 	if (*field_text(progress, "note"))
 		screen_row(view->screen, name, OUTPUT_PLAIN, 4, field_text(progress, "note"), "");
-	json_array_foreach(json_object_get(progress, "servers"), i, server) {
+	json_each(server, json_object_get(progress, "servers")) {
 		char text[DESCRIBE_SIZE], times[DESCRIBE_SIZE];
 		enum output_style style = describe_server(progress, server, times);
 
@@ -147,10 +141,9 @@ static void add_replica(const struct view *view, const json_t *service, const js
 
 static void add_service(const struct view *view, const json_t *service, bool detailed)
 {
-	const json_t *users = json_object_get(service, "users"), *side;
+	const json_t *users = json_object_get(service, "users");
 	char text[2 * DESCRIBE_SIZE], state[DESCRIBE_SIZE], since[OUTPUT_FOR_SIZE] = "";
 	enum output_style style = verdict_of_service(view->status, service, text);
-	size_t i;
 
 	if (!field_is(users, "state", "served")) {
 		describe_service(service, state);
@@ -162,10 +155,10 @@ static void add_service(const struct view *view, const json_t *service, bool det
 	screen_row(view->screen, "", style, 0, text, since);
 	if (detailed)
 		add_resources(view, service);
-	json_array_foreach(json_object_get(service, "nodes"), i, side)
+	json_each(side, json_object_get(service, "nodes"))
 		add_step(view, service, side);
 	add_servers(view, service, detailed);
-	json_array_foreach(json_object_get(service, "nodes"), i, side) {
+	json_each(side, json_object_get(service, "nodes")) {
 		if (detailed || field_true(json_object_get(side, "storage"), "syncing"))
 			add_replica(view, service, side);
 	}
@@ -203,14 +196,11 @@ static void add_time(const struct view *view)
 
 static void draw(const struct view *view, bool detailed)
 {
-	const json_t *service;
-	size_t i;
-
 	screen_begin(view->screen);
 	add_cluster(view);
 	add_nodes(view);
 	screen_gap(view->screen);
-	json_array_foreach(json_object_get(view->status, "services"), i, service)
+	json_each(service, json_object_get(view->status, "services"))
 		add_service(view, service, detailed);
 	screen_gap(view->screen);
 	add_problems(view);
@@ -221,10 +211,8 @@ static void draw(const struct view *view, bool detailed)
 static void look_up_steps(struct view *view)
 {
 	char steps[sizeof(view->steps)] = "";
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(json_object_get(view->status, "services"), i, service)
+	json_each(service, json_object_get(view->status, "services"))
 		text_append(steps, sizeof(steps), "%s %s\n", field_text(service, "phase"),
 			    field_text(service, "step"));
 	if (strcmp(steps, view->steps) != 0) {

@@ -82,11 +82,10 @@ static bool is_code(const json_t *reason, enum reason_code code)
 /* A new array of the service's reasons, followed by the problems of the whole cluster. */
 static json_t *collect_reasons(const json_t *status, const json_t *service)
 {
-	json_t *reasons = json_array(), *problem;
-	size_t i;
+	json_t *reasons = json_array();
 
 	json_array_extend(reasons, json_object_get(service, "why"));
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		if (!*field_text(problem, "service"))
 			json_array_append(reasons, problem);
 	}
@@ -96,10 +95,7 @@ static json_t *collect_reasons(const json_t *status, const json_t *service)
 /* The first reason with that code; NULL: none. */
 static const json_t *find(const json_t *reasons, enum reason_code code)
 {
-	const json_t *reason;
-	size_t i;
-
-	json_array_foreach(reasons, i, reason) {
+	json_each(reason, reasons) {
 		if (is_code(reason, code))
 			return reason;
 	}
@@ -124,10 +120,7 @@ static bool is_expected(const json_t *reason)
    has the timer; it says nothing about a second lost node. */
 static bool has_doubt(const json_t *reasons, const json_t *awaited)
 {
-	const json_t *reason;
-	size_t i;
-
-	json_array_foreach(reasons, i, reason) {
+	json_each(reason, reasons) {
 		if (verdict_is_serious(reason) && reason != awaited && !is_expected(reason))
 			return true;
 		if (is_code(reason, REASON_WHY_CLEARANCE) &&
@@ -141,11 +134,10 @@ static bool has_doubt(const json_t *reasons, const json_t *awaited)
    offline peer. */
 static const json_t *find_worst(const json_t *reasons)
 {
-	const json_t *worst = NULL, *reason;
+	const json_t *worst = NULL;
 	int highest = -1;
-	size_t i;
 
-	json_array_foreach(reasons, i, reason) {
+	json_each(reason, reasons) {
 		int rank = 2 * names_find_level(field_text(reason, "level")) +
 			   !is_code(reason, REASON_WHY_UNLINKED);
 
@@ -160,10 +152,7 @@ static const json_t *find_worst(const json_t *reasons)
 /* The first reason that is no normal part of a recovery, and has advice; NULL: none. */
 static const json_t *find_advice(const json_t *reasons)
 {
-	const json_t *reason;
-	size_t i;
-
-	json_array_foreach(reasons, i, reason) {
+	json_each(reason, reasons) {
 		if (*field_text(reason, "advice") && !is_expected(reason))
 			return reason;
 	}
@@ -338,10 +327,8 @@ struct outlook outlook_of_cluster(const json_t *status)
 {
 	struct outlook worst = {.need = OUTLOOK_NONE};
 	unsigned worst_rank = 0;
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		struct outlook outlook = outlook_of_service(status, service);
 		bool outage = outlook.need > OUTLOOK_INTENDED &&
 			      verdict_find(status, service) > VERDICT_DEGRADED;

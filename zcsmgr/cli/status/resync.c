@@ -53,12 +53,10 @@ static double left_by_drbd_9(void)
 
 void resync_add(json_t *status)
 {
-	const json_t *service, *side;
 	double left_s = -1;
-	size_t i, j;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
-		json_array_foreach(json_object_get(service, "nodes"), j, side) {
+	json_each(service, json_object_get(status, "services")) {
+		json_each(side, json_object_get(service, "nodes")) {
 			json_t *storage = json_object_get(side, "storage");
 
 			if (!field_true(storage, "syncing"))

@@ -8,10 +8,9 @@
 /* The daemon warns only after its next comparison of the nodes, which may be a day away. */
 static void ensure_warning(json_t *attention, const char *service, const char *text)
 {
-	const json_t *problem;
-	size_t i, place = 0;
+	size_t place = 0;
 
-	json_array_foreach(attention, i, problem) {
+	json_each(problem, attention) {
 		if (field_is(problem, "text", text))
 			return;
 		place += field_is(problem, "level", "error");
@@ -40,10 +39,7 @@ static void add_run(json_t *status, json_t *service, const char *kind)
 
 void snapshot_runs_view_add(json_t *status)
 {
-	json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		for (unsigned kind = 0; kind < SNAPSHOT_RUN_KINDS; kind++)
 			add_run(status, service, snapshot_run_kinds[kind]);
 	}
@@ -88,10 +84,7 @@ enum output_style snapshot_runs_view_describe(const json_t *service, const char 
 
 void snapshot_runs_view_print(FILE *out, const json_t *status)
 {
-	const json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		for (unsigned kind = 0; kind < SNAPSHOT_RUN_KINDS; kind++) {
 			char text[SNAPSHOT_RUN_TEXT_SIZE];
 			enum output_style style = snapshot_runs_view_describe(

@@ -37,14 +37,13 @@ enum cli_exit why_verb(const struct cli_options *options, char **arguments)
 {
 	enum cli_exit failure = CLI_FAILED;
 	json_auto_t *status = query(options, arguments[0], arguments[1], &failure);
-	const json_t *services = json_object_get(status, "services"), *service;
-	size_t i;
+	const json_t *services = json_object_get(status, "services");
 
 	if (!status)
 		return failure;
 	if (options->json)
 		field_print(stdout, services, true);
-	json_array_foreach(services, i, service) {
+	json_each(service, services) {
 		if (!options->json)
 			describe_why(stdout, status, service);
 	}

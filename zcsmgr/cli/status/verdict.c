@@ -15,10 +15,7 @@ bool verdict_is_serious(const json_t *problem)
 
 static bool has_problem(const json_t *status, const json_t *service)
 {
-	const json_t *problem;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "attention"), i, problem) {
+	json_each(problem, json_object_get(status, "attention")) {
 		if (verdict_is_serious(problem) &&
 		    (!*field_text(problem, "service") ||
 		     field_is(problem, "service", field_text(service, "name"))))
@@ -62,10 +59,7 @@ bool verdict_is_unmonitored(const json_t *resource)
 
 static bool has_unmonitored(const json_t *service)
 {
-	const json_t *resource;
-	size_t i;
-
-	json_array_foreach(json_object_get(service, "resources"), i, resource) {
+	json_each(resource, json_object_get(service, "resources")) {
 		if (verdict_is_unmonitored(resource))
 			return true;
 	}
@@ -160,10 +154,8 @@ static void print_summary(FILE *out, const json_t *status)
 	char line[LINE_SIZE], parts[LINE_SIZE / 2] = "";
 	enum verdict worst = VERDICT_OK;
 	const char *worst_name = "";
-	const json_t *service;
-	size_t i;
 
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		enum verdict verdict = verdict_find(status, service);
 
 		count[verdict]++;

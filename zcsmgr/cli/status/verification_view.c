@@ -15,11 +15,10 @@ enum { LINE_SIZE = 384 };
 static void ensure_warning(json_t *attention, const char *service)
 {
 	char text[LINE_SIZE];
-	const json_t *problem;
-	size_t i, place = 0;
+	size_t place = 0;
 
 	snprintf(text, sizeof(text), VERIFICATION_OBJECT, service);
-	json_array_foreach(attention, i, problem) {
+	json_each(problem, attention) {
 		if (field_is(problem, "object", text))
 			return;
 		place += field_is(problem, "level", "error");
@@ -33,10 +32,7 @@ static void ensure_warning(json_t *attention, const char *service)
 
 void verification_view_add(json_t *status)
 {
-	json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		const char *name = field_text(service, "name");
 		json_t *record = verification_read(VERIFICATION_DIRECTORY, name);
 
@@ -79,10 +75,7 @@ static void describe(const json_t *record, char line[LINE_SIZE])
 
 void verification_view_print(FILE *out, const json_t *status)
 {
-	const json_t *service;
-	size_t i;
-
-	json_array_foreach(json_object_get(status, "services"), i, service) {
+	json_each(service, json_object_get(status, "services")) {
 		const json_t *record = json_object_get(service, "verification");
 		char line[LINE_SIZE] = "";
 

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "clocks.h"
+#include "field.h"
 #include "names.h"
 #include "stamp.h"
 
@@ -26,10 +27,8 @@ static enum reason_code code_of(const json_t *record)
 bool unfinished_fencing_in(const json_t *records, const char *node, double since, bool left_off)
 {
 	double now = wall_time();
-	const json_t *record;
-	size_t i;
 
-	json_array_foreach(records, i, record) {
+	json_each(record, records) {
 		const char *about = json_string_value(json_object_get(record, "about"));
 		double when = json_number_value(json_object_get(record, "time"));
 

@@ -81,10 +81,7 @@ static bool all_have_reported(const struct comparison *comparison, const struct 
 
 static bool is_known(const json_t *troubles, const char *text)
 {
-	json_t *one;
-	size_t index;
-
-	json_array_foreach(troubles, index, one) {
+	json_each(one, troubles) {
 		if (field_is(one, "text", text))
 			return true;
 	}
@@ -93,10 +90,7 @@ static bool is_known(const json_t *troubles, const char *text)
 
 static bool is_about_fencing(const json_t *troubles)
 {
-	const json_t *one;
-	size_t index;
-
-	json_array_foreach(troubles, index, one) {
+	json_each(one, troubles) {
 		if (json_object_get(one, "fences"))
 			return true;
 	}
@@ -108,14 +102,13 @@ static bool is_about_fencing(const json_t *troubles)
  * problem of that object; NULL: they replace all problems. */
 static void update_problems(struct comparison *comparison, const json_t *findings, const char *only)
 {
-	json_t *troubles = json_array(), *one;
-	size_t index;
+	json_t *troubles = json_array();
 
-	json_array_foreach(comparison->troubles, index, one) {
+	json_each(one, comparison->troubles) {
 		if (only && !field_is(one, "object", only))
 			json_array_append(troubles, one);
 	}
-	json_array_foreach(findings, index, one) {
+	json_each(one, findings) {
 		json_auto_t *problem = comparison_problem(one);
 		const char *text = field_text(problem, "text");
 

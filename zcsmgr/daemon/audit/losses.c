@@ -149,10 +149,8 @@ static uint64_t disconnected_since(const struct context *context, const char *se
 	json_t *records = journal_history(context->journal, service, JOURNAL_RECORDS,
 					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
 	double since = 0;
-	json_t *record;
-	size_t i;
 
-	json_array_foreach(records, i, record) {
+	json_each(record, records) {
 		if (field_is(record, "code", "DISK_CONNECTED"))
 			since = 0;
 		else if (field_is(record, "code", "DISK_DISCONNECTED") && since == 0)

@@ -60,10 +60,7 @@ static json_int_t key_of(const char *command, const json_t *event)
 
 static void add_key(json_t *keys, json_int_t key)
 {
-	const json_t *known;
-	size_t i;
-
-	json_array_foreach(keys, i, known) {
+	json_each(known, keys) {
 		if (json_integer_value(known) == key)
 			return;
 	}
@@ -128,12 +125,9 @@ enum alert_duty alert_claims_duty(const struct alert_claims *claims,
 void alert_claims_receive(struct alert_claims *claims, uint32_t sender,
 			  const struct peer_alert *alert)
 {
-	const json_t *key;
-	size_t i;
-
 	if (sender == claims->context->settings.nodeid)
 		return;
-	json_array_foreach(alert->keys, i, key) {
+	json_each(key, alert->keys) {
 		claims->ring[claims->count++ % ALERT_CLAIMS] = (struct alert_claim){
 			.key = json_integer_value(key),
 			.call = alert->call,

@@ -331,10 +331,8 @@ static uint64_t digest_why(const json_t *steady, const char *service, unsigned f
 {
 	uint64_t digest = digest_add_number(digest_text(DIGEST_OF_NOTHING, service), failures);
 	json_auto_t *why = explain_why(steady, service);
-	const json_t *line;
-	size_t i;
 
-	json_array_foreach(why, i, line) {
+	json_each(line, why) {
 		digest = digest_text(digest, field_text(line, "code"));
 		digest = digest_text(digest, field_text(line, "text"));
 	}

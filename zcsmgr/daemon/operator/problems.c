@@ -125,10 +125,8 @@ static bool is_logged(const struct context *context, const struct problem *probl
 {
 	json_auto_t *events = journal_history(context->journal, NULL, EVENTS, SIZE_MAX, NULL);
 	double from = wall_time() - (double)(now_ms - problem->since_ms) / 1000 - EARLIER_S;
-	const json_t *event;
-	size_t i;
 
-	json_array_foreach(events, i, event) {
+	json_each(event, events) {
 		if (field_number(event, "time") >= from && level_of(event) >= level &&
 		    strcmp(topic_of(event).name, topic_of(problem->line).name) == 0 &&
 		    may_match(event, problem->line, "service") &&
@@ -296,8 +294,6 @@ static void scan(struct problems *problems, uint64_t now_ms)
 	struct situation situation;
 	struct core_status status;
 	struct troubles troubles;
-	json_t *line;
-	size_t i;
 
 	if (problems->scanned_ms == 0)
 		grace_begin(&problems->starting, now_ms, STARTING_MS);
@@ -306,7 +302,7 @@ static void scan(struct problems *problems, uint64_t now_ms)
 	core_status(problems->context->core, situation.now_ms, &status);
 	lines = explain(&situation, &status);
 	shown = explain_problems(lines);
-	json_array_foreach(shown, i, line) {
+	json_each(line, shown) {
 		if (level_of(line) >= REASON_WARNING && topic_of(line).kind != TOPIC_PROGRESS)
 			track(problems, line, now_ms);
 	}

@@ -379,10 +379,8 @@ static bool about_resources(struct list *list, const char *service, enum reason_
 
 	for (unsigned i = 0; i < list->status->node_count; i++) {
 		json_auto_t *complaints = complaints_of(list->situation, list->status, i);
-		json_t *line;
-		size_t j;
 
-		json_array_foreach(complaints, j, line) {
+		json_each(line, complaints) {
 			if (json_array_size(list->lines) < LINES &&
 			    (!service || field_is(line, "service", service)) &&
 			    (code == REASON_NONE ||
@@ -441,10 +439,8 @@ json_t *explain(const struct situation *situation, const struct core_status *sta
 static bool is_listed(const json_t *lines, const json_t *line)
 {
 	const char *service = field_text(line, "service"), *text = field_text(line, "text");
-	const json_t *other;
-	size_t i;
 
-	json_array_foreach(lines, i, other) {
+	json_each(other, lines) {
 		if ((field_is(other, "text", text) || field_is(other, "repeats", text)) &&
 		    (*service || !*field_text(other, "service")))
 			return true;
@@ -454,10 +450,9 @@ static bool is_listed(const json_t *lines, const json_t *line)
 
 json_t *explain_why(const json_t *lines, const char *service)
 {
-	json_t *why = json_array(), *line;
-	size_t i;
+	json_t *why = json_array();
 
-	json_array_foreach(lines, i, line) {
+	json_each(line, lines) {
 		if (field_is(line, "service", service) && !json_object_get(line, "repeats") &&
 		    !is_listed(why, line))
 			json_array_append(why, line);
@@ -467,11 +462,10 @@ json_t *explain_why(const json_t *lines, const char *service)
 
 json_t *explain_problems(const json_t *lines)
 {
-	json_t *problems = json_array(), *line;
-	size_t i;
+	json_t *problems = json_array();
 
 	for (enum reason_level level = REASON_ERROR; level >= REASON_NOTICE; level--)
-		json_array_foreach(lines, i, line) {
+		json_each(line, lines) {
 			if (field_is(line, "level", names_level(level)) &&
 			    !is_listed(problems, line))
 				json_array_append(problems, line);
@@ -482,10 +476,9 @@ json_t *explain_problems(const json_t *lines)
 json_t *explain_attention(const json_t *lines)
 {
 	json_auto_t *problems = explain_problems(lines);
-	json_t *attention = json_deep_copy(problems), *line;
-	size_t i;
+	json_t *attention = json_deep_copy(problems);
 
-	json_array_foreach(attention, i, line) {
+	json_each(line, attention) {
 		json_object_del(line, "repeats");
 		json_object_del(line, "cause");
 	}

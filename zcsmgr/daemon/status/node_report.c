@@ -100,10 +100,8 @@ static bool lists(const struct situation *situation, const struct core_status *s
 		  unsigned node, const char *key, unsigned target)
 {
 	json_auto_t *report = report_of(situation, status, node);
-	const json_t *nodeid;
-	size_t i;
 
-	json_array_foreach(json_object_get(report, key), i, nodeid) {
+	json_each(nodeid, json_object_get(report, key)) {
 		if (json_integer_value(nodeid) == status->nodes[target].nodeid)
 			return true;
 	}

@@ -57,10 +57,8 @@ static void discard(struct inquiry *inquiry)
 static void add_line(struct inquiry *inquiry, json_t *line)
 {
 	bool wanted = line && json_array_size(inquiry->reasons) < ANSWER_REASONS;
-	const json_t *known;
-	size_t i;
 
-	json_array_foreach(inquiry->reasons, i, known)
+	json_each(known, inquiry->reasons)
 		wanted = wanted && !field_is(known, "text", field_text(line, "text"));
 	if (wanted)
 		json_array_append_new(inquiry->reasons,
@@ -134,10 +132,7 @@ static bool prevents_fencing(const struct inquiry *inquiry, const json_t *findin
 static void check_findings(struct inquiry *inquiry, int node,
 			   bool (*prevents)(const struct inquiry *, const json_t *, int))
 {
-	const json_t *finding;
-	size_t i;
-
-	json_array_foreach(inquiry->situation->differences, i, finding) {
+	json_each(finding, inquiry->situation->differences) {
 		if (prevents(inquiry, finding, node))
 			add_line(inquiry, explain_finding(finding));
 	}
@@ -186,10 +181,8 @@ static void check_monitors(struct inquiry *inquiry)
 {
 	json_auto_t *complaints =
 		complaints_of(inquiry->situation, inquiry->status, (unsigned)inquiry->active);
-	json_t *line;
-	size_t i;
 
-	json_array_foreach(complaints, i, line) {
+	json_each(line, complaints) {
 		if (field_is(line, "service", inquiry->config->name) &&
 		    field_true(line, "cannot_start"))
 			add_line(inquiry, json_incref(line));
@@ -212,15 +205,13 @@ static void check_host(struct inquiry *inquiry, int node)
 {
 	json_auto_t *complaints =
 		complaints_of(inquiry->situation, inquiry->status, (unsigned)node);
-	json_t *line;
-	size_t i;
 
 	add_line(inquiry,
 		 node_report_state_line(inquiry->situation, inquiry->status, (unsigned)node));
 	check_findings(inquiry, node, prevents_start);
 	check_monitors(inquiry);
 	check_dns_update(inquiry);
-	json_array_foreach(complaints, i, line) {
+	json_each(line, complaints) {
 		if (field_is(line, "service", inquiry->config->name) &&
 		    field_is(line, "code", names_reason_code(REASON_WHY_LEFTOVER)))
 			add_line(inquiry, json_incref(line));
@@ -339,14 +330,12 @@ json_t *readiness_of_service(const struct situation *situation, const struct cor
 			is_standby(&all, (int)i)
 				? readiness_of_node(situation, status, service, i, kind)
 				: NULL;
-		json_t *reason;
-		size_t j;
 
 		if (field_true(answer, "ready")) {
 			json_array_clear(all.reasons);
 			return conclude(&all);
 		}
-		json_array_foreach(json_object_get(answer, "reasons"), j, reason)
+		json_each(reason, json_object_get(answer, "reasons"))
 			add_line(&all, json_incref(reason));
 	}
 	if (is_clear(&all))

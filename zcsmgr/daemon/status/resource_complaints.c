@@ -147,10 +147,8 @@ json_t *complaints_failure(const struct situation *situation, const struct core_
 			   unsigned index, unsigned node)
 {
 	json_auto_t *complaints = complaints_of(situation, status, node);
-	json_t *line;
-	size_t i;
 
-	json_array_foreach(complaints, i, line) {
+	json_each(line, complaints) {
 		if (field_is(line, "service", situation->config->services[index].name) &&
 		    is_failure(line))
 			return json_incref(line);
@@ -164,10 +162,8 @@ uint32_t complaints_failed(const struct situation *situation, const struct core_
 	const struct service_config *config = &situation->config->services[index];
 	json_auto_t *complaints = complaints_of(situation, status, node);
 	uint32_t failed = 0;
-	const json_t *line;
-	size_t i;
 
-	json_array_foreach(complaints, i, line) {
+	json_each(line, complaints) {
 		if (!field_is(line, "service", config->name) || !is_failure(line))
 			continue;
 		for (unsigned j = 0; j < config->resource_count; j++)

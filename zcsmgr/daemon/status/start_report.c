@@ -5,10 +5,7 @@
 
 json_t *start_report_find(const json_t *starts, uint32_t nodeid, const char *service)
 {
-	json_t *start;
-	size_t i;
-
-	json_array_foreach(starts, i, start) {
+	json_each(start, starts) {
 		if (field_number(start, "node") == nodeid && field_is(start, "service", service))
 			return start;
 	}
@@ -18,10 +15,8 @@ json_t *start_report_find(const json_t *starts, uint32_t nodeid, const char *ser
 json_t *start_report_build(const struct situation *situation)
 {
 	json_t *own = NULL;
-	const json_t *start;
-	size_t i;
 
-	json_array_foreach(situation->starts, i, start) {
+	json_each(start, situation->starts) {
 		if (field_number(start, "node") != situation->settings->nodeid ||
 		    json_array_size(own) == START_REPORT_STARTS)
 			continue;
@@ -47,13 +42,12 @@ json_t *start_report_progress(const struct situation *situation, const struct co
 						situation->config->services[service].name);
 	double since_ms = (double)situation->now_ms - field_number(start, "began_ms");
 	const char *note = field_text(start, json_object_get(start, "note") ? "note" : "work");
-	json_t *servers, *server;
-	size_t i;
+	json_t *servers;
 
 	if (!start || situation_seen(status, holder) == CORE_NONE)
 		return json_null();
 	servers = json_array();
-	json_array_foreach(json_object_get(start, "servers"), i, server) {
+	json_each(server, json_object_get(start, "servers")) {
 		json_t *shown = json_pack(
 			"{s:s, s:s, s:o, s:o}", "name", field_text(server, "name"), "state",
 			field_text(server, "state"), "after_s", seconds_of(server, "changed_ms"),

@@ -78,10 +78,8 @@ static bool is_in_doubt(const struct situation *situation, const struct core_sta
 	const struct core_service_status *service = &status->services[index];
 	json_auto_t *complaints = complaints_of(situation, status, (unsigned)holder);
 	bool doubt = false;
-	json_t *line;
-	size_t i;
 
-	json_array_foreach(complaints, i, line)
+	json_each(line, complaints)
 		doubt = doubt || field_is(line, "service", situation->config->services[index].name);
 	return doubt || lacks_carrier(service) || lacks_gateway(situation, status, index) ||
 	       has_why(service, REASON_WHY_NEEDS, service->holder);
@@ -110,10 +108,8 @@ static bool is_failing(const struct situation *situation, const struct core_stat
 		       unsigned index, int holder)
 {
 	json_auto_t *complaints = complaints_of(situation, status, (unsigned)holder);
-	json_t *line;
-	size_t i;
 
-	json_array_foreach(complaints, i, line) {
+	json_each(line, complaints) {
 		if (field_is(line, "service", situation->config->services[index].name) &&
 		    (field_is(line, "code", "WHY_NO_ANSWER") ||
 		     field_is(line, "code", "WHY_RESOURCE_FAILED")))

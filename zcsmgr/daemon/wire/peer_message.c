@@ -77,10 +77,9 @@ static void add_flag(json_t *complaint)
 /* Returns a new array. */
 static json_t *with_words(const json_t *complaints)
 {
-	json_t *copy = json_deep_copy(complaints), *one;
-	size_t i;
+	json_t *copy = json_deep_copy(complaints);
 
-	json_array_foreach(copy, i, one) {
+	json_each(one, copy) {
 		if (field_true(one, "cannot_start") && !has_words(one))
 			json_object_set_new(
 				one, "text",

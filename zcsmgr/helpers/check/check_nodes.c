@@ -30,8 +30,6 @@ static void report_answer(struct check *check, const json_t *answer)
 {
 	const json_t *findings = json_object_get(answer, "findings");
 	const char *code = field_text(answer, "code");
-	json_t *one;
-	size_t i;
 
 	if (!answer)
 		check_report_add(check, FINDING_WARNING, "nodes",
@@ -43,7 +41,7 @@ static void report_answer(struct check *check, const json_t *answer)
 	else if (!findings)
 		check_report_add(check, FINDING_WARNING, "nodes", "not compared: %s",
 				 field_text(answer, "text"));
-	json_array_foreach(findings, i, one) {
+	json_each(one, findings) {
 		if (field_is(one, "node", check->node) &&
 		    !field_is(one, "object", HOST_NAME_SERVER) &&
 		    !field_is(one, "object", HOST_SERVER_NAME))
@@ -58,14 +56,11 @@ static void report_failing_tools(struct check *check, const char *socket)
 {
 	json_auto_t *request = json_pack("{s:s}", "verb", "status"), *answer = NULL;
 	struct control *control = control_connect(socket, SLACK_MS);
-	const json_t *line;
-	size_t i;
 
 	if (control && control_send(control, request) == 0)
 		answer = control_receive(control, SLACK_MS);
 	control_close(control);
-	json_array_foreach(json_object_get(json_object_get(answer, "status"), "attention"), i,
-			   line) {
+	json_each(line, json_object_get(json_object_get(answer, "status"), "attention")) {
 		const char *service = field_text(line, "service");
 		char object[2 * CONFIG_NAME_SIZE];
 

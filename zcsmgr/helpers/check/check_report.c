@@ -71,11 +71,9 @@ void check_report_waiting(const struct check *check, const char *object, uint64_
 
 static unsigned count(const struct check *check, const char *level)
 {
-	const json_t *finding;
 	unsigned found = 0;
-	size_t i;
 
-	json_array_foreach(check->findings, i, finding)
+	json_each(finding, check->findings)
 		found += field_is(finding, "finding", level);
 	return found;
 }

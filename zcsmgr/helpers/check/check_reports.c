@@ -30,15 +30,13 @@ static void add_host(struct found *found, const char *node, const json_t *host)
 {
 	static const char *const known[] = {"ok", "warning", "error"};
 	const char *problem = field_text(host, "problem");
-	size_t index;
-	json_t *one;
 
 	/* The status shows an absent node anyway, but not a node whose checks hang or crash. */
 	if (*problem)
 		append(found,
 		       host_with_risk(host_finding(node, "warning", "check", "%s", problem),
 				      field_true(host, "unchecked") ? RISK_NONE : RISK_DRIFT));
-	json_array_foreach(json_object_get(host, "findings"), index, one) {
+	json_each(one, json_object_get(host, "findings")) {
 		const char *object = field_text(one, "object"), *text = field_text(one, "text");
 		enum risk risk = risk_find(field_text(one, "risk"));
 
@@ -56,10 +54,7 @@ static void add_host(struct found *found, const char *node, const json_t *host)
 
 static void append_all(struct found *found, json_t *findings)
 {
-	json_t *one;
-	size_t index;
-
-	json_array_foreach(findings, index, one)
+	json_each(one, findings)
 		append(found, json_incref(one));
 	json_decref(findings);
 }

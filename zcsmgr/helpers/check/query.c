@@ -43,10 +43,7 @@ static struct config *read_config(const char *node, struct config_error *error)
 
 static void add_texts(json_t *texts, const json_t *findings, const char *level)
 {
-	json_t *finding;
-	size_t index;
-
-	json_array_foreach(findings, index, finding)
+	json_each(finding, findings)
 		if (field_is(finding, "finding", level))
 			json_array_append(texts, json_object_get(finding, "text"));
 }
