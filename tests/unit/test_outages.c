@@ -153,7 +153,8 @@ static void observe(enum core_phase phase, unsigned without_gateway)
 			service->why[service->why_count++] =
 				(struct reason){.code = REASON_WHY_GATEWAY, .node = i + 1};
 	overview_situation(&daemon_->overview, &situation);
-	outages_follow(&daemon_->outages, &situation, &status);
+	situation.status = &status;
+	outages_follow(&daemon_->outages, &situation);
 }
 
 static void a_router_that_restarts_is_no_outage(void **state)

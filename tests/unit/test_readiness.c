@@ -85,7 +85,8 @@ static int set_up(void **state)
 	zimbra->holder = ASTAPOR;
 	because(REASON_WHY_ACTIVE, ASTAPOR);
 	findings = json_array();
-	situation = (struct situation){.config = &config,
+	situation = (struct situation){.status = &status,
+				       .config = &config,
 				       .settings = &settings,
 				       .facts = &facts,
 				       .complaints = &complaints,
@@ -134,7 +135,7 @@ static void check_fails(const char *node, const char *object)
 /* The code of the first reason, or "ready". */
 static void expect_answer(enum readiness_kind kind, const char *code)
 {
-	json_auto_t *answer = readiness_of_service(&situation, &status, 0, kind);
+	json_auto_t *answer = readiness_of_service(&situation, 0, kind);
 	const json_t *first = json_array_get(json_object_get(answer, "reasons"), 0);
 
 	assert_int_equal(field_true(answer, "ready"), first == NULL);
@@ -149,7 +150,7 @@ static void expect(const char *failover, const char *switchover)
 
 static void expect_attention(const char *part)
 {
-	json_auto_t *lines = explain(&situation, &status), *attention = explain_attention(lines);
+	json_auto_t *lines = explain(&situation), *attention = explain_attention(lines);
 
 	assert_non_null(strstr(field_text(json_array_get(attention, 0), "text"), part));
 }
@@ -167,7 +168,7 @@ static void expect_version(unsigned node, const char *expected)
 	json_auto_t *shown = json_object();
 	const json_t *version;
 
-	node_report_show(&situation, &status, node, shown);
+	node_report_show(&situation, node, shown);
 	version = json_object_get(shown, "version");
 	assert_string_equal(json_is_null(version) ? "unknown" : json_string_value(version),
 			    expected);
@@ -327,8 +328,7 @@ static uint32_t chosen;
 static enum reason_code run_command(enum core_verb verb, uint32_t nodeid, bool force)
 {
 	struct core_command command = {.verb = verb, .nodeid = nodeid, .force = force};
-	enum reason_code code =
-		readiness_refusal(&situation, &status, &command, refusal, sizeof(refusal));
+	enum reason_code code = readiness_refusal(&situation, &command, refusal, sizeof(refusal));
 
 	chosen = command.nodeid;
 	return code;
@@ -379,7 +379,7 @@ static void a_move_goes_to_the_standby_that_is_ready(void **state)
 
 static void expect_fence_device(unsigned node, const char *expected)
 {
-	json_auto_t *state = redundancy_fence_device(&situation, &status, node);
+	json_auto_t *state = redundancy_fence_device(&situation, node);
 
 	assert_string_equal(json_is_null(state) ? "not tested" : json_string_value(state),
 			    expected);
@@ -410,14 +410,13 @@ static void an_answer_has_a_time_and_ends_with_a_failed_query(void **state)
 
 	(void)state;
 	situation.agents_answered = answered;
-	assert_true(node_report_answer_time(&situation, &status, 0) ==
-		    0); /* no node fences itself */
+	assert_true(node_report_answer_time(&situation, 0) == 0); /* no node fences itself */
 	hear(BRAAVOS, "[{\"report\":{\"can_fence\":[1],\"answered\":{\"astapor\":2000.5}}}]");
-	assert_true(node_report_answer_time(&situation, &status, 0) == 2000.5);
-	assert_true(node_report_answer_time(&situation, &status, 1) == 1000);
+	assert_true(node_report_answer_time(&situation, 0) == 2000.5);
+	assert_true(node_report_answer_time(&situation, 1) == 1000);
 	facts_fence(&facts, BRAAVOS, false, "no route to host");
 	expect_fence_device(1, "fails");
-	assert_true(node_report_answer_time(&situation, &status, 1) == 0);
+	assert_true(node_report_answer_time(&situation, 1) == 0);
 	answered[1] = facts_fence_of(&facts, BRAAVOS)->failed_time + 1;
 	expect_fence_device(1, "answers");
 }
@@ -430,7 +429,7 @@ static void a_fenced_node_has_the_error_of_its_power_on(void **state)
 	status.nodes[1] =
 		(struct core_node_status){.nodeid = BRAAVOS, .fenced = true, .same_config = true};
 	facts_fence(&facts, BRAAVOS, false, "no route to host");
-	lines = explain(&situation, &status);
+	lines = explain(&situation);
 	assert_string_equal(
 		field_text(json_array_get(lines, 0), "text"),
 		"braavos is offline: it was fenced; then its fence agent failed: no route to host");
@@ -440,7 +439,7 @@ static size_t count_redundancy_warnings(void)
 {
 	json_auto_t *lines = json_array();
 
-	redundancy_explain(&situation, &status, lines);
+	redundancy_explain(&situation, lines);
 	return json_array_size(lines);
 }
 
@@ -451,15 +450,15 @@ static void votes_and_links_are_unknown_when_the_measurement_is_out_of_date(void
 	assert_int_equal(count_redundancy_warnings(), 2);
 	status.nodes[1].member = false;
 	assert_int_equal(count_redundancy_warnings(), 0);
-	assert_true(json_is_null(redundancy_links(&situation, &status, 1)));
+	assert_true(json_is_null(redundancy_links(&situation, 1)));
 	status.nodes[0].silent = true;
-	assert_true(json_is_null(redundancy_votes(&situation, &status)));
+	assert_true(json_is_null(redundancy_votes(&situation)));
 }
 
 /* The codes of the lines that warn of self-fencing, each followed by a space. */
 static void expect_self_fence_warnings(const char *expected)
 {
-	json_auto_t *lines = explain(&situation, &status);
+	json_auto_t *lines = explain(&situation);
 	char codes[128] = "";
 	const json_t *line;
 	size_t i;

@@ -57,7 +57,8 @@ static int set_up(void **state)
 	settings.node_count = 2;
 	settings.nodes[0] = (struct core_node){.nodeid = ASTAPOR, .name = "astapor"};
 	settings.nodes[1] = (struct core_node){.nodeid = BRAAVOS, .name = "braavos"};
-	situation = (struct situation){.config = &config,
+	situation = (struct situation){.status = &status,
+				       .config = &config,
 				       .settings = &settings,
 				       .facts = &facts,
 				       .node = "astapor",
@@ -112,7 +113,7 @@ static bool contains(const json_t *lines, const char *level, const char *part)
 
 static json_t *attention(void)
 {
-	json_t *reasons = explain(&situation, &status), *lines = explain_attention(reasons);
+	json_t *reasons = explain(&situation), *lines = explain_attention(reasons);
 
 	json_decref(reasons);
 	return lines;
@@ -225,7 +226,7 @@ static void the_link_is_not_blamed_while_zcsmgr_keeps_drbd_disconnected(void **s
 	(void)state;
 	status.services[0].storage[0].link = STORAGE_CONNECTING;
 	status.services[0].storage[0].held = true;
-	lines = explain(&situation, &status);
+	lines = explain(&situation);
 	assert_true(contains(lines, "warning", "Connecting"));
 	assert_false(contains(lines, "warning", "replication link"));
 	json_decref(lines);
@@ -238,7 +239,7 @@ static void a_banned_node_that_is_tried_again_is_explained(void **state)
 	(void)state;
 	status.services[0].barred[1] = true;
 	because(REASON_WHY_ELECTED, BRAAVOS, CORE_NONE);
-	lines = explain(&situation, &status);
+	lines = explain(&situation);
 	assert_true(
 		contains(lines, "info", "next in line to start it, because no node without a ban"));
 	json_decref(lines);
@@ -302,7 +303,7 @@ static void what_is_out_of_sight_is_not_said_to_be_down(void **state)
 	because(REASON_WHY_CLEARANCE_BLOCKED, BRAAVOS, -1);
 	expect("error", "zimbra: not running on any reachable node; failover is blocked: braavos "
 			"cannot be fenced");
-	assert_int_equal(users_state_now(&situation, &status, 0), USERS_UNKNOWN);
+	assert_int_equal(users_state_now(&situation, 0), USERS_UNKNOWN);
 	status.services[0].why[1].code = REASON_WHY_CLEARANCE_FENCING;
 	expect("error", "any reachable node; failover waits for the fencing of braavos");
 }
@@ -463,7 +464,7 @@ static void expect_next_step(unsigned failed, const char *command)
 
 	memset(facts.of[0], 0, sizeof(facts.of[0]));
 	facts_outcome(&facts.of[0][failed], OPERATION_START, OUTCOME_FAILED, "no");
-	line = failed_start_advice(&situation, &status, 0);
+	line = failed_start_advice(&situation, 0);
 	if (*command)
 		assert_non_null(strstr(field_text(line, "text"), command));
 	else
@@ -520,7 +521,7 @@ static void why_has_all_that_is_shown_of_a_service(void **state)
 	because(REASON_WHY_BARRED, BRAAVOS, CORE_NONE);
 	facts_outcome(&facts.of[0][1], OPERATION_START, OUTCOME_OK, "");
 	facts_verdict(&facts.of[0][1], VERDICT_OK, "no answer from smtp (refused)");
-	reasons = explain(&situation, &status);
+	reasons = explain(&situation);
 	why = explain_why(reasons, "zimbra");
 	assert_int_equal(json_array_size(why), 3); /* nothing of the nodes */
 	assert_true(contains(why, "info", "active on astapor, but degraded"));
@@ -543,7 +544,7 @@ static void why_does_not_repeat_that_a_service_runs_nowhere(void **state)
 	status.services[0].holder = 0;
 	status.services[0].why[0].code = REASON_WHY_NOT_ELIGIBLE;
 	expect("error", "zimbra: not running on any node; no online node can run it");
-	reasons = explain(&situation, &status);
+	reasons = explain(&situation);
 	why = explain_why(reasons, "zimbra");
 	assert_int_equal(json_array_size(why), 1);
 	assert_string_equal(json_string_value(json_object_get(json_array_get(why, 0), "code")),
@@ -556,7 +557,7 @@ static void why_does_not_repeat_that_a_service_runs_nowhere(void **state)
 
 static enum users_state users(void)
 {
-	return users_state_now(&situation, &status, 0);
+	return users_state_now(&situation, 0);
 }
 
 static void a_service_on_its_way_is_not_served(void **state)
@@ -653,11 +654,11 @@ static void nobody_is_served_from_a_frozen_disk(void **state)
 static void an_outage_does_not_end_before_the_state_of_drbd_is_known(void **state)
 {
 	(void)state;
-	assert_int_equal(users_evidence_now(&situation, &status, 0), EVIDENCE_SERVED);
+	assert_int_equal(users_evidence_now(&situation, 0), EVIDENCE_SERVED);
 	status.services[0].storage_known[0] = false;
-	assert_int_equal(users_evidence_now(&situation, &status, 0), EVIDENCE_NONE);
+	assert_int_equal(users_evidence_now(&situation, 0), EVIDENCE_NONE);
 	config.services[0].resources[0].type = RESOURCE_FILESYSTEM;
-	assert_int_equal(users_evidence_now(&situation, &status, 0), EVIDENCE_SERVED);
+	assert_int_equal(users_evidence_now(&situation, 0), EVIDENCE_SERVED);
 }
 
 static void how_long_it_lasts_is_counted_from_the_first_observation(void **state)
@@ -666,19 +667,19 @@ static void how_long_it_lasts_is_counted_from_the_first_observation(void **state
 
 	(void)state;
 	situation.now_ms = 1000;
-	users_follow(followed, &situation, &status);
+	users_follow(followed, &situation);
 	assert_true(followed[0].since.at_least); /* who knows for how long already */
 	situation.now_ms = 2000;
-	users_follow(followed, &situation, &status);
+	users_follow(followed, &situation);
 	assert_int_equal(followed[0].since.ms, 1000);
 	status.services[0].phase = PHASE_STARTING;
 	situation.now_ms = 3000;
-	users_follow(followed, &situation, &status);
+	users_follow(followed, &situation);
 	assert_int_equal(followed[0].since.ms, 3000);
 	assert_false(followed[0].since.at_least);
 	status.services[0].phase = PHASE_STOPPING;
 	situation.now_ms = 4000;
-	users_follow(followed, &situation, &status);
+	users_follow(followed, &situation);
 	assert_int_equal(followed[0].since.ms, 3000); /* nobody is served all the while */
 	assert_int_equal(followed[0].phase_since.ms, 4000);
 }
@@ -693,14 +694,14 @@ static void a_late_answer_does_not_begin_the_time_anew(void **state)
 	for (unsigned doubt_s = 5; doubt_s <= 500; doubt_s *= 100) {
 		situation.now_ms = 1000;
 		memset(followed, 0, sizeof(followed));
-		users_follow(followed, &situation, &status);
+		users_follow(followed, &situation);
 		facts_verdict(mail, VERDICT_OK, "no answer from smtp (silent)");
 		situation.now_ms = 100000;
-		users_follow(followed, &situation, &status);
+		users_follow(followed, &situation);
 		assert_int_equal(followed[0].since.ms, 100000);
 		facts_verdict(mail, VERDICT_OK, "");
 		situation.now_ms += 1000ull * doubt_s;
-		users_follow(followed, &situation, &status);
+		users_follow(followed, &situation);
 		assert_int_equal(followed[0].since.ms, doubt_s < 30 ? 1000 : situation.now_ms);
 	}
 }

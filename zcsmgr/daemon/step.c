@@ -205,9 +205,8 @@ static void report_failure(struct daemon *daemon, const struct core_event *event
 
 	if (event->type != CORE_OPERATION || event->operation.outcome == OUTCOME_OK)
 		return;
-	overview_situation(&daemon->overview, &situation);
-	core_status(daemon->context.core, situation.now_ms, &status);
-	complaints_send(&daemon->complaints, daemon->context.cluster, &situation, &status,
+	overview_with_status(&daemon->overview, &situation, &status);
+	complaints_send(&daemon->complaints, daemon->context.cluster, &situation,
 			node_report_build(&situation));
 }
 
@@ -278,11 +277,10 @@ static void update_observers(struct daemon *daemon)
 	struct core_status status;
 	struct situation situation;
 
-	overview_situation(&daemon->overview, &situation);
-	core_status(daemon->context.core, situation.now_ms, &status);
-	users_follow(daemon->users, &situation, &status);
-	outages_follow(&daemon->outages, &situation, &status);
-	complaints_send(&daemon->complaints, daemon->context.cluster, &situation, &status,
+	overview_with_status(&daemon->overview, &situation, &status);
+	users_follow(daemon->users, &situation);
+	outages_follow(&daemon->outages, &situation);
+	complaints_send(&daemon->complaints, daemon->context.cluster, &situation,
 			node_report_build(&situation));
 	agents_follow(&daemon->agents, &status);
 	comparison_follow(&daemon->comparison, &status);

@@ -197,11 +197,11 @@ static bool is_down(const struct outage *outage, enum users_evidence evidence)
 	return evidence == EVIDENCE_DOWN || evidence == EVIDENCE_FROZEN;
 }
 
-static void follow(struct outages *outages, const struct situation *situation,
-		   const struct core_status *status, unsigned index)
+static void follow(struct outages *outages, const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
 	const struct core_service_status *service = &status->services[index];
-	enum users_evidence evidence = users_evidence_now(situation, status, index);
+	enum users_evidence evidence = users_evidence_now(situation, index);
 	const char *name = outages->context->config->services[index].name;
 	struct outage *outage = &outages->of[index];
 
@@ -221,12 +221,11 @@ static void follow(struct outages *outages, const struct situation *situation,
 				service->stopped_by_operator ? OUTAGE_STOPPED : OUTAGE_DOWN);
 }
 
-void outages_follow(struct outages *outages, const struct situation *situation,
-		    const struct core_status *status)
+void outages_follow(struct outages *outages, const struct situation *situation)
 {
 	json_auto_t *records = NULL;
 
-	for (unsigned i = 0; i < status->service_count; i++) {
+	for (unsigned i = 0; i < situation->status->service_count; i++) {
 		struct outage *outage = &outages->of[i];
 
 		if (!outage->followed && !records)
@@ -235,7 +234,7 @@ void outages_follow(struct outages *outages, const struct situation *situation,
 		if (!outage->followed)
 			recall(outages->context, outage, records,
 			       outages->context->config->services[i].name);
-		follow(outages, situation, status, i);
+		follow(outages, situation, i);
 	}
 }
 

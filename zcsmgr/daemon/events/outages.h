@@ -48,8 +48,7 @@ struct outages {
 };
 
 /* To be called whenever something has changed. */
-void outages_follow(struct outages *outages, const struct situation *situation,
-		    const struct core_status *status);
+void outages_follow(struct outages *outages, const struct situation *situation);
 /* Corosync has lost a node, which has been silent for that long. */
 void outages_node_lost(struct outages *outages, uint64_t silence_ms);
 /* Call after a reload: maps each service to its new index by name. */

@@ -177,28 +177,24 @@ static int resolve(void *data, const struct request *request, struct core_comman
 }
 
 /* The resources of the service that have failed on its active node. */
-static uint32_t failed_on_active(const struct situation *situation,
-				 const struct core_status *status, unsigned service)
+static uint32_t failed_on_active(const struct situation *situation, unsigned service)
 {
-	int active = situation_seen(status, status->services[service].holder);
+	int active = situation_seen(situation->status, situation->status->services[service].holder);
 
-	return active == CORE_NONE
-		       ? 0
-		       : complaints_failed(situation, status, service, (unsigned)active);
+	return active == CORE_NONE ? 0 : complaints_failed(situation, service, (unsigned)active);
 }
 
 static void note_planned(struct commands *commands, const struct situation *situation,
-			 const struct core_status *status, const struct core_command *command)
+			 const struct core_command *command)
 {
 	bool is_for_service = command->verb == CORE_VERB_MOVE || command->verb == CORE_VERB_RESTART;
 
-	for (unsigned i = 0; i < status->service_count; i++)
+	for (unsigned i = 0; i < situation->status->service_count; i++)
 		if ((is_for_service && command->service == (int)i) ||
 		    (command->verb == CORE_VERB_STANDBY &&
-		     status->services[i].holder == command->nodeid))
-			commands->planned[i] =
-				(struct planned_command){command->request, command->verb,
-							 failed_on_active(situation, status, i)};
+		     situation->status->services[i].holder == command->nodeid))
+			commands->planned[i] = (struct planned_command){
+				command->request, command->verb, failed_on_active(situation, i)};
 }
 
 /* Returns whether an optional resource has failed that worked before the command. A DNS update
@@ -212,9 +208,8 @@ static bool describe_degraded(struct commands *commands, unsigned service, char 
 	struct situation situation;
 	uint32_t failed;
 
-	overview_situation(commands->overview, &situation);
-	core_status(commands->context->core, situation.now_ms, &status);
-	failed = failed_on_active(&situation, &status, service);
+	overview_with_status(commands->overview, &situation, &status);
+	failed = failed_on_active(&situation, service);
 	for (unsigned i = 0; i < config->resource_count; i++) {
 		bool is_stale = has_moved && config_updates_dns(&config->resources[i]);
 
@@ -287,13 +282,11 @@ static bool describe_way_back(struct commands *commands, const struct reason *re
 	if (reason->code != REASON_FAILED_MOVE && reason->code != REASON_FAILED_STANDBY_NOWHERE &&
 	    reason->code != REASON_FAILED_RESTART)
 		return false;
-	overview_situation(commands->overview, &situation);
-	core_status(commands->context->core, situation.now_ms, &status);
+	overview_with_status(commands->overview, &situation, &status);
 	service = &status.services[reason->service];
 	for (unsigned i = 0; i < status.node_count && !cause; i++)
 		if (service->barred[i] && status.nodes[i].nodeid != service->holder)
-			cause = complaints_failure(&situation, &status, (unsigned)reason->service,
-						   i);
+			cause = complaints_failure(&situation, (unsigned)reason->service, i);
 	if (!cause || service->phase != PHASE_ACTIVE)
 		return false;
 	name = situation.config->services[reason->service].name;
@@ -337,11 +330,10 @@ static bool admit(struct commands *commands, struct core_command *command)
 	struct situation situation;
 	enum reason_code code;
 
-	overview_situation(commands->overview, &situation);
-	core_status(commands->context->core, situation.now_ms, &status);
-	code = readiness_refusal(&situation, &status, command, sentence, sizeof(sentence));
+	overview_with_status(commands->overview, &situation, &status);
+	code = readiness_refusal(&situation, command, sentence, sizeof(sentence));
 	if (code == REASON_NONE)
-		note_planned(commands, &situation, &status, command);
+		note_planned(commands, &situation, command);
 	else
 		answer(commands, command->request, CORE_REFUSED, code, sentence);
 	return code == REASON_NONE;

@@ -357,10 +357,9 @@ static void log_changed_whys(struct debug_log *debug)
 	struct situation situation;
 	struct core_status status;
 
-	overview_situation(debug->overview, &situation);
-	core_status(debug->context->core, situation.now_ms, &status);
+	overview_with_status(debug->overview, &situation, &status);
 	situation.steady = true;
-	steady = explain(&situation, &status);
+	steady = explain(&situation);
 	situation.steady = false;
 	for (unsigned i = 0; i < status.service_count; i++) {
 		const char *service = debug->context->config->services[i].name;
@@ -370,7 +369,7 @@ static void log_changed_whys(struct debug_log *debug)
 			continue;
 		debug->why[i] = digest;
 		if (!lines)
-			lines = explain(&situation, &status);
+			lines = explain(&situation);
 		log_why(lines, service);
 	}
 }

@@ -64,6 +64,14 @@ void overview_situation(const struct overview *overview, struct situation *situa
 	situation->vote_doubted = quorum_server_is_doubted(overview->membership->quorum_server);
 }
 
+void overview_with_status(const struct overview *overview, struct situation *situation,
+			  struct core_status *status)
+{
+	overview_situation(overview, situation);
+	core_status(situation->core, situation->now_ms, status);
+	situation->status = status;
+}
+
 void overview_with_troubles(struct overview *overview, struct situation *situation,
 			    struct troubles *troubles)
 {

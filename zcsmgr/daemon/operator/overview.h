@@ -39,8 +39,11 @@ struct troubles {
 
 /* The situation points into the parts. */
 void overview_situation(const struct overview *overview, struct situation *situation);
-/* The same, with the troubles, which must outlive the situation. Also updates the facts about the
- * state directory. */
+/* The same, with the core's status, which must outlive the situation. There must be a core. */
+void overview_with_status(const struct overview *overview, struct situation *situation,
+			  struct core_status *status);
+/* As overview_situation(), with the troubles, which must outlive the situation. Also updates the
+ * facts about the state directory. */
 void overview_with_troubles(struct overview *overview, struct situation *situation,
 			    struct troubles *troubles);
 

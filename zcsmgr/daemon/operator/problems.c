@@ -300,7 +300,8 @@ static void scan(struct problems *problems, uint64_t now_ms)
 	problems->scanned_ms = now_ms;
 	overview_with_troubles(problems->overview, &situation, &troubles);
 	core_status(problems->context->core, situation.now_ms, &status);
-	lines = explain(&situation, &status);
+	situation.status = &status;
+	lines = explain(&situation);
 	shown = explain_problems(lines);
 	json_each(line, shown) {
 		if (level_of(line) >= REASON_WARNING && topic_of(line).kind != TOPIC_PROGRESS)

@@ -29,9 +29,9 @@ bool confirm_advice_accepts_loss(const struct core_status *status,
 	return false;
 }
 
-json_t *confirm_advice_line(const struct situation *situation, const struct core_status *status,
-			    struct reason reason)
+json_t *confirm_advice_line(const struct situation *situation, struct reason reason)
 {
+	const struct core_status *status = situation->status;
 	const char *name = situation_node_name(situation->settings, reason.node);
 	char caveat[NAMES_TEXT_SIZE] = "";
 

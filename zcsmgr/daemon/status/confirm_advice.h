@@ -6,8 +6,7 @@
 #include "situation.h"
 
 /* As situation_line(), but with --accept-loss and its cost where `confirm-down` needs that. */
-json_t *confirm_advice_line(const struct situation *situation, const struct core_status *status,
-			    struct reason reason);
+json_t *confirm_advice_line(const struct situation *situation, struct reason reason);
 
 /* Whether one of the service's reasons advises to confirm a node down and to accept the loss. */
 bool confirm_advice_accepts_loss(const struct core_status *status,

@@ -41,7 +41,7 @@ static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 {
 	struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
 
-	add_line(list, confirm_advice_line(list->situation, list->status, reason));
+	add_line(list, confirm_advice_line(list->situation, reason));
 }
 
 /* A problem of this daemon, with a ready-made text; NULL: none. */
@@ -100,7 +100,7 @@ static void add_trouble(struct list *list, enum reason_code code, uint32_t nodei
 	const struct fence_fact *agent = facts_fence_of(list->situation->facts, nodeid);
 
 	if (code == REASON_WHY_OUT)
-		add_line(list, redundancy_vote_line(list->situation, list->status, &reason));
+		add_line(list, redundancy_vote_line(list->situation, &reason));
 	else if (code == REASON_WHY_OUT_FENCED && agent->failed_time > 0)
 		add_line(list,
 			 situation_statement(list->situation, &reason,
@@ -163,14 +163,14 @@ static void about_reports(struct list *list)
 	const struct core_status *status = list->status;
 
 	for (unsigned i = 0; i < status->node_count; i++) {
-		add_line(list, node_report_state_line(list->situation, status, i));
+		add_line(list, node_report_state_line(list->situation, i));
 		for (unsigned j = 0; !status->nodes[i].self && j < status->node_count; j++) {
 			const struct reason reason = {.code = REASON_WHY_CANNOT_FENCE,
 						      .service = CORE_NONE,
 						      .node = status->nodes[j].nodeid,
 						      .other = status->nodes[i].nodeid};
 
-			if (j != i && node_report_cannot_fence(list->situation, status, i, j))
+			if (j != i && node_report_cannot_fence(list->situation, i, j))
 				add_line(list, situation_line(list->situation, &reason));
 		}
 	}
@@ -259,14 +259,14 @@ static struct reason without_false_advice(const struct list *list, const struct 
 static void about_not_running(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
-	bool unseen = users_state_now(list->situation, list->status, index) == USERS_UNKNOWN;
+	bool unseen = users_state_now(list->situation, index) == USERS_UNKNOWN;
 	struct reason reason = {.code = unseen ? REASON_WHY_UNSEEN : REASON_WHY_NOWHERE,
 				.service = (int)index,
 				.resource = CORE_NONE};
 	const char *name = list->situation->config->services[index].name;
 	const struct reason cause = without_false_advice(list, first_why(service));
 	json_auto_t *fact = situation_statement(list->situation, &cause, "%s", "");
-	json_auto_t *advised = confirm_advice_line(list->situation, list->status, cause);
+	json_auto_t *advised = confirm_advice_line(list->situation, cause);
 	json_t *line = situation_statement(list->situation, &reason, "; %s",
 					   names_without_service(field_text(fact, "text"), name));
 
@@ -328,7 +328,7 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	if (*more || repeats_advice(&list->status->services[reason->service], reason))
 		line = situation_statement(list->situation, &said, "%s", more);
 	else
-		line = confirm_advice_line(list->situation, list->status, said);
+		line = confirm_advice_line(list->situation, said);
 	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
 		add_summary(list, situation_statement(list->situation, reason, " (%s)", detail),
 			    line);
@@ -378,7 +378,7 @@ static bool about_resources(struct list *list, const char *service, enum reason_
 	size_t before = json_array_size(list->lines);
 
 	for (unsigned i = 0; i < list->status->node_count; i++) {
-		json_auto_t *complaints = complaints_of(list->situation, list->status, i);
+		json_auto_t *complaints = complaints_of(list->situation, i);
 
 		json_each(line, complaints) {
 			if (json_array_size(list->lines) < LINES &&
@@ -394,7 +394,7 @@ static bool about_resources(struct list *list, const char *service, enum reason_
 static void about_service(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
-	bool served = users_state_now(list->situation, list->status, index) == USERS_SERVED;
+	bool served = users_state_now(list->situation, index) == USERS_SERVED;
 	const char *name = list->situation->config->services[index].name;
 	bool tool_fails;
 
@@ -415,18 +415,19 @@ static void about_service(struct list *list, unsigned index)
 
 /* ---- the whole ------------------------------------------------------------------------------ */
 
-json_t *explain(const struct situation *situation, const struct core_status *status)
+json_t *explain(const struct situation *situation)
 {
+	const struct core_status *status = situation->status;
 	struct list list = {.situation = situation, .status = status, .lines = json_array()};
 
 	about_cluster(&list);
 	about_nodes(&list);
-	redundancy_explain(situation, status, list.lines);
+	redundancy_explain(situation, list.lines);
 	for (unsigned i = 0; i < status->service_count; i++)
 		about_service(&list, i);
 	about_resources(&list, NULL, REASON_NONE);
 	for (unsigned i = 0; i < status->service_count; i++)
-		add_line(&list, failed_start_advice(situation, status, i));
+		add_line(&list, failed_start_advice(situation, i));
 	about_reports(&list);
 	about_daemons(&list);
 	return list.lines;

@@ -14,7 +14,7 @@
 /* A new array of lines as of situation_line(), some with a "detail". The line that a service is
    not running has the code of its main reason as "cause". status is all zero if there is no core.
  */
-json_t *explain(const struct situation *situation, const struct core_status *status);
+json_t *explain(const struct situation *situation);
 
 /* A new array of the service's lines, as REASON of control.h. */
 json_t *explain_why(const json_t *lines, const char *service);

@@ -32,9 +32,9 @@ static int last_to_start(const struct service_config *config, uint32_t failed)
 	return CORE_NONE;
 }
 
-json_t *failed_start_advice(const struct situation *situation, const struct core_status *status,
-			    unsigned index)
+json_t *failed_start_advice(const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
 	const struct core_service_status *service = &status->services[index];
 	struct reason reason = {
 		.code = REASON_WHY_INSPECT, .service = (int)index, .resource = CORE_NONE};
@@ -48,7 +48,7 @@ json_t *failed_start_advice(const struct situation *situation, const struct core
 		if (!service->barred[i] || !service->current[i] || node->standby)
 			continue;
 		last = last_to_start(&situation->config->services[index],
-				     complaints_failed(situation, status, index, i));
+				     complaints_failed(situation, index, i));
 		if (last != CORE_NONE && (reason.resource == CORE_NONE || node->self)) {
 			reason.resource = last;
 			reason.node = node->nodeid;

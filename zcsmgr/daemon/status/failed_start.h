@@ -14,7 +14,6 @@ bool failed_start_is_current(const struct core_status *status,
 
 /* A new line as of situation_line(). NULL: the service is not in that state, or no file system is
    below the resource that fails. */
-json_t *failed_start_advice(const struct situation *situation, const struct core_status *status,
-			    unsigned index);
+json_t *failed_start_advice(const struct situation *situation, unsigned index);
 
 #endif

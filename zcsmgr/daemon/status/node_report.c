@@ -89,44 +89,41 @@ json_t *node_report_build(const struct situation *situation)
 	return report;
 }
 
-static json_t *report_of(const struct situation *situation, const struct core_status *status,
-			 unsigned node)
+static json_t *report_of(const struct situation *situation, unsigned node)
 {
-	return status->nodes[node].self ? node_report_build(situation)
-					: json_incref(complaints_report(situation, status, node));
+	return situation->status->nodes[node].self
+		       ? node_report_build(situation)
+		       : json_incref(complaints_report(situation, node));
 }
 
-static bool lists(const struct situation *situation, const struct core_status *status,
-		  unsigned node, const char *key, unsigned target)
+static bool lists(const struct situation *situation, unsigned node, const char *key,
+		  unsigned target)
 {
-	json_auto_t *report = report_of(situation, status, node);
+	json_auto_t *report = report_of(situation, node);
 
 	json_each(nodeid, json_object_get(report, key)) {
-		if (json_integer_value(nodeid) == status->nodes[target].nodeid)
+		if (json_integer_value(nodeid) == situation->status->nodes[target].nodeid)
 			return true;
 	}
 	return false;
 }
 
-bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
-			      unsigned node, unsigned target)
+bool node_report_cannot_fence(const struct situation *situation, unsigned node, unsigned target)
 {
-	return lists(situation, status, node, KEY_CANNOT_FENCE, target);
+	return lists(situation, node, KEY_CANNOT_FENCE, target);
 }
 
-bool node_report_can_fence(const struct situation *situation, const struct core_status *status,
-			   unsigned node, unsigned target)
+bool node_report_can_fence(const struct situation *situation, unsigned node, unsigned target)
 {
-	return lists(situation, status, node, KEY_CAN_FENCE, target);
+	return lists(situation, node, KEY_CAN_FENCE, target);
 }
 
-double node_report_answer_time(const struct situation *situation, const struct core_status *status,
-			       unsigned target)
+double node_report_answer_time(const struct situation *situation, unsigned target)
 {
 	double newest = 0;
 
-	for (unsigned i = 0; i < status->node_count; i++) {
-		json_auto_t *report = i != target ? report_of(situation, status, i) : NULL;
+	for (unsigned i = 0; i < situation->status->node_count; i++) {
+		json_auto_t *report = i != target ? report_of(situation, i) : NULL;
 		double time = field_number(json_object_get(report, KEY_ANSWERED),
 					   situation->settings->nodes[target].name);
 
@@ -135,27 +132,25 @@ double node_report_answer_time(const struct situation *situation, const struct c
 	return newest;
 }
 
-json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
-			       unsigned node)
+json_t *node_report_state_line(const struct situation *situation, unsigned node)
 {
-	json_auto_t *report = report_of(situation, status, node);
+	json_auto_t *report = report_of(situation, node);
 	const char *trouble = field_text(report, KEY_STATE_DIRECTORY);
 	const struct reason reason = {.code = REASON_WHY_STATE_DIRECTORY,
 				      .service = CORE_NONE,
-				      .node = status->nodes[node].nodeid};
+				      .node = situation->status->nodes[node].nodeid};
 
 	return *trouble ? situation_statement(situation, &reason, ": %s", trouble) : NULL;
 }
 
-json_t *node_report_vote_line(const struct situation *situation, const struct core_status *status,
-			      int service)
+json_t *node_report_vote_line(const struct situation *situation, int service)
 {
 	const struct reason reason = {.code = REASON_WHY_QUORUM_SERVERS, .service = service};
 	char servers[512] = "";
 	bool doubted = false;
 
-	for (unsigned i = 0; i < status->node_count; i++) {
-		json_auto_t *report = report_of(situation, status, i);
+	for (unsigned i = 0; i < situation->status->node_count; i++) {
+		json_auto_t *report = report_of(situation, i);
 		const char *server = field_text(report, STATUS_NODE_QUORUM_SERVER);
 		const char *name = situation->settings->nodes[i].name;
 
@@ -173,11 +168,10 @@ json_t *node_report_vote_line(const struct situation *situation, const struct co
 				QUORUM_SERVER_FIX);
 }
 
-void node_report_show(const struct situation *situation, const struct core_status *status,
-		      unsigned node, json_t *object)
+void node_report_show(const struct situation *situation, unsigned node, json_t *object)
 {
-	const struct core_node_status *peer = &status->nodes[node];
-	const json_t *report = complaints_report(situation, status, node);
+	const struct core_node_status *peer = &situation->status->nodes[node];
+	const json_t *report = complaints_report(situation, node);
 
 	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
 		const json_t *reported = json_object_get(report, fields[i].key);

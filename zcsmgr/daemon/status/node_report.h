@@ -23,25 +23,19 @@
 json_t *node_report_build(const struct situation *situation);
 
 /* The following take nodes by their index in the status. */
-bool node_report_cannot_fence(const struct situation *situation, const struct core_status *status,
-			      unsigned node, unsigned target);
+bool node_report_cannot_fence(const struct situation *situation, unsigned node, unsigned target);
 /* Both are false before the first test. */
-bool node_report_can_fence(const struct situation *situation, const struct core_status *status,
-			   unsigned node, unsigned target);
+bool node_report_can_fence(const struct situation *situation, unsigned node, unsigned target);
 /* Whether this node's last fencing action or query has failed, and no test has succeeded since. */
 bool node_report_fencing_failed(const struct situation *situation, unsigned target);
 /* When the target's agents last answered a test of another node, by that node's clock; 0: unknown.
  */
-double node_report_answer_time(const struct situation *situation, const struct core_status *status,
-			       unsigned target);
+double node_report_answer_time(const struct situation *situation, unsigned target);
 /* A new line as of situation_line(); NULL: the state directory of that node is writable. */
-json_t *node_report_state_line(const struct situation *situation, const struct core_status *status,
-			       unsigned node);
+json_t *node_report_state_line(const struct situation *situation, unsigned node);
 /* The same; NULL: no node doubts the quorum device's vote. service: its index, or CORE_NONE. */
-json_t *node_report_vote_line(const struct situation *situation, const struct core_status *status,
-			      int service);
+json_t *node_report_vote_line(const struct situation *situation, int service);
 /* Adds the reported fields to the node's object in the status. An unknown value is null. */
-void node_report_show(const struct situation *situation, const struct core_status *status,
-		      unsigned node, json_t *object);
+void node_report_show(const struct situation *situation, unsigned node, json_t *object);
 
 #endif

@@ -24,9 +24,10 @@ struct inquiry {
 	json_t *reasons;
 };
 
-static struct inquiry begin(const struct situation *situation, const struct core_status *status,
-			    unsigned index)
+static struct inquiry begin(const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
+
 	return (struct inquiry){
 		.situation = situation,
 		.status = status,
@@ -179,8 +180,7 @@ static void check_replica(struct inquiry *inquiry, int node)
 /* A monitor on the active node may know that the service could not start anywhere. */
 static void check_monitors(struct inquiry *inquiry)
 {
-	json_auto_t *complaints =
-		complaints_of(inquiry->situation, inquiry->status, (unsigned)inquiry->active);
+	json_auto_t *complaints = complaints_of(inquiry->situation, (unsigned)inquiry->active);
 
 	json_each(line, complaints) {
 		if (field_is(line, "service", inquiry->config->name) &&
@@ -194,8 +194,8 @@ static void check_dns_update(struct inquiry *inquiry)
 {
 	struct reason reason = reason_for(inquiry, REASON_WHY_OPTIONAL_FAILED, inquiry->active);
 
-	reason.resource = complaints_failed_dns_update(inquiry->situation, inquiry->status,
-						       inquiry->index, (unsigned)inquiry->active);
+	reason.resource = complaints_failed_dns_update(inquiry->situation, inquiry->index,
+						       (unsigned)inquiry->active);
 	if (reason.resource != CORE_NONE)
 		add_reason(inquiry, &reason);
 }
@@ -203,11 +203,9 @@ static void check_dns_update(struct inquiry *inquiry)
 /* Obstacles on the host that the core does not know about. */
 static void check_host(struct inquiry *inquiry, int node)
 {
-	json_auto_t *complaints =
-		complaints_of(inquiry->situation, inquiry->status, (unsigned)node);
+	json_auto_t *complaints = complaints_of(inquiry->situation, (unsigned)node);
 
-	add_line(inquiry,
-		 node_report_state_line(inquiry->situation, inquiry->status, (unsigned)node));
+	add_line(inquiry, node_report_state_line(inquiry->situation, (unsigned)node));
 	check_findings(inquiry, node, prevents_start);
 	check_monitors(inquiry);
 	check_dns_update(inquiry);
@@ -249,8 +247,8 @@ static void check_quorum(struct inquiry *inquiry, int node)
 		else if (!serves && !status->nodes[i].member)
 			add(inquiry, REASON_WHY_VOTE_MISSING, i);
 	}
-	add_line(inquiry, redundancy_device_line(inquiry->situation, status, (unsigned)node));
-	add_line(inquiry, node_report_vote_line(inquiry->situation, status, CORE_NONE));
+	add_line(inquiry, redundancy_device_line(inquiry->situation, (unsigned)node));
+	add_line(inquiry, node_report_vote_line(inquiry->situation, CORE_NONE));
 }
 
 /* With a third vote, an armed watchdog proves the active node off even if no fence agent works. */
@@ -267,8 +265,7 @@ static void check_proof(struct inquiry *inquiry, int node)
 		return;
 	else if (!config_find_fencing(situation->config, name_of(inquiry, inquiry->active)))
 		add(inquiry, REASON_WHY_UNARMED, inquiry->active);
-	else if (node_report_cannot_fence(situation, inquiry->status, (unsigned)node,
-					  (unsigned)inquiry->active))
+	else if (node_report_cannot_fence(situation, (unsigned)node, (unsigned)inquiry->active))
 		add_reason(inquiry, &cannot);
 	else
 		check_findings(inquiry, node, prevents_fencing);
@@ -306,10 +303,10 @@ static void check_node(struct inquiry *inquiry, int node, enum readiness_kind ki
 	}
 }
 
-json_t *readiness_of_node(const struct situation *situation, const struct core_status *status,
-			  unsigned service, unsigned node, enum readiness_kind kind)
+json_t *readiness_of_node(const struct situation *situation, unsigned service, unsigned node,
+			  enum readiness_kind kind)
 {
-	struct inquiry inquiry = begin(situation, status, service);
+	struct inquiry inquiry = begin(situation, service);
 
 	check_service(&inquiry);
 	if (is_clear(&inquiry))
@@ -317,19 +314,18 @@ json_t *readiness_of_node(const struct situation *situation, const struct core_s
 	return conclude(&inquiry);
 }
 
-json_t *readiness_of_service(const struct situation *situation, const struct core_status *status,
-			     unsigned service, enum readiness_kind kind)
+json_t *readiness_of_service(const struct situation *situation, unsigned service,
+			     enum readiness_kind kind)
 {
-	struct inquiry all = begin(situation, status, service);
+	struct inquiry all = begin(situation, service);
 
 	check_service(&all);
 	if (!is_clear(&all))
 		return conclude(&all);
-	for (unsigned i = 0; i < status->node_count; i++) {
-		json_auto_t *answer =
-			is_standby(&all, (int)i)
-				? readiness_of_node(situation, status, service, i, kind)
-				: NULL;
+	for (unsigned i = 0; i < situation->status->node_count; i++) {
+		json_auto_t *answer = is_standby(&all, (int)i)
+					      ? readiness_of_node(situation, service, i, kind)
+					      : NULL;
 
 		if (field_true(answer, "ready")) {
 			json_array_clear(all.reasons);
@@ -356,7 +352,7 @@ static uint32_t first_ready(const struct inquiry *of)
 			if (!is_standby(of, i) ||
 			    strcmp(name_of(of, i), of->config->nodes[rank]) != 0)
 				continue;
-			one = begin(of->situation, of->status, of->index);
+			one = begin(of->situation, of->index);
 			check_start(&one, i);
 			ready = is_clear(&one);
 			discard(&one);
@@ -380,11 +376,11 @@ static void describe_refusal(const struct inquiry *inquiry, const char *verb, ch
 
 /* *target: the destination, or 0 for any node. Returns true, with the reason in text, if a problem
    on a host blocks the move. */
-static bool is_blocked(const struct situation *situation, const struct core_status *status,
-		       unsigned service, uint32_t *target, char *text, size_t size)
+static bool is_blocked(const struct situation *situation, unsigned service, uint32_t *target,
+		       char *text, size_t size)
 {
-	__attribute__((cleanup(discard))) struct inquiry inquiry =
-		begin(situation, status, service);
+	const struct core_status *status = situation->status;
+	__attribute__((cleanup(discard))) struct inquiry inquiry = begin(situation, service);
 
 	if (inquiry.active == CORE_NONE || inquiry.service->stopped_by_operator ||
 	    inquiry.service->maintenance)
@@ -413,11 +409,11 @@ static bool prevents_every_start(const struct inquiry *inquiry, const json_t *fi
 }
 
 /* Returns true, with the reason in text, if the service would not start again. */
-static bool is_restart_blocked(const struct situation *situation, const struct core_status *status,
+static bool is_restart_blocked(const struct situation *situation,
 			       const struct core_command *command, char *text, size_t size)
 {
 	__attribute__((cleanup(discard))) struct inquiry inquiry =
-		begin(situation, status, (unsigned)command->service);
+		begin(situation, (unsigned)command->service);
 
 	if (inquiry.active == CORE_NONE || (command->resource != CORE_NONE &&
 					    inquiry.config->resources[command->resource].optional))
@@ -430,8 +426,7 @@ static bool is_restart_blocked(const struct situation *situation, const struct c
 	return true;
 }
 
-enum reason_code readiness_refusal(const struct situation *situation,
-				   const struct core_status *status, struct core_command *command,
+enum reason_code readiness_refusal(const struct situation *situation, struct core_command *command,
 				   char *text, size_t size)
 {
 	enum reason_code code =
@@ -440,16 +435,17 @@ enum reason_code readiness_refusal(const struct situation *situation,
 	if (command->force)
 		return REASON_NONE;
 	if (command->verb == CORE_VERB_MOVE &&
-	    is_blocked(situation, status, (unsigned)command->service, &command->nodeid, text, size))
+	    is_blocked(situation, (unsigned)command->service, &command->nodeid, text, size))
 		return code;
 	if (command->verb == CORE_VERB_RESTART &&
-	    is_restart_blocked(situation, status, command, text, size))
+	    is_restart_blocked(situation, command, text, size))
 		return REASON_REFUSED_LAST;
-	for (unsigned i = 0; command->verb == CORE_VERB_STANDBY && i < status->service_count; i++) {
+	for (unsigned i = 0;
+	     command->verb == CORE_VERB_STANDBY && i < situation->status->service_count; i++) {
 		uint32_t anywhere = 0;
 
-		if (status->services[i].holder == command->nodeid &&
-		    is_blocked(situation, status, i, &anywhere, text, size))
+		if (situation->status->services[i].holder == command->nodeid &&
+		    is_blocked(situation, i, &anywhere, text, size))
 			return REASON_REFUSED_LAST;
 	}
 	return REASON_NONE;

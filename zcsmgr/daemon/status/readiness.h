@@ -20,12 +20,12 @@
 enum readiness_kind { READINESS_SWITCHOVER, READINESS_FAILOVER };
 
 /* A new ANSWER for one standby, by its index in the status. */
-json_t *readiness_of_node(const struct situation *situation, const struct core_status *status,
-			  unsigned service, unsigned node, enum readiness_kind kind);
+json_t *readiness_of_node(const struct situation *situation, unsigned service, unsigned node,
+			  enum readiness_kind kind);
 
 /* A new ANSWER for a service: it is ready if it is active and one of its standbys is ready. */
-json_t *readiness_of_service(const struct situation *situation, const struct core_status *status,
-			     unsigned service, enum readiness_kind kind);
+json_t *readiness_of_service(const struct situation *situation, unsigned service,
+			     enum readiness_kind kind);
 
 /*
  * Whether a `move` or `standby` would stop a service that cannot start elsewhere, for a reason that
@@ -33,8 +33,7 @@ json_t *readiness_of_service(const struct situation *situation, const struct cor
  * the command is for the core. Then a move that names no node may have been given one, so that the
  * core does not choose a standby that is known to fail.
  */
-enum reason_code readiness_refusal(const struct situation *situation,
-				   const struct core_status *status, struct core_command *command,
+enum reason_code readiness_refusal(const struct situation *situation, struct core_command *command,
 				   char *text, size_t size);
 
 #endif

@@ -7,22 +7,21 @@
 enum { NO_DEVICE = -1 };
 
 /* The last measurement is out of date while Corosync hangs. */
-static const struct cluster_redundancy *measured(const struct situation *situation,
-						 const struct core_status *status)
+static const struct cluster_redundancy *measured(const struct situation *situation)
 {
 	static const struct cluster_redundancy nothing;
-	int self = situation_seen(status, situation->settings->nodeid);
+	int self = situation_seen(situation->status, situation->settings->nodeid);
 
-	if (!situation->redundancy || self == CORE_NONE || status->nodes[self].silent)
+	if (!situation->redundancy || self == CORE_NONE || situation->status->nodes[self].silent)
 		return &nothing;
 	return situation->redundancy;
 }
 
 /* ---- votes ---------------------------------------------------------------------------------- */
 
-json_t *redundancy_votes(const struct situation *situation, const struct core_status *status)
+json_t *redundancy_votes(const struct situation *situation)
 {
-	const struct cluster_redundancy *now = measured(situation, status);
+	const struct cluster_redundancy *now = measured(situation);
 
 	if (!now->known)
 		return json_null();
@@ -38,9 +37,10 @@ static bool needs_lease(const struct core_service_status *service, int active)
 }
 
 /* The active node that may self-fence after the loss of one more vote; 0: none. */
-static uint32_t endangered_node(const struct situation *situation, const struct core_status *status)
+static uint32_t endangered_node(const struct situation *situation)
 {
-	const struct cluster_redundancy *now = measured(situation, status);
+	const struct core_status *status = situation->status;
+	const struct cluster_redundancy *now = measured(situation);
 
 	if (!status->leased || !now->known || now->votes != now->needed_votes)
 		return 0;
@@ -53,10 +53,9 @@ static uint32_t endangered_node(const struct situation *situation, const struct 
 	return 0;
 }
 
-json_t *redundancy_vote_line(const struct situation *situation, const struct core_status *status,
-			     const struct reason *reason)
+json_t *redundancy_vote_line(const struct situation *situation, const struct reason *reason)
 {
-	uint32_t active = endangered_node(situation, status);
+	uint32_t active = endangered_node(situation);
 	const char *name = situation_node_name(situation->settings, active);
 	char risk[2 * CONFIG_NAME_SIZE] = "";
 
@@ -68,48 +67,44 @@ json_t *redundancy_vote_line(const struct situation *situation, const struct cor
 }
 
 /* An enum cluster_device, or NO_DEVICE. */
-static int device_of(const struct situation *situation, const struct core_status *status,
-		     unsigned node)
+static int device_of(const struct situation *situation, unsigned node)
 {
-	const struct cluster_redundancy *now = measured(situation, status);
+	const struct cluster_redundancy *now = measured(situation);
 
-	for (unsigned i = 0; status->nodes[node].member && i < now->device_count; i++)
-		if (now->devices[i].nodeid == status->nodes[node].nodeid)
+	for (unsigned i = 0; situation->status->nodes[node].member && i < now->device_count; i++)
+		if (now->devices[i].nodeid == situation->status->nodes[node].nodeid)
 			return (int)now->devices[i].state;
 	return NO_DEVICE;
 }
 
-json_t *redundancy_quorum_device(const struct situation *situation,
-				 const struct core_status *status, unsigned node)
+json_t *redundancy_quorum_device(const struct situation *situation, unsigned node)
 {
 	static const char *const names[] = {"votes", "no vote", "stopped"};
-	int device = device_of(situation, status, node);
+	int device = device_of(situation, node);
 
 	return device == NO_DEVICE ? json_null() : json_string(names[device]);
 }
 
 /* service: its index, or CORE_NONE. */
-static json_t *device_line(const struct situation *situation, const struct core_status *status,
-			   unsigned node, int service)
+static json_t *device_line(const struct situation *situation, unsigned node, int service)
 {
-	int device = device_of(situation, status, node);
+	int device = device_of(situation, node);
 	const struct reason reason = {
 		.code = device == CLUSTER_DEVICE_LOST ? REASON_WHY_DEVICE_LOST
 						      : REASON_WHY_DEVICE_STOPPED,
 		.service = service,
 		.resource = CORE_NONE,
-		.node = status->nodes[node].nodeid,
+		.node = situation->status->nodes[node].nodeid,
 	};
 
 	if (device == NO_DEVICE || device == CLUSTER_DEVICE_VOTES)
 		return NULL;
-	return redundancy_vote_line(situation, status, &reason);
+	return redundancy_vote_line(situation, &reason);
 }
 
-json_t *redundancy_device_line(const struct situation *situation, const struct core_status *status,
-			       unsigned node)
+json_t *redundancy_device_line(const struct situation *situation, unsigned node)
 {
-	return device_line(situation, status, node, CORE_NONE);
+	return device_line(situation, node, CORE_NONE);
 }
 
 /* ---- links ---------------------------------------------------------------------------------- */
@@ -119,14 +114,13 @@ static bool leads_to(const struct cluster_link *link, const struct core_node_sta
 	return node->member && link->nodeid == node->nodeid;
 }
 
-json_t *redundancy_links(const struct situation *situation, const struct core_status *status,
-			 unsigned node)
+json_t *redundancy_links(const struct situation *situation, unsigned node)
 {
-	const struct cluster_redundancy *now = measured(situation, status);
+	const struct cluster_redundancy *now = measured(situation);
 	json_auto_t *links = json_array();
 
 	for (unsigned i = 0; i < now->link_count; i++)
-		if (leads_to(&now->links[i], &status->nodes[node]))
+		if (leads_to(&now->links[i], &situation->status->nodes[node]))
 			json_array_append_new(links, json_pack("{s:i, s:b}", "link",
 							       (int)now->links[i].number, "up",
 							       now->links[i].up));
@@ -150,9 +144,9 @@ static json_t *link_line(const struct situation *situation, const struct cluster
 /* ---- fence devices -------------------------------------------------------------------------- */
 
 /* Only the tests on other nodes count: no node fences itself. */
-json_t *redundancy_fence_device(const struct situation *situation, const struct core_status *status,
-				unsigned node)
+json_t *redundancy_fence_device(const struct situation *situation, unsigned node)
 {
+	const struct core_status *status = situation->status;
 	const char *name = situation_node_name(situation->settings, status->nodes[node].nodeid);
 	bool answers = false;
 
@@ -161,10 +155,9 @@ json_t *redundancy_fence_device(const struct situation *situation, const struct 
 	if (status->nodes[node].fencing_failed || node_report_fencing_failed(situation, node))
 		return json_string("fails");
 	for (unsigned i = 0; i < status->node_count; i++) {
-		if (i != node && node_report_cannot_fence(situation, status, i, node))
+		if (i != node && node_report_cannot_fence(situation, i, node))
 			return json_string("fails");
-		answers =
-			answers || (i != node && node_report_can_fence(situation, status, i, node));
+		answers = answers || (i != node && node_report_can_fence(situation, i, node));
 	}
 	if (situation->agents && situation->agents[node] == REASON_AGENT_DEGRADED)
 		return json_string("degraded");
@@ -173,20 +166,20 @@ json_t *redundancy_fence_device(const struct situation *situation, const struct 
 
 /* ---- warnings ------------------------------------------------------------------------------- */
 
-void redundancy_explain(const struct situation *situation, const struct core_status *status,
-			json_t *lines)
+void redundancy_explain(const struct situation *situation, json_t *lines)
 {
-	const struct cluster_redundancy *now = measured(situation, status);
+	const struct core_status *status = situation->status;
+	const struct cluster_redundancy *now = measured(situation);
 
-	json_array_append_new(lines, node_report_vote_line(situation, status, CORE_NONE));
+	json_array_append_new(lines, node_report_vote_line(situation, CORE_NONE));
 	for (unsigned i = 0; !status->quorate && i < status->service_count; i++)
-		json_array_append_new(lines, node_report_vote_line(situation, status, (int)i));
+		json_array_append_new(lines, node_report_vote_line(situation, (int)i));
 	for (unsigned node = 0; node < status->node_count; node++) {
 		bool costs_quorum = status->nodes[node].self && !status->quorate;
 
-		json_array_append_new(lines, device_line(situation, status, node, CORE_NONE));
+		json_array_append_new(lines, device_line(situation, node, CORE_NONE));
 		for (unsigned i = 0; costs_quorum && i < status->service_count; i++)
-			json_array_append_new(lines, device_line(situation, status, node, (int)i));
+			json_array_append_new(lines, device_line(situation, node, (int)i));
 		for (unsigned i = 0; i < now->link_count; i++)
 			if (!now->links[i].up && leads_to(&now->links[i], &status->nodes[node]))
 				json_array_append_new(lines, link_line(situation, &now->links[i]));

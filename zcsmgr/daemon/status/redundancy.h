@@ -13,23 +13,17 @@
 /* Appends a line as of situation_line() for each missing link and each vote of the quorum device
    that is missing or does not count. If this node lacks that vote and quorum, the line is also a
    reason of each service. */
-void redundancy_explain(const struct situation *situation, const struct core_status *status,
-			json_t *lines);
+void redundancy_explain(const struct situation *situation, json_t *lines);
 /* A new line for a reason that costs a vote. If no vote is left to spare, and an active node
    depends on its lease, the line also warns that the active node may self-fence. */
-json_t *redundancy_vote_line(const struct situation *situation, const struct core_status *status,
-			     const struct reason *reason);
+json_t *redundancy_vote_line(const struct situation *situation, const struct reason *reason);
 /* A new line; NULL: the quorum device is not known to withhold its vote from the node. */
-json_t *redundancy_device_line(const struct situation *situation, const struct core_status *status,
-			       unsigned node);
+json_t *redundancy_device_line(const struct situation *situation, unsigned node);
 
 /* New values for the keys of the status that have these names; see docs/json.md. */
-json_t *redundancy_votes(const struct situation *situation, const struct core_status *status);
-json_t *redundancy_quorum_device(const struct situation *situation,
-				 const struct core_status *status, unsigned node);
-json_t *redundancy_links(const struct situation *situation, const struct core_status *status,
-			 unsigned node);
-json_t *redundancy_fence_device(const struct situation *situation, const struct core_status *status,
-				unsigned node);
+json_t *redundancy_votes(const struct situation *situation);
+json_t *redundancy_quorum_device(const struct situation *situation, unsigned node);
+json_t *redundancy_links(const struct situation *situation, unsigned node);
+json_t *redundancy_fence_device(const struct situation *situation, unsigned node);
 
 #endif

@@ -12,22 +12,20 @@ enum { KEY_SIZE = 16 };
 
 /* ---- here ----------------------------------------------------------------------------------- */
 
-static bool is_io_suspended(const struct situation *situation, const struct core_status *status,
-			    unsigned index)
+static bool is_io_suspended(const struct situation *situation, unsigned index)
 {
-	int self = situation_seen(status, situation->settings->nodeid);
-	const struct core_service_status *service = &status->services[index];
+	int self = situation_seen(situation->status, situation->settings->nodeid);
+	const struct core_service_status *service = &situation->status->services[index];
 
 	return self != CORE_NONE && service->storage_known[self] &&
 	       service->storage[self].suspended;
 }
 
 /* Whether a failure on this node still counts. Until then, its cause is shown. */
-static bool has_failed_here(const struct situation *situation, const struct core_status *status,
-			    unsigned index)
+static bool has_failed_here(const struct situation *situation, unsigned index)
 {
-	int self = situation_seen(status, situation->settings->nodeid);
-	const struct core_service_status *service = &status->services[index];
+	int self = situation_seen(situation->status, situation->settings->nodeid);
+	const struct core_service_status *service = &situation->status->services[index];
 
 	return service->failures > 0 || (self != CORE_NONE && service->barred[self]);
 }
@@ -49,8 +47,7 @@ static json_t *earlier_trouble(const struct situation *situation, const struct f
 }
 
 /* What is wrong with a resource that should be up, or was when it last ran; NULL: nothing. */
-static json_t *complaint_about(const struct situation *situation, const struct core_status *status,
-			       unsigned index, unsigned resource)
+static json_t *complaint_about(const struct situation *situation, unsigned index, unsigned resource)
 {
 	const struct fact *fact = &situation->facts->of[index][resource];
 	enum resource_type type = situation->config->services[index].resources[resource].type;
@@ -60,18 +57,18 @@ static json_t *complaint_about(const struct situation *situation, const struct c
 				.node = situation->settings->nodeid};
 	const char *words = fact->text;
 
-	if (status->services[index].optional_failed & 1U << resource) {
+	if (situation->status->services[index].optional_failed & 1U << resource) {
 		reason.code = REASON_WHY_OPTIONAL_FAILED;
 		words = fact->trouble != FACT_NO_TROUBLE ? fact->cause : fact->text;
 	} else if (!fact->up && fact->complaint) {
 		reason.code = REASON_WHY_LEFTOVER;
 	} else if (fact->state != FACT_FAILED && fact->trouble != FACT_NO_TROUBLE &&
-		   has_failed_here(situation, status, index)) {
+		   has_failed_here(situation, index)) {
 		return earlier_trouble(situation, fact, reason);
 	} else if (fact->state == FACT_FAILED) {
 		reason.code = REASON_WHY_RESOURCE_FAILED;
 	} else if (!fact->up || (fact->state == FACT_UP && !fact->complaint) ||
-		   (type == RESOURCE_DRBD && is_io_suspended(situation, status, index))) {
+		   (type == RESOURCE_DRBD && is_io_suspended(situation, index))) {
 		return NULL; /* the core reports suspended I/O */
 	} else if (!fact->complaint) {
 		reason.code = REASON_WHY_NO_ANSWER;
@@ -101,17 +98,17 @@ static json_t *retry_line(const struct situation *situation, const struct retry_
 	return line;
 }
 
-static json_t *complaints_here(const struct situation *situation, const struct core_status *status)
+static json_t *complaints_here(const struct situation *situation)
 {
 	json_t *list = json_array();
 
 	for (unsigned i = 0; i < RETRIES_SERIES; i++)
 		json_array_append_new(list,
 				      retry_line(situation, &situation->facts->retries.series[i]));
-	for (unsigned i = 0; i < status->service_count; i++)
+	for (unsigned i = 0; i < situation->status->service_count; i++)
 		for (unsigned j = 0; j < situation->config->services[i].resource_count; j++) {
 			const struct fact *fact = &situation->facts->of[i][j];
-			json_t *line = complaint_about(situation, status, i, j);
+			json_t *line = complaint_about(situation, i, j);
 
 			json_object_set_new(
 				line, "cannot_start",
@@ -123,13 +120,13 @@ static json_t *complaints_here(const struct situation *situation, const struct c
 
 /* ---- between the nodes ---------------------------------------------------------------------- */
 
-json_t *complaints_of(const struct situation *situation, const struct core_status *status,
-		      unsigned node)
+json_t *complaints_of(const struct situation *situation, unsigned node)
 {
+	const struct core_status *status = situation->status;
 	char key[KEY_SIZE];
 
 	if (status->nodes[node].self)
-		return complaints_here(situation, status);
+		return complaints_here(situation);
 	if (!situation->complaints || !status->nodes[node].present)
 		return NULL;
 	snprintf(key, sizeof(key), "%u", status->nodes[node].nodeid);
@@ -143,10 +140,9 @@ static bool is_failure(const json_t *line)
 	       field_is(line, "code", names_reason_code(REASON_WHY_OPTIONAL_FAILED));
 }
 
-json_t *complaints_failure(const struct situation *situation, const struct core_status *status,
-			   unsigned index, unsigned node)
+json_t *complaints_failure(const struct situation *situation, unsigned index, unsigned node)
 {
-	json_auto_t *complaints = complaints_of(situation, status, node);
+	json_auto_t *complaints = complaints_of(situation, node);
 
 	json_each(line, complaints) {
 		if (field_is(line, "service", situation->config->services[index].name) &&
@@ -156,11 +152,10 @@ json_t *complaints_failure(const struct situation *situation, const struct core_
 	return NULL;
 }
 
-uint32_t complaints_failed(const struct situation *situation, const struct core_status *status,
-			   unsigned index, unsigned node)
+uint32_t complaints_failed(const struct situation *situation, unsigned index, unsigned node)
 {
 	const struct service_config *config = &situation->config->services[index];
-	json_auto_t *complaints = complaints_of(situation, status, node);
+	json_auto_t *complaints = complaints_of(situation, node);
 	uint32_t failed = 0;
 
 	json_each(line, complaints) {
@@ -173,21 +168,20 @@ uint32_t complaints_failed(const struct situation *situation, const struct core_
 	return failed;
 }
 
-int complaints_failed_dns_update(const struct situation *situation,
-				 const struct core_status *status, unsigned index, unsigned node)
+int complaints_failed_dns_update(const struct situation *situation, unsigned index, unsigned node)
 {
 	const struct service_config *config = &situation->config->services[index];
 
 	for (unsigned i = 0; i < config->resource_count; i++)
 		if (config_updates_dns(&config->resources[i]) &&
-		    complaints_failed(situation, status, index, node) & 1U << i)
+		    complaints_failed(situation, index, node) & 1U << i)
 			return (int)i;
 	return CORE_NONE;
 }
 
-json_t *complaints_report(const struct situation *situation, const struct core_status *status,
-			  unsigned node)
+json_t *complaints_report(const struct situation *situation, unsigned node)
 {
+	const struct core_status *status = situation->status;
 	char key[KEY_SIZE];
 
 	if (!situation->complaints || !status->nodes[node].present ||
@@ -208,10 +202,10 @@ static uint64_t view_of(const struct core_status *status)
 }
 
 void complaints_send(struct complaints *complaints, struct cluster *cluster,
-		     const struct situation *situation, const struct core_status *status,
-		     json_t *report)
+		     const struct situation *situation, json_t *report)
 {
-	json_auto_t *list = complaints_here(situation, status), *own = report;
+	const struct core_status *status = situation->status;
+	json_auto_t *list = complaints_here(situation), *own = report;
 	const struct peer_message message = {PEER_STATUS, .status = {list, own}};
 	uint64_t view = view_of(status);
 

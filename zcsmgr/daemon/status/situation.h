@@ -27,6 +27,9 @@ enum situation_trouble {
 
 struct situation {
 	struct core *core; /* NULL: this node's name in the cluster is not known yet */
+	/* The core's status at now_ms. NULL is enough for the functions of this header, and for
+	   status_json_build() and node_report_build(). */
+	const struct core_status *status;
 	const struct config *config;
 	const struct core_settings *settings;
 	const struct facts *facts;

@@ -34,17 +34,16 @@ static json_t *seconds_of(const json_t *server, const char *key)
 					    : json_null();
 }
 
-json_t *start_report_progress(const struct situation *situation, const struct core_status *status,
-			      unsigned service)
+json_t *start_report_progress(const struct situation *situation, unsigned service)
 {
-	uint32_t holder = status->services[service].holder;
+	uint32_t holder = situation->status->services[service].holder;
 	const json_t *start = start_report_find(situation->starts, holder,
 						situation->config->services[service].name);
 	double since_ms = (double)situation->now_ms - field_number(start, "began_ms");
 	const char *note = field_text(start, json_object_get(start, "note") ? "note" : "work");
 	json_t *servers;
 
-	if (!start || situation_seen(status, holder) == CORE_NONE)
+	if (!start || situation_seen(situation->status, holder) == CORE_NONE)
 		return json_null();
 	servers = json_array();
 	json_each(server, json_object_get(start, "servers")) {

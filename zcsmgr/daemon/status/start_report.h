@@ -26,7 +26,6 @@ json_t *start_report_find(const json_t *starts, uint32_t nodeid, const char *ser
 json_t *start_report_build(const struct situation *situation);
 
 /* A service's "progress" for the status, as a new reference; null: it has no START. */
-json_t *start_report_progress(const struct situation *situation, const struct core_status *status,
-			      unsigned service);
+json_t *start_report_progress(const struct situation *situation, unsigned service);
 
 #endif

@@ -51,11 +51,10 @@ static void set_since(const struct situation *situation, json_t *object, uint64_
 
 /* ---- nodes ---------------------------------------------------------------------------------- */
 
-static json_t *build_node(const struct situation *situation, const struct core_status *status,
-			  unsigned index)
+static json_t *build_node(const struct situation *situation, unsigned index)
 {
-	const struct core_node_status *node = &status->nodes[index];
-	double answered = node_report_answer_time(situation, status, index);
+	const struct core_node_status *node = &situation->status->nodes[index];
+	double answered = node_report_answer_time(situation, index);
 	json_t *object = json_object();
 
 	set(object, "name", node_name(situation, node->nodeid));
@@ -71,13 +70,13 @@ static json_t *build_node(const struct situation *situation, const struct core_s
 	set(object, "confirmed", json_boolean(node->confirmed));
 	set(object, "same_config", json_boolean(node->same_config));
 	set(object, "protocol", number_or_null(node->protocol));
-	node_report_show(situation, status, index, object);
+	node_report_show(situation, index, object);
 	set(object, "watchdog", node->watchdog_ms ? seconds(node->watchdog_ms) : json_null());
-	set(object, STATUS_NODE_FENCE_DEVICE, redundancy_fence_device(situation, status, index));
+	set(object, STATUS_NODE_FENCE_DEVICE, redundancy_fence_device(situation, index));
 	if (!situation->steady)
 		set(object, "fence_device_time", answered > 0 ? json_real(answered) : json_null());
-	set(object, "quorum_device", redundancy_quorum_device(situation, status, index));
-	set(object, "links", redundancy_links(situation, status, index));
+	set(object, "quorum_device", redundancy_quorum_device(situation, index));
+	set(object, "links", redundancy_links(situation, index));
 	if (node->since_ms != 0)
 		set_since(situation, object, node->since_ms);
 	else if (!situation->steady)
@@ -85,12 +84,12 @@ static json_t *build_node(const struct situation *situation, const struct core_s
 	return object;
 }
 
-static json_t *build_nodes(const struct situation *situation, const struct core_status *status)
+static json_t *build_nodes(const struct situation *situation)
 {
 	json_t *array = json_array();
 
-	for (unsigned i = 0; i < status->node_count; i++)
-		json_array_append_new(array, build_node(situation, status, i));
+	for (unsigned i = 0; i < situation->status->node_count; i++)
+		json_array_append_new(array, build_node(situation, i));
 	return array;
 }
 
@@ -112,11 +111,10 @@ static bool is_stale(const struct fact *fact, const struct core_service_status *
 	return fact->foreign;
 }
 
-static void add_failures(const struct situation *situation, const struct core_status *status,
-			 unsigned index, json_t *resources)
+static void add_failures(const struct situation *situation, unsigned index, json_t *resources)
 {
-	for (unsigned node = 0; node < status->node_count; node++) {
-		uint32_t failed = complaints_failed(situation, status, index, node);
+	for (unsigned node = 0; node < situation->status->node_count; node++) {
+		uint32_t failed = complaints_failed(situation, index, node);
 		json_t *resource;
 		size_t i;
 
@@ -124,7 +122,8 @@ static void add_failures(const struct situation *situation, const struct core_st
 			if (failed & 1U << i)
 				json_array_append_new(
 					json_object_get(resource, "failed_on"),
-					node_name(situation, status->nodes[node].nodeid));
+					node_name(situation,
+						  situation->status->nodes[node].nodeid));
 		}
 	}
 }
@@ -147,10 +146,9 @@ static void add_vip(json_t *resource, const struct service_config *config,
 	set(resource, "addresses", by_node);
 }
 
-static json_t *build_resources(const struct situation *situation, const struct core_status *status,
-			       unsigned index)
+static json_t *build_resources(const struct situation *situation, unsigned index)
 {
-	const struct core_service_status *service = &status->services[index];
+	const struct core_service_status *service = &situation->status->services[index];
 	json_auto_t *active = node_name(situation, service->holder);
 	const struct service_config *config = &situation->config->services[index];
 	json_t *array = json_array();
@@ -173,7 +171,7 @@ static json_t *build_resources(const struct situation *situation, const struct c
 		set(object, "failed_on", json_array());
 		json_array_append_new(array, object);
 	}
-	add_failures(situation, status, index, array);
+	add_failures(situation, index, array);
 	return array;
 }
 
@@ -206,9 +204,9 @@ static bool is_proved_stopped(const struct core_status *status,
 	       situation_seen(status, service->holder) != CORE_NONE;
 }
 
-static json_t *build_service_nodes(const struct situation *situation,
-				   const struct core_status *status, unsigned index)
+static json_t *build_service_nodes(const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
 	const struct service_config *config = &situation->config->services[index];
 	const struct core_service_status *service = &status->services[index];
 	json_t *array = json_array();
@@ -234,9 +232,9 @@ static json_t *build_service_nodes(const struct situation *situation,
 			set(object, "storage", build_storage(&service->storage[i]));
 		if (status->nodes[i].nodeid != service->holder) {
 			set(object, "failover",
-			    readiness_of_node(situation, status, index, i, READINESS_FAILOVER));
+			    readiness_of_node(situation, index, i, READINESS_FAILOVER));
 			set(object, "switchover",
-			    readiness_of_node(situation, status, index, i, READINESS_SWITCHOVER));
+			    readiness_of_node(situation, index, i, READINESS_SWITCHOVER));
 		}
 		json_array_append_new(array, object);
 	}
@@ -256,10 +254,9 @@ static uint64_t phase_since_ms(const struct situation *situation,
 	return situation->users[index].phase_since.ms;
 }
 
-static json_t *build_users(const struct situation *situation, const struct core_status *status,
-			   unsigned index)
+static json_t *build_users(const struct situation *situation, unsigned index)
 {
-	enum users_state state = users_state_now(situation, status, index);
+	enum users_state state = users_state_now(situation, index);
 	json_t *object = json_pack("{s:s}", "state", users_state_name(state));
 
 	if (!situation->users || !situation->users[index].followed ||
@@ -270,11 +267,11 @@ static json_t *build_users(const struct situation *situation, const struct core_
 	return object;
 }
 
-static json_t *build_service(const struct situation *situation, const struct core_status *status,
-			     const json_t *reasons, unsigned index)
+static json_t *build_service(const struct situation *situation, const json_t *reasons,
+			     unsigned index)
 {
 	const struct service_config *config = &situation->config->services[index];
-	const struct core_service_status *service = &status->services[index];
+	const struct core_service_status *service = &situation->status->services[index];
 	json_t *object = json_object();
 
 	set(object, "name", json_string(config->name));
@@ -285,29 +282,27 @@ static json_t *build_service(const struct situation *situation, const struct cor
 	set_since(situation, object, phase_since_ms(situation, service, index));
 	if (situation->users && situation->users[index].phase_since.at_least)
 		set(object, "at_least", json_true());
-	set(object, STATUS_SERVICE_PROGRESS, start_report_progress(situation, status, index));
+	set(object, STATUS_SERVICE_PROGRESS, start_report_progress(situation, index));
 	set(object, "target", node_name(situation, service->target));
 	set(object, "stopped", json_boolean(service->stopped_by_operator));
 	set(object, "until", resource_name(config, (int)service->until - 1));
 	set(object, "maintenance", json_boolean(service->maintenance));
 	set(object, "failures", json_integer(service->failures));
-	set(object, "users", build_users(situation, status, index));
-	set(object, "failover", readiness_of_service(situation, status, index, READINESS_FAILOVER));
-	set(object, "switchover",
-	    readiness_of_service(situation, status, index, READINESS_SWITCHOVER));
-	set(object, "resources", build_resources(situation, status, index));
-	set(object, "nodes", build_service_nodes(situation, status, index));
+	set(object, "users", build_users(situation, index));
+	set(object, "failover", readiness_of_service(situation, index, READINESS_FAILOVER));
+	set(object, "switchover", readiness_of_service(situation, index, READINESS_SWITCHOVER));
+	set(object, "resources", build_resources(situation, index));
+	set(object, "nodes", build_service_nodes(situation, index));
 	set(object, "why", explain_why(reasons, config->name));
 	return object;
 }
 
-static json_t *build_services(const struct situation *situation, const struct core_status *status,
-			      const json_t *reasons)
+static json_t *build_services(const struct situation *situation, const json_t *reasons)
 {
 	json_t *array = json_array();
 
 	for (unsigned i = 0; i < situation->config->service_count; i++)
-		json_array_append_new(array, build_service(situation, status, reasons, i));
+		json_array_append_new(array, build_service(situation, reasons, i));
 	return array;
 }
 
@@ -333,9 +328,10 @@ static json_t *build_fencing(const struct situation *situation)
 			 (json_int_t)failover_delay_ms(situation->config, settings->token_ms));
 }
 
-static json_t *build(const struct situation *situation, const struct core_status *status)
+static json_t *build(const struct situation *situation)
 {
-	json_auto_t *reasons = explain(situation, status);
+	const struct core_status *status = situation->status;
+	json_auto_t *reasons = explain(situation);
 	json_t *object = json_object();
 	static const char *const modes[] = {"manual", "fencing", "third-vote"};
 	char ring[32];
@@ -348,7 +344,7 @@ static json_t *build(const struct situation *situation, const struct core_status
 		set(object, "time", json_real(wall_time()));
 	set(object, "connected", json_boolean(status->connected));
 	set(object, "quorate", json_boolean(status->quorate));
-	set(object, "votes", redundancy_votes(situation, status));
+	set(object, "votes", redundancy_votes(situation));
 	set(object, "settled", json_boolean(status->settled));
 	set(object, "ring", json_string(ring));
 	set(object, "mode", json_string(modes[status->mode]));
@@ -358,8 +354,8 @@ static json_t *build(const struct situation *situation, const struct core_status
 		    status->leased ? seconds(status->lease_left_ms) : json_null());
 	set(object, "fencing", build_fencing(situation));
 	set(object, "config", build_config(situation->config));
-	set(object, "nodes", build_nodes(situation, status));
-	set(object, "services", build_services(situation, status, reasons));
+	set(object, "nodes", build_nodes(situation));
+	set(object, "services", build_services(situation, reasons));
 	set(object, "attention", explain_attention(reasons));
 	return object;
 }
@@ -368,12 +364,14 @@ json_t *status_json_build(const struct situation *situation)
 {
 	/* It takes about 20 kB, too much for the stack of a deep call. */
 	struct core_status *status = calloc(1, sizeof(*status));
+	struct situation with_status = *situation;
 	json_t *object = NULL;
 
 	if (status && situation->core)
 		core_status(situation->core, situation->now_ms, status);
+	with_status.status = status;
 	if (status)
-		object = build(situation, status);
+		object = build(&with_status);
 	free(status);
 	return object;
 }

@@ -33,9 +33,9 @@ static bool lacks_carrier(const struct core_service_status *service)
 }
 
 /* Whether the active node cannot reach the gateway while a standby can. */
-static bool lacks_gateway(const struct situation *situation, const struct core_status *status,
-			  unsigned index)
+static bool lacks_gateway(const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
 	const struct core_service_status *service = &status->services[index];
 
 	if (!has_why(service, REASON_WHY_GATEWAY, service->holder))
@@ -72,22 +72,21 @@ static bool may_run_unseen(const struct core_service_status *service)
 }
 
 /* Whether the service is degraded although it is up on the active node. */
-static bool is_in_doubt(const struct situation *situation, const struct core_status *status,
-			unsigned index, int holder)
+static bool is_in_doubt(const struct situation *situation, unsigned index, int holder)
 {
-	const struct core_service_status *service = &status->services[index];
-	json_auto_t *complaints = complaints_of(situation, status, (unsigned)holder);
+	const struct core_service_status *service = &situation->status->services[index];
+	json_auto_t *complaints = complaints_of(situation, (unsigned)holder);
 	bool doubt = false;
 
 	json_each(line, complaints)
 		doubt = doubt || field_is(line, "service", situation->config->services[index].name);
-	return doubt || lacks_carrier(service) || lacks_gateway(situation, status, index) ||
+	return doubt || lacks_carrier(service) || lacks_gateway(situation, index) ||
 	       has_why(service, REASON_WHY_NEEDS, service->holder);
 }
 
-enum users_state users_state_now(const struct situation *situation,
-				 const struct core_status *status, unsigned index)
+enum users_state users_state_now(const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
 	const struct core_service_status *service = &status->services[index];
 	int holder = situation_seen(status, service->holder);
 
@@ -100,14 +99,13 @@ enum users_state users_state_now(const struct situation *situation,
 	if (service->phase != PHASE_ACTIVE || service->partly_up ||
 	    (service->storage_known[holder] && service->storage[holder].suspended))
 		return USERS_NOT_SERVED;
-	return is_in_doubt(situation, status, index, holder) ? USERS_IN_DOUBT : USERS_SERVED;
+	return is_in_doubt(situation, index, holder) ? USERS_IN_DOUBT : USERS_SERVED;
 }
 
 /* Other complaints, such as little free space, can last for weeks while the service is served. */
-static bool is_failing(const struct situation *situation, const struct core_status *status,
-		       unsigned index, int holder)
+static bool is_failing(const struct situation *situation, unsigned index, int holder)
 {
-	json_auto_t *complaints = complaints_of(situation, status, (unsigned)holder);
+	json_auto_t *complaints = complaints_of(situation, (unsigned)holder);
 
 	json_each(line, complaints) {
 		if (field_is(line, "service", situation->config->services[index].name) &&
@@ -129,11 +127,11 @@ static enum users_evidence evidence_unheld(const struct core_status *status,
 	return may_run_unseen(service) || !status->settled ? EVIDENCE_NONE : EVIDENCE_DOWN;
 }
 
-enum users_evidence users_evidence_now(const struct situation *situation,
-				       const struct core_status *status, unsigned index)
+enum users_evidence users_evidence_now(const struct situation *situation, unsigned index)
 {
+	const struct core_status *status = situation->status;
 	const struct core_service_status *service = &status->services[index];
-	enum users_state state = users_state_now(situation, status, index);
+	enum users_state state = users_state_now(situation, index);
 	int holder = situation_seen(status, service->holder);
 
 	if (holder == CORE_NONE)
@@ -147,15 +145,14 @@ enum users_evidence users_evidence_now(const struct situation *situation,
 									     : EVIDENCE_DOWN;
 	if (lacks_carrier(service))
 		return EVIDENCE_DOWN;
-	if (lacks_gateway(situation, status, index))
+	if (lacks_gateway(situation, index))
 		return EVIDENCE_NO_GATEWAY;
 	/* A new daemon adopts a service before DRBD's monitor reports whether I/O is suspended. */
 	if (situation->config->services[index].resources[0].type == RESOURCE_DRBD &&
 	    !service->storage_known[holder])
 		return EVIDENCE_NONE;
-	return state == USERS_IN_DOUBT && is_failing(situation, status, index, holder)
-		       ? EVIDENCE_FAILING
-		       : EVIDENCE_SERVED;
+	return state == USERS_IN_DOUBT && is_failing(situation, index, holder) ? EVIDENCE_FAILING
+									       : EVIDENCE_SERVED;
 }
 
 static void change_state(struct users *users, enum users_state state, struct users_since now)
@@ -187,11 +184,10 @@ static void follow(struct users *users, enum users_state state,
 	users->phase = service->phase;
 }
 
-void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation,
-		  const struct core_status *status)
+void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation)
 {
-	for (unsigned i = 0; i < status->service_count; i++)
-		follow(&users[i], users_state_now(situation, status, i), &status->services[i],
+	for (unsigned i = 0; i < situation->status->service_count; i++)
+		follow(&users[i], users_state_now(situation, i), &situation->status->services[i],
 		       situation->now_ms);
 }
 

@@ -44,15 +44,12 @@ enum users_evidence {
 
 const char *users_state_name(enum users_state state);
 
-enum users_state users_state_now(const struct situation *situation,
-				 const struct core_status *status, unsigned service);
+enum users_state users_state_now(const struct situation *situation, unsigned service);
 
-enum users_evidence users_evidence_now(const struct situation *situation,
-				       const struct core_status *status, unsigned service);
+enum users_evidence users_evidence_now(const struct situation *situation, unsigned service);
 
 /* To be called whenever something has changed: times are measured from call to call. */
-void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation,
-		  const struct core_status *status);
+void users_follow(struct users users[CONFIG_SERVICES], const struct situation *situation);
 
 /* Call after a reload: maps each service to its new index by name. */
 void users_remap(struct users users[CONFIG_SERVICES], const struct config *from,
