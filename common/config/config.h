@@ -13,6 +13,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "array_each.h"
 #include "config_checks.h"
 
 enum {

@@ -177,8 +177,7 @@ void config_checks_read(struct reader *reader, const config_setting_t *group,
 
 void config_checks_digest(uint64_t *digest, const struct health_config *checks, bool with_secrets)
 {
-	for (unsigned i = 0; i < checks->count; i++) {
-		const struct health_check_config *check = &checks->of[i];
+	array_each(check, checks->of, checks->count) {
 		const char *name = types[check->type].name;
 
 		*digest = digest_add(*digest, name, strlen(name) + 1);

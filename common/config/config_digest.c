@@ -140,9 +140,7 @@ static void add_service(uint64_t *digest, const struct service_config *service,
 	for (unsigned i = 0; i < service->node_count; i++)
 		add_text(digest, service->nodes[i]);
 	add_number(digest, service->resource_count);
-	for (unsigned i = 0; i < service->resource_count; i++) {
-		const struct resource_config *resource = &service->resources[i];
-
+	array_each(resource, service->resources, service->resource_count) {
 		add_text(digest, config_resource_type_name(resource->type));
 		add_values(digest, config_resource_settings[resource->type].rows, resource, of);
 		config_checks_digest(digest, &resource->checks, of == CONFIG_DIGEST_ALL);

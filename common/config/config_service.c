@@ -130,9 +130,7 @@ static void check_filesystem(struct reader *reader, const config_setting_t *elem
 	const struct filesystem_config *filesystem = &service->resources[index].filesystem;
 	bool has_drbd = false;
 
-	for (unsigned i = 0; i < index; i++) {
-		const struct resource_config *before = &service->resources[i];
-
+	array_each(before, service->resources, index) {
 		has_drbd = has_drbd || before->type == RESOURCE_DRBD;
 		if (before->type == RESOURCE_ZIMBRA && filesystem->directory[0] &&
 		    config_lies_in(before->zimbra.directory, filesystem->directory))
@@ -161,9 +159,7 @@ static void check_group(struct reader *reader, const config_setting_t *element,
 {
 	const char *group = service->resources[index].lvm.group;
 
-	for (unsigned i = 0; i < index; i++) {
-		const struct resource_config *before = &service->resources[i];
-
+	array_each(before, service->resources, index) {
 		if (before->type == RESOURCE_FILESYSTEM &&
 		    is_volume_of(before->filesystem.device, group))
 			reader_fail(reader, element,
@@ -256,8 +252,7 @@ static void check_shared(struct reader *reader, const config_setting_t *element,
 {
 	const struct resource_config *resource = &service->resources[index];
 
-	for (unsigned i = 0; i < config->service_count; i++) {
-		const struct service_config *other = &config->services[i];
+	array_each(other, config->services, config->service_count) {
 		bool same = other == service;
 		bool meet = same || resource->type == RESOURCE_ADDRESS ||
 			    (reader->node && config_has_node(service, reader->node) &&

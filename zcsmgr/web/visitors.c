@@ -8,6 +8,8 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "array_each.h"
+
 enum { MAX_TOTAL = 256, MAX_PER_ADDRESS = 64 /* the address may be a proxy */ };
 
 static struct visitor {
@@ -22,9 +24,7 @@ static void make_room(const char *address, unsigned most)
 	struct visitor *first = NULL;
 	unsigned count = 0;
 
-	for (unsigned i = 0; i < VISITORS_CONNECTIONS; i++) {
-		struct visitor *visitor = &visitors[i];
-
+	array_each(visitor, visitors, VISITORS_CONNECTIONS) {
 		if (visitor->arrival == 0 || visitor->fd < 0 ||
 		    (address && strcmp(visitor->address, address) != 0))
 			continue;

@@ -140,8 +140,7 @@ bool ports_check_before(struct ports *ports, const char *node, char problem[PORT
 	char failed[PORTS_PROBLEM_SIZE] = "", closed[PORTS_PROBLEM_SIZE] = "";
 	bool any_open = false;
 
-	for (unsigned i = 0; i < ports->count; i++) {
-		struct port *port = &ports->of[i];
+	array_each(port, ports->of, ports->count) {
 		int error = probe(&vips, port, port->may_be_closed, monotonic_ms() + BEFORE_MS);
 
 		port->is_closed = port->may_be_closed && error == ECONNREFUSED;
@@ -162,8 +161,7 @@ bool ports_check_after(const struct ports *ports, const char *node, uint64_t dea
 	const struct vips vips = vips_on_node(ports->service, node);
 	char failed[PORTS_PROBLEM_SIZE] = "";
 
-	for (unsigned i = 0; i < ports->count; i++) {
-		const struct port *port = &ports->of[i];
+	array_each(port, ports->of, ports->count) {
 		int error = port->is_closed ? 0 : probe(&vips, port, false, deadline_ms);
 
 		if (error != 0)

@@ -196,14 +196,11 @@ static void watch_if_idle(struct resources *resources, const char *name)
 {
 	int service = config_find_service(resources->context->config, name);
 
-	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
-		const struct pending_action *action = &resources->actions[i];
-
+	array_each(action, resources->actions, RESOURCES_ACTIONS)
 		if (action->id != 0 && !action->fence &&
 		    action->operation.operation != OPERATION_PREFLIGHT &&
 		    strcmp(action->service, name) == 0)
 			return;
-	}
 	if (service >= 0)
 		watches_begin(resources->watches, service);
 }
@@ -361,12 +358,9 @@ void resources_cancel(struct resources *resources, uint64_t id)
 
 static void launch_held(struct resources *resources, int service)
 {
-	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
-		struct pending_action *action = &resources->actions[i];
-
+	array_each(action, resources->actions, RESOURCES_ACTIONS)
 		if (action->id != 0 && action->held && action->operation.service == service)
 			launch(resources, action);
-	}
 }
 
 /* Kills what an earlier daemon's children left running. No operation of a service is started
@@ -411,9 +405,7 @@ static void remap_orphan_free(struct resources *resources, const struct config *
    are forgotten, as the core has forgotten them. */
 static void remap_held(struct resources *resources)
 {
-	for (unsigned i = 0; i < RESOURCES_ACTIONS; i++) {
-		struct pending_action *action = &resources->actions[i];
-
+	array_each(action, resources->actions, RESOURCES_ACTIONS) {
 		if (action->id == 0 || !action->held)
 			continue;
 		find_indexes(resources->context, action, &action->operation.service,

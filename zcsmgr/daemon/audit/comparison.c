@@ -65,8 +65,7 @@ static bool a_node_is_joining(const struct core_status *status)
 
 static bool all_have_reported(const struct comparison *comparison, const struct core_status *status)
 {
-	for (unsigned i = 0; i < status->node_count; i++) {
-		const struct core_node_status *node = &status->nodes[i];
+	array_each(node, status->nodes, status->node_count) {
 		const char *name =
 			situation_node_name(&comparison->context->settings, node->nodeid);
 

@@ -71,9 +71,7 @@ bool node_list_fits(const struct cluster_info *info, const struct config *config
 
 	if (!node_list_is_usable(info, problem, size))
 		return false;
-	for (unsigned i = 0; i < config->service_count; i++) {
-		const struct service_config *service = &config->services[i];
-
+	array_each(service, config->services, config->service_count) {
 		snprintf(what, sizeof(what), "service %s", service->name);
 		for (unsigned j = 0; j < service->node_count; j++)
 			if (!node_fits(info, what, service->nodes[j], config->path, problem, size))

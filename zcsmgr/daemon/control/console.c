@@ -125,9 +125,7 @@ static bool update_monitors(struct console *console)
 	json_auto_t *line = NULL;
 	bool all_sent = true;
 
-	for (unsigned i = 0; i < SERVER_CLIENTS; i++) {
-		struct follower *follower = &console->followers[i];
-
+	array_each(follower, console->followers, SERVER_CLIENTS) {
 		if (follower->client == 0 || !follower->is_monitor || follower->up_to_date)
 			continue;
 		if (!server_idle(console->server, follower->client)) {

@@ -299,13 +299,10 @@ static unsigned count_class(const struct server *server, const struct peer *peer
 {
 	unsigned count = 0;
 
-	for (unsigned i = 0; i < SERVER_CLIENTS; i++) {
-		const struct client *client = &server->clients[i];
-
+	array_each(client, server->clients, SERVER_CLIENTS)
 		count += client->id != 0 && (client->peer.uid == 0) == (peer->uid == 0) &&
 			 client->peer.may_act == peer->may_act &&
 			 (client->lasting || !only_lasting);
-	}
 	return count;
 }
 

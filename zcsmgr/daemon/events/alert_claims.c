@@ -86,8 +86,7 @@ static unsigned rank_of(const struct context *context, const struct core_status 
 {
 	unsigned rank = 0;
 
-	for (unsigned i = 0; i < status->node_count; i++) {
-		const struct core_node_status *node = &status->nodes[i];
+	array_each(node, status->nodes, status->node_count) {
 		const char *name = situation_node_name(&context->settings, node->nodeid);
 
 		rank += node->nodeid < context->settings.nodeid && node->present && !node->silent &&
@@ -106,9 +105,7 @@ enum alert_duty alert_claims_duty(const struct alert_claims *claims,
 	bool waits = rank > 0 && now >= time - 1 &&
 		     now < time + ALERT_GATHER_MS / 1000.0 + rank * RANK_S;
 
-	for (unsigned i = 0; i < MIN(claims->count, ALERT_CLAIMS); i++) {
-		const struct alert_claim *claim = &claims->ring[i];
-
+	array_each(claim, claims->ring, MIN(claims->count, ALERT_CLAIMS)) {
 		if (claim->key != key || time > claim->time + SKEW_S)
 			continue;
 		if (claim->state == CLAIM_DELIVERED)

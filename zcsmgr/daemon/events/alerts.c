@@ -159,9 +159,7 @@ static void end_call(struct alerts *alerts, uint64_t id, enum outcome outcome, c
 
 	context_send(alerts->context, (struct peer_message){PEER_ALERT_RESULT, .alert = result});
 	/* The configuration may have been reloaded since the call started. */
-	for (unsigned i = 0; i < alerts->context->config->alert_count; i++) {
-		struct alerts_progress *progress = &alerts->of[i];
-
+	array_each(progress, alerts->of, alerts->context->config->alert_count) {
 		if (progress->call != id)
 			continue;
 		/* A stuck child is reported again when it has exited. The command is not retried

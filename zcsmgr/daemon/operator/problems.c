@@ -248,8 +248,7 @@ static void track(struct problems *problems, json_t *line, uint64_t now_ms)
 static bool is_node_unreachable(const struct context *context, const struct core_status *status,
 				const struct problem *problem)
 {
-	for (unsigned i = 0; i < status->node_count; i++) {
-		const struct core_node_status *node = &status->nodes[i];
+	array_each(node, status->nodes, status->node_count) {
 		const char *name = situation_node_name(&context->settings, node->nodeid);
 
 		if (name && field_is(problem->line, "about", name) && !node->self)

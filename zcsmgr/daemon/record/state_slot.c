@@ -185,9 +185,7 @@ static void pass_floor_due(struct pass *pass, struct core_durable_service *servi
  * zero. */
 static void pass_rest(struct pass *pass, struct core_durable *core)
 {
-	for (unsigned i = 0; i < core->service_count; i++) {
-		struct core_durable_service *service = &core->services[i];
-
+	array_each(service, core->services, core->service_count) {
 		service->last_epoch = pass_number(pass, service->last_epoch, 8);
 		service->alone_epoch = pass_number(pass, service->alone_epoch, 8);
 	}
@@ -195,8 +193,7 @@ static void pass_rest(struct pass *pass, struct core_durable *core)
 		pass_intent(pass, &(struct core_intent){0}); /* protocol 5: a power-off time */
 		core->nodes[i].met = pass_met(pass, core->nodes[i].met);
 	}
-	for (unsigned i = 0; i < core->service_count; i++) {
-		struct core_durable_service *service = &core->services[i];
+	array_each(service, core->services, core->service_count) {
 		uint64_t pledge = pass_number(
 			pass, (uint64_t)service->bound | (uint64_t)service->noted << 1, 1);
 

@@ -144,9 +144,7 @@ static void check_findings(struct inquiry *inquiry, int node,
 /* The core names whatever makes a node ineligible among the reasons of the service. */
 static void check_core(struct inquiry *inquiry, int node)
 {
-	for (unsigned i = 0; i < inquiry->service->why_count; i++) {
-		const struct reason *why = &inquiry->service->why[i];
-
+	array_each(why, inquiry->service->why, inquiry->service->why_count) {
 		if (why->code == REASON_WHY_FAILURES || why->code == REASON_WHY_DISK ||
 		    why->code == REASON_WHY_NO_CURRENT_COPY)
 			continue; /* the first is no obstacle; for the others see check_replica() */

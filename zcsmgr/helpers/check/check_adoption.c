@@ -64,8 +64,7 @@ static void probe_service(int fd, void *data)
 
 void check_adoption(struct check *check)
 {
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
+	array_each(service, check->config->services, check->config->service_count) {
 		struct target target = {.service = service, .node = check->node};
 		uint64_t timeout_ms = 0;
 

@@ -58,9 +58,7 @@ static bool has_node(const struct cluster_info *info, const char *name)
 
 static void compare_nodes(struct check *check, const struct cluster_info *info)
 {
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
-
+	array_each(service, check->config->services, check->config->service_count) {
 		for (unsigned j = 0; j < service->node_count; j++)
 			if (!has_node(info, service->nodes[j]))
 				check_report_add(check, FINDING_ERROR, "corosync",
@@ -105,9 +103,7 @@ static void report_votes(struct check *check, const struct cluster_info *info)
 
 static void report_links(struct check *check, const struct cluster_node *node)
 {
-	for (unsigned i = 0; i < check->redundancy.link_count; i++) {
-		const struct cluster_link *link = &check->redundancy.links[i];
-
+	array_each(link, check->redundancy.links, check->redundancy.link_count) {
 		if (link->nodeid == node->nodeid && link->up)
 			check_report_add(check, FINDING_OK, "corosync", "link %u to %s is up",
 					 link->number, node->name);

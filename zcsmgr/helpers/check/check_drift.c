@@ -24,9 +24,7 @@ static int ask_program(const struct check *check, char *output, size_t size)
 	helper_program_path("setup/main.py", R_OK, path);
 	if (access(path, R_OK) != 0)
 		return PROGRAM_NOT_FOUND;
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
-
+	array_each(service, check->config->services, check->config->service_count) {
 		if (!config_has_node(service, check->node))
 			continue;
 		if (config_next_resource(service, RESOURCE_DRBD, NULL))

@@ -71,9 +71,7 @@ static bool is_named(const struct manager *manager, const struct resource_config
 static const struct resource_config *find_ours(const struct check *check,
 					       const struct manager *manager, const char *line)
 {
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
-
+	array_each(service, check->config->services, check->config->service_count) {
 		for (unsigned j = 0; j < service->resource_count; j++)
 			if (is_named(manager, &service->resources[j], line))
 				return &service->resources[j];

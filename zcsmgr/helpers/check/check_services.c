@@ -185,9 +185,7 @@ void check_services(struct check *check)
 {
 	bool any = false;
 
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		struct service_config *service = &check->config->services[i];
-
+	array_each(service, check->config->services, check->config->service_count) {
 		if (!config_has_node(service, check->node)) {
 			check_report_add(
 				check, FINDING_OK, service->name,

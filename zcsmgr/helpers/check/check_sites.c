@@ -171,8 +171,7 @@ void check_sites(struct check *check)
 	const struct address_config *vip = NULL;
 	double longest_ms = 0;
 
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
+	array_each(service, check->config->services, check->config->service_count) {
 		double ms;
 
 		if (!config_has_node(service, check->node))

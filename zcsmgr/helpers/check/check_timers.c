@@ -85,8 +85,7 @@ json_t *check_timers_here(const struct check *check)
 {
 	json_t *timers = json_object();
 
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
+	array_each(service, check->config->services, check->config->service_count) {
 		char unit[UNIT_SIZE];
 
 		snprintf(unit, sizeof(unit), BACKUP, service->name);

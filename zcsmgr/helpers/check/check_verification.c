@@ -78,8 +78,7 @@ static void report_difference(struct check *check, const char *service, const js
 
 void check_verification(struct check *check)
 {
-	for (unsigned i = 0; i < check->config->service_count; i++) {
-		const struct service_config *service = &check->config->services[i];
+	array_each(service, check->config->services, check->config->service_count) {
 		json_auto_t *record = verification_read(VERIFICATION_DIRECTORY, service->name);
 
 		if (!field_is(record, "result", "different") ||

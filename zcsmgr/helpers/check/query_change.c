@@ -15,8 +15,7 @@ static json_t *compare_stacks(const struct config *in_force, const struct config
 	json_t *changed = json_array(), *need_stop = json_array();
 	char exposure[1024];
 
-	for (unsigned i = 0; i < in_force->service_count; i++) {
-		const struct service_config *old = &in_force->services[i];
+	array_each(old, in_force->services, in_force->service_count) {
 		int index = config_find_service(edited, old->name);
 		bool needs_stop = index < 0 || !config_stacks_fit(old, &edited->services[index]);
 

@@ -28,9 +28,7 @@ static void expect_near_peer(const struct config *config, struct drbd_events *ev
 	struct utsname host;
 
 	uname(&host);
-	for (unsigned i = 0; i < config->service_count; i++) {
-		const struct service_config *service = &config->services[i];
-
+	array_each(service, config->services, config->service_count) {
 		for (unsigned j = 0; uses(service, events->resource) && j < service->node_count;
 		     j++)
 			if (drbd_events_name_fit(host.nodename, service->nodes[j]))

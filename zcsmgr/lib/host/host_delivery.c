@@ -185,8 +185,7 @@ static void add_service(struct host *host, const struct service_config *service,
 
 void host_delivery(struct host *host)
 {
-	for (unsigned i = 0; i < host->config->service_count; i++) {
-		const struct service_config *service = &host->config->services[i];
+	array_each(service, host->config->services, host->config->service_count) {
 		const struct resource_config *zimbra =
 			config_next_resource(service, RESOURCE_ZIMBRA, NULL);
 

@@ -118,9 +118,7 @@ static void choose_interface(struct address_network *network, const struct ifadd
 {
 	bool link_local = is_link_local(&network->gateway);
 
-	for (unsigned i = 0; i < network->vip_count; i++) {
-		const struct address_vip *vip = &network->vips[i];
-
+	array_each(vip, network->vips, network->vip_count) {
 		if (link_local
 			    ? vip->ip.family == AF_INET6
 			    : address_ip_is_in(&network->gateway, &vip->ip, vip->prefix_length)) {

@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 
 #include "address_route.h"
+#include "array_each.h"
 #include "netlink.h"
 
 /* The gateways are taken from another route, which proves that they can be reached. */
@@ -30,8 +31,7 @@ static void put_multipath(struct nlmsghdr *message, const struct address_route *
 {
 	struct nlattr *all = mnl_attr_nest_start(message, RTA_MULTIPATH);
 
-	for (unsigned i = 0; i < route->count; i++) {
-		const struct address_hop *hop = &route->hops[i];
+	array_each(hop, route->hops, route->count) {
 		struct rtnexthop *next = mnl_nlmsg_put_extra_header(message, sizeof(*next));
 
 		next->rtnh_flags = flags_of(hop);

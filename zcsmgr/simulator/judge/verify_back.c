@@ -61,9 +61,7 @@ static bool has_a_node(const struct sim *sim, const struct service_config *servi
    fences nobody, so only a lease ends that wait, and only above a good disk. */
 static bool ends_in_vain(const struct sim *sim)
 {
-	for (unsigned i = 0; i < sim->config->service_count; i++) {
-		const struct volume *volume = &sim->volumes[i];
-
+	array_each(volume, sim->volumes, sim->config->service_count) {
 		for (int j = 0; j < 2 && volume->nodes[0] != CORE_NONE; j++) {
 			const struct machine *machine = &sim->machines[volume->nodes[j]];
 			int peer = volume->nodes[1 - j];

@@ -305,12 +305,9 @@ static bool has_stored_loss(const struct sim *sim, int node, int service)
 	if (side == CORE_NONE || has_leases(sim) || replica_expiry_ms(sim) != 0 ||
 	    !machine->corosync)
 		return false;
-	for (unsigned i = 0; i < CORE_NODES; i++) {
-		const struct core_durable_node *other = &machine->durable.nodes[i];
-
+	array_each(other, machine->durable.nodes, CORE_NODES)
 		if (other->nodeid == (uint32_t)sim->volumes[service].nodes[1 - side] + 1)
 			return other->lost_ms != 0 && other->lost_ring == machine->ring.seq;
-	}
 	return false;
 }
 

@@ -11,9 +11,7 @@ static const uint64_t last = UINT64_MAX - 1;
 
 void wild_store(struct core_durable *durable)
 {
-	for (unsigned i = 0; i < durable->service_count; i++) {
-		struct core_durable_service *service = &durable->services[i];
-
+	array_each(service, durable->services, durable->service_count) {
 		service->epoch = last;
 		service->target.sequence = service->stopped.sequence = last;
 		service->maintenance.sequence = last;
@@ -29,9 +27,7 @@ const uint8_t *wild_numbers(const uint8_t *bytes, size_t size, uint8_t *wild)
 	if (!message_decode(&message, bytes, size, MESSAGE_VERSION))
 		return bytes;
 	message.epoch = last;
-	for (unsigned i = 0; i < message.service_count; i++) {
-		struct message_service *service = &message.services[i];
-
+	array_each(service, message.services, message.service_count) {
 		service->epoch = last;
 		service->target.sequence = service->stopped.sequence = last;
 		service->maintenance.sequence = last;

@@ -35,9 +35,7 @@ static enum sim_end take_order(struct sim *sim, int node, const struct core_oper
 	if (operation->operation == OPERATION_START &&
 	    machine->start_obstacles[operation->service] & resource)
 		return SIM_END_FAILS;
-	for (unsigned i = 0; i < sim->fail_count; i++) {
-		struct order *order = &sim->fails[i];
-
+	array_each(order, sim->fails, sim->fail_count) {
 		if (order->times == 0 || order->node != node ||
 		    order->service != operation->service ||
 		    order->resource != operation->resource ||
@@ -90,9 +88,7 @@ void child_run(struct sim *sim, int node, const struct core_operation *operation
 {
 	struct machine *machine = &sim->machines[node];
 
-	for (unsigned i = 0; i < SIM_CHILDREN; i++) {
-		struct child *child = &machine->children[i];
-
+	array_each(child, machine->children, SIM_CHILDREN) {
 		if (child->used)
 			continue;
 		memset(child, 0, sizeof(*child));
@@ -182,9 +178,7 @@ static void promote(struct sim *sim, int node, struct child *child)
 
 void child_promoted(struct sim *sim, int node, int service, enum outcome outcome)
 {
-	for (unsigned i = 0; i < SIM_CHILDREN; i++) {
-		struct child *child = &sim->machines[node].children[i];
-
+	array_each(child, sim->machines[node].children, SIM_CHILDREN) {
 		if (!child->used || child->operation.service != service ||
 		    child->operation.operation != OPERATION_START || child->operation.resource != 0)
 			continue;
@@ -457,9 +451,7 @@ void child_ended(struct sim *sim, int node, uint64_t id)
 
 void child_unstick(struct sim *sim, int node)
 {
-	for (unsigned i = 0; i < SIM_CHILDREN; i++) {
-		struct child *child = &sim->machines[node].children[i];
-
+	array_each(child, sim->machines[node].children, SIM_CHILDREN) {
 		if (child->end == SIM_END_STICKS)
 			child->end = SIM_END_HANGS; /* it can be killed after all */
 		if (!child->used || !child->stuck)
@@ -471,9 +463,7 @@ void child_unstick(struct sim *sim, int node)
 
 bool child_reap(struct sim *sim, int node)
 {
-	for (unsigned i = 0; i < SIM_CHILDREN; i++) {
-		struct child *child = &sim->machines[node].children[i];
-
+	array_each(child, sim->machines[node].children, SIM_CHILDREN) {
 		if (!child->used)
 			continue;
 		if (child->stuck)

@@ -151,9 +151,7 @@ static void end(struct sim *sim, struct agent *agent, bool ok)
 
 void fence_cancel(struct sim *sim, int node, uint64_t id)
 {
-	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++) {
-		struct agent *agent = &sim->agents[i];
-
+	array_each(agent, sim->agents, sizeof(sim->agents) / sizeof(sim->agents[0])) {
 		if (!agent->used || agent->by != node || agent->id != id)
 			continue;
 		agent->cancelled = true;
@@ -238,14 +236,11 @@ void fence_go_on(struct sim *sim, unsigned index)
 /* An agent waits for the node's power-off, and the daemon that has started that agent works. */
 static bool is_watched(const struct sim *sim, int node)
 {
-	for (unsigned i = 0; i < sizeof(sim->agents) / sizeof(sim->agents[0]); i++) {
-		const struct agent *agent = &sim->agents[i];
-
+	array_each(agent, sim->agents, sizeof(sim->agents) / sizeof(sim->agents[0]))
 		if (agent->used && agent->target == node && agent->taken && !agent->cancelled &&
 		    agent->life == sim->machines[agent->by].life &&
 		    !machine_is_stalled(&sim->machines[agent->by]))
 			return true;
-	}
 	return false;
 }
 

@@ -245,9 +245,7 @@ static void connect_diskless(struct sim *sim, int service)
 {
 	struct volume *volume = &sim->volumes[service];
 
-	for (int i = 0; i < 2; i++) {
-		struct side *side = &volume->sides[i];
-
+	array_each(side, volume->sides, 2) {
 		if (side->disk == STORAGE_CONSISTENT || side->disk == STORAGE_OUTDATED) {
 			side->disk = STORAGE_UPTODATE;
 			side->outdated = false;

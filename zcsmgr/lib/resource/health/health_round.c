@@ -191,9 +191,7 @@ static void collect_part(struct health_round *round, struct health_part *part)
 {
 	uint64_t wake_ms = UINT64_MAX;
 
-	for (unsigned i = 0; i < part->begun; i++) {
-		struct health_endpoint *endpoint = &part->endpoints[i];
-
+	array_each(endpoint, part->endpoints, part->begun) {
 		if (endpoint->fd < 0)
 			continue;
 		round->fds[round->count] =

@@ -119,9 +119,7 @@ static void warn_of_local_server(struct driver_context *context)
 {
 	const struct health_config *checks = &context->resource->checks;
 
-	for (unsigned i = 0; i < checks->count; i++) {
-		const struct health_check_config *check = &checks->of[i];
-
+	array_each(check, checks->of, checks->count) {
 		if (check->port == 0 || check->place[0] ||
 		    !health_listeners_miss_vips(context->service, (uint16_t)check->port))
 			continue;

@@ -284,13 +284,10 @@ enum {
 /* A job that waits for an inactive unit does not make it run. */
 static const struct systemd_unit *find_running(const struct systemd_units *units)
 {
-	for (unsigned i = 0; i < units->count; i++) {
-		const struct systemd_unit *unit = &units->of[i];
-
+	array_each(unit, units->of, units->count)
 		if (unit->state == SYSTEMD_UP || unit->state == SYSTEMD_STARTING ||
 		    strcmp(unit->active, "deactivating") == 0)
 			return unit;
-	}
 	return NULL;
 }
 

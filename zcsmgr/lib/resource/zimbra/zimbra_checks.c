@@ -153,9 +153,7 @@ static unsigned report(const struct health_round *round, char text[ZIMBRA_CHECKS
 
 	text[0] = '\0';
 	*late = true;
-	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		const struct health_part *part = &round->parts[i];
-
+	array_each(part, round->parts, ZIMBRA_CHECKS) {
 		if (part->answered || part->busy)
 			continue;
 		failing++;
@@ -304,9 +302,7 @@ static bool settings_have_changed(const struct driver_context *context,
 {
 	bool changed = false;
 
-	for (unsigned i = 0; i < ZIMBRA_CHECKS; i++) {
-		const struct health_part *part = &round->parts[i];
-
+	array_each(part, round->parts, ZIMBRA_CHECKS) {
 		if (part->answered || !part->client_port_only || part->wrong ||
 		    health_round_timed_out(part))
 			continue;
