@@ -43,8 +43,8 @@ static void read_options(struct reader *reader, const config_setting_t *group,
 			    config_setting_length(options), CONFIG_OPTIONS);
 		return;
 	}
-	for (int i = 0; i < config_setting_length(options); i++)
-		read_option(reader, config_setting_get_elem(options, (unsigned)i), fencing);
+	reader_each(element, options)
+		read_option(reader, element, fencing);
 }
 
 static void check_node(struct reader *reader, const config_setting_t *setting,

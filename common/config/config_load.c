@@ -32,9 +32,7 @@ static void read_groups(struct reader *reader, const config_setting_t *root, con
 
 	snprintf(whole, sizeof(whole), "%s = ( %s );", key, example);
 	list = reader_list(reader, config_setting_get_member(root, key), whole, limit);
-	for (int i = 0; list && i < config_setting_length(list); i++) {
-		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
-
+	reader_each(element, list) {
 		if (reader_is_group(reader, element, key, example))
 			read(reader, element, config);
 	}

@@ -16,8 +16,7 @@ static bool is_needed(const struct service_config *service, const char *unit)
 static void read_units(struct reader *reader, const config_setting_t *list,
 		       struct service_config *service)
 {
-	for (int i = 0; i < config_setting_length(list); i++) {
-		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
+	reader_each(element, list) {
 		char unit[CONFIG_PATH_SIZE];
 
 		if (config_value_read_unit(reader, element, unit, sizeof(unit)) != 0)

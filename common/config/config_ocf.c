@@ -46,8 +46,7 @@ static const config_setting_t *next_option(const config_setting_t *group, const 
 {
 	const config_setting_t *next = NULL;
 
-	for (int i = 0; i < config_setting_length(group); i++) {
-		const config_setting_t *option = config_setting_get_elem(group, (unsigned)i);
+	reader_each(option, group) {
 		const char *name = config_setting_name(option);
 
 		if (strcmp(name, after) > 0 &&

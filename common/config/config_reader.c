@@ -185,9 +185,7 @@ int reader_text(struct reader *reader, const config_setting_t *setting, char *te
 /* config_setting_get_member() takes a name with dots for a path, and finds 'a' for 'a.b'. */
 static const config_setting_t *member_of(const config_setting_t *group, const char *name)
 {
-	for (int i = 0; i < config_setting_length(group); i++) {
-		const config_setting_t *member = config_setting_get_elem(group, (unsigned)i);
-
+	reader_each(member, group) {
 		if (strcmp(config_setting_name(member), name) == 0)
 			return member;
 	}
@@ -199,8 +197,7 @@ static int check_names_are_nodes(struct reader *reader, const config_setting_t *
 	const struct service_config *service = reader->service;
 	int result = 0;
 
-	for (int i = 0; i < config_setting_length(group); i++) {
-		const config_setting_t *member = config_setting_get_elem(group, (unsigned)i);
+	reader_each(member, group) {
 		const char *name = config_setting_name(member);
 
 		if (!service && !config_serves(reader->config, name))

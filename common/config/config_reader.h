@@ -25,6 +25,15 @@ struct reader {
 	unsigned hidden; /* errors for which the text had no room */
 };
 
+/* Loops over a list or a group, which may be NULL, and declares `element`. The outer loop runs
+   once, only to declare the index. */
+#define reader_each(element, parent)                                                               \
+	for (unsigned element##_index = 0, element##_once = (parent) != NULL; element##_once;      \
+	     element##_once = 0)                                                                   \
+		for (const config_setting_t *element = NULL;                                       \
+		     ((element) = config_setting_get_elem(parent, element##_index)) != NULL;       \
+		     element##_index++)
+
 /*
  * Adds "FILE:LINE: text" to the errors. Without a setting the line is reader->line, or none if that
  * is 0. Returns -1.

@@ -283,8 +283,7 @@ static void read_stack(struct reader *reader, const config_setting_t *group,
 	bool whole = true; /* all resources before this one could be read */
 
 	reader->service = service;
-	for (int i = 0; list && i < config_setting_length(list); i++) {
-		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
+	reader_each(element, list) {
 		unsigned index = service->resource_count;
 
 		if (!reader_is_group(reader, element, "stack",
@@ -311,8 +310,7 @@ static void read_nodes(struct reader *reader, const config_setting_t *group,
 		reader_list(reader, reader_need(reader, group, "nodes", "a service", example),
 			    example, CONFIG_NODES);
 
-	for (int i = 0; list && i < config_setting_length(list); i++) {
-		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
+	reader_each(element, list) {
 		char *name = service->nodes[service->node_count];
 
 		if (reader_name(reader, element, name, CONFIG_NAME_SIZE) != 0)
@@ -342,9 +340,8 @@ static void read_same_files(struct reader *reader, const config_setting_t *group
 			    "same_files = [ \"/etc/postfix/*.cf\" ]", CONFIG_SAME_FILES);
 	char *end = service->same_files;
 
-	for (int i = 0; list && i < config_setting_length(list); i++)
-		if (reader_path(reader, config_setting_get_elem(list, (unsigned)i), end,
-				CONFIG_PATTERN_SIZE) == 0)
+	reader_each(element, list)
+		if (reader_path(reader, element, end, CONFIG_PATTERN_SIZE) == 0)
 			end += strlen(end) + 1;
 }
 

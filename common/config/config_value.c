@@ -162,8 +162,7 @@ static int read_checks(struct reader *reader, const config_setting_t *setting, b
 		CONFIG_CHECKS);
 
 	memset(checks, false, ZIMBRA_CHECKS * sizeof(*checks));
-	for (int i = 0; list && i < config_setting_length(list); i++) {
-		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
+	reader_each(element, list) {
 		char name[CONFIG_NAME_SIZE];
 		int check;
 
@@ -204,8 +203,7 @@ static int read_names(struct reader *reader, const config_setting_t *setting,
 		return reader_name(reader, setting, names, CONFIG_NAME_SIZE);
 	list = reader_list(reader, setting, "\"r0\" or [ \"r0\", \"r1\" ]",
 			   (unsigned)row->size / CONFIG_NAME_SIZE);
-	for (int i = 0; list && i < config_setting_length(list); i++) {
-		const config_setting_t *element = config_setting_get_elem(list, (unsigned)i);
+	reader_each(element, list) {
 		char name[CONFIG_NAME_SIZE];
 
 		if (reader_name(reader, element, name, sizeof(name)) != 0)
@@ -381,9 +379,7 @@ void config_values_expect(struct reader *reader, const config_setting_t *group,
 {
 	const struct setting *row;
 
-	for (int i = 0; i < config_setting_length(group); i++) {
-		const config_setting_t *member = config_setting_get_elem(group, (unsigned)i);
-
+	reader_each(member, group) {
 		row = settings->rows;
 		while (row->key && strcmp(row->key, config_setting_name(member)) != 0)
 			row++;
