@@ -39,7 +39,8 @@ static void set_alarm(struct daemon *daemon)
 	uint64_t deadline_ms = daemon->update.again ? 0 : daemon->update.deadline_ms;
 
 	timer_arm(daemon->context.loop, QB_LOOP_HIGH, &daemon->alarm,
-		  MAX(timer_until(MIN(deadline_ms, daemon->poll_ms)), AGAIN_MS), on_alarm, daemon);
+		  MAX(monotonic_left_ms(MIN(deadline_ms, daemon->poll_ms)), AGAIN_MS), on_alarm,
+		  daemon);
 }
 
 /* ---- the event log -------------------------------------------------------------------------- */

@@ -220,7 +220,7 @@ static void on_timer(void *data)
 		if (progress->call != 0)
 			continue; /* end_call() sets the timer */
 		if (progress->again_ms != 0)
-			schedule(alerts, timer_until(progress->again_ms));
+			schedule(alerts, monotonic_left_ms(progress->again_ms));
 		else if (progress->next.shared != progress->next.own)
 			schedule(alerts, WAIT_MS);
 	}

@@ -75,8 +75,3 @@ void timer_arm_lazy(qb_loop_t *loop, enum qb_loop_priority priority, struct time
 	timer->next_lazy = lazy_timers;
 	lazy_timers = timer;
 }
-
-uint64_t timer_until(uint64_t at_ms)
-{
-	return monotonic_left_ms(at_ms);
-}

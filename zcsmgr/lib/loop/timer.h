@@ -26,7 +26,4 @@ void timer_arm_lazy(qb_loop_t *loop, enum qb_loop_priority priority, struct time
 		    void *data);
 void timer_disarm(qb_loop_t *loop, struct timer *timer);
 
-/* Time left until at_ms (monotonic_ms()); 0 if it has passed. */
-uint64_t timer_until(uint64_t at_ms);
-
 #endif

@@ -118,7 +118,7 @@ static void check_child(void *data);
 
 static void check_at(struct child *child, uint64_t at_ms)
 {
-	timer_arm(child->executor->loop, QB_LOOP_MED, &child->timer, timer_until(at_ms),
+	timer_arm(child->executor->loop, QB_LOOP_MED, &child->timer, monotonic_left_ms(at_ms),
 		  check_child, child);
 }
 

@@ -85,7 +85,7 @@ static void arm(struct watch *watch)
 	if (!watch->child && watch->restart_ms < at_ms)
 		at_ms = watch->restart_ms;
 	timer_arm_lazy(watch->executor->loop, QB_LOOP_MED, &watch->timer, REPEATS_MS,
-		       timer_until(at_ms), check_watch, watch);
+		       monotonic_left_ms(at_ms), check_watch, watch);
 }
 
 /*
