@@ -5,6 +5,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #define DIGEST_OF_NOTHING 0xcbf29ce484222325
 
@@ -15,6 +16,12 @@ static inline uint64_t digest_add(uint64_t digest, const void *bytes, size_t siz
 	for (size_t i = 0; i < size; i++)
 		digest = (digest ^ at[i]) * 0x100000001b3;
 	return digest;
+}
+
+/* With its NUL, so that "ab", "c" differs from "a", "bc". */
+static inline uint64_t digest_add_text(uint64_t digest, const char *text)
+{
+	return digest_add(digest, text, strlen(text) + 1);
 }
 
 /* Byte by byte, as nodes of one cluster may differ in byte order. */

@@ -180,11 +180,11 @@ void config_checks_digest(uint64_t *digest, const struct health_config *checks, 
 	array_each(check, checks->of, checks->count) {
 		const char *name = types[check->type].name;
 
-		*digest = digest_add(*digest, name, strlen(name) + 1);
+		*digest = digest_add_text(*digest, name);
 		*digest = digest_add_number(*digest, check->port);
-		*digest = digest_add(*digest, check->place, strlen(check->place) + 1);
+		*digest = digest_add_text(*digest, check->place);
 		if (with_secrets || check->type != HEALTH_HTTP)
-			*digest = digest_add(*digest, check->path, strlen(check->path) + 1);
+			*digest = digest_add_text(*digest, check->path);
 	}
 }
 

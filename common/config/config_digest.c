@@ -15,7 +15,7 @@ static void add_number(uint64_t *digest, uint64_t number)
 /* With the NUL at its end, so that "ab", "c" differs from "a", "bc". */
 static void add_text(uint64_t *digest, const char *text)
 {
-	*digest = digest_add(*digest, text, strlen(text) + 1);
+	*digest = digest_add_text(*digest, text);
 }
 
 static uint32_t number_of(const struct setting *row, const void *value)

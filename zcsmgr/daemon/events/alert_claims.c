@@ -48,7 +48,7 @@ static json_int_t make_key(const char *command, const json_t *event, const char 
 	uint64_t key = DIGEST_OF_NOTHING;
 
 	for (unsigned i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
-		key = digest_add(key, parts[i], strlen(parts[i]) + 1);
+		key = digest_add_text(key, parts[i]);
 	return (json_int_t)(key >> 1);
 }
 

@@ -54,11 +54,6 @@ static struct name resource_name(const struct context *context, int service, int
 	return name;
 }
 
-static uint64_t digest_text(uint64_t digest, const char *text)
-{
-	return digest_add(digest, text, strlen(text) + 1);
-}
-
 /* ---- events --------------------------------------------------------------------------------- */
 
 static void log_members(const struct context *context, const struct core_event *event)
@@ -112,7 +107,7 @@ static void log_replica(struct debug_log *debug, const struct core_event *event,
 			    names_link(storage->link), storage->syncing ? ", resync" : "",
 			    storage->suspended ? ", I/O suspended" : "",
 			    storage->split_brain ? ", split brain" : "");
-	digest = digest_text(DIGEST_OF_NOTHING, line);
+	digest = digest_add_text(DIGEST_OF_NOTHING, line);
 	if (always || digest != *logged)
 		log_debug("event: %s", line);
 	*logged = digest;
@@ -329,12 +324,12 @@ void debug_log_update(const struct debug_log *debug)
    one more failure is. */
 static uint64_t digest_why(const json_t *steady, const char *service, unsigned failures)
 {
-	uint64_t digest = digest_add_number(digest_text(DIGEST_OF_NOTHING, service), failures);
+	uint64_t digest = digest_add_number(digest_add_text(DIGEST_OF_NOTHING, service), failures);
 	json_auto_t *why = explain_why(steady, service);
 
 	json_each(line, why) {
-		digest = digest_text(digest, field_text(line, "code"));
-		digest = digest_text(digest, field_text(line, "text"));
+		digest = digest_add_text(digest, field_text(line, "code"));
+		digest = digest_add_text(digest, field_text(line, "text"));
 	}
 	return digest;
 }

@@ -185,7 +185,7 @@ static uint64_t key_of(const json_t *line)
 	uint64_t key = DIGEST_OF_NOTHING;
 
 	for (unsigned i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
-		key = digest_add(key, parts[i], strlen(parts[i]) + 1);
+		key = digest_add_text(key, parts[i]);
 	return key;
 }
 

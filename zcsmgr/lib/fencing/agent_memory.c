@@ -10,11 +10,6 @@
 #include "harmless.h"
 #include "topology.h"
 
-static uint64_t add_text(uint64_t digest, const char *text)
-{
-	return digest_add(digest, text, strlen(text) + 1);
-}
-
 static bool may_name_device(const char *option)
 {
 	return !harmless_takes_secret(option) && !strstr(option, "timeout") &&
@@ -23,13 +18,15 @@ static bool may_name_device(const char *option)
 
 uint64_t agent_memory_id(const struct fencing_config *fencing)
 {
-	uint64_t id = add_text(add_text(DIGEST_OF_NOTHING, fencing->node), fencing->agent);
+	uint64_t id =
+		digest_add_text(digest_add_text(DIGEST_OF_NOTHING, fencing->node), fencing->agent);
 
 	/* A sum, so that the order of the options does not matter. */
 	for (unsigned i = 0; i < fencing->option_count; i++)
 		if (may_name_device(fencing->options[i].name))
-			id += add_text(add_text(DIGEST_OF_NOTHING, fencing->options[i].name),
-				       fencing->options[i].value);
+			id += digest_add_text(
+				digest_add_text(DIGEST_OF_NOTHING, fencing->options[i].name),
+				fencing->options[i].value);
 	return id;
 }
 
