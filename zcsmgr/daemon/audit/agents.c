@@ -38,12 +38,9 @@ static enum reason_code problem_of(const struct agents *agents, uint32_t nodeid,
 static void set_problem(struct agents *agents, unsigned index, enum reason_code trouble,
 			const char *text)
 {
-	struct reason reason = {
-		.code = trouble != REASON_NONE ? trouble : REASON_AGENT_WORKS,
-		.service = CORE_NONE,
-		.resource = CORE_NONE,
-		.node = agents->nodeids[index],
-	};
+	struct reason reason =
+		situation_reason(trouble != REASON_NONE ? trouble : REASON_AGENT_WORKS, CORE_NONE,
+				 agents->nodeids[index]);
 
 	if (agents->troubles[index] == trouble)
 		return;

@@ -39,7 +39,7 @@ static void add_summary(struct list *list, json_t *line, const json_t *repeated)
 /* About the cluster, or about a node. */
 static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 {
-	struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+	struct reason reason = situation_reason(code, CORE_NONE, nodeid);
 
 	add_line(list, confirm_advice_line(list->situation, reason));
 }
@@ -96,7 +96,7 @@ static enum reason_code trouble_with(const struct core_node_status *node, bool s
    node stays offline if its power-on fails, also after the last retry. */
 static void add_trouble(struct list *list, enum reason_code code, uint32_t nodeid)
 {
-	const struct reason reason = {.code = code, .service = CORE_NONE, .node = nodeid};
+	const struct reason reason = situation_reason(code, CORE_NONE, nodeid);
 	const struct fence_fact *agent = facts_fence_of(list->situation->facts, nodeid);
 
 	if (code == REASON_WHY_OUT)
@@ -128,8 +128,7 @@ static void about_node(struct list *list, const struct core_node_status *node, b
 /* If the nodes run several versions, all use the protocol of the oldest one. */
 static void about_version(struct list *list, const struct core_node_status *node, unsigned highest)
 {
-	struct reason reason = {
-		.code = REASON_WHY_OLDER, .service = CORE_NONE, .node = node->nodeid};
+	struct reason reason = situation_reason(REASON_WHY_OLDER, CORE_NONE, node->nodeid);
 
 	if (node->present && node->protocol != 0 && node->protocol < highest)
 		add_line(list, situation_advise(situation_statement(list->situation, &reason,
@@ -260,9 +259,8 @@ static void about_not_running(struct list *list, unsigned index)
 {
 	const struct core_service_status *service = &list->status->services[index];
 	bool unseen = users_state_now(list->situation, index) == USERS_UNKNOWN;
-	struct reason reason = {.code = unseen ? REASON_WHY_UNSEEN : REASON_WHY_NOWHERE,
-				.service = (int)index,
-				.resource = CORE_NONE};
+	struct reason reason =
+		situation_reason(unseen ? REASON_WHY_UNSEEN : REASON_WHY_NOWHERE, (int)index, 0);
 	const char *name = list->situation->config->services[index].name;
 	const struct reason cause = without_false_advice(list, first_why(service));
 	json_auto_t *fact = situation_statement(list->situation, &cause, "%s", "");
@@ -345,9 +343,8 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 static void about_disk(struct list *list, unsigned index, unsigned node, bool tool_fails)
 {
 	const struct storage *storage = &list->status->services[index].storage[node];
-	struct reason reason = {.service = (int)index,
-				.resource = CORE_NONE,
-				.node = list->status->nodes[node].nodeid};
+	struct reason reason =
+		situation_reason(REASON_WHY_UNLINKED, (int)index, list->status->nodes[node].nodeid);
 	/* The nodes reach each other over Corosync, but not over DRBD's own addresses. */
 	bool link_fails = storage->link == STORAGE_CONNECTING && list->status->nodes[node].self &&
 			  !storage->held && !tool_fails && absent_node(list, (int)index) == 0;
@@ -355,7 +352,6 @@ static void about_disk(struct list *list, unsigned index, unsigned node, bool to
 		"If this lasts, check the replication link; `drbdadm dump` shows its addresses";
 	char resync[32] = "";
 
-	reason.code = REASON_WHY_UNLINKED;
 	if (storage->link != STORAGE_LINK_UNKNOWN && storage->link != STORAGE_CONNECTED &&
 	    list->status->node_count > 1) /* the last node of a cluster has no peer to connect */
 		add_line(list,

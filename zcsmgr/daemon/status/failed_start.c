@@ -36,8 +36,7 @@ json_t *failed_start_advice(const struct situation *situation, unsigned index)
 {
 	const struct core_status *status = situation->status;
 	const struct core_service_status *service = &status->services[index];
-	struct reason reason = {
-		.code = REASON_WHY_INSPECT, .service = (int)index, .resource = CORE_NONE};
+	struct reason reason = situation_reason(REASON_WHY_INSPECT, (int)index, 0);
 
 	if (!failed_start_is_current(status, service))
 		return NULL;

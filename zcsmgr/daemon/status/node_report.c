@@ -136,9 +136,8 @@ json_t *node_report_state_line(const struct situation *situation, unsigned node)
 {
 	json_auto_t *report = report_of(situation, node);
 	const char *trouble = field_text(report, KEY_STATE_DIRECTORY);
-	const struct reason reason = {.code = REASON_WHY_STATE_DIRECTORY,
-				      .service = CORE_NONE,
-				      .node = situation->status->nodes[node].nodeid};
+	const struct reason reason = situation_reason(REASON_WHY_STATE_DIRECTORY, CORE_NONE,
+						      situation->status->nodes[node].nodeid);
 
 	return *trouble ? situation_statement(situation, &reason, ": %s", trouble) : NULL;
 }

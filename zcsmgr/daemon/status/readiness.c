@@ -76,10 +76,8 @@ static void add_reason(struct inquiry *inquiry, const struct reason *reason)
 /* node: CORE_NONE if the reason is about none. */
 static struct reason reason_for(const struct inquiry *inquiry, enum reason_code code, int node)
 {
-	return (struct reason){.code = code,
-			       .service = (int)inquiry->index,
-			       .resource = CORE_NONE,
-			       .node = node == CORE_NONE ? 0 : inquiry->status->nodes[node].nodeid};
+	return situation_reason(code, (int)inquiry->index,
+				node == CORE_NONE ? 0 : inquiry->status->nodes[node].nodeid);
 }
 
 static void add(struct inquiry *inquiry, enum reason_code code, int node)

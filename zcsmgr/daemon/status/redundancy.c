@@ -89,13 +89,9 @@ json_t *redundancy_quorum_device(const struct situation *situation, unsigned nod
 static json_t *device_line(const struct situation *situation, unsigned node, int service)
 {
 	int device = device_of(situation, node);
-	const struct reason reason = {
-		.code = device == CLUSTER_DEVICE_LOST ? REASON_WHY_DEVICE_LOST
-						      : REASON_WHY_DEVICE_STOPPED,
-		.service = service,
-		.resource = CORE_NONE,
-		.node = situation->status->nodes[node].nodeid,
-	};
+	const struct reason reason = situation_reason(
+		device == CLUSTER_DEVICE_LOST ? REASON_WHY_DEVICE_LOST : REASON_WHY_DEVICE_STOPPED,
+		service, situation->status->nodes[node].nodeid);
 
 	if (device == NO_DEVICE || device == CLUSTER_DEVICE_VOTES)
 		return NULL;

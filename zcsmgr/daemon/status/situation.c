@@ -38,6 +38,12 @@ static const char *node_name(void *settings, uint32_t nodeid)
 	return situation_node_name(settings, nodeid);
 }
 
+struct reason situation_reason(enum reason_code code, int service, uint32_t nodeid)
+{
+	return (struct reason){
+		.code = code, .service = service, .resource = CORE_NONE, .node = nodeid};
+}
+
 void situation_sentence(const struct situation *situation, const struct reason *reason, char *text,
 			size_t size)
 {

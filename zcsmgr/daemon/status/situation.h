@@ -71,6 +71,9 @@ int situation_seen(const struct core_status *status, uint32_t nodeid);
 /* A tool's output as a JSON string, cleaned of unprintable bytes. */
 json_t *situation_text(const char *text);
 
+/* A reason that is about no resource. service: its index, or CORE_NONE. nodeid 0: no node. */
+struct reason situation_reason(enum reason_code code, int service, uint32_t nodeid);
+
 /* The sentence and the advice of a reason, with names instead of numbers. */
 void situation_sentence(const struct situation *situation, const struct reason *reason, char *text,
 			size_t size);
