@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-#include "confirm_advice.h"
 #include "facts.h"
 #include "failed_start.h"
 #include "field.h"
@@ -11,6 +10,7 @@
 #include "node_report.h"
 #include "redundancy.h"
 #include "resource_complaints.h"
+#include "text.h"
 #include "users.h"
 
 enum {
@@ -23,6 +23,59 @@ struct list {
 	const struct core_status *status;
 	json_t *lines;
 };
+
+/* ---- advice to confirm a node down ----------------------------------------------------------- */
+
+/* These reasons advise `zcsmgr confirm-down`, with --accept-loss unless their number is 0. */
+static bool advises_confirmation(enum reason_code code)
+{
+	return code == REASON_WHY_CLEARANCE_CUT_OFF || code == REASON_WHY_CLEARANCE_BLOCKED ||
+	       code == REASON_WHY_CLEARANCE_MANUAL || code == REASON_WHY_CLEARANCE_BOOT ||
+	       code == REASON_WHY_CLEARANCE_UNARMED || code == REASON_WHY_SUSPENDED_ABSENT;
+}
+
+static bool needs_accepted_loss(const struct core_status *status, const struct reason *reason)
+{
+	for (unsigned i = 0; advises_confirmation(reason->code) && i < status->node_count; i++)
+		if (status->nodes[i].nodeid == reason->node)
+			return status->nodes[i].needs_accepted_loss;
+	return false;
+}
+
+/* Whether one of the service's reasons advises to confirm a node down and to accept the loss. */
+static bool advises_accepted_loss(const struct core_status *status,
+				  const struct core_service_status *service)
+{
+	for (unsigned i = 0; i < service->why_count; i++)
+		if (needs_accepted_loss(status, &service->why[i]))
+			return true;
+	return false;
+}
+
+/* As situation_line(), but with --accept-loss and its cost where `confirm-down` needs that. So
+ * `why` advises the one form of that command that the daemon would accept. */
+static json_t *advised_line(const struct situation *situation, struct reason reason)
+{
+	const struct core_status *status = situation->status;
+	const char *name = situation_node_name(situation->settings, reason.node);
+	char caveat[NAMES_TEXT_SIZE] = "";
+
+	/* WHY_NO_QUORUM advises the command for all absent nodes at once. */
+	for (unsigned i = 0; reason.code == REASON_WHY_NO_QUORUM && i < status->node_count; i++)
+		if (status->nodes[i].needs_accepted_loss)
+			text_join(caveat, sizeof(caveat), ". ", "For %s, that needs --accept-loss",
+				  situation->settings->nodes[i].name);
+	if (needs_accepted_loss(status, &reason)) {
+		reason.number = 1;
+		text_append(caveat, sizeof(caveat),
+			    "That gives up any writes that only %s has; there are none if it died "
+			    "when contact was lost. If you can start %s, do that instead",
+			    name, name);
+	}
+	return situation_advise(situation_line(situation, &reason), caveat);
+}
+
+/* ---- adding lines ---------------------------------------------------------------------------- */
 
 static void add_line(struct list *list, json_t *line)
 {
@@ -41,7 +94,7 @@ static void add_code(struct list *list, enum reason_code code, uint32_t nodeid)
 {
 	struct reason reason = situation_reason(code, CORE_NONE, nodeid);
 
-	add_line(list, confirm_advice_line(list->situation, reason));
+	add_line(list, advised_line(list->situation, reason));
 }
 
 /* A problem of this daemon, with a ready-made text; NULL: none. */
@@ -250,7 +303,7 @@ static struct reason without_false_advice(const struct list *list, const struct 
 		return said;
 	said.other = absent_node(list, reason->service);
 	if (has_current_holder(list->status, reason->service) || said.other == 0 ||
-	    confirm_advice_accepts_loss(list->status, &list->status->services[reason->service]))
+	    advises_accepted_loss(list->status, &list->status->services[reason->service]))
 		said.code = REASON_WHY_NOT_CURRENT;
 	return said;
 }
@@ -264,7 +317,7 @@ static void about_not_running(struct list *list, unsigned index)
 	const char *name = list->situation->config->services[index].name;
 	const struct reason cause = without_false_advice(list, first_why(service));
 	json_auto_t *fact = situation_statement(list->situation, &cause, "%s", "");
-	json_auto_t *advised = confirm_advice_line(list->situation, cause);
+	json_auto_t *advised = advised_line(list->situation, cause);
 	json_t *line = situation_statement(list->situation, &reason, "; %s",
 					   names_without_service(field_text(fact, "text"), name));
 
@@ -326,7 +379,7 @@ static void about_why(struct list *list, const struct reason *reason, bool serve
 	if (*more || repeats_advice(&list->status->services[reason->service], reason))
 		line = situation_statement(list->situation, &said, "%s", more);
 	else
-		line = confirm_advice_line(list->situation, said);
+		line = advised_line(list->situation, said);
 	if (reason->code == REASON_WHY_FOREIGN && *detail) /* the detail identifies the machine */
 		add_summary(list, situation_statement(list->situation, reason, " (%s)", detail),
 			    line);
