@@ -111,7 +111,7 @@ static void on_line(void *data, uint64_t id, const char *line)
 {
 	struct losses *losses = ((struct child_owners *)data)->losses;
 	struct losses_examination *examination = &losses->examination;
-	json_t *json = json_loads(line, 0, NULL);
+	json_auto_t *json = json_loads(line, 0, NULL);
 
 	(void)id;
 	if (json_object_get(json, "mails")) {
@@ -122,7 +122,6 @@ static void on_line(void *data, uint64_t id, const char *line)
 		if (examination->size < LIST_SIZE)
 			json_array_append(examination->list, json);
 	}
-	json_decref(json);
 }
 
 static void on_done(void *data, uint64_t id, enum outcome outcome, const char *text)
@@ -146,8 +145,8 @@ static void on_done(void *data, uint64_t id, enum outcome outcome, const char *t
 /* When this node lost the DRBD connection, according to its event log; 0: never. */
 static uint64_t disconnected_since(const struct context *context, const char *service)
 {
-	json_t *records = journal_history(context->journal, service, JOURNAL_RECORDS,
-					  JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
+	json_auto_t *records = journal_history(context->journal, service, JOURNAL_RECORDS,
+					       JOURNAL_RECORDS * JOURNAL_LINE_SIZE, NULL);
 	double since = 0;
 
 	json_each(record, records) {
@@ -156,7 +155,6 @@ static uint64_t disconnected_since(const struct context *context, const char *se
 		else if (field_is(record, "code", "DISK_DISCONNECTED") && since == 0)
 			since = field_number(record, "time");
 	}
-	json_decref(records);
 	return since > (double)NOTICED_LATE_S ? (uint64_t)since - NOTICED_LATE_S : 0;
 }
 

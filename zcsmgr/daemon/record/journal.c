@@ -119,7 +119,7 @@ static void keep_old(void *data, const char *text, size_t size)
 {
 	struct journal *journal = data;
 	struct record record;
-	json_t *event;
+	json_auto_t *event = NULL;
 
 	if (size >= JOURNAL_LINE_SIZE)
 		return;
@@ -135,7 +135,6 @@ static void keep_old(void *data, const char *text, size_t size)
 			keep(journal, &record);
 		}
 	}
-	json_decref(event);
 }
 
 /* ---- into the file -------------------------------------------------------------------------- */
@@ -298,21 +297,19 @@ json_t *journal_history(const struct journal *journal, const char *service, unsi
 
 	for (uint64_t i = journal->end; i > journal->first && limit > 0; i--) {
 		const struct record *kept = &journal->records[(i - 1) % JOURNAL_RECORDS];
-		json_t *record = read_record(kept);
+		json_auto_t *record = read_record(kept);
 		size_t more = kept->size + (kept->more > 0 ? MORE_SIZE : 0);
 
 		used += more; /* its newline is counted for the comma between records */
 		if (used >= size) {
 			cut = true;
-			json_decref(record);
 			break;
 		}
 		if (record && is_of(record, service)) {
-			json_array_insert_new(records, 0, record);
+			json_array_insert(records, 0, record);
 			limit--;
 		} else {
 			used -= more;
-			json_decref(record);
 		}
 	}
 	if (older)
