@@ -243,7 +243,7 @@ static void check_quorum(struct inquiry *inquiry, int node)
 		else if (!serves && !status->nodes[i].member)
 			add(inquiry, REASON_WHY_VOTE_MISSING, i);
 	}
-	add_line(inquiry, redundancy_device_line(inquiry->situation, (unsigned)node));
+	add_line(inquiry, redundancy_device_line(inquiry->situation, (unsigned)node, CORE_NONE));
 	add_line(inquiry, node_report_vote_line(inquiry->situation, CORE_NONE));
 }
 

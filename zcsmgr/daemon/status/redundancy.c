@@ -85,8 +85,7 @@ json_t *redundancy_quorum_device(const struct situation *situation, unsigned nod
 	return device == NO_DEVICE ? json_null() : json_string(names[device]);
 }
 
-/* service: its index, or CORE_NONE. */
-static json_t *device_line(const struct situation *situation, unsigned node, int service)
+json_t *redundancy_device_line(const struct situation *situation, unsigned node, int service)
 {
 	int device = device_of(situation, node);
 	const struct reason reason = situation_reason(
@@ -96,11 +95,6 @@ static json_t *device_line(const struct situation *situation, unsigned node, int
 	if (device == NO_DEVICE || device == CLUSTER_DEVICE_VOTES)
 		return NULL;
 	return redundancy_vote_line(situation, &reason);
-}
-
-json_t *redundancy_device_line(const struct situation *situation, unsigned node)
-{
-	return device_line(situation, node, CORE_NONE);
 }
 
 /* ---- links ---------------------------------------------------------------------------------- */
@@ -173,9 +167,10 @@ void redundancy_explain(const struct situation *situation, json_t *lines)
 	for (unsigned node = 0; node < status->node_count; node++) {
 		bool costs_quorum = status->nodes[node].self && !status->quorate;
 
-		json_array_append_new(lines, device_line(situation, node, CORE_NONE));
+		json_array_append_new(lines, redundancy_device_line(situation, node, CORE_NONE));
 		for (unsigned i = 0; costs_quorum && i < status->service_count; i++)
-			json_array_append_new(lines, device_line(situation, node, (int)i));
+			json_array_append_new(lines,
+					      redundancy_device_line(situation, node, (int)i));
 		for (unsigned i = 0; i < now->link_count; i++)
 			if (!now->links[i].up && leads_to(&now->links[i], &status->nodes[node]))
 				json_array_append_new(lines, link_line(situation, &now->links[i]));

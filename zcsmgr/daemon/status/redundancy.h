@@ -17,8 +17,9 @@ void redundancy_explain(const struct situation *situation, json_t *lines);
 /* A new line for a reason that costs a vote. If no vote is left to spare, and an active node
    depends on its lease, the line also warns that the active node may self-fence. */
 json_t *redundancy_vote_line(const struct situation *situation, const struct reason *reason);
-/* A new line; NULL: the quorum device is not known to withhold its vote from the node. */
-json_t *redundancy_device_line(const struct situation *situation, unsigned node);
+/* A new line; NULL: the quorum device is not known to withhold its vote from the node. service: its
+ * index, or CORE_NONE. */
+json_t *redundancy_device_line(const struct situation *situation, unsigned node, int service);
 
 /* New values for the keys of the status that have these names; see docs/json.md. */
 json_t *redundancy_votes(const struct situation *situation);
