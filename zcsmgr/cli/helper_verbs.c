@@ -9,7 +9,6 @@
 #include "cli.h"
 #include "helper_program.h"
 #include "output.h"
-#include "program.h"
 
 #define DAEMON	  "zcsmgrd"
 #define SETUP	  "setup/main.py"

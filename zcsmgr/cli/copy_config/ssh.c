@@ -17,7 +17,6 @@
 #include "clocks.h"
 #include "control.h"
 #include "helper_program.h"
-#include "program.h"
 #include "ssh_sudo.h"
 
 enum {

@@ -10,7 +10,6 @@
 
 #include "cli.h"
 #include "client.h"
-#include "describe.h"
 #include "field.h"
 #include "output.h"
 

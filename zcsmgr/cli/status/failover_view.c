@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "failover_view.h"
 
-#include <string.h>
-
 #include "config.h"
 #include "field.h"
 #include "output.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "verdict.h"
 
-#include "describe.h"
 #include "failover_view.h"
 #include "field.h"
 #include "text.h"

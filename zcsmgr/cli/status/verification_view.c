@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "verification_view.h"
 
-#include <string.h>
-
 #include "clocks.h"
 #include "field.h"
 #include "output.h"

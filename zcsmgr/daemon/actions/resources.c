@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <qb/qblog.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "clocks.h"

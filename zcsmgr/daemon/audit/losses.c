@@ -2,12 +2,9 @@
 #include "losses.h"
 
 #include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "clocks.h"
-#include "control.h"
 #include "field.h"
 #include "text.h"
 

@@ -3,8 +3,6 @@
 
 #include <stdio.h>
 
-#include "names.h"
-
 void records_note_entry(const struct context *context, const struct journal_entry *entry)
 {
 	context->log(context->daemon, entry);

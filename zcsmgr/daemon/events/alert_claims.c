@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "alert_claims.h"
 
-#include <string.h>
 #include <sys/param.h>
 
 #include "alert.h"

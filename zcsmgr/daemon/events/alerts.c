@@ -11,7 +11,6 @@
 #include "clocks.h"
 #include "digest.h"
 #include "field.h"
-#include "names.h"
 #include "records.h"
 #include "stamp.h"
 

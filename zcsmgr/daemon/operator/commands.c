@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "clocks.h"
-#include "config_load.h"
 #include "control.h"
 #include "field.h"
 #include "names.h"

@@ -2,7 +2,6 @@
 #include "journal.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <qb/qblog.h>
 #include <stddef.h>
 #include <stdio.h>

@@ -6,7 +6,6 @@
 
 #include "clocks.h"
 #include "digest.h"
-#include "names.h"
 #include "redact.h"
 #include "text.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Checks a Zimbra server that has no zcsmgr.conf yet, for `zcsmgr setup --adopt`. */
 #include "check.h"
-#include "check_subjects.h"
 #include "zimbra_validate_data.h"
 
 struct plain_report {

@@ -6,7 +6,6 @@
 #include <qb/qblog.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <syslog.h>
 #include <unistd.h>
 
 #include "child_ends.h"

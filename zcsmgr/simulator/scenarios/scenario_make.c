@@ -2,8 +2,6 @@
 /* Makes and frees scenarios. */
 #include "scenario.h"
 
-#include "names.h"
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

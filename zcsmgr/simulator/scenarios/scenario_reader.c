@@ -2,8 +2,6 @@
 /* The words of a scenario file: numbers, times and names. */
 #include "scenario_reader.h"
 
-#include "names.h"
-
 #include <ctype.h>
 #include <stdarg.h>
 #include <stdio.h>

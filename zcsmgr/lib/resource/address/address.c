@@ -7,7 +7,6 @@
 #include "address.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 

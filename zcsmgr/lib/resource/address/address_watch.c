@@ -7,7 +7,6 @@
 #include <linux/rtnetlink.h>
 #include <netdb.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>

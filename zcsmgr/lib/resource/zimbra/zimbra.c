@@ -7,7 +7,6 @@
 #include "clocks.h"
 #include "common_preflight.h"
 #include "driver.h"
-#include "zimbra_checks.h"
 #include "zimbra_probe.h"
 #include "zimbra_process.h"
 #include "zimbra_start.h"
