@@ -29,4 +29,8 @@ const char *text_shell_word(const char *word);
 /* What follows the first occurrence of key; "" if there is none. */
 const char *text_after(const char *text, const char *key);
 
+/* Returns the word closest to text, in which at most half of the letters differ, or NULL. words
+ * ends with NULL. */
+const char *text_nearest(const char *text, const char *const *words);
+
 #endif

@@ -7,7 +7,6 @@
 
 #include "config_ocf.h"
 #include "text.h"
-#include "text_nearest.h"
 
 /* ---- numbers -------------------------------------------------------------------------------- */
 

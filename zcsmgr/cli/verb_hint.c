@@ -5,7 +5,7 @@
 
 #include "cli.h"
 #include "output.h"
-#include "text_nearest.h"
+#include "text.h"
 
 enum { SYNONYMS = 6, WORDS = 128 };
 

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "text.h"
-#include "text_nearest.h"
 
 enum { NAMES = 512 }; /* the package resource-agents has some 120 */
 

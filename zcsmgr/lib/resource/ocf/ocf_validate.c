@@ -10,7 +10,6 @@
 #include "ocf_metadata.h"
 #include "program.h"
 #include "text.h"
-#include "text_nearest.h"
 
 enum {
 	XML_SIZE = 256 * 1024, /* the longest of the package resource-agents has 13 kB */
